@@ -333,19 +333,14 @@ char *action_age_text(const struct plan *plan, int64_t now_ms, char *out, size_t
 	return out;
 }
 
-static const char *text_or_word(const char *text, const char *word)
-{
-	return text == NULL ? word : text;
-}
-
 char *action_changed_by(const struct cluster *cluster, char *out, size_t size)
 {
 	static const struct cib none;
 	char text[512];
 	const struct cib *cib = cluster == NULL || cluster->cib == NULL ? &none : cluster->cib;
-	snprintf(text, sizeof(text), "%s (%s%son %s)", text_or_word(cib->update_user, "somebody"),
-		 text_or_word(cib->update_client, ""), cib->update_client == NULL ? "" : " ",
-		 text_or_word(cib->update_origin, "an unknown node"));
+	snprintf(text, sizeof(text), "%s (%s%son %s)", text_or(cib->update_user, "somebody"),
+		 text_or(cib->update_client, ""), cib->update_client == NULL ? "" : " ",
+		 text_or(cib->update_origin, "an unknown node"));
 	return text_clean(text, out, size);
 }
 

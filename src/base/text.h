@@ -11,6 +11,12 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* Returns `text`, or `otherwise` if it is NULL. */
+static inline const char *text_or(const char *text, const char *otherwise)
+{
+	return text == NULL ? otherwise : text;
+}
+
 /* Decodes one character of a NUL-terminated string. Returns its bytes (at least 1; 0 at the end).
  * A byte that is not UTF-8 (overlong forms, surrogates and code points above U+10FFFF included)
  * gives U+FFFD and 1. */

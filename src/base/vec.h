@@ -40,6 +40,16 @@ static inline void *vec_last(const struct vec *vec, size_t size)
 	return (char *)vec->items + (vec->count - 1) * size;
 }
 
+/* The place behind the last item; NULL if the vec has no memory. */
+static inline void *vec_end(const struct vec *vec, size_t size)
+{
+	return vec->items == NULL ? NULL : (char *)vec->items + vec->count * size;
+}
+
+/* Loops over the items: VEC_FOREACH (const struct span, span, &spans) sum += span->ms. The body must not add or remove any. */
+#define VEC_FOREACH(type, item, vec) \
+	for (type *item = (vec)->items; item != NULL && item != vec_end(vec, sizeof(type)); item++)
+
 /* Copies the items into the arena and empties the vec, which keeps its memory. NULL where it is empty. */
 void *vec_move(struct vec *vec, size_t size, struct arena *arena);
 

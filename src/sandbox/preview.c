@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "commands/back.h"
 #include "files/private_folder.h"
@@ -793,16 +794,11 @@ struct preview_job *preview_start(struct io *io, const struct source *source, co
 	return preview_start_on(NULL, io, source, recording, plan, cluster, done, user);
 }
 
-static const char *role_or(const char *role, const char *otherwise)
-{
-	return role == NULL ? otherwise : role;
-}
-
 char *preview_change_text(const struct preview_change *change, char *out, size_t size)
 {
 	const struct simulated_action *a = &change->action;
-	const char *to = role_or(a->to, "nowhere");
-	const char *from = role_or(a->from, "nowhere");
+	const char *to = text_or(a->to, "nowhere");
+	const char *from = text_or(a->from, "nowhere");
 	const char *r = a->resource;
 	if (strcmp(a->action, "move") == 0 || strcmp(a->action, "migrate") == 0)
 		snprintf(out, size, "%s moves from %s to %s", r, from, to);

@@ -31,6 +31,20 @@ static void items_keep_their_order(void **state)
 	assert_int_equal(vec.count, 0);
 }
 
+static void a_loop_visits_each_item_once(void **state)
+{
+	struct vec vec = { 0 };
+	int visited = 0;
+	VEC_FOREACH (const int, item, &vec)
+		visited++;
+	assert_int_equal(visited, 0);
+	fill(&vec, 100);
+	VEC_FOREACH (const int, item, &vec)
+		assert_int_equal(*item, visited++);
+	assert_int_equal(visited, 100);
+	vec_done(&vec);
+}
+
 static void a_move_copies_and_keeps_the_memory(void **state)
 {
 	struct arena *arena = arena_new();
@@ -73,6 +87,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(items_keep_their_order),
+		cmocka_unit_test(a_loop_visits_each_item_once),
 		cmocka_unit_test(a_move_copies_and_keeps_the_memory),
 		cmocka_unit_test(a_gift_lives_with_the_arena),
 	};
