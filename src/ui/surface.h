@@ -104,8 +104,10 @@ void surface_repaint(struct surface *surface, struct rect rect, enum role from, 
 /* Gives cells that are there this look besides their roles. */
 void surface_look(struct surface *surface, struct rect rect, enum cell_look look);
 
-/* Shows that the row in this rectangle is the selected one: its cells get that look, and a ">" stands in the column
- * before it where that is blank, so that it is found without colours, too. */
+/* Puts a ">" into the column before the row in this rectangle, if that is blank. */
+void surface_point_at(struct surface *surface, struct rect rect);
+
+/* Shows that the row is the selected one: by a bar, and by the ">", which is found without colours, too. */
 void surface_select(struct surface *surface, struct rect rect);
 
 /* Gives cells that are there the look of old data (role_faded()). */

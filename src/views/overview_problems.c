@@ -471,10 +471,15 @@ int overview_problems_draw(struct overview_problems *state, const struct world_c
 	state->seen = below;
 	page_draw(&state->page, surface, below);
 	size_t selected = state->lines[state->list.cursor];
-	if (state->count > 1 && !state->idle && selected >= state->page.top &&
+	if (!state->idle && selected >= state->page.top &&
 	    selected < state->page.top + (size_t)height) {
-		int y = below.y + (int)(selected - state->page.top);
-		surface_select(surface, (struct rect){ rect.x, y, rect.width, 1 });
+		struct rect row = { rect.x, below.y + (int)(selected - state->page.top), rect.width,
+				    1 };
+		/* A bar would be louder than the only problem. */
+		if (state->count > 1)
+			surface_select(surface, row);
+		else
+			surface_point_at(surface, row);
 	}
 	if (state->page.count > (size_t)height) {
 		char place[48];

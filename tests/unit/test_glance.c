@@ -363,6 +363,25 @@ static void the_worst_row_is_selected_when_a_view_opens(void **state)
 	assert_true(shown_is_selected(f, "ctl2"));
 }
 
+static void the_only_problem_has_the_mark_and_no_bar(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_node(b, "n3", "3", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
+	struct built built = built_new(b);
+	built_judge(&built);
+	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
+	struct shown f = { .w.world = world, .screen = screen_new(80, 24, false) };
+	assert_true(shown_has(&f, LINE_ANY, "Problems: 1"));
+	assert_true(shown_has(&f, LINE_ANY, ">▲ n3 is"));
+	shown_press(&f, "j");
+	assert_false(shown_has(&f, LINE_ANY, ">▲ n3 is"));
+	shown_press(&f, "k");
+	assert_true(shown_has(&f, LINE_ANY, ">▲ n3 is"));
+	assert_false(shown_is_selected(&f, "n3 is"));
+	screen_free(f.screen);
+	built_done(&built);
+}
+
 /* Lines that a narrow terminal leaves out come back when it is widened. */
 static void a_widened_screen_shows_the_same_as_a_wide_one(void **state)
 {
@@ -568,6 +587,7 @@ int main(void)
 		cmocka_unit_test(the_author_of_an_earlier_change_is_in_the_logs),
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_when_a_view_opens,
 						shown_set_up, shown_tear_down),
+		cmocka_unit_test(the_only_problem_has_the_mark_and_no_bar),
 		cmocka_unit_test_setup_teardown(a_widened_screen_shows_the_same_as_a_wide_one,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_in_both_tables,
