@@ -16,10 +16,11 @@ static const char *server_units_service_words(struct rule_context *j,
 	char ago[64] = "";
 	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= j->now_ms)
 		clock_ago(j->now_ms - service->since_ms, ago, sizeof(ago));
+	bool listens = service->found == SERVICE_LISTENS && !service_is_down(service);
 	return rules_words(j, service->container == NULL ? "unit " : "container ",
 			   service_name(service, j->arena), " on ", node,
 			   service->found == SERVICE_GUESSED ? " (a guess by its name) " : " ",
-			   service_state_words(service),
+			   service_state_words(service), listens ? ", but does not serve" : "",
 			   ago[0] == '\0' ? "" : rules_words(j, " ", ago, " ", clock_ago_word()));
 }
 

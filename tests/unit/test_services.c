@@ -185,7 +185,9 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (a guess by its "
 		  "name) was stopped 16 min ago",
 		  "nc -zv 10.0.0.2 9292", false },
-		{ "10.0.0.2:5000", "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 runs",
+		{ "10.0.0.2:5000",
+		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 runs, but does not "
+		  "serve",
 		  "holter do service-restart api/ctl2", false },
 		/* A unit that Pacemaker starts, as its resources of the class systemd. */
 		{ "10.0.0.2:8774",
