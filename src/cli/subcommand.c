@@ -33,9 +33,10 @@ static void print_option(const struct option_row *row)
 		snprintf(left, sizeof(left), "--%s[=%s", row->name, row->argument + 1);
 	else
 		snprintf(left, sizeof(left), "--%s=%s", row->name, row->argument);
-	printf("  %-28s", left);
-	if (strlen(left) > 27)
-		printf("\n  %-28s", "");
+	if (text_width(left) > 27)
+		printf("  %s\n  %28s", left, "");
+	else
+		printf("  %s%*s", left, 28 - text_width(left), "");
 
 	/* The help, folded at 50 columns. */
 	int column = 0;

@@ -25,6 +25,10 @@ class Words(Case):
         self.assertEqual(result.stderr, "")
         self.assertLessEqual(max(map(len, result.stdout.splitlines())), 100)
 
+    def test_help_of_each_option_begins_in_the_same_column(self):
+        columns = {len(left) for left in re.findall(r"^  --\S+ +(?=\S)", run("--help").stdout, re.M)}
+        self.assertEqual(columns, {30})
+
     def test_help_of_a_command_has_its_options_only(self):
         result = run("snapshot", "--help")
         self.assertIn("--format", result.stdout)
