@@ -28,32 +28,26 @@ static const struct other_way *alternatives_current(const struct others *o)
 	return &o->options.step->others[o->next - 1];
 }
 
-static void alternatives_tool_ended(void *user, const struct outcome *outcome);
-
-static bool alternatives_ask(struct others *o)
-{
-	struct error err;
-	struct tool *tool = sandbox_tool(o->sandbox);
-	o->asks = true;
-	return tool_run(tool, tool_graph_words(tool, false, o->options.arena), TOOL_GRAPH,
-			alternatives_tool_ended, o, &err);
-}
-
+/* After the step, asks the scheduler; after the scheduler, keeps its transition. */
 static void alternatives_tool_ended(void *user, const struct outcome *outcome)
 {
 	struct others *o = user;
 	struct error err;
-	bool ok = tool_check(sandbox_tool(o->sandbox), outcome, &err);
+	struct tool *tool = sandbox_tool(o->sandbox);
+	bool ok = tool_check(tool, outcome, &err);
 	if (ok && o->asks) {
 		const struct transition *transition =
 			tool_graph_take(sandbox_folder(o->sandbox), o->options.arena);
 		if (transition != NULL)
-			*(struct other_node *)vec_push(o->options.found,
-						       sizeof(struct other_node)) =
-				(struct other_node){ alternatives_current(o)->node, transition };
+			VEC_ADD(o->options.found, struct other_node, alternatives_current(o)->node,
+				transition);
+	} else if (ok) {
+		o->asks = true;
+		if (tool_run(tool, tool_graph_words(tool, false, o->options.arena), TOOL_GRAPH,
+			     alternatives_tool_ended, o, &err))
+			return;
 	}
-	if (!ok || o->asks || !alternatives_ask(o))
-		alternatives_try_next(o);
+	alternatives_try_next(o);
 }
 
 /* Tries the step for the next node. Nodes for which it fails are left out. */

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "files/private_folder.h"
@@ -45,32 +46,26 @@ static void baseline_tool_ended(void *user, const struct outcome *outcome)
 	beside->done(beside->user);
 }
 
-static bool baseline_beside_start(struct beside *beside, const struct xml_edit *cib,
-				  struct error *err)
-{
-	struct tool *tool = sandbox_tool(beside->sandbox);
-	struct bytes text = { 0 };
-	xml_edit_write(cib, &text);
-	beside->argv[0] = "crm_simulate";
-	beside->argv[1] = "--run";
-	beside->argv[2] = "--output-as=xml";
-	beside->argv[3] = arena_printf(beside->arena, "--xml-file=%s", tool_path(tool, TOOL_CIB));
-	bool ok =
-		folder_write(sandbox_folder(beside->sandbox), TOOL_CIB, text.data, text.len, err) &&
-		tool_run(tool, beside->argv, NULL, baseline_tool_ended, beside, err);
-	bytes_done(&text);
-	return ok;
-}
-
 struct beside *baseline_beside_new(struct io *io, const char *host, const struct xml_edit *cib,
 				   void (*done)(void *user), void *user, struct error *err)
 {
+	struct sandbox *sandbox = sandbox_new(io, host, err);
+	if (sandbox == NULL)
+		return NULL;
+	struct tool *tool = sandbox_tool(sandbox);
 	struct beside *beside = xcalloc(1, sizeof(*beside));
-	beside->arena = arena_new();
-	beside->done = done;
-	beside->user = user;
-	beside->sandbox = sandbox_new(io, host, err);
-	if (beside->sandbox != NULL && baseline_beside_start(beside, cib, err))
+	*beside = (struct beside){ .sandbox = sandbox,
+				   .arena = arena_new(),
+				   .argv = { "crm_simulate", "--run", "--output-as=xml" },
+				   .done = done,
+				   .user = user };
+	beside->argv[3] = arena_printf(beside->arena, "--xml-file=%s", tool_path(tool, TOOL_CIB));
+	struct bytes text = { 0 };
+	xml_edit_write(cib, &text);
+	bool ok = folder_write(sandbox_folder(sandbox), TOOL_CIB, text.data, text.len, err) &&
+		  tool_run(tool, beside->argv, NULL, baseline_tool_ended, beside, err);
+	bytes_done(&text);
+	if (ok)
 		return beside;
 	baseline_beside_free(beside);
 	return NULL;
@@ -105,8 +100,7 @@ void baseline_beside_free(struct beside *beside)
 
 static const char *baseline_schema_name(const struct xml_element *cib)
 {
-	const char *name = cib == NULL ? NULL : xml_edit_get(cib, ATTRIBUTE);
-	return name == NULL ? "" : name;
+	return cib == NULL ? "" : text_or(xml_edit_get(cib, ATTRIBUTE), "");
 }
 
 /* Returns the schema of `cib`, or an empty name if the tools must always validate it. `made` is an empty CIB of the
@@ -206,8 +200,8 @@ static void baseline_scheduler_done(void *user)
 
 static bool baseline_make_copy(struct baseline *baseline, struct error *err)
 {
-	if (!sandbox_load(baseline->sandbox, baseline->cib.data == NULL ? "" : baseline->cib.data,
-			  baseline->cib.len, err) ||
+	if (!sandbox_load(baseline->sandbox, text_or(baseline->cib.data, ""), baseline->cib.len,
+			  err) ||
 	    !baseline_check_tools(baseline, err))
 		return false;
 	struct xml_edit *cib = sandbox_cib(baseline->sandbox);

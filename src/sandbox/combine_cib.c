@@ -9,12 +9,13 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "xml/edit.h"
 
 static struct xml_edit *combine_cib_read(const struct bytes *text, const char *which,
 					 struct error *err)
 {
-	struct xml_edit *cib = xml_edit_parse(text->data == NULL ? "" : text->data, text->len, err);
+	struct xml_edit *cib = xml_edit_parse(text_or(text->data, ""), text->len, err);
 	if (cib == NULL) {
 		error_prefix(err, "the %s configuration", which);
 		return NULL;

@@ -55,19 +55,6 @@ static void durations_from_inputs_learn(const struct earlier *e)
 	bytes_done(&plain);
 }
 
-/* "pe-input.last" has the number that the next input will get. */
-static bool durations_from_inputs_read_newest(struct earlier *e)
-{
-	int64_t next;
-	size_t len = e->text.len;
-	while (len > 0 && (e->text.data[len - 1] < '0' || e->text.data[len - 1] > '9'))
-		len--;
-	if (!num_i64_bytes(e->text.data, len, 1, INT32_MAX, &next))
-		return false;
-	e->newest = next - 1;
-	return true;
-}
-
 static void durations_from_inputs_read_next(struct earlier *e);
 
 static void durations_from_inputs_on_done(void *user, const struct outcome *outcome)
@@ -76,8 +63,15 @@ static void durations_from_inputs_on_done(void *user, const struct outcome *outc
 	bool ok = outcome->transport == TRANSPORT_OK && e->text.len > 0;
 	e->job = NULL;
 	if (e->newest < 0) {
-		if (ok && durations_from_inputs_read_newest(e))
+		/* "pe-input.last" has the number that the next input will get. */
+		int64_t next;
+		size_t len = e->text.len;
+		while (len > 0 && (e->text.data[len - 1] < '0' || e->text.data[len - 1] > '9'))
+			len--;
+		if (ok && num_i64_bytes(e->text.data, len, 1, INT32_MAX, &next)) {
+			e->newest = next - 1;
 			durations_from_inputs_read_next(e);
+		}
 		return;
 	}
 	if (ok)
@@ -154,24 +148,20 @@ void durations_from_recording_free(struct recorded *recorded)
 	free(recorded);
 }
 
-static const char *durations_from_recording_copy(const struct operation_word *word, char *out,
-						 size_t size)
-{
-	snprintf(out, size, "%.*s", (int)word->len, word->text);
-	return out;
-}
-
 static void durations_from_recording_learn(void *user, const struct recorded_operation *operation)
 {
 	struct recorded *recorded = user;
 	char resource[256];
 	char agent[256];
 	char node[256];
+	snprintf(resource, sizeof(resource), "%.*s", (int)operation->resource.len,
+		 operation->resource.text);
+	snprintf(agent, sizeof(agent), "%.*s", (int)operation->agent.len, operation->agent.text);
+	snprintf(node, sizeof(node), "%.*s", (int)operation->node.len, operation->node.text);
 	const struct done_operation done = {
-		.resource = durations_from_recording_copy(&operation->resource, resource,
-							  sizeof(resource)),
-		.agent = durations_from_recording_copy(&operation->agent, agent, sizeof(agent)),
-		.node = durations_from_recording_copy(&operation->node, node, sizeof(node)),
+		.resource = resource,
+		.agent = agent,
+		.node = node,
 		.work = transition_work_of(operation->operation.text, operation->operation.len,
 					   operation->interval_ms > 0),
 		.at_ms = operation->at_ms,

@@ -25,10 +25,11 @@ struct leaving {
 	bool others; /* others keep running */
 };
 
-static void left_behind_warn(const struct leaving *l, const char *text)
+static PRINTF_LIKE(2, 3) void left_behind_warn(const struct leaving *l, const char *fmt, ...)
 {
-	const char **warning = vec_push(&l->preview->warnings, sizeof(*warning));
-	*warning = text;
+	char text[2048];
+	TEXT_FORMAT(text, fmt);
+	VEC_PUSH(&l->preview->warnings, const char *, arena_strdup(l->preview->arena, text));
 }
 
 /* The agent creates a lock at each promotion, and removes it only if no standby is left when the primary stops. */
@@ -41,12 +42,10 @@ static void left_behind_judge_pgsql(const struct leaving *l)
 			? "this job removes it"
 			: arena_printf(l->preview->arena, "afterwards: holter job recover %s %s",
 				       l->a->resource, l->node);
-	left_behind_warn(
-		l,
-		arena_printf(l->preview->arena,
-			     "%s does not start again on %s by itself: its lock PGSQL.lock stays "
-			     "there; %s",
-			     l->a->title, l->node, next));
+	left_behind_warn(l,
+			 "%s does not start again on %s by itself: its lock PGSQL.lock stays "
+			 "there; %s",
+			 l->a->title, l->node, next);
 }
 
 /* Whether the plan already waits for the other site's takeover. */
@@ -66,25 +65,20 @@ static void left_behind_judge_hana(const struct leaving *l)
 	if (!l->hands_over || !l->leaves || text_has_word(l->plan->mends, l->a->resource) ||
 	    left_behind_is_planned(l))
 		return;
-	left_behind_warn(
-		l,
-		arena_printf(l->preview->arena,
-			     "this is no planned takeover of %s: its primary is stopped, and the "
-			     "other site takes over by force%s%s",
-			     l->a->title, l->moves ? "; first: holter do move " : "",
-			     l->moves ? l->unit : ""));
+	left_behind_warn(l,
+			 "this is no planned takeover of %s: its primary is stopped, and the "
+			 "other site takes over by force%s%s",
+			 l->a->title, l->moves ? "; first: holter do move " : "",
+			 l->moves ? l->unit : "");
 }
 
 /* After a crash, no member starts before all have reported their last commit. */
 static void left_behind_judge_galera(const struct leaving *l)
 {
 	if (l->leaves && l->others)
-		left_behind_warn(
-			l,
-			arena_printf(
-				l->preview->arena,
-				"while %s is away, %s cannot start again if the other nodes fail",
-				l->node, l->a->title));
+		left_behind_warn(l,
+				 "while %s is away, %s cannot start again if the other nodes fail",
+				 l->node, l->a->title);
 }
 
 /* A member that starts when no other runs wipes its data, and so does each one that joins later. */
@@ -92,19 +86,17 @@ static void left_behind_judge_rabbitmq(const struct leaving *l)
 {
 	if (!l->leaves || l->others)
 		return;
-	left_behind_warn(
-		l, arena_printf(
-			   l->preview->arena,
-			   "%s loses all its queues: %s is its last running member, and the first "
-			   "one that starts again begins empty",
-			   l->a->title, l->node));
+	left_behind_warn(l,
+			 "%s loses all its queues: %s is its last running member, and the first "
+			 "one that starts again begins empty",
+			 l->a->title, l->node);
 	l->preview->data_at_risk = true;
 }
 
 void left_behind_judge(struct preview *preview, const struct plan *plan,
 		       const struct cluster *cluster)
 {
-	static const struct {
+	static const struct kind_judge {
 		const char *kind;
 		void (*judge)(const struct leaving *l);
 	} kinds[] = { { "pgsql", left_behind_judge_pgsql },
@@ -117,11 +109,8 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 		const struct condition *conditions = preview->expected.items;
 		const struct condition *end =
 			FIND_BY(conditions, preview->expected.count, name, a->resource);
-		size_t kind = 0;
-		while (kind < ARRAY_SIZE(kinds) && strcmp(kinds[kind].kind, a->kind) != 0)
-			kind++;
-		for (size_t n = 0; end != NULL && kind < ARRAY_SIZE(kinds) && n < a->node_count;
-		     n++) {
+		const struct kind_judge *kind = FIND_BY(kinds, ARRAY_SIZE(kinds), kind, a->kind);
+		for (size_t n = 0; end != NULL && kind != NULL && n < a->node_count; n++) {
 			const struct application_node *node = &a->nodes[n];
 			bool stays = place_set_has(&end->nodes, node->node);
 			const struct leaving l = {
@@ -139,7 +128,7 @@ void left_behind_judge(struct preview *preview, const struct plan *plan,
 				.others = end->nodes.count > (size_t)stays,
 			};
 			if (node->copy == COPY_SERVES)
-				kinds[kind].judge(&l);
+				kind->judge(&l);
 		}
 	}
 }

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "sandbox/preview.h"
@@ -15,8 +16,7 @@
 /* "NWP_ERS10_sapers" is system, instance and host. NULL: no instance of SAP. */
 static const char *lock_table_instance_name(const struct cib_resource *r)
 {
-	const char *type = r->type == NULL ? "" : r->type;
-	return r->kind == CIB_PRIMITIVE && strcmp(type, "SAPInstance") == 0
+	return r->kind == CIB_PRIMITIVE && same_text(r->type, "SAPInstance")
 		       ? cib_value(&r->parameters, "InstanceName")
 		       : NULL;
 }
@@ -45,8 +45,7 @@ static bool lock_table_is_changed(const struct preview *preview, const char *id,
 		const char *node = start ? a->to : a->from;
 		bool moves = a->action != NULL && strcmp(a->action, "promote") != 0 &&
 			     strcmp(a->action, "demote") != 0;
-		if (a->resource != NULL && strcmp(a->resource, id) == 0 && node != NULL && moves &&
-		    !a->blocked)
+		if (same_text(a->resource, id) && node != NULL && moves && !a->blocked)
 			return true;
 	}
 	return false;
@@ -55,9 +54,8 @@ static bool lock_table_is_changed(const struct preview *preview, const char *id,
 /* Whether `id` is that of a resource or of one that contains it. */
 static bool lock_table_contains(const struct cib *cib, const struct cib_resource *r, const char *id)
 {
-	for (int32_t up = (int32_t)(r - cib->resources); id != NULL && up >= 0;
-	     up = cib->resources[up].parent) {
-		if (cib->resources[up].id != NULL && strcmp(cib->resources[up].id, id) == 0)
+	for (int32_t up = (int32_t)(r - cib->resources); up >= 0; up = cib->resources[up].parent) {
+		if (same_text(cib->resources[up].id, id))
 			return true;
 	}
 	return false;
@@ -90,10 +88,10 @@ static void lock_table_judge_system(struct preview *preview, const struct cib *c
 		    !lock_table_is_changed(preview, central->id, true) ||
 		    lock_table_is_ordered(cib, replication, central))
 			continue;
-		const char **warning = vec_push(&preview->warnings, sizeof(*warning));
-		*warning = arena_printf(preview->arena,
-					"SAP's locks are lost: %s stops before %s has started",
-					replication->id, central->id);
+		VEC_PUSH(&preview->warnings, const char *,
+			 arena_printf(preview->arena,
+				      "SAP's locks are lost: %s stops before %s has started",
+				      replication->id, central->id));
 	}
 }
 

@@ -25,12 +25,9 @@ static struct placed_instance *placement_at(const struct placement *placement, s
 static void placement_add_place(struct placement *placement, const char *id, const char *node,
 				bool promoted)
 {
-	struct placed_instance *place = vec_push(&placement->places, sizeof(*place));
-	*place = (struct placed_instance){
+	VEC_ADD(&placement->places, struct placed_instance,
 		.id = placement_base(placement->arena, id),
-		.node = arena_strdup(placement->arena, node),
-		.promoted = promoted,
-	};
+		.node = arena_strdup(placement->arena, node), .promoted = promoted);
 }
 
 void placement_init(struct placement *placement, struct arena *arena, const struct cluster *cluster)
@@ -50,19 +47,16 @@ void placement_add_stopped(const struct placement *placement, const struct clust
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->id == NULL || !pcmk_is_leaf(r) || pcmk_is_running(r))
-			continue;
-		struct placed_instance *place = vec_add(places, sizeof(*place));
-		place->id = placement_base(placement->arena, r->id);
+		if (r->id != NULL && pcmk_is_leaf(r) && !pcmk_is_running(r))
+			VEC_ADD(places, struct placed_instance,
+				.id = placement_base(placement->arena, r->id));
 	}
 }
 
 void placement_copy(const struct placement *placement, struct vec *places)
 {
-	for (size_t i = 0; i < placement->places.count; i++) {
-		struct placed_instance *place = vec_push(places, sizeof(*place));
-		*place = *placement_at(placement, i);
-	}
+	VEC_FOREACH (const struct placed_instance, place, &placement->places)
+		VEC_PUSH(places, struct placed_instance, *place);
 }
 
 void placement_done(struct placement *placement)
@@ -124,8 +118,7 @@ struct condition placement_condition(const struct placement *placement, const ch
 		.nodes = { .names = nodes },
 		.promoted = { .names = promoted },
 	};
-	for (size_t i = 0; i < placement->places.count; i++) {
-		const struct placed_instance *place = placement_at(placement, i);
+	VEC_FOREACH (const struct placed_instance, place, &placement->places) {
 		if (strcmp(place->id, c.name) != 0)
 			continue;
 		place_set_add(nodes, &c.nodes.count, place->node);

@@ -760,6 +760,7 @@ struct preview_job *preview_start_on(struct baseline *baseline, struct io *io,
 				     const struct plan *plan, const struct cluster *cluster,
 				     preview_done_fn done, void *user)
 {
+	static const struct source off = { .kind = SOURCE_OFF, .name = "pacemaker" };
 	struct preview_job *job = xcalloc(1, sizeof(*job));
 	struct preview *preview = xcalloc(1, sizeof(*preview));
 	struct error err;
@@ -781,7 +782,7 @@ struct preview_job *preview_start_on(struct baseline *baseline, struct io *io,
 	placement_init(&job->placement, preview->arena, cluster);
 	placement_copy(&job->placement, &preview->began);
 	placement_add_stopped(&job->placement, cluster, &preview->began);
-	if (preview->asked && begin(job, source, cluster, &err))
+	if (preview->asked && begin(job, source == NULL ? &off : source, cluster, &err))
 		return job;
 	finish(job, preview->asked ? &err : NULL);
 	return NULL;

@@ -113,7 +113,7 @@ bool preview_asks(const struct plan *plan);
 /* Called once, with the preview, which the receiver owns. The job is gone afterwards. */
 typedef void (*preview_done_fn)(void *user, struct preview *preview);
 
-/* Begins a preview. `source` is Pacemaker's, of which a CIB can be read; `recording` is the cluster's, or NULL; `plan` must stay until
+/* Begins a preview. `source` (Pacemaker's, from which the CIB is read) and `recording` may be NULL; `plan` must stay until
  * `done` is called or the preview is cancelled. It always comes to an end, with a reason where there is no preview;
  * where that is at once `done` has been called when this returns NULL. */
 struct preview_job *preview_start(struct io *io, const struct source *source, const char *recording,

@@ -21,10 +21,9 @@
 static bool preview_better_is_emptied(const struct preview *preview,
 				      const struct preview_backend *backend)
 {
-	const struct preview_backend *all = preview->backends.items;
-	for (size_t i = 0; i < preview->backends.count; i++) {
-		if (all[i].left == 0 && strcmp(all[i].backend, backend->backend) == 0 &&
-		    strcmp(all[i].instance, backend->instance) == 0)
+	VEC_FOREACH (const struct preview_backend, b, &preview->backends) {
+		if (b->left == 0 && strcmp(b->backend, backend->backend) == 0 &&
+		    strcmp(b->instance, backend->instance) == 0)
 			return true;
 	}
 	return false;
@@ -33,9 +32,8 @@ static bool preview_better_is_emptied(const struct preview *preview,
 /* Whether `preview` takes the last server of a backend that has one left in `than`. */
 static bool preview_better_empties_more(const struct preview *than, const struct preview *preview)
 {
-	const struct preview_backend *all = preview->backends.items;
-	for (size_t i = 0; i < preview->backends.count; i++) {
-		if (all[i].left == 0 && !preview_better_is_emptied(than, &all[i]))
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		if (backend->left == 0 && !preview_better_is_emptied(than, backend))
 			return true;
 	}
 	return false;
@@ -44,12 +42,11 @@ static bool preview_better_empties_more(const struct preview *than, const struct
 /* Whether a resource is known to have been stopped when the preview began. */
 static bool preview_better_was_stopped(const struct preview *preview, const char *resource)
 {
-	const struct placed_instance *all = preview->began.items;
 	bool stopped = false;
-	for (size_t i = 0; i < preview->began.count; i++) {
-		if (name_is_of(resource, all[i].id) && all[i].node != NULL)
+	VEC_FOREACH (const struct placed_instance, place, &preview->began) {
+		if (name_is_of(resource, place->id) && place->node != NULL)
 			return false;
-		stopped = stopped || name_is_of(resource, all[i].id);
+		stopped = stopped || name_is_of(resource, place->id);
 	}
 	return stopped;
 }
@@ -59,22 +56,20 @@ static size_t preview_better_count_places(const struct vec *places, const char *
 					  const struct placed_instance *like)
 {
 	size_t count = 0;
-	const struct placed_instance *all = places->items;
-	for (size_t i = 0; i < places->count; i++)
-		count += name_is_of(resource, all[i].id) &&
-			 (like == NULL || (strcmp(all[i].node, like->node) == 0 &&
-					   all[i].promoted == like->promoted));
+	VEC_FOREACH (const struct placed_instance, place, places)
+		count += name_is_of(resource, place->id) &&
+			 (like == NULL || (strcmp(place->node, like->node) == 0 &&
+					   place->promoted == like->promoted));
 	return count;
 }
 
 static bool preview_better_ends_alike(const struct preview *a, const struct preview *b,
 				      const char *resource)
 {
-	const struct placed_instance *all = b->ended.items;
-	for (size_t i = 0; i < b->ended.count; i++) {
-		if (name_is_of(resource, all[i].id) &&
-		    preview_better_count_places(&a->ended, resource, &all[i]) !=
-			    preview_better_count_places(&b->ended, resource, &all[i]))
+	VEC_FOREACH (const struct placed_instance, place, &b->ended) {
+		if (name_is_of(resource, place->id) &&
+		    preview_better_count_places(&a->ended, resource, place) !=
+			    preview_better_count_places(&b->ended, resource, place))
 			return false;
 	}
 	return preview_better_count_places(&a->ended, resource, NULL) ==
@@ -83,8 +78,8 @@ static bool preview_better_ends_alike(const struct preview *a, const struct prev
 
 static bool preview_better_changes(const struct preview *preview, const char *resource)
 {
-	for (size_t i = 0; i < preview->changes.count; i++) {
-		const char *other = preview_change_at(preview, i)->action.resource;
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		const char *other = change->action.resource;
 		if (name_base_len(other) == name_base_len(resource) &&
 		    memcmp(other, resource, name_base_len(resource)) == 0)
 			return true;
@@ -96,8 +91,7 @@ static bool preview_better_changes(const struct preview *preview, const char *re
 static bool preview_better_ends_elsewhere(const struct preview *other,
 					  const struct preview *preview)
 {
-	for (size_t i = 0; i < preview->changes.count; i++) {
-		const struct preview_change *change = preview_change_at(preview, i);
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
 		if (!change->anyway &&
 		    !preview_better_ends_alike(other, preview, change->action.resource))
 			return true;
@@ -109,8 +103,7 @@ static bool preview_better_ends_elsewhere(const struct preview *other,
 static bool preview_better_interrupts_more(const struct preview *confirmed,
 					   const struct preview *preview)
 {
-	for (size_t i = 0; i < preview->changes.count; i++) {
-		const struct preview_change *change = preview_change_at(preview, i);
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
 		const char *resource = change->action.resource;
 		bool begins = strcmp(change->action.action, "start") == 0 ||
 			      strcmp(change->action.action, "promote") == 0;
@@ -159,8 +152,7 @@ static const struct transition *preview_better_without_stops(const struct transi
 	struct transition_action *actions =
 		arena_copy(arena, transition->actions, transition->count, sizeof(*actions));
 	for (size_t i = 0; i < transition->count; i++) {
-		if (actions[i].work == WORK_STOP && actions[i].resource != NULL &&
-		    strcmp(actions[i].resource, resource) == 0)
+		if (actions[i].work == WORK_STOP && same_text(actions[i].resource, resource))
 			actions[i].joins = true;
 	}
 	without->actions = actions;
@@ -175,8 +167,7 @@ static const char *preview_better_find_promotion(const struct forecast_input *in
 		const struct transition *t = input->transitions[i];
 		for (size_t k = 0; k < t->count; k++) {
 			const struct transition_action *a = &t->actions[k];
-			if (a->work == WORK_PROMOTE && a->resource != NULL &&
-			    strcmp(a->resource, resource) == 0)
+			if (a->work == WORK_PROMOTE && same_text(a->resource, resource))
 				return a->node;
 		}
 	}
@@ -277,9 +268,9 @@ static const struct interruption *preview_better_find_gain(const struct forecast
 		int64_t now_ms = preview_better_length_ms(&chosen->items[i]);
 		int64_t gain_ms = now_ms - preview_better_length_ms(then);
 		/* An estimate without a known duration does not prove a gain. */
-		bool tells = then == NULL ||
-			     (then->known && chosen->items[i].known && gain_ms >= now_ms / 4);
-		if (!tells || gain_ms <= best_ms)
+		bool proven = then == NULL ||
+			      (then->known && chosen->items[i].known && gain_ms >= now_ms / 4);
+		if (!proven || gain_ms <= best_ms)
 			continue;
 		best = &chosen->items[i];
 		best_ms = gain_ms;
@@ -291,13 +282,12 @@ static const struct interruption *preview_better_find_gain(const struct forecast
 static const char *preview_better_other_node(const struct preview *preview, const struct plan *plan,
 					     const struct forecast_input *input)
 {
-	const struct other_node *others = preview->others.items;
-	for (size_t i = 0; i < preview->others.count; i++) {
+	VEC_FOREACH (const struct other_node, other, &preview->others) {
 		struct forecast_input there = *input;
 		struct forecast forecast = { 0 };
-		there.transitions = &others[i].transition;
+		there.transitions = &other->transition;
 		there.transition_count = 1;
-		if (!preview_better_reaches_node(input->cluster, plan->target, &others[i]))
+		if (!preview_better_reaches_node(input->cluster, plan->target, other))
 			continue;
 		forecast_compute(&there, preview->arena, &forecast);
 		const struct interruption *gain =
@@ -307,7 +297,7 @@ static const char *preview_better_other_node(const struct preview *preview, cons
 		const struct interruption *then = forecast_find(&forecast, gain->service);
 		char time[96];
 		return arena_printf(preview->arena, "move %s to %s: %s is then %s%s", plan->target,
-				    others[i].node, gain->service,
+				    other->node, gain->service,
 				    then == NULL   ? "not interrupted"
 				    : then->leader ? "without a leader "
 						   : "interrupted ",
@@ -325,7 +315,6 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 	bool works = node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
 		     node->pcmk->unclean != TRI_TRUE;
 	bool leaves = works && text_is_choice("standby|evacuate|fence", name);
-	preview->better_command = NULL;
 	preview->better = NULL;
 	if (preview->foreseen)
 		preview->better = leaves ? preview_better_switch_first(preview, input)

@@ -53,7 +53,7 @@ static void preview_foresee_warn_of_limits(struct preview *preview,
 			transition_work_name(a->work), a->resource,
 			(long long)(span.likely_ms + 500) / 1000, (long long)a->timeout_ms / 1000);
 		if (!text_is_among(preview->warnings.items, preview->warnings.count, text))
-			*(const char **)vec_push(&preview->warnings, sizeof(text)) = text;
+			VEC_PUSH(&preview->warnings, const char *, text);
 	}
 }
 
@@ -84,7 +84,7 @@ static void preview_foresee_return(struct preview *preview, const struct forecas
 			again.span.likely_ms -= first->span.likely_ms;
 			again.span.most_ms -= first->span.most_ms;
 		}
-		*(struct interruption *)vec_push(&preview->again, sizeof(again)) = again;
+		VEC_PUSH(&preview->again, struct interruption, again);
 	}
 }
 
@@ -147,11 +147,10 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 		if (item->lasts || !item->known || item->span.most_ms > limit_ms)
 			return error_set(err, "%s", interruption_words(item, text, sizeof(text)));
 	}
-	const struct preview_backend *backends = preview->backends.items;
-	for (size_t i = 0; i < preview->backends.count; i++) {
-		if (backends[i].left == 0)
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		if (backend->left == 0)
 			return error_set(err, "service %s has no server afterwards",
-					 backends[i].backend);
+					 backend->backend);
 	}
 	return (!preview->ends_quorum || error_set(err, "the cluster loses quorum")) &&
 	       (preview->unrecovered == 0 || error_set(err, "not everything is recovered"));
