@@ -15,7 +15,6 @@ void journal_note_last(struct plan *plan, const char *cluster)
 {
 	struct journal journal;
 	struct error err;
-	char took[32];
 	int64_t last_ms = 0;
 	const char *measured = NULL;
 	bool read = journal_read(&journal, cluster, &err);
@@ -27,8 +26,7 @@ void journal_note_last(struct plan *plan, const char *cluster)
 		measured = entry->measured;
 	}
 	if (last_ms > 0)
-		plan_note_add(plan, "it took %s the last time",
-			      clock_duration(last_ms, took, sizeof(took)));
+		plan_note_add(plan, "it took %s the last time", CLOCK_DURATION(last_ms));
 	if (measured != NULL)
 		plan_note_add(plan, "the last time %s", measured);
 	journal_done(&journal);
@@ -54,7 +52,7 @@ static bool journal_recall_has_node(const struct journal_entry *entry, const cha
 {
 	const char *blank = strchr(entry->command, ' ');
 	if (!journal_recall_has_several_nodes(entry))
-		return (entry->target != NULL && strcmp(entry->target, node) == 0) ||
+		return same_text(entry->target, node) ||
 		       (blank != NULL && strcmp(blank + 1, node) == 0);
 	return entry->input.target_count == 0 ||
 	       text_is_among(entry->input.targets, entry->input.target_count, node);
@@ -62,10 +60,8 @@ static bool journal_recall_has_node(const struct journal_entry *entry, const cha
 
 static void journal_recall_add_undo(const struct journal_entry *entry, struct vec *steps)
 {
-	for (size_t i = 0; i < entry->undo_count; i++) {
-		struct step *step = vec_push(steps, sizeof(*step));
-		*step = entry->undo[i];
-	}
+	for (size_t i = 0; i < entry->undo_count; i++)
+		VEC_PUSH(steps, struct step, entry->undo[i]);
 }
 
 /* Collects the undo steps of all evacuations since the node was last restored: a new evacuation may continue an
@@ -74,8 +70,7 @@ static void journal_recall_add_undo(const struct journal_entry *entry, struct ve
 static void journal_recall_evacuations(const struct journal *journal, const char *node,
 				       struct vec *steps)
 {
-	for (size_t i = 0; i < journal->entries.count; i++) {
-		const struct journal_entry *entry = journal_entry_at(journal, i);
+	VEC_FOREACH (const struct journal_entry, entry, &journal->entries) {
 		bool evacuated = journal_recall_is_command(entry, "evacuate");
 		bool restored =
 			journal_recall_is_command(entry, "restore") && entry->state == JOURNAL_DONE;
@@ -132,13 +127,11 @@ struct plan *journal_plan(const struct command_input *input, const char *cluster
 	bool read = journal_read(&journal, cluster, &ignored);
 	if (read && input->values[0] != NULL && input->target_count < 2)
 		journal_recall_evacuations(&journal, input->values[0], &steps);
-	if (read) {
-		/* The undo steps of earlier stops have the role that each resource had before. */
-		for (size_t i = 0; i < journal.entries.count; i++) {
-			const struct journal_entry *entry = journal_entry_at(&journal, i);
-			if (journal_recall_is_command(entry, "stop"))
-				journal_recall_add_undo(entry, &stops);
-		}
+	/* The undo steps of earlier stops have the role that each resource had before. */
+	for (size_t i = 0; read && i < journal.entries.count; i++) {
+		const struct journal_entry *entry = journal_entry_at(&journal, i);
+		if (journal_recall_is_command(entry, "stop"))
+			journal_recall_add_undo(entry, &stops);
 	}
 	if (read)
 		journal_recall_interrupted(&journal, &knowing);

@@ -112,7 +112,7 @@ bool look_is_running(const struct look *look)
 const char *look_text(const struct look *look, size_t *len)
 {
 	*len = look->text.len;
-	return look->text.data == NULL ? "" : look->text.data;
+	return text_or(look->text.data, "");
 }
 
 const char *look_trouble(const struct look *look)

@@ -30,19 +30,10 @@
 #include "model/tri.h"
 
 /* Writes to the journal. False with `err`; `*busy`: another process is writing, try again. */
-typedef bool (*journal_write_fn)(void *user, bool *busy, struct error *err);
+typedef bool (*journal_write_fn)(struct action_run *run, bool *busy, struct error *err);
 
 /* Called after the write; `err` is NULL if it worked. */
-typedef void (*journal_written_fn)(void *user, const struct error *err);
-
-struct journal_writer {
-	struct io *io;
-	void *user;
-	journal_write_fn write;
-	journal_written_fn written;
-	int64_t until_ms; /* monotonic */
-	struct timer timer;
-};
+typedef void (*journal_written_fn)(struct action_run *run, const struct error *err);
 
 struct action_run {
 	struct action_options options;
@@ -63,11 +54,13 @@ struct action_run {
 	bool stopping; /* before the next step */
 	bool simulation_acts; /* the simulation runs a step */
 
-	struct journal_writer writer;
 	enum journal_state state;
 	int held; /* descriptor that marks the journal entry as under way, or -1 */
 
-	journal_written_fn written; /* called after the journal is written */
+	journal_write_fn write; /* the write that is under way */
+	journal_written_fn written;
+	int64_t write_until_ms; /* monotonic */
+	struct timer write_timer;
 
 	struct vec learned; /* of struct condition: expected too, known only from finished steps */
 	struct vec missed; /* of const struct step *: failed, but the plan continued */
@@ -80,34 +73,6 @@ struct action_run {
 	struct bytes answer;
 	struct timer timer; /* for the next step, or this step's deadline */
 };
-
-/* While another process writes to the journal, writing is tried again from the loop: for how long, and how often. */
-#define WAIT_MS  5000
-#define AGAIN_MS 20
-
-static void run_try_write(void *data)
-{
-	struct journal_writer *writer = data;
-	struct error err;
-	bool busy = false;
-	bool ok = writer->write(writer->user, &busy, &err);
-	if (!ok && busy && clock_mono_ms() < writer->until_ms) {
-		timer_start(writer->io, &writer->timer, AGAIN_MS, run_try_write, writer);
-		return;
-	}
-	writer->written(writer->user, ok ? NULL : &err);
-}
-
-/* Calls `written` once: at once if no other process is writing, else from the loop. One write at a time; `written`
- * may start the next. */
-static void run_start_writer(struct journal_writer *writer, journal_write_fn write,
-			     journal_written_fn written)
-{
-	writer->write = write;
-	writer->written = written;
-	writer->until_ms = clock_mono_ms() + WAIT_MS;
-	run_try_write(writer);
-}
 
 static void run_set_timer(struct action_run *run, int64_t ms, void (*function)(void *))
 {
@@ -171,9 +136,8 @@ static struct journal_entry run_make_entry(struct action_run *run)
 	return entry;
 }
 
-static bool run_begin_entry(void *user, bool *busy, struct error *err)
+static bool run_begin_entry(struct action_run *run, bool *busy, struct error *err)
 {
-	struct action_run *run = user;
 	struct journal_entry entry = run_make_entry(run);
 	const struct journal_entry *of = run->options.continues;
 	run->held = journal_begin(run->options.cluster, &entry, of == NULL ? 0 : of->id,
@@ -182,16 +146,14 @@ static bool run_begin_entry(void *user, bool *busy, struct error *err)
 	return run->held != -1;
 }
 
-static bool run_update_entry(void *user, bool *busy, struct error *err)
+static bool run_update_entry(struct action_run *run, bool *busy, struct error *err)
 {
-	struct action_run *run = user;
 	const struct journal_entry entry = run_make_entry(run);
 	return journal_write(run->options.cluster, &entry, busy, err);
 }
 
-static bool run_withdraw_entry(void *user, bool *busy, struct error *err)
+static bool run_withdraw_entry(struct action_run *run, bool *busy, struct error *err)
 {
-	struct action_run *run = user;
 	if (run->options.continues == NULL)
 		return journal_forget(run->options.cluster, run->id, busy, err);
 	/* The interrupted action stays interrupted. */
@@ -204,12 +166,11 @@ static bool run_withdraw_entry(void *user, bool *busy, struct error *err)
 static const struct step *run_steps_left(const struct action_run *run, size_t *count)
 {
 	const struct plan *plan = run->options.plan;
-	const struct step *const *missed = run->missed.items;
 	struct step *left = arena_array(run->arena, plan->steps.count + 1, sizeof(*left));
 	*count = 0;
-	for (size_t i = 0; i < run->missed.count; i++) {
-		if (missed[i]->kind != STEP_WAIT)
-			left[(*count)++] = *missed[i];
+	VEC_FOREACH (const struct step *, missed, &run->missed) {
+		if ((*missed)->kind != STEP_WAIT)
+			left[(*count)++] = **missed;
 	}
 	for (size_t i = run->step; i < plan->steps.count; i++) {
 		if (plan_step(plan, i)->kind != STEP_WAIT)
@@ -218,32 +179,47 @@ static const struct step *run_steps_left(const struct action_run *run, size_t *c
 	return left;
 }
 
-static bool run_mark_undone(void *user, bool *busy, struct error *err)
+static bool run_mark_undone(struct action_run *run, bool *busy, struct error *err)
 {
-	struct action_run *run = user;
 	size_t count;
 	const struct step *left = run_steps_left(run, &count);
 	return journal_mark_undone(run->options.cluster, run->options.undo_of, left, count, busy,
 				   err);
 }
 
-static void run_entry_written(void *user, const struct error *err)
-{
-	struct action_run *run = user;
-	if (err != NULL || run->options.undo_of <= 0 || run->result.outcome == RUN_REFUSED)
-		run->written(run, err);
-	else
-		run_start_writer(&run->writer, run_mark_undone, run->written);
-}
+/* While another process writes to the journal, writing is tried again from the loop: for how long, and how often. */
+#define WAIT_MS  5000
+#define AGAIN_MS 20
 
+static void run_try_write(void *data);
+
+/* Calls `written` once: at once if no other process is writing, else from the loop. One write at a time; `written` may start the next. */
 static void run_write_journal(struct action_run *run, journal_write_fn write,
 			      journal_written_fn written)
 {
+	run->write = write;
 	run->written = written;
+	run->write_until_ms = clock_mono_ms() + WAIT_MS;
 	if (run->options.simulation != NULL)
 		written(run, NULL);
 	else
-		run_start_writer(&run->writer, write, run_entry_written);
+		run_try_write(run);
+}
+
+static void run_try_write(void *data)
+{
+	struct action_run *run = data;
+	struct error err;
+	bool busy = false;
+	bool ok = run->write(run, &busy, &err);
+	/* After its own entry, an undo updates the entry of the action that it takes back. */
+	bool undoes = run->options.undo_of > 0 && run->result.outcome != RUN_REFUSED;
+	if (!ok && busy && clock_mono_ms() < run->write_until_ms)
+		timer_start(run->options.io, &run->write_timer, AGAIN_MS, run_try_write, run);
+	else if (ok && undoes && run->write != run_mark_undone)
+		run_write_journal(run, run_mark_undone, run->written);
+	else
+		run->written(run, ok ? NULL : &err);
 }
 
 static void run_write_end(struct action_run *run, journal_written_fn written)
@@ -271,9 +247,8 @@ static void run_report_done(void *data)
 	run->options.done(run->options.user, &run->result);
 }
 
-static void run_end_written(void *user, const struct error *err)
+static void run_end_written(struct action_run *run, const struct error *err)
 {
-	struct action_run *run = user;
 	if (err != NULL)
 		run_report(run, "the journal was not written: %s", err->text);
 	run_set_timer(run, 0, run_report_done);
@@ -332,9 +307,8 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 
 static void run_next_step(void *data);
 
-static void run_step_written(void *user, const struct error *err)
+static void run_step_written(struct action_run *run, const struct error *err)
 {
-	struct action_run *run = user;
 	if (err != NULL)
 		run_report(run, "the journal was not written: %s", err->text);
 	run_set_timer(run, 0, run_next_step);
@@ -347,10 +321,8 @@ static void run_step_done(struct action_run *run)
 		run->acted_ms = clock_wall_ms();
 		run->acted_mono_ms = clock_mono_ms();
 	}
-	if (step->stay != NULL) {
-		struct condition *learned = vec_push(&run->learned, sizeof(*learned));
-		*learned = step->until;
-	}
+	if (step->stay != NULL)
+		VEC_PUSH(&run->learned, struct condition, step->until);
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
 	run->step++;
@@ -362,8 +334,7 @@ static void run_step_done(struct action_run *run)
 static void run_miss_step(struct action_run *run, enum action_outcome as, const char *why)
 {
 	const struct step *step = plan_step(run->options.plan, run->step);
-	const struct step **missed = vec_push(&run->missed, sizeof(*missed));
-	*missed = step;
+	VEC_PUSH(&run->missed, const struct step *, step);
 	run->missed_as = as;
 	bytes_printf(&run->missed_why, "%s%s: %s", run->missed_why.len == 0 ? "" : "; ", step->text,
 		     why);
@@ -385,13 +356,13 @@ static void run_step_failed(struct action_run *run, const char *why)
 		run_finish(run, RUN_FAILED, text);
 }
 
-#define LINES_SAID 200
+#define OUTPUT_LINES_MAX 200
 
-/* Reports the output of the tool, at most LINES_SAID lines. */
+/* Reports the output of the tool, at most OUTPUT_LINES_MAX lines. */
 static void run_report_output(struct action_run *run)
 {
 	const char *at = run->answer.len == 0 ? "" : run->answer.data;
-	for (size_t i = 0; *at != '\0' && i < LINES_SAID; i++) {
+	for (size_t i = 0; *at != '\0' && i < OUTPUT_LINES_MAX; i++) {
 		int len = (int)strcspn(at, "\n");
 		run_report(run, "%.*s", len, at);
 		at += at[len] == '\n' ? len + 1 : len;
@@ -538,9 +509,8 @@ static void run_verify(struct action_run *run)
 	}
 	for (size_t i = 0; i < o->expected_count; i++)
 		all[n++] = &o->expected[i];
-	const struct condition *learned = run->learned.items;
-	for (size_t i = 0; i < run->learned.count; i++)
-		all[n++] = &learned[i];
+	VEC_FOREACH (const struct condition, learned, &run->learned)
+		all[n++] = learned;
 	/* After a failed step the expected outcome cannot come. */
 	if (n == 0 || (run->missed.count > 0 && run->missed_as == RUN_FAILED)) {
 		run_finish(run, RUN_DONE, "");
@@ -581,35 +551,28 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 {
 	struct action_run *run = user;
 	const struct plan *plan = run->options.plan;
-	bool at_end = run->step >= plan->steps.count;
+	enum action_outcome outcome = verdict == VERIFY_DIFFERENT ? RUN_DIFFERENT : RUN_LATE;
 	verify_free(run->verification);
 	run->verification = NULL;
-	if (at_end) {
-		run_finish(run,
-			   verdict == VERIFY_HOLDS       ? RUN_DONE
-			   : verdict == VERIFY_DIFFERENT ? RUN_DIFFERENT
-							 : RUN_LATE,
-			   verdict == VERIFY_HOLDS ? "" : why);
+	if (run->step >= plan->steps.count) {
+		bool holds = verdict == VERIFY_HOLDS;
+		run_finish(run, holds ? RUN_DONE : outcome, holds ? "" : why);
 		return;
 	}
 	const struct step *step = plan_step(plan, run->step);
-	enum action_outcome outcome = verdict == VERIFY_DIFFERENT ? RUN_DIFFERENT : RUN_LATE;
 	const char *unproven = run_find_unproven(run, step);
 	if (unproven != NULL) {
 		run_finish(run, RUN_DIFFERENT, unproven);
-		return;
-	}
-	if (verdict != VERIFY_HOLDS && !step->go_on) {
+	} else if (verdict == VERIFY_HOLDS) {
+		run_step_done(run);
+	} else if (!step->go_on) {
 		run_finish(run, outcome, why);
-		return;
-	}
-	if (verdict != VERIFY_HOLDS && step->needed) {
+	} else if (step->needed) {
 		run_miss_step(run, outcome, why);
-		return;
-	}
-	if (verdict != VERIFY_HOLDS)
+	} else {
 		run_report(run, "holter has stopped waiting: %s", why);
-	run_step_done(run);
+		run_step_done(run);
+	}
 }
 
 static void run_stop_here(struct action_run *run)
@@ -645,7 +608,7 @@ static void run_stay_tested(void *user, const char *why)
 		run_act(run, step);
 		return;
 	}
-	run->kept = arena_printf(run->arena, "%s%s%s: %s", run->kept == NULL ? "" : run->kept,
+	run->kept = arena_printf(run->arena, "%s%s%s: %s", text_or(run->kept, ""),
 				 run->kept == NULL ? "" : "; ", step->kept, why);
 	run_report(run, "%s: %s", step->kept, why);
 	run->step++;
@@ -691,9 +654,8 @@ static void run_next_step(void *data)
 	}
 }
 
-static void run_begin_written(void *user, const struct error *err)
+static void run_begin_written(struct action_run *run, const struct error *err)
 {
-	struct action_run *run = user;
 	if (err != NULL)
 		run_finish(run, RUN_REFUSED, err->text);
 	else
@@ -721,7 +683,6 @@ struct action_run *action_run_new(const struct action_options *options)
 	run->acted_ms = run->id;
 	run->acted_mono_ms = run->begun_ms;
 	run->held = -1;
-	run->writer = (struct journal_writer){ .io = options->io, .user = run };
 	run_set_timer(run, 0, run_start);
 	return run;
 }
@@ -769,9 +730,8 @@ bool action_run_has_kept(const struct action_run *run, const struct step *step)
 
 bool action_run_has_missed(const struct action_run *run, const struct step *step)
 {
-	const struct step *const *missed = run->missed.items;
-	for (size_t i = 0; i < run->missed.count; i++) {
-		if (missed[i] == step)
+	VEC_FOREACH (const struct step *, missed, &run->missed) {
+		if (*missed == step)
 			return true;
 	}
 	return false;
@@ -790,7 +750,7 @@ void action_run_free(struct action_run *run)
 	verify_free(run->verification);
 	would_move_free(run->would_move);
 	io_cancel(run->job);
-	timer_stop(&run->writer.timer); /* drops an unfinished write */
+	timer_stop(&run->write_timer); /* drops an unfinished write */
 	run_release_entry(run);
 	vec_done(&run->learned);
 	vec_done(&run->missed);

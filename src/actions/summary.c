@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "commands/plan.h"
 #include "interruption/forecast.h"
 #include "sandbox/preview.h"
@@ -42,19 +43,17 @@ static void summary_count_part(struct parts *parts, const struct plan *plan, siz
 /* Counts the addresses that stop, or those that move. */
 static size_t summary_count_addresses(const struct preview *preview, bool stop)
 {
-	const struct preview_address *items = preview->addresses.items;
 	size_t count = 0;
-	for (size_t i = 0; i < preview->addresses.count; i++)
-		count += (items[i].to == NULL) == stop;
+	VEC_FOREACH (const struct preview_address, address, &preview->addresses)
+		count += (address->to == NULL) == stop;
 	return count;
 }
 
 static size_t summary_count_stops(const struct preview *preview, bool meant)
 {
-	const struct preview_stop *items = preview->stopped.items;
 	size_t count = 0;
-	for (size_t i = 0; i < preview->stopped.count; i++)
-		count += items[i].meant == meant;
+	VEC_FOREACH (const struct preview_stop, stop, &preview->stopped)
+		count += stop->meant == meant;
 	return count;
 }
 
@@ -71,11 +70,10 @@ static size_t summary_count_cut(const struct plan *plan)
 static void summary_find_outage(const struct plan *plan, const struct preview *preview,
 				struct parts *parts)
 {
-	const struct preview_backend *backends = preview->backends.items;
 	size_t services = 0;
 	size_t frontends = 0;
-	for (size_t i = 0; i < preview->backends.count; i++)
-		services += backends[i].left == 0;
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)
+		services += backend->left == 0;
 	for (size_t i = 0; i < plan->steps.count; i++)
 		frontends += plan_step(plan, i)->closes;
 	size_t addresses = summary_count_addresses(preview, true);
@@ -251,15 +249,14 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 		parts.items[parts.count++] = summary_calm(plan, preview);
 	if (!meant && !pauses)
 		*severity = SEVERITY_OK;
-	return arena_printf(plan->arena, "%s: %s%s%s%s",
-			    plan->supposed ? "Survived"
-			    : meant        ? "As requested"
-			    : pauses       ? "Short outage"
-					   : "No outage",
-			    interruptions == NULL ? "" : interruptions,
-			    interruptions == NULL || parts.count == 0 ? "" : "; ",
-			    summary_join_parts(&parts, plan->arena),
-			    preview->is_last
-				    ? "; if one more node is then lost, the cluster loses quorum"
-				    : "");
+	return arena_printf(
+		plan->arena, "%s: %s%s%s%s",
+		plan->supposed ? "Survived"
+		: meant        ? "As requested"
+		: pauses       ? "Short outage"
+			       : "No outage",
+		text_or(interruptions, ""), interruptions == NULL || parts.count == 0 ? "" : "; ",
+		summary_join_parts(&parts, plan->arena),
+		preview->is_last ? "; if one more node is then lost, the cluster loses quorum"
+				 : "");
 }

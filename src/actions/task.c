@@ -12,7 +12,6 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "collectors/source.h"
 #include "commands/back.h"
 #include "engine/engine.h"
 #include "interruption/measured.h"
@@ -227,13 +226,12 @@ static struct baseline *task_take_baseline(struct task *task)
 
 static void task_start_preview(struct task *task, enum task_stage stage)
 {
-	static const struct source none = { .kind = SOURCE_OFF, .name = "pacemaker" };
 	const struct source *source = engine_source(task->options.engine, SECTION_PACEMAKER, NULL);
 	task_set_stage(task, stage);
-	struct preview_job *job = preview_start_on(
-		task_take_baseline(task), task->options.io, source == NULL ? &none : source,
-		engine_recording(task->options.engine), task->plan,
-		engine_cluster(task->options.engine), task_previewed, task);
+	struct preview_job *job =
+		preview_start_on(task_take_baseline(task), task->options.io, source,
+				 engine_recording(task->options.engine), task->plan,
+				 engine_cluster(task->options.engine), task_previewed, task);
 	/* NULL: the preview has ended inside the call. */
 	if (job != NULL)
 		task->job = job;
@@ -265,13 +263,10 @@ static bool task_plan_again(struct task *task, struct error *err)
 bool task_confirm(struct task *task, struct error *err)
 {
 	/* Keeps the lines that the person confirms, to show differences later. */
-	const struct action_line *lines = task->lines.items;
 	task->confirmed.count = 0;
-	for (size_t i = 0; i < task->lines.count; i++) {
-		struct action_line *line = vec_push(&task->confirmed, sizeof(*line));
-		*line = (struct action_line){ .severity = lines[i].severity,
-					      .text = arena_strdup(task->arena, lines[i].text) };
-	}
+	VEC_FOREACH (const struct action_line, line, &task->lines)
+		VEC_ADD(&task->confirmed, struct action_line, .severity = line->severity,
+			.text = arena_strdup(task->arena, line->text));
 	/* The CIB may have changed since the preview. */
 	if (!task_plan_again(task, err))
 		return false;

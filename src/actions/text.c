@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "actions/run.h"
 #include "actions/summary.h"
@@ -12,6 +13,8 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "commands/back.h"
 #include "commands/command.h"
@@ -24,20 +27,14 @@
 /* This many similar steps or more share one line. */
 #define FOLD_FROM 3
 
-static void text_add(const struct plan *plan, struct vec *lines, enum severity severity,
-		     const char *fmt, ...) PRINTF_LIKE(4, 5);
-
-static void text_add(const struct plan *plan, struct vec *lines, enum severity severity,
-		     const char *fmt, ...)
+static PRINTF_LIKE(4, 5) void text_add(const struct plan *plan, struct vec *lines,
+				       enum severity severity, const char *fmt, ...)
 {
 	char text[LINE_SIZE];
 	char clean[LINE_SIZE * 3];
 	TEXT_FORMAT(text, fmt);
-	struct action_line *line = vec_push(lines, sizeof(*line));
-	*line = (struct action_line){
-		.severity = severity,
-		.text = arena_strdup(plan->arena, text_clean(text, clean, sizeof(clean))),
-	};
+	VEC_ADD(lines, struct action_line, .severity = severity,
+		.text = arena_strdup(plan->arena, text_clean(text, clean, sizeof(clean))));
 }
 
 static void text_add_step(const struct plan *plan, size_t i, struct vec *lines)
@@ -60,8 +57,7 @@ static size_t text_count_alike(const struct plan *plan, size_t first)
 {
 	const char *many = plan_step(plan, first)->many;
 	size_t end = first + 1;
-	while (many != NULL && end < plan->steps.count && plan_step(plan, end)->many != NULL &&
-	       strcmp(plan_step(plan, end)->many, many) == 0)
+	while (end < plan->steps.count && same_text(plan_step(plan, end)->many, many))
 		end++;
 	return end - first < FOLD_FROM ? 1 : end - first;
 }
@@ -111,12 +107,12 @@ static void text_crowd_add(struct crowd *crowd, const char *name)
 		bytes_printf(&crowd->names, "%s%s", crowd->count > 1 ? ", " : "", name);
 }
 
-static void text_crowd_add_line(struct crowd *crowd, const struct plan *plan, const char *said,
+static void text_crowd_add_line(struct crowd *crowd, const struct plan *plan, const char *verb,
 				struct vec *lines)
 {
 	if (crowd->count > NAMED)
 		bytes_printf(&crowd->names, " and %zu more", crowd->count - NAMED);
-	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", crowd->count, said, crowd->names.data);
+	text_add(plan, lines, SEVERITY_INFO, "  %zu %s: %s", crowd->count, verb, crowd->names.data);
 	bytes_done(&crowd->names);
 	*crowd = (struct crowd){ 0 };
 }
@@ -205,10 +201,9 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 			     struct vec *lines, struct vec *single)
 {
 	unsigned phase = 0;
-	const struct preview_fencing *fencing = preview->fencing.items;
 	text_add(plan, lines, SEVERITY_UNKNOWN, "Effects, computed by Pacemaker's scheduler");
-	for (size_t i = 0; i < preview->fencing.count; i++)
-		text_add_fencing(plan, preview, &fencing[i], lines);
+	VEC_FOREACH (const struct preview_fencing, fencing, &preview->fencing)
+		text_add_fencing(plan, preview, fencing, lines);
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		if (preview_change_at(preview, i)->phase != phase)
 			text_add(plan, lines, SEVERITY_INFO, "  then");
@@ -227,19 +222,17 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 static void text_add_addresses(const struct plan *plan, const struct preview *preview, bool stop,
 			       struct vec *lines, struct vec *single)
 {
-	const struct preview_address *items = preview->addresses.items;
 	struct crowd crowd = { 0 };
-	for (size_t i = 0; i < preview->addresses.count; i++) {
-		if ((items[i].to == NULL) == stop)
-			text_crowd_add(&crowd, items[i].address);
+	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
+		if ((a->to == NULL) == stop)
+			text_crowd_add(&crowd, a->address);
 	}
 	bool many = crowd.count >= FOLD_FROM;
-	for (size_t i = 0; i < preview->addresses.count; i++) {
-		if ((items[i].to == NULL) == stop)
+	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
+		if ((a->to == NULL) == stop)
 			text_add(plan, many ? single : lines, SEVERITY_INFO,
-				 "  address %s: from %s to %s", items[i].address,
-				 items[i].from == NULL ? "nowhere" : items[i].from,
-				 items[i].to == NULL ? "nowhere" : items[i].to);
+				 "  address %s: from %s to %s", a->address,
+				 text_or(a->from, "nowhere"), text_or(a->to, "nowhere"));
 	}
 	if (many)
 		text_crowd_add_line(&crowd, plan, stop ? "addresses stop" : "addresses move",
@@ -278,14 +271,13 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 static void text_add_traffic(const struct plan *plan, const struct preview *preview,
 			     struct vec *lines, struct vec *single)
 {
-	const struct preview_balancer *balancers = preview->balancers.items;
 	if (preview->backends.count + preview->addresses.count + preview->balancers.count > 0)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Effects on traffic");
 	text_add_addresses(plan, preview, true, lines, single);
 	text_add_addresses(plan, preview, false, lines, single);
-	for (size_t i = 0; i < preview->balancers.count; i++)
+	VEC_FOREACH (const struct preview_balancer, balancer, &preview->balancers)
 		text_add(plan, lines, SEVERITY_INFO,
-			 "  HAProxy on %s stops, with all its frontends", balancers[i].node);
+			 "  HAProxy on %s stops, with all its frontends", balancer->node);
 	for (size_t i = 0; i < preview->backends.count; i++)
 		text_add_backend(plan, preview, i, lines, single);
 }
@@ -322,13 +314,11 @@ static void text_add_undo(const struct plan *plan, struct vec *lines)
 
 char *action_age_text(const struct plan *plan, int64_t now_ms, char *out, size_t size)
 {
-	char age[32];
 	char name[256];
 	out[0] = '\0';
 	if (plan->data_ms >= 0)
 		snprintf(out, size, "Based on data that is at most %s old (%s)",
-			 clock_duration(now_ms > plan->data_ms ? now_ms - plan->data_ms : 0, age,
-					sizeof(age)),
+			 CLOCK_DURATION(MAX(now_ms - plan->data_ms, 0)),
 			 text_clean(plan->data_of, name, sizeof(name)));
 	return out;
 }
@@ -386,8 +376,7 @@ enum risk action_risk(const struct plan *plan, const struct preview *preview)
 
 const char *action_sentence(const struct plan *plan)
 {
-	const char *own = plan->command == NULL ? NULL : plan->command->sentence;
-	return own == NULL ? "data may be lost" : own;
+	return text_or(plan->command == NULL ? NULL : plan->command->sentence, "data may be lost");
 }
 
 /* The longest interruptions have a line each, the others share one. */
@@ -459,15 +448,12 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 static void text_add_missing(const struct plan *plan, const struct vec *of, const struct vec *in,
 			     const char *word, struct vec *lines)
 {
-	const struct action_line *items = of->items;
 	const struct action_line *others = in->items;
-	for (size_t i = 0; i < of->count; i++) {
-		size_t k = 0;
-		while (k < in->count && strcmp(items[i].text, others[k].text) != 0)
-			k++;
-		if (k == in->count && items[i].severity != SEVERITY_UNKNOWN)
+	VEC_FOREACH (const struct action_line, line, of) {
+		if (line->severity != SEVERITY_UNKNOWN &&
+		    FIND_BY(others, in->count, text, line->text) == NULL)
 			text_add(plan, lines, SEVERITY_WARNING, "  %s: %s", word,
-				 items[i].text + strspn(items[i].text, " "));
+				 line->text + strspn(line->text, " "));
 	}
 }
 
@@ -501,9 +487,8 @@ static void text_add_rest(const struct plan *plan, const struct preview *preview
 		text_add_traffic(plan, preview, lines, &single);
 	if (single.count > 0)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "One by one");
-	const struct action_line *items = single.items;
-	for (size_t i = 0; i < single.count; i++)
-		VEC_PUSH(lines, struct action_line, items[i]);
+	VEC_FOREACH (const struct action_line, line, &single)
+		VEC_PUSH(lines, struct action_line, *line);
 	vec_done(&single);
 	if (!plan->supposed)
 		text_add_folded(plan, lines);

@@ -4,7 +4,6 @@
 #include "actions/verify.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/clock.h"
 #include "base/error.h"
@@ -31,20 +30,10 @@ struct would_move {
 	int64_t settled_ms; /* when the cluster had first settled; -1: not yet */
 };
 
-static void would_move_end(struct would_move *would_move, const char *why)
-{
-	char text[sizeof(struct error)];
-	if (why != NULL)
-		snprintf(text, sizeof(text), "%s", why);
-	/* `done` may free `staying`. */
-	would_move->options.done(would_move->options.user, why == NULL ? NULL : text);
-}
-
 static bool would_move_is_one_of(const char *const *ids, const char *id)
 {
-	size_t len = id == NULL ? 0 : name_base_len(id);
 	for (size_t i = 0; id != NULL && ids[i] != NULL; i++) {
-		if (strlen(ids[i]) == len && memcmp(ids[i], id, len) == 0)
+		if (name_is_of(id, ids[i]))
 			return true;
 	}
 	return false;
@@ -116,7 +105,7 @@ static void would_move_tried(void *user, struct preview *preview)
 	else
 		err.text[0] = '\0';
 	preview_free(preview);
-	would_move_end(would_move, err.text[0] == '\0' ? NULL : err.text);
+	would_move->options.done(would_move->options.user, err.text[0] == '\0' ? NULL : err.text);
 }
 
 static void would_move_try_again(void *data)
@@ -126,7 +115,7 @@ static void would_move_try_again(void *data)
 	const struct cluster *cluster = engine_cluster(o->engine);
 	const struct source *source = engine_source(o->engine, SECTION_PACEMAKER, NULL);
 	if (cluster == NULL || source == NULL) {
-		would_move_end(would_move, "the cluster cannot be read");
+		o->done(o->user, "the cluster cannot be read");
 		return;
 	}
 	if (would_move_is_under_way(would_move, cluster) &&
@@ -137,7 +126,7 @@ static void would_move_try_again(void *data)
 	}
 	struct preview_job *job = preview_start(o->io, source, NULL, would_move->plan, cluster,
 						would_move_tried, would_move);
-	/* If the preview has ended inside the call, `staying` may be freed. */
+	/* If the preview has ended inside the call, `would_move` may be freed. */
 	if (job != NULL)
 		would_move->job = job;
 }
