@@ -58,12 +58,12 @@ static const char *const *checkup_monitor(const struct cib_resource *device, str
 {
 	const char *const first[] = { "sh",       "-c",         DEVICE_SCRIPT, "holter",
 				      device->id, device->type, "monitor" };
-	size_t count = sizeof(first) / sizeof(first[0]);
+	size_t count = ARRAY_SIZE(first);
 	const char **argv = arena_array(arena, count + device->parameters.count + 1, sizeof(*argv));
 	const char *action = cib_value(&device->parameters, "pcmk_monitor_action");
 	for (size_t i = 0; i < count; i++)
 		argv[i] = arena_strdup(arena, first[i]);
-	if (action != NULL && (strcmp(action, "status") == 0 || strcmp(action, "list") == 0))
+	if (text_is_choice("status|list", action))
 		argv[count - 1] = arena_strdup(arena, action);
 	for (size_t i = 0; i < device->parameters.count; i++) {
 		const char *name = device->parameters.items[i].name;
@@ -104,15 +104,14 @@ static bool checkup_read_choice(const struct cluster *cluster, const char *const
 	for (size_t i = 0; i < count; i++) {
 		const char *node = lookup_node_name(cluster, words[i]);
 		const char *resource = lookup_resource_name(cluster, words[i]);
-		size_t index;
 		if (cluster_node_find(cluster, node) != NULL) {
-			*(const char **)vec_push(&choice->nodes, sizeof(node)) = node;
-		} else if ((index = lookup_resource(cluster, resource, err)) != CLUSTER_NONE) {
-			*(size_t *)vec_push(&choice->resources, sizeof(index)) =
-				lookup_whole(cluster, index);
-		} else {
-			return false;
+			VEC_PUSH(&choice->nodes, const char *, node);
+			continue;
 		}
+		size_t index = lookup_resource(cluster, resource, err);
+		if (index == CLUSTER_NONE)
+			return false;
+		VEC_PUSH(&choice->resources, size_t, lookup_whole(cluster, index));
 	}
 	return true;
 }
@@ -120,9 +119,8 @@ static bool checkup_read_choice(const struct cluster *cluster, const char *const
 static bool checkup_is_chosen_resource(const struct cluster *cluster, const struct choice *choice,
 				       const char *id)
 {
-	const size_t *wholes = choice->resources.items;
-	for (size_t i = 0; i < choice->resources.count; i++) {
-		if (lookup_is_within(cluster, id, cluster->resources[wholes[i]].pcmk->id))
+	VEC_FOREACH (const size_t, whole, &choice->resources) {
+		if (lookup_is_within(cluster, id, cluster->resources[*whole].pcmk->id))
 			return true;
 	}
 	return choice->resources.count == 0;
@@ -134,8 +132,7 @@ static void checkup_add_node(const struct cluster *cluster, size_t node,
 	const struct cib *cib = cluster->cib;
 	const char *name = arena_strdup(arena, cluster->nodes[node].name);
 	if (cluster->nodes[node].pcmk->online != TRI_TRUE) {
-		struct checkup_test *test = vec_add(out, sizeof(*test));
-		*test = (struct checkup_test){ .node = name, .why = "is not online" };
+		VEC_ADD(out, struct checkup_test, .node = name, .why = "is not online");
 		return;
 	}
 	for (size_t i = 0; i < cib->resource_count; i++) {
@@ -148,11 +145,9 @@ static void checkup_add_node(const struct cluster *cluster, size_t node,
 		    !checkup_may_run(cluster, index, node) ||
 		    (argv = checkup_command(r, arena)) == NULL)
 			continue;
-		struct checkup_test *test = vec_add(out, sizeof(*test));
-		*test = (struct checkup_test){ .node = name,
-					       .resource = arena_strdup(arena, r->id),
-					       .agent = arena_strdup(arena, r->agent),
-					       .argv = argv };
+		VEC_ADD(out, struct checkup_test, .node = name,
+			.resource = arena_strdup(arena, r->id),
+			.agent = arena_strdup(arena, r->agent), .argv = argv);
 	}
 }
 
@@ -179,27 +174,18 @@ bool checkup_list(const struct cluster *cluster, const char *const *words, size_
 
 /* The output of the agents. */
 
-/* Returns the rest of the line after a word; NULL if the text does not have the word. */
-static const char *checkup_rest_of_line(const char *text, size_t len, const char *word,
-					size_t *found)
-{
-	const char *at = len == 0 ? NULL : memmem(text, len, word, strlen(word));
-	if (at == NULL)
-		return NULL;
-	at += strlen(word);
-	const char *end = memchr(at, '\n', len - (size_t)(at - text));
-	*found = end == NULL ? len - (size_t)(at - text) : (size_t)(end - at);
-	return at;
-}
-
 char *checkup_words(const char *text, size_t len, char *out, size_t size)
 {
 	static const char *const signs[] = { "ocf-exit-reason:", "ERROR: " };
-	size_t found;
-	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
-		const char *at = checkup_rest_of_line(text, len, signs[i], &found);
-		if (at != NULL && found > 0)
-			return text_one_line(at, found, out, size);
+	for (size_t i = 0; i < ARRAY_SIZE(signs); i++) {
+		const char *at = len == 0 ? NULL : memmem(text, len, signs[i], strlen(signs[i]));
+		if (at == NULL)
+			continue;
+		at += strlen(signs[i]);
+		const char *newline = memchr(at, '\n', len - (size_t)(at - text));
+		const char *end = newline == NULL ? text + len : newline;
+		if (end > at)
+			return text_one_line(at, (size_t)(end - at), out, size);
 	}
 	return text_one_line(text, len, out, size);
 }
@@ -263,13 +249,13 @@ static void checkup_on_done(void *user, const struct outcome *outcome)
 						   .why = err.text };
 		options->tested(options->user, &none, TRI_UNKNOWN, err.text);
 		lane->next = lane->end;
-		checkup_next(lane);
-		return;
+	} else {
+		checkup_words(lane->answer.data, lane->answer.len, words, sizeof(words));
+		bool has_words = outcome->transport == TRANSPORT_OK && words[0] != '\0';
+		checkup_report(lane, checkup_judge(lane, outcome, ok),
+			       has_words ? words : err.text);
+		lane->next++;
 	}
-	checkup_words(lane->answer.data, lane->answer.len, words, sizeof(words));
-	bool told = outcome->transport == TRANSPORT_OK && words[0] != '\0';
-	checkup_report(lane, checkup_judge(lane, outcome, ok), told ? words : err.text);
-	lane->next++;
 	checkup_next(lane);
 }
 
@@ -294,8 +280,7 @@ static bool checkup_begin(struct lane *lane, struct error *err)
 		.argv = strcmp(test->argv[0], "sh") == 0
 				? test->argv
 				: ask_with_rights(source, test->argv, c->arena),
-		.host = hosts_of_node(engine_source(c->options.engine, SECTION_PACEMAKER, NULL),
-				      test->node),
+		.host = hosts_of_node(source, test->node),
 		.timeout_ms = TIMEOUT_MS,
 		.max_bytes = ANSWER_MAX,
 		.answer = &lane->answer,

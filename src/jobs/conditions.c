@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "commands/balancers.h"
 #include "commands/condition.h"
@@ -27,10 +28,8 @@
 #define deny(out, ...)  conditions_set(out, TRI_FALSE, __VA_ARGS__)
 #define doubt(out, ...) conditions_set(out, TRI_UNKNOWN, __VA_ARGS__)
 
-static void conditions_set(struct job_verdict *out, int8_t holds, const char *fmt, ...)
-	PRINTF_LIKE(3, 4);
-
-static void conditions_set(struct job_verdict *out, int8_t holds, const char *fmt, ...)
+static PRINTF_LIKE(3, 4) void conditions_set(struct job_verdict *out, int8_t holds, const char *fmt,
+					     ...)
 {
 	TEXT_FORMAT(out->why, fmt);
 	out->holds = holds;
@@ -61,14 +60,11 @@ JUDGE(conditions_judge_idle)
 JUDGE(conditions_judge_no_failures)
 {
 	const struct pacemaker *p = view->cluster->pacemaker;
-	for (size_t i = 0; i < p->failure_count; i++) {
-		const struct pcmk_failure *f = &p->failures[i];
+	const struct pcmk_failure *f = p->failures;
+	if (p->failure_count > 0)
 		deny(out, "%s of %s failed on %s; when its cause is gone: holter do cleanup %s",
-		     f->task == NULL ? "an operation" : f->task,
-		     f->resource == NULL ? "a resource" : f->resource,
-		     f->node == NULL ? "a node" : f->node, f->resource == NULL ? "" : f->resource);
-		return;
-	}
+		     text_or(f->task, "an operation"), text_or(f->resource, "a resource"),
+		     text_or(f->node, "a node"), text_or(f->resource, ""));
 }
 
 JUDGE(conditions_judge_quorum)
@@ -87,6 +83,14 @@ JUDGE(conditions_judge_quorum_without)
 		deny(out, "without %s the cluster has no quorum", subject);
 }
 
+/* Returns why a node cannot take resources, "is unclean"; NULL: it can. */
+static const char *conditions_hindrance(const struct cluster_node *node)
+{
+	if (node->pcmk->unclean == TRI_TRUE)
+		return "is unclean";
+	return node->pcmk->pending == TRI_TRUE ? "is still joining" : lookup_hindrance(node);
+}
+
 JUDGE(conditions_judge_others_well)
 {
 	const struct cluster *c = view->cluster;
@@ -94,10 +98,7 @@ JUDGE(conditions_judge_others_well)
 		const struct cluster_node *other = &c->nodes[i];
 		if (other == node || other->pcmk == NULL || other->pcmk->type != PCMK_NODE_MEMBER)
 			continue;
-		const char *hindrance = other->pcmk->unclean == TRI_TRUE ? "is unclean"
-					: other->pcmk->pending == TRI_TRUE
-						? "is still joining"
-						: lookup_hindrance(other);
+		const char *hindrance = conditions_hindrance(other);
 		if (hindrance != NULL) {
 			deny(out, "%s %s", other->name, hindrance);
 			return;
@@ -141,7 +142,7 @@ JUDGE(conditions_judge_copies_elsewhere)
 		bool leads = on->role == APPLICATION_PRIMARY;
 		if (!conditions_has_other_copy(a, subject) || (leads && a->takeover == TAKEOVER_NO))
 			deny(out, "no other node has a copy of %s that could take over%s%s",
-			     a->title, a->why == NULL ? "" : ": ", a->why == NULL ? "" : a->why);
+			     a->title, a->why == NULL ? "" : ": ", text_or(a->why, ""));
 		else if (leads && a->takeover == TAKEOVER_UNKNOWN)
 			doubt(out, "it is not known whether another copy of %s could take over",
 			      a->title);
@@ -221,9 +222,7 @@ JUDGE(conditions_judge_served)
 
 JUDGE(conditions_judge_active)
 {
-	const char *hindrance = node->pcmk->unclean == TRI_TRUE   ? "is unclean"
-				: node->pcmk->pending == TRI_TRUE ? "is still joining"
-								  : lookup_hindrance(node);
+	const char *hindrance = conditions_hindrance(node);
 	if (hindrance != NULL)
 		deny(out, "%s %s", subject, hindrance);
 }
@@ -237,15 +236,14 @@ JUDGE(conditions_judge_online)
 static bool conditions_deny_fenced(const struct job_view *view, const char *node,
 				   struct job_verdict *out)
 {
-	char time[64];
 	const struct pacemaker *p = view->cluster->pacemaker;
 	for (size_t i = 0; view->since_ms >= 0 && i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (f->target == NULL || strcmp(f->target, node) != 0 ||
-		    !pcmk_fencing_is(f, "success") || f->completed.ms <= view->since_ms)
+		if (!same_text(f->target, node) || !pcmk_fencing_is(f, "success") ||
+		    f->completed.ms <= view->since_ms)
 			continue;
 		deny(out, "%s was fenced at %s: it did not leave the cluster cleanly", node,
-		     clock_local(f->completed.ms, CLOCK_TIME, time, sizeof(time)));
+		     CLOCK_LOCAL(f->completed.ms, CLOCK_TIME));
 		out->hopeless = true;
 		return true;
 	}
@@ -261,7 +259,7 @@ JUDGE(conditions_judge_rebooted)
 		return;
 	if (before != NULL && view->boot == NULL)
 		deny(out, "%s does not answer over ssh yet", subject);
-	else if (before != NULL && strcmp(before, view->boot) == 0)
+	else if (same_text(before, view->boot))
 		deny(out, "%s has not been rebooted yet", subject);
 	else if (before == NULL && job_value(view->values, "gone") == NULL)
 		deny(out, online ? "%s has not left the cluster yet" : "%s is away", subject);
@@ -290,7 +288,7 @@ JUDGE(conditions_judge_copies_in_sync)
 			      a->title, subject);
 		else
 			deny(out, "the copy of %s on %s is not in sync%s%s", a->title, subject,
-			     on->note == NULL ? "" : ": ", on->note == NULL ? "" : on->note);
+			     on->note == NULL ? "" : ": ", text_or(on->note, ""));
 		out->hopeless = on->needs_person;
 	}
 }
@@ -315,22 +313,27 @@ JUDGE(conditions_judge_instances_run)
 	}
 }
 
+static bool conditions_is_not_up(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct condition up = { .kind = CONDITION_SERVER,
+				      .name = server->row->name,
+				      .place = server->row->proxy,
+				      .instance = server->instance,
+				      .state = HAP_STATE_UP,
+				      .wanted = true };
+	return condition_judge(c, &up) == TRI_FALSE;
+}
+
 JUDGE(conditions_judge_servers_up)
 {
 	const struct cluster *c = view->cluster;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];
-		const struct condition up = { .kind = CONDITION_SERVER,
-					      .name = proxy->row->name,
-					      .place = proxy->row->proxy,
-					      .instance = proxy->instance,
-					      .state = HAP_STATE_UP,
-					      .wanted = true };
 		/* Skip servers that a person disabled, and those whose resource may run on another node. */
 		if (proxy->row->state == HAP_STATE_MAINT || proxy->row->state == HAP_STATE_DRAIN ||
 		    (proxy->service > 0 && conditions_moves(c, &c->services[proxy->service - 1])))
 			continue;
-		if (condition_judge(c, &up) == TRI_FALSE) {
+		if (conditions_is_not_up(c, proxy)) {
 			deny(out, "server %s/%s is not up in %s", proxy->row->proxy,
 			     proxy->row->name, proxy->instance);
 			return;
@@ -354,10 +357,9 @@ JUDGE(conditions_judge_well)
 		const struct pcmk_failure *f = &p->failures[i];
 		if (f->last_change.ms <= view->since_ms)
 			continue;
-		deny(out, "%s of %s failed on %s%s%s", f->task == NULL ? "an operation" : f->task,
-		     f->resource == NULL ? "a resource" : f->resource,
-		     f->node == NULL ? "a node" : f->node, f->exit_reason == NULL ? "" : ": ",
-		     f->exit_reason == NULL ? "" : f->exit_reason);
+		deny(out, "%s of %s failed on %s%s%s", text_or(f->task, "an operation"),
+		     text_or(f->resource, "a resource"), text_or(f->node, "a node"),
+		     f->exit_reason == NULL ? "" : ": ", text_or(f->exit_reason, ""));
 		out->hopeless = true;
 		return;
 	}
@@ -436,16 +438,9 @@ JUDGE(conditions_judge_serves)
 	struct error err;
 	if (!lookup_rows(c, HAP_SERVER, subject, &rows, &err))
 		doubt(out, "%s", err.text);
-	for (size_t i = 0; i < rows.count; i++) {
-		const size_t *indices = rows.items;
-		const struct cluster_proxy *proxy = &c->proxies[indices[i]];
-		const struct condition up = { .kind = CONDITION_SERVER,
-					      .name = proxy->row->name,
-					      .place = proxy->row->proxy,
-					      .instance = proxy->instance,
-					      .state = HAP_STATE_UP,
-					      .wanted = true };
-		if (condition_judge(c, &up) == TRI_FALSE)
+	VEC_FOREACH (const size_t, index, &rows) {
+		const struct cluster_proxy *proxy = &c->proxies[*index];
+		if (conditions_is_not_up(c, proxy))
 			deny(out, "%s is not up in %s", subject, proxy->instance);
 	}
 	vec_done(&rows);
@@ -545,7 +540,7 @@ struct written {
  * unknown. */
 static const char *conditions_read_next(const char *at, struct written *out)
 {
-	at += strspn(at, "; ");
+	at = at == NULL ? "" : at + strspn(at, "; ");
 	size_t len = strcspn(at, ";");
 	if (*at == '\0')
 		return NULL;
@@ -612,8 +607,7 @@ struct job_verdict job_conditions_judge(const struct job_view *view, const char 
 {
 	struct job_verdict verdict = { .holds = TRI_TRUE };
 	struct written written;
-	for (const char *at = text;
-	     at != NULL && (at = conditions_read_next(at, &written)) != NULL;) {
+	while ((text = conditions_read_next(text, &written)) != NULL) {
 		struct job_verdict one;
 		conditions_judge_one(view, &written, &one);
 		if (one.holds == TRI_FALSE)
@@ -627,8 +621,7 @@ struct job_verdict job_conditions_judge(const struct job_view *view, const char 
 bool job_conditions_have(const char *text, const char *name)
 {
 	struct written written;
-	for (const char *at = text;
-	     at != NULL && (at = conditions_read_next(at, &written)) != NULL;) {
+	while ((text = conditions_read_next(text, &written)) != NULL) {
 		if (strcmp(written.name, name) == 0)
 			return true;
 	}

@@ -19,7 +19,6 @@
 #include "model/cluster.h"
 #include "places/place.h"
 
-#define MINUTE_MS ((int64_t)60000)
 #define STEADY_MS ((int64_t)5000)
 
 static const struct job_stage stages[] = {
@@ -38,14 +37,14 @@ static const struct job_stage stages[] = {
 	  .text = "wait until everything runs elsewhere, for 5 s",
 	  .words = "away {node}; served {node}; idle",
 	  .steady_ms = STEADY_MS,
-	  .limit_ms = 30 * MINUTE_MS,
+	  .limit_ms = 30 * JOB_MINUTE_MS,
 	  .goes_on = true,
 	  .given = "!resource" },
 	/* Other nodes that were away meanwhile, such as by a restart of Pacemaker, have to be back before this one returns. */
 	{ .kind = JOB_WAIT,
 	  .text = "wait until the other nodes and their HAProxys answer",
 	  .words = "others-well {node}; haproxys-read {node}; idle",
-	  .limit_ms = 5 * MINUTE_MS,
+	  .limit_ms = 5 * JOB_MINUTE_MS,
 	  .goes_on = true,
 	  .given = "!resource" },
 	TAKEOVER_FOLLOWS,
@@ -60,7 +59,7 @@ static const struct job_stage stages[] = {
 	  .words = "active {node}; well {node}; instances-run {node}; copies-in-sync {node}; "
 		   "servers-up {node}; idle",
 	  .steady_ms = STEADY_MS,
-	  .limit_ms = 120 * MINUTE_MS,
+	  .limit_ms = 120 * JOB_MINUTE_MS,
 	  .given = "!resource" },
 	{ .kind = JOB_PROVE,
 	  .text = "note in the cluster that {node} can fail over",
@@ -80,7 +79,7 @@ static const struct job_stage stages[] = {
 	  .text = "wait until {resource} runs on {to}, for 5 s",
 	  .words = "on {resource}@{to}; idle",
 	  .steady_ms = STEADY_MS,
-	  .limit_ms = 30 * MINUTE_MS,
+	  .limit_ms = 30 * JOB_MINUTE_MS,
 	  .given = "resource" },
 	{ .kind = JOB_DO,
 	  .words = "move {resource} {from}",
@@ -91,7 +90,7 @@ static const struct job_stage stages[] = {
 	  .text = "wait until {resource} runs on {from} again, for 5 s",
 	  .words = "on {resource}@{from}; no-failures; idle",
 	  .steady_ms = STEADY_MS,
-	  .limit_ms = 120 * MINUTE_MS,
+	  .limit_ms = 120 * JOB_MINUTE_MS,
 	  .given = "resource" },
 	{ .kind = JOB_PROVE,
 	  .text = "note in the cluster that {resource} can fail over",

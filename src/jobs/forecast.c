@@ -9,10 +9,11 @@
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "collectors/source.h"
 #include "commands/command.h"
 #include "engine/engine.h"
 #include "interruption/forecast.h"
@@ -92,19 +93,16 @@ static void job_forecast_report(const struct job_forecast *f, bool known, const 
 
 static void job_forecast_keep_warning(struct job_forecast *f, const char *text)
 {
-	if (text_is_among(f->warnings.items, f->warnings.count, text))
-		return;
-	const char **warning = vec_push(&f->warnings, sizeof(*warning));
-	*warning = arena_strdup(f->arena, text);
+	if (!text_is_among(f->warnings.items, f->warnings.count, text))
+		VEC_PUSH(&f->warnings, const char *, arena_strdup(f->arena, text));
 }
 
 const char *job_forecast_stop(const struct preview *preview, struct arena *arena)
 {
-	const struct preview_stop *stopped = preview->stopped.items;
-	for (size_t i = 0; i < preview->stopped.count; i++) {
-		if (!stopped[i].meant)
+	VEC_FOREACH (const struct preview_stop, stop, &preview->stopped) {
+		if (!stop->meant)
 			return arena_printf(arena, "%s stops, and no other node takes it",
-					    stopped[i].resource);
+					    stop->resource);
 	}
 	return NULL;
 }
@@ -114,34 +112,30 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 	for (size_t i = 0; preview->foreseen && i < preview->forecast.count; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
 		struct sum *sums = f->sums.items;
-		size_t at = 0;
-		while (at < f->sums.count && strcmp(sums[at].service, item->service) != 0)
-			at++;
-		if (at == f->sums.count) {
-			struct sum *sum = vec_add(&f->sums, sizeof(*sum));
+		struct sum *sum = FIND_BY(sums, f->sums.count, service, item->service);
+		if (sum == NULL) {
+			sum = vec_add(&f->sums, sizeof(*sum));
 			sum->service = arena_strdup(f->arena, item->service);
 			sum->known = true;
 		}
-		sums = f->sums.items;
-		sums[at].known = sums[at].known && item->known && !item->lasts;
-		sums[at].likely_ms += item->span.likely_ms;
-		sums[at].times += item->count;
+		sum->known = sum->known && item->known && !item->lasts;
+		sum->likely_ms += item->span.likely_ms;
+		sum->times += item->count;
 	}
 }
 
 static void job_forecast_report_preview(struct job_forecast *f, const struct preview *preview)
 {
 	struct vec lines = { 0 };
-	const char *const *warnings = preview->warnings.items;
 	if (!preview->ok) {
 		job_forecast_report(f, false, preview->error.text);
 		return;
 	}
-	const size_t told = f->warnings.count;
+	const size_t reported = f->warnings.count;
 	for (size_t i = 0; i < f->plan->warnings.count; i++)
 		job_forecast_keep_warning(f, plan_warning(f->plan, i));
-	for (size_t i = 0; i < preview->warnings.count; i++)
-		job_forecast_keep_warning(f, warnings[i]);
+	VEC_FOREACH (const char *, warning, &preview->warnings)
+		job_forecast_keep_warning(f, *warning);
 	action_lines(f->plan, preview, &lines);
 	const struct action_line *first = lines.items;
 	const char *const *all = f->warnings.items;
@@ -150,8 +144,8 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 		.known = true,
 		.text = lines.count == 0 ? "nothing stops" : first->text,
 		.stops = job_forecast_stop(preview, f->arena),
-		.warnings = all == NULL ? NULL : all + told,
-		.warning_count = f->warnings.count - told,
+		.warnings = all == NULL ? NULL : all + reported,
+		.warning_count = f->warnings.count - reported,
 	};
 	f->options.foreseen(f->options.user, &foreseen);
 	vec_done(&lines);
@@ -176,12 +170,11 @@ static void job_forecast_on_preview(void *user, struct preview *preview);
 
 static void job_forecast_try_plan(struct job_forecast *f)
 {
-	static const struct source none = { .kind = SOURCE_OFF, .name = "pacemaker" };
 	const struct source *source = engine_source(f->options.engine, SECTION_PACEMAKER, NULL);
 	f->job = NULL;
-	struct preview_job *job = preview_start(
-		f->options.io, source == NULL ? &none : source, engine_recording(f->options.engine),
-		f->plan, engine_cluster(f->options.engine), job_forecast_on_preview, f);
+	struct preview_job *job =
+		preview_start(f->options.io, source, engine_recording(f->options.engine), f->plan,
+			      engine_cluster(f->options.engine), job_forecast_on_preview, f);
 	if (job != NULL)
 		f->job = job;
 }
@@ -256,13 +249,13 @@ const char *const *job_forecast_warnings(const struct job_forecast *f, size_t *c
 	return f->warnings.items;
 }
 
+/* Unknown times come first, then the longest. */
 static int job_forecast_by_time(const void *a, const void *b)
 {
 	const struct sum *one = a;
 	const struct sum *other = b;
-	return one->known != other->known          ? one->known - other->known
-	       : one->likely_ms < other->likely_ms ? 1
-						   : -(one->likely_ms > other->likely_ms);
+	return one->known != other->known ? one->known - other->known
+					  : num_cmp(&other->likely_ms, &one->likely_ms);
 }
 
 const char *job_forecast_total(const struct job_forecast *f, struct arena *arena)
@@ -274,10 +267,9 @@ const char *job_forecast_total(const struct job_forecast *f, struct arena *arena
 	struct sum *sums = arena_copy(arena, f->sums.items, count, sizeof(*sums));
 	qsort(sums, count, sizeof(*sums), job_forecast_by_time);
 	for (size_t i = 0; i < count && i < NAMED; i++) {
-		char time[32];
 		bool timed = sums[i].known && sums[i].likely_ms >= SECOND_MS;
-		clock_duration(timed ? sums[i].likely_ms : SECOND_MS, time, sizeof(time));
-		text = arena_printf(arena, "%s%s%s %zu time%s, for %s%s", text == NULL ? "" : text,
+		const char *time = CLOCK_DURATION(timed ? sums[i].likely_ms : SECOND_MS);
+		text = arena_printf(arena, "%s%s%s %zu time%s, for %s%s", text_or(text, ""),
 				    text == NULL ? "" : "; ", sums[i].service, sums[i].times,
 				    sums[i].times == 1 ? "" : "s",
 				    timed           ? "about "

@@ -108,32 +108,37 @@ void job_begin_round(const struct job *job, const struct cluster *cluster,
 		job->begin_round[i](cluster, values);
 }
 
+static size_t job_count_words(const char *const *words)
+{
+	size_t count = 0;
+	while (words[count] != NULL)
+		count++;
+	return count;
+}
+
 const char *const *job_words(const struct job_stage *stage, const struct job_values *values,
 			     struct arena *arena, struct error *err)
 {
 	const char *const *words = source_split_words(stage->words, arena, err);
-	size_t count = 0;
-	while (words != NULL && words[count] != NULL)
-		count++;
+	if (words == NULL || values == NULL)
+		return words;
+	size_t count = job_count_words(words);
 	const char **filled = arena_array(arena, count + 1, sizeof(*filled));
 	for (size_t i = 0; i < count; i++) {
-		filled[i] =
-			values == NULL ? words[i] : job_values_fill(words[i], values, arena, err);
+		filled[i] = job_values_fill(words[i], values, arena, err);
 		if (filled[i] == NULL)
 			return NULL;
 	}
-	return words == NULL ? NULL : filled;
+	return filled;
 }
 
 bool job_command(const struct job_stage *stage, const struct job_values *values,
 		 struct arena *arena, struct command_input *input, struct error *err)
 {
 	const char *const *words = job_words(stage, values, arena, err);
-	size_t count = 0;
-	while (words != NULL && words[count] != NULL)
-		count++;
 	const struct command *command = words == NULL ? NULL : command_find(words[0], err);
-	return command != NULL && command_read(command, words + 1, count - 1, input, err);
+	return command != NULL &&
+	       command_read(command, words + 1, job_count_words(words + 1), input, err);
 }
 
 size_t job_each_stage(const struct job *job)
@@ -147,7 +152,7 @@ size_t job_each_stage(const struct job *job)
 bool job_skips_stage(const struct job_stage *stage, const struct job_values *values)
 {
 	char name[VALUE_NAME_MAX];
-	const char *at = stage->given == NULL ? "" : stage->given;
+	const char *at = text_or(stage->given, "");
 	for (at += strspn(at, " "); *at != '\0'; at += strspn(at, " ")) {
 		bool negated = *at == '!';
 		size_t len = strcspn(at, " ");

@@ -18,6 +18,10 @@ struct cluster;
 struct command_input;
 struct job_recovery;
 
+/* For the limits of stages. */
+#define JOB_MINUTE_MS ((int64_t)60000)
+#define JOB_HOUR_MS   (60 * JOB_MINUTE_MS)
+
 enum job_stage_kind {
 	JOB_EACH = 0, /* the stages after it are repeated for each node; at most one in a job */
 	JOB_REQUIRE, /* conditions that must hold now, or the job stops here */

@@ -16,9 +16,8 @@
 struct cluster;
 struct job_values;
 
-#define OLD_PRIMARY         "postgresql" /* a value: the resource; unset: the node led none */
-#define OLD_PRIMARIES       "postgresql-next" /* a value: the resources still to do */
-#define OLD_PRIMARY_HOUR_MS ((int64_t)3600000)
+#define OLD_PRIMARY   "postgresql" /* a value: the resource; unset: the node led none */
+#define OLD_PRIMARIES "postgresql-next" /* a value: the resources still to do */
 
 /* Programs of the stages. */
 extern const char old_primary_compare[];
@@ -32,21 +31,21 @@ extern const char old_primary_copy[];
 	  .text = "wait until {other} leads" where, \
 	  .words = "led {" OLD_PRIMARY "}", \
 	  .given = OLD_PRIMARY, \
-	  .limit_ms = OLD_PRIMARY_HOUR_MS / 6 }, \
+	  .limit_ms = 10 * JOB_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
 	  .text = "compare the data of {node} with that of {other}" where, \
 	  .words = old_primary_compare, \
 	  .on = "{node}", \
 	  .tells = "follows rewinds diverged at fork", \
 	  .given = OLD_PRIMARY, \
-	  .limit_ms = OLD_PRIMARY_HOUR_MS / 60 }, \
+	  .limit_ms = JOB_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
 	  .text = "rewind {node}, or copy the data of {other}, if only the end of its log differs", \
 	  .words = old_primary_rewind, \
 	  .on = "{node}", \
 	  .tells = "", \
 	  .given = "rewinds", \
-	  .limit_ms = 24 * OLD_PRIMARY_HOUR_MS }, \
+	  .limit_ms = 24 * JOB_HOUR_MS }, \
 	{ .kind = JOB_ASK, \
 	  .text = "decide whether the data of {node} may be replaced, if it differs", \
 	  .words = "{node} has written up to {at}, and {other} has gone on alone from {fork}: what " \
@@ -60,13 +59,13 @@ extern const char old_primary_copy[];
 	  .on = "{node}", \
 	  .tells = "", \
 	  .given = "diverged", \
-	  .limit_ms = 24 * OLD_PRIMARY_HOUR_MS }, \
+	  .limit_ms = 24 * JOB_HOUR_MS }, \
 	{ .kind = JOB_RUN, \
 	  .text = "remove the lock of {node}" where, \
 	  .words = "rm -f -- {tmpdir}/PGSQL.lock", \
 	  .on = "{node}", \
 	  .given = "at", /* set if there is a lock and the data was compared */ \
-	  .limit_ms = OLD_PRIMARY_HOUR_MS / 60, \
+	  .limit_ms = JOB_MINUTE_MS, \
 	  .next = old_primary_next, \
 	  .again = 5 }
 /* clang-format on */

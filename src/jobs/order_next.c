@@ -19,10 +19,9 @@ static const struct pcmk_resource *job_order_find_led(const struct cluster *clus
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		for (size_t n = 0; r->role == PCMK_ROLE_PROMOTED && n < r->node_count; n++) {
-			if (pcmk_is_leaf(r) && strcmp(r->nodes[n], node) == 0)
-				return r;
-		}
+		if (r->role == PCMK_ROLE_PROMOTED && pcmk_is_leaf(r) &&
+		    text_is_among(r->nodes, r->node_count, node))
+			return r;
 	}
 	return NULL;
 }

@@ -10,8 +10,6 @@
 #include "jobs/old_primary.h"
 #include "jobs/takeover.h"
 
-#define MINUTE_MS ((int64_t)60000)
-
 static const struct job_stage stages[] = {
 	{ .kind = JOB_EACH, .words = "node" },
 	{ .kind = JOB_REQUIRE,
@@ -25,7 +23,7 @@ static const struct job_stage stages[] = {
 	  .words = "sh -c {run}",
 	  .on = "{node}",
 	  .given = "run",
-	  .limit_ms = 120 * MINUTE_MS },
+	  .limit_ms = 120 * JOB_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .words = "patch {node}, and reboot it",
 	  .shows = "ssh {node}",
@@ -39,13 +37,13 @@ static const struct job_stage stages[] = {
 	  .text = "wait until {node} was rebooted, and is back",
 	  .words = "rebooted {node}",
 	  .given = "!no-reboot",
-	  .limit_ms = 30 * MINUTE_MS,
+	  .limit_ms = 30 * JOB_MINUTE_MS,
 	  .late = "does the cluster start at boot on {node}?" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is in the cluster",
 	  .words = "online {node}; not-fenced {node}",
 	  .given = "no-reboot",
-	  .limit_ms = 10 * MINUTE_MS,
+	  .limit_ms = 10 * JOB_MINUTE_MS,
 	  .late = "does the cluster run on {node}?" },
 	{ .kind = JOB_DO, .words = "restore {node}", .until = "active {node}" },
 	{ .kind = JOB_WAIT,
@@ -53,7 +51,7 @@ static const struct job_stage stages[] = {
 	  .words = "active {node}; well {node}; instances-run {node}; copies-in-sync {node}; "
 		   "servers-up {node}; idle",
 	  .steady_ms = 20000,
-	  .limit_ms = 120 * MINUTE_MS },
+	  .limit_ms = 120 * JOB_MINUTE_MS },
 };
 
 const struct job job_patch = {

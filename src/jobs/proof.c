@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "commands/lookup.h"
@@ -65,7 +66,7 @@ void proof_write(struct bytes *xml, enum proof_kind kind, const char *thing, int
 	if (!proof_pair_name(kind, thing, name))
 		return;
 	snprintf(value, sizeof(value), "%lld%s%s", (long long)now_ms, text == NULL ? "" : " ",
-		 text == NULL ? "" : text);
+		 text_or(text, ""));
 	text_trim_partial(value);
 	job_state_write_pair(xml, name, value);
 }
@@ -86,8 +87,7 @@ const char *proof_served(const struct cluster *cluster, const char *node, struct
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		const struct cib_resource *cib = lookup_cib(cluster, r->id);
 		const char *server = r->parent < 0 ? proof_server(cluster, i, arena) : NULL;
-		if (server == NULL || strcmp(server, node) != 0 ||
-		    (cib != NULL && cib_is_fencing(cib)))
+		if (!same_text(server, node) || (cib != NULL && cib_is_fencing(cib)))
 			continue;
 		bytes_printf(&names, "%s%s", count++ == 0 ? "" : " ", r->id);
 	}
@@ -109,12 +109,6 @@ const char *proof_moved(const struct cluster *cluster, const char *resources, co
 	return arena_take(arena, &moved);
 }
 
-static void proof_add(struct vec *out, const struct proved *proved)
-{
-	struct proved *item = vec_push(out, sizeof(*item));
-	*item = *proved;
-}
-
 /* The outermost resource of an application, or NULL. */
 static const char *proof_resource(const struct cluster *cluster, size_t application)
 {
@@ -127,8 +121,7 @@ static bool proof_is_listed(const struct cluster *cluster, const char *resource,
 			    size_t applications)
 {
 	for (size_t i = 0; i < applications; i++) {
-		const char *id = proof_resource(cluster, i);
-		if (id != NULL && strcmp(id, resource) == 0)
+		if (same_text(proof_resource(cluster, i), resource))
 			return true;
 	}
 	return false;
@@ -152,7 +145,7 @@ static void proof_add_others(const struct cluster *cluster, int64_t now_ms, stru
 		if (id != NULL && proved.failover.ms >= 0 &&
 		    cluster_resource_first(cluster, id) != CLUSTER_NONE &&
 		    !proof_is_listed(cluster, id, cluster->application_count))
-			proof_add(out, &proved);
+			VEC_PUSH(out, struct proved, proved);
 	}
 }
 
@@ -167,19 +160,15 @@ void proof_list(const struct cluster *cluster, int64_t now_ms, struct vec *out)
 			.check = proof_find(cluster->cib, PROOF_CHECK, node->name, now_ms),
 		};
 		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER)
-			proof_add(out, &proved);
+			VEC_PUSH(out, struct proved, proved);
 	}
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const char *id = proof_resource(cluster, i);
 		if (id == NULL || proof_is_listed(cluster, id, i))
 			continue;
-		const struct proved proved = {
-			.kind = PROOF_RESOURCE,
-			.thing = id,
+		VEC_ADD(out, struct proved, .kind = PROOF_RESOURCE, .thing = id,
 			.failover = proof_find(cluster->cib, PROOF_RESOURCE, id, now_ms),
-			.check = { .ms = -1 },
-		};
-		proof_add(out, &proved);
+			.check.ms = -1);
 	}
 	proof_add_others(cluster, now_ms, out);
 }
@@ -187,10 +176,9 @@ void proof_list(const struct cluster *cluster, int64_t now_ms, struct vec *out)
 /* "2 d ago (web was interrupted for 3.8 s)"; "never" */
 static const char *proof_text(const struct proof *proof, int64_t now_ms, struct arena *arena)
 {
-	char ago[32];
 	if (proof->ms < 0)
 		return "never";
-	clock_duration(now_ms - proof->ms, ago, sizeof(ago));
+	const char *ago = CLOCK_DURATION(now_ms - proof->ms);
 	return proof->text == NULL ? arena_printf(arena, "%s ago", ago)
 				   : arena_printf(arena, "%s ago (%s)", ago, proof->text);
 }
@@ -201,16 +189,14 @@ void proof_lines(const struct cluster *cluster, int64_t now_ms, struct arena *ar
 	char clean[LINE_SIZE * 3];
 	struct vec list = { 0 };
 	proof_list(cluster, now_ms, &list);
-	const struct proved *items = list.items;
-	for (size_t i = 0; i < list.count; i++) {
-		const struct proved *p = &items[i];
+	VEC_FOREACH (const struct proved, p, &list) {
 		const char *line = arena_printf(
 			arena, "%s: failover %s%s%s", p->thing,
 			proof_text(&p->failover, now_ms, arena),
 			p->kind == PROOF_NODE ? "; check " : "",
 			p->kind == PROOF_NODE ? proof_text(&p->check, now_ms, arena) : "");
-		*(const char **)vec_push(lines, sizeof(line)) =
-			arena_strdup(arena, text_clean(line, clean, sizeof(clean)));
+		VEC_PUSH(lines, const char *,
+			 arena_strdup(arena, text_clean(line, clean, sizeof(clean))));
 	}
 	vec_done(&list);
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "commands/lookup.h"
 #include "model/cluster.h"
 
@@ -25,28 +27,32 @@ static bool recover_fits(const struct recovery *due, const struct job_recovery *
 {
 	for (size_t i = 0; i < count; i++) {
 		const char *word = words[i];
-		if (!(way->choice != NULL && strcmp(way->choice, word) == 0) &&
-		    !(due->resource != NULL && strcmp(due->resource, word) == 0) &&
-		    !(due->node != NULL && strcmp(due->node, word) == 0) &&
+		if (!same_text(way->choice, word) && !same_text(due->resource, word) &&
+		    !same_text(due->node, word) &&
 		    !(due->kind == RECOVERY_DRBD && strcmp(due->other, word) == 0))
 			return false;
 	}
 	return true;
 }
 
-/* The first recovery that is needed and fits the words. `way` NULL: of any kind. NULL: there is none. */
-static const struct recovery *recover_find_due(const struct recoveries *found,
+/* The first recovery that is needed and fits the words. `way` NULL: of any kind. NULL with `err` if there is none. */
+static const struct recovery *recover_find_due(const struct cluster *cluster,
 					       const struct job_recovery *way,
-					       const char *const *words, size_t count)
+					       const char *const *words, size_t count,
+					       struct arena *arena, struct error *err)
 {
-	for (size_t i = 0; i < found->count; i++) {
-		const struct recovery *due = &found->items[i];
+	const struct recoveries found = recovery_find(cluster, arena);
+	if (found.count == 0)
+		return error_null(err, "nothing is to be recovered, as far as holter can see");
+	for (size_t i = 0; i < found.count; i++) {
+		const struct recovery *due = &found.items[i];
 		const struct job *job = recover_job(due->kind);
 		if (job != NULL && (way == NULL || way == job->recovery) &&
 		    recover_fits(due, job->recovery, words, count))
 			return due;
 	}
-	return NULL;
+	return error_null(err, "no recovery fits '%s': see holter job",
+			  count == 0 ? "" : words[count - 1]);
 }
 
 void recover_lines(const struct cluster *cluster, struct arena *arena, struct vec *lines)
@@ -56,33 +62,20 @@ void recover_lines(const struct cluster *cluster, struct arena *arena, struct ve
 		const struct recovery *due = &found.items[i];
 		const struct job *job = recover_job(due->kind);
 		bool named = due->node != NULL && job != NULL && !job->recovery->names_node;
-		const char **line = vec_push(lines, sizeof(*line));
-		*line = arena_printf(
+		const char *line = arena_printf(
 			arena, "  holter job recover%s%s%s%s: %s", due->resource == NULL ? "" : " ",
-			due->resource == NULL ? "" : due->resource, named ? " " : "",
-			named ? due->node : "", due->why == NULL ? due->title : due->why);
+			text_or(due->resource, ""), named ? " " : "", named ? due->node : "",
+			text_or(due->why, due->title));
+		VEC_PUSH(lines, const char *, line);
 	}
-}
-
-static bool recover_refuse(const struct recoveries *found, const char *const *words, size_t count,
-			   struct error *err)
-{
-	const struct recovery *first = found->count == 0 ? NULL : &found->items[0];
-	if (first == NULL)
-		return error_set(err, "nothing is to be recovered, as far as holter can see");
-	return error_set(err, "no recovery fits '%s': see holter job",
-			 count == 0 ? "" : words[count - 1]);
 }
 
 const struct job *recover_choose(const struct cluster *cluster, const char *const *words,
 				 size_t count, struct error *err)
 {
 	struct arena *arena = arena_new();
-	const struct recoveries found = recovery_find(cluster, arena);
-	const struct recovery *due = recover_find_due(&found, NULL, words, count);
+	const struct recovery *due = recover_find_due(cluster, NULL, words, count, arena, err);
 	const struct job *job = due == NULL ? NULL : recover_job(due->kind);
-	if (job == NULL)
-		recover_refuse(&found, words, count, err);
 	arena_free(arena);
 	return job;
 }
@@ -90,16 +83,16 @@ const struct job *recover_choose(const struct cluster *cluster, const char *cons
 bool recover_set_parameters(const struct job_recovery *way, const struct cluster *cluster,
 			    const char *resource, struct job_values *values, struct error *err)
 {
-	const struct cib_resource *cib = lookup_cib(cluster, resource);
 	for (size_t i = 0; i < way->parameter_count; i++) {
 		const struct recover_parameter *p = &way->parameters[i];
-		const char *value = cib == NULL ? NULL : cib_value(&cib->parameters, p->name);
+		const struct cib_resource *cib = lookup_cib(cluster, resource);
 		if (cib == NULL)
 			return error_set(err, "the configuration of %s was not read", resource);
-		if (value == NULL && p->otherwise == NULL)
+		const char *value = text_or(cib_value(&cib->parameters, p->name), p->otherwise);
+		if (value == NULL)
 			return error_set(err, "%s has no parameter %s, which this needs", resource,
 					 p->name);
-		job_value_set(values, p->name, value == NULL ? p->otherwise : value);
+		job_value_set(values, p->name, value);
 	}
 	return true;
 }
@@ -127,10 +120,8 @@ bool recover_begin(const struct job_recovery *way, const struct cluster *cluster
 		   struct error *err)
 {
 	struct arena *arena = arena_new();
-	const struct recoveries found = recovery_find(cluster, arena);
-	const struct recovery *due = recover_find_due(&found, way, words, count);
+	const struct recovery *due = recover_find_due(cluster, way, words, count, arena, err);
 	if (due == NULL) {
-		recover_refuse(&found, words, count, err);
 		arena_free(arena);
 		return false;
 	}
@@ -139,13 +130,10 @@ bool recover_begin(const struct job_recovery *way, const struct cluster *cluster
 	job_value_set(values, "why", due->why);
 	job_value_set(values, JOB_NODE, due->node);
 	job_value_set(values, "other", due->other);
-	for (size_t i = 0; i < count; i++) {
-		if (way->choice != NULL && strcmp(words[i], way->choice) == 0)
-			job_value_set(values, "chosen", "yes");
-	}
+	if (way->choice != NULL && text_is_among(words, count, way->choice))
+		job_value_set(values, "chosen", "yes");
 	bool ok = (!way->names_node || recover_set_node(due, words, count, values, err)) &&
-		  (way->parameter_count == 0 ||
-		   recover_set_parameters(way, cluster, due->resource, values, err)) &&
+		  recover_set_parameters(way, cluster, due->resource, values, err) &&
 		  (way->prepare == NULL || way->prepare(cluster, due, values, err));
 	arena_free(arena);
 	return ok;

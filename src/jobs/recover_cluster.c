@@ -6,15 +6,12 @@
 
 #include <string.h>
 
-#include "base/arena.h"
 #include "base/attr.h"
 #include "base/host.h"
 #include "jobs/list.h"
 #include "jobs/recover.h"
 #include "model/cluster.h"
 #include "model/tri.h"
-
-#define MINUTE_MS ((int64_t)60000)
 
 /* $1: the nodes. Fails if one answers, or cannot be asked. Confirms them to Pacemaker before corosync stops waiting, or Pacemaker would
  * fence them as soon as there is quorum. */
@@ -45,12 +42,12 @@ static const struct job_stage quorum_stages[] = {
 	  .words = "sh -c '" UNBLOCK "' holter {off}",
 	  .on = "{here}",
 	  .given = "chosen",
-	  .limit_ms = 5 * MINUTE_MS },
+	  .limit_ms = 5 * JOB_MINUTE_MS },
 	/* Resources start a moment after the cluster has quorum. */
 	{ .kind = JOB_WAIT,
 	  .words = "quorum; idle",
 	  .steady_ms = 5000,
-	  .limit_ms = 30 * MINUTE_MS },
+	  .limit_ms = 30 * JOB_MINUTE_MS },
 };
 
 /* Without the missing nodes, only a wait after a start (wait_for_all) can be ended. A node that corosync sees is not off, whatever
@@ -77,8 +74,7 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 		else if (!host_check(n->name, strlen(n->name), err))
 			return false;
 		else
-			off = arena_printf(values->arena, "%s%s%s", off, off[0] == '\0' ? "" : " ",
-					   n->name);
+			off = job_words_add(off, n->name, values->arena);
 	}
 	job_value_set(values, "off", off);
 	return job_value(values, "here") != NULL || error_set(err, "no node is online");
@@ -87,16 +83,14 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 static const struct job_stage node_stages[] = {
 	{ .kind = JOB_ASK,
 	  .words = "find out why {node} was fenced (holter events), switch it on, and start its "
-		   "cluster "
-		   "services: they may be disabled at boot, or SBD_STARTMODE=clean may keep them "
-		   "from "
-		   "starting",
+		   "cluster services: they may be disabled at boot, or SBD_STARTMODE=clean may "
+		   "keep them from starting",
 	  .shows = "ssh {node} systemctl start pacemaker",
 	  .until = "online {node}" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until all is well with {node}",
 	  .words = "active {node}; instances-run {node}; copies-in-sync {node}; idle",
-	  .limit_ms = 120 * MINUTE_MS },
+	  .limit_ms = 120 * JOB_MINUTE_MS },
 };
 
 static const struct job_stage stop_stages[] = {
@@ -104,27 +98,23 @@ static const struct job_stage stop_stages[] = {
 	{ .kind = JOB_ASK,
 	  .text = "end {resource} on {node} by hand",
 	  .words = "{why}. On {node}, remove the cause, such as a busy mount or a hanging process, "
-		   "end "
-		   "the service by hand, and look that it is down. If it still ran, it could now "
-		   "start "
-		   "a second time on another node",
+		   "end the service by hand, and look that it is down. If it still ran, it could "
+		   "now start a second time on another node",
 	  .shows = "ssh {node}",
 	  .sentence = "{resource} is down on {node}" },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "runs {resource}" },
-	{ .kind = JOB_WAIT, .words = "runs {resource}", .limit_ms = 10 * MINUTE_MS },
+	{ .kind = JOB_WAIT, .words = "runs {resource}", .limit_ms = 10 * JOB_MINUTE_MS },
 };
 
 static const struct job_stage fencing_stages[] = {
 	{ .kind = JOB_ASK,
 	  .text = "switch {node} off",
 	  .words = "{why}. Repair the fencing device: then the cluster fences {node} itself, and "
-		   "you can "
-		   "end this job. Or switch {node} off, and SEE that it is off. That it does not "
-		   "answer is "
-		   "no proof: if it still runs, its data is destroyed",
+		   "you can end this job. Or switch {node} off, and SEE that it is off. That it "
+		   "does not answer is no proof: if it still runs, its data is destroyed",
 	  .sentence = "{node} is off" },
 	{ .kind = JOB_DO, .words = "confirm-fenced {node}", .until = "clean {node}" },
-	{ .kind = JOB_WAIT, .words = "clean {node}", .limit_ms = 10 * MINUTE_MS },
+	{ .kind = JOB_WAIT, .words = "clean {node}", .limit_ms = 10 * JOB_MINUTE_MS },
 };
 
 static const struct job_recovery quorum = {

@@ -8,8 +8,6 @@
 #include "jobs/list.h"
 #include "jobs/recover.h"
 
-#define HOUR_MS ((int64_t)3600000)
-
 static const struct job_stage stages[] = {
 	{ .kind = JOB_REQUIRE,
 	  .text = "check that both nodes are online",
@@ -17,8 +15,7 @@ static const struct job_stage stages[] = {
 	{ .kind = JOB_ASK,
 	  .text = "decide that the data of {node} may go",
 	  .words = "{why}. All that was written on {node} since then is lost for good: save it "
-		   "first. "
-		   "{node} then gets the data of {other}",
+		   "first. {node} then gets the data of {other}",
 	  .shows = "ssh {node} drbdadm status {drbd_resource}",
 	  .sentence = "discard the data of {node}" },
 	{ .kind = JOB_RUN,
@@ -26,17 +23,17 @@ static const struct job_stage stages[] = {
 	  .words = "sh -c 'drbdadm disconnect \"$1\"; drbdadm secondary \"$1\" && "
 		   "drbdadm connect --discard-my-data \"$1\"' holter {drbd_resource}",
 	  .on = "{node}",
-	  .limit_ms = HOUR_MS / 60 },
+	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_RUN,
 	  .text = "let {other} connect, if it does not try",
 	  .words = "sh -c 'if drbdadm cstate \"$1\" | grep -q StandAlone; then "
 		   "drbdadm connect \"$1\"; fi' holter {drbd_resource}",
 	  .on = "{other}",
-	  .limit_ms = HOUR_MS / 60 },
+	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} has the data of {other}",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 48 * HOUR_MS },
+	  .limit_ms = 48 * JOB_HOUR_MS },
 };
 
 static const struct recover_parameter parameters[] = { { "drbd_resource", NULL } };

@@ -10,8 +10,7 @@
 #include "model/cluster.h"
 #include "model/tri.h"
 
-#define MINUTE_MS ((int64_t)60000)
-#define TOLD      "--node={node} --lifetime=reboot --name={resource}-last-committed"
+#define TOLD "--node={node} --lifetime=reboot --name={resource}-last-committed"
 
 static const struct job_stage stages[] = {
 	{ .kind = JOB_DO,
@@ -38,11 +37,11 @@ static const struct job_stage stages[] = {
 	  .words = "crm_attribute " TOLD " --update=0",
 	  .on = "{other}",
 	  .given = "chosen",
-	  .limit_ms = MINUTE_MS },
+	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until a node serves {title}",
 	  .words = "led {resource}",
-	  .limit_ms = 30 * MINUTE_MS,
+	  .limit_ms = 30 * JOB_MINUTE_MS,
 	  .late = "see which node the agent waits for: crm_mon -1 -A" },
 	/* A probe on that node would take the instance for running as long as the report exists. */
 	{ .kind = JOB_RUN,
@@ -50,11 +49,11 @@ static const struct job_stage stages[] = {
 	  .words = "crm_attribute " TOLD " --delete",
 	  .on = "{other}",
 	  .given = "chosen",
-	  .limit_ms = MINUTE_MS },
+	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {other} serves",
 	  .words = "copies-in-sync {other}",
-	  .limit_ms = 120 * MINUTE_MS },
+	  .limit_ms = 120 * JOB_MINUTE_MS },
 };
 
 /* Sets "standby" if the member is online, and only its standby keeps Galera off it. */

@@ -12,8 +12,6 @@
 #include "jobs/takeover.h"
 #include "model/cluster.h"
 
-#define HOUR_MS ((int64_t)3600000)
-
 static const struct job_stage stages[] = {
 	{ .kind = JOB_REQUIRE,
 	  .text = "check that {other} is primary, and that {node} is online",
@@ -28,12 +26,12 @@ static const struct job_stage stages[] = {
 	  .text = "register {node} as secondary of {other}",
 	  .words = "sh -c {register}",
 	  .on = "{node}",
-	  .limit_ms = HOUR_MS },
+	  .limit_ms = JOB_HOUR_MS },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" },
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} is in sync",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 24 * HOUR_MS,
+	  .limit_ms = 24 * JOB_HOUR_MS,
 	  .late = "see SAPHanaSR-showAttr" },
 };
 

@@ -17,7 +17,7 @@ static const struct job_stage stages[] = {
 	{ .kind = JOB_WAIT,
 	  .text = "wait until {node} follows the primary",
 	  .words = "copies-in-sync {node}",
-	  .limit_ms = 2 * OLD_PRIMARY_HOUR_MS,
+	  .limit_ms = 2 * JOB_HOUR_MS,
 	  .late = "see the log of PostgreSQL on {node}" },
 };
 

@@ -9,13 +9,11 @@
 #include "jobs/list.h"
 #include "jobs/recover.h"
 
-#define HOUR_MS ((int64_t)3600000)
-
 #define START_AGAIN \
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" }, \
 	{ \
 		.kind = JOB_WAIT, .text = "wait until {node} follows {other}", \
-		.words = "copies-in-sync {node}", .limit_ms = 24 * HOUR_MS, \
+		.words = "copies-in-sync {node}", .limit_ms = 24 * JOB_HOUR_MS, \
 		.late = "see the log of the database on {node}" \
 	}
 
@@ -26,11 +24,9 @@ static const struct job_stage paf_stages[] = {
 	{ .kind = JOB_ASK,
 	  .text = "copy the data of {other} to {node}",
 	  .words = "{title} on {node} cannot follow {other}. With PostgreSQL stopped on {node}, "
-		   "save "
-		   "its data and copy that of {other} (pg_basebackup, or pg_rewind). Keep the "
-		   "node's "
-		   "own pg_hba.conf and recovery.conf.pcmk, and make the file standby.signal "
-		   "(PostgreSQL 12 and later). Do not start it. Is it done?",
+		   "save its data and copy that of {other} (pg_basebackup, or pg_rewind). Keep the "
+		   "node's own pg_hba.conf and recovery.conf.pcmk, and make the file "
+		   "standby.signal (PostgreSQL 12 and later). Do not start it. Is it done?",
 	  .sentence = "the data of {node} is copied" },
 	START_AGAIN,
 };
@@ -45,12 +41,11 @@ static const struct job_stage mysql_stages[] = {
 		  "sh -c 'mysql -e \"SHOW SLAVE STATUS\\\\G\" | grep -E \"Running|Error\" || true'",
 	  .on = "{node}",
 	  .tells = "",
-	  .limit_ms = HOUR_MS / 60 },
+	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_ASK,
 	  .text = "copy the data of {other} to {node}",
 	  .words = "{title} on {node} does not follow {other}. Remove the cause, or copy the data "
-		   "of "
-		   "{other} again. Do not skip events: the copies would differ. Is it done?",
+		   "of {other} again. Do not skip events: the copies would differ. Is it done?",
 	  .sentence = "the data of {node} is good" },
 	START_AGAIN,
 };

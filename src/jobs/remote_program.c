@@ -115,8 +115,7 @@ static void remote_program_on_done(void *user, const struct outcome *outcome)
 	struct error err;
 	away->job = NULL;
 	if (collector_outcome_check(outcome, 0, &err)) {
-		job_program_read(away->answer.data == NULL ? "" : away->answer.data,
-				 away->answer.len, &answer);
+		job_program_read(text_or(away->answer.data, ""), away->answer.len, &answer);
 	} else {
 		answer = (struct job_program_answer){ .program = JOB_PROGRAM_LOST };
 		text_clean(err.text, answer.said, sizeof(answer.said));

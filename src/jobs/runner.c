@@ -17,6 +17,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/user.h"
 #include "engine/engine.h"
 #include "jobs/order_next.h"
@@ -48,8 +49,8 @@ static void runner_reset_round(struct job_run *run)
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		job_value_set(&run->state.values, names[i], NULL);
 	for (size_t i = 0; i < run->job->stage_count; i++) {
-		char *told = arena_strdup(run->arena, run->job->stages[i].tells);
-		for (const char *name; (name = strsep(&told, " ")) != NULL;)
+		char *rest = arena_strdup(run->arena, run->job->stages[i].tells);
+		for (const char *name; (name = strsep(&rest, " ")) != NULL;)
 			job_value_set(&run->state.values, name, NULL);
 	}
 }
@@ -62,7 +63,7 @@ static void runner_work_each(struct job_run *run)
 	if (!stage_is_fresh(run))
 		return;
 	if (stage_node(run) == NULL) {
-		const char *node = job_order_next(cluster, todo == NULL ? "" : todo, run->arena);
+		const char *node = job_order_next(cluster, text_or(todo, ""), run->arena);
 		if (node[0] == '\0') {
 			stage_finish(run);
 			return;
@@ -116,12 +117,12 @@ static void runner_apply_verdict(struct job_run *run, const struct job_verdict *
 		stage_next(run);
 	else if (verdict->hopeless)
 		stage_stop(run, "%s", verdict->why);
-	else if (stage_is_late(run, stage_now(run)->limit_ms) && stage_now(run)->goes_on)
-		stage_go_on_late(run, verdict->why);
-	else if (stage_is_late(run, stage_now(run)->limit_ms))
-		stage_stop_late(run, verdict->why);
-	else
+	else if (!stage_is_late(run, stage_now(run)->limit_ms))
 		stage_report_wait(run, verdict->why);
+	else if (stage_now(run)->goes_on)
+		stage_go_on_late(run, verdict->why);
+	else
+		stage_stop_late(run, verdict->why);
 }
 
 static void runner_work_wait(struct job_run *run)
@@ -153,7 +154,7 @@ static void runner_work_ask(struct job_run *run)
 	const struct job_verdict verdict = stage_judge(run, stage->until);
 	if (!run->begun && run->at == AT_WORK && verdict.holds != TRI_TRUE)
 		stage_report(run, "Now %s%s%s", question.text, question.shows == NULL ? "" : ": ",
-			     question.shows == NULL ? "" : question.shows);
+			     text_or(question.shows, ""));
 	run->begun = true;
 	runner_apply_verdict(run, &verdict);
 }
@@ -188,14 +189,14 @@ static void runner_prove(struct job_run *run)
 	run->prover = job_state_file_new(&prover);
 	run->begun = true;
 	stage_report(run, "%s has failed over, and back:", thing);
-	stage_report(run, "  away: %s", away == NULL ? "not measured" : away);
-	stage_report(run, "  back: %s", back == NULL ? "not measured" : back);
+	stage_report(run, "  away: %s", text_or(away, "not measured"));
+	stage_report(run, "  back: %s", text_or(back, "not measured"));
 	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, thing, now_ms,
 		    away);
 	char *rest = arena_strdup(run->arena, moved);
 	for (const char *name; (name = strsep(&rest, " ")) != NULL;)
 		proof_write(&proofs, PROOF_RESOURCE, name, now_ms, NULL);
-	if (!job_state_file_prove(run->prover, proofs.data == NULL ? "" : proofs.data, &err))
+	if (!job_state_file_prove(run->prover, text_or(proofs.data, ""), &err))
 		runner_on_proof_written(run, JOB_NOT_KEPT, err.text);
 	bytes_done(&proofs);
 }
@@ -208,16 +209,17 @@ static void runner_work(struct job_run *run)
 		[JOB_ASK] = runner_work_ask,   [JOB_WAIT] = runner_work_wait,
 		[JOB_PROVE] = runner_prove,
 	};
-	if (stage_node(run) != NULL) {
-		/* Notes that the node of the round was away: without ssh, this is the sign of a reboot. */
-		const struct cluster_node *node =
-			cluster_node_find(engine_cluster(run->options.engine), stage_node(run));
-		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
-		    run->at == AT_WORK && job_value(&run->state.values, "boot") == NULL &&
-		    job_value(&run->state.values, "gone") == NULL) {
-			job_value_set(&run->state.values, "gone", "yes");
-			stage_write(run, AT_WRITING);
-		}
+	/* Notes that the node of the round was away: without ssh, this is the sign of a reboot. */
+	struct job_values *values = &run->state.values;
+	const struct cluster_node *node =
+		stage_node(run) == NULL
+			? NULL
+			: cluster_node_find(engine_cluster(run->options.engine), stage_node(run));
+	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
+	    run->at == AT_WORK && job_value(values, "boot") == NULL &&
+	    job_value(values, "gone") == NULL) {
+		job_value_set(values, "gone", "yes");
+		stage_write(run, AT_WRITING);
 	}
 	if (run->at == AT_WORK)
 		works[stage_now(run)->kind](run);
@@ -257,7 +259,7 @@ static const char *runner_taken(const struct job_run *run)
 	return strcmp(owner, run->state.owner) == 0
 		       ? NULL
 		       : arena_printf(run->arena, "%s has gone on with the job",
-				      by == NULL ? "somebody else" : by);
+				      text_or(by, "somebody else"));
 }
 
 static void runner_free_task(struct job_run *run)
@@ -270,7 +272,6 @@ static void runner_free_task(struct job_run *run)
 static void runner_tick(void *data)
 {
 	struct job_run *run = data;
-	run->armed = false;
 	if (run->at == AT_OVER) {
 		run->options.done(run->options.user, run->outcome, run->text);
 		return;
@@ -384,8 +385,7 @@ void job_run_free(struct job_run *run)
 {
 	if (run == NULL)
 		return;
-	if (run->armed)
-		qb_loop_timer_del(run->options.loop, run->timer);
+	timer_stop(&run->timer);
 	task_free(run->task);
 	job_state_file_free(run->keeper);
 	job_state_file_free(run->prover);

@@ -27,9 +27,9 @@ void stage_report(struct job_run *run, const char *fmt, ...)
 
 void stage_report_wait(struct job_run *run, const char *why)
 {
-	if (why[0] == '\0' || strncmp(run->told, why, sizeof(run->told) - 1) == 0)
+	if (why[0] == '\0' || strncmp(run->wait_reason, why, sizeof(run->wait_reason) - 1) == 0)
 		return;
-	snprintf(run->told, sizeof(run->told), "%s", why);
+	snprintf(run->wait_reason, sizeof(run->wait_reason), "%s", why);
 	stage_report(run, "  waiting: %s", why);
 }
 
@@ -52,9 +52,9 @@ const struct job_stage *stage_now(const struct job_run *run)
 
 const char *stage_text(const struct job_run *run, const char *text)
 {
-	const char *full =
-		text == NULL ? NULL : job_values_fill(text, &run->state.values, run->arena, NULL);
-	return full == NULL ? text : full;
+	if (text == NULL)
+		return NULL;
+	return text_or(job_values_fill(text, &run->state.values, run->arena, NULL), text);
 }
 
 const char *stage_node(const struct job_run *run)
@@ -64,10 +64,7 @@ const char *stage_node(const struct job_run *run)
 
 void stage_arm(struct job_run *run, int64_t ms)
 {
-	if (run->armed)
-		qb_loop_timer_del(run->options.loop, run->timer);
-	run->armed = qb_loop_timer_add(run->options.loop, QB_LOOP_MED, (uint64_t)ms * 1000000, run,
-				       run->tick, &run->timer) == 0;
+	timer_start(run->options.io, &run->timer, ms, run->tick, run);
 }
 
 static void stage_end_with(struct job_run *run, enum job_outcome outcome, const char *text)
@@ -116,13 +113,14 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 void stage_write_again(struct job_run *run)
 {
 	struct error err;
-	bool finished = run->at == AT_ENDING && run->outcome == JOB_FINISHED;
-	bool ok = finished ? job_state_file_remove(run->keeper, run->state.owner, &err)
-		  : run->doubtful
-			  ? job_state_file_write(run->keeper, &run->state, run->state.owner, &err)
-		  : run->owner_before == NULL
-			  ? job_state_file_begin(run->keeper, &run->state, &err)
-			  : job_state_file_write(run->keeper, &run->state, run->owner_before, &err);
+	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
+	bool ok;
+	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
+		ok = job_state_file_remove(run->keeper, run->state.owner, &err);
+	else if (owner == NULL)
+		ok = job_state_file_begin(run->keeper, &run->state, &err);
+	else
+		ok = job_state_file_write(run->keeper, &run->state, owner, &err);
 	if (!ok)
 		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED, err.text);
 }
@@ -161,7 +159,7 @@ void stage_enter(struct job_run *run, size_t stage)
 	run->at = AT_ENTER;
 	run->entered_ms = clock_mono_ms();
 	run->holds_ms = 0;
-	run->told[0] = '\0';
+	run->wait_reason[0] = '\0';
 	run->fresh = false;
 	run->refreshed_ms = 0;
 	run->begun = false;
@@ -181,7 +179,7 @@ void stage_renew_program(struct job_run *run)
 {
 	const char *again = job_value(&run->state.values, STAGE_AGAIN);
 	job_value_set(&run->state.values, STAGE_AGAIN,
-		      arena_printf(run->arena, "%sx", again == NULL ? "" : again));
+		      arena_printf(run->arena, "%sx", text_or(again, "")));
 }
 
 void stage_next(struct job_run *run)
@@ -209,12 +207,10 @@ bool stage_is_late(const struct job_run *run, int64_t limit_ms)
 
 void stage_stop_late(struct job_run *run, const char *why)
 {
-	char limit[32];
 	const struct job_stage *stage = stage_now(run);
 	const char *hint = stage_text(run, stage->late);
-	stage_stop(run, "%s after %s%s%s", why,
-		   clock_duration(stage->limit_ms, limit, sizeof(limit)), hint == NULL ? "" : ": ",
-		   hint == NULL ? "" : hint);
+	stage_stop(run, "%s after %s%s%s", why, CLOCK_DURATION(stage->limit_ms),
+		   hint == NULL ? "" : ": ", text_or(hint, ""));
 }
 
 void stage_go_on_late(struct job_run *run, const char *why)
@@ -240,7 +236,7 @@ const char *stage_program(const struct job_run *run)
 {
 	const char *again = job_value(&run->state.values, STAGE_AGAIN);
 	return arena_printf(run->arena, "%lld-%zu%s", (long long)run->state.round_ms,
-			    run->state.stage, again == NULL ? "" : again);
+			    run->state.stage, text_or(again, ""));
 }
 
 void stage_ask_node(struct job_run *run, const char *node)

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "base/attr.h"
+#include "io/timer.h"
 #include "jobs/conditions.h"
 #include "jobs/remote_program.h"
 #include "jobs/run.h"
@@ -54,7 +55,7 @@ struct job_run {
 	bool fresh; /* all sources were read since the stage began */
 	int64_t refreshed_ms; /* monotonic: the last request for that */
 	int64_t holds_ms; /* monotonic: since when all conditions of a wait hold; 0: they do not */
-	char told[512]; /* the last message about a wait */
+	char wait_reason[512]; /* the last message about a wait */
 
 	struct job_program_run *away;
 	struct job_program_answer answer; /* the last answer of the round's node */
@@ -70,8 +71,7 @@ struct job_run {
 
 	enum job_outcome outcome;
 	const char *text;
-	qb_loop_timer_handle timer;
-	bool armed;
+	struct timer timer;
 };
 
 void stage_do(struct job_run *run);

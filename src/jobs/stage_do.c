@@ -12,6 +12,7 @@
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/text.h"
 #include "commands/command.h"
 #include "engine/engine.h"
 #include "jobs/forecast.h"
@@ -50,18 +51,18 @@ static const char *stage_do_find_warning(const struct job_run *run)
 {
 	const struct plan *plan = run->task->plan;
 	const struct preview *preview = run->task->preview;
-	const char *const *warnings = preview->warnings.items;
 	if (!preview->ok)
 		return arena_printf(run->arena, "there is no preview: %s", preview->error.text);
-	if (job_forecast_stop(preview, run->arena) != NULL)
-		return job_forecast_stop(preview, run->arena);
+	const char *stop = job_forecast_stop(preview, run->arena);
+	if (stop != NULL)
+		return stop;
 	for (size_t i = 0; i < plan->warnings.count; i++) {
 		if (!stage_do_is_known(run, plan_warning(plan, i)))
 			return plan_warning(plan, i);
 	}
-	for (size_t i = 0; i < preview->warnings.count; i++) {
-		if (!stage_do_is_known(run, warnings[i]))
-			return warnings[i];
+	VEC_FOREACH (const char *, warning, &preview->warnings) {
+		if (!stage_do_is_known(run, *warning))
+			return *warning;
 	}
 	return NULL;
 }
@@ -115,13 +116,13 @@ static const char *stage_do_interrupted_text(struct job_run *run, const char *me
 			? &preview->forecast.items[0]
 			: NULL;
 	if (foretold == NULL)
-		return measured != NULL ? measured : "nothing was interrupted, as foretold";
+		return text_or(measured, "nothing was interrupted, as foretold");
 	/* The measured text contains the prediction already. */
 	if (measured != NULL && foretold->known)
 		return measured;
 	return arena_printf(run->arena, "%s; foretold: %s %s",
-			    measured != NULL ? measured : "no interruption was seen",
-			    foretold->service, interruption_time(foretold, time, sizeof(time)));
+			    text_or(measured, "no interruption was seen"), foretold->service,
+			    interruption_time(foretold, time, sizeof(time)));
 }
 
 /* Sets the values of a drill: the interruption, and the resources that moved. */
@@ -168,12 +169,10 @@ static void stage_do_task_done(void *user, const struct action_result *result)
 static void stage_do_skip_if_done(struct job_run *run, const char *why)
 {
 	const char *until = stage_now(run)->until;
-	struct job_verdict verdict = { .holds = TRI_FALSE };
-	if (until != NULL)
-		verdict = stage_judge(run, until);
+	bool done = until != NULL && stage_judge(run, until).holds == TRI_TRUE;
 	if (run->at != AT_WORK)
 		return;
-	if (verdict.holds == TRI_TRUE) {
+	if (done) {
 		stage_report(run, "  nothing to do: %s", why);
 		stage_next(run);
 	} else {

@@ -10,23 +10,23 @@
 #include "actions/audit.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "commands/plan.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
 #include "model/tri.h"
 
-#define REACH_MS \
-	((int64_t)30000) /* how long a node may be unreachable before its program has started */
+/* How long a node may be unreachable before its program has started. */
+#define REACH_MS ((int64_t)30000)
 
 /* Whether the node of the round was rebooted unexpectedly: its programs have run then, and are not started again. */
 static bool stage_run_has_rebooted(const struct job_run *run, const char *node)
 {
 	const struct job_values *values = &run->state.values;
-	const char *awaited = job_value(values, STAGE_BOOTED);
-	const char *before = awaited == NULL ? job_value(values, "boot") : awaited;
-	return before != NULL && stage_boot(run) != NULL && stage_node(run) != NULL &&
-	       strcmp(node, stage_node(run)) == 0 && strcmp(before, stage_boot(run)) != 0;
+	const char *before = text_or(job_value(values, STAGE_BOOTED), job_value(values, "boot"));
+	return before != NULL && stage_boot(run) != NULL && same_text(node, stage_node(run)) &&
+	       strcmp(before, stage_boot(run)) != 0;
 }
 
 static void stage_run_begin_program(struct job_run *run, const char *node)
@@ -50,18 +50,17 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 		stage_stop(run, "%s", err.text);
 		return;
 	}
-	const char *text = stage_text(run, stage_now(run)->text);
-	stage_report(run, "on %s: %s", node, text == NULL ? shown : text);
+	stage_report(run, "on %s: %s", node, text_or(stage_text(run, stage_now(run)->text), shown));
 	run->begun = true;
 	run->answered = false;
 	run->asked_ms = clock_mono_ms();
 }
 
 /* Stops the job because of a failed program. A person who resumes the job wants the program to run again. */
-static void stage_run_stop_failed(struct job_run *run, const char *why)
+static void stage_run_stop_failed(struct job_run *run, const char *node, const char *how)
 {
 	stage_renew_program(run);
-	stage_stop(run, "%s: %s", why, run->answer.said);
+	stage_stop(run, "the command on %s %s: %s", node, how, run->answer.said);
 }
 
 /* Whether a value from a program's output is a plain word: questions and the arguments of later programs contain it. */
@@ -100,22 +99,17 @@ static bool stage_run_read_values(struct job_run *run)
 static void stage_run_judge_program(struct job_run *run, const char *node)
 {
 	const struct job_program_answer *answer = &run->answer;
-	if (answer->program == JOB_PROGRAM_ENDED && answer->status == 0) {
-		if (stage_run_read_values(run))
-			stage_next(run);
-		else
-			stage_run_stop_failed(
-				run, arena_printf(run->arena,
-						  "the command on %s did not find out what it "
-						  "was to",
-						  node));
-	} else if (answer->program == JOB_PROGRAM_ENDED)
-		stage_run_stop_failed(run, arena_printf(run->arena,
-							"the command on %s ended with status %d",
-							node, answer->status));
-	else if (answer->program == JOB_PROGRAM_LOST)
+	bool ended = answer->program == JOB_PROGRAM_ENDED;
+	if (ended && answer->status != 0)
 		stage_run_stop_failed(
-			run, arena_printf(run->arena, "the command on %s was interrupted", node));
+			run, node,
+			arena_printf(run->arena, "ended with status %d", answer->status));
+	else if (ended && !stage_run_read_values(run))
+		stage_run_stop_failed(run, node, "did not find out what it was to");
+	else if (ended)
+		stage_next(run);
+	else if (answer->program == JOB_PROGRAM_LOST)
+		stage_run_stop_failed(run, node, "was interrupted");
 	else if (stage_is_late(run, stage_now(run)->limit_ms))
 		stage_stop_late(run,
 				arena_printf(run->arena, "the command on %s still runs", node));

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/fields.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "jobs/job.h"
 #include "jobs/order_next.h"
@@ -50,7 +51,6 @@ void job_state_done(struct job_state *state)
 
 void job_state_copy(struct job_state *to, const struct job_state *from)
 {
-	const struct job_value *values = from->values.items.items;
 #define X(field, word) to->field = arena_strdup(to->arena, from->field);
 	TEXTS(X)
 #undef X
@@ -59,8 +59,8 @@ void job_state_copy(struct job_state *to, const struct job_state *from)
 #undef X
 	to->stage = from->stage;
 	to->values.items.count = 0;
-	for (size_t i = 0; i < from->values.items.count; i++)
-		job_value_set(&to->values, values[i].name, values[i].value);
+	VEC_FOREACH (const struct job_value, item, &from->values.items)
+		job_value_set(&to->values, item->name, item->value);
 }
 
 static bool job_state_read_number(const char *value, int64_t most, int64_t *out, const char *name,
@@ -104,22 +104,18 @@ static bool job_state_read_pair(struct job_state *state, const char *name, const
 	return true;
 }
 
-static bool job_state_check_whole(const struct job_state *state, struct error *err)
+/* Checks that a state that was read is whole, and converts it if an earlier release began the job (struct job, `earlier`). */
+static bool job_state_finish_reading(struct job_state *state, struct error *err)
 {
-	return (state->name != NULL && state->owner != NULL && state->digest != NULL) ||
-	       error_set(err, "the state of the job is damaged: a part of it is missing");
-}
-
-/* Converts the state of a job that an earlier release began (struct job, `earlier`). */
-static void job_state_convert(struct job_state *state)
-{
-	struct error err;
-	const struct job *job = job_find(state->name, NULL, 0, &err);
-	if (job == NULL || job->earlier.digest == NULL ||
-	    strcmp(state->digest, job->earlier.digest) != 0)
-		return;
-	state->digest = arena_printf(state->arena, "%016llx", (unsigned long long)job_digest(job));
-	state->stage += state->stage >= job->earlier.lacks;
+	if (state->name == NULL || state->owner == NULL || state->digest == NULL)
+		return error_set(err, "the state of the job is damaged: a part of it is missing");
+	const struct job *job = job_find(state->name, NULL, 0, NULL);
+	if (job != NULL && same_text(state->digest, job->earlier.digest)) {
+		state->digest =
+			arena_printf(state->arena, "%016llx", (unsigned long long)job_digest(job));
+		state->stage += state->stage >= job->earlier.lacks;
+	}
+	return true;
 }
 
 bool job_state_read(struct job_state *state, const struct cib_pairs *pairs, struct error *err)
@@ -137,12 +133,7 @@ bool job_state_read(struct job_state *state, const struct cib_pairs *pairs, stru
 			return false;
 		any = true;
 	}
-	if (!any)
-		return true;
-	if (!job_state_check_whole(state, err))
-		return false;
-	job_state_convert(state);
-	return true;
+	return !any || job_state_finish_reading(state, err);
 }
 
 static void job_state_each_pair(const struct job_state *state,
@@ -150,7 +141,6 @@ static void job_state_each_pair(const struct job_state *state,
 				struct bytes *out)
 {
 	char text[32];
-	const struct job_value *values = state->values.items.items;
 	snprintf(text, sizeof(text), "%d", FORMAT);
 	put(out, "format", text);
 #define X(field, word) \
@@ -165,10 +155,10 @@ static void job_state_each_pair(const struct job_state *state,
 #undef X
 	snprintf(text, sizeof(text), "%zu", state->stage);
 	put(out, "stage", text);
-	for (size_t i = 0; i < state->values.items.count; i++) {
+	VEC_FOREACH (const struct job_value, item, &state->values.items) {
 		char name[PAIR_NAME_MAX];
-		snprintf(name, sizeof(name), "value-%s", values[i].name);
-		put(out, name, values[i].value);
+		snprintf(name, sizeof(name), "value-%s", item->name);
+		put(out, name, item->value);
 	}
 }
 
@@ -235,12 +225,7 @@ bool job_state_read_text(struct job_state *state, const char *text, size_t len, 
 		text += line + 1;
 	}
 	fields_done(&fields);
-	if (!ok || len == 0)
-		return ok;
-	if (!job_state_check_whole(state, err))
-		return false;
-	job_state_convert(state);
-	return true;
+	return ok && (len == 0 || job_state_finish_reading(state, err));
 }
 
 bool job_state_may_hold(const char *name, const char *value, struct error *err)

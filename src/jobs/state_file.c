@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "io/io.h"
@@ -24,7 +25,6 @@ struct job_state_file {
 	struct job_state_file_options options;
 	char *cluster; /* a copy, since the engine's name lasts only until the next reading */
 	struct arena *arena; /* of one writing */
-	struct step step;
 	struct request request;
 	struct io_job *job;
 	/* the copy for this host, written after the cluster has accepted the state */
@@ -93,8 +93,8 @@ static bool job_state_file_start(struct job_state_file *keeper, const char *cons
 {
 	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
 	const struct engine *engine = keeper->options.engine;
-	keeper->step = (struct step){ .kind = STEP_TOOL, .argv = argv };
-	if (!action_request(&keeper->step, engine_source(engine, SECTION_PACEMAKER, NULL), true,
+	const struct step step = { .kind = STEP_TOOL, .argv = argv };
+	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL), true,
 			    keeper->arena, &keeper->request, err))
 		return false;
 	keeper->request.cluster = engine_io_cluster(engine);
@@ -166,7 +166,7 @@ bool job_copy_read(const char *cluster, struct job_state *state, struct error *e
 	struct bytes text = { 0 };
 	const char *path = state_path("job-", cluster, state->arena, err);
 	bool ok = path != NULL && state_read_text(path, &text, err) &&
-		  job_state_read_text(state, text.data == NULL ? "" : text.data, text.len, err);
+		  job_state_read_text(state, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
 	return ok;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "collectors/source.h"
 #include "jobs/values.h"
 #include "model/cluster.h"
@@ -14,8 +15,7 @@ const char *takeover_registration(const char *command, const char *node, struct 
 {
 	const char *const *words =
 		command == NULL ? NULL : source_split_words(command, arena, NULL);
-	bool is_ssh = words != NULL && strcmp(words[0], "ssh") == 0 && words[1] != NULL &&
-		      strcmp(words[1], node) == 0;
+	bool is_ssh = words != NULL && strcmp(words[0], "ssh") == 0 && same_text(words[1], node);
 	return is_ssh ? words[2] : NULL;
 }
 

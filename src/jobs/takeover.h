@@ -12,9 +12,8 @@
 struct cluster;
 struct job_values;
 
-#define TAKEOVER \
-	"hana" /* a value: the clone; unset: the node has no primary that is in sync with another */
-#define TAKEOVER_HOUR_MS ((int64_t)3600000)
+/* A value: the clone; unset: the node has no primary that is in sync with another. */
+#define TAKEOVER "hana"
 
 /* Before the node is emptied, once its copies are in sync. */
 /* clang-format off */
@@ -28,7 +27,7 @@ struct job_values;
 	  .text = "wait until {takes} leads {" TAKEOVER "}", \
 	  .words = "on {" TAKEOVER "}@{takes}; idle", \
 	  .given = TAKEOVER, \
-	  .limit_ms = 2 * TAKEOVER_HOUR_MS, \
+	  .limit_ms = 2 * JOB_HOUR_MS, \
 	  .late = "see SAPHanaSR-showAttr" }
 
 /* While the node is empty. */
@@ -52,7 +51,7 @@ struct job_values;
 	  .words = "sh -c {register}", \
 	  .on = "{node}", \
 	  .given = "register", \
-	  .limit_ms = TAKEOVER_HOUR_MS }
+	  .limit_ms = JOB_HOUR_MS }
 /* clang-format on */
 
 /* Sets the values of these stages, for `begin_round` of a job. A node where holter cannot log in is not registered. */

@@ -17,16 +17,13 @@
 
 #define LINE_SIZE 4096
 
-static void job_text_add(struct vec *lines, struct arena *arena, const char *fmt, ...)
-	PRINTF_LIKE(3, 4);
-
-static void job_text_add(struct vec *lines, struct arena *arena, const char *fmt, ...)
+static PRINTF_LIKE(3, 4) void job_text_add(struct vec *lines, struct arena *arena, const char *fmt,
+					   ...)
 {
 	char text[LINE_SIZE];
 	char clean[LINE_SIZE * 3];
 	TEXT_FORMAT(text, fmt);
-	const char **line = vec_push(lines, sizeof(*line));
-	*line = arena_strdup(arena, text_clean(text, clean, sizeof(clean)));
+	VEC_PUSH(lines, const char *, arena_strdup(arena, text_clean(text, clean, sizeof(clean))));
 }
 
 /* Fills in the values of the state. Before a round, the node is called "the node". */
@@ -34,13 +31,12 @@ static const char *job_text_fill(const char *text, const struct job_state *state
 				 struct arena *arena)
 {
 	struct job_values values = { .arena = arena };
-	const struct job_value *items = state->values.items.items;
 	job_value_set(&values, JOB_NODE, "the node");
-	for (size_t i = 0; i < state->values.items.count; i++)
-		job_value_set(&values, items[i].name, items[i].value);
+	VEC_FOREACH (const struct job_value, item, &state->values.items)
+		job_value_set(&values, item->name, item->value);
 	const char *full = job_values_fill(text, &values, arena, NULL);
 	job_values_done(&values);
-	return full == NULL ? text : full;
+	return text_or(full, text);
 }
 
 /* Joins the descriptions of conditions. */
@@ -125,8 +121,7 @@ static bool job_text_is_undecided(const struct job *job, const struct job_state 
 {
 	const char *given = job->stages[at].given;
 	for (size_t i = 0; given != NULL && i < at; i++) {
-		if (job->stages[i].tells != NULL &&
-		    !job_skips_stage(&job->stages[i], &state->values) &&
+		if (!job_skips_stage(&job->stages[i], &state->values) &&
 		    text_has_word(job->stages[i].tells, given))
 			return true;
 	}
@@ -157,20 +152,19 @@ void job_plan_lines(const struct job *job, const struct job_state *state,
 void job_state_lines(const struct job *job, const struct job_state *state, struct arena *arena,
 		     struct vec *lines)
 {
-	char since[64];
 	const char *node = job_value(&state->values, JOB_NODE);
 	const char *done = job_value(&state->values, JOB_DONE);
 	const char *todo = job_value(&state->values, JOB_TODO);
-	clock_local(state->since_ms, CLOCK_STAMP, since, sizeof(since));
+	const char *since = CLOCK_LOCAL(state->since_ms, CLOCK_STAMP);
 	if (state->stopped == NULL)
 		job_text_add(lines, arena, "The job %s runs: %s", state->name,
-			     state->by == NULL ? "" : state->by);
+			     text_or(state->by, ""));
 	else
 		job_text_add(lines, arena, "The job %s has stopped: %s", state->name,
 			     state->stopped);
 	if (job != NULL && state->stage < job->stage_count)
 		job_text_add(lines, arena, "  since %s at stage %zu of %zu: %s%s%s", since,
-			     state->stage + 1, job->stage_count, node == NULL ? "" : node,
+			     state->stage + 1, job->stage_count, text_or(node, ""),
 			     node == NULL ? "" : ": ",
 			     job_stage_text(job, state->stage, state, arena));
 	if (done != NULL)

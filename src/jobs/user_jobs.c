@@ -7,12 +7,13 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "config/settings.h"
 #include "jobs/job.h"
 
-static const struct {
+static const struct stage_word {
 	const char *word;
 	enum job_stage_kind kind;
 } kinds[] = {
@@ -69,15 +70,13 @@ bool job_stage_read(const char *line, struct arena *arena, struct job_stage *out
 	char *rest = arena_strdup(arena, line);
 	rest += strspn(rest, " ");
 	const char *word = strsep(&rest, " ");
-	size_t kind = 0;
-	while (kind < ARRAY_SIZE(kinds) && strcmp(kinds[kind].word, word) != 0)
-		kind++;
-	if (kind == ARRAY_SIZE(kinds))
+	const struct stage_word *found = FIND_BY(kinds, ARRAY_SIZE(kinds), word, word);
+	if (found == NULL)
 		return error_set(err, "expected each, require, do, run, ask or wait, not '%s'",
 				 word);
 	if (rest == NULL || *user_jobs_trim(rest) == '\0')
 		return error_set(err, "%s needs words", word);
-	*out = (struct job_stage){ .kind = kinds[kind].kind };
+	*out = (struct job_stage){ .kind = found->kind };
 	if (out->kind == JOB_RUN) {
 		char *command = rest + strspn(rest, " ");
 		char *colon = strstr(command, ": ");
@@ -124,7 +123,7 @@ static bool user_jobs_read_job(const struct own_job *own, struct arena *arena, s
 	size_t at;
 	*out = (struct job){
 		.name = own->name,
-		.help = own->help == NULL ? "A job of the configuration" : own->help,
+		.help = text_or(own->help, "A job of the configuration"),
 		.stages = stages,
 		.stage_count = own->count,
 	};

@@ -16,10 +16,9 @@ void job_values_done(struct job_values *values)
 static struct job_value *job_values_find(const struct job_values *values, const char *name,
 					 size_t len)
 {
-	struct job_value *items = values->items.items;
-	for (size_t i = 0; i < values->items.count; i++) {
-		if (strlen(items[i].name) == len && memcmp(items[i].name, name, len) == 0)
-			return &items[i];
+	VEC_FOREACH (struct job_value, item, &values->items) {
+		if (strlen(item->name) == len && memcmp(item->name, name, len) == 0)
+			return item;
 	}
 	return NULL;
 }
@@ -55,7 +54,6 @@ const char *job_values_fill(const char *text, const struct job_values *values, s
 			    struct error *err)
 {
 	struct bytes out = { 0 };
-	const char *filled = NULL;
 	const char *at = text;
 	while (*at != '\0') {
 		const char *open = strchrnul(at, '{');
@@ -75,9 +73,7 @@ const char *job_values_fill(const char *text, const struct job_values *values, s
 		bytes_append_string(&out, found->value);
 		at = close + 1;
 	}
-	filled = arena_strdup(arena, out.data == NULL ? "" : out.data);
-	bytes_done(&out);
-	return filled;
+	return arena_take(arena, &out);
 }
 
 const char *job_words_add(const char *words, const char *name, struct arena *arena)

@@ -16,8 +16,8 @@ struct arena;
 #define JOB_TODO "todo" /* EACH: the nodes still to come, with blanks between them */
 #define JOB_DONE "done" /* EACH: the nodes that are done */
 #define JOB_LATE "late" /* set if a wait of this round reached its limit */
-#define JOB_MENDS \
-	"mends" /* EACH: applications whose old primary the job repairs, with blanks between them */
+/* EACH: applications whose old primary the job repairs, with blanks between them */
+#define JOB_MENDS "mends"
 
 struct job_value {
 	const char *name;
