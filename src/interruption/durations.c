@@ -5,9 +5,11 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "model/names.h"
 #include "xml/edit.h"
 
@@ -26,8 +28,8 @@ static const char *durations_agent(const struct xml_element *resource, char *out
 	const char *type = xml_edit_get(resource, "type");
 	if (class == NULL || type == NULL)
 		return NULL;
-	snprintf(out, size, "%s:%s%s%s", class, provider == NULL ? "" : provider,
-		 provider == NULL ? "" : ":", type);
+	snprintf(out, size, "%s:%s%s%s", class, text_or(provider, ""), provider == NULL ? "" : ":",
+		 type);
 	return out;
 }
 
@@ -83,20 +85,13 @@ struct seen {
 	int64_t most_ms;
 };
 
-static struct seen *durations_seen_at(const struct durations *durations, size_t place)
-{
-	struct seen *kinds = durations->kinds.items;
-	return place == MAP_NONE ? NULL : &kinds[place];
-}
-
 static void durations_record(struct seen *seen, int64_t at_ms, int64_t took_ms)
 {
 	size_t i = 0;
 	seen->total++;
 	if (seen->count == 0 || took_ms < seen->least_ms)
 		seen->least_ms = took_ms;
-	if (took_ms > seen->most_ms)
-		seen->most_ms = took_ms;
+	seen->most_ms = MAX(seen->most_ms, took_ms);
 	while (i < seen->count && seen->at_ms[i] > at_ms)
 		i++;
 	if (i == NEWEST)
@@ -129,7 +124,7 @@ void durations_add(struct durations *durations, const struct done_operation *don
 {
 	char id[768];
 	snprintf(id, sizeof(id), "%s %s %s %lld", done->resource, transition_work_name(done->work),
-		 done->node == NULL ? "" : done->node, (long long)done->at_ms);
+		 text_or(done->node, ""), (long long)done->at_ms);
 	if (done->took_ms < 0 || map_get(&durations->ids, id) != MAP_NONE)
 		return;
 	map_add(&durations->ids, arena_strdup(durations->arena, id), 0);
@@ -152,7 +147,9 @@ static const struct seen *durations_find(const struct durations *durations, cons
 	if (of == NULL)
 		return NULL;
 	snprintf(key, sizeof(key), "%s %s", of, transition_work_name(work));
-	return durations_seen_at(durations, map_get(&durations->places, key));
+	const struct seen *kinds = durations->kinds.items;
+	size_t place = map_get(&durations->places, key);
+	return place == MAP_NONE ? NULL : &kinds[place];
 }
 
 static int64_t durations_median(const struct seen *seen)
@@ -160,19 +157,9 @@ static int64_t durations_median(const struct seen *seen)
 	const int64_t *t = seen->took_ms;
 	if (seen->count < NEWEST)
 		return (t[0] + t[seen->count - 1]) / 2;
-	int64_t low = t[0] < t[1] ? t[0] : t[1];
-	int64_t high = t[0] < t[1] ? t[1] : t[0];
-	return t[2] < low ? low : t[2] > high ? high : t[2];
-}
-
-static int64_t durations_lower(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
-static int64_t durations_higher(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
+	int64_t low = MIN(t[0], t[1]);
+	int64_t high = MAX(t[0], t[1]);
+	return MAX(low, MIN(t[2], high));
 }
 
 /* The durations of the resource's monitor or probe, or NULL. */
@@ -221,12 +208,12 @@ bool durations_estimate(const struct durations *durations, const struct transiti
 		out->least_ms = look == NULL ? PASSING_MS : look->least_ms;
 		out->most_ms = action->timeout_ms > 0 ? action->timeout_ms : limit_ms;
 		out->likely_ms = look == NULL ? out->least_ms : durations_median(look);
-		out->most_ms = durations_higher(out->most_ms, out->likely_ms);
+		out->most_ms = MAX(out->most_ms, out->likely_ms);
 		return durations_is_like_monitor(action->work);
 	}
 	out->likely_ms = durations_median(seen);
-	out->least_ms = durations_lower(seen->least_ms, out->likely_ms / 2);
-	out->most_ms = durations_higher(seen->most_ms, out->likely_ms * 2);
+	out->least_ms = MIN(seen->least_ms, out->likely_ms / 2);
+	out->most_ms = MAX(seen->most_ms, out->likely_ms * 2);
 	return true;
 }
 

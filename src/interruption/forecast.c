@@ -4,11 +4,12 @@
 #include "interruption/forecast.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/num.h"
 #include "interruption/course.h"
 #include "interruption/predicted.h"
 #include "interruption/services.h"
@@ -16,7 +17,7 @@
 enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
 
 /* Time between two transitions of a plan: until holter sees the end of one and has taken the next step. */
-static const struct span pause = { .least_ms = 200, .likely_ms = 700, .most_ms = 2000 };
+static const struct span between = { .least_ms = 200, .likely_ms = 700, .most_ms = 2000 };
 
 static int64_t forecast_span_at(const struct span *span, enum which which)
 {
@@ -51,7 +52,7 @@ static struct run_transition *forecast_run_all(const struct forecast_input *inpu
 		const struct transition *t = input->transitions[i];
 		struct course_step *steps = arena_array(arena, t->count + 1, sizeof(*steps));
 		now = course_run(t, forecast_estimate(input, t, which, arena), now, steps);
-		now.ms += forecast_span_at(&pause, which);
+		now.ms += forecast_span_at(&between, which);
 		runs[i] = (struct run_transition){ t, steps };
 	}
 	return runs;
@@ -70,33 +71,23 @@ static int64_t forecast_checks_ms(const struct used_service *service, int64_t ga
 	return service->rise * CHECK_MS - (which == LIKELY ? CHECK_MS / 2 : 0);
 }
 
-static int64_t forecast_lower(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
-static int64_t forecast_higher(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
-
 /* Longer operations can make an interruption shorter, so the range is sorted here. */
 static struct interruption forecast_conclude(const struct used_service *service,
 					     const struct predicted *least,
 					     const struct predicted *likely,
 					     const struct predicted *most)
 {
-	const struct predicted *told = likely->count > 0 ? likely : most;
-	int64_t low = forecast_lower(least->total_ms, most->total_ms);
-	int64_t high = forecast_higher(least->total_ms, most->total_ms);
+	const struct predicted *seen = likely->count > 0 ? likely : most;
+	int64_t low = MIN(least->total_ms, most->total_ms);
+	int64_t high = MAX(least->total_ms, most->total_ms);
 	return (struct interruption){
 		.service = service->name,
 		.leader = service->leader,
-		.span = { .least_ms = forecast_lower(low, likely->total_ms),
+		.span = { .least_ms = MIN(low, likely->total_ms),
 			  .likely_ms = likely->total_ms,
-			  .most_ms = forecast_higher(high, likely->total_ms) },
-		.begin_ms = told->begin_ms,
-		.count = told->count,
+			  .most_ms = MAX(high, likely->total_ms) },
+		.begin_ms = seen->begin_ms,
+		.count = seen->count,
 		.lasts = likely->lasts || most->lasts,
 		.known = !most->guessed,
 	};
@@ -111,7 +102,7 @@ static int forecast_longest_first(const void *a, const void *b)
 	/* An unknown duration may be as long as its timeout. */
 	int64_t x_ms = x->known ? x->span.likely_ms : x->span.most_ms;
 	int64_t y_ms = y->known ? y->span.likely_ms : y->span.most_ms;
-	return x_ms != y_ms ? (x_ms < y_ms) - (x_ms > y_ms) : strcmp(x->service, y->service);
+	return x_ms != y_ms ? num_cmp(&y_ms, &x_ms) : strcmp(x->service, y->service);
 }
 
 void forecast_compute(const struct forecast_input *input, struct arena *arena, struct forecast *out)
@@ -143,9 +134,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
 					  &gaps[MOST][i]);
 	}
-	if (items.count > 0)
-		qsort(items.items, items.count, sizeof(struct interruption),
-		      forecast_longest_first);
+	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;
 	out->items = vec_give(&items, sizeof(struct interruption), arena);
 	out->order_count = order.count;
@@ -160,24 +149,24 @@ const struct interruption *forecast_find(const struct forecast *forecast, const 
 }
 
 /* A rounded time: whole seconds, from two minutes on whole minutes. */
-struct said_time {
+struct rounded_time {
 	int64_t number;
 	const char *unit;
 };
 
-static struct said_time forecast_round(int64_t ms, int64_t rounding_ms)
+static struct rounded_time forecast_round(int64_t ms, int64_t rounding_ms)
 {
 	if (ms < 120000)
-		return (struct said_time){ (ms + rounding_ms) / 1000, "s" };
-	return (struct said_time){ (ms + rounding_ms * 60) / 60000, "min" };
+		return (struct rounded_time){ (ms + rounding_ms) / 1000, "s" };
+	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "min" };
 }
 
 char *interruption_time(const struct interruption *interruption, char *out, size_t size)
 {
 	const struct span *span = &interruption->span;
-	struct said_time least = forecast_round(span->least_ms, 0);
-	struct said_time likely = forecast_round(span->likely_ms, 500);
-	struct said_time most = forecast_round(span->most_ms, 999);
+	struct rounded_time least = forecast_round(span->least_ms, 0);
+	struct rounded_time likely = forecast_round(span->likely_ms, 500);
+	struct rounded_time most = forecast_round(span->most_ms, 999);
 	long long about = (long long)(likely.number == 0 ? 1 : likely.number);
 	if (interruption->lasts)
 		snprintf(out, size, "from then on");

@@ -6,11 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "account/account.h"
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "interruption/durations.h"
 #include "interruption/forecast.h"
@@ -26,7 +28,7 @@
 #define EXACT_MS 500
 
 /* Shorter interruptions are left out: they would be "0.0 s", such as when a new DC does not know a node for a moment. */
-#define TOLD_MS 50
+#define SHOWN_MS 50
 
 /* The text mentions a time that is outside of the expected range by more than this. */
 #define FAR_MS 1000
@@ -76,11 +78,9 @@ static void measured_count_parts(const struct measured *w, const struct cluster 
 {
 	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
 	const struct service_use *uses = w->services.uses.items;
-	char id[NAMES_MAX];
-	snprintf(id, sizeof(id), "%.*s", (int)name_base_len(r->id), r->id);
-	size_t last = map_get(&w->services.uses_of, id);
-	for (size_t i = last == MAP_NONE ? 0 : last + 1; i != 0; i = uses[i - 1].next) {
-		const struct service_use *use = &uses[i - 1];
+	for (size_t i = name_find_instance(&w->services.uses_of, r->id); i != MAP_NONE;
+	     i = uses[i].next) {
+		const struct service_use *use = &uses[i];
 		for (size_t n = 0; measured_serves(r, use) && n < r->node_count; n++) {
 			size_t node = map_get(&cluster->names, r->nodes[n]);
 			if (node == MAP_NONE || !measured_is_online(cluster, node))
@@ -120,9 +120,9 @@ static struct window measured_find_window(struct measured *w, const struct clust
 		if (source->section_kind != SECTION_PACEMAKER || section == NULL ||
 		    section->begun_mono_ms < 0)
 			continue;
-		bool told = source->status.polled[0] == '\0';
-		window.to_ms = section->begun_mono_ms + (told ? 0 : section->took_ms);
-		window.from_ms = told || w->read_ms < 0 ? window.to_ms : w->read_ms;
+		bool pushed = source->status.polled[0] == '\0';
+		window.to_ms = section->begun_mono_ms + (pushed ? 0 : section->took_ms);
+		window.from_ms = pushed || w->read_ms < 0 ? window.to_ms : w->read_ms;
 		w->read_ms = section->begun_mono_ms;
 	}
 	return window;
@@ -137,7 +137,7 @@ static int64_t measured_count_errors(const struct cluster *cluster)
 		int64_t errors = row->type == HAP_BACKEND  ? row->numbers[HAP_ECON]
 				 : row->type == HAP_SERVER ? row->numbers[HAP_ERESP]
 							   : 0;
-		count += errors > 0 ? errors : 0;
+		count += MAX(errors, 0);
 	}
 	return count;
 }
@@ -163,11 +163,9 @@ static bool measured_needs(const struct measured *w, const char *service, const 
 {
 	const struct service_use *uses = w->services.uses.items;
 	const struct used_service *services = w->services.services.items;
-	char id[NAMES_MAX];
-	snprintf(id, sizeof(id), "%.*s", (int)name_base_len(resource), resource);
-	size_t last = map_get(&w->services.uses_of, id);
-	for (size_t i = last == MAP_NONE ? 0 : last + 1; i != 0; i = uses[i - 1].next) {
-		if (strcmp(services[uses[i - 1].service].name, service) == 0)
+	for (size_t i = name_find_instance(&w->services.uses_of, resource); i != MAP_NONE;
+	     i = uses[i].next) {
+		if (strcmp(services[uses[i].service].name, service) == 0)
 			return true;
 	}
 	return false;
@@ -296,7 +294,7 @@ static int measured_longest_first(const void *a, const void *b)
 	const struct seen_service *y = b;
 	int64_t x_ms = x->total.likely_ms;
 	int64_t y_ms = y->total.likely_ms;
-	return x_ms != y_ms ? (x_ms < y_ms) - (x_ms > y_ms) : strcmp(x->name, y->name);
+	return x_ms != y_ms ? num_cmp(&y_ms, &x_ms) : strcmp(x->name, y->name);
 }
 
 /* "3.8", "12" */
@@ -431,26 +429,25 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 			  const struct measured_expected *expected, struct arena *arena)
 {
 	size_t count = w->services.services.count;
-	size_t told = 0;
+	size_t shown = 0;
 	const char *text = NULL;
 	struct seen_service *seen = arena_array(arena, count + 1, sizeof(*seen));
 	for (size_t i = 0; i < count; i++)
 		seen[i] = measured_service(w, i);
-	if (count > 0)
-		qsort(seen, count, sizeof(*seen), measured_longest_first);
-	for (; told < count && seen[told].total.likely_ms >= TOLD_MS; told++) {
-		if (told < NAMED)
-			text = measured_join(text,
-					     arena_printf(arena, "%s %sfor %s%s", seen[told].name,
-							  told == 0 ? "was interrupted " : "",
-							  measured_time(&seen[told].total, arena),
-							  measured_compare(w, cluster, &seen[told],
-									   expected, arena)),
-					     arena);
+	qsort(seen, count, sizeof(*seen), measured_longest_first);
+	for (; shown < count && seen[shown].total.likely_ms >= SHOWN_MS; shown++) {
+		const struct seen_service *one = &seen[shown];
+		if (shown >= NAMED)
+			continue;
+		const char *part = arena_printf(arena, "%s %sfor %s%s", one->name,
+						shown == 0 ? "was interrupted " : "",
+						measured_time(&one->total, arena),
+						measured_compare(w, cluster, one, expected, arena));
+		text = measured_join(text, part, arena);
 	}
-	if (told > NAMED)
-		text = arena_printf(arena, "%s; %zu other%s for less time", text, told - NAMED,
-				    told == NAMED + 1 ? "" : "s");
+	if (shown > NAMED)
+		text = arena_printf(arena, "%s; %zu other%s for less time", text, shown - NAMED,
+				    shown == NAMED + 1 ? "" : "s");
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)
 		text = measured_join(text, gone, arena);

@@ -3,11 +3,12 @@
 
 #include "interruption/order_words.h"
 
-#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "interruption/services.h"
@@ -17,7 +18,7 @@
 
 /* The most names and deeds in a line. */
 #define NAMED 3
-#define TOLD  3
+#define DEEDS 3
 
 /* An event of a service, on a node or between two. */
 struct deed {
@@ -28,7 +29,7 @@ struct deed {
 	int64_t begin_ms;
 	bool guessed; /* when it begins */
 	int64_t end_ms;
-	bool told;
+	bool described;
 };
 
 struct deeds {
@@ -38,21 +39,14 @@ struct deeds {
 	struct map stopped; /* resources */
 };
 
-static struct deed *order_deed_at(const struct deeds *deeds, size_t i)
-{
-	struct deed *items = deeds->items.items;
-	return &items[i];
-}
-
 /* Returns the service that the resource itself belongs to, or NULL. */
 static const char *order_find_service(const struct used_services *services, const char *resource)
 {
 	const struct service_use *uses = services->uses.items;
 	const struct used_service *all = services->services.items;
-	size_t last = map_get(&services->uses_of, resource);
-	for (size_t i = last == MAP_NONE ? 0 : last + 1; i != 0; i = uses[i - 1].next) {
-		if (uses[i - 1].own)
-			return all[uses[i - 1].service].name;
+	for (size_t i = map_get(&services->uses_of, resource); i != MAP_NONE; i = uses[i].next) {
+		if (uses[i].own)
+			return all[uses[i].service].name;
 	}
 	return NULL;
 }
@@ -64,22 +58,15 @@ static void order_add_deed(struct deeds *deeds, const char *name, const struct t
 	const char *key = arena_printf(deeds->arena, "%s %s %s", name,
 				       transition_work_name(a->work), a->node);
 	size_t i = map_add_or_get(&deeds->known, key, deeds->items.count);
-	if (i == deeds->items.count) {
-		struct deed *deed = vec_push(&deeds->items, sizeof(*deed));
-		*deed = (struct deed){ .name = name,
-				       .work = a->work,
-				       .node = a->node,
-				       .begin_ms = step->begin_ms,
-				       .guessed = step->begin_guessed,
-				       .end_ms = step->end.ms };
-	}
-	struct deed *deed = order_deed_at(deeds, i);
+	if (i == deeds->items.count)
+		VEC_ADD(&deeds->items, struct deed, .name = name, .work = a->work, .node = a->node,
+			.begin_ms = INT64_MAX, .end_ms = INT64_MIN);
+	struct deed *deed = (struct deed *)deeds->items.items + i;
 	if (step->begin_ms < deed->begin_ms) {
 		deed->begin_ms = step->begin_ms;
 		deed->guessed = step->begin_guessed;
 	}
-	if (step->end.ms > deed->end_ms)
-		deed->end_ms = step->end.ms;
+	deed->end_ms = MAX(deed->end_ms, step->end.ms);
 }
 
 /* Notes which resources stop. A resource of no service is listed only if it starts without having stopped, since the
@@ -117,16 +104,15 @@ static int order_by_service(const void *a, const void *b)
 	const struct deed *x = a;
 	const struct deed *y = b;
 	int names = strcmp(x->name, y->name);
-	return names != 0 ? names : (x->begin_ms > y->begin_ms) - (x->begin_ms < y->begin_ms);
+	return names != 0 ? names : num_cmp(&x->begin_ms, &y->begin_ms);
 }
 
 static int order_by_time(const void *a, const void *b)
 {
 	const struct deed *x = a;
 	const struct deed *y = b;
-	return x->begin_ms != y->begin_ms
-		       ? (x->begin_ms > y->begin_ms) - (x->begin_ms < y->begin_ms)
-		       : strcmp(x->name, y->name);
+	return x->begin_ms != y->begin_ms ? num_cmp(&x->begin_ms, &y->begin_ms)
+					  : strcmp(x->name, y->name);
 }
 
 /* Merges a stop and a start into one deed, in the place of the stop. */
@@ -140,29 +126,24 @@ static void order_join(struct deed *stop, struct deed *start)
 
 /* Merges the stops of a service with the starts that follow at once: first those on the same node, since the
  * instances of a clone stop and start together, then a move. */
-static void order_join_service(const struct deeds *deeds, size_t first, size_t starts, size_t end)
+static void order_join_service(struct deed *deeds, size_t first, size_t starts, size_t end)
 {
 	int64_t stopped_ms = INT64_MIN;
 	struct deed *stop = NULL;
 	struct deed *start = NULL;
 	size_t left = 0;
 	for (size_t i = first; i < starts; i++)
-		stopped_ms = order_deed_at(deeds, i)->end_ms > stopped_ms
-				     ? order_deed_at(deeds, i)->end_ms
-				     : stopped_ms;
-	if (order_deed_at(deeds, starts)->begin_ms - stopped_ms > AT_ONCE_MS)
+		stopped_ms = MAX(stopped_ms, deeds[i].end_ms);
+	if (deeds[starts].begin_ms - stopped_ms > AT_ONCE_MS)
 		return;
 	for (size_t i = first; i < starts; i++) {
-		for (size_t k = starts; k < end && order_deed_at(deeds, i)->work == WORK_STOP;
-		     k++) {
-			if (order_deed_at(deeds, k)->name != NULL &&
-			    strcmp(order_deed_at(deeds, i)->node, order_deed_at(deeds, k)->node) ==
-				    0)
-				order_join(order_deed_at(deeds, i), order_deed_at(deeds, k));
+		for (size_t k = starts; k < end && deeds[i].work == WORK_STOP; k++) {
+			if (deeds[k].name != NULL && strcmp(deeds[i].node, deeds[k].node) == 0)
+				order_join(&deeds[i], &deeds[k]);
 		}
 	}
 	for (size_t i = first; i < end; i++) {
-		struct deed *deed = order_deed_at(deeds, i);
+		struct deed *deed = &deeds[i];
 		if (deed->name == NULL || deed->work == WORK_MIGRATE_TO)
 			continue;
 		*(deed->work == WORK_STOP ? &stop : &start) = deed;
@@ -173,36 +154,32 @@ static void order_join_service(const struct deeds *deeds, size_t first, size_t s
 }
 
 /* Returns the end of the deeds from `i` on that are this work of this service. */
-static size_t order_end_of_work(const struct deeds *deeds, size_t i, const char *name,
-				enum work work)
+static size_t order_end_of_work(const struct vec *items, size_t i, const char *name, enum work work)
 {
-	while (i < deeds->items.count && order_deed_at(deeds, i)->work == work &&
-	       strcmp(order_deed_at(deeds, i)->name, name) == 0)
+	const struct deed *deeds = items->items;
+	while (i < items->count && deeds[i].work == work && strcmp(deeds[i].name, name) == 0)
 		i++;
 	return i;
 }
 
-static void order_join_moves(struct deeds *deeds)
+static void order_join_moves(struct vec *items)
 {
+	struct deed *deeds = items->items;
 	size_t count = 0;
-	if (deeds->items.count > 0)
-		qsort(deeds->items.items, deeds->items.count, sizeof(struct deed),
-		      order_by_service);
-	for (size_t i = 0; i < deeds->items.count;) {
-		const char *name = order_deed_at(deeds, i)->name;
-		size_t starts = order_end_of_work(deeds, i, name, WORK_STOP);
-		size_t end = order_end_of_work(deeds, starts, name, WORK_START);
+	vec_sort(items, sizeof(*deeds), order_by_service);
+	for (size_t i = 0; i < items->count;) {
+		size_t starts = order_end_of_work(items, i, deeds[i].name, WORK_STOP);
+		size_t end = order_end_of_work(items, starts, deeds[i].name, WORK_START);
 		if (starts > i && end > starts)
 			order_join_service(deeds, i, starts, end);
-		i = end > i ? end : i + 1;
+		i = MAX(end, i + 1);
 	}
-	for (size_t i = 0; i < deeds->items.count; i++) {
-		if (order_deed_at(deeds, i)->name != NULL)
-			*order_deed_at(deeds, count++) = *order_deed_at(deeds, i);
+	for (size_t i = 0; i < items->count; i++) {
+		if (deeds[i].name != NULL)
+			deeds[count++] = deeds[i];
 	}
-	deeds->items.count = count;
-	if (count > 0)
-		qsort(deeds->items.items, count, sizeof(struct deed), order_by_time);
+	items->count = count;
+	vec_sort(items, sizeof(*deeds), order_by_time);
 }
 
 static const struct {
@@ -218,8 +195,7 @@ static const struct {
 
 static bool order_is_restart(const struct deed *deed)
 {
-	return deed->work == WORK_MIGRATE_TO && deed->to != NULL &&
-	       strcmp(deed->to, deed->node) == 0;
+	return deed->work == WORK_MIGRATE_TO && same_text(deed->to, deed->node);
 }
 
 /* "moves from node1 to node2"; `many`: "move from …" */
@@ -246,31 +222,33 @@ static bool order_is_alike(const struct deed *a, const struct deed *b)
 /* Whether the same happens to an instance on another node. */
 static bool order_is_elsewhere(const struct deed *deed, const struct deed *like)
 {
-	return !deed->told && deed != like && deed->work == like->work &&
+	return !deed->described && deed != like && deed->work == like->work &&
 	       (deed->work != WORK_MIGRATE_TO ||
 		(order_is_restart(deed) && order_is_restart(like))) &&
 	       deed->work != WORK_FENCE && strcmp(deed->name, like->name) == 0;
 }
 
 /* "haproxy stops on 3 nodes"; NULL: it stops on one only. */
-static const char *order_describe_nodes(const struct deeds *deeds, size_t first, size_t end,
+static const char *order_describe_nodes(struct deed *deeds, size_t first, size_t end,
 					struct arena *arena)
 {
 	size_t nodes = 0;
-	struct deed *like = order_deed_at(deeds, first);
-	for (size_t i = first; i < end; i++)
-		nodes += order_is_elsewhere(order_deed_at(deeds, i), like);
-	for (size_t i = first; nodes > 0 && i < end; i++)
-		order_deed_at(deeds, i)->told |= order_is_elsewhere(order_deed_at(deeds, i), like);
+	struct deed *like = &deeds[first];
+	for (size_t i = first; i < end; i++) {
+		if (order_is_elsewhere(&deeds[i], like)) {
+			deeds[i].described = true;
+			nodes++;
+		}
+	}
 	if (nodes == 0)
 		return NULL;
-	like->told = true;
+	like->described = true;
 	return arena_printf(arena, "%s %s on %zu nodes", like->name,
 			    order_is_restart(like) ? "restarts" : verbs[like->work].one, nodes + 1);
 }
 
 /* "web, mail and 3 more stop on node1": all deeds before `end` that are like the first. */
-static const char *order_describe_alike(const struct deeds *deeds, size_t first, size_t end,
+static const char *order_describe_alike(struct deed *deeds, size_t first, size_t end,
 					struct arena *arena)
 {
 	const char *of_nodes = order_describe_nodes(deeds, first, end, arena);
@@ -278,12 +256,12 @@ static const char *order_describe_alike(const struct deeds *deeds, size_t first,
 		return of_nodes;
 	const char *names[NAMED] = { 0 };
 	size_t count = 0;
-	const struct deed *like = order_deed_at(deeds, first);
+	const struct deed *like = &deeds[first];
 	for (size_t i = first; i < end; i++) {
-		struct deed *deed = order_deed_at(deeds, i);
-		if (deed->told || !order_is_alike(deed, like))
+		struct deed *deed = &deeds[i];
+		if (deed->described || !order_is_alike(deed, like))
 			continue;
-		deed->told = true;
+		deed->described = true;
 		if (count < NAMED)
 			names[count] = deed->name;
 		count++;
@@ -297,19 +275,19 @@ static const char *order_describe_alike(const struct deeds *deeds, size_t first,
 	return arena_printf(arena, "%s %s", text, order_describe_deed(arena, like, count > 1));
 }
 
-static const char *order_describe_line(const struct deeds *deeds, size_t first, size_t end,
+static const char *order_describe_line(struct deed *deeds, size_t first, size_t end,
 				       struct arena *arena)
 {
 	const char *text = "";
-	size_t told = 0;
+	size_t count = 0;
 	size_t left = 0;
 	for (size_t i = first; i < end; i++) {
-		if (order_deed_at(deeds, i)->told)
+		if (deeds[i].described)
 			continue;
-		if (told == TOLD)
+		if (count == DEEDS)
 			left++;
 		else
-			text = arena_printf(arena, "%s%s%s", text, told++ == 0 ? "" : ", ",
+			text = arena_printf(arena, "%s%s%s", text, count++ == 0 ? "" : ", ",
 					    order_describe_alike(deeds, i, end, arena));
 	}
 	return left == 0 ? text
@@ -325,23 +303,20 @@ void order_describe(const struct used_services *services, const struct run_trans
 		order_note_stops(&deeds, runs[i].transition);
 	for (size_t i = 0; i < run_count; i++)
 		order_add_transition(&deeds, services, &runs[i]);
-	order_join_moves(&deeds);
-	size_t told = 0;
-	for (size_t i = 0; i < deeds.items.count && told < ORDER_LINES_MAX; told++) {
-		/* Deeds that overlap share a line. */
+	order_join_moves(&deeds.items);
+	struct deed *items = deeds.items.items;
+	for (size_t i = 0, line = 1; i < deeds.items.count; line++) {
+		/* Deeds that overlap share a line, and the last line has all that are left. */
 		size_t end = i + 1;
-		int64_t until_ms = order_deed_at(&deeds, i)->end_ms;
-		bool last = told + 1 == ORDER_LINES_MAX;
+		int64_t until_ms = items[i].end_ms;
 		for (; end < deeds.items.count; end++) {
-			const struct deed *deed = order_deed_at(&deeds, end);
-			if (!last && deed->begin_ms >= until_ms)
+			if (line < ORDER_LINES_MAX && items[end].begin_ms >= until_ms)
 				break;
-			until_ms = deed->end_ms < until_ms ? deed->end_ms : until_ms;
+			until_ms = MIN(until_ms, items[end].end_ms);
 		}
-		struct order_line *line = vec_push(lines, sizeof(*line));
-		line->at_ms =
-			order_deed_at(&deeds, i)->guessed ? -1 : order_deed_at(&deeds, i)->begin_ms;
-		line->text = order_describe_line(&deeds, i, end, arena);
+		VEC_ADD(lines, struct order_line,
+			.at_ms = items[i].guessed ? -1 : items[i].begin_ms,
+			.text = order_describe_line(items, i, end, arena));
 		i = end;
 	}
 	vec_done(&deeds.items);

@@ -3,11 +3,10 @@
 
 #include "interruption/predicted.h"
 
-#include <stdlib.h>
-
 #include "account/account.h"
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/vec.h"
 #include "interruption/services.h"
 #include "model/cluster.h"
@@ -28,7 +27,7 @@ struct event {
 	uint32_t order; /* order of events at the same time */
 	enum turn turn;
 	uint32_t node;
-	uint32_t use; /* the first use of the resource; LOST: none */
+	size_t use; /* the first use of the resource; LOST: none */
 };
 
 struct sweep {
@@ -55,14 +54,9 @@ static uint32_t predicted_node_number(struct sweep *w, const char *name)
 static void predicted_add_event(struct sweep *w, struct moment at, enum turn turn, const char *node,
 				size_t use)
 {
-	struct event *event = vec_push(&w->events, sizeof(*event));
-	*event = (struct event){
-		.at = at,
-		.order = (uint32_t)w->events.count,
-		.turn = turn,
-		.node = predicted_node_number(w, node),
-		.use = (uint32_t)use,
-	};
+	uint32_t order = (uint32_t)w->events.count;
+	uint32_t number = predicted_node_number(w, node);
+	VEC_ADD(&w->events, struct event, at, order, turn, number, use);
 }
 
 static void predicted_add_action(struct sweep *w, const struct transition_action *a,
@@ -97,8 +91,7 @@ static void predicted_add_running(struct sweep *w, const struct cluster *cluster
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		if (r->id == NULL || !pcmk_is_leaf(r) || !pcmk_is_running(r))
 			continue;
-		const char *id = arena_strndup(w->arena, r->id, name_base_len(r->id));
-		size_t use = map_get(&w->services->uses_of, id);
+		size_t use = name_find_instance(&w->services->uses_of, r->id);
 		for (size_t n = 0; use != MAP_NONE && n < r->node_count; n++) {
 			predicted_add_event(w, before, TURN_UP, r->nodes[n], use);
 			if (r->role == PCMK_ROLE_PROMOTED)
@@ -145,8 +138,8 @@ static void predicted_count_part(struct sweep *w, const struct service_use *use,
 static void predicted_count_resource(struct sweep *w, const struct event *event)
 {
 	const struct service_use *uses = w->services->uses.items;
-	for (uint32_t i = event->use + 1; i != 0; i = uses[i - 1].next) {
-		const struct service_use *use = &uses[i - 1];
+	for (size_t i = event->use; i != MAP_NONE; i = uses[i].next) {
+		const struct service_use *use = &uses[i];
 		bool counts = event->turn == TURN_LEADS || event->turn == TURN_LEADS_NO_MORE
 				      ? use->promoted
 			      : event->turn == TURN_UP         ? !use->promoted
@@ -161,9 +154,7 @@ static void predicted_count_resource(struct sweep *w, const struct event *event)
 
 static void predicted_lose_node(struct sweep *w, const struct event *event)
 {
-	const struct service_use *uses = w->services->uses.items;
-	for (size_t i = 0; i < w->services->uses.count; i++) {
-		const struct service_use *use = &uses[i];
+	VEC_FOREACH (const struct service_use, use, &w->services->uses) {
 		size_t at = use->part * w->node_count + event->node;
 		while (w->instances[use->service][at] > 0)
 			predicted_count_part(w, use, event->node, false, event->at);
@@ -174,7 +165,7 @@ static int predicted_by_time(const void *a, const void *b)
 {
 	const struct event *x = a;
 	const struct event *y = b;
-	return x->at.ms != y->at.ms ? (x->at.ms > y->at.ms) - (x->at.ms < y->at.ms)
+	return x->at.ms != y->at.ms ? num_cmp(&x->at.ms, &y->at.ms)
 				    : (x->order > y->order) - (x->order < y->order);
 }
 
@@ -227,14 +218,12 @@ void predicted_find(const struct cluster *cluster, const struct used_services *s
 					     &runs[r].steps[i]);
 	}
 	predicted_begin_services(&w);
-	struct event *events = w.events.items;
-	if (w.events.count > 0)
-		qsort(events, w.events.count, sizeof(*events), predicted_by_time);
-	for (size_t i = 0; i < w.events.count; i++) {
-		if (events[i].turn == TURN_LOST)
-			predicted_lose_node(&w, &events[i]);
+	vec_sort(&w.events, sizeof(struct event), predicted_by_time);
+	VEC_FOREACH (const struct event, event, &w.events) {
+		if (event->turn == TURN_LOST)
+			predicted_lose_node(&w, event);
 		else
-			predicted_count_resource(&w, &events[i]);
+			predicted_count_resource(&w, event);
 	}
 	predicted_end_services(&w);
 	vec_done(&w.events);

@@ -3,8 +3,6 @@
 
 #include "interruption/services.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/text.h"
 #include "model/cluster.h"
@@ -20,8 +18,7 @@ static bool service_is_address(const struct cluster *cluster, const struct pcmk_
 {
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		const char *id = cluster->vips[i].id;
-		if (id != NULL && strlen(id) == name_base_len(r->id) &&
-		    memcmp(id, r->id, strlen(id)) == 0)
+		if (id != NULL && name_is_of(r->id, id))
 			return true;
 	}
 	return false;
@@ -36,8 +33,7 @@ static void service_add_use(struct used_services *s, const struct cluster *clust
 	const struct service_use *uses = s->uses.items;
 	uint32_t service = (uint32_t)s->services.count - 1;
 	/* All instances of a clone have the same id. */
-	for (size_t i = last; i != MAP_NONE && uses[i].service == service;
-	     i = uses[i].next == 0 ? MAP_NONE : uses[i].next - 1) {
+	for (size_t i = last; i != MAP_NONE && uses[i].service == service; i = uses[i].next) {
 		if (uses[i].promoted == promoted)
 			return;
 	}
@@ -50,7 +46,7 @@ static void service_add_use(struct used_services *s, const struct cluster *clust
 		.own = own,
 		.promoted = promoted,
 		.address = service_is_address(cluster, leaf),
-		.next = last == MAP_NONE ? 0 : (uint32_t)last + 1,
+		.next = last,
 	};
 }
 
@@ -67,9 +63,8 @@ static bool service_has_leader(const struct pacemaker *p, size_t unit)
 
 static bool service_is_container(const struct pcmk_resource *r)
 {
-	return r->agent != NULL && (strcmp(r->agent, "ocf:heartbeat:docker") == 0 ||
-				    strcmp(r->agent, "ocf:heartbeat:podman") == 0 ||
-				    strcmp(r->agent, "ocf:heartbeat:rkt") == 0);
+	return text_is_choice("ocf:heartbeat:docker|ocf:heartbeat:podman|ocf:heartbeat:rkt",
+			      r->agent);
 }
 
 /* Adds the leaves of a resource as parts of the latest service. The instances of a clone are one part, as are the

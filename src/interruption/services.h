@@ -33,7 +33,7 @@ struct service_use {
 	bool own; /* false: the service only needs it on the same node */
 	bool promoted; /* only if promoted */
 	bool address; /* it answers until its stop has ended */
-	uint32_t next; /* next use of the same resource, plus 1; 0: none */
+	size_t next; /* index of the next use of the same resource, or MAP_NONE */
 };
 
 struct used_services {

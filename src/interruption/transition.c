@@ -177,9 +177,10 @@ static const char *transition_agent(const struct parser *p)
 	const char *class = transition_text(p, W_CLASS);
 	const char *provider = transition_text(p, W_PROVIDER);
 	const char *type = transition_text(p, W_TYPE);
-	return class == NULL || type == NULL ? NULL
-	       : provider == NULL            ? arena_printf(p->arena, "%s:%s", class, type)
-				  : arena_printf(p->arena, "%s:%s:%s", class, provider, type);
+	if (class == NULL || type == NULL)
+		return NULL;
+	return provider == NULL ? arena_printf(p->arena, "%s:%s", class, type)
+				: arena_printf(p->arena, "%s:%s:%s", class, provider, type);
 }
 
 static void transition_set_resource(const struct parser *p, struct transition_action *action)
@@ -187,13 +188,6 @@ static void transition_set_resource(const struct parser *p, struct transition_ac
 	const char *id = transition_text(p, W_ID);
 	action->resource = id == NULL ? NULL : arena_strndup(p->arena, id, name_base_len(id));
 	action->agent = transition_agent(p);
-}
-
-static void transition_add_input(struct parser *p)
-{
-	struct transition_action *action = vec_last(&p->actions, sizeof(*action));
-	VEC_PUSH(&p->inputs, uint32_t, (uint32_t)transition_number(p, W_ID, UINT32_MAX));
-	action->after_count++;
 }
 
 static bool transition_start(void *user, int word, const char *name, struct error *err)
@@ -211,10 +205,13 @@ static bool transition_start(void *user, int word, const char *name, struct erro
 	case W_RSC_OP:
 	case W_PSEUDO_EVENT:
 	case W_CRM_EVENT:
-		if (!p->in_inputs)
+		if (!p->in_inputs) {
 			transition_add_action(p, word);
-		else if (action != NULL)
-			transition_add_input(p);
+		} else if (action != NULL) {
+			VEC_PUSH(&p->inputs, uint32_t,
+				 (uint32_t)transition_number(p, W_ID, UINT32_MAX));
+			action->after_count++;
+		}
 		break;
 	case W_PRIMITIVE:
 		if (action != NULL)
@@ -253,8 +250,7 @@ static void transition_join_inputs(struct parser *p)
 	struct transition_action *actions = p->actions.items;
 	const uint32_t *ids = p->inputs.items;
 	uint32_t *after = arena_array(p->arena, p->inputs.count + 1, sizeof(*after));
-	if (p->numbers.count > 0)
-		qsort(p->numbers.items, p->numbers.count, sizeof(struct number), transition_by_id);
+	vec_sort(&p->numbers, sizeof(struct number), transition_by_id);
 	for (size_t i = 0, k = 0; i < p->actions.count; i++) {
 		size_t given = actions[i].after_count;
 		actions[i].after = after;
