@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "places/place.h"
 
 /* The processes of one HAProxy start within this many seconds. */
@@ -124,7 +125,7 @@ static bool balancers_has_haproxy(const struct cluster *cluster, size_t node)
 
 /* The HAProxys that get the command, and the addresses that lead to them. */
 struct traffic {
-	const char *told; /* "lb on node1, lb2 on node2" */
+	const char *receivers; /* "lb on node1, lb2 on node2" */
 	const char *addresses; /* "10.0.0.9 is on node1, …" */
 	const char *missed; /* the first address whose HAProxy does not get the command, or NULL */
 	const char *missed_node;
@@ -147,14 +148,14 @@ static bool balancers_find_addresses(const struct cluster *cluster, struct plan 
 			   : balancers_has_haproxy(cluster, vip->node)))
 			continue;
 		const char *node = cluster->nodes[vip->node].name;
-		bool told = balancers_node_gets_command(cluster, plan, vip->node) ||
-			    balancers_node_needs_none(cluster, plan, vip->node) ||
-			    (leaving != NULL && strcmp(leaving, node) == 0);
+		bool reached = balancers_node_gets_command(cluster, plan, vip->node) ||
+			       balancers_node_needs_none(cluster, plan, vip->node) ||
+			       same_text(leaving, node);
 		t->addresses = balancers_append(
 			plan, t->addresses,
 			arena_printf(plan->arena, "%s is on %s", vip->address, node));
-		t->reached = t->reached || told;
-		if (!told && t->missed == NULL) {
+		t->reached = t->reached || reached;
+		if (!reached && t->missed == NULL) {
 			t->missed = vip->address;
 			t->missed_node = node;
 		}
@@ -172,11 +173,12 @@ static bool balancers_find_receivers(const struct cluster *cluster, struct plan 
 			continue;
 		if (instance->node == CLUSTER_NONE)
 			return false;
-		t->told = balancers_append(plan, t->told,
-					   arena_printf(plan->arena, "%s on %s", instance->name,
-							cluster->nodes[instance->node].name));
+		t->receivers =
+			balancers_append(plan, t->receivers,
+					 arena_printf(plan->arena, "%s on %s", instance->name,
+						      cluster->nodes[instance->node].name));
 	}
-	return t->told != NULL;
+	return t->receivers != NULL;
 }
 
 static void balancers_note_addresses(const struct cluster *cluster, struct plan *plan,
@@ -188,7 +190,8 @@ static void balancers_note_addresses(const struct cluster *cluster, struct plan 
 	bool sure = balancers_find_addresses(cluster, plan, true, leaving, &t);
 	if (!sure && !balancers_find_addresses(cluster, plan, false, leaving, &t))
 		return;
-	plan_note_add(plan, "this command goes to HAProxy %s; address %s", t.told, t.addresses);
+	plan_note_add(plan, "this command goes to HAProxy %s; address %s", t.receivers,
+		      t.addresses);
 	/* If the addresses may lead elsewhere, one that is reached is enough. */
 	if (t.missed == NULL || (!sure && t.reached))
 		return;
@@ -214,15 +217,15 @@ static size_t balancers_count_processes(const struct cluster *cluster, const str
 {
 	size_t count = 0;
 	for (int64_t number = 1; number <= info->processes; number++) {
-		bool told = false;
-		for (size_t i = 0; !told && i < cluster->snapshot->source_count; i++) {
+		bool reached = false;
+		for (size_t i = 0; !reached && i < cluster->snapshot->source_count; i++) {
 			const struct snapshot_source *source = &cluster->snapshot->sources[i];
 			const struct hap_info *other = balancers_info_of(source);
-			told = other != NULL && other->process_num == number &&
-			       (other == info || balancers_is_same_haproxy(other, info)) &&
-			       balancers_gets_command(plan, source->instance);
+			reached = other != NULL && other->process_num == number &&
+				  (other == info || balancers_is_same_haproxy(other, info)) &&
+				  balancers_gets_command(plan, source->instance);
 		}
-		count += told;
+		count += reached;
 	}
 	return count;
 }
@@ -251,14 +254,15 @@ static void balancers_note_processes(const struct cluster *cluster, struct plan 
 		if (info == NULL || info->processes < 2 ||
 		    !balancers_gets_command(plan, source->instance))
 			continue;
-		size_t told = balancers_count_processes(cluster, plan, info);
-		if (told >= (size_t)info->processes)
+		size_t reached = balancers_count_processes(cluster, plan, info);
+		if (reached >= (size_t)info->processes)
 			continue;
-		plan->unheard = arena_printf(plan->arena,
-					     "HAProxy %s has %lld processes (nbproc), and %zu of "
-					     "them %s reached: the others continue as before",
-					     source->instance, (long long)info->processes,
-					     told == 0 ? 1 : told, told > 1 ? "are" : "is");
+		plan->unheard =
+			arena_printf(plan->arena,
+				     "HAProxy %s has %lld processes (nbproc), and %zu of "
+				     "them %s reached: the others continue as before",
+				     source->instance, (long long)info->processes,
+				     reached == 0 ? 1 : reached, reached > 1 ? "are" : "is");
 		plan_note_add(plan, "%s", plan->unheard);
 		return;
 	}

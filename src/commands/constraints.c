@@ -91,9 +91,7 @@ static const char *constraint_only_id(struct plan *plan, const char *id)
 	bytes_append_string(&xml, "<rsc_location");
 	constraint_append_attribute(&xml, "id", id);
 	bytes_append_string(&xml, "/>");
-	const char *word = option_word(plan, "xml-text", xml.data);
-	bytes_done(&xml);
-	return word;
+	return option_word(plan, "xml-text", arena_take(plan->arena, &xml));
 }
 
 static void constraint_undo_by(struct plan *plan, struct step *step, const char *how,
@@ -136,7 +134,8 @@ struct step *constraint_write(struct plan *plan, const char *text, const struct 
 	return step;
 }
 
-struct step *constraint_clear(struct plan *plan, const char *id)
+/* Adds a step that removes the constraint `id`, whatever that contains by then. It has no undo yet. */
+static struct step *constraint_clear(struct plan *plan, const char *id)
 {
 	return plan_tool(plan, arena_printf(plan->arena, "%s is removed", id), "cibadmin",
 			 "--delete", "--scope=constraints", constraint_only_id(plan, id), NULL);
@@ -154,18 +153,17 @@ static const char *const *constraint_leaves_of(const struct cluster *cluster, co
 					       struct arena *arena)
 {
 	size_t index = lookup_resource_id(cluster, id);
-	size_t room = 1;
-	for (size_t i = index == CLUSTER_NONE ? index : lookup_first_leaf(cluster, index);
-	     i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i))
+	size_t first = index == CLUSTER_NONE ? index : lookup_first_leaf(cluster, index);
+	size_t room = 0;
+	for (size_t i = first; i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i))
 		room++;
 	const char **names = arena_array(arena, room + 1, sizeof(*names));
 	size_t count = 0;
-	for (size_t i = room == 1 ? CLUSTER_NONE : lookup_first_leaf(cluster, index);
-	     i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i)) {
+	for (size_t i = first; i != CLUSTER_NONE; i = lookup_next_leaf(cluster, index, i)) {
 		const char *leaf = cluster->resources[i].pcmk->id;
 		if (leaf != NULL)
 			place_set_add(names, &count,
-				      arena_printf(arena, "%.*s", (int)name_base_len(leaf), leaf));
+				      arena_strndup(arena, leaf, name_base_len(leaf)));
 	}
 	return names;
 }

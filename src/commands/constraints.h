@@ -23,9 +23,6 @@ struct step *constraint_write(struct plan *plan, const char *text,
 /* Adds a step that deletes a constraint. Its undo writes it again. */
 struct step *constraint_delete(struct plan *plan, const struct cib_constraint *constraint);
 
-/* Adds a step that removes the constraint `id`, whatever that contains by then. It has no undo yet. */
-struct step *constraint_clear(struct plan *plan, const char *id);
-
 /* Adds to the undo of a step that writes the constraint `id`: restores `earlier`, or removes the constraint if that is NULL. */
 void constraint_undo(struct plan *plan, struct step *step, const char *id,
 		     const struct cib_constraint *earlier);

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/same.h"
 #include "model/tri.h"
 
 const struct cluster_proxy *server_followed(const struct cluster *cluster,
@@ -103,7 +104,7 @@ bool server_given_hides_pause(const struct cluster *cluster, const char *instanc
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (source->section_kind != SECTION_HAPROXY || source->section == NULL ||
-		    source->instance == NULL || strcmp(source->instance, instance) != 0)
+		    !same_text(source->instance, instance))
 			continue;
 		const struct hap_info *info = source->section->data.haproxy->info;
 		if (info == NULL || info->version == NULL)

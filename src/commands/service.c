@@ -7,8 +7,11 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "commands/balancers.h"
 #include "commands/command.h"
 #include "commands/list.h"
@@ -48,7 +51,7 @@ static bool service_set_unknown_error(const struct cluster *cluster,
 				 row->proxy, row->name, node);
 	const char *why = service_missing_reason(source);
 	return error_set(err, "it is not known what serves %s/%s%s%s", row->proxy, row->name,
-			 why == NULL ? "" : ": ", why == NULL ? "" : why);
+			 why == NULL ? "" : ": ", text_or(why, ""));
 }
 
 /* False with `err` if Pacemaker manages the service. */
@@ -66,12 +69,16 @@ static bool service_check_unmanaged(const struct cluster *cluster,
 			 row->proxy, row->name);
 }
 
+/* The unit, or the container if there is none. */
+static const char *service_unit_name(const struct node_service *service)
+{
+	return text_or(service->unit, service->container);
+}
+
 static bool service_is_same(const struct node_service *a, const struct node_service *b)
 {
-	const char *x = a->unit == NULL ? a->container : a->unit;
-	const char *y = b->unit == NULL ? b->container : b->unit;
-	return x != NULL && y != NULL && (a->unit == NULL) == (b->unit == NULL) &&
-	       strcmp(x, y) == 0;
+	return (a->unit == NULL) == (b->unit == NULL) &&
+	       same_text(service_unit_name(a), service_unit_name(b));
 }
 
 /* Finds the one service behind the server that was typed. */
@@ -160,7 +167,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		plan_warn(plan, "service %s has no other server: it is down until %s is back",
 			  row->proxy, name);
 	}
-	target->sessions += row->numbers[HAP_SCUR] > 0 ? row->numbers[HAP_SCUR] : 0;
+	target->sessions += MAX(row->numbers[HAP_SCUR], 0);
 	return true;
 }
 
@@ -181,10 +188,9 @@ static void service_await_idle(struct plan *plan, const struct cluster_proxy *se
 static struct step *service_add_tool(struct plan *plan, const struct service_target *target,
 				     const char *text, const char *const *words)
 {
-	const struct node_services *told = target->source->section->data.services;
 	const char **argv = arena_array(plan->arena, 8, sizeof(*argv));
 	size_t count = 0;
-	if (told->root != TRI_TRUE) {
+	if (target->source->section->data.services->root != TRI_TRUE) {
 		argv[count++] = "sudo";
 		argv[count++] = "-n";
 	}
@@ -195,8 +201,7 @@ static struct step *service_add_tool(struct plan *plan, const struct service_tar
 	step->trial = TRIAL_NOTHING;
 	step->trial_node = arena_strdup(plan->arena, target->node->name);
 	step->from_here = true;
-	step->host = target->source->host == NULL ? NULL
-						  : arena_strdup(plan->arena, target->source->host);
+	step->host = arena_strdup(plan->arena, target->source->host);
 	return step;
 }
 
@@ -215,7 +220,7 @@ static void service_add_trial(struct plan *plan, const struct service_target *ta
 			plan, target,
 			arena_printf(plan->arena, "%s is still there on %s", s->container, node),
 			inspect);
-	else if (s->active == NULL || strcmp(s->active, "inactive") != 0)
+	else if (!same_text(s->active, "inactive"))
 		service_add_tool(plan, target,
 				 arena_printf(plan->arena, "the starts of %s on %s count anew",
 					      s->unit, node),
@@ -228,8 +233,7 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 	const char *const restart[] = { "systemctl", "restart", "--", s->unit, NULL };
 	const char *const container[] = { s->engine, "restart", "--", s->container, NULL };
 	return service_add_tool(plan, target,
-				arena_printf(plan->arena, "%s restarts on %s",
-					     s->unit == NULL ? s->container : s->unit,
+				arena_printf(plan->arena, "%s restarts on %s", service_unit_name(s),
 					     target->node->name),
 				s->unit == NULL ? container : restart);
 }
@@ -313,7 +317,7 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 static void service_add_notes(struct plan *plan, const struct service_target *target)
 {
 	const struct node_service *s = target->service;
-	const char *name = s->unit == NULL ? s->container : s->unit;
+	const char *name = service_unit_name(s);
 	if (s->found == SERVICE_GUESSED)
 		plan_warn(plan, "%s is a guess by its name: nothing listens on the port of %s/%s",
 			  name, target->server->row->proxy, target->server->row->name);
@@ -337,8 +341,8 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 		return false;
 	const struct node_service *s = target.service;
 	plan->target = arena_strdup(plan->arena, target.server->row->name);
-	plan->summary = arena_printf(plan->arena, "restart %s on %s",
-				     s->unit == NULL ? s->container : s->unit, target.node->name);
+	plan->summary = arena_printf(plan->arena, "restart %s on %s", service_unit_name(s),
+				     target.node->name);
 	plan->risk = RISK_LOW;
 	plan->slack_ms = SERVICE_START_MS;
 	const struct cluster_proxy **servers =

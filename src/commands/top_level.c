@@ -80,8 +80,8 @@ static const struct cib_resource *top_level_next_member(const struct cib *cib,
 static bool top_level_has_own_role(const struct cib *cib, const struct cib_resource *r,
 				   const struct cib_resource *whole)
 {
-	const char *said = top_level_own_value(cib, r, TARGET_ROLE);
-	return said != NULL && !top_level_is_stopped_role(said) && top_level_decides(cib, r, whole);
+	const char *role = top_level_own_value(cib, r, TARGET_ROLE);
+	return role != NULL && !top_level_is_stopped_role(role) && top_level_decides(cib, r, whole);
 }
 
 /* Returns the next member after `at` with such a target role. A bundle has none: its containers stop the resources in
@@ -127,9 +127,9 @@ bool top_level_is_stopped(const struct cluster *cluster, const char *id)
 	const struct cib_resource *whole = lookup_cib(cluster, id);
 	for (const struct cib_resource *r = whole; r != NULL;
 	     r = top_level_next_member(cluster->cib, whole, r)) {
-		const char *said = r == whole ? cib_value(&r->meta, TARGET_ROLE)
+		const char *role = r == whole ? cib_value(&r->meta, TARGET_ROLE)
 					      : top_level_own_value(cluster->cib, r, TARGET_ROLE);
-		if (top_level_is_stopped_role(said) && top_level_decides(cluster->cib, r, whole))
+		if (top_level_is_stopped_role(role) && top_level_decides(cluster->cib, r, whole))
 			return true;
 	}
 	return false;
@@ -276,9 +276,8 @@ void top_level_undo_settings(struct plan *plan, size_t first, size_t count, cons
 		const struct step undo = plan_step(plan, i)->undo[0];
 		plan_add_steps(plan, &undo, 1);
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
-		step->text = i > first
-				     ? step->text
-				     : arena_printf(plan->arena, "%s is allowed to run again", id);
+		if (i == first)
+			step->text = arena_printf(plan->arena, "%s is allowed to run again", id);
 		step->undo_reason = NULL;
 	}
 }
