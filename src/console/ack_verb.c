@@ -41,14 +41,13 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	ack.subject = problem;
 	struct history *known = NULL;
 	const char *notice;
-	char until[64];
 	bool ok = acks_write(wc->name, &ack, arena, &known, &notice, err);
 	history_free(known);
 	if (ok && notice != NULL)
 		screen_message(screen, "%s", notice);
 	else if (ok && ack.until_ms > clock_wall_ms())
 		screen_message(screen, "acknowledged until %s",
-			       clock_local(ack.until_ms, CLOCK_DAY_MINUTES, until, sizeof(until)));
+			       CLOCK_LOCAL(ack.until_ms, CLOCK_DAY_MINUTES));
 	else if (ok)
 		screen_message(screen, "the acknowledgement has ended");
 	arena_free(arena);

@@ -4,7 +4,6 @@
 #include "console/action_dialog.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -34,7 +33,7 @@ const char *action_dialog_refusal(const struct world *world)
 	const char *no_action = world->clusters[world->current].no_action;
 	if (world->past != NULL)
 		return "holter shows the past: no action is possible";
-	return no_action != NULL ? no_action : "holter is read-only";
+	return text_or(no_action, "holter is read-only");
 }
 
 const char *action_dialog_cluster_name(const struct world *world)
@@ -75,13 +74,13 @@ static enum risk action_dialog_asked_risk(const struct act_dialog *d)
 	return stops && risk == RISK_LOW ? RISK_STOPS : risk;
 }
 
-/* Returns "WORDS: text to type", cleaned for the screen. */
-static const char *action_dialog_label(const struct act_dialog *d, const char *words,
-				       const char *typed)
+/* Adds a text that the user has to type. */
+static void action_dialog_add_word(const struct act_dialog *d, const char *label, const char *text)
 {
 	char clean[512];
-	return arena_printf(d->task->plan->arena, "%s: %s", words,
-			    text_clean(typed, clean, sizeof(clean)));
+	text_clean(text, clean, sizeof(clean));
+	dialog_add_word(&d->layer->dialog,
+			arena_printf(d->task->plan->arena, "%s: %s", label, clean), text);
 }
 
 /* Whether there is something to do, and a way to do it. Otherwise the dialog shows the refusal. */
@@ -176,15 +175,9 @@ static void action_dialog_arrange(struct act_dialog *d)
 	if (action_dialog_has_better(d))
 		dialog_add_button(dialog, action_dialog_better_label(d), false);
 	if (risk != RISK_LOW)
-		dialog_add_word(
-			dialog,
-			action_dialog_label(d, "Type the name to confirm", d->task->plan->target),
-			d->task->plan->target);
+		action_dialog_add_word(d, "Type the name to confirm", d->task->plan->target);
 	if (risk == RISK_DATA)
-		dialog_add_word(
-			dialog,
-			action_dialog_label(d, "and this sentence", action_sentence(d->task->plan)),
-			action_sentence(d->task->plan));
+		action_dialog_add_word(d, "and this sentence", action_sentence(d->task->plan));
 }
 
 /* Called when another stage has begun. */
@@ -217,14 +210,12 @@ static void action_dialog_on_step(void *user, const struct step *step)
 
 static void action_dialog_note_left_over(const struct act_dialog *d, const char *constraint)
 {
-	struct left_over *left = d->act->left.items;
-	for (size_t i = 0; i < d->act->left.count; i++) {
-		if (left[i].engine == d->task->options.engine &&
-		    strcmp(left[i].constraint, constraint) == 0)
+	const struct engine *engine = d->task->options.engine;
+	VEC_FOREACH (const struct left_over, left, &d->act->left) {
+		if (left->engine == engine && strcmp(left->constraint, constraint) == 0)
 			return;
 	}
-	left = vec_push(&d->act->left, sizeof(*left));
-	*left = (struct left_over){ d->task->options.engine, xstrdup(constraint) };
+	VEC_ADD(&d->act->left, struct left_over, engine, xstrdup(constraint));
 }
 
 /* Constraints that an action leaves behind are listed when the user quits, if they still exist. */
@@ -321,28 +312,19 @@ static void action_dialog_pressed(void *user, struct screen *screen, const struc
 {
 	struct act_dialog *d = user;
 	struct error err;
-	if (button == BUTTON_GO && action_dialog_has_arrived(d)) {
+	enum task_stage stage = d->task->stage;
+	if (button == BUTTON_GO && action_dialog_has_arrived(d))
 		action_dialog_begin_instead(d, screen, world, "clear");
-		return;
-	}
-	if (d->task->stage == TASK_ASKING && button == BUTTON_BETTER) {
+	else if (stage == TASK_ASKING && button == BUTTON_BETTER)
 		action_dialog_begin_instead(d, screen, world, d->task->preview->better_command);
-		return;
-	}
-	if (d->task->stage == TASK_RUNNING && button == BUTTON_GO) {
+	else if (stage == TASK_RUNNING && button == BUTTON_GO)
 		action_run_stop(d->task->run);
-		return;
-	}
-	if (d->task->stage != TASK_ASKING || button != BUTTON_GO) {
+	else if (stage != TASK_ASKING || button != BUTTON_GO)
 		screen_close(screen, d->layer);
-		return;
-	}
-	if (d->act->running != NULL) {
+	else if (d->act->running != NULL)
 		screen_message(screen, "another action is in progress: %s",
 			       d->act->running->task->plan->summary);
-		return;
-	}
-	if (!task_confirm(d->task, &err))
+	else if (!task_confirm(d->task, &err))
 		screen_message(screen, "%s", err.text);
 }
 

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "actions/run.h"
 #include "actions/text.h"
@@ -62,13 +63,11 @@ static struct bars action_bars_fit(const struct forecast *f, int width)
 	for (size_t i = 0; i < f->count && i < SHOWN; i++) {
 		char text[WORDS_SIZE];
 		int name = text_width(f->items[i].service);
-		int said = text_width(action_bars_words(&f->items[i], text));
-		bars.name = name > bars.name ? name : bars.name;
-		words = said > words ? said : words;
+		int time = text_width(action_bars_words(&f->items[i], text));
+		bars.name = MAX(bars.name, MIN(name, NAME_MOST));
+		words = MAX(words, time);
 	}
-	bars.name = bars.name > NAME_MOST ? NAME_MOST : bars.name;
-	bars.bar = width - bars.name - words - 6;
-	bars.bar = bars.bar > BAR_MOST ? BAR_MOST : bars.bar;
+	bars.bar = MIN(width - bars.name - words - 6, BAR_MOST);
 	return bars;
 }
 
@@ -101,7 +100,7 @@ static void action_bars_line(const struct bars *bars, const struct interruption 
 	char name[SCRATCH_SIZE];
 	char clean[SCRATCH_SIZE];
 	struct bytes bar = { 0 };
-	int64_t whole = bars->whole_ms > 0 ? bars->whole_ms : 1;
+	int64_t whole = MAX(bars->whole_ms, 1);
 	int64_t likely = item->lasts   ? bars->bar
 			 : item->known ? item->span.likely_ms * bars->bar / whole
 				       : 0;
@@ -146,12 +145,11 @@ static void action_bars_write(const struct forecast *forecast, struct page *page
 static void action_page_lines(const struct vec *from, enum action_part first, enum action_part last,
 			      struct page *page)
 {
-	const struct action_line *lines = from->items;
-	for (size_t i = 0; i < from->count; i++) {
-		if (lines[i].part < first || lines[i].part > last)
+	VEC_FOREACH (const struct action_line, line, from) {
+		if (line->part < first || line->part > last)
 			continue;
-		enum severity severity = lines[i].severity;
-		const char *text = lines[i].text;
+		enum severity severity = line->severity;
+		const char *text = line->text;
 		size_t indent = strspn(text, " ");
 		if (severity == SEVERITY_UNKNOWN && indent == 0)
 			page_gap(page);
@@ -185,27 +183,28 @@ static void action_page_checklist(const struct act_dialog *d, struct page *page,
 	size_t done = action_run_steps_done(d->task->run);
 	for (size_t i = 0; i < d->task->plan->steps.count; i++) {
 		char clean[1024];
-		bool now = i == done && d->task->stage == TASK_RUNNING;
-		bool missed = action_run_has_missed(d->task->run, plan_step(d->task->plan, i));
-		bool kept = action_run_has_kept(d->task->run, plan_step(d->task->plan, i));
-		const char *mark = missed     ? "!"
-				   : kept     ? (ascii ? "-" : "·")
-				   : i < done ? (ascii ? "+" : "✓")
-				   : now      ? ">"
-				   : ascii    ? "-"
-					      : "·";
-		text_clean(kept ? plan_step(d->task->plan, i)->kept
-				: plan_step(d->task->plan, i)->text,
-			   clean, sizeof(clean));
-		page_pair(page,
-			  missed     ? ROLE_CRITICAL_TEXT
-			  : i < done ? ROLE_OK
-				     : ROLE_DIM,
-			  2, mark,
-			  now        ? ROLE_STRONG
-			  : i < done ? ROLE_TEXT
-				     : ROLE_DIM,
-			  4, clean);
+		const struct step *step = plan_step(d->task->plan, i);
+		bool kept = action_run_has_kept(d->task->run, step);
+		const char *open = ascii ? "-" : "·";
+		const char *mark = open;
+		enum role mark_role = ROLE_DIM;
+		enum role role = ROLE_DIM;
+		if (i < done) {
+			mark = ascii ? "+" : "✓";
+			mark_role = ROLE_OK;
+			role = ROLE_TEXT;
+		} else if (i == done && d->task->stage == TASK_RUNNING) {
+			mark = ">";
+			role = ROLE_STRONG;
+		}
+		if (kept)
+			mark = open;
+		if (action_run_has_missed(d->task->run, step)) {
+			mark = "!";
+			mark_role = ROLE_CRITICAL_TEXT;
+		}
+		page_pair(page, mark_role, 2, mark, role, 4,
+			  text_clean(kept ? step->kept : step->text, clean, sizeof(clean)));
 	}
 }
 
@@ -213,7 +212,7 @@ static void action_page_checklist(const struct act_dialog *d, struct page *page,
 static void action_page_progress(const struct act_dialog *d, struct page *page, bool ascii)
 {
 	char line[1024] = "beginning";
-	const char *last = d->progress.data == NULL ? "" : d->progress.data;
+	const char *last = text_or(d->progress.data, "");
 	for (const char *at = last; *at != '\0'; at += strcspn(at, "\n") + 1)
 		last = at;
 	if (last[0] != '\0')
@@ -247,10 +246,10 @@ static void action_page_plan(const struct act_dialog *d, struct page *page)
 		action_bars_write(&preview->forecast, page);
 	action_page_lines(lines, ACTION_WARNINGS, ACTION_WARNINGS, page);
 	d->layer->dialog.second = page->count;
-	if (d->layer->dialog.whole)
+	if (d->layer->dialog.whole) {
 		action_page_lines(lines, ACTION_REST, ACTION_REST, page);
-	if (d->layer->dialog.whole)
 		return;
+	}
 	page_gap(page);
 	if (preview != NULL && preview->asked && preview->ok)
 		page_add(page, ROLE_DIM, 0, "Effects computed by Pacemaker's scheduler");
@@ -264,8 +263,7 @@ void action_page_write(void *user, struct page *page, bool ascii)
 	if (d->task->differs) {
 		page_addf(page, ROLE_WARNING, 0,
 			  "%s. The effects are different from what you confirmed.",
-			  d->task->meanwhile == NULL ? "The cluster has changed meanwhile"
-						     : d->task->meanwhile);
+			  text_or(d->task->meanwhile, "The cluster has changed meanwhile"));
 		action_page_lines(&d->task->difference, ACTION_VERDICT, ACTION_REST, page);
 	} else if (d->task->stage < TASK_RUNNING &&
 		   changes_by_others_text(&d->act->others, d->act->display, d->task->options.engine,

@@ -4,10 +4,10 @@
 #include "console/changes_by_others.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "actions/text.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "display/display.h"
 #include "engine/engine.h"
@@ -47,9 +47,9 @@ static bool changes_by_others_is_by_agents(const struct change_by_others *others
 /* Whether the controller made the change: it records the result of a start or a cleanup itself, which needs no warning. */
 static bool changes_by_others_is_by_pacemaker(const struct cib *cib)
 {
-	return cib->update_user != NULL && strcmp(cib->update_user, "hacluster") == 0 &&
-	       (cib->update_client == NULL || strcmp(cib->update_client, "crmd") == 0 ||
-		strcmp(cib->update_client, "pacemaker-controld") == 0);
+	return same_text(cib->update_user, "hacluster") &&
+	       (cib->update_client == NULL ||
+		text_is_choice("crmd|pacemaker-controld", cib->update_client));
 }
 
 void change_by_others_check(struct change_by_others *others, const struct cluster *cluster,

@@ -135,24 +135,17 @@ static bool console_find_pane(const struct screen *screen, struct line *line)
 	}
 }
 
-/* Returns the index of a column, or the number of columns if there is none of this name. */
-static size_t console_find_column(const struct table *table, const char *name)
-{
-	const struct column *column = table_column(table, name);
-	return column == NULL ? table->column_count : (size_t)(column - table->columns);
-}
-
 static bool console_apply_sort(const struct line *line)
 {
-	const struct table *table = line->pane->rows.table;
-	bool down = line->count >= 5 && strcmp(line->words[4], "down") == 0;
-	if (line->count < 5 || (!down && strcmp(line->words[4], "up") != 0))
+	if (line->count < 5 || !text_is_choice("up|down", line->words[4]))
 		return false;
-	size_t column = console_find_column(table, line->words[3]);
+	const struct table *table = line->pane->rows.table;
+	const struct column *column = table_column(table, line->words[3]);
 	if (strcmp(line->words[3], "-") == 0)
 		table_rows_sort(&line->pane->rows, TABLE_SORT_OFF, false);
-	else if (column < table->column_count)
-		table_rows_sort(&line->pane->rows, column, down);
+	else if (column != NULL)
+		table_rows_sort(&line->pane->rows, (size_t)(column - table->columns),
+				strcmp(line->words[4], "down") == 0);
 	else
 		return false;
 	return true;
@@ -164,9 +157,9 @@ static bool console_apply_columns(const struct line *line)
 	const struct table *table = line->pane->rows.table;
 	uint32_t wanted = 0;
 	for (size_t i = 3; i < line->count; i++) {
-		size_t column = console_find_column(table, line->words[i]);
-		if (column < table->column_count)
-			wanted |= UINT32_C(1) << column;
+		const struct column *column = table_column(table, line->words[i]);
+		if (column != NULL)
+			wanted |= UINT32_C(1) << (column - table->columns);
 		else
 			known = false;
 	}
@@ -295,17 +288,16 @@ static void console_keep_current(struct console *console)
 		return;
 	console_screen_save(console->screen, console->base.data, &lines);
 	last_activity_save(console->screen->looked_ms, &lines);
-	saved_state_put(&console->kept, console->cluster, lines.data == NULL ? "" : lines.data);
+	saved_state_put(&console->kept, console->cluster, text_or(lines.data, ""));
 	bytes_done(&lines);
 }
 
 /* Returns the name of a cluster in `shown`; NULL: it was never shown. */
 static const char *console_find_shown(const struct console *console, const char *cluster)
 {
-	char *const *shown = console->shown.items;
-	for (size_t i = 0; i < console->shown.count; i++) {
-		if (strcmp(shown[i], cluster) == 0)
-			return shown[i];
+	VEC_FOREACH (char *, name, &console->shown) {
+		if (strcmp(*name, cluster) == 0)
+			return *name;
 	}
 	return NULL;
 }
@@ -322,7 +314,7 @@ static void console_switch_cluster(struct console *console, const char *cluster)
 	unsigned what = (first ? SAVED_VIEW : 0) | (shown != NULL ? SAVED_FILTERS : 0);
 	console_keep_current(console);
 	if (shown == NULL)
-		shown = *(char **)vec_push(&console->shown, sizeof(char *)) = xstrdup(cluster);
+		shown = VEC_PUSH(&console->shown, char *, xstrdup(cluster));
 	console->cluster = shown;
 	if ((saved_state_lines(&console->kept, cluster, &lines) || first) && lines.len > 0) {
 		console_screen_restore(console->screen, console->base.data, SAVED_FILTERS);
@@ -338,13 +330,12 @@ static bool console_write_kept(const struct console *console, const char *path, 
 	struct bytes text = { 0 };
 	int lock = state_lock(path, err);
 	bool ok = lock != -1 && state_read_text(path, &text, err);
-	char *const *clusters = console->shown.items;
 	if (!saved_state_is_good(&text))
 		bytes_reset(&text);
-	for (size_t i = 0; ok && i < console->shown.count; i++) {
+	VEC_FOREACH (char *, cluster, &console->shown) {
 		struct bytes lines = { 0 };
-		saved_state_lines(&console->kept, clusters[i], &lines);
-		saved_state_put(&text, clusters[i], lines.data == NULL ? "" : lines.data);
+		saved_state_lines(&console->kept, *cluster, &lines);
+		saved_state_put(&text, *cluster, text_or(lines.data, ""));
 		bytes_done(&lines);
 	}
 	ok = ok && state_write_text(path, text.data, text.len, err);
@@ -462,16 +453,13 @@ static void console_on_past_ended(void *user, int status, const char *words)
 static bool console_open_past(struct console *console, const struct world *world, int64_t ms,
 			      struct error *err)
 {
-	char time[CLOCK_RFC3339_SIZE];
 	if (display_simulation(console->display) != NULL)
 		return error_set(err, "there is no past data for this");
 	struct arena *arena = arena_new();
-	const char *const first[] = {
-		"holter", "replay", "--esc-ends",
-		ms == CLOCK_UNKNOWN
-			? NULL
-			: arena_printf(arena, "--at=%s", clock_rfc3339(ms, time, sizeof(time)))
-	};
+	const char *const first[] = { "holter", "replay", "--esc-ends",
+				      ms == CLOCK_UNKNOWN
+					      ? NULL
+					      : arena_printf(arena, "--at=%s", CLOCK_RFC3339(ms)) };
 	const char *const *argv = settings_pass_on(
 		console->settings, FOR_REPLAY,
 		fleet_settings(display_fleet(console->display), world->current)->config, first,
@@ -579,8 +567,8 @@ int console_show(const struct settings *settings, const struct simulation *simul
 	screen_free(console.screen);
 	bytes_done(&console.kept);
 	bytes_done(&console.base);
-	for (size_t i = 0; i < console.shown.count; i++)
-		free(((char **)console.shown.items)[i]);
+	VEC_FOREACH (char *, name, &console.shown)
+		free(*name);
 	vec_done(&console.shown);
 	return status;
 }

@@ -44,17 +44,15 @@ const char *filters_resolve(const struct vec *filters, const char *typed)
 
 void filters_write(const struct vec *filters, struct bytes *out)
 {
-	const struct saved_filter *items = filters->items;
-	for (size_t i = 0; i < filters->count; i++)
-		bytes_printf(out, "named %s %s\n", items[i].name, items[i].expression);
+	VEC_FOREACH (const struct saved_filter, filter, filters)
+		bytes_printf(out, "named %s %s\n", filter->name, filter->expression);
 }
 
 void filters_done(struct vec *filters)
 {
-	struct saved_filter *items = filters->items;
-	for (size_t i = 0; i < filters->count; i++) {
-		free(items[i].name);
-		free(items[i].expression);
+	VEC_FOREACH (struct saved_filter, filter, filters) {
+		free(filter->name);
+		free(filter->expression);
 	}
 	vec_done(filters);
 }

@@ -12,7 +12,6 @@
 #include "base/text.h"
 #include "collectors/source.h"
 #include "config/settings.h"
-#include "console/action_dialog.h"
 #include "console/palette_line.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
@@ -20,13 +19,12 @@
 #include "engine/fleet.h"
 #include "views/view.h"
 
-/* The menu of jobs. Each entry has the arguments of `holter job`. */
+/* The menu of jobs. The label of an entry is the arguments of `holter job`. */
 struct job_menu {
 	struct console_actions *act;
 	struct arena *arena;
 	size_t cluster; /* index in the world */
 	struct vec entries; /* of struct menu_entry */
-	struct vec words; /* of const char * */
 };
 
 /* Called when the terminal is back. `words` has the reason if no job could begin. */
@@ -100,10 +98,10 @@ bool jobs_are_shown(const struct screen *screen)
 static void jobs_chosen(void *user, struct screen *screen, const struct world *world, size_t entry)
 {
 	const struct job_menu *menu = user;
-	const char *const *words = menu->words.items;
+	const struct menu_entry *entries = menu->entries.items;
 	const struct world its = action_dialog_world(world, menu->cluster);
 	struct error err;
-	if (!jobs_run_line(menu->act, &its, words[entry], &err))
+	if (!jobs_run_line(menu->act, &its, entries[entry].label, &err))
 		screen_message(screen, "%s", err.text);
 }
 
@@ -111,16 +109,13 @@ static void jobs_closed(void *user)
 {
 	struct job_menu *menu = user;
 	vec_done(&menu->entries);
-	vec_done(&menu->words);
 	arena_free(menu->arena);
 	free(menu);
 }
 
 static void jobs_add_entry(struct job_menu *menu, const char *words, const char *note, char letter)
 {
-	struct menu_entry *entry = vec_add(&menu->entries, sizeof(*entry));
-	*entry = (struct menu_entry){ .label = words, .note = note, .letter = letter };
-	VEC_PUSH(&menu->words, const char *, words);
+	VEC_ADD(&menu->entries, struct menu_entry, .label = words, .note = note, .letter = letter);
 }
 
 /* Adds the jobs that can be started. Each shows all of its stages, and asks before it does anything. */

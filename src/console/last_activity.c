@@ -41,7 +41,6 @@ const char *last_activity_words(const struct world *world, int64_t looked_ms, st
 	const struct world_cluster *wc = view_cluster(world);
 	const struct event *worst = NULL;
 	int64_t away_ms = world->now_ms - looked_ms;
-	char when[64];
 	size_t count = 0;
 	if (looked_ms == CLOCK_UNKNOWN || away_ms < LOOKED_AWAY_MS || wc == NULL ||
 	    world->past != NULL)
@@ -60,8 +59,8 @@ const char *last_activity_words(const struct world *world, int64_t looked_ms, st
 	if (worst == NULL)
 		return NULL;
 	*mark = worst->severity == SEVERITY_OK ? MARK_INFO : mark_of_severity(worst->severity);
-	clock_local(looked_ms, away_ms < DAY_MS / 2 ? CLOCK_MINUTES : CLOCK_DAY_MINUTES, when,
-		    sizeof(when));
+	const char *when =
+		CLOCK_LOCAL(looked_ms, away_ms < DAY_MS / 2 ? CLOCK_MINUTES : CLOCK_DAY_MINUTES);
 	return arena_printf(arena, "Since you last looked, %s: %zu change%s%s %s", when, count,
 			    count == 1 ? "" : "s", count == 1 ? ":" : ", the worst:", worst->text);
 }

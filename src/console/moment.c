@@ -3,7 +3,7 @@
 
 #include "console/screen_parts.h"
 
-#include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -18,15 +18,10 @@
 
 #define HINT "03:12, 2026-12-20 03:12, 10min: minutes back  Esc cancels"
 
-struct time_layer {
-	struct prompt prompt;
-};
-
 static void moment_draw(UNUSED const struct world *world, void *state, struct surface *surface,
 			UNUSED struct rect body)
 {
-	struct time_layer *layer = state;
-	prompt_draw_last(&layer->prompt, surface, "@", HINT);
+	prompt_draw_last(state, surface, "@", HINT);
 }
 
 static void moment_request(struct screen *screen, enum past_way way, int64_t ms)
@@ -58,12 +53,12 @@ static bool moment_read_typed(const struct world *world, const char *text, int64
 static void moment_prompt_key(struct screen *screen, const struct world *world, void *state,
 			      const struct key *key)
 {
-	struct time_layer *layer = state;
+	struct prompt *prompt = state;
 	struct error err;
 	int64_t ms;
-	switch (prompt_key(&layer->prompt, key)) {
+	switch (prompt_key(prompt, key)) {
 	case PROMPT_ENTERED:
-		if (moment_read_typed(world, layer->prompt.text, &ms, &err))
+		if (moment_read_typed(world, prompt->text, &ms, &err))
 			moment_request(screen, PAST_TO, ms);
 		else
 			screen_message(screen, "%s", err.text);
@@ -71,11 +66,11 @@ static void moment_prompt_key(struct screen *screen, const struct world *world, 
 	case PROMPT_LEFT: break;
 	default: return;
 	}
-	layers_close(&screen->layers, layer);
+	layers_close(&screen->layers, prompt);
 }
 
 static const struct layer_kind time_kind = {
-	.state_size = sizeof(struct time_layer),
+	.state_size = sizeof(struct prompt),
 	.draw = moment_draw,
 	.key = moment_prompt_key,
 };
@@ -103,8 +98,7 @@ bool moment_go_back(struct screen *screen, const struct world *world)
 bool moment_key(struct screen *screen, const struct world *world, enum binding binding)
 {
 	if (binding == BINDING_TIME) {
-		struct time_layer *layer = layers_open(&screen->layers, &time_kind);
-		prompt_begin(&layer->prompt, "", 64, NULL);
+		prompt_begin(layers_open(&screen->layers, &time_kind), "", 64, NULL);
 		return true;
 	}
 	if (world->past == NULL)
@@ -128,11 +122,7 @@ static void moment_find_span(const struct world *world, int64_t *from_ms, int64_
 	*to_ms = past->to_ms;
 	if (*to_ms - *from_ms <= DAY_MS)
 		return;
-	*from_ms = world->now_ms - DAY_MS / 2;
-	if (*from_ms < past->from_ms)
-		*from_ms = past->from_ms;
-	if (*from_ms > past->to_ms - DAY_MS)
-		*from_ms = past->to_ms - DAY_MS;
+	*from_ms = MAX(past->from_ms, MIN(world->now_ms - DAY_MS / 2, past->to_ms - DAY_MS));
 	*to_ms = *from_ms + DAY_MS;
 }
 
@@ -170,11 +160,8 @@ static void moment_fill(struct timestrip *timestrip, const struct world_past *pa
 			continue;
 		unsigned char cell = (unsigned char)moment_cell(moment->severity);
 		int end = moment_column(timestrip, until_ms, from_ms, to_ms);
-		for (int x = moment_column(timestrip, moment->at_ms, from_ms, to_ms); x <= end;
-		     x++) {
-			if (timestrip->cells[x] < cell)
-				timestrip->cells[x] = cell;
-		}
+		for (int x = moment_column(timestrip, moment->at_ms, from_ms, to_ms); x <= end; x++)
+			timestrip->cells[x] = MAX(timestrip->cells[x], cell);
 	}
 }
 
@@ -202,11 +189,10 @@ static struct timestrip *moment_strip(const struct world *world, int width, stru
 	struct timestrip *timestrip = arena_alloc(arena, sizeof(*timestrip));
 	int64_t from_ms;
 	int64_t to_ms;
-	char text[64];
 	moment_find_span(world, &from_ms, &to_ms);
 	enum clock_form form = to_ms - from_ms > DAY_MS / 2 ? CLOCK_DAY_MINUTES : CLOCK_MINUTES;
-	timestrip->begin = arena_strdup(arena, clock_local(from_ms, form, text, sizeof(text)));
-	timestrip->end = arena_strdup(arena, clock_local(to_ms, form, text, sizeof(text)));
+	timestrip->begin = arena_strdup(arena, CLOCK_LOCAL(from_ms, form));
+	timestrip->end = arena_strdup(arena, CLOCK_LOCAL(to_ms, form));
 	timestrip->note = world->past->gap;
 	timestrip->width =
 		timestrip_width(width, timestrip->begin, timestrip->end, timestrip->note);
@@ -253,10 +239,9 @@ bool moment_click(struct screen *screen, const struct world *world, const struct
 
 void moment_frame(const struct world *world, int width, struct arena *arena, struct chrome *chrome)
 {
-	char text[64];
 	/* The label PAST has the moment, and there is no running clock. */
 	chrome->past = arena_printf(arena, "PAST %s, %s ago", chrome->clock,
-				    clock_ago(clock_stands_back_ms(), text, sizeof(text)));
+				    CLOCK_AGO(clock_stands_back_ms()));
 	chrome->clock = NULL;
 	chrome->timestrip = moment_strip(world, width, arena);
 }

@@ -89,7 +89,7 @@ static const struct {
 /* The command of a next step. */
 struct next_step {
 	const char *node; /* where it runs; NULL: where the cluster is read */
-	const char **argv; /* NULL-terminated */
+	const char *const *argv; /* NULL-terminated */
 	const char *command; /* of known_tools; NULL: it is not there */
 	const char *values[COMMAND_ARGUMENTS_MAX]; /* arguments of `command` */
 	size_t value_count;
@@ -131,31 +131,16 @@ static bool next_step_read_remote(struct next_step *step, struct arena *arena, s
 	struct bytes line = { 0 };
 	for (const char *const *word = step->argv + 2; *word != NULL; word++)
 		bytes_printf(&line, "%s ", *word);
-	const char *const *words = source_split_words(line.data, arena, err);
-	bytes_done(&line);
-	if (words == NULL)
-		return false;
-	size_t count = 0;
-	while (words[count] != NULL)
-		count++;
-	step->argv = arena_array(arena, count + 1, sizeof(*words));
-	memcpy(step->argv, words, count * sizeof(*words));
-	return true;
+	step->argv = source_split_words(arena_take(arena, &line), arena, err);
+	return step->argv != NULL;
 }
 
 /* Reads the next command of a problem. Returns false with `err` if no key can run it. */
 static bool next_step_read(const struct problem *problem, struct next_step *step,
 			   struct arena *arena, struct error *err)
 {
-	const char *const *words = source_split_words(problem->command, arena, err);
-	size_t count = 0;
-	if (words == NULL)
-		return false;
-	while (words[count] != NULL)
-		count++;
-	*step = (struct next_step){ .argv = arena_array(arena, count + 1, sizeof(*words)) };
-	memcpy(step->argv, words, count * sizeof(*words));
-	if (!next_step_read_remote(step, arena, err))
+	*step = (struct next_step){ .argv = source_split_words(problem->command, arena, err) };
+	if (step->argv == NULL || !next_step_read_remote(step, arena, err))
 		return false;
 	if (problem->command_looks)
 		step->command = "";
@@ -259,8 +244,7 @@ static void next_step_run_tool(struct console_actions *act, const struct world *
 	display_reach_hosts(act->display);
 	output->display = act->display;
 	output->title = xstrdup(title);
-	output->is_log =
-		strcmp(step->argv[0], "grep") == 0 || strcmp(step->argv[0], "journalctl") == 0;
+	output->is_log = text_is_choice("grep|journalctl", step->argv[0]);
 	output->look = look_begin(&options, step->node, step->argv, err);
 	if (output->look == NULL) {
 		next_step_closed(output);

@@ -5,11 +5,13 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "commands/lookup.h"
@@ -46,7 +48,7 @@ struct palette_typed {
 struct choice {
 	struct palette_word *words;
 	size_t count;
-	size_t total;
+	size_t total; /* of all matches, of which `words` has at most PALETTE_WORDS_MAX */
 	const char *typed;
 	size_t room; /* for a word with its NUL, in the line */
 	const struct actor *actor; /* for the first word of a line: it has more commands */
@@ -144,13 +146,12 @@ static void palette_offer_problems(struct choice *choice, const struct world_clu
 static void palette_offer_durations(struct choice *choice, int64_t now_ms)
 {
 	static const char *const words[] = { "1h", "4h", "12h", "1d", "3d", "7d" };
-	char until[64];
 	char note[80];
 	int64_t ms;
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
 		num_duration_ms(words[i], &ms);
 		snprintf(note, sizeof(note), "until %s",
-			 clock_local(now_ms + ms, CLOCK_DATE_MINUTES, until, sizeof(until)));
+			 CLOCK_LOCAL(now_ms + ms, CLOCK_DATE_MINUTES));
 		palette_offer(choice, words[i], note);
 	}
 }
@@ -197,12 +198,11 @@ static void palette_offer_themes(struct choice *choice)
 
 static void palette_offer_filters(struct choice *choice, const struct vec *filters)
 {
-	const struct saved_filter *items = filters->items;
-	for (size_t i = 0; i < filters->count; i++) {
+	VEC_FOREACH (const struct saved_filter, filter, filters) {
 		char name[FILTER_SIZE + 1];
-		snprintf(name, sizeof(name), "@%s", items[i].name);
-		if (items[i].expression[0] != '\0')
-			palette_offer(choice, name, items[i].expression);
+		snprintf(name, sizeof(name), "@%s", filter->name);
+		if (filter->expression[0] != '\0')
+			palette_offer(choice, name, filter->expression);
 	}
 }
 
@@ -287,31 +287,6 @@ static struct palette_typed palette_typed(const struct screen *screen, const cha
 	return typed;
 }
 
-/* Finds the words that best complete a line, the best first, of those that can stand there and keep the line within a prompt (a name of 255
- * bytes never fits). Names of files come only with `files`, since that reads a folder. `line` is that of a prompt. Returns their number, at
- * most PALETTE_WORDS_MAX; `total` is the number of all matches. */
-static size_t palette_complete(const struct screen *screen, const struct world *world,
-			       const char *line, bool files,
-			       struct palette_word words[static PALETTE_WORDS_MAX], size_t *total)
-{
-	const struct palette_typed typed = palette_typed(screen, line);
-	struct choice choice = { .words = words,
-				 .typed = line + typed.word,
-				 .room = PROMPT_SIZE - typed.word,
-				 .actor = screen->actor,
-				 .first = typed.first };
-	if (typed.first)
-		palette_offer_first_words(&choice, screen, world);
-	else if (typed.argument == PALETTE_PARAMETER)
-		palette_offer_parameters(&choice, view_cluster(world), line, typed.at);
-	else if (typed.argument != PALETTE_FILE)
-		palette_offer_argument(&choice, screen, world, typed.argument);
-	else if (files)
-		palette_offer_files(&choice, line + typed.at);
-	*total = choice.total;
-	return choice.count;
-}
-
 #define ROWS_MAX  10
 #define NOTE_AT   28 /* column of the notes, unless names are longer */
 #define COMPLETES "Tab completes  "
@@ -333,6 +308,7 @@ struct palette {
 	char error[512]; /* why the line failed; until the next key */
 };
 
+/* Finds the words that best complete the line, and keep it within a prompt (a name of 255 bytes never fits). */
 static void palette_refresh(struct palette *palette, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
@@ -341,9 +317,23 @@ static void palette_refresh(struct palette *palette, const struct world *world)
 	if (palette->fresh &&
 	    (palette->cluster == cluster || palette->chosen > 0 || palette->is_file))
 		return;
-	palette->is_file = palette_typed(palette->screen, palette->typed).argument == PALETTE_FILE;
-	palette->count = palette_complete(palette->screen, world, palette->typed, palette->files,
-					  palette->words, &palette->total);
+	const struct palette_typed typed = palette_typed(palette->screen, palette->typed);
+	struct choice choice = { .words = palette->words,
+				 .typed = palette->typed + typed.word,
+				 .room = PROMPT_SIZE - typed.word,
+				 .actor = palette->screen->actor,
+				 .first = typed.first };
+	palette->is_file = typed.argument == PALETTE_FILE;
+	if (typed.first)
+		palette_offer_first_words(&choice, palette->screen, world);
+	else if (typed.argument == PALETTE_PARAMETER)
+		palette_offer_parameters(&choice, wc, palette->typed, typed.at);
+	else if (!palette->is_file)
+		palette_offer_argument(&choice, palette->screen, world, typed.argument);
+	else if (palette->files)
+		palette_offer_files(&choice, palette->typed + typed.at);
+	palette->count = choice.count;
+	palette->total = choice.total;
 	palette->cluster = cluster;
 	palette->fresh = true;
 	palette->chosen = 0;
@@ -368,7 +358,7 @@ static void palette_draw_words(struct palette *palette, struct surface *surface,
 		const struct palette_word *word = &palette->words[palette->top + i];
 		struct rect line = { rows.x, rows.y + (int)i, rows.width, 1 };
 		int name = text_width(word->text);
-		int note = name + 2 > NOTE_AT ? name + 2 : NOTE_AT;
+		int note = MAX(name + 2, NOTE_AT);
 		surface_fit(surface, line, line.x + 1, line.y, line.width - 2, ROLE_STRONG,
 			    word->text);
 		surface_cut(surface, line, line.x + 1 + note, line.y, line.width - note - 2,
@@ -384,11 +374,8 @@ static void palette_draw(const struct world *world, void *state, struct surface 
 	struct palette *palette = state;
 	struct rect line = { 0, surface->height - 1, surface->width, 1 };
 	palette_refresh(palette, world);
-	int rows = palette->count < ROWS_MAX ? (int)palette->count : ROWS_MAX;
-	if (rows > body.height - 2)
-		rows = body.height - 2;
-	if (rows < 0)
-		rows = 0;
+	int room = MAX(0, MIN(body.height - 2, ROWS_MAX));
+	int rows = MIN((int)palette->count, room);
 	struct rect list = { 0, line.y - rows, surface->width, rows };
 	struct rect heading = { 0, list.y - 1, surface->width, 1 };
 	surface_fill(surface, heading, ROLE_TEXT);
@@ -439,7 +426,7 @@ static bool palette_runs_first_match(const struct palette *palette, const struct
 	struct subject subject;
 	const char *name = palette->typed;
 	for (size_t i = 0; i < world->count; i++) {
-		if (world->clusters[i].name != NULL && strcmp(world->clusters[i].name, name) == 0)
+		if (same_text(world->clusters[i].name, name))
 			return false;
 	}
 	return palette->chosen == 0 && palette->count > 0 && name[0] != '\0' &&
@@ -453,10 +440,9 @@ static void palette_enter(struct screen *screen, const struct world *world, stru
 	struct error err;
 	char line[PROMPT_SIZE];
 	/* Completes the line if only one word matches it, unless a new file may be meant. */
-	if (!palette->is_file && palette->total == 1 && palette->chosen == 0 &&
-	    palette->typed[0] != '\0' && palette->words[0].score >= FUZZY_HOLDS)
-		palette_insert_next(palette, false);
-	if (palette_runs_first_match(palette, world))
+	bool is_only = !palette->is_file && palette->total == 1 && palette->chosen == 0 &&
+		       palette->typed[0] != '\0' && palette->words[0].score >= FUZZY_HOLDS;
+	if (is_only || palette_runs_first_match(palette, world))
 		palette_insert_next(palette, false);
 	snprintf(line, sizeof(line), "%s", palette->prompt.text);
 	if (palette_run(screen, world, line, &err)) {

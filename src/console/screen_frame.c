@@ -35,14 +35,13 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 					     struct arena *arena)
 {
 	const struct problem *worst = verdict->worst;
-	char age[32];
 	if (worst == NULL || problems == NULL || worst->since_ms == CLOCK_UNKNOWN ||
 	    now_ms - worst->since_ms < FORGOTTEN_MS)
 		return "";
 	for (size_t i = 0; i < problems->leftover_count; i++) {
 		if (&problems->items[problems->leftovers[i]] == worst)
 			return arena_printf(arena, " (for %s)",
-					    clock_ago(now_ms - worst->since_ms, age, sizeof(age)));
+					    CLOCK_AGO(now_ms - worst->since_ms));
 	}
 	return "";
 }
@@ -76,31 +75,28 @@ void screen_frame(const struct world *world, bool of_all, struct arena *arena, i
 	/* The frame of a view of all clusters is about the worst one. */
 	const struct world_cluster *wc =
 		of_all ? &world->clusters[world_worst(world)] : view_cluster(world);
-	char text[64];
 	int room = width - (world->clock_trouble != NULL ? text_width(world->clock_trouble) : 0);
 	enum clock_form form = room < WIDE_CLOCK ? CLOCK_SECONDS : CLOCK_DATE;
 	int64_t held_s = world->held_for_ms / 1000;
 	chrome->clock_trouble = world->clock_trouble;
 	if (!world->slow_link || world->past != NULL)
-		chrome->clock = arena_strdup(arena, clock_local(world->now_ms + world->held_for_ms,
-								form, text, sizeof(text)));
+		chrome->clock =
+			arena_strdup(arena, CLOCK_LOCAL(world->now_ms + world->held_for_ms, form));
 	if (world->is_held)
-		chrome->frozen =
-			held_s <= 0
-				? "FROZEN"
-				: arena_printf(arena, "FROZEN %s",
-					       clock_duration(held_s * 1000, text, sizeof(text)));
+		chrome->frozen = held_s <= 0 ? "FROZEN"
+					     : arena_printf(arena, "FROZEN %s",
+							    CLOCK_DURATION(held_s * 1000));
 	if (world->past != NULL)
 		moment_frame(world, width, arena, chrome);
 	chrome->read_only = world->read_only && world->past == NULL;
-	chrome->cluster = of_all ? arena_printf(arena, "%zu clusters", world->count)
-			  : wc != NULL && wc->name != NULL ? wc->name
-							   : "";
+	chrome->cluster = of_all       ? arena_printf(arena, "%zu clusters", world->count)
+			  : wc != NULL ? text_or(wc->name, "")
+				       : "";
 	screen_frame_verdict(world, wc, of_all, width, arena, chrome);
 	if (wc == NULL)
 		return;
 	if (wc->demo)
-		chrome->demo = wc->demo_text != NULL ? wc->demo_text : "DEMO";
+		chrome->demo = text_or(wc->demo_text, "DEMO");
 	chrome->banner = verdict_lost(wc, world->now_ms, arena, &chrome->banner_mark);
 	parts_sources(wc, world->now_ms, arena, chrome);
 }

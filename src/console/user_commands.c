@@ -77,8 +77,7 @@ static struct plan *user_command_plan(const struct own_command *command,
 	plan = plan_of_steps(&own_row, items[0].text, items, steps, clock_wall_ms());
 	plan->unseen = true;
 	plan_note_add(plan, "holter does not know what this command does.");
-	for (size_t i = 0; i < steps; i++) {
-		struct step *step = (struct step *)plan->steps.items + i;
+	VEC_FOREACH (struct step, step, &plan->steps) {
 		step->trial = TRIAL_NOTHING;
 		step->from_here = true;
 		step->tells = true;
@@ -97,18 +96,15 @@ static struct plan *user_command_plan_now(const struct console_actions *act,
 					  struct error *err)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	struct plan *plan = NULL;
 	if (display_simulation(act->display) != NULL)
-		error_set(err, "there is no real cluster here");
-	else if (action_dialog_is_forbidden(act, world))
-		error_set(err, "%s", action_dialog_refusal(world));
-	else if (act->own.refused_by != NULL)
-		error_set(err, "allow-exec is off in %s", act->own.refused_by);
-	else if (wc == NULL || wc->cluster == NULL)
-		error_set(err, "nothing has been read yet");
-	else
-		plan = user_command_plan(command, wc->cluster, subjects, count, err);
-	return plan;
+		return error_null(err, "there is no real cluster here");
+	if (action_dialog_is_forbidden(act, world))
+		return error_null(err, "%s", action_dialog_refusal(world));
+	if (act->own.refused_by != NULL)
+		return error_null(err, "allow-exec is off in %s", act->own.refused_by);
+	if (wc == NULL || wc->cluster == NULL)
+		return error_null(err, "nothing has been read yet");
+	return user_command_plan(command, wc->cluster, subjects, count, err);
 }
 
 bool user_command_is_possible(const struct console_actions *act, const struct world *world,

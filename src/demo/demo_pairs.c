@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "base/text.h"
 #include "xml/edit.h"
 
 void demo_pairs_set(struct xml_element *set, const char *name, const char *value)
@@ -18,7 +19,7 @@ void demo_pairs_set(struct xml_element *set, const char *name, const char *value
 	if (pair == NULL) {
 		char id[160];
 		const char *owner = xml_edit_get(set, "id");
-		snprintf(id, sizeof(id), "%s-%s", owner == NULL ? "set" : owner,
+		snprintf(id, sizeof(id), "%s-%s", text_or(owner, "set"),
 			 name[0] == '#' ? name + 1 : name);
 		pair = xml_edit_add(set, "nvpair");
 		xml_edit_set(pair, "id", id);
@@ -35,8 +36,8 @@ struct xml_element *demo_pairs_transient(struct xml_element *state)
 	struct xml_element *set = xml_edit_child(attributes, "instance_attributes");
 	if (set != NULL)
 		return set;
-	snprintf(id, sizeof(id), "status-%s", node == NULL ? "" : node);
-	xml_edit_set(attributes, "id", node == NULL ? "" : node);
+	snprintf(id, sizeof(id), "status-%s", text_or(node, ""));
+	xml_edit_set(attributes, "id", text_or(node, ""));
 	set = xml_edit_add(attributes, "instance_attributes");
 	xml_edit_set(set, "id", id);
 	return set;

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "demo/demo_cib.h"
 #include "demo/demo_pairs.h"
 #include "sandbox/carry.h"
@@ -18,9 +19,9 @@
 #include "sandbox/tool.h"
 #include "xml/edit.h"
 
-#define HANA  "rsc_SAPHana_DMO_HDB10"
-#define SCORE "master-" HANA
-#define TELLS "hana_dmo_"
+#define HANA   "rsc_SAPHana_DMO_HDB10"
+#define SCORE  "master-" HANA
+#define PREFIX "hana_dmo_"
 
 /* How long the cluster seems to have run before the demo: a secondary that has just started may be out of sync. */
 #define PAST_MS INT64_C(270000000)
@@ -29,8 +30,8 @@
 #define ORIGIN_SIMULATED "crm_simulate"
 #define ORIGIN_REAL      "controld_update_resource_history"
 
-static const struct {
-	const char *node, *id, *site;
+static const struct site {
+	const char *node, *id, *name;
 } sites[] = { { "halle1", "1", "HALLE" }, { "jena1", "2", "JENA" } };
 
 enum who { PRIMARY = 0, OTHER };
@@ -50,7 +51,7 @@ struct fact {
 };
 
 enum act {
-	SAY = 0, /* only the facts change */
+	FACTS = 0, /* only the facts change */
 	SETTLE, /* the scheduler acts until it has nothing left to do */
 	LOSE, /* the primary's node loses power */
 	TAKE_OVER, /* the other site is primary now */
@@ -69,10 +70,10 @@ struct hana_step {
 };
 
 #define RUNS(who_, role_, state_, sync_, score_) \
-	{ TRANSIENT, who_, TELLS "roles", "4:" role_ ":master1:master:worker:master" }, \
-		{ TRANSIENT, who_, TELLS "clone_state", state_ }, \
-		{ TRANSIENT, who_, TELLS "sync_state", sync_ }, \
-		{ TRANSIENT, who_, TELLS "srah", "-" }, \
+	{ TRANSIENT, who_, PREFIX "roles", "4:" role_ ":master1:master:worker:master" }, \
+		{ TRANSIENT, who_, PREFIX "clone_state", state_ }, \
+		{ TRANSIENT, who_, PREFIX "sync_state", sync_ }, \
+		{ TRANSIENT, who_, PREFIX "srah", "-" }, \
 	{ \
 		TRANSIENT, who_, SCORE, score_ \
 	}
@@ -87,14 +88,14 @@ static const struct fact in_sync[] = {
 };
 static const struct fact out_of_sync[] = {
 	{ HOOK, OTHER, NULL, "SFAIL" },
-	{ TRANSIENT, OTHER, TELLS "sync_state", "SFAIL" },
+	{ TRANSIENT, OTHER, PREFIX "sync_state", "SFAIL" },
 	{ TRANSIENT, OTHER, SCORE, "-INFINITY" },
 	{ PERMANENT, OTHER, "lpa_dmo_lpt", "10" },
 	{ 0 },
 };
 static const struct fact takes_over[] = {
-	{ TRANSIENT, OTHER, TELLS "srah", "T" },
-	{ TRANSIENT, OTHER, TELLS "clone_state", "PROMOTED" },
+	{ TRANSIENT, OTHER, PREFIX "srah", "T" },
+	{ TRANSIENT, OTHER, PREFIX "clone_state", "PROMOTED" },
 	{ 0 },
 };
 static const struct fact taken_over[] = {
@@ -104,9 +105,9 @@ static const struct fact taken_over[] = {
 	{ 0 },
 };
 static const struct fact waits[] = {
-	{ TRANSIENT, OTHER, TELLS "roles", "1:P:master1::worker:" },
-	{ TRANSIENT, OTHER, TELLS "clone_state", "WAITING4REG" },
-	{ TRANSIENT, OTHER, TELLS "srah", "-" },
+	{ TRANSIENT, OTHER, PREFIX "roles", "1:P:master1::worker:" },
+	{ TRANSIENT, OTHER, PREFIX "clone_state", "WAITING4REG" },
+	{ TRANSIENT, OTHER, PREFIX "srah", "-" },
 	{ TRANSIENT, OTHER, SCORE, "-9000" },
 	{ TRANSIENT, OTHER, "fail-count-" HANA "#start_0", "INFINITY" },
 	{ 0 },
@@ -118,10 +119,10 @@ static const struct fact registered[] = {
 };
 
 static const struct hana_step steps[] = {
-	{ 0, SAY, in_sync, SEVERITY_INFO, NULL },
+	{ 0, FACTS, in_sync, SEVERITY_INFO, NULL },
 	{ 0, SETTLE, NULL, SEVERITY_INFO, "both sites run, and are in sync" },
-	{ 20, SAY, out_of_sync, SEVERITY_CRITICAL, "the replication is broken" },
-	{ 40, SAY, in_sync, SEVERITY_INFO, "the sites are in sync again" },
+	{ 20, FACTS, out_of_sync, SEVERITY_CRITICAL, "the replication is broken" },
+	{ 40, FACTS, in_sync, SEVERITY_INFO, "the sites are in sync again" },
 	{ 20, LOSE, NULL, SEVERITY_CRITICAL, "the primary's node has lost power" },
 	{ 5, SETTLE, takes_over, SEVERITY_WARNING, "the other site takes over" },
 	{ 25, TAKE_OVER, taken_over, SEVERITY_INFO, "the other site is primary" },
@@ -155,16 +156,16 @@ struct hana_demo {
 	void *ordered_user;
 };
 
-static size_t demo_hana_site(const struct hana_demo *demo, enum who who)
+static const struct site *hana_site(const struct hana_demo *demo, enum who who)
 {
-	return who == PRIMARY ? demo->primary : 1 - demo->primary;
+	return &sites[who == PRIMARY ? demo->primary : 1 - demo->primary];
 }
 
 static struct xml_element *hana_node_state(const struct hana_demo *demo, enum who who)
 {
 	struct xml_element *root = xml_edit_root(sandbox_cib(demo->sandbox));
 	return xml_edit_child_with(xml_edit_need(root, "status"), "node_state", "uname",
-				   sites[demo_hana_site(demo, who)].node);
+				   hana_site(demo, who)->node);
 }
 
 /* The set of pairs that a fact belongs to; NULL: the node has no state. */
@@ -176,10 +177,10 @@ static struct xml_element *hana_attribute_set(const struct hana_demo *demo, cons
 		return xml_edit_child_with(xml_edit_need(configuration, "crm_config"),
 					   "cluster_property_set", "id", "SAPHanaSR");
 	if (fact->store == PERMANENT)
-		return xml_edit_child(
-			xml_edit_child_with(xml_edit_need(configuration, "nodes"), "node", "uname",
-					    sites[demo_hana_site(demo, fact->who)].node),
-			"instance_attributes");
+		return xml_edit_child(xml_edit_child_with(xml_edit_need(configuration, "nodes"),
+							  "node", "uname",
+							  hana_site(demo, fact->who)->node),
+				      "instance_attributes");
 	struct xml_element *state = hana_node_state(demo, fact->who);
 	return state == NULL ? NULL : demo_pairs_transient(state);
 }
@@ -189,8 +190,8 @@ static void hana_set_facts(const struct hana_demo *demo, const struct fact *fact
 	for (; facts != NULL && facts->value != NULL; facts++) {
 		char hook[64];
 		struct xml_element *set = hana_attribute_set(demo, facts);
-		snprintf(hook, sizeof(hook), TELLS "site_srHook_%s",
-			 sites[demo_hana_site(demo, facts->who)].site);
+		snprintf(hook, sizeof(hook), PREFIX "site_srHook_%s",
+			 hana_site(demo, facts->who)->name);
 		if (set != NULL)
 			demo_pairs_set(set, facts->store == HOOK ? hook : facts->name,
 				       facts->value);
@@ -219,7 +220,7 @@ static void hana_date_operations(const struct xml_edit *cib, int64_t wall_ms, bo
 	snprintf(seconds, sizeof(seconds), "%" PRId64, wall_ms / 1000);
 	while ((operation = xml_edit_walk(root, operation, "lrm_rsc_op")) != NULL) {
 		const char *origin = xml_edit_get(operation, "crm-debug-origin");
-		if (!all && (origin == NULL || strcmp(origin, ORIGIN_SIMULATED) != 0))
+		if (!all && !same_text(origin, ORIGIN_SIMULATED))
 			continue;
 		xml_edit_set(operation, "crm-debug-origin", ORIGIN_REAL);
 		xml_edit_set(operation, "last-rc-change", seconds);
@@ -232,7 +233,7 @@ static void hana_ended(void *user, const struct sandbox_result *result);
 static bool hana_run_step(struct hana_demo *demo, struct error *err)
 {
 	const struct hana_step *step = &steps[demo->step];
-	struct sandbox_injection injection = { .node = sites[demo_hana_site(demo, OTHER)].node };
+	struct sandbox_injection injection = { .node = hana_site(demo, OTHER)->node };
 	if (step->act == TAKE_OVER && demo->failed == 0)
 		demo->primary = 1 - demo->primary;
 	if (step->act == REFRESH)
@@ -251,7 +252,7 @@ static bool hana_run_step(struct hana_demo *demo, struct error *err)
 	case SETTLE: return sandbox_settle(demo->sandbox, hana_ended, demo, err);
 	case LOSE:
 		injection.kind = SANDBOX_NODE_FAIL;
-		injection.node = sites[demo_hana_site(demo, PRIMARY)].node;
+		injection.node = hana_site(demo, PRIMARY)->node;
 		break;
 	case RAISE: injection.kind = SANDBOX_NODE_UP; break;
 	case REFUSE:
@@ -310,12 +311,11 @@ static void hana_advance(struct hana_demo *demo)
 	while (!demo->working && !demo->broken) {
 		struct error err = { "" };
 		if (demo->order != NULL) {
-			struct error why = { "" };
 			demo->working = true;
 			demo->carry = carry_start(demo->sandbox, demo->order, hana_order_done, demo,
-						  &why);
+						  &err);
 			if (demo->carry == NULL)
-				hana_order_done(demo, &why);
+				hana_order_done(demo, &err);
 			return;
 		}
 		if (demo->now_ms < demo->due_ms)
@@ -347,7 +347,7 @@ static void hana_adapt(void *user, struct xml_edit *cib)
 	const struct hana_step *step = &steps[demo->step];
 	hana_date_operations(cib, demo->now_ms - (demo->step < FIRST_AGAIN ? PAST_MS : 0), false);
 	if (step->act == LOSE)
-		xml_edit_set(xml_edit_root(cib), "dc-uuid", sites[demo_hana_site(demo, OTHER)].id);
+		xml_edit_set(xml_edit_root(cib), "dc-uuid", hana_site(demo, OTHER)->id);
 }
 
 struct hana_demo *hana_demo_new(struct io *io, const struct demo_options *options,

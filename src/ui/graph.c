@@ -3,7 +3,11 @@
 
 #include "ui/graph.h"
 
+#include <sys/param.h>
+
 #define LEVELS 8 /* of a cell */
+
+static const char *const signs[LEVELS + 1] = { "▁", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
 
 bool graph_is_flat(const struct series *series)
 {
@@ -14,15 +18,14 @@ bool graph_is_flat(const struct series *series)
 static void graph_draw_value(struct surface *surface, struct rect column, int32_t value,
 			     int32_t most)
 {
-	int64_t above = (int64_t)value * (column.height * LEVELS - 1) / (most > 0 ? most : 1);
-	if (value != SERIES_GAP) {
-		int levels = 1 + (int)above;
-		static const char *const signs[LEVELS] = { "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
-		for (int y = column.y + column.height - 1; levels > 0; y--, levels -= LEVELS) {
-			for (int i = 0; i < column.width; i++)
-				surface_text(surface, column, column.x + i, y, 1, ROLE_BAR,
-					     signs[levels > LEVELS ? LEVELS - 1 : levels - 1]);
-		}
+	int64_t above = (int64_t)value * (column.height * LEVELS - 1) / MAX(most, 1);
+	if (value == SERIES_GAP)
+		return;
+	int levels = 1 + (int)above;
+	for (int y = column.y + column.height - 1; levels > 0; y--, levels -= LEVELS) {
+		for (int i = 0; i < column.width; i++)
+			surface_text(surface, column, column.x + i, y, 1, ROLE_BAR,
+				     signs[MIN(levels, LEVELS)]);
 	}
 }
 
@@ -32,7 +35,7 @@ static void graph_find_range(const int32_t *values, size_t count, int32_t *least
 	for (size_t i = 0; i < count; i++) {
 		if (values[i] == SERIES_GAP)
 			continue;
-		*most = values[i] > *most ? values[i] : *most;
+		*most = MAX(*most, values[i]);
 		*least = *least == SERIES_GAP || values[i] < *least ? values[i] : *least;
 	}
 }
@@ -64,7 +67,7 @@ void graph_draw_values(struct surface *surface, struct rect rect, const int32_t 
 
 void graph_draw(struct surface *surface, struct rect rect, const struct series *series)
 {
-	int wide = rect.width / SERIES_LENGTH > 0 ? rect.width / SERIES_LENGTH : 1;
+	int wide = MAX(rect.width / SERIES_LENGTH, 1);
 	size_t room = rect.width > 0 ? (size_t)(rect.width / wide) : 0;
 	size_t first = series->count > room ? series->count - room : 0;
 	for (size_t i = first; i < series->count; i++) {
@@ -94,8 +97,8 @@ void graph_draw_bar(struct surface *surface, struct rect clip, int x, int y, int
 			     i < filled ? "█" : "░");
 }
 
-/* From 1 on four times as much is one more: 16384 and all above are the highest. */
-static int log_level(int64_t value)
+/* A logarithmic scale: each level is four times the one before, from 1 up to 16384. */
+static int graph_log_level(int64_t value)
 {
 	int level = 0;
 	for (; value > 0 && level < LEVELS; value /= 4)
@@ -103,29 +106,25 @@ static int log_level(int64_t value)
 	return level;
 }
 
-/* 0 is nothing, LEVELS the most. */
-static int level_of(int64_t value, int64_t most)
+/* A linear scale from 0 to LEVELS. Any value above 0 has at least level 1. */
+static int graph_linear_level(int64_t value, int64_t most)
 {
 	if (value <= 0)
 		return 0;
 	if (value >= most)
 		return LEVELS;
 	int level = (int)((double)value * LEVELS / (double)most + 0.5);
-	return level > 0 ? level : 1;
+	return MAX(level, 1);
 }
 
 void graph_draw_strip(struct surface *surface, struct rect clip, int x, int y, int width,
 		      const struct series *series, int64_t most)
 {
-	static const char *const signs[LEVELS + 1] = {
-		"▁", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"
-	};
 	size_t count = series == NULL ? 0 : series->count;
 	bool log = most == STRIP_LOG;
 	if (most < 1 && series != NULL)
 		most = series_most(series);
-	if (most < 1)
-		most = 1;
+	most = MAX(most, 1);
 	for (int i = 0; i < width; i++) {
 		size_t back = (size_t)(width - i);
 		int32_t value = back <= count ? series_at(series, count - back) : SERIES_GAP;
@@ -134,7 +133,7 @@ void graph_draw_strip(struct surface *surface, struct rect clip, int x, int y, i
 				     back <= count ? "·" : " ");
 			continue;
 		}
-		int level = log ? log_level(value) : level_of(value, most);
+		int level = log ? graph_log_level(value) : graph_linear_level(value, most);
 		surface_text(surface, clip, x + i, y, 1,
 			     level == 0 ? ROLE_BAR_EMPTY
 			     : log      ? ROLE_DIM

@@ -3,23 +3,21 @@
 
 #include "ui/timestrip.h"
 
+#include <sys/param.h>
+
 #include "base/text.h"
 
 #define MARGIN 1
 #define GAP    1
 #define LEAST  10
 
-static int timestrip_note_width(const char *note)
-{
-	return note == NULL ? 0 : text_width(note) + 2 * GAP;
-}
-
 int timestrip_width(int columns, const char *begin, const char *end, const char *note)
 {
 	int width = columns - 2 * MARGIN - 2 * GAP - text_width(begin) - text_width(end);
-	if (width - timestrip_note_width(note) >= LEAST)
-		width -= timestrip_note_width(note);
-	return width < 1 ? 1 : width > TIMESTRIP_MAX ? TIMESTRIP_MAX : width;
+	int note_width = note == NULL ? 0 : text_width(note) + 2 * GAP;
+	if (width - note_width >= LEAST)
+		width -= note_width;
+	return MAX(1, MIN(width, TIMESTRIP_MAX));
 }
 
 /* Each has a shape of its own, so that it is clear without colour, too. */

@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "jobs/job.h"
 #include "jobs/proof.h"
@@ -21,16 +22,17 @@
 #define COMMAND_INDENT 11
 #define HELP_INDENT    36
 
-struct jobs_page {
-	struct page page; /* first: it is the view's text */
-};
-
 static void jobs_add_lines(struct page *page, enum role role, struct vec *lines)
 {
-	const char *const *items = lines->items;
-	for (size_t i = 0; i < lines->count; i++)
-		page_add(page, role, TEXT_INDENT, items[i]);
+	VEC_FOREACH (const char *, line, lines)
+		page_add(page, role, TEXT_INDENT, *line);
 	vec_done(lines);
+}
+
+static void jobs_add_section(struct page *page, const char *title)
+{
+	page_gap(page);
+	page_add(page, ROLE_SECTION, 1, title);
 }
 
 static void jobs_add_next(struct page *page, const char *label, const char *command)
@@ -41,8 +43,7 @@ static void jobs_add_next(struct page *page, const char *label, const char *comm
 static void jobs_add_stages(struct page *page, const struct job *job, const struct job_state *state,
 			    struct arena *arena)
 {
-	page_gap(page);
-	page_add(page, ROLE_SECTION, 1, "Stages");
+	jobs_add_section(page, "Stages");
 	for (size_t i = 0; i < job->stage_count; i++) {
 		if (job_skips_stage(&job->stages[i], &state->values))
 			continue;
@@ -78,28 +79,23 @@ static void jobs_add_choices(struct page *page, const struct cluster *cluster, s
 	struct vec proofs = { 0 };
 	page_add(page, ROLE_TEXT, TEXT_INDENT, "No job is at work.");
 	recover_lines(cluster, arena, &due);
-	if (due.count > 0) {
-		page_gap(page);
-		page_add(page, ROLE_SECTION, 1, "What can be recovered now");
-	}
+	if (due.count > 0)
+		jobs_add_section(page, "What can be recovered now");
 	jobs_add_lines(page, ROLE_COMMAND, &due);
-	page_gap(page);
-	page_add(page, ROLE_SECTION, 1, "What can be begun");
+	jobs_add_section(page, "What can be begun");
 	for (size_t i = 0; i < job_count(); i++) {
 		const struct job *job = job_at(i);
 		if (job->recovery != NULL)
 			continue;
 		page_pair(page, ROLE_COMMAND, TEXT_INDENT,
 			  arena_printf(arena, "holter job %s%s%s", job->name,
-				       job->usage == NULL ? "" : " ",
-				       job->usage == NULL ? "" : job->usage),
+				       job->usage == NULL ? "" : " ", text_or(job->usage, "")),
 			  ROLE_TEXT, HELP_INDENT, job->help);
 	}
 	page_pair(page, ROLE_COMMAND, TEXT_INDENT, "holter job check", ROLE_TEXT, HELP_INDENT,
 		  "Test agents and fencing devices on each node; nothing stops");
 	proof_lines(cluster, clock_wall_ms(), arena, &proofs);
-	page_gap(page);
-	page_add(page, ROLE_SECTION, 1, "Last tested");
+	jobs_add_section(page, "Last tested");
 	jobs_add_lines(page, ROLE_TEXT, &proofs);
 }
 
@@ -138,11 +134,11 @@ static void jobs_fill(struct page *page, const struct cluster *cluster)
 static void jobs_draw(const struct world *world, void *state, struct surface *surface,
 		      struct rect rect)
 {
-	struct jobs_page *s = state;
+	struct page *page = state;
 	const struct world_cluster *wc = view_cluster(world);
-	page_begin(&s->page, rect.width);
-	jobs_fill(&s->page, wc == NULL ? NULL : wc->cluster);
-	page_draw(&s->page, surface, rect);
+	page_begin(page, rect.width);
+	jobs_fill(page, wc == NULL ? NULL : wc->cluster);
+	page_draw(page, surface, rect);
 }
 
 const struct view jobs_view = {
@@ -150,7 +146,7 @@ const struct view jobs_view = {
 	.title = "Jobs",
 	.aside = true,
 	.help = "The job that is at work, with its stages, or the jobs that can be begun.",
-	.state_size = sizeof(struct jobs_page),
+	.state_size = sizeof(struct page),
 	.draw = jobs_draw,
 	.key = parts_text_key,
 	.page = parts_text,

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/text.h"
@@ -36,7 +37,7 @@ static struct series load_sum_sessions(const struct world_cluster *wc)
 			int64_t *sum = &sums[SERIES_LENGTH - back];
 			int32_t value = series_at(one, one->count - back);
 			if (value != SERIES_GAP)
-				*sum = (*sum < 0 ? 0 : *sum) + value;
+				*sum = MAX(*sum, 0) + value;
 		}
 	}
 	for (size_t i = 0; i < SERIES_LENGTH; i++) {
@@ -75,11 +76,11 @@ static bool load_find_past(const struct day *day, bool ascii, struct past *past)
 		for (size_t k = 0; k < day->session_count; k++) {
 			int64_t count = day->sessions[k].counts[i];
 			if (count >= 0)
-				sum = (sum < 0 ? 0 : sum) + count;
+				sum = MAX(sum, 0) + count;
 		}
 		int64_t rate = sum < 0 ? SERIES_GAP : (sum * 60000 + piece_ms / 2) / piece_ms;
-		int32_t value = past->counts[i] = rate > INT32_MAX ? INT32_MAX : (int32_t)rate;
-		past->most = value > past->most ? value : past->most;
+		int32_t value = past->counts[i] = (int32_t)MIN(rate, INT32_MAX);
+		past->most = MAX(past->most, value);
 		if (value != SERIES_GAP && (past->least == SERIES_GAP || value < past->least))
 			past->least = value;
 	}
@@ -93,11 +94,10 @@ static void load_draw_hours(const struct day *day, struct surface *surface, stru
 	const int64_t step_ms = span_ms > 12 * HOUR_MS  ? 6 * HOUR_MS
 				: span_ms > 2 * HOUR_MS ? 2 * HOUR_MS
 							: HOUR_MS / 2;
-	char text[32];
 	for (int64_t at_ms = day->from_ms + step_ms - 1 - (day->from_ms + step_ms - 1) % step_ms;
 	     at_ms < day->to_ms; at_ms += step_ms) {
 		int x = line.x + (int)((at_ms - day->from_ms) * line.width / span_ms);
-		clock_local(at_ms, CLOCK_MINUTES, text, sizeof(text));
+		const char *text = CLOCK_LOCAL(at_ms, CLOCK_MINUTES);
 		if (x + text_width(text) <= line.x + line.width)
 			surface_text(surface, line, x, line.y, -1, ROLE_DIM, text);
 	}
@@ -107,12 +107,10 @@ static int load_draw_past(const struct day *day, const struct past *past, struct
 			  struct rect rect)
 {
 	char title[96];
-	char since[32];
 	if (rect.height < GRAPH_HEIGHT + 2)
 		return 0;
 	snprintf(title, sizeof(title), "Sessions since %s: %" PRId32 " to %" PRId32 " a minute",
-		 clock_local(day->from_ms, CLOCK_DAY_MINUTES, since, sizeof(since)), past->least,
-		 past->most);
+		 CLOCK_LOCAL(day->from_ms, CLOCK_DAY_MINUTES), past->least, past->most);
 	struct rect place = parts_section(surface, rect, title);
 	place.x += SPACE_SIGN;
 	place.width -= SPACE_SIGN;
@@ -192,11 +190,6 @@ static void load_draw_near(const struct near *near, int name_width, struct surfa
 	graph_draw_bar(surface, line, x + NUMBERS, line.y, BAR_WIDTH, near->used, near->limit);
 }
 
-static int load_name_width(const struct near *near)
-{
-	return text_width(near->name) + (near->server != NULL ? 1 + text_width(near->server) : 0);
-}
-
 static int load_draw_limits(const struct world_cluster *wc, struct surface *surface,
 			    struct rect rect)
 {
@@ -205,9 +198,12 @@ static int load_draw_limits(const struct world_cluster *wc, struct surface *surf
 	int widest = 0;
 	if (count == 0 || rect.height < count + 1)
 		return 0;
-	for (int i = 0; i < count; i++)
-		widest = load_name_width(&fullest[i]) > widest ? load_name_width(&fullest[i])
-							       : widest;
+	for (int i = 0; i < count; i++) {
+		const char *server = fullest[i].server;
+		int width =
+			text_width(fullest[i].name) + (server != NULL ? 1 + text_width(server) : 0);
+		widest = MAX(widest, width);
+	}
 	struct rect lines = parts_section(surface, rect, "Sessions near their limit");
 	for (int i = 0; i < count; i++)
 		load_draw_near(&fullest[i], widest, surface,

@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
@@ -86,8 +87,8 @@ static int64_t logs_row_ms(const struct world_cluster *wc, const struct subject 
 static void logs_set_failure(struct logs *s, const struct pcmk_failure *f)
 {
 	s->moment_ms = f->last_change.ms;
-	snprintf(s->node, sizeof(s->node), "%s", f->node == NULL ? "" : f->node);
-	snprintf(s->operation, sizeof(s->operation), "%s", f->key == NULL ? "" : f->key);
+	snprintf(s->node, sizeof(s->node), "%s", text_or(f->node, ""));
+	snprintf(s->operation, sizeof(s->operation), "%s", text_or(f->key, ""));
 }
 
 /* The last failure of this thing, or on this node, or NULL. */
@@ -99,7 +100,7 @@ static const struct pcmk_failure *logs_last_failure(const struct pacemaker *pace
 		const struct pcmk_failure *f = &pacemaker->failures[i];
 		bool same =
 			thing->kind == SUBJECT_NODE
-				? f->node != NULL && strcmp(f->node, thing->key) == 0
+				? same_text(f->node, thing->key)
 				: f->resource != NULL &&
 					  log_names(thing->key, strlen(thing->key), f->resource);
 		if (same && f->last_change.ms >= 0 &&
@@ -218,9 +219,9 @@ static void logs_merge(struct logs *s, const struct world_cluster *wc)
 	s->nearby.offset_ms = localtime_r(&seconds, &tm) == NULL ? 0 : (int64_t)tm.tm_gmtoff * 1000;
 	for (size_t i = 0; i < wc->asked_count; i++) {
 		const struct section *section = wc->asked[i].section;
-		for (size_t l = 0; logs_is_answer(s, &wc->asked[i]) && section != NULL &&
-				   l < section->data.log->count;
-		     l++)
+		if (!logs_is_answer(s, &wc->asked[i]) || section == NULL)
+			continue;
+		for (size_t l = 0; l < section->data.log->count; l++)
 			nearby_add(&s->nearby, section->data.log->lines[l]);
 	}
 	nearby_sort(&s->nearby);
@@ -229,7 +230,6 @@ static void logs_merge(struct logs *s, const struct world_cluster *wc)
 
 static void logs_add_line(struct logs *s, const struct nearby_line *line, const char *name)
 {
-	char when[16];
 	char left[TEXT_INDENT * 4];
 	char text[LINE_SIZE];
 	static const char prefix[] = "pacemaker-"; /* is not shown */
@@ -238,7 +238,7 @@ static void logs_add_line(struct logs *s, const struct nearby_line *line, const 
 		program.s += sizeof(prefix) - 1;
 		program.len -= sizeof(prefix) - 1;
 	}
-	clock_local(line->at_ms, CLOCK_TIME, when, sizeof(when));
+	const char *when = CLOCK_LOCAL(line->at_ms, CLOCK_TIME);
 	snprintf(text, sizeof(text), "%s %.*s", when, (int)line->node.len, line->node.s);
 	text_shorten(text, TEXT_INDENT - 3, true, left, sizeof(left));
 	snprintf(text, sizeof(text), "%.*s: %.*s", (int)program.len, program.s, (int)line->text.len,
@@ -253,14 +253,13 @@ static void logs_add_line(struct logs *s, const struct nearby_line *line, const 
 /* Returns how many lines there are. */
 static size_t logs_add_lines(struct logs *s, bool agents, const char *name)
 {
-	const struct nearby_line *lines = s->nearby.lines.items;
 	size_t count = 0;
-	for (size_t i = 0; i < s->nearby.lines.count; i++) {
-		if (agents && !lines[i].agent)
+	VEC_FOREACH (const struct nearby_line, line, &s->nearby.lines) {
+		if (agents && !line->agent)
 			continue;
-		if (!agents && s->event_line == 0 && lines[i].at_ms >= s->moment_ms / 1000 * 1000)
+		if (!agents && s->event_line == 0 && line->at_ms >= s->moment_ms / 1000 * 1000)
 			s->event_line = s->page.count;
-		logs_add_line(s, &lines[i], name);
+		logs_add_line(s, line, name);
 		count++;
 	}
 	return count;
@@ -272,11 +271,9 @@ static void logs_add_nodes(struct logs *s)
 	struct arena *arena = arena_new();
 	const char *nodes = "";
 	struct map seen = { 0 };
-	const struct nearby_line *lines = s->nearby.lines.items;
-	for (size_t i = 0; i < s->nearby.lines.count; i++) {
-		const char *node =
-			arena_strndup(s->nearby.arena, lines[i].node.s, lines[i].node.len);
-		if (node[0] != '\0' && map_add_or_get(&seen, node, i) == i)
+	VEC_FOREACH (const struct nearby_line, line, &s->nearby.lines) {
+		const char *node = arena_strndup(arena, line->node.s, line->node.len);
+		if (node[0] != '\0' && map_add(&seen, node, 0))
 			nodes = arena_printf(arena, "%s%s, ", nodes, node);
 	}
 	page_addf(&s->page, ROLE_SECTION, 0, "%sby time", nodes);
@@ -299,11 +296,10 @@ static void logs_draw_page(struct logs *s, struct surface *surface, struct rect 
 
 static bool logs_has_lines_of(const struct logs *s, const char *node)
 {
-	const struct nearby_line *lines = s->nearby.lines.items;
 	size_t len = strlen(node);
-	for (size_t i = 0; i < s->nearby.lines.count; i++) {
-		if (lines[i].node.len >= len && memcmp(lines[i].node.s, node, len) == 0 &&
-		    (lines[i].node.len == len || lines[i].node.s[len] == '.'))
+	VEC_FOREACH (const struct nearby_line, line, &s->nearby.lines) {
+		if (line->node.len >= len && memcmp(line->node.s, node, len) == 0 &&
+		    (line->node.len == len || line->node.s[len] == '.'))
 			return true;
 	}
 	return false;
@@ -369,19 +365,15 @@ static void logs_add_hosts(struct logs *s, const struct world_cluster *wc)
 static void logs_add_title(struct logs *s, int64_t now_ms)
 {
 	char name[SUBJECT_KEY_SIZE + 32];
-	char from[32];
-	char to[32];
-	char age[32];
+	const char *from = CLOCK_LOCAL(s->nearby.from_ms, CLOCK_TIME);
+	const char *to = CLOCK_LOCAL(s->nearby.to_ms, CLOCK_TIME);
 	subject_text(&s->subject, name, sizeof(name));
-	clock_local(s->nearby.from_ms, CLOCK_TIME, from, sizeof(from));
-	clock_local(s->nearby.to_ms, CLOCK_TIME, to, sizeof(to));
 	if (s->moment_ms < 0)
 		page_addf(&s->page, ROLE_STRONG, 0,
 			  "%s: no failure is known, the log from %s to %s", name, from, to);
 	else
 		page_addf(&s->page, ROLE_STRONG, 0, "%s: around the failure %s %s, %s to %s", name,
-			  clock_ago(now_ms - s->moment_ms, age, sizeof(age)), clock_ago_word(),
-			  from, to);
+			  CLOCK_AGO(now_ms - s->moment_ms), clock_ago_word(), from, to);
 }
 
 static void logs_draw(const struct world *world, void *state, struct surface *surface,

@@ -83,11 +83,10 @@ static const struct asked *logs_service_answer(const struct logs_service *servic
 
 static const char *logs_service_missing(const struct asked *asked)
 {
-	return asked == NULL || (asked->section == NULL && asked->status.reason[0] == '\0')
-		       ? "The node is being asked…"
-	       : asked->section == NULL
-		       ? asked->status.reason
-		       : "Nothing, or this user may not read it: a rule of contrib/sudoers helps.";
+	if (asked != NULL && asked->section != NULL)
+		return "Nothing, or this user may not read it: a rule of contrib/sudoers helps.";
+	return asked == NULL || asked->status.reason[0] == '\0' ? "The node is being asked…"
+								: asked->status.reason;
 }
 
 void logs_service_draw(const struct logs_service *service, const struct world_cluster *wc,

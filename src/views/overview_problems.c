@@ -118,10 +118,9 @@ static void add_notes(struct bytes *text, const struct problem *problem, size_t 
 		bool fits = text_width(follow) + 3 + text_width(whole) <= room;
 		bytes_printf(text, " · %s", fits ? whole : sentence_head(recovery, arena));
 	}
-	if (problem->acked_until_ms == 0)
-		return;
-	bytes_append_string(text, " · ");
-	problem_ack_words(problem, now_ms, text);
+	const char *known = problem_card_known(problem, now_ms, arena);
+	if (known != NULL)
+		bytes_printf(text, " · %s", known);
 }
 
 /* "✗ ctl3 is unclean (for 3 min)", and where it is `open` all else that the sentence says below it. */

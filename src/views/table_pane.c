@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/text.h"
@@ -89,10 +90,8 @@ static void table_pane_measure_row(struct table_pane *pane, const struct world_c
 	if (!table_rows_is_folded(&pane->rows, wc, row))
 		return;
 	table_measure(pane->rows.table, wc, row, now_ms, alone);
-	if (alone->whole + FOLD_WIDTH > name->whole)
-		name->whole = alone->whole + FOLD_WIDTH;
-	if (alone->brief + FOLD_WIDTH > name->brief)
-		name->brief = alone->brief + FOLD_WIDTH;
+	name->whole = MAX(name->whole, alone->whole + FOLD_WIDTH);
+	name->brief = MAX(name->brief, alone->brief + FOLD_WIDTH);
 }
 
 static void table_pane_measure(struct table_pane *pane, const struct world_cluster *wc,
@@ -104,17 +103,22 @@ static void table_pane_measure(struct table_pane *pane, const struct world_clust
 		table_pane_measure_row(pane, wc, row, now_ms);
 }
 
+/* The index behind the last visible row. */
+static size_t table_pane_seen_end(const struct table_pane *pane)
+{
+	return MIN(pane->list.top + (size_t)pane->seen.height, pane->rows.count);
+}
+
 /* Measures the visible rows, which the sample may have missed. */
 static void table_pane_measure_seen(struct table_pane *pane, const struct world_cluster *wc,
 				    int64_t now_ms)
 {
-	size_t end = pane->list.top + (size_t)pane->seen.height;
 	if (pane->rows.total <= MEASURED_ROWS ||
 	    (pane->measured && pane->measured_from == pane->list.top))
 		return;
 	pane->measured = true;
 	pane->measured_from = pane->list.top;
-	for (size_t i = pane->list.top; i < end && i < pane->rows.count; i++)
+	for (size_t i = pane->list.top; i < table_pane_seen_end(pane); i++)
 		table_pane_measure_row(pane, wc, pane->rows.items[i], now_ms);
 }
 
@@ -126,10 +130,8 @@ static struct column_content table_pane_wanted_width(const struct table_pane *pa
 	const struct table *table = pane->rows.table;
 	const struct column_content *before = &pane->content_before[column];
 	struct column_content content = pane->content[column];
-	if (content.whole < before->whole)
-		content.whole = before->whole;
-	if (content.brief < before->brief)
-		content.brief = before->brief;
+	content.whole = MAX(content.whole, before->whole);
+	content.brief = MAX(content.brief, before->brief);
 	bool idle = pane->hidden == 0 && table->column_is_idle != NULL &&
 		    table->column_is_idle(wc, column);
 	if (idle || table_pane_is_hidden(pane, column))
@@ -188,9 +190,8 @@ static void table_pane_place_beside(struct table_pane *pane, struct rect rect)
 		x += pane->shown[i] + 1;
 	}
 	bool inside = pane->wants.before_last && before < table->column_count;
-	int left = rect.width - x;
 	int most = inside ? pane->wants.kept : pane->wants.most;
-	int width = left < most ? left : most;
+	int width = MIN(rect.width - x, most);
 	pane->beside_after = inside ? before : last;
 	if (inside)
 		x -= pane->shown[last] + 1;
@@ -249,7 +250,7 @@ static int table_pane_row_depth(const struct table_rows *rows, const struct worl
 				size_t i)
 {
 	int depth = rows->table->depth(wc, rows->items[i]);
-	return depth < LEVELS ? depth : LEVELS - 1;
+	return MIN(depth, LEVELS - 1);
 }
 
 static struct trunks table_pane_trunks_below(const struct table_rows *rows,
@@ -303,8 +304,7 @@ static void table_pane_mark_change(struct surface *surface, struct rect line, in
 				   enum column_align align, const char *text)
 {
 	int columns = text_width(text);
-	if (columns > width)
-		columns = width;
+	columns = MIN(columns, width);
 	if (align == ALIGN_RIGHT)
 		x += width - columns;
 	surface_look(surface, rect_cut(line, (struct rect){ x, line.y, columns, 1 }), CELL_CHANGED);
@@ -381,7 +381,7 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 	int x = line.x + SPACE_SIGN;
 	bool is_name = true;
 	/* Only the first changed cell is highlighted, as the others follow from it. */
-	bool told = table_pane_follows(pane, wc, row, now_ms);
+	bool explained = table_pane_follows(pane, wc, row, now_ms);
 	bool late = table_row_is_late(table, wc, row, now_ms);
 	/* Late data no longer proves that all is well. */
 	surface_sign(surface, line, line.x, line.y, late && mark == MARK_OK ? MARK_UNKNOWN : mark,
@@ -414,10 +414,10 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 					    shorter);
 		table_pane_draw_cell(surface, line, x + indent, width - indent,
 				     table->columns[i].align, role, text);
-		if (changed && !told)
+		if (changed && !explained)
 			table_pane_mark_change(surface, line, x + indent, width - indent,
 					       table->columns[i].align, text);
-		told = told || changed;
+		explained = explained || changed;
 		x += table_pane_column_step(pane, i);
 		is_name = false;
 	}
@@ -428,9 +428,7 @@ static void table_pane_draw_rows(struct table_pane *pane, const struct world_clu
 {
 	const struct table_rows *rows = &pane->rows;
 	bool tree = rows->table->depth != NULL;
-	size_t end = pane->list.top + (size_t)pane->seen.height;
-	if (end > rows->count)
-		end = rows->count;
+	size_t end = table_pane_seen_end(pane);
 	struct trunks trunks = { { false } };
 	if (tree)
 		trunks = table_pane_trunks_below(rows, wc, end);
@@ -456,9 +454,7 @@ static void table_pane_compare_rows(struct table_pane *pane, const struct world_
 	const struct table_rows *rows = &pane->rows;
 	char scratch[SCRATCH_SIZE];
 	size_t top = pane->list.top;
-	size_t end = top + (size_t)pane->seen.height;
-	if (end > rows->count)
-		end = rows->count;
+	size_t end = table_pane_seen_end(pane);
 	/* Rows that are sorted by changing values come and go at each reading. */
 	bool in_order = rows->sort == TABLE_SORT_OFF && !rows->worst_first;
 	/* The time at which the frame is drawn, not the one that it shows: over a slow link that stands still for longer than changes are
@@ -523,15 +519,15 @@ static void table_pane_place_filter(struct table_pane *pane, struct rect rect)
 {
 	struct bytes note = { 0 };
 	size_t height = (size_t)pane->seen.height;
-	pane->told_below = false;
+	pane->filter_below = false;
 	if (!table_pane_is_filtered(&pane->rows) || (height < 2 && pane->rows.count > 0))
 		return;
 	table_pane_write_filter(&pane->rows, &note);
 	int room = rect.x + rect.width - table_pane_titles_end(pane, rect.x) - 1;
-	pane->told_below = text_width(note.data) > room;
+	pane->filter_below = text_width(note.data) > room;
 	bytes_done(&note);
 	bool all = pane->rows.count == pane->rows.total; /* then the rows keep all lines */
-	if (!pane->told_below || pane->rows.count < height || all)
+	if (!pane->filter_below || pane->rows.count < height || all)
 		return;
 	pane->seen.height--;
 	list_scroll(&pane->list, pane->rows.count, pane->seen.height);
@@ -546,9 +542,7 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 	struct bytes text = { 0 };
 	char key[KEY_NAME_SIZE];
 	bool filtered = rows->filter.text[0] != '\0';
-	size_t below = rows->count - pane->list.top;
-	if (below > (size_t)pane->seen.height)
-		below = (size_t)pane->seen.height;
+	size_t below = MIN(rows->count - pane->list.top, (size_t)pane->seen.height);
 	if (rows->count == 0 && rows->total > 0 && table_pane_is_filtered(rows))
 		bytes_printf(&text, "%s%s; %s shows all %zu.",
 			     !filtered          ? "Nothing is wrong here"
@@ -557,7 +551,7 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 			     rows->filter.text,
 			     binding_key_label(filtered ? BINDING_PEEL : BINDING_ONLY_WRONG, key),
 			     rows->total);
-	else if (pane->told_below)
+	else if (pane->filter_below)
 		table_pane_write_filter(rows, &text);
 	if (text.len > 0)
 		surface_cut(surface, rect, rect.x + SPACE_SIGN, pane->seen.y + (int)below,
@@ -577,7 +571,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 	const char *gone;
 	size_t gone_count = table_changes_gone(&pane->changes, pane->changes.drawn_ms, &gone);
 	bool follows = pane->follow && !rows->table->newest_first;
-	bool told = table_pane_is_filtered(rows) && !pane->told_below;
+	bool shows_filter = table_pane_is_filtered(rows) && !pane->filter_below;
 	/* Events are never gone: their lines are merged. */
 	if (rows->table->newest_first || pane->node_stirs)
 		gone_count = 0;
@@ -585,7 +579,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		bytes_printf(note, "%zu marked · ", rows->marked_count);
 	if (follows)
 		bytes_append_string(note, "follows · ");
-	if (told)
+	if (shows_filter)
 		table_pane_write_filter(rows, note);
 	else if (!table_pane_is_filtered(rows) && rows->count < rows->total &&
 		 !table_pane_hides_by_default(rows->table))
@@ -597,10 +591,10 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 			     note->len > 0 ? " · " : "", gone, gone_count - 1);
 	if (late != NULL)
 		bytes_printf(note, "%s%s", note->len > 0 ? " · " : "", late);
-	return late != NULL                                ? ROLE_STALE
-	       : gone_count > 0                            ? ROLE_STRONG
-	       : told || follows || rows->marked_count > 0 ? ROLE_MATCH
-							   : ROLE_HEADING;
+	return late != NULL                                        ? ROLE_STALE
+	       : gone_count > 0                                    ? ROLE_STRONG
+	       : shows_filter || follows || rows->marked_count > 0 ? ROLE_MATCH
+								   : ROLE_HEADING;
 }
 
 /* Draws the notes at the right end of the title line. Important ones may cover titles. */
@@ -613,11 +607,12 @@ static void table_pane_draw_notes(struct table_pane *pane, struct surface *surfa
 	if (note.len == 0)
 		return;
 	int most = matters ? rect.width * 2 / 3 : rect.x + rect.width - left - 1;
-	int width = text_width(note.data) < most ? text_width(note.data) : most;
+	int whole = text_width(note.data);
+	int width = MIN(whole, most);
 	int x = rect.x + rect.width - width;
 	if (matters)
 		surface_fill(surface, (struct rect){ x - 1, rect.y, width + 1, 1 }, ROLE_HEADING);
-	if (matters || width == text_width(note.data)) {
+	if (matters || width == whole) {
 		surface_fit(surface, rect, x, rect.y, width, role, note.data);
 		pane->notes = (struct rect){ x, rect.y, width, 1 };
 	}
@@ -870,10 +865,8 @@ void table_pane_marked(struct table_pane *pane, const struct world_cluster *wc, 
 		if (!table_rows_is_marked(rows, wc, row))
 			continue;
 		table_subject(rows->table, wc, row, &subject);
-		if (subject.kind != SUBJECT_NONE) {
-			struct subject *added = vec_push(out, sizeof(*added));
-			*added = subject;
-		}
+		if (subject.kind != SUBJECT_NONE)
+			VEC_PUSH(out, struct subject, subject);
 	}
 }
 

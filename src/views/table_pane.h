@@ -42,7 +42,7 @@ struct table_pane {
 	struct table_beside wants; /* set by who draws beside the rows; `most` 0: nobody */
 	struct rect beside; /* where that is, with the line of titles; of width 0: nowhere */
 	size_t beside_after; /* the column before it */
-	bool told_below; /* what hides rows stands below them, since the titles leave no room for it */
+	bool filter_below; /* the note on filters is below the rows: the titles leave no room */
 	struct rect notes; /* where notes were, in the line of titles; of width 0: there are none */
 	struct table_changes changes;
 	bool node_stirs; /* a node has come or gone a short time ago */
