@@ -164,9 +164,9 @@ static size_t order_end_of_work(const struct vec *items, size_t i, const char *n
 
 static void order_join_moves(struct vec *items)
 {
+	vec_sort(items, sizeof(struct deed), order_by_service);
 	struct deed *deeds = items->items;
 	size_t count = 0;
-	vec_sort(items, sizeof(*deeds), order_by_service);
 	for (size_t i = 0; i < items->count;) {
 		size_t starts = order_end_of_work(items, i, deeds[i].name, WORK_STOP);
 		size_t end = order_end_of_work(items, starts, deeds[i].name, WORK_START);
