@@ -453,13 +453,18 @@ static void console_on_past_ended(void *user, int status, const char *words)
 static bool console_open_past(struct console *console, const struct world *world, int64_t ms,
 			      struct error *err)
 {
-	if (display_simulation(console->display) != NULL)
-		return error_set(err, "there is no past data for this");
+	const struct simulation *simulation = display_simulation(console->display);
+	if (simulation != NULL && simulation->recording == NULL)
+		return error_set(err, "this cluster is simulated, and has no past");
+	const char *recording = simulation == NULL ? NULL : simulation->recording(simulation->user);
+	if (simulation != NULL && recording == NULL)
+		return error_set(
+			err,
+			"the past of the demo is still being made: try again in a few seconds");
 	struct arena *arena = arena_new();
-	const char *const first[] = { "holter", "replay", "--esc-ends",
-				      ms == CLOCK_UNKNOWN
-					      ? NULL
-					      : arena_printf(arena, "--at=%s", CLOCK_RFC3339(ms)) };
+	const char *at =
+		ms == CLOCK_UNKNOWN ? NULL : arena_printf(arena, "--at=%s", CLOCK_RFC3339(ms));
+	const char *const first[] = { "holter", "replay", "--esc-ends", at, recording };
 	const char *const *argv = settings_pass_on(
 		console->settings, FOR_REPLAY,
 		fleet_settings(display_fleet(console->display), world->current)->config, first,

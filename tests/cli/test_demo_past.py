@@ -53,6 +53,15 @@ class DemoPast(Service):
             return told != "" and any(event["time"] > begun for event in json.loads(told)["events"])
         terminal.read_until(is_told)
 
+    def test_the_key_for_the_past_opens_it(self):
+        terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
+        self.addCleanup(terminal.close)
+        # The overview has this graph once the recording is whole.
+        terminal.wait_for(b"Sessions since")
+        terminal.press(b"@1h\r", b"PAST", b"What went wrong before")
+        terminal.press(b"\x1b", b"DEMO")
+        self.assertEqual(terminal.quit(), 0)
+
 
 if __name__ == "__main__":
     cli_case.main()
