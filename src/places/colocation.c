@@ -3,14 +3,20 @@
 
 /* Reasons from colocation and order constraints (cluster.ties): other resources keep one off a node. */
 
-#include <string.h>
-
 #include "base/num.h"
 #include "model/cluster.h"
-#include "model/names.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
 #include "places/question.h"
+
+const struct cluster_tie *place_next_tie(const struct cluster *cluster, int32_t *up, uint32_t *next)
+{
+	if (!place_find_list(cluster, &cluster->ties_of, up, next))
+		return NULL;
+	const struct cluster_tie *tie = &cluster->ties[*next - 1];
+	*next = tie->next;
+	return tie;
+}
 
 static bool colocation_is_in_role(const struct cluster *cluster, size_t i, const char *node,
 				  enum pcmk_role role)
@@ -112,7 +118,7 @@ static bool colocation_conflicts(const struct cluster *cluster, const struct clu
 	return false;
 }
 
-/* Who starts after a group, or beside it, needs all of it: its first member that is down, else the resource itself. */
+/* A resource that starts after a group, or beside it, needs all of it. Returns its first member that is down, else `with`. */
 static size_t colocation_needed_part(const struct cluster *cluster, size_t with)
 {
 	const struct pcmk_resource *all = cluster->pacemaker->resources;
@@ -129,23 +135,19 @@ static size_t colocation_needed_part(const struct cluster *cluster, size_t with)
 static size_t colocation_find_keeper(const struct cluster *cluster, size_t i, const char *node,
 				     enum conflict conflict)
 {
-	const struct pcmk_resource *all = cluster->pacemaker->resources;
 	size_t unit = pcmk_unit(cluster->pacemaker, i);
-	for (int32_t up = (int32_t)i; up >= 0 && cluster->ties_of.used > 0; up = all[up].parent) {
-		size_t t = name_find_instance(&cluster->ties_of, all[up].id);
-		uint32_t next = t == MAP_NONE ? 0 : (uint32_t)t + 1;
-		for (; next > 0; next = cluster->ties[next - 1].next) {
-			const struct cluster_tie *tie = &cluster->ties[next - 1];
-			for (size_t k = 0; k < tie->with_count; k++) {
-				size_t with = cluster_resource_first(cluster, tie->with[k]);
-				if (with == CLUSTER_NONE ||
-				    pcmk_unit(cluster->pacemaker, with) == unit)
-					continue;
-				if (conflict == CONFLICT_ALONE || conflict == CONFLICT_TOO_EARLY)
-					with = colocation_needed_part(cluster, with);
-				if (colocation_conflicts(cluster, tie, unit, with, node, conflict))
-					return with;
-			}
+	int32_t up = (int32_t)i;
+	uint32_t next = 0;
+	const struct cluster_tie *tie;
+	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0; k < tie->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, tie->with[k]);
+			if (with == CLUSTER_NONE || pcmk_unit(cluster->pacemaker, with) == unit)
+				continue;
+			if (conflict == CONFLICT_ALONE || conflict == CONFLICT_TOO_EARLY)
+				with = colocation_needed_part(cluster, with);
+			if (colocation_conflicts(cluster, tie, unit, with, node, conflict))
+				return with;
 		}
 	}
 	return CLUSTER_NONE;
@@ -176,18 +178,14 @@ static size_t colocation_outermost(const struct cluster *cluster, size_t i)
 /* Whether a colocation ties a resource or a parent to the outermost resource `whole`. */
 static bool colocation_is_tied_to(const struct cluster *cluster, size_t i, size_t whole)
 {
-	const struct pcmk_resource *all = cluster->pacemaker->resources;
-	for (int32_t up = (int32_t)i; up >= 0 && cluster->ties_of.used > 0; up = all[up].parent) {
-		size_t t = name_find_instance(&cluster->ties_of, all[up].id);
-		uint32_t next = t == MAP_NONE ? 0 : (uint32_t)t + 1;
-		for (; next > 0; next = cluster->ties[next - 1].next) {
-			const struct cluster_tie *tie = &cluster->ties[next - 1];
-			for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
-				size_t with = cluster_resource_first(cluster, tie->with[k]);
-				if (with != CLUSTER_NONE &&
-				    colocation_outermost(cluster, with) == whole)
-					return true;
-			}
+	int32_t up = (int32_t)i;
+	uint32_t next = 0;
+	const struct cluster_tie *tie;
+	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
+			size_t with = cluster_resource_first(cluster, tie->with[k]);
+			if (with != CLUSTER_NONE && colocation_outermost(cluster, with) == whole)
+				return true;
 		}
 	}
 	return false;
@@ -230,8 +228,12 @@ static size_t colocation_previous_member(const struct question *q, const char *u
 	return q->leaf - 1;
 }
 
-static bool colocation_set_keeper(const struct question *q, struct place *place, size_t other)
+/* Names the resource that keeps the leaf off the node: `other`, or else one by a constraint. False: there is none. */
+static bool colocation_set_keeper(const struct question *q, struct place *place, size_t other,
+				  enum conflict conflict)
 {
+	if (other == CLUSTER_NONE)
+		other = colocation_find_keeper(q->cluster, q->leaf, q->node->name, conflict);
 	if (other != CLUSTER_NONE)
 		place->what = q->cluster->resources[other].pcmk->id;
 	return other != CLUSTER_NONE;
@@ -242,11 +244,7 @@ bool find_first(const struct question *q, struct place *place)
 	size_t before = colocation_previous_member(q, "ordered");
 	if (before != CLUSTER_NONE && pcmk_is_running(q->cluster->resources[before].pcmk))
 		before = CLUSTER_NONE;
-	return colocation_set_keeper(
-		q, place,
-		before != CLUSTER_NONE ? before
-				       : colocation_find_keeper(q->cluster, q->leaf, q->node->name,
-								CONFLICT_TOO_EARLY));
+	return colocation_set_keeper(q, place, before, CONFLICT_TOO_EARLY);
 }
 
 bool find_too_few(const struct question *q, struct place *place)
@@ -261,9 +259,7 @@ bool find_too_few(const struct question *q, struct place *place)
 
 bool find_apart(const struct question *q, struct place *place)
 {
-	return colocation_set_keeper(
-		q, place,
-		colocation_find_keeper(q->cluster, q->leaf, q->node->name, CONFLICT_APART));
+	return colocation_set_keeper(q, place, CLUSTER_NONE, CONFLICT_APART);
 }
 
 bool find_follows(const struct question *q, struct place *place)
@@ -271,9 +267,5 @@ bool find_follows(const struct question *q, struct place *place)
 	size_t before = colocation_previous_member(q, "collocated");
 	if (before != CLUSTER_NONE && pcmk_is_on(q->cluster->resources[before].pcmk, q->node->name))
 		before = CLUSTER_NONE;
-	return colocation_set_keeper(
-		q, place,
-		before != CLUSTER_NONE ? before
-				       : colocation_find_keeper(q->cluster, q->leaf, q->node->name,
-								CONFLICT_ALONE));
+	return colocation_set_keeper(q, place, before, CONFLICT_ALONE);
 }

@@ -9,9 +9,9 @@
 
 #include "base/vec.h"
 #include "model/cluster.h"
-#include "model/names.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
+#include "places/question.h"
 
 /* Limits of the search, which runs for each stopped resource: thousands may wait for one another. So only short circles are found. */
 #define FOLLOWED_MOST 100
@@ -54,22 +54,19 @@ static void dependency_add(struct search *s, size_t leaf, size_t from, const cha
 static void dependency_follow_orders(struct search *s, size_t leaf, size_t step)
 {
 	const struct cluster *cluster = s->cluster;
-	const struct pcmk_resource *all = cluster->pacemaker->resources;
-	for (int32_t up = (int32_t)leaf; up >= 0; up = all[up].parent) {
-		size_t t = name_find_instance(&cluster->ties_of, all[up].id);
-		uint32_t next = t == MAP_NONE ? 0 : (uint32_t)t + 1;
-		for (; next > 0; next = cluster->ties[next - 1].next) {
-			const struct cluster_tie *tie = &cluster->ties[next - 1];
-			for (size_t k = 0;
-			     tie->order && k < tie->with_count && !dependency_is_full(s); k++) {
-				size_t with = cluster_resource_first(cluster, tie->with[k]);
-				size_t end = with == CLUSTER_NONE
-						     ? 0
-						     : pcmk_subtree_end(cluster->pacemaker, with);
-				for (size_t i = with; i < end && !dependency_is_full(s); i++) {
-					if (pcmk_is_leaf(&all[i]))
-						dependency_add(s, i, step, NULL);
-				}
+	int32_t up = (int32_t)leaf;
+	uint32_t next = 0;
+	const struct cluster_tie *tie;
+	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+		for (size_t k = 0; tie->order && k < tie->with_count && !dependency_is_full(s);
+		     k++) {
+			size_t with = cluster_resource_first(cluster, tie->with[k]);
+			size_t end = with == CLUSTER_NONE
+					     ? 0
+					     : pcmk_subtree_end(cluster->pacemaker, with);
+			for (size_t i = with; i < end && !dependency_is_full(s); i++) {
+				if (pcmk_is_leaf(&cluster->pacemaker->resources[i]))
+					dependency_add(s, i, step, NULL);
 			}
 		}
 	}

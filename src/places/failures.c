@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/same.h"
 #include "model/cluster.h"
-#include "model/names.h"
 #include "places/place.h"
 #include "places/question.h"
 
@@ -32,26 +32,25 @@ static bool failures_has_expired(const struct question *q, const struct cluster_
 	       now_ms - at_ms >= timeout_ms;
 }
 
-/* The index of a resource's first bar, plus 1; 0: none. */
-static uint32_t failures_first_bar(const struct cluster *cluster, int32_t resource)
+/* The next bar of a resource or its parents, as place_next_claim(). */
+static const struct cluster_bar *failures_next_bar(const struct cluster *cluster, int32_t *up,
+						   uint32_t *next)
 {
-	size_t first =
-		name_find_instance(&cluster->bars_of, cluster->pacemaker->resources[resource].id);
-	return first == MAP_NONE ? 0 : (uint32_t)first + 1;
+	if (!place_find_list(cluster, &cluster->bars_of, up, next))
+		return NULL;
+	const struct cluster_bar *bar = &cluster->bars[*next - 1];
+	*next = bar->next;
+	return bar;
 }
 
 static const struct cluster_bar *failures_find_bar(const struct question *q, enum bar_kind kind)
 {
-	const struct cluster *cluster = q->cluster;
-	for (int32_t up = (int32_t)q->leaf; up >= 0 && cluster->bars_of.used > 0;
-	     up = cluster->pacemaker->resources[up].parent) {
-		for (uint32_t next = failures_first_bar(cluster, up); next > 0;
-		     next = cluster->bars[next - 1].next) {
-			const struct cluster_bar *bar = &cluster->bars[next - 1];
-			if (failures_is_kind(bar, kind, q->node->name) &&
-			    !failures_has_expired(q, bar))
-				return bar;
-		}
+	int32_t up = (int32_t)q->leaf;
+	uint32_t next = 0;
+	const struct cluster_bar *bar;
+	while ((bar = failures_next_bar(q->cluster, &up, &next)) != NULL) {
+		if (failures_is_kind(bar, kind, q->node->name) && !failures_has_expired(q, bar))
+			return bar;
 	}
 	return NULL;
 }
@@ -59,16 +58,13 @@ static const struct cluster_bar *failures_find_bar(const struct question *q, enu
 const struct cluster_bar *place_refusal(const struct cluster *cluster, size_t resource,
 					const char *node)
 {
-	for (int32_t up = (int32_t)resource; up >= 0 && cluster->bars_of.used > 0;
-	     up = cluster->pacemaker->resources[up].parent) {
-		for (uint32_t next = failures_first_bar(cluster, up); next > 0;
-		     next = cluster->bars[next - 1].next) {
-			const struct cluster_bar *bar = &cluster->bars[next - 1];
-			if (bar->operation != NULL && bar->operation->task != NULL &&
-			    strcmp(bar->operation->task, "probe") == 0 &&
-			    (node == NULL || strcmp(bar->history->node, node) == 0))
-				return bar;
-		}
+	int32_t up = (int32_t)resource;
+	uint32_t next = 0;
+	const struct cluster_bar *bar;
+	while ((bar = failures_next_bar(cluster, &up, &next)) != NULL) {
+		if (bar->operation != NULL && same_text(bar->operation->task, "probe") &&
+		    (node == NULL || strcmp(bar->history->node, node) == 0))
+			return bar;
 	}
 	return NULL;
 }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/mem.h"
@@ -124,7 +125,5 @@ size_t place_wanted(const struct cluster *cluster, size_t unit)
 			wanted += max == NULL ? 1 : place_max_on_node(cluster, unit);
 	}
 	free(homes);
-	return max != NULL && num_i64(max, 0, INT32_MAX, &most) && (size_t)most < wanted
-		       ? (size_t)most
-		       : wanted;
+	return num_i64(max, 0, INT32_MAX, &most) ? MIN((size_t)most, wanted) : wanted;
 }

@@ -4,13 +4,11 @@
 /* Reasons from location constraints and tickets. */
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/clock.h"
 #include "base/text.h"
 #include "model/cib_rule.h"
 #include "model/cluster.h"
-#include "model/names.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 #include "places/place.h"
@@ -84,13 +82,7 @@ int8_t place_rule_holds(const struct cluster *cluster, const struct cib_rule *ru
 const struct cluster_claim *place_next_claim(const struct cluster *cluster, int32_t *up,
 					     uint32_t *next)
 {
-	const struct pcmk_resource *all = cluster->pacemaker->resources;
-	while (*next == 0 && *up >= 0 && cluster->claims_of.used > 0) {
-		size_t first = name_find_instance(&cluster->claims_of, all[*up].id);
-		*next = first == MAP_NONE ? 0 : (uint32_t)first + 1;
-		*up = all[*up].parent;
-	}
-	if (*next == 0)
+	if (!place_find_list(cluster, &cluster->claims_of, up, next))
 		return NULL;
 	const struct cluster_claim *claim = &cluster->claims[*next - 1];
 	*next = claim->next;
@@ -105,7 +97,7 @@ static int8_t locations_apply_to(const struct cluster *cluster, const struct clu
 	int8_t any = TRI_FALSE;
 	if (c->rule_count == 0) {
 		*score += value_score(claim->score);
-		return tri_of(c->node != NULL && strcasecmp(c->node, node->name) == 0);
+		return tri_of(value_same(c->node, node->name));
 	}
 	for (size_t i = 0; i < c->rule_count; i++) {
 		int8_t holds = place_rule_holds(cluster, &c->rules[i], node, false);
@@ -227,12 +219,6 @@ bool find_lead_ban(const struct question *q, struct place *place)
 	       place->ban->promoted_only == TRI_TRUE;
 }
 
-static bool locations_is_exclusive(const struct cluster_claim *claim)
-{
-	const char *discovery = claim->constraint->discovery;
-	return discovery != NULL && strcasecmp(discovery, "exclusive") == 0;
-}
-
 /* An opt-in cluster runs a resource only where a constraint allows it. If a constraint has resource-discovery=exclusive, this is so in any
  * cluster, and only such constraints count. */
 bool find_not_let(const struct question *q, struct place *place)
@@ -253,7 +239,7 @@ bool find_not_let(const struct question *q, struct place *place)
 			continue;
 		bool names = locations_apply_to(cluster, claim, q->node, &score) != TRI_FALSE;
 		let = let || (names && score >= 0);
-		if (!locations_is_exclusive(claim))
+		if (!value_same(claim->constraint->discovery, "exclusive"))
 			continue;
 		exclusive = true;
 		let_exclusively = let_exclusively || names;
@@ -270,7 +256,7 @@ bool find_ticket(const struct question *q, struct place *place)
 	const struct cluster_claim *claim;
 	while ((claim = place_next_claim(q->cluster, &up, &next)) != NULL) {
 		const struct cib_constraint *c = claim->constraint;
-		bool stops = c->loss_policy != NULL && strcasecmp(c->loss_policy, "stop") == 0;
+		bool stops = value_same(c->loss_policy, "stop");
 		if (c->kind != CIB_TICKET || c->ticket == NULL ||
 		    (value_is_promoted(claim->role) && !q->promoted && !stops) ||
 		    pcmk_is_granted(q->cluster->pacemaker, c->ticket))

@@ -8,7 +8,6 @@
 
 #include "base/attr.h"
 #include "base/same.h"
-#include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
@@ -19,8 +18,7 @@ enum requirement { REQUIRES_NOTHING, REQUIRES_QUORUM, REQUIRES_FENCING, REQUIRES
 
 static bool needs_ignores_quorum(const struct pcmk_summary *summary)
 {
-	return summary->no_quorum_policy != NULL &&
-	       strcasecmp(summary->no_quorum_policy, "ignore") == 0;
+	return value_same(summary->no_quorum_policy, "ignore");
 }
 
 static enum requirement needs_default(const struct question *q)
@@ -80,8 +78,7 @@ static bool needs_is_unfencing_undone(const struct pacemaker *pacemaker,
 {
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if (f->action != NULL && strcmp(f->action, "on") == 0 && f->target != NULL &&
-		    strcmp(f->target, node->name) == 0)
+		if (same_text(f->action, "on") && same_text(f->target, node->name))
 			return !pcmk_fencing_is(f, "success");
 	}
 	return node->never_unfenced;

@@ -6,10 +6,11 @@
 #include <limits.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/num.h"
-#include "base/text.h"
+#include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
@@ -47,28 +48,22 @@ bool find_no_room(const struct question *q, struct place *place)
 			continue;
 		place->what = pair->name;
 		place->needed = needed;
-		place->left = left < 0 ? 0 : left;
+		place->left = MAX(left, 0);
 		return true;
 	}
 	return false;
 }
 
-static bool nodes_has_health(const struct pcmk_node *node, const char *color)
-{
-	return node->health != NULL && strcmp(node->health, color) == 0;
-}
-
 bool place_is_unhealthy(const struct cluster *cluster, const struct pcmk_node *node,
 			size_t resource)
 {
-	bool red = nodes_has_health(node, "red");
-	if (!red && !nodes_has_health(node, "yellow"))
+	bool red = same_text(node->health, "red");
+	if (!red && !same_text(node->health, "yellow"))
 		return false;
 	const struct cib *cib = cluster->cib;
 	const struct cib_resource *r =
 		resource == CLUSTER_NONE ? NULL : cluster->resources[resource].cib;
-	const char *allowed = r == NULL ? NULL : cib_value(&r->meta, "allow-unhealthy-nodes");
-	if (allowed != NULL && value_true(allowed))
+	if (r != NULL && value_true(cib_value(&r->meta, "allow-unhealthy-nodes")))
 		return false;
 	const char *strategy =
 		cib == NULL ? NULL : cib_value(&cib->properties, "node-health-strategy");
@@ -95,9 +90,8 @@ bool place_is_open(const struct cluster *cluster, const struct pcmk_node *node, 
  * lib/pacemaker/pcmk_sched_primitive.c. */
 static bool nodes_needs_member(const struct cluster_resource *r)
 {
-	const char *agent = r->pcmk->agent;
 	return pacemaker_is_fence_device(r->pcmk) ||
-	       (agent != NULL && strcmp(agent, "ocf:pacemaker:remote") == 0) ||
+	       same_text(r->pcmk->agent, "ocf:pacemaker:remote") ||
 	       (r->cib != NULL && cib_connected_node(r->cib) != NULL);
 }
 

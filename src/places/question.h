@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "model/cluster.h"
+#include "model/names.h"
 #include "places/list.h"
 
 struct place;
@@ -20,6 +21,24 @@ struct question {
 	const struct cluster_node *node; /* `pcmk` is set */
 	bool promoted; /* whether it may be promoted, not only run */
 };
+
+/* Walks the lists that a map has for a resource and its parents: if `*next` is 0, moves `*up` to the next resource that has one, and sets
+ * `*next` to its first item, plus 1. False: there are no more items. */
+static inline bool place_find_list(const struct cluster *cluster, const struct map *lists,
+				   int32_t *up, uint32_t *next)
+{
+	const struct pcmk_resource *all = cluster->pacemaker->resources;
+	while (*next == 0 && *up >= 0 && lists->used > 0) {
+		size_t first = name_find_instance(lists, all[*up].id);
+		*next = first == MAP_NONE ? 0 : (uint32_t)first + 1;
+		*up = all[*up].parent;
+	}
+	return *next != 0;
+}
+
+/* The next tie of a resource or its parents, as place_next_claim(). */
+const struct cluster_tie *place_next_tie(const struct cluster *cluster, int32_t *up,
+					 uint32_t *next);
 
 /* Each sets only the details of its reason in `place`, and may rely on what the reasons before it have ruled out. */
 #define X(reason, find, ...) bool find(const struct question *q, struct place *place);

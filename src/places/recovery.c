@@ -3,12 +3,13 @@
 
 #include "places/recovery.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/names.h"
 #include "model/node_tools.h"
@@ -21,15 +22,24 @@ struct search {
 	struct vec found; /* of struct recovery */
 };
 
-static void recovery_add(struct search *s, struct recovery recovery)
+static void recovery_add(struct search *s, struct recovery recovery, const char *why)
 {
-	if (s->found.count == RECOVERIES_MAX)
-		return;
-	struct recovery *item = vec_push(&s->found, sizeof(*item));
-	*item = recovery;
+	recovery.why = why;
+	if (s->found.count < RECOVERIES_MAX)
+		VEC_PUSH(&s->found, struct recovery, recovery);
 }
 
 /* Applications. */
+
+static struct recovery recovery_of_copy(enum recovery_kind kind, const struct application *a,
+					const char *node, const char *other)
+{
+	return (struct recovery){ .kind = kind,
+				  .title = a->title,
+				  .resource = a->resource,
+				  .node = node,
+				  .other = other };
+}
 
 static const struct application_node *recovery_leader(const struct application *a)
 {
@@ -45,7 +55,7 @@ static const char *recovery_failure_key(const struct search *s, const char *reso
 					const char *node, const char *task)
 {
 	return arena_printf(s->arena, "%.*s %s %s", (int)name_base_len(resource), resource, node,
-			    task == NULL ? "" : task);
+			    text_or(task, ""));
 }
 
 static void recovery_find_failures(struct search *s)
@@ -77,21 +87,17 @@ static void recovery_find_copy(struct search *s, const struct application *a,
 	const struct application_node *leader = recovery_leader(a);
 	for (size_t i = 0; leader != NULL && i < a->node_count; i++) {
 		const struct application_node *node = &a->nodes[i];
-		if (node != leader && is_lost(s, a, node))
+		if (node == leader || !is_lost(s, a, node))
+			continue;
+		const struct recovery copy = recovery_of_copy(kind, a, node->node, leader->node);
+		if (kind == RECOVERY_PGSQL || node->note == NULL)
 			recovery_add(
-				s,
-				(struct recovery){
-					.kind = kind,
-					.title = a->title,
-					.resource = a->resource,
-					.node = node->node,
-					.other = leader->node,
-					.why = kind == RECOVERY_PGSQL || node->note == NULL
-						       ? arena_printf(s->arena,
-								      "%s does not start on %s: "
-								      "another node is primary now",
-								      a->title, node->node)
-						       : node->note });
+				s, copy,
+				arena_printf(s->arena,
+					     "%s does not start on %s: another node is primary now",
+					     a->title, node->node));
+		else
+			recovery_add(s, copy, node->note);
 	}
 }
 
@@ -128,8 +134,7 @@ static const struct drbd_peer *recovery_cut_peer(const struct cluster *cluster, 
 	for (size_t i = 0; tools != NULL && name != NULL && i < tools->drbd_count; i++) {
 		const struct drbd_resource *r = &tools->drbd[i];
 		for (size_t p = 0; strcmp(r->name, name) == 0 && p < r->peer_count; p++) {
-			const char *connection = r->peers[p].connection;
-			if (connection != NULL && strcmp(connection, "StandAlone") == 0)
+			if (same_text(r->peers[p].connection, "StandAlone"))
 				return &r->peers[p];
 		}
 	}
@@ -150,19 +155,10 @@ static void recovery_find_split(struct search *s, const struct application *a)
 		}
 		if (other == NULL)
 			continue;
-		recovery_add(
-			s,
-			(struct recovery){
-				.kind = RECOVERY_DRBD,
-				.title = a->title,
-				.resource = a->resource,
-				.node = node->node,
-				.other = other->name,
-				.why = arena_printf(
-					s->arena,
-					"DRBD on %s does not connect to %s any more (StandAlone)",
-					node->node, other->name),
-			});
+		recovery_add(s, recovery_of_copy(RECOVERY_DRBD, a, node->node, other->name),
+			     arena_printf(s->arena,
+					  "DRBD on %s does not connect to %s any more (StandAlone)",
+					  node->node, other->name));
 		return;
 	}
 }
@@ -198,19 +194,11 @@ static void recovery_find_silent(struct search *s, const struct application *a)
 			 !recovery_has_reported(s->cluster, a, node->node))
 			silent = node->node;
 	}
-	if (helper == NULL || silent == NULL)
-		return;
-	recovery_add(
-		s, (struct recovery){
-			   .kind = RECOVERY_GALERA,
-			   .title = a->title,
-			   .resource = a->resource,
-			   .node = silent,
-			   .other = helper,
-			   .why = arena_printf(
-				   s->arena,
-				   "no node starts before %s has reported its last commit", silent),
-		   });
+	if (helper != NULL && silent != NULL)
+		recovery_add(s, recovery_of_copy(RECOVERY_GALERA, a, silent, helper),
+			     arena_printf(s->arena,
+					  "no node starts before %s has reported its last commit",
+					  silent));
 }
 
 static void recovery_find_applications(struct search *s)
@@ -247,25 +235,21 @@ static void recovery_find_nodes(struct search *s)
 		const struct pcmk_node *n = &p->nodes[i];
 		if (n->type != PCMK_NODE_MEMBER || n->name == NULL || n->online == TRI_TRUE)
 			continue;
-		if (n->unclean == TRI_TRUE && recovery_has_fencing_failed(p, n->name))
-			recovery_add(s, (struct recovery){
-						.kind = RECOVERY_FENCING,
-						.title = n->name,
-						.node = n->name,
-						.why = arena_printf(
-							s->arena,
-							"%s is lost and could not be fenced, so "
-							"nothing moves",
-							n->name) });
-		else if (n->unclean != TRI_TRUE && pcmk_last_fenced(p, n->name) != NULL)
-			recovery_add(s, (struct recovery){
-						.kind = RECOVERY_NODE,
-						.title = n->name,
-						.node = n->name,
-						.why = arena_printf(s->arena,
-								    "%s is offline, and was fenced "
-								    "before",
-								    n->name) });
+		bool is_unclean = n->unclean == TRI_TRUE;
+		const struct recovery node = { .kind = is_unclean ? RECOVERY_FENCING
+								  : RECOVERY_NODE,
+					       .title = n->name,
+					       .node = n->name };
+		if (is_unclean && recovery_has_fencing_failed(p, n->name))
+			recovery_add(
+				s, node,
+				arena_printf(s->arena,
+					     "%s is lost and could not be fenced, so nothing moves",
+					     n->name));
+		else if (!is_unclean && pcmk_last_fenced(p, n->name) != NULL)
+			recovery_add(s, node,
+				     arena_printf(s->arena, "%s is offline, and was fenced before",
+						  n->name));
 	}
 }
 
@@ -281,17 +265,14 @@ static void recovery_find_stops(struct search *s)
 		const struct pcmk_failure *f = recovery_failure(s, id, r->nodes[0], "stop");
 		if (f == NULL)
 			continue;
-		recovery_add(s, (struct recovery){
-					.kind = RECOVERY_STOP,
-					.title = id,
-					.resource = id,
-					.node = r->nodes[0],
-					.why = arena_printf(
-						s->arena,
-						"the stop of %s failed on %s (%s), so nobody "
-						"knows whether it still runs there",
-						id, r->nodes[0], pcmk_failure_result(f)),
-				});
+		const struct recovery stop = {
+			.kind = RECOVERY_STOP, .title = id, .resource = id, .node = r->nodes[0]
+		};
+		recovery_add(s, stop,
+			     arena_printf(s->arena,
+					  "the stop of %s failed on %s (%s), so nobody knows "
+					  "whether it still runs there",
+					  id, r->nodes[0], pcmk_failure_result(f)));
 	}
 }
 
@@ -313,14 +294,13 @@ static const char *recovery_missing_members(const struct search *s)
 static void recovery_find_quorum(struct search *s)
 {
 	const char *missing = recovery_missing_members(s);
-	if (s->cluster->pacemaker->summary.quorate != TRI_FALSE || missing == NULL)
-		return;
-	recovery_add(s, (struct recovery){ .kind = RECOVERY_QUORUM,
-					   .title = "the cluster",
-					   .other = missing,
-					   .why = arena_printf(
-						   s->arena, "the cluster has no quorum without %s",
-						   missing) });
+	const struct recovery quorum = { .kind = RECOVERY_QUORUM,
+					 .title = "the cluster",
+					 .other = missing };
+	if (s->cluster->pacemaker->summary.quorate == TRI_FALSE && missing != NULL)
+		recovery_add(
+			s, quorum,
+			arena_printf(s->arena, "the cluster has no quorum without %s", missing));
 }
 
 static int recovery_compare(const void *a, const void *b)
@@ -340,8 +320,7 @@ struct recoveries recovery_find(const struct cluster *cluster, struct arena *are
 	recovery_find_nodes(&s);
 	recovery_find_applications(&s);
 	recovery_find_stops(&s);
-	if (s.found.count > 1)
-		qsort(s.found.items, s.found.count, sizeof(struct recovery), recovery_compare);
+	vec_sort(&s.found, sizeof(struct recovery), recovery_compare);
 	map_done(&s.failures);
 	const size_t count = s.found.count;
 	return (struct recoveries){ .items = vec_give(&s.found, sizeof(struct recovery), arena),
@@ -353,7 +332,7 @@ const struct recovery *recovery_for(const struct recoveries *found, const char *
 {
 	for (size_t i = 0; i < found->count; i++) {
 		const struct recovery *r = &found->items[i];
-		if (r->resource == NULL || resource == NULL || strcmp(r->resource, resource) != 0)
+		if (!same_text(r->resource, resource))
 			continue;
 		/* These concern all nodes: Galera starts nowhere before the missing member is back. */
 		if (node == NULL || r->kind == RECOVERY_GALERA || r->kind == RECOVERY_DRBD ||

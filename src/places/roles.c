@@ -126,12 +126,11 @@ size_t place_max_on_node(const struct cluster *cluster, size_t unit)
 	const struct cib_resource *r = cluster->resources[unit].cib;
 	int64_t most;
 	/* Since Pacemaker 3.0, clone-node-max makes a clone unique without the option. */
-	return r != NULL &&
-			       (value_true(cib_value(&r->meta, "globally-unique")) ||
-				cluster->resources[unit].pcmk->unique == TRI_TRUE) &&
-			       num_i64(cib_value(&r->meta, "clone-node-max"), 1, INT32_MAX, &most)
-		       ? (size_t)most
-		       : 1;
+	if (r == NULL || (!value_true(cib_value(&r->meta, "globally-unique")) &&
+			  cluster->resources[unit].pcmk->unique != TRI_TRUE))
+		return 1;
+	return num_i64(cib_value(&r->meta, "clone-node-max"), 1, INT32_MAX, &most) ? (size_t)most
+										   : 1;
 }
 
 bool place_is_full(const struct cluster *cluster, size_t leaf, const struct cluster_node *node)

@@ -28,7 +28,7 @@ static const char *words_fill_placeholder(const struct place *place, const char 
 	static const char left[] = "{left}";
 	if (text_has_prefix(phrase, what)) {
 		*len = strlen(what);
-		return place->what == NULL ? "?" : place->what;
+		return text_or(place->what, "?");
 	}
 	bool is_needed = text_has_prefix(phrase, needed);
 	if (!is_needed && !text_has_prefix(phrase, left))
