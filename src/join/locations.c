@@ -3,9 +3,8 @@
 
 /* Lists the location constraints of each resource, since rules need them for each resource and node. */
 
-#include <string.h>
-
 #include "base/arena.h"
+#include "base/same.h"
 #include "join/steps.h"
 
 /* Finds where a resource is not started again because of a result of its agent. Source: lib/pengine/unpack.c and
@@ -36,11 +35,9 @@ static void locations_add(struct cluster_join *join, size_t head, struct cluster
 				 : all[head].id;
 	if (id == NULL)
 		return;
-	size_t before = map_get(heads, id);
-	bar.next = before == MAP_NONE ? 0 : (uint32_t)before + 1;
+	bar.next = join_link(heads, id, join->bar_count);
 	join->bars =
 		arena_grow(join->arena, join->bars, join->bar_count, &join->bar_cap, sizeof(bar));
-	map_set(heads, id, join->bar_count);
 	join->bars[join->bar_count++] = bar;
 }
 
@@ -48,7 +45,7 @@ static void locations_add(struct cluster_join *join, size_t head, struct cluster
 static const char *locations_result(const struct cluster_join *join, const struct pcmk_history *h,
 				    const struct pcmk_operation *op)
 {
-	bool probe = op->task != NULL && strcmp(op->task, "probe") == 0;
+	bool probe = same_text(op->task, "probe");
 	const char *reason =
 		probe ? cib_refusal_reason(join->cluster->cib, h->resource, h->node) : NULL;
 	if (reason == NULL || op->rc_text == NULL)
@@ -79,11 +76,8 @@ static void locations_add_ban(struct cluster_join *join, const struct pcmk_ban *
 	struct map *heads = &join->cluster->bans_of;
 	if (ban->resource == NULL || ban->node == NULL)
 		return;
-	size_t before = map_get(heads, ban->resource);
 	join->bans[at] =
-		(struct cluster_ban){ .ban = ban,
-				      .next = before == MAP_NONE ? 0 : (uint32_t)before + 1 };
-	map_set(heads, ban->resource, at);
+		(struct cluster_ban){ .ban = ban, .next = join_link(heads, ban->resource, at) };
 }
 
 static void locations_add_claim(struct cluster_join *join, const char *const *id,
@@ -94,11 +88,9 @@ static void locations_add_claim(struct cluster_join *join, const char *const *id
 	const char *const *ids =
 		*id == NULL ? NULL : cib_expand(&join->cluster->cib->tags, id, &count);
 	for (size_t i = 0; i < count; i++) {
-		size_t before = map_get(heads, ids[i]);
-		claim.next = before == MAP_NONE ? 0 : (uint32_t)before + 1;
+		claim.next = join_link(heads, ids[i], join->claim_count);
 		join->claims = arena_grow(join->arena, join->claims, join->claim_count,
 					  &join->claim_cap, sizeof(claim));
-		map_set(heads, ids[i], join->claim_count);
 		join->claims[join->claim_count++] = claim;
 	}
 }

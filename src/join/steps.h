@@ -172,6 +172,14 @@ struct cluster_join {
 	struct map cib_hosts; /* remote and guest nodes to the CIB's resource that connects them */
 };
 
+/* Puts item `at` at the head of the list of `id`. Returns the item's `next`: the former head plus 1, or 0. */
+static inline uint32_t join_link(struct map *heads, const char *id, size_t at)
+{
+	size_t before = map_get(heads, id);
+	map_set(heads, id, at);
+	return before == MAP_NONE ? 0 : (uint32_t)before + 1;
+}
+
 /* The steps. Each does a slice of its work, as with base/slices.h, but by a source and a row; true: more to do. */
 
 /* hosts.c */

@@ -21,11 +21,9 @@ static void ties_add(struct cluster_join *join, const char *id, enum pcmk_role r
 	if (role == PCMK_ROLE_PROMOTED)
 		id = cluster_promoted_key(join->arena, id);
 	tie.of = id;
-	size_t first = map_get(&join->cluster->ties_of, id);
-	tie.next = first == MAP_NONE ? 0 : (uint32_t)first + 1;
+	tie.next = join_link(&join->cluster->ties_of, id, join->tie_count);
 	join->ties =
 		arena_grow(join->arena, join->ties, join->tie_count, &join->tie_cap, sizeof(tie));
-	map_set(&join->cluster->ties_of, id, join->tie_count);
 	join->ties[join->tie_count++] = tie;
 }
 
