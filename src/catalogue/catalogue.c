@@ -89,24 +89,32 @@ static void PRINTF_LIKE(3, 4) catalogue_error(struct reader *r, unsigned line, c
 	r->is_bad = true;
 }
 
-/* Lists are short: each new item copies them. */
-static void catalogue_add_text(struct reader *r, struct catalogue_texts *texts, const char *value)
+/* A copy of two arrays, one after the other. Lists are short, so each new item copies them. */
+static void *catalogue_concat(struct arena *arena, const void *a, size_t a_count, const void *b,
+			      size_t b_count, size_t size)
 {
-	const char **items = arena_array(r->arena, texts->count + 1, sizeof(*items));
-	if (texts->count > 0)
-		memcpy(items, texts->items, texts->count * sizeof(*items));
-	items[texts->count++] = value;
-	texts->items = items;
+	char *all = arena_array(arena, a_count + b_count, size);
+	if (a_count > 0)
+		memcpy(all, a, a_count * size);
+	if (b_count > 0)
+		memcpy(all + a_count * size, b, b_count * size);
+	return all;
 }
 
-static void catalogue_add_step(struct reader *r, enum catalogue_step_kind kind, const char *value)
+static void catalogue_add_text(struct reader *r, struct catalogue_texts *texts, const char *value)
 {
-	struct catalogue_row *row = &r->row;
-	struct catalogue_step *steps = arena_array(r->arena, row->step_count + 1, sizeof(*steps));
-	if (row->step_count > 0)
-		memcpy(steps, row->steps, row->step_count * sizeof(*steps));
-	steps[row->step_count++] = (struct catalogue_step){ kind, value };
-	row->steps = steps;
+	texts->items =
+		catalogue_concat(r->arena, texts->items, texts->count, &value, 1, sizeof(value));
+	texts->count++;
+}
+
+/* Appends steps to those of a row. Of each sort, the first step whose names are all known is used. */
+static void catalogue_add_steps(struct catalogue_row *row, const struct catalogue_step *steps,
+				size_t count, struct arena *arena)
+{
+	row->steps =
+		catalogue_concat(arena, row->steps, row->step_count, steps, count, sizeof(*steps));
+	row->step_count += count;
 }
 
 static void catalogue_read_field(struct reader *r, const char *name, size_t name_len,
@@ -127,8 +135,9 @@ static void catalogue_read_field(struct reader *r, const char *name, size_t name
 		return;
 	}
 	char *member = (char *)&r->row + field->to;
+	const struct catalogue_step step = { (enum catalogue_step_kind)field->to, value };
 	if (field->kind == FIELD_STEP)
-		catalogue_add_step(r, (enum catalogue_step_kind)field->to, value);
+		catalogue_add_steps(&r->row, &step, 1, r->arena);
 	else if (field->kind == FIELD_SPAN && !num_duration_ms(value, (int64_t *)(void *)member))
 		catalogue_error(r, r->line, "\"%s\" is no duration, such as 30s or 2min", value);
 	else if (field->kind == FIELD_SPAN)
@@ -152,16 +161,17 @@ static struct catalogue_gap catalogue_find_gap(const char *text)
 	return (struct catalogue_gap){ .before = strlen(text) };
 }
 
-/* Whether a text has a part that is long enough for the index. */
-static bool catalogue_has_long_part(const char *text)
+/* The longest part of a text without a gap, which the index has. */
+static struct windows_word catalogue_longest_part(const char *text)
 {
+	struct windows_word longest = { 0 };
 	while (text != NULL) {
 		struct catalogue_gap gap = catalogue_find_gap(text);
-		if (gap.before >= WINDOW_MIN)
-			return true;
+		if (gap.before > longest.len)
+			longest = (struct windows_word){ .s = text, .len = gap.before };
 		text = gap.behind;
 	}
-	return false;
+	return longest;
 }
 
 static void catalogue_end_row(struct reader *r)
@@ -170,7 +180,7 @@ static void catalogue_end_row(struct reader *r)
 	if (r->row_line == 0)
 		return;
 	for (size_t i = 0; i < row->texts.count; i++) {
-		if (!catalogue_has_long_part(row->texts.items[i]))
+		if (catalogue_longest_part(row->texts.items[i]).len < WINDOW_MIN)
 			catalogue_error(r, r->row_line,
 					"the text \"%s\" needs %d characters in a row",
 					row->texts.items[i], WINDOW_MIN);
@@ -256,21 +266,6 @@ struct catalogue_index {
 	const struct catalogue_text *texts;
 };
 
-/* The index has the longest part of a text without a gap. */
-static void catalogue_add_word(struct vec *words, const char *pattern, size_t text)
-{
-	struct windows_word longest = { .owner = (uint32_t)text };
-	for (const char *piece = pattern; piece != NULL;) {
-		struct catalogue_gap gap = catalogue_find_gap(piece);
-		if (gap.before > longest.len) {
-			longest.s = piece;
-			longest.len = gap.before;
-		}
-		piece = gap.behind;
-	}
-	VEC_PUSH(words, struct windows_word, longest);
-}
-
 static size_t catalogue_count_words(const char *pattern)
 {
 	size_t words = 0;
@@ -290,31 +285,18 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	for (size_t i = 0; i < count; i++) {
 		for (size_t k = 0; k < rows[i].texts.count; k++) {
 			const char *pattern = rows[i].texts.items[k];
-			catalogue_add_word(&words, pattern, texts.count);
+			struct windows_word word = catalogue_longest_part(pattern);
+			word.owner = (uint32_t)texts.count;
+			VEC_PUSH(&words, struct windows_word, word);
 			VEC_ADD(&texts, struct catalogue_text, pattern,
 				catalogue_count_words(pattern), &rows[i]);
 		}
 	}
 	struct catalogue_index *index = arena_alloc(arena, sizeof(*index));
 	index->windows = windows_new(words.items, words.count, arena);
-	index->texts = vec_move(&texts, sizeof(struct catalogue_text), arena);
-	vec_done(&texts);
+	index->texts = vec_give(&texts, sizeof(struct catalogue_text), arena);
 	vec_done(&words);
 	return index;
-}
-
-/* Appends the steps of a kind to those of a row. Of each sort, the first step whose names are all known is used. */
-static void catalogue_add_steps(struct catalogue_row *row, const struct catalogue_row *kind,
-				struct arena *arena)
-{
-	size_t count = row->step_count + kind->step_count;
-	struct catalogue_step *steps = arena_array(arena, count, sizeof(*steps));
-	if (row->step_count > 0)
-		memcpy(steps, row->steps, row->step_count * sizeof(*steps));
-	if (kind->step_count > 0)
-		memcpy(steps + row->step_count, kind->steps, kind->step_count * sizeof(*steps));
-	row->steps = steps;
-	row->step_count = count;
 }
 
 /* Gives each row the meaning and steps of its kind. The last description of a kind is valid, which may be the site's. */
@@ -338,9 +320,8 @@ static void catalogue_inherit(struct catalogue_row *rows, size_t count, struct v
 			row->texts.count = 0;
 			continue;
 		}
-		if (row->means == NULL)
-			row->means = rows[at].means;
-		catalogue_add_steps(row, &rows[at], arena);
+		row->means = text_or(row->means, rows[at].means);
+		catalogue_add_steps(row, rows[at].steps, rows[at].step_count, arena);
 	}
 	map_done(&kinds);
 }
@@ -352,23 +333,21 @@ const struct catalogue *catalogue_read(const char *const *folders, struct arena 
 	struct vec errors = { 0 };
 	for (; *folders != NULL; folders++) {
 		struct error err;
-		const char *const *paths = access(*folders, F_OK) == 0
-						   ? folder_files(*folders, ENDING, arena, &err)
-						   : NULL;
-		if (paths == NULL && access(*folders, F_OK) == 0)
+		if (access(*folders, F_OK) != 0)
+			continue;
+		const char *const *paths = folder_files(*folders, ENDING, arena, &err);
+		if (paths == NULL)
 			VEC_PUSH(&errors, const char *, arena_strdup(arena, err.text));
 		for (; paths != NULL && *paths != NULL; paths++)
 			catalogue_read_file(*paths, folders[1] == NULL, &rows, &errors, arena);
 	}
 	catalogue->count = rows.count;
-	struct catalogue_row *all = vec_move(&rows, sizeof(*all), arena);
+	struct catalogue_row *all = vec_give(&rows, sizeof(*all), arena);
 	catalogue_inherit(all, catalogue->count, &errors, arena);
 	catalogue->rows = all;
 	catalogue->index = catalogue_index(all, catalogue->count, arena);
 	catalogue->errors.count = errors.count;
-	catalogue->errors.items = vec_move(&errors, sizeof(char *), arena);
-	vec_done(&rows);
-	vec_done(&errors);
+	catalogue->errors.items = vec_give(&errors, sizeof(char *), arena);
 	return catalogue;
 }
 

@@ -94,7 +94,6 @@ const char *const *catalogue_fill_command(const char *words, const struct catalo
 			VEC_PUSH(&list, const char *, word);
 	}
 	*count = list.count;
-	const char *const *filled = vec_move(&list, sizeof(word), arena);
-	vec_done(&list);
+	const char *const *filled = vec_give(&list, sizeof(word), arena);
 	return word == NULL ? NULL : filled;
 }

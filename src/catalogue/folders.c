@@ -11,8 +11,7 @@ const char *const *catalogue_folders(struct arena *arena)
 	const char **folders = arena_array(arena, 3, sizeof(*folders));
 	struct bytes own = { 0 };
 	program_data_folder(&own, "messages");
-	folders[0] = arena_strdup(arena, own.data);
+	folders[0] = arena_take(arena, &own);
 	folders[1] = HOLTER_SYSCONFDIR "/holter/messages.d";
-	bytes_done(&own);
 	return folders;
 }
