@@ -3,6 +3,8 @@
 
 #include "served/counts.h"
 
+#include <sys/param.h>
+
 #define WINDOW_MS 60000
 #define DAY_MS    ((int64_t)86400000)
 
@@ -20,7 +22,7 @@ _Static_assert(HAP_ALL_COUNT < UINT8_MAX, "a column has its place");
 
 static int64_t counts_bounded(int64_t count)
 {
-	return count < SERVED_MOST ? count : SERVED_MOST;
+	return MIN(count, SERVED_MOST);
 }
 
 /* Bytes are only compared. */
@@ -98,20 +100,21 @@ struct served_readings served_readings_none(void)
 static int64_t counts_answer_ms(const struct served_counts *counts)
 {
 	int64_t ms = counts->of[SERVED_USUAL_MS];
-	return ms < 0 ? 0 : ms < DAY_MS ? ms : DAY_MS;
+	return ms < 0 ? 0 : MIN(ms, DAY_MS);
 }
 
 /* Fewer requests make no average. */
 #define USUAL_LEAST 10
-/* Long polling takes so long by design. Where an illness does, some answers never come, and people leave. */
+/* Long polling takes this long by design. If a fault causes such times, some answers never come, and clients leave. */
 #define PATIENT_MS 15000
 
 int64_t served_first_usual(const struct served_counts *counts)
 {
 	int64_t requests = counts->of[SERVED_REQUESTS];
 	int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
-	return requests < USUAL_LEAST ? -1
-	       : counts_answer_ms(counts) < PATIENT_MS || lost * 20 > requests
+	if (requests < USUAL_LEAST)
+		return -1;
+	return counts_answer_ms(counts) < PATIENT_MS || lost * 20 > requests
 		       ? 0
 		       : counts_answer_ms(counts);
 }
@@ -124,8 +127,7 @@ static int64_t counts_update_usual(const struct served_counts *before,
 	int64_t span_ms = before->ms < 0 || now->ms < before->ms ? 0 : now->ms - before->ms;
 	if (now->of[SERVED_REQUESTS] == before->of[SERVED_REQUESTS])
 		return usual;
-	return usual + (counts_answer_ms(now) - usual) *
-			       (span_ms < SERVED_OLD_MS ? span_ms : SERVED_OLD_MS) / DAY_MS;
+	return usual + (counts_answer_ms(now) - usual) * MIN(span_ms, SERVED_OLD_MS) / DAY_MS;
 }
 
 #define HOUR_MS ((int64_t)3600000)
@@ -139,7 +141,7 @@ int64_t served_good_rate(const struct served_counts *before, const struct served
 	if (before->ms < 0 || span_ms <= 0 || before->of[SERVED_GOOD] < 0 || good < 0)
 		return -1;
 	int64_t rate = good < GOOD_MOST ? good * 1000000 / span_ms : GOOD_MOST;
-	return rate < GOOD_MOST ? rate : GOOD_MOST;
+	return MIN(rate, GOOD_MOST);
 }
 
 /* The first rate counts whole, each further one for its time. */
@@ -151,9 +153,7 @@ static int64_t counts_update_good(const struct served_counts *before,
 	int64_t span_ms = now->ms - before->ms;
 	if (before->ms < 0 || usual < 0 || usual > GOOD_MOST)
 		return rate;
-	return rate < 0
-		       ? usual
-		       : usual + (rate - usual) * (span_ms < HOUR_MS ? span_ms : HOUR_MS) / HOUR_MS;
+	return rate < 0 ? usual : usual + (rate - usual) * MIN(span_ms, HOUR_MS) / HOUR_MS;
 }
 
 int64_t served_count_answered(const struct served_counts *counts)
@@ -198,7 +198,7 @@ void served_add_server(struct served_readings *backend, struct served_silence *s
 	int64_t more = begun - silence->begun;
 	int64_t answered = now.answered - silence->answered;
 	int64_t open = counts_bounded(numbers[HAP_SCUR]); /* the others have failed */
-	int64_t waiting = more - answered < open ? more - answered : open;
+	int64_t waiting = MIN(more - answered, open);
 	int64_t span_ms = now.ms - silence->ms;
 	struct served_loss *silent = &backend->silent;
 	if (!comparable || silence->ms < 0 || waiting <= 0 || answered > more / 10) {
@@ -207,7 +207,7 @@ void served_add_server(struct served_readings *backend, struct served_silence *s
 	}
 	/* Those that came in the last second may still be answered. */
 	waiting -= counts_bounded(numbers[HAP_RATE]);
-	/* Where nobody else comes, a few clients may poll or upload something. */
+	/* If no other clients come, a few may poll or upload something. */
 	bool used = numbers[HAP_LASTSESS] <= span_ms / 4000;
 	if (span_ms < SERVED_PAUSE_MS || waiting <= 0 || !used ||
 	    (answered > 0 && span_ms < WINDOW_MS))

@@ -4,8 +4,11 @@
 #include "served/lost_requests.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 
 /* HAProxy counts a request that got no server as a connection error of the backend alone, and one that a server refused as
@@ -252,11 +255,7 @@ static const struct served_way ways[] = {
 
 const struct served_way *served_way_find(const char *code)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
-		if (strcmp(ways[i].code, code) == 0)
-			return &ways[i];
-	}
-	return NULL;
+	return FIND_BY(ways, ARRAY_SIZE(ways), code, code);
 }
 
 #define LOST_LEAST 10
@@ -293,11 +292,10 @@ static bool lost_requests_answers_by_protocol(const struct hap_row *server)
 		text_is_choice("22|25|80|110|143|389|443|587|636|993|1433|1521|3306|5432|5672|6379|"
 			       "6432|8080|8443|9042|9200|11211|27017",
 			       port + 1)) ||
-	       (check != NULL && strcmp(check, "L7OK") == 0 &&
-		server->numbers[HAP_CHECK_CODE] <= 0);
+	       (same_text(check, "L7OK") && server->numbers[HAP_CHECK_CODE] <= 0);
 }
 
-/* Whether servers that have never answered should. Who only collects, such as a log server, never does: its clients close
+/* Whether servers that have never answered should. A server that only collects, such as a log server, never does: its clients close
  * their connections, and it closes them, too. A server that hangs does not, until HAProxy ends them. */
 static bool lost_requests_should_answer(const struct served_side *side, int64_t ended)
 {
@@ -360,7 +358,7 @@ static int64_t lost_requests_add_up(const enum served_count terms[SERVED_TERMS],
 {
 	int64_t sum = 0;
 	for (size_t i = 0; i < SERVED_TERMS && terms[i] != SERVED_REQUESTS; i++)
-		sum += of->of[terms[i]] > 0 ? of->of[terms[i]] : 0;
+		sum += MAX(of->of[terms[i]], 0);
 	return sum;
 }
 
@@ -369,7 +367,7 @@ static int64_t lost_requests_total(const struct served_way *way, const struct se
 	return lost_requests_add_up(way->lost, of) - lost_requests_add_up(way->but, of);
 }
 
-/* Fewer requests do not tell what is usual. */
+/* Fewer requests do not show what is usual. */
 #define USUAL_LEAST 1000
 
 /* Whether this is no more than usual, or comes from additional clients, such as robots: then there are as many good answers as
@@ -404,14 +402,13 @@ struct served_loss served_count_loss(const struct served_way *way, const struct 
 	for (size_t i = 0; i < SERVED_TERMS; i++)
 		loss.all += way->lost[i] >= SERVED_TURNED_AWAY ? served_more(readings, way->lost[i])
 							       : 0;
-	if (way->of == SERVED_ASTRAY && lost > side->astray)
-		lost = side->astray;
+	if (way->of == SERVED_ASTRAY)
+		lost = MIN(lost, side->astray);
 	if (way->of == SERVED_MUTE)
 		lost = lost_requests_count_mute(side, lost);
-	loss.lost = lost < 0 ? 0 : lost < loss.all ? lost : loss.all;
-	loss.usual = before <= 0 || requests < USUAL_LEAST ? 0
-		     : before < requests                   ? before * 1000 / requests
-							   : 1000;
+	loss.lost = lost < 0 ? 0 : MIN(lost, loss.all);
+	if (before > 0 && requests >= USUAL_LEAST)
+		loss.usual = MIN(before, requests) * 1000 / requests;
 	if (way->least > 0 && lost_requests_is_ordinary(way, readings, &loss))
 		loss.lost = 0;
 	return loss;
@@ -421,8 +418,8 @@ void served_loss_add(struct served_loss *loss, const struct served_loss *other)
 {
 	loss->lost += other->lost;
 	loss->all += other->all;
-	loss->span_ms = other->span_ms > loss->span_ms ? other->span_ms : loss->span_ms;
-	loss->usual = other->usual > loss->usual ? other->usual : loss->usual;
+	loss->span_ms = MAX(other->span_ms, loss->span_ms);
+	loss->usual = MAX(other->usual, loss->usual);
 }
 
 /* For a service with few users this many are enough, if they are half of all. */
