@@ -10,12 +10,14 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
@@ -62,9 +64,7 @@ const char *app_command_on(const struct app *a, const struct app_node *n, const 
 		return NULL;
 	bytes_printf(&command, "ssh %s ", host);
 	bytes_append_remote(&command, words, count);
-	const char *text = arena_strndup(a->arena, command.data, command.len);
-	bytes_done(&command);
-	return text;
+	return arena_take(a->arena, &command);
 }
 
 const char *app_command_as(const struct app *a, const struct app_node *n, const char *user,
@@ -192,7 +192,7 @@ bool app_is_promoted_soon(struct app *a, const struct app_node *n, int64_t ms)
 		int64_t lost_ms =
 			pcmk_fenced_ms(a->cluster->pacemaker, other->node->name, INT64_MAX);
 		is_timed = is_timed && lost_ms >= 0;
-		from_ms = lost_ms > from_ms ? lost_ms : from_ms;
+		from_ms = MAX(lost_ms, from_ms);
 	}
 	if (from_ms >= 0 && a->now_ms >= 0 && a->now_ms - from_ms < ms)
 		return true;
@@ -211,12 +211,16 @@ struct app_node *app_leader(const struct app *a)
 
 bool app_has_other_leader(const struct app *a, const struct app_node *n)
 {
-	for (size_t i = 0; i < a->count; i++) {
-		if (&a->nodes[i] != n && !a->nodes[i].offline &&
-		    a->nodes[i].role == PCMK_ROLE_PROMOTED)
-			return true;
-	}
-	return false;
+	size_t own = !n->offline && n->role == PCMK_ROLE_PROMOTED;
+	return app_count_leaders(a) > own;
+}
+
+size_t app_count_leaders(const struct app *a)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < a->count; i++)
+		count += !a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED;
+	return count;
 }
 
 size_t app_count(const struct app *a, enum application_copy copy)
@@ -242,18 +246,6 @@ static int app_role_rank(enum pcmk_role role)
 	return 0;
 }
 
-/* The host that a bundle's node runs on, else the node itself; NULL: unknown. */
-static const char *app_host_name(const struct cluster *cluster, const struct cluster_node *node)
-{
-	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
-		return node->name;
-	size_t container = cluster_resource_first(cluster, node->pcmk->container);
-	if (container == CLUSTER_NONE)
-		return NULL;
-	const struct pcmk_resource *r = cluster->resources[container].pcmk;
-	return r->node_count == 0 ? NULL : r->nodes[0];
-}
-
 static struct app_node *app_find_node(const struct app *a, const char *name)
 {
 	for (size_t i = 0; name != NULL && i < a->count; i++) {
@@ -263,11 +255,24 @@ static struct app_node *app_find_node(const struct app *a, const char *name)
 	return NULL;
 }
 
+/* The application's node for a node of the cluster, which may be NULL: for a bundle's node its host. NULL: unknown. */
+static struct app_node *app_find_host(const struct app *a, const struct cluster_node *node)
+{
+	if (node == NULL)
+		return NULL;
+	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
+		return app_find_node(a, node->name);
+	size_t container = cluster_resource_first(a->cluster, node->pcmk->container);
+	if (container == CLUSTER_NONE)
+		return NULL;
+	const struct pcmk_resource *r = a->cluster->resources[container].pcmk;
+	return r->node_count == 0 ? NULL : app_find_node(a, r->nodes[0]);
+}
+
 static void app_add_instance(struct app *a, const struct cluster_resource *r, const char *node_name)
 {
 	const struct cluster_node *node = cluster_node_find(a->cluster, node_name);
-	struct app_node *n =
-		node == NULL ? NULL : app_find_node(a, app_host_name(a->cluster, node));
+	struct app_node *n = app_find_host(a, node);
 	if (n == NULL)
 		return;
 	if (n->node != node)
@@ -307,10 +312,7 @@ static void app_find_instances(struct app *a, size_t first)
 			app_add_instance(a, r, r->pcmk->nodes[n]);
 		for (size_t f = 0; f < r->fail_count_count; f++) {
 			const char *name = r->fail_counts[f]->node;
-			const struct cluster_node *node = cluster_node_find(a->cluster, name);
-			struct app_node *n =
-				node == NULL ? NULL
-					     : app_find_node(a, app_host_name(a->cluster, node));
+			struct app_node *n = app_find_host(a, cluster_node_find(a->cluster, name));
 			if (n != NULL)
 				n->has_failed = true;
 		}
@@ -357,8 +359,7 @@ static enum app_bar app_bar_kind(const char *id)
 static void app_bar(struct app_node *n, bool leads, enum app_bar by)
 {
 	enum app_bar *place = leads ? &n->leads : &n->runs;
-	if (*place == BAR_NONE || by > *place)
-		*place = by;
+	*place = MAX(by, *place);
 }
 
 /* Applies the score of a constraint that holds for a node: it bans the application there, or allows it where that is needed. */
@@ -375,12 +376,12 @@ static void app_apply_score(struct app_node *n, const char *score, const char *r
 static void app_apply_location(const struct cluster *cluster, struct app_node *n,
 			       const struct cib_constraint *c)
 {
-	if (c->rule_count == 0 && c->node != NULL && strcasecmp(c->node, n->node->name) == 0)
+	if (c->rule_count == 0 && value_same(c->node, n->node->name))
 		app_apply_score(n, c->score, c->role, app_bar_kind(c->id));
 	for (size_t r = 0; r < c->rule_count; r++) {
 		const struct cib_rule *rule = &c->rules[r];
 		if (place_rule_holds(cluster, rule, n->node, true) == TRI_TRUE)
-			app_apply_score(n, rule->score, rule->role == NULL ? c->role : rule->role,
+			app_apply_score(n, rule->score, text_or(rule->role, c->role),
 					app_bar_kind(c->id));
 	}
 }
@@ -406,8 +407,7 @@ static void app_apply_claim(struct app *a, const struct cluster_claim *claim)
 	const struct cib_constraint *c = claim->constraint;
 	if (c->kind == CIB_LOCATION) {
 		/* Pacemaker does not run a resource where it does not probe for it. */
-		a->by_invitation = a->by_invitation ||
-				   (c->discovery != NULL && strcmp(c->discovery, "exclusive") == 0);
+		a->by_invitation = a->by_invitation || same_text(c->discovery, "exclusive");
 		for (size_t n = 0; n < a->count; n++)
 			app_apply_location(a->cluster, &a->nodes[n], c);
 	} else if (a->ticket == NULL && c->ticket != NULL &&
@@ -472,9 +472,7 @@ static void app_find_leaders_max(struct app *a)
 {
 	int64_t count;
 	const struct cib *cib = a->cluster->cib;
-	const char *max = app_meta(a, "promoted-max");
-	if (max == NULL)
-		max = app_meta(a, "master-max");
+	const char *max = text_or(app_meta(a, "promoted-max"), app_meta(a, "master-max"));
 	/* A bundle has it in the element of its container. */
 	for (int32_t up = a->cib == NULL ? -1 : a->cib->parent; up >= 0;
 	     up = cib->resources[up].parent) {
@@ -486,9 +484,7 @@ static void app_find_leaders_max(struct app *a)
 		a->leaders_max = (size_t)count;
 	if (a->cib != NULL || a->kind->equals)
 		return;
-	size_t promoted = 0;
-	for (size_t i = 0; i < a->count; i++)
-		promoted += !a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED;
+	size_t promoted = app_count_leaders(a);
 	if (promoted < 2)
 		return;
 	a->leaders_max = promoted;
@@ -519,6 +515,16 @@ void app_set(struct app_node *n, enum application_role role, enum application_co
 	n->out.role = role;
 	n->out.copy = copy;
 	n->out.note = note;
+}
+
+void app_set_verdict(struct app *a, enum application_class class, const char *state,
+		     const char *why)
+{
+	a->verdict.set = true;
+	a->verdict.class = class;
+	a->verdict.takeover = TAKEOVER_NO;
+	a->verdict.state = state;
+	a->verdict.why = why;
 }
 
 /* Whether a node without an instance should have one. */

@@ -164,6 +164,10 @@ void app_set(struct app_node *n, enum application_role role, enum application_co
 /* The same with a formatted note. */
 #define app_say(a, n, role, copy, ...) app_set((n), (role), (copy), app_text((a), __VA_ARGS__))
 
+/* Replaces the general conclusion: no other node could take over. `why` may be NULL. */
+void app_set_verdict(struct app *a, enum application_class class, const char *state,
+		     const char *why);
+
 /* Sets the role and the copy of an instance that is down, has failed, or is starting or stopping. False: it runs, and the
  * kind judges it. */
 bool app_judge_down(const struct app *a, struct app_node *n);
@@ -186,6 +190,9 @@ struct app_node *app_leader(const struct app *a);
 
 /* Whether another node is promoted. */
 bool app_has_other_leader(const struct app *a, const struct app_node *n);
+
+/* Counts the nodes that are promoted. */
+size_t app_count_leaders(const struct app *a);
 
 /* Counts the nodes with this state of their copy. */
 size_t app_count(const struct app *a, enum application_copy copy);

@@ -10,6 +10,8 @@
 #include "applications/app.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/pacemaker.h"
 
 /* The normal duration of a start or takeover if the kind does not set one. */
@@ -96,8 +98,7 @@ static bool conclude_is_repeated(const struct app *a, size_t node)
 	const struct application_node *out = &a->nodes[node].out;
 	for (size_t i = 0; i < node && out->note != NULL; i++) {
 		const struct application_node *before = &a->nodes[i].out;
-		if (before->copy == out->copy && before->note != NULL &&
-		    strcmp(before->note, out->note) == 0)
+		if (before->copy == out->copy && same_text(before->note, out->note))
 			return true;
 	}
 	return false;
@@ -150,17 +151,9 @@ static void conclude_set(struct application *out, enum application_class class, 
 	out->why = why;
 }
 
-static enum application_takeover conclude_takeover(const struct tally *t)
-{
-	if (t->could)
-		return TAKEOVER_YES;
-	return t->copies[COPY_UNKNOWN] > 0 ? TAKEOVER_UNKNOWN : TAKEOVER_NO;
-}
-
 static const char *conclude_first_bad(const struct app *a)
 {
-	const char *why = conclude_app_notes(a, COPY_BAD);
-	return why == NULL ? a->trouble : why;
+	return text_or(conclude_app_notes(a, COPY_BAD), a->trouble);
 }
 
 /* The notes of unknown copies, with those of bad ones before them. */
@@ -186,12 +179,9 @@ static void conclude_down(const struct app *a, const struct tally *t, struct app
 		conclude_set(out, APPLICATION_PLANNED, "it is kept stopped by its target-role",
 			     NULL);
 	} else {
-		const char *why = conclude_first_bad(a);
 		conclude_set(out, APPLICATION_NOT_SERVED, "no node serves",
-			     why == NULL ? conclude_app_notes(a, COPY_PLANNED) : why);
+			     text_or(conclude_first_bad(a), conclude_app_notes(a, COPY_PLANNED)));
 	}
-	if (a->alone)
-		out->takeover = TAKEOVER_NONE;
 }
 
 /* A node serves, and no other one could take over. */
@@ -217,10 +207,8 @@ static void conclude_covered(const struct app *a, const struct tally *t, struct 
 	const char *who = equals ? app_text(a, "%zu nodes serve", t->copies[COPY_SERVES])
 				 : app_text(a, "%s could take over", conclude_names(a, COPY_READY));
 	if (t->copies[COPY_UNKNOWN] > 0 || a->doubt != NULL) {
-		const char *notes = conclude_app_notes(a, COPY_UNKNOWN);
-		conclude_set(out, APPLICATION_UNKNOWN,
-			     app_text(a, "%s, and %s", who, notes == NULL ? a->doubt : notes),
-			     NULL);
+		const char *notes = text_or(conclude_app_notes(a, COPY_UNKNOWN), a->doubt);
+		conclude_set(out, APPLICATION_UNKNOWN, app_text(a, "%s, and %s", who, notes), NULL);
 	} else if (t->copies[COPY_BAD] > 0 || a->trouble != NULL) {
 		conclude_set(out, APPLICATION_DEGRADED,
 			     app_text(a, "%s, but %s", who, conclude_first_bad(a)), NULL);
@@ -249,7 +237,9 @@ static void conclude_from_copies(const struct app *a, const struct tally *t,
 				 struct application *out)
 {
 	size_t serves = t->copies[COPY_SERVES];
-	out->takeover = conclude_takeover(t);
+	out->takeover = t->copies[COPY_UNKNOWN] > 0 ? TAKEOVER_UNKNOWN : TAKEOVER_NO;
+	if (t->could)
+		out->takeover = TAKEOVER_YES;
 	if (!a->kind->equals && !a->alone && serves > a->leaders_max) {
 		out->takeover = TAKEOVER_NO;
 		conclude_set(out, APPLICATION_TWO_PRIMARIES,
@@ -279,8 +269,8 @@ static void conclude_from_copies(const struct app *a, const struct tally *t,
 								: "a copy is out of use",
 			     conclude_app_notes(a, COPY_PLANNED));
 	} else if (a->alone) {
-		conclude_set(out, APPLICATION_BY_DESIGN,
-			     a->design == NULL ? "it has one copy" : a->design, NULL);
+		conclude_set(out, APPLICATION_BY_DESIGN, text_or(a->design, "it has one copy"),
+			     NULL);
 	} else if (t->could) {
 		conclude_covered(a, t, out);
 	} else {
@@ -412,8 +402,8 @@ void conclude_app(const struct app *a, struct application *out)
 {
 	conclude_mark_planned(a, conclude_are_equal(a));
 	struct tally t = conclude_tally(a);
-	const char *name = a->name == NULL ? a->id : a->name;
-	const char *label = a->label == NULL ? a->kind->title : a->label;
+	const char *name = text_or(a->name, a->id);
+	const char *label = text_or(a->label, a->kind->title);
 	size_t first = cluster_resource_first(a->cluster, a->id);
 	*out = (struct application){
 		.kind = a->kind->name,

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
+#include "base/text.h"
 
 #define TOLD_MS INT64_C(60000)
 
@@ -15,9 +17,7 @@ static bool db2_must_reintegrate(const struct app *a, const struct app_node *n)
 {
 	char instance[128];
 	const char *s = app_parameter(a, "instance");
-	const char *db = app_parameter(a, "dbname");
-	if (db == NULL)
-		db = app_parameter(a, "dblist");
+	const char *db = text_or(app_parameter(a, "dbname"), app_parameter(a, "dblist"));
 	if (s == NULL || db == NULL || strlen(s) >= sizeof(instance))
 		return false;
 	memcpy(instance, s, strlen(s) + 1);
@@ -28,7 +28,7 @@ static bool db2_must_reintegrate(const struct app *a, const struct app_node *n)
 	const char *value = app_attribute(n, "db2hadr-%s_%s_reint", instance, db);
 	if (value == NULL)
 		value = app_attribute(n, "db2hadr-%s_%s_%s_reint", instance, instance, db);
-	return value != NULL && strcmp(value, "1") == 0;
+	return same_text(value, "1");
 }
 
 static void db2_judge_standby(struct app *a, struct app_node *n)

@@ -59,16 +59,14 @@ static void described_judge_copy(const struct app *a, struct app_node *n,
 static void described_judge_node(const struct app *a, struct app_node *n)
 {
 	const char *role = described_attribute(a, n, a->rule->role);
-	bool leads = a->rule->role == NULL ? n->role == PCMK_ROLE_PROMOTED
-					   : role != NULL && text_is_choice(LEADS, role);
-	bool follows =
-		a->rule->role == NULL ? !leads : role != NULL && text_is_choice(FOLLOWS, role);
+	bool leads =
+		a->rule->role == NULL ? n->role == PCMK_ROLE_PROMOTED : text_is_choice(LEADS, role);
+	bool follows = a->rule->role == NULL ? !leads : text_is_choice(FOLLOWS, role);
 	n->out.sync = described_attribute(a, n, a->rule->sync);
 	if (a->kind->equals)
 		described_judge_copy(a, n, APPLICATION_MEMBER, COPY_SERVES);
 	else if (n->role == PCMK_ROLE_PROMOTING)
-		app_say(a, n, APPLICATION_PROMOTING, COPY_BUSY, "%s is being promoted",
-			n->node->name);
+		app_judge_leader(a, n);
 	else if (leads)
 		app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
 	else if (follows)

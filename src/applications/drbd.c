@@ -186,13 +186,12 @@ static const struct drbd_peer *drbd_leader_peer(const struct app *a, const struc
 static const char *drbd_progress(const struct app *a, const char *name,
 				 const struct drbd_peer *peer)
 {
-	char left[32];
 	if (peer->done < 0)
 		return app_text(a, "%s is resyncing", name);
 	if (peer->left_s < 0)
 		return app_text(a, "%s is resyncing, %d %% done", name, (int)peer->done);
 	return app_text(a, "%s is resyncing, %d %% done, %s left", name, (int)peer->done,
-			clock_duration(clock_span_ms(peer->left_s), left, sizeof(left)));
+			CLOCK_DURATION(clock_span_ms(peer->left_s)));
 }
 
 /* The tools are read once a minute, while the scores arrive at once: so the tools can only make the verdict worse. */
@@ -209,7 +208,7 @@ static void drbd_judge_by_tools(const struct app *a, struct app_node *n)
 	if (peer == NULL || n->out.role != APPLICATION_SECONDARY || peer->connection == NULL ||
 	    n->out.copy == COPY_SPARE)
 		return;
-	const char *disk = peer->disk == NULL ? "DUnknown" : peer->disk;
+	const char *disk = text_or(peer->disk, "DUnknown");
 	bool copies = peer->replication != NULL && strstr(peer->replication, "Sync") != NULL;
 	if (strcmp(peer->connection, "StandAlone") == 0)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
@@ -237,9 +236,8 @@ static void drbd_judge_node(const struct drbd *d, struct app_node *n, bool down)
 		return;
 	if (n->role == PCMK_ROLE_PROMOTED)
 		drbd_judge_primary(d, n, scored, score);
-	else if (n->role == PCMK_ROLE_PROMOTING)
-		app_say(d->a, n, APPLICATION_PROMOTING, COPY_BUSY, "%s is being promoted",
-			n->node->name);
+	else if (app_judge_leader(d->a, n))
+		return;
 	else if (scored)
 		drbd_judge_secondary(d, n, score);
 	else
@@ -251,7 +249,7 @@ static void drbd_judge(struct app *a)
 	struct drbd d = { .a = a };
 	drbd_read_scores(&d);
 	a->name = app_parameter(a, "drbd_resource");
-	app_show_with(a, "drbdadm", "status", a->name == NULL ? "all" : a->name);
+	app_show_with(a, "drbdadm", "status", text_or(a->name, "all"));
 	/* Nodes that are down come first: the others are judged by them. */
 	for (size_t i = 0; i < a->count; i++)
 		app_judge_down(a, &a->nodes[i]);

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
+#include "base/text.h"
 
 #define TOLD_MS INT64_C(120000)
 
@@ -19,7 +21,7 @@ static void etcd_judge_member(struct app *a, struct app_node *n, const char *alo
 		app_set(n, APPLICATION_MEMBER, COPY_UNKNOWN,
 			"it is not known which nodes vote, because the cluster properties cannot "
 			"be read");
-	else if (joins != NULL && strcmp(joins, name) == 0)
+	else if (same_text(joins, name))
 		app_say(a, n, APPLICATION_MEMBER, COPY_BUSY, "%s joins as a learner", name);
 	else if (alone != NULL && strcmp(alone, name) != 0)
 		app_say(a, n, APPLICATION_MEMBER,
@@ -46,23 +48,16 @@ static void etcd_find_split(struct app *a)
 		const char *id = app_attribute(n, "cluster_id");
 		forced += app_attribute(n, "force_new_cluster") != NULL;
 		if (id != NULL && first != NULL && strcmp(id, first) != 0 &&
-		    n->out.copy == COPY_SERVES) {
-			a->verdict.set = true;
-			a->verdict.class = APPLICATION_TWO_PRIMARIES;
-			a->verdict.takeover = TAKEOVER_NO;
-			a->verdict.state =
-				"its nodes are members of two clusters, with two histories";
-		}
-		if (id != NULL && first == NULL)
-			first = id;
+		    n->out.copy == COPY_SERVES)
+			app_set_verdict(a, APPLICATION_TWO_PRIMARIES,
+					"its nodes are members of two clusters, with two histories",
+					NULL);
+		first = text_or(first, id);
 	}
-	if (forced < 2 || a->verdict.set)
-		return;
-	a->verdict.set = true;
-	a->verdict.class = APPLICATION_NOT_SERVED;
-	a->verdict.takeover = TAKEOVER_NO;
-	a->verdict.state = "both nodes are marked to start a new cluster";
-	a->verdict.why = "the node with the higher revision has the newer data";
+	if (forced >= 2 && !a->verdict.set)
+		app_set_verdict(a, APPLICATION_NOT_SERVED,
+				"both nodes are marked to start a new cluster",
+				"the node with the higher revision has the newer data");
 }
 
 static void etcd_judge(struct app *a)
@@ -79,9 +74,8 @@ static void etcd_judge(struct app *a)
 			etcd_judge_member(a, &a->nodes[i], alone, joins);
 	}
 	etcd_find_split(a);
-	const char *name = app_parameter(a, "name");
-	app_show_with(a, "podman", "exec", name == NULL ? "etcd" : name, "etcdctl", "member",
-		      "list", "-w", "table");
+	app_show_with(a, "podman", "exec", text_or(app_parameter(a, "name"), "etcd"), "etcdctl",
+		      "member", "list", "-w", "table");
 }
 
 const struct application_kind etcd_application = {

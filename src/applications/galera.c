@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 
@@ -67,8 +68,7 @@ static bool galera_runs_arbitrator(const struct cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->agent != NULL && strcmp(r->agent, "ocf:heartbeat:garbd") == 0 &&
-		    pcmk_is_running(r))
+		if (same_text(r->agent, "ocf:heartbeat:garbd") && pcmk_is_running(r))
 			return true;
 	}
 	return false;
@@ -98,12 +98,9 @@ static bool galera_may_start_alone(const struct app *a)
 static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 {
 	const char *name = n->node->name;
-	size_t members = 0;
-	for (size_t i = 0; i < a->count; i++)
-		members += !a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED;
 	n->out.sync = app_attribute(n, "%s-last-committed", a->id);
 	/* An instance starts mysqld when it is promoted. */
-	if (a->cib != NULL && members >= a->leaders_max && !n->has_failed) {
+	if (a->cib != NULL && app_count_leaders(a) >= a->leaders_max && !n->has_failed) {
 		app_say(a, n, APPLICATION_WAITING, COPY_BAD,
 			"%s cannot join, because promoted-max is %zu", name, a->leaders_max);
 		return;
@@ -148,13 +145,8 @@ static void galera_judge(struct app *a)
 	a->trouble =
 		app_text(a, "no node can bootstrap before %s has reported its last commit", silent);
 	a->command = app_command(a, "crm_resource", "--why", "-r", a->id);
-	if (app_count(a, COPY_BUSY) > 0)
-		return;
-	a->verdict.set = true;
-	a->verdict.class = APPLICATION_NOT_SERVED;
-	a->verdict.takeover = TAKEOVER_NO;
-	a->verdict.state = "no node serves";
-	a->verdict.why = a->trouble;
+	if (app_count(a, COPY_BUSY) == 0)
+		app_set_verdict(a, APPLICATION_NOT_SERVED, "no node serves", a->trouble);
 }
 
 const struct application_kind galera_application = {

@@ -8,9 +8,11 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "applications/app.h"
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 
@@ -50,7 +52,7 @@ static const char *hana_field(const char *roles, size_t n, char *out, size_t siz
 		roles = roles == NULL ? NULL : roles + 1;
 	}
 	snprintf(out, size, "%.*s", roles == NULL ? 0 : (int)strcspn(roles, ":"),
-		 roles == NULL ? "" : roles);
+		 text_or(roles, ""));
 	return out;
 }
 
@@ -63,8 +65,7 @@ static const char *hana_site_property(const struct hana *h, const char *what, co
 static const char *hana_hook_state(const struct hana *h, const char *site)
 {
 	const char *word = hana_site_property(h, "srHook", site);
-	if (word == NULL && site != NULL &&
-	    (h->leading_site == NULL || strcmp(site, h->leading_site) != 0))
+	if (word == NULL && site != NULL && !same_text(site, h->leading_site))
 		word = app_property(h->a, "hana_%s_glob_srHook", h->sid);
 	return word;
 }
@@ -76,8 +77,7 @@ static const char *hana_polled_state(const struct hana *h, const struct app_node
 	const char *word = hana_site_property(h, "srPoll", site);
 	if (word == NULL)
 		word = app_attribute(n, "hana_%s_sync_state", h->sid);
-	if (word == NULL && site != NULL &&
-	    (h->leading_site == NULL || strcmp(site, h->leading_site) != 0))
+	if (word == NULL && site != NULL && !same_text(site, h->leading_site))
 		word = app_property(h->a, "hana_%s_glob_sync_state", h->sid);
 	return word;
 }
@@ -87,10 +87,10 @@ static const char *hana_sync_state(const struct hana *h, const struct app_node *
 {
 	const char *word = hana_hook_state(h, site);
 	const char *poll = hana_polled_state(h, n, site);
-	bool leads = site != NULL && h->leading_site != NULL && strcmp(site, h->leading_site) == 0;
+	bool leads = same_text(site, h->leading_site);
 	if (word == NULL || strcmp(word, "SWAIT") == 0)
 		word = poll;
-	if (word != NULL && strcmp(word, "PRIM") == 0 && !leads)
+	if (same_text(word, "PRIM") && !leads)
 		word = poll != NULL && strcmp(poll, "PRIM") != 0 ? poll : NULL;
 	return word;
 }
@@ -99,7 +99,7 @@ static size_t hana_count_nodes(const struct hana *h, const char *site)
 {
 	size_t nodes = 0;
 	for (size_t i = 0; i < h->a->count && site != NULL; i++)
-		nodes += h->nodes[i].site != NULL && strcmp(h->nodes[i].site, site) == 0;
+		nodes += same_text(h->nodes[i].site, site);
 	return nodes;
 }
 
@@ -116,17 +116,6 @@ static bool hana_is_worker(const struct hana *h, const struct app_node *n, const
 		return strcmp(master, n->node->name) != 0 &&
 		       (host == NULL || strcmp(master, host) != 0);
 	return strcmp(hana_field(roles, 1, actual, sizeof(actual)), "slave") == 0;
-}
-
-/* The agent's present action on the replication, by its two attributes: "T", "R", "F" or "-". */
-static char hana_action(const char *sra, const char *srah)
-{
-	const char *const told[] = { sra, srah };
-	for (size_t i = 0; i < ARRAY_SIZE(told); i++) {
-		if (told[i] != NULL && text_is_choice("T|R|F", told[i]))
-			return told[i][0];
-	}
-	return 0;
 }
 
 static void hana_read_node(const struct hana *h, const struct app_node *n, struct hana_node *out)
@@ -151,7 +140,9 @@ static void hana_read_node(const struct hana *h, const struct app_node *n, struc
 		out->lss = out->srr = 0;
 	out->clone_state = app_attribute(n, "hana_%s_clone_state", h->sid);
 	out->is_master = classic || !hana_is_worker(h, n, roles, out->site);
-	out->acts = hana_action(sra, srah);
+	/* The agent's present action on the replication is in one of two attributes; "-" means none. */
+	const char *action = text_is_choice("T|R|F", sra) ? sra : srah;
+	out->acts = text_is_choice("T|R|F", action) ? action[0] : 0;
 }
 
 /* A replication setting: SAPHanaSR-angi stores it for the site, the classic agent for the node, and the one for scale-out for the
@@ -172,7 +163,7 @@ static const char *hana_mode(const struct hana *h, const struct app_node *n, con
 		app_property(h->a, "hana_%s_glob_%s", h->sid, mode->elsewhere),
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(told); i++) {
-		if (told[i] != NULL && text_is_choice(mode->choices, told[i]))
+		if (text_is_choice(mode->choices, told[i]))
 			return told[i];
 	}
 	return mode->usual;
@@ -240,8 +231,7 @@ static bool hana_judge_waiting(const struct hana *h, struct app_node *n, const s
 static void hana_set_resync(const struct hana *h, struct app_node *n, enum application_role role)
 {
 	app_say(h->a, n, role, COPY_BUSY, "%s has started, but is not in sync yet", n->node->name);
-	if (h->a->normal_ms < RESYNC_MS)
-		h->a->normal_ms = RESYNC_MS;
+	h->a->normal_ms = MAX(h->a->normal_ms, RESYNC_MS);
 }
 
 /* Only HANA's primary knows why a copy does not follow it. */
@@ -267,7 +257,7 @@ static void hana_judge_secondary(const struct hana *h, struct app_node *n,
 			"it is not known whether %s is in sync, because its site is not "
 			"known",
 			name);
-	else if (!app_has_properties(h->a) && (word == NULL || strcmp(word, "SFAIL") != 0))
+	else if (!app_has_properties(h->a) && !same_text(word, "SFAIL"))
 		app_say(h->a, n, role, COPY_UNKNOWN,
 			"it is not known whether %s is in sync, because the cluster "
 			"properties cannot be read",
@@ -342,7 +332,6 @@ static void hana_judge_node(const struct hana *h, struct app_node *n, const stru
 	if (!has_part || (n->runs == BAR_DESIGN && n->role <= PCMK_ROLE_STOPPED)) {
 		app_set(n, APPLICATION_NONE, COPY_NONE, NULL);
 	} else if (n->offline) {
-		app_judge_down(h->a, n);
 		app_say(h->a, n, APPLICATION_OFFLINE, n->standby ? COPY_PLANNED : COPY_BAD,
 			"%s is offline", n->node->name);
 	} else if (hana_judge_waiting(h, n, f)) {
@@ -415,15 +404,10 @@ static void hana_find_third_site(const struct hana *h)
 	snprintf(prefix, sizeof(prefix), "hana_%s_site_srHook_", h->sid);
 	for (size_t i = 0; cib != NULL && i < cib->properties.count; i++) {
 		const struct cib_pair *pair = &cib->properties.items[i];
-		if (!text_has_prefix(pair->name, prefix) || pair->value == NULL ||
-		    strcmp(pair->value, "SFAIL") != 0)
+		if (!text_has_prefix(pair->name, prefix) || !same_text(pair->value, "SFAIL"))
 			continue;
 		const char *site = pair->name + strlen(prefix);
-		bool here = false;
-		for (size_t n = 0; n < h->a->count; n++)
-			here = here ||
-			       (h->nodes[n].site != NULL && strcmp(h->nodes[n].site, site) == 0);
-		if (!here)
+		if (hana_count_nodes(h, site) == 0)
 			h->a->trouble = app_text(h->a,
 						 "the site %s, which is outside of the cluster, is "
 						 "out of sync",
@@ -467,8 +451,7 @@ static void hana_read_parameters(struct hana *h)
 		h->sid[i] = (char)tolower((unsigned char)sid[i]);
 	if (a->cib == NULL)
 		hana_find_sid(a, h->sid, sizeof(h->sid));
-	h->never = prefer != NULL &&
-		   (strcasecmp(prefer, "never") == 0 || strcasecmp(prefer, "dr") == 0);
+	h->never = value_same(prefer, "never") || value_same(prefer, "dr");
 	/* If this is unknown, do not claim that a registration needs a person. */
 	h->registers = a->cib == NULL || value_true(registers);
 	h->doubt_ms = value_ms(app_parameter(a, "DUPLICATE_PRIMARY_TIMEOUT"), -1);
@@ -477,7 +460,7 @@ static void hana_read_parameters(struct hana *h)
 	a->normal_ms = INT64_C(900000);
 	for (size_t i = 0; a->cib != NULL && i < a->cib->operation_count; i++) {
 		const struct cib_operation *op = &a->cib->operations[i];
-		if (op->name != NULL && strcmp(op->name, "promote") == 0 && op->timeout_ms > 0)
+		if (same_text(op->name, "promote") && op->timeout_ms > 0)
 			a->normal_ms = op->timeout_ms;
 	}
 }
@@ -528,7 +511,7 @@ static void hana_judge(struct app *a)
 	const char *mode = leader == NULL ? NULL : app_attribute(leader, "hana_%s_srmode", h.sid);
 	if (mode == NULL)
 		mode = hana_site_property(&h, "srMode", h.leading_site);
-	if (mode != NULL && strcmp(mode, "async") == 0)
+	if (same_text(mode, "async"))
 		a->design = "asynchronous, so the last changes may be lost";
 	app_show_with(a, "SAPHanaSR-showAttr");
 }

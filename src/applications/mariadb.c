@@ -52,9 +52,7 @@ static void mariadb_judge(struct app *a)
 	size_t voters = 0;
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
-		if (app_judge_down(a, n))
-			continue;
-		if (!app_judge_leader(a, n))
+		if (!app_judge_down(a, n) && !app_judge_leader(a, n))
 			voters += mariadb_is_voter(a, n);
 	}
 	for (size_t i = 0; i < a->count; i++) {

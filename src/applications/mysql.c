@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
+#include "base/text.h"
 
 #define TOLD_MS INT64_C(60000)
 
@@ -34,8 +36,8 @@ static bool mysql_checks_replication(const struct app *a)
 {
 	for (size_t i = 0; a->cib != NULL && i < a->cib->operation_count; i++) {
 		const struct cib_operation *op = &a->cib->operations[i];
-		if (op->name != NULL && strcmp(op->name, "monitor") == 0 && op->interval_ms > 0 &&
-		    op->check_level != NULL && strcmp(op->check_level, "10") == 0)
+		if (same_text(op->name, "monitor") && op->interval_ms > 0 &&
+		    same_text(op->check_level, "10"))
 			return true;
 	}
 	return a->cib == NULL;
@@ -54,7 +56,7 @@ static void mysql_judge(struct app *a)
 	}
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
-		const char *readable = app_attribute(n, "%s", reader == NULL ? "readable" : reader);
+		const char *readable = app_attribute(n, "%s", text_or(reader, "readable"));
 		if (n->offline || n->out.role == APPLICATION_NONE)
 			continue;
 		n->out.sync = readable;

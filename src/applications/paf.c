@@ -40,21 +40,16 @@ static void paf_judge(struct app *a)
 		any = any || scored;
 		if (!n->offline && scored) /* the score of a lost node is old */
 			n->out.sync = app_attribute(n, "master-%s", a->id);
-		if (app_judge_down(a, n))
-			continue;
-		if (!app_judge_leader(a, n))
+		if (!app_judge_down(a, n) && !app_judge_leader(a, n))
 			paf_judge_standby(a, n, scored, score);
 	}
 	if (any || app_leader(a) != NULL || app_count(a, COPY_BUSY) > 0 || a->running == 0)
 		return;
-	a->verdict.set = true;
-	a->verdict.class = APPLICATION_NOT_SERVED;
-	a->verdict.takeover = TAKEOVER_NO;
-	a->verdict.state = "no node serves";
-	a->verdict.why = app_text(a,
-				  "no node was ever primary, and a person must choose the first "
-				  "one: crm_master -r %s -N NODE -l forever -v 1",
-				  a->id);
+	app_set_verdict(a, APPLICATION_NOT_SERVED, "no node serves",
+			app_text(a,
+				 "no node was ever primary, and a person must choose the first "
+				 "one: crm_master -r %s -N NODE -l forever -v 1",
+				 a->id));
 }
 
 const struct application_kind paf_application = {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
 
@@ -19,31 +20,21 @@ struct pgsql {
 	bool sync; /* neither is set: the mode of replication is unknown */
 };
 
-static bool pgsql_is(const char *value, const char *word)
-{
-	return value != NULL && strcmp(value, word) == 0;
-}
-
 /* Whether the agent lets a node become primary when there is none. It does not refuse a node without a data status. */
 static bool pgsql_may_lead(const struct pgsql *p, const struct app_node *n, const char *data)
 {
-	return (data == NULL && n->cib != NULL) || pgsql_is(data, "LATEST") ||
-	       pgsql_is(data, "STREAMING|SYNC") || (p->async && pgsql_is(data, "STREAMING|ASYNC"));
-}
-
-static const char *pgsql_parameter_or(const struct app *a, const char *name, const char *otherwise)
-{
-	const char *value = app_parameter(a, name);
-	return value == NULL ? otherwise : value;
+	return (data == NULL && n->cib != NULL) || same_text(data, "LATEST") ||
+	       same_text(data, "STREAMING|SYNC") ||
+	       (p->async && same_text(data, "STREAMING|ASYNC"));
 }
 
 /* Shows the log of a standby, which has the reason why it does not follow. */
 static const char *pgsql_log_command(const struct app *a, const struct app_node *n)
 {
 	const char *log = app_parameter(a, "logfile");
-	return log == NULL || pgsql_is(log, "/dev/null")
+	return log == NULL || same_text(log, "/dev/null")
 		       ? NULL
-		       : app_command_as(a, n, pgsql_parameter_or(a, "pgdba", "postgres"),
+		       : app_command_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"),
 					app_command(a, "tail", log));
 }
 
@@ -59,13 +50,12 @@ static void pgsql_judge_catching_up(const struct app *a, struct app_node *n, con
 			"%s cannot follow the primary (%s): its data must be copied again", name,
 			data);
 		n->command = pgsql_log_command(a, n);
+	} else if (known) {
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing (%s)", name, data);
 	} else {
-		app_set(n, APPLICATION_SECONDARY, known ? COPY_BUSY : COPY_UNKNOWN,
-			known ? app_text(a, "%s is resyncing (%s)", name, data)
-			      : app_text(a,
-					 "%s reports \"%s\" for its data, while another node is "
-					 "primary",
-					 name, data));
+		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
+			"%s reports \"%s\" for its data, while another node is primary", name,
+			data);
 	}
 }
 
@@ -75,14 +65,14 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 {
 	const char *name = n->node->name;
 	struct app *a = p->a;
-	bool alone = pgsql_is(status, "HS:alone") || pgsql_is(data, "DISCONNECT");
+	bool alone = same_text(status, "HS:alone") || same_text(data, "DISCONNECT");
 	if (alone && !app_has_followed_for(a, n, TOLD_MS)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s connects to the primary", name);
 	} else if (alone) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s is cut off from the primary (%s)", name, data == NULL ? status : data);
 		n->command = pgsql_log_command(a, n);
-	} else if (pgsql_is(app_attribute(n, "%s-receiver-status", a->id), "ERROR")) {
+	} else if (same_text(app_attribute(n, "%s-receiver-status", a->id), "ERROR")) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s receives nothing from the primary", name);
 	} else if (data == NULL || status == NULL) {
@@ -92,7 +82,7 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 	} else if (!text_is_choice("HS:sync|HS:async|HS:potential|HS:connected", status)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
 			"%s reports \"%s\" for itself, which holter does not know", name, status);
-	} else if (pgsql_is(data, "STREAMING|QUORUM")) {
+	} else if (same_text(data, "STREAMING|QUORUM")) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s uses quorum replication, which the agent does not support", name);
 	} else if (!text_has_prefix(data, "STREAMING|")) {
@@ -134,7 +124,7 @@ static void pgsql_judge_candidate(const struct pgsql *p, struct app_node *n, con
 	else
 		app_say(p->a, n, APPLICATION_SECONDARY, data == NULL ? COPY_UNKNOWN : COPY_BAD,
 			"%s cannot become primary (%s)", n->node->name,
-			data == NULL ? "not reported" : data);
+			text_or(data, "not reported"));
 }
 
 /* Whether an instance does not start because of the lock that a primary leaves behind unless it was stopped last. */
@@ -166,16 +156,16 @@ static void pgsql_judge_down(const struct app *a, struct app_node *n)
 	app_say(a, n, APPLICATION_WAITING, COPY_BAD,
 		"%s was primary, and its data must be copied again", n->node->name);
 	/* The old data is kept, since it may have changes that the new primary lacks. */
-	const char *data = pgsql_parameter_or(a, "pgdata", "/var/lib/pgsql/data");
+	const char *data = text_or(app_parameter(a, "pgdata"), "/var/lib/pgsql/data");
 	const char *copy = app_command(a, "pg_basebackup", "-h", app_parameter(a, "master_ip"),
-				       "-U", pgsql_parameter_or(a, "repuser", "postgres"), "-D",
+				       "-U", text_or(app_parameter(a, "repuser"), "postgres"), "-D",
 				       data, "-X", "stream");
-	n->command = app_command_as(a, n, pgsql_parameter_or(a, "pgdba", "postgres"), copy);
+	n->command = app_command_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"), copy);
 	n->by_hand =
 		app_text(a,
 			 "by hand: move %s away, copy the data as below, remove %s/PGSQL.lock, "
 			 "and clean up %s",
-			 data, pgsql_parameter_or(a, "tmpdir", "/var/lib/pgsql/tmp"), a->id);
+			 data, text_or(app_parameter(a, "tmpdir"), "/var/lib/pgsql/tmp"), a->id);
 	n->out.needs_person = true;
 }
 
@@ -190,13 +180,12 @@ static void pgsql_judge_node(const struct pgsql *p, struct app_node *n)
 		return;
 	}
 	if (n->role == PCMK_ROLE_PROMOTING)
-		app_say(a, n, APPLICATION_PROMOTING, COPY_BUSY, "%s is being promoted",
-			n->node->name);
-	else if (n->role == PCMK_ROLE_PROMOTED && !pgsql_is(status, "PRI") &&
+		app_judge_leader(a, n);
+	else if (n->role == PCMK_ROLE_PROMOTED && !same_text(status, "PRI") &&
 		 app_has_run_for(a, n, TOLD_MS))
 		app_say(a, n, APPLICATION_PRIMARY, COPY_UNKNOWN,
 			"%s is promoted but does not report that it is primary", n->node->name);
-	else if (n->role == PCMK_ROLE_PROMOTED || pgsql_is(status, "PRI"))
+	else if (n->role == PCMK_ROLE_PROMOTED || same_text(status, "PRI"))
 		app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
 	else if (app_leader(a) != NULL)
 		pgsql_judge_standby(p, n, status, data);
@@ -208,25 +197,24 @@ static void pgsql_judge(struct app *a)
 {
 	const char *mode = app_parameter(a, "rep_mode");
 	struct pgsql p = { .a = a,
-			   .async = pgsql_is(mode, "async"),
-			   .sync = pgsql_is(mode, "sync") };
-	if (pgsql_is(mode, "none"))
+			   .async = same_text(mode, "async"),
+			   .sync = same_text(mode, "sync") };
+	if (same_text(mode, "none"))
 		a->promotable = false;
 	if (app_judge_alone(a)) {
-		if (pgsql_is(mode, "slave")) {
-			/* With rep_mode=slave, the primary is outside of the cluster. */
-			a->design = "it follows a primary outside of the cluster";
-			for (size_t i = 0; i < a->count; i++) {
-				if (a->nodes[i].out.role == APPLICATION_PRIMARY)
-					a->nodes[i].out.role = APPLICATION_SECONDARY;
-			}
+		if (!same_text(mode, "slave"))
+			return;
+		a->design = "it follows a primary outside of the cluster";
+		for (size_t i = 0; i < a->count; i++) {
+			if (a->nodes[i].out.role == APPLICATION_PRIMARY)
+				a->nodes[i].out.role = APPLICATION_SECONDARY;
 		}
 		return;
 	}
 	/* A standby is synchronous only in synchronous replication. */
 	for (size_t i = 0; !p.sync && !p.async && i < a->count; i++)
-		p.sync = pgsql_is(app_attribute(&a->nodes[i], "%s-data-status", a->id),
-				  "STREAMING|SYNC");
+		p.sync = same_text(app_attribute(&a->nodes[i], "%s-data-status", a->id),
+				   "STREAMING|SYNC");
 	if (p.async)
 		a->design = "asynchronous, so the last changes may be lost";
 	a->command = app_command(a, "crm_mon", "-1", "-A");

@@ -8,6 +8,7 @@
 
 #include "applications/app.h"
 #include "base/num.h"
+#include "base/text.h"
 
 /* The agent waits before it reports a change. */
 #define TOLD_MS INT64_C(60000)
@@ -106,10 +107,8 @@ static void ping_set_verdict(struct app *a, enum application_class class, const 
 
 static void ping_judge(struct app *a)
 {
-	const char *name = app_parameter(a, "name");
+	const char *name = text_or(app_parameter(a, "name"), "pingd");
 	int64_t wanted = ping_expected(a);
-	if (name == NULL)
-		name = "pingd";
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
 		const struct pcmk_attribute *told = a->cib == NULL ? ping_find_attribute(n) : NULL;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "applications/app.h"
+#include "base/same.h"
 #include "model/pacemaker.h"
 
 /* Time from a start to a promotion. */
@@ -18,8 +19,7 @@ static bool redis_follows(const struct app *a, const struct app_node *leader,
 			  const struct app_node *n)
 {
 	const char *last = app_property(a, "%s_REPL_INFO", a->id);
-	return n->since_ms > leader->since_ms && last != NULL &&
-	       strcmp(last, leader->node->name) == 0;
+	return n->since_ms > leader->since_ms && same_text(last, leader->node->name);
 }
 
 static void redis_judge_without_notify(struct app *a, const struct app_node *leader)
@@ -29,9 +29,8 @@ static void redis_judge_without_notify(struct app *a, const struct app_node *lea
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
 		if (n->out.copy == COPY_READY && !redis_follows(a, leader, n))
-			app_set(n, APPLICATION_SECONDARY, COPY_BAD,
-				app_text(a, "%s follows no master, since notify is not true",
-					 n->node->name));
+			app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
+				"%s follows no master, since notify is not true", n->node->name);
 	}
 	a->command = app_command(a, "holter", "do", "set-parameter", clone, "notify", "true");
 }
