@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include <string.h>
-
 #include "base/arena.h"
+#include "base/vec.h"
 #include "model/pacemaker.h"
 #include "review/check.h"
 
@@ -14,21 +13,24 @@
 
 #define NO_EDGE UINT32_MAX
 
-void bonds_each_named(const struct review *review, const char *id,
-		      void (*each)(void *user, uint32_t resource), void *user)
+void bonds_add_named(const struct review *review, const char *id, struct vec *resources)
 {
 	size_t count;
 	const char *const *ids = cib_expand(&review->cib->tags, &id, &count);
 	for (size_t i = 0; i < count; i++) {
 		size_t at = map_get(&review->cib->resource_ids, ids[i]);
 		if (at != MAP_NONE)
-			each(user, (uint32_t)at);
+			VEC_PUSH(resources, uint32_t, (uint32_t)at);
 	}
 }
 
-static void bonds_push(void *user, uint32_t resource)
+void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops)
 {
-	*(uint32_t *)vec_push(user, sizeof(resource)) = resource;
+	struct vec named = { 0 };
+	bonds_add_named(review, id, &named);
+	VEC_FOREACH (const uint32_t, resource, &named)
+		tops[review->tops[*resource]] = 1;
+	vec_done(&named);
 }
 
 /* Adds a bond for each pair of members of two lists. */
@@ -55,8 +57,8 @@ static void bonds_bind_named(const struct review *review, struct vec *bonds, con
 {
 	struct vec a = { 0 };
 	struct vec b = { 0 };
-	bonds_each_named(review, first, bonds_push, &a);
-	bonds_each_named(review, then, bonds_push, &b);
+	bonds_add_named(review, first, &a);
+	bonds_add_named(review, then, &b);
 	bonds_bind(bonds, &a, &b, like);
 	vec_done(&a);
 	vec_done(&b);
@@ -94,9 +96,9 @@ static void bonds_bind_sets(const struct review *review, struct vec *bonds,
 					 set->resources[order ? i : i - 1],
 					 bonds_between_sets(c, set, set, score));
 		for (size_t i = 0; i < set->resource_count; i++)
-			bonds_each_named(review, set->resources[i], bonds_push, &members);
+			bonds_add_named(review, set->resources[i], &members);
 		for (size_t i = 0; s + 1 < c->set_count && i < set[1].resource_count; i++)
-			bonds_each_named(review, set[1].resources[i], bonds_push, &next);
+			bonds_add_named(review, set[1].resources[i], &next);
 		if (s + 1 < c->set_count)
 			bonds_bind(bonds, &members, &next,
 				   bonds_between_sets(c, set, &set[1], score));
@@ -172,7 +174,7 @@ bool bonds_has_path(struct review *review, uint32_t from, uint32_t to)
 	from = review->tops[from];
 	to = review->tops[to];
 	review->search++;
-	bonds_push(&todo, from);
+	VEC_PUSH(&todo, uint32_t, from);
 	while (todo.count > 0 && !found) {
 		uint32_t at = ((const uint32_t *)todo.items)[--todo.count];
 		found = at == to || review->steps > STEPS_MOST;
@@ -180,7 +182,7 @@ bool bonds_has_path(struct review *review, uint32_t from, uint32_t to)
 			continue;
 		review->seen[at] = review->search;
 		for (uint32_t e = review->edges[at]; e != NO_EDGE; e = review->next_edge[e]) {
-			bonds_push(&todo, review->tops[review->orders.items[e].then]);
+			VEC_PUSH(&todo, uint32_t, review->tops[review->orders.items[e].then]);
 			review->steps++;
 		}
 	}

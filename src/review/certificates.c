@@ -4,9 +4,12 @@
 /* Certificates that expire soon, or differ between two balancers. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "review/list.h"
 
 #define DAY_MS ((int64_t)24 * 3600 * 1000)
@@ -16,8 +19,7 @@
 /* "2027-03-12" */
 static const char *certificates_day(struct review *review, int64_t at_ms)
 {
-	char time[CLOCK_RFC3339_SIZE];
-	return review_text(review, "%.10s", clock_rfc3339(at_ms, time, sizeof(time)));
+	return review_text(review, "%.10s", CLOCK_RFC3339(at_ms));
 }
 
 static void certificates_check_end(struct review *review, const struct machine *machine,
@@ -25,26 +27,21 @@ static void certificates_check_end(struct review *review, const struct machine *
 {
 	int64_t left_ms = certificate->until_ms - review->now_ms;
 	int64_t life_ms = certificate->until_ms - certificate->from_ms;
-	int64_t soon_ms = certificate->from_ms != CLOCK_UNKNOWN && life_ms / 4 < SOON_MS
-				  ? life_ms / 4
-				  : SOON_MS;
+	int64_t soon_ms =
+		certificate->from_ms == CLOCK_UNKNOWN ? SOON_MS : MIN(life_ms / 4, SOON_MS);
 	if (left_ms >= soon_ms)
 		return;
 	const char *file = certificate->file;
-	struct finding *finding = review_add(review, file);
+	const char *ends = left_ms < 0 ? "has ended" : "ends today";
+	if (left_ms >= DAY_MS)
+		ends = review_text(review, "ends in %lld day%s", (long long)(left_ms / DAY_MS),
+				   left_ms < 2 * DAY_MS ? "" : "s");
+	struct finding *finding = review_add(review, file, "the certificate %s %s", file, ends);
 	finding->severity = left_ms < soon_ms / 3 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
-	finding->text = left_ms < 0 ? review_text(review, "the certificate %s has ended", file)
-			: left_ms < DAY_MS
-				? review_text(review, "the certificate %s ends today", file)
-				: review_text(review, "the certificate %s ends in %lld day%s", file,
-					      (long long)(left_ms / DAY_MS),
-					      left_ms < 2 * DAY_MS ? "" : "s");
-	finding->evidence = review_text(review, "%s on %s: it is valid until %s%s%s",
-					certificate->user == NULL ? "HAProxy" : certificate->user,
-					review_machine_name(machine),
-					certificates_day(review, certificate->until_ms),
-					certificate->subject == NULL ? "" : ", for ",
-					certificate->subject == NULL ? "" : certificate->subject);
+	finding->evidence = review_text(
+		review, "%s on %s: it is valid until %s%s%s", text_or(certificate->user, "HAProxy"),
+		review_machine_name(machine), certificates_day(review, certificate->until_ms),
+		certificate->subject == NULL ? "" : ", for ", text_or(certificate->subject, ""));
 	finding->remedy =
 		certificate->user == NULL
 			? "renew it on all balancers, then reload HAProxy"
@@ -76,8 +73,8 @@ static bool certificates_differ(const struct machine_certificate *a,
 				const struct machine_certificate *b)
 {
 	return a->user == NULL && b->user == NULL && a->fingerprint != NULL &&
-	       b->fingerprint != NULL && a->subject != NULL && b->subject != NULL &&
-	       strcmp(a->subject, b->subject) == 0 && strcmp(a->fingerprint, b->fingerprint) != 0;
+	       b->fingerprint != NULL && same_text(a->subject, b->subject) &&
+	       strcmp(a->fingerprint, b->fingerprint) != 0;
 }
 
 void check_certificates_differ(struct review *review)
@@ -95,11 +92,10 @@ void check_certificates_differ(struct review *review)
 				at == MAP_NONE ? NULL : &machines[0]->certificates[at];
 			if (first == NULL || !certificates_differ(first, one))
 				continue;
-			struct finding *finding = review_add(review, one->file);
-			finding->text =
-				review_text(review, "%s and %s have different certificates %s",
-					    review_machine_name(machines[0]),
-					    review_machine_name(machines[i]), one->file);
+			struct finding *finding = review_add(
+				review, one->file, "%s and %s have different certificates %s",
+				review_machine_name(machines[0]), review_machine_name(machines[i]),
+				one->file);
 			finding->evidence = review_text(
 				review, "haproxy: one is valid until %s, the other one until %s",
 				certificates_day(review, first->until_ms),

@@ -11,7 +11,9 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
 #include "review/agents.h"
@@ -19,31 +21,38 @@
 /* The most names in a sentence. */
 #define NAMED_MOST 3
 
-struct finding *review_add(struct review *review, const char *subject)
+static const char *PRINTF_LIKE(2, 0)
+	review_check_format(struct review *review, const char *fmt, va_list args)
+{
+	char text[512];
+	if (vsnprintf(text, sizeof(text), fmt, args) >= (int)sizeof(text))
+		text_trim_partial(text);
+	return arena_strdup(review->arena, text);
+}
+
+struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
 {
 	struct finding *finding = vec_add(&review->findings, sizeof(*finding));
+	va_list args;
+	va_start(args, fmt);
+	finding->text = review_check_format(review, fmt, args);
+	va_end(args);
 	finding->code = review->check->code;
 	finding->severity = review->check->severity;
 	finding->effect = review->check->effect;
 	finding->source = review->check->source;
 	finding->problem = review->check->problem;
-	finding->subject = subject == NULL ? "" : subject;
+	finding->subject = text_or(subject, "");
 	return finding;
 }
 
 const char *review_text(struct review *review, const char *fmt, ...)
 {
-	struct bytes text = { 0 };
-	char some[512];
 	va_list args;
 	va_start(args, fmt);
-	int len = vsnprintf(some, sizeof(some), fmt, args);
+	const char *text = review_check_format(review, fmt, args);
 	va_end(args);
-	if (len >= 0 && (size_t)len < sizeof(some))
-		return arena_strndup(review->arena, some, (size_t)len);
-	bytes_append_string(&text, some);
-	text_trim_partial(text.data);
-	return arena_take(review->arena, &text);
+	return text;
 }
 
 const char *review_names(struct review *review, const char *const *names, size_t count)
@@ -71,21 +80,19 @@ const char *review_time(struct review *review, int64_t ms)
 
 const struct machine **review_machines(struct review *review, enum machine_text what, size_t *count)
 {
-	const struct machine *all = review->machines.items;
 	const struct machine **found =
 		arena_array(review->arena, review->machines.count, sizeof(*found));
 	*count = 0;
-	for (size_t i = 0; i < review->machines.count; i++) {
-		if (all[i].has[what])
-			found[(*count)++] = &all[i];
+	VEC_FOREACH (const struct machine, machine, &review->machines) {
+		if (machine->has[what])
+			found[(*count)++] = machine;
 	}
 	return found;
 }
 
 const char *review_option(const struct review *review, const char *name, const char *other)
 {
-	const char *value = cib_option_value(review->cib, name);
-	return value == NULL ? other : value;
+	return text_or(cib_option_value(review->cib, name), other);
 }
 
 /* Whether two names have the same digits in the same order. */
@@ -121,7 +128,13 @@ bool review_is_agent(const struct cib_resource *resource, const char *agent)
 	const char *own = resource->agent;
 	if (own != NULL && text_has_prefix(own, "ocf:") && !text_has_prefix(agent, "ocf:"))
 		own += strlen("ocf:");
-	return own != NULL && strcmp(own, agent) == 0;
+	return same_text(own, agent);
+}
+
+bool review_is_any_agent(const struct cib_resource *resource, const char *agents)
+{
+	const char *own = text_or(resource->agent, "");
+	return text_is_choice(agents, text_has_prefix(own, "ocf:") ? own + strlen("ocf:") : own);
 }
 
 const struct review_agent *review_find_agent(const struct cib_resource *resource)
@@ -178,6 +191,11 @@ bool review_is_managed(const struct cib_resource *resource)
 	return resource->kind != CIB_TEMPLATE && (managed == NULL || value_true(managed));
 }
 
+bool review_is_disabled(const struct cib_resource *resource)
+{
+	return value_role(cib_value(&resource->meta, "target-role")) == PCMK_ROLE_STOPPED;
+}
+
 const char *const *review_active_nodes(const struct review *review,
 				       const struct cib_resource *resource, size_t *count)
 {
@@ -189,14 +207,6 @@ const char *const *review_active_nodes(const struct review *review,
 		return NULL;
 	*count = cluster->resources[at].pcmk->node_count;
 	return cluster->resources[at].pcmk->nodes;
-}
-
-static const char *review_check_lower_case(struct review *review, const char *name)
-{
-	char *folded = arena_strdup(review->arena, name);
-	for (char *c = folded; *c != '\0'; c++)
-		*c = (char)tolower((unsigned char)*c);
-	return folded;
 }
 
 /* Whether a name is that of a node in a bundle's replica: "BUNDLE-0". */
@@ -225,7 +235,7 @@ const char *const *review_nodes(struct review *review)
 	for (size_t i = 0; i < cib->connection_count; i++)
 		names[count++] = cib_connected_node(review_resource(review, cib->connections[i]));
 	for (size_t i = 0; i < count; i++)
-		map_add(&review->node_names, review_check_lower_case(review, names[i]), i);
+		map_add(&review->node_names, value_fold(names[i], review->arena), i);
 	review->nodes = names;
 	return names;
 }
@@ -233,6 +243,6 @@ const char *const *review_nodes(struct review *review)
 bool review_is_node(struct review *review, const char *name)
 {
 	review_nodes(review);
-	return map_get(&review->node_names, review_check_lower_case(review, name)) != MAP_NONE ||
+	return map_get(&review->node_names, value_fold(name, review->arena)) != MAP_NONE ||
 	       review_check_is_replica(review, name);
 }

@@ -89,8 +89,9 @@ struct review {
 	size_t steps; /* of all searches */
 };
 
-/* Adds a finding of the running check, with the values of its row; the caller sets the rest. Valid until the next call. */
-struct finding *review_add(struct review *review, const char *subject);
+/* Adds a finding of the running check, with the values of its row and this text; the caller sets the rest. Valid until the next call. */
+struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
+	PRINTF_LIKE(3, 4);
 
 /* The id of an element for a sentence. A CIB that no schema has checked may lack it. */
 static inline const char *review_id(const char *id)
@@ -129,6 +130,9 @@ const char *review_nearest_name(const char *name, const char *const *known);
 /* Whether the agent of a resource is `agent`: "PROVIDER:TYPE" of OCF, or with another class ("stonith:fence_sbd"). */
 bool review_is_agent(const struct cib_resource *resource, const char *agent);
 
+/* The same for one of "a|b|c". */
+bool review_is_any_agent(const struct cib_resource *resource, const char *agents);
+
 /* From the metadata of an agent. */
 struct review_agent {
 	const char *name; /* "heartbeat:IPaddr2" */
@@ -159,6 +163,9 @@ bool review_is_promotable(const struct review *review, const struct cib_resource
 
 /* Whether Pacemaker manages a resource. It does not manage templates. */
 bool review_is_managed(const struct cib_resource *resource);
+
+/* Whether the target-role of a resource is Stopped. */
+bool review_is_disabled(const struct cib_resource *resource);
 
 /* The names of the nodes where a resource is active, according to Pacemaker's status. */
 const char *const *review_active_nodes(const struct review *review,
@@ -199,8 +206,8 @@ const char *mend_attribute(struct review *review, const char *element, const cha
 
 const char *mend_delete(struct review *review, const char *element, const char *id);
 
-/* Creates an element from XML in the section `scope` of the CIB. */
-const char *mend_create(struct review *review, const char *scope, const char *xml);
+/* Creates a constraint from its XML. */
+const char *mend_add_constraint(struct review *review, const char *xml);
 
 /* Adds an operation to a resource; if it has one of this name and interval, changes the timeout of that. `role` may be NULL. */
 const char *mend_operation(struct review *review, const struct cib_resource *resource,
@@ -218,10 +225,12 @@ const char *mend_escape(struct review *review, const char *text);
 /* Expands all constraints of the CIB into the fields of struct review. */
 void bonds_find(struct review *review);
 
-/* Calls `each` for every resource that an id in a constraint names: the resource itself, those with this tag, or those made from this
- * template. */
-void bonds_each_named(const struct review *review, const char *id,
-		      void (*each)(void *user, uint32_t resource), void *user);
+/* Adds the index (uint32_t) of every resource that an id in a constraint names: the resource itself, those with this tag, or those made
+ * from this template. */
+void bonds_add_named(const struct review *review, const char *id, struct vec *resources);
+
+/* Sets `tops`, by resource, to 1 for the outermost resources around those. */
+void bonds_mark_named(const struct review *review, const char *id, uint8_t *tops);
 
 /* Whether orders lead from one resource to the other, directly or through others; members of one group count as ordered. True if the search
  * is given up after very many steps, so that no missing order is reported by mistake. */

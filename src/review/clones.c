@@ -7,7 +7,8 @@
 #include <strings.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/pacemaker.h"
 #include "review/check.h"
 #include "review/list.h"
@@ -15,8 +16,7 @@
 /* Whether a clone has only one instance. */
 static bool clones_is_single(const struct cib_resource *clone)
 {
-	const char *most = cib_value(&clone->meta, "clone-max");
-	return most != NULL && strcmp(most, "1") == 0;
+	return same_text(cib_value(&clone->meta, "clone-max"), "1");
 }
 
 void check_not_interleaved(struct review *review)
@@ -31,9 +31,9 @@ void check_not_interleaved(struct review *review)
 		    value_true(cib_value(&then->meta, "interleave")) || then == told)
 			continue;
 		told = then;
-		struct finding *finding = review_add(review, then->id);
-		finding->text = review_text(review, "%s starts after %s, and is not interleaved",
-					    then->id, first->id);
+		struct finding *finding =
+			review_add(review, then->id, "%s starts after %s, and is not interleaved",
+				   then->id, first->id);
 		finding->evidence =
 			review_text(review, "cib: the order %s; interleave of %s is not true",
 				    review_id(bond->constraint->id), then->id);
@@ -46,25 +46,19 @@ void check_not_interleaved(struct review *review)
 
 void check_notify_missing(struct review *review)
 {
-	static const char *const agents[] = {
-		"linbit:drbd",     "heartbeat:pgsql", "heartbeat:pgsqlms", "mssql:ag",
-		"heartbeat:redis", "heartbeat:mysql", "heartbeat:mariadb",
-	};
+	static const char agents[] = "linbit:drbd|heartbeat:pgsql|heartbeat:pgsqlms|mssql:ag|"
+				     "heartbeat:redis|heartbeat:mysql|heartbeat:mariadb";
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		bool needs = false;
-		for (size_t n = 0; n < ARRAY_SIZE(agents); n++)
-			needs = needs || review_is_agent(r, agents[n]);
 		const struct cib_resource *around = review_find_clone(review, r);
-		if (!needs || !review_is_promotable(review, r) ||
+		if (!review_is_any_agent(r, agents) || !review_is_promotable(review, r) ||
 		    value_true(cib_value(around->kind == CIB_CLONE ? &around->meta : &r->meta,
 					 "notify")) ||
 		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
 			continue;
 		const char *clone = around->id;
-		struct finding *finding = review_add(review, clone);
-		finding->text = review_text(
-			review, "%s does not tell its instances about one another", clone);
+		struct finding *finding = review_add(
+			review, clone, "%s does not tell its instances about one another", clone);
 		finding->evidence = review_text(
 			review, "cib: notify is not true, and the agent %s needs it", r->type);
 		finding->command = mend_meta(review, clone, "notify", "true");
@@ -83,9 +77,8 @@ void check_galera_one_promoted(struct review *review)
 		most = most == NULL ? cib_value(&clone->meta, "master-max") : most;
 		if (most != NULL && strcmp(most, "1") != 0)
 			continue;
-		struct finding *finding = review_add(review, clone->id);
-		finding->text =
-			review_text(review, "only one node may run the database of %s", clone->id);
+		struct finding *finding = review_add(
+			review, clone->id, "only one node may run the database of %s", clone->id);
 		finding->evidence = most == NULL ? "cib: promoted-max is not set, so it is 1"
 						 : "cib: promoted-max=1";
 		finding->command = mend_meta(review, clone->id, "promoted-max",
@@ -107,13 +100,11 @@ static const struct cib_resource *clones_find_drbd(const struct review *review, 
 /* The file system, volume group or pool in a resource, or NULL. */
 static const struct cib_resource *clones_find_mount(const struct review *review, uint32_t resource)
 {
-	static const char *const agents[] = { "heartbeat:Filesystem", "heartbeat:LVM",
-					      "heartbeat:LVM-activate", "heartbeat:ZFS" };
+	static const char agents[] =
+		"heartbeat:Filesystem|heartbeat:LVM|heartbeat:LVM-activate|heartbeat:ZFS";
 	for (uint32_t i = resource; i < review->ends[resource]; i++) {
-		for (size_t n = 0; n < ARRAY_SIZE(agents); n++) {
-			if (review_is_agent(review_resource(review, i), agents[n]))
-				return review_resource(review, i);
-		}
+		if (review_is_any_agent(review_resource(review, i), agents))
+			return review_resource(review, i);
 	}
 	return NULL;
 }
@@ -128,25 +119,20 @@ void check_order_before_promotion(struct review *review)
 		    !review_is_promoted_once(review, drbd) ||
 		    (bond->first_role != NULL && strcasecmp(bond->first_role, "start") != 0))
 			continue;
-		struct finding *finding = review_add(review, bond->constraint->id);
-		finding->text =
-			review_text(review, "%s waits for the start of %s, not for its promotion",
-				    mount->id, drbd->id);
-		finding->evidence = review_text(
-			review, "cib: first-action of %s is %s", review_id(bond->constraint->id),
-			bond->first_role == NULL ? "not set" : bond->first_role);
-		finding->command =
-			bond->constraint->set_count > 0
-				? NULL
-				: mend_both(
-					  review,
-					  mend_attribute(review, "rsc_order", bond->constraint->id,
-							 "first-action", "promote"),
-					  mend_attribute(review, "rsc_order", bond->constraint->id,
-							 "then-action", "start"));
-		finding->remedy = finding->command == NULL
-					  ? "set action=promote on the set of the device"
-					  : NULL;
+		const char *id = bond->constraint->id;
+		struct finding *finding = review_add(
+			review, id, "%s waits for the start of %s, not for its promotion",
+			mount->id, drbd->id);
+		finding->evidence =
+			review_text(review, "cib: first-action of %s is %s", review_id(id),
+				    text_or(bond->first_role, "not set"));
+		if (bond->constraint->set_count == 0)
+			finding->command = mend_both(
+				review,
+				mend_attribute(review, "rsc_order", id, "first-action", "promote"),
+				mend_attribute(review, "rsc_order", id, "then-action", "start"));
+		if (finding->command == NULL)
+			finding->remedy = "set action=promote on the set of the device";
 	}
 }
 
@@ -156,18 +142,16 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 						const struct cib_resource *drbd, const char *role)
 {
 	const struct cib_constraint *c = bond->constraint;
-	struct finding *finding = review_add(review, c->id);
-	finding->text =
-		review_text(review, "%s may run where %s is not promoted", mount->id, drbd->id);
+	struct finding *finding = review_add(review, c->id, "%s may run where %s is not promoted",
+					     mount->id, drbd->id);
 	finding->evidence = review_text(review, "cib: %s of %s is not %s", role, review_id(c->id),
 					mend_promoted(review));
-	finding->command = c->set_count > 0 ? NULL
-					    : mend_attribute(review, "rsc_colocation", c->id, role,
-							     mend_promoted(review));
-	finding->remedy = finding->command == NULL
-				  ? review_text(review, "set role=%s on the set of %s",
-						mend_promoted(review), drbd->id)
-				  : NULL;
+	if (c->set_count == 0)
+		finding->command = mend_attribute(review, "rsc_colocation", c->id, role,
+						  mend_promoted(review));
+	if (finding->command == NULL)
+		finding->remedy = review_text(review, "set role=%s on the set of %s",
+					      mend_promoted(review), drbd->id);
 	return finding;
 }
 
@@ -175,19 +159,15 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 static const struct cib_resource *clones_find_primary(const struct review *review,
 						      uint32_t resource)
 {
-	static const char *const agents[] = { "heartbeat:pgsqlms", "heartbeat:pgsql",
-					      "heartbeat:mysql",   "heartbeat:mariadb",
-					      "heartbeat:redis",   "heartbeat:db2",
-					      "heartbeat:SAPHana", "heartbeat:SAPHanaController",
-					      "suse:SAPHana",      "suse:SAPHanaController",
-					      "mssql:ag" };
+	static const char agents[] =
+		"heartbeat:pgsqlms|heartbeat:pgsql|heartbeat:mysql|heartbeat:mariadb|"
+		"heartbeat:redis|heartbeat:db2|heartbeat:SAPHana|heartbeat:SAPHanaController|"
+		"suse:SAPHana|suse:SAPHanaController|mssql:ag";
 	for (uint32_t i = resource; i < review->ends[resource]; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		for (size_t n = 0; n < ARRAY_SIZE(agents); n++) {
-			if (review_is_agent(r, agents[n]) && review_is_promotable(review, r) &&
-			    review_is_promoted_once(review, r))
-				return r;
-		}
+		if (review_is_any_agent(r, agents) && review_is_promotable(review, r) &&
+		    review_is_promoted_once(review, r))
+			return r;
 	}
 	return NULL;
 }
@@ -291,17 +271,15 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 			return;
 		const char *with = mend_escape(review, review_top(review, r)->id);
 		const char *id = mend_escape(review, review_top(review, copy)->id);
-		struct finding *finding = review_add(review, copy->id);
-		finding->text =
-			review_text(review, "%s may run on the node of %s", copy->id, r->id);
+		struct finding *finding = review_add(
+			review, copy->id, "%s may run on the node of %s", copy->id, r->id);
 		finding->evidence = "cib: no colocation keeps them apart";
-		finding->command = mend_create(
-			review, "constraints",
-			arena_printf(
-				review->arena,
-				"<rsc_colocation id=\"apart-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
-				"score=\"-5000\"/>",
-				id, with, id, with));
+		const char *xml = arena_printf(
+			review->arena,
+			"<rsc_colocation id=\"apart-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
+			"score=\"-5000\"/>",
+			id, with, id, with);
+		finding->command = mend_add_constraint(review, xml);
 		return;
 	}
 }

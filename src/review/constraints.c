@@ -6,10 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/pacemaker.h"
 #include "review/check.h"
 #include "review/list.h"
@@ -24,16 +27,10 @@ static int constraints_by_pair(const void *a, const void *b)
 {
 	const struct bond *x = *(const struct bond *const *)a;
 	const struct bond *y = *(const struct bond *const *)b;
-	const uint32_t keys[][2] = {
-		{ x->first < x->then ? x->first : x->then,
-		  y->first < y->then ? y->first : y->then },
-		{ x->first < x->then ? x->then : x->first,
-		  y->first < y->then ? y->then : y->first },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-		if (keys[i][0] != keys[i][1])
-			return keys[i][0] < keys[i][1] ? -1 : 1;
-	}
+	if (MIN(x->first, x->then) != MIN(y->first, y->then))
+		return MIN(x->first, x->then) < MIN(y->first, y->then) ? -1 : 1;
+	if (MAX(x->first, x->then) != MAX(y->first, y->then))
+		return MAX(x->first, x->then) < MAX(y->first, y->then) ? -1 : 1;
 	if (x->score != y->score)
 		return x->score > y->score ? -1 : 1;
 	return x < y ? -1 : x > y;
@@ -63,9 +60,9 @@ void check_constraints_contradict(struct review *review)
 		if (!constraints_is_same_pair(must, forbidden) || must->score < 0 ||
 		    forbidden->score > 0)
 			continue;
-		struct finding *finding = review_add(review, forbidden->constraint->id);
-		finding->text = review_text(
-			review, "%s forbids what %s demands: %s and %s on one node",
+		struct finding *finding = review_add(
+			review, forbidden->constraint->id,
+			"%s forbids what %s demands: %s and %s on one node",
 			review_id(forbidden->constraint->id), review_id(must->constraint->id),
 			review_resource(review, must->first)->id,
 			review_resource(review, must->then)->id);
@@ -77,9 +74,8 @@ void check_constraints_contradict(struct review *review)
 /* Whether an order delays a start until the other resource has started. */
 static bool constraints_delays_start(const struct bond *bond)
 {
-	return bond->score > 0 &&
-	       (bond->first_role == NULL || strcasecmp(bond->first_role, "start") == 0) &&
-	       (bond->then_role == NULL || strcasecmp(bond->then_role, "start") == 0);
+	return bond->score > 0 && value_same(text_or(bond->first_role, "start"), "start") &&
+	       value_same(text_or(bond->then_role, "start"), "start");
 }
 
 enum visit { NOT_SEEN = 0, UNDER_WAY, SEEN };
@@ -113,9 +109,9 @@ static void constraints_report_circle(struct review *review, const struct walk *
 	for (size_t i = begin; i < walk->path.count && count < ARRAY_SIZE(names) - 1; i++)
 		names[count++] = review_resource(review, path[i]->first)->id;
 	names[count++] = review_resource(review, last->first)->id;
-	struct finding *finding = review_add(review, last->constraint->id);
-	finding->text =
-		review_text(review, "%s wait for one another", review_names(review, names, count));
+	struct finding *finding =
+		review_add(review, last->constraint->id, "%s wait for one another",
+			   review_names(review, names, count));
 	finding->evidence =
 		review_text(review, "cib: the order %s closes a circle of %zu orders",
 			    review_id(last->constraint->id), walk->path.count - begin + 1);
@@ -128,17 +124,16 @@ static void constraints_walk_from(struct review *review, struct walk *walk, uint
 	struct vec next = { 0 }; /* size_t: by resource on the path, the next order to follow */
 	uint32_t here = start;
 	walk->state[here] = UNDER_WAY;
-	*(size_t *)vec_push(&next, sizeof(size_t)) = walk->first[here];
+	VEC_PUSH(&next, size_t, walk->first[here]);
 	while (next.count > 0) {
 		size_t *place = vec_last(&next, sizeof(size_t));
 		const struct bond *bond = *place < walk->count ? walk->out[*place] : NULL;
 		if (bond == NULL || bond->first != here) {
 			walk->state[here] = SEEN;
 			next.count--;
+			const struct bond *const *path = walk->path.items;
 			if (walk->path.count > 0)
-				here = (*(const struct bond **)vec_last(&walk->path, sizeof(bond)))
-					       ->first;
-			walk->path.count -= walk->path.count > 0;
+				here = path[--walk->path.count]->first;
 			continue;
 		}
 		(*place)++;
@@ -148,8 +143,8 @@ static void constraints_walk_from(struct review *review, struct walk *walk, uint
 			continue;
 		here = bond->then;
 		walk->state[here] = UNDER_WAY;
-		*(const struct bond **)vec_push(&walk->path, sizeof(bond)) = bond;
-		*(size_t *)vec_push(&next, sizeof(size_t)) = walk->first[here];
+		VEC_PUSH(&walk->path, const struct bond *, bond);
+		VEC_PUSH(&next, size_t, walk->first[here]);
 	}
 	vec_done(&next);
 }
@@ -181,16 +176,11 @@ void check_order_circle(struct review *review)
 /* The layer of a resource: 0 devices, 1 volume groups, 2 file systems, 3 all others. */
 static int constraints_layer(const struct cib_resource *resource)
 {
-	static const struct {
-		const char *type;
-		int layer;
-	} layers[] = { { "drbd", 0 }, { "mdraid", 1 },       { "Raid1", 1 },     { "LVM", 1 },
-		       { "ZFS", 1 },  { "LVM-activate", 1 }, { "Filesystem", 2 } };
-	for (size_t i = 0; resource->type != NULL && i < ARRAY_SIZE(layers); i++) {
-		if (strcmp(resource->type, layers[i].type) == 0)
-			return layers[i].layer;
-	}
-	return 3;
+	if (same_text(resource->type, "drbd"))
+		return 0;
+	if (text_is_choice("mdraid|Raid1|LVM|LVM-activate|ZFS", resource->type))
+		return 1;
+	return same_text(resource->type, "Filesystem") ? 2 : 3;
 }
 
 static bool constraints_needs_no_storage(const struct cib_resource *resource)
@@ -264,17 +254,15 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 	const char *before = mend_escape(review, review_top(review, storage)->id);
 	const char *after = mend_escape(review, review_top(review, user)->id);
 	bool promote = review_is_promotable(review, storage);
-	struct finding *finding = review_add(review, user->id);
-	finding->text = review_text(review, "no order says that %s starts before %s", storage->id,
-				    user->id);
+	struct finding *finding = review_add(
+		review, user->id, "no order says that %s starts before %s", storage->id, user->id);
 	finding->evidence = review_text(review, "cib: %s keeps them on one node",
 					review_id(bond->constraint->id));
-	finding->command = mend_create(
-		review, "constraints",
-		arena_printf(
-			review->arena, "<rsc_order id=\"order-%s-%s\" first=\"%s\" %sthen=\"%s\"/>",
-			before, after, before,
-			promote ? "first-action=\"promote\" then-action=\"start\" " : "", after));
+	const char *xml = arena_printf(
+		review->arena, "<rsc_order id=\"order-%s-%s\" first=\"%s\" %sthen=\"%s\"/>", before,
+		after, before, promote ? "first-action=\"promote\" then-action=\"start\" " : "",
+		after);
+	finding->command = mend_add_constraint(review, xml);
 }
 
 /* The most addresses between a service and its storage. */
@@ -337,9 +325,9 @@ static const struct bond *constraints_find_order(const struct review *review,
 {
 	for (size_t i = 0; i < review->orders.count; i++) {
 		const struct bond *o = &review->orders.items[i];
-		if (o->first == with->then && o->then == with->first && o->first_role != NULL &&
-		    strcasecmp(o->first_role, first) == 0 &&
-		    (o->then_role == NULL || strcasecmp(o->then_role, then) == 0))
+		if (o->first == with->then && o->then == with->first &&
+		    value_same(o->first_role, first) &&
+		    value_same(text_or(o->then_role, then), then))
 			return o;
 	}
 	return NULL;
@@ -361,29 +349,27 @@ void check_address_stops_first(struct review *review)
 		    constraints_find_order(review, with, "demote", "stop") != NULL)
 			continue;
 		const struct bond *start = constraints_find_order(review, with, "promote", "start");
-		bool reversed = start != NULL && start->constraint->symmetrical != TRI_FALSE;
 		const char *first = mend_escape(review, review_resource(review, with->then)->id);
 		const char *then = mend_escape(review, review_resource(review, with->first)->id);
-		const char *order = mend_create(
-			review, "constraints",
+		const char *xml =
 			arena_printf(review->arena,
 				     "<rsc_order id=\"demote-%s-%s\" first=\"%s\" "
 				     "first-action=\"demote\" then=\"%s\" then-action=\"stop\" "
 				     "kind=\"Optional\" symmetrical=\"false\"/>",
-				     first, then, first, then));
-		struct finding *finding = review_add(review, address->id);
-		finding->text = review_text(review, "%s may stop before %s is demoted", address->id,
-					    database->id);
-		finding->evidence =
-			reversed ? review_text(review, "cib: the order %s, which is symmetrical",
-					       review_id(start->constraint->id))
-				 : "cib: no order has first-action=demote and then-action=stop";
-		finding->command = reversed ? mend_both(review,
-							mend_attribute(review, "rsc_order",
-								       start->constraint->id,
-								       "symmetrical", "false"),
-							order)
-					    : order;
+				     first, then, first, then);
+		struct finding *finding =
+			review_add(review, address->id, "%s may stop before %s is demoted",
+				   address->id, database->id);
+		finding->evidence = "cib: no order has first-action=demote and then-action=stop";
+		finding->command = mend_add_constraint(review, xml);
+		if (start == NULL || start->constraint->symmetrical == TRI_FALSE)
+			continue;
+		const char *id = start->constraint->id;
+		finding->evidence = review_text(review, "cib: the order %s, which is symmetrical",
+						review_id(id));
+		finding->command = mend_both(
+			review, mend_attribute(review, "rsc_order", id, "symmetrical", "false"),
+			finding->command);
 	}
 }
 
@@ -401,8 +387,8 @@ static bool constraints_delays_until_promotion(const struct review *review, cons
 					       const struct cib_resource *storage)
 {
 	return storage != NULL && constraints_layer(storage) == 0 && bond->score > 0 &&
-	       bond->first_role != NULL && strcasecmp(bond->first_role, "promote") == 0 &&
-	       review_is_promotable(review, storage) && review_is_promoted_once(review, storage);
+	       value_same(bond->first_role, "promote") && review_is_promotable(review, storage) &&
+	       review_is_promoted_once(review, storage);
 }
 
 void check_ordered_but_apart(struct review *review)
@@ -424,19 +410,18 @@ void check_ordered_but_apart(struct review *review)
 		bonds_join(review, bond->first, bond->then);
 		const char *with = mend_escape(review, review_top(review, storage)->id);
 		const char *id = mend_escape(review, review_top(review, user)->id);
-		struct finding *finding = review_add(review, user->id);
-		finding->text =
-			review_text(review, "%s starts after %s, but may run on another node",
-				    user->id, storage->id);
+		struct finding *finding = review_add(
+			review, user->id, "%s starts after %s, but may run on another node",
+			user->id, storage->id);
 		finding->evidence = review_text(review, "cib: the order %s, and no colocation",
 						review_id(bond->constraint->id));
-		finding->command = mend_create(
-			review, "constraints",
+		const char *xml =
 			arena_printf(review->arena,
 				     "<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
 				     "%s%s%sscore=\"INFINITY\"/>",
 				     id, with, id, with, promotes ? "with-rsc-role=\"" : "",
-				     promotes ? mend_promoted(review) : "", promotes ? "\" " : ""));
+				     promotes ? mend_promoted(review) : "", promotes ? "\" " : "");
+		finding->command = mend_add_constraint(review, xml);
 	}
 }
 
@@ -448,15 +433,13 @@ void check_colocation_no_effect(struct review *review)
 		if (bond->score != 0 || bond->constraint == last)
 			continue;
 		last = bond->constraint;
-		struct finding *finding = review_add(review, last->id);
-		finding->text =
-			review_text(review, "the colocation %s has no effect", review_id(last->id));
-		finding->evidence =
-			review_text(review, "cib: %s%s; it is for %s and %s",
-				    last->score == NULL ? "it has no score" : "its score is ",
-				    last->score == NULL ? "" : last->score,
-				    review_resource(review, bond->first)->id,
-				    review_resource(review, bond->then)->id);
+		struct finding *finding = review_add(
+			review, last->id, "the colocation %s has no effect", review_id(last->id));
+		finding->evidence = review_text(
+			review, "cib: %s%s; it is for %s and %s",
+			last->score == NULL ? "it has no score" : "its score is ",
+			text_or(last->score, ""), review_resource(review, bond->first)->id,
+			review_resource(review, bond->then)->id);
 		finding->command =
 			mend_attribute(review, "rsc_colocation", last->id, "score", "INFINITY");
 	}
@@ -474,9 +457,9 @@ void check_constraint_in_group(struct review *review)
 			    review->cib->resources[a->parent].kind != CIB_GROUP ||
 			    !constraints_is_plain(bond))
 				continue;
-			struct finding *finding = review_add(review, bond->constraint->id);
-			finding->text = review_text(review, "the constraint %s is not needed",
-						    review_id(bond->constraint->id));
+			struct finding *finding = review_add(review, bond->constraint->id,
+							     "the constraint %s is not needed",
+							     review_id(bond->constraint->id));
 			finding->evidence =
 				review_text(review, "cib: %s and %s are members of the group %s",
 					    a->id, b->id, review->cib->resources[a->parent].id);
@@ -494,11 +477,10 @@ void check_location_node_unknown(struct review *review)
 		if (c->kind != CIB_LOCATION || c->node == NULL || review_is_node(review, c->node))
 			continue;
 		const char *meant = review_nearest_name(c->node, review_nodes(review));
-		struct finding *finding = review_add(review, c->id);
-		finding->severity = meant == NULL ? SEVERITY_INFO : SEVERITY_WARNING;
-		finding->text = review_text(
-			review, "the constraint %s names the node %s, which does not exist",
+		struct finding *finding = review_add(
+			review, c->id, "the constraint %s names the node %s, which does not exist",
 			review_id(c->id), c->node);
+		finding->severity = meant == NULL ? SEVERITY_INFO : SEVERITY_WARNING;
 		finding->evidence =
 			meant == NULL ? "cib: no node has this name"
 				      : review_text(review, "cib: the nearest name is %s", meant);
@@ -526,18 +508,6 @@ struct ban {
 	const struct cib_constraint *constraint;
 };
 
-struct bans {
-	struct vec all;
-	const struct cib_constraint *constraint; /* the one being read */
-};
-
-static void constraints_push_ban(void *user, uint32_t resource)
-{
-	struct bans *bans = user;
-	*(struct ban *)vec_push(&bans->all, sizeof(struct ban)) =
-		(struct ban){ resource, bans->constraint };
-}
-
 static int constraints_by_ban(const void *a, const void *b)
 {
 	const struct ban *x = a;
@@ -559,61 +529,50 @@ static void constraints_report_banned(struct review *review, const struct ban *b
 			 review_is_node(review, node);
 	}
 	review_nodes(review);
-	const char *role = cib_value(&r->meta, "target-role");
 	if (nodes + left != review->node_names.used || nodes == 0 || cib_is_fencing(r) ||
-	    value_role(role) == PCMK_ROLE_STOPPED)
+	    review_is_disabled(r))
 		return;
-	if (left > 0) {
-		struct finding *one = review_add(review, r->id);
-		one->text = review_text(review, "constraints allow %s on one node only", r->id);
-		one->evidence =
+	struct finding *finding =
+		review_add(review, r->id, "constraints %s %s on %s", left > 0 ? "allow" : "forbid",
+			   r->id, left > 0 ? "one node only" : "every node");
+	if (left > 0)
+		finding->evidence =
 			review_text(review, "cib: %s forbids %s%s", review_id(id),
 				    bans[0].constraint->node, nodes > 1 ? ", and so on" : "");
-		one->command = mend_delete(review, "rsc_location", id);
-		return;
-	}
-	struct finding *finding = review_add(review, r->id);
-	finding->text = review_text(review, "constraints forbid %s on every node", r->id);
-	finding->evidence = review_text(review, "cib: %s and %zu more with the score -INFINITY",
-					review_id(id), count - 1);
+	else
+		finding->evidence =
+			review_text(review, "cib: %s and %zu more with the score -INFINITY",
+				    review_id(id), count - 1);
 	finding->command = mend_delete(review, "rsc_location", id);
 }
 
 static void constraints_find_banned(struct review *review, size_t left)
 {
 	const struct cib *cib = review->cib;
-	struct bans bans = { 0 };
+	struct vec bans = { 0 };
+	struct vec named = { 0 };
 	for (size_t i = 0; i < cib->constraint_count; i++) {
-		bans.constraint = &cib->constraints[i];
-		if (constraints_is_ban(bans.constraint))
-			bonds_each_named(review, bans.constraint->resource, constraints_push_ban,
-					 &bans);
+		const struct cib_constraint *c = &cib->constraints[i];
+		named.count = 0;
+		if (constraints_is_ban(c))
+			bonds_add_named(review, c->resource, &named);
+		VEC_FOREACH (const uint32_t, resource, &named)
+			VEC_ADD(&bans, struct ban, *resource, c);
 	}
-	struct ban *all = bans.all.items;
-	if (bans.all.count > 1)
-		qsort(all, bans.all.count, sizeof(*all), constraints_by_ban);
-	for (size_t i = 0, end; i < bans.all.count; i = end) {
-		for (end = i + 1; end < bans.all.count && all[end].resource == all[i].resource;)
+	vec_sort(&bans, sizeof(struct ban), constraints_by_ban);
+	const struct ban *all = bans.items;
+	for (size_t i = 0, end; i < bans.count; i = end) {
+		for (end = i + 1; end < bans.count && all[end].resource == all[i].resource;)
 			end++;
 		constraints_report_banned(review, all + i, end - i, left);
 	}
-	vec_done(&bans.all);
+	vec_done(&named);
+	vec_done(&bans);
 }
 
-/* The resources that a constraint allows on a node, for symmetric-cluster=false. */
-struct allowed {
-	const struct review *review;
-	uint8_t *tops; /* by resource: 1 if a constraint allows it, or something in it */
-};
-
-static void constraints_allow(void *user, uint32_t resource)
-{
-	struct allowed *allowed = user;
-	allowed->tops[allowed->review->tops[resource]] = 1;
-}
-
-/* False if it is not known: a constraint has a pattern. */
-static bool constraints_find_allowed(const struct review *review, struct allowed *allowed)
+/* For symmetric-cluster=false: marks the outermost resources that a constraint allows on a node. False if it is not known: a
+ * constraint has a pattern. */
+static bool constraints_find_allowed(const struct review *review, uint8_t *allowed)
 {
 	const struct cib *cib = review->cib;
 	for (size_t i = 0; i < cib->constraint_count; i++) {
@@ -623,17 +582,16 @@ static bool constraints_find_allowed(const struct review *review, struct allowed
 		if (c->pattern != NULL)
 			return false;
 		if (c->resource != NULL)
-			bonds_each_named(review, c->resource, constraints_allow, allowed);
+			bonds_mark_named(review, c->resource, allowed);
 		for (size_t s = 0; s < c->set_count; s++) {
 			for (size_t k = 0; k < c->sets[s].resource_count; k++)
-				bonds_each_named(review, c->sets[s].resources[k], constraints_allow,
-						 allowed);
+				bonds_mark_named(review, c->sets[s].resources[k], allowed);
 		}
 	}
 	/* A resource that runs with another one may be allowed by the constraint of that one. */
 	for (size_t i = 0; i < review->colocations.count; i++) {
 		if (review->colocations.items[i].score > 0)
-			constraints_allow(allowed, review->colocations.items[i].first);
+			allowed[review->tops[review->colocations.items[i].first]] = 1;
 	}
 	return true;
 }
@@ -646,27 +604,23 @@ void check_one_node_only(struct review *review)
 void check_runs_nowhere(struct review *review)
 {
 	const char *symmetric = review_option(review, "symmetric-cluster", "true");
-	struct allowed allowed = {
-		.review = review,
-		.tops = arena_array(review->arena, review->cib->resource_count, 1),
-	};
+	uint8_t *allowed = arena_array(review->arena, review->cib->resource_count, 1);
 	constraints_find_banned(review, 0);
-	if (value_true(symmetric) || !constraints_find_allowed(review, &allowed))
+	if (value_true(symmetric) || !constraints_find_allowed(review, allowed))
 		return;
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		const char *role = cib_value(&r->meta, "target-role");
-		if (r->parent >= 0 || r->kind == CIB_TEMPLATE || allowed.tops[i] != 0 ||
-		    value_role(role) == PCMK_ROLE_STOPPED)
+		if (r->parent >= 0 || r->kind == CIB_TEMPLATE || allowed[i] != 0 ||
+		    review_is_disabled(r))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "no constraint allows %s on any node", r->id);
+		struct finding *finding =
+			review_add(review, r->id, "no constraint allows %s on any node", r->id);
 		finding->evidence = "cib: symmetric-cluster=false";
-		finding->command = mend_create(
-			review, "constraints",
+		const char *xml =
 			arena_printf(review->arena,
 				     "<rsc_location id=\"allow-%s\" rsc=\"%s\" node=\"NODE\" "
 				     "score=\"100\"/>",
-				     mend_escape(review, r->id), mend_escape(review, r->id)));
+				     mend_escape(review, r->id), mend_escape(review, r->id));
+		finding->command = mend_add_constraint(review, xml);
 	}
 }

@@ -5,6 +5,7 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -30,8 +31,9 @@ void check_startup_fencing_off(struct review *review)
 	const char *value = review_option(review, "startup-fencing", "true");
 	if (value_true(value) || !review->fencing)
 		return;
-	struct finding *finding = review_add(review, "startup-fencing");
-	finding->text = "nodes that are missing when the cluster starts are not fenced";
+	struct finding *finding =
+		review_add(review, "startup-fencing",
+			   "nodes that are missing when the cluster starts are not fenced");
 	finding->evidence = review_text(review, "cib: startup-fencing=%s", value);
 	finding->command = mend_option(review, "startup-fencing", NULL);
 }
@@ -52,7 +54,7 @@ static int64_t fencing_delay_ms(struct review *review, const struct cib_resource
 			continue;
 		int64_t ms =
 			value_ms(review_text(review, "%.*s", (int)(text + len - from), from), -1);
-		most = ms > most ? ms : most;
+		most = MAX(ms, most);
 	}
 	return most;
 }
@@ -124,12 +126,12 @@ void check_fence_race(struct review *review)
 	/* A device for both nodes delays both by the same time, unless the delay is random. */
 	bool for_one = cib_can_fence(device, review->members[0]->name) == TRI_FALSE ||
 		       cib_can_fence(device, review->members[1]->name) == TRI_FALSE;
-	struct finding *finding = review_add(review, device->id);
-	finding->text =
-		delay_ms == 0
-			? "no fencing device has a delay, and there are two nodes"
-			: review_text(review, "both nodes are fenced after the same delay, %s",
-				      review_time(review, delay_ms));
+	struct finding *finding = review_add(
+		review, device->id, "no fencing device has a delay, and there are two nodes");
+	if (delay_ms != 0)
+		finding->text =
+			review_text(review, "both nodes are fenced after the same delay, %s",
+				    review_time(review, delay_ms));
 	finding->evidence = review_text(
 		review, "cib: %s pcmk_delay_base%s",
 		delay_ms == 0 ? "no" : "for both nodes the same",
@@ -154,8 +156,9 @@ void check_priority_delay_no_effect(struct review *review)
 		const struct cib_resource *r = &review->cib->resources[i];
 		service = r->kind == CIB_TEMPLATE || cib_is_fencing(r) ? NULL : r;
 	}
-	struct finding *finding = review_add(review, "priority-fencing-delay");
-	finding->text = "priority-fencing-delay has no effect, because no resource has a priority";
+	struct finding *finding = review_add(
+		review, "priority-fencing-delay",
+		"priority-fencing-delay has no effect, because no resource has a priority");
 	finding->evidence = review_text(review, "cib: priority-fencing-delay=%s", priority);
 	finding->command =
 		service == NULL ? NULL : mend_meta(review, service->id, "priority", "10");
@@ -178,8 +181,7 @@ static int64_t fencing_needed_ms(struct review *review, const struct cib_resourc
 		*why = review_text(review, "%s=%s", names[i],
 				   cib_value(&device->parameters, names[i]));
 	}
-	if (device->type != NULL && strcmp(device->type, "fence_azure_arm") == 0 &&
-	    most < AZURE_MS) {
+	if (same_text(device->type, "fence_azure_arm") && most < AZURE_MS) {
 		most = AZURE_MS;
 		*why = "Azure can take 15 minutes";
 	}
@@ -202,10 +204,9 @@ void check_fencing_timeout_short(struct review *review)
 		own_ms = own_ms > 0 ? own_ms : limit_ms;
 		if (own_ms >= need_ms || own_ms <= 0)
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text =
-			review_text(review, "%s may need %s, but must end within %s", r->id,
-				    review_time(review, need_ms), review_time(review, own_ms));
+		struct finding *finding =
+			review_add(review, r->id, "%s may need %s, but must end within %s", r->id,
+				   review_time(review, need_ms), review_time(review, own_ms));
 		finding->evidence = review_text(review, "cib: %s", why);
 		finding->command =
 			mend_parameter(review, r->id, "pcmk_reboot_timeout",
@@ -214,9 +215,8 @@ void check_fencing_timeout_short(struct review *review)
 	if (!uses_option || !review->fencing || limit_ms <= 0 || limit_ms >= FENCING_MIN_MS)
 		return;
 	struct finding *finding =
-		review_add(review, cib_option_name(review->cluster, "fencing-timeout"));
-	finding->text =
-		review_text(review, "fencing must end within %s", review_time(review, limit_ms));
+		review_add(review, cib_option_name(review->cluster, "fencing-timeout"),
+			   "fencing must end within %s", review_time(review, limit_ms));
 	finding->evidence =
 		review_text(review, "cib: the timeout is %s; the default is 60s", option);
 	finding->command = mend_option(review, "fencing-timeout", NULL);
@@ -230,10 +230,9 @@ void check_fence_action_set(struct review *review)
 		if (action == NULL || strcasecmp(action, "reboot") == 0 ||
 		    strcasecmp(action, "off") == 0)
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text =
-			review_text(review, "%s always does \"%s\", whatever Pacemaker asks for",
-				    r->id, action);
+		struct finding *finding = review_add(
+			review, r->id, "%s always does \"%s\", whatever Pacemaker asks for", r->id,
+			action);
 		finding->evidence = review_text(review, "cib: the parameter action=%s", action);
 		finding->command = mend_parameter(review, r->id, "action", NULL);
 	}
@@ -247,8 +246,8 @@ void check_fence_device_for_tests(struct review *review)
 	for (size_t at = 0; (r = fencing_next_device(review, &at)) != NULL;) {
 		if (!text_is_choice(types, r->type))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "%s cannot switch off a dead node", r->id);
+		struct finding *finding =
+			review_add(review, r->id, "%s cannot switch off a dead node", r->id);
 		finding->evidence =
 			review_text(review, "cib: its agent is %s, which is for tests", r->type);
 		finding->remedy = "configure a device that controls the node's power or storage";
@@ -267,12 +266,11 @@ static struct finding *fencing_report_unknown(struct review *review, const char 
 					      const struct strangers *strangers)
 {
 	bool one = strangers->count == 1;
-	struct finding *finding = review_add(review, subject);
+	struct finding *finding = review_add(
+		review, subject, "%s is for the node%s %s, which do%s not exist",
+		text_or(subject, "a fencing level"), one ? "" : "s",
+		review_names(review, strangers->names, strangers->count), one ? "es" : "");
 	finding->severity = strangers->meant ? SEVERITY_WARNING : SEVERITY_INFO;
-	finding->text = review_text(review, "%s is for the node%s %s, which do%s not exist",
-				    subject == NULL ? "a fencing level" : subject, one ? "" : "s",
-				    review_names(review, strangers->names, strangers->count),
-				    one ? "es" : "");
 	if (strangers->meant)
 		finding->evidence =
 			review_text(review, "cib: the nearest name%s %s", one ? " is" : "s are",
@@ -313,7 +311,7 @@ static void fencing_check_list(struct review *review, const struct cib_resource 
 	for (size_t len; text != NULL && *text != '\0'; text += len) {
 		len = strcspn(text, separators);
 		size_t name_len = strcspn(text, ":=");
-		name_len = name_len < len ? name_len : len;
+		name_len = MIN(name_len, len);
 		const char *instead = fencing_check_target(
 			review, &strangers, arena_strndup(review->arena, text, name_len));
 		len += text[len] != '\0';
@@ -385,9 +383,9 @@ void check_fence_level_broken(struct review *review)
 		const char *rest = fencing_existing_devices(review, level, &missing);
 		if (missing == NULL)
 			continue;
-		struct finding *finding = review_add(review, level->id);
-		finding->text = review_text(review, "the fencing level %s always fails",
-					    review_id(level->id));
+		struct finding *finding =
+			review_add(review, level->id, "the fencing level %s always fails",
+				   review_id(level->id));
 		finding->evidence =
 			review_text(review, "cib: its device %s does not exist", missing);
 		finding->command = *rest == '\0' ? mend_delete(review, "fencing-level", level->id)

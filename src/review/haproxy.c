@@ -37,9 +37,9 @@ void check_server_unchecked(struct review *review)
 		}
 		if (count == 0)
 			continue;
-		struct finding *finding = review_add(review, row->proxy);
-		finding->text = review_text(review, "nobody checks %s of the backend %s",
-					    review_names(review, names, count), row->proxy);
+		struct finding *finding =
+			review_add(review, row->proxy, "nobody checks %s of the backend %s",
+				   review_names(review, names, count), row->proxy);
 		finding->evidence =
 			review_text(review, "haproxy %s: %zu of %zu servers have no check",
 				    cluster->proxies[i].instance, count, end - i);
@@ -56,10 +56,9 @@ void check_frontend_was_full(struct review *review)
 		int64_t limit = hap_number(row, HAP_SLIM);
 		if (row->type != HAP_FRONTEND || limit <= 0 || most < limit)
 			continue;
-		struct finding *finding = review_add(review, row->proxy);
-		finding->text = review_text(
-			review, "the frontend %s has reached its maximum of connections",
-			row->proxy);
+		struct finding *finding = review_add(
+			review, row->proxy,
+			"the frontend %s has reached its maximum of connections", row->proxy);
 		finding->evidence = review_text(
 			review, "haproxy %s: %lld connections of %lld since its start",
 			cluster->proxies[i].instance, (long long)most, (long long)limit);
@@ -107,9 +106,8 @@ void check_balancers_differ(struct review *review)
 		if (backends == MAP_NONE || end - i >= backends)
 			continue;
 		const char *subject = review_text(review, "%s/%s", row->proxy, row->name);
-		struct finding *finding = review_add(review, subject);
-		finding->text =
-			review_text(review, "not all balancers have the server %s", subject);
+		struct finding *finding = review_add(
+			review, subject, "not all balancers have the server %s", subject);
 		finding->evidence = review_text(review, "haproxy: %zu of %zu have it, such as %s",
 						end - i, backends, servers[i]->instance);
 		finding->remedy = "copy the right haproxy.cfg to all balancers, then reload them";
@@ -151,9 +149,9 @@ static void haproxy_compare_port(struct review *review, const struct machine *ma
 	if (port == NULL || used == NULL || strcmp(port, used) == 0)
 		return;
 	struct finding *finding =
-		review_add(review, review_text(review, "%s/%s", row->proxy, row->name));
-	finding->text = review_text(review, "HAProxy uses port %s of the server %s/%s, not %s",
-				    used, row->proxy, row->name, port);
+		review_add(review, review_text(review, "%s/%s", row->proxy, row->name),
+			   "HAProxy uses port %s of the server %s/%s, not %s", used, row->proxy,
+			   row->name, port);
 	finding->evidence = review_text(review, "haproxy.cfg of %s: %s; HAProxy: %s",
 					review_machine_name(machine), wanted, row->texts[HAP_ADDR]);
 	finding->remedy = "remove the server-state-file, or the server's line in it, then reload "

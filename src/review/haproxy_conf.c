@@ -5,11 +5,13 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "review/list.h"
 
 /* "frontend www", or "defaults". */
@@ -45,9 +47,9 @@ void check_timeout_missing(struct review *review)
 			if (missing == 0 || !map_add(&told, haproxy_conf_title(review, proxy), i))
 				continue;
 			const char *names = haproxy_conf_timeout_names(review, missing);
-			struct finding *finding = review_add(review, proxy->name);
-			finding->text = review_text(review, "the %s has no timeout %s",
-						    haproxy_conf_title(review, proxy), names);
+			struct finding *finding =
+				review_add(review, proxy->name, "the %s has no timeout %s",
+					   haproxy_conf_title(review, proxy), names);
 			finding->evidence = review_text(
 				review,
 				"haproxy.cfg of %s: no such timeout there or in its defaults",
@@ -102,9 +104,8 @@ void check_bind_without_address(struct review *review)
 					review->cluster, &proxies->items[p].binds[b]);
 				if (vip == NULL || !map_add(&told, vip->address, i))
 					continue;
-				struct finding *finding = review_add(review, vip->id);
-				finding->text = review_text(
-					review,
+				struct finding *finding = review_add(
+					review, vip->id,
 					"HAProxy cannot start on a node that does not have the "
 					"address %s",
 					vip->address);
@@ -210,20 +211,17 @@ static const char *haproxy_conf_first_words(struct review *review, const char *l
 {
 	size_t len = strcspn(line, " ");
 	len += line[len] == ' ' ? 1 + strcspn(line + len + 1, " ") : 0;
-	return review_text(review, "%.*s", (int)(len > 100 ? 100 : len), line);
+	return review_text(review, "%.*s", (int)MIN(len, 100), line);
 }
 
 /* The backends that check_balancers_differ() has reported. */
 static struct map haproxy_conf_find_reported(struct review *review)
 {
 	struct map told = { 0 };
-	const struct finding *all = review->findings.items;
-	for (size_t i = 0; i < review->findings.count; i++) {
-		if (strcmp(all[i].code, "balancers-differ") == 0)
-			map_add(&told,
-				arena_strndup(review->arena, all[i].subject,
-					      strcspn(all[i].subject, "/")),
-				i);
+	VEC_FOREACH (const struct finding, finding, &review->findings) {
+		size_t len = strcspn(finding->subject, "/");
+		if (strcmp(finding->code, "balancers-differ") == 0)
+			map_add(&told, arena_strndup(review->arena, finding->subject, len), 0);
 	}
 	return told;
 }
@@ -295,9 +293,9 @@ void check_haproxy_conf_differs(struct review *review)
 		if (c.count == 0 || c.common == 0)
 			continue;
 		const char *name = review_machine_name(machines[i]);
-		struct finding *finding = review_add(review, name);
-		finding->text = review_text(review, "the haproxy.cfg of %s differs from that of %s",
-					    name, review_machine_name(machines[0]));
+		struct finding *finding =
+			review_add(review, name, "the haproxy.cfg of %s differs from that of %s",
+				   name, review_machine_name(machines[0]));
 		finding->evidence = review_text(
 			review, "haproxy.cfg, %s: %s%s", c.first, c.evidence,
 			c.count == 1 ? ""

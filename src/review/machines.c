@@ -38,15 +38,12 @@ struct version {
 static void machines_add_version(struct vec *versions, const char *text, const char *name)
 {
 	struct version *all = versions->items;
-	size_t i = 0;
-	while (i < versions->count && strcmp(all[i].text, text) != 0)
-		i++;
-	if (i == versions->count) {
-		struct version *version = vec_add(versions, sizeof(*version));
+	struct version *version = FIND_BY(all, versions->count, text, text);
+	if (version == NULL) {
+		version = vec_add(versions, sizeof(*version));
 		version->text = text;
-		all = versions->items;
 	}
-	*(const char **)vec_push(&all[i].names, sizeof(const char *)) = name;
+	VEC_PUSH(&version->names, const char *, name);
 }
 
 /* Reports versions that differ, and frees the list. `source`: where the versions come from. */
@@ -65,10 +62,10 @@ static bool machines_report_versions(struct review *review, struct vec *versions
 	vec_done(versions);
 	if (!differ)
 		return false;
-	struct finding *finding = review_add(review, what);
+	struct finding *finding =
+		review_add(review, what, "not all nodes have the same version of %s", what);
 	if (machines_has_idle_node(review->cluster))
 		finding->severity = SEVERITY_INFO;
-	finding->text = review_text(review, "not all nodes have the same version of %s", what);
 	finding->evidence = review_text(review, "%s: %s", source, words);
 	finding->remedy = "install the same version on all nodes, one after the other";
 	return true;
@@ -139,8 +136,7 @@ static const char *machines_units(const struct review *review, const struct cib_
 	    /* A clone runs on all nodes in any case. */
 	    (clone != NULL && !review_is_promotable(review, resource)))
 		return NULL;
-	if (resource->class_name != NULL &&
-	    text_is_choice("systemd|service|lsb", resource->class_name))
+	if (text_is_choice("systemd|service|lsb", resource->class_name))
 		return resource->type;
 	for (size_t i = 0; i < ARRAY_SIZE(started); i++) {
 		if (review_is_agent(resource, started[i].agent))
@@ -169,12 +165,12 @@ static const char **machines_find_starters(struct review *review,
 }
 
 /* Whether any machine starts one of these services, which is false for most resources. */
-static bool machines_has_starter(const struct map *units, const char *choices, char *word,
-				 size_t size)
+static bool machines_has_starter(const struct map *units, const char *choices)
 {
+	char word[256];
 	for (size_t len; *choices != '\0'; choices += len + (choices[len] == '|')) {
 		len = strcspn(choices, "|");
-		snprintf(word, size, "%.*s", (int)len, choices);
+		snprintf(word, sizeof(word), "%.*s", (int)len, choices);
 		if (map_get(units, word) != MAP_NONE)
 			return true;
 	}
@@ -191,22 +187,20 @@ void check_enabled_at_boot(struct review *review)
 			map_add(&all, machines[i]->units[u], i);
 	}
 	for (size_t i = 0; all.used > 0 && i < review->cib->resource_count; i++) {
-		char word[256];
 		const char *unit = "";
 		size_t found;
 		const struct cib_resource *r = &review->cib->resources[i];
 		const char *units = machines_units(review, r);
-		if (units == NULL || !machines_has_starter(&all, units, word, sizeof(word)))
+		if (units == NULL || !machines_has_starter(&all, units))
 			continue;
 		const char **names =
 			machines_find_starters(review, machines, count, units, &unit, &found);
 		if (found == 0)
 			continue;
 		const char *nodes = review_names(review, names, found);
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(
-			review, "the system starts %s, too, which the cluster runs as %s", unit,
-			r->id);
+		struct finding *finding = review_add(
+			review, r->id, "the system starts %s, too, which the cluster runs as %s",
+			unit, r->id);
 		finding->evidence =
 			review_text(review, "systemctl: %s.service is enabled on %s", unit, nodes);
 		finding->remedy =
@@ -220,10 +214,9 @@ static int64_t machines_fencing_ms(const struct review *review)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		int64_t ms =
-			r->type == NULL || !text_is_choice("external/sbd|fence_sbd", r->type)
-				? 0
-				: value_ms(cib_value(&r->parameters, "pcmk_reboot_timeout"), -1);
+		if (!text_is_choice("external/sbd|fence_sbd", r->type))
+			continue;
+		int64_t ms = value_ms(cib_value(&r->parameters, "pcmk_reboot_timeout"), -1);
 		if (ms > 0)
 			return ms;
 	}
@@ -238,9 +231,9 @@ static void machines_check_disk(struct review *review, const struct sbd_device *
 	int64_t watchdog_s = disk->watchdog_s;
 	int64_t msgwait_s = disk->msgwait_s;
 	if (watchdog_s > 0 && msgwait_s > 0 && msgwait_s < 2 * watchdog_s) {
-		struct finding *finding = review_add(review, disk->path);
-		finding->text = review_text(
-			review, "msgwait of the SBD disk %s is less than twice its watchdog time",
+		struct finding *finding = review_add(
+			review, disk->path,
+			"msgwait of the SBD disk %s is less than twice its watchdog time",
 			disk->path);
 		finding->evidence =
 			review_text(review, "sbd dump on %s: msgwait %lld s, watchdog %lld s", node,
@@ -251,10 +244,9 @@ static void machines_check_disk(struct review *review, const struct sbd_device *
 	}
 	if (msgwait_s > 0 && limit_ms > 0 && limit_ms < msgwait_s * 1200) {
 		struct finding *finding =
-			review_add(review, cib_option_name(review->cluster, "fencing-timeout"));
-		finding->text =
-			review_text(review, "fencing is given up after %s, before SBD is done",
-				    review_time(review, limit_ms));
+			review_add(review, cib_option_name(review->cluster, "fencing-timeout"),
+				   "fencing is given up after %s, before SBD is done",
+				   review_time(review, limit_ms));
 		finding->evidence = review_text(
 			review, "sbd dump on %s: msgwait %lld s; fencing needs 1.2 times as long",
 			node, (long long)msgwait_s);
@@ -274,8 +266,8 @@ static void machines_check_watchdog(struct review *review, const struct machine 
 	    ms >= 2 * machine->sbd_watchdog_ms)
 		return;
 	const char *option = cib_option_name(review->cluster, "fencing-watchdog-timeout");
-	struct finding *finding = review_add(review, option);
-	finding->text = review_text(review, "%s is less than twice the watchdog's time", option);
+	struct finding *finding =
+		review_add(review, option, "%s is less than twice the watchdog's time", option);
 	finding->evidence = review_text(review, "cib: %s; SBD_WATCHDOG_TIMEOUT on %s: %s", value,
 					review_machine_name(machine),
 					review_time(review, machine->sbd_watchdog_ms));
@@ -298,7 +290,7 @@ void check_sbd_times(struct review *review)
 		for (size_t d = 0; tools != NULL && d < tools->sbd_count; d++) {
 			if (tools->sbd[d].error == NULL && review->findings.count == before)
 				machines_check_disk(review, &tools->sbd[d],
-						    tools->node == NULL ? "a node" : tools->node);
+						    text_or(tools->node, "a node"));
 		}
 		if (review->findings.count > before)
 			return;

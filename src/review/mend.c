@@ -7,28 +7,27 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
-#include "review/check.h"
 
 static const char *mend_command(struct review *review, const char *const *words, size_t count)
 {
 	struct bytes line = { 0 };
-	bool clean = true;
 	for (size_t i = 0; i < count; i++) {
-		clean = clean && words[i] != NULL && text_is_clean(words[i]);
-		if (!clean)
-			break;
+		if (words[i] == NULL || !text_is_clean(words[i])) {
+			bytes_done(&line);
+			return NULL;
+		}
 		bytes_append_string(&line, i == 0 ? "" : " ");
 		bytes_append_quoted(&line, words[i]);
 	}
-	const char *command = clean ? arena_strndup(review->arena, line.data, line.len) : NULL;
-	bytes_done(&line);
-	return command;
+	return arena_take(review->arena, &line);
 }
 
 #define COMMAND(review, ...) \
@@ -181,10 +180,9 @@ const char *mend_delete(struct review *review, const char *element, const char *
 	return id == NULL ? NULL : COMMAND(review, "cibadmin", "--delete", xml);
 }
 
-const char *mend_create(struct review *review, const char *scope, const char *xml)
+const char *mend_add_constraint(struct review *review, const char *xml)
 {
-	return COMMAND(review, "cibadmin", "--create",
-		       arena_printf(review->arena, "--scope=%s", scope),
+	return COMMAND(review, "cibadmin", "--create", "--scope=constraints",
 		       arena_printf(review->arena, "--xml-text=%s", xml));
 }
 
@@ -203,8 +201,7 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 	const char *timeout = mend_duration(review, timeout_ms);
 	for (size_t i = 0; i < resource->operation_count; i++) {
 		const struct cib_operation *op = &resource->operations[i];
-		int64_t own_ms = op->interval_ms < 0 ? 0 : op->interval_ms;
-		if (op->name != NULL && strcmp(op->name, name) == 0 && own_ms == interval_ms)
+		if (same_text(op->name, name) && MAX(op->interval_ms, 0) == interval_ms)
 			return mend_attribute(review, "op", op->id, "timeout", timeout);
 	}
 	const char *id = mend_escape(review, resource->id);
@@ -213,7 +210,7 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 		"--xml-text=<primitive id=\"%s\"><operations><op id=\"%s-%s-%s\" name=\"%s\" "
 		"interval=\"%s\" timeout=\"%s\"%s%s%s/></operations></primitive>",
 		id, id, name, interval, name, interval, timeout, role == NULL ? "" : " role=\"",
-		role == NULL ? "" : role, role == NULL ? "" : "\"");
+		text_or(role, ""), role == NULL ? "" : "\"");
 	return COMMAND(review, "cibadmin", "--modify", "--allow-create", "--scope=resources", xml);
 }
 

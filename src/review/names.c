@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "review/list.h"
 
 static const char *const options[] = { "batch-limit",
@@ -135,10 +136,8 @@ static bool names_is_set(const struct cib_pairs *pairs, const char *name)
  * would be a surprise. */
 static bool names_can_stop_service(const char *name)
 {
-	static const char *const names[] = { "target-role",        "is-managed",
-					     "maintenance",        "maintenance-mode",
-					     "stop-all-resources", NULL };
-	return names_is_among(name, names);
+	return text_is_choice(
+		"target-role|is-managed|maintenance|maintenance-mode|stop-all-resources", name);
 }
 
 /* Moves a value to the right name in `place`, unless that is set there already. A secret must not get into a command: a person has to set
@@ -173,8 +172,8 @@ void check_option_misspelt(struct review *review)
 					      : review_nearest_name(pair->name, options);
 		if (meant == NULL)
 			continue;
-		struct finding *finding = review_add(review, pair->name);
-		finding->text = review_text(review, "there is no cluster option %s", pair->name);
+		struct finding *finding =
+			review_add(review, pair->name, "there is no cluster option %s", pair->name);
 		finding->evidence =
 			is_meta ? review_text(review, "cib: %s=%s; it is a meta attribute",
 					      pair->name, pair->value)
@@ -199,10 +198,9 @@ static void names_check_metas(struct review *review, const char *id, const struc
 		bool is_option = meant == NULL && names_is_among(pair->name, options);
 		if (meant == NULL && !is_option)
 			continue;
-		struct finding *finding = review_add(review, id);
-		finding->text =
-			review_text(review, "%s has the meta attribute %s, which does not exist",
-				    id, pair->name);
+		struct finding *finding =
+			review_add(review, id, "%s has the meta attribute %s, which does not exist",
+				   id, pair->name);
 		finding->evidence =
 			meant == NULL ? "cib: it is an option of the whole cluster"
 				      : review_text(review, "cib: the nearest name is %s", meant);
@@ -228,11 +226,10 @@ void check_meta_misspelt(struct review *review)
 static const char *names_known_parameters(const struct review *review,
 					  const struct cib_resource *resource)
 {
-	const struct machine *machines = review->machines.items;
 	const char *most = NULL;
-	for (size_t i = 0; i < review->machines.count; i++) {
-		for (size_t k = 0; k < machines[i].agent_count; k++) {
-			const struct machine_agent *agent = &machines[i].agents[k];
+	VEC_FOREACH (const struct machine, machine, &review->machines) {
+		for (size_t k = 0; k < machine->agent_count; k++) {
+			const struct machine_agent *agent = &machine->agents[k];
 			if (review_is_agent(resource, agent->name) &&
 			    (most == NULL || strlen(agent->parameters) > strlen(most)))
 				most = agent->parameters;
@@ -284,9 +281,8 @@ static void names_check_place(struct review *review, const struct cib_resource *
 	    (known == NULL ? strchr(pair->name, '-') == NULL
 			   : names_has_parameter(known, pair->name)))
 		return;
-	struct finding *finding = review_add(review, r->id);
-	finding->text = review_text(review, "%s of %s is set as a parameter of its agent",
-				    pair->name, r->id);
+	struct finding *finding = review_add(
+		review, r->id, "%s of %s is set as a parameter of its agent", pair->name, r->id);
 	finding->evidence =
 		review_text(review, "cib: %s=%s in the instance attributes; it is a meta attribute",
 			    pair->name, pair->value);
@@ -325,10 +321,9 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 	    text_has_prefix_of("CRM_meta|OCF_|trace_|$", pair->name))
 		return;
 	const char *meant = names_nearest_parameter(review, r, known, pair->name);
-	struct finding *finding = review_add(review, r->id);
+	struct finding *finding =
+		review_add(review, r->id, "the agent of %s has no parameter %s", r->id, pair->name);
 	finding->severity = meant == NULL ? SEVERITY_INFO : SEVERITY_WARNING;
-	finding->text =
-		review_text(review, "the agent of %s has no parameter %s", r->id, pair->name);
 	finding->evidence = meant == NULL
 				    ? review_text(review, "cib: %s=%s for %s", pair->name,
 						  pair->value, r->agent)
@@ -375,9 +370,8 @@ void check_parameter_missing(struct review *review)
 			if (cib_pair_find(&r->parameters, name) != NULL ||
 			    names_is_misspelt(review, r, known, name))
 				continue;
-			struct finding *finding = review_add(review, r->id);
-			finding->text = review_text(review, "%s has no %s, which its agent needs",
-						    r->id, name);
+			struct finding *finding = review_add(
+				review, r->id, "%s has no %s, which its agent needs", r->id, name);
 			finding->evidence = review_text(
 				review, "cib: the parameter %s of %s is not set", name, r->agent);
 			finding->command = mend_parameter(review, r->id, name, "VALUE");

@@ -8,6 +8,9 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
 #include "model/cib_option.h"
 #include "model/fencing.h"
 #include "model/pacemaker.h"
@@ -20,9 +23,9 @@ static const struct cib_constraint *not_fenceable_find_ban(const struct review *
 {
 	for (size_t i = 0; i < review->cib->constraint_count; i++) {
 		const struct cib_constraint *c = &review->cib->constraints[i];
-		if (c->kind == CIB_LOCATION && c->resource != NULL && c->node != NULL &&
-		    c->rule_count == 0 && value_score(c->score) < 0 &&
-		    strcmp(c->resource, device->id) == 0 && strcasecmp(c->node, node) == 0)
+		if (c->kind == CIB_LOCATION && c->rule_count == 0 &&
+		    same_text(c->resource, device->id) && value_same(c->node, node) &&
+		    value_score(c->score) < 0)
 			return c;
 	}
 	return NULL;
@@ -48,21 +51,15 @@ static bool not_fenceable_is_device(const struct cib_resource *r)
 	return cib_is_fencing(r) && r->kind == CIB_PRIMITIVE;
 }
 
-static bool not_fenceable_is_disabled(const struct cib_resource *r)
-{
-	return value_role(cib_value(&r->meta, "target-role")) == PCMK_ROLE_STOPPED;
-}
-
 /* Whether a device only waits for a kernel dump, and switches nothing off. */
 static bool not_fenceable_only_waits(const struct cib_resource *r)
 {
-	return r->type != NULL && strcmp(r->type, "fence_kdump") == 0;
+	return same_text(r->type, "fence_kdump");
 }
 
 static bool not_fenceable_is_useful(const struct cib_resource *r)
 {
-	return not_fenceable_is_device(r) && !not_fenceable_is_disabled(r) &&
-	       !not_fenceable_only_waits(r);
+	return not_fenceable_is_device(r) && !review_is_disabled(r) && !not_fenceable_only_waits(r);
 }
 
 /* Whether a device misspells the name of this node, which check_fence_target_unknown() reports. */
@@ -105,8 +102,7 @@ static const struct cib_resource *not_fenceable_find_useless(struct review *revi
 static void not_fenceable_report_node(struct review *review, const char *node,
 				      const struct cib_resource *useless)
 {
-	struct finding *finding = review_add(review, node);
-	finding->text = review_text(review, "no fencing device is for %s", node);
+	struct finding *finding = review_add(review, node, "no fencing device is for %s", node);
 	finding->evidence =
 		useless == NULL
 			? "cib: no pcmk_host_list or pcmk_host_map has its name"
@@ -133,9 +129,9 @@ static void not_fenceable_report_disabled(struct review *review, struct waiting 
 		nodes[node_count++] = waiting[i].node;
 		waiting[i].device = NULL;
 	}
-	struct finding *finding = review_add(review, nodes[0]);
-	finding->text = review_text(review, "the fencing device for %s, %s, is disabled",
-				    review_names(review, nodes, node_count), device->id);
+	struct finding *finding =
+		review_add(review, nodes[0], "the fencing device for %s, %s, is disabled",
+			   review_names(review, nodes, node_count), device->id);
 	finding->evidence = review_text(review, "cib: target-role of %s is Stopped", device->id);
 	if (node_count > 1)
 		finding->effect =
@@ -156,9 +152,8 @@ static void not_fenceable_check_node(struct review *review, const char *node, st
 		if (is_for ? not_fenceable_has_user(review, r, node, &ban)
 			   : not_fenceable_is_misspelt(review, r, node))
 			return;
-		if (!is_for)
-			continue;
-		device = r;
+		if (is_for)
+			device = r;
 	}
 	if (device == NULL) {
 		const struct cib_resource *useless = not_fenceable_find_useless(review, node);
@@ -168,9 +163,8 @@ static void not_fenceable_check_node(struct review *review, const char *node, st
 			not_fenceable_report_node(review, node, useless);
 		return;
 	}
-	struct finding *finding = review_add(review, node);
-	finding->text = review_text(review, "only %s itself may use its fencing device, %s", node,
-				    device->id);
+	struct finding *finding = review_add(
+		review, node, "only %s itself may use its fencing device, %s", node, device->id);
 	finding->evidence = review_text(review, "cib: %s keeps %s from %s", review_id(ban->id),
 					device->id, ban->node);
 	finding->command = mend_delete(review, "rsc_location", ban->id);
@@ -182,7 +176,7 @@ static size_t not_fenceable_count_devices(const struct review *review, bool with
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		count += not_fenceable_is_device(r) && !not_fenceable_only_waits(r) &&
-			 (with_disabled || !not_fenceable_is_disabled(r));
+			 (with_disabled || !review_is_disabled(r));
 	}
 	return count;
 }
@@ -194,8 +188,8 @@ void check_node_not_fenceable(struct review *review)
 		return;
 	if (not_fenceable_count_devices(review, true) == 0) {
 		struct finding *finding =
-			review_add(review, cib_option_name(review->cluster, "fencing-enabled"));
-		finding->text = "no fencing device is configured";
+			review_add(review, cib_option_name(review->cluster, "fencing-enabled"),
+				   "no fencing device is configured");
 		finding->evidence = "cib: fencing is on, and no resource can do it";
 		finding->effect = "Pacemaker starts no resource";
 		finding->remedy = "configure a fencing device for each node";
@@ -229,8 +223,9 @@ void check_watchdog_two_nodes(struct review *review)
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
 		return;
 	const char *name = cib_option_name(review->cluster, "fencing-watchdog-timeout");
-	struct finding *finding = review_add(review, name);
-	finding->text = "two nodes have only their watchdogs for fencing, and no quorum device";
+	struct finding *finding =
+		review_add(review, name,
+			   "two nodes have only their watchdogs for fencing, and no quorum device");
 	finding->evidence = review_text(
 		review, "cib: %s is set, no fencing device; corosync.conf: no quorum device", name);
 	finding->remedy = "add a quorum device, or an SBD disk";
@@ -240,14 +235,12 @@ void check_unfencing_missing(struct review *review)
 {
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		const char *provides = cib_value(&r->meta, "provides");
-		if (!not_fenceable_is_useful(r) || r->type == NULL ||
-		    (strcmp(r->type, "fence_scsi") != 0 && strcmp(r->type, "fence_mpath") != 0) ||
-		    (provides != NULL && strcasecmp(provides, "unfencing") == 0))
+		if (!not_fenceable_is_useful(r) ||
+		    !text_is_choice("fence_scsi|fence_mpath", r->type) ||
+		    value_same(cib_value(&r->meta, "provides"), "unfencing"))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text =
-			review_text(review, "%s does not give a node its disks back", r->id);
+		struct finding *finding =
+			review_add(review, r->id, "%s does not give a node its disks back", r->id);
 		finding->evidence = review_text(
 			review,
 			"cib: the agent is %s, without the meta attribute provides=unfencing",

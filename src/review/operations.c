@@ -5,12 +5,14 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
 #include "review/list.h"
@@ -18,16 +20,11 @@
 #define MONITOR_EVERY_MS   10000
 #define MONITOR_TIMEOUT_MS 20000
 
-static bool operations_is_named(const struct cib_operation *op, const char *name)
-{
-	return op->name != NULL && strcmp(op->name, name) == 0;
-}
-
 /* Whether an operation is a recurring monitor of a running resource. One for the role Stopped looks where the resource does not run. */
 static bool operations_is_monitor(const struct cib_operation *op)
 {
 	/* Pacemaker reads more forms of a time than holter: an unknown interval counts, too. */
-	return operations_is_named(op, "monitor") && op->interval != NULL && op->interval_ms != 0 &&
+	return same_text(op->name, "monitor") && op->interval != NULL && op->interval_ms != 0 &&
 	       value_role(op->role) != PCMK_ROLE_STOPPED;
 }
 
@@ -65,14 +62,15 @@ void check_no_monitor(struct review *review)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		struct monitors monitors = operations_is_service(r) ? operations_find_monitors(r)
-								    : (struct monitors){ 0 };
-		/* SAPInstance, which runs with SAPStartSrv, also monitors the processes that SAPStartSrv starts. */
-		if (!operations_is_service(r) || monitors.first != NULL || monitors.off != NULL ||
-		    (r->type != NULL && strcmp(r->type, "SAPStartSrv") == 0))
+		if (!operations_is_service(r))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "%s has no recurring monitor", r->id);
+		struct monitors monitors = operations_find_monitors(r);
+		/* SAPInstance, which runs with SAPStartSrv, also monitors the processes that SAPStartSrv starts. */
+		if (monitors.first != NULL || monitors.off != NULL ||
+		    same_text(r->type, "SAPStartSrv"))
+			continue;
+		struct finding *finding =
+			review_add(review, r->id, "%s has no recurring monitor", r->id);
 		finding->evidence = r->operation_count == 0
 					    ? "cib: it has no operations"
 					    : review_text(review,
@@ -88,12 +86,11 @@ void check_monitor_disabled(struct review *review)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		struct monitors monitors = operations_is_service(r) ? operations_find_monitors(r)
-								    : (struct monitors){ 0 };
-		if (monitors.first != NULL || monitors.off == NULL)
+		struct monitors monitors = operations_find_monitors(r);
+		if (monitors.first != NULL || monitors.off == NULL || !operations_is_service(r))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "the monitor of %s is switched off", r->id);
+		struct finding *finding =
+			review_add(review, r->id, "the monitor of %s is switched off", r->id);
 		finding->evidence = review_text(review, "cib: enabled=false in the operation %s",
 						review_id(monitors.off->id));
 		finding->command =
@@ -108,7 +105,7 @@ static bool operations_is_never_promoted(const struct review *review,
 	const struct cib_resource *clone = review_find_clone(review, resource);
 	const char *most = cib_value(&clone->meta, "promoted-max");
 	const char *role = cib_value(&clone->meta, "target-role");
-	return (most != NULL && strcmp(most, "0") == 0) || value_role(role) == PCMK_ROLE_UNPROMOTED;
+	return same_text(most, "0") || value_role(role) == PCMK_ROLE_UNPROMOTED;
 }
 
 void check_promoted_not_monitored(struct review *review)
@@ -121,9 +118,8 @@ void check_promoted_not_monitored(struct review *review)
 		struct monitors monitors = operations_find_monitors(r);
 		if (monitors.first == NULL || monitors.for_promoted)
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text =
-			review_text(review, "the promoted instance of %s is not monitored", r->id);
+		struct finding *finding = review_add(
+			review, r->id, "the promoted instance of %s is not monitored", r->id);
 		finding->evidence = review_text(review, "cib: no monitor of %s has the role %s",
 						r->id, mend_promoted(review));
 		finding->command =
@@ -138,7 +134,7 @@ static const struct cib_operation *operations_same_monitor(const struct cib_reso
 {
 	for (size_t i = 0; i < at; i++) {
 		const struct cib_operation *op = &resource->operations[i];
-		if (operations_is_named(op, "monitor") &&
+		if (same_text(op->name, "monitor") &&
 		    op->interval_ms == resource->operations[at].interval_ms)
 			return op;
 	}
@@ -152,12 +148,11 @@ void check_monitor_ignored(struct review *review)
 		for (size_t n = 1; operations_is_service(r) && n < r->operation_count; n++) {
 			const struct cib_operation *op = &r->operations[n];
 			const struct cib_operation *first = operations_same_monitor(r, n);
-			if (!operations_is_named(op, "monitor") || op->interval_ms <= 0 ||
+			if (!same_text(op->name, "monitor") || op->interval_ms <= 0 ||
 			    first == NULL)
 				continue;
-			struct finding *finding = review_add(review, r->id);
-			finding->text = review_text(
-				review, "two monitors of %s have the same interval", r->id);
+			struct finding *finding = review_add(
+				review, r->id, "two monitors of %s have the same interval", r->id);
 			finding->evidence = review_text(review, "cib: %s and %s run every %s",
 							review_id(first->id), review_id(op->id),
 							review_time(review, op->interval_ms));
@@ -172,39 +167,29 @@ void check_monitor_ignored(struct review *review)
 /* Whether a resource only measures or notifies: it does no harm if it runs twice, or not at all. */
 static bool operations_is_auxiliary(const struct cib_resource *resource)
 {
-	static const char *const agents[] = { "pacemaker:ping",       "pacemaker:pingd",
-					      "pacemaker:SysInfo",    "heartbeat:pingd",
-					      "pacemaker:ClusterMon", "heartbeat:ClusterMon",
-					      "heartbeat:MailTo",     "heartbeat:diskd",
-					      "pacemaker:HealthCPU",  "heartbeat:SysInfo",
-					      "pacemaker:HealthSMART" };
-	for (size_t i = 0; i < ARRAY_SIZE(agents); i++) {
-		if (review_is_agent(resource, agents[i]))
-			return true;
-	}
-	return false;
+	return review_is_any_agent(
+		resource, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd|pacemaker:SysInfo|"
+			  "heartbeat:SysInfo|pacemaker:ClusterMon|heartbeat:ClusterMon|"
+			  "heartbeat:MailTo|heartbeat:diskd|pacemaker:HealthCPU|"
+			  "pacemaker:HealthSMART");
 }
 
 static void operations_find_ignored(struct review *review, bool stops)
 {
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		for (size_t n = 0; operations_is_service(r) && !operations_is_auxiliary(r) &&
-				   n < r->operation_count;
-		     n++) {
+		if (!operations_is_service(r) || operations_is_auxiliary(r))
+			continue;
+		for (size_t n = 0; n < r->operation_count; n++) {
 			const struct cib_operation *op = &r->operations[n];
-			bool matters = stops ? operations_is_named(op, "stop")
-					     : operations_is_named(op, "monitor") ||
-						       operations_is_named(op, "start") ||
-						       operations_is_named(op, "promote");
-			if (!matters || op->enabled == TRI_FALSE || op->on_fail == NULL ||
-			    strcasecmp(op->on_fail, "ignore") != 0)
+			if (!text_is_choice(stops ? "stop" : "monitor|start|promote", op->name) ||
+			    op->enabled == TRI_FALSE || !value_same(op->on_fail, "ignore"))
 				continue;
-			struct finding *finding = review_add(review, r->id);
-			finding->text = review_text(review,
-						    stops ? "a failed %s of %s counts as a success"
-							  : "Pacemaker ignores a failed %s of %s",
-						    op->name, r->id);
+			struct finding *finding =
+				review_add(review, r->id,
+					   stops ? "a failed %s of %s counts as a success"
+						 : "Pacemaker ignores a failed %s of %s",
+					   op->name, r->id);
 			finding->evidence =
 				review_text(review, "cib: on-fail=ignore in the operation %s",
 					    review_id(op->id));
@@ -217,12 +202,11 @@ static void operations_find_ignored(struct review *review, bool stops)
 
 void check_stop_failure_ignored(struct review *review)
 {
-	const char *others = cib_value(&review->cib->operation_defaults, "on-fail");
 	operations_find_ignored(review, true);
-	if (others == NULL || strcasecmp(others, "ignore") != 0)
+	if (!value_same(cib_value(&review->cib->operation_defaults, "on-fail"), "ignore"))
 		return;
-	struct finding *finding = review_add(review, "op_defaults");
-	finding->text = "by default, a failed stop counts as a success";
+	struct finding *finding =
+		review_add(review, "op_defaults", "by default, a failed stop counts as a success");
 	finding->evidence = "cib: on-fail=ignore in the defaults of all operations";
 	finding->command = mend_default(review, "op_defaults", "on-fail", NULL);
 }
@@ -253,12 +237,10 @@ struct slow_run {
 static int64_t operations_limit_ms(const struct review *review, const struct cib_resource *resource,
 				   const struct pcmk_operation *operation)
 {
-	int64_t every_ms = operation->interval_ms > 0 ? operation->interval_ms : 0;
 	for (size_t i = 0; i < resource->operation_count; i++) {
 		const struct cib_operation *op = &resource->operations[i];
-		int64_t own_ms = op->interval_ms > 0 ? op->interval_ms : 0;
-		if (operations_is_named(op, operation->task) && own_ms == every_ms &&
-		    op->timeout_ms > 0)
+		if (same_text(op->name, operation->task) && op->timeout_ms > 0 &&
+		    MAX(op->interval_ms, 0) == MAX(operation->interval_ms, 0))
 			return op->timeout_ms;
 	}
 	int64_t ms = value_ms(cib_value(&review->cib->operation_defaults, "timeout"), -1);
@@ -271,11 +253,11 @@ static void operations_note_run(struct review *review, const struct slow_run *ru
 	const char *key = review_text(review, "%s %s", run->resource->id, run->task);
 	size_t at = map_add_or_get(&review->runs, key, slow->count);
 	if (at == slow->count) {
-		*(struct slow_run *)vec_push(slow, sizeof(*run)) = *run;
+		VEC_PUSH(slow, struct slow_run, *run);
 		return;
 	}
 	struct slow_run *noted = (struct slow_run *)slow->items + at;
-	int64_t least_ms = run->least_ms < noted->least_ms ? run->least_ms : noted->least_ms;
+	int64_t least_ms = MIN(run->least_ms, noted->least_ms);
 	size_t runs = noted->runs + 1;
 	if (run->took_ms > noted->took_ms)
 		*noted = *run;
@@ -304,8 +286,7 @@ static void operations_note_history(struct review *review, const struct pcmk_his
 		const struct slow_run run = { .resource = r,
 					      .task = arena_strdup(review->arena, op->task),
 					      .node = arena_strdup(review->arena, history->node),
-					      .interval_ms =
-						      op->interval_ms > 0 ? op->interval_ms : 0,
+					      .interval_ms = MAX(op->interval_ms, 0),
 					      .took_ms = op->exec_ms,
 					      .limit_ms = limit_ms,
 					      .least_ms = op->exec_ms,
@@ -323,14 +304,12 @@ void operations_note_slow(struct review *review, const struct pacemaker *pacemak
 void check_near_time_limit(struct review *review)
 {
 	operations_note_slow(review, review->cluster->pacemaker);
-	const struct slow_run *run = review->slow.items;
-	for (size_t i = 0; i < review->slow.count; i++, run++) {
+	VEC_FOREACH (const struct slow_run, run, &review->slow) {
 		int64_t more_ms = (run->took_ms / 4 + 999) / 1000 * 10000;
-		struct finding *finding = review_add(review, run->resource->id);
-		finding->text =
-			review_text(review, "the %s of %s took %s, and its limit is %s", run->task,
-				    run->resource->id, review_time(review, run->took_ms),
-				    review_time(review, run->limit_ms));
+		struct finding *finding = review_add(
+			review, run->resource->id, "the %s of %s took %s, and its limit is %s",
+			run->task, run->resource->id, review_time(review, run->took_ms),
+			review_time(review, run->limit_ms));
 		finding->evidence =
 			run->runs == 1 ? review_text(review, "pacemaker: the last %s on %s",
 						     run->task, run->node)
@@ -341,9 +320,8 @@ void check_near_time_limit(struct review *review)
 						     review_time(review, run->took_ms), run->node);
 		if (review->fencing && strcmp(run->task, "stop") == 0)
 			finding->effect = "a slower stop fails, and the node is fenced";
-		finding->command =
-			mend_operation(review, run->resource, run->task, run->interval_ms,
-				       more_ms > MORE_MS ? more_ms : MORE_MS, NULL);
+		finding->command = mend_operation(review, run->resource, run->task,
+						  run->interval_ms, MAX(more_ms, MORE_MS), NULL);
 	}
 }
 
@@ -354,7 +332,7 @@ static int64_t operations_least_limit_ms(const struct review *review,
 	int64_t least_ms = 0;
 	for (size_t i = 0; i < resource->operation_count; i++) {
 		const struct cib_operation *op = &resource->operations[i];
-		if (operations_is_named(op, task) && op->timeout_ms > 0 &&
+		if (same_text(op->name, task) && op->timeout_ms > 0 &&
 		    (least_ms == 0 || op->timeout_ms < least_ms))
 			least_ms = op->timeout_ms;
 	}
@@ -372,7 +350,7 @@ static bool operations_was_quick(const struct cluster *cluster, const struct cib
 		const struct pcmk_history *history = &cluster->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *op = &history->operations[i];
-			if (op->task != NULL && strcmp(op->task, task) == 0 && op->exec_ms >= 0 &&
+			if (same_text(op->task, task) && op->exec_ms >= 0 &&
 			    op->exec_ms * 4 < limit_ms)
 				return true;
 		}
@@ -401,18 +379,17 @@ void check_limit_below_advice(struct review *review)
 				? review_find_agent(r)
 				: NULL;
 		for (size_t t = 0; agent != NULL && t < ARRAY_SIZE(tasks); t++) {
-			bool leads =
-				strcmp(tasks[t], "promote") == 0 || strcmp(tasks[t], "demote") == 0;
-			if (leads && !review_is_promotable(review, r))
+			if (text_is_choice("promote|demote", tasks[t]) &&
+			    !review_is_promotable(review, r))
 				continue;
 			int64_t advice_ms = operations_advised_ms(agent, tasks[t]);
 			int64_t limit_ms = operations_least_limit_ms(review, r, tasks[t]);
 			if (limit_ms * 2 >= advice_ms ||
 			    operations_was_quick(review->cluster, r, tasks[t], limit_ms))
 				continue;
-			struct finding *finding = review_add(review, r->id);
-			finding->text = review_text(review, "the %s of %s must end within %s",
-						    tasks[t], r->id, review_time(review, limit_ms));
+			struct finding *finding =
+				review_add(review, r->id, "the %s of %s must end within %s",
+					   tasks[t], r->id, review_time(review, limit_ms));
 			finding->evidence = review_text(review, "cib; the agent advises %s",
 							review_time(review, advice_ms));
 			finding->command = mend_operation(

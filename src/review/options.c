@@ -5,10 +5,12 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
@@ -19,9 +21,9 @@ void check_quorum_ignored(struct review *review)
 	const char *policy = review_option(review, "no-quorum-policy", "stop");
 	if (strcasecmp(policy, "ignore") != 0 || review->member_count < 2)
 		return;
-	struct finding *finding = review_add(review, "no-quorum-policy");
+	struct finding *finding = review_add(review, "no-quorum-policy",
+					     "a part of the cluster without quorum goes on");
 	finding->severity = review->fencing ? SEVERITY_WARNING : SEVERITY_CRITICAL;
-	finding->text = "a part of the cluster without quorum goes on";
 	finding->evidence = "cib: no-quorum-policy=ignore";
 	if (!review->fencing)
 		finding->effect =
@@ -42,8 +44,8 @@ static const struct cib_resource *options_find_dlm(const struct review *review)
 {
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		if (r->kind == CIB_PRIMITIVE && (review_is_agent(r, "pacemaker:controld") ||
-						 review_is_agent(r, "heartbeat:lvmlockd")))
+		if (r->kind == CIB_PRIMITIVE &&
+		    review_is_any_agent(r, "pacemaker:controld|heartbeat:lvmlockd"))
 			return r;
 	}
 	return NULL;
@@ -63,9 +65,8 @@ void check_fencing_off(struct review *review)
 {
 	if (review->fencing || review->member_count < 2 || options_find_dlm(review) != NULL)
 		return;
-	struct finding *finding =
-		review_add(review, cib_option_name(review->cluster, "fencing-enabled"));
-	finding->text = "fencing is off";
+	struct finding *finding = review_add(
+		review, cib_option_name(review->cluster, "fencing-enabled"), "fencing is off");
 	finding->evidence = "cib: the cluster option is false";
 	options_switch_fencing_on(review, finding);
 }
@@ -75,8 +76,8 @@ void check_dlm_without_fencing(struct review *review)
 	const struct cib_resource *dlm = options_find_dlm(review);
 	if (dlm == NULL || review->fencing)
 		return;
-	struct finding *finding = review_add(review, dlm->id);
-	finding->text = review_text(review, "%s needs fencing, which is off", dlm->id);
+	struct finding *finding =
+		review_add(review, dlm->id, "%s needs fencing, which is off", dlm->id);
 	finding->evidence = "cib: the cluster option is false";
 	options_switch_fencing_on(review, finding);
 }
@@ -87,8 +88,9 @@ void check_dlm_without_freeze(struct review *review)
 	const char *policy = review_option(review, "no-quorum-policy", "stop");
 	if (dlm == NULL || review->member_count < 3 || strcasecmp(policy, "stop") != 0)
 		return;
-	struct finding *finding = review_add(review, dlm->id);
-	finding->text = "without quorum, Pacemaker tries to stop file systems that cannot stop";
+	struct finding *finding =
+		review_add(review, dlm->id,
+			   "without quorum, Pacemaker tries to stop file systems that cannot stop");
 	finding->evidence = review_text(
 		review, "cib: no-quorum-policy=stop, and %s locks a shared file system", dlm->id);
 	finding->command = mend_option(review, "no-quorum-policy", "freeze");
@@ -119,8 +121,9 @@ void check_start_failure_not_fatal(struct review *review)
 	}
 	if (count == 0)
 		return;
-	struct finding *finding = review_add(review, "start-failure-is-fatal");
-	finding->text = "a resource that cannot start is tried on its node for ever";
+	struct finding *finding =
+		review_add(review, "start-failure-is-fatal",
+			   "a resource that cannot start is tried on its node for ever");
 	finding->evidence = review_text(
 		review, "cib: start-failure-is-fatal=%s, and no migration-threshold for %s", value,
 		review_names(review, endless, count));
@@ -133,7 +136,7 @@ static int64_t options_monitor_ms(const struct cib_resource *r)
 	int64_t every_ms = 0;
 	for (size_t n = 0; n < r->operation_count; n++) {
 		const struct cib_operation *op = &r->operations[n];
-		if (op->name != NULL && strcmp(op->name, "monitor") == 0 && op->interval_ms > 0 &&
+		if (same_text(op->name, "monitor") && op->interval_ms > 0 &&
 		    (every_ms == 0 || op->interval_ms < every_ms))
 			every_ms = op->interval_ms;
 	}
@@ -156,9 +159,9 @@ static void options_report_forgetful(struct review *review, const struct cib_res
 	const char *from = cib_pair_find(&r->meta, "failure-timeout")->from;
 	long long threshold = (long long)options_threshold(r);
 	int64_t better_ms = options_monitor_ms(r) * threshold * 3;
-	struct finding *finding = review_add(review, from == NULL ? r->id : from);
-	finding->text = review_text(
-		review, "failures of %s%s are forgotten before there are %lld of them", r->id,
+	struct finding *finding = review_add(
+		review, from == NULL ? r->id : from,
+		"failures of %s%s are forgotten before there are %lld of them", r->id,
 		others == 0 ? "" : review_text(review, " and %zu more", others), threshold);
 	finding->evidence = review_text(
 		review, "cib: failure-timeout %s, a monitor every %s, migration-threshold %lld",
@@ -166,8 +169,7 @@ static void options_report_forgetful(struct review *review, const struct cib_res
 		review_time(review, options_monitor_ms(r)), threshold);
 	finding->command = mend_inherited(
 		review, r, "failure-timeout",
-		review_text(review, "%llds",
-			    (long long)(better_ms > 600000 ? better_ms : 600000) / 1000));
+		review_text(review, "%llds", (long long)MAX(better_ms, 600000) / 1000));
 }
 
 void check_threshold_never_reached(struct review *review)
@@ -207,8 +209,9 @@ void check_utilization_no_effect(struct review *review)
 	const char *strategy = review_option(review, "placement-strategy", "default");
 	if (strcasecmp(strategy, "default") != 0 || !options_has_utilization(review->cib))
 		return;
-	struct finding *finding = review_add(review, "placement-strategy");
-	finding->text = "Pacemaker does not use the capacities that are configured";
+	struct finding *finding =
+		review_add(review, "placement-strategy",
+			   "Pacemaker does not use the capacities that are configured");
 	finding->evidence = "cib: utilization is set, and placement-strategy is default";
 	finding->command = mend_option(review, "placement-strategy", "balanced");
 }
@@ -216,15 +219,15 @@ void check_utilization_no_effect(struct review *review)
 void check_health_no_effect(struct review *review)
 {
 	const char *strategy = review_option(review, "node-health-strategy", "none");
-	for (uint32_t i = 0; strcasecmp(strategy, "none") == 0 && i < review->cib->resource_count;
-	     i++) {
+	if (!value_same(strategy, "none"))
+		return;
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		if (r->kind != CIB_PRIMITIVE || r->type == NULL ||
 		    !text_has_prefix(r->type, "Health"))
 			continue;
-		struct finding *finding = review_add(review, r->id);
-		finding->text =
-			review_text(review, "nothing uses the health that %s measures", r->id);
+		struct finding *finding = review_add(
+			review, r->id, "nothing uses the health that %s measures", r->id);
 		finding->evidence = "cib: node-health-strategy is none";
 		finding->command = mend_option(review, "node-health-strategy", "migrate-on-red");
 		return;
@@ -253,30 +256,25 @@ void check_ping_no_effect(struct review *review)
 	size_t looked = 0;
 	for (uint32_t i = 0; looked < PINGS_MOST && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		if (r->kind != CIB_PRIMITIVE || !(review_is_agent(r, "pacemaker:ping") ||
-						  review_is_agent(r, "pacemaker:pingd") ||
-						  review_is_agent(r, "heartbeat:pingd")))
+		if (r->kind != CIB_PRIMITIVE ||
+		    !review_is_any_agent(r, "pacemaker:ping|pacemaker:pingd|heartbeat:pingd"))
 			continue;
-		const char *name = cib_value(&r->parameters, "name");
-		name = name == NULL ? "pingd" : name;
+		const char *name = text_or(cib_value(&r->parameters, "name"), "pingd");
 		looked++;
 		if (cib_asks_for_attribute(review->cib, name))
 			continue;
 		const char *served = mend_escape(review, options_find_service(review));
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "no constraint uses what %s measures", r->id);
+		struct finding *finding =
+			review_add(review, r->id, "no constraint uses what %s measures", r->id);
 		finding->evidence =
 			review_text(review, "cib: no rule has the node attribute %s", name);
-		finding->command = mend_create(
-			review, "constraints",
-			arena_printf(review->arena,
-				     "<rsc_location id=\"connected\" rsc=\"%s\"><rule "
-				     "id=\"connected-rule\" "
-				     "score=\"-INFINITY\" boolean-op=\"or\"><expression "
-				     "id=\"connected-low\" "
-				     "attribute=\"%s\" operation=\"lt\" value=\"1\" "
-				     "type=\"number\"/></rule>"
-				     "</rsc_location>",
-				     served, mend_escape(review, name)));
+		const char *xml = arena_printf(
+			review->arena,
+			"<rsc_location id=\"connected\" rsc=\"%s\">"
+			"<rule id=\"connected-rule\" score=\"-INFINITY\" boolean-op=\"or\">"
+			"<expression id=\"connected-low\" attribute=\"%s\" operation=\"lt\" "
+			"value=\"1\" type=\"number\"/></rule></rsc_location>",
+			served, mend_escape(review, name));
+		finding->command = mend_add_constraint(review, xml);
 	}
 }

@@ -8,6 +8,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "review/list.h"
 
@@ -28,8 +30,8 @@ void check_two_node_missing(struct review *review)
 	    corosync_conf_is_on(conf, "quorum.two_node") ||
 	    corosync_conf_get(conf, "quorum.provider") == NULL)
 		return;
-	struct finding *finding = review_add(review, "quorum.two_node");
-	finding->text = "two_node is not set, and there are two nodes";
+	struct finding *finding = review_add(review, "quorum.two_node",
+					     "two_node is not set, and there are two nodes");
 	finding->evidence = "corosync.conf: two nodes, no quorum device";
 	finding->remedy = "set two_node: 1 " RELOAD;
 	if (strcasecmp(review_option(review, "no-quorum-policy", "stop"), "ignore") == 0) {
@@ -46,8 +48,8 @@ void check_qdevice_disabled(struct review *review)
 		const char *name = review_text(review, "quorum.%s", names[i]);
 		if (!corosync_conf_is_on(review->conf, name))
 			continue;
-		struct finding *finding = review_add(review, name);
-		finding->text = review_text(review, "%s switches off the quorum device", names[i]);
+		struct finding *finding =
+			review_add(review, name, "%s switches off the quorum device", names[i]);
 		finding->evidence =
 			review_text(review, "corosync.conf: %s and a quorum device", names[i]);
 		finding->remedy = review_text(review, "remove %s " RESTART, names[i]);
@@ -60,8 +62,9 @@ void check_wait_for_all_off(struct review *review)
 	if (!corosync_conf_is_on(review->conf, "quorum.two_node") || value == NULL ||
 	    corosync_conf_is_on(review->conf, "quorum.wait_for_all"))
 		return;
-	struct finding *finding = review_add(review, "quorum.wait_for_all");
-	finding->text = "a node that starts alone does not wait for the other one";
+	struct finding *finding =
+		review_add(review, "quorum.wait_for_all",
+			   "a node that starts alone does not wait for the other one");
 	finding->evidence =
 		review_text(review, "corosync.conf: two_node with wait_for_all: %s", value);
 	finding->remedy = "remove wait_for_all " RESTART;
@@ -69,7 +72,7 @@ void check_wait_for_all_off(struct review *review)
 
 void check_token_short_for_cloud(struct review *review)
 {
-	static const struct {
+	static const struct cloud {
 		const char *type;
 		int64_t token_ms;
 	} clouds[] = {
@@ -81,23 +84,19 @@ void check_token_short_for_cloud(struct review *review)
 	int64_t token_ms = corosync_conf_number(review->conf, "totem.token", 3000);
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = &review->cib->resources[i];
-		for (size_t n = 0; cib_is_fencing(r) && r->type != NULL && n < ARRAY_SIZE(clouds);
-		     n++) {
-			if (strcmp(r->type, clouds[n].type) != 0 || token_ms >= clouds[n].token_ms)
-				continue;
-			struct finding *finding = review_add(review, "totem.token");
-			finding->text = review_text(
-				review,
-				"a node is given up after %s, which is too short in a cloud",
-				review_time(review, token_ms));
-			finding->evidence = review_text(
-				review,
-				"corosync.conf: token %lld ms; for %s the provider advises %lld ms",
-				(long long)token_ms, r->type, (long long)clouds[n].token_ms);
-			finding->remedy = review_text(review, "set token: %lld " RELOAD,
-						      (long long)clouds[n].token_ms);
-			return;
-		}
+		const struct cloud *cloud = FIND_BY(clouds, ARRAY_SIZE(clouds), type, r->type);
+		if (cloud == NULL || !cib_is_fencing(r) || token_ms >= cloud->token_ms)
+			continue;
+		struct finding *finding =
+			review_add(review, "totem.token",
+				   "a node is given up after %s, which is too short in a cloud",
+				   review_time(review, token_ms));
+		finding->evidence = review_text(
+			review, "corosync.conf: token %lld ms; for %s the provider advises %lld ms",
+			(long long)token_ms, r->type, (long long)cloud->token_ms);
+		finding->remedy =
+			review_text(review, "set token: %lld " RELOAD, (long long)cloud->token_ms);
+		return;
 	}
 }
 
@@ -110,8 +109,8 @@ void check_consensus_short(struct review *review)
 	int64_t consensus_ms = corosync_conf_number(review->conf, "totem.consensus", 0);
 	if (review->conf->node_count < 3 || consensus_ms == 0 || consensus_ms * 10 >= token_ms * 12)
 		return;
-	struct finding *finding = review_add(review, "totem.consensus");
-	finding->text = "consensus is less than 1.2 times token";
+	struct finding *finding =
+		review_add(review, "totem.consensus", "consensus is less than 1.2 times token");
 	finding->evidence = review_text(review, "corosync.conf: consensus %lld ms, token %lld ms",
 					(long long)consensus_ms, (long long)token_ms);
 	finding->remedy = "remove consensus " RELOAD;
@@ -127,9 +126,9 @@ void check_votes_differ(struct review *review)
 		votes += conf->nodes[i].votes;
 	if (conf->node_count == 0 || expected == 0 || expected == votes)
 		return;
-	struct finding *finding = review_add(review, "quorum.expected_votes");
-	finding->text = review_text(review, "corosync expects %lld votes, but there are %lld",
-				    (long long)expected, (long long)votes);
+	struct finding *finding = review_add(review, "quorum.expected_votes",
+					     "corosync expects %lld votes, but there are %lld",
+					     (long long)expected, (long long)votes);
 	finding->evidence = review_text(
 		review, "corosync.conf: expected_votes %lld, and the votes of %zu nodes",
 		(long long)expected, conf->node_count);
@@ -151,7 +150,7 @@ static const char **quorum_find_unmatched(const struct review *review, bool of_p
 		for (size_t k = 0; !matched && k < others; k++) {
 			const char *other =
 				of_pacemaker ? conf->nodes[k].name : review->members[k]->name;
-			matched = other != NULL && strcasecmp(other, name) == 0;
+			matched = value_same(other, name);
 		}
 		if (!matched)
 			names[(*count)++] = name;
@@ -174,13 +173,12 @@ void check_nodes_differ(struct review *review)
 	    only_pacemaker + only_corosync == 0)
 		return;
 	const char *first = only_pacemaker > 0 ? old[0] : new[0];
-	struct finding *finding = review_add(review, first);
-	finding->text =
-		only_pacemaker > 0
-			? review_text(review, "only Pacemaker knows %s, and corosync does not",
-				      review_names(review, old, only_pacemaker))
-			: review_text(review, "only corosync knows %s, and Pacemaker does not",
-				      review_names(review, new, only_corosync));
+	struct finding *finding =
+		review_add(review, first,
+			   only_pacemaker > 0 ? "only Pacemaker knows %s, and corosync does not"
+					      : "only corosync knows %s, and Pacemaker does not",
+			   only_pacemaker > 0 ? review_names(review, old, only_pacemaker)
+					      : review_names(review, new, only_corosync));
 	finding->evidence = review_text(review, "corosync.conf: %zu nodes; cib: %zu nodes",
 					review->conf->node_count, review->member_count);
 	finding->remedy =
@@ -204,9 +202,8 @@ static const char **quorum_find_differences(const struct review *review,
 		const char *here = corosync_conf_get(a, name);
 		const char *there = corosync_conf_get(b, name);
 		/* Settings in both files were compared already. */
-		if ((!first && here != NULL) || text_has_prefix(name, "logging.") ||
-		    text_has_prefix(name, "runtime.") ||
-		    (here != NULL && there != NULL && strcmp(here, there) == 0))
+		if ((!first && here != NULL) || text_has_prefix_of("logging.|runtime.", name) ||
+		    same_text(here, there))
 			continue;
 		names[(*count)++] = name;
 	}
@@ -224,14 +221,13 @@ void check_corosync_conf_differs(struct review *review)
 			continue;
 		const char *here = corosync_conf_get(confs[0], names[0]);
 		const char *there = corosync_conf_get(confs[i], names[0]);
-		const char *host = confs[i]->host == NULL ? "another node" : confs[i]->host;
-		struct finding *finding = review_add(review, host);
-		finding->text =
-			review_text(review, "the corosync.conf of %s differs from that of %s", host,
-				    confs[0]->host == NULL ? "the first node" : confs[0]->host);
+		const char *host = text_or(confs[i]->host, "another node");
+		struct finding *finding =
+			review_add(review, host, "the corosync.conf of %s differs from that of %s",
+				   host, text_or(confs[0]->host, "the first node"));
 		finding->evidence = review_text(
 			review, "corosync.conf: %s is %s and %s%s", names[0],
-			here == NULL ? "not set" : here, there == NULL ? "not set" : there,
+			text_or(here, "not set"), text_or(there, "not set"),
 			count == 1 ? ""
 				   : review_text(review, "; %zu more settings differ", count - 1));
 		finding->remedy =
@@ -246,8 +242,8 @@ void check_even_votes(struct review *review)
 	if (conf->node_count < 4 || conf->node_count % 2 != 0 || quorum_has_device(conf) ||
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
 		return;
-	struct finding *finding = review_add(review, "quorum");
-	finding->text = review_text(review, "%zu nodes have no quorum device", conf->node_count);
+	struct finding *finding =
+		review_add(review, "quorum", "%zu nodes have no quorum device", conf->node_count);
 	finding->evidence = "corosync.conf: an even number of votes";
 	finding->remedy = "add a quorum device";
 }
@@ -257,10 +253,9 @@ void check_one_link(struct review *review)
 	const struct corosync_conf *conf = review->conf;
 	if (conf->node_count < 2 || conf->nodes[0].links != 1)
 		return;
-	struct finding *finding = review_add(review, "nodelist");
-	finding->text = "corosync has only one link between the nodes";
-	finding->evidence =
-		review_text(review, "corosync.conf: %s has one address",
-			    conf->nodes[0].name == NULL ? "a node" : conf->nodes[0].name);
+	struct finding *finding =
+		review_add(review, "nodelist", "corosync has only one link between the nodes");
+	finding->evidence = review_text(review, "corosync.conf: %s has one address",
+					text_or(conf->nodes[0].name, "a node"));
 	finding->remedy = "add a second link, unless the first one is bonded";
 }

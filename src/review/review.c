@@ -10,7 +10,10 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/slices.h"
+#include "base/text.h"
+#include "base/vec.h"
 #include "model/pacemaker.h"
 #include "parsers/corosync_conf.h"
 #include "review/check.h"
@@ -49,8 +52,8 @@ bool review_add_conf(struct review *review, const char *host, const char *text, 
 			return false;
 		conf->host = number == 1 ? arena_strdup(review->arena, host)
 					 : arena_printf(review->arena, "%s (%zu)",
-							host == NULL ? "file" : host, number);
-		*(struct corosync_conf **)vec_push(&review->confs, sizeof(conf)) = conf;
+							text_or(host, "file"), number);
+		VEC_PUSH(&review->confs, struct corosync_conf *, conf);
 		if (review->conf == NULL)
 			review->conf = conf;
 		from += first;
@@ -62,11 +65,9 @@ bool review_add_conf(struct review *review, const char *host, const char *text, 
 /* The machine of this name (NULL: not known), added if missing. */
 static struct machine *review_get_machine(struct review *review, const char *host)
 {
-	struct machine *all = review->machines.items;
-	for (size_t i = 0; i < review->machines.count; i++) {
-		if (host == NULL || all[i].name == NULL ? host == all[i].name
-							: strcmp(all[i].name, host) == 0)
-			return &all[i];
+	VEC_FOREACH (struct machine, machine, &review->machines) {
+		if (same_or_none(machine->name, host))
+			return machine;
 	}
 	struct machine *machine = vec_push(&review->machines, sizeof(*machine));
 	machine_init(machine, arena_strdup(review->arena, host));
@@ -131,8 +132,7 @@ bool review_has_check(const char *code)
 
 void review_note(struct review *review, const char *text)
 {
-	*(const char **)vec_push(&review->untried, sizeof(text)) =
-		arena_strdup(review->arena, text);
+	VEC_PUSH(&review->untried, const char *, arena_strdup(review->arena, text));
 }
 
 /* Finds where each resource is in the tree. The members of a resource follow it in the list. */
@@ -170,7 +170,7 @@ static void review_prepare(struct review *review)
 
 static int review_by_text(const char *a, const char *b)
 {
-	return strcmp(a == NULL ? "" : a, b == NULL ? "" : b);
+	return strcmp(text_or(a, ""), text_or(b, ""));
 }
 
 static int review_by_machine(const void *a, const void *b)
@@ -187,14 +187,10 @@ static int review_by_host(const void *a, const void *b)
 /* Machines come in any order. A finding about two of them must be the same each time, since it may be accepted. */
 static void review_sort_machines(struct review *review)
 {
-	if (review->machines.count > 1)
-		qsort(review->machines.items, review->machines.count, sizeof(struct machine),
-		      review_by_machine);
-	if (review->confs.count < 2)
-		return;
-	qsort(review->confs.items, review->confs.count, sizeof(struct corosync_conf *),
-	      review_by_host);
-	review->conf = *(struct corosync_conf **)review->confs.items;
+	vec_sort(&review->machines, sizeof(struct machine), review_by_machine);
+	vec_sort(&review->confs, sizeof(struct corosync_conf *), review_by_host);
+	if (review->confs.count > 0)
+		review->conf = *(struct corosync_conf **)review->confs.items;
 }
 
 /* Step 0 prepares the data that all checks need; each other step is a check. */
@@ -238,53 +234,36 @@ static void review_note_unknown(struct review *review, bool upgrade)
 			    "corosync's configuration is not known: its checks were left out");
 }
 
-/* The most severe first, then in the order of the checks. */
-static int review_by_severity(const void *a, const void *b)
-{
-	const struct finding *x = *(const struct finding *const *)a;
-	const struct finding *y = *(const struct finding *const *)b;
-	if (x->severity != y->severity)
-		return x->severity > y->severity ? -1 : 1;
-	return x < y ? -1 : 1;
-}
-
 /* Marks the findings that somebody has accepted. */
 static void review_find_accepted(struct review *review)
 {
-	struct finding *all = review->findings.items;
-	const struct finding *accepted = review->accepted.items;
-	for (size_t i = 0; i < review->findings.count; i++) {
-		for (size_t k = 0; k < review->accepted.count; k++) {
-			if (strcmp(accepted[k].code, all[i].code) != 0 ||
-			    (accepted[k].subject[0] != '\0' &&
-			     strcmp(accepted[k].subject, all[i].subject) != 0))
+	VEC_FOREACH (struct finding, finding, &review->findings) {
+		VEC_FOREACH (const struct finding, accepted, &review->accepted) {
+			if (strcmp(accepted->code, finding->code) != 0 ||
+			    (accepted->subject[0] != '\0' &&
+			     strcmp(accepted->subject, finding->subject) != 0))
 				continue;
-			all[i].accepted_by = accepted[k].accepted_by;
-			all[i].accepted_reason = accepted[k].accepted_reason;
-			all[i].accepted_until_ms = accepted[k].accepted_until_ms;
+			finding->accepted_by = accepted->accepted_by;
+			finding->accepted_reason = accepted->accepted_reason;
+			finding->accepted_until_ms = accepted->accepted_until_ms;
 		}
 	}
 }
 
-/* The accepted findings, or the others, sorted. */
+/* The accepted findings, or the others: the most severe first, then in the order of the checks. */
 static const struct finding *review_select(struct review *review, const struct review_wish *wish,
 					   bool accepted, size_t *count)
 {
-	const struct finding *all = review->findings.items;
-	const struct finding **order =
-		xcalloc(review->findings.count, sizeof(const struct finding *));
+	struct finding *items = arena_array(review->arena, review->findings.count, sizeof(*items));
+	int least = wish->all || wish->upgrade ? SEVERITY_OK : SEVERITY_INFO + 1;
 	*count = 0;
-	for (size_t i = 0; i < review->findings.count; i++) {
-		bool shown = wish->all || wish->upgrade || all[i].severity > SEVERITY_INFO;
-		if (shown && accepted == (all[i].accepted_by != NULL))
-			order[(*count)++] = &all[i];
+	for (int severity = SEVERITY_COUNT - 1; severity >= least; severity--) {
+		VEC_FOREACH (const struct finding, finding, &review->findings) {
+			if ((int)finding->severity == severity &&
+			    accepted == (finding->accepted_by != NULL))
+				items[(*count)++] = *finding;
+		}
 	}
-	if (*count > 1)
-		qsort(order, *count, sizeof(const struct finding *), review_by_severity);
-	struct finding *items = arena_array(review->arena, *count, sizeof(*items));
-	for (size_t i = 0; i < *count; i++)
-		items[i] = *order[i];
-	free(order);
 	return items;
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/vec.h"
 #include "model/names.h"
 #include "review/list.h"
 
@@ -36,22 +37,26 @@ trials_find_location(const struct review *review, const struct cib_resource *res
 	return NULL;
 }
 
+/* The scheduler's action, with its reason if it gave one. */
+static const char *trials_evidence(struct review *review, const char *action, const char *resource,
+				   const char *reason)
+{
+	return reason == NULL
+		       ? review_text(review, "scheduler: %s %s", action, resource)
+		       : review_text(review, "scheduler: %s %s (%s)", action, resource, reason);
+}
+
 void check_nowhere_without_node(struct review *review)
 {
-	const struct review_trial *trials = review->trials.items;
-	for (size_t i = 0; i < review->trials.count; i++) {
-		const struct cib_resource *r = trials_find_resource(review, &trials[i]);
-		if (trials[i].outcome != REVIEW_NOWHERE || r == NULL || cib_is_fencing(r) ||
+	VEC_FOREACH (const struct review_trial, trial, &review->trials) {
+		const struct cib_resource *r = trials_find_resource(review, trial);
+		if (trial->outcome != REVIEW_NOWHERE || r == NULL || cib_is_fencing(r) ||
 		    review_find_clone(review, r) != NULL || cib_connected_node(r) != NULL)
 			continue;
 		const struct cib_constraint *c = trials_find_location(review, r, true);
-		struct finding *finding = review_add(review, r->id);
-		finding->text = review_text(review, "no other node runs %s if %s is lost", r->id,
-					    trials[i].node);
-		finding->evidence = review_text(review, "scheduler: stop %s%s%s%s", r->id,
-						trials[i].reason == NULL ? "" : " (",
-						trials[i].reason == NULL ? "" : trials[i].reason,
-						trials[i].reason == NULL ? "" : ")");
+		struct finding *finding = review_add(
+			review, r->id, "no other node runs %s if %s is lost", r->id, trial->node);
+		finding->evidence = trials_evidence(review, "stop", r->id, trial->reason);
 		finding->command = c == NULL ? NULL : mend_delete(review, "rsc_location", c->id);
 		finding->remedy = c == NULL ? "let another node run it, or accept this" : NULL;
 	}
@@ -60,10 +65,11 @@ void check_nowhere_without_node(struct review *review)
 /* Whether check_not_interleaved() has reported why a clone restarts. */
 static bool trials_is_reported(const struct review *review, const struct cib_resource *clone)
 {
-	const struct finding *findings = review->findings.items;
-	for (size_t i = 0; clone != NULL && i < review->findings.count; i++) {
-		if (strcmp(findings[i].code, "not-interleaved") == 0 &&
-		    same_text(findings[i].subject, clone->id))
+	if (clone == NULL)
+		return false;
+	VEC_FOREACH (const struct finding, finding, &review->findings) {
+		if (strcmp(finding->code, "not-interleaved") == 0 &&
+		    same_text(finding->subject, clone->id))
 			return true;
 	}
 	return false;
@@ -90,15 +96,11 @@ static void trials_check_return(struct review *review, size_t first, enum review
 	if (count == 0)
 		return;
 	bool moves = outcome == REVIEW_MOVES;
-	struct finding *finding = review_add(review, node);
+	struct finding *finding = review_add(review, node, "when %s comes back, %s %s%s", node,
+					     review_names(review, names, count),
+					     moves ? "move" : "restart", count == 1 ? "s" : "");
 	finding->severity = moves ? SEVERITY_INFO : SEVERITY_WARNING;
-	finding->text = review_text(review, "when %s comes back, %s %s%s", node,
-				    review_names(review, names, count), moves ? "move" : "restart",
-				    count == 1 ? "s" : "");
-	finding->evidence =
-		review_text(review, "scheduler: %s %s%s%s%s", moves ? "move" : "restart", names[0],
-			    reason == NULL ? "" : " (", reason == NULL ? "" : reason,
-			    reason == NULL ? "" : ")");
+	finding->evidence = trials_evidence(review, moves ? "move" : "restart", names[0], reason);
 	finding->command =
 		moves ? mend_default(review, MEND_DEFAULTS, "resource-stickiness", "100") : NULL;
 	finding->remedy = moves ? NULL : "look at the orders and colocations of these resources";

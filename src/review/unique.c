@@ -117,20 +117,14 @@ static bool unique_is_either_tied(const struct review *review, const struct cib_
 static bool unique_may_share(const struct review *review, const struct cib_resource *a,
 			     const struct cib_resource *b, const struct managed *managed)
 {
-	bool device = managed->parameter != NULL && strcmp(managed->parameter, "device") == 0;
+	bool device = same_text(managed->parameter, "device");
 	bool group = a->parent >= 0 && a->parent == b->parent;
-	bool export = managed->parameter != NULL && strcmp(managed->parameter, "fsid") == 0;
+	bool export = same_text(managed->parameter, "fsid");
 	return unique_is_either_tied(review, a, b, true) ||
 	       (export && same_text(cib_value(&a->parameters, "directory"),
 				    cib_value(&b->parameters, "directory"))) ||
 	       (device && (group || unique_is_either_tied(review, a, b, false)));
 }
-
-/* By resource: 1 if a location constraint names it, or something in it. */
-struct located {
-	const struct review *review;
-	uint8_t *tops;
-};
 
 static void unique_report(struct review *review, const struct cib_resource *a,
 			  const struct cib_resource *b, const struct managed *managed)
@@ -140,14 +134,12 @@ static void unique_report(struct review *review, const struct cib_resource *a,
 	const char *const *on_a = review_active_nodes(review, a, &count_a);
 	const char *const *on_b = review_active_nodes(review, b, &count_b);
 	bool now = count_a > 0 && count_b > 0 && strcmp(on_a[0], on_b[0]) != 0;
-	struct finding *finding = review_add(review, b->id);
-	finding->text = review_text(review, "%s and %s manage the same %s, %s", a->id, b->id,
-				    managed->what, managed->value);
-	finding->evidence = review_text(review, "cib: %s%s in both%s%s%s%s",
-					managed->parameter == NULL ? "the same " : "",
-					managed->parameter == NULL ? "unit" : managed->parameter,
-					now ? "; pacemaker: active on " : "", now ? on_a[0] : "",
-					now ? " and " : "", now ? on_b[0] : "");
+	struct finding *finding = review_add(review, b->id, "%s and %s manage the same %s, %s",
+					     a->id, b->id, managed->what, managed->value);
+	finding->evidence = review_text(
+		review, "cib: %s%s in both%s%s%s%s", managed->parameter == NULL ? "the same " : "",
+		text_or(managed->parameter, "unit"), now ? "; pacemaker: active on " : "",
+		now ? on_a[0] : "", now ? " and " : "", now ? on_b[0] : "");
 	if (now) {
 		finding->problem = cib_is_address_agent(a->agent) ? "address-twice" : NULL;
 		finding->severity = SEVERITY_CRITICAL;
@@ -155,30 +147,22 @@ static void unique_report(struct review *review, const struct cib_resource *a,
 			"both are active now: clients reach one or the other by chance, or "
 			"data is damaged";
 	}
-	finding->remedy = managed->parameter == NULL ? "delete one of the two" : NULL;
-	finding->command = managed->parameter == NULL
-				   ? NULL
-				   : mend_parameter(review, b->id, managed->parameter, "OTHER");
-}
-
-static void unique_note_located(void *user, uint32_t resource)
-{
-	struct located *located = user;
-	located->tops[located->review->tops[resource]] = 1;
+	if (managed->parameter == NULL)
+		finding->remedy = "delete one of the two";
+	else
+		finding->command = mend_parameter(review, b->id, managed->parameter, "OTHER");
 }
 
 void check_same_value_twice(struct review *review)
 {
-	struct located located = { review,
-				   arena_array(review->arena, review->cib->resource_count, 1) };
+	uint8_t *located = arena_array(review->arena, review->cib->resource_count, 1);
 	/* Resources that location constraints name may share a value: a file system may have one resource for each site, and a unit one for
 	 * controllers and one for other nodes. */
 	const struct cib *cib = review->cib;
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		if (cib->constraints[i].kind == CIB_LOCATION &&
 		    cib->constraints[i].resource != NULL)
-			bonds_each_named(review, cib->constraints[i].resource, unique_note_located,
-					 &located);
+			bonds_mark_named(review, cib->constraints[i].resource, located);
 	}
 	struct map users = { 0 };
 	for (size_t i = 0; i < review->cib->resource_count; i++) {
@@ -186,14 +170,14 @@ void check_same_value_twice(struct review *review)
 		struct managed managed;
 		for (size_t at = 0;
 		     r->kind == CIB_PRIMITIVE && unique_next_managed(r, &at, &managed);) {
-			const char *key = review_text(
-				review, "%s %s %s", r->agent,
-				managed.parameter == NULL ? "" : managed.parameter, managed.value);
+			const char *key =
+				review_text(review, "%s %s %s", r->agent,
+					    text_or(managed.parameter, ""), managed.value);
 			size_t first = map_add_or_get(&users, key, i);
 			const struct cib_resource *other = &review->cib->resources[first];
 			bool elsewhere = !cib_is_address_agent(r->agent) &&
-					 located.tops[review->tops[i]] != 0 &&
-					 located.tops[review->tops[first]] != 0;
+					 located[review->tops[i]] != 0 &&
+					 located[review->tops[first]] != 0;
 			if (first != i && !elsewhere &&
 			    !unique_may_share(review, other, r, &managed))
 				unique_report(review, other, r, &managed);

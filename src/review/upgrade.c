@@ -6,10 +6,10 @@
  * agents that the next distributions lack: crmsh/migration-unsupported-resource-agents.txt of crmsh. */
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "review/list.h"
@@ -17,44 +17,29 @@
 /* For settings that the schema before 3.0 cannot express, so that they cannot be changed earlier. */
 #define AFTERWARDS "after the upgrade, run: cibadmin --upgrade --force"
 
-static struct finding *upgrade_report(struct review *review, const char *subject, const char *text,
-				      const char *evidence, const char *remedy, const char *command)
-{
-	struct finding *finding = review_add(review, subject);
-	finding->text = text;
-	finding->evidence = evidence;
-	finding->remedy = remedy;
-	finding->command = command;
-	return finding;
-}
-
 static void upgrade_find_lost_resources(struct review *review)
 {
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		const char *class = r->class_name == NULL ? "" : r->class_name;
-		bool lost = strcasecmp(class, "nagios") == 0 || strcasecmp(class, "upstart") == 0;
-		if (lost)
-			upgrade_report(
-				review, r->id,
-				review_text(review, "%s is removed from the configuration", r->id),
-				review_text(review, "cib: the class %s no longer exists", class),
-				"before the upgrade, replace it by a systemd or ocf resource",
-				NULL);
-		else if (r->is_rkt)
-			upgrade_report(
-				review, r->id,
-				review_text(review, "%s is removed from the configuration", r->id),
-				"cib: its containers are those of rkt",
-				"before the upgrade, move it to podman", NULL);
-		else if (review_is_agent(r, "pacemaker:o2cb"))
-			upgrade_report(
-				review, r->id,
-				review_text(review, "%s cannot start any more", r->id),
-				"cib: the agent ocf:pacemaker:o2cb is removed",
-				"before the upgrade, move the data from OCFS2 to another file "
-				"system",
-				NULL);
+		struct finding *finding;
+		if (value_same(r->class_name, "nagios") || value_same(r->class_name, "upstart")) {
+			finding = review_add(review, r->id, "%s is removed from the configuration",
+					     r->id);
+			finding->evidence = review_text(
+				review, "cib: the class %s no longer exists", r->class_name);
+			finding->remedy =
+				"before the upgrade, replace it by a systemd or ocf resource";
+		} else if (r->is_rkt) {
+			finding = review_add(review, r->id, "%s is removed from the configuration",
+					     r->id);
+			finding->evidence = "cib: its containers are those of rkt";
+			finding->remedy = "before the upgrade, move it to podman";
+		} else if (review_is_agent(r, "pacemaker:o2cb")) {
+			finding = review_add(review, r->id, "%s cannot start any more", r->id);
+			finding->evidence = "cib: the agent ocf:pacemaker:o2cb is removed";
+			finding->remedy = "before the upgrade, move the data from OCFS2 to another "
+					  "file system";
+		}
 	}
 }
 
@@ -72,12 +57,11 @@ static void upgrade_find_lost_levels(struct review *review)
 		const struct cib_level *level = &review->cib->levels[i];
 		if (level->index <= 9)
 			continue;
-		struct finding *finding = upgrade_report(
-			review, level->id,
-			review_text(review, "the fencing level %s is removed",
-				    review_id(level->id)),
-			review_text(review, "cib: its index %d is above 9", level->index), NULL,
-			mend_attribute(review, "fencing-level", level->id, "index", "9"));
+		struct finding *finding = review_add(
+			review, level->id, "the fencing level %s is removed", review_id(level->id));
+		finding->evidence =
+			review_text(review, "cib: its index %d is above 9", level->index);
+		finding->command = mend_attribute(review, "fencing-level", level->id, "index", "9");
 		finding->effect = "if the levels before it fail, the node is not fenced";
 	}
 }
@@ -89,18 +73,18 @@ void check_lost_in_3(struct review *review)
 	upgrade_find_lost_resources(review);
 	upgrade_find_lost_levels(review);
 	if (!upgrade_is_known_schema(cib->schema)) {
-		struct finding *finding = upgrade_report(
-			review, "validate-with", "Pacemaker 3.0 refuses this configuration",
-			review_text(review, "cib: validate-with is %s",
-				    cib->schema == NULL ? "not set" : cib->schema),
-			NULL, "cibadmin --upgrade --force");
+		struct finding *finding = review_add(review, "validate-with",
+						     "Pacemaker 3.0 refuses this configuration");
+		finding->evidence = review_text(review, "cib: validate-with is %s",
+						text_or(cib->schema, "not set"));
+		finding->command = "cibadmin --upgrade --force";
 		finding->effect = "the cluster does not start after the upgrade";
 	}
 	if (version != NULL && (version[0] == '0' || version[0] == '1') && version[1] == '.') {
-		struct finding *finding = upgrade_report(
-			review, "dc-version", "a rolling upgrade from 1.1 to 3.0 is not possible",
-			review_text(review, "cib: dc-version=%s", version),
-			"upgrade all nodes to 2.1 first", NULL);
+		struct finding *finding = review_add(
+			review, "dc-version", "a rolling upgrade from 1.1 to 3.0 is not possible");
+		finding->evidence = review_text(review, "cib: dc-version=%s", version);
+		finding->remedy = "upgrade all nodes to 2.1 first";
 		finding->effect = "upgraded nodes cannot join the others";
 	}
 }
@@ -117,113 +101,109 @@ static void upgrade_find_renamed_options(struct review *review)
 		const char *old = renamed[i][0];
 		const char *new = renamed[i][1];
 		const char *value = cib_value(&review->cib->properties, old);
-		if (value != NULL)
-			upgrade_report(
-				review, old,
-				review_text(review, "the cluster option %s becomes %s", old, new),
-				review_text(review, "cib: %s=%s", old, value), NULL,
-				mend_both(review, mend_option(review, new, value),
-					  mend_option(review, old, NULL)));
+		if (value == NULL)
+			continue;
+		struct finding *finding =
+			review_add(review, old, "the cluster option %s becomes %s", old, new);
+		finding->evidence = review_text(review, "cib: %s=%s", old, value);
+		finding->command = mend_both(review, mend_option(review, new, value),
+					     mend_option(review, old, NULL));
 	}
 }
 
 static void upgrade_find_changed_options(struct review *review)
 {
+	struct finding *finding;
 	upgrade_find_renamed_options(review);
-	if (cib_pair_find(&review->cib->properties, "remove-after-stop") != NULL)
-		upgrade_report(review, "remove-after-stop",
-			       "the cluster option remove-after-stop is removed", "cib: it is set",
-			       NULL, mend_option(review, "remove-after-stop", NULL));
-	const char *action = review_option(review, "fencing-action", "reboot");
-	if (strcasecmp(action, "poweroff") == 0)
-		upgrade_report(review, cib_option_name(review->cluster, "fencing-action"),
-			       "the value poweroff is removed; off means the same",
-			       "cib: it is set", NULL,
-			       mend_option(review, "fencing-action", "off"));
-	if (review->cib->schema != NULL && strcmp(review->cib->schema, "none") == 0)
-		upgrade_report(review, "validate-with",
-			       "a configuration that is not checked is deprecated",
-			       "cib: validate-with=none", NULL, "cibadmin --upgrade --force");
+	if (cib_pair_find(&review->cib->properties, "remove-after-stop") != NULL) {
+		finding = review_add(review, "remove-after-stop",
+				     "the cluster option remove-after-stop is removed");
+		finding->evidence = "cib: it is set";
+		finding->command = mend_option(review, "remove-after-stop", NULL);
+	}
+	if (value_same(review_option(review, "fencing-action", "reboot"), "poweroff")) {
+		finding = review_add(review, cib_option_name(review->cluster, "fencing-action"),
+				     "the value poweroff is removed; off means the same");
+		finding->evidence = "cib: it is set";
+		finding->command = mend_option(review, "fencing-action", "off");
+	}
+	if (same_text(review->cib->schema, "none")) {
+		finding = review_add(review, "validate-with",
+				     "a configuration that is not checked is deprecated");
+		finding->evidence = "cib: validate-with=none";
+		finding->command = "cibadmin --upgrade --force";
+	}
 }
 
-static void upgrade_find_changed_resources(struct review *review)
+static void upgrade_check_resource(struct review *review, const struct cib_resource *r)
 {
-	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
-		const struct cib_resource *r = review_resource(review, i);
-		const struct cib_pair *threshold = cib_pair_find(&r->meta, "migration-threshold");
-		const char *most = cib_value(&r->meta, "clone-node-max");
-		int64_t number;
-		if (r->is_master)
-			upgrade_report(review, r->id,
-				       review_text(review,
-						   "%s becomes a clone with promotable=true",
-						   r->id),
-				       "cib: it is a <master>", AFTERWARDS, NULL);
-		const struct cib_pair *restart = cib_pair_find(&r->meta, "restart-type");
-		if (restart != NULL && restart->from == NULL)
-			upgrade_report(
-				review, r->id,
-				review_text(review,
-					    "the meta attribute restart-type of %s is removed",
-					    r->id),
-				review_text(review, "cib: restart-type=%s", restart->value), NULL,
-				mend_meta(review, r->id, "restart-type", NULL));
-		if (r->kind == CIB_CLONE && num_i64(most, 2, INT32_MAX, &number) &&
-		    cib_pair_find(&r->meta, "globally-unique") == NULL)
-			upgrade_report(
-				review, r->id,
-				review_text(review, "several instances of %s start on one node",
-					    r->id),
-				review_text(
-					review,
-					"cib: clone-node-max=%s, and globally-unique is not set",
-					most),
-				NULL, mend_meta(review, r->id, "globally-unique", "false"));
-		if (threshold != NULL && threshold->from == NULL &&
-		    num_i64(threshold->value, INT32_MIN, -1, &number))
-			upgrade_report(review, r->id,
-				       review_text(review,
-						   "the migration-threshold of %s is invalid",
-						   r->id),
-				       review_text(review, "cib: migration-threshold=%s",
-						   threshold->value),
-				       NULL, mend_meta(review, r->id, "migration-threshold", NULL));
+	const struct cib_pair *threshold = cib_pair_find(&r->meta, "migration-threshold");
+	const struct cib_pair *restart = cib_pair_find(&r->meta, "restart-type");
+	const char *most = cib_value(&r->meta, "clone-node-max");
+	struct finding *finding;
+	int64_t number;
+	if (r->is_master) {
+		finding =
+			review_add(review, r->id, "%s becomes a clone with promotable=true", r->id);
+		finding->evidence = "cib: it is a <master>";
+		finding->remedy = AFTERWARDS;
+	}
+	if (restart != NULL && restart->from == NULL) {
+		finding = review_add(review, r->id,
+				     "the meta attribute restart-type of %s is removed", r->id);
+		finding->evidence = review_text(review, "cib: restart-type=%s", restart->value);
+		finding->command = mend_meta(review, r->id, "restart-type", NULL);
+	}
+	if (r->kind == CIB_CLONE && num_i64(most, 2, INT32_MAX, &number) &&
+	    cib_pair_find(&r->meta, "globally-unique") == NULL) {
+		finding = review_add(review, r->id, "several instances of %s start on one node",
+				     r->id);
+		finding->evidence = review_text(
+			review, "cib: clone-node-max=%s, and globally-unique is not set", most);
+		finding->command = mend_meta(review, r->id, "globally-unique", "false");
+	}
+	if (threshold != NULL && threshold->from == NULL &&
+	    num_i64(threshold->value, INT32_MIN, -1, &number)) {
+		finding = review_add(review, r->id, "the migration-threshold of %s is invalid",
+				     r->id);
+		finding->evidence =
+			review_text(review, "cib: migration-threshold=%s", threshold->value);
+		finding->command = mend_meta(review, r->id, "migration-threshold", NULL);
 	}
 }
 
 void check_changed_in_3(struct review *review)
 {
+	struct finding *finding;
 	upgrade_find_changed_options(review);
-	upgrade_find_changed_resources(review);
+	for (uint32_t i = 0; i < review->cib->resource_count; i++)
+		upgrade_check_resource(review, review_resource(review, i));
 	for (size_t i = 0; i < review->cib->constraint_count; i++) {
 		const struct cib_constraint *c = &review->cib->constraints[i];
-		if (c->kind == CIB_LOCATION && c->rule_count > 1)
-			upgrade_report(
-				review, c->id,
-				review_text(review,
-					    "%s becomes several constraints, one for each rule",
-					    review_id(c->id)),
-				review_text(review, "cib: it has %zu rules", c->rule_count),
-				AFTERWARDS, NULL);
-		else if (c->kind != CIB_LOCATION && c->rule_count > 0)
-			upgrade_report(
-				review, c->id,
-				review_text(review, "%s always applies", review_id(c->id)),
-				"cib: its lifetime is dropped", NULL,
-				mend_delete(review,
-					    c->kind == CIB_ORDER ? "rsc_order" : "rsc_colocation",
-					    c->id));
+		if (c->kind == CIB_LOCATION && c->rule_count > 1) {
+			finding = review_add(review, c->id,
+					     "%s becomes several constraints, one for each rule",
+					     review_id(c->id));
+			finding->evidence =
+				review_text(review, "cib: it has %zu rules", c->rule_count);
+			finding->remedy = AFTERWARDS;
+		} else if (c->kind != CIB_LOCATION && c->rule_count > 0) {
+			finding = review_add(review, c->id, "%s always applies", review_id(c->id));
+			finding->evidence = "cib: its lifetime is dropped";
+			finding->command = mend_delete(
+				review, c->kind == CIB_ORDER ? "rsc_order" : "rsc_colocation",
+				c->id);
+		}
 	}
 	for (size_t i = 0; i < review->cib->node_count; i++) {
 		const struct cib_node *node = &review->cib->nodes[i];
-		const char *name = node->name == NULL ? review_id(node->id) : node->name;
-		if (node->type != NULL && strcmp(node->type, "ping") == 0)
-			upgrade_report(review, node->name,
-				       review_text(review,
-						   "the node %s becomes a member that runs nothing",
-						   name),
-				       "cib: its type is ping", NULL,
-				       mend_delete(review, "node", node->id));
+		if (!same_text(node->type, "ping"))
+			continue;
+		finding = review_add(review, node->name,
+				     "the node %s becomes a member that runs nothing",
+				     text_or(node->name, review_id(node->id)));
+		finding->evidence = "cib: its type is ping";
+		finding->command = mend_delete(review, "node", node->id);
 	}
 }
 
@@ -283,15 +263,13 @@ static void upgrade_report_file_systems(struct review *review, const char *type,
 		const struct cib_resource *r = review_resource(review, i);
 		const char *own = cib_value(&r->parameters, "fstype");
 		if (r->kind != CIB_PRIMITIVE || !review_is_agent(r, "heartbeat:Filesystem") ||
-		    own == NULL || strcmp(own, type) != 0)
+		    !same_text(own, type))
 			continue;
-		upgrade_report(review, r->id,
-			       review_text(review, "the file system of %s is not in %s", r->id,
-					   distribution),
-			       review_text(review, "cib: fstype=%s", type),
-			       review_text(review, "before you upgrade to it, move the data to %s",
-					   instead),
-			       NULL);
+		struct finding *finding = review_add(
+			review, r->id, "the file system of %s is not in %s", r->id, distribution);
+		finding->evidence = review_text(review, "cib: fstype=%s", type);
+		finding->remedy = review_text(
+			review, "before you upgrade to it, move the data to %s", instead);
 	}
 }
 
@@ -310,20 +288,13 @@ void check_agent_removed(struct review *review)
 			if (!review_is_agent(r, removed_agents[n].agent))
 				continue;
 			const char *instead = removed_agents[n].instead;
-			upgrade_report(
-				review, r->id,
-				review_text(review,
-					    "the agent of %s is not in SUSE Linux Enterprise 16",
-					    r->id),
-				review_text(review, "cib: %s", r->agent),
-				instead == NULL
-					? "before you upgrade to it, replace the resource"
-					: review_text(
-						  review,
-						  "before you upgrade to it, replace the agent by "
-						  "%s",
-						  instead),
-				NULL);
+			struct finding *finding = review_add(
+				review, r->id, "the agent of %s is not in SUSE Linux Enterprise 16",
+				r->id);
+			finding->evidence = review_text(review, "cib: %s", r->agent);
+			finding->remedy = review_text(
+				review, "before you upgrade to it, replace the %s%s",
+				instead == NULL ? "resource" : "agent by ", text_or(instead, ""));
 		}
 	}
 }

@@ -4,10 +4,8 @@
 /* Invalid values of cluster options and meta attributes. Sources: lib/common/options.c of Pacemaker 3.0, and Pacemaker Explained on the
  * options of resources, groups and clones. */
 
-#include <ctype.h>
 #include <string.h>
 
-#include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -78,10 +76,7 @@ static bool values_is_valid(struct review *review, const struct known_value *kno
 		return pcmk_infinity(value) != 0 || num_i64(value, INT32_MIN, INT32_MAX, &any);
 	if (known->must_be == duration)
 		return value_ms(value, -1) >= 0;
-	char *small = arena_strdup(review->arena, value);
-	for (char *c = small; *c != '\0'; c++)
-		*c = (char)tolower((unsigned char)*c);
-	return text_is_choice(known->must_be, small);
+	return text_is_choice(known->must_be, value_fold(value, review->arena));
 }
 
 /* The truth value that was misspelt, as in "ture", or NULL. */
@@ -91,9 +86,11 @@ static const char *values_correct(const struct known_value *known, const char *v
 	return known->must_be == truth ? review_nearest_name(value, words) : NULL;
 }
 
-/* The choices for a sentence: "stop, freeze or ignore". */
-static const char *values_in_words(struct review *review, const char *choices)
+/* "cib: no-quorum-policy=halt; it must be stop, freeze or ignore" */
+static const char *values_evidence(struct review *review, const struct known_value *known,
+				   const char *value)
 {
+	const char *choices = known->must_be;
 	const char *words = "";
 	for (size_t len; *choices != '\0'; choices += len + (choices[len] != '\0')) {
 		len = strcspn(choices, "|");
@@ -103,16 +100,7 @@ static const char *values_in_words(struct review *review, const char *choices)
 							   : ", ",
 				    (int)len, choices);
 	}
-	return words;
-}
-
-static struct finding *values_report(struct review *review, const char *subject,
-				     const struct known_value *known, const char *value)
-{
-	struct finding *finding = review_add(review, subject);
-	finding->evidence = review_text(review, "cib: %s=%s; it must be %s", known->name, value,
-					values_in_words(review, known->must_be));
-	return finding;
+	return review_text(review, "cib: %s=%s; it must be %s", known->name, value, words);
 }
 
 /* Checks the values that a resource, a template or the resource defaults set themselves. */
@@ -126,9 +114,10 @@ static void values_check_metas(struct review *review, const char *id, const stru
 		const char *meant = strcmp(pair->name, "migration-threshold") == 0
 					    ? "3"
 					    : values_correct(&metas[i], pair->value);
-		struct finding *finding = values_report(review, id, &metas[i], pair->value);
-		finding->text = review_text(review, "\"%s\" is not a value of the %s of %s",
-					    pair->value, pair->name, id);
+		struct finding *finding =
+			review_add(review, id, "\"%s\" is not a value of the %s of %s", pair->value,
+				   pair->name, id);
+		finding->evidence = values_evidence(review, &metas[i], pair->value);
 		finding->command = mend_meta(review, id, pair->name, meant);
 	}
 }
@@ -140,8 +129,9 @@ void check_value_invalid(struct review *review)
 		if (value == NULL || values_is_valid(review, &options[i], value))
 			continue;
 		const char *name = cib_option_name(review->cluster, options[i].name);
-		struct finding *finding = values_report(review, name, &options[i], value);
-		finding->text = review_text(review, "\"%s\" is not a value of %s", value, name);
+		struct finding *finding =
+			review_add(review, name, "\"%s\" is not a value of %s", value, name);
+		finding->evidence = values_evidence(review, &options[i], value);
 		finding->command = mend_option(review, name, values_correct(&options[i], value));
 	}
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
