@@ -8,6 +8,8 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/cib.h"
 #include "places/place.h"
 #include "rules/context.h"
@@ -17,22 +19,16 @@
 
 static const char *actions_at_node(struct rule_context *j, const char *name, const char *node)
 {
-	return arena_printf(j->arena, "%s@%s", name, node == NULL ? "?" : node);
-}
-
-static size_t actions_node_problem(const struct rule_context *j, const char *name)
-{
-	size_t node = map_get(&j->cluster->names, name);
-	return node == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_lost[node];
+	return arena_printf(j->arena, "%s@%s", name, text_or(node, "?"));
 }
 
 /* The reason of a failure that is over: "monitor: not running" would contradict that. */
 static const char *actions_past_reason(struct rule_context *j, const struct pcmk_failure *f)
 {
-	bool stopped = f->task != NULL && strcmp(f->task, "monitor") == 0 &&
+	bool stopped = same_text(f->task, "monitor") &&
 		       strcasecmp(pcmk_failure_result(f), "not running") == 0;
-	bool reason = f->exit_reason != NULL && f->exit_reason[0] != '\0';
-	return stopped && !reason ? "it had stopped" : rules_failure_reason(j, f);
+	return stopped && rules_exit_reason(f) == NULL ? "it had stopped"
+						       : rules_failure_reason(j, f);
 }
 
 /* Whether a resource runs. It may have recovered from one failure, and be down by another. */
@@ -49,7 +45,7 @@ static int32_t actions_count_failures(const struct rule_context *j, const struct
 	const struct cluster_resource *r = i == CLUSTER_NONE ? NULL : &j->cluster->resources[i];
 	for (size_t k = 0; r != NULL && k < r->fail_count_count; k++) {
 		const struct pcmk_history *h = r->fail_counts[k];
-		if (h->node != NULL && f->node != NULL && strcmp(h->node, f->node) == 0)
+		if (same_text(h->node, f->node))
 			return h->fail_count < PCMK_INFINITY ? h->fail_count : 1;
 	}
 	return 1;
@@ -72,7 +68,7 @@ static void actions_describe_recovery(struct rule_context *j, struct problem *p,
 /* A failure can put its node into standby (on-fail=standby), until it is cleaned up. */
 static void actions_explain_standby(struct rule_context *j, const struct pcmk_failure *f)
 {
-	size_t node = f->node == NULL ? MAP_NONE : map_get(&j->cluster->names, f->node);
+	size_t node = map_get(&j->cluster->names, f->node);
 	size_t resource = cluster_resource_first(j->cluster, f->resource);
 	if (node == MAP_NONE || resource == CLUSTER_NONE ||
 	    j->node_standby[node] == PROBLEM_NO_CAUSE || rules_cib(j) == NULL ||
@@ -93,22 +89,22 @@ static void actions_add_failed_action(struct rule_context *j, size_t i)
 	if (latest != NULL && latest != f)
 		return;
 	const char *name = pcmk_failed_name(f);
-	struct problem *p = rules_add(j, actions_at_node(j, name == NULL ? "" : name, f->node));
+	struct problem *p = rules_add(j, actions_at_node(j, text_or(name, ""), f->node));
 	if (p == NULL)
 		return;
 	bool old = j->failure_old[i] != 0;
 	bool well = old && name != NULL && actions_is_running(j, f->resource);
 	p->said = (struct statement){
-		.name = name == NULL ? "an operation" : name,
+		.name = text_or(name, "an operation"),
 		.verb = VERB_FAILED,
-		.place = f->node == NULL ? "?" : f->node,
+		.place = text_or(f->node, "?"),
 		.reason = well ? actions_past_reason(j, f) : rules_failure_reason(j, f),
 		.then = name == NULL ? "this version of Pacemaker does not report the resource"
 				     : NULL,
 	};
 	p->evidence = rules_text(j, "pacemaker: failure %s node=%s exitcode=%d status=%s",
-				 f->key == NULL ? "?" : f->key, f->node == NULL ? "?" : f->node,
-				 f->rc, f->status == NULL ? "?" : f->status);
+				 text_or(f->key, "?"), text_or(f->node, "?"), f->rc,
+				 text_or(f->status, "?"));
 	if (f->resource != NULL && f->node != NULL)
 		p->command = rules_command(j, "crm_resource", "--cleanup", "-r", f->resource, "-N",
 					   f->node);
@@ -122,9 +118,9 @@ static void actions_add_failed_action(struct rule_context *j, size_t i)
 		actions_describe_recovery(j, p, f);
 	rules_explain(j, p, rules_find(&j->resource_problems, f->resource));
 	rules_explain(j, p, rules_find(&j->resource_problems, rules_base(j, f->resource)));
-	if (f->task != NULL && strcmp(f->task, "promote") == 0)
+	if (same_text(f->task, "promote"))
 		rules_explain(j, p, rules_find(&j->not_promoted, rules_base(j, f->resource)));
-	rules_explain(j, p, actions_node_problem(j, f->node));
+	rules_explain(j, p, rules_of_node(j, j->node_lost, f->node));
 	actions_explain_standby(j, f);
 	map_add(&j->action_problems, p->subject, rules_last(j));
 }
@@ -149,11 +145,47 @@ void rule_failed_action_old(struct rule_context *j)
 	actions_find_failed(j, true);
 }
 
-/* Calls `add` for each fail count that has reached its threshold, or else is one below it. */
-static void actions_visit_fail_counts(struct rule_context *j, bool reached,
-				      void (*add)(struct rule_context *j,
-						  const struct cluster_resource *r,
-						  const struct pcmk_history *h))
+/* The number of failures in words, and the lag of the history if it is older than the rest. */
+static const char *actions_times_words(struct rule_context *j, const struct pcmk_history *h)
+{
+	char lag[64];
+	const char *old = pcmk_history_lag(j->pacemaker, lag, sizeof(lag));
+	if (h->fail_count >= PCMK_INFINITY)
+		return rules_words(j, "it has failed permanently there", old);
+	return rules_text(j, "it has failed %d time%s there%s", h->fail_count,
+			  h->fail_count == 1 ? "" : "s", old);
+}
+
+static void actions_add_fail_count(struct rule_context *j, const struct cluster_resource *r,
+				   const struct pcmk_history *h, bool reached)
+{
+	char lag[64];
+	struct problem *p = rules_add(j, actions_at_node(j, h->resource, h->node));
+	if (p == NULL)
+		return;
+	const struct pcmk_failure *failure = rules_failure(j, h->resource, h->node);
+	p->said = (struct statement){ .name = h->resource,
+				      .verb = reached ? VERB_CANNOT : VERB_MAY,
+				      .state = reached ? "run" : "fail only once more",
+				      .place = h->node,
+				      .why = actions_times_words(j, h),
+				      .then = rules_expiry_words(j, r->cib, failure,
+								 h->last_failure.ms) };
+	p->command =
+		rules_command(j, reached ? "crm_resource" : "crm_failcount",
+			      reached ? "--cleanup" : "--query", "-r", h->resource, "-N", h->node);
+	if (reached)
+		rules_offer_step(j, p, h->resource, h->node, failure);
+	p->evidence = rules_text(j, "pacemaker: %s on %s fail-count=%d migration-threshold=%d%s",
+				 h->resource, h->node, h->fail_count, h->migration_threshold,
+				 pcmk_history_lag(j->pacemaker, lag, sizeof(lag)));
+	p->since_ms = h->last_failure.ms;
+	rules_explain(j, p, rules_find(&j->action_problems, p->subject));
+	rules_explain(j, p, rules_find(&j->resource_problems, h->resource));
+}
+
+/* Reports each fail count that has reached its threshold, or else is one below it. */
+static void actions_find_fail_counts(struct rule_context *j, bool reached)
 {
 	for (size_t i = 0; i < j->cluster->fail_counted_count; i++) {
 		const struct cluster_resource *r =
@@ -166,87 +198,26 @@ static void actions_visit_fail_counts(struct rule_context *j, bool reached,
 				continue;
 			bool near = !endless && h->fail_count == h->migration_threshold - 1;
 			if (reached ? pcmk_is_given_up(h) : near)
-				add(j, r, h);
+				actions_add_fail_count(j, r, h, reached);
 		}
 	}
 }
 
-static void actions_add_fail_count(struct rule_context *j, const struct pcmk_history *h,
-				   struct problem *p)
-{
-	char lag[64];
-	p->evidence = rules_text(j, "pacemaker: %s on %s fail-count=%d migration-threshold=%d%s",
-				 h->resource, h->node, h->fail_count, h->migration_threshold,
-				 pcmk_history_lag(j->pacemaker, lag, sizeof(lag)));
-	p->since_ms = h->last_failure.ms;
-	rules_explain(j, p, rules_find(&j->action_problems, p->subject));
-	rules_explain(j, p, rules_find(&j->resource_problems, h->resource));
-}
-
-/* The number of failures in words, and the lag of the history if it is older than the rest. */
-static const char *actions_times_words(struct rule_context *j, const struct pcmk_history *h)
-{
-	char lag[64];
-	const char *old = pcmk_history_lag(j->pacemaker, lag, sizeof(lag));
-	if (h->fail_count >= PCMK_INFINITY)
-		return rules_words(j, "it has failed permanently there", old);
-	return rules_text(j, "it has failed %d time%s there%s", h->fail_count,
-			  h->fail_count == 1 ? "" : "s", old);
-}
-
-static void actions_add_fail_count_ban(struct rule_context *j, const struct cluster_resource *r,
-				       const struct pcmk_history *h)
-{
-	struct problem *p = rules_add(j, actions_at_node(j, h->resource, h->node));
-	if (p == NULL)
-		return;
-	p->said = (struct statement){ .name = h->resource,
-				      .verb = VERB_CANNOT,
-				      .state = "run",
-				      .place = h->node,
-				      .why = actions_times_words(j, h),
-				      .then = rules_expiry_words(
-					      j, r->cib, rules_failure(j, h->resource, h->node),
-					      h->last_failure.ms) };
-	p->command =
-		rules_command(j, "crm_resource", "--cleanup", "-r", h->resource, "-N", h->node);
-	rules_offer_step(j, p, h->resource, h->node, rules_failure(j, h->resource, h->node));
-	actions_add_fail_count(j, h, p);
-}
-
 void rule_fail_count_ban(struct rule_context *j)
 {
-	actions_visit_fail_counts(j, true, actions_add_fail_count_ban);
-}
-
-static void actions_add_fail_count_near(struct rule_context *j, const struct cluster_resource *r,
-					const struct pcmk_history *h)
-{
-	struct problem *p = rules_add(j, actions_at_node(j, h->resource, h->node));
-	if (p == NULL)
-		return;
-	p->said = (struct statement){ .name = h->resource,
-				      .verb = VERB_MAY,
-				      .state = "fail only once more",
-				      .place = h->node,
-				      .why = actions_times_words(j, h),
-				      .then = rules_expiry_words(
-					      j, r->cib, rules_failure(j, h->resource, h->node),
-					      h->last_failure.ms) };
-	p->command = rules_command(j, "crm_failcount", "--query", "-r", h->resource, "-N", h->node);
-	actions_add_fail_count(j, h, p);
+	actions_find_fail_counts(j, true);
 }
 
 void rule_fail_count_near(struct rule_context *j)
 {
-	actions_visit_fail_counts(j, false, actions_add_fail_count_near);
+	actions_find_fail_counts(j, false);
 }
 
 static const char *actions_fencing_evidence(struct rule_context *j, const struct pcmk_fencing *f)
 {
 	return rules_text(j, "pacemaker: fence_event action=%s target=%s status=%s client=%s",
-			  f->action == NULL ? "?" : f->action, f->target,
-			  f->status == NULL ? "?" : f->status, f->client == NULL ? "?" : f->client);
+			  text_or(f->action, "?"), f->target, text_or(f->status, "?"),
+			  text_or(f->client, "?"));
 }
 
 static void actions_add_fencing_failed(struct rule_context *j, const struct pcmk_fencing *f)
@@ -273,7 +244,7 @@ static void actions_add_fencing_failed(struct rule_context *j, const struct pcmk
 			? rules_command(j, "stonith_admin", "--cleanup", "--history", f->target)
 			: rules_command(j, "stonith_admin", "--history", f->target, "--verbose");
 	p->since_ms = f->completed.ms;
-	rules_explain(j, p, actions_node_problem(j, f->target));
+	rules_explain(j, p, rules_of_node(j, j->node_lost, f->target));
 }
 
 /* The number of fencing events. If Pacemaker could not report them, the rule counts as skipped. */
@@ -292,9 +263,8 @@ static bool actions_has_worked_since(const struct rule_context *j,
 				     const struct pcmk_fencing *failed)
 {
 	for (const struct pcmk_fencing *f = j->pacemaker->fencing; f < failed; f++) {
-		if (f->target != NULL && strcmp(f->target, failed->target) == 0 &&
-		    pcmk_fencing_is(f, "success") && !rules_is_confirmed(f) &&
-		    (f->action == NULL || strcmp(f->action, "on") != 0))
+		if (same_text(f->target, failed->target) && pcmk_fencing_is(f, "success") &&
+		    !rules_is_confirmed(f) && !same_text(f->action, "on"))
 			return true;
 	}
 	return false;
@@ -328,7 +298,7 @@ void rule_fencing_pending(struct rule_context *j)
 		p->under_way = true;
 		p->evidence = actions_fencing_evidence(j, f);
 		p->command = rules_command(j, "stonith_admin", "--history", f->target, "--verbose");
-		rules_explain(j, p, actions_node_problem(j, f->target));
+		rules_explain(j, p, rules_of_node(j, j->node_lost, f->target));
 	}
 }
 
@@ -353,7 +323,7 @@ static enum without_ticket actions_without_ticket(const struct rule_context *j, 
 	bool known = false;
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
-		if (c->kind != CIB_TICKET || c->ticket == NULL || strcmp(c->ticket, ticket) != 0)
+		if (c->kind != CIB_TICKET || !same_text(c->ticket, ticket))
 			continue;
 		known = true;
 		for (size_t s = 0; s < c->set_count || s == 0; s++) {
@@ -392,8 +362,7 @@ void rule_ticket(struct rule_context *j)
 					      .why = loss[0],
 					      .whys = loss[1] };
 		p->evidence = rules_text(j, "pacemaker: ticket %s status=%s standby=%s", ticket->id,
-					 ticket->status == NULL ? "?" : ticket->status,
-					 standby ? "true" : "false");
+					 text_or(ticket->status, "?"), standby ? "true" : "false");
 		/* Somebody at this site has put the ticket into standby, but who may grant it is not known here. */
 		p->command = rules_command(j, "crm_ticket", granted ? "--activate" : "--info",
 					   "--ticket", ticket->id);
@@ -407,15 +376,13 @@ void rule_ticket_expired(struct rule_context *j)
 	int64_t now_ms = j->status_ms;
 	for (size_t i = 0; now_ms != CLOCK_UNKNOWN && i < j->pacemaker->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &j->pacemaker->tickets[i];
-		char age[32];
-		char time[CLOCK_RFC3339_SIZE];
 		if (ticket->id == NULL || ticket->expires_ms <= 0 || ticket->expires_ms >= now_ms ||
 		    rules_find(&j->tickets, ticket->id) != PROBLEM_NO_CAUSE)
 			continue;
 		struct problem *p = rules_add(j, ticket->id);
 		if (p == NULL)
 			continue;
-		clock_duration(now_ms - ticket->expires_ms, age, sizeof(age));
+		const char *age = CLOCK_DURATION(now_ms - ticket->expires_ms);
 		p->said = (struct statement){
 			.kind = "ticket",
 			.name = ticket->id,
@@ -426,7 +393,7 @@ void rule_ticket_expired(struct rule_context *j)
 			.whys = "resources that depend on them may stop at any time",
 		};
 		p->evidence = rules_text(j, "pacemaker: ticket %s expires=%s", ticket->id,
-					 clock_rfc3339(ticket->expires_ms, time, sizeof(time)));
+					 CLOCK_RFC3339(ticket->expires_ms));
 		p->since_ms = ticket->expires_ms;
 		p->command = rules_command(j, "booth", "list");
 	}

@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "places/dlm.h"
 #include "places/place.h"
 #include "rules/context.h"
@@ -51,8 +52,7 @@ static void applications_explain(struct rule_context *j, struct problem *p,
 	size_t failure = rules_find(&j->resource_problems, a->resource);
 	rules_explain(j, p, j->no_quorum);
 	if (applications_needs_person(a)) {
-		if (failure != PROBLEM_NO_CAUSE)
-			rules_explain(j, &j->items[failure], rules_last(j));
+		rules_explain_by_last(j, failure);
 		return;
 	}
 	for (size_t i = 0; i < a->node_count; i++) {
@@ -86,7 +86,7 @@ static struct problem *applications_add(struct rule_context *j, const struct app
 	p->command = job != NULL ? job : a->command;
 	p->command_looks = job == NULL && a->command_looks;
 	if (a->command != NULL && job != NULL) {
-		p->otherwise = a->by_hand == NULL ? "by hand" : a->by_hand;
+		p->otherwise = text_or(a->by_hand, "by hand");
 		p->otherwise_command = a->command;
 	}
 	p->since_ms = a->since_ms;
@@ -164,7 +164,7 @@ static const char *applications_ping_attribute(const struct rule_context *j,
 	size_t i = cluster_resource_first(j->cluster, a->resource);
 	const struct cib_resource *r = i == CLUSTER_NONE ? NULL : j->cluster->resources[i].cib;
 	const char *name = r == NULL ? NULL : cib_value(&r->parameters, "name");
-	return name == NULL ? "pingd" : name;
+	return text_or(name, "pingd");
 }
 
 static bool applications_is_kept_off_by(const struct rule_context *j, size_t resource,
@@ -186,8 +186,8 @@ static void applications_explain_kept_off(struct rule_context *j, const char *at
 	for (size_t k = 0; k < j->odd_count; k++) {
 		size_t i = j->odd[k];
 		size_t stopped = rules_find(&j->resource_problems, j->pacemaker->resources[i].id);
-		if (stopped == PROBLEM_NO_CAUSE || j->items[stopped].cause != PROBLEM_NO_CAUSE ||
-		    strcmp(j->items[stopped].code, "resource-stopped") != 0 ||
+		if (!rules_has_code(j, stopped, "resource-stopped") ||
+		    j->items[stopped].cause != PROBLEM_NO_CAUSE ||
 		    !applications_is_kept_off_by(j, i, attribute))
 			continue;
 		j->items[cause].severity =
@@ -269,7 +269,6 @@ void rule_application_changing_long(struct rule_context *j)
 {
 	for (size_t i = 0; i < applications_known(j); i++) {
 		const struct application *a = &j->cluster->applications[i];
-		char age[32];
 		if (a->class != APPLICATION_TRANSITIONAL)
 			continue;
 		int64_t from_ms = a->since_ms < 0 ? a->after_ms : a->since_ms;
@@ -278,10 +277,9 @@ void rule_application_changing_long(struct rule_context *j)
 		if (a->since_ms < 0 && j->history != NULL)
 			late = rules_lasts(j, j->rule->code, a->resource, a->normal_ms);
 		if (late)
-			applications_add(
-				j, a,
-				rules_text(j, "%s, for longer than %s", a->state,
-					   clock_duration(a->normal_ms, age, sizeof(age))));
+			applications_add(j, a,
+					 rules_text(j, "%s, for longer than %s", a->state,
+						    CLOCK_DURATION(a->normal_ms)));
 		else if (j->history == NULL &&
 			 (is_untimed || applications_is_longer(a, from_ms, a->read_ms)))
 			applications_add(

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/cib_option.h"
@@ -38,7 +39,7 @@ static bool configuration_find_useless(struct rule_context *j, struct useless *f
 		if (works == TRI_TRUE)
 			return false;
 		/* The instances of a clone are one device. */
-		bool is_new = last == NULL || strcmp(last, r->id) != 0;
+		bool is_new = !same_text(last, r->id);
 		found->disabled = found->disabled && pcmk_is_kept_stopped(j->pacemaker, i);
 		found->devices += is_new;
 		found->failed += is_new && works == TRI_UNKNOWN;
@@ -57,28 +58,19 @@ static struct statement configuration_describe_useless(struct rule_context *j,
 	struct statement said = { .name = found->device,
 				  .state = found->trouble,
 				  .why = "no node can be fenced" };
-	if (found->failed > 0) {
+	if (found->failed == 1) {
 		said.why = "Pacemaker still uses it, but fencing may fail";
-		if (found->failed > 1)
-			said = (struct statement){
-				.name = rules_text(j, "each of %zu fencing devices", found->failed),
-				.state = found->trouble,
-				.why = "Pacemaker still uses them, but fencing may "
-				       "fail"
-			};
+	} else if (found->failed > 1) {
+		said.name = rules_text(j, "each of %zu fencing devices", found->failed);
+		said.why = "Pacemaker still uses them, but fencing may fail";
+	} else if (found->devices > 1 && found->disabled) {
+		said.name = NULL;
+		said.state = rules_text(j, "all %zu fencing devices are disabled", found->devices);
 	} else if (found->devices > 1) {
-		said = (struct statement){
-			.state = found->disabled
-					 ? rules_text(j, "all %zu fencing devices are disabled",
-						      found->devices)
-					 : rules_text(j,
-						      "none of the %zu fencing devices can be used",
-						      found->devices),
-			.why = "no node can be fenced",
-			.then = found->disabled
-					? NULL
-					: rules_words(j, found->device, " ", found->trouble),
-		};
+		said.name = NULL;
+		said.state = rules_text(j, "none of the %zu fencing devices can be used",
+					found->devices);
+		said.then = rules_words(j, found->device, " ", found->trouble);
 	}
 	return said;
 }
@@ -142,28 +134,21 @@ static struct statement configuration_describe_cover(struct rule_context *j,
 						     const char *node)
 {
 	struct statement said = { .name = node, .verb = VERB_CANNOT, .state = "be fenced" };
-	const char *trouble = cover->device == NULL
-				      ? NULL
-				      : rules_words(j, cover->device, " ",
-						    cover->trouble == NULL ? "" : cover->trouble);
-	if (cover->doubtful) {
+	if (cover->doubtful)
 		said = (struct statement){ .name = rules_words(j, "fencing of ", node),
 					   .verb = VERB_MAY,
 					   .state = "fail" };
-		said.why = cover->by_level
-				   ? rules_words(j, "a device of its level ", cover->device,
-						 " has failed on every node that could run it")
-				   : trouble;
-	} else if (cover->device == NULL) {
+	if (cover->doubtful && cover->by_level) {
+		said.why = rules_words(j, "a device of its level ", cover->device,
+				       " has failed on every node that could run it");
+	} else if (cover->device != NULL && cover->by_level) {
+		said.why = rules_words(j, "no fencing level works for it, because not all of ",
+				       cover->device, " can be used");
+	} else if (cover->device != NULL) {
+		said.why = rules_words(j, cover->device, " ", text_or(cover->trouble, ""));
+	} else if (!cover->doubtful) {
 		said.why = "no fencing device is for it";
 		said.whys = "no fencing device is for them";
-	} else {
-		said.why =
-			cover->by_level
-				? rules_words(j,
-					      "no fencing level works for it, because not all of ",
-					      cover->device, " can be used")
-				: trouble;
 	}
 	return said;
 }
@@ -214,23 +199,21 @@ static void configuration_none_configured(struct rule_context *j, const struct c
 	struct problem *p = rules_add(j, "");
 	if (p == NULL)
 		return;
-	p->said = fencing_misses_watchdog(cib)
-			  ? (struct statement){ .state = "no node can be fenced",
-						.why = "the nodes' watchdogs should do it, but SBD "
-						       "does "
-						       "not run" }
-			  : (struct statement){ .state = "no fencing device is configured",
-						.why = "no node can be fenced" };
-	p->evidence = fencing_misses_watchdog(cib)
-			      ? rules_text(j,
-					   "cib: no stonith resource, %s is set, "
-					   "have-watchdog is not true",
-					   cib_option_name(j->cluster, "fencing-watchdog-timeout"))
-			      : "pacemaker: stonith_enabled=true; cib: no stonith resource, no "
-				"watchdog";
+	bool watchdog = fencing_misses_watchdog(cib);
+	if (watchdog) {
+		p->said.state = "no node can be fenced";
+		p->said.why = "the nodes' watchdogs should do it, but SBD does not run";
+		p->evidence = rules_text(
+			j, "cib: no stonith resource, %s is set, have-watchdog is not true",
+			cib_option_name(j->cluster, "fencing-watchdog-timeout"));
+	} else {
+		p->said.state = "no fencing device is configured";
+		p->said.why = "no node can be fenced";
+		p->evidence =
+			"pacemaker: stonith_enabled=true; cib: no stonith resource, no watchdog";
+	}
 	p->command = rules_command(j, "stonith_admin", "--list-registered");
-	configuration_mark_lost_nodes(j,
-				      fencing_misses_watchdog(cib) ? p->said.why : p->said.state);
+	configuration_mark_lost_nodes(j, watchdog ? p->said.why : p->said.state);
 	configuration_explain_stopped(j, p);
 }
 
@@ -274,17 +257,15 @@ static struct map configuration_constraint_places(const struct cib *cib)
 static void configuration_describe_expiry(struct rule_context *j, struct problem *p,
 					  const struct cib_constraint *c)
 {
-	char time[CLOCK_RFC3339_SIZE];
 	if (c == NULL || c->expires.text == NULL)
 		return;
 	p->severity = SEVERITY_INFO;
-	if (c->expires.ms == CLOCK_UNKNOWN) {
+	if (c->expires.ms == CLOCK_UNKNOWN)
 		p->said.then = rules_words(j, "it ends at ", c->expires.text);
-		return;
-	}
-	clock_rfc3339(c->expires.ms, time, sizeof(time));
-	p->said.then =
-		rules_words(j, c->expires.ms < j->now_ms ? "it ended at " : "it ends at ", time);
+	else
+		p->said.then =
+			rules_words(j, c->expires.ms < j->now_ms ? "it ended at " : "it ends at ",
+				    CLOCK_RFC3339(c->expires.ms));
 }
 
 /* crm_resource does not find a node that has gone, nor its constraints. */
@@ -349,7 +330,7 @@ static void configuration_add_constraint(struct rule_context *j, const struct ci
 		.why = "a move or ban left this constraint",
 	};
 	p->evidence = rules_text(j, "cib: rsc_location %s rsc=%s node=%s score=%s", c->id,
-				 c->resource, c->node, c->score == NULL ? "?" : c->score);
+				 c->resource, c->node, text_or(c->score, "?"));
 	p->command = configuration_clear_command(j, c->id, c->resource, c->node);
 	configuration_describe_expiry(j, p, c);
 }

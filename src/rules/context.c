@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/host.h"
 #include "base/text.h"
 #include "changes/history.h"
@@ -68,6 +69,24 @@ void rules_explain(struct rule_context *j, struct problem *problem, size_t cause
 			return;
 	}
 	problem->cause = cause;
+}
+
+void rules_explain_by_last(struct rule_context *j, size_t effect)
+{
+	if (effect != PROBLEM_NO_CAUSE)
+		rules_explain(j, &j->items[effect], rules_last(j));
+}
+
+size_t rules_root(const struct rule_context *j, size_t problem)
+{
+	while (problem != PROBLEM_NO_CAUSE && j->items[problem].cause != PROBLEM_NO_CAUSE)
+		problem = j->items[problem].cause;
+	return problem;
+}
+
+bool rules_has_code(const struct rule_context *j, size_t problem, const char *code)
+{
+	return problem != PROBLEM_NO_CAUSE && strcmp(j->items[problem].code, code) == 0;
 }
 
 /* A source can send names of any length, but a person has to read the text. */
@@ -150,6 +169,22 @@ void rules_in_turn(struct problem *p, const char *first, const char *second)
 	p->otherwise_command = both ? second : NULL;
 }
 
+void rules_put_first(struct problem *p, const char *first, const char *then)
+{
+	p->otherwise = then;
+	p->otherwise_command = p->command;
+	p->command = first;
+}
+
+void rules_copy_steps(struct problem *p, const struct problem *from)
+{
+	if (from->command == NULL)
+		return;
+	p->command = from->command;
+	p->otherwise = from->otherwise;
+	p->otherwise_command = from->otherwise_command;
+}
+
 const char *rules_log_command(struct rule_context *j, const char *node, const char *resource,
 			      const char *words)
 {
@@ -175,6 +210,17 @@ size_t rules_find(const struct map *map, const char *key)
 {
 	size_t problem = map_get(map, key);
 	return problem == MAP_NONE ? PROBLEM_NO_CAUSE : problem;
+}
+
+size_t rules_of_node(const struct rule_context *j, const size_t *problems, const char *node)
+{
+	size_t n = map_get(&j->cluster->names, node);
+	return n == MAP_NONE ? PROBLEM_NO_CAUSE : problems[n];
+}
+
+int64_t rules_since_ms(const struct rule_context *j, const char *code, const char *subject)
+{
+	return j->history == NULL ? CLOCK_UNKNOWN : history_since_ms(j->history, code, subject);
 }
 
 const struct cib *rules_cib(const struct rule_context *j)

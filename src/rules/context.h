@@ -173,6 +173,15 @@ size_t rules_last(const struct rule_context *j);
 /* Sets the cause of a problem, unless it has one or `cause` is less grave. */
 void rules_explain(struct rule_context *j, struct problem *problem, size_t cause);
 
+/* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
+void rules_explain_by_last(struct rule_context *j, size_t effect);
+
+/* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
+size_t rules_root(const struct rule_context *j, size_t problem);
+
+/* Whether a problem, which may be PROBLEM_NO_CAUSE, comes from the rule with this code. */
+bool rules_has_code(const struct rule_context *j, size_t problem, const char *code);
+
 /* Formats a text in the arena of the problems. */
 const char *rules_text(struct rule_context *j, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
@@ -195,6 +204,12 @@ const char *rules_command_words(struct rule_context *j, const char *const *words
 /* Sets two next steps that are both needed; only the first if `second` is NULL. */
 void rules_in_turn(struct problem *p, const char *first, const char *second);
 
+/* Puts a command, or NULL, before the problem's. That one follows after the words `then`. */
+void rules_put_first(struct problem *p, const char *first, const char *then);
+
+/* Gives a problem the next steps of another one, if that has a command. */
+void rules_copy_steps(struct problem *p, const struct problem *from);
+
 /* The command that finds lines with these words in Pacemaker's log on a node, or in the journal if it has none. `resource`: the lines that
  * its agent logs, and with `words` also those that this operation prints; NULL: no resource's. */
 const char *rules_log_command(struct rule_context *j, const char *node, const char *resource,
@@ -205,6 +220,12 @@ const struct cib *rules_cib(const struct rule_context *j);
 
 /* The problem of a key in one of the maps above, or PROBLEM_NO_CAUSE. */
 size_t rules_find(const struct map *map, const char *key);
+
+/* The problem of a node, by its name (NULL: none), in one of the arrays above; or PROBLEM_NO_CAUSE. */
+size_t rules_of_node(const struct rule_context *j, const size_t *problems, const char *node);
+
+/* When a problem began, according to the history; or CLOCK_UNKNOWN. */
+int64_t rules_since_ms(const struct rule_context *j, const char *code, const char *subject);
 
 /* Whether a finding has lasted for `limit_ms`. If not, it is held back, so that the history notes it. Without a history
  * nothing is held back. */
@@ -231,7 +252,10 @@ bool rules_is_without_pacemaker(const struct rule_context *j, const struct clust
 /* Whether a person has confirmed that the node is off, and no device has fenced it. */
 bool rules_is_confirmed(const struct pcmk_fencing *fencing);
 
-/* quorum.c: the node that was queried, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
+/* quorum.c: the node that was queried, according to corosync, or CLUSTER_NONE. */
+size_t rules_node_here(const struct rule_context *j);
+
+/* quorum.c: its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
 const char *rules_here(const struct rule_context *j);
 
 /* nodes.c: makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "changes/history.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
@@ -170,17 +171,14 @@ static void dependencies_wait_for_ticket(struct rule_context *j, const struct de
  * would have stopped it at once. */
 static bool dependencies_ran_without(const struct rule_context *j, size_t leaf, const char *ticket)
 {
-	int64_t since_ms = j->history == NULL
-				   ? CLOCK_UNKNOWN
-				   : history_since_ms(j->history, "ticket-not-granted", ticket);
+	int64_t since_ms = rules_since_ms(j, "ticket-not-granted", ticket);
 	for (size_t h = cluster_history_first(j->cluster, leaf);
 	     since_ms != CLOCK_UNKNOWN && h != CLUSTER_NONE;
 	     h = cluster_history_next(j->cluster, h)) {
 		const struct pcmk_history *history = &j->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *o = &history->operations[i];
-			if (o->task != NULL && strcmp(o->task, "stop") == 0 &&
-			    o->last_change.ms != CLOCK_UNKNOWN &&
+			if (same_text(o->task, "stop") && o->last_change.ms != CLOCK_UNKNOWN &&
 			    o->last_change.ms > since_ms + STOPPED_MS)
 				return true;
 		}
@@ -236,17 +234,12 @@ void rules_prepare_waiting(struct rule_context *j)
 	dependencies_free(&needs);
 }
 
-static bool dependencies_is_off(const struct cib_pairs *meta, const char *name)
-{
-	return value_tri(cib_value(meta, name)) == TRI_FALSE;
-}
-
 /* The members of a group start in order and on the same node, unless both are switched off. */
 static bool dependencies_is_in_order(const struct cluster *cluster, size_t group)
 {
 	const struct cib_resource *cib = cluster->resources[group].cib;
-	return cib == NULL || !dependencies_is_off(&cib->meta, "ordered") ||
-	       !dependencies_is_off(&cib->meta, "collocated");
+	return cib == NULL || value_tri(cib_value(&cib->meta, "ordered")) != TRI_FALSE ||
+	       value_tri(cib_value(&cib->meta, "collocated")) != TRI_FALSE;
 }
 
 static void dependencies_add_groups(struct rule_context *j, struct dependencies *needs)
@@ -325,12 +318,8 @@ static void dependencies_explain_by(struct rule_context *j, size_t stopped,
 	}
 	rules_explain(j, &j->items[stopped], cause);
 	/* The resource runs again only when the cause is fixed. */
-	if (cause == PROBLEM_NO_CAUSE || j->items[stopped].cause != cause ||
-	    j->items[cause].command == NULL)
-		return;
-	j->items[stopped].command = j->items[cause].command;
-	j->items[stopped].otherwise = j->items[cause].otherwise;
-	j->items[stopped].otherwise_command = j->items[cause].otherwise_command;
+	if (cause != PROBLEM_NO_CAUSE && j->items[stopped].cause == cause)
+		rules_copy_steps(&j->items[stopped], &j->items[cause]);
 }
 
 /* Does the same for a key that stands for all members of a set: each of them may be the cause. */
@@ -380,9 +369,8 @@ static void dependencies_follow_change(struct rule_context *j, size_t stopped,
 		j, p,
 		rules_find(&j->application_problems, rules_id(&j->pacemaker->resources[a->unit])));
 	for (size_t i = 0; i < a->node_count; i++) {
-		size_t node = map_get(&j->cluster->names, a->nodes[i].node);
-		if (node != MAP_NONE && a->nodes[i].role == APPLICATION_OFFLINE)
-			rules_explain(j, p, j->node_lost[node]);
+		if (a->nodes[i].role == APPLICATION_OFFLINE)
+			rules_explain(j, p, rules_of_node(j, j->node_lost, a->nodes[i].node));
 	}
 }
 
@@ -396,9 +384,8 @@ static void dependencies_follow_changes(struct rule_context *j, const struct cib
 			continue;
 		size_t stopped = rules_find(&j->resource_problems, c->resource);
 		const struct application *a = dependencies_changing(j, c->with);
-		if (stopped != PROBLEM_NO_CAUSE && a != NULL &&
+		if (a != NULL && rules_has_code(j, stopped, "resource-stopped") &&
 		    j->items[stopped].cause == PROBLEM_NO_CAUSE &&
-		    strcmp(j->items[stopped].code, "resource-stopped") == 0 &&
 		    rules_failure(j, c->resource, NULL) == NULL)
 			dependencies_follow_change(j, stopped, a);
 	}
@@ -408,21 +395,20 @@ void rules_explain_needs(struct rule_context *j)
 {
 	const struct cib *cib = rules_cib(j);
 	struct dependencies needs = { 0 };
-	if (cib != NULL)
-		dependencies_follow_changes(j, cib);
-	if (cib == NULL || j->resource_problems.used + j->not_promoted.used + j->unattended.used +
-					   j->action_problems.used <
-				   2)
+	if (cib == NULL)
+		return;
+	dependencies_follow_changes(j, cib);
+	size_t others = j->unattended.used + j->action_problems.used;
+	if (j->resource_problems.used + j->not_promoted.used + others < 2)
 		return;
 	dependencies_find_needs(j, &needs);
-	if (j->unattended.used + j->action_problems.used > 0)
+	if (others > 0)
 		dependencies_add_groups(j, &needs);
 	for (size_t i = 0; i < needs.count; i++) {
 		const char *needing = needs.items[i].needing;
 		size_t stopped = dependencies_problem(j, needing);
-		if (stopped != PROBLEM_NO_CAUSE &&
-		    (strcmp(j->items[stopped].code, "resource-stopped") == 0 ||
-		     strcmp(j->items[stopped].code, "resource-not-promoted") == 0) &&
+		if ((rules_has_code(j, stopped, "resource-stopped") ||
+		     rules_has_code(j, stopped, "resource-not-promoted")) &&
 		    rules_failure(j, needing, NULL) == NULL)
 			dependencies_explain_by_each(j, &needs, stopped, &needs.items[i]);
 	}
@@ -433,12 +419,10 @@ void rules_explain_needs(struct rule_context *j)
 static size_t dependencies_find_before(struct rule_context *j, size_t i)
 {
 	const struct pcmk_resource *all = j->pacemaker->resources;
-	int32_t group = all[i].parent;
-	if (group < 0 || all[group].kind != PCMK_GROUP)
+	size_t first = rules_first_member(j, i);
+	if (first == i || !dependencies_is_in_order(j->cluster, (size_t)all[i].parent))
 		return PROBLEM_NO_CAUSE;
-	if (!dependencies_is_in_order(j->cluster, (size_t)group))
-		return PROBLEM_NO_CAUSE;
-	for (size_t before = (size_t)group + 1; before < i; before++) {
+	for (size_t before = first; before < i; before++) {
 		const char *id = rules_base(j, all[before].id);
 		size_t cause = rules_find(&j->kept_down, id);
 		cause = cause == PROBLEM_NO_CAUSE ? rules_find(&j->waiting, id) : cause;
@@ -468,9 +452,8 @@ static const char *dependencies_ticket_words(const struct rule_context *j, const
 {
 	for (size_t i = 0; i < j->pacemaker->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &j->pacemaker->tickets[i];
-		if (ticket->standby == TRI_TRUE && ticket->id != NULL &&
-		    strcmp(ticket->id, id) == 0 && ticket->status != NULL &&
-		    strcmp(ticket->status, "granted") == 0)
+		if (ticket->standby == TRI_TRUE && same_text(ticket->id, id) &&
+		    same_text(ticket->status, "granted"))
 			return " must be activated first";
 	}
 	return " must be granted first";

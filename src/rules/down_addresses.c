@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/text.h"
+#include "base/same.h"
 #include "model/cib.h"
 #include "places/place.h"
 #include "rules/no_node.h"
@@ -31,8 +31,7 @@ void rules_note_down(struct rule_context *j, size_t i)
 	if (address == NULL && !cib_is_address_agent(j->pacemaker->resources[i].agent))
 		return;
 	const char *last = j->addresses_down == 0 ? NULL : rules_address(j, j->address);
-	bool is_same = address != NULL && last != NULL && strcmp(address, last) == 0;
-	if (j->addresses_down == 0 || (j->address != i && !is_same))
+	if (j->addresses_down == 0 || (j->address != i && !same_text(address, last)))
 		j->addresses_down++;
 	j->address = i;
 }
@@ -48,11 +47,6 @@ static void down_addresses_add_name(struct rule_context *j, struct naming *namin
 	naming->items = arena_grow(j->arena, naming->items, naming->count, &naming->cap,
 				   sizeof(*naming->items));
 	naming->items[naming->count++] = named ? id : rules_words(j, id, " ", address);
-}
-
-static struct names down_addresses_names(const struct naming *naming)
-{
-	return (struct names){ naming->items, naming->count };
 }
 
 /* Names the resources that ran only on a lost node: those with an address, or those without. */
@@ -99,7 +93,7 @@ struct names rules_down_with(struct rule_context *j, const struct cluster_node *
 		down_addresses_name_lost(j, node, &naming, false);
 	}
 	down_addresses_name_held_up(j, node, &naming);
-	return down_addresses_names(&naming);
+	return (struct names){ naming.items, naming.count };
 }
 
 /* Whether an instance of `unit` is promoted on another node. */
@@ -125,7 +119,7 @@ struct names rules_unled_with(struct rule_context *j, const struct cluster_node 
 		    !down_addresses_is_promoted_elsewhere(j, pcmk_unit(j->pacemaker, i), node))
 			down_addresses_add_name(j, &naming, i, rules_id(r));
 	}
-	return down_addresses_names(&naming);
+	return (struct names){ naming.items, naming.count };
 }
 
 const char *rules_unwritable(struct rule_context *j, const struct names *names)
@@ -172,14 +166,7 @@ struct names rules_moving(struct rule_context *j)
 		down_addresses_name_moving(j, &naming, true);
 		down_addresses_name_moving(j, &naming, false);
 	}
-	return down_addresses_names(&naming);
-}
-
-/* Whether a promotable clone runs without a promoted instance. */
-static bool down_addresses_is_unpromoted(const struct rule_context *j, size_t unit)
-{
-	return j->pacemaker->resources[unit].promotable == TRI_TRUE &&
-	       place_role(j->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED;
+	return (struct names){ naming.items, naming.count };
 }
 
 bool rules_is_unled(const struct rule_context *j, size_t resource)
@@ -209,7 +196,9 @@ bool rules_all_run(const struct rule_context *j)
 			return false;
 	}
 	for (size_t k = 0; k < j->unit_count; k++) {
-		if (down_addresses_is_unpromoted(j, j->units[k]))
+		size_t unit = j->units[k];
+		if (j->pacemaker->resources[unit].promotable == TRI_TRUE &&
+		    place_role(j->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
 			return false;
 	}
 	return true;

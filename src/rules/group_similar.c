@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "rules/problems.h"
 #include "wording/sentence.h"
 
@@ -74,9 +75,7 @@ static size_t group_similar_least_size(const struct problem *items,
 {
 	const struct problem *a = &items[first];
 	const struct problem *b = crowds[first].size < 2 ? a : &items[crowds[first].next];
-	bool one_cause =
-		a->said.why != NULL && b->said.why != NULL && strcmp(a->said.why, b->said.why) == 0;
-	return one_cause ? CROWD_LEAST_OF_ONE_CAUSE : CROWD_LEAST;
+	return same_text(a->said.why, b->said.why) ? CROWD_LEAST_OF_ONE_CAUSE : CROWD_LEAST;
 }
 
 void group_similar_find(struct problems *problems, struct arena *arena)

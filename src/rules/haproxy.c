@@ -5,11 +5,12 @@
  * or degraded, or the server that it tracks. */
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
 #include "places/place.h"
@@ -35,9 +36,8 @@ static const char *haproxy_row_evidence(struct rule_context *j, size_t at)
 				    ? ""
 				    : rules_text(j, " admin_state=%" PRIu32, proxy->state->admin);
 	return rules_words(j, "haproxy:", proxy->instance, ": ", proxy->row->proxy, "/",
-			   proxy->row->name, " status=\"",
-			   proxy->row->status == NULL ? "?" : proxy->row->status, "\"", admin,
-			   check[0] == '\0' ? "" : " check: ", check);
+			   proxy->row->name, " status=\"", text_or(proxy->row->status, "?"), "\"",
+			   admin, check[0] == '\0' ? "" : " check: ", check);
 }
 
 /* The time at which the state began, or -1. HAProxy counts the seconds since then. */
@@ -93,7 +93,7 @@ static const char *haproxy_check_command(struct rule_context *j, size_t at)
 		j, strchr(host, ':') == NULL ? host : rules_words(j, "[", host, "]"), ":", port);
 	if (status != NULL && strncmp(status, "L6", 2) == 0)
 		return rules_command(j, "openssl", "s_client", "-connect", at_host);
-	if (status != NULL && strcmp(status, "L7STS") == 0)
+	if (same_text(status, "L7STS"))
 		return haproxy_answer_command(j, server->row, host, at_host);
 	return rules_command(j, "nc", "-zv", host, port);
 }
@@ -310,11 +310,10 @@ static void haproxy_add_limit(struct rule_context *j, const struct sighting *s, 
 	if (row->numbers[HAP_SLIM] > 0)
 		p->said.why = rules_text(j, "%" PRId64 " of %" PRId64 " sessions",
 					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
-	p->evidence =
-		rules_text(j, "haproxy:%s: %s/%s status=\"%s\" scur=%" PRId64 " slim=%" PRId64,
-			   j->cluster->proxies[s->row].instance, row->proxy, row->name,
-			   row->status == NULL ? "?" : row->status, row->numbers[HAP_SCUR],
-			   row->numbers[HAP_SLIM]);
+	p->evidence = rules_text(
+		j, "haproxy:%s: %s/%s status=\"%s\" scur=%" PRId64 " slim=%" PRId64,
+		j->cluster->proxies[s->row].instance, row->proxy, row->name,
+		text_or(row->status, "?"), row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
 }
 
 void rule_frontend_full(struct rule_context *j)
@@ -343,7 +342,7 @@ void rule_frontend_closed(struct rule_context *j)
 			p->otherwise = "it was shut down: only a reload of HAProxy opens it again";
 		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND status=\"%s\"",
 					 j->cluster->proxies[s->row].instance, row->proxy,
-					 row->status == NULL ? "?" : row->status);
+					 text_or(row->status, "?"));
 	}
 }
 
@@ -352,11 +351,10 @@ static const char *haproxy_queue_words(struct rule_context *j, const struct sigh
 {
 	size_t service = rules_service(j, s->row);
 	const struct hap_row *row = haproxy_row(j, s);
-	int64_t waiting = row->numbers[HAP_QCUR] > 0 ? row->numbers[HAP_QCUR] : 0;
+	int64_t waiting = MAX(row->numbers[HAP_QCUR], 0);
 	if (row->type == HAP_SERVER && service != CLUSTER_NONE) {
 		size_t backend = j->cluster->services[service].backend_row;
-		int64_t all = j->cluster->proxies[backend].row->numbers[HAP_QCUR];
-		waiting = all > waiting ? all : waiting;
+		waiting = MAX(j->cluster->proxies[backend].row->numbers[HAP_QCUR], waiting);
 	}
 	return waiting == 0   ? NULL
 	       : waiting == 1 ? "1 request waits"
@@ -396,13 +394,6 @@ static bool haproxy_counts_for_node(const struct rule_context *j, size_t at)
 	       !(state == HAP_STATE_DOWN && rules_down_by_design(j, service, at));
 }
 
-static bool haproxy_fail_alike(const struct hap_row *a, const struct hap_row *b)
-{
-	const char *x = a->texts[HAP_CHECK_STATUS];
-	const char *y = b->texts[HAP_CHECK_STATUS];
-	return x != NULL && y != NULL && strcmp(x, y) == 0;
-}
-
 static void haproxy_note_down(struct rule_context *j, size_t at)
 {
 	const struct cluster_proxy *all = j->cluster->proxies;
@@ -414,7 +405,8 @@ static void haproxy_note_down(struct rule_context *j, size_t at)
 	struct node_down *here = &servers->here;
 	if (here->count == 0 || all[here->first].instance != all[at].instance)
 		*here = (struct node_down){ .first = at, .alike = true };
-	here->alike = here->alike && haproxy_fail_alike(all[here->first].row, all[at].row);
+	here->alike = here->alike && same_text(all[here->first].row->texts[HAP_CHECK_STATUS],
+					       all[at].row->texts[HAP_CHECK_STATUS]);
 	here->count++;
 	if (here->count >= servers->most.count)
 		servers->most = *here;
@@ -448,7 +440,7 @@ static bool haproxy_has_unchecked(const struct rule_context *j, const struct clu
 static const char *haproxy_ports_words(struct rule_context *j, const struct cluster_node *node,
 				       const struct node_down *down)
 {
-	const char *ports[PORTS_NAMED];
+	const char *ports[PORTS_NAMED] = { NULL };
 	size_t count = 0;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
@@ -461,18 +453,17 @@ static const char *haproxy_ports_words(struct rule_context *j, const struct clus
 		const char *port = is_told ? haproxy_checked_port(j, server) : NULL;
 		if (port == NULL)
 			return NULL;
-		size_t k = 0;
-		while (k < count && strcmp(ports[k], port) != 0)
-			k++;
-		if (k == count && count == PORTS_NAMED)
+		if (text_is_among(ports, count, port))
+			continue;
+		if (count == PORTS_NAMED)
 			return rules_words(j, "ports ", ports[0], ", ", ports[1], " and others");
-		if (k == count)
-			ports[count++] = port;
+		ports[count++] = port;
 	}
-	return count == 1   ? rules_words(j, "port ", ports[0])
-	       : count == 2 ? rules_words(j, "ports ", ports[0], " and ", ports[1])
-	       : count == 3 ? rules_words(j, "ports ", ports[0], ", ", ports[1], " and ", ports[2])
-			    : NULL;
+	if (count == 0)
+		return NULL;
+	const struct names names = { ports, count };
+	return rules_words(j, count == 1 ? "port " : "ports ",
+			   sentence_names_words(&names, count, j->arena));
 }
 
 /* Nothing listens on a port that refuses connections. The journal of systemd shows which unit has failed or was stopped
@@ -487,12 +478,15 @@ static void haproxy_describe_refusal(struct rule_context *j, struct problem *p, 
 	p->otherwise = "if it shows a unit that has stopped, start that again";
 }
 
-static void haproxy_add_node_servers(struct rule_context *j, size_t n, const struct node_down *down,
-				     size_t checked)
+static void haproxy_check_node(struct rule_context *j, size_t n)
 {
-	const char *name = j->cluster->nodes[n].name;
+	const struct cluster_node *node = &j->cluster->nodes[n];
+	const struct node_down *down = &j->servers_of[n].most;
+	if (down->count < NODE_SERVERS_LEAST)
+		return;
+	size_t checked = haproxy_count_checked(j, node, down);
 	const struct hap_row *row = j->cluster->proxies[down->first].row;
-	struct problem *p = rules_add(j, name);
+	struct problem *p = checked < 2 * down->count ? rules_add(j, node->name) : NULL;
 	if (p == NULL)
 		return;
 	const char *check = down->alike ? rules_check_words(j, row) : "";
@@ -500,33 +494,21 @@ static void haproxy_add_node_servers(struct rule_context *j, size_t n, const str
 				    ? rules_text(j, "%zu of %zu", down->count, checked)
 			    : down->count == 2 ? "both"
 					       : rules_text(j, "all %zu", down->count);
+	const char *kind = haproxy_has_unchecked(j, node) ? " checked" : " backend";
 	p->said = (struct statement){
-		.name = name,
+		.name = node->name,
 		.verb = VERB_HAS,
-		.state = rules_words(j, count,
-				     haproxy_has_unchecked(j, &j->cluster->nodes[n]) ? " checked"
-										     : " backend",
-				     " servers down"),
+		.state = rules_words(j, count, kind, " servers down"),
 		.reason = check,
 	};
 	p->evidence = haproxy_row_evidence(j, down->first);
 	if (strstr(check, "refused") != NULL)
-		haproxy_describe_refusal(j, p, haproxy_ports_words(j, &j->cluster->nodes[n], down));
+		haproxy_describe_refusal(j, p, haproxy_ports_words(j, node, down));
 	else
 		p->command = haproxy_check_command(j, down->first);
 	rules_add_service(j, p, down->first);
 	p->since_ms = haproxy_row_since(j, row);
 	j->node_servers[n] = rules_last(j);
-}
-
-static void haproxy_check_node(struct rule_context *j, size_t n)
-{
-	const struct node_down *down = &j->servers_of[n].most;
-	if (down->count < NODE_SERVERS_LEAST)
-		return;
-	size_t checked = haproxy_count_checked(j, &j->cluster->nodes[n], down);
-	if (checked < 2 * down->count)
-		haproxy_add_node_servers(j, n, down, checked);
 }
 
 /* Goes through all servers that are down first, then through their nodes. */
@@ -671,9 +653,7 @@ static void haproxy_add_degraded(struct rule_context *j, const struct cluster_se
 {
 	const struct sighting *most =
 		rules_sight_most(j, &j->degraded, s->backend, s->backend_row, down.count);
-	if (most == NULL)
-		return;
-	struct problem *p = haproxy_backend_problem(j, s->backend);
+	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(j, s->backend);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -719,16 +699,14 @@ void rule_backend_degraded(struct rule_context *j)
 static bool haproxy_is_alone(const struct rule_context *j, const struct cluster_service *s)
 {
 	size_t able = 0;
-	size_t out = 0;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		const struct hap_row *row = j->cluster->proxies[i].row;
 		if (row->state == HAP_STATE_DOWN || row->state == HAP_STATE_UNKNOWN)
 			return false;
 		/* A backup counts, too: it can replace the others. */
 		able += hap_gets_clients(row);
-		out += !hap_gets_clients(row);
 	}
-	return able == 1 && out > 0 && haproxy_count_servers(j, s) >= 2;
+	return able == 1 && haproxy_count_servers(j, s) >= 2;
 }
 
 /* As for lost servers, only the HAProxies with the most servers out of use count. */
@@ -860,10 +838,9 @@ void rule_server_checks(struct rule_context *j)
 	const struct cluster *c = j->cluster;
 	for (size_t i; slices_next(&j->slices, c->servers_failing > 0 ? c->proxy_count : 0, &i);) {
 		const struct hap_row *row = c->proxies[i].row;
-		struct problem *p =
-			!c->proxies[i].failing || rules_down_cause(j, i) != PROBLEM_NO_CAUSE
-				? NULL
-				: rules_add(j, rules_server_subject(j, row));
+		if (!c->proxies[i].failing || rules_down_cause(j, i) != PROBLEM_NO_CAUSE)
+			continue;
+		struct problem *p = rules_add(j, rules_server_subject(j, row));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){

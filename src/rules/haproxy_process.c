@@ -6,8 +6,10 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "changes/history.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -99,9 +101,9 @@ void rule_process_limited(struct rule_context *j)
 {
 	const struct snapshot *snapshot = j->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		for (size_t k = 0; haproxy_process_info(&snapshot->sources[i]) != NULL &&
-				   k < ARRAY_SIZE(process_limits);
-		     k++)
+		if (haproxy_process_info(&snapshot->sources[i]) == NULL)
+			continue;
+		for (size_t k = 0; k < ARRAY_SIZE(process_limits); k++)
 			haproxy_process_check_limit(j, &snapshot->sources[i], &process_limits[k]);
 	}
 }
@@ -109,11 +111,11 @@ void rule_process_limited(struct rule_context *j)
 /* Somebody who looks every few minutes should see a past event once. */
 #define PASSED_MS ((int64_t)300000)
 
-/* A counter of a process if it has grown in the last minutes, else NULL. */
-static const struct history_tally *haproxy_process_recent(const struct rule_context *j,
-							  const struct history_tally *tally)
+/* Whether a counter of a process has grown in the last minutes. */
+static bool haproxy_process_has_grown(const struct rule_context *j,
+				      const struct history_tally *tally)
 {
-	return tally->grown_ms >= 0 && j->now_ms - tally->grown_ms < PASSED_MS ? tally : NULL;
+	return tally->grown_ms >= 0 && j->now_ms - tally->grown_ms < PASSED_MS;
 }
 
 static const struct history_instance *haproxy_process_history(const struct rule_context *j,
@@ -123,7 +125,7 @@ static const struct history_instance *haproxy_process_history(const struct rule_
 			       : history_instance(j->acks, j->cluster->instances[instance].name);
 }
 
-/* What a process lacked in the last minutes. */
+/* Resources that a process has lacked in the last minutes. */
 static const struct process_want {
 	const char *code;
 	size_t tally; /* in struct history_instance */
@@ -143,17 +145,17 @@ static const struct process_want {
 
 void rule_process_lacked(struct rule_context *j)
 {
-	const struct process_want *want = process_wants;
-	while (strcmp(want->code, j->rule->code) != 0)
-		want++;
+	const struct process_want *want =
+		FIND_BY(process_wants, ARRAY_SIZE(process_wants), code, j->rule->code);
 	for (size_t i = 0; i < j->cluster->instance_count; i++) {
 		const struct history_instance *kept = haproxy_process_history(j, i);
+		if (kept == NULL)
+			continue;
 		const struct history_tally *tally =
-			kept == NULL ? NULL
-				     : haproxy_process_recent(
-					       j, (const void *)((const char *)kept + want->tally));
-		struct problem *p =
-			tally == NULL ? NULL : rules_add(j, j->cluster->instances[i].name);
+			(const void *)((const char *)kept + want->tally);
+		struct problem *p = haproxy_process_has_grown(j, tally)
+					    ? rules_add(j, j->cluster->instances[i].name)
+					    : NULL;
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "clients of HAProxy",
@@ -284,7 +286,7 @@ void rule_names_unresolved(struct rule_context *j)
 	/* Free slots of a template are looked up again and again. */
 	for (size_t i = 0; j->free_slot_count == 0 && i < j->cluster->instance_count; i++) {
 		const struct history_instance *kept = haproxy_process_history(j, i);
-		if (kept == NULL || haproxy_process_recent(j, &kept->unresolved) == NULL ||
+		if (kept == NULL || !haproxy_process_has_grown(j, &kept->unresolved) ||
 		    !rules_lasts(j, j->rule->code, kept->name, UNRESOLVED_MS))
 			continue;
 		struct problem *p = rules_add(j, j->cluster->instances[i].name);
@@ -322,13 +324,11 @@ static struct tried haproxy_process_count_tried(const struct rule_context *j, si
 	if (kept != NULL && history_answers(kept, row, &tried.all, &tried.failed) > 0 &&
 	    tried.all >= TRIED_LEAST)
 		return tried;
-	int64_t broken = row->numbers[HAP_HRSP_5XX] > 0 ? row->numbers[HAP_HRSP_5XX] : 0;
 	int64_t unanswered = hap_unanswered(row);
 	/* Each attempt to connect is a session. */
-	int64_t sessions = row->numbers[HAP_STOT] -
-			   (row->numbers[HAP_WRETR] > 0 ? row->numbers[HAP_WRETR] : 0);
-	tried.failed = unanswered + broken;
-	tried.all = row->numbers[HAP_LBTOT] > sessions ? row->numbers[HAP_LBTOT] : sessions;
+	int64_t sessions = row->numbers[HAP_STOT] - MAX(row->numbers[HAP_WRETR], 0);
+	tried.failed = unanswered + MAX(row->numbers[HAP_HRSP_5XX], 0);
+	tried.all = MAX(row->numbers[HAP_LBTOT], sessions);
 	/* Some versions count an unanswered request twice. */
 	if (hap_answered(row) + unanswered > tried.all)
 		tried.all = hap_answered(row) + unanswered;
@@ -350,18 +350,6 @@ static bool haproxy_process_is_failing_server(const struct rule_context *j, size
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
 }
 
-static const char *haproxy_process_counters(struct rule_context *j, size_t at)
-{
-	const struct cluster_proxy *proxy = &j->cluster->proxies[at];
-	const struct hap_row *row = proxy->row;
-	return rules_text(j,
-			  "haproxy:%s: %s/%s econ=%" PRId64 " eresp=%" PRId64 " hrsp_5xx=%" PRId64
-			  " stot=%" PRId64,
-			  proxy->instance, row->proxy, row->name, row->numbers[HAP_ECON],
-			  row->numbers[HAP_ERESP], row->numbers[HAP_HRSP_5XX],
-			  row->numbers[HAP_STOT]);
-}
-
 static void haproxy_process_add_failing_server(struct rule_context *j, size_t at)
 {
 	const struct hap_row *row = j->cluster->proxies[at].row;
@@ -380,7 +368,7 @@ static void haproxy_process_add_failing_server(struct rule_context *j, size_t at
 		.whys = checked ? "their checks do not notice, so HAProxy goes on using them"
 				: "nobody checks them, so HAProxy goes on using them",
 	};
-	p->evidence = haproxy_process_counters(j, at);
+	p->evidence = rules_error_counters(j, &j->cluster->proxies[at]);
 	p->otherwise =
 		checked ? "read the server's own log; \"option httpchk\" with a page that needs "
 			  "all of it would notice"
@@ -430,7 +418,7 @@ static void haproxy_process_check_backend(struct rule_context *j, size_t backend
 				      .verb = VERB_FAILS,
 				      .state = "nearly every request",
 				      .why = why };
-	p->evidence = haproxy_process_counters(j, backend);
+	p->evidence = rules_error_counters(j, &all[backend]);
 	for (size_t i = first; i < backend; i++) {
 		struct problem *server = rules_added(j, rules_server_subject(j, all[i].row));
 		if (server != NULL)

@@ -5,9 +5,11 @@
  * the CIB has enough. */
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "changes/history.h"
 #include "model/names.h"
@@ -59,9 +61,8 @@ void rule_node_pending_long(struct rule_context *j)
 		struct problem *p = seen < 0 ? NULL : rules_add(j, node->name);
 		if (p == NULL)
 			continue;
-		char age[32];
-		clock_duration((j->history == NULL ? j->status_ms : j->now_ms) - seen, age,
-			       sizeof(age));
+		const char *age =
+			CLOCK_DURATION((j->history == NULL ? j->status_ms : j->now_ms) - seen);
 		p->said = (struct statement){
 			.name = node->name,
 			.verb = VERB_HAS,
@@ -95,15 +96,13 @@ void rule_operation_pending_long(struct rule_context *j)
 		const char *what = r->pending != NULL && r->pending[0] != '\0'
 					   ? r->pending
 					   : pcmk_role_name(r->role);
-		char age[32];
-		clock_duration(j->now_ms - seen, age, sizeof(age));
+		const char *age = CLOCK_DURATION(j->now_ms - seen);
 		p->said =
 			(struct statement){ .name = subject,
 					    .verb = VERB_HAS,
 					    .state = rules_words(j, "been ", what, " for ", age) };
-		p->evidence =
-			rules_text(j, "pacemaker: %s role=%s pending=%s", rules_id(r),
-				   pcmk_role_name(r->role), r->pending == NULL ? "" : r->pending);
+		p->evidence = rules_text(j, "pacemaker: %s role=%s pending=%s", rules_id(r),
+					 pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->command = rules_command(j, "crm_resource", "--list-operations", "-r", r->id);
 		p->since_ms = seen;
 		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
@@ -115,8 +114,7 @@ static bool history_keeps_failing(const struct rule_context *j, const struct his
 				  int64_t times)
 {
 	int64_t apart_ms = (fails->last_ms - fails->begun_ms) / times;
-	int64_t calm_ms = 3 * apart_ms > 30000 ? 3 * apart_ms : 30000;
-	return j->now_ms - fails->last_ms < calm_ms;
+	return j->now_ms - fails->last_ms < MAX(3 * apart_ms, 30000);
 }
 
 static void history_add_looping(struct rule_context *j, const struct pcmk_history *h)
@@ -130,8 +128,7 @@ static void history_add_looping(struct rule_context *j, const struct pcmk_histor
 	struct problem *p = rules_add(j, arena_printf(j->arena, "%s@%s", h->resource, h->node));
 	if (p == NULL)
 		return;
-	char span[32];
-	clock_duration(fails->last_ms - fails->begun_ms, span, sizeof(span));
+	const char *span = CLOCK_DURATION(fails->last_ms - fails->begun_ms);
 	p->said = (struct statement){
 		.name = h->resource,
 		.verb = VERB_HAS,
@@ -144,10 +141,7 @@ static void history_add_looping(struct rule_context *j, const struct pcmk_histor
 				 h->node, fails->count, fails->first);
 	p->command = rules_command(j, "crm_resource", "--list-operations", "-r", h->resource);
 	p->since_ms = fails->begun_ms;
-	size_t looping = rules_last(j);
-	size_t action = rules_find(&j->action_problems, p->subject);
-	if (action != PROBLEM_NO_CAUSE)
-		rules_explain(j, &j->items[action], looping);
+	rules_explain_by_last(j, rules_find(&j->action_problems, p->subject));
 }
 
 void rule_resource_looping(struct rule_context *j)
@@ -160,16 +154,6 @@ void rule_resource_looping(struct rule_context *j)
 				history_add_looping(j, r->fail_counts[k]);
 		}
 	}
-}
-
-static const struct history_row *history_kept(const struct rule_context *j, size_t row)
-{
-	return history_proxy(j->history, j->cluster, row);
-}
-
-static const char *history_row_subject(struct rule_context *j, const struct hap_row *row)
-{
-	return row->type == HAP_SERVER ? rules_server_subject(j, row) : row->proxy;
 }
 
 /* How often a flapping server went down recently; 0: it does not flap. It does until it has been stable for the whole
@@ -187,27 +171,24 @@ static void history_add_flapping(struct rule_context *j, size_t i, const char *s
 				 size_t downs)
 {
 	const struct cluster_proxy *proxy = &j->cluster->proxies[i];
-	const struct history_row *row = history_kept(j, i);
+	const struct history_row *row = history_proxy(j->history, j->cluster, i);
 	struct problem *p = rules_add(j, subject);
 	if (p == NULL)
 		return;
-	char age[32];
 	/* For a server that is up the check only reports success. */
 	bool up = proxy->row->state == HAP_STATE_UP;
-	clock_duration(j->limits->flap_window_ms, age, sizeof(age));
 	p->said = (struct statement){
 		.kind = "server",
 		.name = subject,
 		.verb = VERB_WENT,
 		.state = rules_words(j, "down ",
 				     downs == 1 ? "once" : rules_text(j, "%zu times", downs),
-				     " in the last ", age),
+				     " in the last ", CLOCK_DURATION(j->limits->flap_window_ms)),
 		.reason = up ? "it is up now" : rules_check_words(j, proxy->row),
 	};
-	p->evidence =
-		rules_text(j, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64, proxy->instance,
-			   subject, proxy->row->status == NULL ? "?" : proxy->row->status,
-			   proxy->row->numbers[HAP_CHKDOWN]);
+	p->evidence = rules_text(j, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64,
+				 proxy->instance, subject, text_or(proxy->row->status, "?"),
+				 proxy->row->numbers[HAP_CHKDOWN]);
 	p->since_ms = row->downs[row->down_count - downs];
 	rules_explain(j, p, rules_down_cause(j, i));
 	map_add(&j->rule_servers, subject, i);
@@ -254,7 +235,7 @@ void rule_server_flapping(struct rule_context *j)
 {
 	for (size_t i; slices_next(&j->slices, j->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &j->cluster->proxies[i];
-		const struct history_row *row = history_kept(j, i);
+		const struct history_row *row = history_proxy(j->history, j->cluster, i);
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->down_count == 0)
 			continue;
 		const char *subject = rules_server_subject(j, proxy->row);
@@ -270,11 +251,13 @@ void rule_queue_growing(struct rule_context *j)
 {
 	for (size_t i; slices_next(&j->slices, j->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &j->cluster->proxies[i];
-		const struct history_row *row = history_kept(j, i);
+		const struct history_row *row = history_proxy(j->history, j->cluster, i);
 		if ((proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND) ||
 		    row == NULL || row->queue_rising < j->limits->queue_readings)
 			continue;
-		struct problem *p = rules_add(j, history_row_subject(j, proxy->row));
+		bool is_server = proxy->row->type == HAP_SERVER;
+		struct problem *p = rules_add(j, is_server ? rules_server_subject(j, proxy->row)
+							   : proxy->row->proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -296,7 +279,7 @@ void rule_drain_lost(struct rule_context *j)
 {
 	for (size_t i; slices_next(&j->slices, j->cluster->proxy_count, &i);) {
 		const struct cluster_proxy *proxy = &j->cluster->proxies[i];
-		const struct history_row *row = history_kept(j, i);
+		const struct history_row *row = history_proxy(j->history, j->cluster, i);
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
 		    j->now_ms - row->drain_lost_ms >= j->limits->drain_lost_ms)
 			continue;
@@ -310,9 +293,9 @@ void rule_drain_lost(struct rule_context *j)
 			.state = "requests again",
 			.why = "a reload of HAProxy has ended the drain or maintenance",
 		};
-		p->evidence = rules_text(j, "haproxy:%s: %s status=\"%s\" after a reload",
-					 proxy->instance, p->subject,
-					 proxy->row->status == NULL ? "?" : proxy->row->status);
+		p->evidence =
+			rules_text(j, "haproxy:%s: %s status=\"%s\" after a reload",
+				   proxy->instance, p->subject, text_or(proxy->row->status, "?"));
 		p->since_ms = row->drain_lost_ms;
 	}
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "rules/context.h"
 #include "rules/resource_facts.h"
 
@@ -22,15 +23,7 @@ static bool impact_is_down(const struct rule_context *j, const struct problem *p
 		       strchr(p->subject, '@') == NULL;
 	return p->severity == SEVERITY_CRITICAL && p->said.name != NULL && nowhere &&
 	       !rules_is_connection(j, p->subject) &&
-	       (strcmp(p->code, "resource-stopped") == 0 || strcmp(p->code, "shutdown-lock") == 0 ||
-		strcmp(p->code, "storage-waits") == 0 || strcmp(p->code, "backend-down") == 0);
-}
-
-static size_t impact_root(const struct rule_context *j, size_t problem)
-{
-	while (j->items[problem].cause != PROBLEM_NO_CAUSE)
-		problem = j->items[problem].cause;
-	return problem;
+	       text_is_choice("resource-stopped|shutdown-lock|storage-waits|backend-down", p->code);
 }
 
 /* The root cause of a problem, if it does not name the problem's subject yet; or PROBLEM_NO_CAUSE. */
@@ -40,7 +33,7 @@ static size_t impact_unnamed_cause(const struct rule_context *j, size_t i)
 	if (p->cause == PROBLEM_NO_CAUSE || !impact_is_down(j, p) ||
 	    map_get(&j->named_down, p->subject) != MAP_NONE)
 		return PROBLEM_NO_CAUSE;
-	size_t root = impact_root(j, i);
+	size_t root = rules_root(j, i);
 	return strcmp(j->items[root].subject, p->subject) == 0 ? PROBLEM_NO_CAUSE : root;
 }
 

@@ -3,8 +3,7 @@
 
 /* Reports a job of holter: it explains what is out of use meanwhile, and is easily forgotten once it has stopped. */
 
-#include <string.h>
-
+#include "base/same.h"
 #include "model/cib.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -38,7 +37,6 @@ bool rule_job_is_on(const struct rule_context *j, const char *node)
 {
 	const struct cib *cib = rules_cib(j);
 	const char *at = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-value-node");
-	return at != NULL && strcmp(at, node) == 0 &&
-	       cib_value(&cib->job, "holter-job-name") != NULL &&
+	return same_text(at, node) && cib_value(&cib->job, "holter-job-name") != NULL &&
 	       cib_value(&cib->job, "holter-job-stopped") == NULL;
 }

@@ -4,8 +4,8 @@
 /* Rules on resources that are down or unpromoted on purpose: by their target-role, since nobody manages them, or since their
  * node was shut down. */
 
-#include <string.h>
-
+#include "base/same.h"
+#include "base/text.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "places/place.h"
@@ -35,20 +35,27 @@ static size_t kept_stopped_disabled_whole(const struct rule_context *j, size_t l
 	return whole;
 }
 
-/* The place in the CIB where the target-role of a leaf is set: "; cib: set on group web"; "" if that is not known. `*id` is
- * set to the resource that has it. */
-static const char *kept_stopped_target_role_from(struct rule_context *j, size_t leaf,
-						 const char **id)
+/* Adds the evidence of the target-role of a leaf, with the place in the CIB where it is set, and the command that changes
+ * it there. Started allows promotion, too. */
+static void kept_stopped_offer_start(struct rule_context *j, struct problem *p, size_t whole,
+				     size_t leaf)
 {
 	const struct cib_resource *r = j->cluster->resources[leaf].cib;
-	if (r == NULL || cib_pair_find(&r->meta, "target-role") == NULL)
-		return "";
-	const struct cib_resource *from = cib_meta_set_on(j->cluster->cib, r, "target-role");
-	if (from == NULL)
-		return "; cib: set in rsc_defaults";
-	if (from->kind != CIB_TEMPLATE)
-		*id = from->id;
-	return rules_text(j, "; cib: set on %s %s", cib_kind_name(from->kind), from->id);
+	const char *id = j->pacemaker->resources[whole].id;
+	const char *place = "";
+	if (r != NULL && cib_pair_find(&r->meta, "target-role") != NULL) {
+		const struct cib_resource *from =
+			cib_meta_set_on(j->cluster->cib, r, "target-role");
+		place = from == NULL ? "; cib: set in rsc_defaults"
+				     : rules_text(j, "; cib: set on %s %s",
+						  cib_kind_name(from->kind), from->id);
+		if (from != NULL && from->kind != CIB_TEMPLATE)
+			id = from->id;
+	}
+	p->evidence = rules_text(j, "pacemaker: %s target_role=%s%s", p->subject,
+				 j->pacemaker->resources[leaf].target_role, place);
+	p->command = rules_command(j, "crm_resource", "--meta", "-r", id, "-p", "target-role", "-v",
+				   "Started");
 }
 
 /* Notes which leaves are down. Returns the first known address of these, which users miss, or NULL. */
@@ -73,10 +80,8 @@ static struct statement kept_stopped_describe_running(struct rule_context *j, si
 	const char *address = NULL;
 	bool managed = j->maintenance_mode == PROBLEM_NO_CAUSE && j->no_quorum == PROBLEM_NO_CAUSE;
 	for (size_t i = whole; i < end; i++) {
-		const struct cib_resource *r = j->cluster->resources[i].cib;
 		managed = managed && j->pacemaker->resources[i].managed != TRI_FALSE;
-		if (address == NULL && r != NULL)
-			address = r->address;
+		address = text_or(address, rules_address(j, i));
 	}
 	if (!managed)
 		return (struct statement){ .name = id,
@@ -94,8 +99,7 @@ static struct statement kept_stopped_describe_running(struct rule_context *j, si
 /* A connection has the name of its remote node. Users miss the node, so the node's problem gets the command. */
 static void kept_stopped_explain_connection(struct rule_context *j, struct problem *p)
 {
-	size_t node = map_get(&j->cluster->names, p->subject);
-	size_t lost = node == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_lost[node];
+	size_t lost = rules_of_node(j, j->node_lost, p->subject);
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
 	j->items[lost].command = p->command;
@@ -132,12 +136,7 @@ void rule_target_role_stopped(struct rule_context *j)
 			p->said = (struct statement){ .name = rules_id(r),
 						      .verb = VERB_IS,
 						      .state = "kept stopped by the target-role" };
-		const char *id = r->id;
-		const char *from = kept_stopped_target_role_from(j, i, &id);
-		p->evidence = rules_text(j, "pacemaker: %s target_role=%s%s", rules_id(r),
-					 j->pacemaker->resources[i].target_role, from);
-		p->command = rules_command(j, "crm_resource", "--meta", "-r", id, "-p",
-					   "target-role", "-v", "Started");
+		kept_stopped_offer_start(j, p, whole, i);
 		map_add(&j->disabled, rules_id(r), rules_last(j));
 		kept_stopped_explain_connection(j, p);
 	}
@@ -172,13 +171,7 @@ void rule_target_role_unpromoted(struct rule_context *j)
 			.state = leads ? "still promoted, but the target-role is Unpromoted"
 				       : "kept from being promoted by the target-role",
 		};
-		const char *id = r->id;
-		const char *from = kept_stopped_target_role_from(j, i, &id);
-		p->evidence = rules_text(j, "pacemaker: %s target_role=%s%s", rules_id(r),
-					 j->pacemaker->resources[i].target_role, from);
-		/* This allows promotion, too. */
-		p->command = rules_command(j, "crm_resource", "--meta", "-r", id, "-p",
-					   "target-role", "-v", "Started");
+		kept_stopped_offer_start(j, p, whole, i);
 		map_add(&j->unpromoted, rules_id(r), rules_last(j));
 	}
 }
@@ -215,8 +208,7 @@ static void kept_stopped_add_no_place(struct rule_context *j, struct problem *p,
  * resources. */
 static bool kept_stopped_needs_cleanup(const struct rule_context *j, size_t leaf)
 {
-	const struct cib_resource *r =
-		rules_cib(j) == NULL ? NULL : j->cluster->resources[leaf].cib;
+	const struct cib_resource *r = rules_cib_resource(j, leaf);
 	if (!rules_calls_for(r, NULL, "stop") && !rules_calls_for(r, NULL, "block"))
 		return false;
 	for (size_t h = cluster_history_first(j->cluster, leaf); h != CLUSTER_NONE;
@@ -224,8 +216,7 @@ static bool kept_stopped_needs_cleanup(const struct rule_context *j, size_t leaf
 		const struct pcmk_history *history = &j->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *o = &history->operations[i];
-			if (o->task != NULL && strcmp(o->task, "monitor") == 0 && o->rc != 0 &&
-			    o->rc != 8)
+			if (same_text(o->task, "monitor") && o->rc != 0 && o->rc != 8)
 				return true;
 		}
 	}
@@ -330,9 +321,7 @@ void rule_shutdown_lock(struct rule_context *j)
 					 rules_id(leaf), leaf->locked_to);
 		p->command = rules_command(j, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
-		size_t node = map_get(&j->cluster->names, leaf->locked_to);
-		if (node != MAP_NONE)
-			rules_explain(j, p, j->node_lost[node]);
+		rules_explain(j, p, rules_of_node(j, j->node_lost, leaf->locked_to));
 		rules_note_resource(j, i);
 	}
 }

@@ -4,10 +4,10 @@
 /* Rules on requests that clients of HAProxy lose: one for each way in which that happens (served/lost_requests.h). */
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "changes/history.h"
 #include "rules/context.h"
@@ -16,23 +16,12 @@
 #include "rules/server_units.h"
 #include "served/lost_requests.h"
 
-static const char *lost_requests_instance(const struct served_side *side)
-{
-	return side->proxy->instance;
-}
-
-static void lost_requests_add_side(struct rule_context *j, size_t at)
-{
-	j->sides = arena_grow(j->scratch, j->sides, j->side_count, &j->side_cap, sizeof(*j->sides));
-	j->sides[j->side_count++] = history_side(j->acks, j->cluster, at);
-}
-
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *j)
 {
 	for (size_t first = 0, end = 0; first < j->side_count; first = end) {
-		while (end < j->side_count && lost_requests_instance(&j->sides[end]) ==
-						      lost_requests_instance(&j->sides[first]))
+		while (end < j->side_count &&
+		       j->sides[end].proxy->instance == j->sides[first].proxy->instance)
 			end++;
 		int64_t astray = served_astray(&j->sides[first], end - first);
 		for (size_t i = first; i < end; i++)
@@ -44,8 +33,11 @@ void rules_prepare_served(struct rule_context *j)
 {
 	for (size_t i; slices_next(&j->slices, j->cluster->proxy_count, &i);) {
 		enum hap_type type = j->cluster->proxies[i].row->type;
-		if (type == HAP_FRONTEND || type == HAP_BACKEND)
-			lost_requests_add_side(j, i);
+		if (type != HAP_FRONTEND && type != HAP_BACKEND)
+			continue;
+		j->sides = arena_grow(j->scratch, j->sides, j->side_count, &j->side_cap,
+				      sizeof(*j->sides));
+		j->sides[j->side_count++] = history_side(j->acks, j->cluster, i);
 	}
 	if (j->slices.at == 0)
 		lost_requests_count_astray(j);
@@ -54,11 +46,10 @@ void rules_prepare_served(struct rule_context *j)
 /* "minute", "12 s"; "second" if the readings follow each other at once. */
 static const char *lost_requests_span_words(struct rule_context *j, int64_t span_ms)
 {
-	char span[32];
 	int64_t ago_ms = clock_ago_ms(span_ms);
 	return ago_ms == 60000 ? "minute"
 	       : ago_ms < 2000 ? "second"
-			       : rules_words(j, clock_ago(span_ms, span, sizeof(span)));
+			       : rules_words(j, CLOCK_AGO(span_ms));
 }
 
 /* The node that has the log of a HAProxy; CLUSTER_NONE: this machine has it, or the node is not known. */
@@ -71,11 +62,9 @@ static size_t lost_requests_node(const struct rule_context *j, const char *insta
 		    same_text(snapshot->sources[i].kind, "unix"))
 			return CLUSTER_NONE;
 	}
-	for (size_t i = 0; i < j->cluster->instance_count; i++) {
-		if (strcmp(j->cluster->instances[i].name, instance) == 0)
-			return j->cluster->instances[i].node;
-	}
-	return CLUSTER_NONE;
+	const struct cluster_instance *found =
+		FIND_BY(j->cluster->instances, j->cluster->instance_count, name, instance);
+	return found == NULL ? CLUSTER_NONE : found->node;
 }
 
 /* The command that finds these requests in HAProxy's log, which has the page, the server and the reason of each. */
@@ -87,7 +76,7 @@ static const char *lost_requests_log_command(struct rule_context *j, const struc
 	const struct hap_row *row = side->proxy->row;
 	const char *pattern =
 		rules_words(j, " ", row->proxy, row->numbers[HAP_HRSP_5XX] < 0 ? "/" : status);
-	size_t node = lost_requests_node(j, lost_requests_instance(side));
+	size_t node = lost_requests_node(j, side->proxy->instance);
 	const char *const words[] = {
 		"ssh",         node == CLUSTER_NONE ? NULL : j->cluster->nodes[node].name,
 		"journalctl",  "--identifier=haproxy",
@@ -116,27 +105,6 @@ static struct problem *lost_requests_add_problem(struct rule_context *j,
 		p->command = lost_requests_log_command(j, way, side);
 	rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
 	return p;
-}
-
-/* The problem of a server that fails its requests is listed below that of its clients. */
-static void lost_requests_explain_servers(struct rule_context *j, const struct served_side *side,
-					  size_t cause)
-{
-	for (size_t i = 1; i <= side->servers; i++) {
-		const char *server = rules_server_subject(j, side->proxy[-(ptrdiff_t)i].row);
-		size_t problem = rules_find(&j->server_problems, server);
-		if (problem != PROBLEM_NO_CAUSE)
-			rules_explain(j, &j->items[problem], cause);
-	}
-}
-
-/* A lost node is the cause if clients lose requests to its servers. */
-static void lost_requests_explain_by_nodes(struct rule_context *j, const struct served_side *side,
-					   struct problem *p)
-{
-	size_t row = (size_t)(side->proxy - j->cluster->proxies);
-	for (size_t i = 1; i <= side->servers; i++)
-		rules_explain(j, p, rules_node_cause(j, row - i));
 }
 
 /* Names the server that is silent, or says how many are. */
@@ -189,18 +157,19 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	p->severity = severity;
-	lost_requests_explain_by_nodes(j, side, p);
+	/* A lost node is the cause if clients lose requests to its servers. */
+	size_t row = (size_t)(side->proxy - j->cluster->proxies);
+	for (size_t i = 1; i <= side->servers; i++)
+		rules_explain(j, p, rules_node_cause(j, row - i));
 	rules_explain(j, p, rules_find(&j->backend_problems, side->proxy->row->proxy));
-	p->evidence = rules_text(
-		j,
-		"haproxy:%s: %s/%s econ=%" PRId64 " eresp=%" PRId64 " hrsp_5xx=%" PRId64
-		" stot=%" PRId64,
-		lost_requests_instance(side), side->proxy->row->proxy, side->proxy->row->name,
-		side->proxy->row->numbers[HAP_ECON], side->proxy->row->numbers[HAP_ERESP],
-		side->proxy->row->numbers[HAP_HRSP_5XX], side->proxy->row->numbers[HAP_STOT]);
+	p->evidence = rules_error_counters(j, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(j, side, p);
-	lost_requests_explain_servers(j, side, rules_last(j));
+	/* The problem of a server that fails its requests is listed below that of its clients. */
+	for (size_t i = 1; i <= side->servers; i++) {
+		const char *server = rules_server_subject(j, j->cluster->proxies[row - i].row);
+		rules_explain_by_last(j, rules_find(&j->server_problems, server));
+	}
 }
 
 /* The frontend was full between two readings, and is not full now. */
@@ -227,10 +196,10 @@ void rule_frontend_was_full(struct rule_context *j)
 				lost_requests_span_words(j, served_span_ms(side->readings))),
 			.why = rules_text(j, "all %" PRId64 " sessions were taken", limit),
 		};
-		p->evidence = rules_text(
-			j, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
-			lost_requests_instance(side), p->subject, numbers[HAP_SMAX], limit);
-		p->command = rules_clients_command(j, lost_requests_instance(side));
+		p->evidence =
+			rules_text(j, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
+				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
+		p->command = rules_clients_command(j, side->proxy->instance);
 		p->otherwise = "if all of them are wanted, raise maxconn of this frontend";
 	}
 }
@@ -247,7 +216,7 @@ static bool lost_requests_tls_fails_anew(const struct rule_context *j,
 	const struct history_instance *kept =
 		side->readings == NULL || j->acks == NULL
 			? NULL
-			: history_instance(j->acks, lost_requests_instance(side));
+			: history_instance(j->acks, side->proxy->instance);
 	int64_t span_ms = kept == NULL ? -1 : served_span_ms(side->readings);
 	int64_t before_ms = span_ms < 0 ? -1 : kept->uptime_s * 1000 - span_ms;
 	if (before_ms < TLS_BEFORE_MS)
@@ -287,7 +256,7 @@ void rule_tls_refused(struct rule_context *j)
 			.why = "they refuse the certificate, or no version suits both",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
-					 lost_requests_instance(side), p->subject,
+					 side->proxy->instance, p->subject,
 					 side->proxy->row->numbers[HAP_TLS_FAILURES]);
 		p->otherwise = "openssl s_client -connect ADDRESS:443 -servername NAME shows which";
 	}
@@ -337,17 +306,14 @@ void rule_clients_wait(struct rule_context *j)
 		int64_t level = served_level(way, &j->sides[i]);
 		if (level < 0)
 			continue;
-		char value[32];
-		if (way->limit == 0)
-			clock_duration(level, value, sizeof(value));
-		else
-			snprintf(value, sizeof(value), "%" PRId64, level);
+		const char *value =
+			way->limit == 0 ? CLOCK_DURATION(level) : rules_text(j, "%" PRId64, level);
 		struct problem *p = lost_requests_add_problem(
 			j, way, &j->sides[i],
 			rules_words(j, way->around[0], value, way->around[1]));
 		if (p != NULL)
 			p->evidence = rules_text(j, "haproxy:%s: %s/%s %s=%" PRId64,
-						 lost_requests_instance(&j->sides[i]), row->proxy,
-						 row->name, hap_number_column(way->level), level);
+						 j->sides[i].proxy->instance, row->proxy, row->name,
+						 hap_number_column(way->level), level);
 	}
 }

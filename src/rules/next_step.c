@@ -26,8 +26,7 @@ struct step_names {
 /* The resource in the current CIB, or NULL. */
 static const struct cib_resource *next_step_cib(const struct step_names *names)
 {
-	return rules_cib(names->j) == NULL ? NULL
-					   : names->j->cluster->resources[names->resource].cib;
+	return rules_cib_resource(names->j, names->resource);
 }
 
 /* The parameter whose value is a path in the reason, or NULL. */
@@ -123,14 +122,14 @@ static const struct former *next_step_find_former(const struct step_names *names
 						  const char *resource, const char *parameter)
 {
 	const struct history *history = names->j->acks;
+	if (history == NULL)
+		return NULL;
 	const int64_t failed_ms = names->failure->last_change.ms + NEXT_STEP_CLOCKS_MS;
 	const struct former *former =
-		history == NULL || parameter == NULL
-			? NULL
-			: formers_find(&history->formers, resource, parameter);
+		parameter == NULL ? NULL : formers_find(&history->formers, resource, parameter);
 	if (former != NULL && failed_ms >= former->until_ms)
 		return former;
-	former = history == NULL ? NULL : formers_find(&history->formers, resource, NULL);
+	former = formers_find(&history->formers, resource, NULL);
 	return former != NULL && failed_ms >= former->until_ms &&
 			       failed_ms <= former->until_ms + NEXT_STEP_SOON_MS
 		       ? former
@@ -179,9 +178,8 @@ static bool next_step_find(struct rule_context *j, const struct pcmk_failure *fa
 	if (failure == NULL)
 		return false;
 	names->resource = cluster_resource_first(j->cluster, failure->resource);
-	if (failure->exit_reason != NULL && failure->exit_reason[0] != '\0')
-		names->reason = failure->exit_reason;
-	else if (j->acks != NULL)
+	names->reason = rules_exit_reason(failure);
+	if (names->reason == NULL && j->acks != NULL)
 		names->reason = recalled_reason(j->acks, rules_base(j, failure->resource),
 						failure->node, failure->last_change.ms);
 	if (names->resource == CLUSTER_NONE || names->reason == NULL ||
@@ -219,12 +217,11 @@ static void next_step_offer(struct rule_context *j, struct problem *p,
 		return;
 	/* A single reading has read no events, and so knows no earlier value. */
 	bool is_open = j->history == NULL && names->find(names->user, "parameter") != NULL;
-	p->otherwise =
+	rules_put_first(
+		p, command,
 		advice == NULL ? "when the cause is fixed"
 		: is_open ? rules_words(j, advice, " (holter events has the last changes), then")
-			  : rules_words(j, advice, ", then");
-	p->otherwise_command = p->command;
-	p->command = command;
+			  : rules_words(j, advice, ", then"));
 	p->command_looks = command != NULL && looks;
 }
 
@@ -237,21 +234,19 @@ static void next_step_offer_log(struct rule_context *j, struct problem *p,
 	    !text_has_prefix_of("crm_resource --cleanup|crm_resource --refresh", p->command) ||
 	    failure->key == NULL || failure->node == NULL)
 		return;
-	p->otherwise =
-		names->reason == NULL ? "when you know the reason" : "when the cause is fixed";
-	p->otherwise_command = p->command;
-	p->command =
+	const char *log =
 		rules_log_command(j, failure->node, rules_base(j, failure->resource), failure->key);
+	rules_put_first(p, log,
+			names->reason == NULL ? "when you know the reason"
+					      : "when the cause is fixed");
 }
 
 void rules_offer_look(struct rule_context *j, struct problem *p, const struct pcmk_failure *failure)
 {
 	struct step_names known;
+	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
 	if (next_step_find(j, failure, &known))
-		next_step_offer(
-			j, p,
-			&(struct catalogue_names){ &known.found, next_step_find_name, &known },
-			true);
+		next_step_offer(j, p, &names, true);
 	else if (known.reason == NULL)
 		next_step_offer_log(j, p, &known);
 }
@@ -266,7 +261,7 @@ void rules_offer_step(struct rule_context *j, struct problem *p, const char *res
 		p->command = recovery;
 	if (known.resource == CLUSTER_NONE)
 		return;
-	p->lacks_reason = failure->exit_reason == NULL || failure->exit_reason[0] == '\0';
+	p->lacks_reason = rules_exit_reason(failure) == NULL;
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
 	const char *parameter = is_known ? catalogue_fill("{parameter}", &names, j->scratch) : NULL;
 	bool is_changed = recovery == NULL && next_step_undo_change(j, p, &known, parameter);

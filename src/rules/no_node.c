@@ -3,10 +3,10 @@
 
 #include "rules/no_node.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
 
@@ -53,13 +53,10 @@ static struct place no_node_find_refusal(const struct rule_context *j, size_t i,
 /* Whether a group member waits for an earlier one that has no place on a node. */
 static bool no_node_is_held_up(const struct rule_context *j, size_t i, size_t n)
 {
-	const struct pcmk_resource *all = j->pacemaker->resources;
-	int32_t group = all[i].parent;
-	bool in_group = group >= 0 && all[group].kind == PCMK_GROUP;
-	for (size_t k = in_group ? (size_t)group + 1 : i; k < i; k++) {
-		enum place_reason own =
-			place_judge_after(j->cluster, k, n, PLACE_RUNNING, PLACE_UNMANAGED).reason;
-		if (!pcmk_is_running(&all[k]) && own != PLACE_OPEN && own <= PLACE_FAILED)
+	for (size_t k = rules_first_member(j, i); k < i; k++) {
+		enum place_reason own = no_node_find_refusal(j, k, n).reason;
+		if (!pcmk_is_running(&j->pacemaker->resources[k]) && own != PLACE_OPEN &&
+		    own <= PLACE_FAILED)
 			return true;
 	}
 	return false;
@@ -136,17 +133,6 @@ struct blocker {
 	bool lonely; /* a resource that this one needs runs elsewhere */
 };
 
-/* The lasting reason why a node that takes others refuses a resource; PLACE_OPEN: there is none. The problem has the result
- * of a probe as its reason. */
-static struct place no_node_lasting_refusal(const struct rule_context *j, size_t i, size_t n,
-					    bool lonely, struct place place)
-{
-	bool lasts = lonely || no_node_is_held(place.reason) || place.reason == PLACE_APART ||
-		     place.reason == PLACE_FAILED ||
-		     place_refusal(j->cluster, i, j->cluster->nodes[n].name) != NULL;
-	return lasts ? place : (struct place){ .reason = PLACE_OPEN };
-}
-
 /* `needed`: no_node_needs_guest() */
 static struct blocker no_node_find_blocker(const struct rule_context *j, size_t i, size_t n,
 					   bool needed)
@@ -158,7 +144,12 @@ static struct blocker no_node_find_blocker(const struct rule_context *j, size_t 
 	if (blocker.place.reason == PLACE_BANNED || blocker.place.reason == PLACE_NOT_LET)
 		return blocker;
 	if (takes) {
-		blocker.place = no_node_lasting_refusal(j, i, n, blocker.lonely, blocker.place);
+		/* Only a lasting reason counts. The problem has the result of a probe as its reason. */
+		enum place_reason reason = blocker.place.reason;
+		if (!blocker.lonely && !no_node_is_held(reason) && reason != PLACE_APART &&
+		    reason != PLACE_FAILED &&
+		    place_refusal(j->cluster, i, j->cluster->nodes[n].name) == NULL)
+			blocker.place.reason = PLACE_OPEN;
 		return blocker;
 	}
 	blocker.cause = no_node_cause(j, n);
@@ -192,7 +183,6 @@ static void no_node_note_blocker(const struct rule_context *j, size_t i, size_t 
 				 const struct blocker *blocker, struct no_place *why)
 {
 	enum place_reason reason = blocker->place.reason;
-	why->lonely = why->lonely || blocker->lonely;
 	why->kept_apart = why->kept_apart || reason == PLACE_APART;
 	if (reason == PLACE_BANNED && why->ban == NULL)
 		why->ban = blocker->place.ban;
@@ -213,21 +203,22 @@ static void no_node_note_blocker(const struct rule_context *j, size_t i, size_t 
 /* Whether no node can promote a running instance. */
 static bool no_node_has_no_leader(const struct rule_context *j, size_t i, struct no_place *why)
 {
+	size_t unit = pcmk_unit(j->pacemaker, i);
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		if (no_node_is_no_candidate(j, i, n))
 			continue;
 		const struct pcmk_ban *ban = place_ban(j->cluster, i, node->name, true);
-		size_t cause = no_node_cause(j, n);
-		if (ban != NULL)
+		if (ban != NULL) {
 			why->ban = why->ban == NULL ? ban : why->ban;
-		else if (place_is_open(j->cluster, node->pcmk, i)
-				 ? place_role(j->cluster, pcmk_unit(j->pacemaker, i), node->name) !=
-					   PCMK_ROLE_STOPPED
-				 : cause == PROBLEM_NO_CAUSE &&
-					   !no_node_is_away_on_purpose(node->pcmk))
+			continue;
+		}
+		size_t cause = no_node_cause(j, n);
+		if (place_is_open(j->cluster, node->pcmk, i)
+			    ? place_role(j->cluster, unit, node->name) != PCMK_ROLE_STOPPED
+			    : cause == PROBLEM_NO_CAUSE && !no_node_is_away_on_purpose(node->pcmk))
 			return false;
-		else if (cause != PROBLEM_NO_CAUSE)
+		if (cause != PROBLEM_NO_CAUSE)
 			no_node_note_cause(j, i, n, cause, why);
 	}
 	return why->ban != NULL || why->cause != PROBLEM_NO_CAUSE;
@@ -349,31 +340,25 @@ void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 		p->said.then = rules_words(j, "constraint ", timed, " holds only at certain times");
 	if (failed)
 		return;
-	const char *command =
-		rules_no_place_command(j, why, rules_base(j, j->pacemaker->resources[asked].id));
-	p->command = command == NULL ? p->command : command;
-	if (why->easiest != PROBLEM_NO_CAUSE && j->items[why->easiest].command != NULL) {
-		p->command = j->items[why->easiest].command;
-		p->otherwise = j->items[why->easiest].otherwise;
-		p->otherwise_command = j->items[why->easiest].otherwise_command;
-	} else if (why->both[1] != PROBLEM_NO_CAUSE) {
+	const char *id = rules_base(j, j->pacemaker->resources[asked].id);
+	p->command = text_or(rules_no_place_command(j, why, id), p->command);
+	if (why->easiest != PROBLEM_NO_CAUSE && j->items[why->easiest].command != NULL)
+		rules_copy_steps(p, &j->items[why->easiest]);
+	else if (why->both[1] != PROBLEM_NO_CAUSE)
 		rules_in_turn(p, j->items[why->both[0]].command, j->items[why->both[1]].command);
-	}
 	rules_explain(j, p, why->cause);
 }
 
-const char *rules_held_words(struct rule_context *j, size_t i, size_t n, struct no_place *why)
+const char *rules_explain_held(struct rule_context *j, struct problem *p, size_t i, size_t n)
 {
 	char words[256];
 	const struct place place = place_judge(j->cluster, i, n, PLACE_RUNNING);
-	*why = (struct no_place){ .cause = PROBLEM_NO_CAUSE,
-				  .easiest = PROBLEM_NO_CAUSE,
-				  .held = place.reason,
-				  .held_on = n };
-	return no_node_is_held(place.reason)
-		       ? rules_words(j, j->cluster->nodes[n].name, " ",
-				     place_describe(&place, words, sizeof(words)))
-		       : NULL;
+	if (!no_node_is_held(place.reason))
+		return NULL;
+	const struct no_place why = { .held = place.reason, .held_on = n };
+	p->command = text_or(rules_no_place_command(j, &why, p->subject), p->command);
+	return rules_words(j, j->cluster->nodes[n].name, " ",
+			   place_describe(&place, words, sizeof(words)));
 }
 
 /* The resource that leaf `i` lacks on some node; CLUSTER_NONE: none. `there`: it must be on that node. */
@@ -443,21 +428,18 @@ const char *rules_follows_words(struct rule_context *j, size_t needed)
 		[PCMK_ROLE_MIGRATING] = " is still moving",
 	};
 	const struct pcmk_resource *r = &j->pacemaker->resources[needed];
-	return rules_words(j, rules_id(r),
-			   words[r->role] == NULL ? " is still being checked" : words[r->role]);
+	return rules_words(j, rules_id(r), text_or(words[r->role], " is still being checked"));
 }
 
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
 static const char *no_node_circle_words(struct rule_context *j, size_t i)
 {
-	const struct pacemaker *pacemaker = j->pacemaker;
 	struct place_circle circle;
 	const char *names[PLACE_CIRCLE_MOST + 1] = { "it" };
 	if (!place_find_circle(j->cluster, i, &circle))
 		return NULL;
 	for (size_t k = 0; k < circle.count; k++)
-		names[k + 1] =
-			rules_id(&pacemaker->resources[pcmk_unit(pacemaker, circle.others[k])]);
+		names[k + 1] = rules_unit_id(j, circle.others[k]);
 	if (circle.on_guest && circle.count == 1)
 		return rules_words(j, "it is to run on guest ", circle.guest, ", but ", names[1],
 				   " waits for it");
@@ -488,7 +470,7 @@ const char *rules_ban_name(const struct rule_context *j, const struct pcmk_ban *
 	const struct cib_constraint *constraint;
 	if (cib_rule_find(rules_cib(j), ban->id, &constraint) != NULL && constraint->id != NULL)
 		return constraint->id;
-	return ban->id == NULL ? "?" : ban->id;
+	return text_or(ban->id, "?");
 }
 
 bool rules_is_ban_by(const struct rule_context *j, const struct pcmk_ban *ban,

@@ -17,7 +17,6 @@ struct no_place {
 	const struct pcmk_ban *ban; /* the first constraint that forbids a node, or NULL */
 	enum place_reason held; /* why a node that could take it does not, or PLACE_OPEN */
 	size_t held_on; /* the node of `held` */
-	bool lonely; /* a node could take it, but a resource that it needs runs elsewhere */
 	bool kept_apart; /* a node runs a resource that must not be with it */
 };
 
@@ -41,9 +40,9 @@ void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 /* If a problem has no reason yet, finds one for leaf `i` in the constraints: a circle, or one that applies only at certain times. */
 void rules_explain_circle(struct rule_context *j, struct problem *p, size_t i);
 
-/* The reason why node `n` takes others, but not leaf `i`, until the configuration or the node changes: "lea has no room for
- * it (…)". `why` then has only that. NULL: no reason is known. */
-const char *rules_held_words(struct rule_context *j, size_t i, size_t n, struct no_place *why);
+/* Returns why node `n` takes others, but not leaf `i`, until the configuration or the node changes: "lea has no room for
+ * it (…)", and sets the command that shows more. NULL: no reason is known. */
+const char *rules_explain_held(struct rule_context *j, struct problem *p, size_t i, size_t n);
 
 /* The resource that stopped leaf `i` needs, and that Pacemaker starts, stops or moves now: leaf `i` follows by itself.
  * CLUSTER_NONE: none. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "changes/history.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -36,17 +37,13 @@ static void node_differences_add_clock(struct rule_context *j, const struct clus
 		off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS ? rules_add(j, name) : NULL;
 	if (p == NULL)
 		return;
-	char span[32];
-	clock_duration(off_ms < 0 ? -off_ms : off_ms, span, sizeof(span));
+	const char *span = CLOCK_DURATION(off_ms < 0 ? -off_ms : off_ms);
 	p->said = (struct statement){ .name = rules_words(j, name, "'s clock"),
 				      .verb = VERB_IS,
 				      .state = rules_words(j, span,
 							   off_ms < 0 ? " behind" : " ahead") };
-	p->evidence =
-		rules_text(j, "pacemaker: last-rc-change of operations on %s, last_update %s", name,
-			   j->pacemaker->summary.last_update.text == NULL
-				   ? "?"
-				   : j->pacemaker->summary.last_update.text);
+	p->evidence = rules_text(j, "pacemaker: last-rc-change of operations on %s, last_update %s",
+				 name, text_or(j->pacemaker->summary.last_update.text, "?"));
 	p->command = rules_command(j, "ssh", name, "timedatectl");
 }
 
@@ -57,9 +54,7 @@ static bool node_differences_is_live(const struct rule_context *j)
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER)
-			return strcmp(source->kind, "file") != 0 &&
-			       strcmp(source->kind, "cib") != 0 &&
-			       strcmp(source->kind, "follow") != 0;
+			return !text_is_choice("file|cib|follow", source->kind);
 	}
 	return false;
 }

@@ -3,9 +3,7 @@
 
 /* Rules on nodes that are online, but do not take part fully: in standby, in maintenance, joining, or ill. */
 
-#include <string.h>
-
-#include "base/map.h"
+#include "base/text.h"
 #include "model/cib.h"
 #include "places/place.h"
 #include "rules/context.h"
@@ -71,11 +69,12 @@ static void node_modes_end_maintenance(struct rule_context *j, struct problem *p
 static size_t node_modes_maintained_with(const struct rule_context *j, size_t i)
 {
 	size_t resource = nodes_carrier(j, i);
-	if (resource == CLUSTER_NONE || j->maintenance_mode != PROBLEM_NO_CAUSE)
-		return resource == CLUSTER_NONE ? PROBLEM_NO_CAUSE : j->maintenance_mode;
-	const struct pcmk_resource *r = &j->pacemaker->resources[resource];
-	size_t host = r->node_count == 0 ? MAP_NONE : map_get(&j->cluster->names, r->nodes[0]);
-	return host == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_maintenance[host];
+	if (resource == CLUSTER_NONE)
+		return PROBLEM_NO_CAUSE;
+	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
+		return j->maintenance_mode;
+	return rules_of_node(j, j->node_maintenance,
+			     rules_node_of(&j->pacemaker->resources[resource]));
 }
 
 /* Whether the connection or container of a remote or guest node is also unmanaged by itself. */
@@ -147,9 +146,7 @@ void rule_node_health(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->cluster->node_count; i++) {
 		const struct cluster_node *node = &j->cluster->nodes[i];
-		if (node->pcmk == NULL || node->pcmk->health == NULL ||
-		    (strcmp(node->pcmk->health, "red") != 0 &&
-		     strcmp(node->pcmk->health, "yellow") != 0))
+		if (node->pcmk == NULL || !text_is_choice("red|yellow", node->pcmk->health))
 			continue;
 		struct problem *p = rules_add(j, node->name);
 		if (p == NULL)

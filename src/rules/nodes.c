@@ -3,9 +3,10 @@
 
 /* Rules on nodes that are lost or stopped, as Pacemaker sees them, or corosync if Pacemaker was not read. */
 
-#include <string.h>
+#include "rules/nodes.h"
 
 #include "base/map.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "changes/history.h"
 #include "model/cib.h"
@@ -14,7 +15,6 @@
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/list.h"
-#include "rules/nodes.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
 
@@ -67,8 +67,7 @@ static enum fencing_stage nodes_fencing_stage(const struct rule_context *j, cons
 	/* The history has the newest first. */
 	for (size_t i = 0; i < p->fencing_count && &p->fencing[i] != last; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		bool on = f->action != NULL && strcmp(f->action, "on") == 0;
-		if (f->target == NULL || strcmp(f->target, node) != 0 || on)
+		if (!same_text(f->target, node) || same_text(f->action, "on"))
 			continue;
 		pending = pending || pcmk_fencing_is(f, "pending");
 		if (pcmk_fencing_is(f, "failed"))
@@ -124,7 +123,7 @@ static const char *nodes_fenced_for(const struct rule_context *j, const char *no
 	for (size_t i = 0; rules_cib(j) != NULL && i < j->pacemaker->failure_count; i++) {
 		const struct pcmk_failure *f = &j->pacemaker->failures[i];
 		size_t resource = cluster_resource_first(j->cluster, f->resource);
-		if (f->node != NULL && strcmp(f->node, node) == 0 && resource != CLUSTER_NONE &&
+		if (same_text(f->node, node) && resource != CLUSTER_NONE &&
 		    j->failure_old[i] == 0 &&
 		    rules_calls_for(j->cluster->resources[resource].cib, f, "fence"))
 			return f->resource;
@@ -278,7 +277,7 @@ void rules_mark_unfenceable(struct rule_context *j, const char *node, const char
 {
 	size_t n = map_get(&j->cluster->names, node);
 	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_lost[n];
-	if (lost == PROBLEM_NO_CAUSE || strcmp(j->items[lost].code, "node-unclean") != 0 ||
+	if (!rules_has_code(j, lost, "node-unclean") ||
 	    j->cluster->nodes[n].pcmk->online == TRI_TRUE ||
 	    nodes_is_guest_node(j->cluster->nodes[n].pcmk) || cluster_lacks_quorum(j->cluster) ||
 	    nodes_fencing_stage(j, node) != FENCING_DUE)
@@ -308,21 +307,12 @@ void rule_node_unclean(struct rule_context *j)
  * hour without history it may have returned and been stopped cleanly. */
 #define FENCED_AWAY_MS ((int64_t)3600 * 1000)
 
-/* A node takes minutes to boot. */
-#define BOOT_MS ((int64_t)600 * 1000)
-
-static bool nodes_may_be_booting(const struct rule_context *j, const struct pcmk_fencing *fenced)
-{
-	return fenced != NULL && !rules_is_confirmed(fenced) && fenced->completed.ms >= 0 &&
-	       j->now_ms - fenced->completed.ms < BOOT_MS;
-}
-
 static bool nodes_was_lost_lately(const struct rule_context *j, const struct cluster_node *node)
 {
 	const struct pcmk_fencing *f = pcmk_last_fenced(j->pacemaker, node->name);
 	return f != NULL && f->client != NULL &&
-	       (text_has_prefix(f->client, "pacemaker-controld") ||
-		text_has_prefix(f->client, "crmd") || rules_is_confirmed(f)) &&
+	       (text_has_prefix_of("pacemaker-controld|crmd", f->client) ||
+		rules_is_confirmed(f)) &&
 	       f->completed.ms >= 0 && j->now_ms - f->completed.ms < FENCED_AWAY_MS;
 }
 
@@ -333,6 +323,16 @@ static bool nodes_stays_away(const struct rule_context *j, const struct cluster_
 		j->history == NULL ? HISTORY_UNSEEN : nodes_left(&j->history->nodes, node->name);
 	return node->pcmk->expected_up != TRI_TRUE &&
 	       (left == HISTORY_LOST || (left == HISTORY_UNSEEN && nodes_was_lost_lately(j, node)));
+}
+
+/* A node takes minutes to boot. */
+#define BOOT_MS ((int64_t)600 * 1000)
+
+static bool nodes_may_be_booting(const struct rule_context *j, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
+	return nodes_stays_away(j, node) && fenced != NULL && !rules_is_confirmed(fenced) &&
+	       fenced->completed.ms >= 0 && j->now_ms - fenced->completed.ms < BOOT_MS;
 }
 
 /* Names the resources that were unmanaged when Pacemaker stopped on the node: they may still run there. NULL: none. */
@@ -369,7 +369,7 @@ void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cl
 						      : NULL;
 }
 
-static void nodes_describe_lost(const struct rule_context *j, const char *node,
+static void nodes_describe_lost(const struct rule_context *j, const struct cluster_node *node,
 				const struct pcmk_fencing *fenced, struct statement *said)
 {
 	static const struct {
@@ -383,11 +383,11 @@ static void nodes_describe_lost(const struct rule_context *j, const char *node,
 		{ "fenced and is not back yet", "fenced and are not back yet" },
 		{ "fenced and is still offline", "fenced and are still offline" },
 	};
-	size_t how = nodes_fencing_stage(j, node) == FENCING_PENDING ? 0
-		     : fenced == NULL                                ? 1
-		     : rules_is_confirmed(fenced)                    ? 2
-		     : nodes_may_be_booting(j, fenced)               ? 3
-								     : 4;
+	size_t how = nodes_fencing_stage(j, node->name) == FENCING_PENDING ? 0
+		     : fenced == NULL                                      ? 1
+		     : rules_is_confirmed(fenced)                          ? 2
+		     : nodes_may_be_booting(j, node)                       ? 3
+									   : 4;
 	said->verb = VERB_WAS;
 	said->state = words[how].state;
 	said->states = words[how].states;
@@ -409,7 +409,7 @@ static struct statement nodes_why_offline(const struct rule_context *j,
 	if (node->pcmk->expected_up == TRI_TRUE) {
 		said.state = "offline and should be up";
 	} else if (nodes_stays_away(j, node)) {
-		nodes_describe_lost(j, node->name, fenced, &said);
+		nodes_describe_lost(j, node, fenced, &said);
 	} else if (node->pcmk->expected_up == TRI_FALSE) {
 		bool stopped = j->history != NULL &&
 			       nodes_left(&j->history->nodes, node->name) == HISTORY_STOPPED;
@@ -456,8 +456,7 @@ static const char *nodes_offline_command(struct rule_context *j, const struct cl
 	if (nodes_fencing_stage(j, node->name) == FENCING_PENDING)
 		return rules_command(j, "stonith_admin", "--history", node->name, "--verbose");
 	const char *dc = j->pacemaker->summary.dc;
-	if (dc != NULL && nodes_stays_away(j, node) &&
-	    nodes_may_be_booting(j, pcmk_last_fenced(j->pacemaker, node->name)))
+	if (dc != NULL && nodes_may_be_booting(j, node))
 		return rules_log_command(j, dc, NULL,
 					 rules_text(j, "%s.will.be.fenced", node->name));
 	return rules_command(j, "ssh", node->name, "systemctl", "status", "corosync", "pacemaker");
@@ -472,11 +471,9 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 	if (p->severity == SEVERITY_WARNING)
 		return rules_text(j, "if %s does not answer, switch it on", node->name);
 	/* A node that is being fenced again is not starting yet. */
-	return nodes_fencing_stage(j, node->name) != FENCING_PENDING && nodes_stays_away(j, node) &&
-			       nodes_may_be_booting(j, pcmk_last_fenced(j->pacemaker, node->name))
-		       ? rules_text(j, "%s may still be starting; if it stays off, switch it on",
-				    node->name)
-		       : NULL;
+	if (nodes_fencing_stage(j, node->name) == FENCING_PENDING || !nodes_may_be_booting(j, node))
+		return NULL;
+	return rules_text(j, "%s may still be starting; if it stays off, switch it on", node->name);
 }
 
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
@@ -542,11 +539,8 @@ static void nodes_explain_connection(struct rule_context *j, struct problem *p, 
 		rules_failure(j, j->pacemaker->resources[connection].id, NULL);
 	const char *look = rules_command(j, "ssh", node, "systemctl", "status", "pacemaker_remote");
 	p->said.reason = rules_failure_reason(j, failure);
-	if (failure == NULL || look == NULL)
-		return;
-	p->otherwise = "when the cause is fixed";
-	p->otherwise_command = p->command;
-	p->command = look;
+	if (failure != NULL && look != NULL)
+		rules_put_first(p, look, "when the cause is fixed");
 }
 
 /* A remote or guest node is offline while its connection or container is down. */
@@ -676,8 +670,8 @@ static void nodes_explain_by_connection(struct rule_context *j, struct problem *
 					const char *connection)
 {
 	size_t stopped = rules_find(&j->resource_problems, connection);
-	if (stopped == PROBLEM_NO_CAUSE || p->said.why != NULL || p->said.reason != NULL ||
-	    strcmp(j->items[stopped].code, "resource-stopped") != 0)
+	if (!rules_has_code(j, stopped, "resource-stopped") || p->said.why != NULL ||
+	    p->said.reason != NULL)
 		return;
 	const struct problem *why = &j->items[stopped];
 	p->said.why = why->said.why;
@@ -691,8 +685,7 @@ static bool nodes_does_not_answer(const struct rule_context *j, size_t guest, si
 {
 	const struct pcmk_failure *f = rules_failure(j, j->cluster->nodes[guest].name, NULL);
 	return j->cluster->nodes[guest].pcmk->type == PCMK_NODE_GUEST && f != NULL &&
-	       j->failure_old[f - j->pacemaker->failures] == 0 && f->task != NULL &&
-	       strcmp(f->task, "start") == 0 &&
+	       j->failure_old[f - j->pacemaker->failures] == 0 && same_text(f->task, "start") &&
 	       rules_failure(j, j->pacemaker->resources[container].id, NULL) == NULL;
 }
 
@@ -735,18 +728,15 @@ void rules_explain_guests(struct rule_context *j)
 		const struct pcmk_resource *r = &j->pacemaker->resources[resource];
 		if (node->type == PCMK_NODE_REMOTE)
 			nodes_explain_by_connection(j, p, r->id);
-		for (uint32_t n = 0; n < r->node_count; n++) {
-			size_t host = map_get(&j->cluster->names, r->nodes[n]);
-			if (host != MAP_NONE)
-				rules_explain(j, p, j->node_lost[host]);
-		}
+		for (uint32_t n = 0; n < r->node_count; n++)
+			rules_explain(j, p, rules_of_node(j, j->node_lost, r->nodes[n]));
 		if (r->node_count == 0)
 			rules_explain(j, p, j->no_quorum);
 		size_t unit = pcmk_unit(j->pacemaker, resource);
 		size_t whole = rules_find(&j->resource_problems, j->pacemaker->resources[unit].id);
 		/* A guest is as grave as its container, which may wait for a ticket. */
-		if (nodes_is_guest_node(node) && whole != PROBLEM_NO_CAUSE && r->node_count == 0 &&
-		    strcmp(j->items[whole].code, "resource-stopped") == 0)
+		if (nodes_is_guest_node(node) && r->node_count == 0 &&
+		    rules_has_code(j, whole, "resource-stopped"))
 			nodes_lower(j, p, j->items[whole].severity);
 		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
 		rules_explain(j, p, whole);

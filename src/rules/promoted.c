@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "places/place.h"
 #include "rules/context.h"
@@ -31,11 +32,11 @@ static bool promoted_may_lead(const struct rule_context *j, size_t leaf)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[leaf];
 	for (uint32_t n = 0; n < r->node_count; n++) {
-		size_t node = map_get(&j->cluster->names, r->nodes[n]);
-		bool inner = node != MAP_NONE && j->cluster->nodes[node].pcmk != NULL &&
-			     j->cluster->nodes[node].pcmk->type == PCMK_NODE_BUNDLE;
-		if (node == MAP_NONE ||
-		    (!inner && !place_is_open(j->cluster, j->cluster->nodes[node].pcmk, leaf)) ||
+		const struct cluster_node *node = cluster_node_find(j->cluster, r->nodes[n]);
+		if (node == NULL)
+			return false;
+		bool inner = node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE;
+		if ((!inner && !place_is_open(j->cluster, node->pcmk, leaf)) ||
 		    place_ban(j->cluster, leaf, r->nodes[n], true) != NULL)
 			return false;
 	}
@@ -79,8 +80,7 @@ static struct leaders promoted_count_leaders(const struct rule_context *j, size_
 /* The number of instances that should be promoted: "Pacemaker Explained", promotable clones. */
 static size_t promoted_wanted_leaders(const struct rule_context *j, size_t unit)
 {
-	const struct cib_resource *cib =
-		rules_cib(j) == NULL ? NULL : j->cluster->resources[unit].cib;
+	const struct cib_resource *cib = rules_cib_resource(j, unit);
 	int64_t most;
 	if (cib == NULL)
 		return 1;
@@ -96,9 +96,7 @@ static const struct pcmk_failure *promoted_promotion_failure(const struct rule_c
 {
 	const struct pcmk_failure *failure =
 		rules_failure(j, j->pacemaker->resources[leaf].id, NULL);
-	bool promotes =
-		failure != NULL && failure->task != NULL && strcmp(failure->task, "promote") == 0;
-	return promotes ? failure : NULL;
+	return failure != NULL && same_text(failure->task, "promote") ? failure : NULL;
 }
 
 /* The problem of a ticket that the other site has: here the resource stays unpromoted. */
@@ -122,20 +120,18 @@ static size_t promoted_ticket_for(const struct rule_context *j, size_t leaf)
 
 static void promoted_describe_waiting(struct rule_context *j, struct problem *p, size_t cause)
 {
-	const struct problem *why = &j->items[cause];
+	const char *needed = j->items[cause].subject;
+	bool ticket = rules_has_code(j, cause, "ticket-not-granted");
 	p->severity = SEVERITY_WARNING;
-	bool ticket = strcmp(why->code, "ticket-not-granted") == 0;
-	p->said = (struct statement){
-		.name = p->subject,
-		.verb = VERB_IS_NOT,
-		.state = "promoted here",
-		.why = rules_cib(j) == NULL
-			       ? rules_words(
-					 j,
-					 "without the CIB it is not known whether it needs ticket ",
-					 why->subject, " or something else is wrong")
-			       : rules_words(j, "it needs ", ticket ? "ticket " : "", why->subject),
-	};
+	p->said = (struct statement){ .name = p->subject,
+				      .verb = VERB_IS_NOT,
+				      .state = "promoted here" };
+	if (rules_cib(j) == NULL)
+		p->said.why =
+			rules_words(j, "without the CIB it is not known whether it needs ticket ",
+				    needed, " or something else is wrong");
+	else
+		p->said.why = rules_words(j, "it needs ", ticket ? "ticket " : "", needed);
 	p->command = rules_command(j, "crm_resource", "--constraints", "-r", p->subject);
 	rules_explain(j, p, cause);
 }
@@ -176,7 +172,7 @@ static void promoted_note_not(struct rule_context *j, size_t leaf)
 static int8_t promoted_has_score(const struct rule_context *j, const struct pcmk_resource *r)
 {
 	const char *name = arena_printf(j->scratch, "master-%s", rules_base(j, r->id));
-	size_t at = r->node_count == 0 ? MAP_NONE : map_get(&j->cluster->names, r->nodes[0]);
+	size_t at = map_get(&j->cluster->names, rules_node_of(r));
 	const struct pcmk_node *node = at == MAP_NONE ? NULL : j->cluster->nodes[at].pcmk;
 	bool read = node != NULL && (node->attribute_count > 0 || rules_cib(j) != NULL);
 	if (!read || node->type == PCMK_NODE_BUNDLE)
@@ -191,28 +187,29 @@ static int8_t promoted_has_score(const struct rule_context *j, const struct pcmk
 	return TRI_FALSE;
 }
 
-/* Pacemaker promotes no instance without a score from its agent. NULL: one has a score, or that is not known. */
-static const char *promoted_unscored_words(const struct rule_context *j, size_t unit)
+/* Whether an unpromoted instance has a score from its agent, or that is not known. Pacemaker promotes none without one. */
+static bool promoted_may_have_score(const struct rule_context *j, size_t unit)
 {
 	size_t end = pcmk_subtree_end(j->pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		if (pcmk_is_leaf(r) && r->role == PCMK_ROLE_UNPROMOTED &&
 		    promoted_has_score(j, r) != TRI_FALSE)
-			return NULL;
+			return true;
 	}
-	return "its agent gives no node a promotion score";
+	return false;
 }
 
 static void promoted_explain(struct rule_context *j, struct problem *p, size_t unit, size_t leaf)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[leaf];
-	p->said.why = promoted_unscored_words(j, unit);
+	if (promoted_may_have_score(j, unit))
+		return;
+	p->said.why = "its agent gives no node a promotion score";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
-	if (p->said.why != NULL)
-		p->command = rules_log_command(j, r->nodes[0], rules_base(j, r->id), NULL);
+	p->command = rules_log_command(j, r->nodes[0], rules_base(j, r->id), NULL);
 	/* A database that has to wait first reports for what. */
-	for (size_t i = 0; p->said.why != NULL && i < j->cluster->application_count; i++) {
+	for (size_t i = 0; i < j->cluster->application_count; i++) {
 		const struct application *a = &j->cluster->applications[i];
 		if (a->unit != unit || a->class != APPLICATION_TRANSITIONAL)
 			continue;
@@ -253,7 +250,7 @@ static void promoted_add_not(struct rule_context *j, size_t unit, size_t leaf)
 	size_t application = rules_find(&j->application_problems, id);
 	/* If the ban on promotion is known, it explains why the application is down, and not the other way round. */
 	if (placeless && application != PROBLEM_NO_CAUSE)
-		rules_explain(j, &j->items[application], rules_last(j));
+		rules_explain_by_last(j, application);
 	else
 		rules_explain(j, p, application);
 	rules_explain(j, p, j->no_quorum);
@@ -267,9 +264,7 @@ static void promoted_add_left_unpromoted(struct rule_context *j, size_t unit, si
 {
 	const struct pcmk_resource *follower = &j->pacemaker->resources[leaf];
 	const char *id = rules_id(&j->pacemaker->resources[unit]);
-	size_t node = follower->node_count == 0 ? MAP_NONE
-						: map_get(&j->cluster->names, follower->nodes[0]);
-	size_t cause = node == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_maintenance[node];
+	size_t cause = rules_of_node(j, j->node_maintenance, rules_node_of(follower));
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
 		cause = j->maintenance_mode;
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */

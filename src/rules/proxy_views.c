@@ -3,6 +3,7 @@
 
 #include "rules/proxy_views.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -117,6 +118,26 @@ const char *rules_only_here(struct rule_context *j)
 	if (c->instance_count != 1 || c->instances[0].node == CLUSTER_NONE || rules_unread(j) == 0)
 		return "";
 	return rules_words(j, " in ", c->nodes[c->instances[0].node].name, "'s HAProxy");
+}
+
+bool rules_is_balancer_on(const struct cluster *c, size_t node)
+{
+	for (size_t i = 0; i < c->balancer_count; i++) {
+		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
+			return true;
+	}
+	return false;
+}
+
+const char *rules_error_counters(struct rule_context *j, const struct cluster_proxy *proxy)
+{
+	const struct hap_row *row = proxy->row;
+	return rules_text(j,
+			  "haproxy:%s: %s/%s econ=%" PRId64 " eresp=%" PRId64 " hrsp_5xx=%" PRId64
+			  " stot=%" PRId64,
+			  proxy->instance, row->proxy, row->name, row->numbers[HAP_ECON],
+			  row->numbers[HAP_ERESP], row->numbers[HAP_HRSP_5XX],
+			  row->numbers[HAP_STOT]);
 }
 
 const char *rules_server_subject(struct rule_context *j, const struct hap_row *row)

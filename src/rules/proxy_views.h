@@ -37,6 +37,12 @@ size_t rules_unread(const struct rule_context *j);
 /* " in node1's HAProxy" if only that one of several was read, else "". */
 const char *rules_only_here(struct rule_context *j);
 
+/* Whether Pacemaker runs a HAProxy on a node. */
+bool rules_is_balancer_on(const struct cluster *c, size_t node);
+
+/* The evidence for failed requests: the counters of a row's errors and sessions. */
+const char *rules_error_counters(struct rule_context *j, const struct cluster_proxy *proxy);
+
 /* "backend/server" of a row. */
 const char *rules_server_subject(struct rule_context *j, const struct hap_row *row);
 

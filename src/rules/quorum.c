@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/loss.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -37,6 +38,11 @@ void rule_no_dc(struct rule_context *j)
 	p->command = rules_command(j, "crmadmin", "-D");
 }
 
+static bool quorum_is_cluster_node(const struct cluster_node *node)
+{
+	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER;
+}
+
 /* Nodes that this one does not see, and that may still run. */
 struct unseen {
 	const char *first; /* NULL: none */
@@ -51,7 +57,7 @@ static struct unseen quorum_find_unseen(struct rule_context *j)
 	size_t count = 0;
 	for (size_t i = 0; i < j->cluster->node_count; i++) {
 		const struct cluster_node *node = &j->cluster->nodes[i];
-		bool member = node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER;
+		bool member = quorum_is_cluster_node(node);
 		if (node->coro != NULL ? node->coro->member != TRI_FALSE
 				       : !member || node->pcmk->online != TRI_FALSE) {
 			unseen.seen += node->coro != NULL || member;
@@ -77,21 +83,28 @@ static size_t quorum_find_node(const struct rule_context *j, const struct coro_n
 	return i;
 }
 
+static const char *quorum_name(const struct rule_context *j, const struct coro_node *coro)
+{
+	return j->cluster->nodes[quorum_find_node(j, coro)].name;
+}
+
+size_t rules_node_here(const struct rule_context *j)
+{
+	const struct coro_node *here =
+		j->corosync == NULL ? NULL : corosync_local_node(j->corosync);
+	return here == NULL ? CLUSTER_NONE : quorum_find_node(j, here);
+}
+
 /* The name of the node that was queried, or NULL. */
 static const char *quorum_here(const struct rule_context *j)
 {
-	const struct corosync *c = j->corosync;
-	for (size_t i = 0; c != NULL && i < c->node_count; i++) {
-		if (corosync_is_local(c, &c->nodes[i]))
-			return j->cluster->nodes[quorum_find_node(j, &c->nodes[i])].name;
-	}
-	return NULL;
+	size_t here = rules_node_here(j);
+	return here == CLUSTER_NONE ? NULL : j->cluster->nodes[here].name;
 }
 
 const char *rules_here(const struct rule_context *j)
 {
-	const char *name = quorum_here(j);
-	return name == NULL ? "this side" : name;
+	return text_or(quorum_here(j), "this side");
 }
 
 /* The address of a link that is down, or NULL: a ping shows whether the network works. */
@@ -110,7 +123,7 @@ static const char *quorum_lost_address(const struct corosync *c)
 /* Whether Pacemaker fences nodes without quorum. */
 static bool quorum_fences_itself(const char *policy)
 {
-	return policy != NULL && (strcmp(policy, "suicide") == 0 || strcmp(policy, "fence") == 0);
+	return text_is_choice("suicide|fence", policy);
 }
 
 /* The effect of the policy without quorum; NULL if the policy is not known, or maintenance mode prevents it. `alone`: the
@@ -118,26 +131,22 @@ static bool quorum_fences_itself(const char *policy)
 static const char *quorum_policy_words(struct rule_context *j, const char *policy,
 				       const char *alone)
 {
-	static const struct {
-		const char *policy;
-		const char *before; /* the place */
-		const char *behind;
-	} policies[] = {
-		{ "stop", "all resources ", " stop" },
-		{ "freeze", "nothing ", " is recovered" },
-		{ "demote", "promoted instances ", " are demoted, and all others stop" },
-	};
 	if (quorum_fences_itself(policy))
 		return alone == NULL ? "all nodes on this side are fenced"
 				     : rules_words(j, alone, " is fenced");
 	const char *place = alone == NULL ? "on this side" : rules_words(j, "on ", alone);
-	bool acts = j->maintenance_mode == PROBLEM_NO_CAUSE;
-	for (size_t i = 0; policy != NULL && i < ARRAY_SIZE(policies); i++) {
-		if (acts && strcmp(policy, policies[i].policy) == 0)
-			return rules_words(j, policies[i].before, place, policies[i].behind);
-	}
-	return policy != NULL && strcmp(policy, "ignore") == 0 ? "Pacemaker continues anyway"
-							       : NULL;
+	if (same_text(policy, "ignore"))
+		return "Pacemaker continues anyway";
+	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
+		return NULL;
+	if (same_text(policy, "stop"))
+		return rules_words(j, "all resources ", place, " stop");
+	if (same_text(policy, "freeze"))
+		return rules_words(j, "nothing ", place, " is recovered");
+	if (same_text(policy, "demote"))
+		return rules_words(j, "promoted instances ", place,
+				   " are demoted, and all others stop");
+	return NULL;
 }
 
 /* Whether the nodes on the other side have enough votes for quorum, if they see each other. Nobody knows to whom a quorum
@@ -152,8 +161,7 @@ static bool quorum_may_others_continue(const struct corosync *c)
 static bool quorum_stops_all(const struct rule_context *j, const char *policy)
 {
 	const struct cluster *c = j->cluster;
-	if (policy == NULL || strcmp(policy, "stop") != 0 ||
-	    j->maintenance_mode != PROBLEM_NO_CAUSE ||
+	if (!same_text(policy, "stop") || j->maintenance_mode != PROBLEM_NO_CAUSE ||
 	    (c->service_count > 0 && c->balancer_count == 0))
 		return false;
 	for (size_t k = 0; k < j->odd_count; k++) {
@@ -178,7 +186,7 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	j->users_brief = "NOT KNOWN";
 	return rules_words(j, rules_here(j), " cannot tell if services are up: log in to ",
 			   unseen->first, unseen->second == NULL ? "" : " or ",
-			   unseen->second == NULL ? "" : unseen->second, " from another machine");
+			   text_or(unseen->second, ""), " from another machine");
 }
 
 /* A lone node that the others do not see either is fenced if they have quorum. */
@@ -220,8 +228,7 @@ static const char *quorum_answering_node(const struct rule_context *j, const str
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		for (size_t n = 0; source->status.state == FETCH_OK && n < ARRAY_SIZE(names); n++) {
-			if (names[n] != NULL && source->host != NULL &&
-			    strcmp(source->host, names[n]) == 0)
+			if (same_text(source->host, names[n]))
 				return names[n];
 		}
 	}
@@ -255,9 +262,9 @@ static struct statement quorum_describe_loss(struct rule_context *j, const char 
 					       : "");
 		/* This node's own network is broken, and it may be fenced while somebody is logged in. */
 		if (quorum_may_be_fenced(j, policy, unseen))
-			said.then = rules_words(j, follows == NULL ? "" : follows,
-						follows == NULL ? "" : "; ", rules_here(j),
-						" may be fenced");
+			said.then =
+				rules_words(j, text_or(follows, ""), follows == NULL ? "" : "; ",
+					    rules_here(j), " may be fenced");
 	}
 	return said;
 }
@@ -322,7 +329,7 @@ void rule_no_quorum(struct rule_context *j)
 	if (p == NULL)
 		return;
 	const char *policy = j->pacemaker == NULL ? NULL : j->pacemaker->summary.no_quorum_policy;
-	bool ignored = policy != NULL && strcmp(policy, "ignore") == 0;
+	bool ignored = same_text(policy, "ignore");
 	if (ignored)
 		p->severity = SEVERITY_WARNING;
 	const struct unseen unseen = quorum_find_unseen(j);
@@ -387,7 +394,7 @@ void rule_qdevice_lost(struct rule_context *j)
 	if (p == NULL)
 		return;
 	if (without != NULL) {
-		const char *name = j->cluster->nodes[quorum_find_node(j, without)].name;
+		const char *name = quorum_name(j, without);
 		bool missing = strcmp(without->qdevice, "NR") == 0;
 		p->said = (struct statement){ .name = "the quorum device",
 					      .verb = VERB_IS_NOT,
@@ -401,8 +408,7 @@ void rule_qdevice_lost(struct rule_context *j)
 	} else {
 		p->said = fault;
 		p->evidence = rules_text(j, "corosync: qdevice model %s, votes %d",
-					 c->qdevice->model == NULL ? "?" : c->qdevice->model,
-					 c->qdevice->votes);
+					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
 		p->command = rules_command(j, "corosync-qdevice-tool", "-s");
 	}
 	rules_explain(j, p, j->no_quorum); /* which mentions the device */
@@ -464,20 +470,19 @@ void rule_quorum_margin(struct rule_context *j)
 	struct problem *p = rules_add(j, "");
 	if (p == NULL)
 		return;
-	const char *which = ending == 1 ? "it"
-			    : c->total_votes == c->quorum
-				    ? "one more node"
-				    : rules_text(j, "one of %zu nodes", ending);
-	p->said = (struct statement){
-		.state = ending == 1
-				 ? rules_words(j, "quorum depends on ",
-					       j->cluster->nodes[quorum_find_node(j, last)].name)
-			 : c->total_votes == c->quorum ? "there is no vote to spare"
-						       : "there are too few votes to spare",
-		.why = rules_text(j,
-				  "if %s is lost, the cluster loses quorum (%d votes, %d needed)",
-				  which, c->total_votes, c->quorum),
-	};
+	const char *which;
+	if (ending == 1) {
+		which = "it";
+		p->said.state = rules_words(j, "quorum depends on ", quorum_name(j, last));
+	} else if (c->total_votes == c->quorum) {
+		which = "one more node";
+		p->said.state = "there is no vote to spare";
+	} else {
+		which = rules_text(j, "one of %zu nodes", ending);
+		p->said.state = "there are too few votes to spare";
+	}
+	p->said.why = rules_text(j, "if %s is lost, the cluster loses quorum (%d votes, %d needed)",
+				 which, c->total_votes, c->quorum);
 	p->evidence =
 		rules_text(j, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
 	p->command = rules_command(j, "corosync-quorumtool", "-s");
@@ -603,7 +608,7 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 		return;
 	p->said = (struct statement){
 		.name = rules_text(j, "link %d%s%s", link->id, to == NULL ? "" : " to ",
-				   to == NULL ? "" : to),
+				   text_or(to, "")),
 		.verb = VERB_IS_NOT,
 		.state = "connected",
 		.why = to == NULL  ? NULL
@@ -611,9 +616,8 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 				   : rules_text(j, "%zu other links are left", left),
 	};
 	p->evidence = rules_text(j, "corosync: link %d%s%s: %s", link->id,
-				 link->address == NULL ? "" : " ",
-				 link->address == NULL ? "" : link->address,
-				 link->status == NULL ? "not connected" : link->status);
+				 link->address == NULL ? "" : " ", text_or(link->address, ""),
+				 text_or(link->status, "not connected"));
 	p->command = link->address == NULL ? rules_command(j, "corosync-cfgtool", "-s")
 					   : rules_command(j, "ping", "-c", "3", link->address);
 	if (link->address != NULL && p->command != NULL)
@@ -624,12 +628,12 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 static void quorum_add_own_link(struct rule_context *j, const struct coro_link *link)
 {
 	const char *name = quorum_here(j);
-	struct problem *p = rules_add(
-		j, arena_printf(j->arena, "%s/link%d", name == NULL ? "here" : name, link->id));
+	struct problem *p =
+		rules_add(j, arena_printf(j->arena, "%s/link%d", text_or(name, "here"), link->id));
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = rules_text(j, "link %d of %s", link->id,
-							 name == NULL ? "this node" : name),
+							 text_or(name, "this node")),
 				      .verb = VERB_LEADS,
 				      .state = "to no other node" };
 	p->evidence =
@@ -655,11 +659,8 @@ void rule_link_down(struct rule_context *j)
 			else if (links[peer].up > 0 && link->id < 32 && (own >> link->id & 1) != 0)
 				quorum_add_own_link(j, link);
 			else if (links[peer].up > 0)
-				quorum_add_link(
-					j, link,
-					j->cluster->nodes[quorum_find_node(j, &c->nodes[peer])]
-						.name,
-					links[peer].up);
+				quorum_add_link(j, link, quorum_name(j, &c->nodes[peer]),
+						links[peer].up);
 		}
 	}
 }
@@ -688,11 +689,6 @@ struct sides {
 	bool corosync_alone; /* has a possible member that Pacemaker lacks */
 	bool members; /* corosync has reported its members */
 };
-
-static bool quorum_is_cluster_node(const struct cluster_node *node)
-{
-	return node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER;
-}
 
 static struct sides quorum_compare_sides(const struct cluster *cluster)
 {

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "changes/history.h"
 #include "model/names.h"
@@ -34,6 +35,36 @@ size_t rules_whole(const struct pacemaker *pacemaker, size_t i,
 const char *rules_id(const struct pcmk_resource *resource)
 {
 	return resource->id == NULL ? "?" : resource->id;
+}
+
+const char *rules_unit_id(const struct rule_context *j, size_t i)
+{
+	return rules_id(&j->pacemaker->resources[pcmk_unit(j->pacemaker, i)]);
+}
+
+const char *rules_node_of(const struct pcmk_resource *r)
+{
+	return r->node_count == 0 ? NULL : r->nodes[0];
+}
+
+size_t rules_first_member(const struct rule_context *j, size_t i)
+{
+	const struct pcmk_resource *all = j->pacemaker->resources;
+	int32_t group = all[i].parent;
+	return group >= 0 && all[group].kind == PCMK_GROUP ? (size_t)group + 1 : i;
+}
+
+const struct cib_resource *rules_cib_resource(const struct rule_context *j, size_t i)
+{
+	return rules_cib(j) == NULL ? NULL : j->cluster->resources[i].cib;
+}
+
+void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r)
+{
+	if (!pacemaker_is_fence_device(r))
+		return;
+	p->severity = SEVERITY_WARNING;
+	p->kind = PROBLEM_RISK;
 }
 
 const char *rules_instance(struct rule_context *j, size_t i)
@@ -130,11 +161,9 @@ const char *rules_expiry_words(struct rule_context *j, const struct cib_resource
 	    rules_calls_for(r, failure, "block"))
 		return NULL;
 	int64_t left_ms = failed_ms + timeout_ms - j->now_ms;
-	char left[32];
 	if (left_ms <= 0)
 		return "that failure expires soon";
-	return rules_text(j, "that failure expires in %s",
-			  clock_duration(left_ms, left, sizeof(left)));
+	return rules_text(j, "that failure expires in %s", CLOCK_DURATION(left_ms));
 }
 
 const char *rules_recovery_command(struct rule_context *j, const char *resource, const char *node)
@@ -166,10 +195,8 @@ static const struct cib_resource *resource_facts_configuration(const struct rule
 	while (!pcmk_is_leaf(&pacemaker->resources[leaf]) &&
 	       leaf + 1 < pcmk_subtree_end(pacemaker, i))
 		leaf++;
-	if (rules_cib(j) == NULL)
-		return NULL;
-	const struct cib_resource *r = j->cluster->resources[leaf].cib;
-	return r != NULL ? r : j->cluster->resources[i].cib;
+	const struct cib_resource *r = rules_cib_resource(j, leaf);
+	return r != NULL ? r : rules_cib_resource(j, i);
 }
 
 bool rules_is_in_maintenance(const struct rule_context *j, size_t i)
@@ -220,14 +247,19 @@ const char *rules_manage_command(struct rule_context *j, size_t i)
 			     maintenance ? "false" : "true");
 }
 
+const char *rules_exit_reason(const struct pcmk_failure *failure)
+{
+	return text_or(failure->exit_reason, "")[0] == '\0' ? NULL : failure->exit_reason;
+}
+
 const char *rules_failure_reason(struct rule_context *j, const struct pcmk_failure *failure)
 {
 	if (failure == NULL)
 		return NULL;
-	const char *task = failure->task == NULL ? "an action" : failure->task;
-	bool reason = failure->exit_reason != NULL && failure->exit_reason[0] != '\0';
-	return rules_words(j, task, ": ", pcmk_failure_result(failure), reason ? ", " : "",
-			   reason ? failure->exit_reason : "");
+	const char *reason = rules_exit_reason(failure);
+	return rules_words(j, text_or(failure->task, "an action"), ": ",
+			   pcmk_failure_result(failure), reason == NULL ? "" : ", ",
+			   text_or(reason, ""));
 }
 
 static bool resource_facts_is_odd(const struct pcmk_resource *r)
@@ -302,7 +334,7 @@ static bool resource_facts_is_success(const struct pcmk_operation *op)
 static bool resource_facts_has_recovered(const struct pcmk_history *h, const struct pcmk_failure *f,
 					 bool once)
 {
-	bool here = f->node != NULL && h->node != NULL && strcmp(f->node, h->node) == 0;
+	bool here = same_text(f->node, h->node);
 	if (!here && !once)
 		return false;
 	for (size_t i = 0; i < h->operation_count; i++) {

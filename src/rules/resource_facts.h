@@ -14,6 +14,21 @@ size_t rules_whole(const struct pacemaker *pacemaker, size_t i,
 /* The name of a resource, never NULL. */
 const char *rules_id(const struct pcmk_resource *resource);
 
+/* The name of the outermost clone or bundle around resource `i`, else its own. */
+const char *rules_unit_id(const struct rule_context *j, size_t i);
+
+/* The first node that a resource is on, or NULL. */
+const char *rules_node_of(const struct pcmk_resource *r);
+
+/* The first member of the group that resource `i` is in; `i` if it is in none. */
+size_t rules_first_member(const struct rule_context *j, size_t i);
+
+/* Resource `i` in the CIB if that is current, else NULL. */
+const struct cib_resource *rules_cib_resource(const struct rule_context *j, size_t i);
+
+/* Lowers the problem of a fencing device to a risk: Pacemaker can fence with a device that is down. */
+void rules_grade_fence_device(struct problem *p, const struct pcmk_resource *r);
+
 /* "ID", or "ID@NODE" for an instance of a clone or bundle that is on a node. */
 const char *rules_instance(struct rule_context *j, size_t i);
 
@@ -58,6 +73,9 @@ size_t rules_configured(const struct rule_context *j, size_t i);
 
 /* The command that makes Pacemaker manage a resource, by a change where this is configured. */
 const char *rules_manage_command(struct rule_context *j, size_t i);
+
+/* The reason that the agent gave for a failure; NULL if it is missing or empty. */
+const char *rules_exit_reason(const struct pcmk_failure *failure);
 
 /* "monitor: not running, REASON" with the agent's own words; NULL if there is no failure. */
 const char *rules_failure_reason(struct rule_context *j, const struct pcmk_failure *failure);

@@ -20,35 +20,20 @@
 static size_t resources_lost_node(const struct rule_context *j, const struct pcmk_resource *r)
 {
 	for (uint32_t i = 0; i < r->node_count; i++) {
-		size_t node = map_get(&j->cluster->names, r->nodes[i]);
-		if (node != MAP_NONE && j->node_lost[node] != PROBLEM_NO_CAUSE)
-			return j->node_lost[node];
+		size_t lost = rules_of_node(j, j->node_lost, r->nodes[i]);
+		if (lost != PROBLEM_NO_CAUSE)
+			return lost;
 	}
 	return PROBLEM_NO_CAUSE;
-}
-
-static const char *resources_node(const struct pcmk_resource *r)
-{
-	return r->node_count == 0 ? NULL : r->nodes[0];
 }
 
 /* The time at which Pacemaker retries a blocked resource without a cleanup, in words; or NULL. */
 static const char *resources_blocked_until(struct rule_context *j, size_t i,
 					   const struct pcmk_failure *failure)
 {
-	return failure == NULL || rules_cib(j) == NULL
-		       ? NULL
-		       : rules_expiry_words(j, j->cluster->resources[i].cib, failure,
-					    failure->last_change.ms);
-}
-
-/* Nobody misses a fencing device before a node is lost. */
-static void resources_grade(struct problem *p, const struct pcmk_resource *r)
-{
-	if (!pacemaker_is_fence_device(r))
-		return;
-	p->severity = SEVERITY_WARNING;
-	p->kind = PROBLEM_RISK;
+	if (failure == NULL)
+		return NULL;
+	return rules_expiry_words(j, rules_cib_resource(j, i), failure, failure->last_change.ms);
 }
 
 /* `down`: another problem reports that the resource is down, and this is only a sign of it. */
@@ -58,15 +43,15 @@ static void resources_add_failed(struct rule_context *j, size_t i, bool down)
 	struct problem *p = rules_add(j, rules_instance(j, i));
 	if (p == NULL)
 		return;
-	const struct pcmk_failure *failure = rules_failure(j, r->id, resources_node(r));
+	const struct pcmk_failure *failure = rules_failure(j, r->id, rules_node_of(r));
 	bool ignored = r->failure_ignored == TRI_TRUE;
 	if (ignored)
 		p->severity = SEVERITY_WARNING;
-	resources_grade(p, r);
+	rules_grade_fence_device(p, r);
 	p->said = (struct statement){ .name = rules_id(r),
 				      .verb = VERB_HAS,
 				      .state = "failed",
-				      .place = resources_node(r),
+				      .place = rules_node_of(r),
 				      .reason = rules_failure_reason(j, failure),
 				      .then = ignored ? "its failures are ignored"
 					      : r->blocked == TRI_TRUE && !down
@@ -75,7 +60,7 @@ static void resources_add_failed(struct rule_context *j, size_t i, bool down)
 	p->evidence = rules_text(j, "pacemaker: %s failed=true%s role=%s", rules_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
 	p->command = rules_next_command(j, r->id, true);
-	rules_offer_step(j, p, r->id, resources_node(r), failure);
+	rules_offer_step(j, p, r->id, rules_node_of(r), failure);
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
 	if (down) {
@@ -141,7 +126,7 @@ static void resources_describe_frozen(struct rule_context *j, struct problem *p,
 	p->said = (struct statement){ .name = rules_id(r),
 				      .verb = VERB_IS,
 				      .state = "frozen",
-				      .place = resources_node(r),
+				      .place = rules_node_of(r),
 				      .why = rules_words(j, "ticket ", j->items[ticket].subject,
 							 " must be granted again") };
 	p->command = rules_command(j, "crm_ticket", "--info", "--ticket", j->items[ticket].subject);
@@ -167,11 +152,11 @@ static void resources_describe_blocked(struct rule_context *j, struct problem *p
 	p->said = (struct statement){ .name = rules_id(r),
 				      .verb = VERB_IS,
 				      .state = "blocked",
-				      .place = resources_node(r),
+				      .place = rules_node_of(r),
 				      .why = "Pacemaker waits until it is cleaned up",
 				      .whys = "Pacemaker waits until they are cleaned up",
 				      .then = resources_blocked_until(
-					      j, i, rules_failure(j, r->id, resources_node(r))) };
+					      j, i, rules_failure(j, r->id, rules_node_of(r))) };
 	p->evidence = rules_text(j, "pacemaker: %s blocked=true role=%s", rules_id(r),
 				 pcmk_role_name(r->role));
 	p->command = rules_next_command(j, r->id, true);
@@ -194,10 +179,10 @@ void rule_resource_blocked(struct rule_context *j)
 		struct problem *p = rules_add(j, rules_instance(j, i));
 		if (p == NULL)
 			continue;
-		resources_grade(p, r);
+		rules_grade_fence_device(p, r);
 		resources_describe_blocked(j, p, i);
-		rules_offer_step(j, p, r->id, resources_node(r),
-				 rules_failure(j, r->id, resources_node(r)));
+		rules_offer_step(j, p, r->id, rules_node_of(r),
+				 rules_failure(j, r->id, rules_node_of(r)));
 		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
 			rules_explain(j, p,
@@ -228,7 +213,7 @@ static const struct pcmk_history *resources_find_started_outside(const struct ru
 		bool started = false;
 		for (size_t k = 0; k < h->operation_count; k++) {
 			const struct pcmk_operation *op = &h->operations[k];
-			bool probe = op->task != NULL && strcmp(op->task, "probe") == 0;
+			bool probe = same_text(op->task, "probe");
 			found = found || (probe && op->rc == 0);
 			started = started ||
 				  (op->task != NULL && !probe && strcmp(op->task, "monitor") != 0);
@@ -278,10 +263,8 @@ void rule_resource_multiple(struct rule_context *j)
 					 r->nodes_running_on);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", r->id);
 		if (rules_is_left_multiple(j, i)) {
-			size_t blocked = rules_find(&j->resource_problems, r->id);
 			resources_suggest_stop(j, p, r);
-			if (blocked != PROBLEM_NO_CAUSE)
-				rules_explain(j, &j->items[blocked], rules_last(j));
+			rules_explain_by_last(j, rules_find(&j->resource_problems, r->id));
 		}
 		resources_explain_outside_start(j, p, i);
 		rules_note_resource(j, i);
@@ -308,12 +291,12 @@ static size_t resources_maintained_node(const struct rule_context *j, const stru
 static void resources_add_unmanaged_count(struct rule_context *j, size_t count, const char *node,
 					  size_t cause)
 {
-	struct problem *p = count == 0 ? NULL : rules_add(j, node == NULL ? "" : node);
+	struct problem *p = count == 0 ? NULL : rules_add(j, text_or(node, ""));
 	if (p == NULL)
 		return;
 	p->said.state = rules_text(j, "%zu resource%s%s%s %s not managed meanwhile", count,
 				   count == 1 ? "" : "s", node == NULL ? "" : " on ",
-				   node == NULL ? "" : node, count == 1 ? "is" : "are");
+				   text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(j, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
 	rules_explain(j, p, cause);
@@ -344,17 +327,6 @@ static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole
 			return true;
 	}
 	return false;
-}
-
-/* A guest is in maintenance if its connection, which has its name, is not managed. */
-static void resources_explain_maintained(struct rule_context *j, size_t whole)
-{
-	for (size_t i = whole; i < pcmk_subtree_end(j->pacemaker, whole); i++) {
-		size_t node = map_get(&j->cluster->names, j->pacemaker->resources[i].id);
-		size_t guest = node == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_maintenance[node];
-		if (guest != PROBLEM_NO_CAUSE)
-			rules_explain(j, &j->items[guest], rules_last(j));
-	}
 }
 
 /* The connection of a guest comes with its container, and is managed with it. */
@@ -395,14 +367,14 @@ static void resources_add_unmanaged(struct rule_context *j, size_t whole)
 	const char *instead = cause == PROBLEM_NO_CAUSE ? NULL : j->items[cause].command;
 	/* A resource that is down may need more than to be managed. */
 	if (instead != NULL && p->command != NULL &&
-	    (blocked || text_has_prefix(instead, p->command))) {
-		p->command = instead;
-		p->otherwise = j->items[cause].otherwise;
-		p->otherwise_command = j->items[cause].otherwise_command;
-	}
+	    (blocked || text_has_prefix(instead, p->command)))
+		rules_copy_steps(p, &j->items[cause]);
 	rules_explain(j, p, cause);
 	resources_follow_container(j, p);
-	resources_explain_maintained(j, whole);
+	/* A guest is in maintenance if its connection, which has its name, is not managed. */
+	for (size_t i = whole; i < pcmk_subtree_end(j->pacemaker, whole); i++)
+		rules_explain_by_last(
+			j, rules_of_node(j, j->node_maintenance, j->pacemaker->resources[i].id));
 	resources_note_unattended(j, p, whole);
 }
 
@@ -455,10 +427,9 @@ void rule_resource_orphaned(struct rule_context *j)
 		p->evidence = rules_text(j, "pacemaker: %s orphaned=true", rules_id(r));
 		/* Since Pacemaker 2.0, --cleanup forgets failures alone. */
 		p->command = rules_command(j, "crm_resource", "--refresh", "-r", r->id);
-		if (!runs || p->command == NULL)
-			continue;
-		p->otherwise = "stop it there by hand, then";
-		p->otherwise_command = p->command;
-		p->command = rules_command(j, "crm_resource", "--locate", "-r", r->id);
+		if (runs && p->command != NULL)
+			rules_put_first(p,
+					rules_command(j, "crm_resource", "--locate", "-r", r->id),
+					"stop it there by hand, then");
 	}
 }

@@ -3,9 +3,8 @@
 
 #include "rules/server_units.h"
 
-#include <string.h>
-
 #include "base/clock.h"
+#include "base/text.h"
 #include "rules/proxy_views.h"
 #include "services/services.h"
 
@@ -31,10 +30,8 @@ static const char *server_units_service_evidence(struct rule_context *j,
 {
 	return rules_words(j, "; ", node, ": ",
 			   service->unit == NULL ? service->container : service->unit,
-			   service->active == NULL ? "" : " state=",
-			   service->active == NULL ? "" : service->active,
-			   service->result == NULL ? "" : " result=",
-			   service->result == NULL ? "" : service->result);
+			   service->active == NULL ? "" : " state=", text_or(service->active, ""),
+			   service->result == NULL ? "" : " result=", text_or(service->result, ""));
 }
 
 void rules_add_service(struct rule_context *j, struct problem *problem, size_t row)

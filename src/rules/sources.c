@@ -10,12 +10,8 @@
 #include "model/cib_option.h"
 #include "rules/context.h"
 #include "rules/list.h"
+#include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
-
-static bool sources_is_asked(const struct snapshot_source *source)
-{
-	return source->status.state != FETCH_OFF;
-}
 
 static bool sources_has_failed(const struct snapshot_source *source)
 {
@@ -41,16 +37,14 @@ void rule_cluster_unreachable(struct rule_context *j)
 	size_t failed = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (sources_is_asked(source) && !sources_has_failed(source))
+		if (source->status.state == FETCH_OFF)
+			continue;
+		if (!sources_has_failed(source))
 			return;
-		if (sources_has_failed(source)) {
-			failed++;
-			first = first == NULL ? source : first;
-		}
+		if (failed++ == 0)
+			first = source;
 	}
-	if (first == NULL)
-		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = first == NULL ? NULL : rules_add(j, "");
 	if (p == NULL)
 		return;
 	/* A source that is refused names this file in its reason: collector_rights_hint(). */
@@ -95,48 +89,41 @@ static bool sources_is_not_running(const struct snapshot_source *source)
 			       source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
 }
 
-void rule_corosync_down(struct rule_context *j)
+/* Reports the first source of a kind whose daemon does not run. False: there is none. */
+static bool sources_add_not_running(struct rule_context *j, enum section_kind kind,
+				    const char *name, const char *unit)
 {
 	const struct snapshot *snapshot = j->cluster->snapshot;
-	if (j->pacemaker_now) /* which needs corosync to answer: this is a matter of rights */
-		return;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_COROSYNC || !sources_is_not_running(source))
+		if (source->section_kind != kind || !sources_is_not_running(source))
 			continue;
 		struct problem *p = rules_add(j, "");
 		if (p == NULL)
-			return;
-		p->said = (struct statement){ .name = "corosync",
+			return false;
+		p->said = (struct statement){ .name = name,
 					      .verb = VERB_DOES_NOT,
 					      .state = "run on the host that holter asks" };
 		p->evidence = sources_state_evidence(j, source);
-		p->command = rules_command(j, "systemctl", "status", "corosync");
+		p->command = rules_command(j, "systemctl", "status", unit);
+		rules_explain(j, p, j->corosync_down);
 		rules_explain(j, p, j->unreachable);
-		j->corosync_down = rules_last(j);
-		return;
+		return true;
 	}
+	return false;
+}
+
+void rule_corosync_down(struct rule_context *j)
+{
+	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
+	if (!j->pacemaker_now &&
+	    sources_add_not_running(j, SECTION_COROSYNC, "corosync", "corosync"))
+		j->corosync_down = rules_last(j);
 }
 
 void rule_pacemaker_not_running(struct rule_context *j)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != SECTION_PACEMAKER || !sources_is_not_running(source))
-			continue;
-		struct problem *p = rules_add(j, "");
-		if (p == NULL)
-			return;
-		p->said = (struct statement){ .name = "Pacemaker",
-					      .verb = VERB_DOES_NOT,
-					      .state = "run on the host that holter asks" };
-		p->evidence = sources_state_evidence(j, source);
-		p->command = rules_command(j, "systemctl", "status", "pacemaker");
-		rules_explain(j, p, j->corosync_down);
-		rules_explain(j, p, j->unreachable);
-		return;
-	}
+	sources_add_not_running(j, SECTION_PACEMAKER, "Pacemaker", "pacemaker");
 }
 
 /* The command that shows why a daemon of this host does not answer; NULL: the error is another one. */
@@ -201,28 +188,6 @@ void rule_configuration_unread(struct rule_context *j)
 	p->command = rules_command(j, "cibadmin", "--query");
 }
 
-/* Whether Pacemaker has a resource for HAProxy that does not run on this node. */
-static bool sources_is_balancer_stopped(const struct rule_context *j, size_t node)
-{
-	for (size_t i = 0; i < j->cluster->balancer_count; i++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->cluster->balancers[i]];
-		if (pcmk_is_on(r, j->cluster->nodes[node].name))
-			return false;
-	}
-	return j->cluster->balancer_count > 0;
-}
-
-/* The node that was queried, according to corosync, or CLUSTER_NONE. */
-static size_t sources_node_here(const struct rule_context *j)
-{
-	for (size_t i = 0; j->corosync != NULL && i < j->cluster->node_count; i++) {
-		const struct coro_node *coro = j->cluster->nodes[i].coro;
-		if (coro != NULL && corosync_is_local(j->corosync, coro))
-			return i;
-	}
-	return CLUSTER_NONE;
-}
-
 /* The node of a HAProxy is known from its last answer. If it has not answered yet, its name or host has it, or it is read on
  * the host itself. */
 static size_t sources_find_node(const struct rule_context *j, const struct snapshot_source *source)
@@ -241,7 +206,7 @@ static size_t sources_find_node(const struct rule_context *j, const struct snaps
 	bool local = source->host == NULL &&
 		     (strcmp(source->kind, "local") == 0 || strcmp(source->kind, "unix") == 0 ||
 		      strcmp(source->kind, "auto") == 0);
-	return local ? sources_node_here(j) : CLUSTER_NONE;
+	return local ? rules_node_here(j) : CLUSTER_NONE;
 }
 
 static void sources_explain_source(struct rule_context *j, struct problem *p)
@@ -254,7 +219,9 @@ static void sources_explain_source(struct rule_context *j, struct problem *p)
 		    strcmp(source->name, p->subject) == 0)
 			node = sources_find_node(j, source);
 	}
-	if (node == CLUSTER_NONE || !sources_is_balancer_stopped(j, node))
+	/* Pacemaker has a resource for HAProxy, and it does not run on this node. */
+	if (node == CLUSTER_NONE || j->cluster->balancer_count == 0 ||
+	    rules_is_balancer_on(j->cluster, node))
 		return;
 	rules_explain(j, p, j->node_lost[node]);
 	rules_explain(j, p, j->node_standby[node]);
@@ -295,7 +262,7 @@ static bool sources_is_empty(const struct section *section)
 	const struct haproxy *haproxy = section->data.haproxy;
 	for (size_t i = 0; i < haproxy->row_count; i++) {
 		const struct hap_row *row = &haproxy->rows[i];
-		/* A socket tells of all proxies, so frontends alone answer themselves, such as with redirects. */
+		/* A socket lists all proxies, so frontends without a backend answer by themselves, such as with redirects. */
 		if ((row->type == HAP_BACKEND || row->type == HAP_SERVER ||
 		     haproxy->info != NULL) &&
 		    row->state != HAP_STATE_UNKNOWN)
@@ -375,16 +342,15 @@ void rule_source_stale(struct rule_context *j)
 		struct problem *p = rules_add(j, source->name);
 		if (p == NULL)
 			continue;
-		char age[32];
-		clock_duration(fetch_age_ms(&source->status, j->now_ms), age, sizeof(age));
-		p->said =
-			(struct statement){ .name = source->name,
-					    .verb = VERB_HAS,
-					    .state = strcmp(source->kind, "file") == 0
-							     ? rules_words(j, "a document that is ",
-									   age, " old")
-							     : "not answered in time",
-					    .why = "what is shown here may be out of date" };
+		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, j->now_ms));
+		p->said = (struct statement){
+			.name = source->name,
+			.verb = VERB_HAS,
+			.state = strcmp(source->kind, "file") == 0
+					 ? rules_words(j, "a document that is ", age, " old")
+					 : "not answered in time",
+			.why = "what is shown here may be out of date",
+		};
 		p->evidence = rules_text(j, "%s: state=stale", source->name);
 		p->since_ms = source->status.confirmed_ms;
 	}
@@ -392,9 +358,7 @@ void rule_source_stale(struct rule_context *j)
 
 void rule_cluster_starting(struct rule_context *j)
 {
-	if (!j->starting)
-		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = j->starting ? rules_add(j, "") : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
@@ -452,11 +416,8 @@ void rule_stonith_disabled(struct rule_context *j)
 	sources_add_option(j, cib_option_name(j->cluster, "fencing-enabled"), "false",
 			   &(struct statement){ .state = "fencing is switched off",
 						.why = "a lost node can damage data" });
-	struct problem *p = &j->items[rules_last(j)];
 	/* With fencing and no device, Pacemaker manages no resource. */
-	if (cluster_can_fence(j->cluster))
-		return;
-	p->otherwise = "configure a fencing device first, then";
-	p->otherwise_command = p->command;
-	p->command = NULL;
+	if (!cluster_can_fence(j->cluster))
+		rules_put_first(&j->items[rules_last(j)], NULL,
+				"configure a fencing device first, then");
 }

@@ -6,10 +6,9 @@
  * instance on some node have none because somebody wanted it so. Without an operation history every node counts, except in an
  * opt-in cluster (symmetric-cluster=false). */
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "changes/history.h"
 #include "model/cib.h"
@@ -143,12 +142,12 @@ static const char *stopped_start_failed_on(struct rule_context *j,
 	const char *nodes[2] = { failure == NULL ? NULL : failure->node };
 	size_t count = 0;
 	bool everywhere = true;
-	if (failure == NULL || failure->task == NULL || strcmp(failure->task, "start") != 0)
+	if (failure == NULL || !same_text(failure->task, "start"))
 		return NULL;
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		const struct pcmk_failure *f = rules_failure(j, failure->resource, node->name);
-		bool failed = f != NULL && f->task != NULL && strcmp(f->task, "start") == 0;
+		bool failed = f != NULL && same_text(f->task, "start");
 		everywhere = everywhere &&
 			     (failed || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER);
 		if (failed && count < ARRAY_SIZE(nodes))
@@ -168,12 +167,12 @@ static struct statement stopped_describe_down(struct rule_context *j, const char
 	const char *nodes = stopped_start_failed_on(j, failure);
 	if (nodes == NULL)
 		return said;
-	bool reason = failure->exit_reason != NULL && failure->exit_reason[0] != '\0';
 	said.verb = VERB_CANNOT;
 	said.state = "start";
 	said.place = nodes;
-	said.reason = reason ? failure->exit_reason
-			     : rules_words(j, pcmk_failure_result(failure), ", no reason given");
+	said.reason = rules_exit_reason(failure);
+	if (said.reason == NULL)
+		said.reason = rules_words(j, pcmk_failure_result(failure), ", no reason given");
 	return said;
 }
 
@@ -186,9 +185,7 @@ static struct statement stopped_describe_down(struct rule_context *j, const char
  * PROBLEM_NO_CAUSE. */
 static size_t stopped_lost_with(const struct rule_context *j, const char *subject)
 {
-	int64_t since_ms = j->history == NULL
-				   ? CLOCK_UNKNOWN
-				   : history_since_ms(j->history, j->rule->code, subject);
+	int64_t since_ms = rules_since_ms(j, j->rule->code, subject);
 	for (size_t n = 0; since_ms >= 0 && n < j->cluster->node_count; n++) {
 		const struct pcmk_fencing *f =
 			j->node_lost[n] == PROBLEM_NO_CAUSE
@@ -249,11 +246,7 @@ static void stopped_add(struct rule_context *j, size_t i)
 	struct problem *p = rules_add(j, rules_id(r));
 	if (p == NULL)
 		return;
-	/* Pacemaker can fence with a device that is down, so this is only a risk. */
-	if (pacemaker_is_fence_device(r)) {
-		p->severity = SEVERITY_WARNING;
-		p->kind = PROBLEM_RISK;
-	}
+	rules_grade_fence_device(p, r);
 	rules_note_down(j, i);
 	const char *why = stopped_find_reason(j, p, i, failure, NULL);
 	p->said = stopped_describe_down(j, rules_id(r), failure, why);
@@ -268,9 +261,7 @@ static void stopped_add(struct rule_context *j, size_t i)
 	rules_explain(j, p, rules_find(&j->resource_problems, r->id));
 	rules_explain(j, p, stopped_problem_before(j, i));
 	/* The connection of a guest or remote node has the node's name. */
-	size_t node = map_get(&j->cluster->names, r->id);
-	if (node != MAP_NONE)
-		rules_explain(j, p, j->node_lost[node]);
+	rules_explain(j, p, rules_of_node(j, j->node_lost, r->id));
 	stopped_explain(j, p, failure != NULL);
 	rules_note_resource(j, i);
 }
@@ -311,17 +302,11 @@ static size_t stopped_find_starting(const struct rule_context *j, size_t unit)
 static const char *stopped_find_hold(struct rule_context *j, struct problem *p, size_t leaf)
 {
 	const struct pcmk_resource *all = j->pacemaker->resources;
-	int32_t group = all[leaf].parent;
-	struct no_place why;
-	for (size_t i = group < 0 || all[group].kind != PCMK_GROUP ? leaf : (size_t)group + 1;
-	     i < leaf; i++) {
-		size_t n = pcmk_is_running(&all[i]) && all[i].node_count > 0
-				   ? map_get(&j->cluster->names, all[i].nodes[0])
-				   : MAP_NONE;
-		const char *held = n == MAP_NONE ? NULL : rules_held_words(j, leaf, n, &why);
-		const char *command =
-			held == NULL ? NULL : rules_no_place_command(j, &why, p->subject);
-		p->command = command == NULL ? p->command : command;
+	for (size_t i = rules_first_member(j, leaf); i < leaf; i++) {
+		size_t n = map_get(&j->cluster->names, rules_node_of(&all[i]));
+		if (!pcmk_is_running(&all[i]) || n == MAP_NONE)
+			continue;
+		const char *held = rules_explain_held(j, p, leaf, n);
 		if (held != NULL)
 			return held;
 	}
@@ -342,24 +327,20 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 			.state = "only in part",
 			.reason = reason,
 			.why = rules_words(j, rules_id(leaf), " is down on at least one node",
-					   hold == NULL ? "" : ": ", hold == NULL ? "" : hold)
+					   hold == NULL ? "" : ": ", text_or(hold, ""))
 		};
 		return;
 	}
-	struct no_place why;
-	const char *held = reason == NULL ? rules_held_words(j, partial->leaf, n, &why) : NULL;
-	const char *command = held == NULL ? NULL : rules_no_place_command(j, &why, p->subject);
+	const char *held = reason == NULL ? rules_explain_held(j, p, partial->leaf, n) : NULL;
 	size_t starting = reason == NULL && held == NULL ? stopped_find_starting(j, partial->unit)
 							 : CLUSTER_NONE;
-	if (command != NULL)
-		p->command = command;
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS,
 				      .state = "down",
 				      .place = j->cluster->nodes[n].name,
 				      .reason = reason,
-				      .why = held == NULL ? "it should run there" : held,
-				      .whys = held == NULL ? "they should run there" : held };
+				      .why = text_or(held, "it should run there"),
+				      .whys = text_or(held, "they should run there") };
 	if (starting != CLUSTER_NONE) {
 		p->said.whys = NULL;
 		stopped_describe_wait(j, p, starting);
@@ -426,7 +407,7 @@ static int64_t stopped_timeout_ms(const struct cib *cib, const struct cib_resour
 {
 	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
 		const struct cib_operation *op = &r->operations[i];
-		if (op->name != NULL && strcmp(op->name, task) == 0 && op->timeout_ms >= 0)
+		if (same_text(op->name, task) && op->timeout_ms >= 0)
 			return op->timeout_ms;
 	}
 	return cib == NULL ? -1 : value_ms(cib_value(&cib->operation_defaults, "timeout"), -1);
@@ -438,20 +419,17 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 	const struct cluster_resource *r = &j->cluster->resources[i];
 	const char *noun = moves[r->pcmk->role].noun;
 	int64_t lasts_ms = r->since_ms < 0 || j->status_ms < 0 ? -1 : j->status_ms - r->since_ms;
-	char age[32];
 	if (noun == NULL || lasts_ms <= MOVE_MS ||
 	    lasts_ms / 2 <= stopped_timeout_ms(j->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
-	struct problem *p =
-		rules_add(j, rules_id(&j->pacemaker->resources[pcmk_unit(j->pacemaker, i)]));
+	struct problem *p = rules_add(j, rules_unit_id(j, i));
 	if (p == NULL)
 		return true;
-	clock_duration(lasts_ms, age, sizeof(age));
 	p->said = (struct statement){
 		.name = rules_words(j, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
-		.state = rules_words(j, "lasted for ", age),
-		.place = r->pcmk->node_count > 0 ? r->pcmk->nodes[0] : NULL,
+		.state = rules_words(j, "lasted for ", CLOCK_DURATION(lasts_ms)),
+		.place = rules_node_of(r->pcmk),
 	};
 	p->evidence = rules_text(j, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 rules_id(r->pcmk));
@@ -464,8 +442,7 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 /* Reports the start of a resource that was reported down: it may fail again. */
 static void stopped_add_starting(struct rule_context *j, size_t i)
 {
-	size_t unit = pcmk_unit(j->pacemaker, i);
-	const char *id = rules_id(&j->pacemaker->resources[unit]);
+	const char *id = rules_unit_id(j, i);
 	if (j->history == NULL || !history_was_reported(j->history, j->rule->code, id))
 		return;
 	struct problem *p = rules_add(j, id);
@@ -507,7 +484,7 @@ static void stopped_add_lost(struct rule_context *j, size_t n)
 	size_t cause = j->node_lost[n];
 	for (size_t k = 0; rules_is_lost_node(j, n) && k < node->instances; k++) {
 		size_t i = j->cluster->placed[node->first_placed + k];
-		const char *id = rules_id(&j->pacemaker->resources[pcmk_unit(j->pacemaker, i)]);
+		const char *id = rules_unit_id(j, i);
 		struct problem *p = stopped_is_lost_whole(j, i) ? rules_add(j, id) : NULL;
 		if (p == NULL)
 			continue;
@@ -527,15 +504,13 @@ static void stopped_explain_following(struct rule_context *j)
 {
 	const struct pcmk_resource *all = j->pacemaker->resources;
 	for (size_t k = 0; k < j->odd_count && j->cluster->under_way > 0; k++) {
-		struct problem *p = all[j->odd[k]].role == PCMK_ROLE_STOPPED
-					    ? rules_added(j, rules_id(&all[j->odd[k]]))
-					    : NULL;
-		size_t needed =
-			p != NULL && p->under_way ? rules_follows(j, j->odd[k]) : CLUSTER_NONE;
-		const struct problem *cause =
-			needed == CLUSTER_NONE
-				? NULL
-				: rules_added(j, rules_id(&all[pcmk_unit(j->pacemaker, needed)]));
+		size_t i = j->odd[k];
+		struct problem *p =
+			all[i].role == PCMK_ROLE_STOPPED ? rules_added(j, rules_id(&all[i])) : NULL;
+		size_t needed = p != NULL && p->under_way ? rules_follows(j, i) : CLUSTER_NONE;
+		if (needed == CLUSTER_NONE)
+			continue;
+		const struct problem *cause = rules_added(j, rules_unit_id(j, needed));
 		if (cause != NULL)
 			rules_explain(j, p, (size_t)(cause - j->items));
 	}

@@ -4,7 +4,9 @@
 /* Describes how the gravest problem affects users, if all sources that show this were read. */
 
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/snapshot.h"
@@ -20,14 +22,6 @@
 
 /* Services that are named if people reach none of them. */
 #define SERVICES_MOST 2
-
-/* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
-static size_t user_impact_root(const struct rule_context *j, size_t problem)
-{
-	while (problem != PROBLEM_NO_CAUSE && j->items[problem].cause != PROBLEM_NO_CAUSE)
-		problem = j->items[problem].cause;
-	return problem;
-}
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
@@ -52,24 +46,19 @@ static bool user_impact_is_read_first(const struct rule_context *j, size_t cause
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
 static void user_impact_add_loss(struct rule_context *j, const char *name, size_t problem)
 {
-	for (size_t i = 0; i < j->loss_count && i < ARRAY_SIZE(j->losses); i++) {
-		if (strcmp(j->losses[i], name) == 0)
-			return;
-	}
+	if (text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), name))
+		return;
 	if (j->loss_count < ARRAY_SIZE(j->losses))
 		j->losses[j->loss_count] = name;
 	j->loss_count++;
-	j->losses_told =
-		j->losses_told && user_impact_is_read_first(j, user_impact_root(j, problem));
+	j->losses_told = j->losses_told && user_impact_is_read_first(j, rules_root(j, problem));
 }
 
 /* The clone or bundle of a primitive, by which losses are named; the primitive itself if it is in none. */
 static const char *user_impact_unit_name(const struct rule_context *j, const char *name)
 {
 	size_t first = cluster_resource_first(j->cluster, name);
-	return first == CLUSTER_NONE
-		       ? name
-		       : rules_id(&j->pacemaker->resources[pcmk_unit(j->pacemaker, first)]);
+	return first == CLUSTER_NONE ? name : rules_unit_id(j, first);
 }
 
 /* The name of the loss that a problem reports. The problem of an application names one primitive of a clone. */
@@ -237,11 +226,7 @@ static const char *user_impact_address_words(struct rule_context *j)
 
 static bool user_impact_has_problem(const struct rule_context *j, const char *code)
 {
-	for (size_t i = 0; i < j->count; i++) {
-		if (strcmp(j->items[i].code, code) == 0)
-			return true;
-	}
-	return false;
+	return FIND_BY(j->items, j->count, code, code) != NULL;
 }
 
 /* Next to a critical problem "all is up" would be a contradiction: adds the event that the cluster would not survive. */
@@ -279,7 +264,7 @@ static const char *user_impact_moving_words(struct rule_context *j)
 	for (size_t k = 0; k < j->odd_count && count < ARRAY_SIZE(moving); k++) {
 		size_t i = j->odd[k];
 		const char *id = rules_base(j, j->pacemaker->resources[i].id);
-		bool again = count > 0 && id != NULL && strcmp(moving[count - 1], id) == 0;
+		bool again = count > 0 && same_text(moving[count - 1], id);
 		if (id != NULL && !again && j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
 		    !pcmk_is_kept_stopped(j->pacemaker, i))
 			moving[count++] = id;
@@ -304,15 +289,6 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 			   user_impact_danger_words(j, worst));
 }
 
-static bool user_impact_is_balancer_on(const struct cluster *c, size_t node)
-{
-	for (size_t i = 0; i < c->balancer_count; i++) {
-		if (pcmk_is_on(c->resources[c->balancers[i]].pcmk, c->nodes[node].name))
-			return true;
-	}
-	return false;
-}
-
 /* Users come through an address, to the HAProxy of the node that has it. NULL: that node is not known. Of several addresses
  * any may be the backend's. */
 static const char *user_impact_address_view_words(struct rule_context *j, const char *name,
@@ -329,7 +305,7 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 	}
 	if (count == 1 && only->node == read)
 		return rules_words(j, "nobody can reach ", name, " through ", only->address);
-	return count != 1 || !user_impact_is_balancer_on(c, only->node)
+	return count != 1 || !rules_is_balancer_on(c, only->node)
 		       ? NULL
 		       : rules_words(j, "only ", c->nodes[only->node].name,
 				     " sees whether users reach ", name, ": ", only->address,
