@@ -3,11 +3,13 @@
 
 #include "metrics/metric_family.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/text.h"
 
 struct sample {
@@ -44,8 +46,7 @@ void metrics_put(struct metrics *m, double value, const struct metric_label *lab
 	if (at < m->samples.count)
 		samples[at].value = fmax(samples[at].value, value);
 	else
-		*(struct sample *)vec_push(&m->samples, sizeof(*samples)) =
-			(struct sample){ key, value };
+		VEC_ADD(&m->samples, struct sample, key, value);
 }
 
 const char *metrics_number(const struct metrics *m, int64_t number)
@@ -71,35 +72,62 @@ static void metric_family_write_value(FILE *out, double value)
 }
 
 /* OpenMetrics announces a counter without its suffix. */
-static void metric_family_write(const struct metrics *m, const struct metric_family *family)
+static void metric_family_write(const struct metrics *m, const char *name, const char *help)
 {
 	static const char end[] = "_total";
-	const struct sample *samples = m->samples.items;
-	size_t len = strlen(family->name);
-	const bool counter =
-		len >= sizeof(end) && strcmp(family->name + len + 1 - sizeof(end), end) == 0;
+	size_t len = strlen(name);
+	const bool counter = len >= sizeof(end) && strcmp(name + len + 1 - sizeof(end), end) == 0;
 	if (counter && m->open)
 		len -= sizeof(end) - 1;
-	fprintf(m->out, "# HELP %.*s %s\n# TYPE %.*s %s\n", (int)len, family->name, family->help,
-		(int)len, family->name, counter ? "counter" : "gauge");
-	for (size_t i = 0; i < m->samples.count; i++) {
-		fprintf(m->out, "%s%s ", family->name, samples[i].labels);
-		metric_family_write_value(m->out, samples[i].value);
+	fprintf(m->out, "# HELP %.*s %s\n# TYPE %.*s %s\n", (int)len, name, help, (int)len, name,
+		counter ? "counter" : "gauge");
+	VEC_FOREACH (const struct sample, sample, &m->samples) {
+		fprintf(m->out, "%s%s ", name, sample->labels);
+		metric_family_write_value(m->out, sample->value);
 		putc('\n', m->out);
 	}
 }
 
-void metrics_family(struct metrics *m, const struct metric_family *family)
+void metrics_family(struct metrics *m, const char *name, const char *help, metrics_putter *put,
+		    const void *of)
 {
+	static const struct cluster unread;
+	m->of = of;
 	m->arena = arena_new();
 	for (size_t i = 0; i < m->world->count; i++) {
-		const struct world_cluster *wc = &m->world->clusters[i];
-		m->cluster = m->world->count > 1 ? wc->name : NULL;
-		family->put(m, wc);
+		struct world_cluster wc = m->world->clusters[i];
+		if (wc.cluster == NULL)
+			wc.cluster = &unread;
+		m->cluster = m->world->count > 1 ? wc.name : NULL;
+		put(m, &wc);
 	}
 	if (m->samples.count > 0)
-		metric_family_write(m, family);
+		metric_family_write(m, name, help);
 	vec_done(&m->samples);
 	map_done(&m->keys);
 	arena_free(m->arena);
+}
+
+void metrics_families(struct metrics *m, const struct metric_family *families, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		metrics_family(m, families[i].name, families[i].help, families[i].put, NULL);
+}
+
+const struct pacemaker *metrics_status(const struct world_cluster *wc)
+{
+	static const struct pacemaker none = {
+		.summary.stonith_enabled = TRI_UNKNOWN,
+		.summary.maintenance_mode = TRI_UNKNOWN,
+		.summary.last_change.ms = CLOCK_UNKNOWN,
+	};
+	return wc->cluster->pacemaker == NULL ? &none : wc->cluster->pacemaker;
+}
+
+const char *metrics_lower(const char *word, char *out, size_t size)
+{
+	snprintf(out, size, "%s", text_or(word, ""));
+	for (char *c = out; *c != '\0'; c++)
+		*c = (char)tolower((unsigned char)*c);
+	return out;
 }

@@ -39,11 +39,14 @@ struct metric_label {
 
 #define METRIC_LABELS(...) ((const struct metric_label[]){ __VA_ARGS__, { NULL, NULL } })
 
-/* A family, with the function that adds the samples of one cluster. It is a counter if its name ends in _total, else a gauge. */
+/* Adds the samples of one cluster. */
+typedef void metrics_putter(struct metrics *m, const struct world_cluster *wc);
+
+/* A family is a counter if its name ends in _total, else a gauge. */
 struct metric_family {
 	const char *name;
 	const char *help;
-	void (*put)(struct metrics *m, const struct world_cluster *wc);
+	metrics_putter *put;
 };
 
 /* Returns a number as the value of a label of this family; "" if it is negative: unknown. */
@@ -55,8 +58,17 @@ void metrics_put(struct metrics *m, double value, const struct metric_label *lab
 /* The same for a value that may be unknown: adds nothing if it is negative. */
 void metrics_put_known(struct metrics *m, int64_t value, const struct metric_label *labels);
 
-/* Writes a family with the samples of all clusters; nothing if there are none. */
-void metrics_family(struct metrics *m, const struct metric_family *family);
+/* Writes a family with the samples of all clusters; nothing if there are none. For `put`, m->of is `of`, and wc->cluster is
+ * never NULL: a cluster that was not read is empty. */
+void metrics_family(struct metrics *m, const char *name, const char *help, metrics_putter *put,
+		    const void *of);
+void metrics_families(struct metrics *m, const struct metric_family *families, size_t count);
+
+/* Pacemaker's status of a cluster; an empty one if there is none. */
+const struct pacemaker *metrics_status(const struct world_cluster *wc);
+
+/* Returns a word in lower case, as the exporters write roles and states; "" for NULL. It is cut to fit. */
+const char *metrics_lower(const char *word, char *out, size_t size);
 
 /* The families: those of ha_cluster_exporter, those of HAProxy's own exporter, and some that neither has. */
 void metrics_pacemaker(struct metrics *m);

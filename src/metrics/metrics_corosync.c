@@ -3,29 +3,22 @@
 
 /* Quorum, votes and links with the names of ha_cluster_exporter, and the links to each node, which it does not have. */
 
-#include <inttypes.h>
-
 #include "base/attr.h"
 #include "metrics/metric_family.h"
 #include "tables/words.h"
 
 #define RINGS_MAX 32
 
-static const struct corosync *metrics_corosync_status(const struct world_cluster *wc)
-{
-	return wc->cluster == NULL ? NULL : wc->cluster->corosync;
-}
-
 static void metrics_corosync_put_quorate(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const struct corosync *c = wc->cluster->corosync;
 	if (c != NULL)
 		metrics_put_known(m, c->quorate, NULL);
 }
 
 static void metrics_corosync_put_votes(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const struct corosync *c = wc->cluster->corosync;
 	if (c == NULL)
 		return;
 	metrics_put_known(m, c->expected_votes, METRIC_LABELS({ "type", "expected_votes" }));
@@ -36,7 +29,7 @@ static void metrics_corosync_put_votes(struct metrics *m, const struct world_clu
 
 static void metrics_corosync_put_member_votes(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const struct corosync *c = wc->cluster->corosync;
 	for (size_t i = 0; c != NULL && i < c->node_count; i++) {
 		const struct coro_node *node = &c->nodes[i];
 		if (node->member == TRI_TRUE)
@@ -55,7 +48,7 @@ static void metrics_corosync_put_member_votes(struct metrics *m, const struct wo
 
 /* A ring of the asked node. It is healthy if each link of this number to another member is connected. */
 struct ring {
-	bool told;
+	bool known;
 	bool faulty;
 	const char *address; /* if the source names no peers */
 };
@@ -73,7 +66,7 @@ static const struct coro_node *metrics_corosync_read_rings(const struct corosync
 			if (link->id < 0 || link->id >= RINGS_MAX ||
 			    link->connected == TRI_UNKNOWN || link->enabled == TRI_FALSE)
 				continue;
-			rings[link->id].told = true;
+			rings[link->id].known = true;
 			rings[link->id].faulty |=
 				link->connected == TRI_FALSE && node->member != TRI_FALSE;
 			if (corosync_is_local(c, node))
@@ -85,7 +78,7 @@ static const struct coro_node *metrics_corosync_read_rings(const struct corosync
 
 static void metrics_corosync_put_rings(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const struct corosync *c = wc->cluster->corosync;
 	struct ring rings[RINGS_MAX] = { 0 };
 	if (c == NULL)
 		return;
@@ -93,7 +86,7 @@ static void metrics_corosync_put_rings(struct metrics *m, const struct world_clu
 	for (size_t i = 0; i < RINGS_MAX; i++) {
 		const char *address = here != NULL && i < here->address_count ? here->addresses[i]
 									      : rings[i].address;
-		if (rings[i].told)
+		if (rings[i].known)
 			metrics_put(m, !rings[i].faulty,
 				    METRIC_LABELS({ "ring_id", c->ring_id },
 						  { "node_id", metrics_number(m, c->local_id) },
@@ -104,28 +97,28 @@ static void metrics_corosync_put_rings(struct metrics *m, const struct world_clu
 
 static void metrics_corosync_put_ring_errors(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const struct corosync *c = wc->cluster->corosync;
 	struct ring rings[RINGS_MAX] = { 0 };
-	size_t told = 0;
+	size_t known = 0;
 	size_t faulty = 0;
 	if (c == NULL)
 		return;
 	metrics_corosync_read_rings(c, rings);
 	for (size_t i = 0; i < RINGS_MAX; i++) {
-		told += rings[i].told;
+		known += rings[i].known;
 		faulty += rings[i].faulty;
 	}
-	if (told > 0)
+	if (known > 0)
 		metrics_put(m, (double)faulty, NULL);
 }
 
-/* Writes one number of each link to another node. */
 enum link_number { LINK_UP, LINK_LATENCY, LINK_DOWNS };
 
-static void metrics_corosync_put_links(struct metrics *m, const struct world_cluster *wc,
-				       enum link_number which)
+/* Writes one number of each link to another node. */
+static void metrics_corosync_put_links(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct corosync *c = metrics_corosync_status(wc);
+	const enum link_number which = *(const enum link_number *)m->of;
+	const struct corosync *c = wc->cluster->corosync;
 	for (size_t n = 0; c != NULL && n < c->node_count; n++) {
 		const struct coro_node *node = &c->nodes[n];
 		for (size_t l = 0; l < node->link_count; l++) {
@@ -144,21 +137,6 @@ static void metrics_corosync_put_links(struct metrics *m, const struct world_clu
 	}
 }
 
-static void metrics_corosync_put_link_up(struct metrics *m, const struct world_cluster *wc)
-{
-	metrics_corosync_put_links(m, wc, LINK_UP);
-}
-
-static void metrics_corosync_put_link_latency(struct metrics *m, const struct world_cluster *wc)
-{
-	metrics_corosync_put_links(m, wc, LINK_LATENCY);
-}
-
-static void metrics_corosync_put_link_downs(struct metrics *m, const struct world_cluster *wc)
-{
-	metrics_corosync_put_links(m, wc, LINK_DOWNS);
-}
-
 void metrics_corosync(struct metrics *m)
 {
 	static const struct metric_family families[] = {
@@ -172,13 +150,13 @@ void metrics_corosync(struct metrics *m)
 		  metrics_corosync_put_rings },
 		{ "ha_cluster_corosync_ring_errors", "Faulty rings of the asked node",
 		  metrics_corosync_put_ring_errors },
-		{ "holter_link_up", "Whether a link of corosync to this node is connected",
-		  metrics_corosync_put_link_up },
-		{ "holter_link_latency_seconds", "How long a message takes to this node and back",
-		  metrics_corosync_put_link_latency },
-		{ "holter_link_downs_total", "How often a link went down",
-		  metrics_corosync_put_link_downs },
 	};
-	for (size_t i = 0; i < ARRAY_SIZE(families); i++)
-		metrics_family(m, &families[i]);
+	metrics_families(m, families, ARRAY_SIZE(families));
+	metrics_family(m, "holter_link_up", "Whether a link of corosync to this node is connected",
+		       metrics_corosync_put_links, &(enum link_number){ LINK_UP });
+	metrics_family(m, "holter_link_latency_seconds",
+		       "How long a message takes to this node and back", metrics_corosync_put_links,
+		       &(enum link_number){ LINK_LATENCY });
+	metrics_family(m, "holter_link_downs_total", "How often a link went down",
+		       metrics_corosync_put_links, &(enum link_number){ LINK_DOWNS });
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "metrics/metric_family.h"
 
 /* Types of rows that have a number, as bits. */
@@ -129,43 +130,40 @@ struct wanted {
 
 #define LABELS_MAX 6
 
-/* Returns the labels of a row. The last one is the family's own; `name` NULL: it has none. */
-static const struct metric_label *
-metrics_haproxy_labels(const struct cluster *cluster, const struct cluster_proxy *proxy,
-		       const char *name, const char *value,
-		       struct metric_label labels[static LABELS_MAX + 1])
+/* Adds a sample with the labels of a row, unless the value is negative. `name` and `word` are a further label; NULL: none. */
+static void metrics_haproxy_put(struct metrics *m, const struct cluster *cluster,
+				const struct cluster_proxy *proxy, double value, const char *name,
+				const char *word)
 {
-	size_t count = 0;
-	size_t node = proxy->row->type == HAP_SERVER ? proxy->node : CLUSTER_NONE;
-	for (size_t i = 0; proxy->row->type != HAP_SERVER && i < cluster->instance_count; i++) {
+	const struct hap_row *row = proxy->row;
+	struct metric_label labels[LABELS_MAX + 1] = { { "proxy", row->proxy } };
+	size_t count = 1;
+	size_t node = row->type == HAP_SERVER ? proxy->node : CLUSTER_NONE;
+	if (value < 0)
+		return;
+	for (size_t i = 0; row->type != HAP_SERVER && i < cluster->instance_count; i++) {
 		if (strcmp(cluster->instances[i].name, proxy->instance) == 0)
 			node = cluster->instances[i].node;
 	}
-	labels[count++] = (struct metric_label){ "proxy", proxy->row->proxy };
-	if (proxy->row->type == HAP_SERVER || proxy->row->type == HAP_LISTENER)
-		labels[count++] =
-			(struct metric_label){ hap_type_name(proxy->row->type), proxy->row->name };
+	const char *node_name = node == CLUSTER_NONE ? NULL : cluster->nodes[node].name;
+	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
+		labels[count++] = (struct metric_label){ hap_type_name(row->type), row->name };
 	labels[count++] = (struct metric_label){ "haproxy", proxy->instance };
-	labels[count++] =
-		(struct metric_label){ "node",
-				       node == CLUSTER_NONE ? NULL : cluster->nodes[node].name };
-	if (name != NULL)
-		labels[count++] = (struct metric_label){ name, value };
-	labels[count] = (struct metric_label){ NULL, NULL };
-	return labels;
+	labels[count++] = (struct metric_label){ "node", node_name };
+	labels[count] = (struct metric_label){ name, word };
+	metrics_put(m, value, labels);
 }
 
 static void metrics_haproxy_put_number(struct metrics *m, const struct world_cluster *wc)
 {
 	const struct wanted *wanted = m->of;
-	struct metric_label labels[LABELS_MAX + 1];
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->proxy_count; i++) {
+	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		int64_t value = hap_number(proxy->row, wanted->number->number);
-		if (proxy->row->type == wanted->type && value >= 0)
-			metrics_put(m,
-				    (double)value / ((wanted->number->types & MS) != 0 ? 1000 : 1),
-				    metrics_haproxy_labels(wc->cluster, proxy, NULL, NULL, labels));
+		double value = (double)hap_number(proxy->row, wanted->number->number);
+		if ((wanted->number->types & MS) != 0)
+			value /= 1000;
+		if (proxy->row->type == wanted->type)
+			metrics_haproxy_put(m, wc->cluster, proxy, value, NULL, NULL);
 	}
 }
 
@@ -173,15 +171,14 @@ static void metrics_haproxy_put_responses(struct metrics *m, const struct world_
 {
 	static const char *const codes[] = { "1xx", "2xx", "3xx", "4xx", "5xx", "other" };
 	const struct wanted *wanted = m->of;
-	struct metric_label labels[LABELS_MAX + 1];
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->proxy_count; i++) {
+	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
 		if (proxy->row->type != wanted->type)
 			continue;
 		for (size_t c = 0; c < ARRAY_SIZE(codes); c++)
-			metrics_put_known(m, proxy->row->numbers[HAP_HRSP_1XX + c],
-					  metrics_haproxy_labels(wc->cluster, proxy, "code",
-								 codes[c], labels));
+			metrics_haproxy_put(m, wc->cluster, proxy,
+					    (double)proxy->row->numbers[HAP_HRSP_1XX + c], "code",
+					    codes[c]);
 	}
 }
 
@@ -211,22 +208,6 @@ static const char *metrics_haproxy_state(const struct hap_row *row)
 	}
 }
 
-static void metrics_haproxy_put_status(struct metrics *m, const struct world_cluster *wc)
-{
-	const struct wanted *wanted = m->of;
-	struct metric_label labels[LABELS_MAX + 1];
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->proxy_count; i++) {
-		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		const char *state = metrics_haproxy_state(proxy->row);
-		if (proxy->row->type != wanted->type || state == NULL)
-			continue;
-		for (size_t s = 0; states[wanted->type][s] != NULL; s++)
-			metrics_put(m, strcmp(state, states[wanted->type][s]) == 0,
-				    metrics_haproxy_labels(wc->cluster, proxy, "state",
-							   states[wanted->type][s], labels));
-	}
-}
-
 /* The exporter's results of a check, which end with NULL. */
 static const char *const checks[] = {
 	"HANA",  "SOCKERR", "L4OK",  "L4TOUT", "L4CON",   "L6OK",     "L6TOUT", "L6RSP", "L7TOUT",
@@ -243,24 +224,23 @@ static const char *metrics_haproxy_agent_status(const struct hap_row *row)
 	return row->texts[HAP_AGENT_STATUS];
 }
 
-/* A family with a sample for each of some words. `of` returns the word of a server's row; NULL: unknown. */
+/* metrics.of: a family with a sample for each of some words. */
 struct words {
-	struct metric_family family;
+	enum hap_type type; /* of its rows */
 	const char *const *all; /* ends with NULL */
-	const char *(*of)(const struct hap_row *row);
+	const char *(*of)(const struct hap_row *row); /* NULL: unknown */
 };
 
-static void metrics_haproxy_put_servers(struct metrics *m, const struct world_cluster *wc)
+/* Writes 1 for the word of each row, and 0 for the other words. */
+static void metrics_haproxy_put_words(struct metrics *m, const struct world_cluster *wc)
 {
 	const struct words *words = m->of;
-	struct metric_label labels[LABELS_MAX + 1];
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->proxy_count; i++) {
+	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &wc->cluster->proxies[i];
-		const char *word = proxy->row->type == HAP_SERVER ? words->of(proxy->row) : NULL;
+		const char *word = proxy->row->type == words->type ? words->of(proxy->row) : NULL;
 		for (size_t w = 0; word != NULL && words->all[w] != NULL; w++)
-			metrics_put(m, strcmp(word, words->all[w]) == 0,
-				    metrics_haproxy_labels(wc->cluster, proxy, "state",
-							   words->all[w], labels));
+			metrics_haproxy_put(m, wc->cluster, proxy, strcmp(word, words->all[w]) == 0,
+					    "state", words->all[w]);
 	}
 }
 
@@ -268,81 +248,59 @@ static void metrics_haproxy_put_servers(struct metrics *m, const struct world_cl
 static void metrics_haproxy_put_backends(struct metrics *m, const struct world_cluster *wc)
 {
 	const struct words *words = m->of;
-	struct metric_label labels[LABELS_MAX + 1];
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->service_count; i++) {
+	for (size_t i = 0; i < wc->cluster->service_count; i++) {
 		const struct cluster_service *service = &wc->cluster->services[i];
 		const struct cluster_proxy *servers = &wc->cluster->proxies[service->first_server];
 		for (size_t w = 0; words->all[w] != NULL; w++) {
 			size_t count = 0;
-			for (size_t k = 0; k < service->servers_total; k++) {
-				const char *word = words->of(servers[k].row);
-				count += word != NULL && strcmp(word, words->all[w]) == 0;
-			}
-			metrics_put(
-				m, (double)count,
-				metrics_haproxy_labels(wc->cluster,
-						       &wc->cluster->proxies[service->backend_row],
-						       "state", words->all[w], labels));
+			for (size_t k = 0; k < service->servers_total; k++)
+				count += same_text(words->of(servers[k].row), words->all[w]);
+			metrics_haproxy_put(m, wc->cluster,
+					    &wc->cluster->proxies[service->backend_row],
+					    (double)count, "state", words->all[w]);
 		}
 	}
 }
 
-static const struct words words[] = {
-	{ { "haproxy_server_check_status", "1 for the result of the last check, 0 for the others",
-	    metrics_haproxy_put_servers },
-	  checks,
-	  metrics_haproxy_check_status },
-	{ { "haproxy_server_agent_status",
-	    "1 for the result of the agent's last check, 0 for the others",
-	    metrics_haproxy_put_servers },
-	  checks,
-	  metrics_haproxy_agent_status },
-	{ { "haproxy_backend_agg_server_status", "Servers in this state",
-	    metrics_haproxy_put_backends },
-	  states[HAP_SERVER],
-	  metrics_haproxy_state },
-	{ { "haproxy_backend_agg_server_check_status",
-	    "Servers in this state; an older name of this metric", metrics_haproxy_put_backends },
-	  states[HAP_SERVER],
-	  metrics_haproxy_state },
-	{ { "haproxy_backend_agg_check_status", "Servers whose last check had this result",
-	    metrics_haproxy_put_backends },
-	  checks,
-	  metrics_haproxy_check_status },
-};
-
 static void metrics_haproxy_write_type(struct metrics *m, enum hap_type type)
 {
 	char name[80];
-	struct metric_family family = { .name = name };
-	struct wanted wanted = { .type = type };
-	m->of = &wanted;
 	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		if ((numbers[i].types & 1u << type) == 0)
 			continue;
-		wanted.number = &numbers[i];
-		family.help = numbers[i].help;
-		family.put = metrics_haproxy_put_number;
 		snprintf(name, sizeof(name), "haproxy_%s_%s", hap_type_name(type), numbers[i].name);
-		metrics_family(m, &family);
+		metrics_family(m, name, numbers[i].help, metrics_haproxy_put_number,
+			       &(struct wanted){ type, &numbers[i] });
 	}
-	family = (struct metric_family){ name, "1 for the current state, 0 for the others",
-					 metrics_haproxy_put_status };
 	snprintf(name, sizeof(name), "haproxy_%s_status", hap_type_name(type));
-	metrics_family(m, &family);
-	family = (struct metric_family){ name, "HTTP responses by their code",
-					 metrics_haproxy_put_responses };
+	metrics_family(m, name, "1 for the current state, 0 for the others",
+		       metrics_haproxy_put_words,
+		       &(struct words){ type, states[type], metrics_haproxy_state });
 	snprintf(name, sizeof(name), "haproxy_%s_http_responses_total", hap_type_name(type));
 	if (type != HAP_LISTENER)
-		metrics_family(m, &family);
+		metrics_family(m, name, "HTTP responses by their code",
+			       metrics_haproxy_put_responses, &(struct wanted){ type, NULL });
 }
 
 void metrics_haproxy(struct metrics *m)
 {
+	const struct words state = { HAP_SERVER, states[HAP_SERVER], metrics_haproxy_state };
+	const struct words check = { HAP_SERVER, checks, metrics_haproxy_check_status };
+	const struct words agent = { HAP_SERVER, checks, metrics_haproxy_agent_status };
 	for (int type = 0; type < HAP_TYPE_COUNT; type++)
 		metrics_haproxy_write_type(m, (enum hap_type)type);
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		m->of = &words[i];
-		metrics_family(m, &words[i].family);
-	}
+	metrics_family(m, "haproxy_server_check_status",
+		       "1 for the result of the last check, 0 for the others",
+		       metrics_haproxy_put_words, &check);
+	metrics_family(m, "haproxy_server_agent_status",
+		       "1 for the result of the agent's last check, 0 for the others",
+		       metrics_haproxy_put_words, &agent);
+	metrics_family(m, "haproxy_backend_agg_server_status", "Servers in this state",
+		       metrics_haproxy_put_backends, &state);
+	metrics_family(m, "haproxy_backend_agg_server_check_status",
+		       "Servers in this state; an older name of this metric",
+		       metrics_haproxy_put_backends, &state);
+	metrics_family(m, "haproxy_backend_agg_check_status",
+		       "Servers whose last check had this result", metrics_haproxy_put_backends,
+		       &check);
 }

@@ -57,33 +57,17 @@ static void metrics_haproxy_process_put_servers(struct metrics *m, const struct 
 	}
 }
 
-static const struct metric_family table_families[] = {
-	{ "haproxy_sticktable_size", "Limit of entries in a stick table",
-	  metrics_haproxy_process_put_tables },
-	{ "haproxy_sticktable_used", "Entries in a stick table",
-	  metrics_haproxy_process_put_tables },
-};
-
-static const struct metric_family server_families[] = {
-#define X(id, word, name, help) \
-	[id] = { "haproxy_resolver_" name, help, metrics_haproxy_process_put_servers },
-	NAME_SERVER_NUMBERS(X)
-#undef X
-};
-
 void metrics_haproxy_tables(struct metrics *m)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(table_families); i++) {
-		const bool used = i == 1;
-		m->of = &used;
-		metrics_family(m, &table_families[i]);
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(server_families); i++) {
-		const enum name_server_number number = (enum name_server_number)i;
-		m->of = &number;
-		metrics_family(m, &server_families[i]);
-	}
-	m->of = NULL;
+	metrics_family(m, "haproxy_sticktable_size", "Limit of entries in a stick table",
+		       metrics_haproxy_process_put_tables, &(bool){ false });
+	metrics_family(m, "haproxy_sticktable_used", "Entries in a stick table",
+		       metrics_haproxy_process_put_tables, &(bool){ true });
+#define X(id, word, name, help) \
+	metrics_family(m, "haproxy_resolver_" name, help, metrics_haproxy_process_put_servers, \
+		       &(enum name_server_number){ id });
+	NAME_SERVER_NUMBERS(X)
+#undef X
 }
 
 struct process_number {
@@ -222,7 +206,8 @@ static void metrics_haproxy_process_put_number(struct metrics *m, const struct w
 struct process_text {
 	size_t at; /* offset in struct hap_info */
 	const char *label; /* NULL: the node, which is a label of each sample */
-	struct metric_family family;
+	const char *name;
+	const char *help;
 };
 
 static void metrics_haproxy_process_put_text(struct metrics *m, const struct world_cluster *wc)
@@ -242,31 +227,17 @@ static void metrics_haproxy_process_put_text(struct metrics *m, const struct wor
 }
 
 static const struct process_text process_texts[] = {
-	{ FIELD(version),
-	  "version",
-	  { "haproxy_process_build_info", "The version; always 1",
-	    metrics_haproxy_process_put_text } },
-	{ FIELD(node),
-	  NULL,
-	  { "haproxy_process_node", "The name of the node; always 1",
-	    metrics_haproxy_process_put_text } },
-	{ FIELD(description),
-	  "desc",
-	  { "haproxy_process_description", "The description; always 1",
-	    metrics_haproxy_process_put_text } },
+	{ FIELD(version), "version", "haproxy_process_build_info", "The version; always 1" },
+	{ FIELD(node), NULL, "haproxy_process_node", "The name of the node; always 1" },
+	{ FIELD(description), "desc", "haproxy_process_description", "The description; always 1" },
 };
 
 void metrics_haproxy_process(struct metrics *m)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(process_texts); i++) {
-		m->of = &process_texts[i];
-		metrics_family(m, &process_texts[i].family);
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(process_numbers); i++) {
-		const struct process_number *number = &process_numbers[i];
-		const struct metric_family family = { number->name, number->help,
-						      metrics_haproxy_process_put_number };
-		m->of = number;
-		metrics_family(m, &family);
-	}
+	for (size_t i = 0; i < ARRAY_SIZE(process_texts); i++)
+		metrics_family(m, process_texts[i].name, process_texts[i].help,
+			       metrics_haproxy_process_put_text, &process_texts[i]);
+	for (size_t i = 0; i < ARRAY_SIZE(process_numbers); i++)
+		metrics_family(m, process_numbers[i].name, process_numbers[i].help,
+			       metrics_haproxy_process_put_number, &process_numbers[i]);
 }

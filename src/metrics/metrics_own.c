@@ -21,13 +21,6 @@ static const struct problems *metrics_own_problems(const struct world_cluster *w
 	return wc->problems == NULL ? &none : wc->problems;
 }
 
-static const struct pacemaker *metrics_own_pacemaker(const struct world_cluster *wc)
-{
-	static const struct pacemaker none = { 0 };
-	return wc->cluster == NULL || wc->cluster->pacemaker == NULL ? &none
-								     : wc->cluster->pacemaker;
-}
-
 static void metrics_own_put_version(struct metrics *m, UNUSED const struct world_cluster *wc)
 {
 	metrics_put(m, 1, METRIC_LABELS({ "version", PACKAGE_VERSION }));
@@ -104,7 +97,7 @@ static void metrics_own_put_texts(struct metrics *m, const struct world_cluster 
 
 static void metrics_own_put_failures(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_own_pacemaker(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->failure_count; i++) {
 		const struct pcmk_failure *f = &p->failures[i];
 		metrics_put(m, 1,
@@ -116,7 +109,7 @@ static void metrics_own_put_failures(struct metrics *m, const struct world_clust
 
 static void metrics_own_put_fencing(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_own_pacemaker(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
 		bool pending = pcmk_fencing_is(f, "pending");
@@ -131,7 +124,7 @@ static void metrics_own_put_fencing(struct metrics *m, const struct world_cluste
 
 static void metrics_own_put_fenceable(struct metrics *m, const struct world_cluster *wc)
 {
-	if (wc->cluster == NULL || wc->cluster->pacemaker == NULL)
+	if (wc->cluster->pacemaker == NULL)
 		return;
 	struct arena *arena = arena_new();
 	const struct fencing fencing = fencing_find(wc->cluster, wc->cluster->cib, arena);
@@ -146,7 +139,7 @@ static void metrics_own_put_fenceable(struct metrics *m, const struct world_clus
 
 static void metrics_own_put_tickets(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_own_pacemaker(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &p->tickets[i];
 		if (ticket->status != NULL)
@@ -155,14 +148,9 @@ static void metrics_own_put_tickets(struct metrics *m, const struct world_cluste
 	}
 }
 
-static size_t metrics_own_application_count(const struct world_cluster *wc)
-{
-	return wc->cluster == NULL ? 0 : wc->cluster->application_count;
-}
-
 static void metrics_own_put_applications(struct metrics *m, const struct world_cluster *wc)
 {
-	for (size_t i = 0; i < metrics_own_application_count(wc); i++) {
+	for (size_t i = 0; i < wc->cluster->application_count; i++) {
 		const struct application *a = &wc->cluster->applications[i];
 		metrics_put(m, 1,
 			    METRIC_LABELS({ "application", a->name }, { "kind", a->kind },
@@ -174,7 +162,7 @@ static void metrics_own_put_applications(struct metrics *m, const struct world_c
 
 static void metrics_own_put_takeover(struct metrics *m, const struct world_cluster *wc)
 {
-	for (size_t i = 0; i < metrics_own_application_count(wc); i++) {
+	for (size_t i = 0; i < wc->cluster->application_count; i++) {
 		const struct application *a = &wc->cluster->applications[i];
 		if (a->takeover == TAKEOVER_YES || a->takeover == TAKEOVER_NO)
 			metrics_put(m, a->takeover == TAKEOVER_YES,
@@ -185,7 +173,7 @@ static void metrics_own_put_takeover(struct metrics *m, const struct world_clust
 
 static void metrics_own_put_application_nodes(struct metrics *m, const struct world_cluster *wc)
 {
-	for (size_t i = 0; i < metrics_own_application_count(wc); i++) {
+	for (size_t i = 0; i < wc->cluster->application_count; i++) {
 		const struct application *a = &wc->cluster->applications[i];
 		for (size_t n = 0; n < a->node_count; n++) {
 			const struct application_node *node = &a->nodes[n];
@@ -202,7 +190,7 @@ static void metrics_own_put_application_nodes(struct metrics *m, const struct wo
 
 static void metrics_own_put_loss_quorum(struct metrics *m, const struct world_cluster *wc)
 {
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->node_count; i++) {
+	for (size_t i = 0; i < wc->cluster->node_count; i++) {
 		const struct cluster_node *node = &wc->cluster->nodes[i];
 		if (node->coro != NULL && node->coro->member == TRI_TRUE)
 			metrics_put(m, loss_ends_quorum(wc->cluster->corosync, node->coro),
@@ -246,7 +234,7 @@ static void metrics_own_put_served_proxy(struct metrics *m, const struct world_c
 /* Results that follow only from several of HAProxy's own counters together. */
 static void metrics_own_put_served(struct metrics *m, const struct world_cluster *wc)
 {
-	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->proxy_count; i++) {
+	for (size_t i = 0; i < wc->cluster->proxy_count; i++) {
 		enum hap_type type = wc->cluster->proxies[i].row->type;
 		if (type == HAP_FRONTEND || type == HAP_BACKEND)
 			metrics_own_put_served_proxy(m, wc, i);
@@ -348,6 +336,5 @@ void metrics_own(struct metrics *m)
 		{ "ha_cluster_scrape_duration_seconds", "How long the reading of a source took",
 		  metrics_own_put_durations },
 	};
-	for (size_t i = 0; i < ARRAY_SIZE(families); i++)
-		metrics_family(m, &families[i]);
+	metrics_families(m, families, ARRAY_SIZE(families));
 }

@@ -3,10 +3,8 @@
 
 /* The names, labels and values of ha_cluster_exporter (its doc/metrics.md), so that its dashboards and alerts keep working. */
 
-#include <ctype.h>
 #include <math.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -25,29 +23,10 @@ static double metrics_pacemaker_number(int64_t number)
 	return number <= -PCMK_INFINITY ? -(double)INFINITY : (double)number;
 }
 
-static const char *metrics_pacemaker_lower(const char *word, char out[static WORD_SIZE])
-{
-	snprintf(out, WORD_SIZE, "%s", word == NULL ? "" : word);
-	for (char *c = out; *c != '\0'; c++)
-		*c = (char)tolower((unsigned char)*c);
-	return out;
-}
-
-static const struct pacemaker *metrics_pacemaker_status(const struct world_cluster *wc)
-{
-	static const struct pacemaker none = { .summary = {
-						       .stonith_enabled = TRI_UNKNOWN,
-						       .maintenance_mode = TRI_UNKNOWN,
-						       .last_change = { .ms = CLOCK_UNKNOWN },
-					       } };
-	return wc->cluster == NULL || wc->cluster->pacemaker == NULL ? &none
-								     : wc->cluster->pacemaker;
-}
-
 /* Each status has a sample of its own, 0 or 1. */
 static void metrics_pacemaker_put_nodes(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_pacemaker_status(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->node_count; i++) {
 		const struct pcmk_node *n = &p->nodes[i];
 		const char *type = n->type == PCMK_NODE_MEMBER || n->type == PCMK_NODE_PING ||
@@ -66,7 +45,7 @@ static void metrics_pacemaker_put_nodes(struct metrics *m, const struct world_cl
 
 static void metrics_pacemaker_put_attributes(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_pacemaker_status(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->node_count; i++) {
 		const struct pcmk_node *node = &p->nodes[i];
 		for (size_t a = 0; a < node->attribute_count; a++)
@@ -106,7 +85,7 @@ static void metrics_pacemaker_put_resource(struct metrics *m, const struct pacem
 			      : r->managed == TRI_TRUE  ? "true"
 							: "false";
 	char role[WORD_SIZE];
-	metrics_pacemaker_lower(pcmk_role_name(r->role), role);
+	metrics_lower(pcmk_role_name(r->role), role, sizeof(role));
 	for (size_t s = 0; s < ARRAY_SIZE(all); s++)
 		metrics_put_known(
 			m, all[s].truth,
@@ -119,7 +98,7 @@ static void metrics_pacemaker_put_resource(struct metrics *m, const struct pacem
 
 static void metrics_pacemaker_put_resources(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_pacemaker_status(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->resource_count; i++) {
 		const struct pcmk_resource *r = &p->resources[i];
 		if (!pcmk_is_leaf(r) || pcmk_is_spare(p, i))
@@ -133,18 +112,18 @@ static void metrics_pacemaker_put_resources(struct metrics *m, const struct worl
 
 static void metrics_pacemaker_put_stonith(struct metrics *m, const struct world_cluster *wc)
 {
-	metrics_put_known(m, metrics_pacemaker_status(wc)->summary.stonith_enabled, NULL);
+	metrics_put_known(m, metrics_status(wc)->summary.stonith_enabled, NULL);
 }
 
 static void metrics_pacemaker_put_maintenance(struct metrics *m, const struct world_cluster *wc)
 {
-	metrics_put_known(m, metrics_pacemaker_status(wc)->summary.maintenance_mode, NULL);
+	metrics_put_known(m, metrics_status(wc)->summary.maintenance_mode, NULL);
 }
 
 /* Without a fail count, the resource has never failed. */
 static void metrics_pacemaker_put_fail_counts(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_pacemaker_status(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->history_count; i++) {
 		const struct pcmk_history *h = &p->history[i];
 		metrics_put(m, h->fail_count < 0 ? 0 : metrics_pacemaker_number(h->fail_count),
@@ -154,7 +133,7 @@ static void metrics_pacemaker_put_fail_counts(struct metrics *m, const struct wo
 
 static void metrics_pacemaker_put_thresholds(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct pacemaker *p = metrics_pacemaker_status(wc);
+	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->history_count; i++) {
 		const struct pcmk_history *h = &p->history[i];
 		metrics_put_known(m, h->migration_threshold,
@@ -165,7 +144,7 @@ static void metrics_pacemaker_put_thresholds(struct metrics *m, const struct wor
 /* A time without a zone is taken for UTC, as the exporter does. */
 static void metrics_pacemaker_put_last_change(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct stamp *change = &metrics_pacemaker_status(wc)->summary.last_change;
+	const struct stamp *change = &metrics_status(wc)->summary.last_change;
 	int64_t ms = change->ms;
 	if (ms != CLOCK_UNKNOWN ||
 	    (change->text != NULL && clock_parse(change->text, &zone_utc, &ms)))
@@ -179,15 +158,15 @@ static void metrics_pacemaker_put_constraint(struct metrics *m, const struct cib
 	metrics_put(m, metrics_pacemaker_number(value_score(c->score)),
 		    METRIC_LABELS({ "constraint", c->id }, { "node", c->node },
 				  { "resource", resource },
-				  { "role", metrics_pacemaker_lower(c->role, role) }));
+				  { "role", metrics_lower(c->role, role, sizeof(role)) }));
 }
 
 static void metrics_pacemaker_put_constraints(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct cib *cib = wc->cluster == NULL ? NULL : wc->cluster->cib;
+	const struct cib *cib = wc->cluster->cib;
 	if (cib == NULL) {
 		/* A status without the configuration has only the bans. */
-		const struct pacemaker *p = metrics_pacemaker_status(wc);
+		const struct pacemaker *p = metrics_status(wc);
 		for (size_t i = 0; i < p->ban_count; i++) {
 			const struct pcmk_ban *ban = &p->bans[i];
 			const char *role = ban->promoted_only == TRI_TRUE ? "promoted" : "";
@@ -236,6 +215,5 @@ void metrics_pacemaker(struct metrics *m)
 		{ "ha_cluster_pacemaker_location_constraints", "The score of a location constraint",
 		  metrics_pacemaker_put_constraints },
 	};
-	for (size_t i = 0; i < ARRAY_SIZE(families); i++)
-		metrics_family(m, &families[i]);
+	metrics_families(m, families, ARRAY_SIZE(families));
 }

@@ -4,8 +4,6 @@
 /* DRBD and SBD with the names of ha_cluster_exporter, from their tools on each node. The exporter runs on every node; here the label `node`
  * names the volume's node. */
 
-#include <ctype.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -14,16 +12,6 @@
 #include "model/node_tools.h"
 
 #define DISK_SIZE 32
-
-/* Writes DRBD's "UpToDate" in lower case, as the exporter does. */
-static const char *metrics_tools_disk_text(const char *disk, char out[static DISK_SIZE])
-{
-	size_t len = 0;
-	for (; disk != NULL && disk[len] != '\0' && len < DISK_SIZE - 1; len++)
-		out[len] = (char)tolower((unsigned char)disk[len]);
-	out[len] = '\0';
-	return out;
-}
 
 /* Returns the output of the tools on node `i`, or NULL. */
 static const struct node_tools *metrics_tools_output(const struct world_cluster *wc, size_t i)
@@ -93,7 +81,7 @@ static void metrics_tools_put_devices(struct metrics *m, const struct world_clus
 
 static void metrics_tools_put_sbd(struct metrics *m, const struct world_cluster *wc)
 {
-	const struct cib *cib = wc->cluster == NULL ? NULL : wc->cluster->cib;
+	const struct cib *cib = wc->cluster->cib;
 	for (size_t i = 0; i < wc->snapshot->tool_count; i++) {
 		const struct node_tools *t = metrics_tools_output(wc, i);
 		for (size_t k = 0; t != NULL && k < t->sbd_count; k++)
@@ -123,47 +111,36 @@ static void metrics_tools_put_sbd_timeouts(struct metrics *m, const struct world
 
 /* DRBD. */
 
+/* Values of a volume besides its counts. */
+enum { VOLUME_ITSELF = DRBD_COUNT_COUNT, VOLUME_QUORUM, VOLUME_IN_SYNC };
+
 struct drbd_family {
-	void (*put)(struct metrics *m, const struct node_tools *t, const struct drbd_volume *v,
-		    const struct drbd_family *family);
+	const char *name;
+	const char *help;
 	bool of_peer; /* about the volume of a peer, not the node's own */
-	enum drbd_count count;
+	int value; /* enum drbd_count, or one of the above */
 };
 
-static void metrics_tools_put_drbd(struct metrics *m, const struct world_cluster *wc)
-{
-	const struct drbd_family *family = m->of;
-	for (size_t i = 0; i < wc->snapshot->tool_count; i++) {
-		const struct node_tools *t = metrics_tools_output(wc, i);
-		for (size_t k = 0; t != NULL && k < t->volume_count; k++) {
-			if ((t->volumes[k].peer != -1) == family->of_peer)
-				family->put(m, t, &t->volumes[k], family);
-		}
-	}
-}
-
 static void metrics_tools_put_resource(struct metrics *m, const struct node_tools *t,
-				       const struct drbd_volume *v,
-				       const struct drbd_family *family UNUSED)
+				       const struct drbd_volume *v)
 {
 	char disk[DISK_SIZE];
 	const struct drbd_resource *r = &t->drbd[v->resource];
 	metrics_put(m, 1,
-		    METRIC_LABELS({ "disk_state", metrics_tools_disk_text(v->disk, disk) },
+		    METRIC_LABELS({ "disk_state", metrics_lower(v->disk, disk, sizeof(disk)) },
 				  { "node", t->node }, { "resource", r->name }, { "role", r->role },
 				  { "volume", metrics_number(m, v->number) }));
 }
 
 static void metrics_tools_put_connection(struct metrics *m, const struct node_tools *t,
-					 const struct drbd_volume *v,
-					 const struct drbd_family *family UNUSED)
+					 const struct drbd_volume *v)
 {
 	char disk[DISK_SIZE];
 	const struct drbd_resource *r = &t->drbd[v->resource];
 	const struct drbd_peer *peer = &r->peers[v->peer];
 	metrics_put(m, 1,
 		    METRIC_LABELS({ "node", t->node },
-				  { "peer_disk_state", metrics_tools_disk_text(v->disk, disk) },
+				  { "peer_disk_state", metrics_lower(v->disk, disk, sizeof(disk)) },
 				  { "peer_node_id", metrics_number(m, peer->id) },
 				  { "peer_role", peer->role }, { "resource", r->name },
 				  { "volume", metrics_number(m, v->number) }));
@@ -189,84 +166,60 @@ static void metrics_tools_put_number(struct metrics *m, const struct node_tools 
 				      { "resource", r->name }, { "volume", volume }));
 }
 
-static void metrics_tools_put_count(struct metrics *m, const struct node_tools *t,
-				    const struct drbd_volume *v, const struct drbd_family *family)
+static void metrics_tools_put_drbd(struct metrics *m, const struct world_cluster *wc)
 {
-	metrics_tools_put_number(m, t, v, (double)v->counts[family->count]);
+	const struct drbd_family *family = m->of;
+	for (size_t i = 0; i < wc->snapshot->tool_count; i++) {
+		const struct node_tools *t = metrics_tools_output(wc, i);
+		for (size_t k = 0; t != NULL && k < t->volume_count; k++) {
+			const struct drbd_volume *v = &t->volumes[k];
+			if ((v->peer != -1) != family->of_peer)
+				continue;
+			if (family->value == VOLUME_QUORUM)
+				metrics_tools_put_number(m, t, v, v->quorum);
+			else if (family->value == VOLUME_IN_SYNC)
+				metrics_tools_put_number(m, t, v, v->in_sync);
+			else if (family->value != VOLUME_ITSELF)
+				metrics_tools_put_number(m, t, v, (double)v->counts[family->value]);
+			else if (family->of_peer)
+				metrics_tools_put_connection(m, t, v);
+			else
+				metrics_tools_put_resource(m, t, v);
+		}
+	}
 }
 
-static void metrics_tools_put_quorum(struct metrics *m, const struct node_tools *t,
-				     const struct drbd_volume *v,
-				     const struct drbd_family *family UNUSED)
-{
-	metrics_tools_put_number(m, t, v, v->quorum);
-}
-
-static void metrics_tools_put_in_sync(struct metrics *m, const struct node_tools *t,
-				      const struct drbd_volume *v,
-				      const struct drbd_family *family UNUSED)
-{
-	metrics_tools_put_number(m, t, v, v->in_sync);
-}
-
-static const struct {
-	const char *name;
-	const char *help;
-	struct drbd_family family;
-} drbd[] = {
-	{ "resources",
-	  "A volume of DRBD on a node; always 1",
-	  { .put = metrics_tools_put_resource } },
-	{ "written", "KiB written to the disk", { metrics_tools_put_count, false, DRBD_WRITTEN } },
-	{ "read", "KiB read from the disk", { metrics_tools_put_count, false, DRBD_READ } },
-	{ "al_writes",
-	  "Writes of the activity log",
-	  { metrics_tools_put_count, false, DRBD_AL_WRITES } },
-	{ "bm_writes", "Writes of the bitmap", { metrics_tools_put_count, false, DRBD_BM_WRITES } },
-	{ "upper_pending",
-	  "Requests that DRBD has not answered",
-	  { metrics_tools_put_count, false, DRBD_UPPER_PENDING } },
-	{ "lower_pending",
-	  "Requests that the disk has not answered",
-	  { metrics_tools_put_count, false, DRBD_LOWER_PENDING } },
-	{ "quorum", "Whether the volume has DRBD's quorum", { .put = metrics_tools_put_quorum } },
-	{ "connections",
-	  "A volume on another node, as this node sees it; always 1",
-	  { metrics_tools_put_connection, .of_peer = true } },
-	{ "connections_sync",
-	  "Percent of the volume that is the same on the other node",
-	  { metrics_tools_put_in_sync, .of_peer = true } },
-	{ "connections_received",
-	  "KiB received from the other node",
-	  { metrics_tools_put_count, true, DRBD_RECEIVED } },
-	{ "connections_sent",
-	  "KiB sent to the other node",
-	  { metrics_tools_put_count, true, DRBD_SENT } },
-	{ "connections_pending",
-	  "Requests that the other node has not answered",
-	  { metrics_tools_put_count, true, DRBD_PENDING } },
-	{ "connections_unacked",
-	  "Requests of the other node that this node has not answered",
-	  { metrics_tools_put_count, true, DRBD_UNACKED } },
+static const struct drbd_family drbd[] = {
+	{ "resources", "A volume of DRBD on a node; always 1", false, VOLUME_ITSELF },
+	{ "written", "KiB written to the disk", false, DRBD_WRITTEN },
+	{ "read", "KiB read from the disk", false, DRBD_READ },
+	{ "al_writes", "Writes of the activity log", false, DRBD_AL_WRITES },
+	{ "bm_writes", "Writes of the bitmap", false, DRBD_BM_WRITES },
+	{ "upper_pending", "Requests that DRBD has not answered", false, DRBD_UPPER_PENDING },
+	{ "lower_pending", "Requests that the disk has not answered", false, DRBD_LOWER_PENDING },
+	{ "quorum", "Whether the volume has DRBD's quorum", false, VOLUME_QUORUM },
+	{ "connections", "A volume on another node, as this node sees it; always 1", true,
+	  VOLUME_ITSELF },
+	{ "connections_sync", "Percent of the volume that is the same on the other node", true,
+	  VOLUME_IN_SYNC },
+	{ "connections_received", "KiB received from the other node", true, DRBD_RECEIVED },
+	{ "connections_sent", "KiB sent to the other node", true, DRBD_SENT },
+	{ "connections_pending", "Requests that the other node has not answered", true,
+	  DRBD_PENDING },
+	{ "connections_unacked", "Requests of the other node that this node has not answered", true,
+	  DRBD_UNACKED },
 };
 
 void metrics_tools(struct metrics *m)
 {
-	static const struct metric_family sbd[] = {
-		{ "ha_cluster_sbd_devices",
-		  "A disk of SBD, and whether the nodes can read it; always 1",
-		  metrics_tools_put_sbd },
-		{ "ha_cluster_sbd_timeouts", "The timeouts on a disk of SBD, in seconds",
-		  metrics_tools_put_sbd_timeouts },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(sbd); i++)
-		metrics_family(m, &sbd[i]);
+	metrics_family(m, "ha_cluster_sbd_devices",
+		       "A disk of SBD, and whether the nodes can read it; always 1",
+		       metrics_tools_put_sbd, NULL);
+	metrics_family(m, "ha_cluster_sbd_timeouts", "The timeouts on a disk of SBD, in seconds",
+		       metrics_tools_put_sbd_timeouts, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(drbd); i++) {
 		char name[64];
 		snprintf(name, sizeof(name), "ha_cluster_drbd_%s", drbd[i].name);
-		const struct metric_family family = { name, drbd[i].help, metrics_tools_put_drbd };
-		m->of = &drbd[i].family;
-		metrics_family(m, &family);
+		metrics_family(m, name, drbd[i].help, metrics_tools_put_drbd, &drbd[i]);
 	}
-	m->of = NULL;
 }
