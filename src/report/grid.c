@@ -23,14 +23,9 @@ struct row {
 	const char *place; /* link target of the first cell; NULL: none */
 };
 
-static const struct row *grid_rows(const struct grid *grid)
-{
-	return grid->rows.items;
-}
-
 const char *const *grid_cells(const struct grid *grid, size_t row)
 {
-	return grid_rows(grid)[row].cells;
+	return ((const struct row *)grid->rows.items)[row].cells;
 }
 
 void grid_row(struct grid *grid, enum mark mark)
@@ -78,17 +73,12 @@ void grid_done(struct grid *grid)
 /* Whether a spreadsheet would take the text for a formula. It skips leading blanks, and accepts the full-width signs, too. */
 static bool grid_is_formula(const char *text)
 {
-	static const char *const begins[] = { "=", "+", "-", "@", "＝", "＋", "－", "＠" };
 	double number;
 	char first[5];
 	size_t taken;
 	while ((taken = text_clean_next(text, first)) > 0 && strcmp(first, " ") == 0)
 		text += taken;
-	for (size_t i = 0; i < ARRAY_SIZE(begins); i++) {
-		if (strcmp(first, begins[i]) == 0)
-			return !num_double(text, &number);
-	}
-	return false;
+	return text_has_prefix_of("=|+|-|@|＝|＋|－|＠", first) && !num_double(text, &number);
 }
 
 static void grid_write_cell(FILE *out, const char *text)
@@ -184,8 +174,7 @@ static void grid_write_titles(FILE *out, const struct grid *grid, const bool *kn
 			continue;
 		fprintf(out, "<th scope=\"col\"%s>",
 			grid->columns[i].is_number ? " class=\"number\"" : "");
-		html_text(out, grid->columns[i].title);
-		fputs("</th>", out);
+		html_between(out, "", grid->columns[i].title, "</th>");
 	}
 	fputs("</tr></thead>\n", out);
 }
@@ -205,9 +194,8 @@ static void grid_put_link(FILE *out, const char *text, const char *place)
 	size_t indent = 0;
 	while (strncmp(text + indent, space, strlen(space)) == 0)
 		indent += strlen(space);
-	fprintf(out, "%.*s<a href=\"%s\">", (int)indent, text, place);
-	html_text(out, text + indent);
-	fputs("</a>", out);
+	fwrite(text, 1, indent, out);
+	html_link(out, place, text + indent);
 }
 
 /* On a narrow page each cell is a line of its own, and begins with its data-title. */
@@ -218,8 +206,7 @@ static void grid_write_html_cell(FILE *out, const struct grid *grid, const struc
 		grid->columns[i].is_number    ? " class=\"number\""
 		: grid_is_time(row->cells[i]) ? " class=\"time\""
 					      : "");
-	html_text(out, grid->columns[i].title);
-	fputs("\">", out);
+	html_between(out, "", grid->columns[i].title, "\">");
 	if (i == 0)
 		html_mark(out, row->mark);
 	if (i == 0 && row->place != NULL && row->cells[i] != NULL)
@@ -235,8 +222,7 @@ static void grid_write_html_rows(FILE *out, const struct grid *grid)
 	fputs("<table>", out);
 	grid_write_titles(out, grid, known);
 	fputs("<tbody>\n", out);
-	for (size_t r = 0; r < grid->rows.count; r++) {
-		const struct row *row = &grid_rows(grid)[r];
+	VEC_FOREACH (const struct row, row, &grid->rows) {
 		fprintf(out, "<tr class=\"%s\">", html_class(row->mark));
 		for (size_t i = 0; i < grid->column_count; i++) {
 			if (known[i])
@@ -253,8 +239,8 @@ static void grid_write_html_rows(FILE *out, const struct grid *grid)
 static void grid_begin_fold(FILE *out, const struct grid *grid)
 {
 	size_t wrong = 0;
-	for (size_t r = 0; r < grid->rows.count; r++)
-		wrong += mark_is_wrong(grid_rows(grid)[r].mark);
+	VEC_FOREACH (const struct row, row, &grid->rows)
+		wrong += mark_is_wrong(row->mark);
 	fprintf(out, "<details class=\"part\"%s><summary><h2>",
 		wrong > 0 && grid->rows.count <= UNFOLDED_MOST ? " open" : "");
 	html_text(out, grid->title);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -48,8 +49,8 @@ void handover_add(struct handover *handover, const struct handover_item *item)
 	struct arena *arena = handover_arena(handover);
 	struct handover_item *added = vec_push(&handover->items, sizeof(*added));
 	*added = *item;
-	added->subject = arena_strdup(arena, item->subject == NULL ? "" : item->subject);
-	added->text = arena_strdup(arena, item->text == NULL ? "" : item->text);
+	added->subject = arena_strdup(arena, text_or(item->subject, ""));
+	added->text = arena_strdup(arena, text_or(item->text, ""));
 	added->what = item->what == NULL ? added->text : arena_strdup(arena, item->what);
 	added->by = arena_strdup(arena, item->by);
 }
@@ -64,14 +65,14 @@ void handover_note(struct handover *handover, const char *fmt, ...)
 void handover_silence(struct handover *handover, const char *source, const char *reason,
 		      int64_t from_ms, int64_t to_ms)
 {
-	from_ms = from_ms > handover->from_ms ? from_ms : handover->from_ms;
-	to_ms = to_ms < handover->to_ms ? to_ms : handover->to_ms;
+	from_ms = MAX(from_ms, handover->from_ms);
+	to_ms = MIN(to_ms, handover->to_ms);
 	if (from_ms < to_ms)
 		handover_note(handover, "%s%s from %s to %s%s%s",
-			      source == NULL ? "nothing was recorded" : source,
+			      text_or(source, "nothing was recorded"),
 			      source == NULL ? "" : " did not answer",
 			      CLOCK_LOCAL(from_ms, CLOCK_STAMP), CLOCK_LOCAL(to_ms, CLOCK_STAMP),
-			      reason == NULL ? "" : ": ", reason == NULL ? "" : reason);
+			      reason == NULL ? "" : ": ", text_or(reason, ""));
 }
 
 /* An event that happened several times is one line: the last time, and how often. */
@@ -96,13 +97,6 @@ static struct again *handover_find_again(const struct handover *handover)
 	return again;
 }
 
-static const char *handover_again_words(struct paper *paper, const struct again *again)
-{
-	return again->times < 2 ? ""
-				: paper_text(paper, ", %zu times since %s", again->times,
-					     CLOCK_LOCAL(again->since_ms, CLOCK_STAMP));
-}
-
 static const char *handover_item_words(struct paper *paper, const struct handover_item *item,
 				       const struct again *again)
 {
@@ -111,10 +105,13 @@ static const char *handover_item_words(struct paper *paper, const struct handove
 			 : item->part == HANDOVER_DONE ? ", by "
 						       : ", acknowledged by ";
 	bool until = item->by != NULL && item->until_ms > 0;
+	const char *times = again->times < 2
+				    ? ""
+				    : paper_text(paper, ", %zu times since %s", again->times,
+						 CLOCK_LOCAL(again->since_ms, CLOCK_STAMP));
 	return paper_text(paper, "%s%s%s%s%s%s%s%s", named ? "" : item->subject, named ? "" : ": ",
-			  item->text, by, item->by == NULL ? "" : item->by, until ? " until " : "",
-			  until ? CLOCK_LOCAL(item->until_ms, CLOCK_STAMP) : "",
-			  handover_again_words(paper, again));
+			  item->text, by, text_or(item->by, ""), until ? " until " : "",
+			  until ? CLOCK_LOCAL(item->until_ms, CLOCK_STAMP) : "", times);
 }
 
 /* Incidents that users noticed rank first, then other incidents, then the rest; each by severity. */
@@ -123,17 +120,15 @@ static int handover_rank(const struct handover_item *item)
 	return (item->incident + item->missed) * SEVERITY_COUNT + (int)item->severity;
 }
 
-/* Chooses the items of a part that fit on a screen, by rank, and the latest of equals. Returns how many are left out. */
+/* Sets `shown` for the items of a part that fit on a screen: by rank, and the latest of equals. Returns how many are left out. */
 static size_t handover_choose(const struct handover *handover, size_t part,
 			      const struct again *again, bool *shown)
 {
 	const struct handover_item *items = handover->items.items;
 	size_t left = 0;
 	size_t room = parts[part].max;
-	for (size_t i = 0; i < handover->items.count; i++) {
-		shown[i] = false;
+	for (size_t i = 0; i < handover->items.count; i++)
 		left += items[i].part == part;
-	}
 	for (int rank = 3 * SEVERITY_COUNT; rank >= 0 && room > 0; rank--) {
 		for (size_t i = handover->items.count; i-- > 0 && room > 0;) {
 			if (items[i].part != part || shown[i] || again[i].times == 0 ||
@@ -200,17 +195,16 @@ static const struct grid_column columns[] = {
 
 static struct grid handover_grid(const struct handover *handover)
 {
-	const struct handover_item *items = handover->items.items;
 	struct grid grid = GRID("handover", "Handover", columns);
-	for (size_t i = 0; i < handover->items.count; i++) {
-		grid_row(&grid, mark_of_severity(items[i].severity));
-		grid_put(&grid, parts[items[i].part].word);
-		grid_put_time(&grid, items[i].at_ms);
-		grid_put(&grid, severity_name(items[i].severity));
-		grid_put(&grid, items[i].subject);
-		grid_put(&grid, items[i].text);
-		grid_put(&grid, items[i].by);
-		grid_put_time(&grid, items[i].until_ms == 0 ? CLOCK_UNKNOWN : items[i].until_ms);
+	VEC_FOREACH (const struct handover_item, item, &handover->items) {
+		grid_row(&grid, mark_of_severity(item->severity));
+		grid_put(&grid, parts[item->part].word);
+		grid_put_time(&grid, item->at_ms);
+		grid_put(&grid, severity_name(item->severity));
+		grid_put(&grid, item->subject);
+		grid_put(&grid, item->text);
+		grid_put(&grid, item->by);
+		grid_put_time(&grid, item->until_ms == 0 ? CLOCK_UNKNOWN : item->until_ms);
 	}
 	return grid;
 }

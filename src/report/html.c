@@ -248,6 +248,12 @@ void html_between(FILE *out, const char *before, const char *text, const char *a
 	fputs(after, out);
 }
 
+void html_link(FILE *out, const char *place, const char *text)
+{
+	fprintf(out, "<a href=\"%s\">", place);
+	html_between(out, "", text, "</a>");
+}
+
 void html_textf(FILE *out, const char *fmt, ...)
 {
 	char *text = NULL;

@@ -4,6 +4,7 @@
 #include "report/html_parts.h"
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "changes/history.h"
 #include "model/day.h"
@@ -15,23 +16,27 @@
 #define WIDTH  (SERIES_LENGTH - 1)
 #define HEIGHT 20
 
-/* Writes a line for each run of known readings, so that a gap does not look like 0. */
-static void html_charts_put_lines(FILE *out, const struct series *series, int32_t most)
+/* Adds a point to the line that is `open`, or begins one. A gap ends the line, so that it does not look like 0. */
+static void html_charts_put_point(FILE *out, bool *open, bool is_gap, int64_t x, double y)
 {
-	bool open = false;
-	for (size_t i = 0; i < series->count; i++) {
-		int32_t value = series_at(series, i);
-		if (open && value == SERIES_GAP)
-			fputs("\"/>", out);
-		if (!open && value != SERIES_GAP)
-			fputs("<polyline points=\"", out);
-		open = value != SERIES_GAP;
-		if (open)
-			fprintf(out, "%zu,%.1f ", SERIES_LENGTH - series->count + i,
-				HEIGHT - (double)value * HEIGHT / (most > 0 ? most : 1));
-	}
-	if (open)
-		fputs("\"/>", out);
+	if (*open == is_gap)
+		fputs(is_gap ? "\"/>" : "<polyline points=\"", out);
+	*open = !is_gap;
+	if (!is_gap)
+		fprintf(out, "%" PRId64 ",%.1f ", x, HEIGHT - y);
+}
+
+static void html_charts_begin(FILE *out, int width)
+{
+	fprintf(out,
+		"</figcaption><svg viewBox=\"0 -1 %d %d\" preserveAspectRatio=\"none\" "
+		"aria-hidden=\"true\">",
+		width, HEIGHT + 2);
+}
+
+static void html_charts_end(FILE *out, bool open)
+{
+	fprintf(out, "%s</svg></figure>\n", open ? "\"/>" : "");
 }
 
 #define FEW 9 /* sessions; so few come and go: a chart of 1, 0 and 2 would look like trouble */
@@ -48,17 +53,19 @@ static void html_charts_put_chart(FILE *out, const struct cluster_proxy *proxy,
 {
 	int32_t most = series_most(series);
 	int32_t now = series_at(series, series->count - 1u);
-	fputs("<figure><figcaption>", out);
-	html_text(out, proxy->row->proxy);
+	bool open = false;
+	html_between(out, "<figure><figcaption>", proxy->row->proxy, "");
 	if (now != SERIES_GAP)
 		fprintf(out, ": %d", now);
 	fprintf(out, " (most %d)", most);
-	fprintf(out,
-		"</figcaption><svg viewBox=\"0 -1 %d %d\" preserveAspectRatio=\"none\" "
-		"aria-hidden=\"true\">",
-		WIDTH, HEIGHT + 2);
-	html_charts_put_lines(out, series, most);
-	fputs("</svg></figure>\n", out);
+	html_charts_begin(out, WIDTH);
+	for (int i = 0; i < series->count; i++) {
+		int32_t value = series_at(series, (size_t)i);
+		html_charts_put_point(out, &open, value == SERIES_GAP,
+				      SERIES_LENGTH - series->count + i,
+				      (double)value * HEIGHT / most);
+	}
+	html_charts_end(out, open);
 }
 
 /* The last 24 hours, from the recording: a unit a minute. */
@@ -72,7 +79,7 @@ static int64_t html_charts_find_most(const struct day_sessions *sessions)
 	int64_t least = INT64_MAX;
 	for (size_t i = 0; i < DAY_POINTS; i++) {
 		int64_t count = sessions->counts[i];
-		most = count > most ? count : most;
+		most = MAX(count, most);
 		least = count >= 0 && count < least ? count : least;
 	}
 	return most - least > most / 10 ? most : 0;
@@ -84,22 +91,16 @@ static void html_charts_put_day_lines(FILE *out, const struct day *day,
 {
 	const int64_t begin_ms = day->to_ms - DAY_LENGTH_MS;
 	bool open = false;
+	html_charts_begin(out, DAY_WIDTH);
 	for (int i = 0; i < DAY_POINTS; i++) {
 		int64_t count = sessions->counts[i];
 		int64_t at_ms =
 			day->from_ms + (day->to_ms - day->from_ms) * (2 * i + 1) / (2 * DAY_POINTS);
-		if (open && count < 0)
-			fputs("\"/>", out);
-		if (!open && count >= 0)
-			fputs("<polyline points=\"", out);
-		open = count >= 0;
-		if (open)
-			fprintf(out, "%" PRId64 ",%.1f ",
-				(at_ms - begin_ms) * DAY_WIDTH / DAY_LENGTH_MS,
-				HEIGHT - (double)count * HEIGHT / (double)most);
+		html_charts_put_point(out, &open, count < 0,
+				      (at_ms - begin_ms) * DAY_WIDTH / DAY_LENGTH_MS,
+				      (double)count * HEIGHT / (double)most);
 	}
-	if (open)
-		fputs("\"/>", out);
+	html_charts_end(out, open);
 }
 
 /* Returns whether there was a chart to write. */
@@ -116,15 +117,10 @@ static bool html_charts_put_day(FILE *out, const struct day *day)
 			fputs("<details class=\"part\"><summary><h2>Sessions in the last 24 "
 			      "hours</h2></summary>\n",
 			      out);
-		fputs("<figure><figcaption>", out);
-		html_text(out, sessions->service);
-		fprintf(out,
-			" <span class=\"dim\">up to %" PRId64
-			"/min</span></figcaption><svg viewBox=\"0 -1 %d %d\" "
-			"preserveAspectRatio=\"none\" aria-hidden=\"true\">",
-			(most * 60000 + piece_ms - 1) / piece_ms, DAY_WIDTH, HEIGHT + 2);
+		html_between(out, "<figure><figcaption>", sessions->service, " ");
+		fprintf(out, "<span class=\"dim\">up to %" PRId64 "/min</span>",
+			(most * 60000 + piece_ms - 1) / piece_ms);
 		html_charts_put_day_lines(out, day, sessions, most);
-		fputs("</svg></figure>\n", out);
 	}
 	if (count > 0)
 		fputs("</details>\n", out);

@@ -17,10 +17,8 @@ static void html_clusters_put_tile(FILE *out, const struct tile *tile, const cha
 	fprintf(out, "<li class=\"tile %s\">", html_class(tile->mark));
 	if (tile->mark != MARK_OK)
 		html_mark(out, tile->mark);
-	fprintf(out, "<a href=\"%s\">", place);
-	html_text(out, tile->name);
-	fputs("</a> <span class=\"is\">", out);
-	html_text(out, tile->word);
+	html_link(out, place, tile->name);
+	html_between(out, " <span class=\"is\">", tile->word, "");
 	if (tile->since_ms != CLOCK_UNKNOWN && now_ms - tile->since_ms >= 1000)
 		fprintf(out, " for %s", CLOCK_AGO(now_ms - tile->since_ms));
 	fputs("</span>", out);
@@ -55,9 +53,8 @@ static void html_clusters_put_members(FILE *out, const struct world *world,
 		if (groups->of[i] != group ||
 		    (marks[i] >= MARK_UNKNOWN && !groups->items[group].is_down))
 			continue;
-		fprintf(out, "<a href=\"%s\">", places[i]);
-		html_text(out, world->clusters[i].name);
-		fputs("</a>\n", out);
+		html_link(out, places[i], world->clusters[i].name);
+		fputc('\n', out);
 	}
 	fputs("</p>", out);
 }
@@ -104,7 +101,6 @@ static void html_clusters_put_many(FILE *out, const struct world *world, const s
 {
 	enum mark *marks = arena_array(arena, world->count, sizeof(*marks));
 	size_t put = 0;
-	size_t left_out = 0;
 	for (size_t i = 0; i < world->count; i++)
 		marks[i] = tile_cluster(&world->clusters[i], world->now_ms, arena).mark;
 	const struct cluster_groups groups = groups_find(world, marks, arena);
@@ -112,17 +108,15 @@ static void html_clusters_put_many(FILE *out, const struct world *world, const s
 	html_clusters_put_groups(out, world, &groups, true, marks, places, arena);
 	for (size_t i = 0; i < world->count; i++) {
 		size_t at = order[i];
-		if (marks[at] < MARK_UNKNOWN || groups.items[groups.of[at]].is_down)
+		if (marks[at] < MARK_UNKNOWN || groups.items[groups.of[at]].is_down ||
+		    put++ >= CLUSTERS_MOST)
 			continue;
-		if (put++ >= CLUSTERS_MOST) {
-			left_out++;
-			continue;
-		}
 		const struct tile tile = tile_cluster(&world->clusters[at], world->now_ms, arena);
 		html_clusters_put_tile(out, &tile, places[at], world->now_ms);
 	}
-	if (left_out > 0)
-		fprintf(out, "<li class=\"tile\">and %zu more that are not OK</li>\n", left_out);
+	if (put > CLUSTERS_MOST)
+		fprintf(out, "<li class=\"tile\">and %zu more that are not OK</li>\n",
+			put - CLUSTERS_MOST);
 	fputs("</ul>\n<ul class=\"tiles\">\n", out);
 	html_clusters_put_groups(out, world, &groups, false, marks, places, arena);
 	fputs("</ul></section>\n", out);
@@ -131,7 +125,7 @@ static void html_clusters_put_many(FILE *out, const struct world *world, const s
 void html_cluster_tiles(FILE *out, const struct world *world, const size_t *order,
 			const char *const *places, struct arena *arena)
 {
-	bool told = true; /* clusters that are OK have smaller tiles, in a list of their own */
+	bool large = true; /* clusters that are OK have smaller tiles, in a list of their own */
 	fputs("<section><h2>Clusters: ", out);
 	html_clusters_put_counts(out, world, arena);
 	fputs("</h2>\n", out);
@@ -143,9 +137,9 @@ void html_cluster_tiles(FILE *out, const struct world *world, const size_t *orde
 	for (size_t i = 0; i < world->count; i++) {
 		const struct tile tile =
 			tile_cluster(&world->clusters[order[i]], world->now_ms, arena);
-		if (told && tile.mark == MARK_OK) {
+		if (large && tile.mark == MARK_OK) {
 			fputs(i > 0 ? "</ul>\n<ul class=\"tiles\">\n" : "", out);
-			told = false;
+			large = false;
 		}
 		html_clusters_put_tile(out, &tile, places[order[i]], world->now_ms);
 	}

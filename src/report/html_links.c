@@ -94,11 +94,8 @@ struct html_links *html_links_make(const struct world_cluster *wc, size_t page, 
 				   struct arena *arena)
 {
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
-	*links = (struct html_links){
-		.things =
-			arena_array(arena, HTML_THING_COUNT * THINGS_MOST, sizeof(*links->things)),
-		.served = served,
-	};
+	links->things = arena_array(arena, HTML_THING_COUNT * THINGS_MOST, sizeof(*links->things));
+	links->served = served;
 	for (enum html_kind kind = 0; kind < HTML_THING_COUNT; kind++) {
 		html_links_add_some(links, wc, kind, true, page, arena);
 		html_links_add_some(links, wc, kind, false, page, arena);
@@ -122,10 +119,8 @@ struct html_links *html_links_to_clusters(const struct world *world, const char 
 					  struct arena *arena)
 {
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
-	*links = (struct html_links){
-		.things = arena_array(arena, world->count, sizeof(*links->things)),
-		.count = world->count,
-	};
+	links->things = arena_array(arena, world->count, sizeof(*links->things));
+	links->count = world->count;
 	for (size_t i = 0; i < world->count; i++) {
 		links->things[i] = (struct html_thing){
 			.kind = HTML_CLUSTER,
@@ -178,16 +173,6 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 	return thing != NULL && (whole || html_links_is_clear(thing->kind, word)) ? thing : NULL;
 }
 
-/* Writes the text from `before` to a name, and the name as a link. */
-static void html_links_put(FILE *out, const char *before, const char *name,
-			   const struct html_thing *thing)
-{
-	html_textf(out, "%.*s", (int)(name - before), before);
-	fprintf(out, "<a href=\"%s\">", thing->place);
-	html_text(out, thing->name);
-	fputs("</a>", out);
-}
-
 void html_linked(FILE *out, const struct html_links *links, const char *text)
 {
 	static const char around[] = " ,;()\"'\n\t";
@@ -199,7 +184,7 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 	}
 	const struct html_thing *thing = html_links_find_word(links, text, strlen(text), true);
 	if (thing != NULL) {
-		html_links_put(out, text, text, thing);
+		html_link(out, thing->place, thing->name);
 		return;
 	}
 	for (const char *at = text; *at != '\0'; at += *at != '\0') {
@@ -211,7 +196,8 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 			thing = html_links_find_word(links, at, len, false);
 		}
 		if (thing != NULL) {
-			html_links_put(out, written, at, thing);
+			html_textf(out, "%.*s", (int)(at - written), written);
+			html_link(out, thing->place, thing->name);
 			written = at + len;
 		}
 		at += len;

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -71,8 +72,8 @@ static void html_month_add(struct html_month_day days[static DAY_MONTH],
 		for (int d = 0; d < DAY_MONTH; d++) {
 			const int64_t day_ms = first_ms + d * DAY_LENGTH_MS;
 			const int64_t end_ms = day_ms + DAY_LENGTH_MS;
-			const int64_t from_ms = span->from_ms > day_ms ? span->from_ms : day_ms;
-			const int64_t to_ms = span->to_ms < end_ms ? span->to_ms : end_ms;
+			const int64_t from_ms = MAX(span->from_ms, day_ms);
+			const int64_t to_ms = MIN(span->to_ms, end_ms);
 			if (to_ms < from_ms || span->from_ms >= end_ms)
 				continue;
 			days[d].ms[span->state] += to_ms - from_ms;

@@ -43,21 +43,13 @@ static void html_now_put_sentence(FILE *out, const struct html_links *links, con
 	fputs("</p>\n", out);
 }
 
-static void html_now_put_statement(FILE *out, const struct html_links *links,
-				   const struct statement *said, struct arena *arena)
-{
-	const char *head = sentence_head(said, arena);
-	html_now_put_sentence(out, links, head, sentence_whole(said, arena) + strlen(head));
-}
-
 /* "✗ CRITICAL for 3 min" */
 static void html_now_put_verdict(FILE *out, const struct verdict *verdict, int64_t now_ms)
 {
 	int64_t since_ms = verdict->worst == NULL ? CLOCK_UNKNOWN : verdict->worst->since_ms;
 	fprintf(out, "<p class=\"verdict %s\"><strong>%s ", html_class(verdict->mark),
 		mark_glyph(verdict->mark, false));
-	html_text(out, verdict->word);
-	fputs("</strong>", out);
+	html_between(out, "", verdict->word, "</strong>");
 	if (since_ms != CLOCK_UNKNOWN && now_ms - since_ms >= 1000)
 		fprintf(out, " <span class=\"dim\">for %s</span>", CLOCK_AGO(now_ms - since_ms));
 	fputs("</p>\n", out);
@@ -129,7 +121,9 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 			       const struct html_links *links, int64_t now_ms, struct arena *arena)
 {
 	const struct problem_card card = problem_card(wc, 0, now_ms, arena);
-	html_now_put_statement(out, links, problem_statement(wc->problems, 0), arena);
+	const struct statement *statement = problem_statement(wc->problems, 0);
+	const char *head = sentence_head(statement, arena);
+	html_now_put_sentence(out, links, head, sentence_whole(statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
 	html_now_put_row(out, links, "Users", card.users);
 	html_now_put_row(out, links, "Now", recovery_words(wc, 0, now_ms, arena));
@@ -162,8 +156,7 @@ static void html_now_put_lost_sources(FILE *out, const struct world_cluster *wc,
 		return;
 	fprintf(out, "<p class=\"lost %s\">", html_class(mark));
 	html_mark(out, mark);
-	html_text(out, lost);
-	fputs("</p>\n", out);
+	html_between(out, "", lost, "</p>\n");
 }
 
 void html_now(FILE *out, const struct world_cluster *wc, const struct html_links *links,
@@ -195,8 +188,7 @@ void html_now_several(FILE *out, const struct world *world, size_t worst, const 
 	html_now_put_verdict(out, calm ? &all : &verdict, world->now_ms);
 	if (!calm) {
 		fprintf(out, "<p class=\"whose\">Cluster <a href=\"%s\">", place);
-		html_text(out, wc->name);
-		fputs("</a></p>\n", out);
+		html_between(out, "", wc->name, "</a></p>\n");
 	}
 	html_now_put_lost_sources(out, wc, world->now_ms, arena);
 	if (verdict.worst != NULL)

@@ -27,21 +27,15 @@
 static const char *html_past_cover_note(const struct world_cluster *wc, struct arena *arena)
 {
 	const struct event_cover *cover = wc->events == NULL ? NULL : &wc->events->cover;
-	char since[64];
 	if (cover == NULL || cover->text[0] == '\0')
 		return NULL;
 	if (cover->since_ms == CLOCK_UNKNOWN)
 		return arena_printf(arena, "Earlier events are not known: %s", cover->text);
-	clock_local(cover->since_ms, CLOCK_DAY, since, sizeof(since));
+	const char *since = CLOCK_LOCAL(cover->since_ms, CLOCK_DAY);
 	return events_count(wc->events) == 0
 		       ? arena_printf(arena, "Nothing has changed since %s (reported by %s)", since,
 				      cover->text)
 		       : arena_printf(arena, "Reported since %s by %s", since, cover->text);
-}
-
-static const struct event *html_past_event_at(const struct world_cluster *wc, size_t row)
-{
-	return events_newest(wc->events, row);
 }
 
 /* Writes the day of an event, "Tue 24 Nov", as a line of its own if the line above is of another day. */
@@ -63,7 +57,7 @@ static void html_past_put_event(FILE *out, const struct world_cluster *wc,
 	char scratch[SCRATCH_SIZE];
 	const struct field text =
 		table_column(&events_table, "text")->get(wc, row, now_ms, scratch);
-	const int64_t at_ms = html_past_event_at(wc, row)->wall_ms;
+	const int64_t at_ms = events_newest(wc->events, row)->wall_ms;
 	/* With a recording, a problem has a page of its own. */
 	const bool leads = is_head && wc->month != NULL &&
 			   mark_is_wrong(events_table.mark(wc, row)) &&
@@ -82,29 +76,30 @@ struct story {
 
 /* Whether the next older event belongs to the story: it was shortly before, as the links and servers of a lost node, or has the
  * same subject, as a server that is down before it is up. */
-static bool html_past_belongs_to_burst(const struct world_cluster *wc, const struct story *story)
+static bool html_past_belongs_to_story(const struct world_cluster *wc, const struct story *story)
 {
-	const struct event *event = html_past_event_at(wc, story->end);
-	const struct event *next = html_past_event_at(wc, story->end - 1);
+	const struct event *event = events_newest(wc->events, story->end);
+	const struct event *next = events_newest(wc->events, story->end - 1);
 	return event->part == EVENT_SEEN &&
 	       (next->wall_ms - event->wall_ms <= APART_MS ||
 		strcmp(next->subject, event->subject) == 0) &&
-	       html_past_event_at(wc, story->row)->wall_ms - event->wall_ms <= STORY_MS;
+	       events_newest(wc->events, story->row)->wall_ms - event->wall_ms <= STORY_MS;
 }
 
 /* Finds the story that begins at `row`. Of events that were seen, the head is the gravest, and of equals the earliest. */
 static struct story html_past_find_story(const struct world_cluster *wc, size_t row, size_t count)
 {
 	struct story story = { row, row + 1, row };
-	if (html_past_event_at(wc, row)->part != EVENT_SEEN) {
-		while (story.end < count && html_past_event_at(wc, story.end)->part == EVENT_BELOW)
+	if (events_newest(wc->events, row)->part != EVENT_SEEN) {
+		while (story.end < count &&
+		       events_newest(wc->events, story.end)->part == EVENT_BELOW)
 			story.end++;
 		return story;
 	}
-	for (; story.end < count && html_past_belongs_to_burst(wc, &story); story.end++) {
+	for (; story.end < count && html_past_belongs_to_story(wc, &story); story.end++) {
 		if (events_table.depth(wc, story.end) == 0 &&
-		    html_past_event_at(wc, story.end)->severity >=
-			    html_past_event_at(wc, story.head)->severity)
+		    events_newest(wc->events, story.end)->severity >=
+			    events_newest(wc->events, story.head)->severity)
 			story.head = story.end;
 	}
 	return story;
@@ -115,7 +110,7 @@ static void html_past_put_below(FILE *out, const struct world_cluster *wc,
 				const struct html_links *links, const struct story *story,
 				int64_t now_ms)
 {
-	const bool seen = html_past_event_at(wc, story->row)->part == EVENT_SEEN;
+	const bool seen = events_newest(wc->events, story->row)->part == EVENT_SEEN;
 	size_t count = 0;
 	for (size_t i = story->row; i < story->end; i++) {
 		const size_t row = seen ? story->end - 1 - (i - story->row) : i;
@@ -133,7 +128,7 @@ static void html_past_put_below(FILE *out, const struct world_cluster *wc,
 static bool html_past_has_below(const struct world_cluster *wc, const struct story *story)
 {
 	for (size_t row = story->row; row < story->end; row++) {
-		if (row != story->head && (html_past_event_at(wc, row)->part != EVENT_SEEN ||
+		if (row != story->head && (events_newest(wc->events, row)->part != EVENT_SEEN ||
 					   events_table.depth(wc, row) == 0))
 			return true;
 	}
@@ -147,10 +142,13 @@ static void html_past_put_story(FILE *out, const struct world_cluster *wc,
 	const bool folds = html_past_has_below(wc, story);
 	fputs(folds ? "<li><details><summary>" : "<li>", out);
 	html_past_put_event(out, wc, links, story->head, true, now_ms);
-	fputs(folds ? "</summary>\n<ul>\n" : "</li>\n", out);
-	if (folds)
-		html_past_put_below(out, wc, links, story, now_ms);
-	fputs(folds ? "</ul></details></li>\n" : "", out);
+	if (!folds) {
+		fputs("</li>\n", out);
+		return;
+	}
+	fputs("</summary>\n<ul>\n", out);
+	html_past_put_below(out, wc, links, story, now_ms);
+	fputs("</ul></details></li>\n", out);
 }
 
 static void html_past_put_stories(FILE *out, const struct world_cluster *wc,
@@ -166,7 +164,7 @@ static void html_past_put_stories(FILE *out, const struct world_cluster *wc,
 			fputs("</ul>\n<details class=\"earlier\"><summary>Earlier</summary>\n"
 			      "<ul class=\"past\">\n",
 			      out);
-		html_past_put_day(out, html_past_event_at(wc, story.head)->wall_ms, day);
+		html_past_put_day(out, events_newest(wc->events, story.head)->wall_ms, day);
 		html_past_put_story(out, wc, links, &story, now_ms);
 		row = story.end;
 	}

@@ -7,6 +7,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "model/problem.h"
 #include "report/html_links.h"
@@ -126,8 +127,7 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 		html_command(out, problem->command);
 		fputs("</div>", out);
 	}
-	fputs("<div class=\"more dim\">seen: ", out);
-	html_text(out, problem->evidence);
+	html_between(out, "<div class=\"more dim\">seen: ", problem->evidence, "");
 	html_textf(out, " [%s]", problem->code);
 	fputs("</div>", out);
 }
@@ -135,27 +135,23 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 /* Most problems that are listed; the others are counted. */
 #define PROBLEMS_MOST 100
 
-/* Writes the consequences of a problem below it, similar ones as one. Returns the index of the next problem that is no consequence. */
-static size_t html_report_put_consequences(FILE *out, const struct problems *problems,
-					   const struct html_links *links, size_t cause,
-					   struct arena *arena)
+/* Writes the consequences of a problem below it, similar ones as one. */
+static void html_report_put_consequences(FILE *out, const struct problems *problems,
+					 const struct html_links *links, size_t cause,
+					 struct arena *arena)
 {
 	struct followed followed[FOLLOWED_MAX];
 	const size_t count = followed_problems(problems, cause, arena, followed);
-	size_t told = 0;
-	size_t next = cause + 1;
+	size_t shown_count = 0;
 	for (size_t i = 0; i < count; i++) {
 		if (followed_repeats(&followed[i], &problems->items[cause]))
 			continue;
-		fputs(told++ == 0 ? "<div class=\"more\">so:</div>\n<ul><li>" : "<li>", out);
+		fputs(shown_count++ == 0 ? "<div class=\"more\">so:</div>\n<ul><li>" : "<li>", out);
 		html_mark(out, mark_of_severity(followed[i].first->severity));
 		html_linked(out, links, followed[i].words);
 		fputs("</li>\n", out);
 	}
-	fputs(told > 0 ? "</ul>" : "", out);
-	while (next < problems->count && problems->items[next].cause != PROBLEM_NO_CAUSE)
-		next++;
-	return next;
+	fputs(shown_count > 0 ? "</ul>" : "", out);
 }
 
 static void html_report_put_problems(FILE *out, const struct world_cluster *wc,
@@ -166,10 +162,11 @@ static void html_report_put_problems(FILE *out, const struct world_cluster *wc,
 	if (problems == NULL || problems->count == 0)
 		return;
 	fprintf(out, "<section id=\"%s\"><h2>Problems</h2>\n<ul>\n", place);
-	for (size_t i = 0; i < problems->count && i < PROBLEMS_MOST;) {
+	for (size_t i = 0; i < problems->count && i < PROBLEMS_MOST;
+	     i = problem_effects_end(problems, i)) {
 		fputs("<li>", out);
 		html_report_put_problem(out, wc, links, i, now_ms, arena);
-		i = html_report_put_consequences(out, problems, links, i, arena);
+		html_report_put_consequences(out, problems, links, i, arena);
 		fputs("</li>\n", out);
 	}
 	fputs("</ul>\n", out);
@@ -292,7 +289,7 @@ static void html_report_put_time(FILE *out, const struct world *world)
 	fputs("<p>", out);
 	if (wc->demo)
 		html_textf(out, "%s: a sandbox, not a real cluster. ",
-			   wc->demo_text == NULL ? "DEMO" : wc->demo_text);
+			   text_or(wc->demo_text, "DEMO"));
 	fprintf(out, "<time>%s UTC</time></p>\n</header>\n<main>\n",
 		CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
 	if (world->list_trouble != NULL)
@@ -308,12 +305,12 @@ static void html_report_put_back_link(FILE *out, const struct world *world, size
 	if (world->count == 1)
 		return;
 	fputs("<nav><a href=\"../\">", out);
-	if (others == 0)
+	if (others == 0) {
 		fprintf(out, "All %zu clusters", world->count);
-	else
+	} else {
 		html_mark(out, MARK_CRITICAL);
-	if (others > 0)
 		fprintf(out, "%zu other cluster%s critical", others, others == 1 ? " is" : "s are");
+	}
 	fputs("</a></nav>\n", out);
 }
 
@@ -321,8 +318,7 @@ static bool html_report_end_page(FILE *out, const struct zone *shown, struct are
 				 struct error *err)
 {
 	fputs("</main>\n<footer>Times are UTC; one with a weekday is in the zone of the host that "
-	      "wrote "
-	      "it.</footer>\n",
+	      "wrote it.</footer>\n",
 	      out);
 	html_end(out);
 	clock_show_zone(shown);
@@ -363,8 +359,7 @@ static bool html_report_put_world(const struct world *world, const char *labels,
 	for (size_t i = 0; in_file && i < world->count; i++) {
 		const struct world_cluster *wc = &world->clusters[i];
 		fprintf(out, "<h1 id=\"cluster-%zu\">", i);
-		html_text(out, wc->name);
-		fputs("</h1>\n", out);
+		html_between(out, "", wc->name, "</h1>\n");
 		html_report_put_cluster(out, wc, i, false, world->now_ms, arena);
 	}
 	return html_report_end_page(out, shown, arena, err);

@@ -3,9 +3,8 @@
 
 #include "report/html_parts.h"
 
-#include <string.h>
-
 #include "base/map.h"
+#include "base/same.h"
 #include "report/html.h"
 #include "report/html_links.h"
 #include "tables/tile.h"
@@ -65,14 +64,13 @@ static void html_tiles_count_alike(struct html_tiles *tiles, struct arena *arena
 /* Returns how many tiles have the same state as this one if they share a tile; else 0. */
 static size_t html_tiles_alike(const struct html_tiles *tiles, size_t index)
 {
-	const char *way = tiles->ways[index];
-	const size_t count = way == NULL ? 0 : map_get(&tiles->alike, way);
-	return count >= ALIKE_LEAST ? count : 0;
+	const size_t count = map_get(&tiles->alike, tiles->ways[index]);
+	return count != MAP_NONE && count >= ALIKE_LEAST ? count : 0;
 }
 
 static bool html_tiles_is_like(const struct html_tiles *tiles, size_t index, size_t other)
 {
-	return tiles->ways[index] != NULL && strcmp(tiles->ways[index], tiles->ways[other]) == 0;
+	return same_text(tiles->ways[index], tiles->ways[other]);
 }
 
 /* Things that are OK have no symbol. */
@@ -89,8 +87,9 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	fprintf(out, "<li class=\"tile %s%s\">", html_class(tile->mark), tile->old ? " old" : "");
 	html_tiles_put_sign(out, tile);
 	if (thing != NULL)
-		fprintf(out, "<a href=\"%s\">", thing->place);
-	html_between(out, thing != NULL ? "" : "<b>", tile->name, thing != NULL ? "</a>" : "</b>");
+		html_link(out, thing->place, tile->name);
+	else
+		html_between(out, "<b>", tile->name, "</b>");
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");
 	if (tile->text != NULL && tile->text[0] != '\0')
 		html_between(out, "<p>", tile->text, "</p>");
@@ -105,7 +104,7 @@ static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 	const char *kind = kinds[tiles->kind].recorded;
 	const struct tile *least = NULL;
 	int64_t least_ppm = INT64_MAX;
-	for (size_t i = first; month != NULL && kind != NULL && i < tiles->set.count; i++) {
+	for (size_t i = first; i < tiles->set.count; i++) {
 		const struct tile *tile = &tiles->set.items[i];
 		const int64_t ppm = html_tiles_is_like(tiles, i, first)
 					    ? html_month_ppm(month, kind, tile->name)
@@ -120,6 +119,14 @@ static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 	html_month(tiles->out, month, tiles->links, kind, least->name);
 	if (least_ppm < 1000000)
 		html_between(tiles->out, "<p>", least->name, ", the least available of them</p>");
+}
+
+/* Ends a list of tiles with the number of things that had no room. */
+static void html_tiles_end(FILE *out, size_t left_out, const char *end)
+{
+	if (left_out > 0)
+		fprintf(out, "<li class=\"tile dim\">and %zu more</li>\n", left_out);
+	fprintf(out, "</ul>%s", end);
 }
 
 /* Writes one tile for all things in the same state. */
@@ -140,9 +147,7 @@ static void html_tiles_put_alike(const struct html_tiles *tiles, size_t first, s
 		html_tiles_put(tiles, &tiles->set.items[i]);
 		put++;
 	}
-	if (count > put)
-		fprintf(tiles->out, "<li class=\"tile dim\">and %zu more</li>\n", count - put);
-	fputs("</ul></details>", tiles->out);
+	html_tiles_end(tiles->out, count - put, "</details>");
 	html_tiles_put_least(tiles, first);
 	fputs("</li>\n", tiles->out);
 }
@@ -153,7 +158,7 @@ enum html_tiles_part { TILES_ALL, TILES_WRONG, TILES_WELL };
 static size_t html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part part, size_t room)
 {
 	struct map put = { 0 };
-	size_t told = 0;
+	size_t shown = 0;
 	for (size_t i = 0; i < tiles->set.count && room > 0; i++) {
 		const struct tile *tile = &tiles->set.items[i];
 		const size_t alike = html_tiles_alike(tiles, i);
@@ -165,30 +170,24 @@ static size_t html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part
 			html_tiles_put_alike(tiles, i, alike);
 		else
 			html_tiles_put(tiles, tile);
-		told += alike > 0 ? alike : 1;
+		shown += alike > 0 ? alike : 1;
 		room--;
 	}
 	map_done(&put);
-	return told;
+	return shown;
 }
 
 /* If all tiles fit, each keeps its place, so that users find it again. */
 static void html_tiles_put_all(struct html_tiles *tiles)
 {
 	const size_t count = tiles->set.count;
-	size_t told = 0;
 	fprintf(tiles->out, "<section><h2>%s</h2>\n<ul class=\"tiles\">\n",
 		kinds[tiles->kind].title);
-	if (count <= TILES_MOST) {
-		told = html_tiles_put_part(tiles, TILES_ALL, TILES_MOST);
-	} else {
-		told = html_tiles_put_part(tiles, TILES_WRONG, TILES_MOST);
-		if (told < TILES_MOST)
-			told += html_tiles_put_part(tiles, TILES_WELL, TILES_MOST - told);
-	}
-	if (told < count)
-		fprintf(tiles->out, "<li class=\"tile dim\">and %zu more</li>\n", count - told);
-	fputs("</ul></section>\n", tiles->out);
+	size_t shown = html_tiles_put_part(tiles, count <= TILES_MOST ? TILES_ALL : TILES_WRONG,
+					   TILES_MOST);
+	if (count > TILES_MOST && shown < TILES_MOST)
+		shown += html_tiles_put_part(tiles, TILES_WELL, TILES_MOST - shown);
+	html_tiles_end(tiles->out, count - shown, "</section>\n");
 }
 
 /* Writes the things that are wrong, and the others folded. */
@@ -201,11 +200,8 @@ static void html_tiles_put_folded(struct html_tiles *tiles)
 	if (wrong > 0) {
 		fprintf(tiles->out, "<section><h2>%s: %zu not OK</h2>\n<ul class=\"tiles\">\n",
 			kinds[tiles->kind].title, wrong);
-		const size_t told = html_tiles_put_part(tiles, TILES_WRONG, TILES_MOST);
-		if (told < wrong)
-			fprintf(tiles->out, "<li class=\"tile dim\">and %zu more</li>\n",
-				wrong - told);
-		fputs("</ul></section>\n", tiles->out);
+		const size_t shown = html_tiles_put_part(tiles, TILES_WRONG, TILES_MOST);
+		html_tiles_end(tiles->out, wrong - shown, "</section>\n");
 	}
 	if (well == 0)
 		return;
@@ -213,10 +209,8 @@ static void html_tiles_put_folded(struct html_tiles *tiles)
 		"<details class=\"part\"><summary><h2>%s: %zu OK</h2></summary>\n"
 		"<ul class=\"tiles\">\n",
 		kinds[tiles->kind].title, well);
-	const size_t told = html_tiles_put_part(tiles, TILES_WELL, TILES_MOST);
-	if (told < well)
-		fprintf(tiles->out, "<li class=\"tile dim\">and %zu more</li>\n", well - told);
-	fputs("</ul></details>\n", tiles->out);
+	const size_t shown = html_tiles_put_part(tiles, TILES_WELL, TILES_MOST);
+	html_tiles_end(tiles->out, well - shown, "</details>\n");
 }
 
 void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_links *links,

@@ -9,7 +9,9 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "incident/client_errors.h"
 #include "incident/fold.h"
 #include "incident/incidents.h"
@@ -27,6 +29,13 @@
  * differ. */
 #define BEHIND_MS  ((int64_t)60 * 1000)
 #define WORDS_SIZE 1024
+
+/* The end of an incident, or of the report if the incident is not over. */
+static int64_t incident_end_ms(const struct incident_report *report,
+			       const struct incident *incident)
+{
+	return incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
+}
 
 /* Writes the notes on data that could not be read. */
 static void incident_put_notes(struct paper *paper, const struct incident_report *report)
@@ -57,8 +66,7 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 	}
 	if (incidents->count > 0)
 		paper_more(paper, "One of them in full: holter incident TIME%s%s",
-			   report->path == NULL ? "" : " ",
-			   report->path == NULL ? "" : report->path);
+			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
 /* The page */
@@ -66,12 +74,11 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 /* "; 412 requests failed", or "" if none failed or were counted. */
 static const char *incident_count_failed(struct paper *paper, const struct vec *failed)
 {
-	const struct client_errors *items = failed->items;
 	int64_t count = 0;
 	bool requests = false;
-	for (size_t i = 0; i < failed->count; i++) {
-		count += items[i].count;
-		requests = requests || items[i].requests;
+	VEC_FOREACH (const struct client_errors, item, failed) {
+		count += item->count;
+		requests = requests || item->requests;
 	}
 	return count == 0 ? ""
 			  : paper_text(paper, "; %" PRId64 " %s%s failed", count,
@@ -87,14 +94,13 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 	char why[WORDS_SIZE];
 	char missed[WORDS_SIZE];
 	char effects[WORDS_SIZE];
-	char lasted[64];
 	incident_what(incidents, incident, what, sizeof(what));
 	incident_why(incidents, incident, why, sizeof(why));
 	incident_missed(incident, missed, sizeof(missed));
 	incident_effects(incidents, incident, effects, sizeof(effects));
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
-	int64_t ms = (over ? incident->to_ms : report->now_ms) - incident->from_ms;
-	clock_duration(ms < 1000 ? 1000 : ms / 1000 * 1000, lasted, sizeof(lasted));
+	int64_t ms = incident_end_ms(report, incident) - incident->from_ms;
+	const char *lasted = CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000);
 	return paper_text(paper, "%s%s%s. %s%s%s. %s%s%s%s.", what,
 			  why[0] != '\0'            ? "; possible reason: "
 			  : incident->why_count > 0 ? ""
@@ -148,9 +154,9 @@ static const char *incident_events_command(struct paper *paper,
 					   const struct incident_report *report,
 					   const struct incident *incident)
 {
-	int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
+	int64_t to_ms = incident_end_ms(report, incident);
 	return paper_text(paper, "holter events%s%s --since=%s --until=%s",
-			  report->path == NULL ? "" : " ", report->path == NULL ? "" : report->path,
+			  report->path == NULL ? "" : " ", text_or(report->path, ""),
 			  CLOCK_RFC3339(incident->from_ms), CLOCK_RFC3339(to_ms + 1000));
 }
 
@@ -161,12 +167,11 @@ static void incident_put_events(struct paper *paper, const struct incident_repor
 	size_t left;
 	struct vec lines =
 		incident_fold(report->incidents, incident, part, EVENTS_MAX, arena, &left);
-	const struct folded *items = lines.items;
 	paper_part(paper, part == FOLD_CLUSTER ? "What the cluster did" : "What happened",
 		   part == FOLD_CLUSTER ? "Nothing." : NULL);
-	for (size_t i = 0; i < lines.count; i++)
-		paper_line(paper, items[i].at_ms, "%s", items[i].text)->mark =
-			severity_event_mark(items[i].severity);
+	VEC_FOREACH (const struct folded, item, &lines)
+		paper_line(paper, item->at_ms, "%s", item->text)->mark =
+			severity_event_mark(item->severity);
 	if (left > 0)
 		paper_more(paper, "%zu more: %s", left,
 			   incident_events_command(paper, report, incident));
@@ -178,7 +183,7 @@ static void incident_put_persons(struct paper *paper, const struct incident_repo
 				 const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
-	int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
+	int64_t to_ms = incident_end_ms(report, incident);
 	size_t count = 0;
 	char words[WORDS_SIZE];
 	paper_part(paper, "What persons did", "Nothing that a log tells.");
@@ -226,17 +231,15 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 static const char *incident_command(struct paper *paper, const char *before, const char *node,
 				    const char *behind)
 {
-	struct bytes command = { 0 };
-	bytes_append_string(&command, before);
-	bytes_append_quoted(&command, node);
-	bytes_append_string(&command, behind);
-	const char *text = paper_text(paper, "%s", command.data);
-	bytes_done(&command);
+	struct bytes quoted = { 0 };
+	bytes_append_quoted(&quoted, node);
+	const char *text = paper_text(paper, "%s%s%s", before, quoted.data, behind);
+	bytes_done(&quoted);
 	return text;
 }
 
 /* The remaining task after a clue in a log. */
-struct told {
+struct follow_up {
 	const char *before; /* command up to the node's name; NULL: nothing to do */
 	const char *behind;
 	unsigned ends; /* 1 << enum timeline_kind: later events of the node that settle it */
@@ -244,7 +247,7 @@ struct told {
 
 #define ENDS(kind) (1U << TIMELINE_##kind)
 
-static const struct told told_by_kind[CLUE_KIND_COUNT] = {
+static const struct follow_up follow_ups[CLUE_KIND_COUNT] = {
 	[CLUE_STAYS] = { "ssh ", " systemctl start pacemaker",
 			 ENDS(PACEMAKER_STARTED) | ENDS(NODE_JOINED) },
 	[CLUE_DEVICE] = { "stonith_admin --list=", "", ENDS(FENCED) | ENDS(NODE_JOINED) },
@@ -269,10 +272,8 @@ static bool incident_put_clue(struct paper *paper, const struct timeline_clue *c
 {
 	const char *text = paper_text(paper, "%s: %s", clue->node, clue->text);
 	const struct paper_line *lines = paper->lines.items;
-	for (size_t i = 0; i < paper->lines.count; i++) {
-		if (same_text(lines[i].text, text))
-			return false;
-	}
+	if (FIND_BY(lines, paper->lines.count, text, text) != NULL)
+		return false;
 	paper_line(paper, 0, "%s", text)->code = command;
 	return true;
 }
@@ -282,15 +283,15 @@ static void incident_put_follow_ups(struct paper *paper, const struct incident_r
 				    const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
-	int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
+	int64_t to_ms = incident_end_ms(report, incident);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
-		const struct told *told = &told_by_kind[clue->kind];
-		if (told->before == NULL || clue->node == NULL || clue->at_ms < incident->from_ms ||
-		    clue->at_ms > to_ms + BEHIND_MS || incident_is_over(t, clue, told->ends))
+		const struct follow_up *task = &follow_ups[clue->kind];
+		if (task->before == NULL || clue->node == NULL || clue->at_ms < incident->from_ms ||
+		    clue->at_ms > to_ms + BEHIND_MS || incident_is_over(t, clue, task->ends))
 			continue;
 		incident_put_clue(paper, clue,
-				  incident_command(paper, told->before, clue->node, told->behind));
+				  incident_command(paper, task->before, clue->node, task->behind));
 	}
 }
 
@@ -345,7 +346,7 @@ static void incident_put_barred(struct paper *paper, const struct incident_repor
 				const struct incident *incident)
 {
 	const struct timeline *t = report->incidents->timeline;
-	int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
+	int64_t to_ms = incident_end_ms(report, incident);
 	size_t count = 0;
 	for (size_t i = 0; i < t->clue_count && count < LINES_MAX; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
@@ -407,10 +408,10 @@ static void incident_put_open(struct paper *paper, const struct incident_report 
 			incident_events_command(paper, report, incident);
 	incident_put_hardware(paper, incident);
 	incident_put_follow_ups(paper, report, incident);
-	if (report->not_open != NULL)
+	if (report->not_open != NULL) {
 		incident_put_barred(paper, report, incident);
-	if (report->not_open != NULL)
 		incident_put_missing(paper, report, incident);
+	}
 	for (size_t i = 0; i < report->open.count && i < LINES_MAX; i++)
 		paper_line(paper, 0, "%s", open[i].text)->code = open[i].command;
 	if (report->open.count > LINES_MAX)

@@ -63,14 +63,14 @@ static void incident_json_emit_incident(struct emitter *e, const struct incident
 		incident_json_emit_reason(e, t, &incident->why[i]);
 }
 
-static void incident_json_emit_head(struct emitter *e, const struct incident_report *report)
+static struct emitter incident_json_begin(const struct incident_report *report, FILE *out)
 {
-	emit_open(e, NULL, '{', false);
-	emit_text(e, "schema", "holter-incidents/1");
-	emit_text(e, "cluster", report->cluster);
-	emit_time(e, "from", report->from_ms);
-	emit_time(e, "to", report->now_ms);
-	emit_open(e, "incidents", '[', false);
+	struct emitter e = json_begin(out, "holter-incidents/1");
+	emit_text(&e, "cluster", report->cluster);
+	emit_time(&e, "from", report->from_ms);
+	emit_time(&e, "to", report->now_ms);
+	emit_open(&e, "incidents", '[', false);
+	return e;
 }
 
 static bool incident_json_finish(struct emitter *e, const struct incident_report *report,
@@ -85,8 +85,7 @@ static bool incident_json_finish(struct emitter *e, const struct incident_report
 
 bool incident_json_list(const struct incident_report *report, FILE *out, struct error *err)
 {
-	struct emitter e = { .out = out };
-	incident_json_emit_head(&e, report);
+	struct emitter e = incident_json_begin(report, out);
 	for (size_t i = 0; i < report->incidents->count; i++) {
 		incident_json_emit_incident(&e, report, &report->incidents->items[i]);
 		emit_close(&e);
@@ -123,14 +122,13 @@ static void incident_json_emit_events(struct emitter *e, const struct incident_r
 
 static void incident_json_emit_failed(struct emitter *e, const struct incident_report *report)
 {
-	const struct client_errors *failed = report->failed.items;
 	emit_open(e, "failed", '[', false);
-	for (size_t i = 0; i < report->failed.count; i++) {
+	VEC_FOREACH (const struct client_errors, failed, &report->failed) {
 		emit_open(e, NULL, '{', false);
-		emit_text(e, "name", failed[i].service);
-		emit_text(e, "what", failed[i].requests ? "requests" : "connections");
-		emit_number(e, "count", failed[i].count);
-		emit_number(e, "fewer_sessions", failed[i].fewer);
+		emit_text(e, "name", failed->service);
+		emit_text(e, "what", failed->requests ? "requests" : "connections");
+		emit_number(e, "count", failed->count);
+		emit_number(e, "fewer_sessions", failed->fewer);
 		emit_close(e);
 	}
 	emit_close(e);
@@ -139,9 +137,8 @@ static void incident_json_emit_failed(struct emitter *e, const struct incident_r
 bool incident_json_page(const struct incident_report *report, const struct incident *incident,
 			FILE *out, struct error *err)
 {
-	struct emitter e = { .out = out };
+	struct emitter e = incident_json_begin(report, out);
 	const struct incident_open *open = report->open.items;
-	incident_json_emit_head(&e, report);
 	incident_json_emit_incident(&e, report, incident);
 	incident_json_emit_events(&e, report, incident);
 	incident_json_emit_failed(&e, report);

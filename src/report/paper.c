@@ -5,6 +5,7 @@
 
 #include <stdarg.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -122,10 +123,12 @@ static const char *paper_time(const struct part *part, const struct paper_line *
 
 /* Text */
 
-static void paper_put_clean(FILE *out, const char *text)
+/* Writes a cleaned text between two unchanged ones; nothing if it is NULL. */
+static void paper_put_clean(FILE *out, const char *before, const char *text, const char *after)
 {
 	char clean[TEXT_SIZE];
-	fputs(text_clean(text, clean, sizeof(clean)), out);
+	if (text != NULL)
+		fprintf(out, "%s%s%s", before, text_clean(text, clean, sizeof(clean)), after);
 }
 
 static void paper_text_line(FILE *out, const struct part *part, const struct paper_line *line)
@@ -135,19 +138,10 @@ static void paper_text_line(FILE *out, const struct part *part, const struct pap
 	if (line->at_ms != 0)
 		fprintf(out, "%-*s  ", part->day_ms == 0 && !part->is_day ? 19 : 8,
 			paper_time(part, line, time));
-	fputs(line->follows ? "  " : "", out);
-	paper_put_clean(out, line->text);
-	if (line->source != NULL) {
-		fputs("  [", out);
-		paper_put_clean(out, line->source);
-		fputc(']', out);
-	}
+	paper_put_clean(out, line->follows ? "  " : "", line->text, "");
+	paper_put_clean(out, "  [", line->source, "]");
 	fputc('\n', out);
-	if (line->code != NULL) {
-		fputs("      ", out);
-		paper_put_clean(out, line->code);
-		fputc('\n', out);
-	}
+	paper_put_clean(out, "      ", line->code, "\n");
 }
 
 static void paper_write_text(const struct paper *paper, FILE *out)
@@ -156,16 +150,13 @@ static void paper_write_text(const struct paper *paper, FILE *out)
 	const struct paper_line *lines = paper->lines.items;
 	const char *gap = "";
 	if (paper->title != NULL) {
-		paper_put_clean(out, paper->title);
-		fputs(paper->span == NULL ? "" : " ", out);
-		paper_put_clean(out, paper->span == NULL ? "" : paper->span);
+		paper_put_clean(out, "", paper->title, "");
+		paper_put_clean(out, " ", paper->span, "");
 		fputc('\n', out);
 		gap = "\n";
 	}
 	if (paper->lead != NULL) {
-		fputs(gap, out);
-		paper_put_clean(out, paper->lead);
-		fputc('\n', out);
+		paper_put_clean(out, gap, paper->lead, "\n");
 		gap = "\n";
 	}
 	for (size_t i = 0; i < paper->parts.count; i++) {
@@ -178,19 +169,19 @@ static void paper_write_text(const struct paper *paper, FILE *out)
 			paper_text_line(out, &parts[i], &lines[k]);
 		if (parts[i].first == end)
 			fprintf(out, "  %s\n", parts[i].none);
-		if (parts[i].more != NULL) {
-			fputs("  ", out);
-			paper_put_clean(out, parts[i].more);
-			fputc('\n', out);
-		}
+		paper_put_clean(out, "  ", parts[i].more, "\n");
 	}
 }
 
 /* Markdown: text from a source becomes no link, element or list. */
 
-static void paper_mark_text(FILE *out, const char *text)
+/* Writes an escaped text between two pieces of Markdown; nothing if it is NULL. */
+static void paper_mark_text(FILE *out, const char *before, const char *text, const char *after)
 {
 	char clean[TEXT_SIZE];
+	if (text == NULL)
+		return;
+	fputs(before, out);
 	text_clean(text, clean, sizeof(clean));
 	size_t digits = strspn(clean, "0123456789");
 	for (const char *s = clean; *s != '\0'; s++) {
@@ -202,6 +193,7 @@ static void paper_mark_text(FILE *out, const char *text)
 			fputc('\\', out);
 		fputc(*s, out);
 	}
+	fputs(after, out);
 }
 
 /* Writes code between more backticks than there are in a row in it. */
@@ -212,7 +204,7 @@ static void paper_mark_code(FILE *out, const char *text)
 	text_clean(text, clean, sizeof(clean));
 	for (const char *s = clean; *s != '\0'; s += *s != '\0') {
 		size_t run = strspn(s, "`");
-		longest = run > longest ? run : longest;
+		longest = MAX(run, longest);
 		s += run;
 	}
 	for (size_t i = 0; i <= longest; i++)
@@ -228,7 +220,7 @@ static void paper_mark_line(FILE *out, const struct part *part, const struct pap
 	fputs(line->follows ? "  - " : "- ", out);
 	if (line->at_ms != 0)
 		fprintf(out, "%s ", paper_time(part, line, time));
-	paper_mark_text(out, line->text);
+	paper_mark_text(out, "", line->text, "");
 	if (line->source != NULL) {
 		fputc(' ', out);
 		paper_mark_code(out, line->source);
@@ -244,17 +236,9 @@ static void paper_write_markdown(const struct paper *paper, FILE *out)
 {
 	const struct part *parts = paper->parts.items;
 	const struct paper_line *lines = paper->lines.items;
-	fputs("# ", out);
-	paper_mark_text(out, paper->title);
-	fputs("\n\n", out);
-	if (paper->span != NULL) {
-		paper_mark_text(out, paper->span);
-		fputs(", all times in UTC\n\n", out);
-	}
-	if (paper->lead != NULL) {
-		paper_mark_text(out, paper->lead);
-		fputs("\n\n", out);
-	}
+	paper_mark_text(out, "# ", paper->title, "\n\n");
+	paper_mark_text(out, "", paper->span, ", all times in UTC\n\n");
+	paper_mark_text(out, "", paper->lead, "\n\n");
 	for (size_t i = 0; i < paper->parts.count; i++) {
 		size_t end = paper_part_end(paper, i);
 		if (paper_is_left_out(paper, i))
@@ -264,11 +248,7 @@ static void paper_write_markdown(const struct paper *paper, FILE *out)
 			paper_mark_line(out, &parts[i], &lines[k]);
 		if (parts[i].first == end)
 			fprintf(out, "%s\n", parts[i].none);
-		if (parts[i].more != NULL) {
-			fputc('\n', out);
-			paper_mark_text(out, parts[i].more);
-			fputc('\n', out);
-		}
+		paper_mark_text(out, "\n", parts[i].more, "\n");
 		fputs(i + 1 < paper->parts.count ? "\n" : "", out);
 	}
 }

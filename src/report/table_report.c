@@ -35,7 +35,7 @@ static const struct table_choice choices[] = { TABLES(X){
 
 static const char *table_report_name(const struct table_choice *choice)
 {
-	return choice->name == NULL ? choice->table->name : choice->name;
+	return text_or(choice->name, choice->table->name);
 }
 
 const struct table_choice *table_report_find(const char *name, struct error *err)
@@ -101,18 +101,6 @@ static void table_report_put_plain(struct grid *grid, const struct column *colum
 	}
 }
 
-/* Begins the columns with the cluster, if the table does not have it, and for a tree with a key that is unique to the row.
- * Returns their number. */
-static size_t table_report_lead_columns(const struct table *table, struct grid_column *columns)
-{
-	size_t count = 0;
-	if (!table->of_world)
-		columns[count++].name = "cluster";
-	if (table->depth != NULL)
-		columns[count++].name = "key";
-	return count;
-}
-
 /* Columns that a user names (@…) are no part of a table with stable names. */
 static bool table_report_is_stable(const struct column *column)
 {
@@ -142,7 +130,11 @@ bool table_report_write(const struct table_choice *choice, const char *format,
 {
 	const struct table *table = choice->table;
 	struct grid_column columns[TABLE_COLUMNS_MAX + 2] = { 0 };
-	size_t count = table_report_lead_columns(table, columns);
+	size_t count = 0;
+	if (!table->of_world)
+		columns[count++].name = "cluster";
+	if (table->depth != NULL)
+		columns[count++].name = "key"; /* unique to the row of a tree */
 	for (size_t i = 0; i < table->column_count; i++) {
 		if (!table_report_is_stable(&table->columns[i]))
 			continue;
@@ -185,19 +177,6 @@ static void table_report_put_text(struct grid *grid, const struct field *field, 
 	bytes_done(&text);
 }
 
-static void table_report_put_text_row(struct grid *grid, const struct table *table,
-				      const struct column **picked, size_t count,
-				      const struct world_cluster *wc, size_t row, int64_t now_ms)
-{
-	char scratch[SCRATCH_SIZE];
-	grid_row(grid, table->mark(wc, row));
-	for (size_t i = 0; i < count; i++) {
-		const struct field field = picked[i]->get(wc, row, now_ms, scratch);
-		table_report_put_text(grid, &field,
-				      i == 0 && table->depth != NULL ? table->depth(wc, row) : 0);
-	}
-}
-
 size_t table_grid(struct grid *grid, struct grid_column *columns, const struct table *table,
 		  const char *const *names, size_t limit, const struct world_cluster *wc,
 		  const struct html_links *links, int64_t now_ms)
@@ -226,7 +205,13 @@ size_t table_grid(struct grid *grid, struct grid_column *columns, const struct t
 			rows <= limit || table->newest_first || mark_is_wrong(table->mark(wc, row));
 		if (!wanted || grid->rows.count >= limit)
 			continue;
-		table_report_put_text_row(grid, table, picked, count, wc, row, now_ms);
+		grid_row(grid, table->mark(wc, row));
+		for (size_t i = 0; i < count; i++) {
+			char scratch[SCRATCH_SIZE];
+			const struct field field = picked[i]->get(wc, row, now_ms, scratch);
+			int depth = i == 0 && table->depth != NULL ? table->depth(wc, row) : 0;
+			table_report_put_text(grid, &field, depth);
+		}
 		grid_link_row(grid, html_links_row_place(links, table, row));
 	}
 	return rows - grid->rows.count;

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
@@ -43,7 +44,7 @@ static bool timeline_begins_day(int64_t at_ms, char *last, size_t size)
 /* Returns the source that covers a span: a node's log, or the operations that Pacemaker keeps. */
 static const char *timeline_covered_by(const struct timeline_cover *cover)
 {
-	return cover->node == NULL ? "Pacemaker's history" : cover->node;
+	return text_or(cover->node, "Pacemaker's history");
 }
 
 static void timeline_put_event(struct paper *paper, const struct timeline *t, size_t at,
@@ -67,12 +68,11 @@ static void timeline_put_story(struct paper *paper, const struct timeline *t,
 	timeline_put_event(paper, t, root, story_words(t, stories, root, words, sizeof(words)),
 			   false);
 	struct vec lines = story_lines(t, stories, root);
-	const struct story_line *line = lines.items;
-	for (size_t i = 0; i < lines.count; i++) {
-		const char *text = t->events[line[i].at].text;
-		if (line[i].times > 1)
-			text = paper_text(paper, "%s, %zu times", text, line[i].times);
-		timeline_put_event(paper, t, line[i].at, text, true);
+	VEC_FOREACH (const struct story_line, line, &lines) {
+		const char *text = t->events[line->at].text;
+		if (line->times > 1)
+			text = paper_text(paper, "%s, %zu times", text, line->times);
+		timeline_put_event(paper, t, line->at, text, true);
 	}
 	vec_done(&lines);
 }
@@ -91,10 +91,10 @@ static void timeline_put_sources(struct paper *paper, const struct timeline *t, 
 	paper_part(paper, is_text ? "Seen:" : "Seen", NULL);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
-		struct paper_line *line = paper_line(
-			paper, clue->at_ms, "%s%s%s%s%s", clue->user == NULL ? "" : clue->user,
-			clue->user == NULL ? "" : " on ", clue->node == NULL ? "" : clue->node,
-			clue->node == NULL ? "" : ": ", clue->text);
+		struct paper_line *line =
+			paper_line(paper, clue->at_ms, "%s%s%s%s%s", text_or(clue->user, ""),
+				   clue->user == NULL ? "" : " on ", text_or(clue->node, ""),
+				   clue->node == NULL ? "" : ": ", clue->text);
 		line->source =
 			paper_text(paper, "%s:%u", t->sources[clue->source], clue->quote.number);
 		line->code = clue->quote.line;
@@ -154,8 +154,15 @@ static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
 static const struct grid_column columns[] = { EVENTS_WIRE_COLUMNS(X) };
 #undef X
 
-static void timeline_put_wire(struct grid *grid, const char *const cells[EVENTS_WIRE_COUNT])
+/* Adds a row that is no event: a setting, a covered span, or a note. */
+static void timeline_put_wire(struct grid *grid, const char *kind, const char *time,
+			      const char *subject, const char *text, const char *reason)
 {
+	const char *const cells[EVENTS_WIRE_COUNT] = {
+		[EVENTS_WIRE_KIND] = kind,       [EVENTS_WIRE_TIME] = time,
+		[EVENTS_WIRE_SUBJECT] = subject, [EVENTS_WIRE_TEXT] = text,
+		[EVENTS_WIRE_REASON] = reason,
+	};
 	grid_row(grid, MARK_NONE);
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++)
 		grid_put(grid, cells[i]);
@@ -163,17 +170,12 @@ static void timeline_put_wire(struct grid *grid, const char *const cells[EVENTS_
 
 static void timeline_put_settings(struct grid *grid, const char *settings)
 {
-	char *text = settings == NULL ? NULL : xstrdup(settings);
+	char *text = xstrdup(settings);
 	char *rest = text;
 	for (char *was; (was = strsep(&rest, CONFIGURED_END)) != NULL && *was != '\0';) {
 		const char *name = strsep(&was, CONFIGURED_CELL);
 		const char *is = strsep(&was, CONFIGURED_CELL);
-		timeline_put_wire(grid, (const char *const[EVENTS_WIRE_COUNT]){
-						[EVENTS_WIRE_KIND] = EVENTS_WIRE_SETTING,
-						[EVENTS_WIRE_SUBJECT] = name,
-						[EVENTS_WIRE_TEXT] = is,
-						[EVENTS_WIRE_REASON] = was,
-					});
+		timeline_put_wire(grid, EVENTS_WIRE_SETTING, NULL, name, is, was);
 	}
 	free(text);
 }
@@ -245,53 +247,37 @@ bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct er
 	struct grid grid = timeline_grid(incidents, true);
 	char time[CLOCK_MOMENT_SIZE];
 	for (size_t i = 0; i < t->cover_count; i++)
-		timeline_put_wire(
-			&grid,
-			(const char *const[EVENTS_WIRE_COUNT]){
-				[EVENTS_WIRE_KIND] = EVENTS_WIRE_COVERED,
-				[EVENTS_WIRE_TIME] = clock_moment(t->covers[i].from_ms, time),
-				[EVENTS_WIRE_TEXT] = timeline_covered_by(&t->covers[i]),
-			});
+		timeline_put_wire(&grid, EVENTS_WIRE_COVERED,
+				  clock_moment(t->covers[i].from_ms, time), NULL,
+				  timeline_covered_by(&t->covers[i]), NULL);
 	for (size_t i = 0; i < t->note_count; i++)
-		timeline_put_wire(&grid, (const char *const[EVENTS_WIRE_COUNT]){
-						 [EVENTS_WIRE_KIND] = EVENTS_WIRE_MISSING,
-						 [EVENTS_WIRE_TEXT] = t->notes[i],
-					 });
+		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL, t->notes[i], NULL);
 	bool ok = grid_write(&grid, "csv", out, err);
 	grid_done(&grid);
 	return ok;
 }
 
-static void timeline_put(FILE *out, const char *text)
+/* Writes a cleaned text between two unchanged ones. */
+static void timeline_put(FILE *out, const char *before, const char *text, const char *after)
 {
 	char clean[LINE_SIZE];
-	fputs(text_clean(text, clean, sizeof(clean)), out);
+	fprintf(out, "%s%s%s", before, text_clean(text, clean, sizeof(clean)), after);
 }
 
 void timeline_write_cover(const struct timeline *t, FILE *out)
 {
 	int64_t from_ms = INT64_MAX;
 	for (size_t i = 0; i < t->cover_count; i++)
-		from_ms = t->covers[i].from_ms < from_ms ? t->covers[i].from_ms : from_ms;
+		from_ms = MIN(t->covers[i].from_ms, from_ms);
 	if (t->cover_count > 0)
 		fprintf(out, "covered since %s:", CLOCK_RFC3339(from_ms));
-	const char *link = " ";
-	for (size_t i = 0; i < t->cover_count; i++, link = ", ") {
-		fputs(link, out);
-		timeline_put(out, timeline_covered_by(&t->covers[i]));
-	}
-	if (t->cover_count > 0)
-		fputc('\n', out);
-	for (size_t i = 0; i < t->correction_count; i++) {
-		fputs("corrected: ", out);
-		timeline_put(out, t->corrections[i]);
-		fputc('\n', out);
-	}
-	for (size_t i = 0; i < t->note_count; i++) {
-		fputs("missing: ", out);
-		timeline_put(out, t->notes[i]);
-		fputc('\n', out);
-	}
+	for (size_t i = 0; i < t->cover_count; i++)
+		timeline_put(out, " ", timeline_covered_by(&t->covers[i]),
+			     i + 1 < t->cover_count ? "," : "\n");
+	for (size_t i = 0; i < t->correction_count; i++)
+		timeline_put(out, "corrected: ", t->corrections[i], "\n");
+	for (size_t i = 0; i < t->note_count; i++)
+		timeline_put(out, "missing: ", t->notes[i], "\n");
 }
 
 bool timeline_write(const struct incidents *incidents, const char *format, FILE *out,

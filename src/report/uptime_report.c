@@ -6,11 +6,13 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "account/account.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "incident/incidents.h"
 #include "model/day.h"
@@ -26,7 +28,7 @@
 #define WORDS_SIZE 1024
 
 /* A time in which a thing was interrupted, or its state is unknown. */
-struct told {
+struct period {
 	const struct account_thing *thing; /* NULL: all things */
 	int64_t from_ms;
 	int64_t to_ms;
@@ -38,8 +40,8 @@ struct told {
 
 static int uptime_by_time(const void *a, const void *b)
 {
-	const struct told *x = a;
-	const struct told *y = b;
+	const struct period *x = a;
+	const struct period *y = b;
 	if (x->from_ms != y->from_ms)
 		return x->from_ms < y->from_ms ? -1 : 1;
 	if (x->thing == NULL || y->thing == NULL)
@@ -51,55 +53,30 @@ static int uptime_by_time(const void *a, const void *b)
 
 static void uptime_list_interruptions(const struct account_thing *thing, struct vec *list)
 {
-	const struct account_outage *what = thing->outages.items;
-	for (size_t i = 0; i < thing->outages.count; i++)
-		*(struct told *)vec_push(list, sizeof(struct told)) = (struct told){
-			.thing = thing,
-			.from_ms = what[i].from_ms,
-			.to_ms = what[i].to_ms,
-			.how = what[i].planned ? PLANNED : UNPLANNED,
-			.open = what[i].open,
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		VEC_ADD(list, struct period, .thing = thing, .from_ms = outage->from_ms,
+			.to_ms = outage->to_ms, .how = outage->planned ? PLANNED : UNPLANNED,
+			.open = outage->open,
 			/* The begin of a node's outage, or of the first state, is often unknown. */
-			.exactness = words_exactness(
-				what[i].from_within_ms < 0 ? 0 : what[i].from_within_ms,
-				what[i].at_most),
-			.cause = what[i].cause,
-		};
+			.exactness =
+				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
+			.cause = outage->cause);
+	}
 }
-
-static void uptime_add_unknown(struct vec *list, const struct account_thing *thing, int64_t from_ms,
-			       int64_t to_ms, const char *cause)
-{
-	*(struct told *)vec_push(list, sizeof(struct told)) = (struct told){
-		.thing = thing,
-		.from_ms = from_ms,
-		.to_ms = to_ms,
-		.how = NOT_KNOWN,
-		.cause = cause,
-	};
-}
-
-static const char not_recorded[] = "nothing was recorded";
 
 static void uptime_list_blind(const struct account *account, struct vec *list)
 {
-	const struct account_unknown *blind = account->blind.items;
-	for (size_t i = 0; i < account->blind.count; i++)
-		uptime_add_unknown(list, NULL, blind[i].from_ms, blind[i].to_ms, not_recorded);
+	VEC_FOREACH (const struct account_unknown, blind, &account->blind)
+		VEC_ADD(list, struct period, .from_ms = blind->from_ms, .to_ms = blind->to_ms,
+			.how = NOT_KNOWN, .cause = "nothing was recorded");
 }
 
 static void uptime_list_unknown(const struct vec *unknown, const struct account_thing *thing,
 				struct vec *list)
 {
-	const struct account_unknown *items = unknown->items;
-	for (size_t i = 0; i < unknown->count; i++)
-		uptime_add_unknown(list, thing, items[i].from_ms, items[i].to_ms, items[i].cause);
-}
-
-static void uptime_sort(struct vec *list)
-{
-	if (list->count > 1)
-		qsort(list->items, list->count, sizeof(struct told), uptime_by_time);
+	VEC_FOREACH (const struct account_unknown, span, unknown)
+		VEC_ADD(list, struct period, .thing = thing, .from_ms = span->from_ms,
+			.to_ms = span->to_ms, .how = NOT_KNOWN, .cause = span->cause);
 }
 
 static int uptime_by_kind(const void *a, const void *b)
@@ -112,17 +89,14 @@ static int uptime_by_kind(const void *a, const void *b)
 /* Returns the things in the order of a report, without those that never existed. The caller frees. */
 static const struct account_thing **uptime_list_things(const struct account *account, size_t *count)
 {
-	const struct account_thing *things = account->things.items;
 	const struct account_thing **list =
 		xcalloc(account->things.count, sizeof(const struct account_thing *));
 	*count = 0;
-	for (size_t i = 0; i < account->things.count; i++) {
-		if (things[i].known_ms > 0 || things[i].outages.count > 0 ||
-		    things[i].unknown.count > 0)
-			list[(*count)++] = &things[i];
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (thing->known_ms > 0 || thing->outages.count > 0 || thing->unknown.count > 0)
+			list[(*count)++] = thing;
 	}
-	if (*count > 0)
-		qsort(list, *count, sizeof(*list), uptime_by_kind);
+	qsort(list, *count, sizeof(*list), uptime_by_kind);
 	return list;
 }
 
@@ -149,10 +123,9 @@ static char *uptime_available(const struct account_thing *thing, char out[static
 
 static size_t uptime_count_planned(const struct account_thing *thing, bool planned)
 {
-	const struct account_outage *what = thing->outages.items;
 	size_t count = 0;
-	for (size_t i = 0; i < thing->outages.count; i++)
-		count += what[i].planned == planned;
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
+		count += outage->planned == planned;
 	return count;
 }
 
@@ -188,6 +161,14 @@ static const struct grid_column unknown_columns[] = {
 static void uptime_put_seconds(struct grid *grid, int64_t ms)
 {
 	grid_putf(grid, "%" PRId64 ".%03" PRId64, ms / 1000, ms % 1000);
+}
+
+/* Puts the cells "from", "to" and "seconds". */
+static void uptime_put_period(struct grid *grid, const struct period *period)
+{
+	grid_put_time(grid, period->from_ms);
+	grid_put_time(grid, period->to_ms);
+	uptime_put_seconds(grid, period->to_ms - period->from_ms);
 }
 
 static struct grid uptime_availability_grid(const struct account *account)
@@ -232,19 +213,16 @@ static struct grid uptime_interruption_grid(const struct uptime_report *report)
 		uptime_list_unknown(&things[i].unknown, &things[i], &list);
 	}
 	uptime_list_blind(report->account, &list);
-	uptime_sort(&list);
-	const struct told *told = list.items;
-	for (size_t i = 0; i < list.count; i++) {
-		const struct account_thing *thing = told[i].thing;
-		grid_row(&grid, marks[told[i].how]);
-		grid_put_time(&grid, told[i].from_ms);
-		grid_put_time(&grid, told[i].to_ms);
-		uptime_put_seconds(&grid, told[i].to_ms - told[i].from_ms);
+	vec_sort(&list, sizeof(struct period), uptime_by_time);
+	VEC_FOREACH (const struct period, period, &list) {
+		const struct account_thing *thing = period->thing;
+		grid_row(&grid, marks[period->how]);
+		uptime_put_period(&grid, period);
 		grid_put(&grid, thing == NULL ? "cluster" : account_kind_word(thing->kind));
 		grid_put(&grid, thing == NULL ? report->cluster : thing->name);
-		grid_put(&grid, planned[told[i].how]);
-		grid_put(&grid, told[i].open ? "no" : "yes");
-		grid_put(&grid, told[i].cause);
+		grid_put(&grid, planned[period->how]);
+		grid_put(&grid, period->open ? "no" : "yes");
+		grid_put(&grid, period->cause);
 	}
 	vec_done(&list);
 	return grid;
@@ -256,7 +234,7 @@ static struct vec uptime_list_silences(const struct account *account)
 	struct vec list = { 0 };
 	uptime_list_blind(account, &list);
 	uptime_list_unknown(&account->silent, NULL, &list);
-	uptime_sort(&list);
+	vec_sort(&list, sizeof(struct period), uptime_by_time);
 	return list;
 }
 
@@ -264,13 +242,10 @@ static struct grid uptime_unknown_grid(const struct account *account)
 {
 	struct grid grid = GRID("not_recorded", "Not known", unknown_columns);
 	struct vec list = uptime_list_silences(account);
-	const struct told *told = list.items;
-	for (size_t i = 0; i < list.count; i++) {
+	VEC_FOREACH (const struct period, period, &list) {
 		grid_row(&grid, MARK_UNKNOWN);
-		grid_put_time(&grid, told[i].from_ms);
-		grid_put_time(&grid, told[i].to_ms);
-		uptime_put_seconds(&grid, told[i].to_ms - told[i].from_ms);
-		grid_put(&grid, told[i].cause);
+		uptime_put_period(&grid, period);
+		grid_put(&grid, period->cause);
 	}
 	vec_done(&list);
 	return grid;
@@ -310,7 +285,7 @@ static struct grid uptime_incident_grid(const struct uptime_report *report)
 /* Returns the result of an action, which includes how long it interrupted services. */
 static const char *uptime_outcome(const struct audit_action *action)
 {
-	return action->outcome == NULL ? "its end is not recorded" : action->outcome;
+	return text_or(action->outcome, "its end is not recorded");
 }
 
 static struct grid uptime_action_grid(const struct uptime_report *report)
@@ -322,13 +297,12 @@ static struct grid uptime_action_grid(const struct uptime_report *report)
 		{ "by", "By", false },
 	};
 	struct grid grid = GRID("actions", "Done with holter", columns);
-	const struct audit_action *actions = report->actions.items;
-	for (size_t i = 0; i < report->actions.count; i++) {
+	VEC_FOREACH (const struct audit_action, action, &report->actions) {
 		grid_row(&grid, MARK_NONE);
-		grid_put_time(&grid, actions[i].at_ms);
-		grid_put(&grid, actions[i].command);
-		grid_put(&grid, uptime_outcome(&actions[i]));
-		grid_put(&grid, actions[i].user);
+		grid_put_time(&grid, action->at_ms);
+		grid_put(&grid, action->command);
+		grid_put(&grid, uptime_outcome(action));
+		grid_put(&grid, action->user);
 	}
 	return grid;
 }
@@ -411,28 +385,16 @@ static void uptime_emit_thing(struct emitter *e, const struct account *account,
 	emit_close(e);
 }
 
-static void uptime_emit_actions(struct emitter *e, const struct uptime_report *report)
-{
-	const struct audit_action *actions = report->actions.items;
-	for (size_t i = json_list(e, "actions"); json_next(e, &i, report->actions.count);) {
-		emit_time(e, "time", actions[i].at_ms);
-		emit_text(e, "command", actions[i].command);
-		emit_text(e, "outcome", actions[i].outcome);
-		emit_text(e, "by", actions[i].user);
-	}
-}
-
 /* For graphs: the number of sessions of each service, in equal pieces of the reported time. */
 static void uptime_emit_sessions(struct emitter *e, const struct uptime_report *report)
 {
-	const struct day_sessions *services = report->sessions.items;
 	emit_open(e, "sessions", '[', false);
-	for (size_t i = 0; i < report->sessions.count; i++) {
+	VEC_FOREACH (const struct day_sessions, service, &report->sessions) {
 		emit_open(e, NULL, '{', false);
-		emit_text(e, "service", services[i].service);
+		emit_text(e, "service", service->service);
 		emit_open(e, "counts", '[', true);
 		for (size_t k = 0; k < DAY_POINTS; k++)
-			emit_number(e, NULL, services[i].counts[k]);
+			emit_number(e, NULL, service->counts[k]);
 		emit_close(e);
 		emit_close(e);
 	}
@@ -472,6 +434,7 @@ static bool uptime_write_json(const struct uptime_report *report, FILE *out, str
 	size_t count;
 	const struct account_thing **things = uptime_list_things(report->account, &count);
 	const struct account_unknown *span = report->account->blind.items;
+	const struct audit_action *actions = report->actions.items;
 	struct grid incidents = uptime_incident_grid(report);
 	emit_text(&e, "cluster", report->cluster);
 	emit_time(&e, "from", report->from_ms);
@@ -487,7 +450,12 @@ static bool uptime_write_json(const struct uptime_report *report, FILE *out, str
 	emit_close(&e);
 	grid_emit(&e, "incidents", &incidents);
 	grid_done(&incidents);
-	uptime_emit_actions(&e, report);
+	for (size_t i = json_list(&e, "actions"); json_next(&e, &i, report->actions.count);) {
+		emit_time(&e, "time", actions[i].at_ms);
+		emit_text(&e, "command", actions[i].command);
+		emit_text(&e, "outcome", actions[i].outcome);
+		emit_text(&e, "by", actions[i].user);
+	}
 	uptime_emit_sessions(&e, report);
 	uptime_emit_failures(&e, report);
 	uptime_emit_unknown(&e, "not_answered", &report->account->silent);
@@ -536,32 +504,16 @@ static char *uptime_shown_name(const char *name, char out[static 256])
 	return out;
 }
 
-/* Returns the width of the column of names. */
-static int uptime_name_columns(const struct account_thing *const *things, size_t count,
-			       const bool names_unknown[ACCOUNT_KIND_COUNT])
-{
-	int columns = 8;
-	for (size_t i = 0; i < count; i++) {
-		char name[256];
-		int width = uptime_has_line(things[i], names_unknown)
-				    ? text_width(uptime_shown_name(things[i]->name, name))
-				    : 0;
-		columns = width > columns ? width : columns;
-	}
-	return columns;
-}
-
 static void uptime_put_lost(FILE *out, const struct account_thing *thing, bool planned)
 {
-	char span[32];
-	char all[64];
+	char text[64];
 	size_t count = uptime_count_planned(thing, planned);
-	clock_duration(account_lost_ms(thing, planned), span, sizeof(span));
+	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
 	if (count > 1)
-		snprintf(all, sizeof(all), "%s in %zu", span, count);
+		snprintf(text, sizeof(text), "%s in %zu", span, count);
 	else
-		snprintf(all, sizeof(all), "%s", count == 0 ? "-" : span);
-	fprintf(out, "  %-18s", all);
+		snprintf(text, sizeof(text), "%s", count == 0 ? "-" : span);
+	fprintf(out, "  %-18s", text);
 }
 
 static void uptime_put_thing(FILE *out, const struct account *account,
@@ -569,11 +521,9 @@ static void uptime_put_thing(FILE *out, const struct account *account,
 {
 	char name[256];
 	char percent[48];
-	char unknown[32] = "-";
 	int64_t unknown_ms = account_unknown_ms(account, thing);
 	uptime_shown_name(thing->name, name);
-	if (unknown_ms > 0)
-		clock_duration(unknown_ms, unknown, sizeof(unknown));
+	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
 	uptime_available(thing, percent);
 	fprintf(out, "%-12s %s%*s %8s %s", account_kind_word(thing->kind), name,
 		columns - text_width(name), "", percent[0] == '\0' ? "?" : percent,
@@ -584,12 +534,12 @@ static void uptime_put_thing(FILE *out, const struct account *account,
 }
 
 /* Writes one line for the things of a kind that have none of their own. */
-static void uptime_put_others(FILE *out, enum account_kind kind, size_t others, bool any_told,
+static void uptime_put_others(FILE *out, enum account_kind kind, size_t others, bool any_listed,
 			      int64_t unknown_ms)
 {
 	const char *verb = others == 1 ? "was" : "were";
 	fprintf(out, "%-12s %zu %s%s always OK", account_kind_word(kind), others,
-		!any_told     ? ""
+		!any_listed   ? ""
 		: others == 1 ? "other "
 			      : "others ",
 		verb);
@@ -609,7 +559,14 @@ static void uptime_put_things(FILE *out, const struct account *account)
 			!uptime_is_eventful(things[i]) && things[i]->unknown.count > 0;
 	for (size_t kind = 0; kind < ACCOUNT_KIND_COUNT; kind++)
 		names_unknown[kind] = of_kind[kind] <= UNKNOWN_NAMED_MAX;
-	int columns = uptime_name_columns(things, count, names_unknown);
+	int columns = 8; /* width of the column of names */
+	for (size_t i = 0; i < count; i++) {
+		char name[256];
+		if (!uptime_has_line(things[i], names_unknown))
+			continue;
+		int width = text_width(uptime_shown_name(things[i]->name, name));
+		columns = MAX(columns, width);
+	}
 	if (count > 0)
 		fprintf(out, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves\n", "",
 			columns, "", "unplanned", "planned", "not known");
@@ -624,7 +581,7 @@ static void uptime_put_things(FILE *out, const struct account *account)
 				continue;
 			}
 			others++;
-			unknown_ms = own_ms > unknown_ms ? own_ms : unknown_ms;
+			unknown_ms = MAX(own_ms, unknown_ms);
 		}
 		if (others > 0)
 			uptime_put_others(out, things[first]->kind, others, others < end - first,
@@ -647,30 +604,28 @@ static void uptime_put_incidents(FILE *out, const struct uptime_report *report)
 	}
 	if (any)
 		uptime_put_line(out, "One of them in full: holter incident TIME%s%s",
-				report->path == NULL ? "" : " ",
-				report->path == NULL ? "" : report->path);
+				report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
 static void uptime_put_interruptions(FILE *out, const struct uptime_report *report)
 {
 	const struct account *account = report->account;
-	const struct account_thing *things = account->things.items;
 	struct vec list = { 0 };
-	for (size_t i = 0; i < account->things.count; i++)
-		uptime_list_interruptions(&things[i], &list);
-	uptime_sort(&list);
-	const struct told *told = list.items;
+	VEC_FOREACH (const struct account_thing, thing, &account->things)
+		uptime_list_interruptions(thing, &list);
+	vec_sort(&list, sizeof(struct period), uptime_by_time);
+	const struct period *period = list.items;
 	for (size_t i = 0; i < list.count; i++) {
 		char took[48];
-		snprintf(took, sizeof(took), "%s%s", told[i].exactness,
-			 CLOCK_DURATION(told[i].to_ms - told[i].from_ms));
+		snprintf(took, sizeof(took), "%s%s", period[i].exactness,
+			 CLOCK_DURATION(period[i].to_ms - period[i].from_ms));
 		fputs(i == 0 ? "\nInterruptions\n" : "", out);
 		uptime_put_line(out, "%s  %-12s %s  %s %s%s%s%s",
-				CLOCK_LOCAL(told[i].from_ms, CLOCK_STAMP), took,
-				told[i].how == PLANNED ? "planned  " : "unplanned",
-				account_kind_word(told[i].thing->kind), told[i].thing->name,
-				told[i].cause[0] == '\0' ? "" : ": ", told[i].cause,
-				told[i].open ? " (still not over at the last reading)" : "");
+				CLOCK_LOCAL(period[i].from_ms, CLOCK_STAMP), took,
+				period[i].how == PLANNED ? "planned  " : "unplanned",
+				account_kind_word(period[i].thing->kind), period[i].thing->name,
+				period[i].cause[0] == '\0' ? "" : ": ", period[i].cause,
+				period[i].open ? " (still not over at the last reading)" : "");
 	}
 	vec_done(&list);
 }
@@ -688,13 +643,13 @@ static void uptime_put_failures(FILE *out, const struct uptime_report *report)
 static void uptime_put_silences(FILE *out, const struct account *account)
 {
 	struct vec list = uptime_list_silences(account);
-	const struct told *told = list.items;
+	const struct period *period = list.items;
 	for (size_t i = 0; i < list.count; i++) {
 		fputs(i == 0 ? "\nNot known (these times do not count)\n" : "", out);
-		uptime_put_line(out, "%s to %s  %-12s %s",
-				CLOCK_LOCAL(told[i].from_ms, CLOCK_STAMP),
-				CLOCK_LOCAL(told[i].to_ms, CLOCK_STAMP),
-				CLOCK_DURATION(told[i].to_ms - told[i].from_ms), told[i].cause);
+		uptime_put_line(
+			out, "%s to %s  %-12s %s", CLOCK_LOCAL(period[i].from_ms, CLOCK_STAMP),
+			CLOCK_LOCAL(period[i].to_ms, CLOCK_STAMP),
+			CLOCK_DURATION(period[i].to_ms - period[i].from_ms), period[i].cause);
 	}
 	vec_done(&list);
 }
@@ -730,7 +685,7 @@ bool uptime_report_write(const struct uptime_report *report, const char *format,
 			 FILE *out, struct error *err)
 {
 	if (grid_has_format(format)) {
-		bool interruptions = table != NULL && strcmp(table, "interruptions") == 0;
+		bool interruptions = same_text(table, "interruptions");
 		if (table != NULL && !interruptions && strcmp(table, "availability") != 0)
 			return error_set(
 				err, "--table: expected availability or interruptions, not '%s'",

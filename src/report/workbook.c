@@ -4,6 +4,7 @@
 #include "report/workbook.h"
 
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/attr.h"
@@ -120,11 +121,9 @@ static void workbook_put_sheet(const struct workbook *book, struct bytes *to)
 					    "state=\"frozen\"/></sheetView></sheetViews><cols>");
 	for (size_t i = 0; i < ARRAY_SIZE(book->widths) && (i == 0 || book->widths[i] > 0); i++)
 		bytes_printf(to, "<col min=\"%zu\" max=\"%zu\" width=\"%zu\" customWidth=\"1\"/>",
-			     i + 1, i + 1,
-			     (book->widths[i] < WIDTH_MAX ? book->widths[i] : WIDTH_MAX) + 2);
+			     i + 1, i + 1, MIN(book->widths[i], WIDTH_MAX) + 2);
 	bytes_append_string(to, "</cols><sheetData>");
-	if (book->rows.len > 0)
-		bytes_append(to, book->rows.data, book->rows.len);
+	bytes_append(to, book->rows.data, book->rows.len);
 	bytes_append_string(to, book->row_count > 0 ? "</row></sheetData></worksheet>"
 						    : "</sheetData></worksheet>");
 }

@@ -38,8 +38,7 @@ static void worst_incident_put_row(FILE *out, const char *label, const char *bef
 	if (text[0] == '\0')
 		return;
 	fprintf(out, "<dt>%s</dt><dd>%s", label, before);
-	html_text(out, text);
-	fputs("</dd>\n", out);
+	html_between(out, "", text, "</dd>\n");
 }
 
 static void worst_incident_put(FILE *out, const struct incidents *incidents,
