@@ -27,7 +27,7 @@
 #define PROBED " probed=\""
 
 /* Limit for a restored CIB: a damaged recording could use up all memory. */
-#define TOLD_MAX (4 * RECORDED_CIB_MAX)
+#define RESTORED_MAX (4 * RECORDED_CIB_MAX)
 
 /* Longer ids are ignored. */
 #define ID_SIZE 256
@@ -47,8 +47,7 @@
 
 static const char *cib_get(const struct xml_element *element, const char *attribute)
 {
-	const char *value = xml_edit_get(element, attribute);
-	return value == NULL ? "" : value;
+	return text_or(xml_edit_get(element, attribute), "");
 }
 
 /* Adds the words of an attribute to a set of names. */
@@ -76,9 +75,7 @@ static void cib_mask(struct xml_element *element, const struct map *private_name
 {
 	static const char *const free_texts[] = { "description", "exit-reason" };
 	const char *value = xml_edit_get(element, "value");
-	const char *name = xml_edit_get(element, "name");
-	if (name == NULL)
-		name = cib_get(element, "attribute");
+	const char *name = text_or(xml_edit_get(element, "name"), cib_get(element, "attribute"));
 	if (value != NULL && value[0] != '\0' && !cib_is_own_attribute(element, name, value) &&
 	    (cib_is_secret(name, strlen(name), value, strlen(value)) ||
 	     map_get(private_names, name) != MAP_NONE))
@@ -128,14 +125,14 @@ static const char *cib_read_id(struct xml_span element, char out[static ID_SIZE]
 /* Whether the node's history of a resource is only a probe that did not find it. */
 static bool cib_is_probed_only(struct xml_span resource)
 {
-	static const char *const said[] = { " operation=\"monitor\"", " interval=\"0\"",
-					    " rc-code=\"7\"", " op-status=\"0\"" };
+	static const char *const marks[] = { " operation=\"monitor\"", " interval=\"0\"",
+					     " rc-code=\"7\"", " op-status=\"0\"" };
 	const char *operation = xml_span_find(resource, OPERATION);
 	if (operation == NULL ||
 	    xml_span_find((struct xml_span){ operation + 1, resource.end }, OPERATION) != NULL)
 		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(said); i++) {
-		if (xml_span_find((struct xml_span){ operation, resource.end }, said[i]) == NULL)
+	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
+		if (xml_span_find((struct xml_span){ operation, resource.end }, marks[i]) == NULL)
 			return false;
 	}
 	return !cib_is_node_specific(resource);
@@ -166,8 +163,7 @@ static void cib_fold_node(struct xml_span history, struct map *known, struct are
 	if (probed.len > 0)
 		bytes_printf(out, PROBED "%s\"", probed.data);
 	bytes_append_string(out, ">");
-	if (others.len > 0)
-		bytes_append(out, others.data, others.len);
+	bytes_append(out, others.data, others.len);
 	xml_span_put(history.s, history.end, out);
 	bytes_done(&probed);
 	bytes_done(&others);
@@ -376,7 +372,7 @@ static void cib_unfold(struct xml_span cib, struct bytes *out)
 		char *ids = arena_strndup(arena, at, strcspn(at, "\""));
 		cib.s = at + strlen(ids);
 		bytes_append_string(out, HISTORY ">");
-		for (const char *id; out->len < TOLD_MAX && (id = strsep(&ids, " ")) != NULL;) {
+		for (const char *id; out->len < RESTORED_MAX && (id = strsep(&ids, " ")) != NULL;) {
 			size_t agent = map_get(&agents, id);
 			if (agent != MAP_NONE)
 				cib_put_probe(id, whole.s + agent, out);
@@ -443,15 +439,15 @@ bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *
 	const struct xml_element *root = xml_edit_root(cib);
 	cib_list_parameters(root, &parameters);
 	for (struct xml_element *at = NULL;
-	     added < TOLD_MAX && (at = xml_edit_walk(root, at, "lrm_rsc_op")) != NULL;)
+	     added < RESTORED_MAX && (at = xml_edit_walk(root, at, "lrm_rsc_op")) != NULL;)
 		added += cib_restore_operation(at, &parameters);
-	if (added < TOLD_MAX) {
+	if (added < RESTORED_MAX) {
 		xml_edit_write(cib, &text);
 		cib_unfold((struct xml_span){ text.data, text.data + text.len }, out);
 	}
 	xml_edit_free(cib);
 	bytes_done(&text);
 	bytes_done(&parameters);
-	return (added < TOLD_MAX && out->len < TOLD_MAX) ||
+	return (added < RESTORED_MAX && out->len < RESTORED_MAX) ||
 	       error_set(err, "it is damaged: the whole CIB would be too large");
 }

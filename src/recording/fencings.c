@@ -38,60 +38,56 @@ struct fencing_under_way {
 };
 
 /* The fencings in one status. */
-struct look {
+struct status_fencings {
 	struct arena *arena;
 	const struct xml_attributes *attributes;
 	struct vec under_way; /* of struct fencing_under_way, also more than one of a node */
 	struct vec ended; /* of struct ended_fencing */
 };
 
-static const char *fencings_text(const struct look *look, int word)
+static const char *fencings_text(const struct status_fencings *found, int word)
 {
-	struct xml_slice slice = xml_attribute(look->attributes, word);
-	return slice.s == NULL ? "" : arena_strndup(look->arena, slice.s, slice.len);
+	struct xml_slice slice = xml_attribute(found->attributes, word);
+	return slice.s == NULL ? "" : arena_strndup(found->arena, slice.s, slice.len);
 }
 
 static bool fencings_on_element(void *user, int word, UNUSED const char *name,
 				UNUSED struct error *err)
 {
-	struct look *look = user;
-	const char *node = fencings_text(look, word == W_NODE ? W_NAME : W_TARGET);
-	const char *status = fencings_text(look, W_STATUS);
-	if ((word == W_NODE && strcmp(fencings_text(look, W_UNCLEAN), "true") == 0) ||
+	struct status_fencings *found = user;
+	const char *node = fencings_text(found, word == W_NODE ? W_NAME : W_TARGET);
+	const char *status = fencings_text(found, W_STATUS);
+	if ((word == W_NODE && strcmp(fencings_text(found, W_UNCLEAN), "true") == 0) ||
 	    (word == W_EVENT && strcmp(status, "pending") == 0))
-		*(struct fencing_under_way *)vec_push(&look->under_way,
-						      sizeof(struct fencing_under_way)) =
-			(struct fencing_under_way){ node, strcmp(fencings_text(look, W_ONLINE),
-								 "false") == 0 };
+		VEC_ADD(&found->under_way, struct fencing_under_way, node,
+			strcmp(fencings_text(found, W_ONLINE), "false") == 0);
 	else if (word == W_EVENT)
-		*(struct ended_fencing *)vec_push(&look->ended, sizeof(struct ended_fencing)) =
-			(struct ended_fencing){ node, fencings_text(look, W_COMPLETED),
-						strcmp(status, "success") == 0 };
+		VEC_ADD(&found->ended, struct ended_fencing, node,
+			fencings_text(found, W_COMPLETED), strcmp(status, "success") == 0);
 	return true;
 }
 
 /* Returns when the last fencing of a node ended, or "". Times of one form are compared as texts. */
-static const char *fencings_last_end(const struct look *look, const char *node)
+static const char *fencings_last_end(const struct status_fencings *found, const char *node)
 {
-	const struct ended_fencing *ended = look->ended.items;
 	const char *last = "";
-	for (size_t i = 0; i < look->ended.count; i++) {
-		if (strcmp(ended[i].node, node) == 0 && strcmp(ended[i].at, last) > 0)
-			last = ended[i].at;
+	VEC_FOREACH (const struct ended_fencing, ended, &found->ended) {
+		if (strcmp(ended->node, node) == 0 && strcmp(ended->at, last) > 0)
+			last = ended->at;
 	}
 	return last;
 }
 
 /* Whether the first attempt succeeded: after a failure, the time would be that of two attempts. */
-static bool fencings_ended_well(const struct look *look, const struct awaited_fencing *awaited)
+static bool fencings_ended_well(const struct status_fencings *found,
+				const struct awaited_fencing *awaited)
 {
-	const struct ended_fencing *ended = look->ended.items;
 	bool done = false;
-	for (size_t i = 0; i < look->ended.count; i++) {
-		if (strcmp(ended[i].node, awaited->node) != 0 ||
-		    strcmp(ended[i].at, awaited->before) <= 0)
+	VEC_FOREACH (const struct ended_fencing, ended, &found->ended) {
+		if (strcmp(ended->node, awaited->node) != 0 ||
+		    strcmp(ended->at, awaited->before) <= 0)
 			continue;
-		if (!ended[i].ok)
+		if (!ended->ok)
 			return false;
 		done = true;
 	}
@@ -99,18 +95,18 @@ static bool fencings_ended_well(const struct look *look, const struct awaited_fe
 }
 
 /* Writes the fencings that are over, and forgets them. */
-static void fencings_write_ended(struct fencings_memory *memory, const struct look *look,
-				 struct record_time now)
+static void fencings_write_ended(struct fencings_memory *memory,
+				 const struct status_fencings *found, struct record_time now)
 {
-	const struct fencing_under_way *under_way = look->under_way.items;
+	const struct fencing_under_way *under_way = found->under_way.items;
 	struct awaited_fencing *items = memory->awaited.items;
 	size_t left = 0;
 	for (size_t i = 0; i < memory->awaited.count; i++) {
-		if (FIND_BY(under_way, look->under_way.count, node, items[i].node) != NULL) {
+		if (FIND_BY(under_way, found->under_way.count, node, items[i].node) != NULL) {
 			items[left++] = items[i];
 			continue;
 		}
-		if (fencings_ended_well(look, &items[i]))
+		if (fencings_ended_well(found, &items[i]))
 			operations_put_fencing(items[i].node, now.wall_ms,
 					       now.mono_ms - items[i].since_ms, &memory->fresh);
 		free(items[i].node);
@@ -119,19 +115,15 @@ static void fencings_write_ended(struct fencings_memory *memory, const struct lo
 	memory->awaited.count = left;
 }
 
-static void fencings_add_running(struct fencings_memory *memory, const struct look *look,
-				 int64_t since_ms)
+static void fencings_add_running(struct fencings_memory *memory,
+				 const struct status_fencings *found, int64_t since_ms)
 {
-	const struct fencing_under_way *items = look->under_way.items;
-	for (size_t i = 0; i < look->under_way.count; i++) {
+	VEC_FOREACH (const struct fencing_under_way, item, &found->under_way) {
 		const struct awaited_fencing *known = memory->awaited.items;
-		if (FIND_BY(known, memory->awaited.count, node, items[i].node) != NULL)
+		if (FIND_BY(known, memory->awaited.count, node, item->node) != NULL)
 			continue;
-		struct awaited_fencing *awaited = vec_push(&memory->awaited, sizeof(*awaited));
-		*awaited = (struct awaited_fencing){ .node = xstrdup(items[i].node),
-						     .before = xstrdup(fencings_last_end(
-							     look, items[i].node)),
-						     .since_ms = items[i].lost ? since_ms : -1 };
+		VEC_ADD(&memory->awaited, struct awaited_fencing, xstrdup(item->node),
+			xstrdup(fencings_last_end(found, item->node)), item->lost ? since_ms : -1);
 	}
 }
 
@@ -144,33 +136,32 @@ void fencings_keep(struct fencings_memory *memory, struct record_time now, const
 		   size_t len)
 {
 	static const struct xml_handler handler = { .start = fencings_on_element };
-	struct look look = { 0 };
+	struct status_fencings found = { 0 };
 	bool quiet = memory->awaited.count == 0 &&
 		     !fencings_has(status, len, " unclean=\"true\"") &&
 		     !fencings_has(status, len, " status=\"pending\"");
 	bytes_reset(&memory->fresh);
 	if (!quiet) {
-		struct xml_reader *reader = xml_reader_new(words, W_COUNT, &handler, &look);
-		look.arena = arena_new();
-		look.attributes = xml_reader_attributes(reader);
+		struct xml_reader *reader = xml_reader_new(words, W_COUNT, &handler, &found);
+		found.arena = arena_new();
+		found.attributes = xml_reader_attributes(reader);
 		if (xml_reader_feed(reader, status, len, NULL) && xml_reader_end(reader, NULL)) {
-			fencings_write_ended(memory, &look, now);
-			fencings_add_running(memory, &look, memory->begun ? now.mono_ms : -1);
+			fencings_write_ended(memory, &found, now);
+			fencings_add_running(memory, &found, memory->begun ? now.mono_ms : -1);
 		}
 		xml_reader_free(reader);
-		arena_free(look.arena);
-		vec_done(&look.under_way);
-		vec_done(&look.ended);
+		arena_free(found.arena);
+		vec_done(&found.under_way);
+		vec_done(&found.ended);
 	}
 	memory->begun = true;
 }
 
 void fencings_memory_done(struct fencings_memory *memory)
 {
-	struct awaited_fencing *items = memory->awaited.items;
-	for (size_t i = 0; i < memory->awaited.count; i++) {
-		free(items[i].node);
-		free(items[i].before);
+	VEC_FOREACH (struct awaited_fencing, item, &memory->awaited) {
+		free(item->node);
+		free(item->before);
 	}
 	vec_done(&memory->awaited);
 	bytes_done(&memory->fresh);

@@ -4,6 +4,7 @@
 #include "recording/haproxy_state.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/hash.h"
@@ -26,54 +27,95 @@ void haproxy_state_done(struct statistics *answer)
 	bytes_done(&answer->scratch);
 }
 
-bool haproxy_state_next(struct statistics *answer)
+static bool haproxy_state_next(struct statistics *answer)
 {
 	return csv_reader_next(&answer->reader, &answer->text, answer->end, &answer->record) ||
 	       csv_reader_end(&answer->reader, &answer->record);
 }
 
-static bool haproxy_state_record_begins(const struct csv_record *record, const char *word)
+static bool haproxy_state_begins(const char *text, size_t len, const char *word)
 {
-	size_t len = strlen(word);
-	return record->len >= len && memcmp(record->text, word, len) == 0;
+	return len >= strlen(word) && memcmp(text, word, strlen(word)) == 0;
 }
 
-bool haproxy_state_read_header(struct statistics *answer)
+/* Whether the record is the header with the column names. Before it are the lines of `show info`, where quotes have no meaning. */
+static bool haproxy_state_read_header(struct statistics *answer)
 {
-	if (!haproxy_state_record_begins(&answer->record, "# pxname,") &&
-	    !haproxy_state_record_begins(&answer->record, "pxname,"))
-		return false;
-	answer->reader.quoting = true;
-	return true;
+	const struct csv_record *record = &answer->record;
+	answer->reader.quoting = haproxy_state_begins(record->text, record->len, "# pxname,") ||
+				 haproxy_state_begins(record->text, record->len, "pxname,");
+	return answer->reader.quoting;
 }
 
-size_t haproxy_state_split(struct statistics *answer)
+/* Splits the record; returns the number of its cells. */
+static size_t haproxy_state_split(struct statistics *answer)
 {
 	csv_split(&answer->record, &answer->cells, &answer->scratch);
-	return answer->cells.count < STATISTICS_CELLS_MAX ? answer->cells.count
-							  : STATISTICS_CELLS_MAX;
+	return MIN(answer->cells.count, STATISTICS_CELLS_MAX);
 }
 
-void haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
-				size_t *at)
+/* Appends a line of `show info` if it stays the same while the process lives. */
+static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *out)
 {
-	size_t sign = answer->record.text[0] == '#' ? 2 : 0;
-	size_t cells = haproxy_state_split(answer);
-	for (size_t i = 0; i < count; i++) {
-		at[i] = STATISTICS_CELLS_MAX;
-		for (size_t k = 0; k < cells && at[i] == STATISTICS_CELLS_MAX; k++) {
-			struct csv_cell cell = csv_cell(&answer->cells, k);
-			size_t from = k == 0 ? sign : 0;
-			if (cell.len - from == strlen(names[i]) &&
-			    memcmp(cell.text + from, names[i], cell.len - from) == 0)
-				at[i] = k;
+	static const char *const facts[] = {
+		"Name:",    "Version:", "Nbthread:", "Nbproc:",      "Process_num:",    "Pid:",
+		"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:"
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(facts); i++) {
+		if (haproxy_state_begins(line->text, line->len, facts[i])) {
+			bytes_append(out, line->text, line->len);
+			bytes_append(out, "\n", 1);
 		}
 	}
 }
 
-struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t count, size_t at)
+bool haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
+				size_t *at, struct bytes *facts)
 {
-	return at < count ? csv_cell(&answer->cells, at) : (struct csv_cell){ "", 0 };
+	bool found;
+	while ((found = haproxy_state_next(answer)) && !haproxy_state_read_header(answer)) {
+		if (facts != NULL)
+			haproxy_state_put_fact(&answer->record, facts);
+	}
+	size_t cells = found ? haproxy_state_split(answer) : 0;
+	for (size_t i = 0; i < count; i++) {
+		at[i] = STATISTICS_CELLS_MAX;
+		for (size_t k = 0; k < cells && at[i] == STATISTICS_CELLS_MAX; k++) {
+			struct csv_cell cell = csv_cell(&answer->cells, k);
+			if (k == 0 && cell.text[0] == '#')
+				cell = (struct csv_cell){ cell.text + 2, cell.len - 2 };
+			if (haproxy_state_cell_is(cell, names[i]))
+				at[i] = k;
+		}
+	}
+	return found;
+}
+
+bool haproxy_state_next_row(struct statistics *answer)
+{
+	while (haproxy_state_next(answer)) {
+		if (answer->record.len > 0) {
+			haproxy_state_split(answer);
+			return true;
+		}
+	}
+	return false;
+}
+
+struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at)
+{
+	return at < MIN(answer->cells.count, STATISTICS_CELLS_MAX) ? csv_cell(&answer->cells, at)
+								   : (struct csv_cell){ "", 0 };
+}
+
+bool haproxy_state_cell_is(struct csv_cell cell, const char *word)
+{
+	return cell.len == strlen(word) && memcmp(cell.text, word, cell.len) == 0;
+}
+
+uint32_t haproxy_state_key(struct csv_cell proxy, struct csv_cell name)
+{
+	return hash_bytes(proxy.text, proxy.len) * 31 + hash_bytes(name.text, name.len);
 }
 
 /* Tolerance for the time of a state, since HAProxy reports its age in whole seconds. */
@@ -101,12 +143,6 @@ static const char *const columns[] = { "pxname",       "svname",   "lastchg",   
 
 #define SINCE "since"
 
-/* Lines of `show info` that stay the same while the process lives. */
-static const char *const facts[] = {
-	"Name:",    "Version:", "Nbthread:", "Nbproc:",      "Process_num:",    "Pid:",
-	"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:"
-};
-
 /* A row of the previous answer. */
 struct table_row {
 	uint32_t key; /* hash of its names */
@@ -117,12 +153,6 @@ struct table_row {
 void haproxy_state_memory_done(struct haproxy_state_memory *memory)
 {
 	vec_done(&memory->rows);
-}
-
-static bool haproxy_state_text_begins(const char *text, size_t len, const char *word)
-{
-	size_t word_len = strlen(word);
-	return len >= word_len && memcmp(text, word, word_len) == 0;
 }
 
 /* Appends a cell, in quotes if it has special characters. */
@@ -163,7 +193,7 @@ static void haproxy_state_put_check(struct table_row *row, const struct csv_cell
 {
 	struct csv_cell status = cells[COLUMN_CHECK_STATUS];
 	struct bytes check = { 0 };
-	bool running = haproxy_state_text_begins(status.text, status.len, "* ");
+	bool running = haproxy_state_begins(status.text, status.len, "* ");
 	if (running && known) {
 		bytes_append_string(out, row->check);
 		return;
@@ -183,8 +213,7 @@ static void haproxy_state_put_check(struct table_row *row, const struct csv_cell
 static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t number,
 				  const struct csv_cell *cells, int64_t at_ms, struct bytes *out)
 {
-	uint32_t key = hash_bytes(cells[COLUMN_PROXY].text, cells[COLUMN_PROXY].len) * 31 +
-		       hash_bytes(cells[COLUMN_NAME].text, cells[COLUMN_NAME].len);
+	uint32_t key = haproxy_state_key(cells[COLUMN_PROXY], cells[COLUMN_NAME]);
 	if (number == memory->rows.count)
 		vec_add(&memory->rows, sizeof(struct table_row));
 	struct table_row *row = (struct table_row *)memory->rows.items + number;
@@ -205,53 +234,26 @@ static void haproxy_state_put_row(struct haproxy_state_memory *memory, size_t nu
 	bytes_append(out, "\n", 1);
 }
 
-static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *out)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(facts); i++) {
-		if (!haproxy_state_text_begins(line->text, line->len, facts[i]))
-			continue;
-		bytes_append(out, line->text, line->len);
-		bytes_append(out, "\n", 1);
-		return;
-	}
-}
-
-static void haproxy_state_put_rows(struct haproxy_state_memory *memory, struct statistics *answer,
-				   int64_t at_ms, struct bytes *out)
-{
-	struct csv_cell kept[ARRAY_SIZE(columns)];
-	size_t at[ARRAY_SIZE(columns)];
-	haproxy_state_find_columns(answer, columns, ARRAY_SIZE(columns), at);
-	for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
-		bytes_printf(out, "%s%s", i == 0 ? "# " : ",",
-			     i == COLUMN_SINCE ? SINCE : columns[i]);
-	bytes_append(out, "\n", 1);
-	for (size_t number = 0; haproxy_state_next(answer);) {
-		if (answer->record.len == 0)
-			continue;
-		size_t count = haproxy_state_split(answer);
-		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
-			kept[i] = haproxy_state_cell(answer, count, at[i]);
-		haproxy_state_put_row(memory, number++, kept, at_ms, out);
-	}
-}
-
 bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, size_t len,
 			int64_t at_ms, struct bytes *out)
 {
 	struct statistics answer;
+	struct csv_cell kept[ARRAY_SIZE(columns)];
+	size_t at[ARRAY_SIZE(columns)];
 	size_t before = out->len;
-	bool found = false;
 	haproxy_state_begin(&answer, text, len);
-	while (!found && haproxy_state_next(&answer)) {
-		found = haproxy_state_read_header(&answer);
-		if (!found)
-			haproxy_state_put_fact(&answer.record, out);
+	bool found = haproxy_state_find_columns(&answer, columns, ARRAY_SIZE(columns), at, out);
+	if (found) {
+		bytes_append_string(out, out->len > before ? "\n# " : "# ");
+		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
+			bytes_printf(out, "%s%s", i == COLUMN_SINCE ? SINCE : columns[i],
+				     i + 1 < ARRAY_SIZE(columns) ? "," : "\n");
 	}
-	if (found && out->len > before)
-		bytes_append(out, "\n", 1);
-	if (found)
-		haproxy_state_put_rows(memory, &answer, at_ms, out);
+	for (size_t number = 0; found && haproxy_state_next_row(&answer); number++) {
+		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
+			kept[i] = haproxy_state_cell(&answer, at[i]);
+		haproxy_state_put_row(memory, number, kept, at_ms, out);
+	}
 	haproxy_state_done(&answer);
 	return found;
 }

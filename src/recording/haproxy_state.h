@@ -14,8 +14,6 @@
 #include "base/csv.h"
 #include "base/vec.h"
 
-struct bytes;
-
 /* The rows of the previous answer. Zero-initialise one for each HAProxy. */
 struct haproxy_state_memory {
 	struct vec rows;
@@ -48,18 +46,18 @@ struct statistics {
 void haproxy_state_begin(struct statistics *answer, const char *text, size_t len);
 void haproxy_state_done(struct statistics *answer);
 
-/* Reads the next record; false at the end. */
-bool haproxy_state_next(struct statistics *answer);
+/* Skips the lines before the header of the table, and finds the indexes of these columns in it: STATISTICS_CELLS_MAX if one is missing.
+ * False if there is no table. `facts` (or NULL) gets the lines of `show info` that stay the same while the process lives. */
+bool haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
+				size_t *at, struct bytes *facts);
 
-/* Whether the record is the header with the column names. Before it are the lines of `show info`, where quotes have no meaning. */
-bool haproxy_state_read_header(struct statistics *answer);
+/* Reads the next row of the table; false at the end. */
+bool haproxy_state_next_row(struct statistics *answer);
 
-/* Splits the record; returns the number of its cells. */
-size_t haproxy_state_split(struct statistics *answer);
+/* Returns a cell of the row; an empty one if there is none. */
+struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t at);
 
-/* Finds the indexes of these columns in the last header; STATISTICS_CELLS_MAX if one is missing. */
-void haproxy_state_find_columns(struct statistics *answer, const char *const *names, size_t count,
-				size_t *at);
+bool haproxy_state_cell_is(struct csv_cell cell, const char *word);
 
-/* Returns a cell of a record with `count` cells; an empty one if there is none. */
-struct csv_cell haproxy_state_cell(const struct statistics *answer, size_t count, size_t at);
+/* Returns a hash of the names of a row. */
+uint32_t haproxy_state_key(struct csv_cell proxy, struct csv_cell name);

@@ -79,6 +79,17 @@ static bool keeper_prepare_segment(struct keeper *keeper, struct record_time now
 	return !keeper->broken;
 }
 
+/* Writes a record that is no document. False if there is no segment to write to. */
+static bool keeper_note(struct keeper *keeper, struct record_time now, enum record_kind kind,
+			uint16_t source, const char *text, size_t len)
+{
+	if (!keeper_prepare_segment(keeper, now))
+		return false;
+	writer_note(keeper->writer, now, kind, source, text, len, &keeper->out);
+	keeper_flush(keeper);
+	return true;
+}
+
 struct keeper *keeper_open(const struct keeper_options *options, struct record_time now,
 			   struct error *err)
 {
@@ -103,20 +114,16 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 {
 	if (keeper == NULL)
 		return;
-	if (reason != NULL && keeper_prepare_segment(keeper, now)) {
-		writer_note(keeper->writer, now, RECORD_END, 0, reason, strlen(reason),
-			    &keeper->out);
-		keeper_flush(keeper);
-	}
-	struct kept_source *sources = keeper->sources.items;
-	for (size_t i = 0; i < keeper->sources.count; i++) {
-		free(sources[i].name);
-		bytes_done(&sources[i].steady);
-		haproxy_state_memory_done(&sources[i].table);
+	if (reason != NULL)
+		keeper_note(keeper, now, RECORD_END, 0, reason, strlen(reason));
+	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
+		free(source->name);
+		bytes_done(&source->steady);
+		haproxy_state_memory_done(&source->table);
 		for (size_t part = 0; part < TRAFFIC_PART_COUNT; part++)
-			traffic_memory_done(&sources[i].traffic[part]);
-		operations_memory_done(&sources[i].operations);
-		fencings_memory_done(&sources[i].fencings);
+			traffic_memory_done(&source->traffic[part]);
+		operations_memory_done(&source->operations);
+		fencings_memory_done(&source->fencings);
 	}
 	vec_done(&keeper->sources);
 	bytes_done(&keeper->out);
@@ -129,12 +136,11 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 static struct kept_source *keeper_find_source(struct keeper *keeper, enum recording_form form,
 					      const char *name)
 {
-	struct kept_source *source = keeper->sources.items;
-	for (size_t i = 0; i < keeper->sources.count; i++, source++) {
+	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
 		if (source->form == form && strcmp(source->name, name) == 0)
 			return source;
 	}
-	source = vec_add(&keeper->sources, sizeof(*source));
+	struct kept_source *source = vec_add(&keeper->sources, sizeof(*source));
 	source->form = form;
 	source->name = xstrdup(name);
 	return source;
@@ -190,11 +196,8 @@ static bool keeper_shorten(struct kept_source *source, struct record_time now, c
 static void keeper_put_numbers(struct keeper *keeper, struct record_time now,
 			       const struct kept_source *source, const struct bytes *text)
 {
-	if (text->len == 0 || !keeper_prepare_segment(keeper, now))
-		return;
-	writer_note(keeper->writer, now, RECORD_NUMBERS, source->number, text->data, text->len,
-		    &keeper->out);
-	keeper_flush(keeper);
+	if (text->len > 0)
+		keeper_note(keeper, now, RECORD_NUMBERS, source->number, text->data, text->len);
 }
 
 /* Writes HAProxy's counters if that is due. */
@@ -232,7 +235,6 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 	if (source->steady.data != NULL && source->steady.len == steady.len &&
 	    memcmp(source->steady.data, steady.data, steady.len) == 0) {
 		keeper_note_back(keeper, now, source);
-		bytes_done(&steady);
 	} else if (keeper_prepare_source(keeper, now, source)) {
 		writer_document(keeper->writer, now, source->number, text, len, &keeper->out);
 		source->lost = false;
@@ -241,9 +243,9 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 		bytes_done(&source->steady);
 		source->steady = steady;
 		is_new = true;
-	} else {
-		bytes_done(&steady);
 	}
+	if (!is_new)
+		bytes_done(&steady);
 	if (form == RECORDING_HAPROXY)
 		keeper_put_traffic(keeper, now, source, answer, answer_len);
 	if (form == RECORDING_CIB && is_new)
@@ -281,20 +283,15 @@ void keeper_back(struct keeper *keeper, struct record_time now, enum recording_f
 void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_ms)
 {
 	char text[32];
-	if (!keeper_prepare_segment(keeper, now))
-		return;
 	snprintf(text, sizeof(text), "%" PRId64, by_ms);
-	writer_note(keeper->writer, now, RECORD_CLOCK, 0, text, strlen(text), &keeper->out);
-	keeper_flush(keeper);
+	keeper_note(keeper, now, RECORD_CLOCK, 0, text, strlen(text));
 }
 
 void keeper_tick(struct keeper *keeper, struct record_time now)
 {
-	if (now.mono_ms - keeper->marked_ms >= MARK_MS && keeper_prepare_segment(keeper, now)) {
-		writer_note(keeper->writer, now, RECORD_MARK, 0, NULL, 0, &keeper->out);
-		keeper_flush(keeper);
+	if (now.mono_ms - keeper->marked_ms >= MARK_MS &&
+	    keeper_note(keeper, now, RECORD_MARK, 0, NULL, 0))
 		keeper->marked_ms = now.mono_ms;
-	}
 	if (keeper->unsynced)
 		keeper->unsynced = !segments_sync(keeper->segments);
 }

@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/text.h"
 #include "recording/cib.h"
 #include "recording/haproxy_state.h"
 
@@ -108,15 +109,10 @@ void normalize_text(enum recording_form form, const char *text, size_t len, stru
 bool recording_restore(enum recording_form form, const struct bytes *kept, int64_t at_ms,
 		       struct bytes *out, struct error *err)
 {
-	const char *text = kept->data == NULL ? "" : kept->data;
+	const char *text = text_or(kept->data, "");
 	switch (form) {
 	case RECORDING_HAPROXY: haproxy_state_restore(text, kept->len, at_ms, out); return true;
 	case RECORDING_CIB: return cib_restore(text, kept->len, out, err);
-	case RECORDING_STATUS:
-	case RECORDING_COROSYNC:
-	case RECORDING_ANSWER:
-	case RECORDING_FORM_COUNT: break;
+	default: bytes_append(out, text, kept->len); return true;
 	}
-	bytes_append(out, text, kept->len);
-	return true;
 }

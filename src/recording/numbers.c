@@ -7,8 +7,8 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -120,10 +120,9 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 
 static void numbers_walk_done(struct walk *walk)
 {
-	struct counted *sources = walk->sources.items;
-	for (size_t i = 0; i < walk->sources.count; i++) {
-		vec_done(&sources[i].rows);
-		arena_free(sources[i].arena);
+	VEC_FOREACH (struct counted, source, &walk->sources) {
+		vec_done(&source->rows);
+		arena_free(source->arena);
 	}
 	vec_done(&walk->sources);
 	bytes_done(&walk->text);
@@ -211,8 +210,8 @@ static void numbers_spread_sessions(const struct adding *adding, const struct tr
 	for (int i = 0; ms > 0 && i < DAY_POINTS; i++) {
 		int64_t from_ms = adding->from_ms + i * adding->piece_ms;
 		int64_t to_ms = from_ms + adding->piece_ms;
-		from_ms = from_ms > item->from_ms ? from_ms : item->from_ms;
-		to_ms = to_ms < item->to_ms ? to_ms : item->to_ms;
+		from_ms = MAX(from_ms, item->from_ms);
+		to_ms = MIN(to_ms, item->to_ms);
 		if (from_ms >= to_ms)
 			continue;
 		series->known_ms[i] += to_ms - from_ms;
@@ -264,22 +263,19 @@ struct vec numbers_read_sessions(const char *path, int64_t from_ms, int64_t to_m
 	/* Counts up to the end of the span are recorded a little later. */
 	if (adding.piece_ms > 0)
 		numbers_read(path, from_ms, to_ms + adding.piece_ms, &taker, &unread);
-	const struct series *series = adding.all.items;
-	for (size_t i = 0; i < adding.all.count; i++) {
-		size_t at = map_add_or_get(&places, series[i].service, found.count);
+	VEC_FOREACH (const struct series, series, &adding.all) {
+		size_t at = map_add_or_get(&places, series->service, found.count);
 		bool is_new = at >= found.count;
 		struct day_sessions *sum = is_new ? vec_add(&found, sizeof(*sum))
 						  : (struct day_sessions *)found.items + at;
-		sum->service = series[i].service;
+		sum->service = series->service;
 		for (size_t k = 0; is_new && k < DAY_POINTS; k++)
 			sum->counts[k] = -1;
-		numbers_add_series(&series[i], adding.piece_ms, sum);
+		numbers_add_series(series, adding.piece_ms, sum);
 	}
 	map_done(&places);
 	map_done(&adding.places);
 	vec_done(&adding.all);
-	if (found.count > 1)
-		qsort(found.items, found.count, sizeof(struct day_sessions),
-		      numbers_compare_sessions);
+	vec_sort(&found, sizeof(struct day_sessions), numbers_compare_sessions);
 	return found;
 }

@@ -51,9 +51,9 @@ static void operations_put(const struct xml_operation *at, struct bytes *out)
 			return;
 	}
 	bytes_printf(out, "%s %s %s%s%s:%s %s %s %s %s %s\n", words[0], words[1], words[2],
-		     provider == NULL ? "" : ":", provider == NULL ? "" : provider, words[3],
-		     words[4], interval == NULL ? "0" : interval, words[5],
-		     xml_edit_get(operation, "exec-time"), queued == NULL ? "0" : queued);
+		     provider == NULL ? "" : ":", text_or(provider, ""), words[3], words[4],
+		     text_or(interval, "0"), words[5], xml_edit_get(operation, "exec-time"),
+		     text_or(queued, "0"));
 }
 
 /* Whether the operation succeeded, or found that nothing runs: only then its time shows how long it takes. */
@@ -78,7 +78,7 @@ void operations_keep(struct operations_memory *memory, const struct xml_element 
 {
 	struct vec found = { 0 };
 	struct bytes *out = &memory->fresh;
-	const struct vec *told = &memory->told;
+	const struct vec *known = &memory->told;
 	struct xml_operation at = { 0 };
 	bytes_reset(out);
 	bytes_append_string(out, HEAD);
@@ -86,15 +86,14 @@ void operations_keep(struct operations_memory *memory, const struct xml_element 
 		if (!operations_ended_well(at.operation))
 			continue;
 		const uint64_t id = operations_hash(&at);
-		*(uint64_t *)vec_push(&found, sizeof(id)) = id;
-		if (told->count == 0 ||
-		    bsearch(&id, told->items, told->count, sizeof(id), operations_compare) == NULL)
+		VEC_PUSH(&found, uint64_t, id);
+		if (known->count == 0 || bsearch(&id, known->items, known->count, sizeof(id),
+						 operations_compare) == NULL)
 			operations_put(&at, out);
 	}
 	if (out->len == strlen(HEAD))
 		bytes_reset(out);
-	if (found.count > 1)
-		qsort(found.items, found.count, sizeof(uint64_t), operations_compare);
+	vec_sort(&found, sizeof(uint64_t), operations_compare);
 	vec_done(&memory->told);
 	memory->told = found;
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
@@ -86,19 +87,15 @@ size_t past_files_read(struct past_files *past, char *out, size_t len)
 		return 0;
 	if (past->line_at < past->line_len) {
 		size_t left = past->line_len - past->line_at;
-		len = len < left ? len : left;
+		len = MIN(len, left);
 		memcpy(out, past->line + past->line_at, len);
 		past->line_at += len;
 		return len;
 	}
-	ssize_t n;
-	do {
-		n = read(past->fd, out, past->left < len ? (size_t)past->left : len);
-	} while (n == -1 && errno == EINTR);
-	if (n <= 0)
-		return 0;
-	past->left -= (uint64_t)n;
-	return (size_t)n;
+	const struct segment_file *file = (struct segment_file *)past->files.items + past->next - 1;
+	len = segments_read_file(&past->fd, file->size - past->left, out, MIN(past->left, len));
+	past->left -= len;
+	return len;
 }
 
 struct past_taker {
@@ -152,15 +149,6 @@ static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 	return true;
 }
 
-static bool past_files_write_piece(struct past_taker *taker, const char *data, size_t len,
-				   struct error *err)
-{
-	int error = owned_write(taker->fd, data, len);
-	taker->left -= len;
-	return error == 0 ||
-	       error_set(err, "cannot write to %s: %s", taker->folder, strerror(error));
-}
-
 bool past_taker_feed(struct past_taker *taker, const char *data, size_t len, struct error *err)
 {
 	while (len > 0) {
@@ -170,9 +158,12 @@ bool past_taker_feed(struct past_taker *taker, const char *data, size_t len, str
 			if (!past_files_parse_line(taker, err))
 				return false;
 		}
-		size_t piece = taker->left < len ? (size_t)taker->left : len;
-		if (!past_files_write_piece(taker, data, piece, err))
-			return false;
+		size_t piece = MIN(taker->left, len);
+		int error = owned_write(taker->fd, data, piece);
+		taker->left -= piece;
+		if (error != 0)
+			return error_set(err, "cannot write to %s: %s", taker->folder,
+					 strerror(error));
 		data += piece;
 		len -= piece;
 		past_files_end_file(taker);

@@ -13,10 +13,7 @@
 #include "recording/pack.h"
 
 /* The heads of records are close together, so many are read at once. */
-#define WINDOW   ((size_t)64 << 10)
-#define HEAD_LEN (sizeof(RECORDING_HEAD) - 1)
-/* The name of the format without its version. */
-#define NAME_LEN (sizeof("holter-recording ") - 1)
+#define WINDOW ((size_t)64 << 10)
 
 /* The last text that was read of a source. */
 struct recent {
@@ -83,7 +80,7 @@ static uint64_t reader_search(struct reader *reader, uint64_t at)
 
 static void reader_find_records(struct reader *reader)
 {
-	uint64_t at = HEAD_LEN;
+	uint64_t at = RECORDING_HEAD_LEN;
 	uint32_t last_number = 0;
 	const unsigned char *head;
 	size_t len;
@@ -106,11 +103,11 @@ static void reader_find_records(struct reader *reader)
 
 struct reader *reader_open(const struct reader_input *input, struct error *err)
 {
-	char head[HEAD_LEN];
+	char head[RECORDING_HEAD_LEN];
 	size_t len = input->read(input->user, 0, head, sizeof(head));
-	if (len < NAME_LEN || memcmp(head, RECORDING_HEAD, NAME_LEN) != 0)
+	if (len < RECORDING_NAME_LEN || memcmp(head, RECORDING_HEAD, RECORDING_NAME_LEN) != 0)
 		return error_null(err, "it is not a holter recording");
-	if (len < HEAD_LEN || memcmp(head, RECORDING_HEAD, HEAD_LEN) != 0)
+	if (len < RECORDING_HEAD_LEN || memcmp(head, RECORDING_HEAD, RECORDING_HEAD_LEN) != 0)
 		return error_null(
 			err, "it was recorded by a newer holter: this holter reads only version 1");
 	struct reader *reader = xcalloc(1, sizeof(*reader));
@@ -121,9 +118,8 @@ struct reader *reader_open(const struct reader_input *input, struct error *err)
 
 void reader_trim(struct reader *reader)
 {
-	struct recent *recent = reader->recent.items;
-	for (size_t i = 0; i < reader->recent.count; i++)
-		bytes_done(&recent[i].text);
+	VEC_FOREACH (struct recent, recent, &reader->recent)
+		bytes_done(&recent->text);
 	vec_done(&reader->recent);
 	pack_unpacker_free(reader->unpacker);
 	reader->unpacker = NULL;
@@ -171,14 +167,12 @@ static const struct reader_record *reader_find_number(const struct reader *reade
 
 static struct recent *reader_find_recent(struct reader *reader, uint16_t source)
 {
-	struct recent *recent = reader->recent.items;
-	for (size_t i = 0; i < reader->recent.count; i++) {
-		if (recent[i].source == source)
-			return &recent[i];
+	VEC_FOREACH (struct recent, recent, &reader->recent) {
+		if (recent->source == source)
+			return recent;
 	}
-	recent = vec_add(&reader->recent, sizeof(*recent));
-	recent->source = source;
-	return recent;
+	VEC_ADD(&reader->recent, struct recent, .source = source);
+	return vec_last(&reader->recent, sizeof(struct recent));
 }
 
 /* Replaces `text`, which is that of the record's base, with the record's own text. */
@@ -249,7 +243,7 @@ bool reader_text(struct reader *reader, size_t index, struct bytes *out, struct 
 	if (one->record.kind != RECORD_DOCUMENT) {
 		bool good = reader_unpack(reader, one, &alone, err);
 		if (good)
-			bytes_append(out, alone.data == NULL ? "" : alone.data, alone.len);
+			bytes_append(out, alone.data, alone.len);
 		bytes_done(&alone);
 		return good;
 	}
@@ -263,7 +257,6 @@ bool reader_text(struct reader *reader, size_t index, struct bytes *out, struct 
 		recent->number = ok ? one->record.number : 0;
 	}
 	if (ok)
-		bytes_append(out, recent->text.data == NULL ? "" : recent->text.data,
-			     recent->text.len);
+		bytes_append(out, recent->text.data, recent->text.len);
 	return ok;
 }

@@ -12,6 +12,10 @@
 /* The start of a segment: the format and its version. */
 #define RECORDING_HEAD "holter-recording 1\n"
 
+#define RECORDING_HEAD_LEN (sizeof(RECORDING_HEAD) - 1)
+/* The length of the format's name, without its version. */
+#define RECORDING_NAME_LEN (sizeof("holter-recording ") - 1)
+
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 

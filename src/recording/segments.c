@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -83,8 +84,7 @@ bool segments_list(const char *folder, struct vec *files, struct error *err)
 		file->changed_ms = (int64_t)st.st_mtime * 1000;
 	}
 	closedir(dir);
-	if (files->count > 0)
-		qsort(files->items, files->count, sizeof(struct segment_file), segments_compare);
+	vec_sort(files, sizeof(struct segment_file), segments_compare);
 	return true;
 }
 
@@ -169,10 +169,8 @@ struct segments *segments_open(const char *folder, uint64_t max_bytes, int64_t m
 	segments->max_age_ms = max_age_ms;
 	segments->syncer = syncer_new();
 	bool ok = segments_lock_folder(segments, err) && segments_list(folder, &files, err);
-	if (ok && files.count > 0)
-		segments->number =
-			((struct segment_file *)vec_last(&files, sizeof(struct segment_file)))
-				->number;
+	VEC_FOREACH (const struct segment_file, file, &files)
+		segments->number = file->number;
 	vec_done(&files);
 	if (ok)
 		return segments;
@@ -223,18 +221,17 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 	uint64_t sum = room;
 	if (!segments_list(segments->folder, &files, &err))
 		log_warning("%s", err.text);
-	const struct segment_file *file = files.items;
-	for (size_t i = 0; i < files.count; i++)
-		sum += file[i].size;
-	for (size_t i = 0; i < files.count; i++) {
-		bool old = wall_ms - file[i].changed_ms > segments->max_age_ms;
-		bool spare = removed < least && wall_ms - file[i].changed_ms > DAY_MS;
-		if (segments->fd != -1 && file[i].number == segments->number)
+	VEC_FOREACH (const struct segment_file, file, &files)
+		sum += file->size;
+	VEC_FOREACH (const struct segment_file, file, &files) {
+		bool old = wall_ms - file->changed_ms > segments->max_age_ms;
+		bool spare = removed < least && wall_ms - file->changed_ms > DAY_MS;
+		if (segments->fd != -1 && file->number == segments->number)
 			break;
-		if (!old && !spare && file[i].size > 0 && sum <= segments->max_bytes)
+		if (!old && !spare && file->size > 0 && sum <= segments->max_bytes)
 			continue;
-		removed += segments_remove_file(segments, &file[i]);
-		sum -= file[i].size;
+		removed += segments_remove_file(segments, file);
+		sum -= file->size;
 	}
 	vec_done(&files);
 	return removed;
@@ -243,7 +240,7 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 static uint64_t segments_size_limit(const struct segments *segments)
 {
 	uint64_t part = segments->max_bytes / SEGMENTS_KEPT;
-	return part < SEGMENT_BYTES ? part : SEGMENT_BYTES;
+	return MIN(part, SEGMENT_BYTES);
 }
 
 bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *err)

@@ -7,18 +7,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "recording/pack.h"
 #include "recording/record.h"
-
-#define HEAD_LEN (sizeof(RECORDING_HEAD) - 1)
-/* The name of the format without its version. */
-#define NAME_LEN (sizeof("holter-recording ") - 1)
 
 /* A packed text can be longer than the text by this. */
 #define PACKED_MORE 1024
@@ -30,11 +29,10 @@ struct known_source {
 	enum recording_form form;
 	char *name;
 	uint16_t number; /* in this segment; 0: not named yet */
-	bool told; /* this recorder has named it */
+	bool named; /* by this recorder */
 	uint64_t version;
 	int64_t said_ms;
-	struct bytes lost; /* why it does not answer */
-	bool silent;
+	char *lost; /* why it does not answer; NULL: it does */
 	/* The last document, plain or packed. */
 	struct bytes text;
 	struct bytes packed;
@@ -54,11 +52,10 @@ struct stream {
 	bool begun; /* a segment has begun */
 	uint32_t segment; /* its number; 0: not known yet */
 	uint32_t number; /* of its last record */
-	struct bytes about; /* text of the last BEGIN */
+	char *about; /* text of the last BEGIN, or NULL */
 	int64_t begun_ms; /* when this recorder had begun */
 	char host[256];
-	struct bytes ended; /* why the recorder has ended */
-	bool has_ended;
+	char *ended; /* why the recorder has ended; NULL: it has not */
 	int64_t seen_ms;
 	int64_t now_ms;
 	uint64_t caught_up;
@@ -77,19 +74,25 @@ void stream_free(struct stream *stream)
 {
 	if (stream == NULL)
 		return;
-	struct known_source *sources = stream->sources.items;
-	for (size_t i = 0; i < stream->sources.count; i++) {
-		free(sources[i].name);
-		bytes_done(&sources[i].lost);
-		bytes_done(&sources[i].text);
-		bytes_done(&sources[i].packed);
+	VEC_FOREACH (struct known_source, source, &stream->sources) {
+		free(source->name);
+		free(source->lost);
+		bytes_done(&source->text);
+		bytes_done(&source->packed);
 	}
 	vec_done(&stream->sources);
 	bytes_done(&stream->pending);
-	bytes_done(&stream->about);
-	bytes_done(&stream->ended);
+	free(stream->about);
+	free(stream->ended);
 	pack_unpacker_free(stream->unpacker);
 	free(stream);
+}
+
+/* Replaces a text by a copy of another one, which may be NULL. */
+static void stream_set_text(char **text, const char *value)
+{
+	free(*text);
+	*text = xstrdup(value);
 }
 
 static struct unpacker *stream_get_unpacker(struct stream *stream)
@@ -116,15 +119,13 @@ void stream_text(struct stream *stream, size_t index, struct bytes *out)
 {
 	const struct bytes *text =
 		stream_unpack(stream, (struct known_source *)stream->sources.items + index);
-	bytes_append(out, text->data == NULL ? "" : text->data, text->len);
+	bytes_append(out, text->data, text->len);
 }
 
 void stream_trim(struct stream *stream)
 {
-	struct known_source *sources = stream->sources.items;
 	struct packer *packer = NULL;
-	for (size_t i = 0; i < stream->sources.count; i++) {
-		struct known_source *source = &sources[i];
+	VEC_FOREACH (struct known_source, source, &stream->sources) {
 		if (source->text.len == 0)
 			continue;
 		if (packer == NULL)
@@ -162,10 +163,9 @@ static bool stream_read_text(struct stream *stream, const struct record *record,
 
 static struct known_source *stream_find_number(struct stream *stream, uint16_t number)
 {
-	struct known_source *sources = stream->sources.items;
-	for (size_t i = 0; i < stream->sources.count; i++) {
-		if (sources[i].number == number && number != 0)
-			return &sources[i];
+	VEC_FOREACH (struct known_source, source, &stream->sources) {
+		if (source->number == number && number != 0)
+			return source;
 	}
 	return NULL;
 }
@@ -205,7 +205,7 @@ static bool stream_on_source(struct stream *stream, uint16_t number, const char 
 	if (other != NULL)
 		other->number = 0;
 	source->number = number;
-	source->told = true;
+	source->named = true;
 	return true;
 }
 
@@ -248,7 +248,7 @@ static bool stream_on_document(struct stream *stream, const struct record *recor
 	bool whole = record->codec != CODEC_ZSTD_AFTER;
 	source->version += !same;
 	source->said_ms = record->wall_ms;
-	source->silent = false;
+	stream_set_text(&source->lost, NULL);
 	source->record = record->number;
 	source->chain = whole ? 0 : source->chain + 1;
 	source->chain_bytes = (whole ? 0 : source->chain_bytes) + record->raw;
@@ -259,31 +259,29 @@ static bool stream_on_document(struct stream *stream, const struct record *recor
 	return true;
 }
 
-/* Finds the recorder's host in the lines of its BEGIN. */
-static void stream_read_host(struct stream *stream, const char *about)
+/* A new recorder names its sources again; the same one continues in the next segment. */
+static void stream_on_begin(struct stream *stream, const char *about, int64_t at_ms)
 {
-	const char *line = strstr(about, "\nhost ");
-	if (strncmp(about, "host ", strlen("host ")) == 0)
-		line = about - 1;
-	stream->host[0] = '\0';
-	if (line == NULL)
+	if (same_text(stream->about, about))
 		return;
-	line += strlen("\nhost ");
-	snprintf(stream->host, sizeof(stream->host), "%.*s", (int)strcspn(line, "\n"), line);
+	VEC_FOREACH (struct known_source, source, &stream->sources)
+		source->named = false;
+	stream->begun_ms = at_ms;
+	stream_set_text(&stream->about, about);
+	const char *line = strstr(about, "\nhost ");
+	const char *host = line == NULL ? "" : line + strlen("\nhost ");
+	if (text_has_prefix(about, "host "))
+		host = about + strlen("host ");
+	snprintf(stream->host, sizeof(stream->host), "%.*s", (int)strcspn(host, "\n"), host);
 }
 
-/* A new recorder names its sources again; the same one continues in the next segment. */
-static void stream_on_begin(struct stream *stream, const struct bytes *about, int64_t at_ms)
+/* Adjusts times after the recorder's clock was set, so that documents keep their age. */
+static void stream_on_clock(struct stream *stream, const char *text)
 {
-	struct known_source *sources = stream->sources.items;
-	const char *text = about->data == NULL ? "" : about->data;
-	bool same = stream->about.data != NULL && strcmp(stream->about.data, text) == 0;
-	for (size_t i = 0; !same && i < stream->sources.count; i++)
-		sources[i].told = false;
-	stream->begun_ms = same ? stream->begun_ms : at_ms;
-	bytes_reset(&stream->about);
-	bytes_append_string(&stream->about, text);
-	stream_read_host(stream, text);
+	int64_t by_ms = 0;
+	num_i64(text, -CLOCK_END_MS, CLOCK_END_MS, &by_ms);
+	VEC_FOREACH (struct known_source, source, &stream->sources)
+		source->said_ms += by_ms;
 }
 
 /* "segment N" */
@@ -291,7 +289,7 @@ static void stream_on_now(struct stream *stream, const struct record *record, co
 {
 	static const char word[] = "segment ";
 	int64_t segment = 0;
-	if (strncmp(text, word, strlen(word)) == 0)
+	if (text_has_prefix(text, word))
 		num_i64_bytes(text + strlen(word), strspn(text + strlen(word), "0123456789"), 1,
 			      UINT32_MAX, &segment);
 	stream->segment = (uint32_t)segment;
@@ -299,47 +297,22 @@ static void stream_on_now(struct stream *stream, const struct record *record, co
 	stream->caught_up++;
 }
 
-/* Adjusts times after the recorder's clock was set, so that documents keep their age. */
-static void stream_on_clock(struct stream *stream, const char *text)
+static bool stream_on_note(struct stream *stream, const struct record *record, const char *text,
+			   struct error *err)
 {
-	struct known_source *sources = stream->sources.items;
-	int64_t by_ms = 0;
-	if (!num_i64(text, -CLOCK_END_MS, CLOCK_END_MS, &by_ms))
-		return;
-	for (size_t i = 0; i < stream->sources.count; i++)
-		sources[i].said_ms += by_ms;
-}
-
-static void stream_set_lost(struct stream *stream, uint16_t number, bool silent,
-			    const struct bytes *why)
-{
-	struct known_source *source = stream_find_number(stream, number);
-	if (source == NULL)
-		return;
-	source->silent = silent;
-	bytes_reset(&source->lost);
-	bytes_append_string(&source->lost, why->data == NULL ? "" : why->data);
-}
-
-static bool stream_on_note(struct stream *stream, const struct record *record,
-			   const struct bytes *note, struct error *err)
-{
-	const char *text = note->data == NULL ? "" : note->data;
+	struct known_source *source = stream_find_number(stream, record->source);
 	switch (record->kind) {
-	case RECORD_BEGIN: stream_on_begin(stream, note, record->wall_ms); return true;
+	case RECORD_BEGIN: stream_on_begin(stream, text, record->wall_ms); break;
 	case RECORD_SOURCE: return stream_on_source(stream, record->source, text, err);
-	case RECORD_LOST: stream_set_lost(stream, record->source, true, note); return true;
-	case RECORD_BACK: stream_set_lost(stream, record->source, false, note); return true;
-	case RECORD_CLOCK: stream_on_clock(stream, text); return true;
-	case RECORD_NOW: stream_on_now(stream, record, text); return true;
-	case RECORD_END:
-		stream->has_ended = true;
-		bytes_reset(&stream->ended);
-		bytes_append_string(&stream->ended, text);
-		return true;
-	case RECORD_MARK:
-	case RECORD_DOCUMENT:
-	case RECORD_NUMBERS: break;
+	case RECORD_LOST:
+	case RECORD_BACK:
+		if (source != NULL)
+			stream_set_text(&source->lost, record->kind == RECORD_LOST ? text : NULL);
+		break;
+	case RECORD_CLOCK: stream_on_clock(stream, text); break;
+	case RECORD_NOW: stream_on_now(stream, record, text); break;
+	case RECORD_END: stream_set_text(&stream->ended, text); break;
+	default: break;
 	}
 	return true;
 }
@@ -386,7 +359,7 @@ static void stream_count_record(struct stream *stream, const struct record *reco
 	stream->changes++;
 	stream->number = record->number;
 	if (record->kind != RECORD_END && record->kind != RECORD_BEGIN)
-		stream->has_ended = false;
+		stream_set_text(&stream->ended, NULL);
 	/* The documents at the start of a segment may be old. */
 	if (record->wall_ms > stream->seen_ms || record->kind == RECORD_CLOCK ||
 	    record->kind == RECORD_MARK)
@@ -402,20 +375,19 @@ static bool stream_on_record(struct stream *stream, const struct record *record,
 	if (record->kind == RECORD_DOCUMENT)
 		return stream_on_document(stream, record, payload, err);
 	bool ok = stream_read_text(stream, record, payload, NULL, &note, err) &&
-		  stream_on_note(stream, record, &note, err);
+		  stream_on_note(stream, record, text_or(note.data, ""), err);
 	bytes_done(&note);
 	return ok;
 }
 
 static void stream_begin_segment(struct stream *stream)
 {
-	struct known_source *sources = stream->sources.items;
 	stream->begun = true;
 	stream->segment = 0;
 	stream->number = 0;
-	for (size_t i = 0; i < stream->sources.count; i++) {
-		sources[i].number = 0;
-		sources[i].record = 0;
+	VEC_FOREACH (struct known_source, source, &stream->sources) {
+		source->number = 0;
+		source->record = 0;
 	}
 }
 
@@ -423,17 +395,16 @@ static void stream_begin_segment(struct stream *stream)
 static size_t stream_read_line(struct stream *stream, const char *data, size_t len,
 			       struct error *err)
 {
-	size_t there = len < HEAD_LEN ? len : HEAD_LEN;
+	size_t there = MIN(len, RECORDING_HEAD_LEN);
+	if (memcmp(data, RECORDING_HEAD, MIN(len, RECORDING_NAME_LEN)) != 0)
+		return error_set(err, "it is not a holter recording");
 	if (memcmp(data, RECORDING_HEAD, there) != 0)
 		return error_set(
-			err, there > NAME_LEN && memcmp(data, RECORDING_HEAD, NAME_LEN) == 0
-				     ? "it was recorded by a newer holter: this holter reads only "
-				       "version 1"
-				     : "it is not a holter recording");
-	if (there < HEAD_LEN)
+			err, "it was recorded by a newer holter: this holter reads only version 1");
+	if (there < RECORDING_HEAD_LEN)
 		return 0;
 	stream_begin_segment(stream);
-	return HEAD_LEN;
+	return RECORDING_HEAD_LEN;
 }
 
 /* Takes the next record. Returns its length; 0: it is incomplete, or `err` has the mistake. */
@@ -552,9 +523,7 @@ const char *stream_host(const struct stream *stream)
 
 const char *stream_end_reason(const struct stream *stream)
 {
-	if (!stream->has_ended)
-		return NULL;
-	return stream->ended.data == NULL ? "" : stream->ended.data;
+	return stream->ended;
 }
 
 size_t stream_source_count(const struct stream *stream)
@@ -566,13 +535,12 @@ struct stream_source stream_source(const struct stream *stream, size_t index)
 {
 	const struct known_source *source =
 		(const struct known_source *)stream->sources.items + index;
-	const char *why = source->lost.data == NULL ? "" : source->lost.data;
 	return (struct stream_source){
 		.form = source->form,
 		.name = source->name,
 		.version = source->version,
 		.said_ms = source->said_ms,
-		.lost = source->silent ? why : NULL,
-		.gone = !source->told && stream->seen_ms - stream->begun_ms > FIRST_WORD_MS,
+		.lost = source->lost,
+		.gone = !source->named && stream->seen_ms - stream->begun_ms > FIRST_WORD_MS,
 	};
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,8 +19,6 @@
 #include "base/vec.h"
 #include "recording/record.h"
 #include "recording/segments.h"
-
-#define HEAD_LEN (sizeof(RECORDING_HEAD) - 1)
 
 /* Bytes that are read at once, and that one call scans. */
 #define WINDOW     ((size_t)64 << 10)
@@ -32,7 +31,7 @@ struct span {
 };
 
 /* The records of one kind and source that make up the state: the last whole one, and all after it. */
-struct thread {
+struct chain {
 	uint8_t kind;
 	uint16_t source;
 	struct vec spans; /* struct span */
@@ -50,7 +49,7 @@ struct segment {
 	int fd;
 	uint64_t scanned; /* whole records end here */
 	uint32_t last; /* number of the last one */
-	struct vec threads; /* struct thread */
+	struct vec chains; /* struct chain */
 	struct vec milestones; /* struct milestone */
 	struct vec damaged; /* struct span */
 	struct segment *next; /* a reference; NULL: the recorder writes here */
@@ -82,10 +81,9 @@ static void tail_segment_unref(struct segment *segment)
 {
 	while (segment != NULL && --segment->references == 0) {
 		struct segment *next = segment->next;
-		struct thread *threads = segment->threads.items;
-		for (size_t i = 0; i < segment->threads.count; i++)
-			vec_done(&threads[i].spans);
-		vec_done(&segment->threads);
+		VEC_FOREACH (struct chain, chain, &segment->chains)
+			vec_done(&chain->spans);
+		vec_done(&segment->chains);
 		vec_done(&segment->milestones);
 		vec_done(&segment->damaged);
 		close(segment->fd);
@@ -102,18 +100,15 @@ static struct segment *tail_segment_ref(struct segment *segment)
 
 static size_t tail_read_at(const struct segment *segment, uint64_t at, void *out, size_t len)
 {
-	ssize_t n;
-	do {
-		n = pread(segment->fd, out, len, (off_t)at);
-	} while (n == -1 && errno == EINTR);
-	return n <= 0 ? 0 : (size_t)n;
+	int fd = segment->fd;
+	return segments_read_file(&fd, at, out, len);
 }
 
 static struct segment *tail_segment_open(const char *folder, const struct segment_file *file,
 					 struct error *err)
 {
 	char path[PATH_MAX];
-	char head[HEAD_LEN];
+	char head[RECORDING_HEAD_LEN];
 	snprintf(path, sizeof(path), "%s/%s", folder, file->name);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd == -1)
@@ -122,7 +117,7 @@ static struct segment *tail_segment_open(const char *folder, const struct segmen
 	segment->references = 1;
 	segment->number = file->number;
 	segment->fd = fd;
-	segment->scanned = HEAD_LEN;
+	segment->scanned = RECORDING_HEAD_LEN;
 	if (tail_read_at(segment, 0, head, sizeof(head)) == sizeof(head) &&
 	    memcmp(head, RECORDING_HEAD, sizeof(head)) == 0)
 		return segment;
@@ -131,17 +126,16 @@ static struct segment *tail_segment_open(const char *folder, const struct segmen
 	return NULL;
 }
 
-static struct thread *tail_find_thread(struct segment *segment, const struct record *record)
+static struct chain *tail_find_chain(struct segment *segment, const struct record *record)
 {
-	struct thread *threads = segment->threads.items;
-	for (size_t i = 0; i < segment->threads.count; i++) {
-		if (threads[i].kind == record->kind && threads[i].source == record->source)
-			return &threads[i];
+	VEC_FOREACH (struct chain, chain, &segment->chains) {
+		if (chain->kind == record->kind && chain->source == record->source)
+			return chain;
 	}
-	struct thread *thread = vec_add(&segment->threads, sizeof(*thread));
-	thread->kind = (uint8_t)record->kind;
-	thread->source = record->source;
-	return thread;
+	struct chain *chain = vec_add(&segment->chains, sizeof(*chain));
+	chain->kind = (uint8_t)record->kind;
+	chain->source = record->source;
+	return chain;
 }
 
 static void tail_add_record(struct segment *segment, const struct record *record)
@@ -151,22 +145,15 @@ static void tail_add_record(struct segment *segment, const struct record *record
 		segment->milestones.count == 0
 			? NULL
 			: vec_last(&segment->milestones, sizeof(struct milestone));
-	struct thread *thread = tail_find_thread(segment, record);
+	struct chain *chain = tail_find_chain(segment, record);
 	/* All records of a set clock are needed, so that earlier documents keep their age. */
 	if (record->codec != CODEC_ZSTD_AFTER && record->kind != RECORD_CLOCK)
-		thread->spans.count = 0;
-	VEC_PUSH(&thread->spans, struct span, span);
+		chain->spans.count = 0;
+	VEC_PUSH(&chain->spans, struct span, span);
 	if (last == NULL || span.at - last->at >= WINDOW)
 		VEC_ADD(&segment->milestones, struct milestone, record->number, span.at);
 	segment->last = record->number;
 	segment->scanned += span.len;
-}
-
-/* Skips bytes that are no record, as readers do. */
-static void tail_skip_damage(struct segment *segment, uint64_t len)
-{
-	VEC_ADD(&segment->damaged, struct span, segment->scanned, len);
-	segment->scanned += len;
 }
 
 /* Scans one window. False if no complete record follows. */
@@ -180,10 +167,10 @@ static bool tail_scan_window(struct segment *segment, unsigned char *window, uin
 		if (!record_decode(window + at, &record) || record.number <= segment->last) {
 			size_t next = record_search(window, len, at + 1);
 			if (next == len)
-				next = len - (RECORD_HEAD_SIZE - 1) > at
-					       ? len - (RECORD_HEAD_SIZE - 1)
-					       : at + 1;
-			tail_skip_damage(segment, next - at);
+				next = len - (RECORD_HEAD_SIZE - 1);
+			/* Bytes that are no record are skipped, as readers do. */
+			VEC_ADD(&segment->damaged, struct span, segment->scanned, next - at);
+			segment->scanned += next - at;
 			continue;
 		}
 		if (segment->scanned + RECORD_HEAD_SIZE + record.stored > size)
@@ -215,14 +202,11 @@ static struct segment *tail_find_newer(struct tail *tail, struct error *err)
 	struct segment *found = NULL;
 	bool ok = segments_list(tail->folder, &files, err);
 	const struct segment_file *file = files.items;
-	for (size_t i = files.count; ok && found == NULL && i-- > 0;) {
-		if (file[i].size < HEAD_LEN)
-			continue;
-		if (tail->last != NULL && file[i].number <= tail->last->number)
-			break;
-		found = tail_segment_open(tail->folder, &file[i], err);
-		break;
-	}
+	size_t end = ok ? files.count : 0;
+	while (end > 0 && file[end - 1].size < RECORDING_HEAD_LEN)
+		end--;
+	if (end > 0 && (tail->last == NULL || file[end - 1].number > tail->last->number))
+		found = tail_segment_open(tail->folder, &file[end - 1], err);
 	vec_done(&files);
 	return found;
 }
@@ -336,21 +320,6 @@ static int tail_compare(const void *a, const void *b)
 	return (x->at > y->at) - (x->at < y->at);
 }
 
-/* Lets the reader begin with the state, in the order of the file. */
-static void tail_choose_state(struct tail_reader *reader)
-{
-	const struct segment *segment = reader->segment;
-	const struct thread *threads = segment->threads.items;
-	VEC_ADD(&reader->spans, struct span, 0, HEAD_LEN);
-	for (size_t i = 0; i < segment->threads.count; i++) {
-		const struct span *spans = threads[i].spans.items;
-		for (size_t k = 0; k < threads[i].spans.count; k++)
-			VEC_PUSH(&reader->spans, struct span, spans[k]);
-	}
-	qsort(reader->spans.items, reader->spans.count, sizeof(struct span), tail_compare);
-	reader->at = 0;
-}
-
 static void tail_begin(struct tail_reader *reader)
 {
 	struct segment *const known[] = { reader->tail->last, reader->tail->before };
@@ -365,8 +334,14 @@ static void tail_begin(struct tail_reader *reader)
 		reader->at = at;
 		return;
 	}
+	/* Otherwise the reader begins with the state, in the order of the file. */
 	reader->segment = tail_segment_ref(reader->tail->last);
-	tail_choose_state(reader);
+	VEC_ADD(&reader->spans, struct span, 0, RECORDING_HEAD_LEN);
+	VEC_FOREACH (const struct chain, chain, &reader->segment->chains) {
+		VEC_FOREACH (const struct span, span, &chain->spans)
+			VEC_PUSH(&reader->spans, struct span, *span);
+	}
+	vec_sort(&reader->spans, sizeof(struct span), tail_compare);
 }
 
 /* Reads the state. After its end, the reader continues in the segment. */
@@ -374,8 +349,7 @@ static size_t tail_read_state(struct tail_reader *reader, char *out, size_t len)
 {
 	const struct span *span = (struct span *)reader->spans.items + reader->span;
 	uint64_t left = span->len - reader->at;
-	size_t n = tail_read_at(reader->segment, span->at + reader->at, out,
-				left < len ? (size_t)left : len);
+	size_t n = tail_read_at(reader->segment, span->at + reader->at, out, MIN(left, len));
 	reader->at += n;
 	if (reader->at < span->len)
 		return n;
@@ -408,9 +382,7 @@ static uint64_t tail_find_end(struct tail_reader *reader)
 static size_t tail_read_records(struct tail_reader *reader, char *out, size_t len)
 {
 	uint64_t left = tail_find_end(reader) - reader->at;
-	size_t n = left == 0 ? 0
-			     : tail_read_at(reader->segment, reader->at, out,
-					    left < len ? (size_t)left : len);
+	size_t n = tail_read_at(reader->segment, reader->at, out, MIN(left, len));
 	reader->at += n;
 	return n;
 }
@@ -453,7 +425,7 @@ static void tail_make_now(struct tail_reader *reader)
 static size_t tail_read_own(struct tail_reader *reader, char *out, size_t len)
 {
 	size_t left = reader->own_len - reader->own_at;
-	size_t n = left < len ? left : len;
+	size_t n = MIN(left, len);
 	memcpy(out, reader->own + reader->own_at, n);
 	reader->own_at += n;
 	return n;

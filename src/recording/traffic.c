@@ -10,7 +10,6 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/hash.h"
 #include "base/num.h"
 #include "model/day.h"
 #include "recording/haproxy_state.h"
@@ -18,8 +17,8 @@
 /* Pause after a text, for each of its bytes: so 1,000 servers take no more space on a disk than 20. */
 #define MS_PER_BYTE 200
 
-/* Most columns of a part. */
-#define COLUMNS_MAX 4
+/* Columns of each part. */
+#define PART_COLUMNS 4
 /* Columns that are read before these: the names of the proxy and the row, and its sessions, which show whether the counters were reset. */
 #define IDENTITY 2
 #define SESSIONS 2
@@ -32,24 +31,20 @@ static const char *const names[TRAFFIC_COUNT] = { TRAFFIC_COUNTS(X) };
 struct part {
 	const char *name;
 	int64_t least_ms; /* shortest time between two texts */
-	size_t count; /* number of columns */
-	enum traffic_count columns[COLUMNS_MAX];
+	enum traffic_count columns[PART_COLUMNS];
 };
 
 static const struct part parts[TRAFFIC_PART_COUNT] = {
 	[TRAFFIC_ERRORS] = { "errors",
 			     60000,
-			     4,
 			     { TRAFFIC_ANSWERS_5XX, TRAFFIC_CONNECTION_ERRORS,
 			       TRAFFIC_RESPONSE_ERRORS, TRAFFIC_CUT_ANSWERS } },
 	[TRAFFIC_PROXIES] = { "proxies",
 			      300000,
-			      4,
 			      { TRAFFIC_SESSIONS, TRAFFIC_REQUESTS, TRAFFIC_BYTES_IN,
 				TRAFFIC_BYTES_OUT } },
 	[TRAFFIC_SERVERS] = { "servers",
 			      600000,
-			      4,
 			      { TRAFFIC_SESSIONS, TRAFFIC_REQUESTS, TRAFFIC_BYTES_IN,
 				TRAFFIC_BYTES_OUT } },
 };
@@ -58,7 +53,7 @@ static const struct part parts[TRAFFIC_PART_COUNT] = {
 struct counted_row {
 	uint32_t key; /* hash of its names */
 	int64_t sessions;
-	int64_t counts[COLUMNS_MAX]; /* -1: HAProxy does not count it */
+	int64_t counts[PART_COLUMNS]; /* -1: HAProxy does not count it */
 };
 
 void traffic_memory_done(struct traffic_memory *memory)
@@ -66,15 +61,11 @@ void traffic_memory_done(struct traffic_memory *memory)
 	vec_done(&memory->rows);
 }
 
-static bool traffic_is_proxy(const char *name, size_t len)
+static bool traffic_has_row(enum traffic_part part, struct csv_cell name)
 {
-	return (len == 8 && memcmp(name, "FRONTEND", len) == 0) ||
-	       (len == 7 && memcmp(name, "BACKEND", len) == 0);
-}
-
-static bool traffic_has_row(enum traffic_part part, const char *name, size_t len)
-{
-	return part == TRAFFIC_ERRORS || traffic_is_proxy(name, len) == (part == TRAFFIC_PROXIES);
+	bool is_proxy =
+		haproxy_state_cell_is(name, "FRONTEND") || haproxy_state_cell_is(name, "BACKEND");
+	return part == TRAFFIC_ERRORS || is_proxy == (part == TRAFFIC_PROXIES);
 }
 
 static int traffic_compare(const void *a, const void *b)
@@ -86,26 +77,26 @@ static int traffic_compare(const void *a, const void *b)
 
 /* Appends the increase of a row's counters. They begin at 0 for a new row, and after a restart of HAProxy. */
 static void traffic_put_row(const struct vec *before, size_t number, const struct counted_row *now,
-			    size_t count, struct bytes *out)
+			    struct bytes *out)
 {
 	const struct counted_row *old =
 		before->count == 0
 			? NULL
 			: bsearch(now, before->items, before->count, sizeof(*old), traffic_compare);
-	int64_t more[COLUMNS_MAX] = { 0 };
-	size_t told = 0; /* number of columns up to the last that is not 0 */
+	int64_t more[PART_COLUMNS] = { 0 };
+	size_t count = 0; /* number of columns up to the last that is not 0 */
 	bool anew = old == NULL || old->sessions > now->sessions;
-	for (size_t i = 0; i < count; i++) {
+	for (size_t i = 0; i < PART_COLUMNS; i++) {
 		int64_t last = anew || old->counts[i] > now->counts[i] ? 0 : old->counts[i];
 		more[i] = now->counts[i] < 0 || last < 0 ? 0 : now->counts[i] - last;
-		told = more[i] > 0 ? i + 1 : told;
+		count = more[i] > 0 ? i + 1 : count;
 	}
-	if (told > 0)
-		bytes_printf(out, "%zu", number);
-	for (size_t i = 0; i < told; i++)
+	if (count == 0)
+		return;
+	bytes_printf(out, "%zu", number);
+	for (size_t i = 0; i < count; i++)
 		bytes_printf(out, " %" PRId64, more[i]);
-	if (told > 0)
-		bytes_append(out, "\n", 1);
+	bytes_append(out, "\n", 1);
 }
 
 static int64_t traffic_parse_count(struct csv_cell cell)
@@ -114,40 +105,34 @@ static int64_t traffic_parse_count(struct csv_cell cell)
 	return num_i64_bytes(cell.text, cell.len, 0, INT64_MAX, &count) ? count : -1;
 }
 
-/* Appends the increases of all rows, and remembers their counters. */
-static void traffic_put_rows(struct traffic_memory *memory, enum traffic_part part,
+/* Appends the increases of all rows, and remembers their counters. False if the answer has no table. */
+static bool traffic_put_rows(struct traffic_memory *memory, enum traffic_part part,
 			     struct statistics *answer, struct bytes *out)
 {
-	const char *columns[BEFORE + COLUMNS_MAX] = { "pxname", "svname", "stot" };
+	const char *columns[BEFORE + PART_COLUMNS] = { "pxname", "svname", "stot" };
 	size_t at[ARRAY_SIZE(columns)];
 	struct vec rows = { 0 };
-	const size_t count = parts[part].count;
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < PART_COLUMNS; i++)
 		columns[BEFORE + i] = names[parts[part].columns[i]];
-	haproxy_state_find_columns(answer, columns, BEFORE + count, at);
-	for (size_t number = 0; haproxy_state_next(answer);) {
-		if (answer->record.len == 0)
-			continue;
-		number++;
-		size_t cells = haproxy_state_split(answer);
-		struct csv_cell proxy = haproxy_state_cell(answer, cells, at[0]);
-		struct csv_cell name = haproxy_state_cell(answer, cells, at[1]);
-		if (!traffic_has_row(part, name.text, name.len))
+	if (!haproxy_state_find_columns(answer, columns, ARRAY_SIZE(columns), at, NULL))
+		return false;
+	for (size_t number = 1; haproxy_state_next_row(answer); number++) {
+		struct csv_cell name = haproxy_state_cell(answer, at[1]);
+		if (!traffic_has_row(part, name))
 			continue;
 		struct counted_row *row = vec_add(&rows, sizeof(*row));
-		row->key = hash_bytes(proxy.text, proxy.len) * 31 + hash_bytes(name.text, name.len);
-		row->sessions =
-			traffic_parse_count(haproxy_state_cell(answer, cells, at[SESSIONS]));
-		for (size_t i = 0; i < count; i++)
-			row->counts[i] = traffic_parse_count(
-				haproxy_state_cell(answer, cells, at[BEFORE + i]));
+		row->key = haproxy_state_key(haproxy_state_cell(answer, at[0]), name);
+		row->sessions = traffic_parse_count(haproxy_state_cell(answer, at[SESSIONS]));
+		for (size_t i = 0; i < PART_COLUMNS; i++)
+			row->counts[i] =
+				traffic_parse_count(haproxy_state_cell(answer, at[BEFORE + i]));
 		if (memory->begun)
-			traffic_put_row(&memory->rows, number, row, count, out);
+			traffic_put_row(&memory->rows, number, row, out);
 	}
 	vec_done(&memory->rows);
 	memory->rows = rows;
-	if (rows.count > 1)
-		qsort(rows.items, rows.count, sizeof(struct counted_row), traffic_compare);
+	vec_sort(&memory->rows, sizeof(struct counted_row), traffic_compare);
+	return true;
 }
 
 static bool traffic_is_due(const struct traffic_memory *memory, enum traffic_part part,
@@ -163,28 +148,24 @@ bool traffic_keep(struct traffic_memory *memory, enum traffic_part part, const c
 {
 	struct statistics answer;
 	size_t before = out->len;
-	bool found = false;
 	if (!traffic_is_due(memory, part, now_ms))
 		return false;
 	bytes_printf(out, "%s %" PRId64, parts[part].name, now_ms - memory->told_ms);
-	for (size_t i = 0; i < parts[part].count; i++)
+	for (size_t i = 0; i < PART_COLUMNS; i++)
 		bytes_printf(out, " %s", names[parts[part].columns[i]]);
 	bytes_append(out, "\n", 1);
 	size_t head = out->len;
 	haproxy_state_begin(&answer, text, len);
-	while (!found && haproxy_state_next(&answer))
-		found = haproxy_state_read_header(&answer);
-	if (found)
-		traffic_put_rows(memory, part, &answer, out);
+	bool found = traffic_put_rows(memory, part, &answer, out);
 	haproxy_state_done(&answer);
 	/* A text without errors is not needed. */
-	bool tells = found && memory->begun && (out->len > head || part != TRAFFIC_ERRORS);
+	bool is_needed = found && memory->begun && (out->len > head || part != TRAFFIC_ERRORS);
 	memory->begun = found;
 	memory->told_ms = now_ms;
 	memory->told_bytes = out->len - before;
-	if (!tells)
+	if (!is_needed)
 		bytes_truncate(out, before);
-	return tells;
+	return is_needed;
 }
 
 void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct vec *rows)
@@ -192,18 +173,11 @@ void traffic_read_rows(const char *kept, size_t len, struct arena *arena, struct
 	static const char *const identity[IDENTITY] = { "pxname", "svname" };
 	struct statistics answer;
 	size_t at[IDENTITY];
-	bool found = false;
 	haproxy_state_begin(&answer, kept, len);
-	while (!found && haproxy_state_next(&answer))
-		found = haproxy_state_read_header(&answer);
-	if (found)
-		haproxy_state_find_columns(&answer, identity, IDENTITY, at);
-	while (found && haproxy_state_next(&answer)) {
-		if (answer.record.len == 0)
-			continue;
-		size_t count = haproxy_state_split(&answer);
-		struct csv_cell proxy = haproxy_state_cell(&answer, count, at[0]);
-		struct csv_cell name = haproxy_state_cell(&answer, count, at[1]);
+	bool found = haproxy_state_find_columns(&answer, identity, IDENTITY, at, NULL);
+	while (found && haproxy_state_next_row(&answer)) {
+		struct csv_cell proxy = haproxy_state_cell(&answer, at[0]);
+		struct csv_cell name = haproxy_state_cell(&answer, at[1]);
 		VEC_ADD(rows, struct traffic_row, arena_strndup(arena, proxy.text, proxy.len),
 			arena_strndup(arena, name.text, name.len));
 	}
@@ -221,11 +195,6 @@ static struct csv_cell traffic_next_word(const char **at, const char *end)
 	return (struct csv_cell){ begin, (size_t)(*at - begin) };
 }
 
-static bool traffic_is_word(struct csv_cell word, const char *name)
-{
-	return word.len == strlen(name) && memcmp(word.text, name, word.len) == 0;
-}
-
 /* The first line of a text. */
 struct head {
 	enum traffic_part part;
@@ -238,7 +207,7 @@ static bool traffic_read_head(const char *at, const char *end, struct head *head
 {
 	struct csv_cell word = traffic_next_word(&at, end);
 	int part = 0;
-	while (part < TRAFFIC_PART_COUNT && !traffic_is_word(word, parts[part].name))
+	while (part < TRAFFIC_PART_COUNT && !haproxy_state_cell_is(word, parts[part].name))
 		part++;
 	word = traffic_next_word(&at, end);
 	if (part == TRAFFIC_PART_COUNT ||
@@ -249,7 +218,7 @@ static bool traffic_read_head(const char *at, const char *end, struct head *head
 	while (head->count < ARRAY_SIZE(head->columns) &&
 	       (word = traffic_next_word(&at, end)).len > 0) {
 		int column = 0;
-		while (column < TRAFFIC_COUNT && !traffic_is_word(word, names[column]))
+		while (column < TRAFFIC_COUNT && !haproxy_state_cell_is(word, names[column]))
 			column++;
 		head->columns[head->count++] = (enum traffic_count)column;
 	}
@@ -288,7 +257,8 @@ static void traffic_add_idle(const struct head *head, const struct vec *rows, si
 {
 	const struct traffic_row *row = rows->items;
 	for (size_t i = from; i < to && head->part != TRAFFIC_ERRORS; i++) {
-		if (traffic_has_row(head->part, row[i].name, strlen(row[i].name)))
+		if (traffic_has_row(head->part,
+				    (struct csv_cell){ row[i].name, strlen(row[i].name) }))
 			traffic_add_row(head, &row[i], to_ms, out);
 	}
 }

@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "recording/pack.h"
 
@@ -45,11 +46,10 @@ void writer_free(struct writer *writer)
 {
 	if (writer == NULL)
 		return;
-	struct written *sources = writer->sources.items;
-	for (size_t i = 0; i < writer->sources.count; i++) {
-		free(sources[i].label);
-		bytes_done(&sources[i].last);
-		bytes_done(&sources[i].lost);
+	VEC_FOREACH (struct written, source, &writer->sources) {
+		free(source->label);
+		bytes_done(&source->last);
+		bytes_done(&source->lost);
 	}
 	vec_done(&writer->sources);
 	pack_free(writer->packer);
@@ -68,8 +68,7 @@ static void writer_put(struct writer *writer, struct record *record, struct reco
 	record->mono_ms = now.mono_ms;
 	record_encode(record, head);
 	bytes_append(out, head, sizeof(head));
-	if (len > 0)
-		bytes_append(out, payload, len);
+	bytes_append(out, payload, len);
 }
 
 /* Appends a record with a text, packed if that helps. */
@@ -96,7 +95,7 @@ void writer_note(struct writer *writer, struct record_time now, enum record_kind
 {
 	struct written *sources = writer->sources.items;
 	struct record record = { .kind = kind, .source = source };
-	writer_put_text(writer, &record, now, NULL, text == NULL ? "" : text, len, out);
+	writer_put_text(writer, &record, now, NULL, text_or(text, ""), len, out);
 	if (source == 0 || (kind != RECORD_LOST && kind != RECORD_BACK))
 		return;
 	bytes_reset(&sources[source - 1].lost);
