@@ -109,9 +109,7 @@ const struct element *cib_resolve_template(const struct element *resource, struc
 	memcpy(out->attributes + 1, template->attributes,
 	       template->attribute_count * sizeof(*out->attributes));
 	/* Only the first <operations> count. */
-	struct element *merged = out->child;
-	while (merged != NULL && merged->word != SW_OPERATIONS)
-		merged = merged->next;
+	struct element *merged = element_mutable_child(out, SW_OPERATIONS);
 	if (merged != NULL && operations != NULL)
 		cib_resolve_merge_operations(merged, operations, arena);
 	element_add_children(out, resource, arena);
@@ -224,8 +222,7 @@ static void cib_resolve_add_member(struct cib_tags *tags, const char *id, const 
 static void cib_resolve_add_templates(struct cib_tags *tags, const struct element *parent,
 				      struct arena *arena)
 {
-	for (const struct element *e = parent == NULL ? NULL : parent->child; e != NULL;
-	     e = e->next) {
+	for (const struct element *e = element_first(parent); e != NULL; e = e->next) {
 		const char *id = element_get(e, SW_ID);
 		const char *template = element_get(e, SW_TEMPLATE);
 		if (e->word == SW_TEMPLATE && id != NULL)

@@ -85,9 +85,9 @@ static void document_entry_end(struct document_reader *reader)
 	entry->count = reader->operations.count;
 	entry->operations =
 		vec_move(&reader->operations, sizeof(struct status_operation), reader->arena);
-	bool is_telling = reader->follower == NULL &&
-			  (reader->model == NULL || entry->count > 0 || entry->privates != NULL);
-	if (entry->id == NULL || !is_telling)
+	bool is_wanted = reader->follower == NULL &&
+			 (reader->model == NULL || entry->count > 0 || entry->privates != NULL);
+	if (entry->id == NULL || !is_wanted)
 		reader->entries.count--;
 }
 
@@ -172,8 +172,7 @@ static void document_tree_start(struct document_reader *reader, int word)
 				   : name == SW_DESCRIPTION ? record_plain(&reader->source, name)
 							    : record_shared(&reader->source, name);
 		if (reader->follower == NULL && (name == SW_ID_REF || name == SW_TEMPLATE))
-			*(struct element **)vec_push(&reader->references, sizeof(element)) =
-				element;
+			VEC_PUSH(&reader->references, struct element *, element);
 	}
 	reader->tree = element;
 }
@@ -397,7 +396,7 @@ static void document_index(struct element *parent, struct map *ids, struct vec *
 		while (i < ARRAY_SIZE(words) && words[i] != e->word)
 			i++;
 		if (id != NULL && i < ARRAY_SIZE(words) && map_add(ids, id, elements->count))
-			*(struct element **)vec_push(elements, sizeof(e)) = e;
+			VEC_PUSH(elements, struct element *, e);
 		document_index(e, ids, elements);
 	}
 }

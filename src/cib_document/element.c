@@ -35,16 +35,26 @@ void element_words(enum word_use use, const char *out[SW_COUNT])
 		out[i] = (uses[i] & (int)use) != 0 ? element_word(i) : NULL;
 }
 
-static const struct element *element_find_word(const struct element *element, int word)
+static struct element *element_find_word(struct element *element, int word)
 {
 	while (element != NULL && element->word != word)
 		element = element->next;
 	return element;
 }
 
+struct element *element_first(const struct element *parent)
+{
+	return parent == NULL ? NULL : parent->child;
+}
+
 const struct element *element_child(const struct element *parent, int word)
 {
-	return parent == NULL ? NULL : element_find_word(parent->child, word);
+	return element_find_word(element_first(parent), word);
+}
+
+struct element *element_mutable_child(struct element *parent, int word)
+{
+	return element_find_word(element_first(parent), word);
 }
 
 const struct element *element_next(const struct element *element)
@@ -98,8 +108,7 @@ void element_add_pair(struct element *set, const char *name, const char *value, 
 
 struct element *element_copy(const struct element *element, int word, struct arena *arena)
 {
-	struct element *copy = arena_alloc(arena, sizeof(*copy));
-	*copy = *element;
+	struct element *copy = arena_copy(arena, element, 1, sizeof(*copy));
 	copy->word = word;
 	copy->parent = NULL;
 	copy->next = NULL;
@@ -113,8 +122,7 @@ void element_add_children(struct element *element, const struct element *from, s
 {
 	for (const struct element *child = from->child; child != NULL; child = child->next) {
 		/* Elements below a child are shared, since they are only read. */
-		struct element *copy = arena_alloc(arena, sizeof(*copy));
-		*copy = *child;
+		struct element *copy = arena_copy(arena, child, 1, sizeof(*copy));
 		copy->next = NULL;
 		element_append(element, copy);
 		copy->parent = child->parent;

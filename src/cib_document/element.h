@@ -45,6 +45,12 @@ const char *element_get(const struct element *element, int word);
 const struct element *element_child(const struct element *parent, int word);
 const struct element *element_next(const struct element *element);
 
+/* As element_child(), for code that changes the child. */
+struct element *element_mutable_child(struct element *parent, int word);
+
+/* The first child of any name, or NULL. `parent` may be NULL. */
+struct element *element_first(const struct element *parent);
+
 /* The element that `id-ref` names, or the element itself. NULL: there is none. */
 const struct element *element_follow(const struct element *element);
 

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -127,9 +128,8 @@ struct histories *histories_new(void (*release)(struct _xmlNode *element))
 
 static void histories_drop_entries(struct vec *entries)
 {
-	struct status_entry *all = entries->items;
-	for (size_t i = 0; i < entries->count; i++)
-		free(all[i].operations);
+	VEC_FOREACH (struct status_entry, entry, entries)
+		free(entry->operations);
 	vec_done(entries);
 }
 
@@ -163,13 +163,11 @@ void histories_free(struct histories *histories)
 
 size_t histories_size(const struct histories *histories)
 {
-	const struct history *all = histories->nodes.items;
 	size_t size = arena_size(histories->arena);
-	for (size_t i = 0; i < histories->nodes.count; i++) {
-		const struct status_entry *entries = all[i].entries.items;
-		size += all[i].entries.cap * sizeof(*entries);
-		for (size_t k = 0; k < all[i].entries.count; k++)
-			size += entries[k].count * sizeof(*entries->operations);
+	VEC_FOREACH (const struct history, history, &histories->nodes) {
+		size += history->entries.cap * sizeof(struct status_entry);
+		VEC_FOREACH (const struct status_entry, entry, &history->entries)
+			size += entry->count * sizeof(*entry->operations);
 	}
 	return size;
 }
@@ -182,10 +180,9 @@ bool histories_are_worn(const struct histories *histories)
 /* `node` must be interned. */
 static struct history *histories_find_node(const struct histories *histories, const char *node)
 {
-	struct history *all = histories->nodes.items;
-	for (size_t i = 0; i < histories->nodes.count; i++) {
-		if (all[i].node == node)
-			return &all[i];
+	VEC_FOREACH (struct history, history, &histories->nodes) {
+		if (history->node == node)
+			return history;
 	}
 	return NULL;
 }
@@ -298,9 +295,11 @@ static struct place histories_find(const struct histories *histories, const stru
 	return place;
 }
 
-/* Moves an item of an array, and those between by one. */
-static void histories_move_item(void *items, size_t size, size_t from, size_t to)
+/* Moves one of `count` items of an array, and those between by one. A position beyond the end is the last one. */
+static void histories_move_item(void *items, size_t count, size_t size, size_t from,
+				size_t position)
 {
+	size_t to = MIN(position, count - 1);
 	char *all = items;
 	char item[sizeof(struct status_operation) + sizeof(struct status_entry)];
 	memcpy(item, all + from * size, size);
@@ -320,12 +319,12 @@ static void histories_remove_element(const struct histories *histories, const st
 	if (path->depth == LEVEL_ENTRY + 1) {
 		struct vec *entries = &place.history->entries;
 		free(entry->operations);
-		histories_move_item(entries->items, sizeof(*entry), place.entry_at,
-				    entries->count - 1);
+		histories_move_item(entries->items, entries->count, sizeof(*entry), place.entry_at,
+				    SIZE_MAX);
 		entries->count--;
 	} else if (place.operation_at != SIZE_MAX) {
-		histories_move_item(entry->operations, sizeof(*entry->operations),
-				    place.operation_at, entry->count - 1);
+		histories_move_item(entry->operations, entry->count, sizeof(*entry->operations),
+				    place.operation_at, SIZE_MAX);
 		entry->count--;
 	}
 }
@@ -355,12 +354,6 @@ static bool histories_modify_element(struct histories *histories, const struct p
 	return true;
 }
 
-/* The index for this position among `count` siblings. A position beyond the end is the last one. */
-static size_t histories_index_for(size_t position, size_t count)
-{
-	return position < count ? position : count - 1;
-}
-
 static bool histories_add_entry(struct histories *histories, const struct arrival *arrival)
 {
 	struct history *history = histories_find_node(histories, arrival->path.ids[LEVEL_STATE]);
@@ -370,8 +363,8 @@ static bool histories_add_entry(struct histories *histories, const struct arriva
 	struct status_entry *entry = vec_push(entries, sizeof(*entry));
 	*entry = *(const struct status_entry *)histories->entries.items;
 	histories->entries.count = 0;
-	histories_move_item(entries->items, sizeof(*entry), entries->count - 1,
-			    histories_index_for(arrival->position, entries->count));
+	histories_move_item(entries->items, entries->count, sizeof(*entry), entries->count - 1,
+			    arrival->position);
 	return true;
 }
 
@@ -384,8 +377,8 @@ static bool histories_add_operation(struct histories *histories, const struct ar
 		xreallocarray(entry->operations, entry->count + 1, sizeof(*entry->operations));
 	entry->operations[entry->count++] =
 		*(const struct status_operation *)histories->operations.items;
-	histories_move_item(entry->operations, sizeof(*entry->operations), entry->count - 1,
-			    histories_index_for(arrival->position, entry->count));
+	histories_move_item(entry->operations, entry->count, sizeof(*entry->operations),
+			    entry->count - 1, arrival->position);
 	return true;
 }
 
@@ -397,14 +390,14 @@ static bool histories_move_element(const struct histories *histories, const stru
 		return false;
 	if (path->depth == LEVEL_ENTRY + 1) {
 		struct vec *entries = &place.history->entries;
-		histories_move_item(entries->items, sizeof(*place.entry), place.entry_at,
-				    histories_index_for(position, entries->count));
+		histories_move_item(entries->items, entries->count, sizeof(*place.entry),
+				    place.entry_at, position);
 		return true;
 	}
 	if (place.operation_at == SIZE_MAX)
 		return false;
-	histories_move_item(place.entry->operations, sizeof(*place.entry->operations),
-			    place.operation_at, histories_index_for(position, place.entry->count));
+	histories_move_item(place.entry->operations, place.entry->count,
+			    sizeof(*place.entry->operations), place.operation_at, position);
 	return true;
 }
 
@@ -453,8 +446,8 @@ static bool histories_apply_change(struct histories *histories, const struct pat
 	if (!is_new && strcmp(what, "move") != 0)
 		return false;
 	int64_t position = 0;
-	const char *said = xml_node_get(change, "position");
-	if (said != NULL && !num_i64(said, 0, INT32_MAX, &position))
+	const char *written = xml_node_get(change, "position");
+	if (written != NULL && !num_i64(written, 0, INT32_MAX, &position))
 		return false;
 	struct arrival *arrival = vec_push(arrivals, sizeof(*arrival));
 	*arrival = (struct arrival){
@@ -483,12 +476,11 @@ bool histories_change(struct histories *histories, struct _xmlNode *patchset)
 		VEC_PUSH(&done, struct _xmlNode *, change);
 	}
 	struct arrival *all = arrivals.items;
-	if (arrivals.count > 1)
-		qsort(all, arrivals.count, sizeof(*all), histories_by_position);
+	vec_sort(&arrivals, sizeof(*all), histories_by_position);
 	for (size_t i = 0; good && i < arrivals.count; i++)
 		good = histories_apply_arrival(histories, &all[i]);
-	for (size_t i = 0; i < done.count; i++)
-		histories->release(((struct _xmlNode **)done.items)[i]);
+	VEC_FOREACH (struct _xmlNode *, change, &done)
+		histories->release(*change);
 	vec_done(&arrivals);
 	vec_done(&done);
 	return good;

@@ -5,7 +5,9 @@
 
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/hash.h"
+#include "base/same.h"
 #include "model/pacemaker.h"
 
 /* Up to this many names are compared one by one. */
@@ -37,10 +39,7 @@ static struct pair *list_pair_find(const struct pairs *pairs, const char *name)
 /* Makes the table, or one that is larger. */
 static void list_places_make(struct pairs *pairs, struct arena *arena)
 {
-	size_t slots = pairs->places == NULL ? FEW * 4 : (pairs->mask + 1) * 4;
-	size_t size = 1;
-	while (size < slots)
-		size *= 2;
+	size_t size = pairs->places == NULL ? 64 : (pairs->mask + 1) * 4; /* a power of 2 */
 	pairs->places = arena_array(arena, size, sizeof(*pairs->places));
 	pairs->mask = size - 1;
 	for (size_t i = 0; i < pairs->count; i++)
@@ -95,7 +94,7 @@ int list_cmp(const struct status_operation *a, const struct status_operation *b,
 {
 	if (a->node != NULL && b->node != NULL)
 		is_same_node = value_same(a->node, b->node);
-	bool is_same = a == b || (a->id != NULL && b->id != NULL && strcmp(a->id, b->id) == 0);
+	bool is_same = a == b || same_text(a->id, b->id);
 	if ((is_same_node && is_same) || (a->call == -1 && b->call == -1))
 		return 0;
 	int by_call = is_same_node ? list_numbers_cmp(a->call, b->call) : 0;
@@ -138,8 +137,6 @@ void list_sort(struct list *list, list_order order, struct arena *arena)
 	if (list->count < 2)
 		return;
 	size_t half = list->count / 2;
-	void **spare = half <= sizeof(few) / sizeof(few[0])
-			       ? few
-			       : arena_array(arena, half, sizeof(*spare));
+	void **spare = half <= ARRAY_SIZE(few) ? few : arena_array(arena, half, sizeof(*spare));
 	list_merge_sort(list->items, list->count, order, spare);
 }

@@ -89,13 +89,13 @@ static void record_read_keys(const struct record_source *source, struct status_o
 	if (magic.s != NULL && key.s != NULL && magic.len >= key.len &&
 	    memcmp(magic.s + magic.len - key.len, key.s, key.len) == 0)
 		return;
-	struct status_transition told = { 0 };
+	struct status_transition from_magic = { 0 };
 	const char *behind =
 		magic.s == NULL ? NULL : strchr(record_string(magic, text, sizeof(text)), ';');
 	if (behind != NULL)
-		record_read_transition(source, behind + 1, &told);
-	out->transition.uuid = told.uuid;
-	out->transition.number = told.number;
+		record_read_transition(source, behind + 1, &from_magic);
+	out->transition.uuid = from_magic.uuid;
+	out->transition.number = from_magic.number;
 }
 
 int64_t record_presence(const struct record_source *source, int word)

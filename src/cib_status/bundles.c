@@ -4,7 +4,7 @@
 #include "cib_status/steps.h"
 
 #include <arpa/inet.h>
-#include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "cib_document/cib_resolve.h"
@@ -22,9 +22,11 @@ struct plan {
 	int64_t per_host;
 };
 
-static int64_t bundles_at_least(int64_t value, int64_t least)
+/* Reads a count; `least` if it is missing or smaller. */
+static int64_t bundles_read_count(const char *text, int64_t least)
 {
-	return value < least ? least : value;
+	int64_t count = value_int(text, least);
+	return MAX(count, least);
 }
 
 static struct plan bundles_read_plan(const struct element *container, const struct element *network)
@@ -34,12 +36,10 @@ static struct plan bundles_read_plan(const struct element *container, const stru
 	const char *replicas = element_get(container, SW_REPLICAS);
 	if (promoted == NULL || *promoted == '\0')
 		promoted = element_get(container, SW_MASTERS);
-	plan.promoted = bundles_at_least(value_int(promoted, 0), 0);
-	plan.replicas = replicas == NULL && plan.promoted > 0
-				? plan.promoted
-				: bundles_at_least(value_int(replicas, 1), 1);
-	plan.per_host =
-		bundles_at_least(value_int(element_get(container, SW_REPLICAS_PER_HOST), 1), 1);
+	plan.promoted = bundles_read_count(promoted, 0);
+	plan.replicas = replicas == NULL && plan.promoted > 0 ? plan.promoted
+							      : bundles_read_count(replicas, 1);
+	plan.per_host = bundles_read_count(element_get(container, SW_REPLICAS_PER_HOST), 1);
 	if (plan.ip != NULL && *plan.ip == '\0')
 		plan.ip = NULL;
 	return plan;

@@ -15,8 +15,7 @@ static struct st_resource *clones_copy(struct st_cluster *cluster,
 				       const struct st_resource *pattern,
 				       struct st_resource *parent, size_t number, bool is_orphan)
 {
-	struct st_resource *instance = arena_alloc(cluster->arena, sizeof(*instance));
-	*instance = *pattern;
+	struct st_resource *instance = arena_copy(cluster->arena, pattern, 1, sizeof(*instance));
 	instance->id = arena_printf(cluster->arena, "%s:%zu", pattern->plain_id, number);
 	instance->is_orphan = is_orphan;
 	instance->children = (struct list){ 0 };
@@ -66,10 +65,10 @@ bool clones_read(struct st_cluster *cluster, struct st_resource *clone)
 
 	/* By default there is one instance on each node that is known so far. */
 	int64_t nodes = cluster->nodes.count == 0 ? 1 : (int64_t)cluster->nodes.count;
-	int64_t max = value_int(meta_get(cluster, clone, "clone-max"), -1);
-	bool is_said = meta_get(cluster, clone, "clone-max") != NULL;
+	const char *max = meta_get(cluster, clone, "clone-max");
+	int64_t wanted = max == NULL ? nodes : value_int(max, 0);
 	clone->clone = arena_alloc(cluster->arena, sizeof(*clone->clone));
-	clone->clone->max = !is_said ? nodes : max < 0 ? 0 : max;
+	clone->clone->max = wanted < 0 ? 0 : wanted;
 	clone->clone->pattern = cluster->read(cluster, child, clone);
 	if (clone->clone->pattern == NULL)
 		return false;

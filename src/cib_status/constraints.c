@@ -8,11 +8,13 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
 #include "cib_document/cib_resolve.h"
 #include "cib_document/document.h"
 #include "cib_document/element.h"
+#include "cib_status/effects.h"
 #include "cib_status/meta.h"
 #include "cib_status/nodes.h"
 #include "cib_status/sets.h"
@@ -83,8 +85,7 @@ static void constraints_lose_ticket(const struct st_cluster *cluster, struct st_
 	if (resource->on.count == 0 || (role != PCMK_ROLE_UNKNOWN && role != resource->role))
 		return;
 	if (value_same(policy, "freeze")) {
-		resource->is_managed = false;
-		resource->is_blocked = true;
+		effects_block(resource);
 	} else if (value_same(policy, "fence") && cluster->options.fencing) {
 		for (size_t i = 0; i < resource->on.count; i++)
 			node_state_fence(resource->on.items[i]);
@@ -124,7 +125,6 @@ static void constraints_read_ticket(struct st_cluster *cluster, const struct ele
 /* The parts of a name that the groups of a pattern match: %1 to %9 in a rule. */
 struct match {
 	const char *name;
-	size_t count;
 	regmatch_t parts[10];
 };
 
@@ -152,7 +152,7 @@ static const char *constraints_expand(const char *s, const struct match *match, 
 	for (; *s != '\0'; s++) {
 		size_t group =
 			s[0] == '%' && isdigit((unsigned char)s[1]) ? (size_t)(s[1] - '0') : 0;
-		if (group == 0 || group >= match->count || match->parts[group].rm_so < 0) {
+		if (group == 0 || match->parts[group].rm_so < 0) {
 			bytes_append(&out, s, 1);
 			continue;
 		}
@@ -235,13 +235,11 @@ static void constraints_ban(struct st_cluster *cluster, const struct location *l
 			    struct st_resource *resource)
 {
 	const struct element *constraint = location->constraint;
-	const char *score = element_get(location->set, SW_SCORE);
-	const char *role = element_get(location->set, SW_ROLE);
+	const char *score =
+		text_or(element_get(location->set, SW_SCORE), element_get(constraint, SW_SCORE));
+	const char *role =
+		text_or(element_get(location->set, SW_ROLE), element_get(constraint, SW_ROLE));
 	const char *name = element_get(constraint, SW_NODE);
-	if (score == NULL)
-		score = element_get(constraint, SW_SCORE);
-	if (role == NULL)
-		role = element_get(constraint, SW_ROLE);
 	if (name == NULL || score == NULL) {
 		constraints_ban_by_rules(cluster, location, resource);
 		return;
@@ -276,8 +274,9 @@ static void constraints_ban_by_pattern(struct st_cluster *cluster, struct locati
 		return;
 	for (size_t i = 0; i < cluster->resources.count; i++) {
 		struct st_resource *resource = cluster->resources.items[i];
-		struct match match = { .name = resource->id, .count = 10 };
-		bool is_match = regexec(&compiled, resource->id, match.count, match.parts, 0) == 0;
+		struct match match = { .name = resource->id };
+		bool is_match = regexec(&compiled, resource->id, ARRAY_SIZE(match.parts),
+					match.parts, 0) == 0;
 		location->match = is_match ? &match : NULL;
 		if (is_match != is_inverted)
 			constraints_ban(cluster, location, resource);
@@ -308,8 +307,7 @@ void constraints_read(struct st_cluster *cluster)
 {
 	const struct element *constraints =
 		element_child(cluster->document->configuration, SW_CONSTRAINTS);
-	for (const struct element *e = constraints == NULL ? NULL : constraints->child; e != NULL;
-	     e = e->next) {
+	for (const struct element *e = element_first(constraints); e != NULL; e = e->next) {
 		const struct st_question question = { 0 };
 		int8_t lasts = sets_hold(cluster, element_child(e, SW_LIFETIME), &question);
 		cluster->has_doubtful_bans |= lasts == TRI_UNKNOWN;

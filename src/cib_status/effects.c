@@ -17,7 +17,7 @@ void effects_set_active(struct st_resource *resource)
 		tree_top(resource)->is_promotable ? PCMK_ROLE_UNPROMOTED : PCMK_ROLE_STARTED;
 }
 
-static void effects_block(struct st_resource *resource)
+void effects_block(struct st_resource *resource)
 {
 	resource->is_managed = false;
 	resource->is_blocked = true;
@@ -76,7 +76,6 @@ void effects_stop(const struct st_resource *resource, struct st_node *node)
  * need fencing; else the first. */
 static struct st_node *effects_current_node(const struct st_resource *resource)
 {
-	struct st_node *current = resource->on.count > 0 ? resource->on.items[0] : NULL;
 	for (size_t i = 0; i < resource->on.count; i++) {
 		struct st_node *node = resource->on.items[i];
 		bool is_well = node->online && !node->unclean;
@@ -84,7 +83,7 @@ static struct st_node *effects_current_node(const struct st_resource *resource)
 					     : is_well && !resource->needs_fencing)
 			return node;
 	}
-	return current;
+	return resource->on.count > 0 ? resource->on.items[0] : NULL;
 }
 
 void effects_stop_containers(struct st_cluster *cluster)

@@ -20,5 +20,8 @@ void effects_finish(struct st_cluster *cluster, struct st_resource *resource, st
 /* Sets the lowest role of an active resource: unpromoted in a promotable clone, else started. */
 void effects_set_active(struct st_resource *resource);
 
+/* Marks a resource as blocked: Pacemaker leaves it alone until a person resolves that. */
+void effects_block(struct st_resource *resource);
+
 /* Stops the containers of bundles in which something has failed; their nodes must be known. */
 void effects_stop_containers(struct st_cluster *cluster);

@@ -6,9 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "cib_document/document.h"
 #include "cib_document/element.h"
@@ -50,7 +52,7 @@ static const struct element *fail_counts_configured(const struct st_resource *re
 		char tail[300];
 		const char *name = element_get(op, SW_NAME);
 		long long interval_ms = value_ms(element_get(op, SW_INTERVAL), 0);
-		snprintf(tail, sizeof(tail), "_%s_%lld", name == NULL ? "" : name, interval_ms);
+		snprintf(tail, sizeof(tail), "_%s_%lld", text_or(name, ""), interval_ms);
 		if (fail_counts_has_key(resource, key, tail))
 			return op;
 		if (migrate == NULL && strcmp(tail, "_migrate_0") == 0)
@@ -61,8 +63,7 @@ static const struct element *fail_counts_configured(const struct st_resource *re
 
 static bool fail_counts_is_promoted_monitor(const struct element *op)
 {
-	const char *name = element_get(op, SW_NAME);
-	return name != NULL && strcmp(name, "monitor") == 0 &&
+	return same_text(element_get(op, SW_NAME), "monitor") &&
 	       value_role(element_get(op, SW_ROLE)) == PCMK_ROLE_PROMOTED &&
 	       value_ms(element_get(op, SW_INTERVAL), 0) > 0;
 }
@@ -92,8 +93,7 @@ static const char *fail_counts_allowed(const struct st_resource *resource, const
 			       : value;
 	if (strcmp(task, "demote") == 0 && value == NULL)
 		return fail_counts_promoted_on_fail(resource);
-	const char *name = element_get(op, SW_NAME);
-	if (value_same(value, "demote") && (name == NULL || strcmp(name, "promote") != 0) &&
+	if (value_same(value, "demote") && !same_text(element_get(op, SW_NAME), "promote") &&
 	    !fail_counts_is_promoted_monitor(op))
 		return NULL;
 	return value;
@@ -158,7 +158,7 @@ static struct on_fail_answer fail_counts_apply_defaults(const struct st_cluster 
 struct on_fail_answer fail_counts_on_fail(struct st_cluster *cluster, struct st_resource *resource,
 					  const struct status_operation *operation)
 {
-	const char *key = operation->key != NULL ? operation->key : operation->id;
+	const char *key = text_or(operation->key, operation->id);
 	const char *number = key == NULL ? NULL : strrchr(key, '_');
 	const struct element *op = key == NULL ? NULL : fail_counts_configured(resource, key);
 	struct pairs meta = { 0 };
@@ -172,10 +172,8 @@ struct on_fail_answer fail_counts_on_fail(struct st_cluster *cluster, struct st_
 	sets_read(cluster, op, SW_META_ATTRIBUTES, &question, SETS_LAST_WINS, &meta);
 	resource->is_doubtful |= question.is_doubtful;
 
-	const char *value = element_get(op, SW_ON_FAIL);
+	const char *value = text_or(element_get(op, SW_ON_FAIL), list_get(&meta, "on-fail"));
 	const char *after = element_get(op, SW_ROLE_AFTER_FAILURE);
-	if (value == NULL)
-		value = list_get(&meta, "on-fail");
 	if (after == NULL && op != NULL)
 		after = list_get(&meta, "role_after_failure");
 	value = fail_counts_allowed(resource, op, operation->task, value);
@@ -269,8 +267,7 @@ static bool fail_counts_has_blocked(struct st_cluster *cluster, struct st_node *
 	const struct status_entry *entry = operation == NULL ? nodes_history(node, base) : NULL;
 	for (const struct element *op = fail_counts_first_operation(resource); op != NULL;
 	     op = element_next(op)) {
-		const char *what = element_get(op, SW_ON_FAIL);
-		if (what == NULL || strcmp(what, "block") != 0)
+		if (!same_text(element_get(op, SW_ON_FAIL), "block"))
 			continue;
 		if (operation != NULL && fail_counts_is_failed_blocker(op, base, operation))
 			return true;
@@ -287,7 +284,7 @@ struct fail_count fail_counts_get(struct st_cluster *cluster, struct st_node *no
 				  const struct status_operation *operation)
 {
 	struct fail_count sum = { 0 };
-	const char *id = resource->past_id != NULL ? resource->past_id : resource->id;
+	const char *id = text_or(resource->past_id, resource->id);
 	const char *base = tree_base_id(id, cluster->arena);
 	if (node->fails.slots == NULL)
 		fail_counts_list(cluster, node);
@@ -298,7 +295,7 @@ struct fail_count fail_counts_get(struct st_cluster *cluster, struct st_node *no
 		if (resource->is_unique && strcmp(fail->id, id) != 0)
 			continue;
 		sum.count = value_score_add(sum.count, fail->count);
-		sum.last_s = fail->last_s > sum.last_s ? fail->last_s : sum.last_s;
+		sum.last_s = MAX(fail->last_s, sum.last_s);
 	}
 	if (sum.count > 0 && resource->failure_timeout_s > 0 &&
 	    fail_counts_has_blocked(cluster, node, resource, operation))
@@ -319,17 +316,15 @@ bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 		return false;
 
 	/* A failed connection expires only after the node was fenced. */
-	const struct st_node *remote = resource->reconnects && cluster->options.fencing &&
-						       operation->is_monitor &&
-						       operation->interval_ms != 0
-					       ? nodes_find(cluster, resource->id)
-					       : NULL;
+	bool waits = resource->reconnects && cluster->options.fencing && operation->is_monitor &&
+		     operation->interval_ms != 0;
+	const struct st_node *remote = waits ? nodes_find(cluster, resource->id) : NULL;
 	if (remote != NULL && !remote->is_fenced)
 		return false;
 
 	/* These results of a probe are no failures. */
 	static const int32_t found[] = { 0, 7, 8, 190, 191 };
-	for (size_t i = 0; i < sizeof(found) / sizeof(found[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(found); i++) {
 		if (operation->is_monitor && operation->interval_ms == 0 &&
 		    operation->rc == found[i])
 			return false;

@@ -3,8 +3,6 @@
 
 #include "cib_status/steps.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "cib_document/document.h"
 #include "cib_document/list.h"
@@ -46,9 +44,7 @@ static struct st_resource *histories_read_entry(struct st_cluster *cluster, stru
 	if (entry->count == 0 && !cluster->options.shutdown_lock)
 		return NULL;
 	struct st_resource *resource = histories_find_resource(cluster, node, entry->id);
-	if (resource == NULL && entry->count == 0)
-		return NULL;
-	if (resource == NULL)
+	if (resource == NULL && entry->count > 0)
 		resource = resources_add_orphan(cluster, entry);
 	if (resource == NULL)
 		return NULL;
@@ -134,9 +130,7 @@ static bool histories_read_pass(struct st_cluster *cluster, struct list *left, b
 	size_t before = left->count;
 	for (size_t i = 0; i < before; i++) {
 		const struct status_node_state *state = left->items[i];
-		struct st_node *node = nodes_find_id(cluster, state->id);
-		if (node == NULL)
-			node = nodes_find(cluster, state->name);
+		struct st_node *node = nodes_find_state(cluster, state);
 		if (node != NULL && node->is_read)
 			continue;
 		if (node != NULL && node->state == NULL)

@@ -7,12 +7,13 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "cib_document/document.h"
 #include "cib_document/element.h"
 #include "model/pacemaker.h"
 
 /* The reports about a cluster node. */
-struct said {
+struct node_report {
 	bool is_member; /* by corosync */
 	bool is_peer; /* by Pacemaker: its controller answers */
 	int64_t member_since_s; /* 0: unknown */
@@ -65,21 +66,21 @@ bool node_state_can_fence(const struct st_cluster *cluster, const struct st_node
 
 /* Returns whether a node is online in a cluster without fencing. It is unclean only if corosync sees it, but its controller is missing
  * unexpectedly. */
-static bool nodes_judge_without_fencing(struct st_node *node, const struct said *said)
+static bool nodes_judge_without_fencing(struct st_node *node, const struct node_report *report)
 {
-	if (said->is_member && said->is_peer)
-		return value_same(said->join, "member");
-	if (said->is_member && node->expected_up)
+	if (report->is_member && report->is_peer)
+		return value_same(report->join, "member");
+	if (report->is_member && node->expected_up)
 		node_state_fence(node);
 	return false;
 }
 
 /* Whether a joining node has exceeded node-pending-timeout. */
-static bool nodes_is_overdue(const struct st_cluster *cluster, const struct said *said)
+static bool nodes_is_overdue(const struct st_cluster *cluster, const struct node_report *report)
 {
 	int64_t timeout_s = cluster->options.pending_timeout_s;
-	return timeout_s > 0 && said->member_since_s > 0 && !said->is_peer &&
-	       cluster->now_s >= said->member_since_s + timeout_s;
+	return timeout_s > 0 && report->member_since_s > 0 && !report->is_peer &&
+	       cluster->now_s >= report->member_since_s + timeout_s;
 }
 
 /* A joining node gets no resources yet. */
@@ -91,31 +92,32 @@ static void nodes_set_pending(struct st_node *node)
 
 /* Returns whether a node is online in a cluster with fencing. The first condition that fits counts. */
 static bool nodes_judge_with_fencing(const struct st_cluster *cluster, struct st_node *node,
-				     const struct status_node_state *state, const struct said *said)
+				     const struct status_node_state *state,
+				     const struct node_report *report)
 {
 	const char *when = list_get(&node->attributes, "terminate");
 	bool terminate =
 		value_true(when) || (when != NULL && isdigit((unsigned char)*when) && *when != '0');
-	bool is_gone = !said->is_member && !said->is_peer;
+	bool is_gone = !report->is_member && !report->is_peer;
 	if (node->shutdown)
-		return said->is_peer;
-	if (state->corosync_s == -1 || value_same(said->join, "banned")) {
+		return report->is_peer;
+	if (state->corosync_s == -1 || value_same(report->join, "banned")) {
 		node_state_fence(node);
-	} else if (!terminate && value_same(said->expected, "down")) {
-		if (nodes_is_overdue(cluster, said))
+	} else if (!terminate && value_same(report->expected, "down")) {
+		if (nodes_is_overdue(cluster, report))
 			node_state_fence(node);
 		else if (!is_gone)
 			nodes_set_pending(node);
-	} else if (terminate && value_same(said->join, "down") && is_gone) {
+	} else if (terminate && value_same(report->join, "down") && is_gone) {
 		return false; /* it was just fenced */
-	} else if (!said->is_member || !said->is_peer || terminate) {
+	} else if (!report->is_member || !report->is_peer || terminate) {
 		node_state_fence(node);
-	} else if (value_same(said->join, "pending") || value_same(said->join, "down")) {
+	} else if (value_same(report->join, "pending") || value_same(report->join, "down")) {
 		nodes_set_pending(node);
-	} else if (!value_same(said->join, "member")) {
+	} else if (!value_same(report->join, "member")) {
 		node_state_fence(node);
 	}
-	return said->is_member;
+	return report->is_member;
 }
 
 /* Reads the attributes below an element, which may be NULL. */
@@ -132,22 +134,22 @@ static void nodes_read_attributes(struct st_cluster *cluster, const struct eleme
 	sets_read(cluster, element, SW_INSTANCE_ATTRIBUTES, &question, way, all);
 	node->is_doubtful |= question.is_doubtful;
 
-	const char *site = list_get(all, "site-name");
+	const char *site = text_or(list_get(all, "site-name"), name);
 	if (name != NULL)
 		list_pairs_set(all, "#cluster-name", name, cluster->arena);
-	if (list_get(all, "#site-name") == NULL && (site != NULL || name != NULL))
-		list_pairs_set(all, "#site-name", site != NULL ? site : name, cluster->arena);
+	if (list_get(all, "#site-name") == NULL && site != NULL)
+		list_pairs_set(all, "#site-name", site, cluster->arena);
 }
 
 static void nodes_read_member(struct st_cluster *cluster, struct st_node *node,
 			      const struct status_node_state *state)
 {
-	const struct said said = {
+	const struct node_report report = {
 		.is_member = state->corosync_s > 0,
 		.is_peer = state->pacemaker_s > 0,
 		.member_since_s = state->corosync_s > STATUS_SINCE_UNKNOWN ? state->corosync_s : 0,
-		.join = state->join == NULL ? "" : state->join,
-		.expected = state->expected == NULL ? "down" : state->expected,
+		.join = text_or(state->join, ""),
+		.expected = text_or(state->expected, "down"),
 	};
 	nodes_read_attributes(cluster, state->attributes, node, SETS_LAST_WINS);
 	node->standby |= value_true(list_get(&node->attributes, "standby"));
@@ -158,8 +160,8 @@ static void nodes_read_member(struct st_cluster *cluster, struct st_node *node,
 	if (node->type == PCMK_NODE_PING)
 		return;
 	node->online |= cluster->options.fencing
-				? nodes_judge_with_fencing(cluster, node, state, &said)
-				: nodes_judge_without_fencing(node, &said);
+				? nodes_judge_with_fencing(cluster, node, state, &report)
+				: nodes_judge_without_fencing(node, &report);
 	if (!cluster->options.has_quorum && node->online &&
 	    cluster->options.quorum_policy == QUORUM_SUICIDE)
 		node_state_fence(node);
@@ -169,9 +171,7 @@ void node_state_read(struct st_cluster *cluster)
 {
 	for (size_t i = 0; i < cluster->document->state_count; i++) {
 		const struct status_node_state *state = &cluster->document->states[i];
-		struct st_node *node = nodes_find_id(cluster, state->id);
-		if (node == NULL)
-			node = nodes_find(cluster, state->name);
+		struct st_node *node = nodes_find_state(cluster, state);
 		if (node == NULL)
 			continue;
 		if (node->state == NULL)
@@ -246,6 +246,13 @@ struct st_node *nodes_find_id(const struct st_cluster *cluster, const char *id)
 	return nodes_find_in(cluster, &cluster->nodes_by_id, id);
 }
 
+struct st_node *nodes_find_state(const struct st_cluster *cluster,
+				 const struct status_node_state *state)
+{
+	struct st_node *node = nodes_find_id(cluster, state->id);
+	return node != NULL ? node : nodes_find(cluster, state->name);
+}
+
 /* Inserts a node, sorted by name. */
 static void nodes_insert(struct list *nodes, struct st_node *node, struct arena *arena)
 {
@@ -270,7 +277,7 @@ struct st_node *nodes_add(struct st_cluster *cluster, const char *id, const char
 {
 	struct st_node *node = arena_alloc(cluster->arena, sizeof(*node));
 	node->id = id;
-	node->name = name == NULL ? "" : name;
+	node->name = text_or(name, "");
 	node->type = type;
 	node->number = cluster->node_numbers.count;
 	list_pairs_set(&node->attributes, "#kind", type == PCMK_NODE_REMOTE ? "remote" : "cluster",

@@ -19,6 +19,10 @@ struct st_node *nodes_add(struct st_cluster *cluster, const char *id, const char
 struct st_node *nodes_find(const struct st_cluster *cluster, const char *name);
 struct st_node *nodes_find_id(const struct st_cluster *cluster, const char *id);
 
+/* The node of a <node_state>: by its id, else by its name; or NULL. */
+struct st_node *nodes_find_state(const struct st_cluster *cluster,
+				 const struct status_node_state *state);
+
 /* Whether a resource makes the node: a guest, or the container of a bundle. */
 bool nodes_is_guest(const struct st_node *node);
 

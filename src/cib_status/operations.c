@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -74,20 +73,20 @@ static bool operations_is_newer(const struct end *end, const char *name,
 				const struct status_operation *to,
 				const struct status_operation *from)
 {
-	const struct status_operation *said = from != NULL ? from : to;
+	const struct status_operation *migration = from != NULL ? from : to;
 	bool is_same_node = false;
-	if (value_same(name, said->target)) {
+	if (value_same(name, migration->target)) {
 		is_same_node = from != NULL;
-	} else if (value_same(name, said->source)) {
+	} else if (value_same(name, migration->source)) {
 		is_same_node = to != NULL;
-		said = to != NULL ? to : from;
+		migration = to != NULL ? to : from;
 	}
 	const struct status_entry *entry = end->entry;
 	const struct status_operation *monitor =
 		entry == NULL ? NULL : FIND_BY(entry->operations, entry->count, task, "monitor");
 	bool was_stopped = monitor != NULL && monitor->rc == 7 && monitor->status == 0;
-	return operations_has_later(end->entry, said, is_same_node) ||
-	       (was_stopped && list_cmp(monitor, said, is_same_node) > 0);
+	return operations_has_later(end->entry, migration, is_same_node) ||
+	       (was_stopped && list_cmp(monitor, migration, is_same_node) > 0);
 }
 
 /* Whether the node has finished any operation of the resource. */
@@ -225,7 +224,7 @@ static bool operations_is_new(const struct st_cluster *cluster)
 
 static const char *operations_key(const struct status_operation *o)
 {
-	return o->key != NULL ? o->key : o->id;
+	return text_or(o->key, o->id);
 }
 
 /* Lists a failure, once for each key and node. */
@@ -340,11 +339,9 @@ static void operations_block_unstoppable(const struct operations *ops,
 					 const struct status_operation *o,
 					 const struct result *result)
 {
-	if (!result->leaves_trace || !operations_is_task(o, "stop") ||
-	    node_state_can_fence(ops->cluster, ops->node))
-		return;
-	ops->resource->is_managed = false;
-	ops->resource->is_blocked = true;
+	if (result->leaves_trace && operations_is_task(o, "stop") &&
+	    !node_state_can_fence(ops->cluster, ops->node))
+		effects_block(ops->resource);
 }
 
 /* The expected exit code decides about success, not the recorded status. */

@@ -3,8 +3,7 @@
 
 #include "cib_status/steps.h"
 
-#include <string.h>
-
+#include "base/attr.h"
 #include "base/text.h"
 #include "cib_document/document.h"
 #include "cib_document/element.h"
@@ -37,7 +36,7 @@ static void options_read_quorum_policy(struct st_cluster *cluster)
 	const char *value = list_get(&options->all, "no-quorum-policy");
 	if (value_same(value, new_word) && cluster->features >= CIB_FEATURES(3, 19, 6))
 		value = words[QUORUM_SUICIDE];
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
 		if (value_same(value, words[i]))
 			options->quorum_policy = (enum quorum_policy)i;
 	}

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -27,11 +28,6 @@
 #include "model/pacemaker.h"
 #include "model/tri.h"
 
-static int32_t output_not_negative(int32_t value)
-{
-	return value < 0 ? 0 : value;
-}
-
 static bool output_is_probe(const struct status_operation *o)
 {
 	return o->is_monitor && o->interval_ms == 0;
@@ -40,7 +36,7 @@ static bool output_is_probe(const struct status_operation *o)
 static void output_add_operation(const struct output *output, const struct status_operation *o,
 				 struct pcmk_operation *out)
 {
-	int32_t rc = output_not_negative(o->rc);
+	int32_t rc = MAX(o->rc, 0);
 	*out = (struct pcmk_operation){
 		.task = output_is_probe(o) ? "probe" : output_text(output, o->task),
 		.rc_text = result_rc_word(rc, output->cluster->features),
@@ -108,8 +104,8 @@ static void output_add_failure(const struct output *output, const struct st_fail
 			       struct pcmk_failure *out)
 {
 	const struct status_operation *o = failure->operation;
-	const char *key = o->key != NULL ? o->key : o->id;
-	int32_t rc = output_not_negative(o->rc);
+	const char *key = text_or(o->key, o->id);
+	int32_t rc = MAX(o->rc, 0);
 	bool has_reason = o->reason != NULL && strcmp(o->reason, "none") != 0;
 	struct pcmk_key parts;
 	*out = (struct pcmk_failure){
@@ -178,7 +174,7 @@ static const char *output_expected(const struct output *output, const struct st_
 		const char *hosts = meta_parameter(cluster, ping, node, "host_list");
 		int64_t each = value_int(meta_parameter(cluster, ping, node, "multiplier"), 1);
 		int64_t count = hosts != NULL && *hosts != '\0';
-		if (!value_same(of == NULL ? "pingd" : of, name))
+		if (!value_same(text_or(of, "pingd"), name))
 			continue;
 		for (const char *c = hosts; c != NULL && *c != '\0'; c++)
 			count += *c == ' ';
@@ -217,8 +213,7 @@ static void output_add_attributes(const struct output *output, const struct st_n
 			.expected = output_expected(output, node, name),
 		};
 	}
-	if (count > 0)
-		qsort(listed, count, sizeof(*listed), output_by_name);
+	qsort(listed, count, sizeof(*listed), output_by_name);
 	out->attributes = count == 0 ? NULL : listed;
 	out->attribute_count = count;
 }
@@ -237,7 +232,7 @@ static const char *output_feature_set(const struct st_cluster *cluster, const st
 	bool is_leaving = !node->expected_up && cluster->features >= CIB_FEATURES(3, 19, 0);
 	if (!node->online || is_leaving || node->type == PCMK_NODE_REMOTE)
 		return NULL;
-	return set == NULL ? "<3.15.1" : set;
+	return text_or(set, "<3.15.1");
 }
 
 static void output_add_node(const struct output *output, const struct st_node *node,
@@ -292,31 +287,16 @@ static bool output_is_mixed(const struct st_cluster *cluster)
 	return false;
 }
 
-static void output_add_dc(const struct output *output, struct pcmk_summary *summary)
-{
-	const struct st_cluster *cluster = output->cluster;
-	const struct st_node *dc =
-		nodes_find_id(cluster, element_get(cluster->document->cib, SW_DC_UUID));
-	summary->dc_present = tri_of(dc != NULL);
-	summary->quorate = TRI_UNKNOWN;
-	summary->mixed_version = TRI_UNKNOWN;
-	if (dc == NULL)
-		return;
-	summary->dc = output_filled(output, dc->name);
-	summary->dc_version = output_filled(output, list_get(&cluster->options.all, "dc-version"));
-	summary->quorate = tri_of(cluster->options.has_quorum);
-	summary->mixed_version = tri_of(output_is_mixed(cluster));
-}
-
 static void output_summary(struct output *output, const struct active_counts *counts)
 {
 	const struct st_cluster *cluster = output->cluster;
 	const struct st_options *options = &cluster->options;
 	const struct element *cib = cluster->document->cib;
 	const char *stack = list_get(&options->all, "cluster-infrastructure");
+	const struct st_node *dc = nodes_find_id(cluster, element_get(cib, SW_DC_UUID));
 	struct pcmk_summary *summary = &output->model->summary;
 	*summary = (struct pcmk_summary){
-		.stack = output_filled(output, stack == NULL ? "unknown" : stack),
+		.stack = output_filled(output, text_or(stack, "unknown")),
 		.no_quorum_policy = options->quorum_word,
 		.stonith_enabled = tri_of(options->fencing),
 		.symmetric = tri_of(options->symmetric),
@@ -336,8 +316,14 @@ static void output_summary(struct output *output, const struct active_counts *co
 		.resources_configured = counts->all,
 		.resources_disabled = counts->disabled,
 		.resources_blocked = counts->blocked,
+		.dc_present = tri_of(dc != NULL),
+		.quorate = output_tri(dc == NULL, options->has_quorum),
+		.mixed_version = output_tri(dc == NULL, output_is_mixed(cluster)),
 	};
-	output_add_dc(output, summary);
+	if (dc != NULL) {
+		summary->dc = output_filled(output, dc->name);
+		summary->dc_version = output_filled(output, list_get(&options->all, "dc-version"));
+	}
 }
 
 static void output_tickets(struct output *output)

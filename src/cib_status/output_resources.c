@@ -8,6 +8,8 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/intern.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "cib_document/element.h"
 #include "cib_status/meta.h"
@@ -60,7 +62,7 @@ struct active_counts output_active_count(const struct st_cluster *cluster)
 
 const char *output_text(const struct output *output, const char *s)
 {
-	return s == NULL ? NULL : intern_string(output->intern, s);
+	return intern_string(output->intern, s);
 }
 
 const char *output_filled(const struct output *output, const char *s)
@@ -88,8 +90,9 @@ struct place {
 	int32_t instance; /* -1: its parent is no clone */
 };
 
-/* Adds an item of unknown state. Returns its index. */
-static int32_t output_add_item(const struct place *place, enum pcmk_kind kind, const char *id)
+/* Adds an item of unknown state. It is valid until the next one is added. */
+static struct pcmk_resource *output_add_item(const struct place *place, enum pcmk_kind kind,
+					     const char *id)
 {
 	struct pcmk_resource *out = vec_push(place->list, sizeof(*out));
 	*out = (struct pcmk_resource){
@@ -112,13 +115,7 @@ static int32_t output_add_item(const struct place *place, enum pcmk_kind kind, c
 		.unique = TRI_UNKNOWN,
 		.by_node = TRI_FALSE,
 	};
-	return (int32_t)place->list->count - 1;
-}
-
-static struct pcmk_resource *output_item(const struct place *place, int32_t index)
-{
-	struct pcmk_resource *all = place->list->items;
-	return &all[index];
+	return out;
 }
 
 /* A pending operation replaces the role. */
@@ -147,9 +144,8 @@ static const char *output_agent(const struct output *output, const struct elemen
 	const char *provider = element_get(xml, SW_PROVIDER);
 	const char *type = element_get(xml, SW_TYPE);
 	struct bytes agent = { 0 };
-	bytes_printf(&agent, "%s%s%s:%s", class == NULL ? "(null)" : class,
-		     provider == NULL ? "" : ":", provider == NULL ? "" : provider,
-		     type == NULL ? "(null)" : type);
+	bytes_printf(&agent, "%s%s%s:%s", text_or(class, "(null)"), provider == NULL ? "" : ":",
+		     text_or(provider, ""), text_or(type, "(null)"));
 	const char *text = intern_bytes(output->intern, agent.data, agent.len);
 	bytes_done(&agent);
 	return text;
@@ -158,9 +154,8 @@ static const char *output_agent(const struct output *output, const struct elemen
 static void output_add_primitive(const struct output *output, struct st_resource *r,
 				 const struct place *place)
 {
-	struct pcmk_resource *out = output_item(
-		place, output_add_item(place, PCMK_PRIMITIVE,
-				       output_text(output, r->is_unique ? r->id : r->plain_id)));
+	struct pcmk_resource *out = output_add_item(
+		place, PCMK_PRIMITIVE, output_text(output, r->is_unique ? r->id : r->plain_id));
 	out->agent = output_agent(output, r->xml);
 	out->target_role = output_filled(output, r->target_role);
 	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
@@ -169,8 +164,7 @@ static void output_add_primitive(const struct output *output, struct st_resource
 	/* The document has too little information: the state stays unknown. */
 	if (output->cluster->is_doubtful || r->is_doubtful)
 		return;
-	out->pending =
-		r->pending != NULL && strcmp(r->pending, "monitor") == 0 ? "Monitoring" : NULL;
+	out->pending = same_text(r->pending, "monitor") ? "Monitoring" : NULL;
 	out->role = output_role(r);
 	out->active = tri_of(output_active_wholly(r));
 	out->blocked = tri_of(r->is_blocked);
@@ -188,95 +182,73 @@ static void output_add_primitive(const struct output *output, struct st_resource
 	out->node_count = (uint32_t)r->on.count;
 }
 
-static void output_add_resource(const struct output *output, struct st_resource *r,
-				const struct place *place);
-
-static struct place output_inside(const struct place *place, int32_t parent)
+/* The place below the item that was added last. */
+static struct place output_inside(const struct place *place)
 {
+	int32_t parent = (int32_t)place->list->count - 1;
 	return (struct place){ place->list, parent, (uint16_t)(place->depth + 1), -1 };
 }
 
-static void output_add_group(const struct output *output, struct st_resource *r,
-			     const struct place *place)
+/* Adds a group, clone or bundle, without its children. */
+static void output_add_parent(const struct output *output, struct st_resource *r,
+			      const struct place *place)
 {
-	if (r->children.count == 0)
+	struct pcmk_resource *out = output_add_item(place, r->kind, output_text(output, r->id));
+	out->managed = tri_of(r->is_managed);
+	out->maintenance = tri_of(r->is_maintained);
+	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
+	if (r->kind == PCMK_GROUP) {
+		out->declared_members = (int32_t)r->children.count;
+		out->disabled = tri_of(meta_is_disabled(r));
 		return;
-	int32_t index = output_add_item(place, PCMK_GROUP, output_text(output, r->id));
-	struct pcmk_resource *out = output_item(place, index);
-	out->declared_members = (int32_t)r->children.count;
-	out->managed = tri_of(r->is_managed);
-	out->maintenance = tri_of(r->is_maintained);
-	out->disabled = tri_of(meta_is_disabled(r));
-	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
-	struct place below = output_inside(place, index);
-	for (size_t i = 0; i < r->children.count; i++)
-		output_add_resource(output, r->children.items[i], &below);
-}
-
-static void output_add_clone(const struct output *output, struct st_resource *r,
-			     const struct place *place)
-{
-	const struct st_resource *first = r->children.items[0];
-	int32_t index = output_add_item(place, PCMK_CLONE, output_text(output, r->id));
-	struct pcmk_resource *out = output_item(place, index);
-	out->promotable = tri_of(r->is_promotable);
-	out->unique = tri_of(r->is_unique);
-	out->managed = tri_of(r->is_managed);
-	out->maintenance = tri_of(r->is_maintained);
-	out->disabled = tri_of(meta_is_disabled(r));
-	out->failed = tri_of(r->has_failed);
-	out->failure_ignored = tri_of(r->failure_ignored);
-	out->target_role =
-		output_filled(output, r->target_role != NULL ? r->target_role : first->target_role);
-	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
-	struct place below = output_inside(place, index);
-	for (size_t i = 0; i < r->children.count; i++) {
-		below.instance = (int32_t)i;
-		output_add_resource(output, r->children.items[i], &below);
 	}
+	out->unique = tri_of(r->is_unique);
+	out->failed = tri_of(r->has_failed);
+	if (r->kind == PCMK_BUNDLE) {
+		out->bundle_type = output_text(output, r->bundle->type);
+		out->image = output_text(output, text_or(r->bundle->image, ""));
+		return;
+	}
+	const struct st_resource *first = r->children.items[0];
+	out->promotable = tri_of(r->is_promotable);
+	out->disabled = tri_of(meta_is_disabled(r));
+	out->failure_ignored = tri_of(r->failure_ignored);
+	out->target_role = output_filled(output, text_or(r->target_role, first->target_role));
 }
 
+/* All parts of a replica are primitives. */
 static void output_add_replica(const struct output *output, const struct st_replica *replica,
 			       const struct place *place)
 {
-	const char *id = arena_printf(output->arena, "%d", (int)place->instance);
-	struct place below = output_inside(place, output_add_item(place, PCMK_REPLICA, id));
+	output_add_item(place, PCMK_REPLICA,
+			arena_printf(output->arena, "%d", (int)place->instance));
+	const struct place below = output_inside(place);
 	struct st_resource *const parts[] = { replica->ip, replica->child, replica->container,
 					      replica->connection };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
 		if (parts[i] != NULL)
-			output_add_resource(output, parts[i], &below);
-	}
-}
-
-static void output_add_bundle(const struct output *output, struct st_resource *r,
-			      const struct place *place)
-{
-	int32_t index = output_add_item(place, PCMK_BUNDLE, output_text(output, r->id));
-	struct pcmk_resource *out = output_item(place, index);
-	out->bundle_type = output_text(output, r->bundle->type);
-	out->image = output_text(output, r->bundle->image == NULL ? "" : r->bundle->image);
-	out->unique = tri_of(r->is_unique);
-	out->managed = tri_of(r->is_managed);
-	out->maintenance = tri_of(r->is_maintained);
-	out->failed = tri_of(r->has_failed);
-	out->description = output_filled(output, element_get(r->xml, SW_DESCRIPTION));
-	struct place below = output_inside(place, index);
-	for (size_t i = 0; i < r->bundle->count; i++) {
-		below.instance = (int32_t)i;
-		output_add_replica(output, &r->bundle->replicas[i], &below);
+			output_add_primitive(output, parts[i], &below);
 	}
 }
 
 static void output_add_resource(const struct output *output, struct st_resource *r,
 				const struct place *place)
 {
-	switch (r->kind) {
-	case PCMK_PRIMITIVE: output_add_primitive(output, r, place); break;
-	case PCMK_GROUP: output_add_group(output, r, place); break;
-	case PCMK_CLONE: output_add_clone(output, r, place); break;
-	case PCMK_BUNDLE: output_add_bundle(output, r, place); break;
-	default: break;
+	if (r->kind == PCMK_PRIMITIVE) {
+		output_add_primitive(output, r, place);
+		return;
+	}
+	if (r->kind == PCMK_GROUP && r->children.count == 0)
+		return;
+	output_add_parent(output, r, place);
+	struct place below = output_inside(place);
+	size_t count = r->kind == PCMK_BUNDLE ? r->bundle->count : r->children.count;
+	for (size_t i = 0; i < count; i++) {
+		below.instance = r->kind == PCMK_GROUP ? -1 : (int32_t)i;
+		if (r->kind == PCMK_BUNDLE)
+			output_add_replica(output, &r->bundle->replicas[i], &below);
+		else
+			output_add_resource(output, r->children.items[i], &below);
 	}
 }
 

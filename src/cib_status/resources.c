@@ -28,18 +28,6 @@ static bool resources_read_primitive(struct st_cluster *cluster, struct st_resou
 	return is_ocf || !top->is_promotable;
 }
 
-static bool resources_kind(const struct element *xml, enum pcmk_kind *kind)
-{
-	switch (xml->word) {
-	case SW_PRIMITIVE: *kind = PCMK_PRIMITIVE; return true;
-	case SW_GROUP: *kind = PCMK_GROUP; return true;
-	case SW_CLONE:
-	case SW_MASTER: *kind = PCMK_CLONE; return true;
-	case SW_BUNDLE: *kind = PCMK_BUNDLE; return true;
-	default: return false;
-	}
-}
-
 static bool resources_read_kind(struct st_cluster *cluster, struct st_resource *resource)
 {
 	switch (resource->kind) {
@@ -64,7 +52,15 @@ static struct st_resource *resources_read_one(struct st_cluster *cluster, const 
 					      struct st_resource *parent)
 {
 	enum pcmk_kind kind;
-	if (element_get(xml, SW_ID) == NULL || !resources_kind(xml, &kind))
+	switch (xml->word) {
+	case SW_PRIMITIVE: kind = PCMK_PRIMITIVE; break;
+	case SW_GROUP: kind = PCMK_GROUP; break;
+	case SW_CLONE:
+	case SW_MASTER: kind = PCMK_CLONE; break;
+	case SW_BUNDLE: kind = PCMK_BUNDLE; break;
+	default: return NULL;
+	}
+	if (element_get(xml, SW_ID) == NULL)
 		return NULL;
 	xml = cib_resolve_template(xml, cluster->arena);
 	if (xml == NULL)
@@ -103,11 +99,8 @@ static int resources_by_priority(const void *a, const void *b)
 void resources_read(struct st_cluster *cluster)
 {
 	cluster->read = resources_read_one;
-	struct element *resources = NULL;
-	const struct element *configuration = cluster->document->configuration;
-	for (struct element *e = configuration == NULL ? NULL : configuration->child;
-	     e != NULL && resources == NULL; e = e->next)
-		resources = e->word == SW_RESOURCES ? e : NULL;
+	struct element *resources =
+		element_mutable_child(cluster->document->configuration, SW_RESOURCES);
 	if (resources == NULL)
 		return;
 	meta_read_defaults(cluster);

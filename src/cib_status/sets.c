@@ -3,10 +3,6 @@
 
 #include "cib_status/sets.h"
 
-#include <string.h>
-
-#include "base/arena.h"
-#include "base/attr.h"
 #include "base/text.h"
 #include "cib_document/cib_resolve.h"
 #include "cib_document/element.h"
@@ -30,12 +26,8 @@ static void sets_read_pair(struct st_cluster *cluster, const struct element *pai
 {
 	const struct element *real = element_follow(pair);
 	question->is_doubtful |= real == NULL;
-	const char *name = element_get(pair, SW_NAME);
-	const char *value = element_get(pair, SW_VALUE);
-	if (name == NULL)
-		name = element_get(real, SW_NAME);
-	if (value == NULL)
-		value = element_get(real, SW_VALUE);
+	const char *name = text_or(element_get(pair, SW_NAME), element_get(real, SW_NAME));
+	const char *value = text_or(element_get(pair, SW_VALUE), element_get(real, SW_VALUE));
 	if (name == NULL || value == NULL)
 		return;
 	bool is_there = list_get(out, name) != NULL;

@@ -4,6 +4,7 @@
 #include "parsers/cib_model.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -29,8 +30,7 @@ struct build {
 	struct element *configuration; /* of `document`, or NULL */
 	const char **node_names; /* of the states; NULL: of a node that is not configured */
 	struct vec resources; /* struct cib_resource */
-	struct vec
-		elements; /* const struct element *: those of `resources`, with their templates */
+	struct vec elements; /* const struct element *: of `resources`, with their templates */
 	struct vec pairs; /* struct cib_pair: those of the present owner */
 	struct map seen; /* their names that have an unconditional value */
 	bool is_written; /* agents write into the configuration: cib_is_agents() */
@@ -45,8 +45,7 @@ static const char *cib_model_filled(const struct element *element, int word)
 
 static const char *cib_model_get_either(const struct element *element, int word, int other)
 {
-	const char *value = element_get(element, word);
-	return value == NULL ? element_get(element, other) : value;
+	return text_or(element_get(element, word), element_get(element, other));
 }
 
 static struct stamp cib_model_stamp(const char *text)
@@ -74,7 +73,7 @@ static void cib_model_add_set(struct build *b, const struct element *set, const 
 		struct cib_pair *pair = vec_push(&b->pairs, sizeof(*pair));
 		*pair = (struct cib_pair){
 			.name = name,
-			.value = value == NULL ? "" : value,
+			.value = text_or(value, ""),
 			.from = from,
 			.masked = same_text(value, CIB_MASK),
 			.conditional = conditional,
@@ -130,8 +129,7 @@ static int cib_model_resource_kind(int word)
 static void cib_model_add_resources(struct build *b, const struct element *parent,
 				    int32_t parent_at)
 {
-	for (const struct element *e = parent == NULL ? NULL : parent->child; e != NULL;
-	     e = e->next) {
+	for (const struct element *e = element_first(parent); e != NULL; e = e->next) {
 		if (cib_model_resource_kind(e->word) < 0)
 			continue;
 		if (cib_model_filled(e, SW_ID) == NULL) {
@@ -181,9 +179,8 @@ static void cib_model_set_agent(struct build *b, struct cib_resource *r)
 		r->agent = all[*known].agent;
 		return;
 	}
-	r->agent = arena_printf(b->arena, "%s%s%s%s%s", r->class_name == NULL ? "" : r->class_name,
-				r->class_name == NULL ? "" : ":",
-				r->provider == NULL ? "" : r->provider,
+	r->agent = arena_printf(b->arena, "%s%s%s%s%s", text_or(r->class_name, ""),
+				r->class_name == NULL ? "" : ":", text_or(r->provider, ""),
 				r->provider == NULL ? "" : ":", r->type);
 	memo_set(&b->agents, r->type, (size_t)(r - all));
 }
@@ -203,11 +200,11 @@ static struct cib_operation cib_model_operation(struct build *b, const struct el
 	cib_model_add_sets(b, op, SW_META_ATTRIBUTES, NULL);
 	cib_model_add_sets(b, op, SW_INSTANCE_ATTRIBUTES, NULL);
 	const struct cib_pairs pairs = { b->pairs.items, b->pairs.count };
-	const char **const places[] = { &o.interval, &o.timeout, &o.on_fail, &o.check_level };
-	static const char *const names[] = { "interval", "timeout", "on-fail", "OCF_CHECK_LEVEL" };
-	for (size_t n = 0; pairs.count > 0 && n < ARRAY_SIZE(names); n++) {
-		if (*places[n] == NULL)
-			*places[n] = cib_value(&pairs, names[n]);
+	if (pairs.count > 0) {
+		o.interval = text_or(o.interval, cib_value(&pairs, "interval"));
+		o.timeout = text_or(o.timeout, cib_value(&pairs, "timeout"));
+		o.on_fail = text_or(o.on_fail, cib_value(&pairs, "on-fail"));
+		o.check_level = cib_value(&pairs, "OCF_CHECK_LEVEL");
 	}
 	b->pairs.count = 0;
 	map_done(&b->seen);
@@ -299,17 +296,6 @@ static void cib_model_list_uses(struct build *b)
 	m->connections = vec_give(&connections, sizeof(*m->connections), b->arena);
 }
 
-static void cib_model_read_resources(struct build *b)
-{
-	struct cib *m = b->model;
-	for (size_t i = 0; i < b->resources.count; i++)
-		cib_model_complete(b, (int32_t)i);
-	cib_model_find_addresses(b);
-	m->resource_count = b->resources.count;
-	m->resources = vec_give(&b->resources, sizeof(*m->resources), b->arena);
-	cib_model_list_uses(b);
-}
-
 /* The other parts of the configuration */
 
 /* The value of a transient node attribute, which is gone when the node leaves, or NULL. */
@@ -332,8 +318,7 @@ static void cib_model_read_state(const struct build *b, struct cib_node *node)
 {
 	for (size_t i = 0; i < b->document->state_count; i++) {
 		const struct status_node_state *state = &b->document->states[i];
-		int64_t joined_s = state->pacemaker_s > state->corosync_s ? state->pacemaker_s
-									  : state->corosync_s;
+		int64_t joined_s = MAX(state->pacemaker_s, state->corosync_s);
 		/* Since Pacemaker 2.1.7, the state of a node may lack its name. */
 		if (state->name != NULL ? !same_text(state->name, node->name)
 					: !same_text(state->id, node->id))
@@ -390,20 +375,17 @@ static void cib_model_apply_rule(struct cib_constraint *c)
 	const struct cib_rule *rule = c->rules;
 	if (c->kind != CIB_LOCATION || c->rule_count != 1)
 		return;
-	if (c->score == NULL)
-		c->score = rule->score;
-	if (c->role == NULL)
-		c->role = rule->role;
+	c->score = text_or(c->score, rule->score);
+	c->role = text_or(c->role, rule->role);
 	for (size_t i = 0; i < rule->expression_count; i++) {
 		const struct cib_expression *e = &rule->expressions[i];
-		const char *operation = e->operation == NULL ? "" : e->operation;
 		if (rule->any || e->rule != NULL)
 			return;
 		if (e->kind == CIB_EXPRESSION_ATTRIBUTE && c->node == NULL &&
-		    same_text(e->attribute, "#uname") && strcmp(operation, "eq") == 0)
+		    same_text(e->attribute, "#uname") && same_text(e->operation, "eq"))
 			c->node = e->value;
 		if (e->kind == CIB_EXPRESSION_DATE && e->end != NULL &&
-		    (strcmp(operation, "lt") == 0 || strcmp(operation, "in_range") == 0))
+		    text_is_choice("lt|in_range", e->operation))
 			c->expires = cib_model_stamp(e->end);
 	}
 }
@@ -483,8 +465,7 @@ static void cib_model_read_constraints(struct build *b)
 {
 	struct vec all = { 0 };
 	const struct element *constraints = element_child(b->configuration, SW_CONSTRAINTS);
-	for (const struct element *e = constraints == NULL ? NULL : constraints->child; e != NULL;
-	     e = e->next) {
+	for (const struct element *e = element_first(constraints); e != NULL; e = e->next) {
 		if (cib_model_constraint_kind(e->word) >= 0)
 			VEC_PUSH(&all, struct cib_constraint, cib_model_constraint(b, e));
 	}
@@ -516,11 +497,8 @@ static void cib_model_read_levels(struct build *b)
 /* The notes of holter's jobs are no cluster options: their sets are moved to `job`. */
 static void cib_model_read_properties(struct build *b)
 {
-	struct element *options = b->configuration == NULL ? NULL : b->configuration->child;
-	while (options != NULL && options->word != SW_CRM_CONFIG)
-		options = options->next;
-	for (struct element *set = options == NULL ? NULL : options->child; set != NULL;
-	     set = set->next) {
+	struct element *options = element_mutable_child(b->configuration, SW_CRM_CONFIG);
+	for (struct element *set = element_first(options); set != NULL; set = set->next) {
 		const char *id = element_get(set, SW_ID);
 		if (id == NULL || !text_has_prefix(id, CIB_JOB_SET))
 			continue;
@@ -662,7 +640,12 @@ const struct cib *cib_model_make(const struct cib_document *document, struct are
 	cib_model_read_nodes(&b);
 	cib_model_add_resources(&b, element_child(b.configuration, SW_RESOURCES), -1);
 	cib_model_read_status(&b); /* before resources inherit private parameters */
-	cib_model_read_resources(&b);
+	for (size_t i = 0; i < b.resources.count; i++)
+		cib_model_complete(&b, (int32_t)i);
+	cib_model_find_addresses(&b);
+	b.model->resource_count = b.resources.count;
+	b.model->resources = vec_give(&b.resources, sizeof(struct cib_resource), arena);
+	cib_model_list_uses(&b);
 	cib_model_read_constraints(&b);
 	cib_model_read_levels(&b);
 	b.model->tags = cib_resolve_tags(b.configuration, arena);
