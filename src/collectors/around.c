@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -92,7 +93,7 @@ static bool around_keeps_log(const struct source *source)
 static bool around_ask_log(const struct source *source, struct arena *arena,
 			   struct request *request, struct error *err)
 {
-	const char *path = source->log != NULL ? source->log : "";
+	const char *path = text_or(source->log, "");
 	const char *const found[] = { "sh", "-c", FIND_LOG, "holter", path, NULL };
 	const char *const plain[] = {
 		"tail", "-c", TAIL_BYTES, "--", path[0] == '\0' ? PCMK_LOG : path, NULL,
@@ -212,9 +213,8 @@ struct part {
 
 static bool around_has_pacemaker(const struct parser *parser, size_t to)
 {
-	const struct kept_line *lines = parser->lines.items;
-	for (size_t i = 0; i < parser->lines.count; i++) {
-		if (lines[i].end <= to && around_is_of_pacemaker(lines[i].text))
+	VEC_FOREACH (const struct kept_line, line, &parser->lines) {
+		if (line->end <= to && around_is_of_pacemaker(line->text))
 			return true;
 	}
 	return false;
@@ -282,9 +282,8 @@ static struct section *around_end(void *user, const struct outcome *outcomes, si
 		if (around_choose(parser, outcomes, count, &part, err))
 			section = around_make(parser, &part);
 	}
-	struct kept_line *lines = parser->lines.items;
-	for (size_t i = 0; i < parser->lines.count; i++)
-		free(lines[i].text);
+	VEC_FOREACH (struct kept_line, line, &parser->lines)
+		free(line->text);
 	vec_done(&parser->lines);
 	bytes_done(&parser->line);
 	free(parser);

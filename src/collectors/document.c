@@ -3,16 +3,16 @@
 
 #include "collectors/document.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "files/decode.h"
 #include "files/guess.h"
@@ -21,6 +21,20 @@
 #include "model/snapshot.h"
 #include "model/tri.h"
 #include "xml/found.h"
+
+struct document {
+	const struct collector *collector;
+	const struct source *source;
+	void *parser; /* NULL: it has ended */
+	struct decode *decode; /* NULL: the text is not decoded */
+	struct bytes head; /* the first GUESS_HEAD bytes of the decoded text */
+	struct bytes *kept; /* of document_keep(), or NULL */
+
+	struct xml_found *found; /* finds the XML documents in the text; NULL: it is not XML */
+	struct section *newest; /* of the documents that have ended */
+	struct bytes newest_text; /* if `kept` is set */
+	size_t count; /* number of documents that have begun */
+};
 
 /* Several readings in one document: whether they are of one cluster, and which one is the newest. */
 
@@ -59,7 +73,7 @@ static const char *document_node_name(const struct section *section, size_t i)
 {
 	const char *name = section->kind == SECTION_CIB ? section->data.cib->nodes[i].name
 							: section->data.pacemaker->nodes[i].name;
-	return name == NULL ? "" : name;
+	return text_or(name, "");
 }
 
 /* Whether the sections are of two clusters: they have no node in common. */
@@ -136,8 +150,7 @@ static enum readable document_wanted(enum section_kind section, enum source_kind
 }
 
 /* Replaces `err`, with which a document was refused, if its first bytes show that it is something else: "this is an HTML page: use …". */
-static void document_explain_guess(enum section_kind section, enum source_kind kind,
-				   const char *head, size_t len, struct error *err)
+static void document_explain(const struct document *document, struct error *err)
 {
 	static const char *const right[] = {
 		[READ_STATUS] = "use the output of \"crm_mon --output-as=xml\"",
@@ -151,8 +164,11 @@ static void document_explain_guess(enum section_kind section, enum source_kind k
 		[READ_HAPROXY] = "--haproxy=file:PATH",  [READ_COROSYNC] = "--corosync=file:PATH",
 		[READ_LOG] = "\"holter events PATH\"",
 	};
-	enum readable wanted = document_wanted(section, kind);
-	if (wanted == READ_NOWHERE)
+	const char *head = document->head.data;
+	size_t len = document->head.len;
+	enum readable wanted =
+		document_wanted(document->collector->section, document->source->kind);
+	if (wanted == READ_NOWHERE || len == 0)
 		return;
 	const struct guess *guess = guess_text(head, len);
 	/* The right document can have an error in it. */
@@ -170,20 +186,6 @@ static void document_explain_guess(enum section_kind section, enum source_kind k
 	    memmem(head, len, "=\xe2\x80\x9e", 4) != NULL)
 		error_prefix(err, "its quotes are typographic, as mail programs make them");
 }
-
-struct document {
-	const struct collector *collector;
-	const struct source *source;
-	void *parser; /* NULL: it has ended */
-	struct decode *decode; /* NULL: the text is not decoded */
-	struct bytes head; /* the first GUESS_HEAD bytes of the text */
-	struct bytes *kept; /* of document_keep(), or NULL */
-
-	struct xml_found *found; /* finds the XML documents in the text; NULL: it is not XML */
-	struct section *newest; /* of the documents that have ended */
-	struct bytes newest_text; /* if `kept` is set */
-	size_t count; /* number of documents that have begun */
-};
 
 /* Whether a person may have saved the document, and changed it by that. */
 static bool document_is_saved(const struct collector *collector, const struct source *source)
@@ -284,17 +286,10 @@ static bool document_feed_text(void *user, const char *data, size_t len, struct 
 	struct document *document = user;
 	size_t room = GUESS_HEAD - document->head.len;
 	if (room > 0)
-		bytes_append(&document->head, data, len < room ? len : room);
+		bytes_append(&document->head, data, MIN(len, room));
 	return document->found == NULL
 		       ? document->collector->parse_feed(document->parser, data, len, err)
 		       : xml_found_feed(document->found, data, len, err);
-}
-
-static void document_explain(const struct document *document, struct error *err)
-{
-	if (document->decode != NULL && document->head.len > 0)
-		document_explain_guess(document->collector->section, document->source->kind,
-				       document->head.data, document->head.len, err);
 }
 
 bool document_feed(struct document *document, const char *data, size_t len, struct error *err)
@@ -330,11 +325,9 @@ static struct section *document_end_parser(struct document *document,
 		bytes_reset(document->kept);
 		bytes_append(document->kept, document->newest_text.data, document->newest_text.len);
 	}
-	char time[CLOCK_RFC3339_SIZE];
 	if (section->taken_wall_ms >= 0)
 		section_note(section, "%zu readings found; the newest one is used, from %s",
-			     document->count,
-			     clock_rfc3339(section->taken_wall_ms, time, sizeof(time)));
+			     document->count, CLOCK_RFC3339(section->taken_wall_ms));
 	else
 		section_note(section, "%zu readings found; the newest one is used",
 			     document->count);
@@ -370,12 +363,9 @@ struct section *collector_parse(const struct collector *collector, const struct 
 				struct error *err)
 {
 	struct outcome good = { .transport = TRANSPORT_OK, .bytes = len };
-	if (outcome == NULL)
-		outcome = &good;
-
 	struct document *document = document_begin(collector, source);
 	if (document_feed(document, data, len, err))
-		return document_end(document, outcome, 1, err);
+		return document_end(document, outcome == NULL ? &good : outcome, 1, err);
 	document_drop(document);
 	return NULL;
 }

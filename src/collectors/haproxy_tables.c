@@ -19,6 +19,7 @@
 #include "base/csv.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
@@ -32,12 +33,8 @@ struct parser {
 	struct csv_reader reader;
 	bool blank; /* the last line was empty */
 	const char *resolvers; /* the section whose name servers follow, or NULL */
-	struct stick_table *tables;
-	size_t table_count;
-	size_t table_cap;
-	struct name_server *servers;
-	size_t server_count;
-	size_t server_cap;
+	struct vec tables; /* struct stick_table */
+	struct vec servers; /* struct name_server */
 };
 
 static size_t haproxy_tables_request(const struct source *source, struct arena *arena,
@@ -99,30 +96,22 @@ static bool haproxy_tables_read_table(struct parser *p, struct csv_cell line, st
 	    !haproxy_tables_cut_before(&line, ", size:", &type) ||
 	    !haproxy_tables_cut_before(&line, ", used:", &size))
 		return true;
-	if (p->table_count == ROWS_MAX)
+	if (p->tables.count == ROWS_MAX)
 		return error_set(err, "more than %zu stick tables", ROWS_MAX);
-	p->tables =
-		arena_grow(p->arena, p->tables, p->table_count, &p->table_cap, sizeof(*p->tables));
-	p->tables[p->table_count++] = (struct stick_table){
+	VEC_ADD(&p->tables, struct stick_table,
 		.name = arena_strndup(p->arena, name.text, name.len),
 		.type = arena_strndup(p->arena, type.text, type.len),
-		.size = haproxy_tables_number(size),
-		.used = haproxy_tables_number(line),
-	};
+		.size = haproxy_tables_number(size), .used = haproxy_tables_number(line));
 	return true;
 }
 
 static bool haproxy_tables_read_server(struct parser *p, struct csv_cell name, struct error *err)
 {
-	if (p->server_count == ROWS_MAX)
+	if (p->servers.count == ROWS_MAX)
 		return error_set(err, "more than %zu name servers", ROWS_MAX);
-	p->servers = arena_grow(p->arena, p->servers, p->server_count, &p->server_cap,
-				sizeof(*p->servers));
-	struct name_server *server = &p->servers[p->server_count++];
-	*server = (struct name_server){
-		.resolvers = p->resolvers,
-		.name = arena_strndup(p->arena, name.text, name.len),
-	};
+	struct name_server *server = vec_add(&p->servers, sizeof(*server));
+	server->resolvers = p->resolvers;
+	server->name = arena_strndup(p->arena, name.text, name.len);
 	for (size_t i = 0; i < ARRAY_SIZE(server->numbers); i++)
 		server->numbers[i] = -1;
 	return true;
@@ -158,8 +147,8 @@ static bool haproxy_tables_read_line(struct parser *p, const struct csv_record *
 	else if (haproxy_tables_skip(&line, " nameserver ") && line.len > 0)
 		return haproxy_tables_read_server(p, (struct csv_cell){ line.text, line.len - 1 },
 						  err);
-	else if (p->server_count > 0 && haproxy_tables_skip(&line, "  "))
-		haproxy_tables_read_number(&p->servers[p->server_count - 1], line);
+	else if (p->servers.count > 0 && haproxy_tables_skip(&line, "  "))
+		haproxy_tables_read_number(vec_last(&p->servers, sizeof(struct name_server)), line);
 	return true;
 }
 
@@ -186,13 +175,17 @@ static struct section *haproxy_tables_end(void *parser, const struct outcome *ou
 	if (outcomes != NULL && count == 1 && collector_outcome_check(&outcomes[0], 0, err) &&
 	    (p->blank || error_set(err, "truncated: the empty line at the end is missing"))) {
 		struct haproxy_tables *tables = arena_alloc(p->arena, sizeof(*tables));
-		*tables = (struct haproxy_tables){ p->tables, p->table_count, p->servers,
-						   p->server_count };
+		tables->table_count = p->tables.count;
+		tables->tables = vec_give(&p->tables, sizeof(struct stick_table), p->arena);
+		tables->server_count = p->servers.count;
+		tables->servers = vec_give(&p->servers, sizeof(struct name_server), p->arena);
 		section = section_new(SECTION_HAPROXY_TABLES, p->arena);
 		section->data.haproxy_tables = tables;
 		p->arena = NULL;
 	}
 	csv_reader_done(&p->reader);
+	vec_done(&p->tables);
+	vec_done(&p->servers);
 	arena_free(p->arena);
 	free(p);
 	return section;

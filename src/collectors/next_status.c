@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -53,7 +54,7 @@ struct place {
 
 /* An element that has changed in the next text. */
 struct changed {
-	size_t place; /* index into `places` */
+	const struct place *place;
 	const char *text;
 	size_t len;
 	size_t old_len;
@@ -123,8 +124,8 @@ static bool next_status_find_places(struct next_status *status)
 			element++;
 		if (element == ELEMENT_COUNT || (element == ELEMENT_NODE && !in_nodes))
 			continue;
-		*(struct place *)vec_push(&status->places, sizeof(struct place)) =
-			(struct place){ (size_t)(at - text), element, rows[element]++ };
+		VEC_ADD(&status->places, struct place, (size_t)(at - text), element,
+			rows[element]++);
 		if (element == ELEMENT_RESOURCE)
 			rows[element] = next_status_find_leaf(model, rows[element]);
 	}
@@ -172,7 +173,7 @@ static size_t next_status_element_len(const char *at, const char *end, const cha
 /* The number of bytes that are the same at the start of both texts. */
 static size_t next_status_common_len(const char *a, size_t a_len, const char *b, size_t b_len)
 {
-	size_t len = a_len < b_len ? a_len : b_len;
+	size_t len = MIN(a_len, b_len);
 	size_t at = 0;
 	while (at + PIECE <= len && memcmp(a + at, b + at, PIECE) == 0)
 		at += PIECE;
@@ -181,8 +182,8 @@ static size_t next_status_common_len(const char *a, size_t a_len, const char *b,
 	return at;
 }
 
-/* The index of the last place at or before this byte; the number of places if there is none. */
-static size_t next_status_find_place(const struct next_status *status, size_t at)
+/* The last place at or before this byte, or NULL. */
+static const struct place *next_status_find_place(const struct next_status *status, size_t at)
 {
 	const struct place *places = status->places.items;
 	size_t low = 0;
@@ -194,7 +195,7 @@ static size_t next_status_find_place(const struct next_status *status, size_t at
 		else
 			high = middle;
 	}
-	return low == 0 ? status->places.count : low - 1;
+	return low == 0 ? NULL : &places[low - 1];
 }
 
 /* A character beyond ASCII can change how the whole text is decoded. */
@@ -220,14 +221,13 @@ static bool next_status_find_changed(const struct next_status *status, const cha
 			next_status_common_len(old + at, old_len - at, text + next, len - next);
 		if (at + same == old_len && next + same == len)
 			return true;
-		size_t index = next_status_find_place(status, at + same);
-		const struct place *place = (const struct place *)status->places.items + index;
-		if (*count == CHANGED_MAX || index == status->places.count || place->at < at)
+		const struct place *place = next_status_find_place(status, at + same);
+		if (*count == CHANGED_MAX || place == NULL || place->at < at)
 			return false;
 		const char *close = elements[place->element].end;
 		const char *is = text + next + (place->at - at);
 		struct changed one = {
-			.place = index,
+			.place = place,
 			.text = is,
 			.len = next_status_element_len(is, text + len, close),
 			.old_len = next_status_element_len(old + place->at, old + old_len, close),
@@ -265,13 +265,12 @@ static const struct pacemaker *next_status_parse(struct next_status *status,
 						 const struct source *source,
 						 const struct changed *changed, size_t count)
 {
-	const struct place *places = status->places.items;
 	struct pacemaker_verdict verdict;
 	struct error ignored;
 	struct bytes text = { 0 };
 	bytes_append_string(&text, "<pacemaker-result>");
 	for (size_t i = 0; i < count; i++) {
-		const struct place *place = &places[changed[i].place];
+		const struct place *place = changed[i].place;
 		bytes_append_string(&text, elements[place->element].before);
 		bytes_append(&text, changed[i].text, changed[i].len);
 		bytes_append_string(&text, elements[place->element].behind);
@@ -296,7 +295,7 @@ static bool next_status_is_container(const struct next_status *status, size_t ro
 static bool next_status_row_fits(const struct next_status *status, const struct changed *one,
 				 const struct pacemaker *model, size_t row)
 {
-	const struct place *place = (const struct place *)status->places.items + one->place;
+	const struct place *place = one->place;
 	switch (place->element) {
 	case ELEMENT_NODE:
 		return row < model->node_count &&
@@ -318,10 +317,9 @@ static bool next_status_row_fits(const struct next_status *status, const struct 
 static bool next_status_rows_fit(const struct next_status *status, const struct changed *changed,
 				 size_t count, const struct pacemaker *model)
 {
-	const struct place *places = status->places.items;
 	size_t rows[ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		enum element element = places[changed[i].place].element;
+		enum element element = changed[i].place->element;
 		if (!next_status_row_fits(status, &changed[i], model, rows[element]++))
 			return false;
 	}
@@ -346,10 +344,9 @@ static void next_status_replace_resource(struct next_status *status, struct pcmk
 static void next_status_replace_rows(struct next_status *status, const struct changed *changed,
 				     size_t count, const struct pacemaker *model)
 {
-	const struct place *places = status->places.items;
 	size_t rows[ELEMENT_COUNT] = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		const struct place *place = &places[changed[i].place];
+		const struct place *place = changed[i].place;
 		size_t row = rows[place->element]++;
 		switch (place->element) {
 		case ELEMENT_UPDATE:
@@ -368,8 +365,7 @@ static void next_status_replace_rows(struct next_status *status, const struct ch
 			const char *node = status->history[place->row].node;
 			status->history[place->row] = model->history[row];
 			status->history[place->row].node = node;
-			*(uint32_t *)vec_push(&status->news.histories, sizeof(uint32_t)) =
-				place->row;
+			VEC_PUSH(&status->news.histories, uint32_t, place->row);
 			break;
 		}
 		case ELEMENT_COUNT: break;
@@ -382,12 +378,11 @@ static void next_status_replace_rows(struct next_status *status, const struct ch
 static void next_status_move_places(struct next_status *status, const struct changed *changed,
 				    size_t count)
 {
-	struct place *places = status->places.items;
 	size_t moved = 0;
 	size_t next = 0;
-	for (size_t i = 0; i < status->places.count; i++) {
-		places[i].at += moved;
-		if (next < count && changed[next].place == i) {
+	VEC_FOREACH (struct place, place, &status->places) {
+		place->at += moved;
+		if (next < count && changed[next].place == place) {
 			moved += changed[next].len - changed[next].old_len;
 			next++;
 		}
@@ -398,13 +393,11 @@ static void next_status_move_places(struct next_status *status, const struct cha
 static void next_status_keep_text(struct next_status *status, const struct changed *changed,
 				  size_t count, const char *text, size_t len)
 {
-	const struct place *places = status->places.items;
 	bool same_places = true;
 	for (size_t i = 0; i < count; i++)
 		same_places = same_places && changed[i].len == changed[i].old_len;
 	for (size_t i = 0; same_places && i < count; i++)
-		memcpy(status->text.data + places[changed[i].place].at, changed[i].text,
-		       changed[i].len);
+		memcpy(status->text.data + changed[i].place->at, changed[i].text, changed[i].len);
 	if (same_places)
 		return;
 	bytes_reset(&status->text);
@@ -445,21 +438,21 @@ struct section *next_status_read(struct next_status *status, const struct source
 	status->news.resources = false;
 	status->news.renamed = false;
 	status->news.histories.count = 0;
-	if (!next_status_apply_changes(status, source, text, len)) {
-		struct section *section = collector_parse(collector_for(SECTION_PACEMAKER), source,
-							  text, len, NULL, err);
-		if (section == NULL)
-			return NULL;
-		section_unref(status->section);
-		status->section = section;
-		next_status_own_rows(status);
-		status->is_known = false;
-		status->replaced = 0;
-		status->news.whole = true;
-		bytes_reset(&status->text);
-		bytes_append(&status->text, text, len);
-	}
-	return status->section;
+	if (next_status_apply_changes(status, source, text, len))
+		return status->section;
+	struct section *section =
+		collector_parse(collector_for(SECTION_PACEMAKER), source, text, len, NULL, err);
+	if (section == NULL)
+		return NULL;
+	section_unref(status->section);
+	status->section = section;
+	next_status_own_rows(status);
+	status->is_known = false;
+	status->replaced = 0;
+	status->news.whole = true;
+	bytes_reset(&status->text);
+	bytes_append(&status->text, text, len);
+	return section;
 }
 
 const struct status_news *next_status_news(const struct next_status *status)

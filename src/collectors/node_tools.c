@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -93,21 +94,17 @@ static void node_tools_add_error(struct build *b, const char *tool, const char *
 /* The device with this path, added if there is room; else NULL. */
 static struct sbd_device *node_tools_get_device(struct build *b, const char *path)
 {
-	size_t i = 0;
-	while (i < b->tools->sbd_count && strcmp(b->devices[i].path, path) != 0)
-		i++;
-	if (i == DEVICES_MAX)
-		return NULL;
-	if (i == b->tools->sbd_count) {
-		b->tools->sbd_count++;
-		b->devices[i] = (struct sbd_device){
-			.path = arena_strdup(b->arena, path),
-			.watched = TRI_UNKNOWN,
-			.watchdog_s = -1,
-			.msgwait_s = -1,
-		};
-	}
-	return &b->devices[i];
+	struct sbd_device *device = FIND_BY(b->devices, b->tools->sbd_count, path, path);
+	if (device != NULL || b->tools->sbd_count == DEVICES_MAX)
+		return device;
+	device = &b->devices[b->tools->sbd_count++];
+	*device = (struct sbd_device){
+		.path = arena_strdup(b->arena, path),
+		.watched = TRI_UNKNOWN,
+		.watchdog_s = -1,
+		.msgwait_s = -1,
+	};
+	return device;
 }
 
 /* There is one line for each device: "sbd: watcher: /dev/sdb - slot: 0 - uuid: …". */
@@ -172,15 +169,14 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 /* Reads a fact that is on one line; false for another line. */
 static bool node_tools_read_fact(struct build *b, const char *line)
 {
-	if (text_has_prefix(line, "node ")) {
+	if (text_has_prefix(line, "node "))
 		b->tools->node = arena_strdup(b->arena, line + strlen("node "));
-	} else if (text_has_prefix(line, "offset ")) {
+	else if (text_has_prefix(line, "offset "))
 		b->offset = arena_strdup(b->arena, line + strlen("offset "));
-	} else if (text_has_prefix(line, "watchdog ")) {
+	else if (text_has_prefix(line, "watchdog "))
 		b->tools->watchdog = arena_strdup(b->arena, line + strlen("watchdog "));
-	} else {
+	else
 		return false;
-	}
 	return true;
 }
 

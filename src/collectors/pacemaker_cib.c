@@ -17,7 +17,6 @@
 static void pacemaker_cib_add_fencing(struct pacemaker *model, const struct fenced *fenced,
 				      struct arena *arena)
 {
-	char when[CLOCK_RFC3339_SIZE];
 	if (fenced == NULL) {
 		model->fencing_unavailable = TRI_TRUE;
 		return;
@@ -25,7 +24,7 @@ static void pacemaker_cib_add_fencing(struct pacemaker *model, const struct fenc
 	struct pcmk_fencing *all = arena_array(arena, fenced->count, sizeof(*all));
 	for (size_t i = 0; i < fenced->count; i++) {
 		const struct fenced_node *node = &fenced->nodes[i];
-		const char *text = clock_rfc3339(node->ms, when, sizeof(when));
+		const char *text = CLOCK_RFC3339(node->ms);
 		all[i] = (struct pcmk_fencing){
 			.target = arena_strdup(arena, node->node),
 			.action = arena_strdup(arena, node->action),

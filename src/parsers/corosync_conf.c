@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -130,7 +131,6 @@ static void corosync_conf_find_nodes(struct corosync_conf *conf, struct arena *a
 	int64_t last = -1;
 	for (size_t i = 0; i < conf->count; i++) {
 		int64_t number;
-		int64_t votes;
 		const char *value = conf->settings[i].value;
 		const char *rest = corosync_conf_node_setting(conf->settings[i].name, &number);
 		if (rest == NULL)
@@ -142,8 +142,8 @@ static void corosync_conf_find_nodes(struct corosync_conf *conf, struct arena *a
 		}
 		if (strcmp(rest, "name") == 0)
 			node->name = value;
-		else if (strcmp(rest, "quorum_votes") == 0 && num_i64(value, 0, INT32_MAX, &votes))
-			node->votes = votes;
+		else if (strcmp(rest, "quorum_votes") == 0)
+			num_i64(value, 0, INT32_MAX, &node->votes);
 		else if (text_has_prefix(rest, "ring") && node->links++ == 0)
 			node->address = value;
 	}
@@ -197,17 +197,17 @@ struct corosync_conf *corosync_conf_read(const char *text, size_t len, struct ar
 					 struct error *err)
 {
 	struct conf_reader reader = { .arena = arena };
-	bool ok = corosync_conf_read_lines(&reader, text, len, err);
-	struct corosync_conf *conf = ok ? arena_alloc(arena, sizeof(*conf)) : NULL;
-	if (ok) {
-		conf->count = reader.settings.count;
-		conf->settings = vec_give(&reader.settings, sizeof(*conf->settings), arena);
-		for (size_t i = 0; i < conf->count; i++)
-			map_set(&conf->names, conf->settings[i].name, i);
-		map_give(&conf->names, arena);
-		corosync_conf_find_nodes(conf, arena);
+	if (!corosync_conf_read_lines(&reader, text, len, err)) {
+		vec_done(&reader.settings);
+		return NULL;
 	}
-	vec_done(&reader.settings);
+	struct corosync_conf *conf = arena_alloc(arena, sizeof(*conf));
+	conf->count = reader.settings.count;
+	conf->settings = vec_give(&reader.settings, sizeof(*conf->settings), arena);
+	for (size_t i = 0; i < conf->count; i++)
+		map_set(&conf->names, conf->settings[i].name, i);
+	map_give(&conf->names, arena);
+	corosync_conf_find_nodes(conf, arena);
 	return conf;
 }
 
@@ -225,7 +225,6 @@ int64_t corosync_conf_number(const struct corosync_conf *conf, const char *name,
 
 bool corosync_conf_is_on(const struct corosync_conf *conf, const char *name)
 {
-	const char *value = corosync_conf_get(conf, name);
-	return value != NULL &&
-	       (strcmp(value, "yes") == 0 || corosync_conf_number(conf, name, 0) > 0);
+	return same_text(corosync_conf_get(conf, name), "yes") ||
+	       corosync_conf_number(conf, name, 0) > 0;
 }

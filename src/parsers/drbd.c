@@ -112,11 +112,9 @@ static bool drbd_add_peer(struct build *b, const char *name)
 	if (r == NULL || name == NULL)
 		return error_set(b->err, "a connection of DRBD has no %s",
 				 r == NULL ? "resource" : "name");
-	for (size_t i = 0; i < r->peer_count; i++) {
-		b->peer = &r->peers[i];
-		if (strcmp(b->peer->name, name) == 0)
-			return true;
-	}
+	b->peer = FIND_BY(r->peers, r->peer_count, name, name);
+	if (b->peer != NULL)
+		return true;
 	if (r->peer_count == DRBD_PEERS_MAX)
 		return error_set(b->err, "%s has more than %d connections", r->name,
 				 DRBD_PEERS_MAX);
@@ -216,17 +214,15 @@ static bool drbd_read_status(struct build *b, char *line)
 	bool named = memchr(rest, ':', len) == NULL;
 	if (len == 0)
 		return true;
-	if (depth > 0 && b->resource == NULL)
+	/* A line of a resource has a name and values; the indented lines follow such a line. */
+	bool is_resource = named && strchr(rest, ':') != NULL;
+	if (depth == 0 ? !is_resource : b->resource == NULL)
 		return error_set(b->err, "this is not an answer of drbdsetup");
 	if (named) {
 		const char *name = arena_strndup(b->arena, rest, len);
 		rest += len;
-		if (depth == 0 && strchr(rest, ':') == NULL)
-			return error_set(b->err, "this is not an answer of drbdsetup");
 		if (!(depth == 0 ? drbd_add_resource(b, name) : drbd_add_peer(b, name)))
 			return false;
-	} else if (depth == 0) {
-		return error_set(b->err, "this is not an answer of drbdsetup");
 	} else if (depth <= 2) {
 		b->peer = NULL;
 	}
@@ -288,12 +284,11 @@ static void drbd_read_json_volumes(struct build *b, const json_t *volumes)
 		if (replication != NULL)
 			drbd_set_replication(b, peer, replication);
 		const json_t *done = json_object_get(v, "percent-resync-done");
-		const json_t *left = json_object_get(v, "estimated-seconds-to-finish");
+		int64_t left_s = drbd_json_number(v, "estimated-seconds-to-finish");
 		if (json_is_number(done))
 			drbd_set_done(peer, json_number_value(done));
-		if (json_is_integer(left) && json_integer_value(left) >= 0 &&
-		    json_integer_value(left) < LEFT_UNKNOWN)
-			peer->left_s = json_integer_value(left);
+		if (left_s >= 0 && left_s < LEFT_UNKNOWN)
+			peer->left_s = left_s;
 	}
 }
 

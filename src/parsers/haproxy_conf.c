@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "model/tri.h"
 
 /* HAProxy has the same limit for nested ".if". */
@@ -103,14 +104,12 @@ static const char *haproxy_conf_expand(const struct haproxy_conf *conf, const ch
 	const char *otherwise = braces && *end == '-' ? end + 1 : NULL;
 	size_t otherwise_len = otherwise == NULL ? 0 : strcspn(otherwise, "}");
 	end += otherwise == NULL ? 0 : otherwise_len + 1;
-	bool known = false;
-	const char *value = len == 0 || (braces && *end != '}')
-				    ? NULL
-				    : haproxy_conf_find_variable(conf, at, len, &known);
 	if (len == 0 || (braces && *end != '}')) {
 		bytes_append(word, start, 1);
 		return start + 1;
 	}
+	bool known;
+	const char *value = haproxy_conf_find_variable(conf, at, len, &known);
 	end += braces ? 1 : 0;
 	if (value != NULL)
 		bytes_append_string(word, value);
@@ -142,16 +141,13 @@ static const char *haproxy_conf_unescape(const char *at, bool quoted, struct byt
 	return at + (sign != NULL || (quoted && at[1] == '$') ? 2 : 1);
 }
 
-/* Reads one word; returns the text after it. Sets `*any` to whether there was one. Outside of quotes only "${NAME}" is
- * a variable, as in addresses. */
+/* Reads one word; returns the text after it. Outside of quotes only "${NAME}" is a variable, as in addresses. */
 static const char *haproxy_conf_read_word(const struct haproxy_conf *conf, const char *at,
-					  struct bytes *word, bool *any)
+					  struct bytes *word)
 {
 	char quote = '\0';
 	bytes_reset(word);
-	*any = false;
 	while (*at != '\0' && (quote != '\0' || strchr(" \t\r\n#", *at) == NULL)) {
-		*any = true;
 		if (*at == '\\' && quote != '\'') {
 			at = haproxy_conf_unescape(at, quote == '"', word);
 		} else if (quote == '\0' ? *at == '"' || *at == '\'' : *at == quote) {
@@ -173,11 +169,10 @@ static size_t haproxy_conf_split(const struct haproxy_conf *conf, const char *li
 	size_t count = 0;
 	for (line += strspn(line, " \t\r\n"); *line != '\0' && *line != '#';
 	     line += strspn(line, " \t\r\n")) {
-		bool any;
-		line = haproxy_conf_read_word(conf, line, &word, &any);
-		if (any && count < HAPROXY_CONF_WORDS)
-			words[count++] = arena_strndup(
-				conf->arena, word.data == NULL ? "" : word.data, word.len);
+		line = haproxy_conf_read_word(conf, line, &word);
+		if (count < HAPROXY_CONF_WORDS)
+			words[count++] =
+				arena_strndup(conf->arena, text_or(word.data, ""), word.len);
 	}
 	words[count] = NULL;
 	bytes_done(&word);
@@ -204,17 +199,15 @@ static int8_t haproxy_conf_evaluate_term(const struct haproxy_conf *conf, const 
 	if (len < 2 || open[len - 1] != ')' || strchr(term, '$') != NULL)
 		return TRI_UNKNOWN;
 	const char *inside = arena_strndup(conf->arena, open + 1, len - 2);
-	size_t name = (size_t)(open - term);
-	if (name == strlen("defined") && memcmp(term, "defined", name) == 0) {
+	if (text_has_prefix(term, "defined(")) {
 		bool known;
 		const char *value =
 			haproxy_conf_find_variable(conf, inside, strlen(inside), &known);
 		return known ? tri_of(value != NULL) : TRI_UNKNOWN;
 	}
 	const char *comma = strchr(inside, ',');
-	bool equals = name == strlen("streq") && memcmp(term, "streq", name) == 0;
-	bool differs = name == strlen("strneq") && memcmp(term, "strneq", name) == 0;
-	if (comma == NULL || (!equals && !differs))
+	bool equals = text_has_prefix(term, "streq(");
+	if (comma == NULL || (!equals && !text_has_prefix(term, "strneq(")))
 		return TRI_UNKNOWN;
 	size_t first = (size_t)(comma - inside);
 	bool same = strlen(comma + 1) == first && memcmp(inside, comma + 1, first) == 0;
@@ -228,8 +221,7 @@ static int8_t haproxy_conf_evaluate(const struct haproxy_conf *conf, const char 
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < count; i++)
 		bytes_append_string(&text, words[i]);
-	const char *all = arena_strndup(conf->arena, text.data == NULL ? "" : text.data, text.len);
-	bytes_done(&text);
+	const char *all = arena_take(conf->arena, &text);
 	bool either = strstr(all, "||") != NULL;
 	if (either && strstr(all, "&&") != NULL)
 		return TRI_UNKNOWN;

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/text.h"
@@ -84,33 +83,25 @@ static void haproxy_proxies_open_section(struct proxies_reader *r, const char *c
 
 static void haproxy_proxies_read_timeout(struct haproxy_proxy *proxy, const char *name)
 {
-	static const struct {
-		const char *name;
-		enum haproxy_timeout timeout;
-	} names[] = {
-		{ "client", HAPROXY_TIMEOUT_CLIENT },     { "connect", HAPROXY_TIMEOUT_CONNECT },
-		{ "server", HAPROXY_TIMEOUT_SERVER },     { "tunnel", HAPROXY_TIMEOUT_TUNNEL },
-		{ "clitimeout", HAPROXY_TIMEOUT_CLIENT }, { "contimeout", HAPROXY_TIMEOUT_CONNECT },
-		{ "srvtimeout", HAPROXY_TIMEOUT_SERVER },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		if (strcmp(name, names[i].name) == 0)
-			proxy->timeouts |= names[i].timeout;
-	}
+	if (text_is_choice("client|clitimeout", name))
+		proxy->timeouts |= HAPROXY_TIMEOUT_CLIENT;
+	else if (text_is_choice("connect|contimeout", name))
+		proxy->timeouts |= HAPROXY_TIMEOUT_CONNECT;
+	else if (text_is_choice("server|srvtimeout", name))
+		proxy->timeouts |= HAPROXY_TIMEOUT_SERVER;
+	else if (strcmp(name, "tunnel") == 0)
+		proxy->timeouts |= HAPROXY_TIMEOUT_TUNNEL;
 }
 
 /* "bind ADDRESS,ADDRESS OPTION…" */
 static void haproxy_proxies_read_bind(struct proxies_reader *r, const char *const *words,
 				      size_t count)
 {
-	bool transparent = false;
-	for (size_t i = 2; i < count; i++)
-		transparent = transparent || strcmp(words[i], "transparent") == 0;
+	bool transparent = text_is_among(words + 2, count - 2, "transparent");
 	for (const char *at = words[1]; *at != '\0'; at += *at == ',') {
 		size_t len = strcspn(at, ",");
-		struct haproxy_bind *bind = vec_push(&r->binds, sizeof(*bind));
-		*bind = (struct haproxy_bind){ .address = arena_strndup(r->arena, at, len),
-					       .transparent = transparent };
+		VEC_ADD(&r->binds, struct haproxy_bind, .address = arena_strndup(r->arena, at, len),
+			.transparent = transparent);
 		at += len;
 	}
 }

@@ -22,13 +22,6 @@ static bool haproxy_readings_refuse_others(struct error *err)
 			      "with its own --haproxy");
 }
 
-/* For tables with differences that a process cannot have without a restart. */
-static bool haproxy_readings_refuse_restarted(struct error *err)
-{
-	return error_set(err, "these are the answers of two HAProxys, or of one that was restarted "
-			      "in between: put each into its own file, with its own --haproxy");
-}
-
 /* How a table relates to an earlier one with the same process number. */
 enum relation {
 	RELATION_NEWER = 0, /* a later reading of the same process */
@@ -271,7 +264,10 @@ bool haproxy_readings_end(struct haproxy_readings *readings, struct haproxy_tabl
 		struct rows old = haproxy_readings_rows(table, &items[i], items[i + 1].first);
 		switch (haproxy_readings_relation(&old, &rows)) {
 		case RELATION_OTHER: return haproxy_readings_refuse_others(err);
-		case RELATION_UNLIKE: return haproxy_readings_refuse_restarted(err);
+		case RELATION_UNLIKE:
+			return error_set(err, "these are the answers of two HAProxys, or of one "
+					      "that was restarted in between: put each into its "
+					      "own file, with its own --haproxy");
 		case RELATION_NEWER: haproxy_readings_drop(readings, table, i); return true;
 		case RELATION_MORE: break;
 		}

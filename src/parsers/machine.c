@@ -58,7 +58,8 @@ const char *const machine_packages[] = {
 	"pacemaker", "corosync", "resource-agents", "fence-agents", "fence-agents-common",
 	"haproxy",   "sbd",      "drbd-utils",
 };
-_Static_assert(ARRAY_SIZE(machine_packages) == MACHINE_PACKAGE_NAMES, "so many are told");
+_Static_assert(ARRAY_SIZE(machine_packages) == MACHINE_PACKAGE_NAMES,
+	       "the count is that of the list");
 
 /* The version in a line about this package, after a blank or a dash; NULL: the line is not about it. */
 static const char *machine_find_version(const struct line *line, const char *name)
@@ -150,9 +151,8 @@ static void machine_read_agents(struct machine *machine, const char *text, size_
 	struct vec agents = { 0 };
 	struct machine_agent *agent = NULL;
 	for (const char *at = text; machine_next_line(&at, text + len, &line);) {
-		const char *tag = arena_strndup(arena, line.text, line.len);
-		const char *start = tag;
-		tag = strstr(tag, "<parameter ");
+		const char *start = arena_strndup(arena, line.text, line.len);
+		const char *tag = strstr(start, "<parameter ");
 		const char *name = machine_agent_name(start, tag, arena);
 		const char *value = name == NULL ? NULL : strstr(tag, "name=\"");
 		if (value == NULL)
@@ -276,12 +276,6 @@ static void machine_read_certificates(struct machine *machine, const char *text,
 	machine->certificates = vec_give(&found, sizeof(struct machine_certificate), arena);
 }
 
-static void machine_read_haproxy(struct machine *machine, const char *text, size_t len,
-				 struct arena *arena)
-{
-	machine->haproxy = haproxy_proxies_read(text, len, arena);
-}
-
 void machine_init(struct machine *machine, const char *name)
 {
 	*machine = (struct machine){ .name = name,
@@ -292,17 +286,15 @@ void machine_init(struct machine *machine, const char *name)
 void machine_read(struct machine *machine, enum machine_text what, const char *text, size_t len,
 		  struct arena *arena)
 {
-	static void (*const readers[])(struct machine * machine, const char *text, size_t len,
-				       struct arena *arena) = {
-		[MACHINE_HAPROXY] = machine_read_haproxy,
-		[MACHINE_PACKAGES] = machine_read_packages,
-		[MACHINE_UNITS] = machine_read_units,
-		[MACHINE_KERNEL] = machine_read_kernel,
-		[MACHINE_SBD] = machine_read_sbd,
-		[MACHINE_CERTIFICATES] = machine_read_certificates,
-		[MACHINE_AGENTS] = machine_read_agents,
-	};
-	_Static_assert(ARRAY_SIZE(readers) == MACHINE_TEXT_COUNT, "a reader for each text");
-	readers[what](machine, text, len, arena);
+	switch (what) {
+	case MACHINE_HAPROXY: machine->haproxy = haproxy_proxies_read(text, len, arena); break;
+	case MACHINE_PACKAGES: machine_read_packages(machine, text, len, arena); break;
+	case MACHINE_UNITS: machine_read_units(machine, text, len, arena); break;
+	case MACHINE_KERNEL: machine_read_kernel(machine, text, len, arena); break;
+	case MACHINE_SBD: machine_read_sbd(machine, text, len, arena); break;
+	case MACHINE_CERTIFICATES: machine_read_certificates(machine, text, len, arena); break;
+	case MACHINE_AGENTS: machine_read_agents(machine, text, len, arena); break;
+	case MACHINE_TEXT_COUNT: return;
+	}
 	machine->has[what] = true;
 }

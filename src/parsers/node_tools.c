@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/stamp.h"
 
@@ -16,12 +17,11 @@
 static struct stamp node_tools_time(const char *text, const char *offset, struct arena *arena)
 {
 	char whole[64];
-	char *t = NULL;
 	struct stamp stamp = { .ms = CLOCK_UNKNOWN, .text = arena_strdup(arena, text) };
 	if (text == NULL || offset == NULL || strlen(text) != strlen("2026-12-20T06:59:57"))
 		return stamp;
 	snprintf(whole, sizeof(whole), "%s %.10s", text, offset);
-	t = strchr(whole, 'T');
+	char *t = strchr(whole, 'T');
 	if (t != NULL)
 		*t = ' ';
 	if (!clock_parse(whole, NULL, &stamp.ms))
@@ -159,19 +159,18 @@ bool node_tools_booth_read_list(char *text, const char *offset, struct arena *ar
 		const char *name = node_tools_find_value(line, "ticket: ", arena);
 		const char *leader = node_tools_find_value(line, "leader: ", arena);
 		const char *expires = node_tools_find_value(line, "expires: ", arena);
-		if (text_has_prefix(line, "WARNING: "))
+		if (line[0] == '\0' || text_has_prefix(line, "WARNING: ")) {
 			node_tools_read_warning(line, tickets, count);
-		if (line[0] == '\0' || text_has_prefix(line, "WARNING: "))
 			continue;
+		}
 		if (name == NULL || leader == NULL || count == BOOTH_ROWS_MAX)
 			return node_tools_refuse(line, err);
 		tickets = arena_grow(arena, tickets, count, &cap, sizeof(*tickets));
 		tickets[count++] = (struct booth_ticket){
 			.name = name,
 			.leader = strcmp(leader, "NONE") == 0 ? NULL : leader,
-			.expires = node_tools_time(
-				expires == NULL || strcmp(expires, "INF") == 0 ? NULL : expires,
-				offset, arena),
+			.expires = node_tools_time(same_text(expires, "INF") ? NULL : expires,
+						   offset, arena),
 			.pending = strstr(line, "commit pending") != NULL,
 		};
 	}

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -27,26 +26,6 @@ struct services_build {
 
 enum { SHARES, STOPS, LOGS, LINES, WORDS_COUNT };
 
-/* Lines with one text. */
-static const struct {
-	const char *key;
-	size_t member; /* offset in struct node_service */
-} services_texts[] = {
-	{ "unit", offsetof(struct node_service, unit) },
-	{ "container", offsetof(struct node_service, container) },
-	{ "engine", offsetof(struct node_service, engine) },
-	{ "said", offsetof(struct node_service, said) },
-};
-
-/* Lines with one number. */
-static const struct {
-	const char *key;
-	size_t member;
-} services_numbers[] = {
-	{ "since", offsetof(struct node_service, since_ms) },
-	{ "restarts", offsetof(struct node_service, restarts) },
-};
-
 static const char *const services_lists[WORDS_COUNT] = { "shares", "stops", "log", "line" };
 
 /* Moves the lists of the last service into the arena. */
@@ -63,49 +42,30 @@ static void services_end_item(struct services_build *b)
 	}
 }
 
-static bool services_read_text(struct services_build *b, struct node_service *item, const char *key,
-			       const char *value)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(services_texts); i++) {
-		if (strcmp(services_texts[i].key, key) != 0)
-			continue;
-		const char **member =
-			(const char **)(void *)((char *)item + services_texts[i].member);
-		*member = arena_strdup(b->arena, value);
-		return true;
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(services_numbers); i++) {
-		if (strcmp(services_numbers[i].key, key) != 0)
-			continue;
-		num_i64(value, 0, CLOCK_END_MS,
-			(int64_t *)(void *)((char *)item + services_numbers[i].member));
-		return true;
-	}
-	return false;
-}
-
-static bool services_read_word(struct services_build *b, const char *key, const char *value)
-{
-	for (size_t i = 0; i < WORDS_COUNT; i++) {
-		if (strcmp(services_lists[i], key) != 0 || b->words[i].count >= WORDS_MAX)
-			continue;
-		const char **word = vec_push(&b->words[i], sizeof(*word));
-		*word = arena_strdup(b->arena, value);
-		return true;
-	}
-	return false;
-}
-
-/* Reads a line with two words: "state ACTIVE SUB", "result WORD STATUS". */
-static void services_read_pair(struct services_build *b, struct node_service *item, const char *key,
+static void services_read_fact(struct services_build *b, struct node_service *item, const char *key,
 			       char *value)
 {
-	const char *first = arena_strdup(b->arena, strsep(&value, " "));
-	if (strcmp(key, "state") == 0) {
-		item->active = first;
+	for (size_t i = 0; i < WORDS_COUNT; i++) {
+		if (strcmp(services_lists[i], key) == 0 && b->words[i].count < WORDS_MAX)
+			VEC_PUSH(&b->words[i], const char *, arena_strdup(b->arena, value));
+	}
+	if (strcmp(key, "unit") == 0) {
+		item->unit = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "container") == 0) {
+		item->container = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "engine") == 0) {
+		item->engine = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "said") == 0) {
+		item->said = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "since") == 0) {
+		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
+	} else if (strcmp(key, "restarts") == 0) {
+		num_i64(value, 0, CLOCK_END_MS, &item->restarts);
+	} else if (strcmp(key, "state") == 0) { /* "ACTIVE SUB" */
+		item->active = arena_strdup(b->arena, strsep(&value, " "));
 		item->sub = arena_strdup(b->arena, value);
-	} else if (strcmp(key, "result") == 0) {
-		item->result = first;
+	} else if (strcmp(key, "result") == 0) { /* "WORD STATUS" */
+		item->result = arena_strdup(b->arena, strsep(&value, " "));
 		num_i64(value, 0, 255, &item->exit_status);
 	}
 }
@@ -132,15 +92,8 @@ static void services_read_line(struct services_build *b, const char *key, char *
 							    : SERVICE_GUESSED;
 	else if (strcmp(key, "pacemaker") == 0)
 		item->pacemaker = strcmp(value, "yes") == 0;
-	else if (!services_read_text(b, item, key, value) && !services_read_word(b, key, value))
-		services_read_pair(b, item, key, value);
-}
-
-/* The first line has the version, which only grows: new facts have new keys. */
-static bool services_check_first(const char *line, struct error *err)
-{
-	return text_has_prefix(line, SERVICE_WIRE_MAGIC " ") ||
-	       error_set(err, "this is no answer of holter-service-ask");
+	else
+		services_read_fact(b, item, key, value);
 }
 
 bool services_read(char *text, struct arena *arena, struct node_services *out, struct error *err)
@@ -148,8 +101,9 @@ bool services_read(char *text, struct arena *arena, struct node_services *out, s
 	struct services_build b = { .arena = arena, .out = out };
 	bool ended = false;
 	*out = (struct node_services){ .root = TRI_UNKNOWN };
-	if (!services_check_first(text, err))
-		return false;
+	/* The first line has the version, which only grows: new facts have new keys. */
+	if (!text_has_prefix(text, SERVICE_WIRE_MAGIC " "))
+		return error_set(err, "this is no answer of holter-service-ask");
 	for (char *line; !ended && (line = strsep(&text, "\n")) != NULL;) {
 		const char *key = strsep(&line, " ");
 		ended = strcmp(key, "end") == 0;

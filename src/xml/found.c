@@ -6,10 +6,12 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/text.h"
 
 /* Finds the XML documents in a text. At first, joins lines that a terminal has broken at its width, also within words: then most of the
  * first lines that do not end with a tag are as long as the longest one. */
@@ -94,7 +96,7 @@ static bool found_learn_width(struct xml_broken *broken, const char **data, size
 	}
 	if (*len > 0)
 		bytes_append(&broken->out, *data, *len);
-	*data = broken->out.data == NULL ? "" : broken->out.data;
+	*data = text_or(broken->out.data, "");
 	*len = broken->out.len;
 	if (!end && *len < HELD_MAX)
 		return false;
@@ -120,7 +122,7 @@ static void found_join(struct xml_broken *broken, const char **data, size_t *len
 	bytes_reset(&broken->out);
 	found_join_lines(broken, *data, *len);
 	bytes_done(&held);
-	*data = broken->out.data == NULL ? "" : broken->out.data;
+	*data = text_or(broken->out.data, "");
 	*len = broken->out.len;
 }
 
@@ -191,7 +193,7 @@ static enum start found_classify_start(const struct bytes *start)
 	static const char of_cibadmin[] = "request=\"cibadmin";
 	for (size_t i = 0; i < ARRAY_SIZE(starts); i++) {
 		size_t len = strlen(starts[i].text);
-		if (memcmp(start->data, starts[i].text, start->len < len ? start->len : len) != 0)
+		if (memcmp(start->data, starts[i].text, MIN(start->len, len)) != 0)
 			continue;
 		if (start->len < len || (starts[i].until != NULL && start->len < START_MAX &&
 					 start->data[start->len - 1] != *starts[i].until))

@@ -4,6 +4,9 @@
 #include "xml/mend.h"
 
 #include <string.h>
+#include <sys/param.h>
+
+#include "base/num.h"
 
 #define LAST(a, b, c, d) \
 	((uint32_t)(a) << 24 | (uint32_t)(b) << 16 | (uint32_t)(c) << 8 | (uint32_t)(d))
@@ -58,11 +61,7 @@ static bool xml_mend_is_allowed(const char *digits, size_t len, unsigned base)
 {
 	uint32_t code = 0;
 	for (size_t i = 0; i < len; i++) {
-		char c = digits[i];
-		unsigned digit = c >= '0' && c <= '9'   ? (unsigned)(c - '0')
-				 : c >= 'a' && c <= 'f' ? (unsigned)(c - 'a') + 10
-				 : c >= 'A' && c <= 'F' ? (unsigned)(c - 'A') + 10
-							: base;
+		unsigned digit = (unsigned)num_hex(digits[i]);
 		if (digit >= base || code > 0x10ffff)
 			return false;
 		code = code * base + digit;
@@ -84,7 +83,7 @@ static bool xml_mend_is_name(const char *s, size_t len)
 /* The kind of reference that begins with this "&". A name that XML does not know counts as one: the parser refuses it. */
 static enum reference xml_mend_reference(const char *s, size_t len)
 {
-	size_t most = len < XML_MEND_HELD ? len : XML_MEND_HELD;
+	size_t most = MIN(len, XML_MEND_HELD);
 	const char *end = memchr(s, ';', most);
 	const char *other = memchr(s, '"', most);
 	if (end == NULL)
