@@ -6,6 +6,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/find_text.h"
+
 const char *application_role_word(enum application_role role)
 {
 	static const char *const words[] = {
@@ -52,11 +54,7 @@ const char *application_takeover_word(enum application_takeover takeover)
 const struct application_node *application_on(const struct application *application,
 					      const char *node)
 {
-	for (size_t i = 0; i < application->node_count; i++) {
-		if (strcmp(application->nodes[i].node, node) == 0)
-			return &application->nodes[i];
-	}
-	return NULL;
+	return FIND_BY(application->nodes, application->node_count, node, node);
 }
 
 const struct application_node *application_part(const struct application *application,

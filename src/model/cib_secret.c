@@ -68,12 +68,19 @@ static bool cib_secret_has_word(const char *name, size_t len, const char *word)
 	return false;
 }
 
-static bool cib_secret_is_name(const char *name, size_t len)
+static bool cib_secret_has_part(const char *name, size_t len)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(secret_parts); i++) {
 		if (cib_secret_find_part(name, len, secret_parts[i]) < len)
 			return true;
 	}
+	return false;
+}
+
+static bool cib_secret_is_name(const char *name, size_t len)
+{
+	if (cib_secret_has_part(name, len))
+		return true;
 	for (size_t i = 0; i < ARRAY_SIZE(secret_words); i++) {
 		if (cib_secret_has_word(name, len, secret_words[i]))
 			return true;
@@ -86,13 +93,9 @@ static bool cib_secret_is_name(const char *name, size_t len)
 static bool cib_secret_is_variable(const char *name, size_t len)
 {
 	for (size_t i = 0; i < len; i++) {
-		if (islower((unsigned char)name[i]) || name[i] == '-') {
-			for (size_t k = 0; k < ARRAY_SIZE(secret_parts); k++) {
-				if (cib_secret_find_part(name, len, secret_parts[k]) < len)
-					return true;
-			}
-			return cib_secret_has_word(name, len, "pass");
-		}
+		if (islower((unsigned char)name[i]) || name[i] == '-')
+			return cib_secret_has_part(name, len) ||
+			       cib_secret_has_word(name, len, "pass");
 	}
 	return cib_secret_is_name(name, len);
 }

@@ -3,8 +3,6 @@
 
 #include "model/corosync.h"
 
-#include <string.h>
-
 #include "base/text.h"
 
 #define IDS_MAX 32 /* corosync has 8 links */
@@ -134,10 +132,8 @@ bool corosync_votes_add_up(const struct corosync *corosync)
 
 bool corosync_waits_for_all(const struct corosync *corosync)
 {
-	bool demanded = false;
-	for (size_t i = 0; corosync != NULL && i < corosync->flag_count; i++)
-		demanded = demanded || strcmp(corosync->flags[i], "WaitForAll") == 0;
-	return demanded && corosync->quorate == TRI_FALSE && corosync->quorum > 0 &&
+	return corosync != NULL && corosync_has_flag(corosync, "WaitForAll") &&
+	       corosync->quorate == TRI_FALSE && corosync->quorum > 0 &&
 	       corosync->total_votes >= corosync->quorum;
 }
 

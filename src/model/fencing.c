@@ -8,10 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/pacemaker.h"
@@ -41,8 +43,7 @@ static bool fencing_is_banned_on(const struct pacemaker *p, const char *device, 
 {
 	for (size_t b = 0; b < p->ban_count; b++) {
 		const struct pcmk_ban *ban = &p->bans[b];
-		if (ban->node != NULL && ban->resource != NULL && strcmp(ban->node, node) == 0 &&
-		    strcmp(ban->resource, device) == 0)
+		if (same_text(ban->node, node) && same_text(ban->resource, device))
 			return true;
 	}
 	return false;
@@ -54,7 +55,7 @@ static bool fencing_has_failed_on(const struct cluster_resource *device, const c
 {
 	for (size_t i = 0; i < device->fail_count_count; i++) {
 		const struct pcmk_history *h = device->fail_counts[i];
-		if (h->node != NULL && strcmp(h->node, node) == 0 && pcmk_is_given_up(h))
+		if (same_text(h->node, node) && pcmk_is_given_up(h))
 			return true;
 	}
 	return false;
@@ -69,8 +70,7 @@ static bool fencing_lacks_sbd(const struct cib *cib)
 
 static bool fencing_is_sbd(const struct cib_resource *device)
 {
-	return device != NULL && device->type != NULL &&
-	       text_is_choice("external/sbd|fence_sbd", device->type);
+	return device != NULL && text_is_choice("external/sbd|fence_sbd", device->type);
 }
 
 /* In an opt-in cluster a node can use only the devices that a constraint allows there. Constraints with a rule or a
@@ -104,7 +104,7 @@ static const char *fencing_useless(const struct cluster *cluster, size_t device)
 		return "is disabled";
 	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
 		return "needs SBD, which does not run";
-	if (cib != NULL && cib->type != NULL && strcmp(cib->type, "fence_kdump") == 0)
+	if (cib != NULL && same_text(cib->type, "fence_kdump"))
 		return "only waits for a kernel dump";
 	return NULL;
 }
@@ -121,8 +121,7 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 	for (size_t n = 0; n < cluster->node_count; n++) {
 		const struct cluster_node *user = &cluster->nodes[n];
 		if (user->pcmk == NULL || user->pcmk->type != PCMK_NODE_MEMBER ||
-		    user->pcmk->online == TRI_FALSE ||
-		    (node != NULL && strcmp(user->name, node) == 0))
+		    user->pcmk->online == TRI_FALSE || same_text(user->name, node))
 			continue;
 		others++;
 		if (fencing_is_banned_on(p, p->resources[device].id, user->name) ||
@@ -197,16 +196,15 @@ static bool fencing_has_attribute(const struct fencing *fencing, const char *nod
 	const struct cluster_node *known = cluster_node_find(fencing->cluster, node);
 	for (size_t i = 0; i < fencing->cib->node_count; i++) {
 		const struct cib_node *n = &fencing->cib->nodes[i];
-		const char *has = n->name == NULL || strcasecmp(n->name, node) != 0
-					  ? NULL
-					  : cib_value(&n->attributes, name);
+		const char *has =
+			value_same(n->name, node) ? cib_value(&n->attributes, name) : NULL;
 		if (has != NULL)
 			return strcmp(has, value) == 0;
 	}
 	for (size_t i = 0; known != NULL && known->pcmk != NULL && i < known->pcmk->attribute_count;
 	     i++) {
 		const struct pcmk_attribute *a = &known->pcmk->attributes[i];
-		if (a->name != NULL && a->value != NULL && strcmp(a->name, name) == 0)
+		if (a->value != NULL && same_text(a->name, name))
 			return strcmp(a->value, value) == 0;
 	}
 	return false;
@@ -248,8 +246,8 @@ static int64_t fencing_last_answer_ms(const struct fencing *fencing,
 		const struct pcmk_history *history = &cluster->pacemaker->history[h];
 		for (size_t i = 0; i < history->operation_count; i++) {
 			const struct pcmk_operation *op = &history->operations[i];
-			bool stopped = op->task != NULL && strcmp(op->task, "stop") == 0;
-			if (op->rc == 0 && !stopped && op->last_change.ms > last)
+			if (op->rc == 0 && !same_text(op->task, "stop") &&
+			    op->last_change.ms > last)
 				last = op->last_change.ms;
 		}
 	}
@@ -267,7 +265,7 @@ static int64_t fencing_level_answer_ms(const struct fencing *fencing, const stru
 			if (fencing_is_id(fencing->devices[i].cib->id, s, len))
 				answered = fencing_last_answer_ms(fencing, &fencing->devices[i]);
 		}
-		oldest = answered < oldest ? answered : oldest;
+		oldest = MIN(answered, oldest);
 		s += len;
 		s += strspn(s, ", ");
 	}
@@ -376,8 +374,7 @@ static const struct pcmk_fencing *fencing_last_try(const struct pacemaker *p, co
 {
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (f->target != NULL && strcmp(f->target, node) == 0 &&
-		    !pcmk_fencing_is(f, "pending"))
+		if (same_text(f->target, node) && !pcmk_fencing_is(f, "pending"))
 			return f;
 	}
 	return NULL;
@@ -424,23 +421,22 @@ static struct fencing_answer fencing_answer_best(const struct fencing *fencing,
 		fails             ? "failed=true"
 		: cover->doubtful ? "has failed on every node that could run it"
 				  : "is enabled");
-	if (fails || cover->doubtful)
-		return fencing_make_answer(
-			TRI_UNKNOWN,
-			arena_printf(
-				arena,
-				cover->by_level
-					? "not all of %s are OK, but Pacemaker would still use them"
-					: "%s has failed, but Pacemaker would still use it",
-				device),
-			evidence);
-	if (cover->fenceable == TRI_TRUE)
-		return fencing_make_answer(TRI_TRUE, arena_printf(arena, "%s can fence it", device),
-					   evidence);
-	return fencing_make_answer(
-		TRI_UNKNOWN,
-		arena_printf(arena, "only %s itself knows whether it can fence this node", device),
-		evidence);
+	int8_t works = TRI_UNKNOWN;
+	const char *text;
+	if ((fails || cover->doubtful) && cover->by_level) {
+		text = arena_printf(
+			arena, "not all of %s are OK, but Pacemaker would still use them", device);
+	} else if (fails || cover->doubtful) {
+		text = arena_printf(arena, "%s has failed, but Pacemaker would still use it",
+				    device);
+	} else if (cover->fenceable == TRI_TRUE) {
+		works = TRI_TRUE;
+		text = arena_printf(arena, "%s can fence it", device);
+	} else {
+		text = arena_printf(arena, "only %s itself knows whether it can fence this node",
+				    device);
+	}
+	return fencing_make_answer(works, text, evidence);
 }
 
 static struct fencing_answer fencing_answer_devices(const struct fencing *fencing, const char *node)
@@ -484,10 +480,10 @@ static void fencing_apply_last_try(const struct fencing *fencing, const char *no
 	if (!failed && !pcmk_fencing_is(f, "success"))
 		return;
 	answer->works = tri_of(!failed);
-	answer->text = arena_printf(fencing->arena, "%s; its last fencing %s%s%s", answer->text,
-				    failed ? "has failed" : "has succeeded",
-				    f->completed.text == NULL ? "" : ", ",
-				    f->completed.text == NULL ? "" : f->completed.text);
+	answer->text =
+		arena_printf(fencing->arena, "%s; its last fencing %s%s%s", answer->text,
+			     failed ? "has failed" : "has succeeded",
+			     f->completed.text == NULL ? "" : ", ", text_or(f->completed.text, ""));
 	if (!failed && f->completed.ms > answer->last_answer_ms)
 		answer->last_answer_ms = f->completed.ms;
 }
@@ -559,8 +555,7 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 		if (fencing_level_is_for(fencing, level, node) == TRI_TRUE)
 			fencing_fact(facts, "level",
 				     fencing_level_works(fencing, level, node, &has_failed), -1,
-				     "%" PRId32 ": %s", level->index,
-				     level->devices == NULL ? "?" : level->devices);
+				     "%" PRId32 ": %s", level->index, text_or(level->devices, "?"));
 	}
 	for (size_t i = 0; i < fencing->count; i++) {
 		const struct fencing_device *device = &fencing->devices[i];
@@ -578,10 +573,9 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 const char *fencing_sbd_trouble(const struct fencing *fencing, const char *node)
 {
 	struct fencing_facts facts = { .arena = fencing->arena };
-	if (fencing->cluster->snapshot->tool_count == 0)
+	if (fencing->cluster->snapshot->tool_count == 0 || !fencing_is_by_sbd(fencing, node))
 		return NULL;
-	return fencing_is_by_sbd(fencing, node) ? fencing_facts_sbd(&facts, fencing->cluster, node)
-						: NULL;
+	return fencing_facts_sbd(&facts, fencing->cluster, node);
 }
 
 struct fencing_answer fencing_of_node(const struct fencing *fencing,
@@ -612,9 +606,7 @@ const char *fencing_proof(const struct fencing *fencing, const struct fencing_an
 		bytes_append_string(&proof, answer->evidence);
 	for (size_t i = 0; i < answer->fact_count; i++) {
 		const struct fencing_fact *fact = &answer->facts[i];
-		char time[CLOCK_RFC3339_SIZE] = "";
-		if (fact->at_ms >= 0)
-			clock_rfc3339(fact->at_ms, time, sizeof(time));
+		const char *time = fact->at_ms >= 0 ? CLOCK_RFC3339(fact->at_ms) : "";
 		bytes_printf(&proof, "%s%s: %s%s%s", proof.data == NULL ? "" : "; ", fact->what,
 			     fact->text, time[0] == '\0' ? "" : " ", time);
 	}

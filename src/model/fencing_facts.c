@@ -59,7 +59,7 @@ static bool fencing_facts_add_device(struct fencing_facts *facts, const struct s
 	else
 		fencing_fact(facts, "SBD", TRI_FALSE, -1,
 			     "%s: \"%s\" from %s, and sbd has not started there since", path,
-			     slot->message, slot->sender == NULL ? "?" : slot->sender);
+			     slot->message, text_or(slot->sender, "?"));
 	return facts->items[facts->count - 1].good == TRI_TRUE;
 }
 
@@ -112,6 +112,13 @@ const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster 
 						    good, tools->sbd_count);
 }
 
+static const char *fencing_facts_vote(int8_t votes)
+{
+	if (votes == TRI_UNKNOWN)
+		return "";
+	return votes == TRI_TRUE ? ", votes" : ", does not vote";
+}
+
 static void fencing_facts_add_qdevice(struct fencing_facts *facts, const struct cluster *cluster,
 				      const struct node_tools *tools)
 {
@@ -121,18 +128,13 @@ static void fencing_facts_add_qdevice(struct fencing_facts *facts, const struct 
 	if (q != NULL) {
 		bool good = strcmp(q->state, "Connected") == 0 && q->votes != TRI_FALSE;
 		fencing_fact(facts, "quorum device", tri_of(good), q->answered.ms, "%s, %s: %s%s",
-			     q->server == NULL ? "?" : q->server,
-			     q->algorithm == NULL ? "?" : q->algorithm, q->state,
-			     q->votes == TRI_TRUE    ? ", votes"
-			     : q->votes == TRI_FALSE ? ", does not vote"
-						     : "");
+			     text_or(q->server, "?"), text_or(q->algorithm, "?"), q->state,
+			     fencing_facts_vote(q->votes));
 	} else if (device != NULL) {
 		fencing_fact(facts, "quorum device", device->alive, -1, "%s%s%s",
-			     device->model == NULL ? "its model is not known" : device->model,
+			     text_or(device->model, "its model is not known"),
 			     device->alive == TRI_FALSE ? ", does not answer" : "",
-			     device->casts_vote == TRI_TRUE    ? ", votes"
-			     : device->casts_vote == TRI_FALSE ? ", does not vote"
-							       : "");
+			     fencing_facts_vote(device->casts_vote));
 	}
 }
 

@@ -3,9 +3,8 @@
 
 #include "model/node_tools.h"
 
-#include <string.h>
-
 #include "base/host.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/corosync.h"
@@ -15,7 +14,7 @@
 static bool node_tools_has_storage(const struct cib *cib)
 {
 	const char *watchdog = cib_value(&cib->properties, "have-watchdog");
-	if (watchdog != NULL && strcmp(watchdog, "true") == 0)
+	if (same_text(watchdog, "true"))
 		return true;
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const char *type = cib->resources[i].type;

@@ -114,30 +114,22 @@ const char *placeholder_fill(const char *word, const struct placeholder_values *
 			     struct arena *arena, struct error *err)
 {
 	struct bytes out = { 0 };
-	const char *at = word;
-	const char *filled = NULL;
-	while (*at != '\0') {
-		size_t plain = strcspn(at, "{");
-		size_t len = 0;
-		bytes_append(&out, at, plain);
-		at += plain;
-		if (*at == '\0')
-			break;
+	const char *rest = word;
+	size_t len;
+	for (const char *at; (at = strchr(rest, '{')) != NULL; rest = at + len) {
 		enum placeholder placeholder = placeholder_find(at, &len);
-		const char *value =
-			placeholder == PLACEHOLDER_COUNT ? NULL : values->of[placeholder];
-		if (value == NULL) {
-			error_set(err, "the selected row has no %.*s", (int)len - 2, at + 1);
-			goto out;
+		if (placeholder == PLACEHOLDER_COUNT || values->of[placeholder] == NULL) {
+			bytes_done(&out);
+			return error_null(err, "the selected row has no %.*s", (int)len - 2,
+					  at + 1);
 		}
-		bytes_append_string(&out, value);
-		at += len;
+		bytes_append(&out, rest, (size_t)(at - rest));
+		bytes_append_string(&out, values->of[placeholder]);
 	}
-	if (out.len > 0 && out.data[0] == '-' && word[0] != '-')
-		error_set(err, "%s begins with a dash and would be taken for an option", out.data);
-	else
-		filled = arena_strdup(arena, out.len == 0 ? "" : out.data);
-out:
-	bytes_done(&out);
+	bytes_append_string(&out, rest);
+	const char *filled = arena_take(arena, &out);
+	if (filled[0] == '-' && word[0] != '-')
+		return error_null(err, "%s begins with a dash and would be taken for an option",
+				  filled);
 	return filled;
 }

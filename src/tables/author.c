@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/host.h"
 #include "base/text.h"
 #include "changes/events.h"
@@ -35,9 +36,7 @@ static bool author_is_intended(const struct world_cluster *wc, size_t at)
 	if (strcmp(problem->code, "node-offline") == 0)
 		return problem->severity == SEVERITY_WARNING &&
 		       !author_is_inside(wc->cluster, problem->subject);
-	if (strcmp(problem->code, "stonith-disabled") == 0)
-		return true;
-	return problem->by_person;
+	return problem->by_person || strcmp(problem->code, "stonith-disabled") == 0;
 }
 
 /* Only Pacemaker's configuration has the name of the person who changed it. There is none for a stopped node, or a server of HAProxy. */
@@ -60,7 +59,7 @@ static const char *author_of_change(const struct event *change, struct arena *ar
 }
 
 /* The options that cause a problem when a person sets them. */
-static const struct {
+static const struct causing_option {
 	const char *code;
 	const char *option;
 } options[] = {
@@ -80,13 +79,11 @@ static const char *author_changed_name(const struct problem *p, struct arena *ar
 {
 	if (strcmp(p->code, "leftover-constraint") == 0)
 		return p->subject;
-	for (size_t i = 0; i < ARRAY_SIZE(options); i++) {
-		if (strcmp(options[i].code, p->code) == 0)
-			return p->subject[0] == '\0' ? options[i].option
-						     : arena_printf(arena, "%s@%s",
-								    options[i].option, p->subject);
-	}
-	return NULL;
+	const struct causing_option *cause = FIND_BY(options, ARRAY_SIZE(options), code, p->code);
+	if (cause == NULL)
+		return NULL;
+	return p->subject[0] == '\0' ? cause->option
+				     : arena_printf(arena, "%s@%s", cause->option, p->subject);
 }
 
 /* The author of the last change of the configuration, which may be another change. */
@@ -99,8 +96,8 @@ static const char *author_of_last_change(const struct world_cluster *wc, struct 
 	const char *tool = p->summary.change_client;
 	const char *node = p->summary.change_origin;
 	return arena_printf(arena, "not known; the last change was by %s%s%s%s%s", user,
-			    tool == NULL ? "" : " with ", tool == NULL ? "" : tool,
-			    node == NULL ? "" : " on ", node == NULL ? "" : node);
+			    tool == NULL ? "" : " with ", text_or(tool, ""),
+			    node == NULL ? "" : " on ", text_or(node, ""));
 }
 
 /* Only people who were logged in on HAProxy's host can have sent it a command. */

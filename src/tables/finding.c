@@ -26,11 +26,9 @@ static bool finding_is_within(const struct subject *thing, const struct subject 
 
 static bool finding_share_thing(const struct vec *things, const struct vec *others)
 {
-	const struct subject *a = things->items;
-	const struct subject *b = others->items;
-	for (size_t i = 0; i < things->count; i++) {
-		for (size_t j = 0; j < others->count; j++) {
-			if (finding_is_within(&a[i], &b[j]))
+	VEC_FOREACH (const struct subject, thing, things) {
+		VEC_FOREACH (const struct subject, other, others) {
+			if (finding_is_within(thing, other))
 				return true;
 		}
 	}
@@ -90,11 +88,8 @@ static void finding_add_line(struct bytes *out, const char *label, const char *t
 static void finding_add_sentence(struct bytes *out, const char *indent,
 				 const struct problem *problem, struct arena *arena)
 {
-	struct bytes words = { 0 };
-	bytes_append_string(&words, problem->text);
 	bytes_printf(out, "%s%s: %s (%s)\n", indent, severity_name(problem->severity),
-		     finding_clean(words.data, arena), problem->code);
-	bytes_done(&words);
+		     finding_clean(problem->text, arena), problem->code);
 }
 
 const char *finding_text(const struct world_cluster *wc, const struct problem *problem,
@@ -104,8 +99,8 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	struct bytes text = { 0 };
 	const struct problems *problems = wc->problems;
 	const struct stamp since = { .ms = problem->since_ms };
-	size_t next = (size_t)(problem - problems->items) + 1;
-	const struct problem_card card = problem_card(wc, next - 1, now_ms, arena);
+	const size_t index = (size_t)(problem - problems->items);
+	const struct problem_card card = problem_card(wc, index, now_ms, arena);
 	finding_add_sentence(&text, "", problem, arena);
 	finding_add_line(&text, "cluster", wc->name, arena);
 	finding_add_line(&text, "since", stamp_words(&since, now_ms, when, sizeof(when)), arena);
@@ -118,13 +113,13 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	if (card.otherwise != NULL)
 		finding_add_line(&text, card.command == NULL ? card.step : "then",
 				 problem_otherwise_words(problem, arena), arena);
-	if (problem->cause != PROBLEM_NO_CAUSE)
+	if (problem->cause != PROBLEM_NO_CAUSE) {
 		finding_add_line(&text, "cause", problems->items[problem->cause].text, arena);
-	else if (next < problems->count && problems->items[next].cause != PROBLEM_NO_CAUSE)
-		bytes_append_string(&text, "  effects:\n");
-	for (; problem->cause == PROBLEM_NO_CAUSE && next < problems->count &&
-	       problems->items[next].cause != PROBLEM_NO_CAUSE;
-	     next++)
-		finding_add_sentence(&text, "    ", &problems->items[next], arena);
+		return arena_take(arena, &text);
+	}
+	for (size_t i = index + 1, end = problem_effects_end(problems, index); i < end; i++) {
+		bytes_append_string(&text, i == index + 1 ? "  effects:\n" : "");
+		finding_add_sentence(&text, "    ", &problems->items[i], arena);
+	}
 	return arena_take(arena, &text);
 }

@@ -6,12 +6,13 @@
 #include <string.h>
 
 #include "base/same.h"
+#include "base/text.h"
 #include "wording/sentence.h"
 
 /* Problems that share a line. */
 struct crowd {
 	const struct problem *first;
-	const struct statement **sayings;
+	const struct statement **statements;
 	enum likeness likeness;
 	size_t count;
 	size_t cap;
@@ -41,9 +42,9 @@ static size_t followed_add(struct crowd crowds[FOLLOWED_MAX], size_t count,
 		*crowd = (struct crowd){ .first = problem };
 	else
 		crowd->likeness = likeness;
-	crowd->sayings = arena_grow(arena, crowd->sayings, crowd->count, &crowd->cap,
-				    sizeof(const struct statement *));
-	crowd->sayings[crowd->count++] = &problem->said;
+	crowd->statements = arena_grow(arena, crowd->statements, crowd->count, &crowd->cap,
+				       sizeof(const struct statement *));
+	crowd->statements[crowd->count++] = &problem->said;
 	return i == count ? count + 1 : count;
 }
 
@@ -52,7 +53,7 @@ static struct followed followed_make_line(const struct crowd *crowd, struct aren
 	const struct statement said =
 		crowd->count == 1
 			? crowd->first->said
-			: sentence_merge(crowd->sayings, crowd->count, crowd->likeness, arena);
+			: sentence_merge(crowd->statements, crowd->count, crowd->likeness, arena);
 	return (struct followed){
 		.first = crowd->first,
 		.count = crowd->count,
@@ -62,38 +63,24 @@ static struct followed followed_make_line(const struct crowd *crowd, struct aren
 	};
 }
 
-/* The problem of a node already counts its servers. */
-static bool followed_counts_servers(const struct problem *cause)
-{
-	return strcmp(cause->code, "node-servers-down") == 0;
-}
-
-/* The problem of a failed resource already names the action. */
-static bool followed_names_action(const struct problem *cause)
-{
-	return strcmp(cause->code, "resource-failed") == 0;
-}
-
-/* The problem of a lost node already names the resources that are down. */
-static bool followed_names_lost(const struct problem *cause)
-{
-	return strcmp(cause->code, "node-unclean") == 0;
-}
-
 static bool followed_is_lost(const struct problem *effect)
 {
 	return strcmp(effect->code, "resource-not-promoted") == 0 ||
 	       (strcmp(effect->code, "resource-stopped") == 0 && effect->said.verb == VERB_WAS);
 }
 
+/* The causes whose sentence can include an effect: a lost node names the resources that are down, a node counts its servers, and a
+ * failed resource names the action. */
+#define INCLUDING_CODES "node-unclean|node-servers-down|resource-failed"
+
 bool followed_repeats(const struct followed *followed, const struct problem *cause)
 {
 	const struct problem *first = followed->first;
-	if (followed_names_lost(cause) && followed_is_lost(first))
-		return true;
-	if (followed_counts_servers(cause) && first->kind == PROBLEM_SIGN)
-		return true;
-	return followed_names_action(cause) && followed->count == 1 &&
+	if (strcmp(cause->code, "node-unclean") == 0)
+		return followed_is_lost(first);
+	if (strcmp(cause->code, "node-servers-down") == 0)
+		return first->kind == PROBLEM_SIGN;
+	return strcmp(cause->code, "resource-failed") == 0 && followed->count == 1 &&
 	       strcmp(first->code, "failed-action") == 0 &&
 	       same_text(first->said.name, cause->said.name) &&
 	       same_text(first->said.place, cause->said.place);
@@ -136,8 +123,7 @@ size_t followed_count(const struct problems *problems, size_t cause)
 {
 	const struct problem *problem = &problems->items[cause];
 	size_t left = problem_effects_end(problems, cause) - cause - 1;
-	if (left == 0 || (!followed_counts_servers(problem) && !followed_names_action(problem) &&
-			  !followed_names_lost(problem)))
+	if (left == 0 || !text_is_choice(INCLUDING_CODES, problem->code))
 		return left;
 	struct followed followed[FOLLOWED_MAX];
 	struct arena *arena = arena_new();

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
@@ -132,15 +131,13 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 
 char *problem_card_age(const struct problem *problem, int64_t now_ms, char *out, size_t size)
 {
-	char span[32];
 	int64_t age_ms = problem->since_ms == CLOCK_UNKNOWN ? 0 : now_ms - problem->since_ms;
 	out[0] = '\0';
 	if (age_ms < 1000)
 		return out;
-	clock_ago(age_ms, span, sizeof(span));
 	if (problem->over)
-		snprintf(out, size, " (%s %s)", span, clock_ago_word());
+		snprintf(out, size, " (%s %s)", CLOCK_AGO(age_ms), clock_ago_word());
 	else
-		snprintf(out, size, " (for %s)", span);
+		snprintf(out, size, " (for %s)", CLOCK_AGO(age_ms));
 	return out;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/same.h"
 #include "changes/history.h"
 #include "model/cluster_log.h"
 #include "model/problem.h"
@@ -25,11 +26,11 @@ static bool recovery_is_named(const char *text, const char *name)
 /* Whether a problem or one of its effects, which follow it in the list, names a resource. */
 static bool recovery_has_resource(const struct problems *problems, size_t cause, const char *id)
 {
-	bool named = recovery_is_named(problems->items[cause].subject, id);
-	for (size_t i = cause + 1;
-	     !named && i < problems->count && problems->items[i].cause != PROBLEM_NO_CAUSE; i++)
-		named = recovery_is_named(problems->items[i].subject, id);
-	return named;
+	for (size_t i = cause, end = problem_effects_end(problems, cause); i < end; i++) {
+		if (recovery_is_named(problems->items[i].subject, id))
+			return true;
+	}
+	return false;
 }
 
 static int64_t recovery_earlier(int64_t a, int64_t b)
@@ -58,8 +59,7 @@ static bool recovery_has_failed_before(const struct pacemaker *pacemaker, const 
 	const struct pcmk_fencing *last = pcmk_last_fenced(pacemaker, node);
 	for (size_t i = 0; i < pacemaker->fencing_count && &pacemaker->fencing[i] != last; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if (f->target != NULL && strcmp(f->target, node) == 0 &&
-		    pcmk_fencing_is(f, "failed") &&
+		if (same_text(f->target, node) && pcmk_fencing_is(f, "failed") &&
 		    (f->completed.ms < 0 || now_ms - f->completed.ms < TRIES_MS))
 			return true;
 	}
@@ -96,7 +96,6 @@ const struct statement *recovery_statement(const struct world_cluster *wc, size_
 {
 	const struct pacemaker *pacemaker = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
 	const struct problem *problem = &wc->problems->items[cause];
-	char span[32];
 	if (pacemaker == NULL || problem->severity < SEVERITY_WARNING)
 		return NULL;
 	/* The problem's sentence may contain it already. */
@@ -122,12 +121,9 @@ const struct statement *recovery_statement(const struct world_cluster *wc, size_
 	if (!active)
 		return NULL;
 	if (since >= 0 && now_ms - since >= 1000)
-		said.reason = arena_printf(
-			arena, "for %s",
-			clock_duration((now_ms - since) / 1000 * 1000, span, sizeof(span)));
-	struct statement *kept = arena_alloc(arena, sizeof(*kept));
-	*kept = said;
-	return kept;
+		said.reason = arena_printf(arena, "for %s",
+					   CLOCK_DURATION((now_ms - since) / 1000 * 1000));
+	return arena_copy(arena, &said, 1, sizeof(said));
 }
 
 const char *recovery_words(const struct world_cluster *wc, size_t cause, int64_t now_ms,

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/text.h"
 #include "model/problem.h"
 #include "tables/cell.h"
 #include "tables/list.h"
@@ -71,20 +72,17 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	const struct cluster *cluster = wc->cluster;
 	const struct cluster_service *service = &cluster->services[index];
 	enum mark mark = service_mark(wc, service);
-	size_t known = map_get(names, service->name);
-	if (known == MAP_NONE) {
-		map_add(names, service->name, set->count);
-		known = set->count++;
-		set->items[known] = (struct tile){ .mark = MARK_NONE, .name = service->name };
-	}
+	size_t known = map_add_or_get(names, service->name, set->count);
+	if (known == set->count)
+		set->items[set->count++] =
+			(struct tile){ .mark = MARK_NONE, .name = service->name };
 	struct tile *tile = &set->items[known];
 	/* The instance with the worst state decides. */
 	if (mark <= tile->mark)
 		return;
-	const char *status = service_word(wc, service);
 	tile->mark = mark;
 	tile->old = table_row_is_late(&services_table, wc, index, now_ms);
-	tile->word = status == NULL ? "?" : status;
+	tile->word = text_or(service_word(wc, service), "?");
 	/* If clients cannot reach the service, its servers do not matter. */
 	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL)
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
