@@ -475,10 +475,9 @@ bool histories_change(struct histories *histories, struct _xmlNode *patchset)
 		good = histories_apply_change(histories, &path, what, change, &arrivals);
 		VEC_PUSH(&done, struct _xmlNode *, change);
 	}
-	struct arrival *all = arrivals.items;
-	vec_sort(&arrivals, sizeof(*all), histories_by_position);
-	for (size_t i = 0; good && i < arrivals.count; i++)
-		good = histories_apply_arrival(histories, &all[i]);
+	vec_sort(&arrivals, sizeof(struct arrival), histories_by_position);
+	VEC_FOREACH (const struct arrival, arrival, &arrivals)
+		good = good && histories_apply_arrival(histories, arrival);
 	VEC_FOREACH (struct _xmlNode *, change, &done)
 		histories->release(*change);
 	vec_done(&arrivals);
