@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/haproxy.h"
 #include "model/tri.h"
 
@@ -84,14 +85,14 @@ static bool change_is_there(const struct node_seen *seen)
 enum timeline_kind change_node_kind(const struct node_seen *before, const struct node_seen *now,
 				    bool is_fenced)
 {
-	bool was_told = before->node.shutdown == TRI_TRUE || now->node.expected_up == TRI_FALSE;
+	bool was_asked = before->node.shutdown == TRI_TRUE || now->node.expected_up == TRI_FALSE;
 	if (before->standing == NODE_UNKNOWN || now->standing == NODE_UNKNOWN ||
 	    change_is_there(before) == change_is_there(now))
 		return TIMELINE_KIND_COUNT;
 	if (change_is_there(now))
 		return TIMELINE_NODE_JOINED;
-	return was_told && !is_fenced && now->standing != NODE_LOST ? TIMELINE_NODE_LEFT
-								    : TIMELINE_NODE_LOST;
+	return was_asked && !is_fenced && now->standing != NODE_LOST ? TIMELINE_NODE_LEFT
+								     : TIMELINE_NODE_LOST;
 }
 
 enum timeline_kind change_quorum_kind(int8_t before, int8_t now)
@@ -176,7 +177,7 @@ const char *change_check_words(const struct hap_row *row, struct arena *arena)
 	if (words == NULL || words[0] == '\0')
 		words = row->texts[HAP_CHECK_DESC];
 	words = words == NULL ? "" : words + strspn(words, " ");
-	status = status == NULL ? "" : status;
+	status = text_or(status, "");
 	bool both = status[0] != '\0' && words[0] != '\0' && strcmp(status, words) != 0;
 	if (status[0] == '\0' && words[0] == '\0')
 		return NULL;

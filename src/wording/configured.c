@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -15,18 +16,13 @@
 #include "model/cib.h"
 
 /* Differences that are described; the others are counted. */
-#define TOLD_MAX 3
+#define DESCRIBED_MAX 3
 
 void configured_done(struct configured *configured)
 {
 	vec_done(&configured->items);
 	map_done(&configured->ids);
 	map_done(&configured->pairs);
-}
-
-static const char *configured_or_empty(const char *s)
-{
-	return s == NULL ? "" : s;
 }
 
 static bool configured_is_pair(const struct configured_item *item)
@@ -48,8 +44,7 @@ bool configured_is_meaningful(const char *attribute)
  * are reported. */
 static bool configured_is_own_note(const char *name)
 {
-	return strncmp(name, "holter-proof-", 13) == 0 ||
-	       (strncmp(name, "holter-job-", 11) == 0 && strcmp(name, JOB_NAME) != 0);
+	return text_has_prefix_of("holter-proof-|holter-job-", name) && strcmp(name, JOB_NAME) != 0;
 }
 
 /* Whether an agent or holter stores the item, as some do every minute. */
@@ -106,15 +101,15 @@ static struct fact configured_find_fact(const char *says, const struct fact *lik
 
 static struct fact configured_pair_fact(const struct configured_item *pair)
 {
-	const char *name = configured_or_empty(pair->name);
-	const char *value = configured_or_empty(pair->value);
+	const char *name = text_or(pair->name, "");
+	const char *value = text_or(pair->value, "");
 	return (struct fact){ name, value, (int)strlen(name), (int)strlen(value) };
 }
 
 static bool configured_is_secret(const struct fact *fact)
 {
 	return fact->value != NULL &&
-	       (strncmp(fact->value, CIB_MASK, strlen(CIB_MASK)) == 0 ||
+	       (text_has_prefix(fact->value, CIB_MASK) ||
 		cib_is_secret(fact->name, (size_t)fact->name_len, fact->value, (size_t)fact->len));
 }
 
@@ -124,7 +119,7 @@ static void configured_write_setting(struct bytes *out, const struct fact *now,
 {
 	const struct fact *named = now->value == NULL ? was : now;
 	bytes_printf(out, "%s%.*s%s%s", out->len > 0 ? ", " : "", named->name_len, named->name,
-		     of == NULL ? "" : " of ", configured_or_empty(of));
+		     of == NULL ? "" : " of ", text_or(of, ""));
 	hidden = hidden || configured_is_secret(now) || configured_is_secret(was);
 	if (now->value == NULL)
 		bytes_append_string(out, " deleted");
@@ -238,7 +233,7 @@ size_t configured_item_name(const struct configured_item *item, char *out, size_
 {
 	bool has_owner = configured_is_pair(item) && item->owner != NULL;
 	int needed = snprintf(out, size, "%s%s%s",
-			      configured_or_empty(configured_is_pair(item) ? item->name : item->id),
+			      text_or(configured_is_pair(item) ? item->name : item->id, ""),
 			      has_owner ? "@" : "", has_owner ? item->owner : "");
 	return needed < 0 ? size : (size_t)needed;
 }
@@ -269,7 +264,7 @@ static void configured_add_setting(struct configured_change *change,
 		return;
 	int needed = snprintf(change->settings + len, room,
 			      "%s@%s" CONFIGURED_CELL "%s%s" CONFIGURED_CELL "%s%s" CONFIGURED_END,
-			      is.name, configured_or_empty(item->owner), is_gone ? "" : ":",
+			      is.name, text_or(item->owner, ""), is_gone ? "" : ":",
 			      is_gone ? "" : is.value, before == NULL ? "" : ":",
 			      before == NULL ? "" : was.value);
 	if (needed < 0 || (size_t)needed >= room)
@@ -279,28 +274,23 @@ static void configured_add_setting(struct configured_change *change,
 /* The subject of a change, as long as all differences have the same; else NULL. */
 static void configured_narrow(const char **of, const char *name, size_t count)
 {
-	if (count == 0)
-		*of = name;
-	else if (*of != NULL && (name == NULL || strcmp(*of, name) != 0))
-		*of = NULL;
+	*of = count == 0 || same_text(*of, name) ? name : NULL;
 }
 
 /* A job stores its name again with each of its notes. */
 static bool configured_is_same_job(const struct configured_item *item, const char *what)
 {
-	return configured_is_pair(item) && item->name != NULL &&
-	       strcmp(item->name, JOB_NAME) == 0 && strcmp(what, "changed") == 0;
+	return configured_is_pair(item) && same_text(item->name, JOB_NAME) &&
+	       strcmp(what, "changed") == 0;
 }
 
 void configured_add(struct configured_change *change, const struct configured_item *item,
 		    const char *what, const struct configured_item *before)
 {
 	char words[CONFIGURED_WORDS];
-	const char *resource = item->resource;
+	const char *resource = item->owned_by == OWNED_BY_RESOURCE ? item->owner : item->resource;
 	if (configured_is_of_agent(item) || configured_is_same_job(item, what))
 		return;
-	if (item->owned_by == OWNED_BY_RESOURCE)
-		resource = item->owner;
 	configured_narrow(&change->node, item->owned_by == OWNED_BY_NODE ? item->owner : NULL,
 			  change->count);
 	configured_narrow(&change->resource, resource, change->count);
@@ -310,9 +300,9 @@ void configured_add(struct configured_change *change, const struct configured_it
 		change->watch = strcmp(what, "deleted") != 0 && value_true(item->value)
 					? WATCH_ENDS
 					: WATCH_BEGINS;
-	if (configured_severity(item, what) > change->severity)
-		change->severity = configured_severity(item, what);
-	if (change->count++ >= TOLD_MAX)
+	enum severity severity = configured_severity(item, what);
+	change->severity = MAX(change->severity, severity);
+	if (change->count++ >= DESCRIBED_MAX)
 		return;
 	configured_words(item, what, before, words, sizeof(words));
 	size_t len = strlen(change->text);
@@ -502,7 +492,7 @@ void configured_compare(const struct configured *older, const struct configured 
 	*change = (struct configured_change){ .text = "" };
 	configured_each(older, newer, configured_add_difference, change);
 	size_t len = strlen(change->text);
-	if (change->count > TOLD_MAX)
+	if (change->count > DESCRIBED_MAX)
 		snprintf(change->text + len, sizeof(change->text) - len, " and %zu more",
-			 change->count - TOLD_MAX);
+			 change->count - DESCRIBED_MAX);
 }

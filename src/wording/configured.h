@@ -33,8 +33,7 @@ struct configured_hash {
 /* An element with an id. Strings are borrowed, and NULL if there is none. */
 struct configured_item {
 	const char *id;
-	const char
-		*key; /* of a pair in a list: its name and owner. Several pairs can have the same */
+	const char *key; /* of a pair: its name and owner. Several pairs can have the same */
 	const char *element; /* "nvpair", "rsc_location" … */
 	const char *name; /* of a pair */
 	const char *value; /* of a pair */

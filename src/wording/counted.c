@@ -4,6 +4,7 @@
 #include "wording/counted.h"
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 
@@ -22,7 +23,7 @@ void counted_running(struct bytes *out, const struct cluster_counts *counts)
 int64_t counted_checked(const struct cluster_counts *counts)
 {
 	int64_t unchecked = counts->haproxy.servers_no_check;
-	return counts->haproxy.servers - (unchecked > 0 ? unchecked : 0);
+	return counts->haproxy.servers - MAX(unchecked, 0);
 }
 
 void counted_servers(struct bytes *out, const struct cluster_counts *counts, int64_t doubtful)

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -59,41 +60,29 @@ static void sentence_add_list(struct bytes *out, const char *first, const struct
 		bytes_printf(out, "%s%zu more", last, count - named);
 }
 
-static void sentence_add_names(struct bytes *out, const char *first, const struct names *others,
-			       size_t most)
-{
-	sentence_add_list(out, first, others, most, " and ");
-}
-
 const char *sentence_names_words(const struct names *names, size_t most, struct arena *arena)
 {
 	struct bytes out = { 0 };
-	sentence_add_names(&out, NULL, names, most);
+	sentence_add_list(&out, NULL, names, most, " and ");
 	return arena_take(arena, &out);
-}
-
-static void sentence_add_subject(struct bytes *out, const struct statement *saying, size_t named)
-{
-	bool several = saying->also.count > 0 && !saying->either;
-	/* "clients of" has no plural. */
-	if (saying->kind != NULL)
-		bytes_printf(out, "%s%s ", saying->kind,
-			     several && strchr(saying->kind, ' ') == NULL ? "s" : "");
-	if (saying->name != NULL)
-		sentence_add_list(out, saying->name, &saying->also, named,
-				  saying->either ? " or " : " and ");
 }
 
 static void sentence_add_head(struct bytes *out, const struct statement *saying, size_t named)
 {
 	bool several = saying->also.count > 0;
 	const char *verb = verbs[saying->verb][several];
-	sentence_add_subject(out, saying, named);
+	/* "clients of" has no plural. */
+	bool plural = several && !saying->either && saying->kind != NULL &&
+		      strchr(saying->kind, ' ') == NULL;
+	if (saying->kind != NULL)
+		bytes_printf(out, "%s%s ", saying->kind, plural ? "s" : "");
+	if (saying->name != NULL)
+		sentence_add_list(out, saying->name, &saying->also, named,
+				  saying->either ? " or " : " and ");
 	if (verb[0] != '\0')
 		bytes_printf(out, "%s%s", out->len == 0 || saying->verb == VERB_COLON ? "" : " ",
 			     verb);
-	const char *state =
-		saying->also.count > 0 && saying->states != NULL ? saying->states : saying->state;
+	const char *state = several && saying->states != NULL ? saying->states : saying->state;
 	if (saying->all > 0)
 		bytes_printf(out, "%s%" PRId64 " of %" PRId64, out->len == 0 ? "" : " ",
 			     saying->some, saying->all);
@@ -106,7 +95,7 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 	if (saying->place == NULL)
 		return;
 	bytes_append_string(out, saying->from != NULL ? " to " : " on ");
-	sentence_add_names(out, saying->place, &saying->also_on, named);
+	sentence_add_list(out, saying->place, &saying->also_on, named, " and ");
 }
 
 static bool sentence_has_text(const char *text)
@@ -135,26 +124,20 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : ": ", why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
 		/* If the thing itself is down, these are down as well. */
-		bool also = saying->state != NULL && strcmp(saying->state, "down") == 0;
+		bool also = same_text(saying->state, "down");
 		bytes_printf(out, "%s%sdown: ", out->len == 0 ? "" : "; ", also ? "also " : "");
-		sentence_add_names(out, NULL, &saying->missed, form->named);
+		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
 	}
 	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : "; ", saying->then);
-}
-
-static void sentence_add_all(struct bytes *out, const struct statement *saying,
-			     const struct form *form)
-{
-	sentence_add_head(out, saying, form->named);
-	sentence_add_parts(out, saying, form);
 }
 
 static const char *sentence_make(const struct statement *saying, const struct form *form,
 				 struct arena *arena)
 {
 	struct bytes out = { 0 };
-	sentence_add_all(&out, saying, form);
+	sentence_add_head(&out, saying, form->named);
+	sentence_add_parts(&out, saying, form);
 	return arena_take(arena, &out);
 }
 
@@ -168,7 +151,8 @@ const char *sentence_whole(const struct statement *saying, struct arena *arena)
 char *sentence_print(const struct statement *saying, char *out, size_t size)
 {
 	struct bytes words = { 0 };
-	sentence_add_all(&words, saying, &whole);
+	sentence_add_head(&words, saying, whole.named);
+	sentence_add_parts(&words, saying, &whole);
 	snprintf(out, size, "%s", words.len == 0 ? "" : words.data);
 	text_trim_partial(out);
 	bytes_done(&words);
@@ -205,8 +189,7 @@ static const char *sentence_with_short_name(const struct statement *saying, int 
 	int room = text_width(saying->name) - (text_width(head) - columns);
 	size_t size = strlen(saying->name) + sizeof("…");
 	char *name = arena_alloc(arena, size);
-	shorter.name = text_shorten(saying->name, room < SHORT_NAME_LEAST ? SHORT_NAME_LEAST : room,
-				    false, name, size);
+	shorter.name = text_shorten(saying->name, MAX(room, SHORT_NAME_LEAST), false, name, size);
 	return sentence_head(&shorter, arena);
 }
 
@@ -323,8 +306,8 @@ struct statement sentence_merge(const struct statement *const *all, size_t count
 }
 
 /* Merges all statements that are similar to the first one into one. */
-static const char *sentence_merge_similar(const struct statement *all, size_t count, bool *told,
-					  size_t first, struct arena *arena)
+static const char *sentence_merge_similar(const struct statement *all, size_t count,
+					  bool *is_merged, size_t first, struct arena *arena)
 {
 	const struct statement **alike =
 		arena_array(arena, count, sizeof(const struct statement *));
@@ -332,11 +315,11 @@ static const char *sentence_merge_similar(const struct statement *all, size_t co
 	size_t found = 0;
 	for (size_t i = first; i < count; i++) {
 		enum likeness same = i == first ? UNLIKE : sentence_compare(&all[first], &all[i]);
-		if (told[i] ||
+		if (is_merged[i] ||
 		    (i != first && (same == UNLIKE || (likeness != UNLIKE && same != likeness))))
 			continue;
 		likeness = same;
-		told[i] = true;
+		is_merged[i] = true;
 		alike[found++] = &all[i];
 	}
 	const struct statement said =
@@ -347,17 +330,17 @@ static const char *sentence_merge_similar(const struct statement *all, size_t co
 const char *sentence_join(const struct statement *all, size_t count, size_t most,
 			  struct arena *arena)
 {
-	bool *told = arena_array(arena, count, sizeof(*told));
+	bool *is_merged = arena_array(arena, count, sizeof(*is_merged));
 	struct bytes out = { 0 };
-	size_t thoughts = 0;
+	size_t sentences = 0;
 	for (size_t i = 0; i < count; i++) {
-		if (told[i])
+		if (is_merged[i])
 			continue;
-		const char *thought = sentence_merge_similar(all, count, told, i, arena);
-		if (thoughts++ < most)
-			bytes_printf(&out, "%s%s", out.len == 0 ? "" : "; ", thought);
+		const char *sentence = sentence_merge_similar(all, count, is_merged, i, arena);
+		if (sentences++ < most)
+			bytes_printf(&out, "%s%s", out.len == 0 ? "" : "; ", sentence);
 	}
-	if (thoughts > most)
-		bytes_printf(&out, "; and %zu more", thoughts - most);
+	if (sentences > most)
+		bytes_printf(&out, "; and %zu more", sentences - most);
 	return arena_take(arena, &out);
 }
