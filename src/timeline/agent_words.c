@@ -4,9 +4,11 @@
 #include "timeline/log_reader.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/text.h"
 #include "model/operation_key.h"
 
 /* An agent may run on for this long after it has logged what is wrong … */
@@ -46,8 +48,8 @@ static bool agent_words_find_own(const struct log_line *line, struct log_piece *
 	if (open == NULL || program->s[program->len - 1] != ')' || level == 0 ||
 	    line->text.len <= level)
 		return false;
-	*resource = (struct log_piece){ open + 1, (size_t)(program->s + program->len - open - 2) };
-	*text = (struct log_piece){ line->text.s + level, line->text.len - level };
+	*resource = log_span(open + 1, program->s + program->len - 1);
+	*text = log_skip(line->text, level);
 	return true;
 }
 
@@ -56,7 +58,7 @@ static bool agent_words_trim(struct log_piece *text)
 {
 	static const char *const ends[] = { " ]", "\\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
-		if (text->len > 2 && memcmp(text->s + text->len - 2, ends[i], 2) == 0)
+		if (text->len > 2 && log_ends(*text, ends[i]))
 			text->len -= 2;
 	}
 	return text->len > 0;
@@ -137,8 +139,8 @@ static bool agent_words_find_error(const struct log_line *line, struct log_piece
 static const char *agent_words_join(struct reported *said, struct log_piece result,
 				    const char *text)
 {
-	const char *joined = arena_printf(said->arena, "%.*s: %s", (int)result.len, result.s, text);
-	return reported_name(said, joined, strlen(joined));
+	return reported_text(
+		said, arena_printf(said->arena, "%.*s: %s", (int)result.len, result.s, text));
 }
 
 /* Whether a result has no reason: "unknown error", but not "error (no answer on port 9000)". */
@@ -157,8 +159,7 @@ static void agent_words_complete(struct reported *said, const char *resource, co
 		struct reported_operation *o = &operations[i - 1];
 		if (o->resource != resource || at_ms - o->ended_ms > BEHIND_MS)
 			continue;
-		const struct log_piece result = { o->reason,
-						  o->reason == NULL ? 0 : strlen(o->reason) };
+		const struct log_piece result = log_piece_of(text_or(o->reason, ""));
 		if (o->result > 0 && result.len > 0 && agent_words_lacks_reason(result))
 			o->reason = agent_words_join(said, result, text);
 		return;
@@ -194,13 +195,12 @@ const char *agent_words_reason(const struct agent_words *words, struct reported 
 			       const char *resource, struct log_piece result, int64_t at_ms)
 {
 	result = agent_words_plain(result);
-	size_t known = words->count < AGENT_WORDS_MAX ? words->count : AGENT_WORDS_MAX;
+	size_t known = MIN(words->count, AGENT_WORDS_MAX);
 	for (size_t i = 1; i <= known && agent_words_lacks_reason(result); i++) {
-		size_t at = (words->count - i) % AGENT_WORDS_MAX;
-		const int64_t before_ms = words->last[at].is_printed ? BEHIND_MS : BEFORE_MS;
-		if (words->last[at].resource == resource &&
-		    at_ms - words->last[at].at_ms <= before_ms)
-			return agent_words_join(said, result, words->last[at].text);
+		const struct agent_word *word = &words->last[(words->count - i) % AGENT_WORDS_MAX];
+		if (word->resource == resource &&
+		    at_ms - word->at_ms <= (word->is_printed ? BEHIND_MS : BEFORE_MS))
+			return agent_words_join(said, result, word->text);
 	}
 	return reported_name(said, result.s, result.len);
 }

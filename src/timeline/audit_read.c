@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/vec.h"
+#include "timeline/log_line.h"
 
 enum pair { USER = 0, CLUSTER, COMMAND, STEP, OUTCOME, PAIR_COUNT };
 static const char *const names[PAIR_COUNT] = {
@@ -42,7 +43,7 @@ static bool audit_read_pairs(char *s, const char *values[static PAIR_COUNT])
 		if (s[0] != '=' || s[1] != '"' || (s = audit_read_value(s + 2, &value)) == NULL)
 			return false;
 		for (size_t i = 0; i < PAIR_COUNT; i++) {
-			if (strlen(names[i]) == len && memcmp(names[i], name, len) == 0)
+			if (log_is(log_span(name, name + len), names[i]))
 				values[i] = value;
 		}
 	}
@@ -55,8 +56,7 @@ static void audit_read_line(char *line, struct vec *actions)
 	const char *values[PAIR_COUNT] = { NULL };
 	struct audit_action *items = actions->items;
 	int64_t at_ms;
-	size_t len = strcspn(line, " ");
-	char *rest = line + len;
+	char *rest = line + strcspn(line, " ");
 	if (*rest == '\0' || !audit_read_pairs(rest, values) || values[USER] == NULL ||
 	    values[CLUSTER] == NULL || values[COMMAND] == NULL || values[OUTCOME] == NULL ||
 	    values[STEP] != NULL)
@@ -75,25 +75,17 @@ static void audit_read_line(char *line, struct vec *actions)
 			return;
 		}
 	}
-	struct audit_action *action = vec_push(actions, sizeof(*action));
-	*action = (struct audit_action){
-		.at_ms = at_ms,
-		.user = values[USER],
-		.cluster = values[CLUSTER],
-		.command = values[COMMAND],
-		.outcome = strcmp(values[OUTCOME], "begun") == 0 ? NULL : values[OUTCOME],
-	};
+	VEC_ADD(actions, struct audit_action, .at_ms = at_ms, .user = values[USER],
+		.cluster = values[CLUSTER], .command = values[COMMAND],
+		.outcome = strcmp(values[OUTCOME], "begun") == 0 ? NULL : values[OUTCOME]);
 }
 
 void audit_read(const char *text, size_t len, struct arena *arena, struct vec *actions)
 {
 	if (len == 0)
 		return;
-	const char *end = text + len;
-	while (text < end) {
-		const char *line_end = memchr(text, '\n', (size_t)(end - text));
-		size_t line = (size_t)((line_end == NULL ? end : line_end) - text);
-		audit_read_line(arena_strndup(arena, text, line), actions);
-		text += line + (line_end != NULL);
+	for (const char *end = text + len; text < end;) {
+		const struct log_piece line = log_next_line(&text, end);
+		audit_read_line(arena_strndup(arena, line.s, line.len), actions);
 	}
 }

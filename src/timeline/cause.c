@@ -56,8 +56,8 @@ struct finder {
 	struct map decided; /* by decision: its last action with a cause */
 	struct map presence; /* by node: its last event of being lost or joining */
 	size_t quorum_lost; /* the last such event, or TIMELINE_NO_CAUSE */
-	struct trigger triggers[TRIGGERS_MAX]; /* a ring */
-	size_t trigger_count; /* of all triggers so far */
+	struct trigger triggers[TRIGGERS_MAX]; /* the newest first */
+	size_t trigger_count;
 };
 
 static bool cause_is_action(enum timeline_kind kind)
@@ -94,18 +94,15 @@ static size_t cause_find_before(const struct finder *f, size_t at, unsigned kind
 				int64_t within_ms)
 {
 	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= within_ms;) {
-		if ((kinds & 1U << f->events[i].kind) != 0 && same_text(f->events[i].node, node))
+		if (KIND_IN(f->events[i].kind, kinds) && same_text(f->events[i].node, node))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
 }
 
-#define KIND(id) (1U << TIMELINE_##id)
-
 /* The cluster acts after these, whatever their cause is. */
 #define KINDS_OF_TRIGGERS \
-	(KIND(NODE_LOST) | KIND(NODE_LEFT) | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE) | \
-	 KIND(CONFIGURATION))
+	(KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE) | KIND(CONFIGURATION))
 
 /* Finds the last event of the same resource on the same node within a time before `at` began. */
 static size_t cause_find_last_there(const struct finder *f, size_t at, int64_t within_ms)
@@ -133,10 +130,9 @@ static size_t cause_find_loop(const struct finder *f, size_t at)
 		if (before->kind != event->kind || strcmp(before->text, event->text) != 0)
 			continue;
 		size_t first = before->cause;
-		return first != TIMELINE_NO_CAUSE && f->events[first].kind == event->kind &&
-				       strcmp(f->events[first].text, event->text) == 0
-			       ? first
-			       : i;
+		bool repeats = first != TIMELINE_NO_CAUSE && f->events[first].kind == event->kind &&
+			       strcmp(f->events[first].text, event->text) == 0;
+		return repeats ? first : i;
 	}
 	return TIMELINE_NO_CAUSE;
 }
@@ -181,9 +177,8 @@ static size_t cause_find_server(const struct finder *f, size_t at)
 				? f->events[last].at_ms
 				: INT64_MIN;
 	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		enum timeline_kind kind = f->events[i].kind;
-		if ((kind == TIMELINE_NODE_LOST || kind == TIMELINE_NODE_LEFT) &&
-		    f->events[i].node != NULL && f->events[i].at_ms >= up_ms &&
+		if (KIND_IN(f->events[i].kind, KINDS_LOSS) && f->events[i].node != NULL &&
+		    f->events[i].at_ms >= up_ms &&
 		    cause_is_server_on(event->subject, f->events[i].node))
 			return i;
 	}
@@ -197,10 +192,9 @@ static size_t cause_find_server_down(const struct finder *f, size_t at)
 	size_t end = at > LOOKED_AT_MAX ? at - LOOKED_AT_MAX : 0;
 	for (size_t i = at; i-- > end;) {
 		const struct timeline_event *before = &f->events[i];
-		if (!same_text(before->subject, event->subject) ||
-		    !same_text(before->node, event->node))
-			continue;
-		return before->kind == event->kind ? TIMELINE_NO_CAUSE : i;
+		if (same_text(before->subject, event->subject) &&
+		    same_text(before->node, event->node))
+			return before->kind == event->kind ? TIMELINE_NO_CAUSE : i;
 	}
 	return TIMELINE_NO_CAUSE;
 }
@@ -225,8 +219,7 @@ static size_t cause_find_link(const struct finder *f, size_t at)
 	const struct timeline_event *event = &f->events[at];
 	const char *to = strstr(event->subject, " to ");
 	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		if ((f->events[i].kind == TIMELINE_NODE_LOST ||
-		     f->events[i].kind == TIMELINE_NODE_LEFT) &&
+		if (KIND_IN(f->events[i].kind, KINDS_LOSS) &&
 		    ((to != NULL && same_text(to + 4, f->events[i].node)) ||
 		     same_text(event->node, f->events[i].node)))
 			return i;
@@ -259,7 +252,7 @@ static bool cause_follows_failure(const struct finder *f, size_t trigger, size_t
 /* Whether the resource ran again after the trigger, and a newer trigger stops it now. */
 static bool cause_is_over(const struct finder *f, const struct trigger *trigger, size_t at)
 {
-	const struct trigger *newest = &f->triggers[(f->trigger_count - 1) % TRIGGERS_MAX];
+	const struct trigger *newest = &f->triggers[0];
 	size_t last = f->earlier[at];
 	return f->events[at].kind == TIMELINE_STOP && last != TIMELINE_NO_CAUSE &&
 	       f->events[last].kind == TIMELINE_START &&
@@ -272,11 +265,9 @@ static bool cause_is_over(const struct finder *f, const struct trigger *trigger,
 static struct trigger *cause_find_trigger(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	size_t known = f->trigger_count < TRIGGERS_MAX ? f->trigger_count : TRIGGERS_MAX;
 	for (int own = 1; own >= 0; own--) {
-		for (size_t i = 0; i < known; i++) {
-			struct trigger *trigger =
-				&f->triggers[(f->trigger_count - 1 - i) % TRIGGERS_MAX];
+		for (size_t i = 0; i < f->trigger_count; i++) {
+			struct trigger *trigger = &f->triggers[i];
 			const struct timeline_event *why = &f->events[trigger->at];
 			bool failure = why->kind == TIMELINE_FAILURE;
 			bool concerns = failure ? same_text(why->resource, event->resource) &&
@@ -298,19 +289,17 @@ static struct trigger *cause_find_trigger(struct finder *f, size_t at)
 static struct trigger *cause_find_own_change(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	size_t known = f->trigger_count < TRIGGERS_MAX ? f->trigger_count : TRIGGERS_MAX;
 	const struct timeline_event *newest =
-		known == 0 ? event
-			   : &f->events[f->triggers[(f->trigger_count - 1) % TRIGGERS_MAX].at];
+		f->trigger_count == 0 ? event : &f->events[f->triggers[0].at];
 	bool is_newer = newest->kind == TIMELINE_CONFIGURATION ||
 			(newest->kind == TIMELINE_PACEMAKER_STOPPED &&
 			 same_text(newest->node, event->node));
-	for (size_t i = 0; event->resource != NULL && i < known; i++) {
-		struct trigger *trigger = &f->triggers[(f->trigger_count - 1 - i) % TRIGGERS_MAX];
+	for (size_t i = 0; event->resource != NULL && i < f->trigger_count; i++) {
+		struct trigger *trigger = &f->triggers[i];
 		const struct timeline_event *why = &f->events[trigger->at];
 		if (why->kind == TIMELINE_CONFIGURATION &&
 		    (same_text(why->resource, event->resource) ||
-		     (event->unit != NULL && same_text(why->resource, event->unit))) &&
+		     same_text(why->resource, event->unit)) &&
 		    event->began_ms - why->at_ms <= CHANGE_MS &&
 		    why->at_ms <= event->began_ms + SLACK_MS &&
 		    !(is_newer && cause_is_over(f, trigger, at)))
@@ -323,11 +312,10 @@ static struct trigger *cause_find_own_change(struct finder *f, size_t at)
 static size_t cause_find_move(const struct finder *f, size_t at)
 {
 	size_t last = f->earlier[at];
-	return f->events[at].kind == TIMELINE_START && last != TIMELINE_NO_CAUSE &&
-			       f->events[last].kind == TIMELINE_STOP &&
-			       f->events[at].began_ms - f->events[last].at_ms <= PAUSE_MS
-		       ? last
-		       : TIMELINE_NO_CAUSE;
+	bool moved = f->events[at].kind == TIMELINE_START && last != TIMELINE_NO_CAUSE &&
+		     f->events[last].kind == TIMELINE_STOP &&
+		     f->events[at].began_ms - f->events[last].at_ms <= PAUSE_MS;
+	return moved ? last : TIMELINE_NO_CAUSE;
 }
 
 /* A resource that ran or was promoted on a lost node starts or is promoted elsewhere after the fencing, which takes time and is not in all
@@ -362,8 +350,7 @@ static size_t cause_find_action(struct finder *f, size_t at)
 	}
 	size_t decided = map_get(&f->decided, event->decision);
 	if (decided != MAP_NONE && event->at_ms - f->events[decided].at_ms <= FENCING_MS) {
-		size_t known = f->trigger_count < TRIGGERS_MAX ? f->trigger_count : TRIGGERS_MAX;
-		for (size_t i = 0; i < known; i++) {
+		for (size_t i = 0; i < f->trigger_count; i++) {
 			if (f->triggers[i].at == f->events[decided].cause)
 				f->triggers[i].acted_ms = event->at_ms;
 		}
@@ -406,8 +393,9 @@ static size_t cause_find_failure(struct finder *f, size_t at)
 
 static void cause_add_trigger(struct finder *f, size_t trigger, size_t at)
 {
-	f->triggers[f->trigger_count++ % TRIGGERS_MAX] =
-		(struct trigger){ trigger, f->events[at].at_ms };
+	memmove(&f->triggers[1], &f->triggers[0], sizeof(f->triggers) - sizeof(f->triggers[0]));
+	f->trigger_count += f->trigger_count < TRIGGERS_MAX;
+	f->triggers[0] = (struct trigger){ trigger, f->events[at].at_ms };
 }
 
 /* Finds a resource that could not be stopped on the node since the node joined: the reason for fencing. */
@@ -458,9 +446,8 @@ static size_t cause_find_loss(const struct finder *f, size_t at)
 static size_t cause_find_node_change(const struct finder *f, size_t at)
 {
 	for (size_t i = at; i-- > 0 && f->events[at].at_ms - f->events[i].at_ms <= PAUSE_MS;) {
-		const unsigned changes = KIND(NODE_LOST) | KIND(NODE_LEFT) | KIND(NODE_JOINED) |
-					 KIND(PACEMAKER_STOPPED);
-		if ((changes & 1U << f->events[i].kind) != 0)
+		if (KIND_IN(f->events[i].kind,
+			    KINDS_LOSS | KIND(NODE_JOINED) | KIND(PACEMAKER_STOPPED)))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -470,10 +457,10 @@ static size_t cause_find_node_change(const struct finder *f, size_t at)
 static size_t cause_find_absence(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	const unsigned gone = KIND(NODE_LOST) | KIND(NODE_LEFT) | KIND(FENCED);
-	size_t last = cause_find_before(f, at, gone | 1U << event->kind, event->node, BOOT_MS);
-	return last == TIMELINE_NO_CAUSE || f->events[last].kind == event->kind ? TIMELINE_NO_CAUSE
-										: last;
+	size_t last =
+		cause_find_before(f, at, KINDS_GONE | 1U << event->kind, event->node, BOOT_MS);
+	bool is_gone = last != TIMELINE_NO_CAUSE && f->events[last].kind != event->kind;
+	return is_gone ? last : TIMELINE_NO_CAUSE;
 }
 
 static size_t cause_find_of_event(struct finder *f, size_t at)
@@ -485,12 +472,9 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 	case TIMELINE_FENCING_FAILED:
 		cause = cause_find_fencing(f, at);
 		/* A failure concerns its own resource, fencing everything on the node. */
-		cause_add_trigger(f,
-				  cause != TIMELINE_NO_CAUSE &&
-						  f->events[cause].kind != TIMELINE_FAILURE
-					  ? cause
-					  : at,
-				  at);
+		bool is_of_node =
+			cause != TIMELINE_NO_CAUSE && f->events[cause].kind != TIMELINE_FAILURE;
+		cause_add_trigger(f, is_of_node ? cause : at, at);
 		return cause;
 	case TIMELINE_NODE_LOST: return cause_find_loss(f, at);
 	case TIMELINE_NODE_LEFT:
@@ -532,7 +516,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		cause = cause_find_server_down(f, at);
 		return cause != TIMELINE_NO_CAUSE
 			       ? cause
-			       : cause_find_near(f, at, TIMELINE_NODE_JOINED, f->events[at].node);
+			       : cause_find_near(f, at, TIMELINE_NODE_JOINED, event->node);
 	default:
 		/* The cluster did not decide on a stop that happened by itself. */
 		if (!cause_is_action(event->kind))
@@ -577,7 +561,7 @@ void cause_find(struct timeline_event *events, size_t count)
 	cause_link_resources(&f);
 	for (size_t i = 0; i < count; i++) {
 		size_t cause = cause_find_of_event(&f, i);
-		if ((KINDS_OF_TRIGGERS & 1U << events[i].kind) != 0)
+		if (KIND_IN(events[i].kind, KINDS_OF_TRIGGERS))
 			cause_add_trigger(&f, i, i);
 		/* An effect of the event as its cause would close a circle. */
 		if (cause != TIMELINE_NO_CAUSE && cause_find_first(f.above, cause) != i)
@@ -587,8 +571,7 @@ void cause_find(struct timeline_event *events, size_t count)
 			map_set(&f.decided, events[i].decision, i);
 		if (events[i].kind == TIMELINE_QUORUM_LOST)
 			f.quorum_lost = i;
-		if ((events[i].kind == TIMELINE_NODE_LOST ||
-		     events[i].kind == TIMELINE_NODE_JOINED) &&
+		if (KIND_IN(events[i].kind, KIND(NODE_LOST) | KIND(NODE_JOINED)) &&
 		    events[i].node != NULL)
 			map_set(&f.presence, events[i].node, i);
 	}

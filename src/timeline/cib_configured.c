@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "cib_document/element.h"
 #include "model/cib.h"
 #include "timeline/cib_read.h"
@@ -51,8 +52,7 @@ struct frame {
 static const char *cib_configured_text(const struct reading *r, const struct element *element,
 				       int word)
 {
-	const char *s = element_get(element, word);
-	return s == NULL ? NULL : reported_name(r->said, s, strlen(s));
+	return reported_text(r->said, element_get(element, word));
 }
 
 /* Copies the scratch text, and empties it. */
@@ -100,18 +100,16 @@ static const char *cib_configured_value_name(const struct element *element,
 {
 	if (a->word != SW_VALUE)
 		return NULL;
-	const char *name = element_get(element, SW_NAME);
-	return name == NULL ? element_get(element, SW_ATTRIBUTE) : name;
+	return text_or(element_get(element, SW_NAME), element_get(element, SW_ATTRIBUTE));
 }
 
 /* The value of an attribute, masked as in a recording. */
 static const char *cib_configured_open_value(const struct element *element,
 					     const struct element_attribute *a)
 {
-	const char *name = cib_configured_value_name(element, a);
 	if (a->word != SW_VALUE && a->word != XML_WORD_UNKNOWN)
 		return a->value;
-	name = name == NULL ? "" : name;
+	const char *name = text_or(cib_configured_value_name(element, a), "");
 	return cib_is_secret(name, strlen(name), a->value, strlen(a->value)) ? CIB_MASK : a->value;
 }
 
@@ -130,9 +128,7 @@ static void cib_configured_complete_agent(struct bytes *out, const struct elemen
 
 static const char *cib_configured_label(int word, const char *other)
 {
-	return word == XML_WORD_UNKNOWN ? other
-	       : names[word] != NULL    ? names[word]
-					: element_word(word);
+	return word == XML_WORD_UNKNOWN ? other : text_or(names[word], element_word(word));
 }
 
 /* Attributes can be in any order: so their hashes are added. */
@@ -178,7 +174,7 @@ static void cib_configured_list_members(struct bytes *out, const struct element 
 		struct configured_hash member = cib_configured_hash_id(id);
 		if (link[0] != ',')
 			configured_begin_attribute(out, names[SW_OBJ_REF]);
-		bytes_printf(out, "%s%s", link, id == NULL ? "" : id);
+		bytes_printf(out, "%s%s", link, text_or(id, ""));
 		link = ", ";
 		cib_configured_hash_add(hash, 31, &member);
 	}
@@ -243,6 +239,19 @@ static bool cib_configured_is_ban(const struct element *element)
 	return bans;
 }
 
+static void cib_configured_learn_resource(const struct reading *r, const struct element *primitive,
+					  const struct frame *frame)
+{
+	const char *class = text_or(element_get(primitive, SW_CLASS), "");
+	char agent[64];
+	snprintf(agent, sizeof(agent), "%s:%s", class,
+		 text_or(element_get(primitive, SW_TYPE), ""));
+	unsigned traits = (frame->cloned ? TIMELINE_CLONED : 0) |
+			  (same_text(class, "stonith") ? TIMELINE_DEVICE : 0) |
+			  (cib_is_address_agent(agent) ? TIMELINE_ADDRESS : 0);
+	reported_learn_resource(r->said, frame->owner, frame->unit, agent, traits);
+}
+
 /* Notes the owner of an element, and of everything in it. */
 static void cib_configured_note_owner(struct reading *r, const struct element *element,
 				      const char *id, struct frame *frame)
@@ -263,30 +272,9 @@ static void cib_configured_note_owner(struct reading *r, const struct element *e
 			frame->cloned || word == SW_CLONE || word == SW_MASTER || word == SW_BUNDLE;
 		if (frame->unit == NULL && word != SW_PRIMITIVE)
 			frame->unit = id;
-		const char *class = element_get(element, SW_CLASS);
-		const char *type = element_get(element, SW_TYPE);
-		char agent[64];
-		snprintf(agent, sizeof(agent), "%s:%s", class == NULL ? "" : class,
-			 type == NULL ? "" : type);
 		if (word == SW_PRIMITIVE)
-			reported_learn_resource(
-				r->said, id, frame->unit,
-				(frame->cloned ? TIMELINE_CLONED : 0) |
-					(same_text(class, "stonith") ? TIMELINE_DEVICE : 0) |
-					(cib_is_address_agent(agent) ? TIMELINE_ADDRESS : 0));
-		if (word == SW_PRIMITIVE)
-			reported_learn_agent(r->said, id,
-					     reported_name(r->said, agent, strlen(agent)));
+			cib_configured_learn_resource(r, element, frame);
 	}
-}
-
-/* Adds an item. False if it has no id, or that of another item. */
-static bool cib_configured_add(struct reading *r, const struct configured_item *item)
-{
-	if (item->id == NULL || !map_add(&r->out->ids, item->id, r->out->items.count))
-		return false;
-	VEC_PUSH(&r->out->items, struct configured_item, *item);
-	return true;
 }
 
 static void cib_configured_add_pair(struct reading *r, const struct element *pair,
@@ -323,9 +311,8 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 	cib_configured_note_owner(r, element, id, frame);
 	struct configured_item item = {
 		.id = id,
-		.element = element->name != NULL
-				   ? reported_name(r->said, element->name, strlen(element->name))
-				   : element_word(element->word),
+		.element = element->name != NULL ? reported_text(r->said, element->name)
+						 : element_word(element->word),
 		.name = element->word == SW_NODE ? frame->owner
 						 : cib_configured_text(r, element, SW_NAME),
 		.resource = cib_configured_text(r, element, SW_RSC),
@@ -343,7 +330,8 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 			cib_configured_text(r, element, SW_WITH_RSC);
 	item.says = cib_configured_keep(r);
 	frame->set = item.element;
-	if (cib_configured_add(r, &item)) {
+	if (id != NULL && map_add(&r->out->ids, id, r->out->items.count)) {
+		VEC_PUSH(&r->out->items, struct configured_item, item);
 		frame->item = item.shell ? frame->item : (int32_t)r->out->items.count - 1;
 	} else if (frame->item >= 0) {
 		/* An element without an id, or with that of another one, belongs to the element around it. */
@@ -372,9 +360,7 @@ static void cib_configured_add_children(struct reading *r, const struct element 
 void cib_list_configured(struct reported *said, const struct element *configuration,
 			 struct configured *out)
 {
-	const struct frame outside = {
-		.item = -1, .set = "", .owned_by = OWNED_BY_NONE, .owner = NULL, .cloned = false
-	};
+	const struct frame outside = { .item = -1, .set = "", .owned_by = OWNED_BY_NONE };
 	struct reading reading = { .said = said, .out = out };
 	cib_configured_add_children(&reading, configuration, &outside);
 	bytes_done(&reading.text);

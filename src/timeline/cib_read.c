@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "cib_document/document.h"
 #include "cib_document/element.h"
@@ -79,17 +81,15 @@ struct cib_reader {
 	const char *entry; /* its resource, in the memory of the document */
 	const char *resource; /* a copy of `entry` */
 	const char *listed; /* its private parameters, in the memory of the document */
+	/* `last` and `now` in the order of time, while they are compared. */
+	const struct state *older;
+	const struct state *newer;
 };
-
-static const char *cib_read_copy(const struct cib_reader *r, const char *s)
-{
-	return s == NULL ? NULL : reported_name(r->said, s, strlen(s));
-}
 
 static const char *cib_read_text(const struct cib_reader *r, const struct element *element,
 				 int word)
 {
-	return cib_read_copy(r, element_get(element, word));
+	return reported_text(r->said, element_get(element, word));
 }
 
 static const char *cib_read_attribute(const struct cib_reader *r,
@@ -104,8 +104,7 @@ static bool cib_read_add_hash(struct known *known, uint64_t hash)
 {
 	hash += hash == 0;
 	if (known->used * 2 >= known->mask) {
-		struct known larger = { .mask = known->mask * 2 + 1023 };
-		larger.mask = known->mask == 0 ? 1023 : known->mask * 2 + 1;
+		struct known larger = { .mask = known->mask == 0 ? 1023 : known->mask * 2 + 1 };
 		larger.slots = xcalloc(larger.mask + 1, sizeof(*larger.slots));
 		for (size_t i = 0; known->slots != NULL && i <= known->mask; i++) {
 			if (known->slots[i] != 0)
@@ -125,25 +124,6 @@ static bool cib_read_add_hash(struct known *known, uint64_t hash)
 	return true;
 }
 
-static uint64_t cib_read_mix_text(uint64_t h, const char *s)
-{
-	size_t len = s == NULL ? 0 : strlen(s);
-	size_t rest = len;
-	for (; rest > 8; s += 8, rest -= 8)
-		h = hash_mix(h, bytes_word(s, 8));
-	return hash_mix(hash_mix(h, s == NULL ? 0 : bytes_word(s, rest)), len);
-}
-
-/* Pacemaker records a reload as a start. */
-static bool cib_read_task(const char *name, int64_t interval, enum operation_task *task)
-{
-	if (!reported_task(name, strlen(name), task) || *task == OPERATION_RELOAD)
-		return false;
-	if (*task == OPERATION_MONITOR && interval <= 0)
-		*task = OPERATION_PROBE;
-	return true;
-}
-
 static const char *cib_read_reason(const struct cib_reader *r, const struct record_source *source,
 				   int32_t status)
 {
@@ -156,10 +136,9 @@ static const char *cib_read_reason(const struct cib_reader *r, const struct reco
 static const struct member *cib_read_find_node(const struct state *state, const char *name)
 {
 	static const struct member unknown = { .seen = { .standing = NODE_UNKNOWN } };
-	const struct member *nodes = state->nodes.items;
-	for (size_t i = 0; i < state->nodes.count; i++) {
-		if (nodes[i].seen.node.name == name)
-			return &nodes[i];
+	VEC_FOREACH (const struct member, node, &state->nodes) {
+		if (node->seen.node.name == name)
+			return node;
 	}
 	return &unknown;
 }
@@ -174,7 +153,7 @@ static bool cib_read_is_here(const struct state *state, const char *name)
 static void cib_read_check_clock(const struct cib_reader *r,
 				 const struct reported_operation *operation, int64_t began_ms)
 {
-	const char *dc = r->now.dc == NULL ? NULL : reported_node_by_id(r->said, r->now.dc);
+	const char *dc = reported_node_by_id(r->said, r->now.dc);
 	bool since = r->any && r->last.at_ms <= r->now.at_ms &&
 		     operation->task != OPERATION_MONITOR && cib_read_is_here(&r->last, r->node) &&
 		     cib_read_is_here(&r->now, r->node);
@@ -195,15 +174,18 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 	}
 	if (r->entry != entry->id) {
 		r->entry = entry->id;
-		r->resource = cib_read_copy(r, entry->id);
+		r->resource = reported_text(r->said, entry->id);
 	}
 	/* Pending operations have not happened yet. */
 	if (r->node == NULL || r->resource == NULL || o->changed_s <= 0 ||
 	    o->changed_s > SECONDS_MAX || o->call < 0 || o->rc < 0 || o->rc > 255 ||
-	    o->status == -1 || !cib_read_task(o->task, o->interval_ms, &task))
+	    o->status == -1 || !reported_recorded_task(o->task, o->interval_ms, &task))
+		return;
+	/* Pacemaker records a reload as a start. */
+	if (task == OPERATION_RELOAD)
 		return;
 	uint64_t hash = hash_mix((uint64_t)(uintptr_t)r->node, (uint64_t)(uintptr_t)r->resource);
-	hash = cib_read_mix_text(hash, o->task);
+	hash = hash_text(hash, o->task);
 	hash = hash_mix(hash_mix(hash, (uint64_t)o->interval_ms), (uint64_t)o->call);
 	hash = hash_mix(hash_mix(hash, (uint64_t)o->changed_s), (uint64_t)o->rc);
 	if (!cib_read_add_hash(&r->known, hash))
@@ -265,10 +247,10 @@ static bool cib_read_root(void *user, const struct element *cib)
 static const char *cib_read_node_name(const struct cib_reader *r,
 				      const struct status_node_state *state)
 {
-	const char *id = state->id == NULL ? "" : state->id;
+	const char *id = text_or(state->id, "");
 	if (state->name != NULL)
-		return cib_read_copy(r, state->name);
-	return id[strspn(id, "0123456789")] != '\0' ? cib_read_copy(r, id)
+		return reported_text(r->said, state->name);
+	return id[strspn(id, "0123456789")] != '\0' ? reported_text(r->said, id)
 						    : reported_node_by_id(r->said, id);
 }
 
@@ -278,7 +260,7 @@ static void cib_read_node(void *user, const struct status_node_state *state)
 	r->node = r->wants_nothing_else ? NULL : cib_read_node_name(r, state);
 	if (r->node == NULL)
 		return;
-	reported_learn_node(r->said, cib_read_copy(r, state->id), r->node);
+	reported_learn_node(r->said, reported_text(r->said, state->id), r->node);
 	if (state->corosync_s == -1)
 		return;
 	bool works = state->corosync_s != 0 && state->pacemaker_s != 0;
@@ -299,87 +281,71 @@ static void cib_read_node_attributes(struct cib_reader *r, const struct status_n
 		for (const struct element *e = element_child(set, SW_NVPAIR); e != NULL;
 		     e = element_next(e)) {
 			const char *name = cib_read_text(r, e, SW_NAME);
-			if (name == NULL || !configured_is_meaningful(name))
-				continue;
-			struct attribute *attribute =
-				vec_push(&r->now.attributes, sizeof(*attribute));
-			*attribute = (struct attribute){ .node = node,
-							 .name = name,
-							 .value = cib_read_text(r, e, SW_VALUE) };
+			if (name != NULL && configured_is_meaningful(name))
+				VEC_ADD(&r->now.attributes, struct attribute, node, name,
+					cib_read_text(r, e, SW_VALUE));
 		}
 	}
 }
 
 /* Adds an event that happened between two documents. */
 static struct reported_event *cib_read_add_event(struct cib_reader *r, enum timeline_kind kind,
-						 const char *node, const struct state *older,
-						 const struct state *newer)
+						 const char *node)
 {
-	struct reported_event *event = reported_add(r->said, kind, newer->at_ms, node, r->source);
-	int64_t gap = newer->at_ms - older->at_ms;
-	event->earlier_ms = (int32_t)(gap > INT32_MAX ? INT32_MAX : gap);
-	event->by = newer->dc == NULL ? NULL : reported_node_by_id(r->said, newer->dc);
+	struct reported_event *event =
+		reported_add(r->said, kind, r->newer->at_ms, node, r->source);
+	int64_t gap = r->newer->at_ms - r->older->at_ms;
+	event->earlier_ms = (int32_t)MIN(gap, INT32_MAX);
+	event->by = reported_node_by_id(r->said, r->newer->dc);
 	return event;
 }
 
-static void cib_read_compare_nodes(struct cib_reader *r, const struct state *older,
-				   const struct state *newer)
+static void cib_read_compare_nodes(struct cib_reader *r)
 {
-	const struct member *nodes = newer->nodes.items;
-	for (size_t i = 0; i < newer->nodes.count; i++) {
-		const struct member *now = &nodes[i];
+	VEC_FOREACH (const struct member, now, &r->newer->nodes) {
 		const char *name = now->seen.node.name;
-		const struct member *before = cib_read_find_node(older, name);
+		const struct member *before = cib_read_find_node(r->older, name);
 		bool is_fenced =
 			before->seen.standing != NODE_UNKNOWN && now->fenced && !before->fenced;
 		enum timeline_kind kind = change_node_kind(&before->seen, &now->seen, is_fenced);
 		/* The next scheduler input is written as soon as the fencing is done. */
 		if (is_fenced)
-			cib_read_add_event(r, TIMELINE_FENCED, name, older, newer);
+			cib_read_add_event(r, TIMELINE_FENCED, name);
 		if (kind != TIMELINE_KIND_COUNT)
-			cib_read_add_event(r, kind, name, older, newer)->noticed =
-				kind == TIMELINE_NODE_LOST;
+			cib_read_add_event(r, kind, name)->noticed = kind == TIMELINE_NODE_LOST;
 	}
 }
 
 static const char *cib_read_find_value(const struct state *state, const struct attribute *like)
 {
-	const struct attribute *attributes = state->attributes.items;
-	for (size_t i = 0; i < state->attributes.count; i++) {
-		if (attributes[i].node == like->node && attributes[i].name == like->name)
-			return attributes[i].value;
+	VEC_FOREACH (const struct attribute, attribute, &state->attributes) {
+		if (attribute->node == like->node && attribute->name == like->name)
+			return attribute->value;
 	}
 	return NULL;
 }
 
 static void cib_read_add_attribute(struct cib_reader *r, const struct attribute *attribute,
-				   const char *before, const char *after, const struct state *older,
-				   const struct state *newer)
+				   const char *before, const char *after)
 {
-	struct reported_event *event =
-		cib_read_add_event(r, TIMELINE_ATTRIBUTE, attribute->node, older, newer);
+	struct reported_event *event = cib_read_add_event(r, TIMELINE_ATTRIBUTE, attribute->node);
 	event->subject = attribute->name;
-	event->text = reported_change(r->said, attribute->name, before == NULL ? "(unset)" : before,
-				      after == NULL ? "(unset)" : after);
+	event->text = reported_change(r->said, attribute->name, text_or(before, "(unset)"),
+				      text_or(after, "(unset)"));
 }
 
 /* The attributes of a node that is not there are gone with it: that is no change. */
-static void cib_read_compare_attributes(struct cib_reader *r, const struct state *older,
-					const struct state *newer)
+static void cib_read_compare_attributes(struct cib_reader *r)
 {
-	const struct attribute *attributes = newer->attributes.items;
-	for (size_t i = 0; i < newer->attributes.count; i++) {
-		const char *before = cib_read_find_value(older, &attributes[i]);
-		if (before != attributes[i].value && cib_read_is_here(older, attributes[i].node))
-			cib_read_add_attribute(r, &attributes[i], before, attributes[i].value,
-					       older, newer);
+	VEC_FOREACH (const struct attribute, now, &r->newer->attributes) {
+		const char *before = cib_read_find_value(r->older, now);
+		if (before != now->value && cib_read_is_here(r->older, now->node))
+			cib_read_add_attribute(r, now, before, now->value);
 	}
-	attributes = older->attributes.items;
-	for (size_t i = 0; i < older->attributes.count; i++) {
-		if (cib_read_find_value(newer, &attributes[i]) == NULL &&
-		    attributes[i].value != NULL && cib_read_is_here(newer, attributes[i].node))
-			cib_read_add_attribute(r, &attributes[i], attributes[i].value, NULL, older,
-					       newer);
+	VEC_FOREACH (const struct attribute, old, &r->older->attributes) {
+		if (cib_read_find_value(r->newer, old) == NULL && old->value != NULL &&
+		    cib_read_is_here(r->newer, old->node))
+			cib_read_add_attribute(r, old, old->value, NULL);
 	}
 }
 
@@ -387,66 +353,66 @@ static void cib_read_compare_attributes(struct cib_reader *r, const struct state
 #define TOGETHER_MS INT64_C(60000)
 
 /* The number of configuration changes between two documents, from their epochs; 1 if that is unknown. */
-static long long cib_read_count_changes(const struct state *older, const struct state *newer)
+static long long cib_read_count_changes(const struct cib_reader *r)
 {
-	const char *before = strchr(older->version, '.');
-	const char *now = strchr(newer->version, '.');
+	const char *before = strchr(r->older->version, '.');
+	const char *now = strchr(r->newer->version, '.');
 	if (before == NULL || now == NULL ||
-	    strncmp(older->version, newer->version, (size_t)(before + 1 - older->version)) != 0)
+	    strncmp(r->older->version, r->newer->version,
+		    (size_t)(before + 1 - r->older->version)) != 0)
 		return 1;
 	return value_int(now + 1, -1) - value_int(before + 1, -1);
 }
 
 /* The author of a configuration change. Of several changes only the time and author of the last one are recorded. */
-static const char *cib_read_author(struct cib_reader *r, const struct state *older,
-				   const struct state *newer)
+static const char *cib_read_author(struct cib_reader *r)
 {
-	const char *by = reported_author(r->said, newer->user, newer->client, newer->origin);
-	long long count = cib_read_count_changes(older, newer);
-	return count < 2 || by[0] == '\0' || newer->at_ms - older->at_ms < TOGETHER_MS
-		       ? by
-		       : arena_printf(r->said->arena, " (the last of %lld changes: %s", count,
-				      by + 2);
+	const char *by =
+		reported_author(r->said, r->newer->user, r->newer->client, r->newer->origin);
+	long long count = cib_read_count_changes(r);
+	if (count < 2 || by[0] == '\0' || r->newer->at_ms - r->older->at_ms < TOGETHER_MS)
+		return by;
+	return arena_printf(r->said->arena, " (the last of %lld changes: %s", count, by + 2);
 }
 
-static void cib_read_add_change(struct cib_reader *r, const struct configured_change *change,
-				const struct state *older, const struct state *newer)
+static void cib_read_add_change(struct cib_reader *r, const struct configured_change *change)
 {
-	struct reported_event *event =
-		cib_read_add_event(r, TIMELINE_CONFIGURATION, change->node, older, newer);
-	reported_set_change(
-		r->said, event, change, cib_read_author(r, older, newer),
-		newer->client == NULL || newer->origin == NULL
-			? NULL
-			: arena_printf(r->said->arena, "%s on %s", newer->client, newer->origin));
+	struct reported_event *event = cib_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
+	const char *tool = NULL;
+	if (r->newer->client != NULL && r->newer->origin != NULL)
+		tool = arena_printf(r->said->arena, "%s on %s", r->newer->client, r->newer->origin);
+	reported_set_change(r->said, event, change, cib_read_author(r), tool);
 	event->severity = change->severity;
-	event->local_ms = newer->written_ms;
-	event->since_ms = older->at_ms;
+	event->local_ms = r->newer->written_ms;
+	event->since_ms = r->older->at_ms;
 	/* The document was written at once: nothing else has happened since the change. */
-	if (newer->updates == 0 && event->earlier_ms > 1500)
+	if (r->newer->updates == 0 && event->earlier_ms > 1500)
 		event->earlier_ms = 1500;
-	event->subject = reported_name(r->said, newer->version, strlen(newer->version));
-	event->several = cib_read_count_changes(older, newer) > 1;
+	event->subject = reported_text(r->said, r->newer->version);
+	event->several = cib_read_count_changes(r) > 1;
 }
 
-static void cib_read_compare(struct cib_reader *r, const struct state *older,
-			     const struct state *newer, const struct configured *before,
-			     const struct configured *after)
+static void cib_read_compare(struct cib_reader *r)
 {
-	cib_read_compare_nodes(r, older, newer);
-	cib_read_compare_attributes(r, older, newer);
-	if (older->dc != NULL && newer->dc != NULL && older->dc != newer->dc)
-		cib_read_add_event(r, TIMELINE_NEW_DC, reported_node_by_id(r->said, newer->dc),
-				   older, newer);
-	enum timeline_kind quorum = change_quorum_kind(older->quorum, newer->quorum);
+	bool forward = r->last.at_ms <= r->now.at_ms;
+	r->older = forward ? &r->last : &r->now;
+	r->newer = forward ? &r->now : &r->last;
+	cib_read_compare_nodes(r);
+	cib_read_compare_attributes(r);
+	if (r->older->dc != NULL && r->newer->dc != NULL && r->older->dc != r->newer->dc)
+		cib_read_add_event(r, TIMELINE_NEW_DC, reported_node_by_id(r->said, r->newer->dc));
+	enum timeline_kind quorum = change_quorum_kind(r->older->quorum, r->newer->quorum);
 	if (quorum != TIMELINE_KIND_COUNT)
-		cib_read_add_event(r, quorum, NULL, older, newer);
+		cib_read_add_event(r, quorum, NULL);
 	if (!r->wants_configuration)
 		return;
 	struct configured_change change;
-	configured_compare(before, after, &change);
+	if (forward)
+		configured_compare(&r->last_configured, &r->configured, &change);
+	else
+		configured_compare(&r->configured, &r->last_configured, &change);
 	if (change.count > 0)
-		cib_read_add_change(r, &change, older, newer);
+		cib_read_add_change(r, &change);
 }
 
 static void cib_read_state_done(struct state *state)
@@ -459,7 +425,7 @@ static void cib_read_state_done(struct state *state)
 static bool cib_read_has_lost_dc(const struct cib_reader *r, const struct state *state,
 				 const struct state *other)
 {
-	const char *dc = other->dc == NULL ? NULL : reported_node_by_id(r->said, other->dc);
+	const char *dc = reported_node_by_id(r->said, other->dc);
 	return dc != NULL && cib_read_find_node(state, dc)->seen.standing == NODE_LOST;
 }
 
@@ -489,10 +455,8 @@ static void cib_read_keep(struct cib_reader *r)
 		configured_done(&r->configured);
 		return;
 	}
-	if (r->any && r->last.at_ms <= r->now.at_ms)
-		cib_read_compare(r, &r->last, &r->now, &r->last_configured, &r->configured);
-	else if (r->any)
-		cib_read_compare(r, &r->now, &r->last, &r->configured, &r->last_configured);
+	if (r->any)
+		cib_read_compare(r);
 	if (r->last.quorum != 0 && r->now.quorum == 0) {
 		cib_read_state_done(&r->before);
 		r->before = r->last;

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/past.h"
 #include "base/arena.h"
@@ -32,7 +33,7 @@ struct counted_service {
 	const char *haproxy; /* the name of the source */
 	const char *name;
 	struct failures last; /* since its requests were counted */
-	struct failures spell; /* in which many failed; 0 of them: there is none */
+	struct failures period; /* in which many failed; 0 of them: there is none */
 };
 
 struct counting {
@@ -42,29 +43,29 @@ struct counting {
 	struct vec services; /* struct counted_service */
 };
 
-static void client_failures_end_spell(const struct counting *counting,
-				      struct counted_service *service)
+static void client_failures_end_period(const struct counting *counting,
+				       struct counted_service *service)
 {
-	const struct failures *spell = &service->spell;
+	const struct failures *period = &service->period;
 	const char *colon = strchr(service->haproxy, ':');
 	const char *node = colon == NULL ? service->haproxy : colon + 1;
 	struct arena *arena = counting->said->arena;
-	if (spell->failed == 0)
+	if (period->failed == 0)
 		return;
 	uint32_t source = 0;
 	while (source + 1 < counting->past->document_count &&
 	       strcmp(counting->past->documents[source].source, service->haproxy) != 0)
 		source++;
 	struct reported_event *event =
-		reported_add(counting->said, TIMELINE_CLIENTS_FAILED, spell->from_ms,
-			     reported_name(counting->said, node, strlen(node)), source);
+		reported_add(counting->said, TIMELINE_CLIENTS_FAILED, period->from_ms,
+			     reported_text(counting->said, node), source);
 	event->later_ms = 60000;
 	event->subject = event->resource = service->name;
-	const char *of = spell->all < 0 ? "" : arena_printf(arena, " of %" PRId64, spell->all);
+	const char *of = period->all < 0 ? "" : arena_printf(arena, " of %" PRId64, period->all);
 	event->text = arena_printf(arena, "clients of %s: %" PRId64 "%s requests failed in %s",
-				   service->name, spell->failed, of,
-				   CLOCK_DURATION(spell->to_ms - spell->from_ms));
-	service->spell = (struct failures){ 0 };
+				   service->name, period->failed, of,
+				   CLOCK_DURATION(period->to_ms - period->from_ms));
+	service->period = (struct failures){ 0 };
 }
 
 /* Judges the failures since the last time. `all`: the requests in that time, or -1. */
@@ -72,16 +73,16 @@ static void client_failures_judge(const struct counting *counting, struct counte
 				  int64_t all)
 {
 	const struct failures last = service->last;
-	struct failures *spell = &service->spell;
+	struct failures *period = &service->period;
 	bool many = last.failed >= FAILED_LEAST && last.failed * FAILED_SHARE >= all;
-	if (!many || last.from_ms - spell->to_ms > APART_MS)
-		client_failures_end_spell(counting, service);
-	if (many && spell->failed == 0)
-		*spell = (struct failures){ .from_ms = last.from_ms };
+	if (!many || last.from_ms - period->to_ms > APART_MS)
+		client_failures_end_period(counting, service);
+	if (many && period->failed == 0)
+		*period = (struct failures){ .from_ms = last.from_ms };
 	if (many) {
-		spell->failed += last.failed;
-		spell->all = all < 0 || spell->all < 0 ? -1 : spell->all + all;
-		spell->to_ms = last.to_ms;
+		period->failed += last.failed;
+		period->all = all < 0 || period->all < 0 ? -1 : period->all + all;
+		period->to_ms = last.to_ms;
 	}
 	service->last = (struct failures){ 0 };
 }
@@ -90,7 +91,7 @@ static int64_t client_failures_count(const struct traffic *item, enum traffic_co
 {
 	const int64_t most = INT64_C(1) << 40; /* in minutes: more is damage */
 	const int64_t count = item->counts[which];
-	return count < 0 ? 0 : count < most ? count : most;
+	return count < 0 ? 0 : MIN(count, most);
 }
 
 /* A server that resets a connection behind a good answer counts as an error and as a cut answer. */
@@ -100,10 +101,9 @@ static int64_t client_failures_failed(const struct traffic *item)
 	int64_t cut = client_failures_count(item, TRAFFIC_CUT_ANSWERS);
 	if (strcmp(item->name, "FRONTEND") == 0)
 		return 0;
-	return strcmp(item->name, "BACKEND") == 0
-		       ? client_failures_count(item, TRAFFIC_CONNECTION_ERRORS) +
-				 (errors > cut ? errors - cut : 0)
-		       : client_failures_count(item, TRAFFIC_ANSWERS_5XX);
+	if (strcmp(item->name, "BACKEND") != 0)
+		return client_failures_count(item, TRAFFIC_ANSWERS_5XX);
+	return client_failures_count(item, TRAFFIC_CONNECTION_ERRORS) + MAX(errors - cut, 0);
 }
 
 static struct counted_service *client_failures_service(struct counting *counting,
@@ -149,12 +149,11 @@ void client_failures_add(struct reported *said, const struct past *past, int64_t
 {
 	struct counting counting = { .past = past, .said = said };
 	past_read_traffic(past, from_ms, to_ms, client_failures_take, &counting);
-	struct counted_service *services = counting.services.items;
-	for (size_t i = 0; i < counting.services.count; i++) {
+	VEC_FOREACH (struct counted_service, service, &counting.services) {
 		/* The requests of the last minutes were not counted. */
-		if (services[i].last.failed > 0 && services[i].spell.failed == 0)
-			client_failures_judge(&counting, &services[i], -1);
-		client_failures_end_spell(&counting, &services[i]);
+		if (service->last.failed > 0 && service->period.failed == 0)
+			client_failures_judge(&counting, service, -1);
+		client_failures_end_period(&counting, service);
 	}
 	vec_done(&counting.services);
 	map_done(&counting.places);

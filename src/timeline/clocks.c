@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -77,10 +78,8 @@ static void clocks_merge(struct vec *sights)
 			items[kept++] = items[i];
 			continue;
 		}
-		if (items[i].least_ms > last->least_ms)
-			last->least_ms = items[i].least_ms;
-		if (items[i].most_ms < last->most_ms)
-			last->most_ms = items[i].most_ms;
+		last->least_ms = MAX(last->least_ms, items[i].least_ms);
+		last->most_ms = MIN(last->most_ms, items[i].most_ms);
 		last->count++;
 	}
 	sights->count = kept;
@@ -102,11 +101,12 @@ static int64_t clocks_sight_off_ms(const struct clock_sight *sight)
 /* From the last sight before that time, or from the first one. */
 int64_t clocks_off_ms(const struct clocks *clocks, const char *node, int64_t at_ms)
 {
-	const struct clock_sight *items = clocks->sights.items;
 	const struct clock_sight *found = NULL;
-	for (size_t i = 0; node != NULL && i < clocks->sights.count; i++) {
-		if (items[i].node == node && (found == NULL || items[i].at_ms <= at_ms))
-			found = &items[i];
+	if (node == NULL)
+		return 0;
+	VEC_FOREACH (const struct clock_sight, sight, &clocks->sights) {
+		if (sight->node == node && (found == NULL || sight->at_ms <= at_ms))
+			found = sight;
 	}
 	return found == NULL ? 0 : clocks_sight_off_ms(found);
 }
@@ -124,7 +124,7 @@ static int clocks_by_what(const void *a, const void *b)
 static void clocks_apply_marks(struct clocks *clocks)
 {
 	struct clock_mark *marks = clocks->marks.items;
-	struct clocks told = { 0 };
+	struct clocks implied = { 0 };
 	vec_sort(&clocks->marks, sizeof(*marks), clocks_by_what);
 	for (size_t i = 0, end; i < clocks->marks.count; i = end) {
 		const struct clock_mark *right = NULL;
@@ -136,15 +136,14 @@ static void clocks_apply_marks(struct clocks *clocks)
 		}
 		for (size_t k = i; right != NULL && k < end; k++) {
 			if (marks[k].node != right->node)
-				clocks_add_sight(&told, marks[k].node, marks[k].at_ms,
+				clocks_add_sight(&implied, marks[k].node, marks[k].at_ms,
 						 right->at_ms - SECOND_MS,
 						 right->at_ms + SECOND_MS);
 		}
 	}
-	const struct clock_sight *sights = told.sights.items;
-	for (size_t i = 0; i < told.sights.count; i++)
-		VEC_PUSH(&clocks->sights, struct clock_sight, sights[i]);
-	clocks_done(&told);
+	VEC_FOREACH (const struct clock_sight, sight, &implied.sights)
+		VEC_PUSH(&clocks->sights, struct clock_sight, *sight);
+	clocks_done(&implied);
 	clocks_merge(&clocks->sights);
 }
 
@@ -152,18 +151,16 @@ bool clocks_settle(struct clocks *clocks)
 {
 	clocks_merge(&clocks->sights);
 	clocks_apply_marks(clocks);
-	const struct clock_sight *sights = clocks->sights.items;
 	bool wrong = false;
-	for (size_t i = 0; i < clocks->sights.count; i++)
-		wrong = wrong || clocks_sight_off_ms(&sights[i]) != 0;
+	VEC_FOREACH (const struct clock_sight, sight, &clocks->sights)
+		wrong = wrong || clocks_sight_off_ms(sight) != 0;
 	return wrong;
 }
 
 void clocks_list_wrong(const struct clocks *clocks, struct arena *arena, struct vec *sentences)
 {
-	const struct clock_sight *sights = clocks->sights.items;
-	for (size_t i = 0; i < clocks->sights.count; i++) {
-		int64_t off = clocks_sight_off_ms(&sights[i]);
+	VEC_FOREACH (const struct clock_sight, sight, &clocks->sights) {
+		int64_t off = clocks_sight_off_ms(sight);
 		if (off == 0)
 			continue;
 		/* Time zones differ by quarters of an hour, and some logs do not name theirs. */
@@ -171,8 +168,7 @@ void clocks_list_wrong(const struct clocks *clocks, struct arena *arena, struct 
 			       (llabs(off) + RIGHT_MS) % QUARTER_MS <= 2 * RIGHT_MS;
 		VEC_PUSH(sentences, const char *,
 			 arena_printf(arena, "the clock of %s was %s %s%s: its times are corrected",
-				      sights[i].node,
-				      CLOCK_DURATION((llabs(off) + 500) / 1000 * 1000),
+				      sight->node, CLOCK_DURATION((llabs(off) + 500) / 1000 * 1000),
 				      off > 0 ? "ahead" : "behind",
 				      is_zone ? ", or showed another time zone" : ""));
 	}

@@ -7,6 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/num.h"
+#include "base/same.h"
+#include "timeline/sorted.h"
+
 /* Clocks of nodes differ, and so do the moments at which nodes notice an event. */
 #define SLACK_MS 2000
 /* At most this many clues of a node are considered for one event. */
@@ -29,19 +33,21 @@ const char *clue_kind_name(enum clue_kind kind)
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event)
 {
 	return clue->kind == CLUE_COMMAND ||
-	       ((rows[clue->kind].explains | clue->explains) & 1U << event) != 0;
+	       KIND_IN(event, rows[clue->kind].explains | clue->explains);
 }
 
-static int clue_compare_nodes(const char *a, const char *b)
+int clues_by_time(const void *a, const void *b)
 {
-	return a == b ? 0 : strcmp(a == NULL ? "" : a, b == NULL ? "" : b);
+	const struct timeline_clue *x = a;
+	const struct timeline_clue *y = b;
+	return num_cmp(&x->at_ms, &y->at_ms);
 }
 
 static int clue_by_node_and_time(const void *a, const void *b)
 {
 	const struct timeline_clue *x = a;
 	const struct timeline_clue *y = b;
-	int order = clue_compare_nodes(x->node, y->node);
+	int order = sorted_compare_names(x->node, y->node);
 	return order != 0 ? order : (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
 }
 
@@ -50,7 +56,7 @@ static bool clue_is_known(const struct timeline_clue *clues, size_t count,
 {
 	for (size_t i = count; i > 0 && count - i < NEAR_MAX; i--) {
 		const struct timeline_clue *known = &clues[i - 1];
-		if (clue_compare_nodes(known->node, clue->node) != 0 ||
+		if (sorted_compare_names(known->node, clue->node) != 0 ||
 		    clue->from_ms - known->from_ms > SLACK_MS)
 			return false;
 		if (known->kind == clue->kind && known->source != clue->source &&
@@ -76,28 +82,18 @@ size_t clues_sort(struct timeline_clue *clues, size_t count)
 static size_t clue_count_before(const struct timeline_clue *clues, size_t count, const char *node,
 				int64_t at_ms)
 {
-	const struct timeline_clue like = { .node = node, .from_ms = at_ms };
-	size_t low = 0;
-	size_t high = count;
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		if (clue_by_node_and_time(&clues[middle], &like) <= 0)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
+	const struct timeline_clue like = { .node = node, .from_ms = at_ms + 1 };
+	return sorted_find(&like, clues, count, sizeof(like), clue_by_node_and_time);
 }
 
 bool clues_have_message(const struct timeline_clue *clues, size_t count, const char *node,
 			const char *resource, int64_t after_ms)
 {
 	for (size_t i = clue_count_before(clues, count, node, after_ms);
-	     i < count && clue_compare_nodes(clues[i].node, node) == 0 &&
+	     i < count && sorted_compare_names(clues[i].node, node) == 0 &&
 	     clues[i].from_ms <= after_ms + CLUE_MINUTE;
 	     i++) {
-		if (clues[i].kind == CLUE_MESSAGE && clues[i].resource != NULL &&
-		    strcmp(clues[i].resource, resource) == 0)
+		if (clues[i].kind == CLUE_MESSAGE && same_text(clues[i].resource, resource))
 			return true;
 	}
 	return false;
@@ -141,7 +137,7 @@ static void clue_find_latest(const struct timeline_clue *clues, size_t count,
 	size_t end = clue_count_before(clues, count, node, at_ms + SLACK_MS);
 	for (size_t i = end; i > 0 && end - i < NEAR_MAX; i--) {
 		const struct timeline_clue *clue = &clues[i - 1];
-		if (clue_compare_nodes(clue->node, node) != 0)
+		if (sorted_compare_names(clue->node, node) != 0)
 			break;
 		const struct timeline_clue *later = latest[clue->kind];
 		bool better = later == NULL || (later->from_ms > at_ms && clue->from_ms <= at_ms);
@@ -169,6 +165,7 @@ void clues_drop_effects(const struct timeline_clue *of_kind[static CLUE_KIND_COU
 		if (kind != CLUE_DEAF)
 			of_kind[CLUE_DEAF] = NULL;
 	}
+	/* Load is the reason only if there is no other. */
 	for (int kind = 0; kind < CLUE_LOAD; kind++) {
 		if (of_kind[kind] != NULL)
 			of_kind[CLUE_LOAD] = NULL;
@@ -184,7 +181,7 @@ size_t clues_find(const struct timeline_clue *clues, size_t count,
 		  const struct timeline_clue *found[static CLUES_TOLD])
 {
 	const struct timeline_clue *latest[CLUE_KIND_COUNT] = { NULL };
-	size_t told = 0;
+	size_t reasons = 0;
 	if (count == 0 || question->node == NULL)
 		return 0;
 	clue_find_latest(clues, count, question, question->node, latest);
@@ -196,9 +193,9 @@ size_t clues_find(const struct timeline_clue *clues, size_t count,
 	if ((question->known & CLUE_WAS_TRIED) != 0)
 		latest[CLUE_TRIED] = NULL;
 	clues_drop_effects(latest);
-	for (size_t i = 0; i < CLUE_KIND_COUNT && told < CLUES_TOLD; i++) {
+	for (size_t i = 0; i < CLUE_KIND_COUNT && reasons < CLUES_TOLD; i++) {
 		if (latest[i] != NULL)
-			found[told++] = latest[i];
+			found[reasons++] = latest[i];
 	}
-	return told;
+	return reasons;
 }

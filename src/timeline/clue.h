@@ -20,45 +20,49 @@ struct log_quote {
 	uint32_t number; /* in its document, from 1 on */
 };
 
-#define EXPLAINS(id) (1U << TIMELINE_##id)
-#define CLUE_SECOND  1000
-#define CLUE_MINUTE  (60 * CLUE_SECOND)
-#define EXPLAINS_ATTEMPT \
-	(EXPLAINS(START) | EXPLAINS(FAILURE)) /* START: the reason of a failed one */
+/* Sets of kinds of events: KIND(START) | KIND(STOP). */
+#define KIND(id)             (1U << TIMELINE_##id)
+#define KINDS_LOSS           (KIND(NODE_LOST) | KIND(NODE_LEFT))
+#define KINDS_GONE           (KINDS_LOSS | KIND(FENCED))
+#define KIND_IN(kind, kinds) ((1U << (kind) & (kinds)) != 0)
+
+#define CLUE_SECOND      1000
+#define CLUE_MINUTE      (60 * CLUE_SECOND)
+#define EXPLAINS_ATTEMPT (KIND(START) | KIND(FAILURE)) /* START: the reason of a failed one */
 #define EXPLAINS_FAILURE \
-	(EXPLAINS_ATTEMPT | EXPLAINS(STOP)) /* STOP: the reason of one that nobody wanted */
-#define EXPLAINS_TROUBLE     (EXPLAINS(NODE_LOST) | EXPLAINS(PACEMAKER_STOPPED) | EXPLAINS_FAILURE)
-#define EXPLAINS_FENCING     (EXPLAINS(FENCED) | EXPLAINS(FENCING_FAILED))
-#define EXPLAINS_CONNECTIONS (EXPLAINS_FAILURE | EXPLAINS(FENCING_FAILED) | EXPLAINS(SERVER_DOWN))
+	(EXPLAINS_ATTEMPT | KIND(STOP)) /* STOP: the reason of one that nobody wanted */
+#define EXPLAINS_TROUBLE     (KIND(NODE_LOST) | KIND(PACEMAKER_STOPPED) | EXPLAINS_FAILURE)
+#define EXPLAINS_FENCING     (KIND(FENCED) | KIND(FENCING_FAILED))
+#define EXPLAINS_CONNECTIONS (EXPLAINS_FAILURE | KIND(FENCING_FAILED) | KIND(SERVER_DOWN))
 
 /* X(enumerator, word in the format holter-events/1, events of its node that it explains, how long before them it can be). PANIC is a crash
  * of the kernel or of a daemon that resources need. KILLED is a crash of a Pacemaker daemon, which is restarted at once and stops no
  * resource. DEAF is a node that kept running, DEAD one that booted anew. DEAF, DEAD and LOAD are the weakest clues. */
 #define CLUE_KINDS(X) \
-	X(PAUSE, "paused", EXPLAINS(NODE_LOST), 0) \
+	X(PAUSE, "paused", KIND(NODE_LOST), 0) \
 	X(MEMORY, "out-of-memory", EXPLAINS_TROUBLE, 2 * CLUE_MINUTE) \
 	X(PANIC, "crashed", EXPLAINS_TROUBLE, CLUE_MINUTE) \
-	X(KILLED, "crashed", EXPLAINS(NODE_LOST) | EXPLAINS(PACEMAKER_STOPPED) | EXPLAINS_ATTEMPT, \
+	X(KILLED, "crashed", KIND(NODE_LOST) | KIND(PACEMAKER_STOPPED) | EXPLAINS_ATTEMPT, \
 	  10 * CLUE_SECOND) \
 	X(CRASH, "crashed", EXPLAINS_FAILURE, CLUE_MINUTE) \
 	X(DISK, "disk", EXPLAINS_TROUBLE, 2 * CLUE_MINUTE) \
-	X(WATCHDOG, "watchdog", EXPLAINS(NODE_LOST), CLUE_MINUTE) \
-	X(NETWORK, "network-lost", EXPLAINS(NODE_LOST) | EXPLAINS(LINK_DOWN), 30 * CLUE_SECOND) \
-	X(DEAF, "network-lost", EXPLAINS(NODE_LOST), 30 * CLUE_SECOND) \
-	X(DEAD, "no-last-line", EXPLAINS(NODE_LOST), 0) \
-	X(TOLD, "told-of-its-fencing", EXPLAINS(PACEMAKER_STOPPED), CLUE_MINUTE) \
-	X(VERSION, "version-refused", EXPLAINS(PACEMAKER_STOPPED), CLUE_MINUTE) \
-	X(DAEMON, "daemon-failed", EXPLAINS(PACEMAKER_STOPPED), CLUE_MINUTE) \
+	X(WATCHDOG, "watchdog", KIND(NODE_LOST), CLUE_MINUTE) \
+	X(NETWORK, "network-lost", KIND(NODE_LOST) | KIND(LINK_DOWN), 30 * CLUE_SECOND) \
+	X(DEAF, "network-lost", KIND(NODE_LOST), 30 * CLUE_SECOND) \
+	X(DEAD, "no-last-line", KIND(NODE_LOST), 0) \
+	X(TOLD, "told-of-its-fencing", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
+	X(VERSION, "version-refused", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
+	X(DAEMON, "daemon-failed", KIND(PACEMAKER_STOPPED), CLUE_MINUTE) \
 	X(STAYS, "stays-down", 0, 0) \
-	X(AGENT, "fence-agent", EXPLAINS(FENCING_FAILED), CLUE_MINUTE) \
+	X(AGENT, "fence-agent", KIND(FENCING_FAILED), CLUE_MINUTE) \
 	X(TRIED, "fence-agent", EXPLAINS_FENCING, 10 * CLUE_MINUTE) \
 	X(FENCING, "fencing-wanted", EXPLAINS_FENCING, 10 * CLUE_MINUTE) \
 	X(DEVICE, "no-fence-device", 0, 0) \
-	X(SETTINGS, "wrong-settings", EXPLAINS(START), CLUE_MINUTE) \
+	X(SETTINGS, "wrong-settings", KIND(START), CLUE_MINUTE) \
 	X(SPLIT, "split-brain", 0, 0) \
 	X(NAME, "name-not-resolved", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
 	X(CERTIFICATE, "certificate", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
-	X(SERVICE, "service-failed", EXPLAINS(SERVER_DOWN), 2 * CLUE_MINUTE) \
+	X(SERVICE, "service-failed", KIND(SERVER_DOWN), 2 * CLUE_MINUTE) \
 	X(MESSAGE, "message", 0, 0) \
 	X(LOAD, "overloaded", EXPLAINS_ATTEMPT, 2 * CLUE_MINUTE) \
 	X(BARRED, "kept-away", 0, 0) \
@@ -99,10 +103,14 @@ const char *clue_kind_name(enum clue_kind kind);
 /* Whether the clue can explain an event of a kind. A command can explain any. */
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event);
 
+/* Sets to NULL the clues that are only effects of the others. */
 void clues_drop_effects(const struct timeline_clue *of_kind[static CLUE_KIND_COUNT]);
 
 /* Sorts clues by node and time, as clues_find() needs them, and drops those that another document repeats. Returns how many are left. */
 size_t clues_sort(struct timeline_clue *clues, size_t count);
+
+/* For qsort(3): by the time of the line. */
+int clues_by_time(const void *a, const void *b);
 
 /* Whether a message about the resource was logged on the node within a minute after a time. The clues are sorted. */
 bool clues_have_message(const struct timeline_clue *clues, size_t count, const char *node,

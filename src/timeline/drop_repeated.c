@@ -9,6 +9,8 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "timeline/event.h"
 #include "timeline/reported.h"
@@ -76,21 +78,8 @@ static const char *drop_key(const struct sieve *sieve, enum thing thing,
 {
 	if (thing == THING_QUORUM || thing == THING_DC)
 		return thing == THING_DC ? "DC" : "quorum";
-	return arena_printf(sieve->said->arena, "%d %s %s", (int)thing,
-			    event->node == NULL ? "" : event->node,
+	return arena_printf(sieve->said->arena, "%d %s %s", (int)thing, text_or(event->node, ""),
 			    thing == THING_NODE || thing == THING_DAEMON ? "" : event->subject);
-}
-
-/* Whether a node was there all the time since `last`, and so knew the state. */
-static bool drop_somebody_stayed(const struct sieve *sieve, const struct timeline_event *last)
-{
-	const char *const *names = sieve->said->members.items;
-	for (size_t i = 0; i < sieve->said->members.count; i++) {
-		size_t gone = map_get(&sieve->gone, names[i]);
-		if (gone == MAP_NONE || sieve->events[gone].at_ms <= last->at_ms)
-			return true;
-	}
-	return false;
 }
 
 static bool drop_is_gone_since(const struct sieve *sieve, const char *node,
@@ -100,13 +89,22 @@ static bool drop_is_gone_since(const struct sieve *sieve, const char *node,
 	return gone != MAP_NONE && sieve->events[gone].at_ms > last->at_ms;
 }
 
+/* Whether a node was there all the time since `last`, and so knew the state. */
+static bool drop_somebody_stayed(const struct sieve *sieve, const struct timeline_event *last)
+{
+	VEC_FOREACH (const char *const, name, &sieve->said->members) {
+		if (!drop_is_gone_since(sieve, *name, last))
+			return true;
+	}
+	return false;
+}
+
 static bool drop_is_repetition(const struct sieve *sieve, enum thing thing,
 			       const struct timeline_event *last,
 			       const struct timeline_event *event)
 {
 	if (thing == THING_DC)
-		return last->node != NULL && event->node != NULL &&
-		       strcmp(last->node, event->node) == 0 &&
+		return same_text(last->node, event->node) &&
 		       !drop_is_gone_since(sieve, event->node, last);
 	if (thing == THING_NODE && event->kind != TIMELINE_NODE_JOINED)
 		return last->kind != TIMELINE_NODE_JOINED && event->at_ms - last->at_ms <= SIGHT_MS;
@@ -162,9 +160,7 @@ void drop_repeated(const struct reported *said, struct vec *events)
 		/* A warning is about a single daemon that was restarted: the node was there. */
 		bool started = event.kind == TIMELINE_PACEMAKER_STARTED &&
 			       event.severity < SEVERITY_WARNING;
-		if (event.node != NULL &&
-		    (event.kind == TIMELINE_NODE_LOST || event.kind == TIMELINE_NODE_LEFT ||
-		     event.kind == TIMELINE_FENCED || started))
+		if (event.node != NULL && (KIND_IN(event.kind, KINDS_GONE) || started))
 			map_set(&sieve.gone, event.node, kept);
 		sieve.events[kept++] = event;
 	}

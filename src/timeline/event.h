@@ -40,8 +40,7 @@ struct timeline_event {
 	const char *node; /* or NULL */
 	const char *resource; /* or a server of HAProxy (BACKEND/SERVER), or a backend; or NULL */
 	const char *unit; /* the outermost group or clone around the resource; or NULL */
-	const char *
-		companion; /* of an address: the resource or clone that it must run with; or NULL */
+	const char *companion; /* the resource or clone that an address must run with, or NULL */
 	unsigned traits; /* enum timeline_trait */
 	const char *subject; /* the thing that the event is about: never NULL, "" for the cluster */
 	const char *text; /* a sentence */

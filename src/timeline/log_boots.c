@@ -55,24 +55,10 @@ static bool log_boots_is_start(const struct log_boots *boots, const struct log_l
 				 log_has(line->text, "Starting Pacemaker ");
 }
 
-void log_boots_read_mark(struct log_boots *boots, const char *line, size_t len)
+void log_boots_read_mark(struct log_boots *boots, struct log_piece line)
 {
-	static const char *const marks[] = { "-- Boot ", "-- Reboot --" };
-	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		size_t mark = strlen(marks[i]);
-		boots->marked = boots->marked || (len >= mark && memcmp(line, marks[i], mark) == 0);
-	}
-}
-
-static void log_boots_add_clue(struct log_boots *boots, struct reported *said,
-			       const struct log_place *place)
-{
-	VEC_ADD(&said->clues, struct timeline_clue, .kind = CLUE_DEAD, .at_ms = place->at_ms,
-		.from_ms = boots->last_ms, .to_ms = place->at_ms, .node = place->host,
-		.text = "it went down without a last line in its log", .by = place->host,
-		.source = place->source, .count = 1,
-		.quote = reported_quote(said, place->whole.s, place->whole.len, place->number));
-	boots->told = said->clues.count;
+	static const char *const marks[] = { "-- Boot ", "-- Reboot --", NULL };
+	boots->marked = boots->marked || log_begins_one_of(line, marks);
 }
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
@@ -83,10 +69,17 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 	bool boot = boots->marked || log_boots_is_start(boots, line);
 	boots->marked = false;
 	if (boot && (boots->booted_ms == 0 || at_ms - boots->booted_ms > STARTING_MS)) {
-		boots->told = 0;
+		boots->clue = 0;
 		if (boots->last_ms != 0 &&
-		    (boots->ending_ms == 0 || at_ms - boots->ending_ms > ENDING_MS))
-			log_boots_add_clue(boots, said, place);
+		    (boots->ending_ms == 0 || at_ms - boots->ending_ms > ENDING_MS)) {
+			struct timeline_clue clue = log_clues_make(place, CLUE_DEAD, 0);
+			clue.from_ms = boots->last_ms;
+			clue.text = "it went down without a last line in its log";
+			clue.quote = reported_quote(said, place->whole.s, place->whole.len,
+						    place->number);
+			VEC_PUSH(&said->clues, struct timeline_clue, clue);
+			boots->clue = said->clues.count;
+		}
 		boots->booted_ms = at_ms;
 		boots->ending_ms = 0;
 	} else if (log_boots_is_ending(line)) {
@@ -95,11 +88,11 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 		   log_has(line->text, "Tracking existing ")) {
 		/* Only pacemakerd had ended: its daemons and the machine kept running. */
 		struct timeline_clue *clues = said->clues.items;
-		if (boots->told > 0)
-			clues[boots->told - 1] = clues[--said->clues.count];
-		boots->told = 0;
+		if (boots->clue > 0)
+			clues[boots->clue - 1] = clues[--said->clues.count];
+		boots->clue = 0;
 	}
-	/* pacemakerd says more before it says that Pacemaker starts. */
+	/* pacemakerd logs other lines before "Starting Pacemaker". */
 	if (boots->has_kernel || !log_is(line->program, "pacemakerd"))
 		boots->last_ms = at_ms;
 }
@@ -114,22 +107,18 @@ struct signs {
 
 static struct signs log_boots_find_signs(const struct reported *said)
 {
-	const struct reported_event *events = said->events.items;
 	const struct reported_operation *operations = said->operations.items;
-	const struct timeline_clue *clues = said->clues.items;
 	struct signs signs = { 0 };
-	for (size_t i = 0; i < said->events.count; i++) {
-		enum timeline_kind kind = events[i].kind;
+	VEC_FOREACH (const struct reported_event, event, &said->events) {
+		enum timeline_kind kind = event->kind;
 		if (kind == TIMELINE_PACEMAKER_STARTED || kind == TIMELINE_PACEMAKER_STOPPED)
-			node_times_add(&signs.runs, events[i].node, events[i].at_ms, kind);
-		else if (kind == TIMELINE_NODE_LOST || kind == TIMELINE_NODE_LEFT ||
-			 kind == TIMELINE_FENCED)
-			node_times_add(&signs.ends, events[i].node, events[i].at_ms, kind);
+			node_times_add(&signs.runs, event->node, event->at_ms, kind);
+		else if (KIND_IN(kind, KINDS_GONE))
+			node_times_add(&signs.ends, event->node, event->at_ms, kind);
 	}
-	for (size_t i = 0; i < said->clues.count; i++) {
-		if (clues[i].kind == CLUE_FENCING)
-			node_times_add(&signs.ends, clues[i].node, clues[i].at_ms,
-				       TIMELINE_KIND_COUNT);
+	VEC_FOREACH (const struct timeline_clue, clue, &said->clues) {
+		if (clue->kind == CLUE_FENCING)
+			node_times_add(&signs.ends, clue->node, clue->at_ms, TIMELINE_KIND_COUNT);
 	}
 	for (size_t i = 0; i < said->operations.count; i++) {
 		size_t first = map_get(&signs.first_runs, operations[i].by);

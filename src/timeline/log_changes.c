@@ -3,98 +3,15 @@
 
 #include "timeline/log_reader.h"
 
-#include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
-
-/* A clock that is wrong at boot is set within this time. If it is set later it was right before: a virtual machine was paused. */
-#define WRONG_MS ((int64_t)3600 * 1000)
-/* Smaller steps do not change the order of events. */
-#define STEP_MS 2000
-/* No clock is wrong by more, in seconds. */
-#define STEP_MAX 1e10
-
-/* The step in ms by which a program set the clock forward, if it logs that in this line: "System clock was stepped by -300.2
- * seconds", "time reset -300.2 s", "0.0.0.0 c61c 0c clock_step -300.2 s", "step time server 192.0.2.1 offset -300.2 sec";
- * else 0. `ahead`: the line still has the time of the wrong clock. */
-static int64_t log_changes_find_step(const struct log_line *line, bool *ahead)
-{
-	static const struct {
-		const char *program;
-		const char *words;
-		bool ahead;
-	} rows[] = {
-		{ "chronyd", "System clock was stepped by ", false },
-		{ "ntpd", "time set ", false },
-		{ "ntpd", "time reset ", false },
-		{ "ntpd", " clock_step ", true },
-		{ "ntpdate", " offset ", false },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const char *s = log_is(line->program, rows[i].program)
-					? memmem(line->text.s, line->text.len, rows[i].words,
-						 strlen(rows[i].words))
-					: NULL;
-		if (s == NULL)
-			continue;
-		char number[32];
-		s += strlen(rows[i].words);
-		snprintf(number, sizeof(number), "%.*s", (int)(line->text.s + line->text.len - s),
-			 s);
-		double step = strtod(number, NULL);
-		*ahead = rows[i].ahead;
-		return fabs(step) * 1000 > STEP_MS && fabs(step) < STEP_MAX ? (int64_t)(step * 1000)
-									    : 0;
-	}
-	return 0;
-}
-
-/* Corrects the times that were logged before the clock was set. */
-static void log_changes_correct(struct reported *said, const struct log_steps *since,
-				int64_t step_ms)
-{
-	struct reported_operation *operations = said->operations.items;
-	struct reported_event *events = said->events.items;
-	struct timeline_clue *clues = said->clues.items;
-	for (size_t i = since->operations; i < said->operations.count; i++)
-		operations[i].ended_ms += step_ms;
-	for (size_t i = since->events; i < said->events.count; i++)
-		events[i].at_ms += step_ms;
-	for (size_t i = since->clues; i < said->clues.count; i++) {
-		clues[i].at_ms += step_ms;
-		clues[i].from_ms += step_ms;
-		clues[i].to_ms += step_ms;
-	}
-}
-
-void log_steps_read(struct log_steps *steps, struct reported *said, const struct log_line *line,
-		    int64_t at_ms)
-{
-	static const char boot[] = "Linux version ";
-	bool ahead;
-	int64_t step_ms = log_changes_find_step(line, &ahead);
-	if (step_ms != 0) {
-		int64_t wrong_ms = at_ms - (ahead ? 0 : step_ms);
-		if (steps->started && wrong_ms - steps->started_ms < WRONG_MS)
-			log_changes_correct(said, steps, step_ms);
-		steps->started = false;
-	} else if (log_is(line->program, "kernel") && log_has(line->text, boot)) {
-		*steps = (struct log_steps){
-			.operations = said->operations.count,
-			.events = said->events.count,
-			.clues = said->clues.count,
-			.started = true,
-			.started_ms = at_ms,
-		};
-	}
-}
 
 /* The part of a text between `before` and `after`, or its end; empty if `before` is not in it. */
 static struct log_piece log_changes_between(struct log_piece text, const char *before,
@@ -149,21 +66,18 @@ static bool log_changes_next_step(struct log_piece *path, struct step *step)
 static void log_changes_note_owner(struct reported *said, const struct step *step,
 				   struct configured_item *item)
 {
-	static const char *const resources[] = { "primitive", "group",  "clone",
-						 "master",    "bundle", "template" };
+	static const char *const resources[] = { "primitive", "group",    "clone", "master",
+						 "bundle",    "template", NULL };
 	const char *id = log_changes_keep(said, step->id);
 	if (log_is(step->element, "crm_config"))
 		item->owned_by = OWNED_BY_CLUSTER;
 	if (log_is(step->element, "node") && id != NULL) {
-		const char *name = reported_node_by_id(said, id);
 		item->owned_by = OWNED_BY_NODE;
-		item->owner = name == NULL ? id : name;
+		item->owner = text_or(reported_node_by_id(said, id), id);
 	}
-	for (size_t i = 0; id != NULL && i < ARRAY_SIZE(resources); i++) {
-		if (log_is(step->element, resources[i])) {
-			item->owned_by = OWNED_BY_RESOURCE;
-			item->owner = id;
-		}
+	if (id != NULL && log_is_one_of(step->element, resources)) {
+		item->owned_by = OWNED_BY_RESOURCE;
+		item->owner = id;
 	}
 }
 
@@ -244,13 +158,11 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 		changes->goes_with_it = false;
 	}
 	if (xml == NULL || changes->goes_with_it ||
-	    !log_changes_read_element(
-		    said, (struct log_piece){ xml, (size_t)(text.s + text.len - xml) }, &item))
+	    !log_changes_read_element(said, log_span(xml, text.s + text.len), &item))
 		return;
 	changes->around = item;
 	if (path.s != NULL)
-		changes->is_back = changes->replaced != NULL && item.id != NULL &&
-				   strcmp(item.id, changes->replaced) == 0;
+		changes->is_back = same_text(item.id, changes->replaced);
 	if (log_changes_is_shell(&item))
 		return;
 	/* The contents of an element are not listed besides it. */
@@ -275,10 +187,10 @@ static void log_changes_read_changed(struct log_changes *changes, struct reporte
 		return;
 	}
 	log_changes_read_path(said, path, &item);
-	if (!deleted)
-		item.value = log_changes_keep(said, log_changes_between(text, "@value=", ", @"));
 	if (deleted)
-		changes->replaced = item.id != NULL && log_changes_is_shell(&item) ? item.id : NULL;
+		changes->replaced = log_changes_is_shell(&item) ? item.id : NULL;
+	else
+		item.value = log_changes_keep(said, log_changes_between(text, "@value=", ", @"));
 	if (item.id != NULL && !log_changes_is_shell(&item))
 		log_changes_add(changes, said, item, deleted ? "deleted" : "changed");
 }
@@ -296,12 +208,11 @@ bool log_changes_read(struct log_changes *changes, struct reported *said, struct
 	struct log_piece version = log_changes_between(text, "version=", ")");
 	struct log_piece origin = log_changes_between(text, "origin=", ",");
 	struct log_piece client = log_changes_between(origin, "/", "/");
-	const char *dot = version.len == 0 ? NULL : memrchr(version.s, '.', version.len);
 	/* The last number counts changes of the status, and begins anew with each change of the configuration. */
-	if (dot == NULL || version.s + version.len != dot + 2 || dot[1] != '0' || client.len == 0)
+	if (!log_ends(version, ".0") || client.len == 0)
 		return false;
 	char now[sizeof(changes->version)];
-	snprintf(now, sizeof(now), "%.*s", (int)(dot - version.s), version.s);
+	snprintf(now, sizeof(now), "%.*s", (int)version.len - 2, version.s);
 	bool known = strcmp(now, changes->version) == 0;
 	memcpy(changes->version, now, sizeof(now));
 	if (known || changes->change.count == 0 || pcmk_is_daemon(log_changes_keep(said, client)))

@@ -17,33 +17,23 @@
 #define SLACK_MS ((int64_t)60 * 1000)
 
 /* Whether the month in a line is Croatian: 1 it is, -1 it is not, 0 it could be either. */
-static int log_clock_judge_month(const char *name, const char *end, bool seen[12])
+static int log_clock_judge_month(struct log_piece line, bool seen[12])
 {
-	while (name < end && (*name == ' ' || *name == '\t'))
-		name++;
-	const char *blank = memchr(name, ' ', (size_t)(end - name));
-	size_t len = (size_t)((blank == NULL ? end : blank) - name);
-	int croatian = log_month_croatian(name, len);
-	int other = log_month(name, len);
+	line = log_trim_left(line, " \t");
+	const struct log_piece name = log_before(line, " ");
+	int croatian = log_month_croatian(name.s, name.len);
+	int other = log_month(name.s, name.len);
 	if (croatian == 0)
 		return -1;
 	if (other == 0)
 		return 1;
-	const char *day = name + len;
-	while (day < end && *day == ' ')
-		day++;
+	const struct log_piece day = log_trim_left(log_skip(line, name.len), " ");
 	/* There is no 31st of June or November. */
-	if (end - day > 1 && memcmp(day, "31", 2) == 0 && (croatian == 6 || other == 11))
+	if (log_begins(day, "31") && (croatian == 6 || other == 11))
 		return croatian == 6 ? -1 : 1;
 	/* Polish has no "srp", and Czech no "lip". */
 	seen[croatian - 1] = true;
 	return seen[5] && seen[6] ? 1 : 0;
-}
-
-static const char *log_clock_line_end(const char *text, const char *end)
-{
-	const char *newline = memchr(text, '\n', (size_t)(end - text));
-	return newline == NULL ? end : newline;
 }
 
 bool log_is_croatian(const char *text, size_t len, int64_t until_ms)
@@ -52,22 +42,21 @@ bool log_is_croatian(const char *text, size_t len, int64_t until_ms)
 	struct log_line last = { .has_year = true };
 	bool seen[12] = { false };
 	while (text < end) {
-		const char *stop = log_clock_line_end(text, end);
+		const struct log_piece whole = log_next_line(&text, end);
 		struct log_line line;
-		if (log_line_split(text, (size_t)(stop - text), &line)) {
-			int says = line.has_year ? -1 : log_clock_judge_month(text, stop, seen);
-			if (says != 0)
-				return says > 0;
+		if (log_line_split(whole.s, whole.len, &line)) {
+			int verdict = line.has_year ? -1 : log_clock_judge_month(whole, seen);
+			if (verdict != 0)
+				return verdict > 0;
 			last = line;
 		}
-		text = stop + (stop < end);
 	}
 	return !last.has_year && log_line_with_year(last.croatian_ms, until_ms) >
 					 log_line_with_year(last.local_ms, until_ms);
 }
 
 /* Finds a time in seconds since 1970 that a line contains besides its own time, for the same moment. */
-static bool log_clock_find_seconds(const char *line, size_t len, int64_t *seconds)
+static bool log_clock_find_seconds(struct log_piece line, int64_t *seconds)
 {
 	/* The start of an operation, and the record of a failure. */
 	static const char *const marks[][2] = {
@@ -75,15 +64,8 @@ static bool log_clock_find_seconds(const char *line, size_t len, int64_t *second
 		{ "Setting last-failure-", " -> " },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
-		const char *s = memmem(line, len, marks[i][0], strlen(marks[i][0]));
-		if (s == NULL)
-			continue;
-		s = memmem(s, (size_t)(line + len - s), marks[i][1], strlen(marks[i][1]));
-		if (s == NULL)
-			continue;
-		s += strlen(marks[i][1]);
-		const struct log_piece rest = { s, (size_t)(line + len - s) };
-		if (num_i64_bytes(s, log_digits(rest), 1, INT64_MAX / 1000, seconds))
+		const struct log_piece rest = log_after(log_after(line, marks[i][0]), marks[i][1]);
+		if (num_i64_bytes(rest.s, log_digits(rest), 1, INT64_MAX / 1000, seconds))
 			return true;
 	}
 	return false;
@@ -105,15 +87,14 @@ static bool log_clock_is_reversed(const char *text, const char *end)
 	size_t back = 0;
 	size_t forth = 0;
 	for (size_t times = 0; text < end && times < TIMES_MAX;) {
-		const char *stop = log_clock_line_end(text, end);
+		const struct log_piece whole = log_next_line(&text, end);
 		struct log_line line;
-		if (log_line_split(text, (size_t)(stop - text), &line)) {
+		if (log_line_split(whole.s, whole.len, &line)) {
 			int64_t step_ms = times++ == 0 ? 0 : line.local_ms - last_ms;
 			back += step_ms < 0 && step_ms > -YEAR_MS;
 			forth += step_ms > 0;
 			last_ms = line.local_ms;
 		}
-		text = stop + (stop < end);
 	}
 	return back > 1 && back > 4 * forth;
 }
@@ -127,14 +108,15 @@ const char *log_clock_order(const char *text, size_t len, struct arena *arena, s
 	char *ordered = arena_alloc(arena, len + 2); /* a newline and a NUL */
 	char *room = ordered + len + (end[-1] != '\n');
 	for (const char *entry = text; text < end; ++*reversed) {
-		const char *stop = log_clock_line_end(text, end);
 		struct log_line line;
-		text = stop + (stop < end);
+		log_next_line(&text, end);
+		const char *ahead = text;
+		const struct log_piece next = log_next_line(&ahead, end);
 		/* The further lines of a message stay behind its first one. "-- Boot … --" stands by itself. */
-		if (text < end && (end - text < 3 || memcmp(text, "-- ", 3) != 0) &&
-		    !log_line_split(text, (size_t)(log_clock_line_end(text, end) - text), &line))
+		if (text < end && !log_begins(next, "-- ") &&
+		    !log_line_split(next.s, next.len, &line))
 			continue;
-		if (stop == end)
+		if (text[-1] != '\n')
 			*--room = '\n';
 		room -= text - entry;
 		memcpy(room, entry, (size_t)(text - entry));
@@ -149,15 +131,14 @@ void log_clock_begin(struct log_clock *clock, const char *text, size_t len, int6
 	*clock = (struct log_clock){ .until_ms = until_ms };
 	clock->croatian = log_is_croatian(text, len, until_ms + ZONE_MAX_MS);
 	for (const char *end = text + len; text < end;) {
-		const char *stop = log_clock_line_end(text, end);
+		const struct log_piece whole = log_next_line(&text, end);
 		struct log_line line;
 		int64_t seconds;
 		int64_t offset_ms;
-		if (log_clock_find_seconds(text, (size_t)(stop - text), &seconds) &&
-		    log_line_split(text, (size_t)(stop - text), &line) &&
+		if (log_clock_find_seconds(whole, &seconds) &&
+		    log_line_split(whole.s, whole.len, &line) &&
 		    time_zones_offset(log_clock_local_ms(clock, &line), seconds * 1000, &offset_ms))
 			time_zones_learn(&clock->offsets, seconds * 1000, offset_ms);
-		text = stop + (stop < end);
 	}
 	clock->zone = time_zones_zone(&clock->offsets);
 	if (clock->zone == NULL)
@@ -180,12 +161,12 @@ static bool log_clock_is_second_hour(const struct log_clock *clock, int64_t at_m
 int64_t log_clock_next(struct log_clock *clock, const struct log_line *line)
 {
 	int64_t at_ms = log_clock_local_ms(clock, line);
-	if (line->has_zone)
+	if (line->has_zone) {
 		at_ms -= line->offset_ms;
-	else if (clock->zone != NULL)
+	} else if (clock->zone != NULL) {
 		at_ms = zone_instant(clock->zone, at_ms);
-	if (!line->has_zone && clock->zone != NULL && log_clock_is_second_hour(clock, at_ms))
-		at_ms += HOUR_MS;
+		at_ms += log_clock_is_second_hour(clock, at_ms) ? HOUR_MS : 0;
+	}
 	clock->last_ms = at_ms;
 	return at_ms;
 }

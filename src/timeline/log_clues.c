@@ -3,14 +3,15 @@
 
 #include "timeline/log_reader.h"
 
-#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/windows.h"
 #include "model/cluster_log.h"
@@ -36,24 +37,6 @@ struct finder {
 	struct timeline_clue clue; /* made from the line */
 	bool is_none; /* a check refused the line */
 };
-
-static bool log_clues_is_one_of(struct log_piece piece, const char *const *words)
-{
-	for (; *words != NULL; words++) {
-		if (log_is(piece, *words))
-			return true;
-	}
-	return false;
-}
-
-static bool log_clues_has_one_of(struct log_piece piece, const char *const *words)
-{
-	for (; *words != NULL; words++) {
-		if (log_has(piece, *words))
-			return true;
-	}
-	return false;
-}
 
 static const char *log_clues_name(const struct finder *f, struct log_piece piece)
 {
@@ -88,11 +71,7 @@ static bool log_clues_check_told(struct finder *f, const struct log_piece *p)
  * reason is an event already. */
 static bool log_clues_check_fencing(struct finder *f, const struct log_piece *p)
 {
-	struct log_piece why = p[1];
-	while (why.len > 0 && (*why.s == ':' || *why.s == ' ')) {
-		why.s++;
-		why.len--;
-	}
+	struct log_piece why = log_trim_left(p[1], ": ");
 	if (log_begins(why, "because "))
 		why = log_after(why, "because ");
 	f->clue.node = log_clues_name(f, p[0]);
@@ -126,12 +105,12 @@ static bool log_clues_check_second_target(struct finder *f, const struct log_pie
 static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p)
 {
 	const char *end = memrchr(p->s, '[', p->len);
-	const char *blank = end == NULL ? NULL : memrchr(p->s, ' ', (size_t)(end - p->s));
+	if (end == NULL)
+		return false;
+	const char *blank = memrchr(p->s, ' ', (size_t)(end - p->s));
 	const char *begin = blank == NULL ? p->s : blank + 1;
-	f->clue.text = end == NULL ? NULL
-				   : arena_printf(f->said->arena, "%.*s crashed",
-						  (int)(end - begin), begin);
-	return end != NULL;
+	f->clue.text = arena_printf(f->said->arena, "%.*s crashed", (int)(end - begin), begin);
+	return true;
 }
 
 /* A service that somebody stops ends by SIGTERM, too. */
@@ -144,13 +123,13 @@ static bool log_clues_is_no_stop(UNUSED struct finder *f, const struct log_piece
 static bool log_clues_is_trouble(UNUSED struct finder *f, const struct log_piece *p)
 {
 	static const char *const words[] = { "rror", "orrupt", "hut down", "hutting down", NULL };
-	return log_clues_has_one_of(p[1], words);
+	return log_has_one_of(p[1], words);
 }
 
 /* Virtual machines have empty drives, "fd0" and "sr0", which fail each time somebody searches for volume groups. */
 static bool log_clues_is_no_drive(UNUSED struct finder *f, const struct log_piece *p)
 {
-	return p[0].len < 2 || (memcmp(p[0].s, "fd", 2) != 0 && memcmp(p[0].s, "sr", 2) != 0);
+	return !log_begins(p[0], "fd") && !log_begins(p[0], "sr");
 }
 
 /* Containers and virtual machines have network cards on their host, which lose their link whenever one of them ends. */
@@ -158,7 +137,7 @@ static bool log_clues_is_host_card(struct finder *f, UNUSED const struct log_pie
 {
 	static const char *const others[] = { "veth",   "vnet", "tap",   "docker",
 					      "podman", "cni",  "virbr", NULL };
-	return !log_clues_has_one_of(f->line->text, others);
+	return !log_has_one_of(f->line->text, others);
 }
 
 /* False if the kernel has already reported the process that it ended. */
@@ -197,7 +176,7 @@ static bool log_clues_check_agent(struct finder *f, const struct log_piece *p)
 						"efused", "nvalid",   "oes not",  "annot",
 						"enied",  "ot found", NULL };
 	struct log_piece text = p[2];
-	if (!log_clues_has_one_of(text, failures))
+	if (!log_has_one_of(text, failures))
 		return false;
 	for (size_t i = 0; words[i] != NULL; i++) {
 		const struct log_piece rest = log_after(text, words[i]);
@@ -253,11 +232,8 @@ static bool log_clues_set_device(struct finder *f, struct log_piece action, stru
 /* "returned 1", "could not be executed: Timed Out"; "returned 0 (1 device remaining)" is a success. */
 static bool log_clues_check_device(struct finder *f, const struct log_piece *p)
 {
-	static const char worked[] = "returned 0";
-	const size_t len = strlen(worked);
-	bool is_done = p[4].len >= len && memcmp(p[4].s, worked, len) == 0 &&
-		       (p[4].len == len || p[4].s[len] == ' ');
-	return !is_done && log_clues_set_device(f, p[0], p[2], p[3]);
+	return !log_is(p[4], "returned 0") && !log_begins(p[4], "returned 0 ") &&
+	       log_clues_set_device(f, p[0], p[2], p[3]);
 }
 
 /* "returned: -201 (Generic Pacemaker error)", also "returned (merged): 0 (OK)": before 2.1 */
@@ -271,9 +247,7 @@ static struct log_piece log_clues_program(struct log_piece command)
 {
 	const struct log_piece name = log_before(command, " ");
 	const char *slash = memrchr(name.s, '/', name.len);
-	return slash == NULL
-		       ? name
-		       : (struct log_piece){ slash + 1, (size_t)(name.s + name.len - slash - 1) };
+	return slash == NULL ? name : log_span(slash + 1, name.s + name.len);
 }
 
 /* Makes a clue of a command. The part of the line before it contains no secret. */
@@ -298,32 +272,22 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 					       " --locate",  " report", " --list",   " -s",
 					       " addr",      " events", " snapshot", " check",
 					       " dump",      NULL };
-	if (!log_clues_is_one_of(log_clues_program(command), acting) ||
-	    log_clues_has_one_of(command, looking))
+	if (!log_is_one_of(log_clues_program(command), acting) || log_has_one_of(command, looking))
 		return false;
 	log_mask(command.s, command.len, text, sizeof(text));
 	size_t before = (size_t)(command.s - f->place->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
-	f->clue.text = reported_name(f->said, text, strlen(text));
-	f->clue.quote = (struct log_quote){
-		arena_printf(f->said->arena, "%.*s%s",
-			     (int)(before < LOG_QUOTE_MAX ? before : LOG_QUOTE_MAX),
-			     f->place->whole.s, text),
-		f->place->number,
-	};
+	f->clue.text = reported_text(f->said, text);
+	f->clue.quote.line = arena_printf(f->said->arena, "%.*s%s", (int)MIN(before, LOG_QUOTE_MAX),
+					  f->place->whole.s, text);
+	f->clue.quote.number = f->place->number;
 	return true;
 }
 
 /* "ada : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/pcs node standby venus" */
 static bool log_clues_check_sudo(struct finder *f, const struct log_piece *p)
 {
-	struct log_piece user = p[0];
-	while (user.len > 0 && *user.s == ' ') {
-		user.s++;
-		user.len--;
-	}
-	while (user.len > 0 && user.s[user.len - 1] == ' ')
-		user.len--;
+	const struct log_piece user = log_trim_right(log_trim_left(p[0], " "), " ");
 	/* By the sudoers file, holter runs "/usr/libexec/holter/holter-root-act crm_attribute …". */
 	const struct log_piece rest = log_after(p[2], " ");
 	bool is_own = rest.s != NULL && log_begins(log_clues_program(p[2]), "holter-root-");
@@ -374,9 +338,9 @@ static bool log_clues_check_invoked(struct finder *f, const struct log_piece *p)
 	static const char *const of_tickets[] = { " -g", " -r", NULL };
 	const struct log_piece nobody = { NULL, 0 };
 	struct log_piece tool = log_clues_program(p[0]);
-	bool acts = log_clues_has_one_of(p[0], options) ||
-		    (log_is(tool, "crm_ticket") && log_clues_has_one_of(p[0], of_tickets));
-	return log_clues_is_one_of(tool, tools) && acts && log_clues_set_command(f, nobody, p[0]);
+	bool acts = log_has_one_of(p[0], options) ||
+		    (log_is(tool, "crm_ticket") && log_has_one_of(p[0], of_tickets));
+	return log_is_one_of(tool, tools) && acts && log_clues_set_command(f, nobody, p[0]);
 }
 
 /* "Client stonith_admin.812 wants to fence (reboot) venus using any device": the controller also does, for the cluster. */
@@ -600,7 +564,7 @@ static const char *log_clues_fill(const struct finder *f, const char *words,
 		len += part.len;
 	}
 	log_mask(out, len, masked, sizeof(masked));
-	return reported_name(f->said, masked, strlen(masked));
+	return reported_text(f->said, masked);
 }
 
 /* Whether the clue is known already, because a log was written twice, or a program repeats itself. Counts it there. */
@@ -615,7 +579,7 @@ static bool log_clues_is_repeated(struct reported *said, const struct timeline_c
 		    clue->from_ms > last->to_ms + CLUE_MINUTE ||
 		    (clue->kind == CLUE_KILLED && clue->at_ms > last->at_ms + DEATH_MS))
 			continue;
-		last->to_ms = clue->to_ms > last->to_ms ? clue->to_ms : last->to_ms;
+		last->to_ms = MAX(clue->to_ms, last->to_ms);
 		last->count++;
 		return true;
 	}
@@ -625,12 +589,25 @@ static bool log_clues_is_repeated(struct reported *said, const struct timeline_c
 /* A node is lost without some daemons. The crash of any other program does not affect it. */
 static enum clue_kind log_clues_crash_kind(const char *text)
 {
-	static const char *const daemons[] = { "pacemaker", NULL };
 	static const char *const needed[] = { "corosync", "sbd", "dlm_controld", NULL };
-	const struct log_piece words = { text, strlen(text) };
-	return log_clues_has_one_of(words, daemons)  ? CLUE_KILLED
-	       : log_clues_has_one_of(words, needed) ? CLUE_PANIC
-						     : CLUE_CRASH;
+	if (strstr(text, "pacemaker") != NULL)
+		return CLUE_KILLED;
+	return log_has_one_of(log_piece_of(text), needed) ? CLUE_PANIC : CLUE_CRASH;
+}
+
+struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
+				    int64_t lasts_ms)
+{
+	return (struct timeline_clue){
+		.kind = kind,
+		.at_ms = place->at_ms,
+		.from_ms = place->at_ms,
+		.to_ms = place->at_ms + lasts_ms,
+		.node = place->host,
+		.by = place->host,
+		.source = place->source,
+		.count = 1,
+	};
 }
 
 static bool log_clues_match_row(struct finder *f, const struct row *row)
@@ -640,20 +617,9 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 	/* The beginning of a pattern may come after a time, or the name of a component. */
 	size_t first = strcspn(row->pattern, "{");
 	const char *s = first == 0 ? text.s : memmem(text.s, text.len, row->pattern, first);
-	if (s == NULL || !log_match((struct log_piece){ s, (size_t)(text.s + text.len - s) },
-				    row->pattern, parts))
+	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
 		return false;
-	const struct log_place *place = f->place;
-	f->clue = (struct timeline_clue){
-		.kind = row->kind,
-		.at_ms = place->at_ms,
-		.from_ms = place->at_ms,
-		.to_ms = place->at_ms + lasts[row->kind],
-		.node = place->host,
-		.by = place->host,
-		.source = place->source,
-		.count = 1,
-	};
+	f->clue = log_clues_make(f->place, row->kind, lasts[row->kind]);
 	f->is_none = (row->check != NULL && !row->check(f, parts)) ||
 		     (row->program == NULL && !log_clues_is_no_request(f, parts));
 	if (f->is_none)
@@ -678,28 +644,12 @@ static bool log_clues_is_program(struct log_piece program, const char *name)
 	       (log_is(program, "pacemaker") && strncmp(name, "pacemaker", 9) == 0);
 }
 
-static void log_clues_add(struct finder *f)
-{
-	if (log_clues_is_repeated(f->said, &f->clue))
-		return;
-	if (f->clue.quote.line == NULL)
-		f->clue.quote = reported_quote(f->said, f->place->whole.s, f->place->whole.len,
-					       f->place->number);
-	VEC_PUSH(&f->said->clues, struct timeline_clue, f->clue);
-}
-
 /* Parses kinds of events: "node-lost failure". */
 static unsigned log_clues_parse_events(const char *words)
 {
 	unsigned events = 0;
-	while (*words != '\0') {
-		char word[32];
-		size_t len = strcspn(words, " ");
-		snprintf(word, sizeof(word), "%.*s", (int)len, words);
-		enum timeline_kind kind = change_kind_find(word);
-		events |= kind == TIMELINE_KIND_COUNT ? 0 : 1U << kind;
-		words += len + strspn(words + len, " ");
-	}
+	for (enum timeline_kind kind = 0; kind < TIMELINE_KIND_COUNT; kind++)
+		events |= text_has_word(words, change_kind_name(kind)) ? 1U << kind : 0;
 	return events;
 }
 
@@ -707,29 +657,18 @@ static unsigned log_clues_parse_events(const char *words)
 static bool log_clues_read_message(struct finder *f)
 {
 	struct log_meaning meaning;
-	const struct log_place *place = f->place;
 	struct log_piece program = f->line->program;
 	if (f->is_none || program.len == 0 ||
 	    !log_meaning_find_split(catalogue_shared(), program, f->line->text, f->said->arena,
 				    &meaning) ||
 	    meaning.row->explains == NULL)
 		return false;
-	f->clue = (struct timeline_clue){
-		.kind = CLUE_MESSAGE,
-		.at_ms = place->at_ms,
-		.from_ms = place->at_ms,
-		.to_ms = place->at_ms + meaning.row->lasts_ms,
-		.node = meaning.node == NULL
-				? place->host
-				: reported_name(f->said, meaning.node, strlen(meaning.node)),
-		.text = meaning.means,
-		.resource = meaning.resource,
-		.service = meaning.unit,
-		.explains = log_clues_parse_events(meaning.row->explains),
-		.by = place->host,
-		.source = place->source,
-		.count = 1,
-	};
+	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning.row->lasts_ms);
+	f->clue.node = text_or(reported_text(f->said, meaning.node), f->place->host);
+	f->clue.text = meaning.means;
+	f->clue.resource = meaning.resource;
+	f->clue.service = meaning.unit;
+	f->clue.explains = log_clues_parse_events(meaning.row->explains);
 	return true;
 }
 
@@ -739,16 +678,15 @@ static const struct windows *log_clues_index(void)
 {
 	static struct arena *volatile arena; /* so that leak checkers find it */
 	static const struct windows *index;
-	struct windows_word words[ARRAY_SIZE(rows)];
-	size_t count = 0;
-	for (size_t i = 0; i < ARRAY_SIZE(rows) && index == NULL; i++) {
-		if (rows[i].program == NULL)
-			words[count++] =
-				(struct windows_word){ rows[i].pattern,
-						       strcspn(rows[i].pattern, "{"), (uint32_t)i };
-	}
 	if (index != NULL)
 		return index;
+	struct windows_word words[ARRAY_SIZE(rows)];
+	size_t count = 0;
+	for (uint32_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		const char *pattern = rows[i].pattern;
+		if (rows[i].program == NULL)
+			words[count++] = (struct windows_word){ pattern, strcspn(pattern, "{"), i };
+	}
 	arena = arena_new();
 	index = windows_new(words, count, arena);
 	return index;
@@ -776,6 +714,10 @@ void log_clues_read(struct reported *said, const struct log_place *place,
 					   : log_clues_is_program(daemon, rows[i].program);
 		is_clue = is_possible && log_clues_match_row(&f, &rows[i]);
 	}
-	if (is_clue || log_clues_read_message(&f))
-		log_clues_add(&f);
+	if (!(is_clue || log_clues_read_message(&f)) || log_clues_is_repeated(said, &f.clue))
+		return;
+	if (f.clue.quote.line == NULL)
+		f.clue.quote =
+			reported_quote(said, place->whole.s, place->whole.len, place->number);
+	VEC_PUSH(&said->clues, struct timeline_clue, f.clue);
 }

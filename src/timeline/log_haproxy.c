@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads what HAProxy logs of servers and backends. */
-
-#include <string.h>
+/* Reads HAProxy's lines about servers and backends. */
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "timeline/log_reader.h"
 
 static struct reported_event *log_read_add_server(struct log_reader *r, enum timeline_kind kind,
@@ -40,15 +37,12 @@ static void log_read_checked_server(struct log_reader *r, const struct log_piece
 static void log_read_server_maintenance(struct log_reader *r, const struct log_piece *p)
 {
 	static const char *const by_itself[] = { "No IP for server", "DNS ", "unspecified DNS",
-						 "entry removed from SRV" };
-	for (size_t i = 0; i < ARRAY_SIZE(by_itself); i++) {
-		if (log_begins(p[1], by_itself[i])) {
-			log_read_add_server(r, TIMELINE_SERVER_DOWN, p[0])->text =
-				"its name has no address";
-			return;
-		}
-	}
-	log_read_server(r, p);
+						 "entry removed from SRV", NULL };
+	if (log_begins_one_of(p[1], by_itself))
+		log_read_add_server(r, TIMELINE_SERVER_DOWN, p[0])->text =
+			"its name has no address";
+	else
+		log_read_server(r, p);
 }
 
 /* On its standard error, which the journal has, HAProxy writes "backend 'web'". */

@@ -8,6 +8,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
 
@@ -122,8 +123,7 @@ static bool log_line_read_iso(struct rest *r, struct log_line *out)
 	    day < 1 || day > 31)
 		return false;
 	out->has_year = true;
-	out->local_ms = log_line_date_ms(year, month, day) + clock;
-	out->croatian_ms = out->local_ms;
+	out->local_ms = out->croatian_ms = log_line_date_ms(year, month, day) + clock;
 	log_line_read_zone(&at, out);
 	*r = at;
 	return true;
@@ -138,8 +138,7 @@ static bool log_line_read_unix(struct rest *r, struct log_line *out)
 	    !num_i64_bytes(r->s, 10, 0, INT64_MAX, &seconds))
 		return false;
 	at.s += 10;
-	out->local_ms = seconds * 1000 + log_line_read_fraction(&at);
-	out->croatian_ms = out->local_ms;
+	out->local_ms = out->croatian_ms = seconds * 1000 + log_line_read_fraction(&at);
 	out->has_fraction = out->has_year = out->has_zone = true;
 	*r = at;
 	return true;
@@ -165,8 +164,7 @@ static void log_line_read_zone_name(struct rest *r, struct log_line *out)
 		r->s++;
 	name.len = (size_t)(r->s - name.s);
 	for (size_t i = 0; i < ARRAY_SIZE(zones); i++) {
-		if (strlen(zones[i].name) != name.len ||
-		    memcmp(zones[i].name, name.s, name.len) != 0)
+		if (!log_is(name, zones[i].name))
 			continue;
 		out->has_zone = true;
 		out->names_zone = i > 0;
@@ -305,7 +303,7 @@ static void log_line_skip_haproxy(struct rest *r)
 	*r = at;
 }
 
-/* Reads the time. Some programs write the day of the week first. */
+/* Reads the time; without one, `r` stays as it is. Some programs write the day of the week first. */
 static bool log_line_read_time(struct rest *r, struct log_line *out)
 {
 	static const char days[] = "MonTueWedThuFriSatSun";
@@ -410,10 +408,7 @@ static bool log_line_skip_collector(struct rest *r, const char *time)
 	struct rest at = *r;
 	/* Whether a time is in nanoseconds, which only containers write. */
 	const char *point = memchr(time, '.', (size_t)(r->s - time));
-	size_t digits = 0;
-	while (point != NULL && point + digits + 1 < r->s &&
-	       isdigit((unsigned char)point[digits + 1]))
-		digits++;
+	size_t digits = point == NULL ? 0 : log_digits(log_span(point + 1, r->s));
 	bool is = digits > 6 || log_line_read_char(&at, '\t');
 	log_line_skip_blanks(&at);
 	for (size_t i = 0; i < ARRAY_SIZE(streams); i++) {
@@ -436,25 +431,12 @@ static bool log_line_skip_collector(struct rest *r, const char *time)
  * session in which somebody typed a command. */
 static struct log_piece log_line_unit_program(struct log_piece unit)
 {
-	static const struct {
-		const char *begin;
-		const char *end;
-		const char *program; /* NULL: the part between them */
-	} rows[] = {
-		{ "init", ".scope", "systemd" },
-		{ "session-", ".scope", "sudo" },
-		{ "", ".service", NULL },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		size_t begin = strlen(rows[i].begin);
-		size_t end = strlen(rows[i].end);
-		if (unit.len < begin + end || memcmp(unit.s, rows[i].begin, begin) != 0 ||
-		    memcmp(unit.s + unit.len - end, rows[i].end, end) != 0)
-			continue;
-		return rows[i].program == NULL
-			       ? (struct log_piece){ unit.s, unit.len - end }
-			       : (struct log_piece){ rows[i].program, strlen(rows[i].program) };
-	}
+	if (log_ends(unit, ".service"))
+		unit.len -= strlen(".service");
+	else if (log_ends(unit, ".scope") && log_begins(unit, "init"))
+		unit = log_piece_of("systemd");
+	else if (log_ends(unit, ".scope") && log_begins(unit, "session-"))
+		unit = log_piece_of("sudo");
 	return unit;
 }
 
@@ -514,9 +496,7 @@ static bool log_line_read_times(struct rest *r, struct log_line *out, bool *rfc5
 		return true;
 	}
 	*rfc5424 = log_line_skip_front(r);
-	struct rest at = *r;
-	*bare = !log_line_read_time(&at, &own);
-	*r = *bare ? *r : at;
+	*bare = !log_line_read_time(r, &own);
 	return true;
 }
 
@@ -584,4 +564,23 @@ bool log_line_split(const char *line, size_t len, struct log_line *out)
 	out->text = log_before(text, " | ");
 	out->details = log_after(text, " | ");
 	return out->text.len > 0;
+}
+
+/* Whether a word is "FILE.c:LINE", "FILE.c:FUNCTION:LINE" or "FUNCTION". "main" can be the first word of a message. */
+static bool log_corosync_is_place(struct log_piece word)
+{
+	return (log_line_is_function(word) && !log_is(word, "main")) ||
+	       (log_has(word, ".c:") && isdigit((unsigned char)word.s[word.len - 1]));
+}
+
+void log_corosync_drop_place(struct log_line *line, struct arena *arena)
+{
+	const struct log_piece text = line->text;
+	if (!log_is(line->program, "corosync") || !log_begins(text, "["))
+		return;
+	const struct log_piece behind = log_after(text, "] ");
+	const struct log_piece rest = log_after(behind, " ");
+	if (rest.s != NULL && log_corosync_is_place(log_before(behind, " ")))
+		line->text = log_piece_of(arena_printf(arena, "%.*s%.*s", (int)(behind.s - text.s),
+						       text.s, (int)rest.len, rest.s));
 }

@@ -17,6 +17,22 @@ struct log_piece {
 	size_t len;
 };
 
+static inline struct log_piece log_piece_of(const char *text)
+{
+	return (struct log_piece){ text, strlen(text) };
+}
+
+static inline struct log_piece log_span(const char *begin, const char *end)
+{
+	return (struct log_piece){ begin, (size_t)(end - begin) };
+}
+
+/* The piece without its first `len` bytes. */
+static inline struct log_piece log_skip(struct log_piece piece, size_t len)
+{
+	return (struct log_piece){ piece.s + len, piece.len - len };
+}
+
 static inline bool log_is(struct log_piece piece, const char *word)
 {
 	return piece.len == strlen(word) && memcmp(piece.s, word, piece.len) == 0;
@@ -27,9 +43,33 @@ static inline bool log_begins(struct log_piece piece, const char *words)
 	return piece.len >= strlen(words) && memcmp(piece.s, words, strlen(words)) == 0;
 }
 
+static inline bool log_ends(struct log_piece piece, const char *words)
+{
+	return piece.len >= strlen(words) &&
+	       log_is(log_skip(piece, piece.len - strlen(words)), words);
+}
+
 static inline bool log_has(struct log_piece piece, const char *words)
 {
 	return memmem(piece.s, piece.len, words, strlen(words)) != NULL;
+}
+
+/* The same tests for any word of a list that ends with NULL. */
+bool log_is_one_of(struct log_piece piece, const char *const *words);
+bool log_begins_one_of(struct log_piece piece, const char *const *words);
+bool log_has_one_of(struct log_piece piece, const char *const *words);
+
+/* The piece without these characters at its beginning, or at its end. */
+struct log_piece log_trim_left(struct log_piece piece, const char *characters);
+struct log_piece log_trim_right(struct log_piece piece, const char *characters);
+
+/* Returns the line at `*text` without its newline, and moves `*text` to the next line. */
+static inline struct log_piece log_next_line(const char **text, const char *end)
+{
+	const char *newline = *text < end ? memchr(*text, '\n', (size_t)(end - *text)) : NULL;
+	const struct log_piece line = log_span(*text, newline == NULL ? end : newline);
+	*text += line.len + (newline != NULL);
+	return line;
 }
 
 /* The part of a text before these words; all of it if it does not have them. */
@@ -67,6 +107,9 @@ bool log_match(struct log_piece text, const char *pattern, struct log_piece *par
 
 /* The name that a daemon of Pacemaker has today: "pacemaker-controld" for "crmd". Returns any other program as it is. */
 struct log_piece log_daemon(struct log_piece program);
+
+/* The results of operations that are no errors, as Pacemaker logs them. Ends with NULL. */
+extern const char *const log_results[];
 
 /* False if the line has no time, or no message. */
 bool log_line_split(const char *line, size_t len, struct log_line *out);

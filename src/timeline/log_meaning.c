@@ -7,16 +7,11 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/fill.h"
 #include "catalogue/row.h"
 #include "model/operation_key.h"
-
-/* A copy for the arena; NULL: there is no such part. */
-static const char *log_meaning_keep(struct log_piece part, struct arena *arena)
-{
-	return part.s == NULL ? NULL : arena_strndup(arena, part.s, part.len);
-}
 
 /* Whether a program quotes the words of another one in this message. */
 static bool log_meaning_is_quote(struct log_piece program, struct log_piece text)
@@ -35,8 +30,8 @@ static bool log_meaning_is_quote(struct log_piece program, struct log_piece text
 		if (log_is(log_daemon(program), rows[i].program) && log_has(text, rows[i].words))
 			return true;
 	}
-	/* crm_verify and others print what the scheduler says to them. */
-	return program.len > 4 && memcmp(program.s, "crm_", 4) == 0;
+	/* crm_verify and others print the scheduler's messages. */
+	return program.len > 4 && log_begins(program, "crm_");
 }
 
 /* A log contains no names besides those in its lines. */
@@ -57,7 +52,9 @@ static const char *log_meaning_resource(struct log_piece own, const struct catal
 		return resource;
 	if (key != NULL && operation_key_split(key, strlen(key), &parts))
 		return arena_strndup(arena, key, parts.resource_len);
-	return log_after(own, ")").s == NULL ? NULL : log_meaning_keep(log_before(own, ")"), arena);
+	return log_after(own, ")").s == NULL
+		       ? NULL
+		       : arena_strndup(arena, own.s, log_before(own, ")").len);
 }
 
 /* Adds the steps of the row, without those that need a name which is not in the line. */
@@ -81,13 +78,12 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 	struct catalogue_found found;
 	/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
 	const struct log_piece resource = log_after(program, "(");
-	const struct log_piece none = { NULL, 0 };
+	const struct log_piece agent = log_before(program, "(");
 	struct catalogue_said said = {
 		/* "pacemaker" is the unit of all its daemons, as journalctl -o with-unit names it. */
 		.is_anyones = program.len == 0 || log_is(program, "pacemaker") ||
 			      log_meaning_is_quote(program, text),
-		.agent = log_meaning_keep(resource.s == NULL ? none : log_before(program, "("),
-					  arena),
+		.agent = resource.s == NULL ? NULL : arena_strndup(arena, agent.s, agent.len),
 		.code = -1,
 		.program = program.s,
 		.program_len = program.len,
@@ -105,7 +101,7 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 		return false;
 	const struct catalogue_names names = { .found = &found, .find = log_meaning_no_name };
 	out->row = found.row;
-	out->is_harmless = found.row->kind != NULL && strcmp(found.row->kind, "harmless") == 0;
+	out->is_harmless = same_text(found.row->kind, "harmless");
 	out->node = catalogue_fill("{node}", &names, arena);
 	out->resource = log_meaning_resource(resource, &names, arena);
 	out->unit = catalogue_fill("{unit}", &names, arena);

@@ -12,6 +12,46 @@
 
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/text.h"
+
+const char *const log_results[] = { "ok",     "OK",        "not running", "promoted",
+				    "master", "Cancelled", "cancelled",   NULL };
+
+bool log_is_one_of(struct log_piece piece, const char *const *words)
+{
+	while (*words != NULL && !log_is(piece, *words))
+		words++;
+	return *words != NULL;
+}
+
+bool log_begins_one_of(struct log_piece piece, const char *const *words)
+{
+	while (*words != NULL && !log_begins(piece, *words))
+		words++;
+	return *words != NULL;
+}
+
+bool log_has_one_of(struct log_piece piece, const char *const *words)
+{
+	while (*words != NULL && !log_has(piece, *words))
+		words++;
+	return *words != NULL;
+}
+
+struct log_piece log_trim_left(struct log_piece piece, const char *characters)
+{
+	while (piece.len > 0 && memchr(characters, *piece.s, strlen(characters)) != NULL)
+		piece = log_skip(piece, 1);
+	return piece;
+}
+
+struct log_piece log_trim_right(struct log_piece piece, const char *characters)
+{
+	while (piece.len > 0 &&
+	       memchr(characters, piece.s[piece.len - 1], strlen(characters)) != NULL)
+		piece.len--;
+	return piece;
+}
 
 struct log_piece log_before(struct log_piece text, const char *words)
 {
@@ -22,13 +62,12 @@ struct log_piece log_before(struct log_piece text, const char *words)
 struct log_piece log_after(struct log_piece text, const char *words)
 {
 	const size_t skipped = log_before(text, words).len + strlen(words);
-	return skipped > text.len ? (struct log_piece){ NULL, 0 }
-				  : (struct log_piece){ text.s + skipped, text.len - skipped };
+	return skipped > text.len ? (struct log_piece){ NULL, 0 } : log_skip(text, skipped);
 }
 
 bool log_match(struct log_piece text, const char *pattern, struct log_piece *parts)
 {
-	const char *s = text.s == NULL ? "" : text.s;
+	const char *s = text_or(text.s, "");
 	const char *end = s + text.len;
 	while (*pattern != '\0') {
 		const char *hole = strchr(pattern, '{');
@@ -62,7 +101,7 @@ struct log_piece log_daemon(struct log_piece program)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		if (log_is(program, names[i][0]))
-			return (struct log_piece){ names[i][1], strlen(names[i][1]) };
+			return log_piece_of(names[i][1]);
 	}
 	return program;
 }
@@ -70,15 +109,12 @@ struct log_piece log_daemon(struct log_piece program)
 /* "12月", " 1월": how Chinese, Japanese and Korean write months. */
 static int log_month_numbered(const char *s, size_t len)
 {
-	static const char *const signs[] = { "月", "월" };
+	static const char *const signs[] = { "月", "월", NULL };
 	size_t digits = len > 1 && isdigit((unsigned char)s[1]) ? 2 : 1;
 	int32_t month = len > digits ? num_digits(s, digits) : -1;
-	for (size_t i = 0; i < ARRAY_SIZE(signs); i++) {
-		if (month >= 1 && month <= 12 && len - digits == strlen(signs[i]) &&
-		    memcmp(s + digits, signs[i], len - digits) == 0)
-			return month;
-	}
-	return 0;
+	return month >= 1 && month <= 12 && log_is_one_of(log_span(s + digits, s + len), signs)
+		       ? month
+		       : 0;
 }
 
 static int log_month_english(const char *s, size_t len)

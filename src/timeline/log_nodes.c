@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads what Pacemaker and corosync log of nodes, their links and their fencing. */
+/* Reads the lines of Pacemaker and corosync about nodes, their links and their fencing. */
 
 #include <stdio.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "timeline/log_reader.h"
 
 /* A node that starts sees all others for the first time, though they have been there. */
@@ -65,12 +66,12 @@ static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
 		if (second != MAP_NONE && r->at_ms - (int64_t)second * 1000 <= REMOTE_MS)
 			log_read_set_loss_time(event, (int64_t)second * 1000 + 500);
 		const char *node = event->node;
-		/* corosync logs the id of a node that is gone, and then Pacemaker its name. Returns whether the node left on purpose. */
-		bool is_it = r->gone != NULL && r->at_ms - r->gone_ms <= NAMED_MS;
-		if (is_it)
+		/* corosync logs the id of a node that is gone, and then Pacemaker its name. */
+		bool is_named = r->gone != NULL && r->at_ms - r->gone_ms <= NAMED_MS;
+		if (is_named)
 			reported_learn_node(r->said, r->gone, node);
 		r->gone = NULL;
-		if (is_it && r->stopped_ms != 0 && r->at_ms - r->stopped_ms <= STOPPED_MS)
+		if (is_named && r->stopped_ms != 0 && r->at_ms - r->stopped_ms <= STOPPED_MS)
 			log_read_add_event(r, TIMELINE_NODE_LEFT, node)->earlier_ms = 20000;
 	}
 }
@@ -78,9 +79,8 @@ static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
 /* The reason of a failed fencing; in plain words if no device was found, which the versions word differently. */
 static struct log_piece log_read_fencing_error(struct log_piece words)
 {
-	static const char plain[] = "no device can fence it";
 	if (log_begins(words, "No such device") || log_begins(words, "No fence device"))
-		return (struct log_piece){ plain, sizeof(plain) - 1 };
+		return log_piece_of("no device can fence it");
 	/* "No data available (ref=5ab1) by client crmd.12", but "Error (fence_ipmilan: timed out)" */
 	return log_before(words, " (ref=");
 }
@@ -150,21 +150,19 @@ static void log_read_return(struct log_reader *r, const struct log_piece *p)
 /* "(null)" before 1.1.18 */
 static struct log_piece log_read_attribute_value(struct log_piece value)
 {
-	static const char unset[] = "(unset)";
-	return log_is(value, "(null)") ? (struct log_piece){ unset, sizeof(unset) - 1 } : value;
+	return log_is(value, "(null)") ? log_piece_of("(unset)") : value;
 }
 
 /* "Setting NAME[NODE][ in SET]: OLD -> NEW", before 1.1.18 "… -> NEW from NODE" */
-static void log_read_attribute(struct log_reader *r, const struct log_piece *parts)
+static void log_read_attribute(struct log_reader *r, const struct log_piece *p)
 {
-	const struct log_piece p[] = { parts[0], parts[1], parts[2],
-				       log_read_attribute_value(parts[3]) };
+	const struct log_piece was = log_read_attribute_value(p[3]);
 	const struct log_piece now = log_read_attribute_value(
-		r->details.len > 0 ? parts[4] : log_before(parts[4], " from "));
+		r->line->details.len > 0 ? p[4] : log_before(p[4], " from "));
 	const char *name = log_read_name(r, p[0]);
 	/* A node that starts learns the attributes of others, which were set long ago. */
 	bool learned = r->started_ms != 0 && r->at_ms - r->started_ms <= FIRST_SIGHT_MS &&
-		       log_is(p[3], "(unset)") && !log_is(p[1], r->host);
+		       log_is(was, "(unset)") && !log_is(p[1], r->host);
 	if (!learned && log_is(p[0], "shutdown") && !log_is(now, "(unset)") && !log_is(now, "0"))
 		log_read_leaving(r, &p[1]);
 	if (learned || !configured_is_meaningful(name))
@@ -172,7 +170,7 @@ static void log_read_attribute(struct log_reader *r, const struct log_piece *par
 	struct reported_event *event =
 		log_read_add_event(r, TIMELINE_ATTRIBUTE, log_read_name(r, p[1]));
 	event->subject = name;
-	event->text = reported_change(r->said, name, log_read_name(r, p[3]), log_read_name(r, now));
+	event->text = reported_change(r->said, name, log_read_name(r, was), log_read_name(r, now));
 	/* The value is a secret, so the line is not quoted, either. */
 	if (strstr(event->text, " -> ") == NULL)
 		event->raw.line = NULL;
@@ -209,8 +207,7 @@ static bool log_read_next_node(const struct log_reader *r, struct log_piece *ids
 	snprintf(id, sizeof(id), "%.*s", (int)len, ids->s);
 	*node = reported_node_by_id(r->said, id);
 	len += len < ids->len && ids->s[len] == ' ';
-	ids->s += len;
-	ids->len -= len;
+	*ids = log_skip(*ids, len);
 	return true;
 }
 
@@ -283,7 +280,7 @@ static void log_read_link(struct log_reader *r, const struct log_piece *p)
 	const char *node = reported_node_by_id(r->said, id);
 	struct reported_event *event = log_read_add_event(r, r->kind, r->host);
 	event->subject = arena_printf(r->said->arena, "link %.*s to %s%s", (int)p[1].len, p[1].s,
-				      node == NULL ? "node " : "", node == NULL ? id : node);
+				      node == NULL ? "node " : "", text_or(node, id));
 }
 
 /* "Marking ringid 1 interface 10.0.1.1 FAULTY", where both are used at once "Marking seqid 812 ringid 1 …", "Automatically recovered ring

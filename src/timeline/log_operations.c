@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads what Pacemaker logs of operations on resources. */
+/* Reads Pacemaker's lines about operations on resources. */
 
 #include <stdio.h>
-#include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -31,7 +30,7 @@ static bool log_read_task(struct log_piece name, enum operation_task *task, int6
 static int64_t log_read_detail(const struct log_reader *r, const char *word)
 {
 	int64_t number;
-	const struct log_piece rest = log_after(r->details, word);
+	const struct log_piece rest = log_after(r->line->details, word);
 	return rest.s != NULL && num_i64_bytes(rest.s, log_digits(rest), 0, INT32_MAX, &number)
 		       ? number
 		       : -1;
@@ -65,10 +64,11 @@ static int log_read_parse_result(struct log_piece words)
 	return log_begins(words, "promoted (") || log_begins(words, "master (") ? 9 : RESULT_ERROR;
 }
 
+/* `words`: the result as it is logged. */
 static struct reported_operation *
 log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t interval_ms,
 		       struct log_piece resource, const char *node, int result,
-		       struct log_piece reason)
+		       struct log_piece words)
 {
 	struct log_piece key[3];
 	struct pcmk_key split;
@@ -89,13 +89,24 @@ log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t i
 		.source = r->origin->source,
 		.raw = log_read_quote(r),
 	};
-	if (result > 0 && reason.len > 0)
+	if (result > 0 && words.len > 0)
 		operation->reason = agent_words_reason(&r->agents, r->said, operation->resource,
-						       reason, r->at_ms);
-	if (log_match(r->details, "{}key={} {}", key) &&
+						       words, r->at_ms);
+	if (log_match(r->line->details, "{}key={} {}", key) &&
 	    operation_key_split(key[1].s, key[1].len, &split) && split.interval_ms > 0)
 		operation->interval_ms = split.interval_ms;
 	return operation;
+}
+
+/* Adds an operation with its result, unless it was cancelled or is a successful monitor. */
+static void log_read_add_outcome(struct log_reader *r, enum operation_task task,
+				 int64_t interval_ms, struct log_piece resource, const char *node,
+				 struct log_piece words)
+{
+	int result = log_read_parse_result(words);
+	bool well = result == RESULT_OK || result == RESULT_PROMOTED;
+	if (result != -1 && !(task == OPERATION_MONITOR && well))
+		log_read_add_operation(r, task, interval_ms, resource, node, result, words);
 }
 
 /* "Result of OPERATION operation for RSC on NODE: RESULT" */
@@ -103,13 +114,16 @@ static void log_read_result(struct log_reader *r, const struct log_piece *p)
 {
 	enum operation_task task;
 	int64_t interval;
-	if (!log_read_task(p[0], &task, &interval))
-		return;
-	int result = log_read_parse_result(p[3]);
-	bool well = result == RESULT_OK || result == RESULT_PROMOTED;
-	if (result != -1 && !(task == OPERATION_MONITOR && well))
-		log_read_add_operation(r, task, interval, p[1], log_read_name(r, p[2]), result,
-				       p[3]);
+	if (log_read_task(p[0], &task, &interval))
+		log_read_add_outcome(r, task, interval, p[1], log_read_name(r, p[2]), p[3]);
+}
+
+/* Splits the key of an operation. False if it is none, or the time line does not need its task. */
+static bool log_read_key(struct log_piece name, struct pcmk_key *key, enum operation_task *task)
+{
+	int64_t interval;
+	return operation_key_split(name.s, name.len, key) && key->task != NULL &&
+	       log_read_task((struct log_piece){ key->task, key->task_len }, task, &interval);
 }
 
 /* Adds the result of an operation by its key. The words are those of versions up to 1.1.14. */
@@ -118,18 +132,12 @@ static void log_read_add_result(struct log_reader *r, struct log_piece name, con
 {
 	struct pcmk_key key;
 	enum operation_task task;
-	int64_t interval;
-	if (!operation_key_split(name.s, name.len, &key) || key.task == NULL ||
-	    !log_read_task((struct log_piece){ key.task, key.task_len }, &task, &interval))
+	if (!log_read_key(name, &key, &task))
 		return;
-	int result = log_read_parse_result(words);
-	bool well = result == RESULT_OK || result == RESULT_PROMOTED;
 	if (task == OPERATION_MONITOR && key.interval_ms == 0)
 		task = OPERATION_PROBE;
-	if (result != -1 && !(task == OPERATION_MONITOR && well))
-		log_read_add_operation(r, task, key.interval_ms,
-				       (struct log_piece){ name.s, key.resource_len }, node, result,
-				       words);
+	name.len = key.resource_len;
+	log_read_add_outcome(r, task, key.interval_ms, name, node, words);
 }
 
 /* "Operation RSC_start_0: ok (node=NODE, call=…": 1.1.12 to 1.1.14 */
@@ -143,8 +151,7 @@ static void log_read_old_result(struct log_reader *r, const struct log_piece *p)
 static void log_read_error(struct log_reader *r, const struct log_piece *p)
 {
 	struct log_piece words = p[2];
-	if (words.len > 0 && words.s[words.len - 1] == '\'')
-		words.len--;
+	words.len -= log_ends(words, "'");
 	log_read_add_result(r, p[0], log_read_name(r, p[1]), words);
 }
 
@@ -169,8 +176,7 @@ static void log_read_old_error(struct log_reader *r, const struct log_piece *p)
 {
 	const char *words = arena_printf(r->said->arena, "%.*s (%.*s)", (int)p[4].len, p[4].s,
 					 (int)p[5].len, p[5].s);
-	log_read_add_result(r, p[1], log_read_name(r, p[2]),
-			    (struct log_piece){ words, strlen(words) });
+	log_read_add_result(r, p[1], log_read_name(r, p[2]), log_piece_of(words));
 }
 
 /* "Initiating start operation KEY on NODE", also "KEY locally on NODE"; up to 1.1.14 "Initiating action 12: start KEY on NODE (local)";
@@ -179,13 +185,10 @@ static void log_read_request(struct log_reader *r, const struct log_piece *p)
 {
 	struct pcmk_key split;
 	enum operation_task task;
-	int64_t interval;
 	const struct log_piece none = { "", 0 };
 	const struct log_piece key = log_before(p[0], " ");
 	/* "RSC_pre_notify_stop_0" is no stop. */
-	if (log_has(key, "_notify_") || !operation_key_split(key.s, key.len, &split) ||
-	    split.task == NULL ||
-	    !log_read_task((struct log_piece){ split.task, split.task_len }, &task, &interval) ||
+	if (log_has(key, "_notify_") || !log_read_key(key, &split, &task) ||
 	    task == OPERATION_MONITOR)
 		return;
 	log_read_add_operation(r, task, 0, (struct log_piece){ key.s, split.resource_len },
@@ -206,7 +209,7 @@ static void log_read_local_request(struct log_reader *r, const struct log_piece 
 	struct reported_operation *operation = log_read_add_operation(
 		r, task, 0, p[1], log_read_name(r, p[2]), RESULT_UNKNOWN, none);
 	for (size_t i = 0; i < ARRAY_SIZE(words) && operation->decision == NULL; i++) {
-		const struct log_piece key = log_before(log_after(r->details, words[i]), " ");
+		const struct log_piece key = log_before(log_after(r->line->details, words[i]), " ");
 		operation->decision =
 			reported_decision(r->said, key.s, key.len, &operation->expected);
 	}

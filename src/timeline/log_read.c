@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -26,10 +27,8 @@ struct log_place log_read_place(const struct log_reader *r)
 /* Secrets are masked later, because few of these lines are ever shown. */
 struct log_quote log_read_quote(const struct log_reader *r)
 {
-	return (struct log_quote){ arena_strndup(r->said->arena, r->whole.s,
-						 r->whole.len < LOG_QUOTE_MAX ? r->whole.len
-									      : LOG_QUOTE_MAX),
-				   r->number };
+	size_t len = MIN(r->whole.len, LOG_QUOTE_MAX);
+	return (struct log_quote){ arena_strndup(r->said->arena, r->whole.s, len), r->number };
 }
 
 struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,
@@ -52,7 +51,7 @@ static void log_read_configuration(struct log_reader *r, struct log_piece text)
 		return;
 	struct reported_event *event = log_read_add_event(r, TIMELINE_CONFIGURATION, change->node);
 	reported_set_change(r->said, event, change, arena_printf(r->said->arena, " (%s)", by), by);
-	event->subject = reported_name(r->said, r->changes.version, strlen(r->changes.version));
+	event->subject = reported_text(r->said, r->changes.version);
 	event->vague = true;
 	*change = (struct configured_change){ .count = 0 };
 }
@@ -86,16 +85,15 @@ static bool log_read_is_address(struct log_piece host)
 /* Finds a node's name in the cluster by that in its log, which may have a domain, be an address, or be "localhost". */
 static const char *log_read_find_host(struct log_reader *r, struct log_piece host)
 {
-	const char *const *names = r->said->node_names.items;
 	const bool is_address = log_read_is_address(host);
 	const char *known =
 		is_address ? reported_node_by_id(r->said, log_read_name(r, host)) : NULL;
 	if (known != NULL)
 		return known;
 	for (int with_domain = 1; with_domain >= 0; with_domain--) {
-		for (size_t i = 0; i < r->said->node_names.count; i++) {
-			if (log_is(host, names[i]))
-				return names[i];
+		VEC_FOREACH (const char *const, name, &r->said->node_names) {
+			if (log_is(host, *name))
+				return *name;
 		}
 		if (!is_address)
 			host = log_before(host, ".");
@@ -105,12 +103,19 @@ static const char *log_read_find_host(struct log_reader *r, struct log_piece hos
 	return host.len == 0 ? "localhost" : log_read_name(r, host);
 }
 
-/* A central log has the lines of several nodes. */
-static void log_read_cover_last(const struct log_reader *r)
+/* Sets the host of a line. A central log has the lines of several nodes: each covers the time of its own. */
+static void log_read_set_host(struct log_reader *r, struct log_piece host)
 {
 	const struct vec *names = &r->said->node_names;
-	if (r->last_name != NULL && text_is_among(names->items, names->count, r->last_name))
-		reported_cover(r->said, r->last_name, r->last_from_ms, r->last_to_ms);
+	if (r->host == NULL || host.len != r->logged_host.len ||
+	    memcmp(host.s, r->logged_host.s, host.len) != 0) {
+		if (r->host != NULL && text_is_among(names->items, names->count, r->host))
+			reported_cover(r->said, r->host, r->last_from_ms, r->last_to_ms);
+		r->host = log_read_find_host(r, host);
+		r->logged_host = host;
+		r->last_from_ms = r->at_ms;
+	}
+	r->last_to_ms = r->at_ms;
 }
 
 static void log_read_line(struct log_reader *r, const struct log_line *line)
@@ -120,21 +125,10 @@ static void log_read_line(struct log_reader *r, const struct log_line *line)
 	struct log_piece parts[PARTS_MAX];
 	unsigned by = log_read_writer(log_daemon(line->program));
 	struct log_piece text = line->text;
-	if (r->last_name == NULL || line->host.len != r->last_host.len ||
-	    memcmp(line->host.s, r->last_host.s, line->host.len) != 0) {
-		log_read_cover_last(r);
-		r->last_name = log_read_find_host(r, line->host);
-		r->last_host = line->host;
-		r->last_from_ms = r->at_ms;
-	}
-	r->last_to_ms = r->at_ms;
-	r->host = r->last_name;
-	r->details = line->details;
+	log_read_set_host(r, line->host);
 	r->line = line;
-	if (by == BY_OTHER && log_begins(text, "Backup Server ")) {
-		text.s += strlen("Backup ");
-		text.len -= strlen("Backup ");
-	}
+	if (by == BY_OTHER && log_begins(text, "Backup Server "))
+		text = log_skip(text, strlen("Backup "));
 	if ((by & BY_CIB) != 0)
 		log_read_configuration(r, text);
 	if ((by & (BY_CONTROLLER | BY_OTHER)) != 0)
@@ -159,22 +153,21 @@ static void log_read_set_time(struct log_reader *r)
 {
 	r->in_second = r->at_ms == r->second_ms ? r->in_second + 1 : 0;
 	r->second_ms = r->at_ms;
-	r->at_ms += 500 + (r->in_second < 400 ? r->in_second : 400);
+	r->at_ms += 500 + MIN(r->in_second, 400);
 	r->within_ms = 500;
 }
 
 /* Whether a log was cut off within the result in its last line: "ok" would become a failure called "o". */
 static bool log_read_is_cut_in_result(const struct log_line *line, const char *end)
 {
-	static const char *const results[] = { "ok",     "OK",        "not running", "promoted",
-					       "master", "Cancelled", "cancelled" };
 	const struct log_piece *text = &line->text;
 	const char *colon = memrchr(text->s, ':', text->len);
 	if (end[-1] == '\n' || colon == NULL || colon + 2 >= text->s + text->len)
 		return false;
-	const struct log_piece word = { colon + 2, (size_t)(text->s + text->len - colon - 2) };
-	for (size_t i = 0; i < ARRAY_SIZE(results); i++) {
-		if (word.len < strlen(results[i]) && memcmp(word.s, results[i], word.len) == 0)
+	const struct log_piece word = log_span(colon + 2, text->s + text->len);
+	for (size_t i = 0; log_results[i] != NULL; i++) {
+		if (word.len < strlen(log_results[i]) &&
+		    memcmp(word.s, log_results[i], word.len) == 0)
 			return true;
 	}
 	return false;
@@ -204,7 +197,7 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 		size_t len, struct time_zones *offsets)
 {
 	struct log_reader r = { .said = said, .origin = origin };
-	struct time_zones told = { 0 }; /* `offsets` is read until the end */
+	struct time_zones named = { 0 }; /* `offsets` is read until the end */
 	struct zoned zoned = { .any = false };
 	struct log_clock clock;
 	struct log_steps steps = { .started = false };
@@ -223,7 +216,7 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 		if (log_line_split(r.whole.s, r.whole.len, &line) &&
 		    (text < end || !log_read_is_cut_in_result(&line, end))) {
 			r.at_ms = log_clock_next(&clock, &line);
-			log_read_learn_zone(&told, &zoned, &line, r.at_ms);
+			log_read_learn_zone(&named, &zoned, &line, r.at_ms);
 			r.within_ms = 50;
 			if (!line.has_fraction)
 				log_read_set_time(&r);
@@ -234,7 +227,7 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 			log_boots_read_line(&boots, said, &place, &line);
 			first = lines++ == 0 ? r.at_ms : first;
 		} else {
-			log_boots_read_mark(&boots, r.whole.s, r.whole.len);
+			log_boots_read_mark(&boots, r.whole);
 		}
 	}
 	if (lines > 0) {
@@ -242,10 +235,10 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 		VEC_ADD(&said->logs, struct reported_log, origin->source, first, r.at_ms);
 	}
 	if (zoned.any)
-		time_zones_learn(&told, zoned.at_ms, zoned.offset_ms);
+		time_zones_learn(&named, zoned.at_ms, zoned.offset_ms);
 	if (zoned.any || offsets->runs.count == 0)
-		time_zones_merge(offsets, zoned.any ? &told : &clock.offsets);
-	time_zones_done(&told);
+		time_zones_merge(offsets, zoned.any ? &named : &clock.offsets);
+	time_zones_done(&named);
 	map_done(&r.remotes);
 	log_clock_done(&clock);
 	return lines;

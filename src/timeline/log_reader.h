@@ -29,6 +29,10 @@ struct log_place {
 void log_clues_read(struct reported *said, const struct log_place *place,
 		    const struct log_line *line);
 
+/* A clue of this line about its host, without text and quote. It can explain events for `lasts_ms`. */
+struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
+				    int64_t lasts_ms);
+
 /* agent_words.c finds why an operation failed in its agent's own words: old versions of Pacemaker log only "unknown error" as the result, and
  * the agent's words are in another line, shortly before or after it. */
 
@@ -65,11 +69,11 @@ struct log_boots {
 	int64_t booted_ms; /* when it last booted; 0: unknown */
 	bool marked; /* the next line is the first of a boot */
 	bool has_kernel; /* the log has lines of the kernel, which show a boot */
-	size_t told; /* the index, plus 1, of the clue about the last boot; 0: there is none */
+	size_t clue; /* the index, plus 1, of the clue about the last boot; 0: there is none */
 };
 
 /* Reads a line without a time: journalctl writes "-- Boot 5f3c… --" or "-- Reboot --" between two boots. */
-void log_boots_read_mark(struct log_boots *boots, const char *line, size_t len);
+void log_boots_read_mark(struct log_boots *boots, struct log_piece line);
 
 void log_boots_read_line(struct log_boots *boots, struct reported *said,
 			 const struct log_place *place, const struct log_line *line);
@@ -91,8 +95,8 @@ struct log_changes {
 bool log_changes_read(struct log_changes *changes, struct reported *said, struct log_piece text,
 		      const char **by);
 
-/* Corrects times that were logged by a wrong clock before a program set it, for example after a boot without network. The numbers of reports
- * at the last boot of the machine. Zero-initialise. */
+/* log_steps.c corrects times that were logged by a wrong clock before a program set it, for example after a boot without network. Has the
+ * numbers of reports at the last boot of the machine. Zero-initialise. */
 struct log_steps {
 	size_t operations;
 	size_t events;
@@ -130,7 +134,6 @@ struct log_reader {
 	int32_t within_ms; /* the largest error of at_ms */
 	int64_t second_ms; /* of the line before, if lines have whole seconds */
 	int32_t in_second; /* lines of that second so far */
-	struct log_piece details;
 	int64_t started_ms; /* when Pacemaker, or a daemon of it, started on the host */
 	int64_t silent_ms; /* since when corosync has heard nothing from a node; 0: it hears all */
 	int64_t failed_ms; /* silent_ms of the last node that was given up; 0: unknown */
@@ -140,8 +143,7 @@ struct log_reader {
 	struct map remotes; /* by remote node: the second in which its connection was lost */
 	struct log_changes changes; /* of the configuration */
 	struct agent_words agents;
-	struct log_piece last_host;
-	const char *last_name;
+	struct log_piece logged_host; /* `host` as the log writes it */
 	int64_t last_from_ms; /* of the lines of this host since those of another one … */
 	int64_t last_to_ms;
 };

@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -14,33 +15,17 @@
 /* This many lines show whether a log was wrapped. */
 #define LINES_MAX 400
 
-static struct log_piece log_wrap_line(const char *text, const char *end)
+/* As log_next_line(), without carriage returns at the end. */
+static struct log_piece log_wrap_next_line(const char **text, const char *end)
 {
-	const char *newline = text < end ? memchr(text, '\n', (size_t)(end - text)) : NULL;
-	size_t len = (size_t)((newline == NULL ? end : newline) - text);
-	while (len > 0 && text[len - 1] == '\r')
-		len--;
-	return (struct log_piece){ text, len };
-}
-
-static const char *log_wrap_next(const char *text, const char *end)
-{
-	const char *newline = text < end ? memchr(text, '\n', (size_t)(end - text)) : NULL;
-	return newline == NULL ? end : newline + 1;
-}
-
-static bool log_wrap_ends_with(struct log_piece line, const char *words)
-{
-	size_t len = strlen(words);
-	return line.len >= len && memcmp(line.s + line.len - len, words, len) == 0;
+	return log_trim_right(log_next_line(text, end), "\r");
 }
 
 /* Whether a line was copied from a terminal with the log: "[root@node1 ~]# exit", "lines 1-3/3 (END)", and "[...]" for
  * omitted lines. */
 static bool log_wrap_is_terminal(struct log_piece line)
 {
-	while (line.len > 0 && line.s[line.len - 1] == ' ')
-		line.len--;
+	line = log_trim_right(line, " ");
 	for (size_t i = 0; i < line.len; i++) {
 		bool sign = line.s[i] == '#' || line.s[i] == '$';
 		if (!sign || (i + 1 < line.len && line.s[i + 1] != ' '))
@@ -50,8 +35,7 @@ static bool log_wrap_is_terminal(struct log_piece line)
 		size_t word = blank == NULL ? i : (size_t)(blank - line.s);
 		return i == 0 || (line.s[i - 1] != ' ' && memchr(line.s, '@', word) != NULL);
 	}
-	return log_wrap_ends_with(line, "(END)") || log_begins(line, "[...") ||
-	       (line.len == 3 && log_begins(line, "...")) ||
+	return log_ends(line, "(END)") || log_begins(line, "[...") || log_is(line, "...") ||
 	       (log_begins(line, "lines ") && line.len > 6 && isdigit((unsigned char)line.s[6]));
 }
 
@@ -66,32 +50,24 @@ static bool log_wrap_is_rest(struct log_piece line)
 /* Whether a line ends with a result: only details can follow that, "(REASON)" and "| rc=0". */
 static bool log_wrap_is_whole(struct log_piece line, struct log_piece next)
 {
-	static const char *const results[] = { "ok",     "OK",        "not running", "promoted",
-					       "master", "Cancelled", "cancelled" };
-	while (next.len > 0 && *next.s == ' ') {
-		next.s++;
-		next.len--;
-	}
+	next = log_trim_left(next, " ");
 	if (next.len > 0 && strchr("(|,;", *next.s) != NULL)
 		return false;
-	for (size_t i = 0; i < sizeof(results) / sizeof(*results); i++) {
+	for (size_t i = 0; log_results[i] != NULL; i++) {
 		struct log_piece before = line;
-		if (!log_wrap_ends_with(line, results[i]))
+		if (!log_ends(line, log_results[i]))
 			continue;
-		before.len -= strlen(results[i]);
-		if (log_wrap_ends_with(before, ": ") || log_wrap_ends_with(before, ") "))
+		before.len -= strlen(log_results[i]);
+		if (log_ends(before, ": ") || log_ends(before, ") "))
 			return true;
 	}
-	return log_wrap_ends_with(line, " is now member") ||
-	       log_wrap_ends_with(line, " is now lost");
+	return log_ends(line, " is now member") || log_ends(line, " is now lost");
 }
 
 /* Whether a line of this length had no room for the first word of the next one. */
 static bool log_wrap_is_full(size_t len, struct log_piece next, size_t width)
 {
-	size_t word = 0;
-	while (word < next.len && next.s[word] != ' ')
-		word++;
+	size_t word = log_before(next, " ").len;
 	return len == width || (word > 0 && len + 1 + word > width);
 }
 
@@ -103,15 +79,16 @@ struct log_wrap log_wrap_find(const char *text, size_t len)
 	size_t width = 0;
 	size_t rests = 0;
 	size_t shorter = 0;
-	for (size_t i = 0; i < LINES_MAX && at < end; i++, at = log_wrap_next(at, end)) {
-		struct log_piece line = log_wrap_line(at, end);
-		width = line.len > width ? line.len : width;
+	for (size_t i = 0; i < LINES_MAX && at < end; i++) {
+		struct log_piece line = log_wrap_next_line(&at, end);
+		width = MAX(line.len, width);
 		if (width > WIDTH_MAX)
 			return none;
 	}
-	for (const char *s = text; s < at && width >= WIDTH_MIN; s = log_wrap_next(s, end)) {
-		struct log_piece line = log_wrap_line(s, end);
-		struct log_piece next = log_wrap_line(log_wrap_next(s, end), end);
+	while (text < at && width >= WIDTH_MIN) {
+		struct log_piece line = log_wrap_next_line(&text, end);
+		const char *ahead = text;
+		struct log_piece next = log_wrap_next_line(&ahead, end);
 		/* journalctl indents the further lines of a message. */
 		bool rest =
 			log_wrap_is_rest(next) && *next.s != '\t' && !log_wrap_is_whole(line, next);
@@ -127,14 +104,14 @@ struct log_wrap log_wrap_find(const char *text, size_t len)
 struct log_piece log_wrap_join(const struct log_wrap *wrap, const char *text, const char *end,
 			       struct arena *arena, size_t *lines, const char **next)
 {
-	struct log_piece line = log_wrap_line(text, end);
+	struct log_piece line = log_wrap_next_line(&text, end);
 	struct log_piece so_far = line;
 	struct bytes joined = { 0 };
 	size_t last = line.len;
 	*lines = 1;
-	*next = log_wrap_next(text, end);
+	*next = text;
 	while (wrap->width > 0) {
-		struct log_piece more = log_wrap_line(*next, end);
+		struct log_piece more = log_wrap_next_line(&text, end);
 		if (!log_wrap_is_rest(more) || !log_wrap_is_full(last, more, wrap->width) ||
 		    log_wrap_is_whole(so_far, more))
 			break;
@@ -146,37 +123,10 @@ struct log_piece log_wrap_join(const struct log_wrap *wrap, const char *text, co
 		so_far = (struct log_piece){ joined.data, joined.len };
 		last = more.len;
 		++*lines;
-		*next = log_wrap_next(*next, end);
+		*next = text;
 	}
 	if (joined.len > 0)
-		line = (struct log_piece){ arena_strndup(arena, joined.data, joined.len),
-					   joined.len };
+		so_far.s = arena_strndup(arena, joined.data, joined.len);
 	bytes_done(&joined);
-	return line;
-}
-
-/* Whether a word is "FILE.c:LINE", "FILE.c:FUNCTION:LINE" or "FUNCTION". All functions but main() contain an underscore. */
-static bool log_corosync_is_place(struct log_piece word)
-{
-	bool is_function = log_has(word, "_");
-	for (size_t i = 0; i < word.len; i++)
-		is_function =
-			is_function && (isalnum((unsigned char)word.s[i]) || word.s[i] == '_');
-	return is_function ||
-	       (log_has(word, ".c:") && isdigit((unsigned char)word.s[word.len - 1]));
-}
-
-void log_corosync_drop_place(struct log_line *line, struct arena *arena)
-{
-	const struct log_piece text = line->text;
-	if (!log_is(line->program, "corosync") || !log_begins(text, "["))
-		return;
-	const struct log_piece behind = log_after(text, "] ");
-	const struct log_piece word = log_before(behind, " ");
-	const struct log_piece rest = log_after(behind, " ");
-	if (rest.s == NULL || word.len == 0 || !log_corosync_is_place(word))
-		return;
-	line->text.s = arena_printf(arena, "%.*s%.*s", (int)(behind.s - text.s), text.s,
-				    (int)rest.len, rest.s);
-	line->text.len = strlen(line->text.s);
+	return so_far;
 }

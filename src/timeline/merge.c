@@ -5,13 +5,15 @@
 
 #include "timeline/steps.h"
 
-#include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "timeline/event.h"
 #include "timeline/reported.h"
+#include "timeline/sorted.h"
 #include "wording/sentence.h"
 
 /* Clocks of nodes differ, and so do the moments at which nodes notice an event. */
@@ -36,22 +38,15 @@ static enum timeline_kind merge_class(enum timeline_kind kind)
 	return kind == TIMELINE_NODE_LEFT ? TIMELINE_NODE_LOST : kind;
 }
 
-static int merge_compare_names(const char *a, const char *b)
-{
-	return a == b ? 0 : strcmp(a == NULL ? "" : a, b == NULL ? "" : b);
-}
-
 static int merge_compare_things(const struct reported_event *a, const struct reported_event *b)
 {
 	int x = (int)merge_class(a->kind);
 	int y = (int)merge_class(b->kind);
 	if (x != y)
 		return x - y;
-	int order = (a->kind == TIMELINE_QUORUM_LOST || a->kind == TIMELINE_QUORUM_GAINED ||
-		     a->kind == TIMELINE_CONFIGURATION)
-			    ? 0
-			    : merge_compare_names(a->node, b->node);
-	return order != 0 ? order : merge_compare_names(a->subject, b->subject);
+	const unsigned of_cluster = KIND(QUORUM_LOST) | KIND(QUORUM_GAINED) | KIND(CONFIGURATION);
+	int order = KIND_IN(a->kind, of_cluster) ? 0 : sorted_compare_names(a->node, b->node);
+	return order != 0 ? order : sorted_compare_names(a->subject, b->subject);
 }
 
 static int merge_by_thing_and_time(const void *a, const void *b)
@@ -67,14 +62,7 @@ static int merge_by_thing_and_time(const void *a, const void *b)
 /* Two lines of one log are two events, unless they are closer than this. */
 static int64_t merge_twice_ms(enum timeline_kind kind)
 {
-	switch (kind) {
-	case TIMELINE_FENCED:
-	case TIMELINE_FENCING_FAILED:
-	case TIMELINE_NODE_LOST:
-	case TIMELINE_NODE_LEFT:
-	case TIMELINE_NODE_JOINED: return 1000;
-	default: return 50;
-	}
+	return KIND_IN(kind, KINDS_GONE | KIND(FENCING_FAILED) | KIND(NODE_JOINED)) ? 1000 : 50;
 }
 
 /* Whether a node that was lost had returned before it was reported as lost again. `joined`: struct node_time. */
@@ -124,21 +112,20 @@ static void merge_add_report(struct arena *arena, struct group *group,
 	int64_t from = event->at_ms - event->earlier_ms;
 	int64_t to = event->at_ms + event->later_ms;
 	struct reported_event known = group->best;
-	bool says_more = event->text != NULL && (known.text == NULL || known.vague);
+	bool is_better = event->text != NULL && (known.text == NULL || known.vague);
 	if (to - from < group->to_ms - group->from_ms) {
 		group->best = *event;
 		group->from_ms = from;
 		group->to_ms = to;
-		says_more = says_more || (event->text != NULL && !event->vague);
+		is_better = is_better || (event->text != NULL && !event->vague);
 	}
-	if (group->best.asked == NULL)
-		group->best.asked = known.asked != NULL ? known.asked : event->asked;
-	group->best.text = says_more ? event->text : known.text;
-	group->best.vague = says_more ? event->vague : known.vague;
+	group->best.asked = text_or(group->best.asked, text_or(known.asked, event->asked));
+	group->best.text = is_better ? event->text : known.text;
+	group->best.vague = is_better ? event->vague : known.vague;
 	group->best.resource =
-		says_more || known.resource == NULL ? event->resource : known.resource;
-	if (group->best.settings == NULL)
-		group->best.settings = known.settings != NULL ? known.settings : event->settings;
+		is_better || known.resource == NULL ? event->resource : known.resource;
+	group->best.settings =
+		text_or(group->best.settings, text_or(known.settings, event->settings));
 	merge_keep_own(arena, group, &known, event);
 	if (event->kind == TIMELINE_NODE_JOINED)
 		group->best.own = known.own && event->own;
@@ -153,15 +140,13 @@ static void merge_add_report(struct arena *arena, struct group *group,
 /* Fills `joined` with the times at which nodes were back: struct node_time. */
 static void merge_group(struct reported *said, struct vec *groups, struct vec *joined)
 {
-	const struct reported_event *events = said->events.items;
-	for (size_t i = 0; i < said->events.count; i++) {
-		if (events[i].kind == TIMELINE_NODE_JOINED)
-			node_times_add(joined, events[i].node, events[i].at_ms, events[i].kind);
+	VEC_FOREACH (const struct reported_event, event, &said->events) {
+		if (event->kind == TIMELINE_NODE_JOINED)
+			node_times_add(joined, event->node, event->at_ms, event->kind);
 	}
 	node_times_sort(joined);
-	vec_sort(&said->events, sizeof(*events), merge_by_thing_and_time);
-	for (size_t i = 0; i < said->events.count; i++) {
-		const struct reported_event *event = &events[i];
+	vec_sort(&said->events, sizeof(struct reported_event), merge_by_thing_and_time);
+	VEC_FOREACH (const struct reported_event, event, &said->events) {
 		struct group *last = groups->count > 0 ? vec_last(groups, sizeof(*last)) : NULL;
 		if (last == NULL || !merge_is_same_event(last, event, joined)) {
 			last = vec_add(groups, sizeof(*last));
@@ -176,10 +161,9 @@ static void merge_group(struct reported *said, struct vec *groups, struct vec *j
 /* Lists the times at which nodes announced their shutdown, and at which they were back. */
 static struct vec merge_find_shutdowns(const struct vec *groups)
 {
-	const struct group *items = groups->items;
 	struct vec shutdowns = { 0 };
-	for (size_t i = 0; i < groups->count; i++) {
-		const struct reported_event *event = &items[i].best;
+	VEC_FOREACH (const struct group, group, groups) {
+		const struct reported_event *event = &group->best;
 		bool is_back = event->kind == TIMELINE_NODE_JOINED;
 		/* A node that is back at once must not seem to have joined before it left. */
 		if (is_back || event->kind == TIMELINE_PACEMAKER_STOPPED)
@@ -218,7 +202,7 @@ static bool merge_is_of_node(enum timeline_kind kind)
 
 static const char *merge_sentence(struct reported *said, const struct reported_event *e)
 {
-	const char *node = e->node == NULL ? "?" : e->node;
+	const char *node = text_or(e->node, "?");
 	bool proxy = (e->kind >= TIMELINE_SERVER_DOWN && e->kind <= TIMELINE_BACKEND_UP) ||
 		     e->kind == TIMELINE_SERVER_REMOVED || e->kind == TIMELINE_SERVER_ADDED;
 	if (e->kind == TIMELINE_CONFIGURATION || e->kind == TIMELINE_ACTION ||
@@ -247,20 +231,29 @@ struct merge_past {
 
 /* "reboot by node1: billing-app failed there" */
 static const char *merge_add_reasons(struct reported *said, const struct reported_event *event,
-				     enum timeline_kind kind, const struct merge_past *past)
+				     const struct merge_past *past)
 {
 	const struct clue_question question = {
-		.kind = kind,
+		.kind = event->kind,
 		.node = event->node,
-		.resource = kind == TIMELINE_SERVER_DOWN ? event->subject : NULL,
+		.resource = event->kind == TIMELINE_SERVER_DOWN ? event->subject : NULL,
 		.at_ms = event->at_ms,
 		.after_ms = past->same_ms,
 		.known = past->was_tried ? CLUE_WAS_TRIED : 0,
 	};
 	const char *why = reported_reasons(said, &question);
 	if (why == NULL || event->text == NULL)
-		return why == NULL ? event->text : why;
+		return text_or(why, event->text);
 	return arena_printf(said->arena, "%s: %s", event->text, why);
+}
+
+static const char *merge_subject(const struct reported_event *e)
+{
+	if (e->kind == TIMELINE_CONFIGURATION)
+		return text_or(e->resource, text_or(e->node, ""));
+	if ((merge_is_of_node(e->kind) || e->kind == TIMELINE_ATTRIBUTE) && e->node != NULL)
+		return e->node;
+	return text_or(e->subject, "");
 }
 
 static void merge_add_event(struct reported *said, const struct group *group,
@@ -272,7 +265,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	if (e.asked != NULL)
 		e.text = arena_printf(said->arena, "%s, wanted by %s", e.text, e.asked);
 	if (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN)
-		e.text = merge_add_reasons(said, &e, kind, past);
+		e.text = merge_add_reasons(said, &e, past);
 	/* The log gives a reason only if nobody wanted the stop. */
 	if (kind == TIMELINE_PACEMAKER_STOPPED && e.text != NULL)
 		e.severity = SEVERITY_WARNING;
@@ -291,19 +284,13 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	*event = (struct timeline_event){
 		.at_ms = e.at_ms,
 		.began_ms = e.at_ms,
-		.within_ms = e.earlier_ms > e.later_ms ? e.earlier_ms : e.later_ms,
+		.within_ms = MAX(e.earlier_ms, e.later_ms),
 		.kind = kind,
 		.severity = e.severity != SEVERITY_OK ? e.severity : change_kind_severity(kind),
 		.node = e.node,
 		.resource = e.resource,
 		.traits = e.asked != NULL ? TIMELINE_WANTED : 0,
-		.subject = (merge_is_of_node(kind) || kind == TIMELINE_ATTRIBUTE) && e.node != NULL
-				   ? e.node
-			   : kind == TIMELINE_CONFIGURATION ? (e.resource != NULL ? e.resource
-							       : e.node != NULL   ? e.node
-										  : "")
-			   : e.subject != NULL              ? e.subject
-							    : "",
+		.subject = merge_subject(&e),
 		.text = merge_sentence(said, &e),
 		.changed = e.changed,
 		.settings = e.settings,

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/same.h"
 #include "timeline/log_meaning.h"
 
@@ -14,14 +13,8 @@
  * output [ … ]", formerly "vip_start_0:123:stderr [ … ]". */
 static bool nearby_is_by_agent(const struct log_line *line)
 {
-	static const char *const passed_on[] = { " output [ ", ":stderr [ ", ":stdout [ " };
-	if (memchr(line->program.s, '(', line->program.len) != NULL)
-		return true;
-	for (size_t i = 0; i < ARRAY_SIZE(passed_on); i++) {
-		if (log_has(line->text, passed_on[i]))
-			return true;
-	}
-	return false;
+	static const char *const passed_on[] = { " output [ ", ":stderr [ ", ":stdout [ ", NULL };
+	return log_has(line->program, "(") || log_has_one_of(line->text, passed_on);
 }
 
 /* Whether a line is left out: the scheduler repeats its plans with each transition (but nodes that it wants to fence are of interest), and
@@ -29,20 +22,21 @@ static bool nearby_is_by_agent(const struct log_line *line)
 static bool nearby_is_noise(const struct log_line *line)
 {
 	const struct log_piece daemon = log_daemon(line->program);
-	static const char *const steps[] = { "State transition ", "Transition ",
-					     "Initiating ",       "Requesting local execution",
-					     "Asking ",           "High CPU load",
-					     "Throttle mode",     "Set fencing delay" };
+	static const char *const steps[] = {
+		"State transition ",
+		"Transition ",
+		"Initiating ",
+		"Requesting local execution",
+		"Asking ",
+		"High CPU load",
+		"Throttle mode",
+		"Set fencing delay",
+		NULL,
+	};
 	if (log_is(daemon, "pacemaker-schedulerd"))
 		return !log_has(line->text, "will be fenced") &&
 		       !log_has(line->text, "for fencing");
-	if (log_is(daemon, "pacemaker-based"))
-		return true;
-	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
-		if (log_begins(line->text, steps[i]))
-			return true;
-	}
-	return false;
+	return log_is(daemon, "pacemaker-based") || log_begins_one_of(line->text, steps);
 }
 
 void nearby_add(struct nearby *nearby, const char *text)
@@ -67,15 +61,10 @@ void nearby_add(struct nearby *nearby, const char *text)
 	}
 	const char *copy = arena_strdup(nearby->arena, text);
 	log_line_split(copy, strlen(copy), &line); /* its pieces are in the copy then */
-	struct nearby_line *added = vec_push(&nearby->lines, sizeof(*added));
-	*added = (struct nearby_line){
-		.at_ms = at_ms,
-		.node = line.host,
-		.program = line.program,
-		.text = line.text,
-		.agent = nearby_is_by_agent(&line),
-		.order = nearby->lines.count,
-	};
+	size_t order = nearby->lines.count;
+	VEC_ADD(&nearby->lines, struct nearby_line, .at_ms = at_ms, .node = line.host,
+		.program = line.program, .text = line.text, .agent = nearby_is_by_agent(&line),
+		.order = order);
 }
 
 static int nearby_compare(const void *pa, const void *pb)
@@ -94,16 +83,15 @@ void nearby_sort(struct nearby *nearby)
 
 void nearby_explain(struct nearby *nearby, const struct catalogue *catalogue)
 {
-	struct nearby_line *lines = nearby->lines.items;
 	const char *last = NULL;
-	for (size_t i = 0; i < nearby->lines.count; i++) {
+	VEC_FOREACH (struct nearby_line, line, &nearby->lines) {
 		struct log_meaning meaning;
-		if (!log_meaning_find_split(catalogue, lines[i].program, lines[i].text,
-					    nearby->arena, &meaning) ||
+		if (!log_meaning_find_split(catalogue, line->program, line->text, nearby->arena,
+					    &meaning) ||
 		    meaning.is_harmless)
 			continue;
 		if (!same_text(meaning.means, last))
-			lines[i].means = meaning.means;
+			line->means = meaning.means;
 		last = meaning.means;
 	}
 }

@@ -5,8 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "timeline/clue.h"
@@ -27,38 +29,18 @@ struct failure {
 	const char *to;
 };
 
-/* "link 1 to venus" */
-static bool networks_read_failure(struct reported *said, const struct reported_event *event,
-				  struct failure *out)
-{
-	const char *to = event->subject == NULL ? NULL : strstr(event->subject, " to ");
-	if ((event->kind != TIMELINE_LINK_DOWN && event->kind != TIMELINE_LINK_UP) || to == NULL ||
-	    event->node == NULL)
-		return false;
-	*out = (struct failure){
-		.event = event,
-		.network = reported_name(said, event->subject, (size_t)(to - event->subject)),
-		.from = event->node,
-		.to = to + strlen(" to "),
-	};
-	return true;
-}
-
 static int networks_by_network_and_time(const void *a, const void *b)
 {
 	const struct failure *x = a;
 	const struct failure *y = b;
 	int order = strcmp(x->network, y->network);
-	return order != 0
-		       ? order
-		       : (x->event->at_ms > y->event->at_ms) - (x->event->at_ms < y->event->at_ms);
+	return order != 0 ? order : num_cmp(&x->event->at_ms, &y->event->at_ms);
 }
 
 /* Whether the other end has seen the same: then both nodes still ran. */
 static bool networks_is_seen_by_both(const struct failure *failures, size_t count, size_t at)
 {
-	size_t end = at + NEAR_MAX < count ? at + NEAR_MAX : count;
-	for (size_t i = at + 1; i < end; i++) {
+	for (size_t i = at + 1; i < MIN(at + NEAR_MAX, count); i++) {
 		if (same_text(failures[i].from, failures[at].to) &&
 		    same_text(failures[i].to, failures[at].from))
 			return true;
@@ -132,11 +114,11 @@ static void networks_add_clue(struct reported *said, size_t own, const struct fa
 		.to_ms = networks_find_end(link, end),
 		.source = event->source,
 		.count = (uint32_t)count,
-		.quote = event->raw.line == NULL
-				 ? event->raw
-				 : reported_quote(said, event->raw.line, strlen(event->raw.line),
-						  event->raw.number),
+		.quote = event->raw,
 	};
+	if (event->raw.line != NULL)
+		clue.quote = reported_quote(said, event->raw.line, strlen(event->raw.line),
+					    event->raw.number);
 	if (from && to) {
 		clue.text = arena_printf(said->arena, "%s failed between %s and %s, which both ran",
 					 link->network, link->from, link->to);
@@ -153,40 +135,42 @@ static void networks_add_clue(struct reported *said, size_t own, const struct fa
 		VEC_PUSH(&said->clues, struct timeline_clue, clue);
 }
 
-/* Names the other end of a link that failed before a log showed which node has that id. */
-static void networks_name_end(struct reported *said, struct reported_event *event)
+/* Adds an event of a link, "link 1 to venus". Names its other end if the link failed before a log showed which node has that id. */
+static void networks_add_link(struct reported *said, struct reported_event *event,
+			      struct vec *links)
 {
-	static const char before[] = " to node ";
-	const char *id = event->subject == NULL ? NULL : strstr(event->subject, before);
-	const char *name = id == NULL ? NULL : reported_node_by_id(said, id + sizeof(before) - 1);
+	const char *id = strstr(event->subject, " to node ");
+	const char *name = id == NULL ? NULL : reported_node_by_id(said, id + strlen(" to node "));
 	if (name != NULL)
 		event->subject = arena_printf(said->arena, "%.*s to %s", (int)(id - event->subject),
 					      event->subject, name);
+	const char *to = strstr(event->subject, " to ");
+	if (to != NULL && event->node != NULL)
+		VEC_ADD(links, struct failure, .event = event,
+			.network =
+				reported_name(said, event->subject, (size_t)(to - event->subject)),
+			.from = event->node, .to = to + strlen(" to "));
 }
 
 void networks_find_failures(struct reported *said)
 {
-	struct vec vec = { 0 };
-	struct failure failure;
+	struct vec links = { 0 };
 	size_t own = said->clues.count;
-	struct reported_event *events = said->events.items;
-	for (size_t i = 0; i < said->events.count; i++) {
-		if (events[i].kind == TIMELINE_LINK_DOWN || events[i].kind == TIMELINE_LINK_UP)
-			networks_name_end(said, &events[i]);
-		if (networks_read_failure(said, &events[i], &failure))
-			VEC_PUSH(&vec, struct failure, failure);
+	VEC_FOREACH (struct reported_event, event, &said->events) {
+		if (KIND_IN(event->kind, KIND(LINK_DOWN) | KIND(LINK_UP)) && event->subject != NULL)
+			networks_add_link(said, event, &links);
 	}
-	const struct failure *failures = vec.items;
-	vec_sort(&vec, sizeof(failure), networks_by_network_and_time);
-	for (size_t i = 0, end = 0; i < vec.count; i = end) {
+	const struct failure *failures = links.items;
+	vec_sort(&links, sizeof(*failures), networks_by_network_and_time);
+	for (size_t i = 0, end = 0; i < links.count; i = end) {
 		end = i + 1;
 		if (failures[i].event->kind != TIMELINE_LINK_DOWN)
 			continue;
-		while (end < vec.count && same_text(failures[end].network, failures[i].network) &&
+		while (end < links.count && same_text(failures[end].network, failures[i].network) &&
 		       failures[end].event->kind == TIMELINE_LINK_DOWN &&
 		       failures[end].event->at_ms - failures[i].event->at_ms <= TOGETHER_MS)
 			end++;
-		networks_add_clue(said, own, failures + i, end - i, failures + vec.count);
+		networks_add_clue(said, own, failures + i, end - i, failures + links.count);
 	}
-	vec_done(&vec);
+	vec_done(&links);
 }

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "timeline/sorted.h"
+
 void node_times_add(struct vec *times, const char *node, int64_t at_ms, enum timeline_kind kind)
 {
 	size_t order = times->count;
@@ -31,18 +33,9 @@ void node_times_sort(struct vec *times)
 
 size_t node_times_find(const struct vec *times, const char *node, int64_t at_ms)
 {
-	const struct node_time *items = times->items;
 	const struct node_time wanted = { .node = node, .at_ms = at_ms };
-	size_t low = 0;
-	size_t high = times->count;
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		if (node_times_by_node_and_time(&items[middle], &wanted) < 0)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
+	return sorted_find(&wanted, times->items, times->count, sizeof(wanted),
+			   node_times_by_node_and_time);
 }
 
 const struct node_time *node_times_next(const struct vec *times, const char *node, int64_t at_ms)

@@ -8,11 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/cluster_log.h"
 #include "timeline/event.h"
@@ -36,13 +39,10 @@ static int operations_by_place_and_time(const void *a, const void *b)
 {
 	const struct reported_operation *x = &((const struct operation_done *)a)->best;
 	const struct reported_operation *y = &((const struct operation_done *)b)->best;
-	int order = strcmp(x->node, y->node);
-	if (order == 0)
-		order = strcmp(x->resource, y->resource);
-	if (order == 0)
-		order = (operations_sort_ms(x) > operations_sort_ms(y)) -
-			(operations_sort_ms(x) < operations_sort_ms(y));
-	return order;
+	int order = operations_compare_places(x, y);
+	int64_t x_ms = operations_sort_ms(x);
+	int64_t y_ms = operations_sort_ms(y);
+	return order != 0 ? order : num_cmp(&x_ms, &y_ms);
 }
 
 /* The state of a resource on a node, by the operations so far. */
@@ -57,17 +57,17 @@ struct place {
 	const struct reported_operation *failed; /* the last failure since the start */
 	bool ended; /* the resource ended by itself, and the stop that follows only cleans up */
 	int64_t since_ms; /* when the last operation ended */
+	uint32_t reports; /* the number of sources that have the current operation */
 };
 
 static struct timeline_event *operations_add_event(struct place *place, enum timeline_kind kind,
-						   const struct reported_operation *o,
-						   uint32_t count)
+						   const struct reported_operation *o)
 {
 	const struct reported_thing thing = *reported_thing(place->said, o->resource);
 	struct timeline_event *event = vec_add(place->events, sizeof(*event));
 	*event = (struct timeline_event){
 		.at_ms = o->ended_ms,
-		.began_ms = o->ended_ms - (o->took_ms > 0 ? o->took_ms : 0),
+		.began_ms = o->ended_ms - MAX(o->took_ms, 0),
 		.within_ms = o->within_ms,
 		.kind = kind,
 		.severity = change_kind_severity(kind),
@@ -75,25 +75,24 @@ static struct timeline_event *operations_add_event(struct place *place, enum tim
 		.resource = o->resource,
 		.subject = o->resource,
 		.unit = thing.unit,
-		.traits = thing.traits |
-			  (map_get(place->connections, o->resource) == true ? TIMELINE_CONNECTION
-									    : 0),
+		.traits = thing.traits,
 		.decision = o->decision,
 		.source = o->source,
-		.source_count = count,
+		.source_count = place->reports,
 		.raw = o->raw,
 		.cause = TIMELINE_NO_CAUSE,
 	};
+	if (map_get(place->connections, o->resource) == true)
+		event->traits |= TIMELINE_CONNECTION;
 	if ((event->traits & TIMELINE_ADDRESS) != 0)
 		event->companion =
-			reported_thing(place->said, thing.unit != NULL ? thing.unit : o->resource)
-				->companion;
+			reported_thing(place->said, text_or(thing.unit, o->resource))->companion;
 	return event;
 }
 
 /* Adds an event for a successful operation, with its duration if that was long. */
 static void operations_add(struct place *place, enum timeline_kind kind,
-			   const struct reported_operation *o, uint32_t count)
+			   const struct reported_operation *o)
 {
 	struct arena *arena = place->said->arena;
 	struct statement words = change_statement(kind, o->resource);
@@ -104,19 +103,17 @@ static void operations_add(struct place *place, enum timeline_kind kind,
 	if (o->took_ms >= LONG_MS)
 		text = arena_printf(arena, "%s, which took %s", text,
 				    CLOCK_DURATION(o->took_ms / 1000 * 1000));
-	operations_add_event(place, kind, o, count)->text = text;
+	operations_add_event(place, kind, o)->text = text;
 }
 
 /* Lists when nodes were gone, and their resources with them. */
 static void operations_find_absences(const struct vec *events, struct vec *absences)
 {
-	const struct timeline_event *items = events->items;
-	for (size_t i = 0; i < events->count; i++) {
-		enum timeline_kind kind = items[i].kind;
-		if (kind == TIMELINE_NODE_LOST || kind == TIMELINE_NODE_LEFT ||
-		    kind == TIMELINE_FENCED ||
-		    (kind == TIMELINE_PACEMAKER_STARTED && items[i].severity < SEVERITY_WARNING))
-			node_times_add(absences, items[i].node, items[i].at_ms, kind);
+	VEC_FOREACH (const struct timeline_event, event, events) {
+		if (KIND_IN(event->kind, KINDS_GONE) ||
+		    (event->kind == TIMELINE_PACEMAKER_STARTED &&
+		     event->severity < SEVERITY_WARNING))
+			node_times_add(absences, event->node, event->at_ms, event->kind);
 	}
 	node_times_sort(absences);
 }
@@ -127,24 +124,17 @@ static void operations_find_absences(const struct vec *events, struct vec *absen
 static void operations_find_connections(const struct reported *said, const struct vec *events,
 					const struct vec *done, struct map *connections)
 {
-	const char *const *members = said->members.items;
-	const char *const *names = said->node_names.items;
-	const struct timeline_event *items = events->items;
-	const struct operation_done *operations = done->items;
-	for (size_t i = 0; i < said->members.count; i++)
-		map_add(connections, members[i], false);
-	for (size_t i = 0; i < said->node_names.count; i++)
-		map_add(connections, names[i], true);
-	for (size_t i = 0; i < done->count; i++) {
-		if (strcmp(operations[i].best.resource, operations[i].best.node) == 0)
-			map_add(connections, operations[i].best.resource, false);
+	VEC_FOREACH (const char *const, member, &said->members)
+		map_add(connections, *member, false);
+	VEC_FOREACH (const char *const, name, &said->node_names)
+		map_add(connections, *name, true);
+	VEC_FOREACH (const struct operation_done, operation, done) {
+		if (strcmp(operation->best.resource, operation->best.node) == 0)
+			map_add(connections, operation->best.resource, false);
 	}
-	for (size_t i = 0; i < events->count; i++) {
-		enum timeline_kind kind = items[i].kind;
-		if ((kind == TIMELINE_NODE_LOST || kind == TIMELINE_NODE_LEFT ||
-		     kind == TIMELINE_NODE_JOINED || kind == TIMELINE_FENCED) &&
-		    items[i].node != NULL)
-			map_add(connections, items[i].node, true);
+	VEC_FOREACH (const struct timeline_event, event, events) {
+		if (KIND_IN(event->kind, KINDS_GONE | KIND(NODE_JOINED)) && event->node != NULL)
+			map_add(connections, event->node, true);
 	}
 }
 
@@ -157,8 +147,7 @@ static bool operations_is_reload(const struct reported_operation *before,
 	       before->restart_digest == now->restart_digest;
 }
 
-static void operations_note_start(struct place *place, const struct reported_operation *o,
-				  uint32_t count)
+static void operations_note_start(struct place *place, const struct reported_operation *o)
 {
 	const struct reported_operation *before = place->started;
 	const struct node_time *away =
@@ -168,32 +157,23 @@ static void operations_note_start(struct place *place, const struct reported_ope
 		    (away == NULL || away->at_ms >= o->ended_ms) &&
 		    (o->call < 0 || before->call < 0 || o->call > before->call);
 	if (runs && place->failed == NULL && operations_is_reload(before, o)) {
-		operations_add(place, TIMELINE_RELOAD, o, count);
+		operations_add(place, TIMELINE_RELOAD, o);
 		place->started = o;
 		return;
 	}
 	if (runs && !o->logged) {
 		/* Adds the stop before the start of a running resource, whose record the start has replaced. */
-		int64_t began = o->ended_ms - (o->took_ms > 0 ? o->took_ms : 0);
-		struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o, 1);
+		int64_t began = o->ended_ms - MAX(o->took_ms, 0);
+		struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o);
+		event->source_count = 1;
 		event->at_ms = event->began_ms = began;
 		event->within_ms = began - place->since_ms < 2000 ? 1000 : SLACK_MS;
 		event->traits |= TIMELINE_EARLIER;
 		event->text = arena_printf(place->said->arena, "%s stopped on %s for a restart",
 					   o->resource, o->node);
 	}
-	operations_add(place, TIMELINE_START, o, count);
+	operations_add(place, TIMELINE_START, o);
 	place->started = o;
-	place->failed = NULL;
-	place->ended = false;
-}
-
-static void operations_note_stop(struct place *place, const struct reported_operation *o,
-				 uint32_t count)
-{
-	if (!place->ended)
-		operations_add(place, TIMELINE_STOP, o, count);
-	place->started = NULL;
 	place->failed = NULL;
 	place->ended = false;
 }
@@ -217,31 +197,35 @@ static int64_t operations_unseen_ms(const struct place *place, const struct repo
 	if (ended_ms == INT64_MIN || (begun_ms > ended_ms && o->ended_ms - begun_ms > interval_ms))
 		return interval_ms;
 	int64_t since_ms = ended_ms - interval_ms;
-	return o->ended_ms - (since_ms > place->since_ms ? since_ms : place->since_ms);
+	return o->ended_ms - MAX(since_ms, place->since_ms);
+}
+
+/* " (REASON)", or "" for NULL. */
+static const char *operations_why_words(const struct place *place, const char *why)
+{
+	return why == NULL ? "" : arena_printf(place->said->arena, " (%s)", why);
 }
 
 /* A monitor notices the end of a resource some time after it. */
 static void operations_add_end(struct place *place, const struct reported_operation *o,
-			       const char *why, uint32_t count)
+			       const char *why)
 {
 	int64_t half = operations_unseen_ms(place, o) / 2;
-	struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o, count);
+	struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o);
 	event->at_ms = event->began_ms = o->ended_ms - half;
 	event->within_ms = half + o->within_ms;
 	event->severity = SEVERITY_WARNING;
 	event->detail = why;
-	event->text = arena_printf(place->said->arena, "%s stopped by itself on %s%s%s%s",
-				   o->resource, o->node, why == NULL ? "" : " (",
-				   why == NULL ? "" : why, why == NULL ? "" : ")");
+	event->text = arena_printf(place->said->arena, "%s stopped by itself on %s%s", o->resource,
+				   o->node, operations_why_words(place, why));
 	place->ended = true;
 }
 
 /* Lists by node when operations were fast: an overloaded machine has none. */
 static void operations_find_quick(const struct vec *done, struct vec *quick)
 {
-	const struct operation_done *items = done->items;
-	for (size_t i = 0; i < done->count; i++) {
-		const struct reported_operation *o = &items[i].best;
+	VEC_FOREACH (const struct operation_done, operation, done) {
+		const struct reported_operation *o = &operation->best;
 		if (o->result == RESULT_OK && o->took_ms >= 0 && o->took_ms < LONG_MS)
 			node_times_add(quick, o->node, o->ended_ms, TIMELINE_START);
 	}
@@ -269,8 +253,7 @@ static bool operations_has_reason(const struct reported_operation *o)
 	return o->reason != NULL && strpbrk(o->reason, "(:") != NULL;
 }
 
-static void operations_note_failure(struct place *place, const struct reported_operation *o,
-				    uint32_t count)
+static void operations_note_failure(struct place *place, const struct reported_operation *o)
 {
 	static const struct {
 		const char *name;
@@ -290,12 +273,10 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	bool not_running = o->task == OPERATION_MONITOR && o->result == RESULT_NOT_RUNNING;
 	bool begins = o->task == OPERATION_START || o->task == OPERATION_PROMOTE ||
 		      o->task == OPERATION_RELOAD || o->task == OPERATION_MIGRATE_FROM;
-	enum timeline_kind what = not_running ? TIMELINE_STOP
-				  : begins    ? TIMELINE_START
-					      : TIMELINE_FAILURE;
+	enum timeline_kind kind = begins ? TIMELINE_START : TIMELINE_FAILURE;
 	bool late = operations_has_timed_out(o);
 	const struct clue_question question = {
-		.kind = what,
+		.kind = not_running ? TIMELINE_STOP : kind,
 		.node = o->node,
 		.resource = o->resource,
 		.agent = reported_thing(place->said, o->resource)->agent,
@@ -305,44 +286,42 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	};
 	const char *why = reported_reasons(place->said, &question);
 	if (not_running) {
-		operations_add_end(place, o, why, count);
+		operations_add_end(place, o, why);
 		why = NULL;
 	}
-	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o, count);
+	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
 	event->traits |= tasks[o->task].traits | (late ? TIMELINE_TIMED_OUT : 0);
 	/* As pacemaker_failure_severity(); a probe only looks. */
 	if ((event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) != 0)
 		event->severity = SEVERITY_WARNING;
-	const char *reason = o->reason == NULL
-				     ? NULL
-				     : log_plain(o->reason, strlen(o->reason), place->said->intern);
-	event->detail = reason;
-	event->text = arena_printf(
-		place->said->arena, "%s of %s failed on %s%s%s%s%s%s", tasks[o->task].name,
-		o->resource, o->node, not_running || reason != NULL ? ": " : "",
-		reason != NULL ? reason
-		: not_running  ? "not running"
-			       : "",
-		why == NULL ? "" : " (", why == NULL ? "" : why, why == NULL ? "" : ")");
+	if (o->reason != NULL)
+		event->detail = log_plain(o->reason, strlen(o->reason), place->said->intern);
+	const char *reason = text_or(event->detail, not_running ? "not running" : NULL);
+	event->text =
+		arena_printf(place->said->arena, "%s of %s failed on %s%s%s%s", tasks[o->task].name,
+			     o->resource, o->node, reason == NULL ? "" : ": ", text_or(reason, ""),
+			     operations_why_words(place, why));
 	place->failed = o;
 }
 
-static void operations_note(struct place *place, const struct operation_done *done)
+static void operations_note(struct place *place, const struct reported_operation *o)
 {
-	const struct reported_operation *o = &done->best;
 	if (!operations_is_well(o)) {
-		operations_note_failure(place, o, done->heard.count);
+		operations_note_failure(place, o);
 		return;
 	}
 	switch (o->task) {
 	case OPERATION_START:
-	case OPERATION_MIGRATE_FROM: operations_note_start(place, o, done->heard.count); break;
-	case OPERATION_STOP: operations_note_stop(place, o, done->heard.count); break;
-	case OPERATION_PROMOTE:
-		operations_add(place, TIMELINE_PROMOTE, o, done->heard.count);
+	case OPERATION_MIGRATE_FROM: operations_note_start(place, o); break;
+	case OPERATION_STOP:
+		if (!place->ended)
+			operations_add(place, TIMELINE_STOP, o);
+		place->started = place->failed = NULL;
+		place->ended = false;
 		break;
-	case OPERATION_DEMOTE: operations_add(place, TIMELINE_DEMOTE, o, done->heard.count); break;
-	case OPERATION_RELOAD: operations_add(place, TIMELINE_RELOAD, o, done->heard.count); break;
+	case OPERATION_PROMOTE: operations_add(place, TIMELINE_PROMOTE, o); break;
+	case OPERATION_DEMOTE: operations_add(place, TIMELINE_DEMOTE, o); break;
+	case OPERATION_RELOAD: operations_add(place, TIMELINE_RELOAD, o); break;
 	case OPERATION_PROBE:
 		if (o->result == RESULT_NOT_RUNNING)
 			place->started = NULL;
@@ -358,8 +337,7 @@ static bool operations_is_reload_record(const struct operation_done *items, size
 	for (size_t i = at > 2 ? at - 2 : 0; i < count && i <= at + 2; i++) {
 		const struct reported_operation *other = &items[i].best;
 		if (o->task == OPERATION_START && other->task == OPERATION_RELOAD &&
-		    strcmp(o->node, other->node) == 0 &&
-		    strcmp(o->resource, other->resource) == 0 &&
+		    operations_compare_places(o, other) == 0 &&
 		    llabs(o->ended_ms - other->ended_ms) <= SLACK_MS)
 			return true;
 	}
@@ -368,11 +346,10 @@ static bool operations_is_reload_record(const struct operation_done *items, size
 
 static struct vec operations_find_watches(const struct reported *said)
 {
-	const struct reported_event *events = said->events.items;
 	struct vec watches = { 0 };
-	for (size_t i = 0; i < said->events.count; i++) {
-		if (events[i].kind == TIMELINE_CONFIGURATION && events[i].watch != WATCH_AS_BEFORE)
-			VEC_PUSH(&watches, const struct reported_event *, &events[i]);
+	VEC_FOREACH (const struct reported_event, event, &said->events) {
+		if (event->kind == TIMELINE_CONFIGURATION && event->watch != WATCH_AS_BEFORE)
+			VEC_PUSH(&watches, const struct reported_event *, event);
 	}
 	return watches;
 }
@@ -400,11 +377,11 @@ void operations_add_events(struct reported *said, struct vec *events)
 	struct operation_done *items = done.items;
 	vec_sort(&done, sizeof(*items), operations_by_place_and_time);
 	for (size_t i = 0; i < done.count; i++) {
-		if (i > 0 && (strcmp(items[i].best.node, items[i - 1].best.node) != 0 ||
-			      strcmp(items[i].best.resource, items[i - 1].best.resource) != 0))
+		if (i > 0 && operations_compare_places(&items[i].best, &items[i - 1].best) != 0)
 			place = unknown;
+		place.reports = items[i].heard.count;
 		if (!operations_is_reload_record(items, done.count, i))
-			operations_note(&place, &items[i]);
+			operations_note(&place, &items[i].best);
 		place.since_ms = items[i].best.ended_ms;
 	}
 	vec_done(&done);

@@ -8,7 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/cluster_log.h"
 #include "timeline/reported.h"
@@ -22,31 +24,33 @@
 /* A result belongs to a request for this long: databases take their time to start. */
 #define ANSWER_MS 3600000
 
+int operations_compare_places(const struct reported_operation *a,
+			      const struct reported_operation *b)
+{
+	int order = strcmp(a->node, b->node);
+	return order != 0 ? order : strcmp(a->resource, b->resource);
+}
+
 static bool operations_is_same_thing(const struct reported_operation *a,
 				     const struct reported_operation *b)
 {
-	return a->task == b->task && strcmp(a->node, b->node) == 0 &&
-	       strcmp(a->resource, b->resource) == 0;
+	return a->task == b->task && operations_compare_places(a, b) == 0;
 }
 
 static int operations_by_name_and_time(const void *a, const void *b)
 {
 	const struct reported_operation *x = a;
 	const struct reported_operation *y = b;
-	int order = strcmp(x->node, y->node);
-	if (order == 0)
-		order = strcmp(x->resource, y->resource);
+	int order = operations_compare_places(x, y);
 	if (order == 0)
 		order = (x->task > y->task) - (x->task < y->task);
 	/* Requests come last, the latest of them first: a result belongs to the last request before it. */
 	if (order == 0)
 		order = (x->result == RESULT_UNKNOWN) - (y->result == RESULT_UNKNOWN);
-	if (order == 0)
-		order = (x->ended_ms > y->ended_ms) - (x->ended_ms < y->ended_ms);
-	return x->result == RESULT_UNKNOWN && y->result == RESULT_UNKNOWN &&
-			       operations_is_same_thing(x, y)
-		       ? -order
-		       : order;
+	if (order != 0)
+		return order;
+	order = num_cmp(&x->ended_ms, &y->ended_ms);
+	return x->result == RESULT_UNKNOWN ? -order : order;
 }
 
 static void operations_complete(struct reported_operation *to,
@@ -58,14 +62,12 @@ static void operations_complete(struct reported_operation *to,
 		to->interval_ms = from->interval_ms;
 	if (to->call < 0)
 		to->call = from->call;
-	if (to->reason == NULL)
-		to->reason = from->reason;
+	to->reason = text_or(to->reason, from->reason);
 	if (to->digest == NULL) {
 		to->digest = from->digest;
 		to->restart_digest = from->restart_digest;
 	}
-	if (to->decision == NULL)
-		to->decision = from->decision;
+	to->decision = text_or(to->decision, from->decision);
 	to->logged = to->logged || from->logged;
 	if (from->expected != RESULT_OK)
 		to->expected = from->expected;
@@ -127,21 +129,19 @@ static bool operations_is_answered(struct operation_done *items, size_t end,
 	answer->best.logged = true;
 	if (answer->best.took_ms < 0 && answer->best.ended_ms > request->ended_ms)
 		answer->best.took_ms = (int32_t)(answer->best.ended_ms - request->ended_ms);
-	if (answer->best.decision == NULL)
-		answer->best.decision = request->decision;
+	answer->best.decision = text_or(answer->best.decision, request->decision);
 	return true;
 }
 
 /* "database:2" is an instance of a clone: only some sources number them. */
 static void operations_drop_instance_numbers(struct reported *said)
 {
-	struct reported_operation *operations = said->operations.items;
-	for (size_t i = 0; i < said->operations.count; i++) {
-		const char *name = operations[i].resource;
+	VEC_FOREACH (struct reported_operation, o, &said->operations) {
+		const char *name = o->resource;
 		const char *colon = strrchr(name, ':');
 		if (colon != NULL && colon > name && colon[1] != '\0' &&
 		    strspn(colon + 1, "0123456789") == strlen(colon + 1))
-			operations[i].resource = reported_name(said, name, (size_t)(colon - name));
+			o->resource = reported_name(said, name, (size_t)(colon - name));
 	}
 }
 
@@ -233,6 +233,20 @@ static void operations_fix_order(struct vec *done)
 	}
 }
 
+/* Keeps the more exact of two reports, and completes it from the other. */
+static void operations_add_report(struct reported_operation *best,
+				  const struct reported_operation *o)
+{
+	const struct reported_operation known = *best;
+	bool is_better = o->within_ms < known.within_ms;
+	if (is_better)
+		*best = *o;
+	operations_complete(best, is_better ? &known : o);
+	/* The node itself gives a longer reason than "error". */
+	if (known.reason != NULL && o->reason != NULL)
+		best->reason = strlen(o->reason) > strlen(known.reason) ? o->reason : known.reason;
+}
+
 void operations_merge(struct reported *said, struct vec *done)
 {
 	const struct reported_operation *operations = said->operations.items;
@@ -245,28 +259,15 @@ void operations_merge(struct reported *said, struct vec *done)
 		    (operations_is_answered(done->items, done->count, o) ||
 		     operations_is_cut_short(said, i)))
 			continue;
-		struct operation_done *also = operations_find_same(done, o);
-		if (also != NULL) {
-			struct reported_operation known = also->best;
-			if (o->within_ms < known.within_ms) {
-				also->best = *o;
-				operations_complete(&also->best, &known);
-			} else {
-				operations_complete(&also->best, o);
-			}
-			/* The node itself gives a longer reason than "error". */
-			if (known.reason != NULL && o->reason != NULL)
-				also->best.reason = strlen(o->reason) > strlen(known.reason)
-							    ? o->reason
-							    : known.reason;
-			reported_seen_add(&also->heard, o->source, o->ended_ms);
-			continue;
+		struct operation_done *same = operations_find_same(done, o);
+		if (same != NULL) {
+			operations_add_report(&same->best, o);
+		} else {
+			same = vec_add(done, sizeof(*same));
+			same->best = *o;
+			same->asked_ms = o->result == RESULT_UNKNOWN ? o->ended_ms : 0;
 		}
-		struct operation_done *added = vec_push(done, sizeof(*added));
-		*added = (struct operation_done){
-			.best = *o, .asked_ms = o->result == RESULT_UNKNOWN ? o->ended_ms : 0
-		};
-		reported_seen_add(&added->heard, o->source, o->ended_ms);
+		reported_seen_add(&same->heard, o->source, o->ended_ms);
 	}
 	operations_fix_order(done);
 }

@@ -6,11 +6,15 @@
 #include "timeline/steps.h"
 
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/attr.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "timeline/clue.h"
 #include "timeline/reported.h"
+#include "timeline/sorted.h"
 
 /* Both sides notice it within this time, even if one is read less often. */
 #define NOTICE_MS 20000
@@ -42,30 +46,19 @@ static int partition_by_time(const void *a, const void *b)
 /* The index of the first item from a time on. Items are sorted by their time, which is their first field. */
 static size_t partition_find_since(const struct vec *items, size_t size, int64_t from_ms)
 {
-	size_t from = 0;
-	size_t to = items->count;
-	while (from < to) {
-		size_t middle = from + (to - from) / 2;
-		int64_t at_ms;
-		memcpy(&at_ms, (const char *)items->items + middle * size, sizeof(at_ms));
-		if (at_ms < from_ms)
-			from = middle + 1;
-		else
-			to = middle;
-	}
-	return from;
+	return sorted_find(&from_ms, items->items, items->count, size, num_cmp);
 }
 
-/* The time of the first event of a kind after a loss that `node` reports (`told`), or that is about `node`; INT64_MAX: there
+/* The time of the first event of a kind after a loss that `node` reports (`by_node`), or that is about `node`; INT64_MAX: there
  * was none. */
 static int64_t partition_find_first(const struct vec *moments, enum timeline_kind kind,
-				    const char *node, bool told, int64_t from_ms)
+				    const char *node, bool by_node, int64_t from_ms)
 {
 	const struct moment *items = moments->items;
 	for (size_t i = partition_find_since(moments, sizeof(*items), from_ms - SLACK_MS);
 	     i < moments->count && items[i].at_ms < from_ms + CUT_OFF_MS; i++) {
 		const struct reported_event *event = items[i].event;
-		if (event->kind == kind && same_text(told ? event->by : event->node, node))
+		if (event->kind == kind && same_text(by_node ? event->by : event->node, node))
 			return items[i].at_ms;
 	}
 	return INT64_MAX;
@@ -94,11 +87,10 @@ static int64_t partition_find_end(const struct vec *moments, const char *node, i
 	const enum timeline_kind ends[] = { TIMELINE_FENCED, TIMELINE_PACEMAKER_STARTED,
 					    TIMELINE_NODE_JOINED };
 	int64_t end_ms = from_ms + CUT_OFF_MS;
-	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
 		int64_t at_ms =
 			partition_find_first(moments, ends[i], node, false, from_ms + SLACK_MS);
-		if (at_ms < end_ms)
-			end_ms = at_ms;
+		end_ms = MIN(end_ms, at_ms);
 	}
 	return end_ms;
 }
@@ -119,16 +111,13 @@ static bool partition_is_known(const struct vec *absences, const char *node, int
 static void partition_list_moments(const struct reported *said, struct vec *moments,
 				   struct vec *losses)
 {
-	const struct reported_event *events = said->events.items;
-	for (size_t i = 0; i < said->events.count; i++) {
-		const struct moment moment = { events[i].at_ms, &events[i] };
-		enum timeline_kind kind = events[i].kind;
-		if (kind == TIMELINE_QUORUM_LOST || kind == TIMELINE_FENCED ||
-		    kind == TIMELINE_PACEMAKER_STARTED || kind == TIMELINE_NODE_JOINED)
+	VEC_FOREACH (const struct reported_event, event, &said->events) {
+		const struct moment moment = { event->at_ms, event };
+		if (KIND_IN(event->kind, KIND(QUORUM_LOST) | KIND(FENCED) |
+						 KIND(PACEMAKER_STARTED) | KIND(NODE_JOINED)))
 			VEC_PUSH(moments, struct moment, moment);
-		if ((events[i].kind == TIMELINE_NODE_LOST ||
-		     events[i].kind == TIMELINE_NODE_LEFT) &&
-		    events[i].by != NULL && !same_text(events[i].by, events[i].node))
+		if (KIND_IN(event->kind, KINDS_LOSS) && event->by != NULL &&
+		    !same_text(event->by, event->node))
 			VEC_PUSH(losses, struct moment, moment);
 	}
 	vec_sort(moments, sizeof(struct moment), partition_by_time);
@@ -196,21 +185,21 @@ static void partition_find_absences(struct reported *said, struct vec *absences)
 	struct vec moments = { 0 };
 	struct vec losses = { 0 };
 	partition_list_moments(said, &moments, &losses);
-	const struct moment *items = losses.items;
-	for (size_t i = 0; i < losses.count; i++) {
-		const struct reported_event *loss = items[i].event;
+	VEC_FOREACH (const struct moment, moment, &losses) {
+		const struct reported_event *loss = moment->event;
+		if (partition_is_known(absences, loss->node, loss->at_ms))
+			continue;
 		const struct reported_event *answer =
-			partition_is_known(absences, loss->node, loss->at_ms)
-				? NULL
-				: partition_find_answer(&moments, &losses, loss);
-		int cut_off = answer == NULL ? -1
-					     : partition_compare_cut_off(&moments, loss->node,
-									 loss->by, loss->at_ms);
+			partition_find_answer(&moments, &losses, loss);
+		if (answer == NULL)
+			continue;
+		int cut_off =
+			partition_compare_cut_off(&moments, loss->node, loss->by, loss->at_ms);
 		if (cut_off >= 0)
 			partition_add_clue(said, loss, answer);
 		if (cut_off > 0)
 			VEC_ADD(absences, struct absence,
-				(answer->at_ms < loss->at_ms ? answer : loss)->at_ms - SLACK_MS,
+				MIN(answer->at_ms, loss->at_ms) - SLACK_MS,
 				partition_find_end(&moments, loss->node, loss->at_ms), loss->node);
 	}
 	vec_done(&moments);
@@ -220,15 +209,9 @@ static void partition_find_absences(struct reported *said, struct vec *absences)
 /* Whether a cut-off node may be wrong: its reports about itself, its servers and its links are true. */
 static bool partition_is_about_others(const struct reported_event *event)
 {
-	switch (event->kind) {
-	case TIMELINE_NODE_LOST:
-	case TIMELINE_NODE_LEFT:
-	case TIMELINE_NODE_JOINED: return !same_text(event->by, event->node);
-	case TIMELINE_QUORUM_LOST:
-	case TIMELINE_QUORUM_GAINED:
-	case TIMELINE_NEW_DC: return true;
-	default: return false;
-	}
+	if (KIND_IN(event->kind, KINDS_LOSS | KIND(NODE_JOINED)))
+		return !same_text(event->by, event->node);
+	return KIND_IN(event->kind, KIND(QUORUM_LOST) | KIND(QUORUM_GAINED) | KIND(NEW_DC));
 }
 
 void partition_drop(struct reported *said)

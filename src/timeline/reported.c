@@ -6,11 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/intern.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/cluster_log.h"
@@ -63,9 +65,23 @@ bool reported_task(const char *name, size_t len, enum operation_task *task)
 	return false;
 }
 
+bool reported_recorded_task(const char *name, int64_t interval_ms, enum operation_task *task)
+{
+	if (!reported_task(name, strlen(name), task))
+		return false;
+	if (*task == OPERATION_MONITOR && interval_ms <= 0)
+		*task = OPERATION_PROBE;
+	return true;
+}
+
 const char *reported_name(struct reported *said, const char *s, size_t len)
 {
 	return s == NULL ? NULL : intern_bytes(said->intern, s, len);
+}
+
+const char *reported_text(struct reported *said, const char *s)
+{
+	return intern_string(said->intern, s);
 }
 
 int64_t reported_instant(struct reported *said, int64_t local_ms)
@@ -92,12 +108,9 @@ struct log_quote reported_quote(struct reported *said, const char *line, size_t 
 struct reported_event *reported_add(struct reported *said, enum timeline_kind kind, int64_t at_ms,
 				    const char *node, uint32_t source)
 {
-	struct reported_event *event = vec_add(&said->events, sizeof(*event));
-	event->kind = kind;
-	event->at_ms = at_ms;
-	event->node = node;
-	event->source = source;
-	return event;
+	VEC_ADD(&said->events, struct reported_event, .kind = kind, .at_ms = at_ms, .node = node,
+		.source = source);
+	return vec_last(&said->events, sizeof(struct reported_event));
 }
 
 const char *reported_decision(struct reported *said, const char *key, size_t len, int32_t *expected)
@@ -130,11 +143,9 @@ int64_t reported_ended_ms(enum operation_task task, int64_t changed_ms, int64_t 
 
 void reported_learn_node(struct reported *said, const char *id, const char *name)
 {
-	if (id == NULL || name == NULL || map_get(&said->node_ids, id) != MAP_NONE)
+	if (id == NULL || name == NULL || !map_add(&said->node_ids, id, said->node_names.count))
 		return;
-	map_add(&said->node_ids, id, said->node_names.count);
-	const char **added = vec_push(&said->node_names, sizeof(*added));
-	*added = name;
+	VEC_PUSH(&said->node_names, const char *, name);
 	/* A remote node's id is its name. */
 	if (id[0] != '\0' && id[strspn(id, "0123456789")] == '\0')
 		VEC_PUSH(&said->members, const char *, name);
@@ -149,22 +160,16 @@ const char *reported_node_by_id(const struct reported *said, const char *id)
 
 void reported_learn_privates(struct reported *said, const char *names)
 {
-	const char *const *lists = said->privates.items;
-	const char *list = names == NULL ? NULL : reported_name(said, names, strlen(names));
-	size_t known = 0;
-	while (known < said->privates.count && lists[known] != list)
-		known++;
-	if (list != NULL && known == said->privates.count)
-		VEC_PUSH(&said->privates, const char *, list);
+	if (names != NULL && !text_is_among(said->privates.items, said->privates.count, names))
+		VEC_PUSH(&said->privates, const char *, reported_text(said, names));
 }
 
 void reported_hide_private(const struct reported *said, struct configured_item *item)
 {
-	const char *const *lists = said->privates.items;
 	if (item->owned_by != OWNED_BY_RESOURCE || item->value == NULL || item->name == NULL)
 		return;
-	for (size_t i = 0; i < said->privates.count; i++) {
-		if (text_has_word(lists[i], item->name))
+	VEC_FOREACH (const char *const, list, &said->privates) {
+		if (text_has_word(*list, item->name))
 			item->is_private = true;
 	}
 }
@@ -172,26 +177,23 @@ void reported_hide_private(const struct reported *said, struct configured_item *
 const char *reported_author(struct reported *said, const char *user, const char *client,
 			    const char *origin)
 {
-	return user == NULL
-		       ? ""
-		       : arena_printf(said->arena, " (%s%s%s%s%s)", user,
-				      client == NULL ? "" : ", ", client == NULL ? "" : client,
-				      origin == NULL ? "" : " on ", origin == NULL ? "" : origin);
+	if (user == NULL)
+		return "";
+	return arena_printf(said->arena, " (%s%s%s%s%s)", user, client == NULL ? "" : ", ",
+			    text_or(client, ""), origin == NULL ? "" : " on ", text_or(origin, ""));
 }
 
 /* Returns NULL for "". */
 static const char *reported_keep(struct reported *said, const char *s)
 {
-	return s == NULL || s[0] == '\0' ? NULL : reported_name(said, s, strlen(s));
+	return s == NULL || s[0] == '\0' ? NULL : reported_text(said, s);
 }
 
 void reported_set_change(struct reported *said, struct reported_event *event,
 			 const struct configured_change *change, const char *author,
 			 const char *tool)
 {
-	event->change = reported_keep(said, change->text);
-	if (event->change == NULL)
-		event->change = "changed";
+	event->change = text_or(reported_keep(said, change->text), "changed");
 	event->author = author;
 	event->tool = tool;
 	event->text = arena_printf(said->arena, "%s%s", event->change, author);
@@ -213,45 +215,38 @@ const char *reported_change(struct reported *said, const char *name, const char 
 
 void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms)
 {
-	struct timeline_cover *spans = said->spans.items;
-	for (size_t i = 0; i < said->spans.count; i++) {
-		if (spans[i].node != node &&
-		    (spans[i].node == NULL || node == NULL || strcmp(spans[i].node, node) != 0))
-			continue;
-		if (from_ms < spans[i].from_ms)
-			spans[i].from_ms = from_ms;
-		if (to_ms > spans[i].to_ms)
-			spans[i].to_ms = to_ms;
-		return;
+	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+		if (same_or_none(span->node, node)) {
+			span->from_ms = MIN(span->from_ms, from_ms);
+			span->to_ms = MAX(span->to_ms, to_ms);
+			return;
+		}
 	}
-	struct timeline_cover *span = vec_push(&said->spans, sizeof(*span));
-	*span = (struct timeline_cover){ .node = node, .from_ms = from_ms, .to_ms = to_ms };
+	VEC_ADD(&said->spans, struct timeline_cover, node, from_ms, to_ms);
+}
+
+void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms)
+{
+	clue->at_ms += by_ms;
+	clue->from_ms += by_ms;
+	clue->to_ms += by_ms;
 }
 
 void reported_correct(struct reported *said, struct vec *sentences)
 {
 	const struct clocks *clocks = &said->clocks;
-	struct reported_operation *operations = said->operations.items;
-	struct reported_event *events = said->events.items;
-	struct timeline_cover *spans = said->spans.items;
-	struct timeline_clue *clues = said->clues.items;
 	if (!clocks_settle(&said->clocks))
 		return;
 	clocks_list_wrong(clocks, said->arena, sentences);
-	for (size_t i = 0; i < said->operations.count; i++)
-		operations[i].ended_ms -=
-			clocks_off_ms(clocks, operations[i].by, operations[i].ended_ms);
-	for (size_t i = 0; i < said->events.count; i++)
-		events[i].at_ms -= clocks_off_ms(clocks, events[i].by, events[i].at_ms);
-	for (size_t i = 0; i < said->clues.count; i++) {
-		int64_t off_ms = clocks_off_ms(clocks, clues[i].by, clues[i].at_ms);
-		clues[i].at_ms -= off_ms;
-		clues[i].from_ms -= off_ms;
-		clues[i].to_ms -= off_ms;
-	}
-	for (size_t i = 0; i < said->spans.count; i++) {
-		spans[i].from_ms -= clocks_off_ms(clocks, spans[i].node, spans[i].from_ms);
-		spans[i].to_ms -= clocks_off_ms(clocks, spans[i].node, spans[i].to_ms);
+	VEC_FOREACH (struct reported_operation, o, &said->operations)
+		o->ended_ms -= clocks_off_ms(clocks, o->by, o->ended_ms);
+	VEC_FOREACH (struct reported_event, event, &said->events)
+		event->at_ms -= clocks_off_ms(clocks, event->by, event->at_ms);
+	VEC_FOREACH (struct timeline_clue, clue, &said->clues)
+		reported_shift_clue(clue, -clocks_off_ms(clocks, clue->by, clue->at_ms));
+	VEC_FOREACH (struct timeline_cover, span, &said->spans) {
+		span->from_ms -= clocks_off_ms(clocks, span->node, span->from_ms);
+		span->to_ms -= clocks_off_ms(clocks, span->node, span->to_ms);
 	}
 }
 
@@ -275,22 +270,17 @@ struct reported_thing *reported_thing(struct reported *said, const char *name)
 }
 
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
-			     unsigned traits)
+			     const char *agent, unsigned traits)
 {
-	struct reported_thing *thing = reported_thing(said, resource);
+	struct reported_thing *thing = reported_thing(said, reported_text(said, resource));
 	thing->traits = traits;
-	thing->unit = unit != NULL ? unit : thing->unit;
-}
-
-void reported_learn_agent(struct reported *said, const char *resource, const char *agent)
-{
-	if (agent != NULL)
-		reported_thing(said, resource)->agent = agent;
+	thing->unit = text_or(reported_text(said, unit), thing->unit);
+	thing->agent = text_or(reported_text(said, agent), thing->agent);
 }
 
 static size_t reported_seen_find(const struct seen_by *heard, uint32_t source)
 {
-	size_t known = heard->count < HEARD_MAX ? heard->count : HEARD_MAX;
+	size_t known = MIN(heard->count, HEARD_MAX);
 	size_t place = 0;
 	while (place < known && heard->sources[place] != source)
 		place++;

@@ -37,6 +37,9 @@ enum operation_task {
 /* Finds the task for Pacemaker's name of an operation. False if the time line does not need it. */
 bool reported_task(const char *name, size_t len, enum operation_task *task);
 
+/* The same for an operation of a history, in which a probe is a monitor without an interval. */
+bool reported_recorded_task(const char *name, int64_t interval_ms, enum operation_task *task);
+
 /* Exit codes of agents. */
 #define RESULT_OK          0
 #define RESULT_ERROR       1
@@ -130,6 +133,9 @@ void reported_end(struct reported *said);
 /* Returns a copy of a name that lives as long as `said`, and is the same pointer for the same bytes. */
 const char *reported_name(struct reported *said, const char *s, size_t len);
 
+/* The same for a string. NULL stays NULL in both. */
+const char *reported_text(struct reported *said, const char *s);
+
 /* Converts a time that the cluster wrote without a zone. */
 int64_t reported_instant(struct reported *said, int64_t local_ms);
 
@@ -155,7 +161,9 @@ const char *reported_decision(struct reported *said, const char *key, size_t len
 int64_t reported_ended_ms(enum operation_task task, int64_t changed_ms, int64_t took_ms);
 
 void reported_learn_node(struct reported *said, const char *id, const char *name);
-const char *reported_node_by_id(const struct reported *said, const char *id); /* or NULL */
+
+/* NULL if the id is NULL or unknown. */
+const char *reported_node_by_id(const struct reported *said, const char *id);
 
 /* Notes the parameters that an agent calls private, "a b"; NULL: none. */
 void reported_learn_privates(struct reported *said, const char *names);
@@ -175,6 +183,9 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 /* "OLD -> NEW" for an attribute, or only "changed" if one of them is a secret. */
 const char *reported_change(struct reported *said, const char *name, const char *before,
 			    const char *after);
+
+/* Moves all times of a clue. */
+void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms);
 
 /* Corrects the times of clocks that were wrong, and adds a sentence for each clock. */
 void reported_correct(struct reported *said, struct vec *sentences);
@@ -196,10 +207,9 @@ struct reported_thing {
 /* Finds a thing by its name. One that is new has no fields yet. Valid until the next call. */
 struct reported_thing *reported_thing(struct reported *said, const char *name);
 
-/* Notes a resource. NULL: `unit` or `agent` stays as it was. */
+/* Notes a resource; the names are copied. NULL: `unit` or `agent` stays as it was. */
 void reported_learn_resource(struct reported *said, const char *resource, const char *unit,
-			     unsigned traits);
-void reported_learn_agent(struct reported *said, const char *resource, const char *agent);
+			     const char *agent, unsigned traits);
 
 /* Times of events of nodes, in an order in which those of one node are found at once: there can be thousands of boots, and each looks for
  * events around it. */
@@ -246,6 +256,10 @@ struct operation_done {
 	struct seen_by heard;
 	int64_t asked_ms; /* when it was requested; 0: no request was found */
 };
+
+/* Orders operations by node and resource. */
+int operations_compare_places(const struct reported_operation *a,
+			      const struct reported_operation *b);
 
 /* Whether the result of an operation is the expected one. */
 bool operations_is_well(const struct reported_operation *operation);

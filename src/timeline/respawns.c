@@ -32,11 +32,9 @@ static bool respawn_is_of(const struct timeline_event *event, const struct timel
 static bool respawn_was_used(const struct reported *said, const struct timeline_clue *ended,
 			     int64_t until_ms)
 {
-	const struct reported_operation *operations = said->operations.items;
-	for (size_t i = 0; i < said->operations.count; i++) {
-		if (same_text(operations[i].node, ended->node) &&
-		    operations[i].ended_ms > ended->at_ms + RESPAWN_MS &&
-		    operations[i].ended_ms < until_ms - RESPAWN_MS)
+	VEC_FOREACH (const struct reported_operation, o, &said->operations) {
+		if (same_text(o->node, ended->node) && o->ended_ms > ended->at_ms + RESPAWN_MS &&
+		    o->ended_ms < until_ms - RESPAWN_MS)
 			return true;
 	}
 	return false;
@@ -46,12 +44,11 @@ static bool respawn_was_used(const struct reported *said, const struct timeline_
 static int64_t respawn_find(const struct vec *events, enum timeline_kind kind, const char *node,
 			    int64_t from_ms)
 {
-	const struct timeline_event *items = events->items;
 	int64_t first_ms = INT64_MAX;
-	for (size_t i = 0; i < events->count; i++) {
-		if (items[i].kind == kind && items[i].at_ms >= from_ms &&
-		    items[i].at_ms < first_ms && same_text(items[i].node, node))
-			first_ms = items[i].at_ms;
+	VEC_FOREACH (const struct timeline_event, event, events) {
+		if (event->kind == kind && event->at_ms >= from_ms && event->at_ms < first_ms &&
+		    same_text(event->node, node))
+			first_ms = event->at_ms;
 	}
 	return first_ms;
 }
@@ -71,67 +68,64 @@ static void respawn_merge(struct reported *said, struct vec *events,
 			  const struct timeline_clue *ended, int64_t back_ms)
 {
 	struct timeline_event *items = events->items;
-	struct timeline_event told = { .kind = TIMELINE_KIND_COUNT };
+	struct timeline_event restart = { .kind = TIMELINE_KIND_COUNT };
 	size_t kept = 0;
 	for (size_t i = 0; i < events->count; i++) {
 		bool is_part = (items[i].kind == TIMELINE_NODE_LOST ||
 				items[i].kind == TIMELINE_NODE_JOINED) &&
 			       respawn_is_of(&items[i], ended, back_ms + LOSS_MS - ended->at_ms);
 		if (is_part &&
-		    (told.kind == TIMELINE_KIND_COUNT || items[i].kind == TIMELINE_NODE_LOST))
-			told = items[i];
+		    (restart.kind == TIMELINE_KIND_COUNT || items[i].kind == TIMELINE_NODE_LOST))
+			restart = items[i];
 		if (!is_part)
 			items[kept++] = items[i];
 	}
 	events->count = kept;
-	told.kind = TIMELINE_PACEMAKER_STARTED;
-	told.severity = SEVERITY_WARNING;
-	told.at_ms = told.began_ms = ended->at_ms;
-	told.within_ms = 0;
-	told.detail = ended->text;
-	told.text = arena_printf(said->arena, "Pacemaker restarted on %s (%s)", ended->node,
-				 ended->text);
-	VEC_PUSH(events, struct timeline_event, told);
+	restart.kind = TIMELINE_PACEMAKER_STARTED;
+	restart.severity = SEVERITY_WARNING;
+	restart.at_ms = restart.began_ms = ended->at_ms;
+	restart.within_ms = 0;
+	restart.detail = ended->text;
+	restart.text = arena_printf(said->arena, "Pacemaker restarted on %s (%s)", ended->node,
+				    ended->text);
+	VEC_PUSH(events, struct timeline_event, restart);
 }
 
 /* A node that is lost without a known reason, but goes on with its log, works until it is fenced: only its corosync hangs. */
 static void respawn_mark_hung(const struct reported *said, struct vec *events)
 {
-	struct timeline_event *items = events->items;
-	for (size_t i = 0; i < events->count && said->last_lines.count > 0; i++) {
-		if (items[i].kind != TIMELINE_NODE_LOST || items[i].detail != NULL)
+	VEC_FOREACH (struct timeline_event, event, events) {
+		if (event->kind != TIMELINE_NODE_LOST || event->detail != NULL)
 			continue;
-		const char *node = items[i].node;
-		int64_t lost_ms = items[i].at_ms;
+		const char *node = event->node;
+		int64_t lost_ms = event->at_ms;
 		const struct node_time *line =
 			node_times_next(&said->last_lines, node, lost_ms + LOSS_MS);
 		if (line != NULL &&
 		    line->at_ms < respawn_find(events, TIMELINE_FENCED, node, lost_ms) &&
 		    line->at_ms < respawn_find(events, TIMELINE_NODE_JOINED, node, lost_ms))
-			items[i].traits |= TIMELINE_SERVES_ON;
+			event->traits |= TIMELINE_SERVES_ON;
 	}
 }
 
 void respawns_merge(struct reported *said, struct vec *events)
 {
-	const struct timeline_clue *clues = said->clues.items;
-	for (size_t i = 0; i < said->clues.count; i++) {
-		if (clues[i].kind != CLUE_KILLED || clues[i].node == NULL)
+	VEC_FOREACH (const struct timeline_clue, clue, &said->clues) {
+		if (clue->kind != CLUE_KILLED || clue->node == NULL)
 			continue;
-		int64_t back_ms = respawn_find(events, TIMELINE_NODE_JOINED, clues[i].node,
-					       clues[i].at_ms - 1000);
-		if (text_has_prefix_of(respawn_daemons, clues[i].text) &&
-		    back_ms <= clues[i].at_ms + RESPAWN_MS &&
-		    !respawn_was_fenced(said, events, &clues[i], back_ms)) {
-			respawn_merge(said, events, &clues[i], back_ms);
+		int64_t back_ms =
+			respawn_find(events, TIMELINE_NODE_JOINED, clue->node, clue->at_ms - 1000);
+		if (text_has_prefix_of(respawn_daemons, clue->text) &&
+		    back_ms <= clue->at_ms + RESPAWN_MS &&
+		    !respawn_was_fenced(said, events, clue, back_ms)) {
+			respawn_merge(said, events, clue, back_ms);
 			continue;
 		}
 		/* Resources do not end with a daemon of the cluster: they work until their node is fenced. */
-		struct timeline_event *items = events->items;
-		for (size_t k = 0; k < events->count; k++) {
-			if (items[k].kind == TIMELINE_NODE_LOST &&
-			    respawn_is_of(&items[k], &clues[i], LOSS_MS))
-				items[k].traits |= TIMELINE_SERVES_ON;
+		VEC_FOREACH (struct timeline_event, event, events) {
+			if (event->kind == TIMELINE_NODE_LOST &&
+			    respawn_is_of(event, clue, LOSS_MS))
+				event->traits |= TIMELINE_SERVES_ON;
 		}
 	}
 	respawn_mark_hung(said, events);

@@ -14,7 +14,9 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "timeline/reported.h"
+#include "timeline/sorted.h"
 
 /* A shorter gap is none: a node may have nothing to log. */
 #define QUIET_MS ((int64_t)3600 * 1000)
@@ -70,7 +72,7 @@ static bool rotated_read_turn(struct turn *turn)
 
 static int rotated_compare_names(const struct turn *x, const struct turn *y)
 {
-	int order = strcmp(x->node == NULL ? "" : x->node, y->node == NULL ? "" : y->node);
+	int order = sorted_compare_names(x->node, y->node);
 	if (order == 0)
 		order = (x->stem > y->stem) - (x->stem < y->stem);
 	return order != 0 ? order : strncmp(x->name, y->name, x->stem);
@@ -109,17 +111,15 @@ static void rotated_list_gaps(const struct turn *turns, size_t count, struct are
 	for (size_t i = 1; step > 0 && i < count; i++) {
 		const struct turn *older = &turns[i - 1];
 		const struct turn *newer = &turns[i];
-		bool known = turns[i - 1].dated == turns[i].dated;
-		if (!known || turns[i - 1].number - turns[i].number < 2 * step ||
+		if (older->dated != newer->dated || older->number - newer->number < 2 * step ||
 		    newer->from_ms - older->to_ms < QUIET_MS)
 			continue;
 		VEC_PUSH(notes, const char *,
 			 arena_printf(arena,
-				      "%s%sa log between %s and %s is missing or empty: what it "
-				      "told from %s to "
-				      "%s is not known",
-				      older->node == NULL ? "" : older->node,
-				      older->node == NULL ? "" : ": ", older->name, newer->name,
+				      "%s%sa log between %s and %s is missing or empty: "
+				      "what it told from %s to %s is not known",
+				      text_or(older->node, ""), older->node == NULL ? "" : ": ",
+				      older->name, newer->name,
 				      CLOCK_LOCAL(older->to_ms, CLOCK_STAMP),
 				      CLOCK_LOCAL(newer->from_ms, CLOCK_STAMP)));
 	}
@@ -127,19 +127,17 @@ static void rotated_list_gaps(const struct turn *turns, size_t count, struct are
 
 void rotated_find_gaps(const struct reported *said, const struct past *past, struct vec *notes)
 {
-	const struct reported_log *logs = said->logs.items;
 	struct turn *turns = xcalloc(said->logs.count + 1, sizeof(*turns));
 	size_t known = 0;
-	for (size_t i = 0; i < said->logs.count; i++) {
-		const struct past_document *document = &past->documents[logs[i].source];
+	VEC_FOREACH (const struct reported_log, log, &said->logs) {
+		const struct past_document *document = &past->documents[log->source];
 		turns[known] = (struct turn){ .node = document->node,
 					      .name = document->source,
-					      .from_ms = logs[i].from_ms,
-					      .to_ms = logs[i].to_ms };
+					      .from_ms = log->from_ms,
+					      .to_ms = log->to_ms };
 		known += rotated_read_turn(&turns[known]);
 	}
-	if (known > 1)
-		qsort(turns, known, sizeof(*turns), rotated_by_name_and_age);
+	qsort(turns, known, sizeof(*turns), rotated_by_name_and_age);
 	for (size_t i = 0, end; i < known; i = end) {
 		for (end = i + 1; end < known && rotated_compare_names(&turns[i], &turns[end]) == 0;
 		     end++)

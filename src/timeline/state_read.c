@@ -7,11 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "collectors/collector.h"
 #include "collectors/next_status.h"
@@ -54,18 +57,13 @@ struct state_reader {
 	size_t changed; /* index + 1 of the event for state_reader_changed(); 0: none */
 };
 
-static const char *state_read_keep(const struct state_reader *r, const char *text)
-{
-	return text == NULL ? NULL : reported_name(r->said, text, strlen(text));
-}
-
 /* Adds an event that happened since the reading before. */
 static struct reported_event *state_read_add_event(const struct state_reader *r,
 						   enum timeline_kind kind, const char *node)
 {
 	struct reported_event *event =
-		reported_add(r->said, kind, r->at_ms, state_read_keep(r, node), r->source);
-	event->earlier_ms = (int32_t)(r->unseen_ms > INT32_MAX ? INT32_MAX : r->unseen_ms);
+		reported_add(r->said, kind, r->at_ms, reported_text(r->said, node), r->source);
+	event->earlier_ms = (int32_t)MIN(r->unseen_ms, INT32_MAX);
 	return event;
 }
 
@@ -78,16 +76,6 @@ static int64_t state_read_time(const struct state_reader *r, const struct stamp 
 	return stamp->text != NULL && clock_parse(stamp->text, &zone_utc, &ms)
 		       ? reported_instant(r->said, ms)
 		       : CLOCK_UNKNOWN;
-}
-
-static bool state_read_task(const struct pcmk_operation *operation, enum operation_task *task)
-{
-	if (operation->task == NULL ||
-	    !reported_task(operation->task, strlen(operation->task), task))
-		return false;
-	if (*task == OPERATION_MONITOR && operation->interval_ms <= 0)
-		*task = OPERATION_PROBE;
-	return true;
 }
 
 /* Notes an operation; false if it is known. */
@@ -108,7 +96,8 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 				 const struct pcmk_operation *from, const char *reason)
 {
 	enum operation_task task;
-	if (node == NULL || resource == NULL || !state_read_task(from, &task))
+	if (node == NULL || resource == NULL || from->task == NULL ||
+	    !reported_recorded_task(from->task, from->interval_ms, &task))
 		return;
 	int64_t changed_ms = state_read_time(r, &from->last_change);
 	struct reported_operation operation = {
@@ -119,17 +108,16 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 		.result = from->rc,
 		.interval_ms = from->interval_ms,
 		.call = from->call,
-		.node = state_read_keep(r, node),
-		.resource = state_read_keep(r, resource),
-		.reason = state_read_keep(r, reason),
+		.node = reported_text(r->said, node),
+		.resource = reported_text(r->said, resource),
+		.reason = reported_text(r->said, reason),
 		.source = r->source,
 	};
 	operation.by = operation.node;
 	if (changed_ms != CLOCK_UNKNOWN && from->call >= 0 && from->rc >= 0 &&
 	    (r->gap_ms <= 0 || changed_ms >= r->at_ms - r->gap_ms - KNOWN_MS) &&
 	    state_read_note_operation(r, &operation, changed_ms))
-		*(struct reported_operation *)vec_push(&r->said->operations, sizeof(operation)) =
-			operation;
+		VEC_PUSH(&r->said->operations, struct reported_operation, operation);
 }
 
 /* Sets the time of a configuration change if it happened since the reading before. The time is written in an unknown zone, but zones differ
@@ -161,28 +149,17 @@ static int64_t state_read_fenced_ms(const struct state_reader *r, const struct p
 	return ms >= r->at_ms - r->gap_ms - 1000 ? ms : CLOCK_UNKNOWN;
 }
 
-static void state_read_add_node_event(const struct state_reader *r, enum timeline_kind kind,
-				      const char *node, int64_t fenced)
-{
-	struct reported_event *event = state_read_add_event(r, kind, node);
-	int64_t since = r->at_ms - r->unseen_ms;
-	/* The node was lost before that, though a status may call it online for a moment more. */
-	if (kind == TIMELINE_NODE_LOST && fenced != CLOCK_UNKNOWN && fenced < r->at_ms) {
-		event->at_ms = fenced;
-		event->earlier_ms = (int32_t)(fenced > since ? fenced - since : 0);
-	}
-}
-
 /* Notes an option whose value in the status has changed; without a node it is the cluster's. */
 static void state_read_note_option(struct state_reader *r, const char *node, const char *name,
 				   const char *value)
 {
-	const struct configured_item item = { .element = "nvpair",
-					      .name = name,
-					      .value = value,
-					      .owner = node,
-					      .owned_by = node == NULL ? OWNED_BY_CLUSTER
-								       : OWNED_BY_NODE };
+	const struct configured_item item = {
+		.element = "nvpair",
+		.name = name,
+		.value = value,
+		.owner = node,
+		.owned_by = node == NULL ? OWNED_BY_CLUSTER : OWNED_BY_NODE,
+	};
 	configured_add(&r->options, &item, "changed", NULL);
 }
 
@@ -196,8 +173,14 @@ static void state_read_compare_node(struct state_reader *r, const struct pacemak
 	enum timeline_kind kind = change_node_kind(&was, &is, fenced != CLOCK_UNKNOWN);
 	if (old->shutdown == TRI_FALSE && node->shutdown == TRI_TRUE)
 		state_read_add_event(r, TIMELINE_PACEMAKER_STOPPED, node->name);
-	if (kind != TIMELINE_KIND_COUNT)
-		state_read_add_node_event(r, kind, node->name, fenced);
+	if (kind != TIMELINE_KIND_COUNT) {
+		struct reported_event *event = state_read_add_event(r, kind, node->name);
+		/* The node was lost before its fencing, though a status may call it online for a moment more. */
+		if (kind == TIMELINE_NODE_LOST && fenced != CLOCK_UNKNOWN && fenced < r->at_ms) {
+			event->at_ms = fenced;
+			event->earlier_ms = (int32_t)MAX(fenced - (r->at_ms - r->unseen_ms), 0);
+		}
+	}
 	/* A status shows a node that is not ready yet as being in standby. */
 	if (was.standing != NODE_BETWEEN && is.standing != NODE_BETWEEN &&
 	    tri_changed(old->standby, node->standby))
@@ -211,7 +194,7 @@ static void state_read_compare_node(struct state_reader *r, const struct pacemak
 static void state_read_describe_change(const struct state_reader *r, struct reported_event *event,
 				       const struct configured_change *change)
 {
-	event->node = state_read_keep(r, change->node);
+	event->node = reported_text(r->said, change->node);
 	event->severity = change->severity;
 	reported_set_change(r->said, event, change, r->by, NULL);
 }
@@ -234,10 +217,17 @@ static void state_read_compare_configuration(struct state_reader *r, const struc
 	/* Unique for each change: an option that is set and reset within seconds makes two events. */
 	event->subject = is_changed ? arena_printf(r->said->arena, "%s%s", written, r->by)
 				    : arena_printf(r->said->arena, "%s %s", event->text,
-						   written == NULL ? "" : written);
+						   text_or(written, ""));
 	state_read_date_change(r, event, before, now);
 	if (is_changed)
 		r->changed = r->said->events.count;
+}
+
+static void state_read_compare_quorum(const struct state_reader *r, int8_t before, int8_t now)
+{
+	enum timeline_kind kind = change_quorum_kind(before, now);
+	if (kind != TIMELINE_KIND_COUNT)
+		state_read_add_event(r, kind, NULL);
 }
 
 static void state_read_compare_summary(struct state_reader *r, const struct pcmk_summary *before,
@@ -251,9 +241,7 @@ static void state_read_compare_summary(struct state_reader *r, const struct pcmk
 		{ "stonith-enabled", before->stonith_enabled, now->stonith_enabled },
 		{ "stop-all-resources", before->stop_all_resources, now->stop_all_resources },
 	};
-	enum timeline_kind quorum = change_quorum_kind(before->quorate, now->quorate);
-	if (quorum != TIMELINE_KIND_COUNT)
-		state_read_add_event(r, quorum, NULL);
+	state_read_compare_quorum(r, before->quorate, now->quorate);
 	if (change_is_new_dc(before, now))
 		state_read_add_event(r, TIMELINE_NEW_DC, now->dc);
 	for (size_t i = 0; i < ARRAY_SIZE(options); i++) {
@@ -291,20 +279,10 @@ static void state_read_add_place(struct state_reader *r, enum operation_task tas
 				 const char *resource, const char *node)
 {
 	int64_t half_ms = r->unseen_ms / 2 < INT32_MAX ? r->unseen_ms / 2 : INT32_MAX;
-	*(struct reported_operation *)vec_add(&r->said->operations,
-					      sizeof(struct reported_operation)) =
-		(struct reported_operation){
-			.ended_ms = r->at_ms - half_ms,
-			.within_ms = (int32_t)half_ms,
-			.took_ms = -1,
-			.task = task,
-			.interval_ms = -1,
-			.call = -1,
-			.node = state_read_keep(r, node),
-			.resource = state_read_keep(r, resource),
-			.logged = true,
-			.source = r->source,
-		};
+	VEC_ADD(&r->said->operations, struct reported_operation, .ended_ms = r->at_ms - half_ms,
+		.within_ms = (int32_t)half_ms, .took_ms = -1, .task = task, .interval_ms = -1,
+		.call = -1, .node = reported_text(r->said, node),
+		.resource = reported_text(r->said, resource), .logged = true, .source = r->source);
 }
 
 /* A key for a resource on a node, or for its promotion there. */
@@ -313,10 +291,8 @@ static const char *state_read_place_key(const struct state_reader *r,
 					bool promoted)
 {
 	char name[1024];
-	int len = snprintf(name, sizeof(name), "%s %s%s", resource->id, node,
-			   promoted ? " promoted" : "");
-	return reported_name(r->said, name,
-			     len < (int)sizeof(name) ? (size_t)len : sizeof(name) - 1);
+	snprintf(name, sizeof(name), "%s %s%s", resource->id, node, promoted ? " promoted" : "");
+	return reported_text(r->said, name);
 }
 
 /* The event of a node that goes covers its resources. */
@@ -385,10 +361,7 @@ static void state_read_learn_resources(struct state_reader *r, const struct pace
 			    now->resources[up].kind == PCMK_BUNDLE)
 				traits |= TIMELINE_CLONED;
 		}
-		reported_learn_resource(r->said, state_read_keep(r, resource->id),
-					state_read_keep(r, unit), traits);
-		reported_learn_agent(r->said, state_read_keep(r, resource->id),
-				     state_read_keep(r, resource->agent));
+		reported_learn_resource(r->said, resource->id, unit, resource->agent, traits);
 	}
 }
 
@@ -449,7 +422,7 @@ static struct reported_event *state_read_add_proxy(const struct state_reader *r,
 	struct reported_event *event = state_read_add_event(r, kind, node);
 	event->subject = row->type == HAP_SERVER
 				 ? arena_printf(r->said->arena, "%s/%s", row->proxy, row->name)
-				 : state_read_keep(r, row->proxy);
+				 : reported_text(r->said, row->proxy);
 	event->resource = event->subject;
 	return event;
 }
@@ -476,10 +449,8 @@ static int64_t state_read_uptime(const struct state_reader *r, const struct hapr
 		return now->info->uptime_s;
 	if (now->info != NULL && now->info->start_time_s > 0)
 		return r->at_ms / 1000 - now->info->start_time_s;
-	for (size_t i = 0; i < now->row_count; i++) {
-		if (now->rows[i].numbers[HAP_LASTCHG] > uptime_s)
-			uptime_s = now->rows[i].numbers[HAP_LASTCHG];
-	}
+	for (size_t i = 0; i < now->row_count; i++)
+		uptime_s = MAX(uptime_s, now->rows[i].numbers[HAP_LASTCHG]);
 	return uptime_s;
 }
 
@@ -557,9 +528,7 @@ static void state_read_haproxy(struct state_reader *r, const struct haproxy *bef
 			       const struct haproxy *now, const struct past_document *document)
 {
 	const char *colon = strchr(document->source, ':'); /* "haproxy:NAME" */
-	const char *node = document->node != NULL ? document->node
-			   : colon == NULL        ? document->source
-						  : colon + 1;
+	const char *node = text_or(document->node, colon == NULL ? document->source : colon + 1);
 	if (now->info != NULL && now->info->node != NULL)
 		node = now->info->node;
 	if (before == NULL) {
@@ -578,10 +547,9 @@ static const char *state_read_node_name(const struct state_reader *r, const stru
 {
 	char id[24];
 	snprintf(id, sizeof(id), "%" PRId64, node->id);
-	const char *name = reported_node_by_id(r->said, id);
-	return name != NULL         ? name
-	       : node->name != NULL ? state_read_keep(r, node->name)
-				    : arena_printf(r->said->arena, "node %s", id);
+	const char *name =
+		text_or(reported_node_by_id(r->said, id), reported_text(r->said, node->name));
+	return name != NULL ? name : arena_printf(r->said->arena, "node %s", id);
 }
 
 /* The words are those of corosync's log: "link 1 to node3". */
@@ -607,33 +575,24 @@ static void state_read_corosync(struct state_reader *r, const struct corosync *b
 		if (node->name != NULL)
 			reported_learn_node(r->said,
 					    arena_printf(r->said->arena, "%" PRId64, node->id),
-					    state_read_keep(r, node->name));
+					    reported_text(r->said, node->name));
 	}
-	enum timeline_kind quorum = before == NULL
-					    ? TIMELINE_KIND_COUNT
-					    : change_quorum_kind(before->quorate, now->quorate);
-	if (quorum != TIMELINE_KIND_COUNT)
-		state_read_add_event(r, quorum, NULL);
+	if (before != NULL)
+		state_read_compare_quorum(r, before->quorate, now->quorate);
 	corosync_compare_links(before, now, state_read_add_link, r);
 }
 
 static struct last *state_read_find_last(struct state_reader *r,
 					 const struct past_document *document)
 {
-	struct last *lasts = r->lasts.items;
-	for (size_t i = 0; i < r->lasts.count; i++) {
-		if (lasts[i].form == document->form &&
-		    strcmp(lasts[i].name, document->source) == 0 &&
-		    (lasts[i].node == document->node ||
-		     (lasts[i].node != NULL && document->node != NULL &&
-		      strcmp(lasts[i].node, document->node) == 0)))
-			return &lasts[i];
+	VEC_FOREACH (struct last, last, &r->lasts) {
+		if (last->form == document->form && strcmp(last->name, document->source) == 0 &&
+		    same_or_none(last->node, document->node))
+			return last;
 	}
-	struct last *added = vec_add(&r->lasts, sizeof(*added));
-	added->form = document->form;
-	added->node = document->node;
-	added->name = document->source;
-	return added;
+	VEC_ADD(&r->lasts, struct last, .form = document->form, .node = document->node,
+		.name = document->source);
+	return vec_last(&r->lasts, sizeof(struct last));
 }
 
 struct state_reader *state_reader_new(struct reported *said, const struct state_watcher *watcher)
@@ -648,10 +607,9 @@ void state_reader_free(struct state_reader *reader)
 {
 	if (reader == NULL)
 		return;
-	struct last *lasts = reader->lasts.items;
-	for (size_t i = 0; i < reader->lasts.count; i++) {
-		next_status_free(lasts[i].status);
-		section_unref(lasts[i].section);
+	VEC_FOREACH (struct last, last, &reader->lasts) {
+		next_status_free(last->status);
+		section_unref(last->section);
 	}
 	vec_done(&reader->lasts);
 	map_done(&reader->operations);

@@ -3,17 +3,19 @@
 
 #include "timeline/story.h"
 
-#include <assert.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "timeline/timeline.h"
 
@@ -24,9 +26,6 @@
 #define NAMED_MAX 2
 /* Events that are this close together can belong together. */
 #define TOGETHER_MS 10000
-
-/* A duration for people: in seconds, and at least one. */
-#define SECONDS(ms) CLOCK_DURATION((ms) < 1000 ? 1000 : (ms) / 1000 * 1000)
 
 /* The events of a resource in sum. */
 struct fate {
@@ -43,9 +42,10 @@ struct fate {
 enum outcome { MOVED = 0, RESTARTED, STARTED, STOPPED, REFUSED, OUTCOME_COUNT };
 
 struct story {
-	const struct timeline *timeline;
-	const struct stories *stories;
-	size_t root;
+	const struct timeline_event *events;
+	const size_t *next; /* as in struct stories */
+	const struct timeline_event *root;
+	const struct timeline_event *first; /* the earliest other event, or NULL */
 	/* the first node that was lost, left or was fenced, or NULL */
 	const struct timeline_event *gone;
 	struct vec fates;
@@ -184,10 +184,13 @@ static void PRINTF_LIKE(2, 3) story_append(struct story *s, const char *fmt, ...
 	va_end(args);
 }
 
-/* Loops over all events of a story but its root, by time. A server can be down before the loss of its node is known. */
-#define FOLLOWERS(s, at) \
-	for (size_t at = (s)->stories->first[(s)->root]; at != TIMELINE_NO_CAUSE; \
-	     at = (s)->stories->next[at])
+/* The next event of a story by time, or NULL. The root is left out: a server can be down before the loss of its node is known. */
+static const struct timeline_event *story_after(const struct story *s,
+						const struct timeline_event *e)
+{
+	size_t next = s->next[e - s->events];
+	return next == TIMELINE_NO_CAUSE ? NULL : &s->events[next];
+}
 
 static struct fate *story_find_fate(struct story *s, const char *resource)
 {
@@ -200,30 +203,21 @@ static struct fate *story_find_fate(struct story *s, const char *resource)
 	return fate;
 }
 
-static bool story_is_loss(enum timeline_kind kind)
-{
-	return kind == TIMELINE_NODE_LOST || kind == TIMELINE_NODE_LEFT;
-}
-
 static const struct timeline_event *story_find_gone(const struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
-	if (story_is_loss(events[s->root].kind))
-		return &events[s->root];
-	FOLLOWERS(s, at)
-	{
-		if (story_is_loss(events[at].kind) || events[at].kind == TIMELINE_FENCED)
-			return &events[at];
+	if (KIND_IN(s->root->kind, KINDS_LOSS))
+		return s->root;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (KIND_IN(e->kind, KINDS_GONE))
+			return e;
 	}
 	return NULL;
 }
 
 static void story_note_refusal(struct fate *fate, const char *node)
 {
-	for (size_t i = 0; i < fate->refused_count && i < NAMED_MAX; i++) {
-		if (strcmp(fate->refused[i], node) == 0)
-			return;
-	}
+	if (text_is_among(fate->refused, MIN(fate->refused_count, NAMED_MAX), node))
+		return;
 	if (fate->refused_count < NAMED_MAX)
 		fate->refused[fate->refused_count] = node;
 	fate->refused_count++;
@@ -233,10 +227,10 @@ static void story_note_refusal(struct fate *fate, const char *node)
  * nodes. */
 static bool story_failed_there(const struct story *s, const struct timeline_event *stop)
 {
-	const struct timeline_event *root = &s->timeline->events[s->root];
-	return root->kind == TIMELINE_FAILURE && strcmp(root->resource, stop->resource) == 0 &&
-	       (strcmp(root->node, stop->node) == 0) ==
-		       ((root->traits & TIMELINE_DID_NOT_START) == 0);
+	return s->root->kind == TIMELINE_FAILURE &&
+	       strcmp(s->root->resource, stop->resource) == 0 &&
+	       (strcmp(s->root->node, stop->node) == 0) ==
+		       ((s->root->traits & TIMELINE_DID_NOT_START) == 0);
 }
 
 static void story_note_fate(struct story *s, const struct timeline_event *e)
@@ -273,30 +267,26 @@ static void story_note_fate(struct story *s, const struct timeline_event *e)
 /* The connection of the node that was gone is left out: its return is reported anyway. */
 static void story_note_fates(struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
-	if (events[s->root].kind == TIMELINE_STOP)
-		story_note_fate(s, &events[s->root]);
-	FOLLOWERS(s, at)
-	{
-		if ((events[at].kind == TIMELINE_START || events[at].kind == TIMELINE_STOP ||
-		     events[at].kind == TIMELINE_PROMOTE ||
-		     (events[at].traits & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
-		    (s->gone == NULL || (events[at].traits & TIMELINE_CONNECTION) == 0 ||
-		     strcmp(events[at].resource, s->gone->node) != 0))
-			story_note_fate(s, &events[at]);
+	if (s->root->kind == TIMELINE_STOP)
+		story_note_fate(s, s->root);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if ((KIND_IN(e->kind, KIND(START) | KIND(STOP) | KIND(PROMOTE)) ||
+		     (e->traits & (TIMELINE_DID_NOT_START | TIMELINE_DID_NOT_STOP)) != 0) &&
+		    (s->gone == NULL || (e->traits & TIMELINE_CONNECTION) == 0 ||
+		     strcmp(e->resource, s->gone->node) != 0))
+			story_note_fate(s, e);
 	}
 }
 
 /* OUTCOME_COUNT: nothing to report. Resources that start on a node that comes back are part of its return. */
 static enum outcome story_outcome(const struct story *s, const struct fate *fate)
 {
-	const struct timeline_event *root = &s->timeline->events[s->root];
 	if (fate->started == NULL && fate->refused_count > 0)
 		return REFUSED;
 	if (fate->started == NULL)
 		/* The text of the root says that the resource stopped. */
-		return fate->stopped == NULL || root->kind == TIMELINE_STOP ? OUTCOME_COUNT
-									    : STOPPED;
+		return fate->stopped == NULL || s->root->kind == TIMELINE_STOP ? OUTCOME_COUNT
+									       : STOPPED;
 	if (fate->away != NULL)
 		return MOVED;
 	if (fate->stopped == NULL)
@@ -306,12 +296,10 @@ static enum outcome story_outcome(const struct story *s, const struct fate *fate
 
 static void story_add_refusals(struct story *s, const struct fate *fate)
 {
-	for (size_t i = 0; i < fate->refused_count && i < NAMED_MAX; i++)
-		story_append(s, "%s%s",
-			     i == 0                        ? " on "
-			     : fate->refused_count > i + 1 ? ", "
-							   : " and ",
-			     fate->refused[i]);
+	for (size_t i = 0; i < fate->refused_count && i < NAMED_MAX; i++) {
+		const char *link = i + 1 < fate->refused_count ? ", " : " and ";
+		story_append(s, "%s%s", i == 0 ? " on " : link, fate->refused[i]);
+	}
 	if (fate->refused_count > NAMED_MAX)
 		story_append(s, " and %zu more", fate->refused_count - NAMED_MAX);
 }
@@ -319,11 +307,8 @@ static void story_add_refusals(struct story *s, const struct fate *fate)
 /* Names the resource, unless it is that of the root. */
 static void story_add_resource(struct story *s, const struct fate *fate, const char *word)
 {
-	const struct timeline_event *root = &s->timeline->events[s->root];
-	const char *own = root->kind == TIMELINE_STOP || root->kind == TIMELINE_FAILURE
-				  ? root->resource
-				  : NULL;
-	if (own != NULL && strcmp(own, fate->resource) == 0)
+	if (KIND_IN(s->root->kind, KIND(STOP) | KIND(FAILURE)) &&
+	    same_text(s->root->resource, fate->resource))
 		story_append(s, "; %s", word);
 	else
 		story_append(s, "; %s %s", fate->resource, word);
@@ -332,13 +317,12 @@ static void story_add_resource(struct story *s, const struct fate *fate, const c
 /* If a resource does not stop, its node is fenced, or the resource stays as it is. */
 static void story_add_stuck(struct story *s)
 {
-	const struct fate *fates = s->fates.items;
 	size_t count = 0;
-	for (size_t i = 0; i < s->fates.count; i++) {
-		if (fates[i].stuck == NULL || count++ >= NAMED_MAX)
+	VEC_FOREACH (const struct fate, fate, &s->fates) {
+		if (fate->stuck == NULL || count++ >= NAMED_MAX)
 			continue;
-		story_add_resource(s, &fates[i], "did not stop");
-		story_append(s, " on %s", fates[i].stuck);
+		story_add_resource(s, fate, "did not stop");
+		story_append(s, " on %s", fate->stuck);
 	}
 	if (count > NAMED_MAX)
 		story_append(s, "; %zu more did not stop", count - NAMED_MAX);
@@ -351,69 +335,57 @@ static void story_add_fates(struct story *s)
 					     [STARTED] = "started",
 					     [STOPPED] = "stopped",
 					     [REFUSED] = "did not start" };
-	const struct fate *fates = s->fates.items;
 	for (enum outcome outcome = MOVED; outcome < OUTCOME_COUNT; outcome++) {
 		size_t count = 0;
-		for (size_t i = 0; i < s->fates.count; i++)
-			count += story_outcome(s, &fates[i]) == outcome;
+		VEC_FOREACH (const struct fate, fate, &s->fates)
+			count += story_outcome(s, fate) == outcome;
 		if (count > NAMED_MAX)
 			story_append(s, "; %zu resources %s", count, words[outcome]);
-		for (size_t i = 0; count <= NAMED_MAX && i < s->fates.count; i++) {
-			if (story_outcome(s, &fates[i]) == outcome) {
-				story_add_resource(s, &fates[i], words[outcome]);
-				if (fates[i].started == NULL)
-					story_add_refusals(s, &fates[i]);
-				else if (fates[i].away != NULL)
-					story_append(s, " to %s%s", fates[i].away,
-						     strcmp(fates[i].started, fates[i].stopped) == 0
-							     ? " and back"
-							     : "");
-			}
+		VEC_FOREACH (const struct fate, fate, &s->fates) {
+			if (count > NAMED_MAX || story_outcome(s, fate) != outcome)
+				continue;
+			story_add_resource(s, fate, words[outcome]);
+			if (fate->started == NULL)
+				story_add_refusals(s, fate);
+			else if (fate->away != NULL)
+				story_append(s, " to %s%s", fate->away,
+					     same_text(fate->started, fate->stopped) ? " and back"
+										     : "");
 		}
 	}
-	for (size_t i = 0; i < s->fates.count; i++) {
-		if (fates[i].promoted != NULL)
-			story_append(s, "; %s promoted on %s", fates[i].resource,
-				     fates[i].promoted);
+	VEC_FOREACH (const struct fate, fate, &s->fates) {
+		if (fate->promoted != NULL)
+			story_append(s, "; %s promoted on %s", fate->resource, fate->promoted);
 	}
 }
 
 static void story_add_fencing(struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
 	size_t failed = 0;
-	size_t fenced = TIMELINE_NO_CAUSE;
-	FOLLOWERS(s, at)
-	{
-		if (events[at].kind == TIMELINE_FENCED && fenced == TIMELINE_NO_CAUSE)
-			fenced = at;
-		failed += events[at].kind == TIMELINE_FENCING_FAILED && fenced == TIMELINE_NO_CAUSE;
-	}
+	const struct timeline_event *e = s->first;
+	for (; e != NULL && e->kind != TIMELINE_FENCED; e = story_after(s, e))
+		failed += e->kind == TIMELINE_FENCING_FAILED;
 	if (failed > 0)
 		story_append(s, "; fencing failed %zu time%s", failed, failed == 1 ? "" : "s");
-	if (fenced != TIMELINE_NO_CAUSE)
-		story_append(s, "; fenced after %s",
-			     SECONDS(events[fenced].at_ms - events[s->root].at_ms));
+	if (e != NULL)
+		story_append(s, "; fenced after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
 }
 
 /* Without quorum a cluster starts no resources, and stops those that run. */
 static void story_add_quorum(struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
-	const struct timeline_event *lost =
-		events[s->root].kind == TIMELINE_QUORUM_LOST ? &events[s->root] : NULL;
-	FOLLOWERS(s, at)
-	{
-		if (lost == NULL && events[at].kind == TIMELINE_QUORUM_LOST)
-			lost = &events[at];
-		if (lost == NULL || events[at].kind != TIMELINE_QUORUM_GAINED)
+	const struct timeline_event *lost = s->root->kind == TIMELINE_QUORUM_LOST ? s->root : NULL;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (lost == NULL && e->kind == TIMELINE_QUORUM_LOST)
+			lost = e;
+		if (lost == NULL || e->kind != TIMELINE_QUORUM_GAINED)
 			continue;
-		int64_t ms = events[at].at_ms - lost->at_ms;
-		story_append(s, lost == &events[s->root] ? "; back after %s" : "; no quorum for %s",
-			     SECONDS(ms));
+		int64_t ms = e->at_ms - lost->at_ms;
+		story_append(s, lost == s->root ? "; back after %s" : "; no quorum for %s",
+			     STORY_SECONDS(ms));
 		return;
 	}
-	if (lost != NULL && lost != &events[s->root])
+	if (lost != NULL && lost != s->root)
 		story_append(s, "; quorum lost");
 }
 
@@ -429,24 +401,19 @@ struct outages {
 };
 
 /* Notes that a server or backend is down, or up again after that. */
-static void story_read_outage(const struct story *s, struct outages *outages, size_t at,
-			      enum timeline_kind down)
+static void story_read_outage(const struct story *s, struct outages *outages,
+			      const struct timeline_event *e, enum timeline_kind down)
 {
-	const struct timeline_event *events = s->timeline->events;
-	const struct timeline_event *e = &events[at];
-	const struct timeline_event *begun = e->kind == down                 ? e
-					     : e->cause != TIMELINE_NO_CAUSE ? &events[e->cause]
-									     : NULL;
-	if (begun == NULL || begun->kind != down || strcmp(begun->subject, e->subject) != 0)
+	const struct timeline_event *begun =
+		e->kind == down || e->cause == TIMELINE_NO_CAUSE ? e : &s->events[e->cause];
+	if (begun->kind != down || strcmp(begun->subject, e->subject) != 0)
 		return;
 	size_t i = map_add_or_get(&outages->places, e->subject, outages->items.count);
-	if (i == outages->items.count)
-		vec_add(&outages->items, sizeof(struct outage));
-	assert(outages->items.items != NULL);
-	struct outage *outage = (struct outage *)outages->items.items + i;
+	struct outage *outage = i < outages->items.count
+					? (struct outage *)outages->items.items + i
+					: vec_add(&outages->items, sizeof(*outage));
 	outage->subject = e->subject;
-	if (e->at_ms - begun->at_ms > outage->longest_ms)
-		outage->longest_ms = e->at_ms - begun->at_ms;
+	outage->longest_ms = MAX(outage->longest_ms, e->at_ms - begun->at_ms);
 }
 
 /* Adds what all servers have in common: their host or their backend. */
@@ -473,14 +440,13 @@ static void story_add_proxies(struct story *s, enum timeline_kind down, const ch
 	struct outages outages = { 0 };
 	int64_t longest = 0;
 	size_t over = 0;
-	bool is_root = s->timeline->events[s->root].kind == down;
+	bool is_root = s->root->kind == down;
 	story_read_outage(s, &outages, s->root, down);
-	FOLLOWERS(s, at)
-	story_read_outage(s, &outages, at, down);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		story_read_outage(s, &outages, e, down);
 	const struct outage *items = outages.items.items;
 	for (size_t i = 0; i < outages.items.count; i++) {
-		if (items[i].longest_ms > longest)
-			longest = items[i].longest_ms;
+		longest = MAX(longest, items[i].longest_ms);
 		over += items[i].longest_ms > 0;
 	}
 	if (outages.items.count > 0 && is_root)
@@ -496,8 +462,8 @@ static void story_add_proxies(struct story *s, enum timeline_kind down, const ch
 	}
 	if (longest >= 1000 && over == outages.items.count)
 		story_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
-	if (is_root && s->timeline->events[s->root].detail != NULL)
-		story_append(s, " (%s)", s->timeline->events[s->root].detail);
+	if (is_root && s->root->detail != NULL)
+		story_append(s, " (%s)", s->root->detail);
 	if (outages.items.count > 0 && is_root)
 		s->head = strlen(s->out);
 	vec_done(&outages.items);
@@ -507,80 +473,79 @@ static void story_add_proxies(struct story *s, enum timeline_kind down, const ch
 /* Replaces the text of the root with all nodes that joined together. */
 static void story_add_arrivals(struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
 	size_t count = 1;
-	if (events[s->root].kind != TIMELINE_NODE_JOINED)
+	if (s->root->kind != TIMELINE_NODE_JOINED)
 		return;
-	FOLLOWERS(s, at)
-	count += events[at].kind == TIMELINE_NODE_JOINED;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		count += e->kind == TIMELINE_NODE_JOINED;
 	if (count == 1)
 		return;
-	size_t told = 1;
-	snprintf(s->out, s->size, "%s", events[s->root].node);
-	FOLLOWERS(s, at)
-	{
-		if (events[at].kind == TIMELINE_NODE_JOINED && told <= NAMED_MAX && ++told > 0)
-			story_append(s, "%s%s", told == count ? " and " : ", ", events[at].node);
+	size_t named = 1;
+	snprintf(s->out, s->size, "%s", s->root->node);
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (e->kind == TIMELINE_NODE_JOINED && named <= NAMED_MAX && ++named > 0)
+			story_append(s, "%s%s", named == count ? " and " : ", ", e->node);
 	}
-	if (count > told)
-		story_append(s, " and %zu more nodes", count - told);
+	if (count > named)
+		story_append(s, " and %zu more nodes", count - named);
 	story_append(s, " joined the cluster");
 }
 
 static void story_add_return(struct story *s)
 {
-	const struct timeline_event *root = &s->timeline->events[s->root];
-	FOLLOWERS(s, at)
-	{
-		if (root->kind != TIMELINE_LINK_DOWN ||
-		    s->timeline->events[at].kind != TIMELINE_LINK_UP)
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (s->root->kind != TIMELINE_LINK_DOWN || e->kind != TIMELINE_LINK_UP)
 			continue;
-		story_append(s, "; up again after %s",
-			     SECONDS(s->timeline->events[at].at_ms - root->at_ms));
+		story_append(s, "; up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
 		return;
 	}
 	if (s->gone == NULL)
 		return;
-	FOLLOWERS(s, at)
-	{
-		const struct timeline_event *e = &s->timeline->events[at];
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
 		int64_t away_ms = e->at_ms - s->gone->at_ms;
 		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
 			continue;
-		story_append(s, "; %sback after %s", s->gone == root ? "" : "the node was ",
-			     SECONDS(away_ms));
+		story_append(s, "; %sback after %s", s->gone == s->root ? "" : "the node was ",
+			     STORY_SECONDS(away_ms));
 		return;
 	}
 }
 
 /* How often the root happened in its story. */
-static size_t story_count_again(const struct timeline *timeline, const struct stories *stories,
-				size_t root)
+static size_t story_count_again(const struct story *s)
 {
-	const struct timeline_event *events = timeline->events;
 	size_t times = 1;
-	for (size_t at = stories->first[root]; at != TIMELINE_NO_CAUSE; at = stories->next[at])
-		times += events[at].kind == events[root].kind &&
-			 strcmp(events[at].text, events[root].text) == 0;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
+		times += e->kind == s->root->kind && strcmp(e->text, s->root->text) == 0;
 	return times;
+}
+
+static struct story story_of_root(const struct timeline *timeline, const struct stories *stories,
+				  size_t root)
+{
+	size_t first = stories->first[root];
+	return (struct story){
+		.events = timeline->events,
+		.next = stories->next,
+		.root = &timeline->events[root],
+		.first = first == TIMELINE_NO_CAUSE ? NULL : &timeline->events[first],
+	};
 }
 
 struct vec story_lines(const struct timeline *timeline, const struct stories *stories, size_t root)
 {
-	const struct timeline_event *events = timeline->events;
+	const struct story s = story_of_root(timeline, stories, root);
 	struct vec lines = { 0 };
 	struct map known = { 0 };
-	bool loops = story_count_again(timeline, stories, root) >= LOOP_TIMES;
-	for (size_t at = stories->first[root]; at != TIMELINE_NO_CAUSE; at = stories->next[at]) {
-		size_t same =
-			loops ? map_add_or_get(&known, events[at].text, lines.count) : lines.count;
-		if (loops && strcmp(events[at].text, events[root].text) == 0)
+	bool loops = story_count_again(&s) >= LOOP_TIMES;
+	for (const struct timeline_event *e = s.first; e != NULL; e = story_after(&s, e)) {
+		if (loops && strcmp(e->text, s.root->text) == 0)
 			continue;
-		if (same == lines.count)
-			VEC_ADD(&lines, struct story_line, at, 0);
-		struct story_line *items = lines.items;
-		if (items != NULL)
-			items[same].times++;
+		size_t same = loops ? map_add_or_get(&known, e->text, lines.count) : lines.count;
+		if (same < lines.count)
+			((struct story_line *)lines.items)[same].times++;
+		else
+			VEC_ADD(&lines, struct story_line, (size_t)(e - s.events), 1);
 	}
 	map_done(&known);
 	return lines;
@@ -589,28 +554,26 @@ struct vec story_lines(const struct timeline *timeline, const struct stories *st
 /* A loop is reported once: "…, 38 times in 36 s". */
 static void story_add_loop(struct story *s)
 {
-	const struct timeline_event *events = s->timeline->events;
-	size_t times = story_count_again(s->timeline, s->stories, s->root);
+	size_t times = story_count_again(s);
 	int64_t end_ms = 0;
 	if (times < LOOP_TIMES)
 		return;
-	FOLLOWERS(s, at)
-	{
-		if (strcmp(events[at].text, events[s->root].text) == 0)
-			end_ms = events[at].at_ms;
+	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
+		if (strcmp(e->text, s->root->text) == 0)
+			end_ms = e->at_ms;
 	}
-	int64_t ms = end_ms - events[s->root].at_ms;
-	story_append(s, ", %zu times in %s", times, SECONDS(ms));
+	int64_t ms = end_ms - s->root->at_ms;
+	story_append(s, ", %zu times in %s", times, STORY_SECONDS(ms));
 }
 
 char *story_parts(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size, size_t *head)
 {
-	struct story s = {
-		.timeline = timeline, .stories = stories, .root = root, .out = out, .size = size
-	};
+	struct story s = story_of_root(timeline, stories, root);
+	s.out = out;
+	s.size = size;
 	s.gone = story_find_gone(&s);
-	snprintf(out, size, "%s", timeline->events[root].text);
+	snprintf(out, size, "%s", s.root->text);
 	story_add_arrivals(&s);
 	story_add_loop(&s);
 	s.head = strlen(out);
@@ -620,10 +583,10 @@ char *story_parts(const struct timeline *timeline, const struct stories *stories
 	story_add_fencing(&s);
 	story_add_fates(&s);
 	/* The kind of the root begins the sentence anew. */
-	if (timeline->events[root].kind == TIMELINE_SERVER_DOWN)
+	if (s.root->kind == TIMELINE_SERVER_DOWN)
 		story_add_proxies(&s, TIMELINE_SERVER_DOWN, "server", "servers");
 	story_add_proxies(&s, TIMELINE_BACKEND_DOWN, "service", "services");
-	if (timeline->events[root].kind != TIMELINE_SERVER_DOWN)
+	if (s.root->kind != TIMELINE_SERVER_DOWN)
 		story_add_proxies(&s, TIMELINE_SERVER_DOWN, "server", "servers");
 	story_add_return(&s);
 	vec_done(&s.fates);

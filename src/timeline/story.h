@@ -7,9 +7,13 @@
 
 #include <stddef.h>
 
+#include "base/clock.h"
 #include "base/vec.h"
 
 struct timeline;
+
+/* A duration for people: in seconds, and at least one. */
+#define STORY_SECONDS(ms) CLOCK_DURATION((ms) < 1000 ? 1000 : (ms) / 1000 * 1000)
 
 /* Groups events into stories. All arrays have an entry for each event. */
 struct stories {

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #define QUARTER_MS ((int64_t)15 * 60 * 1000)
@@ -50,7 +51,7 @@ void time_zones_learn(struct time_zones *offsets, int64_t at_ms, int64_t offset_
 	struct offset_run *behind = place < offsets->runs.count ? &runs[place] : NULL;
 	offsets->spans.count = 0;
 	if (before != NULL && (before->offset_ms == offset_ms || at_ms <= before->to_ms)) {
-		before->to_ms = at_ms > before->to_ms ? at_ms : before->to_ms;
+		before->to_ms = MAX(at_ms, before->to_ms);
 		return;
 	}
 	if (behind != NULL && behind->offset_ms == offset_ms) {
@@ -67,10 +68,9 @@ void time_zones_learn(struct time_zones *offsets, int64_t at_ms, int64_t offset_
 
 void time_zones_merge(struct time_zones *offsets, const struct time_zones *from)
 {
-	const struct offset_run *runs = from->runs.items;
-	for (size_t i = 0; i < from->runs.count; i++) {
-		time_zones_learn(offsets, runs[i].from_ms, runs[i].offset_ms);
-		time_zones_learn(offsets, runs[i].to_ms, runs[i].offset_ms);
+	VEC_FOREACH (const struct offset_run, run, &from->runs) {
+		time_zones_learn(offsets, run->from_ms, run->offset_ms);
+		time_zones_learn(offsets, run->to_ms, run->offset_ms);
 	}
 }
 
@@ -99,9 +99,7 @@ static int64_t time_zones_change_between(const struct offset_run *before,
 	int64_t best_s = (before->to_ms + after->from_ms) / 2000;
 	int best = 0;
 	/* In more than a year there was more than one change: look for the first. */
-	int64_t until_s = after->from_ms / 1000;
-	if (until_s > before->to_ms / 1000 + 366 * DAY_S)
-		until_s = before->to_ms / 1000 + 366 * DAY_S;
+	int64_t until_s = MIN(after->from_ms / 1000, before->to_ms / 1000 + 366 * DAY_S);
 	for (int64_t day_s = before->to_ms / 1000 / DAY_S * DAY_S; day_s <= until_s;
 	     day_s += DAY_S) {
 		struct tm day;

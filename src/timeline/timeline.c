@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/past.h"
 #include "base/arena.h"
@@ -18,11 +19,11 @@
 #include "base/text.h"
 #include "timeline/audit_read.h"
 #include "timeline/cib_read.h"
+#include "timeline/log_line.h"
 #include "timeline/reported.h"
 #include "timeline/state_read.h"
 #include "timeline/steps.h"
 #include "wording/configured.h"
-#include "xml/reader.h"
 
 #define HOUR_MS ((int64_t)60 * 60 * 1000)
 #define DAY_MS  (24 * HOUR_MS)
@@ -70,7 +71,6 @@ struct made {
 	struct vec events;
 	struct vec notes;
 	struct vec corrections; /* const char * */
-	const char **sources;
 };
 
 static enum turn timeline_turn(enum past_form form)
@@ -114,9 +114,8 @@ static bool timeline_is_wanted(const struct maker *m, size_t at)
 
 static void timeline_add_note(struct maker *m, const char *text)
 {
-	if (text_is_among(m->notes.items, m->notes.count, text))
-		return;
-	VEC_PUSH(&m->notes, const char *, text);
+	if (!text_is_among(m->notes.items, m->notes.count, text))
+		VEC_PUSH(&m->notes, const char *, text);
 }
 
 static void timeline_begin(struct maker *m)
@@ -140,21 +139,21 @@ static void timeline_begin(struct maker *m)
 
 static struct time_zones *timeline_node_offsets(struct maker *m, const char *node)
 {
-	struct zone_of_node *zones = m->zones.items;
-	for (size_t i = 0; i < m->zones.count; i++) {
-		if (node != NULL && same_text(zones[i].node, node))
-			return &zones[i].offsets;
+	VEC_FOREACH (struct zone_of_node, zone, &m->zones) {
+		if (same_text(zone->node, node))
+			return &zone->offsets;
 	}
 	struct zone_of_node *added = vec_add(&m->zones, sizeof(*added));
 	added->node = node;
 	return &added->offsets;
 }
 
-/* "-- No entries --" */
-static bool timeline_is_empty_journal(const struct bytes *text)
+/* "node1/messages" */
+static const char *timeline_source_name(struct arena *arena, const struct past_document *document)
 {
-	static const char mark[] = "-- No entries";
-	return text->len < 64 && memmem(text->data, text->len, mark, sizeof(mark) - 1) != NULL;
+	return document->node == NULL
+		       ? arena_strdup(arena, document->source)
+		       : arena_printf(arena, "%s/%s", document->node, document->source);
 }
 
 static void timeline_read_log(struct maker *m, const struct past_document *document,
@@ -166,31 +165,29 @@ static void timeline_read_log(struct maker *m, const struct past_document *docum
 		.source = source,
 	};
 	/* Copying a log file loses its time; a CIB contains its own. */
-	if (m->newest_ms != 0 && origin.until_ms > m->newest_ms + 180 * DAY_MS)
-		origin.until_ms = m->newest_ms + 180 * DAY_MS;
+	if (m->newest_ms != 0)
+		origin.until_ms = MIN(origin.until_ms, m->newest_ms + 180 * DAY_MS);
 	origin.until_ms += DAY_MS;
 	struct time_zones *offsets = timeline_node_offsets(m, document->node);
 	origin.zone = time_zones_zone(offsets);
 	if (origin.zone == NULL)
 		origin.zone = time_zones_zone(&m->said.offsets);
-	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 &&
-	    !timeline_is_empty_journal(text))
-		timeline_add_note(
-			m, arena_printf(m->said.arena,
-					"%s%s%s has no line with a time that holter can read",
-					document->node == NULL ? "" : document->node,
-					document->node == NULL ? "" : "/", document->source));
+	bool is_empty = text->len < 64 &&
+			log_has((struct log_piece){ text->data, text->len }, "-- No entries");
+	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 && !is_empty)
+		timeline_add_note(m, arena_printf(m->said.arena,
+						  "%s has no line with a time that holter can read",
+						  timeline_source_name(m->said.arena, document)));
 }
 
 /* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
  * silent. */
 static int64_t timeline_seen_until(const struct maker *m, const struct past_document *document)
 {
-	const struct past_silence *silence = NULL;
 	if (!m->past->watched)
 		return CLOCK_UNKNOWN;
 	past_silences_move(m->silences, document->at_ms - 1);
-	silence = past_silences_find(m->silences, NULL);
+	const struct past_silence *silence = past_silences_find(m->silences, NULL);
 	if (silence == NULL)
 		silence = past_silences_find(m->silences, document->source);
 	return silence != NULL ? silence->from_ms : document->at_ms - LOOKS_MS;
@@ -208,15 +205,11 @@ static bool timeline_read_state(struct maker *m, uint32_t at, const struct bytes
 	if (!state_reader_is_fenced(m->states))
 		return true;
 	/* The fencing history in crm_mon's XML, or the whole text. */
-	static const char begin[] = "<fence_history";
-	static const char end[] = "</fence_history>";
-	const char *from = memmem(text->data, text->len, begin, sizeof(begin) - 1);
-	const char *to = from == NULL ? NULL
-				      : memmem(from, text->len - (size_t)(from - text->data), end,
-					       sizeof(end) - 1);
-	const struct xml_slice fencing =
-		to == NULL ? (struct xml_slice){ text->data, text->len }
-			   : (struct xml_slice){ from, (size_t)(to - from) + sizeof(end) - 1 };
+	struct log_piece fencing = { text->data, text->len };
+	const struct log_piece rest = log_skip(fencing, log_before(fencing, "<fence_history").len);
+	const struct log_piece behind = log_after(rest, "</fence_history>");
+	if (behind.s != NULL)
+		fencing = log_span(rest.s, behind.s);
 	return fencing_read(&m->said, fencing.s, fencing.len, at, err);
 }
 
@@ -262,15 +255,14 @@ static void timeline_read_actions(struct maker *m, uint32_t at, const struct byt
 	struct arena *arena = m->said.arena;
 	struct vec actions = { 0 };
 	audit_read(text->data, text->len, arena, &actions);
-	const struct audit_action *items = actions.items;
-	for (size_t i = 0; i < actions.count; i++) {
+	VEC_FOREACH (const struct audit_action, action, &actions) {
 		struct reported_event *event = reported_add(
-			&m->said, TIMELINE_ACTION, items[i].at_ms, m->past->documents[at].node, at);
+			&m->said, TIMELINE_ACTION, action->at_ms, m->past->documents[at].node, at);
 		event->later_ms = 1000;
-		event->subject = items[i].command;
-		event->text = arena_printf(
-			arena, "%s with holter: %s: %s", items[i].user, items[i].command,
-			items[i].outcome == NULL ? "its end is not recorded" : items[i].outcome);
+		event->subject = action->command;
+		event->text =
+			arena_printf(arena, "%s with holter: %s: %s", action->user, action->command,
+				     text_or(action->outcome, "its end is not recorded"));
 	}
 	vec_done(&actions);
 }
@@ -368,13 +360,6 @@ static void timeline_cut(struct timeline *timeline, struct timeline_event *event
 	timeline->count = count - first;
 }
 
-static int timeline_clues_by_time(const void *a, const void *b)
-{
-	const struct timeline_clue *x = a;
-	const struct timeline_clue *y = b;
-	return (x->at_ms > y->at_ms) - (x->at_ms < y->at_ms);
-}
-
 /* Keeps the clues of the span. The others were needed only to find causes. */
 static void timeline_list_clues(struct made *made, const struct timeline_span *span)
 {
@@ -386,35 +371,21 @@ static void timeline_list_clues(struct made *made, const struct timeline_span *s
 			clues[kept++] = clues[i];
 	}
 	if (kept > 1)
-		qsort(clues, kept, sizeof(*clues), timeline_clues_by_time);
+		qsort(clues, kept, sizeof(*clues), clues_by_time);
 	made->timeline.clues = clues;
 	made->timeline.clue_count = kept;
 }
 
-static void timeline_name_sources(struct made *made, const struct past *past)
-{
-	made->sources = xcalloc(past->document_count, sizeof(*made->sources));
-	for (size_t i = 0; i < past->document_count; i++) {
-		const struct past_document *document = &past->documents[i];
-		made->sources[i] = document->node == NULL
-					   ? arena_strdup(made->said.arena, document->source)
-					   : arena_printf(made->said.arena, "%s/%s", document->node,
-							  document->source);
-	}
-}
-
 static bool timeline_has_data_of(const struct maker *m, const char *node)
 {
-	const struct timeline_cover *spans = m->said.spans.items;
-	for (size_t i = 0; i < m->said.spans.count; i++) {
-		if (spans[i].node != NULL && strcmp(spans[i].node, node) == 0)
+	VEC_FOREACH (const struct timeline_cover, span, &m->said.spans) {
+		if (same_text(span->node, node))
 			return true;
 	}
 	for (size_t i = 0; i < m->past->document_count; i++) {
 		const struct past_document *document = &m->past->documents[i];
-		if (document->node != NULL && timeline_turn(document->form) != TURN_NONE &&
-		    timeline_turn(document->form) != TURN_NODELIST &&
-		    strcmp(document->node, node) == 0)
+		if (same_text(document->node, node) && timeline_turn(document->form) != TURN_NONE &&
+		    timeline_turn(document->form) != TURN_NODELIST)
 			return true;
 	}
 	return false;
@@ -423,15 +394,14 @@ static bool timeline_has_data_of(const struct maker *m, const char *node)
 /* Notes the nodes without logs and inputs of their own: events that only they have seen are missing. */
 static bool timeline_note_absent_nodes(struct maker *m)
 {
-	const char *const *members = m->said.members.items;
 	char names[512] = "";
 	size_t len = 0;
 	size_t count = 0;
-	for (size_t i = 0; i < m->said.members.count; i++) {
-		if (timeline_has_data_of(m, members[i]) || len >= sizeof(names))
+	VEC_FOREACH (const char *const, member, &m->said.members) {
+		if (timeline_has_data_of(m, *member) || len >= sizeof(names))
 			continue;
 		int wrote = snprintf(names + len, sizeof(names) - len, "%s%s",
-				     count++ > 0 ? ", " : "", members[i]);
+				     count++ > 0 ? ", " : "", *member);
 		len += wrote > 0 ? (size_t)wrote : 0;
 	}
 	if (count > 0)
@@ -461,18 +431,20 @@ static struct timeline *timeline_finish(struct maker *m)
 	operations_add_events(&made->said, &made->events);
 	struct timeline_event *events = made->events.items;
 	size_t count = made->events.count;
-	if (count > 1)
-		qsort(events, count, sizeof(*events), timeline_by_time);
+	vec_sort(&made->events, sizeof(*events), timeline_by_time);
 	cause_find(events, count);
 	if (count > 0) {
 		timeline_cut(&made->timeline, events, count, &m->span);
 		timeline_name_events(events + made->timeline.earlier_count, made->timeline.count);
 	}
-	timeline_name_sources(made, m->past);
+	const char **sources =
+		arena_array(made->said.arena, m->past->document_count, sizeof(*sources));
+	for (size_t i = 0; i < m->past->document_count; i++)
+		sources[i] = timeline_source_name(made->said.arena, &m->past->documents[i]);
 	timeline_list_clues(made, &m->span);
 	made->timeline.covers = made->said.spans.items;
 	made->timeline.cover_count = made->said.spans.count;
-	made->timeline.sources = made->sources;
+	made->timeline.sources = sources;
 	made->timeline.notes = made->notes.items;
 	made->timeline.note_count = made->notes.count;
 	made->timeline.corrections = made->corrections.items;
@@ -480,9 +452,8 @@ static struct timeline *timeline_finish(struct maker *m)
 	cib_reader_free(m->cibs);
 	state_reader_free(m->states);
 	past_silences_free(m->silences);
-	struct zone_of_node *zones = m->zones.items;
-	for (size_t i = 0; i < m->zones.count; i++)
-		time_zones_done(&zones[i].offsets);
+	VEC_FOREACH (struct zone_of_node, zone, &m->zones)
+		time_zones_done(&zone->offsets);
 	vec_done(&m->zones);
 	free(m->order);
 	return &made->timeline;
@@ -491,10 +462,8 @@ static struct timeline *timeline_finish(struct maker *m)
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
 {
 	int64_t end_ms = 0;
-	for (size_t i = 0; i < timeline->cover_count; i++) {
-		if (timeline->covers[i].to_ms > end_ms)
-			end_ms = timeline->covers[i].to_ms;
-	}
+	for (size_t i = 0; i < timeline->cover_count; i++)
+		end_ms = MAX(end_ms, timeline->covers[i].to_ms);
 	return end_ms == 0 || end_ms > now_ms ? now_ms : end_ms;
 }
 
@@ -507,7 +476,6 @@ void timeline_free(struct timeline *timeline)
 	vec_done(&made->events);
 	vec_done(&made->notes);
 	vec_done(&made->corrections);
-	free(made->sources);
 	free(made);
 }
 
