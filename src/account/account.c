@@ -6,9 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
 
 const char *account_kind_word(enum account_kind kind)
 {
@@ -20,12 +23,11 @@ const char *account_kind_word(enum account_kind kind)
 
 void account_done(struct account *account)
 {
-	struct account_thing *things = account->things.items;
-	for (size_t i = 0; i < account->things.count; i++) {
-		free(things[i].key);
-		free(things[i].place);
-		vec_done(&things[i].outages);
-		vec_done(&things[i].unknown);
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		free(thing->key);
+		free(thing->place);
+		vec_done(&thing->outages);
+		vec_done(&thing->unknown);
 	}
 	vec_done(&account->things);
 	vec_done(&account->blind);
@@ -37,29 +39,27 @@ void account_done(struct account *account)
 }
 
 /* A damaged status can have an element without a name. */
-static size_t account_index(const struct account *account, enum account_kind kind, const char *name)
-{
-	return map_get(&account->names[kind], name == NULL ? "(null)" : name);
-}
+#define NO_NAME "(null)"
 
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,
 					 const char *name)
 {
-	size_t index = account_index(account, kind, name);
+	size_t index = map_get(&account->names[kind], text_or(name, NO_NAME));
 	return index == MAP_NONE ? NULL : (struct account_thing *)account->things.items + index;
 }
 
 static struct account_thing *account_find_or_add(struct account *account, enum account_kind kind,
 						 const char *name)
 {
-	size_t index = account_index(account, kind, name);
+	name = text_or(name, NO_NAME);
+	size_t index = map_get(&account->names[kind], name);
 	if (index != MAP_NONE)
 		return (struct account_thing *)account->things.items + index;
 	struct bytes key = { 0 };
-	bytes_printf(&key, "%s:%s", account_kind_word(kind), name == NULL ? "(null)" : name);
+	bytes_printf(&key, "%s:%s", account_kind_word(kind), name);
 	struct account_thing *thing = vec_add(&account->things, sizeof(*thing));
 	thing->kind = kind;
-	thing->told_ms = INT64_MAX;
+	thing->events_since_ms = INT64_MAX;
 	thing->key = key.data;
 	thing->name = strchr(key.data, ':') + 1;
 	map_add(&account->names[kind], thing->name, account->things.count - 1);
@@ -79,8 +79,7 @@ void account_set_events_since(struct account *account, enum account_kind kind, c
 {
 	struct account_thing *thing = account_find_or_add(account, kind, name);
 	thing->partial = since_ms == INT64_MAX;
-	if (since_ms < thing->told_ms)
-		thing->told_ms = since_ms;
+	thing->events_since_ms = MIN(thing->events_since_ms, since_ms);
 }
 
 static bool account_is_interrupted(enum account_state state)
@@ -119,8 +118,7 @@ static bool account_is_explained(const struct account_outage *last, enum account
 static void account_set_state(const struct account *account, struct account_thing *thing,
 			      enum account_state state, const char *cause)
 {
-	int64_t now_ms =
-		account->looked_ms > thing->since_ms ? account->looked_ms : thing->since_ms;
+	int64_t now_ms = MAX(account->looked_ms, thing->since_ms);
 	struct account_outage *last =
 		thing->outages.count == 0 ? NULL : vec_last(&thing->outages, sizeof(*last));
 	bool was = last != NULL && account_is_interrupted(thing->state);
@@ -141,17 +139,16 @@ static void account_set_state(const struct account *account, struct account_thin
 		last->open = state != ACCOUNT_UP;
 	} else if (begins) {
 		last = vec_add(&thing->outages, sizeof(*last));
-		*last = (struct account_outage){ .from_ms = now_ms,
-						 .to_ms = now_ms,
-						 .from_within_ms = account->within_ms,
-						 .open = true,
-						 .event = account->event };
+		last->from_ms = last->to_ms = now_ms;
+		last->from_within_ms = account->within_ms;
+		last->open = true;
+		last->event = account->event;
 	}
 	if (begins || (was && is && account_is_explained(last, state, now_ms))) {
 		last->planned = state == ACCOUNT_PLANNED;
 		last->unexplained = state == ACCOUNT_MOVED;
 		last->guessed = account->guesses;
-		snprintf(last->cause, sizeof(last->cause), "%s", cause == NULL ? "" : cause);
+		snprintf(last->cause, sizeof(last->cause), "%s", text_or(cause, ""));
 	}
 }
 
@@ -167,7 +164,7 @@ void account_take_back(struct account *account, enum account_kind kind, const ch
 /* Counts a change of the node: as a failover if something was wrong, else as a move. */
 static void account_note_place(struct account_thing *thing, const char *place, bool interrupted)
 {
-	if (place == NULL || (thing->place != NULL && strcmp(place, thing->place) == 0))
+	if (place == NULL || same_text(place, thing->place))
 		return;
 	const struct account_outage *last =
 		interrupted ? vec_last(&thing->outages, sizeof(*last)) : NULL;
@@ -201,11 +198,10 @@ void account_set(struct account *account, enum account_kind kind, const char *na
 
 void account_end(struct account *account, int64_t at_ms)
 {
-	struct account_thing *things = account->things.items;
 	account_set_time(account, at_ms, 0);
-	for (size_t i = 0; i < account->things.count; i++) {
-		account_note_unknown(&things[i], false, NULL, at_ms);
-		account_set_state(account, &things[i], ACCOUNT_UNKNOWN, NULL);
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		account_note_unknown(thing, false, NULL, at_ms);
+		account_set_state(account, thing, ACCOUNT_UNKNOWN, NULL);
 	}
 	if (account->is_blind) {
 		struct account_unknown *span = vec_last(&account->blind, sizeof(*span));
@@ -225,10 +221,9 @@ void account_blind(struct account *account, int64_t at_ms)
 
 static int64_t account_sum_ms(const struct vec *unknown)
 {
-	const struct account_unknown *spans = unknown->items;
 	int64_t sum = 0;
-	for (size_t i = 0; i < unknown->count; i++)
-		sum += spans[i].to_ms - spans[i].from_ms;
+	VEC_FOREACH (const struct account_unknown, span, unknown)
+		sum += span->to_ms - span->from_ms;
 	return sum;
 }
 
@@ -244,25 +239,23 @@ int64_t account_unknown_ms(const struct account *account, const struct account_t
 
 int64_t account_lost_ms(const struct account_thing *thing, bool planned)
 {
-	const struct account_outage *interruption = thing->outages.items;
 	int64_t sum = 0;
-	for (size_t i = 0; i < thing->outages.count; i++) {
-		if (interruption[i].planned == planned)
-			sum += interruption[i].to_ms - interruption[i].from_ms;
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		if (outage->planned == planned)
+			sum += outage->to_ms - outage->from_ms;
 	}
 	return sum;
 }
 
 struct account_range account_lost_range(const struct account_thing *thing)
 {
-	const struct account_outage *outage = thing->outages.items;
 	struct account_range sum = { 0, 0 };
-	for (size_t i = 0; i < thing->outages.count; i++) {
-		int64_t least_ms = outage[i].to_ms - outage[i].to_within_ms - outage[i].from_ms;
-		if (outage[i].open)
+	VEC_FOREACH (const struct account_outage, o, &thing->outages) {
+		int64_t least_ms = o->to_ms - o->to_within_ms - o->from_ms;
+		if (o->open)
 			continue;
-		sum.least_ms += least_ms > 0 ? least_ms : 0;
-		sum.most_ms += outage[i].to_ms - outage[i].from_ms + outage[i].from_within_ms;
+		sum.least_ms += MAX(least_ms, 0);
+		sum.most_ms += o->to_ms - o->from_ms + o->from_within_ms;
 	}
 	return sum;
 }

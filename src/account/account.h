@@ -74,7 +74,7 @@ struct account_thing {
 	bool in_unknown; /* the last of these is not over */
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
-	int64_t told_ms; /* since when events contain all of its outages; INT64_MAX: they do not */
+	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
 
@@ -99,7 +99,7 @@ struct account {
 	char *changed; /* last change of the configuration, as the cluster writes it; or NULL */
 	uint64_t turn;
 	int64_t begun_ms; /* the time of the first look; 0: there was none */
-	int64_t told_ms; /* since when events contain each start of a resource; 0: they do not */
+	int64_t events_since_ms; /* events contain each start of a resource since then; 0: never */
 	int64_t looked_ms;
 	/* a change that is seen by then happened at most this much earlier; or -1 */
 	int64_t within_ms;

@@ -3,7 +3,6 @@
 
 /* Finds the state of each thing of a cluster, and why it is not up: for account.h. */
 
-#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +13,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
@@ -30,7 +30,7 @@ char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *so
 			     const char *reason)
 {
 	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not answer%s%.160s", source,
-		 reason == NULL || reason[0] == '\0' ? "" : ": ", reason == NULL ? "" : reason);
+		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
 	return out;
 }
 
@@ -84,8 +84,8 @@ static void account_read_changes(struct look *look)
 	if (account->changed != NULL && !pcmk_is_own_change(user, client) &&
 	    !same_text(client, "crm_attribute") && !cluster_is_agent(look->cluster, user, client))
 		account_set_trigger(look, true, "%s had changed the configuration%s%s",
-				    user == NULL ? "somebody" : user,
-				    client == NULL ? "" : " with ", client == NULL ? "" : client);
+				    text_or(user, "somebody"), client == NULL ? "" : " with ",
+				    text_or(client, ""));
 	free(account->changed);
 	account->changed = xstrdup(changed);
 }
@@ -103,8 +103,8 @@ static void account_read_failures(struct look *look)
 		look->account->failed_ms = failure->last_change.ms;
 		if (last_ms != 0)
 			account_set_trigger(look, false, "%s of %s failed on %s",
-					    failure->task == NULL ? "an operation" : failure->task,
-					    name, failure->node == NULL ? "a node" : failure->node);
+					    text_or(failure->task, "an operation"), name,
+					    text_or(failure->node, "a node"));
 	}
 	if (look->account->failed_ms == 0)
 		look->account->failed_ms = 1;
@@ -120,7 +120,7 @@ static void account_name_node(const char *name, const char *cause, char *out, si
 /* Finds the resource that carries a node: the connection to a remote node, or the container of a guest. SIZE_MAX: none. */
 static size_t account_find_carrier(const struct pacemaker *pacemaker, const struct pcmk_node *node)
 {
-	const char *id = node->container != NULL ? node->container : node->name;
+	const char *id = text_or(node->container, node->name);
 	for (size_t i = 0; node->type > PCMK_NODE_MEMBER && i < pacemaker->resource_count; i++) {
 		if (same_text(pacemaker->resources[i].id, id))
 			return i;
@@ -251,7 +251,7 @@ static const struct pcmk_failure *account_find_failure(const struct look *look, 
 		const struct pcmk_failure *failure = &pacemaker->failures[i];
 		const char *name = pcmk_failed_name(failure);
 		bool known = failure->last_change.ms != CLOCK_UNKNOWN;
-		if (name != NULL && strcmp(name, id) == 0 &&
+		if (same_text(name, id) &&
 		    (node == NULL || failure->node == NULL || strcmp(failure->node, node) == 0) &&
 		    (!known || failure->last_change.ms >= since_ms))
 			return failure;
@@ -259,16 +259,7 @@ static const struct pcmk_failure *account_find_failure(const struct look *look, 
 	return NULL;
 }
 
-static const struct account_thing *account_down_node(const struct look *look, const char *name)
-{
-	const struct account_thing *node =
-		name == NULL ? NULL : account_find(look->account, ACCOUNT_NODE, name);
-	return node != NULL && (node->state == ACCOUNT_DOWN || node->state == ACCOUNT_PLANNED)
-		       ? node
-		       : NULL;
-}
-
-/* Finds the ban of a resource, or of what contains it, from a node (NULL: from any); or NULL. */
+/* Finds the ban of a resource, or of a group or clone around it, from a node (NULL: from any); or NULL. */
 static const struct pcmk_ban *account_find_ban(const struct pacemaker *pacemaker, size_t index,
 					       const char *node)
 {
@@ -302,8 +293,7 @@ static enum account_state account_why_moved(struct look *look, const struct inst
 		return known->state;
 	}
 	if (ban != NULL) {
-		snprintf(look->cause, size, "it was banned from %s",
-			 ban->node == NULL ? "a node" : ban->node);
+		snprintf(look->cause, size, "it was banned from %s", text_or(ban->node, "a node"));
 		return ACCOUNT_PLANNED;
 	}
 	if (pacemaker->summary.stop_all_resources == TRI_TRUE) {
@@ -330,10 +320,11 @@ static enum account_state account_why_not(struct look *look, const struct instan
 {
 	const struct account_thing *known =
 		account_find(look->account, ACCOUNT_RESOURCE, all->first->id);
-	const char *place = all->lost_on != NULL ? all->lost_on
-			    : known == NULL      ? NULL
-						 : known->place;
-	const struct account_thing *node = account_down_node(look, place);
+	const char *place = text_or(all->lost_on, known == NULL ? NULL : known->place);
+	const struct account_thing *node =
+		place == NULL ? NULL : account_find(look->account, ACCOUNT_NODE, place);
+	if (node != NULL && node->state != ACCOUNT_DOWN && node->state != ACCOUNT_PLANNED)
+		node = NULL;
 	char *cause = look->cause;
 	const size_t size = sizeof(look->cause);
 	const struct pcmk_failure *failure = account_find_failure(
@@ -349,11 +340,9 @@ static enum account_state account_why_not(struct look *look, const struct instan
 		return ACCOUNT_DOWN;
 	}
 	if (failure != NULL) {
-		snprintf(cause, size, "%s failed on %s: %s",
-			 failure->task == NULL ? "an operation" : failure->task,
-			 failure->node == NULL ? "a node" : failure->node,
-			 failure->exit_reason != NULL ? failure->exit_reason
-						      : pcmk_failure_result(failure));
+		snprintf(cause, size, "%s failed on %s: %s", text_or(failure->task, "an operation"),
+			 text_or(failure->node, "a node"),
+			 text_or(failure->exit_reason, pcmk_failure_result(failure)));
 		return ACCOUNT_DOWN;
 	}
 	if (all->failed_on != NULL) {
@@ -399,7 +388,7 @@ static void account_read_resource(struct look *look, size_t head)
 
 static void account_read_application(struct look *look, const struct application *application)
 {
-	const char *name = application->title != NULL ? application->title : application->resource;
+	const char *name = text_or(application->title, application->resource);
 	const char *primary = NULL;
 	size_t serving = 0;
 	for (size_t i = 0; i < application->node_count; i++) {
@@ -430,11 +419,8 @@ static bool account_is_taken_out(const struct hap_row *row)
 /* Why a server is down, in the words of HAProxy. */
 static const char *account_why_down(const struct hap_row *row)
 {
-	if (row->state == HAP_STATE_DOWN && row->texts[HAP_LAST_CHK] != NULL)
-		return row->texts[HAP_LAST_CHK];
-	if (row->state == HAP_STATE_DOWN && row->texts[HAP_CHECK_STATUS] != NULL)
-		return row->texts[HAP_CHECK_STATUS];
-	return row->status != NULL ? row->status : "down";
+	const char *check = text_or(row->texts[HAP_LAST_CHK], row->texts[HAP_CHECK_STATUS]);
+	return row->state == HAP_STATE_DOWN && check != NULL ? check : text_or(row->status, "down");
 }
 
 /* A backend in all HAProxys that have it. */
@@ -486,31 +472,25 @@ static void account_read_services(struct look *look)
 		if (one->servers_total == 0)
 			continue;
 		enum account_state state = account_service_state(look, one, cause);
-		size_t place = map_get(&places, one->backend);
-		if (place == MAP_NONE) {
-			place = all.count;
-			map_add(&places, one->backend, place);
-			struct service *added = vec_add(&all, sizeof(*added));
-			added->backend = one->backend;
-		}
-		assert(all.items != NULL);
-		struct service *service = (struct service *)all.items + place;
+		size_t at = map_add_or_get(&places, one->backend, all.count);
+		struct service *service = at < all.count ? (struct service *)all.items + at
+							 : vec_add(&all, sizeof(*service));
+		service->backend = one->backend;
 		if (service->state != ACCOUNT_UNKNOWN &&
 		    (state == ACCOUNT_UNKNOWN || state >= service->state))
 			continue;
 		service->state = state;
 		memcpy(service->cause, cause, sizeof(cause));
 	}
-	const struct service *services = all.items;
-	for (size_t i = 0; i < all.count; i++)
-		account_set(look->account, ACCOUNT_SERVICE, services[i].backend, services[i].state,
-			    services[i].cause, NULL);
+	VEC_FOREACH (const struct service, service, &all)
+		account_set(look->account, ACCOUNT_SERVICE, service->backend, service->state,
+			    service->cause, NULL);
 	map_done(&places);
 	vec_done(&all);
 }
 
 /* Things that are not in this state are unknown from now on: they were removed from the configuration, or Pacemaker did not report them.
- * Nobody misses what was removed: its outage is over. */
+ * The outage of a removed thing is over. */
 static void account_forget_others(struct look *look, const char *unheard)
 {
 	struct account *account = look->account;
@@ -533,11 +513,10 @@ static void account_forget_others(struct look *look, const char *unheard)
 
 static void account_read_pacemaker(struct look *look)
 {
-	const struct pacemaker *pacemaker = look->cluster->pacemaker;
 	const struct cluster *cluster = look->cluster;
 	account_read_changes(look);
-	for (size_t i = 0; i < pacemaker->node_count; i++)
-		account_read_node(look, &pacemaker->nodes[i]);
+	for (size_t i = 0; i < cluster->pacemaker->node_count; i++)
+		account_read_node(look, &cluster->pacemaker->nodes[i]);
 	account_read_failures(look);
 	for (size_t i = 0; i < cluster->resource_count; i++)
 		account_read_resource(look, i);

@@ -5,18 +5,15 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/text.h"
 #include "model/day.h"
 
 /* Errors are counted from this long before the loss of a node is known until HAProxy uses a server again. */
 #define AROUND_MS 10000
-
-static int64_t client_errors_counted(const struct traffic *item, enum traffic_count which)
-{
-	return item->counts[which] > 0 ? item->counts[which] : 0;
-}
 
 /* The number of sessions in some time. */
 struct visits {
@@ -50,8 +47,8 @@ static void client_errors_add(struct tally *tally, const struct traffic *item, i
 {
 	bool within = item->to_ms > from_ms - AROUND_MS && item->from_ms < to_ms + AROUND_MS;
 	struct visits *visits = within ? &tally->meanwhile : &tally->before;
-	tally->requests += client_errors_counted(item, TRAFFIC_REQUESTS) +
-			   client_errors_counted(item, TRAFFIC_ANSWERS_5XX);
+	int64_t answers = MAX(item->counts[TRAFFIC_ANSWERS_5XX], 0);
+	tally->requests += MAX(item->counts[TRAFFIC_REQUESTS], 0) + answers;
 	if (item->counts[TRAFFIC_SESSIONS] >= 0 &&
 	    (within || (item->to_ms > from_ms - FAILED_BEFORE_MS && item->to_ms <= from_ms))) {
 		visits->sessions += item->counts[TRAFFIC_SESSIONS];
@@ -59,9 +56,9 @@ static void client_errors_add(struct tally *tally, const struct traffic *item, i
 	}
 	if (!within)
 		return;
-	tally->answers += client_errors_counted(item, TRAFFIC_ANSWERS_5XX);
-	tally->connections += client_errors_counted(item, TRAFFIC_CONNECTION_ERRORS) +
-			      client_errors_counted(item, TRAFFIC_RESPONSE_ERRORS);
+	tally->answers += answers;
+	tally->connections += MAX(item->counts[TRAFFIC_CONNECTION_ERRORS], 0) +
+			      MAX(item->counts[TRAFFIC_RESPONSE_ERRORS], 0);
 }
 
 static int client_errors_most_first(const void *a, const void *b)
@@ -87,17 +84,16 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 		tally->service = items[i].proxy;
 		client_errors_add(tally, &items[i], from_ms, to_ms);
 	}
-	const struct tally *tally = tallies.items;
-	for (size_t i = 0; i < tallies.count; i++) {
+	VEC_FOREACH (const struct tally, sums, &tallies) {
 		/* A failed connection is a 5xx response, too, if the service is HTTP. */
-		bool requests = tally[i].requests > 0;
+		bool requests = sums->requests > 0;
 		const struct client_errors failed = {
-			.service = tally[i].service,
-			.count = requests ? tally[i].answers : tally[i].connections,
+			.service = sums->service,
+			.count = requests ? sums->answers : sums->connections,
 			.requests = requests,
-			.fewer = client_errors_count_fewer(&tally[i].before, &tally[i].meanwhile),
+			.fewer = client_errors_count_fewer(&sums->before, &sums->meanwhile),
 		};
-		if (failed.count > 0 || tally[i].meanwhile.ms > 0)
+		if (failed.count > 0 || sums->meanwhile.ms > 0)
 			VEC_PUSH(&found, struct client_errors, failed);
 	}
 	map_done(&places);
@@ -109,13 +105,13 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 const char *client_errors_words(const struct client_errors *failed, struct arena *arena)
 {
 	const char *what = failed->requests ? "request" : "connection";
-	const char *fewer =
-		failed->fewer == 0
-			? ""
-			: arena_printf(arena, "about %" PRId64 " sessions fewer than usual",
-				       failed->fewer);
+	const char *fewer = NULL;
+	if (failed->fewer != 0)
+		fewer = arena_printf(arena, "about %" PRId64 " sessions fewer than usual",
+				     failed->fewer);
 	if (failed->count == 0)
-		return failed->fewer == 0 ? NULL : fewer;
+		return fewer;
 	return arena_printf(arena, "%" PRId64 " %s%s failed%s%s", failed->count, what,
-			    failed->count == 1 ? "" : "s", failed->fewer == 0 ? "" : ", ", fewer);
+			    failed->count == 1 ? "" : "s", fewer == NULL ? "" : ", ",
+			    text_or(fewer, ""));
 }

@@ -4,10 +4,10 @@
 #include "incident/fold.h"
 
 #include <stdbool.h>
-#include <string.h>
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "incident/incidents.h"
 #include "timeline/timeline.h"
 
@@ -51,9 +51,8 @@ static const char *fold_words(enum timeline_kind kind)
 /* Whether several nodes can report the same thing, such as a server or link. */
 static bool fold_is_seen_by_several(enum timeline_kind kind)
 {
-	return kind == TIMELINE_SERVER_DOWN || kind == TIMELINE_SERVER_UP ||
-	       kind == TIMELINE_BACKEND_DOWN || kind == TIMELINE_LINK_DOWN ||
-	       kind == TIMELINE_LINK_UP;
+	return KIND_IN(kind, KIND(SERVER_DOWN) | KIND(SERVER_UP) | KIND(BACKEND_DOWN) |
+				     KIND(LINK_DOWN) | KIND(LINK_UP));
 }
 
 static bool fold_is_same(const struct group *group, const struct timeline_event *event)
@@ -109,16 +108,14 @@ static const char *fold_describe(const struct group *group, struct arena *arena)
 	if (group->count == 1 || first->kind == TIMELINE_FAILURE)
 		return arena_printf(arena, "%s (%zu times)", first->text, group->times);
 	char *text = arena_printf(arena, "%zu %s %s", group->count, fold_words(first->kind),
-				  first->node == NULL ? "?" : first->node);
+				  text_or(first->node, "?"));
 	if (first->kind == TIMELINE_FENCING_FAILED)
 		return first->detail == NULL ? text
 					     : arena_printf(arena, "%s (%s)", text, first->detail);
-	for (size_t i = 0; i < group->count && i < NAMED_MAX; i++)
-		text = arena_printf(arena, "%s%s%s", text,
-				    i == 0                  ? ": "
-				    : i + 1 == group->count ? " and "
-							    : ", ",
-				    group->names[i]);
+	for (size_t i = 0; i < group->count && i < NAMED_MAX; i++) {
+		const char *link = i + 1 == group->count ? " and " : ", ";
+		text = arena_printf(arena, "%s%s%s", text, i == 0 ? ": " : link, group->names[i]);
+	}
 	return group->count > NAMED_MAX
 		       ? arena_printf(arena, "%s and %zu more", text, group->count - NAMED_MAX)
 		       : text;

@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "timeline/sorted.h"
 #include "timeline/timeline.h"
 
 /* Something that begins this soon after the end of an incident belongs to it. */
@@ -30,7 +32,7 @@
 #define LATER_MS ((int64_t)60 * 1000)
 
 /* An event and all its effects. */
-struct tale {
+struct episode {
 	int64_t from_ms; /* INT64_MAX: the event is no root */
 	int64_t busy_ms; /* the end of its activity */
 	int64_t to_ms; /* when everything was back */
@@ -41,7 +43,7 @@ struct tale {
 	size_t incident;
 };
 
-/* The extent of an incident while tales are added to it. */
+/* The extent of an incident while episodes are added to it. */
 struct grouped {
 	int rank;
 	int64_t end_ms;
@@ -50,7 +52,7 @@ struct grouped {
 struct finder {
 	const struct timeline *timeline;
 	struct incidents *incidents;
-	struct tale *tales; /* one for each event; only those of roots are used */
+	struct episode *episodes; /* one for each event; only those of roots are used */
 };
 
 /* Ranks an event by how well it describes the trouble; 0: nothing was wrong. */
@@ -89,84 +91,76 @@ static bool incident_is_work(const struct timeline_event *root)
 	}
 }
 
-static void incident_make_tales(struct finder *f)
+static void incident_make_episodes(struct finder *f)
 {
 	const struct timeline *t = f->timeline;
 	for (size_t i = 0; i < t->count; i++)
-		f->tales[i] = (struct tale){ .from_ms = INT64_MAX, .incident = INCIDENT_NONE };
+		f->episodes[i] =
+			(struct episode){ .from_ms = INT64_MAX, .incident = INCIDENT_NONE };
 	for (size_t i = 0; i < t->count; i++) {
 		const struct timeline_event *event = &t->events[i];
-		struct tale *tale = &f->tales[f->incidents->stories.roots[i]];
-		const struct timeline_event *root = &t->events[f->incidents->stories.roots[i]];
+		size_t root = f->incidents->stories.roots[i];
+		struct episode *episode = &f->episodes[root];
 		/* A person who stops most of the nodes knows what happens to the quorum. */
-		int rank = event->kind == TIMELINE_QUORUM_LOST && incident_is_work(root)
-				   ? 0
-				   : incident_rank(event);
-		int64_t end_ms =
-			f->incidents->back[i] > event->at_ms ? f->incidents->back[i] : event->at_ms;
-		tale->root = f->incidents->stories.roots[i];
-		if (tale->from_ms == INT64_MAX)
-			tale->from_ms = event->at_ms;
-		if (tale->busy_ms == 0 || event->at_ms - tale->busy_ms <= PAUSE_MS)
-			tale->busy_ms = event->at_ms;
-		tale->to_ms = end_ms > tale->to_ms ? end_ms : tale->to_ms;
-		tale->rank = rank > tale->rank ? rank : tale->rank;
+		bool is_wanted =
+			event->kind == TIMELINE_QUORUM_LOST && incident_is_work(&t->events[root]);
+		int rank = is_wanted ? 0 : incident_rank(event);
+		int64_t end_ms = MAX(f->incidents->back[i], event->at_ms);
+		episode->root = root;
+		if (episode->from_ms == INT64_MAX)
+			episode->from_ms = event->at_ms;
+		if (episode->busy_ms == 0 || event->at_ms - episode->busy_ms <= PAUSE_MS)
+			episode->busy_ms = event->at_ms;
+		episode->to_ms = MAX(end_ms, episode->to_ms);
+		episode->rank = MAX(rank, episode->rank);
 		if (rank > 0)
-			tale->severity = severity_worse(tale->severity, event->severity);
+			episode->severity = severity_worse(episode->severity, event->severity);
 	}
 }
 
 /* Lists the outages of the account, each on its own. */
 static void incident_list_outages(struct finder *f)
 {
-	struct account *account = &f->incidents->account;
-	const struct account_thing *things = account->things.items;
-	for (size_t i = 0; i < account->things.count; i++) {
-		struct account_outage *outages = things[i].outages.items;
-		for (size_t k = 0; things[i].kind != ACCOUNT_NODE && k < things[i].outages.count;
-		     k++) {
-			int64_t within_ms = outages[k].from_within_ms;
+	VEC_FOREACH (const struct account_thing, thing, &f->incidents->account.things) {
+		if (thing->kind == ACCOUNT_NODE)
+			continue;
+		VEC_FOREACH (struct account_outage, o, &thing->outages) {
 			/* The resource may have run on a node without logs. */
-			outages[k].at_most = f->timeline->partial && within_ms != -1 &&
-					     things[i].kind != ACCOUNT_SERVICE;
-			VEC_ADD(&f->incidents->missed, struct outage, .kind = things[i].kind,
-				.name = things[i].name, .from_ms = outages[k].from_ms,
-				.to_ms = outages[k].open ? CLOCK_UNKNOWN : outages[k].to_ms,
-				.lost_ms = outages[k].to_ms - outages[k].from_ms, .times = 1,
-				.within_ms = within_ms, .cause = outages[k].cause,
-				.at_most = outages[k].at_most, .event = outages[k].event);
+			o->at_most = f->timeline->partial && o->from_within_ms != -1 &&
+				     thing->kind != ACCOUNT_SERVICE;
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = thing->kind,
+				.name = thing->name, .from_ms = o->from_ms,
+				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
+				.lost_ms = o->to_ms - o->from_ms, .times = 1,
+				.within_ms = o->from_within_ms, .cause = o->cause,
+				.at_most = o->at_most, .event = o->event);
 		}
 	}
 }
 
 static void incident_add_outages(struct finder *f)
 {
-	const struct outage *outages = f->incidents->missed.items;
-	for (size_t i = 0; i < f->incidents->missed.count; i++) {
-		struct tale *tale = &f->tales[f->incidents->stories.roots[outages[i].event]];
-		int64_t ms = outages[i].lost_ms;
-		tale->missed = tale->missed || (ms >= PLANNED_MS && !f->timeline->partial);
+	VEC_FOREACH (const struct outage, outage, &f->incidents->missed) {
+		struct episode *episode = &f->episodes[f->incidents->stories.roots[outage->event]];
+		int64_t ms = outage->lost_ms;
+		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial);
 		/* An outage begins with a stop, whose event is at its end. */
-		if (outages[i].from_ms < tale->from_ms)
-			tale->from_ms = outages[i].from_ms;
-		if (outages[i].from_ms + ms > tale->to_ms)
-			tale->to_ms = outages[i].from_ms + ms;
+		episode->from_ms = MIN(episode->from_ms, outage->from_ms);
+		episode->to_ms = MAX(episode->to_ms, outage->from_ms + ms);
 	}
 }
 
-static bool incident_is_trouble(const struct finder *f, const struct tale *tale)
+static bool incident_is_trouble(const struct finder *f, const struct episode *episode)
 {
-	if (tale->from_ms == INT64_MAX)
-		return false;
-	return tale->missed ||
-	       (incident_is_work(&f->timeline->events[tale->root]) ? tale->rank >= RANK_OF_TROUBLE
-								   : tale->rank > 0);
+	bool is_work = incident_is_work(&f->timeline->events[episode->root]);
+	return episode->from_ms != INT64_MAX &&
+	       (episode->missed || episode->rank >= (is_work ? RANK_OF_TROUBLE : 1));
 }
 
 static int incident_by_beginning(const void *a, const void *b)
 {
-	const struct tale *x = *(const struct tale *const *)a;
-	const struct tale *y = *(const struct tale *const *)b;
+	const struct episode *x = *(const struct episode *const *)a;
+	const struct episode *y = *(const struct episode *const *)b;
 	if (x->from_ms != y->from_ms)
 		return x->from_ms < y->from_ms ? -1 : 1;
 	return (x->root > y->root) - (x->root < y->root);
@@ -201,76 +195,73 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 		return a->kind == b->kind || (wide_a && wide_b && same_text(a->node, b->node));
 	if (wide_a && wide_b)
 		return true;
-	/* "monitor of shop failed on mars: error (NFS server nas did not answer)": what a log says of one node at one time has one cause. */
+	/* "monitor of shop failed on mars: error (NFS server nas did not answer)": failures on one node with the same reason have one cause. */
 	const char *why = a->resource == NULL ? NULL : strchr(a->text, '(');
 	return same_text(a->resource, b->resource) ||
 	       (same_text(a->node, b->node) &&
 		(wide_a || wide_b || same_text(why, strchr(b->text, '('))));
 }
 
-/* Finds the last incident with the same cause that was still going on when the tale began; NULL: none. */
+/* Finds the last incident with the same cause that was still going on when the episode began; NULL: none. */
 static struct grouped *incident_find_open(const struct finder *f, const struct vec *open,
-					  const struct tale *tale)
+					  const struct episode *episode)
 {
 	struct grouped *items = open->items;
 	const struct incident *found = f->incidents->found.items;
 	const struct timeline_event *events = f->timeline->events;
 	for (size_t i = open->count; i-- > 0;) {
 		const struct timeline_event *main = &events[found[i].main];
-		const struct timeline_event *root = &events[tale->root];
+		const struct timeline_event *root = &events[episode->root];
 		/* Repeated failures of a resource have one cause. */
-		bool again = main->resource != NULL && same_text(main->resource, root->resource);
-		/* What HAProxy loses after a lost node was back has another cause. */
+		bool again = same_text(main->resource, root->resource);
+		/* A server that goes down after the lost node was back has another cause. */
 		if (main->kind == TIMELINE_NODE_LOST && incident_is_of_proxy(root) &&
 		    root->at_ms > f->incidents->back[found[i].main] + CLOCKS_MS &&
 		    f->incidents->back[found[i].main] != CLOCK_UNKNOWN)
 			continue;
-		if (tale->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&
+		if (episode->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&
 		    incident_has_same_cause(main, root))
 			return &items[i];
 	}
 	return NULL;
 }
 
-static void incident_add_tale(struct finder *f, struct vec *open, struct tale *tale)
+static void incident_add_episode(struct finder *f, struct vec *open, struct episode *episode)
 {
 	struct vec *found = &f->incidents->found;
-	struct grouped *of = incident_find_open(f, open, tale);
+	struct grouped *of = incident_find_open(f, open, episode);
 	if (of == NULL) {
-		struct incident *begun = vec_add(found, sizeof(*begun));
-		begun->from_ms = tale->from_ms;
-		begun->main = tale->root;
-		begun->planned = true;
+		VEC_ADD(found, struct incident, .from_ms = episode->from_ms, .main = episode->root,
+			.planned = true);
 		of = vec_push(open, sizeof(*of));
-		*of = (struct grouped){ tale->rank, tale->busy_ms };
+		*of = (struct grouped){ episode->rank, episode->busy_ms };
 	}
-	tale->incident = (size_t)(of - (struct grouped *)open->items);
-	struct incident *incident = (struct incident *)found->items + tale->incident;
-	if (tale->rank > of->rank) {
-		of->rank = tale->rank;
-		incident->main = tale->root;
+	episode->incident = (size_t)(of - (struct grouped *)open->items);
+	struct incident *incident = (struct incident *)found->items + episode->incident;
+	if (episode->rank > of->rank) {
+		of->rank = episode->rank;
+		incident->main = episode->root;
 	}
-	of->end_ms = tale->busy_ms > of->end_ms ? tale->busy_ms : of->end_ms;
-	incident->to_ms = tale->to_ms > incident->to_ms ? tale->to_ms : incident->to_ms;
-	incident->severity = severity_worse(incident->severity, tale->severity);
+	of->end_ms = MAX(episode->busy_ms, of->end_ms);
+	incident->to_ms = MAX(episode->to_ms, incident->to_ms);
+	incident->severity = severity_worse(incident->severity, episode->severity);
 	incident->planned = incident->planned &&
-			    incident_is_work(&f->timeline->events[tale->root]) &&
-			    tale->rank < RANK_OF_TROUBLE;
+			    incident_is_work(&f->timeline->events[episode->root]) &&
+			    episode->rank < RANK_OF_TROUBLE;
 }
 
-/* Makes incidents from tales that overlap and have one cause. The gravest of them names the incident. */
+/* Makes incidents from episodes that overlap and have one cause. The gravest of them names the incident. */
 static void incident_group(struct finder *f)
 {
 	struct vec wrong = { 0 };
 	struct vec open = { 0 };
 	for (size_t i = 0; i < f->timeline->count; i++) {
-		if (incident_is_trouble(f, &f->tales[i]))
-			VEC_PUSH(&wrong, struct tale *, &f->tales[i]);
+		if (incident_is_trouble(f, &f->episodes[i]))
+			VEC_PUSH(&wrong, struct episode *, &f->episodes[i]);
 	}
-	struct tale **tales = wrong.items;
-	vec_sort(&wrong, sizeof(*tales), incident_by_beginning);
-	for (size_t i = 0; i < wrong.count; i++)
-		incident_add_tale(f, &open, tales[i]);
+	vec_sort(&wrong, sizeof(struct episode *), incident_by_beginning);
+	VEC_FOREACH (struct episode *, episode, &wrong)
+		incident_add_episode(f, &open, *episode);
 	vec_done(&open);
 	vec_done(&wrong);
 }
@@ -285,7 +276,7 @@ static void incident_assign_events(struct finder *f)
 	for (size_t i = 0; i < f->incidents->found.count; i++)
 		items[i].first = INCIDENT_NONE;
 	for (size_t i = 0; i < count; i++) {
-		of[i] = f->tales[f->incidents->stories.roots[i]].incident;
+		of[i] = f->episodes[f->incidents->stories.roots[i]].incident;
 		next[i] = INCIDENT_NONE;
 		if (items == NULL || of[i] == INCIDENT_NONE)
 			continue;
@@ -345,8 +336,7 @@ static void incident_merge_outages(struct vec *missed)
 		last->times++;
 	}
 	missed->count = kept;
-	if (kept > 1)
-		qsort(items, kept, sizeof(*items), incident_by_length);
+	vec_sort(missed, sizeof(*items), incident_by_length);
 }
 
 static void incident_assign_outages(struct finder *f)
@@ -401,8 +391,8 @@ static struct map incident_find_hit(const struct finder *f, const struct inciden
 /* Whether several nodes report such an event, or are part of it. */
 static bool incident_is_shared(enum timeline_kind kind)
 {
-	return kind == TIMELINE_LINK_DOWN || kind == TIMELINE_QUORUM_LOST ||
-	       kind == TIMELINE_SERVER_DOWN || kind == TIMELINE_BACKEND_DOWN;
+	return KIND_IN(kind, KIND(LINK_DOWN) | KIND(QUORUM_LOST) | KIND(SERVER_DOWN) |
+				     KIND(BACKEND_DOWN));
 }
 
 /* Whether the clue can explain the event. If a resource was stopped on request, only a command can. */
@@ -443,8 +433,7 @@ static int64_t incident_back_ms(const struct timeline *t, size_t at)
 {
 	const struct timeline_event *event = &t->events[at];
 	for (size_t i = at; i-- > 0 && event->at_ms - t->events[i].at_ms <= EARLIER_MS;) {
-		if ((t->events[i].kind == TIMELINE_NODE_JOINED ||
-		     t->events[i].kind == TIMELINE_PACEMAKER_STARTED) &&
+		if (KIND_IN(t->events[i].kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)) &&
 		    same_text(t->events[i].node, event->node))
 			return t->events[i].at_ms;
 	}
@@ -460,27 +449,20 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 	const struct timeline_clue *first[CLUE_KIND_COUNT] = { NULL };
 	struct map hit = incident_find_hit(f, incident);
 	int64_t back_ms = incident_is_of_node(main) ? incident_back_ms(t, incident->main) : 0;
-	size_t low = 0;
-	size_t high = t->clue_count;
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		if (t->clues[middle].at_ms < incident->from_ms - EARLIER_MS)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	for (; low < t->clue_count && t->clues[low].at_ms <= incident->from_ms + BOOT_MS; low++) {
-		const struct timeline_clue *clue = &t->clues[low];
-		if (clue->from_ms > main->at_ms + CLOCKS_MS ||
-		    (clue->kind != CLUE_COMMAND && clue->at_ms <= back_ms))
-			continue;
-		bool early = clue->kind != CLUE_COMMAND || clue->at_ms <= incident->from_ms;
-		if (clue->kind != CLUE_COMMAND && clue->to_ms < incident->from_ms - CLOCKS_MS)
+	const struct timeline_clue from = { .at_ms = incident->from_ms - EARLIER_MS };
+	for (size_t i = sorted_find(&from, t->clues, t->clue_count, sizeof(from), clues_by_time);
+	     i < t->clue_count && t->clues[i].at_ms <= incident->from_ms + BOOT_MS; i++) {
+		const struct timeline_clue *clue = &t->clues[i];
+		bool in_time = clue->kind == CLUE_COMMAND
+				       ? clue->at_ms <= incident->from_ms
+				       : clue->at_ms > back_ms &&
+						 clue->to_ms >= incident->from_ms - CLOCKS_MS;
+		if (!in_time || clue->from_ms > main->at_ms + CLOCKS_MS)
 			continue;
 		const struct timeline_clue *known = first[clue->kind];
 		bool better = known == NULL || (strstr(main->text, known->text) == NULL &&
 						strstr(main->text, clue->text) != NULL);
-		if (better && early && incident_is_reason(main, &hit, clue))
+		if (better && incident_is_reason(main, &hit, clue))
 			first[clue->kind] = clue;
 	}
 	map_done(&hit);
@@ -510,19 +492,16 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 static void incident_explain_outages(struct incidents *incidents)
 {
 	const struct timeline_event *events = incidents->timeline->events;
-	const struct account_thing *things = incidents->account.things.items;
-	for (size_t i = 0; i < incidents->account.things.count; i++) {
-		struct account_outage *outages = things[i].outages.items;
-		for (size_t k = 0; k < things[i].outages.count; k++) {
-			size_t incident = incidents->of[outages[k].event];
-			size_t root = incidents->stories.roots[outages[k].event];
-			bool is_lost = events[outages[k].event].kind == TIMELINE_NODE_LOST;
-			if (!outages[k].unexplained && !(is_lost && outages[k].planned))
+	VEC_FOREACH (const struct account_thing, thing, &incidents->account.things) {
+		VEC_FOREACH (struct account_outage, outage, &thing->outages) {
+			size_t incident = incidents->of[outage->event];
+			size_t root = incidents->stories.roots[outage->event];
+			bool is_lost = events[outage->event].kind == TIMELINE_NODE_LOST;
+			if (!outage->unexplained && !(is_lost && outage->planned))
 				continue;
-			outages[k].planned =
+			outage->planned =
 				incident == INCIDENT_NONE || incidents->items[incident].planned;
-			snprintf(outages[k].cause, sizeof(outages[k].cause), "%s",
-				 events[root].text);
+			snprintf(outage->cause, sizeof(outage->cause), "%s", events[root].text);
 		}
 	}
 }
@@ -537,24 +516,23 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	struct finder f = {
 		.timeline = timeline,
 		.incidents = &incidents,
-		.tales = xcalloc(timeline->count, sizeof(*f.tales)),
+		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
 	};
 	still_missing_find(timeline, incidents.back);
 	outages_find(timeline, incidents.back, now_ms, &incidents.account);
 	account_complete(&incidents.account, states == NULL ? &none : states);
 	incident_list_outages(&f);
-	incident_make_tales(&f);
+	incident_make_episodes(&f);
 	incident_add_outages(&f);
 	incident_group(&f);
 	incident_assign_events(&f);
 	incident_assign_outages(&f);
-	struct incident *found = incidents.found.items;
-	for (size_t i = 0; i < incidents.found.count; i++)
-		incident_explain(&f, &found[i]);
-	incidents.items = found;
+	VEC_FOREACH (struct incident, incident, &incidents.found)
+		incident_explain(&f, incident);
+	incidents.items = incidents.found.items;
 	incidents.count = incidents.found.count;
 	incident_explain_outages(&incidents);
-	free(f.tales);
+	free(f.episodes);
 	return incidents;
 }
 

@@ -38,8 +38,7 @@ struct outage {
 
 struct incident_reason {
 	const char *text; /* "it stood still for 15 s" */
-	const struct timeline_clue
-		*clue; /* the log line that shows it; NULL: the event itself does */
+	const struct timeline_clue *clue; /* the log line that shows it; NULL: the event does */
 };
 
 struct incident {

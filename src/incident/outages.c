@@ -7,11 +7,13 @@
 #include "incident/incidents.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "timeline/timeline.h"
 
 /* The lost node is searched among this many causes of an event. */
@@ -44,7 +46,7 @@ struct thing {
 	size_t promoted;
 	bool promotes;
 	bool doubtful; /* it is down for a failure that had no effect yet */
-	int64_t told_ms; /* since when events have each of its starts; INT64_MAX: they do not */
+	int64_t events_since_ms; /* since when events have each of its starts; INT64_MAX: they do not */
 };
 
 struct walk {
@@ -76,12 +78,12 @@ static size_t outages_find_thing(struct walk *w, const char *name,
 	const char *key = arena_printf(w->arena, "%d %s", backend, name);
 	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
 	if (at == w->things.count)
-		((struct thing *)vec_add(&w->things, sizeof(struct thing)))->told_ms = INT64_MAX;
+		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX);
 	struct thing *thing = outages_thing_at(w, at);
 	thing->name = name;
 	thing->backend = backend;
 	if (event != NULL) {
-		thing->unit = event->unit != NULL ? event->unit : name;
+		thing->unit = text_or(event->unit, name);
 		thing->companion = event->companion;
 		thing->cloned = (event->traits & TIMELINE_CLONED) != 0;
 	}
@@ -94,8 +96,8 @@ static size_t outages_find_place(struct walk *w, size_t thing, const char *node)
 	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
 	if (at < w->places.count)
 		return at;
-	struct place *place = vec_add(&w->places, sizeof(*place));
-	*place = (struct place){ .thing = thing, .node = node, .next = map_get(&w->nodes, node) };
+	VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
+		.next = map_get(&w->nodes, node));
 	map_set(&w->nodes, node, at);
 	return at;
 }
@@ -181,8 +183,7 @@ static void outages_set(struct walk *w, size_t at, enum state state, size_t even
 	if (state == STATE_RUNS) {
 		t->running += !ran;
 		t->doubtful = false;
-		if (at_ms < t->told_ms)
-			t->told_ms = at_ms;
+		t->events_since_ms = MIN(t->events_since_ms, at_ms);
 		outages_end(w, ACCOUNT_RESOURCE, t->name, at_ms);
 		return;
 	}
@@ -264,7 +265,7 @@ static void outages_infer_before(struct walk *w, const struct timeline_event *ev
 	place->state = off ? STATE_OFF : STATE_RUNS;
 	t->running += !off;
 	if (!off)
-		t->told_ms = INT64_MIN;
+		t->events_since_ms = INT64_MIN;
 }
 
 /* Finds where addresses ran before the first event: they can have run there for weeks when their HAProxy fails. */
@@ -277,9 +278,9 @@ static void outages_infer_earlier(struct walk *w)
 			continue;
 		size_t thing = outages_find_thing(w, event->resource, event);
 		size_t place = outages_find_place(w, thing, event->node);
-		for (size_t k = 0; k < w->places.count; k++) {
-			if (outages_place_at(w, k)->thing == thing)
-				outages_place_at(w, k)->state = STATE_OFF;
+		VEC_FOREACH (struct place, other, &w->places) {
+			if (other->thing == thing)
+				other->state = STATE_OFF;
 		}
 		outages_thing_at(w, thing)->running = event->kind == TIMELINE_START;
 		if (event->kind == TIMELINE_START)
@@ -294,10 +295,8 @@ static size_t outages_find_loss(const struct timeline *t, size_t at)
 	for (size_t i = 0; i < CAUSES_MAX && t->events[at].cause != TIMELINE_NO_CAUSE; i++) {
 		at = t->events[at].cause;
 		const struct timeline_event *event = &t->events[at];
-		if ((event->kind == TIMELINE_NODE_LOST || event->kind == TIMELINE_NODE_LEFT ||
-		     event->kind == TIMELINE_FENCED) &&
-		    (event->traits & TIMELINE_SERVES_ON) == 0 && event->node != NULL &&
-		    !same_text(event->node, node))
+		if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0 &&
+		    event->node != NULL && !same_text(event->node, node))
 			return at;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -318,10 +317,9 @@ static int64_t outages_gone_ms(const struct timeline_event *event)
 {
 	if (event->kind == TIMELINE_STOP && (event->traits & TIMELINE_ADDRESS) != 0)
 		return event->at_ms;
-	return (event->traits & TIMELINE_ATTEMPT) != 0 || event->kind == TIMELINE_STOP ||
-			       event->kind == TIMELINE_DEMOTE
-		       ? event->began_ms
-		       : event->at_ms;
+	bool takes_time = (event->traits & TIMELINE_ATTEMPT) != 0 ||
+			  KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE));
+	return takes_time ? event->began_ms : event->at_ms;
 }
 
 static void outages_apply_resource(struct walk *w, size_t at)
@@ -330,34 +328,30 @@ static void outages_apply_resource(struct walk *w, size_t at)
 	size_t thing = outages_find_thing(w, event->resource, event);
 	size_t place = outages_find_place(w, thing, event->node);
 	const struct thing *t = outages_thing_at(w, thing);
+	int64_t gone_ms = outages_gone_ms(event);
 	switch (event->kind) {
 	case TIMELINE_START:
 		outages_infer_from_loss(w, t, at, ACCOUNT_RESOURCE);
 		outages_set(w, place, STATE_RUNS, at, event->at_ms);
 		break;
-	case TIMELINE_STOP: outages_set(w, place, STATE_OFF, at, outages_gone_ms(event)); break;
+	case TIMELINE_STOP: outages_set(w, place, STATE_OFF, at, gone_ms); break;
 	case TIMELINE_PROMOTE:
 		outages_infer_from_loss(w, t, at, ACCOUNT_PROMOTED);
 		outages_set_promoted(w, place, true, at, event->at_ms);
 		break;
-	case TIMELINE_DEMOTE:
-		outages_set_promoted(w, place, false, at, outages_gone_ms(event));
-		break;
+	case TIMELINE_DEMOTE: outages_set_promoted(w, place, false, at, gone_ms); break;
 	case TIMELINE_FAILURE:
 		/* A resource that the cluster tries to start runs nowhere. */
 		if ((event->traits & TIMELINE_DID_NOT_START) != 0 && t->running == 0 && !t->cloned)
-			outages_begin(w, ACCOUNT_RESOURCE, t->name, at, outages_gone_ms(event));
+			outages_begin(w, ACCOUNT_RESOURCE, t->name, at, gone_ms);
 		/* After a failed demotion the role is unknown. */
 		if ((event->traits & TIMELINE_NOT_DEMOTED) != 0)
-			outages_set_promoted(w, place, false, at, outages_gone_ms(event));
+			outages_set_promoted(w, place, false, at, gone_ms);
 		/* After a failed stop the resource is unusable; after a failed promotion or migration it still runs. */
+		bool is_stuck = (event->traits & TIMELINE_DID_NOT_STOP) != 0;
 		if (outages_place_at(w, place)->state == STATE_RUNS &&
-		    ((event->traits & TIMELINE_DID_NOT_STOP) != 0 ||
-		     (event->traits & TIMELINE_ATTEMPT) == 0))
-			outages_set(w, place,
-				    (event->traits & TIMELINE_DID_NOT_STOP) != 0 ? STATE_OFF
-										 : STATE_FAILED,
-				    at, outages_gone_ms(event));
+		    (is_stuck || (event->traits & TIMELINE_ATTEMPT) == 0))
+			outages_set(w, place, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);
 		break;
 	default: break;
 	}
@@ -397,27 +391,17 @@ static void outages_apply_loss(struct walk *w, size_t at)
 static void outages_apply(struct walk *w, size_t at)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
-	switch (event->kind) {
-	case TIMELINE_NODE_LOST:
-	case TIMELINE_NODE_LEFT:
-	case TIMELINE_FENCED:
-		if ((event->traits & TIMELINE_SERVES_ON) == 0)
-			outages_apply_loss(w, at);
-		break;
-	case TIMELINE_SERVER_UP:
-	case TIMELINE_BACKEND_DOWN:
-	case TIMELINE_BACKEND_UP:
-		/* A backend is back with its first server. */
-		if (event->node != NULL)
-			outages_set_backend(w, outages_find_backend(w, event),
-					    event->kind == TIMELINE_BACKEND_DOWN ? STATE_FAILED
-										 : STATE_RUNS,
-					    at, event->at_ms);
-		break;
-	default:
-		if (event->kind <= TIMELINE_FAILURE && outages_is_used(event))
-			outages_apply_resource(w, at);
-	}
+	if (KIND_IN(event->kind, KINDS_GONE) && (event->traits & TIMELINE_SERVES_ON) == 0)
+		outages_apply_loss(w, at);
+	else if (event->kind == TIMELINE_BACKEND_DOWN && event->node != NULL)
+		outages_set_backend(w, outages_find_backend(w, event), STATE_FAILED, at,
+				    event->at_ms);
+	/* A backend is back with its first server. */
+	else if (KIND_IN(event->kind, KIND(SERVER_UP) | KIND(BACKEND_UP)) && event->node != NULL)
+		outages_set_backend(w, outages_find_backend(w, event), STATE_RUNS, at,
+				    event->at_ms);
+	else if (event->kind <= TIMELINE_FAILURE && outages_is_used(event))
+		outages_apply_resource(w, at);
 }
 
 /* A lost node is down until it is back, whatever events it has meanwhile. */
@@ -439,8 +423,8 @@ static void outages_conclude(struct walk *w, const struct thing *t)
 	/* Not each instance of a clone has events. */
 	if (t->cloned && !t->promotes)
 		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, INT64_MAX);
-	else if (t->told_ms != INT64_MAX)
-		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, t->told_ms);
+	else if (t->events_since_ms != INT64_MAX)
+		account_set_events_since(w->account, ACCOUNT_RESOURCE, t->name, t->events_since_ms);
 }
 
 void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
@@ -453,8 +437,7 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 		if (cover->node == NULL)
 			continue;
 		account_set_events_since(account, ACCOUNT_NODE, cover->node, cover->from_ms);
-		if (cover->from_ms > account->told_ms)
-			account->told_ms = cover->from_ms;
+		account->events_since_ms = MAX(account->events_since_ms, cover->from_ms);
 	}
 	outages_infer_earlier(&w);
 	for (size_t i = 0; i < timeline->count; i++)
@@ -463,8 +446,8 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 		outages_apply(&w, i);
 		outages_apply_node(&w, i, back[i]);
 	}
-	for (size_t i = 0; i < w.things.count; i++)
-		outages_conclude(&w, outages_thing_at(&w, i));
+	VEC_FOREACH (const struct thing, thing, &w.things)
+		outages_conclude(&w, thing);
 	account_end(account, now_ms);
 	vec_done(&w.things);
 	vec_done(&w.places);

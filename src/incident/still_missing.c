@@ -6,11 +6,10 @@
 
 #include "incident/incidents.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/text.h"
 #include "timeline/timeline.h"
 
 /* A node joins at most this long after Pacemaker, or a resource, was started there. */
@@ -31,7 +30,7 @@ struct change {
 
 static struct change still_missing_change(const struct walk *w, const struct timeline_event *event)
 {
-	const char *node = event->node == NULL ? "" : event->node;
+	const char *node = text_or(event->node, "");
 	switch (event->kind) {
 	case TIMELINE_NODE_LOST:
 	case TIMELINE_NODE_LEFT:
@@ -41,15 +40,13 @@ static struct change still_missing_change(const struct walk *w, const struct tim
 	case TIMELINE_START: return (struct change){ node, false };
 	case TIMELINE_SERVER_DOWN:
 	case TIMELINE_LINK_DOWN:
-		return (struct change){ arena_printf(w->arena, "%s %s", node, event->subject),
-					true };
 	case TIMELINE_SERVER_UP:
 	case TIMELINE_SERVER_MAINTENANCE:
 	case TIMELINE_SERVER_DRAIN:
 	case TIMELINE_SERVER_REMOVED:
 	case TIMELINE_LINK_UP:
 		return (struct change){ arena_printf(w->arena, "%s %s", node, event->subject),
-					false };
+					KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(LINK_DOWN)) };
 	default: return (struct change){ NULL, false };
 	}
 }
@@ -116,7 +113,7 @@ void still_missing_find(const struct timeline *timeline, int64_t *back)
 	struct map fenced = { 0 };
 	for (size_t i = timeline->count; i-- > 0;) {
 		const struct timeline_event *event = &timeline->events[i];
-		size_t last = event->node == NULL ? MAP_NONE : map_get(&fenced, event->node);
+		size_t last = map_get(&fenced, event->node);
 		if (event->kind == TIMELINE_FENCED && event->node != NULL)
 			map_set(&fenced, event->node, i);
 		if (back[i] == CLOCK_UNKNOWN && last != MAP_NONE &&

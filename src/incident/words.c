@@ -30,11 +30,6 @@ static void PRINTF_LIKE(3, 4) words_add(char *out, size_t size, const char *fmt,
 	text_trim_partial(out);
 }
 
-static const char *words_duration(int64_t ms, char out[32])
-{
-	return clock_duration(ms < 1000 ? 1000 : ms / 1000 * 1000, out, 32);
-}
-
 /* "n1 was lost, and so was n2": a failed switch or power cut can hit several. */
 static void words_add_other_losses(const struct incidents *incidents,
 				   const struct incident *incident, char *out, size_t size)
@@ -109,18 +104,14 @@ const char *words_exactness(int64_t within_ms, bool at_most)
 char *incident_missed(const struct incident *incident, char *out, size_t size)
 {
 	char name[256];
-	char span[32];
 	out[0] = '\0';
 	for (size_t i = 0; i < incident->outage_count && i < NAMED_MAX; i++) {
 		const struct outage *outage = &incident->outages[i];
-		bool last = i + 1 == incident->outage_count;
-		words_add(out, size, "%s%s for %s%s",
-			  i == 0 ? ""
-			  : last ? " and "
-				 : ", ",
+		const char *link = i + 1 == incident->outage_count ? " and " : ", ";
+		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link,
 			  words_outage_name(outage, name, sizeof(name)),
 			  words_exactness(outage->within_ms, outage->at_most),
-			  words_duration(outage->lost_ms, span));
+			  STORY_SECONDS(outage->lost_ms));
 	}
 	if (incident->outage_count > NAMED_MAX)
 		words_add(out, size, " and %zu more", incident->outage_count - NAMED_MAX);
@@ -129,11 +120,9 @@ char *incident_missed(const struct incident *incident, char *out, size_t size)
 
 char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out, size_t size)
 {
-	char span[32];
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
-	snprintf(out, size, "%s%s",
-		 words_duration((over ? incident->to_ms : now_ms) - incident->from_ms, span),
-		 over ? "" : ", not over");
+	int64_t ms = (over ? incident->to_ms : now_ms) - incident->from_ms;
+	snprintf(out, size, "%s%s", STORY_SECONDS(ms), over ? "" : ", not over");
 	return out;
 }
 
@@ -141,8 +130,8 @@ char *words_clue(const struct timeline_clue *clue, char *out, size_t size)
 {
 	/* Most texts call the node "it", but some name it. */
 	bool named = clue->node == NULL || strstr(clue->text, clue->node) != NULL;
-	snprintf(out, size, "%s%s%s%s%s", clue->user == NULL ? "" : clue->user,
-		 clue->user == NULL ? "" : " on ", named && clue->user == NULL ? "" : clue->node,
+	snprintf(out, size, "%s%s%s%s%s", text_or(clue->user, ""), clue->user == NULL ? "" : " on ",
+		 named && clue->user == NULL ? "" : clue->node,
 		 named && clue->user == NULL ? "" : ": ", clue->text);
 	return out;
 }

@@ -4,7 +4,6 @@
 #include "replay/logs.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "archives/past.h"
 #include "base/bytes.h"
@@ -12,6 +11,7 @@
 #include "base/vec.h"
 #include "timeline/log_clock.h"
 #include "timeline/log_line.h"
+#include "timeline/sorted.h"
 
 /* Only the last part of a longer log is read. */
 #define LOG_MAX ((size_t)64 << 20)
@@ -39,18 +39,14 @@ static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_
 	log_clock_begin(&clock, text, (size_t)(end - text), until_ms, zone);
 	while (text < end) {
 		struct log_line split;
-		const char *newline = memchr(text, '\n', (size_t)(end - text));
-		size_t len = (size_t)((newline == NULL ? end : newline + 1) - text);
-		if (log_line_split(text, len - (newline != NULL), &split)) {
-			last = vec_push(&logs->lines, sizeof(*last));
-			*last = (struct logs_line){
-				.at_ms = log_clock_next(&clock, &split),
-				.begin = (size_t)(text - logs->text.data),
-			};
+		const struct log_piece line = log_next_line(&text, end);
+		if (log_line_split(line.s, line.len, &split)) {
+			last = vec_add(&logs->lines, sizeof(*last));
+			last->at_ms = log_clock_next(&clock, &split);
+			last->begin = (size_t)(line.s - logs->text.data);
 		}
 		if (last != NULL)
-			last->len += len;
-		text += len;
+			last->len += (size_t)(text - line.s);
 	}
 	log_clock_done(&clock);
 }
@@ -104,7 +100,7 @@ struct replay_logs *replay_logs_new(const struct past *past, const struct zone *
 		replay_logs_free(logs);
 		return NULL;
 	}
-	qsort(logs->lines.items, logs->lines.count, sizeof(struct logs_line), replay_logs_by_time);
+	vec_sort(&logs->lines, sizeof(struct logs_line), replay_logs_by_time);
 	return logs;
 }
 
@@ -118,16 +114,10 @@ void replay_logs_append(const struct replay_logs *logs, int64_t at_ms, size_t si
 			struct bytes *out)
 {
 	const struct logs_line *lines = logs->lines.items;
-	size_t end = 0;
-	size_t above = logs->lines.count;
+	const struct logs_line later = { .at_ms = at_ms + 1 };
+	size_t end =
+		sorted_find(&later, lines, logs->lines.count, sizeof(later), replay_logs_by_time);
 	size_t sum = 0;
-	while (end < above) {
-		size_t middle = end + (above - end) / 2;
-		if (lines[middle].at_ms <= at_ms)
-			end = middle + 1;
-		else
-			above = middle;
-	}
 	size_t first = end;
 	while (first > 0 && sum < size)
 		sum += lines[--first].len;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* All logs of a past, sorted by time: what had been written by a moment. */
+/* The lines of all logs of a past, sorted by time, to find those that were written until a moment. */
 
 #pragma once
 

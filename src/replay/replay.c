@@ -7,12 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "changes/events.h"
 #include "changes/history.h"
 #include "engine/earlier_events.h"
@@ -27,8 +29,8 @@
 #define BEFORE_MS        ((int64_t)15 * 60 * 1000)
 #define BEFORE_BUDGET_US ((int64_t)100000)
 #define LOGS_SIZE        ((size_t)4194304)
-#define ASKED_MS \
-	((int64_t)120000) /* for incidents: reading thousands of scheduler inputs takes a while */
+/* The time limit for `holter events`: reading thousands of scheduler inputs takes a while. */
+#define ASKED_MS ((int64_t)120000)
 
 struct replay {
 	const struct past *past;
@@ -51,7 +53,7 @@ struct replay {
 	char gap[128];
 	const char *path; /* the data for `holter events`; NULL: it is not run */
 	struct earlier_events *earlier; /* runs it */
-	struct event_list told; /* its events */
+	struct event_list listed; /* its events */
 	struct event_cover cover;
 	struct events *events; /* up to at_ms */
 	size_t events_seen; /* the number of moments that they were made from */
@@ -92,8 +94,7 @@ static const char *replay_write_document(struct replay *replay, size_t document,
 	}
 	if (ok && replay->past->documents[document].form == PAST_CONFIGURATION)
 		replay_set_clock(&text, replay->at_ms);
-	ok = ok &&
-	     folder_write(replay->folder, name, text.data == NULL ? "" : text.data, text.len, err);
+	ok = ok && folder_write(replay->folder, name, text_or(text.data, ""), text.len, err);
 	bytes_done(&text);
 	return ok ? arena_printf(replay->arena, "%s/%s", folder_path(replay->folder), name) : NULL;
 }
@@ -111,8 +112,7 @@ static struct source replay_make_source(struct replay *replay, size_t index)
 	source.target = replay_write_document(replay, from->document, source.made_ms, name, &err);
 	source.spec = replay->past->documents[from->document].source;
 	if (from->silence != NULL)
-		source.silent =
-			from->silence->reason == NULL ? SCENE_SILENT : from->silence->reason;
+		source.silent = text_or(from->silence->reason, SCENE_SILENT);
 	if (source.target == NULL) {
 		source.kind = SOURCE_OFF;
 		source.off_reason = arena_strdup(replay->arena, err.text);
@@ -132,8 +132,7 @@ static const char *replay_write_logs(struct replay *replay)
 	if (replay->logs == NULL)
 		return NULL;
 	replay_logs_append(replay->logs, replay->at_ms, LOGS_SIZE, &text);
-	bool ok = folder_write(replay->folder, "logs", text.data == NULL ? "" : text.data, text.len,
-			       &err);
+	bool ok = folder_write(replay->folder, "logs", text_or(text.data, ""), text.len, &err);
 	bytes_done(&text);
 	return ok ? arena_printf(replay->arena, "%s/logs", folder_path(replay->folder)) : NULL;
 }
@@ -190,23 +189,12 @@ static void replay_add_events(void *user, const struct event_list *past,
 {
 	struct replay *replay = user;
 	for (size_t i = 0; i < past->count; i++)
-		*event_list_add(&replay->told, EVENT_CLUSTER, SEVERITY_INFO, "", "%s", "") =
+		*event_list_add(&replay->listed, EVENT_CLUSTER, SEVERITY_INFO, "", "%s", "") =
 			past->items[i];
 	replay->cover = *cover;
 	events_free(replay->events);
 	replay->events = NULL;
 	replay->news(replay->news_user);
-}
-
-/* Requests the events from the first moment until now. Must be called before the clock stands still. */
-static void replay_request_events(struct replay *replay, struct io *io)
-{
-	char since[CLOCK_RFC3339_SIZE];
-	if (replay->path == NULL || replay->world.from_ms == CLOCK_UNKNOWN)
-		return;
-	clock_rfc3339(replay->world.from_ms, since, sizeof(since));
-	replay->earlier = earlier_events_new(io, NULL, replay->like, replay->path, since, ASKED_MS,
-					     replay_add_events, replay);
 }
 
 static bool replay_start(void *user, UNUSED qb_loop_t *loop, struct io *io,
@@ -218,7 +206,11 @@ static bool replay_start(void *user, UNUSED qb_loop_t *loop, struct io *io,
 		return false;
 	replay->news = news;
 	replay->news_user = news_user;
-	replay_request_events(replay, io);
+	/* Requests all events until now, before the clock stands still. */
+	if (replay->path != NULL && replay->world.from_ms != CLOCK_UNKNOWN)
+		replay->earlier = earlier_events_new(io, NULL, replay->like, replay->path,
+						     CLOCK_RFC3339(replay->world.from_ms), ASKED_MS,
+						     replay_add_events, replay);
 	replay_make_cluster(replay);
 	replay->work = work_begin(io, replay_scan_more, replay);
 	return true;
@@ -271,12 +263,6 @@ static int64_t replay_next_change(const struct replay *replay, bool before)
 	return found_ms;
 }
 
-static bool replay_turns_critical(const struct world_moment *moments, size_t i)
-{
-	return moments[i].severity == SEVERITY_CRITICAL &&
-	       (i == 0 || moments[i - 1].severity != SEVERITY_CRITICAL);
-}
-
 /* Finds when something becomes critical before or after the shown moment. False with `err` if nothing does, or that was not scanned yet. */
 static bool replay_find_critical(const struct replay *replay, bool before, int64_t *at_ms,
 				 struct error *err)
@@ -285,7 +271,8 @@ static bool replay_find_critical(const struct replay *replay, bool before, int64
 	const struct world_moment *moments = scan_moments(replay->scan, &count);
 	*at_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < count; i++) {
-		if (!replay_turns_critical(moments, i))
+		if (moments[i].severity != SEVERITY_CRITICAL ||
+		    (i > 0 && moments[i - 1].severity == SEVERITY_CRITICAL))
 			continue;
 		if (before && moments[i].at_ms < replay->at_ms)
 			*at_ms = moments[i].at_ms;
@@ -311,7 +298,6 @@ static int64_t replay_end_of_second(const struct replay *replay, int64_t at_ms)
 static bool replay_go(void *user, enum past_way way, int64_t ms, struct error *err)
 {
 	struct replay *replay = user;
-	char time[64];
 	int64_t to_ms = ms;
 	bool red = way == PAST_RED_BEFORE || way == PAST_RED_AFTER;
 	if (red && !replay_find_critical(replay, way == PAST_RED_BEFORE, &to_ms, err))
@@ -328,13 +314,12 @@ static bool replay_go(void *user, enum past_way way, int64_t ms, struct error *e
 		return error_set(err, "there is no change %s this moment",
 				 way == PAST_BEFORE ? "before" : "after");
 	if (to_ms < replay->world.from_ms)
-		return error_set(
-			err, "the data begins at %s",
-			clock_local(replay->world.from_ms, CLOCK_STAMP, time, sizeof(time)));
+		return error_set(err, "the data begins at %s",
+				 CLOCK_LOCAL(replay->world.from_ms, CLOCK_STAMP));
 	if (to_ms > replay->world.to_ms && replay->at_ms >= replay->world.to_ms)
 		return error_set(err, "the data ends at %s",
-				 clock_local(replay->world.to_ms, CLOCK_STAMP, time, sizeof(time)));
-	replay->at_ms = to_ms > replay->world.to_ms ? replay->world.to_ms : to_ms;
+				 CLOCK_LOCAL(replay->world.to_ms, CLOCK_STAMP));
+	replay->at_ms = MIN(to_ms, replay->world.to_ms);
 	events_free(replay->events);
 	replay->events = NULL;
 	replay_make_cluster(replay);
@@ -358,16 +343,14 @@ static struct history *replay_history(void *user)
 /* "not recorded from … to …" if the moment is in such a gap; else NULL. */
 static const char *replay_gap_words(struct replay *replay)
 {
-	char from[64];
-	char to[64];
 	for (size_t i = 0; i < replay->past->silence_count; i++) {
 		const struct past_silence *gap = &replay->past->silences[i];
 		if (gap->source != NULL || gap->to_ms == INT64_MAX ||
 		    replay->at_ms <= gap->from_ms || replay->at_ms >= gap->to_ms)
 			continue;
 		snprintf(replay->gap, sizeof(replay->gap), "not recorded from %s to %s",
-			 clock_local(gap->from_ms, CLOCK_DAY_MINUTES, from, sizeof(from)),
-			 clock_local(gap->to_ms, CLOCK_DAY_MINUTES, to, sizeof(to)));
+			 CLOCK_LOCAL(gap->from_ms, CLOCK_DAY_MINUTES),
+			 CLOCK_LOCAL(gap->to_ms, CLOCK_DAY_MINUTES));
 		return replay->gap;
 	}
 	return NULL;
@@ -376,14 +359,14 @@ static const char *replay_gap_words(struct replay *replay)
 /* The events up to this moment: those of `holter events`, else the changes from state to state. */
 static struct events *replay_events(const struct replay *replay)
 {
-	if (replay->told.count == 0)
+	if (replay->listed.count == 0)
 		return events_until(scan_events(replay->scan), replay->at_ms);
 	struct events *events = events_new();
 	struct event_list until = { 0 };
-	for (size_t i = 0; i < replay->told.count; i++) {
-		if (replay->told.items[i].wall_ms <= replay->at_ms)
+	for (size_t i = 0; i < replay->listed.count; i++) {
+		if (replay->listed.items[i].wall_ms <= replay->at_ms)
 			*event_list_add(&until, EVENT_CLUSTER, SEVERITY_INFO, "", "%s", "") =
-				replay->told.items[i];
+				replay->listed.items[i];
 	}
 	events_add_past(events, &until, &replay->cover);
 	event_list_done(&until);
@@ -465,7 +448,7 @@ void replay_free(struct replay *replay)
 	scene_free(replay->scene);
 	replay_logs_free(replay->logs);
 	events_free(replay->events);
-	event_list_done(&replay->told);
+	event_list_done(&replay->listed);
 	arena_free(replay->arena);
 	arena_free(replay->last_arena);
 	free(replay);

@@ -121,9 +121,8 @@ static void scan_mark_gaps(struct scan *scan, int64_t until_ms)
 			continue;
 		if (gap->from_ms >= until_ms)
 			return;
-		struct world_moment *moment = vec_add(&scan->moments, sizeof(*moment));
-		moment->at_ms = gap->from_ms;
-		moment->severity = SEVERITY_UNKNOWN;
+		VEC_ADD(&scan->moments, struct world_moment, .at_ms = gap->from_ms,
+			.severity = SEVERITY_UNKNOWN);
 	}
 }
 
@@ -133,9 +132,9 @@ static bool scan_begin_moment(struct scan *scan)
 	size_t first = scan->next;
 	while (scan->next < scan->times.count && times[scan->next] <= times[first] + SCAN_MOMENT_MS)
 		scan->next++;
-	int64_t at_ms = scan->next == first ? CLOCK_UNKNOWN : times[scan->next - 1];
-	if (at_ms == CLOCK_UNKNOWN)
+	if (scan->next == first)
 		return false;
+	int64_t at_ms = times[scan->next - 1];
 	scan_mark_gaps(scan, at_ms);
 	scene_go_to(scan->scene, at_ms);
 	return true;
@@ -180,9 +179,8 @@ static enum step scan_judge(struct scan *scan, int64_t budget_us)
 		return STEP_JUDGE;
 	struct problems *problems = problems_end(scan->context);
 	scan->context = NULL;
-	struct world_moment *moment = vec_add(&scan->moments, sizeof(*moment));
-	moment->at_ms = scan->scene->at_ms;
-	moment->severity = problems->verdict;
+	VEC_ADD(&scan->moments, struct world_moment, .at_ms = scan->scene->at_ms,
+		.severity = problems->verdict);
 	history_note(scan->history, problems, scan->scene->at_ms);
 	problems_free(problems);
 	if (scan->cluster == NULL)

@@ -40,7 +40,5 @@ struct history *scan_take_history(struct scan *scan);
 
 /* The moments of a past at which something can have changed: a source reports something, falls silent or answers again. */
 
-struct past;
-
 /* Finds those from `from_ms` on and before `to_ms`, as int64_t, sorted and unique. The caller has vec_done(). */
 struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t to_ms);

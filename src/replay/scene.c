@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/past.h"
 #include "base/arena.h"
@@ -62,11 +63,10 @@ static bool scene_text_append(void *user, const char *data, size_t len, UNUSED s
 	return true;
 }
 
-/* Finds the place of a document. `*new`: the document is not there yet, and gets the place that was not used for longest. */
-static struct text *scene_text_find(struct texts *texts, size_t index, bool *new)
+/* Finds the place of a document; if it has none, the place that was not used for longest. */
+static struct text *scene_text_find(struct texts *texts, size_t index)
 {
 	struct text *oldest = &texts->kept[0];
-	*new = false;
 	for (size_t i = 0; i < KEPT; i++) {
 		struct text *text = &texts->kept[i];
 		if (text->document == index) {
@@ -76,16 +76,21 @@ static struct text *scene_text_find(struct texts *texts, size_t index, bool *new
 		if (text->used < oldest->used)
 			oldest = text;
 	}
-	*new = true;
 	return oldest;
+}
+
+/* Gives a place to a document. */
+static void scene_text_assign(struct texts *texts, struct text *text, size_t index)
+{
+	scene_text_drop(text);
+	text->document = index;
+	text->used = ++texts->uses;
 }
 
 static void scene_text_unpack(struct text *text)
 {
 	struct error err = { "" };
-	size_t len = text->packed.len - text->unpacked;
-	if (len > PIECE)
-		len = PIECE;
+	size_t len = MIN(text->packed.len - text->unpacked, PIECE);
 	bool ok = len == 0 ||
 		  decode_feed(text->decode, text->packed.data + text->unpacked, len, &err);
 	text->unpacked += len;
@@ -107,17 +112,14 @@ static enum texts_state scene_text_settle(struct texts *texts, size_t index,
 {
 	const struct bytes *before;
 	const struct bytes *after;
-	bool new;
 	size_t first = past_neighbour(texts->past, index, -1);
 	enum texts_state state = scene_texts_get(texts, first, &before, err);
 	if (state == TEXTS_READY)
 		state = scene_texts_get(texts, past_neighbour(texts->past, index, 1), &after, err);
 	if (state != TEXTS_READY)
 		return state;
-	struct text *text = scene_text_find(texts, index, &new);
-	scene_text_drop(text);
-	text->document = index;
-	text->used = ++texts->uses;
+	struct text *text = scene_text_find(texts, index);
+	scene_text_assign(texts, text, index);
 	past_write_settled(texts->past, index, before, after, &text->text);
 	*out = &text->text;
 	return TEXTS_READY;
@@ -127,19 +129,17 @@ static enum texts_state scene_text_settle(struct texts *texts, size_t index,
 static enum texts_state scene_texts_get(struct texts *texts, size_t index, const struct bytes **out,
 					struct error *err)
 {
-	bool new;
-	struct text *text = scene_text_find(texts, index, &new);
+	struct text *text = scene_text_find(texts, index);
+	bool new = text->document != index;
 	if (new && texts->past->documents[index].settled_ms != 0)
 		return scene_text_settle(texts, index, out, err);
 	if (new) {
-		scene_text_drop(text);
-		text->document = index;
+		scene_text_assign(texts, text, index);
 		if (past_read_packed(texts->past, index, &text->packed, &text->error)) {
 			text->error.text[0] = '\0';
 			text->decode =
 				decode_new(PAST_DOCUMENT_MAX, scene_text_append, &text->text);
 		}
-		text->used = ++texts->uses;
 	}
 	if (text->decode != NULL) {
 		scene_text_unpack(text);
@@ -230,7 +230,7 @@ static void scene_add(struct scene *scene, size_t *cap, enum section_kind sectio
 
 /* Parses a document in pieces, because a large one takes longer than a key may wait. A CIB is parsed twice, for two sections. */
 struct scene_reading {
-	struct texts *texts;
+	struct texts texts;
 	struct source source; /* borrowed by `parser` */
 	struct document *parser; /* NULL: nothing is being parsed */
 	size_t parsed; /* how much of the text is parsed */
@@ -245,11 +245,9 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 	scene->arena = arena_new();
 	scene->cib_read = SCENE_NONE;
 	scene->reading = xcalloc(1, sizeof(*scene->reading));
-	struct texts *texts = xcalloc(1, sizeof(*texts));
-	texts->past = past;
+	scene->reading->texts.past = past;
 	for (size_t i = 0; i < KEPT; i++)
-		texts->kept[i].document = SIZE_MAX;
-	scene->reading->texts = texts;
+		scene->reading->texts.kept[i].document = SIZE_MAX;
 	scene->at_ms = CLOCK_UNKNOWN;
 	scene_add(scene, &cap, SECTION_PACEMAKER, NULL, zone);
 	scene_add(scene, &cap, SECTION_COROSYNC, NULL, zone);
@@ -262,7 +260,7 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 			scene_add(scene, &cap, SECTION_HAPROXY, scene_instance(document), zone);
 			from = &scene->sources[scene->source_count - 1];
 		}
-		from->voice = document->source;
+		from->recorded_name = document->source;
 	}
 	return scene;
 }
@@ -277,12 +275,8 @@ void scene_free(struct scene *scene)
 	}
 	section_unref(scene->cib);
 	document_drop(scene->reading->parser);
-	struct texts *texts = scene->reading->texts;
-	if (texts != NULL) {
-		for (size_t i = 0; i < KEPT; i++)
-			scene_text_drop(&texts->kept[i]);
-		free(texts);
-	}
+	for (size_t i = 0; i < KEPT; i++)
+		scene_text_drop(&scene->reading->texts.kept[i]);
 	free(scene->reading);
 	past_silences_free(scene->silences);
 	arena_free(scene->arena);
@@ -320,11 +314,11 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 	       scene->past->documents[scene->next].at_ms <= at_ms)
 		scene_add_document(scene, scene->next++);
 	past_silences_move(scene->silences, at_ms);
-	for (size_t i = 0; i < scene->source_count; i++)
-		scene->sources[i].silence =
-			scene->sources[i].voice == NULL
-				? NULL
-				: past_silences_find(scene->silences, scene->sources[i].voice);
+	for (size_t i = 0; i < scene->source_count; i++) {
+		struct scene_source *from = &scene->sources[i];
+		if (from->recorded_name != NULL)
+			from->silence = past_silences_find(scene->silences, from->recorded_name);
+	}
 }
 
 int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source *source)
@@ -341,7 +335,7 @@ int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source 
 		until_ms = source->silence->from_ms;
 	if (all != NULL && all->from_ms < until_ms)
 		until_ms = all->from_ms;
-	return until_ms > said_ms ? until_ms : said_ms;
+	return MAX(until_ms, said_ms);
 }
 
 /* Parses a piece. True: more to do; else `*section` is set, or NULL with `err`. */
@@ -355,9 +349,7 @@ static bool scene_parse_piece(struct scene_reading *reading, const struct bytes 
 		reading->parser = document_begin(collector_for(source->section), &reading->source);
 		reading->parsed = 0;
 	}
-	size_t len = text->len - reading->parsed;
-	if (len > TEXT_PIECE)
-		len = TEXT_PIECE;
+	size_t len = MIN(text->len - reading->parsed, TEXT_PIECE);
 	const char *piece = text->data == NULL ? "" : text->data + reading->parsed;
 	if (!document_feed(reading->parser, piece, len, err)) {
 		document_drop(reading->parser);
@@ -378,11 +370,9 @@ static bool scene_read_piece(struct scene *scene, size_t index, const struct sou
 {
 	const struct bytes *text;
 	*section = NULL;
-	switch (scene_texts_get(scene->reading->texts, index, &text, err)) {
-	case TEXTS_MORE: return true;
-	case TEXTS_FAILED: return false;
-	case TEXTS_READY: break;
-	}
+	enum texts_state state = scene_texts_get(&scene->reading->texts, index, &text, err);
+	if (state != TEXTS_READY)
+		return state == TEXTS_MORE;
 	if (scene_parse_piece(scene->reading, text, source, section, err))
 		return true;
 	if (*section != NULL)
@@ -518,7 +508,7 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 	if (from->silence != NULL) {
 		status.state = FETCH_FAILED;
 		snprintf(status.reason, sizeof(status.reason), "%s",
-			 from->silence->reason == NULL ? SCENE_SILENT : from->silence->reason);
+			 text_or(from->silence->reason, SCENE_SILENT));
 	}
 	return status;
 }

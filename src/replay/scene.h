@@ -29,7 +29,7 @@ struct zone;
 /* A source of the past. */
 struct scene_source {
 	struct source source; /* kind OFF until its first document */
-	const char *voice; /* its name in documents and silences, or NULL */
+	const char *recorded_name; /* in documents and silences, or NULL */
 	const struct past_silence *silence; /* if it does not answer at the moment; else NULL */
 	size_t document; /* the last one; SCENE_NONE: none yet */
 	size_t cib; /* Pacemaker: the last CIB, which may be older than the status; SCENE_NONE */

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/past.h"
 #include "base/mem.h"
@@ -93,7 +94,7 @@ static void uptime_scan_read_until(struct uptime_scan *scan, int64_t until_ms)
 static void uptime_scan_go(void *user, int64_t at_ms)
 {
 	struct uptime_scan *scan = user;
-	int64_t until_ms = at_ms < scan->to_ms ? at_ms : scan->to_ms;
+	int64_t until_ms = MIN(at_ms, scan->to_ms);
 	if (until_ms > scan->from_ms)
 		uptime_scan_read_until(scan, until_ms);
 	if (at_ms > scan->to_ms && !scan->is_over) {
@@ -124,10 +125,10 @@ static void uptime_scan_add_state(void *user, size_t document, struct section *s
 {
 	struct uptime_scan *scan = user;
 	const struct cluster *joined = scan->joined;
-	struct section *given = scan->is_over ? NULL : scene_get_section(scan->scene, document);
-	bool is_plain = joined != NULL && joined->application_count == 0;
 	if (scan->is_over)
 		return;
+	struct section *given = scene_get_section(scan->scene, document);
+	bool is_plain = joined != NULL && joined->application_count == 0;
 	if (given != NULL && section->kind == SECTION_HAPROXY && is_plain &&
 	    uptime_scan_is_same_haproxy(given->data.haproxy, section->data.haproxy))
 		section = given;
@@ -146,8 +147,8 @@ static void uptime_scan_note_silences(const struct past *past, int64_t from_ms, 
 		    silence->to_ms <= from_ms)
 			continue;
 		struct account_unknown *silent = vec_add(&account->silent, sizeof(*silent));
-		silent->from_ms = silence->from_ms > from_ms ? silence->from_ms : from_ms;
-		silent->to_ms = silence->to_ms < to_ms ? silence->to_ms : to_ms;
+		silent->from_ms = MAX(silence->from_ms, from_ms);
+		silent->to_ms = MIN(silence->to_ms, to_ms);
 		account_format_silence(silent->cause, silence->source, silence->reason);
 	}
 }
@@ -157,7 +158,7 @@ static void uptime_scan_set_end(struct uptime_scan *scan, int64_t to_ms)
 {
 	scan->to_ms = to_ms;
 	if (!scan->begun && scan->from_ms < scan->past->from_ms)
-		scan->from_ms = scan->past->from_ms < to_ms ? scan->past->from_ms : to_ms;
+		scan->from_ms = MIN(scan->past->from_ms, to_ms);
 	vec_done(&scan->moments);
 	scan->moments = scan_moments_find(scan->past, scan->from_ms + 1, to_ms + 1);
 }
