@@ -7,9 +7,9 @@
 #include "archives/archive.h"
 
 #include <fnmatch.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <archive.h>
 #include <archive_entry.h>
@@ -103,9 +103,8 @@ struct reading {
 
 static void archive_free_files(struct vec *kept)
 {
-	struct kept_file *files = kept->items;
-	for (size_t i = 0; i < kept->count; i++)
-		bytes_done(&files[i].data);
+	VEC_FOREACH (struct kept_file, file, kept)
+		bytes_done(&file->data);
 	vec_done(kept);
 }
 
@@ -258,7 +257,6 @@ static bool archive_keep_member(const struct reading *r, struct archive_entry *e
 				enum member member)
 {
 	bool cut = false;
-	bool whole = true;
 	struct bytes data = { 0 };
 	const char *name = r->lib->entry_pathname(entry);
 	int64_t modified_ms = clock_span_ms(r->lib->entry_mtime(entry));
@@ -266,14 +264,13 @@ static bool archive_keep_member(const struct reading *r, struct archive_entry *e
 	const char *path = arena_printf(r->state->arena, "%s%s%s", r->prefix, name,
 					member == MEMBER_ARCHIVE ? "/" : "");
 	if (member == MEMBER_ARCHIVE)
-		whole = archive_keep_nested(r, path);
-	else
-		whole = archive_read_member(r, &data, &cut);
+		return archive_keep_nested(r, path);
+	bool whole = archive_read_member(r, &data, &cut);
 	if (cut)
 		store_note(r->list, "%s is too long: only its last part is read", path);
-	if (member != MEMBER_UNNAMED)
+	if (member != MEMBER_UNNAMED) {
 		archive_keep(r->state, path, modified_ms, &data);
-	else if (data.len > 0 && intake_is_text(data.data, data.len)) {
+	} else if (data.len > 0 && intake_is_text(data.data, data.len)) {
 		r->state->unnamed_bytes += data.len;
 		VEC_ADD(&r->state->unnamed, struct kept_file, path, modified_ms, data);
 	} else {
@@ -287,24 +284,19 @@ static void archive_read_members(const struct reading *r)
 {
 	struct archive_entry *entry;
 	size_t seen = 0;
+	bool is_full = false;
 	int result;
-	while ((result = r->lib->read_next_header(r->archive, &entry)) == ARCHIVE_OK ||
-	       result == ARCHIVE_WARN) {
+	while (!is_full && ((result = r->lib->read_next_header(r->archive, &entry)) == ARCHIVE_OK ||
+			    result == ARCHIVE_WARN)) {
 		enum member member = archive_classify_member(r, entry);
-		if (member != MEMBER_NONE && !archive_keep_member(r, entry, member)) {
-			result = ARCHIVE_FATAL;
+		if (member != MEMBER_NONE && !archive_keep_member(r, entry, member))
 			break;
-		}
-		if (++seen >= FILES_MAX || r->state->bytes > KEPT_MAX || archive_is_too_large(r)) {
-			store_note(r->list,
-				   "the archive is too large: only its first %zu files are read",
-				   seen);
-			return;
-		}
+		is_full = ++seen >= FILES_MAX || r->state->bytes > KEPT_MAX ||
+			  archive_is_too_large(r);
 	}
 	if (result == ARCHIVE_EOF)
 		return;
-	if (archive_is_too_large(r))
+	if (is_full || archive_is_too_large(r))
 		store_note(r->list, "the archive is too large: only its first %zu files are read",
 			   seen);
 	else
@@ -330,26 +322,24 @@ size_t archive_top_length(const struct archive_state *state)
 static void archive_list_unnamed(struct archive_state *state, struct past_list *list)
 {
 	const struct unnamed_known known = intake_find_known(list);
-	struct kept_file *files = state->unnamed.items;
 	if (!known.has_log &&
 	    (state->unnamed.count == UNNAMED_MAX || state->unnamed_bytes >= KEPT_MAX / 2))
 		store_note(list, "no file is called as logs are: of the others only %zu were read",
 			   state->unnamed.count);
-	for (size_t i = 0; i < state->unnamed.count; i++) {
-		const char *slash = strrchr(files[i].path, '/');
-		const struct bytes *data = &files[i].data;
+	VEC_FOREACH (struct kept_file, kept, &state->unnamed) {
+		const char *slash = strrchr(kept->path, '/');
+		const struct bytes *data = &kept->data;
 		struct intake_file file = {
-			.part.name = slash == NULL ? files[i].path : slash + 1,
+			.part.name = slash == NULL ? kept->path : slash + 1,
 			.number = state->files.count,
-			.modified_ms = files[i].modified_ms,
+			.modified_ms = kept->modified_ms,
 			.data = data->data,
 			.len = data->len,
 		};
-		if (!intake_is_useful(&known, files[i].path, data->data, data->len,
-				      &file.part.form))
+		if (!intake_is_useful(&known, kept->path, data->data, data->len, &file.part.form))
 			continue;
-		VEC_PUSH(&state->files, struct kept_file, files[i]);
-		files[i] = (struct kept_file){ .path = NULL };
+		VEC_PUSH(&state->files, struct kept_file, *kept);
+		*kept = (struct kept_file){ .path = NULL };
 		intake_add_file(&state->intake, &file);
 	}
 	archive_free_files(&state->unnamed);
@@ -395,7 +385,7 @@ static la_ssize_t archive_read_nested(UNUSED struct archive *archive, void *user
 	la_ssize_t got =
 		outer->lib->read_data(outer->archive, nested->piece, sizeof(nested->piece));
 	*data = nested->piece;
-	outer->state->unpacked += got > 0 ? got : 0;
+	outer->state->unpacked += MAX(got, 0);
 	return got < 0 ? -1 : got;
 }
 
@@ -445,6 +435,12 @@ static bool archive_read_source(struct archive_state *state, struct past_list *l
 	return opened == ARCHIVE_OK;
 }
 
+bool archive_keep_tar(struct archive_state *state, struct past_list *list, const char *prefix,
+		      const char *data, size_t len, struct error *err)
+{
+	return archive_read_source(state, list, prefix, NULL, data, len, err);
+}
+
 bool archive_keep_file(struct archive_state *state, struct past_list *list, const char *prefix,
 		       const char *path, struct error *err)
 {
@@ -463,30 +459,24 @@ static void *archive_open(const char *path, struct past_list *list, struct error
 	return state;
 }
 
-bool archive_keep_tar(struct archive_state *state, struct past_list *list, const char *prefix,
-		      const char *data, size_t len, struct error *err)
+static bool archive_read_piece(const struct archive_state *state, size_t number, bool packed,
+			       struct bytes *out, struct error *err)
 {
-	return archive_read_source(state, list, prefix, NULL, data, len, err);
-}
-
-bool archive_read_document(void *user, size_t number, struct bytes *out, struct error *err)
-{
-	const struct archive_state *state = user;
 	const struct intake_piece *piece =
 		(const struct intake_piece *)state->intake.pieces.items + number;
 	const struct kept_file *file = (const struct kept_file *)state->files.items + piece->file;
-	return intake_read_piece(piece, file->data.data, file->data.len, out, err) ||
+	return intake_read_piece(piece, packed, file->data.data, file->data.len, out, err) ||
 	       error_prefix(err, "%s", file->path);
 }
 
-bool archive_read_packed(void *user, size_t number, struct bytes *out, struct error *err)
+bool archive_read_document(void *state, size_t number, struct bytes *out, struct error *err)
 {
-	const struct archive_state *state = user;
-	const struct intake_piece *piece =
-		(const struct intake_piece *)state->intake.pieces.items + number;
-	const struct kept_file *file = (const struct kept_file *)state->files.items + piece->file;
-	return intake_read_packed(piece, file->data.data, file->data.len, out, err) ||
-	       error_prefix(err, "%s", file->path);
+	return archive_read_piece(state, number, false, out, err);
+}
+
+bool archive_read_packed(void *state, size_t number, struct bytes *out, struct error *err)
+{
+	return archive_read_piece(state, number, true, out, err);
 }
 
 /* Offset of the format's name in the first block of a tar. */

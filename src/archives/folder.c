@@ -6,11 +6,11 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "archives/archive.h"
@@ -62,8 +62,7 @@ static void folder_add_file(struct folder_state *state, const char *path, const 
 		.data = bytes.data,
 		.len = bytes.len,
 	};
-	const char **kept = vec_push(&state->paths, sizeof(*kept));
-	*kept = arena_strdup(state->arena, path);
+	VEC_PUSH(&state->paths, const char *, arena_strdup(state->arena, path));
 	intake_add_file(&state->intake, &file);
 	bytes_done(&bytes);
 }
@@ -100,13 +99,6 @@ static void folder_list_archives(struct folder_state *state, struct past_list *l
 		documents[i].number += ARCHIVED;
 }
 
-static void folder_add_other(struct folder_state *state, const char *path)
-{
-	state->more_others = state->others.count == UNNAMED_MAX;
-	if (!state->more_others)
-		VEC_PUSH(&state->others, const char *, arena_strdup(state->arena, path));
-}
-
 static void folder_walk(struct folder_state *state, struct past_list *list, const char *path,
 			int depth);
 
@@ -122,11 +114,15 @@ static void folder_add_entry(struct folder_state *state, struct past_list *list,
 		return;
 	}
 	if (!part_recognise(path + strlen(state->top) + (strcmp(state->top, "/") != 0), &part)) {
-		if (depth == 0 && S_ISREG(st.st_mode) && archive_is_named(path))
+		if (depth == 0 && S_ISREG(st.st_mode) && archive_is_named(path)) {
 			folder_add_archive(state, list, path);
-		else if (S_ISREG(st.st_mode) && st.st_size > 0 &&
-			 (depth <= OTHERS_DEPTH || state->others.count < UNNAMED_MAX / 2))
-			folder_add_other(state, path);
+		} else if (S_ISREG(st.st_mode) && st.st_size > 0 &&
+			   (depth <= OTHERS_DEPTH || state->others.count < UNNAMED_MAX / 2)) {
+			state->more_others = state->others.count == UNNAMED_MAX;
+			if (!state->more_others)
+				VEC_PUSH(&state->others, const char *,
+					 arena_strdup(state->arena, path));
+		}
 		return;
 	}
 	if (S_ISLNK(st.st_mode)) {
@@ -184,38 +180,35 @@ static bool folder_begins_as_text(const char *path)
 /* Adds the useful files among those with unknown names. */
 static void folder_list_others(struct folder_state *state, struct past_list *list)
 {
-	const char *const *paths = state->others.items;
 	const struct unnamed_known known = intake_find_known(list);
 	if (state->more_others && !known.has_log)
 		store_note(list, "no file is called as logs are: of the others only %d were read",
 			   UNNAMED_MAX);
-	for (size_t i = 0; i < state->others.count; i++) {
+	VEC_FOREACH (const char *const, path, &state->others) {
 		struct stat st;
 		struct bytes bytes = { 0 };
-		struct part part = { .name = strrchr(paths[i], '/') + 1 };
-		bool wanted = stat(paths[i], &st) == 0 && folder_begins_as_text(paths[i]) &&
-			      whole_file_read(paths[i], PAST_DOCUMENT_MAX, &bytes, NULL) &&
-			      intake_is_useful(&known, paths[i], bytes.data, bytes.len, &part.form);
+		struct part part = { .name = strrchr(*path, '/') + 1 };
+		bool wanted = stat(*path, &st) == 0 && folder_begins_as_text(*path) &&
+			      whole_file_read(*path, PAST_DOCUMENT_MAX, &bytes, NULL) &&
+			      intake_is_useful(&known, *path, bytes.data, bytes.len, &part.form);
 		bytes_done(&bytes);
 		if (wanted)
-			folder_add_file(state, paths[i], &part, &st);
+			folder_add_file(state, *path, &part, &st);
 	}
 }
 
-/* Says what a file is that is no document of the past. */
+/* Sets the error for a file that is no document of the past: it names the kind of the file. */
 static void folder_refuse(const char *path, const struct bytes *bytes, struct error *err)
 {
 	struct bytes text = { 0 };
 	decode_whole(bytes->data, bytes->len, PAST_DOCUMENT_MAX, &text, NULL);
 	const struct guess *guess =
-		text.len == 0
-			? NULL
-			: guess_text(text.data, text.len < GUESS_HEAD ? text.len : GUESS_HEAD);
+		text.len == 0 ? NULL : guess_text(text.data, MIN(text.len, GUESS_HEAD));
 	if (guess != NULL && guess->readable == READ_LOG)
 		error_set(err,
 			  "%s is a log without dates: write it with \"journalctl -o short-iso\"",
 			  path);
-	/* A part of what can be read is damaged. */
+	/* The file has a format that holter reads, so it is damaged. */
 	else if (guess == NULL || guess->readable == READ_STATUS || guess->readable == READ_CIB)
 		error_set(err,
 			  "%s is damaged, or is not a CIB, XML of crm_mon, a log or an archive",
@@ -289,36 +282,32 @@ static void *folder_open(const char *path, struct past_list *list, struct error 
 	return state;
 }
 
-typedef bool (*cutter)(const struct intake_piece *piece, const char *data, size_t len,
-		       struct bytes *out, struct error *err);
-
-static bool folder_read_piece(const struct folder_state *state, cutter cut, size_t number,
+static bool folder_read_piece(const struct folder_state *state, size_t number, bool packed,
 			      struct bytes *out, struct error *err)
 {
+	if (number >= ARCHIVED && packed)
+		return archive_read_packed(state->archives, number - ARCHIVED, out, err);
+	if (number >= ARCHIVED)
+		return archive_read_document(state->archives, number - ARCHIVED, out, err);
 	const struct intake_piece *piece =
 		(const struct intake_piece *)state->intake.pieces.items + number;
 	const char *path = ((const char *const *)state->paths.items)[piece->file];
 	struct bytes bytes = { 0 };
 	bool ok = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err) &&
-		  (cut(piece, bytes.data, bytes.len, out, err) || error_prefix(err, "%s", path));
+		  (intake_read_piece(piece, packed, bytes.data, bytes.len, out, err) ||
+		   error_prefix(err, "%s", path));
 	bytes_done(&bytes);
 	return ok;
 }
 
-static bool folder_read_document(void *user, size_t number, struct bytes *out, struct error *err)
+static bool folder_read_document(void *state, size_t number, struct bytes *out, struct error *err)
 {
-	const struct folder_state *state = user;
-	return number >= ARCHIVED
-		       ? archive_read_document(state->archives, number - ARCHIVED, out, err)
-		       : folder_read_piece(state, intake_read_piece, number, out, err);
+	return folder_read_piece(state, number, false, out, err);
 }
 
-static bool folder_read_packed(void *user, size_t number, struct bytes *out, struct error *err)
+static bool folder_read_packed(void *state, size_t number, struct bytes *out, struct error *err)
 {
-	const struct folder_state *state = user;
-	return number >= ARCHIVED
-		       ? archive_read_packed(state->archives, number - ARCHIVED, out, err)
-		       : folder_read_piece(state, intake_read_packed, number, out, err);
+	return folder_read_piece(state, number, true, out, err);
 }
 
 static bool folder_knows(UNUSED const char *path, UNUSED const struct stat *st,

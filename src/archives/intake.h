@@ -47,17 +47,12 @@ bool intake_needs_data(const struct part *part);
 /* Adds the documents of a file, or a note if it is unreadable. */
 void intake_add_file(struct intake *intake, const struct intake_file *given);
 
-/* Appends the text of a piece of `data`, its file's contents. False with `err` if damaged: `out` has the lines before that. */
-bool intake_read_piece(const struct intake_piece *piece, const char *data, size_t len,
+/* Appends the text of a piece of `data`, its file's contents. False with `err` if damaged: `out` has the lines before that.
+ * `packed`: a piece that is a whole file stays packed. */
+bool intake_read_piece(const struct intake_piece *piece, bool packed, const char *data, size_t len,
 		       struct bytes *out, struct error *err);
 
-/* The same, but a piece that is a whole file stays packed. */
-bool intake_read_packed(const struct intake_piece *piece, const char *data, size_t len,
-			struct bytes *out, struct error *err);
-
 /* Files with unknown names: their contents determine their type. Pure. */
-
-struct past_list;
 
 /* Maximum of such files that are checked in a folder or an archive. */
 #define UNNAMED_MAX 64

@@ -201,10 +201,10 @@ struct looker {
 };
 
 /* Returns 0 if the attribute is missing. */
-static int64_t part_read_number(const struct looker *looker, int word)
+static int64_t part_read_number(const struct xml_attributes *attributes, int word)
 {
 	int64_t number;
-	struct xml_slice text = xml_attribute(xml_reader_attributes(looker->reader), word);
+	struct xml_slice text = xml_attribute(attributes, word);
 	return num_i64_bytes(text.s, text.len, 0, INT32_MAX, &number) ? number : 0;
 }
 
@@ -212,25 +212,20 @@ static int64_t part_read_number(const struct looker *looker, int word)
 static bool part_on_start(void *user, int word, UNUSED const char *name, struct error *err)
 {
 	struct looker *looker = user;
+	const struct xml_attributes *attributes = xml_reader_attributes(looker->reader);
 	int64_t seconds;
-	struct xml_slice date =
-		xml_attribute(xml_reader_attributes(looker->reader), WORD_EXECUTION);
+	struct xml_slice date = xml_attribute(attributes, WORD_EXECUTION);
 	looker->seen = true;
 	looker->head->is_cib = word == WORD_CIB;
-	looker->head->version =
-		part_read_number(looker, WORD_EPOCH) << 32 | part_read_number(looker, WORD_UPDATES);
-	looker->head->dc = part_read_number(looker, WORD_DC);
-	struct xml_slice quorum = xml_attribute(xml_reader_attributes(looker->reader), WORD_QUORUM);
+	looker->head->version = part_read_number(attributes, WORD_EPOCH) << 32 |
+				part_read_number(attributes, WORD_UPDATES);
+	looker->head->dc = part_read_number(attributes, WORD_DC);
+	struct xml_slice quorum = xml_attribute(attributes, WORD_QUORUM);
 	looker->head->quorate = quorum.len != 1 || *quorum.s != '0';
 	looker->head->is_status = word == WORD_RESULT || word == WORD_MON;
 	if (num_i64_bytes(date.s, date.len, 1, INT64_MAX / 1000, &seconds))
 		looker->head->execution_ms = seconds * 1000;
 	return error_set(err, "that is enough");
-}
-
-static bool part_on_end(UNUSED void *user, UNUSED int word, UNUSED struct error *err)
-{
-	return true;
 }
 
 static bool part_on_document(UNUSED void *user, UNUSED struct error *err)
@@ -251,7 +246,7 @@ static bool part_feed_text(void *user, const char *data, size_t len, struct erro
 
 bool part_read_head(const char *data, size_t len, struct part_head *head, struct error *err)
 {
-	static const struct xml_handler handler = { .start = part_on_start, .end = part_on_end };
+	static const struct xml_handler handler = { .start = part_on_start };
 	static const struct xml_found_handler found_handler = { part_on_document,
 								part_feed_document };
 	struct looker looker = { .head = head };
@@ -276,13 +271,14 @@ static bool part_find_time(const char *text, size_t len, char out[static TIME_SI
 	const char *end = text + len;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *at = memmem(text, len, names[i], strlen(names[i]));
-		const char *quote = at == NULL ? NULL
-					       : memchr(at + strlen(names[i]), '"',
-							(size_t)(end - at) - strlen(names[i]));
-		size_t found = quote == NULL ? 0 : (size_t)(quote - at) - strlen(names[i]);
+		if (at == NULL)
+			continue;
+		at += strlen(names[i]);
+		const char *quote = memchr(at, '"', (size_t)(end - at));
+		size_t found = quote == NULL ? 0 : (size_t)(quote - at);
 		if (found == 0 || found >= TIME_SIZE)
 			continue;
-		memcpy(out, at + strlen(names[i]), found);
+		memcpy(out, at, found);
 		out[found] = '\0';
 		return true;
 	}

@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -96,11 +97,10 @@ static const struct past_store *past_find_store(const char *path, struct error *
 
 static void past_find_silences(struct past_list *list)
 {
-	const struct past_document *documents = list->documents.items;
 	int64_t last_ms = CLOCK_UNKNOWN;
-	for (size_t i = 0; i < list->documents.count; i++) {
-		int64_t at_ms = documents[i].at_ms;
-		if (!past_is_state(&documents[i]) || at_ms < 0)
+	VEC_FOREACH (const struct past_document, document, &list->documents) {
+		int64_t at_ms = document->at_ms;
+		if (!past_is_state(document) || at_ms < 0)
 			continue;
 		if (last_ms != CLOCK_UNKNOWN && at_ms - last_ms > PAST_HOLDS_MS)
 			store_add_silence(list, last_ms + HOLDS_MORE_MS, at_ms, NULL, NULL);
@@ -174,9 +174,7 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
 	past_find_span(&opened->past, list->until_ms);
-	if (list->silences.count > 1)
-		qsort(list->silences.items, list->silences.count, sizeof(struct past_silence),
-		      past_compare_beginnings);
+	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;
 	opened->past.silences = vec_give(&list->silences, sizeof(struct past_silence), list->arena);
 	opened->past.note_count = list->notes.count;
@@ -242,7 +240,7 @@ static int64_t past_settles_ms(const struct past_document *before,
 			       const struct past_document *after)
 {
 	int64_t half_ms = (after->at_ms - before->at_ms) / 2;
-	return before->at_ms + (half_ms < SETTLES_MS ? half_ms : SETTLES_MS);
+	return before->at_ms + MIN(half_ms, SETTLES_MS);
 }
 
 /* The operations in the later input show when the cluster acted. Nodes that left and came back between the inputs have a new
@@ -256,9 +254,8 @@ static void past_settle_exactly(const struct past *past, size_t before, size_t a
 	if (past_read(past, after, &cib, &none) && cib.len > 0) {
 		struct vec times =
 			settled_times(&cib, documents[before].at_ms, documents[after].at_ms);
-		const int64_t *time = times.items;
-		for (size_t i = 0; i < times.count; i++)
-			past_add_settled(all, &documents[before], time[i], time[i]);
+		VEC_FOREACH (const int64_t, time, &times)
+			past_add_settled(all, &documents[before], *time, *time);
 		vec_done(&times);
 		int64_t at_ms = past_settles_ms(&documents[before], &documents[after]);
 		if (documents[after].at_ms - documents[before].at_ms >= STORY_MS)
@@ -275,8 +272,7 @@ static void past_settle_roughly(const struct past_document *before,
 	int64_t last_ms = after->at_ms - STORY_MS;
 	if (last_ms < before->at_ms)
 		return;
-	if (last_ms > before->at_ms + SETTLED_MS)
-		last_ms = before->at_ms + SETTLED_MS;
+	last_ms = MIN(last_ms, before->at_ms + SETTLED_MS);
 	past_add_settled(all, before, first_ms, first_ms);
 	if (last_ms >= first_ms + STORY_MS)
 		past_add_settled(all, before, last_ms, INT64_MAX);
@@ -298,10 +294,9 @@ void past_settle(struct past *past, int64_t budget_us)
 				past_settle_roughly(document, &past->documents[after], &all);
 			after = i;
 		}
-		*(struct past_document *)vec_push(&all, sizeof(*document)) = *document;
+		VEC_PUSH(&all, struct past_document, *document);
 	}
-	if (all.count > 1)
-		qsort(all.items, all.count, sizeof(struct past_document), past_compare_times);
+	vec_sort(&all, sizeof(struct past_document), past_compare_times);
 	past->document_count = all.count;
 	past->documents = vec_give(&all, sizeof(struct past_document), opened->arena);
 }
@@ -340,19 +335,18 @@ bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struc
 		     struct error *err)
 {
 	const struct opened *opened = (const struct opened *)past;
-	return opened->store->read_later == NULL || past->documents[index].settled_ms != 0
-		       ? past_read(past, index, out, err)
-		       : opened->store->read_later(opened->state, past->documents[index].number,
-						   at_ms, out, err);
+	const struct past_document *document = &past->documents[index];
+	if (opened->store->read_later == NULL || document->settled_ms != 0)
+		return past_read(past, index, out, err);
+	return opened->store->read_later(opened->state, document->number, at_ms, out, err);
 }
 
 bool past_read_packed(const struct past *past, size_t index, struct bytes *out, struct error *err)
 {
 	const struct opened *opened = (const struct opened *)past;
-	return opened->store->read_packed == NULL || past->documents[index].settled_ms != 0
-		       ? past_read(past, index, out, err)
-		       : opened->store->read_packed(opened->state, past->documents[index].number,
-						    out, err);
+	if (opened->store->read_packed == NULL || past->documents[index].settled_ms != 0)
+		return past_read(past, index, out, err);
+	return opened->store->read_packed(opened->state, past->documents[index].number, out, err);
 }
 
 void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
@@ -419,8 +413,7 @@ void past_silences_move(struct silences *silences, int64_t at_ms)
 		if (silence->from_ms > at_ms)
 			break;
 		if (silence->to_ms > at_ms)
-			*(const struct past_silence **)vec_push(&silences->now, sizeof(silence)) =
-				silence;
+			VEC_PUSH(&silences->now, const struct past_silence *, silence);
 	}
 }
 

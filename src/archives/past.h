@@ -61,13 +61,13 @@ bool past_read(const struct past *past, size_t index, struct bytes *out, struct 
 bool past_read_later(const struct past *past, size_t index, int64_t at_ms, struct bytes *out,
 		     struct error *err);
 
-/* Whether a document is a state of the cluster, not a log or only a configuration. */
-bool past_is_state(const struct past_document *document);
-
 /* The same, but packed if the store has it so: for callers that unpack it in pieces (files/decode.h). */
 bool past_read_packed(const struct past *past, size_t index, struct bytes *out, struct error *err);
 
-/* Gives what HAProxy counted from `from_ms` to `to_ms`, in the order of time; nothing if the past has no counters. `haproxy` is the
+/* Whether a document is a state of the cluster, not a log or only a configuration. */
+bool past_is_state(const struct past_document *document);
+
+/* Calls `take` with HAProxy's counters from `from_ms` to `to_ms`, in the order of time; nothing if the past has no counters. `haproxy` is the
  * name of its source. */
 void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
 		       void (*take)(void *user, const char *haproxy, const struct traffic *items,

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "archives/store.h"
@@ -19,8 +20,10 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "recording/normalize.h"
 #include "recording/numbers.h"
 #include "recording/reader.h"
@@ -29,7 +32,7 @@
 /* The recorder writes a mark each minute: a longer gap was not recorded. */
 #define GAP_MS ((int64_t)125000)
 /* Maximum number of gaps with a note of their own. */
-#define GAPS_TOLD 20
+#define GAP_NOTES_MAX 20
 /* The sources of a new recorder answer within this time. */
 #define FIRST_WORD_MS 10000
 
@@ -117,10 +120,9 @@ static bool recording_open_segment(struct recording *recording, struct segment *
 static void recording_free(void *user)
 {
 	struct recording *recording = user;
-	struct segment **segments = recording->segments.items;
-	for (size_t i = 0; i < recording->segments.count; i++) {
-		recording_close_segment(segments[i]);
-		reader_free(segments[i]->reader);
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		recording_close_segment(*segment);
+		reader_free((*segment)->reader);
 	}
 	vec_done(&recording->segments);
 	vec_done(&recording->places);
@@ -176,7 +178,7 @@ static const char *recording_instance(const struct source *source)
 static bool recording_is_known(struct recording *recording, uint16_t source, int64_t at_ms)
 {
 	while (recording->last.count <= source)
-		*(int64_t *)vec_push(&recording->last, sizeof(int64_t)) = CLOCK_UNKNOWN;
+		VEC_PUSH(&recording->last, int64_t, CLOCK_UNKNOWN);
 	int64_t *last = (int64_t *)recording->last.items + source;
 	bool known = *last == at_ms;
 	*last = at_ms;
@@ -187,26 +189,21 @@ static bool recording_is_known(struct recording *recording, uint16_t source, int
 static void recording_note_gap(struct recording *recording, struct past_list *list,
 			       int64_t until_ms)
 {
-	char from[CLOCK_RFC3339_SIZE];
-	char until[CLOCK_RFC3339_SIZE];
 	if (recording->seen_ms == CLOCK_UNKNOWN || recording->from != NULL ||
 	    until_ms - recording->seen_ms < GAP_MS)
 		return;
 	store_add_silence(list, recording->seen_ms, until_ms, NULL, NULL);
-	if (++recording->gaps > GAPS_TOLD)
-		return;
-	store_note(list, "nothing was recorded from %s to %s",
-		   clock_rfc3339(recording->seen_ms, from, sizeof(from)),
-		   clock_rfc3339(until_ms, until, sizeof(until)));
+	if (++recording->gaps <= GAP_NOTES_MAX)
+		store_note(list, "nothing was recorded from %s to %s",
+			   CLOCK_RFC3339(recording->seen_ms), CLOCK_RFC3339(until_ms));
 }
 
 static struct voice *recording_get_voice(struct recording *recording, const char *name)
 {
-	struct voice *voice = recording->voices.items;
-	for (size_t i = 0; i < recording->voices.count; i++, voice++) {
-		if (strcmp(voice->name, name) == 0)
-			return voice;
-	}
+	struct voice *voice = FIND_BY((struct voice *)recording->voices.items,
+				      recording->voices.count, name, name);
+	if (voice != NULL)
+		return voice;
 	voice = vec_add(&recording->voices, sizeof(*voice));
 	*voice = (struct voice){ .name = name, .silent_ms = CLOCK_UNKNOWN };
 	return voice;
@@ -216,8 +213,7 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
 {
 	if (voice->silent_ms == CLOCK_UNKNOWN)
 		voice->silent_ms = at_ms;
-	if (reason != NULL)
-		voice->reason = reason;
+	voice->reason = text_or(reason, voice->reason);
 }
 
 static void recording_mark_answering(struct past_list *list, struct voice *voice, int64_t at_ms)
@@ -247,13 +243,11 @@ static void recording_trust_clock(struct recording *recording, const struct past
 	recording->first_silence = list->silences.count;
 }
 
-/* If the clock of the recorder was set back, it was wrong before: moves what would seem to be later than what follows, but not before
+/* If the clock of the recorder was set back, it was wrong before: moves an earlier time back with it, but not before
  * `least_ms`. */
 static int64_t recording_move(int64_t at_ms, int64_t by_ms, int64_t least_ms)
 {
-	if (at_ms <= least_ms)
-		return at_ms;
-	return at_ms + by_ms < least_ms ? least_ms : at_ms + by_ms;
+	return at_ms <= least_ms ? at_ms : MAX(at_ms + by_ms, least_ms);
 }
 
 static void recording_set_clock(struct recording *recording, struct past_list *list, int64_t by_ms)
@@ -261,7 +255,6 @@ static void recording_set_clock(struct recording *recording, struct past_list *l
 	struct past_document *documents = list->documents.items;
 	struct past_silence *silences = list->silences.items;
 	struct place *places = recording->places.items;
-	struct voice *voices = recording->voices.items;
 	size_t first = recording->first_document;
 	int64_t least_ms = first == 0 ? 0 : documents[first - 1].at_ms;
 	for (size_t i = first; i < list->documents.count; i++) {
@@ -272,8 +265,8 @@ static void recording_set_clock(struct recording *recording, struct past_list *l
 		silences[i].from_ms = recording_move(silences[i].from_ms, by_ms, least_ms);
 		silences[i].to_ms = recording_move(silences[i].to_ms, by_ms, least_ms);
 	}
-	for (size_t i = 0; i < recording->voices.count; i++)
-		voices[i].silent_ms = recording_move(voices[i].silent_ms, by_ms, 0);
+	VEC_FOREACH (struct voice, voice, &recording->voices)
+		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
 }
 
 /* A new process has no answers yet when it begins; the same process continues in the next segment. */
@@ -281,14 +274,14 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 				 struct reader *reader, size_t index, int64_t at_ms)
 {
 	struct bytes text = { 0 };
-	struct voice *voices = recording->voices.items;
 	bool same = reader_text(reader, index, &text, NULL) &&
 		    text.len == recording->recorder.len &&
 		    (text.len == 0 || memcmp(text.data, recording->recorder.data, text.len) == 0);
-	for (size_t i = 0; !same && i < recording->voices.count; i++)
-		recording_mark_silent(&voices[i], at_ms, NULL);
-	if (!same)
+	if (!same) {
+		VEC_FOREACH (struct voice, voice, &recording->voices)
+			recording_mark_silent(voice, at_ms, NULL);
 		recording_trust_clock(recording, list);
+	}
 	bytes_done(&recording->recorder);
 	recording->recorder = text;
 	recording->from = recording_find_line(&text, "\nfrom ", list->arena);
@@ -300,11 +293,10 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 /* The last state of a segment made from scheduler inputs holds until the live recording begins: that is no gap. */
 static void recording_end_segment(struct recording *recording, struct past_list *list)
 {
-	char until[CLOCK_RFC3339_SIZE];
 	if (recording->from == NULL)
 		return;
 	store_note(list, "the time before %s is known only from %s",
-		   clock_rfc3339(recording->seen_ms, until, sizeof(until)), recording->from);
+		   CLOCK_RFC3339(recording->seen_ms), recording->from);
 	recording->from = NULL;
 	recording->seen_ms = CLOCK_UNKNOWN;
 }
@@ -312,17 +304,16 @@ static void recording_end_segment(struct recording *recording, struct past_list 
 /* Sets the end of the recording and adds the silences that last. A running recorder wrote a mark within the last minute. */
 static void recording_end_silences(struct recording *recording, struct past_list *list)
 {
-	const struct voice *voices = recording->voices.items;
 	int64_t since_ms = clock_wall_ms() - recording->seen_ms;
 	if (recording->seen_ms == CLOCK_UNKNOWN)
 		return;
 	list->until_ms = recording->seen_ms;
 	if (recording->ended || since_ms >= GAP_MS || since_ms < -GAP_MS)
 		store_add_silence(list, recording->seen_ms, INT64_MAX, NULL, NULL);
-	for (size_t i = 0; i < recording->voices.count; i++) {
-		if (voices[i].silent_ms != CLOCK_UNKNOWN)
-			store_add_silence(list, voices[i].silent_ms, INT64_MAX, voices[i].name,
-					  voices[i].reason);
+	VEC_FOREACH (const struct voice, voice, &recording->voices) {
+		if (voice->silent_ms != CLOCK_UNKNOWN)
+			store_add_silence(list, voice->silent_ms, INT64_MAX, voice->name,
+					  voice->reason);
 	}
 }
 
@@ -396,12 +387,9 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		.number = recording->places.count,
 	};
 	store_add_kept(list, &document);
-	*(struct place *)vec_push(&recording->places, sizeof(struct place)) = (struct place){
-		.segment = (uint32_t)(recording->segments.count - 1),
-		.record = (uint32_t)index,
-		.form = source->form,
-		.at_ms = record->wall_ms,
-	};
+	VEC_ADD(&recording->places, struct place,
+		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
+		.form = source->form, .at_ms = record->wall_ms);
 }
 
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
@@ -419,7 +407,7 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 		close(segment->fd);
 		return error_prefix(err, "%s", path);
 	}
-	*(struct segment **)vec_push(&recording->segments, sizeof(struct segment *)) = segment;
+	VEC_PUSH(&recording->segments, struct segment *, segment);
 	const struct reader_record *records = reader_records(reader, &count);
 	for (size_t i = 0; i < count; i++)
 		recording_add_record(recording, list, reader, i, &records[i].record, &sources);
@@ -458,9 +446,9 @@ static void *recording_open(const char *path, struct past_list *list, struct err
 	recording->seen_ms = CLOCK_UNKNOWN;
 	bool ok = segments_find(path, folder) ? recording_add_folder(recording, list, folder, err)
 					      : recording_add_segment(recording, list, path, err);
-	if (recording->gaps > GAPS_TOLD)
+	if (recording->gaps > GAP_NOTES_MAX)
 		store_note(list, "nothing was recorded in %zu more periods",
-			   recording->gaps - GAPS_TOLD);
+			   recording->gaps - GAP_NOTES_MAX);
 	recording_end_silences(recording, list);
 	if (ok)
 		return recording;
@@ -498,10 +486,9 @@ static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 				   const struct numbers_taker *taker)
 {
 	const struct recording *recording = user;
-	struct segment *const *segments = recording->segments.items;
 	struct error skipped; /* the others can be read */
-	for (size_t i = 0; i < recording->segments.count; i++)
-		numbers_read_segment(segments[i]->path, from_ms, to_ms, taker, &skipped);
+	VEC_FOREACH (struct segment *const, segment, &recording->segments)
+		numbers_read_segment((*segment)->path, from_ms, to_ms, taker, &skipped);
 }
 
 static bool recording_knows(const char *path, const struct stat *st, const char *head, size_t len)

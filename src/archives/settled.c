@@ -3,8 +3,8 @@
 
 #include "archives/past.h"
 
-#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/num.h"
@@ -35,9 +35,7 @@ static struct xml_span settled_find_history(struct xml_span rest, struct xml_spa
 {
 	for (;;) {
 		struct xml_span history = settled_next_history(rest);
-		if (history.s == NULL)
-			return history;
-		if (settled_is_same(xml_span_attribute(history, " id=\""), id))
+		if (history.s == NULL || settled_is_same(xml_span_attribute(history, " id=\""), id))
 			return history;
 		rest.s = history.end;
 	}
@@ -79,7 +77,7 @@ static int64_t settled_ended_ms(struct xml_span operation, int64_t since_s)
 {
 	int64_t changed_s = settled_read_number(operation, CHANGED);
 	int64_t took_ms = settled_read_number(operation, " exec-time=\"");
-	return changed_s < since_s ? -1 : changed_s * 1000 + 500 + (took_ms > 0 ? took_ms : 0);
+	return changed_s < since_s ? -1 : changed_s * 1000 + 500 + MAX(took_ms, 0);
 }
 
 static bool settled_is_task(struct xml_span operation, const char *task)
@@ -177,10 +175,8 @@ void settled_cib(const struct bytes *before, const struct bytes *after, int64_t 
 	const struct xml_span whole = { after->data, after->data + after->len };
 	struct xml_span rest = { before->data, before->data + before->len };
 	struct xml_span next = whole;
-	for (;;) {
-		struct xml_span old = settled_next_history(rest);
-		if (old.s == NULL)
-			break;
+	struct xml_span old;
+	while ((old = settled_next_history(rest)).s != NULL) {
 		struct xml_span id = xml_span_attribute(old, " id=\"");
 		struct xml_span new = id.s == NULL ? id : settled_find_history(next, id);
 		if (id.s != NULL && new.s == NULL)
@@ -209,9 +205,7 @@ static void settled_thin_out(struct vec *times)
 	size_t kept = 0;
 	if (times->count == 0)
 		return;
-	int64_t together_ms = (items[times->count - 1] - items[0]) / TIMES_MAX;
-	if (together_ms < TOGETHER_MS)
-		together_ms = TOGETHER_MS;
+	int64_t together_ms = MAX((items[times->count - 1] - items[0]) / TIMES_MAX, TOGETHER_MS);
 	int64_t first_ms = items[0];
 	for (size_t i = 0; i < times->count; i++) {
 		if (kept > 0 && items[i] - first_ms < together_ms) {
@@ -231,14 +225,13 @@ struct vec settled_times(const struct bytes *cib, int64_t from_ms, int64_t to_ms
 	for (; (rest.s = xml_span_find(rest, OPERATION)) != NULL; rest.s++) {
 		int64_t ms = settled_ended_ms(rest, from_ms / 1000);
 		if (ms > from_ms && ms < to_ms && !settled_is_task(rest, "monitor"))
-			*(int64_t *)vec_push(&times, sizeof(ms)) = ms;
+			VEC_PUSH(&times, int64_t, ms);
 		/* Resources that had to stop before this start have stopped by then. */
 		ms = settled_read_number(rest, CHANGED) * 1000;
 		if (ms > from_ms && ms < to_ms && settled_is_task(rest, "start"))
-			*(int64_t *)vec_push(&times, sizeof(ms)) = ms;
+			VEC_PUSH(&times, int64_t, ms);
 	}
-	if (times.count > 1)
-		qsort(times.items, times.count, sizeof(int64_t), num_cmp);
+	vec_sort(&times, sizeof(int64_t), num_cmp);
 	settled_thin_out(&times);
 	return times;
 }

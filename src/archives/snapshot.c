@@ -27,11 +27,6 @@
 
 #define SCHEMA "holter-snapshot/1"
 
-struct snapshot_state {
-	struct arena *arena; /* the list's */
-	struct vec texts; /* const char *, indexed by document number */
-};
-
 static const char *snapshot_get_text(const json_t *object, const char *key)
 {
 	return json_string_value(json_object_get(object, key));
@@ -42,7 +37,7 @@ static void snapshot_read_members(const json_t *object, const struct member *mem
 {
 	char key[64];
 	for (const struct member *m = members; m->type != MEMBER_END; m++) {
-		snprintf(key, sizeof(key), "%s%s", m->key == NULL ? "" : m->key,
+		snprintf(key, sizeof(key), "%s%s", text_or(m->key, ""),
 			 m->type == MEMBER_STAMP ? "_text" : "");
 		const json_t *value = json_object_get(object, key);
 		const char *text = json_string_value(value);
@@ -206,8 +201,8 @@ static void snapshot_put_table(struct bytes *out, const json_t *cluster, const c
 		bytes_printf(out, "%s,", hap_number_column((enum hap_number)k));
 	json_array_foreach(json_object_get(cluster, "proxies"), i, row)
 	{
-		const char *of = snapshot_get_text(row, "instance");
-		if (of == NULL || strcmp(of, instance) != 0 || snapshot_row_type(row) == -1)
+		if (!same_text(snapshot_get_text(row, "instance"), instance) ||
+		    snapshot_row_type(row) == -1)
 			continue;
 		bytes_append_string(out, "\n");
 		snapshot_put_cell(out, row, "proxy");
@@ -236,10 +231,8 @@ static void snapshot_put_quorum(struct bytes *out, const json_t *cluster)
 	bytes_printf(out,
 		     "Quorum information\n------------------\nQuorum provider: %s\nRing ID: %s\n"
 		     "Quorate: %s\n\nVotequorum information\n----------------------\n",
-		     provider == NULL ? "corosync_votequorum" : provider,
-		     snapshot_get_text(quorum, "ring_id") == NULL
-			     ? "0.0"
-			     : snapshot_get_text(quorum, "ring_id"),
+		     text_or(provider, "corosync_votequorum"),
+		     text_or(snapshot_get_text(quorum, "ring_id"), "0.0"),
 		     json_is_true(json_object_get(quorum, "quorate")) ? "Yes" : "No");
 	for (i = 0; i < ARRAY_SIZE(fields); i++) {
 		const json_t *value = json_object_get(quorum, fields[i][0]);
@@ -262,7 +255,7 @@ static void snapshot_put_quorum(struct bytes *out, const json_t *cluster)
 	}
 }
 
-static void snapshot_add(struct snapshot_state *state, struct past_list *list, int64_t at_ms,
+static void snapshot_add(struct vec *texts, struct past_list *list, int64_t at_ms,
 			 enum past_form form, const char *node, struct bytes *text)
 {
 	const struct past_document document = {
@@ -270,10 +263,10 @@ static void snapshot_add(struct snapshot_state *state, struct past_list *list, i
 		.form = form,
 		.node = node,
 		.source = "snapshot",
-		.number = state->texts.count,
+		.number = texts->count,
 	};
-	const char **kept = vec_push(&state->texts, sizeof(*kept));
-	*kept = arena_strndup(state->arena, text->data == NULL ? "" : text->data, text->len);
+	VEC_PUSH(texts, const char *,
+		 arena_strndup(list->arena, text_or(text->data, ""), text->len));
 	store_add_document(list, &document);
 	bytes_reset(text);
 }
@@ -285,27 +278,26 @@ static bool snapshot_was_read(const json_t *cluster, const char *name)
 	json_t *source;
 	json_array_foreach(json_object_get(cluster, "sources"), i, source)
 	{
-		const char *is = snapshot_get_text(source, "name");
 		const char *state = snapshot_get_text(source, "state");
-		if (is != NULL && state != NULL && strcmp(is, name) == 0)
+		if (state != NULL && same_text(snapshot_get_text(source, "name"), name))
 			return strcmp(state, "ok") == 0 || strcmp(state, "stale") == 0;
 	}
 	return false;
 }
 
-static void snapshot_add_cluster(struct snapshot_state *state, struct past_list *list,
-				 int64_t at_ms, const json_t *cluster)
+static void snapshot_add_cluster(struct vec *texts, struct past_list *list, int64_t at_ms,
+				 const json_t *cluster)
 {
 	struct bytes text = { 0 };
 	size_t i;
 	json_t *instance;
 	if (snapshot_was_read(cluster, "pacemaker")) {
 		snapshot_put_status(&text, cluster);
-		snapshot_add(state, list, at_ms, PAST_STATUS, NULL, &text);
+		snapshot_add(texts, list, at_ms, PAST_STATUS, NULL, &text);
 	}
 	if (snapshot_was_read(cluster, "corosync")) {
 		snapshot_put_quorum(&text, cluster);
-		snapshot_add(state, list, at_ms, PAST_COROSYNC, NULL, &text);
+		snapshot_add(texts, list, at_ms, PAST_COROSYNC, NULL, &text);
 	}
 	json_array_foreach(json_object_get(cluster, "instances"), i, instance)
 	{
@@ -313,7 +305,7 @@ static void snapshot_add_cluster(struct snapshot_state *state, struct past_list 
 		if (name == NULL)
 			continue;
 		snapshot_put_table(&text, cluster, name);
-		snapshot_add(state, list, at_ms, PAST_HAPROXY, name, &text);
+		snapshot_add(texts, list, at_ms, PAST_HAPROXY, name, &text);
 	}
 	bytes_done(&text);
 }
@@ -345,43 +337,40 @@ static void *snapshot_open(const char *path, struct past_list *list, struct erro
 	json_t *root = NULL;
 	if (whole_file_read(path, PAST_DOCUMENT_MAX, &raw, err) && raw.len > 0 &&
 	    decode_whole(raw.data, raw.len, PAST_DOCUMENT_MAX, &text, err)) {
-		root = json_loadb(text.data == NULL ? "" : text.data, text.len, 0, &wrong);
+		root = json_loadb(text_or(text.data, ""), text.len, 0, &wrong);
 		const char *schema = snapshot_get_text(root, "schema");
 		if (root == NULL)
 			error_set(err, "%s is damaged: line %d: %s", path, wrong.line, wrong.text);
 		else if (schema == NULL || strcmp(schema, SCHEMA) != 0)
 			error_set(err, "%s is no snapshot of holter: its schema is %s", path,
-				  schema == NULL ? "not named" : schema);
+				  text_or(schema, "not named"));
 	}
 	bytes_done(&raw);
 	bytes_done(&text);
 	if (root == NULL)
 		return NULL;
 	const json_t *clusters = json_object_get(root, "clusters");
-	struct snapshot_state *state = xcalloc(1, sizeof(*state));
-	state->arena = list->arena;
+	struct vec *texts = xcalloc(1, sizeof(*texts)); /* const char *, by document number */
 	clock_parse(snapshot_get_text(root, "generated"), NULL, &at_ms);
 	if (json_array_size(clusters) > 1)
 		store_note(list, "only the first of %zu clusters in %s is read",
 			   json_array_size(clusters), path);
-	snapshot_add_cluster(state, list, at_ms, json_array_get(clusters, 0));
+	snapshot_add_cluster(texts, list, at_ms, json_array_get(clusters, 0));
 	json_decref(root);
-	return state;
+	return texts;
 }
 
 static bool snapshot_read(void *user, size_t number, struct bytes *out, UNUSED struct error *err)
 {
-	const struct snapshot_state *state = user;
-	const char *const *texts = state->texts.items;
-	bytes_append_string(out, texts[number]);
+	const struct vec *texts = user;
+	bytes_append_string(out, ((const char **)texts->items)[number]);
 	return true;
 }
 
 static void snapshot_free(void *user)
 {
-	struct snapshot_state *state = user;
-	vec_done(&state->texts);
-	free(state);
+	vec_done(user);
+	free(user);
 }
 
 const struct past_store past_store_snapshot = {

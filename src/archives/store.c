@@ -34,8 +34,6 @@ void store_note(struct past_list *list, const char *fmt, ...)
 {
 	char text[512];
 	TEXT_FORMAT(text, fmt);
-	if (text_is_among(list->notes.items, list->notes.count, text))
-		return;
-	const char **note = vec_push(&list->notes, sizeof(*note));
-	*note = arena_strdup(list->arena, text);
+	if (!text_is_among(list->notes.items, list->notes.count, text))
+		VEC_PUSH(&list->notes, const char *, arena_strdup(list->arena, text));
 }

@@ -43,7 +43,7 @@ struct past_store {
 			   struct error *err);
 	/* The same, but packed if the store has it so; NULL: nothing is packed. */
 	bool (*read_packed)(void *state, size_t number, struct bytes *out, struct error *err);
-	/* Gives what was counted in this time; NULL: the store has no numbers. */
+	/* Passes the counters of this time to `taker`; NULL: the store has no numbers. */
 	void (*read_numbers)(void *state, int64_t from_ms, int64_t to_ms,
 			     const struct numbers_taker *taker);
 	void (*free)(void *state);

@@ -54,7 +54,7 @@ TARGETS = [
     Target("theme", "theme", ["../../themes/*.theme"], ["config/theme_file.c", "config/conf_text.c", "ui/theme.c"], 40),
     Target("spec", "spec", ["spec/*"], ["collectors/source.c", "base/host.c"], 76),
     Target("events", "events", ["events/*", "lab/why/journal*", "lab/why/pacemaker.log", "lab/why/cib.xml", "lab/fence-history/crm_mon*.xml"],
-           ["timeline/[!n]*.c", "timeline/nodelist.c", "archives/intake.c", "archives/parts_found.c"], 60),
+           ["timeline/[!n]*.c", "timeline/nodelist.c", "archives/intake.c", "archives/exported.c", "archives/parts_found.c"], 60),
     Target("history", "history", ["history/*"], ["changes/file.c", "base/fields.c"], 80),
     Target("audit", "audit", ["audit/*"], ["timeline/audit_read.c"], 75),
     Target("jobs", "jobs", ["jobs/*"], ["jobs/state.c"], 60),
