@@ -3,8 +3,8 @@
 
 /* Compares HAProxy, each instance by itself, since each has its own view of the servers. */
 
-#include <string.h>
-
+#include "base/attr.h"
+#include "base/text.h"
 #include "changes/diff_common.h"
 #include "changes/process.h"
 
@@ -215,7 +215,7 @@ void diff_instances(struct diff *d)
 		d->instances = arena_grow(d->arena, d->instances, d->instance_count, &cap,
 					  sizeof(*d->instances));
 		d->instances[d->instance_count++] = (struct diff_instance){
-			.name = source->instance == NULL ? source->name : source->instance,
+			.name = text_or(source->instance, source->name),
 			.before = before,
 			.now = now,
 			.first = rows,

@@ -9,10 +9,13 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/fields.h"
+#include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 
 #define TITLE   "holter-history"
@@ -65,15 +68,8 @@ _Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has i
 #define ANSWERS(X)    ANSWER(X, answers[0]) ANSWER(X, answers[1])
 #define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
-#define PUT(member) file_put_number(out, item->member);
+#define PUT(member) file_put_number(w, item->member);
 #define SET(member) item->member = (__typeof__(item->member))*n++;
-
-static void file_put_word(FILE *out, const struct word *words, int value)
-{
-	while (words->value != value)
-		words++;
-	fprintf(out, "\t%s", words->word);
-}
 
 /* False if the field is neither a word nor an index of `words`. */
 static bool file_read_word(const char *field, const struct word *words, size_t count, int *value)
@@ -92,201 +88,166 @@ static bool file_read_word(const char *field, const struct word *words, size_t c
 	return false;
 }
 
-static void file_put_text(FILE *out, const char *text)
+struct writing {
+	FILE *out;
+	size_t lines; /* after the title */
+};
+
+/* Ends the line before, and begins one of this kind. */
+static void file_begin_line(struct writing *w, const char *kind)
 {
-	putc('\t', out);
-	fields_put(out, text);
+	fprintf(w->out, "\n%s", kind);
+	w->lines++;
 }
 
-static void file_put_number(FILE *out, int64_t number)
+static void file_put_text(struct writing *w, const char *text)
 {
-	fprintf(out, "\t%" PRId64, number);
+	putc('\t', w->out);
+	fields_put(w->out, text);
 }
 
-static size_t file_save_instances(const struct history *h, FILE *out)
+static void file_put_number(struct writing *w, int64_t number)
 {
-	for (size_t i = 0; i < h->instance_count; i++) {
-		const struct history_instance *item = &h->instances[i];
-		fputs("instance", out);
-		file_put_text(out, item->name);
-		INSTANCE(PUT)
-		fputs("\ntallies", out);
-		file_put_text(out, item->name);
-		TALLIES(PUT)
-		fputs("\nstrain", out);
-		file_put_text(out, item->name);
-		STRAIN(PUT)
-		putc('\n', out);
-	}
-	return 3 * h->instance_count;
+	fprintf(w->out, "\t%" PRId64, number);
 }
 
-/* Begins a line about a row. */
-static void file_put_row(FILE *out, const char *word, const struct history_row *row)
+static void file_put_word(struct writing *w, const struct word *words, int value)
 {
-	fputs(word, out);
-	file_put_text(out, row->instance);
-	file_put_text(out, row->proxy);
-	file_put_text(out, row->name);
-	file_put_word(out, types, (int)row->type);
+	while (words->value != value)
+		words++;
+	file_put_text(w, words->word);
 }
 
-static size_t file_save_rows(const struct history *h, FILE *out)
+static void file_save_instance(struct writing *w, const struct history_instance *item)
 {
-	for (size_t i = 0; i < h->row_count; i++) {
-		const struct history_row *item = h->rows[i];
-		file_put_row(out, "row", item);
-		file_put_word(out, states, (int)item->state);
-		ROW(PUT)
-		putc('\n', out);
-		if (item->down_count == 0)
-			continue;
-		fputs("downs", out); /* of the row above */
-		for (uint32_t k = 0; k < item->down_count; k++)
-			file_put_number(out, item->downs[k]);
-		putc('\n', out);
-	}
-	return h->row_count;
+	file_begin_line(w, "instance");
+	file_put_text(w, item->name);
+	INSTANCE(PUT)
+	file_begin_line(w, "tallies");
+	file_put_text(w, item->name);
+	TALLIES(PUT)
+	file_begin_line(w, "strain");
+	file_put_text(w, item->name);
+	STRAIN(PUT)
 }
 
-/* The answers of the rows, from which the recent ones are computed. */
-static size_t file_save_answers(const struct history *h, FILE *out)
+static void file_begin_row(struct writing *w, const char *kind, const struct history_row *row)
 {
-	size_t lines = 0;
-	for (size_t i = 0; i < h->row_count; i++) {
-		const struct history_row *item = h->rows[i];
-		if (item->answers[0].ms < 0)
-			continue;
-		file_put_row(out, "answers", item);
-		ANSWERS(PUT)
-		putc('\n', out);
-		lines++;
-	}
-	return lines;
+	file_begin_line(w, kind);
+	file_put_text(w, row->instance);
+	file_put_text(w, row->proxy);
+	file_put_text(w, row->name);
+	file_put_word(w, types, (int)row->type);
 }
 
-static size_t file_save_silences(const struct history *h, FILE *out)
+static void file_save_row(struct writing *w, const struct history_row *item)
 {
-	size_t lines = 0;
-	for (size_t i = 0; i < h->row_count; i++) {
-		const struct history_row *item = h->rows[i];
-		if (item->silence.ms < 0)
-			continue;
-		file_put_row(out, "silence", item);
-		SILENCE(PUT)
-		putc('\n', out);
-		lines++;
-	}
-	return lines;
+	file_begin_row(w, "row", item);
+	file_put_word(w, states, (int)item->state);
+	ROW(PUT)
+	if (item->down_count > 0)
+		file_begin_line(w, "downs"); /* of the row above */
+	for (uint32_t k = 0; k < item->down_count; k++)
+		file_put_number(w, item->downs[k]);
+}
+
+/* The answers of a row, from which the recent ones are computed. */
+static void file_save_answers(struct writing *w, const struct history_row *item)
+{
+	if (item->answers[0].ms < 0)
+		return;
+	file_begin_row(w, "answers", item);
+	ANSWERS(PUT)
+}
+
+static void file_save_silence(struct writing *w, const struct history_row *item)
+{
+	if (item->silence.ms < 0)
+		return;
+	file_begin_row(w, "silence", item);
+	SILENCE(PUT)
 }
 
 /* The last reading is not saved: it is `next`, or was less than a minute after that. */
-static size_t file_save_served(const struct history *h, FILE *out)
+static void file_save_served(struct writing *w, const struct history_row *row)
 {
-	size_t lines = 0;
-	for (size_t i = 0; i < h->row_count; i++) {
-		const struct history_row *row = h->rows[i];
-		if (row->served == NULL || row->served->first.ms < 0)
-			continue;
-		const struct served_counts *kept[] = { &row->served->first, &row->served->next };
-		file_put_row(out, "served", row);
-		for (size_t k = 0; k < ARRAY_SIZE(kept); k++) {
-			file_put_number(out, kept[k]->ms);
-			for (size_t n = 0; n < SERVED_COUNT; n++)
-				file_put_number(out, kept[k]->of[n]);
-		}
-		putc('\n', out);
-		lines++;
+	if (row->served == NULL || row->served->first.ms < 0)
+		return;
+	const struct served_counts *kept[] = { &row->served->first, &row->served->next };
+	file_begin_row(w, "served", row);
+	for (size_t k = 0; k < ARRAY_SIZE(kept); k++) {
+		file_put_number(w, kept[k]->ms);
+		for (size_t n = 0; n < SERVED_COUNT; n++)
+			file_put_number(w, kept[k]->of[n]);
 	}
-	return lines;
 }
 
-static size_t file_save_nodes(const struct history *h, FILE *out)
+static void file_save_nodes(struct writing *w, const struct history_nodes *nodes)
 {
-	for (size_t i = 0; i < h->nodes.count; i++) {
-		fputs("node", out);
-		file_put_text(out, h->nodes.items[i].name);
-		file_put_word(out, lefts, (int)h->nodes.items[i].left);
-		file_put_number(out, h->nodes.items[i].fenced_ms);
-		putc('\n', out);
+	for (size_t i = 0; i < nodes->count; i++) {
+		file_begin_line(w, "node");
+		file_put_text(w, nodes->items[i].name);
+		file_put_word(w, lefts, (int)nodes->items[i].left);
+		file_put_number(w, nodes->items[i].fenced_ms);
 	}
-	return h->nodes.count;
-}
-
-/* Their key is "RESOURCE@NODE". */
-static size_t file_save_fails(const struct history *h, FILE *out)
-{
-	for (size_t i = 0; i < h->nodes.fails_count; i++) {
-		const struct history_fails *item = &h->nodes.fails[i];
-		fputs("fails", out);
-		file_put_text(out, item->key);
+	for (size_t i = 0; i < nodes->fails.count; i++) {
+		const struct history_fails *item = nodes->fails.items[i];
+		file_begin_line(w, "fails");
+		file_put_text(w, item->key);
 		FAILS(PUT)
-		putc('\n', out);
 	}
-	return h->nodes.fails_count;
 }
 
 /* Prefix of the key of a finding that was only held back: a program that does not know the prefix reads a problem that
  * is over. */
 #define HELD "held:"
 
-static void file_save_since(const struct history_since *since, FILE *out)
+static void file_save_findings(struct writing *w, const struct history *item)
 {
-	fputs("since", out);
-	file_put_text(out, since->told ? "" : HELD);
-	fields_put(out, since->key);
-	file_put_number(out, since->seen_ms);
-	file_put_number(out, since->exact);
-	putc('\n', out);
-}
-
-static size_t file_save_findings(const struct history *item, FILE *out)
-{
-	size_t lines = 1;
-	fputs("seen", out);
+	file_begin_line(w, "seen");
 	SEEN(PUT)
-	putc('\n', out);
-	for (size_t i = 0; i < item->since_count; i++, lines++)
-		file_save_since(&item->since[i], out);
-	for (size_t i = 0; i < item->ack_count; i++, lines++) {
-		const struct history_ack *ack = &item->acks[i];
-		fputs(ack->subject == NULL ? "ack-all" : "ack", out);
-		file_put_text(out, ack->code);
-		file_put_text(out, ack->subject == NULL ? "" : ack->subject);
-		file_put_number(out, ack->until_ms);
-		file_put_text(out, ack->by == NULL ? "" : ack->by);
-		putc('\n', out);
+	for (size_t i = 0; i < item->since.count; i++) {
+		const struct history_since *since = item->since.items[i];
+		file_begin_line(w, "since");
+		file_put_text(w, since->told ? "" : HELD);
+		fields_put(w->out, since->key);
+		file_put_number(w, since->seen_ms);
+		file_put_number(w, since->exact);
 	}
-	return lines;
-}
-
-/* Saves the parts that a single reading does not need. */
-static size_t file_save_before(const struct history *history, FILE *out)
-{
-	size_t lines = file_save_findings(history, out);
-	lines += file_save_nodes(history, out);
-	lines += file_save_fails(history, out);
-	lines += file_save_rows(history, out);
-	lines += file_save_answers(history, out);
-	for (size_t i = 0; i < history->row_count; i++)
-		lines += history->rows[i]->down_count > 0;
-	return lines;
+	for (size_t i = 0; i < item->ack_count; i++) {
+		const struct history_ack *ack = &item->acks[i];
+		file_begin_line(w, ack->subject == NULL ? "ack-all" : "ack");
+		file_put_text(w, ack->code);
+		file_put_text(w, text_or(ack->subject, ""));
+		file_put_number(w, ack->until_ms);
+		file_put_text(w, text_or(ack->by, ""));
+	}
 }
 
 bool file_history_save(const struct history *history, const char *cluster, FILE *out)
 {
+	const struct keyed *rows = &history->rows;
+	struct writing w = { .out = out };
 	fputs(TITLE "\t" VERSION, out);
-	file_put_text(out, cluster);
-	putc('\n', out);
-	size_t lines = history->single ? 0 : file_save_before(history, out);
-	lines += file_save_instances(history, out);
-	lines += file_save_served(history, out);
-	lines += file_save_silences(history, out);
-	for (size_t i = 0; i < history->kept_count; i++, lines++)
-		fprintf(out, "%s\n", history->kept[i]);
-	fputs("end", out);
-	file_put_number(out, (int64_t)lines);
-	putc('\n', out);
+	file_put_text(&w, cluster);
+	/* A single reading does not need these. */
+	if (!history->single) {
+		file_save_findings(&w, history);
+		file_save_nodes(&w, &history->nodes);
+		for (size_t i = 0; i < rows->count; i++)
+			file_save_row(&w, rows->items[i]);
+		for (size_t i = 0; i < rows->count; i++)
+			file_save_answers(&w, rows->items[i]);
+	}
+	for (size_t i = 0; i < history->instance_count; i++)
+		file_save_instance(&w, &history->instances[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_served(&w, rows->items[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_silence(&w, rows->items[i]);
+	VEC_FOREACH (char *const, line, &history->kept)
+		file_begin_line(&w, *line);
+	fprintf(out, "\nend\t%zu\n", w.lines);
 	return ferror(out) == 0;
 }
 
@@ -450,7 +411,7 @@ static bool file_read_silence(struct reading *r)
 {
 	const int64_t *n = file_read_numbers(r, 5, 4);
 	for (size_t i = 0; n != NULL && i < 4; i++)
-		r->numbers[i] = n[i] < SERVED_MOST ? n[i] : SERVED_MOST;
+		r->numbers[i] = MIN(n[i], SERVED_MOST);
 	struct history_row *item = n == NULL ? NULL : file_row(r);
 	if (item == NULL)
 		return false;
@@ -540,7 +501,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 	if (tab == NULL || word < 2 || letters < word || memchr(line, '\0', len) != NULL)
 		file_report_damage(r, "is damaged");
 	else
-		history_keep_line(r->history, line, len);
+		VEC_PUSH(&r->history->kept, char *, memcpy(xcalloc(len + 1, 1), line, len));
 }
 
 /* The decoded name of the cluster whose part begins with this line, or NULL. */
@@ -553,16 +514,23 @@ static const char *file_title(struct reading *r, const char *line, size_t len)
 	return r->line.items[2];
 }
 
+/* Returns the line at offset `*at` and its length without the newline, and moves on to the next line. */
+static const char *file_next_line(const char *data, size_t len, size_t *at, size_t *line_len)
+{
+	const char *line = data + *at;
+	const char *end = memchr(line, '\n', len - *at);
+	*line_len = end == NULL ? len - *at : (size_t)(end - line);
+	*at += *line_len + 1;
+	return line;
+}
+
 bool file_history_load(const char *data, size_t len, const char *cluster, struct history **out,
 		       struct error *err)
 {
 	struct reading r = { .history = history_new(), .err = err };
 	bool any = len == 0;
-	for (size_t at = 0; at < len;) {
-		const char *line = data + at;
-		const char *end = memchr(line, '\n', len - at);
-		size_t line_len = end == NULL ? len - at : (size_t)(end - line);
-		at += line_len + 1;
+	for (size_t at = 0, line_len; at < len;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
 		r.number++;
 		const char *name = file_title(&r, line, line_len);
 		if (name != NULL) {
@@ -588,12 +556,9 @@ bool file_history_has(const char *data, size_t len, const char *cluster)
 {
 	struct reading r = { 0 };
 	bool has = false;
-	for (size_t at = 0; at < len && !has;) {
-		const char *end = memchr(data + at, '\n', len - at);
-		size_t line_len = end == NULL ? len - at : (size_t)(end - data) - at;
-		const char *name = file_title(&r, data + at, line_len);
-		has = name != NULL && strcmp(name, cluster) == 0;
-		at += line_len + 1;
+	for (size_t at = 0, line_len; at < len && !has;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
+		has = same_text(file_title(&r, line, line_len), cluster);
 	}
 	fields_done(&r.line);
 	return has;
@@ -604,15 +569,11 @@ bool file_history_copy_others(const char *data, size_t len, const char *const *c
 {
 	struct reading r = { 0 };
 	bool copy = false;
-	for (size_t at = 0; at < len;) {
-		const char *line = data + at;
-		const char *end = memchr(line, '\n', len - at);
-		size_t line_len = end == NULL ? len - at : (size_t)(end - line);
-		at += line_len + 1;
+	for (size_t at = 0, line_len; at < len;) {
+		const char *line = file_next_line(data, len, &at, &line_len);
 		const char *name = file_title(&r, line, line_len);
-		copy = copy || name != NULL;
-		for (size_t i = 0; name != NULL && i < count; i++)
-			copy = copy && strcmp(name, clusters[i]) != 0;
+		if (name != NULL)
+			copy = !text_is_among(clusters, count, name);
 		if (copy)
 			fprintf(out, "%.*s\n", (int)line_len, line);
 	}

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/find_text.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "model/cluster.h"
@@ -16,15 +17,6 @@
 
 /* People change few parameters in the days that holter remembers. */
 #define FORMERS_MOST 200
-
-static struct former *formers_get(struct formers *formers, const char *name)
-{
-	for (size_t i = 0; i < formers->count; i++) {
-		if (strcmp(formers->items[i].name, name) == 0)
-			return &formers->items[i];
-	}
-	return NULL;
-}
 
 static void formers_drop(struct formers *formers, struct former *former)
 {
@@ -36,7 +28,7 @@ static void formers_drop(struct formers *formers, struct former *former)
 
 void formers_note(struct formers *formers, const struct former_change *change)
 {
-	struct former *former = formers_get(formers, change->name);
+	struct former *former = FIND_BY(formers->items, formers->count, name, change->name);
 	/* Changes from before the start are read after the first live ones. */
 	if (former != NULL && change->at_ms < former->until_ms)
 		return;
@@ -57,9 +49,7 @@ void formers_note(struct formers *formers, const struct former_change *change)
 		formers_drop(formers, formers->items);
 	formers->items = xreallocarray(formers->items, formers->count + 1, sizeof(*formers->items));
 	formers->items[formers->count++] =
-		(struct former){ .name = xstrdup(change->name),
-				 .value = change->was == NULL ? NULL : xstrdup(change->was),
-				 .until_ms = change->at_ms };
+		(struct former){ xstrdup(change->name), xstrdup(change->was), change->at_ms };
 }
 
 /* Whether a resource is down after a failure. */
@@ -76,17 +66,17 @@ static bool formers_is_failing(const struct cluster *cluster, const char *id)
 	return false;
 }
 
+/* Notes a changed parameter, by its name alone, of the resource `id`. */
 static void formers_add(struct formers *formers, const struct cluster *before, const char *id,
-			const struct former_change *change)
+			struct former_change change)
 {
 	char name[256];
-	int len = snprintf(name, sizeof(name), "%s@%s", change->name, id);
+	int len = snprintf(name, sizeof(name), "%s@%s", change.name, id);
 	if (len <= 0 || (size_t)len >= sizeof(name))
 		return;
-	struct former_change named = *change;
-	named.name = name;
-	named.is_failing = formers_is_failing(before, id);
-	formers_note(formers, &named);
+	change.name = name;
+	change.is_failing = formers_is_failing(before, id);
+	formers_note(formers, &change);
 }
 
 /* Whether the value of a parameter is known. */
@@ -102,18 +92,19 @@ static void formers_compare_one(struct formers *formers, const struct cluster *b
 	for (size_t i = 0; i < old->parameters.count; i++) {
 		const struct cib_pair *pair = &old->parameters.items[i];
 		const struct cib_pair *with = cib_pair_find(&now->parameters, pair->name);
-		const char *is = with == NULL ? NULL : with->value;
-		if (formers_is_open(pair) && formers_is_open(with) && !same_text(pair->value, is))
-			formers_add(formers, before, now->id,
-				    &(struct former_change){ pair->name, pair->value, is, now_ms,
-							     false });
+		const struct former_change change = { pair->name, pair->value,
+						      with == NULL ? NULL : with->value, now_ms,
+						      false };
+		if (formers_is_open(pair) && formers_is_open(with) &&
+		    !same_text(change.was, change.is))
+			formers_add(formers, before, now->id, change);
 	}
 	for (size_t i = 0; i < now->parameters.count; i++) {
 		const struct cib_pair *pair = &now->parameters.items[i];
+		const struct former_change change = { pair->name, NULL, pair->value, now_ms,
+						      false };
 		if (formers_is_open(pair) && cib_pair_find(&old->parameters, pair->name) == NULL)
-			formers_add(formers, before, now->id,
-				    &(struct former_change){ pair->name, NULL, pair->value, now_ms,
-							     false });
+			formers_add(formers, before, now->id, change);
 	}
 }
 
@@ -126,11 +117,10 @@ void formers_compare(struct formers *formers, const struct cluster *before,
 	for (size_t i = 0; i < now->cib->resource_count; i++) {
 		const struct cib_resource *resource = &now->cib->resources[i];
 		/* Most resources have the same index in both. */
+		bool is_there = i < older->resource_count &&
+				same_text(older->resources[i].id, resource->id);
 		const struct cib_resource *old =
-			i < older->resource_count && resource->id != NULL &&
-					same_text(older->resources[i].id, resource->id)
-				? &older->resources[i]
-				: cib_resource_find(older, resource->id);
+			is_there ? &older->resources[i] : cib_resource_find(older, resource->id);
 		if (old != NULL && resource->id != NULL)
 			formers_compare_one(formers, before, old, resource, now_ms);
 	}

@@ -22,7 +22,7 @@ struct former {
 struct formers {
 	struct former *items;
 	size_t count;
-	bool is_new; /* there is something that the problems were not judged with yet */
+	bool is_new; /* the rules have not run since the last change */
 };
 
 struct former_change {

@@ -1,21 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The history as a whole, and its observation of HAProxy. history_problems.c and nodes.c have the other parts. */
+
 #include "changes/history.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/slices.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "changes/process.h"
 #include "model/cluster.h"
-#include "model/problem.h"
 
 /* An instance of HAProxy in the cluster that is observed. */
 struct seen_instance {
@@ -33,8 +37,7 @@ struct seen_instance {
 struct observation {
 	struct history *history;
 	const struct cluster *cluster;
-	int64_t now_ms;
-	int64_t before_ms; /* when the last one was; -1: never */
+	struct history_moment moment;
 	struct slices slices;
 	struct vec instances; /* of struct seen_instance, in the order of the rows */
 	size_t begun; /* number of instances whose rows are being read or were read */
@@ -54,66 +57,40 @@ struct history *history_new(void)
 /* Separates the parts of a row's key. */
 #define KEY_GAP '\x1f'
 
-static void history_row_free(struct history_row *row)
+/* Frees what a row owns besides its key. */
+static void history_row_done(struct history_row *row)
 {
-	free(row->key);
 	free(row->served);
 	free(row->sessions);
 	free(row->rates);
-	free(row);
 }
 
-static void history_rows_free(struct history *history)
+/* NULL stays NULL. */
+static void *history_copy_bytes(const void *data, size_t size)
 {
-	for (size_t i = 0; i < history->row_count; i++)
-		history_row_free(history->rows[i]);
-	for (size_t i = 0; i < history->instance_count; i++) {
-		free(history->instances[i].name);
-		free(history->instances[i].ended);
-	}
-	map_done(&history->row_keys);
-	free(history->rows);
-	free(history->by_proxy);
-	free(history->instances);
+	return data == NULL ? NULL : memcpy(xcalloc(1, size), data, size);
 }
 
-static struct series *history_series_copy(const struct series *series)
+static void history_row_copy(struct keyed *rows, const struct history_row *row)
 {
-	struct series *copy = series == NULL ? NULL : xcalloc(1, sizeof(*copy));
-	if (copy != NULL)
-		*copy = *series;
-	return copy;
-}
-
-static struct history_row *history_row_copy(const struct history_row *row)
-{
-	struct history_row *copy = xcalloc(1, sizeof(*copy));
-	size_t bytes = (size_t)(row->name - row->key) + strlen(row->name) + 1;
+	char *key = history_copy_bytes(row->key,
+				       (size_t)(row->name - row->key) + strlen(row->name) + 1);
+	struct history_row *copy = keyed_add(rows, key, sizeof(*copy));
 	*copy = *row;
-	copy->key = xcalloc(bytes, 1);
-	memcpy(copy->key, row->key, bytes);
-	copy->instance = copy->key + (row->instance - row->key);
-	copy->proxy = copy->key + (row->proxy - row->key);
-	copy->name = copy->key + (row->name - row->key);
-	if (row->served != NULL) {
-		copy->served = xcalloc(1, sizeof(*copy->served));
-		*copy->served = *row->served;
-	}
-	copy->sessions = history_series_copy(row->sessions);
-	copy->rates = history_series_copy(row->rates);
-	return copy;
+	copy->key = key;
+	copy->instance = key + (row->instance - row->key);
+	copy->proxy = key + (row->proxy - row->key);
+	copy->name = key + (row->name - row->key);
+	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
+	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
+	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
 }
 
 struct history *history_copy_rows(const struct history *history)
 {
 	struct history *copy = history_new();
-	copy->row_cap = history->row_count;
-	copy->rows = xcalloc(history->row_count + 1, sizeof(struct history_row *));
-	for (size_t i = 0; i < history->row_count; i++) {
-		struct history_row *row = history_row_copy(history->rows[i]);
-		map_add(&copy->row_keys, row->key, copy->row_count);
-		copy->rows[copy->row_count++] = row;
-	}
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_row_copy(&copy->rows, history->rows.items[i]);
 	for (size_t i = 0; i < history->nodes.count; i++) {
 		const struct history_node *node = &history->nodes.items[i];
 		nodes_history_add(&copy->nodes, node->name)->changed_ms = node->changed_ms;
@@ -121,16 +98,10 @@ struct history *history_copy_rows(const struct history *history)
 	return copy;
 }
 
-static const char *history_name_or_empty(const char *name)
-{
-	return name == NULL ? "" : name;
-}
-
 /* Returns the key of a row. Behind its NUL are the three names, each with a NUL. The caller frees it. */
 static char *history_row_key(const char *instance, const struct hap_row *row)
 {
-	const char *names[] = { instance, history_name_or_empty(row->proxy),
-				history_name_or_empty(row->name) };
+	const char *names[] = { instance, text_or(row->proxy, ""), text_or(row->name, "") };
 	size_t total = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		total += strlen(names[i]) + 1;
@@ -154,17 +125,12 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 				    const struct hap_row *as)
 {
 	char *key = history_row_key(instance, as);
-	size_t known = map_get(&history->row_keys, key);
-	if (known != MAP_NONE) {
+	struct history_row *row = keyed_find(&history->rows, key);
+	if (row != NULL) {
 		free(key);
-		return history->rows[known];
+		return row;
 	}
-	if (history->row_count == history->row_cap) {
-		history->row_cap = history->row_cap == 0 ? 64 : history->row_cap * 2;
-		history->rows =
-			xreallocarray(history->rows, history->row_cap, sizeof(*history->rows));
-	}
-	struct history_row *row = xcalloc(1, sizeof(*row));
+	row = keyed_add(&history->rows, key, sizeof(*row));
 	*row = (struct history_row){
 		.key = key,
 		.instance = key + strlen(key) + 1,
@@ -184,8 +150,6 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 	};
 	row->proxy = row->instance + strlen(row->instance) + 1;
 	row->name = row->proxy + strlen(row->proxy) + 1;
-	map_add(&history->row_keys, key, history->row_count);
-	history->rows[history->row_count++] = row;
 	return row;
 }
 
@@ -193,16 +157,17 @@ static bool history_is_row(const struct history_row *row, const char *instance,
 			   const struct hap_row *as)
 {
 	return row != NULL && row->type == as->type &&
-	       strcmp(row->name, history_name_or_empty(as->name)) == 0 &&
-	       strcmp(row->proxy, history_name_or_empty(as->proxy)) == 0 &&
+	       strcmp(row->name, text_or(as->name, "")) == 0 &&
+	       strcmp(row->proxy, text_or(as->proxy, "")) == 0 &&
 	       strcmp(row->instance, instance) == 0;
 }
 
 struct history_instance *history_instance_add(struct history *history, const char *name)
 {
-	const struct history_instance *known = history_instance(history, name);
+	struct history_instance *known =
+		FIND_BY(history->instances, history->instance_count, name, name);
 	if (known != NULL)
-		return &history->instances[known - history->instances];
+		return known;
 	history->instances = xreallocarray(history->instances, history->instance_count + 1,
 					   sizeof(*history->instances));
 	struct history_instance *instance = &history->instances[history->instance_count++];
@@ -226,8 +191,7 @@ struct history_instance *history_instance_add(struct history *history, const cha
 void history_certificate_ended(struct history *history, const char *instance, const char *file,
 			       int64_t ended_ms)
 {
-	struct history_instance *kept =
-		history_instance_add(history, instance == NULL ? "" : instance);
+	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
 	free(kept->ended);
 	kept->ended = xstrdup(file);
 	kept->ended_ms = ended_ms;
@@ -235,8 +199,7 @@ void history_certificate_ended(struct history *history, const char *instance, co
 
 void history_rival(struct history *history, const char *instance, int64_t pid, int port)
 {
-	struct history_instance *kept =
-		history_instance_add(history, instance == NULL ? "" : instance);
+	struct history_instance *kept = history_instance_add(history, text_or(instance, ""));
 	kept->rival = pid;
 	kept->rival_port = port;
 }
@@ -370,8 +333,8 @@ static const struct snapshot_source *history_source(const struct snapshot *snaps
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY && source->instance != NULL &&
-		    strcmp(source->instance, instance) == 0 && source->section != NULL)
+		if (source->section_kind == SECTION_HAPROXY &&
+		    same_text(source->instance, instance) && source->section != NULL)
 			return source;
 	}
 	return NULL;
@@ -388,14 +351,6 @@ static void history_make_room(struct history *history, size_t count)
 	history->proxy_count = count;
 }
 
-static void history_add_instance(struct observation *o, size_t first)
-{
-	struct seen_instance *seen = vec_add(&o->instances, sizeof(*seen));
-	const char *name = history_name_or_empty(o->cluster->proxies[first].instance);
-	seen->first = first;
-	seen->kept = (size_t)(history_instance_add(o->history, name) - o->history->instances);
-}
-
 /* The steps of an observation for rows, in order. */
 static void history_rows_find(struct observation *o)
 {
@@ -404,10 +359,13 @@ static void history_rows_find(struct observation *o)
 	if (o->slices.at == 0)
 		history_make_room(history, o->cluster->proxy_count);
 	for (size_t i; slices_next(&o->slices, o->cluster->proxy_count, &i);) {
-		if (i == 0 || proxies[i].instance != proxies[i - 1].instance)
-			history_add_instance(o, i);
+		const char *name = text_or(proxies[i].instance, "");
+		if (i == 0 || proxies[i].instance != proxies[i - 1].instance) {
+			const struct history_instance *kept = history_instance_add(history, name);
+			VEC_ADD(&o->instances, struct seen_instance, .first = i,
+				.kept = (size_t)(kept - history->instances));
+		}
 		struct seen_instance *seen = vec_last(&o->instances, sizeof(*seen));
-		const char *name = history_name_or_empty(proxies[i].instance);
 		struct history_row *row = history->by_proxy[i];
 		if (!history_is_row(row, name, proxies[i].row))
 			row = history_row_add(history, name, proxies[i].row);
@@ -420,8 +378,8 @@ static void history_rows_find(struct observation *o)
 static void history_update_tally(struct history_tally *tally, const struct hap_info *info,
 				 enum hap_process_number number, const struct seen_instance *seen)
 {
-	/* What a process does not report has not happened yet. */
-	int64_t count = info == NULL ? -1 : info->numbers[number] < 0 ? 0 : info->numbers[number];
+	/* A process that does not report the counter has counted nothing yet. */
+	int64_t count = info == NULL ? -1 : MAX(info->numbers[number], 0);
 	if (seen->comparable && tally->count >= 0 && count > tally->count)
 		tally->grown_ms = seen->read_ms;
 	tally->count = count;
@@ -468,11 +426,11 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	const struct hap_info *info = source == NULL ? NULL : source->section->data.haproxy->info;
 	int64_t pid = info == NULL ? -1 : info->pid;
 	int64_t uptime = info == NULL ? -1 : info->uptime_s;
-	int64_t confirmed = source == NULL ? o->now_ms : source->status.confirmed_ms;
+	int64_t confirmed = source == NULL ? o->moment.now_ms : source->status.confirmed_ms;
 	seen->is_new = confirmed < 0 || confirmed != kept->confirmed_ms;
 	if (!seen->is_new)
 		return;
-	seen->read_ms = confirmed < 0 ? o->now_ms : confirmed;
+	seen->read_ms = confirmed < 0 ? o->moment.now_ms : confirmed;
 	int64_t process = o->cluster->proxies[seen->first].row->numbers[HAP_PID];
 	bool another = process >= 0 && kept->process >= 0 && process != kept->process;
 	seen->signs.was = (struct process_id){ kept->pid, kept->uptime_s };
@@ -492,7 +450,7 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 	kept->uptime_s = uptime;
 	kept->confirmed_ms = confirmed;
 	if (seen->reloaded)
-		kept->reloaded_ms = o->now_ms;
+		kept->reloaded_ms = o->moment.now_ms;
 }
 
 /* `rows` is the place of the history of this proxy, behind that of its servers. */
@@ -523,7 +481,7 @@ static void history_rows_read(struct observation *o)
 		if (!seen->is_new)
 			continue;
 		const struct cluster_proxy *proxy = &o->cluster->proxies[i];
-		history_row_read(o->history->by_proxy[i], proxy->row, seen, o->now_ms);
+		history_row_read(o->history->by_proxy[i], proxy->row, seen, o->moment.now_ms);
 		if (proxy->row->type != HAP_FRONTEND && proxy->row->type != HAP_BACKEND)
 			continue;
 		history_read_served(&o->history->by_proxy[i], proxy, i - seen->first, seen);
@@ -534,34 +492,30 @@ static void history_rows_read(struct observation *o)
 static void history_rows_sweep(struct observation *o)
 {
 	struct history *history = o->history;
-	if (history->row_count <= 2 * history->proxy_count + 64)
+	if (history->rows.count <= 2 * history->proxy_count + 64)
 		return;
-	map_done(&history->row_keys);
-	size_t kept = 0;
-	for (size_t i = 0; i < history->row_count; i++) {
-		struct history_row *row = history->rows[i];
-		if (row->turn != history->turn) {
-			history_row_free(row);
+	for (size_t i = 0; i < history->rows.count; i++) {
+		struct history_row *row = history->rows.items[i];
+		if (row->turn == history->turn)
 			continue;
-		}
-		map_add(&history->row_keys, row->key, kept);
-		history->rows[kept++] = row;
+		history_row_done(row);
+		keyed_drop(&history->rows, i);
 	}
-	history->row_count = kept;
+	keyed_compact(&history->rows);
 }
 
 const struct history_row *history_proxy(const struct history *history,
 					const struct cluster *cluster, size_t index)
 {
 	const struct cluster_proxy *proxy = &cluster->proxies[index];
-	const char *instance = history_name_or_empty(proxy->instance);
+	const char *instance = text_or(proxy->instance, "");
 	if (index < history->proxy_count &&
 	    history_is_row(history->by_proxy[index], instance, proxy->row))
 		return history->by_proxy[index];
 	char *key = history_row_key(instance, proxy->row);
-	size_t known = map_get(&history->row_keys, key);
+	const struct history_row *row = keyed_find(&history->rows, key);
 	free(key);
-	return known == MAP_NONE ? NULL : history->rows[known];
+	return row;
 }
 
 struct served_side history_side(const struct history *history, const struct cluster *cluster,
@@ -589,14 +543,6 @@ size_t history_downs(const struct history_row *row, int64_t window_ms, int64_t n
 	return count;
 }
 
-static void history_ack_done(struct history_ack *ack)
-{
-	free(ack->key);
-	free(ack->code);
-	free(ack->subject);
-	free(ack->by);
-}
-
 void history_reason_done(struct history_reason *reason)
 {
 	free(reason->resource);
@@ -608,54 +554,35 @@ void history_free(struct history *history)
 {
 	if (history == NULL)
 		return;
-	history_rows_free(history);
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_row_done(history->rows.items[i]);
+	keyed_done(&history->rows);
+	free(history->by_proxy);
+	for (size_t i = 0; i < history->instance_count; i++) {
+		free(history->instances[i].name);
+		free(history->instances[i].ended);
+	}
+	free(history->instances);
 	nodes_done(&history->nodes);
 	formers_done(&history->formers);
-	for (size_t i = 0; i < history->since_count; i++)
-		free(history->since[i].key);
-	for (size_t i = 0; i < history->ack_count; i++)
-		history_ack_done(&history->acks[i]);
-	for (size_t i = 0; i < history->flap_count; i++)
-		free(history->flaps[i].key);
-	for (size_t i = 0; i < history->reason_count; i++)
-		history_reason_done(&history->reasons[i]);
-	free(history->reasons);
-	map_done(&history->since_keys);
-	map_done(&history->ack_keys);
-	map_done(&history->flap_keys);
-	free(history->since);
-	free(history->acks);
-	free(history->flaps);
-	for (size_t i = 0; i < history->kept_count; i++)
-		free(history->kept[i]);
-	free(history->kept);
+	history_problems_done(history);
+	VEC_FOREACH (struct history_reason, reason, &history->reasons)
+		history_reason_done(reason);
+	vec_done(&history->reasons);
+	VEC_FOREACH (char *, line, &history->kept)
+		free(*line);
+	vec_done(&history->kept);
 	free(history);
-}
-
-void history_keep_line(struct history *history, const char *line, size_t len)
-{
-	history->kept =
-		xreallocarray(history->kept, history->kept_count + 1, sizeof(*history->kept));
-	char *copy = xcalloc(len + 1, 1);
-	memcpy(copy, line, len);
-	history->kept[history->kept_count++] = copy;
-}
-
-static struct history_moment history_moment(const struct observation *o)
-{
-	return (struct history_moment){ o->history->turn, o->before_ms, o->now_ms };
 }
 
 static void history_observe_nodes(struct observation *o)
 {
-	const struct history_moment moment = history_moment(o);
-	nodes_observe(&o->history->nodes, o->cluster, &moment);
+	nodes_observe(&o->history->nodes, o->cluster, &o->moment);
 }
 
 static void history_observe_operations(struct observation *o)
 {
-	const struct history_moment moment = history_moment(o);
-	nodes_observe_operations(&o->history->nodes, o->cluster, &o->slices, &moment);
+	nodes_observe_operations(&o->history->nodes, o->cluster, &o->slices, &o->moment);
 }
 
 /* In this order: each step uses the results of those before. */
@@ -697,8 +624,8 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	history_shift(&history->observed_ms, by_ms);
 	history_shift(&history->judged_ms, by_ms);
 	nodes_set_clock(&history->nodes, by_ms);
-	for (size_t i = 0; i < history->row_count; i++)
-		history_shift_row(history->rows[i], by_ms);
+	for (size_t i = 0; i < history->rows.count; i++)
+		history_shift_row(history->rows.items[i], by_ms);
 	for (size_t i = 0; i < history->instance_count; i++) {
 		history_shift(&history->instances[i].confirmed_ms, by_ms);
 		history_shift(&history->instances[i].reloaded_ms, by_ms);
@@ -710,11 +637,14 @@ void history_clock_set(struct history *history, int64_t by_ms)
 		history_shift(&history->instances[i].apart.from_ms, by_ms);
 		history_shift(&history->instances[i].apart.to_ms, by_ms);
 	}
-	for (size_t i = 0; i < history->since_count; i++)
-		history_shift(&history->since[i].seen_ms, by_ms);
-	for (size_t i = 0; i < history->flap_count; i++) {
-		history_shift(&history->flaps[i].begun_ms, by_ms);
-		history_shift(&history->flaps[i].last_ms, by_ms);
+	for (size_t i = 0; i < history->since.count; i++) {
+		struct history_since *since = history->since.items[i];
+		history_shift(&since->seen_ms, by_ms);
+	}
+	for (size_t i = 0; i < history->flaps.count; i++) {
+		struct history_flap *flap = history->flaps.items[i];
+		history_shift(&flap->begun_ms, by_ms);
+		history_shift(&flap->last_ms, by_ms);
 	}
 }
 
@@ -725,11 +655,9 @@ struct observation *history_observe_begin(struct history *history, const struct 
 	/* The times in a file may be from before the clock was set back. */
 	if (history->observed_ms > now_ms)
 		history_clock_set(history, now_ms - history->observed_ms);
-	*o = (struct observation){ .history = history,
-				   .cluster = cluster,
-				   .now_ms = now_ms,
-				   .before_ms = history->observed_ms };
-	history->turn++;
+	o->history = history;
+	o->cluster = cluster;
+	o->moment = (struct history_moment){ ++history->turn, history->observed_ms, now_ms };
 	history->observed_ms = now_ms;
 	return o;
 }
@@ -757,247 +685,4 @@ void history_observe(struct history *history, const struct cluster *cluster, int
 	while (history_observe_step(o, INT64_C(1000000)))
 		;
 	history_observe_end(o);
-}
-
-/* Makes room for one more item in an array that grows by doubling. */
-static void *history_room(void *items, size_t count, size_t size)
-{
-	if (count >= 8 && (count & (count - 1)) != 0)
-		return items;
-	return count > 0 && count < 8 ? items
-				      : xreallocarray(items, count < 8 ? 8 : count * 2, size);
-}
-
-/* "CODE:SUBJECT"; the caller frees. */
-static char *history_since_key(const char *code, const char *subject)
-{
-	size_t code_len = strlen(code);
-	size_t size = strlen(subject) + 1;
-	char *key = xcalloc(code_len + 1 + size, 1);
-	memcpy(key, code, code_len);
-	key[code_len] = ':';
-	memcpy(key + code_len + 1, subject, size);
-	return key;
-}
-
-struct history_since *history_add_since(struct history *history, const char *code,
-					const char *subject, int64_t seen_ms, bool told)
-{
-	char *key = history_since_key(code, subject);
-	size_t known = map_get(&history->since_keys, key);
-	if (known != MAP_NONE) {
-		history->since[known].turn = history->note_turn;
-		history->since[known].told = told;
-		free(key);
-		return &history->since[known];
-	}
-	history->since =
-		history_room(history->since, history->since_count, sizeof(*history->since));
-	map_add(&history->since_keys, key, history->since_count);
-	history->since[history->since_count] = (struct history_since){
-		.key = key,
-		.seen_ms = seen_ms,
-		.told = told,
-		.turn = history->note_turn,
-	};
-	return &history->since[history->since_count++];
-}
-
-static void changes_history_note(struct history *history, const char *code, const char *subject,
-				 int64_t now_ms, bool told)
-{
-	bool looked = history->judged_ms >= 0;
-	size_t count = history->since_count;
-	struct history_since *since = history_add_since(history, code, subject, now_ms, told);
-	if (history->since_count > count)
-		since->exact = looked;
-}
-
-void history_note(struct history *history, const struct problems *problems, int64_t now_ms)
-{
-	history->note_turn++;
-	/* A finding that one rule holds back and another one reports counts as reported. */
-	for (size_t i = 0; i < problems->held_count; i++)
-		changes_history_note(history, problems->held[i].code, problems->held[i].subject,
-				     now_ms, false);
-	for (size_t i = 0; i < problems->count; i++)
-		changes_history_note(history, problems->items[i].code, problems->items[i].subject,
-				     now_ms, true);
-	history->judged_ms = now_ms;
-
-	map_done(&history->since_keys);
-	size_t kept = 0;
-	for (size_t i = 0; i < history->since_count; i++) {
-		struct history_since since = history->since[i];
-		if (since.turn != history->note_turn) {
-			free(since.key);
-			continue;
-		}
-		map_add(&history->since_keys, since.key, kept);
-		history->since[kept++] = since;
-	}
-	history->since_count = kept;
-}
-
-static const struct history_since *history_find_since(const struct history *history,
-						      const char *code, const char *subject)
-{
-	char *key = history_since_key(code, subject);
-	size_t known = map_get(&history->since_keys, key);
-	free(key);
-	return known == MAP_NONE ? NULL : &history->since[known];
-}
-
-int64_t history_seen_ms(const struct history *history, const char *code, const char *subject)
-{
-	const struct history_since *since = history_find_since(history, code, subject);
-	return since == NULL ? -1 : since->seen_ms;
-}
-
-int64_t history_since_ms(const struct history *history, const char *code, const char *subject)
-{
-	const struct history_since *since = history_find_since(history, code, subject);
-	return since == NULL || !since->exact ? -1 : since->seen_ms;
-}
-
-bool history_was_reported(const struct history *history, const char *code, const char *subject)
-{
-	const struct history_since *since = history_find_since(history, code, subject);
-	return since != NULL && since->told;
-}
-
-/* Forgets things that have been stable for a window, so that names that come and go do not pile up. */
-static void history_sweep_flaps(struct history *history, int64_t window_ms, int64_t now_ms)
-{
-	map_done(&history->flap_keys);
-	size_t kept = 0;
-	for (size_t i = 0; i < history->flap_count; i++) {
-		struct history_flap flap = history->flaps[i];
-		if (now_ms - flap.last_ms > window_ms) {
-			free(flap.key);
-			continue;
-		}
-		map_add(&history->flap_keys, flap.key, kept);
-		history->flaps[kept++] = flap;
-	}
-	history->flap_count = kept;
-}
-
-static struct history_flap *history_add_flap(struct history *history, const char *thing,
-					     int64_t now_ms)
-{
-	size_t known = map_get(&history->flap_keys, thing);
-	if (known != MAP_NONE)
-		return &history->flaps[known];
-	history->flaps = history_room(history->flaps, history->flap_count, sizeof(*history->flaps));
-	struct history_flap *flap = &history->flaps[history->flap_count];
-	*flap = (struct history_flap){
-		.key = xstrdup(thing),
-		.begun_ms = now_ms,
-		.last_ms = now_ms,
-	};
-	map_add(&history->flap_keys, flap->key, history->flap_count++);
-	return flap;
-}
-
-#define FLAPS_SWEPT_FROM 1024
-
-bool history_flapped(struct history *history, const char *thing, unsigned most, int64_t window_ms,
-		     int64_t now_ms, bool *first)
-{
-	bool doubled = (history->flap_count & (history->flap_count - 1)) == 0;
-	if (history->flap_count >= FLAPS_SWEPT_FROM && doubled)
-		history_sweep_flaps(history, window_ms, now_ms);
-	struct history_flap *flap = history_add_flap(history, thing, now_ms);
-	/* A thing flaps until it has been stable for a window. Before that, changes are counted for a window from the first
-	 * one on. */
-	bool calm = now_ms - flap->last_ms > window_ms;
-	bool over = !flap->told && now_ms - flap->begun_ms > window_ms;
-	if (calm || over) {
-		flap->count = 0;
-		flap->begun_ms = now_ms;
-		flap->told = false;
-	}
-	flap->count++;
-	flap->last_ms = now_ms;
-	*first = flap->count > most && !flap->told;
-	flap->told = flap->told || flap->count > most;
-	return flap->told;
-}
-
-/* The acknowledgement with exactly this key, however old it is, or NULL. */
-static struct history_ack *history_find_ack(const struct history *history, const char *code,
-					    const char *subject)
-{
-	char *key = subject == NULL ? xstrdup(code) : history_since_key(code, subject);
-	size_t known = map_get(&history->ack_keys, key);
-	free(key);
-	return known == MAP_NONE ? NULL : &history->acks[known];
-}
-
-static struct history_ack *history_add_ack(struct history *history, const char *code,
-					   const char *subject)
-{
-	history->acks = history_room(history->acks, history->ack_count, sizeof(*history->acks));
-	struct history_ack *ack = &history->acks[history->ack_count];
-	*ack = (struct history_ack){
-		.key = subject == NULL ? xstrdup(code) : history_since_key(code, subject),
-		.code = xstrdup(code),
-		.subject = xstrdup(subject),
-	};
-	map_add(&history->ack_keys, ack->key, history->ack_count++);
-	return ack;
-}
-
-static void history_drop_past_acks(struct history *history, int64_t now_ms)
-{
-	map_done(&history->ack_keys);
-	size_t kept = 0;
-	for (size_t i = 0; i < history->ack_count; i++) {
-		struct history_ack ack = history->acks[i];
-		if (ack.until_ms <= now_ms) {
-			history_ack_done(&ack);
-			continue;
-		}
-		map_add(&history->ack_keys, ack.key, kept);
-		history->acks[kept++] = ack;
-	}
-	history->ack_count = kept;
-}
-
-void history_acknowledge(struct history *history, const char *code, const char *subject,
-			 int64_t until_ms, const char *by, int64_t now_ms)
-{
-	struct history_ack *ack = history_find_ack(history, code, subject);
-	if (ack == NULL)
-		ack = history_add_ack(history, code, subject);
-	free(ack->by);
-	ack->by = xstrdup(by);
-	ack->until_ms = until_ms;
-	/* While a file is loaded, the time is unknown, and the file may have many acknowledgements. */
-	if (now_ms >= 0)
-		history_drop_past_acks(history, now_ms);
-}
-
-void history_swap_acks(struct history *a, struct history *b)
-{
-	struct history_ack *acks = a->acks;
-	struct map keys = a->ack_keys;
-	size_t count = a->ack_count;
-	a->acks = b->acks;
-	a->ack_keys = b->ack_keys;
-	a->ack_count = b->ack_count;
-	b->acks = acks;
-	b->ack_keys = keys;
-	b->ack_count = count;
-}
-
-const struct history_ack *history_ack(const struct history *history, const char *code,
-				      const char *subject, int64_t now_ms)
-{
-	const struct history_ack *own = history_find_ack(history, code, subject);
-	const struct history_ack *all = history_find_ack(history, code, NULL);
-	if (own == NULL || (all != NULL && all->until_ms > own->until_ms))
-		own = all;
-	return own == NULL || own->until_ms <= now_ms ? NULL : own;
 }

@@ -13,7 +13,9 @@
 
 #include "base/error.h"
 #include "base/map.h"
+#include "base/vec.h"
 #include "changes/formers.h"
+#include "changes/keyed.h"
 #include "changes/nodes.h"
 #include "model/haproxy.h"
 #include "model/series.h"
@@ -27,7 +29,7 @@ struct problems;
 
 /* The history of a row of HAProxy. Counters are those of the last reading; -1: unknown. */
 struct history_row {
-	char *key; /* of the map; it holds the three names, too */
+	char *key; /* it holds the three names, too */
 	const char *instance;
 	const char *proxy;
 	const char *name;
@@ -130,10 +132,7 @@ struct history {
 	uint64_t note_turn;
 	int64_t observed_ms; /* the last one, -1: none */
 	int64_t judged_ms; /* when problems were noted last, -1: never */
-	struct history_row **rows;
-	size_t row_count;
-	size_t row_cap;
-	struct map row_keys;
+	struct keyed rows; /* struct history_row */
 	/* By the index in cluster.proxies of the cluster that was observed last. */
 	struct history_row **by_proxy;
 	size_t proxy_count;
@@ -141,24 +140,20 @@ struct history {
 	size_t instance_count;
 	struct history_nodes nodes;
 	struct formers formers;
-	struct history_reason *reasons; /* those that were read last */
-	size_t reason_count;
-	struct history_since *since;
-	size_t since_count;
-	struct map since_keys;
+	struct vec reasons; /* struct history_reason: those that were read last */
+	struct keyed since; /* struct history_since */
 	struct history_ack *acks;
 	size_t ack_count;
 	struct map ack_keys;
-	struct history_flap *flaps;
-	size_t flap_count;
-	struct map flap_keys;
-	char **kept; /* lines from the file of a later version, which are written back unchanged */
-	size_t kept_count;
+	struct keyed flaps; /* struct history_flap */
+	/* char *: lines from the file of a later version, which are written back unchanged */
+	struct vec kept;
 };
 
 struct history *history_new(void);
 void history_free(struct history *history); /* NULL is fine */
 void history_reason_done(struct history_reason *reason);
+void history_problems_done(struct history *history); /* for history_free() */
 
 /* Copies the displayed parts of the history, HAProxy's rows and the times of the nodes: only for a paused console. */
 struct history *history_copy_rows(const struct history *history);
@@ -246,7 +241,6 @@ void history_certificate_ended(struct history *history, const char *instance, co
 			       int64_t ended_ms);
 void history_rival(struct history *history, const char *instance, int64_t pid, int port);
 struct history_instance *history_instance_add(struct history *history, const char *name);
-void history_keep_line(struct history *history, const char *line, size_t len);
 
 /* file.c */
 

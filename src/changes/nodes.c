@@ -3,7 +3,6 @@
 
 #include "changes/nodes.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,10 +20,7 @@ void nodes_done(struct history_nodes *nodes)
 		free(nodes->items[i].unstopped);
 	}
 	free(nodes->items);
-	for (size_t i = 0; i < nodes->fails_count; i++)
-		free(nodes->fails[i].key);
-	free(nodes->fails);
-	map_done(&nodes->fails_of);
+	keyed_done(&nodes->fails);
 }
 
 static struct history_node *changes_nodes_find(const struct history_nodes *nodes, const char *name)
@@ -144,11 +140,8 @@ void nodes_observe(struct history_nodes *nodes, const struct cluster *cluster,
 
 bool nodes_left_soon(const struct history_nodes *nodes, const char *name)
 {
-	for (size_t i = 0; i < nodes->count; i++) {
-		if (strcmp(nodes->items[i].name, name) == 0)
-			return nodes->items[i].is_away && nodes->items[i].went_soon;
-	}
-	return false;
+	const struct history_node *node = changes_nodes_find(nodes, name);
+	return node != NULL && node->is_away && node->went_soon;
 }
 
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
@@ -182,21 +175,13 @@ int64_t nodes_clock_offset_ms(const struct history_nodes *nodes, const char *nam
 /* Failures further apart than this are no loop. */
 #define FAILS_CALM_MS ((int64_t)180 * 1000)
 
-static char *nodes_place_key(const char *resource, const char *node)
-{
-	size_t size = strlen(resource) + strlen(node) + 2;
-	char *key = xcalloc(size, 1);
-	snprintf(key, size, "%s@%s", resource, node);
-	return key;
-}
-
 static struct history_fails *nodes_failing(const struct history_nodes *nodes, const char *resource,
 					   const char *node)
 {
-	char *key = nodes_place_key(resource, node);
-	size_t at = map_get(&nodes->fails_of, key);
+	char *key = keyed_join(resource, '@', node);
+	struct history_fails *fails = keyed_find(&nodes->fails, key);
 	free(key);
-	return at == MAP_NONE ? NULL : &nodes->fails[at];
+	return fails;
 }
 
 const struct history_fails *nodes_fails(const struct history_nodes *nodes, const char *resource,
@@ -208,11 +193,8 @@ const struct history_fails *nodes_fails(const struct history_nodes *nodes, const
 struct history_fails *nodes_add_fails(struct history_nodes *nodes, const char *resource,
 				      const char *node)
 {
-	nodes->fails = xreallocarray(nodes->fails, nodes->fails_count + 1, sizeof(*nodes->fails));
-	struct history_fails *fails = &nodes->fails[nodes->fails_count];
-	*fails = (struct history_fails){ .key = nodes_place_key(resource, node) };
-	map_add(&nodes->fails_of, fails->key, nodes->fails_count++);
-	return fails;
+	return keyed_add(&nodes->fails, keyed_join(resource, '@', node),
+			 sizeof(struct history_fails));
 }
 
 /* Begins a new series of failures after a pause, or after a cleanup. If the cluster is checked every five minutes, the count
@@ -251,23 +233,6 @@ static void nodes_note_fails(struct history_nodes *nodes, const struct pcmk_hist
 		nodes_restart_fails(fails, h->fail_count, moment->before_ms, now_ms);
 	fails->count = h->fail_count;
 	fails->last_ms = now_ms;
-}
-
-static void nodes_sweep_fails(struct history_nodes *nodes, uint64_t turn)
-{
-	size_t kept = 0;
-	for (size_t i = 0; i < nodes->fails_count; i++) {
-		if (nodes->fails[i].turn == turn)
-			nodes->fails[kept++] = nodes->fails[i];
-		else
-			free(nodes->fails[i].key);
-	}
-	if (kept == nodes->fails_count)
-		return;
-	nodes->fails_count = kept;
-	map_done(&nodes->fails_of);
-	for (size_t i = 0; i < kept; i++)
-		map_add(&nodes->fails_of, nodes->fails[i].key, i);
 }
 
 /* Returns how long a time is after a span, or as a negative number before it; 0: inside. */
@@ -334,7 +299,12 @@ void nodes_observe_operations(struct history_nodes *nodes, const struct cluster 
 	}
 	if (slices->at != 0)
 		return;
-	nodes_sweep_fails(nodes, moment->turn);
+	for (size_t i = 0; i < nodes->fails.count; i++) {
+		const struct history_fails *fails = nodes->fails.items[i];
+		if (fails->turn != moment->turn)
+			keyed_drop(&nodes->fails, i);
+	}
+	keyed_compact(&nodes->fails);
 	nodes_read_clocks(nodes, cluster, moment->now_ms);
 }
 
@@ -345,8 +315,8 @@ void nodes_set_clock(struct history_nodes *nodes, int64_t by_ms)
 		node->changed_ms += node->changed_ms < 0 ? 0 : by_ms;
 		node->clock_ms += node->clock_ms < 0 ? 0 : by_ms;
 	}
-	for (size_t i = 0; i < nodes->fails_count; i++) {
-		struct history_fails *fails = &nodes->fails[i];
+	for (size_t i = 0; i < nodes->fails.count; i++) {
+		struct history_fails *fails = nodes->fails.items[i];
 		fails->begun_ms += fails->begun_ms < CLOCK_END_MS ? by_ms : 0;
 		fails->last_ms += fails->last_ms < CLOCK_END_MS ? by_ms : 0;
 	}

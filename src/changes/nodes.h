@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/map.h"
+#include "changes/keyed.h"
 
 struct cluster;
 struct slices;
@@ -58,9 +58,7 @@ struct history_fails {
 struct history_nodes {
 	struct history_node *items;
 	size_t count;
-	struct history_fails *fails;
-	size_t fails_count;
-	struct map fails_of; /* indexes of `fails` by key */
+	struct keyed fails; /* struct history_fails */
 	bool has_read; /* operations were read, at the time below */
 	int64_t read_ms; /* by the clock of the host that is asked for Pacemaker's status, -1 not known … */
 	int64_t read_wall_ms; /* … and by ours */

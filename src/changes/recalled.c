@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -29,9 +28,8 @@ static bool recalled_is_failing(const struct event_list *past, const char *resou
 void recalled_formers(struct formers *formers, const struct event_list *past,
 		      const struct vec *settings)
 {
-	const struct former_change *items = settings->items;
-	for (size_t i = 0; i < settings->count; i++) {
-		struct former_change change = items[i];
+	VEC_FOREACH (const struct former_change, setting, settings) {
+		struct former_change change = *setting;
 		const char *at = strchr(change.name, '@');
 		if (at == NULL)
 			continue;
@@ -51,19 +49,15 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 	for (size_t i = 0; i < past->count; i++) {
 		const struct event *event = &past->items[i];
 		const char *why = event_statement(event).why;
-		if (event->word == NULL || strcmp(event->word, "failure") != 0 || why == NULL ||
-		    why[0] == '\0')
+		if (!same_text(event->word, "failure") || why == NULL || why[0] == '\0')
 			continue;
-		if (history->reason_count == RECALLED_REASONS_MOST) {
-			history_reason_done(&history->reasons[0]);
-			memmove(history->reasons, history->reasons + 1,
-				--history->reason_count * sizeof(*history->reasons));
+		if (history->reasons.count == RECALLED_REASONS_MOST) {
+			struct history_reason *oldest = history->reasons.items;
+			history_reason_done(oldest);
+			memmove(oldest, oldest + 1, --history->reasons.count * sizeof(*oldest));
 		}
-		history->reasons = xreallocarray(history->reasons, history->reason_count + 1,
-						 sizeof(*history->reasons));
-		history->reasons[history->reason_count++] =
-			(struct history_reason){ xstrdup(event->subject), xstrdup(event->place),
-						 xstrdup(why), event->wall_ms };
+		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
+			xstrdup(event->place), xstrdup(why), event->wall_ms);
 		history->formers.is_new = true;
 	}
 }
@@ -73,8 +67,7 @@ const char *recalled_reason(const struct history *history, const char *resource,
 {
 	const struct history_reason *best = NULL;
 	bool is_here = false;
-	for (size_t i = 0; i < history->reason_count; i++) {
-		const struct history_reason *reason = &history->reasons[i];
+	VEC_FOREACH (const struct history_reason, reason, &history->reasons) {
 		const bool same = same_text(reason->node, node);
 		if (reason->at_ms + RECALLED_BEFORE_MS < failed_ms ||
 		    !same_text(reason->resource, resource) || (is_here && !same) ||

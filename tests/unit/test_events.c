@@ -191,7 +191,7 @@ static void flapping_is_news_once_and_ends_with_calm(void **state)
 		snprintf(name, sizeof(name), "s%d", i);
 		history_flapped(h, name, 4, 60000, NOW + 200000 + i * 100, &first);
 	}
-	assert_true(h->flap_count < 5000);
+	assert_true(h->flaps.count < 5000);
 	history_free(h);
 }
 

@@ -78,11 +78,13 @@ static bool has(struct history *h, const struct moment *m, int64_t now_ms, const
 /* The index of api/web1, as the join orders its rows. */
 static const struct history_row *web1(const struct history *h)
 {
-	size_t at = 0;
-	while (at < h->row_count && strcmp(h->rows[at]->name, "web1") != 0)
-		at++;
-	assert_true(at < h->row_count);
-	return h->rows[at];
+	for (size_t i = 0; i < h->rows.count; i++) {
+		const struct history_row *row = h->rows.items[i];
+		if (strcmp(row->name, "web1") == 0)
+			return row;
+	}
+	fail_msg("the history has no row web1");
+	return NULL;
 }
 
 static void rates_are_growth_by_time_and_never_negative(void **state)
@@ -120,7 +122,7 @@ static void a_copy_of_the_rows_stands_still(void **state)
 	m.sessions += 50;
 	problems_free(pass(h, haproxy_at(&m, NOW + 5000), NOW + 5000));
 	struct history *copy = history_copy_rows(h);
-	assert_int_equal(copy->row_count, h->row_count);
+	assert_int_equal(copy->rows.count, h->rows.count);
 	for (int i = 2; i < 5; i++) {
 		m.sessions += 500;
 		problems_free(pass(h, haproxy_at(&m, NOW + i * 5000), NOW + i * 5000));
@@ -397,7 +399,7 @@ static void a_file_gives_back_what_was_saved(void **state)
 	struct error err;
 	assert_true(file_history_load(data, len, "one\t%\n", &back, &err));
 	assert_int_equal(back->judged_ms, NOW + 9000);
-	assert_int_equal(back->row_count, h->row_count);
+	assert_int_equal(back->rows.count, h->rows.count);
 	assert_int_equal(history_since_ms(back, "server-down", "api/web1"),
 			 history_since_ms(h, "server-down", "api/web1"));
 	assert_string_equal(history_ack(back, "server-down", "api/we\tb%1\x1b", NOW)->by, "a\nb");
@@ -417,7 +419,7 @@ static void a_file_gives_back_what_was_saved(void **state)
 	history_free(back);
 
 	assert_true(file_history_load(data, len, "two", &back, &err));
-	assert_int_equal(back->row_count, 0);
+	assert_int_equal(back->rows.count, 0);
 	history_free(back);
 	assert_true(file_history_load(data, len, "three", &back, &err));
 	assert_int_equal(back->judged_ms, -1);
@@ -464,8 +466,8 @@ static void a_damaged_line_is_reported_and_the_rest_is_used(void **state)
 	char *since = strstr(second, "\nsince\t");
 	since[1] = '#';
 	assert_false(file_history_load(data, len, "two", &back, &err));
-	assert_int_equal(back->since_count, h->since_count - 1);
-	assert_int_equal(back->row_count, h->row_count);
+	assert_int_equal(back->since.count, h->since.count - 1);
+	assert_int_equal(back->rows.count, h->rows.count);
 	assert_int_equal(back->ack_count, h->ack_count);
 	history_free(back);
 	since[1] = 's';
@@ -513,7 +515,7 @@ static void lines_of_a_later_version_are_kept(void **state)
 	assert_non_null(strstr(data, "\nmood\tgood\t%41\n"));
 	history_free(back);
 	assert_true(file_history_load(data, len, "two", &back, &err));
-	assert_int_equal(back->kept_count, 1);
+	assert_int_equal(back->kept.count, 1);
 	history_free(back);
 	free(data);
 }
@@ -527,8 +529,9 @@ static void states_are_words_and_were_numbers(void **state)
 	struct error err = { "" };
 	if (!file_history_load(text, strlen(text), "x", &back, &err))
 		fail_msg("%s", err.text);
-	assert_int_equal(back->rows[0]->type, HAP_SERVER);
-	assert_int_equal(back->rows[0]->state, HAP_STATE_DRAIN);
+	const struct history_row *row = back->rows.items[0];
+	assert_int_equal(row->type, HAP_SERVER);
+	assert_int_equal(row->state, HAP_STATE_DRAIN);
 	assert_int_equal(nodes_left(&back->nodes, "n1"), HISTORY_LOST);
 	size_t len;
 	char *data = saved(back, back, &len);

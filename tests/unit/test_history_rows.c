@@ -128,7 +128,7 @@ static void slices_take_in_the_same(void **state)
 		assert_true(observe_in_slices(sliced, cluster, NOW + moment * 1000) > 10);
 		cluster_free(cluster);
 	}
-	assert_int_equal(sliced->row_count, 2 * MANY);
+	assert_int_equal(sliced->rows.count, 2 * MANY);
 	for (size_t i = 0; i < 2 * MANY; i++) {
 		const struct history_row *a = whole->by_proxy[i];
 		const struct history_row *b = sliced->by_proxy[i];
@@ -160,7 +160,7 @@ static void an_observation_can_be_dropped(void **state)
 			assert_true(history_observe_step(observation, 0));
 		history_observe_cancel(observation);
 		history_observe(h, second, NOW + 1000);
-		assert_int_equal(h->row_count, 2 * MANY);
+		assert_int_equal(h->rows.count, 2 * MANY);
 		assert_int_equal(h->by_proxy[0]->state, HAP_STATE_DOWN);
 		assert_int_equal(h->by_proxy[2 * MANY - 1]->sessions_total, 101 * (MANY - 1));
 		history_free(h);
@@ -224,7 +224,7 @@ static void rows_that_are_gone_are_forgotten(void **state)
 		cluster_free(cluster);
 		snapshot_unref(snapshot);
 	}
-	assert_true(h->row_count < 100);
+	assert_true(h->rows.count < 100);
 	assert_int_equal(h->proxy_count, 10);
 	history_free(h);
 }
