@@ -339,11 +339,14 @@ static void *snapshot_open(const char *path, struct past_list *list, struct erro
 	    decode_whole(raw.data, raw.len, PAST_DOCUMENT_MAX, &text, err)) {
 		root = json_loadb(text_or(text.data, ""), text.len, 0, &wrong);
 		const char *schema = snapshot_get_text(root, "schema");
-		if (root == NULL)
+		if (root == NULL) {
 			error_set(err, "%s is damaged: line %d: %s", path, wrong.line, wrong.text);
-		else if (schema == NULL || strcmp(schema, SCHEMA) != 0)
+		} else if (schema == NULL || strcmp(schema, SCHEMA) != 0) {
 			error_set(err, "%s is no snapshot of holter: its schema is %s", path,
 				  text_or(schema, "not named"));
+			json_decref(root);
+			root = NULL;
+		}
 	}
 	bytes_done(&raw);
 	bytes_done(&text);

@@ -355,6 +355,14 @@ static void test_a_path_without_cluster_data_is_refused(void **state)
 	assert_refused(path, "letter");
 }
 
+static void test_a_snapshot_with_another_schema_is_refused(void **state)
+{
+	char path[256];
+	write_text(*state, "other.json", "{\"clusters\": [], \"schema\": \"other/1\"}\n");
+	snprintf(path, sizeof(path), "%s/other.json", (const char *)*state);
+	assert_refused(path, "is no snapshot of holter: its schema is other/1");
+}
+
 /* 2026-12-20T03:12:05Z in the form without a zone. */
 #define TOLD    "<pacemaker-result><summary><last_update time=\"Sun Dec 20 03:12:05 2026\"/></summary>"
 #define TOLD_MS INT64_C(1797736325000)
@@ -411,6 +419,8 @@ int main(void)
 						tear_down),
 		cmocka_unit_test_setup_teardown(test_sections_without_a_text, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_no_link_leads_out, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_a_snapshot_with_another_schema_is_refused,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_a_path_without_cluster_data_is_refused, set_up,
 						tear_down),
 	};
