@@ -3,11 +3,9 @@
 
 #include "cli/list.h"
 
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <qb/qbloop.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -16,7 +14,7 @@
 #include "demo/demo.h"
 #include "demo/demo_keeper.h"
 #include "demo/random.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "recording/segments.h"
 
 #define MINUTE_MS ((int64_t)60 * 1000)
@@ -45,7 +43,7 @@ static const int loads[24] = { 430, 370,  330,  320,  340,  420, 600, 820, 980, 
 			       990, 1060, 1110, 1080, 1020, 950, 870, 800, 730, 650,  570,  490 };
 
 struct days {
-	qb_loop_t *loop;
+	struct main_loop loop;
 	struct demo *demo;
 	struct demo_keeper *keeper;
 	int64_t begin_ms;
@@ -78,11 +76,9 @@ static void demo_past_pass_time(struct days *days)
 	if (days->next < 2 * ARRAY_SIZE(incidents) &&
 	    until_ms > days->times_ms[days->next / 2][days->next % 2])
 		until_ms = days->times_ms[days->next / 2][days->next % 2];
-	if (until_ms > days->end_ms)
-		until_ms = days->end_ms;
+	until_ms = MIN(until_ms, days->end_ms);
 	while (days->now_ms < until_ms) {
-		int64_t rest_ms = until_ms - days->now_ms;
-		days->now_ms += rest_ms < MINUTE_MS ? rest_ms : MINUTE_MS;
+		days->now_ms = MIN(until_ms, days->now_ms + MINUTE_MS);
 		demo_keeper_tick(days->keeper, demo_past_now(days));
 	}
 	clock_stand(days->now_ms);
@@ -107,7 +103,7 @@ static void demo_past_switch_incident(struct days *days)
 static void demo_past_stop(struct days *days)
 {
 	if (!days->is_due)
-		qb_loop_stop(days->loop);
+		qb_loop_stop(days->loop.qb);
 }
 
 /* Runs the simulation until the scheduler works: demo_past_changed() then continues it. */
@@ -136,7 +132,7 @@ static void demo_past_changed(void *user)
 	days->is_new = true;
 	days->changed_ms = days->now_ms;
 	if (!days->is_due)
-		qb_loop_job_add(days->loop, QB_LOOP_LOW, days, demo_past_simulate);
+		qb_loop_job_add(days->loop.qb, QB_LOOP_LOW, days, demo_past_simulate);
 	days->is_due = true;
 }
 
@@ -178,9 +174,8 @@ static bool demo_past_check_folder(const char *folder, struct error *err)
 	return ok;
 }
 
-static bool demo_past_record(struct days *days, struct io *io, const struct settings *settings)
+static bool demo_past_record(struct days *days, const struct settings *settings)
 {
-	static const int signals[] = { SIGTERM, SIGINT, SIGHUP };
 	const struct demo_options options = {
 		.seed = (uint64_t)settings_number(settings, OPT_SEED),
 		.now_ms = days->begin_ms,
@@ -196,17 +191,15 @@ static bool demo_past_record(struct days *days, struct io *io, const struct sett
 		days->times_ms[i][0] = begins_ms;
 		days->times_ms[i][1] = begins_ms + incidents[i].lasts_min * MINUTE_MS;
 	}
-	days->demo = demo_past_check_folder(folder, &days->err) ? demo_new(io, &options, &days->err)
-								: NULL;
+	if (demo_past_check_folder(folder, &days->err))
+		days->demo = demo_new(days->loop.io, &options, &days->err);
 	if (days->demo == NULL)
 		return false;
 	days->keeper = demo_keeper_open(days->demo, folder, demo_past_now(days), &days->err);
 	if (days->keeper == NULL || !demo_start(days->demo, demo_past_started, days, &days->err))
 		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(signals); i++)
-		qb_loop_signal_add(days->loop, QB_LOOP_HIGH, signals[i], days,
-				   demo_past_interrupted, NULL);
-	qb_loop_run(days->loop);
+	main_loop_call_on_signals(&days->loop, demo_past_interrupted, days);
+	qb_loop_run(days->loop.qb);
 	return days->err.text[0] == '\0';
 }
 
@@ -214,19 +207,16 @@ int demo_past_run(const struct settings *settings)
 {
 	const int64_t now_ms = clock_wall_ms();
 	struct days days = {
-		.loop = qb_loop_create(),
 		.begin_ms = now_ms - DAYS_MS,
 		.now_ms = now_ms - DAYS_MS,
 		.end_ms = now_ms,
 	};
-	struct io *io = io_new(days.loop, false);
+	main_loop_init(&days.loop, false);
 	clock_stand(days.now_ms);
-	bool ok = demo_past_record(&days, io, settings);
-	if (!ok)
-		error_tell(&days.err, EXIT_FAILURE);
+	int status = demo_past_record(&days, settings) ? EXIT_SUCCESS
+						       : error_tell(&days.err, EXIT_FAILURE);
 	demo_keeper_close(days.keeper, demo_past_now(&days));
 	demo_free(days.demo);
-	io_free(io);
-	qb_loop_destroy(days.loop);
-	return ok ? EXIT_SUCCESS : EXIT_FAILURE;
+	main_loop_done(&days.loop);
+	return status;
 }

@@ -3,12 +3,9 @@
 
 #include "cli/do.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <qb/qbloop.h>
 
 #include "actions/request.h"
 #include "actions/run.h"
@@ -27,7 +24,7 @@
 #include "engine/engine.h"
 #include "engine/fleet.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "io/timer.h"
 #include "sandbox/baseline.h"
 #include "sandbox/preview.h"
@@ -48,9 +45,7 @@ enum stage {
 
 struct doing {
 	const struct settings *settings;
-	qb_loop_t *loop;
-	struct io *io;
-	struct folder *folder; /* for ssh's sockets */
+	struct main_loop loop;
 	struct fleet *fleet;
 	struct baseline *baseline; /* prepares the preview, until a task takes it over; or NULL */
 	struct arena *arena;
@@ -73,7 +68,7 @@ static void do_end(struct doing *d, int status)
 {
 	d->stage = STAGE_OVER;
 	d->status = status;
-	qb_loop_stop(d->loop);
+	qb_loop_stop(d->loop.qb);
 }
 
 static void do_refuse(struct doing *d, const char *text)
@@ -166,7 +161,7 @@ static void do_read_timeout(void *data)
 static void do_limit_reading(struct doing *d)
 {
 	int64_t timeout_ms = settings_ms(d->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
-	timer_start(d->io, &d->timer, timeout_ms, do_read_timeout, d);
+	timer_start(d->loop.io, &d->timer, timeout_ms, do_read_timeout, d);
 }
 
 static void do_print_question(struct doing *d)
@@ -317,7 +312,7 @@ static void do_stage_changed(void *user)
 static struct task *do_make_task(struct doing *d)
 {
 	const struct task_options options = {
-		.io = d->io,
+		.io = d->loop.io,
 		.engine = fleet_engine(d->fleet, 0),
 		.baseline = d->baseline,
 		.at_most_ms = settings_ms(d->settings, OPT_AT_MOST, -1),
@@ -417,16 +412,13 @@ static void do_run_loop(struct doing *d, bool read_only)
 		.changed = do_changed,
 		.user = d,
 	};
-	d->loop = qb_loop_create();
-	d->answer = (struct typed_answer){ .loop = d->loop, .given = do_on_line, .user = d };
-	d->io = io_new(d->loop, read_only);
-	d->folder = fleet_make_ssh_folder(d->io);
-	d->fleet = fleet_new(d->loop, d->io, d->settings, NULL, &options);
+	main_loop_init(&d->loop, read_only);
+	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
+	struct folder *folder = fleet_make_ssh_folder(d->loop.io);
+	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
 	if (d->input.command->needs_service)
 		engine_want_service(fleet_engine(d->fleet, 0), d->input.values[0]);
-	qb_loop_signal_add(d->loop, QB_LOOP_HIGH, SIGTERM, d, do_interrupted, NULL);
-	qb_loop_signal_add(d->loop, QB_LOOP_HIGH, SIGINT, d, do_interrupted, NULL);
-	qb_loop_signal_add(d->loop, QB_LOOP_HIGH, SIGHUP, d, do_interrupted, NULL);
+	main_loop_call_on_signals(&d->loop, do_interrupted, d);
 	do_limit_reading(d);
 	fleet_start(d->fleet);
 	/* Prepares the preview while the cluster is read for the plan. */
@@ -436,16 +428,15 @@ static void do_run_loop(struct doing *d, bool read_only)
 	/* With several hosts, it is not known yet which one answers. */
 	if (source != NULL && source->host_count <= 1 && of != ARGUMENT_SERVER &&
 	    of != ARGUMENT_FRONTEND)
-		d->baseline = baseline_new(d->io, source);
-	qb_loop_run(d->loop);
+		d->baseline = baseline_new(d->loop.io, source);
+	qb_loop_run(d->loop.qb);
 
 	typed_answer_done(&d->answer);
 	task_free(d->task);
 	baseline_free(d->baseline);
 	fleet_free(d->fleet);
-	io_free(d->io);
-	folder_free(d->folder);
-	qb_loop_destroy(d->loop);
+	main_loop_done(&d->loop);
+	folder_free(folder);
 }
 
 int do_run(const struct settings *settings)

@@ -4,13 +4,10 @@
 #include "cli/do.h"
 
 #include <fcntl.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#include <qb/qbloop.h>
 
 #include "actions/request.h"
 #include "base/arena.h"
@@ -25,7 +22,7 @@
 #include "engine/engine.h"
 #include "engine/fleet.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "io/timer.h"
 #include "jobs/conditions.h"
 #include "jobs/forecast.h"
@@ -56,9 +53,7 @@ enum {
 struct leading {
 	const struct settings *settings;
 	const struct verb *verb;
-	qb_loop_t *loop;
-	struct io *io;
-	struct folder *folder; /* for ssh's sockets */
+	struct main_loop loop;
 	struct fleet *fleet;
 	struct arena *arena;
 	struct typed_answer answer;
@@ -95,7 +90,7 @@ static void job_finish(struct leading *l, int status)
 	l->over = settings_bool(l->settings, OPT_ENTER_ENDS) && l->signal == 0 && !l->over &&
 		  typed_answer_is_possible();
 	if (!l->over) {
-		qb_loop_stop(l->loop);
+		qb_loop_stop(l->loop.qb);
 		return;
 	}
 	typed_answer_await_anew(&l->answer);
@@ -286,8 +281,8 @@ static void job_start_run(struct leading *l)
 	const char *const *known =
 		l->forecast == NULL ? NULL : job_forecast_warnings(l->forecast, &known_count);
 	const struct job_run_options options = {
-		.loop = l->loop,
-		.io = l->io,
+		.loop = l->loop.qb,
+		.io = l->loop.io,
 		.engine = fleet_engine(l->fleet, 0),
 		.cluster = engine_world(fleet_engine(l->fleet, 0)).name,
 		.known = known,
@@ -379,7 +374,7 @@ static void job_forecast(struct leading *l)
 		return;
 	}
 	const struct job_forecast_options options = {
-		.io = l->io,
+		.io = l->loop.io,
 		.engine = fleet_engine(l->fleet, 0),
 		.command = each ? job->stages[stage].words
 				: job_values_fill(job->stages[stage].words, values, l->arena, NULL),
@@ -398,7 +393,7 @@ static void job_on_line(void *user, const char *line)
 {
 	struct leading *l = user;
 	if (l->over) {
-		qb_loop_stop(l->loop);
+		qb_loop_stop(l->loop.qb);
 		return;
 	}
 	bool yes = line != NULL &&
@@ -496,7 +491,7 @@ static void job_remove(struct leading *l)
 {
 	struct error err;
 	const struct job_state_file_options options = {
-		.io = l->io,
+		.io = l->loop.io,
 		.engine = fleet_engine(l->fleet, 0),
 		.cluster = arena_strdup(l->arena, engine_world(fleet_engine(l->fleet, 0)).name),
 		.done = job_removed,
@@ -579,7 +574,7 @@ static void job_ok_to_stop(struct leading *l)
 {
 	struct error err;
 	const struct job_forecast_options options = {
-		.io = l->io,
+		.io = l->loop.io,
 		.engine = fleet_engine(l->fleet, 0),
 		.command = "evacuate {node}",
 		.foreseen = job_stop_foreseen,
@@ -607,7 +602,7 @@ static void job_run_check(struct leading *l)
 	struct error err;
 	const struct settings *s = l->settings;
 	const struct job_check_options options = {
-		.io = l->io,
+		.io = l->loop.io,
 		.engine = fleet_engine(l->fleet, 0),
 		.cluster = engine_world(fleet_engine(l->fleet, 0)).name,
 		.json = job_is_json(l),
@@ -697,7 +692,7 @@ static int32_t job_interrupted(int32_t signal, void *data)
 	 * anyway. */
 	l->signal = signal;
 	job_run_stop(l->run, "interrupted");
-	timer_start(l->io, &l->timer, END_MS, job_end_timeout, l);
+	timer_start(l->loop.io, &l->timer, END_MS, job_end_timeout, l);
 	return 0;
 }
 
@@ -710,18 +705,15 @@ static void job_run_loop(struct leading *l)
 		.changed = job_changed,
 		.user = l,
 	};
-	l->loop = qb_loop_create();
-	l->answer = (struct typed_answer){ .loop = l->loop, .given = job_on_line, .user = l };
-	l->io = io_new(l->loop, settings_is_read_only(l->settings));
-	l->folder = fleet_make_ssh_folder(l->io);
-	l->fleet = fleet_new(l->loop, l->io, l->settings, NULL, &options);
-	qb_loop_signal_add(l->loop, QB_LOOP_HIGH, SIGTERM, l, job_interrupted, NULL);
-	qb_loop_signal_add(l->loop, QB_LOOP_HIGH, SIGINT, l, job_interrupted, NULL);
-	qb_loop_signal_add(l->loop, QB_LOOP_HIGH, SIGHUP, l, job_interrupted, NULL);
+	main_loop_init(&l->loop, settings_is_read_only(l->settings));
+	l->answer = (struct typed_answer){ .loop = l->loop.qb, .given = job_on_line, .user = l };
+	struct folder *folder = fleet_make_ssh_folder(l->loop.io);
+	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
+	main_loop_call_on_signals(&l->loop, job_interrupted, l);
 	int64_t timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
-	timer_start(l->io, &l->timer, timeout_ms, job_read_timeout, l);
+	timer_start(l->loop.io, &l->timer, timeout_ms, job_read_timeout, l);
 	fleet_start(l->fleet);
-	qb_loop_run(l->loop);
+	qb_loop_run(l->loop.qb);
 
 	typed_answer_done(&l->answer);
 	job_run_free(l->run);
@@ -729,9 +721,8 @@ static void job_run_loop(struct leading *l)
 	job_state_file_free(l->keeper);
 	job_check_free(l->checking);
 	fleet_free(l->fleet);
-	io_free(l->io);
-	folder_free(l->folder);
-	qb_loop_destroy(l->loop);
+	main_loop_done(&l->loop);
+	folder_free(folder);
 }
 
 /* Parses the words of the command line. */

@@ -4,13 +4,10 @@
 #include "cli/list.h"
 
 #include <limits.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#include <qb/qbloop.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -24,7 +21,7 @@
 #include "engine/fleet.h"
 #include "files/decode.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "recording/cib.h"
 #include "recording/keeper.h"
 #include "stored/recordings.h"
@@ -56,8 +53,7 @@ struct status_times {
 };
 
 struct recorder {
-	qb_loop_t *loop;
-	struct io *io;
+	struct main_loop loop;
 	struct folder *folder; /* for ssh's sockets */
 	struct fleet *fleet;
 	struct keeper **keepers; /* one per cluster */
@@ -66,7 +62,6 @@ struct recorder {
 	size_t count;
 	struct clock_watch clock;
 	int64_t discovered_ms;
-	int signal;
 	struct earlier_job *earlier; /* one per cluster */
 	struct arena *arena; /* for `earlier` */
 };
@@ -187,7 +182,7 @@ static void record_tick(void *user)
 	struct recorder *recorder = user;
 	qb_loop_timer_handle timer;
 	const struct record_time time = record_now();
-	qb_loop_timer_add(recorder->loop, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, recorder,
+	qb_loop_timer_add(recorder->loop.qb, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, recorder,
 			  record_tick, &timer);
 	int64_t step_ms = clock_watch(&recorder->clock, time.wall_ms, time.mono_ms);
 	if (step_ms != 0)
@@ -209,14 +204,6 @@ static void record_tick(void *user)
 				engine_read_cib(fleet_engine(recorder->fleet, i));
 		}
 	}
-}
-
-static int32_t record_on_signal(int32_t signal, void *user)
-{
-	struct recorder *recorder = user;
-	recorder->signal = signal;
-	qb_loop_stop(recorder->loop);
-	return 0;
 }
 
 static bool record_check_settings(const struct settings *settings, struct error *err)
@@ -307,35 +294,22 @@ static void record_start_earlier(struct recorder *recorder, const struct setting
 			.timeout_ms = EARLIER_MS,
 			.max_bytes = 1,
 		};
-		job->job = io_start(recorder->io, &job->request, &callbacks, job, &err);
+		job->job = io_start(recorder->loop.io, &job->request, &callbacks, job, &err);
 		if (job->job == NULL)
 			fprintf(stderr, "holter: earlier states were not recorded: %s\n", err.text);
 	}
 }
 
-static void record_run_loop(struct recorder *recorder)
-{
-	static const int signals[] = { SIGTERM, SIGINT, SIGHUP };
-	for (size_t i = 0; i < ARRAY_SIZE(signals); i++)
-		qb_loop_signal_add(recorder->loop, QB_LOOP_HIGH, signals[i], recorder,
-				   record_on_signal, NULL);
-	recorder->discovered_ms = clock_mono_ms();
-	fleet_start(recorder->fleet);
-	record_tick(recorder);
-	qb_loop_run(recorder->loop);
-}
-
 int record_run(const struct settings *settings)
 {
 	struct error err;
-	struct recorder recorder = { .loop = NULL };
+	struct recorder recorder = { 0 };
 	if (settings_bool(settings, OPT_EARLIER))
 		return earlier_run(settings);
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
-	recorder.loop = qb_loop_create();
-	recorder.io = io_new(recorder.loop, true);
-	recorder.folder = fleet_ssh_folder_new(settings, recorder.io);
+	main_loop_init(&recorder.loop, true);
+	recorder.folder = fleet_ssh_folder_new(settings, recorder.loop.io);
 	const struct engine_options options = {
 		.notes = true,
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
@@ -344,27 +318,30 @@ int record_run(const struct settings *settings)
 		.changed = record_on_changed,
 		.user = &recorder,
 	};
-	recorder.fleet = fleet_new(recorder.loop, recorder.io, settings, NULL, &options);
+	recorder.fleet = fleet_new(recorder.loop.qb, recorder.loop.io, settings, NULL, &options);
 	recorder.count = fleet_count(recorder.fleet);
 	recorder.arena = arena_new();
 	bool ok = record_open_keepers(&recorder, settings, &err);
 	if (ok) {
 		record_start_earlier(&recorder, settings);
-		record_run_loop(&recorder);
+		main_loop_stop_on_signals(&recorder.loop, true);
+		recorder.discovered_ms = clock_mono_ms();
+		fleet_start(recorder.fleet);
+		record_tick(&recorder);
+		qb_loop_run(recorder.loop.qb);
 	} else {
 		error_tell(&err, EXIT_USAGE);
 	}
 	fleet_free(recorder.fleet);
 	for (size_t i = 0; i < recorder.count; i++)
 		keeper_close(recorder.keepers[i], record_now(),
-			     recorder.signal == 0 ? NULL : strsignal(recorder.signal));
+			     recorder.loop.signal == 0 ? NULL : strsignal(recorder.loop.signal));
 	free(recorder.keepers);
 	free(recorder.troubled);
 	free(recorder.statuses);
-	io_free(recorder.io);
+	main_loop_done(&recorder.loop);
 	free(recorder.earlier);
 	arena_free(recorder.arena);
 	folder_free(recorder.folder);
-	qb_loop_destroy(recorder.loop);
 	return ok ? EXIT_SUCCESS : EXIT_NOT_WRITTEN;
 }

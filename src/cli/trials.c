@@ -3,39 +3,27 @@
 
 #include "cli/trials.h"
 
-#include <signal.h>
 #include <stdlib.h>
-
-#include <qb/qbloop.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
 #include "collectors/source.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
+#include "io/timer.h"
 #include "sandbox/preview.h"
 
 #define NAME "cib.xml"
 
 struct trials {
-	qb_loop_t *loop;
-	struct io *io;
+	struct main_loop loop;
 	struct folder *folder;
 	char *path;
 	char *other; /* path of another file in the folder, or NULL */
 	struct source source;
 	int64_t until_ms;
-	int signal;
 	struct preview *preview; /* preview of the current plan; NULL: not ready */
 };
-
-static int32_t trials_interrupted(int32_t signal, void *user)
-{
-	struct trials *trials = user;
-	trials->signal = signal;
-	qb_loop_stop(trials->loop);
-	return 0;
-}
 
 struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct error *err)
 {
@@ -52,10 +40,8 @@ struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct 
 					  .section = SECTION_PACEMAKER,
 					  .name = "pacemaker",
 					  .target = trials->path };
-	trials->loop = qb_loop_create();
-	trials->io = io_new(trials->loop, true);
-	qb_loop_signal_add(trials->loop, QB_LOOP_HIGH, SIGTERM, trials, trials_interrupted, NULL);
-	qb_loop_signal_add(trials->loop, QB_LOOP_HIGH, SIGINT, trials, trials_interrupted, NULL);
+	main_loop_init(&trials->loop, true);
+	main_loop_stop_on_signals(&trials->loop, false);
 	return trials;
 }
 
@@ -63,8 +49,7 @@ void trials_free(struct trials *trials)
 {
 	if (trials == NULL)
 		return;
-	io_free(trials->io);
-	qb_loop_destroy(trials->loop);
+	main_loop_done(&trials->loop);
 	folder_free(trials->folder);
 	free(trials->path);
 	free(trials->other);
@@ -85,31 +70,30 @@ static void trials_on_preview(void *user, struct preview *preview)
 {
 	struct trials *trials = user;
 	trials->preview = preview;
-	qb_loop_stop(trials->loop);
+	qb_loop_stop(trials->loop.qb);
 }
 
 static void trials_on_timeout(void *user)
 {
 	struct trials *trials = user;
-	qb_loop_stop(trials->loop);
+	qb_loop_stop(trials->loop.qb);
 }
 
 struct preview *trials_run(struct trials *trials, const struct plan *plan,
 			   const struct cluster *cluster)
 {
 	int64_t left_ms = trials->until_ms - clock_mono_ms();
-	qb_loop_timer_handle timer;
-	if (left_ms <= 0 || trials->signal != 0)
+	struct timer timer = { 0 };
+	if (left_ms <= 0 || trials->loop.signal != 0)
 		return NULL;
 	trials->preview = NULL;
-	struct preview_job *job = preview_start(trials->io, &trials->source, NULL, plan, cluster,
-						trials_on_preview, trials);
+	struct preview_job *job = preview_start(trials->loop.io, &trials->source, NULL, plan,
+						cluster, trials_on_preview, trials);
 	if (trials->preview != NULL)
 		return trials->preview;
-	qb_loop_timer_add(trials->loop, QB_LOOP_MED, (uint64_t)left_ms * 1000000, trials,
-			  trials_on_timeout, &timer);
-	qb_loop_run(trials->loop);
-	qb_loop_timer_del(trials->loop, timer);
+	timer_start(trials->loop.io, &timer, left_ms, trials_on_timeout, trials);
+	qb_loop_run(trials->loop.qb);
+	timer_stop(&timer);
 	if (trials->preview == NULL)
 		preview_cancel(job);
 	return trials->preview;
@@ -117,5 +101,5 @@ struct preview *trials_run(struct trials *trials, const struct plan *plan,
 
 int trials_signal(const struct trials *trials)
 {
-	return trials->signal;
+	return trials->loop.signal;
 }

@@ -4,13 +4,10 @@
 #include "engine/collect_logs.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#include <qb/qbloop.h>
 
 #include "archives/past.h"
 #include "base/arena.h"
@@ -31,7 +28,7 @@
 #include "engine/fleet.h"
 #include "engine/list.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "model/haproxy.h"
 #include "model/snapshot.h"
 #include "stored/service_notes.h"
@@ -236,8 +233,7 @@ struct table {
 };
 
 struct gathering {
-	qb_loop_t *loop;
-	struct io *io;
+	struct main_loop loop;
 	struct arena *arena;
 	enum collect_wish wish;
 	struct question *questions;
@@ -246,7 +242,6 @@ struct gathering {
 	bool sudo;
 	int64_t since_ms;
 	int64_t timeout_ms;
-	int signal;
 	/* HAProxy is read in the same way as for the console. */
 	struct fleet *fleet; /* NULL: HAProxy is not read */
 	struct cluster_settings balancers;
@@ -265,7 +260,7 @@ static void collect_check_done(void *user)
 	if (kept->fleet != NULL && fleet_is_settled(kept->fleet) && !kept->services_asked)
 		collect_start_services(kept);
 	if (kept->open == 0 && (kept->fleet == NULL || fleet_is_settled(kept->fleet)))
-		qb_loop_stop(kept->loop);
+		qb_loop_stop(kept->loop.qb);
 }
 
 static void collect_start(struct question *question);
@@ -324,7 +319,7 @@ static void collect_start(struct question *question)
 	struct error err;
 	question->request.answer = &question->answer;
 	question->job =
-		io_start(question->kept->io, &question->request, &callbacks, question, &err);
+		io_start(question->kept->loop.io, &question->request, &callbacks, question, &err);
 	if (question->job == NULL)
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
@@ -442,7 +437,7 @@ static void collect_on_table(void *user, UNUSED size_t cluster, const struct sou
 	if (kept->wish != GATHER_CONFIGURATION) {
 		bytes_append(&table->text, text, len);
 	} else if (ask_is_socket(source)) {
-		table->certificates = certificates_ask(kept->io, source, kept->timeout_ms,
+		table->certificates = certificates_ask(kept->loop.io, source, kept->timeout_ms,
 						       collect_on_certificates, kept);
 		kept->open += table->certificates != NULL;
 	}
@@ -469,16 +464,8 @@ static void collect_start_haproxy(struct gathering *kept, const struct settings 
 	kept->settings = *settings;
 	kept->settings.clusters = &kept->balancers;
 	kept->settings.cluster_count = 1;
-	kept->fleet = fleet_new(kept->loop, kept->io, &kept->settings, NULL, &options);
+	kept->fleet = fleet_new(kept->loop.qb, kept->loop.io, &kept->settings, NULL, &options);
 	fleet_start(kept->fleet);
-}
-
-static int32_t collect_on_signal(int32_t signal, void *user)
-{
-	struct gathering *kept = user;
-	kept->signal = signal;
-	qb_loop_stop(kept->loop);
-	return 0;
 }
 
 static void collect_add_answer(struct question *question, struct gathered *gathered)
@@ -578,28 +565,25 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 				  "--pacemaker=%s names no machine to ask; give the file as PATH",
 				  source->spec);
 	struct gathering kept = {
-		.loop = qb_loop_create(),
 		.arena = arena_new(),
 		.wish = wish,
 		.since_ms = since_ms,
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};
-	kept.io = io_new(kept.loop, true);
-	struct folder *folder = fleet_ssh_folder_new(settings, kept.io);
-	qb_loop_signal_add(kept.loop, QB_LOOP_HIGH, SIGTERM, &kept, collect_on_signal, NULL);
-	qb_loop_signal_add(kept.loop, QB_LOOP_HIGH, SIGINT, &kept, collect_on_signal, NULL);
+	main_loop_init(&kept.loop, true);
+	struct folder *folder = fleet_ssh_folder_new(settings, kept.loop.io);
+	main_loop_stop_on_signals(&kept.loop, false);
 	if (has_hosts)
 		collect_start_hosts(&kept, cluster);
 	if (wish == GATHER_ALL || wish == GATHER_CONFIGURATION)
 		collect_start_haproxy(&kept, settings, cluster);
 	if (kept.open > 0 || kept.fleet != NULL)
-		qb_loop_run(kept.loop);
+		qb_loop_run(kept.loop.qb);
 	struct past *past = collect_end(&kept);
 	fleet_free(kept.fleet);
-	io_free(kept.io);
+	main_loop_done(&kept.loop);
 	folder_free(folder);
-	qb_loop_destroy(kept.loop);
 	arena_free(kept.arena);
-	*signal = kept.signal;
+	*signal = kept.loop.signal;
 	return past;
 }

@@ -4,11 +4,8 @@
 #include "engine/read_once.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <qb/qbloop.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -20,7 +17,8 @@
 #include "engine/fleet.h"
 #include "engine/simulation.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
+#include "io/timer.h"
 #include "stored/state.h"
 
 enum state_found {
@@ -30,17 +28,16 @@ enum state_found {
 };
 
 struct read_once {
-	qb_loop_t *loop;
-	struct io *io;
+	struct main_loop loop;
 	struct folder *folder; /* for ssh's sockets */
 	const struct settings *settings;
 	const struct simulation *simulation;
 	struct fleet *fleet;
 	bool ready; /* the simulation has something to show, or there is none */
-	int signal; /* the signal that ended it, or 0 */
+	struct timer deadline;
+	struct timer recount; /* for the second reading of the counters */
 	enum state_found state;
-	const char *
-		counts; /* file with HAProxy's counters of the last run; NULL: there is no place for it */
+	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
 	bool counted; /* no second reading of the counters is needed */
 	struct error state_error; /* if `state` is not STATE_GOOD */
@@ -75,7 +72,6 @@ static void read_once_read_counts(void *user)
 static bool read_once_wait_for_counts(struct read_once *reading)
 {
 	bool lacks = false;
-	qb_loop_timer_handle timer;
 	for (size_t i = 0; !reading->counted && i < fleet_count(reading->fleet); i++) {
 		const struct engine *engine = fleet_engine(reading->fleet, i);
 		lacks = lacks || (engine_counts(engine) &&
@@ -84,8 +80,8 @@ static bool read_once_wait_for_counts(struct read_once *reading)
 	}
 	reading->counted = true;
 	if (lacks)
-		qb_loop_timer_add(reading->loop, QB_LOOP_MED, (uint64_t)COUNTED_MS * 1000000,
-				  reading, read_once_read_counts, &timer);
+		timer_start(reading->loop.io, &reading->recount, COUNTED_MS, read_once_read_counts,
+			    reading);
 	return lacks;
 }
 
@@ -95,7 +91,7 @@ static void read_once_check_settled(void *user)
 	struct read_once *reading = user;
 	if (reading->ready && fleet_is_settled(reading->fleet) &&
 	    !read_once_wait_for_counts(reading))
-		qb_loop_stop(reading->loop);
+		qb_loop_stop(reading->loop.qb);
 }
 
 static void read_once_on_simulation(void *user)
@@ -112,28 +108,6 @@ static void read_once_on_deadline(void *user)
 	struct read_once *reading = user;
 	reading->ready = true;
 	fleet_give_up(reading->fleet, "no answer within --timeout");
-}
-
-static int32_t read_once_on_signal(int32_t signal, void *user)
-{
-	struct read_once *reading = user;
-	reading->signal = signal;
-	qb_loop_stop(reading->loop);
-	return 0;
-}
-
-static void read_once_read_all(struct read_once *reading, int64_t timeout_ms)
-{
-	qb_loop_timer_handle timer;
-	if (timeout_ms >= 0)
-		qb_loop_timer_add(reading->loop, QB_LOOP_MED, (uint64_t)timeout_ms * 1000000,
-				  reading, read_once_on_deadline, &timer);
-	qb_loop_signal_add(reading->loop, QB_LOOP_HIGH, SIGTERM, reading, read_once_on_signal,
-			   NULL);
-	qb_loop_signal_add(reading->loop, QB_LOOP_HIGH, SIGINT, reading, read_once_on_signal, NULL);
-	if (reading->ready)
-		fleet_start(reading->fleet);
-	qb_loop_run(reading->loop);
 }
 
 /* Returns the name of a cluster's part in the file. Two services may share a file and read different sources of a
@@ -226,9 +200,8 @@ struct read_once *read_once_run(const struct settings *settings,
 {
 	const struct simulation *simulation = options->simulation;
 	struct read_once *reading = xcalloc(1, sizeof(*reading));
-	reading->loop = qb_loop_create();
-	reading->io = io_new(reading->loop, true);
-	reading->folder = fleet_ssh_folder_new(settings, reading->io);
+	main_loop_init(&reading->loop, true);
+	reading->folder = fleet_ssh_folder_new(settings, reading->loop.io);
 	reading->settings = settings;
 	reading->simulation = simulation;
 	reading->ready = simulation == NULL || simulation->past != NULL;
@@ -246,16 +219,22 @@ struct read_once *read_once_run(const struct settings *settings,
 		.user = reading,
 	};
 	bool ok = simulation == NULL ||
-		  simulation->start(simulation->user, reading->loop, reading->io,
+		  simulation->start(simulation->user, reading->loop.qb, reading->loop.io,
 				    read_once_on_simulation, reading, err);
 	if (!ok) {
 		read_once_free(reading);
 		return NULL;
 	}
-	reading->fleet =
-		fleet_new(reading->loop, reading->io, settings, simulation, &engine_options);
+	reading->fleet = fleet_new(reading->loop.qb, reading->loop.io, settings, simulation,
+				   &engine_options);
 	read_once_load_histories(reading, options);
-	read_once_read_all(reading, options->timeout_ms);
+	if (options->timeout_ms >= 0)
+		timer_start(reading->loop.io, &reading->deadline, options->timeout_ms,
+			    read_once_on_deadline, reading);
+	main_loop_stop_on_signals(&reading->loop, false);
+	if (reading->ready)
+		fleet_start(reading->fleet);
+	qb_loop_run(reading->loop.qb);
 	return reading;
 }
 
@@ -313,16 +292,15 @@ void read_once_free(struct read_once *reading)
 	fleet_free(reading->fleet);
 	if (reading->simulation != NULL)
 		reading->simulation->stop(reading->simulation->user);
-	io_free(reading->io);
+	main_loop_done(&reading->loop);
 	folder_free(reading->folder);
 	arena_free(reading->arena);
-	qb_loop_destroy(reading->loop);
 	free(reading);
 }
 
 int read_once_signal(const struct read_once *reading)
 {
-	return reading->signal;
+	return reading->loop.signal;
 }
 
 struct world read_once_world(const struct read_once *reading)

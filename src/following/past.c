@@ -4,10 +4,7 @@
 #include "following/past.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
-
-#include <qb/qbloop.h>
 
 #include "archives/list.h"
 #include "archives/past.h"
@@ -18,7 +15,7 @@
 #include "config/follow.h"
 #include "files/private_folder.h"
 #include "following/link.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "recording/past_files.h"
 
 /* The request fails after this time without data. */
@@ -89,12 +86,11 @@ static struct past *past_open_folder(struct folder *folder, struct error *err)
 }
 
 struct fetching {
-	qb_loop_t *loop;
+	struct main_loop loop;
 	const struct follow *follow;
 	struct past_taker *taker;
 	struct bytes words; /* the beginning of the answer, which may be an error */
 	struct error error; /* "": none */
-	int signal;
 };
 
 static bool past_on_data(void *user, const char *data, size_t len)
@@ -117,15 +113,7 @@ static void past_on_done(void *user, const struct outcome *outcome)
 	else if (outcome->http_status != 200)
 		link_set_error(fetching->follow, outcome->http_status, words->data, words->len,
 			       &fetching->error);
-	qb_loop_stop(fetching->loop);
-}
-
-static int32_t past_on_signal(int32_t signal, void *user)
-{
-	struct fetching *fetching = user;
-	fetching->signal = signal;
-	qb_loop_stop(fetching->loop);
-	return 0;
+	qb_loop_stop(fetching->loop.qb);
 }
 
 static void past_fetch(struct fetching *fetching, int64_t since_ms)
@@ -134,14 +122,11 @@ static void past_fetch(struct fetching *fetching, int64_t since_ms)
 	struct bytes target = { 0 };
 	bytes_printf(&target, "%s?since=%" PRId64, fetching->follow->target, since_ms);
 	const struct request request = link_request(fetching->follow, target.data, SILENCE_MS);
-	fetching->loop = qb_loop_create();
-	struct io *io = io_new(fetching->loop, true);
-	qb_loop_signal_add(fetching->loop, QB_LOOP_HIGH, SIGTERM, fetching, past_on_signal, NULL);
-	qb_loop_signal_add(fetching->loop, QB_LOOP_HIGH, SIGINT, fetching, past_on_signal, NULL);
-	if (io_start(io, &request, &callbacks, fetching, &fetching->error) != NULL)
-		qb_loop_run(fetching->loop);
-	io_free(io);
-	qb_loop_destroy(fetching->loop);
+	main_loop_init(&fetching->loop, true);
+	main_loop_stop_on_signals(&fetching->loop, false);
+	if (io_start(fetching->loop.io, &request, &callbacks, fetching, &fetching->error) != NULL)
+		qb_loop_run(fetching->loop.qb);
+	main_loop_done(&fetching->loop);
 	bytes_done(&target);
 }
 
@@ -156,11 +141,11 @@ struct past *past_read_followed(const struct follow *follow, int64_t since_ms, i
 	fetching.taker = past_taker_new(folder_path(folder));
 	past_fetch(&fetching, since_ms < 0 ? 0 : since_ms);
 	bool whole = past_taker_end(fetching.taker);
-	*signal = fetching.signal;
+	*signal = fetching.loop.signal;
 	bytes_done(&fetching.words);
 	if (fetching.error.text[0] == '\0' && !whole)
 		error_set(&fetching.error, "the connection has ended");
-	if (fetching.error.text[0] == '\0' && fetching.signal == 0)
+	if (fetching.error.text[0] == '\0' && fetching.loop.signal == 0)
 		return past_open_folder(folder, err);
 	folder_free(folder);
 	return error_null(err, "%s: %s", follow->host, fetching.error.text);

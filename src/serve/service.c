@@ -3,12 +3,10 @@
 
 #include "serve/service.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include <limits.h>
-#include <qb/qbloop.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -22,7 +20,7 @@
 #include "config/settings.h"
 #include "engine/fleet.h"
 #include "files/private_folder.h"
-#include "io/io.h"
+#include "io/main_loop.h"
 #include "model/problem.h"
 #include "model/world.h"
 #include "serve/messages_file.h"
@@ -332,8 +330,7 @@ struct told_cluster {
 };
 
 struct service {
-	qb_loop_t *loop;
-	struct io *io;
+	struct main_loop loop;
 	struct folder *folder; /* for ssh's sockets */
 	struct fleet *fleet;
 	struct pages *pages;
@@ -385,7 +382,7 @@ static void service_discovery_due(void *data)
 {
 	struct service *service = data;
 	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop, QB_LOOP_LOW, (uint64_t)DISCOVERY_MS * 1000000, service,
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)DISCOVERY_MS * 1000000, service,
 			  service_discovery_due, &timer);
 	fleet_discover(service->fleet);
 	fleet_read_acks(service->fleet);
@@ -395,8 +392,8 @@ static void service_messages_due(void *data)
 {
 	struct service *service = data;
 	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop, QB_LOOP_LOW, (uint64_t)service->look_ms * 1000000, service,
-			  service_messages_due, &timer);
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)service->look_ms * 1000000,
+			  service, service_messages_due, &timer);
 	if (!service->settled)
 		return;
 	const struct world world = service_world(service);
@@ -443,7 +440,7 @@ static void service_make_messengers(struct service *service)
 		if (at == MAP_NONE) {
 			told[i].name = xstrdup(name);
 			told[i].messenger = service_messenger_new(&(struct messenger_options){
-				.io = service->io,
+				.io = service->loop.io,
 				.cluster = told[i].name,
 				.argv = service->command,
 				.settle_ms = service->settle_ms,
@@ -478,7 +475,7 @@ static void service_tick(void *data)
 {
 	struct service *service = data;
 	qb_loop_timer_handle timer;
-	qb_loop_timer_add(service->loop, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, service,
+	qb_loop_timer_add(service->loop.qb, QB_LOOP_LOW, (uint64_t)TICK_MS * 1000000, service,
 			  service_tick, &timer);
 	service_check_clock(service);
 	fleet_tick(service->fleet);
@@ -494,19 +491,9 @@ static void service_tick(void *data)
 	server_tick(service->server);
 }
 
-static int32_t service_on_signal(int32_t signal UNUSED, void *data)
-{
-	struct service *service = data;
-	qb_loop_stop(service->loop);
-	return 0;
-}
-
 static void service_loop(struct service *service, bool simulated)
 {
-	static const int signals[] = { SIGTERM, SIGINT, SIGHUP };
-	for (size_t i = 0; i < ARRAY_SIZE(signals); i++)
-		qb_loop_signal_add(service->loop, QB_LOOP_HIGH, signals[i], service,
-				   service_on_signal, NULL);
+	main_loop_stop_on_signals(&service->loop, true);
 	printf("holter serves %s\n", server_url(service->server));
 	fflush(stdout);
 	if (!simulated) {
@@ -514,7 +501,7 @@ static void service_loop(struct service *service, bool simulated)
 		service_discovery_due(service);
 	}
 	service_tick(service);
-	qb_loop_run(service->loop);
+	qb_loop_run(service->loop.qb);
 }
 
 /* Called when a simulation has new data. */
@@ -529,7 +516,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 {
 	const struct simulation *simulation = options->simulation;
 	const bool has_past = simulation == NULL || simulation->recording != NULL;
-	struct service service = { .loop = qb_loop_create() };
+	struct service service = { 0 };
 	const struct engine_options engine_options = {
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, -1),
@@ -542,26 +529,27 @@ bool service_run(const struct settings *settings, const struct service_options *
 		.user = &service,
 	};
 	struct server_options server_options = options->server;
-	service.io = io_new(service.loop, true);
-	service.folder = fleet_ssh_folder_new(settings, service.io);
-	service.pages = pages_new(
-		&(struct pages_options){ service_world, service_recording, &service, service.io });
+	main_loop_init(&service.loop, true);
+	service.folder = fleet_ssh_folder_new(settings, service.loop.io);
+	service.pages = pages_new(&(struct pages_options){ service_world, service_recording,
+							   &service, service.loop.io });
 	server_options.find = pages_find;
 	server_options.user = service.pages;
 	if (simulation == NULL) {
-		service.streams = streams_new(service.loop, settings);
+		service.streams = streams_new(service.loop.qb, settings);
 		server_options.streams = streams_offer(service.streams);
 	}
-	service.server = server_new(service.loop, &server_options, err);
-	bool ok =
-		service.server != NULL &&
-		(simulation == NULL || simulation->start(simulation->user, service.loop, service.io,
-							 service_simulation_news, &service, err));
+	service.server = server_new(service.loop.qb, &server_options, err);
+	bool ok = service.server != NULL &&
+		  (simulation == NULL ||
+		   simulation->start(simulation->user, service.loop.qb, service.loop.io,
+				     service_simulation_news, &service, err));
 	if (ok) {
-		service.fleet =
-			fleet_new(service.loop, service.io, settings, simulation, &engine_options);
+		service.fleet = fleet_new(service.loop.qb, service.loop.io, settings, simulation,
+					  &engine_options);
 		if (service.streams != NULL)
-			streams_begin(service.streams, service.server, service.io, service.fleet);
+			streams_begin(service.streams, service.server, service.loop.io,
+				      service.fleet);
 		service_begin_messages(&service, settings, options->on_problem);
 		service_loop(&service, simulation != NULL);
 		service_drop_messengers(&service);
@@ -572,8 +560,7 @@ bool service_run(const struct settings *settings, const struct service_options *
 	fleet_free(service.fleet);
 	if (simulation != NULL && service.server != NULL)
 		simulation->stop(simulation->user);
-	io_free(service.io);
+	main_loop_done(&service.loop);
 	folder_free(service.folder);
-	qb_loop_destroy(service.loop);
 	return ok;
 }
