@@ -6,9 +6,11 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 
@@ -16,13 +18,10 @@
 static void cib_poller_key(const struct pacemaker *status, char key[static CIB_KEY_SIZE])
 {
 	const struct pcmk_summary *s = &status->summary;
-	snprintf(key, CIB_KEY_SIZE, "%s %s %s %s %d %d %d %d %zu",
-		 s->last_change.text == NULL ? "" : s->last_change.text,
-		 s->change_user == NULL ? "" : s->change_user,
-		 s->change_client == NULL ? "" : s->change_client,
-		 s->change_origin == NULL ? "" : s->change_origin, s->nodes_configured,
-		 s->resources_configured, s->resources_disabled, s->resources_blocked,
-		 status->ban_count);
+	snprintf(key, CIB_KEY_SIZE, "%s %s %s %s %d %d %d %d %zu", text_or(s->last_change.text, ""),
+		 text_or(s->change_user, ""), text_or(s->change_client, ""),
+		 text_or(s->change_origin, ""), s->nodes_configured, s->resources_configured,
+		 s->resources_disabled, s->resources_blocked, status->ban_count);
 }
 
 void cib_poller_init(struct cib_poller *cib, const struct source *pacemaker,
@@ -85,14 +84,11 @@ static void cib_poller_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct cib_poller *cib = asked;
 	char key[CIB_KEY_SIZE];
-	if (cib->bringer != NULL) {
-		/* Reads the CIB by itself if the status came without it: only crm_mon could read the status, or the helper is an older one. */
-		const struct snapshot_source status = poller_source(cib->bringer);
-		section_unref(status.section);
-		if (status.section != NULL && poller_beside(cib->bringer) == NULL) {
-			cib->bringer = NULL;
-			poller_read(cib->poller);
-		}
+	/* Reads the CIB by itself if the status came without it: only crm_mon could read the status, or the helper is an older one. */
+	if (cib->bringer != NULL && poller_section(cib->bringer) != NULL &&
+	    poller_beside(cib->bringer) == NULL) {
+		cib->bringer = NULL;
+		poller_read(cib->poller);
 	}
 	if (cib->poller == NULL || cib->once || poller_is_reading(cib->poller))
 		return;
@@ -135,7 +131,7 @@ static void cib_poller_joined(void *asked, const struct cluster *cluster)
 	cib->untold = untold;
 }
 
-/* A reading that failed is tried again after a second, then after two … */
+/* A reading that failed is tried again after a second for each failure in a row. */
 #define RETRY_MS      ((int64_t)1000)
 #define RETRY_MOST_MS ((int64_t)60000)
 
@@ -144,12 +140,10 @@ static bool cib_poller_tick(void *asked, UNUSED const struct cluster *cluster)
 	const struct cib_poller *cib = asked;
 	if (cib->poller == NULL || cib->once || poller_is_reading(cib->poller))
 		return false;
-	const struct snapshot_source last = poller_source(cib->poller);
-	int64_t wait_ms = RETRY_MS * last.status.failures;
-	section_unref(last.section);
-	if (last.status.state == FETCH_FAILED &&
-	    clock_mono_ms() - last.status.tried_mono_ms >=
-		    (wait_ms < RETRY_MOST_MS ? wait_ms : RETRY_MOST_MS))
+	const struct fetch_status *last = poller_status(cib->poller);
+	int64_t wait_ms = RETRY_MS * last->failures;
+	if (last->state == FETCH_FAILED &&
+	    clock_mono_ms() - last->tried_mono_ms >= MIN(wait_ms, RETRY_MOST_MS))
 		poller_read(cib->poller);
 	return false;
 }
@@ -186,13 +180,11 @@ static bool cib_poller_is_awaited(const void *asked, const struct snapshot *snap
 static void cib_poller_publish(void *asked, struct snapshot *snapshot)
 {
 	const struct cib_poller *cib = asked;
-	const struct snapshot_source status =
-		cib->bringer == NULL ? (struct snapshot_source){ 0 } : poller_source(cib->bringer);
-	section_unref(status.section);
 	/* A CIB that came without a readable status may be out of date: it is not used. */
-	if (status.section != NULL && poller_beside(cib->bringer) != NULL) {
+	if (cib->bringer != NULL && poller_section(cib->bringer) != NULL &&
+	    poller_beside(cib->bringer) != NULL) {
 		snapshot->cib = section_ref(poller_beside(cib->bringer));
-		snapshot->cib_status = status.status;
+		snapshot->cib_status = *poller_status(cib->bringer);
 	} else if (cib->poller != NULL) {
 		const struct snapshot_source source = poller_source(cib->poller);
 		snapshot->cib = source.section;

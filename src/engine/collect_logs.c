@@ -33,65 +33,11 @@
 #include "model/snapshot.h"
 #include "stored/service_notes.h"
 
-/* Collects the servers of all HAProxys, to ask the nodes about the services behind them. */
-
-#define GATHER_SERVERS_MAX 200
-
-struct gather_servers {
-	struct arena *arena;
-	struct service_notes *notes;
-	struct vec questions; /* const char *: "ADDRESS:PORT server=BACKEND/SERVER proxy=BACKEND" */
-	struct map known; /* by question: several HAProxys have the same servers */
-};
-
-static void collect_servers_add(struct gather_servers *servers, const struct haproxy *haproxy)
-{
-	for (size_t i = 0; i < haproxy->row_count; i++) {
-		const struct hap_row *row = &haproxy->rows[i];
-		const char *address = row->texts[HAP_ADDR];
-		if (row->type != HAP_SERVER || address == NULL || address[0] == '-' ||
-		    strchr(address, ':') == NULL || strpbrk(address, " \n") != NULL ||
-		    servers->questions.count == GATHER_SERVERS_MAX)
-			continue;
-		struct bytes text = { 0 };
-		bytes_append_string(&text, address);
-		service_ask_word(&text, "server",
-				 arena_printf(servers->arena, "%s/%s", row->proxy, row->name));
-		service_ask_word(&text, "proxy", row->proxy);
-		const char *question = arena_take(servers->arena, &text);
-		if (map_add(&servers->known, question, i))
-			*(const char **)vec_push(&servers->questions, sizeof(question)) = question;
-	}
-}
-
-/* Returns the command that prints when and why services of a node have failed since then; NULL if there are no servers. */
-static const char *const *collect_servers_command(const struct gather_servers *servers,
-						  const char *node, int64_t since_ms,
-						  struct arena *arena)
-{
-	const char *const *questions = servers->questions.items;
-	size_t count = servers->questions.count;
-	const char **words = arena_array(arena, count + 2, sizeof(*words));
-	words[0] = "failures";
-	words[1] = arena_printf(arena, "@%" PRId64, since_ms / 1000);
-	/* Each node gets all servers, and finds out which are its own. */
-	for (size_t i = 0; i < count; i++) {
-		const char *address =
-			arena_strndup(arena, questions[i], strcspn(questions[i], " "));
-		const struct service_note *note = service_notes_find(servers->notes, node, address);
-		struct bytes text = { 0 };
-		bytes_append_string(&text, questions[i]);
-		if (note != NULL)
-			service_ask_words(&text, note->unit, note->container, note->engine,
-					  &note->logs);
-		words[i + 2] = arena_take(arena, &text);
-	}
-	return count == 0 ? NULL : ask_helper_words(SERVICES_HELPER, words, count + 2, arena);
-}
-
 /* Limit for one answer, in bytes. */
 #define ANSWER_MAX ((size_t)256 * 1024 * 1024)
 #define TIMEOUT_MS ((int64_t)20000)
+/* Limit for the servers of HAProxy that the nodes are asked about. */
+#define SERVERS_MAX 200
 
 enum what {
 	INPUTS = 0,
@@ -123,7 +69,7 @@ enum what {
 /* The commands to run on each node, and the names of their answers in an archive. The start time is appended to the second word. */
 static const struct {
 	const char *name; /* NULL: the answer is a tar file */
-	const char *tells; /* name for the note that it could not be read; NULL: no note */
+	const char *label; /* name for the note that it could not be read; NULL: no note */
 	bool once; /* the answer is the same on all nodes */
 	const char *argv[20];
 } questions[] = {
@@ -214,14 +160,14 @@ static const struct {
 	 1U << KERNEL | 1U << SBD_CONF | 1U << AGENTS)
 
 struct question {
-	struct gathering *kept;
+	struct gathering *run;
 	enum what what;
 	const char *host; /* NULL: this machine */
 	const char *node; /* name of the node */
 	struct request request;
 	struct io_job *job; /* NULL if it has ended or never started */
 	struct bytes answer;
-	bool tells; /* the answer is usable */
+	bool is_usable;
 	char reason[384]; /* why the answer is missing or incomplete, or "" */
 };
 
@@ -247,20 +193,21 @@ struct gathering {
 	struct cluster_settings balancers;
 	struct settings settings;
 	struct vec tables; /* struct table */
-	struct gather_servers *servers; /* of all these HAProxys */
+	struct vec servers; /* const char *: "ADDRESS:PORT server=BACKEND/SERVER proxy=BACKEND" */
+	struct service_notes *notes; /* NULL: HAProxy is not read */
 	bool services_asked;
 };
 
-static void collect_start_services(struct gathering *kept);
+static void collect_start_services(struct gathering *run);
 
 /* Ends the loop when all answers are there. */
 static void collect_check_done(void *user)
 {
-	struct gathering *kept = user;
-	if (kept->fleet != NULL && fleet_is_settled(kept->fleet) && !kept->services_asked)
-		collect_start_services(kept);
-	if (kept->open == 0 && (kept->fleet == NULL || fleet_is_settled(kept->fleet)))
-		qb_loop_stop(kept->loop.qb);
+	struct gathering *run = user;
+	if (run->fleet != NULL && fleet_is_settled(run->fleet) && !run->services_asked)
+		collect_start_services(run);
+	if (run->open == 0 && (run->fleet == NULL || fleet_is_settled(run->fleet)))
+		qb_loop_stop(run->loop.qb);
 }
 
 static void collect_start(struct question *question);
@@ -268,9 +215,9 @@ static void collect_start(struct question *question);
 /* Reads Pacemaker's log instead of the journal, which has all that matters of it but may be closed to this user. */
 static void collect_start_log(struct question *journal)
 {
-	struct gathering *kept = journal->kept;
-	for (size_t i = 0; i < kept->count; i++) {
-		struct question *log = &kept->questions[i];
+	struct gathering *run = journal->run;
+	for (size_t i = 0; i < run->count; i++) {
+		struct question *log = &run->questions[i];
 		if (log->what == LOG && log->host == journal->host)
 			collect_start(log);
 	}
@@ -286,7 +233,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 	while (at != NULL && line + strcspn(line, "\n") < at)
 		line += strcspn(line, "\n") + 1;
 	/* tar packs the readable files, which may be none. */
-	if (question->tells && at == NULL)
+	if (question->is_usable && at == NULL)
 		return;
 	/* ssh also reports "Permission denied" for a refused login, followed by the login methods in brackets. The logs
 	 * of corosync, which may be among the inputs, are readable only by root. */
@@ -300,17 +247,17 @@ static void collect_set_reason(struct question *question, const struct outcome *
 static void collect_on_done(void *user, const struct outcome *outcome)
 {
 	struct question *question = user;
-	struct gathering *kept = question->kept;
+	struct gathering *run = question->run;
 	question->job = NULL;
 	/* The exit status does not count for tar, which fails if one of its folders is missing. Pacemaker's tools also print
 	 * errors as XML. */
-	question->tells = question->answer.len > 0 &&
-			  !(question->what == FENCING && outcome->exit_status != 0);
+	question->is_usable = question->answer.len > 0 &&
+			      !(question->what == FENCING && outcome->exit_status != 0);
 	collect_set_reason(question, outcome);
-	if (question->what == JOURNAL && !question->tells)
+	if (question->what == JOURNAL && !question->is_usable)
 		collect_start_log(question);
-	kept->open--;
-	collect_check_done(kept);
+	run->open--;
+	collect_check_done(run);
 }
 
 static void collect_start(struct question *question)
@@ -319,48 +266,87 @@ static void collect_start(struct question *question)
 	struct error err;
 	question->request.answer = &question->answer;
 	question->job =
-		io_start(question->kept->loop.io, &question->request, &callbacks, question, &err);
+		io_start(question->run->loop.io, &question->request, &callbacks, question, &err);
 	if (question->job == NULL)
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
 	else
-		question->kept->open++;
+		question->run->open++;
 }
 
-static const char *const *collect_command(const struct gathering *kept, enum what what)
+static const char *const *collect_command(const struct gathering *run, enum what what)
 {
-	const struct source tools = { .kind = SOURCE_LOCAL, .sudo = kept->sudo };
+	const struct source tools = { .kind = SOURCE_LOCAL, .sudo = run->sudo };
 	const char *const *given = questions[what].argv;
 	const char **argv =
-		arena_array(kept->arena, ARRAY_SIZE(questions[what].argv) + 1, sizeof(*argv));
+		arena_array(run->arena, ARRAY_SIZE(questions[what].argv) + 1, sizeof(*argv));
 	size_t count = 0;
 	argv[count++] = given[0];
 	if (given[1] != NULL)
 		argv[count++] =
-			arena_printf(kept->arena, "%s%" PRId64, given[1], kept->since_ms / 1000);
+			arena_printf(run->arena, "%s%" PRId64, given[1], run->since_ms / 1000);
 	for (size_t i = 2; i < ARRAY_SIZE(questions[what].argv) && given[i] != NULL; i++)
 		argv[count++] = given[i];
 	/* tar packs the readable files, and every user may read corosync.conf: only the other questions need more
 	 * rights. */
 	return what == INPUTS || what >= COROSYNC ? argv
-						  : ask_with_rights(&tools, argv, kept->arena);
+						  : ask_with_rights(&tools, argv, run->arena);
 }
 
-static void collect_start_services(struct gathering *kept)
+/* Adds the servers of a HAProxy, to ask the nodes about the services behind them. Several HAProxys have the same servers. */
+static void collect_add_servers(struct gathering *run, const struct haproxy *haproxy)
 {
-	kept->services_asked = true;
-	for (size_t i = 0; i < kept->count; i++) {
-		struct question *question = &kept->questions[i];
-		if (question->what != SERVICES)
+	struct vec *servers = &run->servers;
+	for (size_t i = 0; i < haproxy->row_count && servers->count < SERVERS_MAX; i++) {
+		const struct hap_row *row = &haproxy->rows[i];
+		if (row->type != HAP_SERVER || !service_can_ask(row->texts[HAP_ADDR]))
 			continue;
-		question->request.argv = collect_servers_command(kept->servers, question->node,
-								 kept->since_ms, kept->arena);
-		if (question->request.argv != NULL)
-			collect_start(question);
+		struct bytes text = { 0 };
+		bytes_append_string(&text, row->texts[HAP_ADDR]);
+		service_ask_word(&text, "server",
+				 arena_printf(run->arena, "%s/%s", row->proxy, row->name));
+		service_ask_word(&text, "proxy", row->proxy);
+		const char *server = arena_take(run->arena, &text);
+		if (!text_is_among(servers->items, servers->count, server))
+			VEC_PUSH(servers, const char *, server);
 	}
 }
 
-static void collect_add_host(struct gathering *kept, const char *host, const char *node)
+/* Returns the command that prints when and why services of a node have failed. */
+static const char *const *collect_services_command(const struct gathering *run, const char *node)
+{
+	struct arena *arena = run->arena;
+	const char **words = arena_array(arena, run->servers.count + 2, sizeof(*words));
+	size_t count = 0;
+	words[count++] = "failures";
+	words[count++] = arena_printf(arena, "@%" PRId64, run->since_ms / 1000);
+	/* Each node gets all servers, and finds out which are its own. */
+	VEC_FOREACH (const char *const, server, &run->servers) {
+		const char *address = arena_strndup(arena, *server, strcspn(*server, " "));
+		const struct service_note *note = service_notes_find(run->notes, node, address);
+		struct bytes text = { 0 };
+		bytes_append_string(&text, *server);
+		if (note != NULL)
+			service_ask_words(&text, note->unit, note->container, note->engine,
+					  &note->logs);
+		words[count++] = arena_take(arena, &text);
+	}
+	return ask_helper_words(SERVICES_HELPER, words, count, arena);
+}
+
+static void collect_start_services(struct gathering *run)
+{
+	run->services_asked = true;
+	for (size_t i = 0; i < run->count; i++) {
+		struct question *question = &run->questions[i];
+		if (question->what != SERVICES || run->servers.count == 0)
+			continue;
+		question->request.argv = collect_services_command(run, question->node);
+		collect_start(question);
+	}
+}
+
+static void collect_add_host(struct gathering *run, const char *host, const char *node)
 {
 	static const unsigned wished[GATHER_WISH_COUNT] = {
 		[GATHER_ALL] = ~CONFIGURATION,
@@ -368,104 +354,93 @@ static void collect_add_host(struct gathering *kept, const char *host, const cha
 		[GATHER_ACTIONS] = 1U << AUDIT,
 		[GATHER_CONFIGURATION] = CONFIGURATION | 1U << CIB,
 	};
-	bool first = kept->count == 0;
+	bool first = run->count == 0;
 	for (enum what what = INPUTS; what < WHAT_COUNT; what++) {
-		if ((questions[what].once && !first) || (wished[kept->wish] & 1U << what) == 0)
+		if ((questions[what].once && !first) || (wished[run->wish] & 1U << what) == 0)
 			continue;
-		kept->questions[kept->count++] = (struct question){
-			.kept = kept,
-			.what = what,
-			.host = host,
-			.node = node,
-			.request = {
-				.kind = REQUEST_COMMAND,
-				.effect = EFFECT_READ,
-				.argv = collect_command(kept, what),
-				.host = host,
-				.nice = 10,
-				.timeout_ms = kept->timeout_ms,
-				.max_bytes = ANSWER_MAX,
-			},
-		};
+		struct question *question = &run->questions[run->count++];
+		*question =
+			(struct question){ .run = run, .what = what, .host = host, .node = node };
+		question->request = request_in_background(collect_command(run, what),
+							  run->timeout_ms, ANSWER_MAX);
+		question->request.host = host;
 	}
 }
 
-static void collect_add_hosts(struct gathering *kept, const char *const *hosts, size_t count)
+static void collect_add_hosts(struct gathering *run, const char *const *hosts, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		const char *node = host_name(hosts[i]);
-		if (FIND_BY(kept->questions, kept->count, node, node) == NULL)
-			collect_add_host(kept, hosts[i], node);
+		if (FIND_BY(run->questions, run->count, node, node) == NULL)
+			collect_add_host(run, hosts[i], node);
 	}
 }
 
-static void collect_start_hosts(struct gathering *kept, const struct cluster_settings *cluster)
+static void collect_start_hosts(struct gathering *run, const struct cluster_settings *cluster)
 {
 	const struct source *source = &cluster->pacemaker;
 	char name[256] = "";
 	gethostname(name, sizeof(name) - 1);
-	kept->sudo = source->sudo;
+	run->sudo = source->sudo;
 	size_t hosts = 1 + source->host_count + cluster->host_count;
-	kept->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*kept->questions));
+	run->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*run->questions));
 	/* Actions are recorded on the machine where holter ran. */
-	if (source->kind != SOURCE_SSH || kept->wish == GATHER_ACTIONS)
-		collect_add_host(kept, NULL, arena_strndup(kept->arena, name, strcspn(name, ".")));
-	collect_add_hosts(kept, source->hosts, source->host_count);
-	collect_add_hosts(kept, cluster->hosts, cluster->host_count);
-	for (size_t i = 0; i < kept->count; i++) {
-		if (kept->questions[i].what != LOG && kept->questions[i].what != SERVICES)
-			collect_start(&kept->questions[i]);
+	if (source->kind != SOURCE_SSH || run->wish == GATHER_ACTIONS)
+		collect_add_host(run, NULL, arena_strndup(run->arena, name, strcspn(name, ".")));
+	collect_add_hosts(run, source->hosts, source->host_count);
+	collect_add_hosts(run, cluster->hosts, cluster->host_count);
+	for (size_t i = 0; i < run->count; i++) {
+		if (run->questions[i].what != LOG && run->questions[i].what != SERVICES)
+			collect_start(&run->questions[i]);
 	}
 }
 
 static void collect_on_certificates(void *user)
 {
-	struct gathering *kept = user;
-	kept->open--;
-	collect_check_done(kept);
+	struct gathering *run = user;
+	run->open--;
+	collect_check_done(run);
 }
 
 static void collect_on_table(void *user, UNUSED size_t cluster, const struct source *source,
 			     const struct section *section, const char *text, size_t len)
 {
-	struct gathering *kept = user;
+	struct gathering *run = user;
 	if (source->section != SECTION_HAPROXY)
 		return;
-	collect_servers_add(kept->servers, section->data.haproxy);
-	struct table *table = vec_add(&kept->tables, sizeof(*table));
-	table->instance = arena_strdup(kept->arena, source->instance);
-	if (kept->wish != GATHER_CONFIGURATION) {
+	collect_add_servers(run, section->data.haproxy);
+	struct table *table = vec_add(&run->tables, sizeof(*table));
+	table->instance = arena_strdup(run->arena, source->instance);
+	if (run->wish != GATHER_CONFIGURATION) {
 		bytes_append(&table->text, text, len);
 	} else if (ask_is_socket(source)) {
-		table->certificates = certificates_ask(kept->loop.io, source, kept->timeout_ms,
-						       collect_on_certificates, kept);
-		kept->open += table->certificates != NULL;
+		table->certificates = certificates_ask(run->loop.io, source, run->timeout_ms,
+						       collect_on_certificates, run);
+		run->open += table->certificates != NULL;
 	}
 }
 
 /* HAProxy itself knows when each server last changed its state, even if no log may be read. */
-static void collect_start_haproxy(struct gathering *kept, const struct settings *settings,
+static void collect_start_haproxy(struct gathering *run, const struct settings *settings,
 				  const struct cluster_settings *cluster)
 {
 	const struct engine_options options = {
 		.interval_ms = -1,
-		.timeout_ms = kept->timeout_ms,
+		.timeout_ms = run->timeout_ms,
 		.once = true,
-		.tap = { .document = collect_on_table, .user = kept },
+		.tap = { .document = collect_on_table, .user = run },
 		.changed = collect_check_done,
-		.user = kept,
+		.user = run,
 	};
-	kept->servers = xcalloc(1, sizeof(*kept->servers));
-	kept->servers->arena = arena_new();
-	kept->servers->notes = service_notes_new(cluster->name == NULL ? "local" : cluster->name);
-	kept->balancers = *cluster;
-	kept->balancers.pacemaker.kind = SOURCE_OFF;
-	kept->balancers.corosync.kind = SOURCE_OFF;
-	kept->settings = *settings;
-	kept->settings.clusters = &kept->balancers;
-	kept->settings.cluster_count = 1;
-	kept->fleet = fleet_new(kept->loop.qb, kept->loop.io, &kept->settings, NULL, &options);
-	fleet_start(kept->fleet);
+	run->notes = service_notes_new(cluster_settings_name(cluster));
+	run->balancers = *cluster;
+	run->balancers.pacemaker.kind = SOURCE_OFF;
+	run->balancers.corosync.kind = SOURCE_OFF;
+	run->settings = *settings;
+	run->settings.clusters = &run->balancers;
+	run->settings.cluster_count = 1;
+	run->fleet = fleet_new(run->loop.qb, run->loop.io, &run->settings, NULL, &options);
+	fleet_start(run->fleet);
 }
 
 static void collect_add_answer(struct question *question, struct gathered *gathered)
@@ -476,18 +451,18 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 		io_cancel(question->job);
 		snprintf(question->reason, sizeof(question->reason), "no answer in time");
 	}
-	if (question->tells && name != NULL)
+	if (question->is_usable && name != NULL)
 		past_gather_file(gathered, question->node, name, clock_wall_ms(),
 				 &question->answer);
-	else if (question->tells)
+	else if (question->is_usable)
 		past_gather_tar(gathered, question->node, question->answer.data,
 				question->answer.len, &err);
 	if (err.text[0] != '\0')
 		snprintf(question->reason, sizeof(question->reason), "%.*s",
 			 (int)sizeof(question->reason) - 1, err.text);
-	if (question->reason[0] != '\0' && questions[question->what].tells != NULL) {
+	if (question->reason[0] != '\0' && questions[question->what].label != NULL) {
 		char note[512];
-		snprintf(note, sizeof(note), "%s of %s: %s", questions[question->what].tells,
+		snprintf(note, sizeof(note), "%s of %s: %s", questions[question->what].label,
 			 question->node, question->reason);
 		past_gather_note(gathered, note);
 	}
@@ -513,23 +488,17 @@ static void collect_add_table(struct table *table, struct gathered *gathered)
 	certificates_free(certificates);
 }
 
-static struct past *collect_end(struct gathering *kept)
+static struct past *collect_end(struct gathering *run)
 {
 	struct gathered *gathered = past_gather();
-	struct table *tables = kept->tables.items;
-	for (size_t i = 0; i < kept->count; i++)
-		collect_add_answer(&kept->questions[i], gathered);
-	for (size_t i = 0; i < kept->tables.count; i++)
-		collect_add_table(&tables[i], gathered);
-	vec_done(&kept->tables);
-	if (kept->servers != NULL) {
-		vec_done(&kept->servers->questions);
-		map_done(&kept->servers->known);
-		service_notes_free(kept->servers->notes);
-		arena_free(kept->servers->arena);
-		free(kept->servers);
-	}
-	free(kept->questions);
+	for (size_t i = 0; i < run->count; i++)
+		collect_add_answer(&run->questions[i], gathered);
+	VEC_FOREACH (struct table, table, &run->tables)
+		collect_add_table(table, gathered);
+	vec_done(&run->tables);
+	vec_done(&run->servers);
+	service_notes_free(run->notes);
+	free(run->questions);
 	return past_gathered(gathered);
 }
 
@@ -564,26 +533,26 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 		return error_null(err,
 				  "--pacemaker=%s names no machine to ask; give the file as PATH",
 				  source->spec);
-	struct gathering kept = {
+	struct gathering run = {
 		.arena = arena_new(),
 		.wish = wish,
 		.since_ms = since_ms,
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};
-	main_loop_init(&kept.loop, true);
-	struct folder *folder = fleet_ssh_folder_new(settings, kept.loop.io);
-	main_loop_stop_on_signals(&kept.loop, false);
+	main_loop_init(&run.loop, true);
+	struct folder *folder = fleet_ssh_folder_new(settings, run.loop.io);
+	main_loop_stop_on_signals(&run.loop, false);
 	if (has_hosts)
-		collect_start_hosts(&kept, cluster);
+		collect_start_hosts(&run, cluster);
 	if (wish == GATHER_ALL || wish == GATHER_CONFIGURATION)
-		collect_start_haproxy(&kept, settings, cluster);
-	if (kept.open > 0 || kept.fleet != NULL)
-		qb_loop_run(kept.loop.qb);
-	struct past *past = collect_end(&kept);
-	fleet_free(kept.fleet);
-	main_loop_done(&kept.loop);
+		collect_start_haproxy(&run, settings, cluster);
+	if (run.open > 0 || run.fleet != NULL)
+		qb_loop_run(run.loop.qb);
+	struct past *past = collect_end(&run);
+	fleet_free(run.fleet);
+	main_loop_done(&run.loop);
 	folder_free(folder);
-	arena_free(kept.arena);
-	*signal = kept.loop.signal;
+	arena_free(run.arena);
+	*signal = run.loop.signal;
 	return past;
 }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <jansson.h>
 
@@ -14,6 +15,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/program.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "io/io.h"
 #include "model/day.h"
 
@@ -63,9 +66,8 @@ static void day_summary_add_spans(struct day_spans *spans, const json_t *list, e
 	{
 		struct day_span *span = &spans->items[spans->count];
 		const bool planned = json_is_true(json_object_get(item, "planned"));
-		const char *cause = day_summary_text(item, "cause");
 		span->state = planned ? DAY_PLANNED : state;
-		span->cause = cause == NULL ? "" : arena_strdup(arena, cause);
+		span->cause = arena_strdup(arena, text_or(day_summary_text(item, "cause"), ""));
 		if (!day_summary_time(item, "from", &span->from_ms) ||
 		    !day_summary_time(item, "to", &span->to_ms))
 			continue;
@@ -121,13 +123,12 @@ static void day_summary_read_sessions(struct day *day, const json_t *list, struc
 struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, struct arena *arena)
 {
 	json_t *report = json_loadb(text, len, 0, NULL);
-	const char *schema = day_summary_text(report, "schema");
 	const json_t *things = json_object_get(report, "things");
 	struct day *day = arena_alloc(arena, sizeof(*day));
 	size_t index;
 	const json_t *item;
 	*day = (struct day){ .length_ms = length_ms };
-	if (schema == NULL || strcmp(schema, SCHEMA) != 0 ||
+	if (!same_text(day_summary_text(report, "schema"), SCHEMA) ||
 	    !day_summary_time(report, "to", &day->to_ms)) {
 		json_decref(report);
 		return NULL;
@@ -136,13 +137,13 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	json_array_foreach(things, index, item) day_summary_add_thing(day, item, arena);
 	/* Adds the time before the recording began as unknown. */
 	const json_t *blind = json_object_get(report, "not_recorded");
-	int64_t from_ms;
+	const bool has_from = day_summary_time(report, "from", &day->from_ms);
 	day->blind.items = arena_array(arena, json_array_size(blind) + 1, sizeof(struct day_span));
-	if (day_summary_time(report, "from", &from_ms) && from_ms > day->to_ms - day->length_ms)
+	if (has_from && day->from_ms > day->to_ms - length_ms)
 		day->blind.items[day->blind.count++] =
-			(struct day_span){ day->to_ms - day->length_ms, from_ms, DAY_UNKNOWN, "" };
+			(struct day_span){ day->to_ms - length_ms, day->from_ms, DAY_UNKNOWN, "" };
 	day_summary_add_spans(&day->blind, blind, DAY_UNKNOWN, arena);
-	if (day_summary_time(report, "from", &day->from_ms))
+	if (has_from)
 		day_summary_read_sessions(day, json_object_get(report, "sessions"), arena);
 	json_decref(report);
 	return day;
@@ -150,110 +151,98 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 
 static void day_summary_on_done(void *user, const struct outcome *outcome)
 {
-	struct day_summary *recorded = user;
+	struct day_summary *summary = user;
 	struct arena *arena = arena_new();
-	const struct day *day = day_summary_read(recorded->answer.data, recorded->answer.len,
-						 recorded->length_ms, arena);
-	int64_t rest_ms = outcome->took_ms * COST;
-	recorded->job = NULL;
-	recorded->done = true;
-	recorded->due_ms = clock_mono_ms() + (rest_ms > EVERY_MS ? rest_ms : EVERY_MS);
-	bytes_reset(&recorded->answer);
+	const struct day *day = day_summary_read(summary->answer.data, summary->answer.len,
+						 summary->length_ms, arena);
+	summary->job = NULL;
+	summary->done = true;
+	summary->due_ms = clock_mono_ms() + MAX(outcome->took_ms * COST, EVERY_MS);
+	bytes_reset(&summary->answer);
 	if (day == NULL) {
-		log_notice("%s does not tell of the last days: %s", recorded->path,
+		log_notice("%s does not tell of the last days: %s", summary->path,
 			   outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
 		arena_free(arena);
 		return;
 	}
-	arena_free(recorded->arena);
-	recorded->arena = arena;
-	recorded->day = day;
-	recorded->changed(recorded->user);
+	arena_free(summary->arena);
+	summary->arena = arena;
+	summary->day = day;
+	summary->changed(summary->user);
 }
 
-static void day_summary_ask(struct day_summary *recorded)
+static void day_summary_ask(struct day_summary *summary)
 {
 	static const struct io_callbacks callbacks = { .done = day_summary_on_done };
 	const int64_t now_ms = clock_wall_ms();
 	char since[CLOCK_MOMENT_SIZE];
 	char until[CLOCK_MOMENT_SIZE];
 	struct error err;
-	arena_free(recorded->question);
-	struct arena *arena = recorded->question = arena_new();
-	const char **argv = arena_array(arena, 10, sizeof(*argv));
-	argv[0] = program_self();
-	argv[1] = "report";
-	argv[2] = "--format=json";
-	argv[3] = arena_printf(arena, "--since=%s",
-			       clock_moment(now_ms - recorded->length_ms, since));
-	argv[4] = arena_printf(arena, "--until=%s", clock_moment(now_ms, until));
-	/* Without these, `report` would also read the configured clusters. */
-	argv[5] = "--pacemaker=off";
-	argv[6] = "--corosync=off";
-	argv[7] = "--haproxy=off";
-	argv[8] = recorded->path;
-	recorded->request = (struct request){
-		.kind = REQUEST_COMMAND,
-		.effect = EFFECT_READ,
-		.argv = argv,
-		.nice = 10,
-		.timeout_ms = recorded->timeout_ms,
-		.max_bytes = MAX_BYTES,
-		.answer = &recorded->answer,
+	arena_free(summary->question);
+	struct arena *arena = summary->question = arena_new();
+	const char *const argv[] = {
+		program_self(), "report", "--format=json",
+		arena_printf(arena, "--since=%s", clock_moment(now_ms - summary->length_ms, since)),
+		arena_printf(arena, "--until=%s", clock_moment(now_ms, until)),
+		/* Without these, `report` would also read the configured clusters. */
+		"--pacemaker=off", "--corosync=off", "--haproxy=off", summary->path, NULL
 	};
-	recorded->job = io_start(recorded->io, &recorded->request, &callbacks, recorded, &err);
-	if (recorded->job == NULL)
+	summary->request = request_in_background(arena_copy(arena, argv, 1, sizeof(argv)),
+						 summary->timeout_ms, MAX_BYTES);
+	summary->request.answer = &summary->answer;
+	summary->job = io_start(summary->io, &summary->request, &callbacks, summary, &err);
+	if (summary->job == NULL)
 		log_warning("the last days cannot be asked for: %s", err.text);
-	recorded->done = recorded->done || recorded->job == NULL;
-	recorded->due_ms = clock_mono_ms() + EVERY_MS;
+	summary->done = summary->done || summary->job == NULL;
+	summary->due_ms = clock_mono_ms() + EVERY_MS;
 }
 
 struct day_summary *day_summary_new(struct io *io, const char *path, int64_t length_ms,
 				    int64_t timeout_ms, void (*changed)(void *user), void *user)
 {
-	struct day_summary *recorded = xcalloc(1, sizeof(*recorded));
-	recorded->io = io;
-	recorded->path = path;
-	recorded->length_ms = length_ms;
-	recorded->timeout_ms = timeout_ms;
-	recorded->changed = changed;
-	recorded->user = user;
-	day_summary_ask(recorded);
-	return recorded;
+	struct day_summary *summary = xcalloc(1, sizeof(*summary));
+	summary->io = io;
+	summary->path = path;
+	summary->length_ms = length_ms;
+	summary->timeout_ms = timeout_ms;
+	summary->changed = changed;
+	summary->user = user;
+	day_summary_ask(summary);
+	return summary;
 }
 
-void day_summary_tick(struct day_summary *recorded)
+void day_summary_tick(struct day_summary *summary)
 {
-	if (recorded != NULL && recorded->job == NULL && clock_mono_ms() >= recorded->due_ms)
-		day_summary_ask(recorded);
+	if (summary != NULL && summary->job == NULL && clock_mono_ms() >= summary->due_ms)
+		day_summary_ask(summary);
 }
 
-bool day_summary_is_done(const struct day_summary *recorded)
+bool day_summary_is_done(const struct day_summary *summary)
 {
-	return recorded == NULL || recorded->done;
+	return summary == NULL || summary->done;
 }
 
-void day_summary_give_up(struct day_summary *recorded)
+void day_summary_give_up(struct day_summary *summary)
 {
-	if (day_summary_is_done(recorded))
+	if (day_summary_is_done(summary))
 		return;
-	io_cancel(recorded->job);
-	recorded->job = NULL;
-	recorded->done = true;
+	io_cancel(summary->job);
+	summary->job = NULL;
+	summary->done = true;
 }
 
-const struct day *day_summary_get(const struct day_summary *recorded)
+const struct day *day_summary_get(const struct day_summary *summary)
 {
-	return recorded == NULL ? NULL : recorded->day;
+	return summary == NULL ? NULL : summary->day;
 }
 
-void day_summary_free(struct day_summary *recorded)
+void day_summary_free(struct day_summary *summary)
 {
-	if (recorded == NULL)
+	if (summary == NULL)
 		return;
-	io_cancel(recorded->job);
-	arena_free(recorded->question);
-	arena_free(recorded->arena);
-	bytes_done(&recorded->answer);
-	free(recorded);
+	io_cancel(summary->job);
+	arena_free(summary->question);
+	arena_free(summary->arena);
+	bytes_done(&summary->answer);
+	free(summary);
 }

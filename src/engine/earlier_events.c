@@ -45,8 +45,7 @@ struct rows {
 	struct arena *arena;
 	struct csv_reader reader;
 	struct bytes scratch;
-	size_t records;
-	bool headed;
+	bool headed; /* the names of the columns have come */
 	struct vec items; /* struct row: the events */
 	int64_t since_ms; /* CLOCK_UNKNOWN: no source covers anything */
 	const char *covered_by; /* "Pacemaker's history, mars" */
@@ -72,8 +71,6 @@ static const char *const names[] = { EVENTS_WIRE_COLUMNS(X) };
 /* Whether the first record has the names of all columns. A newer holter, installed while this one runs, may have more. */
 static bool earlier_events_has_columns(const struct csv_cells *cells)
 {
-	if (cells->count < EVENTS_WIRE_COUNT || cells->count > CELLS_MAX)
-		return false;
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
 		struct csv_cell cell = csv_cell(cells, i);
 		if (strlen(names[i]) != cell.len || memcmp(names[i], cell.text, cell.len) != 0)
@@ -97,8 +94,6 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 static void earlier_events_read_record(struct rows *rows, const struct csv_cells *cells)
 {
 	struct row row;
-	if (cells->count < EVENTS_WIRE_COUNT || cells->count > CELLS_MAX)
-		return;
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
 		struct csv_cell cell = csv_cell(cells, i);
 		row.cells[i] = arena_strndup(rows->arena, cell.text, cell.len);
@@ -148,12 +143,12 @@ static bool earlier_events_rows_feed(struct rows *rows, const char *text, size_t
 	while (csv_reader_next(&rows->reader, &text, end, &record)) {
 		struct csv_cells cells = { .separator = ',', .ends = ends, .max = CELLS_MAX };
 		csv_split(&record, &cells, &rows->scratch);
-		if (rows->records++ == 0)
-			rows->headed = earlier_events_has_columns(&cells);
-		else
-			earlier_events_read_record(rows, &cells);
-		if (!rows->headed)
+		bool fits = cells.count >= EVENTS_WIRE_COUNT && cells.count <= CELLS_MAX;
+		if (!rows->headed && !(fits && earlier_events_has_columns(&cells)))
 			return false;
+		if (rows->headed && fits)
+			earlier_events_read_record(rows, &cells);
+		rows->headed = true;
 	}
 	return true;
 }
@@ -246,8 +241,7 @@ static struct event_cover earlier_events_cover(const struct rows *rows, bool is_
 	struct event_cover cover = { .since_ms = rows->since_ms };
 	const size_t count = is_recording ? 0 : rows->missing_count;
 	if (rows->since_ms == CLOCK_UNKNOWN)
-		snprintf(cover.text, sizeof(cover.text), "%s",
-			 rows->missing == NULL ? reason : rows->missing);
+		snprintf(cover.text, sizeof(cover.text), "%s", text_or(rows->missing, reason));
 	else if (count == 0)
 		snprintf(cover.text, sizeof(cover.text), "%s", rows->covered_by);
 	else
@@ -348,12 +342,10 @@ static const char *const *earlier_events_command(const struct source *pacemaker,
 						 const char *recording, const char *since,
 						 struct arena *arena)
 {
-	char until[CLOCK_RFC3339_SIZE];
 	const char **argv = arena_array(arena, 8 + cluster->haproxy_count, sizeof(*argv));
 	argv[0] = program_self();
 	argv[1] = "events";
-	argv[2] = arena_printf(arena, "--until=%s",
-			       clock_rfc3339(clock_wall_ms(), until, sizeof(until)));
+	argv[2] = arena_printf(arena, "--until=%s", CLOCK_RFC3339(clock_wall_ms()));
 	argv[3] = arena_printf(arena, "--since=%s", since);
 	if (recording != NULL)
 		argv[4] = recording;
@@ -376,21 +368,16 @@ struct earlier_events *earlier_events_new(struct io *io, const struct source *pa
 	struct arena *arena = arena_new();
 	*earlier = (struct earlier_events){
 		.arena = arena,
-		.request = {
-			.kind = REQUEST_COMMAND,
-			.effect = EFFECT_READ,
-			.argv = earlier_events_command(pacemaker, cluster, recording, since, arena),
-			.env = env,
-			.nice = 10,
-			.timeout_ms = timeout_ms,
-			.max_bytes = MAX_BYTES,
-		},
+		.request = request_in_background(
+			earlier_events_command(pacemaker, cluster, recording, since, arena),
+			timeout_ms, MAX_BYTES),
 		.rows = earlier_events_rows_begin(arena),
 		.is_recording = recording != NULL,
 		.take = take,
 		.user = user,
 	};
 	struct error err;
+	earlier->request.env = env;
 	earlier->job = io_start(io, &earlier->request, &callbacks, earlier, &err);
 	if (earlier->job == NULL)
 		log_warning("earlier events cannot be asked for: %s", err.text);

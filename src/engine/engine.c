@@ -9,6 +9,8 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
+#include "base/vec.h"
 #include "changes/events.h"
 #include "changes/history.h"
 #include "engine/cib_poller.h"
@@ -23,10 +25,6 @@
 #include "io/timer.h"
 #include "model/day.h"
 
-/* Most that an engine has: the CIB, server states, certificates, rivals, HAProxy's tables, names of nodes, losses,
- * questions, opinions, tools, services. */
-#define FOLLOW_UPS 11
-
 /* Time limits for earlier events: in general, for three days, and for a single reading, because a person waits for
  * it. */
 #define RECALL_MS      ((int64_t)60000)
@@ -39,28 +37,20 @@ struct follow_up {
 };
 
 struct engine {
-	qb_loop_t *loop;
+	struct engine_options options;
 	const struct cluster_settings *settings;
 	unsigned io_cluster; /* from io_add_cluster() */
 	struct poller_options poller_options;
-	bool still;
-	bool brief;
 	struct source beside; /* the CIB that belongs to a saved status, if there is one */
-	void (*changed)(void *user);
-	void (*renewed)(void *user); /* called instead if there is no news */
-	void *user;
 	bool has_news; /* in snapshots that are not joined yet */
 
-	struct poller **pollers;
-	size_t poller_count;
-	size_t poller_cap;
+	struct vec pollers; /* struct poller *: one for each source of a snapshot */
 
 	struct follower *follower; /* replaces pollers and follow-ups, or NULL */
 
 	struct notifier *notifier; /* for Pacemaker's poller; NULL: nothing reports its changes */
 
-	struct follow_up follow_ups[FOLLOW_UPS];
-	size_t follow_up_count;
+	struct vec follow_ups; /* struct follow_up */
 	/* These are also used directly: */
 	struct cib_poller cib;
 	struct haproxy_asked *server_states;
@@ -80,34 +70,32 @@ struct engine {
 	bool asked_blind; /* for these, before Pacemaker was read */
 	struct logged_reasons *reasons; /* NULL: not read */
 	struct events *past; /* earlier events of a single reading, or NULL */
-	bool recalls;
-	bool patient;
-	bool tells_day;
-	bool tells_month;
 	bool is_open;
-	const char *recording;
 	struct day_summary *day;
 	struct day_summary *month;
 };
 
+static struct poller *engine_poller(const struct engine *engine, size_t index)
+{
+	return ((struct poller **)engine->pollers.items)[index];
+}
+
 /* Whether documents go to a tap: then most follow-up questions are left out. */
 static bool engine_is_tapped(const struct engine *engine)
 {
-	return engine->poller_options.tap.document != NULL;
+	return engine->options.tap.document != NULL;
 }
 
 static void engine_add_follow_up(struct engine *engine, const struct follow_up_kind *kind,
 				 void *asked)
 {
-	assert(engine->follow_up_count < FOLLOW_UPS);
-	engine->follow_ups[engine->follow_up_count++] = (struct follow_up){ kind, asked };
+	VEC_ADD(&engine->follow_ups, struct follow_up, kind, asked);
 }
 
 /* Calls this function of all follow-up questions that have it. The arguments can use `f->asked`. */
-#define TELL(engine, what, ...) \
+#define FOLLOW_UPS_CALL(engine, what, ...) \
 	do { \
-		for (size_t n = 0; n < (engine)->follow_up_count; n++) { \
-			const struct follow_up *f = &(engine)->follow_ups[n]; \
+		VEC_FOREACH (const struct follow_up, f, &(engine)->follow_ups) { \
 			if (f->kind->what != NULL) \
 				f->kind->what(__VA_ARGS__); \
 		} \
@@ -117,13 +105,12 @@ static bool engine_is_answered(const struct engine *engine)
 {
 	if (engine->follower != NULL)
 		return follower_is_answered(engine->follower);
-	for (size_t i = 0; i < engine->follow_up_count; i++) {
-		const struct follow_up *f = &engine->follow_ups[i];
+	VEC_FOREACH (const struct follow_up, f, &engine->follow_ups) {
 		if (f->kind->is_awaited != NULL && f->kind->is_awaited(f->asked, engine->snapshot))
 			return false;
 	}
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		if (!poller_is_answered(engine->pollers[i]))
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (!poller_is_answered(engine_poller(engine, i)))
 			return false;
 	}
 	return true;
@@ -131,31 +118,32 @@ static bool engine_is_answered(const struct engine *engine)
 
 static void engine_notify(struct engine *engine, bool news)
 {
-	if (news)
-		engine->changed(engine->user);
+	const struct engine_options *options = &engine->options;
+	if (news || options->renewed == NULL)
+		options->changed(options->user);
 	else
-		engine->renewed(engine->user);
+		options->renewed(options->user);
 }
 
 /* Called for each newly joined cluster. If it differs, more changes are likely, so the sources are read more often. */
 static void engine_joined(void *user, const struct cluster *cluster, bool differs)
 {
 	struct engine *engine = user;
-	for (size_t i = 0; differs && i < engine->poller_count; i++)
-		poller_expect_changes(engine->pollers[i]);
-	TELL(engine, joined, f->asked, cluster);
+	for (size_t i = 0; differs && i < engine->pollers.count; i++)
+		poller_expect_changes(engine_poller(engine, i));
+	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
 	engine_notify(engine, differs || engine->has_news);
 	if (joiner_seq(engine->joiner) == engine->snapshot->data_seq)
 		engine->has_news = false;
 }
 
-/* Whether a newer snapshot has news. Changed counters are news only while a source is displayed. */
+/* Whether a snapshot with other data has news. Changed counters are news only while a source is displayed. */
 static bool engine_is_news(const struct engine *engine, const struct snapshot *snapshot)
 {
-	if (engine->snapshot == NULL || snapshot_same_data(engine->snapshot, snapshot))
-		return engine->snapshot == NULL;
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		if (poller_is_looked_at(engine->pollers[i]))
+	if (engine->snapshot == NULL)
+		return true;
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (poller_is_looked_at(engine_poller(engine, i)))
 			return true;
 	}
 	return !snapshot_same_but_counts(engine->snapshot, snapshot);
@@ -164,21 +152,21 @@ static bool engine_is_news(const struct engine *engine, const struct snapshot *s
 static void engine_publish(struct engine *engine)
 {
 	struct snapshot *snapshot = engine->follower != NULL ? follower_snapshot(engine->follower)
-							     : snapshot_new(engine->poller_count);
-	for (size_t i = 0; i < engine->poller_count; i++)
-		snapshot->sources[i] = poller_source(engine->pollers[i]);
+							     : snapshot_new(engine->pollers.count);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		snapshot->sources[i] = poller_source(engine_poller(engine, i));
 	snapshot->seq = ++engine->seq;
 	snapshot->wall_ms = clock_wall_ms();
 	snapshot->cluster_name = engine->settings->name;
 	snapshot->rules = engine->settings->applications;
 	snapshot->rule_count = engine->settings->application_count;
-	TELL(engine, publish, f->asked, snapshot);
+	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
 	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;
-	engine->has_news = engine->has_news || engine_is_news(engine, snapshot);
+	engine->has_news = engine->has_news || (!same && engine_is_news(engine, snapshot));
 	snapshot_unref(engine->snapshot);
 	engine->snapshot = snapshot;
-	TELL(engine, follow, f->asked, snapshot);
+	FOLLOW_UPS_CALL(engine, follow, f->asked, snapshot);
 }
 
 static void engine_publish_now(void *data)
@@ -186,8 +174,7 @@ static void engine_publish_now(void *data)
 	struct engine *engine = data;
 	engine_publish(engine);
 	engine_notify(engine, engine->has_news);
-	if (!engine_is_tapped(engine) &&
-	    (!engine->poller_options.once || engine_is_answered(engine)))
+	if (!engine_is_tapped(engine) && (!engine->options.once || engine_is_answered(engine)))
 		joiner_follow(engine->joiner, engine->snapshot);
 }
 
@@ -205,8 +192,8 @@ static bool engine_has_source(const struct engine *engine, const struct discover
 {
 	const struct source *source = &item->source;
 	bool nothing = source->kind == SOURCE_OFF && !item->expected;
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		const struct source *known = poller_get_source(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		const struct source *known = poller_get_source(engine_poller(engine, i));
 		if (known->section == source->section &&
 		    (strcmp(known->spec, source->spec) == 0 || nothing))
 			return true;
@@ -217,8 +204,7 @@ static bool engine_has_source(const struct engine *engine, const struct discover
 /* Answers on demand and the last days are not joined, but shown as they are. */
 static void engine_shown_changed(void *user)
 {
-	struct engine *engine = user;
-	engine->changed(engine->user);
+	engine_notify(user, true);
 }
 
 /* Returns the source that tools ask: this one, which may change its host, or the CIB that belongs to a saved status. */
@@ -234,7 +220,8 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 	struct poller_options options = engine->poller_options;
 	options.changed = engine_shown_changed;
 	const struct source *asked = engine_tools_source(engine, poller_get_source(pacemaker));
-	if (!engine->asks_loss && !engine->brief && (!options.once || engine->still)) {
+	if (!engine->asks_loss && !engine->options.brief &&
+	    (!options.once || engine->options.still)) {
 		struct node_loss *node_loss = node_loss_new(asked, &engine->poller_options);
 		engine->asks_loss = node_loss != NULL;
 		if (node_loss != NULL)
@@ -251,19 +238,15 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	bool asked_more = !item->expected && !engine_is_tapped(engine);
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
 		cib_poller_init(&engine->cib, &item->source, &engine->poller_options);
-	if (engine->poller_count == engine->poller_cap) {
-		engine->poller_cap = engine->poller_cap == 0 ? 8 : engine->poller_cap * 2;
-		engine->pollers = xreallocarray(engine->pollers, engine->poller_cap,
-						sizeof(*engine->pollers));
-	}
 	struct poller *poller = poller_new(item, &engine->poller_options);
-	if (!engine_is_tapped(engine))
-		haproxy_asked_add(engine->server_states, engine->poller_count, &item->source);
-	if (!engine_is_tapped(engine))
-		certificate_ends_add(engine->certificate_ends, engine->poller_count, &item->source);
+	const size_t index = engine->pollers.count;
+	if (!engine_is_tapped(engine)) {
+		haproxy_asked_add(engine->server_states, index, &item->source);
+		certificate_ends_add(engine->certificate_ends, index, &item->source);
+	}
 	if (engine->tables != NULL)
-		haproxy_asked_add(engine->tables, engine->poller_count, &item->source);
-	engine->pollers[engine->poller_count++] = poller;
+		haproxy_asked_add(engine->tables, index, &item->source);
+	VEC_PUSH(&engine->pollers, struct poller *, poller);
 	if (item->source.section == SECTION_PACEMAKER)
 		cib_poller_set_status(&engine->cib, poller, &engine->poller_options);
 	if (item->source.cib != NULL)
@@ -277,7 +260,7 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 			addresses_new(poller_get_source(poller), &engine->poller_options);
 		engine_add_follow_up(engine, &addresses_follow_up, engine->addresses);
 	}
-	if (engine->notifier == NULL && !engine->poller_options.once)
+	if (engine->notifier == NULL && !engine->options.once)
 		engine->notifier = notifier_new(poller, engine->poller_options.io);
 	return poller;
 }
@@ -316,9 +299,9 @@ static bool engine_is_live(const struct discovery *discovery)
 	return engine_is_served_here(discovery);
 }
 
-static void engine_add_services(struct engine *engine, const struct engine_options *options,
-				const struct discovery *discovery)
+static void engine_add_services(struct engine *engine, const struct discovery *discovery)
 {
+	const struct engine_options *options = &engine->options;
 	if (engine_is_tapped(engine) && !options->notes)
 		return;
 	const struct services_options services = {
@@ -333,9 +316,9 @@ static void engine_add_services(struct engine *engine, const struct engine_optio
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
 }
 
-static void engine_add_sources(struct engine *engine, const struct engine_options *options,
-			       const struct discovery *discovery)
+static void engine_add_sources(struct engine *engine, const struct discovery *discovery)
 {
+	const struct engine_options *options = &engine->options;
 	engine_add_follow_up(engine, &cib_follow_up, &engine->cib);
 	engine->server_states = haproxy_asked_new(SECTION_SERVER_STATES, &engine->poller_options);
 	engine_add_follow_up(engine, &haproxy_follow_up, engine->server_states);
@@ -359,26 +342,16 @@ static void engine_add_sources(struct engine *engine, const struct engine_option
 		engine_add_follow_up(engine, &opinions_follow_up,
 				     opinions_new(engine->settings, SECTION_TOOLS, here,
 						  &engine->poller_options));
-	engine_add_services(engine, options, discovery);
+	engine_add_services(engine, discovery);
 }
 
 struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_settings *cluster,
 			  const struct discovery *discovery, const struct engine_options *options)
 {
 	struct engine *engine = xcalloc(1, sizeof(*engine));
-	engine->loop = loop;
+	engine->options = *options;
 	engine->settings = cluster;
-	engine->still = options->still;
-	engine->brief = options->brief;
 	engine->io_cluster = io_add_cluster(io, cluster->read_only);
-	engine->changed = options->changed;
-	engine->renewed = options->renewed != NULL ? options->renewed : options->changed;
-	engine->recalls = options->recalls;
-	engine->patient = options->patient;
-	engine->tells_day = options->tells_day;
-	engine->tells_month = options->tells_month;
-	engine->recording = options->recording;
-	engine->user = options->user;
 	engine->poller_options = (struct poller_options){
 		.loop = loop,
 		.io = io,
@@ -398,7 +371,7 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 		.user = engine,
 	});
 	if (cluster->follow == NULL)
-		engine_add_sources(engine, options, discovery);
+		engine_add_sources(engine, discovery);
 	else
 		engine->follower = follower_new(&(struct follower_options){
 			.io = io,
@@ -415,10 +388,10 @@ void engine_free(struct engine *engine)
 {
 	if (engine == NULL)
 		return;
-	TELL(engine, free, f->asked);
+	FOLLOW_UPS_CALL(engine, free, f->asked);
 	notifier_free(engine->notifier);
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_free(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_free(engine_poller(engine, i));
 	timer_stop(&engine->publish_timer);
 	earlier_events_free(engine->earlier);
 	logged_reasons_free(engine->reasons);
@@ -428,7 +401,8 @@ void engine_free(struct engine *engine)
 	joiner_free(engine->joiner);
 	snapshot_unref(engine->snapshot);
 	follower_free(engine->follower);
-	free(engine->pollers);
+	vec_done(&engine->pollers);
+	vec_done(&engine->follow_ups);
 	free(engine);
 }
 
@@ -436,10 +410,10 @@ void engine_free(struct engine *engine)
 static void engine_on_logged_reasons(void *user, const struct event_list *past)
 {
 	struct engine *engine = user;
-	if (engine->joiner != NULL && joiner_history(engine->joiner) != NULL)
+	if (joiner_history(engine->joiner) != NULL)
 		recalled_reasons(joiner_history(engine->joiner), past);
 	joiner_judge_again(engine->joiner);
-	engine->changed(engine->user);
+	engine_notify(engine, true);
 }
 
 /* Takes the events from before the first reading. */
@@ -450,71 +424,73 @@ static void engine_on_earlier_events(void *user, const struct event_list *past,
 	struct events *events = joiner_events(engine->joiner);
 	if (events == NULL)
 		events = engine->past = events_new();
-	if (engine->joiner != NULL && joiner_history(engine->joiner) != NULL)
+	if (joiner_history(engine->joiner) != NULL)
 		recalled_formers(&joiner_history(engine->joiner)->formers, past, settings);
 	events_add_past(events, past, cover);
 	engine_on_logged_reasons(engine, past);
+}
+
+static int64_t engine_recall_ms(const struct engine *engine)
+{
+	if (engine->options.patient)
+		return RECALL_DAYS_MS;
+	return engine->options.once ? RECALL_ONCE_MS : RECALL_MS;
 }
 
 /* Reads earlier events from `recording`, or from the nodes if that is NULL. */
 static void engine_read_earlier_events(struct engine *engine, const char *recording)
 {
 	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
-	if (!engine->recalls || engine->earlier != NULL || pacemaker == NULL)
+	if (!engine->options.recalls || engine->earlier != NULL || pacemaker == NULL)
 		return;
-	engine->earlier = earlier_events_new(engine->poller_options.io, pacemaker, engine->settings,
-					     recording, engine->patient ? "72h" : "24h",
-					     engine->patient               ? RECALL_DAYS_MS
-					     : engine->poller_options.once ? RECALL_ONCE_MS
-									   : RECALL_MS,
-					     engine_on_earlier_events, engine);
+	engine->earlier =
+		earlier_events_new(engine->poller_options.io, pacemaker, engine->settings,
+				   recording, engine->options.patient ? "72h" : "24h",
+				   engine_recall_ms(engine), engine_on_earlier_events, engine);
 }
 
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
 {
-	return day_summary_new(engine->poller_options.io, engine->recording, length_ms,
-			       engine->poller_options.once ? RECALL_ONCE_MS
-			       : engine->patient           ? RECALL_DAYS_MS
-							   : RECALL_MS,
-			       engine_shown_changed, engine);
+	return day_summary_new(engine->poller_options.io, engine->options.recording, length_ms,
+			       engine_recall_ms(engine), engine_shown_changed, engine);
 }
 
 static void engine_start_summaries(struct engine *engine)
 {
-	if (engine->recording == NULL)
+	if (engine->options.recording == NULL)
 		return;
-	if (engine->tells_day && engine->day == NULL)
+	if (engine->options.tells_day && engine->day == NULL)
 		engine->day = engine_start_summary(engine, DAY_LENGTH_MS);
-	if (engine->tells_month && engine->month == NULL &&
-	    (engine->is_open || engine->poller_options.once))
+	if (engine->options.tells_month && engine->month == NULL &&
+	    (engine->is_open || engine->options.once))
 		engine->month = engine_start_summary(engine, DAY_MONTH_MS);
 }
 
 void engine_take_recording(struct engine *engine, const char *path)
 {
-	engine->recording = path;
+	engine->options.recording = path;
 	engine_read_earlier_events(engine, path);
 	engine_start_summaries(engine);
 }
 
 void engine_start(struct engine *engine)
 {
-	if (engine->poller_options.once)
+	if (engine->options.once)
 		engine_read_earlier_events(engine, NULL);
 	engine_start_summaries(engine);
 	engine_poller_changed(engine);
 	engine_refresh(engine);
 	notifier_tick(engine->notifier);
-	TELL(engine, start, f->asked);
+	FOLLOW_UPS_CALL(engine, start, f->asked);
 }
 
 void engine_refresh(struct engine *engine)
 {
 	if (engine->follower != NULL)
 		follower_refresh(engine->follower);
-	TELL(engine, refresh, f->asked);
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_read(engine->pollers[i]);
+	FOLLOW_UPS_CALL(engine, refresh, f->asked);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_read(engine_poller(engine, i));
 }
 
 void engine_read_cib(struct engine *engine)
@@ -525,8 +501,8 @@ void engine_read_cib(struct engine *engine)
 void engine_read_again(struct engine *engine)
 {
 	engine_read_cib(engine);
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_read_again(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_read_again(engine_poller(engine, i));
 }
 
 static bool engine_has_counters(const struct source *source)
@@ -537,8 +513,8 @@ static bool engine_has_counters(const struct source *source)
 
 bool engine_counts(const struct engine *engine)
 {
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		if (engine_has_counters(poller_get_source(engine->pollers[i])))
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (engine_has_counters(poller_get_source(engine_poller(engine, i))))
 			return true;
 	}
 	return false;
@@ -546,9 +522,9 @@ bool engine_counts(const struct engine *engine)
 
 void engine_read_counts(struct engine *engine)
 {
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		if (engine_has_counters(poller_get_source(engine->pollers[i])))
-			poller_read_anew(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (engine_has_counters(poller_get_source(engine_poller(engine, i))))
+			poller_read_anew(engine_poller(engine, i));
 	}
 }
 
@@ -564,12 +540,13 @@ void engine_want(struct engine *engine, const struct need *needs, size_t count)
 		    kind != SECTION_HAPROXY)
 			asked[asked_count++] = needs[i];
 	}
-	for (size_t i = 0; i < engine->poller_count; i++) {
+	for (size_t i = 0; i < engine->pollers.count; i++) {
 		bool wanted = false;
 		for (size_t k = 0; k < count; k++)
 			wanted = wanted ||
-				 needs[k].kind == poller_get_source(engine->pollers[i])->section;
-		poller_set_looked_at(engine->pollers[i], wanted);
+				 needs[k].kind ==
+					 poller_get_source(engine_poller(engine, i))->section;
+		poller_set_looked_at(engine_poller(engine, i), wanted);
 	}
 	if (engine->questions != NULL)
 		questions_want(engine->questions, asked, asked_count);
@@ -585,8 +562,8 @@ void engine_open(struct engine *engine, bool open)
 /* A HAProxy that could not be asked may be found in another way now, or be gone. */
 static void engine_find_again(struct engine *engine, const struct discovery *discovery)
 {
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		const struct source *known = poller_get_source(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		const struct source *known = poller_get_source(engine_poller(engine, i));
 		const struct discovered *found = NULL;
 		for (size_t k = 0; k < discovery->count; k++) {
 			const struct source *source = &discovery->items[k].source;
@@ -594,7 +571,7 @@ static void engine_find_again(struct engine *engine, const struct discovery *dis
 			    strcmp(source->spec, known->spec) == 0)
 				found = &discovery->items[k];
 		}
-		poller_expect(engine->pollers[i], found);
+		poller_expect(engine_poller(engine, i), found);
 	}
 }
 
@@ -616,9 +593,9 @@ bool engine_add(struct engine *engine, const struct discovery *discovery)
 
 void engine_clock_set(struct engine *engine)
 {
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_clock_set(engine->pollers[i]);
-	TELL(engine, clock_set, f->asked);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_clock_set(engine_poller(engine, i));
+	FOLLOW_UPS_CALL(engine, clock_set, f->asked);
 	engine_publish(engine);
 }
 
@@ -627,10 +604,10 @@ void engine_clock_set(struct engine *engine)
 static void engine_read_past(struct engine *engine)
 {
 	const struct snapshot *snapshot = engine->snapshot;
-	for (size_t i = 0; i < engine->poller_count && i < snapshot->source_count; i++) {
+	for (size_t i = 0; i < engine->pollers.count && i < snapshot->source_count; i++) {
 		bool known = snapshot->sources[i].section != NULL;
 		if (snapshot->sources[i].section_kind != SECTION_PACEMAKER ||
-		    !poller_is_answered(engine->pollers[i]))
+		    !poller_is_answered(engine_poller(engine, i)))
 			continue;
 		if (known && engine->asked_blind && earlier_events_is_done(engine->earlier) &&
 		    joiner_events(engine->joiner)->cover.since_ms == CLOCK_UNKNOWN) {
@@ -669,15 +646,14 @@ void engine_tick(struct engine *engine)
 		day_summary_tick(engine->month);
 	if (engine->follower != NULL)
 		follower_tick(engine->follower);
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_tick(engine->pollers[i], now);
-	for (size_t i = 0; i < engine->follow_up_count; i++) {
-		const struct follow_up *f = &engine->follow_ups[i];
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_tick(engine_poller(engine, i), now);
+	VEC_FOREACH (const struct follow_up, f, &engine->follow_ups) {
 		if (f->kind->tick != NULL && f->kind->tick(f->asked, cluster))
 			engine_poller_changed(engine);
 	}
 	if (joiner_judge_again(engine->joiner))
-		engine->changed(engine->user);
+		engine_notify(engine, true);
 	engine_read_past(engine);
 	engine_ask_reasons(engine);
 }
@@ -705,7 +681,7 @@ void engine_hold(struct engine *engine, bool hold)
 bool engine_is_settled(const struct engine *engine)
 {
 	return engine_is_answered(engine) && !timer_runs(&engine->publish_timer) &&
-	       (!engine->poller_options.once ||
+	       (!engine->options.once ||
 		(earlier_events_is_done(engine->earlier) && day_summary_is_done(engine->day) &&
 		 day_summary_is_done(engine->month))) &&
 	       !addresses_are_asked(engine->addresses) && !services_are_asked(engine->services) &&
@@ -732,9 +708,9 @@ bool engine_has_services(const struct engine *engine)
 
 void engine_give_up(struct engine *engine, const char *reason)
 {
-	for (size_t i = 0; i < engine->poller_count; i++)
-		poller_give_up(engine->pollers[i], reason);
-	TELL(engine, give_up, f->asked, reason);
+	for (size_t i = 0; i < engine->pollers.count; i++)
+		poller_give_up(engine_poller(engine, i), reason);
+	FOLLOW_UPS_CALL(engine, give_up, f->asked, reason);
 	if (engine->follower != NULL)
 		follower_give_up(engine->follower, reason);
 	earlier_events_give_up(engine->earlier, reason);
@@ -744,17 +720,16 @@ void engine_give_up(struct engine *engine, const char *reason)
 
 const char *engine_recording(const struct engine *engine)
 {
-	return engine->recording;
+	return engine->options.recording;
 }
 
 const struct source *engine_source(const struct engine *engine, enum section_kind section,
 				   const char *instance)
 {
-	for (size_t i = 0; i < engine->poller_count; i++) {
-		const struct source *source = poller_get_source(engine->pollers[i]);
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		const struct source *source = poller_get_source(engine_poller(engine, i));
 		if (source->section == section && source->kind != SOURCE_OFF &&
-		    (instance == NULL ||
-		     (source->instance != NULL && strcmp(source->instance, instance) == 0)))
+		    (instance == NULL || same_text(source->instance, instance)))
 			return engine_tools_source(engine, source);
 	}
 	return NULL;
@@ -783,9 +758,8 @@ struct world_cluster engine_world(const struct engine *engine)
 		world.no_action = follower_no_action(engine->follower);
 	if (engine->questions != NULL)
 		world.asked = questions_answers(engine->questions, &world.asked_count);
-	world.name = world.cluster != NULL            ? world.cluster->name
-		     : engine->settings->name != NULL ? engine->settings->name
-						      : "local";
+	world.name = world.cluster != NULL ? world.cluster->name
+					   : cluster_settings_name(engine->settings);
 	return world;
 }
 

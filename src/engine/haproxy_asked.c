@@ -101,13 +101,10 @@ static int64_t haproxy_asked_rest_ms(const struct haproxy_asked *asked, const st
 {
 	if (asked->section == SECTION_HAPROXY_TABLES)
 		return TABLES_AGAIN_MS;
-	const struct snapshot_source answer = poller_source(item->poller);
-	const struct section *section = answer.section;
-	bool refused = answer.status.state != FETCH_FAILED && section != NULL &&
-		       !section->data.server_states->told;
-	int64_t rest = answer.status.took_ms * REST_FACTOR;
-	section_unref(answer.section);
-	if (refused)
+	const struct fetch_status *status = poller_status(item->poller);
+	const struct section *section = poller_section(item->poller);
+	int64_t rest = status->took_ms * REST_FACTOR;
+	if (status->state != FETCH_FAILED && section != NULL && !section->data.server_states->told)
 		return REFUSED_MS;
 	return item->key != item->asked_key || rest > STATES_AGAIN_MS ? rest : STATES_AGAIN_MS;
 }
@@ -154,11 +151,8 @@ static void haproxy_asked_refresh(void *user)
 /* Returns a new reference to the newest answer; NULL if the last question failed, since an older answer may be out of date. */
 static struct section *haproxy_asked_answer(const struct item *item)
 {
-	const struct snapshot_source answer = poller_source(item->poller);
-	if (answer.status.state != FETCH_FAILED)
-		return answer.section;
-	section_unref(answer.section);
-	return NULL;
+	bool failed = poller_status(item->poller)->state == FETCH_FAILED;
+	return failed ? NULL : poller_source(item->poller).section;
 }
 
 static void haproxy_asked_publish(void *user, struct snapshot *snapshot)

@@ -16,6 +16,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "parsers/haproxy_conf.h"
@@ -91,10 +92,8 @@ static const char *haproxy_here_address_spec(const char *address, const char *fo
 static const char *haproxy_here_find_spec(const char *list, const char *folder, struct arena *arena)
 {
 	const char *abstract = NULL;
-	const char *end;
-	for (const char *at = list; at != NULL; at = end == NULL ? NULL : end + 1) {
-		end = strchr(at, ',');
-		const char *one = end == NULL ? at : arena_strndup(arena, at, (size_t)(end - at));
+	char *rest = arena_strdup(arena, list);
+	for (const char *one; (one = strsep(&rest, ",")) != NULL;) {
 		const char *spec = haproxy_here_address_spec(one, folder, arena);
 		if (spec != NULL)
 			return spec;
@@ -115,12 +114,9 @@ static bool haproxy_here_has_value(const char *word)
 		"backlog", "interface",   "namespace", "nice",
 		"process", "thread",      "expose-fd", "severity-output",
 		"crt",     "ca-file",     "crt-list",  "verify",
-		"shards",  "description", NULL,
+		"shards",  "description",
 	};
-	size_t i = 0;
-	while (names[i] != NULL && strcmp(names[i], word) != 0)
-		i++;
-	return names[i] != NULL;
+	return text_is_among(names, ARRAY_SIZE(names), word);
 }
 
 /* Parses the words of "stats socket ADDRESS[,ADDRESS]... [PARAM]..."; false for any other line. Takes the first address that holter
@@ -178,8 +174,7 @@ struct instance {
 static void haproxy_here_add(struct instance *in, const char *spec, const char *what,
 			     const char *failure)
 {
-	struct haproxy_here *here = vec_push(in->found, sizeof(*here));
-	*here = (struct haproxy_here){ .spec = spec, .what = what, .failure = failure };
+	VEC_ADD(in->found, struct haproxy_here, .spec = spec, .what = what, .failure = failure);
 }
 
 /* Returns the target of a symbolic link, or NULL. */
@@ -236,10 +231,8 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 					       &candidate.socket))
 			continue;
 		candidate.open = haproxy_here_is_open(in, candidate.socket.spec);
-		if (!candidate.open && in->apart)
-			continue;
-		struct candidate *kept = vec_push(&in->candidates, sizeof(*kept));
-		*kept = candidate;
+		if (candidate.open || !in->apart)
+			VEC_PUSH(&in->candidates, struct candidate, candidate);
 	}
 	free(line);
 	fclose(file);
@@ -291,22 +284,19 @@ static int haproxy_here_rank(const struct candidate *candidate)
 /* Adds the best socket of a process; `process` NULL: of all. */
 static void haproxy_here_add_best(struct instance *in, const char *process)
 {
-	const struct candidate *all = in->candidates.items;
 	const struct candidate *best = NULL;
-	for (size_t i = 0; i < in->candidates.count; i++) {
-		if (process != NULL && strcmp(all[i].socket.process, process) != 0)
-			continue;
-		if (best == NULL || haproxy_here_rank(&all[i]) > haproxy_here_rank(best))
-			best = &all[i];
+	VEC_FOREACH (const struct candidate, one, &in->candidates) {
+		if ((process == NULL || strcmp(one->socket.process, process) == 0) &&
+		    (best == NULL || haproxy_here_rank(one) > haproxy_here_rank(best)))
+			best = one;
 	}
-	if (best != NULL)
-		haproxy_here_add(in, best->socket.spec, best->socket.address,
-				 arena_printf(in->arena,
-					      "cannot connect to the stats socket of %s%s",
-					      best->path,
-					      best->socket.spec != NULL
-						      ? ""
-						      : ": it is neither a path nor ADDRESS:PORT"));
+	if (best == NULL)
+		return;
+	const char *why =
+		best->socket.spec != NULL ? "" : ": it is neither a path nor ADDRESS:PORT";
+	haproxy_here_add(in, best->socket.spec, best->socket.address,
+			 arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
+				      best->path, why));
 }
 
 static bool haproxy_here_is_first_of_process(const struct candidate *all, size_t at)
@@ -335,17 +325,6 @@ static void haproxy_here_add_sockets(struct instance *in)
 	}
 }
 
-static bool haproxy_here_is_haproxy(const char *process, struct arena *arena)
-{
-	char comm[32] = "";
-	FILE *in = fopen(arena_printf(arena, "%s/comm", process), "re");
-	if (in == NULL)
-		return false;
-	bool is = fgets(comm, sizeof(comm), in) != NULL && strcmp(comm, "haproxy\n") == 0;
-	fclose(in);
-	return is;
-}
-
 /* Whether a process has another namespace than we have; false if we may not know. */
 static bool haproxy_here_has_other_namespace(struct arena *arena, const char *proc,
 					     const char *process, const char *kind)
@@ -356,26 +335,27 @@ static bool haproxy_here_has_other_namespace(struct arena *arena, const char *pr
 	return mine != NULL && theirs != NULL && strcmp(mine, theirs) != 0;
 }
 
-/* Reads a file of /proc, whose size is not known beforehand. */
-static void haproxy_here_read_bytes(struct arena *arena, const char *process, const char *name,
-				    struct bytes *out)
+/* Reads a file of /proc, whose size is not known beforehand. The text is empty if the file is unreadable. */
+static struct bytes haproxy_here_read_proc(const struct instance *in, const char *name)
 {
+	struct bytes text = { 0 };
 	char piece[4096];
 	size_t len;
-	FILE *in = fopen(arena_printf(arena, "%s/%s", process, name), "re");
-	while (in != NULL && out->len < ENVIRONMENT_MAX &&
-	       (len = fread(piece, 1, sizeof(piece), in)) > 0)
-		bytes_append(out, piece, len);
-	if (in != NULL)
-		fclose(in);
+	FILE *file = fopen(arena_printf(in->arena, "%s/%s", in->process, name), "re");
+	bytes_append_string(&text, "");
+	while (file != NULL && text.len < ENVIRONMENT_MAX &&
+	       (len = fread(piece, 1, sizeof(piece), file)) > 0)
+		bytes_append(&text, piece, len);
+	if (file != NULL)
+		fclose(file);
+	return text;
 }
 
 /* Reads the configuration files of the command line: one after each "-f", and all after "--". The results may refer to
  * their names, so the words stay in the arena. */
 static void haproxy_here_read_command_line(struct instance *in)
 {
-	struct bytes line = { 0 };
-	haproxy_here_read_bytes(in->arena, in->process, "cmdline", &line);
+	struct bytes line = haproxy_here_read_proc(in, "cmdline");
 	size_t len = line.len;
 	const char *start = arena_take(in->arena, &line);
 	bool file = false;
@@ -417,10 +397,8 @@ static bool haproxy_here_has_socket(const struct instance *in, const char *inode
 	const char *folder = arena_printf(in->arena, "%s/fd", in->process);
 	bool has = false;
 	DIR *dir = opendir(folder);
-	for (struct dirent *e; dir != NULL && !has && (e = readdir(dir)) != NULL;) {
-		const char *target = haproxy_here_readlink(in->arena, folder, e->d_name);
-		has = target != NULL && strcmp(target, wanted) == 0;
-	}
+	for (struct dirent *e; dir != NULL && !has && (e = readdir(dir)) != NULL;)
+		has = same_text(haproxy_here_readlink(in->arena, folder, e->d_name), wanted);
 	if (dir != NULL)
 		closedir(dir);
 	return has;
@@ -430,12 +408,10 @@ static bool haproxy_here_has_socket(const struct instance *in, const char *inode
  * may open. False if there is none, or several. */
 static bool haproxy_here_add_listening(struct instance *in)
 {
-	struct bytes table = { 0 };
+	struct bytes table = haproxy_here_read_proc(in, "net/unix");
 	const char *found = NULL;
 	size_t count = 0;
 	char *rest = NULL;
-	haproxy_here_read_bytes(in->arena, in->process, "net/unix", &table);
-	bytes_append(&table, "", 1);
 	/* Num RefCount Protocol Flags Type St Inode Path; one that listens has the flag 10000. */
 	for (char *line = strtok_r(table.data, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
@@ -447,7 +423,7 @@ static bool haproxy_here_add_listening(struct instance *in)
 		if (words[7] == NULL || words[7][0] != '/' || strcmp(words[3], "00010000") != 0)
 			continue;
 		const char *name = haproxy_here_final_name(in->arena, words[7], &binder);
-		bool ours = binder != NULL && strcmp(binder, strrchr(in->process, '/') + 1) == 0;
+		bool ours = same_text(binder, strrchr(in->process, '/') + 1);
 		if ((!ours && !haproxy_here_has_socket(in, words[6])) ||
 		    !haproxy_here_is_open(in, arena_printf(in->arena, "unix:%s", name)))
 			continue;
@@ -462,10 +438,9 @@ static bool haproxy_here_add_listening(struct instance *in)
 
 static void haproxy_here_read_process(struct instance *in, const char *proc)
 {
-	struct bytes environment = { 0 };
+	struct bytes environment = haproxy_here_read_proc(in, "environ");
 	in->apart = haproxy_here_has_other_namespace(in->arena, proc, in->process, "mnt");
 	in->same_network = !haproxy_here_has_other_namespace(in->arena, proc, in->process, "net");
-	haproxy_here_read_bytes(in->arena, in->process, "environ", &environment);
 	in->conf = haproxy_conf_new(in->arena, environment.data, environment.len);
 	/* After a chroot, the folder where it was started is no longer its working directory. */
 	const char *root = haproxy_here_readlink(in->arena, in->process, "root");
@@ -495,12 +470,14 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 	}
 	DIR *dir = opendir(proc);
 	for (struct dirent *e; dir != NULL && (e = readdir(dir)) != NULL;) {
-		const char *process = arena_printf(arena, "%s/%s", proc, e->d_name);
-		if (!isdigit((unsigned char)e->d_name[0]) ||
-		    !haproxy_here_is_haproxy(process, arena))
+		if (!isdigit((unsigned char)e->d_name[0]))
 			continue;
-		struct instance in = { .arena = arena, .found = &found, .process = process };
-		haproxy_here_read_process(&in, proc);
+		struct instance in = { .arena = arena, .found = &found };
+		in.process = arena_printf(arena, "%s/%s", proc, e->d_name);
+		struct bytes name = haproxy_here_read_proc(&in, "comm");
+		if (text_has_prefix(name.data, "haproxy\n"))
+			haproxy_here_read_process(&in, proc);
+		bytes_done(&name);
 	}
 	if (dir != NULL)
 		closedir(dir);

@@ -4,6 +4,7 @@
 #include "engine/logged_reasons.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -83,7 +84,6 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 	const int64_t now_ms = clock_wall_ms();
 	int64_t oldest_ms = INT64_MAX;
 	int64_t newest_ms = -1;
-	char since[CLOCK_RFC3339_SIZE];
 	if (!earlier_events_is_done(reasons->question) ||
 	    (reasons->question != NULL && clock_mono_ms() - reasons->asked_mono_ms < PAUSE_MS))
 		return;
@@ -99,16 +99,15 @@ void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pa
 			begun_ms = p->since_ms;
 		if (begun_ms <= reasons->newest_ms || now_ms - begun_ms < SETTLE_MS)
 			continue;
-		oldest_ms = begun_ms < oldest_ms ? begun_ms : oldest_ms;
-		newest_ms = begun_ms > newest_ms ? begun_ms : newest_ms;
+		oldest_ms = MIN(oldest_ms, begun_ms);
+		newest_ms = MAX(newest_ms, begun_ms);
 	}
 	if (newest_ms < 0)
 		return;
 	earlier_events_free(reasons->question);
-	reasons->question =
-		earlier_events_new(reasons->io, pacemaker, reasons->cluster, NULL,
-				   clock_rfc3339(oldest_ms - BEFORE_MS, since, sizeof(since)),
-				   TIMEOUT_MS, logged_reasons_take, reasons);
+	reasons->question = earlier_events_new(reasons->io, pacemaker, reasons->cluster, NULL,
+					       CLOCK_RFC3339(oldest_ms - BEFORE_MS), TIMEOUT_MS,
+					       logged_reasons_take, reasons);
 	reasons->asked_mono_ms = clock_mono_ms();
 	reasons->newest_ms = newest_ms;
 }

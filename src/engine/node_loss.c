@@ -6,9 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/mem.h"
+#include "io/timer.h"
 #include "model/cluster.h"
 #include "model/loss.h"
 
@@ -35,9 +38,9 @@
 #define ANEW_LEAST_MS ((int64_t)300000)
 
 /* The scheduler fails while a DC is elected, so only this many failures in a row are reported. */
-#define RETRY_MS      ((int64_t)1000)
-#define RETRY_MOST_MS ((int64_t)60000)
-#define FAILURES_TOLD 3
+#define RETRY_MS       ((int64_t)1000)
+#define RETRY_MOST_MS  ((int64_t)60000)
+#define FAILURES_SHOWN 3
 
 /* A node that may be lost. */
 struct turn {
@@ -151,14 +154,12 @@ static void node_loss_publish_answers(struct node_loss *n, enum losses_state sta
 /* Moves the last answer and the running question of a node to its new turn. */
 static struct turn node_loss_renew_turn(struct node_loss *n, const char *node)
 {
-	for (size_t i = 0; i < n->turn_count; i++) {
-		struct turn turn = n->turns[i];
-		if (turn.node == NULL || strcmp(turn.node, node) != 0)
-			continue;
-		n->turns[i] = (struct turn){ 0 };
-		return turn;
-	}
-	return (struct turn){ .node = xstrdup(node) };
+	struct turn *old = FIND_BY(n->turns, n->turn_count, node, node);
+	if (old == NULL)
+		return (struct turn){ .node = xstrdup(node) };
+	const struct turn turn = *old;
+	*old = (struct turn){ 0 };
+	return turn;
 }
 
 static void node_loss_plan(struct node_loss *n, const struct cluster *cluster)
@@ -259,9 +260,10 @@ static void node_loss_take_answer(struct node_loss *n, struct turn *turn)
 	poller_free(turn->poller);
 	turn->poller = NULL;
 	if (answer.section == NULL) {
-		int64_t wait_ms = RETRY_MS << (n->failures < 6 ? n->failures : 6);
-		n->due_ms = clock_mono_ms() + (wait_ms < RETRY_MOST_MS ? wait_ms : RETRY_MOST_MS);
-		if (++n->failures >= FAILURES_TOLD) {
+		n->failures++;
+		n->due_ms =
+			clock_mono_ms() + timer_backoff_ms(RETRY_MS, RETRY_MOST_MS, n->failures);
+		if (n->failures >= FAILURES_SHOWN) {
 			snprintf(n->losses.reason, sizeof(n->losses.reason), "%s",
 				 answer.status.reason);
 			node_loss_set_state(n, LOSSES_FAILED);
@@ -287,8 +289,7 @@ static void node_loss_end_round(struct node_loss *n)
 	int64_t now_ms = clock_mono_ms();
 	int64_t answered_ms = 0;
 	for (size_t i = 0; i < n->turn_count; i++)
-		if (n->turns[i].answered_ms > answered_ms)
-			answered_ms = n->turns[i].answered_ms;
+		answered_ms = MAX(answered_ms, n->turns[i].answered_ms);
 	if (n->is_polled && n->read_ms <= answered_ms)
 		return; /* wait for the next reading */
 	if (!n->is_polled && now_ms - answered_ms < SETTLE_MS) {
@@ -296,18 +297,10 @@ static void node_loss_end_round(struct node_loss *n)
 		return;
 	}
 	int64_t anew_ms = ANEW_FACTOR * (now_ms - n->begun_ms);
-	n->anew_ms = now_ms + (anew_ms > ANEW_LEAST_MS ? anew_ms : ANEW_LEAST_MS);
+	n->anew_ms = now_ms + MAX(anew_ms, ANEW_LEAST_MS);
 	n->is_awaited = false;
 	node_loss_publish_answers(n, LOSSES_KNOWN);
 	follow_up_wait(&n->asker, n->anew_ms - now_ms);
-}
-
-/* Returns when the next question may be asked. */
-static int64_t node_loss_due_ms(const struct node_loss *n)
-{
-	int64_t calm_ms = n->changed_ms + CALM_MS;
-	int64_t still_ms = calm_ms < n->restless_ms ? calm_ms : n->restless_ms;
-	return still_ms > n->due_ms ? still_ms : n->due_ms;
 }
 
 static void node_loss_continue(void *data)
@@ -331,7 +324,8 @@ static void node_loss_continue(void *data)
 			n->turns[i].key = 0;
 	}
 	struct turn *next = node_loss_next_turn(n);
-	int64_t due_ms = node_loss_due_ms(n);
+	int64_t calm_ms = MIN(n->changed_ms + CALM_MS, n->restless_ms);
+	int64_t due_ms = MAX(calm_ms, n->due_ms);
 	if (next != NULL && due_ms > now_ms)
 		follow_up_wait(&n->asker, due_ms - now_ms);
 	else if (next == NULL && runs == 0 && n->turn_count > 0)

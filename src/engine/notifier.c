@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "io/timer.h"
 
 /* After this many missed heartbeats a helper counts as silent. */
 #define SILENT_BEATS 3
@@ -31,7 +32,7 @@ struct notifier {
 	int64_t heard_mono_ms;
 
 	int64_t retry_mono_ms;
-	int64_t retry_after_ms;
+	unsigned failures; /* in a row */
 };
 
 struct notifier *notifier_new(struct poller *poller, struct io *io)
@@ -48,7 +49,6 @@ struct notifier *notifier_new(struct poller *poller, struct io *io)
 	notifier->poller = poller;
 	notifier->io = io;
 	notifier->collector = collector;
-	notifier->retry_after_ms = RETRY_MS;
 	return notifier;
 }
 
@@ -82,7 +82,7 @@ static void notifier_stop_polling(struct notifier *notifier)
 {
 	notifier->sees = true;
 	notifier->hangs = false;
-	notifier->retry_after_ms = RETRY_MS;
+	notifier->failures = 0;
 	poller_stop_polling(notifier->poller);
 	poller_nudge(notifier->poller);
 }
@@ -122,10 +122,8 @@ static void notifier_retry_later(struct notifier *notifier, const char *reason)
 	notifier->job = NULL;
 	notifier_end(notifier);
 	notifier_start_polling(notifier, reason);
-	notifier->retry_mono_ms = clock_mono_ms() + notifier->retry_after_ms;
-	notifier->retry_after_ms *= 2;
-	if (notifier->retry_after_ms > RETRY_MAX_MS)
-		notifier->retry_after_ms = RETRY_MAX_MS;
+	notifier->retry_mono_ms =
+		clock_mono_ms() + timer_backoff_ms(RETRY_MS, RETRY_MAX_MS, ++notifier->failures);
 }
 
 static void notifier_on_done(void *user, const struct outcome *outcome)

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/clock.h"
@@ -48,7 +49,7 @@ struct poller {
 #define NICE 5
 
 static void poller_begin_full(struct poller *poller);
-static void poller_begin_due(struct poller *poller);
+static void poller_begin_due(void *user);
 
 #define TIMEOUT_LEAST_MS 10000
 #define TIMEOUT_MOST_MS  120000
@@ -77,8 +78,7 @@ static int64_t poller_taken_ms(const struct section *section, int64_t now_wall_m
 /* Returns the expected length of the next reading: that of the last one, or of the last full one if it took longer. */
 static int64_t poller_slowest_ms(const struct poller *poller)
 {
-	int64_t whole_ms = poller->timing.whole_took_ms;
-	return poller->status.took_ms > whole_ms ? poller->status.took_ms : whole_ms;
+	return MAX(poller->status.took_ms, poller->timing.whole_took_ms);
 }
 
 /* Whether the data is older than three intervals, or three heartbeats of a helper. */
@@ -90,9 +90,9 @@ static bool poller_is_late(const struct poller *poller, int64_t now_wall_ms)
 	int64_t interval = fetch_is_stream(poller->fetch) ? COLLECTOR_HEARTBEAT_MS
 							  : poller->status.interval_ms;
 	int64_t took = poller_slowest_ms(poller);
-	int64_t busy = took > interval ? took : interval;
 	/* A single reading has no interval, and may read a file that is written every few minutes. */
-	int64_t limit = poller->options.once ? SINGLE_LATE_MS : STALE_INTERVALS * busy;
+	int64_t limit =
+		poller->options.once ? SINGLE_LATE_MS : STALE_INTERVALS * MAX(took, interval);
 	return fetch_age_ms(&poller->status, now_wall_ms) > limit;
 }
 
@@ -102,11 +102,9 @@ static int64_t poller_timeout_ms(const struct poller *poller)
 		return poller->options.timeout_ms;
 	int64_t least = collector_for(poller->source.section)->timeout_ms;
 	int64_t timeout = poller_slowest_ms(poller) * 4;
-	if (least < TIMEOUT_LEAST_MS)
-		least = TIMEOUT_LEAST_MS;
-	if (timeout < least)
-		timeout = least;
-	return timeout < TIMEOUT_MOST_MS ? timeout : TIMEOUT_MOST_MS;
+	least = MAX(least, TIMEOUT_LEAST_MS);
+	timeout = MAX(timeout, least);
+	return MIN(timeout, TIMEOUT_MOST_MS);
 }
 
 static void poller_shift(int64_t *time_ms, int64_t by_ms)
@@ -120,7 +118,7 @@ void poller_clock_set(struct poller *poller)
 	int64_t by_ms = poller_wall_ahead_ms() - poller->ahead_ms;
 	/* A saved document contains its own time. */
 	bool is_own = poller->source.kind == SOURCE_FILE && !poller->source.fresh;
-	if (is_own || (by_ms < SHIFT_LEAST_MS && by_ms > -SHIFT_LEAST_MS))
+	if (is_own || llabs(by_ms) < SHIFT_LEAST_MS)
 		return;
 	poller->ahead_ms += by_ms;
 	poller_shift(&poller->status.changed_ms, by_ms);
@@ -205,16 +203,10 @@ void poller_expect(struct poller *poller, const struct discovered *found)
 	poller->options.changed(poller->options.user);
 }
 
-static void poller_timer_fired(void *data)
-{
-	poller_begin_due(data);
-}
-
 static void poller_arm(struct poller *poller, int64_t delay_ms)
 {
 	if (!poller->options.once && !timer_runs(&poller->timer))
-		timer_start(poller->options.io, &poller->timer, delay_ms, poller_timer_fired,
-			    poller);
+		timer_start(poller->options.io, &poller->timer, delay_ms, poller_begin_due, poller);
 }
 
 /* Schedules the next reading after a successful one. */
@@ -222,20 +214,18 @@ static void poller_arm_next(struct poller *poller)
 {
 	int64_t now = clock_mono_ms();
 	int64_t wait = timing_wait_ms(&poller->timing, poller->status.took_ms, now);
-	int64_t due = poller->timing.ended_ms + wait - now;
 	if (!poller->timing.watched && poller->source.made_ms <= 0)
 		poller->status.interval_ms = wait;
-	poller_arm(poller, due > 0 ? due : 0);
+	poller_arm(poller, poller->timing.ended_ms + wait - now);
 }
 
 /* Schedules the next attempt after a failure. */
 static void poller_arm_retry(struct poller *poller)
 {
 	int64_t now = clock_mono_ms();
-	int64_t tried = poller->status.tried_mono_ms;
-	int64_t last = poller->timing.ended_ms > tried ? poller->timing.ended_ms : tried;
-	int64_t due = last + timing_retry_ms(&poller->timing, poller->status.failures, now) - now;
-	poller_arm(poller, due > 0 ? due : 0);
+	int64_t last = MAX(poller->timing.ended_ms, poller->status.tried_mono_ms);
+	int64_t wait = timing_retry_ms(&poller->timing, poller->status.failures, now);
+	poller_arm(poller, last + wait - now);
 }
 
 /* Reads a change, or all that a quick reading has left out: at once, but never so often that most of the time is spent reading. */
@@ -534,8 +524,9 @@ static void poller_begin_full(struct poller *poller)
 
 /* Begins a reading for a timer or a change, not for a person: a quick one if possible. After a failure it is a full
  * one, since older data must not complete it. */
-static void poller_begin_due(struct poller *poller)
+static void poller_begin_due(void *user)
 {
+	struct poller *poller = user;
 	bool fails = poller->status.state == FETCH_FAILED || poller_last_full(poller) == NULL;
 	poller_begin(poller, !fails && timing_is_quick(&poller->timing, clock_mono_ms()));
 }
@@ -713,6 +704,16 @@ bool poller_is_reading(const struct poller *poller)
 const struct source *poller_get_source(const struct poller *poller)
 {
 	return &poller->source;
+}
+
+struct section *poller_section(const struct poller *poller)
+{
+	return poller->section;
+}
+
+const struct fetch_status *poller_status(const struct poller *poller)
+{
+	return &poller->status;
 }
 
 struct snapshot_source poller_source(const struct poller *poller)

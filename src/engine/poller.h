@@ -103,6 +103,11 @@ const struct source *poller_get_source(const struct poller *poller);
 /* Call this when the wall clock was set, so that older data keeps its age. */
 void poller_clock_set(struct poller *poller);
 
+/* The newest section, borrowed; NULL: there is none yet. */
+struct section *poller_section(const struct poller *poller);
+
+const struct fetch_status *poller_status(const struct poller *poller);
+
 /* Returns the source with its status, and a new reference to its section. */
 struct snapshot_source poller_source(const struct poller *poller);
 

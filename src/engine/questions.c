@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/clock.h"
@@ -84,7 +85,7 @@ static void questions_item_init(struct questions *questions, struct item *item,
 	*item = (struct item){
 		.kind = need->kind,
 		.subject = xstrdup(need->subject),
-		.host = need->host == NULL ? NULL : xstrdup(need->host),
+		.host = xstrdup(need->host),
 		.off = { .changed_ms = -1, .confirmed_ms = -1, .tried_mono_ms = -1, .took_ms = -1 },
 	};
 	struct discovered what = { .source = *questions->pacemaker };
@@ -117,8 +118,7 @@ static struct item *questions_find(const struct questions *questions, const stru
 {
 	for (size_t i = 0; i < questions->count; i++) {
 		struct item *item = &questions->items[i];
-		if (item->kind == need->kind && item->subject != NULL &&
-		    strcmp(item->subject, need->subject) == 0 &&
+		if (item->kind == need->kind && same_text(item->subject, need->subject) &&
 		    same_or_none(item->host, need->host))
 			return item;
 	}
@@ -163,16 +163,11 @@ static void questions_refresh(void *asked)
 /* Returns when to ask again: a question never takes more than a third of the time. */
 static int64_t questions_next_due_ms(const struct item *item)
 {
-	const struct collector *collector = collector_for(item->kind);
-	struct snapshot_source source = poller_source(item->poller);
-	int64_t wait = collector->interval_ms;
-	section_unref(source.section);
-	if (source.status.state == FETCH_FAILED)
-		wait *= source.status.failures;
-	else if (2 * source.status.took_ms > wait)
-		wait = 2 * source.status.took_ms;
-	return clock_mono_ms() +
-	       (wait < RETRY_MAX_MS || source.status.state != FETCH_FAILED ? wait : RETRY_MAX_MS);
+	const struct fetch_status *status = poller_status(item->poller);
+	int64_t interval_ms = collector_for(item->kind)->interval_ms;
+	if (status->state == FETCH_FAILED)
+		return clock_mono_ms() + MIN(interval_ms * status->failures, RETRY_MAX_MS);
+	return clock_mono_ms() + MAX(interval_ms, 2 * status->took_ms);
 }
 
 static void questions_ask_due(struct questions *questions)
@@ -214,10 +209,8 @@ const struct asked *questions_answers(struct questions *questions, size_t *count
 		};
 		if (item->poller == NULL)
 			continue;
-		struct snapshot_source source = poller_source(item->poller);
-		section_unref(source.section); /* the poller keeps it until the loop runs again */
-		answer->section = source.section;
-		answer->status = source.status;
+		answer->section = poller_section(item->poller);
+		answer->status = *poller_status(item->poller);
 		answer->reading = poller_is_reading(item->poller);
 	}
 	*count = questions->count;

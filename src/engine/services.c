@@ -15,7 +15,9 @@
 #include "base/hash.h"
 #include "base/host.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "collectors/collector.h"
+#include "io/timer.h"
 #include "model/cluster.h"
 #include "services/services.h"
 #include "stored/service_notes.h"
@@ -112,9 +114,8 @@ static bool services_find_host(const struct services_asked *asked, const char *n
 		*host = services_find_among(c->hosts, c->host_count, node);
 	for (size_t i = 0; *host == NULL && i < c->haproxy_count; i++)
 		*host = services_find_among(c->haproxy[i].hosts, c->haproxy[i].host_count, node);
-	if (*host != NULL)
-		return true;
-	if (asked->options.here && uname(&here) == 0 && host_is_same(here.nodename, node))
+	if (*host != NULL ||
+	    (asked->options.here && uname(&here) == 0 && host_is_same(here.nodename, node)))
 		return true;
 	bool by_name = asked->wanted != NULL && asked->options.live;
 	*host = by_name && host_check(node, strlen(node), NULL) ? node : NULL;
@@ -144,7 +145,6 @@ static void services_add_host_list(struct services_asked *asked, const char *con
 struct services_asked *services_new(const struct services_options *options,
 				    const struct poller_options *polling)
 {
-	const char *name = options->cluster->name;
 	struct services_asked *asked = xcalloc(1, sizeof(*asked));
 	asked->options = *options;
 	follow_up_init(&asked->asker, polling, services_take_answers, asked);
@@ -153,7 +153,7 @@ struct services_asked *services_new(const struct services_options *options,
 	if (asked->once)
 		asked->asker.polling.timeout_ms = ONCE_TIMEOUT_MS;
 	asked->arena = arena_new();
-	asked->notes = service_notes_new(name == NULL ? "local" : name);
+	asked->notes = service_notes_new(cluster_settings_name(options->cluster));
 	if (!options->all)
 		return asked;
 	/* A recorder joins no nodes: it asks all hosts of the configuration, and this one. */
@@ -200,9 +200,8 @@ static void services_append_server(const struct services_asked *asked, const cha
 	bytes_printf(out, "%s%s%s", out->len > 0 ? "\n" : "", address,
 		     row->state == HAP_STATE_DOWN ? " down=yes" : "");
 	service_ask_word(out, "proxy", row->proxy);
-	if (note == NULL)
-		return;
-	service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
+	if (note != NULL)
+		service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
 }
 
 /* Whether a server has an address that can be asked for, and no server before it has the same. */
@@ -210,12 +209,10 @@ static bool services_is_first(const struct cluster *cluster, const struct cluste
 			      size_t at)
 {
 	const char *address = cluster->proxies[node->servers[at]].row->texts[HAP_ADDR];
-	if (address == NULL || strchr(address, ':') == NULL || address[0] == '-' ||
-	    strpbrk(address, " \n") != NULL)
+	if (!service_can_ask(address))
 		return false;
 	for (size_t i = 0; i < at; i++) {
-		const char *other = cluster->proxies[node->servers[i]].row->texts[HAP_ADDR];
-		if (other != NULL && strcmp(other, address) == 0)
+		if (same_text(cluster->proxies[node->servers[i]].row->texts[HAP_ADDR], address))
 			return false;
 	}
 	return true;
@@ -246,7 +243,6 @@ static void services_ask(struct services_asked *asked, struct services_node *nod
 	poller_free(node->poller);
 	free(node->subject);
 	node->subject = question;
-	node->asked_ms = clock_mono_ms();
 	node->asked_down = node->down;
 	bool here = node->hosts == NULL;
 	const char *folder = asked->options.cluster->services;
@@ -282,10 +278,8 @@ static bool services_is_due(const struct services_asked *asked, const struct ser
 	if (node->asked_ms == 0 || node->down != node->asked_down)
 		return true;
 	int64_t most_ms = collector_for(SECTION_SERVICES)->interval_ms;
-	int64_t wait_ms = node->failures > 0 || node->down != 0 ? AGAIN_MS : most_ms;
-	for (unsigned i = 1; i < node->failures && wait_ms < most_ms; i++)
-		wait_ms *= 2;
-	return age_ms >= (wait_ms < most_ms ? wait_ms : most_ms);
+	int64_t first_ms = node->failures > 0 || node->down != 0 ? AGAIN_MS : most_ms;
+	return age_ms >= timer_backoff_ms(first_ms, most_ms, node->failures);
 }
 
 static void services_ask_due(struct services_asked *asked, const struct cluster *cluster)

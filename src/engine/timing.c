@@ -3,6 +3,10 @@
 
 #include "engine/timing.h"
 
+#include "io/timer.h"
+
+#include <sys/param.h>
+
 #define BACKOFF_MAX_MS 30000
 
 /* Longest time between two readings while a helper reports each change: a safety net should one be missed. Each reading starts a program. */
@@ -38,7 +42,7 @@ int64_t timing_wait_ms(const struct timing *timing, int64_t took_ms, int64_t now
 	int64_t interval = brisk ? timing->brisk_ms : timing->interval_ms;
 	if (timing->watched && !timing->untold && interval < NET_MS)
 		interval = NET_MS;
-	return least > interval ? least : interval;
+	return MAX(least, interval);
 }
 
 static int64_t timing_pause_after(int64_t took_ms)
@@ -46,7 +50,7 @@ static int64_t timing_pause_after(int64_t took_ms)
 	int64_t pause = NUDGE_COST * took_ms;
 	if (took_ms > PROMPT_MS)
 		return pause - (NUDGE_COST - 1) * PROMPT_MS;
-	return pause > PROMPT_MS ? PROMPT_MS : pause;
+	return MIN(pause, PROMPT_MS);
 }
 
 void timing_take(struct timing *timing, bool quick, int64_t took_ms, int64_t now_ms)
@@ -105,7 +109,5 @@ int64_t timing_retry_ms(const struct timing *timing, unsigned failures, int64_t 
 	int64_t wait = timing->interval_ms > 0 ? timing->interval_ms : 1000;
 	if (timing->brisk_ms != 0 && timing_is_changing(timing, now_ms))
 		return wait;
-	for (unsigned i = 1; i < failures && wait < BACKOFF_MAX_MS; i++)
-		wait *= 2;
-	return wait < BACKOFF_MAX_MS ? wait : BACKOFF_MAX_MS;
+	return timer_backoff_ms(wait, BACKOFF_MAX_MS, failures);
 }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "config/follow.h"
 #include "io/io.h"
+#include "io/timer.h"
 #include "recording/record.h"
 #include "recording/stream.h"
 
@@ -132,11 +133,7 @@ static int64_t link_pause_ms(const struct link *link)
 {
 	const char *target = link->options.target;
 	uint64_t key = hash_mix(link->failures, hash_bytes(target, strlen(target)));
-	int64_t pause = PAUSE_LEAST_MS;
-	for (unsigned i = 1; i < link->failures && pause < PAUSE_MOST_MS; i++)
-		pause *= 2;
-	if (pause > PAUSE_MOST_MS)
-		pause = PAUSE_MOST_MS;
+	int64_t pause = timer_backoff_ms(PAUSE_LEAST_MS, PAUSE_MOST_MS, link->failures);
 	return pause / 2 + (int64_t)(key % (uint64_t)pause) / 2;
 }
 

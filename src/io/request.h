@@ -70,6 +70,18 @@ struct request {
 	struct bytes *answer; /* the answer is appended to it; or NULL */
 };
 
+/* A command that only reads, and leaves the first turn to the cluster and the screen. */
+static inline struct request request_in_background(const char *const *argv, int64_t timeout_ms,
+						   size_t max_bytes)
+{
+	return (struct request){ .kind = REQUEST_COMMAND,
+				 .effect = EFFECT_READ,
+				 .argv = argv,
+				 .nice = 10,
+				 .timeout_ms = timeout_ms,
+				 .max_bytes = max_bytes };
+}
+
 enum transport {
 	TRANSPORT_OK = 0, /* it ran to its end; look at the status */
 	TRANSPORT_FAILED, /* could not start, connect, open or read; see reason */

@@ -4,6 +4,7 @@
 #include "io/timer.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
@@ -52,10 +53,9 @@ static void timer_fire_next(void *user);
 /* Starts the loop's timer for the first of ours. If it already runs for an earlier time, it stays, and finds nothing to do then. */
 static void timer_arm(struct io *io)
 {
-	const struct timer *first = io->timers.count == 0 ? NULL : *timer_at(io, 1);
-	if (first == NULL)
+	if (io->timers.count == 0)
 		return;
-	int64_t due_us = first->due_us;
+	int64_t due_us = (*timer_at(io, 1))->due_us;
 	if (io->timer_handle != 0 && io->timer_due_us <= due_us)
 		return;
 	if (io->timer_handle != 0)
@@ -88,13 +88,10 @@ void timer_start(struct io *io, struct timer *timer, int64_t delay_ms, void (*fi
 		 void *user)
 {
 	timer_stop(timer);
-	if (delay_ms < 0)
-		delay_ms = 0;
-	if (delay_ms > TIMER_MAX_MS)
-		delay_ms = TIMER_MAX_MS;
+	delay_ms = MAX(delay_ms, 0);
 	*timer = (struct timer){
 		.io = io,
-		.due_us = clock_mono_us() + delay_ms * 1000,
+		.due_us = clock_mono_us() + MIN(delay_ms, TIMER_MAX_MS) * 1000,
 		.number = io->timers_started++,
 		.fire = fire,
 		.user = user,
@@ -117,6 +114,14 @@ void timer_stop(struct timer *timer)
 	if (last != timer)
 		timer_sort(last, timer->place);
 	timer->place = 0;
+}
+
+int64_t timer_backoff_ms(int64_t first_ms, int64_t most_ms, unsigned failures)
+{
+	int64_t pause_ms = first_ms;
+	for (unsigned i = 1; i < failures && pause_ms < most_ms; i++)
+		pause_ms *= 2;
+	return MIN(pause_ms, most_ms);
 }
 
 void timers_done(struct io *io)

@@ -31,5 +31,8 @@ bool timer_runs(const struct timer *timer);
 /* Does nothing if the timer does not run. */
 void timer_stop(struct timer *timer);
 
+/* The pause after this many failures in a row: `first_ms` after one, doubled with each further one, at most `most_ms`. */
+int64_t timer_backoff_ms(int64_t first_ms, int64_t most_ms, unsigned failures);
+
 /* For io_free(). */
 void timers_done(struct io *io);

@@ -9,24 +9,14 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
 
 const struct snapshot_source *services_source(const struct snapshot *snapshot, const char *node)
 {
-	for (size_t i = 0; i < snapshot->service_count; i++) {
-		if (strcmp(snapshot->services[i].name, node) == 0)
-			return &snapshot->services[i];
-	}
-	return NULL;
-}
-
-/* The answer of a node, or NULL. */
-static const struct node_services *services_find(const struct snapshot *snapshot, const char *node)
-{
-	const struct snapshot_source *source = services_source(snapshot, node);
-	return source == NULL || source->section == NULL ? NULL : source->section->data.services;
+	return FIND_BY(snapshot->services, snapshot->service_count, name, node);
 }
 
 const struct node_service *service_behind(const struct cluster *cluster,
@@ -35,14 +25,23 @@ const struct node_service *service_behind(const struct cluster *cluster,
 	const char *address = proxy->row->texts[HAP_ADDR];
 	if (address == NULL || proxy->node == CLUSTER_NONE || cluster->snapshot == NULL)
 		return NULL;
-	const struct node_services *services =
-		services_find(cluster->snapshot, cluster->nodes[proxy->node].name);
-	for (size_t i = 0; services != NULL && i < services->count; i++) {
+	const struct snapshot_source *source =
+		services_source(cluster->snapshot, cluster->nodes[proxy->node].name);
+	if (source == NULL || source->section == NULL)
+		return NULL;
+	const struct node_services *services = source->section->data.services;
+	for (size_t i = 0; i < services->count; i++) {
 		const struct node_service *service = &services->items[i];
 		if (service->found != SERVICE_UNKNOWN && strcmp(service->address, address) == 0)
 			return service;
 	}
 	return NULL;
+}
+
+bool service_can_ask(const char *address)
+{
+	return address != NULL && address[0] != '-' && strchr(address, ':') != NULL &&
+	       strpbrk(address, " \n") == NULL;
 }
 
 void service_ask_word(struct bytes *question, const char *key, const char *value)
@@ -98,7 +97,7 @@ bool service_is_down(const struct node_service *service)
 
 const char *service_state_words(const struct node_service *service)
 {
-	const char *active = service->active == NULL ? "" : service->active;
+	const char *active = text_or(service->active, "");
 	bool contained = service->container != NULL;
 	if (strcmp(active, "failed") == 0)
 		return contained ? "has exited" : "has failed";
@@ -118,7 +117,7 @@ const char *service_state_words(const struct node_service *service)
 static const char *service_skip_prefix(const char *line)
 {
 	static const char *const marks[] = { " [-] ", " [None ", " [req-" };
-	for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(marks); i++) {
 		const char *at = strstr(line, marks[i]);
 		const char *end = at == NULL ? NULL : strstr(at, "] ");
 		if (end != NULL)

@@ -59,6 +59,9 @@ struct node_services {
 const struct node_service *service_behind(const struct cluster *cluster,
 					  const struct cluster_proxy *proxy);
 
+/* Whether the address of a server, which may be NULL, can stand in a question to a node. */
+bool service_can_ask(const char *address);
+
 /* Appends " KEY=VALUE" to a question (service_wire.h); nothing if the question cannot hold the value. */
 void service_ask_word(struct bytes *question, const char *key, const char *value);
 
