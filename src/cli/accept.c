@@ -47,15 +47,13 @@ int accept_write(const struct settings *settings, const char *cluster)
 	struct error err;
 	int64_t now_ms = clock_wall_ms();
 	int64_t for_ms = settings_ms(settings, OPT_FOR, -1);
-	const char *by = settings_text(settings, OPT_BY);
-	const char *reason = settings_text(settings, OPT_REASON);
 	const char *colon = strchr(settings->words[0], ':');
 	const struct accepted item = {
 		.code = accept_code(settings),
 		.subject = colon == NULL ? "" : colon + 1,
 		.until_ms = for_ms < 0 ? 0 : now_ms + for_ms,
-		.by = by == NULL ? user_name() : by,
-		.reason = reason == NULL ? "" : reason,
+		.by = text_or(settings_text(settings, OPT_BY), user_name()),
+		.reason = text_or(settings_text(settings, OPT_REASON), ""),
 	};
 	if (!accepted_write(cluster, &item, now_ms, &err))
 		return error_tell(&err, EXIT_NOT_WRITABLE);

@@ -23,7 +23,6 @@
 #define NAMED_MOST 5
 
 enum {
-	EXIT_USAGE = 1,
 	EXIT_NOT_WRITABLE = 2,
 };
 
@@ -44,8 +43,8 @@ static bool read_words(const struct settings *settings, struct request_words *ou
 	bool timed = settings_text(settings, OPT_FOR) != NULL;
 	if (settings->word_count == 0)
 		return error_set(err, "which problem? holter ack CODE[:SUBJECT] --for=DURATION");
-	if (settings->cluster_count != 1)
-		return error_set(err, "which cluster? name one with --cluster");
+	if (!settings_check_one_cluster(settings, err))
+		return false;
 	bool is_finding = accept_is_finding(settings);
 	bool is_problem = check_match_parse(settings->words[0], settings->arena, &out->match, err);
 	if (!is_finding && !is_problem)

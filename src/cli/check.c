@@ -23,16 +23,16 @@
 #define TIMEOUT_MS 10000
 
 /* Maximum number of sentences in the line; further problems are only counted. */
-#define TOLD_MOST 3
+#define SENTENCES_MOST 3
 
 /* Of more than WORLD_FEW clusters, only the worst are named and the others counted: monitoring systems cut long lines. */
 #define NAMED_MOST 10
 
 /* Problems of the same grade that share a sentence. */
-struct told {
+struct alike {
 	enum check_status grade;
 	const struct problem *first;
-	const struct statement **sayings;
+	const struct statement **statements;
 	enum likeness likeness;
 	size_t count;
 	size_t cap;
@@ -41,23 +41,24 @@ struct told {
 /* The result for one cluster, after its problems were filtered and regraded. */
 struct verdict {
 	enum check_status status;
-	struct told told[TOLD_MOST];
-	size_t told_count;
+	struct alike sentences[SENTENCES_MOST];
+	size_t sentence_count;
 	size_t more;
 	struct arena *arena;
 };
 
-/* The order of attention: critical, warning, unknown, ok. */
-static int check_attention(enum check_status status)
-{
-	static const int order[] = {
-		[CHECK_OK] = 0,
-		[CHECK_UNKNOWN] = 1,
-		[CHECK_WARNING] = 2,
-		[CHECK_CRITICAL] = 3,
-	};
-	return order[status];
-}
+/* The order of attention. */
+static const enum check_status worst_first[] = { CHECK_CRITICAL, CHECK_WARNING, CHECK_UNKNOWN,
+						 CHECK_OK };
+
+/* The results for all clusters. */
+struct check {
+	const struct world *world;
+	const struct check_rules *rules;
+	struct verdict *verdicts; /* one for each cluster */
+	size_t counts[ARRAY_SIZE(worst_first)]; /* of the clusters, by their status */
+	struct arena *arena;
+};
 
 static enum check_status check_severity_status(enum severity severity)
 {
@@ -95,14 +96,14 @@ static bool check_is_consequence(const struct check_rules *rules, const struct p
 }
 
 /* Whether a problem shares the sentence of earlier ones. */
-static bool check_can_join(struct told *told, const struct problem *problem,
+static bool check_can_join(struct alike *alike, const struct problem *problem,
 			   enum check_status grade)
 {
-	enum likeness likeness = sentence_compare(&told->first->said, &problem->said);
-	if (told->grade != grade || strcmp(told->first->code, problem->code) != 0 ||
-	    likeness == UNLIKE || (told->likeness != UNLIKE && told->likeness != likeness))
+	enum likeness likeness = sentence_compare(&alike->first->said, &problem->said);
+	if (alike->grade != grade || strcmp(alike->first->code, problem->code) != 0 ||
+	    likeness == UNLIKE || (alike->likeness != UNLIKE && alike->likeness != likeness))
 		return false;
-	told->likeness = likeness;
+	alike->likeness = likeness;
 	return true;
 }
 
@@ -110,22 +111,23 @@ static void check_add_problem(struct verdict *verdict, const struct problem *pro
 			      enum check_status grade)
 {
 	size_t i = 0;
-	while (i < verdict->told_count && !check_can_join(&verdict->told[i], problem, grade))
+	while (i < verdict->sentence_count &&
+	       !check_can_join(&verdict->sentences[i], problem, grade))
 		i++;
-	if (i == TOLD_MOST) {
+	if (i == SENTENCES_MOST) {
 		verdict->more++;
 		return;
 	}
-	struct told *told = &verdict->told[i];
-	if (i == verdict->told_count)
-		verdict->told[verdict->told_count++] =
-			(struct told){ .grade = grade, .first = problem };
-	told->sayings = arena_grow(verdict->arena, told->sayings, told->count, &told->cap,
-				   sizeof(const struct statement *));
-	told->sayings[told->count++] = &problem->said;
+	struct alike *alike = &verdict->sentences[i];
+	if (i == verdict->sentence_count)
+		verdict->sentences[verdict->sentence_count++] =
+			(struct alike){ .grade = grade, .first = problem };
+	alike->statements = arena_grow(verdict->arena, alike->statements, alike->count, &alike->cap,
+				       sizeof(const struct statement *));
+	alike->statements[alike->count++] = &problem->said;
 }
 
-/* Adds the problems of one grade, in their order. */
+/* Adds the problems of one grade, in their order. Worse grades must be added first. */
 static void check_add_grade(struct verdict *verdict, const struct check_rules *rules,
 			    const struct problems *problems, enum check_status grade)
 {
@@ -133,7 +135,7 @@ static void check_add_grade(struct verdict *verdict, const struct check_rules *r
 		const struct problem *problem = &problems->items[i];
 		if (check_grade(rules, problems, problem) != grade)
 			continue;
-		if (check_attention(verdict->status) < check_attention(grade))
+		if (verdict->status == CHECK_OK)
 			verdict->status = grade;
 		if (!check_is_consequence(rules, problems, problem))
 			check_add_problem(verdict, problem, grade);
@@ -148,9 +150,8 @@ static struct verdict check_judge(const struct world_cluster *wc, const struct c
 		verdict.status = CHECK_UNKNOWN;
 		return verdict;
 	}
-	check_add_grade(&verdict, rules, wc->problems, CHECK_CRITICAL);
-	check_add_grade(&verdict, rules, wc->problems, CHECK_WARNING);
-	check_add_grade(&verdict, rules, wc->problems, CHECK_UNKNOWN);
+	for (size_t i = 0; worst_first[i] != CHECK_OK; i++)
+		check_add_grade(&verdict, rules, wc->problems, worst_first[i]);
 	return verdict;
 }
 
@@ -174,27 +175,21 @@ struct figure {
 	int64_t most;
 };
 
-/* A label must not contain quotes or an equals sign. */
-static void check_append_label(struct bytes *line, const char *name, const char *label)
+#define FIGURES 11
+
+/* Appends " 'name/label'=value…" if the figure is known; `name` may be NULL. */
+static void check_append_figure(struct bytes *line, const char *name, const struct figure *figure)
 {
-	char clean[128] = "";
-	if (name != NULL)
-		text_clean(name, clean, sizeof(clean));
-	for (char *c = clean; *c != '\0'; c++) {
+	char clean[128];
+	if (figure->value < 0)
+		return;
+	/* A label must not contain quotes or an equals sign. */
+	for (char *c = text_clean(text_or(name, ""), clean, sizeof(clean)); *c != '\0'; c++) {
 		if (strchr("'=|", *c) != NULL)
 			*c = '_';
 	}
-	bytes_printf(line, " '%s%s%s'", clean, name == NULL ? "" : "/", label);
-}
-
-#define FIGURES 11
-
-static void check_append_figure(struct bytes *line, const char *name, const struct figure *figure)
-{
-	if (figure->value < 0)
-		return;
-	check_append_label(line, name, figure->label);
-	bytes_printf(line, "=%lld;;;0", (long long)figure->value);
+	bytes_printf(line, " '%s%s%s'=%lld;;;0", clean, name == NULL ? "" : "/", figure->label,
+		     (long long)figure->value);
 	if (figure->most >= 0)
 		bytes_printf(line, ";%lld", (long long)figure->most);
 }
@@ -248,21 +243,11 @@ static void check_get_figures(const struct world_cluster *wc, const struct check
 	memcpy(figures, all, sizeof(all));
 }
 
-/* Appends " 'label'=value…" for each known figure. If `named`, labels begin with the cluster's name and a slash. */
-static void check_append_figures(struct bytes *line, const struct world_cluster *wc,
-				 const struct check_rules *rules, bool named)
-{
-	struct figure figures[FIGURES];
-	check_get_figures(wc, rules, figures);
-	for (size_t i = 0; i < FIGURES; i++)
-		check_append_figure(line, named ? wc->name : NULL, &figures[i]);
-}
-
 /* Two problems with different reasons get a sentence each: a common one would leave out both reasons. */
-static bool check_has_two_reasons(const struct told *told)
+static bool check_has_two_reasons(const struct alike *alike)
 {
-	const char *a = told->sayings[0]->reason;
-	const char *b = told->count != 2 ? NULL : told->sayings[1]->reason;
+	const char *a = alike->statements[0]->reason;
+	const char *b = alike->count != 2 ? NULL : alike->statements[1]->reason;
 	return a != NULL && b != NULL && strcmp(a, b) != 0;
 }
 
@@ -276,145 +261,79 @@ static void check_append_sentence(struct bytes *line, const struct statement *sa
 static void check_append_cluster(struct bytes *line, const struct world_cluster *wc,
 				 const struct verdict *verdict, bool named)
 {
+	bytes_append_string(line, line->len == 0 ? "" : "; ");
 	if (named) {
 		check_append_text(line, wc->name);
 		bytes_append_string(line, ": ");
 	}
-	if (verdict->status == CHECK_UNKNOWN && verdict->told_count == 0) {
+	if (verdict->status == CHECK_UNKNOWN && verdict->sentence_count == 0) {
 		bytes_append_string(line, "no source to read: none was found here, and no option "
 					  "names one (--pacemaker=ssh:HOST)");
 		return;
 	}
-	if (verdict->told_count == 0) {
+	if (verdict->sentence_count == 0) {
 		counted_cluster(line, wc->cluster);
 		return;
 	}
-	for (size_t i = 0; i < verdict->told_count; i++) {
-		const struct told *told = &verdict->told[i];
+	for (size_t i = 0; i < verdict->sentence_count; i++) {
+		const struct alike *alike = &verdict->sentences[i];
 		const struct statement said =
-			told->count == 1 || check_has_two_reasons(told)
-				? told->first->said
-				: sentence_merge(told->sayings, told->count, told->likeness,
+			alike->count == 1 || check_has_two_reasons(alike)
+				? alike->first->said
+				: sentence_merge(alike->statements, alike->count, alike->likeness,
 						 verdict->arena);
 		bytes_append_string(line, i == 0 ? "" : "; ");
-		check_append_sentence(line, &said, told->first->code, verdict->arena);
-		if (!check_has_two_reasons(told))
+		check_append_sentence(line, &said, alike->first->code, verdict->arena);
+		if (!check_has_two_reasons(alike))
 			continue;
 		bytes_append_string(line, "; ");
-		check_append_sentence(line, told->sayings[1], told->first->code, verdict->arena);
+		check_append_sentence(line, alike->statements[1], alike->first->code,
+				      verdict->arena);
 	}
 	if (verdict->more > 0)
 		bytes_printf(line, "; %zu more", verdict->more);
 }
 
-/* How many clusters are in each state. */
-struct tally {
-	size_t counts[CHECK_UNKNOWN + 1];
-};
-
-static void check_append_tally(struct bytes *line, const struct tally *tally, size_t named)
+/* For many clusters: groups that are down, the worst clusters outside of them, and the number of the others. */
+static void check_append_many(struct bytes *line, const struct check *check)
 {
-	size_t wrong = tally->counts[CHECK_CRITICAL] + tally->counts[CHECK_WARNING] +
-		       tally->counts[CHECK_UNKNOWN];
-	if (wrong > named)
-		bytes_printf(line, "; %zu more clusters are not OK", wrong - named);
-	if (tally->counts[CHECK_OK] > 0)
-		bytes_printf(line, "%s%zu clusters are OK", wrong > 0 ? "; " : "",
-			     tally->counts[CHECK_OK]);
-}
-
-/* Names the worst clusters outside of reported groups. Returns their number. */
-static size_t check_append_worst(struct bytes *line, const struct world *world,
-				 const struct verdict *verdicts, const struct check_groups *groups)
-{
+	const struct world *world = check->world;
+	const size_t good = check->counts[CHECK_OK];
+	enum mark *marks = arena_array(check->arena, world->count, sizeof(*marks));
 	size_t named = 0;
-	for (int wanted = check_attention(CHECK_CRITICAL); wanted > check_attention(CHECK_OK);
-	     wanted--) {
-		for (size_t i = 0; i < world->count && named < NAMED_MOST; i++) {
-			if (check_attention(verdicts[i].status) != wanted || groups->tell[i])
-				continue;
-			bytes_append_string(line, groups->count + named++ == 0 ? "" : "; ");
-			check_append_cluster(line, &world->clusters[i], &verdicts[i], true);
-		}
-	}
-	return named;
-}
-
-/* For many clusters: groups that are down, the worst clusters, and the number in each state. */
-static enum check_status check_append_many(struct bytes *line, const struct world *world,
-					   const struct check_rules *rules)
-{
-	enum check_status worst = CHECK_OK;
-	struct tally tally = { { 0 } };
-	struct arena *arena = arena_new();
-	struct verdict *verdicts = arena_array(arena, world->count, sizeof(*verdicts));
-	enum mark *marks = arena_array(arena, world->count, sizeof(*marks));
-	for (size_t i = 0; i < world->count; i++) {
-		verdicts[i] = check_judge(&world->clusters[i], rules, arena);
-		marks[i] = mark_of_severity(check_status_severity(verdicts[i].status));
-		tally.counts[verdicts[i].status]++;
-		if (check_attention(verdicts[i].status) > check_attention(worst))
-			worst = verdicts[i].status;
-	}
-	const struct check_groups groups = check_groups_find(world, marks, arena);
+	for (size_t i = 0; i < world->count; i++)
+		marks[i] = mark_of_severity(check_status_severity(check->verdicts[i].status));
+	const struct check_groups groups = check_groups_find(world, marks, check->arena);
 	for (size_t i = 0; i < groups.count; i++) {
 		bytes_append_string(line, i == 0 ? "" : "; ");
 		check_append_text(line, groups.sentences[i]);
 	}
-	check_append_tally(line, &tally,
-			   groups.told + check_append_worst(line, world, verdicts, &groups));
-	arena_free(arena);
-	return worst;
-}
-
-/* Writes the texts of the clusters, the worst first. Returns the worst status. */
-static enum check_status check_append_world(struct bytes *line, const struct world *world,
-					    const struct check_rules *rules)
-{
-	enum check_status worst = CHECK_OK;
-	const char *sep = "";
-	if (world->count > WORLD_FEW)
-		return check_append_many(line, world, rules);
-	struct arena *arena = arena_new();
-	for (int wanted = check_attention(CHECK_CRITICAL); wanted >= 0; wanted--) {
-		for (size_t i = 0; i < world->count; i++) {
-			const struct world_cluster *wc = &world->clusters[i];
-			const struct verdict verdict = check_judge(wc, rules, arena);
-			if (check_attention(verdict.status) != wanted)
+	for (size_t k = 0; worst_first[k] != CHECK_OK; k++) {
+		for (size_t i = 0; i < world->count && named < NAMED_MOST; i++) {
+			if (check->verdicts[i].status != worst_first[k] || groups.in_sentence[i])
 				continue;
-			if (check_attention(verdict.status) > check_attention(worst))
-				worst = verdict.status;
-			bytes_append_string(line, sep);
-			check_append_cluster(line, wc, &verdict, world->count > 1);
-			sep = "; ";
+			check_append_cluster(line, &world->clusters[i], &check->verdicts[i], true);
+			named++;
 		}
 	}
-	arena_free(arena);
-	return worst;
+	named += groups.cluster_count;
+	if (world->count - good > named)
+		bytes_printf(line, "; %zu more clusters are not OK", world->count - good - named);
+	if (good > 0)
+		bytes_printf(line, "%s%zu clusters are OK", good < world->count ? "; " : "", good);
 }
 
-/* For many clusters: the number in each state. It comes first, because monitoring systems cut long lines. */
-static void check_append_tally_figures(struct bytes *line, const struct world *world,
-				       const struct check_rules *rules)
+/* Writes the texts of all clusters, the worst first. */
+static void check_append_few(struct bytes *line, const struct check *check)
 {
-	static const struct {
-		const char *label;
-		enum check_status status;
-	} figures[] = {
-		{ "clusters_ok", CHECK_OK },
-		{ "clusters_unknown", CHECK_UNKNOWN },
-		{ "clusters_warning", CHECK_WARNING },
-		{ "clusters_critical", CHECK_CRITICAL },
-	};
-	int64_t counts[CHECK_UNKNOWN + 1] = { 0 };
-	struct arena *arena = arena_new();
-	for (size_t i = 0; i < world->count; i++)
-		counts[check_judge(&world->clusters[i], rules, arena).status]++;
-	for (size_t i = 0; i < ARRAY_SIZE(figures); i++)
-		check_append_figure(line, NULL,
-				    &(struct figure){ figures[i].label, counts[figures[i].status],
-						      (int64_t)world->count });
-	arena_free(arena);
+	const struct world *world = check->world;
+	for (size_t k = 0; k < ARRAY_SIZE(worst_first); k++) {
+		for (size_t i = 0; i < world->count; i++) {
+			if (check->verdicts[i].status == worst_first[k])
+				check_append_cluster(line, &world->clusters[i], &check->verdicts[i],
+						     world->count > 1);
+		}
+	}
 }
 
 static const char *const status_words[] = {
@@ -424,16 +343,28 @@ static const char *const status_words[] = {
 	[CHECK_UNKNOWN] = "UNKNOWN",
 };
 
-static void check_print_text(const struct world *world, const struct check_rules *rules,
-			     enum check_status status, const char *words)
+static void check_print_text(const struct check *check, enum check_status status, const char *words)
 {
+	const struct world *world = check->world;
+	const int64_t count = (int64_t)world->count;
+	const struct figure tally[] = {
+		{ "clusters_ok", (int64_t)check->counts[CHECK_OK], count },
+		{ "clusters_unknown", (int64_t)check->counts[CHECK_UNKNOWN], count },
+		{ "clusters_warning", (int64_t)check->counts[CHECK_WARNING], count },
+		{ "clusters_critical", (int64_t)check->counts[CHECK_CRITICAL], count },
+	};
 	struct bytes perfdata = { 0 };
-	if (world->count > WORLD_FEW)
-		check_append_tally_figures(&perfdata, world, rules);
-	for (size_t i = 0; i < world->count; i++)
-		check_append_figures(&perfdata, &world->clusters[i], rules, world->count > 1);
-	printf("CLUSTER %s: %s |%s\n", status_words[status], words,
-	       perfdata.len > 0 ? perfdata.data : "");
+	/* The tally of many clusters comes first, because monitoring systems cut long lines. */
+	for (size_t i = 0; count > WORLD_FEW && i < ARRAY_SIZE(tally); i++)
+		check_append_figure(&perfdata, NULL, &tally[i]);
+	for (size_t i = 0; i < world->count; i++) {
+		const struct world_cluster *wc = &world->clusters[i];
+		struct figure figures[FIGURES];
+		check_get_figures(wc, check->rules, figures);
+		for (size_t k = 0; k < FIGURES; k++)
+			check_append_figure(&perfdata, count > 1 ? wc->name : NULL, &figures[k]);
+	}
+	printf("CLUSTER %s: %s |%s\n", status_words[status], words, text_or(perfdata.data, ""));
 	bytes_done(&perfdata);
 }
 
@@ -444,15 +375,13 @@ static const char *check_status_name(enum check_status status)
 }
 
 static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc,
-			       const struct check_rules *rules)
+			       const struct check_rules *rules, enum check_status status)
 {
 	struct figure figures[FIGURES];
-	struct arena *arena = arena_new();
 	check_get_figures(wc, rules, figures);
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "name", wc->name);
-	emit_text(e, "status", check_status_name(check_judge(wc, rules, arena).status));
-	arena_free(arena);
+	emit_text(e, "status", check_status_name(status));
 	for (size_t i = json_list(e, "problems"); json_next(e, &i, wc->problems->count);) {
 		const struct problem *problem = &wc->problems->items[i];
 		emit_text(e, "status",
@@ -466,16 +395,16 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 	emit_close(e);
 }
 
-/* Schema holter-check/1, documented in doc/holter.1. */
-static void check_print_json(const struct world *world, const struct check_rules *rules,
-			     enum check_status status, const char *words)
+/* Schema holter-check/1, documented in doc/holter.1. `check` is NULL after an error. */
+static void check_print_json(const struct check *check, enum check_status status, const char *words)
 {
 	struct emitter e = json_begin(stdout, "holter-check/1");
 	emit_text(&e, "status", check_status_name(status));
 	emit_text(&e, "text", words);
 	emit_open(&e, "clusters", '[', false);
-	for (size_t i = 0; world != NULL && i < world->count; i++)
-		check_emit_cluster(&e, &world->clusters[i], rules);
+	for (size_t i = 0; check != NULL && i < check->world->count; i++)
+		check_emit_cluster(&e, &check->world->clusters[i], check->rules,
+				   check->verdicts[i].status);
 	emit_close(&e);
 	emit_close(&e);
 }
@@ -484,22 +413,34 @@ static void check_print_json(const struct world *world, const struct check_rules
  * worse than a warning. */
 static enum check_status check_print_world(const struct world *world,
 					   const struct check_rules *rules, const char *note,
-					   const char *later, bool json)
+					   const char *later, bool json, struct arena *arena)
 {
+	struct check check = { .world = world, .rules = rules, .arena = arena };
 	struct bytes line = { 0 };
-	enum check_status status = check_append_world(&line, world, rules);
+	check.verdicts = arena_array(arena, world->count, sizeof(*check.verdicts));
+	for (size_t i = 0; i < world->count; i++) {
+		check.verdicts[i] = check_judge(&world->clusters[i], rules, arena);
+		check.counts[check.verdicts[i].status]++;
+	}
+	size_t worst = 0;
+	while (worst_first[worst] != CHECK_OK && check.counts[worst_first[worst]] == 0)
+		worst++;
+	enum check_status status = worst_first[worst];
+	if (world->count > WORLD_FEW)
+		check_append_many(&line, &check);
+	else
+		check_append_few(&line, &check);
 	if (later != NULL) {
 		bytes_append_string(&line, "; ");
 		check_append_text(&line, later);
-		status = check_attention(status) < check_attention(CHECK_WARNING) ? CHECK_WARNING
-										  : status;
+		status = status == CHECK_CRITICAL ? status : CHECK_WARNING;
 	}
 	if (note != NULL) {
 		bytes_append_string(&line, "; ");
 		check_append_text(&line, note);
 		status = status == CHECK_OK ? CHECK_UNKNOWN : status;
 	}
-	(json ? check_print_json : check_print_text)(world, rules, status, line.data);
+	(json ? check_print_json : check_print_text)(&check, status, line.data);
 	bytes_done(&line);
 	return status;
 }
@@ -509,7 +450,7 @@ static int check_print_error(const struct error *err, bool json)
 	char shown[sizeof(err->text)];
 	text_clean(err->text, shown, sizeof(shown));
 	if (json)
-		check_print_json(NULL, NULL, CHECK_UNKNOWN, shown);
+		check_print_json(NULL, CHECK_UNKNOWN, shown);
 	else
 		printf("CLUSTER UNKNOWN: %s\n", shown);
 	return CHECK_UNKNOWN;
@@ -562,7 +503,7 @@ static int check_finish(const struct settings *settings, const struct read_once 
 	const char *later = settings_bool(settings, OPT_REVIEW)
 				    ? check_review_world(settings, &world, arena)
 				    : NULL;
-	int status = check_print_world(&world, rules, whole ? NULL : err.text, later, json);
+	int status = check_print_world(&world, rules, whole ? NULL : err.text, later, json, arena);
 	arena_free(arena);
 	return fflush(stdout) == EOF ? CHECK_UNKNOWN : status;
 }

@@ -13,7 +13,7 @@ struct check_groups check_groups_find(const struct world *world, const enum mark
 	const struct cluster_groups groups = groups_find(world, marks, arena);
 	struct check_groups out = {
 		.sentences = arena_array(arena, groups.count, sizeof(*out.sentences)),
-		.tell = arena_array(arena, world->count, sizeof(*out.tell)),
+		.in_sentence = arena_array(arena, world->count, sizeof(*out.in_sentence)),
 	};
 	for (size_t g = 0; g < groups.count; g++) {
 		const struct cluster_group *group = &groups.items[g];
@@ -23,8 +23,8 @@ struct check_groups check_groups_find(const struct world *world, const enum mark
 				group->name, group->wrong, group->count);
 	}
 	for (size_t i = 0; i < world->count; i++) {
-		out.tell[i] = groups.items[groups.of[i]].is_down && marks[i] >= MARK_UNKNOWN;
-		out.told += out.tell[i];
+		out.in_sentence[i] = groups.items[groups.of[i]].is_down && marks[i] >= MARK_UNKNOWN;
+		out.cluster_count += out.in_sentence[i];
 	}
 	return out;
 }

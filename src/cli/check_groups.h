@@ -16,8 +16,8 @@ struct world;
 struct check_groups {
 	const char **sentences; /* one per reported site */
 	size_t count;
-	bool *tell; /* by cluster index: a sentence covers it */
-	size_t told; /* number of covered clusters */
+	bool *in_sentence; /* by cluster index: a sentence covers it */
+	size_t cluster_count; /* number of covered clusters */
 };
 
 /* `marks`: the state of each cluster. */

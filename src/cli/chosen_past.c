@@ -14,13 +14,19 @@
 #include "following/past.h"
 #include "stored/recordings.h"
 
-int64_t chosen_end_ms(const struct past *past)
+size_t chosen_last_cib(const struct past *past)
 {
 	for (size_t i = past->document_count; i-- > 0;) {
 		if (past->documents[i].form == PAST_CIB)
-			return past->documents[i].at_ms;
+			return i;
 	}
-	return past->documents[past->document_count - 1].at_ms;
+	return SIZE_MAX;
+}
+
+int64_t chosen_end_ms(const struct past *past)
+{
+	size_t cib = chosen_last_cib(past);
+	return past->documents[cib != SIZE_MAX ? cib : past->document_count - 1].at_ms;
 }
 
 bool chosen_cluster(const struct settings *settings, size_t number,
@@ -57,6 +63,13 @@ struct past *chosen_past(const struct settings *settings, int64_t since_ms, int 
 		       : NULL;
 }
 
+const char *chosen_recording_path(const struct settings *settings, const char *path,
+				  struct error *err)
+{
+	const char *name = cluster_settings_name(&settings->clusters[0]);
+	return path != NULL ? path : recordings_find(settings, name, settings->arena, err);
+}
+
 struct past *chosen_recording(const struct settings *settings, const char *path, int64_t since_ms,
 			      struct error *err)
 {
@@ -64,9 +77,7 @@ struct past *chosen_recording(const struct settings *settings, const char *path,
 	int signal;
 	if (path == NULL && cluster->follow != NULL)
 		return past_read_followed(cluster->follow, since_ms, &signal, err);
-	if (path == NULL)
-		path = recordings_find(settings, cluster->name == NULL ? "local" : cluster->name,
-				       settings->arena, err);
+	path = chosen_recording_path(settings, path, err);
 	return path == NULL ? NULL : past_open(path, err);
 }
 

@@ -24,12 +24,19 @@ bool chosen_cluster(const struct settings *settings, size_t number,
 struct past *chosen_past(const struct settings *settings, int64_t since_ms, int *signal,
 			 struct error *err);
 
+/* The index of the last CIB with its status, or SIZE_MAX. */
+size_t chosen_last_cib(const struct past *past);
+
 /* The end of the saved data: durations count back from there. */
 int64_t chosen_end_ms(const struct past *past);
 
 /* Reads a time option; durations count from `now_ms`. Without the option, `out_ms` is not changed. */
 bool chosen_moment(const struct settings *settings, enum option_id id, int64_t now_ms,
 		   int64_t *out_ms, struct error *err);
+
+/* Returns `path`, or the folder of the cluster's recording if that is NULL. NULL with `err` if there is none. */
+const char *chosen_recording_path(const struct settings *settings, const char *path,
+				  struct error *err);
 
 /* Opens `path`, or the cluster's recording if NULL; fetches it if another host records the cluster. NULL with `err`. */
 struct past *chosen_recording(const struct settings *settings, const char *path, int64_t since_ms,

@@ -13,7 +13,6 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/mem.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "config/settings.h"
@@ -26,74 +25,7 @@
 
 /* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 
-#define TIMEOUT_MS ((int64_t)5 * 60 * 1000)
-
-struct demo_before {
-	struct folder *folder;
-	struct arena *arena;
-	struct request request;
-	struct io_job *job;
-	bool is_there;
-};
-
-static void demo_on_done(void *user, const struct outcome *outcome)
-{
-	struct demo_before *before = user;
-	before->job = NULL;
-	before->is_there = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
-	if (!before->is_there)
-		log_warning("the demo has no past: %s",
-			    outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
-}
-
-/* Removes the recording, too. NULL is fine. */
-static void demo_before_free(struct demo_before *before)
-{
-	if (before == NULL)
-		return;
-	io_cancel(before->job);
-	folder_free(before->folder);
-	arena_free(before->arena);
-	free(before);
-}
-
-/* Starts that process. Returns NULL if it cannot; the reason is logged. */
-static struct demo_before *demo_before_new(struct io *io, int64_t seed)
-{
-	static const struct io_callbacks callbacks = { .done = demo_on_done };
-	struct error err = { "it is not known where holter is installed" };
-	struct demo_before *before = xcalloc(1, sizeof(*before));
-	before->arena = arena_new();
-	before->folder = program_self() == NULL ? NULL : folder_new(&err);
-	if (before->folder != NULL) {
-		const char **argv = arena_array(before->arena, 5, sizeof(*argv));
-		argv[0] = program_self();
-		argv[1] = "demo";
-		argv[2] = arena_printf(before->arena, "--seed=%" PRId64, seed);
-		argv[3] = arena_printf(before->arena, "--past=%s", folder_path(before->folder));
-		before->request = (struct request){
-			.kind = REQUEST_COMMAND,
-			.effect = EFFECT_READ,
-			.argv = argv,
-			.nice = 10,
-			.timeout_ms = TIMEOUT_MS,
-			.max_bytes = 1,
-		};
-		before->job = io_start(io, &before->request, &callbacks, before, &err);
-	}
-	if (before->job != NULL)
-		return before;
-	log_warning("the demo has no past: %s", err.text);
-	demo_before_free(before);
-	return NULL;
-}
-
-/* The recording, or NULL: it is not ready, or has failed. */
-static const char *demo_before_recording(const struct demo_before *before)
-{
-	return before->is_there ? folder_path(before->folder) : NULL;
-}
-
+#define PAST_MS ((int64_t)5 * 60 * 1000) /* time limit of that process */
 #define TICK_MS 1000
 #define KEEP_MS 30000 /* interval for saving HAProxy's counters */
 
@@ -102,7 +34,10 @@ struct demo_simulation {
 	qb_loop_t *loop;
 	struct demo *demo;
 	struct io *io;
-	struct demo_before *before; /* NULL: not requested, or failed */
+	struct folder *past_folder; /* for the recording of the last days, or NULL */
+	struct request past_request;
+	struct io_job *past_job; /* NULL: it does not run */
+	const char *recording; /* NULL: it is not ready, or has failed */
 	struct arena *arena;
 	struct cluster_settings cluster;
 	int64_t event_every_ms; /* 0: no events */
@@ -122,8 +57,7 @@ static void demo_record_state(struct demo_simulation *simulation)
 {
 	struct error err;
 	const struct record_time now = { clock_wall_ms(), clock_mono_ms() };
-	const char *folder =
-		simulation->before == NULL ? NULL : demo_before_recording(simulation->before);
+	const char *folder = simulation->recording;
 	if (folder == NULL || demo_is_acting(simulation->demo) ||
 	    (!simulation->is_new && now.mono_ms - simulation->kept_ms < KEEP_MS))
 		return;
@@ -175,16 +109,50 @@ static void demo_changed(void *user)
 	simulation->news(simulation->news_user);
 }
 
+static void demo_on_past(void *user, const struct outcome *outcome)
+{
+	struct demo_simulation *simulation = user;
+	simulation->past_job = NULL;
+	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0)
+		simulation->recording = folder_path(simulation->past_folder);
+	else
+		log_warning("the demo has no past: %s",
+			    outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
+}
+
+static bool demo_start_past(struct demo_simulation *simulation, struct error *err)
+{
+	static const struct io_callbacks callbacks = { .done = demo_on_past };
+	struct arena *arena = simulation->arena;
+	if (program_self() == NULL)
+		return error_set(err, "it is not known where holter is installed");
+	simulation->past_folder = folder_new(err);
+	if (simulation->past_folder == NULL)
+		return false;
+	const char *const argv[] = {
+		program_self(), "demo",
+		arena_printf(arena, "--seed=%" PRId64,
+			     settings_number(simulation->settings, OPT_SEED)),
+		arena_printf(arena, "--past=%s", folder_path(simulation->past_folder)), NULL
+	};
+	simulation->past_request =
+		request_in_background(arena_copy(arena, argv, 1, sizeof(argv)), PAST_MS, 1);
+	simulation->past_job =
+		io_start(simulation->io, &simulation->past_request, &callbacks, simulation, err);
+	return simulation->past_job != NULL;
+}
+
 /* The last days are recorded on the first request, but not while the cluster starts. */
 static const char *demo_recording(void *user)
 {
 	struct demo_simulation *simulation = user;
+	struct error err;
 	if (simulation->is_up && !simulation->is_asked) {
 		simulation->is_asked = true;
-		simulation->before = demo_before_new(
-			simulation->io, settings_number(simulation->settings, OPT_SEED));
+		if (!demo_start_past(simulation, &err))
+			log_warning("the demo has no past: %s", err.text);
 	}
-	return simulation->before == NULL ? NULL : demo_before_recording(simulation->before);
+	return simulation->recording;
 }
 
 /* The scheduler has started all resources: simulated time begins. The first event comes early, so that new users soon see that
@@ -264,7 +232,8 @@ static void demo_stop(void *user)
 	struct demo_simulation *simulation = user;
 	demo_keeper_close(simulation->keeper,
 			  (struct record_time){ clock_wall_ms(), clock_mono_ms() });
-	demo_before_free(simulation->before);
+	io_cancel(simulation->past_job);
+	folder_free(simulation->past_folder);
 	demo_free(simulation->demo);
 }
 
@@ -275,9 +244,6 @@ int demo_show(const struct settings *settings, demo_display display)
 		.arena = arena_new(),
 		.event_every_ms = settings_ms(settings, OPT_EVENT_EVERY, 0),
 	};
-	char mark[64];
-	snprintf(mark, sizeof(mark), "DEMO seed %lld",
-		 (long long)settings_number(settings, OPT_SEED));
 	const struct simulation simulation = {
 		.start = demo_begin,
 		.cluster = demo_cluster,
@@ -285,7 +251,8 @@ int demo_show(const struct settings *settings, demo_display display)
 		.stop = demo_stop,
 		.act = demo_run_step,
 		.can = demo_can,
-		.mark = mark,
+		.mark = arena_printf(demo.arena, "DEMO seed %" PRId64,
+				     settings_number(settings, OPT_SEED)),
 		.user = &demo,
 	};
 	int status = display(settings, &simulation);

@@ -22,8 +22,6 @@ struct hana_simulation {
 	struct arena *arena;
 	struct cluster_settings cluster;
 	qb_loop_timer_handle timer;
-	void (*news)(void *user);
-	void *news_user;
 };
 
 static void demo_hana_tick_due(void *data)
@@ -38,12 +36,6 @@ static void demo_hana_log(UNUSED void *user, enum severity severity, const char 
 			  const char *text)
 {
 	log_notice("demo: %s: %s: %s", severity_name(severity), subject, text);
-}
-
-static void demo_hana_changed(void *user)
-{
-	struct hana_simulation *simulation = user;
-	simulation->news(simulation->news_user);
 }
 
 static struct source demo_hana_off(enum section_kind section, const char *name)
@@ -81,13 +73,11 @@ static bool demo_hana_start(void *user, qb_loop_t *loop, struct io *io,
 {
 	struct hana_simulation *simulation = user;
 	simulation->loop = loop;
-	simulation->news = news;
-	simulation->news_user = news_user;
 	const struct demo_options options = {
 		.now_ms = clock_wall_ms(),
 		.say = demo_hana_log,
-		.changed = demo_hana_changed,
-		.user = simulation,
+		.changed = news,
+		.user = news_user,
 	};
 	simulation->demo = hana_demo_new(io, &options, err);
 	if (simulation->demo == NULL || !demo_hana_make_cluster(simulation, err))

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "actions/task.h"
@@ -19,6 +20,7 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "changes/diff.h"
 #include "cli/json.h"
 #include "cli/trials.h"
@@ -39,11 +41,14 @@
 
 /* `holter diff`: compares two states of a cluster, or previews the effects of a changed configuration (--effects). */
 
-/* A CIB: documents[document] of a past. */
-struct effects_cib {
+/* One of the two states. */
+struct side {
 	const char *word; /* as typed */
-	const struct past *past;
-	size_t document;
+	struct past *past;
+	struct scene *scene;
+	int64_t at_ms; /* CLOCK_UNKNOWN: the data has no time */
+	struct cluster *cluster;
+	size_t cib; /* among the documents of the past; SCENE_NONE: it has none */
 };
 
 #define TIMEOUT_MS ((int64_t)60000)
@@ -58,106 +63,82 @@ static void diff_write_effects(struct plan *plan, struct preview *preview, const
 	/* Only the effects matter here. */
 	plan->steps.count = 0;
 	action_lines(plan, preview, &task.lines);
-	const struct action_line *items = task.lines.items;
-	if (strcmp(format, "json") == 0)
+	if (strcmp(format, "json") == 0) {
 		do_write_json(&task, stdout);
-	for (size_t i = 0; strcmp(format, "text") == 0 && i < task.lines.count; i++)
-		printf("%s\n", items[i].text);
+	} else {
+		VEC_FOREACH (const struct action_line, line, &task.lines)
+			printf("%s\n", line->text);
+	}
 	vec_done(&task.lines);
 	free(name);
 }
 
 static bool diff_has_changes(const struct preview *preview)
 {
-	const struct preview_fencing *fencing = preview->fencing.items;
 	for (size_t i = 0; i < preview->changes.count; i++) {
 		if (!preview_change_at(preview, i)->anyway)
 			return true;
 	}
-	for (size_t i = 0; i < preview->fencing.count; i++) {
-		if (!fencing[i].anyway)
+	VEC_FOREACH (const struct preview_fencing, fencing, &preview->fencing) {
+		if (!fencing->anyway)
 			return true;
 	}
 	return false;
 }
 
-/* Simulates loading the CIB in `path`, and writes the effects on the cluster; `of` is its name as typed. */
-static bool diff_try_load(const struct settings *settings, const struct cluster *cluster,
-			  struct trials *trials, const char *path, const char *of, bool *changes,
-			  struct error *err)
+/* Simulates loading the CIB in `path`, and writes the effects on the cluster of `side`. Returns the exit status. */
+static int diff_try_load(const char *format, const struct side *side, struct trials *trials,
+			 const char *path, struct error *err)
 {
 	char file[PATH_MAX + 16];
 	const char *const argv[] = { "cibadmin", "--replace", file, NULL };
 	const struct step step = { .kind = STEP_TOOL,
 				   .text = "the configuration is loaded",
 				   .argv = argv };
+	int status = DIFF_TROUBLE;
 	snprintf(file, sizeof(file), "--xml-file=%s", path);
 	struct plan *plan = plan_of_steps(&load, "load a configuration", &step, 1, clock_wall_ms());
-	struct preview *preview = trials_run(trials, plan, cluster);
-	bool ok = preview != NULL && preview->ok;
-	if (ok) {
-		preview_judge(preview, plan, cluster);
-		*changes = diff_has_changes(preview);
-		diff_write_effects(plan, preview, of, settings_text(settings, OPT_DIFF_FORMAT));
-		ok = report_flush(stdout, err);
-	} else if (preview != NULL) {
+	struct preview *preview = trials_run(trials, plan, side->cluster);
+	if (preview == NULL) {
+		error_set(err, "the scheduler did not answer in time");
+	} else if (!preview->ok) {
 		*err = preview->error;
 	} else {
-		error_set(err, "the scheduler did not answer in time");
+		preview_judge(preview, plan, side->cluster);
+		diff_write_effects(plan, preview, side->word, format);
+		if (report_flush(stdout, err))
+			status = diff_has_changes(preview) ? DIFF_OTHER : DIFF_SAME;
 	}
 	preview_free(preview);
 	plan_free(plan);
-	return ok;
+	return status;
 }
 
-/* Writes the moves, stops and starts that the configuration of `wanted` would cause in the cluster with the CIB `now`.
- * False with `err` if they are unknown. `*changes`: whether there are any. */
-static bool diff_preview_effects(const struct settings *settings, const struct cluster *cluster,
-				 const struct effects_cib *now, const struct effects_cib *wanted,
-				 bool *changes, struct error *err)
+/* Writes the moves, stops and starts that the second configuration would cause in the first cluster. Returns the exit status. */
+static int diff_print_effects(const char *format, const struct side sides[2], struct error *err)
 {
-	const char *format = settings_text(settings, OPT_DIFF_FORMAT);
 	struct bytes old = { 0 };
 	struct bytes new = { 0 };
 	struct bytes loaded = { 0 };
 	struct trials *trials = NULL;
 	const char *path = NULL;
-	if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0)
-		return error_set(err, "--effects has the formats text and json");
-	if (past_read(now->past, now->document, &old, err) &&
-	    past_read(wanted->past, wanted->document, &new, err) &&
+	if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
+		error_set(err, "--effects has the formats text and json");
+		return DIFF_TROUBLE;
+	}
+	if (past_read(sides[0].past, sides[0].cib, &old, err) &&
+	    past_read(sides[1].past, sides[1].cib, &new, err) &&
 	    combine_cib(&old, &new, &loaded, err))
 		trials = trials_new(old.data, old.len, TIMEOUT_MS, err);
 	if (trials != NULL)
 		path = trials_file(trials, "new.xml", loaded.data, loaded.len, err);
-	bool ok = path != NULL &&
-		  diff_try_load(settings, cluster, trials, path, now->word, changes, err);
+	int status =
+		path == NULL ? DIFF_TROUBLE : diff_try_load(format, &sides[0], trials, path, err);
 	trials_free(trials);
 	bytes_done(&old);
 	bytes_done(&new);
 	bytes_done(&loaded);
-	return ok;
-}
-
-/* One of the two states. */
-struct side {
-	const char *word; /* as typed */
-	struct past *past;
-	struct scene *scene;
-	int64_t at_ms; /* CLOCK_UNKNOWN: the data has no time */
-	struct cluster *cluster;
-};
-
-/* Splits "PATH@TIME", unless a file has that name. */
-static void diff_split(const char *word, char **path, const char **time)
-{
-	const char *at = strrchr(word, '@');
-	*path = xstrdup(word);
-	*time = NULL;
-	if (at == NULL || at == word || access(word, F_OK) == 0)
-		return;
-	(*path)[at - word] = '\0';
-	*time = at + 1;
+	return status;
 }
 
 /* The first or the last comparable document, or NULL. */
@@ -183,7 +164,7 @@ static bool diff_find_time(struct side *side, const char *time, const struct set
 	if (time == NULL)
 		return true;
 	/* A recording covers the time until its recorder ended. */
-	int64_t until_ms = side->past->until_ms > last->at_ms ? side->past->until_ms : last->at_ms;
+	int64_t until_ms = MAX(side->past->until_ms, last->at_ms);
 	if (!moment_parse(time, until_ms, settings_zone(settings), &side->at_ms, err))
 		return error_prefix(err, "%s", side->word);
 	if (side->at_ms >= first->at_ms && side->at_ms <= until_ms)
@@ -193,38 +174,42 @@ static bool diff_find_time(struct side *side, const char *time, const struct set
 			 CLOCK_LOCAL(early ? first->at_ms : until_ms, CLOCK_STAMP));
 }
 
-/* An unreadable source would look unchanged. */
-static bool diff_check_read(const struct side *side, struct error *err)
+static size_t diff_find_cib(const struct side *side)
 {
-	for (size_t i = 0; i < side->scene->source_count; i++) {
-		const struct scene_source *from = &side->scene->sources[i];
-		if (from->error.text[0] != '\0')
-			return error_set(err, "%s: %s: %s", side->word, from->source.name,
-					 from->error.text);
-	}
-	return true;
+	const struct scene_source *pacemaker = &side->scene->sources[0];
+	size_t at = pacemaker->cib != SCENE_NONE ? pacemaker->cib : pacemaker->document;
+	bool is_cib = at != SCENE_NONE && (side->past->documents[at].form == PAST_CIB ||
+					   side->past->documents[at].form == PAST_CONFIGURATION);
+	return is_cib ? at : SCENE_NONE;
 }
 
+/* Opens "PATH" or "PATH@TIME"; a file may have the latter as its name. */
 static bool diff_open_side(struct side *side, const char *word, const struct settings *settings,
 			   struct error *err)
 {
-	char *path;
-	const char *time;
+	const char *at = strrchr(word, '@');
+	const bool timed = at != NULL && at != word && access(word, F_OK) != 0;
 	side->word = word;
-	diff_split(word, &path, &time);
-	side->past = past_open(path, err);
-	free(path);
-	if (side->past == NULL || !diff_find_time(side, time, settings, err))
+	side->past = past_open(
+		timed ? arena_strndup(settings->arena, word, (size_t)(at - word)) : word, err);
+	if (side->past == NULL || !diff_find_time(side, timed ? at + 1 : NULL, settings, err))
 		return false;
 	side->scene = scene_new(side->past, settings_zone(settings));
 	scene_go_to(side->scene, side->at_ms);
 	scene_read(side->scene);
-	if (!diff_check_read(side, err))
-		return false;
+	/* An unreadable source would look unchanged. */
+	for (size_t i = 0; i < side->scene->source_count; i++) {
+		const struct scene_source *from = &side->scene->sources[i];
+		if (from->error.text[0] != '\0')
+			return error_set(err, "%s: %s: %s", word, from->source.name,
+					 from->error.text);
+	}
 	struct snapshot *snapshot = scene_snapshot(side->scene, 1);
 	side->cluster = join_cluster_build(snapshot, NULL, 0);
 	snapshot_unref(snapshot);
-	return true;
+	side->cib = diff_find_cib(side);
+	return side->cib != SCENE_NONE || !settings_bool(settings, OPT_EFFECTS) ||
+	       error_set(err, "%s contains no CIB", word);
 }
 
 /* Without a common source, the result would be empty, as if the states were equal. */
@@ -318,10 +303,9 @@ static void diff_write_html(const struct side sides[2], const struct grid *grid,
 	html_end(out);
 }
 
-static bool diff_write_all(const struct settings *settings, const struct side sides[2],
+static bool diff_write_all(const char *format, const struct side sides[2],
 			   const struct event_list *list, struct error *err)
 {
-	const char *format = settings_text(settings, OPT_DIFF_FORMAT);
 	struct grid grid = diff_make_grid(list);
 	bool ok = true;
 	if (strcmp(format, "json") == 0)
@@ -336,41 +320,14 @@ static bool diff_write_all(const struct settings *settings, const struct side si
 	return ok && report_flush(stdout, err);
 }
 
-/* Finds the CIB of a state. False with `err` if there is none. */
-static bool diff_find_cib(const struct side *side, struct effects_cib *out, struct error *err)
-{
-	const struct scene_source *pacemaker = &side->scene->sources[0];
-	size_t at = pacemaker->cib != SCENE_NONE ? pacemaker->cib : pacemaker->document;
-	*out = (struct effects_cib){ side->word, side->past, at };
-	bool is_cib = at != SCENE_NONE && (side->past->documents[at].form == PAST_CIB ||
-					   side->past->documents[at].form == PAST_CONFIGURATION);
-	return is_cib || error_set(err, "%s contains no CIB", side->word);
-}
-
-/* Writes the effects that the second configuration would have on the first cluster. */
-static int diff_print_effects(const struct settings *settings, struct side sides[2],
-			      struct error *err)
-{
-	struct effects_cib cibs[2];
-	bool changes = false;
-	for (size_t i = 0; i < 2; i++) {
-		if (!diff_open_side(&sides[i], settings->words[i], settings, err) ||
-		    !diff_find_cib(&sides[i], &cibs[i], err))
-			return DIFF_TROUBLE;
-	}
-	if (!diff_preview_effects(settings, sides[0].cluster, &cibs[0], &cibs[1], &changes, err))
-		return DIFF_TROUBLE;
-	return changes ? DIFF_OTHER : DIFF_SAME;
-}
-
-static bool diff_read_configured(const struct effects_cib *cib, struct reported *said,
+static bool diff_read_configured(const struct side *side, struct reported *said,
 				 struct configured *out, struct error *err)
 {
 	struct bytes text = { 0 };
-	bool ok = past_read(cib->past, cib->document, &text, err) &&
+	bool ok = past_read(side->past, side->cib, &text, err) &&
 		  cib_read_configured(said, text.data, text.len, out, err);
 	bytes_done(&text);
-	return ok || error_prefix(err, "%s", cib->word);
+	return ok || error_prefix(err, "%s", side->word);
 }
 
 static bool diff_find_differences(const struct side sides[2], struct event_list *list,
@@ -378,13 +335,11 @@ static bool diff_find_differences(const struct side sides[2], struct event_list 
 {
 	struct reported said;
 	struct configured configured[2] = { { .ids = { 0 } } };
-	struct effects_cib cibs[2];
 	bool both = sides[0].cluster->cib != NULL && sides[1].cluster->cib != NULL &&
-		    diff_find_cib(&sides[0], &cibs[0], err) &&
-		    diff_find_cib(&sides[1], &cibs[1], err);
+		    sides[0].cib != SCENE_NONE && sides[1].cib != SCENE_NONE;
 	reported_begin(&said);
-	bool ok = !both || (diff_read_configured(&cibs[0], &said, &configured[0], err) &&
-			    diff_read_configured(&cibs[1], &said, &configured[1], err));
+	bool ok = !both || (diff_read_configured(&sides[0], &said, &configured[0], err) &&
+			    diff_read_configured(&sides[1], &said, &configured[1], err));
 	if (ok)
 		diff_documents(sides[0].cluster, sides[1].cluster, both ? configured : NULL, list);
 	configured_done(&configured[0]);
@@ -393,13 +348,9 @@ static bool diff_find_differences(const struct side sides[2], struct event_list 
 	return ok;
 }
 
-static int diff_compare(const struct settings *settings, struct side sides[2], struct error *err)
+static int diff_compare(const char *format, const struct side sides[2], struct error *err)
 {
 	struct event_list list = { 0 };
-	for (size_t i = 0; i < 2; i++) {
-		if (!diff_open_side(&sides[i], settings->words[i], settings, err))
-			return DIFF_TROUBLE;
-	}
 	if (!diff_share_source(&sides[0], &sides[1])) {
 		error_set(err, "%s and %s have nothing in common that could be compared",
 			  sides[0].word, sides[1].word);
@@ -407,7 +358,7 @@ static int diff_compare(const struct settings *settings, struct side sides[2], s
 	}
 	bool ok = diff_find_differences(sides, &list, err);
 	int status = list.count == 0 ? DIFF_SAME : DIFF_OTHER;
-	if (!ok || !diff_write_all(settings, sides, &list, err))
+	if (!ok || !diff_write_all(format, sides, &list, err))
 		status = DIFF_TROUBLE;
 	event_list_done(&list);
 	return status;
@@ -419,13 +370,15 @@ int diff_run(const struct settings *settings)
 	struct error err;
 	clock_show_zone(settings_zone(settings));
 	int status = DIFF_TROUBLE;
-	if (settings->word_count == 2)
-		status = settings_bool(settings, OPT_EFFECTS)
-				 ? diff_print_effects(settings, sides, &err)
-				 : diff_compare(settings, sides, &err);
-	else
+	const char *format = settings_text(settings, OPT_DIFF_FORMAT);
+	if (settings->word_count != 2)
 		error_set(&err,
 			  "diff compares two states: holter diff A B, each a PATH or PATH@TIME");
+	else if (diff_open_side(&sides[0], settings->words[0], settings, &err) &&
+		 diff_open_side(&sides[1], settings->words[1], settings, &err))
+		status = settings_bool(settings, OPT_EFFECTS)
+				 ? diff_print_effects(format, sides, &err)
+				 : diff_compare(format, sides, &err);
 	if (status == DIFF_TROUBLE)
 		error_tell(&err, status);
 	for (size_t i = 0; i < 2; i++) {

@@ -14,7 +14,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
 #include "commands/command.h"
@@ -71,18 +73,17 @@ static void do_end(struct doing *d, int status)
 	qb_loop_stop(d->loop.qb);
 }
 
-static void do_refuse(struct doing *d, const char *text)
+static PRINTF_LIKE(2, 3) void do_refuse(struct doing *d, const char *fmt, ...)
 {
-	char shown[sizeof(struct error)];
-	fprintf(stderr, "holter: %s\n", text_clean(text, shown, sizeof(shown)));
-	do_end(d, EXIT_REFUSED);
+	struct error err;
+	TEXT_FORMAT(err.text, fmt);
+	do_end(d, error_tell(&err, EXIT_REFUSED));
 }
 
 static void do_print_lines(const struct vec *lines)
 {
-	const struct action_line *items = lines->items;
-	for (size_t i = 0; i < lines->count; i++)
-		printf("%s\n", items[i].text);
+	VEC_FOREACH (const struct action_line, line, lines)
+		printf("%s\n", line->text);
 }
 
 static bool do_is_json(const struct settings *settings)
@@ -154,8 +155,8 @@ static void do_run_done(void *user, const struct action_result *result)
 static void do_read_timeout(void *data)
 {
 	struct doing *d = data;
-	do_refuse(d, d->stage == STAGE_AGAIN ? "the cluster was not read again within --timeout"
-					     : "the cluster was not read within --timeout");
+	do_refuse(d, "the cluster was not read%s within --timeout",
+		  d->stage == STAGE_AGAIN ? " again" : "");
 }
 
 static void do_limit_reading(struct doing *d)
@@ -177,39 +178,31 @@ static void do_print_question(struct doing *d)
 	fflush(stdout);
 }
 
-static void do_check_line(struct doing *d, const char *line)
+static bool do_is_confirmed(const struct doing *d, const char *line)
 {
-	enum risk risk = action_risk(d->task->plan, d->task->preview);
-	bool good = risk == RISK_LOW ? strcmp(line, "y") == 0 || strcmp(line, "yes") == 0
-		    : d->name_typed  ? strcmp(line, action_sentence(d->task->plan)) == 0
-				     : strcmp(line, d->task->plan->target) == 0;
-	if (!good) {
-		do_refuse(d, "not confirmed; nothing was done");
-		return;
-	}
-	if (risk == RISK_DATA && !d->name_typed) {
-		d->name_typed = true;
-		do_print_question(d);
-		return;
-	}
-	d->name_typed = false;
-	/* Confirmed on a terminal: everything is read, planned and previewed again first. */
-	d->stage = STAGE_AGAIN;
-	d->read_since_ms = clock_mono_ms();
-	do_limit_reading(d);
-	engine_refresh(fleet_engine(d->fleet, 0));
+	const struct plan *plan = d->task->plan;
+	if (action_risk(plan, d->task->preview) == RISK_LOW)
+		return text_is_choice("y|yes", line);
+	return same_text(line, d->name_typed ? action_sentence(plan) : plan->target);
 }
 
-/* Callback for a typed line; NULL: end of input. Waits for another line if one is still needed. */
+/* Callback for a typed line; NULL: end of input. */
 static void do_on_line(void *user, const char *line)
 {
 	struct doing *d = user;
-	if (line == NULL)
+	if (!do_is_confirmed(d, line)) {
 		do_refuse(d, "not confirmed; nothing was done");
-	else
-		do_check_line(d, line);
-	if (d->stage == STAGE_ASKING)
+	} else if (action_risk(d->task->plan, d->task->preview) == RISK_DATA && !d->name_typed) {
+		d->name_typed = true;
+		do_print_question(d);
 		typed_answer_await(&d->answer);
+	} else {
+		/* Confirmed on a terminal: everything is read, planned and previewed again first. */
+		d->stage = STAGE_AGAIN;
+		d->read_since_ms = clock_mono_ms();
+		do_limit_reading(d);
+		engine_refresh(fleet_engine(d->fleet, 0));
+	}
 }
 
 /* Asks (again) on the terminal. */
@@ -232,26 +225,16 @@ static void do_check_yes(struct doing *d)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
 	bool named = strcmp(yes, target) == 0 || (typed && lookup_is_meant(yes, target));
 	if (yes[0] != '\0' && !named)
-		do_refuse(d, arena_printf(d->arena,
-					  "not confirmed: --yes names %s, but the target is %s",
-					  yes, d->task->plan->target));
+		do_refuse(d, "not confirmed: --yes names %s, but the target is %s", yes, target);
 	else if (action_risk(d->task->plan, d->task->preview) == RISK_DATA && !named)
-		do_refuse(
-			d,
-			arena_printf(
-				d->arena,
-				"not confirmed: this command can destroy data, and needs --yes=%s",
-				d->task->plan->target));
+		do_refuse(d, "not confirmed: this command can destroy data, and needs --yes=%s",
+			  target);
 	else if (!d->task->preview->ok && !named)
-		do_refuse(d,
-			  arena_printf(
-				  d->arena,
-				  "no preview: %s; without a preview, this command needs --yes=%s",
-				  d->task->preview->error.text, d->task->plan->target));
+		do_refuse(d, "no preview: %s; without a preview, this command needs --yes=%s",
+			  d->task->preview->error.text, target);
 	else if (d->task->plan->warnings.count > 0 && !named)
-		do_refuse(d,
-			  arena_printf(d->arena, "not confirmed: %s; this command needs --yes=%s",
-				       plan_warning(d->task->plan, 0), d->task->plan->target));
+		do_refuse(d, "not confirmed: %s; this command needs --yes=%s",
+			  plan_warning(d->task->plan, 0), target);
 	else
 		task_run(d->task);
 }
@@ -263,8 +246,8 @@ static bool do_check_duration(struct doing *d)
 	int64_t limit_ms = d->task->options.at_most_ms;
 	if (limit_ms < 0 || preview_is_within(d->task->preview, limit_ms, &err))
 		return true;
-	do_refuse(d, arena_printf(d->arena, "refused by --at-most=%s: %s",
-				  settings_text(d->settings, OPT_AT_MOST), err.text));
+	do_refuse(d, "refused by --at-most=%s: %s", settings_text(d->settings, OPT_AT_MOST),
+		  err.text);
 	return false;
 }
 
@@ -277,8 +260,7 @@ static void do_confirm(struct doing *d)
 		if (d->task->preview->ok)
 			do_end(d, EXIT_SUCCESS);
 		else
-			do_refuse(d, arena_printf(d->arena, "no preview: %s",
-						  d->task->preview->error.text));
+			do_refuse(d, "no preview: %s", d->task->preview->error.text);
 	} else if (d->task->plan->steps.count == 0) {
 		do_end(d, EXIT_SUCCESS);
 	} else if (settings_text(d->settings, OPT_YES) != NULL) {
@@ -309,8 +291,9 @@ static void do_stage_changed(void *user)
 		do_ask(d);
 }
 
-static struct task *do_make_task(struct doing *d)
+static void do_begin_task(struct doing *d)
 {
+	struct error err;
 	const struct task_options options = {
 		.io = d->loop.io,
 		.engine = fleet_engine(d->fleet, 0),
@@ -323,29 +306,26 @@ static struct task *do_make_task(struct doing *d)
 		.user = d,
 	};
 	d->baseline = NULL;
-	return task_new(&options, engine_world(options.engine).name);
-}
-
-static void do_read_done(struct doing *d)
-{
-	struct error err;
-	bool again = d->stage == STAGE_AGAIN;
-	timer_stop(&d->timer);
-	d->stage = STAGE_WORKING;
-	if (!again)
-		d->task = do_make_task(d);
-	if (!(again ? task_confirm(d->task, &err) : task_command(d->task, &d->input, &err)))
-		do_refuse(d, err.text);
-	else if (!again)
+	d->task = task_new(&options, engine_world(options.engine).name);
+	if (task_command(d->task, &d->input, &err))
 		task_preview(d->task);
+	else
+		do_refuse(d, "%s", err.text);
 }
 
 static void do_changed(void *user)
 {
 	struct doing *d = user;
 	if ((d->stage == STAGE_READING || d->stage == STAGE_AGAIN) &&
-	    action_is_read_since(fleet_engine(d->fleet, 0), d->read_since_ms))
-		do_read_done(d);
+	    action_is_read_since(fleet_engine(d->fleet, 0), d->read_since_ms)) {
+		struct error err;
+		timer_stop(&d->timer);
+		d->stage = STAGE_WORKING;
+		if (d->task == NULL)
+			do_begin_task(d);
+		else if (!task_confirm(d->task, &err))
+			do_refuse(d, "%s", err.text);
+	}
 	if (d->task != NULL)
 		task_update(d->task);
 }
@@ -382,8 +362,8 @@ static bool do_parse_words(struct doing *d, struct error *err)
 		return error_set(err, "which command? see holter do --help");
 	if (do_is_json(s) && !settings_bool(s, OPT_PREVIEW))
 		return error_set(err, "--format=json needs --preview");
-	if (s->cluster_count != 1)
-		return error_set(err, "which cluster? name one with --cluster");
+	if (!settings_check_one_cluster(s, err))
+		return false;
 	const struct command *command = command_find(s->words[0], err);
 	if (command == NULL)
 		return false;

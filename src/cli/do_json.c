@@ -5,6 +5,7 @@
 
 #include "actions/task.h"
 #include "actions/text.h"
+#include "base/vec.h"
 #include "commands/plan.h"
 #include "model/tri.h"
 #include "report/json.h"
@@ -119,12 +120,11 @@ void do_write_json(const struct task *task, FILE *out)
 	emit_text(&e, "verdict", task->lines.count == 0 ? NULL : lines[0].text);
 	do_json_write_foresight(&e, preview);
 	emit_text(&e, "better", preview->better);
-	const char *const *warnings = preview->warnings.items;
 	emit_open(&e, "warnings", '[', false);
 	for (size_t i = 0; i < plan->warnings.count; i++)
 		emit_text(&e, NULL, plan_warning(plan, i));
-	for (size_t i = 0; i < preview->warnings.count; i++)
-		emit_text(&e, NULL, warnings[i]);
+	VEC_FOREACH (const char *const, warning, &preview->warnings)
+		emit_text(&e, NULL, *warning);
 	emit_close(&e);
 	do_json_write_steps(&e, "steps", plan->steps.items, plan->steps.count);
 	size_t count;

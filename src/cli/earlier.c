@@ -15,6 +15,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cib_status/cib_status.h"
@@ -76,14 +77,13 @@ static const char *earlier_name_nodes(const struct past *past, struct arena *are
 		bool known = document->form != PAST_CIB || document->node == NULL;
 		for (size_t k = 0; k < i && !known; k++)
 			known = past->documents[k].form == PAST_CIB &&
-				past->documents[k].node != NULL &&
-				strcmp(past->documents[k].node, document->node) == 0;
+				same_text(past->documents[k].node, document->node);
 		if (!known)
 			names = names == NULL
 					? document->node
 					: arena_printf(arena, "%s, %s", names, document->node);
 	}
-	return names == NULL ? "this node" : names;
+	return text_or(names, "this node");
 }
 
 static void earlier_begin(struct earlier *earlier, const char *cluster, int64_t at_ms)
@@ -113,9 +113,8 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 	if (past_read(earlier->past, index, &cib, &err) && cib.len > 0 &&
 	    earlier_derive_status(&cib, &text))
 		normalize_text(RECORDING_STATUS, text.data, text.len, &steady);
-	bool same = steady.len == earlier->steady.len &&
-		    (steady.len == 0 || memcmp(steady.data, earlier->steady.data, steady.len) == 0);
-	if (!same && steady.len > 0) {
+	if (steady.len > 0 && (steady.len != earlier->steady.len ||
+			       memcmp(steady.data, earlier->steady.data, steady.len) != 0)) {
 		const struct record_time time = {
 			.wall_ms = earlier->past->documents[index].at_ms,
 		};
@@ -124,11 +123,10 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 		writer_document(earlier->writer, time, earlier->source, text.data, text.len,
 				&earlier->out);
 		earlier->last_ms = time.wall_ms;
-		bytes_done(&earlier->steady);
-		earlier->steady = steady;
-	} else {
-		bytes_done(&steady);
+		bytes_reset(&earlier->steady);
+		bytes_append(&earlier->steady, steady.data, steady.len);
 	}
+	bytes_done(&steady);
 	bytes_done(&text);
 	bytes_done(&cib);
 }
@@ -170,7 +168,7 @@ static bool earlier_add_cluster(const struct settings *settings,
 				const struct cluster_settings *cluster, struct arena *arena,
 				struct error *err)
 {
-	const char *name = cluster->name == NULL ? "local" : cluster->name;
+	const char *name = cluster_settings_name(cluster);
 	const char *folder = recordings_path(settings, name, arena, err);
 	int signal;
 	if (folder == NULL)

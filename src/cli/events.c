@@ -16,8 +16,6 @@
 #include "report/timeline.h"
 #include "timeline/events_wire.h"
 
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
-
 /* For a live cluster, the default span is the last day. */
 #define DAY_MS ((int64_t)24 * 60 * 60 * 1000)
 
@@ -61,11 +59,8 @@ static int events_print_cluster(const struct settings *settings)
 	struct timeline_span span;
 	int64_t now_ms = clock_wall_ms();
 	int signal;
-	if (settings->cluster_count > 1) {
-		error_set(&err, "which cluster? name one with --cluster");
-		return error_tell(&err, EXIT_USAGE);
-	}
-	if (!events_read_span(settings, now_ms, &span, &err))
+	if (!settings_check_one_cluster(settings, &err) ||
+	    !events_read_span(settings, now_ms, &span, &err))
 		return error_tell(&err, EXIT_USAGE);
 	if (span.since_ms == CLOCK_UNKNOWN)
 		span.since_ms = (span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - DAY_MS;

@@ -16,6 +16,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/row.h"
@@ -25,11 +26,6 @@
 #include "report/report.h"
 #include "report/sheet.h"
 #include "timeline/log_meaning.h"
-
-enum {
-	EXIT_USAGE = 1,
-	EXIT_NOT_READ = 2,
-};
 
 /* After this time without input, the explanations so far are printed: the log may still be growing. */
 #define IDLE_MS 500
@@ -47,7 +43,7 @@ enum {
 struct item {
 	const char *line; /* the first of them, masked */
 	struct log_meaning meaning;
-	size_t count; /* since it was printed */
+	size_t count;
 	bool is_printed;
 };
 
@@ -104,8 +100,7 @@ static void explain_line(struct explain *explain, const char *line, size_t len)
 
 static void explain_end_line(struct explain *explain)
 {
-	explain_line(explain, explain->line.data == NULL ? "" : explain->line.data,
-		     explain->line.len);
+	explain_line(explain, text_or(explain->line.data, ""), explain->line.len);
 	bytes_reset(&explain->line);
 }
 
@@ -113,17 +108,8 @@ static void explain_end_line(struct explain *explain)
 static bool explain_text(void *user, const char *data, size_t len, UNUSED struct error *err)
 {
 	struct explain *explain = user;
-	while (len > 0) {
-		const char *end = memchr(data, '\n', len);
-		size_t part = end == NULL ? len : (size_t)(end - data);
-		size_t room = LINE_MAX_BYTES - explain->line.len;
-		bytes_append(&explain->line, data, part < room ? part : room);
-		if (end != NULL)
-			explain_end_line(explain);
-		part += end != NULL;
-		data += part;
-		len -= part;
-	}
+	while (bytes_take_line(&explain->line, LINE_MAX_BYTES, &data, &len))
+		explain_end_line(explain);
 	return true;
 }
 
@@ -157,14 +143,12 @@ static void explain_print_item(struct sheet *sheet, const struct item *item)
 
 static void explain_print(struct explain *explain)
 {
-	struct item *items = explain->items.items;
-	for (size_t i = 0; i < explain->items.count; i++) {
+	VEC_FOREACH (struct item, item, &explain->items) {
 		/* A single line is explained even if it is harmless. */
-		if (items[i].is_printed || (items[i].meaning.is_harmless && explain->lines > 1))
+		if (item->is_printed || (item->meaning.is_harmless && explain->lines > 1))
 			continue;
-		explain_print_item(&explain->sheet, &items[i]);
-		items[i].is_printed = true;
-		items[i].count = 0;
+		explain_print_item(&explain->sheet, item);
+		item->is_printed = true;
 	}
 	fflush(stdout);
 }

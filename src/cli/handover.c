@@ -12,8 +12,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/mem.h"
-#include "base/moment.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
@@ -25,15 +25,15 @@
 #include "timeline/audit_read.h"
 
 #define TIMEOUT_MS 10000
+/* The default span. */
+#define SHIFT_MS ((int64_t)8 * 3600 * 1000)
 /* The journal has the time of an action in milliseconds, the audit log in seconds. */
 #define SAME_MS 2000
 
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
-
-/* Adds the current problems and leftovers. Sets `name` to the cluster's own name, under which actions are logged. False
+/* Adds the current problems and leftovers. Sets the cluster's own name, under which actions are logged. False
  * if nothing could be read. */
 static bool handover_add_problems(struct handover *handover, const struct settings *settings,
-				  char **name, struct error *err)
+				  struct error *err)
 {
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
@@ -45,7 +45,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 	const struct world world = read_once_world(reading);
 	const struct problems *problems = world.clusters[0].problems;
 	const struct cluster *cluster = world.clusters[0].cluster;
-	*name = xstrdup(world.clusters[0].name);
+	handover->cluster = arena_strdup(settings->arena, world.clusters[0].name);
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
 		bool left = false;
@@ -72,7 +72,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 
 /* Reads the audit logs of this host and of the nodes, as far as permitted. */
 static void handover_read_audits(struct handover *handover, const struct settings *settings,
-				 const char *cluster, struct arena *arena, struct vec *actions)
+				 struct arena *arena, struct vec *actions)
 {
 	const struct cluster_settings *asked = &settings->clusters[0];
 	struct bytes text = { 0 };
@@ -98,7 +98,7 @@ static void handover_read_audits(struct handover *handover, const struct setting
 		struct audit_action *items = actions->items;
 		for (; first < actions->count; first++) {
 			if (strcmp(items[first].cluster, "local") == 0)
-				items[first].cluster = cluster;
+				items[first].cluster = handover->cluster;
 		}
 	}
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
@@ -114,7 +114,7 @@ static bool handover_is_known(const struct journal *journal, const struct audit_
 	const struct audit_action *action = &actions[at];
 	for (size_t i = 0; i < journal->entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(journal, i);
-		if (entry->command != NULL && strcmp(entry->command, action->command) == 0 &&
+		if (same_text(entry->command, action->command) &&
 		    llabs(entry->id - action->at_ms) <= SAME_MS)
 			return true;
 	}
@@ -127,37 +127,41 @@ static bool handover_is_known(const struct journal *journal, const struct audit_
 	return false;
 }
 
+static void handover_add_done(struct handover *handover, int64_t at_ms, const char *by,
+			      const char *text)
+{
+	const struct handover_item item = { .part = HANDOVER_DONE,
+					    .at_ms = at_ms,
+					    .severity = SEVERITY_INFO,
+					    .text = text,
+					    .by = by };
+	handover_add(handover, &item);
+}
+
 static void handover_add_audits(struct handover *handover, const struct settings *settings,
-				const char *cluster, const struct journal *journal)
+				const struct journal *journal)
 {
 	struct arena *arena = arena_new();
 	struct vec all = { 0 };
-	handover_read_audits(handover, settings, cluster, arena, &all);
+	handover_read_audits(handover, settings, arena, &all);
 	const struct audit_action *actions = all.items;
 	for (size_t i = 0; i < all.count; i++) {
 		const struct audit_action *action = &actions[i];
 		if (action->at_ms < handover->from_ms || action->at_ms > handover->to_ms ||
-		    strcmp(action->cluster, cluster) != 0 || handover_is_known(journal, actions, i))
+		    strcmp(action->cluster, handover->cluster) != 0 ||
+		    handover_is_known(journal, actions, i))
 			continue;
-		handover_add(handover,
-			     &(struct handover_item){
-				     .part = HANDOVER_DONE,
-				     .at_ms = action->at_ms,
-				     .severity = SEVERITY_INFO,
-				     .text = arena_printf(arena, "%s (%s)", action->command,
-							  action->outcome == NULL
-								  ? "its end is not recorded"
-								  : action->outcome),
-				     .by = action->user,
-			     });
+		handover_add_done(
+			handover, action->at_ms, action->user,
+			arena_printf(arena, "%s (%s)", action->command,
+				     text_or(action->outcome, "its end is not recorded")));
 	}
 	vec_done(&all);
 	arena_free(arena);
 }
 
 /* Adds the actions with holter: of this user, and of others if their logs are readable. */
-static void handover_add_actions(struct handover *handover, const struct settings *settings,
-				 const char *cluster)
+static void handover_add_actions(struct handover *handover, const struct settings *settings)
 {
 	static const char *const outcomes[JOURNAL_STATE_COUNT] = {
 		[JOURNAL_BEGUN] = "interrupted",
@@ -167,7 +171,7 @@ static void handover_add_actions(struct handover *handover, const struct setting
 	};
 	struct journal journal;
 	struct error err;
-	if (!journal_read(&journal, cluster, &err))
+	if (!journal_read(&journal, handover->cluster, &err))
 		handover_note(handover, "the actions on this cluster are not known: %s", err.text);
 	for (size_t i = 0; i < journal.entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(&journal, i);
@@ -176,17 +180,10 @@ static void handover_add_actions(struct handover *handover, const struct setting
 			continue;
 		snprintf(text, sizeof(text), "%s (%s%s%s)", entry->summary,
 			 entry->under_way ? "in progress" : outcomes[entry->state],
-			 entry->measured == NULL ? "" : ": ",
-			 entry->measured == NULL ? "" : entry->measured);
-		handover_add(handover, &(struct handover_item){
-					       .part = HANDOVER_DONE,
-					       .at_ms = entry->id,
-					       .severity = SEVERITY_INFO,
-					       .text = text,
-					       .by = entry->user,
-				       });
+			 entry->measured == NULL ? "" : ": ", text_or(entry->measured, ""));
+		handover_add_done(handover, entry->id, entry->user, text);
 	}
-	handover_add_audits(handover, settings, cluster, &journal);
+	handover_add_audits(handover, settings, &journal);
 	journal_done(&journal);
 }
 
@@ -237,12 +234,10 @@ static void handover_add_incident(struct handover *handover, const struct incide
 static void handover_add_events(struct handover *handover, const struct incidents *incidents)
 {
 	for (size_t i = 0; i < incidents->timeline->count; i++) {
-		const struct incident *incident = incidents->of[i] == INCIDENT_NONE
-							  ? NULL
-							  : &incidents->items[incidents->of[i]];
-		if (incident != NULL && incident->main == i)
-			handover_add_incident(handover, incidents, incident);
-		else if (incident == NULL && incidents->stories.roots[i] == i)
+		const size_t of = incidents->of[i];
+		if (of != INCIDENT_NONE && incidents->items[of].main == i)
+			handover_add_incident(handover, incidents, &incidents->items[of]);
+		else if (of == INCIDENT_NONE && incidents->stories.roots[i] == i)
 			handover_add_story(handover, incidents, i);
 	}
 }
@@ -300,34 +295,23 @@ int handover_run(const struct settings *settings)
 {
 	struct error err;
 	struct error unread;
-	const char *since = settings_text(settings, OPT_SINCE);
-	char *name = NULL;
 	struct handover handover = { .to_ms = clock_wall_ms() };
-	if (settings->cluster_count != 1) {
-		error_set(&err, "which cluster? name one with --cluster");
+	handover.from_ms = handover.to_ms - SHIFT_MS;
+	if (!settings_check_one_cluster(settings, &err) ||
+	    !chosen_moment(settings, OPT_SINCE, handover.to_ms, &handover.from_ms, &err))
 		return error_tell(&err, EXIT_USAGE);
-	}
-	if (!moment_parse(since == NULL ? "8h" : since, handover.to_ms, settings_zone(settings),
-			  &handover.from_ms, &err)) {
-		error_prefix(&err, "--since");
-		return error_tell(&err, EXIT_USAGE);
-	}
 	clock_show_zone(settings_zone(settings));
-	bool read = handover_add_problems(&handover, settings, &name, &unread);
-	if (name == NULL)
-		name = xstrdup(settings->clusters[0].name == NULL ? "local"
-								  : settings->clusters[0].name);
-	handover.cluster = name;
+	handover.cluster = cluster_settings_name(&settings->clusters[0]);
+	bool read = handover_add_problems(&handover, settings, &unread);
 	if (!read) {
 		handover_note(&handover, "the current problems are not known: %s", unread.text);
 		handover.unknown[HANDOVER_WRONG] = true;
 		handover.unknown[HANDOVER_LEFT] = true;
 	}
-	handover_add_actions(&handover, settings, handover.cluster);
+	handover_add_actions(&handover, settings);
 	handover_add_recorded(&handover, settings);
 	bool ok = handover_write(&handover, settings_text(settings, OPT_FORMAT), stdout, &err);
 	handover_done(&handover);
-	free(name);
 	if (!ok)
 		return error_tell(&err, EXIT_USAGE);
 	return read ? EXIT_SUCCESS : EXIT_NOT_READ;

@@ -14,6 +14,8 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/moment.h"
+#include "base/text.h"
+#include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
@@ -24,7 +26,6 @@
 #include "replay/replay.h"
 #include "report/incident.h"
 #include "rules/problems.h"
-#include "stored/recordings.h"
 
 #define DAY_MS  ((int64_t)24 * 60 * 60 * 1000)
 #define HOUR_MS ((int64_t)60 * 60 * 1000)
@@ -33,8 +34,6 @@
 #define TIMEOUT_MS 10000
 /* The recorder saves HAProxy's counters some minutes later. */
 #define LATE_MS ((int64_t)10 * 60 * 1000)
-
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
 
 struct wish {
 	const char *path; /* NULL: the cluster is read */
@@ -68,15 +67,13 @@ static bool incident_read_words(const struct settings *settings, struct wish *wi
 static bool incident_read_times(const struct settings *settings, struct wish *wish,
 				struct error *err)
 {
-	const struct zone *zone = settings_zone(settings);
-	const char *since = settings_text(settings, OPT_SINCE);
 	wish->since_ms = wish->path == NULL ? wish->now_ms - DAYS * DAY_MS : CLOCK_UNKNOWN;
-	if (since != NULL && !moment_parse(since, wish->now_ms, zone, &wish->since_ms, err))
-		return error_prefix(err, "--since");
+	if (!chosen_moment(settings, OPT_SINCE, wish->now_ms, &wish->since_ms, err))
+		return false;
 	/* For saved data, incident_write_page() parses the time, relative to the end of the data. */
 	if (wish->time == NULL || wish->path != NULL)
 		return true;
-	if (!moment_parse(wish->time, wish->now_ms, zone, &wish->at_ms, err))
+	if (!moment_parse(wish->time, wish->now_ms, settings_zone(settings), &wish->at_ms, err))
 		return false;
 	/* The causes are earlier. */
 	if (wish->since_ms != CLOCK_UNKNOWN && wish->at_ms - HOUR_MS < wish->since_ms)
@@ -88,14 +85,9 @@ static bool incident_read_times(const struct settings *settings, struct wish *wi
 static int incident_read_cluster(const struct settings *settings, struct wish *wish,
 				 struct error *err)
 {
-	const char *name = settings->clusters[0].name;
 	struct error none;
 	int signal = 0;
-	if (settings->cluster_count > 1) {
-		error_set(err, "which cluster? name one with --cluster");
-		return EXIT_USAGE;
-	}
-	if (!incident_read_times(settings, wish, err))
+	if (!settings_check_one_cluster(settings, err) || !incident_read_times(settings, wish, err))
 		return EXIT_USAGE;
 	wish->past = chosen_past(settings, wish->since_ms, &signal, err);
 	if (signal != 0)
@@ -103,13 +95,11 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 	wish->live = wish->past != NULL && wish->past->document_count > 0;
 	if (wish->live)
 		return EXIT_SUCCESS;
-	const char *path =
-		recordings_find(settings, name == NULL ? "local" : name, settings->arena, &none);
+	const char *path = chosen_recording_path(settings, NULL, &none);
 	struct past *recorded = path == NULL ? NULL : past_open(path, &none);
 	if (recorded != NULL) {
 		past_free(wish->past);
 		wish->past = recorded;
-		return EXIT_SUCCESS;
 	}
 	return wish->past == NULL ? EXIT_USAGE : EXIT_SUCCESS;
 }
@@ -137,9 +127,8 @@ static void incident_add_open(struct incident_report *report, const struct world
 		if (problem->over || (!left && (problem->severity < SEVERITY_WARNING ||
 						problem->cause != PROBLEM_NO_CAUSE)))
 			continue;
-		*(struct incident_open *)vec_push(&report->open, sizeof(struct incident_open)) =
-			(struct incident_open){ arena_strdup(arena, problem->text),
-						arena_strdup(arena, problem->command) };
+		VEC_ADD(&report->open, struct incident_open, arena_strdup(arena, problem->text),
+			arena_strdup(arena, problem->command));
 	}
 }
 
@@ -157,14 +146,10 @@ static void incident_find_problems(const struct settings *settings, const struct
 		replay = replay_new(wish->past, &like, false);
 		options.simulation = replay_simulation(replay);
 	}
-	if (replay != NULL && replay_to_ms(replay) == CLOCK_UNKNOWN) {
-		report->not_open = "only logs were found";
-		replay_free(replay);
-		return;
-	}
-	struct read_once *reading = read_once_run(settings, &options, err);
+	const bool only_logs = replay != NULL && replay_to_ms(replay) == CLOCK_UNKNOWN;
+	struct read_once *reading = only_logs ? NULL : read_once_run(settings, &options, err);
 	if (reading == NULL) {
-		report->not_open = err->text;
+		report->not_open = only_logs ? "only logs were found" : err->text;
 	} else {
 		const struct world world = read_once_world(reading);
 		incident_add_open(report, &world.clusters[0], settings->arena);
@@ -199,15 +184,11 @@ static void incident_add_traffic(void *user, UNUSED const char *haproxy,
 static void incident_find_failed(const struct settings *settings, const struct wish *wish,
 				 const struct incident *incident, struct incident_report *report)
 {
-	const char *name = settings->clusters[0].name;
 	const int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
 	struct counts counts = { .arena = settings->arena };
 	const struct numbers_taker taker = { .traffic = incident_add_traffic, .user = &counts };
 	struct error none;
-	const char *path = wish->path != NULL
-				   ? wish->path
-				   : recordings_find(settings, name == NULL ? "local" : name,
-						     settings->arena, &none);
+	const char *path = chosen_recording_path(settings, wish->path, &none);
 	if (path != NULL && numbers_read(path, incident->from_ms - FAILED_BEFORE_MS,
 					 to_ms + LATE_MS, &taker, &none))
 		report->failed = client_errors_find(counts.items.items, counts.items.count,
@@ -243,7 +224,6 @@ static int incident_print_past(const struct settings *settings, const struct wis
 {
 	struct error err;
 	const struct timeline_span span = { wish->since_ms, CLOCK_UNKNOWN };
-	const char *name = settings->clusters[0].name;
 	struct bytes path = { 0 };
 	if (wish->path != NULL)
 		bytes_append_quoted(&path, wish->path);
@@ -251,13 +231,11 @@ static int incident_print_past(const struct settings *settings, const struct wis
 							wish->live ? wish->now_ms : CLOCK_UNKNOWN);
 	const struct timeline *timeline = outages.timeline;
 	/* In JSON, the name of saved data is its path. */
-	const char *whose = wish->past->cluster;
-	const bool is_json = strcmp(settings_text(settings, OPT_INCIDENT_FORMAT), "json") == 0;
+	const char *format = settings_text(settings, OPT_INCIDENT_FORMAT);
+	const char *recorded = strcmp(format, "json") == 0 ? NULL : wish->past->cluster;
+	const char *given = text_or(wish->path, cluster_settings_name(&settings->clusters[0]));
 	struct incident_report report = {
-		.cluster = whose != NULL && !is_json ? whose
-			   : wish->path != NULL      ? wish->path
-			   : name == NULL            ? "local"
-						     : name,
+		.cluster = text_or(recorded, given),
 		.path = path.data,
 		.live = wish->live,
 		.incidents = &outages.incidents,
@@ -269,8 +247,7 @@ static int incident_print_past(const struct settings *settings, const struct wis
 	int status = EXIT_SUCCESS;
 	if (wish->time != NULL)
 		status = incident_write_page(settings, wish, &report);
-	else if (!incident_list_write(&report, settings_text(settings, OPT_INCIDENT_FORMAT), stdout,
-				      &err))
+	else if (!incident_list_write(&report, format, stdout, &err))
 		status = error_tell(&err, EXIT_USAGE);
 	past_outages_done(&outages);
 	bytes_done(&path);

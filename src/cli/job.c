@@ -13,7 +13,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "cli/job_check.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
@@ -55,6 +57,7 @@ struct leading {
 	const struct verb *verb;
 	struct main_loop loop;
 	struct fleet *fleet;
+	struct engine *engine; /* of its only cluster */
 	struct arena *arena;
 	struct typed_answer answer;
 
@@ -118,18 +121,19 @@ static void job_print(UNUSED void *user, const char *text)
 	fflush(stdout);
 }
 
-static void job_print_lines(struct vec *lines)
+static PRINTF_LIKE(1, 2) void job_printf(const char *fmt, ...)
 {
-	const char *const *items = lines->items;
-	for (size_t i = 0; i < lines->count; i++)
-		printf("%s\n", items[i]);
-	fflush(stdout);
-	vec_done(lines);
+	char text[8192];
+	TEXT_FORMAT(text, fmt);
+	job_print(NULL, text);
 }
 
-static const struct cluster *job_get_cluster(const struct leading *l)
+static void job_print_lines(struct vec *lines)
 {
-	return engine_cluster(fleet_engine(l->fleet, 0));
+	VEC_FOREACH (const char *const, line, lines)
+		printf("%s\n", *line);
+	fflush(stdout);
+	vec_done(lines);
 }
 
 static bool job_is_json(const struct leading *l)
@@ -138,18 +142,24 @@ static bool job_is_json(const struct leading *l)
 }
 
 /* Reads the job's state from the cluster, or the copy on this host if that is unreadable. The name stays NULL if there is
- * none. */
-static bool job_read_state(struct leading *l, struct error *err)
+ * none. False if the command has ended with an error. */
+static bool job_read_state(struct leading *l)
 {
-	const struct cluster *cluster = job_get_cluster(l);
-	if (cluster != NULL && cluster->cib != NULL)
-		return job_state_read(&l->state, &cluster->cib->job, err);
-	return job_copy_read(engine_world(fleet_engine(l->fleet, 0)).name, &l->state, err);
+	struct error err;
+	const struct cluster *cluster = engine_cluster(l->engine);
+	bool ok = cluster != NULL && cluster->cib != NULL
+			  ? job_state_read(&l->state, &cluster->cib->job, &err)
+			  : job_copy_read(engine_world(l->engine).name, &l->state, &err);
+	if (!ok)
+		job_refuse(l, err.text, EXIT_UNKNOWN);
+	return ok;
 }
 
-/* The job of the state, if this version of holter has the same one. */
+/* The job of the state. NULL with `err` if there is none, or this version of holter has another one. */
 static const struct job *job_find_running(const struct leading *l, struct error *err)
 {
+	if (l->state.name == NULL)
+		return error_null(err, "there is no job to go on with");
 	return job_of_state(&l->state, l->own, l->own_count, err);
 }
 
@@ -163,13 +173,12 @@ static bool job_is_recover(const struct settings *s)
 static void job_print_recoveries(struct leading *l)
 {
 	struct vec lines = { 0 };
-	if (job_get_cluster(l) != NULL)
-		recover_lines(job_get_cluster(l), l->arena, &lines);
-	const char *const *items = lines.items;
+	if (engine_cluster(l->engine) != NULL)
+		recover_lines(engine_cluster(l->engine), l->arena, &lines);
 	if (lines.count > 0)
 		puts("This can be recovered now:");
-	for (size_t i = 0; i < lines.count; i++)
-		job_print(l, items[i]);
+	VEC_FOREACH (const char *const, line, &lines)
+		job_print(l, *line);
 	vec_done(&lines);
 }
 
@@ -177,13 +186,12 @@ static void job_print_recoveries(struct leading *l)
 static void job_print_proofs(struct leading *l)
 {
 	struct vec lines = { 0 };
-	if (job_get_cluster(l) != NULL)
-		proof_lines(job_get_cluster(l), clock_wall_ms(), l->arena, &lines);
-	const char *const *items = lines.items;
+	if (engine_cluster(l->engine) != NULL)
+		proof_lines(engine_cluster(l->engine), clock_wall_ms(), l->arena, &lines);
 	if (lines.count > 0)
 		puts("\nLast tested:");
-	for (size_t i = 0; i < lines.count; i++)
-		printf("  %s\n", items[i]);
+	VEC_FOREACH (const char *const, line, &lines)
+		printf("  %s\n", *line);
 	vec_done(&lines);
 }
 
@@ -193,13 +201,11 @@ static void job_list(struct leading *l)
 {
 	struct error err;
 	struct vec lines = { 0 };
-	if (!job_read_state(l, &err)) {
-		job_refuse(l, err.text, EXIT_UNKNOWN);
+	if (!job_read_state(l))
 		return;
-	}
-	const struct job *job = l->state.name == NULL ? NULL : job_find_running(l, &err);
+	const struct job *job = job_find_running(l, &err);
 	if (job_is_json(l)) {
-		job_write_json(job_get_cluster(l), job, &l->state, stdout);
+		job_write_json(engine_cluster(l->engine), job, &l->state, stdout);
 	} else if (l->state.name == NULL) {
 		puts("No job runs.");
 		job_print_recoveries(l);
@@ -208,14 +214,13 @@ static void job_list(struct leading *l)
 		if (l->own_count > 0)
 			puts("\nOf the configuration:");
 		for (size_t i = 0; i < l->own_count; i++)
-			job_print(NULL, arena_printf(l->arena, "  %-24s %s", l->own[i].name,
-						     l->own[i].help));
+			job_printf("  %-24s %s", l->own[i].name, l->own[i].help);
 	} else {
 		job_state_lines(job, &l->state, l->arena, &lines);
 		job_print_lines(&lines);
-		const char *left = job_left_text(&l->state, job_get_cluster(l), l->arena);
+		const char *left = job_left_text(&l->state, engine_cluster(l->engine), l->arena);
 		if (left != NULL)
-			job_print(NULL, arena_printf(l->arena, "  %s", left));
+			job_printf("  %s", left);
 		puts("Go on with it: holter job resume. End it: holter job stop.");
 	}
 	job_finish(l, EXIT_SUCCESS);
@@ -226,7 +231,7 @@ static void job_on_question(void *user, const struct job_question *question)
 	struct leading *l = user;
 	job_print(l, question->text);
 	if (question->shows != NULL)
-		job_print(l, arena_printf(l->arena, "  %s", question->shows));
+		job_printf("  %s", question->shows);
 	if (!typed_answer_is_possible()) {
 		job_error("only a person can answer this, and there is no terminal to ask on");
 		job_run_answer(l->run, false);
@@ -245,14 +250,14 @@ static void job_ended(void *user, enum job_outcome outcome, const char *text)
 {
 	struct leading *l = user;
 	if (outcome == JOB_FINISHED) {
-		job_print(l, arena_printf(l->arena, "The job %s is done", l->job->name));
+		job_printf("The job %s is done", l->job->name);
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
 	job_error(outcome == JOB_STOPPED ? arena_printf(l->arena, "stopped: %s", text) : text);
 	if (outcome == JOB_STOPPED) {
 		const char *left =
-			job_left_text(job_run_state(l->run), job_get_cluster(l), l->arena);
+			job_left_text(job_run_state(l->run), engine_cluster(l->engine), l->arena);
 		if (left != NULL)
 			job_error(left);
 		job_error("go on: holter job resume, or with --skip if this stage is done; "
@@ -270,7 +275,7 @@ static void job_want_services(struct leading *l)
 		if (l->job->stages[i].kind == JOB_DO &&
 		    job_command(&l->job->stages[i], NULL, l->arena, &input, &err) &&
 		    input.command->needs_service)
-			engine_want_service(fleet_engine(l->fleet, 0), "");
+			engine_want_service(l->engine, "");
 	}
 }
 
@@ -283,8 +288,8 @@ static void job_start_run(struct leading *l)
 	const struct job_run_options options = {
 		.loop = l->loop.qb,
 		.io = l->loop.io,
-		.engine = fleet_engine(l->fleet, 0),
-		.cluster = engine_world(fleet_engine(l->fleet, 0)).name,
+		.engine = l->engine,
+		.cluster = engine_world(l->engine).name,
 		.known = known,
 		.known_count = known_count,
 		.said = job_print,
@@ -312,16 +317,14 @@ static void job_confirm(struct leading *l)
 	}
 }
 
-static void job_print_foreseen(void *user, const struct job_foreseen *node)
+static void job_print_foreseen(UNUSED void *user, const struct job_foreseen *node)
 {
-	struct leading *l = user;
-	job_print(l, arena_printf(l->arena, "  %s: %s%s", node->node,
-				  node->known ? "" : "there is no preview: ", node->text));
+	job_printf("  %s: %s%s", node->node,
+		   node->known ? "" : "there is no preview: ", node->text);
 	if (node->stops != NULL)
-		job_print(l, arena_printf(l->arena, "  %s: %s; holter asks again then", node->node,
-					  node->stops));
+		job_printf("  %s: %s; holter asks again then", node->node, node->stops);
 	for (size_t i = 0; i < node->warning_count; i++)
-		job_print(l, arena_printf(l->arena, "  %s: %s", node->node, node->warnings[i]));
+		job_printf("  %s: %s", node->node, node->warnings[i]);
 }
 
 static void job_forecast_done(void *user)
@@ -329,7 +332,7 @@ static void job_forecast_done(void *user)
 	struct leading *l = user;
 	const char *total = job_forecast_total(l->forecast, l->arena);
 	if (total != NULL)
-		job_print(l, arena_printf(l->arena, "Interrupted in all: %s", total));
+		job_printf("Interrupted in all: %s", total);
 	job_confirm(l);
 }
 
@@ -347,7 +350,7 @@ static const char *job_compute_mends(struct leading *l, const char *nodes)
 {
 	struct job_values values = { .arena = l->arena };
 	job_value_set(&values, JOB_TODO, nodes);
-	job_begin_round(l->job, job_get_cluster(l), &values);
+	job_begin_round(l->job, engine_cluster(l->engine), &values);
 	const char *mends = job_value(&values, JOB_MENDS);
 	job_values_done(&values);
 	return mends;
@@ -375,7 +378,7 @@ static void job_forecast(struct leading *l)
 	}
 	const struct job_forecast_options options = {
 		.io = l->loop.io,
-		.engine = fleet_engine(l->fleet, 0),
+		.engine = l->engine,
 		.command = each ? job->stages[stage].words
 				: job_values_fill(job->stages[stage].words, values, l->arena, NULL),
 		.mends = todo == NULL ? NULL : job_compute_mends(l, things),
@@ -396,9 +399,8 @@ static void job_on_line(void *user, const char *line)
 		qb_loop_stop(l->loop.qb);
 		return;
 	}
-	bool yes = line != NULL &&
-		   (l->sentence != NULL ? strcmp(line, l->sentence) == 0
-					: strcmp(line, "y") == 0 || strcmp(line, "yes") == 0);
+	bool yes =
+		l->sentence != NULL ? same_text(line, l->sentence) : text_is_choice("y|yes", line);
 	l->sentence = NULL;
 	if (l->run != NULL)
 		job_run_answer(l->run, yes);
@@ -425,11 +427,9 @@ static void job_begin_new(struct leading *l)
 	struct error err;
 	struct vec lines = { 0 };
 	const struct settings *s = l->settings;
-	const struct cluster *cluster = job_get_cluster(l);
-	if (!job_read_state(l, &err)) {
-		job_refuse(l, err.text, EXIT_UNKNOWN);
+	const struct cluster *cluster = engine_cluster(l->engine);
+	if (!job_read_state(l))
 		return;
-	}
 	if (l->state.name != NULL && !settings_bool(s, OPT_PREVIEW)) {
 		job_refuse(l, "another job is there already: see holter job", EXIT_NO);
 		return;
@@ -455,14 +455,11 @@ static void job_resume(struct leading *l)
 {
 	struct error err;
 	struct vec lines = { 0 };
-	if (!job_read_state(l, &err)) {
-		job_refuse(l, err.text, EXIT_UNKNOWN);
+	if (!job_read_state(l))
 		return;
-	}
-	l->job = l->state.name == NULL ? NULL : job_find_running(l, &err);
+	l->job = job_find_running(l, &err);
 	if (l->job == NULL) {
-		job_refuse(l, l->state.name == NULL ? "there is no job to go on with" : err.text,
-			   EXIT_NO);
+		job_refuse(l, err.text, EXIT_NO);
 		return;
 	}
 	job_state_lines(l->job, &l->state, l->arena, &lines);
@@ -475,15 +472,15 @@ static void job_resume(struct leading *l)
 static void job_removed(void *user, enum job_kept kept, const char *why)
 {
 	struct leading *l = user;
-	const char *left = job_left_text(&l->state, job_get_cluster(l), l->arena);
+	const char *left = job_left_text(&l->state, engine_cluster(l->engine), l->arena);
 	if (kept != JOB_KEPT) {
 		job_refuse(l, why, EXIT_NO);
 		return;
 	}
-	job_print(l, arena_printf(l->arena, "The job %s is ended", l->state.name));
+	job_printf("The job %s is ended", l->state.name);
 	if (left != NULL)
-		job_print(l, arena_printf(l->arena, "%s; to use it again: holter do restore %s",
-					  left, job_value(&l->state.values, JOB_NODE)));
+		job_printf("%s; to use it again: holter do restore %s", left,
+			   job_value(&l->state.values, JOB_NODE));
 	job_finish(l, EXIT_SUCCESS);
 }
 
@@ -492,24 +489,20 @@ static void job_remove(struct leading *l)
 	struct error err;
 	const struct job_state_file_options options = {
 		.io = l->loop.io,
-		.engine = fleet_engine(l->fleet, 0),
-		.cluster = arena_strdup(l->arena, engine_world(fleet_engine(l->fleet, 0)).name),
+		.engine = l->engine,
+		.cluster = arena_strdup(l->arena, engine_world(l->engine).name),
 		.done = job_removed,
 		.user = l,
 	};
-	if (!job_read_state(l, &err)) {
-		job_refuse(l, err.text, EXIT_UNKNOWN);
+	if (!job_read_state(l))
 		return;
-	}
 	if (l->state.name == NULL) {
 		job_refuse(l, "no job runs", EXIT_NO);
 		return;
 	}
 	if (settings_bool(l->settings, OPT_PREVIEW)) {
-		job_print(l,
-			  arena_printf(l->arena,
-				       "The job %s would end, and everything would stay as it is",
-				       l->state.name));
+		job_printf("The job %s would end, and everything would stay as it is",
+			   l->state.name);
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
@@ -521,13 +514,13 @@ static void job_remove(struct leading *l)
 /* Prints the answer for one node. The worst of all answers determines the exit status. */
 static void job_print_answer(struct leading *l, const char *node, int8_t may, const char *why)
 {
-	static const char *const words[] = { "yes", "no", "not known" };
 	int status = may == TRI_TRUE ? EXIT_SUCCESS : may == TRI_FALSE ? EXIT_NO : EXIT_UNKNOWN;
 	if (job_is_json(l))
 		job_write_answer(node, may, why, stdout);
+	else if (may == TRI_TRUE)
+		job_printf("%s: yes", node);
 	else
-		job_print(l, arena_printf(l->arena, "%s: %s%s%s", node, words[status],
-					  may == TRI_TRUE ? "" : ": ", may == TRI_TRUE ? "" : why));
+		job_printf("%s: %s: %s", node, may == TRI_FALSE ? "no" : "not known", why);
 	l->status = l->status == EXIT_NO || status == EXIT_SUCCESS ? l->status : status;
 }
 
@@ -550,7 +543,7 @@ static const char *job_check_nodes(struct leading *l, struct error *err)
 {
 	const struct settings *s = l->settings;
 	const char *left = "";
-	const struct job_view view = { .cluster = job_get_cluster(l),
+	const struct job_view view = { .cluster = engine_cluster(l->engine),
 				       .values = &l->state.values,
 				       .since_ms = -1 };
 	const char *nodes =
@@ -575,7 +568,7 @@ static void job_ok_to_stop(struct leading *l)
 	struct error err;
 	const struct job_forecast_options options = {
 		.io = l->loop.io,
-		.engine = fleet_engine(l->fleet, 0),
+		.engine = l->engine,
 		.command = "evacuate {node}",
 		.foreseen = job_stop_foreseen,
 		.done = job_stops_foreseen,
@@ -603,8 +596,8 @@ static void job_run_check(struct leading *l)
 	const struct settings *s = l->settings;
 	const struct job_check_options options = {
 		.io = l->loop.io,
-		.engine = fleet_engine(l->fleet, 0),
-		.cluster = engine_world(fleet_engine(l->fleet, 0)).name,
+		.engine = l->engine,
+		.cluster = engine_world(l->engine).name,
 		.json = job_is_json(l),
 		.preview = settings_bool(s, OPT_PREVIEW),
 		.ended = job_checked,
@@ -626,7 +619,7 @@ static const struct verb verbs[] = {
 /* Whether the nodes' tools may still report something that recoveries need. */
 static bool job_waits_for_tools(struct leading *l)
 {
-	const struct snapshot *snapshot = job_get_cluster(l)->snapshot;
+	const struct snapshot *snapshot = engine_cluster(l->engine)->snapshot;
 	int64_t now_ms = clock_mono_ms();
 	if (l->sources_ms == 0)
 		l->sources_ms = now_ms;
@@ -646,8 +639,7 @@ static void job_changed(void *user)
 		job_run_update(l->run);
 		return;
 	}
-	if (l->over || l->read || !action_is_read_since(fleet_engine(l->fleet, 0), 0) ||
-	    job_waits_for_tools(l))
+	if (l->over || l->read || !action_is_read_since(l->engine, 0) || job_waits_for_tools(l))
 		return;
 	l->read = true;
 	timer_stop(&l->timer);
@@ -683,14 +675,14 @@ static void job_end_timeout(void *data)
 static int32_t job_interrupted(int32_t signal, void *data)
 {
 	struct leading *l = data;
-	if (l->run == NULL || l->signal != 0 || l->over) {
-		l->signal = signal;
+	bool at_once = l->run == NULL || l->signal != 0 || l->over;
+	l->signal = signal;
+	if (at_once) {
 		job_finish(l, 128 + signal);
 		return 0;
 	}
 	/* The job's state then shows that no process runs it. If the cluster does not save that soon, holter ends
 	 * anyway. */
-	l->signal = signal;
 	job_run_stop(l->run, "interrupted");
 	timer_start(l->loop.io, &l->timer, END_MS, job_end_timeout, l);
 	return 0;
@@ -709,6 +701,7 @@ static void job_run_loop(struct leading *l)
 	l->answer = (struct typed_answer){ .loop = l->loop.qb, .given = job_on_line, .user = l };
 	struct folder *folder = fleet_make_ssh_folder(l->loop.io);
 	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
+	l->engine = fleet_engine(l->fleet, 0);
 	main_loop_call_on_signals(&l->loop, job_interrupted, l);
 	int64_t timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
 	timer_start(l->loop.io, &l->timer, timeout_ms, job_read_timeout, l);
@@ -729,8 +722,8 @@ static void job_run_loop(struct leading *l)
 static bool job_parse_words(struct leading *l, struct error *err)
 {
 	const struct settings *s = l->settings;
-	if (s->cluster_count != 1)
-		return error_set(err, "which cluster? name one with --cluster");
+	if (!settings_check_one_cluster(s, err))
+		return false;
 	if (s->word_count == 0)
 		return true;
 	l->verb = verbs;
@@ -775,8 +768,7 @@ void job_help(void)
 		char name[128];
 		if (job->recovery != NULL)
 			continue;
-		snprintf(name, sizeof(name), "%s %s", job->name,
-			 job->usage == NULL ? "" : job->usage);
+		snprintf(name, sizeof(name), "%s %s", job->name, text_or(job->usage, ""));
 		printf("  %-24s %s\n", name, job->help);
 	}
 	puts("  recover [RESOURCE|NODE]  Lead through the recovery that the state of the cluster "

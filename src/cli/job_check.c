@@ -36,9 +36,7 @@ struct checking {
 	struct job_state_file *keeper;
 };
 
-static void job_check_print(const char *fmt, ...) PRINTF_LIKE(1, 2);
-
-static void job_check_print(const char *fmt, ...)
+static PRINTF_LIKE(1, 2) void job_check_print(const char *fmt, ...)
 {
 	char text[LINE_SIZE];
 	char clean[LINE_SIZE * 3];
@@ -70,9 +68,8 @@ static void job_check_on_test(void *user, const struct checkup_test *test, int8_
 
 static bool job_check_has_failure(const struct checking *c, const char *node)
 {
-	const char *const *spoilt = c->spoilt.items;
-	for (size_t i = 0; i < c->spoilt.count; i++) {
-		if (spoilt[i] == node)
+	VEC_FOREACH (const char *const, spoilt, &c->spoilt) {
+		if (*spoilt == node)
 			return true;
 	}
 	return false;
@@ -143,17 +140,17 @@ struct checking *job_check_new(const struct job_check_options *options, const ch
 
 void job_check_start(struct checking *c)
 {
-	const struct checkup_test *tests = c->tests.items;
-	for (size_t i = 0; c->options.preview && i < c->tests.count; i++)
-		job_check_print("%s: %s", tests[i].node,
-				tests[i].resource == NULL
-					? tests[i].why
-					: arena_printf(c->arena, "%s (%s)", tests[i].resource,
-						       tests[i].agent));
-	if (c->options.preview)
-		c->options.ended(c->options.user, 0);
-	else
+	if (!c->options.preview) {
 		checkup_start(c->checkup);
+		return;
+	}
+	VEC_FOREACH (const struct checkup_test, test, &c->tests) {
+		if (test->resource == NULL)
+			job_check_print("%s: %s", test->node, test->why);
+		else
+			job_check_print("%s: %s (%s)", test->node, test->resource, test->agent);
+	}
+	c->options.ended(c->options.user, 0);
 }
 
 void job_check_free(struct checking *c)

@@ -3,6 +3,8 @@
 
 #include "cli/past_outages.h"
 
+#include <sys/param.h>
+
 #include "archives/past.h"
 #include "base/clock.h"
 #include "replay/uptime_scan.h"
@@ -28,11 +30,10 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 	int64_t end_ms = timeline_end_ms(outages.timeline, is_open ? INT64_MAX : outages.to_ms);
 	if (end_ms == INT64_MAX)
 		end_ms = outages.to_ms == CLOCK_UNKNOWN ? clock_wall_ms() : outages.to_ms;
-	if (end_ms > outages.to_ms)
-		outages.to_ms = end_ms;
+	outages.to_ms = MAX(outages.to_ms, end_ms);
 	/* After its last state a recorder goes on to note that nothing has changed. */
 	if (past->until_ms > end_ms)
-		end_ms = past->until_ms < outages.to_ms ? past->until_ms : outages.to_ms;
+		end_ms = MIN(past->until_ms, outages.to_ms);
 	if (scan != NULL)
 		outages.from_ms = uptime_scan_end(scan, outages.to_ms);
 	outages.incidents =

@@ -14,7 +14,6 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/clock_watch.h"
-#include "base/mem.h"
 #include "collectors/source.h"
 #include "config.h"
 #include "config/settings.h"
@@ -36,34 +35,28 @@
 /* Maximum size of a saved document, unpacked. */
 #define DOCUMENT_MAX ((size_t)256 << 20)
 
-enum { EXIT_USAGE = 1, EXIT_NOT_WRITTEN = 2 };
+enum { EXIT_NOT_WRITTEN = 2 };
 
-/* A process that adds the time before the recording: it may read thousands of documents. */
-struct earlier_job {
-	struct request request;
-	struct io_job *job; /* NULL: it does not run */
-};
-
-/* The last times when the status of a cluster changed: the next CIB belongs to one of them. */
-struct status_times {
+struct recorded_cluster {
+	struct keeper *keeper;
+	bool troubled; /* the failure to write was reported */
+	/* The last times when its status changed: the next CIB belongs to one of them. */
 	struct record_time last;
 	struct record_time before;
 	struct record_time own; /* last time of a CIB without a status: after a failure */
 	bool has_cib; /* false: too large to be recorded, and not read for each status */
+	struct request
+		earlier; /* adds the time before the recording: it may read thousands of documents */
 };
 
 struct recorder {
 	struct main_loop loop;
-	struct folder *folder; /* for ssh's sockets */
 	struct fleet *fleet;
-	struct keeper **keepers; /* one per cluster */
-	bool *troubled; /* whether the failure to write was reported */
-	struct status_times *statuses; /* one per cluster */
+	struct recorded_cluster *clusters;
 	size_t count;
 	struct clock_watch clock;
 	int64_t discovered_ms;
-	struct earlier_job *earlier; /* one per cluster */
-	struct arena *arena; /* for `earlier` */
+	struct arena *arena;
 };
 
 static struct record_time record_now(void)
@@ -83,48 +76,27 @@ static bool record_form(enum section_kind kind, enum recording_form *form)
 
 /* Records a CIB with the time of its status. A status that came while the CIB was read has another one. If the CIB could not be
  * read since its status, it gets the current time: with an earlier one, the failure would hide it. */
-static void record_save_cib(struct recorder *recorder, size_t cluster,
-			    const struct section *section, const char *text, size_t len)
+static void record_save_cib(struct recorded_cluster *cluster, const struct section *section,
+			    const char *text, size_t len)
 {
-	struct status_times *status = &recorder->statuses[cluster];
 	struct record_time time =
-		status->last.mono_ms <= section->begun_mono_ms ? status->last : status->before;
-	if (time.wall_ms == 0 || time.mono_ms <= status->own.mono_ms)
-		time = status->own = record_now();
-	status->has_cib = len <= RECORDED_CIB_MAX;
-	keeper_document(recorder->keepers[cluster], time, RECORDING_CIB, CIB_NAME, text, len);
+		cluster->last.mono_ms <= section->begun_mono_ms ? cluster->last : cluster->before;
+	if (time.wall_ms == 0 || time.mono_ms <= cluster->own.mono_ms)
+		time = cluster->own = record_now();
+	cluster->has_cib = len <= RECORDED_CIB_MAX;
+	keeper_document(cluster->keeper, time, RECORDING_CIB, CIB_NAME, text, len);
 }
 
-/* Records that the last CIB may be outdated. */
-static void record_mark_cib_lost(struct recorder *recorder, size_t cluster)
-{
-	const struct record_time time = record_now();
-	if (keeper_document(recorder->keepers[cluster], time, RECORDING_CIB, CIB_NAME, NULL, 0))
-		recorder->statuses[cluster].own = time;
-}
-
-static void record_save_status(struct recorder *recorder, size_t cluster, const char *name,
-			       const char *text, size_t len)
-{
-	struct status_times *status = &recorder->statuses[cluster];
-	const struct record_time time = record_now();
-	if (!keeper_document(recorder->keepers[cluster], time, RECORDING_STATUS, name, text, len))
-		return;
-	status->before = status->last;
-	status->last = time;
-	if (status->has_cib)
-		engine_read_cib(fleet_engine(recorder->fleet, cluster));
-}
-
-static void record_on_document(void *user, size_t cluster, const struct source *source,
+static void record_on_document(void *user, size_t index, const struct source *source,
 			       const struct section *section, const char *text, size_t len)
 {
 	struct recorder *recorder = user;
+	struct recorded_cluster *cluster = &recorder->clusters[index];
 	enum recording_form form;
 	struct bytes plain = { 0 };
 	struct error err;
 	if (source->section == SECTION_CIB)
-		record_save_cib(recorder, cluster, section, text, len);
+		record_save_cib(cluster, section, text, len);
 	if (!record_form(source->section, &form))
 		return;
 	bool saved = source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC;
@@ -132,12 +104,15 @@ static void record_on_document(void *user, size_t cluster, const struct source *
 		text = plain.data == NULL ? "" : plain.data;
 		len = plain.len;
 	}
-	if (form == RECORDING_STATUS)
-		record_save_status(recorder, cluster, source->name, text, len);
-	else
-		keeper_document(recorder->keepers[cluster], record_now(), form, source->name, text,
-				len);
+	const struct record_time time = record_now();
+	bool is_new = keeper_document(cluster->keeper, time, form, source->name, text, len);
 	bytes_done(&plain);
+	if (!is_new || form != RECORDING_STATUS)
+		return;
+	cluster->before = cluster->last;
+	cluster->last = time;
+	if (cluster->has_cib)
+		engine_read_cib(fleet_engine(recorder->fleet, index));
 }
 
 /* Records which sources fail and which answer. */
@@ -147,21 +122,25 @@ static void record_on_changed(void *user)
 	const struct world world = fleet_world(recorder->fleet);
 	for (size_t i = 0; i < world.count; i++) {
 		const struct snapshot *snapshot = world.clusters[i].snapshot;
-		if (snapshot->cib_status.state == FETCH_FAILED)
-			record_mark_cib_lost(recorder, i);
+		struct keeper *keeper = recorder->clusters[i].keeper;
+		const struct record_time now = record_now();
+		/* A CIB without text means that the last one may be outdated. */
+		if (snapshot->cib_status.state == FETCH_FAILED &&
+		    keeper_document(keeper, now, RECORDING_CIB, CIB_NAME, NULL, 0))
+			recorder->clusters[i].own = now;
 		for (size_t k = 0; k < snapshot->source_count; k++) {
 			const struct snapshot_source *source = &snapshot->sources[k];
 			enum recording_form form;
 			if (!record_form(source->section_kind, &form))
 				continue;
 			if (source->status.state == FETCH_FAILED)
-				keeper_lost(recorder->keepers[i], record_now(), form, source->name,
+				keeper_lost(keeper, record_now(), form, source->name,
 					    source->status.reason);
 			else if (source->status.state == FETCH_STALE)
-				keeper_lost(recorder->keepers[i], record_now(), form, source->name,
+				keeper_lost(keeper, record_now(), form, source->name,
 					    "its data is out of date");
 			else if (source->status.state == FETCH_OK)
-				keeper_back(recorder->keepers[i], record_now(), form, source->name);
+				keeper_back(keeper, record_now(), form, source->name);
 		}
 	}
 }
@@ -169,10 +148,10 @@ static void record_on_changed(void *user)
 /* Reports trouble once: a disk may be full for a whole night. */
 static void record_report_trouble(struct recorder *recorder, size_t index)
 {
-	const char *trouble = keeper_trouble(recorder->keepers[index]);
-	if ((trouble != NULL) == recorder->troubled[index])
+	const char *trouble = keeper_trouble(recorder->clusters[index].keeper);
+	if ((trouble != NULL) == recorder->clusters[index].troubled)
 		return;
-	recorder->troubled[index] = trouble != NULL;
+	recorder->clusters[index].troubled = trouble != NULL;
 	fprintf(stderr, "holter: %s: %s\n", fleet_name(recorder->fleet, index),
 		trouble != NULL ? trouble : "recording continues");
 }
@@ -190,8 +169,8 @@ static void record_tick(void *user)
 	fleet_tick(recorder->fleet);
 	for (size_t i = 0; i < recorder->count; i++) {
 		if (step_ms != 0)
-			keeper_clock_set(recorder->keepers[i], time, step_ms);
-		keeper_tick(recorder->keepers[i], time);
+			keeper_clock_set(recorder->clusters[i].keeper, time, step_ms);
+		keeper_tick(recorder->clusters[i].keeper, time);
 		record_report_trouble(recorder, i);
 	}
 	if (time.mono_ms - recorder->discovered_ms >= DISCOVERY_MS) {
@@ -243,28 +222,8 @@ static struct keeper *record_open_keeper(const struct settings *settings, const 
 	return keeper;
 }
 
-static bool record_open_keepers(struct recorder *recorder, const struct settings *settings,
-				struct error *err)
+static void record_earlier_done(UNUSED void *user, const struct outcome *outcome)
 {
-	struct arena *arena = arena_new();
-	bool ok = true;
-	recorder->keepers = xcalloc(recorder->count, sizeof(struct keeper *));
-	recorder->troubled = xcalloc(recorder->count, sizeof(bool));
-	recorder->statuses = xcalloc(recorder->count, sizeof(*recorder->statuses));
-	for (size_t i = 0; ok && i < recorder->count; i++) {
-		recorder->keepers[i] =
-			record_open_keeper(settings, fleet_name(recorder->fleet, i), arena, err);
-		ok = recorder->keepers[i] != NULL;
-		recorder->statuses[i].has_cib = true;
-	}
-	arena_free(arena);
-	return ok;
-}
-
-static void record_earlier_done(void *user, const struct outcome *outcome)
-{
-	struct earlier_job *job = user;
-	job->job = NULL;
 	if (outcome->stderr_text[0] != '\0')
 		fprintf(stderr, "%.*s\n", (int)strcspn(outcome->stderr_text, "\n"),
 			outcome->stderr_text);
@@ -276,26 +235,19 @@ static void record_start_earlier(struct recorder *recorder, const struct setting
 	static const struct io_callbacks callbacks = { .done = record_earlier_done };
 	char program[PATH_MAX];
 	ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
-	recorder->earlier = xcalloc(recorder->count, sizeof(*recorder->earlier));
 	for (size_t i = 0; i < recorder->count && len > 0; i++) {
 		const struct source *pacemaker = &settings->clusters[i].pacemaker;
-		struct earlier_job *job = &recorder->earlier[i];
+		struct request *request = &recorder->clusters[i].earlier;
 		struct error err;
 		if (pacemaker->kind != SOURCE_AUTO && !source_is_live(pacemaker))
 			continue;
 		program[len] = '\0';
 		const char *const first[] = { program, "record", "--earlier" };
-		job->request = (struct request){
-			.kind = REQUEST_COMMAND,
-			.effect = EFFECT_READ,
-			.argv = settings_pass_on(settings, FOR_RECORD, settings->clusters[i].config,
-						 first, ARRAY_SIZE(first), recorder->arena),
-			.nice = 10,
-			.timeout_ms = EARLIER_MS,
-			.max_bytes = 1,
-		};
-		job->job = io_start(recorder->loop.io, &job->request, &callbacks, job, &err);
-		if (job->job == NULL)
+		const char *const *argv =
+			settings_pass_on(settings, FOR_RECORD, settings->clusters[i].config, first,
+					 ARRAY_SIZE(first), recorder->arena);
+		*request = request_in_background(argv, EARLIER_MS, 1);
+		if (io_start(recorder->loop.io, request, &callbacks, NULL, &err) == NULL)
 			fprintf(stderr, "holter: earlier states were not recorded: %s\n", err.text);
 	}
 }
@@ -309,7 +261,7 @@ int record_run(const struct settings *settings)
 	if (!record_check_settings(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
 	main_loop_init(&recorder.loop, true);
-	recorder.folder = fleet_ssh_folder_new(settings, recorder.loop.io);
+	struct folder *folder = fleet_ssh_folder_new(settings, recorder.loop.io);
 	const struct engine_options options = {
 		.notes = true,
 		.interval_ms = settings_ms(settings, OPT_INTERVAL, -1),
@@ -321,7 +273,15 @@ int record_run(const struct settings *settings)
 	recorder.fleet = fleet_new(recorder.loop.qb, recorder.loop.io, settings, NULL, &options);
 	recorder.count = fleet_count(recorder.fleet);
 	recorder.arena = arena_new();
-	bool ok = record_open_keepers(&recorder, settings, &err);
+	recorder.clusters = arena_array(recorder.arena, recorder.count, sizeof(*recorder.clusters));
+	bool ok = true;
+	for (size_t i = 0; ok && i < recorder.count; i++) {
+		struct keeper *keeper = record_open_keeper(settings, fleet_name(recorder.fleet, i),
+							   recorder.arena, &err);
+		recorder.clusters[i] =
+			(struct recorded_cluster){ .keeper = keeper, .has_cib = true };
+		ok = keeper != NULL;
+	}
 	if (ok) {
 		record_start_earlier(&recorder, settings);
 		main_loop_stop_on_signals(&recorder.loop, true);
@@ -334,14 +294,10 @@ int record_run(const struct settings *settings)
 	}
 	fleet_free(recorder.fleet);
 	for (size_t i = 0; i < recorder.count; i++)
-		keeper_close(recorder.keepers[i], record_now(),
+		keeper_close(recorder.clusters[i].keeper, record_now(),
 			     recorder.loop.signal == 0 ? NULL : strsignal(recorder.loop.signal));
-	free(recorder.keepers);
-	free(recorder.troubled);
-	free(recorder.statuses);
 	main_loop_done(&recorder.loop);
-	free(recorder.earlier);
 	arena_free(recorder.arena);
-	folder_free(recorder.folder);
+	folder_free(folder);
 	return ok ? EXIT_SUCCESS : EXIT_NOT_WRITTEN;
 }

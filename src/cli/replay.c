@@ -5,16 +5,16 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "archives/past.h"
 #include "base/clock.h"
-#include "base/moment.h"
+#include "base/text.h"
 #include "cli/chosen_past.h"
 #include "config/settings.h"
 #include "console/console.h"
 #include "replay/replay.h"
-#include "stored/recordings.h"
 #include "timeline/timeline.h"
 
 /* Pacemaker's folder for the inputs of its scheduler. */
@@ -28,9 +28,9 @@ static bool replay_has_events_before(const struct past *past, int64_t at_ms)
 {
 	const struct timeline_span span = { .since_ms = CLOCK_UNKNOWN, .until_ms = past->from_ms };
 	struct timeline *timeline = timeline_make(past, &span, NULL);
-	bool told = timeline->count > 0 && timeline->events[0].at_ms / 1000 <= at_ms / 1000;
+	bool has_earlier = timeline->count > 0 && timeline->events[0].at_ms / 1000 <= at_ms / 1000;
 	timeline_free(timeline);
-	return told;
+	return has_earlier;
 }
 
 /* The state before the first one is unknown: if there are older events, begins at the first state and prints a note. */
@@ -50,15 +50,14 @@ static bool replay_begin_before(struct replay *replay, const struct past *past, 
 static bool replay_find_moment(struct replay *replay, const struct past *past,
 			       const struct settings *settings, struct error *err)
 {
-	const char *at = settings_text(settings, OPT_AT);
-	int64_t at_ms;
 	int64_t to_ms = replay_to_ms(replay);
+	int64_t at_ms = to_ms;
 	if (to_ms == CLOCK_UNKNOWN)
 		return error_set(err, "only logs were found: \"holter events\" reads them");
-	if (at == NULL)
+	if (settings_text(settings, OPT_AT) == NULL)
 		return true;
-	if (!moment_parse(at, to_ms, settings_zone(settings), &at_ms, err))
-		return error_prefix(err, "--at");
+	if (!chosen_moment(settings, OPT_AT, to_ms, &at_ms, err))
+		return false;
 	if (at_ms > to_ms)
 		return error_set(err, "the data ends at %s", CLOCK_LOCAL(to_ms, CLOCK_STAMP));
 	if (at_ms / 1000 < replay_from_ms(replay) / 1000)
@@ -73,29 +72,19 @@ static bool replay_find_moment(struct replay *replay, const struct past *past,
 
 static struct past *replay_fetch_past(const struct settings *settings, struct error *err)
 {
-	const char *at = settings_text(settings, OPT_AT);
 	const int64_t now_ms = clock_wall_ms();
 	int64_t at_ms = now_ms;
-	if (at != NULL && !moment_parse(at, now_ms, settings_zone(settings), &at_ms, err)) {
-		error_prefix(err, "--at");
+	if (!chosen_moment(settings, OPT_AT, now_ms, &at_ms, err))
 		return NULL;
-	}
-	int64_t since_ms = now_ms - FETCHED_MS;
-	if (at_ms - BEFORE_MS < since_ms)
-		since_ms = at_ms - BEFORE_MS;
-	return chosen_recording(settings, NULL, since_ms, err);
+	return chosen_recording(settings, NULL, MIN(now_ms - FETCHED_MS, at_ms - BEFORE_MS), err);
 }
 
 /* The given path, else the recording, else Pacemaker's folder. */
 static const char *replay_find_path(const struct settings *settings)
 {
 	struct error none;
-	const char *name = settings->cluster_count > 0 ? settings->clusters[0].name : NULL;
-	if (settings->word_count > 0)
-		return settings->words[0];
-	const char *recording =
-		recordings_find(settings, name == NULL ? "local" : name, settings->arena, &none);
-	return recording != NULL ? recording : SCHEDULER_INPUTS;
+	return text_or(chosen_recording_path(settings, settings->words[0], &none),
+		       SCHEDULER_INPUTS);
 }
 
 int replay_run(const struct settings *settings)
@@ -114,14 +103,15 @@ int replay_run(const struct settings *settings)
 	if (settings->word_count == 0)
 		like = settings->clusters[0];
 	struct replay *replay = replay_new(past, &like, settings_bool(settings, OPT_ESC_ENDS));
-	if (!replay_find_moment(replay, past, settings, &err))
+	if (!replay_find_moment(replay, past, settings, &err)) {
 		error_tell(&err, EXIT_FAILURE);
-	else if (isatty(STDOUT_FILENO)) {
+	} else if (isatty(STDOUT_FILENO)) {
 		if (!fetched)
 			replay_set_events_path(replay, replay_find_path(settings));
 		status = console_show(settings, replay_simulation(replay));
-	} else
+	} else {
 		status = snapshot_batch_show(settings, replay_simulation(replay));
+	}
 	replay_free(replay);
 	past_free(past);
 	return status;

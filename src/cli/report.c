@@ -11,22 +11,20 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "recording/numbers.h"
 #include "report/uptime_report.h"
-#include "stored/recordings.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
-
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
 
 #define MONTH_MS ((int64_t)30 * 24 * 3600 * 1000)
 
 static struct past *report_open_past(const struct settings *settings, struct error *err)
 {
-	const char *path = settings->word_count > 0 ? settings->words[0] : NULL;
+	const char *path = settings->words[0]; /* or NULL */
 	int64_t now_ms = clock_wall_ms();
 	int64_t since_ms = now_ms - MONTH_MS;
 	return chosen_moment(settings, OPT_SINCE, now_ms, &since_ms, err) || path != NULL
@@ -50,22 +48,8 @@ static bool report_find_span(const struct settings *settings, const struct past 
 	return *from_ms < *to_ms || error_set(err, "--since must be earlier than --until");
 }
 
-/* Adds the sessions of each service, for a graph, if HAProxy's counters were recorded. */
-static void report_add_sessions(const struct settings *settings, const char *cluster,
-				struct uptime_report *report)
-{
-	struct error none;
-	const char *path = settings->word_count > 0
-				   ? settings->words[0]
-				   : recordings_find(settings, cluster, settings->arena, &none);
-	if (path != NULL)
-		report->sessions = numbers_read_sessions(path, report->from_ms, report->to_ms,
-							 settings->arena);
-}
-
 /* Adds the actions of this user with holter. The report is useful without them, too. */
-static void report_add_actions(const struct settings *settings, const char *cluster,
-			       struct uptime_report *report)
+static void report_add_actions(const struct settings *settings, struct uptime_report *report)
 {
 	struct vec all = { 0 };
 	struct bytes text = { 0 };
@@ -74,38 +58,40 @@ static void report_add_actions(const struct settings *settings, const char *clus
 	if (path == NULL || !state_read_text(path, &text, &err))
 		log_info("the actions are not known: %s", err.text);
 	audit_read(text.data, text.len, settings->arena, &all);
-	const struct audit_action *actions = all.items;
-	for (size_t i = 0; i < all.count; i++) {
-		if (actions[i].at_ms + 999 >= report->from_ms && actions[i].at_ms < report->to_ms &&
-		    strcmp(actions[i].cluster, cluster) == 0)
-			*(struct audit_action *)vec_push(&report->actions, sizeof(*actions)) =
-				actions[i];
+	VEC_FOREACH (const struct audit_action, action, &all) {
+		if (action->at_ms + 999 >= report->from_ms && action->at_ms < report->to_ms &&
+		    strcmp(action->cluster, report->cluster) == 0)
+			VEC_PUSH(&report->actions, struct audit_action, *action);
 	}
 	vec_done(&all);
 	bytes_done(&text);
 }
 
 /* Adds the name of the cluster, its sessions and the actions of people. */
-static void report_add_details(const struct settings *settings,
-			       const struct cluster_settings *cluster, const struct past *past,
+static void report_add_details(const struct settings *settings, const struct past *past,
 			       struct uptime_report *report)
 {
 	const bool is_json = strcmp(settings_text(settings, OPT_FORMAT), "json") == 0;
-	if (is_json)
-		report_add_sessions(settings, report->cluster, report);
+	struct error none;
+	/* The sessions of each service are for a graph, if HAProxy's counters were recorded. */
+	const char *path =
+		is_json ? chosen_recording_path(settings, settings->words[0], &none) : NULL;
+	if (path != NULL)
+		report->sessions = numbers_read_sessions(path, report->from_ms, report->to_ms,
+							 settings->arena);
 	/* In JSON, a cluster without a name stays "local", however its recording calls it. */
 	const char *recorded =
 		past->cluster != NULL && !is_json ? past->cluster : report->account->cluster;
-	if (cluster->name == NULL && recorded != NULL)
+	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
 	/* A folder or an archive may be from any cluster. */
 	if (settings->word_count == 0)
-		report_add_actions(settings, report->cluster, report);
+		report_add_actions(settings, report);
 }
 
-static int report_write(const struct settings *settings, const struct cluster_settings *cluster,
-			const char *name, struct past *past)
+static int report_write(const struct settings *settings, struct past *past)
 {
+	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error err;
 	struct bytes path = { 0 };
 	int64_t from_ms, to_ms;
@@ -117,7 +103,7 @@ static int report_write(const struct settings *settings, const struct cluster_se
 	const struct timeline_span span = { from_ms, all ? CLOCK_UNKNOWN : to_ms };
 	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
 	struct uptime_report report = {
-		.cluster = name,
+		.cluster = cluster_settings_name(cluster),
 		.path = path.data,
 		.from_ms = outages.from_ms,
 		.to_ms = outages.to_ms,
@@ -127,7 +113,7 @@ static int report_write(const struct settings *settings, const struct cluster_se
 		.notes = past->notes,
 		.note_count = past->note_count,
 	};
-	report_add_details(settings, cluster, past, &report);
+	report_add_details(settings, past, &report);
 	bool ok = uptime_report_write(&report, settings_text(settings, OPT_FORMAT),
 				      settings_text(settings, OPT_TABLE), stdout, &err);
 	past_outages_done(&outages);
@@ -140,17 +126,13 @@ static int report_write(const struct settings *settings, const struct cluster_se
 int report_run(const struct settings *settings)
 {
 	struct error err;
-	const struct cluster_settings *cluster = &settings->clusters[0];
-	const char *name = cluster->name == NULL ? "local" : cluster->name;
-	if (settings->cluster_count != 1) {
-		error_set(&err, "which cluster? name one with --cluster");
+	if (!settings_check_one_cluster(settings, &err))
 		return error_tell(&err, EXIT_USAGE);
-	}
 	clock_show_zone(settings_zone(settings));
 	struct past *past = report_open_past(settings, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = report_write(settings, cluster, name, past);
+	int status = report_write(settings, past);
 	past_free(past);
 	return status;
 }

@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/findings.h"
 #include "cli/trials.h"
@@ -89,10 +90,10 @@ static bool review_try_node(struct review *review, struct trials *trials,
 	struct plan *plan = review_lose_and_return(cluster, node);
 	struct preview *preview = trials_run(trials, plan, cluster);
 	bool ok = preview != NULL && preview->ok;
-	char note[640];
 	for (size_t i = 0; ok && i < preview->changes.count; i++)
 		review_add_change(review, preview_change_at(preview, i), node->name);
 	if (preview != NULL && !ok) {
+		char note[640];
 		snprintf(note, sizeof(note), "the loss of a node was not tried: %s",
 			 preview->error.text);
 		review_note(review, note);
@@ -178,13 +179,21 @@ static struct plan *review_make_plan(const struct finding *finding, struct arena
 		size_t len = 0;
 		while (words[len] != NULL && strcmp(words[len], "&&") != 0)
 			len++;
-		const char **argv = arena_array(arena, len + 1, sizeof(*argv));
-		memcpy(argv, words, len * sizeof(*argv));
+		const char **argv = arena_copy(arena, words, len + 1, sizeof(*argv));
+		argv[len] = NULL;
 		steps[count++] =
 			(struct step){ .kind = STEP_TOOL, .text = finding->code, .argv = argv };
 		words += len + (words[len] != NULL);
 	}
 	return plan_of_steps(&mend, finding->text, steps, count, clock_wall_ms());
+}
+
+/* Appends the last CIB of a past, which may be NULL. False with `err` if there is none. */
+static bool review_read_cib(const struct past *past, struct bytes *text, struct error *err)
+{
+	size_t cib = past == NULL ? SIZE_MAX : chosen_last_cib(past);
+	return cib == SIZE_MAX ? error_set(err, "there is no CIB with its status")
+			       : past_read(past, cib, text, err);
 }
 
 static bool review_write_preview(struct plan *plan, struct trials *trials,
@@ -196,9 +205,8 @@ static bool review_write_preview(struct plan *plan, struct trials *trials,
 		return error_set(err, "the scheduler did not answer in time");
 	preview_judge(preview, plan, cluster);
 	action_lines(plan, preview, &lines);
-	const struct action_line *items = lines.items;
-	for (size_t i = 0; i < lines.count; i++)
-		printf("%s\n", items[i].text);
+	VEC_FOREACH (const struct action_line, line, &lines)
+		printf("%s\n", line->text);
 	vec_done(&lines);
 	preview_free(preview);
 	return report_flush(stdout, err);
@@ -207,7 +215,7 @@ static bool review_write_preview(struct plan *plan, struct trials *trials,
 /* --preview: writes the effects of the command for the finding "CODE" or "CODE:SUBJECT", simulated on a copy of `cib`. False
  * with `err` if there is no such finding, or it has no command. */
 static bool review_write_effects(const char *which, const struct findings *findings,
-				 const struct cluster *cluster, const char *cib, size_t len,
+				 const struct cluster *cluster, const struct bytes *cib,
 				 struct error *err)
 {
 	const struct finding *finding = review_find(which, findings);
@@ -215,9 +223,9 @@ static bool review_write_effects(const char *which, const struct findings *findi
 		return error_set(err, "there is no finding %s", which);
 	if (finding->command == NULL)
 		return error_set(err, "no command mends %s: %s", which,
-				 finding->remedy == NULL ? "see its source" : finding->remedy);
+				 text_or(finding->remedy, "see its source"));
 	struct arena *arena = arena_new();
-	struct trials *trials = trials_new(cib, len, TRIAL_MS, err);
+	struct trials *trials = trials_new(cib->data, cib->len, TRIAL_MS, err);
 	struct plan *plan = trials == NULL ? NULL : review_make_plan(finding, arena, err);
 	bool ok = plan != NULL && review_write_preview(plan, trials, cluster, err);
 	plan_free(plan);
@@ -263,8 +271,6 @@ static void review_add_certificates(struct review *review, const struct settings
 #define TIMEOUT_MS 10000
 /* corosync's own limit is far lower. */
 #define CONF_MAX ((size_t)1024 * 1024)
-
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
 
 /* Clears what a person has copied with the file, above its first section and below its last one. Braces are at the end of a line, or alone
  * in it. */
@@ -369,24 +375,6 @@ static void review_add_accepted(struct review *review, const char *cluster)
 	arena_free(arena);
 }
 
-/* Index of the last CIB with its status, or SIZE_MAX. */
-static size_t review_find_cib(const struct past *past)
-{
-	for (size_t i = past->document_count; i-- > 0;) {
-		if (past->documents[i].form == PAST_CIB)
-			return i;
-	}
-	return SIZE_MAX;
-}
-
-/* Appends the last CIB of a past. False with `err` if there is none. */
-static bool review_read_cib(const struct past *past, struct bytes *text, struct error *err)
-{
-	size_t cib = past == NULL ? SIZE_MAX : review_find_cib(past);
-	return cib == SIZE_MAX ? error_set(err, "there is no CIB with its status")
-			       : past_read(past, cib, text, err);
-}
-
 /* Simulates the loss of each node. Returns the signal that ended it, or 0. */
 static int review_try_nodes(struct review *review, const struct settings *settings,
 			    const struct cluster *cluster, const struct past *past)
@@ -416,32 +404,18 @@ static void review_add_durations(struct review *review, const struct settings *s
 {
 	struct scene *scene = scene_new(past, settings_zone(settings));
 	int64_t until_ms = clock_mono_ms() + PAST_MS;
-	bool first = true;
 	scene->states_only = true;
-	for (size_t i = past->document_count; i-- > 0 && clock_mono_ms() < until_ms;) {
+	/* The last CIB is the one under review. */
+	size_t last = chosen_last_cib(past);
+	for (size_t i = last == SIZE_MAX ? 0 : last; i-- > 0 && clock_mono_ms() < until_ms;) {
 		if (past->documents[i].form != PAST_CIB)
 			continue;
-		if (!first) {
-			scene_go_to(scene, past->documents[i].at_ms);
-			scene_read(scene);
-			const struct section *section = scene->sources[0].section;
-			if (section != NULL)
-				review_add_earlier(review, section->data.pacemaker);
-		}
-		first = false;
+		scene_go_to(scene, past->documents[i].at_ms);
+		scene_read(scene);
+		if (scene->sources[0].section != NULL)
+			review_add_earlier(review, scene->sources[0].section->data.pacemaker);
 	}
 	scene_free(scene);
-}
-
-static bool review_preview(const char *which, const struct findings *findings,
-			   const struct cluster *cluster, const struct past *past,
-			   struct error *err)
-{
-	struct bytes text = { 0 };
-	bool ok = review_read_cib(past, &text, err) &&
-		  review_write_effects(which, findings, cluster, text.data, text.len, err);
-	bytes_done(&text);
-	return ok;
 }
 
 static int review_finish(struct review *review, const struct settings *settings,
@@ -456,9 +430,14 @@ static int review_finish(struct review *review, const struct settings *settings,
 	};
 	struct findings *findings = review_end(review, &wish);
 	report->findings = findings;
-	bool ok = which != NULL ? review_preview(which, findings, cluster, past, &err)
-				: findings_write(report, settings_text(settings, OPT_FORMAT),
-						 stdout, &err);
+	struct bytes cib = { 0 };
+	bool ok;
+	if (which == NULL)
+		ok = findings_write(report, settings_text(settings, OPT_FORMAT), stdout, &err);
+	else
+		ok = review_read_cib(past, &cib, &err) &&
+		     review_write_effects(which, findings, cluster, &cib, &err);
+	bytes_done(&cib);
 	review_findings_free(findings);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }
@@ -530,21 +509,15 @@ static int review_path(const struct settings *settings, const char *path)
 	return status;
 }
 
-/* Collects the CIB, and corosync.conf of each node that answers. NULL: there is none. */
-static struct past *review_read_confs(const struct settings *settings,
-				      const struct cluster_settings *cluster, int *signal)
-{
-	struct error err;
-	return collect_past(settings, cluster, GATHER_CONFIGURATION, 0, signal, &err);
-}
-
 struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,
 				const struct cluster *cluster)
 {
 	int signal;
+	struct error err;
 	const struct review_wish wish = { .all = false };
 	struct review *review = review_new(cluster, clock_wall_ms());
-	struct past *past = review_read_confs(settings, &settings->clusters[number], &signal);
+	struct past *past = collect_past(settings, &settings->clusters[number],
+					 GATHER_CONFIGURATION, 0, &signal, &err);
 	review_add_machines(review, past, true);
 	review_add_certificates(review, settings, cluster);
 	past_free(past);
@@ -559,9 +532,9 @@ static int review_live(const struct settings *settings)
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 	};
 	struct cluster_settings cluster;
-	struct read_once *reading = chosen_cluster(settings, 0, &cluster, &err)
-					    ? read_once_run(settings, &options, &err)
-					    : NULL;
+	bool ok = settings_check_one_cluster(settings, &err) &&
+		  chosen_cluster(settings, 0, &cluster, &err);
+	struct read_once *reading = ok ? read_once_run(settings, &options, &err) : NULL;
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
 	int signal = read_once_signal(reading);
@@ -573,7 +546,8 @@ static int review_live(const struct settings *settings)
 		error_set(&err, "Pacemaker's configuration could not be read");
 		error_tell(&err, status);
 	} else if (signal == 0) {
-		struct past *past = review_read_confs(settings, &cluster, &signal);
+		struct past *past =
+			collect_past(settings, &cluster, GATHER_CONFIGURATION, 0, &signal, &err);
 		struct review_report report = { .cluster = wc->name,
 						.name = wc->name,
 						.at_ms = world.now_ms };
@@ -587,13 +561,8 @@ static int review_live(const struct settings *settings)
 
 int review_run(const struct settings *settings)
 {
-	struct error err;
 	clock_show_zone(settings_zone(settings));
 	if (settings->word_count > 0)
 		return review_path(settings, settings->words[0]);
-	if (settings->cluster_count > 1) {
-		error_set(&err, "which cluster? name one with --cluster");
-		return error_tell(&err, EXIT_USAGE);
-	}
 	return review_live(settings);
 }

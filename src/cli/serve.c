@@ -114,12 +114,10 @@ static int serve_clusters(const struct settings *settings, const struct simulati
 	struct arena *arena = arena_new();
 	log_to_errors("serve/service.c");
 	bool ok = serve_with_options(settings, simulation, arena, pem, &err);
-	if (!ok)
-		error_tell(&err, EXIT_FAILURE);
 	bytes_done(&pem[0]);
 	bytes_done(&pem[1]);
 	arena_free(arena);
-	return ok ? EXIT_SUCCESS : EXIT_FAILURE;
+	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_FAILURE);
 }
 
 int serve_run(const struct settings *settings)

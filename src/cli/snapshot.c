@@ -17,7 +17,6 @@
 #include "report/table_report.h"
 
 enum {
-	EXIT_USAGE = 1,
 	EXIT_SOME_FAILED = 2,
 	EXIT_NONE_READ = 3,
 };

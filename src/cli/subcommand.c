@@ -22,7 +22,6 @@
 #include "report/report.h"
 
 /* Exit status of wrong usage or configuration. */
-#define EXIT_USAGE 1
 
 static void print_option(const struct option_row *row)
 {

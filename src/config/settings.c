@@ -508,6 +508,12 @@ int64_t settings_number(const struct settings *settings, enum option_id id)
 	return number;
 }
 
+bool settings_check_one_cluster(const struct settings *settings, struct error *err)
+{
+	return settings->cluster_count == 1 ||
+	       error_set(err, "which cluster? name one with --cluster");
+}
+
 bool settings_is_read_only(const struct settings *settings)
 {
 	bool all = settings->cluster_count > 0;

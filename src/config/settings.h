@@ -36,7 +36,7 @@ struct settings {
 	size_t job_count;
 	size_t job_cap;
 	const char *exec_refused_by; /* the file that says allow-exec = no, or NULL */
-	/* The words that are no options, of a subcommand that takes some. */
+	/* The words that are no options, of a subcommand that takes some; the other entries are NULL. */
 	const char *words[SETTINGS_WORDS_MAX];
 	size_t word_count;
 	struct cluster_settings *clusters; /* at least one */
@@ -62,6 +62,9 @@ bool settings_bool(const struct settings *settings, enum option_id id);
 int64_t settings_ms(const struct settings *settings, enum option_id id, int64_t unset);
 int64_t settings_number(const struct settings *settings, enum option_id id);
 const char *settings_text(const struct settings *settings, enum option_id id);
+
+/* For commands that work on a single cluster. False with `err` if there are several. */
+bool settings_check_one_cluster(const struct settings *settings, struct error *err);
 
 /* Whether nothing may act: the option says so, or the section of every cluster. */
 bool settings_is_read_only(const struct settings *settings);
