@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -36,7 +37,7 @@
 #define PIECE ((size_t)65536)
 
 /* A source that is shown. */
-struct seen_by {
+struct shown_source {
 	size_t index; /* in the recording; SIZE_MAX: it is not there */
 	const struct stream *read_of; /* the stream of `section` … */
 	uint64_t read; /* … and its version there */
@@ -48,7 +49,7 @@ struct seen_by {
 
 /* A document that is parsed in pieces: a large one takes longer than a key may wait. */
 struct parsing {
-	size_t source; /* in `heard` */
+	size_t source; /* in `sources` */
 	const struct stream *stream; /* that it comes from */
 	uint64_t version;
 	int64_t said_ms;
@@ -66,7 +67,8 @@ struct follower {
 	 * If the other host's holter does not send them, the state stays as it is recorded. */
 	struct stream *answers;
 	struct link *counts;
-	struct vec heard; /* struct seen_by: Pacemaker, corosync, the CIB, then each HAProxy */
+	struct vec
+		sources; /* struct shown_source: Pacemaker, corosync, the CIB, then each HAProxy */
 	struct parsing parsing;
 	struct work *work; /* NULL: nothing is to be parsed */
 	int64_t ahead_ms; /* how far our clock is ahead of the recorder's */
@@ -80,19 +82,19 @@ struct follower {
 
 enum { PACEMAKER = 0, COROSYNC, CIB, FIRST_HAPROXY };
 
-static struct seen_by *follower_source_at(const struct follower *follower, size_t index)
+static struct shown_source *follower_source_at(const struct follower *follower, size_t index)
 {
-	return (struct seen_by *)follower->heard.items + index;
+	return (struct shown_source *)follower->sources.items + index;
 }
 
-static struct seen_by *follower_add(struct follower *follower, enum section_kind section,
-				    const char *name)
+static struct shown_source *follower_add(struct follower *follower, enum section_kind section,
+					 const char *name)
 {
 	static const char prefix[] = "haproxy:";
-	struct seen_by *heard = vec_add(&follower->heard, sizeof(*heard));
+	struct shown_source *shown = vec_add(&follower->sources, sizeof(*shown));
 	const char *own = arena_strdup(follower->arena, name);
-	heard->index = SIZE_MAX;
-	heard->source = (struct source){
+	shown->index = SIZE_MAX;
+	shown->source = (struct source){
 		.kind = section == SECTION_CIB ? SOURCE_CIB : SOURCE_FILE,
 		.section = section,
 		.name = own,
@@ -100,8 +102,8 @@ static struct seen_by *follower_add(struct follower *follower, enum section_kind
 		.zone = follower->options.cluster->zone,
 	};
 	if (section == SECTION_HAPROXY)
-		heard->source.instance = text_has_prefix(own, prefix) ? own + strlen(prefix) : own;
-	heard->status = (struct fetch_status){
+		shown->source.instance = text_has_prefix(own, prefix) ? own + strlen(prefix) : own;
+	shown->status = (struct fetch_status){
 		.changed_ms = CLOCK_UNKNOWN,
 		.confirmed_ms = CLOCK_UNKNOWN,
 		.tried_mono_ms = CLOCK_UNKNOWN,
@@ -109,11 +111,12 @@ static struct seen_by *follower_add(struct follower *follower, enum section_kind
 		.interval_ms = MARK_MS,
 		.pushed = true,
 	};
-	return heard;
+	return shown;
 }
 
 /* Finds the shown source for one of the stream. A cluster has one Pacemaker, whatever its name in the recording. */
-static struct seen_by *follower_find(struct follower *follower, const struct stream_source *source)
+static struct shown_source *follower_find(struct follower *follower,
+					  const struct stream_source *source)
 {
 	switch (source->form) {
 	case RECORDING_STATUS: return follower_source_at(follower, PACEMAKER);
@@ -123,7 +126,7 @@ static struct seen_by *follower_find(struct follower *follower, const struct str
 	case RECORDING_FORM_COUNT: return NULL;
 	case RECORDING_HAPROXY: break;
 	}
-	for (size_t i = FIRST_HAPROXY; i < follower->heard.count; i++) {
+	for (size_t i = FIRST_HAPROXY; i < follower->sources.count; i++) {
 		if (strcmp(follower_source_at(follower, i)->source.name, source->name) == 0)
 			return follower_source_at(follower, i);
 	}
@@ -139,20 +142,20 @@ static bool follower_counts_are_answered(const struct follower *follower)
 
 /* Returns the stream that now has a source, and its index there; NULL: none has. Prefers HAProxy's counters, which come with its state. */
 static struct stream *follower_find_stream(const struct follower *follower,
-					   const struct seen_by *heard, size_t *index)
+					   const struct shown_source *shown, size_t *index)
 {
-	bool counted = heard->source.section == SECTION_HAPROXY && heard->index != SIZE_MAX &&
+	bool counted = shown->source.section == SECTION_HAPROXY && shown->index != SIZE_MAX &&
 		       follower->counts != NULL && link_trouble(follower->counts) == NULL;
 	for (size_t i = 0; counted && i < stream_source_count(follower->answers); i++) {
 		const struct stream_source source = stream_source(follower->answers, i);
 		if (source.form != RECORDING_ANSWER || source.version == 0 || source.lost != NULL ||
-		    strcmp(source.name, heard->source.name) != 0)
+		    strcmp(source.name, shown->source.name) != 0)
 			continue;
 		*index = i;
 		return follower->answers;
 	}
-	*index = heard->index;
-	return heard->index == SIZE_MAX ? NULL : follower->stream;
+	*index = shown->index;
+	return shown->index == SIZE_MAX ? NULL : follower->stream;
 }
 
 /* Returns why there is no data of any source; NULL: there is. */
@@ -181,12 +184,12 @@ static void follower_fail(struct fetch_status *status, const char *reason)
 		 reason);
 }
 
-static void follower_update_status(const struct follower *follower, struct seen_by *heard,
+static void follower_update_status(const struct follower *follower, struct shown_source *shown,
 				   const char *silence)
 {
-	struct fetch_status *status = &heard->status;
+	struct fetch_status *status = &shown->status;
 	size_t index;
-	const struct stream *stream = follower_find_stream(follower, heard, &index);
+	const struct stream *stream = follower_find_stream(follower, shown, &index);
 	const struct stream_source source =
 		stream != NULL ? stream_source(stream, index) : (struct stream_source){ 0 };
 	const char *ended = stream_end_reason(follower->stream);
@@ -203,17 +206,16 @@ static void follower_update_status(const struct follower *follower, struct seen_
 		follower_fail(status, "the recording has ended (systemctl start holter-record)");
 	} else if (source.lost != NULL) {
 		follower_fail(status, source.lost);
-	} else if (heard->error.text[0] != '\0') {
-		follower_fail(status, heard->error.text);
-	} else if (heard->section == NULL) {
+	} else if (shown->error.text[0] != '\0') {
+		follower_fail(status, shown->error.text);
+	} else if (shown->section == NULL) {
 		status->state = FETCH_NEVER;
 	} else {
 		int64_t seen_ms = stream_seen_ms(stream);
 		status->state = FETCH_OK;
 		status->reason[0] = '\0';
-		status->changed_ms = heard->section->taken_wall_ms;
-		status->confirmed_ms =
-			(seen_ms > source.said_ms ? seen_ms : source.said_ms) + follower->ahead_ms;
+		status->changed_ms = shown->section->taken_wall_ms;
+		status->confirmed_ms = MAX(seen_ms, source.said_ms) + follower->ahead_ms;
 	}
 }
 
@@ -233,8 +235,8 @@ static void follower_update(struct follower *follower)
 {
 	char words[256];
 	const char *silence = follower_find_trouble(follower, clock_wall_ms(), words);
-	for (size_t i = 0; i < follower->heard.count; i++)
-		follower_update_status(follower, follower_source_at(follower, i), silence);
+	VEC_FOREACH (struct shown_source, shown, &follower->sources)
+		follower_update_status(follower, shown, silence);
 	follower->silent = silence != NULL;
 	follower_name_host(follower);
 	follower->options.changed(follower->options.user);
@@ -251,32 +253,32 @@ void follower_tick(struct follower *follower)
 }
 
 static struct snapshot_source follower_snapshot_source(const struct follower *follower,
-						       const struct seen_by *heard)
+						       const struct shown_source *shown)
 {
-	const bool one = heard->source.section != SECTION_HAPROXY;
+	const bool one = shown->source.section != SECTION_HAPROXY;
 	return (struct snapshot_source){
-		.name = heard->source.name,
+		.name = shown->source.name,
 		.kind = KIND,
-		.instance = heard->source.instance,
+		.instance = shown->source.instance,
 		.host = one ? follower->options.cluster->follow->host : NULL,
-		.section_kind = heard->source.section,
-		.section = heard->section == NULL ? NULL : section_ref(heard->section),
-		.status = heard->status,
+		.section_kind = shown->source.section,
+		.section = shown->section == NULL ? NULL : section_ref(shown->section),
+		.status = shown->status,
 	};
 }
 
 struct snapshot *follower_snapshot(const struct follower *follower)
 {
-	const struct seen_by *cib = follower_source_at(follower, CIB);
-	struct snapshot *snapshot = snapshot_new(follower->heard.count);
+	const struct shown_source *cib = follower_source_at(follower, CIB);
+	struct snapshot *snapshot = snapshot_new(follower->sources.count);
 	snapshot->source_count = 0;
-	for (size_t i = 0; i < follower->heard.count; i++) {
-		const struct seen_by *heard = follower_source_at(follower, i);
+	for (size_t i = 0; i < follower->sources.count; i++) {
+		const struct shown_source *shown = follower_source_at(follower, i);
 		/* A HAProxy that was removed is not missing. */
-		bool gone = i >= FIRST_HAPROXY && heard->status.state == FETCH_OFF;
+		bool gone = i >= FIRST_HAPROXY && shown->status.state == FETCH_OFF;
 		if (i != CIB && !gone)
 			snapshot->sources[snapshot->source_count++] =
-				follower_snapshot_source(follower, heard);
+				follower_snapshot_source(follower, shown);
 	}
 	snapshot->cib = cib->section == NULL ? NULL : section_ref(cib->section);
 	snapshot->cib_status = cib->status;
@@ -298,47 +300,47 @@ static void follower_set_section(struct follower *follower, struct section *sect
 				 const struct error *err)
 {
 	const struct parsing *parsing = &follower->parsing;
-	struct seen_by *heard = follower_source_at(follower, parsing->source);
-	heard->read_of = parsing->stream;
-	heard->read = parsing->version;
-	heard->error = section == NULL ? *err : (struct error){ "" };
+	struct shown_source *shown = follower_source_at(follower, parsing->source);
+	shown->read_of = parsing->stream;
+	shown->read = parsing->version;
+	shown->error = section == NULL ? *err : (struct error){ "" };
 	if (section != NULL) {
 		section->taken_wall_ms = parsing->said_ms + follower->ahead_ms;
 		section->took_ms = 0;
-	} else if (heard->source.section != SECTION_CIB) {
+	} else if (shown->source.section != SECTION_CIB) {
 		return;
 	}
 	/* An outdated configuration must not be shown beside a newer status. */
-	section_unref(heard->section);
-	heard->section = section;
+	section_unref(shown->section);
+	shown->section = section;
 }
 
 /* Begins to parse the next new document. False if there is none. */
 static bool follower_begin_next(struct follower *follower)
 {
 	struct parsing *parsing = &follower->parsing;
-	for (size_t i = 0; i < follower->heard.count; i++) {
-		struct seen_by *heard = follower_source_at(follower, i);
+	for (size_t i = 0; i < follower->sources.count; i++) {
+		struct shown_source *shown = follower_source_at(follower, i);
 		size_t index;
-		struct stream *stream = follower_find_stream(follower, heard, &index);
+		struct stream *stream = follower_find_stream(follower, shown, &index);
 		if (stream == NULL)
 			continue;
 		const struct stream_source source = stream_source(stream, index);
 		struct bytes kept = { 0 };
 		struct error err = { "" };
-		if (stream == heard->read_of && source.version == heard->read)
+		if (stream == shown->read_of && source.version == shown->read)
 			continue;
 		*parsing = (struct parsing){ .source = i,
 					     .stream = stream,
 					     .version = source.version,
 					     .said_ms = source.said_ms };
 		stream_text(stream, index, &kept);
-		bool told =
+		bool restored =
 			recording_restore(source.form, &kept, source.said_ms, &parsing->text, &err);
 		bytes_done(&kept);
-		if (told)
-			parsing->document = document_begin(collector_for(heard->source.section),
-							   &heard->source);
+		if (restored)
+			parsing->document = document_begin(collector_for(shown->source.section),
+							   &shown->source);
 		else
 			follower_set_section(follower, NULL, &err);
 		return true;
@@ -350,8 +352,7 @@ static void follower_parse_piece(struct follower *follower)
 {
 	static const struct outcome good = { .transport = TRANSPORT_OK };
 	struct parsing *parsing = &follower->parsing;
-	size_t left = parsing->text.len - parsing->parsed;
-	size_t len = left < PIECE ? left : PIECE;
+	size_t len = MIN(parsing->text.len - parsing->parsed, PIECE);
 	const char *text = parsing->text.data == NULL ? "" : parsing->text.data + parsing->parsed;
 	struct error err = { "" };
 	struct section *section = NULL;
@@ -384,9 +385,10 @@ static void follower_slice(void *user, int64_t budget_us)
 	} while (clock_mono_us() < end_us);
 }
 
+/* Does nothing until the recorded state has come. */
 static void follower_start_parsing(struct follower *follower)
 {
-	if (follower->work == NULL)
+	if (follower->caught_up > 0 && follower->work == NULL)
 		follower->work = work_begin(follower->options.io, follower_slice, follower);
 }
 
@@ -413,8 +415,7 @@ static void follower_on_data(void *user)
 	if (caught_up != follower->caught_up) {
 		/* Compares the clocks, since ages are counted by ours. */
 		int64_t ahead_ms = clock_wall_ms() - stream_now_ms(follower->stream);
-		int64_t moved_ms = ahead_ms - follower->ahead_ms;
-		if (moved_ms > CLOCKS_MS || moved_ms < -CLOCKS_MS)
+		if (llabs(ahead_ms - follower->ahead_ms) > CLOCKS_MS)
 			follower->ahead_ms = ahead_ms;
 	}
 	follower->caught_up = caught_up;
@@ -428,15 +429,15 @@ static void follower_on_data(void *user)
 	if (same)
 		return;
 	/* Finds each shown source in the stream. */
-	for (size_t i = 0; i < follower->heard.count; i++)
-		follower_source_at(follower, i)->index = SIZE_MAX;
+	VEC_FOREACH (struct shown_source, shown, &follower->sources)
+		shown->index = SIZE_MAX;
 	for (size_t i = 0; i < stream_source_count(follower->stream); i++) {
 		const struct stream_source source = stream_source(follower->stream, i);
-		struct seen_by *heard = source.gone ? NULL : follower_find(follower, &source);
-		if (heard != NULL)
-			heard->index = i;
+		struct shown_source *shown = source.gone ? NULL : follower_find(follower, &source);
+		if (shown != NULL)
+			shown->index = i;
 	}
-	vec_trim(&follower->heard, sizeof(struct seen_by));
+	vec_trim(&follower->sources, sizeof(struct shown_source));
 	follower_start_parsing(follower);
 }
 
@@ -451,7 +452,7 @@ struct follower *follower_new(const struct follower_options *options)
 	follower_add(follower, SECTION_PACEMAKER, "pacemaker");
 	follower_add(follower, SECTION_COROSYNC, "corosync");
 	follower_add(follower, SECTION_CIB, "cib");
-	vec_trim(&follower->heard, sizeof(struct seen_by));
+	vec_trim(&follower->sources, sizeof(struct shown_source));
 	follower_name_host(follower);
 	return follower;
 }
@@ -472,9 +473,9 @@ void follower_free(struct follower *follower)
 	follower_drop_counts(follower);
 	work_end(follower->work);
 	follower_drop_parsing(&follower->parsing);
-	for (size_t i = 0; i < follower->heard.count; i++)
-		section_unref(follower_source_at(follower, i)->section);
-	vec_done(&follower->heard);
+	VEC_FOREACH (struct shown_source, shown, &follower->sources)
+		section_unref(shown->section);
+	vec_done(&follower->sources);
 	stream_free(follower->stream);
 	arena_free(follower->arena);
 	free(follower);
@@ -490,8 +491,7 @@ static void follower_on_counts(void *user)
 	struct follower *follower = user;
 	if (follower->options.once)
 		link_stop(follower->counts);
-	if (follower->caught_up > 0)
-		follower_start_parsing(follower);
+	follower_start_parsing(follower);
 }
 
 void follower_open(struct follower *follower, bool open)
@@ -510,13 +510,11 @@ void follower_open(struct follower *follower, bool open)
 	follower_drop_counts(follower);
 	if (follower->parsing.stream != follower->stream)
 		follower->parsing.stream = NULL;
-	for (size_t i = 0; i < follower->heard.count; i++) {
-		struct seen_by *heard = follower_source_at(follower, i);
-		if (heard->read_of != follower->stream)
-			heard->read_of = NULL;
+	VEC_FOREACH (struct shown_source, shown, &follower->sources) {
+		if (shown->read_of != follower->stream)
+			shown->read_of = NULL;
 	}
-	if (follower->caught_up > 0)
-		follower_start_parsing(follower);
+	follower_start_parsing(follower);
 }
 
 void follower_give_up(struct follower *follower, const char *reason)

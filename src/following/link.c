@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -19,7 +20,10 @@
 #include "recording/record.h"
 #include "recording/stream.h"
 
-struct request link_request(const struct follow *follow, const char *target, int64_t silence_ms)
+/* Three times the longest silence of a working server. */
+#define SILENCE_MS 45000
+
+struct request link_request(const struct follow *follow, const char *target)
 {
 	return (struct request){
 		.kind = REQUEST_HTTP,
@@ -31,7 +35,7 @@ struct request link_request(const struct follow *follow, const char *target, int
 		.cert = follow->cert,
 		.key = follow->key,
 		.endless = true,
-		.timeout_ms = silence_ms,
+		.timeout_ms = SILENCE_MS,
 		.max_bytes = SIZE_MAX,
 	};
 }
@@ -40,7 +44,7 @@ void link_set_error(const struct follow *follow, int status, const char *text, s
 		    struct error *out)
 {
 	char words[256];
-	text_one_line(text == NULL ? "" : text, len, words, sizeof(words));
+	text_one_line(text_or(text, ""), len, words, sizeof(words));
 	if (status == 200)
 		error_set(out, "it does not answer with a recording");
 	else if (status == 401 && follow->user == NULL)
@@ -52,9 +56,6 @@ void link_set_error(const struct follow *follow, int status, const char *text, s
 	else
 		error_set(out, "it answers with status %d", status);
 }
-
-/* Three times the longest silence of a working server. */
-#define SILENCE_MS 45000
 
 /* Pauses before another attempt. */
 #define PAUSE_LEAST_MS ((int64_t)1000)
@@ -85,26 +86,21 @@ struct link {
 	char trouble[256];
 	enum stage stage;
 	int64_t begun_ms; /* when its turn came; monotonic */
-	struct link *prev; /* in the queue */
-	struct link *next;
+	TAILQ_ENTRY(link) entry; /* in the queue */
 };
 
 /* The queue of all links of this process. */
 static struct {
-	struct link *first;
-	struct link *last;
+	TAILQ_HEAD(, link) queue;
 	unsigned begun; /* links that connect, and do not have the state yet */
-} turns;
+} turns = { .queue = TAILQ_HEAD_INITIALIZER(turns.queue) };
 
 static void link_leave_queue(struct link *link)
 {
 	if (link->stage == STAGE_BEGINS)
 		turns.begun--;
-	if (link->stage == STAGE_WAITS) {
-		*(link->prev != NULL ? &link->prev->next : &turns.first) = link->next;
-		*(link->next != NULL ? &link->next->prev : &turns.last) = link->prev;
-	}
-	link->prev = link->next = NULL;
+	if (link->stage == STAGE_WAITS)
+		TAILQ_REMOVE(&turns.queue, link, entry);
 	link->stage = STAGE_IDLE;
 }
 
@@ -224,7 +220,7 @@ static void link_connect_now(struct link *link)
 	bytes_reset(&link->words);
 	link->has_begun = false;
 	link->caught_up = stream_caught_up(link->options.stream);
-	link->request = link_request(follow, link->target.data, SILENCE_MS);
+	link->request = link_request(follow, link->target.data);
 	link->job = io_start(link->options.io, &link->request, &callbacks, link, &err);
 	if (link->job == NULL)
 		link_fail(link, err.text);
@@ -233,8 +229,8 @@ static void link_connect_now(struct link *link)
 /* Connects the next links of the queue. One that fails at once has had its turn. */
 static void link_connect_next(void)
 {
-	while (turns.begun < AT_ONCE && turns.first != NULL) {
-		struct link *link = turns.first;
+	while (turns.begun < AT_ONCE && !TAILQ_EMPTY(&turns.queue)) {
+		struct link *link = TAILQ_FIRST(&turns.queue);
 		link_leave_queue(link);
 		link_connect_now(link);
 	}
@@ -245,9 +241,7 @@ void link_start(struct link *link)
 	if (link->job != NULL || link->stopped || link->stage != STAGE_IDLE)
 		return;
 	link->stage = STAGE_WAITS;
-	link->prev = turns.last;
-	*(turns.last != NULL ? &turns.last->next : &turns.first) = link;
-	turns.last = link;
+	TAILQ_INSERT_TAIL(&turns.queue, link, entry);
 	link_connect_next();
 }
 

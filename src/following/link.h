@@ -44,13 +44,11 @@ const char *link_trouble(const struct link *link);
 
 /* Requests to a host that sends a recording, and its errors. */
 
-struct follow;
-
 /* Limit for an answer that is no recording, in bytes. */
 #define FOLLOW_WORDS_MAX ((size_t)1024)
 
-/* Makes the request for `target`, which is borrowed. It fails after `silence_ms` without data. */
-struct request link_request(const struct follow *follow, const char *target, int64_t silence_ms);
+/* Makes the request for `target`, which is borrowed. It fails if no data comes for a while. */
+struct request link_request(const struct follow *follow, const char *target);
 
 /* Sets `out` to the reason why there is no recording, from the status and text of the answer. */
 void link_set_error(const struct follow *follow, int status, const char *text, size_t len,

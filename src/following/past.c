@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "archives/list.h"
 #include "archives/past.h"
@@ -17,9 +18,6 @@
 #include "following/link.h"
 #include "io/main_loop.h"
 #include "recording/past_files.h"
-
-/* The request fails after this time without data. */
-#define SILENCE_MS 45000
 
 /* A recording and its files, which are removed with it. */
 struct fetched {
@@ -97,8 +95,7 @@ static bool past_on_data(void *user, const char *data, size_t len)
 {
 	struct fetching *fetching = user;
 	if (fetching->words.len < FOLLOW_WORDS_MAX)
-		bytes_append(&fetching->words, data,
-			     len < FOLLOW_WORDS_MAX ? len : FOLLOW_WORDS_MAX);
+		bytes_append(&fetching->words, data, MIN(len, FOLLOW_WORDS_MAX));
 	if (fetching->error.text[0] == '\0')
 		past_taker_feed(fetching->taker, data, len, &fetching->error);
 	return true;
@@ -121,7 +118,7 @@ static void past_fetch(struct fetching *fetching, int64_t since_ms)
 	static const struct io_callbacks callbacks = { .data = past_on_data, .done = past_on_done };
 	struct bytes target = { 0 };
 	bytes_printf(&target, "%s?since=%" PRId64, fetching->follow->target, since_ms);
-	const struct request request = link_request(fetching->follow, target.data, SILENCE_MS);
+	const struct request request = link_request(fetching->follow, target.data);
 	main_loop_init(&fetching->loop, true);
 	main_loop_stop_on_signals(&fetching->loop, false);
 	if (io_start(fetching->loop.io, &request, &callbacks, fetching, &fetching->error) != NULL)
@@ -139,7 +136,7 @@ struct past *past_read_followed(const struct follow *follow, int64_t since_ms, i
 	if (folder == NULL)
 		return NULL;
 	fetching.taker = past_taker_new(folder_path(folder));
-	past_fetch(&fetching, since_ms < 0 ? 0 : since_ms);
+	past_fetch(&fetching, MAX(since_ms, 0));
 	bool whole = past_taker_end(fetching.taker);
 	*signal = fetching.loop.signal;
 	bytes_done(&fetching.words);

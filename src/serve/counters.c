@@ -5,6 +5,8 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+#include <sys/queue.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -35,8 +37,9 @@ struct segment {
 
 /* A cluster whose HAProxys are read for clients. */
 struct counted {
-	struct arena *arena; /* of `told`: the cluster can leave the lists meanwhile */
-	const struct cluster_settings *told;
+	LIST_ENTRY(counted) entry;
+	struct arena *arena; /* of `configured`: the cluster can leave the lists meanwhile */
+	const struct cluster_settings *configured;
 	struct settings settings; /* with only this cluster, and of that only its HAProxys */
 	struct cluster_settings cluster;
 	bool ended; /* the cluster is gone or has changed */
@@ -47,7 +50,7 @@ struct counted {
 	size_t readers;
 	bool changed; /* since the last RECORD_NOW */
 	int64_t ticked_ms; /* monotonic */
-	int64_t said_ms; /* monotonic time of the last RECORD_NOW */
+	int64_t noted_ms; /* monotonic time of the last RECORD_NOW */
 };
 
 struct counters {
@@ -55,11 +58,10 @@ struct counters {
 	struct io *io;
 	const struct settings *settings;
 	const struct fleet *fleet; /* all clusters of the service */
-	struct vec open; /* struct counted * */
+	LIST_HEAD(, counted) open;
 };
 
 struct counters_reader {
-	struct counters *counters;
 	struct counted *counted;
 	struct segment *segment;
 	size_t at;
@@ -76,9 +78,6 @@ struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct setti
 
 void counters_free(struct counters *counters)
 {
-	if (counters == NULL)
-		return;
-	vec_done(&counters->open);
 	free(counters);
 }
 
@@ -115,7 +114,7 @@ static uint16_t counters_source_number(struct counted *counted, const char *name
 		writer_source(counted->writer, counters_now(),
 			      recording_form_word(RECORDING_ANSWER), name, &counted->last->text);
 	while (counted->lost.count <= number)
-		*(bool *)vec_push(&counted->lost, sizeof(bool)) = false;
+		VEC_PUSH(&counted->lost, bool, false);
 	return number;
 }
 
@@ -159,11 +158,6 @@ static void counters_on_changed(void *user)
 
 /* Clusters that are open. */
 
-static const char *counters_cluster_name(const struct cluster_settings *cluster)
-{
-	return cluster->name == NULL ? "local" : cluster->name;
-}
-
 static const struct cluster_settings *counters_find_settings(const struct fleet *fleet,
 							     const char *name)
 {
@@ -184,7 +178,7 @@ static void counters_start_reading(struct counted *counted, const struct counter
 		.changed = counters_on_changed,
 		.user = counted,
 	};
-	counted->cluster = *counted->told;
+	counted->cluster = *counted->configured;
 	counted->cluster.pacemaker.kind = SOURCE_OFF;
 	counted->cluster.corosync.kind = SOURCE_OFF;
 	counted->settings = *counters->settings;
@@ -197,60 +191,53 @@ static void counters_start_reading(struct counted *counted, const struct counter
 	fleet_start(counted->fleet);
 }
 
-static struct counted *counters_begin_cluster(struct counters *counters, const char *name,
-					      struct error *err)
+static struct counted *counters_open_cluster(struct counters *counters, const char *name,
+					     struct error *err)
 {
+	struct counted *counted;
+	LIST_FOREACH(counted, &counters->open, entry)
+	{
+		if (!counted->ended &&
+		    strcmp(cluster_settings_name(counted->configured), name) == 0)
+			return counted;
+	}
 	const struct cluster_settings *cluster = counters_find_settings(counters->fleet, name);
 	if (cluster == NULL || cluster->follow != NULL)
 		return error_null(err, "holter serve does not ask the HAProxys of %.100s here",
 				  name);
 	struct arena *arena = arena_new();
-	const struct cluster_settings *told =
+	const struct cluster_settings *configured =
 		counters->settings->choice == NULL
 			? cluster /* of the command line, which stays */
 			: chosen_copy(counters->settings->choice, cluster, arena, err);
-	if (told == NULL) {
+	if (configured == NULL) {
 		arena_free(arena);
 		return NULL;
 	}
-	struct counted *counted = xcalloc(1, sizeof(*counted));
+	counted = xcalloc(1, sizeof(*counted));
 	counted->arena = arena;
-	counted->told = told;
+	counted->configured = configured;
 	counted->writer = writer_new();
 	counters_begin_segment(counted);
 	counters_start_reading(counted, counters);
-	*(struct counted **)vec_push(&counters->open, sizeof(struct counted *)) = counted;
+	LIST_INSERT_HEAD(&counters->open, counted, entry);
 	return counted;
-}
-
-static struct counted *counters_open_cluster(struct counters *counters, const char *name,
-					     struct error *err)
-{
-	struct counted **open = counters->open.items;
-	for (size_t i = 0; i < counters->open.count; i++) {
-		if (!open[i]->ended && strcmp(counters_cluster_name(open[i]->told), name) == 0)
-			return open[i];
-	}
-	return counters_begin_cluster(counters, name, err);
 }
 
 void counters_clusters_changed(struct counters *counters)
 {
-	struct counted **open = counters->open.items;
-	for (size_t i = 0; i < counters->open.count; i++) {
+	struct counted *counted;
+	LIST_FOREACH(counted, &counters->open, entry)
+	{
 		const struct cluster_settings *now = counters_find_settings(
-			counters->fleet, counters_cluster_name(open[i]->told));
-		open[i]->ended = now == NULL || !cluster_settings_same(now, open[i]->told);
+			counters->fleet, cluster_settings_name(counted->configured));
+		counted->ended = now == NULL || !cluster_settings_same(now, counted->configured);
 	}
 }
 
-static void counters_close_cluster(struct counters *counters, struct counted *counted)
+static void counters_close_cluster(struct counted *counted)
 {
-	struct counted **open = counters->open.items;
-	size_t i = 0;
-	while (open[i] != counted)
-		i++;
-	open[i] = open[--counters->open.count];
+	LIST_REMOVE(counted, entry);
 	fleet_free(counted->fleet);
 	writer_free(counted->writer);
 	counters_segment_drop(counted->last);
@@ -267,21 +254,21 @@ static bool counters_update_cluster(struct counted *counted)
 		fleet_tick(counted->fleet);
 	}
 	if (!fleet_is_settled(counted->fleet) ||
-	    (!counted->changed && now_ms - counted->said_ms < BEAT_MS))
+	    (!counted->changed && now_ms - counted->noted_ms < BEAT_MS))
 		return false;
 	/* Notes that all data that was read until now has been sent. */
 	writer_note(counted->writer, counters_now(), RECORD_NOW, 0, NULL, 0, &counted->last->text);
 	counted->changed = false;
-	counted->said_ms = clock_mono_ms();
+	counted->noted_ms = clock_mono_ms();
 	return true;
 }
 
 bool counters_update(struct counters *counters)
 {
-	struct counted **open = counters->open.items;
+	struct counted *counted;
 	bool news = false;
-	for (size_t i = 0; i < counters->open.count; i++)
-		news = counters_update_cluster(open[i]) || news;
+	LIST_FOREACH(counted, &counters->open, entry)
+	news = counters_update_cluster(counted) || news;
 	return news;
 }
 
@@ -299,7 +286,7 @@ struct counters_reader *counters_reader_new(struct counters *counters, const cha
 	counted->changed = true;
 	counted->last->references++;
 	struct counters_reader *reader = xcalloc(1, sizeof(*reader));
-	*reader = (struct counters_reader){ counters, counted, counted->last, 0 };
+	*reader = (struct counters_reader){ counted, counted->last, 0 };
 	return reader;
 }
 
@@ -309,7 +296,7 @@ void counters_reader_free(struct counters_reader *reader)
 		return;
 	counters_segment_drop(reader->segment);
 	if (--reader->counted->readers == 0)
-		counters_close_cluster(reader->counters, reader->counted);
+		counters_close_cluster(reader->counted);
 	free(reader);
 }
 
@@ -325,8 +312,7 @@ size_t counters_reader_read(struct counters_reader *reader, char *out, size_t le
 		counters_segment_drop(segment);
 		segment = reader->segment;
 	}
-	size_t left = segment->text.len - reader->at;
-	size_t n = left < len ? left : len;
+	size_t n = MIN(segment->text.len - reader->at, len);
 	memcpy(out, segment->text.data + reader->at, n);
 	reader->at += n;
 	return n;

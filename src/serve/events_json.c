@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "changes/events.h"
 #include "model/severity.h"
 #include "report/json.h"
@@ -49,10 +50,10 @@ static const char *events_json_node(const struct event *event)
 /* For events from `holter events`, the resource can also be a server of HAProxy, or the subject of a change. */
 static const char *events_json_resource(const struct event *event)
 {
-	bool told = event->word != NULL &&
-		    (event->kind == EVENT_PROXY ||
-		     (event->kind == EVENT_CLUSTER && strcmp(event->subject, event->place) != 0));
-	return told || events_json_has_resource(event->kind) ? event->subject : "";
+	bool is_named = event->word != NULL &&
+			(event->kind == EVENT_PROXY || (event->kind == EVENT_CLUSTER &&
+							strcmp(event->subject, event->place) != 0));
+	return is_named || events_json_has_resource(event->kind) ? event->subject : "";
 }
 
 static void events_json_emit_known(struct emitter *e, const char *key, const char *text)
@@ -149,7 +150,7 @@ static void events_json_emit_missing(struct emitter *e, const struct world *worl
 		if (wc->events != NULL && wc->events->cover.since_ms != CLOCK_UNKNOWN)
 			continue;
 		snprintf(text, sizeof(text), "%.60s: events from before the start of holter serve",
-			 wc->name == NULL ? "the cluster" : wc->name);
+			 text_or(wc->name, "the cluster"));
 		emit_text(e, NULL, text);
 	}
 	emit_close(e);

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/program.h"
+#include "base/same.h"
 #include "io/io.h"
 #include "serve/body.h"
 
@@ -130,7 +131,6 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 {
 	static const struct io_callbacks callbacks = { .done = incident_pages_on_done };
 	struct error err;
-	char since[CLOCK_RFC3339_SIZE];
 	if (pages->job != NULL)
 		return;
 	free(pages->recording);
@@ -138,22 +138,15 @@ static void incident_pages_start(struct incident_pages *pages, const char *recor
 	pages->at_ms = at_ms;
 	clock_rfc3339(at_ms, pages->time, sizeof(pages->time));
 	snprintf(pages->since, sizeof(pages->since), "--since=%s",
-		 clock_rfc3339(at_ms - BEFORE_MS, since, sizeof(since)));
+		 CLOCK_RFC3339(at_ms - BEFORE_MS));
 	const char *const argv[] = { program_self(),   "incident",
 				     "--format=html",  "--pacemaker=off",
 				     "--corosync=off", "--haproxy=off",
 				     pages->since,     pages->recording,
 				     pages->time,      NULL };
 	memcpy(pages->argv, argv, sizeof(argv));
-	pages->request = (struct request){
-		.kind = REQUEST_COMMAND,
-		.effect = EFFECT_READ,
-		.argv = pages->argv,
-		.nice = 10,
-		.timeout_ms = TIMEOUT_MS,
-		.max_bytes = MAX_BYTES,
-		.answer = &pages->answer,
-	};
+	pages->request = request_in_background(pages->argv, TIMEOUT_MS, MAX_BYTES);
+	pages->request.answer = &pages->answer;
 	pages->job = io_start(pages->io, &pages->request, &callbacks, pages, &err);
 }
 
@@ -162,8 +155,7 @@ struct body *incident_pages_find(struct incident_pages *pages, const char *recor
 {
 	for (size_t i = 0; i < PAGES; i++) {
 		const struct incident_page *page = &pages->pages[i];
-		if (page->recording == NULL || page->at_ms != at_ms ||
-		    strcmp(page->recording, recording) != 0 ||
+		if (page->at_ms != at_ms || !same_text(page->recording, recording) ||
 		    clock_mono_ms() - page->written_ms > KEEP_MS)
 			continue;
 		*status = page->status;

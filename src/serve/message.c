@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "report/json.h"
 
@@ -62,9 +63,8 @@ void message_done(struct message *message)
 void message_set(struct message *message, enum message_text which, const char *text)
 {
 	char *old = message->texts[which];
-	if (text == NULL)
-		text = "";
-	if (old != NULL && strcmp(old, text) == 0)
+	text = text_or(text, "");
+	if (same_text(old, text))
 		return;
 	message->texts[which] = xstrdup(text);
 	free(old);
@@ -103,23 +103,19 @@ static const char *message_title(const struct message *message, struct arena *ar
 
 const char *const *message_environment(const struct message *message, struct arena *arena)
 {
-	char since[CLOCK_RFC3339_SIZE] = "";
-	char at[CLOCK_RFC3339_SIZE];
 	const char **list = arena_array(arena, MESSAGE_TEXT_COUNT + 7, sizeof(*list));
 	size_t count = 0;
-	if (message->since_ms >= 0)
-		clock_rfc3339(message->since_ms, since, sizeof(since));
-	clock_rfc3339(message->at_ms, at, sizeof(at));
 	for (size_t i = 0; i < MESSAGE_TEXT_COUNT; i++)
 		list[count++] = message_variable(arena, names[i].variable, message->texts[i]);
 	list[count++] = message_variable(arena, "HOLTER_WHAT", message_kind_name(message->kind));
 	list[count++] =
 		message_variable(arena, "HOLTER_SEVERITY", severity_name(message->severity));
 	list[count++] = message_variable(arena, "HOLTER_AGAIN", message->again ? "yes" : "no");
-	list[count++] = message_variable(arena, "HOLTER_SINCE", since);
-	list[count++] = message_variable(arena, "HOLTER_TIME", at);
+	list[count++] =
+		message_variable(arena, "HOLTER_SINCE",
+				 message->since_ms < 0 ? "" : CLOCK_RFC3339(message->since_ms));
+	list[count++] = message_variable(arena, "HOLTER_TIME", CLOCK_RFC3339(message->at_ms));
 	list[count++] = message_variable(arena, "HOLTER_TITLE", message_title(message, arena));
-	list[count] = NULL;
 	return list;
 }
 

@@ -20,10 +20,7 @@
 
 void messages_waiting_add(struct waiting_list *list, struct message *message, unsigned failures)
 {
-	if (list->count == list->cap) {
-		list->cap = list->cap == 0 ? 16 : list->cap * 2;
-		list->items = xreallocarray(list->items, list->cap, sizeof(*list->items));
-	}
+	list->items = xreallocarray(list->items, list->count + 1, sizeof(*list->items));
 	list->items[list->count++] = (struct waiting){ .message = *message, .failures = failures };
 	*message = (struct message){ 0 };
 }
@@ -38,8 +35,8 @@ void messages_file_waiting_remove(struct waiting_list *list, size_t index)
 
 void messages_file_waiting_done(struct waiting_list *list)
 {
-	while (list->count > 0)
-		messages_file_waiting_remove(list, list->count - 1);
+	for (size_t i = 0; i < list->count; i++)
+		message_done(&list->items[i].message);
 	free(list->items);
 	*list = (struct waiting_list){ 0 };
 }

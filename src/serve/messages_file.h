@@ -31,7 +31,6 @@ struct waiting {
 struct waiting_list {
 	struct waiting *items; /* the oldest first */
 	size_t count;
-	size_t cap;
 };
 
 /* Appends a message, and takes ownership of it. */

@@ -27,7 +27,7 @@ struct look {
 	const struct problems *problems;
 	const char *done; /* the cluster's reaction to the first problem, or NULL */
 	int64_t now_ms;
-	void (*say)(void *user, const struct message *message);
+	void (*send)(void *user, const struct message *message);
 	void *user;
 };
 
@@ -101,7 +101,7 @@ static void notification_filter_send(const struct look *look, struct notificatio
 	p->message.kind = kind;
 	p->message.at_ms = look->now_ms;
 	p->message.again = p->returns > 0 && kind != MESSAGE_END;
-	look->say(look->user, &p->message);
+	look->send(look->user, &p->message);
 }
 
 static bool notification_filter_has_lasted(const struct look *look, int64_t since_ms, int64_t times)
@@ -203,9 +203,9 @@ static bool notification_filter_check_gone(const struct look *look,
 
 void notification_filter_run(struct notification_filter *filter, const struct problems *problems,
 			     const char *done, bool whole, int64_t now_ms,
-			     void (*say_to)(void *user, const struct message *message), void *user)
+			     void (*send)(void *user, const struct message *message), void *user)
 {
-	const struct look look = { filter, problems, done, now_ms, say_to, user };
+	const struct look look = { filter, problems, done, now_ms, send, user };
 	for (size_t i = 0; i < filter->count; i++)
 		filter->problems[i].there = false;
 	for (size_t i = 0; i < problems->count; i++)

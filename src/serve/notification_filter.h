@@ -47,11 +47,11 @@ struct notification_filter {
 	size_t cap;
 };
 
-/* Compares the problems with the reported ones, and calls `say` for each message. `done`: the cluster's reaction to the
+/* Compares the problems with the reported ones, and calls `send` for each message. `done`: the cluster's reaction to the
  * first problem, or NULL. `whole`: all sources were read, so that a missing problem is gone. */
 void notification_filter_run(struct notification_filter *filter, const struct problems *problems,
 			     const char *done, bool whole, int64_t now_ms,
-			     void (*say)(void *user, const struct message *message), void *user);
+			     void (*send)(void *user, const struct message *message), void *user);
 
 /* Shifts all times after the wall clock was set by this much, so that durations stay right. */
 void notification_filter_clock_set(struct notification_filter *filter, int64_t by_ms);

@@ -13,9 +13,11 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/labels.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "report/html_report.h"
 #include "report/report.h"
@@ -67,9 +69,8 @@ static struct labels pages_labels(const struct world *world, const struct labels
 static bool pages_has_labels(const struct labels *labels, const struct labels *wanted)
 {
 	for (size_t i = 0; i < wanted->count; i++) {
-		const char *value =
-			labels == NULL ? NULL : labels_value(labels, wanted->items[i].name);
-		if (value == NULL || strcmp(value, wanted->items[i].value) != 0)
+		const struct label *label = &wanted->items[i];
+		if (labels == NULL || !same_text(labels_value(labels, label->name), label->value))
 			return false;
 	}
 	return true;
@@ -207,9 +208,9 @@ struct pages *pages_new(const struct pages_options *options)
 	return pages;
 }
 
-static void pages_drop_cluster(struct pages *pages)
+static void pages_drop_clusters(struct pages *pages)
 {
-	for (size_t i = 0; pages->of_clusters != NULL && i < pages->cluster_count; i++)
+	for (size_t i = 0; i < pages->cluster_count; i++)
 		body_drop(pages->of_clusters[i].page);
 	free(pages->of_clusters);
 	pages->of_clusters = NULL;
@@ -226,7 +227,7 @@ void pages_free(struct pages *pages)
 		body_drop(pages->selections[i].written.page);
 		free(pages->selections[i].labels);
 	}
-	pages_drop_cluster(pages);
+	pages_drop_clusters(pages);
 	incident_pages_free(pages->incidents);
 	body_drop(pages->script);
 	body_drop(pages->note);
@@ -280,11 +281,10 @@ struct subject_of_page {
 static bool pages_write_world(const struct kind *kind, const struct world *world,
 			      const struct subject_of_page *of, FILE *out, struct error *err)
 {
-	const size_t cluster = of->cluster;
 	if (of->selected != NULL)
 		return html_selected_page(of->selected, of->labels, out, err);
 	if (kind->write_one != NULL)
-		return kind->write_one(world, cluster, out, err);
+		return kind->write_one(world, of->cluster, out, err);
 	return kind->write != NULL ? kind->write(world, out, err)
 				   : report_format_find(kind->format)->write(world, out, err);
 }
@@ -330,15 +330,13 @@ static struct body *pages_renew(struct pages *pages, const struct kind *kind,
 		return written->page;
 	/* Freed before the next one is written, since a page may be large. */
 	body_drop(written->page);
-	written->page = NULL;
-	struct body *page = pages_write_page(pages, kind, of);
-	if (page == NULL)
+	written->page = pages_write_page(pages, kind, of);
+	if (written->page == NULL)
 		return NULL;
-	written->page = page;
 	written->change = pages->change;
 	written->at_ms = now_ms;
 	written->took_ms = clock_mono_ms() - now_ms;
-	return page;
+	return written->page;
 }
 
 /* `cluster`: index, for a kind that has a page for each cluster. */
@@ -358,7 +356,7 @@ static struct selection *pages_find_selection(struct pages *pages, const char *l
 	struct selection *oldest = &pages->selections[0];
 	for (size_t i = 0; i < SELECTIONS; i++) {
 		struct selection *selection = &pages->selections[i];
-		if (selection->labels != NULL && strcmp(selection->labels, labels) == 0)
+		if (same_text(selection->labels, labels))
 			return selection;
 		if (selection->written.at_ms < oldest->written.at_ms)
 			oldest = selection;
@@ -407,16 +405,14 @@ static bool pages_find_cluster(struct pages *pages, const char *name, size_t *in
 {
 	const struct world world = pages->options.look(pages->options.user);
 	if (pages->of_clusters == NULL || pages->listing != world.listing) {
-		pages_drop_cluster(pages);
+		pages_drop_clusters(pages);
 		pages->of_clusters = xcalloc(world.count, sizeof(*pages->of_clusters));
 		pages->cluster_count = world.count;
 		pages->listing = world.listing;
 	}
-	for (*index = 0; *index < world.count; ++*index) {
-		if (strcmp(world.clusters[*index].name, name) == 0)
-			return true;
-	}
-	return false;
+	const struct world_cluster *wc = FIND_BY(world.clusters, world.count, name, name);
+	*index = wc == NULL ? world.count : (size_t)(wc - world.clusters);
+	return wc != NULL;
 }
 
 bool pages_is_read(const struct pages *pages, size_t cluster)

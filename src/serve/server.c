@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@
 #include "base/library.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "serve/access.h"
 #include "serve/body.h"
 
@@ -54,8 +56,7 @@ struct mhd {
 #define STREAM_PIECE 16384
 
 struct client {
-	struct client *prev;
-	struct client *next;
+	TAILQ_ENTRY(client) entry;
 	int fd;
 	int64_t since_ms; /* when it connected, sent its request, or got its answer */
 	bool listens; /* to a stream: it is not in the list of clients */
@@ -63,8 +64,7 @@ struct client {
 
 /* A client that reads a stream. */
 struct listener {
-	struct listener *prev;
-	struct listener *next;
+	LIST_ENTRY(listener) entry;
 	struct server *server;
 	struct MHD_Connection *connection;
 	void *stream;
@@ -77,14 +77,12 @@ struct server {
 	const struct mhd *mhd;
 	struct MHD_Daemon *daemon;
 	struct server_options options;
-	bool local; /* only this host can connect */
 	int epoll_fd;
 	bool timer_armed;
 	qb_loop_timer_handle timer;
-	struct client *oldest; /* sorted by since_ms */
-	struct client *newest;
+	TAILQ_HEAD(, client) clients; /* sorted by since_ms, the oldest first */
 	size_t client_count;
-	struct listener *listeners;
+	LIST_HEAD(, listener) listeners;
 	size_t listener_count;
 	bool ends;
 	char url[LISTEN_ADDRESS_SIZE + 16];
@@ -95,18 +93,14 @@ struct server {
 
 static void server_client_unlink(struct server *server, struct client *client)
 {
-	*(client->prev != NULL ? &client->prev->next : &server->oldest) = client->next;
-	*(client->next != NULL ? &client->next->prev : &server->newest) = client->prev;
+	TAILQ_REMOVE(&server->clients, client, entry);
 	server->client_count--;
 }
 
 static void server_client_link(struct server *server, struct client *client)
 {
 	client->since_ms = clock_mono_ms();
-	client->prev = server->newest;
-	client->next = NULL;
-	*(server->newest != NULL ? &server->newest->next : &server->oldest) = client;
-	server->newest = client;
+	TAILQ_INSERT_TAIL(&server->clients, client, entry);
 	server->client_count++;
 }
 
@@ -131,7 +125,7 @@ static void server_on_connection(void *user, struct MHD_Connection *connection, 
 		return;
 	}
 	if (server->client_count >= SERVER_CLIENTS)
-		server_client_end(server, server->oldest);
+		server_client_end(server, TAILQ_FIRST(&server->clients));
 	client = xcalloc(1, sizeof(*client));
 	client->fd = server->mhd->get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)
 			     ->connect_fd;
@@ -228,7 +222,7 @@ static const char *server_argument(const struct server *server, struct MHD_Conne
 {
 	const char *value =
 		server->mhd->lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, name);
-	return value == NULL ? "" : value;
+	return text_or(value, "");
 }
 
 /* Further labels are ignored. */
@@ -255,9 +249,7 @@ static void server_listener_free(void *user)
 {
 	struct listener *listener = user;
 	struct server *server = listener->server;
-	*(listener->prev != NULL ? &listener->prev->next : &server->listeners) = listener->next;
-	if (listener->next != NULL)
-		listener->next->prev = listener->prev;
+	LIST_REMOVE(listener, entry);
 	server->listener_count -= !listener->gone;
 	server->options.streams.close(listener->stream);
 	free(listener);
@@ -285,15 +277,9 @@ static enum MHD_Result server_send_stream(struct server *server, struct MHD_Conn
 {
 	const struct mhd *mhd = server->mhd;
 	struct listener *listener = xcalloc(1, sizeof(*listener));
-	*listener = (struct listener){
-		.next = server->listeners,
-		.server = server,
-		.connection = connection,
-		.stream = stream,
-	};
-	if (server->listeners != NULL)
-		server->listeners->prev = listener;
-	server->listeners = listener;
+	*listener =
+		(struct listener){ .server = server, .connection = connection, .stream = stream };
+	LIST_INSERT_HEAD(&server->listeners, listener, entry);
 	server->listener_count++;
 	struct MHD_Response *response = mhd->create_response_from_callback(
 		MHD_SIZE_UNKNOWN, STREAM_PIECE, server_read_stream, listener, server_listener_free);
@@ -317,8 +303,9 @@ static enum MHD_Result server_send_stream(struct server *server, struct MHD_Conn
 
 static void server_wake_all(struct server *server)
 {
-	for (struct listener *listener = server->listeners; listener != NULL;
-	     listener = listener->next) {
+	struct listener *listener;
+	LIST_FOREACH(listener, &server->listeners, entry)
+	{
 		if (listener->sleeps)
 			server->mhd->resume_connection(listener->connection);
 		listener->sleeps = false;
@@ -328,8 +315,9 @@ static void server_wake_all(struct server *server)
 /* libmicrohttpd does not notice when a suspended client hangs up: finds those clients when their places are needed. */
 static void server_drop_gone_listeners(struct server *server)
 {
-	for (struct listener *listener = server->listeners; listener != NULL;
-	     listener = listener->next) {
+	struct listener *listener;
+	LIST_FOREACH(listener, &server->listeners, entry)
+	{
 		const struct client *client = server_client(server, listener->connection);
 		struct pollfd end = { .fd = client == NULL ? -1 : client->fd, .events = POLLRDHUP };
 		if (!listener->sleeps || poll(&end, 1, 0) != 1)
@@ -370,7 +358,8 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 				     const char *path)
 {
 	const char *login = server->options.login;
-	if (server->local && !access_host_is_local(server_header(server, connection, "Host")))
+	if (server->options.listen->loopback &&
+	    !access_host_is_local(server_header(server, connection, "Host")))
 		return server_refuse(server, connection, MHD_HTTP_FORBIDDEN,
 				     "this server answers only requests to localhost\n", NULL,
 				     NULL);
@@ -380,7 +369,6 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 				     "user and password are needed\n", "WWW-Authenticate",
 				     "Basic realm=\"holter\", charset=\"UTF-8\"");
 
-	const char *accept = server_header(server, connection, "Accept");
 	const char *known = server_header(server, connection, "If-None-Match");
 	struct arguments arguments = { .count = 0 };
 	server->mhd->get_connection_values(connection, MHD_GET_ARGUMENT_KIND, server_on_argument,
@@ -392,7 +380,7 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 		.after = server_argument(server, connection, "after"),
 		.since = server_argument(server, connection, "since"),
 		.incident = server_argument(server, connection, "incident"),
-		.accept = accept == NULL ? "" : accept,
+		.accept = text_or(server_header(server, connection, "Accept"), ""),
 	};
 	enum MHD_Result result;
 	if (server_answer_stream(server, connection, &query, &result))
@@ -473,8 +461,10 @@ void server_wake(struct server *server)
 void server_tick(struct server *server)
 {
 	int64_t now_ms = clock_mono_ms();
-	while (server->oldest != NULL && now_ms - server->oldest->since_ms > SERVER_REQUEST_MS)
-		server_client_end(server, server->oldest);
+	struct client *oldest;
+	while ((oldest = TAILQ_FIRST(&server->clients)) != NULL &&
+	       now_ms - oldest->since_ms > SERVER_REQUEST_MS)
+		server_client_end(server, oldest);
 }
 
 /* Returns advice for a failed bind(); ha_cluster_exporter uses the same port. */
@@ -551,8 +541,8 @@ struct server *server_new(qb_loop_t *loop, const struct server_options *options,
 		.loop = loop,
 		.mhd = mhd,
 		.options = *options,
-		.local = options->listen->loopback,
 	};
+	TAILQ_INIT(&server->clients);
 	struct sockaddr_storage address = options->listen->address;
 	socklen_t len = sizeof(address);
 	char text[LISTEN_ADDRESS_SIZE];

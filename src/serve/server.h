@@ -62,7 +62,7 @@ struct server_options {
 	struct server_streams streams; /* `open` is NULL if there are none */
 };
 
-/* Starts to listen. Borrows the options' strings for the server's life. Returns NULL with `err` on failure. */
+/* Starts to listen. Borrows the options' address and strings for the server's life. Returns NULL with `err` on failure. */
 struct server *server_new(qb_loop_t *loop, const struct server_options *options, struct error *err);
 void server_free(struct server *server); /* NULL is fine */
 

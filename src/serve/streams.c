@@ -7,15 +7,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "base/vec.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
+#include "io/timer.h"
 #include "recording/past_files.h"
 #include "recording/tail.h"
 #include "stored/recordings.h"
@@ -33,23 +34,24 @@ struct recording {
 	char *folder;
 	struct tail *tail;
 	size_t readers;
+	LIST_ENTRY(recording) entry;
 };
 
 struct streams {
 	qb_loop_t *loop;
+	struct io *io;
 	const struct settings *settings;
 	struct server *server;
 	const struct fleet *fleet;
-	struct vec recordings; /* struct recording * */
-	struct vec listeners; /* struct listener * */
+	LIST_HEAD(, recording) recordings;
+	LIST_HEAD(, listener) listeners;
 	struct counters *counters;
-	bool timer_armed;
-	qb_loop_timer_handle timer;
+	struct timer timer;
 };
 
 /* A client that reads one of three: new records, past files, or counters. */
 struct listener {
-	struct streams *streams;
+	LIST_ENTRY(listener) entry;
 	struct recording *recording; /* for records and files; or NULL */
 	struct tail_reader *reader;
 	struct past_files *past; /* files since a given time */
@@ -69,16 +71,14 @@ void streams_free(struct streams *streams)
 {
 	if (streams == NULL)
 		return;
-	struct recording **recordings = streams->recordings.items;
-	for (size_t i = 0; i < streams->recordings.count; i++) {
-		tail_free(recordings[i]->tail);
-		free(recordings[i]->folder);
-		free(recordings[i]);
+	for (struct recording *at = LIST_FIRST(&streams->recordings), *next; at != NULL;
+	     at = next) {
+		next = LIST_NEXT(at, entry);
+		tail_free(at->tail);
+		free(at->folder);
+		free(at);
 	}
-	if (streams->timer_armed)
-		qb_loop_timer_del(streams->loop, streams->timer);
-	vec_done(&streams->recordings);
-	vec_done(&streams->listeners);
+	timer_stop(&streams->timer);
 	counters_free(streams->counters);
 	free(streams);
 }
@@ -87,6 +87,7 @@ void streams_begin(struct streams *streams, struct server *server, struct io *io
 		   const struct fleet *fleet)
 {
 	streams->server = server;
+	streams->io = io;
 	streams->fleet = fleet;
 	streams->counters = counters_new(streams->loop, io, streams->settings, fleet);
 }
@@ -97,44 +98,35 @@ void streams_clusters_changed(struct streams *streams)
 	server_wake(streams->server);
 }
 
-static void streams_arm(struct streams *streams, int64_t delay_ms);
-
 /* Checks the recordings that have readers. Clients that were sent nothing for a while get a note that they have everything. */
 static void streams_on_timer(void *data)
 {
 	struct streams *streams = data;
-	struct recording **recordings = streams->recordings.items;
-	struct listener **listeners = streams->listeners.items;
+	struct recording *recording;
+	struct listener *listener;
 	const int64_t now_ms = clock_mono_ms();
 	bool news = counters_update(streams->counters);
 	bool more = false;
-	streams->timer_armed = false;
-	for (size_t i = 0; i < streams->recordings.count; i++) {
+	LIST_FOREACH(recording, &streams->recordings, entry)
+	{
 		enum tail_news found =
-			recordings[i]->readers == 0 ? TAIL_SAME : tail_scan(recordings[i]->tail);
+			recording->readers == 0 ? TAIL_SAME : tail_scan(recording->tail);
 		more = more || found == TAIL_MORE;
 		news = news || found == TAIL_NEWS;
 	}
-	for (size_t i = 0; i < streams->listeners.count; i++) {
-		if (listeners[i]->reader == NULL || now_ms - listeners[i]->heard_ms < BEAT_MS)
+	LIST_FOREACH(listener, &streams->listeners, entry)
+	{
+		if (listener->reader == NULL || now_ms - listener->heard_ms < BEAT_MS)
 			continue;
-		tail_reader_heartbeat(listeners[i]->reader);
-		listeners[i]->heard_ms = now_ms;
+		tail_reader_heartbeat(listener->reader);
+		listener->heard_ms = now_ms;
 		news = true;
 	}
 	if (news)
 		server_wake(streams->server);
-	if (streams->listeners.count > 0)
-		streams_arm(streams, more ? 0 : LOOK_MS);
-}
-
-static void streams_arm(struct streams *streams, int64_t delay_ms)
-{
-	if (streams->timer_armed)
-		return;
-	qb_loop_timer_add(streams->loop, QB_LOOP_MED, (uint64_t)delay_ms * 1000000, streams,
-			  streams_on_timer, &streams->timer);
-	streams->timer_armed = true;
+	if (!LIST_EMPTY(&streams->listeners) && !timer_runs(&streams->timer))
+		timer_start(streams->io, &streams->timer, more ? 0 : LOOK_MS, streams_on_timer,
+			    streams);
 }
 
 /* Returns the cluster that the path names, or the only one. NULL with `why` if there are several. */
@@ -150,27 +142,21 @@ static const char *streams_path_cluster(const struct streams *streams, const cha
 	return fleet_name(streams->fleet, 0);
 }
 
-static struct recording *streams_find_recording(struct streams *streams, const char *cluster,
-						struct error *err)
+static struct recording *streams_find_recording(struct streams *streams, const char *folder)
 {
-	struct recording **recordings = streams->recordings.items;
-	struct arena *arena = arena_new();
-	struct recording *recording = NULL;
-	const char *folder = recordings_find(streams->settings, cluster, arena, err);
-	for (size_t i = 0; folder != NULL && i < streams->recordings.count && recording == NULL;
-	     i++) {
-		if (strcmp(recordings[i]->folder, folder) == 0)
-			recording = recordings[i];
+	struct error err;
+	struct recording *recording;
+	LIST_FOREACH(recording, &streams->recordings, entry)
+	{
+		if (strcmp(recording->folder, folder) == 0)
+			return recording;
 	}
-	struct tail *tail = folder == NULL || recording != NULL ? NULL : tail_open(folder, err);
-	if (tail != NULL) {
-		recording = xcalloc(1, sizeof(*recording));
-		recording->folder = xstrdup(folder);
-		recording->tail = tail;
-		*(struct recording **)vec_push(&streams->recordings, sizeof(struct recording *)) =
-			recording;
-	}
-	arena_free(arena);
+	struct tail *tail = tail_open(folder, &err);
+	if (tail == NULL)
+		return NULL;
+	recording = xcalloc(1, sizeof(*recording));
+	*recording = (struct recording){ .folder = xstrdup(folder), .tail = tail };
+	LIST_INSERT_HEAD(&streams->recordings, recording, entry);
 	return recording;
 }
 
@@ -179,10 +165,10 @@ static struct listener *streams_add_listener(struct streams *streams,
 {
 	struct listener *own = xcalloc(1, sizeof(*own));
 	*own = *listener;
-	own->streams = streams;
 	own->heard_ms = clock_mono_ms();
-	*(struct listener **)vec_push(&streams->listeners, sizeof(struct listener *)) = own;
-	streams_arm(streams, 0);
+	LIST_INSERT_HEAD(&streams->listeners, own, entry);
+	if (!timer_runs(&streams->timer))
+		timer_start(streams->io, &streams->timer, 0, streams_on_timer, streams);
 	return own;
 }
 
@@ -207,7 +193,12 @@ static struct listener *streams_open_recording(struct streams *streams,
 	const char *cluster = streams_path_cluster(streams, query->path, RECORDING, why);
 	if (cluster == NULL)
 		return NULL;
-	struct listener listener = { .recording = streams_find_recording(streams, cluster, &err) };
+	struct arena *arena = arena_new();
+	const char *folder = recordings_find(streams->settings, cluster, arena, &err);
+	struct listener listener = {
+		.recording = folder == NULL ? NULL : streams_find_recording(streams, folder)
+	};
+	arena_free(arena);
 	if (listener.recording == NULL)
 		return error_null(why,
 				  "it has no recording of %.100s that holter serve can read "
@@ -258,12 +249,7 @@ static size_t streams_read_stream(void *stream, char *out, size_t len)
 static void streams_close_stream(void *stream)
 {
 	struct listener *listener = stream;
-	struct vec *listeners = &listener->streams->listeners;
-	struct listener **items = listeners->items;
-	size_t i = 0;
-	while (items[i] != listener)
-		i++;
-	items[i] = items[--listeners->count];
+	LIST_REMOVE(listener, entry);
 	if (listener->recording != NULL)
 		listener->recording->readers--;
 	counters_reader_free(listener->counters);

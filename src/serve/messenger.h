@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A messenger runs the command of on-problem for each message of a cluster, one at a time. After a failure it tries again with
+ * growing pauses, also after a restart. Messages about other problems do not wait for that. */
+
+#pragma once
+
+#include <stdint.h>
+
+struct io;
+struct messenger;
+struct world_cluster;
+
+struct messenger_options {
+	struct io *io;
+	const char *const *argv; /* the command, NULL-terminated; borrowed */
+	int64_t settle_ms; /* how long a change has to last before it is reported */
+};
+
+/* Its state is stored under the name `cluster`. */
+struct messenger *messenger_new(const struct messenger_options *options, const char *cluster);
+void messenger_free(struct messenger *m); /* NULL is fine */
+
+const char *messenger_cluster(const struct messenger *m);
+
+/* Compares the current problems with the reported ones, and sends the messages that are due; call it each second. */
+void messenger_run(struct messenger *m, const struct world_cluster *wc, int64_t now_ms);
