@@ -32,8 +32,7 @@ static void chosen_add_section(struct all_configured *all, const struct cluster_
 	all->items[at] = config;
 	if (earlier == NULL || !cluster_config_switch(earlier, CLUSTER_READ_ONLY))
 		return;
-	struct cluster_config *both = arena_alloc(arena, sizeof(*both));
-	*both = *config;
+	struct cluster_config *both = arena_copy(arena, config, 1, sizeof(*both));
 	both->values[CLUSTER_READ_ONLY] = earlier->values[CLUSTER_READ_ONLY];
 	all->items[at] = both;
 }
@@ -124,9 +123,7 @@ bool chosen_make(const struct choice *choice, struct arena *arena, struct chosen
 	size_t count = choice->name_count > 0 ? choice->name_count : all.count;
 	*out = (struct chosen){ .clusters = arena_array(arena, count, sizeof(*out->clusters)) };
 	for (size_t i = 0; i < count; i++) {
-		size_t at = i;
-		if (choice->name_count > 0)
-			at = map_get(&all.names, choice->names[i]);
+		size_t at = choice->name_count > 0 ? map_get(&all.names, choice->names[i]) : i;
 		if (at == MAP_NONE)
 			return chosen_refuse_name(&all, choice->names[i], arena, err);
 		if (!cluster_settings_make(&out->clusters[out->count++], all.items[at], arena, err))

@@ -48,22 +48,14 @@ static const char *follow_read_host(const char *text, size_t len, struct arena *
 	return arena_strndup(arena, whole, host_len);
 }
 
-static int follow_hex(char digit)
-{
-	if (!isxdigit((unsigned char)digit))
-		return -1;
-	return isdigit((unsigned char)digit) ? digit - '0'
-					     : tolower((unsigned char)digit) - 'a' + 10;
-}
-
 /* Decodes the %XX of a URL. */
 static const char *follow_decode(const char *text, struct arena *arena)
 {
 	char *out = arena_strdup(arena, text);
 	char *to = out;
 	for (const char *from = text; *from != '\0'; from++) {
-		int high = from[0] == '%' ? follow_hex(from[1]) : -1;
-		int low = high != -1 ? follow_hex(from[2]) : -1;
+		int high = from[0] == '%' ? num_hex(from[1]) : -1;
+		int low = high != -1 ? num_hex(from[2]) : -1;
 		bool coded = low != -1 && high * 16 + low != 0;
 		*to++ = coded ? (char)(high * 16 + low) : *from;
 		from += coded ? 2 : 0;

@@ -22,56 +22,51 @@
 #define DEFAULT_ORIGIN "default"
 #define LINE_ORIGIN    "command line"
 
+/* Texts in an arena. */
+struct text_list {
+	const char **items;
+	size_t count;
+	size_t cap;
+};
+
 /* Values from the command line, until the configuration files have been read. */
 struct command_line {
 	struct arena *arena;
 	const char *values[OPTION_COUNT];
-	const char **haproxy;
-	size_t haproxy_count;
-	size_t haproxy_cap;
-	const char **follow;
-	size_t follow_count;
-	size_t follow_cap;
-	const char **clusters;
-	size_t cluster_count;
-	size_t cluster_cap;
+	struct text_list haproxy;
+	struct text_list follow;
+	struct text_list clusters;
 };
 
-static void settings_list_add(struct arena *arena, const char ***list, size_t *count, size_t *cap,
-			      const char *value)
+static void settings_list_add(struct text_list *list, const char *text, struct arena *arena)
 {
-	*list = arena_grow(arena, *list, *count, cap, sizeof(**list));
-	(*list)[(*count)++] = value;
+	list->items = arena_grow(arena, list->items, list->count, &list->cap, sizeof(*list->items));
+	list->items[list->count++] = text;
 }
 
-/* The same for a name, which is added only once. */
-static void settings_list_add_name(struct arena *arena, const char ***list, size_t *count,
-				   size_t *cap, const char *name)
+/* Replaces "~/" in the value of an option that names a file. */
+static const char *settings_expand(enum option_id id, const char *value, struct arena *arena)
 {
-	if (!text_is_among(*list, *count, name))
-		settings_list_add(arena, list, count, cap, name);
+	bool is_path = option_row(id)->type == OPTION_PATH || id == OPT_THEME;
+	return is_path ? user_path(value, arena) : value;
 }
 
 static bool settings_on_option(void *user, enum option_id id, const char *value,
 			       UNUSED struct error *err)
 {
 	struct command_line *line = user;
-	if (option_row(id)->type == OPTION_PATH || id == OPT_THEME)
-		value = user_path(value, line->arena);
+	value = settings_expand(id, value, line->arena);
 	/* Repeated options with lists of problems are joined. */
 	bool list = id == OPT_ONLY || id == OPT_IGNORE || id == OPT_WARNING || id == OPT_CRITICAL;
 	if (list && line->values[id] != NULL)
 		value = arena_printf(line->arena, "%s,%s", line->values[id], value);
 	line->values[id] = value;
 	if (id == OPT_HAPROXY)
-		settings_list_add(line->arena, &line->haproxy, &line->haproxy_count,
-				  &line->haproxy_cap, value);
-	if (id == OPT_FOLLOW)
-		settings_list_add_name(line->arena, &line->follow, &line->follow_count,
-				       &line->follow_cap, value);
-	if (id == OPT_CLUSTER)
-		settings_list_add_name(line->arena, &line->clusters, &line->cluster_count,
-				       &line->cluster_cap, value);
+		settings_list_add(&line->haproxy, value, line->arena);
+	if (id == OPT_FOLLOW && !text_is_among(line->follow.items, line->follow.count, value))
+		settings_list_add(&line->follow, value, line->arena);
+	if (id == OPT_CLUSTER && !text_is_among(line->clusters.items, line->clusters.count, value))
+		settings_list_add(&line->clusters, value, line->arena);
 	return true;
 }
 
@@ -91,9 +86,7 @@ struct files {
 	size_t count;
 	size_t cap;
 	const char *exec_refused_by; /* the first with allow-exec = no, or NULL */
-	const char **folders; /* folders whose files are in `items` */
-	size_t folder_count;
-	size_t folder_cap;
+	struct text_list folders; /* folders whose files are in `items` */
 };
 
 static const char *settings_user_file(struct arena *arena)
@@ -133,9 +126,7 @@ static bool settings_read_folder(struct files *files, const char *path, const ch
 	const char *const *paths = folder_files(path, ".conf", arena, err);
 	if (paths == NULL)
 		return error_prefix(err, "%s", origin);
-	files->folders = arena_grow(arena, files->folders, files->folder_count, &files->folder_cap,
-				    sizeof(*files->folders));
-	files->folders[files->folder_count++] = path;
+	settings_list_add(&files->folders, path, arena);
 	for (; *paths != NULL; paths++) {
 		bool missing;
 		if (!settings_read_file(files, *paths, arena, &missing, err))
@@ -188,18 +179,10 @@ static bool settings_unnamed_cluster(const struct settings *settings,
 	texts[1] = line->values[OPT_COROSYNC];
 	config->values[CLUSTER_PACEMAKER] = settings_from_line(&texts[0], texts[0] != NULL);
 	config->values[CLUSTER_COROSYNC] = settings_from_line(&texts[1], texts[1] != NULL);
-	config->values[CLUSTER_HAPROXY] = settings_from_line(line->haproxy, line->haproxy_count);
+	config->values[CLUSTER_HAPROXY] =
+		settings_from_line(line->haproxy.items, line->haproxy.count);
 	*out = (struct chosen){ arena_array(settings->arena, 1, sizeof(*out->clusters)), 1 };
 	return cluster_settings_make(out->clusters, config, settings->arena, err);
-}
-
-/* If another cluster has the same name, adds the address. */
-static const char *settings_name_followed(const struct chosen *others, const struct follow *follow,
-					  struct arena *arena)
-{
-	const char *name = follow_name(follow);
-	bool is_taken = FIND_BY(others->clusters, others->count, name, name) != NULL;
-	return is_taken ? arena_printf(arena, "%s %s", name, follow->url) : name;
 }
 
 static bool settings_followed_clusters(const struct settings *settings,
@@ -207,30 +190,23 @@ static bool settings_followed_clusters(const struct settings *settings,
 				       struct error *err)
 {
 	struct arena *arena = settings->arena;
-	*out = (struct chosen){ arena_array(arena, line->follow_count, sizeof(*out->clusters)), 0 };
-	for (; out->count < line->follow_count; out->count++) {
+	*out = (struct chosen){ arena_array(arena, line->follow.count, sizeof(*out->clusters)), 0 };
+	for (; out->count < line->follow.count; out->count++) {
 		struct cluster_config *config = arena_alloc(arena, sizeof(*config));
 		struct cluster_settings *cluster = &out->clusters[out->count];
-		*config = (struct cluster_config){ 0 };
-		config->values[CLUSTER_FOLLOW] = settings_from_line(&line->follow[out->count], 1);
+		config->values[CLUSTER_FOLLOW] =
+			settings_from_line(&line->follow.items[out->count], 1);
 		if (!cluster_settings_make(cluster, config, arena, err))
 			return false;
 		/* A single one has the name from its data. */
-		bool named = line->follow_count > 1 || follow_is_named(cluster->follow);
-		config->name = cluster->name =
-			named ? settings_name_followed(out, cluster->follow, arena) : NULL;
+		if (line->follow.count == 1 && !follow_is_named(cluster->follow))
+			continue;
+		const char *name = follow_name(cluster->follow);
+		if (FIND_BY(out->clusters, out->count, name, name) != NULL)
+			name = arena_printf(arena, "%s %s", name, cluster->follow->url);
+		config->name = cluster->name = name;
 	}
 	return true;
-}
-
-/* The clusters of the command line itself, or this machine's. */
-static bool settings_line_clusters(const struct settings *settings, const struct command_line *line,
-				   struct chosen *out, struct error *err)
-{
-	if (line->values[OPT_FILTER] != NULL)
-		return error_set(err, "--filter needs clusters in the configuration");
-	return line->follow_count > 0 ? settings_followed_clusters(settings, line, out, err)
-				      : settings_unnamed_cluster(settings, line, out, err);
 }
 
 static bool settings_choose_clusters(struct settings *settings, unsigned command,
@@ -238,34 +214,41 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 				     struct error *err)
 {
 	const bool sources = line->values[OPT_PACEMAKER] != NULL ||
-			     line->values[OPT_COROSYNC] != NULL || line->haproxy_count > 0;
+			     line->values[OPT_COROSYNC] != NULL || line->haproxy.count > 0;
 	const bool lists = (option_row(OPT_TARGETS)->commands & command) != 0;
 	const struct choice choice = {
 		.files = files->items,
 		.file_count = files->count,
-		.folders = files->folders,
-		.folder_count = files->folder_count,
+		.folders = files->folders.items,
+		.folder_count = files->folders.count,
 		.exec_refused_by = files->exec_refused_by,
-		.names = line->clusters,
-		.name_count = line->cluster_count,
+		.names = line->clusters.items,
+		.name_count = line->clusters.count,
 		.targets = lists ? settings_text(settings, OPT_TARGETS) : NULL,
 		.filter = line->values[OPT_FILTER],
 		.follow_login_file = settings_text(settings, OPT_FOLLOW_LOGIN_FILE),
 		.follow_ca_file = settings_text(settings, OPT_FOLLOW_CA_FILE),
 	};
 	struct chosen chosen = { 0 };
-	if (line->follow_count > 0 && (sources || line->cluster_count > 0))
+	if (line->follow.count > 0 && (sources || line->clusters.count > 0))
 		return error_set(err, "--follow cannot be used together with --cluster or source "
 				      "options");
-	if (sources && line->cluster_count > 0)
+	if (sources && line->clusters.count > 0)
 		return error_set(err, "--cluster cannot be used together with source options");
-	const bool told = sources || line->follow_count > 0;
-	const bool configured = line->cluster_count > 0 || (!told && chosen_has_clusters(&choice));
-	if (!(configured ? chosen_make(&choice, settings->arena, &chosen, err)
-			 : settings_line_clusters(settings, line, &chosen, err)))
-		return false;
-	if (configured)
+	bool ok;
+	if (line->clusters.count > 0 ||
+	    (!sources && line->follow.count == 0 && chosen_has_clusters(&choice))) {
+		ok = chosen_make(&choice, settings->arena, &chosen, err);
 		settings->choice = arena_copy(settings->arena, &choice, 1, sizeof(choice));
+	} else if (choice.filter != NULL) {
+		ok = error_set(err, "--filter needs clusters in the configuration");
+	} else if (line->follow.count > 0) {
+		ok = settings_followed_clusters(settings, line, &chosen, err);
+	} else {
+		ok = settings_unnamed_cluster(settings, line, &chosen, err);
+	}
+	if (!ok)
+		return false;
 	settings->clusters = chosen.clusters;
 	settings->cluster_count = chosen.count;
 	return chosen_finish(&choice, settings->arena, &chosen, err);
@@ -273,24 +256,16 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 
 static bool settings_is_default(const struct settings *settings, enum binding binding)
 {
-	return strcmp(settings->key_origins[binding], "default") == 0;
-}
-
-static void settings_default_keys(struct settings *settings)
-{
-	keymap_init(&settings->keymap);
-	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++)
-		settings->key_origins[i] = "default";
+	return strcmp(settings->key_origins[binding], DEFAULT_ORIGIN) == 0;
 }
 
 static void settings_add_keys(struct settings *settings, const struct config_file *file)
 {
 	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++) {
 		/* Keys were checked when their line was read. */
-		if (file->keys[i] == NULL ||
-		    !keymap_bind(&settings->keymap, (enum binding)i, file->keys[i], NULL))
-			continue;
-		settings->key_origins[i] = file->key_origins[i];
+		if (file->keys[i] != NULL &&
+		    keymap_bind(&settings->keymap, (enum binding)i, file->keys[i], NULL))
+			settings->key_origins[i] = file->key_origins[i];
 	}
 }
 
@@ -364,19 +339,17 @@ static bool settings_check_keys(struct settings *settings, struct error *err)
 	char name[KEY_NAME_SIZE];
 	while (keymap_doubled(&settings->keymap, &first, &second)) {
 		bool other = settings_is_default(settings, first);
+		const char *a = settings->key_origins[first];
+		const char *b = settings->key_origins[second];
 		/* The user should change the later of the two lines. */
 		if (!other && !settings_is_default(settings, second))
 			return error_set(
 				err, "%s: %s is the key of both %s and %s",
-				strverscmp(settings->key_origins[first],
-					   settings->key_origins[second]) > 0
-					? settings->key_origins[first]
-					: settings->key_origins[second],
+				strverscmp(a, b) > 0 ? a : b,
 				key_label(&settings->keymap.keys[second], name, sizeof(name)),
 				binding_row(first)->name, binding_row(second)->name);
 		keymap_unbind(&settings->keymap, other ? first : second);
-		settings->key_origins[other ? first : second] =
-			settings->key_origins[other ? second : first];
+		settings->key_origins[other ? first : second] = other ? b : a;
 	}
 	return true;
 }
@@ -408,6 +381,7 @@ static size_t settings_max_words(unsigned command)
 {
 	switch (command) {
 	case FOR_ACK:
+	case FOR_DEMO:
 	case FOR_REHEARSE:
 	case FOR_EVENTS:
 	case FOR_REPORT:
@@ -428,18 +402,17 @@ bool settings_load(struct settings *settings, unsigned command, int argc, char *
 	*settings = (struct settings){
 		.arena = arena_new(), .command = command, .argc = argc, .argv = argv
 	};
-	for (int i = 0; i < OPTION_COUNT; i++)
-		settings_set_value(settings, (enum option_id)i,
-				   option_row((enum option_id)i)->fallback, DEFAULT_ORIGIN);
+	for (enum option_id id = 0; id < OPTION_COUNT; id++)
+		settings_set_value(settings, id, option_row(id)->fallback, DEFAULT_ORIGIN);
 
-	settings_default_keys(settings);
+	keymap_init(&settings->keymap);
+	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++)
+		settings->key_origins[i] = DEFAULT_ORIGIN;
 	struct command_line line = { .arena = settings->arena };
 	struct option_words words = {
 		.items = settings->words,
 		.room = settings_max_words(command),
 	};
-	if (command == FOR_DEMO)
-		words.room = 1; /* which demo */
 	if (!options_parse(command, argc, argv, settings_on_option, &line, &words, err))
 		return false;
 	settings->word_count = words.count;
@@ -453,23 +426,21 @@ bool settings_load(struct settings *settings, unsigned command, int argc, char *
 	if (!settings_read_files(&files, &line, settings->arena, err))
 		return false;
 	for (size_t f = 0; f < files.count; f++) {
-		for (int i = 0; i < OPTION_COUNT; i++) {
-			enum option_id id = (enum option_id)i;
-			const char *value = files.items[f].values[i];
-			if (value != NULL &&
-			    (option_row(id)->type == OPTION_PATH || id == OPT_THEME))
-				value = user_path(value, settings->arena);
-			if (value != NULL)
-				settings_set_value(settings, id, value, files.items[f].origins[i]);
+		const struct config_file *file = &files.items[f];
+		for (enum option_id id = 0; id < OPTION_COUNT; id++) {
+			if (file->values[id] != NULL)
+				settings_set_value(
+					settings, id,
+					settings_expand(id, file->values[id], settings->arena),
+					file->origins[id]);
 		}
-		settings_add_keys(settings, &files.items[f]);
-		settings_add_commands(settings, &files.items[f]);
-		settings_add_jobs(settings, &files.items[f]);
+		settings_add_keys(settings, file);
+		settings_add_commands(settings, file);
+		settings_add_jobs(settings, file);
 	}
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		if (line.values[i] != NULL)
-			settings_set_value(settings, (enum option_id)i, line.values[i],
-					   LINE_ORIGIN);
+	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
+		if (line.values[id] != NULL)
+			settings_set_value(settings, id, line.values[id], LINE_ORIGIN);
 	}
 	settings->exec_refused_by = files.exec_refused_by;
 	return ((command & FOR_SCREEN) == 0 ||
@@ -564,21 +535,21 @@ const char *const *settings_pass_on(const struct settings *settings, unsigned co
 					     : arena_printf(arena, "--%s=%s", row->name,
 							    settings->values[i]);
 	}
-	bool told = config != NULL && config->values[CLUSTER_FOLLOW].count > 0 &&
-		    strcmp(config->values[CLUSTER_FOLLOW].origin, LINE_ORIGIN) == 0;
-	if (told && (option_row(OPT_FOLLOW)->commands & command) != 0)
+	bool is_typed = config != NULL && config->values[CLUSTER_FOLLOW].count > 0 &&
+			strcmp(config->values[CLUSTER_FOLLOW].origin, LINE_ORIGIN) == 0;
+	if (is_typed && (option_row(OPT_FOLLOW)->commands & command) != 0)
 		words[n++] = arena_printf(arena, "--follow=%s",
 					  cluster_config_text(config, CLUSTER_FOLLOW));
-	else if (!told && config != NULL && config->name != NULL)
+	else if (!is_typed && config != NULL && config->name != NULL)
 		words[n++] = arena_printf(arena, "--cluster=%s", config->name);
 	return words;
 }
 
-/* Prints a value as in a configuration file. There, an unescaped "${NAME}" is an environment variable, and blanks at both ends
+/* Prints a value behind `before`, as in a configuration file. There, an unescaped "${NAME}" is an environment variable, and blanks at both ends
  * are dropped. */
-static void settings_print_quoted(FILE *out, const char *value)
+static void settings_print_quoted(FILE *out, const char *before, const char *value)
 {
-	fputc('"', out);
+	fprintf(out, "%s\"", before);
 	for (const char *s = value; *s != '\0'; s++) {
 		bool at_end = s == value || s[1] == '\0';
 		if ((unsigned char)*s < ' ' || *s == '\x7f') {
@@ -598,17 +569,13 @@ static void settings_print_items(FILE *out, const char *const *items, size_t cou
 {
 	if (type == CLUSTER_SWITCH) {
 		fputs(items[0], out);
-		return;
+	} else if (type == CLUSTER_TEXT) {
+		settings_print_quoted(out, "", items[0]);
+	} else {
+		for (size_t i = 0; i < count; i++)
+			settings_print_quoted(out, i == 0 ? "{" : ", ", items[i]);
+		fputc('}', out);
 	}
-	if (type == CLUSTER_TEXT) {
-		settings_print_quoted(out, items[0]);
-		return;
-	}
-	for (size_t i = 0; i < count; i++) {
-		fputs(i == 0 ? "{" : ", ", out);
-		settings_print_quoted(out, items[i]);
-	}
-	fputc('}', out);
 }
 
 /* The value of an option that is not set, or NULL. A source is "off" if another is elsewhere, or the cluster is followed. */
@@ -625,8 +592,7 @@ static const char *settings_unset_value(const struct cluster_settings *cluster,
 
 static void settings_print_cluster(FILE *out, const struct cluster_settings *cluster)
 {
-	fputs("cluster ", out);
-	settings_print_quoted(out, cluster->name == NULL ? "local" : cluster->name);
+	settings_print_quoted(out, "cluster ", cluster_settings_name(cluster));
 	fputs(" {\n", out);
 	for (int i = 0; i < CLUSTER_OPTION_COUNT; i++) {
 		if (i > 0)
@@ -637,7 +603,8 @@ static void settings_print_cluster(FILE *out, const struct cluster_settings *clu
 		const struct cluster_value *value = &cluster->config->values[id];
 		bool set = value->count > 0;
 		const char *items[] = { settings_unset_value(cluster, id) };
-		fprintf(out, "\t# %s\n\t# from: %s\n", row->help, set ? value->origin : "default");
+		fprintf(out, "\t# %s\n\t# from: %s\n", row->help,
+			set ? value->origin : DEFAULT_ORIGIN);
 		fprintf(out, "\t%s%s = ", set || items[0] != NULL ? "" : "# ", row->name);
 		if (set)
 			settings_print_items(out, value->items, value->count, row->type);
@@ -662,8 +629,7 @@ static void settings_print_application(FILE *out, const struct application_rule 
 		{ "good", rule->good, rule->good_count, CLUSTER_LIST },
 		{ "bad", rule->bad, rule->bad_count, CLUSTER_LIST },
 	};
-	fputs("\napplication ", out);
-	settings_print_quoted(out, rule->name);
+	settings_print_quoted(out, "\napplication ", rule->name);
 	fputs(" {\n", out);
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
 		if (values[i].count == 0)
@@ -677,30 +643,24 @@ static void settings_print_application(FILE *out, const struct application_rule 
 
 static void settings_print_command(FILE *out, const struct own_command *command)
 {
-	fputs("command ", out);
-	settings_print_quoted(out, command->name);
+	settings_print_quoted(out, "command ", command->name);
 	fprintf(out, " { # from: %s\n\tkey = ", command->origin);
-	settings_print_quoted(out, command->key_text);
-	fputs("\n\trun = ", out);
-	settings_print_quoted(out, command->run);
+	settings_print_quoted(out, "", command->key_text);
+	settings_print_quoted(out, "\n\trun = ", command->run);
 	fputs("\n}\n\n", out);
 }
 
 static void settings_print_job(FILE *out, const struct own_job *job)
 {
-	fputs("job ", out);
-	settings_print_quoted(out, job->name);
+	settings_print_quoted(out, "job ", job->name);
 	fprintf(out, " { # from: %s\n", job->origin);
 	if (job->help != NULL) {
-		fputs("\thelp = ", out);
-		settings_print_quoted(out, job->help);
+		settings_print_quoted(out, "\thelp = ", job->help);
 		fputc('\n', out);
 	}
 	fputs("\tstages = {", out);
-	for (size_t i = 0; i < job->count; i++) {
-		fputs(i == 0 ? "\n\t\t" : ",\n\t\t", out);
-		settings_print_quoted(out, job->stages[i]);
-	}
+	for (size_t i = 0; i < job->count; i++)
+		settings_print_quoted(out, i == 0 ? "\n\t\t" : ",\n\t\t", job->stages[i]);
 	fputs("\n\t}\n}\n\n", out);
 }
 
@@ -725,14 +685,14 @@ void settings_print(const struct settings *settings, unsigned command, FILE *out
 		fprintf(out, "%s%s = ", settings_is_remark(settings, (enum option_id)i) ? "# " : "",
 			row->name);
 		if (settings->values[i] != NULL)
-			settings_print_quoted(out, settings->values[i]);
+			settings_print_quoted(out, "", settings->values[i]);
 		fputs("\n\n", out);
 	}
 	fprintf(out,
 		"# whether sources may run a command (exec:); once a file says no, no later file "
 		"can allow it\n"
 		"# from: %s\nallow-exec = %s\n\n",
-		settings->exec_refused_by == NULL ? DEFAULT_ORIGIN : settings->exec_refused_by,
+		text_or(settings->exec_refused_by, DEFAULT_ORIGIN),
 		settings->exec_refused_by == NULL ? "yes" : "no");
 	if ((command & FOR_SCREEN) != 0)
 		settings_print_keys(settings, out);

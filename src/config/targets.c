@@ -72,9 +72,7 @@ static const char *targets_make_address(struct arena *arena, const char *scheme,
 		bytes_printf(&text, plain ? "%c" : "%%%02X", (unsigned char)*c);
 	}
 	bytes_printf(&text, "%s/", port);
-	const char *address = arena_strndup(arena, text.data, text.len);
-	bytes_done(&text);
-	return address;
+	return arena_take(arena, &text);
 }
 
 static bool targets_add_target(struct reading *r, struct targets *targets, const char *target,
@@ -168,9 +166,8 @@ static bool targets_read_group(struct reading *r, json_t *group, struct targets 
 		return false;
 	json_array_foreach(list, i, item)
 	{
-		const char *target = json_string_value(item);
-		if (!targets_add_target(r, targets, target == NULL ? "" : target, name, scheme,
-					&value))
+		const char *target = text_or(json_string_value(item), "");
+		if (!targets_add_target(r, targets, target, name, scheme, &value))
 			return false;
 	}
 	return true;
@@ -205,8 +202,7 @@ bool targets_read(const char *text, size_t len, const char *path, struct arena *
 	if (targets_next(&r) != '[')
 		return targets_refuse(&r, "expected a list: [ { \"targets\": [\"HOST:PORT\"] } ]");
 	r.at++;
-	bool first = true;
-	for (; targets_next(&r) != ']'; first = false) {
+	for (bool first = true; targets_next(&r) != ']'; first = false) {
 		if (!first && targets_next(&r) != ',')
 			return targets_refuse(&r, "expected , or ] behind a group of targets");
 		r.at += !first;
@@ -216,9 +212,8 @@ bool targets_read(const char *text, size_t len, const char *path, struct arena *
 			return false;
 	}
 	r.at++;
-	return targets_next(&r) == '\0' && r.at == len
-		       ? true
-		       : targets_refuse(&r, "expected nothing behind the list");
+	return (targets_next(&r) == '\0' && r.at == len) ||
+	       targets_refuse(&r, "expected nothing behind the list");
 }
 
 static bool targets_read_file(const char *path, struct arena *arena, struct targets *targets,
@@ -227,8 +222,7 @@ static bool targets_read_file(const char *path, struct arena *arena, struct targ
 	struct bytes raw = { 0 };
 	struct bytes text = { 0 };
 	bool ok = whole_file_read(path, TARGETS_FILE_MAX, &raw, err) &&
-		  decode_whole(raw.data == NULL ? "" : raw.data, raw.len, TARGETS_FILE_MAX, &text,
-			       err) &&
+		  decode_whole(text_or(raw.data, ""), raw.len, TARGETS_FILE_MAX, &text, err) &&
 		  targets_read(text.len > 0 ? text.data : "", text.len, arena_strdup(arena, path),
 			       arena, targets, err);
 	bytes_done(&raw);

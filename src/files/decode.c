@@ -127,11 +127,11 @@ struct decode {
 	struct mail mail;
 	struct unpack *unpack; /* NULL: not packed */
 	struct unpack *inner; /* NULL: not packed twice */
-	bool told; /* it is known whether the data is packed, or packed twice */
+	bool detected; /* it is known whether the data is packed, or packed twice */
 	bool begun; /* … and in which encoding it is */
 	enum encoding encoding;
 	bool changed;
-	bool kept; /* for decode_own_file() */
+	bool is_own; /* for decode_own_file(): only the encoding and the ends of lines are changed */
 
 	unsigned char half; /* UTF-16: the first byte of an incomplete unit */
 	bool has_half;
@@ -365,7 +365,7 @@ static const char *decode_seek_quoting(struct decode *decode, const char *p, con
 
 static bool decode_unquote(struct decode *decode, const char *data, size_t len, struct error *err)
 {
-	if (decode->kept)
+	if (decode->is_own)
 		return decode->take(decode->user, data, len, err);
 	const char *end = data + len;
 	const char *quoted = data;
@@ -454,7 +454,7 @@ static bool decode_recode(struct decode *decode, const char *data, size_t len, b
 			  struct error *err)
 {
 	if (decode->encoding == ENCODING_UTF8) {
-		if (!decode->kept)
+		if (!decode->is_own)
 			latin_recode(&decode->latin, &data, &len, end);
 		decode->changed = decode->changed || decode->latin.changed;
 		return decode_end_lines(decode, data, len, err);
@@ -508,7 +508,7 @@ static bool decode_open_mail(struct decode *decode, const char *data, size_t len
 			     struct error *err)
 {
 	struct bytes *head = &decode->head;
-	if (!decode->kept)
+	if (!decode->is_own)
 		mail_open(&decode->mail, &data, &len, end);
 	decode->changed = decode->changed || decode->mail.changed;
 	if (len == 0)
@@ -539,7 +539,7 @@ static bool decode_begin(struct decode *decode, const char *data, size_t len, st
 {
 	const struct unpack_kind *kind = unpack_detect(data, len);
 	bool is_inner = decode->unpack != NULL;
-	decode->told = kind == NULL || is_inner;
+	decode->detected = kind == NULL || is_inner;
 	if (kind == NULL)
 		return decode_feed_text(decode, data, len, err);
 	decode->changed = true;
@@ -564,7 +564,7 @@ static bool decode_feed_unpacked(void *user, const char *data, size_t len, struc
 	struct decode *decode = user;
 	if (decode->inner != NULL)
 		return unpack_feed(decode->inner, data, len, err);
-	if (decode->told)
+	if (decode->detected)
 		return decode_feed_text(decode, data, len, err);
 	if (decode->head.len == 0 && len >= UNPACK_HEAD)
 		return decode_begin(decode, data, len, err);
@@ -582,7 +582,7 @@ bool decode_feed(struct decode *decode, const char *data, size_t len, struct err
 
 bool decode_end(struct decode *decode, struct error *err)
 {
-	if (!decode->told && !decode_begin_held(decode, err))
+	if (!decode->detected && !decode_begin_held(decode, err))
 		return false;
 	if ((decode->unpack != NULL && !unpack_end(decode->unpack, err)) ||
 	    (decode->inner != NULL && !unpack_end(decode->inner, err)) ||
@@ -600,8 +600,8 @@ bool decode_end(struct decode *decode, struct error *err)
 			return false;
 	}
 	const struct bytes *partial = &decode->partial;
-	return decode->kept || decode_pass_on(decode, partial->len == 0 ? "" : partial->data,
-					      partial->len, true, err);
+	return decode->is_own || decode_pass_on(decode, partial->len == 0 ? "" : partial->data,
+						partial->len, true, err);
 }
 
 bool decode_is_changed(const struct decode *decode)
@@ -640,8 +640,8 @@ void decode_own_file(struct bytes *text)
 	struct error err;
 	*text = (struct bytes){ 0 };
 	struct decode *decode = decode_new(SIZE_MAX, decode_append_lines, text);
-	decode->kept = true;
-	decode->told = true; /* it is never packed */
+	decode->is_own = true;
+	decode->detected = true; /* it is never packed */
 	if (raw.len > 0 && decode_feed(decode, raw.data, raw.len, &err))
 		decode_end(decode, &err);
 	decode_free(decode);

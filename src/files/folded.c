@@ -3,6 +3,8 @@
 
 #include "files/decode_steps.h"
 
+#include "base/attr.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -18,8 +20,8 @@ static bool folded_is_header(const char *line, size_t len)
 	if (len < WIDTH_MIN || len > WIDTH_MAX)
 		return false;
 	static const char *const starts[] = { "# pxname,svname,", "pxname,svname," };
-	for (size_t i = 0; i < sizeof(starts) / sizeof(*starts); i++) {
-		if (len >= strlen(starts[i]) && memcmp(line, starts[i], strlen(starts[i])) == 0)
+	for (size_t i = 0; i < ARRAY_SIZE(starts); i++) {
+		if (memcmp(line, starts[i], strlen(starts[i])) == 0)
 			return true;
 	}
 	return false;
@@ -113,19 +115,14 @@ static void folded_add_line(struct decode_folded *folded, const char *line, size
 void folded_join(struct decode_folded *folded, const char **data, size_t *len, bool end)
 {
 	const char *at = *data;
-	const char *last = at + *len;
+	size_t left = *len;
 	struct bytes *held = &folded->held;
 	if (folded->state == FOLDED_NONE)
 		return;
 	bytes_reset(&folded->out);
-	while (at < last && folded->state != FOLDED_NONE) {
-		const char *newline = memchr(at, '\n', (size_t)(last - at));
-		bytes_append(held, at, (size_t)((newline == NULL ? last : newline) - at));
-		at = newline == NULL ? last : newline + 1;
-		if (newline != NULL) {
-			folded_add_line(folded, held->data == NULL ? "" : held->data, held->len);
-			bytes_reset(held);
-		}
+	while (folded->state != FOLDED_NONE && bytes_take_line(held, SIZE_MAX, &at, &left)) {
+		folded_add_line(folded, held->data, held->len);
+		bytes_reset(held);
 	}
 	bool is_long = held->len > WIDTH_MAX;
 	if (folded->state == FOLDED_HEADER && (end || is_long) &&
@@ -137,7 +134,7 @@ void folded_join(struct decode_folded *folded, const char **data, size_t *len, b
 		bytes_append(&folded->out, held->data, held->len);
 		bytes_reset(held);
 	}
-	bytes_append(&folded->out, at, (size_t)(last - at));
+	bytes_append(&folded->out, at, left);
 	*data = folded->out.data == NULL ? "" : folded->out.data;
 	*len = folded->out.len;
 }

@@ -29,12 +29,10 @@ static void listeners_read(const char *proc, const char *table, struct vec *list
 	char line[512];
 	snprintf(path, sizeof(path), "%s/net/%s", proc, table);
 	FILE *in = fopen(path, "re");
-	if (in == NULL || fgets(line, sizeof(line), in) == NULL) {
-		if (in != NULL)
-			fclose(in);
+	if (in == NULL)
 		return;
-	}
-	while (fgets(line, sizeof(line), in) != NULL) {
+	const bool has_head = fgets(line, sizeof(line), in) != NULL;
+	while (has_head && fgets(line, sizeof(line), in) != NULL) {
 		struct listener one;
 		char state[3];
 		/* The fields: number, address, the other side, state, five others, and the inode. */
@@ -69,7 +67,6 @@ static void listeners_list_own(const char *proc, int64_t pid, const struct vec *
 	uint64_t inode;
 	snprintf(path, sizeof(path), "%s/%" PRId64 "/fd", proc, pid);
 	DIR *folder = opendir(path);
-	const struct listener *all = listeners->items;
 	for (struct dirent *e; folder != NULL && (e = readdir(folder)) != NULL;) {
 		ssize_t len = readlinkat(dirfd(folder), e->d_name, target, sizeof(target) - 1);
 		if (len <= 0)
@@ -77,9 +74,9 @@ static void listeners_list_own(const char *proc, int64_t pid, const struct vec *
 		target[len] = '\0';
 		if (sscanf(target, "socket:[%" SCNu64 "]", &inode) != 1)
 			continue;
-		for (size_t i = 0; i < listeners->count; i++) {
-			if (all[i].inode == inode)
-				VEC_PUSH(found, struct listener, all[i]);
+		VEC_FOREACH (const struct listener, one, listeners) {
+			if (one->inode == inode)
+				VEC_PUSH(found, struct listener, *one);
 		}
 	}
 	if (folder != NULL)
@@ -106,12 +103,10 @@ static bool listeners_identify(const char *proc, int64_t pid, struct identity *i
 /* Finds an address of both whose sockets are different: a process that inherits a socket takes no clients away. */
 static const struct listener *listeners_find_shared(const struct vec *own, const struct vec *other)
 {
-	const struct listener *a = own->items;
-	const struct listener *b = other->items;
-	for (size_t i = 0; i < own->count; i++) {
-		for (size_t k = 0; k < other->count; k++) {
-			if (strcmp(a[i].address, b[k].address) == 0 && a[i].inode != b[k].inode)
-				return &a[i];
+	VEC_FOREACH (const struct listener, a, own) {
+		VEC_FOREACH (const struct listener, b, other) {
+			if (strcmp(a->address, b->address) == 0 && a->inode != b->inode)
+				return a;
 		}
 	}
 	return NULL;

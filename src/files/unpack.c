@@ -33,8 +33,7 @@ struct unpack {
 	void *user;
 	size_t max;
 	size_t given;
-	bool open; /* a part has begun and not ended */
-	bool begun; /* `state` is initialised */
+	bool open; /* a part has begun and not ended: `state` is initialised */
 	union {
 		z_stream gzip;
 		bz_stream bzip2;
@@ -183,9 +182,8 @@ struct unpack *unpack_new(const struct unpack_kind *kind, size_t max, text_taker
 
 static void unpack_close_part(struct unpack *unpack)
 {
-	if (unpack->begun)
+	if (unpack->open)
 		unpack->kind->end(unpack);
-	unpack->begun = false;
 	unpack->open = false;
 }
 
@@ -197,14 +195,12 @@ void unpack_free(struct unpack *unpack)
 	free(unpack);
 }
 
-static bool unpack_begin_part(struct unpack *unpack)
+static void unpack_begin_part(struct unpack *unpack)
 {
 	memset(&unpack->state, 0, sizeof(unpack->state));
 	if (!unpack->kind->begin(unpack))
 		die("out of memory (%s)", unpack->kind->name);
-	unpack->begun = true;
 	unpack->open = true;
-	return true;
 }
 
 static bool unpack_pass_on(struct unpack *unpack, size_t len, struct error *err)

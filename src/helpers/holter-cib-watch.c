@@ -103,11 +103,10 @@ static struct pacemaker *holter_cib_read_cib(struct arena *arena)
 	struct cib_status *status = cib_status_new();
 	if (cib_status_walk(status, tree, NULL, &err))
 		model = cib_status_end(status, (int64_t)time(NULL) * 1000, arena, &verdict, &err);
-	if (model == NULL)
-		holter_cib_fail("the CIB", err.text);
-	else if (verdict.doubtful > 0 || verdict.has_doubtful_bans)
-		model = holter_cib_fail("the CIB", "does not tell all states") ? model : NULL;
-	return model;
+	if (model != NULL && verdict.doubtful == 0 && !verdict.has_doubtful_bans)
+		return model;
+	holter_cib_fail("the CIB", model == NULL ? err.text : "does not tell all states");
+	return NULL;
 }
 
 /* Actions that are under way come first, then the latest, as in crm_mon. */
@@ -226,7 +225,6 @@ static int holter_cib_print_once(void)
 	_exit(EXIT_SUCCESS);
 }
 
-#define CLIENT   "holter"
 #define RETRY_MS 1000
 
 /* No copy is kept of a larger CIB, to save memory of the node. 64,000 histories take 14 MB. */
@@ -250,10 +248,10 @@ static int holter_cib_print_once(void)
 struct watch {
 	cib_t *cib;
 	bool connected;
-	bool untold; /* a change was not reported, because the reader was too slow */
+	bool unreported; /* a change was not reported, because the reader was too slow */
 	char why[256]; /* last reported reason for having no connection; "": connected */
 
-	bool tells_status;
+	bool sends_status;
 	xmlNode *copy; /* CIB without the nodes' histories; NULL: none, or outdated */
 	struct histories *histories; /* of the nodes */
 	gint64 copied_us; /* when the CIB was read */
@@ -279,7 +277,7 @@ static gboolean holter_cib_report_later(UNUSED gint fd, UNUSED GIOCondition cond
 					gpointer user)
 {
 	struct watch *w = user;
-	w->untold = false;
+	w->unreported = false;
 	holter_cib_report(CIB_WIRE_CHANGED);
 	return G_SOURCE_REMOVE;
 }
@@ -311,8 +309,8 @@ static void holter_cib_print_status(struct watch *w)
 	}
 	cib_status_free(status);
 	arena_free(arena);
-	w->tells_status = out.len <= CIB_WIRE_STATUS_MAX;
-	if (w->tells_status)
+	w->sends_status = out.len <= CIB_WIRE_STATUS_MAX;
+	if (w->sends_status)
 		frame_print(out.data, out.len);
 	bytes_done(&out);
 }
@@ -336,8 +334,8 @@ static void holter_cib_read_copy(struct watch *w)
 	histories_take(w->histories, w->copy);
 	w->copied_us = g_get_monotonic_time();
 	w->copy_after_us = w->copied_us + COPY_REST * (w->copied_us - began_us);
-	w->tells_status = histories_size(w->histories) <= COPY_MAX;
-	if (!w->tells_status)
+	w->sends_status = histories_size(w->histories) <= COPY_MAX;
+	if (!w->sends_status)
 		holter_cib_drop_copy(w);
 #ifdef __GLIBC__
 	malloc_trim(0);
@@ -365,7 +363,7 @@ static gboolean holter_cib_update_status(gpointer user)
 	gint64 began_us = g_get_monotonic_time();
 	if (w->copy != NULL && holter_cib_can_write())
 		holter_cib_print_status(w);
-	if (!w->tells_status) {
+	if (!w->sends_status) {
 		holter_cib_drop_copy(w);
 		g_unix_fd_add(STDOUT_FILENO, G_IO_OUT, holter_cib_report_unsure, NULL);
 	}
@@ -377,7 +375,7 @@ static gboolean holter_cib_update_status(gpointer user)
 /* Several changes at once lead to one status. */
 static void holter_cib_plan_status(struct watch *w)
 {
-	if (!w->tells_status || w->status_timer != 0)
+	if (!w->sends_status || w->status_timer != 0)
 		return;
 	gint64 after_us =
 		w->copy == NULL ? MAX(w->status_after_us, w->copy_after_us) : w->status_after_us;
@@ -427,13 +425,13 @@ static struct watch *the_watch; /* for libcib's callbacks, which have no user ar
 
 static void holter_cib_report_change(struct watch *w)
 {
-	if (w->untold)
+	if (w->unreported)
 		return;
 	if (holter_cib_can_write()) {
 		holter_cib_report(CIB_WIRE_CHANGED);
 		return;
 	}
-	w->untold = true;
+	w->unreported = true;
 	g_unix_fd_add(STDOUT_FILENO, G_IO_OUT, holter_cib_report_later, w);
 }
 
@@ -441,7 +439,7 @@ static void holter_cib_on_change(UNUSED const char *event, xmlNode *message)
 {
 	holter_cib_report_change(the_watch);
 	xmlNode *patch = xml_node_child(xml_node_child(message, "cib_update_result"), NULL);
-	if (!the_watch->tells_status)
+	if (!the_watch->sends_status)
 		return;
 	if (the_watch->copy != NULL && (patch == NULL || !holter_cib_patch_copy(the_watch, patch)))
 		holter_cib_drop_copy(the_watch);
@@ -509,7 +507,7 @@ static gboolean holter_cib_send_heartbeat(gpointer user)
 	int rc = w->cib->cmds->noop(w->cib, cib_sync_call | cib_scope_local);
 	if (rc != pcmk_ok)
 		holter_cib_disconnect(w, pcmk_strerror(rc));
-	else if (!w->untold && holter_cib_can_write())
+	else if (!w->unreported && holter_cib_can_write())
 		frame_print(NULL, 0);
 	return G_SOURCE_CONTINUE;
 }
@@ -544,8 +542,8 @@ int main(int argc, char **argv)
 		crm_xml_init();
 	if (once)
 		return holter_cib_print_once();
-	struct watch w = { .cib = cib_new(), .tells_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
-	holter_cib_report(w.tells_status ? CIB_WIRE_HELLO_STATUS : CIB_WIRE_HELLO);
+	struct watch w = { .cib = cib_new(), .sends_status = getenv(CIB_WIRE_STATUS_ASK) != NULL };
+	holter_cib_report(w.sends_status ? CIB_WIRE_HELLO_STATUS : CIB_WIRE_HELLO);
 
 	if (w.cib == NULL) {
 		holter_cib_report(CIB_WIRE_LOST " libcib cannot create a connection");

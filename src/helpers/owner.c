@@ -13,7 +13,9 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "helpers/output_read.h"
 #include "model/names.h"
 
@@ -22,14 +24,14 @@
 #define OWNER_CONTAINER_ID 64
 
 /* Reads a small file of /proc or /sys; "" if it is unreadable. */
-static const char *owner_read_file(struct arena *arena, const char *path)
+static char *owner_read_file(struct arena *arena, const char *path)
 {
 	struct bytes text = { 0 };
 	output_read_tail(path, OWNER_FILE_MOST, &text);
 	return arena_take(arena, &text);
 }
 
-/* Returns the value after a word in a text, up to the next blank; NULL: the word is not there. */
+/* Returns the value after a word in a text, up to the next blank or separator; NULL: the word is not there. */
 static const char *owner_find_value(struct arena *arena, const char *text, const char *word)
 {
 	const char *at = strstr(text, word);
@@ -37,7 +39,7 @@ static const char *owner_find_value(struct arena *arena, const char *text, const
 		return NULL;
 	at += strlen(word);
 	at += strspn(at, " \t");
-	return arena_strndup(arena, at, strcspn(at, " \t\n,)"));
+	return arena_strndup(arena, at, strcspn(at, " \t\n,)\032"));
 }
 
 /* Returns the last part of a path that ends with ".service" or ".socket", or NULL. */
@@ -71,11 +73,11 @@ static const char *owner_read_group(struct arena *arena, const char *pid)
 static char *owner_processes(struct arena *arena, const char *group)
 {
 	static const char *const places[] = { "", "/unified", "/systemd" };
-	const char *text = "";
-	for (size_t i = 0; i < ARRAY_SIZE(places) && *text == '\0'; i++)
+	char *text = NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(places) && (text == NULL || *text == '\0'); i++)
 		text = owner_read_file(arena, arena_printf(arena, "/sys/fs/cgroup%s%s/cgroup.procs",
 							   places[i], group));
-	return arena_strdup(arena, text);
+	return text;
 }
 
 /* conmon, podman's monitor of a container, is an ancestor of its processes: its command line has the name and the log, its
@@ -93,19 +95,11 @@ static void owner_ask_conmon(struct arena *arena, struct owner *owner)
 	}
 	if (pid == NULL || strcmp(pid, "1") == 0 || strcmp(pid, "0") == 0)
 		return;
-	struct bytes words = { 0 };
-	output_read_tail(arena_printf(arena, "/proc/%s/cmdline", pid), OWNER_FILE_MOST, &words);
 	/* The words end with NUL bytes, which are SUB here. */
-	const char *command = arena_take(arena, &words);
+	const char *command = owner_read_file(arena, arena_printf(arena, "/proc/%s/cmdline", pid));
 	owner->container = owner_find_value(arena, command, "\032-n\032");
 	owner->output = owner_find_value(arena, command, "\032k8s-file:");
-	if (owner->container != NULL)
-		owner->container =
-			arena_strndup(arena, owner->container, strcspn(owner->container, "\032"));
-	if (owner->output != NULL)
-		owner->output = arena_strndup(arena, owner->output, strcspn(owner->output, "\032"));
 	owner->unit = owner_find_unit(arena, owner_read_group(arena, pid));
-	bytes_done(&words);
 }
 
 static void owner_ask_docker(struct arena *arena, const char *id, struct owner *owner)
@@ -221,7 +215,6 @@ void owner_list(struct arena *arena, struct vec *out)
 
 const struct listener *owner_find(const struct vec *listeners, const char *address)
 {
-	const struct listener *all = listeners->items;
 	const struct listener *everywhere = NULL;
 	const char *port = strrchr(address, ':');
 	char wanted_host[NAMES_MAX];
@@ -229,17 +222,16 @@ const struct listener *owner_find(const struct vec *listeners, const char *addre
 	if (port == NULL || !address_host(address, wanted_host, sizeof(wanted_host)) ||
 	    !address_key(wanted_host, wanted))
 		return NULL;
-	for (size_t i = 0; i < listeners->count; i++) {
+	VEC_FOREACH (const struct listener, one, listeners) {
 		char host[NAMES_MAX];
 		char key[ADDRESS_KEY_SIZE];
-		const char *own_port = strrchr(all[i].address, ':');
-		if (own_port == NULL || strcmp(own_port, port) != 0)
+		if (!same_text(strrchr(one->address, ':'), port))
 			continue;
-		if (text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", all[i].address))
-			everywhere = &all[i];
-		else if (address_host(all[i].address, host, sizeof(host)) &&
-			 address_key(host, key) && strcmp(key, wanted) == 0)
-			return &all[i];
+		if (text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", one->address))
+			everywhere = one;
+		else if (address_host(one->address, host, sizeof(host)) && address_key(host, key) &&
+			 strcmp(key, wanted) == 0)
+			return one;
 	}
 	return everywhere;
 }
@@ -250,17 +242,15 @@ static bool owner_is_replica(const char *container)
 	size_t len = strlen(container);
 	while (len > 0 && isdigit((unsigned char)container[len - 1]))
 		len--;
-	return container[len] != '\0' &&
-	       ((len > 8 && memcmp(container + len - 8, "-podman-", 8) == 0) ||
-		(len > 8 && memcmp(container + len - 8, "-docker-", 8) == 0));
+	return container[len] != '\0' && len > 8 &&
+	       text_has_prefix_of("-podman-|-docker-", container + len - 8);
 }
 
 bool owner_is_pacemaker(const struct owner *owner)
 {
-	return (owner->unit != NULL &&
-		text_is_choice("pacemaker.service|pacemaker_remote.service", owner->unit)) ||
-	       (owner->unit == NULL && owner->container != NULL &&
-		owner_is_replica(owner->container));
+	if (owner->unit != NULL)
+		return text_is_choice("pacemaker.service|pacemaker_remote.service", owner->unit);
+	return owner->container != NULL && owner_is_replica(owner->container);
 }
 
 /* The name of a service without the additions of deployments: "tripleo_nova_api.service", "nova-api_be" and
@@ -378,9 +368,15 @@ struct owner_mount {
 	char point[PATH_MAX];
 };
 
+/* Returns a folder in the form that stands in front of a path: "" for the root. */
+static const char *owner_as_prefix(const char *folder)
+{
+	return strcmp(folder, "/") == 0 ? "" : folder;
+}
+
 static bool owner_is_below(const char *path, const char *folder)
 {
-	size_t len = strcmp(folder, "/") == 0 ? 0 : strlen(folder);
+	size_t len = strlen(owner_as_prefix(folder));
 	return strncmp(path, folder, len) == 0 && (path[len] == '/' || path[len] == '\0');
 }
 
@@ -388,8 +384,7 @@ static bool owner_is_below(const char *path, const char *folder)
 static bool owner_find_mount(struct arena *arena, const char *pid, const char *path,
 			     const char *device, struct owner_mount *out)
 {
-	char *text = arena_strdup(
-		arena, owner_read_file(arena, arena_printf(arena, "/proc/%s/mountinfo", pid)));
+	char *text = owner_read_file(arena, arena_printf(arena, "/proc/%s/mountinfo", pid));
 	size_t best = 0;
 	for (char *line; (line = output_next_line(&text)) != NULL;) {
 		struct owner_mount mount;
@@ -412,14 +407,12 @@ static const char *owner_host_path(struct arena *arena, const char *pid, const c
 	struct owner_mount here;
 	if (!owner_find_mount(arena, pid, path, NULL, &there))
 		return NULL;
-	size_t point = strcmp(there.point, "/") == 0 ? 0 : strlen(there.point);
-	const char *folder = strcmp(there.folder, "/") == 0 ? "" : there.folder;
-	const char *on_device = arena_printf(arena, "%s%s", folder, path + point);
+	const char *on_device = arena_printf(arena, "%s%s", owner_as_prefix(there.folder),
+					     path + strlen(owner_as_prefix(there.point)));
 	if (!owner_find_mount(arena, "self", on_device, there.device, &here))
 		return NULL;
-	size_t own = strcmp(here.folder, "/") == 0 ? 0 : strlen(here.folder);
-	return arena_printf(arena, "%s%s", strcmp(here.point, "/") == 0 ? "" : here.point,
-			    on_device + own);
+	return arena_printf(arena, "%s%s", owner_as_prefix(here.point),
+			    on_device + strlen(owner_as_prefix(here.folder)));
 }
 
 static bool owner_is_log(const char *path)

@@ -22,6 +22,11 @@ struct owner {
 	const char *output; /* log file with the output of the container */
 };
 
+static inline bool owner_is_known(const struct owner *owner)
+{
+	return owner->unit != NULL || owner->container != NULL;
+}
+
 struct listener {
 	const char *address; /* as ss prints it: "127.0.0.1:8774", "*:80" */
 	struct owner owner;

@@ -18,8 +18,11 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "helpers/as_root.h"
 #include "helpers/failure_reason.h"
 #include "helpers/output_read.h"
@@ -60,14 +63,14 @@ static bool service_log_read(const char *path, size_t most, struct bytes *out)
 static const char *service_log_newest(const char *const *paths, size_t count)
 {
 	const char *newest = NULL;
-	struct timespec at = { 0 };
+	time_t at = 0;
 	for (size_t i = 0; i < count; i++) {
 		struct stat info;
 		if (!service_log_is_open(paths[i]) || stat(paths[i], &info) == -1 ||
-		    info.st_size == 0 || info.st_mtim.tv_sec < at.tv_sec)
+		    info.st_size == 0 || info.st_mtim.tv_sec < at)
 			continue;
 		newest = paths[i];
-		at = info.st_mtim;
+		at = info.st_mtim.tv_sec;
 	}
 	return newest;
 }
@@ -195,35 +198,27 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 				int64_t since_ms, struct arena *arena, struct failure_reason *words)
 {
 	struct bytes text = { 0 };
-	const char *since = arena_printf(arena, "--since=@%" PRId64, since_ms / 1000);
-	const char *until = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
-	const char *unit =
-		owner->unit == NULL ? NULL : arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
-	const char *container = owner->container == NULL ? NULL
-							 : arena_printf(arena, "CONTAINER_NAME=%s",
-									owner->container);
-	const char *journal[] = { "journalctl",  "--quiet", "--no-pager", "--output=cat",
-				  "--lines=200", since,     NULL,         NULL,
-				  NULL,          NULL,      NULL };
+	const char *journal[12] = { "journalctl", "--quiet", "--no-pager", "--output=cat",
+				    "--lines=200" };
 	const char *const printed[] = { owner->engine, "logs", "--tail=200", owner->container,
 					NULL };
-	size_t count = 6;
+	size_t count = 5;
+	journal[count++] = arena_printf(arena, "--since=@%" PRId64, since_ms / 1000);
 	if (words->until_ms != 0)
-		journal[count++] = until;
+		journal[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
 	for (size_t i = 0; i < asked->log_count; i++) {
 		bytes_reset(&text);
 		if (service_log_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
 			failure_reason_read(words, text.data, since_ms);
 	}
-	if (unit != NULL)
-		journal[count++] = unit;
-	if (unit != NULL && container != NULL)
+	if (owner->unit != NULL)
+		journal[count++] = arena_printf(arena, "_SYSTEMD_UNIT=%s", owner->unit);
+	if (owner->unit != NULL && owner->container != NULL)
 		journal[count++] = "+";
-	if (container != NULL)
-		journal[count++] = container;
+	if (owner->container != NULL)
+		journal[count++] = arena_printf(arena, "CONTAINER_NAME=%s", owner->container);
 	bytes_reset(&text);
-	if (words->rank < LAST_WORDS_STRONG && (unit != NULL || container != NULL) &&
-	    output_run(journal, &text))
+	if (words->rank < LAST_WORDS_STRONG && owner_is_known(owner) && output_run(journal, &text))
 		failure_reason_read(words, text.data, 0);
 	bytes_reset(&text);
 	if (words->rank < LAST_WORDS_WEAK && owner->engine != NULL && owner->container != NULL &&
@@ -296,7 +291,7 @@ static void service_failures_print(const struct service_asked *asked, const stru
 	printf("%s %s holter-service-ask[%d]: %s lost its service: %s %s failed%s%s\n",
 	       clock_moment(at_ms, when), node, (int)getpid(), asked->server,
 	       owner->container == NULL ? "unit" : "container", service_name(&service, arena),
-	       why == NULL ? "" : ": ", why == NULL ? "" : why);
+	       why == NULL ? "" : ": ", text_or(why, ""));
 }
 
 /* Finds systemd's warnings about a unit: "1798052044.123456 node1 systemd[1]: web.service: Failed with result 'exit-code'." */
@@ -352,7 +347,7 @@ struct unit_state {
 static int64_t service_wall_ms(const char *monotonic_us)
 {
 	int64_t us;
-	if (monotonic_us == NULL || !num_i64(monotonic_us, 1, INT64_MAX, &us))
+	if (!num_i64(monotonic_us, 1, INT64_MAX, &us))
 		return -1;
 	return clock_wall_ms() - clock_mono_ms() + us / 1000;
 }
@@ -375,7 +370,7 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 		if (value == NULL)
 			continue;
 		*value++ = '\0';
-		const struct {
+		const struct unit_field {
 			const char *name;
 			const char **out;
 		} fields[] = { { "ActiveState", &state.active },
@@ -385,11 +380,9 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 			       { "NRestarts", &state.restarts },
 			       { "StateChangeTimestampMonotonic", &changed },
 			       { "InactiveExitTimestampMonotonic", &begun } };
-		size_t i = 0;
-		while (i < ARRAY_SIZE(fields) && strcmp(fields[i].name, line) != 0)
-			i++;
-		if (i < ARRAY_SIZE(fields))
-			*fields[i].out = value;
+		const struct unit_field *field = FIND_BY(fields, ARRAY_SIZE(fields), name, line);
+		if (field != NULL)
+			*field->out = value;
 		else if (*value != '\0')
 			state.stops = arena_printf(arena, "%s %s", state.stops, value);
 	}
@@ -414,7 +407,7 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 		state.status = strsep(&rest, " \n");
 		/* "2026-12-23T23:42:48.743935062Z", with quotes; for a running container, this is an earlier end. */
 		const char *ended = strsep(&rest, "\"") == NULL ? NULL : strsep(&rest, "\"");
-		if (state.active == NULL || strcmp(state.active, "exited") != 0 || ended == NULL ||
+		if (!same_text(state.active, "exited") || ended == NULL ||
 		    !clock_parse(ended, NULL, &state.since_ms))
 			state.since_ms = -1;
 	}
@@ -452,7 +445,7 @@ static bool service_failures(int argc, char **argv)
 		struct owner owner = listener == NULL ? asked.noted : listener->owner;
 		if (listener != NULL)
 			service_asked_find_logs(&asked, &owner, arena);
-		bool known = owner.unit != NULL || owner.container != NULL ||
+		bool known = owner_is_known(&owner) ||
 			     (asked.proxy != NULL && owner_guess(asked.proxy, arena, &owner));
 		if (!known || owner_is_pacemaker(&owner))
 			continue;
@@ -469,10 +462,9 @@ static bool service_failures(int argc, char **argv)
 static void service_print_state(const struct unit_state *state)
 {
 	if (state->active != NULL)
-		printf("state %s %s\n", state->active, state->sub == NULL ? "" : state->sub);
+		printf("state %s %s\n", state->active, text_or(state->sub, ""));
 	if (state->result != NULL || state->status != NULL)
-		printf("result %s %s\n", state->result == NULL ? "-" : state->result,
-		       state->status == NULL ? "" : state->status);
+		printf("result %s %s\n", text_or(state->result, "-"), text_or(state->status, ""));
 	if (state->since_ms >= 0)
 		printf("since %" PRId64 "\n", state->since_ms);
 	if (state->restarts != NULL)
@@ -500,7 +492,7 @@ static void service_print_owner(const struct owner *owner)
 static void service_print_reason(const struct service_asked *asked, const struct owner *owner,
 				 const struct unit_state *state, struct arena *arena)
 {
-	bool runs = state->active != NULL && strcmp(state->active, "active") == 0;
+	bool runs = same_text(state->active, "active");
 	int64_t since_ms =
 		state->begun_ms < 0 ? 0 : state->begun_ms - (runs ? 0 : BEFORE_LAST_TRY_MS);
 	const char *said = service_find_reason(asked, owner, since_ms, 0, arena);
@@ -520,7 +512,7 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 			      const struct listener *listener, struct arena *arena)
 {
 	const struct owner *owner = &listener->owner;
-	if (owner->unit == NULL && owner->container == NULL)
+	if (!owner_is_known(owner))
 		return;
 	printf("found listens\n");
 	service_print_owner(owner);
@@ -529,12 +521,9 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 		return;
 	const struct unit_state state = service_ask_unit(owner->unit, arena);
 	service_print_state(&state);
-	const struct listener *all = listeners->items;
-	for (size_t i = 0; i < listeners->count; i++) {
-		if (&all[i] != listener && listener->owner.unit != NULL &&
-		    all[i].owner.unit != NULL &&
-		    strcmp(all[i].owner.unit, listener->owner.unit) == 0)
-			printf("shares %s\n", all[i].address);
+	VEC_FOREACH (const struct listener, other, listeners) {
+		if (other != listener && same_text(other->owner.unit, owner->unit))
+			printf("shares %s\n", other->address);
 	}
 	if (asked->down)
 		service_print_reason(asked, owner, &state, arena);
@@ -545,21 +534,20 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 /* Lists all listening services, so that they are known when one is down later. Their state is not needed. */
 static void service_answer_ports(const struct vec *listeners, struct arena *arena)
 {
-	const struct listener *all = listeners->items;
-	for (size_t i = 0; i < listeners->count; i++) {
-		struct service_asked asked = { .address = all[i].address };
-		if (all[i].owner.unit == NULL && all[i].owner.container == NULL)
+	VEC_FOREACH (const struct listener, listener, listeners) {
+		struct service_asked asked = { .address = listener->address };
+		if (!owner_is_known(&listener->owner))
 			continue;
-		printf("service %s\nfound listens\n", all[i].address);
-		service_print_owner(&all[i].owner);
-		service_print_logs(&asked, &all[i].owner, arena);
+		printf("service %s\nfound listens\n", listener->address);
+		service_print_owner(&listener->owner);
+		service_print_logs(&asked, &listener->owner, arena);
 	}
 }
 
 static void service_answer_down(const struct service_asked *asked, struct arena *arena)
 {
 	struct owner owner = asked->noted;
-	bool is_noted = owner.unit != NULL || owner.container != NULL;
+	bool is_noted = owner_is_known(&owner);
 	if (!is_noted && (asked->proxy == NULL || !owner_guess(asked->proxy, arena, &owner)))
 		return;
 	printf("found %s\n", is_noted ? "noted" : "guessed");
@@ -568,10 +556,11 @@ static void service_answer_down(const struct service_asked *asked, struct arena 
 		printf("log %s\n", asked->logs[i]);
 	if (owner_is_pacemaker(&owner))
 		return;
-	const struct unit_state state = owner.unit != NULL ? service_ask_unit(owner.unit, arena)
-					: owner.engine != NULL
-						? service_ask_container(&owner, arena)
-						: (struct unit_state){ .stops = "" };
+	struct unit_state state = { .stops = "" };
+	if (owner.unit != NULL)
+		state = service_ask_unit(owner.unit, arena);
+	else if (owner.engine != NULL)
+		state = service_ask_container(&owner, arena);
 	service_print_state(&state);
 	service_print_reason(asked, &owner, &state, arena);
 	if (asked->lines)

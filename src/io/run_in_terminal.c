@@ -10,6 +10,7 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -47,7 +48,7 @@ static int32_t run_in_terminal_on_words(int32_t fd, UNUSED int32_t revents, void
 	ssize_t n = read(fd, piece, sizeof(piece));
 	if (n > 0 || (n == -1 && (errno == EAGAIN || errno == EINTR))) {
 		size_t room = WORDS_SIZE - 1 - lent->words_len;
-		size_t take = n <= 0 ? 0 : (size_t)n < room ? (size_t)n : room;
+		size_t take = n <= 0 ? 0 : MIN((size_t)n, room);
 		memcpy(lent->words + lent->words_len, piece, take);
 		lent->words_len += take;
 		return 0;

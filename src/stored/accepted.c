@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/fields.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "stored/state.h"
 
 #define WORD "accepted"
@@ -106,7 +107,7 @@ bool accepted_write(const char *cluster, const struct accepted *item, int64_t no
 		accepted_copy_others(&text, item, now_ms, &out);
 		if (!accepted_is_expired(item, now_ms))
 			accepted_put(&out, item);
-		ok = state_write_text(path, out.data == NULL ? "" : out.data, out.len, err);
+		ok = state_write_text(path, text_or(out.data, ""), out.len, err);
 	}
 	state_unlock(lock);
 	bytes_done(&text);

@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "stored/state.h"
@@ -45,10 +46,9 @@ struct service_notes {
 static struct service_note *service_notes_find_same(const struct service_notes *notes,
 						    const char *node, const char *address)
 {
-	struct service_note *items = notes->items.items;
-	for (size_t i = 0; i < notes->items.count; i++) {
-		if (host_is_same(items[i].node, node) && strcmp(items[i].address, address) == 0)
-			return &items[i];
+	VEC_FOREACH (struct service_note, note, &notes->items) {
+		if (host_is_same(note->node, node) && strcmp(note->address, address) == 0)
+			return note;
 	}
 	return NULL;
 }
@@ -62,11 +62,6 @@ static struct service_words service_notes_copy(const char *const *words, size_t 
 	return (struct service_words){ .items = items, .count = count };
 }
 
-static const char *service_notes_text(const char *text, struct arena *arena)
-{
-	return text == NULL ? "" : arena_strdup(arena, text);
-}
-
 /* Copies a note into the list, in place of one on the same port. */
 static void service_notes_put(struct service_notes *notes, const struct service_note *note)
 {
@@ -78,9 +73,9 @@ static void service_notes_put(struct service_notes *notes, const struct service_
 		.node = arena_strdup(arena, note->node),
 		.address = arena_strdup(arena, note->address),
 		.seen_ms = note->seen_ms,
-		.unit = service_notes_text(note->unit, arena),
-		.container = service_notes_text(note->container, arena),
-		.engine = service_notes_text(note->engine, arena),
+		.unit = arena_strdup(arena, note->unit),
+		.container = arena_strdup(arena, note->container),
+		.engine = arena_strdup(arena, note->engine),
 		.logs = service_notes_copy(note->logs.items, note->logs.count, arena),
 	};
 }
@@ -144,24 +139,22 @@ const struct service_note *service_notes_find(const struct service_notes *notes,
 					      const char *address)
 {
 	const char *port = strrchr(address, ':');
-	const struct service_note *items = notes->items.items;
-	const struct service_note *found = service_notes_find_same(notes, node, address);
-	for (size_t i = 0; found == NULL && port != NULL && i < notes->items.count; i++) {
-		const char *own = items[i].address;
-		if (text_has_prefix_of("*:|0.0.0.0:|[::]:", own) &&
-		    strcmp(strrchr(own, ':'), port) == 0 && host_is_same(items[i].node, node))
-			found = &items[i];
+	const struct service_note *same = service_notes_find_same(notes, node, address);
+	if (same != NULL)
+		return same;
+	VEC_FOREACH (const struct service_note, note, &notes->items) {
+		if (text_has_prefix_of("*:|0.0.0.0:|[::]:", note->address) &&
+		    same_text(strrchr(note->address, ':'), port) && host_is_same(note->node, node))
+			return note;
 	}
-	return found;
+	return NULL;
 }
 
 static void service_notes_write(const struct service_notes *notes)
 {
 	struct bytes out = { 0 };
 	struct error err;
-	const struct service_note *items = notes->items.items;
-	for (size_t i = 0; i < notes->items.count; i++) {
-		const struct service_note *n = &items[i];
+	VEC_FOREACH (const struct service_note, n, &notes->items) {
 		char seen[24];
 		snprintf(seen, sizeof(seen), "%" PRId64, n->seen_ms);
 		FIELDS_PUT(&out, n->logs.items, WORD, n->node, n->address, seen, n->unit,
@@ -189,7 +182,6 @@ void service_notes_take(struct service_notes *notes, const char *node,
 	/* While another console adds its notes to the same file, nothing is noted: the next answer has the same services. */
 	if (notes->path != NULL && !state_hold(notes->path, &lock))
 		return;
-	struct arena *arena = arena_new();
 	if (notes->path != NULL)
 		service_notes_read(notes, notes->path);
 	for (size_t i = 0; i < services->count; i++) {
@@ -199,9 +191,9 @@ void service_notes_take(struct service_notes *notes, const char *node,
 			.address = service->address,
 			.seen_ms = now_ms,
 			.unit = service->pacemaker ? "pacemaker.service"
-						   : service_notes_text(service->unit, arena),
-			.container = service_notes_text(service->container, arena),
-			.engine = service_notes_text(service->engine, arena),
+						   : text_or(service->unit, ""),
+			.container = text_or(service->container, ""),
+			.engine = text_or(service->engine, ""),
 			.logs = service->logs,
 		};
 		const struct service_note *known =
@@ -216,5 +208,4 @@ void service_notes_take(struct service_notes *notes, const char *node,
 	if (news && notes->path != NULL)
 		service_notes_write(notes);
 	state_unlock(lock);
-	arena_free(arena);
 }
