@@ -207,14 +207,12 @@ static bool earlier_add_cluster(const struct settings *settings,
 int earlier_run(const struct settings *settings)
 {
 	int status = EXIT_SUCCESS;
-	struct arena *arena = arena_new();
 	for (size_t i = 0; i < settings->cluster_count; i++) {
 		struct error err;
-		if (earlier_add_cluster(settings, &settings->clusters[i], arena, &err))
+		if (earlier_add_cluster(settings, &settings->clusters[i], settings->arena, &err))
 			continue;
 		earlier_print("%s", err.text);
 		status = EXIT_NOT_TAKEN;
 	}
-	arena_free(arena);
 	return status;
 }

@@ -207,18 +207,16 @@ static void findings_fill(struct grid *grid, const struct findings *findings)
 {
 	for (size_t i = 0; i < findings->count; i++) {
 		const struct finding *finding = &findings->items[i];
-		const char *const cells[] = { severity_name(finding->severity),
-					      finding->code,
-					      finding->subject,
-					      finding->text,
-					      finding->evidence,
-					      finding->effect,
-					      finding->remedy,
-					      finding->command,
-					      finding->source };
 		grid_row(grid, mark_of_severity(finding->severity));
-		for (size_t c = 0; c < ARRAY_SIZE(cells); c++)
-			grid_put(grid, cells[c]);
+		grid_put(grid, severity_name(finding->severity));
+		grid_put(grid, finding->code);
+		grid_put(grid, finding->subject);
+		grid_put(grid, finding->text);
+		grid_put(grid, finding->evidence);
+		grid_put(grid, finding->effect);
+		grid_put(grid, finding->remedy);
+		grid_put(grid, finding->command);
+		grid_put(grid, finding->source);
 	}
 }
 

@@ -19,8 +19,8 @@
 #include "config/settings.h"
 #include "engine/collect_logs.h"
 #include "engine/read_once.h"
+#include "model/problem.h"
 #include "report/handover.h"
-#include "rules/problems.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
 

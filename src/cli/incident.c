@@ -22,10 +22,10 @@
 #include "engine/read_once.h"
 #include "incident/client_errors.h"
 #include "model/day.h"
+#include "model/problem.h"
 #include "recording/numbers.h"
 #include "replay/replay.h"
 #include "report/incident.h"
-#include "rules/problems.h"
 
 #define DAY_MS  ((int64_t)24 * 60 * 60 * 1000)
 #define HOUR_MS ((int64_t)60 * 60 * 1000)

@@ -488,14 +488,15 @@ static int review_path(const struct settings *settings, const char *path)
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
 	struct scene *scene = scene_new(past, settings_zone(settings));
-	scene_go_to(scene, review_last_ms(past));
+	const int64_t at_ms = review_last_ms(past);
+	scene_go_to(scene, at_ms);
 	scene_read(scene);
 	struct snapshot *snapshot = scene_snapshot(scene, 1);
 	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
 	snapshot_unref(snapshot);
 	struct review_report report = { .cluster = path,
 					.name = settings->clusters[0].name,
-					.at_ms = review_last_ms(past) };
+					.at_ms = at_ms };
 	int status = EXIT_NOT_READ;
 	if (cluster->cib != NULL)
 		status = review_cluster(settings, cluster, past, &report);

@@ -3,8 +3,6 @@
 
 #include "config/chosen.h"
 
-#include <string.h>
-
 #include "base/arena.h"
 #include "base/filter.h"
 #include "base/hash.h"

@@ -16,7 +16,6 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/host.h"
-#include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"

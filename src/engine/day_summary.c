@@ -4,7 +4,6 @@
 #include "engine/day_summary.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include <jansson.h>

@@ -112,8 +112,7 @@ static void read_once_on_deadline(void *user)
 
 /* Returns the name of a cluster's part in the file. Two services may share a file and read different sources of a
  * cluster without a name. So that neither deletes the history of the other, the sources are part of the name. */
-static const char *read_once_part_name(const struct read_once *reading, size_t i,
-				       struct arena *arena)
+static const char *read_once_part_name(const struct read_once *reading, size_t i)
 {
 	static const enum cluster_option_id ids[] = { CLUSTER_PACEMAKER, CLUSTER_COROSYNC,
 						      CLUSTER_HAPROXY };
@@ -129,7 +128,7 @@ static const char *read_once_part_name(const struct read_once *reading, size_t i
 			key = hash_mix(key + k,
 				       hash_bytes(value->items[n], strlen(value->items[n])));
 	}
-	return key == 0 ? name : arena_printf(arena, "%s#%016" PRIx64, name, key);
+	return key == 0 ? name : arena_printf(reading->arena, "%s#%016" PRIx64, name, key);
 }
 
 /* Loads the history of each engine. Without one a cluster is judged all the same: present problems matter more than
@@ -138,7 +137,6 @@ static void read_once_load_state(struct read_once *reading, const char *path)
 {
 	struct bytes text = { 0 };
 	struct error *err = &reading->state_error;
-	struct arena *arena = arena_new();
 	if (!state_read_text(path, &text, err)) {
 		reading->state = STATE_UNREADABLE;
 		bytes_reset(&text);
@@ -146,7 +144,7 @@ static void read_once_load_state(struct read_once *reading, const char *path)
 	for (size_t i = 0; i < fleet_count(reading->fleet); i++) {
 		struct error damage;
 		struct history *history;
-		const char *name = read_once_part_name(reading, i, arena);
+		const char *name = read_once_part_name(reading, i);
 		/* Up to 0.1.0 the sources were not part of the name. */
 		if (!file_history_has(text.data, text.len, name))
 			name = fleet_name(reading->fleet, i);
@@ -158,41 +156,31 @@ static void read_once_load_state(struct read_once *reading, const char *path)
 		fleet_take_history(reading->fleet, i, history);
 	}
 	bytes_done(&text);
-	arena_free(arena);
-}
-
-/* Loads the counters of the last run. If that fails, counting begins anew. */
-static void read_once_load_counts(struct read_once *reading)
-{
-	struct error err;
-	reading->counts = state_path("counted", NULL, reading->arena, &err);
-	if (reading->counts != NULL)
-		read_once_load_state(reading, reading->counts);
-	reading->state = STATE_GOOD;
-	for (size_t i = 0; i < fleet_count(reading->fleet); i++) {
-		if (fleet_history(reading->fleet, i) == NULL)
-			fleet_take_history(reading->fleet, i, history_new());
-		fleet_history(reading->fleet, i)->single = true;
-	}
 }
 
 static void read_once_load_histories(struct read_once *reading,
 				     const struct read_once_options *options)
 {
+	struct error err;
+	const bool counts = options->state == NULL && options->counts;
 	if (options->state != NULL)
 		read_once_load_state(reading, options->state);
-	else if (options->counts)
-		read_once_load_counts(reading);
-	if (!options->acks)
-		return;
-	for (size_t i = 0; i < fleet_count(reading->fleet); i++) {
-		if (fleet_history(reading->fleet, i) != NULL)
-			continue;
-		struct history *history = history_new();
-		history->single = true;
-		fleet_take_history(reading->fleet, i, history);
+	if (counts)
+		reading->counts = state_path("counted", NULL, reading->arena, &err);
+	/* If the counters of the last run cannot be loaded, counting begins anew. */
+	if (reading->counts != NULL) {
+		read_once_load_state(reading, reading->counts);
+		reading->state = STATE_GOOD;
 	}
-	fleet_read_acks(reading->fleet);
+	for (size_t i = 0; (counts || options->acks) && i < fleet_count(reading->fleet); i++) {
+		const bool is_new = fleet_history(reading->fleet, i) == NULL;
+		if (is_new)
+			fleet_take_history(reading->fleet, i, history_new());
+		if (is_new || counts)
+			fleet_history(reading->fleet, i)->single = true;
+	}
+	if (options->acks)
+		fleet_read_acks(reading->fleet);
 }
 
 struct read_once *read_once_run(const struct settings *settings,
@@ -246,17 +234,14 @@ const char *read_once_state_error(const struct read_once *reading)
 static bool read_once_save_histories(const struct read_once *reading, const char *path, bool brief,
 				     struct error *err)
 {
-	struct arena *arena = arena_new();
 	size_t count = fleet_count(reading->fleet);
-	struct state_part *parts = arena_array(arena, count, sizeof(*parts));
+	struct state_part *parts = arena_array(reading->arena, count, sizeof(*parts));
 	for (size_t i = 0; i < count; i++)
 		parts[i] = (struct state_part){
-			.cluster = read_once_part_name(reading, i, arena),
+			.cluster = read_once_part_name(reading, i),
 			.history = fleet_history(reading->fleet, i),
 		};
-	bool ok = state_write(path, parts, count, brief, err);
-	arena_free(arena);
-	return ok;
+	return state_write(path, parts, count, brief, err);
 }
 
 bool read_once_save_state(const struct read_once *reading, const char *path, struct error *err)

@@ -195,8 +195,7 @@ static struct counted *counters_open_cluster(struct counters *counters, const ch
 					     struct error *err)
 {
 	struct counted *counted;
-	LIST_FOREACH(counted, &counters->open, entry)
-	{
+	LIST_FOREACH (counted, &counters->open, entry) {
 		if (!counted->ended &&
 		    strcmp(cluster_settings_name(counted->configured), name) == 0)
 			return counted;
@@ -227,8 +226,7 @@ static struct counted *counters_open_cluster(struct counters *counters, const ch
 void counters_clusters_changed(struct counters *counters)
 {
 	struct counted *counted;
-	LIST_FOREACH(counted, &counters->open, entry)
-	{
+	LIST_FOREACH (counted, &counters->open, entry) {
 		const struct cluster_settings *now = counters_find_settings(
 			counters->fleet, cluster_settings_name(counted->configured));
 		counted->ended = now == NULL || !cluster_settings_same(now, counted->configured);
@@ -267,8 +265,8 @@ bool counters_update(struct counters *counters)
 {
 	struct counted *counted;
 	bool news = false;
-	LIST_FOREACH(counted, &counters->open, entry)
-	news = counters_update_cluster(counted) || news;
+	LIST_FOREACH (counted, &counters->open, entry)
+		news = counters_update_cluster(counted) || news;
 	return news;
 }
 

@@ -20,7 +20,6 @@
 #include "base/clock.h"
 #include "base/labels.h"
 #include "base/library.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "serve/access.h"
@@ -304,8 +303,7 @@ static enum MHD_Result server_send_stream(struct server *server, struct MHD_Conn
 static void server_wake_all(struct server *server)
 {
 	struct listener *listener;
-	LIST_FOREACH(listener, &server->listeners, entry)
-	{
+	LIST_FOREACH (listener, &server->listeners, entry) {
 		if (listener->sleeps)
 			server->mhd->resume_connection(listener->connection);
 		listener->sleeps = false;
@@ -316,8 +314,7 @@ static void server_wake_all(struct server *server)
 static void server_drop_gone_listeners(struct server *server)
 {
 	struct listener *listener;
-	LIST_FOREACH(listener, &server->listeners, entry)
-	{
+	LIST_FOREACH (listener, &server->listeners, entry) {
 		const struct client *client = server_client(server, listener->connection);
 		struct pollfd end = { .fd = client == NULL ? -1 : client->fd, .events = POLLRDHUP };
 		if (!listener->sleeps || poll(&end, 1, 0) != 1)

@@ -107,15 +107,13 @@ static void streams_on_timer(void *data)
 	const int64_t now_ms = clock_mono_ms();
 	bool news = counters_update(streams->counters);
 	bool more = false;
-	LIST_FOREACH(recording, &streams->recordings, entry)
-	{
+	LIST_FOREACH (recording, &streams->recordings, entry) {
 		enum tail_news found =
 			recording->readers == 0 ? TAIL_SAME : tail_scan(recording->tail);
 		more = more || found == TAIL_MORE;
 		news = news || found == TAIL_NEWS;
 	}
-	LIST_FOREACH(listener, &streams->listeners, entry)
-	{
+	LIST_FOREACH (listener, &streams->listeners, entry) {
 		if (listener->reader == NULL || now_ms - listener->heard_ms < BEAT_MS)
 			continue;
 		tail_reader_heartbeat(listener->reader);
@@ -146,8 +144,7 @@ static struct recording *streams_find_recording(struct streams *streams, const c
 {
 	struct error err;
 	struct recording *recording;
-	LIST_FOREACH(recording, &streams->recordings, entry)
-	{
+	LIST_FOREACH (recording, &streams->recordings, entry) {
 		if (strcmp(recording->folder, folder) == 0)
 			return recording;
 	}

@@ -3,7 +3,6 @@
 
 #include "stored/recordings.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #include "base/arena.h"
