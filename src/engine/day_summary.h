@@ -19,17 +19,17 @@ struct day_summary;
  * when there is a new summary. */
 struct day_summary *day_summary_new(struct io *io, const char *path, int64_t length_ms,
 				    int64_t timeout_ms, void (*changed)(void *user), void *user);
-void day_summary_free(struct day_summary *recorded); /* cancels the request; NULL is fine */
+void day_summary_free(struct day_summary *summary); /* cancels the request; NULL is fine */
 
 /* Asks again when that is due; call it each second. NULL is fine. */
-void day_summary_tick(struct day_summary *recorded);
+void day_summary_tick(struct day_summary *summary);
 
 /* Whether the first question has been answered or has failed. True for NULL. */
-bool day_summary_is_done(const struct day_summary *recorded);
-void day_summary_give_up(struct day_summary *recorded); /* NULL is fine */
+bool day_summary_is_done(const struct day_summary *summary);
+void day_summary_give_up(struct day_summary *summary); /* NULL is fine */
 
 /* The newest summary, or NULL. Valid until the loop runs again. */
-const struct day *day_summary_get(const struct day_summary *recorded);
+const struct day *day_summary_get(const struct day_summary *summary);
 
 /* Parses a report in the format holter-report/1; NULL if it has another one. Also for tests. */
 struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, struct arena *arena);

@@ -3,9 +3,9 @@
 
 #include "engine/timing.h"
 
-#include "io/timer.h"
-
 #include <sys/param.h>
+
+#include "io/timer.h"
 
 #define BACKOFF_MAX_MS 30000
 

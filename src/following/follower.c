@@ -67,8 +67,8 @@ struct follower {
 	 * If the other host's holter does not send them, the state stays as it is recorded. */
 	struct stream *answers;
 	struct link *counts;
-	struct vec
-		sources; /* struct shown_source: Pacemaker, corosync, the CIB, then each HAProxy */
+	/* struct shown_source: Pacemaker, corosync, the CIB, then each HAProxy */
+	struct vec sources;
 	struct parsing parsing;
 	struct work *work; /* NULL: nothing is to be parsed */
 	int64_t ahead_ms; /* how far our clock is ahead of the recorder's */
