@@ -3,7 +3,6 @@
 
 #include "cli/list.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/clock_watch.h"
+#include "base/program.h"
 #include "collectors/source.h"
 #include "config.h"
 #include "config/settings.h"
@@ -233,16 +233,13 @@ static void record_earlier_done(UNUSED void *user, const struct outcome *outcome
 static void record_start_earlier(struct recorder *recorder, const struct settings *settings)
 {
 	static const struct io_callbacks callbacks = { .done = record_earlier_done };
-	char program[PATH_MAX];
-	ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
-	for (size_t i = 0; i < recorder->count && len > 0; i++) {
+	const char *const first[] = { program_self(), "record", "--earlier" };
+	for (size_t i = 0; i < recorder->count && first[0] != NULL; i++) {
 		const struct source *pacemaker = &settings->clusters[i].pacemaker;
 		struct request *request = &recorder->clusters[i].earlier;
 		struct error err;
 		if (pacemaker->kind != SOURCE_AUTO && !source_is_live(pacemaker))
 			continue;
-		program[len] = '\0';
-		const char *const first[] = { program, "record", "--earlier" };
 		const char *const *argv =
 			settings_pass_on(settings, FOR_RECORD, settings->clusters[i].config, first,
 					 ARRAY_SIZE(first), recorder->arena);

@@ -27,9 +27,9 @@ HEAD = b"hRec"
 
 
 class Recorder(Case):
-    def start(self, *args, haproxy="off", path=os.environ["PATH"]):
+    def start(self, *args, haproxy="off", path=os.environ["PATH"], **variables):
         self.recordings = os.path.join(self.folder.name, "rec")
-        env = {"PATH": path, "LC_ALL": "C.UTF-8", "HOME": self.folder.name}
+        env = {"PATH": path, "LC_ALL": "C.UTF-8", "HOME": self.folder.name, **variables}
         child = subprocess.Popen([HOLTER, "record", f"--recordings={self.recordings}", "--corosync=off", f"--haproxy={haproxy}",
                                   "--interval=20ms", *args], stderr=subprocess.PIPE, text=True, env=env)
         self.addCleanup(child.stderr.close)
@@ -177,6 +177,16 @@ class Recorder(Case):
                 file.write(f"#!/bin/sh\ncat {self.folder.name}/{name}\n")
             os.chmod(file.name, 0o755)
         return f"{bin_folder}:/usr/bin:/bin"
+
+    def test_a_portable_copy_adds_the_earlier_states(self):
+        """Its process is the dynamic loader, so it must be started again by the file that has started it."""
+        called = os.path.join(self.folder.name, "called")
+        starter = self.write("starter", f'#!/bin/sh\necho "$1 $2" >{called}.new && mv {called}.new {called}\n')
+        os.chmod(starter, 0o755)
+        self.start("--pacemaker=local", path=self.live(crm_mon=STATUS, cibadmin=""), HOLTER_STARTED_BY=starter)
+        self.wait_for(lambda: os.path.exists(called), "the starter is called")
+        with open(called, encoding="utf-8") as file:
+            self.assertEqual(file.read(), "record --earlier\n")
 
     def test_what_a_tool_says_of_the_past_does_nothing_to_a_terminal(self):
         """tar names files, here or on another host."""
