@@ -22,9 +22,7 @@
 /* Subjects that are named where the one that was given is none of them. */
 #define NAMED_MOST 5
 
-enum {
-	EXIT_NOT_WRITABLE = 2,
-};
+enum { EXIT_NOT_WRITABLE = 2 };
 
 /* What is to be acknowledged or accepted. One name can be of both a problem and a finding of a review (node-not-fenceable). */
 struct request_words {

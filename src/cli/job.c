@@ -169,25 +169,17 @@ static bool job_is_recover(const struct settings *s)
 	return s->word_count > 0 && strcmp(s->words[0], "recover") == 0;
 }
 
-/* Lists the recoveries that fit the state of the cluster. */
-static void job_print_recoveries(struct leading *l)
+/* Lists the recoveries that fit the state of the cluster, and when failovers were last tested. */
+static void job_print_cluster(struct leading *l, const struct cluster *cluster)
 {
 	struct vec lines = { 0 };
-	if (engine_cluster(l->engine) != NULL)
-		recover_lines(engine_cluster(l->engine), l->arena, &lines);
+	recover_lines(cluster, l->arena, &lines);
 	if (lines.count > 0)
 		puts("This can be recovered now:");
 	VEC_FOREACH (const char *const, line, &lines)
 		job_print(l, *line);
 	vec_done(&lines);
-}
-
-/* Lists when failovers were last tested. */
-static void job_print_proofs(struct leading *l)
-{
-	struct vec lines = { 0 };
-	if (engine_cluster(l->engine) != NULL)
-		proof_lines(engine_cluster(l->engine), clock_wall_ms(), l->arena, &lines);
+	proof_lines(cluster, clock_wall_ms(), l->arena, &lines);
 	if (lines.count > 0)
 		puts("\nLast tested:");
 	VEC_FOREACH (const char *const, line, &lines)
@@ -196,7 +188,6 @@ static void job_print_proofs(struct leading *l)
 }
 
 /* holter job: prints the job that runs, or the list of jobs. */
-
 static void job_list(struct leading *l)
 {
 	struct error err;
@@ -208,8 +199,8 @@ static void job_list(struct leading *l)
 		job_write_json(engine_cluster(l->engine), job, &l->state, stdout);
 	} else if (l->state.name == NULL) {
 		puts("No job runs.");
-		job_print_recoveries(l);
-		job_print_proofs(l);
+		if (engine_cluster(l->engine) != NULL)
+			job_print_cluster(l, engine_cluster(l->engine));
 		job_help();
 		if (l->own_count > 0)
 			puts("\nOf the configuration:");

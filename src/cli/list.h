@@ -14,7 +14,10 @@ struct findings;
 struct settings;
 struct simulation;
 
-enum { EXIT_USAGE = 1, EXIT_NOT_READ = 2 };
+enum {
+	EXIT_USAGE = 1, /* wrong usage or configuration */
+	EXIT_NOT_READ = 2,
+};
 
 /* Reads every source once and writes a report. 0 all sources were read, 2 some failed, 3 none could be read. */
 int snapshot_batch(const struct settings *settings);

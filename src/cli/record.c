@@ -45,8 +45,8 @@ struct recorded_cluster {
 	struct record_time before;
 	struct record_time own; /* last time of a CIB without a status: after a failure */
 	bool has_cib; /* false: too large to be recorded, and not read for each status */
-	struct request
-		earlier; /* adds the time before the recording: it may read thousands of documents */
+	/* Its process adds the time before the recording: it may read thousands of documents. */
+	struct request earlier;
 };
 
 struct recorder {

@@ -70,12 +70,6 @@ static bool snapshot_choose_form(const struct settings *settings, struct form *f
 	return form->table != NULL;
 }
 
-static bool snapshot_has_events(const struct form *form)
-{
-	return form->format != NULL ? form->format->tells_events
-				    : table_report_has_events(form->table);
-}
-
 static bool snapshot_write_form(const struct form *form, const struct world *world, FILE *out,
 				struct error *err)
 {
@@ -112,17 +106,6 @@ static bool snapshot_write_file(const struct form *form, const struct world *wor
 	return error_prefix(err, "%s", path);
 }
 
-static int snapshot_write_report(const struct world *world, const struct form *form,
-				 const char *path)
-{
-	struct error err;
-	bool ok = path == NULL ? snapshot_write_form(form, world, stdout, &err)
-			       : snapshot_write_file(form, world, path, &err);
-	if (!ok)
-		return error_tell(&err, EXIT_USAGE);
-	return snapshot_exit_status(world);
-}
-
 int snapshot_batch_show(const struct settings *settings, const struct simulation *simulation)
 {
 	struct error err;
@@ -135,7 +118,9 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 	struct form form = { 0 };
 	struct read_once *reading = NULL;
 	if (snapshot_choose_form(settings, &form, &err)) {
-		options.recalls = simulation == NULL && snapshot_has_events(&form);
+		bool has_events = form.format != NULL ? form.format->tells_events
+						      : table_report_has_events(form.table);
+		options.recalls = simulation == NULL && has_events;
 		options.tells_day = options.recalls && form.format != NULL;
 		options.exports = form.format != NULL && form.format->is_metrics;
 		reading = read_once_run(settings, &options, &err);
@@ -145,7 +130,10 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 	int status = 128 + read_once_signal(reading);
 	if (read_once_signal(reading) == 0) {
 		const struct world world = read_once_world(reading);
-		status = snapshot_write_report(&world, &form, settings_text(settings, OPT_OUTPUT));
+		const char *path = settings_text(settings, OPT_OUTPUT);
+		bool ok = path == NULL ? snapshot_write_form(&form, &world, stdout, &err)
+				       : snapshot_write_file(&form, &world, path, &err);
+		status = ok ? snapshot_exit_status(&world) : error_tell(&err, EXIT_USAGE);
 		read_once_save_counts(reading);
 	}
 	read_once_free(reading);

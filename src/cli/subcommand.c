@@ -21,8 +21,6 @@
 #include "jobs/user_jobs.h"
 #include "report/report.h"
 
-/* Exit status of wrong usage or configuration. */
-
 static void print_option(const struct option_row *row)
 {
 	char left[64];

@@ -76,11 +76,6 @@ struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct setti
 	return counters;
 }
 
-void counters_free(struct counters *counters)
-{
-	free(counters);
-}
-
 /* Segments. */
 
 static void counters_segment_drop(struct segment *segment)

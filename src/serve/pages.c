@@ -278,17 +278,6 @@ struct subject_of_page {
 	size_t cluster; /* index, for a kind that has a page for each cluster */
 };
 
-static bool pages_write_world(const struct kind *kind, const struct world *world,
-			      const struct subject_of_page *of, FILE *out, struct error *err)
-{
-	if (of->selected != NULL)
-		return html_selected_page(of->selected, of->labels, out, err);
-	if (kind->write_one != NULL)
-		return kind->write_one(world, of->cluster, out, err);
-	return kind->write != NULL ? kind->write(world, out, err)
-				   : report_format_find(kind->format)->write(world, out, err);
-}
-
 static struct body *pages_write_page(const struct pages *pages, const struct kind *kind,
 				     const struct subject_of_page *of)
 {
@@ -300,7 +289,15 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 	if (out == NULL)
 		return NULL;
 	const struct world world = pages->options.look(pages->options.user);
-	bool ok = pages_write_world(kind, &world, of, out, &err);
+	bool ok;
+	if (of->selected != NULL)
+		ok = html_selected_page(of->selected, of->labels, out, &err);
+	else if (kind->write_one != NULL)
+		ok = kind->write_one(&world, of->cluster, out, &err);
+	else if (kind->write != NULL)
+		ok = kind->write(&world, out, &err);
+	else
+		ok = report_format_find(kind->format)->write(&world, out, &err);
 	if (fclose(out) == 0 && ok)
 		page = kind->live ? pages_make_live_page(kind, data, len)
 				  : body_new(kind->type, NOTHING, data, len);

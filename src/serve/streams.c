@@ -79,7 +79,7 @@ void streams_free(struct streams *streams)
 		free(at);
 	}
 	timer_stop(&streams->timer);
-	counters_free(streams->counters);
+	free(streams->counters);
 	free(streams);
 }
 

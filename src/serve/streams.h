@@ -37,10 +37,9 @@ void streams_clusters_changed(struct streams *streams);
 /* The current counters of a cluster's HAProxys for clients: their whole answers, which no recording keeps, in the format of a
  * recording (doc/holter-recording-1.md, "The counters"). They are read only while a client wants them. */
 
-/* Borrows all arguments. `fleet` has all clusters. */
+/* Borrows all arguments. `fleet` has all clusters. The caller frees the result with free(), after its readers. */
 struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct settings *settings,
 			      const struct fleet *fleet);
-void counters_free(struct counters *counters); /* after its readers; NULL is fine */
 
 /* The reader begins with the last answer of each HAProxy. Returns NULL with `err` if this holter does not read the cluster's HAProxys. */
 struct counters_reader *counters_reader_new(struct counters *counters, const char *cluster,
