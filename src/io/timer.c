@@ -53,9 +53,10 @@ static void timer_fire_next(void *user);
 /* Starts the loop's timer for the first of ours. If it already runs for an earlier time, it stays, and finds nothing to do then. */
 static void timer_arm(struct io *io)
 {
-	if (io->timers.count == 0)
+	const struct timer *first = io->timers.count == 0 ? NULL : *timer_at(io, 1);
+	if (first == NULL)
 		return;
-	int64_t due_us = (*timer_at(io, 1))->due_us;
+	int64_t due_us = first->due_us;
 	if (io->timer_handle != 0 && io->timer_due_us <= due_us)
 		return;
 	if (io->timer_handle != 0)
