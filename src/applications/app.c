@@ -13,9 +13,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
 #include "base/clock.h"
-#include "base/host.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -35,43 +33,11 @@ const char *app_text(const struct app *a, const char *format, ...)
 	return arena_strdup(a->arena, text);
 }
 
-const char *app_command_words(const struct app *a, const char *const *words, size_t count)
-{
-	struct bytes line = { 0 };
-	const char *command = NULL;
-	size_t i = 0;
-	for (; i < count && words[i] != NULL && text_is_clean(words[i]); i++) {
-		if (i > 0)
-			bytes_append_string(&line, " ");
-		bytes_append_quoted(&line, words[i]);
-	}
-	if (i == count)
-		command = arena_strndup(a->arena, line.data, line.len);
-	bytes_done(&line);
-	return command;
-}
-
-const char *app_command_on(const struct app *a, const struct app_node *n, const char *const *words,
-			   size_t count)
-{
-	const char *host = n->node->name;
-	struct bytes command = { 0 };
-	for (size_t i = 0; i < count; i++) {
-		if (words[i] == NULL || !text_is_clean(words[i]))
-			return NULL;
-	}
-	if (!host_check(host, strlen(host), NULL))
-		return NULL;
-	bytes_printf(&command, "ssh %s ", host);
-	bytes_append_remote(&command, words, count);
-	return arena_take(a->arena, &command);
-}
-
 const char *app_command_as(const struct app *a, const struct app_node *n, const char *user,
 			   const char *line)
 {
 	const char *const words[] = { "su", "-", user, "-c", line };
-	return app_command_on(a, n, words, ARRAY_SIZE(words));
+	return shell_command_on(a->arena, n->node->name, words, ARRAY_SIZE(words));
 }
 
 void app_show_with_words(struct app *a, const char *const *words, size_t count)

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/attr.h"
+#include "base/shell.h"
 #include "model/application.h"
 #include "model/cluster.h"
 
@@ -137,15 +138,7 @@ bool app_hides_scores(const struct app *a);
 /* Formats a text that lives as long as the cluster. */
 const char *app_text(const struct app *a, const char *format, ...) PRINTF_LIKE(2, 3);
 
-/* A command line for a shell, with quotes where needed; NULL if a word is NULL, or has characters that must not reach a terminal. */
-const char *app_command_words(const struct app *a, const char *const *words, size_t count);
-#define app_command(a, ...) \
-	app_command_words((a), (const char *const[]){ __VA_ARGS__ }, \
-			  ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
-
-/* Runs a command on a node. NULL as above. */
-const char *app_command_on(const struct app *a, const struct app_node *n, const char *const *words,
-			   size_t count);
+#define app_command(a, ...) SHELL_COMMAND((a)->arena, __VA_ARGS__)
 
 /* Sets `shows`. */
 void app_show_with_words(struct app *a, const char *const *words, size_t count);

@@ -326,9 +326,10 @@ static bool conclude_began_with_operation(const struct app_node *n)
 /* The command that shows a copy. Within a bundle, its tool is only in the container. */
 static const char *conclude_show(const struct app *a, const struct app_node *n)
 {
-	const char *command = a->shows == NULL || n == NULL || n->guest != NULL
-				      ? NULL
-				      : app_command_on(a, n, a->shows, a->shows_count);
+	const char *command =
+		a->shows == NULL || n == NULL || n->guest != NULL
+			? NULL
+			: shell_command_on(a->arena, n->node->name, a->shows, a->shows_count);
 	return command == NULL ? app_command(a, "crm_mon", "-1", "-A") : command;
 }
 

@@ -13,34 +13,17 @@
 #include "base/bytes.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "model/cib_option.h"
-
-static const char *mend_command(struct review *review, const char *const *words, size_t count)
-{
-	struct bytes line = { 0 };
-	for (size_t i = 0; i < count; i++) {
-		if (words[i] == NULL || !text_is_clean(words[i])) {
-			bytes_done(&line);
-			return NULL;
-		}
-		bytes_append_string(&line, i == 0 ? "" : " ");
-		bytes_append_quoted(&line, words[i]);
-	}
-	return arena_take(review->arena, &line);
-}
-
-#define COMMAND(review, ...) \
-	mend_command((review), (const char *const[]){ __VA_ARGS__ }, \
-		     ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
 
 const char *mend_option(struct review *review, const char *name, const char *value)
 {
 	const char *known = cib_option_name(review->cluster, name);
 	const char *named = arena_printf(review->arena, "--name=%s", known == NULL ? name : known);
-	return COMMAND(review, "crm_attribute", named,
-		       value == NULL ? "--delete"
-				     : arena_printf(review->arena, "--update=%s", value));
+	return SHELL_COMMAND(review->arena, "crm_attribute", named,
+			     value == NULL ? "--delete"
+					   : arena_printf(review->arena, "--update=%s", value));
 }
 
 /* Pacemaker's tools for resources do not know templates. The old value is deleted first, since it may be in a set with any id. */
@@ -53,10 +36,10 @@ static const char *mend_set_template(struct review *review, const char *template
 	const char *id = mend_escape(review, template);
 	const char *safe = mend_escape(review, name);
 	const char *delete =
-		COMMAND(review, "cibadmin", "--delete",
-			arena_printf(review->arena,
-				     "--xpath=//template[@id=\"%s\"]/%s/nvpair[@name=\"%s\"]", id,
-				     sets, safe));
+		SHELL_COMMAND(review->arena, "cibadmin", "--delete",
+			      arena_printf(review->arena,
+					   "--xpath=//template[@id=\"%s\"]/%s/nvpair[@name=\"%s\"]",
+					   id, sets, safe));
 	if (value == NULL)
 		return delete;
 	const char *xml = arena_printf(
@@ -64,8 +47,8 @@ static const char *mend_set_template(struct review *review, const char *template
 		"--xml-text=<template id=\"%s\"><%s id=\"%s-%s\"><nvpair id=\"%s-%s-%s\" "
 		"name=\"%s\" value=\"%s\"/></%s></template>",
 		id, sets, id, sets, id, sets, safe, safe, mend_escape(review, value), sets);
-	const char *add =
-		COMMAND(review, "cibadmin", "--modify", "--allow-create", "--scope=resources", xml);
+	const char *add = SHELL_COMMAND(review->arena, "cibadmin", "--modify", "--allow-create",
+					"--scope=resources", xml);
 	return cib_pair_find(own, name) == NULL ? add : mend_both(review, delete, add);
 }
 
@@ -82,7 +65,7 @@ const char *mend_default(struct review *review, const char *section, const char 
 	words[count++] = arena_printf(review->arena, "--name=%s", name);
 	words[count++] =
 		value == NULL ? "--delete" : arena_printf(review->arena, "--update=%s", value);
-	return mend_command(review, words, count);
+	return shell_command(review->arena, words, count);
 }
 
 /* Whether a resource in a clone sets a meta attribute itself: crm_resource would change it there. */
@@ -119,7 +102,7 @@ static const char *mend_set(struct review *review, const char *resource, const c
 	if (kind != NULL && known != NULL && known->kind == CIB_CLONE &&
 	    mend_is_set_inside(review, known, name))
 		words[count++] = "--force";
-	return mend_command(review, words, count);
+	return shell_command(review->arena, words, count);
 }
 
 const char *mend_meta(struct review *review, const char *resource, const char *name,
@@ -170,20 +153,20 @@ const char *mend_attribute(struct review *review, const char *element, const cha
 	const char *xml =
 		arena_printf(review->arena, "--xml-text=<%s id=\"%s\" %s=\"%s\"/>", element,
 			     mend_escape(review, id), name, mend_escape(review, value));
-	return id == NULL ? NULL : COMMAND(review, "cibadmin", "--modify", xml);
+	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--modify", xml);
 }
 
 const char *mend_delete(struct review *review, const char *element, const char *id)
 {
 	const char *xml = arena_printf(review->arena, "--xml-text=<%s id=\"%s\"/>", element,
 				       mend_escape(review, id));
-	return id == NULL ? NULL : COMMAND(review, "cibadmin", "--delete", xml);
+	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--delete", xml);
 }
 
 const char *mend_add_constraint(struct review *review, const char *xml)
 {
-	return COMMAND(review, "cibadmin", "--create", "--scope=constraints",
-		       arena_printf(review->arena, "--xml-text=%s", xml));
+	return SHELL_COMMAND(review->arena, "cibadmin", "--create", "--scope=constraints",
+			     arena_printf(review->arena, "--xml-text=%s", xml));
 }
 
 /* "10s", or "500ms". */
@@ -211,7 +194,8 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 		"interval=\"%s\" timeout=\"%s\"%s%s%s/></operations></primitive>",
 		id, id, name, interval, name, interval, timeout, role == NULL ? "" : " role=\"",
 		text_or(role, ""), role == NULL ? "" : "\"");
-	return COMMAND(review, "cibadmin", "--modify", "--allow-create", "--scope=resources", xml);
+	return SHELL_COMMAND(review->arena, "cibadmin", "--modify", "--allow-create",
+			     "--scope=resources", xml);
 }
 
 const char *mend_promoted(const struct review *review)

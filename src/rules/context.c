@@ -9,9 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/bytes.h"
 #include "base/clock.h"
-#include "base/host.h"
 #include "base/text.h"
 #include "changes/history.h"
 
@@ -134,31 +132,6 @@ const char *rules_count(struct rule_context *j, size_t count)
 		count /= 10;
 	} while (count > 0);
 	return arena_strndup(j->scratch, digits + at, sizeof(digits) - at);
-}
-
-const char *rules_command_words(struct rule_context *j, const char *const *words, size_t count)
-{
-	struct bytes line = { 0 };
-	bool remote = count > 1 && words[0] != NULL && strcmp(words[0], "ssh") == 0;
-	if (remote && (words[1] == NULL || !host_check(words[1], strlen(words[1]), NULL)))
-		return NULL;
-	for (size_t i = 0; i < count; i++) {
-		if (words[i] == NULL || !text_is_clean(words[i]))
-			return NULL;
-	}
-	size_t here = remote ? 2 : count;
-	for (size_t i = 0; i < here; i++) {
-		if (i > 0)
-			bytes_append_string(&line, " ");
-		bytes_append_quoted(&line, words[i]);
-	}
-	if (here < count) {
-		bytes_append_string(&line, " ");
-		bytes_append_remote(&line, words + here, count - here);
-	}
-	const char *command = arena_strndup(j->arena, line.data, line.len);
-	bytes_done(&line);
-	return command;
 }
 
 void rules_in_turn(struct problem *p, const char *first, const char *second)

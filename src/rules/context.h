@@ -11,6 +11,7 @@
 
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/shell.h"
 #include "base/slices.h"
 #include "model/cluster.h"
 #include "model/problem.h"
@@ -194,12 +195,7 @@ const char *rules_join(struct rule_context *j, const char *const *words, size_t 
 /* A number for rules_words(). */
 const char *rules_count(struct rule_context *j, size_t count);
 
-/* A command line for a shell, each word quoted if necessary; NULL if a word is NULL or must not reach a terminal, or if ssh
- * would take a host for something else. */
-const char *rules_command_words(struct rule_context *j, const char *const *words, size_t count);
-#define rules_command(j, ...) \
-	rules_command_words((j), (const char *const[]){ __VA_ARGS__ }, \
-			    ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+#define rules_command(j, ...) SHELL_COMMAND((j)->arena, __VA_ARGS__)
 
 /* Sets two next steps that are both needed; only the first if `second` is NULL. */
 void rules_in_turn(struct problem *p, const char *first, const char *second);

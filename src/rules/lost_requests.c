@@ -83,7 +83,7 @@ static const char *lost_requests_log_command(struct rule_context *j, const struc
 		"--since=-1h", rules_words(j, "--grep=", pattern)
 	};
 	size_t here = node == CLUSTER_NONE ? 2 : 0;
-	return rules_command_words(j, words + here, ARRAY_SIZE(words) - here);
+	return shell_command(j->arena, words + here, ARRAY_SIZE(words) - here);
 }
 
 static struct problem *lost_requests_add_problem(struct rule_context *j,

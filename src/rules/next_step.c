@@ -108,7 +108,7 @@ static const char *next_step_command(struct rule_context *j, const struct catalo
 	const char **line = arena_array(j->scratch, count + before, sizeof(*line));
 	memcpy(line, is_change ? change : on_node, before * sizeof(*line));
 	memcpy(line + before, words, count * sizeof(*line));
-	return rules_command_words(j, line, count + before);
+	return shell_command(j->arena, line, count + before);
 }
 
 /* Clocks differ: a failure may be dated before the change that caused it. */

@@ -19,6 +19,7 @@
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/ring.h"
+#include "base/shell.h"
 #include "base/zone.h"
 #include "support/test.h"
 
@@ -434,10 +435,22 @@ static void words_for_another_host_are_read_by_two_shells(void **state)
 	}
 }
 
+static void a_command_line_has_no_word_that_a_shell_or_terminal_would_run(void **state)
+{
+	struct arena *arena = arena_new();
+	assert_string_equal(SHELL_COMMAND(arena, "ls", "a; b"), "ls 'a; b'");
+	assert_string_equal(SHELL_COMMAND(arena, "ssh", "n1", "ls", "/srv"), "ssh n1 ls /srv");
+	assert_null(SHELL_COMMAND(arena, "ls", "\x1b[2J"));
+	assert_null(SHELL_COMMAND(arena, "ls", NULL));
+	assert_null(SHELL_COMMAND(arena, "ssh", "-oProxyCommand=id", "ls"));
+	arena_free(arena);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(words_for_another_host_are_read_by_two_shells),
+		cmocka_unit_test(a_command_line_has_no_word_that_a_shell_or_terminal_would_run),
 		cmocka_unit_test(arena_memory_is_zeroed_aligned_and_separate),
 		cmocka_unit_test(arena_strings),
 		cmocka_unit_test(arena_frees_what_it_adopted),

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Command lines that a person can paste into a shell. Their words come from a cluster, and may be hostile. */
+
+#pragma once
+
+#include <stddef.h>
+
+#include "base/attr.h"
+
+struct arena;
+
+/* Joins words, each quoted where it must be; "ssh", HOST and more words are as shell_command_on() writes them. NULL if a word is NULL or
+ * must not reach a terminal. */
+const char *shell_command(struct arena *arena, const char *const *words, size_t count);
+#define SHELL_COMMAND(arena, ...) \
+	shell_command((arena), (const char *const[]){ __VA_ARGS__ }, \
+		      ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+/* The same behind "ssh HOST", where two shells read the words. NULL also if ssh would take the host for something else. */
+const char *shell_command_on(struct arena *arena, const char *host, const char *const *words,
+			     size_t count);
