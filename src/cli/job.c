@@ -277,7 +277,6 @@ static void job_start_run(struct leading *l)
 	const char *const *known =
 		l->forecast == NULL ? NULL : job_forecast_warnings(l->forecast, &known_count);
 	const struct job_run_options options = {
-		.loop = l->loop.qb,
 		.io = l->loop.io,
 		.engine = l->engine,
 		.cluster = engine_world(l->engine).name,

@@ -11,8 +11,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include <qb/qbloop.h>
-
 #include "base/error.h"
 #include "jobs/job.h"
 
@@ -37,7 +35,6 @@ struct job_question {
 };
 
 struct job_run_options {
-	qb_loop_t *loop;
 	struct io *io;
 	struct engine *engine; /* of the cluster; it has been read */
 	const char *cluster; /* its name, which is copied */
