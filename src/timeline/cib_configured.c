@@ -315,7 +315,8 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 						 : element_word(element->word),
 		.name = element->word == SW_NODE ? frame->owner
 						 : cib_configured_text(r, element, SW_NAME),
-		.resource = cib_configured_text(r, element, SW_RSC),
+		.resource = cib_configured_text(r, element,
+						element->word == SW_RSC_ORDER ? SW_THEN : SW_RSC),
 		.bans = cib_configured_is_ban(element),
 		.owner = frame->owner,
 		.owned_by = frame->owned_by,

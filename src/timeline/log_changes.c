@@ -113,7 +113,8 @@ static bool log_changes_read_element(struct reported *said, struct log_piece xml
 	item->id = log_changes_keep(said, step.id);
 	item->name = log_changes_attribute(said, xml, "name");
 	item->value = log_changes_attribute(said, xml, "value");
-	item->resource = log_changes_attribute(said, xml, "rsc");
+	item->resource = text_or(log_changes_attribute(said, xml, "rsc"),
+				 log_changes_attribute(said, xml, "then"));
 	/* Describes a constraint as cib_configured.c does. */
 	static const char *const names[][2] = { { "rsc", "resource" },
 						{ "node", "node" },

@@ -38,7 +38,7 @@ struct configured_item {
 	const char *name; /* of a pair */
 	const char *value; /* of a pair */
 	const char *says; /* the attributes of an element that is no pair; or NULL */
-	const char *resource; /* CONSTRAINTS: rsc */
+	const char *resource; /* CONSTRAINTS: the one that it restricts, rsc or then */
 	bool is_parameter; /* of a resource's agent */
 	bool is_private; /* its agent declares the value a secret */
 	bool bans; /* it can keep a resource from running */
