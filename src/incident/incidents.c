@@ -395,6 +395,13 @@ static bool incident_is_shared(enum timeline_kind kind)
 				     KIND(BACKEND_DOWN));
 }
 
+/* Whether the event is a failure with a reason behind its result: "error (device busy)". */
+static bool incident_has_own_reason(const struct timeline_event *event)
+{
+	return event->kind == TIMELINE_FAILURE && event->detail != NULL &&
+	       strpbrk(event->detail, "(:") != NULL;
+}
+
 /* Whether the clue can explain the event. If a resource was stopped on request, only a command can. */
 static bool incident_explains(const struct timeline_clue *clue, const struct timeline_event *event)
 {
@@ -402,8 +409,7 @@ static bool incident_explains(const struct timeline_clue *clue, const struct tim
 		return clue->kind == CLUE_COMMAND;
 	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
 		return false;
-	if (clue->kind == CLUE_KILLED && event->kind == TIMELINE_FAILURE && event->detail != NULL &&
-	    strpbrk(event->detail, "(:") != NULL)
+	if (clue->kind == CLUE_KILLED && incident_has_own_reason(event))
 		return false;
 	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
 	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);
@@ -473,6 +479,20 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 	}
 }
 
+/* A program that has ended without a word often says why when it cannot start again. */
+static void incident_find_later_reason(const struct finder *f, struct incident *incident)
+{
+	const struct timeline_event *main = &f->timeline->events[incident->main];
+	INCIDENT_EVENTS(f->incidents, incident, i)
+	{
+		const struct timeline_event *event = &f->timeline->events[i];
+		if (incident->why_count == 0 && incident_has_own_reason(event) &&
+		    same_text(event->resource, main->resource) &&
+		    same_text(event->node, main->node))
+			incident_add_reason(incident, event->text, NULL);
+	}
+}
+
 static void incident_explain(const struct finder *f, struct incident *incident)
 {
 	const struct timeline_event *main = &f->timeline->events[incident->main];
@@ -481,6 +501,7 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
 		incident_add_reason(incident, main->detail, NULL);
 	incident_find_clues(f, incident);
+	incident_find_later_reason(f, incident);
 	/* Nothing went wrong, and a person typed a command for it. */
 	if (incident->severity == SEVERITY_OK && incident->why_count > 0 &&
 	    incident->why[0].clue != NULL && incident->why[0].clue->kind == CLUE_COMMAND)

@@ -85,7 +85,7 @@ static const char *incident_count_failed(struct paper *paper, const struct vec *
 				       requests ? "request" : "connection", count == 1 ? "" : "s");
 }
 
-/* Returns three sentences: the event and its reason, the unavailable things, and the end. */
+/* Returns a few sentences: the event and its reason, the unavailable things, the end, and the effects. */
 static const char *incident_summary(struct paper *paper, const struct incident_report *report,
 				    const struct incident *incident)
 {
@@ -112,7 +112,7 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 			  over           ? "It was over after "
 			  : report->live ? "It is not over after "
 					 : "It was not over at the end of the data, after ",
-			  lasted, effects[0] == '\0' ? "" : ": ", effects);
+			  lasted, effects[0] == '\0' ? "" : ". Meanwhile: ", effects);
 }
 
 /* Writes the failures that HAProxy counted for each service. */

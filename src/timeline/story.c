@@ -53,6 +53,8 @@ struct story {
 	char *out;
 	size_t size;
 	size_t head; /* the length of the part about the root */
+	const char
+		*subject; /* the root's resource, until the sentence names another one; or NULL */
 };
 
 /* Kinds of events that belong together if several happen at once: nodes that join, servers of one host or one backend. */
@@ -304,14 +306,15 @@ static void story_add_refusals(struct story *s, const struct fate *fate)
 		story_append(s, " and %zu more", fate->refused_count - NAMED_MAX);
 }
 
-/* Names the resource, unless it is that of the root. */
+/* Names the resource, unless it is still the subject of the sentence. */
 static void story_add_resource(struct story *s, const struct fate *fate, const char *word)
 {
-	if (KIND_IN(s->root->kind, KIND(STOP) | KIND(FAILURE)) &&
-	    same_text(s->root->resource, fate->resource))
+	if (same_text(s->subject, fate->resource)) {
 		story_append(s, "; %s", word);
-	else
-		story_append(s, "; %s %s", fate->resource, word);
+		return;
+	}
+	story_append(s, "; %s %s", fate->resource, word);
+	s->subject = NULL;
 }
 
 /* If a resource does not stop, its node is fenced, or the resource stays as it is. */
@@ -339,8 +342,10 @@ static void story_add_fates(struct story *s)
 		size_t count = 0;
 		VEC_FOREACH (const struct fate, fate, &s->fates)
 			count += story_outcome(s, fate) == outcome;
-		if (count > NAMED_MAX)
+		if (count > NAMED_MAX) {
 			story_append(s, "; %zu resources %s", count, words[outcome]);
+			s->subject = NULL;
+		}
 		VEC_FOREACH (const struct fate, fate, &s->fates) {
 			if (count > NAMED_MAX || story_outcome(s, fate) != outcome)
 				continue;
@@ -573,6 +578,8 @@ char *story_parts(const struct timeline *timeline, const struct stories *stories
 	s.out = out;
 	s.size = size;
 	s.gone = story_find_gone(&s);
+	if (head == NULL && KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
+		s.subject = s.root->resource;
 	snprintf(out, size, "%s", s.root->text);
 	story_add_arrivals(&s);
 	story_add_loop(&s);
@@ -591,13 +598,13 @@ char *story_parts(const struct timeline *timeline, const struct stories *stories
 	story_add_return(&s);
 	vec_done(&s.fates);
 	map_done(&s.fate_places);
-	*head = s.head;
+	if (head != NULL)
+		*head = s.head;
 	return out;
 }
 
 char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size)
 {
-	size_t head;
-	return story_parts(timeline, stories, root, out, size, &head);
+	return story_parts(timeline, stories, root, out, size, NULL);
 }

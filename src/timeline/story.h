@@ -40,6 +40,6 @@ struct vec story_lines(const struct timeline *timeline, const struct stories *st
 char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size);
 
-/* The same; `*head` gets the length of the part about the root itself, without its effects. */
+/* The same in two parts that can stand alone: `*head` gets the length of the part about the root, and the effects name each resource. */
 char *story_parts(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size, size_t *head);

@@ -77,9 +77,9 @@ class Incident(Told):
         self.assertNotIn("there are no logs", done.stdout)
 
     def test_a_page(self):
-        """Three sentences, and behind them what somebody wants to know who was not there."""
+        """A few sentences, and behind them what somebody wants to know who was not there."""
         page = self.tell("10:01", **self.PAUSED)
-        self.assertIn("venus was lost (it stood still for 15 s). People could not use shop for about 5 s. It was over after 30 s: fenced after 4 s; ", page)
+        self.assertIn("venus was lost (it stood still for 15 s). People could not use shop for about 5 s. It was over after 30 s. Meanwhile: fenced after 4 s; ", page)
         parts = dict(part.split("\n", 1) for part in page.split("\n\n")[2:])
         self.assertRegex(parts["What people could not use"], r"10:01:00  shop for about 5 s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
@@ -99,6 +99,25 @@ class Incident(Told):
         page = self.tell("10:01", mars=log("mars", (60, "Node venus state is now lost"), (90, "Node venus state is now member")), venus="")
         self.assertIn("venus was lost; no log that was read says why. No interruption of a service is known.", page)
         self.assertIn("holter events", page.split("Still open")[1])
+
+    def test_a_start_that_fails_says_why_a_resource_has_ended(self):
+        page = self.tell("10:01", mars=log("mars", (10, "Result of start operation for shop on mars: ok"),
+                                           (60, "Result of monitor operation for shop on mars: not running"),
+                                           (61, "Result of stop operation for shop on mars: ok"),
+                                           (62, "Result of start operation for shop on mars: error (licence expired)")))
+        self.assertIn("possible reason: start of shop failed on mars: error (licence expired).", page)
+        self.assertIn("Meanwhile: shop did not start on mars.", page)
+        self.assertNotIn("the reason is not known", page)
+
+    def test_an_order_is_the_cause_for_the_resource_that_waits(self):
+        """Although another change came later in the same second."""
+        def change(section, element, version):
+            return [(10, f"pacemaker-based: ++ /cib/configuration/{section}:  {element}"),
+                    (10, f"pacemaker-based: Completed cib_create operation for section {section}: OK (rc=0, origin=mars/cibadmin/2, version={version})")]
+        incident, = self.found(mars=log("mars", *change("constraints", '<rsc_order id="after-index" first="index" then="shop"/>', "0.5.0"),
+                                        *change("resources", '<primitive id="backup" class="ocf" type="Dummy"/>', "0.6.0"),
+                                        (11, "Result of stop operation for shop on mars: ok"), (63, "Result of start operation for shop on mars: ok")))
+        self.assertIn("constraint after-index added", incident["what"])
 
     def test_work_of_a_person_is_no_incident(self):
         """But where people missed something for long, it is."""
