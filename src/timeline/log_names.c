@@ -40,15 +40,15 @@ bool log_has_one_of(struct log_piece piece, const char *const *words)
 
 struct log_piece log_trim_left(struct log_piece piece, const char *characters)
 {
-	while (piece.len > 0 && memchr(characters, *piece.s, strlen(characters)) != NULL)
+	while (piece.len > 0 && *piece.s != '\0' && strchr(characters, *piece.s) != NULL)
 		piece = log_skip(piece, 1);
 	return piece;
 }
 
 struct log_piece log_trim_right(struct log_piece piece, const char *characters)
 {
-	while (piece.len > 0 &&
-	       memchr(characters, piece.s[piece.len - 1], strlen(characters)) != NULL)
+	while (piece.len > 0 && piece.s[piece.len - 1] != '\0' &&
+	       strchr(characters, piece.s[piece.len - 1]) != NULL)
 		piece.len--;
 	return piece;
 }

@@ -160,8 +160,8 @@ void networks_find_failures(struct reported *said)
 		if (KIND_IN(event->kind, KIND(LINK_DOWN) | KIND(LINK_UP)) && event->subject != NULL)
 			networks_add_link(said, event, &links);
 	}
+	vec_sort(&links, sizeof(struct failure), networks_by_network_and_time);
 	const struct failure *failures = links.items;
-	vec_sort(&links, sizeof(*failures), networks_by_network_and_time);
 	for (size_t i = 0, end = 0; i < links.count; i = end) {
 		end = i + 1;
 		if (failures[i].event->kind != TIMELINE_LINK_DOWN)
