@@ -149,18 +149,20 @@ static struct history_ack *history_find_ack(const struct history *history, const
 void history_acknowledge(struct history *history, const char *code, const char *subject,
 			 int64_t until_ms, const char *by, int64_t now_ms)
 {
-	struct history_ack *ack = history_find_ack(history, code, subject);
-	if (ack == NULL) {
-		size_t count = history->ack_count++;
+	char *key = history_ack_key(code, subject);
+	size_t index = map_add_or_get(&history->ack_keys, key, history->ack_count);
+	if (index < history->ack_count) {
+		free(key);
+	} else {
 		/* The array doubles when its count is a power of two. */
-		if ((count & (count - 1)) == 0)
-			history->acks = xreallocarray(history->acks, 2 * count + 1, sizeof(*ack));
-		ack = &history->acks[count];
-		*ack = (struct history_ack){ .key = history_ack_key(code, subject),
-					     .code = xstrdup(code),
-					     .subject = xstrdup(subject) };
-		map_add(&history->ack_keys, ack->key, count);
+		if ((index & (index - 1)) == 0)
+			history->acks =
+				xreallocarray(history->acks, 2 * index + 1, sizeof(*history->acks));
+		history->acks[history->ack_count++] = (struct history_ack){
+			.key = key, .code = xstrdup(code), .subject = xstrdup(subject)
+		};
 	}
+	struct history_ack *ack = &history->acks[index];
 	free(ack->by);
 	ack->by = xstrdup(by);
 	ack->until_ms = until_ms;
