@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Asks the scheduler whether a step would move a resource again, before the step is done. */
+
 #include "actions/verify.h"
 
 #include <stdlib.h>

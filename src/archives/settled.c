@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Rebuilds the CIB at a moment between two scheduler inputs: the earlier one, with the results of operations until then. */
+
 #include "archives/past.h"
 
 #include <string.h>
@@ -52,7 +54,7 @@ static int64_t settled_read_number(struct xml_span element, const char *name)
 		       : -1;
 }
 
-/* Writes a history without failures after `since_s`. Those of that second itself were known. */
+/* Writes a history without failures after `since_s`. A failure in that second is in the earlier input already, and stays. */
 static void settled_write_history(struct xml_span history, int64_t since_s, struct bytes *out)
 {
 	static const char mark[] = "_last_failure_0\"";
@@ -193,10 +195,10 @@ void settled_cib(const struct bytes *before, const struct bytes *after, int64_t 
 	xml_span_put(rest.s, rest.end, out);
 }
 
-/* Maximum number of times between two inputs … */
+/* At most this many moments are rebuilt between two inputs … */
 #define TIMES_MAX 16
-/* … and the minimum between two of them. */
-#define TOGETHER_MS 1000
+/* … at least this far apart. */
+#define GAP_MIN_MS 1000
 
 /* Keeps only the last time of each group of close ones. */
 static void settled_thin_out(struct vec *times)
@@ -205,7 +207,7 @@ static void settled_thin_out(struct vec *times)
 	size_t kept = 0;
 	if (times->count == 0)
 		return;
-	int64_t together_ms = MAX((items[times->count - 1] - items[0]) / TIMES_MAX, TOGETHER_MS);
+	int64_t together_ms = MAX((items[times->count - 1] - items[0]) / TIMES_MAX, GAP_MIN_MS);
 	int64_t first_ms = items[0];
 	for (size_t i = 0; i < times->count; i++) {
 		if (kept > 0 && items[i] - first_ms < together_ms) {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds the folders that have the rows of the catalogue. */
+
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/program.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Fills the history from the events before holter's start: former values of parameters, and logged reasons of failures. */
+
 #include <string.h>
 
 #include "base/mem.h"
@@ -30,7 +32,7 @@ void recalled_formers(struct formers *formers, const struct event_list *past,
 {
 	VEC_FOREACH (const struct former_change, setting, settings) {
 		struct former_change change = *setting;
-		const char *at = strchr(change.name, '@');
+		const char *at = strchr(change.name, '@'); /* PARAMETER@RESOURCE */
 		if (at == NULL)
 			continue;
 		change.is_failing = recalled_is_failing(past, at + 1, change.at_ms);
@@ -38,7 +40,7 @@ void recalled_formers(struct formers *formers, const struct event_list *past,
 	}
 }
 
-/* More resources seldom fail before somebody looks. */
+/* Beyond this many reasons, the oldest is dropped. */
 #define RECALLED_REASONS_MOST 200
 
 /* Clocks differ, and Pacemaker notes a failure after its agent has logged the reason. */
@@ -58,7 +60,7 @@ void recalled_reasons(struct history *history, const struct event_list *past)
 		}
 		VEC_ADD(&history->reasons, struct history_reason, xstrdup(event->subject),
 			xstrdup(event->place), xstrdup(why), event->wall_ms);
-		history->formers.is_new = true;
+		history->formers.is_new = true; /* the rules must run again */
 	}
 }
 

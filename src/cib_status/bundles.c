@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Expands a bundle into its replicas and their parts, as Pacemaker does. */
+
 #include "cib_status/steps.h"
 
 #include <arpa/inet.h>

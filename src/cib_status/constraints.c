@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the constraints that a status shows: bans and tickets. */
+
 #include "cib_status/steps.h"
 
 #include <ctype.h>

@@ -322,7 +322,7 @@ bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 	if (remote != NULL && !remote->is_fenced)
 		return false;
 
-	/* These results of a probe are no failures. */
+	/* These results of a probe are no failures: running, not running, promoted, degraded, degraded and promoted. */
 	static const int32_t found[] = { 0, 7, 8, 190, 191 };
 	for (size_t i = 0; i < ARRAY_SIZE(found); i++) {
 		if (operation->is_monitor && operation->interval_ms == 0 &&

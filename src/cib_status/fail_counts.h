@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* How often a resource has failed on a node, according to the node's attributes, and whether that has expired. */
+/* How often a resource has failed on a node, according to the node's attributes, whether that has expired, and what on-fail
+ * makes of a failure. */
 
 #pragma once
 

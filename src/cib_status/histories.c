@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Goes through the operation histories of all nodes, in Pacemaker's order. */
+
 #include "cib_status/steps.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the cluster options that affect states. */
+
 #include "cib_status/steps.h"
 
 #include "base/attr.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Copies the computed states of resources into the model. */
+
 #include <string.h>
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the configured resources, and adds those that Pacemaker makes of them. */
+
 #include "cib_status/steps.h"
 
 #include "base/arena.h"

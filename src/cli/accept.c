@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter ack --reason`: accepts a finding of the review. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter check`: one line and an exit status for monitoring systems. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

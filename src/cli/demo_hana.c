@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter demo hana`: the console on a simulated SAP HANA on two sites. */
+
 #include "cli/list.h"
 
 #include <unistd.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter demo --past`: records the last days of the demo cluster. */
+
 #include "cli/list.h"
 
 #include <stdlib.h>

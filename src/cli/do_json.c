@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter do --preview` as JSON (doc/holter-preview-1.md). */
+
 #include "cli/json.h"
 
 #include "actions/task.h"

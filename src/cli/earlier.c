@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter record --earlier`: adds the time before a recording from the scheduler's saved inputs. */
+
 #include "cli/list.h"
 
 #include <fcntl.h>

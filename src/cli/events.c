@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter events`: what happened in a cluster, as one time line. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

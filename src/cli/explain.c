@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter explain`: what the lines of a log mean, and what helps. */
+
 #include "cli/list.h"
 
 #include <errno.h>

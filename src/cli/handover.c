@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter handover`: what the next person on duty must know. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter incident`: the incidents of the last days, or one of them on one page. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter job`: previews, starts and resumes work of many steps, and asks the person on the way. */
+
 #include "cli/do.h"
 
 #include <fcntl.h>

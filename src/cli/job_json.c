@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The plan and the progress of a job as JSON (doc/holter-job-1.md). */
+
 #include "cli/json.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter record`: records the states of clusters until it is stopped. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter replay`: the console on a moment of the past. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

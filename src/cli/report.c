@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter report`: how long services, nodes and resources were available. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter review`: collects what the checks need, and runs them. */
+
 #include "cli/list.h"
 
 #include <stdio.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter serve`: checks its options, and starts the HTTP service. */
+
 #include "cli/list.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter snapshot`: reads clusters once, and prints a report. */
+
 #include "cli/list.h"
 
 #include <errno.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Copies a problem, or its next command, to the terminal's clipboard. */
+
 #include "console/screen_parts.h"
 
 #include <stdlib.h>

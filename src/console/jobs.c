@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Starts `holter job` from the console, in the console's terminal. */
+
 #include "console/action_dialog.h"
 
 #include <stdlib.h>

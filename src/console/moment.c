@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Goes to moments of the past: by keys, by a typed time, or by a click on the time line. */
+
 #include "console/screen_parts.h"
 
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the next step of a problem by one key: a command that only looks opens a page, an action its preview. */
+
 #include "console/act.h"
 
 #include <stdint.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Writes operations of the demo's resources, from which previews learn how long each takes. */
+
 #include "demo/demo_state.h"
 
 #include <inttypes.h>

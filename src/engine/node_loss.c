@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Asks the scheduler what the loss of each node would stop, whenever the cluster has changed in a way that matters. */
+
 #include "engine/list.h"
 
 #include <stdio.h>

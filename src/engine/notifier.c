@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Runs the helper that reports the changes of a source as they happen. */
+
 #include "engine/poller.h"
 
 #include <stdlib.h>

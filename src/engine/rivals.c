@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds a second HAProxy of this machine that listens on the same port as one that is read. */
+
 #include "engine/list.h"
 
 #include <stdlib.h>

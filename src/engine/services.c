@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Asks the nodes which units and containers are behind HAProxy's servers, and in which state they are. */
+
 #include "engine/list.h"
 
 #include <stdlib.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A step of decode.h: joins rows of HAProxy's statistics that a terminal has broken. */
+
 #include "files/decode_steps.h"
 
 #include "base/attr.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A step of decode.h: converts Windows-1252 to UTF-8. */
+
 #include "files/decode_steps.h"
 
 #include "base/text.h"

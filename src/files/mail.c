@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A step of decode.h: undoes the encodings of a saved mail and its parts. */
+
 #include "files/decode_steps.h"
 
 #include <ctype.h>

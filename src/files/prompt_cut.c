@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A step of decode.h: empties lines with a shell's prompt and command, or a fence of Markdown. */
+
 #include "files/decode_steps.h"
 
 #include <ctype.h>

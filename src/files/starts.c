@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* A step of decode.h: removes the numbers and names that tools write in front of lines. */
+
 #include "files/decode_steps.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The sentences about an incident, which lists, pages and handovers share. */
+
 #include "incident/incidents.h"
 
 #include <stdarg.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The two report formats for metrics: that of Prometheus, and OpenMetrics. */
+
 #include "metrics/metric_family.h"
 
 #include "metrics/metric_family.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Collects the facts that tell whether a node can be fenced. */
+
 #include "model/fencing.h"
 
 #include <inttypes.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Puts into words why a resource may not run on a node. */
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The page's charts of the sessions of HAProxy's backends. */
+
 #include "report/html_parts.h"
 
 #include <inttypes.h>

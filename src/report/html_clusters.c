@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The page of several clusters: a tile for each. */
+
 #include "report/html_parts.h"
 
 #include "base/clock.h"

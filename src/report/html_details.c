@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The details of nodes, services and resources that the links of the page open. */
+
 #include "report/html_links.h"
 
 #include <string.h>

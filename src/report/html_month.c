@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The last 30 days of a service on the page: a bar, its availability and its longest outage. */
+
 #include "report/html_parts.h"
 
 #include <inttypes.h>

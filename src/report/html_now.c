@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The top of the page: the problem, its effect on users, and the next step. */
+
 #include "report/html_parts.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The events on the page, each story folded into a line. */
+
 #include "report/html_parts.h"
 
 #include <string.h>

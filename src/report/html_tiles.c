@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* The page's tiles, which show the state of each thing at a glance. */
+
 #include "report/html_parts.h"
 
 #include "base/map.h"

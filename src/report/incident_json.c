@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* `holter incident` as JSON (doc/holter-incidents-1.md). */
+
 #include "report/incident.h"
 
 #include <string.h>

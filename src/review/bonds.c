@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Expands colocations and orders into pairs of resources, and finds paths through them. */
+
 #include "base/arena.h"
 #include "base/vec.h"
 #include "model/pacemaker.h"

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on promotable resources: a database without a promoted instance takes no writes, and one that should have three of
- * them lacks two if it has one. */
+/* Rules on promotable resources: no instance is promoted, so that a database takes no writes, or fewer than promoted-max. */
 
 #include <string.h>
 

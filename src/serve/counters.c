@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads HAProxy's counters for clients that follow a cluster: a recording does not have them. */
+
 #include "serve/streams.h"
 
 #include <stdlib.h>

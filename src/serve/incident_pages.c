@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Serves the pages of incidents, which `holter incident` writes in a process of its own. */
+
 #include "serve/pages.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 
 struct table;
 
-/* All tables: X(symbol of the descriptor). */
+/* The tables that reports can print by name: X(symbol of the descriptor). */
 
 #define TABLES(X) \
 	X(clusters_table) \

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds why an operation failed in the lines that its agent has logged. */
+
 #include "timeline/log_reader.h"
 
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the history of fencing from the XML of crm_mon and stonith_admin. */
+
 #include "timeline/steps.h"
 
 #include <string.h>

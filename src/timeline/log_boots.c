@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds machines that booted without having shut down. */
+
 #include "timeline/log_reader.h"
 
 #include <string.h>
@@ -146,7 +148,7 @@ static int64_t log_boots_find_first(const struct signs *signs, enum timeline_kin
 	return INT64_MAX;
 }
 
-/* Whether the node was silent when the others lost it, and neither reset before nor to be fenced for another reason. */
+/* Whether the node was silent when the others lost it, before any fencing was decided or done. */
 static bool log_boots_was_dead(const struct signs *signs, const struct timeline_clue *clue,
 			       int64_t lost_ms)
 {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads changes of the configuration, and their authors, from the log of Pacemaker's CIB manager. */
+
 #include "timeline/log_reader.h"
 
 #include <stdio.h>

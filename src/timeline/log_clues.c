@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds lines of logs that can explain an event. */
+
 #include "timeline/log_reader.h"
 
 #include <string.h>

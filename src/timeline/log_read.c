@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads a log, and gives each line to the parts that look for events and clues. */
+
 #include <ctype.h>
 #include <string.h>
 #include <sys/param.h>

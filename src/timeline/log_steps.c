@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Corrects times that a wrong clock has logged before it was set. */
+
 #include "timeline/log_reader.h"
 
 #include <math.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Joins lines of logs that a mail program or a terminal has wrapped. */
+
 #include <ctype.h>
 #include <string.h>
 #include <sys/param.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Finds networks that failed between running nodes. */
+
 #include "timeline/steps.h"
 
 #include <stdlib.h>

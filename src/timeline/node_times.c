@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Keeps times by node, sorted for searches. */
+
 #include "timeline/reported.h"
 
 #include <string.h>

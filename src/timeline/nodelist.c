@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Reads the names of nodes for their ids from corosync.conf. */
+
 #include "timeline/steps.h"
 
 #include <string.h>

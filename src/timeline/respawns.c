@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Makes one event of a Pacemaker daemon that has ended and was started again at once. */
+
 #include "timeline/steps.h"
 
 #include "base/arena.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Notes the rotated logs that are missing. */
+
 #include "timeline/steps.h"
 
 #include <ctype.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Draws the load of a cluster: sessions near their limit, and a graph of all sessions. */
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+/* Shows the log of the unit or container behind a server. */
+
 #include "views/parts.h"
 
 #include <string.h>
