@@ -278,6 +278,23 @@ static const char *user_impact_moving_words(struct rule_context *j)
 		       : rules_words(j, words, " may be interrupted for a moment");
 }
 
+/* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
+static const struct application *user_impact_find_takeover(const struct cluster *cluster)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		bool promotes = false;
+		bool serves = false;
+		for (size_t k = 0; a->class == APPLICATION_TRANSITIONAL && k < a->part_count; k++) {
+			promotes = promotes || a->nodes[a->parts[k]].role == APPLICATION_PROMOTING;
+			serves = serves || a->nodes[a->parts[k]].copy == COPY_SERVES;
+		}
+		if (promotes && !serves)
+			return a;
+	}
+	return NULL;
+}
+
 /* Describes the services if nothing is lost. */
 static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
 {
@@ -389,7 +406,10 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 		return NULL;
 	if (j->loss_count > 0)
 		return user_impact_loss_words(j, worst, names);
-	bool all_run = rules_all_run(j);
+	const struct application *taken_over = user_impact_find_takeover(j->cluster);
+	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
+	if (taken_over != NULL)
+		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
 	return all_run ? user_impact_all_up_words(j, worst) : user_impact_moving_words(j);
 }

@@ -947,6 +947,25 @@ static void a_takeover_is_awaited_from_the_loss_of_the_primary(void **state)
 	fenced_ago_ms = -1;
 }
 
+static void users_miss_a_database_until_its_takeover_ends(void **state)
+{
+	const struct scene scene = { "a takeover runs",
+				     "suse:SAPHana " SID,
+				     { "a offline !hana_t01_site=X",
+				       P("b", "Y") " hana_t01_sra=T" },
+				     .properties = HOOK("X", "PRIM") HOOK("Y", "SOK") };
+	texts = arena_new();
+	fenced_ago_ms = 5000;
+	struct cluster *cluster = play(&scene);
+	fenced_ago_ms = -1;
+	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_string_equal(or_dash(problems->users),
+			    "SAP HANA T01 is interrupted until its takeover ends");
+	problems_free(problems);
+	cluster_free(cluster);
+	arena_free(texts);
+}
+
 /* Checks the problem of a change that may have lasted too long, without a history of the console; NULL: no problem. */
 static void check_change(const struct scene *scene, int64_t since_ms, const char *expected)
 {
@@ -1673,6 +1692,7 @@ int main(void)
 		cmocka_unit_test(an_unmonitored_instance_protects_nothing),
 		cmocka_unit_test(an_application_that_must_not_serve_is_not_down),
 		cmocka_unit_test(without_the_configuration_two_primaries_are_no_fault),
+		cmocka_unit_test(users_miss_a_database_until_its_takeover_ends),
 		cmocka_unit_test(a_takeover_is_awaited_from_the_loss_of_the_primary),
 		cmocka_unit_test(only_a_state_that_began_with_a_start_has_its_time),
 		cmocka_unit_test(a_waiting_application_names_the_node_it_waits_for),
