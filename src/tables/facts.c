@@ -490,7 +490,7 @@ static void add_votes(struct facts *facts, const struct corosync *c, bool quorat
 	if (quorate && margin > 0)
 		add_count(facts, margin, "to spare");
 	if (!quorate && margin < 0)
-		add_count(facts, -margin, "missing");
+		add_count(facts, -margin, "too few");
 	if (!quorate || margin != 0)
 		return;
 	size_t begin = next_part(facts, ", ");

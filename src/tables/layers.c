@@ -144,11 +144,10 @@ CELL(get_servers)
 		away += server->row->state == HAP_STATE_NO_CHECK &&
 			!server_is_in_use(wc->cluster, server);
 	}
-	if (counts[HAP_STATE_DOWN] > 0)
-		counts[HAP_STATE_DOWN] += away;
 	bool late = layer_is_late(wc, LAYER_HAPROXY, now_ms);
 	size_t failing = late ? 0 : node->servers_failing;
-	size_t up = total;
+	/* DOWN is HAProxy's word, as in the count of the cluster: an unchecked server on a lost node is neither up nor DOWN. */
+	size_t up = counts[HAP_STATE_DOWN] > 0 ? total - away : total;
 	for (size_t i = 0; i < ARRAY_SIZE(worst_first); i++) {
 		size_t count = counts[worst_first[i].state];
 		up -= count;

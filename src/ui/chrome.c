@@ -446,7 +446,7 @@ void chrome_draw_keys(const struct chrome *chrome, struct surface *surface, int 
 		int width = key_width(key);
 		int *at = key->at_end ? &at_end : &x;
 		if (key->key.kind == KEY_NOTHING ||
-		    *at + width >= (key->at_end ? surface->width : end))
+		    *at + width > (key->at_end ? surface->width - 1 : end - KEY_GAP))
 			continue; /* a later one may be shorter */
 		draw_key(key, surface, line, *at);
 		if (hits->key_count < CHROME_KEYS_MAX) {

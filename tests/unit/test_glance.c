@@ -561,6 +561,7 @@ static void the_key_line_ends_with_quit_and_help(void **state)
 		const char *text;
 	} cases[] = {
 		{ 60, " Enter details  actions  ! only wrong  sort   quit  ? help" },
+		{ 58, " Enter details  actions  ! only wrong       quit  ? help" },
 		{ 40, " Enter details  actions   quit  ? help" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
