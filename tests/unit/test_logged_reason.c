@@ -41,8 +41,8 @@ static void a_logged_reason_chooses_the_step(void **state)
 							       "directory" });
 	struct cluster *cluster = builder_join(b, NULL, 0);
 	static const char *const commands[] = {
-		"ssh node2 \"grep -e '(stamp)' -e 'stamp_start_0[[@ ]' "
-		"/var/log/pacemaker/pacemaker.log\"",
+		("ssh node2 \"grep -e '(stamp)' -e 'stamp_start_0[[@ ]' "
+		 "/var/log/pacemaker/pacemaker.log\""),
 		"ssh node2 namei --long /srv/own/state",
 		"holter do delete-parameter stamp state",
 	};
