@@ -171,11 +171,14 @@ static void actions_add_fail_count(struct rule_context *j, const struct cluster_
 				      .why = actions_times_words(j, h),
 				      .then = rules_expiry_words(j, r->cib, failure,
 								 h->last_failure.ms) };
-	p->command =
-		rules_command(j, reached ? "crm_resource" : "crm_failcount",
-			      reached ? "--cleanup" : "--query", "-r", h->resource, "-N", h->node);
-	if (reached)
+	if (reached) {
+		p->command = rules_command(j, "crm_resource", "--cleanup", "-r", h->resource, "-N",
+					   h->node);
 		rules_offer_step(j, p, h->resource, h->node, failure);
+	} else {
+		p->command = rules_command(j, "crm_failcount", "--query", "-r", h->resource, "-N",
+					   h->node);
+	}
 	p->evidence = rules_text(j, "pacemaker: %s on %s fail-count=%d migration-threshold=%d%s",
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
 				 pcmk_history_lag(j->pacemaker, lag, sizeof(lag)));
