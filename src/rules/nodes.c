@@ -425,6 +425,16 @@ static struct statement nodes_why_offline(const struct rule_context *j,
 	return said;
 }
 
+/* corosync misses a fenced node only when its token times out. Until then, the node looks like one that runs corosync alone. */
+#define TOKEN_MAX_MS ((int64_t)30000)
+
+static bool nodes_was_just_fenced(const struct rule_context *j, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
+	return fenced != NULL && fenced->completed.ms >= 0 &&
+	       j->now_ms - fenced->completed.ms < TOKEN_MAX_MS;
+}
+
 static void nodes_add_without_pacemaker(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
@@ -589,7 +599,10 @@ void rule_node_offline(struct rule_context *j)
 			    node->coro->member == TRI_FALSE)
 				nodes_add_offline_member(j, i);
 		} else if (rules_is_without_pacemaker(j, node)) {
-			nodes_add_without_pacemaker(j, i);
+			if (nodes_was_just_fenced(j, node))
+				nodes_add_offline_member(j, i);
+			else
+				nodes_add_without_pacemaker(j, i);
 		} else if (node->pcmk->online == TRI_FALSE && node->pcmk->unclean != TRI_TRUE &&
 			   node->pcmk->pending != TRI_TRUE && node->pcmk->type != PCMK_NODE_PING) {
 			if (nodes_is_guest_node(node->pcmk) || node->pcmk->type == PCMK_NODE_REMOTE)

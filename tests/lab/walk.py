@@ -508,6 +508,7 @@ def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     lab.out("node1", "stonith_admin", "--fence", "node3")
     walk.event("warning", r"node3 was fenced \(off by node\d\)", "node3")
     walk.event("critical", r"node3 was lost|node node3 UNCLEAN", "node3")
+    lab.wait("node node3 offline")
     text = walk.problem("warning", "node-offline", "node3")["text"]
     assert text.startswith("node3 is offline: it was fenced or stopped"), text
     status, line = walk.check("--only=node-offline")

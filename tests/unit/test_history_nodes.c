@@ -125,6 +125,23 @@ static void a_node_whose_pacemaker_has_stopped_is_not_joining(void **state)
 	history_free(h);
 }
 
+static void a_node_that_was_just_fenced_runs_no_corosync(void **state)
+{
+	struct builder *b = builder_members("ctl1", NULL);
+	struct pcmk_node *node = builder_node(b, "ctl2", "2", PCMK_NODE_MEMBER);
+	node->pending = TRI_TRUE;
+	node->expected_up = TRI_FALSE;
+	builder_operation(b, builder_history(b, "vip", "ctl2", 0, 3), "stop", 9, 0)
+		->last_change.ms = NOW - 180000;
+	builder_fencing(b, "ctl2", "success")->completed.ms = NOW - 1000;
+	struct cluster *cluster = builder_join(b, NULL, 0);
+	struct problems *problems = problems_judge(cluster, NULL, NOW, NULL);
+	assert_string_equal(problems->items[0].code, "node-offline");
+	assert_non_null(strstr(problems->items[0].text, "was fenced"));
+	problems_free(problems);
+	cluster_free(cluster);
+}
+
 /* A fencing of long ago says nothing of a stop of today. */
 static void a_fencing_before_the_stop_does_not_count(void **state)
 {
@@ -321,6 +338,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_was_stopped_is_no_emergency),
 		cmocka_unit_test(a_node_whose_pacemaker_has_stopped_is_not_joining),
+		cmocka_unit_test(a_node_that_was_just_fenced_runs_no_corosync),
 		cmocka_unit_test(a_fencing_before_the_stop_does_not_count),
 		cmocka_unit_test(a_node_that_was_fenced_and_stays_away_is_critical),
 		cmocka_unit_test(a_quick_fencing_is_seen_by_its_time),
