@@ -79,7 +79,8 @@ class Incident(Told):
     def test_a_page(self):
         """A few sentences, and behind them what somebody wants to know who was not there."""
         page = self.tell("10:01", **self.PAUSED)
-        self.assertIn("venus was lost (it stood still for 15 s). People could not use shop for about 5 s. It was over after 30 s. Meanwhile: fenced after 4 s; ", page)
+        self.assertIn("venus was lost (it stood still for 15 s). People could not use shop for about 5 s. "
+                      "It was over after 30 s. Meanwhile: fenced after 4 s; ", page)
         parts = dict(part.split("\n", 1) for part in page.split("\n\n")[2:])
         self.assertRegex(parts["What people could not use"], r"10:01:00  shop for about 5 s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
