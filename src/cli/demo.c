@@ -136,8 +136,6 @@ static bool demo_start_past(struct demo_simulation *simulation, struct error *er
 	};
 	simulation->past_request =
 		request_in_background(arena_copy(arena, argv, 1, sizeof(argv)), PAST_MS, 1);
-	simulation->past_request.nice =
-		0; /* a newcomer waits for it, and no cluster needs the processor */
 	simulation->past_job =
 		io_start(simulation->io, &simulation->past_request, &callbacks, simulation, err);
 	return simulation->past_job != NULL;

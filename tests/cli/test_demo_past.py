@@ -56,8 +56,9 @@ class DemoPast(Service):
     def test_the_key_for_the_past_opens_it(self):
         terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
         self.addCleanup(terminal.close)
-        # The overview has this graph once the recording is whole.
-        terminal.wait_for(b"Sessions since")
+        terminal.wait_for(b"3 of 3 online")
+        # The events have the past once the recording is whole.
+        terminal.press(b"7", b"was lost")
         terminal.press(b"@1h\r", b"PAST", b"What went wrong before")
         terminal.press(b"\x1b", b"DEMO")
         self.assertEqual(terminal.quit(), 0)
