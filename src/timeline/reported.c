@@ -193,7 +193,7 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 			 const struct configured_change *change, const char *author,
 			 const char *tool)
 {
-	event->change = text_or(reported_keep(said, change->text), "changed");
+	event->change = text_or(reported_keep(said, change->text), "configuration changed");
 	event->author = author;
 	event->tool = tool;
 	event->text = arena_printf(said->arena, "%s%s", event->change, author);

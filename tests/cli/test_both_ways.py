@@ -88,7 +88,7 @@ STATES = {
                                    ["warning maintenance mode on", "info root changed the configuration on n1 (crmsh)"],
                                    ['warning maintenance-mode set to "true" (root, crmsh on n1)']),
     "somebody changed something else": ({"changed": CLUSTER.replace("27:05", "20:05")}, {"changed": ROOT}, [],
-                                        ["info root changed the configuration on n1 (crmsh)"], ["info changed (root, crmsh on n1)"]),
+                                        ["info root changed the configuration on n1 (crmsh)"], ["info configuration changed (root, crmsh on n1)"]),
     "the cluster wrote something down": ({"changed": CLUSTER.replace("27:05", "20:05")}, {"changed": CLUSTER}, []),
 }
 

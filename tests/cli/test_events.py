@@ -624,7 +624,7 @@ class Recorded(Told):
         for after, state, text in zip((10, 40, 60), states, cibs):
             records += [(3, after, 1, state.encode()), (3, after, 3, text.encode())]
         self.assertEqual([event[1:] for event in self.record(*records) if event[1] == "configuration"],
-                         [("configuration", None, "changed (root, crmsh on node1)")])
+                         [("configuration", None, "configuration changed (root, crmsh on node1)")])
 
     def test_a_node_on_which_pacemaker_is_stopped(self):
         """Corosync goes on there: the node is still called online, and in standby."""
