@@ -8,7 +8,9 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/bytes.h"
+#include "base/map.h"
 #include "base/num.h"
 #include "xml/span.h"
 
@@ -146,12 +148,43 @@ static void settled_write_stopped(struct xml_span resource, struct bytes *out)
 		len, id.s, len, id.s);
 }
 
+/* The resources in the history of a node, by their ids. Zero-initialise. */
+struct resources {
+	struct arena *arena; /* NULL: not listed yet */
+	struct vec spans;
+	struct map places;
+};
+
+static const char *settled_resource_id(struct xml_span resource, struct arena *arena)
+{
+	struct xml_span id = xml_span_attribute(resource, " id=\"");
+	return id.s == NULL ? "" : arena_strndup(arena, id.s, (size_t)(id.end - id.s));
+}
+
+/* Finds the resource with the same id in another history, or returns an empty span. Thousands may change at once. */
+static struct xml_span settled_find_resource(struct resources *all, struct xml_span history,
+					     struct xml_span resource)
+{
+	if (all->arena == NULL) {
+		all->arena = arena_new();
+		for (struct xml_span r; (r = settled_next_resource(history)).s != NULL;
+		     history.s = r.end) {
+			map_add(&all->places, settled_resource_id(r, all->arena), all->spans.count);
+			VEC_PUSH(&all->spans, struct xml_span, r);
+		}
+	}
+	size_t place = map_get(&all->places, settled_resource_id(resource, all->arena));
+	const struct xml_span *spans = all->spans.items;
+	return place == MAP_NONE || spans == NULL ? (struct xml_span){ NULL, NULL } : spans[place];
+}
+
 /* Writes the new history of a node, but the old one of each resource whose operations ended after `until_ms`. */
 static void settled_write_node(struct xml_span old, struct xml_span new, int64_t since_s,
 			       int64_t until_ms, struct bytes *out)
 {
 	struct xml_span rest = new;
 	struct xml_span resource;
+	struct resources before = { 0 };
 	const char *from = new.s;
 	while ((resource = settled_next_resource(rest)).s != NULL) {
 		rest.s = resource.end;
@@ -159,16 +192,16 @@ static void settled_write_node(struct xml_span old, struct xml_span new, int64_t
 			continue;
 		settled_write_history((struct xml_span){ from, resource.s }, since_s, out);
 		from = resource.end;
-		struct xml_span id = xml_span_attribute(resource, " id=\"");
-		struct xml_span was = settled_next_resource(old);
-		while (was.s != NULL && !settled_is_same(xml_span_attribute(was, " id=\""), id))
-			was = settled_next_resource((struct xml_span){ was.end, old.end });
+		struct xml_span was = settled_find_resource(&before, old, resource);
 		if (settled_is_restart(was, resource))
 			settled_write_stopped(resource, out);
 		else if (was.s != NULL)
 			xml_span_put(was.s, was.end, out);
 	}
 	settled_write_history((struct xml_span){ from, new.end }, since_s, out);
+	map_done(&before.places);
+	vec_done(&before.spans);
+	arena_free(before.arena);
 }
 
 void settled_cib(const struct bytes *before, const struct bytes *after, int64_t since_s,
