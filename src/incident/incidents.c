@@ -47,6 +47,7 @@ struct episode {
 struct grouped {
 	int rank;
 	int64_t end_ms;
+	int64_t latest_ms; /* the latest end of this incident and all before it, where a search stops */
 };
 
 struct finder {
@@ -209,7 +210,8 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 	struct grouped *items = open->items;
 	const struct incident *found = f->incidents->found.items;
 	const struct timeline_event *events = f->timeline->events;
-	for (size_t i = open->count; i-- > 0;) {
+	for (size_t i = open->count;
+	     i-- > 0 && episode->from_ms <= items[i].latest_ms + PAUSE_MS;) {
 		const struct timeline_event *main = &events[found[i].main];
 		const struct timeline_event *root = &events[episode->root];
 		/* Repeated failures of a resource have one cause. */
@@ -234,7 +236,8 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 		VEC_ADD(found, struct incident, .from_ms = episode->from_ms, .main = episode->root,
 			.planned = true);
 		of = vec_push(open, sizeof(*of));
-		*of = (struct grouped){ episode->rank, episode->busy_ms };
+		*of = (struct grouped){ episode->rank, episode->busy_ms,
+					open->count > 1 ? of[-1].latest_ms : 0 };
 	}
 	episode->incident = (size_t)(of - (struct grouped *)open->items);
 	struct incident *incident = (struct incident *)found->items + episode->incident;
@@ -243,6 +246,8 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 		incident->main = episode->root;
 	}
 	of->end_ms = MAX(episode->busy_ms, of->end_ms);
+	for (struct grouped *later = of; later != vec_end(open, sizeof(*of)); later++)
+		later->latest_ms = MAX(later->latest_ms, of->end_ms);
 	incident->to_ms = MAX(episode->to_ms, incident->to_ms);
 	incident->severity = severity_worse(incident->severity, episode->severity);
 	incident->planned = incident->planned &&
