@@ -325,7 +325,7 @@ def many(folder):
     for name, argv, begin, key in (("wall", ["wall"], "", "?"), ("console, all in a list", [], "0", "j")):
         shown = measure.Screen([HOLTER, *argv, f"--config={folder}/many.conf", "--interval=600s"], folder, 200, 60)
         shown.keys(begin)
-        shown.see(r"1000 (OK|WELL)", 60)
+        shown.see(r"1000 (OK|WELL)|OK +all 1000 clusters", 60)
         shown.keys("!" if begin else "")
         shown.drain(3)
         limit(f"{count} clusters, {name}: memory for each", measure.memory_mib(shown.child.pid, "VmRSS") * 1024 / count, 200, "KiB")
