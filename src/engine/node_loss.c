@@ -25,7 +25,7 @@
 /* … and a round that would take longer than this runs only on request. */
 #define ROUND_MAX_MS ((int64_t)600000)
 
-/* During changes, each answer is out of date when it comes. The next run then waits until the cluster is calm, or for this
+/* During changes, each answer is out of date when it comes, or soon after. The next run then waits until the cluster is calm, or for this
  * multiple of the last run's length. Pacemaker dates changes to the second, so a shorter calm would begin after each of them. */
 #define CALM_MS       ((int64_t)1500)
 #define RESTLESS_COST 40
@@ -69,6 +69,7 @@ struct node_loss {
 	int64_t due_ms; /* monotonic: earliest time of the next question */
 	int64_t changed_ms; /* monotonic: when the key last changed */
 	int64_t restless_ms; /* monotonic: until then, ask only when the cluster is calm */
+	int64_t paid_ms; /* monotonic: when RESTLESS_COST times the last run's length has passed */
 	int64_t anew_ms; /* monotonic: when to ask about all nodes again; 0: the round still runs */
 	unsigned failures; /* in a row */
 	bool is_awaited; /* a person waits for it, however long it takes */
@@ -203,6 +204,8 @@ static void node_loss_joined(void *asked, const struct cluster *cluster)
 	if (key != n->key) {
 		n->key = key;
 		n->begun_ms = n->changed_ms = clock_mono_ms();
+		if (!n->is_awaited)
+			n->restless_ms = n->paid_ms;
 		n->due_ms = n->failures > 0 ? 0 : n->due_ms;
 		n->failures = 0;
 		n->anew_ms = 0;
@@ -277,8 +280,9 @@ static void node_loss_take_answer(struct node_loss *n, struct turn *turn)
 	turn->key = turn->asked_key;
 	turn->answered_ms = clock_mono_ms();
 	node_loss_set_pause(n, answer.status.took_ms);
+	n->paid_ms = turn->answered_ms + RESTLESS_COST * answer.status.took_ms;
 	if (turn->key != n->key && !n->is_awaited)
-		n->restless_ms = turn->answered_ms + RESTLESS_COST * answer.status.took_ms;
+		n->restless_ms = n->paid_ms;
 	if (turn->key != n->key && node_loss_has_new_round(n))
 		node_loss_publish_answers(n, LOSSES_OUTDATED);
 }
