@@ -294,7 +294,8 @@ static bool folder_read_piece(const struct folder_state *state, size_t number, b
 	const char *path = ((const char *const *)state->paths.items)[piece->file];
 	struct bytes bytes = { 0 };
 	bool ok = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err) &&
-		  (intake_read_piece(piece, packed, bytes.data, bytes.len, out, err) ||
+		  ((!packed && intake_adopt_piece(piece, &bytes, out)) ||
+		   intake_read_piece(piece, packed, bytes.data, bytes.len, out, err) ||
 		   error_prefix(err, "%s", path));
 	bytes_done(&bytes);
 	return ok;

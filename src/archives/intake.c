@@ -282,6 +282,18 @@ void intake_add_file(struct intake *intake, const struct intake_file *given)
 	bytes_done(&text);
 }
 
+bool intake_adopt_piece(const struct intake_piece *piece, struct bytes *file, struct bytes *out)
+{
+	if (piece->len != SIZE_MAX || piece->is_xml || out->len > 0 || file->len == 0 ||
+	    !decode_is_text(file->data, file->len))
+		return false;
+	bytes_done(out);
+	*out = *file;
+	*file = (struct bytes){ 0 };
+	exported_convert(out, 0);
+	return true;
+}
+
 bool intake_read_piece(const struct intake_piece *piece, bool packed, const char *data, size_t len,
 		       struct bytes *out, struct error *err)
 {

@@ -78,3 +78,7 @@ struct unnamed_known intake_find_known(const struct past_list *list);
  * daemon. */
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
 		      size_t len, enum past_form *form);
+
+/* As intake_read_piece() without a copy, for a log of 100 MB: moves the file's bytes to an empty `out`. False, and nothing has changed, if
+ * the piece is not the whole file as it stands. */
+bool intake_adopt_piece(const struct intake_piece *piece, struct bytes *file, struct bytes *out);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -621,6 +622,39 @@ bool decode_whole(const char *data, size_t len, size_t max, struct bytes *out, s
 	bool ok = decode_feed(decode, data, len, err) && decode_end(decode, err);
 	decode_free(decode);
 	return ok;
+}
+
+/* The part of the input that the text has not repeated yet. */
+struct expected {
+	const char *data;
+	size_t len;
+};
+
+static bool decode_compare(void *user, const char *data, size_t len, UNUSED struct error *err)
+{
+	struct expected *rest = user;
+	if (len > rest->len ||
+	    (len > 0 && data != rest->data && memcmp(data, rest->data, len) != 0))
+		return false;
+	rest->data += len;
+	rest->len -= len;
+	return true;
+}
+
+/* A step that looks ahead copies its piece. */
+#define SLICE_BYTES ((size_t)65536)
+
+bool decode_is_text(const char *data, size_t len)
+{
+	struct error err = { "" };
+	struct expected rest = { data, len };
+	struct decode *decode = decode_new(len, decode_compare, &rest);
+	bool same = true;
+	for (size_t at = 0; same && at < len; at += SLICE_BYTES)
+		same = decode_feed(decode, data + at, MIN(len - at, SLICE_BYTES), &err);
+	same = same && decode_end(decode, &err);
+	decode_free(decode);
+	return same && rest.len == 0;
 }
 
 /* Appends text without the CR before each newline. */

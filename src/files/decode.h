@@ -42,7 +42,10 @@ bool decode_end(struct decode *decode, struct error *err);
 /* Whether the text differs from the input. */
 bool decode_is_changed(const struct decode *decode);
 
-/* The same for a document in memory: appends its text to `out`. */
+/* Whether a document in memory is its own text, so that it needs no copy. */
+bool decode_is_text(const char *data, size_t len);
+
+/* Appends the text of a document in memory to `out`. */
 bool decode_whole(const char *data, size_t len, size_t max, struct bytes *out, struct error *err);
 
 /* For a file of holter's own that a user may have edited: converts only its encoding and line ends, in place, because names in

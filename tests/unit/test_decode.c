@@ -235,6 +235,18 @@ static void own_files_lose_only_the_traces_of_editors(void **state)
 	}
 }
 
+static void only_text_that_stays_as_it_is_needs_no_copy(void **state)
+{
+	struct bytes log = { 0 };
+	for (int i = 0; i < 5000; i++)
+		bytes_printf(&log, "Dec 23 02:14:07 mars sshd[%d]: Accepted publickey\n", i);
+	assert_true(decode_is_text(log.data, log.len));
+	bytes_append_string(&log, "Dec 23 02:14:08 mars \x1b[31msshd\x1b[0m: error\n");
+	assert_false(decode_is_text(log.data, log.len));
+	assert_false(decode_is_text("\xef\xbb\xbfword\n", 8));
+	bytes_done(&log);
+}
+
 static void packed_text_is_unpacked(void **state)
 {
 	static const char text[] = "\xff\xfe<\0c\0i\0b\0>\0\n\0";
@@ -320,6 +332,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(text_is_cleaned_of_traces_of_other_programs),
 		cmocka_unit_test(own_files_lose_only_the_traces_of_editors),
+		cmocka_unit_test(only_text_that_stays_as_it_is_needs_no_copy),
 		cmocka_unit_test(packed_text_is_unpacked),
 		cmocka_unit_test(zeros_may_follow_packed_data),
 		cmocka_unit_test(no_more_is_unpacked_than_the_limit),
