@@ -618,7 +618,7 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 	struct log_piece text = f->line->text;
 	/* The beginning of a pattern may come after a time, or the name of a component. */
 	size_t first = strcspn(row->pattern, "{");
-	const char *s = first == 0 ? text.s : memmem(text.s, text.len, row->pattern, first);
+	const char *s = log_find(text, row->pattern, first);
 	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
 		return false;
 	f->clue = log_clues_make(f->place, row->kind, lasts[row->kind]);

@@ -10,6 +10,8 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/bytes.h"
+
 struct arena;
 
 struct log_piece {
@@ -35,7 +37,11 @@ static inline struct log_piece log_skip(struct log_piece piece, size_t len)
 
 static inline bool log_is(struct log_piece piece, const char *word)
 {
-	return piece.len == strlen(word) && memcmp(piece.s, word, piece.len) == 0;
+	if (piece.len == 0)
+		return word[0] == '\0';
+	/* Each line is compared with lists of words, and the first letter rules out most. */
+	return piece.s[0] == word[0] && piece.len == strlen(word) &&
+	       memcmp(piece.s, word, piece.len) == 0;
 }
 
 static inline bool log_begins(struct log_piece piece, const char *words)
@@ -49,9 +55,24 @@ static inline bool log_ends(struct log_piece piece, const char *words)
 	       log_is(log_skip(piece, piece.len - strlen(words)), words);
 }
 
+/* As memmem(3), which fills a table for each search: that takes longer than to search a line. */
+static inline const char *log_find(struct log_piece piece, const char *words, size_t len)
+{
+	if (len == 0 || len > piece.len)
+		return len == 0 ? piece.s : NULL;
+	size_t key = len > 1 && words[0] == ' '; /* a blank is everywhere */
+	const char *end = piece.s + (piece.len - len) + key + 1;
+	for (const char *s = piece.s + key; (s = memchr(s, words[key], (size_t)(end - s))) != NULL;
+	     s++) {
+		if (bytes_are_same(s - key, words, len))
+			return s - key;
+	}
+	return NULL;
+}
+
 static inline bool log_has(struct log_piece piece, const char *words)
 {
-	return memmem(piece.s, piece.len, words, strlen(words)) != NULL;
+	return log_find(piece, words, strlen(words)) != NULL;
 }
 
 /* The same tests for any word of a list that ends with NULL. */

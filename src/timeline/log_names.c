@@ -55,7 +55,7 @@ struct log_piece log_trim_right(struct log_piece piece, const char *characters)
 
 struct log_piece log_before(struct log_piece text, const char *words)
 {
-	const char *s = text.len == 0 ? NULL : memmem(text.s, text.len, words, strlen(words));
+	const char *s = log_find(text, words, strlen(words));
 	return (struct log_piece){ text.s, s == NULL ? text.len : (size_t)(s - text.s) };
 }
 
@@ -81,7 +81,7 @@ bool log_match(struct log_piece text, const char *pattern, struct log_piece *par
 		bool kept = hole[1] == '}';
 		pattern += kept ? 2 : 3;
 		size_t next = strcspn(pattern, "{");
-		const char *stop = next == 0 ? end : memmem(s, (size_t)(end - s), pattern, next);
+		const char *stop = next == 0 ? end : log_find(log_span(s, end), pattern, next);
 		if (stop == NULL)
 			return false;
 		if (kept)
