@@ -33,8 +33,6 @@
 #define GAP_MS ((int64_t)125000)
 /* Maximum number of gaps with a note of their own. */
 #define GAP_NOTES_MAX 20
-/* The sources of a new recorder answer within this time. */
-#define FIRST_WORD_MS 10000
 
 /* Maximum number of open segments: 90 days have more than a process should hold. */
 #define SEGMENTS_OPEN 4
@@ -50,15 +48,9 @@ struct segment {
 struct place {
 	uint32_t segment;
 	uint32_t record;
-	enum past_form form;
+	enum recording_form form;
 	int64_t at_ms; /* in the record */
 	int64_t moved_ms; /* how much later the document counts */
-};
-
-/* A source of the current segment. */
-struct source {
-	enum past_form form;
-	const char *name; /* NULL: its record is damaged, or from a later version of holter */
 };
 
 /* Whether a source answers. Its name is the same in all segments. */
@@ -132,46 +124,19 @@ static void recording_free(void *user)
 	free(recording);
 }
 
-static bool recording_read_form(const char *word, size_t len, enum past_form *form)
-{
-	static const enum past_form forms[] = {
-		[RECORDING_STATUS] = PAST_STATUS,
-		[RECORDING_COROSYNC] = PAST_COROSYNC,
-		[RECORDING_HAPROXY] = PAST_HAPROXY,
-		[RECORDING_CIB] = PAST_CONFIGURATION,
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
-		const char *known = recording_form_word((enum recording_form)i);
-		if (strlen(known) == len && memcmp(known, word, len) == 0) {
-			*form = forms[i];
-			return true;
-		}
-	}
-	return false;
-}
-
-/* Reads a record of kind SOURCE: "FORM NAME". */
-static void recording_read_source(struct reader *reader, size_t index, uint16_t number,
-				  struct vec *sources, struct arena *arena)
-{
-	struct bytes text = { 0 };
-	while (sources->count <= number)
-		vec_add(sources, sizeof(struct source));
-	struct source *source = (struct source *)sources->items + number;
-	const char *blank = reader_text(reader, index, &text, NULL) && text.data != NULL
-				    ? strchr(text.data, ' ')
-				    : NULL;
-	if (blank != NULL &&
-	    recording_read_form(text.data, (size_t)(blank - text.data), &source->form))
-		source->name = arena_strdup(arena, blank + 1);
-	bytes_done(&text);
-}
+/* The forms that are recorded. Others are from a later version of holter. */
+static const enum past_form past_forms[] = {
+	[RECORDING_STATUS] = PAST_STATUS,
+	[RECORDING_COROSYNC] = PAST_COROSYNC,
+	[RECORDING_HAPROXY] = PAST_HAPROXY,
+	[RECORDING_CIB] = PAST_CONFIGURATION,
+};
 
 /* The instance of a HAProxy source, or NULL. */
-static const char *recording_instance(const struct source *source)
+static const char *recording_instance(const struct reader_source *source)
 {
 	const char *colon = strchr(source->name, ':');
-	return source->form == PAST_HAPROXY && colon != NULL ? colon + 1 : NULL;
+	return source->form == RECORDING_HAPROXY && colon != NULL ? colon + 1 : NULL;
 }
 
 /* Whether a document was read before: a segment begins with copies of the last documents of the one before. */
@@ -218,22 +183,18 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
 
 static void recording_mark_answering(struct past_list *list, struct voice *voice, int64_t at_ms)
 {
-	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= FIRST_WORD_MS)
+	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= RECORDING_START_MS)
 		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
 	voice->silent_ms = CLOCK_UNKNOWN;
 	voice->reason = NULL;
 }
 
-/* Returns the rest of the line that starts with `begin` in the text of a BEGIN: "scheduler inputs of mars" for "\nfrom ".
- * NULL if it is missing. */
-static const char *recording_find_line(const struct bytes *about, const char *begin,
-				       struct arena *arena)
+/* A copy of a value in the text of a BEGIN, or NULL. */
+static const char *recording_copy_value(const struct bytes *about, const char *name,
+					struct arena *arena)
 {
-	const char *line = about->data == NULL ? NULL : strstr(about->data, begin);
-	if (line == NULL)
-		return NULL;
-	line += strlen(begin);
-	return arena_strndup(arena, line, strcspn(line, "\n"));
+	const char *value = record_find_value(about->data, name);
+	return value == NULL ? NULL : arena_strndup(arena, value, strcspn(value, "\n"));
 }
 
 /* From here on the clock counts as right. */
@@ -284,8 +245,8 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 	}
 	bytes_done(&recording->recorder);
 	recording->recorder = text;
-	recording->from = recording_find_line(&text, "\nfrom ", list->arena);
-	const char *cluster = recording_find_line(&text, "\ncluster ", list->arena);
+	recording->from = recording_copy_value(&text, "from", list->arena);
+	const char *cluster = recording_copy_value(&text, "cluster", list->arena);
 	/* A cluster without a name is recorded as "local". */
 	list->cluster = cluster == NULL || strcmp(cluster, "local") == 0 ? NULL : cluster;
 }
@@ -353,18 +314,13 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 }
 
 static void recording_add_record(struct recording *recording, struct past_list *list,
-				 struct reader *reader, size_t index, const struct record *record,
-				 struct vec *sources)
+				 struct reader *reader, size_t index, const struct record *record)
 {
-	if (record->kind == RECORD_SOURCE)
-		recording_read_source(reader, index, record->source, sources, list->arena);
-	const struct source *source = record->source < sources->count
-					      ? (struct source *)sources->items + record->source
-					      : NULL;
-	bool is_named = source != NULL && source->name != NULL;
+	const struct reader_source source = reader_source(reader, record->source);
+	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
 	/* A CIB belongs to the status before it, and does not prove that the source answered. */
-	struct voice *voice = is_named && source->form != PAST_CONFIGURATION
-				      ? recording_get_voice(recording, source->name)
+	struct voice *voice = is_named && source.form != RECORDING_CIB
+				      ? recording_get_voice(recording, source.name)
 				      : NULL;
 	if (record->kind != RECORD_DOCUMENT) {
 		recording_add_note(recording, list, reader, index, record, voice);
@@ -381,27 +337,26 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	}
 	const struct past_document document = {
 		.at_ms = record->wall_ms,
-		.form = source->form,
-		.node = recording_instance(source),
-		.source = source->name,
+		.form = past_forms[source.form],
+		.node = recording_instance(&source),
+		.source = source.name,
 		.number = recording->places.count,
 	};
 	store_add_kept(list, &document);
 	VEC_ADD(&recording->places, struct place,
 		.segment = (uint32_t)(recording->segments.count - 1), .record = (uint32_t)index,
-		.form = source->form, .at_ms = record->wall_ms);
+		.form = source.form, .at_ms = record->wall_ms);
 }
 
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
 				  const char *path, struct error *err)
 {
-	struct vec sources = { 0 };
 	size_t count;
 	struct segment *segment = arena_alloc(list->arena, sizeof(*segment));
 	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
-	const struct reader_input input = { segments_read_file, &segment->fd };
+	const struct scanner_input input = { segments_read_file, &segment->fd };
 	struct reader *reader = segment->reader = reader_open(&input, err);
 	if (reader == NULL) {
 		close(segment->fd);
@@ -410,12 +365,11 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	VEC_PUSH(&recording->segments, struct segment *, segment);
 	const struct reader_record *records = reader_records(reader, &count);
 	for (size_t i = 0; i < count; i++)
-		recording_add_record(recording, list, reader, i, &records[i].record, &sources);
+		recording_add_record(recording, list, reader, i, &records[i].record);
 	if (reader_lost_bytes(reader) > 0)
 		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
 			   reader_lost_bytes(reader));
 	recording_end_segment(recording, list);
-	vec_done(&sources);
 	return true;
 }
 
@@ -465,12 +419,10 @@ static bool recording_read_later(void *user, size_t number, int64_t at_ms, struc
 	struct bytes kept = { 0 };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
-	if (place->form != PAST_HAPROXY && place->form != PAST_CONFIGURATION)
+	if (place->form != RECORDING_HAPROXY && place->form != RECORDING_CIB)
 		return reader_text(segment->reader, place->record, out, err);
-	enum recording_form form =
-		place->form == PAST_CONFIGURATION ? RECORDING_CIB : RECORDING_HAPROXY;
 	bool ok = reader_text(segment->reader, place->record, &kept, err) &&
-		  recording_restore(form, &kept, at_ms - place->moved_ms, out, err);
+		  recording_restore(place->form, &kept, at_ms - place->moved_ms, out, err);
 	bytes_done(&kept);
 	return ok;
 }
@@ -485,19 +437,19 @@ static bool recording_read(void *user, size_t number, struct bytes *out, struct 
 static void recording_read_numbers(void *user, int64_t from_ms, int64_t to_ms,
 				   const struct numbers_taker *taker)
 {
-	const struct recording *recording = user;
-	struct error skipped; /* the others can be read */
-	VEC_FOREACH (struct segment *const, segment, &recording->segments)
-		numbers_read_segment((*segment)->path, from_ms, to_ms, taker, &skipped);
+	struct recording *recording = user;
+	VEC_FOREACH (struct segment *, segment, &recording->segments) {
+		if (recording_open_segment(recording, *segment, NULL))
+			numbers_read_open((*segment)->reader, from_ms, to_ms, taker);
+	}
 }
 
 static bool recording_knows(const char *path, const struct stat *st, const char *head, size_t len)
 {
-	static const char name[] = "holter-recording ";
 	char folder[PATH_MAX];
 	if (S_ISDIR(st->st_mode))
 		return segments_find(path, folder);
-	return len >= sizeof(name) - 1 && memcmp(head, name, sizeof(name) - 1) == 0;
+	return len >= RECORDING_NAME_LEN && record_check_segment(head, RECORDING_NAME_LEN, NULL);
 }
 
 const struct past_store past_store_recording = {

@@ -19,6 +19,17 @@ const char *recording_form_word(enum recording_form form)
 	return words[form];
 }
 
+const char *recording_split_label(const char *label, enum recording_form *form)
+{
+	const size_t len = strcspn(label, " ");
+	for (*form = 0; *form < RECORDING_FORM_COUNT; (*form)++) {
+		const char *word = recording_form_word(*form);
+		if (strlen(word) == len && memcmp(word, label, len) == 0)
+			break;
+	}
+	return label[len] == '\0' ? NULL : label + len + 1;
+}
+
 /* A part to leave out: the text after `before`, up to `end`. */
 struct volatile_part {
 	const char *before;

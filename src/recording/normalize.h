@@ -28,6 +28,10 @@ enum recording_form { RECORDING_FORMS(X) RECORDING_FORM_COUNT };
 
 const char *recording_form_word(enum recording_form form);
 
+/* Splits the text of a RECORD_SOURCE, "FORM NAME". Returns the name, or NULL if there is none. A form that this holter does not know
+ * is RECORDING_FORM_COUNT. */
+const char *recording_split_label(const char *label, enum recording_form *form);
+
 /* Appends the normalised document, to compare it with another. */
 void normalize_text(enum recording_form form, const char *text, size_t len, struct bytes *out);
 

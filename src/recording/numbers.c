@@ -26,7 +26,6 @@
 
 /* A source of a segment. */
 struct counted {
-	const char *name; /* NULL: not a HAProxy */
 	size_t document; /* its last one, or NO_RECORD */
 	size_t known; /* the document of `rows` */
 	struct vec rows; /* struct traffic_row */
@@ -37,7 +36,6 @@ struct walk {
 	struct reader *reader;
 	const struct numbers_taker *taker;
 	struct vec sources; /* struct counted, by their numbers */
-	struct arena *arena;
 	struct bytes text;
 };
 
@@ -54,15 +52,6 @@ static bool numbers_read_text(struct walk *walk, size_t index)
 {
 	bytes_reset(&walk->text);
 	return reader_text(walk->reader, index, &walk->text, NULL) && walk->text.len > 0;
-}
-
-static void numbers_read_source(struct walk *walk, size_t index, struct counted *source)
-{
-	const char *form = recording_form_word(RECORDING_HAPROXY);
-	size_t len = strlen(form);
-	if (numbers_read_text(walk, index) && walk->text.len > len + 1 &&
-	    memcmp(walk->text.data, form, len) == 0 && walk->text.data[len] == ' ')
-		source->name = arena_strdup(walk->arena, walk->text.data + len + 1);
 }
 
 /* Reads the names of the rows, unless they are those of the last document. False if there are none. */
@@ -83,12 +72,12 @@ static bool numbers_load_rows(struct walk *walk, struct counted *source)
 }
 
 static void numbers_read_traffic(struct walk *walk, size_t index, struct counted *source,
-				 int64_t to_ms)
+				 const char *haproxy, int64_t to_ms)
 {
 	struct vec items = { 0 };
 	if (numbers_load_rows(walk, source) && numbers_read_text(walk, index) &&
 	    traffic_read(walk->text.data, walk->text.len, &source->rows, to_ms, &items))
-		walk->taker->traffic(walk->taker->user, source->name, items.items, items.count);
+		walk->taker->traffic(walk->taker->user, haproxy, items.items, items.count);
 	vec_done(&items);
 }
 
@@ -106,28 +95,35 @@ static void numbers_read_record(struct walk *walk, size_t index, const struct re
 				bool wanted)
 {
 	struct counted *source = numbers_source_at(walk, record->source);
-	if (record->kind == RECORD_SOURCE)
-		numbers_read_source(walk, index, source);
-	else if (record->kind == RECORD_DOCUMENT)
+	const struct reader_source named = reader_source(walk->reader, record->source);
+	const bool is_haproxy = named.name != NULL && named.form == RECORDING_HAPROXY;
+	if (record->kind == RECORD_DOCUMENT)
 		source->document = index;
 	else if (record->kind != RECORD_NUMBERS || !wanted)
 		return;
-	else if (source->name != NULL && walk->taker->traffic != NULL)
-		numbers_read_traffic(walk, index, source, record->wall_ms);
-	else if (source->name == NULL && walk->taker->operation != NULL)
+	else if (is_haproxy && walk->taker->traffic != NULL)
+		numbers_read_traffic(walk, index, source, named.name, record->wall_ms);
+	else if (!is_haproxy && walk->taker->operation != NULL)
 		numbers_read_operations(walk, index);
 }
 
-static void numbers_walk_done(struct walk *walk)
+void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker)
 {
-	VEC_FOREACH (struct counted, source, &walk->sources) {
+	struct walk walk = { .reader = reader, .taker = taker };
+	size_t count;
+	const struct reader_record *records = reader_records(reader, &count);
+	for (size_t i = 0; i < count; i++) {
+		const struct record *record = &records[i].record;
+		numbers_read_record(&walk, i, record,
+				    record->wall_ms >= from_ms && record->wall_ms <= to_ms);
+	}
+	VEC_FOREACH (struct counted, source, &walk.sources) {
 		vec_done(&source->rows);
 		arena_free(source->arena);
 	}
-	vec_done(&walk->sources);
-	bytes_done(&walk->text);
-	arena_free(walk->arena);
-	reader_free(walk->reader);
+	vec_done(&walk.sources);
+	bytes_done(&walk.text);
 }
 
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
@@ -136,23 +132,14 @@ bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	if (fd == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	const struct reader_input input = { segments_read_file, &fd };
-	struct walk walk = { .reader = reader_open(&input, err), .taker = taker };
-	if (walk.reader == NULL) {
-		close(fd);
-		return error_prefix(err, "%s", path);
-	}
-	size_t count;
-	const struct reader_record *records = reader_records(walk.reader, &count);
-	walk.arena = arena_new();
-	for (size_t i = 0; i < count; i++) {
-		const struct record *record = &records[i].record;
-		numbers_read_record(&walk, i, record,
-				    record->wall_ms >= from_ms && record->wall_ms <= to_ms);
-	}
-	numbers_walk_done(&walk);
+	const struct scanner_input input = { segments_read_file, &fd };
+	struct reader *reader = reader_open(&input, err);
+	const bool ok = reader != NULL;
+	if (ok)
+		numbers_read_open(reader, from_ms, to_ms, taker);
+	reader_free(reader);
 	close(fd);
-	return true;
+	return ok || error_prefix(err, "%s", path);
 }
 
 bool numbers_read(const char *path, int64_t from_ms, int64_t to_ms,

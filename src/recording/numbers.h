@@ -13,6 +13,7 @@
 #include "base/vec.h"
 
 struct arena;
+struct reader;
 struct recorded_operation;
 struct traffic;
 
@@ -25,8 +26,11 @@ struct numbers_taker {
 	void *user;
 };
 
-/* Reads the numbers from `from_ms` to `to_ms` in one segment, and skips damaged records. False with `err` if the segment
- * cannot be read. */
+/* Reads the numbers from `from_ms` to `to_ms` in an open segment, and skips damaged records. */
+void numbers_read_open(struct reader *reader, int64_t from_ms, int64_t to_ms,
+		       const struct numbers_taker *taker);
+
+/* The same for the file of a segment. False with `err` if it cannot be read. */
 bool numbers_read_segment(const char *path, int64_t from_ms, int64_t to_ms,
 			  const struct numbers_taker *taker, struct error *err);
 

@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "recording/record.h"
 
 #define LEVEL 3
 /* Above this size, zstd finds distant matches only with this option. */
@@ -115,4 +116,20 @@ bool pack_unpack(struct unpacker *unpacker, const struct bytes *before, const ch
 			  ZSTD_isError(size) ? ZSTD_getErrorName(size) : "its length is wrong");
 	free(text);
 	return ok;
+}
+
+bool pack_read_record(struct unpacker *unpacker, const struct record *record, const char *payload,
+		      const struct bytes *before, struct bytes *out, struct error *err)
+{
+	if (record_sum(payload, record->stored) != record->payload_sum)
+		return error_set(err, "it is damaged");
+	switch (record->codec) {
+	case CODEC_PLAIN: bytes_append(out, payload, record->stored); return true;
+	case CODEC_ZSTD:
+		return pack_unpack(unpacker, NULL, payload, record->stored, record->raw, out, err);
+	case CODEC_ZSTD_AFTER:
+		return pack_unpack(unpacker, before, payload, record->stored, record->raw, out,
+				   err);
+	}
+	return error_set(err, "it is packed in a way that this holter does not know");
 }

@@ -11,6 +11,7 @@
 #include "base/error.h"
 
 struct bytes;
+struct record;
 
 /* Reuse a packer: making one costs more than packing a small text. */
 struct packer;
@@ -28,3 +29,7 @@ void pack_unpacker_free(struct unpacker *unpacker); /* NULL is fine */
 /* Appends the unpacked text of `raw` bytes to `out`. False with `err` if it is damaged. */
 bool pack_unpack(struct unpacker *unpacker, const struct bytes *before, const char *data,
 		 size_t len, size_t raw, struct bytes *out, struct error *err);
+
+/* Appends the text of a record to `out`; a difference needs the text `before`. False with `err` if the payload is damaged. */
+bool pack_read_record(struct unpacker *unpacker, const struct record *record, const char *payload,
+		      const struct bytes *before, struct bytes *out, struct error *err);

@@ -11,24 +11,26 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "recording/normalize.h"
 #include "recording/record.h"
+#include "recording/scanner.h"
 
 struct bytes;
 struct reader;
-
-struct reader_input {
-	/* Copies up to `len` bytes from `offset` on to `out`. Returns their number. */
-	size_t (*read)(void *user, uint64_t offset, void *out, size_t len);
-	void *user;
-};
 
 struct reader_record {
 	struct record record;
 	uint64_t at; /* where its payload begins */
 };
 
-/* Finds the records. NULL with `err` if this is no segment of a recording, or one of another version. */
-struct reader *reader_open(const struct reader_input *input, struct error *err);
+struct reader_source {
+	enum recording_form form;
+	const char *
+		name; /* NULL: its record is missing or damaged; else valid as long as the reader */
+};
+
+/* Finds the records and the sources. NULL with `err` if this is no segment of a recording, or one of another version. */
+struct reader *reader_open(const struct scanner_input *input, struct error *err);
 void reader_free(struct reader *reader); /* NULL is fine */
 
 /* Frees the memory that is only needed while texts are read. */
@@ -36,6 +38,8 @@ void reader_trim(struct reader *reader);
 
 /* The records, in the order in which they were written. */
 const struct reader_record *reader_records(const struct reader *reader, size_t *count);
+
+struct reader_source reader_source(const struct reader *reader, uint16_t number);
 
 /* Number of bytes outside of records: damaged ones, and an incomplete record of a killed writer. */
 uint64_t reader_lost_bytes(const struct reader *reader);

@@ -4,9 +4,16 @@
 #include "recording/record.h"
 
 #include <endian.h>
+#include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <zlib.h>
+
+#include "base/clock.h"
+
+/* A packed text can be longer than the text by this. */
+#define PACKED_MORE 8192
 
 #define MAGIC_LEN 4
 
@@ -46,6 +53,15 @@ uint32_t record_sum(const void *data, size_t len)
 	return (uint32_t)crc32_z(0, data, len);
 }
 
+bool record_check_segment(const char *head, size_t len, struct error *err)
+{
+	if (memcmp(head, RECORDING_HEAD, MIN(len, RECORDING_NAME_LEN)) != 0)
+		return error_set(err, "it is not a holter recording");
+	return memcmp(head, RECORDING_HEAD, MIN(len, RECORDING_HEAD_LEN)) == 0 ||
+	       error_set(err,
+			 "it was recorded by a newer holter: this holter reads only version 1");
+}
+
 void record_encode(const struct record *record, unsigned char out[static RECORD_HEAD_SIZE])
 {
 	memcpy(out, magic, MAGIC_LEN);
@@ -81,6 +97,47 @@ bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct recor
 		.mono_ms = record_get64(in + 40),
 	};
 	return true;
+}
+
+bool record_check(const struct record *record, size_t most, struct error *err)
+{
+	if (record->wall_ms < 0 || record->wall_ms >= CLOCK_END_MS)
+		return error_set(err, "its time is wrong");
+	if (record->source > RECORD_SOURCES_MAX)
+		return error_set(err, "its source is not known");
+	if (record->raw > most || record->stored > (uint64_t)record->raw + PACKED_MORE)
+		return error_set(err, "it is too long");
+	return record->codec != CODEC_PLAIN || record->raw == record->stored ||
+	       error_set(err, "its length is wrong");
+}
+
+bool record_chain_add(struct record_chain *chain, const struct record *record, struct error *err)
+{
+	if (record->codec != CODEC_ZSTD_AFTER) {
+		*chain = (struct record_chain){ record->number, 0, record->raw };
+		return true;
+	}
+	if (record->base == 0 || record->base != chain->number)
+		return error_set(err, "it needs record %" PRIu32 ", which is missing",
+				 record->base);
+	if (chain->differences >= RECORD_CHAIN_MAX ||
+	    chain->bytes + record->raw > RECORD_CHAIN_BYTES)
+		return error_set(err, "the texts that it depends on are too many or too long");
+	chain->number = record->number;
+	chain->differences++;
+	chain->bytes += record->raw;
+	return true;
+}
+
+const char *record_find_value(const char *about, const char *name)
+{
+	const size_t len = strlen(name);
+	for (const char *line = about; line != NULL; line = strchr(line, '\n')) {
+		line += *line == '\n';
+		if (strncmp(line, name, len) == 0 && line[len] == ' ')
+			return line + len + 1;
+	}
+	return NULL;
 }
 
 size_t record_search(const unsigned char *data, size_t len, size_t from)

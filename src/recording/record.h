@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Encodes and decodes the records of a recording (doc/holter-recording-1.md). Pure. */
+/* The records of a recording (doc/holter-recording-1.md), and the rules that hold for them in a file and in a stream. Pure. */
 
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+
+#include "base/error.h"
 
 /* The start of a segment: the format and its version. */
 #define RECORDING_HEAD "holter-recording 1\n"
@@ -16,11 +18,17 @@
 /* The length of the format's name, without its version. */
 #define RECORDING_NAME_LEN (sizeof("holter-recording ") - 1)
 
+/* The sources of a new recorder answer within this time. */
+#define RECORDING_START_MS 10000
+
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 
 /* Limit for an unpacked payload, the same as for a document of the past. */
 #define RECORD_RAW_MAX ((size_t)256 << 20)
+
+/* More sources than a cluster has. */
+#define RECORD_SOURCES_MAX 4096
 
 /* A document is written whole again after this many differences … */
 #define RECORD_CHAIN_MAX 100
@@ -61,6 +69,16 @@ struct record {
 	int64_t mono_ms; /* monotonic */
 };
 
+/* The records that the last document of a source needs: a whole one, and the differences after it. Zero: there is none. */
+struct record_chain {
+	uint32_t number; /* of its last record */
+	size_t differences;
+	size_t bytes; /* of all its texts */
+};
+
+/* Checks the start of a segment, of which `len` bytes are there. */
+bool record_check_segment(const char *head, size_t len, struct error *err);
+
 /* Writes the head of a record. */
 void record_encode(const struct record *record, unsigned char out[static RECORD_HEAD_SIZE]);
 
@@ -69,6 +87,16 @@ bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct recor
 
 /* The CRC-32 of a payload. */
 uint32_t record_sum(const void *data, size_t len);
+
+/* Checks the time, the source and the lengths of a record, whose text may have `most` bytes. */
+bool record_check(const struct record *record, size_t most, struct error *err);
+
+/* Continues the chain with a difference, or begins it anew with a whole document. False with `err` if the record needs another
+ * chain, or makes this one longer than a writer does. */
+bool record_chain_add(struct record_chain *chain, const struct record *record, struct error *err);
+
+/* The value of a line in the text of a RECORD_BEGIN, up to the next newline; NULL if the line is missing. */
+const char *record_find_value(const char *about, const char *name);
 
 /* The first offset from `from` on at which a record may begin; `len` if there is none. */
 size_t record_search(const unsigned char *data, size_t len, size_t from);

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -18,12 +17,6 @@
 #include "base/vec.h"
 #include "recording/pack.h"
 #include "recording/record.h"
-
-/* A packed text can be longer than the text by this. */
-#define PACKED_MORE 1024
-
-/* A new recorder names its sources within this time. */
-#define FIRST_WORD_MS 10000
 
 struct known_source {
 	enum recording_form form;
@@ -37,9 +30,7 @@ struct known_source {
 	struct bytes text;
 	struct bytes packed;
 	size_t raw; /* length of the plain text */
-	uint32_t record; /* of that document; 0: the segment has none */
-	size_t chain; /* differences since the last whole one … */
-	size_t chain_bytes; /* … and their texts */
+	struct record_chain chain; /* of that document, in this segment */
 };
 
 struct stream {
@@ -145,22 +136,6 @@ void stream_trim(struct stream *stream)
 		bytes_done(&stream->pending);
 }
 
-/* Appends the text of a record to `out`; `before` is the text that it is a difference to. */
-static bool stream_read_text(struct stream *stream, const struct record *record,
-			     const char *payload, const struct bytes *before, struct bytes *out,
-			     struct error *err)
-{
-	switch (record->codec) {
-	case CODEC_PLAIN: bytes_append(out, payload, record->stored); return true;
-	case CODEC_ZSTD:
-	case CODEC_ZSTD_AFTER:
-		return pack_unpack(stream_get_unpacker(stream),
-				   record->codec == CODEC_ZSTD ? NULL : before, payload,
-				   record->stored, record->raw, out, err);
-	}
-	return error_set(err, "it is packed in a way that this holter does not know");
-}
-
 static struct known_source *stream_find_number(struct stream *stream, uint16_t number)
 {
 	VEC_FOREACH (struct known_source, source, &stream->sources) {
@@ -170,28 +145,17 @@ static struct known_source *stream_find_number(struct stream *stream, uint16_t n
 	return NULL;
 }
 
-static enum recording_form stream_find_form(const char *word, size_t len)
-{
-	for (int i = 0; i < RECORDING_FORM_COUNT; i++) {
-		const char *known = recording_form_word((enum recording_form)i);
-		if (strlen(known) == len && memcmp(known, word, len) == 0)
-			return (enum recording_form)i;
-	}
-	return RECORDING_FORM_COUNT;
-}
-
-/* "FORM NAME" */
 static bool stream_on_source(struct stream *stream, uint16_t number, const char *text,
 			     struct error *err)
 {
-	const char *blank = strchr(text, ' ');
-	if (blank == NULL || number == 0)
+	enum recording_form form;
+	const char *name = recording_split_label(text, &form);
+	if (name == NULL || number == 0)
 		return error_set(err, "it names no source");
-	enum recording_form form = stream_find_form(text, (size_t)(blank - text));
 	struct known_source *sources = stream->sources.items;
 	struct known_source *source = NULL;
 	for (size_t i = 0; i < stream->sources.count && source == NULL; i++) {
-		if (sources[i].form == form && strcmp(sources[i].name, blank + 1) == 0)
+		if (sources[i].form == form && strcmp(sources[i].name, name) == 0)
 			source = &sources[i];
 	}
 	if (source == NULL && stream->sources.count == STREAM_SOURCES_MAX)
@@ -199,31 +163,13 @@ static bool stream_on_source(struct stream *stream, uint16_t number, const char 
 	if (source == NULL) {
 		source = vec_add(&stream->sources, sizeof(*source));
 		source->form = form;
-		source->name = xstrdup(blank + 1);
+		source->name = xstrdup(name);
 	}
 	struct known_source *other = stream_find_number(stream, number);
 	if (other != NULL)
 		other->number = 0;
 	source->number = number;
 	source->named = true;
-	return true;
-}
-
-/* Whether the record that a document depends on is there, and the lengths are within the limits, which are the same as for other readers. */
-static bool stream_check_document(const struct stream *stream, const struct known_source *source,
-				  const struct record *record, struct error *err)
-{
-	if (stream->texts - source->raw + record->raw > STREAM_TEXTS_MAX)
-		return error_set(err, "the documents have more than %zu MiB",
-				 STREAM_TEXTS_MAX >> 20);
-	if (record->codec != CODEC_ZSTD_AFTER)
-		return true;
-	if (record->base == 0 || record->base != source->record)
-		return error_set(err, "it needs record %" PRIu32 ", which is missing",
-				 record->base);
-	if (source->chain >= RECORD_CHAIN_MAX ||
-	    source->chain_bytes + record->raw > RECORD_CHAIN_BYTES)
-		return error_set(err, "it depends on too many texts");
 	return true;
 }
 
@@ -234,24 +180,20 @@ static bool stream_on_document(struct stream *stream, const struct record *recor
 	struct bytes text = { 0 };
 	if (source == NULL)
 		return error_set(err, "its source is not known");
-	if (!stream_check_document(stream, source, record, err))
-		return false;
+	if (stream->texts - source->raw + record->raw > STREAM_TEXTS_MAX)
+		return error_set(err, "the documents have more than %zu MiB",
+				 STREAM_TEXTS_MAX >> 20);
 	const struct bytes *before = stream_unpack(stream, source);
-	if (!stream_read_text(stream, record, payload, before, &text, err)) {
-		bytes_done(&text);
+	if (!record_chain_add(&source->chain, record, err) ||
+	    !pack_read_record(stream_get_unpacker(stream), record, payload, before, &text, err))
 		return false;
-	}
 	/* A segment begins with the last documents of the previous one. */
 	bool same = source->version > 0 && source->said_ms == record->wall_ms &&
 		    text.len == before->len &&
 		    (text.len == 0 || memcmp(text.data, before->data, text.len) == 0);
-	bool whole = record->codec != CODEC_ZSTD_AFTER;
 	source->version += !same;
 	source->said_ms = record->wall_ms;
 	stream_set_text(&source->lost, NULL);
-	source->record = record->number;
-	source->chain = whole ? 0 : source->chain + 1;
-	source->chain_bytes = (whole ? 0 : source->chain_bytes) + record->raw;
 	stream->texts += text.len - source->raw;
 	source->raw = text.len;
 	bytes_done(&source->text);
@@ -268,10 +210,7 @@ static void stream_on_begin(struct stream *stream, const char *about, int64_t at
 		source->named = false;
 	stream->begun_ms = at_ms;
 	stream_set_text(&stream->about, about);
-	const char *line = strstr(about, "\nhost ");
-	const char *host = line == NULL ? "" : line + strlen("\nhost ");
-	if (text_has_prefix(about, "host "))
-		host = about + strlen("host ");
+	const char *host = text_or(record_find_value(about, "host"), "");
 	snprintf(stream->host, sizeof(stream->host), "%.*s", (int)strcspn(host, "\n"), host);
 }
 
@@ -339,17 +278,9 @@ static bool stream_is_sane(const struct stream *stream, const struct record *rec
 			   struct error *err)
 {
 	size_t most = record->kind == RECORD_DOCUMENT ? STREAM_TEXT_MAX : STREAM_NOTE_MAX;
-	bool own = record->kind == RECORD_NOW;
-	if (!own && record->number <= stream->number)
+	if (record->kind != RECORD_NOW && record->number <= stream->number)
 		return error_set(err, "its number is wrong");
-	if (record->wall_ms < 0 || record->wall_ms >= CLOCK_END_MS)
-		return error_set(err, "its time is wrong");
-	if (!stream_is_needed(record))
-		return true;
-	if (record->raw > most || record->stored > (uint64_t)record->raw + PACKED_MORE)
-		return error_set(err, "it is too long");
-	return record->codec != CODEC_PLAIN || record->raw == record->stored ||
-	       error_set(err, "its length is wrong");
+	return record_check(record, stream_is_needed(record) ? most : RECORD_RAW_MAX, err);
 }
 
 static void stream_count_record(struct stream *stream, const struct record *record)
@@ -370,12 +301,11 @@ static bool stream_on_record(struct stream *stream, const struct record *record,
 			     const char *payload, struct error *err)
 {
 	struct bytes note = { 0 };
-	if (record_sum(payload, record->stored) != record->payload_sum)
-		return error_set(err, "it is damaged");
 	if (record->kind == RECORD_DOCUMENT)
 		return stream_on_document(stream, record, payload, err);
-	bool ok = stream_read_text(stream, record, payload, NULL, &note, err) &&
-		  stream_on_note(stream, record, text_or(note.data, ""), err);
+	bool ok =
+		pack_read_record(stream_get_unpacker(stream), record, payload, NULL, &note, err) &&
+		stream_on_note(stream, record, text_or(note.data, ""), err);
 	bytes_done(&note);
 	return ok;
 }
@@ -387,7 +317,7 @@ static void stream_begin_segment(struct stream *stream)
 	stream->number = 0;
 	VEC_FOREACH (struct known_source, source, &stream->sources) {
 		source->number = 0;
-		source->record = 0;
+		source->chain.number = 0;
 	}
 }
 
@@ -395,13 +325,7 @@ static void stream_begin_segment(struct stream *stream)
 static size_t stream_read_line(struct stream *stream, const char *data, size_t len,
 			       struct error *err)
 {
-	size_t there = MIN(len, RECORDING_HEAD_LEN);
-	if (memcmp(data, RECORDING_HEAD, MIN(len, RECORDING_NAME_LEN)) != 0)
-		return error_set(err, "it is not a holter recording");
-	if (memcmp(data, RECORDING_HEAD, there) != 0)
-		return error_set(
-			err, "it was recorded by a newer holter: this holter reads only version 1");
-	if (there < RECORDING_HEAD_LEN)
+	if (!record_check_segment(data, len, err) || len < RECORDING_HEAD_LEN)
 		return 0;
 	stream_begin_segment(stream);
 	return RECORDING_HEAD_LEN;
@@ -541,6 +465,6 @@ struct stream_source stream_source(const struct stream *stream, size_t index)
 		.version = source->version,
 		.said_ms = source->said_ms,
 		.lost = source->lost,
-		.gone = !source->named && stream->seen_ms - stream->begun_ms > FIRST_WORD_MS,
+		.gone = !source->named && stream->seen_ms - stream->begun_ms > RECORDING_START_MS,
 	};
 }

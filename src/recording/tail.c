@@ -18,10 +18,12 @@
 #include "base/mem.h"
 #include "base/vec.h"
 #include "recording/record.h"
+#include "recording/scanner.h"
 #include "recording/segments.h"
 
-/* Bytes that are read at once, and that one call scans. */
-#define WINDOW     ((size_t)64 << 10)
+/* The distance between two milestones. */
+#define MILESTONE_BYTES ((size_t)64 << 10)
+/* One call scans this much. */
 #define LOOK_BYTES ((uint64_t)1 << 20)
 
 /* A run of bytes in a segment. */
@@ -37,7 +39,7 @@ struct chain {
 	struct vec spans; /* struct span */
 };
 
-/* The place of a record: there is one for each window. */
+/* The place of a record, from which later ones are searched. */
 struct milestone {
 	uint32_t number;
 	uint64_t at;
@@ -47,8 +49,7 @@ struct segment {
 	unsigned references;
 	uint32_t number;
 	int fd;
-	uint64_t scanned; /* whole records end here */
-	uint32_t last; /* number of the last one */
+	struct scanner scanner; /* whole records end where it is */
 	struct vec chains; /* struct chain */
 	struct vec milestones; /* struct milestone */
 	struct vec damaged; /* struct span */
@@ -108,7 +109,6 @@ static struct segment *tail_segment_open(const char *folder, const struct segmen
 					 struct error *err)
 {
 	char path[PATH_MAX];
-	char head[RECORDING_HEAD_LEN];
 	snprintf(path, sizeof(path), "%s/%s", folder, file->name);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	if (fd == -1)
@@ -117,11 +117,12 @@ static struct segment *tail_segment_open(const char *folder, const struct segmen
 	segment->references = 1;
 	segment->number = file->number;
 	segment->fd = fd;
-	segment->scanned = RECORDING_HEAD_LEN;
-	if (tail_read_at(segment, 0, head, sizeof(head)) == sizeof(head) &&
-	    memcmp(head, RECORDING_HEAD, sizeof(head)) == 0)
+	const struct scanner_input input = { segments_read_file, &segment->fd };
+	if (scanner_begin(&segment->scanner, &input, err)) {
+		segment->scanner.grows = true;
 		return segment;
-	error_set(err, "%s is not a recording of version 1", path);
+	}
+	error_prefix(err, "%s", path);
 	tail_segment_unref(segment);
 	return NULL;
 }
@@ -138,9 +139,8 @@ static struct chain *tail_find_chain(struct segment *segment, const struct recor
 	return chain;
 }
 
-static void tail_add_record(struct segment *segment, const struct record *record)
+static void tail_add_record(struct segment *segment, const struct record *record, struct span span)
 {
-	const struct span span = { segment->scanned, RECORD_HEAD_SIZE + record->stored };
 	const struct milestone *last =
 		segment->milestones.count == 0
 			? NULL
@@ -150,49 +150,28 @@ static void tail_add_record(struct segment *segment, const struct record *record
 	if (record->codec != CODEC_ZSTD_AFTER && record->kind != RECORD_CLOCK)
 		chain->spans.count = 0;
 	VEC_PUSH(&chain->spans, struct span, span);
-	if (last == NULL || span.at - last->at >= WINDOW)
+	if (last == NULL || span.at - last->at >= MILESTONE_BYTES)
 		VEC_ADD(&segment->milestones, struct milestone, record->number, span.at);
-	segment->last = record->number;
-	segment->scanned += span.len;
-}
-
-/* Scans one window. False if no complete record follows. */
-static bool tail_scan_window(struct segment *segment, unsigned char *window, uint64_t size)
-{
-	const uint64_t from = segment->scanned;
-	size_t len = tail_read_at(segment, from, window, WINDOW);
-	while (segment->scanned - from + RECORD_HEAD_SIZE <= len) {
-		struct record record;
-		size_t at = (size_t)(segment->scanned - from);
-		if (!record_decode(window + at, &record) || record.number <= segment->last) {
-			size_t next = record_search(window, len, at + 1);
-			if (next == len)
-				next = len - (RECORD_HEAD_SIZE - 1);
-			/* Bytes that are no record are skipped, as readers do. */
-			VEC_ADD(&segment->damaged, struct span, segment->scanned, next - at);
-			segment->scanned += next - at;
-			continue;
-		}
-		if (segment->scanned + RECORD_HEAD_SIZE + record.stored > size)
-			return false;
-		tail_add_record(segment, &record);
-	}
-	return segment->scanned > from;
 }
 
 /* Scans new data. True if there is more. */
 static bool tail_segment_scan(struct segment *segment)
 {
-	struct stat st;
-	const uint64_t from = segment->scanned;
-	if (fstat(segment->fd, &st) == -1 || (uint64_t)st.st_size <= from)
-		return false;
-	unsigned char *window = xreallocarray(NULL, WINDOW, 1);
-	bool more = true;
-	while (more && segment->scanned - from < LOOK_BYTES)
-		more = tail_scan_window(segment, window, (uint64_t)st.st_size);
-	free(window);
-	return more;
+	struct scanner *scanner = &segment->scanner;
+	const uint64_t until = scanner->at + LOOK_BYTES;
+	enum scanner_found found;
+	struct record record;
+	do {
+		const uint64_t at = scanner->at;
+		found = scanner_next(scanner, &record);
+		const struct span span = { at, scanner->at - at };
+		if (found == SCANNER_RECORD)
+			tail_add_record(segment, &record, span);
+		else if (found == SCANNER_DAMAGE)
+			VEC_PUSH(&segment->damaged, struct span, span);
+	} while (found != SCANNER_END && scanner->at < until);
+	scanner_trim(scanner);
+	return found != SCANNER_END;
 }
 
 /* Opens the newest segment if it is newer than the last one; else returns NULL. */
@@ -250,7 +229,7 @@ static bool tail_has_changed(struct tail *tail)
 enum tail_news tail_scan(struct tail *tail)
 {
 	struct segment *last = tail->last;
-	const uint64_t before = last->scanned;
+	const uint64_t before = last->scanner.at;
 	struct error err;
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
@@ -258,7 +237,7 @@ enum tail_news tail_scan(struct tail *tail)
 		tail_segment_unref(newer);
 		return TAIL_MORE;
 	}
-	bool news = !tail->ready || last->scanned != before || newer != NULL;
+	bool news = !tail->ready || last->scanner.at != before || newer != NULL;
 	tail->ready = newer == NULL;
 	if (newer != NULL) {
 		last->next = tail_segment_ref(newer);
@@ -302,8 +281,8 @@ static uint64_t tail_find_after(const struct segment *segment, uint32_t number)
 	struct record record;
 	while (i > 0 && stones[i - 1].number > number)
 		i--;
-	uint64_t at = i == 0 ? segment->scanned : stones[i - 1].at;
-	while (at < segment->scanned &&
+	uint64_t at = i == 0 ? segment->scanner.at : stones[i - 1].at;
+	while (at < segment->scanner.at &&
 	       tail_read_at(segment, at, head, sizeof(head)) == sizeof(head) &&
 	       record_decode(head, &record) && record.number <= number) {
 		at += RECORD_HEAD_SIZE + record.stored;
@@ -367,7 +346,7 @@ static uint64_t tail_find_end(struct tail_reader *reader)
 {
 	const struct segment *segment = reader->segment;
 	const struct span *damaged = segment->damaged.items;
-	uint64_t end = segment->scanned;
+	uint64_t end = segment->scanner.at;
 	for (size_t i = segment->damaged.count; i-- > 0;) {
 		if (damaged[i].at + damaged[i].len <= reader->at)
 			break;

@@ -12,8 +12,6 @@
 #include "base/vec.h"
 #include "recording/pack.h"
 
-/* More sources than a cluster has. */
-#define SOURCES_MAX 4096
 /* Packing makes shorter texts no smaller. */
 #define PLAIN_MAX 64
 /* Half of a reader's limit, so that the last document of a chain can be read at once. */
@@ -23,9 +21,7 @@ struct written {
 	char *label; /* "FORM NAME" */
 	struct bytes last; /* its last document */
 	int64_t said_ms; /* when that came, by the wall clock; -1: there is none */
-	uint32_t number; /* of that record; 0: the segment has none */
-	size_t chain; /* differences since the last whole one … */
-	size_t chain_bytes; /* … and their texts */
+	struct record_chain chain; /* of that document, in this segment */
 	struct bytes lost; /* why it does not answer; empty: it does */
 };
 
@@ -119,12 +115,10 @@ static void writer_put_last(struct writer *writer, struct record_time now, size_
 	struct record record = {
 		.kind = RECORD_DOCUMENT,
 		.source = (uint16_t)(index + 1),
-		.base = before == NULL ? 0 : source->number,
+		.base = before == NULL ? 0 : source->chain.number,
 	};
 	writer_put_text(writer, &record, now, before, source->last.data, source->last.len, out);
-	source->number = record.number;
-	source->chain = record.base == 0 ? 0 : source->chain + 1;
-	source->chain_bytes = (record.base == 0 ? 0 : source->chain_bytes) + source->last.len;
+	record_chain_add(&source->chain, &record, NULL);
 }
 
 void writer_begin(struct writer *writer, struct record_time now, const char *about,
@@ -136,7 +130,7 @@ void writer_begin(struct writer *writer, struct record_time now, const char *abo
 	writer_note(writer, now, RECORD_BEGIN, 0, about, strlen(about), out);
 	for (size_t i = 0; i < writer->sources.count; i++) {
 		writer_put_source(writer, now, i, out);
-		sources[i].number = 0;
+		sources[i].chain.number = 0;
 		if (sources[i].said_ms == -1)
 			continue;
 		/* With its original time, since ages are counted from that. */
@@ -162,7 +156,7 @@ uint16_t writer_source(struct writer *writer, struct record_time now, const char
 			return (uint16_t)(i + 1);
 		}
 	}
-	if (writer->sources.count == SOURCES_MAX) {
+	if (writer->sources.count == RECORD_SOURCES_MAX) {
 		bytes_done(&label);
 		return 0;
 	}
@@ -177,8 +171,9 @@ void writer_document(struct writer *writer, struct record_time now, uint16_t num
 		     const char *text, size_t len, struct bytes *out)
 {
 	struct written *source = (struct written *)writer->sources.items + (number - 1);
-	bool whole = source->number == 0 || source->last.len <= PLAIN_MAX ||
-		     source->chain >= RECORD_CHAIN_MAX || source->chain_bytes + len > CHAIN_BYTES;
+	bool whole = source->chain.number == 0 || source->last.len <= PLAIN_MAX ||
+		     source->chain.differences >= RECORD_CHAIN_MAX ||
+		     source->chain.bytes + len > CHAIN_BYTES;
 	struct bytes before = source->last;
 	source->last = (struct bytes){ 0 };
 	bytes_append(&source->last, text, len);

@@ -439,7 +439,7 @@ static size_t read_piece(void *user, uint64_t offset, void *out, size_t len)
 static void feed_recording(const char *data, size_t len)
 {
 	struct piece piece = { data, len };
-	const struct reader_input input = { read_piece, &piece };
+	const struct scanner_input input = { read_piece, &piece };
 	struct error err = { "" };
 	size_t count = 0;
 	struct reader *reader = reader_open(&input, &err);

@@ -35,7 +35,7 @@ static size_t read_bytes(void *user, uint64_t offset, void *out, size_t len)
 
 static struct reader *open_bytes(struct bytes *bytes, struct error *err)
 {
-	const struct reader_input input = { read_bytes, bytes };
+	const struct scanner_input input = { read_bytes, bytes };
 	return reader_open(&input, err);
 }
 
