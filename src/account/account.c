@@ -52,9 +52,14 @@ static struct account_thing *account_find_or_add(struct account *account, enum a
 						 const char *name)
 {
 	name = text_or(name, NO_NAME);
-	size_t index = map_get(&account->names[kind], name);
+	struct account_thing *things = account->things.items;
+	size_t index = account->next;
+	if (index >= account->things.count || things[index].kind != kind ||
+	    strcmp(things[index].name, name) != 0)
+		index = map_get(&account->names[kind], name);
+	account->next = index + 1;
 	if (index != MAP_NONE)
-		return (struct account_thing *)account->things.items + index;
+		return &things[index];
 	struct bytes key = { 0 };
 	bytes_printf(&key, "%s:%s", account_kind_word(kind), name);
 	struct account_thing *thing = vec_add(&account->things, sizeof(*thing));

@@ -90,6 +90,7 @@ struct account_trigger {
 struct account {
 	struct vec things; /* struct account_thing, in the order of their appearance */
 	struct map names[ACCOUNT_KIND_COUNT]; /* from names to indexes of `things` */
+	size_t next; /* index of the likely next thing: each state lists them in the same order */
 	struct vec blind; /* struct account_unknown, without causes: nobody looked */
 	/* struct account_unknown: when sources did not answer; only a scan of past data adds them. */
 	struct vec silent;

@@ -20,7 +20,7 @@
 #define CHANGED_MAX 64
 /* Each row that is replaced makes the model's arena larger: after this many, a status is parsed as a whole. */
 #define REPLACED_MAX 10000
-/* Bytes that are compared at once. */
+/* Bytes that are compared at once, at first: then 64, then 1. */
 #define PIECE ((size_t)4096)
 
 /* An element that can be parsed without the rest of its document. */
@@ -175,10 +175,10 @@ static size_t next_status_common_len(const char *a, size_t a_len, const char *b,
 {
 	size_t len = MIN(a_len, b_len);
 	size_t at = 0;
-	while (at + PIECE <= len && memcmp(a + at, b + at, PIECE) == 0)
-		at += PIECE;
-	while (at < len && a[at] == b[at])
-		at++;
+	for (size_t piece = PIECE; piece > 0; piece /= 64) {
+		while (at + piece <= len && memcmp(a + at, b + at, piece) == 0)
+			at += piece;
+	}
 	return at;
 }
 

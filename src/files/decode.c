@@ -69,16 +69,36 @@ static void decode_margin_add(struct margin *margin, char c)
 	bytes_append(&margin->out, &c, 1);
 }
 
+/* Copies the text of a line at once, up to the blanks at its end. Returns the rest. */
+static const char *decode_margin_add_text(struct margin *margin, const char *p, const char *end)
+{
+	const char *to = memchr(p, '\n', (size_t)(end - p));
+	to = to == NULL ? end : to;
+	const char *cr = memchr(p, '\r', (size_t)(to - p));
+	to = cr == NULL ? to : cr;
+	while (to > p && to[-1] == ' ')
+		to--;
+	bytes_append(&margin->out, p, (size_t)(to - p));
+	return to;
+}
+
 /* Removes the margin from a piece of any size. `*data` and `*len` become the rest, valid until the next call. */
 static void decode_margin_cut(struct margin *margin, const char **data, size_t *len)
 {
 	const char *p = *data;
 	const char *end = p + *len;
+	bool copied = false; /* the text of this line */
 	if (margin->known && margin->indent == 0 && !margin->padded)
 		return;
 	bytes_reset(&margin->out);
-	while (p < end && !(margin->known && margin->indent == 0 && !margin->padded))
+	while (p < end && !(margin->known && margin->indent == 0 && !margin->padded)) {
+		copied = copied && *p != '\n';
 		decode_margin_add(margin, *p++);
+		if (!copied && margin->in_text && margin->held == 0) {
+			p = decode_margin_add_text(margin, p, end);
+			copied = true;
+		}
+	}
 	/* Most documents have no margin, and need no copy. */
 	if (margin->out.len == (size_t)(p - *data) &&
 	    (p == *data || memcmp(margin->out.data, *data, margin->out.len) == 0))

@@ -69,10 +69,10 @@ static size_t starts_len(const struct decode_starts *starts, const char *line, s
 }
 
 /* Looks at the first two lines with text: both must begin alike. Returns whether they are there. */
-static bool starts_seek(struct decode_starts *starts, bool end)
+static bool starts_seek(struct decode_starts *starts, const char *text, size_t text_len, bool end)
 {
-	const char *at = starts->held.data;
-	const char *last = at + starts->held.len;
+	const char *at = text;
+	const char *last = at + text_len;
 	bytes_reset(&starts->word);
 	starts->number = 0;
 	for (int lines = 0; lines < 2;) {
@@ -89,7 +89,7 @@ static bool starts_seek(struct decode_starts *starts, bool end)
 		starts->number += !is_empty;
 		lines += !is_empty;
 		starts->are_there = lines == 2;
-		if (newline == NULL && lines < 2 && !end && starts->held.len < HELD_MAX)
+		if (newline == NULL && lines < 2 && !end && text_len < HELD_MAX)
 			return false;
 		if (newline == NULL)
 			break;
@@ -110,6 +110,9 @@ static void starts_take_line(struct decode_starts *starts, const char *line, siz
 void starts_cut(struct decode_starts *starts, const char **data, size_t *len, bool end)
 {
 	struct bytes *held = &starts->held;
+	/* Most documents come in one piece, and need no copy. */
+	if (!starts->are_known && held->len == 0 && *len > 0)
+		starts->are_known = starts_seek(starts, *data, *len, end);
 	if (starts->are_known && !starts->are_there)
 		return;
 	if (*len > 0)
@@ -118,7 +121,7 @@ void starts_cut(struct decode_starts *starts, const char **data, size_t *len, bo
 	if (held->len == 0)
 		return;
 	if (!starts->are_known)
-		starts->are_known = starts_seek(starts, end);
+		starts->are_known = starts_seek(starts, held->data, held->len, end);
 	const char *at = held->data;
 	const char *last = at + held->len;
 	while (starts->are_known && at < last) {

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/vec.h"
@@ -14,8 +15,8 @@
 struct source {
 	enum recording_form form;
 	char *name;
-	uint32_t recent; /* the record whose text was read last; 0: none */
-	struct bytes text; /* of that record */
+	struct bytes text; /* that was read last */
+	struct record_chain chain; /* of that text */
 };
 
 struct reader {
@@ -71,7 +72,7 @@ void reader_trim(struct reader *reader)
 {
 	VEC_FOREACH (struct source, source, &reader->sources) {
 		bytes_done(&source->text);
-		source->recent = 0;
+		source->chain.number = 0;
 	}
 	pack_unpacker_free(reader->unpacker);
 	reader->unpacker = NULL;
@@ -143,40 +144,29 @@ static bool reader_unpack(struct reader *reader, const struct reader_record *one
 	return ok || error_prefix(err, "record %" PRIu32, record->number);
 }
 
-/* Finds the records that this one needs, from it back to a whole one. Returns their number; 0 with `err` if they are no chain. */
-static size_t reader_find_chain(const struct reader *reader, size_t index,
-				const struct reader_record *links[static RECORD_CHAIN_MAX + 1],
+/* Unpacks a record into the text of its source. Goes back to a whole record, or to the one whose text is there. */
+static bool reader_unpack_chain(struct reader *reader, size_t index, struct source *source,
 				struct error *err)
 {
+	const struct reader_record *links[RECORD_CHAIN_MAX + 1];
 	const struct reader_record *one = (struct reader_record *)reader->records.items + index;
-	struct record_chain chain = { 0 };
 	size_t count = 0;
-	while (one != NULL && count <= RECORD_CHAIN_MAX) {
+	while (one != NULL && one->record.number != source->chain.number &&
+	       count < ARRAY_SIZE(links)) {
 		links[count++] = one;
 		one = one->record.codec == CODEC_ZSTD_AFTER
 			      ? reader_find_number(reader, index, one->record.base)
 			      : NULL;
 	}
-	for (size_t i = count; i-- > 0;) {
-		if (!record_chain_add(&chain, &links[i]->record, err))
-			return error_prefix(err, "record %" PRIu32, links[i]->record.number);
-	}
-	return count;
-}
-
-/* Unpacks a record into the text of its source, from the text that is there if it is in the chain. */
-static bool reader_unpack_chain(struct reader *reader, size_t index, struct source *source,
-				struct error *err)
-{
-	const struct reader_record *links[RECORD_CHAIN_MAX + 1];
-	const size_t count = reader_find_chain(reader, index, links, err);
-	size_t needed = 0;
-	while (needed < count && links[needed]->record.number != source->recent)
-		needed++;
-	bool ok = count > 0;
-	while (ok && needed > 0)
-		ok = reader_unpack(reader, links[--needed], &source->text, err);
-	source->recent = ok ? links[0]->record.number : 0;
+	/* The heads alone show a chain that is broken or too long. */
+	bool ok = true;
+	for (size_t i = count; ok && i-- > 0;)
+		ok = record_chain_add(&source->chain, &links[i]->record, err) ||
+		     error_prefix(err, "record %" PRIu32, links[i]->record.number);
+	while (ok && count > 0)
+		ok = reader_unpack(reader, links[--count], &source->text, err);
+	if (!ok)
+		source->chain.number = 0;
 	return ok;
 }
 

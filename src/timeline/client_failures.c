@@ -9,6 +9,7 @@
 
 #include "archives/past.h"
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "model/day.h"
@@ -40,7 +41,8 @@ struct counting {
 	const struct past *past;
 	struct reported *said;
 	struct map places; /* by "HAPROXY\nSERVICE" */
-	struct vec services; /* struct counted_service */
+	struct bytes key;
+	struct vec services; /* struct counted_service: those that had failures */
 };
 
 static void client_failures_end_period(const struct counting *counting,
@@ -106,13 +108,22 @@ static int64_t client_failures_failed(const struct traffic *item)
 	return client_failures_count(item, TRAFFIC_CONNECTION_ERRORS) + MAX(errors - cut, 0);
 }
 
+/* NULL if the service is new and has no failures. */
 static struct counted_service *client_failures_service(struct counting *counting,
-						       const char *haproxy, const char *name)
+						       const char *haproxy, const char *name,
+						       bool failed)
 {
-	const char *key = arena_printf(counting->said->arena, "%s\n%s", haproxy, name);
-	size_t at = map_add_or_get(&counting->places, key, counting->services.count);
-	if (at < counting->services.count)
+	bytes_reset(&counting->key);
+	bytes_append_string(&counting->key, haproxy);
+	bytes_append_string(&counting->key, "\n");
+	bytes_append_string(&counting->key, name);
+	size_t at = map_get(&counting->places, counting->key.data);
+	if (at != MAP_NONE)
 		return (struct counted_service *)counting->services.items + at;
+	if (!failed)
+		return NULL;
+	const char *key = arena_strdup(counting->said->arena, counting->key.data);
+	map_add(&counting->places, key, counting->services.count);
 	struct counted_service *service = vec_add(&counting->services, sizeof(*service));
 	service->name = strchr(key, '\n') + 1;
 	service->haproxy = arena_strndup(counting->said->arena, key, strlen(haproxy));
@@ -131,7 +142,9 @@ static void client_failures_take(void *user, const char *haproxy, const struct t
 		if (failed == 0 && !counts)
 			continue;
 		struct counted_service *service =
-			client_failures_service(counting, haproxy, items[i].proxy);
+			client_failures_service(counting, haproxy, items[i].proxy, failed > 0);
+		if (service == NULL)
+			continue;
 		if (failed > 0 && service->last.failed == 0)
 			service->last.from_ms = items[i].from_ms;
 		if (failed > 0)
@@ -157,4 +170,5 @@ void client_failures_add(struct reported *said, const struct past *past, int64_t
 	}
 	vec_done(&counting.services);
 	map_done(&counting.places);
+	bytes_done(&counting.key);
 }
