@@ -228,10 +228,8 @@ static const char *time_of_day(const char *s, struct tm *tm)
 	return s == NULL ? NULL : digits(s, 2, 0, 60, &tm->tm_sec);
 }
 
-/* Days from 1970-01-01 to a date of the Gregorian calendar. Years are counted from March, so that a leap
- * day is the last of its year. timegm() does the same in ten times the time, which a large cluster's
- * history would feel. */
-static int64_t days_since_epoch(int year, int month, int day)
+/* Years are counted from March, so that a leap day is the last of its year. */
+int64_t clock_days_since_epoch(int year, int month, int day)
 {
 	int y = month <= 2 ? year - 1 : year;
 	int month_from_march = (month + 9) % 12;
@@ -242,7 +240,7 @@ static int64_t days_since_epoch(int year, int month, int day)
 /* `tm_year` and `tm_mon` are those of the calendar here. */
 static int64_t to_ms(const struct tm *tm, int offset_s, int ms)
 {
-	int64_t days = days_since_epoch(tm->tm_year, tm->tm_mon, tm->tm_mday);
+	int64_t days = clock_days_since_epoch(tm->tm_year, tm->tm_mon, tm->tm_mday);
 	int64_t s = (days * 24 + tm->tm_hour) * 3600 + tm->tm_min * 60 + tm->tm_sec - offset_s;
 	return s * 1000 + ms;
 }

@@ -99,3 +99,6 @@ int64_t clock_ago_ms(int64_t ms);
  * True and milliseconds since 1970 where it is one of them; the zoneless form is of `zone`, and is false
  * where that is NULL, since it names no instant. */
 bool clock_parse(const char *s, const struct zone *zone, int64_t *out_ms);
+
+/* Days from 1970-01-01 to a date of the Gregorian calendar; January is 1. timegm(3) takes ten times as long. */
+int64_t clock_days_since_epoch(int year, int month, int day);

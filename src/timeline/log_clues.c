@@ -674,49 +674,64 @@ static bool log_clues_read_message(struct finder *f)
 	return true;
 }
 
-/* An index of the rows for any program, because searching each line for all of them takes longer than the rest. It lives as long as the
- * process. */
-static const struct windows *log_clues_index(void)
+/* Shorter words would slow the search for all others. */
+#define INDEXED_LEAST 8
+
+/* An index of the rows, because to try each line with all of them takes longer than the rest. */
+struct row_index {
+	const struct windows *windows;
+	bool unindexed[ARRAY_SIZE(rows)]; /* their patterns begin with too few letters */
+};
+
+/* The index lives as long as the process. */
+static const struct row_index *log_clues_index(void)
 {
 	static struct arena *volatile arena; /* so that leak checkers find it */
-	static const struct windows *index;
-	if (index != NULL)
-		return index;
+	static struct row_index index;
+	if (index.windows != NULL)
+		return &index;
 	struct windows_word words[ARRAY_SIZE(rows)];
 	size_t count = 0;
 	for (uint32_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const char *pattern = rows[i].pattern;
-		if (rows[i].program == NULL)
-			words[count++] = (struct windows_word){ pattern, strcspn(pattern, "{"), i };
+		const size_t len = strcspn(rows[i].pattern, "{");
+		index.unindexed[i] = len < INDEXED_LEAST;
+		if (!index.unindexed[i])
+			words[count++] = (struct windows_word){ rows[i].pattern, len, i };
 	}
 	arena = arena_new();
-	index = windows_new(words, count, arena);
-	return index;
+	index.windows = windows_new(words, count, arena);
+	return &index;
+}
+
+/* Tries the rows that the line may match, in their order. */
+static bool log_clues_match_rows(struct finder *f)
+{
+	const struct row_index *index = log_clues_index();
+	const struct log_piece daemon = log_daemon(f->line->program);
+	struct windows_search search = { .index = index->windows,
+					 .text = f->line->text.s,
+					 .len = f->line->text.len };
+	bool marks[ARRAY_SIZE(rows)];
+	const bool *end = marks + ARRAY_SIZE(marks);
+	memcpy(marks, index->unindexed, sizeof(marks));
+	for (uint32_t i; windows_next(&search, &i);)
+		marks[i] = true;
+	for (const bool *mark = marks; (mark = memchr(mark, true, (size_t)(end - mark))) != NULL;
+	     mark++) {
+		const struct row *row = &rows[mark - marks];
+		if ((row->program == NULL || log_clues_is_program(daemon, row->program)) &&
+		    log_clues_match_row(f, row))
+			return true;
+	}
+	return false;
 }
 
 void log_clues_read(struct reported *said, const struct log_place *place,
 		    const struct log_line *line)
 {
 	struct finder f = { .said = said, .place = place, .line = line };
-	const struct log_piece daemon = log_daemon(line->program);
-	bool marks[ARRAY_SIZE(rows)] = { false };
-	bool is_clue = false;
-	/* Marks the rows for any program that the line may match. */
-	struct windows_search search = {
-		.index = log_clues_index(),
-		.text = line->text.s,
-		.len = line->text.len,
-	};
-	uint32_t row;
-	while (windows_next(&search, &row))
-		marks[row] = true;
-	for (size_t i = 0; i < ARRAY_SIZE(rows) && !is_clue; i++) {
-		bool is_possible = rows[i].program == NULL
-					   ? marks[i]
-					   : log_clues_is_program(daemon, rows[i].program);
-		is_clue = is_possible && log_clues_match_row(&f, &rows[i]);
-	}
-	if (!(is_clue || log_clues_read_message(&f)) || log_clues_is_repeated(said, &f.clue))
+	if (!(log_clues_match_rows(&f) || log_clues_read_message(&f)) ||
+	    log_clues_is_repeated(said, &f.clue))
 		return;
 	if (f.clue.quote.line == NULL)
 		f.clue.quote =

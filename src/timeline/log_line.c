@@ -6,10 +6,10 @@
 #include <ctype.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/num.h"
 
 #define MINUTE_MS ((int64_t)60 * 1000)
@@ -24,6 +24,14 @@ struct rest {
 static size_t log_line_left(const struct rest *r)
 {
 	return (size_t)(r->end - r->s);
+}
+
+/* As strchr(3), without a call for each byte of a log. */
+static inline bool log_line_is_among(char c, const char *set)
+{
+	while (*set != c && *set != '\0')
+		set++;
+	return *set == c;
 }
 
 static bool log_line_read_char(struct rest *r, char c)
@@ -82,8 +90,7 @@ static bool log_line_read_clock(struct rest *r, int64_t *ms, bool *has_fraction)
 
 static int64_t log_line_date_ms(int year, int month, int day)
 {
-	struct tm tm = { .tm_year = year - 1900, .tm_mon = month - 1, .tm_mday = day };
-	return (int64_t)timegm(&tm) * 1000;
+	return clock_days_since_epoch(year, month, day) * DAY_MS;
 }
 
 /* "+0000", "+01:00", "Z"; a blank may be before a number */
@@ -197,7 +204,7 @@ static bool log_line_read_traditional(struct rest *r, struct log_line *out)
 	out->has_year = log_line_read_year(&at, &year);
 	const char *name = at.s;
 	/* No month contains these, but a line may begin with a long text that contains many. */
-	while (at.s < at.end && strchr(" :-", *at.s) == NULL)
+	while (at.s < at.end && !log_line_is_among(*at.s, " :-"))
 		at.s++;
 	size_t len = (size_t)(at.s - name);
 	log_line_skip_blanks(&at);
@@ -230,7 +237,7 @@ static struct log_piece log_line_read_word(struct rest *r, const char *ends)
 {
 	log_line_skip_blanks(r);
 	const char *begin = r->s;
-	while (r->s < r->end && *r->s != ' ' && *r->s != '\t' && strchr(ends, *r->s) == NULL)
+	while (r->s < r->end && *r->s != ' ' && *r->s != '\t' && !log_line_is_among(*r->s, ends))
 		r->s++;
 	return (struct log_piece){ begin, (size_t)(r->s - begin) };
 }
@@ -249,8 +256,9 @@ static bool log_line_is_level(const char *s, size_t len)
 {
 	static const char *const levels[] = { "emerg", "alert",  "crit", "error", "warning",
 					      "warn",  "notice", "info", "debug", "trace" };
-	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
-		if (strlen(levels[i]) == len && strncasecmp(s, levels[i], len) == 0)
+	for (size_t i = 0; len > 0 && i < ARRAY_SIZE(levels); i++) {
+		if ((*s | 0x20) == *levels[i] && strlen(levels[i]) == len &&
+		    strncasecmp(s, levels[i], len) == 0)
 			return true;
 	}
 	return false;

@@ -70,6 +70,9 @@ bool log_match(struct log_piece text, const char *pattern, struct log_piece *par
 	const char *s = text_or(text.s, "");
 	const char *end = s + text.len;
 	while (*pattern != '\0') {
+		/* Each line is tried with many patterns, and the first letter rules out most. */
+		if (*pattern != '{' && (s == end || *s != *pattern))
+			return false;
 		const char *hole = strchr(pattern, '{');
 		size_t len = hole == NULL ? strlen(pattern) : (size_t)(hole - pattern);
 		if ((size_t)(end - s) < len || memcmp(s, pattern, len) != 0)
