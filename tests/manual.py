@@ -38,7 +38,7 @@ def table(name, macro):
     for string, word, mark in re.findall(r'"((?:[^"\\]|\\.)*)"|(\w+)|([(),|])', body.replace("\\\n", " ")):
         if mark in "()" and mark:
             depth += 1 if mark == "(" else -1
-            if mark == "(":
+            if mark == "(" and depth == 1:
                 rows.append([""])
         elif mark == ",":
             rows[-1].append("")
@@ -60,6 +60,12 @@ def sentence(text, fallback):
     return roff(text if fallback in ("NULL", "default") else f"{text} (default: {fallback})") + "."
 
 
+def formats(macro):
+    """The names in a list of src/report/list.h, which may include other lists."""
+    body = re.search(r"#define " + macro + r"\(X\)((?:.*\\\n)*.*)\n", read("src/report/list.h"))[1]
+    return [name for outer, inner in re.findall(r"(\w+)\((\w+)\)", body) for name in ([inner] if outer == "X" else formats(outer))]
+
+
 def option_rows():
     """Each option as the first manual has it, with the commands that know it, and as that of the configuration has it, or None."""
     sets = dict(re.findall(r"\b(FOR_[A-Z]+) =\s*([^,;}]+)", read("src/config/option.h")))
@@ -71,7 +77,8 @@ def option_rows():
         return found
 
     for _, name, kind, argument, which, configurable, fallback, text in table("src/config/option.h", "OPTIONS"):
-        argument = re.sub(r"([A-Z]+)_CHOICES", lambda m: "".join("|" + row[0] for row in table("src/report/list.h", m[1] + "_FORMATS")), argument)
+        if argument.startswith("FORMAT_CHOICES"):
+            argument = "|".join(["text", *formats(argument[len("FORMAT_CHOICES"):])])
         called, shown = name.replace("-", r"\-"), argument.replace("…", "...")
         text = sentence(text, "NULL" if kind == "OPTION_SWITCH" else fallback)
         tag = rf".BI \-\-{called}= {shown}"

@@ -19,7 +19,6 @@
 #include "base/error.h"
 #include "base/mem.h"
 #include "base/moment.h"
-#include "base/text.h"
 #include "base/vec.h"
 #include "changes/diff.h"
 #include "cli/json.h"
@@ -231,53 +230,28 @@ static const char *const kinds[] = {
 };
 _Static_assert(ARRAY_SIZE(kinds) == EVENT_KIND_COUNT, "each kind has its word");
 
-static const char *diff_time_text(const struct side *side, char *out, size_t size)
+/* The result of a comparison, for its report. */
+struct differences {
+	const struct side *sides; /* [2] */
+	struct event_list list;
+};
+
+static const char *diff_time_text(const struct side *side, char out[static 64])
 {
-	return side->at_ms < 0 ? "time not known"
-			       : clock_local(side->at_ms, CLOCK_STAMP, out, size);
+	return side->at_ms < 0 ? "time not known" : clock_local(side->at_ms, CLOCK_STAMP, out, 64);
 }
 
-static void diff_write_text(const struct side sides[2], const struct event_list *list, FILE *out)
-{
-	char time[64];
-	char clean[EVENT_TEXT_SIZE * 3];
-	for (size_t i = 0; i < 2; i++) {
-		text_clean(sides[i].word, clean, sizeof(clean));
-		fprintf(out, "%s  %s (%s)\n", i == 0 ? "before" : "after ", clean,
-			diff_time_text(&sides[i], time, sizeof(time)));
-	}
-	fputs(list->count == 0 ? "\nNothing is different.\n" : "\n", out);
-	for (size_t i = 0; i < list->count; i++) {
-		const struct event *event = &list->items[i];
-		fprintf(out, "%s %s\n", mark_glyph(mark_of_severity(event->severity), false),
-			text_clean(event->text, clean, sizeof(clean)));
-	}
-}
-
-static void diff_write_json(const struct side sides[2], const struct grid *grid, FILE *out)
-{
-	struct emitter e = json_begin(out, "holter-diff/1");
-	for (size_t i = 0; i < 2; i++) {
-		emit_open(&e, i == 0 ? "before" : "after", '{', true);
-		emit_text(&e, "path", sides[i].word);
-		emit_time(&e, "time", sides[i].at_ms);
-		emit_close(&e);
-	}
-	grid_emit(&e, "differences", grid);
-	emit_close(&e);
-	fputc('\n', out);
-}
-
-static struct grid diff_make_grid(const struct event_list *list)
+static struct grid diff_table(const void *data)
 {
 	static const struct grid_column columns[] = {
 		{ "severity", "Severity", false },      { "kind", "Kind", false },
 		{ "subject", "Subject", false },        { "place", "Place", false },
 		{ "text", "What is different", false },
 	};
+	const struct differences *found = data;
 	struct grid grid = GRID("differences", "Differences", columns);
-	for (size_t i = 0; i < list->count; i++) {
-		const struct event *event = &list->items[i];
+	for (size_t i = 0; i < found->list.count; i++) {
+		const struct event *event = &found->list.items[i];
 		grid_row(&grid, mark_of_severity(event->severity));
 		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, kinds[event->kind]);
@@ -288,44 +262,56 @@ static struct grid diff_make_grid(const struct event_list *list)
 	return grid;
 }
 
-static void diff_write_html(const struct side sides[2], const struct grid *grid, FILE *out)
+static void diff_text(FILE *out, const void *data)
 {
+	const struct differences *found = data;
+	char time[64];
+	for (size_t i = 0; i < 2; i++) {
+		report_put(out, i == 0 ? "before  " : "after   ", found->sides[i].word, "");
+		fprintf(out, " (%s)\n", diff_time_text(&found->sides[i], time));
+	}
+	fputs(found->list.count == 0 ? "\nNothing is different.\n" : "\n", out);
+	for (size_t i = 0; i < found->list.count; i++) {
+		const struct event *event = &found->list.items[i];
+		fputs(mark_glyph(mark_of_severity(event->severity), false), out);
+		report_put(out, " ", event->text, "\n");
+	}
+}
+
+static void diff_json(struct emitter *e, const void *data)
+{
+	const struct differences *found = data;
+	for (size_t i = 0; i < 2; i++) {
+		emit_open(e, i == 0 ? "before" : "after", '{', true);
+		emit_text(e, "path", found->sides[i].word);
+		emit_time(e, "time", found->sides[i].at_ms);
+		emit_close(e);
+	}
+	grid_emit(e, "differences", diff_table(found));
+}
+
+static void diff_html(FILE *out, const void *data)
+{
+	const struct differences *found = data;
+	const struct side *sides = found->sides;
 	char from[64];
 	char to[64];
 	html_begin(out, "What is different");
 	fputs("<p>", out);
-	html_textf(out, "%s (%s) and %s (%s)%s", sides[0].word,
-		   diff_time_text(&sides[0], from, sizeof(from)), sides[1].word,
-		   diff_time_text(&sides[1], to, sizeof(to)),
-		   grid->rows.count == 0 ? ": nothing is different." : "");
+	html_textf(out, "%s (%s) and %s (%s)%s", sides[0].word, diff_time_text(&sides[0], from),
+		   sides[1].word, diff_time_text(&sides[1], to),
+		   found->list.count == 0 ? ": nothing is different." : "");
 	fputs("</p>\n", out);
-	grid_html(out, grid);
+	grid_html(out, diff_table(found));
 	html_end(out);
 }
 
-static bool diff_write_all(const char *format, const struct side sides[2],
-			   const struct event_list *list, struct error *err)
-{
-	struct grid grid = diff_make_grid(list);
-	bool ok = true;
-	if (strcmp(format, "json") == 0)
-		diff_write_json(sides, &grid, stdout);
-	else if (strcmp(format, "text") == 0)
-		diff_write_text(sides, list, stdout);
-	else if (strcmp(format, "html") == 0)
-		diff_write_html(sides, &grid, stdout);
-	else
-		ok = grid_write(&grid, format, stdout, err);
-	grid_done(&grid);
-	return ok && report_flush(stdout, err);
-}
-
-static bool diff_read_configured(const struct side *side, struct reported *said,
+static bool diff_read_configured(const struct side *side, struct reported *reported,
 				 struct configured *out, struct error *err)
 {
 	struct bytes text = { 0 };
 	bool ok = past_read(side->past, side->cib, &text, err) &&
-		  cib_read_configured(said, text.data, text.len, out, err);
+		  cib_read_configured(reported, text.data, text.len, out, err);
 	bytes_done(&text);
 	return ok || error_prefix(err, "%s", side->word);
 }
@@ -333,34 +319,42 @@ static bool diff_read_configured(const struct side *side, struct reported *said,
 static bool diff_find_differences(const struct side sides[2], struct event_list *list,
 				  struct error *err)
 {
-	struct reported said;
+	struct reported reported;
 	struct configured configured[2] = { { .ids = { 0 } } };
 	bool both = sides[0].cluster->cib != NULL && sides[1].cluster->cib != NULL &&
 		    sides[0].cib != SCENE_NONE && sides[1].cib != SCENE_NONE;
-	reported_begin(&said);
-	bool ok = !both || (diff_read_configured(&sides[0], &said, &configured[0], err) &&
-			    diff_read_configured(&sides[1], &said, &configured[1], err));
+	reported_begin(&reported);
+	bool ok = !both || (diff_read_configured(&sides[0], &reported, &configured[0], err) &&
+			    diff_read_configured(&sides[1], &reported, &configured[1], err));
 	if (ok)
 		diff_documents(sides[0].cluster, sides[1].cluster, both ? configured : NULL, list);
 	configured_done(&configured[0]);
 	configured_done(&configured[1]);
-	reported_end(&said);
+	reported_end(&reported);
 	return ok;
 }
 
 static int diff_compare(const char *format, const struct side sides[2], struct error *err)
 {
-	struct event_list list = { 0 };
+	struct differences found = { .sides = sides };
+	const struct report_content content = {
+		.data = &found,
+		.schema = "holter-diff/1",
+		.json = diff_json,
+		.table = diff_table,
+		.text = diff_text,
+		.html = diff_html,
+	};
 	if (!diff_share_source(&sides[0], &sides[1])) {
 		error_set(err, "%s and %s have nothing in common that could be compared",
 			  sides[0].word, sides[1].word);
 		return DIFF_TROUBLE;
 	}
-	bool ok = diff_find_differences(sides, &list, err);
-	int status = list.count == 0 ? DIFF_SAME : DIFF_OTHER;
-	if (!ok || !diff_write_all(format, sides, &list, err))
-		status = DIFF_TROUBLE;
-	event_list_done(&list);
+	int status = DIFF_TROUBLE;
+	if (diff_find_differences(sides, &found.list, err) &&
+	    report_write(&content, format, stdout, err))
+		status = found.list.count == 0 ? DIFF_SAME : DIFF_OTHER;
+	event_list_done(&found.list);
 	return status;
 }
 

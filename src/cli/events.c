@@ -13,7 +13,7 @@
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
-#include "report/grid.h"
+#include "report/report.h"
 #include "report/timeline.h"
 #include "timeline/events_wire.h"
 
@@ -31,7 +31,7 @@ static int events_print(const struct settings *settings, struct past *past,
 	const bool wire = getenv(EVENTS_WIRE_ASK) != NULL;
 	bool ok = wire ? timeline_write_wire(&outages.incidents, stdout, &err)
 		       : timeline_write(&outages.incidents, format, stdout, &err);
-	if (ok && !wire && grid_has_format(format))
+	if (ok && !wire && report_is_table(format))
 		timeline_write_cover(timeline, stderr);
 	/* The data may be damaged, or too large. */
 	bool read = timeline->count > 0 || timeline->cover_count > 0 || timeline->note_count == 0;

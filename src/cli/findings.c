@@ -121,8 +121,9 @@ static void findings_put_accepted(struct sheet *sheet, const struct findings *fi
 	bytes_done(&words);
 }
 
-static bool findings_write_text(const struct review_report *report, FILE *out, struct error *err)
+static void findings_text(FILE *out, const void *data)
 {
+	const struct review_report *report = data;
 	const struct findings *findings = report->findings;
 	struct sheet sheet = { .out = out };
 	struct bytes head = { 0 };
@@ -149,7 +150,6 @@ static bool findings_write_text(const struct review_report *report, FILE *out, s
 		sheet_heading(&sheet, "Not checked");
 	for (size_t i = 0; i < findings->untried_count; i++)
 		sheet_line(&sheet, MARGIN, "%s", findings->untried[i]);
-	return report_flush(out, err);
 }
 
 static void findings_emit(struct emitter *e, const char *key, const struct finding *items,
@@ -181,18 +181,15 @@ static void findings_emit(struct emitter *e, const char *key, const struct findi
 	emit_close(e);
 }
 
-static bool findings_write_json(const struct review_report *report, FILE *out, struct error *err)
+static void findings_json(struct emitter *e, const void *data)
 {
+	const struct review_report *report = data;
 	const struct findings *findings = report->findings;
-	struct emitter e = json_begin(out, "holter-review/1");
-	emit_text(&e, "cluster", report->cluster);
-	emit_time(&e, "time", report->at_ms);
-	findings_emit(&e, "findings", findings->items, findings->count);
-	findings_emit(&e, "accepted", findings->accepted, findings->accepted_count);
-	emit_texts(&e, "not_checked", findings->untried, findings->untried_count);
-	emit_close(&e);
-	fputc('\n', out);
-	return report_flush(out, err);
+	emit_text(e, "cluster", report->cluster);
+	emit_time(e, "time", report->at_ms);
+	findings_emit(e, "findings", findings->items, findings->count);
+	findings_emit(e, "accepted", findings->accepted, findings->accepted_count);
+	emit_texts(e, "not_checked", findings->untried, findings->untried_count);
 }
 
 static const struct grid_column columns[] = {
@@ -203,33 +200,36 @@ static const struct grid_column columns[] = {
 	{ "source", "Source", false },
 };
 
-static void findings_fill(struct grid *grid, const struct findings *findings)
+static struct grid findings_table(const void *data)
 {
-	for (size_t i = 0; i < findings->count; i++) {
-		const struct finding *finding = &findings->items[i];
-		grid_row(grid, mark_of_severity(finding->severity));
-		grid_put(grid, severity_name(finding->severity));
-		grid_put(grid, finding->code);
-		grid_put(grid, finding->subject);
-		grid_put(grid, finding->text);
-		grid_put(grid, finding->evidence);
-		grid_put(grid, finding->effect);
-		grid_put(grid, finding->remedy);
-		grid_put(grid, finding->command);
-		grid_put(grid, finding->source);
+	const struct review_report *report = data;
+	struct grid grid = GRID("findings", "Findings", columns);
+	for (size_t i = 0; i < report->findings->count; i++) {
+		const struct finding *finding = &report->findings->items[i];
+		grid_row(&grid, mark_of_severity(finding->severity));
+		grid_put(&grid, severity_name(finding->severity));
+		grid_put(&grid, finding->code);
+		grid_put(&grid, finding->subject);
+		grid_put(&grid, finding->text);
+		grid_put(&grid, finding->evidence);
+		grid_put(&grid, finding->effect);
+		grid_put(&grid, finding->remedy);
+		grid_put(&grid, finding->command);
+		grid_put(&grid, finding->source);
 	}
+	return grid;
 }
 
-static bool findings_write_page(const struct review_report *report, const struct grid *grid,
-				FILE *out, struct error *err)
+static void findings_html(FILE *out, const void *data)
 {
+	const struct review_report *report = data;
 	const struct findings *findings = report->findings;
 	struct bytes words = { 0 };
 	bytes_printf(&words, "%s: ", report->cluster);
 	findings_put_counts(&words, findings);
 	html_begin(out, "What will hurt later");
 	html_between(out, "<p>", words.data, "</p>\n");
-	grid_html(out, grid);
+	grid_html(out, findings_table(report));
 	for (size_t i = 0; i < findings->accepted_count; i++)
 		html_between(out, i == 0 ? "<h2>Accepted</h2>\n<ul><li>" : "<li>",
 			     findings_accepted_words(&findings->accepted[i], &words), "</li>\n");
@@ -240,20 +240,18 @@ static bool findings_write_page(const struct review_report *report, const struct
 	fputs(findings->untried_count > 0 ? "</ul>\n" : "", out);
 	html_end(out);
 	bytes_done(&words);
-	return report_flush(out, err);
 }
 
 bool findings_write(const struct review_report *report, const char *format, FILE *out,
 		    struct error *err)
 {
-	if (strcmp(format, "json") == 0)
-		return findings_write_json(report, out, err);
-	if (strcmp(format, "text") == 0)
-		return findings_write_text(report, out, err);
-	struct grid grid = GRID("findings", "Findings", columns);
-	findings_fill(&grid, report->findings);
-	bool ok = strcmp(format, "html") == 0 ? findings_write_page(report, &grid, out, err)
-					      : grid_write(&grid, format, out, err);
-	grid_done(&grid);
-	return ok;
+	const struct report_content content = {
+		.data = report,
+		.schema = "holter-review/1",
+		.json = findings_json,
+		.table = findings_table,
+		.text = findings_text,
+		.html = findings_html,
+	};
+	return report_write(&content, format, out, err);
 }

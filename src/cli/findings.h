@@ -20,6 +20,6 @@ struct review_report {
 	const struct findings *findings;
 };
 
-/* `format`: as for `holter review --format`. */
+/* Writes them as report_write() does. */
 bool findings_write(const struct review_report *report, const char *format, FILE *out,
 		    struct error *err);

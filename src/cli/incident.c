@@ -72,7 +72,7 @@ static bool incident_read_times(const struct settings *settings, struct wish *wi
 	wish->since_ms = wish->path == NULL ? wish->now_ms - DAYS * DAY_MS : CLOCK_UNKNOWN;
 	if (!chosen_moment(settings, OPT_SINCE, wish->now_ms, &wish->since_ms, err))
 		return false;
-	/* For saved data, incident_write_page() parses the time, relative to the end of the data. */
+	/* For saved data, incident_choose() parses the time, relative to the end of the data. */
 	if (wish->time == NULL || wish->path != NULL)
 		return true;
 	if (!moment_parse(wish->time, wish->now_ms, settings_zone(settings), &wish->at_ms, err))
@@ -136,8 +136,9 @@ static void incident_add_open(struct incident_report *report, const struct world
 
 /* Finds problems and leftovers: now, or at the end of the saved data. */
 static void incident_find_problems(const struct settings *settings, const struct wish *wish,
-				   struct incident_report *report, struct error *err)
+				   struct incident_report *report)
 {
+	struct error err;
 	struct cluster_settings like = { .zone = settings_zone(settings) };
 	struct replay *replay = NULL;
 	struct read_once_options options = {
@@ -149,9 +150,10 @@ static void incident_find_problems(const struct settings *settings, const struct
 		options.simulation = replay_simulation(replay);
 	}
 	const bool only_logs = replay != NULL && replay_to_ms(replay) == CLOCK_UNKNOWN;
-	struct read_once *reading = only_logs ? NULL : read_once_run(settings, &options, err);
+	struct read_once *reading = only_logs ? NULL : read_once_run(settings, &options, &err);
 	if (reading == NULL) {
-		report->not_open = only_logs ? "only logs were found" : err->text;
+		report->not_open = only_logs ? "only logs were found"
+					     : arena_strdup(settings->arena, err.text);
 	} else {
 		const struct world world = read_once_world(reading);
 		incident_add_open(report, &world.clusters[0], settings->arena);
@@ -198,28 +200,21 @@ static void incident_find_failed(const struct settings *settings, const struct w
 	vec_done(&counts.items);
 }
 
-static int incident_write_page(const struct settings *settings, const struct wish *wish,
-			       struct incident_report *report)
+/* Chooses the incident at the time that the user asks for, and adds the data for its page. False with `err` if there is none. */
+static bool incident_choose(const struct settings *settings, const struct wish *wish,
+			    struct incident_report *report, struct error *err)
 {
-	struct error err;
-	const char *format = settings_text(settings, OPT_INCIDENT_FORMAT);
 	int64_t at_ms = wish->at_ms;
 	if (wish->path != NULL &&
-	    !moment_parse(wish->time, report->now_ms, settings_zone(settings), &at_ms, &err))
-		return error_tell(&err, EXIT_USAGE);
-	const struct incident *incident = incidents_at(report->incidents, at_ms);
-	if (incident == NULL) {
-		error_set(&err, "no incident at %s: \"holter incident\" lists them",
-			  CLOCK_LOCAL(at_ms, CLOCK_STAMP));
-		return error_tell(&err, EXIT_USAGE);
-	}
-	struct error unread;
-	incident_find_problems(settings, wish, report, &unread);
-	incident_find_failed(settings, wish, incident, report);
-	bool ok = incident_page_write(report, incident, format, stdout, &err);
-	vec_done(&report->open);
-	vec_done(&report->failed);
-	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
+	    !moment_parse(wish->time, report->now_ms, settings_zone(settings), &at_ms, err))
+		return false;
+	report->incident = incidents_at(report->incidents, at_ms);
+	if (report->incident == NULL)
+		return error_set(err, "no incident at %s: \"holter incident\" lists them",
+				 CLOCK_LOCAL(at_ms, CLOCK_STAMP));
+	incident_find_problems(settings, wish, report);
+	incident_find_failed(settings, wish, report->incident, report);
+	return true;
 }
 
 static int incident_print_past(const struct settings *settings, const struct wish *wish)
@@ -246,14 +241,13 @@ static int incident_print_past(const struct settings *settings, const struct wis
 							   : outages.to_ms,
 		.now_ms = outages.to_ms,
 	};
-	int status = EXIT_SUCCESS;
-	if (wish->time != NULL)
-		status = incident_write_page(settings, wish, &report);
-	else if (!incident_list_write(&report, format, stdout, &err))
-		status = error_tell(&err, EXIT_USAGE);
+	bool ok = (wish->time == NULL || incident_choose(settings, wish, &report, &err)) &&
+		  incident_write(&report, format, stdout, &err);
+	vec_done(&report.open);
+	vec_done(&report.failed);
 	past_outages_done(&outages);
 	bytes_done(&path);
-	return status;
+	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }
 
 int incident_run(const struct settings *settings)

@@ -91,7 +91,7 @@ static void report_add_details(const struct settings *settings, const struct pas
 		report_add_actions(settings, report);
 }
 
-static int report_write(const struct settings *settings, struct past *past)
+static int report_print(const struct settings *settings, struct past *past)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error err;
@@ -134,7 +134,7 @@ int report_run(const struct settings *settings)
 	struct past *past = report_open_past(settings, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = report_write(settings, past);
+	int status = report_print(settings, past);
 	past_free(past);
 	return status;
 }

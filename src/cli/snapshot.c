@@ -53,9 +53,8 @@ static bool snapshot_is_special(const char *path)
 
 /* The format of the output: a report, or one table. */
 struct form {
-	const struct report_format *format; /* NULL: the table */
-	const struct table_choice *table;
-	const char *table_format;
+	const struct report_format *format;
+	const struct table_choice *table; /* NULL: the whole report */
 };
 
 /* Checks the options before anything is read. False with `err` if they do not fit together. */
@@ -64,20 +63,18 @@ static bool snapshot_choose_form(const struct settings *settings, struct form *f
 {
 	const char *table = settings_text(settings, OPT_TABLE);
 	form->format = report_format_find(settings_text(settings, OPT_SNAPSHOT_FORMAT));
-	if (form->format != NULL)
-		return table == NULL ||
-		       error_set(err, "--table works only with --format=%s", &(GRID_CHOICES)[1]);
+	if (form->format->write_table == NULL)
+		return report_check_table(form->format->name, table, err);
 	form->table = table_report_find(table, err);
-	form->table_format = settings_text(settings, OPT_SNAPSHOT_FORMAT);
 	return form->table != NULL;
 }
 
 static bool snapshot_write_form(const struct form *form, const struct world *world, FILE *out,
 				struct error *err)
 {
-	return form->format != NULL
+	return form->table == NULL
 		       ? form->format->write(world, out, err)
-		       : table_report_write(form->table, form->table_format, world, out, err);
+		       : table_report_write(form->table, form->format->name, world, out, err);
 }
 
 static bool snapshot_write_special(const struct form *form, const struct world *world,
@@ -120,11 +117,11 @@ int snapshot_batch_show(const struct settings *settings, const struct simulation
 	struct form form = { 0 };
 	struct read_once *reading = NULL;
 	if (snapshot_choose_form(settings, &form, &err)) {
-		bool has_events = form.format != NULL ? form.format->tells_events
-						      : table_report_has_events(form.table);
+		bool has_events = form.table == NULL ? form.format->tells_events
+						     : table_report_has_events(form.table);
 		options.recalls = simulation == NULL && has_events;
-		options.tells_day = options.recalls && form.format != NULL;
-		options.exports = form.format != NULL && form.format->is_metrics;
+		options.tells_day = options.recalls && form.table == NULL;
+		options.exports = form.format->is_metrics;
 		reading = read_once_run(settings, &options, &err);
 	}
 	if (reading == NULL)

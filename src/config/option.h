@@ -135,14 +135,13 @@ enum option_type {
 	  "ring the terminal's bell when there is a new critical problem") \
 	X(OPT_FLASH, "flash", OPTION_SWITCH, NULL, FOR_WALL, true, "no", \
 	  "flash the verdict for ten seconds when there is a new critical problem") \
-	X(OPT_FORMAT, "format", OPTION_CHOICE, "text|json" GRID_CHOICES "|html", \
+	X(OPT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), \
 	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_REVIEW, false, "text", \
 	  "the format of the report") \
-	X(OPT_INCIDENT_FORMAT, "format", OPTION_CHOICE, "text|markdown|html|json", FOR_INCIDENT, \
-	  false, "text", "the format of the report") \
-	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, \
-	  "text" REPORT_CHOICES GRID_CHOICES METRICS_CHOICES, FOR_SNAPSHOT, false, "text", \
-	  "the format of the report") \
+	X(OPT_INCIDENT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(INCIDENT_FORMATS), \
+	  FOR_INCIDENT, false, "text", "the format of the report") \
+	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
+	  FOR_SNAPSHOT, false, "text", "the format of the report") \
 	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", FOR_CHECK | FOR_DO | FOR_JOB, \
 	  false, "text", "the format of the answer") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
@@ -203,7 +202,7 @@ enum option_type {
 	  "quit with status 10 on Esc if nothing is open; the live console uses this") \
 	X(OPT_ENTER_ENDS, "enter-ends", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "wait for Enter at the end; the console uses this") \
-	X(OPT_DIFF_FORMAT, "format", OPTION_CHOICE, "text|json" GRID_CHOICES "|html", FOR_DIFF, \
+	X(OPT_DIFF_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), FOR_DIFF, \
 	  false, "text", "the format of the report") \
 	X(OPT_COROSYNC_CONF, "corosync-conf", OPTION_TEXT, "FILE,…", FOR_REVIEW, false, NULL, \
 	  "the corosync.conf that belongs to a saved CIB; the files of several nodes are also " \

@@ -9,13 +9,10 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/num.h"
 #include "base/text.h"
 #include "report/html_links.h"
 #include "report/json.h"
-#include "report/report.h"
 #include "report/text_table.h"
-#include "report/workbook.h"
 
 struct row {
 	enum mark mark;
@@ -70,89 +67,18 @@ void grid_done(struct grid *grid)
 	grid->filled = 0;
 }
 
-/* Whether a spreadsheet would take the text for a formula. It skips leading blanks, and accepts the full-width signs, too. */
-static bool grid_is_formula(const char *text)
+void grid_emit(struct emitter *e, const char *key, struct grid grid)
 {
-	double number;
-	char first[5];
-	size_t taken;
-	while ((taken = text_clean_next(text, first)) > 0 && strcmp(first, " ") == 0)
-		text += taken;
-	return text_has_prefix_of("=|+|-|@|＝|＋|－|＠", first) && !num_double(text, &number);
-}
-
-static void grid_write_cell(FILE *out, const char *text)
-{
-	char piece[5];
-	if (text == NULL)
-		return;
-	bool quoted = text[strcspn(text, "\",;")] != '\0';
-	if (quoted)
-		putc('"', out);
-	if (grid_is_formula(text))
-		putc('\'', out);
-	for (size_t taken; (taken = text_clean_next(text, piece)) > 0; text += taken)
-		fputs(piece[0] == '"' ? "\"\"" : piece, out);
-	if (quoted)
-		putc('"', out);
-}
-
-bool grid_has_format(const char *format)
-{
-	return text_is_choice(&(GRID_CHOICES)[1], format);
-}
-
-bool grid_write(const struct grid *grid, const char *format, FILE *out, struct error *err)
-{
-#define X(name) \
-	if (strcmp(format, #name) == 0) \
-		return grid_write_##name(grid, out, err);
-	GRID_FORMATS(X)
-#undef X
-	return error_set(err, "a table has no format %s", format);
-}
-
-bool grid_write_xlsx(const struct grid *grid, FILE *out, struct error *err)
-{
-	struct workbook book = { .row_count = 0 };
-	workbook_row(&book);
-	for (size_t i = 0; i < grid->column_count; i++)
-		workbook_cell(&book, grid->columns[i].name, false);
-	for (size_t r = 0; r < grid->rows.count; r++) {
-		workbook_row(&book);
-		for (size_t i = 0; i < grid->column_count; i++)
-			workbook_cell(&book, grid_cells(grid, r)[i], grid->columns[i].is_number);
-	}
-	return workbook_end(&book, grid->name, out, err) && report_flush(out, err);
-}
-
-void grid_emit(struct emitter *e, const char *key, const struct grid *grid)
-{
-	for (size_t r = json_list(e, key); json_next(e, &r, grid->rows.count);) {
-		for (size_t i = 0; i < grid->column_count; i++) {
-			const char *cell = grid_cells(grid, r)[i];
-			if (cell != NULL && grid->columns[i].is_number)
-				emit_number(e, grid->columns[i].name, strtoll(cell, NULL, 10));
+	for (size_t r = json_list(e, key); json_next(e, &r, grid.rows.count);) {
+		for (size_t i = 0; i < grid.column_count; i++) {
+			const char *cell = grid_cells(&grid, r)[i];
+			if (cell != NULL && grid.columns[i].is_number)
+				emit_number(e, grid.columns[i].name, strtoll(cell, NULL, 10));
 			else
-				emit_text(e, grid->columns[i].name, cell);
+				emit_text(e, grid.columns[i].name, cell);
 		}
 	}
-}
-
-bool grid_write_csv(const struct grid *grid, FILE *out, struct error *err)
-{
-	for (size_t i = 0; i < grid->column_count; i++)
-		fprintf(out, "%s%s", i > 0 ? "," : "", grid->columns[i].name);
-	fputs("\r\n", out);
-	for (size_t r = 0; r < grid->rows.count; r++) {
-		for (size_t i = 0; i < grid->column_count; i++) {
-			if (i > 0)
-				putc(',', out);
-			grid_write_cell(out, grid_cells(grid, r)[i]);
-		}
-		fputs("\r\n", out);
-	}
-	return report_flush(out, err);
+	grid_done(&grid);
 }
 
 /* Returns for each column whether a row has a value in it: bool[column_count], in the grid's arena. */
@@ -250,17 +176,18 @@ static void grid_begin_fold(FILE *out, const struct grid *grid)
 	fputs("</h2></summary>\n", out);
 }
 
-void grid_html(FILE *out, const struct grid *grid)
+void grid_html(FILE *out, struct grid grid)
 {
-	if (grid->rows.count == 0 && grid->note == NULL)
+	if (grid.rows.count == 0 && grid.note == NULL)
 		return;
-	if (grid->folds)
-		grid_begin_fold(out, grid);
+	if (grid.folds)
+		grid_begin_fold(out, &grid);
 	else
-		html_between(out, "<section><h2>", grid->title, "</h2>\n");
-	if (grid->rows.count > 0)
-		grid_write_html_rows(out, grid);
-	if (grid->note != NULL)
-		html_between(out, "<p class=\"dim\">", grid->note, "</p>\n");
-	fputs(grid->folds ? "</details>\n" : "</section>\n", out);
+		html_between(out, "<section><h2>", grid.title, "</h2>\n");
+	if (grid.rows.count > 0)
+		grid_write_html_rows(out, &grid);
+	if (grid.note != NULL)
+		html_between(out, "<p class=\"dim\">", grid.note, "</p>\n");
+	fputs(grid.folds ? "</details>\n" : "</section>\n", out);
+	grid_done(&grid);
 }

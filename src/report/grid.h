@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A table of texts that can be written as CSV, as a workbook and as a part of an HTML page:
+/* A table of texts that can be written in each of TABLE_FORMATS, and as a part of JSON or of an HTML page:
  *
  *	static const struct grid_column columns[] = { { "node", "Node", false }, { "fails", "Fails", true } };
  *	struct grid grid = GRID("fails", "Fails", columns);
  *	grid_row(&grid, MARK_WARNING);
  *	grid_put(&grid, "node1");
  *	grid_putf(&grid, "%d", 3);
- *	ok = grid_write(&grid, "csv", out, &err);    or: html_begin(out, "Fails"); grid_html(out, &grid); html_end(out);
- *	grid_done(&grid);
+ *	ok = report_write_table(grid, "csv", out, &err);    or: grid_html(out, grid);
  *
- * Cells are as the source wrote them: they are cleaned and escaped where they are written. */
+ * A function that takes a grid by value frees it. Cells are as the source wrote them: they are cleaned and escaped where they
+ * are written. */
 
 #pragma once
 
@@ -21,11 +21,9 @@
 #include <stdio.h>
 
 #include "base/attr.h"
-#include "base/error.h"
 #include "base/vec.h"
 #include "model/severity.h"
 #include "report/html.h"
-#include "report/list.h"
 
 struct arena;
 struct emitter;
@@ -77,21 +75,8 @@ void grid_done(struct grid *grid);
 /* The cells of a row, each of which is NULL if it is unknown. */
 const char *const *grid_cells(const struct grid *grid, size_t row);
 
-/* Whether a format is one table. */
-bool grid_has_format(const char *format);
-
-/* Writes the table in one of these formats: a line with the names of the columns, then a line for each row.
- *
- * CSV is that of RFC 4180. A cell that a spreadsheet takes for a formula (it begins with =, +, - or @ and is no number) gets an
- * apostrophe in front, which makes it text there. In a workbook (workbook.h) only columns of numbers have numbers. */
-bool grid_write(const struct grid *grid, const char *format, FILE *out, struct error *err);
-
-#define X(name) bool grid_write_##name(const struct grid *grid, FILE *out, struct error *err);
-GRID_FORMATS(X)
-#undef X
-
 /* Writes the rows as an array of objects with the column names as keys. Numbers are whole ones, and unknown below 0. */
-void grid_emit(struct emitter *e, const char *key, const struct grid *grid);
+void grid_emit(struct emitter *e, const char *key, struct grid grid);
 
 /* Writes the table into a page, under its title; nothing if it has neither rows nor a note. Leaves out columns without any value. */
-void grid_html(FILE *out, const struct grid *grid);
+void grid_html(FILE *out, struct grid grid);

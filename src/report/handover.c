@@ -4,7 +4,6 @@
 #include "report/handover.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -12,7 +11,6 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "base/zone.h"
 #include "report/grid.h"
 #include "report/json.h"
 #include "report/paper.h"
@@ -163,27 +161,15 @@ static void handover_put_part(struct paper *paper, const struct handover *handov
 	free(again);
 }
 
-/* Writes text or HTML: open problems first. */
-static bool handover_write_paper(const struct handover *handover, const char *format, FILE *out,
-				 struct error *err)
+static void handover_paper(struct paper *paper, const void *data)
 {
-	const char *const *notes = handover->notes.items;
-	const struct zone *shown = paper_zone(format);
-	struct paper paper = { .title = handover->cluster };
-	if (strcmp(format, "text") != 0)
-		paper.title = paper_text(&paper, "Handover of %s", handover->cluster);
-	paper.span =
-		paper_text(&paper, "from %s to %s", CLOCK_LOCAL(handover->from_ms, CLOCK_STAMP),
-			   CLOCK_LOCAL(handover->to_ms, CLOCK_STAMP));
+	const struct handover *handover = data;
+	paper->title =
+		paper_text(paper, "%s%s", paper->is_text ? "" : "Handover of ", handover->cluster);
+	paper_span(paper, handover->from_ms, handover->to_ms);
 	for (size_t part = 0; part < ARRAY_SIZE(parts); part++)
-		handover_put_part(&paper, handover, part);
-	paper_part(&paper, "Not known", NULL);
-	for (size_t i = 0; i < handover->notes.count; i++)
-		paper_line(&paper, 0, "%s", notes[i]);
-	bool ok = paper_write(&paper, format, out, err);
-	paper_done(&paper);
-	clock_show_zone(shown);
-	return ok;
+		handover_put_part(paper, handover, part);
+	paper_list(paper, "Not known", handover->notes.items, handover->notes.count);
 }
 
 static const struct grid_column columns[] = {
@@ -193,8 +179,9 @@ static const struct grid_column columns[] = {
 	{ "until", "Until", false },
 };
 
-static struct grid handover_grid(const struct handover *handover)
+static struct grid handover_table(const void *data)
 {
+	const struct handover *handover = data;
 	struct grid grid = GRID("handover", "Handover", columns);
 	VEC_FOREACH (const struct handover_item, item, &handover->items) {
 		grid_row(&grid, mark_of_severity(item->severity));
@@ -209,29 +196,25 @@ static struct grid handover_grid(const struct handover *handover)
 	return grid;
 }
 
-static bool handover_write_json(const struct handover *handover, const struct grid *grid, FILE *out,
-				struct error *err)
+static void handover_json(struct emitter *e, const void *data)
 {
-	struct emitter e = json_begin(out, "holter-handover/1");
-	emit_text(&e, "cluster", handover->cluster);
-	emit_time(&e, "from", handover->from_ms);
-	emit_time(&e, "to", handover->to_ms);
-	grid_emit(&e, "items", grid);
-	emit_texts(&e, "not_known", handover->notes.items, handover->notes.count);
-	emit_close(&e);
-	fputc('\n', out);
-	return report_flush(out, err);
+	const struct handover *handover = data;
+	emit_text(e, "cluster", handover->cluster);
+	emit_time(e, "from", handover->from_ms);
+	emit_time(e, "to", handover->to_ms);
+	grid_emit(e, "items", handover_table(handover));
+	emit_texts(e, "not_known", handover->notes.items, handover->notes.count);
 }
 
 bool handover_write(const struct handover *handover, const char *format, FILE *out,
 		    struct error *err)
 {
-	bool json = strcmp(format, "json") == 0;
-	if (!json && !grid_has_format(format))
-		return handover_write_paper(handover, format, out, err);
-	struct grid grid = handover_grid(handover);
-	bool ok = json ? handover_write_json(handover, &grid, out, err)
-		       : grid_write(&grid, format, out, err);
-	grid_done(&grid);
-	return ok;
+	const struct report_content content = {
+		.data = handover,
+		.schema = "holter-handover/1",
+		.json = handover_json,
+		.table = handover_table,
+		.paper = handover_paper,
+	};
+	return report_write(&content, format, out, err);
 }

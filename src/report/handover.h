@@ -65,6 +65,6 @@ void handover_note(struct handover *handover, const char *fmt, ...) PRINTF_LIKE(
 void handover_silence(struct handover *handover, const char *source, const char *reason,
 		      int64_t from_ms, int64_t to_ms);
 
-/* Writes it in a format: text, json, csv, html. */
+/* Writes it as report_write() does. */
 bool handover_write(const struct handover *handover, const char *format, FILE *out,
 		    struct error *err);

@@ -13,6 +13,7 @@
 #include "report/html_links.h"
 #include "report/html_parts.h"
 #include "report/list.h"
+#include "report/paper.h"
 #include "report/report.h"
 #include "report/table_report.h"
 #include "tables/author.h"
@@ -91,8 +92,7 @@ static void html_report_put_table(FILE *out, const struct page_table *part,
 			 hidden, part->table->name);
 		grid.note = note;
 	}
-	grid_html(out, &grid);
-	grid_done(&grid);
+	grid_html(out, grid);
 }
 
 /* Writes the problem, its duration, and the person who acknowledged it. */
@@ -386,4 +386,5 @@ const struct report_format html_report = {
 	.name = "html",
 	.tells_events = true,
 	.write = html_report_write_html,
+	.write_content = paper_write_html,
 };

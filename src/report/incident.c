@@ -5,8 +5,8 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
-#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
@@ -16,7 +16,9 @@
 #include "incident/fold.h"
 #include "incident/incidents.h"
 #include "model/cluster_log.h"
+#include "report/json.h"
 #include "report/paper.h"
+#include "report/report.h"
 #include "timeline/timeline.h"
 
 /* Limits of the page: events, actions of people, and lines of each other part. */
@@ -41,9 +43,7 @@ static int64_t incident_end_ms(const struct incident_report *report,
 static void incident_put_notes(struct paper *paper, const struct incident_report *report)
 {
 	const struct timeline *t = report->incidents->timeline;
-	paper_part(paper, "Not known", NULL);
-	for (size_t i = 0; i < t->note_count && i < LINES_MAX; i++)
-		paper_line(paper, 0, "%s", t->notes[i]);
+	paper_list(paper, "Not known", t->notes, MIN(t->note_count, LINES_MAX));
 	if (t->note_count > LINES_MAX)
 		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
 }
@@ -56,6 +56,8 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 	char words[2 * WORDS_SIZE];
 	char lasted[64];
 	bool unread = incidents->timeline->count == 0 && incidents->timeline->cover_count == 0;
+	paper->title = report->cluster;
+	paper_span(paper, report->from_ms, report->now_ms);
 	paper_part(paper, "Incidents", unread ? "Not known, see below." : "No incidents found.");
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
@@ -116,12 +118,11 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 }
 
 /* Writes the failures that HAProxy counted for each service. */
-static void incident_put_failed(struct paper *paper, const struct incident_report *report,
-				struct arena *arena)
+static void incident_put_failed(struct paper *paper, const struct incident_report *report)
 {
 	const struct client_errors *failed = report->failed.items;
 	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
-		const char *words = client_errors_words(&failed[i], arena);
+		const char *words = client_errors_words(&failed[i], paper->arena);
 		if (words != NULL)
 			paper_line(paper, 0, "%s: %s, as HAProxy counts", failed[i].service, words);
 	}
@@ -161,12 +162,11 @@ static const char *incident_events_command(struct paper *paper,
 }
 
 static void incident_put_events(struct paper *paper, const struct incident_report *report,
-				const struct incident *incident, enum fold_part part,
-				struct arena *arena)
+				const struct incident *incident, enum fold_part part)
 {
 	size_t left;
 	struct vec lines =
-		incident_fold(report->incidents, incident, part, EVENTS_MAX, arena, &left);
+		incident_fold(report->incidents, incident, part, EVENTS_MAX, paper->arena, &left);
 	paper_part(paper, part == FOLD_CLUSTER ? "What the cluster did" : "What happened",
 		   part == FOLD_CLUSTER ? "Nothing." : NULL);
 	VEC_FOREACH (const struct folded, item, &lines)
@@ -418,45 +418,158 @@ static void incident_put_open(struct paper *paper, const struct incident_report 
 		paper_more(paper, "%zu more: holter handover", report->open.count - LINES_MAX);
 }
 
-bool incident_list_write(const struct incident_report *report, const char *format, FILE *out,
-			 struct error *err)
+static void incident_page(struct paper *paper, const struct incident_report *report,
+			  const struct incident *incident)
 {
-	if (strcmp(format, "json") == 0)
-		return incident_json_list(report, out, err);
-	const struct zone *zone = paper_zone(format);
-	struct paper paper = { .title = report->cluster };
-	paper.span = paper_text(&paper, "from %s to %s", CLOCK_LOCAL(report->from_ms, CLOCK_STAMP),
-				CLOCK_LOCAL(report->now_ms, CLOCK_STAMP));
-	incident_list(&paper, report);
-	incident_put_notes(&paper, report);
-	bool ok = paper_write(&paper, format, out, err);
-	paper_done(&paper);
-	clock_show_zone(zone);
-	return ok;
+	paper->day_ms = incident->from_ms;
+	paper->title = paper_text(paper, "Incident of %s, %s", report->cluster,
+				  CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
+	paper->lead = incident_summary(paper, report, incident);
+	incident_put_missed(paper, incident);
+	incident_put_failed(paper, report);
+	incident_put_events(paper, report, incident, FOLD_HAPPENED);
+	incident_put_events(paper, report, incident, FOLD_CLUSTER);
+	incident_put_persons(paper, report, incident);
+	incident_put_evidence(paper, report, incident);
+	incident_put_open(paper, report, incident);
 }
 
-bool incident_page_write(const struct incident_report *report, const struct incident *incident,
-			 const char *format, FILE *out, struct error *err)
+static void incident_paper(struct paper *paper, const void *data)
 {
-	if (strcmp(format, "json") == 0)
-		return incident_json_page(report, incident, out, err);
-	const struct zone *zone = paper_zone(format);
-	struct arena *arena = arena_new();
-	struct paper paper = { .day_ms = incident->from_ms };
-	paper.title = paper_text(&paper, "Incident of %s, %s", report->cluster,
-				 CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
-	paper.lead = incident_summary(&paper, report, incident);
-	incident_put_missed(&paper, incident);
-	incident_put_failed(&paper, report, arena);
-	incident_put_events(&paper, report, incident, FOLD_HAPPENED, arena);
-	incident_put_events(&paper, report, incident, FOLD_CLUSTER, arena);
-	incident_put_persons(&paper, report, incident);
-	incident_put_evidence(&paper, report, incident);
-	incident_put_open(&paper, report, incident);
-	incident_put_notes(&paper, report);
-	bool ok = paper_write(&paper, format, out, err);
-	paper_done(&paper);
-	arena_free(arena);
-	clock_show_zone(zone);
-	return ok;
+	const struct incident_report *report = data;
+	if (report->incident == NULL)
+		incident_list(paper, report);
+	else
+		incident_page(paper, report, report->incident);
+	incident_put_notes(paper, report);
+}
+
+/* JSON */
+
+static void incident_emit_reason(struct emitter *e, const struct timeline *t,
+				 const struct incident_reason *why)
+{
+	const struct timeline_clue *clue = why->clue;
+	emit_text(e, "text", why->text);
+	emit_text(e, "kind", clue == NULL ? NULL : clue_kind_name(clue->kind));
+	emit_time(e, "time", clue == NULL ? CLOCK_UNKNOWN : clue->at_ms);
+	emit_text(e, "node", clue == NULL ? NULL : clue->node);
+	emit_text(e, "user", clue == NULL ? NULL : clue->user);
+	emit_text(e, "line", clue == NULL ? NULL : clue->quote.line);
+	emit_text(e, "source", clue == NULL ? NULL : t->sources[clue->source]);
+	emit_number(e, "number", clue == NULL ? -1 : (int64_t)clue->quote.number);
+}
+
+static void incident_emit_outage(struct emitter *e, const struct outage *outage)
+{
+	emit_text(e, "name", outage->name);
+	emit_text(e, "kind",
+		  outage->kind == ACCOUNT_SERVICE ? "backend" : account_kind_word(outage->kind));
+	emit_time(e, "from", outage->from_ms);
+	emit_time(e, "to", outage->to_ms);
+	emit_number(e, "ms", outage->lost_ms);
+	emit_truth(e, "at_most", outage->at_most);
+	emit_number(e, "within_ms", outage->within_ms);
+	emit_text(e, "cause", outage->cause);
+}
+
+/* Writes the events of the incident, with the ids of `holter events --format=json`. */
+static void incident_emit_events(struct emitter *e, const struct incident_report *report,
+				 const struct incident *incident)
+{
+	const struct incidents *incidents = report->incidents;
+	const struct timeline *t = incidents->timeline;
+	char time[CLOCK_MOMENT_SIZE];
+	char line[LOG_QUOTE_MAX];
+	emit_open(e, "events", '[', false);
+	INCIDENT_EVENTS(incidents, incident, i)
+	{
+		emit_open(e, NULL, '{', true);
+		emit_text(e, "id", t->events[i].id);
+		emit_text(e, "time", clock_moment(t->events[i].at_ms, time));
+		emit_text(e, "kind", change_kind_name(t->events[i].kind));
+		emit_text(e, "severity", severity_name(t->events[i].severity));
+		emit_text(e, "text", t->events[i].text);
+		emit_text(e, "source", t->sources[t->events[i].source]);
+		const char *raw = t->events[i].raw.line;
+		emit_text(e, "line",
+			  raw == NULL ? NULL : log_mask(raw, strlen(raw), line, sizeof(line)));
+		emit_close(e);
+	}
+	emit_close(e);
+}
+
+static void incident_emit_failed(struct emitter *e, const struct incident_report *report)
+{
+	emit_open(e, "failed", '[', false);
+	VEC_FOREACH (const struct client_errors, failed, &report->failed) {
+		emit_open(e, NULL, '{', false);
+		emit_text(e, "name", failed->service);
+		emit_text(e, "what", failed->requests ? "requests" : "connections");
+		emit_number(e, "count", failed->count);
+		emit_number(e, "fewer_sessions", failed->fewer);
+		emit_close(e);
+	}
+	emit_close(e);
+}
+
+static void incident_emit(struct emitter *e, const struct incident_report *report,
+			  const struct incident *incident)
+{
+	const struct incidents *incidents = report->incidents;
+	const struct timeline *t = incidents->timeline;
+	char words[WORDS_SIZE];
+	emit_open(e, NULL, '{', false);
+	emit_text(e, "event", t->events[incident->main].id);
+	emit_time(e, "from", incident->from_ms);
+	emit_time(e, "to", incident->to_ms);
+	emit_truth(e, "over", incident->to_ms != CLOCK_UNKNOWN);
+	emit_truth(e, "planned", incident->planned);
+	emit_text(e, "severity", severity_name(incident->severity));
+	emit_text(e, "what", incident_what(incidents, incident, words, sizeof(words)));
+	emit_text(e, "effects", incident_effects(incidents, incident, words, sizeof(words)));
+	for (size_t i = json_list(e, "missed"); json_next(e, &i, incident->outage_count);)
+		incident_emit_outage(e, &incident->outages[i]);
+	for (size_t i = json_list(e, "why"); json_next(e, &i, incident->why_count);)
+		incident_emit_reason(e, t, &incident->why[i]);
+	if (incident == report->incident) {
+		incident_emit_events(e, report, incident);
+		incident_emit_failed(e, report);
+	}
+	emit_close(e);
+}
+
+static void incident_json(struct emitter *e, const void *data)
+{
+	const struct incident_report *report = data;
+	const struct incidents *incidents = report->incidents;
+	const struct incident_open *open = report->open.items;
+	emit_text(e, "cluster", report->cluster);
+	emit_time(e, "from", report->from_ms);
+	emit_time(e, "to", report->now_ms);
+	emit_open(e, "incidents", '[', false);
+	for (size_t i = 0; i < incidents->count; i++) {
+		if (report->incident == NULL || report->incident == &incidents->items[i])
+			incident_emit(e, report, &incidents->items[i]);
+	}
+	emit_close(e);
+	if (report->incident != NULL) {
+		for (size_t i = json_list(e, "open"); json_next(e, &i, report->open.count);) {
+			emit_text(e, "text", open[i].text);
+			emit_text(e, "command", open[i].command);
+		}
+	}
+	emit_texts(e, "missing", incidents->timeline->notes, incidents->timeline->note_count);
+}
+
+bool incident_write(const struct incident_report *report, const char *format, FILE *out,
+		    struct error *err)
+{
+	const struct report_content content = {
+		.data = report,
+		.schema = "holter-incidents/1",
+		.json = incident_json,
+		.paper = incident_paper,
+	};
+	return report_write(&content, format, out, err);
 }

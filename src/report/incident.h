@@ -13,6 +13,7 @@
 #include "base/error.h"
 #include "base/vec.h"
 
+struct incident;
 struct incidents;
 
 /* Something that is left to do. */
@@ -27,24 +28,14 @@ struct incident_report {
 	const char *path; /* the path of the data, quoted for a shell; NULL: the live cluster */
 	bool live; /* now_ms is the present, not the end of saved data */
 	const struct incidents *incidents;
+	const struct incident *incident; /* the one for the page; NULL: the list */
 	int64_t from_ms; /* start of the list */
 	int64_t now_ms; /* end of the data */
-	struct vec
-		failed; /* struct client_errors: failures that HAProxy counted, for the page of an incident; empty if not
-		         * recorded */
+	struct vec failed; /* struct client_errors of `incident`, if they are recorded */
 	struct vec open; /* struct incident_open: problems and leftovers at the end */
 	const char *not_open; /* why `open` is not known, or NULL */
 };
 
-struct incident;
-
-/* Writes the list, or the page of one of them, in a format: text, markdown, html, json. */
-bool incident_list_write(const struct incident_report *report, const char *format, FILE *out,
-			 struct error *err);
-bool incident_page_write(const struct incident_report *report, const struct incident *incident,
-			 const char *format, FILE *out, struct error *err);
-
-/* In incident_json.c: the list as JSON, or an incident with its events and open problems. */
-bool incident_json_list(const struct incident_report *report, FILE *out, struct error *err);
-bool incident_json_page(const struct incident_report *report, const struct incident *incident,
-			FILE *out, struct error *err);
+/* Writes the list or the page, as report_write() does. */
+bool incident_write(const struct incident_report *report, const char *format, FILE *out,
+		    struct error *err);

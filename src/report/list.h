@@ -3,27 +3,40 @@
 
 #pragma once
 
-/* All formats of reports besides text, which is the default: X(name). config/option.h takes the names from here. */
+/* The formats besides text, which is the default: X(name), in the order of --help. A format is a `struct report_format` that is
+ * called NAME_report. config/option.h takes the choices of --format from here. */
 
-#define REPORT_FORMATS(X) \
-	X(json) \
-	X(html)
-
-/* Of one table: grid_write_NAME() of grid.h. */
-#define GRID_FORMATS(X) \
+/* Formats with one table; they have `write_table`. */
+#define TABLE_FORMATS(X) \
 	X(csv) \
 	X(xlsx)
 
-/* These are reports, too. */
-#define METRICS_FORMATS(X) \
+/* `holter snapshot`; the formats that are no table have `write`. */
+#define SNAPSHOT_FORMATS(X) \
+	X(json) \
+	X(html) \
+	TABLE_FORMATS(X) \
 	X(prometheus) \
 	X(openmetrics)
 
-#define FORMAT_CHOICE(name) "|" #name
-#define REPORT_CHOICES      REPORT_FORMATS(FORMAT_CHOICE)
-#define GRID_CHOICES        GRID_FORMATS(FORMAT_CHOICE)
-#define METRICS_CHOICES     METRICS_FORMATS(FORMAT_CHOICE)
+/* `holter report`, `events`, `handover`, `review` and `diff`; the formats that are no table have `write_content`. */
+#define REPORT_FORMATS(X) \
+	X(json) \
+	TABLE_FORMATS(X) \
+	X(html)
+
+/* `holter incident`, which has no table; they have `write_content`. */
+#define INCIDENT_FORMATS(X) \
+	X(markdown) \
+	X(html) \
+	X(json)
+
+#define ALL_FORMATS(X) X(text) SNAPSHOT_FORMATS(X) REPORT_FORMATS(X) INCIDENT_FORMATS(X)
+
+/* "text|json|…" */
+#define FORMAT_CHOICES(list) "text" list(FORMAT_CHOICE)
+#define FORMAT_CHOICE(name)  "|" #name
 
 #define X(name) extern const struct report_format name##_report;
-X(text) REPORT_FORMATS(X) METRICS_FORMATS(X)
+ALL_FORMATS(X)
 #undef X

@@ -14,54 +14,52 @@
 #include "report/html.h"
 #include "report/report.h"
 
-#define TEXT_SIZE 2048
-
 struct part {
 	const char *title;
 	const char *none;
 	const char *more;
 	size_t first; /* index in `lines` */
-	int64_t day_ms; /* lines of this day have times without the day; 0: all have it */
+	size_t end; /* the index after its last line */
+	int64_t day_ms; /* of the paper */
 	bool is_day; /* all lines are of one day */
 };
 
-const struct zone *paper_zone(const char *format)
+static struct part *paper_last_part(struct paper *paper)
 {
-	return clock_show_zone(strcmp(format, "text") == 0 ? clock_shown_zone() : &zone_utc);
+	return vec_last(&paper->parts, sizeof(struct part));
 }
 
-void paper_done(struct paper *paper)
+void paper_span(struct paper *paper, int64_t from_ms, int64_t to_ms)
 {
-	vec_done(&paper->parts);
-	vec_done(&paper->lines);
-	arena_free(paper->arena);
-}
-
-static struct arena *paper_arena(struct paper *paper)
-{
-	if (paper->arena == NULL)
-		paper->arena = arena_new();
-	return paper->arena;
+	paper->span = paper_text(paper, "from %s to %s", CLOCK_LOCAL(from_ms, CLOCK_STAMP),
+				 CLOCK_LOCAL(to_ms, CLOCK_STAMP));
 }
 
 void paper_part(struct paper *paper, const char *title, const char *none)
 {
-	VEC_ADD(&paper->parts, struct part, title, none, NULL, paper->lines.count, paper->day_ms,
-		false);
+	VEC_ADD(&paper->parts, struct part, .title = title, .none = none,
+		.first = paper->lines.count, .end = paper->lines.count, .day_ms = paper->day_ms);
+}
+
+void paper_list(struct paper *paper, const char *title, const char *const *sentences, size_t count)
+{
+	paper_part(paper, title, NULL);
+	for (size_t i = 0; i < count; i++)
+		paper_line(paper, 0, "%s", sentences[i]);
 }
 
 void paper_day(struct paper *paper, const char *title)
 {
 	paper_part(paper, paper_text(paper, "%s", title), NULL);
-	((struct part *)vec_last(&paper->parts, sizeof(struct part)))->is_day = true;
+	paper_last_part(paper)->is_day = true;
 }
 
 static const char *PRINTF_LIKE(2, 0)
 	paper_format_text(struct paper *paper, const char *fmt, va_list args)
 {
-	char text[TEXT_SIZE];
+	char text[REPORT_TEXT_SIZE];
 	vsnprintf(text, sizeof(text), fmt, args);
-	return arena_strdup(paper_arena(paper), text);
+	return arena_strdup(paper->arena, text);
 }
 
 const char *paper_text(struct paper *paper, const char *fmt, ...)
@@ -78,6 +76,8 @@ struct paper_line *paper_line(struct paper *paper, int64_t at_ms, const char *fm
 	va_list args;
 	va_start(args, fmt);
 	struct paper_line *line = vec_add(&paper->lines, sizeof(*line));
+	if (paper->parts.count > 0)
+		paper_last_part(paper)->end++;
 	line->at_ms = at_ms;
 	line->text = paper_format_text(paper, fmt, args);
 	va_end(args);
@@ -88,22 +88,8 @@ void paper_more(struct paper *paper, const char *fmt, ...)
 {
 	va_list args;
 	va_start(args, fmt);
-	((struct part *)vec_last(&paper->parts, sizeof(struct part)))->more =
-		paper_format_text(paper, fmt, args);
+	paper_last_part(paper)->more = paper_format_text(paper, fmt, args);
 	va_end(args);
-}
-
-/* Returns the index after the last line of a part. */
-static size_t paper_part_end(const struct paper *paper, size_t part)
-{
-	const struct part *parts = paper->parts.items;
-	return part + 1 < paper->parts.count ? parts[part + 1].first : paper->lines.count;
-}
-
-static bool paper_is_left_out(const struct paper *paper, size_t part)
-{
-	const struct part *parts = paper->parts.items;
-	return parts[part].none == NULL && parts[part].first == paper_part_end(paper, part);
 }
 
 /* "08:38:43", or with the day in front. */
@@ -121,56 +107,71 @@ static const char *paper_time(const struct part *part, const struct paper_line *
 	return time != NULL && strncmp(out, day, (size_t)(time - out)) == 0 ? time + 1 : out;
 }
 
-/* Text */
-
-/* Writes a cleaned text between two unchanged ones; nothing if it is NULL. */
-static void paper_put_clean(FILE *out, const char *before, const char *text, const char *after)
+/* Fills a paper with the content, and writes it. Readers of a mail or a ticket may be elsewhere, so only a text keeps the zone. */
+static void paper_write(const struct report_content *content, bool is_text,
+			void (*write)(const struct paper *paper, FILE *out), FILE *out)
 {
-	char clean[TEXT_SIZE];
-	if (text != NULL)
-		fprintf(out, "%s%s%s", before, text_clean(text, clean, sizeof(clean)), after);
+	const struct zone *shown = clock_show_zone(is_text ? clock_shown_zone() : &zone_utc);
+	struct paper paper = { .is_text = is_text, .arena = arena_new() };
+	content->paper(&paper, content->data);
+	write(&paper, out);
+	vec_done(&paper.parts);
+	vec_done(&paper.lines);
+	arena_free(paper.arena);
+	clock_show_zone(shown);
 }
+
+/* Text */
 
 static void paper_text_line(FILE *out, const struct part *part, const struct paper_line *line)
 {
 	char time[32];
-	fprintf(out, "%s ", mark_glyph(line->mark, false));
 	if (line->at_ms != 0)
 		fprintf(out, "%-*s  ", part->day_ms == 0 && !part->is_day ? 19 : 8,
 			paper_time(part, line, time));
-	paper_put_clean(out, line->follows ? "  " : "", line->text, "");
-	paper_put_clean(out, "  [", line->source, "]");
+	report_put(out, line->follows ? "  " : "", line->text, "");
+	report_put(out, "  [", line->source, "]");
 	fputc('\n', out);
-	paper_put_clean(out, "      ", line->code, "\n");
+	report_put(out, "      ", line->code, "\n");
 }
 
-static void paper_write_text(const struct paper *paper, FILE *out)
+static void paper_put_text(const struct paper *paper, FILE *out)
 {
-	const struct part *parts = paper->parts.items;
 	const struct paper_line *lines = paper->lines.items;
 	const char *gap = "";
 	if (paper->title != NULL) {
-		paper_put_clean(out, "", paper->title, "");
-		paper_put_clean(out, " ", paper->span, "");
+		report_put(out, "", paper->title, "");
+		report_put(out, " ", paper->span, "");
 		fputc('\n', out);
 		gap = "\n";
 	}
 	if (paper->lead != NULL) {
-		paper_put_clean(out, gap, paper->lead, "\n");
+		report_put(out, gap, paper->lead, "\n");
 		gap = "\n";
 	}
-	for (size_t i = 0; i < paper->parts.count; i++) {
-		size_t end = paper_part_end(paper, i);
-		if (paper_is_left_out(paper, i))
+	VEC_FOREACH (const struct part, part, &paper->parts) {
+		const bool any = part->first < part->end;
+		if (!any && part->none == NULL && part->title != NULL)
 			continue;
-		fprintf(out, "%s%s\n", gap, parts[i].title);
+		fputs(gap, out);
+		report_put(out, "", part->title, "\n");
 		gap = "\n";
-		for (size_t k = parts[i].first; k < end; k++)
-			paper_text_line(out, &parts[i], &lines[k]);
-		if (parts[i].first == end)
-			fprintf(out, "  %s\n", parts[i].none);
-		paper_put_clean(out, "  ", parts[i].more, "\n");
+		for (size_t k = part->first; k < part->end; k++) {
+			if (!paper->no_marks)
+				fprintf(out, "%s ", mark_glyph(lines[k].mark, false));
+			paper_text_line(out, part, &lines[k]);
+		}
+		report_put(out, "  ", any ? NULL : part->none, "\n");
+		report_put(out, "  ", part->more, "\n");
 	}
+}
+
+void paper_write_text(const struct report_content *content, FILE *out)
+{
+	if (content->text != NULL)
+		content->text(out, content->data);
+	else
+		paper_write(content, true, paper_put_text, out);
 }
 
 /* Markdown: text from a source becomes no link, element or list. */
@@ -178,7 +179,7 @@ static void paper_write_text(const struct paper *paper, FILE *out)
 /* Writes an escaped text between two pieces of Markdown; nothing if it is NULL. */
 static void paper_mark_text(FILE *out, const char *before, const char *text, const char *after)
 {
-	char clean[TEXT_SIZE];
+	char clean[REPORT_TEXT_SIZE];
 	if (text == NULL)
 		return;
 	fputs(before, out);
@@ -199,7 +200,7 @@ static void paper_mark_text(FILE *out, const char *before, const char *text, con
 /* Writes code between more backticks than there are in a row in it. */
 static void paper_mark_code(FILE *out, const char *text)
 {
-	char clean[TEXT_SIZE];
+	char clean[REPORT_TEXT_SIZE];
 	size_t longest = 0;
 	text_clean(text, clean, sizeof(clean));
 	for (const char *s = clean; *s != '\0'; s += *s != '\0') {
@@ -232,26 +233,34 @@ static void paper_mark_line(FILE *out, const struct part *part, const struct pap
 	fputc('\n', out);
 }
 
-static void paper_write_markdown(const struct paper *paper, FILE *out)
+static void paper_put_markdown(const struct paper *paper, FILE *out)
 {
-	const struct part *parts = paper->parts.items;
 	const struct paper_line *lines = paper->lines.items;
 	paper_mark_text(out, "# ", paper->title, "\n\n");
 	paper_mark_text(out, "", paper->span, ", all times in UTC\n\n");
 	paper_mark_text(out, "", paper->lead, "\n\n");
-	for (size_t i = 0; i < paper->parts.count; i++) {
-		size_t end = paper_part_end(paper, i);
-		if (paper_is_left_out(paper, i))
+	VEC_FOREACH (const struct part, part, &paper->parts) {
+		if (part->first == part->end && part->none == NULL)
 			continue;
-		fprintf(out, "## %s\n\n", parts[i].title);
-		for (size_t k = parts[i].first; k < end; k++)
-			paper_mark_line(out, &parts[i], &lines[k]);
-		if (parts[i].first == end)
-			fprintf(out, "%s\n", parts[i].none);
-		paper_mark_text(out, "\n", parts[i].more, "\n");
-		fputs(i + 1 < paper->parts.count ? "\n" : "", out);
+		fprintf(out, "## %s\n\n", part->title);
+		for (size_t k = part->first; k < part->end; k++)
+			paper_mark_line(out, part, &lines[k]);
+		if (part->first == part->end)
+			fprintf(out, "%s\n", part->none);
+		paper_mark_text(out, "\n", part->more, "\n");
+		fputs(part == vec_last(&paper->parts, sizeof(*part)) ? "" : "\n", out);
 	}
 }
+
+static void paper_write_markdown(const struct report_content *content, FILE *out)
+{
+	paper_write(content, false, paper_put_markdown, out);
+}
+
+const struct report_format markdown_report = {
+	.name = "markdown",
+	.write_content = paper_write_markdown,
+};
 
 /* HTML */
 
@@ -273,9 +282,8 @@ static void paper_page_line(FILE *out, const struct part *part, const struct pap
 	fputs(line->follows && !is_followed ? "</ul></li>\n" : "", out);
 }
 
-static void paper_write_html(const struct paper *paper, FILE *out)
+static void paper_put_html(const struct paper *paper, FILE *out)
 {
-	const struct part *parts = paper->parts.items;
 	const struct paper_line *lines = paper->lines.items;
 	html_begin(out, paper->title);
 	if (!paper->has_days)
@@ -284,32 +292,28 @@ static void paper_write_html(const struct paper *paper, FILE *out)
 						 : ", all times in UTC</p>\n");
 	if (paper->lead != NULL)
 		html_between(out, "<p>", paper->lead, "</p>\n");
-	for (size_t i = 0; i < paper->parts.count; i++) {
-		size_t end = paper_part_end(paper, i);
-		bool any = parts[i].first < end;
-		if (paper_is_left_out(paper, i))
+	VEC_FOREACH (const struct part, part, &paper->parts) {
+		bool any = part->first < part->end;
+		if (!any && part->none == NULL)
 			continue;
-		fprintf(out, "<h2>%s</h2>\n%s", parts[i].title, any ? "<ul>" : "");
-		for (size_t k = parts[i].first; k < end; k++)
-			paper_page_line(out, &parts[i], &lines[k],
-					k + 1 < end && lines[k + 1].follows);
+		fprintf(out, "<h2>%s</h2>\n%s", part->title, any ? "<ul>" : "");
+		for (size_t k = part->first; k < part->end; k++)
+			paper_page_line(out, part, &lines[k],
+					k + 1 < part->end && lines[k + 1].follows);
 		if (any)
 			fputs("</ul>\n", out);
 		else
-			fprintf(out, "<p class=\"dim\">%s</p>\n", parts[i].none);
-		if (parts[i].more != NULL)
-			html_between(out, "<p class=\"dim\">", parts[i].more, "</p>\n");
+			fprintf(out, "<p class=\"dim\">%s</p>\n", part->none);
+		if (part->more != NULL)
+			html_between(out, "<p class=\"dim\">", part->more, "</p>\n");
 	}
 	html_end(out);
 }
 
-bool paper_write(const struct paper *paper, const char *format, FILE *out, struct error *err)
+void paper_write_html(const struct report_content *content, FILE *out)
 {
-	if (strcmp(format, "text") == 0)
-		paper_write_text(paper, out);
-	else if (strcmp(format, "markdown") == 0)
-		paper_write_markdown(paper, out);
+	if (content->html != NULL)
+		content->html(out, content->data);
 	else
-		paper_write_html(paper, out);
-	return report_flush(out, err);
+		paper_write(content, false, paper_put_html, out);
 }

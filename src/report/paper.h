@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A page of parts with lines, made once and written as text, as Markdown for a ticket, or as HTML for a mail:
+/* A page of parts with lines, which a report describes once. It is written as text, as Markdown for a ticket, or as HTML for a
+ * mail. The function `paper` of a report's content fills it:
  *
- *	struct paper paper = { .title = "Incident of 08:38:43" };
- *	paper_part(&paper, "Seen", "Nothing was found.");
- *	paper_line(&paper, at_ms, "%s was lost", node)->code = line;
- *	ok = paper_write(&paper, "html", stdout, &err);
- *	paper_done(&paper);
+ *	paper->title = "Incident of 08:38:43";
+ *	paper_part(paper, "Seen", "Nothing was found.");
+ *	paper_line(paper, at_ms, "%s was lost", node)->code = line;
  *
  * Titles and code are borrowed. All texts are cleaned and escaped when they are written. */
 
@@ -18,12 +17,11 @@
 #include <stdio.h>
 
 #include "base/attr.h"
-#include "base/error.h"
 #include "base/vec.h"
 #include "model/severity.h"
 
 struct arena;
-struct zone;
+struct report_content;
 
 struct paper_line {
 	enum mark mark;
@@ -34,29 +32,34 @@ struct paper_line {
 	bool follows; /* from the last line that does not: it stands below that */
 };
 
-/* Zero-initialise but for the title. */
 struct paper {
+	bool is_text; /* set by the format; the others have all times in UTC */
 	const char *title; /* in a text, NULL: none */
 	/* paper_day() has written the zone of the times, so that the page does not */
 	bool has_days;
-	const char
-		*span; /* "from … to …", after the title in a text, below it on a page; or NULL */
+	bool no_marks; /* in a text, lines begin without the column for a mark */
+	const char *span; /* of paper_span(): after the title in a text, else below it */
 	int64_t day_ms; /* lines of this day have times without the day; 0: all have it */
 	const char *lead; /* introduction; or NULL */
 	struct vec parts;
 	struct vec lines;
-	struct arena *arena; /* for paper_text() */
+	struct arena *arena; /* lives as long as the paper */
 };
 
-void paper_done(struct paper *paper);
+/* Sets the time that the paper covers. */
+void paper_span(struct paper *paper, int64_t from_ms, int64_t to_ms);
 
-/* Begins a part. `none` is its text if it gets no lines; NULL: it is left out then. */
+/* Begins a part. `none` is its text if it gets no lines; NULL: it is left out then. In a text, `title` may be
+ * NULL: the part is then only set off by an empty line. */
 void paper_part(struct paper *paper, const char *title, const char *none);
+
+/* Adds a part with a line for each sentence; without any, it is left out. */
+void paper_list(struct paper *paper, const char *title, const char *const *sentences, size_t count);
 
 /* Begins a part of one day, whose lines have times without the day. Copies the title. */
 void paper_day(struct paper *paper, const char *title);
 
-/* Adds a line to the part, with only a time and a text. Valid until the next call. */
+/* Adds a line to the last part, with only a time and a text; a line before the first part is not written. Valid until the next call. */
 struct paper_line *paper_line(struct paper *paper, int64_t at_ms, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
 
@@ -66,9 +69,6 @@ void paper_more(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2, 3);
 /* Returns a text that lives as long as the paper. */
 const char *paper_text(struct paper *paper, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
-/* Sets the zone for all times in this format, before a paper is made: readers of a mail or a ticket may be elsewhere. Returns
- * the zone to restore with clock_show_zone(). */
-const struct zone *paper_zone(const char *format);
-
-/* Writes the paper as "text", or as "markdown" or "html" with all times in UTC. */
-bool paper_write(const struct paper *paper, const char *format, FILE *out, struct error *err);
+/* The function `write_content` of these formats. */
+void paper_write_text(const struct report_content *content, FILE *out);
+void paper_write_html(const struct report_content *content, FILE *out);

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "report/html_links.h"
+#include "report/report.h"
 #include "report/text_table.h"
 #include "tables/list.h"
 #include "tables/table.h"
@@ -156,9 +157,7 @@ bool table_report_write(const struct table_choice *choice, const char *format,
 		}
 	}
 	clock_show_zone(shown);
-	bool ok = grid_write(&grid, format, out, err);
-	grid_done(&grid);
-	return ok;
+	return report_write_table(grid, format, out, err);
 }
 
 /* Writes a cell as text for people; the first one of a tree's row is indented by the row's depth. */

@@ -10,7 +10,6 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "base/zone.h"
 #include "incident/incidents.h"
 #include "report/grid.h"
 #include "report/json.h"
@@ -77,17 +76,10 @@ static void timeline_put_story(struct paper *paper, const struct timeline *t,
 	vec_done(&lines);
 }
 
-static void timeline_put_sentences(struct paper *paper, const char *title,
-				   const char *const *sentences, size_t count)
-{
-	paper_part(paper, title, NULL);
-	for (size_t i = 0; i < count; i++)
-		paper_line(paper, 0, "%s", sentences[i]);
-}
-
 /* Writes clues in logs, like "ada on venus: pcs node standby mars", and the sources. */
-static void timeline_put_sources(struct paper *paper, const struct timeline *t, bool is_text)
+static void timeline_put_sources(struct paper *paper, const struct timeline *t)
 {
+	const bool is_text = paper->is_text;
 	paper_part(paper, is_text ? "Seen:" : "Seen", NULL);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
@@ -104,35 +96,29 @@ static void timeline_put_sources(struct paper *paper, const struct timeline *t, 
 		paper_line(paper, 0, "%s: %s to %s", timeline_covered_by(&t->covers[i]),
 			   CLOCK_LOCAL(t->covers[i].from_ms, CLOCK_STAMP),
 			   CLOCK_LOCAL(t->covers[i].to_ms, CLOCK_STAMP));
-	timeline_put_sentences(paper, is_text ? "What is corrected:" : "Corrected", t->corrections,
-			       t->correction_count);
-	timeline_put_sentences(paper, is_text ? "What is missing:" : "Missing", t->notes,
-			       t->note_count);
+	paper_list(paper, is_text ? "What is corrected:" : "Corrected", t->corrections,
+		   t->correction_count);
+	paper_list(paper, is_text ? "What is missing:" : "Missing", t->notes, t->note_count);
 }
 
-static bool timeline_write_paper(const struct incidents *incidents, const char *format, FILE *out,
-				 struct error *err)
+static void timeline_paper(struct paper *paper, const void *data)
 {
+	const struct incidents *incidents = data;
 	const struct timeline *t = incidents->timeline;
 	const struct stories *stories = &incidents->stories;
 	char day[64] = "";
-	const struct zone *shown = paper_zone(format);
-	const bool is_text = strcmp(format, "text") == 0;
-	struct paper paper = { .title = is_text ? NULL : "Events", .has_days = true };
+	paper->title = paper->is_text ? NULL : "Events";
+	paper->has_days = true;
 	if (t->count == 0)
-		paper.lead = "No events found.";
+		paper->lead = "No events found.";
 	for (size_t i = 0; i < t->count; i++) {
 		if (stories->roots[i] != i)
 			continue;
 		if (timeline_begins_day(t->events[i].at_ms, day, sizeof(day)))
-			paper_day(&paper, day);
-		timeline_put_story(&paper, t, stories, i);
+			paper_day(paper, day);
+		timeline_put_story(paper, t, stories, i);
 	}
-	timeline_put_sources(&paper, t, is_text);
-	bool ok = paper_write(&paper, format, out, err);
-	paper_done(&paper);
-	clock_show_zone(shown);
-	return ok;
+	timeline_put_sources(paper, t);
 }
 
 static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
@@ -221,24 +207,25 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 	return grid;
 }
 
-static bool timeline_write_json(const struct incidents *incidents, FILE *out, struct error *err)
+static struct grid timeline_table(const void *incidents)
 {
+	return timeline_grid(incidents, false);
+}
+
+static void timeline_json(struct emitter *e, const void *data)
+{
+	const struct incidents *incidents = data;
 	const struct timeline *t = incidents->timeline;
-	struct emitter e = json_begin(out, "holter-events/1");
-	struct grid events = timeline_grid(incidents, false);
-	grid_emit(&e, "events", &events);
-	grid_done(&events);
-	for (size_t i = json_list(&e, "evidence"); json_next(&e, &i, t->clue_count);)
-		timeline_emit_clue(&e, t, &t->clues[i]);
-	for (size_t i = json_list(&e, "covered"); json_next(&e, &i, t->cover_count);) {
-		emit_text(&e, "node", t->covers[i].node);
-		emit_time(&e, "from", t->covers[i].from_ms);
-		emit_time(&e, "to", t->covers[i].to_ms);
+	grid_emit(e, "events", timeline_table(incidents));
+	for (size_t i = json_list(e, "evidence"); json_next(e, &i, t->clue_count);)
+		timeline_emit_clue(e, t, &t->clues[i]);
+	for (size_t i = json_list(e, "covered"); json_next(e, &i, t->cover_count);) {
+		emit_text(e, "node", t->covers[i].node);
+		emit_time(e, "from", t->covers[i].from_ms);
+		emit_time(e, "to", t->covers[i].to_ms);
 	}
-	emit_texts(&e, "missing", t->notes, t->note_count);
-	emit_texts(&e, "corrected", t->corrections, t->correction_count);
-	emit_close(&e);
-	return report_flush(out, err);
+	emit_texts(e, "missing", t->notes, t->note_count);
+	emit_texts(e, "corrected", t->corrections, t->correction_count);
 }
 
 bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct error *err)
@@ -252,16 +239,7 @@ bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct er
 				  timeline_covered_by(&t->covers[i]), NULL);
 	for (size_t i = 0; i < t->note_count; i++)
 		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL, t->notes[i], NULL);
-	bool ok = grid_write(&grid, "csv", out, err);
-	grid_done(&grid);
-	return ok;
-}
-
-/* Writes a cleaned text between two unchanged ones. */
-static void timeline_put(FILE *out, const char *before, const char *text, const char *after)
-{
-	char clean[LINE_SIZE];
-	fprintf(out, "%s%s%s", before, text_clean(text, clean, sizeof(clean)), after);
+	return report_write_table(grid, "csv", out, err);
 }
 
 void timeline_write_cover(const struct timeline *t, FILE *out)
@@ -272,23 +250,24 @@ void timeline_write_cover(const struct timeline *t, FILE *out)
 	if (t->cover_count > 0)
 		fprintf(out, "covered since %s:", CLOCK_RFC3339(from_ms));
 	for (size_t i = 0; i < t->cover_count; i++)
-		timeline_put(out, " ", timeline_covered_by(&t->covers[i]),
-			     i + 1 < t->cover_count ? "," : "\n");
+		report_put(out, " ", timeline_covered_by(&t->covers[i]),
+			   i + 1 < t->cover_count ? "," : "\n");
 	for (size_t i = 0; i < t->correction_count; i++)
-		timeline_put(out, "corrected: ", t->corrections[i], "\n");
+		report_put(out, "corrected: ", t->corrections[i], "\n");
 	for (size_t i = 0; i < t->note_count; i++)
-		timeline_put(out, "missing: ", t->notes[i], "\n");
+		report_put(out, "missing: ", t->notes[i], "\n");
 }
 
 bool timeline_write(const struct incidents *incidents, const char *format, FILE *out,
 		    struct error *err)
 {
-	if (strcmp(format, "json") == 0)
-		return timeline_write_json(incidents, out, err);
-	if (!grid_has_format(format))
-		return timeline_write_paper(incidents, format, out, err);
-	struct grid grid = timeline_grid(incidents, false);
-	bool ok = grid_write(&grid, format, out, err);
-	grid_done(&grid);
-	return ok;
+	const struct report_content content = {
+		.data = incidents,
+		.schema = "holter-events/1",
+		.json = timeline_json,
+		.no_empty_line = true,
+		.table = timeline_table,
+		.paper = timeline_paper,
+	};
+	return report_write(&content, format, out, err);
 }

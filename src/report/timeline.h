@@ -14,7 +14,7 @@
 struct incidents;
 struct timeline;
 
-/* Writes the time line of the incidents as "text", "json", "csv", "xlsx" or "html". Returns false with `err` if writing fails. */
+/* Writes the time line of the incidents as report_write() does. */
 bool timeline_write(const struct incidents *incidents, const char *format, FILE *out,
 		    struct error *err);
 

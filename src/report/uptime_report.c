@@ -18,14 +18,15 @@
 #include "model/day.h"
 #include "report/grid.h"
 #include "report/json.h"
-#include "report/list.h"
+#include "report/paper.h"
 #include "report/report.h"
-#include "report/worst_incident.h"
 #include "timeline/audit_read.h"
 #include "timeline/timeline.h"
 
 /* Longer sentences are cut. */
 #define WORDS_SIZE 1024
+
+#define NO_OUTCOME "its end is not recorded"
 
 /* A time in which a thing was interrupted, or its state is unknown. */
 struct period {
@@ -38,6 +39,20 @@ struct period {
 	const char *cause;
 };
 
+enum {
+	PERIOD_OUTAGE = 1 << 0,
+	PERIOD_UNKNOWN = 1 << 1, /* the state of one thing */
+	PERIOD_NOT_RECORDED = 1 << 2,
+	PERIOD_NO_ANSWER = 1 << 3, /* from a source */
+};
+
+static int uptime_by_kind(const void *a, const void *b)
+{
+	const struct account_thing *x = *(const struct account_thing *const *)a;
+	const struct account_thing *y = *(const struct account_thing *const *)b;
+	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
+}
+
 static int uptime_by_time(const void *a, const void *b)
 {
 	const struct period *x = a;
@@ -46,14 +61,12 @@ static int uptime_by_time(const void *a, const void *b)
 		return x->from_ms < y->from_ms ? -1 : 1;
 	if (x->thing == NULL || y->thing == NULL)
 		return (x->thing != NULL) - (y->thing != NULL);
-	if (x->thing->kind != y->thing->kind)
-		return x->thing->kind < y->thing->kind ? -1 : 1;
-	return strcmp(x->thing->name, y->thing->name);
+	return uptime_by_kind(&x->thing, &y->thing);
 }
 
-static void uptime_list_interruptions(const struct account_thing *thing, struct vec *list)
+static void uptime_add_outages(struct vec *list, const struct account_thing *thing)
 {
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
 		VEC_ADD(list, struct period, .thing = thing, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms, .how = outage->planned ? PLANNED : UNPLANNED,
 			.open = outage->open,
@@ -61,29 +74,34 @@ static void uptime_list_interruptions(const struct account_thing *thing, struct 
 			.exactness =
 				words_exactness(MAX(outage->from_within_ms, 0), outage->at_most),
 			.cause = outage->cause);
-	}
 }
 
-static void uptime_list_blind(const struct account *account, struct vec *list)
-{
-	VEC_FOREACH (const struct account_unknown, blind, &account->blind)
-		VEC_ADD(list, struct period, .from_ms = blind->from_ms, .to_ms = blind->to_ms,
-			.how = NOT_KNOWN, .cause = "nothing was recorded");
-}
-
-static void uptime_list_unknown(const struct vec *unknown, const struct account_thing *thing,
-				struct vec *list)
+/* `cause`: NULL takes that of each span. */
+static void uptime_add_unknown(struct vec *list, const struct vec *unknown,
+			       const struct account_thing *thing, const char *cause)
 {
 	VEC_FOREACH (const struct account_unknown, span, unknown)
 		VEC_ADD(list, struct period, .thing = thing, .from_ms = span->from_ms,
-			.to_ms = span->to_ms, .how = NOT_KNOWN, .cause = span->cause);
+			.to_ms = span->to_ms, .how = NOT_KNOWN,
+			.cause = text_or(cause, span->cause));
 }
 
-static int uptime_by_kind(const void *a, const void *b)
+/* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
+static struct vec uptime_list_periods(const struct account *account, unsigned kinds)
 {
-	const struct account_thing *x = *(const struct account_thing *const *)a;
-	const struct account_thing *y = *(const struct account_thing *const *)b;
-	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
+	struct vec list = { 0 };
+	VEC_FOREACH (const struct account_thing, thing, &account->things) {
+		if (kinds & PERIOD_OUTAGE)
+			uptime_add_outages(&list, thing);
+		if (kinds & PERIOD_UNKNOWN)
+			uptime_add_unknown(&list, &thing->unknown, thing, NULL);
+	}
+	if (kinds & PERIOD_NOT_RECORDED)
+		uptime_add_unknown(&list, &account->blind, NULL, "nothing was recorded");
+	if (kinds & PERIOD_NO_ANSWER)
+		uptime_add_unknown(&list, &account->silent, NULL, NULL);
+	vec_sort(&list, sizeof(struct period), uptime_by_time);
+	return list;
 }
 
 /* Returns the things in the order of a report, without those that never existed. The caller frees. */
@@ -129,7 +147,7 @@ static size_t uptime_count_planned(const struct account_thing *thing, bool plann
 	return count;
 }
 
-/* Tables: CSV and HTML. */
+/* Tables, and the page that is made of them. */
 
 static const struct grid_column availability_columns[] = {
 	{ "kind", "Kind", false },
@@ -171,8 +189,9 @@ static void uptime_put_period(struct grid *grid, const struct period *period)
 	uptime_put_seconds(grid, period->to_ms - period->from_ms);
 }
 
-static struct grid uptime_availability_grid(const struct account *account)
+static struct grid uptime_availability_grid(const void *data)
 {
+	const struct account *account = ((const struct uptime_report *)data)->account;
 	struct grid grid = GRID("availability", "Availability", availability_columns);
 	size_t count;
 	const struct account_thing **things = uptime_list_things(account, &count);
@@ -197,7 +216,7 @@ static struct grid uptime_availability_grid(const struct account *account)
 }
 
 /* Interruptions, and unknown times, which may hide some. */
-static struct grid uptime_interruption_grid(const struct uptime_report *report)
+static struct grid uptime_interruption_grid(const void *data)
 {
 	static const char *const planned[] = {
 		[UNPLANNED] = "no", [PLANNED] = "yes", [NOT_KNOWN] = "unknown"
@@ -205,15 +224,10 @@ static struct grid uptime_interruption_grid(const struct uptime_report *report)
 	static const enum mark marks[] = {
 		[UNPLANNED] = MARK_WARNING, [PLANNED] = MARK_NONE, [NOT_KNOWN] = MARK_UNKNOWN
 	};
+	const struct uptime_report *report = data;
 	struct grid grid = GRID("interruptions", "Interruptions", interruption_columns);
-	const struct account_thing *things = report->account->things.items;
-	struct vec list = { 0 };
-	for (size_t i = 0; i < report->account->things.count; i++) {
-		uptime_list_interruptions(&things[i], &list);
-		uptime_list_unknown(&things[i].unknown, &things[i], &list);
-	}
-	uptime_list_blind(report->account, &list);
-	vec_sort(&list, sizeof(struct period), uptime_by_time);
+	struct vec list = uptime_list_periods(report->account,
+					      PERIOD_OUTAGE | PERIOD_UNKNOWN | PERIOD_NOT_RECORDED);
 	VEC_FOREACH (const struct period, period, &list) {
 		const struct account_thing *thing = period->thing;
 		grid_row(&grid, marks[period->how]);
@@ -228,20 +242,10 @@ static struct grid uptime_interruption_grid(const struct uptime_report *report)
 	return grid;
 }
 
-/* Returns the times in which nothing was recorded or a source did not answer. The caller calls vec_done(). */
-static struct vec uptime_list_silences(const struct account *account)
-{
-	struct vec list = { 0 };
-	uptime_list_blind(account, &list);
-	uptime_list_unknown(&account->silent, NULL, &list);
-	vec_sort(&list, sizeof(struct period), uptime_by_time);
-	return list;
-}
-
 static struct grid uptime_unknown_grid(const struct account *account)
 {
 	struct grid grid = GRID("not_recorded", "Not known", unknown_columns);
-	struct vec list = uptime_list_silences(account);
+	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
 	VEC_FOREACH (const struct period, period, &list) {
 		grid_row(&grid, MARK_UNKNOWN);
 		uptime_put_period(&grid, period);
@@ -282,13 +286,8 @@ static struct grid uptime_incident_grid(const struct uptime_report *report)
 	return grid;
 }
 
-/* Returns the result of an action, which includes how long it interrupted services. */
-static const char *uptime_outcome(const struct audit_action *action)
-{
-	return text_or(action->outcome, "its end is not recorded");
-}
-
-static struct grid uptime_action_grid(const struct uptime_report *report)
+/* `no_outcome` stands for an outcome that is not recorded; or NULL. */
+static struct grid uptime_action_grid(const struct uptime_report *report, const char *no_outcome)
 {
 	static const struct grid_column columns[] = {
 		{ "time", "Time", false },
@@ -301,7 +300,7 @@ static struct grid uptime_action_grid(const struct uptime_report *report)
 		grid_row(&grid, MARK_NONE);
 		grid_put_time(&grid, action->at_ms);
 		grid_put(&grid, action->command);
-		grid_put(&grid, uptime_outcome(action));
+		grid_put(&grid, text_or(action->outcome, no_outcome));
 		grid_put(&grid, action->user);
 	}
 	return grid;
@@ -317,41 +316,82 @@ static bool uptime_was_well(const struct account *account)
 	return well;
 }
 
-static bool uptime_write_html(const struct uptime_report *report, FILE *out, struct error *err)
+/* How long people could not use something, which matters more than the time until all was as before. */
+static int64_t uptime_missed_ms(const struct incident *incident)
 {
+	return incident->outage_count == 0 ? 0 : incident->outages[0].lost_ms;
+}
+
+/* Returns the gravest incident, and of equals the one with the longest outage; or NULL. */
+static const struct incident *uptime_find_worst(const struct uptime_report *report)
+{
+	const struct incident *worst = NULL;
+	const struct incident *incident;
+	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL;) {
+		if (worst == NULL || incident->severity > worst->severity ||
+		    (incident->severity == worst->severity &&
+		     uptime_missed_ms(incident) > uptime_missed_ms(worst)))
+			worst = incident;
+	}
+	return worst;
+}
+
+static void uptime_put_worst(FILE *out, const struct incidents *incidents,
+			     const struct incident *incident, int64_t now_ms)
+{
+	char words[WORDS_SIZE];
+	enum mark mark = mark_of_severity(incident->severity);
+	fprintf(out, "<section class=\"now %s\">\n<p class=\"verdict %s\"><strong>%s %s</strong> ",
+		html_class(mark), html_class(mark), mark_glyph(mark, false),
+		CLOCK_LOCAL(incident->from_ms, CLOCK_STAMP));
+	fprintf(out, "<span class=\"dim\">for %s</span></p>\n<p class=\"what\"><strong>",
+		incident_lasted(incident, now_ms, words, sizeof(words)));
+	html_text(out, incident_what(incidents, incident, words, sizeof(words)));
+	fputs("</strong></p>\n<dl>\n", out);
+	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
+		html_between(out, "<dt>Users</dt><dd>could not use ", words, "</dd>\n");
+	if (incident_effects(incidents, incident, words, sizeof(words))[0] != '\0')
+		html_between(out, "<dt>Then</dt><dd>", words, "</dd>\n");
+	fputs("</dl>\n</section>\n", out);
+}
+
+static void uptime_html(FILE *out, const void *data)
+{
+	const struct uptime_report *report = data;
+	const struct incident *worst = uptime_find_worst(report);
 	char title[256];
-	struct grid grids[] = { uptime_availability_grid(report->account),
-				uptime_incident_grid(report), uptime_interruption_grid(report),
-				uptime_action_grid(report), uptime_unknown_grid(report->account) };
 	snprintf(title, sizeof(title), "%s from %s to %s", report->cluster,
 		 CLOCK_LOCAL(report->from_ms, CLOCK_STAMP),
 		 CLOCK_LOCAL(report->to_ms, CLOCK_STAMP));
 	html_begin(out, title);
-	if (report->incidents != NULL)
-		worst_incident_write(out, report->incidents, report->from_ms, report->to_ms,
-				     uptime_was_well(report->account));
-	for (size_t i = 0; i < ARRAY_SIZE(grids); i++) {
-		grid_html(out, &grids[i]);
-		grid_done(&grids[i]);
-	}
+	if (worst != NULL)
+		uptime_put_worst(out, report->incidents, worst, report->to_ms);
+	else if (report->incidents != NULL && uptime_was_well(report->account))
+		fputs("<section class=\"now ok\">\n"
+		      "<p class=\"what\"><strong>no incident</strong></p>\n</section>\n",
+		      out);
+	grid_html(out, uptime_availability_grid(report));
+	grid_html(out, uptime_incident_grid(report));
+	grid_html(out, uptime_interruption_grid(report));
+	grid_html(out, uptime_action_grid(report, NO_OUTCOME));
+	grid_html(out, uptime_unknown_grid(report->account));
 	html_end(out);
-	return report_flush(out, err);
 }
 
 /* JSON. */
 
 static void uptime_emit_interruptions(struct emitter *e, const struct account_thing *thing)
 {
-	const struct account_outage *what = thing->outages.items;
+	const struct account_outage *outages = thing->outages.items;
 	for (size_t i = json_list(e, "interruptions"); json_next(e, &i, thing->outages.count);) {
-		emit_time(e, "from", what[i].from_ms);
-		emit_time(e, "to", what[i].to_ms);
-		emit_number(e, "ms", what[i].to_ms - what[i].from_ms);
-		emit_truth(e, "planned", what[i].planned);
-		emit_truth(e, "over", !what[i].open);
-		emit_truth(e, "at_most", what[i].at_most);
-		emit_number(e, "within_ms", what[i].from_within_ms);
-		emit_text(e, "cause", what[i].cause);
+		emit_time(e, "from", outages[i].from_ms);
+		emit_time(e, "to", outages[i].to_ms);
+		emit_number(e, "ms", outages[i].to_ms - outages[i].from_ms);
+		emit_truth(e, "planned", outages[i].planned);
+		emit_truth(e, "over", !outages[i].open);
+		emit_truth(e, "at_most", outages[i].at_most);
+		emit_number(e, "within_ms", outages[i].from_within_ms);
+		emit_text(e, "cause", outages[i].cause);
 	}
 }
 
@@ -428,57 +468,37 @@ static void uptime_emit_failures(struct emitter *e, const struct uptime_report *
 	emit_close(e);
 }
 
-static bool uptime_write_json(const struct uptime_report *report, FILE *out, struct error *err)
+static void uptime_json(struct emitter *e, const void *data)
 {
-	struct emitter e = json_begin(out, "holter-report/1");
+	const struct uptime_report *report = data;
 	size_t count;
 	const struct account_thing **things = uptime_list_things(report->account, &count);
 	const struct account_unknown *span = report->account->blind.items;
-	const struct audit_action *actions = report->actions.items;
-	struct grid incidents = uptime_incident_grid(report);
-	emit_text(&e, "cluster", report->cluster);
-	emit_time(&e, "from", report->from_ms);
-	emit_time(&e, "to", report->to_ms);
-	for (size_t i = json_list(&e, "not_recorded");
-	     json_next(&e, &i, report->account->blind.count);) {
-		emit_time(&e, "from", span[i].from_ms);
-		emit_time(&e, "to", span[i].to_ms);
+	emit_text(e, "cluster", report->cluster);
+	emit_time(e, "from", report->from_ms);
+	emit_time(e, "to", report->to_ms);
+	for (size_t i = json_list(e, "not_recorded");
+	     json_next(e, &i, report->account->blind.count);) {
+		emit_time(e, "from", span[i].from_ms);
+		emit_time(e, "to", span[i].to_ms);
 	}
-	emit_open(&e, "things", '[', false);
+	emit_open(e, "things", '[', false);
 	for (size_t i = 0; i < count; i++)
-		uptime_emit_thing(&e, report->account, things[i]);
-	emit_close(&e);
-	grid_emit(&e, "incidents", &incidents);
-	grid_done(&incidents);
-	for (size_t i = json_list(&e, "actions"); json_next(&e, &i, report->actions.count);) {
-		emit_time(&e, "time", actions[i].at_ms);
-		emit_text(&e, "command", actions[i].command);
-		emit_text(&e, "outcome", actions[i].outcome);
-		emit_text(&e, "by", actions[i].user);
-	}
-	uptime_emit_sessions(&e, report);
-	uptime_emit_failures(&e, report);
-	uptime_emit_unknown(&e, "not_answered", &report->account->silent);
-	emit_texts(&e, "notes", report->notes, report->note_count);
-	emit_close(&e);
-	fputc('\n', out);
+		uptime_emit_thing(e, report->account, things[i]);
+	emit_close(e);
+	grid_emit(e, "incidents", uptime_incident_grid(report));
+	grid_emit(e, "actions", uptime_action_grid(report, NULL));
+	uptime_emit_sessions(e, report);
+	uptime_emit_failures(e, report);
+	uptime_emit_unknown(e, "not_answered", &report->account->silent);
+	emit_texts(e, "notes", report->notes, report->note_count);
 	free(things);
-	return report_flush(out, err);
 }
 
-/* Text. */
+/* The paper: text. */
 
 /* Longer names are shortened. */
 #define NAME_MOST 40
-
-/* Writes a line, cleaned. */
-static PRINTF_LIKE(2, 3) void uptime_put_line(FILE *out, const char *fmt, ...)
-{
-	char text[2 * WORDS_SIZE];
-	char clean[2 * WORDS_SIZE];
-	TEXT_FORMAT(text, fmt);
-	fprintf(out, "%s\n", text_clean(text, clean, sizeof(clean)));
-}
 
 /* Things that were only unknown for a while have their own lines if a kind has at most this many; else they are counted. */
 #define UNKNOWN_NAMED_MAX 5
@@ -504,19 +524,17 @@ static char *uptime_shown_name(const char *name, char out[static 256])
 	return out;
 }
 
-static void uptime_put_lost(FILE *out, const struct account_thing *thing, bool planned)
+/* "-", "4 s", or "2 min in 3" for several interruptions. */
+static const char *uptime_lost_text(struct paper *paper, const struct account_thing *thing,
+				    bool planned)
 {
-	char text[64];
 	size_t count = uptime_count_planned(thing, planned);
 	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
-	if (count > 1)
-		snprintf(text, sizeof(text), "%s in %zu", span, count);
-	else
-		snprintf(text, sizeof(text), "%s", count == 0 ? "-" : span);
-	fprintf(out, "  %-18s", text);
+	return count > 1 ? paper_text(paper, "%s in %zu", span, count)
+			 : paper_text(paper, "%s", count == 0 ? "-" : span);
 }
 
-static void uptime_put_thing(FILE *out, const struct account *account,
+static void uptime_put_thing(struct paper *paper, const struct account *account,
 			     const struct account_thing *thing, int columns)
 {
 	char name[256];
@@ -525,30 +543,25 @@ static void uptime_put_thing(FILE *out, const struct account *account,
 	uptime_shown_name(thing->name, name);
 	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
 	uptime_available(thing, percent);
-	fprintf(out, "%-12s %s%*s %8s %s", account_kind_word(thing->kind), name,
-		columns - text_width(name), "", percent[0] == '\0' ? "?" : percent,
-		percent[0] == '\0' ? " " : "%");
-	uptime_put_lost(out, thing, false);
-	uptime_put_lost(out, thing, true);
-	fprintf(out, "  %-12s  %9zu  %5zu\n", unknown, thing->failovers, thing->moves);
+	paper_line(paper, 0, "%-12s %s%*s %8s %s  %-18s  %-18s  %-12s  %9zu  %5zu",
+		   account_kind_word(thing->kind), name, columns - text_width(name), "",
+		   percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
+		   uptime_lost_text(paper, thing, false), uptime_lost_text(paper, thing, true),
+		   unknown, thing->failovers, thing->moves);
 }
 
 /* Writes one line for the things of a kind that have none of their own. */
-static void uptime_put_others(FILE *out, enum account_kind kind, size_t others, bool any_listed,
-			      int64_t unknown_ms)
+static void uptime_put_others(struct paper *paper, enum account_kind kind, size_t others,
+			      bool any_listed, int64_t unknown_ms)
 {
-	const char *verb = others == 1 ? "was" : "were";
-	fprintf(out, "%-12s %zu %s%s always OK", account_kind_word(kind), others,
-		!any_listed   ? ""
-		: others == 1 ? "other "
-			      : "others ",
-		verb);
-	if (unknown_ms > 0)
-		fprintf(out, ", but not known for up to %s", CLOCK_DURATION(unknown_ms));
-	fputc('\n', out);
+	const char *other = others == 1 ? "other " : "others ";
+	paper_line(paper, 0, "%-12s %zu %s%s always OK%s%s", account_kind_word(kind), others,
+		   any_listed ? other : "", others == 1 ? "was" : "were",
+		   unknown_ms > 0 ? ", but not known for up to " : "",
+		   unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
 }
 
-static void uptime_put_things(FILE *out, const struct account *account)
+static void uptime_put_things(struct paper *paper, const struct account *account)
 {
 	size_t count;
 	bool names_unknown[ACCOUNT_KIND_COUNT];
@@ -567,9 +580,10 @@ static void uptime_put_things(FILE *out, const struct account *account)
 		int width = text_width(uptime_shown_name(things[i]->name, name));
 		columns = MAX(columns, width);
 	}
+	paper_part(paper, NULL, NULL);
 	if (count > 0)
-		fprintf(out, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves\n", "",
-			columns, "", "unplanned", "planned", "not known");
+		paper_line(paper, 0, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves",
+			   "", columns, "", "unplanned", "planned", "not known");
 	/* They are sorted by kind. */
 	for (size_t first = 0, end; first < count; first = end) {
 		size_t others = 0;
@@ -577,130 +591,103 @@ static void uptime_put_things(FILE *out, const struct account *account)
 		for (end = first; end < count && things[end]->kind == things[first]->kind; end++) {
 			int64_t own_ms = account_unknown_ms(account, things[end]);
 			if (uptime_has_line(things[end], names_unknown)) {
-				uptime_put_thing(out, account, things[end], columns);
+				uptime_put_thing(paper, account, things[end], columns);
 				continue;
 			}
 			others++;
 			unknown_ms = MAX(own_ms, unknown_ms);
 		}
 		if (others > 0)
-			uptime_put_others(out, things[first]->kind, others, others < end - first,
+			uptime_put_others(paper, things[first]->kind, others, others < end - first,
 					  unknown_ms);
 	}
 	free(things);
 }
 
-static void uptime_put_incidents(FILE *out, const struct uptime_report *report)
+static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report)
 {
 	char lasted[64];
 	char words[WORDS_SIZE];
 	bool any = false;
 	const struct incident *incident;
-	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL; any = true) {
-		fputs(any ? "" : "\nIncidents\n", out);
-		uptime_put_line(out, "%s  %-12s %s", CLOCK_LOCAL(incident->from_ms, CLOCK_STAMP),
-				incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
-				incident_line(report->incidents, incident, words, sizeof(words)));
-	}
+	paper_part(paper, "Incidents", NULL);
+	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL; any = true)
+		paper_line(paper, incident->from_ms, "%-12s %s",
+			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
+			   incident_line(report->incidents, incident, words, sizeof(words)));
 	if (any)
-		uptime_put_line(out, "One of them in full: holter incident TIME%s%s",
-				report->path == NULL ? "" : " ", text_or(report->path, ""));
+		paper_line(paper, 0, "One of them in full: holter incident TIME%s%s",
+			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
-static void uptime_put_interruptions(FILE *out, const struct uptime_report *report)
+static void uptime_put_interruptions(struct paper *paper, const struct account *account)
 {
-	const struct account *account = report->account;
-	struct vec list = { 0 };
-	VEC_FOREACH (const struct account_thing, thing, &account->things)
-		uptime_list_interruptions(thing, &list);
-	vec_sort(&list, sizeof(struct period), uptime_by_time);
-	const struct period *period = list.items;
-	for (size_t i = 0; i < list.count; i++) {
-		char took[48];
-		snprintf(took, sizeof(took), "%s%s", period[i].exactness,
-			 CLOCK_DURATION(period[i].to_ms - period[i].from_ms));
-		fputs(i == 0 ? "\nInterruptions\n" : "", out);
-		uptime_put_line(out, "%s  %-12s %s  %s %s%s%s%s",
-				CLOCK_LOCAL(period[i].from_ms, CLOCK_STAMP), took,
-				period[i].how == PLANNED ? "planned  " : "unplanned",
-				account_kind_word(period[i].thing->kind), period[i].thing->name,
-				period[i].cause[0] == '\0' ? "" : ": ", period[i].cause,
-				period[i].open ? " (still not over at the last reading)" : "");
+	struct vec list = uptime_list_periods(account, PERIOD_OUTAGE);
+	paper_part(paper, "Interruptions", NULL);
+	VEC_FOREACH (const struct period, period, &list) {
+		const char *took = paper_text(paper, "%s%s", period->exactness,
+					      CLOCK_DURATION(period->to_ms - period->from_ms));
+		paper_line(paper, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
+			   period->how == PLANNED ? "planned" : "unplanned",
+			   account_kind_word(period->thing->kind), period->thing->name,
+			   period->cause[0] == '\0' ? "" : ": ", period->cause,
+			   period->open ? " (still not over at the last reading)" : "");
 	}
 	vec_done(&list);
 }
 
-static void uptime_put_failures(FILE *out, const struct uptime_report *report)
+static void uptime_put_silences(struct paper *paper, const struct account *account)
 {
+	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
+	paper_part(paper, "Not known (these times do not count)", NULL);
+	VEC_FOREACH (const struct period, period, &list)
+		paper_line(paper, 0, "%s to %s  %-12s %s",
+			   CLOCK_LOCAL(period->from_ms, CLOCK_STAMP),
+			   CLOCK_LOCAL(period->to_ms, CLOCK_STAMP),
+			   CLOCK_DURATION(period->to_ms - period->from_ms), period->cause);
+	vec_done(&list);
+}
+
+static void uptime_paper(struct paper *paper, const void *data)
+{
+	const struct uptime_report *report = data;
 	const struct timeline_event *event;
-	bool any = false;
-	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL; any = true) {
-		fputs(any ? "" : "\nFailed requests\n", out);
-		uptime_put_line(out, "%s  %s", CLOCK_LOCAL(event->at_ms, CLOCK_STAMP), event->text);
-	}
-}
-
-static void uptime_put_silences(FILE *out, const struct account *account)
-{
-	struct vec list = uptime_list_silences(account);
-	const struct period *period = list.items;
-	for (size_t i = 0; i < list.count; i++) {
-		fputs(i == 0 ? "\nNot known (these times do not count)\n" : "", out);
-		uptime_put_line(
-			out, "%s to %s  %-12s %s", CLOCK_LOCAL(period[i].from_ms, CLOCK_STAMP),
-			CLOCK_LOCAL(period[i].to_ms, CLOCK_STAMP),
-			CLOCK_DURATION(period[i].to_ms - period[i].from_ms), period[i].cause);
-	}
-	vec_done(&list);
-}
-
-static bool uptime_write_text(const struct uptime_report *report, FILE *out, struct error *err)
-{
-	const struct audit_action *actions = report->actions.items;
-	uptime_put_line(out, "%s from %s to %s, recorded for %s", report->cluster,
-			CLOCK_LOCAL(report->from_ms, CLOCK_STAMP),
-			CLOCK_LOCAL(report->to_ms, CLOCK_STAMP),
-			CLOCK_DURATION(report->to_ms - report->from_ms -
-				       account_blind_ms(report->account)));
-	fputc('\n', out);
-	uptime_put_things(out, report->account);
-	uptime_put_incidents(out, report);
-	uptime_put_interruptions(out, report);
-	uptime_put_failures(out, report);
-	for (size_t i = 0; i < report->actions.count; i++) {
-		fputs(i == 0 ? "\nDone with holter\n" : "", out);
-		uptime_put_line(out, "%s  %s (%s), by %s",
-				CLOCK_LOCAL(actions[i].at_ms, CLOCK_STAMP), actions[i].command,
-				uptime_outcome(&actions[i]), actions[i].user);
-	}
-	uptime_put_silences(out, report->account);
-	for (size_t i = 0; i < report->note_count; i++) {
-		fputs(i == 0 ? "\nNotes\n" : "", out);
-		uptime_put_line(out, "%s", report->notes[i]);
-	}
-	return report_flush(out, err);
+	int64_t recorded_ms = report->to_ms - report->from_ms - account_blind_ms(report->account);
+	paper->no_marks = true;
+	paper->title = report->cluster;
+	paper_span(paper, report->from_ms, report->to_ms);
+	paper->span =
+		paper_text(paper, "%s, recorded for %s", paper->span, CLOCK_DURATION(recorded_ms));
+	uptime_put_things(paper, report->account);
+	uptime_put_incidents(paper, report);
+	uptime_put_interruptions(paper, report->account);
+	paper_part(paper, "Failed requests", NULL);
+	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;)
+		paper_line(paper, event->at_ms, "%s", event->text);
+	paper_part(paper, "Done with holter", NULL);
+	VEC_FOREACH (const struct audit_action, action, &report->actions)
+		paper_line(paper, action->at_ms, "%s (%s), by %s", action->command,
+			   text_or(action->outcome, NO_OUTCOME), action->user);
+	uptime_put_silences(paper, report->account);
+	paper_list(paper, "Notes", report->notes, report->note_count);
 }
 
 bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,
 			 FILE *out, struct error *err)
 {
-	if (grid_has_format(format)) {
-		bool interruptions = same_text(table, "interruptions");
-		if (table != NULL && !interruptions && strcmp(table, "availability") != 0)
-			return error_set(
-				err, "--table: expected availability or interruptions, not '%s'",
-				table);
-		struct grid grid = interruptions ? uptime_interruption_grid(report)
-						 : uptime_availability_grid(report->account);
-		bool ok = grid_write(&grid, format, out, err);
-		grid_done(&grid);
-		return ok;
-	}
-	if (table != NULL)
-		return error_set(err, "--table works only with --format=%s", &(GRID_CHOICES)[1]);
-	if (strcmp(format, "json") == 0)
-		return uptime_write_json(report, out, err);
-	if (strcmp(format, "html") == 0)
-		return uptime_write_html(report, out, err);
-	return uptime_write_text(report, out, err);
+	const bool interruptions = same_text(table, "interruptions");
+	const struct report_content content = {
+		.data = report,
+		.schema = "holter-report/1",
+		.json = uptime_json,
+		.table = interruptions ? uptime_interruption_grid : uptime_availability_grid,
+		.paper = uptime_paper,
+		.html = uptime_html,
+	};
+	if (!report_check_table(format, table, err))
+		return false;
+	if (table != NULL && !interruptions && strcmp(table, "availability") != 0)
+		return error_set(err, "--table: expected availability or interruptions, not '%s'",
+				 table);
+	return report_write(&content, format, out, err);
 }

@@ -32,7 +32,6 @@ struct uptime_report {
 	size_t note_count;
 };
 
-/* Writes the report as text, json, csv or html. `table` is for csv: "availability" (also NULL) or "interruptions". Returns
- * false with `err` on failure. */
+/* Writes the report as report_write() does. `table` is for TABLE_FORMATS: "availability" (also NULL) or "interruptions". */
 bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,
 			 FILE *out, struct error *err);

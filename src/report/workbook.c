@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "report/workbook.h"
+/* The format xlsx (ECMA-376): a workbook for LibreOffice and Excel with one sheet. Only columns of numbers have numbers: texts
+ * stay texts, even "007" and "=1+1". */
 
 #include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/text.h"
 #include "files/zip.h"
+#include "report/grid.h"
+#include "report/report.h"
 
 /* Limits of Excel. */
 #define ROWS_MAX ((size_t)1048576)
@@ -60,14 +64,6 @@ static const struct {
 	  "</cellXfs></styleSheet>" },
 };
 
-void workbook_row(struct workbook *book)
-{
-	bytes_printf(&book->rows, "%s<row r=\"%zu\">", book->row_count > 0 ? "</row>" : "",
-		     book->row_count + 1);
-	book->row_count++;
-	book->column = 0;
-}
-
 /* Whether a spreadsheet can store the text as a number without a loss: "0", "-12", "0.250", but not "007", "1e5" or too many digits. */
 static bool workbook_is_number(const char *text)
 {
@@ -93,43 +89,62 @@ static size_t workbook_text(struct bytes *to, const char *text)
 	return count;
 }
 
-void workbook_cell(struct workbook *book, const char *text, bool is_number)
+/* Appends a cell; NULL leaves it empty. Returns its length in characters. */
+static size_t workbook_put_cell(struct bytes *to, const char *text, bool is_number, bool is_head)
 {
-	size_t column = book->column++;
-	size_t width = 0;
 	if (text == NULL) {
-		bytes_append_string(&book->rows, "<c/>");
-	} else if (is_number && workbook_is_number(text)) {
-		bytes_printf(&book->rows, "<c><v>%s</v></c>", text);
-		width = strlen(text);
-	} else {
-		bytes_printf(&book->rows, "<c t=\"inlineStr\"%s><is><t xml:space=\"preserve\">",
-			     book->row_count == 1 ? " s=\"1\"" : "");
-		width = workbook_text(&book->rows, text);
-		bytes_append_string(&book->rows, "</t></is></c>");
+		bytes_append_string(to, "<c/>");
+		return 0;
 	}
-	if (column < ARRAY_SIZE(book->widths) && width > book->widths[column])
-		book->widths[column] = width;
+	if (is_number && workbook_is_number(text)) {
+		bytes_printf(to, "<c><v>%s</v></c>", text);
+		return strlen(text);
+	}
+	bytes_printf(to, "<c t=\"inlineStr\"%s><is><t xml:space=\"preserve\">",
+		     is_head ? " s=\"1\"" : "");
+	size_t width = workbook_text(to, text);
+	bytes_append_string(to, "</t></is></c>");
+	return width;
 }
 
 /* Writes the sheet. Its first row stays visible. */
-static void workbook_put_sheet(const struct workbook *book, struct bytes *to)
+static void workbook_put_sheet(const struct grid *grid, struct bytes *to)
 {
+	struct bytes rows = { 0 };
+	size_t widths[64] = { 0 }; /* characters of the longest text of each column */
+	for (size_t r = 0; r <= grid->rows.count; r++) {
+		bytes_printf(&rows, "<row r=\"%zu\">", r + 1);
+		for (size_t i = 0; i < grid->column_count; i++) {
+			const struct grid_column *column = &grid->columns[i];
+			const char *text = r == 0 ? column->name : grid_cells(grid, r - 1)[i];
+			size_t width =
+				workbook_put_cell(&rows, text, r > 0 && column->is_number, r == 0);
+			if (i < ARRAY_SIZE(widths))
+				widths[i] = MAX(widths[i], width);
+		}
+		bytes_append_string(&rows, "</row>");
+	}
 	bytes_append_string(to, DECLARATION "<worksheet xmlns=\"" SHEET "\"><sheetViews>"
 					    "<sheetView workbookViewId=\"0\"><pane ySplit=\"1\" "
 					    "topLeftCell=\"A2\" activePane=\"bottomLeft\" "
 					    "state=\"frozen\"/></sheetView></sheetViews><cols>");
-	for (size_t i = 0; i < ARRAY_SIZE(book->widths) && (i == 0 || book->widths[i] > 0); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(widths) && (i == 0 || widths[i] > 0); i++)
 		bytes_printf(to, "<col min=\"%zu\" max=\"%zu\" width=\"%zu\" customWidth=\"1\"/>",
-			     i + 1, i + 1, MIN(book->widths[i], WIDTH_MAX) + 2);
+			     i + 1, i + 1, MIN(widths[i], WIDTH_MAX) + 2);
 	bytes_append_string(to, "</cols><sheetData>");
-	bytes_append(to, book->rows.data, book->rows.len);
-	bytes_append_string(to, book->row_count > 0 ? "</row></sheetData></worksheet>"
-						    : "</sheetData></worksheet>");
+	bytes_append(to, rows.data, rows.len);
+	bytes_append_string(to, "</sheetData></worksheet>");
+	bytes_done(&rows);
 }
 
-static void workbook_write(const struct workbook *book, const char *name, FILE *out)
+static bool workbook_write(const struct grid *grid, FILE *out, struct error *err)
 {
+	if (grid->rows.count + 1 > ROWS_MAX)
+		return error_set(err,
+				 "a sheet has %zu rows at most, and this table has %zu: use csv",
+				 ROWS_MAX, grid->rows.count + 1);
+	if (isatty(fileno(out)) == 1)
+		return error_set(err, "xlsx is no text: write it to a file, with > FILE.xlsx");
 	struct zip zip = { .out = out };
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
@@ -138,25 +153,14 @@ static void workbook_write(const struct workbook *book, const char *name, FILE *
 		     DECLARATION "<workbook xmlns=\"" SHEET "\" xmlns:r=\"" DOCUMENT
 				 "\"><sheets><sheet name=\"%s\" sheetId=\"1\" r:id=\"rId1\"/>"
 				 "</sheets></workbook>",
-		     name);
+		     grid->name);
 	zip_add(&zip, "xl/workbook.xml", text.data, text.len);
 	bytes_reset(&text);
-	workbook_put_sheet(book, &text);
+	workbook_put_sheet(grid, &text);
 	zip_add(&zip, "xl/worksheets/sheet1.xml", text.data, text.len);
 	zip_end(&zip);
 	bytes_done(&text);
+	return true;
 }
 
-bool workbook_end(struct workbook *book, const char *name, FILE *out, struct error *err)
-{
-	bool ok = true;
-	if (book->row_count > ROWS_MAX)
-		ok = error_set(err, "a sheet has %zu rows at most, and this table has %zu: use csv",
-			       ROWS_MAX, book->row_count);
-	else if (isatty(fileno(out)) == 1)
-		ok = error_set(err, "xlsx is no text: write it to a file, with > FILE.xlsx");
-	else
-		workbook_write(book, name, out);
-	bytes_done(&book->rows);
-	return ok;
-}
+const struct report_format xlsx_report = { .name = "xlsx", .write_table = workbook_write };

@@ -45,6 +45,8 @@ static char *table_text(const char *name, const struct world *world)
 static void check_all(const struct world *world)
 {
 	for (size_t i = 0; i < report_format_count; i++) {
+		if (report_formats[i]->write == NULL)
+			continue;
 		char *text = report_text(world, report_formats[i]->name);
 		check_clean(text);
 		free(text);

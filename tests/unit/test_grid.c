@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "report/grid.h"
+#include "report/report.h"
 #include "support/test.h"
 
 static const struct grid_column columns[] = {
@@ -40,11 +41,10 @@ static char *text_of(struct grid *grid, bool as_html)
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 	if (as_html)
-		grid_html(out, grid);
+		grid_html(out, *grid);
 	else
-		assert_true(grid_write(grid, "csv", out, &err));
+		assert_true(report_write_table(*grid, "csv", out, &err));
 	fclose(out);
-	grid_done(grid);
 	return text;
 }
 
