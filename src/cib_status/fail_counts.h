@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* How often a resource has failed on a node, according to the node's attributes, whether that has expired, and what on-fail
- * makes of a failure. */
+/* How often a resource has failed on a node, according to the node's attributes, and whether that has expired. */
 
 #pragma once
 
@@ -22,13 +21,3 @@ struct fail_count fail_counts_get(struct st_cluster *cluster, struct st_node *no
 /* Whether the result of an operation has expired. */
 bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 			    struct st_resource *resource, const struct status_operation *operation);
-
-/* The configured reaction to a failure. */
-
-struct on_fail_answer {
-	enum on_fail what;
-	enum pcmk_role role; /* the role that the resource may have afterwards */
-};
-
-struct on_fail_answer fail_counts_on_fail(struct st_cluster *cluster, struct st_resource *resource,
-					  const struct status_operation *operation);

@@ -15,6 +15,7 @@
 #include "cib_status/effects.h"
 #include "cib_status/fail_counts.h"
 #include "cib_status/nodes.h"
+#include "cib_status/on_fail.h"
 #include "cib_status/tree.h"
 #include "model/pacemaker.h"
 
@@ -305,24 +306,24 @@ static void operations_apply_success(struct operations *ops, const struct status
 }
 
 static void operations_apply_failure(struct operations *ops, const struct status_operation *o,
-				     int32_t rc, const struct on_fail_answer *answer)
+				     int32_t rc, const struct failure_reaction *reaction)
 {
 	struct st_resource *r = ops->resource;
 	ops->last_failure = o;
 	if (ops->cluster->options.symmetric || rc != RC_NOT_INSTALLED)
 		operations_record(ops, o);
-	if (ops->on_fail < answer->what)
-		ops->on_fail = answer->what;
+	if (ops->on_fail < reaction->policy)
+		ops->on_fail = reaction->policy;
 
 	if (operations_is_task(o, "migrate_to") || operations_is_task(o, "migrate_from")) {
 		operations_apply_failed_migration(ops->cluster, r, ops->node, o);
 	} else if (operations_is_task(o, "promote")) {
 		r->role = PCMK_ROLE_PROMOTED;
 	} else if (operations_is_task(o, "demote")) {
-		r->role = answer->what == ON_FAIL_BLOCK ? PCMK_ROLE_PROMOTED
-			  : rc == RC_NOT_RUNNING        ? PCMK_ROLE_STOPPED
-							: PCMK_ROLE_UNPROMOTED;
-		if (answer->what == ON_FAIL_BLOCK)
+		r->role = reaction->policy == ON_FAIL_BLOCK ? PCMK_ROLE_PROMOTED
+			  : rc == RC_NOT_RUNNING            ? PCMK_ROLE_STOPPED
+							    : PCMK_ROLE_UNPROMOTED;
+		if (reaction->policy == ON_FAIL_BLOCK)
 			r->next_role = PCMK_ROLE_STOPPED;
 	}
 	/* A resource that failed to start or stop may still be active. */
@@ -330,8 +331,8 @@ static void operations_apply_failure(struct operations *ops, const struct status
 		r->role = PCMK_ROLE_STOPPED;
 	else if (r->role < PCMK_ROLE_STARTED)
 		effects_set_active(r);
-	if (answer->role != PCMK_ROLE_STARTED && r->next_role < answer->role)
-		r->next_role = answer->role;
+	if (reaction->role != PCMK_ROLE_STARTED && r->next_role < reaction->role)
+		r->next_role = reaction->role;
 }
 
 /* Blocks a resource after a failed stop if the node cannot be fenced: a person has to resolve it. */
@@ -422,27 +423,27 @@ static void operations_apply_error(struct operations *ops, const struct status_o
 {
 	struct st_resource *r = ops->resource;
 	struct st_node *node = ops->node;
-	struct on_fail_answer answer = fail_counts_on_fail(ops->cluster, r, o);
+	struct failure_reaction reaction = on_fail_reaction(ops->cluster, r, o);
 	if (result->status == STATUS_NOT_INSTALLED) {
-		if (answer.what == ON_FAIL_IGNORE)
+		if (reaction.policy == ON_FAIL_IGNORE)
 			ops->on_fail = ON_FAIL_MIGRATE;
-		operations_apply_failure(ops, o, result->rc, &answer);
+		operations_apply_failure(ops, o, result->rc, &reaction);
 		return;
 	}
 	if (result->status == STATUS_NOT_CONNECTED && node->connection != NULL &&
 	    node->connection->is_managed)
 		node->connection->has_failed = true;
 	bool by_container =
-		answer.what == ON_FAIL_RESTART_CONTAINER && operations_is_task(o, "stop");
-	if (answer.what != ON_FAIL_IGNORE && !by_container) {
-		operations_apply_failure(ops, o, result->rc, &answer);
+		reaction.policy == ON_FAIL_RESTART_CONTAINER && operations_is_task(o, "stop");
+	if (reaction.policy != ON_FAIL_IGNORE && !by_container) {
+		operations_apply_failure(ops, o, result->rc, &reaction);
 		return;
 	}
 	operations_apply_success(ops, o, o->transition.expected);
 	r->failure_ignored = true;
 	operations_record(ops, o);
 	if (by_container && ops->on_fail <= ON_FAIL_RECOVER)
-		ops->on_fail = answer.what;
+		ops->on_fail = reaction.policy;
 }
 
 /* A degraded result counts as a success; before Pacemaker 2.1.6, only that of a monitor. */
