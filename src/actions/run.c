@@ -83,7 +83,7 @@ static PRINTF_LIKE(2, 3) void run_report(struct action_run *run, const char *fmt
 {
 	char text[1024];
 	TEXT_FORMAT(text, fmt);
-	run->options.said(run->options.user, text);
+	run->options.progress(run->options.user, text);
 }
 
 /* Writes a step, or the whole action (NULL), to the audit log. False with `err` if that is not possible. */
@@ -292,15 +292,15 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 	};
 	verify_free(run->verification);
 	run->verification = NULL;
-	const char *said = text[0] == '\0'
-				   ? words[outcome]
-				   : arena_printf(run->arena, "%s: %s", words[outcome], text);
+	const char *audit_text = text[0] == '\0'
+					 ? words[outcome]
+					 : arena_printf(run->arena, "%s: %s", words[outcome], text);
 	if (run->result.measured != NULL)
-		said = arena_printf(run->arena, "%s%s%s", said, text[0] == '\0' ? ": " : "; ",
-				    run->result.measured);
+		audit_text = arena_printf(run->arena, "%s%s%s", audit_text,
+					  text[0] == '\0' ? ": " : "; ", run->result.measured);
 	if (run->kept != NULL)
-		said = arena_printf(run->arena, "%s; %s", said, run->kept);
-	if (!run_audit(run, NULL, said, &err))
+		audit_text = arena_printf(run->arena, "%s; %s", audit_text, run->kept);
+	if (!run_audit(run, NULL, audit_text, &err))
 		run_report(run, "%s", err.text);
 	run_write_end(run, run_end_written);
 }

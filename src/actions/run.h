@@ -60,9 +60,9 @@ struct action_options {
 	/* the journal entry that this undoes, and that keeps the steps that failed; 0: none */
 	int64_t undo_of;
 
-	/* Called from the loop. `said`: progress ("step 2 of 5: …"). `stepped`, which may be NULL: a step has worked.
+	/* Called from the loop. `progress`: a line such as "step 2 of 5: …". `stepped`, which may be NULL: a step has worked.
 	 * `done`: the end, once; it must not free the run. */
-	void (*said)(void *user, const char *text);
+	void (*progress)(void *user, const char *text);
 	void (*stepped)(void *user, const struct step *step);
 	/* Returns the `measured` of the result, which must live as long as the run. May be NULL. */
 	const char *(*measured)(void *user);

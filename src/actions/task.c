@@ -283,10 +283,10 @@ static void task_run_done(void *user, const struct action_result *result)
 	task->options.done(task->options.user, result);
 }
 
-static void task_run_said(void *user, const char *text)
+static void task_run_progress(void *user, const char *text)
 {
 	const struct task *task = user;
-	task->options.said(task->options.user, text);
+	task->options.progress(task->options.user, text);
 }
 
 static void task_run_stepped(void *user, const struct step *step)
@@ -339,7 +339,7 @@ void task_run(struct task *task)
 		.wait_ms = task->options.wait_ms,
 		.continues = task->continues,
 		.undo_of = task->undo_of,
-		.said = task_run_said,
+		.progress = task_run_progress,
 		.stepped = task_run_stepped,
 		.measured = task_run_measured,
 		/* Otherwise `expected` above waits for the final places. */

@@ -44,7 +44,7 @@ struct task_options {
 	int64_t wait_ms; /* for the expected outcome; -1: the default */
 	void (*changed)(void *user); /* called when a stage begins, except TASK_OVER */
 	/* As in struct action_options: */
-	void (*said)(void *user, const char *text);
+	void (*progress)(void *user, const char *text);
 	void (*stepped)(void *user, const struct step *step);
 	void (*done)(void *user, const struct action_result *result);
 	void *user;

@@ -48,7 +48,7 @@ struct verification {
 	int64_t rested_wall_ms;
 	bool can_ask;
 	const char *host; /* where crm_simulate runs; NULL: here */
-	bool told; /* `waits` was called */
+	bool wait_reported; /* `waits` was called */
 };
 
 bool action_has_data_since(const struct snapshot *snapshot, const struct condition *c,
@@ -246,10 +246,10 @@ static bool verify_is_late(struct verification *verification, const struct clust
 		return false;
 	const struct pcmk_resource *r =
 		o->waits == NULL || cluster == NULL ? NULL : verify_find_under_way(cluster, &node);
-	if (r != NULL && !verification->told) {
+	if (r != NULL && !verification->wait_reported) {
 		snprintf(text, sizeof(text),
 			 "waiting longer: an operation of %s on %s has not ended", r->id, node);
-		verification->told = true;
+		verification->wait_reported = true;
 		o->waits(o->user, text);
 	}
 	return r == NULL;

@@ -37,13 +37,14 @@ static const char *galera_silent_member(const struct app *a)
 	for (s += strlen("gcomm://"); *s != '\0';) {
 		s += strspn(s, " ");
 		size_t len = strcspn(s, ",? ");
-		bool told = false;
+		bool has_reported = false;
 		for (size_t i = 0; i < a->count; i++) {
 			const struct app_node *n = &a->nodes[i];
-			told = told || (!n->offline && galera_is_node(a, s, len, n->node->name) &&
+			has_reported = has_reported ||
+				       (!n->offline && galera_is_node(a, s, len, n->node->name) &&
 					app_attribute(n, "%s-last-committed", a->id) != NULL);
 		}
-		if (!told && len > 0)
+		if (!has_reported && len > 0)
 			return app_text(a, "%.*s", (int)len, s);
 		s += len;
 		s += strspn(s, " ");

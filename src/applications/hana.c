@@ -157,14 +157,14 @@ struct mode {
 static const char *hana_mode(const struct hana *h, const struct app_node *n, const char *site,
 			     const struct mode *mode)
 {
-	const char *const told[] = {
+	const char *const values[] = {
 		hana_site_property(h, mode->of_site, site),
 		app_attribute(n, "hana_%s_%s", h->sid, mode->elsewhere),
 		app_property(h->a, "hana_%s_glob_%s", h->sid, mode->elsewhere),
 	};
-	for (size_t i = 0; i < ARRAY_SIZE(told); i++) {
-		if (text_is_choice(mode->choices, told[i]))
-			return told[i];
+	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
+		if (text_is_choice(mode->choices, values[i]))
+			return values[i];
 	}
 	return mode->usual;
 }

@@ -111,12 +111,13 @@ static void ping_judge(struct app *a)
 	int64_t wanted = ping_expected(a);
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
-		const struct pcmk_attribute *told = a->cib == NULL ? ping_find_attribute(n) : NULL;
+		const struct pcmk_attribute *attribute =
+			a->cib == NULL ? ping_find_attribute(n) : NULL;
 		int64_t count = wanted;
-		if (told != NULL)
-			num_i64(told->expected, 0, INT64_MAX, &count);
+		if (attribute != NULL)
+			num_i64(attribute->expected, 0, INT64_MAX, &count);
 		if (!app_judge_down(a, n))
-			ping_judge_node(a, n, told == NULL ? name : told->name, count);
+			ping_judge_node(a, n, attribute == NULL ? name : attribute->name, count);
 		/* the state of the node is reported elsewhere */
 		else if (n->offline || n->standby)
 			n->out.copy = COPY_SPARE;

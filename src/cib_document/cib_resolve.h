@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* What the elements of a configuration mean together: templates, the order of sets, and the ids that stand for several resources. */
+/* Resolves the references in a configuration: templates, the order of sets, and the ids that stand for several resources. */
 
 #pragma once
 

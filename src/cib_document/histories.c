@@ -73,7 +73,7 @@ struct histories {
 	size_t level; /* of the next element */
 	struct vec entries;
 	struct vec operations;
-	bool is_odd; /* something is not as Pacemaker writes it */
+	bool is_malformed; /* something is not as Pacemaker writes it */
 };
 
 static bool histories_on_start(void *user, int word, UNUSED const char *name,
@@ -82,15 +82,16 @@ static bool histories_on_start(void *user, int word, UNUSED const char *name,
 	struct histories *histories = user;
 	size_t level = histories->level++;
 	if (level >= LEVEL_COUNT || word != words[level]) {
-		histories->is_odd = true;
+		histories->is_malformed = true;
 	} else if (level == LEVEL_ENTRY) {
 		struct status_entry *entry = vec_push(&histories->entries, sizeof(*entry));
 		record_entry(&histories->source, entry);
-		histories->is_odd |= entry->id == NULL;
+		histories->is_malformed |= entry->id == NULL;
 		histories->operations.count = 0;
 	} else if (level == LEVEL_OPERATION) {
 		struct status_operation *o = vec_push(&histories->operations, sizeof(*o));
-		histories->is_odd |= !record_operation(&histories->source, o) || o->id == NULL;
+		histories->is_malformed |=
+			!record_operation(&histories->source, o) || o->id == NULL;
 	}
 	return true;
 }
@@ -192,11 +193,11 @@ static bool histories_read_element(struct histories *histories, const struct _xm
 				   size_t level)
 {
 	struct error err;
-	histories->is_odd = false;
+	histories->is_malformed = false;
 	histories->level = level;
 	histories->operations.count = 0;
 	histories_drop_entries(&histories->entries);
-	return xml_reader_walk(histories->xml, element, &err) && !histories->is_odd;
+	return xml_reader_walk(histories->xml, element, &err) && !histories->is_malformed;
 }
 
 static void histories_take_state(struct histories *histories, const struct _xmlNode *state)

@@ -253,10 +253,10 @@ static bool check_has_two_reasons(const struct alike *alike)
 	return a != NULL && b != NULL && strcmp(a, b) != 0;
 }
 
-static void check_append_sentence(struct bytes *line, const struct statement *said,
+static void check_append_sentence(struct bytes *line, const struct statement *statement,
 				  const char *code, struct arena *arena)
 {
-	check_append_text(line, sentence_whole(said, arena));
+	check_append_text(line, sentence_whole(statement, arena));
 	bytes_printf(line, " (%s)", code);
 }
 
@@ -279,13 +279,13 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 	}
 	for (size_t i = 0; i < verdict->sentence_count; i++) {
 		const struct alike *alike = &verdict->sentences[i];
-		const struct statement said =
+		const struct statement statement =
 			alike->count == 1 || check_has_two_reasons(alike)
 				? alike->first->said
 				: sentence_merge(alike->statements, alike->count, alike->likeness,
 						 verdict->arena);
 		bytes_append_string(line, i == 0 ? "" : "; ");
-		check_append_sentence(line, &said, alike->first->code, verdict->arena);
+		check_append_sentence(line, &statement, alike->first->code, verdict->arena);
 		if (!check_has_two_reasons(alike))
 			continue;
 		bytes_append_string(line, "; ");

@@ -301,7 +301,7 @@ static void do_begin_task(struct doing *d)
 		.at_most_ms = settings_ms(d->settings, OPT_AT_MOST, -1),
 		.wait_ms = settings_ms(d->settings, OPT_WAIT, -1),
 		.changed = do_stage_changed,
-		.said = do_print_message,
+		.progress = do_print_message,
 		.done = do_run_done,
 		.user = d,
 	};

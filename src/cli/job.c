@@ -284,7 +284,7 @@ static void job_start_run(struct leading *l)
 		.cluster = engine_world(l->engine).name,
 		.known = known,
 		.known_count = known_count,
-		.said = job_print,
+		.progress = job_print,
 		.asked = job_on_question,
 		.done = job_ended,
 		.user = l,

@@ -366,7 +366,7 @@ static struct act_dialog *action_dialog_new(struct console_actions *act, const s
 		.at_most_ms = -1,
 		.wait_ms = -1,
 		.changed = action_dialog_on_stage,
-		.said = action_dialog_on_message,
+		.progress = action_dialog_on_message,
 		.stepped = action_dialog_on_step,
 		.done = action_dialog_on_done,
 		.user = d,

@@ -135,13 +135,14 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	day->things = arena_array(arena, json_array_size(things), sizeof(*day->things));
 	json_array_foreach(things, index, item) day_summary_add_thing(day, item, arena);
 	/* Adds the time before the recording began as unknown. */
-	const json_t *blind = json_object_get(report, "not_recorded");
+	const json_t *not_recorded = json_object_get(report, "not_recorded");
 	const bool has_from = day_summary_time(report, "from", &day->from_ms);
-	day->blind.items = arena_array(arena, json_array_size(blind) + 1, sizeof(struct day_span));
+	day->not_recorded.items =
+		arena_array(arena, json_array_size(not_recorded) + 1, sizeof(struct day_span));
 	if (has_from && day->from_ms > day->to_ms - length_ms)
-		day->blind.items[day->blind.count++] =
+		day->not_recorded.items[day->not_recorded.count++] =
 			(struct day_span){ day->to_ms - length_ms, day->from_ms, DAY_UNKNOWN, "" };
-	day_summary_add_spans(&day->blind, blind, DAY_UNKNOWN, arena);
+	day_summary_add_spans(&day->not_recorded, not_recorded, DAY_UNKNOWN, arena);
 	if (has_from)
 		day_summary_read_sessions(day, json_object_get(report, "sessions"), arena);
 	json_decref(report);

@@ -67,7 +67,7 @@ struct engine {
 
 	struct joiner *joiner;
 	struct earlier_events *earlier; /* NULL: not read */
-	bool asked_blind; /* for these, before Pacemaker was read */
+	bool asked_early; /* `earlier` was started before Pacemaker was read */
 	struct logged_reasons *reasons; /* NULL: not read */
 	struct events *past; /* earlier events of a single reading, or NULL */
 	bool is_open;
@@ -609,7 +609,7 @@ static void engine_read_past(struct engine *engine)
 		if (snapshot->sources[i].section_kind != SECTION_PACEMAKER ||
 		    !poller_is_answered(engine_poller(engine, i)))
 			continue;
-		if (known && engine->asked_blind && earlier_events_is_done(engine->earlier) &&
+		if (known && engine->asked_early && earlier_events_is_done(engine->earlier) &&
 		    joiner_events(engine->joiner)->cover.since_ms == CLOCK_UNKNOWN) {
 			earlier_events_free(engine->earlier);
 			engine->earlier = NULL;
@@ -617,7 +617,7 @@ static void engine_read_past(struct engine *engine)
 		if (engine->earlier != NULL)
 			continue;
 		engine_read_earlier_events(engine, NULL);
-		engine->asked_blind = !known && engine->earlier != NULL;
+		engine->asked_early = !known && engine->earlier != NULL;
 	}
 }
 

@@ -24,5 +24,5 @@ void logged_reasons_free(struct logged_reasons *reasons); /* NULL is fine */
 void logged_reasons_tick(struct logged_reasons *reasons, const struct source *pacemaker,
 			 const struct problems *problems, const struct history *history);
 
-/* What the logs told; NULL: nothing yet. */
+/* The events that were found in the logs; NULL: none yet. */
 const struct events *logged_reasons_events(const struct logged_reasons *reasons);

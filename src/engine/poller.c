@@ -23,7 +23,8 @@ struct poller {
 	int64_t ahead_ms; /* poller_wall_ahead_ms() when the status was last confirmed */
 	struct section *section;
 	struct section *beside; /* see poller_beside() */
-	struct section *told; /* status from a helper that no answer has confirmed yet, or NULL */
+	struct section
+		*reported; /* status from a helper that no answer has confirmed yet, or NULL */
 	int64_t nudged_mono_ms; /* when a change was last reported */
 	bool answered;
 
@@ -186,7 +187,7 @@ void poller_free(struct poller *poller)
 	timer_stop(&poller->timer);
 	fetch_cancel(poller->fetch);
 	section_unref(poller->section);
-	section_unref(poller->told);
+	section_unref(poller->reported);
 	section_unref(poller->beside);
 	free(poller);
 }
@@ -309,8 +310,8 @@ static struct section *poller_last_full(const struct poller *poller)
 
 static void poller_drop_reported(struct poller *poller)
 {
-	section_unref(poller->told);
-	poller->told = NULL;
+	section_unref(poller->reported);
+	poller->reported = NULL;
 }
 
 /* Checks a helper's status with the first reading that began after the change. An earlier reading may not know of the
@@ -319,11 +320,11 @@ static struct section *poller_check_reported(struct poller *poller, struct secti
 {
 	const struct collector *collector = collector_for(section->kind);
 	struct error how;
-	if (poller->told == NULL)
+	if (poller->reported == NULL)
 		return section;
-	if (poller->told->begun_mono_ms > section->begun_mono_ms) {
+	if (poller->reported->begun_mono_ms > section->begun_mono_ms) {
 		struct section *joined = collector->join_told(
-			poller->told, section->whole != NULL ? section->whole : section);
+			poller->reported, section->whole != NULL ? section->whole : section);
 		if (joined == NULL)
 			return section;
 		joined->taken_wall_ms = section->taken_wall_ms;
@@ -333,9 +334,9 @@ static struct section *poller_check_reported(struct poller *poller, struct secti
 		return joined;
 	}
 	/* A status from before the last change may well differ. */
-	bool is_last = poller->told->begun_mono_ms == poller->nudged_mono_ms;
+	bool is_last = poller->reported->begun_mono_ms == poller->nudged_mono_ms;
 	if (is_last && !poller->timing.nudged &&
-	    !collector->confirms_told(poller->told, section, &how))
+	    !collector->confirms_told(poller->reported, section, &how))
 		log_warning("%s: its helper and crm_mon disagree: %s", poller->source.name,
 			    how.text);
 	poller_drop_reported(poller);
@@ -384,15 +385,15 @@ static void poller_on_section(void *user, struct section *section)
 }
 
 /* Shows a helper's status. False if it does not fit the last answer. */
-static bool poller_show_reported(struct poller *poller, struct section *told)
+static bool poller_show_reported(struct poller *poller, struct section *reported)
 {
 	poller_drop_reported(poller);
-	poller->told = told;
-	told->begun_mono_ms = poller->nudged_mono_ms;
+	poller->reported = reported;
+	reported->begun_mono_ms = poller->nudged_mono_ms;
 	struct section *whole = poller_last_full(poller);
 	if (whole == NULL || poller->status.state == FETCH_FAILED)
 		return false;
-	struct section *joined = collector_for(told->kind)->join_told(told, whole);
+	struct section *joined = collector_for(reported->kind)->join_told(reported, whole);
 	if (joined == NULL)
 		return false;
 	joined->begun_mono_ms = clock_mono_ms();
@@ -404,9 +405,9 @@ static bool poller_show_reported(struct poller *poller, struct section *told)
 	return true;
 }
 
-void poller_report(struct poller *poller, struct section *told)
+void poller_report(struct poller *poller, struct section *reported)
 {
-	bool shown = told != NULL && poller_show_reported(poller, told);
+	bool shown = reported != NULL && poller_show_reported(poller, reported);
 	/* A recording contains only the source's own answers. */
 	poller->timing.confirms = shown && poller->options.tap.document == NULL;
 	/* If the status is shown, the reading of the change can wait. */

@@ -59,8 +59,8 @@ void poller_read_again(struct poller *poller);
 void poller_nudge(struct poller *poller);
 
 /* Shows a status from a helper at once, until the source's own answer, which can then come later. Takes ownership of
- * `told`; NULL: the helper has no status. */
-void poller_report(struct poller *poller, struct section *told);
+ * `reported`; NULL: the helper has no status. */
+void poller_report(struct poller *poller, struct section *reported);
 
 /* The source has not changed since it was read. Ignored while a change is still to be read. */
 void poller_confirm(struct poller *poller);
@@ -80,8 +80,8 @@ void poller_expect_changes(struct poller *poller);
 /* Changes are not reported (any more): polls. The status gets the reason. */
 void poller_start_polling(struct poller *poller, const char *reason);
 
-/* What discovery says now of a source that cannot be asked: that it should be there, or nothing (NULL), so that it is off. Ignored for
- * all other sources. */
+/* Updates a source that cannot be asked with the result of discovery: it is expected, or off if `found` is NULL. Other sources
+ * ignore this. */
 void poller_expect(struct poller *poller, const struct discovered *found);
 
 /* Fails a first reading that is still under way. */

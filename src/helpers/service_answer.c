@@ -141,7 +141,7 @@ struct service_asked {
 };
 
 #define SERVICE_ASKED_TAIL ((size_t)64 * 1024)
-#define SERVICE_ASKED_SAID 400
+#define LOG_REASON_SIZE    400
 
 /* A rule of sudo may allow this program as root with any names, so they are checked. */
 static bool service_asked_is_name(const char *text)
@@ -232,12 +232,12 @@ static const char *service_find_reason(const struct service_asked *asked, const 
 				       int64_t since_ms, int64_t until_ms, struct arena *arena)
 {
 	struct failure_reason words = { .rank = LAST_WORDS_NONE, .until_ms = until_ms };
-	char said[SERVICE_ASKED_SAID];
+	char log_reason[LOG_REASON_SIZE];
 	const char *found = NULL;
 	service_search_logs(asked, owner, since_ms, arena, &words);
 	if (words.rank != LAST_WORDS_NONE)
-		found = arena_strdup(
-			arena, text_one_line(words.text.data, words.text.len, said, sizeof(said)));
+		found = arena_strdup(arena, text_one_line(words.text.data, words.text.len,
+							  log_reason, sizeof(log_reason)));
 	bytes_done(&words.text);
 	return found;
 }
@@ -281,8 +281,8 @@ static void service_failures_print(const struct service_asked *asked, const stru
 	const struct node_service service = {
 		.unit = owner->unit,
 		.container = owner->container,
-		.said = service_find_reason(asked, owner, at_ms - FAILURES_BEFORE_MS,
-					    last_ms + FAILURES_AFTER_MS, arena),
+		.log_reason = service_find_reason(asked, owner, at_ms - FAILURES_BEFORE_MS,
+						  last_ms + FAILURES_AFTER_MS, arena),
 	};
 	char when[CLOCK_MOMENT_SIZE];
 	char node[256] = "";
@@ -495,9 +495,9 @@ static void service_print_reason(const struct service_asked *asked, const struct
 	bool runs = same_text(state->active, "active");
 	int64_t since_ms =
 		state->begun_ms < 0 ? 0 : state->begun_ms - (runs ? 0 : BEFORE_LAST_TRY_MS);
-	const char *said = service_find_reason(asked, owner, since_ms, 0, arena);
-	if (said != NULL)
-		printf("said %s\n", said);
+	const char *log_reason = service_find_reason(asked, owner, since_ms, 0, arena);
+	if (log_reason != NULL)
+		printf("said %s\n", log_reason);
 }
 
 static void service_print_logs(struct service_asked *asked, const struct owner *owner,

@@ -93,14 +93,15 @@ static bool old_primary_is_led(const struct application *a, const char *node)
 
 bool old_primary_next(const struct cluster *cluster, struct job_values *values)
 {
-	static const char *const told[] = { "follows", "rewinds", "diverged", "at", "fork" };
+	static const char *const of_last_node[] = { "follows", "rewinds", "diverged", "at",
+						    "fork" };
 	struct error err;
 	const char *names = job_value(values, OLD_PRIMARIES);
 	const char *next = names == NULL || names[0] == '\0'
 				   ? NULL
 				   : arena_strndup(values->arena, names, strcspn(names, " "));
-	for (size_t i = 0; i < ARRAY_SIZE(told); i++)
-		job_value_set(values, told[i], NULL);
+	for (size_t i = 0; i < ARRAY_SIZE(of_last_node); i++)
+		job_value_set(values, of_last_node[i], NULL);
 	job_value_set(values, OLD_PRIMARY, next);
 	job_value_set(values, OLD_PRIMARIES,
 		      next == NULL ? NULL : job_words_without(names, next, values->arena));

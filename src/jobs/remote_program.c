@@ -105,7 +105,7 @@ void job_program_read(const char *text, size_t len, struct job_program_answer *o
 			       : remote_program_begins(line, line_len, "none") ? JOB_PROGRAM_NONE
 									       : JOB_PROGRAM_LOST;
 	}
-	text_one_line(text, (size_t)(end - text), out->said, sizeof(out->said));
+	text_one_line(text, (size_t)(end - text), out->output, sizeof(out->output));
 }
 
 static void remote_program_on_done(void *user, const struct outcome *outcome)
@@ -118,7 +118,7 @@ static void remote_program_on_done(void *user, const struct outcome *outcome)
 		job_program_read(text_or(away->answer.data, ""), away->answer.len, &answer);
 	} else {
 		answer = (struct job_program_answer){ .program = JOB_PROGRAM_LOST };
-		text_clean(err.text, answer.said, sizeof(answer.said));
+		text_clean(err.text, answer.output, sizeof(answer.output));
 	}
 	away->options.done(away->options.user, &answer);
 }

@@ -23,11 +23,11 @@ enum job_program {
 };
 
 struct job_program_answer {
-	bool reached; /* false: `said` has the reason */
+	bool reached; /* false: `output` has the reason */
 	char boot[64]; /* /proc/sys/kernel/random/boot_id; "": unknown */
 	enum job_program program;
 	int status; /* ENDED: its exit status */
-	char said[1024]; /* the end of its output, as one cleaned line */
+	char output[1024]; /* the end of its output, as one cleaned line */
 };
 
 struct job_program_options {

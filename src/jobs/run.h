@@ -42,10 +42,10 @@ struct job_run_options {
 	const char *const *known;
 	size_t known_count;
 
-	/* Called from the loop. `said`: a progress message. `asked`: a question, to be answered by job_run_answer(); tasks for a person
-	 * that end by a condition come by `said`. `done`: called once at the end; the owner frees the run, but not from inside the
+	/* Called from the loop. `progress`: a progress message. `asked`: a question, to be answered by job_run_answer(); tasks for a person
+	 * that end by a condition come by `progress`. `done`: called once at the end; the owner frees the run, but not from inside the
 	 * callback. */
-	void (*said)(void *user, const char *text);
+	void (*progress)(void *user, const char *text);
 	void (*asked)(void *user, const struct job_question *question);
 	void (*done)(void *user, enum job_outcome outcome, const char *text);
 	void *user;

@@ -85,7 +85,7 @@ static void runner_work_each(struct job_run *run)
 		return;
 	if (!run->answer.reached && runner_runs_programs(run)) {
 		stage_stop(run, "%s cannot be reached over ssh: %s", stage_node(run),
-			   run->answer.said);
+			   run->answer.output);
 		return;
 	}
 	job_value_set(values, "boot", stage_boot(run));

@@ -22,7 +22,7 @@ void stage_report(struct job_run *run, const char *fmt, ...)
 {
 	char text[2048];
 	TEXT_FORMAT(text, fmt);
-	run->options.said(run->options.user, text);
+	run->options.progress(run->options.user, text);
 }
 
 void stage_report_wait(struct job_run *run, const char *why)

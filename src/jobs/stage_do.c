@@ -96,7 +96,7 @@ static void stage_do_task_changed(void *user)
 	run->options.asked(run->options.user, &question);
 }
 
-static void stage_do_task_said(void *user, const char *text)
+static void stage_do_task_progress(void *user, const char *text)
 {
 	struct job_run *run = user;
 	const struct plan *plan = run->task->plan;
@@ -193,7 +193,7 @@ void stage_do(struct job_run *run)
 		.at_most_ms = -1,
 		.wait_ms = -1,
 		.changed = stage_do_task_changed,
-		.said = stage_do_task_said,
+		.progress = stage_do_task_progress,
 		.done = stage_do_task_done,
 		.user = run,
 	};

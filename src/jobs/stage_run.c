@@ -60,7 +60,7 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 static void stage_run_stop_failed(struct job_run *run, const char *node, const char *how)
 {
 	stage_renew_program(run);
-	stage_stop(run, "the command on %s %s: %s", node, how, run->answer.said);
+	stage_stop(run, "the command on %s %s: %s", node, how, run->answer.output);
 }
 
 /* Whether a value from a program's output is a plain word: questions and the arguments of later programs contain it. */
@@ -79,9 +79,9 @@ static bool stage_run_read_values(struct job_run *run)
 	if (names == NULL)
 		return true;
 	size_t found = 0;
-	if (names[0] == '\0' && run->answer.said[0] != '\0')
-		stage_report(run, "  %s", run->answer.said);
-	char *rest = arena_strdup(run->arena, run->answer.said);
+	if (names[0] == '\0' && run->answer.output[0] != '\0')
+		stage_report(run, "  %s", run->answer.output);
+	char *rest = arena_strdup(run->arena, run->answer.output);
 	for (char *word; (word = strsep(&rest, " ;")) != NULL;) {
 		char *value = strchr(word, '=');
 		if (value == NULL)
@@ -114,9 +114,9 @@ static void stage_run_judge_program(struct job_run *run, const char *node)
 		stage_stop_late(run,
 				arena_printf(run->arena, "the command on %s still runs", node));
 	else if (answer->program == JOB_PROGRAM_RUNS)
-		stage_report_wait(run, answer->said[0] == '\0' || stage_now(run)->tells != NULL
+		stage_report_wait(run, answer->output[0] == '\0' || stage_now(run)->tells != NULL
 					       ? "the command runs"
-					       : answer->said);
+					       : answer->output);
 	else
 		stage_run_begin_program(run, node);
 }
@@ -158,7 +158,7 @@ void stage_run(struct job_run *run)
 	} else if (run->answer.reached) {
 		stage_run_judge_program(run, node);
 	} else if (!run->begun && stage_is_late(run, REACH_MS)) {
-		stage_stop(run, "%s cannot be reached over ssh: %s", node, run->answer.said);
+		stage_stop(run, "%s cannot be reached over ssh: %s", node, run->answer.output);
 	} else if (stage_is_late(run, stage_now(run)->limit_ms)) {
 		stage_stop_late(run, arena_printf(run->arena, "%s does not answer", node));
 	} else {

@@ -50,7 +50,7 @@ struct day_sessions {
 struct day {
 	int64_t to_ms; /* its end */
 	int64_t length_ms; /* DAY_LENGTH_MS or DAY_MONTH_MS */
-	struct day_spans blind; /* nothing was recorded */
+	struct day_spans not_recorded; /* nothing was recorded */
 	struct day_thing *things;
 	size_t thing_count;
 	int64_t from_ms; /* start of `sessions`, since the recording may be younger than the day */

@@ -371,7 +371,7 @@ static int64_t haproxy_table_spreadsheet_number(struct csv_cell cell)
 	return number > -9e18 && number < 9e18 ? (int64_t)(number + (number < 0 ? -0.5 : 0.5)) : -1;
 }
 
-int64_t haproxy_odd_number(struct csv_cell cell)
+int64_t haproxy_unusual_number(struct csv_cell cell)
 {
 	int64_t value;
 	return num_i64_bytes(cell.text, cell.len, INT64_MIN, INT64_MAX, &value)

@@ -92,12 +92,12 @@ void haproxy_table_drop(struct haproxy_table *table, size_t first, size_t count,
 void haproxy_table_end(struct haproxy_table *table, struct haproxy *out);
 
 /* The same as haproxy_number(), for what is not one to eight digits. */
-int64_t haproxy_odd_number(struct csv_cell cell);
+int64_t haproxy_unusual_number(struct csv_cell cell);
 
 /* The number in a cell, or -1 where it holds none that fits. Most are a few digits: a table has 60 of them in each row, and
  * a call for each takes longer than to read it. */
 static inline int64_t haproxy_number(struct csv_cell cell)
 {
 	int32_t digits = num_digits(cell.text, cell.len);
-	return digits >= 0 ? digits : haproxy_odd_number(cell);
+	return digits >= 0 ? digits : haproxy_unusual_number(cell);
 }

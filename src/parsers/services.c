@@ -56,7 +56,7 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 	} else if (strcmp(key, "engine") == 0) {
 		item->engine = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "said") == 0) {
-		item->said = arena_strdup(b->arena, value);
+		item->log_reason = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "since") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
 	} else if (strcmp(key, "restarts") == 0) {

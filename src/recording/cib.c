@@ -298,8 +298,8 @@ static struct xml_edit *cib_parse(const char *text, size_t len, struct error *er
 	return error_null(err, "not a CIB");
 }
 
-bool cib_keep(const char *text, size_t len, struct operations_memory *operations, struct bytes *out,
-	      struct error *err)
+bool cib_shorten(const char *text, size_t len, struct operations_memory *operations,
+		 struct bytes *out, struct error *err)
 {
 	struct map secretive = { 0 };
 	struct bytes folded = { 0 };

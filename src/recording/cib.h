@@ -23,8 +23,8 @@ struct operations_memory;
 
 /* Appends the short form of a CIB. Adds how long its operations took to `operations`, unless that is NULL. False with
  * `err` if it is no CIB, or too large. */
-bool cib_keep(const char *text, size_t len, struct operations_memory *operations, struct bytes *out,
-	      struct error *err);
+bool cib_shorten(const char *text, size_t len, struct operations_memory *operations,
+		 struct bytes *out, struct error *err);
 
 /* Appends the restored CIB. False with `err` if it is damaged, or none was recorded. */
 bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *err);

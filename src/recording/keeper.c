@@ -185,7 +185,7 @@ static bool keeper_shorten(struct kept_source *source, struct record_time now, c
 	/* The previous CIB is no longer valid. */
 	if (len == 0) {
 		bytes_append_string(out, RECORDED_CIB_NOT_KNOWN "\n");
-	} else if (!cib_keep(text, len, &source->operations, out, &err)) {
+	} else if (!cib_shorten(text, len, &source->operations, out, &err)) {
 		log_warning("%s: the CIB is not recorded: %s", source->name, err.text);
 		bytes_reset(out);
 		bytes_printf(out, RECORDED_CIB_NOT_KNOWN ": %s\n", err.text);

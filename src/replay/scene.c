@@ -327,15 +327,15 @@ int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source 
 	int64_t until_ms = scene->at_ms;
 	if (source->document == SCENE_NONE)
 		return CLOCK_UNKNOWN;
-	int64_t said_ms = scene->past->documents[source->document].at_ms;
+	int64_t recorded_ms = scene->past->documents[source->document].at_ms;
 	/* Without a recorder, no later reading has confirmed the state. */
 	if (!scene->past->watched)
-		return said_ms;
+		return recorded_ms;
 	if (source->silence != NULL && source->silence->from_ms < until_ms)
 		until_ms = source->silence->from_ms;
 	if (all != NULL && all->from_ms < until_ms)
 		until_ms = all->from_ms;
-	return MAX(until_ms, said_ms);
+	return MAX(until_ms, recorded_ms);
 }
 
 /* Parses a piece. True: more to do; else `*section` is set, or NULL with `err`. */

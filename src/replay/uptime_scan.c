@@ -68,14 +68,14 @@ static void uptime_scan_join(struct uptime_scan *scan)
 static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 {
 	past_silences_move(scan->silences, at_ms);
-	const struct past_silence *blind = past_silences_find(scan->silences, NULL);
-	if (blind == NULL || blind->from_ms == at_ms) {
+	const struct past_silence *gap = past_silences_find(scan->silences, NULL);
+	if (gap == NULL || gap->from_ms == at_ms) {
 		scene_go_to(scan->scene, at_ms);
 		scene_read(scan->scene);
 		uptime_scan_join(scan);
 		account_update(scan->account, scan->joined, at_ms);
 	}
-	if (blind != NULL && at_ms < scan->to_ms)
+	if (gap != NULL && at_ms < scan->to_ms)
 		account_blind(scan->account, at_ms);
 }
 

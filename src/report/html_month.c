@@ -193,7 +193,7 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 	const int64_t first_ms = last_ms - (DAY_MONTH - 1) * DAY_LENGTH_MS;
 	for (int d = 0; d < DAY_MONTH; d++)
 		days[d].length_ms = d + 1 < DAY_MONTH ? DAY_LENGTH_MS : month->to_ms - last_ms;
-	html_month_add(days, &month->blind, first_ms);
+	html_month_add(days, &month->not_recorded, first_ms);
 	html_month_add(days, &thing->spans, first_ms);
 	html_month_add_before(days, thing->known_ms);
 	/* One dashed line draws all good days. */

@@ -51,7 +51,7 @@ static void certificates_check_end(struct review *review, const struct machine *
 void check_certificate_ends(struct review *review)
 {
 	size_t count;
-	struct map told = { 0 };
+	struct map reported = { 0 };
 	const struct machine **machines = review_machines(review, MACHINE_CERTIFICATES, &count);
 	for (size_t i = 0; review->now_ms != CLOCK_UNKNOWN && i < count; i++) {
 		for (size_t c = 0; c < machines[i]->certificate_count; c++) {
@@ -61,11 +61,11 @@ void check_certificate_ends(struct review *review)
 						  ? one->fingerprint
 						  : review_text(review, "%s %lld", one->file,
 								(long long)one->until_ms);
-			if (one->until_ms != CLOCK_UNKNOWN && map_add(&told, key, c))
+			if (one->until_ms != CLOCK_UNKNOWN && map_add(&reported, key, c))
 				certificates_check_end(review, machines[i], one);
 		}
 	}
-	map_done(&told);
+	map_done(&reported);
 }
 
 /* Whether HAProxy has two different certificates for one subject. A node may have a certificate for its own name. */

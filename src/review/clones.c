@@ -21,16 +21,16 @@ static bool clones_is_single(const struct cib_resource *clone)
 
 void check_not_interleaved(struct review *review)
 {
-	const struct cib_resource *told = NULL;
+	const struct cib_resource *reported = NULL;
 	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
 		const struct bond *bond = &review->orders.items[i];
 		const struct cib_resource *first = review_resource(review, bond->first);
 		const struct cib_resource *then = review_resource(review, bond->then);
 		if (bond->score == 0 || first->kind != CIB_CLONE || then->kind != CIB_CLONE ||
 		    clones_is_single(first) || clones_is_single(then) ||
-		    value_true(cib_value(&then->meta, "interleave")) || then == told)
+		    value_true(cib_value(&then->meta, "interleave")) || then == reported)
 			continue;
-		told = then;
+		reported = then;
 		struct finding *finding =
 			review_add(review, then->id, "%s starts after %s, and is not interleaved",
 				   then->id, first->id);

@@ -37,14 +37,15 @@ static const char *haproxy_conf_timeout_names(struct review *review, unsigned ti
 void check_timeout_missing(struct review *review)
 {
 	size_t count;
-	struct map told = { 0 };
+	struct map reported = { 0 };
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
 	for (size_t i = 0; i < count; i++) {
 		for (size_t p = 0; p < machines[i]->haproxy.count; p++) {
 			const struct haproxy_proxy *proxy = &machines[i]->haproxy.items[p];
 			unsigned missing = haproxy_timeouts_missing(proxy);
 			/* Most balancers have the same file: report each section once. */
-			if (missing == 0 || !map_add(&told, haproxy_conf_title(review, proxy), i))
+			if (missing == 0 ||
+			    !map_add(&reported, haproxy_conf_title(review, proxy), i))
 				continue;
 			const char *names = haproxy_conf_timeout_names(review, missing);
 			struct finding *finding =
@@ -58,7 +59,7 @@ void check_timeout_missing(struct review *review)
 					  "then reload HAProxy";
 		}
 	}
-	map_done(&told);
+	map_done(&reported);
 }
 
 /* Whether HAProxy also runs where its address may be missing: started by the system, or as a clone. */
@@ -91,7 +92,7 @@ static const struct cluster_vip *haproxy_conf_find_vip(const struct cluster *clu
 void check_bind_without_address(struct review *review)
 {
 	size_t count;
-	struct map told = { 0 };
+	struct map reported = { 0 };
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
 	for (size_t i = 0; i < count; i++) {
 		const struct haproxy_proxies *proxies = &machines[i]->haproxy;
@@ -102,7 +103,7 @@ void check_bind_without_address(struct review *review)
 			for (size_t b = 0; b < proxies->items[p].bind_count; b++) {
 				const struct cluster_vip *vip = haproxy_conf_find_vip(
 					review->cluster, &proxies->items[p].binds[b]);
-				if (vip == NULL || !map_add(&told, vip->address, i))
+				if (vip == NULL || !map_add(&reported, vip->address, i))
 					continue;
 				struct finding *finding = review_add(
 					review, vip->id,
@@ -121,7 +122,7 @@ void check_bind_without_address(struct review *review)
 			}
 		}
 	}
-	map_done(&told);
+	map_done(&reported);
 }
 
 /* Removes the name of the line's machine from it. */
@@ -217,18 +218,18 @@ static const char *haproxy_conf_first_words(struct review *review, const char *l
 /* The backends that check_balancers_differ() has reported. */
 static struct map haproxy_conf_find_reported(struct review *review)
 {
-	struct map told = { 0 };
+	struct map reported = { 0 };
 	VEC_FOREACH (const struct finding, finding, &review->findings) {
 		size_t len = strcspn(finding->subject, "/");
 		if (strcmp(finding->code, "balancers-differ") == 0)
-			map_add(&told, arena_strndup(review->arena, finding->subject, len), 0);
+			map_add(&reported, arena_strndup(review->arena, finding->subject, len), 0);
 	}
-	return told;
+	return reported;
 }
 
 struct comparison {
 	const struct machine *machines[2];
-	const struct map *told; /* names of proxies whose lines are not compared */
+	const struct map *reported; /* names of proxies whose lines are not compared */
 	const char *first; /* title of the first section that differs, or NULL */
 	const char *evidence;
 	size_t count;
@@ -267,7 +268,7 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 		size_t owner;
 		const struct haproxy_proxy *const sides[] = { proxy, &other->haproxy.items[at] };
 		const char *line =
-			back || map_get(c->told, proxy->name) != MAP_NONE
+			back || map_get(c->reported, proxy->name) != MAP_NONE
 				? NULL
 				: haproxy_conf_find_difference(review, sides, c->machines, &owner);
 		if (line != NULL)
@@ -284,9 +285,10 @@ void check_haproxy_conf_differs(struct review *review)
 {
 	size_t count;
 	const struct machine **machines = review_machines(review, MACHINE_HAPROXY, &count);
-	struct map told = haproxy_conf_find_reported(review);
+	struct map reported = haproxy_conf_find_reported(review);
 	for (size_t i = 1; i < count; i++) {
-		struct comparison c = { .machines = { machines[0], machines[i] }, .told = &told };
+		struct comparison c = { .machines = { machines[0], machines[i] },
+					.reported = &reported };
 		haproxy_conf_compare_proxies(review, &c, 0, false);
 		haproxy_conf_compare_proxies(review, &c, 1, true);
 		/* Balancers without a common proxy have different tasks. */
@@ -303,5 +305,5 @@ void check_haproxy_conf_differs(struct review *review)
 						   c.count == 2 ? " differs" : "s differ"));
 		finding->remedy = "copy the right haproxy.cfg to all balancers, then reload them";
 	}
-	map_done(&told);
+	map_done(&reported);
 }

@@ -90,7 +90,7 @@ void check_versions_differ(struct review *review)
 {
 	size_t count;
 	const struct machine **machines = review_machines(review, MACHINE_PACKAGES, &count);
-	bool told = false;
+	bool pacemaker_differs = false;
 	for (size_t p = 0; p < MACHINE_PACKAGE_NAMES; p++) {
 		struct vec versions = { 0 };
 		const char *package = machine_packages[p];
@@ -102,9 +102,10 @@ void check_versions_differ(struct review *review)
 						     review_machine_name(machines[i]));
 		}
 		bool differ = machines_report_versions(review, &versions, package, "packages");
-		told = told || (differ && strcmp(package, "pacemaker") == 0);
+		pacemaker_differs =
+			pacemaker_differs || (differ && strcmp(package, "pacemaker") == 0);
 	}
-	if (!told)
+	if (!pacemaker_differs)
 		machines_compare_features(review);
 }
 

@@ -78,7 +78,7 @@ static void actions_explain_standby(struct rule_context *j, const struct pcmk_fa
 	struct problem *standby = &j->items[j->node_standby[node]];
 	standby->said.state = rules_words(j, "in standby after a failure of ", f->resource);
 	standby->said.states = "in standby after failures";
-	rules_explain(j, standby, rules_last(j));
+	rules_set_cause(j, standby, rules_last(j));
 }
 
 /* One problem for a resource on a node: its latest failed action there. */
@@ -116,11 +116,11 @@ static void actions_add_failed_action(struct rule_context *j, size_t i)
 	p->since_ms = f->last_change.ms;
 	if (well)
 		actions_describe_recovery(j, p, f);
-	rules_explain(j, p, rules_find(&j->resource_problems, f->resource));
-	rules_explain(j, p, rules_find(&j->resource_problems, rules_base(j, f->resource)));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, f->resource));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, rules_base(j, f->resource)));
 	if (same_text(f->task, "promote"))
-		rules_explain(j, p, rules_find(&j->not_promoted, rules_base(j, f->resource)));
-	rules_explain(j, p, rules_of_node(j, j->node_lost, f->node));
+		rules_set_cause(j, p, rules_find(&j->not_promoted, rules_base(j, f->resource)));
+	rules_set_cause(j, p, rules_of_node(j, j->node_lost, f->node));
 	actions_explain_standby(j, f);
 	map_add(&j->action_problems, p->subject, rules_last(j));
 }
@@ -183,8 +183,8 @@ static void actions_add_fail_count(struct rule_context *j, const struct cluster_
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
 				 pcmk_history_lag(j->pacemaker, lag, sizeof(lag)));
 	p->since_ms = h->last_failure.ms;
-	rules_explain(j, p, rules_find(&j->action_problems, p->subject));
-	rules_explain(j, p, rules_find(&j->resource_problems, h->resource));
+	rules_set_cause(j, p, rules_find(&j->action_problems, p->subject));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, h->resource));
 }
 
 /* Reports each fail count that has reached its threshold, or else is one below it. */
@@ -247,7 +247,7 @@ static void actions_add_fencing_failed(struct rule_context *j, const struct pcmk
 			? rules_command(j, "stonith_admin", "--cleanup", "--history", f->target)
 			: rules_command(j, "stonith_admin", "--history", f->target, "--verbose");
 	p->since_ms = f->completed.ms;
-	rules_explain(j, p, rules_of_node(j, j->node_lost, f->target));
+	rules_set_cause(j, p, rules_of_node(j, j->node_lost, f->target));
 }
 
 /* The number of fencing events. If Pacemaker could not report them, the rule counts as skipped. */
@@ -301,7 +301,7 @@ void rule_fencing_pending(struct rule_context *j)
 		p->under_way = true;
 		p->evidence = actions_fencing_evidence(j, f);
 		p->command = rules_command(j, "stonith_admin", "--history", f->target, "--verbose");
-		rules_explain(j, p, rules_of_node(j, j->node_lost, f->target));
+		rules_set_cause(j, p, rules_of_node(j, j->node_lost, f->target));
 	}
 }
 

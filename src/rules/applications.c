@@ -30,9 +30,9 @@ static const char *applications_evidence(struct rule_context *j, const struct ap
 		if (node->sync != NULL)
 			bytes_printf(&text, " %s", node->sync);
 	}
-	const char *said = rules_text(j, "%s", text.data);
+	const char *words = rules_text(j, "%s", text.data);
 	bytes_done(&text);
-	return said;
+	return words;
 }
 
 static bool applications_needs_person(const struct application *a)
@@ -50,9 +50,9 @@ static void applications_explain(struct rule_context *j, struct problem *p,
 				 const struct application *a)
 {
 	size_t failure = rules_find(&j->resource_problems, a->resource);
-	rules_explain(j, p, j->no_quorum);
+	rules_set_cause(j, p, j->no_quorum);
 	if (applications_needs_person(a)) {
-		rules_explain_by_last(j, failure);
+		rules_set_cause_to_last(j, failure);
 		return;
 	}
 	for (size_t i = 0; i < a->node_count; i++) {
@@ -60,15 +60,15 @@ static void applications_explain(struct rule_context *j, struct problem *p,
 		size_t at = map_get(&j->cluster->names, node->node);
 		if (at == MAP_NONE || (node->copy != COPY_BAD && node->copy != COPY_PLANNED))
 			continue;
-		rules_explain(j, p, j->node_lost[at]);
-		rules_explain(j, p, j->node_standby[at]);
-		rules_explain(j, p, j->node_maintenance[at]);
-		rules_explain(j, p, j->node_health[at]);
-		rules_explain(j, p,
-			      rules_find(&j->action_problems,
-					 rules_words(j, a->resource, "@", node->node)));
+		rules_set_cause(j, p, j->node_lost[at]);
+		rules_set_cause(j, p, j->node_standby[at]);
+		rules_set_cause(j, p, j->node_maintenance[at]);
+		rules_set_cause(j, p, j->node_health[at]);
+		rules_set_cause(j, p,
+				rules_find(&j->action_problems,
+					   rules_words(j, a->resource, "@", node->node)));
 	}
-	rules_explain(j, p, failure);
+	rules_set_cause(j, p, failure);
 }
 
 static struct problem *applications_add(struct rule_context *j, const struct application *a,
@@ -183,8 +183,8 @@ static bool applications_is_kept_off_by(const struct rule_context *j, size_t res
 static void applications_explain_kept_off(struct rule_context *j, const char *attribute)
 {
 	size_t cause = rules_last(j);
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		size_t stopped = rules_find(&j->resource_problems, j->pacemaker->resources[i].id);
 		if (!rules_has_code(j, stopped, "resource-stopped") ||
 		    j->items[stopped].cause != PROBLEM_NO_CAUSE ||
@@ -192,7 +192,7 @@ static void applications_explain_kept_off(struct rule_context *j, const char *at
 			continue;
 		j->items[cause].severity =
 			severity_worse(j->items[cause].severity, j->items[stopped].severity);
-		rules_explain(j, &j->items[stopped], cause);
+		rules_set_cause(j, &j->items[stopped], cause);
 	}
 }
 
@@ -254,7 +254,7 @@ void rule_storage_waits(struct rule_context *j)
 		p->evidence = rules_text(j, "pacemaker: %s is started, and DLM waits %s",
 					 p->subject, event);
 		p->command = rules_command(j, "dlm_tool", "ls");
-		rules_explain(j, p, fencing ? j->node_lost[lost] : j->no_quorum);
+		rules_set_cause(j, p, fencing ? j->node_lost[lost] : j->no_quorum);
 	}
 }
 

@@ -55,24 +55,25 @@ static bool configuration_find_useless(struct rule_context *j, struct useless *f
 static struct statement configuration_describe_useless(struct rule_context *j,
 						       const struct useless *found)
 {
-	struct statement said = { .name = found->device,
-				  .state = found->trouble,
-				  .why = "no node can be fenced" };
+	struct statement statement = { .name = found->device,
+				       .state = found->trouble,
+				       .why = "no node can be fenced" };
 	if (found->failed == 1) {
-		said.why = "Pacemaker still uses it, but fencing may fail";
+		statement.why = "Pacemaker still uses it, but fencing may fail";
 	} else if (found->failed > 1) {
-		said.name = rules_text(j, "each of %zu fencing devices", found->failed);
-		said.why = "Pacemaker still uses them, but fencing may fail";
+		statement.name = rules_text(j, "each of %zu fencing devices", found->failed);
+		statement.why = "Pacemaker still uses them, but fencing may fail";
 	} else if (found->devices > 1 && found->disabled) {
-		said.name = NULL;
-		said.state = rules_text(j, "all %zu fencing devices are disabled", found->devices);
+		statement.name = NULL;
+		statement.state =
+			rules_text(j, "all %zu fencing devices are disabled", found->devices);
 	} else if (found->devices > 1) {
-		said.name = NULL;
-		said.state = rules_text(j, "none of the %zu fencing devices can be used",
-					found->devices);
-		said.then = rules_words(j, found->device, " ", found->trouble);
+		statement.name = NULL;
+		statement.state = rules_text(j, "none of the %zu fencing devices can be used",
+					     found->devices);
+		statement.then = rules_words(j, found->device, " ", found->trouble);
 	}
-	return said;
+	return statement;
 }
 
 /* Adds to the problems of lost nodes why nothing can fence them. */
@@ -96,8 +97,8 @@ static bool configuration_none_works(struct rule_context *j)
 	p->evidence = rules_text(j, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.trouble);
 	p->command = rules_command(j, "stonith_admin", "--list-registered");
-	rules_explain(j, p, rules_find(&j->resource_problems, found.device));
-	rules_explain(j, p, rules_find(&j->disabled, found.device));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, found.device));
+	rules_set_cause(j, p, rules_find(&j->disabled, found.device));
 	if (found.failed == 0)
 		configuration_mark_lost_nodes(j, rules_words(j, found.device, " ", found.trouble));
 	return true;
@@ -133,24 +134,24 @@ static struct statement configuration_describe_cover(struct rule_context *j,
 						     const struct fencing_cover *cover,
 						     const char *node)
 {
-	struct statement said = { .name = node, .verb = VERB_CANNOT, .state = "be fenced" };
+	struct statement statement = { .name = node, .verb = VERB_CANNOT, .state = "be fenced" };
 	if (cover->doubtful)
-		said = (struct statement){ .name = rules_words(j, "fencing of ", node),
-					   .verb = VERB_MAY,
-					   .state = "fail" };
+		statement = (struct statement){ .name = rules_words(j, "fencing of ", node),
+						.verb = VERB_MAY,
+						.state = "fail" };
 	if (cover->doubtful && cover->by_level) {
-		said.why = rules_words(j, "a device of its level ", cover->device,
-				       " has failed on every node that could run it");
+		statement.why = rules_words(j, "a device of its level ", cover->device,
+					    " has failed on every node that could run it");
 	} else if (cover->device != NULL && cover->by_level) {
-		said.why = rules_words(j, "no fencing level works for it, because not all of ",
-				       cover->device, " can be used");
+		statement.why = rules_words(j, "no fencing level works for it, because not all of ",
+					    cover->device, " can be used");
 	} else if (cover->device != NULL) {
-		said.why = rules_words(j, cover->device, " ", text_or(cover->trouble, ""));
+		statement.why = rules_words(j, cover->device, " ", text_or(cover->trouble, ""));
 	} else if (!cover->doubtful) {
-		said.why = "no fencing device is for it";
-		said.whys = "no fencing device is for them";
+		statement.why = "no fencing device is for it";
+		statement.whys = "no fencing device is for them";
 	}
-	return said;
+	return statement;
 }
 
 static void configuration_check_node(struct rule_context *j, const struct fencing *fencing,
@@ -170,10 +171,10 @@ static void configuration_check_node(struct rule_context *j, const struct fencin
 				 fencing->cib->level_count > 0 ? "devices or levels" : "devices",
 				 node, cover.doubtful ? "is sure to work" : "can be used");
 	p->command = rules_command(j, "stonith_admin", "--list", node);
-	rules_explain(j, p, rules_find(&j->resource_problems, cover.device));
-	rules_explain(j, p, rules_find(&j->disabled, cover.device));
-	rules_explain(j, p, j->no_quorum);
-	rules_explain(j, p, j->stop_all);
+	rules_set_cause(j, p, rules_find(&j->resource_problems, cover.device));
+	rules_set_cause(j, p, rules_find(&j->disabled, cover.device));
+	rules_set_cause(j, p, j->no_quorum);
+	rules_set_cause(j, p, j->stop_all);
 	if (!cover.doubtful)
 		rules_mark_unfenceable(j, node, p->said.why, p->cause);
 }
@@ -187,7 +188,7 @@ static void configuration_explain_stopped(struct rule_context *j, struct problem
 		    strcmp(j->items[i].code, "resource-stopped") != 0)
 			continue;
 		device->severity = severity_worse(device->severity, j->items[i].severity);
-		rules_explain(j, &j->items[i], cause);
+		rules_set_cause(j, &j->items[i], cause);
 		if (j->items[i].cause == cause)
 			j->items[i].command = device->command;
 	}

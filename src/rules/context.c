@@ -55,7 +55,7 @@ size_t rules_last(const struct rule_context *j)
 	return j->count - 1;
 }
 
-void rules_explain(struct rule_context *j, struct problem *problem, size_t cause)
+void rules_set_cause(struct rule_context *j, struct problem *problem, size_t cause)
 {
 	/* A grave problem is not hidden below a lesser one. */
 	if (cause == PROBLEM_NO_CAUSE || problem->cause != PROBLEM_NO_CAUSE ||
@@ -69,10 +69,10 @@ void rules_explain(struct rule_context *j, struct problem *problem, size_t cause
 	problem->cause = cause;
 }
 
-void rules_explain_by_last(struct rule_context *j, size_t effect)
+void rules_set_cause_to_last(struct rule_context *j, size_t effect)
 {
 	if (effect != PROBLEM_NO_CAUSE)
-		rules_explain(j, &j->items[effect], rules_last(j));
+		rules_set_cause(j, &j->items[effect], rules_last(j));
 }
 
 size_t rules_root(const struct rule_context *j, size_t problem)

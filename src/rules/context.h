@@ -91,7 +91,7 @@ struct rule_context {
 	size_t loopback; /* corosync reaches no other node, by its own fault */
 	size_t no_quorum;
 	const char *users_brief; /* what users lose, in at most 16 letters; or NULL */
-	const char *blind; /* the text on users if only other nodes can know; else NULL */
+	const char *users_unknown; /* the effect on users, if only other nodes know it; or NULL */
 	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
 	size_t qdevice_lost;
 	size_t node_unclean; /* the first */
@@ -100,7 +100,7 @@ struct rule_context {
 	size_t loss_count; /* includes those beyond `losses` */
 	bool losses_known;
 	bool losses_told; /* the first problem names all of them */
-	bool moving_told; /* a node's problem names the resources that are moving */
+	bool moving_named; /* a node's problem names the resources that are moving */
 	size_t addresses_down; /* services behind one may reach nobody */
 	size_t address; /* the resource of the last one */
 	const uint8_t *reaches; /* per service: enum reach; NULL: no address is down */
@@ -122,8 +122,8 @@ struct rule_context {
 
 	size_t *node_container; /* per node: the resource that a guest or bundle node runs in */
 	size_t *node_connection; /* per node: the resource that connects a remote node */
-	uint32_t *odd; /* leaves that are not simply running, in order */
-	size_t odd_count;
+	uint32_t *abnormal; /* leaves that are not simply running, in order */
+	size_t abnormal_count;
 	size_t leaf_count;
 	uint32_t *units; /* clones and bundles that are in no other resource, in order */
 	size_t unit_count;
@@ -172,10 +172,10 @@ void rules_skip(struct rule_context *j);
 size_t rules_last(const struct rule_context *j);
 
 /* Sets the cause of a problem, unless it has one or `cause` is less grave. */
-void rules_explain(struct rule_context *j, struct problem *problem, size_t cause);
+void rules_set_cause(struct rule_context *j, struct problem *problem, size_t cause);
 
 /* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
-void rules_explain_by_last(struct rule_context *j, size_t effect);
+void rules_set_cause_to_last(struct rule_context *j, size_t effect);
 
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
 size_t rules_root(const struct rule_context *j, size_t problem);
@@ -255,7 +255,7 @@ size_t rules_node_here(const struct rule_context *j);
 const char *rules_here(const struct rule_context *j);
 
 /* nodes.c: makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
-void rules_explain_guests(struct rule_context *j);
+void rules_set_guest_causes(struct rule_context *j);
 
 /* nodes.c: adds to the problem of a lost node that nothing can fence it, so that all of its resources wait for a device or a
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
@@ -266,10 +266,10 @@ void rules_mark_unfenceable(struct rule_context *j, const char *node, const char
 void rules_find_left_down(struct rule_context *j);
 
 /* resources.c: makes the problem that a resource is down the cause of its failure. */
-void rules_explain_failed(struct rule_context *j);
+void rules_set_failure_causes(struct rule_context *j);
 
 /* sources.c: if a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
-void rules_explain_sources(struct rule_context *j);
+void rules_set_source_causes(struct rule_context *j);
 
 /* impact.c: adds the names of resources that are down to their root cause. */
 void rules_name_missed(struct rule_context *j);

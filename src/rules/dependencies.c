@@ -224,9 +224,9 @@ void rules_prepare_waiting(struct rule_context *j)
 	if (cib != NULL && j->disabled.used + j->unpromoted.used + j->tickets.used > 0)
 		dependencies_find_needs(j, &needs);
 	for (size_t m = 0; m < ARRAY_SIZE(kept); m++) {
-		for (size_t k = 0; k < j->odd_count && kept[m]->used > 0; k++) {
-			if (!dependencies_keeps_running(j, j->odd[k], kept[m]))
-				dependencies_note_kept(j, &needs, j->odd[k], kept[m]);
+		for (size_t k = 0; k < j->abnormal_count && kept[m]->used > 0; k++) {
+			if (!dependencies_keeps_running(j, j->abnormal[k], kept[m]))
+				dependencies_note_kept(j, &needs, j->abnormal[k], kept[m]);
 		}
 	}
 	for (size_t i = 0; cib != NULL && j->tickets.used > 0 && i < cib->constraint_count; i++)
@@ -316,7 +316,7 @@ static void dependencies_explain_by(struct rule_context *j, size_t stopped,
 			severity_worse(j->items[cause].severity, j->items[stopped].severity);
 		j->items[cause].over = false;
 	}
-	rules_explain(j, &j->items[stopped], cause);
+	rules_set_cause(j, &j->items[stopped], cause);
 	/* The resource runs again only when the cause is fixed. */
 	if (cause != PROBLEM_NO_CAUSE && j->items[stopped].cause == cause)
 		rules_copy_steps(&j->items[stopped], &j->items[cause]);
@@ -365,12 +365,12 @@ static void dependencies_follow_change(struct rule_context *j, size_t stopped,
 				      .state = "run yet",
 				      .why = rules_words(j, a->title, " must serve first"),
 				      .then = a->text };
-	rules_explain(
+	rules_set_cause(
 		j, p,
 		rules_find(&j->application_problems, rules_id(&j->pacemaker->resources[a->unit])));
 	for (size_t i = 0; i < a->node_count; i++) {
 		if (a->nodes[i].role == APPLICATION_OFFLINE)
-			rules_explain(j, p, rules_of_node(j, j->node_lost, a->nodes[i].node));
+			rules_set_cause(j, p, rules_of_node(j, j->node_lost, a->nodes[i].node));
 	}
 }
 
@@ -391,7 +391,7 @@ static void dependencies_follow_changes(struct rule_context *j, const struct cib
 	}
 }
 
-void rules_explain_needs(struct rule_context *j)
+void rules_set_dependency_causes(struct rule_context *j)
 {
 	const struct cib *cib = rules_cib(j);
 	struct dependencies needs = { 0 };
@@ -491,7 +491,7 @@ bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const c
 	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", id);
 	p->command = rules_command(j, "crm_resource", "--constraints", "-r",
 				   rules_id(&j->pacemaker->resources[rules_configured(j, unit)]));
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 	rules_note_resource(j, leaf);
 	return true;
 }

@@ -14,7 +14,7 @@
 void rules_prepare_waiting(struct rule_context *j);
 
 /* Makes the problem of a needed resource the cause of those that need it. Runs after the rules that report both. */
-void rules_explain_needs(struct rule_context *j);
+void rules_set_dependency_causes(struct rule_context *j);
 
 /* The key of a promoted resource in the map `waiting`. */
 const char *rules_promoted_key(const struct rule_context *j, const char *id);

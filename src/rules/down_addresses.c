@@ -73,8 +73,8 @@ static void down_addresses_name_held_up(struct rule_context *j, const struct clu
 	if (node->pcmk->unclean != TRI_TRUE ||
 	    (first != PROBLEM_NO_CAUSE && strcmp(j->items[first].subject, node->name) != 0))
 		return;
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		struct no_place why = { .ban = NULL };
 		if (pcmk_unit(j->pacemaker, i) == i && rules_is_wanted(j, i) &&
@@ -147,8 +147,8 @@ static void down_addresses_name_moving(struct rule_context *j, struct naming *na
 				       bool addresses)
 {
 	size_t last = CLUSTER_NONE; /* a clone is named once */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		size_t unit = pcmk_unit(j->pacemaker, i);
 		if ((rules_address(j, i) != NULL) != addresses || unit == last ||
 		    !down_addresses_is_moving(j, i, unit))
@@ -186,8 +186,8 @@ bool rules_all_run(const struct rule_context *j)
 {
 	if (j->pacemaker->resource_count == 0)
 		return false;
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		if (j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING)
 			return false;
 		if (!pcmk_is_running(&j->pacemaker->resources[i]) &&

@@ -64,10 +64,10 @@ static void group_similar_describe(const struct problem *items, struct problem_c
 	const struct statement **all = arena_array(arena, count, sizeof(const struct statement *));
 	for (size_t i = 0, next = first; i < count; i++, next = crowds[next].next)
 		all[i] = &items[next].said;
-	struct statement *said = arena_alloc(arena, sizeof(*said));
-	*said = sentence_merge(all, count, sentence_compare(all[0], all[1]), arena);
-	crowds[first].said = said;
-	crowds[first].words = sentence_whole(said, arena);
+	struct statement *statement = arena_alloc(arena, sizeof(*statement));
+	*statement = sentence_merge(all, count, sentence_compare(all[0], all[1]), arena);
+	crowds[first].said = statement;
+	crowds[first].words = sentence_whole(statement, arena);
 }
 
 static size_t group_similar_least_size(const struct problem *items,

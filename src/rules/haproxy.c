@@ -251,7 +251,7 @@ static size_t haproxy_resource_cause(const struct rule_context *j, size_t backen
  * and the command of the other. */
 static void haproxy_explain_by_resource(struct rule_context *j, struct problem *p, size_t cause)
 {
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 	if (cause == PROBLEM_NO_CAUSE || p->cause != PROBLEM_NO_CAUSE)
 		return;
 	const struct problem *kept = &j->items[cause];
@@ -449,8 +449,8 @@ static const char *haproxy_ports_words(struct rule_context *j, const struct clus
 		    !haproxy_counts_for_node(j, node->servers[i]))
 			continue;
 		/* A check can have a port of its own, which the statistics lack. */
-		bool is_told = server->state != NULL && server->state->check_port >= 0;
-		const char *port = is_told ? haproxy_checked_port(j, server) : NULL;
+		bool has_check_port = server->state != NULL && server->state->check_port >= 0;
+		const char *port = has_check_port ? haproxy_checked_port(j, server) : NULL;
 		if (port == NULL)
 			return NULL;
 		if (text_is_among(ports, count, port))
@@ -623,28 +623,28 @@ static const struct statement *haproxy_still_up(struct rule_context *j,
 	}
 	if (serving + backups_up == 0)
 		return NULL;
-	struct statement *said = arena_alloc(j->arena, sizeof(*said));
-	*said = (struct statement){
+	struct statement *statement = arena_alloc(j->arena, sizeof(*statement));
+	*statement = (struct statement){
 		.kind = "service", .name = s->backend, .verb = VERB_IS, .each = true
 	};
 	/* The check only shows that a server answers, which unpromoted instances do, too. */
 	if (rules_is_unled(j, s->resource)) {
-		said->state = "up, but none of its servers is promoted";
-		said->each = false;
+		statement->state = "up, but none of its servers is promoted";
+		statement->each = false;
 	} else if (serving == 0) {
-		said->state = backups_up == 1 ? "still up, on a backup server"
-					      : "still up, on backup servers";
+		statement->state = backups_up == 1 ? "still up, on a backup server"
+						   : "still up, on backup servers";
 	} else if (serving == wanted) {
-		said->state = rules_text(j, "still up, but has lost %zu of %zu backup servers",
-					 backups - backups_up, backups);
+		statement->state = rules_text(j, "still up, but has lost %zu of %zu backup servers",
+					      backups - backups_up, backups);
 	} else {
-		said->state = rules_words(j, "still up, with ", rules_count(j, serving), " of ",
-					  rules_count(j, wanted), " servers",
-					  backups_up == 0   ? ""
-					  : backups_up == 1 ? " and a backup server"
-							    : " and backup servers");
+		statement->state = rules_words(j, "still up, with ", rules_count(j, serving),
+					       " of ", rules_count(j, wanted), " servers",
+					       backups_up == 0   ? ""
+					       : backups_up == 1 ? " and a backup server"
+								 : " and backup servers");
 	}
-	return said;
+	return statement;
 }
 
 /* Reports the servers that a service has lost, unless another HAProxy has lost more of them. */
@@ -677,7 +677,7 @@ static void haproxy_add_degraded(struct rule_context *j, const struct cluster_se
 	if (most->count == 1 || down.cause == PROBLEM_NO_CAUSE)
 		p->cause = PROBLEM_NO_CAUSE;
 	if (most->count == 1)
-		rules_explain(j, p, down.cause);
+		rules_set_cause(j, p, down.cause);
 }
 
 void rule_backend_degraded(struct rule_context *j)
@@ -777,8 +777,8 @@ void rule_server_started(struct rule_context *j)
 					  " role=", pcmk_role_name(role));
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", id);
 		p->since_ms = haproxy_row_since(j, row);
-		rules_explain(j, p, rules_down_cause(j, s->row));
-		rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
+		rules_set_cause(j, p, rules_down_cause(j, s->row));
+		rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 	}
 }
 
@@ -824,9 +824,9 @@ void rule_server_down(struct rule_context *j)
 		p->since_ms = haproxy_row_since(j, row);
 		if (!design) {
 			rules_add_service(j, p, s->row);
-			rules_explain(j, p, rules_find(&j->server_problems, other));
-			rules_explain(j, p, rules_down_cause(j, s->row));
-			rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
+			rules_set_cause(j, p, rules_find(&j->server_problems, other));
+			rules_set_cause(j, p, rules_down_cause(j, s->row));
+			rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 		}
 		map_add(&j->server_problems, s->subject, rules_last(j));
 	}
@@ -885,7 +885,7 @@ void rule_server_standby(struct rule_context *j)
 			p->evidence =
 				rules_words(j, haproxy_row_evidence(j, at),
 					    "; pacemaker: ", c->nodes[n].name, " standby=true");
-			rules_explain(j, p, j->node_standby[n]);
+			rules_set_cause(j, p, j->node_standby[n]);
 		}
 	}
 }
@@ -909,8 +909,8 @@ static void haproxy_add_idle(struct rule_context *j, const struct sightings *sig
 		const struct sighting *s = &sightings->items[i];
 		const struct hap_row *row = haproxy_row(j, s);
 		const char *other = haproxy_tracked(j, row);
-		bool told = hap_has_no_address(row) && rules_free_slots(j, row->proxy) > 0;
-		struct problem *p = told ? NULL : rules_add(j, s->subject);
+		bool is_free_slot = hap_has_no_address(row) && rules_free_slots(j, row->proxy) > 0;
+		struct problem *p = is_free_slot ? NULL : rules_add(j, s->subject);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "server",
@@ -921,10 +921,10 @@ static void haproxy_add_idle(struct rule_context *j, const struct sightings *sig
 					      .then = rules_seen_in(j, s) };
 		p->evidence = haproxy_row_evidence(j, s->row);
 		p->since_ms = haproxy_row_since(j, row);
-		rules_explain(j, p, rules_find(&j->rule_servers, other));
+		rules_set_cause(j, p, rules_find(&j->rule_servers, other));
 		/* Servers are drained before their node is taken out of service. */
-		rules_explain(j, p, rules_node_cause(j, s->row));
-		rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
+		rules_set_cause(j, p, rules_node_cause(j, s->row));
+		rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 		map_add(&j->rule_servers, s->subject, rules_last(j));
 	}
 }
@@ -946,7 +946,7 @@ void rule_server_no_address(struct rule_context *j)
 			.each = true,
 		};
 		p->evidence = haproxy_row_evidence(j, slots->row);
-		rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
+		rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 	}
 }
 

@@ -422,7 +422,7 @@ static void haproxy_process_check_backend(struct rule_context *j, size_t backend
 	for (size_t i = first; i < backend; i++) {
 		struct problem *server = rules_added(j, rules_server_subject(j, all[i].row));
 		if (server != NULL)
-			rules_explain(j, server, cause);
+			rules_set_cause(j, server, cause);
 	}
 }
 

@@ -105,7 +105,7 @@ void rule_operation_pending_long(struct rule_context *j)
 					 pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->command = rules_command(j, "crm_resource", "--list-operations", "-r", r->id);
 		p->since_ms = seen;
-		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
+		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
 	}
 }
 
@@ -141,7 +141,7 @@ static void history_add_looping(struct rule_context *j, const struct pcmk_histor
 				 h->node, fails->count, fails->first);
 	p->command = rules_command(j, "crm_resource", "--list-operations", "-r", h->resource);
 	p->since_ms = fails->begun_ms;
-	rules_explain_by_last(j, rules_find(&j->action_problems, p->subject));
+	rules_set_cause_to_last(j, rules_find(&j->action_problems, p->subject));
 }
 
 void rule_resource_looping(struct rule_context *j)
@@ -190,7 +190,7 @@ static void history_add_flapping(struct rule_context *j, size_t i, const char *s
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
 				 proxy->row->numbers[HAP_CHKDOWN]);
 	p->since_ms = row->downs[row->down_count - downs];
-	rules_explain(j, p, rules_down_cause(j, i));
+	rules_set_cause(j, p, rules_down_cause(j, i));
 	map_add(&j->rule_servers, subject, i);
 }
 
@@ -227,7 +227,7 @@ static void history_join_flapping(struct rule_context *j)
 		machines[i - begin] = machine;
 	}
 	for (size_t i = begin; i < j->count; i++)
-		rules_explain(j, &j->items[i], map_get(&first_of, machines[i - begin]));
+		rules_set_cause(j, &j->items[i], map_get(&first_of, machines[i - begin]));
 	map_done(&first_of);
 }
 
@@ -271,7 +271,7 @@ void rule_queue_growing(struct rule_context *j)
 					 ", longer in each of the last %u readings",
 					 proxy->instance, proxy->row->proxy, proxy->row->name,
 					 row->queue, row->queue_rising);
-		rules_explain(j, p, rules_find(&j->backend_problems, proxy->row->proxy));
+		rules_set_cause(j, p, rules_find(&j->backend_problems, proxy->row->proxy));
 	}
 }
 

@@ -103,14 +103,14 @@ static void kept_stopped_explain_connection(struct rule_context *j, struct probl
 	if (lost == PROBLEM_NO_CAUSE)
 		return;
 	j->items[lost].command = p->command;
-	rules_explain(j, p, lost);
+	rules_set_cause(j, p, lost);
 }
 
 void rule_target_role_stopped(struct rule_context *j)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		if (i < done || !kept_stopped_is_disabled_leaf(&j->pacemaker->resources[i]))
 			continue;
 		size_t whole = kept_stopped_disabled_whole(j, i);
@@ -153,8 +153,8 @@ static bool kept_stopped_is_in_promotable(const struct pacemaker *pacemaker, siz
 void rule_target_role_unpromoted(struct rule_context *j)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		if (i < done || !pcmk_is_told_to_follow(&j->pacemaker->resources[i]) ||
 		    !kept_stopped_is_in_promotable(j->pacemaker, i))
 			continue;
@@ -201,7 +201,7 @@ static void kept_stopped_add_no_place(struct rule_context *j, struct problem *p,
 		p->command = j->items[nowhere.cause].command;
 	else if (shown != NULL)
 		p->command = shown;
-	rules_explain(j, p, nowhere.cause);
+	rules_set_cause(j, p, nowhere.cause);
 }
 
 /* Whether a failed monitor keeps a leaf stopped until it is cleaned up. Pacemaker lists no such failure for unmanaged
@@ -267,8 +267,8 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 void rules_find_left_down(struct rule_context *j)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		if (i < done || !kept_stopped_is_left_down(&j->pacemaker->resources[i]) ||
 		    pcmk_is_kept_stopped(j->pacemaker, i) ||
 		    place_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
@@ -297,8 +297,8 @@ static bool kept_stopped_is_locked(const struct pcmk_resource *leaf)
 void rule_shutdown_lock(struct rule_context *j)
 {
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		const struct pcmk_resource *leaf = &j->pacemaker->resources[i];
 		if (i < done || !kept_stopped_is_locked(leaf) || pcmk_is_running(leaf))
 			continue;
@@ -321,7 +321,7 @@ void rule_shutdown_lock(struct rule_context *j)
 					 rules_id(leaf), leaf->locked_to);
 		p->command = rules_command(j, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
-		rules_explain(j, p, rules_of_node(j, j->node_lost, leaf->locked_to));
+		rules_set_cause(j, p, rules_of_node(j, j->node_lost, leaf->locked_to));
 		rules_note_resource(j, i);
 	}
 }
@@ -329,8 +329,8 @@ void rule_shutdown_lock(struct rule_context *j)
 void rule_resource_disabled(struct rule_context *j)
 {
 	size_t done = 0;
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		if (i < done || !kept_stopped_is_disabled_leaf(&j->pacemaker->resources[i]))
 			continue;
 		size_t whole = kept_stopped_disabled_whole(j, i);
@@ -355,6 +355,6 @@ void rule_resource_disabled(struct rule_context *j)
 		};
 		p->evidence = rules_text(j, "pacemaker: %s target_role=%s", id,
 					 j->pacemaker->resources[i].target_role);
-		rules_explain(j, p, rules_find(&j->disabled, id));
+		rules_set_cause(j, p, rules_find(&j->disabled, id));
 	}
 }

@@ -103,7 +103,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *j,
 	p->otherwise = way->step;
 	if (way->step == NULL)
 		p->command = lost_requests_log_command(j, way, side);
-	rules_explain(j, p, rules_find(&j->backend_problems, row->proxy));
+	rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 	return p;
 }
 
@@ -160,15 +160,15 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	/* A lost node is the cause if clients lose requests to its servers. */
 	size_t row = (size_t)(side->proxy - j->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
-		rules_explain(j, p, rules_node_cause(j, row - i));
-	rules_explain(j, p, rules_find(&j->backend_problems, side->proxy->row->proxy));
+		rules_set_cause(j, p, rules_node_cause(j, row - i));
+	rules_set_cause(j, p, rules_find(&j->backend_problems, side->proxy->row->proxy));
 	p->evidence = rules_error_counters(j, side->proxy);
 	if (way->of == SERVED_HANGING)
 		lost_requests_add_silent(j, side, p);
 	/* The problem of a server that fails its requests is listed below that of its clients. */
 	for (size_t i = 1; i <= side->servers; i++) {
 		const char *server = rules_server_subject(j, j->cluster->proxies[row - i].row);
-		rules_explain_by_last(j, rules_find(&j->server_problems, server));
+		rules_set_cause_to_last(j, rules_find(&j->server_problems, server));
 	}
 }
 

@@ -185,14 +185,14 @@ static bool next_step_find(struct rule_context *j, const struct pcmk_failure *fa
 	if (names->resource == CLUSTER_NONE || names->reason == NULL ||
 	    j->pacemaker->resources[names->resource].agent == NULL)
 		return false;
-	const struct catalogue_said said = {
+	const struct catalogue_said message = {
 		.agent = j->pacemaker->resources[names->resource].agent,
 		.operation = failure->task,
 		.code = failure->rc,
 		.text = names->reason,
 		.len = strlen(names->reason),
 	};
-	return catalogue_find(catalogue_shared(), &said, &names->found);
+	return catalogue_find(catalogue_shared(), &message, &names->found);
 }
 
 /* Puts the first step whose names are all known before the problem's command. `is_over`: only a step that changes nothing. */

@@ -346,7 +346,7 @@ void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 		rules_copy_steps(p, &j->items[why->easiest]);
 	else if (why->both[1] != PROBLEM_NO_CAUSE)
 		rules_in_turn(p, j->items[why->both[0]].command, j->items[why->both[1]].command);
-	rules_explain(j, p, why->cause);
+	rules_set_cause(j, p, why->cause);
 }
 
 const char *rules_explain_held(struct rule_context *j, struct problem *p, size_t i, size_t n)

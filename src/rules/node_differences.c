@@ -113,22 +113,22 @@ static void node_differences_add_feature_set(struct rule_context *j, const struc
 
 void rule_feature_set(struct rule_context *j)
 {
-	const struct cluster_node *told = NULL;
-	const struct cluster_node *untold = NULL;
+	const struct cluster_node *with_set = NULL;
+	const struct cluster_node *without_set = NULL;
 	for (size_t i = 0; i < j->cluster->node_count && !j->starting; i++) {
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		const char *set = node_differences_feature_set(node);
 		if (set == NULL) {
 			continue;
 		} else if (node_differences_is_unreported(set)) {
-			untold = untold == NULL ? node : untold;
-		} else if (told == NULL) {
-			told = node;
-		} else if (strcmp(told->pcmk->feature_set, set) != 0) {
-			node_differences_add_feature_set(j, told, node);
+			without_set = without_set == NULL ? node : without_set;
+		} else if (with_set == NULL) {
+			with_set = node;
+		} else if (strcmp(with_set->pcmk->feature_set, set) != 0) {
+			node_differences_add_feature_set(j, with_set, node);
 			return;
 		}
 	}
-	if (told != NULL && untold != NULL)
-		node_differences_add_feature_set(j, told, untold);
+	if (with_set != NULL && without_set != NULL)
+		node_differences_add_feature_set(j, with_set, without_set);
 }

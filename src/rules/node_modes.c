@@ -105,7 +105,7 @@ void rule_node_maintenance(struct rule_context *j)
 					      .why = "new failures there are not recovered" };
 		p->evidence = rules_text(j, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(j, p, i);
-		rules_explain(j, p, j->maintenance_mode);
+		rules_set_cause(j, p, j->maintenance_mode);
 		p->kind = p->cause == PROBLEM_NO_CAUSE ? p->kind : PROBLEM_SIGN;
 		j->node_maintenance[i] = rules_last(j);
 	}
@@ -118,7 +118,7 @@ void rule_node_maintenance(struct rule_context *j)
 		struct problem *p = &j->items[j->node_maintenance[i]];
 		rules_in_turn(p, j->items[cause].command,
 			      node_modes_is_left_alone(j, i) ? p->command : NULL);
-		rules_explain(j, p, cause);
+		rules_set_cause(j, p, cause);
 	}
 }
 

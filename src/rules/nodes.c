@@ -261,12 +261,12 @@ static void nodes_add_unclean(struct rule_context *j, size_t i)
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(j->cluster)) {
 		p->said = nodes_not_seen(j, node);
 		p->command = rules_command(j, "ssh", node->name, "crm_mon", "-1");
-		rules_explain(j, p, j->no_quorum);
+		rules_set_cause(j, p, j->no_quorum);
 	} else {
 		nodes_describe_unclean(j, p, node);
 		nodes_explain_corosync(j, p, i);
-		rules_explain(j, p,
-			      node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE : j->loopback);
+		rules_set_cause(j, p,
+				node->pcmk->online == TRI_TRUE ? PROBLEM_NO_CAUSE : j->loopback);
 		if (j->node_unclean == PROBLEM_NO_CAUSE)
 			j->node_unclean = rules_last(j);
 	}
@@ -358,9 +358,9 @@ void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cl
 		return;
 	}
 	struct names moving = { .count = 0 };
-	if (!j->moving_told)
+	if (!j->moving_named)
 		moving = rules_moving(j);
-	j->moving_told = j->moving_told || moving.count > 0;
+	j->moving_named = j->moving_named || moving.count > 0;
 	bool is_known = node->instances == 0 && j->maintenance_mode == PROBLEM_NO_CAUSE;
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
@@ -370,7 +370,7 @@ void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cl
 }
 
 static void nodes_describe_lost(const struct rule_context *j, const struct cluster_node *node,
-				const struct pcmk_fencing *fenced, struct statement *said)
+				const struct pcmk_fencing *fenced, struct statement *statement)
 {
 	static const struct {
 		const char *state;
@@ -388,9 +388,9 @@ static void nodes_describe_lost(const struct rule_context *j, const struct clust
 		     : rules_is_confirmed(fenced)                          ? 2
 		     : nodes_may_be_booting(j, node)                       ? 3
 									   : 4;
-	said->verb = VERB_WAS;
-	said->state = words[how].state;
-	said->states = words[how].states;
+	statement->verb = VERB_WAS;
+	statement->state = words[how].state;
+	statement->states = words[how].states;
 }
 
 static bool nodes_went_soon(const struct rule_context *j, const struct cluster_node *node)
@@ -405,24 +405,24 @@ static struct statement nodes_why_offline(const struct rule_context *j,
 					  const struct cluster_node *node)
 {
 	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
-	struct statement said = { .name = node->name, .verb = VERB_IS, .state = "offline" };
+	struct statement statement = { .name = node->name, .verb = VERB_IS, .state = "offline" };
 	if (node->pcmk->expected_up == TRI_TRUE) {
-		said.state = "offline and should be up";
+		statement.state = "offline and should be up";
 	} else if (nodes_stays_away(j, node)) {
-		nodes_describe_lost(j, node, fenced, &said);
+		nodes_describe_lost(j, node, fenced, &statement);
 	} else if (node->pcmk->expected_up == TRI_FALSE) {
 		bool stopped = j->history != NULL &&
 			       nodes_left(&j->history->nodes, node->name) == HISTORY_STOPPED;
 		/* A shutdown of the host stops Pacemaker, too. */
 		bool is_corosync_up = node->coro != NULL && node->coro->member == TRI_TRUE;
-		said.why = fenced != NULL && !stopped ? "it was fenced or stopped"
-			   : is_corosync_up           ? "Pacemaker was stopped there"
-						      : "the host or its Pacemaker was stopped";
-		said.whys = fenced != NULL && !stopped ? "they were fenced or stopped" : NULL;
+		statement.why = fenced != NULL && !stopped ? "it was fenced or stopped"
+				: is_corosync_up           ? "Pacemaker was stopped there"
+						 : "the host or its Pacemaker was stopped";
+		statement.whys = fenced != NULL && !stopped ? "they were fenced or stopped" : NULL;
 		if (nodes_went_soon(j, node))
-			said.why = "it ended soon after its start";
+			statement.why = "it ended soon after its start";
 	}
-	return said;
+	return statement;
 }
 
 /* corosync misses a fenced node only when its token times out. Until then, the node looks like one that runs corosync alone. */
@@ -520,7 +520,7 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		p->otherwise = nodes_way_back(j, node, p);
 	}
 	nodes_explain_corosync(j, p, i);
-	rules_explain(j, p, j->loopback);
+	rules_set_cause(j, p, j->loopback);
 	j->node_lost[i] = rules_last(j);
 }
 
@@ -675,7 +675,7 @@ static void nodes_explain_by_host(struct rule_context *j, struct problem *p, siz
 	if (cause == PROBLEM_NO_CAUSE)
 		return;
 	nodes_lower(j, p, j->items[cause].severity);
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 }
 
 /* A remote node is unreachable while its connection is down: takes the reason and the severity from there. */
@@ -720,10 +720,10 @@ static void nodes_describe_no_answer(struct rule_context *j, struct problem *p, 
 	p->since_ms = f->last_change.ms;
 	size_t down = rules_find(&j->resource_problems, j->pacemaker->resources[container].id);
 	if (down != PROBLEM_NO_CAUSE && down != self)
-		rules_explain(j, &j->items[down], self);
+		rules_set_cause(j, &j->items[down], self);
 }
 
-void rules_explain_guests(struct rule_context *j)
+void rules_set_guest_causes(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->cluster->node_count; i++) {
 		const struct pcmk_node *node = j->cluster->nodes[i].pcmk;
@@ -742,19 +742,19 @@ void rules_explain_guests(struct rule_context *j)
 		if (node->type == PCMK_NODE_REMOTE)
 			nodes_explain_by_connection(j, p, r->id);
 		for (uint32_t n = 0; n < r->node_count; n++)
-			rules_explain(j, p, rules_of_node(j, j->node_lost, r->nodes[n]));
+			rules_set_cause(j, p, rules_of_node(j, j->node_lost, r->nodes[n]));
 		if (r->node_count == 0)
-			rules_explain(j, p, j->no_quorum);
+			rules_set_cause(j, p, j->no_quorum);
 		size_t unit = pcmk_unit(j->pacemaker, resource);
 		size_t whole = rules_find(&j->resource_problems, j->pacemaker->resources[unit].id);
 		/* A guest is as grave as its container, which may wait for a ticket. */
 		if (nodes_is_guest_node(node) && r->node_count == 0 &&
 		    rules_has_code(j, whole, "resource-stopped"))
 			nodes_lower(j, p, j->items[whole].severity);
-		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
-		rules_explain(j, p, whole);
+		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
+		rules_set_cause(j, p, whole);
 		if (r->node_count == 0)
-			rules_explain(j, p, j->node_unclean);
+			rules_set_cause(j, p, j->node_unclean);
 		if (node->type == PCMK_NODE_BUNDLE)
 			nodes_explain_by_host(j, p, resource);
 	}

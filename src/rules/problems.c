@@ -309,8 +309,10 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_explain_failed, rules_explain_needs, rules_explain_guests, rules_explain_sources,
-	rules_name_missed,    rules_find_losses,   rules_find_reaches,   remember
+	rules_set_failure_causes, rules_set_dependency_causes,
+	rules_set_guest_causes,   rules_set_source_causes,
+	rules_name_missed,        rules_find_losses,
+	rules_find_reaches,       remember
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

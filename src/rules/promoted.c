@@ -23,7 +23,7 @@ struct leaders {
 	size_t promoting;
 	size_t able; /* unpromoted, and nothing keeps them from being promoted */
 	size_t follower; /* an unpromoted leaf, or CLUSTER_NONE */
-	bool told; /* the target-role keeps one unpromoted */
+	bool kept_unpromoted; /* the target-role keeps one unpromoted */
 	bool left; /* one is not managed */
 };
 
@@ -47,7 +47,7 @@ static void promoted_count_leaf(const struct rule_context *j, struct leaders *le
 	const struct pcmk_resource *r = &j->pacemaker->resources[i];
 	leaders->promoted += r->role == PCMK_ROLE_PROMOTED && !rules_is_lost(j, r);
 	leaders->promoting += r->role == PCMK_ROLE_PROMOTING;
-	leaders->told = leaders->told || pcmk_is_told_to_follow(r);
+	leaders->kept_unpromoted = leaders->kept_unpromoted || pcmk_is_told_to_follow(r);
 	leaders->left = leaders->left || r->managed == TRI_FALSE;
 	if (r->role != PCMK_ROLE_UNPROMOTED)
 		return;
@@ -132,7 +132,7 @@ static void promoted_describe_waiting(struct rule_context *j, struct problem *p,
 	else
 		p->said.why = rules_words(j, "it needs ", ticket ? "ticket " : "", needed);
 	p->command = rules_command(j, "crm_resource", "--constraints", "-r", p->subject);
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 }
 
 /* Constraints forbid promotion on all nodes where the resource runs, as those that DRBD adds while its peer is away. */
@@ -154,7 +154,7 @@ static void promoted_explain_ban(struct rule_context *j, struct problem *p,
 	/* A constraint that forbids promotion on all other nodes is seldom wrong: the node that may promote is missing. */
 	if (why->easiest != PROBLEM_NO_CAUSE && j->items[why->easiest].command != NULL)
 		p->command = j->items[why->easiest].command;
-	rules_explain(j, p, why->cause);
+	rules_set_cause(j, p, why->cause);
 }
 
 /* Resources that need a promoted instance are stopped with it, whichever of its names their constraints use. */
@@ -249,12 +249,12 @@ static void promoted_add_not(struct rule_context *j, size_t unit, size_t leaf)
 	size_t application = rules_find(&j->application_problems, id);
 	/* If the ban on promotion is known, it explains why the application is down, and not the other way round. */
 	if (placeless && application != PROBLEM_NO_CAUSE)
-		rules_explain_by_last(j, application);
+		rules_set_cause_to_last(j, application);
 	else
-		rules_explain(j, p, application);
-	rules_explain(j, p, j->no_quorum);
-	rules_explain(j, p, rules_find(&j->resource_problems, id));
-	rules_explain(j, p, j->node_unclean);
+		rules_set_cause(j, p, application);
+	rules_set_cause(j, p, j->no_quorum);
+	rules_set_cause(j, p, rules_find(&j->resource_problems, id));
+	rules_set_cause(j, p, j->node_unclean);
 	promoted_note_not(j, leaf);
 }
 
@@ -284,7 +284,7 @@ static void promoted_add_left_unpromoted(struct rule_context *j, size_t unit, si
 	p->command =
 		cause == PROBLEM_NO_CAUSE ? rules_manage_command(j, unit) : j->items[cause].command;
 	if (cause != PROBLEM_NO_CAUSE && cause != j->maintenance_mode)
-		rules_explain(j, p, cause);
+		rules_set_cause(j, p, cause);
 	promoted_note_not(j, leaf);
 	rules_note_resource(j, leaf);
 }
@@ -300,7 +300,7 @@ void rule_not_promoted(struct rule_context *j)
 		/* An instance that is being promoted does not count yet if there was none before. */
 		bool on_its_way = leaders.promoting > 0 && !rules_was_down(j, rules_id(r));
 		if (leaders.follower == CLUSTER_NONE || leaders.promoted > 0 || on_its_way ||
-		    leaders.told || promoted_wanted_leaders(j, i) == 0)
+		    leaders.kept_unpromoted || promoted_wanted_leaders(j, i) == 0)
 			continue;
 		if (leaders.left && promoted_ticket_for(j, leaders.follower) == PROBLEM_NO_CAUSE)
 			promoted_add_left_unpromoted(j, i, leaders.follower);
@@ -330,7 +330,7 @@ static void promoted_add_too_few(struct rule_context *j, size_t unit, const stru
 		rules_text(j, "pacemaker: %zu in %s with role=Promoted; cib: promoted-max=%zu",
 			   leaders->promoted, id, promoted_wanted_leaders(j, unit));
 	p->command = rules_command(j, "crm_simulate", "--live-check", "--show-scores");
-	rules_explain(j, p, rules_find(&j->resource_problems, id));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, id));
 }
 
 void rule_promoted_too_few(struct rule_context *j)
@@ -346,7 +346,7 @@ void rule_promoted_too_few(struct rule_context *j)
 		size_t wanted = leaders.promoted + leaders.promoting + leaders.able;
 		wanted = wanted < most ? wanted : most;
 		if (leaders.promoted > 0 && leaders.promoted + leaders.promoting < wanted &&
-		    !leaders.told && !leaders.left)
+		    !leaders.kept_unpromoted && !leaders.left)
 			promoted_add_too_few(j, i, &leaders, wanted);
 	}
 }

@@ -164,8 +164,8 @@ static bool quorum_stops_all(const struct rule_context *j, const char *policy)
 	if (!same_text(policy, "stop") || j->maintenance_mode != PROBLEM_NO_CAUSE ||
 	    (c->service_count > 0 && c->balancer_count == 0))
 		return false;
-	for (size_t k = 0; k < j->odd_count; k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->odd[k]];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
 		if (r->managed == TRI_FALSE && pcmk_is_running(r))
 			return false;
 	}
@@ -198,18 +198,18 @@ static bool quorum_may_be_fenced(const struct rule_context *j, const char *polic
 }
 
 /* Finds the fault of the quorum device, as this node sees it; false: none. */
-static bool quorum_find_qdevice_fault(const struct coro_qdevice *q, struct statement *said)
+static bool quorum_find_qdevice_fault(const struct coro_qdevice *q, struct statement *statement)
 {
-	*said = (struct statement){ .name = "the quorum device" };
+	*statement = (struct statement){ .name = "the quorum device" };
 	if (q == NULL)
 		return false;
 	if (q->alive == TRI_FALSE) {
-		said->verb = VERB_IS_NOT;
-		said->state = "alive";
+		statement->verb = VERB_IS_NOT;
+		statement->state = "alive";
 		return true;
 	}
-	said->verb = VERB_CASTS;
-	said->state = "no vote";
+	statement->verb = VERB_CASTS;
+	statement->state = "no vote";
 	return q->casts_vote == TRI_FALSE || (q->votes == 0 && q->expected_votes > 0);
 }
 
@@ -241,32 +241,35 @@ static struct statement quorum_describe_loss(struct rule_context *j, const char 
 {
 	const char *name = quorum_here(j);
 	const char *follows = quorum_policy_words(j, policy, unseen->seen == 1 ? name : NULL);
-	struct statement said = {
+	struct statement statement = {
 		.name = rules_here(j), .verb = VERB_HAS, .state = "no quorum", .then = follows
 	};
 	if (corosync_waits_for_all(j->corosync)) {
-		said.why = "it has not seen all nodes since its start, as wait_for_all requires";
+		statement.why =
+			"it has not seen all nodes since its start, as wait_for_all requires";
 		const char *up = quorum_answering_node(j, unseen);
 		if (up != NULL)
-			said.then = rules_words(j, up, " answers, and may run everything alone");
+			statement.then =
+				rules_words(j, up, " answers, and may run everything alone");
 		else if (unseen->first != NULL)
-			said.then = rules_words(j, "if ", unseen->words,
-						" is surely off, you can unblock it");
+			statement.then = rules_words(j, "if ", unseen->words,
+						     " is surely off, you can unblock it");
 	} else if (unseen->first == NULL) {
-		said.why = quorum_without_device(j->corosync) ? "the quorum device gives it no vote"
-							      : "it may be cut off";
+		statement.why = quorum_without_device(j->corosync)
+					? "the quorum device gives it no vote"
+					: "it may be cut off";
 	} else {
-		said.why = rules_words(j, "it cannot see ", unseen->words,
-				       quorum_without_device(j->corosync)
-					       ? ", and the quorum device gives it no vote"
-					       : "");
+		statement.why = rules_words(j, "it cannot see ", unseen->words,
+					    quorum_without_device(j->corosync)
+						    ? ", and the quorum device gives it no vote"
+						    : "");
 		/* This node's own network is broken, and it may be fenced while somebody is logged in. */
 		if (quorum_may_be_fenced(j, policy, unseen))
-			said.then =
+			statement.then =
 				rules_words(j, text_or(follows, ""), follows == NULL ? "" : "; ",
 					    rules_here(j), " may be fenced");
 	}
-	return said;
+	return statement;
 }
 
 /* This node shows why it does not see the others, but only they show whether users are served. A node that still waits for
@@ -314,7 +317,7 @@ static void quorum_explain_starting(struct rule_context *j)
 {
 	for (size_t i = 0; j->starting && i < j->no_quorum; i++) {
 		if (strcmp(j->items[i].code, "cluster-starting") == 0)
-			rules_explain(j, &j->items[i], j->no_quorum);
+			rules_set_cause(j, &j->items[i], j->no_quorum);
 	}
 }
 
@@ -342,14 +345,14 @@ void rule_no_quorum(struct rule_context *j)
 	else
 		p->evidence = corosync ? "corosync: Quorate=No" : "pacemaker: with_quorum=false";
 	quorum_suggest_steps(j, p, &unseen);
-	rules_explain(j, p, j->loopback);
+	rules_set_cause(j, p, j->loopback);
 	if (ignored)
 		return;
 	j->no_quorum = rules_last(j);
 	quorum_explain_starting(j);
 	bool is_so_now = (corosync && j->corosync_now) || (pacemaker && j->pacemaker_now);
 	if (is_so_now && unseen.first != NULL && !corosync_waits_for_all(j->corosync))
-		j->blind = quorum_unknown_words(j, policy, &unseen);
+		j->users_unknown = quorum_unknown_words(j, policy, &unseen);
 }
 
 /* Whether the quorum device is alive and votes on a node: "A,V,NMW"; "NR": it is not registered. */
@@ -411,7 +414,7 @@ void rule_qdevice_lost(struct rule_context *j)
 					 text_or(c->qdevice->model, "?"), c->qdevice->votes);
 		p->command = rules_command(j, "corosync-qdevice-tool", "-s");
 	}
-	rules_explain(j, p, j->no_quorum); /* which mentions the device */
+	rules_set_cause(j, p, j->no_quorum); /* which mentions the device */
 	j->qdevice_lost = rules_last(j);
 }
 
@@ -444,9 +447,9 @@ void rule_votes_missing(struct rule_context *j)
 	p->evidence = rules_text(j, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
 	p->command = rules_command(j, "corosync-quorumtool", "-l");
-	rules_explain(j, p, j->no_quorum);
-	rules_explain(j, p, quorum_lost_member(j));
-	rules_explain(j, p, j->qdevice_lost);
+	rules_set_cause(j, p, j->no_quorum);
+	rules_set_cause(j, p, quorum_lost_member(j));
+	rules_set_cause(j, p, j->qdevice_lost);
 }
 
 void rule_quorum_margin(struct rule_context *j)
@@ -486,17 +489,17 @@ void rule_quorum_margin(struct rule_context *j)
 	p->evidence =
 		rules_text(j, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
 	p->command = rules_command(j, "corosync-quorumtool", "-s");
-	rules_explain(j, p, quorum_lost_member(j));
-	rules_explain(j, p, j->qdevice_lost);
+	rules_set_cause(j, p, quorum_lost_member(j));
+	rules_set_cause(j, p, j->qdevice_lost);
 }
 
 /* The peer of a link that is listed with a node, mostly that node: by id, else by its position in the list; the number of
  * nodes if the source names none. */
-static size_t quorum_link_peer(const struct corosync *c, size_t told_with,
+static size_t quorum_link_peer(const struct corosync *c, size_t listed_with,
 			       const struct coro_link *link)
 {
-	if (link->peer >= 0 && c->nodes[told_with].id == link->peer)
-		return told_with;
+	if (link->peer >= 0 && c->nodes[listed_with].id == link->peer)
+		return listed_with;
 	for (size_t i = 0; link->peer >= 0 && i < c->node_count; i++) {
 		if (c->nodes[i].id == link->peer)
 			return i;
@@ -561,7 +564,7 @@ static void quorum_add_cut_off(struct rule_context *j)
 				      .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
 	p->command = rules_command(j, "corosync-cfgtool", "-s");
-	rules_explain(j, p, j->no_quorum);
+	rules_set_cause(j, p, j->no_quorum);
 }
 
 void rule_link_all_down(struct rule_context *j)
@@ -592,8 +595,8 @@ void rule_link_all_down(struct rule_context *j)
 					 (long long)c->nodes[i].id, links[i].down);
 		p->command = rules_command(j, "corosync-cfgtool", "-s");
 		if (alone && j->count > first + 1)
-			rules_explain(j, p, first);
-		rules_explain(j, p, lost);
+			rules_set_cause(j, p, first);
+		rules_set_cause(j, p, lost);
 	}
 }
 
@@ -680,7 +683,7 @@ static void quorum_add_difference(struct rule_context *j, const char *name, cons
 				      .then = "corosync and Pacemaker differ" };
 	p->evidence = rules_text(j, "corosync: membership; pacemaker: online of %s", name);
 	p->command = rules_command(j, "crm_node", "--list");
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 }
 
 /* How the nodes of Pacemaker and corosync compare. */

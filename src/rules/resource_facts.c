@@ -262,7 +262,7 @@ const char *rules_failure_reason(struct rule_context *j, const struct pcmk_failu
 			   text_or(reason, ""));
 }
 
-static bool resource_facts_is_odd(const struct pcmk_resource *r)
+static bool resource_facts_is_abnormal(const struct pcmk_resource *r)
 {
 	return r->failed == TRI_TRUE || r->blocked == TRI_TRUE || r->orphaned == TRI_TRUE ||
 	       r->managed == TRI_FALSE || r->role == PCMK_ROLE_STOPPED ||
@@ -275,12 +275,12 @@ void rules_prepare_leaves(struct rule_context *j)
 	const struct pacemaker *pacemaker = j->pacemaker;
 	if (pacemaker == NULL)
 		return;
-	j->odd = arena_array(j->scratch, pacemaker->resource_count, sizeof(*j->odd));
+	j->abnormal = arena_array(j->scratch, pacemaker->resource_count, sizeof(*j->abnormal));
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {
 		const struct pcmk_resource *r = &pacemaker->resources[i];
 		j->leaf_count += pcmk_is_leaf(r) != 0;
-		if (pcmk_is_leaf(r) && resource_facts_is_odd(r))
-			j->odd[j->odd_count++] = (uint32_t)i;
+		if (pcmk_is_leaf(r) && resource_facts_is_abnormal(r))
+			j->abnormal[j->abnormal_count++] = (uint32_t)i;
 		/* Inside another resource, which only a broken document has, it is a part of that one. */
 		if (r->parent >= 0 || (r->kind != PCMK_CLONE && r->kind != PCMK_BUNDLE))
 			continue;

@@ -67,7 +67,7 @@ static void resources_add_failed(struct rule_context *j, size_t i, bool down)
 		p->kind = PROBLEM_SIGN;
 		return;
 	}
-	rules_explain(j, p, resources_lost_node(j, r));
+	rules_set_cause(j, p, resources_lost_node(j, r));
 	rules_note_resource(j, i);
 }
 
@@ -84,20 +84,20 @@ static bool resources_is_reported_down(const struct rule_context *j, size_t i)
 
 void rule_resource_failed(struct rule_context *j)
 {
-	for (size_t k = 0; k < j->odd_count; k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->odd[k]];
-		bool down = r->failed == TRI_TRUE && resources_is_reported_down(j, j->odd[k]);
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
+		bool down = r->failed == TRI_TRUE && resources_is_reported_down(j, j->abnormal[k]);
 		if (r->failed == TRI_TRUE && (!down || rules_failure(j, r->id, NULL) != NULL))
-			resources_add_failed(j, j->odd[k], down);
+			resources_add_failed(j, j->abnormal[k], down);
 	}
 }
 
-void rules_explain_failed(struct rule_context *j)
+void rules_set_failure_causes(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
 		struct problem *p = &j->items[i];
 		if (p->kind == PROBLEM_SIGN && strcmp(p->code, "resource-failed") == 0)
-			rules_explain(j, p, rules_find(&j->resource_problems, p->subject));
+			rules_set_cause(j, p, rules_find(&j->resource_problems, p->subject));
 	}
 }
 
@@ -130,7 +130,7 @@ static void resources_describe_frozen(struct rule_context *j, struct problem *p,
 				      .why = rules_words(j, "ticket ", j->items[ticket].subject,
 							 " must be granted again") };
 	p->command = rules_command(j, "crm_ticket", "--info", "--ticket", j->items[ticket].subject);
-	rules_explain(j, p, ticket);
+	rules_set_cause(j, p, ticket);
 }
 
 /* Pacemaker leaves the resource running more than once: a person has to decide which instance is right. */
@@ -171,8 +171,8 @@ static void resources_describe_blocked(struct rule_context *j, struct problem *p
 
 void rule_resource_blocked(struct rule_context *j)
 {
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		if (r->blocked != TRI_TRUE)
 			continue;
@@ -183,12 +183,12 @@ void rule_resource_blocked(struct rule_context *j)
 		resources_describe_blocked(j, p, i);
 		rules_offer_step(j, p, r->id, rules_node_of(r),
 				 rules_failure(j, r->id, rules_node_of(r)));
-		rules_explain(j, p, rules_find(&j->resource_problems, r->id));
+		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
-			rules_explain(j, p,
-				      rules_find(&j->resource_problems,
-						 j->pacemaker->resources[r->parent].id));
-		rules_explain(j, p, resources_lost_node(j, r));
+			rules_set_cause(j, p,
+					rules_find(&j->resource_problems,
+						   j->pacemaker->resources[r->parent].id));
+		rules_set_cause(j, p, resources_lost_node(j, r));
 		rules_note_resource(j, i);
 	}
 }
@@ -244,8 +244,8 @@ static void resources_explain_outside_start(struct rule_context *j, struct probl
 
 void rule_resource_multiple(struct rule_context *j)
 {
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		/* During a live migration a resource is on two nodes. Each instance of a clone is a leaf of its own, and
 		 * also runs once. */
@@ -264,7 +264,7 @@ void rule_resource_multiple(struct rule_context *j)
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", r->id);
 		if (rules_is_left_multiple(j, i)) {
 			resources_suggest_stop(j, p, r);
-			rules_explain_by_last(j, rules_find(&j->resource_problems, r->id));
+			rules_set_cause_to_last(j, rules_find(&j->resource_problems, r->id));
 		}
 		resources_explain_outside_start(j, p, i);
 		rules_note_resource(j, i);
@@ -299,7 +299,7 @@ static void resources_add_unmanaged_count(struct rule_context *j, size_t count, 
 				   text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(j, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 }
 
 /* Resources that need an unmanaged one that is down wait for a person. */
@@ -341,7 +341,7 @@ static void resources_follow_container(struct rule_context *j, struct problem *p
 	if (cause == NULL)
 		return;
 	p->command = cause->command;
-	rules_explain(j, p, (size_t)(cause - j->items));
+	rules_set_cause(j, p, (size_t)(cause - j->items));
 }
 
 static void resources_add_unmanaged(struct rule_context *j, size_t whole)
@@ -369,11 +369,11 @@ static void resources_add_unmanaged(struct rule_context *j, size_t whole)
 	if (instead != NULL && p->command != NULL &&
 	    (blocked || text_has_prefix(instead, p->command)))
 		rules_copy_steps(p, &j->items[cause]);
-	rules_explain(j, p, cause);
+	rules_set_cause(j, p, cause);
 	resources_follow_container(j, p);
 	/* A guest is in maintenance if its connection, which has its name, is not managed. */
 	for (size_t i = whole; i < pcmk_subtree_end(j->pacemaker, whole); i++)
-		rules_explain_by_last(
+		rules_set_cause_to_last(
 			j, rules_of_node(j, j->node_maintenance, j->pacemaker->resources[i].id));
 	resources_note_unattended(j, p, whole);
 }
@@ -383,8 +383,8 @@ void rule_resource_unmanaged(struct rule_context *j)
 	size_t *on_node = arena_array(j->scratch, j->cluster->node_count, sizeof(*on_node));
 	size_t in_all = 0;
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		if (!resources_is_unmanaged(r) || r->orphaned == TRI_TRUE || i < done)
 			continue;
@@ -409,9 +409,9 @@ void rule_resource_unmanaged(struct rule_context *j)
 
 void rule_resource_orphaned(struct rule_context *j)
 {
-	for (size_t k = 0; k < j->odd_count; k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->odd[k]];
-		if (r->orphaned != TRI_TRUE || pcmk_is_spare(j->pacemaker, j->odd[k]))
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
+		if (r->orphaned != TRI_TRUE || pcmk_is_spare(j->pacemaker, j->abnormal[k]))
 			continue;
 		struct problem *p = rules_add(j, rules_id(r));
 		if (p == NULL)

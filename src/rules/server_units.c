@@ -50,7 +50,7 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 		problem->said.reason = why;
 	problem->evidence =
 		rules_words(j, problem->evidence, server_units_service_evidence(j, service, node));
-	/* Of a resource, Pacemaker restarts the unit. */
+	/* Pacemaker itself restarts a unit that is a resource. */
 	bool managed = server->service > 0 &&
 		       j->cluster->services[server->service - 1].resource != CLUSTER_NONE;
 	if (!managed && (service->found != SERVICE_GUESSED || problem->command == NULL))

@@ -106,8 +106,8 @@ static bool sources_add_not_running(struct rule_context *j, enum section_kind ki
 					      .state = "run on the host that holter asks" };
 		p->evidence = sources_state_evidence(j, source);
 		p->command = rules_command(j, "systemctl", "status", unit);
-		rules_explain(j, p, j->corosync_down);
-		rules_explain(j, p, j->unreachable);
+		rules_set_cause(j, p, j->corosync_down);
+		rules_set_cause(j, p, j->unreachable);
 		return true;
 	}
 	return false;
@@ -162,7 +162,7 @@ void rule_source_failed(struct rule_context *j)
 		};
 		p->evidence = sources_state_evidence(j, source);
 		p->command = sources_daemon_command(j, source);
-		rules_explain(j, p, j->unreachable);
+		rules_set_cause(j, p, j->unreachable);
 	}
 }
 
@@ -223,15 +223,15 @@ static void sources_explain_source(struct rule_context *j, struct problem *p)
 	if (node == CLUSTER_NONE || j->cluster->balancer_count == 0 ||
 	    rules_is_balancer_on(j->cluster, node))
 		return;
-	rules_explain(j, p, j->node_lost[node]);
-	rules_explain(j, p, j->node_standby[node]);
-	rules_explain(j, p, j->no_quorum);
+	rules_set_cause(j, p, j->node_lost[node]);
+	rules_set_cause(j, p, j->node_standby[node]);
+	rules_set_cause(j, p, j->no_quorum);
 	size_t balancer = j->cluster->balancers[0];
-	rules_explain(j, p,
-		      rules_find(&j->kept_down, rules_id(&j->pacemaker->resources[balancer])));
+	rules_set_cause(j, p,
+			rules_find(&j->kept_down, rules_id(&j->pacemaker->resources[balancer])));
 }
 
-void rules_explain_sources(struct rule_context *j)
+void rules_set_source_causes(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
 		if (strcmp(j->items[i].code, "source-failed") == 0)
@@ -373,12 +373,12 @@ void rule_cluster_starting(struct rule_context *j)
 }
 
 static void sources_add_option(struct rule_context *j, const char *option, const char *value,
-			       const struct statement *said)
+			       const struct statement *statement)
 {
 	struct problem *p = rules_add(j, "");
 	if (p == NULL)
 		return;
-	p->said = *said;
+	p->said = *statement;
 	p->evidence = rules_text(j, "pacemaker: cluster_options %s=%s", option, value);
 	/* An option that is true here is false by default, so it is deleted. */
 	p->command =

@@ -163,17 +163,20 @@ static const char *stopped_start_failed_on(struct rule_context *j,
 static struct statement stopped_describe_down(struct rule_context *j, const char *id,
 					      const struct pcmk_failure *failure, const char *why)
 {
-	struct statement said = { .name = id, .verb = VERB_IS, .state = "down", .reason = why };
+	struct statement statement = {
+		.name = id, .verb = VERB_IS, .state = "down", .reason = why
+	};
 	const char *nodes = stopped_start_failed_on(j, failure);
 	if (nodes == NULL)
-		return said;
-	said.verb = VERB_CANNOT;
-	said.state = "start";
-	said.place = nodes;
-	said.reason = rules_exit_reason(failure);
-	if (said.reason == NULL)
-		said.reason = rules_words(j, pcmk_failure_result(failure), ", no reason given");
-	return said;
+		return statement;
+	statement.verb = VERB_CANNOT;
+	statement.state = "start";
+	statement.place = nodes;
+	statement.reason = rules_exit_reason(failure);
+	if (statement.reason == NULL)
+		statement.reason =
+			rules_words(j, pcmk_failure_result(failure), ", no reason given");
+	return statement;
 }
 
 /* Fencing may take minutes, and the node's resources are down before it completes. */
@@ -201,12 +204,12 @@ static size_t stopped_lost_with(const struct rule_context *j, const char *subjec
 /* Adds causes outside the resource: no quorum, or an unclean or fenced node. */
 static void stopped_explain(struct rule_context *j, struct problem *p, bool failed)
 {
-	rules_explain(j, p, j->no_quorum);
+	rules_set_cause(j, p, j->no_quorum);
 	/* Pacemaker recovers nothing before the node is fenced. */
 	if (failed)
 		return;
-	rules_explain(j, p, j->node_unclean);
-	rules_explain(j, p, stopped_lost_with(j, p->subject));
+	rules_set_cause(j, p, j->node_unclean);
+	rules_set_cause(j, p, stopped_lost_with(j, p->subject));
 }
 
 /* Pacemaker starts the resource as soon as `needed` is ready: nobody has to act. */
@@ -258,10 +261,10 @@ static void stopped_add(struct rule_context *j, size_t i)
 		rules_explain_no_place(j, p, i, &nowhere, failure != NULL);
 	else
 		rules_explain_circle(j, p, i);
-	rules_explain(j, p, rules_find(&j->resource_problems, r->id));
-	rules_explain(j, p, stopped_problem_before(j, i));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
+	rules_set_cause(j, p, stopped_problem_before(j, i));
 	/* The connection of a guest or remote node has the node's name. */
-	rules_explain(j, p, rules_of_node(j, j->node_lost, r->id));
+	rules_set_cause(j, p, rules_of_node(j, j->node_lost, r->id));
 	stopped_explain(j, p, failure != NULL);
 	rules_note_resource(j, i);
 }
@@ -383,7 +386,7 @@ static void stopped_add_unit(struct rule_context *j, const struct partial *parti
 		rules_explain_no_place(j, p, partial->leaf, &nowhere, failure != NULL);
 	else if (partial->running == 0)
 		rules_explain_circle(j, p, partial->leaf);
-	rules_explain(j, p, rules_find(&j->resource_problems, unit->id));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, unit->id));
 	stopped_explain(j, p, failure != NULL);
 	rules_note_resource(j, partial->leaf);
 	rules_note_resource(j, failed);
@@ -455,8 +458,8 @@ static void stopped_add_starting(struct rule_context *j, size_t i)
 	p->under_way = true;
 	p->evidence =
 		rules_text(j, "pacemaker: %s role=Starting", rules_id(&j->pacemaker->resources[i]));
-	rules_explain(j, p, rules_find(&j->resource_problems, id));
-	rules_explain(j, p, stopped_lost_with(j, id));
+	rules_set_cause(j, p, rules_find(&j->resource_problems, id));
+	rules_set_cause(j, p, stopped_lost_with(j, id));
 	rules_note_resource(j, i);
 }
 
@@ -494,7 +497,7 @@ static void stopped_add_lost(struct rule_context *j, size_t n)
 		p->evidence = rules_text(j, "pacemaker: %s is on %s, which is %s", id, node->name,
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
 		p->command = j->items[cause].command;
-		rules_explain(j, p, cause);
+		rules_set_cause(j, p, cause);
 		rules_note_resource(j, i);
 	}
 }
@@ -503,8 +506,8 @@ static void stopped_add_lost(struct rule_context *j, size_t n)
 static void stopped_explain_following(struct rule_context *j)
 {
 	const struct pcmk_resource *all = j->pacemaker->resources;
-	for (size_t k = 0; k < j->odd_count && j->cluster->under_way > 0; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count && j->cluster->under_way > 0; k++) {
+		size_t i = j->abnormal[k];
 		struct problem *p =
 			all[i].role == PCMK_ROLE_STOPPED ? rules_added(j, rules_id(&all[i])) : NULL;
 		size_t needed = p != NULL && p->under_way ? rules_follows(j, i) : CLUSTER_NONE;
@@ -512,7 +515,7 @@ static void stopped_explain_following(struct rule_context *j)
 			continue;
 		const struct problem *cause = rules_added(j, rules_unit_id(j, needed));
 		if (cause != NULL)
-			rules_explain(j, p, (size_t)(cause - j->items));
+			rules_set_cause(j, p, (size_t)(cause - j->items));
 	}
 }
 
@@ -529,8 +532,8 @@ void rule_resource_stopped(struct rule_context *j)
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
 		return;
 	size_t done = 0; /* resources below this index are checked */
-	for (size_t k = 0; k < j->odd_count; k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		size_t i = j->abnormal[k];
 		size_t unit = pcmk_unit(j->pacemaker, i);
 		if (i < done || !rules_is_wanted(j, i))
 			continue;
@@ -544,10 +547,10 @@ void rule_resource_stopped(struct rule_context *j)
 			stopped_add_unit(j, &partial, node);
 		done = pcmk_subtree_end(j->pacemaker, unit);
 	}
-	for (size_t k = 0; k < j->odd_count; k++) {
-		if (!stopped_add_lasting(j, j->odd[k]) &&
-		    j->pacemaker->resources[j->odd[k]].role == PCMK_ROLE_STARTING)
-			stopped_add_starting(j, j->odd[k]);
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		if (!stopped_add_lasting(j, j->abnormal[k]) &&
+		    j->pacemaker->resources[j->abnormal[k]].role == PCMK_ROLE_STARTING)
+			stopped_add_starting(j, j->abnormal[k]);
 	}
 	stopped_explain_following(j);
 }

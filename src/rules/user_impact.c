@@ -115,9 +115,9 @@ static void user_impact_find_lost(struct rule_context *j)
 /* Adds the resources that Pacemaker reports as down: they move between nodes, or are kept stopped. */
 static void user_impact_find_stopped(struct rule_context *j)
 {
-	for (size_t k = 0; k < j->odd_count && j->loss_count <= ARRAY_SIZE(j->losses); k++) {
-		const struct pcmk_resource *r = &j->pacemaker->resources[j->odd[k]];
-		size_t unit = pcmk_unit(j->pacemaker, j->odd[k]);
+	for (size_t k = 0; k < j->abnormal_count && j->loss_count <= ARRAY_SIZE(j->losses); k++) {
+		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
+		size_t unit = pcmk_unit(j->pacemaker, j->abnormal[k]);
 		const char *id = rules_id(&j->pacemaker->resources[unit]);
 		if (pacemaker_is_fence_device(r) || rules_is_connection(j, id) ||
 		    pcmk_is_running(r) || r->orphaned == TRI_TRUE || place_serves(j->cluster, unit))
@@ -248,8 +248,8 @@ static bool user_impact_is_unwatched(const struct rule_context *j)
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE ||
 	    user_impact_has_problem(j, "node-maintenance"))
 		return true;
-	for (size_t k = 0; k < j->odd_count; k++) {
-		if (j->pacemaker->resources[j->odd[k]].maintenance == TRI_TRUE)
+	for (size_t k = 0; k < j->abnormal_count; k++) {
+		if (j->pacemaker->resources[j->abnormal[k]].maintenance == TRI_TRUE)
 			return true;
 	}
 	return false;
@@ -261,8 +261,8 @@ static const char *user_impact_moving_words(struct rule_context *j)
 {
 	const char *moving[ARRAY_SIZE(j->losses)];
 	size_t count = 0;
-	for (size_t k = 0; k < j->odd_count && count < ARRAY_SIZE(moving); k++) {
-		size_t i = j->odd[k];
+	for (size_t k = 0; k < j->abnormal_count && count < ARRAY_SIZE(moving); k++) {
+		size_t i = j->abnormal[k];
 		const char *id = rules_base(j, j->pacemaker->resources[i].id);
 		bool again = count > 0 && same_text(moving[count - 1], id);
 		if (id != NULL && !again && j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
@@ -388,8 +388,8 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 
 const char *rules_users_words(struct rule_context *j, const struct problem *worst)
 {
-	if (j->blind != NULL)
-		return j->blind;
+	if (j->users_unknown != NULL)
+		return j->users_unknown;
 	const char *full = user_impact_full_words(j, worst);
 	j->users_brief = full != NULL ? "CLIENTS WAIT" : NULL;
 	if (full != NULL)

@@ -138,7 +138,7 @@ void rule_views_differ(struct rule_context *j)
 			p->said.state = aspect->text;
 			p->evidence = said;
 			p->command = rules_command(j, aspect->command[0], aspect->command[1]);
-			rules_explain(j, p, first);
+			rules_set_cause(j, p, first);
 			if (first == PROBLEM_NO_CAUSE)
 				first = rules_last(j);
 		}

@@ -116,7 +116,7 @@ void rule_vip_without_proxy(struct rule_context *j)
 		p->evidence = rules_text(j, "pacemaker: %s on %s, %s not; cib: %s", vip->id, node,
 					 haproxy, why);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", haproxy);
-		rules_explain(j, p, rules_find(&j->resource_problems, haproxy));
+		rules_set_cause(j, p, rules_find(&j->resource_problems, haproxy));
 	}
 	map_done(&balancers);
 }

@@ -12,7 +12,7 @@ let tag = "";
 let heardAt = Date.now();
 let title = document.title;
 
-/* What a node is about, so that it is found again where others have come before it. */
+/* The key by which a node is found again after others were inserted before it. */
 function keyOf(node) {
 	if (node.nodeType !== Node.ELEMENT_NODE)
 		return node.nodeName;
@@ -22,7 +22,7 @@ function keyOf(node) {
 	return node.tagName + (names === null ? "" : names.textContent);
 }
 
-/* What a person has unfolded stays so. */
+/* The attribute "open" is kept, so that details stay unfolded. */
 function updateAttributes(old, now) {
 	for (const { name } of Array.from(old.attributes)) {
 		if (!now.hasAttribute(name) && name !== "open")
@@ -34,7 +34,7 @@ function updateAttributes(old, now) {
 	}
 }
 
-/* Who moves a node takes the focus from it, so those that are gone go first. */
+/* A node loses the focus when it is moved, so obsolete nodes are removed first. */
 function updateChildren(old, now) {
 	const left = new Map();
 	for (const child of old.childNodes) {
@@ -76,7 +76,7 @@ function show(text) {
 	update(document.body, now.body);
 }
 
-/* What is old must not look like now. */
+/* Marks the page if the service is silent: old data must not look current. */
 function tellSilence() {
 	const silent = Date.now() - heardAt > LATE_MS;
 	let note = document.getElementById("holter-silent");

@@ -161,8 +161,9 @@ static const char *service_skip_names(const char *words)
 
 const char *service_reason(const struct node_service *service, struct arena *arena)
 {
-	if (service->said != NULL)
-		return service_skip_names(service_skip_level(service_skip_prefix(service->said)));
+	if (service->log_reason != NULL)
+		return service_skip_names(
+			service_skip_level(service_skip_prefix(service->log_reason)));
 	if (service->result == NULL || text_is_choice("success|-", service->result))
 		return NULL;
 	if (strcmp(service->result, "exit-code") == 0 && service->exit_status >= 0)

@@ -45,7 +45,7 @@ struct node_service {
 	struct service_words shares; /* other addresses that stop with the unit */
 	struct service_words stops; /* other units that restart with it */
 	struct service_words logs; /* files on the node */
-	const char *said; /* the last log line with the reason why it is down */
+	const char *log_reason; /* the last log line with the reason why it is down */
 	struct service_words lines; /* the end of its log, if asked for */
 };
 

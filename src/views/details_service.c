@@ -66,7 +66,7 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 		details_row(d, "began", ROLE_TEXT, details_when(d, &since, when, sizeof(when)));
 	if (service->restarts > 0)
 		details_rowf(d, "restarts", ROLE_TEXT, "%" PRId64 " by systemd", service->restarts);
-	details_row(d, "last error", ROLE_TEXT, service->said);
+	details_row(d, "last error", ROLE_TEXT, service->log_reason);
 	details_service_words(d, "also serves", &service->shares);
 	details_service_words(d, "restarts with it", &service->stops);
 	details_service_words(d, "log", &service->logs);

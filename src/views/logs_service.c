@@ -102,7 +102,7 @@ void logs_service_draw(const struct logs_service *service, const struct world_cl
 	const struct service_words *lines =
 		answer != NULL && answer->count > 0 ? &answer->items[0].lines : &s->lines;
 	const char *reason =
-		service_is_down(s) || s->said != NULL ? service_reason(s, arena) : NULL;
+		service_is_down(s) || s->log_reason != NULL ? service_reason(s, arena) : NULL;
 	/* Show the newest line, unless the person has scrolled. */
 	bool at_end = page->count == 0 || page->top + (size_t)page->height >= page->count;
 	page_begin(page, rect.width);
@@ -113,8 +113,9 @@ void logs_service_draw(const struct logs_service *service, const struct world_cl
 	page_gap(page);
 	for (size_t i = 0; i < lines->count; i++)
 		page_add(page,
-			 s->said != NULL && strstr(lines->items[i], s->said) != NULL ? ROLE_STRONG
-										     : ROLE_TEXT,
+			 s->log_reason != NULL && strstr(lines->items[i], s->log_reason) != NULL
+				 ? ROLE_STRONG
+				 : ROLE_TEXT,
 			 0, lines->items[i]);
 	if (lines->count == 0)
 		page_add(page, ROLE_DIM, 0, logs_service_missing(asked));

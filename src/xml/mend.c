@@ -151,7 +151,7 @@ size_t xml_mend_piece(struct xml_mend *mend, const char *data, size_t len, size_
 }
 
 /* Whether a "<" may be in a value or a comment. In a CIB, a tag follows a tag: other text before "<" shows that. */
-static bool xml_mend_has_odd_tag(const struct xml_mend *mend, const char *data, size_t len)
+static bool xml_mend_may_have_stray_tag(const struct xml_mend *mend, const char *data, size_t len)
 {
 	const char *end = data + len;
 	for (const char *s = data; (s = memchr(s, '<', (size_t)(end - s))) != NULL; s++) {
@@ -165,7 +165,7 @@ static bool xml_mend_has_odd_tag(const struct xml_mend *mend, const char *data, 
 	return false;
 }
 
-static bool xml_mend_has_odd_reference(const char *data, size_t len)
+static bool xml_mend_has_broken_reference(const char *data, size_t len)
 {
 	const char *end = data + len;
 	for (const char *s = data; (s = memchr(s, '&', (size_t)(end - s))) != NULL; s++) {
@@ -201,8 +201,8 @@ bool xml_mend_is_clean(struct xml_mend *mend, const char *data, size_t len)
 {
 	bool is_known = mend->held == 0 && mend->place != XML_MEND_COMMENT &&
 			(mend->place != XML_MEND_VALUE || !mend->has_tag);
-	if (!is_known || xml_mend_has_odd_tag(mend, data, len) ||
-	    xml_mend_has_odd_reference(data, len) || xml_mend_has_control(data, len))
+	if (!is_known || xml_mend_may_have_stray_tag(mend, data, len) ||
+	    xml_mend_has_broken_reference(data, len) || xml_mend_has_control(data, len))
 		return false;
 	/* The last tag determines the place at the end. */
 	const char *last = memrchr(data, '<', len);

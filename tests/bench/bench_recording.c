@@ -335,7 +335,7 @@ static bool measure(const struct cluster_kind *kind)
 	document_status(&status, &kind->size);
 	document_cib(&cib, &kind->size, true);
 	make_digests(&cib, &seed);
-	if (!cib_keep(cib.data, cib.len, NULL, &thin, &err))
+	if (!cib_shorten(cib.data, cib.len, NULL, &thin, &err))
 		die("bench_recording: %s", err.text);
 	add_times(&thin);
 	document_statistics(&table, kind->servers);

@@ -607,7 +607,7 @@ static void feed_recorded_cib(const char *data, size_t len)
 	struct bytes kept = { 0 };
 	struct bytes told = { 0 };
 	struct error err;
-	if (cib_keep(data, len, NULL, &kept, &err))
+	if (cib_shorten(data, len, NULL, &kept, &err))
 		cib_restore(kept.data, kept.len, &told, &err);
 	bytes_reset(&told);
 	cib_restore(data, len, &told, &err);

@@ -97,7 +97,7 @@ static void a_recorded_configuration_shows_no_differences(void **state)
 		struct bytes text = fixture_read(names[i]);
 		struct bytes kept = { 0 };
 		struct bytes told = { 0 };
-		assert_true(cib_keep(text.data, text.len, NULL, &kept, &err));
+		assert_true(cib_shorten(text.data, text.len, NULL, &kept, &err));
 		assert_true(cib_restore(kept.data, kept.len, &told, &err));
 		compare(&text, &told, &change);
 		assert_string_equal(change.text, "");

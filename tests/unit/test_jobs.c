@@ -477,7 +477,7 @@ static void a_node_answers_how_its_program_is(void **state)
 		assert_string_equal(answer.boot, cases[i].boot);
 		assert_int_equal(answer.program, cases[i].program);
 		assert_int_equal(answer.status, cases[i].status);
-		assert_string_equal(answer.said, cases[i].said);
+		assert_string_equal(answer.output, cases[i].said);
 	}
 }
 

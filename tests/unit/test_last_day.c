@@ -295,9 +295,10 @@ static void test_the_day_summary_has_each_interruption(void **state)
 	struct arena *arena = arena_new();
 	const struct day *day = day_summary_read(report, strlen(report), DAY_LENGTH_MS, arena);
 	assert_non_null(day);
-	assert_int_equal(day->blind.count, 2);
-	assert_int_equal(day->blind.items[0].from_ms, day->to_ms - DAY_LENGTH_MS);
-	assert_int_equal(day->blind.items[0].to_ms - day->blind.items[0].from_ms, 3600 * 1000);
+	assert_int_equal(day->not_recorded.count, 2);
+	assert_int_equal(day->not_recorded.items[0].from_ms, day->to_ms - DAY_LENGTH_MS);
+	assert_int_equal(day->not_recorded.items[0].to_ms - day->not_recorded.items[0].from_ms,
+			 3600 * 1000);
 	assert_int_equal(day->thing_count, 1);
 	assert_string_equal(day->things[0].name, "venus");
 	assert_int_equal(day->things[0].spans.count, 1);

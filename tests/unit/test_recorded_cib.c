@@ -92,13 +92,13 @@ static void test_no_secret_is_kept(void **state UNUSED)
 			"") "</lrm_resource></lrm_resources></lrm></node_state></status></cib>";
 	struct bytes kept = { 0 };
 	struct error err;
-	assert_true(cib_keep(bundle, strlen(bundle), NULL, &kept, &err));
+	assert_true(cib_shorten(bundle, strlen(bundle), NULL, &kept, &err));
 	assert_false(has(&kept, "tulip"));
 	assert_false(has(&kept, "orchid"));
 	assert_true(has(&kept, "image=\"i\""));
 	assert_int_equal(count(&kept, "op-digest"), 0);
 	bytes_done(&kept);
-	assert_true(cib_keep(cib, strlen(cib), NULL, &kept, &err));
+	assert_true(cib_shorten(cib, strlen(cib), NULL, &kept, &err));
 	assert_false(has(&kept, "tulip"));
 	assert_false(has(&kept, "orchid"));
 	assert_true(has(&kept, "5432"));
@@ -121,7 +121,7 @@ static void test_counts_are_kept(void **state UNUSED)
 		"</instance_attributes></transient_attributes></node_state></status></cib>";
 	struct bytes kept = { 0 };
 	struct error err;
-	assert_true(cib_keep(text, strlen(text), NULL, &kept, &err));
+	assert_true(cib_shorten(text, strlen(text), NULL, &kept, &err));
 	assert_true(has(&kept, "value=\"INFINITY\""));
 	assert_true(has(&kept, "value=\"10\""));
 	assert_false(has(&kept, "4711"));
@@ -151,7 +151,7 @@ static void test_no_comment_is_kept(void **state UNUSED)
 				   "<configuration/><!--orchid--><status/></cib>";
 	struct bytes kept = { 0 };
 	struct error err;
-	assert_true(cib_keep(text, strlen(text), NULL, &kept, &err));
+	assert_true(cib_shorten(text, strlen(text), NULL, &kept, &err));
 	assert_false(has(&kept, "tulip"));
 	assert_false(has(&kept, "orchid"));
 	assert_true(has(&kept, "<configuration/>"));
@@ -180,7 +180,7 @@ static void test_plain_parameters_are_shown(void **state UNUSED)
 	struct bytes kept = { 0 };
 	struct bytes told = { 0 };
 	struct error err;
-	assert_true(cib_keep(text, strlen(text), NULL, &kept, &err));
+	assert_true(cib_shorten(text, strlen(text), NULL, &kept, &err));
 	assert_true(cib_restore(kept.data, kept.len, &told, &err));
 	struct section *section =
 		collector_parse(collector_for(SECTION_CIB), &from, told.data, told.len, NULL, &err);
@@ -199,7 +199,7 @@ static void test_probes_come_back(void **state UNUSED)
 	struct bytes kept = { 0 };
 	struct bytes told = { 0 };
 	struct error err;
-	assert_true(cib_keep(cib, strlen(cib), NULL, &kept, &err));
+	assert_true(cib_shorten(cib, strlen(cib), NULL, &kept, &err));
 	assert_true(has(&kept, "<lrm_resources probed=\"db web\">"));
 	assert_int_equal(count(&kept, "<lrm_resource "), 4);
 	assert_true(cib_restore(kept.data, kept.len, &told, &err));
@@ -228,12 +228,12 @@ static void test_histories_that_are_empty(void **state UNUSED)
 	struct bytes told = { 0 };
 	struct bytes again = { 0 };
 	struct error err;
-	assert_true(cib_keep(text, strlen(text), NULL, &kept, &err));
+	assert_true(cib_shorten(text, strlen(text), NULL, &kept, &err));
 	assert_true(has(&kept, "<lrm_resources probed=\"a\">"));
 	assert_true(cib_restore(kept.data, kept.len, &told, &err));
 	assert_int_equal(count(&told, "<lrm_rsc_op "), 2);
 	assert_true(has(&told, "<lrm_resource id=\"a\" type=\"T\" class=\"ocf\"><lrm_rsc_op "));
-	assert_true(cib_keep(told.data, told.len, NULL, &again, &err));
+	assert_true(cib_shorten(told.data, told.len, NULL, &again, &err));
 	bytes_done(&kept);
 	bytes_done(&told);
 	bytes_done(&again);
@@ -253,7 +253,7 @@ static void test_a_lock_stays_on_its_node(void **state UNUSED)
 		     "id=\"a\" type=\"T\" class=\"ocf\" shutdown-lock=\"5\"/></lrm_resources></lrm>"
 		     "</node_state>%s%s</status></cib>",
 		     probed, probed);
-	assert_true(cib_keep(text.data, text.len, NULL, &kept, &err));
+	assert_true(cib_shorten(text.data, text.len, NULL, &kept, &err));
 	assert_int_equal(count(&kept, " probed=\"a\""), 1);
 	assert_true(cib_restore(kept.data, kept.len, &told, &err));
 	assert_int_equal(count(&told, "<lrm_rsc_op "), 2);
@@ -309,7 +309,7 @@ static void test_status_is_the_same(void **state UNUSED)
 		struct bytes after = { 0 };
 		struct error err;
 		struct bytes text = fixture_read(names[i]);
-		assert_true(cib_keep(text.data, text.len, NULL, &kept, &err));
+		assert_true(cib_shorten(text.data, text.len, NULL, &kept, &err));
 		assert_true(cib_restore(kept.data, kept.len, &told, &err));
 		print_status(text.data, text.len, &before);
 		print_status(told.data, told.len, &after);
@@ -387,7 +387,7 @@ static void test_other_and_incomplete_texts_are_refused(void **state UNUSED)
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
 		struct bytes out = { 0 };
 		struct error err = { "" };
-		assert_false(cib_keep(texts[i], strlen(texts[i]), NULL, &out, &err));
+		assert_false(cib_shorten(texts[i], strlen(texts[i]), NULL, &out, &err));
 		assert_false(cib_restore(texts[i], strlen(texts[i]), &out, &err));
 		assert_string_not_equal(err.text, "");
 		assert_int_equal(out.len, 0);

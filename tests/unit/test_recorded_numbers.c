@@ -208,13 +208,13 @@ static void test_operations_are_recorded_once(UNUSED void **state)
 	struct operations_memory memory = { 0 };
 	struct recorded_operation done;
 	struct bytes kept = { 0 };
-	assert_true(cib_keep(started, strlen(started), &memory, &kept, NULL));
+	assert_true(cib_shorten(started, strlen(started), &memory, &kept, NULL));
 	assert_string_equal(memory.fresh.data,
 			    "operations\nn1 ip ocf:heartbeat:IPaddr2 start 0 1797753600 350 4\n");
 	assert_null(strstr(kept.data, "exec-time"));
-	assert_true(cib_keep(started, strlen(started), &memory, &kept, NULL));
+	assert_true(cib_shorten(started, strlen(started), &memory, &kept, NULL));
 	assert_int_equal(memory.fresh.len, 0);
-	assert_true(cib_keep(stopped, strlen(stopped), &memory, &kept, NULL));
+	assert_true(cib_shorten(stopped, strlen(stopped), &memory, &kept, NULL));
 
 	const char *text = memory.fresh.data;
 	const char *end = text + memory.fresh.len;
@@ -248,7 +248,7 @@ static void test_operations_of_a_state_without_a_name(UNUSED void **state)
 					     "</status></cib>";
 	struct operations_memory memory = { 0 };
 	struct bytes kept = { 0 };
-	assert_true(cib_keep(text, strlen(text), &memory, &kept, NULL));
+	assert_true(cib_shorten(text, strlen(text), &memory, &kept, NULL));
 	assert_string_equal(memory.fresh.data, "operations\nn7 b ocf:T start 0 1797753600 350 4\n"
 					       "moon c ocf:T stop 0 1797753600 80 4\n");
 	operations_memory_done(&memory);
