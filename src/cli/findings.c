@@ -110,30 +110,18 @@ static const char *findings_accepted_words(const struct finding *finding, struct
 	return out->data;
 }
 
-static void findings_put_accepted(struct sheet *sheet, const struct findings *findings)
-{
-	struct bytes words = { 0 };
-	if (findings->accepted_count > 0)
-		sheet_heading(sheet, "Accepted");
-	for (size_t i = 0; i < findings->accepted_count; i++)
-		sheet_line(sheet, MARGIN, "%s",
-			   findings_accepted_words(&findings->accepted[i], &words));
-	bytes_done(&words);
-}
-
 static void findings_text(FILE *out, const void *data)
 {
 	const struct review_report *report = data;
 	const struct findings *findings = report->findings;
 	struct sheet sheet = { .out = out };
-	struct bytes head = { 0 };
-	bytes_append_string(&head, report->cluster);
+	struct bytes words = { 0 };
+	bytes_append_string(&words, report->cluster);
 	if (report->at_ms != CLOCK_UNKNOWN)
-		bytes_printf(&head, " (%s)", CLOCK_LOCAL(report->at_ms, CLOCK_STAMP));
-	bytes_append_string(&head, ": ");
-	findings_put_counts(&head, findings);
-	sheet_line(&sheet, 0, "%s", head.data);
-	bytes_done(&head);
+		bytes_printf(&words, " (%s)", CLOCK_LOCAL(report->at_ms, CLOCK_STAMP));
+	bytes_append_string(&words, ": ");
+	findings_put_counts(&words, findings);
+	sheet_line(&sheet, 0, "%s", words.data);
 	for (size_t i = 0; i < findings->count;) {
 		size_t end = findings_same_end(findings, i);
 		size_t whole = end - i > WHOLE_MOST + 1 ? i + WHOLE_MOST : end;
@@ -145,11 +133,16 @@ static void findings_text(FILE *out, const void *data)
 			findings_put_others(&sheet, findings, whole, end);
 		i = end;
 	}
-	findings_put_accepted(&sheet, findings);
+	if (findings->accepted_count > 0)
+		sheet_heading(&sheet, "Accepted");
+	for (size_t i = 0; i < findings->accepted_count; i++)
+		sheet_line(&sheet, MARGIN, "%s",
+			   findings_accepted_words(&findings->accepted[i], &words));
 	if (findings->untried_count > 0)
 		sheet_heading(&sheet, "Not checked");
 	for (size_t i = 0; i < findings->untried_count; i++)
 		sheet_line(&sheet, MARGIN, "%s", findings->untried[i]);
+	bytes_done(&words);
 }
 
 static void findings_emit(struct emitter *e, const char *key, const struct finding *items,

@@ -232,9 +232,14 @@ static void handover_add_incident(struct handover *handover, const struct incide
 		     });
 }
 
-/* Adds the events. An incident is one line, with everything that belongs to it. */
-static void handover_add_events(struct handover *handover, const struct incidents *incidents)
+static void handover_add_past(struct handover *handover, const struct settings *settings,
+			      struct past *past)
 {
+	const struct timeline_span span = { handover->from_ms, handover->to_ms };
+	struct past_outages outages =
+		past_outages_read(past, &settings->clusters[0], &span, CLOCK_UNKNOWN);
+	const struct incidents *incidents = &outages.incidents;
+	/* An incident is one line, with everything that belongs to it. */
 	for (size_t i = 0; i < incidents->timeline->count; i++) {
 		const size_t of = incidents->of[i];
 		if (of != INCIDENT_NONE && incidents->items[of].main == i)
@@ -242,15 +247,6 @@ static void handover_add_events(struct handover *handover, const struct incident
 		else if (of == INCIDENT_NONE && incidents->stories.roots[i] == i)
 			handover_add_story(handover, incidents, i);
 	}
-}
-
-static void handover_add_past(struct handover *handover, const struct settings *settings,
-			      struct past *past)
-{
-	const struct timeline_span span = { handover->from_ms, handover->to_ms };
-	struct past_outages outages =
-		past_outages_read(past, &settings->clusters[0], &span, CLOCK_UNKNOWN);
-	handover_add_events(handover, &outages.incidents);
 	past_outages_done(&outages);
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];

@@ -39,15 +39,6 @@ static int64_t incident_end_ms(const struct incident_report *report,
 	return incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
 }
 
-/* Writes the notes on data that could not be read. */
-static void incident_put_notes(struct paper *paper, const struct incident_report *report)
-{
-	const struct timeline *t = report->incidents->timeline;
-	paper_list(paper, "Not known", t->notes, MIN(t->note_count, LINES_MAX));
-	if (t->note_count > LINES_MAX)
-		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
-}
-
 /* The list */
 
 static void incident_list(struct paper *paper, const struct incident_report *report)
@@ -117,19 +108,11 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 			  lasted, effects[0] == '\0' ? "" : ". Meanwhile: ", effects);
 }
 
-/* Writes the failures that HAProxy counted for each service. */
-static void incident_put_failed(struct paper *paper, const struct incident_report *report)
+/* Writes the outages, and the failures that HAProxy counted for each service. */
+static void incident_put_missed(struct paper *paper, const struct incident_report *report,
+				const struct incident *incident)
 {
 	const struct client_errors *failed = report->failed.items;
-	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
-		const char *words = client_errors_words(&failed[i], paper->arena);
-		if (words != NULL)
-			paper_line(paper, 0, "%s: %s, as HAProxy counts", failed[i].service, words);
-	}
-}
-
-static void incident_put_missed(struct paper *paper, const struct incident *incident)
-{
 	char name[256];
 	paper_part(paper, "What people could not use", "Nothing is known.");
 	for (size_t i = 0; i < incident->outage_count && i < LINES_MAX; i++) {
@@ -145,6 +128,11 @@ static void incident_put_missed(struct paper *paper, const struct incident *inci
 			   outage->kind == ACCOUNT_SERVICE ? ", as HAProxy counts" : "",
 			   over ? ", until " : ", and still not",
 			   over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
+	}
+	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
+		const char *words = client_errors_words(&failed[i], paper->arena);
+		if (words != NULL)
+			paper_line(paper, 0, "%s: %s, as HAProxy counts", failed[i].service, words);
 	}
 	if (incident->outage_count > LINES_MAX)
 		paper_more(paper, "%zu more", incident->outage_count - LINES_MAX);
@@ -425,8 +413,7 @@ static void incident_page(struct paper *paper, const struct incident_report *rep
 	paper->title = paper_text(paper, "Incident of %s, %s", report->cluster,
 				  CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
 	paper->lead = incident_summary(paper, report, incident);
-	incident_put_missed(paper, incident);
-	incident_put_failed(paper, report);
+	incident_put_missed(paper, report, incident);
 	incident_put_events(paper, report, incident, FOLD_HAPPENED);
 	incident_put_events(paper, report, incident, FOLD_CLUSTER);
 	incident_put_persons(paper, report, incident);
@@ -437,11 +424,14 @@ static void incident_page(struct paper *paper, const struct incident_report *rep
 static void incident_paper(struct paper *paper, const void *data)
 {
 	const struct incident_report *report = data;
+	const struct timeline *t = report->incidents->timeline;
 	if (report->incident == NULL)
 		incident_list(paper, report);
 	else
 		incident_page(paper, report, report->incident);
-	incident_put_notes(paper, report);
+	paper_list(paper, "Not known", t->notes, MIN(t->note_count, LINES_MAX));
+	if (t->note_count > LINES_MAX)
+		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
 }
 
 /* JSON */
