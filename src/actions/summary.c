@@ -91,7 +91,7 @@ static void summary_find_outage(const struct plan *plan, const struct preview *p
 				   parts->count > 0 ? "other resources" : "resources");
 }
 
-/* "13 services keep 2 of 3 servers", or if they differ, "13 services have fewer servers". */
+/* "HAProxy keeps 2 of 3 servers for web and api", or if they differ, "13 services have fewer servers". */
 static void summary_add_weaker(const struct plan *plan, const struct preview *preview,
 			       struct parts *parts)
 {
@@ -100,11 +100,15 @@ static void summary_add_weaker(const struct plan *plan, const struct preview *pr
 	bool same = true;
 	for (size_t i = 1; i < count; i++)
 		same = same && items[i].left == items[0].left && items[i].lost == items[0].lost;
+	const char *whose =
+		count == 1 ? items[0].backend
+		: count == 2 && strcmp(items[0].backend, items[1].backend) != 0
+			? arena_printf(plan->arena, "%s and %s", items[0].backend, items[1].backend)
+			: arena_printf(plan->arena, "%zu services", count);
 	if (count > 0 && same)
 		parts->items[parts->count++] =
-			arena_printf(plan->arena, "%zu service%s keep%s %zu of %zu servers", count,
-				     count == 1 ? "" : "s", count == 1 ? "s" : "", items[0].left,
-				     items[0].left + items[0].lost);
+			arena_printf(plan->arena, "HAProxy keeps %zu of %zu servers for %s",
+				     items[0].left, items[0].left + items[0].lost, whose);
 	else
 		summary_count_part(parts, plan, count, "service has fewer servers",
 				   "services have fewer servers");

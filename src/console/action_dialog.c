@@ -119,11 +119,11 @@ static bool action_dialog_has_better(const struct act_dialog *d)
 	       d->task->input.command != NULL && d->task->input.target_count < 2;
 }
 
-/* "Evacuate instead" */
+/* "Evacuate instead: …". The text that tells why may be out of sight, or tell of a third way. */
 static const char *action_dialog_better_label(const struct act_dialog *d)
 {
-	char *label =
-		arena_printf(d->task->plan->arena, "%s instead", d->task->preview->better_command);
+	char *label = arena_printf(d->task->plan->arena, "%s instead: move clients away first",
+				   d->task->preview->better_command);
 	label[0] = (char)toupper((unsigned char)label[0]);
 	return label;
 }
