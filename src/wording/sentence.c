@@ -4,7 +4,6 @@
 #include "wording/sentence.h"
 
 #include <inttypes.h>
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -15,9 +14,8 @@
 #include "base/same.h"
 #include "base/text.h"
 
-/* The most names in a list, and the least columns of a reason and of a name that are worth their room. */
+/* The most names in a list, and the least columns of a name that are worth their room. */
 #define NAMED_MOST       4
-#define REASON_LEAST     16
 #define SHORT_NAME_LEAST 8
 
 /* The optional parts after the shortest statement. */
@@ -32,7 +30,6 @@ enum part {
 struct form {
 	unsigned parts;
 	size_t named; /* names of each list */
-	int reason_columns; /* a longer one is cut */
 };
 
 static const char *const verbs[][2] = {
@@ -103,15 +100,6 @@ static bool sentence_has_text(const char *text)
 	return text != NULL && text[0] != '\0';
 }
 
-static void sentence_add_reason(struct bytes *out, const char *reason, int columns)
-{
-	size_t len = text_width(reason) <= columns ? strlen(reason)
-						   : text_head_bytes(reason, columns - 1);
-	bytes_append_string(out, " (");
-	bytes_append(out, reason, len);
-	bytes_append_string(out, reason[len] == '\0' ? ")" : "…)");
-}
-
 /* Adds the optional parts, without a separator if nothing is before them. */
 static void sentence_add_parts(struct bytes *out, const struct statement *saying,
 			       const struct form *form)
@@ -119,7 +107,7 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 	const char *why =
 		saying->also.count > 0 && saying->whys != NULL ? saying->whys : saying->why;
 	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason))
-		sentence_add_reason(out, saying->reason, form->reason_columns);
+		bytes_printf(out, " (%s)", saying->reason);
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : ": ", why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
@@ -141,7 +129,7 @@ static const char *sentence_make(const struct statement *saying, const struct fo
 	return arena_take(arena, &out);
 }
 
-static const struct form whole = { PARTS_ALL, NAMED_MOST, INT_MAX };
+static const struct form whole = { PARTS_ALL, NAMED_MOST };
 
 const char *sentence_whole(const struct statement *saying, struct arena *arena)
 {
@@ -161,13 +149,13 @@ char *sentence_print(const struct statement *saying, char *out, size_t size)
 
 const char *sentence_head(const struct statement *saying, struct arena *arena)
 {
-	const struct form head = { 0, NAMED_MOST, 0 };
+	const struct form head = { 0, NAMED_MOST };
 	return sentence_make(saying, &head, arena);
 }
 
 const char *sentence_rest(const struct statement *saying, struct arena *arena)
 {
-	struct form rest = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST, INT_MAX };
+	struct form rest = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST };
 	struct bytes out = { 0 };
 	if (sentence_has_text(saying->reason)) {
 		/* Some agents give a whole sentence, which goes on here. */
@@ -195,21 +183,18 @@ static const char *sentence_with_short_name(const struct statement *saying, int 
 
 const char *sentence_within(const struct statement *saying, int columns, struct arena *arena)
 {
-	/* The least important part is left out first. */
-	static const unsigned fewer[] = { PARTS_ALL, PARTS_ALL & ~PART_THEN,
-					  PART_REASON | PART_MISSED, PART_MISSED, 0 };
+	/* The least important part is left out first, and as a whole: half a reason says nothing, or something else. */
+	static const unsigned fewer[] = { PARTS_ALL,
+					  PARTS_ALL & ~PART_THEN,
+					  PART_REASON | PART_MISSED,
+					  PART_WHY | PART_MISSED,
+					  PART_MISSED,
+					  0 };
 	for (size_t i = 0; i < ARRAY_SIZE(fewer); i++) {
-		struct form form = { fewer[i], NAMED_MOST, INT_MAX };
+		struct form form = { fewer[i], NAMED_MOST };
 		const char *words = sentence_make(saying, &form, arena);
-		int width = text_width(words);
-		if (width <= columns)
+		if (text_width(words) <= columns)
 			return words;
-		if ((fewer[i] & PART_THEN) == 0 && (fewer[i] & PART_REASON) != 0 &&
-		    sentence_has_text(saying->reason)) {
-			form.reason_columns = text_width(saying->reason) - (width - columns);
-			if (form.reason_columns >= REASON_LEAST)
-				return sentence_make(saying, &form, arena);
-		}
 		/* Fewer names are better than none. */
 		while (fewer[i] <= PART_MISSED && --form.named > 0) {
 			words = sentence_make(saying, &form, arena);

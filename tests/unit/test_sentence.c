@@ -73,9 +73,8 @@ static void a_part_without_room_is_left_out_as_a_whole(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_string_equal(sentence_within(&lost, cases[i].columns, arena),
 				    cases[i].words);
-	/* Only the text of an agent is cut off at its end; the rest of the sentence stays whole. */
-	assert_string_equal(sentence_within(&failed, 45, arena),
-			    "db cannot start on n1 (/srv has no room, an…)");
+	/* The text of an agent is not cut either. */
+	assert_string_equal(sentence_within(&failed, 45, arena), "db cannot start on n1");
 	assert_string_equal(sentence_within(&failed, 30, arena), "db cannot start on n1");
 }
 
