@@ -3,12 +3,15 @@
 
 /* The frame around the views, with the state of the world: verdict, lost sources, ages, the time. */
 
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "console/screen_parts.h"
 #include "model/problem.h"
 #include "model/world.h"
+#include "tables/cell.h"
 #include "tables/verdict.h"
 #include "ui/chrome.h"
 #include "views/parts.h"
@@ -31,12 +34,21 @@ static const char *screen_frame_others(const struct world *world, int width, str
 
 /* Returns " (for 3 d)" for a problem that a person caused once, since its age shows whether it was forgotten. */
 static const char *screen_frame_leftover_age(const struct verdict *verdict,
-					     const struct problems *problems, int64_t now_ms,
+					     const struct world_cluster *wc, int64_t now_ms,
 					     struct arena *arena)
 {
 	const struct problem *worst = verdict->worst;
-	if (worst == NULL || problems == NULL || worst->since_ms == CLOCK_UNKNOWN ||
-	    now_ms - worst->since_ms < FORGOTTEN_MS)
+	char when[64];
+	if (worst == NULL || wc == NULL)
+		return "";
+	const struct problems *problems = wc->problems;
+	/* An option is at least as old as the last change of the configuration. */
+	if (worst->since_ms == CLOCK_UNKNOWN && strcmp(worst->code, "maintenance-mode") == 0 &&
+	    cell_shorten_time(text_or(wc->cluster->pacemaker->summary.last_change.text, ""), now_ms,
+			      when, sizeof(when)))
+		return arena_printf(arena, " (since %.*s or before)",
+				    (int)(strlen(when) - strlen(" 00:00")), when);
+	if (worst->since_ms == CLOCK_UNKNOWN || now_ms - worst->since_ms < FORGOTTEN_MS)
 		return "";
 	for (size_t i = 0; i < problems->leftover_count; i++) {
 		if (&problems->items[problems->leftovers[i]] == worst)
@@ -62,7 +74,7 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 	if (!is_sum && world->count > 1 && wc != NULL && wc->name != NULL)
 		when = arena_printf(arena, "%s: %s", wc->name, when);
 	const struct problems *problems = wc == NULL ? NULL : wc->problems;
-	const char *age = screen_frame_leftover_age(&verdict, problems, world->now_ms, arena);
+	const char *age = screen_frame_leftover_age(&verdict, wc, world->now_ms, arena);
 	width -= VERDICT_MARGIN + text_width(when) + text_width(age);
 	chrome->verdict = verdict.mark;
 	chrome->verdict_text = arena_printf(arena, "%s%s%s", when,

@@ -120,7 +120,8 @@ static void table_report_put_row(struct grid *grid, const struct table *table,
 	for (size_t i = 0; i < table->column_count; i++) {
 		if (!table_report_is_stable(&table->columns[i]))
 			continue;
-		const struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
+		field.text = text_or(field.plain, field.text);
 		table_report_put_plain(grid, &table->columns[i], &field);
 	}
 }

@@ -215,6 +215,8 @@ static void put_crowd(struct sheet *sheet, const struct problems *problems, size
 	sheet_severity(sheet, TEXT_MARGIN, problem->severity);
 	sheet_line(sheet, TEXT_MARGIN + 11, "%s", words);
 	put_labelled(sheet, TEXT_MARGIN + 11, "each", names.data);
+	if (cause == 0 && problems->users != NULL)
+		put_labelled(sheet, TEXT_MARGIN + 11, "users", problems->users);
 	text_put_command(sheet, "next", problem->command);
 	put_counts(sheet, &follow, TEXT_MARGIN + 13);
 	bytes_done(&names);

@@ -91,6 +91,7 @@ struct rule_context {
 	size_t loopback; /* corosync reaches no other node, by its own fault */
 	size_t no_quorum;
 	const char *users_brief; /* what users lose, in at most 16 letters; or NULL */
+	const char *users_short; /* the same for a line without room for the sentence; or NULL */
 	const char *blind; /* the text on users if only other nodes can know; else NULL */
 	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
 	size_t qdevice_lost;
@@ -103,6 +104,7 @@ struct rule_context {
 	bool moving_told; /* a node's problem names the resources that are moving */
 	size_t addresses_down; /* services behind one may reach nobody */
 	size_t address; /* the resource of the last one */
+	struct names cut_off; /* addresses that are down, and are known to lead to HAProxy */
 	const uint8_t *reaches; /* per service: enum reach; NULL: no address is down */
 	size_t *node_lost; /* per node */
 	size_t *node_standby;

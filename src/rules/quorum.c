@@ -179,9 +179,12 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
-		j->users_brief = "SERVES NOBODY";
-		return rules_words(j, rules_here(j), " serves nobody; see on ", unseen->words,
-				   " whether they do");
+		bool runs = j->cluster->counts.resources.running > 0;
+		j->users_brief = runs ? "STOPS SERVING" : "SERVES NOBODY";
+		j->users_short = runs ? "it stops serving" : "it serves nobody";
+		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
+				   "; see on ", unseen->words,
+				   runs ? " whether they serve" : " whether they do");
 	}
 	j->users_brief = "NOT KNOWN";
 	return rules_words(j, rules_here(j), " cannot tell if services are up: log in to ",

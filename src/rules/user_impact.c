@@ -20,8 +20,8 @@
 /* The bytes of names that fit into a line of 80 columns. */
 #define NAMES_MOST 42
 
-/* Services that are named if people reach none of them. */
-#define SERVICES_MOST 2
+/* The bytes of the longest word in block letters. */
+#define WORD_MOST 12
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
@@ -175,6 +175,16 @@ static struct names user_impact_find_unwritten(struct rule_context *j)
 	return names;
 }
 
+/* As many names as fit into a line, and the number of the others. */
+static const char *user_impact_fitting_names(struct rule_context *j, const struct names *names)
+{
+	size_t named = MIN(names->count, NAMES_MOST / strlen("a, "));
+	const char *words = sentence_names_words(names, named, j->arena);
+	while (strlen(words) > NAMES_MOST && named > 1)
+		words = sentence_names_words(names, --named, j->arena);
+	return words;
+}
+
 /* The services that nobody reaches, or may reach, with the word that tables have for them. NULL: none. Each HAProxy has the same ones. */
 static const char *user_impact_unreached_words(struct rule_context *j)
 {
@@ -197,31 +207,42 @@ static const char *user_impact_unreached_words(struct rule_context *j)
 	const char *verb = worst == REACH_UNSURE ? " may be" : names.count == 1 ? " is" : " are";
 	if (worst != REACH_UNSURE)
 		j->users_brief = "SERVICES DOWN";
-	const char *who = sentence_names_words(&names, SERVICES_MOST, j->arena);
+	const char *who = user_impact_fitting_names(j, &names);
 	size_t all = 0;
 	for (size_t i = 0; i < c->service_count; i++)
 		all += c->services[i].instance == instance;
-	/* Long names leave no room for the sentence in the verdict. */
-	if (names.count == all && strlen(who) > NAMES_MOST)
-		who = rules_words(j, "all ", rules_count(j, all), " services");
+	const char *counted = rules_words(j, names.count == all ? "all " : "",
+					  rules_count(j, names.count), " services");
+	j->users_short = rules_words(j, names.count > 2 ? counted : who, verb, " unreachable");
+	/* "All" says more than some of the names. */
+	if (names.count == all && all > 1 &&
+	    strlen(sentence_names_words(&names, all, j->scratch)) > NAMES_MOST)
+		who = counted;
 	return rules_words(j, who, verb, " unreachable");
 }
 
 /* The service behind an address may be up, unless it is a database that takes no writes. */
 static const char *user_impact_address_words(struct rule_context *j)
 {
+	const char *id = rules_id(&j->pacemaker->resources[j->address]);
+	const char *address =
+		j->addresses_down > 1 ? NULL : text_or(rules_address(j, j->address), id);
+	bool is_short = address != NULL && strlen(address) <= WORD_MOST;
+	j->users_brief = rules_words(j, is_short ? address : "ADDRESS", " DOWN");
 	const char *unreached = user_impact_unreached_words(j);
-	const char *address = rules_address(j, j->address);
 	const struct names unwritten = user_impact_find_unwritten(j);
 	const char *unwritable = rules_unwritable(j, &unwritten);
 	const char *also = unwritable == NULL ? "" : rules_words(j, "; ", unwritable);
+	const struct names down =
+		j->cut_off.count > 0 ? j->cut_off : (struct names){ &address, address != NULL };
+	const char *way =
+		down.count == 0 ? "several addresses" : user_impact_fitting_names(j, &down);
 	if (unreached != NULL)
-		return rules_words(j, unreached, also);
-	if (j->addresses_down > 1)
+		return rules_words(j, unreached, down.count == 1 ? ": address " : ": ", way,
+				   down.count == 1 ? " is down" : " are down", also);
+	if (address == NULL)
 		return rules_words(j, "several addresses cannot be reached", also);
-	return rules_words(
-		j, "nobody can reach ",
-		address == NULL ? rules_id(&j->pacemaker->resources[j->address]) : address, also);
+	return rules_words(j, "nobody can reach ", address, also);
 }
 
 static bool user_impact_has_problem(const struct rule_context *j, const char *code)
@@ -344,7 +365,7 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
 	if (way != NULL)
 		return way;
-	return rules_text(j, "%s %s down in %s; %zu other%s not read", down,
+	return rules_text(j, "%s %s down in %s; %zu other HAProxy%s not read", down,
 			  j->loss_count == 1 ? "is" : "are",
 			  node == CLUSTER_NONE ? "a HAProxy that was read"
 					       : rules_text(j, "%s's HAProxy", c->nodes[node].name),
@@ -365,10 +386,11 @@ static const char *user_impact_full_words(struct rule_context *j, const struct p
 		if (strcmp(c->services[i].instance, instance + 1) == 0)
 			items[names.count++] = c->services[i].name;
 	}
-	return names.count == 0 ? NULL
-				: rules_words(j, "new connections to ",
-					      sentence_names_words(&names, SERVICES_MOST, j->arena),
-					      " wait or fail");
+	if (names.count == 0)
+		return NULL;
+	j->users_short = "new clients wait or fail";
+	return rules_words(j, "new connections to ", user_impact_fitting_names(j, &names),
+			   " wait or fail");
 }
 
 /* Describes losses that the gravest problem names. */
@@ -378,6 +400,10 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	const char *unread = user_impact_unread_words(j, worst, names);
 	if (unread != NULL)
 		return unread;
+	/* This problem has a place only if its clone runs elsewhere. */
+	if (j->loss_count == 1 && strcmp(worst->code, "resource-stopped") == 0 &&
+	    worst->said.place != NULL && rules_all_run(j))
+		return rules_words(j, names, " still runs on another node");
 	if (j->loss_count > 1)
 		return rules_words(j, "only these are affected: ", names);
 	/* The headline of the wall has the name of what is lost. */
@@ -397,10 +423,8 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	if (worst->severity < SEVERITY_WARNING || !j->pacemaker_now || j->may_run_unseen ||
 	    j->no_quorum != PROBLEM_NO_CAUSE)
 		return NULL;
-	if (j->addresses_down > 0) {
-		j->users_brief = "ADDRESS DOWN";
+	if (j->addresses_down > 0)
 		return user_impact_address_words(j);
-	}
 	const char *names = j->losses_known && !j->clients_lose ? user_impact_loss_names(j) : NULL;
 	if (names == NULL || (j->loss_count > 0 && user_impact_is_unwatched(j)))
 		return NULL;
@@ -409,6 +433,8 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	const struct application *taken_over = user_impact_find_takeover(j->cluster);
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
+	if (all_run && strcmp(worst->code, "maintenance-mode") == 0)
+		j->users_brief = "NO FAILOVER";
 	if (taken_over != NULL)
 		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
 	return all_run ? user_impact_all_up_words(j, worst) : user_impact_moving_words(j);

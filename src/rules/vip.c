@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/text.h"
 #include "model/cib.h"
 #include "model/names.h"
 #include "places/place.h"
@@ -230,13 +231,15 @@ static size_t vip_service(const struct cluster *cluster, size_t frontend)
 	return CLUSTER_NONE;
 }
 
-/* Finds the ways to each service, and behind them those that may lead to any. */
-static struct vip_ways *vip_find_ways(const struct rule_context *j)
+/* Finds the ways to each service, and behind them those that may lead to any. Notes the addresses of those that are down. */
+static struct vip_ways *vip_find_ways(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
 	const size_t count = vip_may_have_address_down(j) ? c->vip_count : 0;
 	struct vip_ways *ways = arena_array(j->scratch, c->service_count + 1, sizeof(*ways));
 	struct vip_ways *any = &ways[c->service_count];
+	const char **down = arena_array(j->arena, count + 1, sizeof(*down));
+	j->cut_off = (struct names){ down, 0 };
 	for (size_t i = 0; i < count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		bool up = vip_may_be_up(c, vip);
@@ -245,8 +248,12 @@ static struct vip_ways *vip_find_ways(const struct rule_context *j)
 			size_t service = vip_service(c, vip->proxies[p]);
 			vip_add_way(service == CLUSTER_NONE ? any : &ways[service], up, kept);
 		}
-		if (vip->proxy_count == 0 && !(up && any->up) && place_leads_to_haproxy(c, vip))
+		if (vip->proxy_count == 0 && ((up && any->up) || !place_leads_to_haproxy(c, vip)))
+			continue;
+		if (vip->proxy_count == 0)
 			vip_add_way(any, up, kept);
+		if (!up && !text_is_among(down, j->cut_off.count, vip->address))
+			down[j->cut_off.count++] = vip->address;
 	}
 	return ways;
 }

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "changes/events.h"
 #include "model/problem.h"
+#include "tables/cell.h"
 
 /* A change of the configuration and its effect are seen within this time. */
 #define TOGETHER_MS INT64_C(5000)
@@ -92,12 +93,14 @@ static const char *author_of_last_change(const struct world_cluster *wc, struct 
 	const struct pacemaker *p = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
 	const char *user = p == NULL ? NULL : p->summary.change_user;
 	if (user == NULL || pcmk_is_own_change(user, p->summary.change_client))
-		return "not known";
+		return "somebody unknown";
+	char when[SCRATCH_SIZE];
 	const char *tool = p->summary.change_client;
 	const char *node = p->summary.change_origin;
-	return arena_printf(arena, "not known; the last change was by %s%s%s%s%s", user,
-			    tool == NULL ? "" : " with ", text_or(tool, ""),
-			    node == NULL ? "" : " on ", text_or(node, ""));
+	stamp_words(&p->summary.last_change, wc->cluster->snapshot->wall_ms, when, sizeof(when));
+	return arena_printf(arena, "perhaps %s (last change%s%s%s%s%s%s)", user,
+			    when[0] == '\0' ? "" : " ", when, tool == NULL ? "" : ", ",
+			    text_or(tool, ""), node == NULL ? "" : " on ", text_or(node, ""));
 }
 
 /* Only people who were logged in on HAProxy's host can have sent it a command. */
@@ -111,10 +114,10 @@ static const char *author_of_balancer(const struct world_cluster *wc, const stru
 			continue;
 		const char *node = wc->cluster->nodes[instance->node].name;
 		if (host_check(node, strlen(node), NULL))
-			return arena_printf(arena, "not known; who was logged in: ssh %s last",
+			return arena_printf(arena, "somebody; who was logged in: ssh %s last",
 					    node);
 	}
-	return "not known; who was logged in: \"last\" on HAProxy's host";
+	return "somebody; who was logged in: \"last\" on HAProxy's host";
 }
 
 /* The change of the configuration that was seen together with the problem, or NULL. */
@@ -166,7 +169,6 @@ const char *author_words(const struct world_cluster *wc, size_t problem, struct 
 	if (strcmp(p->code, "node-offline") != 0)
 		return author_of_balancer(wc, p, arena);
 	return host_check(p->subject, strlen(p->subject), NULL)
-		       ? arena_printf(arena, "not known; if the host is up: ssh %s last",
-				      p->subject)
-		       : "not known";
+		       ? arena_printf(arena, "somebody; if the host is up: ssh %s last", p->subject)
+		       : "somebody unknown";
 }

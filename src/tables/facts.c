@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "changes/history.h"
 #include "model/loss.h"
 #include "tables/words.h"
@@ -263,6 +264,10 @@ static void add_resources(struct facts *facts, const struct cluster *cluster)
 		return;
 	enum mark mark = stopped_mark(cluster);
 	counted_running(&facts->text, counts);
+	if (cluster_lacks_quorum(cluster) && counts->resources.running > 0 &&
+	    counts->resources.unmanaged <= 0 &&
+	    same_text(cluster->pacemaker->summary.no_quorum_policy, "stop"))
+		bytes_append_string(&facts->text, " but must stop");
 	if (counts->resources.unknown > 0) {
 		add_unknown(facts, cluster);
 		mark = mark == MARK_CRITICAL ? mark : MARK_UNKNOWN;

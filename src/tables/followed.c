@@ -133,3 +133,9 @@ size_t followed_count(const struct problems *problems, size_t cause)
 	arena_free(arena);
 	return left;
 }
+
+const char *followed_note(size_t count, struct arena *arena)
+{
+	return count == 0 ? ""
+			  : arena_printf(arena, " (+%zu effect%s)", count, count == 1 ? "" : "s");
+}

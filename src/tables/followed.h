@@ -33,3 +33,6 @@ bool followed_repeats(const struct followed *followed, const struct problem *cau
 
 /* The number of effects of a problem, without those that only repeat it. */
 size_t followed_count(const struct problems *problems, size_t cause);
+
+/* " (+3 effects)", for the end of a line that does not show them; "" for none. */
+const char *followed_note(size_t count, struct arena *arena);

@@ -159,7 +159,8 @@ CELL(get_servers)
 			 failing == 1 ? " fails" : "s fail");
 	bool was = late || (up == total && failing == 0 &&
 			    node_has_just_gone(wc->cluster, wc->history, node));
-	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu%s%s", up, total, worst, was ? " before" : "");
+	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
+	snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst, was ? " before" : "");
 	return cell_text(scratch);
 }
 

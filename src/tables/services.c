@@ -66,7 +66,10 @@ CELL(service_status)
 	for (size_t i = 0; i < service->servers_total; i++)
 		failing += wc->cluster->proxies[service->first_server + i].failing;
 	const char *status = service_word(wc, service);
-	if (status != backend_of(wc, row)->status)
+	const char *own = backend_of(wc, row)->status;
+	if (words_service_is_unchecked(wc, service))
+		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
+	if (status != own)
 		return cell_text_as(status, mark_severity(mark(wc, row)));
 	if (failing > 0 && status != NULL) {
 		snprintf(scratch, SCRATCH_SIZE, "%s, %zu check%s", status, failing,
@@ -74,7 +77,7 @@ CELL(service_status)
 		status = scratch;
 	}
 	/* What is wrong then is the number of its servers. */
-	if (status == backend_of(wc, row)->status && backend_of(wc, row)->state == HAP_STATE_UP)
+	if (status == own && backend_of(wc, row)->state == HAP_STATE_UP)
 		return cell_text(status);
 	return cell_text_as(status, mark_severity(mark(wc, row)));
 }
@@ -97,7 +100,12 @@ CELL(service_servers)
 	size_t serving = 0;
 	for (size_t i = 0; i < service->servers_total; i++)
 		serving += serves(wc, &wc->cluster->proxies[service->first_server + i]);
-	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu", serving, service->servers_total);
+	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu", serving, service->servers_total);
+	if (serving == service->servers_total && words_service_is_unchecked(wc, service)) {
+		char *text = scratch + SCRATCH_SIZE / 2;
+		snprintf(text, SCRATCH_SIZE / 2, "?/%zu", serving);
+		return (struct field){ .type = FIELD_TEXT, .text = text, .plain = scratch };
+	}
 	const enum reach reach = service_reach(wc, service);
 	const bool unseen = serving < service_up(wc->cluster, service);
 	/* Of several cells only the gravest is coloured. */

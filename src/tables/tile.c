@@ -21,7 +21,7 @@ static struct tile_set tile_make_set(size_t most, struct arena *arena)
 	return (struct tile_set){ .items = arena_array(arena, most, sizeof(struct tile)) };
 }
 
-/* "1 failed, 5 resources, 6/6 servers"; "5 unknown" of a node that is UNCLEAN */
+/* "1 failed, 5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
 static const char *tile_node_text(const struct cluster *cluster, const struct cluster_node *node,
 				  struct arena *arena)
 {
@@ -34,10 +34,8 @@ static const char *tile_node_text(const struct cluster *cluster, const struct cl
 	if (node->instances_failed > 0)
 		cell_append(text, sizeof(text), ", ", piece);
 	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
-	snprintf(piece, sizeof(piece), "%zu %s", node->instances,
-		 unclean && node->instances > 0 ? "unknown"
-		 : node->instances == 1         ? "resource"
-						: "resources");
+	snprintf(piece, sizeof(piece), "%zu resource%s%s", node->instances,
+		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
 		cell_append(text, sizeof(text), ", ", piece);
 	snprintf(piece, sizeof(piece), "%zu/%zu servers", in_use, node->server_count);
@@ -83,8 +81,9 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	tile->mark = mark;
 	tile->old = table_row_is_late(&services_table, wc, index, now_ms);
 	tile->word = text_or(service_word(wc, service), "?");
-	/* If clients cannot reach the service, its servers do not matter. */
-	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL)
+	/* Servers do not matter if clients cannot reach the service, and prove nothing without checks. */
+	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL &&
+	    !words_service_is_unchecked(wc, service))
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
 					  service_up(cluster, service), service->servers_total);
 	tile->text = service->resource == CLUSTER_NONE
@@ -161,13 +160,10 @@ struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms
 	return set;
 }
 
-/* Adds the effect of the worst problem on people. */
-static const char *tile_add_users(const struct problems *problems, const struct problem *worst,
-				  const char *words, struct arena *arena)
+/* Adds the effect of the worst problem on people, if that is known. */
+static const char *tile_add_users(const char *words, const char *users, struct arena *arena)
 {
-	return problems->users == NULL || worst != problems->items
-		       ? words
-		       : arena_printf(arena, "%s; %s", words, problems->users);
+	return users == NULL ? words : arena_printf(arena, "%s; %s", words, users);
 }
 
 struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
@@ -193,9 +189,10 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 		problem_statement(wc->problems, (size_t)(verdict.worst - wc->problems->items));
 	const struct problem_rule *rule = problem_rule_find(verdict.worst->code);
 	tile.brief = rule == NULL ? NULL : rule->brief;
-	tile.text = tile_add_users(wc->problems, verdict.worst, sentence_whole(said, arena), arena);
-	tile.thought =
-		tile_add_users(wc->problems, verdict.worst, sentence_head(said, arena), arena);
+	const char *users = wc->problems->users;
+	tile.text = tile_add_users(sentence_whole(said, arena), users, arena);
+	users = users == NULL ? NULL : text_or(wc->problems->users_short, users);
+	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
 	tile.since_ms = verdict.worst->since_ms;
 	return tile;
 }

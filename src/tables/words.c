@@ -415,10 +415,20 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 	return mark;
 }
 
+bool words_service_is_unchecked(const struct world_cluster *wc,
+				const struct cluster_service *service)
+{
+	return service->servers_up == 0 && service->servers_no_check > 0 &&
+	       wc->cluster->proxies[service->backend_row].row->state == HAP_STATE_UP &&
+	       service_reach(wc, service) == REACH_WELL;
+}
+
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;
 	enum reach reach = backend->state == HAP_STATE_UP ? service_reach(wc, service) : REACH_WELL;
+	if (words_service_is_unchecked(wc, service))
+		return "not checked";
 	return reach == REACH_WELL ? backend->status : reaches[reach].word;
 }
 

@@ -188,7 +188,11 @@ size_t service_up(const struct cluster *cluster, const struct cluster_service *s
 /* How a service stands for people: as its backend, worse where nobody reaches it, or WARNING where one of its servers is broken. */
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service);
 
-/* The same in a word: "UP", "DOWN", "UNREACHABLE"; may be NULL. */
+/* Whether HAProxy calls a service up only because it checks none of the servers in use. */
+bool words_service_is_unchecked(const struct world_cluster *wc,
+				const struct cluster_service *service);
+
+/* The state of a service in a word: "UP", "DOWN", "UNREACHABLE", "not checked"; may be NULL. */
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service);
 
 /* How many of a hundred requests were answered lately; none where that is not known. */

@@ -117,9 +117,10 @@ void details_command(struct details *d, const char *label, const char *command)
 	char place[128];
 	const char *where = problem_card_place(d->wc, command, place, sizeof(place));
 	if (command == NULL || !clock_stands())
-		details_row(d, label, ROLE_COMMAND, command);
+		details_row(d, label, d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else
 		details_rowf(d, "then", ROLE_TEXT, "%s  (would have helped)", command);
+	d->has_command = d->has_command || command != NULL;
 	if (where != NULL && !clock_stands())
 		page_tail(d->page, ROLE_DIM, where);
 }

@@ -26,6 +26,7 @@ struct details {
 	int64_t now_ms;
 	bool ascii;
 	bool brief; /* beside the rows of another view: without what would have to be asked for it, or is not there */
+	bool has_command; /* only the first one is the command to run next */
 	bool told; /* the problems of the cluster stand above it */
 	/* Of a brief page: where the section began, and how many of its lines only say that there is nothing. */
 	size_t section;

@@ -92,8 +92,8 @@ static void add_why(struct details *d, const char *name)
 	const struct why *why = section->data.why;
 	const char *checked = why->checked != NULL ? why->checked : name;
 	if (why->running != TRI_UNKNOWN)
-		details_say(d, ROLE_TEXT, "%s is %srunning.", name,
-			    why->running == TRI_TRUE ? "" : "not ");
+		details_say(d, ROLE_TEXT, "%s is %s.", name,
+			    why->running == TRI_TRUE ? "running on some node" : "not running");
 	if (why->remain_stopped == TRI_TRUE)
 		details_say(d, ROLE_WARNING, "%s is configured to stay stopped.", checked);
 	if (why->unpromotable == TRI_TRUE)

@@ -4,9 +4,11 @@
 #include "views/event_lines.h"
 
 #include <stdio.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "model/problem.h"
+#include "ui/page.h"
 #include "views/parts.h"
 
 #define AGE_WIDTH    13
@@ -49,8 +51,9 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return 1 + (count < LINES_WANTED ? (int)count : LINES_WANTED);
 }
 
-static void draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
-		       struct rect line)
+/* Takes at most the lines of `line`, and returns their number. */
+static int draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
+		      struct rect line)
 {
 	enum mark mark = mark_of_severity(event->severity);
 	char when[48];
@@ -65,30 +68,41 @@ static void draw_event(const struct event *event, int64_t now_ms, struct surface
 	else
 		snprintf(when, sizeof(when), "%s ago", CLOCK_AGO(age_ms));
 	surface_text(surface, line, line.x + 2, line.y, AGE_WIDTH - 1, ROLE_DIM, when);
-	surface_cut(surface, line, line.x + 2 + AGE_WIDTH, line.y, line.width - 2 - AGE_WIDTH,
-		    ROLE_TEXT, event->text);
+	struct rect place = { line.x + 2 + AGE_WIDTH, line.y, line.width - 2 - AGE_WIDTH,
+			      line.height };
+	struct page page = { 0 };
+	page_begin(&page, place.width);
+	page_cut(&page, line.height == 1);
+	page_add(&page, ROLE_TEXT, 0, event->text);
+	page_limit(&page, (size_t)line.height);
+	page_draw(&page, surface, place);
+	int height = MAX((int)page.count, 1);
+	page_done(&page);
+	return height;
 }
 
-void event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
-		      int64_t now_ms, struct surface *surface, struct rect rect)
+int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
+		     int64_t now_ms, struct surface *surface, struct rect rect)
 {
 	size_t count = count_events(lines, wc, now_ms);
-	size_t at = 0;
+	int y = 0;
 	if (count == 0 || rect.height < 2)
-		return;
+		return 0;
 	struct rect place = parts_section(surface, rect, lines->title);
-	for (int i = 0; i < place.height && (size_t)i < count; i++, at++) {
-		int y = place.y + i;
-		/* One line is for the newest: how many there are says less. */
-		if (i > 0 && i == place.height - 1 && (size_t)i + 1 < count) {
-			surface_printf(surface, place, place.x + 2, y, ROLE_DIM,
-				       "… and %zu more; 7 shows all", count - (size_t)i);
+	for (size_t i = 0, at = 0; y < place.height && i < count; i++, at++) {
+		/* The last line counts those that are left. One line is for the newest: how many there are says less. */
+		int room = place.height - y - (i + 1 < count);
+		if (i > 0 && room < (i + 1 < count ? 1 + lines->more_lines : 1)) {
+			surface_printf(surface, place, place.x + 2, place.y + y++, ROLE_DIM,
+				       "… and %zu more; 7 shows all", count - i);
 			break;
 		}
 		at = next_event(lines, wc, now_ms, at);
-		draw_event(events_newest(wc->events, at), now_ms, surface,
-			   (struct rect){ place.x, y, place.width, 1 });
+		y += draw_event(events_newest(wc->events, at), now_ms, surface,
+				(struct rect){ place.x, place.y + y, place.width,
+					       MAX(MIN(room, 1 + lines->more_lines), 1) });
 	}
+	return 1 + y;
 }
 
 int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
@@ -99,12 +113,11 @@ int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct su
 		.kinds = EVENT_KINDS_ALL,
 		.newer_than_ms = EVENT_LINES_ANY_AGE,
 		.least = SEVERITY_WARNING,
+		.more_lines = 2,
 	};
-	int lines = event_lines_height(&before, wc, now_ms);
-	if (wc->problems == NULL || wc->problems->verdict > SEVERITY_INFO || lines == 0 ||
-	    lines > rect.height / 2)
+	if (wc->problems == NULL || wc->problems->verdict > SEVERITY_INFO)
 		return 0;
-	rect.height = lines;
-	event_lines_draw(&before, wc, now_ms, surface, rect);
-	return lines + 1;
+	rect.height = rect.height * 2 / 3;
+	int lines = event_lines_draw(&before, wc, now_ms, surface, rect);
+	return lines > 0 ? lines + 1 : 0;
 }

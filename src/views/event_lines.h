@@ -17,6 +17,7 @@ struct event_lines {
 	uint32_t kinds; /* a bit for each enum event_kind */
 	int64_t newer_than_ms; /* an age */
 	enum severity least;
+	int more_lines; /* that an event may take besides its first; 0: it is cut */
 };
 
 #define EVENT_KIND(kind)    (UINT32_C(1) << (kind))
@@ -32,6 +33,6 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
 		       struct rect rect);
 
-/* Draws as many as have room. Nothing where there is none, or nothing to show. */
-void event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
-		      int64_t now_ms, struct surface *surface, struct rect rect);
+/* Draws as many as have room. Nothing where there is none, or nothing to show. Returns the lines that it took. */
+int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
+		     int64_t now_ms, struct surface *surface, struct rect rect);

@@ -126,7 +126,7 @@ static int load_draw_past(const struct day *day, const struct past *past, struct
 
 /* A number of sessions and its limit. */
 struct near {
-	const char *name; /* of a frontend or backend, or of a whole HAProxy */
+	const char *name; /* of a frontend, of the backend of a server, or of a whole HAProxy */
 	const char *server; /* or NULL */
 	int64_t used;
 	int64_t limit;
@@ -167,6 +167,8 @@ static size_t load_find_near(const struct cluster *cluster, struct near fullest[
 	}
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
+		if (row->type == HAP_BACKEND)
+			continue; /* its "limit" is fullconn, which refuses nobody */
 		count = load_add_near(
 			fullest, count,
 			&(struct near){ row->proxy, row->type == HAP_SERVER ? row->name : NULL,
@@ -206,7 +208,11 @@ static int load_draw_limits(const struct world_cluster *wc, struct surface *surf
 			text_width(fullest[i].name) + (server != NULL ? 1 + text_width(server) : 0);
 		widest = MAX(widest, width);
 	}
-	struct rect lines = parts_section(surface, rect, "Sessions near their limit");
+	const char *title =
+		fullest[count - 1].used >= fullest[count - 1].limit ? "Sessions at their limit"
+		: fullest[0].used >= fullest[0].limit ? "Sessions at or near their limit"
+						      : "Sessions near their limit";
+	struct rect lines = parts_section(surface, rect, title);
 	for (int i = 0; i < count; i++)
 		load_draw_near(&fullest[i], widest, surface,
 			       (struct rect){ lines.x, lines.y + i, lines.width, 1 });

@@ -293,6 +293,8 @@ static void draw_selected(struct overview *o, const struct world_cluster *wc, in
 	/* It has signs and commands of the problems once more. */
 	surface_repaint(surface, rect, ROLE_CRITICAL, ROLE_CRITICAL_TEXT);
 	surface_repaint(surface, rect, ROLE_COMMAND, ROLE_KEY);
+	if (o->focus == PART_PROBLEMS) /* green would deny the problem */
+		surface_repaint(surface, rect, ROLE_OK, ROLE_DIM);
 }
 
 /* What has changed lately, and what the cluster carries. */

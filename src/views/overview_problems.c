@@ -103,10 +103,7 @@ static void add_notes(struct bytes *text, const struct problem *problem, size_t 
 		      struct arena *arena)
 {
 	char since[48];
-	char follow[48] = "";
-	if (folded > 0)
-		snprintf(follow, sizeof(follow), " (+%zu effect%s)", folded,
-			 folded == 1 ? "" : "s");
+	const char *follow = followed_note(folded, arena);
 	/* Where it is but the age that does not fit, the line does without: it would end in "(for 17" or break there. Since
 	 * when it is mended says enough, too. */
 	problem_card_age(problem, now_ms, since, sizeof(since));
@@ -272,6 +269,15 @@ static void add_next(struct overview_problems *state, size_t cause, int64_t now_
 	arena_free(arena);
 }
 
+/* No page cuts that: its end may say where to look. */
+static void add_users(struct page *page, const char *users)
+{
+	bool cut = page->cut;
+	page_cut(page, false);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, "users", ROLE_STRONG, WORDS_INDENT, users);
+	page_cut(page, cut);
+}
+
 /* Many that are alike, in one line. */
 static void add_crowd(struct overview_problems *state, size_t cause, const char *words, bool open,
 		      int64_t now_ms, bool ascii)
@@ -284,18 +290,11 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 		  TEXT_INDENT, words);
 	if (!open)
 		return;
+	if (cause == 0 && state->wc->problems->users != NULL)
+		add_users(page, state->wc->problems->users);
 	add_next(state, cause, now_ms);
 	page_addf(page, ROLE_DIM, LABEL_INDENT, "%s shows each",
 		  binding_key_label(BINDING_UNFOLD, key));
-}
-
-/* No page cuts that: its end may say where to look. */
-static void add_users(struct page *page, const char *users)
-{
-	bool cut = page->cut;
-	page_cut(page, false);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, "users", ROLE_STRONG, WORDS_INDENT, users);
-	page_cut(page, cut);
 }
 
 static void add_problem(struct overview_problems *state, const struct problems *problems,

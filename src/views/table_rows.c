@@ -306,6 +306,8 @@ static bool look_for(const struct table_rows *rows, const struct world_cluster *
 		struct field field = rows->table->columns[i].get(wc, row, now_ms, scratch);
 		if (field.type != FIELD_NONE)
 			found = filter_search(&rows->filter, field_text(&field, buffer), found);
+		if (field.plain != NULL)
+			found = filter_search(&rows->filter, field.plain, found);
 	}
 	for (size_t i = 0; found != FILTER_ALL && rows->table->also != NULL &&
 			   (also = rows->table->also(wc, row, i)) != NULL;

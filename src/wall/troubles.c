@@ -213,15 +213,6 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 	return spare;
 }
 
-static const char *with_effects(const struct trouble *trouble, const char *text,
-				struct arena *arena)
-{
-	return trouble->follow == 0
-		       ? text
-		       : arena_printf(arena, "%s (+%zu effect%s)", text, trouble->follow,
-				      trouble->follow == 1 ? "" : "s");
-}
-
 static const char *trouble_text(const struct trouble *trouble, const struct picture *picture)
 {
 	struct arena *arena = picture->arena;
@@ -231,46 +222,41 @@ static const char *trouble_text(const struct trouble *trouble, const struct pict
 		text = arena_printf(arena, "%s: %s",
 				    problem_card_known(problem, picture->world->now_ms, arena),
 				    text);
-	return with_effects(trouble, text, arena);
+	return arena_printf(arena, "%s%s", text, followed_note(trouble->follow, arena));
 }
 
-/* Below block letters that say the headline stands what they do not. */
+/* Right below block letters that say the headline stands what they do not. Below a second headline "it" would be read as that. */
 static void choose_text(const struct plan *plan, const struct picture *picture, int width)
 {
 	for (int i = 0; i < plan->count; i++) {
 		struct trouble *trouble = &plan->items[i];
 		const char *rest = sentence_rest(trouble->said, picture->arena);
-		bool is_said = trouble->rest.height > 0 && trouble->users == NULL;
-		if (trouble->big.height == 0 || !trouble->whole || is_said || rest[0] == '\0')
+		bool has_second = trouble->rest.height > 0 || trouble->users != NULL;
+		if (trouble->big.height == 0 || !trouble->whole || has_second || rest[0] == '\0')
 			continue;
 		/* How many effects there are is worth less than the end of the sentence. */
-		const char *all = with_effects(trouble, rest, picture->arena);
+		const char *note = followed_note(trouble->follow, picture->arena);
+		const char *all = arena_printf(picture->arena, "%s%s", rest, note);
 		int room = width - SPACE_SIGN - AGE_WIDTH;
 		trouble->text = text_width(rest) <= room && text_width(all) > room ? rest : all;
 	}
 }
 
-/* What the gravest problem costs people stands before what block letters do not say, and behind a whole sentence. */
-static void add_users(const struct plan *plan, const struct picture *picture, int width)
+/* What the gravest problem costs people stands last: words behind it would seem to be about them. */
+static void add_users(const struct plan *plan, const struct picture *picture, int width, int lines)
 {
 	struct trouble *trouble = &plan->items[0];
-	const char *words = users_of(plan, picture);
-	if (words == NULL || trouble->users_whole)
+	struct arena *arena = picture->arena;
+	const char *users = users_of(plan, picture);
+	const struct problems *problems = problems_of(picture);
+	if (problems == NULL || users == NULL || trouble->users_whole)
 		return;
-	const char *users = arena_printf(picture->arena, "users: %s", words);
-	const char *dot = picture->ascii ? " - " : " · ";
-	int room = LINES_EACH * (width - SPACE_SIGN - AGE_WIDTH) - text_width(dot);
-	bool is_said = trouble->big.height > 0 && trouble->whole;
-	const char *rest = is_said ? sentence_rest(trouble->said, picture->arena) : "";
-	if (is_said && rest[0] == '\0')
-		trouble->text = with_effects(trouble, users, picture->arena);
-	else if (is_said)
-		trouble->text = arena_printf(picture->arena, "%s%s%s", users, dot, trouble->text);
-	else
-		trouble->text = arena_printf(
-			picture->arena, "%s%s%s",
-			sentence_within(trouble->said, room - text_width(users), picture->arena),
-			dot, users);
+	const char *dot = picture->ascii ? " - users: " : " · users: ";
+	int room = lines * (width - SPACE_SIGN - AGE_WIDTH) - text_width(dot);
+	if (text_width(sentence_head(trouble->said, arena)) + text_width(users) > room)
+		users = text_or(problems->users_short, users);
+	const char *said = sentence_within(trouble->said, room - text_width(users), arena);
+	trouble->text = arena_printf(arena, "%s%s%s", said, dot, users);
 }
 
 /* What to do about the gravest one, where there is a line for it. Returns the lines that it takes. */
@@ -324,7 +310,7 @@ static void plan_crowded(struct plan *plan, const struct picture *picture, int w
 	int room = first_room(height) + 1 < height - 2 ? first_room(height) + 1 : height - 2;
 	choose_big(&first, picture, width, height, room);
 	choose_text(&first, picture, width);
-	add_users(&first, picture, width);
+	add_users(&first, picture, width, 1);
 	int taken = big_lines(&plan->items[0]);
 	int left = height - taken;
 	plan->shown = plan->count <= left ? plan->count : left > 1 ? left - 1 : 0;
@@ -355,8 +341,8 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	spare = choose_users(&plan, picture, width, spare);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);
-	add_users(&plan, picture, width);
 	int next = spare > 0; /* what to do is worth more than a second line of words */
+	add_users(&plan, picture, width, spare > next ? LINES_EACH : 1);
 	spare = choose_wrapped(&plan, picture, width, spare - next);
 	plan.height = add_next(&plan, picture, spare + next);
 	for (int i = 0; i < plan.count; i++)
@@ -419,8 +405,9 @@ static void draw_next(const struct trouble *trouble, struct surface *surface, st
 {
 	int width =
 		surface_text(surface, rect, rect.x + SPACE_SIGN, y, -1, ROLE_DIM, trouble->step);
-	surface_text(surface, rect, rect.x + 2 * SPACE_SIGN + width, y, -1,
-		     trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND, trouble->next);
+	surface_cut(surface, rect, rect.x + 2 * SPACE_SIGN + width, y,
+		    rect.width - 2 * SPACE_SIGN - width,
+		    trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND, trouble->next);
 }
 
 static void draw_more(const struct plan *plan, struct surface *surface, struct rect rect, int y)

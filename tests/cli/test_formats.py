@@ -101,6 +101,11 @@ class Formats(Case):
         self.assertEqual([(server["key"], server["status"]) for server in servers], [("app/n1", "UP"), ("app/n2", "DOWN")])
         self.assertIn("server-down", {problem["code"] for problem in self.table("problems")})
 
+    def test_a_service_without_checks_has_the_words_of_haproxy(self):
+        path = self.write("unchecked.csv", "# pxname,svname,status,type\napp,n1,no check,2\napp,BACKEND,UP,1\n")
+        services = self.table("services", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=file:{path}")
+        self.assertEqual([(service["status"], service["servers"]) for service in services], [("UP", "1/1")])
+
     def workbook(self, name, *sources):
         """The rows of a table's workbook, of (text, is it a number)."""
         path = os.path.join(self.folder.name, "table.xlsx")

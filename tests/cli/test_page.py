@@ -142,11 +142,11 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is lost : it is being fenced; down: .* Users web, api and 2 more may be unreachable Next stonith_admin ")
+                         "^✗ CRITICAL .*node3 is lost : it is being fenced; down: .* Users web, api, database and static may be unreachable: address web-ip is down Next stonith_admin ")
 
     def test_a_colleague_s_work_is_no_next_step(self):
         self.assertRegex(self.first_screen("node-standby"),
-                         r"node2 is in standby .* Done by not known; the last change was by root with crm_attribute on node1 "
+                         r"node2 is in standby .* Done by perhaps root \(last change Wed 25 Nov [^,]*, crm_attribute on node1\) "
                          r"Undo crm_standby --delete -N node2 \(if a mistake\)")
 
     def test_hostile_names_stay_text_in_links_and_ids(self):
@@ -162,7 +162,7 @@ class Page(Written):
                 self.assertRegex(page, f'<a href="#resource-[%0-9A-Za-z_-]+">{re.escape(html.escape(name).replace("&#x27;", "&#39;"))}</a>')
 
     def test_a_full_haproxy_has_a_next_step(self):
-        self.assertIn("Users new connections to web, api and 2 more wait or fail Next ssh node1 ss -tn if all of them are wanted, raise maxconn",
+        self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn if all of them are wanted, raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
     def test_each_command_of_the_next_step_can_be_copied_and_breaks_between_words(self):

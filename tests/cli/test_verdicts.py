@@ -547,6 +547,12 @@ class Known(Verdicts):
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', lost)}", "--corosync=off", "--haproxy=off").stdout
         self.assertIn("users only dbs is affected\n", page)
 
+    def test_users_keep_a_clone_that_has_lost_one_instance(self):
+        clone = '<clone id="dbs"><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></clone>'
+        text = cib(state(1, CUT + ran("db", 1)) + state(2, ran("db", 2, task="stop")), clone)
+        page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off").stdout
+        self.assertIn("users dbs still runs on another node\n", page)
+
     def test_what_is_missing_of_a_ticket(self):
         needs = '<rsc_ticket id="t" rsc="web" ticket="north" loss-policy="stop"/>'
         for granted, standby, missing in (("false", "false", "granted"), ("true", "true", "activated")):

@@ -381,7 +381,8 @@ static void servers_on_a_node_that_was_just_lost_are_unknown(void **state)
 		struct fact fact = fact_of(&built, arena, "HAProxy");
 		assert_string_equal(fact.text, cases[i].text);
 		assert_int_equal(fact.mark, cases[i].mark);
-		assert_string_equal(built_cell(&built, &layers_table, 1, "servers"), cases[i].cell);
+		assert_string_equal(built_cell(&built, &layers_table, 1, "servers") + strlen(" "),
+				    cases[i].cell);
 		arena_free(arena);
 		built_done(&built);
 	}

@@ -20,6 +20,7 @@
 #include "tables/list.h"
 #include "tables/verdict.h"
 #include "ui/chrome.h"
+#include "views/event_lines.h"
 
 static const struct problem lost = {
 	.severity = SEVERITY_CRITICAL,
@@ -212,11 +213,11 @@ static void a_problem_names_the_author_of_its_change(void **state)
 		{ "node-standby", 1000000,
 		  "root with crm_attribute on ctl1; who it was: ssh ctl1 last", NULL },
 		{ "server-maint", 1000000,
-		  "not known; who was logged in: \"last\" on HAProxy's host",
+		  "somebody; who was logged in: \"last\" on HAProxy's host",
 		  "haproxy:lb: web/ctl2 status=\"MAINT\"" },
-		{ "node-offline", 1000000, "not known; if the host is up: ssh ctl2 last", NULL },
-		{ "node-standby", 1040000, "not known", NULL },
-		{ "node-standby", -1, "not known", NULL },
+		{ "node-offline", 1000000, "somebody; if the host is up: ssh ctl2 last", NULL },
+		{ "node-standby", 1040000, "somebody unknown", NULL },
+		{ "node-standby", -1, "somebody unknown", NULL },
 		{ "node-unclean", 1000000, NULL, NULL },
 	};
 	struct arena *arena = arena_new();
@@ -261,9 +262,9 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		struct statement change; /* without a name: no change was seen */
 		const char *words;
 	} cases[] = {
-		{ "ctl2", { 0 }, "not known; if the host is up: ssh ctl2 last" },
-		{ "ctl2;x", { 0 }, "not known" },
-		{ "-oProxyCommand=x", { 0 }, "not known" },
+		{ "ctl2", { 0 }, "somebody; if the host is up: ssh ctl2 last" },
+		{ "ctl2;x", { 0 }, "somebody unknown" },
+		{ "-oProxyCommand=x", { 0 }, "somebody unknown" },
 		{ "ctl2",
 		  { .name = "root", .reason = "pcs", .place = "ctl1" },
 		  "root with pcs on ctl1; who it was: ssh ctl1 last" },
@@ -309,7 +310,7 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 		{ "node-standby", "n3",
 		  "color of n3 set to \"red\", standby of n3 set to \"on\" (root, crm_attribute on "
 		  "n1)" },
-		{ "node-standby", "n1", "not known" },
+		{ "node-standby", "n1", "somebody unknown" },
 		{ "maintenance-mode", "", "maintenance-mode set to \"true\" (eve, pcs on n2)" },
 	};
 	struct arena *arena = arena_new();
@@ -439,7 +440,9 @@ static void a_haproxy_that_fills_up_is_seen(void **state)
 	struct builder *b = builder_members("n1", NULL);
 	struct hap_info *info = builder_haproxy(b, "lb");
 	builder_row(b, HAP_FRONTEND, "api", "FRONTEND", "OPEN")->numbers[HAP_SCUR] = 60;
-	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	struct hap_row *backend = builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
+	backend->numbers[HAP_SCUR] = 60;
+	backend->numbers[HAP_SLIM] = 10; /* fullconn */
 	info->max_connections = 100;
 	info->connections = 75;
 	struct built built = built_new(b);
@@ -447,11 +450,14 @@ static void a_haproxy_that_fills_up_is_seen(void **state)
 	struct shown f = { .w.world = world, .screen = screen_new(120, 40, false) };
 	assert_true(shown_has(&f, LINE_ANY, "Sessions near their limit"));
 	assert_true(shown_has(&f, LINE_ANY, "haproxy:lb  75 of 100"));
+	assert_false(shown_has(&f, LINE_ANY, "60 of 10"));
 	shown_press(&f, "4");
 	assert_true(shown_has(&f, LINE_ANY, " ● lb  "));
 	info->connections = 100;
 	assert_true(shown_has(&f, LINE_ANY, " ✗ lb  "));
 	assert_true(shown_has(&f, LINE_ANY, "100 of 100 connections: api 60"));
+	shown_press(&f, "1");
+	assert_true(shown_has(&f, LINE_ANY, "Sessions at their limit"));
 	screen_free(f.screen);
 	built_done(&built);
 }
@@ -515,6 +521,86 @@ static void a_line_for_several_problems_unfolds_in_its_place(void **state)
 	assert_true(shown_has(f, LINE_ANY, "db-3 failed on ctl2"));
 	shown_press(f, "-");
 	assert_true(shown_has(f, LINE_ANY, "shows each"));
+}
+
+static void show_lab(struct shown *f, const char *situation, int columns, int lines)
+{
+	scene_done(&f->w);
+	scene_lab(&f->w, situation);
+	screen_resize(f->screen, columns, lines);
+}
+
+static void a_line_for_several_services_says_what_users_lose(void **state)
+{
+	show_lab(*state, "http-all-down", 120, 40);
+	assert_true(shown_has(*state, LINE_ANY, "users web, api and database are down in"));
+}
+
+/* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
+static void a_service_without_checks_is_not_called_up(void **state)
+{
+	struct shown *f = *state;
+	show_lab(f, "http-all-down", 120, 40);
+	shown_press(f, "4");
+	assert_string_equal(shown_cell(f, "static", "STATUS"), "not checked");
+	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "?/3");
+	shown_type(f, "/UP");
+	assert_non_null(strstr(shown_rows(f), "static"));
+}
+
+/* Nobody has seen it begin, and it may be weeks old. */
+static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(void **state)
+{
+	show_lab(*state, "maintenance-mode", 130, 40);
+	assert_true(shown_has(*state, 2, "not seen or recovered (since Wed 25 Nov"));
+	assert_true(shown_has(*state, 2, " or before)"));
+	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "NO FAILOVER");
+	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
+}
+
+static void what_still_runs_without_quorum_is_said_to_stop(void **state)
+{
+	show_lab(*state, "no-quorum", 80, 24);
+	assert_true(shown_has(*state, 2, "node1 has no quorum; it stops serving"));
+	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but must stop"));
+}
+
+/* The resource of a ban runs, and its page begins with that sign. */
+static void nothing_is_green_below_a_problem(void **state)
+{
+	struct shown *f = *state;
+	show_lab(f, "ban", 120, 60);
+	assert_true(shown_has(f, LINE_ANY, "● Resources ›"));
+	const struct surface *s = screen_draw(f->screen, &f->w.world);
+	for (int i = 4 * s->width; i < (s->height - 2) * s->width; i++)
+		assert_int_not_equal(s->cells[i].role, ROLE_OK);
+}
+
+/* What people missed stands at the end of an event, and is what somebody looks for in a past. */
+static void what_went_wrong_before_is_not_cut(void **state)
+{
+	struct shown *f = *state;
+	struct event_list list = { 0 };
+	struct bytes dump = { 0 };
+	struct surface surface;
+	surface_init(&surface, 80, 18, false);
+	show_lab(f, "healthy", 80, 24);
+	struct world_cluster wc = f->w.wc;
+	struct events *events = events_new();
+	event_list_add(
+		&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1",
+		"controller-1 was lost; people could not use ip-198.51.100.74 for about 11 s");
+	events_add(events, &list, NULL, f->w.world.now_ms);
+	wc.events = events;
+	assert_int_equal(
+		event_lines_before(&wc, f->w.world.now_ms, &surface, (struct rect){ 0, 0, 80, 18 }),
+		4);
+	surface_dump(&surface, &dump);
+	assert_non_null(strstr(dump.data, "about 11 s"));
+	bytes_done(&dump);
+	surface_done(&surface);
+	event_list_done(&list);
+	events_free(events);
 }
 
 /* The keys are those that work on the current page, with their effect there. */
@@ -601,6 +687,19 @@ int main(void)
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(a_line_for_several_problems_unfolds_in_its_place,
 						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(a_line_for_several_services_says_what_users_lose,
+						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(a_service_without_checks_is_not_called_up,
+						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age,
+			shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(what_still_runs_without_quorum_is_said_to_stop,
+						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(nothing_is_green_below_a_problem, shown_set_up,
+						shown_tear_down),
+		cmocka_unit_test_setup_teardown(what_went_wrong_before_is_not_cut, shown_set_up,
+						shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_key_line_lists_the_keys_of_the_page,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_key_line_ends_with_quit_and_help),

@@ -376,7 +376,7 @@ static void an_address_that_is_down_leaves_the_services_of_others(void **state)
 	built_judge(&built);
 	assert_string_equal(built_cell(&built, &services_table, 0, "status"), "UNREACHABLE");
 	assert_string_equal(built_cell(&built, &services_table, 1, "status"), "UP");
-	assert_string_equal(built.problems->users, "web is unreachable");
+	assert_string_equal(built.problems->users, "web is unreachable: address 192.0.2.5 is down");
 	built_done(&built);
 }
 
@@ -397,7 +397,9 @@ static void services_with_long_names_are_counted(void **state)
 	builder_cib(b, TIED_CIB("vip", "lb"));
 	struct built built = built_new(b);
 	built_judge(&built);
-	assert_string_equal(built.problems->users, "all 3 services are unreachable");
+	assert_string_equal(built.problems->users,
+			    "all 3 services are unreachable: address 192.0.2.5 is down");
+	assert_string_equal(built.problems->users_short, "all 3 services are unreachable");
 	built_done(&built);
 }
 
@@ -468,7 +470,7 @@ static void an_unchecked_server_on_a_lost_node_is_not_in_use(void **state)
 		assert_string_equal(built_cell(&built, &nodes_table, 1, "servers"),
 				    lost ? "0/1" : "1/1");
 		assert_string_equal(built_cell(&built, &services_table, 0, "servers"),
-				    lost ? "1/2" : "2/2");
+				    lost ? "1/2" : "?/2");
 		assert_string_equal(built_cell(&built, &services_table, 0, "nodes"),
 				    lost ? "without n2" : "all 2");
 		assert_int_equal(services_table.mark(&built.wc, 0), lost ? MARK_WARNING : MARK_OK);

@@ -228,13 +228,13 @@ static void a_cell_of_servers_has_the_worst_only(void **state)
 		bool late;
 		const char *cell;
 	} cases[] = {
-		{ { "UP", "UP", "no check", "UP" }, false, "4/4" },
-		{ { "DOWN", "MAINT", "UP 1/2", "UP" }, false, "2/4, 1 DOWN" },
-		{ { "DOWN", "DOWN", "DOWN", "DOWN" }, false, "0/4, 4 DOWN" },
-		{ { "UP 1/2", "MAINT", "UP", "UP 1/2" }, false, "3/4, 2 checks fail" },
-		{ { "UP", "MAINT", "DRAIN", "UP" }, false, "2/4, 1 maint" },
-		{ { "DRAIN", "DRAIN", "UP", "UP" }, false, "2/4, 2 drain" },
-		{ { "UP 1/2", "UP 1/2", "UP", "UP" }, true, "4/4 before" },
+		{ { "UP", "UP", "no check", "UP" }, false, " 4/4" },
+		{ { "DOWN", "MAINT", "UP 1/2", "UP" }, false, " 2/4, 1 DOWN" },
+		{ { "DOWN", "DOWN", "DOWN", "DOWN" }, false, " 0/4, 4 DOWN" },
+		{ { "UP 1/2", "MAINT", "UP", "UP 1/2" }, false, " 3/4, 2 checks fail" },
+		{ { "UP", "MAINT", "DRAIN", "UP" }, false, " 2/4, 1 maint" },
+		{ { "DRAIN", "DRAIN", "UP", "UP" }, false, " 2/4, 2 drain" },
+		{ { "UP 1/2", "UP 1/2", "UP", "UP" }, true, " 4/4 before" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct builder *b = builder_members("ctl1", NULL);
