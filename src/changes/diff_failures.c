@@ -64,13 +64,10 @@ bool diff_failure_told(struct diff *d, const char *resource, const char *node)
 	return !map_add(&d->told, place_key(d, resource, node), 0);
 }
 
-/* The same as while the resource is seen as failed. A probe only looks. */
-static enum severity diff_failures_severity(const struct diff *d, const struct pcmk_failure *f)
+/* As in the time line: the cluster recovers from any failure but that of a stop without fencing. */
+static enum severity diff_failures_severity(const struct pcmk_failure *f)
 {
-	size_t i = cluster_resource_first(d->now, f->resource);
-	return i == CLUSTER_NONE || (f->interval_ms == 0 && same_text(f->task, "monitor"))
-		       ? SEVERITY_WARNING
-		       : pacemaker_failure_severity(d->now->resources[i].pcmk);
+	return same_text(f->task, "stop") ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 }
 
 static void tell_new(struct diff *d)
@@ -85,7 +82,7 @@ static void tell_new(struct diff *d)
 		if (map_get(&known, failure_key(d, f)) != MAP_NONE ||
 		    diff_failure_told(d, resource_of(f), f->node) || !diff_room(d))
 			continue;
-		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(d, f),
+		event_add_statement(d->out, EVENT_RESOURCE, diff_failures_severity(f),
 				    resource_of(f),
 				    &(struct statement){ .name = operation_name(f),
 							 .verb = VERB_FAILED,

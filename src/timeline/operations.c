@@ -291,9 +291,9 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	}
 	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
 	event->traits |= tasks[o->task].traits | (late ? TIMELINE_TIMED_OUT : 0);
-	/* As pacemaker_failure_severity(); a probe only looks. */
-	if ((event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) != 0)
-		event->severity = SEVERITY_WARNING;
+	/* The cluster recovers from any other failure without fencing. */
+	if (o->task == OPERATION_STOP)
+		event->severity = SEVERITY_CRITICAL;
 	if (o->reason != NULL)
 		event->detail = log_plain(o->reason, strlen(o->reason), place->said->intern);
 	const char *reason = text_or(event->detail, not_running ? "not running" : NULL);

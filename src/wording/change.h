@@ -24,7 +24,7 @@ struct hap_row;
 	X(PROMOTE, "promote", SEVERITY_OK, NULL, VERB_NONE, "promoted") \
 	X(DEMOTE, "demote", SEVERITY_INFO, NULL, VERB_NONE, "demoted") \
 	X(RELOAD, "reload", SEVERITY_INFO, NULL, VERB_NONE, "reloaded") \
-	X(FAILURE, "failure", SEVERITY_CRITICAL, NULL, VERB_FAILED, NULL) \
+	X(FAILURE, "failure", SEVERITY_WARNING, NULL, VERB_FAILED, NULL) \
 	/* a node */ \
 	X(NODE_LOST, "node-lost", SEVERITY_CRITICAL, NULL, VERB_WAS, "lost") \
 	X(NODE_LEFT, "node-left", SEVERITY_INFO, NULL, VERB_NONE, "left the cluster") \

@@ -180,7 +180,7 @@ static void a_failure_is_told_once_with_its_reason(void **state)
 	expect_from_well(&p, "critical vip: vip failed on ctl1 (monitor: not running)\n");
 	p = plane_well(); /* it has recovered before we looked; the exit of what did not end says nothing */
 	builder_failure(p.b, "vip", "monitor", "ctl1", 7, 0)->status = "Timed out";
-	expect_from_well(&p, "critical vip: vip failed on ctl1 (monitor: Timed out)\n");
+	expect_from_well(&p, "warning vip: vip failed on ctl1 (monitor: Timed out)\n");
 	p = plane_well();
 	p.vip->failed = TRI_TRUE;
 	builder_failure(p.b, "vip", "monitor", "ctl1", 7, 7)->rc_text = "not running";
