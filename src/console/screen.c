@@ -283,7 +283,10 @@ static void screen_lead_to_worst(struct screen *screen, const struct world *worl
 	if (!screen->surface.calm || screen->layers.count > 0 || wc == NULL || wc->problems == NULL)
 		return;
 	const enum severity worst = world_severity(&world->clusters[world_worst(world)]);
-	const bool leads = worst >= SEVERITY_WARNING && wc->problems->verdict < worst;
+	/* Many warnings come from the CIB: a cluster is not better because its CIB comes later. */
+	const bool has_cib = wc->cluster->snapshot->cib_status.state != FETCH_NEVER;
+	const bool leads = worst >= (has_cib ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
+			   wc->problems->verdict < worst;
 	const char *shown = leads ? "overview" : "clusters";
 	if (leads == screen->led_to_list || strcmp(screen_view(screen)->name, shown) != 0)
 		return;

@@ -6,7 +6,7 @@
 
 from cli_case import main
 import test_console
-from do_case import TOOL, Keys, Do
+from do_case import CIBADMIN, TOOL, Keys, Do
 
 
 class Several(Keys, Do):
@@ -38,6 +38,13 @@ class Several(Keys, Do):
             self.press(terminal, b"u", b"holter is read-only")
             self.assertEqual(terminal.quit(), 0)
         self.assertEqual((self.acts(), self.get("acted")), ([], ""))
+
+    def test_a_cluster_whose_cib_comes_sooner_is_not_worse(self):
+        late = '[ "$STAND_IN_HOST" != prod1 ] || until [ "$(grep -c ^crm_mon "$LAB/calls")" -ge 5 ]; do sleep 0.05; done\n'
+        self.put("bin/cibadmin", CIBADMIN.replace(TOOL, TOOL + late), 0o755)
+        terminal = self.open()
+        terminal.wait_for(b"no fencing device is configured")
+        self.assertNotIn(b"QUORUM", terminal.seen, "the list of clusters was shown")
 
     def test_the_menu_is_for_the_cluster_that_is_selected_and_names_it(self):
         terminal = self.open(prod="\tread-only = yes\n")
