@@ -33,6 +33,9 @@ struct verdict {
  * `wc` may be NULL. */
 struct verdict verdict_of(const struct world_cluster *wc, struct arena *arena);
 
+/* "CRITICAL"; information is "OK". */
+const char *verdict_word(enum severity severity);
+
 /* Its mark alone, without a word: a thousand clusters are counted with each key. */
 enum mark verdict_mark(const struct world_cluster *wc);
 

@@ -122,11 +122,6 @@ void surface_hline(struct surface *surface, struct rect clip, int x, int y, int 
 void surface_vline(struct surface *surface, struct rect clip, int x, int y, int height,
 		   enum role role);
 
-/* What the golden screens of the tests hold: the text, a line " roles", then a letter for the role of
- * each cell; blanks at the ends of lines are left out, and so is the role of ordinary text. Where cells are selected or
- * have changed, a line " looks" follows with a line for each row of such cells: ">" or "*" below them. The caller frees `out`. */
-void surface_dump(const struct surface *surface, struct bytes *out);
-
 #define BOX_FRAME_WIDTH  4 /* a line and a blank on each side */
 #define BOX_FRAME_HEIGHT 2
 

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "support/golden.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 
 static void check(const char *name, struct bytes *dump)

@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 
 #define TEXT_SIZE 512

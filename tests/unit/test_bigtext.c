@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "ui/bigtext.h"
 

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "changes/events.h"
 #include "support/scenes.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "tables/list.h"
 #include "tables/table.h"

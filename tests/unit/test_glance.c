@@ -14,6 +14,7 @@
 #include "rules/problems.h"
 #include "support/built.h"
 #include "support/shown.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "tables/author.h"
 #include "tables/followed.h"

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "support/shown.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "tables/groups.h"
 #include "wall/board.h"

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "ui/dialog.h"
 #include "ui/fuzzy.h"

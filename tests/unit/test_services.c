@@ -27,6 +27,7 @@
 #include "support/golden.h"
 #include "support/recorded.h"
 #include "support/state_folder.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "views/list.h"
 #include "views/view.h"

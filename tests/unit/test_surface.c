@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "ui/surface.h"
 

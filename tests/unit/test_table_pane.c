@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "changes/history.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/things.h"
 #include "views/table_pane.h"

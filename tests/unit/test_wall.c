@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "rules/problems.h"
 #include "support/built.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
 #include "tables/tile.h"

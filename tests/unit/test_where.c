@@ -11,6 +11,7 @@
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/pieces.h"
+#include "support/surface_dump.h"
 #include "support/test.h"
 #include "ui/surface.h"
 #include "views/list.h"
