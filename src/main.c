@@ -6,7 +6,14 @@
 #include "cli/list.h"
 #include "cli/wall.h"
 #include "config/option.h"
+#include "config/settings.h"
 #include "console/console.h"
+
+static int main_run_wall(const struct settings *settings)
+{
+	return settings_bool(settings, OPT_DEMO) ? demo_show(settings, wall_show)
+						 : wall_show(settings, NULL);
+}
 
 static const struct subcommand table[] = {
 	{
@@ -21,7 +28,7 @@ static const struct subcommand table[] = {
 		.bit = FOR_WALL,
 		.help = "A read-only display of one or many clusters for a screen on the wall",
 		.usage_status = 1,
-		.run = wall_run,
+		.run = main_run_wall,
 	},
 	{
 		.name = "snapshot",

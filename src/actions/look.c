@@ -59,7 +59,7 @@ static bool look_make_request(struct look *look, const char *node, const char *c
 	bool is_live = source != NULL && !look->options.is_simulated &&
 		       (source_is_live(source) || source_way(source) != SIZE_MAX);
 	if (!is_live && (source == NULL || node != NULL || !look_reads_file(argv[0])))
-		return error_set(err, "there is no real cluster here");
+		return error_set(err, "there is no real cluster here to run this command on");
 	if (!ask_tool(source, argv, look->arena, &look->request, err))
 		return false;
 	look->request.host = source->host;

@@ -209,7 +209,9 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 static void explain_print_sum(struct explain *explain)
 {
 	struct sheet *sheet = &explain->sheet;
-	if (explain->explained == 0 && (explain->harmless == 0 || explain->lines > 1))
+	if (explain->lines == 0)
+		sheet_line(sheet, 0, "There is no line to explain.");
+	else if (explain->explained == 0 && (explain->harmless == 0 || explain->lines > 1))
 		sheet_line(sheet, 0, "holter knows no trouble behind %s.",
 			   explain->lines == 1 ? "this line" : "these lines");
 	else if (explain->lines > 1)

@@ -160,8 +160,12 @@ static bool job_read_state(struct leading *l)
 /* The job of the state. NULL with `err` if there is none, or this version of holter has another one. */
 static const struct job *job_find_running(const struct leading *l, struct error *err)
 {
+	const struct cluster *cluster = engine_cluster(l->engine);
 	if (l->state.name == NULL)
-		return error_null(err, "there is no job to go on with");
+		return error_null(err, "there is no job to go on with%s",
+				  cluster == NULL || cluster->cib == NULL
+					  ? " on this host, and the CIB was not read"
+					  : "");
 	return job_of_state(&l->state, l->own, l->own_count, err);
 }
 

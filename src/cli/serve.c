@@ -124,6 +124,6 @@ static int serve_clusters(const struct settings *settings, const struct simulati
 
 int serve_run(const struct settings *settings)
 {
-	return settings_bool(settings, OPT_SERVE_DEMO) ? demo_show(settings, serve_clusters)
-						       : serve_clusters(settings, NULL);
+	return settings_bool(settings, OPT_DEMO) ? demo_show(settings, serve_clusters)
+						 : serve_clusters(settings, NULL);
 }

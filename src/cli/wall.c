@@ -81,10 +81,10 @@ static const struct display_owner owner = {
 	.may_renumber = may_renumber,
 };
 
-int wall_run(const struct settings *settings)
+int wall_show(const struct settings *settings, const struct simulation *simulation)
 {
 	struct wall wall = { .settings = settings };
-	int status = display_run(&owner, &wall, settings, NULL);
+	int status = display_run(&owner, &wall, settings, simulation);
 	board_free(wall.board);
 	return status;
 }

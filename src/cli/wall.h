@@ -7,7 +7,8 @@
 #pragma once
 
 struct settings;
+struct simulation;
 
-/* holter wall. Exit status: 0 left by the person, 1 unusable terminal, 128 + the signal that ended it (SIGHUP
+/* holter wall; `simulation` may be NULL. Exit status: 0 left by the person, 1 unusable terminal, 128 + the signal that ended it (SIGHUP
  * where the terminal went away). */
-int wall_run(const struct settings *settings);
+int wall_show(const struct settings *settings, const struct simulation *simulation);

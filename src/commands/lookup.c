@@ -131,6 +131,11 @@ bool lookup_pacemaker(const struct cluster *cluster, struct error *err)
 	       refuse_unread(cluster, SECTION_PACEMAKER, "Pacemaker's status", err);
 }
 
+bool lookup_haproxy(const struct cluster *cluster, struct error *err)
+{
+	return cluster->proxy_count > 0 || refuse_unread(cluster, SECTION_HAPROXY, "HAProxy", err);
+}
+
 size_t lookup_resource(const struct cluster *cluster, const char *word, struct error *err)
 {
 	const char *names[SIMILAR_MAX + 1] = { 0 };

@@ -14,6 +14,8 @@
 
 /* Whether Pacemaker's status is there; false with `err`, which says why not. */
 bool lookup_pacemaker(const struct cluster *cluster, struct error *err);
+bool lookup_haproxy(const struct cluster *cluster,
+		    struct error *err); /* the same for any HAProxy */
 
 /* The name that a person means by a word: the node or resource of just this name, else the only one whose name is the same but
  * for capitals, of a node also without its domain or with it. The word itself where there is none, or several. */

@@ -229,8 +229,8 @@ enum option_type {
 	X(OPT_DEMO_PAST, "past", OPTION_PATH, "FOLDER", FOR_DEMO, false, NULL, \
 	  "write the last three days of the demo cluster to this folder, as a recording for " \
 	  "holter events, incident and replay, and end") \
-	X(OPT_SERVE_DEMO, "demo", OPTION_SWITCH, NULL, FOR_SERVE, false, "no", \
-	  "serve a demo cluster; no cluster is needed") \
+	X(OPT_DEMO, "demo", OPTION_SWITCH, NULL, FOR_SERVE | FOR_WALL, false, "no", \
+	  "show a demo cluster; no cluster is needed") \
 	X(OPT_LISTEN, "listen", OPTION_TEXT, "ADDRESS:PORT", FOR_SERVE, true, "127.0.0.1:9664", \
 	  "the address to listen on; an address that other hosts can reach needs --login-file " \
 	  "and a certificate") \

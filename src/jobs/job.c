@@ -108,7 +108,7 @@ void job_begin_round(const struct job *job, const struct cluster *cluster,
 		job->begin_round[i](cluster, values);
 }
 
-static size_t job_count_words(const char *const *words)
+size_t job_count_words(const char *const *words)
 {
 	size_t count = 0;
 	while (words[count] != NULL)

@@ -76,7 +76,8 @@ const char *job_order_nodes(const struct cluster *cluster, const char *const *wo
 			names = job_words_add(names, node->name, arena);
 	}
 	if (names[0] == '\0')
-		return error_null(err, "the cluster has no nodes");
+		return lookup_pacemaker(cluster, err) ? error_null(err, "the cluster has no nodes")
+						      : NULL;
 	const char *ordered = "";
 	for (const char *name; (name = job_order_next(cluster, names, arena))[0] != '\0';
 	     names = job_words_without(names, name, arena))

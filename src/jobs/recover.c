@@ -41,6 +41,8 @@ static const struct recovery *recover_find_due(const struct cluster *cluster,
 					       const char *const *words, size_t count,
 					       struct arena *arena, struct error *err)
 {
+	if (!lookup_pacemaker(cluster, err))
+		return NULL;
 	const struct recoveries found = recovery_find(cluster, arena);
 	if (found.count == 0)
 		return error_null(err, "nothing is to be recovered, as far as holter can see");

@@ -45,6 +45,8 @@ static const char *restart_find(const struct cluster *cluster, const char *word,
 {
 	const char *names[RESTART_NAMES_MAX + 1] = { 0 };
 	size_t count = 0;
+	if (!lookup_haproxy(cluster, err))
+		return NULL;
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const char *backend = cluster->services[i].backend;
 		if (strcmp(backend, word) == 0)

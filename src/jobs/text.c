@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "commands/condition.h"
 #include "jobs/conditions.h"
@@ -26,17 +27,33 @@ static PRINTF_LIKE(3, 4) void job_text_add(struct vec *lines, struct arena *aren
 	VEC_PUSH(lines, const char *, arena_strdup(arena, text_clean(text, clean, sizeof(clean))));
 }
 
-/* Fills in the values of the state. Before a round, the node is called "the node". */
-static const char *job_text_fill(const char *text, const struct job_state *state,
-				 struct arena *arena)
+/* The values of the state. Before a round, the node is called "the node". The caller calls job_values_done(). */
+static struct job_values job_text_values(const struct job_state *state, struct arena *arena)
 {
 	struct job_values values = { .arena = arena };
 	job_value_set(&values, JOB_NODE, "the node");
 	VEC_FOREACH (const struct job_value, item, &state->values.items)
 		job_value_set(&values, item->name, item->value);
+	return values;
+}
+
+static const char *job_text_fill(const char *text, const struct job_state *state,
+				 struct arena *arena)
+{
+	struct job_values values = job_text_values(state, arena);
 	const char *full = job_values_fill(text, &values, arena, NULL);
 	job_values_done(&values);
 	return text_or(full, text);
+}
+
+/* The program of a stage as a shell reads it: a value stays one word. NULL if a value is missing. */
+static const char *job_text_program(const struct job_stage *stage, const struct job_state *state,
+				    struct arena *arena)
+{
+	struct job_values values = job_text_values(state, arena);
+	const char *const *words = job_words(stage, &values, arena, NULL);
+	job_values_done(&values);
+	return words == NULL ? NULL : shell_command(arena, words, job_count_words(words));
 }
 
 /* Joins the descriptions of conditions. */
@@ -68,7 +85,7 @@ const char *job_stage_text(const struct job *job, size_t at, const struct job_st
 				    job_text_conditions(stage->words, arena));
 	case JOB_RUN:
 		return arena_printf(arena, "run on %s: %s", job_text_fill(stage->on, state, arena),
-				    words);
+				    text_or(job_text_program(stage, state, arena), words));
 	case JOB_ASK: return arena_printf(arena, "you %s", words);
 	default: return words;
 	}

@@ -243,6 +243,8 @@ static void draw_title(const struct frame *frame, const struct picture *picture,
 	int end = chrome_draw_clock(&chrome, surface, rect.y);
 	struct rect left = { 1, rect.y, end - 2, 1 };
 	const char *name = page->of_all || wc == NULL || wc->name == NULL ? "holter" : wc->name;
+	if (wc != NULL && wc->demo)
+		name = arena_printf(picture->arena, "%s  DEMO", name);
 	int turn = text_width(frame->turn);
 	int x = 1 + surface_fit(surface, left, 1, rect.y, left.width - turn - 2, ROLE_TITLE, name);
 	surface_text(surface, left, x + 2, rect.y, -1, ROLE_TITLE, frame->turn);

@@ -197,6 +197,10 @@ class OnNodes(recover_case.Recovery):
         self.put("bin/ssh", recover_case.SSH.replace("#!/bin/sh\n", '#!/bin/sh\ncase "$*" in *first*) sleep 5.5 ;; esac\n'), 0o755)
         self.assertEqual(self.run_job((), "run on n1: first", "run on n1: second"), ["n1: first", "n1: second"])
 
+    def test_the_preview_shows_a_command_as_a_shell_reads_it(self):
+        result = self.do("patch", "n2", "--preview", "--run=apt-get -y upgrade && systemctl reboot")
+        self.assertIn("sh -c 'apt-get -y upgrade && systemctl reboot'", " ".join(result.stdout.split()), result.stderr)
+
     def test_an_awaited_reboot_and_another_node_stop_no_program(self):
         boot = "/proc/sys/kernel/random/boot_id"
         self.put("bin/ssh", recover_case.SSH.replace('sed "', f'sed "s|{boot}|$LAB/boot-\\$STAND_IN_HOST|; '), 0o755)

@@ -3,9 +3,10 @@
 # Copyright The holter authors
 """The first start on a machine where there is nothing to read: each command says so, and what to do."""
 
+import unittest
 
 import test_console
-from cli_case import Case, main, run
+from cli_case import Case, have_scheduler, main, run
 
 NOTHING = ("--pacemaker=off", "--corosync=off", "--haproxy=off")
 
@@ -31,6 +32,23 @@ class Nothing(Case):
             self.assertNotIn("Nothing is wrong", result.stdout)
             self.assertNotIn("No events found", result.stdout)
             self.assertEqual(result.stdout.count("Not known, see below."), 3)
+
+    def test_a_job_names_what_was_not_read(self):
+        for words, missing in ((("recover",), "Pacemaker's status"), (("patch", "--preview"), "Pacemaker's status"), (("restart", "web"), "HAProxy"),
+                               (("resume",), "the CIB")):
+            result = run("job", *words, "--pacemaker=exec:false", "--corosync=off", "--haproxy=off", env={"XDG_STATE_HOME": self.folder.name})
+            self.assertNotEqual(result.returncode, 0)
+            self.assertIn(f"{missing} was not read", result.stderr)
+
+    def test_without_a_line_nothing_is_called_harmless(self):
+        self.assertEqual(run("explain").stdout, "There is no line to explain.\n")
+
+    @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+    def test_the_wall_shows_the_demo(self):
+        terminal = test_console.Terminal("wall", "--demo")
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"DEMO", b"controller-0")
+        self.assertEqual(terminal.quit(), 0)
 
     def test_the_console_waits_for_no_answer(self):
         terminal = test_console.Terminal("console", *NOTHING)
