@@ -164,11 +164,11 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	return others == 0 ? arena_strdup(plan->arena, text)
 	       : others == 1
 		       ? arena_printf(plan->arena, "%s; %s for less time", text,
-				      f->items[first + 1].service)
+				      f->items[first + 1].title)
 		       : arena_printf(plan->arena, "%s; %zu others for less time", text, others);
 }
 
-/* Collects the effects if nothing stops for good. `interrupted`: the interruptions are in the text already. */
+/* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */
 static void summary_find_changes(const struct plan *plan, const struct preview *preview,
 				 bool interrupted, struct parts *parts)
 {
@@ -176,10 +176,8 @@ static void summary_find_changes(const struct plan *plan, const struct preview *
 	size_t addresses = summary_count_addresses(preview, false);
 	summary_count_part(parts, plan, summary_count_stops(preview, true), "resource stops",
 			   "resources stop");
-	if (interrupted) {
-		summary_add_weaker(plan, preview, parts);
+	if (interrupted)
 		return;
-	}
 	summary_count_part(parts, plan, tally.restarted, "resource is restarted",
 			   "resources are restarted");
 	if (addresses > 0)

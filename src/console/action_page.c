@@ -20,10 +20,10 @@
 #include "tables/cell.h"
 #include "ui/page.h"
 
-/* How long each service is interrupted, as bars on one scale: "16 s, 6 to 31 s" and "8 s, 3 to 16 s" are hard to compare. */
+/* How long each service is interrupted, as bars on one scale: "16 s (6 to 31 s)" and "8 s (3 to 16 s)" are hard to compare. */
 
 #define SHOWN      5 /* most bars; the others are shorter */
-#define NAME_MOST  24
+#define NAME_MOST  34
 #define BAR_LEAST  10
 #define BAR_MOST   34
 #define WORDS_SIZE 96
@@ -35,7 +35,7 @@ struct bars {
 	int64_t whole_ms; /* time of a full bar */
 };
 
-/* "about 16 s, 6 to 31 s" */
+/* "about 16 s (6 to 31 s)" */
 static const char *action_bars_words(const struct interruption *item, char out[WORDS_SIZE])
 {
 	interruption_time(item, out, WORDS_SIZE);
@@ -62,7 +62,7 @@ static struct bars action_bars_fit(const struct forecast *f, int width)
 	int words = 0;
 	for (size_t i = 0; i < f->count && i < SHOWN; i++) {
 		char text[WORDS_SIZE];
-		int name = text_width(f->items[i].service);
+		int name = text_width(f->items[i].title);
 		int time = text_width(action_bars_words(&f->items[i], text));
 		bars.name = MAX(bars.name, MIN(name, NAME_MOST));
 		words = MAX(words, time);
@@ -109,7 +109,7 @@ static void action_bars_line(const struct bars *bars, const struct interruption 
 		bytes_append_string(&bar, i < likely || (i == 0 && item->known) ? "█"
 					  : i < most || item->lasts             ? "░"
 										: " ");
-	text_clean(item->service, clean, sizeof(clean));
+	text_clean(item->title, clean, sizeof(clean));
 	text_shorten(clean, bars->name, false, name, sizeof(name));
 	page_pair(page, ROLE_STRONG, 2, name, item->lasts ? ROLE_CRITICAL_TEXT : ROLE_WARNING,
 		  bars->name + 4, bar.data);

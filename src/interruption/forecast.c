@@ -10,9 +10,13 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "interruption/course.h"
 #include "interruption/predicted.h"
 #include "interruption/services.h"
+#include "model/cluster.h"
+#include "places/place.h"
+#include "wording/sentence.h"
 
 enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
 
@@ -93,6 +97,24 @@ static struct interruption forecast_conclude(const struct used_service *service,
 	};
 }
 
+/* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells. */
+static const char *forecast_title(const struct cluster *c, const char *id, struct arena *arena)
+{
+	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, id);
+	if (vip == NULL)
+		return id;
+	if (vip->proxy_count == 0)
+		return arena_printf(arena, "%s (%s)", id,
+				    place_leads_to_haproxy(c, vip) ? "to HAProxy" : "address");
+	const char **items = arena_array(arena, vip->proxy_count, sizeof(*items));
+	struct names names = { items, 0 };
+	for (size_t i = 0; i < vip->proxy_count; i++) {
+		items[names.count] = c->proxies[vip->proxies[i]].row->proxy;
+		names.count += !text_is_among(items, names.count, items[names.count]);
+	}
+	return arena_printf(arena, "%s (to %s)", id, sentence_names_words(&names, 2, arena));
+}
+
 static int forecast_longest_first(const void *a, const void *b)
 {
 	const struct interruption *x = a;
@@ -133,6 +155,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		struct interruption *item = vec_push(&items, sizeof(*item));
 		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
 					  &gaps[MOST][i]);
+		item->title = forecast_title(input->cluster, item->service, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;
@@ -176,13 +199,13 @@ char *interruption_time(const struct interruption *interruption, char *out, size
 	else if (span->most_ms <= 1000)
 		snprintf(out, size, "for less than 1 s");
 	else if (least.number == 0)
-		snprintf(out, size, "for about %lld %s, at most %lld %s", about, likely.unit,
+		snprintf(out, size, "for about %lld %s (at most %lld %s)", about, likely.unit,
 			 (long long)most.number, most.unit);
 	else if (strcmp(least.unit, most.unit) == 0)
-		snprintf(out, size, "for about %lld %s, %lld to %lld %s", about, likely.unit,
+		snprintf(out, size, "for about %lld %s (%lld to %lld %s)", about, likely.unit,
 			 (long long)least.number, (long long)most.number, most.unit);
 	else
-		snprintf(out, size, "for about %lld %s, %lld %s to %lld %s", about, likely.unit,
+		snprintf(out, size, "for about %lld %s (%lld %s to %lld %s)", about, likely.unit,
 			 (long long)least.number, least.unit, (long long)most.number, most.unit);
 	return out;
 }
@@ -191,10 +214,10 @@ char *interruption_words(const struct interruption *interruption, char *out, siz
 {
 	char time[96];
 	if (interruption->lasts)
-		snprintf(out, size, "%s %s afterwards", interruption->service,
+		snprintf(out, size, "%s %s afterwards", interruption->title,
 			 interruption->leader ? "has no leader" : "does not run");
 	else
-		snprintf(out, size, "%s %s %s", interruption->service,
+		snprintf(out, size, "%s %s %s", interruption->title,
 			 interruption->leader ? "has no leader" : "is interrupted",
 			 interruption_time(interruption, time, sizeof(time)));
 	return out;

@@ -19,6 +19,7 @@ struct cluster;
 /* All interruptions of one service. */
 struct interruption {
 	const char *service;
+	const char *title; /* for people; an address has what it leads to: "vip (to web and api)" */
 	bool leader; /* only its leader is missing; other instances may serve readers */
 	struct span span; /* in total */
 	int64_t begin_ms; /* of the first interruption */
@@ -53,8 +54,8 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena,
 /* The interruption of a service, or NULL. */
 const struct interruption *forecast_find(const struct forecast *forecast, const char *service);
 
-/* "for about 4 s, 1 to 8 s". Returns `out`. */
+/* "for about 4 s (1 to 8 s)". Returns `out`. */
 char *interruption_time(const struct interruption *interruption, char *out, size_t size);
 
-/* "web is interrupted for about 4 s, 1 to 8 s". Returns `out`. */
+/* "web is interrupted for about 4 s (1 to 8 s)". Returns `out`. */
 char *interruption_words(const struct interruption *interruption, char *out, size_t size);

@@ -209,17 +209,12 @@ static const char *preview_better_switch_first(const struct preview *preview,
 static const char *preview_better_evacuate_first(const struct preview *preview, const char *command,
 						 const char *node)
 {
-	if (strcmp(command, "standby") == 0 && preview->backends.count > 0)
-		return arena_printf(preview->arena,
-				    "evacuate %s: HAProxy sends clients to other servers before "
-				    "anything stops",
-				    node);
-	if (strcmp(command, "fence") == 0 && preview->forecast.count > 0)
-		return arena_printf(preview->arena,
-				    "evacuate %s first: its resources move while the node still "
-				    "works, and do not wait for the fencing",
-				    node);
-	return NULL;
+	bool fences = strcmp(command, "fence") == 0 && preview->forecast.count > 0;
+	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
+		return NULL;
+	return arena_printf(
+		preview->arena, "evacuate %s instead: move clients away first, %s", node,
+		fences ? "while it still works; then fence it" : "before anything stops");
 }
 
 /* Whether a part of the moved resource starts on the other node. */
@@ -315,13 +310,10 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 	bool works = node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
 		     node->pcmk->unclean != TRI_TRUE;
 	bool leaves = works && text_is_choice("standby|evacuate|fence", name);
-	preview->better = NULL;
-	if (preview->foreseen)
+	/* One advice, and that which has a button comes first: the preview of the evacuation gives the next. */
+	preview->better = leaves ? preview_better_evacuate_first(preview, name, node->name) : NULL;
+	preview->better_command = preview->better == NULL ? NULL : "evacuate";
+	if (preview->better == NULL && preview->foreseen)
 		preview->better = leaves ? preview_better_switch_first(preview, input)
 					 : preview_better_other_node(preview, plan, input);
-	const char *evacuated =
-		leaves ? preview_better_evacuate_first(preview, name, node->name) : NULL;
-	preview->better_command = evacuated == NULL ? NULL : "evacuate";
-	if (preview->better == NULL)
-		preview->better = evacuated;
 }

@@ -158,10 +158,12 @@ void dialog_draw(struct dialog *dialog, struct surface *surface, struct rect are
 	draw_words(dialog, surface, rect_cut(words, inside));
 	draw_buttons(dialog, surface,
 		     (struct rect){ inside.x, inside.y + inside.height - 1, inside.width, 1 });
-	if (dialog->page.count > (size_t)text.height)
-		surface_printf(surface, inside, inside.x, text.y + text.height, ROLE_DIM,
-			       "%zu/%zu lines", dialog->page.top + (size_t)text.height,
-			       dialog->page.count);
+	int rest = (int)(dialog->page.count - dialog->page.top) - text.height;
+	int more = rest > 0 ? rest : (int)dialog->page.top;
+	if (more > 0)
+		surface_printf(surface, inside, inside.x, text.y + text.height, ROLE_KEY,
+			       "%s: %d more line%s", rest > 0 ? "PgDn" : "PgUp", more,
+			       more == 1 ? "" : "s");
 }
 
 static void move_focus(struct dialog *dialog, size_t by)

@@ -231,11 +231,11 @@ class Interruption(Do):
 
     def test_a_preview_says_for_how_long(self):
         result = self.do("standby", "n1", "--preview")
-        self.assertIn("\nShort outage: vip is interrupted for about 4 s, 1 to 8 s\n", result.stdout)
+        self.assertIn("\nShort outage: vip is interrupted for about 4 s (1 to 8 s)\n", result.stdout)
         self.assertIn("\nIn this order\n  vip moves from n1 to n2\n", result.stdout)
 
     def test_too_long_is_refused(self):
-        self.refused("refused by --at-most=5s: vip is interrupted for about 4 s, 1 to 8 s", "standby", "n1", "--yes=n1", "--at-most=5s")
+        self.refused("refused by --at-most=5s: vip is interrupted for about 4 s (1 to 8 s)", "standby", "n1", "--yes=n1", "--at-most=5s")
         self.assertEqual(self.do("standby", "n1", "--yes", "--at-most=8s").returncode, 0)
 
     def test_what_is_not_known_is_too_long(self):
@@ -272,7 +272,7 @@ class Interruption(Do):
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.
-        self.assertIn("\n  evacuate node3 first: its resources move while the node still works,", run("do", "fence", "node3", *options).stdout)
+        self.assertIn("\n  evacuate node3 instead: move clients away first, while it still works;", run("do", "fence", "node3", *options).stdout)
         # Where no leader has to go, nothing is faster.
         self.assertNotIn("move database", run("do", "standby", "node2", *options).stdout)
 

@@ -119,7 +119,7 @@ static void a_move_is_a_stop_and_a_start(void **state)
 	took(&s, "mail", DUMMY, WORK_START, 3000);
 	act(&s, WORK_STOP, "mail", DUMMY, "n1", -1, -1);
 	act(&s, WORK_START, "mail", DUMMY, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 4 s, 2 to 8 s\n"
+	assert_string_equal(scene_end(&s), "mail is interrupted for about 4 s (2 to 8 s)\n"
 					   "mail moves from n1 to n2\n");
 }
 
@@ -137,7 +137,7 @@ static void an_address_answers_until_its_stop_has_ended(void **state)
 	took(&s, "ip", IP, WORK_START, 2000);
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
 	act(&s, WORK_START, "ip", IP, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "ip is interrupted for about 2 s, 1 to 4 s\n"
+	assert_string_equal(scene_end(&s), "ip (address) is interrupted for about 2 s (1 to 4 s)\n"
 					   "ip moves from n1 to n2\n");
 }
 
@@ -158,8 +158,8 @@ static void a_group_is_back_with_its_last_member(void **state)
 	act(&s, WORK_START, "site", DUMMY, "n2", 2, -1);
 	act(&s, WORK_STOP, "batch", DUMMY, "n1", -1, -1);
 	act(&s, WORK_START, "batch", DUMMY, "n2", 4, -1);
-	assert_string_equal(scene_end(&s), "web is interrupted for about 4 s, 2 to 8 s\n"
-					   "batch is interrupted for about 2 s, 1 to 4 s\n"
+	assert_string_equal(scene_end(&s), "web is interrupted for about 4 s (2 to 8 s)\n"
+					   "batch is interrupted for about 2 s (1 to 4 s)\n"
 					   "batch and web move from n1 to n2\n");
 }
 
@@ -181,8 +181,9 @@ static void a_clone_serves_as_long_as_one_instance_does(void **state)
 		act(&s, WORK_START, "http", DUMMY, "n2", 1, -1);
 		const char *said = scene_end(&s);
 		if (all)
-			assert_string_equal(said, "http is interrupted for about 1 s, at most 2 s\n"
-						  "http restarts on 2 nodes\n");
+			assert_string_equal(said,
+					    "http is interrupted for about 1 s (at most 2 s)\n"
+					    "http restarts on 2 nodes\n");
 		else
 			assert_null(strstr(said, "interrupted"));
 	}
@@ -200,7 +201,7 @@ static void a_new_leader_is_waited_for(void **state)
 	took(&s, "db", DUMMY, WORK_PROMOTE, 6000);
 	act(&s, WORK_DEMOTE, "db", DUMMY, "n1", -1, -1);
 	act(&s, WORK_PROMOTE, "db", DUMMY, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "db has no leader for about 10 s, 5 to 20 s\n"
+	assert_string_equal(scene_end(&s), "db has no leader for about 10 s (5 to 20 s)\n"
 					   "db is demoted on n1\ndb is promoted on n2\n");
 }
 
@@ -239,7 +240,7 @@ static void the_loss_of_a_node_interrupts_its_resources_at_once(void **state)
 	act(&s, WORK_FENCE, NULL, NULL, "n1", -1, -1);
 	act(&s, WORK_START, "mail", DUMMY, "n3", 0, -1);
 	s.lost = "n1";
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s, 3 to 12 s\n"
+	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s (3 to 12 s)\n"
 					   "n1 is fenced\nmail starts on n3\n");
 }
 
@@ -256,7 +257,7 @@ static void a_requested_fencing_takes_the_time_to_notice_it(void **state)
 	s.actions[1].joins = true;
 	act(&s, WORK_START, "mail", DUMMY, "n3", 1, -1);
 	s.fences = true;
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s, 3 to 12 s\n"
+	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s (3 to 12 s)\n"
 					   "n1 is fenced\nmail starts on n3\n");
 }
 
@@ -494,6 +495,28 @@ static void the_time_of_a_fencing_is_learnt(void **state)
 	arena_free(d.arena);
 }
 
+/* Several sockets of a frontend count once. */
+static void an_address_names_the_frontends_that_are_bound_to_it(void **state)
+{
+	static const char *const bound[][2] = { { "web", "192.0.2.1:80" },
+						{ "web", "192.0.2.1:443" },
+						{ "api", "192.0.2.1:81" },
+						{ "other", "192.0.2.2:80" } };
+	struct scene s;
+	scene_begin(&s);
+	run_on(&s, NULL, "ip", IP, PCMK_ROLE_STARTED, "n1");
+	builder_cib(s.builder,
+		    "<resources><primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		    "<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.1'/>"
+		    "</instance_attributes></primitive></resources>");
+	builder_haproxy(s.builder, "lb");
+	for (size_t i = 0; i < ARRAY_SIZE(bound); i++)
+		builder_row(s.builder, HAP_LISTENER, bound[i][0], bound[i][1], "OPEN")
+			->texts[HAP_ADDR] = bound[i][1];
+	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
+	assert_non_null(strstr(scene_end(&s), "ip (to web and api) does not run afterwards\n"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -513,6 +536,7 @@ int main(void)
 		cmocka_unit_test(requests_that_fail_in_haproxy_are_counted),
 		cmocka_unit_test(a_time_is_learnt_from_the_newest),
 		cmocka_unit_test(the_time_of_a_fencing_is_learnt),
+		cmocka_unit_test(an_address_names_the_frontends_that_are_bound_to_it),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

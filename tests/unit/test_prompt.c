@@ -425,6 +425,25 @@ static void no_size_is_too_small(void **state)
 	}
 }
 
+static void write_twelve_lines(UNUSED void *user, struct page *page, UNUSED bool ascii)
+{
+	for (int i = 0; i < 12; i++)
+		page_addf(page, ROLE_TEXT, 0, "step %d", i);
+}
+
+static void a_dialog_says_which_key_shows_the_rest(void **state)
+{
+	struct dialog dialog = { .title = "x", .write = write_twelve_lines };
+	struct surface s;
+	dialog_add_button(&dialog, "Cancel", false);
+	surface_init(&s, 80, 12, false);
+	assert_true(drawn(&s, &dialog, "PgDn: 4 more lines"));
+	dialog.page.top = 4;
+	assert_true(drawn(&s, &dialog, "PgUp: 4 more lines"));
+	surface_done(&s);
+	dialog_done(&dialog);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -442,6 +461,7 @@ int main(void)
 		cmocka_unit_test(a_dialog_is_left_confirmed_and_read),
 		cmocka_unit_test(enter_leads_through_all_words_to_their_button),
 		cmocka_unit_test(no_size_is_too_small),
+		cmocka_unit_test(a_dialog_says_which_key_shows_the_rest),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
