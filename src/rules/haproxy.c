@@ -188,6 +188,9 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 		p->said.why = "no server takes requests";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE)
 		rules_add_service(j, p, reason->row);
+	if (reason->weightless == 0 && same_text(p->command, reason->command))
+		p->otherwise = rules_words(j, "this tries server ",
+					   rules_server_subject(j, all[reason->row].row));
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;
@@ -258,6 +261,7 @@ static void haproxy_explain_by_resource(struct rule_context *j, struct problem *
 	p->said.why =
 		kept->said.why == NULL ? sentence_head(&kept->said, j->arena) : kept->said.why;
 	p->command = kept->command;
+	p->otherwise = NULL;
 }
 
 void rule_backend_down(struct rule_context *j)
@@ -274,10 +278,11 @@ void rule_backend_down(struct rule_context *j)
 					      .then = rules_seen_in(j, s) };
 		p->evidence = haproxy_row_evidence(j, s->row);
 		haproxy_explain_backend(j, s->row, p);
-		if (p->by_person)
+		/* It is down in the HAProxys that were not read, too, only if its resource is. */
+		size_t cause = p->by_person ? PROBLEM_NO_CAUSE : haproxy_resource_cause(j, s->row);
+		if (cause == PROBLEM_NO_CAUSE)
 			p->said.state = rules_words(j, "down", rules_only_here(j));
-		else
-			haproxy_explain_by_resource(j, p, haproxy_resource_cause(j, s->row));
+		haproxy_explain_by_resource(j, p, cause);
 		p->since_ms = haproxy_row_since(j, haproxy_row(j, s));
 		map_add(&j->backend_problems, s->subject, rules_last(j));
 	}

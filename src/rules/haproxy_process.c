@@ -37,7 +37,7 @@ void rule_process_full(struct rule_context *j)
 		p->said = (struct statement){
 			.name = source->name,
 			.verb = VERB_TAKES,
-			.state = "no more connections",
+			.state = "no new connections",
 			.why = rules_text(j, "%" PRId64 " are open, and maxconn is %" PRId64,
 					  info->connections, info->max_connections),
 		};

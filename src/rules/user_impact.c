@@ -205,12 +205,13 @@ static const char *user_impact_unreached_words(struct rule_context *j)
 	if (names.count == 0)
 		return NULL;
 	const char *verb = worst == REACH_UNSURE ? " may be" : names.count == 1 ? " is" : " are";
-	if (worst != REACH_UNSURE)
-		j->users_brief = "SERVICES DOWN";
 	const char *who = user_impact_fitting_names(j, &names);
 	size_t all = 0;
 	for (size_t i = 0; i < c->service_count; i++)
 		all += c->services[i].instance == instance;
+	const char *unsure = names.count == all && all > 1 ? rules_text(j, "ALL %zu DOWN?", all)
+							   : "SERVICE DOWN?";
+	j->users_brief = worst == REACH_UNSURE ? unsure : "SERVICES DOWN";
 	const char *counted = rules_words(j, names.count == all ? "all " : "",
 					  rules_count(j, names.count), " services");
 	j->users_short = rules_words(j, names.count > 2 ? counted : who, verb, " unreachable");
@@ -342,7 +343,8 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 		count++;
 	}
 	if (count == 1 && only->node == read)
-		return rules_words(j, "nobody can reach ", name, " through ", only->address);
+		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
+				   only->address, "): they cannot use ", name);
 	return count != 1 || !rules_is_balancer_on(c, only->node)
 		       ? NULL
 		       : rules_words(j, "only ", c->nodes[only->node].name,
@@ -365,11 +367,10 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
 	if (way != NULL)
 		return way;
-	return rules_text(j, "%s %s down in %s; %zu other HAProxy%s not read", down,
-			  j->loss_count == 1 ? "is" : "are",
+	return rules_text(j, "clients of %s cannot use %s; %zu other HAProxy%s not read",
 			  node == CLUSTER_NONE ? "a HAProxy that was read"
 					       : rules_text(j, "%s's HAProxy", c->nodes[node].name),
-			  others, others == 1 ? " was" : "s were");
+			  down, others, others == 1 ? " was" : "s were");
 }
 
 /* New clients of a full HAProxy wait until their program gives up. NULL: it is another problem, or the HAProxy has no
@@ -393,6 +394,21 @@ static const char *user_impact_full_words(struct rule_context *j, const struct p
 			   " wait or fail");
 }
 
+/* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
+static const char *user_impact_rest_words(struct rule_context *j, const char *id, const char *down)
+{
+	size_t unit = cluster_resource_first(j->cluster, id);
+	for (size_t n = 0; unit != CLUSTER_NONE && n < j->cluster->node_count; n++) {
+		const char *node = j->cluster->nodes[n].name;
+		if (same_text(node, down) ||
+		    place_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
+			continue;
+		j->users_brief = j->users_short = "primary is up";
+		return rules_words(j, "a primary (promoted instance) still runs on ", node);
+	}
+	return rules_words(j, id, " still runs on another node");
+}
+
 /* Describes losses that the gravest problem names. */
 static const char *user_impact_loss_words(struct rule_context *j, const struct problem *worst,
 					  const char *names)
@@ -403,7 +419,7 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	/* This problem has a place only if its clone runs elsewhere. */
 	if (j->loss_count == 1 && strcmp(worst->code, "resource-stopped") == 0 &&
 	    worst->said.place != NULL && rules_all_run(j))
-		return rules_words(j, names, " still runs on another node");
+		return user_impact_rest_words(j, names, worst->said.place);
 	if (j->loss_count > 1)
 		return rules_words(j, "only these are affected: ", names);
 	/* The headline of the wall has the name of what is lost. */
@@ -435,6 +451,11 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
 	if (all_run && strcmp(worst->code, "maintenance-mode") == 0)
 		j->users_brief = "NO FAILOVER";
+	/* The short form of an application's problem does not say whose it is. */
+	const struct application *a = FIND_BY(
+		j->cluster->applications, j->cluster->application_count, title, worst->said.name);
+	if (all_run && a != NULL)
+		j->users_brief = strlen(a->title) > WORD_MOST ? a->label : a->title;
 	if (taken_over != NULL)
 		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
 	return all_run ? user_impact_all_up_words(j, worst) : user_impact_moving_words(j);

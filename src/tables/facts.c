@@ -310,7 +310,7 @@ static bool add_full(struct facts *facts, const struct snapshot *snapshot)
 			continue;
 		next_part(facts, "; ");
 		size_t begin = facts->text.len;
-		bytes_append_string(&facts->text, "no more connections");
+		bytes_append_string(&facts->text, "at its connection limit");
 		blame(facts, begin, MARK_CRITICAL);
 		haproxy_busiest(source->section->data.haproxy, busiest, sizeof(busiest));
 		if (busiest[0] != '\0')

@@ -83,9 +83,9 @@ enum binding_group {
 	  "Goes to the last change before this moment.") \
 	X(BINDING_CHANGE_AFTER, "change-after", ">", BINDING_IN_PAST, "later", \
 	  "Goes to the next change.") \
-	X(BINDING_RED_BEFORE, "red-before", "{", BINDING_IN_PAST, "red before", \
+	X(BINDING_RED_BEFORE, "red-before", "{", BINDING_IN_PAST, "previous critical", \
 	  "Goes to the last moment before this one at which something became critical.") \
-	X(BINDING_RED_AFTER, "red-after", "}", BINDING_IN_PAST, "after", \
+	X(BINDING_RED_AFTER, "red-after", "}", BINDING_IN_PAST, "following", \
 	  "Goes to the next moment at which something becomes critical.") \
 	X(BINDING_MINUTE_BACK, "minute-back", ",", BINDING_IN_PAST, "minute back", \
 	  "Goes back one minute.") \

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/tri.h"
 #include "tables/words.h"
 #include "views/details_page.h"
@@ -91,9 +91,8 @@ static void add_why(struct details *d, const char *name)
 		return;
 	const struct why *why = section->data.why;
 	const char *checked = why->checked != NULL ? why->checked : name;
-	if (why->running != TRI_UNKNOWN)
-		details_say(d, ROLE_TEXT, "%s is %s.", name,
-			    why->running == TRI_TRUE ? "running on some node" : "not running");
+	if (why->running == TRI_FALSE)
+		details_say(d, ROLE_TEXT, "%s is not running.", name);
 	if (why->remain_stopped == TRI_TRUE)
 		details_say(d, ROLE_WARNING, "%s is configured to stay stopped.", checked);
 	if (why->unpromotable == TRI_TRUE)
@@ -111,18 +110,19 @@ static void add_why(struct details *d, const char *name)
 	}
 	for (size_t i = 0; i < why->lines.count; i++)
 		details_say(d, ROLE_TEXT, "%s", why->lines.items[i]);
+	/* The title says already that it runs. */
+	if (d->page->count == d->section + d->heading)
+		page_drop(d->page, d->section);
 }
 
 static void add_colocation(struct details *d, const struct why_colocation *c)
 {
 	details_rowf(d, "colocation", ROLE_TEXT, "%s%s%s with %s%s%s, score %s%s%s  (%s)",
-		     c->role != NULL ? c->role : "", c->role != NULL ? " " : "",
-		     c->resource != NULL ? c->resource : "?",
-		     c->with_role != NULL ? c->with_role : "", c->with_role != NULL ? " " : "",
-		     c->with != NULL ? c->with : "?", c->score != NULL ? c->score : "?",
-		     c->node_attribute != NULL ? ", by " : "",
-		     c->node_attribute != NULL ? c->node_attribute : "",
-		     c->id != NULL ? c->id : "no id");
+		     text_or(c->role, ""), c->role != NULL ? " " : "", text_or(c->resource, "?"),
+		     text_or(c->with_role, ""), c->with_role != NULL ? " " : "",
+		     text_or(c->with, "?"), text_or(c->score, "?"),
+		     c->node_attribute != NULL ? ", by " : "", text_or(c->node_attribute, ""),
+		     text_or(c->id, "no id"));
 }
 
 static void add_asked_constraints(struct details *d, const char *name)
@@ -220,17 +220,13 @@ static void add_application(struct details *d, size_t index)
 		details_row(d, "takeover", ROLE_TEXT, application_takeover_word(a->takeover));
 		for (size_t n = 0; n < a->node_count; n++) {
 			const struct application_node *part = &a->nodes[n];
-			struct bytes text = { 0 };
 			if (part->role == APPLICATION_NONE)
 				continue;
-			bytes_printf(&text, "%s%s%s%s%s", application_role_word(part->role),
-				     part->site == NULL ? "" : " of ",
-				     part->site == NULL ? "" : part->site,
-				     part->sync == NULL ? "" : ", ",
-				     part->sync == NULL ? "" : part->sync);
-			details_row(d, part->node, ROLE_TEXT, text.data);
+			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s",
+				     application_role_word(part->role),
+				     part->site == NULL ? "" : ", site ", text_or(part->site, ""),
+				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""));
 			details_link(d, SUBJECT_NODE, part->node);
-			bytes_done(&text);
 		}
 		details_command(d, "next", a->command);
 	}

@@ -221,12 +221,13 @@ static void add_consequences(struct page *page, const struct problems *problems,
 	}
 	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
 	if (count > 0 && problems->users != NULL &&
-	    strcmp(problems->items[cause].code, "no-quorum") == 0)
+	    strcmp(problems->items[cause].code, "no-quorum") == 0) {
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "also", ROLE_DIM, WORDS_INDENT,
 			  arena_printf(arena, "%s shows %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,
 				       total == 1 ? "" : "s"));
-	else if (count > 0 && page->cut)
+		page_sign(page, ROLE_KEY);
+	} else if (count > 0 && page->cut)
 		add_in_line(page, "so", ROLE_TEXT, followed, count, total);
 	else if (count > 0)
 		add_kinds(page, followed, count, total, ascii);
@@ -284,7 +285,7 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 {
 	struct page *page = &state->page;
 	const struct problem *problem = &state->wc->problems->items[cause];
-	char key[KEY_NAME_SIZE];
+	const char *key = binding_key_label(BINDING_UNFOLD, (char[KEY_NAME_SIZE]){ 0 });
 	page_pair(page, sign_role(problem->severity), 0,
 		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(problem),
 		  TEXT_INDENT, words);
@@ -293,8 +294,8 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 	if (cause == 0 && state->wc->problems->users != NULL)
 		add_users(page, state->wc->problems->users);
 	add_next(state, cause, now_ms);
-	page_addf(page, ROLE_DIM, LABEL_INDENT, "%s shows each",
-		  binding_key_label(BINDING_UNFOLD, key));
+	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
+		  "shows each");
 }
 
 static void add_problem(struct overview_problems *state, const struct problems *problems,

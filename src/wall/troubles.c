@@ -253,8 +253,10 @@ static void add_users(const struct plan *plan, const struct picture *picture, in
 		return;
 	const char *dot = picture->ascii ? " - users: " : " · users: ";
 	int room = lines * (width - SPACE_SIGN - AGE_WIDTH) - text_width(dot);
-	if (text_width(sentence_head(trouble->said, arena)) + text_width(users) > room)
-		users = text_or(problems->users_short, users);
+	int left = room - text_width(sentence_head(trouble->said, arena));
+	users = text_width(users) > left ? text_or(problems->users_short, users) : users;
+	if (text_width(users) > left && trouble->users != NULL)
+		return; /* block letters say it, and no name is cut for it */
 	const char *said = sentence_within(trouble->said, room - text_width(users), arena);
 	trouble->text = arena_printf(arena, "%s%s%s", said, dot, users);
 }
@@ -338,6 +340,7 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	}
 	plan.shown = plan.count;
 	spare = choose_big(&plan, picture, width, height, spare);
+	spare += plan.count == 1 && big_lines(plan.items) > 0; /* no gap stands behind the last */
 	spare = choose_users(&plan, picture, width, spare);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);

@@ -20,6 +20,8 @@ struct built {
 
 /* Takes the builder. */
 struct built built_new(struct builder *b);
+/* SAP HANA QAS, judged: the primary is on nord1; the secondary on sued1 is out of sync, or its start has failed. */
+struct built built_hana(bool failed);
 /* After its rows were changed. */
 void built_join_anew(struct built *built);
 /* Judges the cluster with the rules. */

@@ -490,10 +490,10 @@ static void a_haproxy_that_is_full_is_no_calm_line(void **state)
 	struct arena *arena = arena_new();
 	struct fact fact = fact_of(&built, arena, "HAProxy");
 	/* The text names the frontends with the most connections. */
-	const char *begin = "no more connections (api 60, web 31, dns 7); 1 of 1 servers up";
+	const char *begin = "at its connection limit (api 60, web 31, dns 7); 1 of 1 servers up";
 	assert_int_equal(strncmp(fact.text, begin, strlen(begin)), 0);
 	assert_int_equal(fact.mark, MARK_CRITICAL);
-	assert_int_equal(fact.wrong.len, strlen("no more connections"));
+	assert_int_equal(fact.wrong.len, strlen("at its connection limit"));
 	arena_free(arena);
 	built_done(&built);
 }

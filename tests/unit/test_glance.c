@@ -534,7 +534,10 @@ static void show_lab(struct shown *f, const char *situation, int columns, int li
 static void a_line_for_several_services_says_what_users_lose(void **state)
 {
 	show_lab(*state, "http-all-down", 120, 40);
-	assert_true(shown_has(*state, LINE_ANY, "users web, api and database are down in"));
+	assert_true(shown_has(*state, 2, "web, api and database are down in node1's HAProxy"));
+	assert_true(shown_has(*state, LINE_ANY,
+			      "users clients of node1's HAProxy cannot use web, api"));
+	assert_true(shown_has(*state, LINE_ANY, "this tries server web/node1"));
 }
 
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
@@ -663,6 +666,16 @@ static void the_key_line_ends_with_quit_and_help(void **state)
 	}
 }
 
+/* The wall has it below the headline: neither one address nor a node's view is to be taken for the whole. */
+static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
+{
+	struct shown *f = *state;
+	show_lab(f, "node-unclean", 120, 40);
+	assert_string_equal(f->w.problems->users_brief, "ALL 4 DOWN?");
+	show_lab(f, "no-quorum", 120, 40);
+	assert_string_equal(f->w.problems->users_brief, "node1 ALONE");
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
@@ -704,6 +717,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(the_key_line_lists_the_keys_of_the_page,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_key_line_ends_with_quit_and_help),
+		cmocka_unit_test_setup_teardown(the_short_form_of_a_loss_says_how_far_it_goes,
+						shown_set_up, shown_tear_down),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -414,10 +414,12 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 	} cases[] = {
 		{ NULL, 0, false, "only galera is affected" },
 		{ NULL, 1, false,
-		  "galera is down in a HAProxy that was read; 1 other HAProxy was not read" },
+		  "clients of a HAProxy that was read cannot use galera; 1 other HAProxy was not "
+		  "read" },
 		{ "node1", 2, false,
-		  "galera is down in node1's HAProxy; 2 other HAProxys were not read" },
-		{ "node1", 1, true, "nobody can reach galera through 192.0.2.5" },
+		  "clients of node1's HAProxy cannot use galera; 2 other HAProxys were not read" },
+		{ "node1", 1, true,
+		  "clients come through node1 (192.0.2.5): they cannot use galera" },
 		{ "node2", 1, true,
 		  "only node1 sees whether users reach galera: 192.0.2.5 is there" },
 	};

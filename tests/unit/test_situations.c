@@ -184,8 +184,9 @@ static void all_backends_that_people_miss_are_named(void **state)
 {
 	struct cluster *cluster = read_situation("http-all-down", "crm_mon.xml", 0, NULL);
 	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
-	assert_string_equal(problems->users, "web, api and database are down in node1's HAProxy; "
-					     "2 other HAProxys were not read");
+	assert_string_equal(problems->users,
+			    "clients of node1's HAProxy cannot use web, api and database; "
+			    "2 other HAProxys were not read");
 	problems_free(problems);
 	cluster_free(cluster);
 }

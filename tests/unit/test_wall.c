@@ -320,10 +320,17 @@ static void a_long_headline_is_read_from_afar(void **state)
 	assert_non_null(
 		strstr(dump.data,
 		       "\n   ▄▀▀▀▀ █     ▀█▀ █▀▀▀▀ █▄  █ ▀▀█▀▀ ▄▀▀▀▀     █   █ ▄▀▀▀▄ ▀█▀ ▀▀█▀▀\n"));
-	assert_non_null(strstr(dump.data, "\n   haproxy:lb takes no more connections"));
+	assert_non_null(strstr(dump.data, "\n   haproxy:lb takes no new connections"));
 	assert_non_null(
 		strstr(dump.data, " · users: new connections to web and api wait\n   or fail"));
 	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
+	board_free(board);
+	/* A small wall has both rows, too, and one line below them in which no name is cut. */
+	board = board_new(&options, 80, 24);
+	bytes_done(&dump);
+	surface_dump(board_draw(board, &world, 0, &rings), &dump);
+	assert_non_null(strstr(dump.data, "▄▀▀▀▀ █     ▀█▀ █▀▀▀▀ █▄  █ ▀▀█▀▀ ▄▀▀▀▀"));
+	assert_non_null(strstr(dump.data, "haproxy:lb takes no new connections: 100 are open"));
 	bytes_done(&dump);
 	board_free(board);
 	built_done(&built);
@@ -451,6 +458,20 @@ static void a_month_leaves_nothing_behind(void **state)
 	wall_clusters_end(&f);
 }
 
+/* Pacemaker has nothing to say against the resource. */
+static void an_application_without_takeover_is_named_and_marked(void **state)
+{
+	struct built built = built_hana(false);
+	struct arena *arena = arena_new();
+	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief, "NO TAKEOVER");
+	assert_string_equal(built.problems->users_brief, "SAP HANA QAS");
+	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
+	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
+	assert_string_equal(set.items[0].word, "unprotected");
+	arena_free(arena);
+	built_done(&built);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -467,6 +488,7 @@ int main(void)
 		cmocka_unit_test(the_wall_clock_may_step),
 		cmocka_unit_test(the_picture_moves_so_that_nothing_burns_in),
 		cmocka_unit_test(a_month_leaves_nothing_behind),
+		cmocka_unit_test(an_application_without_takeover_is_named_and_marked),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
