@@ -209,8 +209,7 @@ static const char *user_impact_unreached_words(struct rule_context *j)
 	size_t all = 0;
 	for (size_t i = 0; i < c->service_count; i++)
 		all += c->services[i].instance == instance;
-	const char *unsure = names.count == all && all > 1 ? rules_text(j, "ALL %zu DOWN?", all)
-							   : "SERVICE DOWN?";
+	const char *unsure = names.count == all ? "NO SERVICE?" : "SERVICE DOWN?";
 	j->users_brief = worst == REACH_UNSURE ? unsure : "SERVICES DOWN";
 	const char *counted = rules_words(j, names.count == all ? "all " : "",
 					  rules_count(j, names.count), " services");

@@ -671,7 +671,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 {
 	struct shown *f = *state;
 	show_lab(f, "node-unclean", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "ALL 4 DOWN?");
+	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "node1 ALONE");
 }
