@@ -144,7 +144,8 @@ static bool reader_unpack(struct reader *reader, const struct reader_record *one
 	return ok || error_prefix(err, "record %" PRIu32, record->number);
 }
 
-/* Unpacks a record into the text of its source. Goes back to a whole record, or to the one whose text is there. */
+/* Unpacks a record into the text of its source. Goes back to a whole document, or to the one whose text is there.
+ * Other records have no base: a few bytes could make the reader unpack a long document again and again. */
 static bool reader_unpack_chain(struct reader *reader, size_t index, struct source *source,
 				struct error *err)
 {
@@ -154,7 +155,7 @@ static bool reader_unpack_chain(struct reader *reader, size_t index, struct sour
 	while (one != NULL && one->record.number != source->chain.number &&
 	       count < ARRAY_SIZE(links)) {
 		links[count++] = one;
-		one = one->record.codec == CODEC_ZSTD_AFTER
+		one = one->record.kind == RECORD_DOCUMENT && one->record.codec == CODEC_ZSTD_AFTER
 			      ? reader_find_number(reader, index, one->record.base)
 			      : NULL;
 	}

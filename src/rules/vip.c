@@ -239,6 +239,7 @@ static struct vip_ways *vip_find_ways(struct rule_context *j)
 	struct vip_ways *ways = arena_array(j->scratch, c->service_count + 1, sizeof(*ways));
 	struct vip_ways *any = &ways[c->service_count];
 	const char **down = arena_array(j->arena, count + 1, sizeof(*down));
+	struct map seen = { 0 };
 	j->cut_off = (struct names){ down, 0 };
 	for (size_t i = 0; i < count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
@@ -252,9 +253,10 @@ static struct vip_ways *vip_find_ways(struct rule_context *j)
 			continue;
 		if (vip->proxy_count == 0)
 			vip_add_way(any, up, kept);
-		if (!up && !text_is_among(down, j->cut_off.count, vip->address))
+		if (!up && vip->address != NULL && map_add(&seen, vip->address, 0))
 			down[j->cut_off.count++] = vip->address;
 	}
+	map_done(&seen);
 	return ways;
 }
 

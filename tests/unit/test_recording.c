@@ -238,6 +238,30 @@ static void test_segment_is_read_alone(UNUSED void **state)
 	bytes_done(&second);
 }
 
+static void test_only_a_document_is_a_difference(UNUSED void **state)
+{
+	struct written written;
+	struct error err = { "" };
+	struct bytes text = { 0 };
+	size_t count;
+	size_t at = 0;
+	write_documents(&written, 41);
+	struct reader *reader = open_bytes(&written.segment, &err);
+	const struct reader_record *records = reader_records(reader, &count);
+	while (records[at].record.codec != CODEC_ZSTD_AFTER)
+		assert_true(++at < count);
+	struct record record = records[at].record;
+	record.kind = RECORD_LOST;
+	record_encode(&record,
+		      (unsigned char *)written.segment.data + records[at].at - RECORD_HEAD_SIZE);
+	reader_free(reader);
+	reader = open_bytes(&written.segment, &err);
+	assert_false(reader_text(reader, at, &text, &err));
+	assert_non_null(strstr(err.text, "which is missing"));
+	reader_free(reader);
+	written_done(&written);
+}
+
 /* No ordinary writer makes a reader unpack this much for one document. */
 static void test_a_long_chain_is_refused(UNUSED void **state)
 {
@@ -296,6 +320,7 @@ int main(void)
 		cmocka_unit_test(test_flipped_bits),
 		cmocka_unit_test(test_segment_is_read_alone),
 		cmocka_unit_test(test_a_long_chain_is_refused),
+		cmocka_unit_test(test_only_a_document_is_a_difference),
 		cmocka_unit_test(test_other_versions_are_refused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
