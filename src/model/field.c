@@ -95,21 +95,3 @@ const char *field_text(const struct field *field, char *buffer)
 	}
 	return buffer;
 }
-
-static bool is_unknown(const struct field *field)
-{
-	return field->type == FIELD_NONE || (field->type == FIELD_TEXT && field->text == NULL);
-}
-
-int field_cmp(const struct field *a, const struct field *b)
-{
-	if (is_unknown(a) || is_unknown(b))
-		return is_unknown(a) - is_unknown(b);
-	bool a_text = a->type == FIELD_TEXT;
-	bool b_text = b->type == FIELD_TEXT;
-	if (a_text && b_text)
-		return strverscmp(a->text, b->text);
-	if (a_text != b_text)
-		return a_text - b_text; /* "INFINITY" among counts, say: texts after numbers */
-	return (a->number > b->number) - (a->number < b->number);
-}

@@ -13,6 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "report/json.h"
+#include "tables/verdict.h"
 
 /* Longer texts are cut. */
 #define VALUE_SIZE 4096
@@ -85,15 +86,9 @@ static const char *message_variable(struct arena *arena, const char *name, const
 /* Returns one line, for a mail's subject or a phone. */
 static const char *message_title(const struct message *message, struct arena *arena)
 {
-	static const char *const grades[] = {
-		[SEVERITY_OK] = "OK",
-		[SEVERITY_INFO] = "INFO",
-		[SEVERITY_UNKNOWN] = "UNKNOWN",
-		[SEVERITY_WARNING] = "WARNING",
-		[SEVERITY_CRITICAL] = "CRITICAL",
-	};
-	_Static_assert(ARRAY_SIZE(grades) == SEVERITY_COUNT, "each severity has its word");
-	const char *begin = message->kind == MESSAGE_END ? "ENDED" : grades[message->severity];
+	const char *grade =
+		message->severity == SEVERITY_INFO ? "INFO" : verdict_word(message->severity);
+	const char *begin = message->kind == MESSAGE_END ? "ENDED" : grade;
 	const char *more = message->kind == MESSAGE_WORSE ? " (now worse)"
 			   : message->again               ? " (comes and goes)"
 							  : "";

@@ -64,33 +64,6 @@ static void scores_know_infinity(void **state)
 	assert_shown(FIELD_SCORE, -PCMK_INFINITY, "-INFINITY");
 }
 
-static void order_is_natural_and_unknown_comes_last(void **state)
-{
-	/* In order; no two are equal. */
-	const struct field fields[] = {
-		{ .type = FIELD_COUNT, .number = INT64_MIN },
-		{ .type = FIELD_COUNT, .number = 9 },
-		{ .type = FIELD_COUNT, .number = INT64_MAX },
-		{ .type = FIELD_TEXT, .text = "" },
-		{ .type = FIELD_TEXT, .text = "node2" },
-		{ .type = FIELD_TEXT, .text = "node10" },
-		{ .type = FIELD_NONE },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(fields); i++) {
-		for (size_t k = 0; k < ARRAY_SIZE(fields); k++) {
-			int cmp = field_cmp(&fields[i], &fields[k]);
-			if (i < k)
-				assert_true(cmp < 0);
-			else if (i > k)
-				assert_true(cmp > 0);
-			else
-				assert_int_equal(cmp, 0);
-		}
-	}
-	struct field null = { .type = FIELD_TEXT };
-	assert_int_equal(field_cmp(&null, &fields[ARRAY_SIZE(fields) - 1]), 0);
-}
-
 static void severities_have_names_in_order(void **state)
 {
 	static const char *const names[] = { "ok", "info", "unknown", "warning", "critical" };
@@ -107,7 +80,6 @@ int main(void)
 		cmocka_unit_test(numbers_have_their_unit),
 		cmocka_unit_test(bytes_are_scaled_without_a_four_digit_step),
 		cmocka_unit_test(scores_know_infinity),
-		cmocka_unit_test(order_is_natural_and_unknown_comes_last),
 		cmocka_unit_test(severities_have_names_in_order),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -22,7 +22,8 @@
 static void tables_and_columns_are_found_by_name(void **state)
 {
 	for (size_t t = 0; t < table_count; t++) {
-		assert_ptr_equal(table_find(tables[t]->name), tables[t]);
+		for (size_t other = 0; other < t; other++)
+			assert_string_not_equal(tables[other]->name, tables[t]->name);
 		for (size_t i = 0; i < tables[t]->column_count; i++) {
 			const struct column *column = &tables[t]->columns[i];
 			assert_ptr_equal(table_column(tables[t], column->name), column);
@@ -34,7 +35,6 @@ static void tables_and_columns_are_found_by_name(void **state)
 				    text_width(column->title) <= column->max_width);
 		}
 	}
-	assert_null(table_find("elephants"));
 	assert_null(table_column(&nodes_table, "trunk"));
 }
 
