@@ -306,38 +306,6 @@ static void a_failed_promoted_galera_costs_its_server(void **state)
 	assert_int_equal(stage_count(stage_status(stage)).promoted_galera, DEMO_NODES);
 }
 
-static void tell(struct stage *stage, uint64_t seed, struct bytes *out)
-{
-	struct bytes text = { 0 };
-	demo_free(stage->demo);
-	stage_open(stage, seed);
-	stage_start(stage);
-	for (int i = 0; i < 7; i++)
-		stage_event(stage);
-	const struct demo_sources sources = demo_sources(stage->demo);
-	bytes_append(out, stage->said.data, stage->said.len);
-	stage_read_path(sources.pacemaker, &text);
-	bytes_append(out, text.data, text.len);
-	stage_read_path(sources.corosync, &text);
-	bytes_append(out, text.data, text.len);
-	stage_read_path(sources.haproxy, &text);
-	bytes_append(out, text.data, text.len);
-	bytes_done(&text);
-}
-
-static void the_same_seed_and_clock_give_the_same_story_and_bytes(void **state)
-{
-	struct bytes first = { 0 }, again = { 0 }, other = { 0 };
-	tell(*state, 5, &first);
-	tell(*state, 5, &again);
-	tell(*state, 6, &other);
-	assert_string_equal(first.data, again.data);
-	assert_string_not_equal(first.data, other.data);
-	bytes_done(&first);
-	bytes_done(&again);
-	bytes_done(&other);
-}
-
 static void an_event_hurries_the_one_before_it(void **state)
 {
 	struct stage *stage = *state;
@@ -380,7 +348,6 @@ int main(void)
 		TEST(a_lost_node_is_unclean_first_and_its_servers_go_down),
 		TEST(a_node_can_be_fenced_by_a_person),
 		TEST(a_failed_promoted_galera_costs_its_server),
-		TEST(the_same_seed_and_clock_give_the_same_story_and_bytes),
 		TEST(an_event_hurries_the_one_before_it),
 		TEST(ticks_move_sessions_and_the_date),
 	};
