@@ -161,11 +161,21 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 		return NULL;
 	interruption_words(&f->items[first], text, sizeof(text));
 	size_t others = f->count - first - 1;
-	return others == 0 ? arena_strdup(plan->arena, text)
-	       : others == 1
-		       ? arena_printf(plan->arena, "%s; %s for less time", text,
-				      f->items[first + 1].title)
-		       : arena_printf(plan->arena, "%s; %zu others for less time", text, others);
+	if (others == 0)
+		return arena_strdup(plan->arena, text);
+	if (others == 1)
+		return arena_printf(plan->arena, "%s; %s for less time", text,
+				    f->items[first + 1].title);
+	/* An address of HAProxy takes all its services along, and must not hide among the others. */
+	size_t entry = first;
+	while (entry < f->count && !f->items[entry].is_entry)
+		entry++;
+	if (entry == first || entry == f->count)
+		return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
+	return arena_printf(plan->arena,
+			    "%s; services behind %s are unreachable %s; %zu more for less time",
+			    text, f->items[entry].service,
+			    interruption_time(&f->items[entry], (char[96]){ 0 }, 96), others - 1);
 }
 
 /* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */

@@ -192,7 +192,7 @@ static void conclude_alone(const struct app *a, const struct tally *t, struct ap
 			     "it is not known whether another node could take over",
 			     conclude_doubts(a));
 	} else if (t->copies[COPY_BAD] > 0) {
-		conclude_set(out, APPLICATION_UNPROTECTED, "no other node could take over",
+		conclude_set(out, APPLICATION_UNPROTECTED, "no other node can take over",
 			     conclude_first_bad(a));
 	} else {
 		conclude_set(out, APPLICATION_BY_DESIGN, "no other node is configured to take over",
@@ -264,7 +264,7 @@ static void conclude_from_copies(const struct app *a, const struct tally *t,
 			     NULL);
 	} else if (t->copies[COPY_PLANNED] > 0 && t->copies[COPY_BAD] == 0) {
 		conclude_set(out, APPLICATION_PLANNED,
-			     !t->could                          ? "no other node could take over"
+			     !t->could                          ? "no other node can take over"
 			     : conclude_has_unmanaged_member(a) ? "a copy is not monitored"
 								: "a copy is out of use",
 			     conclude_app_notes(a, COPY_PLANNED));

@@ -97,15 +97,19 @@ static struct interruption forecast_conclude(const struct used_service *service,
 	};
 }
 
-/* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells. */
-static const char *forecast_title(const struct cluster *c, const char *id, struct arena *arena)
+/* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
+ * Sets `is_entry`. */
+static const char *forecast_title(const struct cluster *c, struct interruption *item,
+				  struct arena *arena)
 {
+	const char *id = item->service;
 	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, id);
 	if (vip == NULL)
 		return id;
+	item->is_entry = vip->proxy_count > 0 || place_leads_to_haproxy(c, vip);
 	if (vip->proxy_count == 0)
 		return arena_printf(arena, "%s (%s)", id,
-				    place_leads_to_haproxy(c, vip) ? "to HAProxy" : "address");
+				    item->is_entry ? "to HAProxy" : "address");
 	const char **items = arena_array(arena, vip->proxy_count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0; i < vip->proxy_count; i++) {
@@ -155,7 +159,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 		struct interruption *item = vec_push(&items, sizeof(*item));
 		*item = forecast_conclude(&all[i], &gaps[LEAST][i], &gaps[LIKELY][i],
 					  &gaps[MOST][i]);
-		item->title = forecast_title(input->cluster, item->service, arena);
+		item->title = forecast_title(input->cluster, item, arena);
 	}
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;

@@ -181,7 +181,10 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		grid_row(&grid, severity_event_mark(event->severity));
 		grid_put(&grid, clock_moment(event->at_ms, text));
 		grid_put(&grid, change_kind_name(event->kind));
-		grid_put(&grid, severity_name(event->severity));
+		/* On a screen, a failure has the colour of its problem: see pacemaker_failure_severity(). */
+		const bool is_grave = is_wire && event->kind == TIMELINE_FAILURE &&
+				      (event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
+		grid_put(&grid, severity_name(is_grave ? SEVERITY_CRITICAL : event->severity));
 		grid_put(&grid, event->node);
 		grid_put(&grid, event->resource);
 		grid_put(&grid, event->subject[0] == '\0' ? "cluster" : event->subject);

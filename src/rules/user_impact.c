@@ -450,11 +450,15 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
 	if (all_run && strcmp(worst->code, "maintenance-mode") == 0)
 		j->users_brief = "NO FAILOVER";
-	/* The short form of an application's problem does not say whose it is. */
 	const struct application *a = FIND_BY(
 		j->cluster->applications, j->cluster->application_count, title, worst->said.name);
-	if (all_run && a != NULL)
-		j->users_brief = strlen(a->title) > WORD_MOST ? a->label : a->title;
+	if (all_run && a != NULL && a->class == APPLICATION_UNPROTECTED &&
+	    !user_impact_is_unwatched(j)) {
+		/* The short form of its problem does not name the application. */
+		j->users_brief = rules_words(j, strlen(a->label) <= 10 ? a->label : "IT", " IS UP");
+		j->users_short = "it still serves";
+		return rules_words(j, "not affected so far: ", a->title, " still serves");
+	}
 	if (taken_over != NULL)
 		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
 	return all_run ? user_impact_all_up_words(j, worst) : user_impact_moving_words(j);

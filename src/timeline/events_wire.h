@@ -3,7 +3,7 @@
 
 /* The answer of `holter events` to a holter that starts it with EVENTS_WIRE_ASK in its environment. This is no interface for users.
  *
- * The answer is the table of `holter events --format=csv` with more rows. Below the change of a resource's parameter:
+ * The answer is the table of `holter events --format=csv` with more rows, and with the severities of screens. Below the change of a resource's parameter:
  *
  *   kind EVENTS_WIRE_SETTING   `subject` is "nic@vip", `text` its value, and `reason` the one before: each after ":", or empty if it is not set
  *

@@ -142,7 +142,8 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is lost : it is being fenced; down: .* Users web, api, database and static may be unreachable: address web-ip is down Next stonith_admin ")
+                         "^✗ CRITICAL .*node3 is lost : it is being fenced; down: .* "
+                         "Users web, api, database and static may be unreachable: address web-ip is down Next stonith_admin ")
 
     def test_a_colleague_s_work_is_no_next_step(self):
         self.assertRegex(self.first_screen("node-standby"),

@@ -1059,7 +1059,7 @@ static void a_standby_of_redis_needs_notifications(void **state)
 {
 	struct scene scene = { .agent = "heartbeat:redis",
 			       .seats = { "a promoted", "b unpromoted" } };
-	check_text(&scene, "no other node could take over: b follows no master, since "
+	check_text(&scene, "no other node can take over: b follows no master, since "
 			   "notify is not true");
 }
 
@@ -1113,7 +1113,7 @@ static void an_old_primary_is_registered_with_its_own_modes(void **state)
 			 "--remoteHost=va --remoteInstance=00 %s'\"",
 			 cases[i].modes);
 		check_command(&cases[i].scene, expected);
-		check_text(&cases[i].scene, "no other node could take over: b was primary, and a "
+		check_text(&cases[i].scene, "no other node can take over: b was primary, and a "
 					    "person must register it as secondary");
 	}
 }
@@ -1151,7 +1151,7 @@ static void a_constraint_on_good_data_is_reported_as_a_leftover(void **state)
 			       "</rule></rsc_location>",
 	};
 	check_text(&scene,
-		   "no other node could take over: b reports good data, but DRBD's constraint "
+		   "no other node can take over: b reports good data, but DRBD's constraint "
 		   "still keeps it from taking over: this may be a leftover");
 }
 
@@ -1591,7 +1591,7 @@ static void a_preview_warns_of_a_leader_without_the_data(void **state)
 		"b should take over SAP HANA T01, but this may fail: b is out of sync (SFAIL)"));
 	assert_true(warned(
 		&bad, b, 0,
-		"this stops the only good copy of SAP HANA T01: no other node could take over: "
+		"this stops the only good copy of SAP HANA T01: no other node can take over: "
 		"b is out of sync (SFAIL)"));
 }
 
