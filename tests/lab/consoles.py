@@ -100,7 +100,8 @@ def console_tells_why_a_resource_is_stopped(lab):
         finally:
             lab.out("node1", "crm_resource", "--resource", "mail", "--meta", "--delete-parameter", "target-role")
         # The page lives on.
-        console.see("mail is running", 60)
+        console.see("mail +Started +node", 60)
+        console.see("runs here")
         lab.wait("settled")
 
 
