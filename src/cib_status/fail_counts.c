@@ -46,7 +46,7 @@ static struct st_fail *fail_counts_find(struct st_cluster *cluster, struct st_no
 
 static void fail_counts_list(struct st_cluster *cluster, struct st_node *node)
 {
-	bool is_old = cluster->features < CIB_FEATURES(3, 0, 13);
+	bool counts_per_resource = cluster->features < CIB_FEATURES(3, 0, 13);
 	map_reserve(&node->fails, 1);
 	for (size_t i = 0; i < node->attributes.count; i++) {
 		const struct pair *pair = &node->attributes.items[i];
@@ -55,7 +55,7 @@ static void fail_counts_list(struct st_cluster *cluster, struct st_node *node)
 			continue;
 		const char *id = pair->name + strlen(is_count ? count_prefix : last_prefix);
 		size_t len = strcspn(id, "#");
-		if ((id[len] == '\0') != is_old)
+		if ((id[len] == '\0') != counts_per_resource)
 			continue;
 		struct st_fail *fail =
 			fail_counts_find(cluster, node, arena_strndup(cluster->arena, id, len));
@@ -97,11 +97,11 @@ bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 {
 	if (resource->failure_timeout_s <= 0 || operation->changed_s == STATUS_ABSENT)
 		return false;
-	bool is_old = cluster->now_s >= operation->changed_s + resource->failure_timeout_s;
+	bool is_timed_out = cluster->now_s >= operation->changed_s + resource->failure_timeout_s;
 	struct fail_count fails = fail_counts_get(cluster, node, resource, operation);
 	bool is_forgotten = fails.last_s > 0 && resource->failure_timeout_s > 0 &&
 			    cluster->now_s > fails.last_s + resource->failure_timeout_s;
-	if (!is_old || (fails.count > 0 && !is_forgotten))
+	if (!is_timed_out || (fails.count > 0 && !is_forgotten))
 		return false;
 
 	/* A failed connection expires only after the node was fenced. */
@@ -112,10 +112,10 @@ bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 		return false;
 
 	/* These results of a probe are no failures: running, not running, promoted, degraded, degraded and promoted. */
-	static const int32_t found[] = { 0, 7, 8, 190, 191 };
-	for (size_t i = 0; i < ARRAY_SIZE(found); i++) {
+	static const int32_t probe_results[] = { 0, 7, 8, 190, 191 };
+	for (size_t i = 0; i < ARRAY_SIZE(probe_results); i++) {
 		if (operation->is_monitor && operation->interval_ms == 0 &&
-		    operation->rc == found[i])
+		    operation->rc == probe_results[i])
 			return false;
 	}
 	return true;

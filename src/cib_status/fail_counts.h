@@ -12,8 +12,8 @@ struct fail_count {
 	int64_t last_s; /* 0: unknown */
 };
 
-/* A failure with on-fail=block never expires, and then sets the resource's failure-timeout to 0. It is searched in `operation`, or (NULL)
- * in the whole history. */
+/* Side effect: sets the resource's failure-timeout to 0 if `operation` (NULL: any of its history) has failed with on-fail=block, since
+ * such a failure never expires. */
 struct fail_count fail_counts_get(struct st_cluster *cluster, struct st_node *node,
 				  struct st_resource *resource,
 				  const struct status_operation *operation);

@@ -456,7 +456,7 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	    !user_impact_is_unwatched(j)) {
 		/* The short form of its problem does not name the application. */
 		j->users_brief = rules_words(j, strlen(a->label) <= 10 ? a->label : "IT", " IS UP");
-		j->users_short = "it still serves";
+		j->users_short = "users are not affected";
 		return rules_words(j, "not affected so far: ", a->title, " still serves");
 	}
 	if (taken_over != NULL)

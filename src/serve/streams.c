@@ -56,7 +56,7 @@ struct listener {
 	struct tail_reader *reader;
 	struct past_files *past; /* files since a given time */
 	struct counters_reader *counters;
-	int64_t heard_ms; /* when it was last sent something; monotonic */
+	int64_t sent_ms; /* when it was last sent something; monotonic */
 };
 
 struct streams *streams_new(qb_loop_t *loop, const struct settings *settings)
@@ -114,10 +114,10 @@ static void streams_on_timer(void *data)
 		news = news || found == TAIL_NEWS;
 	}
 	LIST_FOREACH (listener, &streams->listeners, entry) {
-		if (listener->reader == NULL || now_ms - listener->heard_ms < BEAT_MS)
+		if (listener->reader == NULL || now_ms - listener->sent_ms < BEAT_MS)
 			continue;
 		tail_reader_heartbeat(listener->reader);
-		listener->heard_ms = now_ms;
+		listener->sent_ms = now_ms;
 		news = true;
 	}
 	if (news)
@@ -162,7 +162,7 @@ static struct listener *streams_add_listener(struct streams *streams,
 {
 	struct listener *own = xcalloc(1, sizeof(*own));
 	*own = *listener;
-	own->heard_ms = clock_mono_ms();
+	own->sent_ms = clock_mono_ms();
 	LIST_INSERT_HEAD(&streams->listeners, own, entry);
 	if (!timer_runs(&streams->timer))
 		timer_start(streams->io, &streams->timer, 0, streams_on_timer, streams);
@@ -239,7 +239,7 @@ static size_t streams_read_stream(void *stream, char *out, size_t len)
 	n = listener->counters != NULL ? counters_reader_read(listener->counters, out, len)
 				       : tail_reader_read(listener->reader, out, len);
 	if (n > 0)
-		listener->heard_ms = clock_mono_ms();
+		listener->sent_ms = clock_mono_ms();
 	return n;
 }
 

@@ -37,7 +37,7 @@ struct finder {
 	const struct log_place *place;
 	const struct log_line *line;
 	struct timeline_clue clue; /* made from the line */
-	bool is_none; /* a check refused the line */
+	bool is_refused; /* a check refused the line */
 };
 
 static const char *log_clues_name(const struct finder *f, struct log_piece piece)
@@ -116,7 +116,7 @@ static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p
 }
 
 /* A service that somebody stops ends by SIGTERM, too. */
-static bool log_clues_is_no_stop(UNUSED struct finder *f, const struct log_piece *p)
+static bool log_clues_check_signal(UNUSED struct finder *f, const struct log_piece *p)
 {
 	return !log_has(p[1], "TERM");
 }
@@ -129,7 +129,7 @@ static bool log_clues_is_trouble(UNUSED struct finder *f, const struct log_piece
 }
 
 /* Virtual machines have empty drives, "fd0" and "sr0", which fail each time somebody searches for volume groups. */
-static bool log_clues_is_no_drive(UNUSED struct finder *f, const struct log_piece *p)
+static bool log_clues_check_disk(UNUSED struct finder *f, const struct log_piece *p)
 {
 	return !log_begins(p[0], "fd") && !log_begins(p[0], "sr");
 }
@@ -346,7 +346,7 @@ static bool log_clues_check_invoked(struct finder *f, const struct log_piece *p)
 }
 
 /* "Client stonith_admin.812 wants to fence (reboot) venus using any device": the controller also does, for the cluster. */
-static bool log_clues_check_wish(struct finder *f, const struct log_piece *p)
+static bool log_clues_check_fence_request(struct finder *f, const struct log_piece *p)
 {
 	const struct log_piece client = log_before(p[0], ".");
 	f->clue.text = arena_printf(f->said->arena, "%.*s: %.*s %.*s", (int)client.len, client.s,
@@ -355,7 +355,7 @@ static bool log_clues_check_wish(struct finder *f, const struct log_piece *p)
 }
 
 /* False for requests: a proxy logs the text that its clients send. */
-static bool log_clues_is_no_request(struct finder *f, UNUSED const struct log_piece *p)
+static bool log_clues_check_not_http(struct finder *f, UNUSED const struct log_piece *p)
 {
 	return !log_has(f->line->text, " HTTP/") && !log_has(f->line->text, "<BADREQ>");
 }
@@ -391,7 +391,7 @@ static const struct row {
 	{ CLUE_CRASH, "systemd-coredump", "Process {} ({}) of user {} dumped core", "{2} crashed",
 	  NULL },
 	{ CLUE_CRASH, "systemd", "{}: Main process exited, code=killed, status={}",
-	  "{1} was ended by signal {2}", log_clues_is_no_stop },
+	  "{1} was ended by signal {2}", log_clues_check_signal },
 	{ CLUE_CRASH, "systemd", "{}: Main process exited, code=dumped, status={}",
 	  "{1} was ended by signal {2}", NULL },
 	{ CLUE_KILLED, "pacemakerd", "{}[{}] terminated with signal {}",
@@ -407,9 +407,9 @@ static const struct row {
 	{ CLUE_DISK, "kernel", "Remounting filesystem read-only",
 	  "a file system had errors and became read-only", NULL },
 	{ CLUE_DISK, NULL, "ead-only file system", "a file system was read-only for {0}", NULL },
-	{ CLUE_DISK, "kernel", " error, dev {},", "disk {1} had errors", log_clues_is_no_drive },
+	{ CLUE_DISK, "kernel", " error, dev {},", "disk {1} had errors", log_clues_check_disk },
 	{ CLUE_DISK, "kernel", "Buffer I/O error on dev{-} {},", "disk {1} had errors",
-	  log_clues_is_no_drive },
+	  log_clues_check_disk },
 	{ CLUE_DISK, "kernel", "rejecting I/O to offline device", "a disk was offline", NULL },
 	{ CLUE_DISK, "kernel", " error (device {})", "the file system on {1} had errors", NULL },
 	{ CLUE_DISK, "kernel", "XFS ({}): {}", "the file system on {1} had errors",
@@ -479,7 +479,7 @@ static const struct row {
 	{ CLUE_DEVICE, "pacemaker-controld", "Too many failures ({}) to fence {}, giving up",
 	  "the cluster no longer tries to fence it: {1} failures", log_clues_check_second_target },
 	{ CLUE_SETTINGS, "haproxy", "parsing [{}] : {}", "{1}: {2}", log_clues_is_alert },
-	{ CLUE_SETTINGS, "nginx", "[emerg] {}", "{1}", log_clues_is_no_request },
+	{ CLUE_SETTINGS, "nginx", "[emerg] {}", "{1}", log_clues_check_not_http },
 	{ CLUE_SETTINGS, NULL, "yntax error on line {} of {}: ", "{2}: syntax error on line {1}",
 	  NULL },
 	{ CLUE_SETTINGS, NULL, "configuration file \"{}\" contains errors", "{1} had errors",
@@ -529,9 +529,9 @@ static const struct row {
 	{ CLUE_COMMAND, "cibadmin", "Invoked: {}", NULL, log_clues_check_invoked },
 	{ CLUE_COMMAND, "stonith_admin", "Invoked: {}", NULL, log_clues_check_invoked },
 	{ CLUE_COMMAND, "pacemaker-fenced", "Client {} wants to fence ({}) {} using", NULL,
-	  log_clues_check_wish },
+	  log_clues_check_fence_request },
 	{ CLUE_COMMAND, "pacemaker-fenced", "Client {} wants to fence ({}) '{}' with", NULL,
-	  log_clues_check_wish },
+	  log_clues_check_fence_request },
 	{ CLUE_COMMAND, "systemd-logind", "ystem is rebooting", "the machine was rebooted", NULL },
 	{ CLUE_COMMAND, "systemd-logind", "ystem will reboot now", "the machine was rebooted",
 	  NULL },
@@ -622,9 +622,9 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
 		return false;
 	f->clue = log_clues_make(f->place, row->kind, lasts[row->kind]);
-	f->is_none = (row->check != NULL && !row->check(f, parts)) ||
-		     (row->program == NULL && !log_clues_is_no_request(f, parts));
-	if (f->is_none)
+	f->is_refused = (row->check != NULL && !row->check(f, parts)) ||
+			(row->program == NULL && !log_clues_check_not_http(f, parts));
+	if (f->is_refused)
 		return false;
 	if (row->words != NULL)
 		f->clue.text = log_clues_fill(f, row->words, parts);
@@ -660,7 +660,7 @@ static bool log_clues_read_message(struct finder *f)
 {
 	struct log_meaning meaning;
 	struct log_piece program = f->line->program;
-	if (f->is_none || program.len == 0 ||
+	if (f->is_refused || program.len == 0 ||
 	    !log_meaning_find_split(catalogue_shared(), program, f->line->text, f->said->arena,
 				    &meaning) ||
 	    meaning.row->explains == NULL)
