@@ -53,6 +53,7 @@ struct event {
 	int64_t wall_ms; /* when it was seen */
 	uint64_t number; /* unique in its ring */
 	enum severity severity; /* OK: something is well again */
+	bool is_grave; /* a failure from logs, whose problem was critical: see event_shown_severity() */
 	enum event_kind kind;
 	enum event_part part;
 	const char *word; /* of an event from logs: its kind in holter-events/1; else NULL */
@@ -68,6 +69,12 @@ struct event {
 	enum verb verb;
 	char parts[EVENT_PARTS_SIZE];
 };
+
+/* The severity for signs and colours. For scripts, a failed operation is a warning. */
+static inline enum severity event_shown_severity(const struct event *event)
+{
+	return event->is_grave ? SEVERITY_CRITICAL : event->severity;
+}
 
 /* Events of one comparison. Zero-initialise. */
 struct event_list {

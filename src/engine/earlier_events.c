@@ -38,6 +38,7 @@
 struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
+	bool is_grave;
 };
 
 /* The answer (timeline/events_wire.h), parsed while it arrives. */
@@ -93,7 +94,7 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 
 static void earlier_events_read_record(struct rows *rows, const struct csv_cells *cells)
 {
-	struct row row;
+	struct row row = { .is_grave = false };
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
 		struct csv_cell cell = csv_cell(cells, i);
 		row.cells[i] = arena_strndup(rows->arena, cell.text, cell.len);
@@ -102,6 +103,8 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
+	} else if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0 && rows->items.count > 0) {
+		((struct row *)vec_last(&rows->items, sizeof(row)))->is_grave = true;
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {
 		earlier_events_read_setting(rows, &row);
 	} else if (!clock_parse(row.cells[EVENTS_WIRE_TIME], NULL, &row.at_ms)) {
@@ -184,6 +187,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 			       strcmp(subject, "cluster") == 0 ? "" : subject, "%s", text);
 	event->wall_ms = row->at_ms;
 	event->part = part;
+	event->is_grave = row->is_grave;
 	/* Later events may continue the story, and need its last state. The reason that an agent gives would not fit
 	 * besides. */
 	const bool is_long = kind == TIMELINE_FAILURE || kind == TIMELINE_FENCING_FAILED;
@@ -221,13 +225,18 @@ static void earlier_events_add_stories(struct event_list *past, const struct row
 		if (strcmp(id, earlier_events_group(&items[i])) != 0)
 			continue;
 		enum severity worst = SEVERITY_OK;
-		for (size_t k = map_get(&newest, id); k != MAP_NONE; k = next[k])
+		bool is_grave = items[i].is_grave;
+		for (size_t k = map_get(&newest, id); k != MAP_NONE; k = next[k]) {
 			worst = severity_worse(
 				worst, earlier_events_add(past, &items[k], EVENT_BELOW)->severity);
+			is_grave = is_grave || items[k].is_grave;
+		}
 		struct event *story = earlier_events_add(past, &items[i], EVENT_STORY);
 		/* The severity of an incident is that of its worst event. An intended change is no incident. */
-		if (items[i].cells[EVENTS_WIRE_INCIDENT][0] != '\0')
+		if (items[i].cells[EVENTS_WIRE_INCIDENT][0] != '\0') {
 			story->severity = severity_worse(story->severity, worst);
+			story->is_grave = is_grave;
+		}
 	}
 	map_done(&newest);
 	free(next);

@@ -140,7 +140,7 @@ static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
 static const struct grid_column columns[] = { EVENTS_WIRE_COLUMNS(X) };
 #undef X
 
-/* Adds a row that is no event: a setting, a covered span, or a note. */
+/* Adds a row that is no event: see timeline/events_wire.h. */
 static void timeline_put_wire(struct grid *grid, const char *kind, const char *time,
 			      const char *subject, const char *text, const char *reason)
 {
@@ -166,6 +166,27 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
+/* Whether the event is a failure whose problem is critical. Logs do not tell which failures the cluster ignores. */
+static bool timeline_is_grave(const struct timeline_event *event)
+{
+	return event->kind == TIMELINE_FAILURE &&
+	       (event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
+}
+
+/* Who sees a red incident on a screen expects an outage, and is told if there was none. The time line has no counts of requests. */
+static void timeline_put_incident(struct grid *grid, const struct incidents *incidents,
+				  const struct incident *incident, bool is_wire)
+{
+	char text[LINE_SIZE];
+	bool is_red = incident->severity == SEVERITY_CRITICAL ||
+		      timeline_is_grave(&incidents->timeline->events[incident->main]);
+	bool is_harmless = incident->outage_count == 0 && incident->to_ms != CLOCK_UNKNOWN;
+	grid_putf(grid, "%s%s", incident_line(incidents, incident, text, sizeof(text)),
+		  is_wire && is_red && is_harmless ? CHANGE_PEOPLE
+			  "had no full outage; some requests may have failed"
+						   : "");
+}
+
 /* For programs that fold events, the first event of a story and the main one of an incident have words for all of it. */
 static struct grid timeline_grid(const struct incidents *incidents, bool is_wire)
 {
@@ -181,10 +202,7 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		grid_row(&grid, severity_event_mark(event->severity));
 		grid_put(&grid, clock_moment(event->at_ms, text));
 		grid_put(&grid, change_kind_name(event->kind));
-		/* On a screen, a failure has the colour of its problem: see pacemaker_failure_severity(). */
-		const bool is_grave = is_wire && event->kind == TIMELINE_FAILURE &&
-				      (event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
-		grid_put(&grid, severity_name(is_grave ? SEVERITY_CRITICAL : event->severity));
+		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, event->node);
 		grid_put(&grid, event->resource);
 		grid_put(&grid, event->subject[0] == '\0' ? "cluster" : event->subject);
@@ -200,10 +218,13 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 					: story_words(t, stories, i, text, sizeof(text)));
 		grid_put(&grid, event->changed);
 		grid_put(&grid, incident == NULL ? NULL : t->events[incident->main].id);
-		grid_put(&grid, incident == NULL || incident->main != i
-					? NULL
-					: incident_line(incidents, incident, text, sizeof(text)));
+		if (incident == NULL || incident->main != i)
+			grid_put(&grid, NULL);
+		else
+			timeline_put_incident(&grid, incidents, incident, is_wire);
 		grid_put(&grid, event->detail);
+		if (is_wire && timeline_is_grave(event))
+			timeline_put_wire(&grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
 		if (is_wire)
 			timeline_put_settings(&grid, event->settings);
 	}

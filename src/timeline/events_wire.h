@@ -3,7 +3,11 @@
 
 /* The answer of `holter events` to a holter that starts it with EVENTS_WIRE_ASK in its environment. This is no interface for users.
  *
- * The answer is the table of `holter events --format=csv` with more rows, and with the severities of screens. Below the change of a resource's parameter:
+ * The answer is the table of `holter events --format=csv` with more rows. Below a failure that is critical on screens, as its problem is:
+ *
+ *   kind EVENTS_WIRE_GRAVE     has no other cells
+ *
+ * Below the change of a resource's parameter:
  *
  *   kind EVENTS_WIRE_SETTING   `subject` is "nic@vip", `text` its value, and `reason` the one before: each after ":", or empty if it is not set
  *
@@ -17,6 +21,7 @@
 #pragma once
 
 #define EVENTS_WIRE_ASK     "HOLTER_EVENTS_WIRE"
+#define EVENTS_WIRE_GRAVE   "grave"
 #define EVENTS_WIRE_SETTING "setting"
 #define EVENTS_WIRE_COVERED "covered"
 #define EVENTS_WIRE_MISSING "missing"

@@ -4,58 +4,77 @@
 #include "views/event_lines.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/clock.h"
+#include "model/day.h"
 #include "model/problem.h"
 #include "ui/page.h"
 #include "views/parts.h"
+#include "wording/change.h"
 
 #define AGE_WIDTH    13
+#define USERS_WIDTH  6
 #define LINES_WANTED 5
 
-/* The first event from this one on that the pane has; the count of all where there is none. */
-static size_t next_event(const struct event_lines *lines, const struct world_cluster *wc,
-			 int64_t now_ms, size_t at)
+static bool event_lines_has(const struct event_lines *lines, const struct event *event)
 {
-	size_t count = events_count(wc->events);
-	for (; at < count; at++) {
-		const struct event *event = events_newest(wc->events, at);
-		if (now_ms - event->wall_ms >= lines->newer_than_ms)
-			return count;
-		/* A story says in its own line what it consists of. */
-		if (event->part != EVENT_BELOW && event->severity >= lines->least &&
-		    (lines->kinds & EVENT_KIND(event->kind)) != 0)
-			return at;
-	}
-	return count;
+	/* A story says in its own line what it consists of. */
+	return event->part != EVENT_BELOW && event->severity >= lines->least &&
+	       (lines->kinds & EVENT_KIND(event->kind)) != 0;
 }
 
-static size_t count_events(const struct event_lines *lines, const struct world_cluster *wc,
-			   int64_t now_ms)
+/* The events of the pane, in its order: const struct event *. The caller has vec_done(). */
+static struct vec event_lines_find(const struct event_lines *lines, const struct world_cluster *wc,
+				   int64_t now_ms)
 {
-	size_t count = 0;
-	size_t all = events_count(wc->events);
-	for (size_t at = next_event(lines, wc, now_ms, 0); at < all;
-	     at = next_event(lines, wc, now_ms, at + 1))
-		count++;
-	return count;
+	struct vec found = { 0 };
+	for (int pass = 0; pass < 2; pass++) {
+		for (size_t at = 0; at < events_count(wc->events); at++) {
+			const struct event *event = events_newest(wc->events, at);
+			int64_t age_ms = now_ms - event->wall_ms;
+			if (age_ms >= lines->newer_than_ms)
+				break;
+			bool is_first = event_shown_severity(event) == SEVERITY_CRITICAL &&
+					lines->critical_first_ms > 0 &&
+					age_ms < lines->critical_first_ms;
+			if (is_first == (pass == 0) && event_lines_has(lines, event))
+				VEC_PUSH(&found, const struct event *, event);
+		}
+	}
+	return found;
 }
 
 int event_lines_height(const struct event_lines *lines, const struct world_cluster *wc,
 		       int64_t now_ms)
 {
-	size_t count = count_events(lines, wc, now_ms);
-	if (count == 0)
-		return 0;
-	return 1 + (count < LINES_WANTED ? (int)count : LINES_WANTED);
+	struct vec found = event_lines_find(lines, wc, now_ms);
+	int count = (int)MIN(found.count, LINES_WANTED);
+	vec_done(&found);
+	return count == 0 ? 0 : 1 + count;
+}
+
+/* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
+static void event_lines_write(const struct event *event, int height, struct page *page)
+{
+	const char *people = strstr(event->text, CHANGE_PEOPLE);
+	if (people != NULL && height > 1) {
+		page_addf(page, ROLE_TEXT, 0, "%.*s", (int)(people - event->text), event->text);
+		page_limit(page, (size_t)height - 1);
+		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
+			  people + strlen(CHANGE_PEOPLE));
+	} else {
+		page_add(page, ROLE_TEXT, 0, event->text);
+	}
+	page_limit(page, (size_t)height);
 }
 
 /* Takes at most the lines of `line`, and returns their number. */
 static int draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
 		      struct rect line)
 {
-	enum mark mark = mark_of_severity(event->severity);
+	enum mark mark = mark_of_severity(event_shown_severity(event));
 	char when[48];
 	int64_t age_ms = now_ms - event->wall_ms;
 	if (event->severity > SEVERITY_INFO)
@@ -73,8 +92,7 @@ static int draw_event(const struct event *event, int64_t now_ms, struct surface 
 	struct page page = { 0 };
 	page_begin(&page, place.width);
 	page_cut(&page, line.height == 1);
-	page_add(&page, ROLE_TEXT, 0, event->text);
-	page_limit(&page, (size_t)line.height);
+	event_lines_write(event, line.height, &page);
 	page_draw(&page, surface, place);
 	int height = MAX((int)page.count, 1);
 	page_done(&page);
@@ -84,12 +102,16 @@ static int draw_event(const struct event *event, int64_t now_ms, struct surface 
 int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
 		     int64_t now_ms, struct surface *surface, struct rect rect)
 {
-	size_t count = count_events(lines, wc, now_ms);
+	struct vec found = event_lines_find(lines, wc, now_ms);
+	const struct event *const *events = found.items;
+	const size_t count = found.count;
 	int y = 0;
-	if (count == 0 || rect.height < 2)
+	if (count == 0 || rect.height < 2) {
+		vec_done(&found);
 		return 0;
+	}
 	struct rect place = parts_section(surface, rect, lines->title);
-	for (size_t i = 0, at = 0; y < place.height && i < count; i++, at++) {
+	for (size_t i = 0; y < place.height && i < count; i++) {
 		/* The last line counts those that are left. One line is for the newest: how many there are says less. */
 		int room = place.height - y - (i + 1 < count);
 		if (i > 0 && room < (i + 1 < count ? 1 + lines->more_lines : 1)) {
@@ -97,11 +119,11 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 				       "… and %zu more; 7 shows all", count - i);
 			break;
 		}
-		at = next_event(lines, wc, now_ms, at);
-		y += draw_event(events_newest(wc->events, at), now_ms, surface,
+		y += draw_event(events[i], now_ms, surface,
 				(struct rect){ place.x, place.y + y, place.width,
 					       MAX(MIN(room, 1 + lines->more_lines), 1) });
 	}
+	vec_done(&found);
 	return 1 + y;
 }
 
@@ -113,7 +135,8 @@ int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct su
 		.kinds = EVENT_KINDS_ALL,
 		.newer_than_ms = EVENT_LINES_ANY_AGE,
 		.least = SEVERITY_WARNING,
-		.more_lines = 2,
+		.more_lines = 3,
+		.critical_first_ms = DAY_LENGTH_MS,
 	};
 	if (wc->problems == NULL || wc->problems->verdict > SEVERITY_INFO)
 		return 0;

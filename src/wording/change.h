@@ -16,6 +16,9 @@
 struct arena;
 struct hap_row;
 
+/* In the sentence of an incident, the effect on people follows this. */
+#define CHANGE_PEOPLE "; people "
+
 /* X(enumerator, word, severity, noun, verb, state) */
 #define TIMELINE_KINDS(X) \
 	/* a resource on a node */ \

@@ -120,8 +120,10 @@ class Events(Told):
     def test_a_failure_is_a_warning_for_scripts_and_critical_on_a_screen(self):
         self.put("pe-input-1.bz2", cib(51, nodes=[("mars", "true", operation("shop", "monitor", 50, 8, interval=10000))]))
         self.put("pe-input-2.bz2", cib(60, nodes=[("mars", "true", operation("shop", "monitor", 52, 8, result=7, interval=10000))]))
-        for env, severity in ({}, "warning"), ({"HOLTER_EVENTS_WIRE": "1"}, "critical"):
-            self.assertIn(f",failure,{severity},", cli_case.run("events", self.folder.name, "--format=csv", env=env).stdout)
+        for env in {}, {"HOLTER_EVENTS_WIRE": "1"}:
+            table = cli_case.run("events", self.folder.name, "--format=csv", env=env).stdout
+            self.assertIn(",failure,warning,", table)
+            self.assertEqual("\n,grave," in table, bool(env))
 
     def test_who_changed_what(self):
         self.put("pe-input-1.bz2", cib(10))

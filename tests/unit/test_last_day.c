@@ -314,6 +314,21 @@ static void test_the_day_summary_has_each_interruption(void **state)
 	arena_free(arena);
 }
 
+static void test_a_failure_is_red_on_a_screen_and_keeps_its_severity(void **state)
+{
+	static const char failure[] = HEADER
+		"2026-03-02T10:00:00.000Z,failure,warning,venus,shop,shop,shop failed,log,a,,50,"
+		"a,shop failed,,a,shop failed,\n"
+		",grave,,,,,,,,,,,,,,,\n";
+	struct event_list past = { 0 };
+	struct event_cover cover;
+	assert_true(earlier_events_read(failure, strlen(failure), &past, &cover));
+	assert_int_equal(past.count, 1);
+	assert_int_equal(past.items[0].severity, SEVERITY_WARNING);
+	assert_int_equal(event_shown_severity(&past.items[0]), SEVERITY_CRITICAL);
+	event_list_done(&past);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -328,6 +343,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_a_new_failure_has_the_logs_read, io_run_setup,
 						io_run_teardown),
 		cmocka_unit_test(test_the_day_summary_has_each_interruption),
+		cmocka_unit_test(test_a_failure_is_red_on_a_screen_and_keeps_its_severity),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
