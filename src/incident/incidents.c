@@ -344,6 +344,20 @@ static void incident_merge_outages(struct vec *missed)
 	vec_sort(missed, sizeof(*items), incident_by_length);
 }
 
+static void incident_mark_addresses(const struct timeline *timeline, struct vec *missed)
+{
+	struct map addresses = { 0 };
+	for (size_t i = 0; i < timeline->count; i++) {
+		const struct timeline_event *event = &timeline->events[i];
+		if ((event->traits & TIMELINE_ADDRESS) != 0 && event->resource != NULL)
+			map_add(&addresses, event->resource, i);
+	}
+	VEC_FOREACH (struct outage, outage, missed)
+		outage->is_address = outage->kind == ACCOUNT_RESOURCE &&
+				     map_get(&addresses, outage->name) != MAP_NONE;
+	map_done(&addresses);
+}
+
 static void incident_assign_outages(struct finder *f)
 {
 	struct vec *missed = &f->incidents->missed;
@@ -352,6 +366,7 @@ static void incident_assign_outages(struct finder *f)
 	for (size_t i = 0; i < missed->count; i++)
 		items[i].incident = f->incidents->of[items[i].event];
 	incident_merge_outages(missed);
+	incident_mark_addresses(f->incidents->timeline, missed);
 	for (size_t i = 0; found != NULL && i < missed->count; i++) {
 		struct incident *incident = &found[items[i].incident];
 		if (incident->outage_count++ == 0)

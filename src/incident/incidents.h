@@ -29,6 +29,7 @@ struct outage {
 	int64_t within_ms; /* the first of them may have begun this much earlier; -1: unknown */
 	const char *cause; /* of the first of them */
 	bool at_most; /* the resource may have run on a node without logs */
+	bool is_address;
 	size_t event; /* the event that began it */
 	size_t incident; /* index; INCIDENT_NONE while it is in none */
 };

@@ -12,8 +12,10 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "timeline/timeline.h"
+#include "wording/change.h"
 
 /* At most this many things are named; more are counted. */
 #define NAMED_MAX 3
@@ -103,20 +105,61 @@ const char *words_exactness(int64_t within_ms, bool at_most)
 				       : "";
 }
 
+/* An outage in a sentence. */
+struct mention {
+	const struct outage *outage;
+	size_t addresses; /* that it stands for, as the longest of them; 0 or 1: it stands for itself */
+};
+
+/* Services stand first, since people know them by name; then the longest outage. */
+static int words_compare_mentions(const void *a, const void *b)
+{
+	const struct outage *x = ((const struct mention *)a)->outage;
+	const struct outage *y = ((const struct mention *)b)->outage;
+	if ((x->kind == ACCOUNT_SERVICE) != (y->kind == ACCOUNT_SERVICE))
+		return x->kind == ACCOUNT_SERVICE ? -1 : 1;
+	return x->lost_ms != y->lost_ms ? num_cmp(&y->lost_ms, &x->lost_ms) : (x > y) - (x < y);
+}
+
+/* If not all outages can be named, several addresses are one mention: they would leave no room for the others. */
+static struct vec words_find_mentions(const struct incident *incident)
+{
+	struct vec mentions = { 0 };
+	struct mention folded = { .addresses = 0 };
+	for (size_t i = 0; i < incident->outage_count; i++) {
+		const struct outage *outage = &incident->outages[i];
+		if (!outage->is_address || incident->outage_count <= NAMED_MAX)
+			VEC_ADD(&mentions, struct mention, .outage = outage);
+		else if (folded.addresses++ == 0)
+			folded.outage = outage;
+	}
+	if (folded.outage != NULL)
+		VEC_PUSH(&mentions, struct mention, folded);
+	vec_sort(&mentions, sizeof(struct mention), words_compare_mentions);
+	return mentions;
+}
+
 char *incident_missed(const struct incident *incident, char *out, size_t size)
 {
 	char name[256];
+	struct vec mentions = words_find_mentions(incident);
+	const struct mention *items = mentions.items;
 	out[0] = '\0';
-	for (size_t i = 0; i < incident->outage_count && i < NAMED_MAX; i++) {
-		const struct outage *outage = &incident->outages[i];
-		const char *link = i + 1 == incident->outage_count ? " and " : ", ";
-		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link,
-			  words_outage_name(outage, name, sizeof(name)),
+	for (size_t i = 0; i < mentions.count && i < NAMED_MAX; i++) {
+		const struct outage *outage = items[i].outage;
+		const char *link = i + 1 == mentions.count ? " and " : ", ";
+		if (items[i].addresses > 1)
+			snprintf(name, sizeof(name), "the services at %zu addresses",
+				 items[i].addresses);
+		else
+			words_outage_name(outage, name, sizeof(name));
+		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link, name,
 			  words_exactness(outage->within_ms, outage->at_most),
 			  STORY_SECONDS(outage->lost_ms));
 	}
-	if (incident->outage_count > NAMED_MAX)
-		words_add(out, size, " and %zu more", incident->outage_count - NAMED_MAX);
+	if (mentions.count > NAMED_MAX)
+		words_add(out, size, " and %zu more", mentions.count - NAMED_MAX);
+	vec_done(&mentions);
 	return out;
 }
 
@@ -166,6 +209,6 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	if (incident_why(incidents, incident, words, sizeof(words))[0] != '\0')
 		words_add(out, size, ": %s", words);
 	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
-		words_add(out, size, "; people could not use %s", words);
+		words_add(out, size, CHANGE_PEOPLE "could not use %s", words);
 	return out;
 }

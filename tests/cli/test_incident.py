@@ -628,6 +628,17 @@ class Incident(Told):
         incidents = self.found(mars=log("mars", *sorted(mars)), venus=log("venus", *venus))
         self.assertEqual({missed["name"]: missed["ms"] for incident in incidents for missed in incident["missed"]}, {"shop": 70000, "vip": 35000})
 
+    def test_several_addresses_leave_room_for_the_other_outages(self):
+        agents = {"vip1": "IPaddr2", "vip2": "IPaddr2", "vip3": "IPaddr2", "shop": "Dummy"}
+        primitives = "".join(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="{agent}"/>' for name, agent in agents.items())
+        self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace(
+            "<resources/>", f"<resources>{primitives}</resources>"))
+        starts = [(65 if name == "shop" else 70, f"Result of start operation for {name} on mars: ok") for name in agents]
+        mars = log("mars", (60, "Node venus state is now lost"), (61, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
+                   *sorted(starts))
+        venus = log("venus", *((30, f"Result of start operation for {name} on venus: ok") for name in agents))
+        self.assertRegex(self.tell(mars=mars, venus=venus), r"could not use the services at 3 addresses for (about )?10 s and shop for (about )?5 s\n")
+
     def test_a_restarted_pacemaker_counts_its_calls_anew(self):
         """The same number within two minutes is another start, and the outage lasts until that one is done."""
         done = "Result of start operation for shop on venus: ok | CIB update 37, graph action confirmed; call=39 key=shop_start_0 rc=0"
