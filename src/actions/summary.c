@@ -173,9 +173,8 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	if (entry == first || entry == f->count)
 		return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
 	return arena_printf(plan->arena,
-			    "%s; services behind %s are unreachable %s; %zu more for less time",
-			    text, f->items[entry].service,
-			    interruption_time(&f->items[entry], (char[96]){ 0 }, 96), others - 1);
+			    "%s; HAProxy at %s and %zu more are interrupted for less time", text,
+			    f->items[entry].service, others - 1);
 }
 
 /* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */

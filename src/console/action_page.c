@@ -139,6 +139,11 @@ static void action_bars_write(const struct forecast *forecast, struct page *page
 	}
 	if (forecast->count > SHOWN)
 		page_addf(page, ROLE_DIM, 2, "%zu more, for less time", forecast->count - SHOWN);
+	if (forecast->services != NULL) {
+		char clean[SCRATCH_SIZE];
+		page_addf(page, ROLE_TEXT, 2, "HAProxy serves %s",
+			  text_clean(forecast->services, clean, sizeof(clean)));
+	}
 }
 
 /* Writes the lines of these parts. */

@@ -119,6 +119,28 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 	return arena_printf(arena, "%s (to %s)", id, sentence_names_words(&names, 2, arena));
 }
 
+/* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. NULL: no such
+ * address is interrupted. */
+static const char *forecast_name_services(const struct cluster *c, const struct forecast *forecast,
+					  struct arena *arena)
+{
+	bool is_open = false;
+	for (size_t i = 0; i < forecast->count && !is_open; i++) {
+		const struct interruption *item = &forecast->items[i];
+		const struct cluster_vip *vip =
+			item->is_entry ? FIND_BY(c->vips, c->vip_count, id, item->service) : NULL;
+		is_open = vip != NULL && vip->proxy_count == 0;
+	}
+	if (!is_open || c->service_count == 0)
+		return NULL;
+	const char **items = arena_array(arena, c->service_count, sizeof(*items));
+	struct names names = { items, 0 };
+	for (size_t i = 0;
+	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++)
+		items[names.count++] = c->services[i].name;
+	return sentence_names_words(&names, 3, arena);
+}
+
 static int forecast_longest_first(const void *a, const void *b)
 {
 	const struct interruption *x = a;
@@ -164,6 +186,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;
 	out->items = vec_give(&items, sizeof(struct interruption), arena);
+	out->services = forecast_name_services(input->cluster, out, arena);
 	out->order_count = order.count;
 	out->order = vec_give(&order, sizeof(struct order_line), arena);
 	service_free_used(&services);
@@ -219,10 +242,10 @@ char *interruption_words(const struct interruption *interruption, char *out, siz
 	char time[96];
 	if (interruption->lasts)
 		snprintf(out, size, "%s %s afterwards", interruption->title,
-			 interruption->leader ? "has no leader" : "does not run");
+			 interruption->leader ? "takes no writes" : "does not run");
 	else
 		snprintf(out, size, "%s %s %s", interruption->title,
-			 interruption->leader ? "has no leader" : "is interrupted",
+			 interruption->leader ? "takes no writes" : "is interrupted",
 			 interruption_time(interruption, time, sizeof(time)));
 	return out;
 }

@@ -199,7 +199,7 @@ static const char *preview_better_switch_first(const struct preview *preview,
 		return NULL;
 	return arena_printf(
 		preview->arena,
-		"move %s to %s first: it then has no leader for about %lld s, not %lld s",
+		"move %s to %s first: it then takes no writes for about %lld s, not %lld s",
 		slow->service, node, (long long)(left_ms + 999) / 1000,
 		(long long)(slow->span.likely_ms + 500) / 1000);
 }
@@ -294,7 +294,7 @@ static const char *preview_better_other_node(const struct preview *preview, cons
 		return arena_printf(preview->arena, "move %s to %s: %s is then %s%s", plan->target,
 				    other->node, gain->service,
 				    then == NULL   ? "not interrupted"
-				    : then->leader ? "without a leader "
+				    : then->leader ? "without writes "
 						   : "interrupted ",
 				    then == NULL ? ""
 						 : interruption_time(then, time, sizeof(time)));

@@ -89,7 +89,8 @@ enum binding_group {
 	  "Goes to the next moment at which something becomes critical.") \
 	X(BINDING_MINUTE_BACK, "minute-back", ",", BINDING_IN_PAST, "minute back", \
 	  "Goes back one minute.") \
-	X(BINDING_MINUTE_ON, "minute-on", ".", BINDING_IN_PAST, "on", "Goes forward one minute.") \
+	X(BINDING_MINUTE_ON, "minute-on", ".", BINDING_IN_PAST, "minute on", \
+	  "Goes forward one minute.") \
 	X(BINDING_TIME, "time", "@", BINDING_IN_PAST, "time", \
 	  "Asks for a time in the past: 03:12, 2026-12-20 03:12, or 10min for ten minutes back.") \
 	X(BINDING_THEME, "theme", "t", BINDING_EVERYWHERE, "theme", "Changes to the next theme.") \

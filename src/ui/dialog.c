@@ -141,6 +141,26 @@ static int dialog_write(struct dialog *dialog, int room, int height, bool ascii)
 	return write_fitting(dialog, room, ascii);
 }
 
+/* Counts the lines that are out of sight. Who is about to confirm must know whether a warning is among them. */
+static void dialog_draw_more(const struct dialog *dialog, struct surface *surface,
+			     struct rect inside, int seen)
+{
+	const struct page *page = &dialog->page;
+	int rest = (int)(page->count - page->top) - seen;
+	int more = rest > 0 ? rest : (int)page->top;
+	bool warns = false;
+	for (size_t i = page->top + (size_t)seen; i < page->count; i++)
+		warns = warns || page->lines[i].role == ROLE_WARNING ||
+			page->lines[i].role == ROLE_CRITICAL_TEXT;
+	const char *note = warns                       ? ", with a warning"
+			   : rest > 0 && dialog->folds ? ", without a warning"
+						       : "";
+	if (more > 0)
+		surface_printf(surface, inside, inside.x, inside.y + seen,
+			       warns ? ROLE_WARNING : ROLE_KEY, "%s: %d more line%s%s",
+			       rest > 0 ? "PgDn" : "PgUp", more, more == 1 ? "" : "s", note);
+}
+
 void dialog_draw(struct dialog *dialog, struct surface *surface, struct rect area)
 {
 	int below = (int)(2 * dialog->word_count) + 2; /* with a gap above */
@@ -158,12 +178,7 @@ void dialog_draw(struct dialog *dialog, struct surface *surface, struct rect are
 	draw_words(dialog, surface, rect_cut(words, inside));
 	draw_buttons(dialog, surface,
 		     (struct rect){ inside.x, inside.y + inside.height - 1, inside.width, 1 });
-	int rest = (int)(dialog->page.count - dialog->page.top) - text.height;
-	int more = rest > 0 ? rest : (int)dialog->page.top;
-	if (more > 0)
-		surface_printf(surface, inside, inside.x, text.y + text.height, ROLE_KEY,
-			       "%s: %d more line%s", rest > 0 ? "PgDn" : "PgUp", more,
-			       more == 1 ? "" : "s");
+	dialog_draw_more(dialog, surface, inside, text.height);
 }
 
 static void move_focus(struct dialog *dialog, size_t by)

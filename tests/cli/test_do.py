@@ -268,7 +268,7 @@ class Interruption(Do):
                     f'transition-magic="0:0;{key}" call-id="{call + 9}" rc-code="0" op-status="0" interval="0"/></lrm_resource>')
         self.put("cib.xml", cib.replace("<lrm_resources>", f"<lrm_resources>{old}", 1))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        better = "\nAnother way interrupts less\n  move database to node1 first: it then has no leader for about 2 s, not 10 s\n"
+        better = "\nAnother way interrupts less\n  move database to node1 first: it then takes no writes for about 2 s, not 10 s\n"
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.

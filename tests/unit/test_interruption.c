@@ -201,7 +201,7 @@ static void a_new_leader_is_waited_for(void **state)
 	took(&s, "db", DUMMY, WORK_PROMOTE, 6000);
 	act(&s, WORK_DEMOTE, "db", DUMMY, "n1", -1, -1);
 	act(&s, WORK_PROMOTE, "db", DUMMY, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "db has no leader for about 10 s (5 to 20 s)\n"
+	assert_string_equal(scene_end(&s), "db takes no writes for about 10 s (5 to 20 s)\n"
 					   "db is demoted on n1\ndb is promoted on n2\n");
 }
 

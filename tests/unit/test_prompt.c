@@ -444,6 +444,35 @@ static void a_dialog_says_which_key_shows_the_rest(void **state)
 	dialog_done(&dialog);
 }
 
+static void write_late_warning(void *user, struct page *page, bool ascii)
+{
+	write_twelve_lines(user, page, ascii);
+	page_add(page, ROLE_WARNING, 0, "quorum is at risk");
+}
+
+static void a_dialog_says_whether_a_warning_is_out_of_sight(void **state)
+{
+	struct dialog dialog = { .title = "x", .write = write_late_warning, .folds = true };
+	struct surface s;
+	dialog_add_button(&dialog, "Cancel", false);
+	surface_init(&s, 80, 12, false);
+	assert_true(drawn(&s, &dialog, "PgDn: 5 more lines, with a warning"));
+	dialog.write = write_twelve_lines;
+	assert_true(drawn(&s, &dialog, "PgDn: 4 more lines, without a warning"));
+	surface_done(&s);
+	dialog_done(&dialog);
+}
+
+static void a_line_does_not_break_between_a_number_and_its_unit(void **state)
+{
+	struct page page = { 0 };
+	page_begin(&page, 11);
+	page_add(&page, ROLE_TEXT, 0, "down for 13 s, or 2 servers");
+	assert_int_equal(page.count, 3);
+	assert_string_equal(page.text.data + page.lines[1].text, "13 s, or 2");
+	page_done(&page);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -462,6 +491,8 @@ int main(void)
 		cmocka_unit_test(enter_leads_through_all_words_to_their_button),
 		cmocka_unit_test(no_size_is_too_small),
 		cmocka_unit_test(a_dialog_says_which_key_shows_the_rest),
+		cmocka_unit_test(a_dialog_says_whether_a_warning_is_out_of_sight),
+		cmocka_unit_test(a_line_does_not_break_between_a_number_and_its_unit),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
