@@ -95,7 +95,7 @@
 	  "If one more node is lost, the cluster loses quorum.") \
 	X(rule_link_all_down, "link-all-down", SEVERITY_CRITICAL, PROBLEM_RISK, "NO LINK LEFT", \
 	  "No link to a node is connected.") \
-	X(rule_link_down, "link-down", SEVERITY_WARNING, PROBLEM_RISK, "LINK DOWN", \
+	X(rule_link_down, "link-down", SEVERITY_WARNING, PROBLEM_RISK, "ONE LINK DOWN", \
 	  "One link to a node is not connected, but another one is.") \
 	X(rule_membership_differs, "membership-differs", SEVERITY_WARNING, PROBLEM_DOUBT, \
 	  "NODES DIFFER", "corosync and Pacemaker disagree on which nodes are members.") \

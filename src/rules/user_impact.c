@@ -341,14 +341,29 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 		only = &c->vips[i];
 		count++;
 	}
-	if (count == 1 && only->node == read)
+	if (count == 1 && only->node == read) {
+		j->users_brief = "NO ACCESS";
 		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
 				   only->address, "): they cannot use ", name);
+	}
 	return count != 1 || !rules_is_balancer_on(c, only->node)
 		       ? NULL
 		       : rules_words(j, "only ", c->nodes[only->node].name,
 				     " sees whether users reach ", name, ": ", only->address,
 				     " is there");
+}
+
+/* Whether the servers of all backends that are down answer their checks, with a refusal or an error. A timeout could be a fault
+ * on the way from one HAProxy. */
+static bool user_impact_do_servers_refuse(const struct rule_context *j)
+{
+	for (size_t i = 0; i < j->count; i++) {
+		const char *reason = text_or(j->items[i].said.reason, "");
+		if (strcmp(j->items[i].code, "backend-down") == 0 &&
+		    !text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", reason))
+			return false;
+	}
+	return true;
 }
 
 /* Each HAProxy has its own view of the servers: a backend that is down in one may be up in others that were not read. NULL:
@@ -362,10 +377,19 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 		return NULL;
 	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
 	const char *down = j->loss_count == 1 ? worst->subject : losses;
+	j->users_brief = "NO ACCESS?";
 	const char *way =
 		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
 	if (way != NULL)
 		return way;
+	if (user_impact_do_servers_refuse(j)) {
+		j->users_short = "probably all clients fail";
+		return rules_text(
+			j,
+			"probably nobody can use %s: the servers reject the checks; %zu other "
+			"HAProxy%s not read",
+			down, others, others == 1 ? " was" : "s were");
+	}
 	return rules_text(j, "clients of %s cannot use %s; %zu other HAProxy%s not read",
 			  node == CLUSTER_NONE ? "a HAProxy that was read"
 					       : rules_text(j, "%s's HAProxy", c->nodes[node].name),
@@ -419,11 +443,9 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	if (j->loss_count == 1 && strcmp(worst->code, "resource-stopped") == 0 &&
 	    worst->said.place != NULL && rules_all_run(j))
 		return user_impact_rest_words(j, names, worst->said.place);
+	j->users_brief = "ALL ELSE RUNS";
 	if (j->loss_count > 1)
 		return rules_words(j, "only these are affected: ", names);
-	/* The headline of the wall has the name of what is lost. */
-	if (same_text(worst->said.name, names))
-		j->users_brief = "ALL ELSE RUNS";
 	return rules_words(j, "only ", names, " is affected");
 }
 

@@ -160,7 +160,13 @@ CELL(get_servers)
 	bool was = late || (up == total && failing == 0 &&
 			    node_has_just_gone(wc->cluster, wc->history, node));
 	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
-	snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst, was ? " before" : "");
+	/* "1/4" would claim that a server is up which nobody checks. */
+	if (!was && up > 0 && up == counts[HAP_STATE_NO_CHECK] &&
+	    up + counts[HAP_STATE_DOWN] == total && up < total)
+		snprintf(scratch, SCRATCH_SIZE, " %zu of %zu DOWN", total - up, total);
+	else
+		snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst,
+			 was ? " before" : "");
 	return cell_text(scratch);
 }
 

@@ -23,8 +23,10 @@ static const char *key(const struct world_cluster *wc, size_t row, UNUSED char *
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
 	enum mark own = words_node_mark(wc, node_at(wc, row));
-	return own < MARK_WARNING && layers_table.mark(wc, row) >= MARK_WARNING ? MARK_WARNING
-										: own;
+	enum mark all = layers_table.mark(wc, row);
+	if (own < MARK_WARNING && all >= MARK_WARNING)
+		return MARK_WARNING;
+	return own == MARK_OK && all == MARK_INFO ? MARK_INFO : own;
 }
 
 CELL_IS(get_name, cell_text(node_at(wc, row)->name))

@@ -62,9 +62,7 @@ CELL_IS(service_name, cell_text(service_at(wc, row)->name))
 CELL(service_status)
 {
 	const struct cluster_service *service = service_at(wc, row);
-	size_t failing = 0;
-	for (size_t i = 0; i < service->servers_total; i++)
-		failing += wc->cluster->proxies[service->first_server + i].failing;
+	size_t failing = words_service_count_failing(wc->cluster, service);
 	const char *status = service_word(wc, service);
 	const char *own = backend_of(wc, row)->status;
 	if (words_service_is_unchecked(wc, service))

@@ -21,27 +21,50 @@ static struct tile_set tile_make_set(size_t most, struct arena *arena)
 	return (struct tile_set){ .items = arena_array(arena, most, sizeof(struct tile)) };
 }
 
-/* "1 failed, 5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
+static size_t tile_count_in_use(const struct cluster *cluster, const struct cluster_node *node)
+{
+	size_t in_use = 0;
+	for (size_t i = 0; i < node->server_count; i++)
+		in_use += server_is_in_use(cluster, &cluster->proxies[node->servers[i]]);
+	return in_use;
+}
+
+/* "5 resources, 6/6 servers"; "5 resources unknown" of a node that is UNCLEAN */
 static const char *tile_node_text(const struct cluster *cluster, const struct cluster_node *node,
 				  struct arena *arena)
 {
-	size_t in_use = 0;
 	char piece[64];
 	char text[SCRATCH_SIZE] = "";
-	for (size_t i = 0; i < node->server_count; i++)
-		in_use += server_is_in_use(cluster, &cluster->proxies[node->servers[i]]);
-	snprintf(piece, sizeof(piece), "%zu failed", node->instances_failed);
-	if (node->instances_failed > 0)
-		cell_append(text, sizeof(text), ", ", piece);
 	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
 	snprintf(piece, sizeof(piece), "%zu resource%s%s", node->instances,
 		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
 		cell_append(text, sizeof(text), ", ", piece);
-	snprintf(piece, sizeof(piece), "%zu/%zu servers", in_use, node->server_count);
+	snprintf(piece, sizeof(piece), "%zu/%zu servers", tile_count_in_use(cluster, node),
+		 node->server_count);
 	if (node->server_count > 0)
 		cell_append(text, sizeof(text), ", ", piece);
 	return arena_strdup(arena, text);
+}
+
+/* Why a node that is online has a mark, since a small tile has no text: "1 failed", "1 of 2 links"; or NULL. */
+static const char *tile_node_fault(const struct cluster *cluster, const struct cluster_node *node,
+				   struct arena *arena)
+{
+	size_t links = 0;
+	size_t up = 0;
+	if (node->instances_failed > 0)
+		return arena_printf(arena, "%zu failed", node->instances_failed);
+	if (node_mark(cluster, node) != MARK_OK)
+		return NULL;
+	if (node->coro != NULL)
+		corosync_links_of(cluster, node->coro, &links, &up);
+	if (up < links)
+		return arena_printf(arena, "%zu of %zu links", up, links);
+	size_t unused = node->server_count - tile_count_in_use(cluster, node);
+	if (unused == 0 || node->servers_mark < MARK_WARNING)
+		return NULL;
+	return arena_printf(arena, "%zu server%s out", unused, unused == 1 ? "" : "s");
 }
 
 struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
@@ -51,10 +74,12 @@ struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struc
 	for (size_t i = 0; cluster != NULL && i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		const bool alone = words_node_lacks_quorum(cluster, node);
+		const char *state = alone ? "no quorum" : node_state_word(cluster, node);
+		const char *fault = alone ? NULL : tile_node_fault(cluster, node, arena);
 		set.items[set.count++] = (struct tile){
-			.mark = alone ? MARK_CRITICAL : words_node_mark(wc, node),
+			.mark = alone ? MARK_CRITICAL : nodes_table.mark(wc, i),
 			.name = node->name,
-			.word = alone ? "no quorum" : node_state_word(cluster, node),
+			.word = fault == NULL ? state : arena_printf(arena, "%s, %s", state, fault),
 			.brief = alone ? "no quorum" : node_state_brief(cluster, node),
 			.text = tile_node_text(cluster, node, arena),
 			.old = table_row_is_late(&nodes_table, wc, i, now_ms),
@@ -86,6 +111,10 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	    !words_service_is_unchecked(wc, service))
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
 					  service_up(cluster, service), service->servers_total);
+	size_t failing = words_service_count_failing(cluster, service);
+	if (failing > 0 && mark == MARK_INFO)
+		tile->word = arena_printf(arena, "%s, %zu check%s", tile->word, failing,
+					  failing == 1 ? " fails" : "s fail");
 	tile->text = service->resource == CLUSTER_NONE
 			     ? ""
 			     : cluster->resources[service->resource].pcmk->id;

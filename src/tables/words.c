@@ -415,6 +415,15 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 	return mark;
 }
 
+size_t words_service_count_failing(const struct cluster *cluster,
+				   const struct cluster_service *service)
+{
+	size_t failing = 0;
+	for (size_t i = 0; i < service->servers_total; i++)
+		failing += cluster->proxies[service->first_server + i].failing;
+	return failing;
+}
+
 bool words_service_is_unchecked(const struct world_cluster *wc,
 				const struct cluster_service *service)
 {

@@ -188,6 +188,10 @@ size_t service_up(const struct cluster *cluster, const struct cluster_service *s
 /* How a service stands for people: as its backend, worse where nobody reaches it, or WARNING where one of its servers is broken. */
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service);
 
+/* The servers of a service that fail their checks, and are not down yet. */
+size_t words_service_count_failing(const struct cluster *cluster,
+				   const struct cluster_service *service);
+
 /* Whether HAProxy calls a service up only because it checks none of the servers in use. */
 bool words_service_is_unchecked(const struct world_cluster *wc,
 				const struct cluster_service *service);

@@ -95,7 +95,9 @@ static void draw_parted(const struct tile_list *wrong, const struct tile_list *w
 	draw_top(&others, surface, &rect, compact < most - lines ? compact : most - lines);
 	rect.y++;
 	rect.height--;
-	tiles_draw(well, surface, rect);
+	struct tile_list quiet = *well;
+	quiet.quiet = true;
+	tiles_draw(&quiet, surface, rect);
 }
 
 static void draw_each(const struct picture *picture, struct surface *surface, struct rect rect)

@@ -3,12 +3,13 @@
 
 #include "wall/frame.h"
 
-#include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "model/problem.h"
+#include "rules/problems.h"
 #include "tables/verdict.h"
 #include "ui/bigtext.h"
 #include "ui/spacing.h"
@@ -17,6 +18,7 @@
 #include "wording/sentence.h"
 
 #define HEADER_SHARE 5 /* the verdict takes this part of the height */
+#define QUIET_SHARE  8 /* … or this one, above a problem, which has the largest letters */
 #define HEADER_LEAST 5
 #define BANNER_SHARE 16 /* the banner of a lost source and the counts each */
 #define BIG_LEAST    4
@@ -31,8 +33,9 @@ struct header {
 	const char *text; /* "openstack  2 critical, 1 warning" */
 	const struct statement *lost; /* or NULL */
 	enum mark lost_mark;
-	const char *name; /* of what is gravest, in the place of the clock; or NULL */
-	bool is_told; /* the page has that name in block letters, too */
+	const char *
+		brief; /* the short form of the gravest problem, in the place of the clock; or NULL */
+	bool is_told; /* the page has that problem in block letters, too */
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
 };
 
@@ -63,14 +66,6 @@ static void count_acks(const struct problems *problems, struct header *header, s
 	header->is_known = acked > 0 && open == 0;
 }
 
-/* What a problem is about, without where that is: "galera" of "galera@ctl2", "ctl2" of "nova_api/ctl2". */
-static const char *name_of(const struct problem *problem, struct arena *arena)
-{
-	const char *slash = strrchr(problem->subject, '/');
-	const char *name = slash != NULL && slash[1] != '\0' ? slash + 1 : problem->subject;
-	return arena_strndup(arena, name, strcspn(name, "@"));
-}
-
 static struct header header_of_cluster(const struct picture *picture)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
@@ -91,8 +86,10 @@ static struct header header_of_cluster(const struct picture *picture)
 		header.is_known = false;
 	}
 	header.text = arena_strdup(picture->arena, text.data);
-	if (verdict.worst != NULL && verdict.worst->subject[0] != '\0' && !header.is_known)
-		header.name = name_of(verdict.worst, picture->arena);
+	const struct problem_rule *rule =
+		verdict.worst == NULL ? NULL : problem_rule_find(verdict.worst->code);
+	if (rule != NULL && !header.is_known)
+		header.brief = rule->brief;
 	bytes_done(&text);
 	return header;
 }
@@ -131,7 +128,7 @@ static struct header header_of_all(const struct picture *picture)
 static struct header header_of(const struct picture *picture, const struct wall_page *page)
 {
 	struct header header = page->of_all ? header_of_all(picture) : header_of_cluster(picture);
-	header.is_told = page == &front_page && header.name != NULL;
+	header.is_told = page == &front_page && header.brief != NULL;
 	return header;
 }
 
@@ -145,17 +142,17 @@ static int text_lines(const char *text, int most, const struct surface *surface)
 	return surface->height >= AIRY ? 3 : 1;
 }
 
-static int verdict_lines(const struct surface *surface)
+static int verdict_lines(const struct header *header, const struct surface *surface)
 {
-	int share = surface->height / HEADER_SHARE;
-	return share > HEADER_LEAST ? share : HEADER_LEAST;
+	bool has_problem = header->mark >= MARK_UNKNOWN && header->lost == NULL;
+	return MAX(surface->height / (has_problem ? QUIET_SHARE : HEADER_SHARE), HEADER_LEAST);
 }
 
 static bool fit_verdict(struct bigtext *big, const struct header *header,
 			const struct surface *surface)
 {
 	int inside = surface->width - 2 * SPACE_MARGIN;
-	int lines = verdict_lines(surface);
+	int lines = verdict_lines(header, surface);
 	/* Beside the clock, or without it. */
 	return bigtext_fit(big, header->word, inside - CLOCK_WIDTH - SPACE_MARGIN, lines, 1,
 			   surface->ascii) ||
@@ -274,13 +271,13 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 		return;
 	/* The title has the time, too: what failed is worth more. */
 	clock_local(picture->world->now_ms, CLOCK_MINUTES, time, sizeof(time));
-	if (bigtext_fit(&clock, header->name != NULL ? header->name : time,
-			inside - taken - SPACE_MARGIN, rect.height, 1, surface->ascii)) {
+	if (bigtext_fit(&clock, text_or(header->brief, time), inside - taken - SPACE_MARGIN,
+			rect.height, 1, surface->ascii)) {
 		int width = clock.width + 2 * SPACE_MARGIN;
 		struct rect panel = { swapped ? 0 : rect.width - width, rect.y, width,
 				      rect.height };
 		/* The time is no part of the verdict, and quieter. */
-		enum role beside = header->name != NULL ? role : ROLE_DIM;
+		enum role beside = header->brief != NULL ? role : ROLE_DIM;
 		surface_fill(surface, panel, beside);
 		bigtext_draw(&clock, surface, panel, panel.x + SPACE_MARGIN, panel.y, beside);
 	}

@@ -7,6 +7,7 @@
 #include "wall/front.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "ui/spacing.h"
@@ -20,8 +21,8 @@
 #define TROUBLE_SHARE 2 /* of the height, for problems where there are many */
 #define EVENTS_LEAST  3
 #define NAMED_HEIGHT  6 /* lines of a node's tile with its name in block letters */
-#define BIG_ROOM      7 /* lines for the first problem in block letters, and its next step … */
-#define USERS_ROOM    13 /* … and with what people lose */
+#define USERS_ROOM \
+	12 /* more lines for the first problem: itself and what people lose in block letters, and its next step */
 
 enum front_part {
 	FRONT_NODES = 0,
@@ -99,6 +100,28 @@ static void share_tiles(struct front *front, int width, int height)
 		front->heights[i] += height * least[i] / lines;
 }
 
+/* The lines that all tiles need, with their titles and gaps. */
+static int front_tiles_height(const struct front *front, int width)
+{
+	int lines = 0;
+	for (int i = 0; i < FRONT_EVENTS; i++)
+		lines += front->tiles[i].count > 0 ? tiles_height(&front->tiles[i], width) + 2 : 0;
+	return lines;
+}
+
+/* Lines for the problems: half of the page, or what the rest leaves. The nodes keep their lines, unless the effect on people
+ * needs them: they have a page of their own. */
+static int front_troubles_room(const struct front *front, int troubles, int events,
+			       struct rect rect)
+{
+	int left =
+		rect.height - front_tiles_height(front, rect.width) - (events > 0 ? events + 1 : 0);
+	int share = MAX(rect.height / TROUBLE_SHARE, left);
+	int nodes = tiles_height(&front->tiles[FRONT_NODES], rect.width) + 2;
+	int wanted = troubles + USERS_ROOM;
+	return MAX(share, wanted <= rect.height ? wanted : rect.height - nodes);
+}
+
 static struct front lay_out(const struct picture *picture, struct rect rect)
 {
 	struct front front = { .left = rect };
@@ -121,14 +144,8 @@ static struct front lay_out(const struct picture *picture, struct rect rect)
 	}
 	int room = rect.height;
 	if (troubles > 0) {
-		int nodes = tiles_height(&front.tiles[FRONT_NODES], rect.width) + 2;
-		int most = rect.height / TROUBLE_SHARE;
-		int wanted = troubles + BIG_ROOM > USERS_ROOM ? troubles + BIG_ROOM : USERS_ROOM;
-		int beside_nodes = rect.height - nodes < wanted ? rect.height - nodes : wanted;
-		if (beside_nodes > most)
-			most = beside_nodes;
-		front.offered = most;
-		front.troubles = troubles_height(picture, rect.width, most);
+		front.offered = front_troubles_room(&front, troubles, events, rect);
+		front.troubles = troubles_height(picture, rect.width, front.offered);
 		room -= front.troubles + 1;
 	}
 	if (room >= events + 1 + EVENTS_LEAST) {

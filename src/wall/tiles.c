@@ -5,8 +5,10 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/text.h"
+#include "tables/cell.h"
 #include "tables/facts.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
@@ -17,6 +19,9 @@
 #define MAX_HEIGHT  12
 #define BOX_HEIGHT  3
 #define WORD_HEIGHT 9 /* a state in block letters, too */
+#define TOLD_PLAIN  3 /* lines of a tile beside its block letters: a margin, the name and the text */
+#define TOLD_HEIGHT (TOLD_PLAIN + 4) /* … and with the smallest ones */
+#define TOLD_MOST   (TOLD_PLAIN + 14) /* … and with the largest */
 #define TEXT_LEAST  4 /* columns in which a text says something */
 #define WORD_WIDTH  10 /* of "CRITICAL" and its kin */
 #define FLAT        8 /* a tile of one line is worth as many columns */
@@ -29,7 +34,7 @@ struct grid {
 	int gap; /* lines between tiles */
 	int name; /* columns of the names where the text stands beside them, else 0 */
 	int big; /* lines of the names' block letters; 0: they are plain */
-	bool told; /* what is wrong stands beside them, as large, where it fits */
+	bool told; /* the block letters say what is wrong, behind the name where both fit */
 };
 
 static int most_columns(const struct tile_list *list, int width)
@@ -55,8 +60,7 @@ static struct grid grid_of(const struct tile_list *list, int columns, int width,
 	}
 	if (grid.width > MAX_WIDTH && list->width < TILE_TOLD)
 		grid.width = MAX_WIDTH;
-	if (grid.height > MAX_HEIGHT)
-		grid.height = MAX_HEIGHT;
+	grid.height = MIN(grid.height, list->width >= TILE_TOLD ? TOLD_MOST : MAX_HEIGHT);
 	return grid;
 }
 
@@ -209,22 +213,35 @@ static void draw_plain(const struct tile *tile, struct surface *surface, struct 
 static void draw_big(const struct tile *tile, const struct grid *grid, struct surface *surface,
 		     struct rect rect, enum role role)
 {
-	struct bigtext big = { 0 };
-	struct bigtext state;
+	struct bigtext big;
 	int y = rect.y + grid->big;
 	if (bigtext_fit(&big, tile->name, rect.width, grid->big, 1, surface->ascii))
 		bigtext_draw(&big, surface, rect, rect.x, rect.y, role);
-	int x = big.width + 2 * SPACE_BESIDE;
-	bool both = grid->told && tile->brief != NULL &&
-		    bigtext_fit(&state, tile->brief, rect.width - x, big.height, 1, surface->ascii);
-	if (both)
-		bigtext_draw(&state, surface, rect, rect.x + x, rect.y, role);
 	struct rect rest = { rect.x, y, rect.width, rect.y + rect.height - y };
-	int word = both ? 0 : draw_big_word(tile, surface, rest, role);
-	if (word == 0 && !both)
+	int word = draw_big_word(tile, surface, rest, role);
+	if (word == 0)
 		surface_cut(surface, rect, rect.x, y++, rect.width, role, tile->word);
 	surface_cut(surface, rect, rect.x, y + word, rect.width, role,
 		    text_within(tile, rect.width));
+}
+
+/* What is wrong in block letters, with the name in front of it or in a second line, else in plain letters below: never the
+ * name alone. False: there is no room for them. */
+static bool tiles_draw_told(const struct tile *tile, struct surface *surface, struct rect rect,
+			    enum role role)
+{
+	struct bigtext big;
+	char both[SCRATCH_SIZE];
+	int lines = rect.height - TOLD_PLAIN;
+	snprintf(both, sizeof(both), "%s: %s", tile->name, tile->brief);
+	if (!bigtext_fit(&big, both, rect.width, lines, 2, surface->ascii) &&
+	    !bigtext_fit(&big, tile->brief, rect.width, lines, 1, surface->ascii))
+		return false;
+	int y = rect.y + 1 + big.height;
+	bigtext_draw(&big, surface, rect, rect.x, rect.y + 1, role);
+	draw_plain(tile, surface, (struct rect){ rect.x, y, rect.width, rect.y + rect.height - y },
+		   role);
+	return true;
 }
 
 static void draw_tile(const struct tile *tile, const struct grid *grid, struct surface *surface,
@@ -237,9 +254,12 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 	if (tile->mark != MARK_OK)
 		surface_text(surface, rect, rect.x, rect.y, 1, role,
 			     mark_glyph(tile->mark, surface->ascii));
+	bool is_told = grid->told && tile->brief != NULL;
+	if (is_told && tiles_draw_told(tile, surface, inside, role))
+		return;
 	if (rect.height == 1)
 		draw_line(tile, grid->name, surface, inside, role);
-	else if (grid->big > 0)
+	else if (grid->big > 0 && !is_told)
 		draw_big(tile, grid, surface, inside, role);
 	else
 		draw_plain(tile, surface, inside, role);
@@ -331,7 +351,8 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 	struct grid grid = best_grid(list, rect.width, rect.height);
 	grid.big = list->quiet ? 0 : big_height(list, &grid, surface->ascii);
 	grid.told = list->told;
-	if (grid.big == 0)
+	bool has_letters = list->told && list->items[0].brief != NULL && grid.height >= TOLD_HEIGHT;
+	if (grid.big == 0 && !has_letters)
 		grid.height = plain_height(list, &grid);
 	if (grid.height == 1 && list->width >= TILE_TOLD)
 		grid.name = name_width(list, grid.width / 3);

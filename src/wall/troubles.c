@@ -4,6 +4,7 @@
 #include "wall/front.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/text.h"
@@ -16,11 +17,12 @@
 #include "ui/spacing.h"
 #include "wording/sentence.h"
 
-#define AGE_WIDTH 13
-#define BIG_LEAST 4 /* lines of the smallest block letters */
-#define BIG_SHARE 5 /* block letters take at most two such parts of the height */
-#define BIG_FIRST 5 /* … but the first one may always have so many lines */
-#define BIG_LINES 2
+#define AGE_WIDTH  17 /* "for 59 min 59 s" and a gap */
+#define STEP_WIDTH 7 /* "users", "next" or "undo", and a gap */
+#define BIG_LEAST  4 /* lines of the smallest block letters */
+#define BIG_SHARE  5 /* block letters take at most two such parts of the height */
+#define BIG_FIRST  5 /* … but the first one may always have so many lines */
+#define BIG_LINES  2
 #define BIG_BOTH \
 	(BIG_LINES * BIG_LEAST + 1) /* lines of a headline that needs two in the smallest letters */
 #define REST_LINES 3
@@ -41,6 +43,7 @@ struct trouble {
 	bool users_whole; /* … in all words, and not in short */
 	const char *text;
 	int lines; /* of plain text */
+	const char *cost; /* what people lose, in a plain line of its own; or NULL */
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
 	bool whole; /* the block letters say all of the headline */
@@ -141,23 +144,36 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	return false;
 }
 
-/* Gives block letters to the first one whatever else there is, and to those behind it while there are lines to spare; none
- * is larger than one before. Returns what is left to spare. */
-static int choose_big(const struct plan *plan, const struct picture *picture, int width, int height,
-		      int spare)
+/* Whether a problem is grave enough for block letters, and nobody has acknowledged it. */
+static bool troubles_is_loud(const struct problem *problem)
 {
-	int most = first_room(height);
-	for (int i = 0; i < plan->count && spare > BIG_LEAST; i++) {
+	return !is_acked(problem) && problem->severity >= SEVERITY_UNKNOWN;
+}
+
+/* Gives block letters to the first problem. Returns the lines that are left to spare. */
+static int troubles_enlarge_first(const struct plan *plan, const struct picture *picture, int width,
+				  int height, int spare)
+{
+	struct trouble *first = &plan->items[0];
+	int lines = MIN(spare - 1, first_room(height));
+	/* Below it there is to be a line for the next step. */
+	int most = spare - 2 >= BIG_BOTH ? MAX(lines, BIG_BOTH) : lines;
+	if (spare > BIG_LEAST && troubles_is_loud(first->problem))
+		make_big(first, picture, width, lines, most);
+	return spare - big_lines(first);
+}
+
+/* The same for the others, while there are lines to spare; none is larger than the one before. */
+static int troubles_enlarge_others(const struct plan *plan, const struct picture *picture,
+				   int width, int spare)
+{
+	for (int i = 1; i < plan->count && spare > BIG_LEAST; i++) {
 		struct trouble *trouble = &plan->items[i];
-		int lines = spare - 1 < most ? spare - 1 : most;
-		/* Below it there is to be a line for the next step. */
-		bool both = i == 0 && spare - 2 >= BIG_BOTH;
-		if (is_acked(trouble->problem) || trouble->problem->severity < SEVERITY_UNKNOWN ||
-		    !make_big(trouble, picture, width, lines,
-			      both && lines < BIG_BOTH ? BIG_BOTH : lines))
+		int lines = MIN(spare - 1, plan->items[i - 1].big.height);
+		if (!troubles_is_loud(trouble->problem) ||
+		    !make_big(trouble, picture, width, lines, lines))
 			break;
 		spare -= big_lines(trouble);
-		most = trouble->big.height;
 	}
 	return spare;
 }
@@ -179,15 +195,20 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	struct trouble *trouble = &plan->items[0];
 	const char *users = users_of(plan, picture);
 	int room = spare - 1;
-	if (users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
+	const struct problems *problems = problems_of(picture);
+	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
 		return spare;
-	const char *brief = problems_of(picture)->users_brief;
+	/* The short sentence may say "it", and so needs a headline with a name. */
+	const char *const forms[] = { users, trouble->whole ? problems->users_short : NULL,
+				      problems->users_brief };
 	int columns = width - SPACE_SIGN;
-	int most = room - 1 < trouble->big.height ? room - 1 : trouble->big.height;
-	trouble->users_whole = bigtext_fit(&trouble->rest, users, columns, most, 1, picture->ascii);
-	if (trouble->users_whole || (brief != NULL && bigtext_fit(&trouble->rest, brief, columns,
-								  most, 1, picture->ascii))) {
-		trouble->users = trouble->users_whole ? users : brief;
+	int most = MIN(room - 1, trouble->big.height);
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+		if (forms[i] == NULL ||
+		    !bigtext_fit(&trouble->rest, forms[i], columns, most, 1, picture->ascii))
+			continue;
+		trouble->users = forms[i];
+		trouble->users_whole = i == 0;
 		return spare - trouble->rest.height - 1;
 	}
 	trouble->users_whole =
@@ -213,7 +234,34 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 	return spare;
 }
 
-static const char *trouble_text(const struct trouble *trouble, const struct picture *picture)
+/* "for 3 min"; "": its beginning is not known. */
+static const char *troubles_age(const struct trouble *trouble, const struct picture *picture)
+{
+	int64_t since_ms = trouble->problem->since_ms;
+	const char *age = wall_age(since_ms, picture->world->now_ms, picture->arena);
+	bool lasts = age[0] != '\0' && picture->world->now_ms - since_ms >= 1000;
+	return lasts ? arena_printf(picture->arena, "for %s", age) : age;
+}
+
+/* The columns of a problem's plain text, beside its age. */
+static int troubles_text_width(const struct trouble *trouble, const struct picture *picture,
+			       int width)
+{
+	return width - SPACE_SIGN - (troubles_age(trouble, picture)[0] == '\0' ? 0 : AGE_WIDTH);
+}
+
+/* Adds the number of effects to a text, unless that takes another line: it is worth less than the end of the sentence. */
+static const char *troubles_add_effects(const struct trouble *trouble, const char *text,
+					const struct picture *picture, int width)
+{
+	const char *note = followed_note(trouble->follow, picture->arena);
+	int room = troubles_text_width(trouble, picture, width);
+	bool overflows = text_width(text) <= room && text_width(text) + text_width(note) > room;
+	return overflows ? text : arena_printf(picture->arena, "%s%s", text, note);
+}
+
+static const char *trouble_text(const struct trouble *trouble, const struct picture *picture,
+				int width)
 {
 	struct arena *arena = picture->arena;
 	const struct problem *problem = trouble->problem;
@@ -222,7 +270,7 @@ static const char *trouble_text(const struct trouble *trouble, const struct pict
 		text = arena_printf(arena, "%s: %s",
 				    problem_card_known(problem, picture->world->now_ms, arena),
 				    text);
-	return arena_printf(arena, "%s%s", text, followed_note(trouble->follow, arena));
+	return troubles_add_effects(trouble, text, picture, width);
 }
 
 /* Right below block letters that say the headline stands what they do not. Below a second headline "it" would be read as that. */
@@ -232,27 +280,35 @@ static void choose_text(const struct plan *plan, const struct picture *picture, 
 		struct trouble *trouble = &plan->items[i];
 		const char *rest = sentence_rest(trouble->said, picture->arena);
 		bool has_second = trouble->rest.height > 0 || trouble->users != NULL;
-		if (trouble->big.height == 0 || !trouble->whole || has_second || rest[0] == '\0')
-			continue;
-		/* How many effects there are is worth less than the end of the sentence. */
-		const char *note = followed_note(trouble->follow, picture->arena);
-		const char *all = arena_printf(picture->arena, "%s%s", rest, note);
-		int room = width - SPACE_SIGN - AGE_WIDTH;
-		trouble->text = text_width(rest) <= room && text_width(all) > room ? rest : all;
+		if (trouble->big.height > 0 && trouble->whole && !has_second && rest[0] != '\0')
+			trouble->text = troubles_add_effects(trouble, rest, picture, width);
 	}
 }
 
-/* What the gravest problem costs people stands last: words behind it would seem to be about them. */
-static void add_users(const struct plan *plan, const struct picture *picture, int width, int lines)
+/* Gives the effect on people a line of its own, as the console does. Returns the lines that it takes. */
+static int troubles_add_cost(const struct plan *plan, const struct picture *picture, int width)
+{
+	struct trouble *trouble = &plan->items[0];
+	const char *users = users_of(plan, picture);
+	const struct problems *problems = problems_of(picture);
+	if (problems == NULL || users == NULL || trouble->users_whole)
+		return 0;
+	bool fits = text_width(users) <= width - SPACE_SIGN - STEP_WIDTH;
+	trouble->cost = fits ? users : text_or(problems->users_short, users);
+	return 1;
+}
+
+/* Without a line for it, the effect on people stands behind the sentence. */
+static void troubles_append_cost(const struct plan *plan, const struct picture *picture, int width)
 {
 	struct trouble *trouble = &plan->items[0];
 	struct arena *arena = picture->arena;
 	const char *users = users_of(plan, picture);
 	const struct problems *problems = problems_of(picture);
-	if (problems == NULL || users == NULL || trouble->users_whole)
+	if (problems == NULL || users == NULL || trouble->users_whole || trouble->cost != NULL)
 		return;
 	const char *dot = picture->ascii ? " - users: " : " · users: ";
-	int room = lines * (width - SPACE_SIGN - AGE_WIDTH) - text_width(dot);
+	int room = troubles_text_width(trouble, picture, width) - text_width(dot);
 	int left = room - text_width(sentence_head(trouble->said, arena));
 	users = text_width(users) > left ? text_or(problems->users_short, users) : users;
 	if (text_width(users) > left && trouble->users != NULL)
@@ -283,15 +339,13 @@ static void make_page(struct page *page, const struct trouble *trouble,
 	page_begin(page, width);
 	if (trouble->lines == 1)
 		page_cut(page, true);
-	const char *age =
-		wall_age(trouble->problem->since_ms, picture->world->now_ms, picture->arena);
-	page_pair(page, role, SPACE_SIGN, age, role, SPACE_SIGN + (age[0] == '\0' ? 0 : AGE_WIDTH),
-		  trouble->text);
+	page_pair(page, role, SPACE_SIGN, troubles_age(trouble, picture), role,
+		  width - troubles_text_width(trouble, picture, width), trouble->text);
 }
 
-/* Wraps plain texts while there are lines to spare. Returns what is left of these. */
-static int choose_wrapped(const struct plan *plan, const struct picture *picture, int width,
-			  int spare)
+/* Wraps plain texts while there are lines to spare. */
+static void choose_wrapped(const struct plan *plan, const struct picture *picture, int width,
+			   int spare)
 {
 	for (int i = 0; i < plan->count && spare > 0; i++) {
 		struct trouble *trouble = &plan->items[i];
@@ -302,17 +356,16 @@ static int choose_wrapped(const struct plan *plan, const struct picture *picture
 		spare -= trouble->lines - 1;
 		page_done(&page);
 	}
-	return spare;
 }
 
 /* The first one in block letters all the same, where one line at least is left beside it; the others get what it leaves. */
 static void plan_crowded(struct plan *plan, const struct picture *picture, int width, int height)
 {
 	struct plan first = { .items = plan->items, .count = 1 };
-	int room = first_room(height) + 1 < height - 2 ? first_room(height) + 1 : height - 2;
-	choose_big(&first, picture, width, height, room);
+	troubles_enlarge_first(plan, picture, width, height,
+			       MIN(first_room(height) + 1, height - 2));
 	choose_text(&first, picture, width);
-	add_users(&first, picture, width, 1);
+	troubles_append_cost(plan, picture, width);
 	int taken = big_lines(&plan->items[0]);
 	int left = height - taken;
 	plan->shown = plan->count <= left ? plan->count : left > 1 ? left - 1 : 0;
@@ -331,7 +384,7 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	collect(problems, true, plan.items + open);
 	for (int i = 0; i < plan.count; i++) {
 		plan.items[i].lines = 1;
-		plan.items[i].text = trouble_text(&plan.items[i], picture);
+		plan.items[i].text = trouble_text(&plan.items[i], picture, width);
 	}
 	int spare = height - plan.count;
 	if (spare <= first_room(height)) {
@@ -339,15 +392,17 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 		return plan;
 	}
 	plan.shown = plan.count;
-	spare = choose_big(&plan, picture, width, height, spare);
+	spare = troubles_enlarge_first(&plan, picture, width, height, spare);
 	spare += plan.count == 1 && big_lines(plan.items) > 0; /* no gap stands behind the last */
+	/* What people lose and what to do are worth more than large letters for the other problems. */
 	spare = choose_users(&plan, picture, width, spare);
+	plan.height = add_next(&plan, picture, spare);
+	plan.height += spare > plan.height ? troubles_add_cost(&plan, picture, width) : 0;
+	spare = troubles_enlarge_others(&plan, picture, width, spare - plan.height);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);
-	int next = spare > 0; /* what to do is worth more than a second line of words */
-	add_users(&plan, picture, width, spare > next ? LINES_EACH : 1);
-	spare = choose_wrapped(&plan, picture, width, spare - next);
-	plan.height = add_next(&plan, picture, spare + next);
+	troubles_append_cost(&plan, picture, width);
+	choose_wrapped(&plan, picture, width, spare);
 	for (int i = 0; i < plan.count; i++)
 		plan.height += plan.items[i].lines + big_lines(&plan.items[i]);
 	if (big_lines(&plan.items[plan.count - 1]) > 0)
@@ -365,10 +420,9 @@ static int draw_big(const struct bigtext *big, struct surface *surface, struct r
 {
 	if (big->height == 0)
 		return 0;
-	/* A role with a ground of its own fills the whole, and not each letter. */
-	surface_fill(surface, (struct rect){ rect.x, y, big->width + 2 * SPACE_SIGN, big->height },
-		     role);
-	bigtext_draw(big, surface, rect, rect.x + SPACE_SIGN, y, role);
+	/* White letters on a red ground would touch its edge, and merge with a white page. */
+	bigtext_draw(big, surface, rect, rect.x + SPACE_SIGN, y,
+		     role == ROLE_CRITICAL ? ROLE_CRITICAL_TEXT : role);
 	return big->height;
 }
 
@@ -403,14 +457,13 @@ static void draw_plain(const struct trouble *trouble, const struct picture *pict
 	page_done(&page);
 }
 
-static void draw_next(const struct trouble *trouble, struct surface *surface, struct rect rect,
-		      int y)
+static void troubles_draw_labelled(const char *label, enum role role, const char *text,
+				   struct surface *surface, struct rect rect, int y)
 {
-	int width =
-		surface_text(surface, rect, rect.x + SPACE_SIGN, y, -1, ROLE_DIM, trouble->step);
-	surface_cut(surface, rect, rect.x + 2 * SPACE_SIGN + width, y,
-		    rect.width - 2 * SPACE_SIGN - width,
-		    trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND, trouble->next);
+	int x = rect.x + SPACE_SIGN;
+	surface_text(surface, rect, x, y, STEP_WIDTH, ROLE_DIM, label);
+	surface_cut(surface, rect, x + STEP_WIDTH, y, rect.width - SPACE_SIGN - STEP_WIDTH, role,
+		    text);
 }
 
 static void draw_more(const struct plan *plan, struct surface *surface, struct rect rect, int y)
@@ -456,8 +509,14 @@ void troubles_draw(const struct picture *picture, struct surface *surface, struc
 		draw_plain(trouble, picture, role, surface,
 			   (struct rect){ rect.x, y, rect.width, 1 });
 		y += trouble->lines;
+		if (trouble->cost != NULL)
+			troubles_draw_labelled("users", role == ROLE_DIM ? role : ROLE_STRONG,
+					       trouble->cost, surface, rect, y++);
 		if (trouble->next != NULL)
-			draw_next(trouble, surface, rect, y++);
+			troubles_draw_labelled(trouble->step,
+					       trouble->problem->command == NULL ? ROLE_TEXT
+										 : ROLE_COMMAND,
+					       trouble->next, surface, rect, y++);
 		y += big_lines(trouble) > 0 ? 1 : 0;
 	}
 	draw_more(&plan, surface, rect, y);

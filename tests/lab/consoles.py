@@ -172,8 +172,8 @@ def console_tells_what_became_of_a_killed_node(lab):
 
 @test
 def wall_shows_a_killed_node_in_big_words_and_recovers(lab):
-    # The uppermost dots of CRITICAL, as large as they are on 120 columns.
-    critical = r"████████  ████████    ██████  ██████████  ██████    ████████    ██████    ██"
+    # The uppermost dots of CRITICAL, as large as they are above a problem.
+    critical = r"▄▀▀▀▀ █▀▀▀▄ ▀█▀ ▀▀█▀▀ ▀█▀ ▄▀▀▀▀ ▄▀▀▀▄ █"
     with lab.console("node1", "wall", "--flash") as console:
         console.see(r"Nodes ─")
         console.lose(critical)
@@ -181,7 +181,7 @@ def wall_shows_a_killed_node_in_big_words_and_recovers(lab):
         lab.do("kill", "node3")
         try:
             console.see(critical)
-            console.see(r"UNCLEAN \(offline\)")  # its name is in block letters
+            console.see(r"UNCLEAN \(offline\)")
         finally:
             lab.do("fencing", "ok")
         console.lose(critical, 90)

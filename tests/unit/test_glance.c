@@ -19,6 +19,7 @@
 #include "tables/author.h"
 #include "tables/followed.h"
 #include "tables/list.h"
+#include "tables/tile.h"
 #include "tables/verdict.h"
 #include "ui/chrome.h"
 #include "views/event_lines.h"
@@ -535,8 +536,8 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 {
 	show_lab(*state, "http-all-down", 120, 40);
 	assert_true(shown_has(*state, 2, "web, api and database are down in node1's HAProxy"));
-	assert_true(shown_has(*state, LINE_ANY,
-			      "users clients of node1's HAProxy cannot use web, api"));
+	assert_true(
+		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
 	assert_true(shown_has(*state, LINE_ANY, "this tries server web/node1"));
 }
 
@@ -594,13 +595,18 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	event_list_add(
 		&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1",
 		"controller-1 was lost; people could not use ip-198.51.100.74 for about 11 s");
+	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
 	events_add(events, &list, NULL, f->w.world.now_ms);
 	wc.events = events;
 	assert_int_equal(
 		event_lines_before(&wc, f->w.world.now_ms, &surface, (struct rect){ 0, 0, 80, 18 }),
-		4);
+		5);
 	surface_dump(&surface, &dump);
-	assert_non_null(strstr(dump.data, "about 11 s"));
+	const char *users =
+		strstr(dump.data, "users could not use ip-198.51.100.74 for about 11 s\n");
+	assert_non_null(users);
+	/* The warning is newer, and less grave. */
+	assert_non_null(strstr(users, "server web/n1 is down"));
 	bytes_done(&dump);
 	surface_done(&surface);
 	event_list_done(&list);
@@ -673,7 +679,34 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "node1 ALONE");
+	assert_string_equal(f->w.problems->users_brief, "node1 STOPS");
+	show_lab(f, "http-all-down", 120, 40);
+	assert_string_equal(f->w.problems->users_brief, "NO ACCESS?");
+	show_lab(f, "failed-blocked", 120, 40);
+	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
+}
+
+static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **state)
+{
+	static const struct {
+		const char *situation;
+		size_t node;
+		const char *word;
+	} cases[] = {
+		{ "link-down", 1, "online, 1 of 2 links" },
+		{ "failed-blocked", 2, "online, 1 failed" },
+		{ "http-all-down", 0, "online, 3 servers out" },
+	};
+	struct shown *f = *state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		show_lab(f, cases[i].situation, 120, 40);
+		const struct tile tile =
+			tile_nodes(&f->w.wc, f->w.world.now_ms, f->w.arena).items[cases[i].node];
+		assert_string_equal(tile.word, cases[i].word);
+		assert_int_equal(tile.mark, MARK_WARNING);
+	}
+	/* The fourth server is not checked, and so not known to be up. */
+	assert_true(shown_has(f, LINE_ANY, "3 of 4 DOWN"));
 }
 
 int main(void)
@@ -719,6 +752,9 @@ int main(void)
 		cmocka_unit_test(the_key_line_ends_with_quit_and_help),
 		cmocka_unit_test_setup_teardown(the_short_form_of_a_loss_says_how_far_it_goes,
 						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason, shown_set_up,
+			shown_tear_down),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -184,9 +184,10 @@ static void all_backends_that_people_miss_are_named(void **state)
 {
 	struct cluster *cluster = read_situation("http-all-down", "crm_mon.xml", 0, NULL);
 	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
-	assert_string_equal(problems->users,
-			    "clients of node1's HAProxy cannot use web, api and database; "
-			    "2 other HAProxys were not read");
+	assert_string_equal(
+		problems->users,
+		"probably nobody can use web, api and database: the servers reject the checks; "
+		"2 other HAProxys were not read");
 	problems_free(problems);
 	cluster_free(cluster);
 }

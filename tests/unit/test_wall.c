@@ -313,23 +313,21 @@ static void a_long_headline_is_read_from_afar(void **state)
 	struct bytes dump = { 0 };
 	bool rings;
 	surface_dump(board_draw(board, &world, 0, &rings), &dump);
-	/* HAPROXY FULL, CLIENTS WAIT */
+	assert_non_null(strstr(dump.data, "\n   haproxy:lb takes no new connections"));
+	assert_non_null(
+		strstr(dump.data, "\n   users  new connections to web and api wait or fail\n"));
+	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
+	board_free(board);
+	/* HAPROXY FULL, CLIENTS WAIT: a small wall has both rows, too, and lines below them in which no name is cut. */
+	board = board_new(&options, 80, 24);
+	bytes_done(&dump);
+	surface_dump(board_draw(board, &world, 0, &rings), &dump);
 	assert_non_null(
 		strstr(dump.data,
 		       "\n   █   █ ▄▀▀▀▄ █▀▀▀▄ █▀▀▀▄ ▄▀▀▀▄ █   █ █   █     █▀▀▀▀ █   █ █     █\n"));
 	assert_non_null(
 		strstr(dump.data,
 		       "\n   ▄▀▀▀▀ █     ▀█▀ █▀▀▀▀ █▄  █ ▀▀█▀▀ ▄▀▀▀▀     █   █ ▄▀▀▀▄ ▀█▀ ▀▀█▀▀\n"));
-	assert_non_null(strstr(dump.data, "\n   haproxy:lb takes no new connections"));
-	assert_non_null(
-		strstr(dump.data, " · users: new connections to web and api wait\n   or fail"));
-	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
-	board_free(board);
-	/* A small wall has both rows, too, and one line below them in which no name is cut. */
-	board = board_new(&options, 80, 24);
-	bytes_done(&dump);
-	surface_dump(board_draw(board, &world, 0, &rings), &dump);
-	assert_non_null(strstr(dump.data, "▄▀▀▀▀ █     ▀█▀ █▀▀▀▀ █▄  █ ▀▀█▀▀ ▄▀▀▀▀"));
 	assert_non_null(strstr(dump.data, "haproxy:lb takes no new connections: 100 are open"));
 	bytes_done(&dump);
 	board_free(board);
@@ -383,8 +381,9 @@ static void the_wall_clock_may_step(void **state)
 	f.world.now_ms += 2 * (int64_t)86400000;
 	assert_true(shows(board, &f, PAGE_MS, "stale 1 d"));
 	assert_true(shows(board, &f, 2 * PAGE_MS, "Applications"));
-	assert_true(shows(board, &f, 3 * PAGE_MS, "Resources"));
-	assert_true(shows(board, &f, 4 * PAGE_MS, "c1  nothing is wrong"));
+	assert_true(shows(board, &f, 3 * PAGE_MS, "Resources  page 3/4"));
+	assert_true(shows(board, &f, 4 * PAGE_MS, "page 4/4"));
+	assert_true(shows(board, &f, 5 * PAGE_MS, "c1  nothing is wrong"));
 	board_free(board);
 	wall_clusters_end(&f);
 }
@@ -472,6 +471,57 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	built_done(&built);
 }
 
+/* The lines from `first` on that have block letters in a role. */
+static int count_large_lines(const struct surface *surface, int first, int end, enum role role)
+{
+	int count = 0;
+	for (int y = first; y < end; y++) {
+		const struct cell *cells = &surface->cells[y * surface->width];
+		int x = 0;
+		while (x < surface->width &&
+		       (cells[x].role != role || cells[x].code < 0x2580 || cells[x].code > 0x2588))
+			x++;
+		count += x < surface->width;
+	}
+	return count;
+}
+
+/* The first line below the verdict, which has a ground of its own. */
+static int find_page(const struct surface *surface)
+{
+	int y = 1;
+	while (surface->cells[y * surface->width + surface->width / 2].role != ROLE_TEXT)
+		y++;
+	return y;
+}
+
+static void the_problem_has_the_largest_letters(void **state)
+{
+	static const int sizes[][2] = {
+		{ 80, 24 }, { 120, 40 }, { 160, 50 }, { 200, 60 }, { 240, 67 }
+	};
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(sizes); i++) {
+		const bool several = i % 2 != 0;
+		struct wall_clusters f;
+		bool rings;
+		wall_clusters_begin(&f, several ? 9 : 1);
+		wall_clusters_fail(&f, 0);
+		struct board *board = board_new(&options, sizes[i / 2][0], sizes[i / 2][1]);
+		const struct surface *s = board_draw(board, &f.world, 0, &rings);
+		int page = find_page(s);
+		int problem = count_large_lines(
+			s, page, s->height, several ? ROLE_BANNER_CRITICAL : ROLE_CRITICAL_TEXT);
+		assert_true(count_large_lines(s, 0, page, ROLE_BANNER_CRITICAL) > 0);
+		assert_true(problem >= count_large_lines(s, 0, page, ROLE_BANNER_CRITICAL));
+		assert_int_equal(count_large_lines(s, page, s->height, ROLE_TEXT), 0);
+		/* What people lose: beside the four problems of this cluster, 24 lines have no room for it. */
+		assert_true(several || s->height == 24 ||
+			    count_large_lines(s, page, s->height, ROLE_STRONG) >= 4);
+		board_free(board);
+		wall_clusters_end(&f);
+	}
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -489,6 +539,7 @@ int main(void)
 		cmocka_unit_test(the_picture_moves_so_that_nothing_burns_in),
 		cmocka_unit_test(a_month_leaves_nothing_behind),
 		cmocka_unit_test(an_application_without_takeover_is_named_and_marked),
+		cmocka_unit_test(the_problem_has_the_largest_letters),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
