@@ -131,7 +131,7 @@ struct history {
 	uint64_t turn; /* number of observations */
 	uint64_t note_turn;
 	int64_t observed_ms; /* the last one, -1: none */
-	int64_t judged_ms; /* when problems were noted last, -1: never */
+	int64_t judged_ms; /* when problems were noted or confirmed last, -1: never */
 	struct keyed rows; /* struct history_row */
 	/* By the index in cluster.proxies of the cluster that was observed last. */
 	struct history_row **by_proxy;
@@ -180,6 +180,9 @@ void history_observe(struct history *history, const struct cluster *cluster, int
 
 /* Notes the present problems, and the findings that are held back until they have lasted; forgets those that are over. */
 void history_note(struct history *history, const struct problems *problems, int64_t now_ms);
+
+/* Notes that the cluster was still the same at this time, which counts as a check: see rules_settles(). */
+void history_confirm(struct history *history, int64_t now_ms);
 
 /* When a problem, or a finding that is held back, was first seen; -1: it is new. */
 int64_t history_seen_ms(const struct history *history, const char *code, const char *subject);

@@ -71,6 +71,12 @@ void history_note(struct history *history, const struct problems *problems, int6
 	keyed_compact(&history->since);
 }
 
+void history_confirm(struct history *history, int64_t now_ms)
+{
+	if (history->judged_ms >= 0)
+		history->judged_ms = now_ms;
+}
+
 int64_t history_seen_ms(const struct history *history, const char *code, const char *subject)
 {
 	const struct history_since *since = history_find_since(history, code, subject);

@@ -28,7 +28,9 @@
 /* The rules need a history of this length. Making it takes at most the budget. */
 #define BEFORE_MS        ((int64_t)15 * 60 * 1000)
 #define BEFORE_BUDGET_US ((int64_t)100000)
-#define LOGS_SIZE        ((size_t)4194304)
+/* The last seconds of it tell a move from an outage, and have a budget of their own. */
+#define LAST_BUDGET_US ((int64_t)500000)
+#define LOGS_SIZE      ((size_t)4194304)
 /* The time limit for `holter events`: reading thousands of scheduler inputs takes a while. */
 #define ASKED_MS ((int64_t)120000)
 
@@ -332,9 +334,10 @@ static struct history *replay_history(void *user)
 	struct replay *replay = user;
 	struct scan *scan =
 		scan_new(replay->past, replay->like, replay->at_ms - BEFORE_MS, replay->at_ms + 1);
-	int64_t end_us = clock_mono_us() + BEFORE_BUDGET_US;
-	while (clock_mono_us() < end_us && scan_step(scan, BEFORE_BUDGET_US))
-		;
+	if (scan_step(scan, BEFORE_BUDGET_US)) {
+		scan_skip_to(scan, replay->at_ms - SCAN_SETTLE_MS);
+		scan_step(scan, LAST_BUDGET_US);
+	}
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
 	return known;

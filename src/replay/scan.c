@@ -57,6 +57,9 @@ struct scan {
 	const struct cluster_settings *settings;
 	struct vec times; /* int64_t: when something can have changed */
 	size_t next; /* index of `times` */
+	/* A moment at which nothing has changed, but which is judged, too; INT64_MAX: none. */
+	int64_t due_ms;
+	int64_t to_ms;
 	size_t gap; /* index of the next silence */
 	struct scene *scene;
 	uint64_t seq;
@@ -86,7 +89,20 @@ struct scan *scan_new(const struct past *past, const struct cluster_settings *cl
 	scan->history = history_new();
 	scan->events = events_new();
 	scan->times = scan_moments_find(past, from_ms, to_ms);
+	scan->to_ms = to_ms;
+	scan->due_ms = INT64_MAX;
+	scan_skip_to(scan, from_ms);
 	return scan;
+}
+
+void scan_skip_to(struct scan *scan, int64_t at_ms)
+{
+	const int64_t *times = scan->times.items;
+	if (at_ms <= scan->past->from_ms || at_ms <= scan->scene->at_ms)
+		return;
+	while (scan->next < scan->times.count && times[scan->next] < at_ms)
+		scan->next++;
+	scan->due_ms = at_ms;
 }
 
 void scan_free(struct scan *scan)
@@ -126,18 +142,66 @@ static void scan_mark_gaps(struct scan *scan, int64_t until_ms)
 	}
 }
 
-static bool scan_begin_moment(struct scan *scan)
+/* Takes the next moment off the list; INT64_MAX: there is none. */
+static int64_t scan_take_moment(struct scan *scan)
 {
 	const int64_t *times = scan->times.items;
+	const int64_t due_ms = scan->due_ms;
 	size_t first = scan->next;
+	scan->due_ms = INT64_MAX;
+	if (first == scan->times.count || due_ms < times[first])
+		return due_ms < scan->to_ms && due_ms <= scan->past->until_ms ? due_ms : INT64_MAX;
 	while (scan->next < scan->times.count && times[scan->next] <= times[first] + SCAN_MOMENT_MS)
 		scan->next++;
-	if (scan->next == first)
+	return times[scan->next - 1];
+}
+
+/* Whether nothing was recorded from the moment of the scene on. */
+static bool scan_is_in_gap(const struct scan *scan)
+{
+	return past_silences_find(scan->scene->silences, NULL) != NULL;
+}
+
+/* Whether the next state follows so soon that the one of the scene may be a moment of a change. At the end of the data nobody
+ * could tell whether it was. */
+static bool scan_is_followed_soon(const struct scan *scan)
+{
+	const struct past *past = scan->past;
+	const int64_t until_ms = scan->scene->at_ms + SCAN_SETTLE_MS;
+	for (size_t i = scan->scene->next;
+	     i < past->document_count && past->documents[i].at_ms < until_ms; i++) {
+		if (past_is_state(&past->documents[i]))
+			return until_ms <= past->until_ms;
+	}
+	return false;
+}
+
+static bool scan_begin_moment(struct scan *scan)
+{
+	int64_t at_ms = scan_take_moment(scan);
+	if (at_ms == INT64_MAX)
 		return false;
-	int64_t at_ms = times[scan->next - 1];
+	bool was_watched = scan->past->watched && !scan_is_in_gap(scan);
 	scan_mark_gaps(scan, at_ms);
 	scene_go_to(scan->scene, at_ms);
+	/* A past has only the changes, but the rules wait for the end of a move only if the cluster is checked often. */
+	if (was_watched || scan_is_followed_soon(scan))
+		history_confirm(scan->history, at_ms);
 	return true;
+}
+
+/* Plans to judge again when the first finding that is held back has settled: no document may come by then. A skip comes first. */
+static void scan_await_held(struct scan *scan, const struct problems *problems)
+{
+	if (scan->due_ms != INT64_MAX || scan_is_in_gap(scan))
+		return;
+	for (size_t i = 0; i < problems->held_count; i++) {
+		const struct problem_held *held = &problems->held[i];
+		int64_t due_ms =
+			history_seen_ms(scan->history, held->code, held->subject) + SCAN_SETTLE_MS;
+		if (due_ms > scan->scene->at_ms && due_ms < scan->due_ms)
+			scan->due_ms = due_ms;
+	}
 }
 
 static enum step scan_read_sources(struct scan *scan, int64_t budget_us)
@@ -182,6 +246,7 @@ static enum step scan_judge(struct scan *scan, int64_t budget_us)
 	VEC_ADD(&scan->moments, struct world_moment, .at_ms = scan->scene->at_ms,
 		.severity = problems->verdict);
 	history_note(scan->history, problems, scan->scene->at_ms);
+	scan_await_held(scan, problems);
 	problems_free(problems);
 	if (scan->cluster == NULL)
 		return STEP_END;

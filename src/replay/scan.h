@@ -14,6 +14,7 @@
 #include "base/vec.h"
 #include "config/cluster.h"
 #include "model/world.h"
+#include "rules/problems.h"
 
 struct events;
 struct history;
@@ -22,10 +23,16 @@ struct scan;
 /* Documents within this time are one moment: sources are read one after the other. */
 #define SCAN_MOMENT_MS 500
 
-/* Scans from the first moment at or after `from_ms` to the last one before `to_ms`. All arguments are borrowed. */
+/* The rules hold back for this long what may be a moment of a change. */
+#define SCAN_SETTLE_MS (problem_limits_default.stopped_ms)
+
+/* Scans from the state at `from_ms` to the last moment before `to_ms`. All arguments are borrowed. */
 struct scan *scan_new(const struct past *past, const struct cluster_settings *cluster,
 		      int64_t from_ms, int64_t to_ms);
 void scan_free(struct scan *scan); /* or NULL */
+
+/* Goes on with the state at `at_ms`, unless the scan is past it. */
+void scan_skip_to(struct scan *scan, int64_t at_ms);
 
 /* Works for about `budget_us` microseconds (at least a piece). True: more to do. */
 bool scan_step(struct scan *scan, int64_t budget_us);

@@ -79,11 +79,11 @@ class Replay(Past):
                 return
         raise AssertionError(f"{words} are not on the screen: {terminal.seen.decode()}")
 
-    def look_through(self, terminal):
+    def look_through(self, terminal, strip=r"20:26 -+X+\| 20:28"):
         """The past is looked through bit by bit; each time the whole screen is drawn."""
         end = time.monotonic() + 60
         shown = ""
-        while not re.search(r"20:26 -+X+\| 20:28", shown):
+        while not re.search(strip, shown):
             self.assertLess(time.monotonic(), end, shown)
             terminal.type(b"\x0c")
             terminal.read_for(0.2)
@@ -141,6 +141,40 @@ class Replay(Past):
         terminal = test_console.Terminal("replay", path, "--at=20:30", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"not recorded from Thu 20:27 to Thu 20:36")
+
+    def verdict_at(self, path, at):
+        return re.search("(OK|WARNING|CRITICAL): cluster", self.run_piped(path, f"--at={at}").stdout)[1]
+
+    def test_a_move_is_not_critical_but_a_stop_that_lasts_is(self):
+        """Each comes after 20 minutes without a change, and no document follows the second."""
+        with open(os.path.join(LAB, "healthy", "crm_mon.xml"), "rb") as file:
+            well = file.read()
+        stopped = re.sub(rb'(?s)<resource id="mail".*?</resource>',
+                         b'<resource id="mail" resource_agent="ocf:heartbeat:Dummy" role="Stopped" active="false" managed="true"/>', well)
+        states = [(3, after, 1, status) for after, status in ((0, well), (1200, stopped), (1204, well), (2400, stopped))]
+        marks = [(4, after, 0, b"") for after in range(30, 2500, 60)]
+        path = os.path.join(self.folder.name, "00000001-20260528T202640Z.rec")
+        with open(path, "wb") as file:
+            file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"status pacemaker"), *sorted(states + marks, key=lambda record: record[1]),
+                               (9, 2500, 0, b"Terminated")))
+        self.assertEqual([self.verdict_at(path, at) for at in ("20:46:40", "21:06:45", "21:06:50")], ["OK", "OK", "CRITICAL"])
+        terminal = test_console.Terminal("replay", path, "--ascii", "--color=never", env=self.environment)
+        self.addCleanup(terminal.close)
+        self.look_through(terminal, r"20:26 -+X+\| 21:08")
+        self.press(terminal, b"{", b"PAST Thu 28 May 21:06:50", b"mail is down")
+        self.press(terminal, b"{", b"nothing became critical before this moment")
+
+    def test_a_scheduler_input_before_a_start_is_not_critical(self):
+        """A standby ends twice: the clones start within 4 s, and then not for 100 s."""
+        with open(os.path.join(LAB, "healthy", "cib.xml"), encoding="utf-8") as file:
+            well = file.read()
+        with open(os.path.join(LAB, "node-standby", "cib.xml"), encoding="utf-8") as file:
+            standby = file.read()
+        ended = standby.replace('name="standby" value="on"', 'name="standby" value="off"')
+        inputs = (standby, 600), (ended, 1200), (well, 1204), (standby, 1800), (ended, 2400), (ended, 2450), (well, 2500)
+        for number, (cib, after) in enumerate(inputs, 3):
+            self.write(number, cib, BEGIN + after)
+        self.assertEqual([self.verdict_at(self.past, at) == "CRITICAL" for at in ("20:46:40", "21:07:00")], [False, True])
 
     def test_logs_of_that_moment(self):
         """Of all nodes, in the order of time, and nothing that was written later."""

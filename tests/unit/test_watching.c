@@ -16,6 +16,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "changes/history.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "support/test.h"
@@ -454,6 +455,22 @@ static void a_heartbeat_says_that_all_is_still_so(void **state)
 	end();
 }
 
+static bool is_checked_since_its_reading(void)
+{
+	const struct cluster *cluster = engine_world(run.engine).cluster;
+	say("");
+	return engine_history(run.engine)->judged_ms > cluster->snapshot->wall_ms + QUIET_MS;
+}
+
+/* Else the first change after a quiet time is judged as by a single check, and a move is critical for a moment. */
+static void a_heartbeat_counts_as_a_check(void **state)
+{
+	begin("helper");
+	run_until(is_watched);
+	run_until(is_checked_since_its_reading);
+	end();
+}
+
 static void it_polls_while_the_helper_is_not_connected(void **state)
 {
 	begin("helper");
@@ -604,6 +621,7 @@ int main(void)
 		watching_test(uncertain_changes_are_read_at_once),
 		watching_test(the_status_of_a_helper_causes_no_reading_of_the_cib),
 		watching_test(a_heartbeat_says_that_all_is_still_so),
+		watching_test(a_heartbeat_counts_as_a_check),
 		watching_test(it_polls_while_the_helper_is_not_connected),
 		watching_test(it_polls_where_the_helper_dies_and_starts_it_again),
 		watching_test(it_polls_where_no_helper_can_tell),
