@@ -220,6 +220,7 @@ static void handover_add_incident(struct handover *handover, const struct incide
 			     .part = HANDOVER_HAPPENED,
 			     .at_ms = incident->from_ms,
 			     .severity = incident->severity,
+			     .shown = incident->shown,
 			     .incident = true,
 			     .missed = incident->outage_count > 0,
 			     /* Outages are never combined: each has its own duration. */

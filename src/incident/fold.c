@@ -85,7 +85,7 @@ static void fold_add(struct vec *groups, const struct timeline_event *event)
 		group->first = event;
 	}
 	group->last_ms = event->at_ms;
-	group->severity = severity_worse(group->severity, event->severity);
+	group->severity = severity_worse(group->severity, incident_event_severity(event));
 	/* The first node has named them. */
 	if (group->count > 0 && fold_is_seen_by_several(event->kind) &&
 	    !same_text(group->first->node, event->node))

@@ -17,7 +17,7 @@ struct incidents;
 
 struct folded {
 	int64_t at_ms; /* of the first event */
-	enum severity severity; /* of the worst event */
+	enum severity severity; /* of the worst event, as people are shown it */
 	const char *text;
 };
 

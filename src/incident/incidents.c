@@ -38,6 +38,7 @@ struct episode {
 	int64_t to_ms; /* when everything was back */
 	int rank; /* of the gravest event; 0: nothing was wrong */
 	enum severity severity;
+	enum severity shown;
 	bool missed; /* something was unavailable for long, or still is */
 	size_t root;
 	size_t incident;
@@ -55,6 +56,13 @@ struct finder {
 	struct incidents *incidents;
 	struct episode *episodes; /* one for each event; only those of roots are used */
 };
+
+enum severity incident_event_severity(const struct timeline_event *event)
+{
+	bool is_grave = event->kind == TIMELINE_FAILURE &&
+			(event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
+	return is_grave ? SEVERITY_CRITICAL : event->severity;
+}
 
 /* Ranks an event by how well it describes the trouble; 0: nothing was wrong. */
 static int incident_rank(const struct timeline_event *event)
@@ -114,8 +122,10 @@ static void incident_make_episodes(struct finder *f)
 			episode->busy_ms = event->at_ms;
 		episode->to_ms = MAX(end_ms, episode->to_ms);
 		episode->rank = MAX(rank, episode->rank);
-		if (rank > 0)
-			episode->severity = severity_worse(episode->severity, event->severity);
+		if (rank == 0)
+			continue;
+		episode->severity = severity_worse(episode->severity, event->severity);
+		episode->shown = severity_worse(episode->shown, incident_event_severity(event));
 	}
 }
 
@@ -250,6 +260,7 @@ static void incident_add_episode(struct finder *f, struct vec *open, struct epis
 		later->latest_ms = MAX(later->latest_ms, of->end_ms);
 	incident->to_ms = MAX(episode->to_ms, incident->to_ms);
 	incident->severity = severity_worse(incident->severity, episode->severity);
+	incident->shown = severity_worse(incident->shown, episode->shown);
 	incident->planned = incident->planned &&
 			    incident_is_work(&f->timeline->events[episode->root]) &&
 			    episode->rank < RANK_OF_TROUBLE;

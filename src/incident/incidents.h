@@ -17,6 +17,7 @@
 #include "timeline/story.h"
 
 struct timeline;
+struct timeline_event;
 
 /* All outages of one thing in an incident. */
 struct outage {
@@ -45,7 +46,8 @@ struct incident_reason {
 struct incident {
 	int64_t from_ms;
 	int64_t to_ms; /* when everything was back; CLOCK_UNKNOWN: it is not over */
-	enum severity severity;
+	enum severity severity; /* for scripts */
+	enum severity shown; /* for people: the worst incident_event_severity() of its trouble */
 	size_t main; /* the event that describes it best */
 	size_t first; /* index of an event */
 	size_t last;
@@ -76,6 +78,10 @@ struct incidents {
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 				const struct account *states);
 void incidents_done(struct incidents *incidents);
+
+/* The severity that people are shown for an event: a failure has that of its problem, see pacemaker_failure_severity(). Logs do not
+ * tell which failures the cluster ignores. Scripts get event->severity. */
+enum severity incident_event_severity(const struct timeline_event *event);
 
 /* In still_missing.c: sets for each event when the thing that it made unavailable was back. CLOCK_UNKNOWN: it is still
  * missing; 0: the event made nothing unavailable. `back` has room for all events. */

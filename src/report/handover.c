@@ -47,6 +47,7 @@ void handover_add(struct handover *handover, const struct handover_item *item)
 	struct arena *arena = handover_arena(handover);
 	struct handover_item *added = vec_push(&handover->items, sizeof(*added));
 	*added = *item;
+	added->shown = severity_worse(item->shown, item->severity);
 	added->subject = arena_strdup(arena, text_or(item->subject, ""));
 	added->text = arena_strdup(arena, text_or(item->text, ""));
 	added->what = item->what == NULL ? added->text : arena_strdup(arena, item->what);
@@ -115,7 +116,7 @@ static const char *handover_item_words(struct paper *paper, const struct handove
 /* Incidents that users noticed rank first, then other incidents, then the rest; each by severity. */
 static int handover_rank(const struct handover_item *item)
 {
-	return (item->incident + item->missed) * SEVERITY_COUNT + (int)item->severity;
+	return (item->incident + item->missed) * SEVERITY_COUNT + (int)item->shown;
 }
 
 /* Sets `shown` for the items of a part that fit on a screen: by rank, and the latest of equals. Returns how many are left out. */
@@ -152,7 +153,7 @@ static void handover_put_part(struct paper *paper, const struct handover *handov
 		if (shown[i])
 			paper_line(paper, items[i].at_ms, "%s",
 				   handover_item_words(paper, &items[i], &again[i]))
-				->mark = severity_event_mark(items[i].severity);
+				->mark = severity_event_mark(items[i].shown);
 	}
 	if (left > 0)
 		paper_more(paper, "%zu more: %s%s", left, parts[part].more,
@@ -184,7 +185,7 @@ static struct grid handover_table(const void *data)
 	const struct handover *handover = data;
 	struct grid grid = GRID("handover", "Handover", columns);
 	VEC_FOREACH (const struct handover_item, item, &handover->items) {
-		grid_row(&grid, mark_of_severity(item->severity));
+		grid_row(&grid, mark_of_severity(item->shown));
 		grid_put(&grid, parts[item->part].word);
 		grid_put_time(&grid, item->at_ms);
 		grid_put(&grid, severity_name(item->severity));

@@ -31,6 +31,7 @@ struct handover_item {
 	enum handover_part part;
 	int64_t at_ms; /* -1: unknown */
 	enum severity severity;
+	enum severity shown; /* for people, if it is worse than `severity` */
 	bool incident; /* HAPPENED: something went wrong */
 	bool missed; /* … and people could not use something */
 	const char *what; /* HAPPENED: text that is the same whenever this happens; NULL: `text` */

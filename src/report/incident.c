@@ -55,7 +55,7 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 		incident_line(incidents, incident, words, sizeof(words));
 		paper_line(paper, incident->from_ms, "%s: %s",
 			   incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)), words)
-			->mark = severity_event_mark(incident->severity);
+			->mark = severity_event_mark(incident->shown);
 	}
 	if (incidents->count > 0)
 		paper_more(paper, "One of them in full: holter incident TIME%s%s",
@@ -64,7 +64,7 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 
 /* The page */
 
-/* "; 412 requests failed", or "" if none failed or were counted. */
+/* "412 requests failed", or NULL if none failed or were counted. */
 static const char *incident_count_failed(struct paper *paper, const struct vec *failed)
 {
 	int64_t count = 0;
@@ -73,9 +73,30 @@ static const char *incident_count_failed(struct paper *paper, const struct vec *
 		count += item->count;
 		requests = requests || item->requests;
 	}
-	return count == 0 ? ""
-			  : paper_text(paper, "; %" PRId64 " %s%s failed", count,
+	return count == 0 ? NULL
+			  : paper_text(paper, "%" PRId64 " %s%s failed", count,
 				       requests ? "request" : "connection", count == 1 ? "" : "s");
+}
+
+/* Returns the sentence on what people missed, without its full stop. */
+static const char *incident_describe_loss(struct paper *paper, const struct incident_report *report,
+					  const struct incident *incident)
+{
+	char missed[WORDS_SIZE];
+	const char *failed = incident_count_failed(paper, &report->failed);
+	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
+		return paper_text(paper, "People could not use %s%s%s", missed,
+				  failed == NULL ? "" : "; ", text_or(failed, ""));
+	return failed == NULL
+		       ? "No interruption of a service is known"
+		       : paper_text(paper, "No service is known to have been down, but %s", failed);
+}
+
+/* An agent may end its reason with a full stop, but here the sentence goes on, or gets its own. */
+static void incident_drop_full_stop(char *words)
+{
+	for (size_t len = strlen(words); len > 0 && words[len - 1] == '.'; len--)
+		words[len - 1] = '\0';
 }
 
 /* Returns a few sentences: the event and its reason, the unavailable things, the end, and the effects. */
@@ -85,23 +106,18 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 	const struct incidents *incidents = report->incidents;
 	char what[WORDS_SIZE];
 	char why[WORDS_SIZE];
-	char missed[WORDS_SIZE];
 	char effects[WORDS_SIZE];
-	incident_what(incidents, incident, what, sizeof(what));
-	incident_why(incidents, incident, why, sizeof(why));
-	incident_missed(incident, missed, sizeof(missed));
-	incident_effects(incidents, incident, effects, sizeof(effects));
+	incident_drop_full_stop(incident_what(incidents, incident, what, sizeof(what)));
+	incident_drop_full_stop(incident_why(incidents, incident, why, sizeof(why)));
+	incident_drop_full_stop(incident_effects(incidents, incident, effects, sizeof(effects)));
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
 	int64_t ms = incident_end_ms(report, incident) - incident->from_ms;
 	const char *lasted = CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000);
-	return paper_text(paper, "%s%s%s. %s%s%s. %s%s%s%s.", what,
+	return paper_text(paper, "%s%s%s. %s. %s%s%s%s.", what,
 			  why[0] != '\0'            ? "; possible reason: "
 			  : incident->why_count > 0 ? ""
 						    : "; no log that was read says why",
-			  why,
-			  missed[0] == '\0' ? "No interruption of a service is known"
-					    : "People could not use ",
-			  missed, incident_count_failed(paper, &report->failed),
+			  why, incident_describe_loss(paper, report, incident),
 			  over           ? "It was over after "
 			  : report->live ? "It is not over after "
 					 : "It was not over at the end of the data, after ",

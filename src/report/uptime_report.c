@@ -278,7 +278,7 @@ static struct grid uptime_incident_grid(const struct uptime_report *report)
 	char words[WORDS_SIZE];
 	const struct incident *incident;
 	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL;) {
-		grid_row(&grid, mark_of_severity(incident->severity));
+		grid_row(&grid, mark_of_severity(incident->shown));
 		grid_put_time(&grid, incident->from_ms);
 		grid_put_time(&grid, incident->to_ms);
 		grid_put(&grid, incident_line(report->incidents, incident, words, sizeof(words)));
@@ -328,8 +328,8 @@ static const struct incident *uptime_find_worst(const struct uptime_report *repo
 	const struct incident *worst = NULL;
 	const struct incident *incident;
 	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL;) {
-		if (worst == NULL || incident->severity > worst->severity ||
-		    (incident->severity == worst->severity &&
+		if (worst == NULL || incident->shown > worst->shown ||
+		    (incident->shown == worst->shown &&
 		     uptime_missed_ms(incident) > uptime_missed_ms(worst)))
 			worst = incident;
 	}
@@ -340,7 +340,7 @@ static void uptime_put_worst(FILE *out, const struct incidents *incidents,
 			     const struct incident *incident, int64_t now_ms)
 {
 	char words[WORDS_SIZE];
-	enum mark mark = mark_of_severity(incident->severity);
+	enum mark mark = mark_of_severity(incident->shown);
 	fprintf(out, "<section class=\"now %s\">\n<p class=\"verdict %s\"><strong>%s %s</strong> ",
 		html_class(mark), html_class(mark), mark_glyph(mark, false),
 		CLOCK_LOCAL(incident->from_ms, CLOCK_STAMP));

@@ -101,6 +101,16 @@ class Incident(Told):
         self.assertIn("venus was lost; no log that was read says why. No interruption of a service is known.", page)
         self.assertIn("holter events", page.split("Still open")[1])
 
+    def test_a_failure_has_the_sign_of_its_problem(self):
+        """Scripts get a warning."""
+        incident, = self.found(mars=log("mars", (10, "Result of start operation for shop on mars: ok"),
+                                        (60, "Result of monitor operation for shop on mars: error (Unknown state.)"),
+                                        (61, "Result of stop operation for shop on mars: ok"),
+                                        (62, "Result of start operation for shop on mars: ok")))
+        self.assertEqual(incident["severity"], "warning")
+        self.assertRegex(self.ask(), "✗ 2026-03-02 10:01:00 .*monitor of shop failed")
+        self.assertIn("✗ 10:01:00  monitor of shop failed", self.ask("10:01"))
+
     def test_a_start_that_fails_says_why_a_resource_has_ended(self):
         page = self.tell("10:01", mars=log("mars", (10, "Result of start operation for shop on mars: ok"),
                                            (60, "Result of monitor operation for shop on mars: not running"),
