@@ -26,6 +26,7 @@ void account_done(struct account *account)
 	VEC_FOREACH (struct account_thing, thing, &account->things) {
 		free(thing->key);
 		free(thing->place);
+		free(thing->resource);
 		vec_done(&thing->outages);
 		vec_done(&thing->unknown);
 	}
@@ -199,6 +200,14 @@ void account_set(struct account *account, enum account_kind kind, const char *na
 		account_set_state(account, thing, state, cause);
 	if (state == ACCOUNT_UP)
 		account_note_place(thing, place, interrupted);
+}
+
+void account_set_resource(struct account *account, const char *application, const char *resource)
+{
+	size_t index = map_get(&account->names[ACCOUNT_APPLICATION], text_or(application, NO_NAME));
+	struct account_thing *things = account->things.items;
+	if (index != MAP_NONE && things[index].resource == NULL)
+		things[index].resource = xstrdup(resource);
 }
 
 void account_end(struct account *account, int64_t at_ms)

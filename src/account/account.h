@@ -64,6 +64,7 @@ struct account_thing {
 	char *key; /* "resource:vip" */
 	const char *name; /* in the key */
 	char *place; /* the only node that it runs on, or ran on last; NULL: several, or unknown */
+	char *resource; /* the one that runs an application; else NULL */
 	enum account_state state;
 	int64_t since_ms; /* of the state */
 	uint64_t turn;
@@ -134,6 +135,9 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place);
 
+/* Notes which resource runs an application: it has no events of its own. */
+void account_set_resource(struct account *account, const char *application, const char *resource);
+
 /* Takes back that a thing is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);
 
@@ -150,7 +154,8 @@ void account_set_events_since(struct account *account, enum account_kind kind, c
 void account_complete(struct account *events, const struct account *states);
 
 /* Corrects the outages found in states by those of events, which know the exact times, and also outages that were too short
- * to be seen. A thing that was down at the first look had gone down earlier, but not before `from_ms`. */
+ * to be seen. A thing that was down at the first look had gone down earlier, but not before `from_ms`. An application gets the
+ * outages of its resource, where the states show the same for both. */
 void account_correct(struct account *account, const struct account *events, int64_t from_ms);
 
 /* Returns NULL if there is none. */

@@ -60,6 +60,39 @@ static bool account_overlaps(const struct account_outage *logged,
 	       (logged->open || outage->from_ms - slack_ms <= logged->to_ms);
 }
 
+/* The sum of the outages in the states that overlap one of events. */
+static int64_t account_seen_around_ms(const struct account_thing *thing,
+				      const struct account_outage *logged)
+{
+	int64_t sum = 0;
+	VEC_FOREACH (const struct account_outage, seen, &thing->outages) {
+		if (account_overlaps(logged, seen, SLACK_MS))
+			sum += seen->to_ms - seen->from_ms;
+	}
+	return sum;
+}
+
+/* Lists the outages by events that an application shares with its resource, which must not be corrected yet. Where the states differ,
+ * they count: a database can serve without a promotion, and be down with one. */
+static struct vec account_list_shared(const struct account *states, const struct account *events,
+				      const struct account_thing *application)
+{
+	const struct account_thing *resource =
+		account_find(states, ACCOUNT_RESOURCE, application->resource);
+	if (resource == NULL)
+		return (struct vec){ 0 };
+	struct vec logged = account_list_by_events(events, resource);
+	struct account_outage *items = logged.items;
+	size_t kept = 0;
+	for (size_t i = 0; i < logged.count; i++) {
+		if (account_seen_around_ms(application, &items[i]) ==
+		    account_seen_around_ms(resource, &items[i]))
+			items[kept++] = items[i];
+	}
+	logged.count = kept;
+	return logged;
+}
+
 /* The part of an outage in these times: struct account_unknown. */
 static int64_t account_overlap_ms(const struct account_outage *outage, const struct vec *unknown)
 {
@@ -185,7 +218,9 @@ static void account_thing_correct(const struct account *account, struct account_
 				  const struct account *events, int64_t from_ms)
 {
 	const struct account_thing *known = account_find(events, thing->kind, thing->name);
-	struct vec logged = account_list_by_events(events, thing);
+	struct vec logged = thing->kind == ACCOUNT_APPLICATION
+				    ? account_list_shared(account, events, thing)
+				    : account_list_by_events(events, thing);
 	struct vec seen = thing->outages;
 	int64_t lost_ms = account_seen_lost_ms(account, thing);
 	thing->outages = (struct vec){ 0 };
@@ -221,6 +256,12 @@ void account_correct(struct account *account, const struct account *events, int6
 		if (by_events->kind == ACCOUNT_SERVICE)
 			account_add(account, ACCOUNT_SERVICE, by_events->name);
 	}
-	VEC_FOREACH (struct account_thing, thing, &account->things)
-		account_thing_correct(account, thing, events, from_ms);
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		if (thing->kind == ACCOUNT_APPLICATION)
+			account_thing_correct(account, thing, events, from_ms);
+	}
+	VEC_FOREACH (struct account_thing, thing, &account->things) {
+		if (thing->kind != ACCOUNT_APPLICATION)
+			account_thing_correct(account, thing, events, from_ms);
+	}
 }

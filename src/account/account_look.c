@@ -405,6 +405,7 @@ static void account_read_application(struct look *look, const struct application
 		 application->class == APPLICATION_BY_DESIGN)
 		state = ACCOUNT_PLANNED;
 	account_set(look->account, ACCOUNT_APPLICATION, name, state, application->text, primary);
+	account_set_resource(look->account, name, application->resource);
 }
 
 /* Whether a person has taken a server out of use. If its name cannot be resolved, or its agent reports it, nobody has. */

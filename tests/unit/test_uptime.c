@@ -621,6 +621,43 @@ static void test_an_outage_in_unrecorded_time(UNUSED void **state)
 	account_done(&events);
 }
 
+/* Sets the application db and its resource vip. */
+static void set_both(struct account *account, int64_t at_ms, enum account_state application,
+		     enum account_state resource)
+{
+	set(account, at_ms, resource, "it failed");
+	account_set(account, ACCOUNT_APPLICATION, "db", application, "no node serves", NULL);
+	account_set_resource(account, "db", "vip");
+}
+
+/* The first outage is that of the resource; the second goes on after it; the application has no part in the third. */
+static void test_an_application_has_the_times_of_its_resource(UNUSED void **state)
+{
+	struct account states = { 0 };
+	struct account events = { 0 };
+	set_both(&states, 1000, ACCOUNT_UP, ACCOUNT_UP);
+	set_both(&states, 10000, ACCOUNT_DOWN, ACCOUNT_DOWN);
+	set_both(&states, 18000, ACCOUNT_UP, ACCOUNT_UP);
+	set_both(&states, 110000, ACCOUNT_DOWN, ACCOUNT_DOWN);
+	set_both(&states, 118000, ACCOUNT_DOWN, ACCOUNT_UP);
+	set_both(&states, 170000, ACCOUNT_UP, ACCOUNT_UP);
+	set_both(&states, 210000, ACCOUNT_UP, ACCOUNT_DOWN);
+	set_both(&states, 218000, ACCOUNT_UP, ACCOUNT_UP);
+	account_end(&states, 300000);
+	for (int64_t at_ms = 10000; at_ms < 300000; at_ms += 100000) {
+		set(&events, at_ms, ACCOUNT_DOWN, "node2 was lost");
+		set(&events, at_ms + 14000, ACCOUNT_UP, NULL);
+	}
+	account_end(&events, 300000);
+	account_correct(&states, &events, 0);
+	const struct account_thing *db = account_find(&states, ACCOUNT_APPLICATION, "db");
+	assert_int_equal(db->outages.count, 2);
+	assert_int_equal(account_lost_ms(db, false), 14000 + 60000);
+	assert_int_equal(db->up_ms, db->known_ms - 14000 - 60000);
+	account_done(&states);
+	account_done(&events);
+}
+
 static void test_written(void **state)
 {
 	struct bench *bench = *state;
@@ -675,6 +712,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_not_recorded, set_up, tear_down),
 		cmocka_unit_test(test_each_outage_has_its_own_cause),
 		cmocka_unit_test(test_an_outage_in_unrecorded_time),
+		cmocka_unit_test(test_an_application_has_the_times_of_its_resource),
 		cmocka_unit_test_setup_teardown(test_written, set_up, tear_down),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
