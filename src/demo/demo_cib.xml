@@ -7,8 +7,11 @@
      198.51.100.0/26 internal API, 198.51.100.64/26 storage, 198.51.100.128/26 storage management,
      203.0.113.0/24 public. The fencing devices carry the MAC address of the controller that they switch off.
 
+     The last change is by Pacemaker itself: the demo's past ends with another one, and a change by a person
+     would be an event where the present follows it.
+
      The schema and the role names are old ones, so that Pacemaker 2.0 to 3.0 take it as it is. -->
-<cib validate-with="pacemaker-3.2" crm_feature_set="3.1.0" admin_epoch="0" epoch="214" num_updates="0" have-quorum="1" dc-uuid="1" cib-last-written="Mon Nov 16 09:12:44 2026" update-origin="controller-0" update-client="cibadmin" update-user="root">
+<cib validate-with="pacemaker-3.2" crm_feature_set="3.1.0" admin_epoch="0" epoch="214" num_updates="0" have-quorum="1" dc-uuid="1" cib-last-written="Mon Nov 16 09:12:44 2026" update-origin="controller-0" update-client="crmd" update-user="hacluster">
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">

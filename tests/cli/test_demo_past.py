@@ -37,6 +37,21 @@ class DemoPast(Service):
         self.assertNotIn(None, sessions["nova_api"])
         self.assertGreater(max(sessions["nova_api"]), 2 * min(sessions["nova_api"]), "a night is no day")
 
+    def test_the_reports_agree(self):
+        past = f"{self.folder.name}/local"
+        run("demo", f"--past={past}")
+        things = json.loads(run("report", past, "--format=json").stdout)["things"]
+        outages = {(thing["kind"], thing["name"]): thing["interruptions"] for thing in things}
+        self.assertEqual(len(outages["resource", "redis"]), 2)
+        self.assertEqual(outages["application", "Redis"], outages["resource", "redis"])
+        failure, = (incident for incident in json.loads(run("incident", past, "--format=json").stdout)["incidents"]
+                    if "galera failed" in incident["what"])
+        self.assertRegex(run("incident", failure["from"], past).stdout,
+                         r"Unknown state\. No service is known to have been down, but \d+ requests failed\.")
+        handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
+        self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
+        self.assertRegex(run("report", past, "--format=html").stdout, "✗.*monitor of galera failed")
+
     def test_the_page_tells_of_it(self):
         self.serve(sources=["--demo"])
         # It is made with what the processor has left.
@@ -52,6 +67,20 @@ class DemoPast(Service):
             told = run("events", recordings[0].rpartition("/")[0], f"--since={begun}", "--format=json").stdout if recordings else ""
             return told != "" and any(event["time"] > begun for event in json.loads(told)["events"])
         terminal.read_until(is_told)
+
+    def test_nobody_changes_the_configuration_where_it_meets_the_present(self):
+        begun = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+        terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"3 of 3 online")
+        terminal.press(b"7", b"was lost")
+        past = glob.glob(f"{self.folder.name}/*/*.rec")[0].rpartition("/")[0]
+
+        def lately():
+            return json.loads(run("events", past, "--since=30m", "--format=json").stdout)
+        # The last status of the past is older than an hour.
+        terminal.read_until(lambda _: any(cover["to"] >= begun for cover in lately()["covered"]))
+        self.assertEqual([event["text"] for event in lately()["events"] if event["kind"] == "configuration"], [])
 
     def test_the_key_for_the_past_opens_it(self):
         terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
