@@ -107,8 +107,12 @@ static void console_screen_save(const struct screen *screen, const char *base, s
 	size_t at = screen->trail.at;
 	while (at > 0 && !console_is_kept(screen->trail.items[at].view))
 		at--;
-	if (console_is_kept(screen->trail.items[at].view))
-		bytes_printf(&all, "view %s\n", views[screen->trail.items[at].view]->name);
+	size_t view = screen->trail.items[at].view;
+	/* The user has not chosen a list that the console itself has opened. */
+	if (at == 0 && screen->led_to_list && views[view]->several)
+		view = screen->first_view;
+	if (console_is_kept(view))
+		bytes_printf(&all, "view %s\n", views[view]->name);
 	for (size_t i = 0; i < view_count; i++)
 		console_save_view(screen, i, &all);
 	filters_write(&screen->named_filters, &all);

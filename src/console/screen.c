@@ -276,22 +276,24 @@ static void screen_draw_keys(struct screen *screen, const struct world *world, c
 	chrome_draw_keys(&chrome, &screen->surface, screen->surface.height - 1, &screen->hits);
 }
 
-/* Until the first key, the console shows the list of clusters as long as one is worse than that on the screen. */
+/* Until the first key, the console shows the list of clusters as long as one is worse than that on the screen. Another view than the
+ * overview was somebody's choice, and gives way only to a critical cluster. */
 static void screen_lead_to_worst(struct screen *screen, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (!screen->surface.calm || screen->layers.count > 0 || wc == NULL || wc->problems == NULL)
+	if (!screen->surface.calm || screen->layers.count > 0 || screen->trail.at > 0 ||
+	    wc == NULL || wc->problems == NULL)
 		return;
 	const enum severity worst = world_severity(&world->clusters[world_worst(world)]);
 	/* Many warnings come from the CIB: a cluster is not better because its CIB comes later. */
 	const bool has_cib = wc->cluster->snapshot->cib_status.state != FETCH_NEVER;
-	const bool leads = worst >= (has_cib ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
-			   wc->problems->verdict < worst;
-	const char *shown = leads ? "overview" : "clusters";
-	if (leads == screen->led_to_list || strcmp(screen_view(screen)->name, shown) != 0)
-		return;
-	trail_here(&screen->trail)->view = view_find(leads ? "clusters" : "overview");
-	screen->led_to_list = leads;
+	struct trail_place *place = trail_here(&screen->trail);
+	if (!screen->led_to_list)
+		screen->first_view = place->view;
+	const bool minds_warnings = has_cib && screen->first_view == view_find("overview");
+	screen->led_to_list = worst >= (minds_warnings ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
+			      wc->problems->verdict < worst;
+	place->view = screen->led_to_list ? view_find("clusters") : screen->first_view;
 }
 
 /* Updates which views have a tab. */

@@ -13,7 +13,7 @@ import time
 import promises
 import stored
 import test_console
-from cli_case import HOLTER, main
+from cli_case import HOLTER, SOURCE, main
 from do_case import Screen
 
 
@@ -82,6 +82,18 @@ class Kept(Screen):
         terminal = test_console.Terminal("console", *self.sources, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"Problems")
+
+    def test_a_critical_cluster_comes_before_the_saved_view_which_is_not_lost(self):
+        lab = f"{SOURCE}/tests/fixtures/lab"
+        self.put("two.conf", "".join(f'cluster {name} {{ pacemaker = "exec:cat {lab}/{name}/crm_mon.xml" corosync = "off" haproxy = "off" }}\n'
+                                     for name in ("healthy", "node-unclean")))
+        self.put("state/holter/console", "holter-console 2 more\nview resources\n")
+        terminal = test_console.Terminal("console", f"--config={self.lab}/two.conf", env=self.environment)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"QUORUM", b"node3 is lost")
+        terminal.type(b"q")
+        terminal.end()
+        self.assertIn("\ncluster healthy\nview resources\n", self.get("state/holter/console"))
 
     def test_each_cluster_opens_as_it_was_left(self):
         sources = "".join(f'cluster {name} {{ pacemaker = "local" corosync = "off" haproxy = "off" }}\n' for name in "ab")
