@@ -14,6 +14,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "commands/command.h"
 #include "commands/lookup.h"
 #include "config/theme_file.h"
 #include "console/actor.h"
@@ -435,10 +436,52 @@ static bool palette_runs_first_match(const struct palette *palette, const struct
 	       !palette_find_thing(view_cluster(world), name, &subject);
 }
 
+/* Replaces the first word of a line that has arguments by its first match, if that is a command. */
+static void palette_complete_verb(struct palette *palette, const struct world *world)
+{
+	char name[PROMPT_SIZE];
+	char line[2 * PROMPT_SIZE];
+	void *user = NULL;
+	const struct actor *actor = palette->screen->actor;
+	const char *word = palette->prompt.text + strspn(palette->prompt.text, " ");
+	const char *rest = strchr(word, ' ');
+	if (rest == NULL)
+		return;
+	snprintf(name, sizeof(name), "%.*s", (int)(rest - word), word);
+	/* "disable web" means stop to a user of pcs, and must not become frontend-disable. */
+	const char *meant = command_called_elsewhere(name);
+	if (palette_is_command(actor, name) || (meant != NULL && strstr(meant, name) == NULL))
+		return;
+	struct choice choice = { .words = palette->words,
+				 .typed = name,
+				 .room = PROMPT_SIZE - strlen(rest),
+				 .actor = actor,
+				 .first = true };
+	palette_offer_first_words(&choice, palette->screen, world);
+	if (choice.count > 0 && choice.words[0].score >= FUZZY_HOLDS &&
+	    palette_verb_find(actor, choice.words[0].text, &user) != NULL) {
+		snprintf(line, sizeof(line), "%s%s", choice.words[0].text, rest);
+		prompt_set(&palette->prompt, line);
+	}
+	palette_update_typed(palette);
+	palette_refresh(palette, world);
+}
+
+/* The blank behind the first word completes it, so that the line shows what Enter runs, and offers its arguments. */
+static void palette_on_change(struct palette *palette, const struct world *world,
+			      const struct key *key)
+{
+	const struct prompt *prompt = &palette->prompt;
+	palette_update_typed(palette);
+	if (key->kind == KEY_CHAR && key->code == ' ' && prompt->text[prompt->cursor] == '\0')
+		palette_complete_verb(palette, world);
+}
+
 static void palette_enter(struct screen *screen, const struct world *world, struct palette *palette)
 {
 	struct error err;
 	char line[PROMPT_SIZE];
+	palette_complete_verb(palette, world);
 	/* Completes the line if only one word matches it, unless a new file may be meant. */
 	bool is_only = !palette->is_file && palette->total == 1 && palette->chosen == 0 &&
 		       palette->typed[0] != '\0' && palette->words[0].score >= FUZZY_HOLDS;
@@ -492,7 +535,7 @@ static void palette_key(struct screen *screen, const struct world *world, void *
 	switch (prompt_key(&palette->prompt, key)) {
 	case PROMPT_ENTERED: palette_enter(screen, world, palette); break;
 	case PROMPT_LEFT: layers_close(&screen->layers, palette); break;
-	case PROMPT_CHANGED: palette_update_typed(palette); break;
+	case PROMPT_CHANGED: palette_on_change(palette, world, key); break;
 	default: break;
 	}
 }

@@ -309,6 +309,32 @@ static void enter_runs_the_first_that_answers(void **state)
 	screen_set_actor(f->screen, NULL);
 }
 
+static void the_first_match_takes_the_arguments(void **state)
+{
+	struct shown *f = *state;
+	screen_set_actor(f->screen, &actor);
+	shown_type_line(f, "stand ctl2");
+	assert_true(shown_has(f, LINE_LAST, ":standby ctl2"));
+	shown_press(f, "Enter");
+	assert_true(shown_has(f, LINE_LAST, "standby of ctl2"));
+	/* The first word is typed last. */
+	shown_type_line(f, " ctl1");
+	shown_press(f, "Home");
+	shown_type(f, "stand");
+	shown_press(f, "Enter");
+	assert_true(shown_has(f, LINE_LAST, "standby of ctl1"));
+	/* Letters that are only scattered over a name do not choose a command. */
+	shown_run(f, "stby ctl1");
+	assert_true(shown_has(f, LINE_ANY, "\"stby\" takes no arguments"));
+	shown_press(f, "Esc");
+	static const struct palette_verb other[] = { { .name = "frontend-disable", .help = "" } };
+	const struct actor own = { .verbs = other, .verb_count = 1 };
+	screen_set_actor(f->screen, &own);
+	shown_run(f, "disable web");
+	assert_true(shown_has(f, LINE_ANY, "did you mean stop?"));
+	screen_set_actor(f->screen, NULL);
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -325,6 +351,7 @@ int main(void)
 		CASE(arrows_walk_through_what_answers),
 		CASE(q_leaves_as_in_other_programs),
 		CASE(enter_runs_the_first_that_answers),
+		CASE(the_first_match_takes_the_arguments),
 		CASE(lines_come_back),
 		CASE(an_actors_words_and_keys_join),
 		CASE(what_may_not_be_done_is_not_offered),
