@@ -45,11 +45,15 @@ const char *hap_state_name(enum hap_state state)
 	return states[state];
 }
 
+int64_t haproxy_session_limit(const struct hap_row *row)
+{
+	return row->type == HAP_BACKEND ? -1 : row->numbers[HAP_SLIM];
+}
+
 bool hap_is_near_limit(const struct hap_row *row)
 {
-	int64_t limit = row->numbers[HAP_SLIM];
-	return row->type != HAP_BACKEND && limit > 0 &&
-	       row->numbers[HAP_SCUR] >= limit - limit / 10;
+	int64_t limit = haproxy_session_limit(row);
+	return limit > 0 && row->numbers[HAP_SCUR] >= limit - limit / 10;
 }
 
 bool hap_has_no_address(const struct hap_row *row)

@@ -262,7 +262,10 @@ struct haproxy {
 	size_t malformed_count;
 };
 
-/* Whether the sessions are at nine tenths of the row's limit. A backend's limit is fullconn, which limits nothing. */
+/* The most sessions that a row takes, or -1. A backend has no limit: its slim is fullconn, which refuses nobody. */
+int64_t haproxy_session_limit(const struct hap_row *row);
+
+/* Whether the sessions are at nine tenths of that limit. */
 bool hap_is_near_limit(const struct hap_row *row);
 
 /* Whether a server waits for an address that its name has not: a slot of "server-template" that is free, mostly. */

@@ -135,10 +135,12 @@ static void grid_write_html_cell(FILE *out, const struct grid *grid, const struc
 	html_between(out, "", grid->columns[i].title, "\">");
 	if (i == 0)
 		html_mark(out, row->mark);
-	if (i == 0 && row->place != NULL && row->cells[i] != NULL)
-		grid_put_link(out, row->cells[i], row->place);
-	else
+	if (i > 0 || row->place == NULL || row->cells[i] == NULL)
 		html_linked(out, grid->links, row->cells[i]);
+	else if (strcmp(row->place, GRID_NO_LINK) == 0)
+		html_text(out, row->cells[i]);
+	else
+		grid_put_link(out, row->cells[i], row->place);
 	fputs("</td>", out);
 }
 

@@ -64,7 +64,9 @@ void grid_row(struct grid *grid, enum mark mark);
 void grid_put(struct grid *grid, const char *text);
 void grid_putf(struct grid *grid, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
-/* On a page, the first cell of the last row links to this address, which is borrowed. */
+/* On a page, the first cell of the last row links to this address, which is borrowed. With NULL, the names in the cell are linked
+ * as in other cells; with GRID_NO_LINK, nothing is. */
+#define GRID_NO_LINK ""
 void grid_link_row(struct grid *grid, const char *place);
 
 /* Puts a time as RFC 3339; CLOCK_UNKNOWN is unknown. */

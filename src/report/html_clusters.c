@@ -29,7 +29,7 @@ static void html_clusters_put_tile(FILE *out, const struct tile *tile, const cha
 	fputs("</li>\n", out);
 }
 
-/* "1 critical, 8 ok" */
+/* "1 critical, 8 OK" */
 static void html_clusters_put_counts(FILE *out, const struct world *world, struct arena *arena)
 {
 	size_t counts[SEVERITY_COUNT] = { 0 };
@@ -40,7 +40,8 @@ static void html_clusters_put_counts(FILE *out, const struct world *world, struc
 	for (size_t i = SEVERITY_COUNT; i-- > 0;) {
 		if (counts[i] == 0)
 			continue;
-		fprintf(out, "%s%zu %s", joint, counts[i], severity_name((enum severity)i));
+		fprintf(out, "%s%zu %s", joint, counts[i],
+			mark_word(mark_of_severity((enum severity)i)));
 		joint = ", ";
 	}
 }

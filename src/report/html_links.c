@@ -170,7 +170,12 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 	word[len] = '\0';
 	const size_t at = map_get(&links->words, word);
 	const struct html_thing *thing = at == MAP_NONE ? NULL : &links->things[at];
-	return thing != NULL && (whole || html_links_is_clear(thing->kind, word)) ? thing : NULL;
+	if (thing == NULL || whole)
+		return thing;
+	/* A sentence does not tell which is meant if a resource and a service have this name. */
+	if (thing->kind == HTML_RESOURCE && html_links_find(links, HTML_SERVICE, word) != NULL)
+		return NULL;
+	return html_links_is_clear(thing->kind, word) ? thing : NULL;
 }
 
 void html_linked(FILE *out, const struct html_links *links, const char *text)

@@ -122,7 +122,8 @@ static void table_report_put_row(struct grid *grid, const struct table *table,
 		if (!table_report_is_stable(&table->columns[i]))
 			continue;
 		struct field field = table->columns[i].get(wc, row, now_ms, scratch);
-		field.text = text_or(field.plain, field.text);
+		if (field.plain != NULL)
+			field = (struct field){ .type = FIELD_TEXT, .text = field.plain };
 		table_report_put_plain(grid, &table->columns[i], &field);
 	}
 }
@@ -177,6 +178,19 @@ static void table_report_put_text(struct grid *grid, const struct field *field, 
 	bytes_done(&text);
 }
 
+/* Returns the link target of a row's name. A frontend or backend may have the name of a resource that it has nothing to do with. */
+static const char *table_report_place(const struct html_links *links, const struct table *table,
+				      const struct world_cluster *wc, size_t row)
+{
+	if (table != &proxies_table || table_report_is_server(wc, row))
+		return html_links_row_place(links, table, row);
+	const struct cluster_service *service = proxies_row_service(wc, row);
+	if (service == NULL)
+		return GRID_NO_LINK;
+	const size_t index = (size_t)(service - wc->cluster->services);
+	return text_or(html_links_row_place(links, &services_table, index), GRID_NO_LINK);
+}
+
 size_t table_grid(struct grid *grid, struct grid_column *columns, const struct table *table,
 		  const char *const *names, size_t limit, const struct world_cluster *wc,
 		  const struct html_links *links, int64_t now_ms)
@@ -212,7 +226,7 @@ size_t table_grid(struct grid *grid, struct grid_column *columns, const struct t
 			int depth = i == 0 && table->depth != NULL ? table->depth(wc, row) : 0;
 			table_report_put_text(grid, &field, depth);
 		}
-		grid_link_row(grid, html_links_row_place(links, table, row));
+		grid_link_row(grid, table_report_place(links, table, wc, row));
 	}
 	return rows - grid->rows.count;
 }

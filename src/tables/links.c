@@ -7,6 +7,8 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/same.h"
+#include "model/problem.h"
 #include "tables/cell.h"
 #include "tables/list.h"
 #include "tables/table.h"
@@ -56,6 +58,23 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 	return scratch;
 }
 
+/* Whether it is critical that the peer has no link left. It is not if the peer was stopped. */
+static bool links_peer_is_lost(const struct world_cluster *wc, const struct coro_link *link)
+{
+	const struct corosync *c = wc->cluster->corosync;
+	const bool by_position = link->peer < 0 && link->peer_position >= 0 &&
+				 (size_t)link->peer_position < c->node_count;
+	const char *name = by_position
+				   ? corosync_node_name(wc->cluster, &c->nodes[link->peer_position])
+				   : peer_name(wc, link);
+	for (size_t i = 0; name != NULL && wc->problems != NULL && i < wc->problems->count; i++) {
+		const struct problem *problem = &wc->problems->items[i];
+		if (same_text(problem->code, "link-all-down") && same_text(problem->subject, name))
+			return problem->severity == SEVERITY_CRITICAL;
+	}
+	return false;
+}
+
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
 	const struct coro_node *node;
@@ -64,7 +83,9 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 		return MARK_UNKNOWN;
 	if (link->enabled == TRI_FALSE)
 		return MARK_OFF;
-	return link->connected == TRI_TRUE ? MARK_OK : MARK_WARNING;
+	if (link->connected == TRI_TRUE)
+		return MARK_OK;
+	return links_peer_is_lost(wc, link) ? MARK_CRITICAL : MARK_WARNING;
 }
 
 CELL(get_peer)

@@ -4,6 +4,7 @@
 /* Rows of HAProxy: frontends, listeners, servers and backends, in the order of each instance, but with
  * a backend before its servers, so that these are its children. */
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -48,6 +49,13 @@ size_t proxies_row_index(const struct world_cluster *wc, size_t row)
 	return row == service->first_server ? end : row - 1;
 }
 
+const struct cluster_service *proxies_row_service(const struct world_cluster *wc, size_t row)
+{
+	const struct cluster_service *service = service_before(wc->cluster, row);
+	return service != NULL && service->backend_row == proxies_row_index(wc, row) ? service
+										     : NULL;
+}
+
 static const struct cluster_proxy *proxy_at(const struct world_cluster *wc, size_t row)
 {
 	return &wc->cluster->proxies[proxies_row_index(wc, row)];
@@ -78,7 +86,8 @@ static int depth(const struct world_cluster *wc, size_t row)
 
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
-	return proxy_at(wc, row)->mark;
+	const struct cluster_service *service = proxies_row_service(wc, row);
+	return service != NULL ? service_mark(wc, service) : proxy_at(wc, row)->mark;
 }
 
 /* A server's or listener's own name: its proxy stands above it. */
@@ -90,8 +99,22 @@ CELL(get_name)
 }
 
 CELL_IS(get_type, cell_text(hap_type_name(proxy_at(wc, row)->row->type)))
-CELL_IS(get_status, cell_text_as(proxy_status_words(proxy_at(wc, row)->row, scratch),
-				 mark_severity(mark(wc, row))))
+
+/* A backend has the word of its service. Scripts and filters keep HAProxy's own. */
+CELL(proxies_status)
+{
+	const struct cluster_proxy *proxy = proxy_at(wc, row);
+	const struct cluster_service *service = proxies_row_service(wc, row);
+	const char *own = proxy_status_words(proxy->row, scratch);
+	const char *word = service == NULL ? proxy->row->status : service_word(wc, service);
+	if (word == proxy->row->status)
+		return cell_text_as(own, mark_severity(proxy->mark));
+	struct field field = words_service_is_unchecked(wc, service)
+				     ? cell_text(word)
+				     : cell_text_as(word, mark_severity(mark(wc, row)));
+	field.plain = own;
+	return field;
+}
 
 /* Of a server that is out of use first why, as far as that is told; of one that is down first what the check said. */
 CELL(get_check)
@@ -128,6 +151,22 @@ CELL(get_since)
 	return span_ms < 0 ? cell_none() : cell_number(FIELD_DURATION, span_ms);
 }
 
+/* Leaves a cell empty if its number is of a backend's fullconn, which is no limit. Scripts keep the number. */
+static struct field proxies_cell_of_limit(const struct hap_row *r, struct field field,
+					  char *scratch)
+{
+	if (field.type == FIELD_NONE || haproxy_session_limit(r) >= 0)
+		return field;
+	snprintf(scratch, SCRATCH_SIZE, "%" PRId64, field.number);
+	return (struct field){ .type = FIELD_NONE, .plain = scratch };
+}
+
+CELL(proxies_session_limit)
+{
+	const struct hap_row *r = proxy_at(wc, row)->row;
+	return proxies_cell_of_limit(r, cell_count(r->numbers[HAP_SLIM]), scratch);
+}
+
 /* Sessions as a share of their limit. */
 CELL(get_load)
 {
@@ -139,7 +178,7 @@ CELL(get_load)
 	field.severity = field.number >= 100  ? SEVERITY_CRITICAL
 			 : field.number >= 80 ? SEVERITY_WARNING
 					      : SEVERITY_OK;
-	return field;
+	return proxies_cell_of_limit(proxy_at(wc, row)->row, field, scratch);
 }
 
 /* Errors of all kinds since the counters began. */
@@ -220,7 +259,6 @@ NUMBER_GETTER(get_backup, HAP_BCK, FIELD_COUNT)
 NUMBER_GETTER(get_queue, HAP_QCUR, FIELD_COUNT)
 NUMBER_GETTER(get_sessions, HAP_SCUR, FIELD_COUNT)
 NUMBER_GETTER(get_sessions_max, HAP_SMAX, FIELD_COUNT)
-NUMBER_GETTER(get_session_limit, HAP_SLIM, FIELD_COUNT)
 NUMBER_GETTER(get_sessions_total, HAP_STOT, FIELD_COUNT)
 NUMBER_GETTER(get_rate, HAP_RATE, FIELD_RATE)
 NUMBER_GETTER(get_request_rate, HAP_REQ_RATE, FIELD_RATE)
@@ -235,9 +273,9 @@ static const struct column columns[] = {
 	{ "name", "PROXY", 14, 60, 4, 1, ALIGN_LEFT, get_name },
 	{ "instance", "INSTANCE", 8, 24, 0, 3, ALIGN_LEFT, get_instance },
 	{ "type", "TYPE", 8, 8, 0, 3, ALIGN_LEFT, get_type },
-	{ "status", "STATUS", 8, 24, 1, 1, ALIGN_LEFT, get_status },
+	{ "status", "STATUS", 8, 24, 1, 1, ALIGN_LEFT, proxies_status },
 	{ "sessions", "SESSIONS", 8, 9, 0, 2, ALIGN_RIGHT, get_sessions },
-	{ "session_limit", "LIMIT", 5, 9, 0, 5, ALIGN_RIGHT, get_session_limit },
+	{ "session_limit", "LIMIT", 5, 9, 0, 5, ALIGN_RIGHT, proxies_session_limit },
 	{ "load", "LOAD", 5, 6, 0, 6, ALIGN_RIGHT, get_load },
 	{ "rate", "RATE", 7, 10, 0, 3, ALIGN_RIGHT, get_rate },
 	{ "queue", "QUEUE", 5, 8, 0, 3, ALIGN_RIGHT, get_queue },

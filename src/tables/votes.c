@@ -47,15 +47,25 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 	return scratch;
 }
 
+/* Returns the cluster's node for a member of corosync, or NULL. */
+static const struct cluster_node *votes_find_node(const struct cluster *cluster,
+						  const struct coro_node *member)
+{
+	for (size_t i = 0; i < cluster->node_count && member != NULL; i++) {
+		if (cluster->nodes[i].coro == member)
+			return &cluster->nodes[i];
+	}
+	return NULL;
+}
+
 /* A member is a node of the cluster, whatever number corosync gives it; the quorum device is the cluster's. */
 static void subject(const struct world_cluster *wc, size_t row, struct subject *out)
 {
-	const struct coro_node *node = node_at(wc, row);
-	subject_set(out, SUBJECT_CLUSTER, "");
-	for (size_t i = 0; i < wc->cluster->node_count && node != NULL; i++) {
-		if (wc->cluster->nodes[i].coro == node)
-			subject_set(out, SUBJECT_NODE, wc->cluster->nodes[i].name);
-	}
+	const struct cluster_node *node = votes_find_node(wc->cluster, node_at(wc, row));
+	if (node == NULL)
+		subject_set(out, SUBJECT_CLUSTER, "");
+	else
+		subject_set(out, SUBJECT_NODE, node->name);
 }
 
 static enum mark mark(const struct world_cluster *wc, size_t row)
@@ -69,7 +79,11 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 	}
 	if (node->member == TRI_UNKNOWN)
 		return MARK_UNKNOWN;
-	return node->member == TRI_TRUE ? MARK_OK : MARK_WARNING;
+	if (node->member == TRI_TRUE)
+		return MARK_OK;
+	const struct cluster_node *absent = votes_find_node(wc->cluster, node);
+	return absent != NULL && words_node_mark(wc, absent) == MARK_CRITICAL ? MARK_CRITICAL
+									      : MARK_WARNING;
 }
 
 CELL(get_name)

@@ -119,15 +119,6 @@ static int find_links(const struct corosync *c, int32_t ids[static LINKS_MAX])
 	return count;
 }
 
-static enum mark link_mark(const struct coro_link *link)
-{
-	if (link->connected == TRI_UNKNOWN)
-		return MARK_UNKNOWN;
-	if (link->enabled == TRI_FALSE)
-		return MARK_OFF;
-	return link->connected == TRI_TRUE ? MARK_OK : MARK_CRITICAL;
-}
-
 /* In so many columns: the address, where there is room for it the latency, and then how often the link was down. The
  * latency is of the last answer, so that of a link that is down says nothing any more. */
 static void link_words(const struct coro_link *link, const char *word, int columns, char *out,
@@ -149,24 +140,26 @@ static void link_words(const struct coro_link *link, const char *word, int colum
 		snprintf(out, size, "%s%s%s", word, gap, address);
 }
 
-static void draw_link(const struct coro_link *link, struct surface *surface, struct rect cell)
+static void draw_link(const struct coro_link *link, enum mark mark, struct surface *surface,
+		      struct rect cell)
 {
-	enum mark mark = link_mark(link);
-	const char *word = mark == MARK_OK         ? "connected"
-			   : mark == MARK_CRITICAL ? "DISCONNECTED"
-			   : mark == MARK_OFF      ? "not enabled"
-						   : "not known";
+	const bool is_down = mark >= MARK_WARNING;
+	const char *word = mark == MARK_OK    ? "connected"
+			   : is_down          ? "DISCONNECTED"
+			   : mark == MARK_OFF ? "not enabled"
+					      : "not known";
 	char text[256];
 	int room = cell.width - 3;
 	link_words(link, word, room, text, sizeof(text));
 	surface_sign(surface, cell, cell.x, cell.y, mark, false);
 	surface_fit(surface, cell, cell.x + 2, cell.y, room,
-		    mark == MARK_CRITICAL ? ROLE_CRITICAL_TEXT : ROLE_TEXT, text);
+		    is_down ? role_of_mark(mark) : ROLE_TEXT, text);
 }
 
 /* Returns the lines that it took. */
-static int draw_links(const struct cluster *cluster, struct surface *surface, struct rect rect)
+static int draw_links(const struct world_cluster *wc, struct surface *surface, struct rect rect)
 {
+	const struct cluster *cluster = wc->cluster;
 	const struct corosync *c = cluster->corosync;
 	int32_t ids[LINKS_MAX];
 	int count = find_links(c, ids);
@@ -181,6 +174,7 @@ static int draw_links(const struct cluster *cluster, struct surface *surface, st
 		surface_printf(surface, rect, rect.x + 2 + name_width + i * width, rect.y,
 			       ROLE_HEADING, "LINK %d", (int)ids[i]);
 	int y = rect.y + 1;
+	size_t row = 0; /* of links_table */
 	for (size_t n = 0; n < c->node_count && y < rect.y + rect.height; n++) {
 		const struct coro_node *node = &c->nodes[n];
 		if (node->link_count == 0)
@@ -190,13 +184,14 @@ static int draw_links(const struct cluster *cluster, struct surface *surface, st
 		snprintf(id, sizeof(id), "node %" PRId64, node->id);
 		surface_fit(surface, rect, rect.x + 2, y, name_width - 1, ROLE_STRONG,
 			    name != NULL ? name : id);
-		for (size_t i = 0; i < node->link_count; i++) {
+		for (size_t i = 0; i < node->link_count; i++, row++) {
 			int at = 0;
 			while (at < count && ids[at] != node->links[i].id)
 				at++;
 			struct rect cell = { rect.x + 2 + name_width + at * width, y, width, 1 };
 			if (at < count)
-				draw_link(&node->links[i], surface, cell);
+				draw_link(&node->links[i], links_table.mark(wc, row), surface,
+					  cell);
 		}
 		y++;
 	}
@@ -266,7 +261,7 @@ static struct rect draw_state(struct corosync_state *s, const struct world_clust
 	votes.height = wanted < below.height / 2 ? wanted : below.height / 2;
 	table_pane_draw(&s->votes, wc, now_ms, surface, votes, true);
 	below = rest_below(below, votes.height);
-	int links = draw_links(wc->cluster, surface, below);
+	int links = draw_links(wc, surface, below);
 	if (late)
 		surface_fade(surface, below); /* opinions are drawn over it: they are others' */
 	below = rest_below(below, links);

@@ -133,6 +133,21 @@ class Page(Written):
         self.assertRegex(page, r"(?s)<h1>2 clusters.*CRITICAL.*<h2>Clusters: 2 critical<.*east.*west.*<h1[^>]*>east.*<h1[^>]*>west")
         self.assertEqual(Tags(page).open, [])
 
+    def test_clusters_are_counted_in_the_words_of_the_wall(self):
+        config = self.write("two.conf", "".join(f'cluster {name} {{ pacemaker = "exec:cat {LAB}/../{name}/crm_mon.xml" corosync = off haproxy = off }}\n'
+                                                for name in ("healthy", "node-unclean")))
+        self.assertIn("<h2>Clusters: 1 critical, 1 OK<", run("snapshot", "--format=html", f"--config={config}").stdout)
+
+    def test_a_backend_is_its_service_and_not_the_resource_of_its_name(self):
+        sources = (f"--pacemaker=exec:cat {LAB}/crm_mon.xml", f"--corosync=exec:cat {LAB}/corosync.txt", f"--haproxy=lb=exec:cat {LAB}/haproxy.txt")
+        page = run("snapshot", "--format=html", *sources).stdout
+        table = re.search("(?s)<h2>HAProxy: .*?</table>", page)[0]
+        self.assertRegex(table, r'<tr class="unknown">.*href="#service-[^"]*">web</a>.*>backend<.*>UNREACHABLE\?<')
+        self.assertNotIn('"#resource-web"', table)
+        self.assertIn("service web has lost", page)
+        # Scripts get what HAProxy says.
+        self.assertIn(",web,lb,backend,UP,0,40,0,", run("snapshot", "--format=csv", "--table=proxies", *sources).stdout)
+
     def first_screen(self, situation, haproxy="cat"):
         lab = f"{LAB}/../{situation}"
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {lab}/crm_mon.xml", f"--corosync=exec:cat {lab}/corosync.txt",

@@ -80,7 +80,7 @@ static void cells_say_and_show_how_things_are(void **state)
 		{ "resources", "backup-fs", "FLAGS", "disabled", ROLE_OFF },
 		{ "haproxy", "mysql", "SERVERS UP", "2/3", ROLE_WARNING },
 		{ "haproxy", "mysql", "NODES", "without ctl3", ROLE_TEXT },
-		{ "corosync", "ctl3", "MEMBER", "absent", ROLE_WARNING },
+		{ "corosync", "ctl3", "MEMBER", "absent", ROLE_CRITICAL_TEXT },
 		{ "failures", "galera", "OPERATION", "monitor 10s", ROLE_TEXT },
 		{ "applications", "Galera", "TAKEOVER", "no", ROLE_TEXT },
 	};
@@ -259,6 +259,9 @@ static void lines_in_special_cases(void **state)
 		  "? nodes       1 of 3 online, 2 not seen from here" },
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2 absent    not seen" },
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api      NOT KNOWN" },
+		/* A link is as grave as its problem: ctl2 has another one, ctl3 has none. */
+		{ scene_failing, "corosync", 120, 40, LINE_ANY, "▲ DISCONNECTED" },
+		{ scene_failing, "corosync", 120, 40, LINE_ANY, "✗ DISCONNECTED" },
 		{ scene_failing, "overview", 39, 10, LINE_ANY, "needs 40x10, has 39x10" },
 		{ scene_failing, "overview", 40, 10, 2, "✗ CRITICAL  ctl3 is lost" },
 	};

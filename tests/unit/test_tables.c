@@ -172,9 +172,14 @@ static void proxy_cells(void **state)
 	server->numbers[HAP_LASTCHG] = 200;
 	server->numbers[HAP_ECON] = 3;
 	server->numbers[HAP_ERESP] = 4;
-	builder_row(b, HAP_BACKEND, "api", "BACKEND", "DOWN");
+	struct hap_row *backend = builder_row(b, HAP_BACKEND, "api", "BACKEND", "DOWN");
+	backend->numbers[HAP_SCUR] = 90;
+	backend->numbers[HAP_SLIM] = 10; /* fullconn */
 	struct built built = built_new(b);
 	assert_string_equal(built_cell(&built, &proxies_table, 0, "load"), "90%");
+	assert_string_equal(built_cell(&built, &proxies_table, 0, "session_limit"), "100");
+	assert_string_equal(built_cell(&built, &proxies_table, 1, "load"), "");
+	assert_string_equal(built_cell(&built, &proxies_table, 1, "session_limit"), "");
 	assert_string_equal(built_cell(&built, &proxies_table, 0, "check"), "");
 	assert_string_equal(built_cell(&built, &proxies_table, 2, "check"),
 			    "L7STS/503 Service Unavailable");
