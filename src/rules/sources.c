@@ -381,10 +381,9 @@ static void sources_add_option(struct rule_context *j, const char *option, const
 	p->said = *statement;
 	p->evidence = rules_text(j, "pacemaker: cluster_options %s=%s", option, value);
 	/* An option that is true here is false by default, so it is deleted. */
-	p->command =
-		strcmp(value, "true") == 0
-			? rules_command(j, "crm_attribute", "--name", option, "--delete")
-			: rules_command(j, "crm_attribute", "--name", option, "--update", "true");
+	p->command = rules_command(j, "crm_attribute", "--type=crm_config",
+				   rules_text(j, "--name=%s", option),
+				   strcmp(value, "true") == 0 ? "--delete" : "--update=true");
 }
 
 void rule_maintenance_mode(struct rule_context *j)

@@ -346,9 +346,10 @@ static void an_unmanaged_stopped_resource_is_down(void **state)
 			down->text,
 			all ? "front is down: in maintenance mode Pacemaker does not start it"
 			    : "front is down: Pacemaker does not manage it");
-		assert_string_equal(down->command,
-				    all ? "crm_attribute --name maintenance-mode --delete"
-					: "crm_resource --meta -r front -p is-managed -v true");
+		assert_string_equal(
+			down->command,
+			all ? "crm_attribute --type=crm_config --name=maintenance-mode --delete"
+			    : "crm_resource --meta -r front -p is-managed -v true");
 		assert_int_equal(judged_index(&judged, "resource-stopped", "ipmi"),
 				 PROBLEM_NO_CAUSE);
 		judged_done(&judged);
@@ -891,7 +892,7 @@ static void fencing_without_a_device_is_not_switched_on(UNUSED void **state)
 	assert_null(off->command);
 	assert_string_equal(off->otherwise, "configure a fencing device first, then");
 	assert_string_equal(off->otherwise_command,
-			    "crm_attribute --name stonith-enabled --update true");
+			    "crm_attribute --type=crm_config --name=stonith-enabled --update=true");
 	judged_done(&judged);
 }
 
