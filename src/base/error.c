@@ -49,6 +49,7 @@ bool error_prefix(struct error *err, const char *fmt, ...)
 int error_tell(const struct error *err, int status)
 {
 	char shown[sizeof(err->text)];
-	fprintf(stderr, "holter: %s\n", text_clean(err->text, shown, sizeof(shown)));
+	if (err->text[0] != '\0')
+		fprintf(stderr, "holter: %s\n", text_clean(err->text, shown, sizeof(shown)));
 	return status;
 }

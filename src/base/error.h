@@ -24,7 +24,7 @@ bool error_set(struct error *err, const char *fmt, ...) PRINTF_LIKE(2, 3);
 /* Puts "PREFIX: " in front of the text that is there. Returns false. `err` may be NULL. */
 bool error_prefix(struct error *err, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
-/* Prints "holter: TEXT" on standard error, where no byte of it controls the terminal. Returns `status`, an exit status. */
+/* Prints "holter: TEXT" on standard error, where no byte of it controls the terminal; nothing if the text is empty. Returns `status`, an exit status. */
 int error_tell(const struct error *err, int status);
 
 #ifdef __clang_analyzer__

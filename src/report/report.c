@@ -77,5 +77,7 @@ bool report_flush(FILE *out, struct error *err)
 	/* A write that failed earlier has left only its mark: the next one fails for the same reason. */
 	if (errno == 0 && fputc('\n', out) != EOF)
 		fflush(out);
+	if (errno == EPIPE && out == stdout)
+		return error_set(err, "%s", "");
 	return error_set(err, "cannot write: %s", errno != 0 ? strerror(errno) : "write error");
 }

@@ -67,5 +67,6 @@ bool report_check_table(const char *format, const char *table, struct error *err
 /* Writes a cleaned text between two unchanged ones; nothing if it is NULL. */
 void report_put(FILE *out, const char *before, const char *text, const char *after);
 
-/* Ends writing: false with `err` where something written so far did not arrive. For formats. */
+/* Ends writing: false with `err` where something written so far did not arrive. For formats. If the reader of standard output has
+ * left, as head does, the text of `err` is empty: a filter ends silently. */
 bool report_flush(FILE *out, struct error *err);

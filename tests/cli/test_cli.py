@@ -222,6 +222,17 @@ class Snapshot(Case):
                 self.assertEqual(result.returncode, 1)
                 self.assertIn("cannot write: No space left", result.stderr)
 
+    def test_a_reader_that_has_left_gets_no_message(self):
+        reader, writer = os.pipe()
+        os.close(reader)
+        self.addCleanup(os.close, writer)
+        source = f"--pacemaker=file:{self.status}"
+        for args in (["demo"], ["snapshot", source], ["snapshot", source, "--format=csv", "--table=nodes"]):
+            with self.subTest(args):
+                result = subprocess.run([HOLTER, *args], stdout=writer, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE,
+                                        text=True, check=False)
+                self.assertEqual((result.returncode, result.stderr), (1, ""))
+
     def test_a_source_that_gives_too_much_is_refused_with_the_limit(self):
         result, world = self.snapshot("--corosync=exec:head -c 2000000 /dev/zero")
         self.assertEqual(result.returncode, 3)
