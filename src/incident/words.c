@@ -208,6 +208,10 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	incident_what(incidents, incident, out, size);
 	if (incident_why(incidents, incident, words, sizeof(words))[0] != '\0')
 		words_add(out, size, ": %s", words);
+	/* The reason of a resource agent may be a sentence of its own. */
+	char *dot = strrchr(out, '.');
+	if (dot != NULL && dot[1] == '\0')
+		*dot = '\0';
 	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
 		words_add(out, size, CHANGE_PEOPLE "could not use %s", words);
 	return out;

@@ -54,7 +54,7 @@ static void timeline_put_event(struct paper *paper, const struct timeline *t, si
 		words = paper_text(paper, "%s (within %s)", words,
 				   CLOCK_DURATION(e->within_ms / 1000 * 1000));
 	struct paper_line *line = paper_line(paper, e->at_ms, "%s", words);
-	line->mark = follows ? MARK_NONE : severity_event_mark(e->severity);
+	line->mark = follows ? MARK_NONE : severity_event_mark(incident_event_severity(e));
 	line->source = follows ? t->sources[e->source] : NULL;
 	line->follows = follows;
 }
@@ -166,20 +166,12 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
-/* Whether the event is a failure whose problem is critical. Logs do not tell which failures the cluster ignores. */
-static bool timeline_is_grave(const struct timeline_event *event)
-{
-	return event->kind == TIMELINE_FAILURE &&
-	       (event->traits & (TIMELINE_DEVICE | TIMELINE_PROBED)) == 0;
-}
-
 /* Who sees a red incident on a screen expects an outage, and is told if there was none. The time line has no counts of requests. */
 static void timeline_put_incident(struct grid *grid, const struct incidents *incidents,
 				  const struct incident *incident, bool is_wire)
 {
 	char text[LINE_SIZE];
-	bool is_red = incident->severity == SEVERITY_CRITICAL ||
-		      timeline_is_grave(&incidents->timeline->events[incident->main]);
+	bool is_red = incident->shown == SEVERITY_CRITICAL;
 	bool is_harmless = incident->outage_count == 0 && incident->to_ms != CLOCK_UNKNOWN;
 	grid_putf(grid, "%s%s", incident_line(incidents, incident, text, sizeof(text)),
 		  is_wire && is_red && is_harmless ? CHANGE_PEOPLE
@@ -199,7 +191,7 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 							  ? NULL
 							  : &incidents->items[incidents->of[i]];
 		char text[LINE_SIZE];
-		grid_row(&grid, severity_event_mark(event->severity));
+		grid_row(&grid, severity_event_mark(incident_event_severity(event)));
 		grid_put(&grid, clock_moment(event->at_ms, text));
 		grid_put(&grid, change_kind_name(event->kind));
 		grid_put(&grid, severity_name(event->severity));
@@ -223,7 +215,7 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		else
 			timeline_put_incident(&grid, incidents, incident, is_wire);
 		grid_put(&grid, event->detail);
-		if (is_wire && timeline_is_grave(event))
+		if (is_wire && incident_event_severity(event) > event->severity)
 			timeline_put_wire(&grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
 		if (is_wire)
 			timeline_put_settings(&grid, event->settings);
