@@ -8,16 +8,18 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "base/zone.h"
 #include "console/screen_parts.h"
 #include "model/problem.h"
 #include "model/world.h"
-#include "tables/cell.h"
 #include "tables/verdict.h"
 #include "ui/chrome.h"
 #include "views/parts.h"
 
 #define VERDICT_MARGIN 4 /* for its symbol and the gaps */
 #define FORGOTTEN_MS   600000
+#define DAY_MS         INT64_C(86400000)
+#define WESTMOST_MS    (DAY_MS / 2) /* a time without a zone is at most this much later than in UTC */
 #define WIDE_CLOCK     70 /* from this width on, the title has room for the date */
 
 /* Returns the number of other clusters that are critical, or the problem of a single one if it takes at most half of the line. */
@@ -32,22 +34,35 @@ static const char *screen_frame_others(const struct world *world, int width, str
 					  others, others == 1 ? "" : "s");
 }
 
+/* The least time since a stamp, in whole days from the first on; negative where it cannot be read. */
+static int64_t screen_frame_least_age(const struct stamp *stamp, int64_t now_ms)
+{
+	int64_t ms = stamp->ms;
+	if (ms == CLOCK_UNKNOWN) {
+		if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
+			return -1;
+		ms += WESTMOST_MS;
+	}
+	return now_ms - ms < DAY_MS ? now_ms - ms : (now_ms - ms) / DAY_MS * DAY_MS;
+}
+
 /* Returns " (for 3 d)" for a problem that a person caused once, since its age shows whether it was forgotten. */
 static const char *screen_frame_leftover_age(const struct verdict *verdict,
 					     const struct world_cluster *wc, int64_t now_ms,
 					     struct arena *arena)
 {
 	const struct problem *worst = verdict->worst;
-	char when[64];
 	if (worst == NULL || wc == NULL)
 		return "";
 	const struct problems *problems = wc->problems;
 	/* An option is at least as old as the last change of the configuration. */
-	if (worst->since_ms == CLOCK_UNKNOWN && strcmp(worst->code, "maintenance-mode") == 0 &&
-	    cell_shorten_time(text_or(wc->cluster->pacemaker->summary.last_change.text, ""), now_ms,
-			      when, sizeof(when)))
-		return arena_printf(arena, " (since %.*s or before)",
-				    (int)(strlen(when) - strlen(" 00:00")), when);
+	if (worst->since_ms == CLOCK_UNKNOWN && strcmp(worst->code, "maintenance-mode") == 0) {
+		const int64_t age_ms = screen_frame_least_age(
+			&wc->cluster->pacemaker->summary.last_change, now_ms);
+		return age_ms < FORGOTTEN_MS
+			       ? ""
+			       : arena_printf(arena, " (for at least %s)", CLOCK_AGO(age_ms));
+	}
 	if (worst->since_ms == CLOCK_UNKNOWN || now_ms - worst->since_ms < FORGOTTEN_MS)
 		return "";
 	for (size_t i = 0; i < problems->leftover_count; i++) {

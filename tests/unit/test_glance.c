@@ -557,8 +557,12 @@ static void a_service_without_checks_is_not_called_up(void **state)
 static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(void **state)
 {
 	show_lab(*state, "maintenance-mode", 130, 40);
-	assert_true(shown_has(*state, 2, "not seen or recovered (since Wed 25 Nov"));
-	assert_true(shown_has(*state, 2, " or before)"));
+	struct world *world = &((struct shown *)*state)->w.world;
+	/* The time of the last change has no zone, so it may be 12 hours later than it reads. */
+	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &world->now_ms));
+	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 31 d)"));
+	world->now_ms -= 3600000;
+	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 30 d)"));
 	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "NO FAILOVER");
 	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
 }
