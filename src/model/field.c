@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "model/pacemaker.h"
 
 /* Writes a magnitude with at most four characters of number, so that columns stay narrow: "512",
@@ -47,35 +48,6 @@ static void rate_text(int64_t number, char *buffer)
 		scaled(number, 1000, units, ARRAY_SIZE(units), buffer);
 }
 
-/* A duration in at most two units, each digit below the one above it: "85ms", "4s", "2m07", "3h05", "6d03h". */
-static void duration_text(int64_t ms, char *buffer)
-{
-	static const struct {
-		int64_t seconds; /* from which on it is so written */
-		int64_t least; /* seconds of the smaller unit */
-		char unit;
-		const char *rest;
-	} forms[] = { { 86400, 3600, 'd', "h" }, { 3600, 60, 'h', "" }, { 60, 1, 'm', "" } };
-	int64_t s = ms / 1000;
-	if (ms != 0 && s == 0) {
-		snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "ms", ms);
-		return;
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
-		int64_t rest = s % forms[i].seconds / forms[i].least;
-		if (s < forms[i].seconds)
-			continue;
-		if (rest == 0)
-			snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%c", s / forms[i].seconds,
-				 forms[i].unit);
-		else
-			snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%c%02" PRId64 "%s",
-				 s / forms[i].seconds, forms[i].unit, rest, forms[i].rest);
-		return;
-	}
-	snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "s", s);
-}
-
 const char *field_text(const struct field *field, char *buffer)
 {
 	static const char *const bytes[] = { " B", " KiB", " MiB", " GiB", " TiB", " PiB", " EiB" };
@@ -85,7 +57,7 @@ const char *field_text(const struct field *field, char *buffer)
 	case FIELD_COUNT: snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64, field->number); break;
 	case FIELD_BYTES: scaled(field->number, 1024, bytes, ARRAY_SIZE(bytes), buffer); break;
 	case FIELD_RATE: rate_text(field->number, buffer); break;
-	case FIELD_DURATION: duration_text(field->number, buffer); break;
+	case FIELD_DURATION: clock_duration(field->number, buffer, FIELD_TEXT_SIZE); break;
 	case FIELD_PERCENT:
 		snprintf(buffer, FIELD_TEXT_SIZE, "%" PRId64 "%%", field->number);
 		break;
@@ -94,4 +66,15 @@ const char *field_text(const struct field *field, char *buffer)
 	case FIELD_TYPE_COUNT: break;
 	}
 	return buffer;
+}
+
+const char *field_brief(const struct field *field, char *buffer)
+{
+	static const int64_t units_ms[] = { 86400000, 3600000, 60000 };
+	for (size_t i = 0; field->type == FIELD_DURATION && i < ARRAY_SIZE(units_ms); i++) {
+		if (field->number >= units_ms[i])
+			return clock_duration(field->number / units_ms[i] * units_ms[i], buffer,
+					      FIELD_TEXT_SIZE);
+	}
+	return field_text(field, buffer);
 }

@@ -5,14 +5,14 @@
 
 #include "report/html_links.h"
 
-#include <string.h>
-
 #include "base/attr.h"
-#include "model/cluster_log.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_parts.h"
 #include "report/text_table.h"
+#include "tables/concern.h"
+#include "tables/list.h"
+#include "tables/problem_card.h"
 #include "tables/table.h"
 
 #define COLUMNS_MOST   12
@@ -51,32 +51,46 @@ static void html_details_put_columns(FILE *out, const struct html_links *links,
 	}
 }
 
-static bool html_details_mentions(const char *text, const char *name)
+static const enum concern *html_details_concerns(const struct world_cluster *wc,
+						 const struct html_thing *thing, enum mark mark,
+						 struct arena *arena)
 {
-	return strstr(text, name) != NULL && log_names(text, strlen(text), name);
+	switch (thing->kind) {
+	case HTML_NODE: return concern_of_node(wc, &wc->cluster->nodes[thing->row], arena);
+	case HTML_RESOURCE: return concern_of_resource(wc, thing->row, arena);
+	case HTML_SERVICE: return concern_of_service(wc, &wc->cluster->services[thing->row], arena);
+	case HTML_SERVER: return concern_of_proxy(wc, proxies_row_index(wc, thing->row), arena);
+	default: return concern_of_name(wc, thing->name, mark, arena);
+	}
 }
 
-/* Writes the problems that name the thing, each with its next step. */
-static void html_details_put_problems(FILE *out, const struct world_cluster *wc, const char *name)
+/* Writes the problems that give the thing its mark, each with its next step. */
+static void html_details_put_problems(FILE *out, const struct world_cluster *wc,
+				      const struct html_thing *thing, enum mark mark)
 {
 	const struct problems *problems = wc->problems;
+	struct arena *arena = arena_new();
+	const enum concern *concerns = html_details_concerns(wc, thing, mark, arena);
+	struct map commands = { 0 };
 	size_t count = 0;
 	for (size_t i = 0; problems != NULL && i < problems->count && count < PROBLEMS_MOST; i++) {
 		const struct problem *problem = &problems->items[i];
-		if (!html_details_mentions(problem->subject, name) &&
-		    !html_details_mentions(problem->text, name))
+		if (concerns[i] == CONCERN_NONE)
 			continue;
 		fputs(count++ == 0 ? "<ul><li>" : "<li>", out);
 		html_mark(out, mark_of_severity(problem->severity));
 		html_text(out, problem->text);
-		if (problem->command != NULL) {
-			fputs("<div class=\"more\">next: ", out);
+		if (problem->command != NULL && map_add(&commands, problem->command, i)) {
+			fprintf(out, "<div class=\"more\">%s: ",
+				commands.used > 1 ? "also" : problem_card_step(wc, i, arena));
 			html_command(out, problem->command);
 			fputs("</div>", out);
 		}
 		fputs("</li>", out);
 	}
 	fputs(count > 0 ? "</ul>\n" : "", out);
+	map_done(&commands);
+	arena_free(arena);
 }
 
 /* Writes the resources on a node, each once. */
@@ -129,7 +143,7 @@ static void html_details_put(FILE *out, const struct html_links *links,
 	html_text(out, thing->name);
 	fprintf(out, " <span class=\"dim\">%s</span></h3>\n", thing->word);
 	if (mark_is_wrong(mark))
-		html_details_put_problems(out, wc, thing->name);
+		html_details_put_problems(out, wc, thing, mark);
 	fputs("<dl>", out);
 	html_details_put_columns(out, links, wc, thing, now_ms);
 	if (thing->kind == HTML_NODE)

@@ -16,10 +16,10 @@
 #include "report/paper.h"
 #include "report/report.h"
 #include "report/table_report.h"
-#include "tables/author.h"
 #include "tables/facts.h"
 #include "tables/followed.h"
 #include "tables/list.h"
+#include "tables/problem_card.h"
 #include "tables/tile.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
@@ -122,8 +122,7 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
 	if (problem->command != NULL) {
-		fprintf(out, "<div class=\"more\">%s: ",
-			author_words(wc, index, arena) != NULL ? "undo" : "next");
+		fprintf(out, "<div class=\"more\">%s: ", problem_card_step(wc, index, arena));
 		html_command(out, problem->command);
 		fputs("</div>", out);
 	}

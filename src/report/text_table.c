@@ -79,7 +79,8 @@ static void print_details(struct sheet *sheet, const struct text_table *wanted,
 }
 
 static void print_row(struct sheet *sheet, const struct table *table, const int *shown,
-		      const struct world_cluster *wc, size_t row, int64_t now_ms)
+		      const struct column_content *content, const struct world_cluster *wc,
+		      size_t row, int64_t now_ms)
 {
 	char scratch[SCRATCH_SIZE];
 	char buffer[FIELD_TEXT_SIZE];
@@ -90,7 +91,8 @@ static void print_row(struct sheet *sheet, const struct table *table, const int 
 		if (shown[i] == 0)
 			continue;
 		struct field field = column->get(wc, row, now_ms, scratch);
-		const char *text = field.type == FIELD_NONE ? "" : field_text(&field, buffer);
+		const char *text = shown[i] < content[i].whole ? field_brief(&field, buffer)
+							       : field_text(&field, buffer);
 		text_cell(sheet, text, shown[i], column->align);
 	}
 	sheet_end(sheet);
@@ -122,7 +124,7 @@ static void print_rows(struct printing *p, enum mark only)
 			continue;
 		}
 		p->printed++;
-		print_row(p->sheet, &p->table, p->shown, p->wc, row, p->now_ms);
+		print_row(p->sheet, &p->table, p->shown, p->content, p->wc, row, p->now_ms);
 		print_details(p->sheet, p->wanted, p->wc, row, p->now_ms);
 	}
 }

@@ -101,6 +101,19 @@ const char *problem_card_place(const struct world_cluster *wc, const char *comma
 	return out;
 }
 
+static const char *problem_card_by(const struct world_cluster *wc, size_t index,
+				   struct arena *arena)
+{
+	const struct problem *problem = &wc->problems->items[index];
+	return problem->command == NULL || problem->command_looks ? NULL
+								  : author_words(wc, index, arena);
+}
+
+const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena)
+{
+	return problem_card_by(wc, index, arena) != NULL ? "undo" : "next";
+}
+
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
 				 struct arena *arena)
 {
@@ -109,9 +122,7 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 		.users = index == 0 ? wc->problems->users : NULL,
 		.known = problem_card_known(problem, now_ms, arena),
 		.why = problem_card_why(wc, problem, arena),
-		.by = problem->command == NULL || problem->command_looks
-			      ? NULL
-			      : author_words(wc, index, arena),
+		.by = problem_card_by(wc, index, arena),
 		.step = "",
 	};
 	if (clock_stands() || (problem->command == NULL && problem->otherwise == NULL))

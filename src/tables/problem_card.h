@@ -34,6 +34,9 @@ const char *problem_card_place(const struct world_cluster *wc, const char *comma
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
 				 struct arena *arena);
 
+/* The label of that problem's command: "undo" for a person's work, else "next". */
+const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena);
+
 /* "ack by ann until 21:15"; NULL: nobody has acknowledged it. */
 const char *problem_card_known(const struct problem *problem, int64_t now_ms, struct arena *arena);
 

@@ -54,10 +54,11 @@ CELL(get_name)
 CELL(get_state)
 {
 	assert(row < count(wc));
+	/* "Started" is not what is wrong in the row of a resource that has failed earlier, or is not managed. */
+	const bool is_well = resource_mark(wc->cluster, row) == MARK_OK ||
+			     resource_is_only_unmanaged(wc->cluster, row);
 	return cell_text_as(resource_state_word(wc, row, scratch),
-			    resource_is_only_unmanaged(wc->cluster, row)
-				    ? SEVERITY_OK
-				    : mark_severity(mark(wc, row)));
+			    is_well ? SEVERITY_OK : mark_severity(mark(wc, row)));
 }
 
 CELL(get_nodes)

@@ -117,7 +117,12 @@ const char *resource_state_brief(const struct world_cluster *wc, size_t index, c
  * is told by its clone. */
 enum mark resource_mark(const struct cluster *cluster, size_t index);
 
-/* The same on a screen that has the problems, too: what is critical there is not less in its row. */
+/* Whether a problem is about this resource itself, and not about a member of it. An instance of a clone has only those on its node. */
+bool words_resource_has_problem(const struct cluster *cluster, size_t index,
+				const struct problem *problem);
+
+/* resource_mark() on a screen that has the problems, too: what is critical there is not less in its row, and what runs has the mark of
+ * its problem, such as an earlier failure. */
 enum mark words_resource_mark(const struct world_cluster *wc, size_t index);
 
 /* Whether that is a warning only since nobody looks after what runs: its flags say so, and its state is well. */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
@@ -248,9 +249,61 @@ enum mark resource_mark(const struct cluster *cluster, size_t index)
 	return MARK_OK;
 }
 
+bool words_resource_has_problem(const struct cluster *cluster, size_t index,
+				const struct problem *problem)
+{
+	/* A service or a node may have the name of a resource. */
+	static const char *const codes[] = {
+		"resource-",    "failed-action", "fail-count-",
+		"target-role-", "operation-",    "leftover-constraint"
+	};
+	const struct cluster_resource *r = &cluster->resources[index];
+	const char *place = problem->said.place;
+	if (r->pcmk->id == NULL || !same_text(problem->said.name, r->pcmk->id))
+		return false;
+	if (strchr(r->key, '@') != NULL && place != NULL && !pcmk_is_on(r->pcmk, place))
+		return false;
+	for (size_t i = 0; i < ARRAY_SIZE(codes); i++) {
+		if (text_has_prefix(problem->code, codes[i]))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the application of a resource is critical. Its tile says that only while the resource has no mark of its own. */
+static bool words_resource_has_critical_application(const struct world_cluster *wc, size_t index)
+{
+	for (size_t i = 0; i < wc->cluster->application_count; i++) {
+		const struct application *a = &wc->cluster->applications[i];
+		if (a->unit == index && words_application_mark(wc, a) == MARK_CRITICAL)
+			return true;
+	}
+	return false;
+}
+
+/* The mark of a resource that runs as it should: that of the gravest problem about it or a member. */
+static enum mark words_resource_running_mark(const struct world_cluster *wc, size_t index)
+{
+	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
+	const size_t end = resource_end(wc->cluster, index);
+	enum mark mark = MARK_OK;
+	for (size_t i = 0; i < count && i < JUDGED_MOST; i++) {
+		const struct problem *problem = &wc->problems->items[i];
+		const enum mark own = mark_of_severity(problem->severity);
+		for (size_t k = index; k < end && own >= MARK_WARNING && own > mark; k++) {
+			if (words_resource_has_problem(wc->cluster, k, problem))
+				mark = own;
+		}
+	}
+	return mark == MARK_OK || words_resource_has_critical_application(wc, index) ? MARK_OK
+										     : mark;
+}
+
 enum mark words_resource_mark(const struct world_cluster *wc, size_t index)
 {
 	const enum mark mark = resource_mark(wc->cluster, index);
+	if (mark == MARK_OK)
+		return words_resource_running_mark(wc, index);
 	const bool is_doubtful = mark == MARK_WARNING || mark == MARK_UNKNOWN;
 	return is_doubtful && words_resource_is_missed(wc, index) ? MARK_CRITICAL : mark;
 }

@@ -25,7 +25,7 @@ static void open(void *state, const struct subject *subject)
 	s->subject = *subject;
 }
 
-static void make(struct details *d, const struct subject *subject)
+static void details_make_subject(struct details *d, const struct subject *subject)
 {
 	const struct cluster_node *node;
 	size_t index;
@@ -51,6 +51,13 @@ static void make(struct details *d, const struct subject *subject)
 	default: details_other(d, subject); return;
 	}
 	details_gone(d, subject);
+}
+
+static void make(struct details *d, const struct subject *subject)
+{
+	d->arena = arena_new();
+	details_make_subject(d, subject);
+	arena_free(d->arena);
 }
 
 /* The beginning of a page: what is known of the thing, but for what would have to be asked, and for its problems where these are told. */

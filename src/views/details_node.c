@@ -430,10 +430,10 @@ static void add_fencing(struct details *d, const char *node)
 void details_node(struct details *d, const struct cluster_node *node)
 {
 	char way[SCRATCH_SIZE];
-	details_title(d, words_node_mark(d->wc, node),
+	details_title(d, nodes_table.mark(d->wc, (size_t)(node - d->cluster->nodes)),
 		      details_way("Nodes", node->name, way, sizeof(way)), "%s",
 		      node_state_word(d->cluster, node));
-	details_problems(d, node->name);
+	details_problems_of(d, concern_of_node(d->wc, node, d->arena));
 	add_applications(d, node->name);
 	add_running(d, node);
 	add_could_not(d, node);

@@ -25,6 +25,7 @@ void details_title(struct details *d, enum mark mark, const char *name, const ch
 	TEXT_FORMAT(text, fmt);
 	snprintf(title, sizeof(title), "%s  %s", name, text);
 	text_trim_partial(title);
+	d->mark = mark;
 	page_pair(d->page, role_of_sign(mark), 0, mark_glyph(mark, d->ascii), ROLE_STRONG, 2,
 		  title);
 }
@@ -117,7 +118,8 @@ void details_command(struct details *d, const char *label, const char *command)
 	char place[128];
 	const char *where = problem_card_place(d->wc, command, place, sizeof(place));
 	if (command == NULL || !clock_stands())
-		details_row(d, d->has_command && strcmp(label, "next") == 0 ? "also" : label,
+		details_row(d,
+			    d->has_command && text_is_choice("next|undo", label) ? "also" : label,
 			    d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else
 		details_rowf(d, "then", ROLE_TEXT, "%s  (would have helped)", command);

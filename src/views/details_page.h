@@ -13,19 +13,20 @@
 #include "model/subject.h"
 #include "model/why.h"
 #include "model/world.h"
+#include "tables/concern.h"
 #include "tables/table.h"
 #include "ui/page.h"
-
-struct problem;
 
 /* A page that is being made. */
 struct details {
 	struct page *page;
 	const struct world_cluster *wc;
 	const struct cluster *cluster;
+	struct arena *arena; /* ends when the page is made */
 	int64_t now_ms;
 	bool ascii;
 	bool brief; /* beside the rows of another view: without what would have to be asked for it, or is not there */
+	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
 	bool told; /* the problems of the cluster stand above it */
 	/* Of a brief page: where the section began, and how many of its lines only say that there is nothing. */
@@ -99,11 +100,13 @@ bool details_section_cib(struct details *d, const char *title);
 
 /* details_common.c: what names a thing. */
 
-/* The steps of a problem that follow its command, or stand in its place. */
-void details_otherwise(struct details *d, const struct problem *p);
+/* The command of the problem with this index, and the steps that follow it or stand in its place. */
+void details_steps(struct details *d, size_t index);
 
+/* The section of problems: those that name a thing, or those that tables/concern.h has chosen. */
 void details_problems(struct details *d, const char *name);
-void details_problems_of(struct details *d, const char *const *about, size_t count);
+void details_problems_of(struct details *d, const enum concern *concerns);
+
 void details_events(struct details *d, const char *name);
 void details_logs(struct details *d, const char *name);
 /* What a node is for an application: "SAP HANA QAS  secondary of SUED, SOK". */
@@ -123,6 +126,9 @@ const char *details_proxy_word(const struct details *d, size_t index);
 
 /* The service of a backend or of one of its servers, or NULL. */
 const struct cluster_service *details_service_of(const struct details *d, size_t index);
+
+/* The service of a backend, which is what people have or miss. NULL: it is another row. */
+const struct cluster_service *details_served_by(const struct details *d, size_t index);
 
 /* A score: "INFINITY", "-INFINITY", "100", "" where there is none. Returns `out`. */
 char *details_score(int32_t score, char *out, size_t size);

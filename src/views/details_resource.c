@@ -232,25 +232,6 @@ static void add_application(struct details *d, size_t index)
 	}
 }
 
-/* What is wrong with a member of a group is wrong with the group. */
-static void details_resource_problems(struct details *d, size_t index, const char *name)
-{
-	const struct cluster_resource *resources = d->cluster->resources;
-	const size_t end = resources[index].pcmk->kind == PCMK_GROUP
-				   ? resource_end(d->cluster, index)
-				   : index + 1;
-	struct arena *arena = arena_new();
-	const char **about = arena_array(arena, end - index, sizeof(*about));
-	size_t count = 0;
-	about[count++] = name;
-	for (size_t i = index + 1; i < end; i++) {
-		if (resources[i].pcmk->id != NULL)
-			about[count++] = resources[i].pcmk->id;
-	}
-	details_problems_of(d, about, count);
-	arena_free(arena);
-}
-
 void details_resource(struct details *d, size_t index)
 {
 	const struct cluster_resource *r = &d->cluster->resources[index];
@@ -262,8 +243,7 @@ void details_resource(struct details *d, size_t index)
 		      details_way("Resources", r->key, way, sizeof(way)), "%s  %s",
 		      resource_state_word(d->wc, index, scratch),
 		      resource_nodes(d->cluster, index, nodes, sizeof(nodes)));
-	if (name != NULL)
-		details_resource_problems(d, index, name);
+	details_problems_of(d, concern_of_resource(d->wc, index, d->arena));
 	add_application(d, index);
 	details_places(d, index);
 	if (name != NULL)

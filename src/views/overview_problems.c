@@ -26,7 +26,7 @@
 #define LABEL_INDENT 4
 #define WORDS_INDENT 10
 #define KINDS        4 /* of consequences that have a line each */
-#define MORE_WIDTH   18 /* of "; + shows 123 more" */
+#define MORE_WIDTH   22 /* of "; press + for 123 more" */
 
 void overview_problems_done(struct overview_problems *state)
 {
@@ -179,7 +179,7 @@ static void add_in_line(struct page *page, const char *label, enum role role,
 		left -= followed[i].count;
 	}
 	if (left > 0)
-		bytes_printf(&text, "%s%s shows %zu more", text.len > 0 ? "; " : "",
+		bytes_printf(&text, "%spress %s for %zu more", text.len > 0 ? "; " : "",
 			     binding_key_label(BINDING_UNFOLD, key), left);
 	const char *what = left == 1 ? " effect" : " effects";
 	if (left > 0 && text_width(text.data) + text_width(what) <= page->width - WORDS_INDENT)
@@ -190,19 +190,21 @@ static void add_in_line(struct page *page, const char *label, enum role role,
 
 /* The same with a line for each kind that people notice, where there is room for all. */
 static void add_kinds(struct page *page, const struct followed *followed, size_t count,
-		      size_t total, bool ascii)
+		      size_t total, bool ascii, struct arena *arena)
 {
 	size_t left = total;
 	size_t i = 0;
 	for (; i < count && i < KINDS && followed[i].felt; i++) {
 		enum severity severity = followed[i].first->severity;
-		page_pair(page, role_of_severity(severity), TEXT_INDENT + 2,
-			  mark_glyph(mark_of_severity(severity), ascii), ROLE_TEXT, TEXT_INDENT + 4,
-			  followed[i].words);
+		page_pair(page, ROLE_DIM, LABEL_INDENT, i == 0 ? "so" : "", ROLE_TEXT, WORDS_INDENT,
+			  arena_printf(arena, "%s %s",
+				       mark_glyph(mark_of_severity(severity), ascii),
+				       followed[i].words));
+		page_sign(page, role_of_severity(severity));
 		left -= followed[i].count;
 	}
 	if (left > 0)
-		add_in_line(page, "also", ROLE_DIM, followed + i, count - i, left);
+		add_in_line(page, i == 0 ? "so" : "", ROLE_DIM, followed + i, count - i, left);
 }
 
 /* What follows, the same of several things as one. */
@@ -222,15 +224,14 @@ static void add_consequences(struct page *page, const struct problems *problems,
 	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
 	if (count > 0 && problems->users != NULL &&
 	    strcmp(problems->items[cause].code, "no-quorum") == 0) {
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "also", ROLE_DIM, WORDS_INDENT,
-			  arena_printf(arena, "%s shows %zu effect%s, as seen from here",
+		page_pair(page, ROLE_DIM, LABEL_INDENT, "so", ROLE_DIM, WORDS_INDENT,
+			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,
 				       total == 1 ? "" : "s"));
-		page_sign(page, ROLE_KEY);
 	} else if (count > 0 && page->cut)
 		add_in_line(page, "so", ROLE_TEXT, followed, count, total);
 	else if (count > 0)
-		add_kinds(page, followed, count, total, ascii);
+		add_kinds(page, followed, count, total, ascii, arena);
 	arena_free(arena);
 }
 

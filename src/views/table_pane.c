@@ -410,6 +410,8 @@ static void table_pane_draw_row(struct table_pane *pane, const struct world_clus
 		int indent = is_name ? table_pane_draw_prefix(pane, wc, row, surface, line, x,
 							      depth, trunks)
 				     : 0;
+		if (field.type == FIELD_DURATION && width < pane->content[i].whole)
+			text = field_brief(&field, buffer); /* in all rows of the column */
 		text = table_pane_cell_text(table, wc, row, i, width - indent, text, now_ms,
 					    shorter);
 		table_pane_draw_cell(surface, line, x + indent, width - indent,

@@ -181,6 +181,12 @@ class Page(Written):
         self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn if all of them are wanted, raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
+    def test_the_details_of_a_service_begin_with_the_cause_of_its_mark(self):
+        full = f"--haproxy=lb=exec:sed 's/^CurrConns: .*/CurrConns: 1000/' {LAB}/../healthy/haproxy.txt"
+        page = run("snapshot", "--format=html", "--pacemaker=off", "--corosync=off", full).stdout
+        details = re.search('(?s)<article id="service-[^"]*web".*?</article>', page)[0]
+        self.assertRegex(re.sub("<[^>]*>", "", details), "haproxy:lb takes no new connections.*next: ")
+
     def test_each_command_of_the_next_step_can_be_copied_and_breaks_between_words(self):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {LAB}/../failed-blocked/crm_mon.xml", "--corosync=off", "--haproxy=off").stdout
         self.assertRegex(page, r"(?s)<dt>Next</dt>.*when you know the reason: <code>crm_resource <span>--cleanup</span> <span>-r</span> batch</code><button")

@@ -271,12 +271,12 @@ class Recording(unittest.TestCase):
         shown = self.show(*records)
         self.assertIn("20:28:50 UTC", shown)
         self.assertRegex(shown, r"service web is down.*\(for 2 min")
-        self.assertRegex(shown, r"haproxy:lb ok +0s")
+        self.assertRegex(shown, r"haproxy:lb ok +0 s")
         self.assertRegex(self.show(*records, at="20:27:30"), r"service web is down.*\(for 40 s")
 
     def test_who_did_not_answer(self):
         records = (6, 40, 1, b"No route to host"), (4, 60, 0, b""), (9, 100, 0, b"terminated")
-        self.assertRegex(self.show(*records), r"haproxy:lb failed +1m.*\n +No route to host")
+        self.assertRegex(self.show(*records), r"haproxy:lb failed +1 min.*\n +No route to host")
         self.assertRegex(self.show(*records, at="20:27:10"), r"haproxy:lb ok")
 
 

@@ -54,7 +54,7 @@ static void since_when_it_runs_is_told_by_its_node(void **state)
 	builder_operation(b, builder_history(b, "web", "node1", 0, -1), "start", 1, 0);
 	struct built built = built_new(b);
 	/* web-clone, web, web, vip, idle */
-	static const char *const since[] = { "", "", "", "2h", "5m" };
+	static const char *const since[] = { "", "", "", "2 h", "5 min" };
 	for (size_t i = 0; i < ARRAY_SIZE(since); i++)
 		assert_string_equal(built_cell(&built, &resources_table, i, "since"), since[i]);
 	built_done(&built);

@@ -32,14 +32,31 @@ static void numbers_have_their_unit(void **state)
 	assert_shown(FIELD_RATE, 99999, "99999/s");
 	assert_shown(FIELD_RATE, 100000, "100k/s");
 	assert_shown(FIELD_RATE, 1250000, "1.2M/s");
-	assert_shown(FIELD_DURATION, 85, "85ms");
-	assert_shown(FIELD_DURATION, 0, "0s");
-	assert_shown(FIELD_DURATION, 59999, "59s");
-	assert_shown(FIELD_DURATION, 127000, "2m07");
-	assert_shown(FIELD_DURATION, 180000, "3m");
-	assert_shown(FIELD_DURATION, 11100000, "3h05");
-	assert_shown(FIELD_DURATION, 529200000, "6d03h");
+	assert_shown(FIELD_DURATION, 85, "85 ms");
+	assert_shown(FIELD_DURATION, 0, "0 s");
+	assert_shown(FIELD_DURATION, 59999, "59 s");
+	assert_shown(FIELD_DURATION, 127000, "2 min 7 s");
+	assert_shown(FIELD_DURATION, 180000, "3 min");
+	assert_shown(FIELD_DURATION, 11100000, "3 h 5 min");
+	assert_shown(FIELD_DURATION, 529200000, "6 d 3 h");
 	assert_shown(FIELD_PERCENT, 85, "85%");
+}
+
+static void a_brief_duration_has_its_largest_unit(void **state)
+{
+	static const struct {
+		int64_t ms;
+		const char *text;
+	} cases[] = { { 85, "85 ms" },
+		      { 59999, "59 s" },
+		      { 127000, "2 min" },
+		      { 11100000, "3 h" },
+		      { 529200000, "6 d" } };
+	char buffer[FIELD_TEXT_SIZE];
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		const struct field field = { .type = FIELD_DURATION, .number = cases[i].ms };
+		assert_string_equal(field_brief(&field, buffer), cases[i].text);
+	}
 }
 
 static void bytes_are_scaled_without_a_four_digit_step(void **state)
@@ -78,6 +95,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(text_is_borrowed_and_unknown_is_empty),
 		cmocka_unit_test(numbers_have_their_unit),
+		cmocka_unit_test(a_brief_duration_has_its_largest_unit),
 		cmocka_unit_test(bytes_are_scaled_without_a_four_digit_step),
 		cmocka_unit_test(scores_know_infinity),
 		cmocka_unit_test(severities_have_names_in_order),

@@ -567,6 +567,30 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
 }
 
+static void effects_have_one_label_and_name_their_key(void **state)
+{
+	show_lab(*state, "node-unclean", 80, 24);
+	assert_true(
+		shown_has(*state, LINE_ANY, "so    ▲ services web, api and database have lost"));
+	assert_true(shown_has(*state, LINE_ANY, "; press + for 6 more effects"));
+	show_lab(*state, "no-quorum", 80, 24);
+	assert_true(shown_has(*state, LINE_ANY, "so    press + for 15 effects, as seen from here"));
+}
+
+/* An age has both units where its column has room for them. */
+static void a_failure_has_one_age_and_one_mark(void **state)
+{
+	struct shown *f = *state;
+	show_lab(f, "failed-monitor", 80, 24);
+	f->w.world.now_ms = f->w.cluster->pacemaker->failures[0].last_change.ms +
+			    (31 * 24 + 1) * INT64_C(3600000);
+	shown_press(f, "6");
+	assert_string_equal(shown_cell(f, "batch", "AGO"), "31 d 1 h");
+	shown_press(f, "3");
+	assert_true(shown_has(f, LINE_ANY, "▲ batch "));
+	assert_int_equal(shown_role(f, "batch", "STATE"), shown_role(f, "mail", "STATE"));
+}
+
 static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 {
 	show_lab(*state, "no-quorum", 80, 24);
@@ -574,15 +598,21 @@ static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but must stop"));
 }
 
-/* The resource of a ban runs, and its page begins with that sign. */
+/* The resource of a database without a replica runs, and its page begins with that sign. */
 static void nothing_is_green_below_a_problem(void **state)
 {
 	struct shown *f = *state;
-	show_lab(f, "ban", 120, 60);
+	struct built built = built_hana(false);
+	struct world_cluster *const before = &f->w.wc;
+	f->w.world.clusters = &built.wc;
+	f->w.world.now_ms = BUILDER_NOW_MS;
+	screen_resize(f->screen, 120, 60);
 	assert_true(shown_has(f, LINE_ANY, "● Resources ›"));
 	const struct surface *s = screen_draw(f->screen, &f->w.world);
 	for (int i = 4 * s->width; i < (s->height - 2) * s->width; i++)
 		assert_int_not_equal(s->cells[i].role, ROLE_OK);
+	f->w.world.clusters = before;
+	built_done(&built);
 }
 
 /* What people missed stands at the end of an event, and is what somebody looks for in a past. */
@@ -745,6 +775,10 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age,
 			shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(effects_have_one_label_and_name_their_key,
+						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(a_failure_has_one_age_and_one_mark, shown_set_up,
+						shown_tear_down),
 		cmocka_unit_test_setup_teardown(what_still_runs_without_quorum_is_said_to_stop,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(nothing_is_green_below_a_problem, shown_set_up,

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "tables/concern.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster_log.h"
+#include "model/problem.h"
+#include "tables/list.h"
+#include "tables/words.h"
+
+/* The problems that change the state of all that is on a node, and of all nodes and resources. */
+#define NODE_CODES    "node-unclean|node-offline|node-maintenance"
+#define CLUSTER_CODES "maintenance-mode|stop-all-resources|no-quorum|cluster-starting|no-dc"
+
+/* The problems that stand in the place of a failed source. */
+#define SOURCE_CODES "cluster-unreachable|corosync-down|pacemaker-not-running-here"
+
+struct concerns {
+	const struct cluster *cluster;
+	const struct problem *problems;
+	size_t count;
+	enum concern *of;
+};
+
+static struct concerns concern_begin(const struct world_cluster *wc, struct arena *arena)
+{
+	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
+	return (struct concerns){ .cluster = wc->cluster,
+				  .problems = count == 0 ? NULL : wc->problems->items,
+				  .count = count,
+				  .of = arena_array(arena, count + 1, sizeof(enum concern)) };
+}
+
+/* Most of thousands of texts do not even hold the letters. */
+static bool concern_text_names(const char *text, const char *name)
+{
+	return text != NULL && strstr(text, name) != NULL && log_names(text, strlen(text), name);
+}
+
+static void concern_add_named(const struct concerns *c, const char *name)
+{
+	for (size_t i = 0; name != NULL && i < c->count; i++) {
+		if (concern_text_names(c->problems[i].subject, name) ||
+		    concern_text_names(c->problems[i].text, name))
+			c->of[i] = CONCERN_OWN;
+	}
+}
+
+/* Adds the first cause of a problem, or the problem itself if it has none. */
+static void concern_add_root(const struct concerns *c, size_t i)
+{
+	while (c->problems[i].cause != PROBLEM_NO_CAUSE)
+		i = c->problems[i].cause;
+	if (c->of[i] == CONCERN_NONE)
+		c->of[i] = CONCERN_CAUSE;
+}
+
+/* Adds the first causes of the problems with one of these codes. `subject` NULL: whatever they are about. */
+static void concern_add_codes(const struct concerns *c, const char *codes, const char *subject)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if ((subject == NULL || same_text(c->problems[i].subject, subject)) &&
+		    text_is_choice(codes, c->problems[i].code))
+			concern_add_root(c, i);
+	}
+}
+
+/* Adds the causes of what was found, if the thing is wrong. `otherwise` has the codes that explain it if nothing was found, or is NULL. */
+static const enum concern *concern_end(const struct concerns *c, enum mark mark,
+				       const char *otherwise)
+{
+	bool is_explained = false;
+	if (mark < MARK_UNKNOWN)
+		return c->of;
+	for (size_t i = 0; i < c->count; i++) {
+		if (c->of[i] == CONCERN_NONE || c->problems[i].severity <= SEVERITY_INFO)
+			continue;
+		concern_add_root(c, i);
+		is_explained = true;
+	}
+	if (!is_explained && otherwise != NULL)
+		concern_add_codes(c, otherwise, NULL);
+	return c->of;
+}
+
+const enum concern *concern_of_name(const struct world_cluster *wc, const char *name,
+				    enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_named(&c, name);
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_source(const struct world_cluster *wc, const char *name,
+				      enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	/* Many sentences have the word "corosync", and are not about the source. */
+	for (size_t i = 0; i < c.count; i++) {
+		if (same_text(c.problems[i].subject, name))
+			c.of[i] = CONCERN_OWN;
+	}
+	return concern_end(&c, mark, SOURCE_CODES);
+}
+
+const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
+				    struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_named(&c, node->name);
+	if (c.cluster->pacemaker == NULL) {
+		concern_add_codes(&c, SOURCE_CODES, NULL);
+		concern_add_codes(&c, "source-failed", "pacemaker");
+	}
+	return concern_end(&c, nodes_table.mark(wc, (size_t)(node - c.cluster->nodes)),
+			   CLUSTER_CODES);
+}
+
+static void concern_add_resource(const struct concerns *c, size_t index)
+{
+	for (size_t i = 0; i < c->count; i++) {
+		if (words_resource_has_problem(c->cluster, index, &c->problems[i]))
+			c->of[i] = CONCERN_OWN;
+	}
+}
+
+/* Adds why Pacemaker does not know the state of a leaf, or does not manage it. */
+static void concern_add_place(const struct concerns *c, size_t index)
+{
+	const struct cluster_resource *resource = &c->cluster->resources[index];
+	const struct pcmk_resource *r = resource->pcmk;
+	if (!pcmk_is_leaf(r) || (!resource->last_known && r->managed != TRI_FALSE))
+		return;
+	for (uint32_t n = 0; n < r->node_count; n++)
+		concern_add_codes(c, NODE_CODES, r->nodes[n]);
+	if (r->managed == TRI_FALSE)
+		concern_add_codes(c, "maintenance-mode", "");
+}
+
+const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
+					struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const struct cluster_resource *resources = c.cluster->resources;
+	const struct pcmk_resource *r = resources[index].pcmk;
+	const enum mark mark = words_resource_mark(wc, index);
+	const size_t end = resource_end(c.cluster, index);
+	/* A replica has only a number, and problems name its bundle. */
+	const bool is_replica = r->kind == PCMK_REPLICA && r->parent >= 0;
+	concern_add_named(&c, is_replica ? resources[r->parent].pcmk->id : r->id);
+	for (size_t i = index + 1; r->kind == PCMK_GROUP && i < end; i++)
+		concern_add_named(&c, resources[i].pcmk->id);
+	if (mark < MARK_UNKNOWN)
+		return c.of;
+	for (size_t i = index; i < end; i++) {
+		concern_add_resource(&c, i);
+		concern_add_place(&c, i);
+	}
+	for (int32_t above = r->parent; above >= 0; above = resources[above].pcmk->parent)
+		concern_add_resource(&c, (size_t)above);
+	return concern_end(&c, mark, CLUSTER_CODES);
+}
+
+/* Adds that the HAProxy of this name takes no more connections. */
+static void concern_add_full(const struct concerns *c, const char *instance)
+{
+	const struct snapshot *snapshot = c->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (same_text(snapshot->sources[i].instance, instance))
+			concern_add_codes(c, "haproxy-full", snapshot->sources[i].name);
+	}
+}
+
+/* Adds why the virtual addresses that are down do not run. */
+static void concern_add_addresses(const struct concerns *c)
+{
+	for (size_t k = 0; k < c->cluster->resource_count; k++) {
+		const struct cluster_resource *r = &c->cluster->resources[k];
+		const bool is_address = (r->cib != NULL && r->cib->address != NULL) ||
+					cib_is_address_agent(r->pcmk->agent);
+		if (!is_address ||
+		    (pcmk_is_running(r->pcmk) && r->pcmk->failed != TRI_TRUE && !r->last_known))
+			continue;
+		concern_add_place(c, k);
+		for (int32_t at = (int32_t)k; at >= 0;
+		     at = c->cluster->resources[at].pcmk->parent) {
+			for (size_t i = 0; i < c->count; i++) {
+				if (words_resource_has_problem(c->cluster, (size_t)at,
+							       &c->problems[i]))
+					concern_add_root(c, i);
+			}
+		}
+	}
+}
+
+/* Adds that the node of a server is gone. A server without checks has no problem of its own then. */
+static void concern_add_server(const struct concerns *c, const struct cluster_proxy *server)
+{
+	if (server->node != CLUSTER_NONE && node_is_away(&c->cluster->nodes[server->node]))
+		concern_add_codes(c, NODE_CODES, c->cluster->nodes[server->node].name);
+}
+
+const enum concern *concern_of_service(const struct world_cluster *wc,
+				       const struct cluster_service *service, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const enum mark mark = service_mark(wc, service);
+	const enum reach reach = service_reach(wc, service);
+	concern_add_named(&c, service->name);
+	concern_add_named(&c, service->backend);
+	if (reach == REACH_FULL)
+		concern_add_full(&c, service->instance);
+	else if (reach == REACH_UNSEEN)
+		concern_add_codes(&c, "no-quorum", NULL);
+	else if (reach != REACH_WELL)
+		concern_add_addresses(&c);
+	for (size_t i = 0; mark >= MARK_UNKNOWN && i < service->servers_total; i++)
+		concern_add_server(&c, &c.cluster->proxies[service->first_server + i]);
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,
+				     struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	const struct cluster_proxy *proxy = &c.cluster->proxies[index];
+	const struct hap_row *row = proxy->row;
+	const enum mark mark = hap_mark(row);
+	const bool has_name = row->type == HAP_SERVER || row->type == HAP_LISTENER;
+	concern_add_named(&c, has_name ? arena_printf(arena, "%s/%s", row->proxy, row->name)
+				       : row->proxy);
+	if (mark >= MARK_UNKNOWN && row->type == HAP_SERVER)
+		concern_add_server(&c, proxy);
+	else if (mark >= MARK_UNKNOWN)
+		concern_add_full(&c, proxy->instance);
+	return concern_end(&c, mark, NULL);
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The problems that belong on the page of a thing, for the console and the web page. A thing that is wrong often has no problem of its
+ * own: its node is lost, or its HAProxy is full. */
+
+#pragma once
+
+#include <stddef.h>
+
+#include "base/arena.h"
+#include "model/world.h"
+
+enum concern {
+	CONCERN_NONE = 0,
+	CONCERN_OWN, /* the problem names the thing */
+	CONCERN_CAUSE, /* it does not, but it is why the thing is marked as wrong */
+};
+
+/* Each returns one value for each of wc->problems, in the arena. A cause comes before its effects, as it does there. */
+
+/* For anything that problems know by a name. `mark` is that of its page. */
+const enum concern *concern_of_name(const struct world_cluster *wc, const char *name,
+				    enum mark mark, struct arena *arena);
+
+const enum concern *concern_of_source(const struct world_cluster *wc, const char *name,
+				      enum mark mark, struct arena *arena);
+
+const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
+				    struct arena *arena);
+
+/* `index` is into cluster.resources. What is wrong with a member is wrong with its group or clone. */
+const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
+					struct arena *arena);
+
+const enum concern *concern_of_service(const struct world_cluster *wc,
+				       const struct cluster_service *service, struct arena *arena);
+
+/* `index` is into cluster.proxies. A backend is asked for as its service. */
+const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t index,
+				     struct arena *arena);
