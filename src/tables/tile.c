@@ -158,12 +158,10 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 					    ? "unmanaged"
 					    : resource_state_brief(wc, i, scratch);
 		/* Pacemaker calls it started, whatever state its application is in. */
-		for (size_t k = 0; mark < MARK_UNKNOWN && k < cluster->application_count; k++) {
-			const struct application *a = &cluster->applications[k];
-			if (a->unit == i && words_application_mark(wc, a) == MARK_CRITICAL) {
-				mark = MARK_CRITICAL;
-				word = brief = words_application_state(a);
-			}
+		const struct application *a = words_resource_find_critical(wc, i);
+		if (a != NULL && resource_mark(cluster, i) < MARK_UNKNOWN) {
+			mark = MARK_CRITICAL;
+			word = brief = words_application_state(a);
 		}
 		set.items[set.count++] = (struct tile){
 			.mark = mark,

@@ -125,6 +125,10 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
  * its problem, such as an earlier failure. */
 enum mark words_resource_mark(const struct world_cluster *wc, size_t index);
 
+/* The application of a resource, if it is critical; or NULL. */
+const struct application *words_resource_find_critical(const struct world_cluster *wc,
+						       size_t index);
+
 /* Whether that is a warning only since nobody looks after what runs: its flags say so, and its state is well. */
 bool resource_is_only_unmanaged(const struct cluster *cluster, size_t index);
 

@@ -270,18 +270,17 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 	return false;
 }
 
-/* Whether the application of a resource is critical. Its tile says that only while the resource has no mark of its own. */
-static bool words_resource_has_critical_application(const struct world_cluster *wc, size_t index)
+const struct application *words_resource_find_critical(const struct world_cluster *wc, size_t index)
 {
 	for (size_t i = 0; i < wc->cluster->application_count; i++) {
 		const struct application *a = &wc->cluster->applications[i];
 		if (a->unit == index && words_application_mark(wc, a) == MARK_CRITICAL)
-			return true;
+			return a;
 	}
-	return false;
+	return NULL;
 }
 
-/* The mark of a resource that runs as it should: that of the gravest problem about it or a member. */
+/* The mark of a resource that runs as it should: that of the gravest problem about it, a member or its application. */
 static enum mark words_resource_running_mark(const struct world_cluster *wc, size_t index)
 {
 	const size_t count = wc->problems == NULL ? 0 : wc->problems->count;
@@ -295,8 +294,7 @@ static enum mark words_resource_running_mark(const struct world_cluster *wc, siz
 				mark = own;
 		}
 	}
-	return mark == MARK_OK || words_resource_has_critical_application(wc, index) ? MARK_OK
-										     : mark;
+	return words_resource_find_critical(wc, index) != NULL ? MARK_CRITICAL : mark;
 }
 
 enum mark words_resource_mark(const struct world_cluster *wc, size_t index)

@@ -17,6 +17,7 @@
 #include "support/test.h"
 #include "support/wall_clusters.h"
 #include "tables/tile.h"
+#include "tables/words.h"
 #include "ui/bigtext.h"
 #include "wall/board.h"
 #include "wall/cycle.h"
@@ -467,6 +468,7 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
 	assert_string_equal(set.items[0].word, "unprotected");
+	assert_int_equal(words_resource_mark(&built.wc, 0), MARK_CRITICAL);
 	arena_free(arena);
 	built_done(&built);
 }
