@@ -175,25 +175,41 @@ static void concern_add_full(const struct concerns *c, const char *instance)
 	}
 }
 
+static bool concern_is_down_address(const struct cluster_resource *r)
+{
+	const bool is_address =
+		(r->cib != NULL && r->cib->address != NULL) || cib_is_address_agent(r->pcmk->agent);
+	return is_address &&
+	       (!pcmk_is_running(r->pcmk) || r->pcmk->failed == TRI_TRUE || r->last_known);
+}
+
+/* Whether a problem is about an address that is down, about the group around it, or about its node. */
+static bool concern_explains_address(const struct cluster *cluster, const struct problem *problem)
+{
+	const struct cluster_node *node = text_is_choice(NODE_CODES, problem->code)
+						  ? cluster_node_find(cluster, problem->subject)
+						  : NULL;
+	for (size_t i = 0; node != NULL && i < node->instances; i++) {
+		if (concern_is_down_address(
+			    &cluster->resources[cluster->placed[node->first_placed + i]]))
+			return true;
+	}
+	const size_t first = cluster_resource_first(cluster, problem->said.name);
+	if (first == CLUSTER_NONE || !words_resource_has_problem(cluster, first, problem))
+		return false;
+	for (size_t i = first, end = resource_end(cluster, first); i < end; i++) {
+		if (concern_is_down_address(&cluster->resources[i]))
+			return true;
+	}
+	return false;
+}
+
 /* Adds why the virtual addresses that are down do not run. */
 static void concern_add_addresses(const struct concerns *c)
 {
-	for (size_t k = 0; k < c->cluster->resource_count; k++) {
-		const struct cluster_resource *r = &c->cluster->resources[k];
-		const bool is_address = (r->cib != NULL && r->cib->address != NULL) ||
-					cib_is_address_agent(r->pcmk->agent);
-		if (!is_address ||
-		    (pcmk_is_running(r->pcmk) && r->pcmk->failed != TRI_TRUE && !r->last_known))
-			continue;
-		concern_add_place(c, k);
-		for (int32_t at = (int32_t)k; at >= 0;
-		     at = c->cluster->resources[at].pcmk->parent) {
-			for (size_t i = 0; i < c->count; i++) {
-				if (words_resource_has_problem(c->cluster, (size_t)at,
-							       &c->problems[i]))
-					concern_add_root(c, i);
-			}
-		}
+	for (size_t i = 0; i < c->count; i++) {
+		if (concern_explains_address(c->cluster, &c->problems[i]))
+			concern_add_root(c, i);
 	}
 }
 
