@@ -453,7 +453,7 @@ static void palette_complete_verb(struct palette *palette, const struct world *w
 	if (palette_is_command(actor, name) || (meant != NULL && strstr(meant, name) == NULL))
 		return;
 	struct choice choice = { .words = palette->words,
-				 .typed = name,
+				 .typed = text_or(meant, name),
 				 .room = PROMPT_SIZE - strlen(rest),
 				 .actor = actor,
 				 .first = true };

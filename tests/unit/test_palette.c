@@ -327,9 +327,14 @@ static void the_first_match_takes_the_arguments(void **state)
 	shown_run(f, "stby ctl1");
 	assert_true(shown_has(f, LINE_ANY, "\"stby\" takes no arguments"));
 	shown_press(f, "Esc");
-	static const struct palette_verb other[] = { { .name = "frontend-disable", .help = "" } };
-	const struct actor own = { .verbs = other, .verb_count = 1 };
+	static const struct palette_verb other[] = { { .name = "frontend-disable", .help = "" },
+						     { .name = "maintenance-mode", .help = "" },
+						     { .name = "server-maint", .help = "" } };
+	const struct actor own = { .verbs = other, .verb_count = ARRAY_SIZE(other) };
 	screen_set_actor(f->screen, &own);
+	shown_type_line(f, "maint x");
+	assert_true(shown_has(f, LINE_LAST, ":server-maint x"));
+	shown_press(f, "Esc");
 	shown_run(f, "disable web");
 	assert_true(shown_has(f, LINE_ANY, "did you mean stop?"));
 	screen_set_actor(f->screen, NULL);
