@@ -328,8 +328,8 @@ static const struct incident *uptime_find_worst(const struct uptime_report *repo
 	const struct incident *worst = NULL;
 	const struct incident *incident;
 	for (size_t i = 0; (incident = uptime_next_incident(report, &i)) != NULL;) {
-		if (worst == NULL || incident->shown > worst->shown ||
-		    (incident->shown == worst->shown &&
+		if (worst == NULL || incident->severity > worst->severity ||
+		    (incident->severity == worst->severity &&
 		     uptime_missed_ms(incident) > uptime_missed_ms(worst)))
 			worst = incident;
 	}

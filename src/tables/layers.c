@@ -160,14 +160,15 @@ CELL(get_servers)
 	bool was = late || (up == total && failing == 0 &&
 			    node_has_just_gone(wc->cluster, wc->history, node));
 	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
-	/* "1/4" would claim that a server is up which nobody checks. */
-	if (!was && up > 0 && up == counts[HAP_STATE_NO_CHECK] &&
-	    up + counts[HAP_STATE_DOWN] == total && up < total)
-		snprintf(scratch, SCRATCH_SIZE, " %zu of %zu DOWN", total - up, total);
-	else
-		snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst,
-			 was ? " before" : "");
-	return cell_text(scratch);
+	int len = snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst,
+			   was ? " before" : "");
+	if (was || up == 0 || up == total || up != counts[HAP_STATE_NO_CHECK] ||
+	    up + counts[HAP_STATE_DOWN] != total)
+		return cell_text(scratch);
+	/* People would read "1/4" as a server that is up, although nobody checks it. */
+	char *text = scratch + len + 1;
+	snprintf(text, SCRATCH_SIZE - (size_t)len - 1, " %zu of %zu DOWN", total - up, total);
+	return (struct field){ .type = FIELD_TEXT, .text = text, .plain = scratch };
 }
 
 static bool is_cut(const struct coro_node *node, const char *address)
