@@ -166,19 +166,6 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
-/* Who sees a red incident on a screen expects an outage, and is told if there was none. The time line has no counts of requests. */
-static void timeline_put_incident(struct grid *grid, const struct incidents *incidents,
-				  const struct incident *incident, bool is_wire)
-{
-	char text[LINE_SIZE];
-	bool is_red = incident->shown == SEVERITY_CRITICAL;
-	bool is_harmless = incident->outage_count == 0 && incident->to_ms != CLOCK_UNKNOWN;
-	grid_putf(grid, "%s%s", incident_line(incidents, incident, text, sizeof(text)),
-		  is_wire && is_red && is_harmless ? CHANGE_PEOPLE
-			  "had no full outage; some requests may have failed"
-						   : "");
-}
-
 /* For programs that fold events, the first event of a story and the main one of an incident have words for all of it. */
 static struct grid timeline_grid(const struct incidents *incidents, bool is_wire)
 {
@@ -210,10 +197,9 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 					: story_words(t, stories, i, text, sizeof(text)));
 		grid_put(&grid, event->changed);
 		grid_put(&grid, incident == NULL ? NULL : t->events[incident->main].id);
-		if (incident == NULL || incident->main != i)
-			grid_put(&grid, NULL);
-		else
-			timeline_put_incident(&grid, incidents, incident, is_wire);
+		grid_put(&grid, incident == NULL || incident->main != i
+					? NULL
+					: incident_line(incidents, incident, text, sizeof(text)));
 		grid_put(&grid, event->detail);
 		if (is_wire && incident_event_severity(event) > event->severity)
 			timeline_put_wire(&grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);

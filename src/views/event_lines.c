@@ -10,12 +10,14 @@
 #include "base/clock.h"
 #include "model/day.h"
 #include "model/problem.h"
+#include "ui/keymap.h"
 #include "ui/page.h"
 #include "views/parts.h"
 #include "wording/change.h"
 
 #define AGE_WIDTH    13
 #define USERS_WIDTH  6
+#define CUT_MOST     8 /* bytes by which a text that was cut may be shorter than its room */
 #define LINES_WANTED 5
 
 static bool event_lines_has(const struct event_lines *lines, const struct event *event)
@@ -55,17 +57,31 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return count == 0 ? 0 : 1 + count;
 }
 
+/* What people lost by an event, or NULL. A red incident makes its reader expect an outage, so the lack of one is worth a line, unless
+ * the text is cut. The time line has no counts of requests. */
+static const char *event_lines_users(const struct event *event, const char *people)
+{
+	if (people != NULL)
+		return people + strlen(CHANGE_PEOPLE);
+	bool is_whole = strlen(event->text) + CUT_MOST < sizeof(event->text);
+	return event->part == EVENT_STORY && is_whole &&
+			       event_shown_severity(event) == SEVERITY_CRITICAL
+		       ? "no outage is known; some requests may have failed"
+		       : NULL;
+}
+
 /* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
 static void event_lines_write(const struct event *event, int height, struct page *page)
 {
 	const char *people = strstr(event->text, CHANGE_PEOPLE);
-	if (people != NULL && height > 1) {
-		page_addf(page, ROLE_TEXT, 0, "%.*s", (int)(people - event->text), event->text);
-		page_limit(page, (size_t)height - 1);
-		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
-			  people + strlen(CHANGE_PEOPLE));
-	} else {
+	const char *users = height > 1 ? event_lines_users(event, people) : NULL;
+	if (users == NULL || people == NULL)
 		page_add(page, ROLE_TEXT, 0, event->text);
+	else
+		page_addf(page, ROLE_TEXT, 0, "%.*s", (int)(people - event->text), event->text);
+	if (users != NULL) {
+		page_limit(page, (size_t)height - 1);
+		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, users);
 	}
 	page_limit(page, (size_t)height);
 }
@@ -127,11 +143,33 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 	return 1 + y;
 }
 
+static bool event_lines_has_critical(const struct event_lines *lines,
+				     const struct world_cluster *wc, int64_t now_ms)
+{
+	struct vec found = event_lines_find(lines, wc, now_ms);
+	const struct event *const *events = found.items;
+	bool is_found = found.count > 0 && event_shown_severity(events[0]) == SEVERITY_CRITICAL;
+	vec_done(&found);
+	return is_found;
+}
+
+static void event_lines_draw_step(struct surface *surface, struct rect line)
+{
+	char key[KEY_NAME_SIZE];
+	int x = line.x + 2;
+	x += surface_text(surface, line, x, line.y, -1, ROLE_DIM, "next  ");
+	x += surface_text(surface, line, x, line.y, -1, ROLE_STRONG, "press ");
+	x += surface_text(surface, line, x, line.y, -1, ROLE_KEY,
+			  binding_key_label(BINDING_RED_BEFORE, key));
+	surface_text(surface, line, x, line.y, -1, ROLE_STRONG,
+		     " to see the cluster at the last critical moment");
+}
+
 int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
 		       struct rect rect)
 {
 	static const struct event_lines before = {
-		.title = "What went wrong before",
+		.title = "What went wrong before, and was over by then",
 		.kinds = EVENT_KINDS_ALL,
 		.newer_than_ms = EVENT_LINES_ANY_AGE,
 		.least = SEVERITY_WARNING,
@@ -142,5 +180,10 @@ int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct su
 		return 0;
 	rect.height = rect.height * 2 / 3;
 	int lines = event_lines_draw(&before, wc, now_ms, surface, rect);
-	return lines > 0 ? lines + 1 : 0;
+	if (lines == 0)
+		return 0;
+	if (event_lines_has_critical(&before, wc, now_ms))
+		event_lines_draw_step(surface,
+				      (struct rect){ rect.x, rect.y + lines++, rect.width, 1 });
+	return lines + 1;
 }
