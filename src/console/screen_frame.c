@@ -8,7 +8,6 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "base/zone.h"
 #include "console/screen_parts.h"
 #include "model/problem.h"
 #include "model/world.h"
@@ -17,9 +16,6 @@
 #include "views/parts.h"
 
 #define VERDICT_MARGIN 4 /* for its symbol and the gaps */
-#define FORGOTTEN_MS   600000
-#define DAY_MS         INT64_C(86400000)
-#define WESTMOST_MS    (DAY_MS / 2) /* a time without a zone is at most this much later than in UTC */
 #define WIDE_CLOCK     70 /* from this width on, the title has room for the date */
 
 /* Returns the number of other clusters that are critical, or the problem of a single one if it takes at most half of the line. */
@@ -34,18 +30,6 @@ static const char *screen_frame_others(const struct world *world, int width, str
 					  others, others == 1 ? "" : "s");
 }
 
-/* The least time since a stamp, in whole days from the first on; negative where it cannot be read. */
-static int64_t screen_frame_least_age(const struct stamp *stamp, int64_t now_ms)
-{
-	int64_t ms = stamp->ms;
-	if (ms == CLOCK_UNKNOWN) {
-		if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
-			return -1;
-		ms += WESTMOST_MS;
-	}
-	return now_ms - ms < DAY_MS ? now_ms - ms : (now_ms - ms) / DAY_MS * DAY_MS;
-}
-
 /* Returns " (for 3 d)" for a problem that a person caused once, since its age shows whether it was forgotten. */
 static const char *screen_frame_leftover_age(const struct verdict *verdict,
 					     const struct world_cluster *wc, int64_t now_ms,
@@ -55,15 +39,10 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 	if (worst == NULL || wc == NULL)
 		return "";
 	const struct problems *problems = wc->problems;
-	/* An option is at least as old as the last change of the configuration. */
-	if (worst->since_ms == CLOCK_UNKNOWN && strcmp(worst->code, "maintenance-mode") == 0) {
-		const int64_t age_ms = screen_frame_least_age(
-			&wc->cluster->pacemaker->summary.last_change, now_ms);
-		return age_ms < FORGOTTEN_MS
-			       ? ""
-			       : arena_printf(arena, " (for at least %s)", CLOCK_AGO(age_ms));
-	}
-	if (worst->since_ms == CLOCK_UNKNOWN || now_ms - worst->since_ms < FORGOTTEN_MS)
+	const int64_t least_ms = verdict_least_age(wc, worst, now_ms);
+	if (least_ms >= 0)
+		return arena_printf(arena, " (for at least %s)", CLOCK_AGO(least_ms));
+	if (worst->since_ms == CLOCK_UNKNOWN || now_ms - worst->since_ms < VERDICT_FORGOTTEN_MS)
 		return "";
 	for (size_t i = 0; i < problems->leftover_count; i++) {
 		if (&problems->items[problems->leftovers[i]] == worst)

@@ -32,8 +32,8 @@ struct interruption {
 struct forecast {
 	const struct interruption *items; /* permanent ones first, then the longest first */
 	size_t count;
-	const char *
-		services; /* that may be behind the addresses "to HAProxy": "web and api"; or NULL */
+	/* The services that may be behind the addresses "to HAProxy": "web and api"; or NULL. */
+	const char *services;
 	const struct order_line *order;
 	size_t order_count;
 };

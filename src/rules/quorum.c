@@ -181,10 +181,6 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
-		/* A wall of 80 columns has room for a name of 6 letters. */
-		const char *here = unseen->seen == 1 ? quorum_here(j) : NULL;
-		if (here != NULL && strlen(here) <= 6)
-			j->users_brief = rules_words(j, here, runs ? " STOPS" : " IS OUT");
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,

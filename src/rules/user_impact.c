@@ -342,7 +342,7 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 		count++;
 	}
 	if (count == 1 && only->node == read) {
-		j->users_brief = "NO ACCESS";
+		j->users_brief = "FOR ALL USERS";
 		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
 				   only->address, "): they cannot use ", name);
 	}
@@ -377,13 +377,14 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 		return NULL;
 	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
 	const char *down = j->loss_count == 1 ? worst->subject : losses;
-	j->users_brief = "NO ACCESS?";
+	j->users_brief = "FOR ALL?";
 	const char *way =
 		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
 	if (way != NULL)
 		return way;
 	if (user_impact_do_servers_refuse(j)) {
-		j->users_short = "probably all clients fail";
+		j->users_short = j->loss_count == 1 ? "probably nobody can use it"
+						    : "probably nobody can use them";
 		return rules_text(
 			j,
 			"probably nobody can use %s: the servers reject the checks; %zu other "
@@ -432,6 +433,18 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 	return rules_words(j, id, " still runs on another node");
 }
 
+/* The second headline of the wall. "All else" needs a first one that has the name of all that is lost. */
+static const char *user_impact_loss_brief(struct rule_context *j, const struct problem *worst,
+					  const char *names)
+{
+	if (j->loss_count > 1)
+		return rules_text(j, "%zu PARTS DOWN", j->loss_count);
+	if (same_text(worst->said.name, names))
+		return "ALL ELSE RUNS";
+	return strlen(names) + strlen(" DOWN") <= WORD_MOST ? rules_words(j, names, " DOWN")
+							    : "1 PART DOWN";
+}
+
 /* Describes losses that the gravest problem names. */
 static const char *user_impact_loss_words(struct rule_context *j, const struct problem *worst,
 					  const char *names)
@@ -443,7 +456,7 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	if (j->loss_count == 1 && strcmp(worst->code, "resource-stopped") == 0 &&
 	    worst->said.place != NULL && rules_all_run(j))
 		return user_impact_rest_words(j, names, worst->said.place);
-	j->users_brief = "ALL ELSE RUNS";
+	j->users_brief = user_impact_loss_brief(j, worst, names);
 	if (j->loss_count > 1)
 		return rules_words(j, "only these are affected: ", names);
 	return rules_words(j, "only ", names, " is affected");

@@ -73,3 +73,11 @@ const char *source_words(const struct snapshot_source *source, int64_t now_ms, c
 
 /* Whether what a source says is late, or it has failed. */
 bool source_is_lost(const struct snapshot_source *source, int64_t now_ms);
+
+/* From this age on, what a person has set may have been forgotten. */
+#define VERDICT_FORGOTTEN_MS 600000
+
+/* The least age of a maintenance mode whose beginning is not known, in whole days from the first on. -1: it is another problem, or
+ * it may be new. */
+int64_t verdict_least_age(const struct world_cluster *wc, const struct problem *problem,
+			  int64_t now_ms);

@@ -7,7 +7,8 @@
 #include "wall/list.h"
 #include "wall/tiles.h"
 
-#define WRONG_PERCENT 70 /* of the height, at most, for clusters that are not well */
+#define WRONG_PERCENT \
+	70 /* of the height, for clusters that are not well, if the others need the rest */
 
 static bool is_wanted(UNUSED const struct wall_page *page, const struct picture *picture,
 		      UNUSED struct rect rect)
@@ -88,7 +89,7 @@ static void draw_parted(const struct tile_list *wrong, const struct tile_list *w
 	/* Each of the others keeps its place. */
 	int spare = rect.height - 1 - tiles_height(well, rect.width);
 	if (others.count == 0 && spare > lines)
-		draw_top(&told, surface, &rect, spare < most ? spare : most);
+		draw_top(&told, surface, &rect, spare);
 	else
 		draw_top(&told, surface, &rect, lines);
 	int compact = tiles_height(&others, rect.width);

@@ -33,8 +33,8 @@ struct header {
 	const char *text; /* "openstack  2 critical, 1 warning" */
 	const struct statement *lost; /* or NULL */
 	enum mark lost_mark;
-	const char *
-		brief; /* the short form of the gravest problem, in the place of the clock; or NULL */
+	/* The short form of the gravest problem, in the place of the clock; or NULL. */
+	const char *brief;
 	bool is_told; /* the page has that problem in block letters, too */
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
 };

@@ -8,20 +8,17 @@
 #include <sys/param.h>
 
 #include "base/text.h"
-#include "tables/cell.h"
 #include "tables/facts.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
 #include "views/parts.h"
+#include "wall/cluster_tile.h"
 
 #define MAX_WIDTH   100
 #define MAX_HEIGHT  12
 #define BOX_HEIGHT  3
 #define WORD_HEIGHT 9 /* a state in block letters, too */
-#define TOLD_PLAIN  3 /* lines of a tile beside its block letters: a margin, the name and the text */
-#define TOLD_HEIGHT (TOLD_PLAIN + 4) /* … and with the smallest ones */
-#define TOLD_MOST   (TOLD_PLAIN + 14) /* … and with the largest */
 #define TEXT_LEAST  4 /* columns in which a text says something */
 #define WORD_WIDTH  10 /* of "CRITICAL" and its kin */
 #define FLAT        8 /* a tile of one line is worth as many columns */
@@ -60,7 +57,7 @@ static struct grid grid_of(const struct tile_list *list, int columns, int width,
 	}
 	if (grid.width > MAX_WIDTH && list->width < TILE_TOLD)
 		grid.width = MAX_WIDTH;
-	grid.height = MIN(grid.height, list->width >= TILE_TOLD ? TOLD_MOST : MAX_HEIGHT);
+	grid.height = MIN(grid.height, list->width >= TILE_TOLD ? CLUSTER_TILE_MOST : MAX_HEIGHT);
 	return grid;
 }
 
@@ -225,25 +222,6 @@ static void draw_big(const struct tile *tile, const struct grid *grid, struct su
 		    text_within(tile, rect.width));
 }
 
-/* What is wrong in block letters, with the name in front of it or in a second line, else in plain letters below: never the
- * name alone. False: there is no room for them. */
-static bool tiles_draw_told(const struct tile *tile, struct surface *surface, struct rect rect,
-			    enum role role)
-{
-	struct bigtext big;
-	char both[SCRATCH_SIZE];
-	int lines = rect.height - TOLD_PLAIN;
-	snprintf(both, sizeof(both), "%s: %s", tile->name, tile->brief);
-	if (!bigtext_fit(&big, both, rect.width, lines, 2, surface->ascii) &&
-	    !bigtext_fit(&big, tile->brief, rect.width, lines, 1, surface->ascii))
-		return false;
-	int y = rect.y + 1 + big.height;
-	bigtext_draw(&big, surface, rect, rect.x, rect.y + 1, role);
-	draw_plain(tile, surface, (struct rect){ rect.x, y, rect.width, rect.y + rect.height - y },
-		   role);
-	return true;
-}
-
 static void draw_tile(const struct tile *tile, const struct grid *grid, struct surface *surface,
 		      struct rect rect)
 {
@@ -255,7 +233,7 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 		surface_text(surface, rect, rect.x, rect.y, 1, role,
 			     mark_glyph(tile->mark, surface->ascii));
 	bool is_told = grid->told && tile->brief != NULL;
-	if (is_told && tiles_draw_told(tile, surface, inside, role))
+	if (is_told && cluster_tile_draw(tile, surface, inside, role))
 		return;
 	if (rect.height == 1)
 		draw_line(tile, grid->name, surface, inside, role);
@@ -351,7 +329,8 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 	struct grid grid = best_grid(list, rect.width, rect.height);
 	grid.big = list->quiet ? 0 : big_height(list, &grid, surface->ascii);
 	grid.told = list->told;
-	bool has_letters = list->told && list->items[0].brief != NULL && grid.height >= TOLD_HEIGHT;
+	bool has_letters =
+		list->told && list->items[0].brief != NULL && grid.height >= CLUSTER_TILE_LEAST;
 	if (grid.big == 0 && !has_letters)
 		grid.height = plain_height(list, &grid);
 	if (grid.height == 1 && list->width >= TILE_TOLD)

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/text.h"
 #include "rules/problems.h"
 #include "tables/followed.h"
@@ -111,16 +112,19 @@ static int first_room(int height)
 	return room < BIG_FIRST ? BIG_FIRST : room;
 }
 
-/* The short form of a problem, with a short name of its thing in place of the first word: "BATCH FAILED" for "PART FAILED". */
+/* The short form of a problem, with a short name of its thing in place of the first word: "BATCH FAILED" for "PART FAILED", and
+ * "WEB +2 DOWN" for three services. */
 static const char *troubles_short_form(const struct trouble *trouble,
 				       const struct problem_rule *rule, struct arena *arena)
 {
 	const char *name = trouble->said->name;
 	const char *rest = strchr(rule->brief, ' ');
-	if (!rule->names_thing || name == NULL || rest == NULL || trouble->said->also.count > 0 ||
-	    text_width(name) > NAME_MOST || text_width(name) + text_width(rest) > SHORT_MOST)
+	size_t others = trouble->said->also.count;
+	if (!rule->names_thing || name == NULL || rest == NULL || text_width(name) > NAME_MOST)
 		return rule->brief;
-	return arena_printf(arena, "%s%s", name, rest);
+	const char *form = others == 0 ? arena_printf(arena, "%s%s", name, rest)
+				       : arena_printf(arena, "%s +%zu%s", name, others, rest);
+	return text_width(form) > SHORT_MOST ? rule->brief : form;
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -198,9 +202,7 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
 		return spare;
-	/* The short sentence may say "it", and so needs a headline with a name. */
-	const char *const forms[] = { users, trouble->whole ? problems->users_short : NULL,
-				      problems->users_brief };
+	const char *const forms[] = { users, problems->users_brief };
 	int columns = width - SPACE_SIGN;
 	int most = MIN(room - 1, trouble->big.height);
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
@@ -238,6 +240,10 @@ static int choose_rest(const struct plan *plan, const struct picture *picture, i
 static const char *troubles_age(const struct trouble *trouble, const struct picture *picture)
 {
 	int64_t since_ms = trouble->problem->since_ms;
+	int64_t least_ms = verdict_least_age(picture_cluster(picture), trouble->problem,
+					     picture->world->now_ms);
+	if (least_ms >= 0)
+		return arena_printf(picture->arena, "at least %s", CLOCK_AGO(least_ms));
 	const char *age = wall_age(since_ms, picture->world->now_ms, picture->arena);
 	bool lasts = age[0] != '\0' && picture->world->now_ms - since_ms >= 1000;
 	return lasts ? arena_printf(picture->arena, "for %s", age) : age;
@@ -247,7 +253,8 @@ static const char *troubles_age(const struct trouble *trouble, const struct pict
 static int troubles_text_width(const struct trouble *trouble, const struct picture *picture,
 			       int width)
 {
-	return width - SPACE_SIGN - (troubles_age(trouble, picture)[0] == '\0' ? 0 : AGE_WIDTH);
+	int age = text_width(troubles_age(trouble, picture));
+	return width - SPACE_SIGN - (age == 0 ? 0 : MAX(age + 2, AGE_WIDTH));
 }
 
 /* Adds the number of effects to a text, unless that takes another line: it is worth less than the end of the sentence. */

@@ -629,18 +629,22 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	event_list_add(
 		&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1",
 		"controller-1 was lost; people could not use ip-198.51.100.74 for about 11 s");
+	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db", "db failed")->part =
+		EVENT_STORY;
 	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
 	events_add(events, &list, NULL, f->w.world.now_ms);
 	wc.events = events;
 	assert_int_equal(
 		event_lines_before(&wc, f->w.world.now_ms, &surface, (struct rect){ 0, 0, 80, 18 }),
-		5);
+		8);
 	surface_dump(&surface, &dump);
+	assert_non_null(strstr(dump.data, "users no outage is known"));
 	const char *users =
 		strstr(dump.data, "users could not use ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
 	/* The warning is newer, and less grave. */
 	assert_non_null(strstr(users, "server web/n1 is down"));
+	assert_non_null(strstr(users, "next  press { to see"));
 	bytes_done(&dump);
 	surface_done(&surface);
 	event_list_done(&list);
@@ -713,9 +717,9 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "node1 STOPS");
+	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "NO ACCESS?");
+	assert_string_equal(f->w.problems->users_brief, "FOR ALL?");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
 }

@@ -445,6 +445,21 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 	}
 }
 
+static void all_else_runs_only_beside_the_one_loss_that_is_named(void **state)
+{
+	static const char *const names[] = { "batch", "mail" };
+	static const char *const briefs[] = { "ALL ELSE RUNS", "2 PARTS DOWN" };
+	for (size_t count = 1; count <= ARRAY_SIZE(names); count++) {
+		struct plane p = plane_new();
+		for (size_t i = 0; i < count; i++)
+			plane_stop(builder_resource(p.b, NULL, PCMK_PRIMITIVE, names[i],
+						    "ocf:pacemaker:Dummy"));
+		struct judged judged = judged_build(p.b);
+		assert_string_equal(judged.problems->users_brief, briefs[count - 1]);
+		judged_done(&judged);
+	}
+}
+
 static void the_effect_on_users_is_reported_if_it_is_known(void **state)
 {
 	struct plane p = plane_new();
@@ -975,6 +990,7 @@ int main(void)
 		cmocka_unit_test(a_resource_blocked_on_two_nodes_is_stopped_by_hand),
 		cmocka_unit_test(one_haproxy_does_not_show_the_state_of_others),
 		cmocka_unit_test(the_effect_on_users_is_reported_if_it_is_known),
+		cmocka_unit_test(all_else_runs_only_beside_the_one_loss_that_is_named),
 		cmocka_unit_test(a_full_haproxy_names_the_affected_services),
 		cmocka_unit_test(in_maintenance_only_haproxys_reports_count),
 		cmocka_unit_test(all_that_is_up_does_not_hide_a_danger),

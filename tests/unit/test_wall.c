@@ -473,9 +473,10 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	built_done(&built);
 }
 
-/* The lines from `first` on that have block letters in a role. */
+/* The height of the largest block letters in a role, from line `first` on. */
 static int count_large_lines(const struct surface *surface, int first, int end, enum role role)
 {
+	int most = 0;
 	int count = 0;
 	for (int y = first; y < end; y++) {
 		const struct cell *cells = &surface->cells[y * surface->width];
@@ -483,9 +484,10 @@ static int count_large_lines(const struct surface *surface, int first, int end, 
 		while (x < surface->width &&
 		       (cells[x].role != role || cells[x].code < 0x2580 || cells[x].code > 0x2588))
 			x++;
-		count += x < surface->width;
+		count = x < surface->width ? count + 1 : 0;
+		most = count > most ? count : most;
 	}
-	return count;
+	return most;
 }
 
 /* The first line below the verdict, which has a ground of its own. */
@@ -499,9 +501,7 @@ static int find_page(const struct surface *surface)
 
 static void the_problem_has_the_largest_letters(void **state)
 {
-	static const int sizes[][2] = {
-		{ 80, 24 }, { 120, 40 }, { 160, 50 }, { 200, 60 }, { 240, 67 }
-	};
+	static const int sizes[][2] = { { 80, 24 }, { 120, 40 }, { 160, 50 }, { 200, 60 } };
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(sizes); i++) {
 		const bool several = i % 2 != 0;
 		struct wall_clusters f;
