@@ -166,15 +166,22 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	if (others == 1)
 		return arena_printf(plan->arena, "%s; %s for less time", text,
 				    f->items[first + 1].title);
-	/* An address of HAProxy takes all its services along, and must not hide among the others. */
 	size_t entry = first;
 	while (entry < f->count && !f->items[entry].is_entry)
 		entry++;
 	if (entry == first || entry == f->count)
 		return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
-	return arena_printf(plan->arena,
-			    "%s; HAProxy at %s and %zu more are interrupted for less time", text,
-			    f->items[entry].service, others - 1);
+	/* An address of HAProxy takes all its services along, and must not hide among the others. */
+	char time[96];
+	const char *who =
+		f->service_count > 1
+			? arena_printf(plan->arena, "up to %zu services are", f->service_count)
+			: arena_printf(plan->arena, "%s is", f->items[entry].title);
+	for (size_t i = entry; i < f->count; i++)
+		others -= i == entry || (f->items[i].is_entry && f->service_count > 1);
+	return arena_printf(plan->arena, "%s unreachable %s; %s%s", who,
+			    interruption_time(&f->items[entry], time, sizeof(time)), text,
+			    others == 0 ? "" : arena_printf(plan->arena, "; and %zu more", others));
 }
 
 /* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */

@@ -119,12 +119,14 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 	return arena_printf(arena, "%s (to %s)", id, sentence_names_words(&names, 2, arena));
 }
 
-/* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. NULL: no such
+/* Without `option socket-stats`, HAProxy does not tell its addresses: any of its services may be behind one. Names them, if such an
  * address is interrupted. */
-static const char *forecast_name_services(const struct cluster *c, const struct forecast *forecast,
-					  struct arena *arena)
+static void forecast_name_services(const struct cluster *c, struct forecast *forecast,
+				   struct arena *arena)
 {
 	bool is_open = false;
+	forecast->services = NULL;
+	forecast->service_count = 0;
 	for (size_t i = 0; i < forecast->count && !is_open; i++) {
 		const struct interruption *item = &forecast->items[i];
 		const struct cluster_vip *vip =
@@ -132,13 +134,14 @@ static const char *forecast_name_services(const struct cluster *c, const struct 
 		is_open = vip != NULL && vip->proxy_count == 0;
 	}
 	if (!is_open || c->service_count == 0)
-		return NULL;
+		return;
 	const char **items = arena_array(arena, c->service_count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0;
 	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++)
 		items[names.count++] = c->services[i].name;
-	return sentence_names_words(&names, 3, arena);
+	forecast->services = sentence_names_words(&names, 3, arena);
+	forecast->service_count = names.count;
 }
 
 static int forecast_longest_first(const void *a, const void *b)
@@ -186,7 +189,7 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena, s
 	vec_sort(&items, sizeof(struct interruption), forecast_longest_first);
 	out->count = items.count;
 	out->items = vec_give(&items, sizeof(struct interruption), arena);
-	out->services = forecast_name_services(input->cluster, out, arena);
+	forecast_name_services(input->cluster, out, arena);
 	out->order_count = order.count;
 	out->order = vec_give(&order, sizeof(struct order_line), arena);
 	service_free_used(&services);

@@ -34,6 +34,7 @@ struct forecast {
 	size_t count;
 	/* The services that may be behind the addresses "to HAProxy": "web and api"; or NULL. */
 	const char *services;
+	size_t service_count; /* of these */
 	const struct order_line *order;
 	size_t order_count;
 };
