@@ -361,11 +361,14 @@ static void incident_mark_addresses(const struct timeline *timeline, struct vec 
 	for (size_t i = 0; i < timeline->count; i++) {
 		const struct timeline_event *event = &timeline->events[i];
 		if ((event->traits & TIMELINE_ADDRESS) != 0 && event->resource != NULL)
-			map_add(&addresses, event->resource, i);
+			map_set(&addresses, event->resource, i);
 	}
-	VEC_FOREACH (struct outage, outage, missed)
-		outage->is_address = outage->kind == ACCOUNT_RESOURCE &&
-				     map_get(&addresses, outage->name) != MAP_NONE;
+	VEC_FOREACH (struct outage, outage, missed) {
+		size_t at = outage->kind == ACCOUNT_RESOURCE ? map_get(&addresses, outage->name)
+							     : MAP_NONE;
+		outage->is_address = at != MAP_NONE;
+		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
+	}
 	map_done(&addresses);
 }
 

@@ -31,6 +31,7 @@ struct outage {
 	const char *cause; /* of the first of them */
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_address;
+	const char *companion; /* of an address: see struct timeline_event */
 	size_t event; /* the event that began it */
 	size_t incident; /* index; INCIDENT_NONE while it is in none */
 };
@@ -109,7 +110,7 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size);
 
-/* The unavailable things, the longest outage first: "web for 34 s, mail for 3 s and 2 more"; "" if there are none. */
+/* The unavailable things, the longest outage first: "web for 34 s, mail for 3 s, and 2 others"; "" if there are none. */
 char *incident_missed(const struct incident *incident, char *out, size_t size);
 
 /* "34 s", "3 h, not over" */

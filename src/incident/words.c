@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "timeline/timeline.h"
 #include "wording/change.h"
@@ -109,6 +110,7 @@ const char *words_exactness(int64_t within_ms, bool at_most)
 struct mention {
 	const struct outage *outage;
 	size_t addresses; /* that it stands for, as the longest of them; 0 or 1: it stands for itself */
+	const char *companion; /* of all these addresses, or NULL */
 };
 
 /* Services stand first, since people know them by name; then the longest outage. */
@@ -131,7 +133,9 @@ static struct vec words_find_mentions(const struct incident *incident)
 		if (!outage->is_address || incident->outage_count <= NAMED_MAX)
 			VEC_ADD(&mentions, struct mention, .outage = outage);
 		else if (folded.addresses++ == 0)
-			folded.outage = outage;
+			folded = (struct mention){ outage, 1, outage->companion };
+		else if (!same_text(folded.companion, outage->companion))
+			folded.companion = NULL;
 	}
 	if (folded.outage != NULL)
 		VEC_PUSH(&mentions, struct mention, folded);
@@ -148,8 +152,10 @@ char *incident_missed(const struct incident *incident, char *out, size_t size)
 	for (size_t i = 0; i < mentions.count && i < NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
 		const char *link = i + 1 == mentions.count ? " and " : ", ";
+		const char *whose = items[i].companion;
 		if (items[i].addresses > 1)
-			snprintf(name, sizeof(name), "the services at %zu addresses",
+			snprintf(name, sizeof(name), "%s%s services at %zu addresses",
+				 text_or(whose, "the"), whose == NULL ? "" : "'s",
 				 items[i].addresses);
 		else
 			words_outage_name(outage, name, sizeof(name));
@@ -158,7 +164,8 @@ char *incident_missed(const struct incident *incident, char *out, size_t size)
 			  STORY_SECONDS(outage->lost_ms));
 	}
 	if (mentions.count > NAMED_MAX)
-		words_add(out, size, " and %zu more", mentions.count - NAMED_MAX);
+		words_add(out, size, ", and %zu other%s", mentions.count - NAMED_MAX,
+			  mentions.count == NAMED_MAX + 1 ? "" : "s");
 	vec_done(&mentions);
 	return out;
 }
@@ -213,6 +220,6 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	if (dot != NULL && dot[1] == '\0')
 		*dot = '\0';
 	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
-		words_add(out, size, CHANGE_PEOPLE "could not use %s", words);
+		words_add(out, size, CHANGE_PEOPLE "%s", words);
 	return out;
 }

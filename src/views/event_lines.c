@@ -27,21 +27,30 @@ static bool event_lines_has(const struct event_lines *lines, const struct event 
 	       (lines->kinds & EVENT_KIND(event->kind)) != 0;
 }
 
+enum rank { RANK_OUTAGE = 0, RANK_CRITICAL, RANK_REST, RANK_COUNT };
+
+static enum rank event_lines_rank(const struct event_lines *lines, const struct event *event,
+				  int64_t age_ms)
+{
+	if (lines->critical_first_ms == 0 || age_ms >= lines->critical_first_ms ||
+	    event_shown_severity(event) != SEVERITY_CRITICAL)
+		return RANK_REST;
+	return strstr(event->text, CHANGE_PEOPLE) != NULL ? RANK_OUTAGE : RANK_CRITICAL;
+}
+
 /* The events of the pane, in its order: const struct event *. The caller has vec_done(). */
 static struct vec event_lines_find(const struct event_lines *lines, const struct world_cluster *wc,
 				   int64_t now_ms)
 {
 	struct vec found = { 0 };
-	for (int pass = 0; pass < 2; pass++) {
+	for (enum rank rank = RANK_OUTAGE; rank < RANK_COUNT; rank++) {
 		for (size_t at = 0; at < events_count(wc->events); at++) {
 			const struct event *event = events_newest(wc->events, at);
 			int64_t age_ms = now_ms - event->wall_ms;
 			if (age_ms >= lines->newer_than_ms)
 				break;
-			bool is_first = event_shown_severity(event) == SEVERITY_CRITICAL &&
-					lines->critical_first_ms > 0 &&
-					age_ms < lines->critical_first_ms;
-			if (is_first == (pass == 0) && event_lines_has(lines, event))
+			if (event_lines_has(lines, event) &&
+			    event_lines_rank(lines, event, age_ms) == rank)
 				VEC_PUSH(&found, const struct event *, event);
 		}
 	}
@@ -57,33 +66,42 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return count == 0 ? 0 : 1 + count;
 }
 
-/* What people lost by an event, or NULL. A red incident makes its reader expect an outage, so the lack of one is worth a line, unless
- * the text is cut. The time line has no counts of requests. */
-static const char *event_lines_users(const struct event *event, const char *people)
+/* A red incident makes its reader expect an outage, so the lack of one is worth a line, unless the text is cut. */
+static bool event_lines_is_harmless(const struct event *event)
 {
-	if (people != NULL)
-		return people + strlen(CHANGE_PEOPLE);
-	bool is_whole = strlen(event->text) + CUT_MOST < sizeof(event->text);
-	return event->part == EVENT_STORY && is_whole &&
-			       event_shown_severity(event) == SEVERITY_CRITICAL
-		       ? "no outage is known; some requests may have failed"
-		       : NULL;
+	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
+	       strlen(event->text) + CUT_MOST < sizeof(event->text);
+}
+
+/* A line for each outage of a list. */
+static void event_lines_write_outages(const char *list, struct page *page)
+{
+	char item[2 * EVENT_TEXT_SIZE];
+	for (bool first = true; list != NULL; first = false) {
+		const char *comma = strstr(list, ", ");
+		int len = comma == NULL ? (int)strlen(list) : (int)(comma - list) + 1;
+		snprintf(item, sizeof(item), "%s%.*s", first ? "missed " : "", len, list);
+		page_pair(page, ROLE_DIM, 0, first ? "users" : "", ROLE_STRONG, USERS_WIDTH, item);
+		list = comma == NULL ? NULL : comma + strlen(", ");
+	}
 }
 
 /* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
 static void event_lines_write(const struct event *event, int height, struct page *page)
 {
 	const char *people = strstr(event->text, CHANGE_PEOPLE);
-	const char *users = height > 1 ? event_lines_users(event, people) : NULL;
-	if (users == NULL || people == NULL)
+	if (height == 1 || (people == NULL && !event_lines_is_harmless(event))) {
 		page_add(page, ROLE_TEXT, 0, event->text);
-	else
-		page_addf(page, ROLE_TEXT, 0, "%.*s", (int)(people - event->text), event->text);
-	if (users != NULL) {
-		page_limit(page, (size_t)height - 1);
-		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, users);
+		return;
 	}
-	page_limit(page, (size_t)height);
+	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
+	page_addf(page, role_of_severity(event_shown_severity(event)), 0, "%.*s", len, event->text);
+	page_limit(page, (size_t)height - 1);
+	if (people != NULL)
+		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);
+	else /* the time line has no counts of requests */
+		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
+			  "no outage is known; some requests may have failed");
 }
 
 /* Takes at most the lines of `line`, and returns their number. */
@@ -109,6 +127,7 @@ static int draw_event(const struct event *event, int64_t now_ms, struct surface 
 	page_begin(&page, place.width);
 	page_cut(&page, line.height == 1);
 	event_lines_write(event, line.height, &page);
+	page_limit(&page, (size_t)line.height);
 	page_draw(&page, surface, place);
 	int height = MAX((int)page.count, 1);
 	page_done(&page);
@@ -132,7 +151,7 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 		int room = place.height - y - (i + 1 < count);
 		if (i > 0 && room < (i + 1 < count ? 1 + lines->more_lines : 1)) {
 			surface_printf(surface, place, place.x + 2, place.y + y++, ROLE_DIM,
-				       "… and %zu more; 7 shows all", count - i);
+				       "… and %zu more; press 7 for all", count - i);
 			break;
 		}
 		y += draw_event(events[i], now_ms, surface,
@@ -162,7 +181,7 @@ static void event_lines_draw_step(struct surface *surface, struct rect line)
 	x += surface_text(surface, line, x, line.y, -1, ROLE_KEY,
 			  binding_key_label(BINDING_RED_BEFORE, key));
 	surface_text(surface, line, x, line.y, -1, ROLE_STRONG,
-		     " to see the cluster at the last critical moment");
+		     " to step back through the critical moments");
 }
 
 int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
@@ -173,7 +192,7 @@ int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct su
 		.kinds = EVENT_KINDS_ALL,
 		.newer_than_ms = EVENT_LINES_ANY_AGE,
 		.least = SEVERITY_WARNING,
-		.more_lines = 3,
+		.more_lines = 4,
 		.critical_first_ms = DAY_LENGTH_MS,
 	};
 	if (wc->problems == NULL || wc->problems->verdict > SEVERITY_INFO)

@@ -18,7 +18,7 @@ struct event_lines {
 	int64_t newer_than_ms; /* an age */
 	enum severity least;
 	int more_lines; /* that an event may take besides its first; 0: it is cut */
-	int64_t critical_first_ms; /* critical events below this age stand before newer ones; 0: none do */
+	int64_t critical_first_ms; /* critical events below this age stand first, outages on top; 0: none do */
 };
 
 #define EVENT_KIND(kind)    (UINT32_C(1) << (kind))

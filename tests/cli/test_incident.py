@@ -641,13 +641,16 @@ class Incident(Told):
     def test_several_addresses_leave_room_for_the_other_outages(self):
         agents = {"vip1": "IPaddr2", "vip2": "IPaddr2", "vip3": "IPaddr2", "shop": "Dummy"}
         primitives = "".join(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="{agent}"/>' for name, agent in agents.items())
-        self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace(
-            "<resources/>", f"<resources>{primitives}</resources>"))
         starts = [(65 if name == "shop" else 70, f"Result of start operation for {name} on mars: ok") for name in agents]
         mars = log("mars", (60, "Node venus state is now lost"), (61, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
                    *sorted(starts))
         venus = log("venus", *((30, f"Result of start operation for {name} on venus: ok") for name in agents))
-        self.assertRegex(self.tell(mars=mars, venus=venus), r"could not use the services at 3 addresses for (about )?10 s and shop for (about )?5 s\n")
+        ties = "".join(f'<rsc_colocation id="{name}-c" rsc="{name}" with-rsc="shop" score="INFINITY"/>' for name in ("vip1", "vip2", "vip3"))
+        for constraints, whose in ("", "the"), (ties, "shop's"):
+            self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace("<constraints/>", "").replace(
+                "<resources/>", f"<resources>{primitives}</resources><constraints>{constraints}</constraints>"))
+            self.assertRegex(self.tell(mars=mars, venus=venus),
+                             rf"could not use {whose} services at 3 addresses for (about )?10 s and shop for (about )?5 s\n")
 
     def test_a_restarted_pacemaker_counts_its_calls_anew(self):
         """The same number within two minutes is another start, and the outage lasts until that one is done."""
