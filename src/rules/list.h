@@ -145,7 +145,7 @@
 	  "A shared file system (GFS2, OCFS2) is mounted, but works on no node: its locks wait " \
 	  "until a lost node is fenced, or for quorum.") \
 	X(rule_data_unprotected, "data-unprotected", SEVERITY_CRITICAL, PROBLEM_RISK, \
-	  "NO TAKEOVER", \
+	  "NO SPARE COPY", \
 	  "A database or storage runs, but no other node could take over with all data. This is " \
 	  "not reported if the configuration allows no takeover, or if somebody has put the " \
 	  "other node into standby or maintenance.") \

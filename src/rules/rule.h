@@ -33,7 +33,7 @@ struct problem_rule {
 	enum severity severity;
 	enum problem_kind kind;
 	const char *brief; /* in capitals: at most 16, which fit on a row of 80 columns */
-	bool names_thing; /* a short name can replace the first word of `brief`: "BATCH FAILED" */
+	bool names_thing; /* a short name or a plural can replace the first word of `brief` */
 	const char *help;
 	/* Adds the problems that it finds; called again until its list is done (base/slices.h). */
 	void (*find)(struct rule_context *context);

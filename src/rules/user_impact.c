@@ -319,11 +319,17 @@ static const struct application *user_impact_find_takeover(const struct cluster 
 /* Describes the services if nothing is lost. */
 static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
 {
-	bool has_services = j->cluster->service_count > 0;
+	const struct cluster *c = j->cluster;
+	const char *up = "every service is up";
+	/* HAProxy calls a service up whose servers it does not check. */
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (c->services[i].servers_up == 0 && c->services[i].servers_no_check > 0)
+			up = "every checked service is up";
+	}
 	if (user_impact_is_unwatched(j))
-		return has_services ? "HAProxy reports that every service is up"
-				    : "every resource ran when Pacemaker last looked";
-	return rules_words(j, has_services ? "every service is up" : "every resource runs",
+		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
+					    : "every resource ran when Pacemaker last looked";
+	return rules_words(j, c->service_count > 0 ? up : "every resource runs",
 			   user_impact_danger_words(j, worst));
 }
 
@@ -342,7 +348,7 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 		count++;
 	}
 	if (count == 1 && only->node == read) {
-		j->users_brief = "FOR ALL USERS";
+		j->users_brief = "CLIENTS FAIL";
 		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
 				   only->address, "): they cannot use ", name);
 	}
@@ -377,12 +383,13 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 		return NULL;
 	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
 	const char *down = j->loss_count == 1 ? worst->subject : losses;
-	j->users_brief = "FOR ALL?";
+	j->users_brief = "CLIENTS FAIL?";
 	const char *way =
 		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
 	if (way != NULL)
 		return way;
 	if (user_impact_do_servers_refuse(j)) {
+		j->users_brief = "CLIENTS FAIL";
 		j->users_short = j->loss_count == 1 ? "probably nobody can use it"
 						    : "probably nobody can use them";
 		return rules_text(
@@ -428,7 +435,7 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 		    place_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
 		j->users_brief = j->users_short = "primary is up";
-		return rules_words(j, "a primary (promoted instance) still runs on ", node);
+		return rules_words(j, "still served: the primary runs on ", node);
 	}
 	return rules_words(j, id, " still runs on another node");
 }

@@ -151,8 +151,8 @@ static void draw_pane(struct table_pane *pane, bool focus, const struct world_cl
 	struct rect rows = { rect.x, rect.y, rect.width, rect.height - 1 };
 	table_pane_draw(pane, wc, now_ms, surface, rows, focus);
 	surface_printf(surface, rect, rect.x + 2, rect.y + rows.height, ROLE_DIM,
-		       flat ? "… and %d more, none worse; %c shows all"
-			    : "… and %d more; %c shows all",
+		       flat ? "… and %d more, none worse; press %c for all"
+			    : "… and %d more; press %c for all",
 		       more + 1, digit);
 }
 

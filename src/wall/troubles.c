@@ -47,6 +47,7 @@ struct trouble {
 	const char *cost; /* what people lose, in a plain line of its own; or NULL */
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
+	int next_lines;
 	bool whole; /* the block letters say all of the headline */
 };
 
@@ -112,19 +113,27 @@ static int first_room(int height)
 	return room < BIG_FIRST ? BIG_FIRST : room;
 }
 
-/* The short form of a problem, with a short name of its thing in place of the first word: "BATCH FAILED" for "PART FAILED", and
- * "WEB +2 DOWN" for three services. */
+/* The short form of a problem, with a short name of its thing in place of the first word: "BATCH FAILED" for "PART FAILED". Several
+ * things make it plural, with their number where that fits on a line of `width` columns: "3 SERVICES DOWN". */
 static const char *troubles_short_form(const struct trouble *trouble,
-				       const struct problem_rule *rule, struct arena *arena)
+				       const struct problem_rule *rule, int width,
+				       struct arena *arena)
 {
 	const char *name = trouble->said->name;
 	const char *rest = strchr(rule->brief, ' ');
 	size_t others = trouble->said->also.count;
-	if (!rule->names_thing || name == NULL || rest == NULL || text_width(name) > NAME_MOST)
+	if (!rule->names_thing || name == NULL || rest == NULL)
 		return rule->brief;
-	const char *form = others == 0 ? arena_printf(arena, "%s%s", name, rest)
-				       : arena_printf(arena, "%s +%zu%s", name, others, rest);
-	return text_width(form) > SHORT_MOST ? rule->brief : form;
+	if (others > 0) {
+		struct bigtext big;
+		const char *plural = arena_printf(arena, "%.*sS%s", (int)(rest - rule->brief),
+						  rule->brief, rest);
+		const char *counted = arena_printf(arena, "%zu %s", others + 1, plural);
+		return bigtext_fit(&big, counted, width, BIG_LEAST, 1, false) ? counted : plural;
+	}
+	if (text_width(name) > NAME_MOST || text_width(name) + text_width(rest) > SHORT_MOST)
+		return rule->brief;
+	return arena_printf(arena, "%s%s", name, rest);
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -138,7 +147,7 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
-	const char *const forms[] = { troubles_short_form(trouble, rule, picture->arena),
+	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(forms); i++) {
 		if (bigtext_fit(&trouble->big, forms[i / 2], room, i % 2 == 0 ? lines : most,
@@ -324,8 +333,8 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 	trouble->text = arena_printf(arena, "%s%s%s", said, dot, users);
 }
 
-/* What to do about the gravest one, where there is a line for it. Returns the lines that it takes. */
-static int add_next(const struct plan *plan, const struct picture *picture, int spare)
+/* What to do about the gravest one, where there is a line for it; a command that is cut cannot be typed. Returns the lines that it takes. */
+static int add_next(const struct plan *plan, const struct picture *picture, int width, int spare)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
 	struct trouble *trouble = &plan->items[0];
@@ -335,8 +344,12 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 		problem_card(wc, (size_t)(trouble->problem - wc->problems->items),
 			     picture->world->now_ms, picture->arena);
 	trouble->step = card.step;
-	trouble->next = card.command != NULL ? card.command : card.otherwise;
-	return trouble->next != NULL;
+	trouble->next = text_or(card.command, card.otherwise);
+	if (trouble->next == NULL)
+		return 0;
+	bool fits = text_width(trouble->next) <= width - SPACE_SIGN - STEP_WIDTH;
+	trouble->next_lines = fits ? 1 : MIN(spare, LINES_EACH);
+	return trouble->next_lines;
 }
 
 /* Makes its plain text into a page: glyph, age, words. */
@@ -377,7 +390,7 @@ static void plan_crowded(struct plan *plan, const struct picture *picture, int w
 	int left = height - taken;
 	plan->shown = plan->count <= left ? plan->count : left > 1 ? left - 1 : 0;
 	plan->height = plan->count <= left ? taken + plan->count : height;
-	plan->height += add_next(plan, picture, height - plan->height);
+	plan->height += add_next(plan, picture, width, height - plan->height);
 }
 
 static struct plan make_plan(const struct picture *picture, int width, int height)
@@ -403,7 +416,7 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	spare += plan.count == 1 && big_lines(plan.items) > 0; /* no gap stands behind the last */
 	/* What people lose and what to do are worth more than large letters for the other problems. */
 	spare = choose_users(&plan, picture, width, spare);
-	plan.height = add_next(&plan, picture, spare);
+	plan.height = add_next(&plan, picture, width, spare);
 	plan.height += spare > plan.height ? troubles_add_cost(&plan, picture, width) : 0;
 	spare = troubles_enlarge_others(&plan, picture, width, spare - plan.height);
 	spare = choose_rest(&plan, picture, width, spare);
@@ -464,13 +477,27 @@ static void draw_plain(const struct trouble *trouble, const struct picture *pict
 	page_done(&page);
 }
 
-static void troubles_draw_labelled(const char *label, enum role role, const char *text,
-				   struct surface *surface, struct rect rect, int y)
+/* Draws the effect on people and the next step. Returns the lines that they take. */
+static int troubles_draw_steps(const struct trouble *trouble, enum role role,
+			       struct surface *surface, struct rect rect)
 {
-	int x = rect.x + SPACE_SIGN;
-	surface_text(surface, rect, x, y, STEP_WIDTH, ROLE_DIM, label);
-	surface_cut(surface, rect, x + STEP_WIDTH, y, rect.width - SPACE_SIGN - STEP_WIDTH, role,
-		    text);
+	struct page page = { 0 };
+	page_begin(&page, rect.width);
+	page_cut(&page, true);
+	if (trouble->cost != NULL)
+		page_pair(&page, ROLE_DIM, SPACE_SIGN, "users",
+			  role == ROLE_DIM ? role : ROLE_STRONG, SPACE_SIGN + STEP_WIDTH,
+			  trouble->cost);
+	rect.height = (int)page.count + trouble->next_lines;
+	page_cut(&page, trouble->next_lines == 1);
+	if (trouble->next != NULL)
+		page_pair(&page, ROLE_DIM, SPACE_SIGN, trouble->step,
+			  trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND,
+			  SPACE_SIGN + STEP_WIDTH, trouble->next);
+	page_limit(&page, (size_t)rect.height);
+	page_draw(&page, surface, rect);
+	page_done(&page);
+	return rect.height;
 }
 
 static void draw_more(const struct plan *plan, struct surface *surface, struct rect rect, int y)
@@ -516,14 +543,8 @@ void troubles_draw(const struct picture *picture, struct surface *surface, struc
 		draw_plain(trouble, picture, role, surface,
 			   (struct rect){ rect.x, y, rect.width, 1 });
 		y += trouble->lines;
-		if (trouble->cost != NULL)
-			troubles_draw_labelled("users", role == ROLE_DIM ? role : ROLE_STRONG,
-					       trouble->cost, surface, rect, y++);
-		if (trouble->next != NULL)
-			troubles_draw_labelled(trouble->step,
-					       trouble->problem->command == NULL ? ROLE_TEXT
-										 : ROLE_COMMAND,
-					       trouble->next, surface, rect, y++);
+		y += troubles_draw_steps(trouble, role, surface,
+					 (struct rect){ rect.x, y, rect.width, 0 });
 		y += big_lines(trouble) > 0 ? 1 : 0;
 	}
 	draw_more(&plan, surface, rect, y);

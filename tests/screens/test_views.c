@@ -253,7 +253,7 @@ static void lines_in_special_cases(void **state)
 		{ scene_demo, "overview", 80, 24, 0, "openstack   DEMO seed 1   READ-ONLY" },
 		{ scene_big, "nodes", 80, 24, 3, " 42/64" },
 		{ scene_big, "overview", 80, 40, LINE_ANY,
-		  "… and 57 more, none worse; 2 shows all" },
+		  "… and 57 more, none worse; press 2 for all" },
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
 		  "? nodes       1 of 3 online, 2 not seen from here" },

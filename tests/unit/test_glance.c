@@ -638,13 +638,12 @@ static void what_went_wrong_before_is_not_cut(void **state)
 		event_lines_before(&wc, f->w.world.now_ms, &surface, (struct rect){ 0, 0, 80, 18 }),
 		8);
 	surface_dump(&surface, &dump);
-	assert_non_null(strstr(dump.data, "users no outage is known"));
-	const char *users =
-		strstr(dump.data, "users could not use ip-198.51.100.74 for about 11 s\n");
+	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
-	/* The warning is newer, and less grave. */
+	/* These two are newer, and less grave. */
+	assert_non_null(strstr(users, "users no outage is known"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
-	assert_non_null(strstr(users, "next  press { to see"));
+	assert_non_null(strstr(users, "next  press { to step back"));
 	bytes_done(&dump);
 	surface_done(&surface);
 	event_list_done(&list);
@@ -719,7 +718,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "FOR ALL?");
+	assert_string_equal(f->w.problems->users_brief, "CLIENTS FAIL");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
 }

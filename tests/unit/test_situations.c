@@ -192,6 +192,16 @@ static void all_backends_that_people_miss_are_named(void **state)
 	cluster_free(cluster);
 }
 
+/* The backend "static" has no checks. */
+static void a_service_without_checks_is_not_said_to_be_up(void **state)
+{
+	struct cluster *cluster = read_situation("maintenance-mode", "crm_mon.xml", 0, NULL);
+	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
+	assert_string_equal(problems->users, "HAProxy reports that every checked service is up");
+	problems_free(problems);
+	cluster_free(cluster);
+}
+
 static void failed_start_has_its_failures_and_bans_below(void **state)
 {
 	struct cluster *cluster = read_situation("failed-start", "crm_mon.xml", 0, NULL);
@@ -303,6 +313,7 @@ int main(void)
 		cmocka_unit_test(both_forms_of_the_document_are_judged_alike),
 		cmocka_unit_test(nodes_are_one_in_all_three_layers),
 		cmocka_unit_test(all_backends_that_people_miss_are_named),
+		cmocka_unit_test(a_service_without_checks_is_not_said_to_be_up),
 		cmocka_unit_test(failed_start_has_its_failures_and_bans_below),
 		cmocka_unit_test(the_configuration_joins_the_layers),
 		cmocka_unit_test(stopped_daemons_are_told_by_name),

@@ -463,7 +463,8 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 {
 	struct built built = built_hana(false);
 	struct arena *arena = arena_new();
-	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief, "NO TAKEOVER");
+	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief,
+			    "NO SPARE COPY");
 	assert_string_equal(built.problems->users_brief, "SAP HANA IS UP");
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
