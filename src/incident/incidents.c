@@ -355,7 +355,17 @@ static void incident_merge_outages(struct vec *missed)
 	vec_sort(missed, sizeof(*items), incident_by_length);
 }
 
-static void incident_mark_addresses(const struct timeline *timeline, struct vec *missed)
+static size_t incident_count_services(const struct account *states)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct account_thing, thing, &states->things)
+		count += thing->kind == ACCOUNT_SERVICE;
+	return count;
+}
+
+/* `services`: the number that HAProxy has. Events do not tell what a companion runs, but its name mostly does. */
+static void incident_mark_addresses(const struct timeline *timeline, size_t services,
+				    struct vec *missed)
 {
 	struct map addresses = { 0 };
 	for (size_t i = 0; i < timeline->count; i++) {
@@ -368,6 +378,9 @@ static void incident_mark_addresses(const struct timeline *timeline, struct vec 
 							     : MAP_NONE;
 		outage->is_address = at != MAP_NONE;
 		outage->companion = at == MAP_NONE ? NULL : timeline->events[at].companion;
+		outage->services = strcasestr(text_or(outage->companion, ""), "haproxy") != NULL
+					   ? services
+					   : 0;
 	}
 	map_done(&addresses);
 }
@@ -380,7 +393,6 @@ static void incident_assign_outages(struct finder *f)
 	for (size_t i = 0; i < missed->count; i++)
 		items[i].incident = f->incidents->of[items[i].event];
 	incident_merge_outages(missed);
-	incident_mark_addresses(f->incidents->timeline, missed);
 	for (size_t i = 0; found != NULL && i < missed->count; i++) {
 		struct incident *incident = &found[items[i].incident];
 		if (incident->outage_count++ == 0)
@@ -582,6 +594,8 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	incident_group(&f);
 	incident_assign_events(&f);
 	incident_assign_outages(&f);
+	incident_mark_addresses(timeline, states == NULL ? 0 : incident_count_services(states),
+				&incidents.missed);
 	VEC_FOREACH (struct incident, incident, &incidents.found)
 		incident_explain(&f, incident);
 	incidents.items = incidents.found.items;

@@ -32,6 +32,7 @@ struct outage {
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_address;
 	const char *companion; /* of an address: see struct timeline_event */
+	size_t services; /* that may be behind the address, if its companion is HAProxy; 0: unknown */
 	size_t event; /* the event that began it */
 	size_t incident; /* index; INCIDENT_NONE while it is in none */
 };

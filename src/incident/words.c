@@ -113,14 +113,33 @@ struct mention {
 	const char *companion; /* of all these addresses, or NULL */
 };
 
-/* Services stand first, since people know them by name; then the longest outage. */
+/* Whether a mention is of services, which people know better than resources. */
+static bool words_is_of_services(const struct mention *mention)
+{
+	return mention->outage->kind == ACCOUNT_SERVICE || mention->addresses > 1;
+}
+
+/* Services stand first; then the longest outage. */
 static int words_compare_mentions(const void *a, const void *b)
 {
 	const struct outage *x = ((const struct mention *)a)->outage;
 	const struct outage *y = ((const struct mention *)b)->outage;
-	if ((x->kind == ACCOUNT_SERVICE) != (y->kind == ACCOUNT_SERVICE))
-		return x->kind == ACCOUNT_SERVICE ? -1 : 1;
+	if (words_is_of_services(a) != words_is_of_services(b))
+		return words_is_of_services(a) ? -1 : 1;
 	return x->lost_ms != y->lost_ms ? num_cmp(&y->lost_ms, &x->lost_ms) : (x > y) - (x < y);
+}
+
+static char *words_mention_name(const struct mention *mention, char *out, size_t size)
+{
+	const char *whose = mention->companion;
+	if (mention->addresses <= 1)
+		return words_outage_name(mention->outage, out, size);
+	if (whose != NULL && mention->outage->services > 1)
+		snprintf(out, size, "up to %zu services of HAProxy", mention->outage->services);
+	else
+		snprintf(out, size, "%s%s services at %zu addresses", text_or(whose, "the"),
+			 whose == NULL ? "" : "'s", mention->addresses);
+	return out;
 }
 
 /* If not all outages can be named, several addresses are one mention: they would leave no room for the others. */
@@ -152,14 +171,8 @@ char *incident_missed(const struct incident *incident, char *out, size_t size)
 	for (size_t i = 0; i < mentions.count && i < NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
 		const char *link = i + 1 == mentions.count ? " and " : ", ";
-		const char *whose = items[i].companion;
-		if (items[i].addresses > 1)
-			snprintf(name, sizeof(name), "%s%s services at %zu addresses",
-				 text_or(whose, "the"), whose == NULL ? "" : "'s",
-				 items[i].addresses);
-		else
-			words_outage_name(outage, name, sizeof(name));
-		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link, name,
+		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link,
+			  words_mention_name(&items[i], name, sizeof(name)),
 			  words_exactness(outage->within_ms, outage->at_most),
 			  STORY_SECONDS(outage->lost_ms));
 	}

@@ -23,6 +23,9 @@
 /* The bytes of the longest word in block letters. */
 #define WORD_MOST 12
 
+/* The bytes of a line of block letters on a wall of 120 columns. */
+#define WIDE_MOST 19
+
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
 {
@@ -452,11 +455,28 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 							    : "1 PART DOWN";
 }
 
+/* Several services are only counted in the first headline of the wall: the second one names as many as fit, "web, api +1". */
+static void user_impact_name_services(struct rule_context *j)
+{
+	const char *list = j->losses[0];
+	for (size_t named = 1; named <= j->loss_count; named++) {
+		size_t rest = j->loss_count - named;
+		const char *words = rest == 0 ? list : rules_text(j, "%s +%zu", list, rest);
+		if (strlen(words) <= WORD_MOST)
+			j->users_brief = words;
+		if (strlen(words) <= WIDE_MOST)
+			j->users_wide = words;
+		list = rest == 0 ? list : rules_words(j, list, ", ", j->losses[named]);
+	}
+}
+
 /* Describes losses that the gravest problem names. */
 static const char *user_impact_loss_words(struct rule_context *j, const struct problem *worst,
 					  const char *names)
 {
 	const char *unread = user_impact_unread_words(j, worst, names);
+	if (unread != NULL && j->loss_count > 1)
+		user_impact_name_services(j);
 	if (unread != NULL)
 		return unread;
 	/* This problem has a place only if its clone runs elsewhere. */
@@ -490,8 +510,10 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	const struct application *taken_over = user_impact_find_takeover(j->cluster);
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
-	if (all_run && strcmp(worst->code, "maintenance-mode") == 0)
+	if (all_run && strcmp(worst->code, "maintenance-mode") == 0) {
 		j->users_brief = "NO FAILOVER";
+		j->users_wide = "UP, NO FAILOVER";
+	}
 	const struct application *a = FIND_BY(
 		j->cluster->applications, j->cluster->application_count, title, worst->said.name);
 	if (all_run && a != NULL && a->class == APPLICATION_UNPROTECTED &&

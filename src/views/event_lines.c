@@ -73,7 +73,7 @@ static bool event_lines_is_harmless(const struct event *event)
 	       strlen(event->text) + CUT_MOST < sizeof(event->text);
 }
 
-/* A line for each outage of a list. */
+/* A line for each outage of a list; the first is the one that matters most. */
 static void event_lines_write_outages(const char *list, struct page *page)
 {
 	char item[2 * EVENT_TEXT_SIZE];
@@ -81,7 +81,8 @@ static void event_lines_write_outages(const char *list, struct page *page)
 		const char *comma = strstr(list, ", ");
 		int len = comma == NULL ? (int)strlen(list) : (int)(comma - list) + 1;
 		snprintf(item, sizeof(item), "%s%.*s", first ? "missed " : "", len, list);
-		page_pair(page, ROLE_DIM, 0, first ? "users" : "", ROLE_STRONG, USERS_WIDTH, item);
+		page_pair(page, ROLE_DIM, 0, first ? "users" : "", first ? ROLE_STRONG : ROLE_TEXT,
+			  USERS_WIDTH, item);
 		list = comma == NULL ? NULL : comma + strlen(", ");
 	}
 }

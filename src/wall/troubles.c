@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "model/day.h"
 #include "rules/problems.h"
 #include "tables/followed.h"
 #include "tables/problem_card.h"
@@ -147,6 +148,15 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
+	/* The age shows that a maintenance was forgotten. */
+	int64_t days = verdict_least_age(picture_cluster(picture), trouble->problem,
+					 picture->world->now_ms) /
+		       DAY_LENGTH_MS;
+	if (days > 1 &&
+	    bigtext_fit(&trouble->big,
+			arena_printf(picture->arena, "%s %d DAYS", rule->brief, (int)days), room,
+			lines, 1, picture->ascii))
+		return true;
 	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(forms); i++) {
@@ -211,7 +221,7 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
 		return spare;
-	const char *const forms[] = { users, problems->users_brief };
+	const char *const forms[] = { users, problems->users_wide, problems->users_brief };
 	int columns = width - SPACE_SIGN;
 	int most = MIN(room - 1, trouble->big.height);
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {

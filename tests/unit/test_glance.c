@@ -718,7 +718,8 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "CLIENTS FAIL");
+	assert_string_equal(f->w.problems->users_brief, "web, api +1");
+	assert_string_equal(f->w.problems->users_wide, "web, api, database");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
 }
