@@ -150,6 +150,31 @@ static struct tally summary_count_changes(const struct preview *preview)
 	return tally;
 }
 
+/* An address of HAProxy takes all its services along, and so stands before the `longest` interruption. */
+static const char *summary_entry_first(const struct plan *plan, const struct forecast *f,
+				       size_t longest, size_t entry)
+{
+	char text[LINE_SIZE];
+	char time[96];
+	const bool is_counted = f->service_count > 1; /* the count stands for all addresses */
+	const char *who =
+		is_counted ? arena_printf(plan->arena, "up to %zu services are", f->service_count)
+			   : arena_printf(plan->arena, "%s is", f->items[entry].title);
+	const char *rest = "";
+	size_t others = 0;
+	for (size_t i = longest + 1; i < f->count; i++) {
+		if (i == entry || (is_counted && f->items[i].is_entry))
+			continue;
+		if (others++ == 0)
+			rest = arena_printf(plan->arena, "; %s for less time", f->items[i].title);
+	}
+	if (others > 1)
+		rest = arena_printf(plan->arena, "; %zu others for less time", others);
+	return arena_printf(plan->arena, "%s unreachable %s; %s%s", who,
+			    interruption_time(&f->items[entry], time, sizeof(time)),
+			    interruption_words(&f->items[longest], text, sizeof(text)), rest);
+}
+
 const char *summary_interruptions(const struct plan *plan, const struct preview *preview)
 {
 	char text[LINE_SIZE];
@@ -166,22 +191,11 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	if (others == 1)
 		return arena_printf(plan->arena, "%s; %s for less time", text,
 				    f->items[first + 1].title);
-	size_t entry = first;
-	while (entry < f->count && !f->items[entry].is_entry)
-		entry++;
-	if (entry == first || entry == f->count)
-		return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
-	/* An address of HAProxy takes all its services along, and must not hide among the others. */
-	char time[96];
-	const char *who =
-		f->service_count > 1
-			? arena_printf(plan->arena, "up to %zu services are", f->service_count)
-			: arena_printf(plan->arena, "%s is", f->items[entry].title);
-	for (size_t i = entry; i < f->count; i++)
-		others -= i == entry || (f->items[i].is_entry && f->service_count > 1);
-	return arena_printf(plan->arena, "%s unreachable %s; %s%s", who,
-			    interruption_time(&f->items[entry], time, sizeof(time)), text,
-			    others == 0 ? "" : arena_printf(plan->arena, "; and %zu more", others));
+	for (size_t i = first + 1; i < f->count && !f->items[first].is_entry; i++) {
+		if (f->items[i].is_entry)
+			return summary_entry_first(plan, f, first, i);
+	}
+	return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
 }
 
 /* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */

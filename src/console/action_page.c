@@ -123,9 +123,11 @@ static void action_bars_write(const struct forecast *forecast, struct page *page
 	if (forecast->count == 0)
 		return;
 	const struct bars bars = action_bars_fit(forecast, page->width);
-	page_gap(page);
+	/* The scale is airy enough, and 24 lines have none to spare. */
 	if (bars.bar >= BAR_LEAST && bars.whole_ms > 0)
 		action_bars_scale(&bars, page);
+	else
+		page_gap(page);
 	for (size_t i = 0; i < forecast->count && i < SHOWN; i++) {
 		char text[WORDS_SIZE + SCRATCH_SIZE];
 		char clean[WORDS_SIZE + SCRATCH_SIZE];

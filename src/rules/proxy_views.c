@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "places/place.h"
 
 /* The backends for two roles of a database are at most this far apart. */
@@ -184,6 +185,12 @@ const char *rules_check_words(struct rule_context *j, const struct hap_row *row)
 		worded = false;
 	return rules_words(j, coded ? status : "", coded && worded ? ", " : "",
 			   worded ? words : "");
+}
+
+bool rules_is_refusal(const char *check_words)
+{
+	return check_words != NULL &&
+	       text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", check_words);
 }
 
 size_t rules_odd_from(const struct rule_context *j, size_t row)

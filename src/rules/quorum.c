@@ -181,6 +181,8 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
+		j->users_brief = "OTHERS SERVE?";
+		j->users_wide = "DO OTHERS SERVE?";
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,
@@ -339,6 +341,8 @@ void rule_no_quorum(struct rule_context *j)
 		p->severity = SEVERITY_WARNING;
 	const struct unseen unseen = quorum_find_unseen(j);
 	p->said = quorum_describe_loss(j, policy, &unseen);
+	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(j) != NULL)
+		p->brief = rules_words(j, quorum_here(j), " ALONE");
 	if (corosync && j->corosync->total_votes >= 0 && j->corosync->quorum >= 0)
 		p->evidence = rules_text(j, "corosync: Quorate=No, votes %d of %d, quorum %d%s",
 					 j->corosync->total_votes, j->corosync->expected_votes,

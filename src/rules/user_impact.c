@@ -362,14 +362,11 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 				     " is there");
 }
 
-/* Whether the servers of all backends that are down answer their checks, with a refusal or an error. A timeout could be a fault
- * on the way from one HAProxy. */
 static bool user_impact_do_servers_refuse(const struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
-		const char *reason = text_or(j->items[i].said.reason, "");
 		if (strcmp(j->items[i].code, "backend-down") == 0 &&
-		    !text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", reason))
+		    !rules_is_refusal(j->items[i].said.reason))
 			return false;
 	}
 	return true;
@@ -511,7 +508,7 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
 	if (all_run && strcmp(worst->code, "maintenance-mode") == 0) {
-		j->users_brief = "NO FAILOVER";
+		j->users_brief = "UP, UNWATCHED";
 		j->users_wide = "UP, NO FAILOVER";
 	}
 	const struct application *a = FIND_BY(

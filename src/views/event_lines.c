@@ -178,18 +178,16 @@ static void event_lines_draw_step(struct surface *surface, struct rect line)
 	char key[KEY_NAME_SIZE];
 	int x = line.x + 2;
 	x += surface_text(surface, line, x, line.y, -1, ROLE_DIM, "next  ");
-	x += surface_text(surface, line, x, line.y, -1, ROLE_STRONG, "press ");
-	x += surface_text(surface, line, x, line.y, -1, ROLE_KEY,
-			  binding_key_label(BINDING_RED_BEFORE, key));
-	surface_text(surface, line, x, line.y, -1, ROLE_STRONG,
-		     " to step back through the critical moments");
+	surface_printf(surface, line, x, line.y, ROLE_COMMAND,
+		       "press %s to step back through the critical moments",
+		       binding_key_label(BINDING_RED_BEFORE, key));
 }
 
 int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
 		       struct rect rect)
 {
 	static const struct event_lines before = {
-		.title = "What went wrong before, and was over by then",
+		.title = "What went wrong before (all of it is over)",
 		.kinds = EVENT_KINDS_ALL,
 		.newer_than_ms = EVENT_LINES_ANY_AGE,
 		.least = SEVERITY_WARNING,

@@ -30,6 +30,7 @@
 #define REST_LINES 3
 #define NAME_MOST  12 /* letters of a name in a short form */
 #define SHORT_MOST 16 /* letters of the whole */
+#define WIDE_ROOM  110 /* columns for 19 block letters */
 #define LINES_EACH 2 /* of plain text, where there is room */
 #define AIRY_LINES 3 /* of capitals between empty lines */
 
@@ -137,6 +138,20 @@ static const char *troubles_short_form(const struct trouble *trouble,
 	return arena_printf(arena, "%s%s", name, rest);
 }
 
+/* A short form that says more than the usual one, if it fits on a line; or NULL. The age shows that a maintenance was forgotten. */
+static const char *troubles_telling_form(const struct trouble *trouble,
+					 const struct problem_rule *rule,
+					 const struct picture *picture, bool is_wide)
+{
+	const struct world_cluster *wc = picture_cluster(picture);
+	int64_t days =
+		verdict_least_age(wc, trouble->problem, picture->world->now_ms) / DAY_LENGTH_MS;
+	if (days > 1)
+		return arena_printf(picture->arena, "%s %d DAYS", is_wide ? rule->brief : "MAINT",
+				    (int)days);
+	return trouble->problem->brief;
+}
+
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
  * Never a name alone: that of a node which is well would be read as broken. */
 static bool make_big(struct trouble *trouble, const struct picture *picture, int width, int lines,
@@ -148,14 +163,8 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
-	/* The age shows that a maintenance was forgotten. */
-	int64_t days = verdict_least_age(picture_cluster(picture), trouble->problem,
-					 picture->world->now_ms) /
-		       DAY_LENGTH_MS;
-	if (days > 1 &&
-	    bigtext_fit(&trouble->big,
-			arena_printf(picture->arena, "%s %d DAYS", rule->brief, (int)days), room,
-			lines, 1, picture->ascii))
+	const char *telling = troubles_telling_form(trouble, rule, picture, room >= WIDE_ROOM);
+	if (telling != NULL && bigtext_fit(&trouble->big, telling, room, lines, 1, picture->ascii))
 		return true;
 	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };

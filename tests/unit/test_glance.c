@@ -535,7 +535,7 @@ static void show_lab(struct shown *f, const char *situation, int columns, int li
 static void a_line_for_several_services_says_what_users_lose(void **state)
 {
 	show_lab(*state, "http-all-down", 120, 40);
-	assert_true(shown_has(*state, 2, "web, api and database are down in node1's HAProxy"));
+	assert_true(shown_has(*state, 2, "are down; probably nobody can use them"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
 	assert_true(shown_has(*state, LINE_ANY, "this tries server web/node1"));
@@ -563,7 +563,7 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 31 d)"));
 	world->now_ms -= 3600000;
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 30 d)"));
-	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "NO FAILOVER");
+	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, UNWATCHED");
 	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
 }
 
@@ -716,7 +716,8 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
+	assert_string_equal(f->w.problems->users_brief, "OTHERS SERVE?");
+	assert_string_equal(f->w.problems->items[0].brief, "node1 ALONE");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api +1");
 	assert_string_equal(f->w.problems->users_wide, "web, api, database");
