@@ -156,7 +156,8 @@ static const char *summary_entry_first(const struct plan *plan, const struct for
 {
 	char text[LINE_SIZE];
 	char time[96];
-	const bool is_counted = f->service_count > 1; /* the count stands for all addresses */
+	/* The count stands for all addresses. */
+	const bool is_counted = f->items[entry].is_vague && f->service_count > 1;
 	const char *who =
 		is_counted ? arena_printf(plan->arena, "up to %zu services are", f->service_count)
 			   : arena_printf(plan->arena, "%s is", f->items[entry].title);

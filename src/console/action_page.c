@@ -118,16 +118,17 @@ static void action_bars_line(const struct bars *bars, const struct interruption 
 }
 
 /* Adds the scale and a line for each interruption, the longest first; nothing if there is none. */
-static void action_bars_write(const struct forecast *forecast, struct page *page)
+static void action_bars_write(const struct forecast *forecast, bool is_whole, struct page *page)
 {
 	if (forecast->count == 0)
 		return;
 	const struct bars bars = action_bars_fit(forecast, page->width);
-	/* The scale is airy enough, and 24 lines have none to spare. */
-	if (bars.bar >= BAR_LEAST && bars.whole_ms > 0)
-		action_bars_scale(&bars, page);
-	else
+	const bool has_scale = bars.bar >= BAR_LEAST && bars.whole_ms > 0;
+	/* The scale is almost a gap, and a dialog that is folded has no line to spare. */
+	if (is_whole || !has_scale)
 		page_gap(page);
+	if (has_scale)
+		action_bars_scale(&bars, page);
 	for (size_t i = 0; i < forecast->count && i < SHOWN; i++) {
 		char text[WORDS_SIZE + SCRATCH_SIZE];
 		char clean[WORDS_SIZE + SCRATCH_SIZE];
@@ -250,7 +251,7 @@ static void action_page_plan(const struct act_dialog *d, struct page *page)
 	d->layer->dialog.folds = lines->count > 0 && items[lines->count - 1].part == ACTION_REST;
 	action_page_lines(lines, ACTION_VERDICT, ACTION_VERDICT, page);
 	if (preview != NULL)
-		action_bars_write(&preview->forecast, page);
+		action_bars_write(&preview->forecast, d->layer->dialog.whole, page);
 	action_page_lines(lines, ACTION_WARNINGS, ACTION_WARNINGS, page);
 	d->layer->dialog.second = page->count;
 	if (d->layer->dialog.whole) {

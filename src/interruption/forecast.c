@@ -98,7 +98,7 @@ static struct interruption forecast_conclude(const struct used_service *service,
 }
 
 /* The id of an address names no service: its title has the frontends that are bound to it, as far as HAProxy tells.
- * Sets `is_entry`. */
+ * Sets `is_entry` and `is_vague`. */
 static const char *forecast_title(const struct cluster *c, struct interruption *item,
 				  struct arena *arena)
 {
@@ -107,6 +107,7 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 	if (vip == NULL)
 		return id;
 	item->is_entry = vip->proxy_count > 0 || place_leads_to_haproxy(c, vip);
+	item->is_vague = item->is_entry && vip->proxy_count == 0;
 	if (vip->proxy_count == 0)
 		return arena_printf(arena, "%s (%s)", id,
 				    item->is_entry ? "to HAProxy" : "address");
@@ -124,23 +125,22 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 static void forecast_name_services(const struct cluster *c, struct forecast *forecast,
 				   struct arena *arena)
 {
-	bool is_open = false;
+	bool is_vague = false;
 	forecast->services = NULL;
 	forecast->service_count = 0;
-	for (size_t i = 0; i < forecast->count && !is_open; i++) {
-		const struct interruption *item = &forecast->items[i];
-		const struct cluster_vip *vip =
-			item->is_entry ? FIND_BY(c->vips, c->vip_count, id, item->service) : NULL;
-		is_open = vip != NULL && vip->proxy_count == 0;
-	}
-	if (!is_open || c->service_count == 0)
+	for (size_t i = 0; i < forecast->count; i++)
+		is_vague = is_vague || forecast->items[i].is_vague;
+	if (!is_vague || c->service_count == 0)
 		return;
 	const char **items = arena_array(arena, c->service_count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0;
-	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++)
-		items[names.count++] = c->services[i].name;
-	forecast->services = sentence_names_words(&names, 3, arena);
+	     i < c->service_count && c->services[i].instance == c->services[0].instance; i++) {
+		/* HAProxy's own page of statistics has no servers. */
+		if (c->services[i].servers_total > 0)
+			items[names.count++] = c->services[i].name;
+	}
+	forecast->services = names.count == 0 ? NULL : sentence_names_words(&names, 3, arena);
 	forecast->service_count = names.count;
 }
 

@@ -21,6 +21,7 @@ struct interruption {
 	const char *service;
 	const char *title; /* for people; an address has what it leads to: "vip (to web and api)" */
 	bool is_entry; /* it is an address by which clients reach HAProxy */
+	bool is_vague; /* … and HAProxy does not tell which services are behind it */
 	bool leader; /* only its leader is missing; other instances may serve readers */
 	struct span span; /* in total */
 	int64_t begin_ms; /* of the first interruption */

@@ -280,7 +280,7 @@ void rule_backend_down(struct rule_context *j)
 		haproxy_explain_backend(j, s->row, p);
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
 		size_t cause = p->by_person ? PROBLEM_NO_CAUSE : haproxy_resource_cause(j, s->row);
-		if (cause == PROBLEM_NO_CAUSE && !rules_is_refusal(p->said.reason))
+		if (cause == PROBLEM_NO_CAUSE && !rules_do_servers_refuse(j, p))
 			p->said.state = rules_words(j, "down", rules_only_here(j));
 		haproxy_explain_by_resource(j, p, cause);
 		p->since_ms = haproxy_row_since(j, haproxy_row(j, s));

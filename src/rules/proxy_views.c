@@ -187,10 +187,14 @@ const char *rules_check_words(struct rule_context *j, const struct hap_row *row)
 			   worded ? words : "");
 }
 
-bool rules_is_refusal(const char *check_words)
+bool rules_do_servers_refuse(const struct rule_context *j, const struct problem *p)
 {
-	return check_words != NULL &&
-	       text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", check_words);
+	if (p->said.reason == NULL ||
+	    !text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", p->said.reason))
+		return false;
+	const struct cluster_service *service =
+		FIND_BY(j->cluster->services, j->cluster->service_count, backend, p->subject);
+	return service != NULL && service->node_count > 1;
 }
 
 size_t rules_odd_from(const struct rule_context *j, size_t row)

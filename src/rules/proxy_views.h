@@ -49,9 +49,9 @@ const char *rules_server_subject(struct rule_context *j, const struct hap_row *r
 /* The result of a server's check: "L4CON, Connection refused", or "". */
 const char *rules_check_words(struct rule_context *j, const struct hap_row *row);
 
-/* Whether these words of a check are an answer of the server itself, which other HAProxys get, too. A timeout may be a fault on the way
- * from one of them. `check_words` may be NULL. */
-bool rules_is_refusal(const char *check_words);
+/* Whether the servers of a backend that is down answer their checks with a refusal, which other HAProxys then get, too. A timeout may be a
+ * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */
+bool rules_do_servers_refuse(const struct rule_context *j, const struct problem *p);
 
 /* Whether a server is down by design: its resource serves on another node, and is up there. */
 bool rules_down_by_design(const struct rule_context *j, size_t service, size_t row);

@@ -181,8 +181,6 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
-		j->users_brief = "OTHERS SERVE?";
-		j->users_wide = "DO OTHERS SERVE?";
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,

@@ -20,7 +20,7 @@
 /* The bytes of names that fit into a line of 80 columns. */
 #define NAMES_MOST 42
 
-/* The bytes of the longest word in block letters. */
+/* The bytes of a word, or of a line, in block letters on a wall of 80 columns. */
 #define WORD_MOST 12
 
 /* The bytes of a line of block letters on a wall of 120 columns. */
@@ -366,7 +366,7 @@ static bool user_impact_do_servers_refuse(const struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
 		if (strcmp(j->items[i].code, "backend-down") == 0 &&
-		    !rules_is_refusal(j->items[i].said.reason))
+		    !rules_do_servers_refuse(j, &j->items[i]))
 			return false;
 	}
 	return true;
@@ -445,11 +445,11 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 					  const char *names)
 {
 	if (j->loss_count > 1)
-		return rules_text(j, "%zu PARTS DOWN", j->loss_count);
+		return rules_text(j, "%zu PARTS HIT", j->loss_count);
 	if (same_text(worst->said.name, names))
 		return "ALL ELSE RUNS";
-	return strlen(names) + strlen(" DOWN") <= WORD_MOST ? rules_words(j, names, " DOWN")
-							    : "1 PART DOWN";
+	return strlen(names) + strlen(" HIT") <= WORD_MOST ? rules_words(j, names, " HIT")
+							   : "1 PART HIT";
 }
 
 /* Several services are only counted in the first headline of the wall: the second one names as many as fit, "web, api +1". */
@@ -472,7 +472,8 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 					  const char *names)
 {
 	const char *unread = user_impact_unread_words(j, worst, names);
-	if (unread != NULL && j->loss_count > 1)
+	/* A doubt keeps its question mark. */
+	if (unread != NULL && j->loss_count > 1 && strchr(j->users_brief, '?') == NULL)
 		user_impact_name_services(j);
 	if (unread != NULL)
 		return unread;

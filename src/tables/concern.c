@@ -183,9 +183,14 @@ static bool concern_is_down_address(const struct cluster_resource *r)
 	       (!pcmk_is_running(r->pcmk) || r->pcmk->failed == TRI_TRUE || r->last_known);
 }
 
-/* Whether a problem is about an address that is down, about the group around it, or about its node. */
+/* Whether a problem is about an address that is down, about the group around it, its node, or the whole cluster. */
 static bool concern_explains_address(const struct cluster *cluster, const struct problem *problem)
 {
+	const bool is_of_all = strcmp(problem->code, "maintenance-mode") == 0;
+	for (size_t i = 0; is_of_all && i < cluster->resource_count; i++) {
+		if (concern_is_down_address(&cluster->resources[i]))
+			return true;
+	}
 	const struct cluster_node *node = text_is_choice(NODE_CODES, problem->code)
 						  ? cluster_node_find(cluster, problem->subject)
 						  : NULL;

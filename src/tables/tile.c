@@ -12,7 +12,6 @@
 #include "model/problem.h"
 #include "tables/cell.h"
 #include "tables/list.h"
-#include "tables/problem_card.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
 #include "wording/sentence.h"
@@ -231,9 +230,5 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
 	tile.since_ms = verdict.worst->since_ms;
 	tile.users_brief = wc->problems->users_brief;
-	const struct problem_card card =
-		problem_card(wc, (size_t)(verdict.worst - wc->problems->items), now_ms, arena);
-	tile.step = card.step;
-	tile.next = text_or(card.command, card.otherwise);
 	return tile;
 }

@@ -42,18 +42,22 @@ static bool cluster_tile_choose(struct rows *rows, const struct tile *tile, cons
 	       cluster_tile_fit(rows, tile->brief, NULL, rect.width, lines, ascii);
 }
 
-/* The whole sentence if it leaves a line for the next step, else the short one. */
+/* The whole sentence if it leaves room for the next step, else the short one. */
 static void cluster_tile_write(const struct tile *tile, enum role role, struct rect rect,
 			       struct page *page)
 {
 	const char *const texts[] = { tile->text, text_or(tile->thought, tile->text) };
-	const size_t lines = (size_t)rect.height - (tile->next != NULL && rect.height > 1);
+	/* A command that is cut cannot be typed: it stands whole, or not at all. */
+	page_begin(page, rect.width);
+	if (tile->next != NULL)
+		page_add(page, role, NEXT_WIDTH, tile->next);
+	const size_t lines =
+		(size_t)rect.height - (page->count < (size_t)rect.height ? page->count : 0);
 	for (size_t i = 0; i < ARRAY_SIZE(texts) && (i == 0 || page->count > lines); i++) {
 		page_begin(page, rect.width);
 		page_addf(page, role, 0, "%s  %s", tile->name, texts[i]);
 	}
 	page_limit(page, lines);
-	page_cut(page, true);
 	if (lines < (size_t)rect.height)
 		page_pair(page, role, 0, tile->step, role, NEXT_WIDTH, tile->next);
 }

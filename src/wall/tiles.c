@@ -8,7 +8,10 @@
 #include <sys/param.h>
 
 #include "base/text.h"
+#include "model/problem.h"
 #include "tables/facts.h"
+#include "tables/problem_card.h"
+#include "tables/verdict.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
@@ -383,10 +386,26 @@ static const char *with_age(const struct tile *tile, const char *text,
 					      : arena_printf(picture->arena, "%s: %s", age, text);
 }
 
+static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
+			   const struct picture *picture)
+{
+	const struct problem *worst =
+		tile->brief == NULL ? NULL : verdict_of(wc, picture->arena).worst;
+	if (worst == NULL)
+		return;
+	const struct problem_card card = problem_card(wc, (size_t)(worst - wc->problems->items),
+						      picture->world->now_ms, picture->arena);
+	tile->step = card.step;
+	tile->next = card.command == NULL || card.note == NULL
+			     ? text_or(card.command, card.otherwise)
+			     : arena_printf(picture->arena, "%s  %s", card.command, card.note);
+}
+
 struct tile tiles_cluster(const struct picture *picture, size_t cluster)
 {
 	const struct world *world = picture->world;
 	struct tile tile = tile_cluster(&world->clusters[cluster], world->now_ms, picture->arena);
+	tiles_add_step(&tile, &world->clusters[cluster], picture);
 	tile.text = with_age(&tile, tile.text, picture);
 	tile.thought = with_age(&tile, tile.thought, picture);
 	return tile;

@@ -120,7 +120,7 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
         self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: move clients away first ]", b"(to HAProxy)",
-                   b"up to 14 services are unreachable", b"HAProxy serves keystone_public")
+                   b"up to 13 services are unreachable", b"HAProxy serves keystone_public")
         self.press(terminal, b"\x1b[Z\r", b"shows each step", b"Type the name")
         self.press(terminal, b"+", b"servers are drained in vip")
 

@@ -535,7 +535,8 @@ static void show_lab(struct shown *f, const char *situation, int columns, int li
 static void a_line_for_several_services_says_what_users_lose(void **state)
 {
 	show_lab(*state, "http-all-down", 120, 40);
-	assert_true(shown_has(*state, 2, "are down; probably nobody can use them"));
+	assert_true(shown_has(*state, 2, "web, api and database are down"));
+	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
 	assert_true(shown_has(*state, LINE_ANY, "this tries server web/node1"));
@@ -716,7 +717,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "OTHERS SERVE?");
+	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
 	assert_string_equal(f->w.problems->items[0].brief, "node1 ALONE");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api +1");

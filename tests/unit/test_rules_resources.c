@@ -448,7 +448,7 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 static void all_else_runs_only_beside_the_one_loss_that_is_named(void **state)
 {
 	static const char *const names[] = { "batch", "mail" };
-	static const char *const briefs[] = { "ALL ELSE RUNS", "2 PARTS DOWN" };
+	static const char *const briefs[] = { "ALL ELSE RUNS", "2 PARTS HIT" };
 	for (size_t count = 1; count <= ARRAY_SIZE(names); count++) {
 		struct plane p = plane_new();
 		for (size_t i = 0; i < count; i++)

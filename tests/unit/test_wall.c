@@ -431,7 +431,7 @@ static void a_month_leaves_nothing_behind(void **state)
 	static const struct {
 		int width;
 		int height;
-	} sizes[] = { { 80, 24 }, { 200, 60 }, { 20, 5 }, { 120, 40 } };
+	} sizes[] = { { 80, 24 }, { 200, 60 }, { 240, 63 }, { 20, 5 }, { 120, 40 } };
 	struct wall_clusters f;
 	bool rings;
 	wall_clusters_begin(&f, WALL_CLUSTERS);
@@ -500,6 +500,7 @@ static int find_page(const struct surface *surface)
 	return y;
 }
 
+/* From 64 lines on, the counts have block letters, too, which would be measured with the verdict above them. */
 static void the_problem_has_the_largest_letters(void **state)
 {
 	static const int sizes[][2] = { { 80, 24 }, { 120, 40 }, { 160, 50 }, { 200, 60 } };
