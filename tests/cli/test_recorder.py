@@ -6,6 +6,7 @@
 HOLTER_KILLS says how often it is killed (100)."""
 
 import bz2
+import contextlib
 import io
 import json
 import os
@@ -43,7 +44,8 @@ class Recorder(Case):
         text = b""
         names = os.listdir(folder) if os.path.isdir(folder) else []
         for name in sorted(name for name in names if name.endswith(".rec")):  # one that is being made has another name
-            with open(os.path.join(folder, name), "rb") as file:
+            # A recorder that starts may remove a segment meanwhile.
+            with contextlib.suppress(FileNotFoundError), open(os.path.join(folder, name), "rb") as file:
                 text += file.read()
         return text
 
