@@ -58,7 +58,7 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 	return scratch;
 }
 
-/* Whether it is critical that the peer has no link left. It is not if the peer was stopped. */
+/* Whether the peer has no link left, and that is critical. A peer that was stopped is only a warning. */
 static bool links_peer_is_lost(const struct world_cluster *wc, const struct coro_link *link)
 {
 	const struct corosync *c = wc->cluster->corosync;

@@ -141,7 +141,7 @@ static int dialog_write(struct dialog *dialog, int room, int height, bool ascii)
 	return write_fitting(dialog, room, ascii);
 }
 
-/* Counts the lines that are out of sight. Who is about to confirm must know whether a warning is among them. */
+/* Counts the lines that are out of sight. An operator must know, before confirming, whether a warning is among them. */
 static void dialog_draw_more(const struct dialog *dialog, struct surface *surface,
 			     struct rect inside, int seen)
 {

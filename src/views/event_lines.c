@@ -66,7 +66,7 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return count == 0 ? 0 : 1 + count;
 }
 
-/* A red incident makes its reader expect an outage, so the lack of one is worth a line, unless the text is cut. */
+/* Whether a critical incident names no outage. A text that is cut may have named one. */
 static bool event_lines_is_harmless(const struct event *event)
 {
 	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
