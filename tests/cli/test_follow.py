@@ -110,7 +110,8 @@ class Follow(Followed):
     def test_a_change_and_a_break_are_seen(self):
         recorder = self.record()
         address = self.hand_out()
-        read = self.gather(f"http://{address}/local")
+        log = self.write("log", "")
+        read = self.gather(f"http://{address}/local", f"--log-file={log}")
 
         def sources():
             return {source["name"]: source for source in read()["sources"]}
@@ -121,7 +122,10 @@ class Follow(Followed):
         # The service ends, and another one has its port: nothing is asked for twice, and nothing is missing.
         self.end(self.service)
         self.wait_for(lambda: sources()["pacemaker"]["state"] == "failed")
-        self.assertIn("connection has ended", sources()["pacemaker"]["error"])
+        # The log keeps the first reason. The source has it only until the next attempt to connect is refused.
+        with open(log, encoding="utf-8") as file:
+            self.assertIn("connection has ended", file.read())
+        self.wait_for(lambda: "Connection refused" in sources()["pacemaker"]["error"])
         self.assertTrue(read()["nodes"][0]["standby"])
         self.write("status.xml", STATUS)
         self.hand_out(port=int(address.split(":")[1]))

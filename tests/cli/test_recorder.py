@@ -210,12 +210,14 @@ class Recorder(Case):
         with open(os.path.join(LAB, "healthy", "crm_mon.xml"), encoding="utf-8") as file:
             status = file.read()
         child = self.start("--pacemaker=local", path=self.live(crm_mon=status, cibadmin=cib))
-        # A head, two sources and what they say.
-        self.wait_for(lambda: self.records().count(HEAD) >= 5, "status and CIB")
-        count = self.records().count(HEAD)
+
+        def is_recorded(text):
+            """Whether the last state of the recording is that of this CIB."""
+            return run("diff", self.write("wanted.xml", text), self.recordings).returncode == 0
+        self.wait_for(lambda: is_recorded(cib), "status and CIB")
         for name, text in ("cibadmin", cib), ("crm_mon", status):
             os.replace(self.write("new", text.replace("mail", "letters")), os.path.join(self.folder.name, name))
-        self.wait_for(lambda: self.records().count(HEAD) >= count + 2, "both are others")
+        self.wait_for(lambda: is_recorded(cib.replace("mail", "letters")), "both are others")
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
         self.assertNotIn(b"tulip", self.records())
