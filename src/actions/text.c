@@ -519,7 +519,7 @@ void action_lines(const struct plan *plan, const struct preview *preview, struct
 	at = text_set_part(lines, at, ACTION_TIMES);
 	text_add_warnings(plan, preview, lines);
 	if (preview != NULL && preview->better != NULL) {
-		text_add(plan, lines, SEVERITY_UNKNOWN, "Another way interrupts less");
+		text_add(plan, lines, SEVERITY_UNKNOWN, "A gentler way");
 		text_add(plan, lines, SEVERITY_INFO, "  %s", preview->better);
 	}
 	at = text_set_part(lines, at, ACTION_WARNINGS);

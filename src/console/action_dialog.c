@@ -122,8 +122,8 @@ static bool action_dialog_has_better(const struct act_dialog *d)
 /* "Evacuate instead: …". It has the words of the advice, which may be out of sight. */
 static const char *action_dialog_better_label(const struct act_dialog *d)
 {
-	char *label = arena_printf(d->task->plan->arena, "%s instead: move clients away first",
-				   d->task->preview->better_command);
+	char *label = arena_printf(d->task->plan->arena, "%s instead: %s",
+				   d->task->preview->better_command, d->task->preview->better_way);
 	label[0] = (char)toupper((unsigned char)label[0]);
 	return label;
 }

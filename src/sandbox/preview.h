@@ -92,6 +92,7 @@ struct preview {
 	const char *better; /* another way that interrupts less: a sentence, or NULL */
 	const char *
 		better_command; /* a command that interrupts less, too: "evacuate"; NULL: there is none */
+	const char *better_way; /* … and what it does, for a button */
 	bool no_balancer; /* Pacemaker runs HAProxy, and nowhere afterwards */
 	bool ends_quorum;
 	bool is_last; /* the loss of one more node would end it */

@@ -206,15 +206,17 @@ static const char *preview_better_switch_first(const struct preview *preview,
 
 /* Suggests an evacuation instead of standby, or before a working node is fenced. Otherwise the requests on its
  * servers fail, and HAProxy sends more until it notices. NULL: it is another command, or there is nothing to save. */
-static const char *preview_better_evacuate_first(const struct preview *preview, const char *command,
+static const char *preview_better_evacuate_first(struct preview *preview, const char *command,
 						 const char *node)
 {
 	bool fences = strcmp(command, "fence") == 0 && preview->forecast.count > 0;
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
 		return NULL;
+	preview->better_way = fences ? "move clients away first" : "drain first, same outage";
+	/* Resources move for as long as they do without the drain. */
 	return arena_printf(
-		preview->arena, "evacuate %s instead: move clients away first, %s", node,
-		fences ? "while it still works; then fence it" : "before anything stops");
+		preview->arena, "evacuate %s instead: %s, %s", node, preview->better_way,
+		fences ? "while it still works; then fence it" : "but open requests can finish");
 }
 
 /* Whether a part of the moved resource starts on the other node. */

@@ -268,7 +268,7 @@ class Interruption(Do):
                     f'transition-magic="0:0;{key}" call-id="{call + 9}" rc-code="0" op-status="0" interval="0"/></lrm_resource>')
         self.put("cib.xml", cib.replace("<lrm_resources>", f"<lrm_resources>{old}", 1))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        better = "\nAnother way interrupts less\n  move database to node1 first: it then takes no writes for about 2 s, not 10 s\n"
+        better = "\nA gentler way\n  move database to node1 first: it then takes no writes for about 2 s, not 10 s\n"
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.
@@ -285,7 +285,7 @@ class Interruption(Do):
         stay = '<rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
         self.put("cib.xml", cib.replace("</constraints>", apart + stay))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        self.assertIn("\nAnother way interrupts less\n  move web to node1: batch is then not interrupted\n",
+        self.assertIn("\nA gentler way\n  move web to node1: batch is then not interrupted\n",
                       run("do", "move", "web", "node3", *options).stdout)
         alone = run("do", "move", "web", "node1", *options).stdout
         self.assertNotIn("Another way", alone)
