@@ -16,6 +16,8 @@
 
 #define LABEL_INDENT 2
 #define TEXT_INDENT  18
+#define CARD_LABEL   4
+#define CARD_TEXT    11
 #define TEXT_SIZE    1024
 
 void details_title(struct details *d, enum mark mark, const char *name, const char *fmt, ...)
@@ -53,6 +55,7 @@ void details_section_end(struct details *d)
 	if (d->brief && d->heading > 0 && empty)
 		page_drop(d->page, d->section);
 	d->heading = 0;
+	d->in_card = false;
 }
 
 void details_section(struct details *d, const char *title, const char *note)
@@ -100,11 +103,22 @@ static void add_pair(struct details *d, const char *label, enum role role, const
 {
 	char shown[SCRATCH_SIZE];
 	text_clean(label, shown, sizeof(shown));
-	if (text_width(shown) >= TEXT_INDENT - LABEL_INDENT) {
-		page_add(d->page, ROLE_DIM, LABEL_INDENT, shown);
+	const int left = d->in_card ? CARD_LABEL : LABEL_INDENT;
+	const int indent = d->in_card ? CARD_TEXT : TEXT_INDENT;
+	if (text_width(shown) >= indent - left) {
+		page_add(d->page, ROLE_DIM, left, shown);
 		shown[0] = '\0';
 	}
-	page_pair(d->page, ROLE_DIM, LABEL_INDENT, shown, role, TEXT_INDENT, text);
+	page_pair(d->page, ROLE_DIM, left, shown, role, indent, text);
+}
+
+void details_card(struct details *d, enum mark mark, enum role role, const char *headline)
+{
+	if (d->in_card && !d->brief)
+		page_gap(d->page);
+	d->in_card = true;
+	page_pair(d->page, role_of_sign(mark), LABEL_INDENT, mark_glyph(mark, d->ascii), role,
+		  CARD_LABEL, headline);
 }
 
 void details_row(struct details *d, const char *label, enum role role, const char *text)
@@ -135,13 +149,19 @@ void details_rowf(struct details *d, const char *label, enum role role, const ch
 	details_row(d, label, role, text);
 }
 
-void details_marked(struct details *d, enum mark mark, const char *label, const char *text)
+void details_marked_as(struct details *d, enum mark mark, const char *label, enum role role,
+		       const char *text)
 {
 	char both[TEXT_SIZE];
 	snprintf(both, sizeof(both), "%s %s", mark_glyph(mark, d->ascii), text);
 	text_trim_partial(both);
-	add_pair(d, label, mark == MARK_OFF ? ROLE_OFF : ROLE_TEXT, both);
+	add_pair(d, label, role, both);
 	page_sign(d->page, mark == MARK_OK ? ROLE_DIM : role_of_sign(mark));
+}
+
+void details_marked(struct details *d, enum mark mark, const char *label, const char *text)
+{
+	details_marked_as(d, mark, label, mark == MARK_OFF ? ROLE_OFF : ROLE_TEXT, text);
 }
 
 void details_say(struct details *d, enum role role, const char *fmt, ...)

@@ -28,6 +28,7 @@ struct details {
 	bool brief; /* beside the rows of another view: without what would have to be asked for it, or is not there */
 	enum mark mark; /* of its title */
 	bool has_command; /* only the first one is the command to run next */
+	bool in_card; /* rows stand below a headline, until the section ends */
 	bool told; /* the problems of the cluster stand above it */
 	/* Of a brief page: where the section began, and how many of its lines only say that there is nothing. */
 	size_t section;
@@ -66,8 +67,13 @@ void details_row(struct details *d, const char *label, enum role role, const cha
 void details_rowf(struct details *d, const char *label, enum role role, const char *fmt, ...)
 	PRINTF_LIKE(4, 5);
 
-/* A row with a mark in front of the text. */
+/* A row with a mark in front of the text. The second takes the role of the text. */
 void details_marked(struct details *d, enum mark mark, const char *label, const char *text);
+void details_marked_as(struct details *d, enum mark mark, const char *label, enum role role,
+		       const char *text);
+
+/* The headline of a problem, over the whole width. The rows that follow stand close below it. */
+void details_card(struct details *d, enum mark mark, enum role role, const char *headline);
 
 /* A sentence by itself, and one that is not important. */
 void details_say(struct details *d, enum role role, const char *fmt, ...) PRINTF_LIKE(3, 4);
