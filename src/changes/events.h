@@ -62,6 +62,8 @@ struct event {
 	char text[EVENT_TEXT_SIZE];
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
 	char place[EVENT_INSTANCE_SIZE];
+	/* of an incident: offset in `text` of CHANGE_PEOPLE, which may lie beyond a text that is cut; 0: it had no outage */
+	size_t outages_at;
 	size_t told_by; /* offset in `text` of the HAProxy instances that report this; 0: none are named */
 	/* of an event from logs: the changed part of the configuration, as in holter-events/1; else "" */
 	char changed[EVENT_SUBJECT_SIZE];

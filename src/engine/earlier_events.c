@@ -39,6 +39,7 @@ struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
 	bool is_grave;
+	size_t outages_at; /* as in struct event */
 };
 
 /* The answer (timeline/events_wire.h), parsed while it arrives. */
@@ -105,6 +106,9 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
 	} else if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0 && rows->items.count > 0) {
 		((struct row *)vec_last(&rows->items, sizeof(row)))->is_grave = true;
+	} else if (strcmp(kind, EVENTS_WIRE_MISSED) == 0 && rows->items.count > 0) {
+		((struct row *)vec_last(&rows->items, sizeof(row)))->outages_at =
+			strlen(row.cells[EVENTS_WIRE_TEXT]);
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {
 		earlier_events_read_setting(rows, &row);
 	} else if (!clock_parse(row.cells[EVENTS_WIRE_TIME], NULL, &row.at_ms)) {
@@ -188,6 +192,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 	event->wall_ms = row->at_ms;
 	event->part = part;
 	event->is_grave = row->is_grave;
+	event->outages_at = part == EVENT_STORY ? row->outages_at : 0;
 	/* Later events may continue the story, and need its last state. The reason that an agent gives would not fit
 	 * besides. */
 	const bool is_long = kind == TIMELINE_FAILURE || kind == TIMELINE_FENCING_FAILED;

@@ -121,6 +121,13 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
 		   size_t size);
 
+/* An agent may end its reason with a full stop, but the sentence around it goes on, or gets its own. */
+void incident_drop_full_stop(char *words);
+
+/* What happened and why, as incident_line() begins. */
+char *incident_cause(const struct incidents *incidents, const struct incident *incident, char *out,
+		     size_t size);
+
 /* All in one line. */
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size);

@@ -221,18 +221,29 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 	return out;
 }
 
+void incident_drop_full_stop(char *words)
+{
+	for (size_t len = strlen(words); len > 0 && words[len - 1] == '.'; len--)
+		words[len - 1] = '\0';
+}
+
+char *incident_cause(const struct incidents *incidents, const struct incident *incident, char *out,
+		     size_t size)
+{
+	char why[1024];
+	incident_what(incidents, incident, out, size);
+	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
+		words_add(out, size, ": %s", why);
+	incident_drop_full_stop(out);
+	return out;
+}
+
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
-	char words[1024];
-	incident_what(incidents, incident, out, size);
-	if (incident_why(incidents, incident, words, sizeof(words))[0] != '\0')
-		words_add(out, size, ": %s", words);
-	/* The reason of a resource agent may be a sentence of its own. */
-	char *dot = strrchr(out, '.');
-	if (dot != NULL && dot[1] == '\0')
-		*dot = '\0';
-	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
-		words_add(out, size, CHANGE_PEOPLE "%s", words);
+	char missed[1024];
+	incident_cause(incidents, incident, out, size);
+	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
+		words_add(out, size, CHANGE_PEOPLE "%s", missed);
 	return out;
 }

@@ -92,13 +92,6 @@ static const char *incident_describe_loss(struct paper *paper, const struct inci
 		       : paper_text(paper, "No service is known to have been down, but %s", failed);
 }
 
-/* An agent may end its reason with a full stop, but here the sentence goes on, or gets its own. */
-static void incident_drop_full_stop(char *words)
-{
-	for (size_t len = strlen(words); len > 0 && words[len - 1] == '.'; len--)
-		words[len - 1] = '\0';
-}
-
 /* Returns a few sentences: the event and its reason, the unavailable things, the end, and the effects. */
 static const char *incident_summary(struct paper *paper, const struct incident_report *report,
 				    const struct incident *incident)

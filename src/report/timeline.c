@@ -166,6 +166,19 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
+/* The rows that only another holter gets below an event. `incident`: the one whose main event this is, or NULL. */
+static void timeline_put_notes(struct grid *grid, const struct incidents *incidents,
+			       const struct timeline_event *event, const struct incident *incident)
+{
+	char words[LINE_SIZE];
+	if (incident_event_severity(event) > event->severity)
+		timeline_put_wire(grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
+	if (incident != NULL && incident_missed(incident, words, sizeof(words))[0] != '\0')
+		timeline_put_wire(grid, EVENTS_WIRE_MISSED, NULL, NULL,
+				  incident_cause(incidents, incident, words, sizeof(words)), NULL);
+	timeline_put_settings(grid, event->settings);
+}
+
 /* For programs that fold events, the first event of a story and the main one of an incident have words for all of it. */
 static struct grid timeline_grid(const struct incidents *incidents, bool is_wire)
 {
@@ -201,10 +214,10 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 					? NULL
 					: incident_line(incidents, incident, text, sizeof(text)));
 		grid_put(&grid, event->detail);
-		if (is_wire && incident_event_severity(event) > event->severity)
-			timeline_put_wire(&grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
 		if (is_wire)
-			timeline_put_settings(&grid, event->settings);
+			timeline_put_notes(&grid, incidents, event,
+					   incident != NULL && incident->main == i ? incident
+										   : NULL);
 	}
 	return grid;
 }

@@ -7,6 +7,10 @@
  *
  *   kind EVENTS_WIRE_GRAVE     has no other cells
  *
+ * Below the main event of an incident with outages:
+ *
+ *   kind EVENTS_WIRE_MISSED    `text` is `incident_told` up to the list of them
+ *
  * Below the change of a resource's parameter:
  *
  *   kind EVENTS_WIRE_SETTING   `subject` is "nic@vip", `text` its value, and `reason` the one before: each after ":", or empty if it is not set
@@ -22,6 +26,7 @@
 
 #define EVENTS_WIRE_ASK     "HOLTER_EVENTS_WIRE"
 #define EVENTS_WIRE_GRAVE   "grave"
+#define EVENTS_WIRE_MISSED  "missed"
 #define EVENTS_WIRE_SETTING "setting"
 #define EVENTS_WIRE_COVERED "covered"
 #define EVENTS_WIRE_MISSING "missing"

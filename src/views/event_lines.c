@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "model/day.h"
 #include "model/problem.h"
@@ -17,7 +18,6 @@
 
 #define AGE_WIDTH    13
 #define USERS_WIDTH  6
-#define CUT_MOST     8 /* bytes by which a text that was cut may be shorter than its room */
 #define LINES_WANTED 5
 
 static bool event_lines_has(const struct event_lines *lines, const struct event *event)
@@ -29,13 +29,13 @@ static bool event_lines_has(const struct event_lines *lines, const struct event 
 
 enum rank { RANK_OUTAGE = 0, RANK_CRITICAL, RANK_REST, RANK_COUNT };
 
-static enum rank event_lines_rank(const struct event_lines *lines, const struct event *event,
-				  int64_t age_ms)
+static enum rank event_lines_rank(const struct event_lines *lines, const struct event *event)
 {
-	if (lines->critical_first_ms == 0 || age_ms >= lines->critical_first_ms ||
-	    event_shown_severity(event) != SEVERITY_CRITICAL)
+	if (!lines->is_ranked)
 		return RANK_REST;
-	return strstr(event->text, CHANGE_PEOPLE) != NULL ? RANK_OUTAGE : RANK_CRITICAL;
+	return event->outages_at > 0                              ? RANK_OUTAGE
+	       : event_shown_severity(event) == SEVERITY_CRITICAL ? RANK_CRITICAL
+								  : RANK_REST;
 }
 
 /* The events of the pane, in its order: const struct event *. The caller has vec_done(). */
@@ -49,8 +49,7 @@ static struct vec event_lines_find(const struct event_lines *lines, const struct
 			int64_t age_ms = now_ms - event->wall_ms;
 			if (age_ms >= lines->newer_than_ms)
 				break;
-			if (event_lines_has(lines, event) &&
-			    event_lines_rank(lines, event, age_ms) == rank)
+			if (event_lines_has(lines, event) && event_lines_rank(lines, event) == rank)
 				VEC_PUSH(&found, const struct event *, event);
 		}
 	}
@@ -66,11 +65,11 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return count == 0 ? 0 : 1 + count;
 }
 
-/* Whether a critical incident names no outage. A text that is cut may have named one. */
+/* Whether a critical incident had no outage. */
 static bool event_lines_is_harmless(const struct event *event)
 {
 	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
-	       strlen(event->text) + CUT_MOST < sizeof(event->text);
+	       event->outages_at == 0;
 }
 
 /* A line for each outage of a list; the first is the one that matters most. */
@@ -90,7 +89,9 @@ static void event_lines_write_outages(const char *list, struct page *page)
 /* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
 static void event_lines_write(const struct event *event, int height, struct page *page)
 {
-	const char *people = strstr(event->text, CHANGE_PEOPLE);
+	const bool is_listed = event->outages_at > 0 &&
+			       event->outages_at + strlen(CHANGE_PEOPLE) < strlen(event->text);
+	const char *people = is_listed ? event->text + event->outages_at : NULL;
 	if (height == 1 || (people == NULL && !event_lines_is_harmless(event))) {
 		page_add(page, ROLE_TEXT, 0, event->text);
 		return;
@@ -105,9 +106,24 @@ static void event_lines_write(const struct event *event, int height, struct page
 			  "no outage is known; some requests may have failed");
 }
 
-/* Takes at most the lines of `line`, and returns their number. */
-static int draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
-		      struct rect line)
+/* An event that has found room in a pane. */
+struct entry {
+	const struct event *event;
+	int height;
+};
+
+/* The text of an event in at most `height` lines of a pane so wide. */
+static void event_lines_make_page(struct page *page, const struct event *event, int width,
+				  int height)
+{
+	page_begin(page, width - 2 - AGE_WIDTH);
+	page_cut(page, height == 1);
+	event_lines_write(event, height, page);
+	page_limit(page, (size_t)height);
+}
+
+static void draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
+		       struct rect line)
 {
 	enum mark mark = mark_of_severity(event_shown_severity(event));
 	char when[48];
@@ -122,86 +138,140 @@ static int draw_event(const struct event *event, int64_t now_ms, struct surface 
 	else
 		snprintf(when, sizeof(when), "%s ago", CLOCK_AGO(age_ms));
 	surface_text(surface, line, line.x + 2, line.y, AGE_WIDTH - 1, ROLE_DIM, when);
-	struct rect place = { line.x + 2 + AGE_WIDTH, line.y, line.width - 2 - AGE_WIDTH,
-			      line.height };
 	struct page page = { 0 };
-	page_begin(&page, place.width);
-	page_cut(&page, line.height == 1);
-	event_lines_write(event, line.height, &page);
-	page_limit(&page, (size_t)line.height);
-	page_draw(&page, surface, place);
-	int height = MAX((int)page.count, 1);
+	event_lines_make_page(&page, event, line.width, line.height);
+	page_draw(&page, surface,
+		  (struct rect){ line.x + 2 + AGE_WIDTH, line.y, line.width - 2 - AGE_WIDTH,
+				 line.height });
 	page_done(&page);
-	return height;
+}
+
+/* Whether an event is the first one below the outages. It gets a heading. */
+static bool event_lines_begins_rest(const struct event *before, const struct event *event)
+{
+	return before->outages_at > 0 && event->outages_at == 0;
+}
+
+/* The first of the events that were found, as many as have room: struct entry. The caller has vec_done(). */
+static struct vec event_lines_choose(const struct event_lines *lines, const struct vec *found,
+				     struct rect place)
+{
+	const struct event *const *events = found->items;
+	struct vec chosen = { 0 };
+	struct page page = { 0 };
+	for (size_t i = 0; place.height > 0 && i < found->count; i++) {
+		/* The last line counts those that are left. One line is for the first: how many there are says less. */
+		const bool is_last = i + 1 == found->count;
+		place.height -= lines->is_ranked && i > 0 &&
+				event_lines_begins_rest(events[i - 1], events[i]);
+		const int room = place.height - !is_last;
+		const int most = 1 + lines->more_lines;
+		/* Only the first and the last are cut to the room that is left. */
+		event_lines_make_page(&page, events[i], place.width,
+				      i == 0 || is_last ? MAX(MIN(room, most), 1) : most);
+		if (i > 0 && (int)page.count > room)
+			break;
+		VEC_ADD(&chosen, struct entry, .event = events[i],
+			.height = MAX((int)page.count, 1));
+		place.height -= MAX((int)page.count, 1);
+	}
+	page_done(&page);
+	return chosen;
+}
+
+/* How many events are critical, from this one on. */
+static size_t event_lines_count_critical(const struct vec *found, size_t first)
+{
+	const struct event *const *events = found->items;
+	size_t count = 0;
+	for (size_t i = first; i < found->count; i++)
+		count += event_shown_severity(events[i]) == SEVERITY_CRITICAL;
+	return count;
 }
 
 int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
 		     int64_t now_ms, struct surface *surface, struct rect rect)
 {
 	struct vec found = event_lines_find(lines, wc, now_ms);
-	const struct event *const *events = found.items;
-	const size_t count = found.count;
-	int y = 0;
-	if (count == 0 || rect.height < 2) {
+	if (found.count == 0 || rect.height < 2) {
 		vec_done(&found);
 		return 0;
 	}
-	struct rect place = parts_section(surface, rect, lines->title);
-	for (size_t i = 0; y < place.height && i < count; i++) {
-		/* The last line counts those that are left. One line is for the newest: how many there are says less. */
-		int room = place.height - y - (i + 1 < count);
-		if (i > 0 && room < (i + 1 < count ? 1 + lines->more_lines : 1)) {
-			surface_printf(surface, place, place.x + 2, place.y + y++, ROLE_DIM,
-				       "… and %zu more; press 7 for all", count - i);
-			break;
-		}
-		y += draw_event(events[i], now_ms, surface,
-				(struct rect){ place.x, place.y + y, place.width,
-					       MAX(MIN(room, 1 + lines->more_lines), 1) });
+	const struct rect place = parts_section(surface, rect, lines->title);
+	struct vec chosen = event_lines_choose(lines, &found, place);
+	const struct entry *entries = chosen.items;
+	int y = 0;
+	for (size_t i = 0; i < chosen.count; y += entries[i++].height) {
+		if (lines->is_ranked && i > 0 &&
+		    event_lines_begins_rest(entries[i - 1].event, entries[i].event))
+			surface_text(surface, place, place.x, place.y + y++, -1, ROLE_SECTION,
+				     "Without a known outage");
+		draw_event(entries[i].event, now_ms, surface,
+			   (struct rect){ place.x, place.y + y, place.width, entries[i].height });
 	}
+	const bool are_minor =
+		lines->is_ranked && event_lines_count_critical(&found, chosen.count) == 0;
+	if (chosen.count < found.count && y < place.height)
+		surface_printf(surface, place, place.x + 2, place.y + y++, ROLE_DIM,
+			       "… and %zu more%s; press 7 for all", found.count - chosen.count,
+			       are_minor ? ", none critical" : "");
+	vec_done(&chosen);
 	vec_done(&found);
 	return 1 + y;
 }
 
-static bool event_lines_has_critical(const struct event_lines *lines,
-				     const struct world_cluster *wc, int64_t now_ms)
-{
-	struct vec found = event_lines_find(lines, wc, now_ms);
-	const struct event *const *events = found.items;
-	bool is_found = found.count > 0 && event_shown_severity(events[0]) == SEVERITY_CRITICAL;
-	vec_done(&found);
-	return is_found;
-}
-
-static void event_lines_draw_step(struct surface *surface, struct rect line)
+static void event_lines_draw_step(const struct world *world, struct surface *surface,
+				  struct rect line)
 {
 	char key[KEY_NAME_SIZE];
 	int x = line.x + 2;
 	x += surface_text(surface, line, x, line.y, -1, ROLE_DIM, "next  ");
-	surface_printf(surface, line, x, line.y, ROLE_COMMAND,
-		       "press %s to step back through the critical moments",
-		       binding_key_label(BINDING_RED_BEFORE, key));
+	x += surface_printf(surface, line, x, line.y, ROLE_COMMAND,
+			    "press %s to step back to each critical moment",
+			    binding_key_label(BINDING_RED_BEFORE, key));
+	/* "All ended" says nothing of the time between the end of a recording and now. */
+	if (!world->past->has_live && world->now_ms >= world->past->to_ms)
+		surface_text(surface, line, x + 2, line.y, -1, ROLE_DIM, "(end of the recording)");
 }
 
-int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
-		       struct rect rect)
+/* "What went wrong before, in 24 h: 2 critical, 1 warning, all ended" */
+static void event_lines_write_summary(struct bytes *title, bool is_day, size_t critical,
+				      size_t warnings)
 {
-	static const struct event_lines before = {
-		.title = "What went wrong before (all of it is over)",
+	bytes_printf(title, "What went wrong before%s: ", is_day ? ", in 24 h" : "");
+	if (critical > 0)
+		bytes_printf(title, "%zu critical, ", critical);
+	if (warnings > 0)
+		bytes_printf(title, "%zu warning%s, ", warnings, warnings == 1 ? "" : "s");
+	bytes_append_string(title, "all ended");
+}
+
+int event_lines_before(const struct world_cluster *wc, const struct world *world,
+		       struct surface *surface, struct rect rect)
+{
+	struct event_lines before = {
 		.kinds = EVENT_KINDS_ALL,
-		.newer_than_ms = EVENT_LINES_ANY_AGE,
+		.newer_than_ms = DAY_LENGTH_MS,
 		.least = SEVERITY_WARNING,
 		.more_lines = 4,
-		.critical_first_ms = DAY_LENGTH_MS,
+		.is_ranked = true,
 	};
 	if (wc->problems == NULL || wc->problems->verdict > SEVERITY_INFO)
 		return 0;
+	/* The strip above shows a day. Older events would be taken for last night's, and stand here only if that was calm. */
+	const bool is_day = event_lines_height(&before, wc, world->now_ms) > 0;
+	before.newer_than_ms = is_day ? DAY_LENGTH_MS : EVENT_LINES_ANY_AGE;
+	struct vec found = event_lines_find(&before, wc, world->now_ms);
+	const size_t critical = event_lines_count_critical(&found, 0);
+	struct bytes title = { 0 };
+	event_lines_write_summary(&title, is_day, critical, found.count - critical);
+	before.title = title.data;
 	rect.height = rect.height * 2 / 3;
-	int lines = event_lines_draw(&before, wc, now_ms, surface, rect);
-	if (lines == 0)
-		return 0;
-	if (event_lines_has_critical(&before, wc, now_ms))
-		event_lines_draw_step(surface,
+	int lines = event_lines_draw(&before, wc, world->now_ms, surface, rect);
+	if (lines > 0 && critical > 0)
+		event_lines_draw_step(world, surface,
 				      (struct rect){ rect.x, rect.y + lines++, rect.width, 1 });
-	return lines + 1;
+	bytes_done(&title);
+	vec_done(&found);
+	return lines == 0 ? 0 : lines + 1;
 }

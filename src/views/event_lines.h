@@ -18,7 +18,7 @@ struct event_lines {
 	int64_t newer_than_ms; /* an age */
 	enum severity least;
 	int more_lines; /* that an event may take besides its first; 0: it is cut */
-	int64_t critical_first_ms; /* critical events below this age stand first, outages on top; 0: none do */
+	bool is_ranked; /* outages stand first, then other critical events */
 };
 
 #define EVENT_KIND(kind)    (UINT32_C(1) << (kind))
@@ -31,8 +31,8 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 
 /* Draws what went wrong before a moment at which all is well: that is what somebody looks for in a past. Returns the lines that it took of the
  * rectangle. */
-int event_lines_before(const struct world_cluster *wc, int64_t now_ms, struct surface *surface,
-		       struct rect rect);
+int event_lines_before(const struct world_cluster *wc, const struct world *world,
+		       struct surface *surface, struct rect rect);
 
 /* Draws as many as have room. Nothing where there is none, or nothing to show. Returns the lines that it took. */
 int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,

@@ -504,7 +504,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 	if (!empty)
 		prepare_focus(o, wc, world->now_ms);
 	if (!empty && world->past != NULL)
-		take(&rect, event_lines_before(wc, world->now_ms, surface, rect), 0);
+		take(&rect, event_lines_before(wc, world, surface, rect), 0);
 	if (empty)
 		draw_reading(o, wc, world->now_ms, surface, rect);
 	else if (rect.width >= WIDE)

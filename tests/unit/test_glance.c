@@ -629,19 +629,30 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	struct events *events = events_new();
 	event_list_add(
 		&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1",
-		"controller-1 was lost; people could not use ip-198.51.100.74 for about 11 s");
-	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db", "db failed")->part =
-		EVENT_STORY;
+		"controller-1 was lost; people could not use ip-198.51.100.74 for about 11 s")
+		->outages_at = strlen("controller-1 was lost");
+	/* The words of an agent make no outage. */
+	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db",
+		       "db failed; people could not use x")
+		->part = EVENT_STORY;
 	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
 	events_add(events, &list, NULL, f->w.world.now_ms);
 	wc.events = events;
-	assert_int_equal(
-		event_lines_before(&wc, f->w.world.now_ms, &surface, (struct rect){ 0, 0, 80, 18 }),
-		8);
+	const struct world_past past = { .to_ms = f->w.world.now_ms };
+	const struct world world = { .past = &past, .now_ms = past.to_ms };
+	assert_int_equal(event_lines_before(&wc, &world, &surface, (struct rect){ 0, 0, 80, 18 }),
+			 9);
 	surface_dump(&surface, &dump);
 	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
-	/* These two are newer, and less grave. */
+	assert_non_null(strstr(dump.data, "end of the recording"));
+	/* These two are as old, and less grave. */
+	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
+	clock_stand(world.now_ms);
+	const char *verdict = verdict_of(&wc, f->w.arena).text;
+	clock_stand(CLOCK_UNKNOWN);
+	assert_non_null(strstr(verdict, "at that moment; before it, users had 1 outage, at "));
+	assert_non_null(strstr(users, "\nWithout a known outage\n"));
 	assert_non_null(strstr(users, "users no outage is known"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
 	assert_non_null(strstr(users, "next  press { to step back"));
