@@ -168,6 +168,16 @@ static void haproxy_add_reason(struct rule_context *j, struct reason *reason, si
 	reason->row = at;
 }
 
+/* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
+static const char *haproxy_refusal_hint(const struct rule_context *j, const struct problem *p,
+					const struct reason *reason)
+{
+	if (!same_text(reason->words, "L4CON, Connection refused") || p->said.why != NULL ||
+	    !j->pacemaker_now || j->abnormal_count > 0)
+		return "";
+	return "; Pacemaker sees no fault: check the server's program, and the firewall";
+}
+
 /* Explains why a backend is down by the checks of its servers, if they agree, with a command to check the first. Backups
  * matter only in a backend without other servers. */
 static void haproxy_explain_backend(struct rule_context *j, size_t backend, struct problem *p)
@@ -190,7 +200,8 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 		rules_add_service(j, p, reason->row);
 	if (reason->weightless == 0 && same_text(p->command, reason->command))
 		p->otherwise = rules_words(j, "this tries server ",
-					   rules_server_subject(j, all[reason->row].row));
+					   rules_server_subject(j, all[reason->row].row),
+					   haproxy_refusal_hint(j, p, reason));
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;

@@ -296,7 +296,7 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 		add_users(page, state->wc->problems->users);
 	add_next(state, cause, now_ms);
 	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
-		  "shows each of them");
+		  "lists them one by one");
 }
 
 static void add_problem(struct overview_problems *state, const struct problems *problems,

@@ -517,12 +517,12 @@ static void a_line_for_several_problems_unfolds_in_its_place(void **state)
 	scene_leftovers(&f->w); /* one action has failed on ctl2 for each of 40 resources */
 	shown_press(f, "j");
 	shown_press(f, "j");
-	assert_true(shown_has(f, LINE_ANY, "shows each"));
+	assert_true(shown_has(f, LINE_ANY, "lists them one by one"));
 	shown_press(f, "+");
-	assert_false(shown_has(f, LINE_ANY, "shows each"));
+	assert_false(shown_has(f, LINE_ANY, "lists them one by one"));
 	assert_true(shown_has(f, LINE_ANY, "db-3 failed on ctl2"));
 	shown_press(f, "-");
-	assert_true(shown_has(f, LINE_ANY, "shows each"));
+	assert_true(shown_has(f, LINE_ANY, "lists them one by one"));
 }
 
 static void show_lab(struct shown *f, const char *situation, int columns, int lines)
@@ -539,7 +539,8 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
-	assert_true(shown_has(*state, LINE_ANY, "this tries server web/node1"));
+	assert_true(shown_has(*state, LINE_ANY,
+			      "this tries server web/node1; Pacemaker sees no fault"));
 }
 
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
