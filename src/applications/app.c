@@ -481,6 +481,14 @@ void app_set(struct app_node *n, enum application_role role, enum application_co
 	n->out.role = role;
 	n->out.copy = copy;
 	n->out.note = note;
+	n->out.out_of_sync = false;
+}
+
+void app_set_out_of_sync(const struct app *a, struct app_node *n, enum application_role role,
+			 const char *sync)
+{
+	app_say(a, n, role, COPY_BAD, "%s is out of sync (%s)", n->node->name, sync);
+	n->out.out_of_sync = true;
 }
 
 void app_set_verdict(struct app *a, enum application_class class, const char *state,

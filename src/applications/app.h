@@ -157,6 +157,10 @@ void app_set(struct app_node *n, enum application_role role, enum application_co
 /* The same with a formatted note. */
 #define app_say(a, n, role, copy, ...) app_set((n), (role), (copy), app_text((a), __VA_ARGS__))
 
+/* A copy runs, but does not follow its primary. `sync` is the agent's word for that. */
+void app_set_out_of_sync(const struct app *a, struct app_node *n, enum application_role role,
+			 const char *sync);
+
 /* Replaces the general conclusion: no other node could take over. `why` may be NULL. */
 void app_set_verdict(struct app *a, enum application_class class, const char *state,
 		     const char *why);

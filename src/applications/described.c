@@ -46,7 +46,7 @@ static void described_judge_copy(const struct app *a, struct app_node *n,
 		app_say(a, n, role, app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
 			"it is not known whether %s is in sync", name);
 	else if (text_is_among(rule->bad, rule->bad_count, sync))
-		app_say(a, n, role, COPY_BAD, "%s is out of sync (%s)", name, sync);
+		app_set_out_of_sync(a, n, role, sync);
 	else if (rule->good_count == 0 || text_is_among(rule->good, rule->good_count, sync))
 		app_set(n, role, good, NULL);
 	else

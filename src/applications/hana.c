@@ -239,7 +239,7 @@ static void hana_set_out_of_sync(const struct hana *h, struct app_node *n,
 				 enum application_role role)
 {
 	const struct app_node *leader = app_leader(h->a);
-	app_say(h->a, n, role, COPY_BAD, "%s is out of sync (SFAIL)", n->node->name);
+	app_set_out_of_sync(h->a, n, role, "SFAIL");
 	if (leader != NULL)
 		n->command = app_command_as(h->a, leader, app_text(h->a, "%sadm", h->sid),
 					    "HDBSettings.sh systemReplicationStatus.py");

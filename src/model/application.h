@@ -82,6 +82,7 @@ struct application_node {
 	const char *note; /* a fault, or a change under way, with the node's name; NULL: none */
 	enum application_role role;
 	enum application_copy copy;
+	bool out_of_sync; /* the fault of a bad copy: it runs, but does not follow the primary */
 	/* its agent refuses to start it until a person has acted; a cleanup does not help */
 	bool needs_person;
 	/* For a primary that another node takes over from only when it is stopped, since its agent only notes a demotion (SAP

@@ -71,6 +71,22 @@ static void applications_explain(struct rule_context *j, struct problem *p,
 	rules_set_cause(j, p, failure);
 }
 
+/* The wall names the one copy that leaves an application without failover: "sued1 OUT OF SYNC". NULL: there is no such one. */
+static const char *applications_brief(struct rule_context *j, const struct application *a)
+{
+	const struct application_node *bad = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].copy != COPY_BAD)
+			continue;
+		bad = &a->nodes[i];
+		count++;
+	}
+	if (a->class != APPLICATION_UNPROTECTED || count != 1)
+		return NULL;
+	return rules_words(j, bad->node, bad->out_of_sync ? " OUT OF SYNC" : " NOT READY");
+}
+
 static struct problem *applications_add(struct rule_context *j, const struct application *a,
 					const char *state)
 {
@@ -81,6 +97,7 @@ static struct problem *applications_add(struct rule_context *j, const struct app
 		.name = a->title, .verb = VERB_COLON, .state = state, .why = a->why
 	};
 	p->evidence = applications_evidence(j, a);
+	p->brief = applications_brief(j, a);
 	const char *job = rules_recovery_command(j, a->resource, NULL);
 	/* The job asks before it deletes data, and waits until all is well. */
 	p->command = job != NULL ? job : a->command;

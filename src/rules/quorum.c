@@ -176,7 +176,8 @@ static bool quorum_stops_all(const struct rule_context *j, const char *policy)
 static const char *quorum_unknown_words(struct rule_context *j, const char *policy,
 					const struct unseen *unseen)
 {
-	j->users_brief = "NO SERVICE?";
+	j->users_brief = "SERVICES UNKNOWN";
+	j->users_wide = rules_words(j, "SERVICE UNKNOWN: ASK ", unseen->first);
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
@@ -340,7 +341,7 @@ void rule_no_quorum(struct rule_context *j)
 	const struct unseen unseen = quorum_find_unseen(j);
 	p->said = quorum_describe_loss(j, policy, &unseen);
 	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(j) != NULL)
-		p->brief = rules_words(j, quorum_here(j), " ALONE");
+		p->brief = rules_words(j, quorum_here(j), ": NO QUORUM");
 	if (corosync && j->corosync->total_votes >= 0 && j->corosync->quorum >= 0)
 		p->evidence = rules_text(j, "corosync: Quorate=No, votes %d of %d, quorum %d%s",
 					 j->corosync->total_votes, j->corosync->expected_votes,

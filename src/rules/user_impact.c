@@ -20,11 +20,12 @@
 /* The bytes of names that fit into a line of 80 columns. */
 #define NAMES_MOST 42
 
-/* The bytes of a word, or of a line, in block letters on a wall of 80 columns. */
+/* The bytes of a word in block letters on a wall of 80 columns. */
 #define WORD_MOST 12
 
-/* The bytes of a line of block letters on a wall of 120 columns. */
-#define WIDE_MOST 19
+/* The bytes of a line of narrow block letters on a wall of 80 columns, and of 120. */
+#define BRIEF_MOST 18
+#define WIDE_MOST  27
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
@@ -212,10 +213,12 @@ static const char *user_impact_unreached_words(struct rule_context *j)
 	size_t all = 0;
 	for (size_t i = 0; i < c->service_count; i++)
 		all += c->services[i].instance == instance;
-	const char *unsure = names.count == all ? "NO SERVICE?" : "SERVICE DOWN?";
+	const char *unsure = names.count == all && all > 1 ? "ALL SERVICES DOWN?" : "SERVICE DOWN?";
 	j->users_brief = worst == REACH_UNSURE ? unsure : "SERVICES DOWN";
 	const char *counted = rules_words(j, names.count == all ? "all " : "",
 					  rules_count(j, names.count), " services");
+	if (worst == REACH_UNSURE && names.count > 1)
+		j->users_wide = rules_words(j, counted, " may be down");
 	j->users_short = rules_words(j, names.count > 2 ? counted : who, verb, " unreachable");
 	/* "All" says more than some of the names. */
 	if (names.count == all && all > 1 &&
@@ -435,6 +438,8 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 		    place_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
 		j->users_brief = j->users_short = "primary is up";
+		if (rules_has_code(j, rules_find(&j->application_problems, id), "data-unprotected"))
+			j->users_wide = j->users_short = "primary is up, no failover";
 		return rules_words(j, "still served: the primary runs on ", node);
 	}
 	return rules_words(j, id, " still runs on another node");
@@ -459,7 +464,7 @@ static void user_impact_name_services(struct rule_context *j)
 	for (size_t named = 1; named <= j->loss_count; named++) {
 		size_t rest = j->loss_count - named;
 		const char *words = rest == 0 ? list : rules_text(j, "%s +%zu", list, rest);
-		if (strlen(words) <= WORD_MOST)
+		if (strlen(words) <= BRIEF_MOST)
 			j->users_brief = words;
 		if (strlen(words) <= WIDE_MOST)
 			j->users_wide = words;
@@ -517,7 +522,10 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	if (all_run && a != NULL && a->class == APPLICATION_UNPROTECTED &&
 	    !user_impact_is_unwatched(j)) {
 		/* The short form of its problem does not name the application. */
-		j->users_brief = rules_words(j, strlen(a->label) <= 10 ? a->label : "IT", " IS UP");
+		const bool is_short = strlen(a->label) <= strlen("SAP HANA");
+		j->users_brief =
+			is_short ? rules_words(j, a->label, " UP, NO SPARE") : "UP, NO FAILOVER";
+		j->users_wide = rules_words(j, a->label, " UP, NO FAILOVER");
 		j->users_short = "users are not affected";
 		return rules_words(j, "not affected so far: ", a->title, " still serves");
 	}

@@ -264,9 +264,7 @@ static void add_resources(struct facts *facts, const struct cluster *cluster)
 		return;
 	enum mark mark = stopped_mark(cluster);
 	counted_running(&facts->text, counts);
-	if (cluster_lacks_quorum(cluster) && counts->resources.running > 0 &&
-	    counts->resources.unmanaged <= 0 &&
-	    same_text(cluster->pacemaker->summary.no_quorum_policy, "stop"))
+	if (words_resources_must_stop(cluster))
 		bytes_append_string(&facts->text, " but must stop");
 	if (counts->resources.unknown > 0) {
 		add_unknown(facts, cluster);

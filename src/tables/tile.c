@@ -131,12 +131,14 @@ struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, st
 	return set;
 }
 
-/* The state of a resource. A tile has no flags, so that the words must include "unmanaged". */
+/* The state of a resource. A tile has no flags, so that the words must include "unmanaged" and "must stop". */
 static const char *tile_resource_words(const struct world_cluster *wc, size_t index,
 				       struct arena *arena)
 {
 	char scratch[SCRATCH_SIZE];
 	const char *word = resource_state_word(wc, index, scratch);
+	if (words_resources_must_stop(wc->cluster) && resource_mark(wc->cluster, index) == MARK_OK)
+		return arena_printf(arena, "%s, must stop", word);
 	if (!resource_is_only_unmanaged(wc->cluster, index) || strstr(word, "unmanaged") != NULL)
 		return arena_strdup(arena, word);
 	return arena_printf(arena, "%s, unmanaged", word);
@@ -230,5 +232,6 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
 	tile.since_ms = verdict.worst->since_ms;
 	tile.users_brief = wc->problems->users_brief;
+	tile.users_wide = wc->problems->users_wide;
 	return tile;
 }

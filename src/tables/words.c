@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "changes/history.h"
 #include "model/problem.h"
 #include "model/world.h"
@@ -484,4 +485,11 @@ struct field words_answered(const struct served_side *side)
 					  .all = account.all };
 	field.severity = served_loss_severity(&loss);
 	return field;
+}
+
+bool words_resources_must_stop(const struct cluster *cluster)
+{
+	return cluster_lacks_quorum(cluster) && cluster->counts.resources.running > 0 &&
+	       cluster->counts.resources.unmanaged <= 0 &&
+	       same_text(cluster->pacemaker->summary.no_quorum_policy, "stop");
 }

@@ -76,23 +76,71 @@ static const struct letter letters[] = {
 	{ ']', { "##", " #", " #", " #", " #", " #", "##" } },
 	{ '_', { "    ", "    ", "    ", "    ", "    ", "    ", "####" } },
 };
+
+/* Those that have a narrow form. M and W would look like H. */
+static const struct letter narrow_letters[] = {
+	{ ' ', { " ", " ", " ", " ", " ", " ", " " } },
+	{ ',', { " ", " ", " ", " ", " ", "#", "#" } },
+	{ '0', { " ## ", "#  #", "# ##", "## #", "#  #", "#  #", " ## " } },
+	{ '1', { " # ", "## ", " # ", " # ", " # ", " # ", "###" } },
+	{ '2', { "## ", "  #", "  #", " # ", "#  ", "#  ", "###" } },
+	{ '3', { "## ", "  #", "  #", " # ", "  #", "  #", "## " } },
+	{ '4', { "# #", "# #", "# #", "###", "  #", "  #", "  #" } },
+	{ '5', { "###", "#  ", "#  ", "###", "  #", "  #", "###" } },
+	{ '6', { " ##", "#  ", "#  ", "###", "# #", "# #", "###" } },
+	{ '7', { "###", "  #", "  #", " # ", " # ", " # ", " # " } },
+	{ '8', { "###", "# #", "# #", " # ", "# #", "# #", "###" } },
+	{ '9', { "###", "# #", "# #", "###", "  #", "  #", "## " } },
+	{ '?', { "## ", "  #", "  #", " # ", " # ", "   ", " # " } },
+	{ 'A', { " # ", "# #", "# #", "###", "# #", "# #", "# #" } },
+	{ 'B', { "## ", "# #", "# #", "## ", "# #", "# #", "## " } },
+	{ 'C', { " ##", "#  ", "#  ", "#  ", "#  ", "#  ", " ##" } },
+	{ 'D', { "## ", "# #", "# #", "# #", "# #", "# #", "## " } },
+	{ 'E', { "###", "#  ", "#  ", "## ", "#  ", "#  ", "###" } },
+	{ 'F', { "###", "#  ", "#  ", "## ", "#  ", "#  ", "#  " } },
+	{ 'G', { " ##", "#  ", "#  ", "# #", "# #", "# #", " ##" } },
+	{ 'H', { "# #", "# #", "# #", "###", "# #", "# #", "# #" } },
+	{ 'J', { "  #", "  #", "  #", "  #", "  #", "# #", " # " } },
+	{ 'K', { "# #", "# #", "## ", "#  ", "## ", "# #", "# #" } },
+	{ 'L', { "#  ", "#  ", "#  ", "#  ", "#  ", "#  ", "###" } },
+	{ 'N', { "#  #", "## #", "## #", "# ##", "# ##", "#  #", "#  #" } },
+	{ 'O', { " # ", "# #", "# #", "# #", "# #", "# #", " # " } },
+	{ 'P', { "## ", "# #", "# #", "## ", "#  ", "#  ", "#  " } },
+	{ 'Q', { " ## ", "#  #", "#  #", "#  #", "#  #", "# # ", " # #" } },
+	{ 'R', { "## ", "# #", "# #", "## ", "# #", "# #", "# #" } },
+	{ 'S', { " ##", "#  ", "#  ", " # ", "  #", "  #", "## " } },
+	{ 'T', { "###", " # ", " # ", " # ", " # ", " # ", " # " } },
+	{ 'U', { "# #", "# #", "# #", "# #", "# #", "# #", "###" } },
+	{ 'V', { "# #", "# #", "# #", "# #", "# #", " # ", " # " } },
+	{ 'X', { "# #", "# #", " # ", " # ", " # ", "# #", "# #" } },
+	{ 'Y', { "# #", "# #", "# #", " # ", " # ", " # ", " # " } },
+	{ 'Z', { "###", "  #", " # ", " # ", " # ", "#  ", "###" } },
+};
 /* clang-format on */
 
-const char *const *bigfont_letter(uint32_t code)
+/* Each table is in the order of its codes. */
+static const char *const *bigfont_find(const struct letter *table, size_t count, uint32_t code)
 {
-	if (code >= 'a' && code <= 'z')
-		code -= 'a' - 'A';
 	size_t low = 0;
-	size_t high = ARRAY_SIZE(letters);
-	while (low < high) { /* the letters are in the order of their codes */
+	size_t high = count;
+	while (low < high) {
 		size_t middle = low + (high - low) / 2;
-		uint32_t other = (uint32_t)letters[middle].code;
+		uint32_t other = (uint32_t)table[middle].code;
 		if (other == code)
-			return letters[middle].rows;
+			return table[middle].rows;
 		if (other < code)
 			low = middle + 1;
 		else
 			high = middle;
 	}
 	return NULL;
+}
+
+const char *const *bigfont_letter(uint32_t code, bool narrow)
+{
+	if (code >= 'a' && code <= 'z')
+		code -= 'a' - 'A';
+	const char *const *rows =
+		narrow ? bigfont_find(narrow_letters, ARRAY_SIZE(narrow_letters), code) : NULL;
+	return rows != NULL ? rows : bigfont_find(letters, ARRAY_SIZE(letters), code);
 }

@@ -9,11 +9,11 @@
 #define LINE_GAP 1
 
 /* Dots that some bytes of text take, with one dot between letters; -1 where one has no block letter. */
-static int dots_of(const char *text, size_t bytes)
+static int dots_of(const char *text, size_t bytes, bool narrow)
 {
 	int dots = 0;
 	for (size_t i = 0; i < bytes; i++) {
-		const char *const *rows = bigfont_letter((unsigned char)text[i]);
+		const char *const *rows = bigfont_letter((unsigned char)text[i], narrow);
 		if (rows == NULL)
 			return -1;
 		dots += (int)strlen(rows[0]) + (i + 1 < bytes ? 1 : 0);
@@ -22,13 +22,13 @@ static int dots_of(const char *text, size_t bytes)
 }
 
 /* Bytes of the words that fit on a line of so many dots: at least one word, whether it fits or not. */
-static size_t line_bytes(const char *text, int dots)
+static size_t line_bytes(const char *text, int dots, bool narrow)
 {
 	size_t taken = strcspn(text, " ");
 	while (text[taken] != '\0') {
 		size_t next = taken + strspn(text + taken, " ");
 		next += strcspn(text + next, " ");
-		if (dots_of(text, next) > dots)
+		if (dots_of(text, next, narrow) > dots)
 			break;
 		taken = next;
 	}
@@ -44,8 +44,8 @@ static bool break_lines(struct bigtext *big, int width, int height, size_t lines
 	for (big->count = 0; *text != '\0'; big->count++) {
 		if (big->count == lines || big->count == BIGTEXT_LINES)
 			return false;
-		size_t bytes = line_bytes(text, room);
-		int dots = dots_of(text, bytes);
+		size_t bytes = line_bytes(text, room, big->narrow);
+		int dots = dots_of(text, bytes, big->narrow);
 		if (dots < 0 || dots > room)
 			return false;
 		widest = dots > widest ? dots : widest;
@@ -63,20 +63,21 @@ static bool break_lines(struct bigtext *big, int width, int height, size_t lines
 /* Half cells that a capital covers. */
 static int letter_area(const struct bigtext *big)
 {
-	int width = dots_of("A", 1) * big->columns;
+	int width = dots_of("A", 1, big->narrow) * big->columns;
 	return width * BIGFONT_HEIGHT * big->halves;
 }
 
-bool bigtext_fit(struct bigtext *big, const char *text, int width, int height, size_t lines,
-		 bool ascii)
+/* Finds the largest scale for the text and the font of `try`. */
+static bool bigtext_scale(struct bigtext *big, struct bigtext try, int width, int height,
+			  size_t lines, bool ascii)
 {
 	struct bigtext best = { 0 };
-	struct bigtext try = { .text = text };
 	for (try.halves = 2 * height / BIGFONT_HEIGHT; try.halves > 0; try.halves--) {
 		if (ascii && try.halves % 2 != 0)
 			continue;
-		/* A dot is between square and half as wide. */
-		for (try.columns = try.halves; 2 * try.columns >= try.halves; try.columns--) {
+		/* A dot is between square and half as wide; narrow letters are slim enough with square ones. */
+		const int slimmest = try.narrow ? try.halves : (try.halves + 1) / 2;
+		for (try.columns = try.halves; try.columns >= slimmest; try.columns--) {
 			if (best.text != NULL && letter_area(&try) <= letter_area(&best))
 				break;
 			if (break_lines(&try, width, height, lines))
@@ -87,6 +88,19 @@ bool bigtext_fit(struct bigtext *big, const char *text, int width, int height, s
 		return false;
 	*big = best;
 	return true;
+}
+
+bool bigtext_fit(struct bigtext *big, const char *text, int width, int height, size_t lines,
+		 bool ascii)
+{
+	return bigtext_scale(big, (struct bigtext){ .text = text }, width, height, lines, ascii);
+}
+
+bool bigtext_squeeze(struct bigtext *big, const char *text, int width, int height, bool ascii)
+{
+	const struct bigtext narrow = { .text = text, .narrow = true };
+	return text != NULL && (bigtext_fit(big, text, width, height, 1, ascii) ||
+				bigtext_scale(big, narrow, width, height, 1, ascii));
 }
 
 /* Whether a dot covers this half line of a letter's column of cells. */
@@ -118,7 +132,8 @@ void bigtext_draw(const struct bigtext *big, struct surface *surface, struct rec
 		const char *text = big->text + big->lines[i].first;
 		int at = x;
 		for (size_t n = 0; n < big->lines[i].bytes; n++) {
-			const char *const *rows = bigfont_letter((unsigned char)text[n]);
+			const char *const *rows =
+				bigfont_letter((unsigned char)text[n], big->narrow);
 			draw_letter(big, rows, surface, clip, at, y, role);
 			at += ((int)strlen(rows[0]) + 1) * big->columns;
 		}

@@ -19,6 +19,7 @@ struct bigtext {
 	int height;
 	int columns; /* of a dot */
 	int halves; /* half lines of a dot */
+	bool narrow;
 	const char *text; /* borrowed */
 	size_t count;
 	struct {
@@ -32,6 +33,9 @@ struct bigtext {
  * then it is to be written as any other text. The text is borrowed. */
 bool bigtext_fit(struct bigtext *big, const char *text, int width, int height, size_t lines,
 		 bool ascii);
+
+/* The same for one line, in narrow letters if the usual ones do not fit: they hold half as many again. `text` may be NULL. */
+bool bigtext_squeeze(struct bigtext *big, const char *text, int width, int height, bool ascii);
 
 void bigtext_draw(const struct bigtext *big, struct surface *surface, struct rect clip, int x,
 		  int y, enum role role);

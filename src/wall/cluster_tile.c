@@ -24,9 +24,9 @@ static bool cluster_tile_fit(struct rows *rows, const char *first, const char *s
 			     int lines, bool ascii)
 {
 	rows->count = second == NULL ? 1 : 2;
-	return bigtext_fit(&rows->items[0], first, width, lines / (int)rows->count, 1, ascii) &&
+	return bigtext_squeeze(&rows->items[0], first, width, lines / (int)rows->count, ascii) &&
 	       (second == NULL ||
-		bigtext_fit(&rows->items[1], second, width, rows->items[0].height, 1, ascii));
+		bigtext_squeeze(&rows->items[1], second, width, rows->items[0].height, ascii));
 }
 
 /* The name never stands alone: without room for both, the problem gets the letters. `named`: "hamburg: NODE LOST". */
@@ -34,10 +34,14 @@ static bool cluster_tile_choose(struct rows *rows, const struct tile *tile, cons
 				struct rect rect, bool ascii)
 {
 	const int lines = rect.height - MARGIN - 1;
-	/* The row on people must leave room for a gap and the next step. */
-	return (tile->users_brief != NULL &&
-		cluster_tile_fit(rows, named, tile->users_brief, rect.width, lines - 2, ascii)) ||
-	       cluster_tile_fit(rows, named, NULL, rect.width, lines, ascii) ||
+	const char *const users[] = { tile->users_wide, tile->users_brief };
+	/* The row on people must leave room for the next step. */
+	for (size_t i = 0; i < ARRAY_SIZE(users); i++) {
+		if (users[i] != NULL &&
+		    cluster_tile_fit(rows, named, users[i], rect.width, lines - 1, ascii))
+			return true;
+	}
+	return cluster_tile_fit(rows, named, NULL, rect.width, lines, ascii) ||
 	       cluster_tile_fit(rows, tile->name, tile->brief, rect.width, lines, ascii) ||
 	       cluster_tile_fit(rows, tile->brief, NULL, rect.width, lines, ascii);
 }

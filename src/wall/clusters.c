@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include <sys/param.h>
+
 #include "base/attr.h"
+#include "base/text.h"
 #include "tables/groups.h"
 #include "tables/verdict.h"
+#include "ui/spacing.h"
 #include "wall/list.h"
 #include "wall/tiles.h"
 
@@ -77,6 +81,18 @@ static void draw_top(const struct tile_list *list, struct surface *surface, stru
 	rect->height -= taken;
 }
 
+/* Beside a problem, what is well has a line for its name and its state, and no more columns than these need. */
+static struct tile_list clusters_make_quiet(const struct tile_list *well)
+{
+	struct tile_list quiet = { .items = well->items, .count = well->count, .quiet = true };
+	for (size_t i = 0; i < well->count; i++) {
+		const struct tile *tile = &well->items[i];
+		int width = SPACE_SIGN + text_width(tile->name) + 1 + text_width(tile->word) + 1;
+		quiet.width = MAX(quiet.width, MIN(width, TILE_NAMED));
+	}
+	return quiet;
+}
+
 /* What is wrong comes first, as large as its part allows: of as many clusters as can be told in a line each. */
 static void draw_parted(const struct tile_list *wrong, const struct tile_list *well,
 			struct surface *surface, struct rect rect)
@@ -87,7 +103,8 @@ static void draw_parted(const struct tile_list *wrong, const struct tile_list *w
 	const struct tile_list others = from(wrong, count);
 	int lines = tiles_height(&told, rect.width);
 	/* Each of the others keeps its place. */
-	int spare = rect.height - 1 - tiles_height(well, rect.width);
+	const struct tile_list quiet = clusters_make_quiet(well);
+	int spare = rect.height - 1 - tiles_height(&quiet, rect.width);
 	if (others.count == 0 && spare > lines)
 		draw_top(&told, surface, &rect, spare);
 	else
@@ -95,9 +112,7 @@ static void draw_parted(const struct tile_list *wrong, const struct tile_list *w
 	int compact = tiles_height(&others, rect.width);
 	draw_top(&others, surface, &rect, compact < most - lines ? compact : most - lines);
 	rect.y++;
-	rect.height--;
-	struct tile_list quiet = *well;
-	quiet.quiet = true;
+	rect.height = MIN(rect.height - 1, tiles_height(&quiet, rect.width));
 	tiles_draw(&quiet, surface, rect);
 }
 

@@ -33,9 +33,9 @@ struct header {
 	const char *text; /* "openstack  2 critical, 1 warning" */
 	const struct statement *lost; /* or NULL */
 	enum mark lost_mark;
-	/* The short form of the gravest problem, in the place of the clock; or NULL. */
-	const char *brief;
-	bool is_told; /* the page has that problem in block letters, too */
+	/* In the place of the clock, while something is wrong: the cluster, its gravest problem, or "1 OF 9"; else NULL. */
+	const char *aside;
+	bool is_of_all;
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
 };
 
@@ -66,7 +66,7 @@ static void count_acks(const struct problems *problems, struct header *header, s
 	header->is_known = acked > 0 && open == 0;
 }
 
-static struct header header_of_cluster(const struct picture *picture)
+static struct header header_of_cluster(const struct picture *picture, const struct wall_page *page)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
 	const struct verdict verdict = verdict_of(wc, picture->arena);
@@ -88,8 +88,9 @@ static struct header header_of_cluster(const struct picture *picture)
 	header.text = arena_strdup(picture->arena, text.data);
 	const struct problem_rule *rule =
 		verdict.worst == NULL ? NULL : problem_rule_find(verdict.worst->code);
-	if (rule != NULL && !header.is_known)
-		header.brief = rule->brief;
+	/* The first page has the problem in block letters itself. */
+	if (wc != NULL && rule != NULL && !header.is_known)
+		header.aside = page == &front_page ? text_or(wc->name, "") : rule->brief;
 	bytes_done(&text);
 	return header;
 }
@@ -119,17 +120,19 @@ static struct header header_of_all(const struct picture *picture)
 	struct header header = {
 		.mark = worst.mark,
 		.word = worst.word,
+		.is_of_all = true,
 		.text = arena_strdup(picture->arena, text.data),
 	};
+	if (worst.mark >= MARK_UNKNOWN)
+		header.aside = arena_printf(picture->arena, "%zu OF %zu", counts[worst.mark],
+					    world->count);
 	bytes_done(&text);
 	return header;
 }
 
 static struct header header_of(const struct picture *picture, const struct wall_page *page)
 {
-	struct header header = page->of_all ? header_of_all(picture) : header_of_cluster(picture);
-	header.is_told = page == &front_page && header.brief != NULL;
-	return header;
+	return page->of_all ? header_of_all(picture) : header_of_cluster(picture, page);
 }
 
 /* Lines for a text that may be in block letters: what these may take, else those of plain capitals. */
@@ -182,7 +185,7 @@ static struct lines lay_out(const struct header *header, const struct picture *p
 		y += lines.banner.height;
 	}
 	lines.keys = surface->height - 1;
-	lines.sources = surface->height - 2;
+	lines.sources = surface->height - (header->is_of_all ? 1 : 2); /* all clusters have none */
 	lines.page = (struct rect){ 1, y + 1, width - 2, lines.sources - y - 1 };
 	return lines;
 }
@@ -253,7 +256,7 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 			 struct surface *surface, struct rect rect, enum role role)
 {
 	struct bigtext word;
-	struct bigtext clock;
+	struct bigtext aside;
 	char time[64];
 	bool swapped = picture->world->now_ms / 3600000 % 2 != 0;
 	int inside = rect.width - 2 * SPACE_MARGIN;
@@ -267,19 +270,18 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 	} else {
 		taken = surface_text(surface, rect, SPACE_MARGIN, rect.y, -1, role, header->word);
 	}
-	if (header->is_told)
-		return;
 	/* The title has the time, too: what failed is worth more. */
 	clock_local(picture->world->now_ms, CLOCK_MINUTES, time, sizeof(time));
-	if (bigtext_fit(&clock, text_or(header->brief, time), inside - taken - SPACE_MARGIN,
-			rect.height, 1, surface->ascii)) {
-		int width = clock.width + 2 * SPACE_MARGIN;
+	const int room = inside - taken - SPACE_MARGIN;
+	if (bigtext_squeeze(&aside, text_or(header->aside, time), room, rect.height,
+			    surface->ascii)) {
+		int width = aside.width + 2 * SPACE_MARGIN;
 		struct rect panel = { swapped ? 0 : rect.width - width, rect.y, width,
 				      rect.height };
 		/* The time is no part of the verdict, and quieter. */
-		enum role beside = header->brief != NULL ? role : ROLE_DIM;
+		enum role beside = header->aside != NULL ? role : ROLE_DIM;
 		surface_fill(surface, panel, beside);
-		bigtext_draw(&clock, surface, panel, panel.x + SPACE_MARGIN, panel.y, beside);
+		bigtext_draw(&aside, surface, panel, panel.x + SPACE_MARGIN, panel.y, beside);
 	}
 }
 

@@ -23,6 +23,8 @@
 #define NAMED_HEIGHT  6 /* lines of a node's tile with its name in block letters */
 #define USERS_ROOM \
 	12 /* more lines for the first problem: itself and what people lose in block letters, and its next step */
+#define SECOND_ROOM \
+	8 /* … and for block letters of the second one, if nodes and services still find room */
 
 enum front_part {
 	FRONT_NODES = 0,
@@ -119,6 +121,9 @@ static int front_troubles_room(const struct front *front, int troubles, int even
 	int share = MAX(rect.height / TROUBLE_SHARE, left);
 	int nodes = tiles_height(&front->tiles[FRONT_NODES], rect.width) + 2;
 	int wanted = troubles + USERS_ROOM;
+	int services = tiles_height(&front->tiles[FRONT_SERVICES], rect.width) + 2;
+	if (troubles > 1 && wanted + SECOND_ROOM + nodes + services <= rect.height)
+		wanted += SECOND_ROOM;
 	return MAX(share, wanted <= rect.height ? wanted : rect.height - nodes);
 }
 

@@ -21,6 +21,7 @@
 
 #define AGE_WIDTH  17 /* "for 59 min 59 s" and a gap */
 #define STEP_WIDTH 7 /* "users", "next" or "undo", and a gap */
+#define NOTE_GAP   2
 #define BIG_LEAST  4 /* lines of the smallest block letters */
 #define BIG_SHARE  5 /* block letters take at most two such parts of the height */
 #define BIG_FIRST  5 /* … but the first one may always have so many lines */
@@ -49,6 +50,7 @@ struct trouble {
 	const char *cost; /* what people lose, in a plain line of its own; or NULL */
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
+	const char *note; /* behind a command: "(if a mistake)"; or NULL */
 	int next_lines;
 	bool whole; /* the block letters say all of the headline */
 };
@@ -92,7 +94,8 @@ static size_t collect(const struct problems *problems, bool acked, struct troubl
 		    problem_shares_line(problems, i))
 			continue;
 		out[count].said = problem_statement(problems, i);
-		out[count].follow = followed_count(problems, i);
+		for (size_t k = i; k != PROBLEM_NO_CAUSE; k = problem_crowd_next(problems, k))
+			out[count].follow += followed_count(problems, k);
 		out[count++].problem = problem;
 	}
 	return count;
@@ -138,18 +141,23 @@ static const char *troubles_short_form(const struct trouble *trouble,
 	return arena_printf(arena, "%s%s", name, rest);
 }
 
-/* A short form that says more than the usual one, if it fits on a line; or NULL. The age shows that a maintenance was forgotten. */
-static const char *troubles_telling_form(const struct trouble *trouble,
-					 const struct problem_rule *rule,
-					 const struct picture *picture, bool is_wide)
+/* The short form with its age, which shows that a problem was forgotten: "BATCH FAILED 31 DAYS". NULL: it is not that old. */
+static const char *troubles_aged_form(const struct trouble *trouble,
+				      const struct problem_rule *rule,
+				      const struct picture *picture, int width)
 {
-	const struct world_cluster *wc = picture_cluster(picture);
-	int64_t days =
-		verdict_least_age(wc, trouble->problem, picture->world->now_ms) / DAY_LENGTH_MS;
-	if (days > 1)
-		return arena_printf(picture->arena, "%s %d DAYS", is_wide ? rule->brief : "MAINT",
-				    (int)days);
-	return trouble->problem->brief;
+	const struct problem *problem = trouble->problem;
+	const int64_t now_ms = picture->world->now_ms;
+	const int64_t age_ms =
+		problem->since_ms != CLOCK_UNKNOWN
+			? now_ms - problem->since_ms
+			: verdict_least_age(picture_cluster(picture), problem, now_ms);
+	if (age_ms < 2 * DAY_LENGTH_MS || problem->over)
+		return NULL;
+	const char *form = width < WIDE_ROOM && strcmp(problem->code, "maintenance-mode") == 0
+				   ? "MAINT"
+				   : troubles_short_form(trouble, rule, width, picture->arena);
+	return arena_printf(picture->arena, "%s %d DAYS", form, (int)(age_ms / DAY_LENGTH_MS));
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -160,11 +168,13 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	const char *head = sentence_head(trouble->said, picture->arena);
 	const struct problem_rule *rule = problem_rule_find(trouble->problem->code);
 	int room = width - SPACE_SIGN;
+	const char *aged = rule == NULL ? NULL : troubles_aged_form(trouble, rule, picture, room);
+	if (bigtext_squeeze(&trouble->big, aged, room, lines, picture->ascii))
+		return true;
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
-	const char *telling = troubles_telling_form(trouble, rule, picture, room >= WIDE_ROOM);
-	if (telling != NULL && bigtext_fit(&trouble->big, telling, room, lines, 1, picture->ascii))
+	if (bigtext_squeeze(&trouble->big, trouble->problem->brief, room, lines, picture->ascii))
 		return true;
 	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };
@@ -219,7 +229,7 @@ static const char *users_of(const struct plan *plan, const struct picture *pictu
 	return is_gravest && !is_acked(problem) ? problems->users : NULL;
 }
 
-/* It is read from afar, too, below the headline and as large: in all words, else in short, else in capitals. Needs a line for the next
+/* It is read from afar, too, below the headline and no larger: in all words, else in short, else in capitals. Needs a line for the next
  * step. */
 static int choose_users(const struct plan *plan, const struct picture *picture, int width,
 			int spare)
@@ -233,14 +243,18 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	const char *const forms[] = { users, problems->users_wide, problems->users_brief };
 	int columns = width - SPACE_SIGN;
 	int most = MIN(room - 1, trouble->big.height);
-	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
-		if (forms[i] == NULL ||
-		    !bigtext_fit(&trouble->rest, forms[i], columns, most, 1, picture->ascii))
+	/* More words are worth smaller letters, down to half the size. */
+	for (size_t i = 0; i < ARRAY_SIZE(forms) && 2 * trouble->rest.height < most; i++) {
+		struct bigtext big;
+		if (!bigtext_squeeze(&big, forms[i], columns, most, picture->ascii) ||
+		    big.height <= trouble->rest.height)
 			continue;
+		trouble->rest = big;
 		trouble->users = forms[i];
 		trouble->users_whole = i == 0;
-		return spare - trouble->rest.height - 1;
 	}
+	if (trouble->rest.height > 0)
+		return spare - trouble->rest.height - 1;
 	trouble->users_whole =
 		trouble->whole && text_width(users) <= columns && spare > BIG_LEAST + LINES_EACH;
 	if (!trouble->users_whole)
@@ -366,8 +380,11 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	trouble->next = text_or(card.command, card.otherwise);
 	if (trouble->next == NULL)
 		return 0;
-	bool fits = text_width(trouble->next) <= width - SPACE_SIGN - STEP_WIDTH;
-	trouble->next_lines = fits ? 1 : MIN(spare, LINES_EACH);
+	int left = width - SPACE_SIGN - STEP_WIDTH - text_width(trouble->next);
+	trouble->next_lines = left >= 0 ? 1 : MIN(spare, LINES_EACH);
+	/* A note gets no line of its own: the sentence above needs it more. */
+	if (card.command != NULL && card.note != NULL && left >= text_width(card.note) + NOTE_GAP)
+		trouble->note = card.note;
 	return trouble->next_lines;
 }
 
@@ -513,6 +530,8 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 		page_pair(&page, ROLE_DIM, SPACE_SIGN, trouble->step,
 			  trouble->problem->command == NULL ? ROLE_TEXT : ROLE_COMMAND,
 			  SPACE_SIGN + STEP_WIDTH, trouble->next);
+	if (trouble->note != NULL)
+		page_tail(&page, ROLE_DIM, trouble->note);
 	page_limit(&page, (size_t)rect.height);
 	page_draw(&page, surface, rect);
 	page_done(&page);

@@ -49,7 +49,7 @@ static void letters_are_seen_in_blocks_and_in_ascii(void **state)
 /* Half cells that a capital covers. */
 static int area(const struct bigtext *big)
 {
-	int width = (int)strlen(bigfont_letter('A')[0]) * big->columns;
+	int width = (int)strlen(bigfont_letter('A', false)[0]) * big->columns;
 	return width * big->halves * BIGFONT_HEIGHT;
 }
 
@@ -111,24 +111,24 @@ static void they_stay_inside_and_grow_with_their_place(void **state)
 	assert_true(before > 0);
 }
 
-static void every_letter_is_even_and_like_no_other(void **state)
+static void assert_letters_differ(bool narrow)
 {
 	static const char wanted[] = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 	for (uint32_t code = 0; code < 0x180; code++) {
-		const char *const *rows = bigfont_letter(code);
+		const char *const *rows = bigfont_letter(code, narrow);
 		for (int i = 0; rows != NULL && i < BIGFONT_HEIGHT; i++) {
 			assert_non_null(rows[i]);
 			assert_int_equal(strlen(rows[i]), strlen(rows[0]));
 			assert_int_equal(strspn(rows[i], "# "), strlen(rows[i]));
 		}
 	}
-	assert_ptr_equal(bigfont_letter('q'), bigfont_letter('Q'));
+	assert_ptr_equal(bigfont_letter('q', narrow), bigfont_letter('Q', narrow));
 	/* Seen from afar: two that differ in one dot are one letter. */
 	for (size_t a = 0; wanted[a] != '\0'; a++) {
-		const char *const *one = bigfont_letter((unsigned char)wanted[a]);
+		const char *const *one = bigfont_letter((unsigned char)wanted[a], narrow);
 		assert_non_null(one);
 		for (size_t b = 0; b < a; b++) {
-			const char *const *other = bigfont_letter((unsigned char)wanted[b]);
+			const char *const *other = bigfont_letter((unsigned char)wanted[b], narrow);
 			int dots = strlen(one[0]) == strlen(other[0]) ? 0 : 9;
 			for (int i = 0; i < BIGFONT_HEIGHT && dots < 9; i++) {
 				for (size_t x = 0; one[i][x] != '\0'; x++)
@@ -140,6 +140,25 @@ static void every_letter_is_even_and_like_no_other(void **state)
 	}
 }
 
+static void every_letter_is_even_and_like_no_other(void **state)
+{
+	assert_letters_differ(false);
+	assert_letters_differ(true);
+}
+
+static void narrow_letters_are_the_last_resort(void **state)
+{
+	struct bigtext big;
+	assert_true(bigtext_squeeze(&big, "NO QUORUM", 76, 4, false));
+	assert_false(big.narrow);
+	assert_false(bigtext_fit(&big, "WEB, API, DATABASE", 76, 7, 1, false));
+	assert_true(bigtext_squeeze(&big, "WEB, API, DATABASE", 76, 7, false));
+	assert_true(big.narrow);
+	assert_int_equal(big.height, 4); /* they are not stretched */
+	assert_false(bigtext_squeeze(&big, "WEB, API, DATABASE", 40, 7, false));
+	assert_false(bigtext_squeeze(&big, NULL, 76, 7, false));
+}
+
 int main(void)
 {
 	setlocale(LC_CTYPE, "C.UTF-8");
@@ -149,6 +168,7 @@ int main(void)
 		cmocka_unit_test(what_does_not_fit_or_has_no_letter_is_left_alone),
 		cmocka_unit_test(they_stay_inside_and_grow_with_their_place),
 		cmocka_unit_test(every_letter_is_even_and_like_no_other),
+		cmocka_unit_test(narrow_letters_are_the_last_resort),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

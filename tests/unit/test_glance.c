@@ -727,12 +727,14 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 {
 	struct shown *f = *state;
 	show_lab(f, "node-unclean", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
+	assert_string_equal(f->w.problems->users_brief, "ALL SERVICES DOWN?");
+	assert_string_equal(f->w.problems->users_wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "NO SERVICE?");
-	assert_string_equal(f->w.problems->items[0].brief, "node1 ALONE");
+	assert_string_equal(f->w.problems->users_wide, "SERVICE UNKNOWN: ASK node2");
+	assert_string_equal(f->w.problems->users_brief, "SERVICES UNKNOWN");
+	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "web, api +1");
+	assert_string_equal(f->w.problems->users_brief, "web, api, database");
 	assert_string_equal(f->w.problems->users_wide, "web, api, database");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");

@@ -265,27 +265,35 @@ static void the_wall_lists_clusters_with_problems_first(void **state)
 	static const struct {
 		int width, height;
 		size_t wrong;
+		const char *last; /* the name of the last cluster */
 		const char *rows[3];
 	} cases[] = {
-		{ 80, 24, 2, { "✗ c4 CRITICAL\n", "1 min: ctl3 is lost", "  c0 OK" } },
+		{ 80, 24, 2, "c11", { "✗ c4 CRITICAL\n", "1 min: ctl3 is lost", "  c0 OK" } },
 		{ 60,
 		  18,
 		  2,
-		  { "✗ c4 CRITICAL  1 min: ctl3 is lost; all 6 services may b…\n",
-		    "✗ c5 CRITICAL  1 min: ctl3 is lost; all 6 services may b…\n\n",
-		    "  c10 OK                       c11 OK" } },
+		  "c11",
+		  { "✗ c4 CRITICAL\n   1 min: ctl3 is lost; all 6 services may be unreachable\n",
+		    "✗ c5 CRITICAL\n   1 min: ctl3 is lost; all 6 services may be unreachable\n\n",
+		    "  c10 OK     c11 OK" } },
 		/* Healthy clusters are the first that are only counted. */
 		{ 60,
 		  16,
 		  7,
+		  "one-with-a-long-name",
 		  { "✗ c4 CRITICAL  1 min: ctl3 is lost; all 6 services may b…\n",
 		    "✗ c9 CRITICAL                ✗ c10 CRITICAL\n\n",
-		    "  c0 OK                        +4 more" } },
-		{ 60, 16, 12, { "✗ c0 CRITICAL                ✗ c1 CRITICAL\n" } },
+		    "  c2 OK                        +2 more" } },
+		{ 60,
+		  16,
+		  12,
+		  "c11",
+		  { "✗ c1 CRITICAL  1 min", "✗ c2 CRITICAL                ✗ c3 CRITICAL\n" } },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct wall_clusters f;
 		wall_clusters_begin(&f, WALL_CLUSTERS);
+		f.clusters[WALL_CLUSTERS - 1].name = cases[i].last;
 		for (size_t k = 0; k < cases[i].wrong; k++)
 			wall_clusters_fail(&f, cases[i].wrong == WALL_CLUSTERS ? k : 4 + k);
 		struct board *board = board_new(&options, cases[i].width, cases[i].height);
@@ -465,7 +473,7 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	struct arena *arena = arena_new();
 	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief,
 			    "NO SPARE COPY");
-	assert_string_equal(built.problems->users_brief, "SAP HANA IS UP");
+	assert_string_equal(built.problems->users_brief, "SAP HANA UP, NO SPARE");
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
 	assert_string_equal(set.items[0].word, "unprotected");

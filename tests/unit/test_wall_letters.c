@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What a passer-by reads on the wall: the words in block letters, and the lines that belong to them. */
+
+#include <locale.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "model/day.h"
+#include "support/built.h"
+#include "support/surface_dump.h"
+#include "support/test.h"
+#include "support/wall_clusters.h"
+#include "tables/tile.h"
+#include "ui/bigtext.h"
+#include "wall/board.h"
+
+#define LETTERS_MOST 7 /* lines of the largest block letters at 120x40 */
+
+static const struct board_options options = { .page_ms = 0 };
+
+static bool letters_match_at(const struct surface *wall, const struct surface *letters, int left,
+			     int top)
+{
+	for (int y = 0; y < letters->height; y++) {
+		for (int x = 0; x < letters->width; x++) {
+			if (letters->cells[y * letters->width + x].code !=
+			    wall->cells[(top + y) * wall->width + left + x].code)
+				return false;
+		}
+	}
+	return true;
+}
+
+static bool letters_are_anywhere(const struct surface *wall, const struct bigtext *big)
+{
+	struct surface letters;
+	bool found = false;
+	surface_init(&letters, big->width, big->height, false);
+	bigtext_draw(big, &letters, surface_rect(&letters), 0, 0, ROLE_TEXT);
+	for (int y = 0; !found && y + big->height <= wall->height; y++) {
+		for (int x = 0; !found && x + big->width <= wall->width; x++)
+			found = letters_match_at(wall, &letters, x, y);
+	}
+	surface_done(&letters);
+	return found;
+}
+
+/* Whether the wall has a text in block letters, of any size and font. */
+static bool letters_are_shown(const struct surface *wall, const char *text)
+{
+	struct bigtext big;
+	for (int height = LETTERS_MOST; height > 0; height--) {
+		for (int width = wall->width; bigtext_squeeze(&big, text, width, height, false);
+		     width = big.width - 1) {
+			if (letters_are_anywhere(wall, &big))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* `large` ends with NULL. `plain` may be NULL. */
+static void assert_wall(const struct world *world, int width, const char *const *large,
+			const char *plain)
+{
+	struct board *board = board_new(&options, width, width == 80 ? 24 : 40);
+	struct bytes dump = { 0 };
+	bool rings;
+	const struct surface *wall = board_draw(board, world, 0, &rings);
+	surface_dump(wall, &dump);
+	assert_false(letters_are_shown(wall, "ALL IS WELL"));
+	for (; *large != NULL; large++) {
+		if (!letters_are_shown(wall, *large))
+			fail_msg("no large \"%s\"", *large);
+	}
+	if (plain != NULL && strstr(dump.data, plain) == NULL)
+		fail_msg("no \"%s\":\n%s", plain, dump.data);
+	bytes_done(&dump);
+	board_free(board);
+}
+
+/* Time has passed, and the sources still say the same. */
+static void set_now(struct scene *scene, int64_t now_ms)
+{
+	scene->world.now_ms = now_ms;
+	for (size_t i = 0; i < scene->snapshot->source_count; i++)
+		scene->snapshot->sources[i].status.confirmed_ms = now_ms;
+}
+
+static void each_situation_has_its_problem_and_its_cost(void **state)
+{
+	static const struct {
+		const char *situation;
+		int width;
+		const char *large[4];
+		const char *plain;
+	} cases[] = {
+		{ "node-unclean", 80, { "NODE3 IS LOST", "ALL SERVICES DOWN?" }, NULL },
+		{ "node-unclean", 120, { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" }, NULL },
+		{ "no-quorum", 80, { "NODE1: NO QUORUM", "SERVICES UNKNOWN" }, NULL },
+		{ "no-quorum",
+		  120,
+		  { "NODE1 HAS NO QUORUM", "SERVICE UNKNOWN: ASK NODE2" },
+		  "mail Started, must stop" },
+		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE RUNS", "LAB" }, NULL },
+		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
+		/* The effects are those of all three services, as on the overview. */
+		{ "http-all-down", 80, { "SERVICES DOWN", "WEB, API, DATABASE" }, "(+13 effects)" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct scene scene;
+		scene_lab(&scene, cases[i].situation);
+		assert_wall(&scene.world, cases[i].width, cases[i].large, cases[i].plain);
+		scene_done(&scene);
+	}
+}
+
+static void a_forgotten_maintenance_has_its_age(void **state)
+{
+	struct scene scene;
+	scene_lab(&scene, "maintenance-mode");
+	/* The time of the last change has no zone, so it may be 12 hours later than it reads. */
+	int64_t now_ms;
+	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &now_ms));
+	set_now(&scene, now_ms);
+	assert_wall(&scene.world, 80, (const char *[]){ "MAINT 31 DAYS", "UP, NO FAILOVER", NULL },
+		    NULL);
+	assert_wall(&scene.world, 120, (const char *[]){ "MAINTENANCE 31 DAYS", NULL },
+		    "--delete  (if a mistake)");
+	scene_done(&scene);
+}
+
+static void a_copy_that_is_out_of_sync_is_named(void **state)
+{
+	struct built built = built_hana(false);
+	built.wc.name = "qas";
+	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
+	assert_wall(&world, 80,
+		    (const char *[]){ "QAS", "CRITICAL", "SUED1 OUT OF SYNC",
+				      "SAP HANA UP, NO SPARE", NULL },
+		    NULL);
+	assert_wall(&world, 120,
+		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO FAILOVER", NULL },
+		    NULL);
+	built_done(&built);
+}
+
+static void an_old_failure_has_its_age(void **state)
+{
+	struct scene scene;
+	scene_lab(&scene, "failed-blocked");
+	set_now(&scene, scene.problems->items[0].since_ms + 31 * DAY_LENGTH_MS);
+	assert_wall(&scene.world, 80, (const char *[]){ "BATCH FAILED 31 DAYS", NULL }, NULL);
+	scene_done(&scene);
+}
+
+static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **state)
+{
+	struct scene scene;
+	struct scene other;
+	scene_lab(&scene, "failed-blocked");
+	scene_lab(&other, "link-down");
+	struct problem items[] = { scene.problems->items[0], other.problems->items[0] };
+	struct problems both = *scene.problems;
+	both.items = items;
+	both.count = ARRAY_SIZE(items);
+	both.crowds = NULL;
+	scene.wc.problems = &both;
+	assert_wall(&scene.world, 120, (const char *[]){ "BATCH FAILED", "ONE LINK DOWN", NULL },
+		    "\n Services ");
+	scene_done(&other);
+	scene_done(&scene);
+}
+
+static void one_of_nine_clusters_has_its_cost_and_its_step(void **state)
+{
+	struct wall_clusters f;
+	wall_clusters_begin(&f, 9);
+	wall_clusters_fail(&f, 4);
+	assert_wall(&f.world, 80,
+		    (const char *[]){ "1 OF 9", "C4: NODE LOST", "ALL SERVICES DOWN?", NULL },
+		    "next  stonith_admin --history ctl3");
+	assert_wall(&f.world, 120, (const char *[]){ "ALL 6 SERVICES MAY BE DOWN", NULL }, "c8 OK");
+	wall_clusters_fail(&f, 5);
+	assert_wall(&f.world, 80,
+		    (const char *[]){ "2 OF 9", "C4: NODE LOST", "C5: NODE LOST", NULL }, "c8 OK");
+	wall_clusters_end(&f);
+}
+
+static void the_tile_of_a_service_says_why_it_has_a_notice(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "web", "n1", "UP");
+	builder_row(b, HAP_SERVER, "web", "n2", "UP 1/3");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	struct arena *arena = arena_new();
+	const struct tile tile = tile_services(&built.wc, BUILDER_NOW_MS, arena).items[0];
+	assert_int_equal(tile.mark, MARK_INFO);
+	assert_string_equal(tile.word, "UP 2/2, 1 check fails");
+	arena_free(arena);
+	built_done(&built);
+}
+
+int main(void)
+{
+	setlocale(LC_CTYPE, "C.UTF-8");
+	static const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_situation_has_its_problem_and_its_cost),
+		cmocka_unit_test(a_forgotten_maintenance_has_its_age),
+		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
+		cmocka_unit_test(an_old_failure_has_its_age),
+		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
+		cmocka_unit_test(one_of_nine_clusters_has_its_cost_and_its_step),
+		cmocka_unit_test(the_tile_of_a_service_says_why_it_has_a_notice),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
