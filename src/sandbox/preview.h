@@ -89,9 +89,9 @@ struct preview {
 	const char *
 		goes_back; /* what a step with `stay` would move, which is therefore left out: "web moves from n2 to n1"; NULL: none */
 	bool unsettled; /* the cluster is still acting by itself, so nobody can say yet */
-	const char *better; /* another way that interrupts less: a sentence, or NULL */
+	const char *better; /* a way that costs clients less: a sentence, or NULL */
 	const char *
-		better_command; /* a command that interrupts less, too: "evacuate"; NULL: there is none */
+		better_command; /* a command that costs less, too: "evacuate"; NULL: there is none */
 	const char *better_way; /* … and what it does, for a button */
 	bool no_balancer; /* Pacemaker runs HAProxy, and nowhere afterwards */
 	bool ends_quorum;
@@ -144,7 +144,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 void preview_foresee(struct preview *preview, const struct plan *plan,
 		     const struct cluster *cluster);
 
-/* preview_better.c: looks for another way that interrupts less; `input` is what the foresight was made from. */
+/* preview_better.c: looks for a way that costs clients less; `input` is what the foresight was made from. */
 void preview_find_better(struct preview *preview, const struct plan *plan,
 			 const struct forecast_input *input);
 

@@ -212,11 +212,13 @@ static const char *preview_better_evacuate_first(struct preview *preview, const 
 	bool fences = strcmp(command, "fence") == 0 && preview->forecast.count > 0;
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
 		return NULL;
-	preview->better_way = fences ? "move clients away first" : "drain first, same outage";
 	/* Resources move for as long as they do without the drain. */
-	return arena_printf(
-		preview->arena, "evacuate %s instead: %s, %s", node, preview->better_way,
-		fences ? "while it still works; then fence it" : "but open requests can finish");
+	const char *drain =
+		preview->forecast.count > 0 ? "drain, then the same outage" : "drain first";
+	preview->better_way = fences ? "move clients away first" : drain;
+	return arena_printf(preview->arena, "evacuate %s instead: %s%s", node, preview->better_way,
+			    fences ? ", while it still works; then fence it"
+				   : "; open sessions can finish");
 }
 
 /* Whether a part of the moved resource starts on the other node. */

@@ -288,7 +288,7 @@ class Interruption(Do):
         self.assertIn("\nA gentler way\n  move web to node1: batch is then not interrupted\n",
                       run("do", "move", "web", "node3", *options).stdout)
         alone = run("do", "move", "web", "node1", *options).stdout
-        self.assertNotIn("Another way", alone)
+        self.assertNotIn("A gentler way", alone)
         # Who moves it back interrupts it once more.
         self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  then web is interrupted for an unknown time, at most 41 s\n", alone)
         # The scheduler chooses a node by its scores, whatever has to leave it.

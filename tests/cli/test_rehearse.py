@@ -119,7 +119,7 @@ class Rehearsal(Rehearsing):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
-        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain first, same outage ]", b"(to HAProxy)",
+        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then the same outage ]", b"(to HAProxy)",
                    b"up to 13 services are unreachable", b"HAProxy serves keystone_public")
         self.press(terminal, b"\x1b[Z\r", b"shows each step", b"Type the name")
         self.press(terminal, b"+", b"servers are drained in vip")

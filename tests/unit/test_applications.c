@@ -1627,7 +1627,8 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		  "other site takes over by force; first: holter do move app-clone" },
 		{ { .agent = "heartbeat:galera", .seats = { "a promoted", "b promoted" } },
 		  1,
-		  "while a is away, Galera app cannot start again if the other nodes fail" },
+		  "Galera app keeps running; if the other nodes fail too, it cannot start without "
+		  "a" },
 		{ { .agent = "heartbeat:rabbitmq-cluster",
 		    .seats = { "a started rmq-node-attr-app=x" } },
 		  0,
