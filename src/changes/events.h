@@ -64,6 +64,7 @@ struct event {
 	char place[EVENT_INSTANCE_SIZE];
 	/* of an incident: offset in `text` of CHANGE_PEOPLE, which may lie beyond a text that is cut; 0: it had no outage */
 	size_t outages_at;
+	int64_t lasted_ms; /* of an incident that has ended; else 0 */
 	size_t told_by; /* offset in `text` of the HAProxy instances that report this; 0: none are named */
 	/* of an event from logs: the changed part of the configuration, as in holter-events/1; else "" */
 	char changed[EVENT_SUBJECT_SIZE];

@@ -14,6 +14,7 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -39,7 +40,8 @@ struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
 	bool is_grave;
-	size_t outages_at; /* as in struct event */
+	size_t outages_at; /* these two are as in struct event */
+	int64_t lasted_ms;
 };
 
 /* The answer (timeline/events_wire.h), parsed while it arrives. */
@@ -93,6 +95,20 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 			.at_ms = ((struct row *)vec_last(&rows->items, sizeof(*row)))->at_ms);
 }
 
+/* Reads what only another holter is told of the event above. */
+static void earlier_events_read_note(struct rows *rows, const char *kind, const char *text)
+{
+	if (rows->items.count == 0)
+		return;
+	struct row *above = vec_last(&rows->items, sizeof(*above));
+	if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0)
+		above->is_grave = true;
+	else if (strcmp(kind, EVENTS_WIRE_ENDED) == 0)
+		num_i64(text, 0, INT64_MAX, &above->lasted_ms);
+	else
+		above->outages_at = strlen(text);
+}
+
 static void earlier_events_read_record(struct rows *rows, const struct csv_cells *cells)
 {
 	struct row row = { .is_grave = false };
@@ -104,11 +120,9 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
-	} else if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0 && rows->items.count > 0) {
-		((struct row *)vec_last(&rows->items, sizeof(row)))->is_grave = true;
-	} else if (strcmp(kind, EVENTS_WIRE_MISSED) == 0 && rows->items.count > 0) {
-		((struct row *)vec_last(&rows->items, sizeof(row)))->outages_at =
-			strlen(row.cells[EVENTS_WIRE_TEXT]);
+	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_MISSED,
+				  kind)) {
+		earlier_events_read_note(rows, kind, row.cells[EVENTS_WIRE_TEXT]);
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {
 		earlier_events_read_setting(rows, &row);
 	} else if (!clock_parse(row.cells[EVENTS_WIRE_TIME], NULL, &row.at_ms)) {
@@ -193,6 +207,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 	event->part = part;
 	event->is_grave = row->is_grave;
 	event->outages_at = part == EVENT_STORY ? row->outages_at : 0;
+	event->lasted_ms = part == EVENT_STORY ? row->lasted_ms : 0;
 	/* Later events may continue the story, and need its last state. The reason that an agent gives would not fit
 	 * besides. */
 	const bool is_long = kind == TIMELINE_FAILURE || kind == TIMELINE_FENCING_FAILED;

@@ -173,6 +173,11 @@ static void timeline_put_notes(struct grid *grid, const struct incidents *incide
 	char words[LINE_SIZE];
 	if (incident_event_severity(event) > event->severity)
 		timeline_put_wire(grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
+	if (incident != NULL && incident->to_ms != CLOCK_UNKNOWN) {
+		snprintf(words, sizeof(words), "%lld",
+			 (long long)(incident->to_ms - incident->from_ms));
+		timeline_put_wire(grid, EVENTS_WIRE_ENDED, NULL, NULL, words, NULL);
+	}
 	if (incident != NULL && incident_missed(incident, words, sizeof(words))[0] != '\0')
 		timeline_put_wire(grid, EVENTS_WIRE_MISSED, NULL, NULL,
 				  incident_cause(incidents, incident, words, sizeof(words)), NULL);

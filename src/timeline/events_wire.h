@@ -7,8 +7,9 @@
  *
  *   kind EVENTS_WIRE_GRAVE     has no other cells
  *
- * Below the main event of an incident with outages:
+ * Below the main event of an incident, if it has ended, and if it had outages:
  *
+ *   kind EVENTS_WIRE_ENDED     `text` is how long it lasted, in milliseconds
  *   kind EVENTS_WIRE_MISSED    `text` is `incident_told` up to the list of them
  *
  * Below the change of a resource's parameter:
@@ -26,6 +27,7 @@
 
 #define EVENTS_WIRE_ASK     "HOLTER_EVENTS_WIRE"
 #define EVENTS_WIRE_GRAVE   "grave"
+#define EVENTS_WIRE_ENDED   "ended"
 #define EVENTS_WIRE_MISSED  "missed"
 #define EVENTS_WIRE_SETTING "setting"
 #define EVENTS_WIRE_COVERED "covered"

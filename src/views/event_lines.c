@@ -98,6 +98,12 @@ static void event_lines_write(const struct event *event, int height, struct page
 	}
 	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
 	page_addf(page, role_of_severity(event_shown_severity(event)), 0, "%.*s", len, event->text);
+	char ended[64];
+	if (event->lasted_ms >= 1000) {
+		snprintf(ended, sizeof(ended), "ended after %s",
+			 CLOCK_DURATION(event->lasted_ms / 1000 * 1000));
+		page_tail(page, ROLE_DIM, ended);
+	}
 	page_limit(page, (size_t)height - 1);
 	if (people != NULL)
 		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);

@@ -637,6 +637,7 @@ static void what_went_wrong_before_is_not_cut(void **state)
 		       "db failed; people could not use x")
 		->part = EVENT_STORY;
 	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
+	list.items[0].lasted_ms = 254300;
 	events_add(events, &list, NULL, f->w.world.now_ms);
 	wc.events = events;
 	const struct world_past past = { .to_ms = f->w.world.now_ms };
@@ -647,12 +648,13 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
 	assert_non_null(strstr(dump.data, "end of the recording"));
+	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4 min 14 s\n"));
 	/* These two are as old, and less grave. */
 	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
 	clock_stand(world.now_ms);
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
-	assert_non_null(strstr(verdict, "at that moment; before it, users had 1 outage, at "));
+	assert_non_null(strstr(verdict, "at that moment; before it, users were hit once, at "));
 	assert_non_null(strstr(users, "\nWithout a known outage\n"));
 	assert_non_null(strstr(users, "users no outage is known"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
