@@ -173,7 +173,9 @@ static const char *haproxy_refusal_hint(const struct rule_context *j, const stru
 					const struct reason *reason)
 {
 	if (!same_text(reason->words, "L4CON, Connection refused") || p->said.why != NULL ||
-	    !j->pacemaker_now || j->abnormal_count > 0)
+	    !j->pacemaker_now || j->pacemaker == NULL || j->abnormal_count > 0 ||
+	    j->pacemaker->failure_count > 0 ||
+	    j->cluster->counts.nodes.online != j->cluster->counts.nodes.total)
 		return "";
 	return "; Pacemaker sees no fault: check the server's program, and the firewall";
 }
