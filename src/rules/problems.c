@@ -377,6 +377,7 @@ struct problems *problems_end(struct rule_context *j)
 	problems->users = j->count == 0 ? NULL : rules_users_words(j, &problems->items[0]);
 	problems->users_brief = problems->users == NULL ? NULL : j->users_brief;
 	problems->users_wide = problems->users == NULL ? NULL : j->users_wide;
+	problems->cause_brief = problems->users == NULL ? NULL : j->cause_brief;
 	problems->users_short = j->users_short;
 	problems->reaches = j->reaches;
 	problems_find_leftovers(problems, problems->arena);

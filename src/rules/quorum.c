@@ -177,11 +177,14 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 					const struct unseen *unseen)
 {
 	j->users_brief = "SERVICES UNKNOWN";
-	j->users_wide = rules_words(j, "SERVICE UNKNOWN: ASK ", unseen->first);
+	j->users_wide = rules_words(j, "SERVICES UNKNOWN: ASK ", unseen->first);
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
+		/* The name is needed: below the name of a cluster, "it" would be all of that. */
+		if (runs && strlen(rules_here(j)) <= strlen("node10"))
+			j->users_brief = rules_words(j, rules_here(j), " STOPS. REST?");
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,
@@ -623,6 +626,7 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 		       : left == 1 ? "only one other link is left"
 				   : rules_text(j, "%zu other links are left", left),
 	};
+	p->brief = to == NULL ? NULL : rules_text(j, "%s: LINK %d DOWN", to, link->id);
 	p->evidence = rules_text(j, "corosync: link %d%s%s: %s", link->id,
 				 link->address == NULL ? "" : " ", text_or(link->address, ""),
 				 text_or(link->status, "not connected"));

@@ -461,13 +461,16 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 static void user_impact_name_services(struct rule_context *j)
 {
 	const char *list = j->losses[0];
+	/* That leaves the first headline for the layer with the fault. */
+	if (user_impact_do_servers_refuse(j))
+		j->cause_brief = "APP SERVERS DOWN";
 	for (size_t named = 1; named <= j->loss_count; named++) {
 		size_t rest = j->loss_count - named;
 		const char *words = rest == 0 ? list : rules_text(j, "%s +%zu", list, rest);
 		if (strlen(words) <= BRIEF_MOST)
 			j->users_brief = words;
-		if (strlen(words) <= WIDE_MOST)
-			j->users_wide = words;
+		if (strlen(words) + strlen(" DOWN") <= WIDE_MOST)
+			j->users_wide = rules_words(j, words, " DOWN");
 		list = rest == 0 ? list : rules_words(j, list, ", ", j->losses[named]);
 	}
 }

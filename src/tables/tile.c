@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "model/problem.h"
+#include "places/place.h"
 #include "tables/cell.h"
 #include "tables/list.h"
 #include "tables/verdict.h"
@@ -131,13 +132,19 @@ struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, st
 	return set;
 }
 
+static bool tile_must_stop(const struct cluster *cluster, size_t index)
+{
+	return words_resources_must_stop(cluster) &&
+	       place_role(cluster, index, NULL) > PCMK_ROLE_STOPPED;
+}
+
 /* The state of a resource. A tile has no flags, so that the words must include "unmanaged" and "must stop". */
 static const char *tile_resource_words(const struct world_cluster *wc, size_t index,
 				       struct arena *arena)
 {
 	char scratch[SCRATCH_SIZE];
 	const char *word = resource_state_word(wc, index, scratch);
-	if (words_resources_must_stop(wc->cluster) && resource_mark(wc->cluster, index) == MARK_OK)
+	if (tile_must_stop(wc->cluster, index))
 		return arena_printf(arena, "%s, must stop", word);
 	if (!resource_is_only_unmanaged(wc->cluster, index) || strstr(word, "unmanaged") != NULL)
 		return arena_strdup(arena, word);
@@ -155,7 +162,8 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 		/* The state is unknown, and a tile has no room for the last known one. */
 		bool known = mark != MARK_UNKNOWN;
 		const char *word = known ? tile_resource_words(wc, i, arena) : "unknown";
-		const char *brief = !known ? word
+		const char *brief = !known                       ? word
+				    : tile_must_stop(cluster, i) ? "must stop"
 				    : resource_is_only_unmanaged(cluster, i)
 					    ? "unmanaged"
 					    : resource_state_brief(wc, i, scratch);

@@ -152,12 +152,24 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 		problem->since_ms != CLOCK_UNKNOWN
 			? now_ms - problem->since_ms
 			: verdict_least_age(picture_cluster(picture), problem, now_ms);
-	if (age_ms < 2 * DAY_LENGTH_MS || problem->over)
+	/* Others on its line may be new, and a resource that is down has the time of a failure that it may have survived. */
+	if (age_ms < 2 * DAY_LENGTH_MS || problem->over || trouble->said->also.count > 0 ||
+	    strcmp(problem->code, "resource-stopped") == 0)
 		return NULL;
 	const char *form = width < WIDE_ROOM && strcmp(problem->code, "maintenance-mode") == 0
 				   ? "MAINT"
 				   : troubles_short_form(trouble, rule, width, picture->arena);
 	return arena_printf(picture->arena, "%s %d DAYS", form, (int)(age_ms / DAY_LENGTH_MS));
+}
+
+/* A short form that says more than that of the rule; or NULL. That of one problem would hide the others of its line. */
+static const char *troubles_own_form(const struct trouble *trouble, const struct picture *picture)
+{
+	const struct problems *problems = problems_of(picture);
+	if (problems != NULL && trouble->problem == problems->items &&
+	    problems->cause_brief != NULL)
+		return problems->cause_brief;
+	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -174,7 +186,8 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
-	if (bigtext_squeeze(&trouble->big, trouble->problem->brief, room, lines, picture->ascii))
+	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture), room, lines,
+			    picture->ascii))
 		return true;
 	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };

@@ -101,15 +101,19 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 	} cases[] = {
 		{ "node-unclean", 80, { "NODE3 IS LOST", "ALL SERVICES DOWN?" }, NULL },
 		{ "node-unclean", 120, { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" }, NULL },
-		{ "no-quorum", 80, { "NODE1: NO QUORUM", "SERVICES UNKNOWN" }, NULL },
+		{ "no-quorum", 80, { "NODE1: NO QUORUM", "NODE1 STOPS. REST?" }, NULL },
 		{ "no-quorum",
 		  120,
-		  { "NODE1 HAS NO QUORUM", "SERVICE UNKNOWN: ASK NODE2" },
-		  "mail Started, must stop" },
+		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: ASK NODE2" },
+		  "2 unknown, must stop" },
 		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE RUNS", "LAB" }, NULL },
 		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
 		/* The effects are those of all three services, as on the overview. */
-		{ "http-all-down", 80, { "SERVICES DOWN", "WEB, API, DATABASE" }, "(+13 effects)" },
+		{ "http-all-down",
+		  80,
+		  { "APP SERVERS DOWN", "WEB, API, DATABASE" },
+		  "(+13 effects)" },
+		{ "http-all-down", 120, { "APP SERVERS DOWN", "WEB, API, DATABASE DOWN" }, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct scene scene;
@@ -156,6 +160,12 @@ static void an_old_failure_has_its_age(void **state)
 	set_now(&scene, scene.problems->items[0].since_ms + 31 * DAY_LENGTH_MS);
 	assert_wall(&scene.world, 80, (const char *[]){ "BATCH FAILED 31 DAYS", NULL }, NULL);
 	scene_done(&scene);
+	/* Of three services that are down, two may have failed just now. */
+	scene_lab(&scene, "http-all-down");
+	assert_true(scene.problems->items[0].since_ms != CLOCK_UNKNOWN);
+	set_now(&scene, scene.problems->items[0].since_ms + 9 * DAY_LENGTH_MS);
+	assert_wall(&scene.world, 120, (const char *[]){ "APP SERVERS DOWN", NULL }, NULL);
+	scene_done(&scene);
 }
 
 static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **state)
@@ -170,8 +180,8 @@ static void a_second_problem_has_block_letters_before_the_tiles_get_room(void **
 	both.count = ARRAY_SIZE(items);
 	both.crowds = NULL;
 	scene.wc.problems = &both;
-	assert_wall(&scene.world, 120, (const char *[]){ "BATCH FAILED", "ONE LINK DOWN", NULL },
-		    "\n Services ");
+	assert_wall(&scene.world, 120,
+		    (const char *[]){ "BATCH FAILED", "NODE2: LINK 1 DOWN", NULL }, "\n Services ");
 	scene_done(&other);
 	scene_done(&scene);
 }
