@@ -19,6 +19,8 @@
 #define AGE_WIDTH    13
 #define USERS_WIDTH  6
 #define LINES_WANTED 5
+#define UNRECORDED_MS \
+	3600000 /* from so long after its end, a recording is not taken for the present */
 
 static bool event_lines_has(const struct event_lines *lines, const struct event *event)
 {
@@ -97,7 +99,9 @@ static void event_lines_write(const struct event *event, int height, struct page
 		return;
 	}
 	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
-	page_addf(page, role_of_severity(event_shown_severity(event)), 0, "%.*s", len, event->text);
+	/* Only an outage is loud. The others have their sign. */
+	page_addf(page, people != NULL ? role_of_severity(event_shown_severity(event)) : ROLE_TEXT,
+		  0, "%.*s", len, event->text);
 	char ended[64];
 	if (event->lasted_ms >= 1000) {
 		snprintf(ended, sizeof(ended), "ended after %s",
@@ -108,7 +112,7 @@ static void event_lines_write(const struct event *event, int height, struct page
 	if (people != NULL)
 		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);
 	else /* the time line has no counts of requests */
-		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
+		page_pair(page, ROLE_DIM, 0, "users", ROLE_TEXT, USERS_WIDTH,
 			  "no outage is known; some requests may have failed");
 }
 
@@ -165,6 +169,7 @@ static struct vec event_lines_choose(const struct event_lines *lines, const stru
 	const struct event *const *events = found->items;
 	struct vec chosen = { 0 };
 	struct page page = { 0 };
+	place.height -= lines->step != NULL;
 	for (size_t i = 0; place.height > 0 && i < found->count; i++) {
 		/* The last line counts those that are left. One line is for the first: how many there are says less. */
 		const bool is_last = i + 1 == found->count;
@@ -195,26 +200,44 @@ static size_t event_lines_count_critical(const struct vec *found, size_t first)
 	return count;
 }
 
+/* Returns the lines that the next step takes. */
+static int event_lines_draw_step(const struct event_lines *lines, struct surface *surface,
+				 struct rect place, int y)
+{
+	if (lines->step == NULL)
+		return 0;
+	int x = place.x + 2;
+	x += surface_text(surface, place, x, place.y + y, -1, ROLE_DIM, "next  ");
+	x += surface_text(surface, place, x, place.y + y, -1, ROLE_COMMAND, lines->step);
+	surface_text(surface, place, x + 2, place.y + y, -1, ROLE_DIM, lines->step_note);
+	return 1;
+}
+
 int event_lines_draw(const struct event_lines *lines, const struct world_cluster *wc,
 		     int64_t now_ms, struct surface *surface, struct rect rect)
 {
 	struct vec found = event_lines_find(lines, wc, now_ms);
-	if (found.count == 0 || rect.height < 2) {
+	if (found.count == 0 || rect.height < 2 + (lines->step != NULL)) {
 		vec_done(&found);
 		return 0;
 	}
 	const struct rect place = parts_section(surface, rect, lines->title);
 	struct vec chosen = event_lines_choose(lines, &found, place);
 	const struct entry *entries = chosen.items;
+	bool has_rest = false;
 	int y = 0;
 	for (size_t i = 0; i < chosen.count; y += entries[i++].height) {
 		if (lines->is_ranked && i > 0 &&
-		    event_lines_begins_rest(entries[i - 1].event, entries[i].event))
+		    event_lines_begins_rest(entries[i - 1].event, entries[i].event)) {
+			y += event_lines_draw_step(lines, surface, place, y);
 			surface_text(surface, place, place.x, place.y + y++, -1, ROLE_SECTION,
 				     "Without a known outage");
+			has_rest = true;
+		}
 		draw_event(entries[i].event, now_ms, surface,
 			   (struct rect){ place.x, place.y + y, place.width, entries[i].height });
 	}
+	y += has_rest ? 0 : event_lines_draw_step(lines, surface, place, y);
 	const bool are_minor =
 		lines->is_ranked && event_lines_count_critical(&found, chosen.count) == 0;
 	if (chosen.count < found.count && y < place.height)
@@ -224,20 +247,6 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 	vec_done(&chosen);
 	vec_done(&found);
 	return 1 + y;
-}
-
-static void event_lines_draw_step(const struct world *world, struct surface *surface,
-				  struct rect line)
-{
-	char key[KEY_NAME_SIZE];
-	int x = line.x + 2;
-	x += surface_text(surface, line, x, line.y, -1, ROLE_DIM, "next  ");
-	x += surface_printf(surface, line, x, line.y, ROLE_COMMAND,
-			    "press %s to step back to each critical moment",
-			    binding_key_label(BINDING_RED_BEFORE, key));
-	/* "All ended" says nothing of the time between the end of a recording and now. */
-	if (!world->past->has_live && world->now_ms >= world->past->to_ms)
-		surface_text(surface, line, x + 2, line.y, -1, ROLE_DIM, "(end of the recording)");
 }
 
 /* "What went wrong before, in 24 h: 2 critical, 1 warning, all ended" */
@@ -272,11 +281,16 @@ int event_lines_before(const struct world_cluster *wc, const struct world *world
 	struct bytes title = { 0 };
 	event_lines_write_summary(&title, is_day, critical, found.count - critical);
 	before.title = title.data;
-	rect.height = rect.height * 2 / 3;
-	int lines = event_lines_draw(&before, wc, world->now_ms, surface, rect);
-	if (lines > 0 && critical > 0)
-		event_lines_draw_step(world, surface,
-				      (struct rect){ rect.x, rect.y + lines++, rect.width, 1 });
+	char step[64];
+	snprintf(step, sizeof(step), "press %s to step back to each critical moment",
+		 binding_key_label(BINDING_RED_BEFORE, (char[KEY_NAME_SIZE]){ 0 }));
+	before.step = critical > 0 ? step : NULL;
+	/* "All ended" says nothing of the time between the end of a recording and now. */
+	const bool is_end =
+		world->now_ms >= world->past->to_ms && clock_stands_back_ms() >= UNRECORDED_MS;
+	before.step_note = is_end ? "(nothing later is known)" : "";
+	rect.height = rect.height * 2 / 3 + (before.step != NULL);
+	const int lines = event_lines_draw(&before, wc, world->now_ms, surface, rect);
 	bytes_done(&title);
 	vec_done(&found);
 	return lines == 0 ? 0 : lines + 1;

@@ -19,6 +19,8 @@ struct event_lines {
 	enum severity least;
 	int more_lines; /* that an event may take besides its first; 0: it is cut */
 	bool is_ranked; /* outages stand first, then other critical events */
+	const char *step; /* what to do next, below the outages or the last event; or NULL */
+	const char *step_note; /* behind a step; or "" */
 };
 
 #define EVENT_KIND(kind)    (UINT32_C(1) << (kind))

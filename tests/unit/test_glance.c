@@ -638,20 +638,20 @@ static void what_went_wrong_before_is_not_cut(void **state)
 		->part = EVENT_STORY;
 	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
 	list.items[0].lasted_ms = 254300;
-	events_add(events, &list, NULL, f->w.world.now_ms);
+	const struct world_past past = { .to_ms = clock_wall_ms() - 2 * 3600000L };
+	events_add(events, &list, NULL, past.to_ms);
 	wc.events = events;
-	const struct world_past past = { .to_ms = f->w.world.now_ms };
 	const struct world world = { .past = &past, .now_ms = past.to_ms };
+	clock_stand(world.now_ms);
 	assert_int_equal(event_lines_before(&wc, &world, &surface, (struct rect){ 0, 0, 80, 18 }),
 			 9);
 	surface_dump(&surface, &dump);
 	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
-	assert_non_null(strstr(dump.data, "end of the recording"));
+	assert_non_null(strstr(dump.data, "critical moment  (nothing later is known)\nWithout"));
 	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4 min 14 s\n"));
 	/* These two are as old, and less grave. */
 	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
-	clock_stand(world.now_ms);
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
 	assert_non_null(strstr(verdict, "at that moment; before it, users were hit once, at "));
