@@ -182,9 +182,7 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
-		/* The name is needed: below the name of a cluster, "it" would be all of that. */
-		if (runs && strlen(rules_here(j)) <= strlen("node10"))
-			j->users_brief = rules_words(j, rules_here(j), " STOPS. REST?");
+		j->users_brief = "OTHERS UNKNOWN";
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,
