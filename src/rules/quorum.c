@@ -182,7 +182,8 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
-		j->users_brief = "OTHERS UNKNOWN";
+		if (strlen(unseen->first) <= strlen("node10"))
+			j->users_brief = rules_words(j, "OUTAGE? ASK ", unseen->first);
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
 				   "; see on ", unseen->words,

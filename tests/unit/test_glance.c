@@ -733,7 +733,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	assert_string_equal(f->w.problems->users_wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(f->w.problems->users_wide, "SERVICES UNKNOWN: ASK node2");
-	assert_string_equal(f->w.problems->users_brief, "OTHERS UNKNOWN");
+	assert_string_equal(f->w.problems->users_brief, "OUTAGE? ASK node2");
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api, database");

@@ -101,7 +101,7 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 	} cases[] = {
 		{ "node-unclean", 80, { "NODE3 IS LOST", "ALL SERVICES DOWN?" }, NULL },
 		{ "node-unclean", 120, { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" }, NULL },
-		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OTHERS UNKNOWN" }, NULL },
+		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? ASK NODE2" }, NULL },
 		{ "no-quorum",
 		  120,
 		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: ASK NODE2" },
