@@ -76,10 +76,8 @@ static void left_behind_judge_hana(const struct leaving *l)
 static void left_behind_judge_galera(const struct leaving *l)
 {
 	if (l->leaves && l->others)
-		left_behind_warn(
-			l,
-			"%s keeps running; if the other nodes fail too, it cannot start without %s",
-			l->a->title, l->node);
+		left_behind_warn(l, "if all other nodes fail, %s cannot restart without %s",
+				 l->a->title, l->node);
 }
 
 /* A member that starts when no other runs wipes its data, and so does each one that joins later. */

@@ -213,12 +213,12 @@ static const char *preview_better_evacuate_first(struct preview *preview, const 
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
 		return NULL;
 	/* Resources move for as long as they do without the drain. */
-	const char *drain =
-		preview->forecast.count > 0 ? "drain, then the same outage" : "drain first";
-	preview->better_way = fences ? "move clients away first" : drain;
-	return arena_printf(preview->arena, "evacuate %s instead: %s%s", node, preview->better_way,
-			    fences ? ", while it still works; then fence it"
-				   : "; open sessions can finish");
+	const char *gain = preview->forecast.count > 0 ? "sessions finish, then the same outage"
+						       : "sessions finish first";
+	preview->better_way = fences ? "move clients away first" : "drain, then standby";
+	return arena_printf(preview->arena, "evacuate %s instead: %s", node,
+			    fences ? "move clients away first, while it still works; then fence it"
+				   : gain);
 }
 
 /* Whether a part of the moved resource starts on the other node. */

@@ -134,10 +134,16 @@ static int write_fitting(struct dialog *dialog, int room, bool ascii)
 static int dialog_write(struct dialog *dialog, int room, int height, bool ascii)
 {
 	dialog->whole = true;
+	dialog->page.is_dense = false;
 	int width = write_fitting(dialog, room, ascii);
 	if (!dialog->folds || dialog->unfolded || dialog->page.count <= (size_t)height)
 		return width;
 	dialog->whole = false;
+	width = write_fitting(dialog, room, ascii);
+	if (dialog->page.count <= (size_t)height)
+		return width;
+	/* Empty lines would push a warning or the advice out of sight. */
+	dialog->page.is_dense = true;
 	return write_fitting(dialog, room, ascii);
 }
 

@@ -75,7 +75,7 @@ static struct page_line *new_line(struct page *page)
 
 void page_gap(struct page *page)
 {
-	if (page->count > 0)
+	if (page->count > 0 && !page->is_dense)
 		new_line(page);
 }
 

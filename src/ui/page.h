@@ -43,6 +43,7 @@ struct page {
 	int width; /* of a line */
 	int columns; /* beside each other in which it is drawn: lines go on in the next one */
 	bool cut; /* lines that are wider are cut instead of wrapped */
+	bool is_dense; /* page_gap() adds nothing; stays when the page is made anew */
 	size_t top; /* the first line that is seen */
 	int height; /* lines that were seen last */
 	char search[PAGE_SEARCH_SIZE]; /* what is searched for; "" for nothing */

@@ -115,11 +115,18 @@ class Rehearsal(Rehearsing):
         terminal.type(3 * b"\x1b[6~")
         self.press(terminal, b"node1\r\r", "✓".encode())
 
+    def test_a_small_preview_gives_up_its_empty_lines_for_the_advice(self):
+        terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"controller-0", b"um-policy")
+        terminal.resize(80, 24)
+        self.press(terminal, b":standby controller-0\r", b"Galera cannot restart without", b"sessions finish, then the same outage")
+
     def test_a_preview_offers_what_interrupts_less(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
-        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then the same outage ]", b"(to HAProxy)",
+        self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to HAProxy)",
                    b"up to 13 services are unreachable", b"HAProxy serves keystone_public")
         self.press(terminal, b"\x1b[Z\r", b"shows each step", b"Type the name")
         self.press(terminal, b"+", b"servers are drained in vip")
