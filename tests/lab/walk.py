@@ -11,6 +11,7 @@ import re
 import signal
 import time
 
+import readings
 from console import WELL, Timeout, until
 
 SITUATIONS = []
@@ -502,6 +503,16 @@ def walk_a_node_is_killed(walk, lab, cause):
 @situation(critical=["node-unclean", "node-offline", "link-all-down"], accident=True)
 def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     """Which is no clean stop; only who has seen it go can tell the two apart."""
+    # Only a DC calls a node unclean, so it must be another node. The one that has joined last is not elected.
+    if readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml")).dc() == "node3":
+        lab.do("stop", "node3")
+        lab.do("boot", "node3")
+        lab.wait("node node3 online")
+        walk.calm()
+        walk.begin(walk.may_be_critical, walk.accident)
+    # A DC that misses the node before it hears of the fencing fences it once more, and a reboot would bring it back.
+    cause.callback(lab.out, "node1", "crm_attribute", "--name=stonith-action", "--delete")
+    lab.out("node1", "crm_attribute", "--name=stonith-action", "--update=off")
     cause.callback(lab.do, "boot", "node3")
     status, line = walk.check("--only=node-offline")
     assert status == 0, line
