@@ -119,7 +119,7 @@ static bool action_dialog_has_better(const struct act_dialog *d)
 	       d->task->input.command != NULL && d->task->input.target_count < 2;
 }
 
-/* "Evacuate instead: …". It has the words of the advice, which may be out of sight. */
+/* "Evacuate instead: …". It says what the command does, since the advice may be out of sight. */
 static const char *action_dialog_better_label(const struct act_dialog *d)
 {
 	char *label = arena_printf(d->task->plan->arena, "%s instead: %s",

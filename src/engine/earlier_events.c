@@ -95,7 +95,7 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 			.at_ms = ((struct row *)vec_last(&rows->items, sizeof(*row)))->at_ms);
 }
 
-/* Reads what only another holter is told of the event above. */
+/* Reads a row that adds to the event above it. */
 static void earlier_events_read_note(struct rows *rows, const char *kind, const char *text)
 {
 	if (rows->items.count == 0)

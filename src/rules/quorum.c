@@ -172,6 +172,9 @@ static bool quorum_stops_all(const struct rule_context *j, const char *policy)
 	return true;
 }
 
+/* The bytes of a name that fit behind "OUTAGE? ASK" on a wall of 80 columns. */
+#define ASKED_NAME_MOST 6
+
 /* Only the unseen nodes know whether they serve the users. The reader may be on the node that cannot reach them. */
 static const char *quorum_unknown_words(struct rule_context *j, const char *policy,
 					const struct unseen *unseen)
@@ -182,7 +185,7 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
-		if (strlen(unseen->first) <= strlen("node10"))
+		if (strlen(unseen->first) <= ASKED_NAME_MOST)
 			j->users_brief = rules_words(j, "OUTAGE? ASK ", unseen->first);
 		j->users_short = runs ? "it stops serving" : "it serves nobody";
 		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",

@@ -461,7 +461,7 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 static void user_impact_name_services(struct rule_context *j)
 {
 	const char *list = j->losses[0];
-	/* That leaves the first headline for the layer with the fault. */
+	/* The second headline has the names, so the first one can say which layer has failed. */
 	if (user_impact_do_servers_refuse(j))
 		j->cause_brief = "APP SERVERS DOWN";
 	for (size_t named = 1; named <= j->loss_count; named++) {

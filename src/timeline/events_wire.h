@@ -7,10 +7,10 @@
  *
  *   kind EVENTS_WIRE_GRAVE     has no other cells
  *
- * Below the main event of an incident, if it has ended, and if it had outages:
+ * Below the main event of an incident, one row if it has ended, and one if it had outages:
  *
  *   kind EVENTS_WIRE_ENDED     `text` is how long it lasted, in milliseconds
- *   kind EVENTS_WIRE_MISSED    `text` is `incident_told` up to the list of them
+ *   kind EVENTS_WIRE_MISSED    `text` is `incident_told` up to the list of outages
  *
  * Below the change of a resource's parameter:
  *

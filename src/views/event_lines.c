@@ -19,8 +19,9 @@
 #define AGE_WIDTH    13
 #define USERS_WIDTH  6
 #define LINES_WANTED 5
-#define UNRECORDED_MS \
-	3600000 /* from so long after its end, a recording is not taken for the present */
+
+/* A recording that ended so long ago gets a note that nothing later is known. */
+#define UNRECORDED_MS 3600000
 
 static bool event_lines_has(const struct event_lines *lines, const struct event *event)
 {
@@ -171,7 +172,7 @@ static struct vec event_lines_choose(const struct event_lines *lines, const stru
 	struct page page = { 0 };
 	place.height -= lines->step != NULL;
 	for (size_t i = 0; place.height > 0 && i < found->count; i++) {
-		/* The last line counts those that are left. One line is for the first: how many there are says less. */
+		/* The last line counts those that are left. The first event gets a line even if the count then has none. */
 		const bool is_last = i + 1 == found->count;
 		place.height -= lines->is_ranked && i > 0 &&
 				event_lines_begins_rest(events[i - 1], events[i]);
