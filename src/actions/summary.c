@@ -150,30 +150,23 @@ static struct tally summary_count_changes(const struct preview *preview)
 	return tally;
 }
 
-/* An address of HAProxy takes all its services along, and so stands before the `longest` interruption. */
+/* An address of HAProxy takes all its services along, and so stands before the `longest` interruption. Two ranges and
+ * the shorter interruptions would bury both; the list below has them. */
 static const char *summary_entry_first(const struct plan *plan, const struct forecast *f,
-				       size_t longest, size_t entry)
+				       const struct interruption *longest,
+				       const struct interruption *entry)
 {
-	char text[LINE_SIZE];
-	char time[96];
+	char entry_time[96];
+	char longest_time[96];
 	/* The count stands for all addresses. */
-	const bool is_counted = f->items[entry].is_vague && f->service_count > 1;
 	const char *who =
-		is_counted ? arena_printf(plan->arena, "up to %zu services are", f->service_count)
-			   : arena_printf(plan->arena, "%s is", f->items[entry].title);
-	const char *rest = "";
-	size_t others = 0;
-	for (size_t i = longest + 1; i < f->count; i++) {
-		if (i == entry || (is_counted && f->items[i].is_entry))
-			continue;
-		if (others++ == 0)
-			rest = arena_printf(plan->arena, "; %s for less time", f->items[i].title);
-	}
-	if (others > 1)
-		rest = arena_printf(plan->arena, "; %zu others for less time", others);
-	return arena_printf(plan->arena, "%s unreachable %s; %s%s", who,
-			    interruption_time(&f->items[entry], time, sizeof(time)),
-			    interruption_words(&f->items[longest], text, sizeof(text)), rest);
+		entry->is_vague && f->service_count > 1
+			? arena_printf(plan->arena, "up to %zu services are", f->service_count)
+			: arena_printf(plan->arena, "%s is", entry->title);
+	return arena_printf(plan->arena, "%s unreachable %s; %s %s %s", who,
+			    interruption_likely_time(entry, entry_time, sizeof(entry_time)),
+			    longest->title, interruption_verb(longest),
+			    interruption_likely_time(longest, longest_time, sizeof(longest_time)));
 }
 
 const char *summary_interruptions(const struct plan *plan, const struct preview *preview)
@@ -194,7 +187,7 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 				    f->items[first + 1].title);
 	for (size_t i = first + 1; i < f->count && !f->items[first].is_entry; i++) {
 		if (f->items[i].is_entry)
-			return summary_entry_first(plan, f, first, i);
+			return summary_entry_first(plan, f, &f->items[first], &f->items[i]);
 	}
 	return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
 }

@@ -444,13 +444,13 @@ static void text_add_warnings(const struct plan *plan, const struct preview *pre
 	}
 }
 
-/* Adds the lines of `of` that `in` lacks, except headings. */
+/* Adds the lines of `of` that `in` lacks, except headings and the advice. */
 static void text_add_missing(const struct plan *plan, const struct vec *of, const struct vec *in,
 			     const char *word, struct vec *lines)
 {
 	const struct action_line *others = in->items;
 	VEC_FOREACH (const struct action_line, line, of) {
-		if (line->severity != SEVERITY_UNKNOWN &&
+		if (line->severity != SEVERITY_UNKNOWN && line->part != ACTION_ADVICE &&
 		    FIND_BY(others, in->count, text, line->text) == NULL)
 			text_add(plan, lines, SEVERITY_WARNING, "  %s: %s", word,
 				 line->text + strspn(line->text, " "));
@@ -518,11 +518,12 @@ void action_lines(const struct plan *plan, const struct preview *preview, struct
 		text_add_interruptions(plan, preview, lines);
 	at = text_set_part(lines, at, ACTION_TIMES);
 	text_add_warnings(plan, preview, lines);
-	if (preview != NULL && preview->better != NULL) {
-		text_add(plan, lines, SEVERITY_UNKNOWN, "A gentler way");
-		text_add(plan, lines, SEVERITY_INFO, "  %s", preview->better);
-	}
 	at = text_set_part(lines, at, ACTION_WARNINGS);
+	if (preview != NULL && preview->better != NULL) {
+		text_add(plan, lines, SEVERITY_UNKNOWN, "Recommended: %s", preview->better);
+		text_add(plan, lines, SEVERITY_INFO, "  %s", preview->better_gain);
+	}
+	at = text_set_part(lines, at, ACTION_ADVICE);
 	text_add_rest(plan, preview, lines);
 	text_set_part(lines, at, ACTION_REST);
 }

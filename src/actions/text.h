@@ -23,7 +23,8 @@ struct preview;
 enum action_part {
 	ACTION_VERDICT = 0,
 	ACTION_TIMES, /* the interruptions, which a dialog draws */
-	ACTION_WARNINGS, /* and a better alternative */
+	ACTION_WARNINGS,
+	ACTION_ADVICE, /* a way that costs clients less */
 	ACTION_REST, /* each step, its undo and all effects */
 };
 

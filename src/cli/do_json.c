@@ -121,7 +121,10 @@ void do_write_json(const struct task *task, FILE *out)
 	emit_text(&e, "error", preview->ok ? NULL : preview->error.text);
 	emit_text(&e, "verdict", task->lines.count == 0 ? NULL : lines[0].text);
 	do_json_write_foresight(&e, preview);
-	emit_text(&e, "better", preview->better);
+	emit_text(&e, "better",
+		  preview->better == NULL ? NULL
+					  : arena_printf(preview->arena, "%s: %s", preview->better,
+							 preview->better_gain));
 	emit_open(&e, "warnings", '[', false);
 	for (size_t i = 0; i < plan->warnings.count; i++)
 		emit_text(&e, NULL, plan_warning(plan, i));

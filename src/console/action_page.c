@@ -149,6 +149,22 @@ static void action_bars_write(const struct forecast *forecast, bool is_whole, st
 	}
 }
 
+/* Writes a sentence that needs two lines with one statement on each, where both fit. */
+static void action_page_statements(struct page *page, enum role role, const char *text)
+{
+	char first[SCRATCH_SIZE];
+	const char *between = strstr(text, "; ");
+	if (between != NULL && strlen(text) < sizeof(first) && text_width(text) > page->width) {
+		snprintf(first, sizeof(first), "%.*s;", (int)(between - text), text);
+		const char *second = between + strlen("; ");
+		if (MAX(text_width(first), text_width(second)) <= page->width) {
+			page_add(page, role, 0, first);
+			text = second;
+		}
+	}
+	page_add(page, role, 0, text);
+}
+
 /* Writes the lines of these parts. */
 static void action_page_lines(const struct vec *from, enum action_part first, enum action_part last,
 			      struct page *page)
@@ -161,11 +177,27 @@ static void action_page_lines(const struct vec *from, enum action_part first, en
 		size_t indent = strspn(text, " ");
 		if (severity == SEVERITY_UNKNOWN && indent == 0)
 			page_gap(page);
-		page_add(page,
-			 severity == SEVERITY_UNKNOWN ? ROLE_SECTION
-			 : severity == SEVERITY_INFO  ? ROLE_TEXT
-						      : role_of_severity(severity),
-			 (int)indent, text + indent);
+		enum role role = severity == SEVERITY_UNKNOWN ? ROLE_SECTION
+				 : severity == SEVERITY_INFO  ? ROLE_TEXT
+							      : role_of_severity(severity);
+		if (line->part == ACTION_VERDICT)
+			action_page_statements(page, role, text);
+		else
+			page_add(page, role, (int)indent, text + indent);
+	}
+}
+
+/* Writes the warnings with a coloured sign and plain words, so that they are not louder than the outage above them. */
+static void action_page_quiet_warnings(const struct vec *lines, struct page *page, bool ascii)
+{
+	VEC_FOREACH (const struct action_line, line, lines) {
+		if (line->part != ACTION_WARNINGS)
+			continue;
+		if (line->severity == SEVERITY_UNKNOWN)
+			page_gap(page);
+		else
+			page_pair(page, ROLE_WARNING, 0, mark_glyph(MARK_WARNING, ascii), ROLE_TEXT,
+				  2, line->text + strspn(line->text, " "));
 	}
 }
 
@@ -243,7 +275,7 @@ static void action_page_progress(const struct act_dialog *d, struct page *page, 
 }
 
 /* Writes the effects on users and the warnings; steps and all effects only on request. */
-static void action_page_plan(const struct act_dialog *d, struct page *page)
+static void action_page_plan(const struct act_dialog *d, struct page *page, bool ascii)
 {
 	const struct vec *lines = &d->task->lines;
 	const struct preview *preview = d->task->preview;
@@ -252,14 +284,19 @@ static void action_page_plan(const struct act_dialog *d, struct page *page)
 	action_page_lines(lines, ACTION_VERDICT, ACTION_VERDICT, page);
 	if (preview != NULL)
 		action_bars_write(&preview->forecast, d->layer->dialog.whole, page);
-	action_page_lines(lines, ACTION_WARNINGS, ACTION_WARNINGS, page);
+	if (preview != NULL && preview->forecast.count > 0 &&
+	    action_risk(d->task->plan, preview) != RISK_DATA)
+		action_page_quiet_warnings(lines, page, ascii);
+	else
+		action_page_lines(lines, ACTION_WARNINGS, ACTION_WARNINGS, page);
+	action_page_lines(lines, ACTION_ADVICE, ACTION_ADVICE, page);
 	d->layer->dialog.second = page->count;
 	if (d->layer->dialog.whole) {
 		action_page_lines(lines, ACTION_REST, ACTION_REST, page);
 		return;
 	}
 	page_gap(page);
-	if (preview != NULL && preview->asked && preview->ok)
+	if (preview != NULL && preview->asked && preview->ok && !page->is_dense)
 		page_add(page, ROLE_DIM, 0, "Effects computed by Pacemaker's scheduler");
 	page_pair(page, ROLE_KEY, 0, "+", ROLE_DIM, 2, "shows each step, all effects and the undo");
 }
@@ -282,7 +319,7 @@ void action_page_write(void *user, struct page *page, bool ascii)
 	/* While the action runs, its progress comes first: the rest was read before. */
 	if (d->task->stage == TASK_RUNNING || d->task->stage == TASK_OVER)
 		action_page_progress(d, page, ascii);
-	action_page_plan(d, page);
+	action_page_plan(d, page, ascii);
 	if (d->task->stage == TASK_PREVIEWING || d->task->stage == TASK_CHECKING) {
 		page_gap(page);
 		page_add(page, ROLE_DIM, 0, "Pacemaker's scheduler is computing the effects");

@@ -240,15 +240,26 @@ char *interruption_time(const struct interruption *interruption, char *out, size
 	return out;
 }
 
+char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size)
+{
+	char *range = strstr(interruption_time(interruption, out, size), " (");
+	if (range != NULL)
+		*range = '\0';
+	return out;
+}
+
+const char *interruption_verb(const struct interruption *interruption)
+{
+	return interruption->leader  ? "takes no writes"
+	       : interruption->lasts ? "does not run"
+				     : "is interrupted";
+}
+
 char *interruption_words(const struct interruption *interruption, char *out, size_t size)
 {
 	char time[96];
-	if (interruption->lasts)
-		snprintf(out, size, "%s %s afterwards", interruption->title,
-			 interruption->leader ? "takes no writes" : "does not run");
-	else
-		snprintf(out, size, "%s %s %s", interruption->title,
-			 interruption->leader ? "takes no writes" : "is interrupted",
-			 interruption_time(interruption, time, sizeof(time)));
+	snprintf(out, size, "%s %s %s", interruption->title, interruption_verb(interruption),
+		 interruption->lasts ? "afterwards"
+				     : interruption_time(interruption, time, sizeof(time)));
 	return out;
 }

@@ -62,5 +62,11 @@ const struct interruption *forecast_find(const struct forecast *forecast, const 
 /* "for about 4 s (1 to 8 s)". Returns `out`. */
 char *interruption_time(const struct interruption *interruption, char *out, size_t size);
 
+/* The same without the range: "for about 4 s". */
+char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size);
+
+/* "is interrupted", "takes no writes", "does not run" */
+const char *interruption_verb(const struct interruption *interruption);
+
 /* "web is interrupted for about 4 s (1 to 8 s)". Returns `out`. */
 char *interruption_words(const struct interruption *interruption, char *out, size_t size);

@@ -76,7 +76,9 @@ static void left_behind_judge_hana(const struct leaving *l)
 static void left_behind_judge_galera(const struct leaving *l)
 {
 	if (l->leaves && l->others)
-		left_behind_warn(l, "if all other nodes fail, %s cannot restart without %s",
+		left_behind_warn(l,
+				 "%s keeps running; if its other nodes fail too, it cannot restart "
+				 "without %s",
 				 l->a->title, l->node);
 }
 

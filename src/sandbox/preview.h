@@ -89,7 +89,8 @@ struct preview {
 	const char *
 		goes_back; /* what a step with `stay` would move, which is therefore left out: "web moves from n2 to n1"; NULL: none */
 	bool unsettled; /* the cluster is still acting by itself, so nobody can say yet */
-	const char *better; /* a way that costs clients less: a sentence, or NULL */
+	const char *better; /* a way that costs clients less: "move web to node1"; or NULL */
+	const char *better_gain; /* … and why: "batch is then not interrupted" */
 	const char *
 		better_command; /* a command that costs less, too: "evacuate"; NULL: there is none */
 	const char *better_way; /* … and what it does, for a button */

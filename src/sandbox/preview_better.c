@@ -175,15 +175,14 @@ static const char *preview_better_find_promotion(const struct forecast_input *in
 }
 
 /* Suggests to move the leader first. Otherwise Pacemaker promotes the next one only after the old one has stopped.
- * NULL: that helps little. */
-static const char *preview_better_switch_first(const struct preview *preview,
-					       const struct forecast_input *input)
+ * It suggests nothing if that helps little. */
+static void preview_better_switch_first(struct preview *preview, const struct forecast_input *input)
 {
 	const struct interruption *slow = preview->forecast.items;
 	struct forecast_input quick = *input;
 	struct forecast forecast = { 0 };
 	if (preview->forecast.count == 0 || !slow->leader || slow->lasts || !slow->known)
-		return NULL;
+		return;
 	const char *node = preview_better_find_promotion(input, slow->service);
 	const struct transition **transitions =
 		arena_array(preview->arena, input->transition_count + 1, sizeof(*transitions));
@@ -196,29 +195,30 @@ static const char *preview_better_switch_first(const struct preview *preview,
 	int64_t left_ms = left == NULL ? 0 : left->span.likely_ms;
 	if (node == NULL || slow->span.likely_ms - left_ms < WORTH_MS ||
 	    left_ms > slow->span.likely_ms / 4 * 3)
-		return NULL;
-	return arena_printf(
-		preview->arena,
-		"move %s to %s first: it then takes no writes for about %lld s, not %lld s",
-		slow->service, node, (long long)(left_ms + 999) / 1000,
-		(long long)(slow->span.likely_ms + 500) / 1000);
+		return;
+	preview->better = arena_printf(preview->arena, "move %s to %s first", slow->service, node);
+	preview->better_gain = arena_printf(
+		preview->arena, "it then takes no writes for about %lld s, not %lld s",
+		(long long)(left_ms + 999) / 1000, (long long)(slow->span.likely_ms + 500) / 1000);
 }
 
 /* Suggests an evacuation instead of standby, or before a working node is fenced. Otherwise the requests on its
- * servers fail, and HAProxy sends more until it notices. NULL: it is another command, or there is nothing to save. */
-static const char *preview_better_evacuate_first(struct preview *preview, const char *command,
-						 const char *node)
+ * servers fail, and HAProxy sends more until it notices. */
+static void preview_better_evacuate_first(struct preview *preview, const char *command,
+					  const char *node)
 {
-	bool fences = strcmp(command, "fence") == 0 && preview->forecast.count > 0;
+	const bool interrupts = preview->forecast.count > 0;
+	const bool fences = strcmp(command, "fence") == 0 && interrupts;
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
-		return NULL;
-	/* Resources move for as long as they do without the drain. */
-	const char *gain = preview->forecast.count > 0 ? "sessions finish, then the same outage"
-						       : "sessions finish first";
+		return;
+	preview->better = arena_printf(preview->arena, "evacuate %s instead", node);
+	preview->better_command = "evacuate";
 	preview->better_way = fences ? "move clients away first" : "drain, then standby";
-	return arena_printf(preview->arena, "evacuate %s instead: %s", node,
-			    fences ? "move clients away first, while it still works; then fence it"
-				   : gain);
+	/* Resources move for as long as they do without the drain. */
+	preview->better_gain =
+		fences       ? "move clients away first, while it still works; then fence it"
+		: interrupts ? "the outage is the same, but open sessions finish; standby cuts them"
+			     : "open sessions finish; standby cuts them";
 }
 
 /* Whether a part of the moved resource starts on the other node. */
@@ -277,9 +277,9 @@ static const struct interruption *preview_better_find_gain(const struct forecast
 	return best;
 }
 
-/* Suggests another node, for which less has to stop or the same is back sooner. NULL: there is none. */
-static const char *preview_better_other_node(const struct preview *preview, const struct plan *plan,
-					     const struct forecast_input *input)
+/* Suggests another node, for which less has to stop or the same is back sooner. */
+static void preview_better_other_node(struct preview *preview, const struct plan *plan,
+				      const struct forecast_input *input)
 {
 	VEC_FOREACH (const struct other_node, other, &preview->others) {
 		struct forecast_input there = *input;
@@ -295,15 +295,16 @@ static const char *preview_better_other_node(const struct preview *preview, cons
 			continue;
 		const struct interruption *then = forecast_find(&forecast, gain->service);
 		char time[96];
-		return arena_printf(preview->arena, "move %s to %s: %s is then %s%s", plan->target,
-				    other->node, gain->service,
-				    then == NULL   ? "not interrupted"
-				    : then->leader ? "without writes "
-						   : "interrupted ",
-				    then == NULL ? ""
-						 : interruption_time(then, time, sizeof(time)));
+		preview->better =
+			arena_printf(preview->arena, "move %s to %s", plan->target, other->node);
+		preview->better_gain = arena_printf(
+			preview->arena, "%s is then %s%s", gain->service,
+			then == NULL   ? "not interrupted"
+			: then->leader ? "without writes "
+				       : "interrupted ",
+			then == NULL ? "" : interruption_time(then, time, sizeof(time)));
+		return;
 	}
-	return NULL;
 }
 
 void preview_find_better(struct preview *preview, const struct plan *plan,
@@ -314,10 +315,15 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 	bool works = node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
 		     node->pcmk->unclean != TRI_TRUE;
 	bool leaves = works && text_is_choice("standby|evacuate|fence", name);
+	preview->better = NULL;
+	preview->better_command = NULL;
 	/* One advice, and that which has a button comes first: the preview of the evacuation gives the next. */
-	preview->better = leaves ? preview_better_evacuate_first(preview, name, node->name) : NULL;
-	preview->better_command = preview->better == NULL ? NULL : "evacuate";
-	if (preview->better == NULL && preview->foreseen)
-		preview->better = leaves ? preview_better_switch_first(preview, input)
-					 : preview_better_other_node(preview, plan, input);
+	if (leaves)
+		preview_better_evacuate_first(preview, name, node->name);
+	if (preview->better != NULL || !preview->foreseen)
+		return;
+	if (leaves)
+		preview_better_switch_first(preview, input);
+	else
+		preview_better_other_node(preview, plan, input);
 }

@@ -157,6 +157,7 @@ static void dialog_draw_more(const struct dialog *dialog, struct surface *surfac
 	bool warns = false;
 	for (size_t i = page->top + (size_t)seen; i < page->count; i++)
 		warns = warns || page->lines[i].role == ROLE_WARNING ||
+			page->lines[i].left_role == ROLE_WARNING ||
 			page->lines[i].role == ROLE_CRITICAL_TEXT;
 	const char *note = warns                       ? ", with a warning"
 			   : rest > 0 && dialog->folds ? ", none is a warning"

@@ -268,11 +268,12 @@ class Interruption(Do):
                     f'transition-magic="0:0;{key}" call-id="{call + 9}" rc-code="0" op-status="0" interval="0"/></lrm_resource>')
         self.put("cib.xml", cib.replace("<lrm_resources>", f"<lrm_resources>{old}", 1))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        better = "\nA gentler way\n  move database to node1 first: it then takes no writes for about 2 s, not 10 s\n"
+        better = "\nRecommended: move database to node1 first\n  it then takes no writes for about 2 s, not 10 s\n"
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.
-        self.assertIn("\n  evacuate node3 instead: move clients away first, while it still works;", run("do", "fence", "node3", *options).stdout)
+        self.assertIn("\nRecommended: evacuate node3 instead\n  move clients away first, while it still works;",
+                      run("do", "fence", "node3", *options).stdout)
         # Where no leader has to go, nothing is faster.
         self.assertNotIn("move database", run("do", "standby", "node2", *options).stdout)
 
@@ -285,16 +286,18 @@ class Interruption(Do):
         stay = '<rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
         self.put("cib.xml", cib.replace("</constraints>", apart + stay))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        self.assertIn("\nA gentler way\n  move web to node1: batch is then not interrupted\n",
+        self.assertIn("\nRecommended: move web to node1\n  batch is then not interrupted\n",
                       run("do", "move", "web", "node3", *options).stdout)
+        self.assertEqual(json.loads(run("do", "move", "web", "node3", "--format=json", *options).stdout)["better"],
+                         "move web to node1: batch is then not interrupted")
         alone = run("do", "move", "web", "node1", *options).stdout
-        self.assertNotIn("A gentler way", alone)
+        self.assertNotIn("Recommended", alone)
         # Who moves it back interrupts it once more.
         self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  then web is interrupted for an unknown time, at most 41 s\n", alone)
         # The scheduler chooses a node by its scores, whatever has to leave it.
         prefers = '<rsc_location id="prefers" rsc="web" node="node3" score="5000"/>'
         self.put("cib.xml", cib.replace("</constraints>", prefers + apart + stay))
-        self.assertIn("\n  move web to node1: batch is then not interrupted\n", run("do", "move", "web", *options).stdout)
+        self.assertIn("\nRecommended: move web to node1\n  batch is then not interrupted\n", run("do", "move", "web", *options).stdout)
 
     def test_json_has_it_all(self):
         told = json.loads(self.do("standby", "n1", "--preview", "--format=json").stdout)

@@ -120,7 +120,12 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
         terminal.resize(80, 24)
-        self.press(terminal, b":standby controller-0\r", b"Galera cannot restart without", b"sessions finish, then the same outage")
+        self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby cuts them")
+        screen = terminal.screen()
+        self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+ s; +│\n │ redis takes no writes for about \d+ s +│")
+        self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
+        self.assertIn("│ Recommended: evacuate controller-0 instead", screen)
+        self.assertNotIn("more line", screen)
 
     def test_a_preview_offers_what_interrupts_less(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)

@@ -1627,7 +1627,8 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		  "other site takes over by force; first: holter do move app-clone" },
 		{ { .agent = "heartbeat:galera", .seats = { "a promoted", "b promoted" } },
 		  1,
-		  "if all other nodes fail, Galera app cannot restart without a" },
+		  "Galera app keeps running; if its other nodes fail too, it cannot restart "
+		  "without a" },
 		{ { .agent = "heartbeat:rabbitmq-cluster",
 		    .seats = { "a started rmq-node-attr-app=x" } },
 		  0,
