@@ -33,6 +33,8 @@ struct failures {
 struct counted_service {
 	const char *haproxy; /* the name of the source */
 	const char *name;
+	double rate; /* requests in a millisecond, when they were counted last */
+	int64_t counted_ms;
 	struct failures last; /* since its requests were counted */
 	struct failures period; /* in which many failed; 0 of them: there is none */
 };
@@ -108,10 +110,8 @@ static int64_t client_failures_failed(const struct traffic *item)
 	return client_failures_count(item, TRAFFIC_CONNECTION_ERRORS) + MAX(errors - cut, 0);
 }
 
-/* NULL if the service is new and has no failures. */
 static struct counted_service *client_failures_service(struct counting *counting,
-						       const char *haproxy, const char *name,
-						       bool failed)
+						       const char *haproxy, const char *name)
 {
 	bytes_reset(&counting->key);
 	bytes_append_string(&counting->key, haproxy);
@@ -120,8 +120,6 @@ static struct counted_service *client_failures_service(struct counting *counting
 	size_t at = map_get(&counting->places, counting->key.data);
 	if (at != MAP_NONE)
 		return (struct counted_service *)counting->services.items + at;
-	if (!failed)
-		return NULL;
 	const char *key = arena_strdup(counting->said->arena, counting->key.data);
 	map_add(&counting->places, key, counting->services.count);
 	struct counted_service *service = vec_add(&counting->services, sizeof(*service));
@@ -142,19 +140,26 @@ static void client_failures_take(void *user, const char *haproxy, const struct t
 		if (failed == 0 && !counts)
 			continue;
 		struct counted_service *service =
-			client_failures_service(counting, haproxy, items[i].proxy, failed > 0);
-		if (service == NULL)
-			continue;
+			client_failures_service(counting, haproxy, items[i].proxy);
 		if (failed > 0 && service->last.failed == 0)
 			service->last.from_ms = items[i].from_ms;
 		if (failed > 0)
 			service->last.to_ms = items[i].to_ms;
 		service->last.failed += failed;
-		if (counts)
-			client_failures_judge(
-				counting, service,
-				all > 0 ? all : client_failures_count(&items[i], TRAFFIC_SESSIONS));
+		if (!counts)
+			continue;
+		all = all > 0 ? all : client_failures_count(&items[i], TRAFFIC_SESSIONS);
+		service->rate = (double)all / (double)MAX(items[i].to_ms - items[i].from_ms, 1);
+		service->counted_ms = items[i].to_ms;
+		client_failures_judge(counting, service, all);
 	}
+}
+
+/* The requests of the last minutes were not counted. Those before show whether so many failures are ordinary. */
+static bool client_failures_is_ordinary(const struct counted_service *service)
+{
+	const double expected = service->rate * (double)(service->last.to_ms - service->counted_ms);
+	return (double)(service->last.failed * FAILED_SHARE) < expected;
 }
 
 void client_failures_add(struct reported *said, const struct past *past, int64_t from_ms,
@@ -163,8 +168,8 @@ void client_failures_add(struct reported *said, const struct past *past, int64_t
 	struct counting counting = { .past = past, .said = said };
 	past_read_traffic(past, from_ms, to_ms, client_failures_take, &counting);
 	VEC_FOREACH (struct counted_service, service, &counting.services) {
-		/* The requests of the last minutes were not counted. */
-		if (service->last.failed > 0 && service->period.failed == 0)
+		if (service->last.failed > 0 && service->period.failed == 0 &&
+		    !client_failures_is_ordinary(service))
 			client_failures_judge(&counting, service, -1);
 		client_failures_end_period(&counting, service);
 	}

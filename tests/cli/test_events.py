@@ -596,6 +596,14 @@ class Recorded(Told):
         self.assertRegex(cli_case.run("report", self.folder.name).stdout,
                          r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5 min\n")
 
+    def test_the_last_failures_are_held_against_the_requests_before(self):
+        """A recording ends between two counts of the requests."""
+        rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,OPEN,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"
+        counted = [(2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows), (8, 300, 3, b"proxies 300000 stot req_tot\n1 2000 2000\n3 2000 2000\n")]
+        self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 12\n3 12\n")), [])
+        self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 120\n3 120\n")), [
+            ("31:40", "clients-failed", "lb", "clients of shop: 120 requests failed in 1 min")])
+
     def test_the_recorded_cib_says_what_was_changed(self):
         """The status says who has changed something, and when; without a CIB it still has a few options."""
         with open(os.path.join(LAB, "healthy", "crm_mon.xml"), encoding="utf-8") as file:
