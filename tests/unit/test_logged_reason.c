@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The reason of a failure that only the logs of the nodes have. */
+/* The step that the reason of a failure leads to, also if only the logs of the nodes have it. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -69,10 +69,29 @@ static void a_logged_reason_chooses_the_step(void **state)
 	history_free(h);
 }
 
+static void a_slow_start_leads_to_the_log_and_a_slow_monitor_to_the_load(void **state)
+{
+	static const char *const steps[][2] = {
+		{ "start", "ssh node1 journalctl --unit=pacemaker --lines=50" },
+		{ "monitor", "ssh node1 uptime" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
+		struct plane p = plane_new();
+		plane_stop(p.vip);
+		builder_failure(p.b, "vip", steps[i][0], "node1", 40, 1)->exit_reason =
+			"it timed out";
+		struct judged judged = judged_build(p.b);
+		assert_string_equal(judged_find(&judged, "resource-stopped", "vip")->command,
+				    steps[i][1]);
+		judged_done(&judged);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_logged_reason_chooses_the_step),
+		cmocka_unit_test(a_slow_start_leads_to_the_log_and_a_slow_monitor_to_the_load),
 	};
 	char path[4096];
 	const char *const folders[] = { path, NULL };
