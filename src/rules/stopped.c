@@ -94,6 +94,14 @@ static size_t stopped_missing_on(const struct rule_context *j, const struct part
 	return CLUSTER_NONE;
 }
 
+/* A resource is down since its last failure, unless it stopped much later: then it had survived that one. */
+static int64_t stopped_since_ms(const struct cluster_resource *r,
+				const struct pcmk_failure *failure)
+{
+	const int64_t failed_ms = failure->last_change.ms;
+	return failed_ms >= 0 && r->since_ms > failed_ms + MOVE_MS ? r->since_ms : failed_ms;
+}
+
 /* Returns why a resource is down on a node (NULL: anywhere), and sets the next command. */
 static const char *stopped_find_reason(struct rule_context *j, struct problem *p, size_t i,
 				       const struct pcmk_failure *failure, const char *node)
@@ -103,7 +111,7 @@ static const char *stopped_find_reason(struct rule_context *j, struct problem *p
 	const char *id = rules_base(j, j->pacemaker->resources[i].id);
 	p->command = rules_next_command(j, id, failure != NULL);
 	if (failure != NULL)
-		p->since_ms = failure->last_change.ms;
+		p->since_ms = stopped_since_ms(&j->cluster->resources[i], failure);
 	if (probe == NULL)
 		return rules_failure_reason(j, failure);
 	/* Pacemaker probes again after a refresh. */

@@ -330,6 +330,24 @@ static void runs_on_several_nodes(void **state)
 }
 
 /* Users miss the resource all the same. A fencing device is missed only when a node is lost. */
+/* The stop that follows a failure takes seconds. One that comes days later has another cause. */
+static void a_resource_is_not_down_since_a_failure_that_it_survived(void **state)
+{
+	const int64_t failed_ms = BUILDER_NOW_MS - 5 * INT64_C(86400000);
+	for (int survived = 0; survived <= 1; survived++) {
+		const int64_t stopped_ms = survived ? BUILDER_NOW_MS - 3600000 : failed_ms + 2000;
+		struct plane p = plane_new();
+		plane_stop(p.vip);
+		builder_failure(p.b, "vip", "monitor", "node1", 40, 7)->last_change.ms = failed_ms;
+		struct pcmk_history *h = builder_history(p.b, "vip", "node1", 1, 3);
+		builder_operation(p.b, h, "stop", 50, 0)->last_change.ms = stopped_ms;
+		struct judged judged = judged_build(p.b);
+		assert_int_equal(judged_find(&judged, "resource-stopped", "vip")->since_ms,
+				 survived ? stopped_ms : failed_ms);
+		judged_done(&judged);
+	}
+}
+
 static void an_unmanaged_stopped_resource_is_down(void **state)
 {
 	for (int all = 0; all <= 1; all++) {
@@ -1010,6 +1028,7 @@ int main(void)
 		cmocka_unit_test(fencing_that_failed_matters_until_it_succeeds),
 		cmocka_unit_test(fencing_that_could_not_be_fetched_is_unknown),
 		cmocka_unit_test(fencing_without_a_device_is_not_switched_on),
+		cmocka_unit_test(a_resource_is_not_down_since_a_failure_that_it_survived),
 		cmocka_unit_test(options_and_left_overs_are_told),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
