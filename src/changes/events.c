@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "changes/history.h"
 #include "model/problem.h"
@@ -475,4 +476,17 @@ bool events_can_explain(const struct problem *problem, const char *word)
 			return true;
 	}
 	return false;
+}
+
+bool event_has_hit(const struct event *event)
+{
+	return event->outages_at > 0 ||
+	       (event->part != EVENT_BELOW &&
+		same_text(event->word, change_kind_name(TIMELINE_CLIENTS_FAILED)));
+}
+
+bool event_may_have_hit(const struct event *event)
+{
+	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
+	       !event_has_hit(event);
 }

@@ -79,6 +79,12 @@ static inline enum severity event_shown_severity(const struct event *event)
 	return event->is_grave ? SEVERITY_CRITICAL : event->severity;
 }
 
+/* Whether an incident had an outage, or HAProxy counted many failed requests. */
+bool event_has_hit(const struct event *event);
+
+/* Whether an incident was critical and neither is known: single requests may have failed all the same. */
+bool event_may_have_hit(const struct event *event);
+
 /* Events of one comparison. Zero-initialise. */
 struct event_list {
 	struct event *items;

@@ -71,6 +71,7 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 	const char *age = screen_frame_leftover_age(&verdict, wc, world->now_ms, arena);
 	width -= VERDICT_MARGIN + text_width(when) + text_width(age);
 	chrome->verdict = verdict.mark;
+	chrome->verdict_warning = verdict.earlier;
 	chrome->verdict_text = arena_printf(arena, "%s%s%s", when,
 					    verdict_line(&verdict, problems, width, arena), age);
 }

@@ -7,6 +7,12 @@
 
 #include "model/problem.h"
 
+bool world_turns_critical(const struct world_moment *moments, size_t at)
+{
+	return moments[at].severity == SEVERITY_CRITICAL &&
+	       (at == 0 || moments[at - 1].severity != SEVERITY_CRITICAL);
+}
+
 enum severity world_severity(const struct world_cluster *wc)
 {
 	return wc->problems == NULL ? SEVERITY_UNKNOWN : wc->problems->verdict;

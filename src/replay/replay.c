@@ -273,8 +273,7 @@ static bool replay_find_critical(const struct replay *replay, bool before, int64
 	const struct world_moment *moments = scan_moments(replay->scan, &count);
 	*at_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < count; i++) {
-		if (moments[i].severity != SEVERITY_CRITICAL ||
-		    (i > 0 && moments[i - 1].severity == SEVERITY_CRITICAL))
+		if (!world_turns_critical(moments, i))
 			continue;
 		if (before && moments[i].at_ms < replay->at_ms)
 			*at_ms = moments[i].at_ms;

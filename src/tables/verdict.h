@@ -27,6 +27,8 @@ struct verdict {
 	const char *word; /* "CRITICAL", "OK", "READING" … */
 	const char *text; /* "2 critical, 1 warning", "nothing is wrong" … */
 	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
+	const char *
+		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
 };
 
 /* The verdict on a cluster. Not to know is not to be well: while a source has not answered yet it is no OK.

@@ -11,11 +11,12 @@
 #include "base/text.h"
 #include "ui/timestrip.h"
 
-#define TEXT_SIZE   512
-#define AIRY        30 /* lines from which a blank one parts the view from what is above */
-#define HIGH_BANNER 20 /* lines from which it has three */
-#define COUNT_WIDTH 4 /* of sources that there is no room for */
-#define KEY_GAP     2 /* between keys */
+#define BANNER_INDENT 3 /* of its text, behind the sign */
+#define TEXT_SIZE     512
+#define AIRY          30 /* lines from which a blank one parts the view from what is above */
+#define HIGH_BANNER   20 /* lines from which it has three */
+#define COUNT_WIDTH   4 /* of sources that there is no room for */
+#define KEY_GAP       2 /* between keys */
 
 /* A line of the surface that is filled with a role. */
 static struct rect line_at(struct surface *surface, int y, enum role role)
@@ -236,13 +237,22 @@ static void draw_banner(struct surface *surface, int y, enum mark mark, const ch
 	enum role role = banner_role(mark);
 	struct rect line = line_at(surface, y, role);
 	surface_text(surface, line, 1, y, 1, role, mark_glyph(mark, surface->ascii));
-	surface_cut(surface, line, 3, y, surface->width - 4, role, text);
+	surface_cut(surface, line, BANNER_INDENT, y, surface->width - 1 - BANNER_INDENT, role,
+		    text);
 }
 
 /* What is critical elsewhere keeps its place: the verdict here may be that all is well. */
 static void draw_verdict(const struct chrome *chrome, struct surface *surface, int y)
 {
 	draw_banner(surface, y, chrome->verdict, chrome->verdict_text);
+	const char *warning = chrome->verdict_warning == NULL
+				      ? NULL
+				      : strstr(chrome->verdict_text, chrome->verdict_warning);
+	if (warning != NULL) {
+		int x = BANNER_INDENT + text_width(chrome->verdict_text) - text_width(warning);
+		surface_cut(surface, surface_rect(surface), x, y, surface->width - 1 - x,
+			    ROLE_WARNING, warning);
+	}
 	if (chrome->verdict_more == NULL)
 		return;
 	int width = text_width(chrome->verdict_more) + 2;

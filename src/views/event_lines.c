@@ -23,6 +23,9 @@
 /* A recording that ended so long ago gets a note that nothing later is known. */
 #define UNRECORDED_MS 3600000
 
+/* An incident has the time of its first event; the sources may show it as critical a little earlier or later. */
+#define INCIDENT_SLACK_MS 60000
+
 static bool event_lines_has(const struct event_lines *lines, const struct event *event)
 {
 	/* A story says in its own line what it consists of. */
@@ -68,13 +71,6 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 	return count == 0 ? 0 : 1 + count;
 }
 
-/* Whether a critical incident had no outage. */
-static bool event_lines_is_harmless(const struct event *event)
-{
-	return event->part == EVENT_STORY && event_shown_severity(event) == SEVERITY_CRITICAL &&
-	       event->outages_at == 0;
-}
-
 /* A line for each outage of a list; the first is the one that matters most. */
 static void event_lines_write_outages(const char *list, struct page *page)
 {
@@ -95,26 +91,32 @@ static void event_lines_write(const struct event *event, int height, struct page
 	const bool is_listed = event->outages_at > 0 &&
 			       event->outages_at + strlen(CHANGE_PEOPLE) < strlen(event->text);
 	const char *people = is_listed ? event->text + event->outages_at : NULL;
-	if (height == 1 || (people == NULL && !event_lines_is_harmless(event))) {
+	if (height == 1 || (people == NULL && !event_may_have_hit(event))) {
 		page_add(page, ROLE_TEXT, 0, event->text);
 		return;
 	}
 	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
-	/* Only an outage is loud. The others have their sign. */
-	page_addf(page, people != NULL ? role_of_severity(event_shown_severity(event)) : ROLE_TEXT,
-		  0, "%.*s", len, event->text);
+	/* Without an outage, the words of a program would bury what has failed. */
+	const char *reason = people == NULL ? strstr(event->text, ": ") : NULL;
+	len = reason == NULL ? len : (int)(reason - event->text);
+	/* Only an outage has a colour. The others have their sign. */
+	page_addf(page,
+		  people != NULL ? role_of_severity(event_shown_severity(event)) : ROLE_STRONG, 0,
+		  "%.*s", len, event->text);
 	char ended[64];
 	if (event->lasted_ms >= 1000) {
 		snprintf(ended, sizeof(ended), "ended after %s",
 			 CLOCK_DURATION(event->lasted_ms / 1000 * 1000));
 		page_tail(page, ROLE_DIM, ended);
 	}
+	if (reason != NULL)
+		page_add(page, ROLE_TEXT, 0, reason + strlen(": "));
 	page_limit(page, (size_t)height - 1);
 	if (people != NULL)
 		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);
 	else /* the time line has no counts of requests */
-		page_pair(page, ROLE_DIM, 0, "users", ROLE_TEXT, USERS_WIDTH,
-			  "no outage is known; some requests may have failed");
+		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
+			  "were perhaps hit: some requests may have failed");
 }
 
 /* An event that has found room in a pane. */
@@ -232,7 +234,7 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 		    event_lines_begins_rest(entries[i - 1].event, entries[i].event)) {
 			y += event_lines_draw_step(lines, surface, place, y);
 			surface_text(surface, place, place.x, place.y + y++, -1, ROLE_SECTION,
-				     "Without a known outage");
+				     "Other incidents");
 			has_rest = true;
 		}
 		draw_event(entries[i].event, now_ms, surface,
@@ -262,6 +264,42 @@ static void event_lines_write_summary(struct bytes *title, bool is_day, size_t c
 	bytes_append_string(title, "all ended");
 }
 
+/* Counts the presses of the key for the previous critical moment that lead to an incident. 0: they lead past it. */
+static size_t event_lines_count_presses(const struct world *world, const struct event *incident)
+{
+	const struct world_past *past = world->past;
+	size_t presses = 0;
+	int64_t reached_ms = INT64_MAX;
+	for (size_t i = past->moment_count;
+	     i-- > 0 && past->moments[i].at_ms >= incident->wall_ms - INCIDENT_SLACK_MS;) {
+		if (past->moments[i].at_ms >= world->now_ms ||
+		    !world_turns_critical(past->moments, i))
+			continue;
+		presses++;
+		reached_ms = past->moments[i].at_ms;
+	}
+	return !past->searching && reached_ms <= incident->wall_ms + INCIDENT_SLACK_MS ? presses
+										       : 0;
+}
+
+/* "press { twice to see why: it steps back to 02:21" */
+static void event_lines_write_step(struct bytes *step, const struct world *world,
+				   const struct event *incident)
+{
+	const size_t presses = event_lines_count_presses(world, incident);
+	bytes_printf(step, "press %s",
+		     binding_key_label(BINDING_RED_BEFORE, (char[KEY_NAME_SIZE]){ 0 }));
+	if (presses == 2)
+		bytes_append_string(step, " twice");
+	else if (presses > 2)
+		bytes_printf(step, " %zu times", presses);
+	if (presses == 0)
+		bytes_append_string(step, " to step back to each critical moment");
+	else
+		bytes_printf(step, " to see why: it steps back to %s",
+			     CLOCK_LOCAL(incident->wall_ms, CLOCK_MINUTES));
+}
+
 int event_lines_before(const struct world_cluster *wc, const struct world *world,
 		       struct surface *surface, struct rect rect)
 {
@@ -282,16 +320,17 @@ int event_lines_before(const struct world_cluster *wc, const struct world *world
 	struct bytes title = { 0 };
 	event_lines_write_summary(&title, is_day, critical, found.count - critical);
 	before.title = title.data;
-	char step[64];
-	snprintf(step, sizeof(step), "press %s to step back to each critical moment",
-		 binding_key_label(BINDING_RED_BEFORE, (char[KEY_NAME_SIZE]){ 0 }));
-	before.step = critical > 0 ? step : NULL;
+	struct bytes step = { 0 };
+	if (critical > 0)
+		event_lines_write_step(&step, world, *(const struct event *const *)found.items);
+	before.step = step.data;
 	/* "All ended" says nothing of the time between the end of a recording and now. */
 	const bool is_end =
 		world->now_ms >= world->past->to_ms && clock_stands_back_ms() >= UNRECORDED_MS;
 	before.step_note = is_end ? "(nothing later is known)" : "";
 	rect.height = rect.height * 2 / 3 + (before.step != NULL);
 	const int lines = event_lines_draw(&before, wc, world->now_ms, surface, rect);
+	bytes_done(&step);
 	bytes_done(&title);
 	vec_done(&found);
 	return lines == 0 ? 0 : lines + 1;

@@ -89,7 +89,7 @@ class DemoPast(Service):
         terminal.wait_for(b"3 of 3 online")
         # The events have the past once the recording is whole.
         terminal.press(b"7", b"was lost")
-        terminal.press(b"@1h\r", b"PAST", b"What went wrong before", b"users were hit once", b"ended after")
+        terminal.press(b"@1h\r", b"PAST", b"What went wrong before", b"users were hit at", b"ended after")
         terminal.press(b"\x1b", b"DEMO")
         self.assertEqual(terminal.quit(), 0)
 

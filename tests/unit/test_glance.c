@@ -617,6 +617,58 @@ static void nothing_is_green_below_a_problem(void **state)
 	built_done(&built);
 }
 
+/* Draws the incidents of a past that became critical one, two and three hours ago, and had an outage `outage_ms` ago. `step` NULL: no
+ * number of presses leads there. */
+static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char *step)
+{
+	const int64_t hour_ms = 3600000;
+	const int64_t now_ms = clock_wall_ms();
+	struct world_moment moments[6];
+	for (int i = 0; i < 6; i++)
+		moments[i] = (struct world_moment){ .at_ms = now_ms - 3 * hour_ms + i * hour_ms / 2,
+						    .severity = i % 2 == 0 ? SEVERITY_CRITICAL
+									   : SEVERITY_OK };
+	const struct world_past past = { moments, ARRAY_SIZE(moments), .to_ms = now_ms };
+	const struct world world = { .past = &past, .now_ms = now_ms };
+	struct world_cluster wc = f->w.wc;
+	struct event_list list = { 0 };
+	struct events *events = events_new();
+	event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "n1",
+		       "n1 was lost; people could not use web for 9 s")
+		->outages_at = strlen("n1 was lost");
+	events_add(events, &list, NULL, now_ms - outage_ms);
+	wc.events = events;
+	struct surface surface;
+	struct bytes dump = { 0 };
+	surface_init(&surface, 80, 18, false);
+	clock_stand(now_ms);
+	event_lines_before(&wc, &world, &surface, (struct rect){ 0, 0, 80, 18 });
+	const char *earlier = verdict_of(&wc, f->w.arena).earlier;
+	clock_stand(CLOCK_UNKNOWN);
+	surface_dump(&surface, &dump);
+	const char *when = CLOCK_LOCAL(now_ms - outage_ms, CLOCK_MINUTES);
+	assert_non_null(strstr(
+		dump.data,
+		step == NULL ? "next  press { to step back to each"
+			     : arena_printf(f->w.arena, "next  %s to see why: it steps back to %s",
+					    step, when)));
+	assert_string_equal(earlier, arena_printf(f->w.arena, "users were hit at %s", when));
+	bytes_done(&dump);
+	surface_done(&surface);
+	event_list_done(&list);
+	events_free(events);
+}
+
+static void the_past_counts_the_presses_that_lead_to_its_outage(void **state)
+{
+	show_lab(*state, "healthy", 80, 24);
+	assert_step_to_outage(*state, 3600000, "press {");
+	assert_step_to_outage(*state, 7205000, "press { twice");
+	assert_step_to_outage(*state, 10795000, "press { 3 times");
+	/* No source showed this one as critical. */
+	assert_step_to_outage(*state, 8000000, NULL);
+}
+
 /* What people missed stands at the end of an event, and is what somebody looks for in a past. */
 static void what_went_wrong_before_is_not_cut(void **state)
 {
@@ -648,15 +700,16 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	surface_dump(&surface, &dump);
 	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
-	assert_non_null(strstr(dump.data, "critical moment  (nothing later is known)\nWithout"));
+	assert_non_null(strstr(dump.data, "critical moment  (nothing later is known)\nOther"));
 	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4 min 14 s\n"));
 	/* These two are as old, and less grave. */
 	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
-	assert_non_null(strstr(verdict, "at that moment; before it, users were hit once, at "));
-	assert_non_null(strstr(users, "\nWithout a known outage\n"));
-	assert_non_null(strstr(users, "users no outage is known"));
+	assert_non_null(strstr(verdict, "at that moment; users were hit at "));
+	assert_non_null(strstr(verdict, ", perhaps also at "));
+	assert_non_null(strstr(users, "\nOther incidents\n"));
+	assert_non_null(strstr(users, "users were perhaps hit"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
 	assert_non_null(strstr(users, "next  press { to step back"));
 	bytes_done(&dump);
@@ -807,6 +860,11 @@ int main(void)
 						shown_tear_down),
 		cmocka_unit_test_setup_teardown(what_went_wrong_before_is_not_cut, shown_set_up,
 						shown_tear_down),
+		cmocka_unit_test_setup_teardown(the_past_counts_the_presses_that_lead_to_its_outage,
+						shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_unchecked_server_on_a_stopped_node_is_taken_out_first, shown_set_up,
+			shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_key_line_lists_the_keys_of_the_page,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_key_line_ends_with_quit_and_help),
