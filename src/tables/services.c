@@ -88,7 +88,21 @@ static bool serves(const struct world_cluster *wc, const struct cluster_proxy *s
 		!node_has_just_gone(wc->cluster, wc->history, &wc->cluster->nodes[server->node]));
 }
 
-/* Servers that are up, backups too: "2/3". */
+/* The colour of the count of servers. Of several cells only the gravest is coloured. */
+static enum severity services_servers_severity(const struct world_cluster *wc, size_t row,
+					       size_t serving)
+{
+	const struct cluster_service *service = service_at(wc, row);
+	const enum reach reach = service_reach(wc, service);
+	const bool unseen = serving < service_up(wc->cluster, service);
+	if (reach > REACH_UNSURE || (reach == REACH_UNSURE && unseen))
+		return SEVERITY_OK;
+	if (reach == REACH_UNSURE && serving < service->servers_total)
+		return SEVERITY_WARNING;
+	return unseen ? SEVERITY_UNKNOWN : mark_severity(mark(wc, row));
+}
+
+/* Servers that are up, backups too: "2/3". If no check shows that, "2?/3", and "?/3" for all. */
 CELL(service_servers)
 {
 	const struct cluster_service *service = service_at(wc, row);
@@ -99,19 +113,18 @@ CELL(service_servers)
 	for (size_t i = 0; i < service->servers_total; i++)
 		serving += serves(wc, &wc->cluster->proxies[service->first_server + i]);
 	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu", serving, service->servers_total);
-	if (serving == service->servers_total && words_service_is_unchecked(wc, service)) {
+	struct field field = cell_text_as(scratch, services_servers_severity(wc, row, serving));
+	if (serving > 0 && service->servers_up == 0) {
 		char *text = scratch + SCRATCH_SIZE / 2;
-		snprintf(text, SCRATCH_SIZE / 2, "?/%zu", serving);
-		return (struct field){ .type = FIELD_TEXT, .text = text, .plain = scratch };
+		if (serving == service->servers_total)
+			snprintf(text, SCRATCH_SIZE / 2, "?/%zu", serving);
+		else
+			snprintf(text, SCRATCH_SIZE / 2, "%zu?/%zu", serving,
+				 service->servers_total);
+		field.text = text;
+		field.plain = scratch;
 	}
-	const enum reach reach = service_reach(wc, service);
-	const bool unseen = serving < service_up(wc->cluster, service);
-	/* Of several cells only the gravest is coloured. */
-	if (reach > REACH_UNSURE || (reach == REACH_UNSURE && unseen))
-		return cell_text(scratch);
-	if (reach == REACH_UNSURE && serving < service->servers_total)
-		return cell_text_as(scratch, SEVERITY_WARNING);
-	return cell_text_as(scratch, unseen ? SEVERITY_UNKNOWN : mark_severity(mark(wc, row)));
+	return field;
 }
 
 CELL_IS(service_sessions, cell_count(backend_of(wc, row)->numbers[HAP_SCUR]))
