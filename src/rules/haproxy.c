@@ -168,16 +168,35 @@ static void haproxy_add_reason(struct rule_context *j, struct reason *reason, si
 	reason->row = at;
 }
 
+#define HAPROXY_REFUSED "L4CON, Connection refused"
+
 /* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
 static const char *haproxy_refusal_hint(const struct rule_context *j, const struct problem *p,
 					const struct reason *reason)
 {
-	if (!same_text(reason->words, "L4CON, Connection refused") || p->said.why != NULL ||
+	if (!same_text(reason->words, HAPROXY_REFUSED) || p->said.why != NULL ||
 	    !j->pacemaker_now || j->pacemaker == NULL || j->abnormal_count > 0 ||
 	    j->pacemaker->failure_count > 0 ||
 	    j->cluster->counts.nodes.online != j->cluster->counts.nodes.total)
 		return "";
 	return "; Pacemaker sees no fault: check the server's program, and the firewall";
+}
+
+/* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
+static void haproxy_offer_check(struct rule_context *j, struct problem *p,
+				const struct reason *reason)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[reason->row];
+	const char *port = haproxy_checked_port(j, server);
+	const char *does = "this tries server ";
+	if (same_text(reason->words, HAPROXY_REFUSED) && server->node != CLUSTER_NONE &&
+	    port != NULL) {
+		p->command = rules_command(j, "ssh", j->cluster->nodes[server->node].name, "ss",
+					   "-ltnp");
+		does = rules_words(j, "this shows whether port ", port, " is open for ");
+	}
+	p->otherwise = rules_words(j, does, rules_server_subject(j, server->row),
+				   haproxy_refusal_hint(j, p, reason));
 }
 
 /* Explains why a backend is down by the checks of its servers, if they agree, with a command to check the first. Backups
@@ -201,9 +220,7 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE)
 		rules_add_service(j, p, reason->row);
 	if (reason->weightless == 0 && same_text(p->command, reason->command))
-		p->otherwise = rules_words(j, "this tries server ",
-					   rules_server_subject(j, all[reason->row].row),
-					   haproxy_refusal_hint(j, p, reason));
+		haproxy_offer_check(j, p, reason);
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;

@@ -89,7 +89,40 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 		assert_string_equal(down->text,
 				    differ ? "service galera is down: no server takes requests"
 					   : "service galera is down (L4CON, Connection refused)");
-		assert_string_equal(down->command, "nc -zv 10.0.0.1 3306");
+		assert_string_equal(down->command,
+				    differ ? "nc -zv 10.0.0.1 3306" : "ssh node1 ss -ltnp");
+		judged_done(&judged);
+	}
+}
+
+/* A checked server that is up there shows that the host runs. */
+static void an_unchecked_server_is_only_doubted_where_no_other_answers(void **state)
+{
+	for (int answers = 0; answers <= 1; answers++) {
+		struct plane p = plane_new();
+		plane_lose(&p, 1);
+		p.nodes[1]->expected_up = TRI_FALSE;
+		plane_stop(p.galera[1]);
+		if (!answers)
+			plane_server(p.servers[1], HAP_STATE_DOWN, "DOWN");
+		for (int i = 0; i < 2; i++) {
+			builder_row(p.b, HAP_SERVER, i == 0 ? "img" : "css", "node1", "no check");
+			builder_row(p.b, HAP_SERVER, i == 0 ? "img" : "css", "node2", "no check");
+			builder_row(p.b, HAP_BACKEND, i == 0 ? "img" : "css", "BACKEND", "UP");
+		}
+		struct judged judged = judged_build(p.b);
+		const struct problem *offline = judged_find(&judged, "node-offline", "node2");
+		assert_string_equal(offline->command,
+				    answers ? "ssh node2 systemctl start pacemaker"
+					    : "holter do server-maint img/node2");
+		assert_string_equal(offline->otherwise,
+				    answers ? "if node2 does not answer, switch it on"
+					    : "then the same for its other unchecked servers; if "
+					      "the stop was a mistake, switch node2 on, or");
+		assert_string_equal(judged.problems->users,
+				    answers ? "every checked service is up"
+					    : "requests to img and css may fail now: their servers "
+					      "on node2 have no checks");
 		judged_done(&judged);
 	}
 }
