@@ -102,6 +102,7 @@ struct rule_context {
 	const char *losses[8]; /* user_impact.c: names of what is down */
 	size_t loss_count; /* includes those beyond `losses` */
 	bool losses_known;
+	bool losses_whole; /* one of them is more than some failed requests */
 	bool losses_named; /* the first problem names all of them */
 	bool moving_named; /* a node's problem names the resources that are moving */
 	size_t addresses_down; /* services behind one may reach nobody */

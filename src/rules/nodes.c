@@ -15,6 +15,7 @@
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/list.h"
+#include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
 
@@ -486,6 +487,32 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 	return rules_text(j, "%s may still be starting; if it stays off, switch it on", node->name);
 }
 
+/* Whether or not the stop was planned, clients fail until HAProxy stops using the node's unchecked servers. */
+static void nodes_offer_server_maint(struct rule_context *j, const struct cluster_node *node,
+				     struct problem *p)
+{
+	const struct cluster_proxy *first = NULL;
+	bool has_others = false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
+		if (!rules_is_unchecked_and_gone(j->cluster, server))
+			continue;
+		first = first == NULL ? server : first;
+		has_others = has_others || strcmp(server->row->proxy, first->row->proxy) != 0;
+	}
+	const char *command = first == NULL || p->severity != SEVERITY_WARNING
+				      ? NULL
+				      : rules_command(j, "holter", "do", "server-maint",
+						      rules_server_subject(j, first->row));
+	if (command == NULL)
+		return;
+	rules_put_first(
+		p, command,
+		rules_words(j, has_others ? "then the same for its other unchecked servers; " : "",
+			    "if the stop was a mistake, switch ", node->name, " on, or"));
+	p->command_does = "takes it out of HAProxy";
+}
+
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
@@ -518,6 +545,7 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 			rules_command(j, "ssh", node->name, "systemctl", "start", "pacemaker");
 	} else {
 		p->otherwise = nodes_way_back(j, node, p);
+		nodes_offer_server_maint(j, node, p);
 	}
 	nodes_explain_corosync(j, p, i);
 	rules_set_cause(j, p, j->loopback);

@@ -197,6 +197,15 @@ bool rules_do_servers_refuse(const struct rule_context *j, const struct problem 
 	return service != NULL && service->node_count > 1;
 }
 
+bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	if (server->row->state != HAP_STATE_NO_CHECK || server->spare ||
+	    server->node == CLUSTER_NONE)
+		return false;
+	const struct cluster_node *node = &cluster->nodes[server->node];
+	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && node->servers_up == 0;
+}
+
 size_t rules_odd_from(const struct rule_context *j, size_t row)
 {
 	size_t low = 0;

@@ -187,10 +187,11 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 		bool runs = j->cluster->counts.resources.running > 0;
 		if (strlen(unseen->first) <= ASKED_NAME_MOST)
 			j->users_brief = rules_words(j, "OUTAGE? ASK ", unseen->first);
-		j->users_short = runs ? "it stops serving" : "it serves nobody";
-		return rules_words(j, rules_here(j), runs ? " stops serving" : " serves nobody",
-				   "; see on ", unseen->words,
-				   runs ? " whether they serve" : " whether they do");
+		j->users_short = runs ? "it stops serving; outage not known"
+				      : "it serves nobody; outage not known";
+		return rules_words(j, "outage not known: ", rules_here(j),
+				   runs ? " stops serving" : " serves nobody", "; see on ",
+				   unseen->words);
 	}
 	return rules_words(j, rules_here(j), " cannot tell if services are up: log in to ",
 			   unseen->first, unseen->second == NULL ? "" : " or ",

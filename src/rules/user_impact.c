@@ -47,9 +47,18 @@ static bool user_impact_is_read_first(const struct rule_context *j, size_t cause
 				  strcmp(j->items[cause].code, j->items[worst].code) == 0);
 }
 
+/* Whether a problem is about some requests of a service that is up. */
+static bool user_impact_is_of_requests(const struct problem *problem)
+{
+	return same_text(problem->said.kind, "clients of") ||
+	       strcmp(problem->code, "server-fails-requests") == 0;
+}
+
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
 static void user_impact_add_loss(struct rule_context *j, const char *name, size_t problem)
 {
+	j->losses_whole = j->losses_whole || problem == PROBLEM_NO_CAUSE ||
+			  !user_impact_is_of_requests(&j->items[problem]);
 	if (text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), name))
 		return;
 	if (j->loss_count < ARRAY_SIZE(j->losses))
@@ -69,6 +78,9 @@ static const char *user_impact_unit_name(const struct rule_context *j, const cha
 static const char *user_impact_lost_name(const struct rule_context *j, size_t problem)
 {
 	const char *subject = j->items[problem].subject;
+	/* Users know the service, and not its server. */
+	if (user_impact_is_of_requests(&j->items[problem]))
+		return arena_strndup(j->arena, subject, strcspn(subject, "/"));
 	const char *unit = user_impact_unit_name(j, subject);
 	return rules_find(&j->application_problems, unit) == problem ? unit : subject;
 }
@@ -322,6 +334,47 @@ static const struct application *user_impact_find_takeover(const struct cluster 
 	return NULL;
 }
 
+/* The offline node to which HAProxy still sends clients of a service, or NULL. */
+static const struct cluster_node *user_impact_unchecked_node(const struct cluster *c,
+							     const struct cluster_service *service)
+{
+	for (size_t i = 0; service->servers_no_check > 0 && i < service->servers_total; i++) {
+		const struct cluster_proxy *server = &c->proxies[service->first_server + i];
+		if (rules_is_unchecked_and_gone(c, server))
+			return &c->nodes[server->node];
+	}
+	return NULL;
+}
+
+/* Describes the services of which some requests go to a node that has gone. NULL: there is none. Each HAProxy has the same ones. */
+static const char *user_impact_unchecked_words(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
+	struct names names = { items, 0 };
+	const char *instance = NULL;
+	const char *where = NULL;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		const struct cluster_node *node = user_impact_unchecked_node(c, s);
+		if (node == NULL || (instance != NULL && instance != s->instance))
+			continue;
+		instance = s->instance;
+		where = where == NULL || where == node->name ? node->name : "offline nodes";
+		items[names.count++] = s->name;
+	}
+	if (names.count == 0)
+		return NULL;
+	const char *who = user_impact_fitting_names(j, &names);
+	const char *named = rules_words(j, who, " FAILING?");
+	j->users_brief = strlen(named) <= BRIEF_MOST ? named : "REQUESTS MAY FAIL";
+	j->users_wide = rules_words(j, who, " REQUESTS MAY FAIL");
+	j->users_short = rules_words(j, "requests to ", who, " may fail now");
+	return rules_words(j, j->users_short,
+			   names.count == 1 ? ": its server on " : ": their servers on ", where,
+			   names.count == 1 ? " has no check" : " have no checks");
+}
+
 /* Describes the services if nothing is lost. */
 static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
 {
@@ -423,7 +476,7 @@ static const char *user_impact_full_words(struct rule_context *j, const struct p
 	}
 	if (names.count == 0)
 		return NULL;
-	j->users_short = "new clients wait or fail";
+	j->users_short = j->users_wide = "new clients wait or fail";
 	return rules_words(j, "new connections to ", user_impact_fitting_names(j, &names),
 			   " wait or fail");
 }
@@ -458,19 +511,20 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 }
 
 /* Several services are only counted in the first headline of the wall: the second one names as many as fit, "web, api +1". */
-static void user_impact_name_services(struct rule_context *j)
+static void user_impact_name_services(struct rule_context *j, bool is_sure)
 {
 	const char *list = j->losses[0];
 	/* The second headline has the names, so the first one can say which layer has failed. */
 	if (user_impact_do_servers_refuse(j))
-		j->cause_brief = "APP SERVERS DOWN";
+		j->cause_brief = "NO APP SERVER UP";
+	const char *state = is_sure ? " DOWN" : " LIKELY DOWN";
 	for (size_t named = 1; named <= j->loss_count; named++) {
 		size_t rest = j->loss_count - named;
 		const char *words = rest == 0 ? list : rules_text(j, "%s +%zu", list, rest);
 		if (strlen(words) <= BRIEF_MOST)
 			j->users_brief = words;
-		if (strlen(words) + strlen(" DOWN") <= WIDE_MOST)
-			j->users_wide = rules_words(j, words, " DOWN");
+		if (strlen(words) + strlen(state) <= WIDE_MOST)
+			j->users_wide = rules_words(j, words, state);
 		list = rest == 0 ? list : rules_words(j, list, ", ", j->losses[named]);
 	}
 }
@@ -482,7 +536,7 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	const char *unread = user_impact_unread_words(j, worst, names);
 	/* A doubt keeps its question mark. */
 	if (unread != NULL && j->loss_count > 1 && strchr(j->users_brief, '?') == NULL)
-		user_impact_name_services(j);
+		user_impact_name_services(j, !text_has_prefix(unread, "probably"));
 	if (unread != NULL)
 		return unread;
 	/* This problem has a place only if its clone runs elsewhere. */
@@ -493,6 +547,30 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	if (j->loss_count > 1)
 		return rules_words(j, "only these are affected: ", names);
 	return rules_words(j, "only ", names, " is affected");
+}
+
+/* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more.
+ * NULL: it says all that is known. */
+static const char *user_impact_at_least_words(struct rule_context *j, const struct problem *worst)
+{
+	/* The search for losses ends when `losses` is full. */
+	const bool has_more = j->loss_count > ARRAY_SIZE(j->losses);
+	const struct names known = { j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)) };
+	if (known.count == 0 || (!j->losses_whole && user_impact_is_of_requests(worst)))
+		return NULL;
+	const char *who = has_more ? rules_words(j, j->losses[0], " and many more")
+				   : user_impact_fitting_names(j, &known);
+	if (!j->losses_whole) {
+		j->users_brief = "SOME REQUESTS FAIL";
+		j->users_short = "some requests fail or wait";
+		return rules_words(j, "some requests to ", who, " fail or wait");
+	}
+	const char *hit = rules_words(j, j->losses[0], " HIT");
+	j->users_brief = has_more                    ? "MANY PARTS HIT"
+			 : j->loss_count > 1         ? rules_text(j, "%zu PARTS HIT", j->loss_count)
+			 : strlen(hit) <= BRIEF_MOST ? hit
+						     : "1 PART HIT";
+	return rules_words(j, "at least ", who, j->loss_count == 1 ? " is" : " are", " affected");
 }
 
 const char *rules_users_words(struct rule_context *j, const struct problem *worst)
@@ -508,17 +586,19 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 		return NULL;
 	if (j->addresses_down > 0)
 		return user_impact_address_words(j);
-	const char *names = j->losses_known && !j->clients_lose ? user_impact_loss_names(j) : NULL;
-	if (names == NULL || (j->loss_count > 0 && user_impact_is_unwatched(j)))
+	if (!j->losses_known)
 		return NULL;
+	const char *names = j->clients_lose ? NULL : user_impact_loss_names(j);
+	if (names == NULL || (j->loss_count > 0 && user_impact_is_unwatched(j)))
+		return user_impact_at_least_words(j, worst);
 	if (j->loss_count > 0)
 		return user_impact_loss_words(j, worst, names);
 	const struct application *taken_over = user_impact_find_takeover(j->cluster);
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
 	if (all_run && strcmp(worst->code, "maintenance-mode") == 0) {
-		j->users_brief = "UP, UNWATCHED";
-		j->users_wide = "UP, NO FAILOVER";
+		j->users_brief = "UP, NO FAILOVER";
+		j->users_wide = "NO OUTAGE SEEN, NO FAILOVER";
 	}
 	const struct application *a = FIND_BY(
 		j->cluster->applications, j->cluster->application_count, title, worst->said.name);
@@ -529,10 +609,13 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 		j->users_brief =
 			is_short ? rules_words(j, a->label, " UP, NO SPARE") : "UP, NO FAILOVER";
 		j->users_wide = rules_words(j, a->label, " UP, NO FAILOVER");
-		j->users_short = "users are not affected";
+		j->users_short = "no outage so far";
 		return rules_words(j, "not affected so far: ", a->title, " still serves");
 	}
 	if (taken_over != NULL)
 		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
-	return all_run ? user_impact_all_up_words(j, worst) : user_impact_moving_words(j);
+	if (!all_run)
+		return user_impact_moving_words(j);
+	const char *unchecked = user_impact_unchecked_words(j);
+	return unchecked != NULL ? unchecked : user_impact_all_up_words(j, worst);
 }

@@ -109,9 +109,17 @@ static const char *problem_card_by(const struct world_cluster *wc, size_t index,
 								  : author_words(wc, index, arena);
 }
 
+/* Whether the command undoes the work of `by` (NULL: of nobody). */
+static bool problem_card_undoes(const struct problem *problem, const char *by)
+{
+	return by != NULL && problem->command_does == NULL;
+}
+
 const char *problem_card_step(const struct world_cluster *wc, size_t index, struct arena *arena)
 {
-	return problem_card_by(wc, index, arena) != NULL ? "undo" : "next";
+	return problem_card_undoes(&wc->problems->items[index], problem_card_by(wc, index, arena))
+		       ? "undo"
+		       : "next";
 }
 
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
@@ -127,14 +135,16 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 	};
 	if (clock_stands() || (problem->command == NULL && problem->otherwise == NULL))
 		return card;
-	card.step = card.by != NULL ? "undo" : "next";
+	const bool undoes = problem_card_undoes(problem, card.by);
+	card.step = undoes ? "undo" : "next";
 	char place[128];
 	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));
-	card.note = card.by != NULL && where != NULL
-			    ? arena_printf(arena, "(if a mistake, %s", where + 1)
-		    : card.by != NULL ? "(if a mistake)"
-		    : where != NULL   ? arena_strdup(arena, where)
-				      : NULL;
+	card.note = undoes && where != NULL ? arena_printf(arena, "(if a mistake, %s", where + 1)
+		    : undoes                ? "(if a mistake)"
+		    : where != NULL         ? arena_strdup(arena, where)
+					    : NULL;
+	if (card.note == NULL && problem->command_does != NULL)
+		card.note = arena_printf(arena, "(%s)", problem->command_does);
 	card.command = problem->command;
 	card.otherwise = problem->otherwise;
 	return card;

@@ -26,6 +26,8 @@ struct tile {
 	const char *users_wide; /* … and for a wide tile, if that says more; or NULL */
 	const char *step; /* of a cluster on the wall: "next" or "undo" … */
 	const char *next; /* … and what to do; or NULL */
+	bool next_is_command;
+	const char *next_note; /* behind a command: "(on a node of hamburg)"; or NULL */
 	int64_t since_ms; /* of a cluster: since when the text is true, or -1 */
 	bool old; /* its data is late or lost */
 };

@@ -249,6 +249,22 @@ static void add_otherwise(struct page *page, const struct problem *problem, cons
 	arena_free(arena);
 }
 
+/* A note that has no room behind the command stands above it: below, a condition would be read too late. */
+static void overview_problems_add_command(struct page *page, const struct problem_card *card,
+					  enum role role)
+{
+	const size_t line = page->count;
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, role, WORDS_INDENT, card->command);
+	const size_t end = page->count;
+	if (card->note != NULL)
+		page_tail(page, ROLE_DIM, card->note);
+	if (page->count == end)
+		return;
+	page_drop(page, line);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, card->step, ROLE_TEXT, WORDS_INDENT, card->note);
+	page_add(page, role, WORDS_INDENT, card->command);
+}
+
 /* What to do next, that of the selected problem first. What may be a colleague's planned work says whose, before how to undo it. */
 static void add_next(struct overview_problems *state, size_t cause, int64_t now_ms)
 {
@@ -261,10 +277,7 @@ static void add_next(struct overview_problems *state, size_t cause, int64_t now_
 	if (card.by != NULL)
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "by", ROLE_TEXT, WORDS_INDENT, card.by);
 	if (card.command != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, card.step, first ? ROLE_COMMAND : ROLE_KEY,
-			  WORDS_INDENT, card.command);
-	if (card.note != NULL)
-		page_tail(page, ROLE_DIM, card.note);
+		overview_problems_add_command(page, &card, first ? ROLE_COMMAND : ROLE_KEY);
 	if (card.otherwise != NULL)
 		add_otherwise(page, &state->wc->problems->items[cause],
 			      card.command == NULL ? card.step : "");

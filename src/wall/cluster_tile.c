@@ -46,6 +46,14 @@ static bool cluster_tile_choose(struct rows *rows, const struct tile *tile, cons
 	       cluster_tile_fit(rows, tile->brief, NULL, rect.width, lines, ascii);
 }
 
+static void cluster_tile_write_step(const struct tile *tile, enum role role, struct page *page)
+{
+	page_pair(page, role, 0, tile->step, tile->next_is_command ? ROLE_COMMAND : role,
+		  NEXT_WIDTH, tile->next);
+	if (tile->next_note != NULL)
+		page_tail(page, role, tile->next_note);
+}
+
 /* The whole sentence if it leaves room for the next step, else the short one. */
 static void cluster_tile_write(const struct tile *tile, enum role role, struct rect rect,
 			       struct page *page)
@@ -54,7 +62,7 @@ static void cluster_tile_write(const struct tile *tile, enum role role, struct r
 	/* A command that is cut cannot be typed: it stands whole, or not at all. */
 	page_begin(page, rect.width);
 	if (tile->next != NULL)
-		page_add(page, role, NEXT_WIDTH, tile->next);
+		cluster_tile_write_step(tile, role, page);
 	const size_t lines =
 		(size_t)rect.height - (page->count < (size_t)rect.height ? page->count : 0);
 	for (size_t i = 0; i < ARRAY_SIZE(texts) && (i == 0 || page->count > lines); i++) {
@@ -63,7 +71,7 @@ static void cluster_tile_write(const struct tile *tile, enum role role, struct r
 	}
 	page_limit(page, lines);
 	if (lines < (size_t)rect.height)
-		page_pair(page, role, 0, tile->step, role, NEXT_WIDTH, tile->next);
+		cluster_tile_write_step(tile, role, page);
 }
 
 bool cluster_tile_draw(const struct tile *tile, struct surface *surface, struct rect rect,

@@ -35,6 +35,7 @@ struct header {
 	enum mark lost_mark;
 	/* In the place of the clock, while something is wrong: the cluster, its gravest problem, or "1 OF 9"; else NULL. */
 	const char *aside;
+	const char *plain; /* replaces `text` where that has no block letters; or NULL */
 	bool is_of_all;
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
 };
@@ -66,6 +67,12 @@ static void count_acks(const struct problems *problems, struct header *header, s
 	header->is_known = acked > 0 && open == 0;
 }
 
+/* A cluster without a name is called "local", and "CRITICAL LOCAL" would be read as a fault of this machine alone. */
+static const char *frame_header_name(const struct world_cluster *wc)
+{
+	return wc->name == NULL || strcmp(wc->name, "local") == 0 ? "" : wc->name;
+}
+
 static struct header header_of_cluster(const struct picture *picture, const struct wall_page *page)
 {
 	const struct world_cluster *wc = picture_cluster(picture);
@@ -86,11 +93,15 @@ static struct header header_of_cluster(const struct picture *picture, const stru
 		header.is_known = false;
 	}
 	header.text = arena_strdup(picture->arena, text.data);
+	/* The other pages have no list of problems, and a narrow wall has no room for a short form beside the verdict. */
+	if (verdict.worst != NULL && page != &front_page)
+		header.plain = arena_printf(picture->arena, "%s: %s", header.text,
+					    sentence_head(&verdict.worst->said, picture->arena));
 	const struct problem_rule *rule =
 		verdict.worst == NULL ? NULL : problem_rule_find(verdict.worst->code);
 	/* The first page has the problem in block letters itself. */
 	if (wc != NULL && rule != NULL && !header.is_known)
-		header.aside = page == &front_page ? text_or(wc->name, "") : rule->brief;
+		header.aside = page == &front_page ? frame_header_name(wc) : rule->brief;
 	bytes_done(&text);
 	return header;
 }
@@ -318,7 +329,8 @@ struct rect frame_draw(const struct frame *frame, const struct picture *picture,
 	enum role role = header_role(&header, frame->flash);
 	draw_title(frame, picture, page, surface, lines.title);
 	draw_verdict(&header, picture, surface, lines.verdict, role);
-	draw_text(surface, lines.counts, role, header.text, header.text, picture->arena);
+	draw_text(surface, lines.counts, role, header.text, text_or(header.plain, header.text),
+		  picture->arena);
 	if (header.mark == MARK_OK && header.lost == NULL && !picture->world->slow_link)
 		draw_pulse(picture, surface, lines.page.y - 1);
 	if (header.lost != NULL)

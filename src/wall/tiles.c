@@ -396,9 +396,9 @@ static void tiles_add_step(struct tile *tile, const struct world_cluster *wc,
 	const struct problem_card card = problem_card(wc, (size_t)(worst - wc->problems->items),
 						      picture->world->now_ms, picture->arena);
 	tile->step = card.step;
-	tile->next = card.command == NULL || card.note == NULL
-			     ? text_or(card.command, card.otherwise)
-			     : arena_printf(picture->arena, "%s  %s", card.command, card.note);
+	tile->next = text_or(card.command, card.otherwise);
+	tile->next_is_command = card.command != NULL;
+	tile->next_note = card.command == NULL ? NULL : card.note;
 }
 
 struct tile tiles_cluster(const struct picture *picture, size_t cluster)

@@ -47,7 +47,8 @@ struct trouble {
 	bool users_whole; /* … in all words, and not in short */
 	const char *text;
 	int lines; /* of plain text */
-	const char *cost; /* what people lose, in a plain line of its own; or NULL */
+	const char *cost; /* what people lose, in plain lines of its own; or NULL */
+	int cost_lines;
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
 	const char *note; /* behind a command: "(if a mistake)"; or NULL */
@@ -156,10 +157,14 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 	if (age_ms < 2 * DAY_LENGTH_MS || problem->over || trouble->said->also.count > 0 ||
 	    strcmp(problem->code, "resource-stopped") == 0)
 		return NULL;
-	const char *form = width < WIDE_ROOM && strcmp(problem->code, "maintenance-mode") == 0
-				   ? "MAINT"
-				   : troubles_short_form(trouble, rule, width, picture->arena);
-	return arena_printf(picture->arena, "%s %d DAYS", form, (int)(age_ms / DAY_LENGTH_MS));
+	const int days = (int)(age_ms / DAY_LENGTH_MS);
+	if (strcmp(problem->code, "maintenance-mode") != 0)
+		return arena_printf(picture->arena, "%s %d DAYS",
+				    troubles_short_form(trouble, rule, width, picture->arena),
+				    days);
+	/* "MAINTENANCE 30 DAYS" would be read as a plan, and "MAINT" alone as the state of a server. */
+	return width < WIDE_ROOM ? arena_printf(picture->arena, "CLUSTER MAINT %dD", days)
+				 : arena_printf(picture->arena, "IN MAINTENANCE %d DAYS", days);
 }
 
 /* A short form that says more than that of the rule; or NULL. That of one problem would hide the others of its line. */
@@ -347,17 +352,27 @@ static void choose_text(const struct plan *plan, const struct picture *picture, 
 	}
 }
 
-/* Gives the effect on people a line of its own, as the console does. Returns the lines that it takes. */
-static int troubles_add_cost(const struct plan *plan, const struct picture *picture, int width)
+/* Gives the effect on people a line of its own, as the console does, or two if there are lines to spare. Returns the lines that it
+ * takes. */
+static int troubles_add_cost(const struct plan *plan, const struct picture *picture, int width,
+			     int spare)
 {
 	struct trouble *trouble = &plan->items[0];
 	const char *users = users_of(plan, picture);
 	const struct problems *problems = problems_of(picture);
-	if (problems == NULL || users == NULL || trouble->users_whole)
+	if (spare <= 0 || problems == NULL || users == NULL || trouble->users_whole)
 		return 0;
-	bool fits = text_width(users) <= width - SPACE_SIGN - STEP_WIDTH;
+	struct page page = { 0 };
+	page_begin(&page, width);
+	page_add(&page, ROLE_TEXT, SPACE_SIGN + STEP_WIDTH, users);
+	const int lines = (int)page.count;
+	page_done(&page);
+	/* The sentence above may need a second line, too. */
+	spare -= text_width(trouble->text) > troubles_text_width(trouble, picture, width);
+	const bool fits = lines == 1 || (lines == LINES_EACH && spare >= LINES_EACH);
 	trouble->cost = fits ? users : text_or(problems->users_short, users);
-	return 1;
+	trouble->cost_lines = fits ? lines : 1;
+	return trouble->cost_lines;
 }
 
 /* Without a line for it, the effect on people stands behind the sentence. */
@@ -398,6 +413,8 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	/* A note gets no line of its own: the sentence above needs it more. */
 	if (card.command != NULL && card.note != NULL && left >= text_width(card.note) + NOTE_GAP)
 		trouble->note = card.note;
+	else if (strcmp(card.step, "undo") == 0)
+		trouble->step = "undo?"; /* without its condition it would be read as an order */
 	return trouble->next_lines;
 }
 
@@ -466,7 +483,7 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	/* What people lose and what to do are worth more than large letters for the other problems. */
 	spare = choose_users(&plan, picture, width, spare);
 	plan.height = add_next(&plan, picture, width, spare);
-	plan.height += spare > plan.height ? troubles_add_cost(&plan, picture, width) : 0;
+	plan.height += troubles_add_cost(&plan, picture, width, spare - plan.height);
 	spare = troubles_enlarge_others(&plan, picture, width, spare - plan.height);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);
@@ -532,7 +549,7 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 {
 	struct page page = { 0 };
 	page_begin(&page, rect.width);
-	page_cut(&page, true);
+	page_cut(&page, trouble->cost_lines == 1);
 	if (trouble->cost != NULL)
 		page_pair(&page, ROLE_DIM, SPACE_SIGN, "users",
 			  role == ROLE_DIM ? role : ROLE_STRONG, SPACE_SIGN + STEP_WIDTH,

@@ -557,6 +557,27 @@ static void a_service_without_checks_is_not_called_up(void **state)
 	assert_non_null(strstr(shown_rows(f), "static"));
 }
 
+/* The stop may be planned; the requests fail all the same. */
+static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **state)
+{
+	struct shown *f = *state;
+	show_lab(f, "node-offline", 120, 40);
+	assert_true(shown_has(f, 2, "; requests to static may fail now"));
+	assert_true(shown_has(
+		f, LINE_ANY,
+		"users requests to static may fail now: its server on node3 has no check"));
+	assert_true(shown_has(f, LINE_ANY, "by    somebody"));
+	assert_true(
+		shown_has(f, LINE_ANY,
+			  "next  holter do server-maint static/node3  (takes it out of HAProxy)"));
+	assert_true(shown_has(f, LINE_ANY,
+			      "if the stop was a mistake, switch node3 on, or: ssh node3 systemctl "
+			      "start pacemaker"));
+	assert_false(shown_has(f, LINE_ANY, "(if a mistake)"));
+	shown_press(f, "4");
+	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "2?/3");
+}
+
 /* Nobody has seen it begin, and it may be weeks old. */
 static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(void **state)
 {
@@ -567,8 +588,12 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 31 d)"));
 	world->now_ms -= 3600000;
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 30 d)"));
-	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, UNWATCHED");
+	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, NO FAILOVER");
 	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
+	assert_true(shown_has(*state, LINE_ANY, "--delete  (if a mistake)"));
+	/* A condition below its command would be read too late. */
+	show_lab(*state, "maintenance-mode", 80, 24);
+	assert_true(shown_has(*state, LINE_ANY, "undo  (if a mistake)"));
 }
 
 static void effects_have_one_label_and_name_their_key(void **state)
@@ -792,7 +817,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api, database");
-	assert_string_equal(f->w.problems->users_wide, "web, api, database DOWN");
+	assert_string_equal(f->w.problems->users_wide, "web, api +1 LIKELY DOWN");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
 }

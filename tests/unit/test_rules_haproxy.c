@@ -859,6 +859,7 @@ int main(void)
 		cmocka_unit_test(a_server_whose_checks_succeed_again_is_coming_up),
 		cmocka_unit_test(a_suggested_command_uses_the_port_of_the_check),
 		cmocka_unit_test(backend_down_has_the_reason_that_its_servers_share),
+		cmocka_unit_test(an_unchecked_server_is_only_doubted_where_no_other_answers),
 		cmocka_unit_test(backend_down_has_the_reason_of_those_that_should_serve),
 		cmocka_unit_test(free_slots_of_a_template_are_one_line),
 		cmocka_unit_test(a_backend_with_unresolved_names_is_reported),

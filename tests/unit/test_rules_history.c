@@ -38,6 +38,41 @@ static bool vip_is_told(struct history *h, bool stopped, bool failed, int64_t no
 	return told;
 }
 
+/* The plane after so many seconds, in each of which galera refused 10 of 20 connections. Its third node is lost. */
+static struct judged refusals_look(struct history *h, int64_t seconds, bool is_proxy_down)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	plane_stop(p.galera[2]);
+	if (is_proxy_down) {
+		plane_stop(p.proxy);
+		builder_failure(p.b, "haproxy", "start", "node1", 9, 1);
+	}
+	p.backend->numbers[HAP_STOT] = 20 * seconds;
+	p.backend->numbers[HAP_ECON] = p.servers[0]->numbers[HAP_ECON] = 10 * seconds;
+	return look(&p, h, NOW + seconds * 1000);
+}
+
+/* The gravest problem is the node, and does not say that requests fail. */
+static void users_get_the_losses_of_other_problems_too(void **state)
+{
+	struct history *h = history_new();
+	struct judged judged;
+	for (int64_t seconds = 0; seconds < 30; seconds += 5) {
+		judged = refusals_look(h, seconds, false);
+		judged_done(&judged);
+	}
+	judged = refusals_look(h, 30, false);
+	assert_string_equal(judged.problems->items[0].code, "node-offline");
+	assert_string_equal(judged.problems->users, "some requests to galera fail or wait");
+	assert_string_equal(judged.problems->users_brief, "SOME REQUESTS FAIL");
+	judged_done(&judged);
+	judged = refusals_look(h, 35, true);
+	assert_string_equal(judged.problems->users, "at least haproxy and galera are affected");
+	judged_done(&judged);
+	history_free(h);
+}
+
 static void a_resource_that_moves_is_no_emergency(void **state)
 {
 	struct history *h = history_new();
@@ -628,6 +663,7 @@ int main(void)
 		cmocka_unit_test(a_clock_that_was_put_right_is_none),
 		cmocka_unit_test(a_clock_is_not_blamed_for_a_late_reading),
 		cmocka_unit_test(a_wrong_clock_of_the_asked_host_is_not_a_nodes),
+		cmocka_unit_test(users_get_the_losses_of_other_problems_too),
 		cmocka_unit_test(a_resource_that_moves_is_no_emergency),
 		cmocka_unit_test(a_resource_that_ran_without_a_ticket_needs_none),
 		cmocka_unit_test(a_node_that_runs_nothing_names_the_stopped_resources),

@@ -383,7 +383,7 @@ static void a_node_without_quorum_names_the_nodes_to_ask(void **state)
 	static const char unknown[] = "node1 cannot tell if services are up: log in to node2 or "
 				      "node3 from another machine";
 	assert_cut_off("stop", TRI_TRUE,
-		       "node1 stops serving; see on node2 and node3 whether they serve");
+		       "outage not known: node1 stops serving; see on node2 and node3");
 	assert_cut_off("stop", TRI_FALSE, unknown);
 	assert_cut_off("freeze", TRI_TRUE, unknown);
 }

@@ -111,9 +111,14 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		/* The effects are those of all three services, as on the overview. */
 		{ "http-all-down",
 		  80,
-		  { "APP SERVERS DOWN", "WEB, API, DATABASE" },
+		  { "NO APP SERVER UP", "WEB, API, DATABASE" },
 		  "(+13 effects)" },
-		{ "http-all-down", 120, { "APP SERVERS DOWN", "WEB, API, DATABASE DOWN" }, NULL },
+		{ "http-all-down", 120, { "NO APP SERVER UP", "WEB, API +1 LIKELY DOWN" }, NULL },
+		{ "node-offline",
+		  80,
+		  { "NODE3 OFFLINE", "STATIC FAILING?" },
+		  "next   holter do server-maint static/node3" },
+		{ "node-offline", 120, { "NODE3 IS OFFLINE", "STATIC REQUESTS MAY FAIL" }, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct scene scene;
@@ -131,10 +136,27 @@ static void a_forgotten_maintenance_has_its_age(void **state)
 	int64_t now_ms;
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &now_ms));
 	set_now(&scene, now_ms);
-	assert_wall(&scene.world, 80, (const char *[]){ "MAINT 31 DAYS", "UP, NO FAILOVER", NULL },
-		    NULL);
-	assert_wall(&scene.world, 120, (const char *[]){ "MAINTENANCE 31 DAYS", NULL },
-		    "--delete  (if a mistake)");
+	assert_wall(&scene.world, 80,
+		    (const char *[]){ "CLUSTER MAINT 31D", "UP, NO FAILOVER", NULL },
+		    "undo?  crm_attribute");
+	assert_wall(
+		&scene.world, 120,
+		(const char *[]){ "IN MAINTENANCE 31 DAYS", "NO OUTAGE SEEN, NO FAILOVER", NULL },
+		"--delete  (if a mistake)");
+	scene_done(&scene);
+}
+
+static void a_cluster_without_a_name_has_none_in_block_letters(void **state)
+{
+	struct scene scene;
+	bool rings;
+	scene_lab(&scene, "node-unclean");
+	scene.wc.name = "local";
+	struct board *board = board_new(&options, 120, 40);
+	const struct surface *wall = board_draw(board, &scene.world, 0, &rings);
+	assert_true(letters_are_shown(wall, "CRITICAL"));
+	assert_false(letters_are_shown(wall, "LOCAL"));
+	board_free(board);
 	scene_done(&scene);
 }
 
@@ -164,7 +186,7 @@ static void an_old_failure_has_its_age(void **state)
 	scene_lab(&scene, "http-all-down");
 	assert_true(scene.problems->items[0].since_ms != CLOCK_UNKNOWN);
 	set_now(&scene, scene.problems->items[0].since_ms + 9 * DAY_LENGTH_MS);
-	assert_wall(&scene.world, 120, (const char *[]){ "APP SERVERS DOWN", NULL }, NULL);
+	assert_wall(&scene.world, 120, (const char *[]){ "NO APP SERVER UP", NULL }, NULL);
 	scene_done(&scene);
 }
 
@@ -224,6 +246,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_situation_has_its_problem_and_its_cost),
 		cmocka_unit_test(a_forgotten_maintenance_has_its_age),
+		cmocka_unit_test(a_cluster_without_a_name_has_none_in_block_letters),
 		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
 		cmocka_unit_test(an_old_failure_has_its_age),
 		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
