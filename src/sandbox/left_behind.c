@@ -8,7 +8,9 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
+#include "commands/command.h"
 #include "model/cluster.h"
 #include "sandbox/preview.h"
 
@@ -75,10 +77,19 @@ static void left_behind_judge_hana(const struct leaving *l)
 /* After a crash, no member starts before all have reported their last commit. */
 static void left_behind_judge_galera(const struct leaving *l)
 {
-	if (l->leaves && l->others)
+	if (!l->leaves || !l->others)
+		return;
+	/* A member that is killed still counts for Galera's own quorum, which the others may then lack. */
+	const bool is_clean =
+		l->preview->fencing.count == 0 && !l->plan->supposed &&
+		!same_text(l->plan->command == NULL ? NULL : l->plan->command->name, "fence");
+	if (is_clean)
 		left_behind_warn(l,
 				 "%s keeps running; if its other nodes fail too, it cannot restart "
 				 "without %s",
+				 l->a->title, l->node);
+	else
+		left_behind_warn(l, "if all other nodes fail, %s cannot restart without %s",
 				 l->a->title, l->node);
 }
 

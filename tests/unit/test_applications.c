@@ -1650,6 +1650,10 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		assert_int_equal(preview.warnings.count, 1);
 		assert_string_equal(warnings[0], rows[i].expected);
 		assert_int_equal(preview.data_at_risk, rows[i].left == 0);
+		/* If the node is lost, nobody can promise that. */
+		left_behind_judge(&preview, &(struct plan){ .supposed = true }, cluster);
+		warnings = preview.warnings.items;
+		assert_null(strstr(warnings[preview.warnings.count - 1], "keeps running"));
 		vec_done(&preview.expected);
 		vec_done(&preview.warnings);
 		arena_free(preview.arena);
