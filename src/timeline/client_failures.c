@@ -44,7 +44,7 @@ struct counting {
 	struct reported *said;
 	struct map places; /* by "HAPROXY\nSERVICE" */
 	struct bytes key;
-	struct vec services; /* struct counted_service: those that had failures */
+	struct vec services; /* struct counted_service */
 };
 
 static void client_failures_end_period(const struct counting *counting,
@@ -158,7 +158,9 @@ static void client_failures_take(void *user, const char *haproxy, const struct t
 /* The requests of the last minutes were not counted. Those before show whether so many failures are ordinary. */
 static bool client_failures_is_ordinary(const struct counted_service *service)
 {
-	const double expected = service->rate * (double)(service->last.to_ms - service->counted_ms);
+	/* A longer time was not recorded. */
+	const int64_t span_ms = MIN(service->last.to_ms - service->counted_ms, APART_MS);
+	const double expected = service->rate * (double)span_ms;
 	return (double)(service->last.failed * FAILED_SHARE) < expected;
 }
 

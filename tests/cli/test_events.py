@@ -603,6 +603,9 @@ class Recorded(Told):
         self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 12\n3 12\n")), [])
         self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 120\n3 120\n")), [
             ("31:40", "clients-failed", "lb", "clients of shop: 120 requests failed in 1 min")])
+        # An hour without a recording has no requests.
+        self.assertEqual([event[3] for event in self.record(*counted, (8, 3900, 3, b"errors 60000 hrsp_5xx econ\n2 400\n3 400\n"))
+                          if event[1] == "clients-failed"], ["clients of shop: 400 requests failed in 1 min"])
 
     def test_the_recorded_cib_says_what_was_changed(self):
         """The status says who has changed something, and when; without a CIB it still has a few options."""
