@@ -192,8 +192,8 @@ static void haproxy_offer_check(struct rule_context *j, struct problem *p,
 	if (same_text(reason->words, HAPROXY_REFUSED) && server->node != CLUSTER_NONE &&
 	    port != NULL) {
 		p->command = rules_command(j, "ssh", j->cluster->nodes[server->node].name, "ss",
-					   "-ltnp");
-		does = rules_words(j, "this shows whether port ", port, " is open for ");
+					   "-ltnp", "sport", "=", rules_words(j, ":", port));
+		does = "this shows what listens for server ";
 	}
 	p->otherwise = rules_words(j, does, rules_server_subject(j, server->row),
 				   haproxy_refusal_hint(j, p, reason));

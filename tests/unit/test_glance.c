@@ -539,10 +539,10 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
-	assert_true(shown_has(
-		*state, LINE_ANY,
-		"this shows whether port 8080 is open for web/node1; Pacemaker sees no fault"));
-	assert_true(shown_has(*state, LINE_ANY, "next  ssh node1 ss -ltnp"));
+	assert_true(
+		shown_has(*state, LINE_ANY,
+			  "this shows what listens for server web/node1; Pacemaker sees no fault"));
+	assert_true(shown_has(*state, LINE_ANY, "next  ssh node1 ss -ltnp sport = :8080"));
 }
 
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */

@@ -89,8 +89,8 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 		assert_string_equal(down->text,
 				    differ ? "service galera is down: no server takes requests"
 					   : "service galera is down (L4CON, Connection refused)");
-		assert_string_equal(down->command,
-				    differ ? "nc -zv 10.0.0.1 3306" : "ssh node1 ss -ltnp");
+		assert_string_equal(down->command, differ ? "nc -zv 10.0.0.1 3306"
+							  : "ssh node1 ss -ltnp sport = :3306");
 		judged_done(&judged);
 	}
 }
