@@ -104,7 +104,7 @@ static void html_now_put_next(FILE *out, const struct problem *problem,
 	html_now_put_row(out, NULL, "Done by", card->by);
 	if (card->command == NULL && card->otherwise == NULL)
 		return;
-	fprintf(out, "<dt>%s</dt><dd>", card->by != NULL ? "Undo" : "Next");
+	fprintf(out, "<dt>%s</dt><dd>", strcmp(card->step, "undo") == 0 ? "Undo" : "Next");
 	if (card->command != NULL)
 		html_command(out, card->command);
 	if (card->note != NULL)

@@ -487,32 +487,6 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 	return rules_text(j, "%s may still be starting; if it stays off, switch it on", node->name);
 }
 
-/* Whether or not the stop was planned, clients fail until HAProxy stops using the node's unchecked servers. */
-static void nodes_offer_server_maint(struct rule_context *j, const struct cluster_node *node,
-				     struct problem *p)
-{
-	const struct cluster_proxy *first = NULL;
-	bool has_others = false;
-	for (size_t i = 0; i < node->server_count; i++) {
-		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
-		if (!rules_is_unchecked_and_gone(j->cluster, server))
-			continue;
-		first = first == NULL ? server : first;
-		has_others = has_others || strcmp(server->row->proxy, first->row->proxy) != 0;
-	}
-	const char *command = first == NULL || p->severity != SEVERITY_WARNING
-				      ? NULL
-				      : rules_command(j, "holter", "do", "server-maint",
-						      rules_server_subject(j, first->row));
-	if (command == NULL)
-		return;
-	rules_put_first(
-		p, command,
-		rules_words(j, has_others ? "then the same for its other unchecked servers; " : "",
-			    "if the stop was a mistake, switch ", node->name, " on, or"));
-	p->command_does = "takes it out of HAProxy";
-}
-
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
@@ -535,6 +509,8 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		} else {
 			p->said = nodes_why_offline(j, node);
 			nodes_add_effect(j, p, node);
+			if (text_has_prefix(p->said.state, "fenced"))
+				p->brief = rules_words(j, node->name, " FENCED");
 		}
 		p->evidence = nodes_evidence(j, node);
 	}
@@ -545,7 +521,6 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 			rules_command(j, "ssh", node->name, "systemctl", "start", "pacemaker");
 	} else {
 		p->otherwise = nodes_way_back(j, node, p);
-		nodes_offer_server_maint(j, node, p);
 	}
 	nodes_explain_corosync(j, p, i);
 	rules_set_cause(j, p, j->loopback);
@@ -785,5 +760,49 @@ void rules_set_guest_causes(struct rule_context *j)
 			rules_set_cause(j, p, j->node_unclean);
 		if (node->type == PCMK_NODE_BUNDLE)
 			nodes_explain_by_host(j, p, resource);
+	}
+}
+
+/* Whether HAProxy has another server for the clients of this one. */
+static bool nodes_is_replaceable(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	return server->service > 0 && cluster->services[server->service - 1].servers_serving > 1;
+}
+
+static void nodes_offer_server_maint(struct rule_context *j, const struct cluster_node *node,
+				     struct problem *p)
+{
+	const struct cluster_proxy *first = NULL;
+	bool has_others = false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
+		if (!rules_is_unchecked_and_gone(j->cluster, server) ||
+		    !nodes_is_replaceable(j->cluster, server))
+			continue;
+		first = first == NULL ? server : first;
+		has_others = has_others || strcmp(server->row->proxy, first->row->proxy) != 0;
+	}
+	const char *command = first == NULL ? NULL
+					    : rules_command(j, "holter", "do", "server-maint",
+							    rules_server_subject(j, first->row));
+	if (command == NULL)
+		return;
+	rules_put_first(
+		p, command,
+		rules_words(j, has_others ? "do the same for its other unchecked servers; " : "",
+			    "if the stop was a mistake, switch ", node->name, " on, or"));
+	p->command_does = "takes it out of HAProxy";
+}
+
+void nodes_protect_clients(struct rule_context *j)
+{
+	for (size_t i = 0; i < j->cluster->node_count; i++) {
+		const struct cluster_node *node = &j->cluster->nodes[i];
+		struct problem *p =
+			j->node_lost[i] == PROBLEM_NO_CAUSE ? NULL : &j->items[j->node_lost[i]];
+		if (p != NULL &&
+		    same_text(p->command, rules_command(j, "ssh", node->name, "systemctl", "start",
+							"pacemaker")))
+			nodes_offer_server_maint(j, node, p);
 	}
 }

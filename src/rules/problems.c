@@ -14,6 +14,7 @@
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/list.h"
+#include "rules/nodes.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
@@ -309,10 +310,9 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_set_failure_causes, rules_set_dependency_causes,
-	rules_set_guest_causes,   rules_set_source_causes,
-	rules_name_missed,        rules_find_losses,
-	rules_find_reaches,       remember
+	rules_set_failure_causes, rules_set_dependency_causes, rules_set_guest_causes,
+	rules_set_source_causes,  rules_name_missed,           rules_find_losses,
+	rules_find_reaches,       nodes_protect_clients,       remember
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

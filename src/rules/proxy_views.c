@@ -203,7 +203,9 @@ bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct clu
 	    server->node == CLUSTER_NONE)
 		return false;
 	const struct cluster_node *node = &cluster->nodes[server->node];
-	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && node->servers_up == 0;
+	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
+	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && !is_member &&
+	       node->servers_up == 0 && node->servers_mark >= MARK_WARNING;
 }
 
 size_t rules_odd_from(const struct rule_context *j, size_t row)

@@ -165,6 +165,9 @@ class Page(Written):
                          r"node2 is in standby .* Done by perhaps root \(last change Wed 25 Nov [^,]*, crm_attribute on node1\) "
                          r"Undo crm_standby --delete -N node2 \(if a mistake\)")
 
+    def test_a_step_that_spares_clients_a_colleague_s_work_is_no_undo(self):
+        self.assertRegex(self.first_screen("node-offline"), r"Done by somebody.* Next holter do server-maint static/node3 ")
+
     def test_hostile_names_stay_text_in_links_and_ids(self):
         with open(f"{LAB}/crm_mon.xml", encoding="utf-8") as file:
             status = file.read()

@@ -117,7 +117,7 @@ static void an_unchecked_server_is_only_doubted_where_no_other_answers(void **st
 					    : "holter do server-maint img/node2");
 		assert_string_equal(offline->otherwise,
 				    answers ? "if node2 does not answer, switch it on"
-					    : "then the same for its other unchecked servers; if "
+					    : "do the same for its other unchecked servers; if "
 					      "the stop was a mistake, switch node2 on, or");
 		assert_string_equal(judged.problems->users,
 				    answers ? "every checked service is up"
@@ -125,6 +125,43 @@ static void an_unchecked_server_is_only_doubted_where_no_other_answers(void **st
 					      "on node2 have no checks");
 		judged_done(&judged);
 	}
+}
+
+/* The plane with node2 stopped and its checked server down; the backend "img" has an unchecked server there. */
+static struct plane plane_with_unchecked(bool has_second)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 1);
+	p.nodes[1]->expected_up = TRI_FALSE;
+	plane_stop(p.galera[1]);
+	plane_server(p.servers[1], HAP_STATE_DOWN, "DOWN");
+	if (has_second)
+		builder_row(p.b, HAP_SERVER, "img", "node1", "no check");
+	builder_row(p.b, HAP_SERVER, "img", "node2", "no check");
+	builder_row(p.b, HAP_BACKEND, "img", "BACKEND", "UP");
+	return p;
+}
+
+static void assert_offline_step(struct plane *p, const char *command)
+{
+	struct judged judged = judged_build(p->b);
+	assert_string_equal(judged_find(&judged, "node-offline", "node2")->command, command);
+	judged_done(&judged);
+}
+
+static void a_server_that_may_still_serve_is_not_taken_out(void **state)
+{
+	static const char start[] = "ssh node2 systemctl start pacemaker";
+	struct plane p = plane_with_unchecked(true);
+	assert_offline_step(&p, "holter do server-maint img/node2");
+	p = plane_with_unchecked(false); /* the last one of its backend */
+	assert_offline_step(&p, start);
+	p = plane_with_unchecked(true); /* the host runs */
+	p.members[1]->member = TRI_TRUE;
+	assert_offline_step(&p, start);
+	p = plane_with_unchecked(true); /* no check says anything about the host */
+	plane_server(p.servers[1], HAP_STATE_NO_CHECK, "no check");
+	assert_offline_step(&p, start);
 }
 
 /* The state of a backup server is no reason while there are ordinary servers. */
@@ -859,6 +896,7 @@ int main(void)
 		cmocka_unit_test(a_server_whose_checks_succeed_again_is_coming_up),
 		cmocka_unit_test(a_suggested_command_uses_the_port_of_the_check),
 		cmocka_unit_test(backend_down_has_the_reason_that_its_servers_share),
+		cmocka_unit_test(a_server_that_may_still_serve_is_not_taken_out),
 		cmocka_unit_test(an_unchecked_server_is_only_doubted_where_no_other_answers),
 		cmocka_unit_test(backend_down_has_the_reason_of_those_that_should_serve),
 		cmocka_unit_test(free_slots_of_a_template_are_one_line),

@@ -329,7 +329,6 @@ static void runs_on_several_nodes(void **state)
 	judged_done(&judged);
 }
 
-/* Users miss the resource all the same. A fencing device is missed only when a node is lost. */
 /* The stop that follows a failure takes seconds. One that comes days later has another cause. */
 static void a_resource_is_not_down_since_a_failure_that_it_survived(void **state)
 {
@@ -348,6 +347,7 @@ static void a_resource_is_not_down_since_a_failure_that_it_survived(void **state
 	}
 }
 
+/* Users miss the resource all the same. A fencing device is missed only when a node is lost. */
 static void an_unmanaged_stopped_resource_is_down(void **state)
 {
 	for (int all = 0; all <= 1; all++) {
