@@ -102,7 +102,6 @@ struct rule_context {
 	const char *losses[8]; /* user_impact.c: names of what is down */
 	size_t loss_count; /* includes those beyond `losses` */
 	bool losses_known;
-	bool losses_whole; /* one of them is more than some failed requests */
 	bool losses_named; /* the first problem names all of them */
 	bool moving_named; /* a node's problem names the resources that are moving */
 	size_t addresses_down; /* services behind one may reach nobody */
@@ -279,10 +278,13 @@ void rules_set_source_causes(struct rule_context *j);
 /* impact.c: adds the names of resources that are down to their root cause. */
 void rules_name_missed(struct rule_context *j);
 
-/* user_impact.c: finds the things that are down, after all rules; then describes the effect, if the first problem names all
- * of them: "every service is up", "only batch is affected"; NULL if there are more, or that is not known. */
+/* user_impact.c: finds the things that are down, after all rules; then describes the effect: "every service is up", "only batch is
+ * affected"; NULL if that is not known. */
 void rules_find_losses(struct rule_context *j);
 const char *rules_users_words(struct rule_context *j, const struct problem *worst);
+
+/* See problems.request_losses. */
+const uint8_t *rules_request_losses(struct rule_context *j);
 
 /* lost_requests.c: finds frontends and backends, with their counters; before the rules. */
 void rules_prepare_served(struct rule_context *j);

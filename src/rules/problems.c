@@ -380,6 +380,7 @@ struct problems *problems_end(struct rule_context *j)
 	problems->cause_brief = problems->users == NULL ? NULL : j->cause_brief;
 	problems->users_short = j->users_short;
 	problems->reaches = j->reaches;
+	problems->request_losses = rules_request_losses(j);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);
 	problems->held = j->held;

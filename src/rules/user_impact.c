@@ -25,7 +25,7 @@
 
 /* The bytes of a line of narrow block letters on a wall of 80 columns, and of 120. */
 #define BRIEF_MOST 18
-#define WIDE_MOST  27
+#define WIDE_MOST  30
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
@@ -57,8 +57,6 @@ static bool user_impact_is_of_requests(const struct problem *problem)
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
 static void user_impact_add_loss(struct rule_context *j, const char *name, size_t problem)
 {
-	j->losses_whole = j->losses_whole || problem == PROBLEM_NO_CAUSE ||
-			  !user_impact_is_of_requests(&j->items[problem]);
 	if (text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), name))
 		return;
 	if (j->loss_count < ARRAY_SIZE(j->losses))
@@ -78,9 +76,6 @@ static const char *user_impact_unit_name(const struct rule_context *j, const cha
 static const char *user_impact_lost_name(const struct rule_context *j, size_t problem)
 {
 	const char *subject = j->items[problem].subject;
-	/* Users know the service, and not its server. */
-	if (user_impact_is_of_requests(&j->items[problem]))
-		return arena_strndup(j->arena, subject, strcspn(subject, "/"));
 	const char *unit = user_impact_unit_name(j, subject);
 	return rules_find(&j->application_problems, unit) == problem ? unit : subject;
 }
@@ -157,8 +152,8 @@ void rules_find_losses(struct rule_context *j)
 		const struct problem *p = &j->items[i];
 		j->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
 		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING &&
-		    p->subject[0] != '\0' && !rules_is_connection(j, p->subject) &&
-		    j->loss_count <= ARRAY_SIZE(j->losses))
+		    !user_impact_is_of_requests(p) && p->subject[0] != '\0' &&
+		    !rules_is_connection(j, p->subject) && j->loss_count <= ARRAY_SIZE(j->losses))
 			user_impact_add_loss(j, user_impact_lost_name(j, i), i);
 	}
 	if (!j->losses_known)
@@ -346,6 +341,15 @@ static const struct cluster_node *user_impact_unchecked_node(const struct cluste
 	return NULL;
 }
 
+static bool user_impact_has_unchecked(const struct cluster *c)
+{
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (user_impact_unchecked_node(c, &c->services[i]) != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* Describes the services of which some requests go to a node that has gone. NULL: there is none. Each HAProxy has the same ones. */
 static const char *user_impact_unchecked_words(struct rule_context *j)
 {
@@ -366,7 +370,7 @@ static const char *user_impact_unchecked_words(struct rule_context *j)
 	if (names.count == 0)
 		return NULL;
 	const char *who = user_impact_fitting_names(j, &names);
-	const char *named = rules_words(j, who, " FAILING?");
+	const char *named = rules_words(j, who, ": ERRORS?");
 	j->users_brief = strlen(named) <= BRIEF_MOST ? named : "REQUESTS MAY FAIL";
 	j->users_wide = rules_words(j, who, " REQUESTS MAY FAIL");
 	j->users_short = rules_words(j, "requests to ", who, " may fail now");
@@ -516,7 +520,8 @@ static void user_impact_name_services(struct rule_context *j, bool is_sure)
 	const char *list = j->losses[0];
 	/* The second headline has the names, so the first one can say which layer has failed. */
 	if (user_impact_do_servers_refuse(j))
-		j->cause_brief = "NO APP SERVER UP";
+		j->cause_brief = j->cluster->counts.haproxy.servers_up == 0 ? "NO APP SERVER UP"
+									    : "APP SERVERS DOWN";
 	const char *state = is_sure ? " DOWN" : " LIKELY DOWN";
 	for (size_t named = 1; named <= j->loss_count; named++) {
 		size_t rest = j->loss_count - named;
@@ -549,28 +554,88 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	return rules_words(j, "only ", names, " is affected");
 }
 
-/* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more.
- * NULL: it says all that is known. */
-static const char *user_impact_at_least_words(struct rule_context *j, const struct problem *worst)
+/* Users know the service of such a problem, and not its server. */
+static const char *user_impact_service_of(struct rule_context *j, const struct problem *problem)
+{
+	return arena_strndup(j->arena, problem->subject, strcspn(problem->subject, "/"));
+}
+
+/* The services that are up and lose requests. */
+static struct names user_impact_find_failing(struct rule_context *j)
+{
+	const char **items = arena_array(j->arena, j->count + 1, sizeof(*items));
+	struct names names = { items, 0 };
+	struct map seen = { 0 };
+	for (size_t i = 0; i < j->count; i++) {
+		const struct problem *p = &j->items[i];
+		if (p->severity < SEVERITY_WARNING || !user_impact_is_of_requests(p))
+			continue;
+		const char *service = user_impact_service_of(j, p);
+		if (map_add(&seen, service, 0))
+			items[names.count++] = service;
+	}
+	map_done(&seen);
+	return names;
+}
+
+const uint8_t *rules_request_losses(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	struct map gravest = { 0 }; /* severities by backend */
+	uint8_t *losses = NULL;
+	for (size_t i = 0; i < j->count; i++) {
+		const struct problem *p = &j->items[i];
+		if (!user_impact_is_of_requests(p))
+			continue;
+		const char *service = user_impact_service_of(j, p);
+		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
+			map_set(&gravest, service, p->severity);
+		if (losses == NULL)
+			losses = arena_array(j->arena, c->service_count + 1, sizeof(*losses));
+	}
+	for (size_t i = 0; losses != NULL && i < c->service_count; i++) {
+		const size_t severity = map_get(&gravest, c->services[i].backend);
+		losses[i] = severity == MAP_NONE ? SEVERITY_OK : (uint8_t)severity;
+	}
+	map_done(&gravest);
+	return losses;
+}
+
+/* Describes services that lose requests. NULL: there is none, or the gravest problem says it. */
+static const char *user_impact_failing_words(struct rule_context *j, const struct problem *worst,
+					     const struct names *failing)
+{
+	if (failing->count == 0 || same_text(worst->said.kind, "clients of"))
+		return NULL;
+	const char *who = failing->count == 1 ? failing->items[0]
+					      : rules_text(j, "%zu services", failing->count);
+	const char *brief = rules_words(j, who, ": ERRORS");
+	j->users_brief = strlen(brief) <= BRIEF_MOST ? brief : "SOME REQUESTS FAIL";
+	j->users_wide =
+		rules_words(j, who, failing->count == 1 ? " LOSES REQUESTS" : " LOSE REQUESTS");
+	j->users_short = rules_words(j, "some requests to ", who, " fail");
+	const struct cluster_node *node = cluster_node_find(j->cluster, worst->subject);
+	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
+	    node->servers_up > 0)
+		return rules_words(j, j->users_short, " until HAProxy drops ", node->name);
+	return rules_words(j, "some requests to ", user_impact_fitting_names(j, failing), " fail");
+}
+
+/* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more. */
+static const char *user_impact_at_least_words(struct rule_context *j, const struct names *failing)
 {
 	/* The search for losses ends when `losses` is full. */
 	const bool has_more = j->loss_count > ARRAY_SIZE(j->losses);
 	const struct names known = { j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)) };
-	if (known.count == 0 || (!j->losses_whole && user_impact_is_of_requests(worst)))
-		return NULL;
 	const char *who = has_more ? rules_words(j, j->losses[0], " and many more")
 				   : user_impact_fitting_names(j, &known);
-	if (!j->losses_whole) {
-		j->users_brief = "SOME REQUESTS FAIL";
-		j->users_short = "some requests fail or wait";
-		return rules_words(j, "some requests to ", who, " fail or wait");
-	}
 	const char *hit = rules_words(j, j->losses[0], " HIT");
-	j->users_brief = has_more                    ? "MANY PARTS HIT"
+	j->users_brief = has_more || failing->count > 0 ? "SEVERAL PARTS HIT"
 			 : j->loss_count > 1         ? rules_text(j, "%zu PARTS HIT", j->loss_count)
 			 : strlen(hit) <= BRIEF_MOST ? hit
 						     : "1 PART HIT";
-	return rules_words(j, "at least ", who, j->loss_count == 1 ? " is" : " are", " affected");
+	return rules_words(j, "at least ", who, j->loss_count == 1 ? " is" : " are", " affected",
+			   failing->count > 0 ? ", and some requests fail" : "");
 }
 
 const char *rules_users_words(struct rule_context *j, const struct problem *worst)
@@ -578,7 +643,7 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	if (j->users_unknown != NULL)
 		return j->users_unknown;
 	const char *full = user_impact_full_words(j, worst);
-	j->users_brief = full != NULL ? "CLIENTS WAIT" : NULL;
+	j->users_brief = full != NULL ? "CLIENTS WAIT/FAIL" : NULL;
 	if (full != NULL)
 		return full;
 	if (worst->severity < SEVERITY_WARNING || !j->pacemaker_now || j->may_run_unseen ||
@@ -588,17 +653,21 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 		return user_impact_address_words(j);
 	if (!j->losses_known)
 		return NULL;
-	const char *names = j->clients_lose ? NULL : user_impact_loss_names(j);
-	if (names == NULL || (j->loss_count > 0 && user_impact_is_unwatched(j)))
-		return user_impact_at_least_words(j, worst);
+	const struct names failing = user_impact_find_failing(j);
+	const char *names = j->clients_lose || failing.count > 0 ? NULL : user_impact_loss_names(j);
+	if (names == NULL && j->loss_count == 0)
+		return user_impact_failing_words(j, worst, &failing);
+	if (names == NULL || (j->loss_count > 0 && (user_impact_is_unwatched(j) ||
+						    user_impact_has_unchecked(j->cluster))))
+		return user_impact_at_least_words(j, &failing);
 	if (j->loss_count > 0)
 		return user_impact_loss_words(j, worst, names);
 	const struct application *taken_over = user_impact_find_takeover(j->cluster);
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
 	if (all_run && strcmp(worst->code, "maintenance-mode") == 0) {
-		j->users_brief = "UP, NO FAILOVER";
-		j->users_wide = "NO OUTAGE SEEN, NO FAILOVER";
+		j->users_brief = "UP, FAILOVER OFF";
+		j->users_wide = "NO OUTAGE SEEN, FAILOVER OFF";
 	}
 	const struct application *a = FIND_BY(
 		j->cluster->applications, j->cluster->application_count, title, worst->said.name);

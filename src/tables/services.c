@@ -67,8 +67,11 @@ CELL(service_status)
 	const char *own = backend_of(wc, row)->status;
 	if (words_service_is_unchecked(wc, service))
 		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
-	if (status != own)
-		return cell_text_as(status, mark_severity(mark(wc, row)));
+	if (status != own) {
+		struct field field = cell_text_as(status, mark_severity(mark(wc, row)));
+		field.plain = service_reach(wc, service) == REACH_WELL ? own : NULL;
+		return field;
+	}
 	if (failing > 0 && status != NULL) {
 		snprintf(scratch, SCRATCH_SIZE, "%s, %zu check%s", status, failing,
 			 failing == 1 ? " fails" : "s fail");

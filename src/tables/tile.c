@@ -109,7 +109,8 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 	tile->word = text_or(service_word(wc, service), "?");
 	/* Servers do not matter if clients cannot reach the service, and prove nothing without checks. */
 	if (service->servers_total > 0 && service_reach(wc, service) == REACH_WELL &&
-	    !words_service_is_unchecked(wc, service))
+	    !words_service_is_unchecked(wc, service) &&
+	    words_service_losing(wc, service) < SEVERITY_WARNING)
 		tile->word = arena_printf(arena, "%s %zu/%zu", tile->word,
 					  service_up(cluster, service), service->servers_total);
 	size_t failing = words_service_count_failing(cluster, service);

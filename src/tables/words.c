@@ -397,6 +397,15 @@ static const struct {
 	[REACH_NONE] = { MARK_CRITICAL, "UNREACHABLE" },
 };
 
+enum severity words_service_losing(const struct world_cluster *wc,
+				   const struct cluster_service *service)
+{
+	return wc->problems == NULL || wc->problems->request_losses == NULL
+		       ? SEVERITY_OK
+		       : (enum severity)
+				 wc->problems->request_losses[service - wc->cluster->services];
+}
+
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct cluster *cluster = wc->cluster;
@@ -413,7 +422,9 @@ enum mark service_mark(const struct world_cluster *wc, const struct cluster_serv
 		else if (server->mark == MARK_INFO)
 			mark = MARK_INFO;
 	}
-	return mark;
+	const enum severity losing = words_service_losing(wc, service);
+	return losing >= SEVERITY_WARNING && losing > mark_severity(mark) ? mark_of_severity(losing)
+									  : mark;
 }
 
 size_t words_service_count_failing(const struct cluster *cluster,
@@ -439,6 +450,9 @@ const char *service_word(const struct world_cluster *wc, const struct cluster_se
 	enum reach reach = backend->state == HAP_STATE_UP ? service_reach(wc, service) : REACH_WELL;
 	if (words_service_is_unchecked(wc, service))
 		return "not checked";
+	if (reach == REACH_WELL && backend->state == HAP_STATE_UP &&
+	    words_service_losing(wc, service) >= SEVERITY_WARNING)
+		return "UP, errors";
 	return reach == REACH_WELL ? backend->status : reaches[reach].word;
 }
 

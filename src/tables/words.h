@@ -194,7 +194,11 @@ bool server_is_in_use(const struct cluster *cluster, const struct cluster_proxy 
 /* Servers of a service that are in use, its backups too. */
 size_t service_up(const struct cluster *cluster, const struct cluster_service *service);
 
-/* How a service stands for people: as its backend, worse where nobody reaches it, or WARNING where one of its servers is broken. */
+/* The severity of the requests that a service loses; OK: it loses none. */
+enum severity words_service_losing(const struct world_cluster *wc,
+				   const struct cluster_service *service);
+
+/* How a service stands for people: as its backend, worse where nobody reaches it or it loses requests, or WARNING where one of its servers is broken. */
 enum mark service_mark(const struct world_cluster *wc, const struct cluster_service *service);
 
 /* The servers of a service that fail their checks, and are not down yet. */
@@ -205,7 +209,7 @@ size_t words_service_count_failing(const struct cluster *cluster,
 bool words_service_is_unchecked(const struct world_cluster *wc,
 				const struct cluster_service *service);
 
-/* The state of a service in a word: "UP", "DOWN", "UNREACHABLE", "not checked"; may be NULL. */
+/* The state of a service in a word: "UP", "DOWN", "UNREACHABLE", "not checked", "UP, errors"; may be NULL. */
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service);
 
 /* How many of a hundred requests were answered lately; none where that is not known. */

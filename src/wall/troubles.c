@@ -53,6 +53,7 @@ struct trouble {
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
 	const char *note; /* behind a command: "(if a mistake)"; or NULL */
 	int next_lines;
+	bool is_tight; /* what people lose has taken the empty line behind it */
 	bool whole; /* the block letters say all of the headline */
 };
 
@@ -109,7 +110,7 @@ static int big_lines(const struct trouble *trouble)
 		lines++; /* between the two */
 	else if (trouble->users != NULL)
 		lines += AIRY_LINES;
-	return lines > 0 ? lines + 1 : 0; /* and behind them */
+	return lines > 0 ? lines + !trouble->is_tight : 0; /* and behind them */
 }
 
 /* The lines that the first one in block letters may take: its name matters more than how many others there are. */
@@ -153,7 +154,8 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 		problem->since_ms != CLOCK_UNKNOWN
 			? now_ms - problem->since_ms
 			: verdict_least_age(picture_cluster(picture), problem, now_ms);
-	/* Others on its line may be new, and a resource that is down has the time of a failure that it may have survived. */
+	/* Others on its line may be new, and a status without operations dates a resource that is down by a failure that it may have
+	 * survived. */
 	if (age_ms < 2 * DAY_LENGTH_MS || problem->over || trouble->said->also.count > 0 ||
 	    strcmp(problem->code, "resource-stopped") == 0)
 		return NULL;
@@ -163,7 +165,7 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 				    troubles_short_form(trouble, rule, width, picture->arena),
 				    days);
 	/* "MAINTENANCE 30 DAYS" would be read as a plan, and "MAINT" alone as the state of a server. */
-	return width < WIDE_ROOM ? arena_printf(picture->arena, "CLUSTER MAINT %dD", days)
+	return width < WIDE_ROOM ? arena_printf(picture->arena, "CLUSTER MAINT %d D", days)
 				 : arena_printf(picture->arena, "IN MAINTENANCE %d DAYS", days);
 }
 
@@ -175,6 +177,18 @@ static const char *troubles_own_form(const struct trouble *trouble, const struct
 	    problems->cause_brief != NULL)
 		return problems->cause_brief;
 	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
+}
+
+/* The short form with a name that only narrow letters have room for: "CONTROLLER-1 LOST"; or NULL. */
+static const char *troubles_named_form(const struct trouble *trouble,
+				       const struct problem_rule *rule, struct arena *arena)
+{
+	const char *name = trouble->said->name;
+	const char *rest = strchr(rule->brief, ' ');
+	if (!rule->names_thing || name == NULL || rest == NULL || trouble->said->also.count > 0 ||
+	    text_width(name) > NAME_MOST || text_width(name) + text_width(rest) <= SHORT_MOST)
+		return NULL;
+	return arena_printf(arena, "%s%s", name, rest);
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -193,6 +207,9 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 		return trouble->whole;
 	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture), room, lines,
 			    picture->ascii))
+		return true;
+	if (bigtext_squeeze(&trouble->big, troubles_named_form(trouble, rule, picture->arena), room,
+			    lines, picture->ascii))
 		return true;
 	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
 				      rule->brief };
@@ -483,7 +500,13 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	/* What people lose and what to do are worth more than large letters for the other problems. */
 	spare = choose_users(&plan, picture, width, spare);
 	plan.height = add_next(&plan, picture, width, spare);
-	plan.height += troubles_add_cost(&plan, picture, width, spare - plan.height);
+	if (spare == plan.height && plan.count > 1 && big_lines(plan.items) > 0) {
+		plan.items[0].is_tight = troubles_add_cost(&plan, picture, width, 1) > 0;
+		plan.height += plan.items[0].is_tight;
+		spare += plan.items[0].is_tight;
+	} else {
+		plan.height += troubles_add_cost(&plan, picture, width, spare - plan.height);
+	}
 	spare = troubles_enlarge_others(&plan, picture, width, spare - plan.height);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);
@@ -613,7 +636,7 @@ void troubles_draw(const struct picture *picture, struct surface *surface, struc
 		y += trouble->lines;
 		y += troubles_draw_steps(trouble, role, surface,
 					 (struct rect){ rect.x, y, rect.width, 0 });
-		y += big_lines(trouble) > 0 ? 1 : 0;
+		y += big_lines(trouble) > 0 && !trouble->is_tight;
 	}
 	draw_more(&plan, surface, rect, y);
 }

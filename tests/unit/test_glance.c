@@ -588,7 +588,7 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 31 d)"));
 	world->now_ms -= 3600000;
 	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 30 d)"));
-	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, NO FAILOVER");
+	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, FAILOVER OFF");
 	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
 	assert_true(shown_has(*state, LINE_ANY, "--delete  (if a mistake)"));
 	/* A condition below its command would be read too late. */
@@ -817,7 +817,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api, database");
-	assert_string_equal(f->w.problems->users_wide, "web, api +1 LIKELY DOWN");
+	assert_string_equal(f->w.problems->users_wide, "web, api, database LIKELY DOWN");
 	show_lab(f, "failed-blocked", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
 }

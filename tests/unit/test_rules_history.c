@@ -11,6 +11,7 @@
 #include "changes/history.h"
 #include "support/plane.h"
 #include "support/test.h"
+#include "tables/words.h"
 
 #define NOW BUILDER_NOW_MS
 
@@ -64,11 +65,18 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	}
 	judged = refusals_look(h, 30, false);
 	assert_string_equal(judged.problems->items[0].code, "node-offline");
-	assert_string_equal(judged.problems->users, "some requests to galera fail or wait");
-	assert_string_equal(judged.problems->users_brief, "SOME REQUESTS FAIL");
+	assert_string_equal(judged.problems->users,
+			    "some requests to galera fail until HAProxy drops node3");
+	assert_string_equal(judged.problems->users_brief, "galera: ERRORS");
+	const struct world_cluster wc = { .cluster = judged.cluster,
+					  .problems = judged.problems,
+					  .snapshot = judged.cluster->snapshot };
+	assert_string_equal(service_word(&wc, judged.cluster->services), "UP, errors");
+	assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_CRITICAL);
 	judged_done(&judged);
 	judged = refusals_look(h, 35, true);
-	assert_string_equal(judged.problems->users, "at least haproxy and galera are affected");
+	assert_string_equal(judged.problems->users,
+			    "at least haproxy is affected, and some requests fail");
 	judged_done(&judged);
 	history_free(h);
 }

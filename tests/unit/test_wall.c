@@ -327,16 +327,16 @@ static void a_long_headline_is_read_from_afar(void **state)
 		strstr(dump.data, "\n   users  new connections to web and api wait or fail\n"));
 	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
 	board_free(board);
-	/* HAPROXY FULL, CLIENTS WAIT: a small wall has both rows, too, and lines below them in which no name is cut. */
+	/* HAPROXY FULL, CLIENTS WAIT/FAIL: a small wall has both rows, too, and lines below them in which no name is cut. */
 	board = board_new(&options, 80, 24);
 	bytes_done(&dump);
 	surface_dump(board_draw(board, &world, 0, &rings), &dump);
 	assert_non_null(
 		strstr(dump.data,
 		       "\n   █   █ ▄▀▀▀▄ █▀▀▀▄ █▀▀▀▄ ▄▀▀▀▄ █   █ █   █     █▀▀▀▀ █   █ █     █\n"));
-	assert_non_null(
-		strstr(dump.data,
-		       "\n   ▄▀▀▀▀ █     ▀█▀ █▀▀▀▀ █▄  █ ▀▀█▀▀ ▄▀▀▀▀     █   █ ▄▀▀▀▄ ▀█▀ ▀▀█▀▀\n"));
+	assert_non_null(strstr(
+		dump.data,
+		"\n   ▄▀▀ █   ▀█▀ █▀▀ █▄ █ ▀█▀ ▄▀▀   █   █ ▄▀▄ ▀█▀ ▀█▀     █ █▀▀ ▄▀▄ ▀█▀ █\n"));
 	assert_non_null(strstr(dump.data, "haproxy:lb takes no new connections: 100 are open"));
 	bytes_done(&dump);
 	board_free(board);

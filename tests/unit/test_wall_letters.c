@@ -113,10 +113,13 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		  80,
 		  { "NO APP SERVER UP", "WEB, API, DATABASE" },
 		  "(+13 effects)" },
-		{ "http-all-down", 120, { "NO APP SERVER UP", "WEB, API +1 LIKELY DOWN" }, NULL },
+		{ "http-all-down",
+		  120,
+		  { "NO APP SERVER UP", "WEB, API, DATABASE LIKELY DOWN" },
+		  NULL },
 		{ "node-offline",
 		  80,
-		  { "NODE3 OFFLINE", "STATIC FAILING?" },
+		  { "NODE3 OFFLINE", "STATIC: ERRORS?" },
 		  "next   holter do server-maint static/node3" },
 		{ "node-offline", 120, { "NODE3 IS OFFLINE", "STATIC REQUESTS MAY FAIL" }, NULL },
 	};
@@ -137,11 +140,11 @@ static void a_forgotten_maintenance_has_its_age(void **state)
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &now_ms));
 	set_now(&scene, now_ms);
 	assert_wall(&scene.world, 80,
-		    (const char *[]){ "CLUSTER MAINT 31D", "UP, NO FAILOVER", NULL },
+		    (const char *[]){ "CLUSTER MAINT 31 D", "UP, FAILOVER OFF", NULL },
 		    "undo?  crm_attribute");
 	assert_wall(
 		&scene.world, 120,
-		(const char *[]){ "IN MAINTENANCE 31 DAYS", "NO OUTAGE SEEN, NO FAILOVER", NULL },
+		(const char *[]){ "IN MAINTENANCE 31 DAYS", "NO OUTAGE SEEN, FAILOVER OFF", NULL },
 		"--delete  (if a mistake)");
 	scene_done(&scene);
 }
@@ -160,6 +163,22 @@ static void a_cluster_without_a_name_has_none_in_block_letters(void **state)
 	scene_done(&scene);
 }
 
+/* Most nodes have a longer name than "node3". */
+static void narrow_letters_keep_a_long_name(void **state)
+{
+	struct scene scene;
+	scene_lab(&scene, "failed-blocked");
+	struct problem item = scene.problems->items[0];
+	struct problems renamed = *scene.problems;
+	item.said.name = "billing-job";
+	renamed.items = &item;
+	renamed.count = 1;
+	renamed.crowds = NULL;
+	scene.wc.problems = &renamed;
+	assert_wall(&scene.world, 80, (const char *[]){ "BILLING-JOB FAILED", NULL }, NULL);
+	scene_done(&scene);
+}
+
 static void a_copy_that_is_out_of_sync_is_named(void **state)
 {
 	struct built built = built_hana(false);
@@ -168,7 +187,7 @@ static void a_copy_that_is_out_of_sync_is_named(void **state)
 	assert_wall(&world, 80,
 		    (const char *[]){ "QAS", "CRITICAL", "SUED1 OUT OF SYNC",
 				      "SAP HANA UP, NO SPARE", NULL },
-		    NULL);
+		    "\n   users  not affected so far");
 	assert_wall(&world, 120,
 		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO FAILOVER", NULL },
 		    NULL);
@@ -247,6 +266,7 @@ int main(void)
 		cmocka_unit_test(each_situation_has_its_problem_and_its_cost),
 		cmocka_unit_test(a_forgotten_maintenance_has_its_age),
 		cmocka_unit_test(a_cluster_without_a_name_has_none_in_block_letters),
+		cmocka_unit_test(narrow_letters_keep_a_long_name),
 		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
 		cmocka_unit_test(an_old_failure_has_its_age),
 		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
