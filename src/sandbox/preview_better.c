@@ -211,14 +211,14 @@ static void preview_better_evacuate_first(struct preview *preview, const char *c
 	const bool fences = strcmp(command, "fence") == 0 && interrupts;
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
 		return;
-	preview->better = arena_printf(preview->arena, "evacuate %s instead", node);
+	/* Resources move for as long as they do without the drain. */
+	preview->better = arena_printf(preview->arena, "evacuate %s instead%s", node,
+				       interrupts && !fences ? " (same outage)" : "");
 	preview->better_command = "evacuate";
 	preview->better_way = fences ? "move clients away first" : "drain, then standby";
-	/* Resources move for as long as they do without the drain. */
 	preview->better_gain =
-		fences       ? "move clients away first, while it still works; then fence it"
-		: interrupts ? "the outage is the same, but open sessions finish; standby cuts them"
-			     : "open sessions finish; standby cuts them";
+		fences ? "move clients away first, while it still works; then fence it"
+		       : "it lets open sessions finish first; standby cuts them";
 }
 
 /* Whether a part of the moved resource starts on the other node. */
