@@ -523,6 +523,8 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		p->otherwise = nodes_way_back(j, node, p);
 	}
 	nodes_explain_corosync(j, p, i);
+	if (p->command != NULL && strstr(p->command, "will.be.fenced") != NULL)
+		p->command_does = "why it was fenced";
 	rules_set_cause(j, p, j->loopback);
 	j->node_lost[i] = rules_last(j);
 }

@@ -47,11 +47,11 @@ static bool user_impact_is_read_first(const struct rule_context *j, size_t cause
 				  strcmp(j->items[cause].code, j->items[worst].code) == 0);
 }
 
-/* Whether a problem is about some requests of a service that is up. */
+/* Whether a problem is about a part of the requests to a service that is up. */
 static bool user_impact_is_of_requests(const struct problem *problem)
 {
-	return same_text(problem->said.kind, "clients of") ||
-	       strcmp(problem->code, "server-fails-requests") == 0;
+	return problem->kind == PROBLEM_LOSS && (same_text(problem->said.kind, "clients of") ||
+						 same_text(problem->said.kind, "server"));
 }
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
@@ -370,7 +370,7 @@ static const char *user_impact_unchecked_words(struct rule_context *j)
 	if (names.count == 0)
 		return NULL;
 	const char *who = user_impact_fitting_names(j, &names);
-	const char *named = rules_words(j, who, ": ERRORS?");
+	const char *named = rules_words(j, who, " MAY FAIL");
 	j->users_brief = strlen(named) <= BRIEF_MOST ? named : "REQUESTS MAY FAIL";
 	j->users_wide = rules_words(j, who, " REQUESTS MAY FAIL");
 	j->users_short = rules_words(j, "requests to ", who, " may fail now");
@@ -520,8 +520,7 @@ static void user_impact_name_services(struct rule_context *j, bool is_sure)
 	const char *list = j->losses[0];
 	/* The second headline has the names, so the first one can say which layer has failed. */
 	if (user_impact_do_servers_refuse(j))
-		j->cause_brief = j->cluster->counts.haproxy.servers_up == 0 ? "NO APP SERVER UP"
-									    : "APP SERVERS DOWN";
+		j->cause_brief = "SERVERS REFUSE";
 	const char *state = is_sure ? " DOWN" : " LIKELY DOWN";
 	for (size_t named = 1; named <= j->loss_count; named++) {
 		size_t rest = j->loss_count - named;
@@ -585,7 +584,7 @@ const uint8_t *rules_request_losses(struct rule_context *j)
 	uint8_t *losses = NULL;
 	for (size_t i = 0; i < j->count; i++) {
 		const struct problem *p = &j->items[i];
-		if (!user_impact_is_of_requests(p))
+		if (!user_impact_is_of_requests(p) && strcmp(p->code, "server-fails-requests") != 0)
 			continue;
 		const char *service = user_impact_service_of(j, p);
 		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
@@ -601,24 +600,32 @@ const uint8_t *rules_request_losses(struct rule_context *j)
 	return losses;
 }
 
+/* Whether HAProxy still uses the servers of an offline node, and its checks are about to end that. */
+static bool user_impact_is_being_dropped(const struct cluster_node *node)
+{
+	return node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
+	       node->servers_failing > 0 && node->servers_no_check == 0;
+}
+
 /* Describes services that lose requests. NULL: there is none, or the gravest problem says it. */
 static const char *user_impact_failing_words(struct rule_context *j, const struct problem *worst,
 					     const struct names *failing)
 {
 	if (failing->count == 0 || same_text(worst->said.kind, "clients of"))
 		return NULL;
-	const char *who = failing->count == 1 ? failing->items[0]
-					      : rules_text(j, "%zu services", failing->count);
-	const char *brief = rules_words(j, who, ": ERRORS");
-	j->users_brief = strlen(brief) <= BRIEF_MOST ? brief : "SOME REQUESTS FAIL";
-	j->users_wide =
-		rules_words(j, who, failing->count == 1 ? " LOSES REQUESTS" : " LOSE REQUESTS");
-	j->users_short = rules_words(j, "some requests to ", who, " fail");
+	const char *lose = failing->count == 1 ? " loses some requests" : " lose some requests";
+	const char *counted = failing->count == 1 ? failing->items[0]
+						  : rules_text(j, "%zu services", failing->count);
+	const char *first = sentence_names_words(failing, 1, j->arena);
+	const char *who = user_impact_fitting_names(j, failing);
+	j->users_brief = "SOME REQUESTS FAIL";
+	j->users_wide = rules_words(j, counted, lose);
+	j->users_short = rules_words(j, first, lose);
 	const struct cluster_node *node = cluster_node_find(j->cluster, worst->subject);
-	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
-	    node->servers_up > 0)
-		return rules_words(j, j->users_short, " until HAProxy drops ", node->name);
-	return rules_words(j, "some requests to ", user_impact_fitting_names(j, failing), " fail");
+	if (!user_impact_is_being_dropped(node))
+		return rules_words(j, who, lose);
+	j->users_short = rules_words(j, j->users_short, "; wait for HAProxy");
+	return rules_words(j, who, lose, "; wait, HAProxy drops ", node->name, " by itself");
 }
 
 /* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more. */

@@ -14,14 +14,15 @@
 #include "tables/followed.h"
 #include "tables/problem_card.h"
 #include "tables/verdict.h"
+#include "tables/words.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
 #include "wording/sentence.h"
 
 #define AGE_WIDTH  17 /* "for 59 min 59 s" and a gap */
+#define AGE_NARROW 10 /* "for 59 s" and a gap, where the sentence needs the columns more */
 #define STEP_WIDTH 7 /* "users", "next" or "undo", and a gap */
-#define NOTE_GAP   2
 #define BIG_LEAST  4 /* lines of the smallest block letters */
 #define BIG_SHARE  5 /* block letters take at most two such parts of the height */
 #define BIG_FIRST  5 /* … but the first one may always have so many lines */
@@ -53,6 +54,8 @@ struct trouble {
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
 	const char *note; /* behind a command: "(if a mistake)"; or NULL */
 	int next_lines;
+	const char *advice; /* below a command: what to look for, or to do then; or NULL */
+	int advice_lines;
 	bool is_tight; /* what people lose has taken the empty line behind it */
 	bool whole; /* the block letters say all of the headline */
 };
@@ -170,11 +173,13 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 }
 
 /* A short form that says more than that of the rule; or NULL. That of one problem would hide the others of its line. */
-static const char *troubles_own_form(const struct trouble *trouble, const struct picture *picture)
+static const char *troubles_own_form(const struct trouble *trouble, const struct picture *picture,
+				     int width)
 {
 	const struct problems *problems = problems_of(picture);
+	/* Only the second headline of a wide wall has room to say that the services are down. */
 	if (problems != NULL && trouble->problem == problems->items &&
-	    problems->cause_brief != NULL)
+	    problems->cause_brief != NULL && width >= WIDE_ROOM)
 		return problems->cause_brief;
 	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
 }
@@ -205,7 +210,7 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	trouble->whole = bigtext_fit(&trouble->big, head, room, lines, 1, picture->ascii);
 	if (trouble->whole || rule == NULL)
 		return trouble->whole;
-	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture), room, lines,
+	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture, room), room, lines,
 			    picture->ascii))
 		return true;
 	if (bigtext_squeeze(&trouble->big, troubles_named_form(trouble, rule, picture->arena), room,
@@ -331,7 +336,8 @@ static int troubles_text_width(const struct trouble *trouble, const struct pictu
 			       int width)
 {
 	int age = text_width(troubles_age(trouble, picture));
-	return width - SPACE_SIGN - (age == 0 ? 0 : MAX(age + 2, AGE_WIDTH));
+	return width - SPACE_SIGN -
+	       (age == 0 ? 0 : MAX(age + 2, width < WIDE_ROOM ? AGE_NARROW : AGE_WIDTH));
 }
 
 /* Adds the number of effects to a text, unless that takes another line: it is worth less than the end of the sentence. */
@@ -369,6 +375,19 @@ static void choose_text(const struct plan *plan, const struct picture *picture, 
 	}
 }
 
+/* The lines that a text takes behind the label of a step. */
+static int troubles_step_lines(const char *text, const char *note, int width)
+{
+	struct page page = { 0 };
+	page_begin(&page, width);
+	page_add(&page, ROLE_TEXT, SPACE_SIGN + STEP_WIDTH, text);
+	if (note != NULL)
+		page_tail(&page, ROLE_DIM, note);
+	const int lines = (int)page.count;
+	page_done(&page);
+	return lines;
+}
+
 /* Gives the effect on people a line of its own, as the console does, or two if there are lines to spare. Returns the lines that it
  * takes. */
 static int troubles_add_cost(const struct plan *plan, const struct picture *picture, int width,
@@ -379,11 +398,7 @@ static int troubles_add_cost(const struct plan *plan, const struct picture *pict
 	const struct problems *problems = problems_of(picture);
 	if (spare <= 0 || problems == NULL || users == NULL || trouble->users_whole)
 		return 0;
-	struct page page = { 0 };
-	page_begin(&page, width);
-	page_add(&page, ROLE_TEXT, SPACE_SIGN + STEP_WIDTH, users);
-	const int lines = (int)page.count;
-	page_done(&page);
+	const int lines = troubles_step_lines(users, NULL, width);
 	/* The sentence above may need a second line, too. */
 	spare -= text_width(trouble->text) > troubles_text_width(trouble, picture, width);
 	const bool fits = lines == 1 || (lines == LINES_EACH && spare >= LINES_EACH);
@@ -425,14 +440,34 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	trouble->next = text_or(card.command, card.otherwise);
 	if (trouble->next == NULL)
 		return 0;
-	int left = width - SPACE_SIGN - STEP_WIDTH - text_width(trouble->next);
-	trouble->next_lines = left >= 0 ? 1 : MIN(spare, LINES_EACH);
+	const int lines = troubles_step_lines(trouble->next, NULL, width);
+	trouble->next_lines = MIN(lines, MIN(spare, LINES_EACH));
 	/* A note gets no line of its own: the sentence above needs it more. */
-	if (card.command != NULL && card.note != NULL && left >= text_width(card.note) + NOTE_GAP)
+	if (card.command != NULL && card.note != NULL &&
+	    troubles_step_lines(trouble->next, card.note, width) == trouble->next_lines)
 		trouble->note = card.note;
 	else if (strcmp(card.step, "undo") == 0)
 		trouble->step = "undo?"; /* without its condition it would be read as an order */
 	return trouble->next_lines;
+}
+
+/* Puts the advice below a command, whole or not at all. Returns the lines that it takes. */
+static int troubles_add_advice(const struct plan *plan, const struct picture *picture, int width,
+			       int spare)
+{
+	struct trouble *trouble = &plan->items[0];
+	if (trouble->next == NULL || trouble->problem->command == NULL ||
+	    trouble->problem->otherwise == NULL)
+		return 0;
+	const char *advice = problem_otherwise_words(trouble->problem, picture->arena);
+	const int lines = troubles_step_lines(advice, NULL, width);
+	/* The sentence above may need a second line. */
+	spare -= text_width(trouble->text) > troubles_text_width(trouble, picture, width);
+	if (lines > MIN(spare, LINES_EACH))
+		return 0;
+	trouble->advice = advice;
+	trouble->advice_lines = lines;
+	return lines;
 }
 
 /* Makes its plain text into a page: glyph, age, words. */
@@ -458,6 +493,18 @@ static void choose_wrapped(const struct plan *plan, const struct picture *pictur
 		trouble->lines = page.count > 1 ? LINES_EACH : 1;
 		spare -= trouble->lines - 1;
 		page_done(&page);
+	}
+}
+
+/* A sentence that has one line loses whole parts, and is not cut in the middle of one. */
+static void troubles_shorten(const struct plan *plan, const struct picture *picture, int width)
+{
+	for (int i = 0; i < plan->count; i++) {
+		struct trouble *trouble = &plan->items[i];
+		const int room = troubles_text_width(trouble, picture, width);
+		if (trouble->lines == 1 && text_width(trouble->text) > room &&
+		    text_has_prefix(trouble->text, sentence_whole(trouble->said, picture->arena)))
+			trouble->text = sentence_within(trouble->said, room, picture->arena);
 	}
 }
 
@@ -507,11 +554,13 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	} else {
 		plan.height += troubles_add_cost(&plan, picture, width, spare - plan.height);
 	}
+	plan.height += troubles_add_advice(&plan, picture, width, spare - plan.height);
 	spare = troubles_enlarge_others(&plan, picture, width, spare - plan.height);
 	spare = choose_rest(&plan, picture, width, spare);
 	choose_text(&plan, picture, width);
 	troubles_append_cost(&plan, picture, width);
 	choose_wrapped(&plan, picture, width, spare);
+	troubles_shorten(&plan, picture, width);
 	for (int i = 0; i < plan.count; i++)
 		plan.height += plan.items[i].lines + big_lines(&plan.items[i]);
 	if (big_lines(&plan.items[plan.count - 1]) > 0)
@@ -586,6 +635,10 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 	if (trouble->note != NULL)
 		page_tail(&page, ROLE_DIM, trouble->note);
 	page_limit(&page, (size_t)rect.height);
+	page_cut(&page, false);
+	if (trouble->advice != NULL)
+		page_add(&page, ROLE_TEXT, SPACE_SIGN + STEP_WIDTH, trouble->advice);
+	rect.height += trouble->advice_lines;
 	page_draw(&page, surface, rect);
 	page_done(&page);
 	return rect.height;

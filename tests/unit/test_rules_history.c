@@ -39,7 +39,18 @@ static bool vip_is_told(struct history *h, bool stopped, bool failed, int64_t no
 	return told;
 }
 
-/* The plane after so many seconds, in each of which galera refused 10 of 20 connections. Its third node is lost. */
+/* In each second every server got 10 connections, and one of them refused them. */
+static void refusals_count(struct plane *p, size_t server, int64_t seconds)
+{
+	for (size_t i = 0; i < 3; i++) {
+		p->servers[i]->numbers[HAP_STOT] = 10 * seconds;
+		p->servers[i]->numbers[HAP_ECON] = i == server ? 10 * seconds : 0;
+	}
+	p->backend->numbers[HAP_STOT] = 30 * seconds;
+	p->backend->numbers[HAP_ECON] = 10 * seconds;
+}
+
+/* The plane after so many seconds in which its first server refused connections. Its third node is lost. */
 static struct judged refusals_look(struct history *h, int64_t seconds, bool is_proxy_down)
 {
 	struct plane p = plane_new();
@@ -49,8 +60,7 @@ static struct judged refusals_look(struct history *h, int64_t seconds, bool is_p
 		plane_stop(p.proxy);
 		builder_failure(p.b, "haproxy", "start", "node1", 9, 1);
 	}
-	p.backend->numbers[HAP_STOT] = 20 * seconds;
-	p.backend->numbers[HAP_ECON] = p.servers[0]->numbers[HAP_ECON] = 10 * seconds;
+	refusals_count(&p, 0, seconds);
 	return look(&p, h, NOW + seconds * 1000);
 }
 
@@ -65,19 +75,39 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	}
 	judged = refusals_look(h, 30, false);
 	assert_string_equal(judged.problems->items[0].code, "node-offline");
-	assert_string_equal(judged.problems->users,
-			    "some requests to galera fail until HAProxy drops node3");
-	assert_string_equal(judged.problems->users_brief, "galera: ERRORS");
+	assert_string_equal(judged.problems->users, "galera loses some requests");
+	assert_string_equal(judged.problems->users_brief, "SOME REQUESTS FAIL");
 	const struct world_cluster wc = { .cluster = judged.cluster,
 					  .problems = judged.problems,
 					  .snapshot = judged.cluster->snapshot };
 	assert_string_equal(service_word(&wc, judged.cluster->services), "UP, errors");
-	assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_CRITICAL);
+	assert_int_equal(service_mark(&wc, judged.cluster->services), MARK_WARNING);
 	judged_done(&judged);
 	judged = refusals_look(h, 35, true);
 	assert_string_equal(judged.problems->users,
 			    "at least haproxy is affected, and some requests fail");
 	judged_done(&judged);
+	history_free(h);
+}
+
+/* Only the server on the lost node refuses, and its checks have begun to fail. */
+static void requests_to_a_lost_node_fail_only_until_its_checks_do(void **state)
+{
+	struct history *h = history_new();
+	for (int64_t seconds = 0; seconds <= 30; seconds += 5) {
+		struct plane p = plane_new();
+		plane_lose(&p, 2);
+		plane_stop(p.galera[2]);
+		plane_server(p.servers[2], HAP_STATE_UP, "UP 2/5");
+		p.servers[2]->texts[HAP_CHECK_STATUS] = "L4TOUT";
+		refusals_count(&p, 2, seconds);
+		struct judged judged = look(&p, h, NOW + seconds * 1000);
+		if (seconds == 30)
+			assert_string_equal(
+				judged.problems->users,
+				"galera loses some requests; wait, HAProxy drops node3 by itself");
+		judged_done(&judged);
+	}
 	history_free(h);
 }
 
@@ -672,6 +702,7 @@ int main(void)
 		cmocka_unit_test(a_clock_is_not_blamed_for_a_late_reading),
 		cmocka_unit_test(a_wrong_clock_of_the_asked_host_is_not_a_nodes),
 		cmocka_unit_test(users_get_the_losses_of_other_problems_too),
+		cmocka_unit_test(requests_to_a_lost_node_fail_only_until_its_checks_do),
 		cmocka_unit_test(a_resource_that_moves_is_no_emergency),
 		cmocka_unit_test(a_resource_that_ran_without_a_ticket_needs_none),
 		cmocka_unit_test(a_node_that_runs_nothing_names_the_stopped_resources),

@@ -100,7 +100,10 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		const char *plain;
 	} cases[] = {
 		{ "node-unclean", 80, { "NODE3 IS LOST", "ALL SERVICES DOWN?" }, NULL },
-		{ "node-unclean", 120, { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" }, NULL },
+		{ "node-unclean",
+		  120,
+		  { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" },
+		  "--verbose\n          wait until node3 is fenced" },
 		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? ASK NODE2" }, NULL },
 		{ "no-quorum",
 		  120,
@@ -109,17 +112,14 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE RUNS", "LAB" }, NULL },
 		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
 		/* The effects are those of all three services, as on the overview. */
-		{ "http-all-down",
-		  80,
-		  { "NO APP SERVER UP", "WEB, API, DATABASE" },
-		  "(+13 effects)" },
+		{ "http-all-down", 80, { "SERVICES DOWN", "WEB, API, DATABASE" }, "(+13 effects)" },
 		{ "http-all-down",
 		  120,
-		  { "NO APP SERVER UP", "WEB, API, DATABASE LIKELY DOWN" },
+		  { "SERVERS REFUSE", "WEB, API, DATABASE LIKELY DOWN" },
 		  NULL },
 		{ "node-offline",
 		  80,
-		  { "NODE3 OFFLINE", "STATIC: ERRORS?" },
+		  { "NODE3 OFFLINE", "STATIC MAY FAIL" },
 		  "next   holter do server-maint static/node3" },
 		{ "node-offline", 120, { "NODE3 IS OFFLINE", "STATIC REQUESTS MAY FAIL" }, NULL },
 	};
@@ -205,7 +205,7 @@ static void an_old_failure_has_its_age(void **state)
 	scene_lab(&scene, "http-all-down");
 	assert_true(scene.problems->items[0].since_ms != CLOCK_UNKNOWN);
 	set_now(&scene, scene.problems->items[0].since_ms + 9 * DAY_LENGTH_MS);
-	assert_wall(&scene.world, 120, (const char *[]){ "NO APP SERVER UP", NULL }, NULL);
+	assert_wall(&scene.world, 120, (const char *[]){ "SERVERS REFUSE", NULL }, NULL);
 	scene_done(&scene);
 }
 
