@@ -92,6 +92,7 @@ struct rule_context {
 	size_t no_quorum;
 	const char *users_brief; /* what users lose, in about 18 letters; or NULL */
 	const char *users_wide; /* the same for a wide wall, if that says more; or NULL */
+	bool users_brief_warns; /* see struct problems */
 	const char *cause_brief; /* the first headline, if these two name the services; or NULL */
 	const char *users_short; /* the same for a line without room for the sentence; or NULL */
 	const char *users_unknown; /* the effect on users, if only other nodes know it; or NULL */

@@ -378,6 +378,7 @@ struct problems *problems_end(struct rule_context *j)
 	problems->users_brief = problems->users == NULL ? NULL : j->users_brief;
 	problems->users_wide = problems->users == NULL ? NULL : j->users_wide;
 	problems->cause_brief = problems->users == NULL ? NULL : j->cause_brief;
+	problems->users_brief_warns = j->users_brief_warns;
 	problems->users_short = j->users_short;
 	problems->reaches = j->reaches;
 	problems->request_losses = rules_request_losses(j);

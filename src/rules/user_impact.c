@@ -392,6 +392,12 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 	if (user_impact_is_unwatched(j))
 		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
 					    : "every resource ran when Pacemaker last looked";
+	if (user_impact_has_problem(j, "quorum-margin") &&
+	    strcmp(worst->code, "node-offline") == 0) {
+		j->users_brief = "SERVING, NO SPARE";
+		j->users_wide = "SERVICES UP, NO SPARE NODE";
+		j->users_brief_warns = true;
+	}
 	return rules_words(j, c->service_count > 0 ? up : "every resource runs",
 			   user_impact_danger_words(j, worst));
 }

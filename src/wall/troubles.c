@@ -184,16 +184,23 @@ static const char *troubles_own_form(const struct trouble *trouble, const struct
 	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
 }
 
-/* The short form with a name that only narrow letters have room for: "CONTROLLER-1 LOST"; or NULL. */
-static const char *troubles_named_form(const struct trouble *trouble,
-				       const struct problem_rule *rule, struct arena *arena)
+/* Tries narrow letters for a name that is too long for the short form: "CONTROLLER-1 LOST". */
+static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_rule *rule,
+				  const struct picture *picture, int width, int lines)
 {
 	const char *name = trouble->said->name;
-	const char *rest = strchr(rule->brief, ' ');
-	if (!rule->names_thing || name == NULL || rest == NULL || trouble->said->also.count > 0 ||
-	    text_width(name) > NAME_MOST || text_width(name) + text_width(rest) <= SHORT_MOST)
-		return NULL;
-	return arena_printf(arena, "%s%s", name, rest);
+	if (!rule->names_thing || name == NULL || trouble->said->also.count > 0 ||
+	    text_width(name) > NAME_MOST)
+		return false;
+	/* "CONTROLLER-2 OFFLINE" is too long for 80 columns. */
+	const char *const states[] = { strchr(rule->brief, ' '),
+				       strcmp(rule->code, "node-offline") == 0 ? " DOWN" : NULL };
+	for (size_t i = 0; i < ARRAY_SIZE(states) && states[i] != NULL; i++) {
+		const char *form = arena_printf(picture->arena, "%s%s", name, states[i]);
+		if (bigtext_squeeze(&trouble->big, form, width, lines, picture->ascii))
+			return true;
+	}
+	return false;
 }
 
 /* Gives a trouble block letters: its headline where that fits on a line, else the short form, for which it may take `most` lines.
@@ -213,11 +220,10 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture, room), room, lines,
 			    picture->ascii))
 		return true;
-	if (bigtext_squeeze(&trouble->big, troubles_named_form(trouble, rule, picture->arena), room,
-			    lines, picture->ascii))
+	const char *plain = troubles_short_form(trouble, rule, room, picture->arena);
+	if (plain == rule->brief && troubles_squeeze_name(trouble, rule, picture, room, lines))
 		return true;
-	const char *const forms[] = { troubles_short_form(trouble, rule, room, picture->arena),
-				      rule->brief };
+	const char *const forms[] = { plain, rule->brief };
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(forms); i++) {
 		if (bigtext_fit(&trouble->big, forms[i / 2], room, i % 2 == 0 ? lines : most,
 				BIG_LINES, picture->ascii))
@@ -280,7 +286,8 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
 		return spare;
-	const char *const forms[] = { users, problems->users_wide, problems->users_brief };
+	const char *const forms[] = { problems->users_brief_warns ? NULL : users,
+				      problems->users_wide, problems->users_brief };
 	int columns = width - SPACE_SIGN;
 	int most = MIN(room - 1, trouble->big.height);
 	/* More words are worth smaller letters, down to half the size. */

@@ -204,8 +204,8 @@ def a_node_that_does_not_come_back_stops_the_job(lab):
             """)
     leader.options.append(f"--config={folder}/holter.conf")
     output = leader.do("service", "node2", "node3", "--yes", status=1)
+    assert "after 15 s" in output and "holter job resume" in output and "is not in the cluster" in output, output
     away = next(node for node in ("node2", "node3") if f"{node} is not in the cluster" in output)
-    assert "after 15 s" in output and "holter job resume" in output, output
     state = json.loads(leader.do("--format=json"))
     assert (state["state"], state["node"]) == ("stopped", away), state
     other = "node3" if away == "node2" else "node2"

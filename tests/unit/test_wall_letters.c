@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "model/day.h"
 #include "support/built.h"
+#include "support/plane.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
@@ -179,6 +180,29 @@ static void narrow_letters_keep_a_long_name(void **state)
 	scene_done(&scene);
 }
 
+/* "Every service is up" would say that nobody has to hurry. */
+static void the_last_spare_node_is_missed_in_block_letters(void **state)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	p.nodes[2]->expected_up = TRI_FALSE;
+	plane_stop(p.galera[2]);
+	struct built built = built_new(p.b);
+	built_judge(&built);
+	struct problem item = built.problems->items[0];
+	struct problems renamed = *built.problems;
+	item.said.name = "controller-2";
+	renamed.items = &item;
+	renamed.count = 1;
+	renamed.crowds = NULL;
+	built.wc.problems = &renamed;
+	built.wc.name = "qas";
+	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
+	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 DOWN", "SERVING, NO SPARE", NULL },
+		    "users  every service is up");
+	built_done(&built);
+}
+
 static void a_copy_that_is_out_of_sync_is_named(void **state)
 {
 	struct built built = built_hana(false);
@@ -267,6 +291,7 @@ int main(void)
 		cmocka_unit_test(a_forgotten_maintenance_has_its_age),
 		cmocka_unit_test(a_cluster_without_a_name_has_none_in_block_letters),
 		cmocka_unit_test(narrow_letters_keep_a_long_name),
+		cmocka_unit_test(the_last_spare_node_is_missed_in_block_letters),
 		cmocka_unit_test(a_copy_that_is_out_of_sync_is_named),
 		cmocka_unit_test(an_old_failure_has_its_age),
 		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
