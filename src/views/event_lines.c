@@ -85,8 +85,29 @@ static void event_lines_write_outages(const char *list, struct page *page)
 	}
 }
 
+/* The time line has no counts of requests. A service that lost a server during the incident is the one to suspect. */
+static void event_lines_write_doubt(const struct events *events, const struct event *incident,
+				    struct page *page)
+{
+	char words[2 * EVENT_SUBJECT_SIZE] = "were perhaps hit: some requests may have failed";
+	for (size_t i = 0; i < events_count(events); i++) {
+		const struct event *event = events_newest(events, i);
+		const int64_t after_ms = event->wall_ms - incident->wall_ms;
+		const char *slash = strchr(event->subject, '/');
+		if (after_ms < -INCIDENT_SLACK_MS)
+			break;
+		if (event->kind == EVENT_PROXY && event->severity >= SEVERITY_WARNING &&
+		    slash != NULL && after_ms <= incident->lasted_ms + INCIDENT_SLACK_MS)
+			snprintf(words, sizeof(words),
+				 "were perhaps hit: requests to %.*s may have failed",
+				 (int)(slash - event->subject), event->subject);
+	}
+	page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, words);
+}
+
 /* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
-static void event_lines_write(const struct event *event, int height, struct page *page)
+static void event_lines_write(const struct events *events, const struct event *event, int height,
+			      struct page *page)
 {
 	const bool is_listed = event->outages_at > 0 &&
 			       event->outages_at + strlen(CHANGE_PEOPLE) < strlen(event->text);
@@ -114,9 +135,8 @@ static void event_lines_write(const struct event *event, int height, struct page
 	page_limit(page, (size_t)height - 1);
 	if (people != NULL)
 		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);
-	else /* the time line has no counts of requests */
-		page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH,
-			  "were perhaps hit: some requests may have failed");
+	else
+		event_lines_write_doubt(events, event, page);
 }
 
 /* An event that has found room in a pane. */
@@ -126,17 +146,17 @@ struct entry {
 };
 
 /* The text of an event in at most `height` lines of a pane so wide. */
-static void event_lines_make_page(struct page *page, const struct event *event, int width,
-				  int height)
+static void event_lines_make_page(struct page *page, const struct events *events,
+				  const struct event *event, int width, int height)
 {
 	page_begin(page, width - 2 - AGE_WIDTH);
 	page_cut(page, height == 1);
-	event_lines_write(event, height, page);
+	event_lines_write(events, event, height, page);
 	page_limit(page, (size_t)height);
 }
 
-static void draw_event(const struct event *event, int64_t now_ms, struct surface *surface,
-		       struct rect line)
+static void draw_event(const struct events *events, const struct event *event, int64_t now_ms,
+		       struct surface *surface, struct rect line)
 {
 	enum mark mark = mark_of_severity(event_shown_severity(event));
 	char when[48];
@@ -152,7 +172,7 @@ static void draw_event(const struct event *event, int64_t now_ms, struct surface
 		snprintf(when, sizeof(when), "%s ago", CLOCK_AGO(age_ms));
 	surface_text(surface, line, line.x + 2, line.y, AGE_WIDTH - 1, ROLE_DIM, when);
 	struct page page = { 0 };
-	event_lines_make_page(&page, event, line.width, line.height);
+	event_lines_make_page(&page, events, event, line.width, line.height);
 	page_draw(&page, surface,
 		  (struct rect){ line.x + 2 + AGE_WIDTH, line.y, line.width - 2 - AGE_WIDTH,
 				 line.height });
@@ -166,8 +186,8 @@ static bool event_lines_begins_rest(const struct event *before, const struct eve
 }
 
 /* The first of the events that were found, as many as have room: struct entry. The caller has vec_done(). */
-static struct vec event_lines_choose(const struct event_lines *lines, const struct vec *found,
-				     struct rect place)
+static struct vec event_lines_choose(const struct event_lines *lines, const struct events *all,
+				     const struct vec *found, struct rect place)
 {
 	const struct event *const *events = found->items;
 	struct vec chosen = { 0 };
@@ -181,7 +201,7 @@ static struct vec event_lines_choose(const struct event_lines *lines, const stru
 		const int room = place.height - !is_last;
 		const int most = 1 + lines->more_lines;
 		/* Only the first and the last are cut to the room that is left. */
-		event_lines_make_page(&page, events[i], place.width,
+		event_lines_make_page(&page, all, events[i], place.width,
 				      i == 0 || is_last ? MAX(MIN(room, most), 1) : most);
 		if (i > 0 && (int)page.count > room)
 			break;
@@ -225,7 +245,7 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 		return 0;
 	}
 	const struct rect place = parts_section(surface, rect, lines->title);
-	struct vec chosen = event_lines_choose(lines, &found, place);
+	struct vec chosen = event_lines_choose(lines, wc->events, &found, place);
 	const struct entry *entries = chosen.items;
 	bool has_rest = false;
 	int y = 0;
@@ -237,7 +257,7 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 				     "Other incidents");
 			has_rest = true;
 		}
-		draw_event(entries[i].event, now_ms, surface,
+		draw_event(wc->events, entries[i].event, now_ms, surface,
 			   (struct rect){ place.x, place.y + y, place.width, entries[i].height });
 	}
 	y += has_rest ? 0 : event_lines_draw_step(lines, surface, place, y);

@@ -194,7 +194,7 @@ static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_
 		return false;
 	/* "CONTROLLER-2 OFFLINE" is too long for 80 columns. */
 	const char *const states[] = { strchr(rule->brief, ' '),
-				       strcmp(rule->code, "node-offline") == 0 ? " DOWN" : NULL };
+				       strcmp(rule->code, "node-offline") == 0 ? " OFF" : NULL };
 	for (size_t i = 0; i < ARRAY_SIZE(states) && states[i] != NULL; i++) {
 		const char *form = arena_printf(picture->arena, "%s%s", name, states[i]);
 		if (bigtext_squeeze(&trouble->big, form, width, lines, picture->ascii))

@@ -736,7 +736,7 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	assert_non_null(strstr(verdict, "at that moment; users were hit at "));
 	assert_non_null(strstr(verdict, ", perhaps also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
-	assert_non_null(strstr(users, "users were perhaps hit"));
+	assert_non_null(strstr(users, "users were perhaps hit: requests to web may have failed"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
 	assert_non_null(strstr(users, "next  press { to step back"));
 	bytes_done(&dump);
