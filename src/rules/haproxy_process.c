@@ -373,7 +373,8 @@ static void haproxy_process_add_failing_server(struct rule_context *j, size_t at
 		checked ? "read the server's own log; \"option httpchk\" with a page that needs "
 			  "all of it would notice"
 			: "add \"check\" to the server's line, so that HAProxy finds out itself";
-	rules_set_cause(j, p, rules_node_cause(j, at));
+	const size_t node = j->cluster->proxies[at].node;
+	rules_set_cause(j, p, node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : j->node_lost[node]);
 	map_add(&j->server_problems, p->subject, rules_last(j));
 }
 

@@ -765,10 +765,19 @@ void rules_set_guest_causes(struct rule_context *j)
 	}
 }
 
-/* Whether HAProxy has another server for the clients of this one. */
+/* Whether HAProxy has a server on another host for the clients of this one; a backup counts. */
 static bool nodes_is_replaceable(const struct cluster *cluster, const struct cluster_proxy *server)
 {
-	return server->service > 0 && cluster->services[server->service - 1].servers_serving > 1;
+	if (server->service == 0)
+		return false;
+	const struct cluster_service *service = &cluster->services[server->service - 1];
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct cluster_proxy *other = &cluster->proxies[service->first_server + i];
+		if (other->node != server->node && hap_gets_clients(other->row) &&
+		    !rules_is_unchecked_and_gone(cluster, other))
+			return true;
+	}
+	return false;
 }
 
 static void nodes_offer_server_maint(struct rule_context *j, const struct cluster_node *node,
@@ -782,7 +791,7 @@ static void nodes_offer_server_maint(struct rule_context *j, const struct cluste
 		    !nodes_is_replaceable(j->cluster, server))
 			continue;
 		first = first == NULL ? server : first;
-		has_others = has_others || strcmp(server->row->proxy, first->row->proxy) != 0;
+		has_others = has_others || (server != first && server->instance == first->instance);
 	}
 	const char *command = first == NULL ? NULL
 					    : rules_command(j, "holter", "do", "server-maint",
@@ -802,7 +811,8 @@ void nodes_protect_clients(struct rule_context *j)
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		struct problem *p =
 			j->node_lost[i] == PROBLEM_NO_CAUSE ? NULL : &j->items[j->node_lost[i]];
-		if (p != NULL &&
+		/* Only a checked server that is down shows that the host is off. */
+		if (p != NULL && node->servers_mark >= MARK_WARNING &&
 		    same_text(p->command, rules_command(j, "ssh", node->name, "systemctl", "start",
 							"pacemaker")))
 			nodes_offer_server_maint(j, node, p);

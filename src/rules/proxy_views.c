@@ -205,7 +205,7 @@ bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct clu
 	const struct cluster_node *node = &cluster->nodes[server->node];
 	const bool is_member = node->coro != NULL && node->coro->member == TRI_TRUE;
 	return node->pcmk != NULL && node->pcmk->online == TRI_FALSE && !is_member &&
-	       node->servers_up == 0 && node->servers_mark >= MARK_WARNING;
+	       node->servers_up == 0;
 }
 
 size_t rules_odd_from(const struct rule_context *j, size_t row)

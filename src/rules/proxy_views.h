@@ -53,8 +53,8 @@ const char *rules_check_words(struct rule_context *j, const struct hap_row *row)
  * fault on the way from one HAProxy, and servers on a single node may be that HAProxy's own. */
 bool rules_do_servers_refuse(const struct rule_context *j, const struct problem *p);
 
-/* Whether HAProxy sends clients to a server that it does not check, on a host that seems to be off. Pacemaker alone may have stopped
- * there, so corosync must have left too, and the node's checked servers must be down. */
+/* Whether HAProxy sends clients to a server that it does not check, on a host that may be off. Pacemaker alone may have stopped
+ * there, so corosync must have left too, and no checked server may be up. */
 bool rules_is_unchecked_and_gone(const struct cluster *cluster, const struct cluster_proxy *server);
 
 /* Whether a server is down by design: its resource serves on another node, and is up there. */

@@ -383,16 +383,16 @@ static const char *user_impact_unchecked_words(struct rule_context *j)
 static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
 {
 	const struct cluster *c = j->cluster;
-	const char *up = "every service is up";
 	/* HAProxy calls a service up whose servers it does not check. */
-	for (size_t i = 0; i < c->service_count; i++) {
-		if (c->services[i].servers_up == 0 && c->services[i].servers_no_check > 0)
-			up = "every checked service is up";
-	}
+	bool is_checked = true;
+	for (size_t i = 0; i < c->service_count; i++)
+		is_checked = is_checked && (c->services[i].servers_up > 0 ||
+					    c->services[i].servers_no_check == 0);
+	const char *up = is_checked ? "every service is up" : "every checked service is up";
 	if (user_impact_is_unwatched(j))
 		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
 					    : "every resource ran when Pacemaker last looked";
-	if (user_impact_has_problem(j, "quorum-margin") &&
+	if (is_checked && user_impact_has_problem(j, "quorum-margin") &&
 	    strcmp(worst->code, "node-offline") == 0) {
 		j->users_brief = "SERVING, NO SPARE";
 		j->users_wide = "SERVICES UP, NO SPARE NODE";
@@ -576,7 +576,8 @@ static struct names user_impact_find_failing(struct rule_context *j)
 		if (p->severity < SEVERITY_WARNING || !user_impact_is_of_requests(p))
 			continue;
 		const char *service = user_impact_service_of(j, p);
-		if (map_add(&seen, service, 0))
+		if (!text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), service) &&
+		    map_add(&seen, service, 0))
 			items[names.count++] = service;
 	}
 	map_done(&seen);
@@ -606,11 +607,32 @@ const uint8_t *rules_request_losses(struct rule_context *j)
 	return losses;
 }
 
-/* Whether HAProxy still uses the servers of an offline node, and its checks are about to end that. */
-static bool user_impact_is_being_dropped(const struct cluster_node *node)
+/* Whether a service has a server on the node that is still in use, and whose checks fail. */
+static bool user_impact_is_failing_on(const struct cluster *c, const struct cluster_node *node,
+				      const char *service)
 {
-	return node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
-	       node->servers_failing > 0 && node->servers_no_check == 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		if (server->failing && strcmp(server->row->proxy, service) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Whether an offline node explains the lost requests of all services, and HAProxy's checks are about to notice it. */
+static bool user_impact_is_being_dropped(struct rule_context *j, const struct cluster_node *node)
+{
+	if (node == NULL || node->pcmk == NULL || node->pcmk->online != TRI_FALSE)
+		return false;
+	const size_t lost = j->node_lost[node - j->cluster->nodes];
+	for (size_t i = 0; i < j->count; i++) {
+		const struct problem *p = &j->items[i];
+		if (p->severity >= SEVERITY_WARNING && user_impact_is_of_requests(p) &&
+		    (rules_root(j, i) != lost ||
+		     !user_impact_is_failing_on(j->cluster, node, user_impact_service_of(j, p))))
+			return false;
+	}
+	return true;
 }
 
 /* Describes services that lose requests. NULL: there is none, or the gravest problem says it. */
@@ -628,7 +650,7 @@ static const char *user_impact_failing_words(struct rule_context *j, const struc
 	j->users_wide = rules_words(j, counted, lose);
 	j->users_short = rules_words(j, first, lose);
 	const struct cluster_node *node = cluster_node_find(j->cluster, worst->subject);
-	if (!user_impact_is_being_dropped(node))
+	if (!user_impact_is_being_dropped(j, node))
 		return rules_words(j, who, lose);
 	j->users_short = rules_words(j, j->users_short, "; wait for HAProxy");
 	return rules_words(j, who, lose, "; wait, HAProxy drops ", node->name, " by itself");

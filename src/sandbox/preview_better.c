@@ -212,13 +212,14 @@ static void preview_better_evacuate_first(struct preview *preview, const char *c
 	if (!fences && (strcmp(command, "standby") != 0 || preview->backends.count == 0))
 		return;
 	/* Resources move for as long as they do without the drain. */
-	preview->better = arena_printf(preview->arena, "evacuate %s instead%s", node,
-				       interrupts && !fences ? " (same outage)" : "");
+	preview->better =
+		arena_printf(preview->arena, "evacuate %s instead%s", node,
+			     interrupts && !fences ? " (sessions finish, same outage)" : "");
 	preview->better_command = "evacuate";
 	preview->better_way = fences ? "move clients away first" : "drain, then standby";
 	preview->better_gain =
 		fences ? "move clients away first, while it still works; then fence it"
-		       : "it lets open sessions finish first; standby cuts them";
+		       : "it drains the open sessions first; standby cuts them";
 }
 
 /* Whether a part of the moved resource starts on the other node. */

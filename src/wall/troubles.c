@@ -194,7 +194,7 @@ static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_
 		return false;
 	/* "CONTROLLER-2 OFFLINE" is too long for 80 columns. */
 	const char *const states[] = { strchr(rule->brief, ' '),
-				       strcmp(rule->code, "node-offline") == 0 ? " OFF" : NULL };
+				       strcmp(rule->code, "node-offline") == 0 ? " OUT" : NULL };
 	for (size_t i = 0; i < ARRAY_SIZE(states) && states[i] != NULL; i++) {
 		const char *form = arena_printf(picture->arena, "%s%s", name, states[i]);
 		if (bigtext_squeeze(&trouble->big, form, width, lines, picture->ascii))
@@ -298,7 +298,7 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 			continue;
 		trouble->rest = big;
 		trouble->users = forms[i];
-		trouble->users_whole = i == 0;
+		trouble->users_whole = i == 0 || problems->users_brief_warns;
 	}
 	if (trouble->rest.height > 0)
 		return spare - trouble->rest.height - 1;
@@ -468,8 +468,6 @@ static int troubles_add_advice(const struct plan *plan, const struct picture *pi
 		return 0;
 	const char *advice = problem_otherwise_words(trouble->problem, picture->arena);
 	const int lines = troubles_step_lines(advice, NULL, width);
-	/* The sentence above may need a second line. */
-	spare -= text_width(trouble->text) > troubles_text_width(trouble, picture, width);
 	if (lines > MIN(spare, LINES_EACH))
 		return 0;
 	trouble->advice = advice;

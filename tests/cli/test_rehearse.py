@@ -124,7 +124,7 @@ class Rehearsal(Rehearsing):
         screen = terminal.screen()
         self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+ s; +│\n │ redis takes no writes for about \d+ s +│")
         self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
-        self.assertIn("│ Recommended: evacuate controller-0 instead (same outage)", screen)
+        self.assertIn("│ Recommended: evacuate controller-0 instead (sessions finish, same outage)", screen)
         self.assertNotIn("more line", screen)
 
     def test_a_preview_offers_what_interrupts_less(self):

@@ -156,6 +156,12 @@ static void a_server_that_may_still_serve_is_not_taken_out(void **state)
 	assert_offline_step(&p, "holter do server-maint img/node2");
 	p = plane_with_unchecked(false); /* the last one of its backend */
 	assert_offline_step(&p, start);
+	p = plane_with_unchecked(false); /* the other one is on the same host */
+	struct hap_row *twin = builder_row(p.b, HAP_SERVER, "css", "node2", "no check");
+	builder_row(p.b, HAP_SERVER, "css", "b", "no check")->texts[HAP_ADDR] =
+		twin->texts[HAP_ADDR] = p.servers[1]->texts[HAP_ADDR];
+	builder_row(p.b, HAP_BACKEND, "css", "BACKEND", "UP");
+	assert_offline_step(&p, start);
 	p = plane_with_unchecked(true); /* the host runs */
 	p.members[1]->member = TRI_TRUE;
 	assert_offline_step(&p, start);

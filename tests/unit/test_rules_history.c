@@ -111,6 +111,25 @@ static void requests_to_a_lost_node_fail_only_until_its_checks_do(void **state)
 	history_free(h);
 }
 
+/* The checks on the lost node fail, but the requests fail on another one. */
+static void nobody_is_told_to_wait_for_another_servers_errors(void **state)
+{
+	struct history *h = history_new();
+	for (int64_t seconds = 0; seconds <= 30; seconds += 5) {
+		struct plane p = plane_new();
+		plane_lose(&p, 2);
+		plane_stop(p.galera[2]);
+		plane_server(p.servers[2], HAP_STATE_UP, "UP 2/5");
+		p.servers[2]->texts[HAP_CHECK_STATUS] = "L4TOUT";
+		refusals_count(&p, 0, seconds);
+		struct judged judged = look(&p, h, NOW + seconds * 1000);
+		if (seconds == 30)
+			assert_string_equal(judged.problems->users, "galera loses some requests");
+		judged_done(&judged);
+	}
+	history_free(h);
+}
+
 static void a_resource_that_moves_is_no_emergency(void **state)
 {
 	struct history *h = history_new();
@@ -703,6 +722,7 @@ int main(void)
 		cmocka_unit_test(a_wrong_clock_of_the_asked_host_is_not_a_nodes),
 		cmocka_unit_test(users_get_the_losses_of_other_problems_too),
 		cmocka_unit_test(requests_to_a_lost_node_fail_only_until_its_checks_do),
+		cmocka_unit_test(nobody_is_told_to_wait_for_another_servers_errors),
 		cmocka_unit_test(a_resource_that_moves_is_no_emergency),
 		cmocka_unit_test(a_resource_that_ran_without_a_ticket_needs_none),
 		cmocka_unit_test(a_node_that_runs_nothing_names_the_stopped_resources),
