@@ -44,8 +44,10 @@ void rule_process_full(struct rule_context *j)
 		p->evidence = rules_text(j, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
 					 source->name, info->connections, info->max_connections);
 		p->command = rules_clients_command(j, source->instance);
-		p->otherwise = "if all of them are wanted, raise maxconn in the section global, "
-			       "and reload HAProxy";
+		p->command_does =
+			p->command == NULL ? NULL : "shows which clients hold the connections";
+		p->otherwise = "to let more in, raise maxconn in the section global, and reload "
+			       "HAProxy; if one client holds most, block it";
 	}
 }
 

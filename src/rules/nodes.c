@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "changes/history.h"
 #include "model/cib.h"
+#include "model/names.h"
 #include "model/opinion.h"
 #include "places/place.h"
 #include "rules/context.h"
@@ -765,6 +766,16 @@ void rules_set_guest_causes(struct rule_context *j)
 	}
 }
 
+/* Only the name of a server may lead to an offline node, whose addresses corosync no longer reports. */
+static bool nodes_is_same_host(const struct hap_row *a, const struct hap_row *b)
+{
+	char hosts[2][NAMES_MAX];
+	return a->texts[HAP_ADDR] != NULL && b->texts[HAP_ADDR] != NULL &&
+	       address_host(a->texts[HAP_ADDR], hosts[0], sizeof(hosts[0])) &&
+	       address_host(b->texts[HAP_ADDR], hosts[1], sizeof(hosts[1])) &&
+	       strcmp(hosts[0], hosts[1]) == 0;
+}
+
 /* Whether HAProxy has a server on another host for the clients of this one; a backup counts. */
 static bool nodes_is_replaceable(const struct cluster *cluster, const struct cluster_proxy *server)
 {
@@ -773,8 +784,8 @@ static bool nodes_is_replaceable(const struct cluster *cluster, const struct clu
 	const struct cluster_service *service = &cluster->services[server->service - 1];
 	for (size_t i = 0; i < service->servers_total; i++) {
 		const struct cluster_proxy *other = &cluster->proxies[service->first_server + i];
-		if (other->node != server->node && hap_gets_clients(other->row) &&
-		    !rules_is_unchecked_and_gone(cluster, other))
+		if (other->node != server->node && !nodes_is_same_host(other->row, server->row) &&
+		    hap_gets_clients(other->row) && !rules_is_unchecked_and_gone(cluster, other))
 			return true;
 	}
 	return false;

@@ -379,22 +379,55 @@ static const char *user_impact_unchecked_words(struct rule_context *j)
 			   names.count == 1 ? " has no check" : " have no checks");
 }
 
+/* The services of the first HAProxy that has any: those with a server that passes its checks, or those that it calls up only because
+ * it checks none. */
+static struct names user_impact_find_up(struct rule_context *j, bool is_checked)
+{
+	const struct cluster *c = j->cluster;
+	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
+	struct names names = { items, 0 };
+	const char *instance = NULL;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		const bool fits = is_checked ? s->servers_up > 0
+					     : s->servers_up == 0 && s->servers_no_check > 0;
+		if (!fits || (instance != NULL && instance != s->instance))
+			continue;
+		instance = s->instance;
+		items[names.count++] = s->name;
+	}
+	return names;
+}
+
+/* In maintenance only HAProxy's checks see a failure, so it matters which services have none. */
+static const char *user_impact_unwatched_words(struct rule_context *j,
+					       const struct names *unchecked)
+{
+	const struct names up = user_impact_find_up(j, true);
+	if (up.count == 0)
+		return "not known: no service has a health check";
+	return rules_words(j, user_impact_fitting_names(j, &up),
+			   up.count == 1 ? " is up; " : " are up; ",
+			   unchecked->count == 1 ? "service " : "services ",
+			   user_impact_fitting_names(j, unchecked),
+			   unchecked->count == 1 ? " has" : " have", " no health check");
+}
+
 /* Describes the services if nothing is lost. */
 static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
 {
 	const struct cluster *c = j->cluster;
-	/* HAProxy calls a service up whose servers it does not check. */
-	bool is_checked = true;
-	for (size_t i = 0; i < c->service_count; i++)
-		is_checked = is_checked && (c->services[i].servers_up > 0 ||
-					    c->services[i].servers_no_check == 0);
+	const struct names unchecked = user_impact_find_up(j, false);
+	const bool is_checked = unchecked.count == 0;
 	const char *up = is_checked ? "every service is up" : "every checked service is up";
+	if (user_impact_is_unwatched(j) && !is_checked)
+		return user_impact_unwatched_words(j, &unchecked);
 	if (user_impact_is_unwatched(j))
 		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
 					    : "every resource ran when Pacemaker last looked";
 	if (is_checked && user_impact_has_problem(j, "quorum-margin") &&
 	    strcmp(worst->code, "node-offline") == 0) {
-		j->users_brief = "SERVING, NO SPARE";
+		j->users_brief = "USERS OK, NO SPARE";
 		j->users_wide = "SERVICES UP, NO SPARE NODE";
 		j->users_brief_warns = true;
 	}
@@ -502,7 +535,7 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 			continue;
 		j->users_brief = j->users_short = "primary is up";
 		if (rules_has_code(j, rules_find(&j->application_problems, id), "data-unprotected"))
-			j->users_wide = j->users_short = "primary is up, no failover";
+			j->users_wide = j->users_short = "primary is up, no spare";
 		return rules_words(j, "still served: the primary runs on ", node);
 	}
 	return rules_words(j, id, " still runs on another node");

@@ -181,7 +181,8 @@ class Page(Written):
                 self.assertRegex(page, f'<a href="#resource-[%0-9A-Za-z_-]+">{re.escape(html.escape(name).replace("&#x27;", "&#39;"))}</a>')
 
     def test_a_full_haproxy_has_a_next_step(self):
-        self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn if all of them are wanted, raise maxconn",
+        self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn "
+                      "(shows which clients hold the connections) to let more in, raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
     def test_the_details_of_a_service_begin_with_the_cause_of_its_mark(self):

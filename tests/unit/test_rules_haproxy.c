@@ -157,9 +157,8 @@ static void a_server_that_may_still_serve_is_not_taken_out(void **state)
 	p = plane_with_unchecked(false); /* the last one of its backend */
 	assert_offline_step(&p, start);
 	p = plane_with_unchecked(false); /* the other one is on the same host */
-	struct hap_row *twin = builder_row(p.b, HAP_SERVER, "css", "node2", "no check");
-	builder_row(p.b, HAP_SERVER, "css", "b", "no check")->texts[HAP_ADDR] =
-		twin->texts[HAP_ADDR] = p.servers[1]->texts[HAP_ADDR];
+	builder_row(p.b, HAP_SERVER, "css", "node2", "no check")->texts[HAP_ADDR] = "192.0.2.77:80";
+	builder_row(p.b, HAP_SERVER, "css", "b", "no check")->texts[HAP_ADDR] = "192.0.2.77:81";
 	builder_row(p.b, HAP_BACKEND, "css", "BACKEND", "UP");
 	assert_offline_step(&p, start);
 	p = plane_with_unchecked(true); /* the host runs */

@@ -197,7 +197,8 @@ static void a_service_without_checks_is_not_said_to_be_up(void **state)
 {
 	struct cluster *cluster = read_situation("maintenance-mode", "crm_mon.xml", 0, NULL);
 	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
-	assert_string_equal(problems->users, "HAProxy reports that every checked service is up");
+	assert_string_equal(problems->users,
+			    "web, api and database are up; service static has no health check");
 	problems_free(problems);
 	cluster_free(cluster);
 }

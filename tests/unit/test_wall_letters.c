@@ -198,7 +198,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	built.wc.problems = &renamed;
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "SERVING, NO SPARE", NULL },
+	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "USERS OK, NO SPARE", NULL },
 		    "does not answer, switch it on");
 	built_done(&built);
 }
