@@ -766,7 +766,7 @@ void rules_set_guest_causes(struct rule_context *j)
 	}
 }
 
-/* Only the name of a server may lead to an offline node, whose addresses corosync no longer reports. */
+/* Corosync reports no addresses of an offline node, so a second server on its host may belong to no node. */
 static bool nodes_is_same_host(const struct hap_row *a, const struct hap_row *b)
 {
 	char hosts[2][NAMES_MAX];

@@ -592,7 +592,7 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 	return rules_words(j, "only ", names, " is affected");
 }
 
-/* Users know the service of such a problem, and not its server. */
+/* The service of a problem about requests: "web" for the server "web/node1". */
 static const char *user_impact_service_of(struct rule_context *j, const struct problem *problem)
 {
 	return arena_strndup(j->arena, problem->subject, strcspn(problem->subject, "/"));

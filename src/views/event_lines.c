@@ -117,7 +117,7 @@ static void event_lines_write(const struct events *events, const struct event *e
 		return;
 	}
 	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
-	/* Without an outage, the words of a program would bury what has failed. */
+	/* The agent's reason gets a line of its own, so that the bold line only says what has failed. */
 	const char *reason = people == NULL ? strstr(event->text, ": ") : NULL;
 	len = reason == NULL ? len : (int)(reason - event->text);
 	/* Only an outage has a colour. The others have their sign. */
