@@ -11,6 +11,12 @@
 
 #define CLOCK_UNKNOWN ((int64_t)-1)
 
+#define CLOCK_SECOND_MS INT64_C(1000)
+#define CLOCK_MINUTE_MS (60 * CLOCK_SECOND_MS)
+#define CLOCK_HOUR_MS   (60 * CLOCK_MINUTE_MS)
+#define CLOCK_DAY_MS    (24 * CLOCK_HOUR_MS)
+#define CLOCK_DAY_S     (CLOCK_DAY_MS / CLOCK_SECOND_MS)
+
 /* The end of the year 9999: what is stored with a later time is damaged, and could not be reckoned with. */
 #define CLOCK_END_MS INT64_C(253402300800000)
 

@@ -10,8 +10,6 @@
 #include "base/num.h"
 #include "base/zone.h"
 
-#define DAY_MS ((int64_t)24 * 60 * 60 * 1000)
-
 /* Returns a local time in milliseconds since 1970. */
 static int64_t moment_instant(struct tm *tm, const struct zone *zone)
 {
@@ -48,7 +46,7 @@ static bool moment_parse_time_of_day(const char *text, int64_t now_ms, const str
 	}
 	if (end == NULL || *end != '\0')
 		return false;
-	for (int64_t day = now_ms; day > now_ms - 3 * DAY_MS; day -= DAY_MS) {
+	for (int64_t day = now_ms; day > now_ms - 3 * CLOCK_DAY_MS; day -= CLOCK_DAY_MS) {
 		struct tm tm;
 		time_t seconds = (time_t)(day / 1000);
 		if (zone != NULL)

@@ -19,15 +19,13 @@
 #include "io/main_loop.h"
 #include "recording/segments.h"
 
-#define MINUTE_MS ((int64_t)60 * 1000)
-#define HOUR_MS   (60 * MINUTE_MS)
-#define DAYS_MS   (72 * HOUR_MS)
+#define DAYS_MS (72 * CLOCK_HOUR_MS)
 /* Interval between readings of HAProxy and corosync: CLOSE_MS until SETTLE_MS after a change, else QUIET_MS. */
-#define QUIET_MS  (15 * MINUTE_MS)
+#define QUIET_MS  (15 * CLOCK_MINUTE_MS)
 #define CLOSE_MS  2000
 #define SETTLE_MS 24000
 /* The seed moves each incident by up to this. */
-#define SPREAD_MS (25 * MINUTE_MS)
+#define SPREAD_MS (25 * CLOCK_MINUTE_MS)
 
 /* The incidents, in minutes before now: from a planned maintenance to a node that is lost at a bad time. */
 static const struct {
@@ -80,7 +78,7 @@ static void demo_past_pass_time(struct days *days)
 		until_ms = days->times_ms[days->next / 2][days->next % 2];
 	until_ms = MIN(until_ms, days->end_ms);
 	while (days->now_ms < until_ms) {
-		days->now_ms = MIN(until_ms, days->now_ms + MINUTE_MS);
+		days->now_ms = MIN(until_ms, days->now_ms + CLOCK_MINUTE_MS);
 		demo_keeper_tick(days->keeper, demo_past_now(days));
 	}
 	clock_stand(days->now_ms);
@@ -188,10 +186,10 @@ static bool demo_past_record(struct days *days, const struct settings *settings)
 	const char *folder = settings_text(settings, OPT_DEMO_PAST);
 	struct random random = { options.seed };
 	for (size_t i = 0; i < ARRAY_SIZE(incidents); i++) {
-		int64_t begins_ms = days->end_ms - incidents[i].begins_min * MINUTE_MS +
+		int64_t begins_ms = days->end_ms - incidents[i].begins_min * CLOCK_MINUTE_MS +
 				    random_between(&random, -SPREAD_MS, SPREAD_MS);
 		days->times_ms[i][0] = begins_ms;
-		days->times_ms[i][1] = begins_ms + incidents[i].lasts_min * MINUTE_MS;
+		days->times_ms[i][1] = begins_ms + incidents[i].lasts_min * CLOCK_MINUTE_MS;
 	}
 	if (demo_past_check_folder(folder, &days->err))
 		days->demo = demo_new(days->loop.io, &options, &days->err);

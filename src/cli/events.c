@@ -17,9 +17,6 @@
 #include "report/timeline.h"
 #include "timeline/events_wire.h"
 
-/* For a live cluster, the default span is the last day. */
-#define DAY_MS ((int64_t)24 * 60 * 60 * 1000)
-
 /* `now_ms`: as for past_outages_read() */
 static int events_print(const struct settings *settings, struct past *past,
 			const struct timeline_span *span, int64_t now_ms)
@@ -63,8 +60,10 @@ static int events_print_cluster(const struct settings *settings)
 	if (!settings_check_one_cluster(settings, &err) ||
 	    !events_read_span(settings, now_ms, &span, &err))
 		return error_tell(&err, EXIT_USAGE);
+	/* For a live cluster, the default span is the last day. */
 	if (span.since_ms == CLOCK_UNKNOWN)
-		span.since_ms = (span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - DAY_MS;
+		span.since_ms =
+			(span.until_ms == CLOCK_UNKNOWN ? now_ms : span.until_ms) - CLOCK_DAY_MS;
 	struct past *past = chosen_past(settings, span.since_ms, &signal, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_USAGE);

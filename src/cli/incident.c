@@ -29,8 +29,6 @@
 #include "replay/replay.h"
 #include "report/incident.h"
 
-#define DAY_MS  ((int64_t)24 * 60 * 60 * 1000)
-#define HOUR_MS ((int64_t)60 * 60 * 1000)
 /* Default span for a live cluster. */
 #define DAYS       3
 #define TIMEOUT_MS 10000
@@ -69,7 +67,7 @@ static bool incident_read_words(const struct settings *settings, struct wish *wi
 static bool incident_read_times(const struct settings *settings, struct wish *wish,
 				struct error *err)
 {
-	wish->since_ms = wish->path == NULL ? wish->now_ms - DAYS * DAY_MS : CLOCK_UNKNOWN;
+	wish->since_ms = wish->path == NULL ? wish->now_ms - DAYS * CLOCK_DAY_MS : CLOCK_UNKNOWN;
 	if (!chosen_moment(settings, OPT_SINCE, wish->now_ms, &wish->since_ms, err))
 		return false;
 	/* For saved data, incident_choose() parses the time, relative to the end of the data. */
@@ -78,8 +76,8 @@ static bool incident_read_times(const struct settings *settings, struct wish *wi
 	if (!moment_parse(wish->time, wish->now_ms, settings_zone(settings), &wish->at_ms, err))
 		return false;
 	/* The causes are earlier. */
-	if (wish->since_ms != CLOCK_UNKNOWN && wish->at_ms - HOUR_MS < wish->since_ms)
-		wish->since_ms = wish->at_ms - HOUR_MS;
+	if (wish->since_ms != CLOCK_UNKNOWN && wish->at_ms - CLOCK_HOUR_MS < wish->since_ms)
+		wish->since_ms = wish->at_ms - CLOCK_HOUR_MS;
 	return true;
 }
 

@@ -14,7 +14,6 @@
 #include "views/view.h"
 
 #define WORD     "looked "
-#define DAY_MS   ((int64_t)24 * 3600 * 1000)
 #define STORY_MS ((int64_t)3600 * 1000)
 
 void last_activity_save(int64_t looked_ms, struct bytes *out)
@@ -59,8 +58,8 @@ const char *last_activity_words(const struct world *world, int64_t looked_ms, st
 	if (worst == NULL)
 		return NULL;
 	*mark = worst->severity == SEVERITY_OK ? MARK_INFO : mark_of_severity(worst->severity);
-	const char *when =
-		CLOCK_LOCAL(looked_ms, away_ms < DAY_MS / 2 ? CLOCK_MINUTES : CLOCK_DAY_MINUTES);
+	const char *when = CLOCK_LOCAL(looked_ms, away_ms < CLOCK_DAY_MS / 2 ? CLOCK_MINUTES
+									     : CLOCK_DAY_MINUTES);
 	return arena_printf(arena, "Since you last looked, %s: %zu change%s%s %s", when, count,
 			    count == 1 ? "" : "s", count == 1 ? ":" : ", the worst:", worst->text);
 }

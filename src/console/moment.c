@@ -15,9 +15,6 @@
 #include "console/screen_state.h"
 #include "ui/timestrip.h"
 
-#define MINUTE_MS ((int64_t)60000)
-#define DAY_MS    (24 * 60 * MINUTE_MS)
-
 #define HINT "03:12, 2026-12-20 03:12, 10min: minutes back  Esc cancels"
 
 static void moment_draw(UNUSED const struct world *world, void *state, struct surface *surface,
@@ -110,8 +107,8 @@ bool moment_key(struct screen *screen, const struct world *world, enum binding b
 	case BINDING_RED_AFTER: moment_request(screen, PAST_RED_AFTER, 0); return true;
 	case BINDING_CHANGE_BEFORE: moment_request(screen, PAST_BEFORE, 0); return true;
 	case BINDING_CHANGE_AFTER: moment_request(screen, PAST_AFTER, 0); return true;
-	case BINDING_MINUTE_BACK: moment_request(screen, PAST_BY, -MINUTE_MS); return true;
-	case BINDING_MINUTE_ON: moment_request(screen, PAST_BY, MINUTE_MS); return true;
+	case BINDING_MINUTE_BACK: moment_request(screen, PAST_BY, -CLOCK_MINUTE_MS); return true;
+	case BINDING_MINUTE_ON: moment_request(screen, PAST_BY, CLOCK_MINUTE_MS); return true;
 	default: return false;
 	}
 }
@@ -122,10 +119,11 @@ static void moment_find_span(const struct world *world, int64_t *from_ms, int64_
 	const struct world_past *past = world->past;
 	*from_ms = past->from_ms;
 	*to_ms = past->to_ms;
-	if (*to_ms - *from_ms <= DAY_MS)
+	if (*to_ms - *from_ms <= CLOCK_DAY_MS)
 		return;
-	*from_ms = MAX(past->from_ms, MIN(world->now_ms - DAY_MS / 2, past->to_ms - DAY_MS));
-	*to_ms = *from_ms + DAY_MS;
+	*from_ms = MAX(past->from_ms,
+		       MIN(world->now_ms - CLOCK_DAY_MS / 2, past->to_ms - CLOCK_DAY_MS));
+	*to_ms = *from_ms + CLOCK_DAY_MS;
 }
 
 static enum timestrip_cell moment_cell(enum severity severity)
@@ -192,7 +190,8 @@ static struct timestrip *moment_strip(const struct world *world, int width, stru
 	int64_t from_ms;
 	int64_t to_ms;
 	moment_find_span(world, &from_ms, &to_ms);
-	enum clock_form form = to_ms - from_ms > DAY_MS / 2 ? CLOCK_DAY_MINUTES : CLOCK_MINUTES;
+	enum clock_form form =
+		to_ms - from_ms > CLOCK_DAY_MS / 2 ? CLOCK_DAY_MINUTES : CLOCK_MINUTES;
 	timestrip->begin = arena_strdup(arena, CLOCK_LOCAL(from_ms, form));
 	timestrip->end = arena_strdup(arena, CLOCK_LOCAL(to_ms, form));
 	timestrip->note = world->past->gap;

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "commands/plan.h"
@@ -24,7 +25,6 @@
 #define COROSYNC_NAME "corosync.txt"
 #define CATCH_UP_S    86400 /* of sessions and counters, after a time without ticks */
 #define RING_SEQ      0x2c
-#define DAY_MS        INT64_C(86400000)
 #define BOOT_MS       15000
 
 static const struct {
@@ -129,7 +129,7 @@ struct demo *demo_new(struct io *io, const struct demo_options *options, struct 
 	demo->sandbox = sandbox;
 	demo->now_ms = options->now_ms;
 	demo->ticked_ms = options->now_ms;
-	demo->acted_ms = options->now_ms - 3 * DAY_MS - 5 * DAY_MS / 24;
+	demo->acted_ms = options->now_ms - 3 * CLOCK_DAY_MS - 5 * CLOCK_DAY_MS / 24;
 	demo->ring_seq = RING_SEQ;
 	demo->random.state = ~options->seed;
 	demo->balancer = balancer_new(options->seed, names, addresses);

@@ -23,8 +23,7 @@
 #include "sandbox/preview.h"
 
 /* Most services that job_forecast_total() names. */
-#define NAMED     3
-#define SECOND_MS 1000
+#define NAMED 3
 
 /* The interruptions of a service by all nodes together. */
 struct sum {
@@ -267,8 +266,8 @@ const char *job_forecast_total(const struct job_forecast *f, struct arena *arena
 	struct sum *sums = arena_copy(arena, f->sums.items, count, sizeof(*sums));
 	qsort(sums, count, sizeof(*sums), job_forecast_by_time);
 	for (size_t i = 0; i < count && i < NAMED; i++) {
-		bool timed = sums[i].known && sums[i].likely_ms >= SECOND_MS;
-		const char *time = CLOCK_DURATION(timed ? sums[i].likely_ms : SECOND_MS);
+		bool timed = sums[i].known && sums[i].likely_ms >= CLOCK_SECOND_MS;
+		const char *time = CLOCK_DURATION(timed ? sums[i].likely_ms : CLOCK_SECOND_MS);
 		text = arena_printf(arena, "%s%s%s %zu time%s, for %s%s", text_or(text, ""),
 				    text == NULL ? "" : "; ", sums[i].service, sums[i].times,
 				    sums[i].times == 1 ? "" : "s",

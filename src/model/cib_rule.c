@@ -7,11 +7,10 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/same.h"
 #include "model/cib.h"
 #include "model/cib_option.h"
-
-#define DAY_S ((int64_t)86400)
 
 /* No clock on earth is further from UTC. */
 #define ZONE_MAX_S ((int64_t)14 * 3600)
@@ -97,7 +96,7 @@ static bool cib_rule_read_moment(const char *s, struct moment *out)
 	if (!cib_rule_read_date(&s, &days))
 		return false;
 	s += strspn(s, "T ");
-	int64_t at = days * DAY_S + cib_rule_read_time(&s);
+	int64_t at = days * CLOCK_DAY_S + cib_rule_read_time(&s);
 	s += strspn(s, " ");
 	if (*s == '\0') {
 		*out = (struct moment){ at - ZONE_MAX_S, at + ZONE_MAX_S };

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/clock.h"
 #include "base/map.h"
 #include "base/num.h"
 
@@ -13,8 +14,6 @@
 
 /* The most seconds between two ages that HAProxy counted from the same moment: it prints whole seconds, and needs time for a long table. */
 #define AGES_APART 2
-
-#define DAY_S INT64_C(86400)
 
 static bool haproxy_readings_refuse_others(struct error *err)
 {
@@ -73,7 +72,7 @@ static int64_t haproxy_readings_between_s(const struct haproxy_reading *old,
 		return reading->made_s - old->made_s;
 	if (old->clock_s < 0 || reading->clock_s < 0)
 		return -1;
-	return (reading->clock_s - old->clock_s + DAY_S) % DAY_S;
+	return (reading->clock_s - old->clock_s + CLOCK_DAY_S) % CLOCK_DAY_S;
 }
 
 /* Whether a counter that HAProxy never decreases has become smaller. */
@@ -169,7 +168,7 @@ static bool haproxy_readings_is_later(const struct rows *old, const struct rows 
 	}
 	/* A time of day does not include the days between. */
 	if (ages->grown_s > gap_s + AGES_APART)
-		gap_s += (ages->grown_s - gap_s + AGES_APART) / DAY_S * DAY_S;
+		gap_s += (ages->grown_s - gap_s + AGES_APART) / CLOCK_DAY_S * CLOCK_DAY_S;
 	return haproxy_readings_can_follow(old, rows, gap_s, ages->less);
 }
 

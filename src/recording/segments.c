@@ -25,7 +25,6 @@
 /* Limits for a segment: its size, and its part of all that is kept, since the oldest is removed as a whole. */
 #define SEGMENT_BYTES ((uint64_t)16 << 20)
 #define SEGMENTS_KEPT 8
-#define DAY_MS        ((int64_t)24 * 3600 * 1000)
 
 struct segments {
 	char *folder;
@@ -225,7 +224,7 @@ static size_t segments_clean_up(const struct segments *segments, uint64_t room, 
 		sum += file->size;
 	VEC_FOREACH (const struct segment_file, file, &files) {
 		bool old = wall_ms - file->changed_ms > segments->max_age_ms;
-		bool spare = removed < least && wall_ms - file->changed_ms > DAY_MS;
+		bool spare = removed < least && wall_ms - file->changed_ms > CLOCK_DAY_MS;
 		if (segments->fd != -1 && file->number == segments->number)
 			break;
 		if (!old && !spare && file->size > 0 && sum <= segments->max_bytes)
@@ -267,7 +266,7 @@ bool segments_begin(struct segments *segments, int64_t wall_ms, struct error *er
 bool segments_is_full(const struct segments *segments, int64_t wall_ms)
 {
 	return segments->fd == -1 || segments->size >= segments_size_limit(segments) ||
-	       wall_ms / DAY_MS != segments->begun_ms / DAY_MS;
+	       wall_ms / CLOCK_DAY_MS != segments->begun_ms / CLOCK_DAY_MS;
 }
 
 bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err)

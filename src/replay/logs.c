@@ -7,6 +7,7 @@
 
 #include "archives/past.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/vec.h"
 #include "timeline/log_clock.h"
@@ -15,7 +16,6 @@
 
 /* Only the last part of a longer log is read. */
 #define LOG_MAX ((size_t)64 << 20)
-#define DAY_MS  ((int64_t)24 * 3600 * 1000)
 
 struct logs_line {
 	int64_t at_ms;
@@ -65,7 +65,8 @@ static void replay_logs_add(struct replay_logs *logs, const struct past *past, s
 		if (text.data[text.len - 1] != '\n')
 			bytes_append(&logs->text, "\n", 1);
 		/* The time of the file, with a day's margin because its zone is unknown. */
-		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + DAY_MS, zone);
+		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + CLOCK_DAY_MS,
+				      zone);
 	}
 	bytes_done(&text);
 }

@@ -12,9 +12,8 @@
 #include "base/text.h"
 #include "review/list.h"
 
-#define DAY_MS ((int64_t)24 * 3600 * 1000)
 /* Renewals come earlier than this before the end, or than the last quarter of a short life. */
-#define SOON_MS (21 * DAY_MS)
+#define SOON_MS (21 * CLOCK_DAY_MS)
 
 /* "2027-03-12" */
 static const char *certificates_day(struct review *review, int64_t at_ms)
@@ -33,9 +32,10 @@ static void certificates_check_end(struct review *review, const struct machine *
 		return;
 	const char *file = certificate->file;
 	const char *ends = left_ms < 0 ? "has ended" : "ends today";
-	if (left_ms >= DAY_MS)
-		ends = review_text(review, "ends in %lld day%s", (long long)(left_ms / DAY_MS),
-				   left_ms < 2 * DAY_MS ? "" : "s");
+	if (left_ms >= CLOCK_DAY_MS)
+		ends = review_text(review, "ends in %lld day%s",
+				   (long long)(left_ms / CLOCK_DAY_MS),
+				   left_ms < 2 * CLOCK_DAY_MS ? "" : "s");
 	struct finding *finding = review_add(review, file, "the certificate %s %s", file, ends);
 	finding->severity = left_ms < soon_ms / 3 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 	finding->evidence = review_text(

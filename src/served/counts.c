@@ -3,10 +3,11 @@
 
 #include "served/counts.h"
 
+#include "base/clock.h"
+
 #include <sys/param.h>
 
 #define WINDOW_MS 60000
-#define DAY_MS    ((int64_t)86400000)
 
 enum whose { OWN, SERVERS, FULL_SERVERS, SILENT_SERVERS };
 
@@ -100,7 +101,7 @@ struct served_readings served_readings_none(void)
 static int64_t counts_answer_ms(const struct served_counts *counts)
 {
 	int64_t ms = counts->of[SERVED_USUAL_MS];
-	return ms < 0 ? 0 : MIN(ms, DAY_MS);
+	return ms < 0 ? 0 : MIN(ms, CLOCK_DAY_MS);
 }
 
 /* Fewer requests make no average. */
@@ -127,10 +128,9 @@ static int64_t counts_update_usual(const struct served_counts *before,
 	int64_t span_ms = before->ms < 0 || now->ms < before->ms ? 0 : now->ms - before->ms;
 	if (now->of[SERVED_REQUESTS] == before->of[SERVED_REQUESTS])
 		return usual;
-	return usual + (counts_answer_ms(now) - usual) * MIN(span_ms, SERVED_OLD_MS) / DAY_MS;
+	return usual + (counts_answer_ms(now) - usual) * MIN(span_ms, SERVED_OLD_MS) / CLOCK_DAY_MS;
 }
 
-#define HOUR_MS ((int64_t)3600000)
 /* More good answers per 1000 s than any HAProxy gives: a bound for a file that somebody has changed. */
 #define GOOD_MOST ((int64_t)1000000000000)
 
@@ -153,7 +153,8 @@ static int64_t counts_update_good(const struct served_counts *before,
 	int64_t span_ms = now->ms - before->ms;
 	if (before->ms < 0 || usual < 0 || usual > GOOD_MOST)
 		return rate;
-	return rate < 0 ? usual : usual + (rate - usual) * MIN(span_ms, HOUR_MS) / HOUR_MS;
+	return rate < 0 ? usual
+			: usual + (rate - usual) * MIN(span_ms, CLOCK_HOUR_MS) / CLOCK_HOUR_MS;
 }
 
 int64_t served_count_answered(const struct served_counts *counts)

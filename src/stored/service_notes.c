@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/fields.h"
 #include "base/host.h"
 #include "base/log.h"
@@ -20,8 +21,7 @@
 #include "base/vec.h"
 #include "stored/state.h"
 
-#define WORD   "service"
-#define DAY_MS ((int64_t)24 * 3600 * 1000)
+#define WORD "service"
 
 /* The notes of holter-record.service, which runs as a user of its own. */
 #define SERVICE_FOLDER "/var/lib/holter/.local/state/holter/services-"
@@ -200,7 +200,7 @@ void service_notes_take(struct service_notes *notes, const char *node,
 			service_notes_find_same(notes, node, service->address);
 		if (service->found != SERVICE_LISTENS ||
 		    (known != NULL && service_notes_are_same(known, &note) &&
-		     now_ms - known->seen_ms < DAY_MS))
+		     now_ms - known->seen_ms < CLOCK_DAY_MS))
 			continue;
 		service_notes_put(notes, &note);
 		news = true;

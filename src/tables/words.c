@@ -16,8 +16,6 @@
 #include "model/world.h"
 #include "tables/cell.h"
 
-#define DAY_MS INT64_C(86400000)
-
 struct state {
 	const char *word;
 	const char *brief; /* the same without what is in brackets */
@@ -473,7 +471,7 @@ void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct byt
 void problem_ack_words(const struct problem *problem, int64_t now_ms, struct bytes *out)
 {
 	char until[32];
-	bool soon = problem->acked_until_ms - now_ms < DAY_MS;
+	bool soon = problem->acked_until_ms - now_ms < CLOCK_DAY_MS;
 	clock_local(problem->acked_until_ms, soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES, until,
 		    sizeof(until));
 	bool named = problem->acked_by != NULL && problem->acked_by[0] != '\0';

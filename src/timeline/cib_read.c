@@ -55,9 +55,6 @@ struct known {
 	size_t used;
 };
 
-/* The times of documents and operations are in whole seconds. */
-#define SECOND_MS ((int64_t)1000)
-
 /* No operation is later, so that sums of times do not overflow. */
 #define SECONDS_MAX (INT64_C(1) << 40)
 
@@ -160,7 +157,8 @@ static void cib_read_check_clock(const struct cib_reader *r,
 	if (dc == r->node || r->now.at_ms == CLOCK_UNKNOWN)
 		return;
 	clocks_add_sight(&r->said->clocks, r->node, began_ms,
-			 since ? r->last.at_ms - SECOND_MS : INT64_MIN, r->now.at_ms + SECOND_MS);
+			 since ? r->last.at_ms - CLOCK_SECOND_MS : INT64_MIN,
+			 r->now.at_ms + CLOCK_SECOND_MS);
 }
 
 static void cib_read_operation(void *user, const struct status_entry *entry,

@@ -14,9 +14,7 @@
 #define RIGHT_MS ((int64_t)5000)
 /* A node that was away can report its actions later: its clock counts as behind only after two sights, and by more than a
  * minute. */
-#define BEHIND_MS ((int64_t)60000)
-/* Some logs have whole seconds. */
-#define SECOND_MS  ((int64_t)1000)
+#define BEHIND_MS  ((int64_t)60000)
 #define QUARTER_MS ((int64_t)15 * 60 * 1000)
 /* The greatest difference between two time zones. */
 #define ZONES_MS ((int64_t)26 * 3600 * 1000)
@@ -137,8 +135,8 @@ static void clocks_apply_marks(struct clocks *clocks)
 		for (size_t k = i; right != NULL && k < end; k++) {
 			if (marks[k].node != right->node)
 				clocks_add_sight(&implied, marks[k].node, marks[k].at_ms,
-						 right->at_ms - SECOND_MS,
-						 right->at_ms + SECOND_MS);
+						 right->at_ms - CLOCK_SECOND_MS,
+						 right->at_ms + CLOCK_SECOND_MS);
 		}
 	}
 	VEC_FOREACH (const struct clock_sight, sight, &implied.sights)

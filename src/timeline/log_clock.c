@@ -7,13 +7,13 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/clock.h"
 #include "base/num.h"
 #include "timeline/log_line.h"
 
 /* No zone is more than 14 hours from UTC. */
 #define ZONE_MAX_MS ((int64_t)14 * 3600 * 1000)
-/* Summer time is ahead by this much. Lines of a log can be out of order by SLACK_MS. */
-#define HOUR_MS  ((int64_t)3600 * 1000)
+/* Lines of a log can be out of order by this much. */
 #define SLACK_MS ((int64_t)60 * 1000)
 
 /* Whether the month in a line is Croatian: 1 it is, -1 it is not, 0 it could be either. */
@@ -79,7 +79,7 @@ static int64_t log_clock_local_ms(const struct log_clock *clock, const struct lo
 
 /* This many times show the order of a log. Those without a year go back on New Year's Day, by nearly a year. */
 #define TIMES_MAX 200
-#define YEAR_MS   ((int64_t)300 * 24 * HOUR_MS)
+#define YEAR_MS   ((int64_t)300 * 24 * CLOCK_HOUR_MS)
 
 static bool log_clock_is_reversed(const char *text, const char *end)
 {
@@ -154,8 +154,8 @@ void log_clock_done(struct log_clock *clock)
 static bool log_clock_is_second_hour(const struct log_clock *clock, int64_t at_ms)
 {
 	int64_t back_ms = clock->last_ms - at_ms;
-	return back_ms > SLACK_MS && back_ms < HOUR_MS + SLACK_MS &&
-	       zone_span_at(clock->zone, at_ms) != zone_span_at(clock->zone, at_ms + HOUR_MS);
+	return back_ms > SLACK_MS && back_ms < CLOCK_HOUR_MS + SLACK_MS &&
+	       zone_span_at(clock->zone, at_ms) != zone_span_at(clock->zone, at_ms + CLOCK_HOUR_MS);
 }
 
 int64_t log_clock_next(struct log_clock *clock, const struct log_line *line)
@@ -165,7 +165,7 @@ int64_t log_clock_next(struct log_clock *clock, const struct log_line *line)
 		at_ms -= line->offset_ms;
 	} else if (clock->zone != NULL) {
 		at_ms = zone_instant(clock->zone, at_ms);
-		at_ms += log_clock_is_second_hour(clock, at_ms) ? HOUR_MS : 0;
+		at_ms += log_clock_is_second_hour(clock, at_ms) ? CLOCK_HOUR_MS : 0;
 	}
 	clock->last_ms = at_ms;
 	return at_ms;

@@ -12,9 +12,6 @@
 #include "base/clock.h"
 #include "base/num.h"
 
-#define MINUTE_MS ((int64_t)60 * 1000)
-#define DAY_MS    ((int64_t)24 * 60 * MINUTE_MS)
-
 /* The part of the line that is still to be read. */
 struct rest {
 	const char *s;
@@ -84,13 +81,13 @@ static bool log_line_read_clock(struct rest *r, int64_t *ms, bool *has_fraction)
 	    !log_line_read_digits(r, 2, &second) || hour > 23 || minute > 59 || second > 60)
 		return false;
 	*has_fraction = r->s < r->end && (*r->s == '.' || *r->s == ',');
-	*ms = (hour * 60 + minute) * MINUTE_MS + second * 1000 + log_line_read_fraction(r);
+	*ms = (hour * 60 + minute) * CLOCK_MINUTE_MS + second * 1000 + log_line_read_fraction(r);
 	return true;
 }
 
 static int64_t log_line_date_ms(int year, int month, int day)
 {
-	return clock_days_since_epoch(year, month, day) * DAY_MS;
+	return clock_days_since_epoch(year, month, day) * CLOCK_DAY_MS;
 }
 
 /* "+0000", "+01:00", "Z"; a blank may be before a number */
@@ -110,7 +107,7 @@ static void log_line_read_zone(struct rest *r, struct log_line *out)
 		return;
 	log_line_read_char(&zone, ':');
 	log_line_read_digits(&zone, 2, &minutes);
-	out->offset_ms = (hours * 60 + minutes) * MINUTE_MS * (*r->s == '-' ? -1 : 1);
+	out->offset_ms = (hours * 60 + minutes) * CLOCK_MINUTE_MS * (*r->s == '-' ? -1 : 1);
 	out->has_zone = out->names_zone = true;
 	r->s = zone.s;
 }
@@ -175,7 +172,7 @@ static void log_line_read_zone_name(struct rest *r, struct log_line *out)
 			continue;
 		out->has_zone = true;
 		out->names_zone = i > 0;
-		out->offset_ms = zones[i].minutes * MINUTE_MS;
+		out->offset_ms = zones[i].minutes * CLOCK_MINUTE_MS;
 	}
 }
 
@@ -522,8 +519,10 @@ static bool log_line_read_day(struct rest *r, struct log_line *out)
 	log_line_skip_blanks(&at);
 	if (!log_line_read_char(&at, ':'))
 		return false;
-	*out = (struct log_line){ .local_ms = day * DAY_MS + clock / 10000 * 60 * MINUTE_MS +
-					      clock / 100 % 100 * MINUTE_MS + clock % 100 * 1000 };
+	*out = (struct log_line){ .local_ms = day * CLOCK_DAY_MS +
+					      clock / 10000 * 60 * CLOCK_MINUTE_MS +
+					      clock / 100 % 100 * CLOCK_MINUTE_MS +
+					      clock % 100 * 1000 };
 	out->croatian_ms = out->local_ms;
 	*r = at;
 	return true;

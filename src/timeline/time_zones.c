@@ -8,8 +8,9 @@
 #include <sys/param.h>
 #include <time.h>
 
+#include "base/clock.h"
+
 #define QUARTER_MS ((int64_t)15 * 60 * 1000)
-#define DAY_S      ((int64_t)24 * 3600)
 /* No zone is more than 14 hours from UTC. */
 #define OFFSET_MAX (14 * 4 * QUARTER_MS)
 /* A moment is recorded up to this much after it. */
@@ -99,9 +100,9 @@ static int64_t time_zones_change_between(const struct offset_run *before,
 	int64_t best_s = (before->to_ms + after->from_ms) / 2000;
 	int best = 0;
 	/* In more than a year there was more than one change: look for the first. */
-	int64_t until_s = MIN(after->from_ms / 1000, before->to_ms / 1000 + 366 * DAY_S);
-	for (int64_t day_s = before->to_ms / 1000 / DAY_S * DAY_S; day_s <= until_s;
-	     day_s += DAY_S) {
+	int64_t until_s = MIN(after->from_ms / 1000, before->to_ms / 1000 + 366 * CLOCK_DAY_S);
+	for (int64_t day_s = before->to_ms / 1000 / CLOCK_DAY_S * CLOCK_DAY_S; day_s <= until_s;
+	     day_s += CLOCK_DAY_S) {
 		struct tm day;
 		time_t seconds = (time_t)day_s;
 		int64_t at_s = day_s + hour_s;

@@ -25,9 +25,6 @@
 #include "timeline/steps.h"
 #include "wording/configured.h"
 
-#define HOUR_MS ((int64_t)60 * 60 * 1000)
-#define DAY_MS  (24 * HOUR_MS)
-
 /* A recorder reads each source at least this often (interval_ms of the collectors). */
 #define LOOKS_MS 5000
 
@@ -166,8 +163,8 @@ static void timeline_read_log(struct maker *m, const struct past_document *docum
 	};
 	/* Copying a log file loses its time; a CIB contains its own. */
 	if (m->newest_ms != 0)
-		origin.until_ms = MIN(origin.until_ms, m->newest_ms + 180 * DAY_MS);
-	origin.until_ms += DAY_MS;
+		origin.until_ms = MIN(origin.until_ms, m->newest_ms + 180 * CLOCK_DAY_MS);
+	origin.until_ms += CLOCK_DAY_MS;
 	struct time_zones *offsets = timeline_node_offsets(m, document->node);
 	origin.zone = time_zones_zone(offsets);
 	if (origin.zone == NULL)
@@ -508,7 +505,8 @@ struct timeline *timeline_make(const struct past *past, const struct timeline_sp
 	}
 	/* An hour earlier, so that what began before the span is known as a whole. */
 	client_failures_add(&maker.said, past,
-			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN : span->since_ms - HOUR_MS,
+			    span->since_ms == CLOCK_UNKNOWN ? INT64_MIN
+							    : span->since_ms - CLOCK_HOUR_MS,
 			    span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
 	return timeline_finish(&maker);
 }

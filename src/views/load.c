@@ -22,7 +22,6 @@
 #define NEAR_MAX     4
 #define BAR_WIDTH    12
 #define NUMBERS      18 /* columns of "1200 of 2000" */
-#define HOUR_MS      ((int64_t)3600000)
 
 /* Adds up the sessions of all frontends for each reading. */
 static struct series load_sum_sessions(const struct world_cluster *wc)
@@ -93,9 +92,9 @@ static bool load_find_past(const struct day *day, bool ascii, struct past *past)
 static void load_draw_hours(const struct day *day, struct surface *surface, struct rect line)
 {
 	const int64_t span_ms = day->to_ms - day->from_ms;
-	const int64_t step_ms = span_ms > 12 * HOUR_MS  ? 6 * HOUR_MS
-				: span_ms > 2 * HOUR_MS ? 2 * HOUR_MS
-							: HOUR_MS / 2;
+	const int64_t step_ms = span_ms > 12 * CLOCK_HOUR_MS  ? 6 * CLOCK_HOUR_MS
+				: span_ms > 2 * CLOCK_HOUR_MS ? 2 * CLOCK_HOUR_MS
+							      : CLOCK_HOUR_MS / 2;
 	for (int64_t at_ms = day->from_ms + step_ms - 1 - (day->from_ms + step_ms - 1) % step_ms;
 	     at_ms < day->to_ms; at_ms += step_ms) {
 		int x = line.x + (int)((at_ms - day->from_ms) * line.width / span_ms);
