@@ -58,6 +58,7 @@ struct voice {
 	const char *name;
 	int64_t silent_ms; /* since when it does not answer; CLOCK_UNKNOWN: it does */
 	const char *reason; /* … and why, or NULL */
+	bool awaited; /* a new recorder has not heard from it yet */
 };
 
 struct recording {
@@ -66,7 +67,9 @@ struct recording {
 	struct vec places; /* struct place */
 	struct vec last; /* int64_t: time of the last document of each source */
 	int64_t seen_ms; /* time of the last record; CLOCK_UNKNOWN: there is none */
-	size_t gaps;
+	size_t gap; /* index of the last gap among the silences, plus 1; 0: there is none */
+	bool gap_is_inferred; /* from missing records: it may have begun later */
+	bool skipped; /* segments are missing before the next record */
 	struct vec voices; /* struct voice */
 	struct bytes recorder; /* text of the last BEGIN: it differs between processes */
 	bool ended; /* the last record is an END */
@@ -150,17 +153,65 @@ static bool recording_is_known(struct recording *recording, uint16_t source, int
 	return known;
 }
 
-/* Adds a silence and a note if nothing was recorded since the last record. */
-static void recording_note_gap(struct recording *recording, struct past_list *list,
-			       int64_t until_ms)
+/* The last gap if it lasts until `at_ms` or later, else NULL. */
+static struct past_silence *recording_find_gap(const struct recording *recording,
+					       struct past_list *list, int64_t at_ms)
 {
-	if (recording->seen_ms == CLOCK_UNKNOWN || recording->from != NULL ||
-	    until_ms - recording->seen_ms < GAP_MS)
+	if (recording->gap == 0)
+		return NULL;
+	struct past_silence *gap = (struct past_silence *)list->silences.items + recording->gap - 1;
+	return gap->to_ms >= at_ms ? gap : NULL;
+}
+
+/* Adds a time in which nothing was recorded. Gaps that touch are one. */
+static void recording_add_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
+			      int64_t to_ms, bool is_inferred)
+{
+	struct past_silence *last = recording_find_gap(recording, list, from_ms);
+	if (from_ms >= to_ms)
 		return;
-	store_add_silence(list, recording->seen_ms, until_ms, NULL, NULL);
-	if (++recording->gaps <= GAP_NOTES_MAX)
-		store_note(list, "nothing was recorded from %s to %s",
-			   CLOCK_RFC3339(recording->seen_ms), CLOCK_RFC3339(until_ms));
+	if (last != NULL && last->from_ms <= to_ms) {
+		last->from_ms = MIN(last->from_ms, from_ms);
+		last->to_ms = MAX(last->to_ms, to_ms);
+		recording->gap_is_inferred = recording->gap_is_inferred && is_inferred;
+		return;
+	}
+	store_add_silence(list, from_ms, to_ms, NULL, NULL);
+	recording->gap = list->silences.count;
+	recording->gap_is_inferred = is_inferred;
+}
+
+/* Notes the time of a record, and a gap if marks or segments are missing before it. */
+static void recording_advance(struct recording *recording, struct past_list *list, int64_t at_ms)
+{
+	if (recording->seen_ms != CLOCK_UNKNOWN && recording->from == NULL &&
+	    (recording->skipped || at_ms - recording->seen_ms >= GAP_MS))
+		recording_add_gap(recording, list, recording->seen_ms, at_ms, true);
+	recording->skipped = false;
+	recording->seen_ms = at_ms;
+}
+
+/* The recorder knows better than its marks show when a gap began. */
+static void recording_read_gap(struct recording *recording, struct past_list *list, int64_t from_ms,
+			       int64_t to_ms)
+{
+	struct past_silence *last = recording_find_gap(recording, list, from_ms + 1);
+	if (last != NULL && recording->gap_is_inferred && last->from_ms < from_ms &&
+	    from_ms - last->from_ms < GAP_MS)
+		last->from_ms = from_ms;
+	recording_add_gap(recording, list, from_ms, to_ms, false);
+}
+
+static void recording_note_gaps(struct past_list *list)
+{
+	size_t count = 0;
+	VEC_FOREACH (const struct past_silence, gap, &list->silences) {
+		if (gap->source == NULL && ++count <= GAP_NOTES_MAX)
+			store_note(list, "nothing was recorded from %s to %s",
+				   CLOCK_RFC3339(gap->from_ms), CLOCK_RFC3339(gap->to_ms));
+	}
+	if (count > GAP_NOTES_MAX)
+		store_note(list, "nothing was recorded in %zu more periods", count - GAP_NOTES_MAX);
 }
 
 static struct voice *recording_get_voice(struct recording *recording, const char *name)
@@ -181,10 +232,15 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
 	voice->reason = text_or(reason, voice->reason);
 }
 
-static void recording_mark_answering(struct past_list *list, struct voice *voice, int64_t at_ms)
+/* Until a new recorder has heard from a source, the last document of the old one proves nothing. */
+static void recording_mark_answering(struct recording *recording, struct past_list *list,
+				     struct voice *voice, int64_t at_ms)
 {
 	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= RECORDING_START_MS)
 		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
+	else if (voice->awaited)
+		recording_add_gap(recording, list, voice->silent_ms, at_ms, false);
+	voice->awaited = false;
 	voice->silent_ms = CLOCK_UNKNOWN;
 	voice->reason = NULL;
 }
@@ -230,7 +286,7 @@ static void recording_set_clock(struct recording *recording, struct past_list *l
 		voice->silent_ms = recording_move(voice->silent_ms, by_ms, 0);
 }
 
-/* A new process has no answers yet when it begins; the same process continues in the next segment. */
+/* Nothing was recorded between two processes, and the new one has no answers yet; the same process continues in the next segment. */
 static void recording_read_begin(struct recording *recording, struct past_list *list,
 				 struct reader *reader, size_t index, int64_t at_ms)
 {
@@ -239,8 +295,12 @@ static void recording_read_begin(struct recording *recording, struct past_list *
 		    text.len == recording->recorder.len &&
 		    (text.len == 0 || memcmp(text.data, recording->recorder.data, text.len) == 0);
 	if (!same) {
-		VEC_FOREACH (struct voice, voice, &recording->voices)
+		if (recording->seen_ms != CLOCK_UNKNOWN)
+			recording_add_gap(recording, list, recording->seen_ms, at_ms, false);
+		VEC_FOREACH (struct voice, voice, &recording->voices) {
 			recording_mark_silent(voice, at_ms, NULL);
+			voice->awaited = true;
+		}
 		recording_trust_clock(recording, list);
 	}
 	bytes_done(&recording->recorder);
@@ -263,13 +323,14 @@ static void recording_end_segment(struct recording *recording, struct past_list 
 }
 
 /* Sets the end of the recording and adds the silences that last. A running recorder wrote a mark within the last minute. */
-static void recording_end_silences(struct recording *recording, struct past_list *list)
+static void recording_end_silences(struct recording *recording, struct past_list *list,
+				   bool is_idle)
 {
 	int64_t since_ms = clock_wall_ms() - recording->seen_ms;
 	if (recording->seen_ms == CLOCK_UNKNOWN)
 		return;
 	list->until_ms = recording->seen_ms;
-	if (recording->ended || since_ms >= GAP_MS || since_ms < -GAP_MS)
+	if (recording->ended || is_idle || since_ms >= GAP_MS || since_ms < -GAP_MS)
 		store_add_silence(list, recording->seen_ms, INT64_MAX, NULL, NULL);
 	VEC_FOREACH (const struct voice, voice, &recording->voices) {
 		if (voice->silent_ms != CLOCK_UNKNOWN)
@@ -296,16 +357,18 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 {
 	const int64_t at_ms = record->wall_ms;
 	int64_t by_ms;
-	recording_note_gap(recording, list, at_ms);
-	recording->seen_ms = at_ms;
-	recording->ended = record->kind == RECORD_END;
 	if (record->kind == RECORD_BEGIN)
 		recording_read_begin(recording, list, reader, index, at_ms);
+	recording_advance(recording, list, at_ms);
+	recording->ended = record->kind == RECORD_END;
+	if (record->kind == RECORD_GAP &&
+	    num_i64(recording_read_text(reader, index, list->arena), 0, at_ms, &by_ms))
+		recording_read_gap(recording, list, at_ms - by_ms, at_ms);
 	else if (record->kind == RECORD_LOST && voice != NULL)
 		recording_mark_silent(voice, at_ms,
 				      recording_read_text(reader, index, list->arena));
 	else if (record->kind == RECORD_BACK && voice != NULL)
-		recording_mark_answering(list, voice, at_ms);
+		recording_mark_answering(recording, list, voice, at_ms);
 	if (record->kind != RECORD_CLOCK)
 		return;
 	if (num_i64(recording_read_text(reader, index, list->arena), -CLOCK_END_MS, 0, &by_ms))
@@ -331,9 +394,8 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	    (voice != NULL && recording_is_known(recording, record->source, record->wall_ms)))
 		return;
 	if (voice != NULL) {
-		recording_note_gap(recording, list, record->wall_ms);
-		recording->seen_ms = record->wall_ms;
-		recording_mark_answering(list, voice, record->wall_ms);
+		recording_advance(recording, list, record->wall_ms);
+		recording_mark_answering(recording, list, voice, record->wall_ms);
 	}
 	const struct past_document document = {
 		.at_ms = record->wall_ms,
@@ -380,9 +442,15 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 	struct vec files = { 0 };
 	bool ok = segments_list(folder, &files, err);
 	const struct segment_file *file = files.items;
+	uint32_t number = 0;
 	for (size_t i = 0; ok && i < files.count; i++) {
 		char path[PATH_MAX];
 		struct error own;
+		/* The recorder could not write to it. */
+		if (file[i].size == 0)
+			continue;
+		recording->skipped = file[i].number != number + 1;
+		number = file[i].number;
 		int len = snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
 		if (len < 0 || (size_t)len >= sizeof(path))
 			store_note(list, "%s: its path is too long", file[i].name);
@@ -398,12 +466,12 @@ static void *recording_open(const char *path, struct past_list *list, struct err
 	char folder[PATH_MAX];
 	struct recording *recording = xcalloc(1, sizeof(*recording));
 	recording->seen_ms = CLOCK_UNKNOWN;
-	bool ok = segments_find(path, folder) ? recording_add_folder(recording, list, folder, err)
-					      : recording_add_segment(recording, list, path, err);
-	if (recording->gaps > GAP_NOTES_MAX)
-		store_note(list, "nothing was recorded in %zu more periods",
-			   recording->gaps - GAP_NOTES_MAX);
-	recording_end_silences(recording, list);
+	const bool is_folder = segments_find(path, folder);
+	bool ok = is_folder ? recording_add_folder(recording, list, folder, err)
+			    : recording_add_segment(recording, list, path, err);
+	const bool locks = record_find_value(recording->recorder.data, RECORD_BEGIN_LOCK) != NULL;
+	recording_note_gaps(list);
+	recording_end_silences(recording, list, is_folder && locks && segments_is_idle(folder));
 	if (ok)
 		return recording;
 	recording_free(recording);

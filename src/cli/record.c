@@ -29,7 +29,9 @@
 
 #define TICK_MS      1000
 #define DISCOVERY_MS 30000
-#define EARLIER_MS   ((int64_t)3600 * 1000)
+/* Sources are polled at least this often: a longer pause of the process is a gap. */
+#define PAUSE_MS   5000
+#define EARLIER_MS ((int64_t)3600 * 1000)
 
 /* Name of the CIB's source in the recording. */
 #define CIB_NAME "cib"
@@ -57,6 +59,7 @@ struct recorder {
 	struct recorded_cluster *clusters;
 	size_t count;
 	struct clock_watch clock;
+	int64_t ticked_ms; /* monotonic */
 	int64_t discovered_ms;
 	struct arena *arena;
 };
@@ -168,10 +171,14 @@ static void record_tick(void *user)
 	int64_t step_ms = clock_watch(&recorder->clock, time.wall_ms, time.mono_ms);
 	if (step_ms != 0)
 		fleet_clock_set(recorder->fleet);
+	const int64_t paused_ms = time.mono_ms - recorder->ticked_ms;
+	recorder->ticked_ms = time.mono_ms;
 	fleet_tick(recorder->fleet);
 	for (size_t i = 0; i < recorder->count; i++) {
 		if (step_ms != 0)
 			keeper_clock_set(recorder->clusters[i].keeper, time, step_ms);
+		if (paused_ms > PAUSE_MS)
+			keeper_paused(recorder->clusters[i].keeper, time, paused_ms);
 		keeper_tick(recorder->clusters[i].keeper, time);
 		record_report_trouble(recorder, i);
 	}
@@ -207,12 +214,14 @@ static struct keeper *record_open_keeper(const struct settings *settings, const 
 					 struct arena *arena, struct error *err)
 {
 	char host[256] = "";
+	char begun[CLOCK_MOMENT_SIZE]; /* in ms: readers tell processes apart by it */
 	gethostname(host, sizeof(host) - 1);
 	const struct keeper_options options = {
 		.folder = recordings_path(settings, cluster, arena, err),
-		.about = arena_printf(arena, "program %s\ncluster %s\nhost %s\nbegun %s\n",
-				      PACKAGE_VERSION, cluster, host,
-				      CLOCK_RFC3339(clock_wall_ms())),
+		.about = arena_printf(
+			arena,
+			"program %s\ncluster %s\nhost %s\nbegun %s\n" RECORD_BEGIN_LOCK " 1\n",
+			PACKAGE_VERSION, cluster, host, clock_moment(clock_wall_ms(), begun)),
 		.max_bytes = (uint64_t)settings_number(settings, OPT_KEEP_MB) * 1000 * 1000,
 		.max_age_ms = settings_ms(settings, OPT_KEEP, 0),
 	};
@@ -284,7 +293,7 @@ int record_run(const struct settings *settings)
 	if (ok) {
 		record_start_earlier(&recorder, settings);
 		main_loop_stop_on_signals(&recorder.loop, true);
-		recorder.discovered_ms = clock_mono_ms();
+		recorder.ticked_ms = recorder.discovered_ms = clock_mono_ms();
 		fleet_start(recorder.fleet);
 		record_tick(&recorder);
 		qb_loop_run(recorder.loop.qb);

@@ -204,6 +204,11 @@ static void follower_update_status(const struct follower *follower, struct shown
 		status->state = FETCH_NEVER;
 	} else if (ended != NULL) {
 		follower_fail(status, "the recording has ended (systemctl start holter-record)");
+	} else if (stream == follower->stream && stream_is_idle(stream)) {
+		follower_fail(status, "the recorder is not running or cannot write (systemctl "
+				      "status holter-record)");
+	} else if (source.awaited) {
+		follower_fail(status, "the recorder has just started");
 	} else if (source.lost != NULL) {
 		follower_fail(status, source.lost);
 	} else if (shown->error.text[0] != '\0') {

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/bytes.h"
 #include "base/log.h"
@@ -20,6 +21,8 @@
 #include "recording/traffic.h"
 
 #define MARK_MS 60000
+/* Each attempt to begin a segment packs all documents. */
+#define RETRY_MS 1000
 
 struct kept_source {
 	enum recording_form form;
@@ -33,6 +36,14 @@ struct kept_source {
 	bool lost;
 };
 
+/* A time in which nothing can be written. The writer still gets each document, so the segment that ends the gap has the current ones. */
+struct keeper_gap {
+	bool open;
+	int64_t since_ms; /* monotonic */
+	int64_t tried_ms; /* monotonic: the last attempt to end it */
+	int64_t step_ms; /* by how much the wall clock was set meanwhile */
+};
+
 struct keeper {
 	struct segments *segments;
 	struct writer *writer;
@@ -41,53 +52,106 @@ struct keeper {
 	struct bytes out; /* records to be written */
 	int64_t marked_ms; /* monotonic */
 	bool unsynced;
-	bool broken; /* a record is missing in the segment: begin another one */
+	struct record_time
+		latest; /* of all calls: a CIB comes with the earlier time of its status */
+	struct keeper_gap gap;
 	struct error trouble; /* "": none */
 };
+
+static void keeper_put_number(struct keeper *keeper, struct record_time now, enum record_kind kind,
+			      int64_t number)
+{
+	char text[32];
+	snprintf(text, sizeof(text), "%" PRId64, number);
+	writer_note(keeper->writer, now, kind, 0, text, strlen(text), &keeper->out);
+}
+
+/* A clock that is set in a gap is recorded at its end. Until then, records have the old time. */
+static struct record_time keeper_recorded_time(const struct keeper *keeper, struct record_time now)
+{
+	return (struct record_time){ now.wall_ms - keeper->gap.step_ms, now.mono_ms };
+}
+
+/* Adds what readers have missed in the gap besides documents. */
+static void keeper_put_gap(struct keeper *keeper)
+{
+	const struct record_time end = keeper_recorded_time(keeper, keeper->latest);
+	VEC_FOREACH (const struct kept_source, source, &keeper->sources) {
+		if (source->number != 0 && !source->lost && source->form != RECORDING_CIB)
+			writer_note(keeper->writer, end, RECORD_BACK, source->number, NULL, 0,
+				    &keeper->out);
+	}
+	keeper_put_number(keeper, end, RECORD_GAP, end.mono_ms - keeper->gap.since_ms);
+	if (keeper->gap.step_ms != 0)
+		keeper_put_number(keeper, keeper->latest, RECORD_CLOCK, keeper->gap.step_ms);
+}
+
+static void keeper_open_gap(struct keeper *keeper)
+{
+	if (!keeper->gap.open)
+		keeper->gap =
+			(struct keeper_gap){ .open = true, .since_ms = keeper->latest.mono_ms };
+}
+
+/* Begins a segment with the current documents. That ends a gap; a failure opens one. */
+static void keeper_begin_segment(struct keeper *keeper)
+{
+	struct error err = { "" };
+	bool ok = segments_begin(keeper->segments, keeper->latest.wall_ms, &err);
+	if (ok) {
+		writer_begin(keeper->writer, keeper_recorded_time(keeper, keeper->latest),
+			     keeper->about, &keeper->out);
+		if (keeper->gap.open)
+			keeper_put_gap(keeper);
+		ok = segments_write(keeper->segments, keeper->out.data, keeper->out.len, &err);
+		bytes_reset(&keeper->out);
+	}
+	if (ok) {
+		if (keeper_trouble(keeper) != NULL)
+			log_notice("recording continues");
+		keeper->gap = (struct keeper_gap){ .open = false };
+		keeper->trouble = (struct error){ "" };
+		keeper->unsynced = true;
+	} else {
+		if (keeper_trouble(keeper) == NULL)
+			log_error("%s", err.text);
+		keeper_open_gap(keeper);
+		keeper->gap.tried_ms = keeper->latest.mono_ms;
+		keeper->trouble = err;
+	}
+	segments_set_writing(keeper->segments, ok);
+}
 
 /* Writes the records in `out`. If that fails another segment is begun, since later records would be differences to the missing ones. */
 static void keeper_flush(struct keeper *keeper)
 {
 	struct error err;
-	if (keeper->out.len == 0)
-		return;
-	bool ok = segments_write(keeper->segments, keeper->out.data, keeper->out.len, &err);
-	if (!ok && keeper->trouble.text[0] == '\0')
-		log_error("%s", err.text);
-	if (ok && keeper->trouble.text[0] != '\0')
-		log_notice("recording continues");
-	keeper->trouble = ok ? (struct error){ "" } : err;
-	keeper->broken = !ok;
+	bool failed = !keeper->gap.open && keeper->out.len > 0 &&
+		      !segments_write(keeper->segments, keeper->out.data, keeper->out.len, &err);
 	bytes_reset(&keeper->out);
+	if (!failed)
+		return;
+	keeper_open_gap(keeper);
+	keeper_begin_segment(keeper);
 }
 
-/* Begins another segment if that is due. False if there is none to write to. */
-static bool keeper_prepare_segment(struct keeper *keeper, struct record_time now)
+/* Begins another segment if that is due. */
+static void keeper_prepare_segment(struct keeper *keeper, struct record_time now)
 {
-	struct error err;
-	if (!keeper->broken && !segments_is_full(keeper->segments, now.wall_ms))
-		return true;
-	if (!segments_begin(keeper->segments, now.wall_ms, &err)) {
-		if (keeper->trouble.text[0] == '\0')
-			log_error("%s", err.text);
-		keeper->trouble = err;
-		keeper->broken = true;
-		return false;
-	}
-	writer_begin(keeper->writer, now, keeper->about, &keeper->out);
-	keeper_flush(keeper);
-	return !keeper->broken;
+	if (now.mono_ms >= keeper->latest.mono_ms)
+		keeper->latest = now;
+	if (keeper->gap.open ? keeper->latest.mono_ms - keeper->gap.tried_ms >= RETRY_MS
+			     : segments_is_full(keeper->segments, keeper->latest.wall_ms))
+		keeper_begin_segment(keeper);
 }
 
-/* Writes a record that is no document. False if there is no segment to write to. */
-static bool keeper_note(struct keeper *keeper, struct record_time now, enum record_kind kind,
+/* Writes a record that is no document. */
+static void keeper_note(struct keeper *keeper, struct record_time now, enum record_kind kind,
 			uint16_t source, const char *text, size_t len)
 {
-	if (!keeper_prepare_segment(keeper, now))
-		return false;
+	keeper_prepare_segment(keeper, now);
 	writer_note(keeper->writer, now, kind, source, text, len, &keeper->out);
 	keeper_flush(keeper);
-	return true;
 }
 
 struct keeper *keeper_open(const struct keeper_options *options, struct record_time now,
@@ -102,7 +166,9 @@ struct keeper *keeper_open(const struct keeper_options *options, struct record_t
 	keeper->writer = writer_new();
 	keeper->about = xstrdup(options->about);
 	keeper->marked_ms = now.mono_ms;
-	if (keeper_prepare_segment(keeper, now))
+	keeper->latest = now;
+	keeper_begin_segment(keeper);
+	if (!keeper->gap.open)
 		return keeper;
 	if (err != NULL)
 		*err = keeper->trouble;
@@ -114,6 +180,8 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 {
 	if (keeper == NULL)
 		return;
+	/* A last attempt, however recent the one before. */
+	keeper->gap.tried_ms -= RETRY_MS;
 	if (reason != NULL)
 		keeper_note(keeper, now, RECORD_END, 0, reason, strlen(reason));
 	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
@@ -146,12 +214,11 @@ static struct kept_source *keeper_find_source(struct keeper *keeper, enum record
 	return source;
 }
 
-/* Makes sure that the source has a number. False if nothing can be written. */
+/* Makes sure that the source has a number. False if there are too many. */
 static bool keeper_prepare_source(struct keeper *keeper, struct record_time now,
 				  struct kept_source *source)
 {
-	if (!keeper_prepare_segment(keeper, now))
-		return false;
+	keeper_prepare_segment(keeper, now);
 	if (source->number == 0)
 		source->number =
 			writer_source(keeper->writer, now, recording_form_word(source->form),
@@ -236,7 +303,8 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 	    memcmp(source->steady.data, steady.data, steady.len) == 0) {
 		keeper_note_back(keeper, now, source);
 	} else if (keeper_prepare_source(keeper, now, source)) {
-		writer_document(keeper->writer, now, source->number, text, len, &keeper->out);
+		writer_document(keeper->writer, keeper_recorded_time(keeper, now), source->number,
+				text, len, &keeper->out);
 		source->lost = false;
 		keeper_flush(keeper);
 		keeper->unsynced = true;
@@ -282,16 +350,30 @@ void keeper_back(struct keeper *keeper, struct record_time now, enum recording_f
 
 void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_ms)
 {
-	char text[32];
-	snprintf(text, sizeof(text), "%" PRId64, by_ms);
-	keeper_note(keeper, now, RECORD_CLOCK, 0, text, strlen(text));
+	keeper_prepare_segment(keeper, now);
+	keeper_put_number(keeper, now, RECORD_CLOCK, by_ms);
+	keeper_flush(keeper);
+	if (keeper->gap.open)
+		keeper->gap.step_ms += by_ms;
+}
+
+void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms)
+{
+	keeper_prepare_segment(keeper, now);
+	keeper_put_number(keeper, now, RECORD_GAP, for_ms);
+	keeper_flush(keeper);
+	if (keeper->gap.open)
+		keeper->gap.since_ms = MIN(keeper->gap.since_ms, now.mono_ms - for_ms);
 }
 
 void keeper_tick(struct keeper *keeper, struct record_time now)
 {
-	if (now.mono_ms - keeper->marked_ms >= MARK_MS &&
-	    keeper_note(keeper, now, RECORD_MARK, 0, NULL, 0))
+	if (keeper->gap.open)
+		keeper_prepare_segment(keeper, now);
+	if (now.mono_ms - keeper->marked_ms >= MARK_MS) {
+		keeper_note(keeper, now, RECORD_MARK, 0, NULL, 0);
 		keeper->marked_ms = now.mono_ms;
+	}
 	if (keeper->unsynced)
 		keeper->unsynced = !segments_sync(keeper->segments);
 }

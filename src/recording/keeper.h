@@ -29,7 +29,7 @@ struct keeper *keeper_open(const struct keeper_options *options, struct record_t
 /* Ends the recording, and writes the reason unless that is NULL. NULL is fine. */
 void keeper_close(struct keeper *keeper, struct record_time now, const char *reason);
 
-/* Takes the answer of a source. True if it is new, and recorded. An empty CIB means that it is not known. */
+/* Takes the answer of a source. True if it is new. An empty CIB means that it is not known. */
 bool keeper_document(struct keeper *keeper, struct record_time now, enum recording_form form,
 		     const char *name, const char *text, size_t len);
 
@@ -44,7 +44,10 @@ void keeper_back(struct keeper *keeper, struct record_time now, enum recording_f
 /* The wall clock was set. */
 void keeper_clock_set(struct keeper *keeper, struct record_time now, int64_t by_ms);
 
-/* Writes a mark each minute, and flushes new records to the disk. Call this each second. */
+/* The process has not run for this long, so it has seen nothing. */
+void keeper_paused(struct keeper *keeper, struct record_time now, int64_t for_ms);
+
+/* Writes a mark each minute, tries again after a failed write, and flushes new records to the disk. Call this each second. */
 void keeper_tick(struct keeper *keeper, struct record_time now);
 
 /* Why the last record could not be written; NULL: it was. */

@@ -21,6 +21,12 @@
 /* The sources of a new recorder answer within this time. */
 #define RECORDING_START_MS 10000
 
+/* A line of a RECORD_BEGIN: segments_is_idle() holds for this recorder. */
+#define RECORD_BEGIN_LOCK "lock"
+
+/* The server has found the recording idle. */
+#define RECORD_NOW_IDLE " idle"
+
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 
@@ -46,8 +52,9 @@ enum record_kind {
 	RECORD_BACK = 7, /* the source answers again, and its last document is valid */
 	RECORD_NUMBERS = 8, /* numbers that belong to the source's last document */
 	RECORD_END = 9, /* text: why the recording ended */
-	/* only in a stream: everything recorded by now was sent; text: "segment N" */
+	/* only in a stream: everything recorded by now was sent; text: "segment N", then RECORD_NOW_IDLE or nothing */
 	RECORD_NOW = 11,
+	RECORD_GAP = 12, /* text: for how many ms until now nothing was recorded */
 };
 
 enum record_codec {

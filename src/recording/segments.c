@@ -287,6 +287,26 @@ bool segments_write(struct segments *segments, const char *data, size_t len, str
 	return true;
 }
 
+void segments_set_writing(struct segments *segments, bool writing)
+{
+	struct flock first = { .l_type = writing ? F_WRLCK : F_UNLCK, .l_len = 1 };
+	if (fcntl(segments->lock, F_OFD_SETLK, &first) == -1)
+		log_warning("cannot lock %s/lock: %s", segments->folder, strerror(errno));
+}
+
+bool segments_is_idle(const char *folder)
+{
+	char path[PATH_MAX];
+	struct flock first = { .l_type = F_RDLCK, .l_len = 1 };
+	snprintf(path, sizeof(path), "%s/lock", folder);
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY);
+	if (fd == -1)
+		return false;
+	bool idle = fcntl(fd, F_OFD_GETLK, &first) == 0 && first.l_type == F_UNLCK;
+	close(fd);
+	return idle;
+}
+
 bool segments_sync(struct segments *segments)
 {
 	int failure = syncer_failure(segments->syncer);

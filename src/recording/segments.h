@@ -46,5 +46,11 @@ bool segments_is_full(const struct segments *segments, int64_t wall_ms);
 /* Appends to the file, whole or not at all. If the disk is full, removes the oldest segments, but not this one. */
 bool segments_write(struct segments *segments, const char *data, size_t len, struct error *err);
 
+/* Shows other processes whether records are being written. It is a lock, so it needs no disk space, and ends with a killed process. */
+void segments_set_writing(struct segments *segments, bool writing);
+
+/* Whether the folder has a lock file, and no process shows that it writes there. Recorders without RECORD_BEGIN_LOCK never show it. */
+bool segments_is_idle(const char *folder);
+
 /* Flushes the file to the disk without waiting for it. False if the disk is too far behind: try again later. */
 bool segments_sync(struct segments *segments);

@@ -47,6 +47,7 @@ struct stream {
 	int64_t begun_ms; /* when this recorder had begun */
 	char host[256];
 	char *ended; /* why the recorder has ended; NULL: it has not */
+	bool idle; /* by the last RECORD_NOW */
 	int64_t seen_ms;
 	int64_t now_ms;
 	uint64_t caught_up;
@@ -223,7 +224,7 @@ static void stream_on_clock(struct stream *stream, const char *text)
 		source->said_ms += by_ms;
 }
 
-/* "segment N" */
+/* "segment N", "segment N idle" */
 static void stream_on_now(struct stream *stream, const struct record *record, const char *text)
 {
 	static const char word[] = "segment ";
@@ -232,6 +233,9 @@ static void stream_on_now(struct stream *stream, const struct record *record, co
 		num_i64_bytes(text + strlen(word), strspn(text + strlen(word), "0123456789"), 1,
 			      UINT32_MAX, &segment);
 	stream->segment = (uint32_t)segment;
+	const bool idle = strstr(text, RECORD_NOW_IDLE) != NULL;
+	stream->changes += idle != stream->idle;
+	stream->idle = idle;
 	stream->now_ms = record->wall_ms;
 	stream->caught_up++;
 }
@@ -267,6 +271,7 @@ static bool stream_is_needed(const struct record *record)
 	case RECORD_BACK:
 	case RECORD_END:
 	case RECORD_NOW: return true;
+	case RECORD_GAP:
 	case RECORD_MARK:
 	case RECORD_NUMBERS: break;
 	}
@@ -450,6 +455,11 @@ const char *stream_end_reason(const struct stream *stream)
 	return stream->ended;
 }
 
+bool stream_is_idle(const struct stream *stream)
+{
+	return stream->idle && record_find_value(stream->about, RECORD_BEGIN_LOCK) != NULL;
+}
+
 size_t stream_source_count(const struct stream *stream)
 {
 	return stream->sources.count;
@@ -465,6 +475,7 @@ struct stream_source stream_source(const struct stream *stream, size_t index)
 		.version = source->version,
 		.said_ms = source->said_ms,
 		.lost = source->lost,
+		.awaited = !source->named,
 		.gone = !source->named && stream->seen_ms - stream->begun_ms > RECORDING_START_MS,
 	};
 }

@@ -29,6 +29,7 @@ struct stream_source {
 	uint64_t version; /* changes with each new document; 0: there is none */
 	int64_t said_ms; /* when this document was new, by the recorder's clock */
 	const char *lost; /* why it does not answer; NULL: it does */
+	bool awaited; /* the document is that of an earlier recorder */
 	bool gone; /* the recorder does not ask it any more */
 };
 
@@ -53,7 +54,7 @@ bool stream_place(const struct stream *stream, char out[static STREAM_PLACE_SIZE
 /* How often the stream has caught up with the recorder (RECORD_NOW). */
 uint64_t stream_caught_up(const struct stream *stream);
 
-/* How many records of the recorder have come. */
+/* Grows with each record of the recorder, and when it becomes idle or resumes. */
 uint64_t stream_changes(const struct stream *stream);
 
 /* The other host's time in the last RECORD_NOW; CLOCK_UNKNOWN: there was none. */
@@ -67,6 +68,9 @@ const char *stream_host(const struct stream *stream);
 
 /* Why the recorder has ended; NULL: it has not. */
 const char *stream_end_reason(const struct stream *stream);
+
+/* Whether the recorder was killed, or cannot write. */
+bool stream_is_idle(const struct stream *stream);
 
 /* The sources, in the order of their arrival. */
 size_t stream_source_count(const struct stream *stream);

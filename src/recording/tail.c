@@ -61,6 +61,7 @@ struct tail {
 	struct timespec changed; /* time of the folder's last change when it was listed */
 	struct segment *last;
 	struct segment *before; /* for readers that come back, or NULL */
+	bool idle; /* as segments_is_idle() at the last scan */
 	bool ready; /* `last` was scanned to its end once */
 };
 
@@ -73,6 +74,7 @@ struct tail_reader {
 	size_t span;
 	uint64_t at; /* in the current span, or in the segment after all spans */
 	bool owes_now; /* a RECORD_NOW is to be sent */
+	bool sent_idle; /* in the last one */
 	char own[RECORD_HEAD_SIZE + 32]; /* that record, which is in no file */
 	size_t own_len;
 	size_t own_at;
@@ -231,13 +233,16 @@ enum tail_news tail_scan(struct tail *tail)
 	struct segment *last = tail->last;
 	const uint64_t before = last->scanner.at;
 	struct error err;
+	const bool was_idle = tail->idle;
+	tail->idle = segments_is_idle(tail->folder);
 	/* Look for a newer segment first: if there is one, the last one is complete. */
 	struct segment *newer = tail_has_changed(tail) ? tail_find_newer(tail, &err) : NULL;
 	if (tail_segment_scan(last)) {
 		tail_segment_unref(newer);
 		return TAIL_MORE;
 	}
-	bool news = !tail->ready || last->scanner.at != before || newer != NULL;
+	bool news = !tail->ready || last->scanner.at != before || newer != NULL ||
+		    tail->idle != was_idle;
 	tail->ready = newer == NULL;
 	if (newer != NULL) {
 		last->next = tail_segment_ref(newer);
@@ -384,7 +389,9 @@ static bool tail_next_segment(struct tail_reader *reader)
 static void tail_make_now(struct tail_reader *reader)
 {
 	char text[32];
-	int len = snprintf(text, sizeof(text), "segment %" PRIu32, reader->segment->number);
+	reader->sent_idle = reader->tail->idle;
+	int len = snprintf(text, sizeof(text), "segment %" PRIu32 "%s", reader->segment->number,
+			   reader->sent_idle ? RECORD_NOW_IDLE : "");
 	const struct record record = {
 		.kind = RECORD_NOW,
 		.codec = CODEC_PLAIN,
@@ -423,6 +430,7 @@ size_t tail_reader_read(struct tail_reader *reader, char *out, size_t len)
 	size_t n = tail_read_records(reader, out, len);
 	if (n == 0 && tail_next_segment(reader))
 		n = tail_read_records(reader, out, len);
+	reader->owes_now = reader->owes_now || reader->sent_idle != reader->tail->idle;
 	if (n > 0 || !reader->owes_now || reader->segment->next != NULL)
 		return n;
 	tail_make_now(reader);

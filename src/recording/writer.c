@@ -131,11 +131,10 @@ void writer_begin(struct writer *writer, struct record_time now, const char *abo
 	for (size_t i = 0; i < writer->sources.count; i++) {
 		writer_put_source(writer, now, i, out);
 		sources[i].chain.number = 0;
-		if (sources[i].said_ms == -1)
-			continue;
 		/* With its original time, since ages are counted from that. */
 		const struct record_time said = { sources[i].said_ms, now.mono_ms };
-		writer_put_last(writer, said, i, NULL, out);
+		if (said.wall_ms != -1)
+			writer_put_last(writer, said, i, NULL, out);
 		if (sources[i].lost.len > 0) {
 			struct record lost = { .kind = RECORD_LOST, .source = (uint16_t)(i + 1) };
 			writer_put_text(writer, &lost, now, NULL, sources[i].lost.data,

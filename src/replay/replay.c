@@ -350,9 +350,10 @@ static const char *replay_gap_words(struct replay *replay)
 		if (gap->source != NULL || gap->to_ms == INT64_MAX ||
 		    replay->at_ms <= gap->from_ms || replay->at_ms >= gap->to_ms)
 			continue;
+		const bool is_short = gap->to_ms - gap->from_ms < 2 * CLOCK_MINUTE_MS;
+		const enum clock_form form = is_short ? CLOCK_TIME : CLOCK_DAY_MINUTES;
 		snprintf(replay->gap, sizeof(replay->gap), "not recorded from %s to %s",
-			 CLOCK_LOCAL(gap->from_ms, CLOCK_DAY_MINUTES),
-			 CLOCK_LOCAL(gap->to_ms, CLOCK_DAY_MINUTES));
+			 CLOCK_LOCAL(gap->from_ms, form), CLOCK_LOCAL(gap->to_ms, form));
 		return replay->gap;
 	}
 	return NULL;

@@ -495,6 +495,14 @@ static struct fetch_status scene_status(const struct section *section, int64_t c
 	return status;
 }
 
+/* A state from the very moment at which a gap begins still counts. */
+static bool scene_is_in_gap(const struct scene *scene)
+{
+	const struct past_silence *gap = past_silences_find(scene->silences, NULL);
+	return scene->past->watched && gap != NULL && gap->to_ms != INT64_MAX &&
+	       gap->from_ms < scene->at_ms;
+}
+
 /* The status of a source at the moment, as far as the source was read. */
 static struct fetch_status scene_source_status(const struct scene *scene,
 					       const struct scene_source *from)
@@ -509,6 +517,10 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 		status.state = FETCH_FAILED;
 		snprintf(status.reason, sizeof(status.reason), "%s",
 			 text_or(from->silence->reason, SCENE_SILENT));
+	}
+	if (status.state == FETCH_OK && scene_is_in_gap(scene)) {
+		status.state = FETCH_FAILED;
+		snprintf(status.reason, sizeof(status.reason), "nothing was recorded at this time");
 	}
 	return status;
 }

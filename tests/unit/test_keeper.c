@@ -206,6 +206,94 @@ static void test_gap(void **state)
 	past_free(past);
 }
 
+static void assert_only_gap(const char *folder, int64_t from_ms, int64_t to_ms)
+{
+	struct error err;
+	struct past *past = past_open(folder, &err);
+	assert_int_equal(past->silence_count, 2); /* the second one is the end */
+	assert_null(past->silences[0].source);
+	assert_int_equal(past->silences[0].from_ms, BEGIN_MS + from_ms);
+	assert_int_equal(past->silences[0].to_ms, BEGIN_MS + to_ms);
+	assert_null(past->silences[1].source);
+	past_free(past);
+}
+
+/* The gap lasts from the last sign of life until the new process has a document. */
+static void test_a_quick_restart_is_a_gap(void **state)
+{
+	struct keeper_options options = { *state, "begun 1\n", 1 << 20, DAY_MS };
+	struct keeper *keeper = keeper_open(&options, after(0), NULL);
+	say(keeper, 1000, RECORDING_STATUS, "one");
+	keeper_close(keeper, after(2000), NULL);
+	options.about = "begun 2\n";
+	keeper = keeper_open(&options, after(3000), NULL);
+	say(keeper, 4000, RECORDING_STATUS, "one");
+	keeper_close(keeper, after(5000), "done");
+	assert_only_gap(*state, 1000, 4000);
+}
+
+static void test_a_pause_is_a_gap(void **state)
+{
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	say(keeper, 1000, RECORDING_STATUS, "one");
+	keeper_paused(keeper, after(30000), 7000);
+	keeper_close(keeper, after(31000), "done");
+	assert_only_gap(*state, 23000, 30000);
+}
+
+static void allow_writing(bool allowed)
+{
+	struct rlimit limit;
+	signal(SIGXFSZ, SIG_IGN);
+	getrlimit(RLIMIT_FSIZE, &limit);
+	limit.rlim_cur = allowed ? limit.rlim_max : 0;
+	setrlimit(RLIMIT_FSIZE, &limit);
+}
+
+/* What happened in the gap is not lost: a new document, and a source that is back. No poll is needed for that. */
+static void test_recording_resumes_with_current_data(void **state)
+{
+	struct error err;
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	say(keeper, 1000, RECORDING_STATUS, "one");
+	keeper_document(keeper, after(1000), RECORDING_COROSYNC, "ring", "whole", 5);
+	keeper_lost(keeper, after(19000), RECORDING_COROSYNC, "ring", "timeout");
+	allow_writing(false);
+	say(keeper, 20000, RECORDING_STATUS, "two");
+	const bool was_idle = segments_is_idle(*state);
+	keeper_back(keeper, after(21000), RECORDING_COROSYNC, "ring");
+	say(keeper, 22000, RECORDING_STATUS, "three");
+	allow_writing(true);
+	keeper_tick(keeper, after(23000));
+	assert_true(was_idle);
+	assert_false(segments_is_idle(*state));
+	keeper_close(keeper, after(60000), "done");
+	assert_only_gap(*state, 20000, 23000);
+	struct past *past = past_open(*state, &err);
+	assert_document(past, past->document_count - 1, 22000, "three");
+	past_free(past);
+}
+
+static void test_a_clock_that_is_set_back_in_a_gap(void **state)
+{
+	struct error err;
+	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
+	say(keeper, 1000, RECORDING_STATUS, "one");
+	allow_writing(false);
+	say(keeper, 2000, RECORDING_STATUS, "two");
+	keeper_clock_set(keeper, (struct record_time){ BEGIN_MS - 597000, 3000 }, -600000);
+	keeper_document(keeper, (struct record_time){ BEGIN_MS - 596000, 4000 }, RECORDING_STATUS,
+			"it", "three", 5);
+	allow_writing(true);
+	keeper_close(keeper, (struct record_time){ BEGIN_MS - 595000, 5000 }, "done");
+	struct past *past = past_open(*state, &err);
+	assert_document(past, 0, -599000, "one");
+	assert_document(past, 1, -596000, "three");
+	assert_int_equal(past->silences[0].from_ms, BEGIN_MS - 598000);
+	assert_int_equal(past->silences[0].to_ms, BEGIN_MS - 595000);
+	past_free(past);
+}
+
 static void test_one_writer(void **state)
 {
 	struct error err;
@@ -532,6 +620,12 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_many_segments, set_up, tear_down),
 		cmocka_unit_test(test_a_failed_flush_is_reported_once),
 		cmocka_unit_test_setup_teardown(test_gap, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_a_quick_restart_is_a_gap, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_a_pause_is_a_gap, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_recording_resumes_with_current_data, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(test_a_clock_that_is_set_back_in_a_gap, set_up,
+						tear_down),
 		cmocka_unit_test_setup_teardown(test_one_writer, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_size_is_kept, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_no_room, set_up, tear_down),
