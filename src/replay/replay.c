@@ -113,8 +113,7 @@ static struct source replay_make_source(struct replay *replay, size_t index)
 	source.made_ms = scene_confirmed_ms(replay->scene, from);
 	source.target = replay_write_document(replay, from->document, source.made_ms, name, &err);
 	source.spec = replay->past->documents[from->document].source;
-	if (from->silence != NULL)
-		source.silent = text_or(from->silence->reason, SCENE_SILENT);
+	source.silent = scene_why_silent(replay->scene, from);
 	if (source.target == NULL) {
 		source.kind = SOURCE_OFF;
 		source.off_reason = arena_strdup(replay->arena, err.text);

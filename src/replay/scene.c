@@ -495,12 +495,17 @@ static struct fetch_status scene_status(const struct section *section, int64_t c
 	return status;
 }
 
-/* A state from the very moment at which a gap begins still counts. */
-static bool scene_is_in_gap(const struct scene *scene)
+const char *scene_why_silent(const struct scene *scene, const struct scene_source *source)
 {
 	const struct past_silence *gap = past_silences_find(scene->silences, NULL);
-	return scene->past->watched && gap != NULL && gap->to_ms != INT64_MAX &&
-	       gap->from_ms < scene->at_ms;
+	if (source->silence != NULL)
+		return text_or(source->silence->reason, SCENE_SILENT);
+	if (gap == NULL || !scene->past->watched || source->document == SCENE_NONE)
+		return NULL;
+	/* The state at the very begin of a gap is known, and the end of a recording shows its last state. */
+	if (gap->from_ms == scene->at_ms || gap->to_ms == INT64_MAX)
+		return NULL;
+	return "nothing was recorded at this time";
 }
 
 /* The status of a source at the moment, as far as the source was read. */
@@ -513,14 +518,10 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 		scene_status(from->section, scene_confirmed_ms(scene, from), reason);
 	if (from->error.text[0] != '\0')
 		status.state = FETCH_FAILED;
-	if (from->silence != NULL) {
+	const char *silent = scene_why_silent(scene, from);
+	if (silent != NULL) {
 		status.state = FETCH_FAILED;
-		snprintf(status.reason, sizeof(status.reason), "%s",
-			 text_or(from->silence->reason, SCENE_SILENT));
-	}
-	if (status.state == FETCH_OK && scene_is_in_gap(scene)) {
-		status.state = FETCH_FAILED;
-		snprintf(status.reason, sizeof(status.reason), "nothing was recorded at this time");
+		snprintf(status.reason, sizeof(status.reason), "%s", silent);
 	}
 	return status;
 }

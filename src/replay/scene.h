@@ -69,6 +69,9 @@ void scene_go_to(struct scene *scene, int64_t at_ms);
 /* Until when the last data of a source is known to be right, at most until the moment of the scene. CLOCK_UNKNOWN: there is none. */
 int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source *source);
 
+/* Why the state of a source is unknown at the moment: it did not answer, or nothing was recorded. NULL: it is known. */
+const char *scene_why_silent(const struct scene *scene, const struct scene_source *source);
+
 /* Uses the section of a document that another reader has parsed, until the next one of its source. Sets its time to
  * that of the document. */
 void scene_set_section(struct scene *scene, size_t document, struct section *section);
