@@ -51,7 +51,7 @@ def rules():
     """The codes that a problem can have: those of one reading, and those that need what was before."""
     with open(os.path.join(SRCDIR, "src/rules/list.h"), encoding="utf-8") as text:
         parts = text.read().split("#define PROBLEM_HISTORY_RULES")
-    return [re.findall(r'X\(\w+, "([a-z-]+)"', part) for part in parts]
+    return [[code.lower().replace("_", "-") for code in re.findall(r"X\(\w+, PROBLEM_(\w+)", part)] for part in parts]
 
 
 def check_frame(cluster, name, section, good, unjudged):

@@ -242,7 +242,7 @@ def update_problems(lines):
     wanted = [".SH PROBLEMS", "The names of the problems with their severity. The text says when a problem has another one."]
     for macro in ("PROBLEM_RULES", "PROBLEM_HISTORY_RULES", "PROBLEM_SCHEDULER_RULES"):
         for _, code, severity, _, _, text, *_ in table("src/rules/list.h", macro):
-            name = code.replace("-", r"\-")
+            name = code.removeprefix("PROBLEM_").lower().replace("_", r"\-")
             wanted += [".TP", f'.BR {name} " (" {severity[len("SEVERITY_"):].lower()} )', text]
     if lines[start:end] != wanted:
         complaints.append("PROBLEMS is not the table of src/rules/list.h")

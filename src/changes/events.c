@@ -460,18 +460,21 @@ const char *events_coverage(const struct events *events, char *text, size_t size
 bool events_can_explain(const struct problem *problem, const char *word)
 {
 	static const struct {
-		const char *code;
+		enum problem_code code;
 		const char *word;
 	} rows[] = {
-		{ "node-unclean", "node-lost" },        { "node-offline", "node-lost" },
-		{ "server-down", "server-down" },       { "backend-down", "backend-down" },
-		{ "fencing-failed", "fencing-failed" }, { "node-unclean", "fencing-failed" },
-		{ "no-quorum", "quorum-lost" },
+		{ PROBLEM_NODE_UNCLEAN, "node-lost" },
+		{ PROBLEM_NODE_OFFLINE, "node-lost" },
+		{ PROBLEM_SERVER_DOWN, "server-down" },
+		{ PROBLEM_BACKEND_DOWN, "backend-down" },
+		{ PROBLEM_FENCING_FAILED, "fencing-failed" },
+		{ PROBLEM_NODE_UNCLEAN, "fencing-failed" },
+		{ PROBLEM_NO_QUORUM, "quorum-lost" },
 	};
 	if (problem->lacks_reason)
 		return word == NULL || strcmp(word, "failure") == 0;
 	for (size_t i = 0; problem->said.reason == NULL && i < ARRAY_SIZE(rows); i++) {
-		if (strcmp(problem->code, rows[i].code) == 0 &&
+		if (problem->id == rows[i].code &&
 		    (word == NULL || strcmp(word, rows[i].word) == 0))
 			return true;
 	}

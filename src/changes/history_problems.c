@@ -56,8 +56,8 @@ void history_note(struct history *history, const struct problems *problems, int6
 	history->note_turn++;
 	/* A finding that one rule holds back and another one reports counts as reported. */
 	for (size_t i = 0; i < problems->held_count; i++)
-		history_add_since(history, problems->held[i].code, problems->held[i].subject,
-				  now_ms, false);
+		history_add_since(history, problem_code_name(problems->held[i].id),
+				  problems->held[i].subject, now_ms, false);
 	for (size_t i = 0; i < problems->count; i++)
 		history_add_since(history, problems->items[i].code, problems->items[i].subject,
 				  now_ms, true);

@@ -14,7 +14,7 @@ static bool refuse_code(struct arena *arena, const char *code, struct error *err
 	const struct problem_rule *rules = problem_rules(&count);
 	const char **codes = arena_array(arena, count + 1, sizeof(*codes));
 	for (size_t i = 0; i < count; i++)
-		codes[i] = rules[i].code;
+		codes[i] = problem_code_name(rules[i].id);
 	const char *nearest = text_nearest(code, codes);
 	if (nearest != NULL)
 		return error_set(err, "unknown problem '%s'; did you mean %s?", code, nearest);
@@ -62,10 +62,10 @@ static bool can_be_tried(const struct problem_rule *rule, bool state, struct err
 {
 	if (rule->needs_scheduler)
 		return error_set(err, "--only: %s is checked only by a running console",
-				 rule->code);
+				 problem_code_name(rule->id));
 	if (rule->needs_history && !state)
 		return error_set(err, "--only: %s needs earlier readings: add --state=FILE",
-				 rule->code);
+				 problem_code_name(rule->id));
 	return true;
 }
 
@@ -114,7 +114,7 @@ static bool holds(const struct check_list *list, const struct problem *problem)
 
 static bool is_chosen(const struct check_rules *rules, const struct problem *problem)
 {
-	const struct problem_rule *rule = problem_rule_find(problem->code);
+	const struct problem_rule *rule = problem_rule_of(problem->id);
 	return rules->only.count == 0 || holds(&rules->only, problem) ||
 	       (rule != NULL && rule->kind == PROBLEM_UNREAD);
 }

@@ -155,7 +155,7 @@ static void findings_emit(struct emitter *e, const char *key, const struct findi
 		emit_text(e, "code", finding->code);
 		emit_text(e, "subject", finding->subject);
 		emit_text(e, "severity", severity_name(finding->severity));
-		emit_text(e, "problem", finding->problem);
+		emit_text(e, "problem", problem_code_name(finding->problem));
 		emit_text(e, "text", finding->text);
 		emit_text(e, "evidence", finding->evidence);
 		emit_text(e, "effect", finding->effect);

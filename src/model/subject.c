@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 
 bool subject_set(struct subject *subject, enum subject_kind kind, const char *key)
@@ -47,4 +49,29 @@ const char *subject_text(const struct subject *subject, char *out, size_t size)
 	}
 	text_trim_partial(out);
 	return out;
+}
+
+bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name)
+{
+	return thing->kind == kind && name != NULL && same_text(thing->name, name);
+}
+
+const char *subject_resource(const struct thing *thing)
+{
+	return thing->kind == THING_RESOURCE || thing->kind == THING_APPLICATION ? thing->name
+										 : NULL;
+}
+
+const char *subject_node(const struct thing *thing)
+{
+	return thing->kind == THING_NODE ? thing->name : NULL;
+}
+
+void subject_add_thing(struct things *things, struct thing thing, struct arena *arena)
+{
+	if (thing.name == NULL)
+		return;
+	things->items =
+		arena_grow(arena, things->items, things->count, &things->cap, sizeof(thing));
+	things->items[things->count++] = thing;
 }

@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct arena;
+
 #define SUBJECT_KEY_SIZE 256
 
 /* X(enumerator, word, key). The key is the one that the table of such things gives a row. */
@@ -51,3 +53,47 @@ const char *subject_word(enum subject_kind kind);
 
 /* "node ctl2", "resource web/vip", "server haproxy1 nova_api/ctl2", "the cluster", cut to fit. Returns `out`. */
 const char *subject_text(const struct subject *subject, char *out, size_t size);
+
+/* A part of a cluster, by kind and name: a node, a group and a backend may all have the same name. Unlike a subject, which is one
+ * row of a table, a thing covers all instances of a clone, and a server in every HAProxy. */
+enum thing_kind {
+	THING_CLUSTER = 0, /* has no name */
+	THING_NODE,
+	THING_RESOURCE, /* by its id */
+	THING_APPLICATION, /* by the id of its resource */
+	THING_TICKET,
+	THING_LINK, /* of corosync: "node2/link0" */
+	THING_SOURCE, /* snapshot_source.name */
+	THING_HAPROXY, /* a process: cluster_instance.name */
+	THING_CERTIFICATE, /* by its file */
+	THING_FRONTEND,
+	THING_BACKEND,
+	THING_SERVER, /* "nova_api/ctl2" */
+	THING_LISTENER, /* "nova_api/sock-1" */
+};
+
+/* Borrows its strings. */
+struct thing {
+	enum thing_kind kind;
+	const char *name;
+	const char *
+		node; /* where a server, a link, a HAProxy or one instance of a resource is; or NULL */
+	const char *proxy; /* the frontend or backend that it is, or is part of; or NULL */
+};
+
+struct things {
+	struct thing *items;
+	size_t count;
+	size_t cap;
+};
+
+bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const char *name);
+
+/* The id of the resource that a thing is, or whose application it is; else NULL. */
+const char *subject_resource(const struct thing *thing);
+
+/* The name of the node that a thing is, else NULL. */
+const char *subject_node(const struct thing *thing);
+
+/* Appends a thing, unless it has no name. */
+void subject_add_thing(struct things *things, struct thing thing, struct arena *arena);

@@ -198,7 +198,8 @@ static void scan_await_held(struct scan *scan, const struct problems *problems)
 	for (size_t i = 0; i < problems->held_count; i++) {
 		const struct problem_held *held = &problems->held[i];
 		int64_t due_ms =
-			history_seen_ms(scan->history, held->code, held->subject) + SCAN_SETTLE_MS;
+			history_seen_ms(scan->history, problem_code_name(held->id), held->subject) +
+			SCAN_SETTLE_MS;
 		if (due_ms > scan->scene->at_ms && due_ms < scan->due_ms)
 			scan->due_ms = due_ms;
 	}

@@ -6,6 +6,7 @@
 #include "report/html_links.h"
 
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_parts.h"
@@ -51,6 +52,14 @@ static void html_details_put_columns(FILE *out, const struct html_links *links,
 	}
 }
 
+/* The id of the resource behind the application with this title, or NULL. */
+static const char *html_details_application(const struct world_cluster *wc, const char *title)
+{
+	const struct application *a =
+		FIND_BY(wc->cluster->applications, wc->cluster->application_count, title, title);
+	return a == NULL ? NULL : a->resource;
+}
+
 static const enum concern *html_details_concerns(const struct world_cluster *wc,
 						 const struct html_thing *thing, enum mark mark,
 						 struct arena *arena)
@@ -60,7 +69,9 @@ static const enum concern *html_details_concerns(const struct world_cluster *wc,
 	case HTML_RESOURCE: return concern_of_resource(wc, thing->row, arena);
 	case HTML_SERVICE: return concern_of_service(wc, &wc->cluster->services[thing->row], arena);
 	case HTML_SERVER: return concern_of_proxy(wc, proxies_row_index(wc, thing->row), arena);
-	default: return concern_of_name(wc, thing->name, mark, arena);
+	default:
+		return concern_of_thing(wc, THING_RESOURCE,
+					html_details_application(wc, thing->name), mark, arena);
 	}
 }
 

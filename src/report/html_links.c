@@ -9,6 +9,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
+#include "model/problem.h"
 #include "report/html.h"
 #include "report/text_table.h"
 #include "tables/list.h"
@@ -96,6 +98,7 @@ struct html_links *html_links_make(const struct world_cluster *wc, size_t page, 
 	struct html_links *links = arena_alloc(arena, sizeof(*links));
 	links->things = arena_array(arena, HTML_THING_COUNT * THINGS_MOST, sizeof(*links->things));
 	links->served = served;
+	links->cluster = wc->cluster;
 	for (enum html_kind kind = 0; kind < HTML_THING_COUNT; kind++) {
 		html_links_add_some(links, wc, kind, true, page, arena);
 		html_links_add_some(links, wc, kind, false, page, arena);
@@ -148,6 +151,72 @@ const struct html_thing *html_links_find(const struct html_links *links, enum ht
 	return at == MAP_NONE ? NULL : &links->things[at];
 }
 
+static void html_links_allow(struct html_links *narrow, enum html_kind kind, const char *name)
+{
+	const struct html_thing *thing = html_links_find(narrow, kind, name);
+	if (thing != NULL)
+		map_add(&narrow->words, thing->name, (size_t)(thing - narrow->things));
+}
+
+static void html_links_allow_thing(struct html_links *narrow, const struct thing *thing)
+{
+	const struct cluster *c = narrow->cluster;
+	if (thing->kind == THING_APPLICATION) {
+		const struct application *a =
+			FIND_BY(c->applications, c->application_count, resource, thing->name);
+		html_links_allow(narrow, HTML_APPLICATION, a == NULL ? NULL : a->title);
+	}
+	html_links_allow(narrow, HTML_NODE, subject_node(thing));
+	html_links_allow(narrow, HTML_RESOURCE, subject_resource(thing));
+	html_links_allow(narrow, HTML_SERVER, thing->kind == THING_SERVER ? thing->name : NULL);
+	html_links_allow(narrow, HTML_SERVICE, thing->proxy);
+	html_links_allow(narrow, HTML_NODE, thing->node);
+}
+
+static void html_links_allow_problem(struct html_links *narrow, const struct problem *problem)
+{
+	const struct thing *thing;
+	for (size_t i = 0; (thing = problem_thing(problem, i)) != NULL; i++)
+		html_links_allow_thing(narrow, thing);
+}
+
+static struct html_links *html_links_narrow(const struct html_links *links, struct arena *arena)
+{
+	struct html_links *narrow = arena_copy(arena, links, 1, sizeof(*links));
+	narrow->words = (struct map){ 0 };
+	narrow->is_narrow = true;
+	return narrow;
+}
+
+const struct html_links *html_links_of_problem(const struct html_links *links,
+					       const struct problems *problems, size_t index,
+					       struct arena *arena)
+{
+	if (links == NULL)
+		return NULL;
+	struct html_links *narrow = html_links_narrow(links, arena);
+	html_links_allow_problem(narrow, &problems->items[index]);
+	if (problem_crowd_words(problems, index) != NULL) {
+		for (size_t i = index; (i = problem_crowd_next(problems, i)) != PROBLEM_NO_CAUSE;)
+			html_links_allow_problem(narrow, &problems->items[i]);
+	}
+	map_give(&narrow->words, arena);
+	return narrow;
+}
+
+const struct html_links *html_links_of_effects(const struct html_links *links,
+					       const struct problems *problems, size_t cause,
+					       struct arena *arena)
+{
+	if (links == NULL)
+		return NULL;
+	struct html_links *narrow = html_links_narrow(links, arena);
+	for (size_t i = cause + 1, end = problem_effects_end(problems, cause); i < end; i++)
+		html_links_allow_problem(narrow, &problems->items[i]);
+	map_give(&narrow->words, arena);
+	return narrow;
+}
+
 #define WORD_SIZE 256
 
 /* Whether the name is no ordinary word: "database" in a sentence need not be the service of this name. */
@@ -170,7 +239,7 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 	word[len] = '\0';
 	const size_t at = map_get(&links->words, word);
 	const struct html_thing *thing = at == MAP_NONE ? NULL : &links->things[at];
-	if (thing == NULL || whole)
+	if (thing == NULL || whole || links->is_narrow)
 		return thing;
 	/* A sentence does not tell which is meant if a resource and a service have this name. */
 	if (thing->kind == HTML_RESOURCE && html_links_find(links, HTML_SERVICE, word) != NULL)

@@ -14,6 +14,7 @@
 #include "model/world.h"
 
 struct arena;
+struct problems;
 struct table;
 
 enum html_kind {
@@ -40,15 +41,26 @@ struct html_links {
 	struct html_thing *things;
 	size_t count;
 	bool served; /* the page comes from a server, which has a page for each incident */
+	bool is_narrow; /* `words` has only the things of some problems, so no name is in doubt */
 	/* Name → index into `things`. If several have the name: `names` has the worst of each kind, `words` that of the first kind. */
 	struct map names[HTML_KIND_COUNT];
 	struct map words;
+	const struct cluster *cluster; /* NULL: these are links to clusters */
 };
 
 /* Finds the things that have details: of very many, the worst. `page` is the cluster's number on the page, from 0. All memory
  * is the arena's. */
 struct html_links *html_links_make(const struct world_cluster *wc, size_t page, bool served,
 				   struct arena *arena);
+
+/* Narrows the links to the things that a problem, and the others on its line, concern: any other name in its sentence is just a
+ * word. The second does that for its effects. NULL for NULL. */
+const struct html_links *html_links_of_problem(const struct html_links *links,
+					       const struct problems *problems, size_t index,
+					       struct arena *arena);
+const struct html_links *html_links_of_effects(const struct html_links *links,
+					       const struct problems *problems, size_t cause,
+					       struct arena *arena);
 
 /* Returns the link target of a table's row, or NULL. */
 const char *html_links_row_place(const struct html_links *links, const struct table *table,

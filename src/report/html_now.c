@@ -71,7 +71,8 @@ static size_t html_now_put_others(FILE *out, const struct problems *problems, si
 			continue;
 		fputs(count == 1 ? "<ul class=\"others\">\n<li>" : "<li>", out);
 		html_mark(out, mark_of_severity(problem->severity));
-		html_linked(out, links, sentence_whole(problem_statement(problems, i), arena));
+		html_linked(out, html_links_of_problem(links, problems, i, arena),
+			    sentence_whole(problem_statement(problems, i), arena));
 		fputs("</li>\n", out);
 	}
 	fputs(count > 0 ? "</ul>\n" : "", out);
@@ -104,7 +105,7 @@ static void html_now_put_next(FILE *out, const struct problem *problem,
 	html_now_put_row(out, NULL, "Done by", card->by);
 	if (card->command == NULL && card->otherwise == NULL)
 		return;
-	fprintf(out, "<dt>%s</dt><dd>", strcmp(card->step, "undo") == 0 ? "Undo" : "Next");
+	fprintf(out, "<dt>%s</dt><dd>", card->undoes ? "Undo" : "Next");
 	if (card->command != NULL)
 		html_command(out, card->command);
 	if (card->note != NULL)
@@ -125,10 +126,11 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	const struct problem_card card = problem_card(wc, 0, now_ms, arena);
 	const struct statement *statement = problem_statement(wc->problems, 0);
 	const char *head = sentence_head(statement, arena);
-	html_now_put_sentence(out, links, head, sentence_whole(statement, arena) + strlen(head));
+	const struct html_links *named = html_links_of_problem(links, wc->problems, 0, arena);
+	html_now_put_sentence(out, named, head, sentence_whole(statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
 	html_now_put_row(out, links, "Users", card.users);
-	html_now_put_row(out, links, "Now", recovery_words(wc, 0, now_ms, arena));
+	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, links, "Why", card.why);
 	html_now_put_row(out, NULL, "Known", card.known);
 	html_now_put_next(out, &wc->problems->items[0], &card);

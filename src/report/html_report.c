@@ -118,7 +118,8 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 				    struct arena *arena)
 {
 	const struct problem *problem = &wc->problems->items[index];
-	html_report_put_sentence(out, links, problem, now_ms);
+	html_report_put_sentence(out, html_links_of_problem(links, wc->problems, index, arena),
+				 problem, now_ms);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return;
 	if (problem->command != NULL) {
@@ -141,13 +142,14 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 {
 	struct followed followed[FOLLOWED_MAX];
 	const size_t count = followed_problems(problems, cause, arena, followed);
+	const struct html_links *named = html_links_of_effects(links, problems, cause, arena);
 	size_t shown_count = 0;
 	for (size_t i = 0; i < count; i++) {
 		if (followed_repeats(&followed[i], &problems->items[cause]))
 			continue;
 		fputs(shown_count++ == 0 ? "<div class=\"more\">so:</div>\n<ul><li>" : "<li>", out);
 		html_mark(out, mark_of_severity(followed[i].first->severity));
-		html_linked(out, links, followed[i].words);
+		html_linked(out, named, followed[i].words);
 		fputs("</li>\n", out);
 	}
 	fputs(shown_count > 0 ? "</ul>" : "", out);

@@ -14,6 +14,7 @@
 #include "base/slices.h"
 #include "base/vec.h"
 #include "model/cluster.h"
+#include "model/problem.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
 #include "review/finding.h"
@@ -44,7 +45,7 @@ struct review_check {
 	void (*find)(struct review *review);
 	const char *effect; /* the future effect: a sentence without its full stop */
 	const char *source;
-	const char *problem; /* code of the rule that also reports it, or NULL */
+	enum problem_code problem; /* of the rule that also reports it, or PROBLEM_NONE */
 	bool needs_conf; /* skipped without a corosync.conf */
 	bool is_upgrade; /* only for the review of an upgrade */
 	bool is_balancing; /* needs no CIB: it checks HAProxy or the machines */

@@ -8,6 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "model/problem.h"
 #include "model/severity.h"
 
 struct arena;
@@ -25,7 +26,7 @@ struct finding {
 	const char *command; /* mends it; NULL: no single command does */
 	const char *remedy; /* the remedy if the command is missing or not enough, or NULL */
 	const char *source; /* the documentation of this */
-	const char *problem; /* code of the rule that also reports it, or NULL */
+	enum problem_code problem; /* of the rule that also reports it, or PROBLEM_NONE */
 	/* The person who accepted the finding, and the reason; NULL: none. The end of that; 0: for good. */
 	const char *accepted_by;
 	const char *accepted_reason;

@@ -36,7 +36,7 @@
 	  "services are interrupted a second time", "Pacemaker Explained: resources, stickiness") \
 	X(check_nowhere_without_node, "nowhere-without-node", SEVERITY_WARNING, \
 	  "it is down until this node is back", "crm_simulate --node-fail", \
-	  .problem = "node-loss-not-survived") \
+	  .problem = PROBLEM_NODE_LOSS_NOT_SURVIVED) \
 	X(check_no_monitor, "no-monitor", SEVERITY_WARNING, \
 	  "if it fails, nobody notices, and Pacemaker does not restart it", \
 	  "Pacemaker Explained: operations, monitoring") \
@@ -61,10 +61,11 @@
 	  "Clusters from Scratch: active/active") \
 	X(check_fencing_off, "fencing-off", SEVERITY_WARNING, \
 	  "after a lost connection, resources can run on two nodes and damage data", \
-	  "Pacemaker Explained: cluster options, stonith-enabled", .problem = "stonith-disabled") \
+	  "Pacemaker Explained: cluster options, stonith-enabled", \
+	  .problem = PROBLEM_STONITH_DISABLED) \
 	X(check_node_not_fenceable, "node-not-fenceable", SEVERITY_CRITICAL, \
 	  "if this node is lost, what ran there starts nowhere else", \
-	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = "node-not-fenceable") \
+	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = PROBLEM_NODE_NOT_FENCEABLE) \
 	X(check_watchdog_two_nodes, "watchdog-two-nodes", SEVERITY_CRITICAL, \
 	  "if the link between them fails, both nodes go on, or both restart", \
 	  "SUSE Linux Enterprise High Availability: QDevice and QNetd", .needs_conf = true) \
@@ -142,7 +143,7 @@
 	X(check_order_circle, "order-circle", SEVERITY_CRITICAL, \
 	  "after a stop, none of them starts again", "Pacemaker Explained: constraints, ordering") \
 	X(check_runs_nowhere, "runs-nowhere", SEVERITY_CRITICAL, "it never runs", \
-	  "Pacemaker Explained: constraints, location", .problem = "resource-stopped") \
+	  "Pacemaker Explained: constraints, location", .problem = PROBLEM_RESOURCE_STOPPED) \
 	X(check_location_node_unknown, "location-node-unknown", SEVERITY_WARNING, \
 	  "the constraint has no effect", "Pacemaker Explained: constraints, location") \
 	X(check_colocation_no_effect, "colocation-no-effect", SEVERITY_WARNING, \
@@ -165,7 +166,7 @@
 	  "Pacemaker Explained: fencing, pcmk_reboot_action") \
 	X(check_fence_target_unknown, "fence-target-unknown", SEVERITY_WARNING, \
 	  "the node that was meant cannot be fenced by it", \
-	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = "node-not-fenceable") \
+	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = PROBLEM_NODE_NOT_FENCEABLE) \
 	X(check_fence_level_broken, "fence-level-broken", SEVERITY_CRITICAL, \
 	  "a lost node is not fenced by this level", "Pacemaker Explained: fencing, topology") \
 	X(check_fence_device_for_tests, "fence-device-for-tests", SEVERITY_CRITICAL, \

@@ -141,7 +141,8 @@ static void unique_report(struct review *review, const struct cib_resource *a,
 		text_or(managed->parameter, "unit"), now ? "; pacemaker: active on " : "",
 		now ? on_a[0] : "", now ? " and " : "", now ? on_b[0] : "");
 	if (now) {
-		finding->problem = cib_is_address_agent(a->agent) ? "address-twice" : NULL;
+		finding->problem =
+			cib_is_address_agent(a->agent) ? PROBLEM_ADDRESS_TWICE : PROBLEM_NONE;
 		finding->severity = SEVERITY_CRITICAL;
 		finding->effect =
 			"both are active now: clients reach one or the other by chance, or "

@@ -17,11 +17,6 @@
 #include "rules/next_step.h"
 #include "rules/resource_facts.h"
 
-static const char *actions_at_node(struct rule_context *j, const char *name, const char *node)
-{
-	return arena_printf(j->arena, "%s@%s", name, text_or(node, "?"));
-}
-
 /* The reason of a failure that is over: "monitor: not running" would contradict that. */
 static const char *actions_past_reason(struct rule_context *j, const struct pcmk_failure *f)
 {
@@ -78,6 +73,7 @@ static void actions_explain_standby(struct rule_context *j, const struct pcmk_fa
 	struct problem *standby = &j->items[j->node_standby[node]];
 	standby->said.state = rules_words(j, "in standby after a failure of ", f->resource);
 	standby->said.states = "in standby after failures";
+	rules_concern(j, standby, THING_RESOURCE, f->resource);
 	rules_set_cause(j, standby, rules_last(j));
 }
 
@@ -89,7 +85,7 @@ static void actions_add_failed_action(struct rule_context *j, size_t i)
 	if (latest != NULL && latest != f)
 		return;
 	const char *name = pcmk_failed_name(f);
-	struct problem *p = rules_add(j, actions_at_node(j, text_or(name, ""), f->node));
+	struct problem *p = rules_add_on_node(j, text_or(name, ""), f->node);
 	if (p == NULL)
 		return;
 	bool old = j->failure_old[i] != 0;
@@ -160,7 +156,7 @@ static void actions_add_fail_count(struct rule_context *j, const struct cluster_
 				   const struct pcmk_history *h, bool reached)
 {
 	char lag[64];
-	struct problem *p = rules_add(j, actions_at_node(j, h->resource, h->node));
+	struct problem *p = rules_add_on_node(j, h->resource, h->node);
 	if (p == NULL)
 		return;
 	const struct pcmk_failure *failure = rules_failure(j, h->resource, h->node);
@@ -225,7 +221,7 @@ static const char *actions_fencing_evidence(struct rule_context *j, const struct
 
 static void actions_add_fencing_failed(struct rule_context *j, const struct pcmk_fencing *f)
 {
-	struct problem *p = rules_add(j, f->target);
+	struct problem *p = rules_add(j, THING_NODE, f->target);
 	if (p == NULL)
 		return;
 	const struct cluster_node *node = cluster_node_find(j->cluster, f->target);
@@ -291,7 +287,7 @@ void rule_fencing_pending(struct rule_context *j)
 		const struct pcmk_fencing *f = &j->pacemaker->fencing[i];
 		if (f->target == NULL || !pcmk_fencing_is(f, "pending"))
 			continue;
-		struct problem *p = rules_add(j, f->target);
+		struct problem *p = rules_add(j, THING_NODE, f->target);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = f->target,
@@ -354,7 +350,7 @@ void rule_ticket(struct rule_context *j)
 		bool standby = ticket->standby == TRI_TRUE;
 		if (ticket->id == NULL || (granted && !standby))
 			continue;
-		struct problem *p = rules_add(j, ticket->id);
+		struct problem *p = rules_add(j, THING_TICKET, ticket->id);
 		if (p == NULL)
 			continue;
 		const char *const *loss = losses[actions_without_ticket(j, ticket->id, granted)];
@@ -382,7 +378,7 @@ void rule_ticket_expired(struct rule_context *j)
 		if (ticket->id == NULL || ticket->expires_ms <= 0 || ticket->expires_ms >= now_ms ||
 		    rules_find(&j->tickets, ticket->id) != PROBLEM_NO_CAUSE)
 			continue;
-		struct problem *p = rules_add(j, ticket->id);
+		struct problem *p = rules_add(j, THING_TICKET, ticket->id);
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(now_ms - ticket->expires_ms);

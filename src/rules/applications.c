@@ -20,13 +20,15 @@
 static const char *applications_evidence(struct rule_context *j, const struct application *a)
 {
 	struct bytes text = { 0 };
+	const char *separator = "";
 	bytes_append_string(&text, "pacemaker:");
 	for (size_t i = 0; i < a->node_count && text.len < 300; i++) {
 		const struct application_node *node = &a->nodes[i];
 		if (node->role == APPLICATION_NONE)
 			continue;
-		bytes_printf(&text, "%s %s %s", text.data[text.len - 1] == ':' ? "" : ",",
-			     node->node, application_role_word(node->role));
+		bytes_printf(&text, "%s %s %s", separator, node->node,
+			     application_role_word(node->role));
+		separator = ",";
 		if (node->sync != NULL)
 			bytes_printf(&text, " %s", node->sync);
 	}
@@ -90,7 +92,7 @@ static const char *applications_brief(struct rule_context *j, const struct appli
 static struct problem *applications_add(struct rule_context *j, const struct application *a,
 					const char *state)
 {
-	struct problem *p = rules_add(j, a->resource);
+	struct problem *p = rules_add(j, THING_APPLICATION, a->resource);
 	if (p == NULL)
 		return NULL;
 	p->said = (struct statement){
@@ -98,6 +100,10 @@ static struct problem *applications_add(struct rule_context *j, const struct app
 	};
 	p->evidence = applications_evidence(j, a);
 	p->brief = applications_brief(j, a);
+	for (size_t i = 0; i < a->node_count; i++) {
+		if (a->nodes[i].role != APPLICATION_NONE)
+			rules_concern(j, p, THING_NODE, a->nodes[i].node);
+	}
 	const char *job = rules_recovery_command(j, a->resource, NULL);
 	/* The job asks before it deletes data, and waits until all is well. */
 	p->command = job != NULL ? job : a->command;
@@ -139,12 +145,20 @@ static size_t applications_known(const struct rule_context *j)
 }
 
 /* If the cluster is checked repeatedly, the rule waits for the end of a move. */
+static bool applications_settles(struct rule_context *j, const struct application *a)
+{
+	if (rules_settles(j, a->resource, j->limits->stopped_ms))
+		return true;
+	rules_hold_for_resource(j, a->resource);
+	return false;
+}
+
 static void applications_add_class(struct rule_context *j, enum application_class class)
 {
 	for (size_t i = 0; i < applications_known(j); i++) {
 		const struct application *a = &j->cluster->applications[i];
 		if (a->class == class && applications_is_reported(j, a) &&
-		    rules_settles(j, a->resource, j->limits->stopped_ms))
+		    applications_settles(j, a))
 			applications_add(j, a, a->state);
 	}
 }
@@ -203,7 +217,7 @@ static void applications_explain_kept_off(struct rule_context *j, const char *at
 	for (size_t k = 0; k < j->abnormal_count; k++) {
 		size_t i = j->abnormal[k];
 		size_t stopped = rules_find(&j->resource_problems, j->pacemaker->resources[i].id);
-		if (!rules_has_code(j, stopped, "resource-stopped") ||
+		if (!rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) ||
 		    j->items[stopped].cause != PROBLEM_NO_CAUSE ||
 		    !applications_is_kept_off_by(j, i, attribute))
 			continue;
@@ -219,8 +233,7 @@ void rule_connectivity_lost(struct rule_context *j)
 		const struct application *a = &j->cluster->applications[i];
 		bool cut = a->class == APPLICATION_NOT_SERVED;
 		if (!applications_is_connectivity(a) ||
-		    (!cut && a->class != APPLICATION_DEGRADED) ||
-		    !rules_settles(j, a->resource, j->limits->stopped_ms))
+		    (!cut && a->class != APPLICATION_DEGRADED) || !applications_settles(j, a))
 			continue;
 		struct problem *p = applications_add(j, a, a->state);
 		if (p == NULL)
@@ -259,7 +272,8 @@ void rule_storage_waits(struct rule_context *j)
 		const char *directory = applications_mount_point(j, i);
 		struct problem *p = directory == NULL
 					    ? NULL
-					    : rules_add(j, rules_id(&j->pacemaker->resources[i]));
+					    : rules_add(j, THING_RESOURCE,
+							rules_id(&j->pacemaker->resources[i]));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "file system",
@@ -271,6 +285,8 @@ void rule_storage_waits(struct rule_context *j)
 		p->evidence = rules_text(j, "pacemaker: %s is started, and DLM waits %s",
 					 p->subject, event);
 		p->command = rules_command(j, "dlm_tool", "ls");
+		if (fencing)
+			rules_concern(j, p, THING_NODE, j->cluster->nodes[lost].name);
 		rules_set_cause(j, p, fencing ? j->node_lost[lost] : j->no_quorum);
 	}
 }
@@ -292,7 +308,7 @@ void rule_application_changing_long(struct rule_context *j)
 		bool late = applications_is_longer(a, a->since_ms, j->status_ms);
 		bool is_untimed = from_ms < 0 && j->status_ms < 0;
 		if (a->since_ms < 0 && j->history != NULL)
-			late = rules_lasts(j, j->rule->code, a->resource, a->normal_ms);
+			late = rules_lasts(j, a->resource, a->normal_ms);
 		if (late)
 			applications_add(j, a,
 					 rules_text(j, "%s, for longer than %s", a->state,

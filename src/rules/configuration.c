@@ -90,10 +90,11 @@ static bool configuration_none_works(struct rule_context *j)
 	struct useless found;
 	if (!configuration_find_useless(j, &found))
 		return false;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return true;
 	p->said = configuration_describe_useless(j, &found);
+	rules_concern(j, p, THING_RESOURCE, found.device);
 	p->evidence = rules_text(j, "pacemaker: %zu stonith resources; %s %s", found.devices,
 				 found.device, found.trouble);
 	p->command = rules_command(j, "stonith_admin", "--list-registered");
@@ -119,8 +120,9 @@ static void configuration_check_sbd(struct rule_context *j, const struct fencing
 {
 	const struct cluster_node *known = cluster_node_find(j->cluster, node);
 	const char *why = fencing_sbd_trouble(fencing, node);
-	struct problem *p =
-		why == NULL || known->pcmk->online != TRI_TRUE ? NULL : rules_add(j, node);
+	struct problem *p = why == NULL || known->pcmk->online != TRI_TRUE
+				    ? NULL
+				    : rules_add(j, THING_NODE, node);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -162,10 +164,11 @@ static void configuration_check_node(struct rule_context *j, const struct fencin
 		configuration_check_sbd(j, fencing, node);
 		return;
 	}
-	struct problem *p = rules_add(j, node);
+	struct problem *p = rules_add(j, THING_NODE, node);
 	if (p == NULL)
 		return;
 	p->said = configuration_describe_cover(j, &cover, node);
+	rules_concern(j, p, THING_RESOURCE, cover.device);
 	p->evidence = rules_text(j, "cib: %zu of its fencing %s for %s; pacemaker: none %s",
 				 cover.devices,
 				 fencing->cib->level_count > 0 ? "devices or levels" : "devices",
@@ -185,7 +188,7 @@ static void configuration_explain_stopped(struct rule_context *j, struct problem
 	size_t cause = rules_last(j);
 	for (size_t i = 0; i < cause && !j->cluster->has_fence_device; i++) {
 		if (j->items[i].cause != PROBLEM_NO_CAUSE ||
-		    strcmp(j->items[i].code, "resource-stopped") != 0)
+		    j->items[i].id != PROBLEM_RESOURCE_STOPPED)
 			continue;
 		device->severity = severity_worse(device->severity, j->items[i].severity);
 		rules_set_cause(j, &j->items[i], cause);
@@ -197,7 +200,7 @@ static void configuration_explain_stopped(struct rule_context *j, struct problem
 /* Reports that no fencing device is configured, and nothing else fences. */
 static void configuration_none_configured(struct rule_context *j, const struct cib *cib)
 {
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	bool watchdog = fencing_misses_watchdog(cib);
@@ -281,7 +284,8 @@ static const char *configuration_clear_command(struct rule_context *j, const cha
 }
 
 /* The state of a banned resource: "it runs on ctl2", "it does not run"; NULL if it has several instances. */
-static const char *configuration_place_words(struct rule_context *j, const char *resource)
+static const char *configuration_place_words(struct rule_context *j, struct problem *p,
+					     const char *resource)
 {
 	size_t i = cluster_resource_first(j->cluster, resource);
 	if (i == CLUSTER_NONE || j->pacemaker->resources[i].kind == PCMK_CLONE ||
@@ -290,8 +294,10 @@ static const char *configuration_place_words(struct rule_context *j, const char 
 	size_t end = pcmk_subtree_end(j->pacemaker, i);
 	for (size_t leaf = i; leaf < end; leaf++) {
 		const struct pcmk_resource *r = &j->pacemaker->resources[leaf];
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) && r->node_count == 1)
-			return rules_words(j, "it runs on ", r->nodes[0]);
+		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || r->node_count != 1)
+			continue;
+		rules_concern(j, p, THING_NODE, r->nodes[0]);
+		return rules_words(j, "it runs on ", r->nodes[0]);
 	}
 	return "it does not run";
 }
@@ -299,7 +305,8 @@ static const char *configuration_place_words(struct rule_context *j, const char 
 static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban *ban,
 				  const struct cib_constraint *constraint)
 {
-	struct problem *p = rules_add(j, ban->id);
+	struct problem *p = rules_add_about(
+		j, ban->id, (struct thing){ .kind = THING_RESOURCE, .name = ban->resource });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -308,7 +315,7 @@ static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban 
 		.state = ban->promoted_only == TRI_TRUE ? "banned from being promoted" : "banned",
 		.place = ban->node,
 		.why = "a move or ban left this constraint",
-		.then = configuration_place_words(j, ban->resource),
+		.then = configuration_place_words(j, p, ban->resource),
 	};
 	p->evidence = rules_text(j, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
 				 ban->resource, ban->node, ban->score);
@@ -320,7 +327,8 @@ static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban 
 static void configuration_add_constraint(struct rule_context *j, const struct cib_constraint *c)
 {
 	bool ban = text_has_prefix(c->id, "cli-ban-");
-	struct problem *p = rules_add(j, c->id);
+	struct problem *p = rules_add_about(
+		j, c->id, (struct thing){ .kind = THING_RESOURCE, .name = c->resource });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

@@ -10,10 +10,11 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/text.h"
 #include "changes/history.h"
 
-struct problem *rules_add(struct rule_context *j, const char *subject)
+struct problem *rules_add_about(struct rule_context *j, const char *subject, struct thing about)
 {
 	if (!map_add(&j->rule_subjects, subject, j->count))
 		return NULL;
@@ -26,7 +27,9 @@ struct problem *rules_add(struct rule_context *j, const char *subject)
 	struct problem *problem = &j->items[j->count++];
 	*problem = (struct problem){
 		.severity = j->rule->severity,
-		.code = j->rule->code,
+		.id = j->rule->id,
+		.about = about,
+		.code = problem_code_name(j->rule->id),
 		.subject = subject,
 		.kind = j->rule->kind,
 		.said = { .state = j->rule->help },
@@ -35,6 +38,61 @@ struct problem *rules_add(struct rule_context *j, const char *subject)
 		.cause = PROBLEM_NO_CAUSE,
 	};
 	return problem;
+}
+
+struct problem *rules_add(struct rule_context *j, enum thing_kind kind, const char *name)
+{
+	return rules_add_about(j, name, (struct thing){ .kind = kind, .name = name });
+}
+
+struct problem *rules_add_on_node(struct rule_context *j, const char *resource, const char *node)
+{
+	const struct thing about = { .kind = THING_RESOURCE, .name = resource, .node = node };
+	return rules_add_about(j, arena_printf(j->arena, "%s@%s", resource, text_or(node, "?")),
+			       about);
+}
+
+/* The name of the node that a HAProxy runs on, or NULL. */
+static const char *rule_context_haproxy_node(const struct cluster *c, const char *instance)
+{
+	if (instance == NULL)
+		return NULL;
+	const struct cluster_instance *found =
+		FIND_BY(c->instances, c->instance_count, name, instance);
+	return found == NULL || found->node == CLUSTER_NONE ? NULL : c->nodes[found->node].name;
+}
+
+static struct problem *rule_context_add_of_haproxy(struct rule_context *j, enum thing_kind kind,
+						   const char *name, const char *instance)
+{
+	struct problem *p = rules_add(j, kind, name);
+	if (p == NULL)
+		return NULL;
+	p->haproxy = instance;
+	p->about.node = rule_context_haproxy_node(j->cluster, instance);
+	return p;
+}
+
+struct problem *rules_add_source(struct rule_context *j, const struct snapshot_source *source)
+{
+	return rule_context_add_of_haproxy(j, THING_SOURCE, source->name, source->instance);
+}
+
+struct problem *rules_add_haproxy(struct rule_context *j, const char *instance)
+{
+	return rule_context_add_of_haproxy(j, THING_HAPROXY, instance, instance);
+}
+
+void rules_concern(struct rule_context *j, struct problem *p, enum thing_kind kind,
+		   const char *name)
+{
+	subject_add_thing(&p->also, (struct thing){ .kind = kind, .name = name }, j->arena);
+}
+
+void rules_concern_subject_of(struct rule_context *j, struct problem *p, size_t other)
+{
+	if (other != PROBLEM_NO_CAUSE && j->items[other].about.kind != THING_CLUSTER)
+		subject_add_thing(&p->also, j->items[other].about, j->arena);
 }
 
 struct problem *rules_added(struct rule_context *j, const char *subject)
@@ -46,7 +104,7 @@ struct problem *rules_added(struct rule_context *j, const char *subject)
 
 void rules_skip(struct rule_context *j)
 {
-	j->skipped[j->skipped_count++] = j->rule->code;
+	j->skipped[j->skipped_count++] = problem_code_name(j->rule->id);
 }
 
 size_t rules_last(const struct rule_context *j)
@@ -82,9 +140,9 @@ size_t rules_root(const struct rule_context *j, size_t problem)
 	return problem;
 }
 
-bool rules_has_code(const struct rule_context *j, size_t problem, const char *code)
+bool rules_has_code(const struct rule_context *j, size_t problem, enum problem_code code)
 {
-	return problem != PROBLEM_NO_CAUSE && strcmp(j->items[problem].code, code) == 0;
+	return problem != PROBLEM_NO_CAUSE && j->items[problem].id == code;
 }
 
 /* A source can send names of any length, but a person has to read the text. */
@@ -191,9 +249,21 @@ size_t rules_of_node(const struct rule_context *j, const size_t *problems, const
 	return n == MAP_NONE ? PROBLEM_NO_CAUSE : problems[n];
 }
 
-int64_t rules_since_ms(const struct rule_context *j, const char *code, const char *subject)
+int64_t rules_since_ms(const struct rule_context *j, enum problem_code code, const char *subject)
 {
-	return j->history == NULL ? CLOCK_UNKNOWN : history_since_ms(j->history, code, subject);
+	if (j->history == NULL)
+		return CLOCK_UNKNOWN;
+	return history_since_ms(j->history, problem_code_name(code), subject);
+}
+
+int64_t rules_seen_ms(const struct rule_context *j, const char *subject)
+{
+	return history_seen_ms(j->history, problem_code_name(j->rule->id), subject);
+}
+
+bool rules_was_reported(const struct rule_context *j, enum problem_code code, const char *subject)
+{
+	return history_was_reported(j->history, problem_code_name(code), subject);
 }
 
 const struct cib *rules_cib(const struct rule_context *j)
@@ -201,21 +271,27 @@ const struct cib *rules_cib(const struct rule_context *j)
 	return j->cluster->snapshot->cib_status.state == FETCH_OK ? j->cluster->cib : NULL;
 }
 
-void rules_hold_problem(struct rule_context *j, const char *code, const char *subject)
+void rules_hold_problem(struct rule_context *j, const char *subject)
 {
 	j->held = arena_grow(j->arena, j->held, j->held_count, &j->held_cap, sizeof(*j->held));
-	j->held[j->held_count++] = (struct problem_held){ code, subject };
+	j->held[j->held_count++] = (struct problem_held){ .id = j->rule->id, .subject = subject };
 }
 
-bool rules_lasts(struct rule_context *j, const char *code, const char *subject, int64_t limit_ms)
+void rules_hold_for_resource(struct rule_context *j, const char *resource)
+{
+	assert(j->held_count > 0);
+	j->held[j->held_count - 1].resource = resource;
+}
+
+bool rules_lasts(struct rule_context *j, const char *subject, int64_t limit_ms)
 {
 	if (j->history == NULL)
 		return true;
-	int64_t seen = history_seen_ms(j->history, code, subject);
+	int64_t seen = rules_seen_ms(j, subject);
 	if ((seen >= 0 && j->now_ms - seen >= limit_ms) ||
-	    history_was_reported(j->history, code, subject))
+	    rules_was_reported(j, j->rule->id, subject))
 		return true;
-	rules_hold_problem(j, code, subject);
+	rules_hold_problem(j, subject);
 	return false;
 }
 
@@ -223,7 +299,7 @@ bool rules_settles(struct rule_context *j, const char *subject, int64_t limit_ms
 {
 	bool looks_again = j->history != NULL && j->history->judged_ms >= 0 &&
 			   j->now_ms - j->history->judged_ms < limit_ms;
-	return !looks_again || rules_lasts(j, j->rule->code, subject, limit_ms);
+	return !looks_again || rules_lasts(j, subject, limit_ms);
 }
 
 bool rules_is_trace(const struct rule_context *j, size_t i)

@@ -163,9 +163,27 @@ struct rule_context {
 	struct map server_problems; /* by "backend/server" */
 };
 
-/* Adds a problem of the current rule, with its severity and nothing else; NULL if the rule has reached its limit, or has one
- * on this subject. Valid until the next call. */
-struct problem *rules_add(struct rule_context *j, const char *subject);
+/* Adds a problem of the current rule about a thing, with its severity and nothing else; NULL if the rule has reached its limit,
+ * or has one on this subject. Valid until the next call. */
+struct problem *rules_add(struct rule_context *j, enum thing_kind kind, const char *name);
+
+/* The same, if the subject in reports is not just the name of the thing. */
+struct problem *rules_add_about(struct rule_context *j, const char *subject, struct thing about);
+
+/* The same about a resource on a node, which may be unknown (NULL): "galera@node2". */
+struct problem *rules_add_on_node(struct rule_context *j, const char *resource, const char *node);
+
+/* The same about a source, and about a HAProxy process. */
+struct problem *rules_add_source(struct rule_context *j, const struct snapshot_source *source);
+struct problem *rules_add_haproxy(struct rule_context *j, const char *instance);
+
+/* Notes another thing that a problem concerns: the thing's page lists the problem, and the web page links its name. A NULL name
+ * is ignored. */
+void rules_concern(struct rule_context *j, struct problem *p, enum thing_kind kind,
+		   const char *name);
+
+/* The same for the thing that another problem, which may be PROBLEM_NO_CAUSE, is about. */
+void rules_concern_subject_of(struct rule_context *j, struct problem *p, size_t other);
 
 /* The current rule's problem on this subject, or NULL. Valid until the next rules_add(). */
 struct problem *rules_added(struct rule_context *j, const char *subject);
@@ -186,7 +204,7 @@ void rules_set_cause_to_last(struct rule_context *j, size_t effect);
 size_t rules_root(const struct rule_context *j, size_t problem);
 
 /* Whether a problem, which may be PROBLEM_NO_CAUSE, comes from the rule with this code. */
-bool rules_has_code(const struct rule_context *j, size_t problem, const char *code);
+bool rules_has_code(const struct rule_context *j, size_t problem, enum problem_code code);
 
 /* Formats a text in the arena of the problems. */
 const char *rules_text(struct rule_context *j, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -226,18 +244,25 @@ size_t rules_find(const struct map *map, const char *key);
 size_t rules_of_node(const struct rule_context *j, const size_t *problems, const char *node);
 
 /* When a problem began, according to the history; or CLOCK_UNKNOWN. */
-int64_t rules_since_ms(const struct rule_context *j, const char *code, const char *subject);
+int64_t rules_since_ms(const struct rule_context *j, enum problem_code code, const char *subject);
+
+/* When the current rule first had this finding, and whether the last run reported a problem. Both need a history. */
+int64_t rules_seen_ms(const struct rule_context *j, const char *subject);
+bool rules_was_reported(const struct rule_context *j, enum problem_code code, const char *subject);
 
 /* Whether a finding has lasted for `limit_ms`. If not, it is held back, so that the history notes it. Without a history
  * nothing is held back. */
-bool rules_lasts(struct rule_context *j, const char *code, const char *subject, int64_t limit_ms);
+bool rules_lasts(struct rule_context *j, const char *subject, int64_t limit_ms);
 
 /* The same for a finding of this rule that may be a moment of a change: if the next check comes soon, the rule waits for its
  * end; a single check reports what it sees. */
 bool rules_settles(struct rule_context *j, const char *subject, int64_t limit_ms);
 
 /* Holds a finding back whatever its age, so that the history notes it though it is not the subject of a problem. */
-void rules_hold_problem(struct rule_context *j, const char *code, const char *subject);
+void rules_hold_problem(struct rule_context *j, const char *subject);
+
+/* Notes the resource that the finding held back last is about. Call it when rules_lasts() or rules_settles() returns false. */
+void rules_hold_for_resource(struct rule_context *j, const char *resource);
 
 /* Whether a node is only the remnant of a removed remote node. */
 bool rules_is_trace(const struct rule_context *j, size_t i);
@@ -258,6 +283,9 @@ size_t rules_node_here(const struct rule_context *j);
 
 /* quorum.c: its name, or "this side" if that is not known. Never "this host": the reader may be elsewhere. */
 const char *rules_here(const struct rule_context *j);
+
+/* quorum.c: notes that a problem concerns that node. */
+void rules_concern_here(struct rule_context *j, struct problem *p);
 
 /* nodes.c: makes the host of its container, or the container, the cause of a lost guest. Runs after all rules. */
 void rules_set_guest_causes(struct rule_context *j);

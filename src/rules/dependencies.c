@@ -171,7 +171,7 @@ static void dependencies_wait_for_ticket(struct rule_context *j, const struct de
  * would have stopped it at once. */
 static bool dependencies_ran_without(const struct rule_context *j, size_t leaf, const char *ticket)
 {
-	int64_t since_ms = rules_since_ms(j, "ticket-not-granted", ticket);
+	int64_t since_ms = rules_since_ms(j, PROBLEM_TICKET_NOT_GRANTED, ticket);
 	for (size_t h = cluster_history_first(j->cluster, leaf);
 	     since_ms != CLOCK_UNKNOWN && h != CLUSTER_NONE;
 	     h = cluster_history_next(j->cluster, h)) {
@@ -365,6 +365,7 @@ static void dependencies_follow_change(struct rule_context *j, size_t stopped,
 				      .state = "run yet",
 				      .why = rules_words(j, a->title, " must serve first"),
 				      .then = a->text };
+	rules_concern(j, p, THING_APPLICATION, a->resource);
 	rules_set_cause(
 		j, p,
 		rules_find(&j->application_problems, rules_id(&j->pacemaker->resources[a->unit])));
@@ -384,7 +385,7 @@ static void dependencies_follow_changes(struct rule_context *j, const struct cib
 			continue;
 		size_t stopped = rules_find(&j->resource_problems, c->resource);
 		const struct application *a = dependencies_changing(j, c->with);
-		if (a != NULL && rules_has_code(j, stopped, "resource-stopped") &&
+		if (a != NULL && rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) &&
 		    j->items[stopped].cause == PROBLEM_NO_CAUSE &&
 		    rules_failure(j, c->resource, NULL) == NULL)
 			dependencies_follow_change(j, stopped, a);
@@ -407,8 +408,8 @@ void rules_set_dependency_causes(struct rule_context *j)
 	for (size_t i = 0; i < needs.count; i++) {
 		const char *needing = needs.items[i].needing;
 		size_t stopped = dependencies_problem(j, needing);
-		if ((rules_has_code(j, stopped, "resource-stopped") ||
-		     rules_has_code(j, stopped, "resource-not-promoted")) &&
+		if ((rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) ||
+		     rules_has_code(j, stopped, PROBLEM_RESOURCE_NOT_PROMOTED)) &&
 		    rules_failure(j, needing, NULL) == NULL)
 			dependencies_explain_by_each(j, &needs, stopped, &needs.items[i]);
 	}
@@ -469,12 +470,12 @@ bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const c
 	if (cause == PROBLEM_NO_CAUSE)
 		return false;
 	const char *id = rules_id(&j->pacemaker->resources[unit]);
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return true;
 	const struct problem *why = &j->items[cause];
-	bool ticket = strcmp(why->code, "ticket-not-granted") == 0;
-	bool unpromoted = strcmp(why->code, "target-role-unpromoted") == 0;
+	bool ticket = why->id == PROBLEM_TICKET_NOT_GRANTED;
+	bool unpromoted = why->id == PROBLEM_TARGET_ROLE_UNPROMOTED;
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.name = id,
@@ -488,6 +489,7 @@ bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const c
 					     : unpromoted ? " must be promoted first"
 							  : " must run first"),
 	};
+	rules_concern_subject_of(j, p, cause);
 	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", id);
 	p->command = rules_command(j, "crm_resource", "--constraints", "-r",
 				   rules_id(&j->pacemaker->resources[rules_configured(j, unit)]));

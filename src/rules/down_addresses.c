@@ -17,6 +17,7 @@ struct naming {
 	const char **items;
 	size_t count;
 	size_t cap;
+	struct things *things; /* gets the named resources, or NULL */
 };
 
 const char *rules_address(const struct rule_context *j, size_t i)
@@ -44,6 +45,9 @@ static void down_addresses_add_name(struct rule_context *j, struct naming *namin
 	bool named = address == NULL || strstr(id, address) != NULL;
 	rules_note_down(j, i);
 	map_add(&j->named_down, id, i);
+	if (naming->things != NULL)
+		subject_add_thing(naming->things,
+				  (struct thing){ .kind = THING_RESOURCE, .name = id }, j->arena);
 	naming->items = arena_grow(j->arena, naming->items, naming->count, &naming->cap,
 				   sizeof(*naming->items));
 	naming->items[naming->count++] = named ? id : rules_words(j, id, " ", address);
@@ -71,7 +75,8 @@ static void down_addresses_name_held_up(struct rule_context *j, const struct clu
 {
 	size_t first = j->node_unclean;
 	if (node->pcmk->unclean != TRI_TRUE ||
-	    (first != PROBLEM_NO_CAUSE && strcmp(j->items[first].subject, node->name) != 0))
+	    (first != PROBLEM_NO_CAUSE &&
+	     !subject_thing_is(&j->items[first].about, THING_NODE, node->name)))
 		return;
 	for (size_t k = 0; k < j->abnormal_count; k++) {
 		size_t i = j->abnormal[k];
@@ -84,9 +89,10 @@ static void down_addresses_name_held_up(struct rule_context *j, const struct clu
 	}
 }
 
-struct names rules_down_with(struct rule_context *j, const struct cluster_node *node)
+struct names rules_down_with(struct rule_context *j, const struct cluster_node *node,
+			     struct things *things)
 {
-	struct naming naming = { .count = 0 };
+	struct naming naming = { .things = things };
 	/* If an unclean node is online, resources that could be stopped are elsewhere, and all others keep running. */
 	if (node->pcmk->online != TRI_TRUE) {
 		down_addresses_name_lost(j, node, &naming, true);
@@ -109,9 +115,10 @@ static bool down_addresses_is_promoted_elsewhere(const struct rule_context *j, s
 	return false;
 }
 
-struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node)
+struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node,
+			      struct things *things)
 {
-	struct naming naming = { .count = 0 };
+	struct naming naming = { .things = things };
 	for (size_t k = 0; k < node->instances; k++) {
 		size_t i = j->cluster->placed[node->first_placed + k];
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
@@ -159,9 +166,9 @@ static void down_addresses_name_moving(struct rule_context *j, struct naming *na
 }
 
 /* Without a history there is no next check, and each of them is reported as a problem. */
-struct names rules_moving(struct rule_context *j)
+struct names rules_moving(struct rule_context *j, struct things *things)
 {
-	struct naming naming = { .count = 0 };
+	struct naming naming = { .things = things };
 	if (j->history != NULL) {
 		down_addresses_name_moving(j, &naming, true);
 		down_addresses_name_moving(j, &naming, false);

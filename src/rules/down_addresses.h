@@ -13,17 +13,21 @@ const char *rules_address(const struct rule_context *j, size_t resource);
 /* Notes that a resource is down, if it is an address. */
 void rules_note_down(struct rule_context *j, size_t resource);
 
+/* Those that return names also add the resources to `things`, unless that is NULL. */
+
 /* The resources that ran only on a lost node: "web-ip 10.77.0.100", "web-cache". */
-struct names rules_down_with(struct rule_context *j, const struct cluster_node *node);
+struct names rules_down_with(struct rule_context *j, const struct cluster_node *node,
+			     struct things *things);
 
 /* The resources that were promoted only there: "database". */
-struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node);
+struct names rules_unled_with(struct rule_context *j, const struct cluster_node *node,
+			      struct things *things);
 
 /* "galera takes no writes" for such names; NULL if there are none. */
 const char *rules_unwritable(struct rule_context *j, const struct names *names);
 
 /* The resources that are moving now: "web-ip 10.77.0.100". */
-struct names rules_moving(struct rule_context *j);
+struct names rules_moving(struct rule_context *j, struct things *things);
 
 /* Whether a promotable resource has no promoted instance but on a lost node. False for CLUSTER_NONE. */
 bool rules_is_unled(const struct rule_context *j, size_t resource);

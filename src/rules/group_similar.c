@@ -30,7 +30,7 @@ struct met {
 
 static enum likeness group_similar_compare(const struct problem *a, const struct problem *b)
 {
-	bool same = a->severity == b->severity && strcmp(a->code, b->code) == 0 &&
+	bool same = a->severity == b->severity && a->id == b->id &&
 		    (a->acked_until_ms > 0) == (b->acked_until_ms > 0);
 	return same ? sentence_compare(&a->said, &b->said) : UNLIKE;
 }

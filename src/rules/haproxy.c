@@ -126,6 +126,8 @@ struct reason {
 	size_t by_agent; /* of the idle ones */
 	size_t weightless; /* up, but of weight 0: they get no new clients */
 	size_t nameless; /* whose name has no address: HAProxy shows them in maintenance */
+	bool refused; /* one refuses connections */
+	bool rejected; /* one answers its check with an error */
 	const struct hap_row *first; /* of all, with an address if one has it */
 	const struct hap_row *weighted; /* the first of weight 0 */
 	size_t count;
@@ -143,6 +145,20 @@ static const char *haproxy_common_words(const char *a, const char *b)
 static bool haproxy_is_set_by_agent(const struct hap_row *row)
 {
 	return row->status != NULL && strstr(row->status, "(agent)") != NULL;
+}
+
+/* Whether nothing listens on the port of a server's check. */
+static bool haproxy_is_refused(const struct hap_row *row)
+{
+	const char *result = row->texts[HAP_LAST_CHK];
+	return result != NULL && strstr(result, "Connection refused") != NULL &&
+	       !haproxy_is_set_by_agent(row);
+}
+
+static bool haproxy_is_rejected(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_DOWN && !haproxy_is_set_by_agent(row) &&
+	       text_is_choice("L7STS|L7RSP", row->texts[HAP_CHECK_STATUS]);
 }
 
 static void haproxy_add_reason(struct rule_context *j, struct reason *reason, size_t at)
@@ -164,19 +180,28 @@ static void haproxy_add_reason(struct rule_context *j, struct reason *reason, si
 	if (words == NULL)
 		return;
 	reason->words = haproxy_common_words(reason->words, words);
+	reason->refused = reason->refused || haproxy_is_refused(row);
+	reason->rejected = reason->rejected || haproxy_is_rejected(row);
 	reason->command = haproxy_check_command(j, at);
 	reason->row = at;
 }
 
-#define HAPROXY_REFUSED "L4CON, Connection refused"
+static bool haproxy_checks_agree(const struct reason *reason)
+{
+	return reason->words != NULL && reason->words[0] != '\0';
+}
+
+static bool haproxy_all_refuse(const struct reason *reason)
+{
+	return haproxy_checks_agree(reason) && reason->refused;
+}
 
 /* Servers that refuse connections while all resources run look like a contradiction. "": they do not, or the reason is known. */
 static const char *haproxy_refusal_hint(const struct rule_context *j, const struct problem *p,
 					const struct reason *reason)
 {
-	if (!same_text(reason->words, HAPROXY_REFUSED) || p->said.why != NULL ||
-	    !j->pacemaker_now || j->pacemaker == NULL || j->abnormal_count > 0 ||
-	    j->pacemaker->failure_count > 0 ||
+	if (!haproxy_all_refuse(reason) || p->said.why != NULL || !j->pacemaker_now ||
+	    j->pacemaker == NULL || j->abnormal_count > 0 || j->pacemaker->failure_count > 0 ||
 	    j->cluster->counts.nodes.online != j->cluster->counts.nodes.total)
 		return "";
 	return "; Pacemaker sees no fault: check the server's program, and the firewall";
@@ -189,8 +214,7 @@ static void haproxy_offer_check(struct rule_context *j, struct problem *p,
 	const struct cluster_proxy *server = &j->cluster->proxies[reason->row];
 	const char *port = haproxy_checked_port(j, server);
 	const char *does = "this tries server ";
-	if (same_text(reason->words, HAPROXY_REFUSED) && server->node != CLUSTER_NONE &&
-	    port != NULL) {
+	if (haproxy_all_refuse(reason) && server->node != CLUSTER_NONE && port != NULL) {
 		p->command = rules_command(j, "ssh", j->cluster->nodes[server->node].name, "ss",
 					   "-ltnp", "sport", "=", rules_words(j, ":", port));
 		does = "this shows what listens for server ";
@@ -215,7 +239,9 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	const struct reason *reason = &reasons[reasons[0].count == 0];
 	p->command = reason->command;
 	p->said.reason = reason->words;
-	if (reason->words == NULL || reason->words[0] == '\0')
+	p->servers_refuse = haproxy_checks_agree(reason) && reason->weightless == 0 &&
+			    (reason->refused || reason->rejected);
+	if (!haproxy_checks_agree(reason))
 		p->said.why = "no server takes requests";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE)
 		rules_add_service(j, p, reason->row);
@@ -288,6 +314,7 @@ static void haproxy_explain_by_resource(struct rule_context *j, struct problem *
 	if (cause == PROBLEM_NO_CAUSE || p->cause != PROBLEM_NO_CAUSE)
 		return;
 	const struct problem *kept = &j->items[cause];
+	rules_concern_subject_of(j, p, cause);
 	p->said.why =
 		kept->said.why == NULL ? sentence_head(&kept->said, j->arena) : kept->said.why;
 	p->command = kept->command;
@@ -298,7 +325,7 @@ void rule_backend_down(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->backends_down.count; i++) {
 		const struct sighting *s = &j->backends_down.items[i];
-		struct problem *p = rules_add(j, s->subject);
+		struct problem *p = rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "service",
@@ -330,7 +357,7 @@ static void haproxy_add_limit(struct rule_context *j, const struct sighting *s, 
 			      const char *effect)
 {
 	const struct hap_row *row = haproxy_row(j, s);
-	struct problem *p = rules_add(j, s->subject);
+	struct problem *p = rules_add_row(j, s->row);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .kind = haproxy_row_kind(row),
@@ -362,7 +389,7 @@ void rule_frontend_closed(struct rule_context *j)
 	for (size_t i = 0; i < j->closed.count; i++) {
 		const struct sighting *s = &j->closed.items[i];
 		const struct hap_row *row = haproxy_row(j, s);
-		struct problem *p = rules_add(j, s->subject);
+		struct problem *p = rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "frontend",
@@ -521,7 +548,7 @@ static void haproxy_check_node(struct rule_context *j, size_t n)
 		return;
 	size_t checked = haproxy_count_checked(j, node, down);
 	const struct hap_row *row = j->cluster->proxies[down->first].row;
-	struct problem *p = checked < 2 * down->count ? rules_add(j, node->name) : NULL;
+	struct problem *p = checked < 2 * down->count ? rules_add(j, THING_NODE, node->name) : NULL;
 	if (p == NULL)
 		return;
 	const char *check = down->alike ? rules_check_words(j, row) : "";
@@ -537,7 +564,8 @@ static void haproxy_check_node(struct rule_context *j, size_t n)
 		.reason = check,
 	};
 	p->evidence = haproxy_row_evidence(j, down->first);
-	if (strstr(check, "refused") != NULL)
+	p->haproxy = j->cluster->proxies[down->first].instance;
+	if (down->alike && haproxy_is_refused(row))
 		haproxy_describe_refusal(j, p, haproxy_ports_words(j, node, down));
 	else
 		p->command = haproxy_check_command(j, down->first);
@@ -594,12 +622,13 @@ static struct down_servers haproxy_count_down(const struct rule_context *j, size
 }
 
 /* The current rule's problem of a backend, added if it is new; NULL: the rule has reached its limit. */
-static struct problem *haproxy_backend_problem(struct rule_context *j, const char *backend)
+static struct problem *haproxy_backend_problem(struct rule_context *j,
+					       const struct cluster_service *s)
 {
-	struct problem *p = rules_add(j, backend);
+	struct problem *p = rules_add_row(j, s->backend_row);
 	if (p == NULL)
-		return rules_added(j, backend);
-	map_add(&j->backend_problems, backend, rules_last(j));
+		return rules_added(j, s->backend);
+	map_add(&j->backend_problems, s->backend, rules_last(j));
 	return p;
 }
 
@@ -688,7 +717,7 @@ static void haproxy_add_degraded(struct rule_context *j, const struct cluster_se
 {
 	const struct sighting *most =
 		rules_sight_most(j, &j->degraded, s->backend, s->backend_row, down.count);
-	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(j, s->backend);
+	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(j, s);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -705,6 +734,7 @@ static void haproxy_add_degraded(struct rule_context *j, const struct cluster_se
 	if (j->haproxy_now && j->no_quorum == PROBLEM_NO_CAUSE && j->addresses_down == 0)
 		p->effect = haproxy_still_up(j, s);
 	p->evidence = haproxy_row_evidence(j, most->row);
+	p->haproxy = j->cluster->proxies[most->row].instance;
 	p->command = haproxy_check_command(j, down.first);
 	if (down.cause == PROBLEM_NO_CAUSE)
 		rules_add_service(j, p, down.first);
@@ -749,7 +779,7 @@ static void haproxy_add_margin(struct rule_context *j, const struct cluster_serv
 {
 	const struct sighting *most = rules_sight_most(j, &j->margin, s->backend, s->backend_row,
 						       haproxy_count_servers(j, s));
-	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(j, s->backend);
+	struct problem *p = most == NULL ? NULL : haproxy_backend_problem(j, s);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -762,6 +792,7 @@ static void haproxy_add_margin(struct rule_context *j, const struct cluster_serv
 		.each = true,
 	};
 	p->evidence = haproxy_row_evidence(j, most->row);
+	p->haproxy = j->cluster->proxies[most->row].instance;
 }
 
 void rule_backend_margin(struct rule_context *j)
@@ -793,7 +824,7 @@ void rule_server_started(struct rule_context *j)
 		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
 		    role != PCMK_ROLE_UNPROMOTED)
 			continue;
-		struct problem *p = rules_add(j, s->subject);
+		struct problem *p = rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
 		const struct hap_row *row = haproxy_row(j, s);
@@ -810,6 +841,7 @@ void rule_server_started(struct rule_context *j)
 		};
 		p->evidence = rules_words(j, haproxy_row_evidence(j, s->row), "; pacemaker: ", id,
 					  " role=", pcmk_role_name(role));
+		rules_concern(j, p, THING_RESOURCE, id);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", id);
 		p->since_ms = haproxy_row_since(j, row);
 		rules_set_cause(j, p, rules_down_cause(j, s->row));
@@ -836,7 +868,7 @@ void rule_server_down(struct rule_context *j)
 		const char *other = haproxy_tracked(j, row);
 		if ((other != NULL && other[0] != '\0') != tracking)
 			continue;
-		struct problem *p = rules_add(j, s->subject);
+		struct problem *p = rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
 		bool design = rules_down_by_design(j, rules_service(j, s->row), s->row);
@@ -875,7 +907,7 @@ void rule_server_checks(struct rule_context *j)
 		const struct hap_row *row = c->proxies[i].row;
 		if (!c->proxies[i].failing || rules_down_cause(j, i) != PROBLEM_NO_CAUSE)
 			continue;
-		struct problem *p = rules_add(j, rules_server_subject(j, row));
+		struct problem *p = rules_add_row(j, i);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -904,7 +936,7 @@ void rule_server_standby(struct rule_context *j)
 			const struct hap_row *row = c->proxies[at].row;
 			if (row->state != HAP_STATE_UP || c->proxies[at].spare)
 				continue;
-			struct problem *p = rules_add(j, rules_server_subject(j, row));
+			struct problem *p = rules_add_row(j, at);
 			if (p == NULL)
 				continue;
 			p->said = (struct statement){
@@ -945,7 +977,7 @@ static void haproxy_add_idle(struct rule_context *j, const struct sightings *sig
 		const struct hap_row *row = haproxy_row(j, s);
 		const char *other = haproxy_tracked(j, row);
 		bool is_free_slot = hap_has_no_address(row) && rules_free_slots(j, row->proxy) > 0;
-		struct problem *p = is_free_slot ? NULL : rules_add(j, s->subject);
+		struct problem *p = is_free_slot ? NULL : rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "server",
@@ -969,7 +1001,11 @@ void rule_server_no_address(struct rule_context *j)
 	for (size_t i = 0; i < j->free_slot_count; i++) {
 		const struct free_slots *slots = &j->free_slots[i];
 		const struct hap_row *row = j->cluster->proxies[slots->row].row;
-		struct problem *p = slots->count < 2 ? NULL : rules_add(j, row->proxy);
+		const struct thing backend = { .kind = THING_BACKEND,
+					       .name = row->proxy,
+					       .proxy = row->proxy };
+		struct problem *p =
+			slots->count < 2 ? NULL : rules_add_about(j, row->proxy, backend);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -981,6 +1017,7 @@ void rule_server_no_address(struct rule_context *j)
 			.each = true,
 		};
 		p->evidence = haproxy_row_evidence(j, slots->row);
+		p->haproxy = j->cluster->proxies[slots->row].instance;
 		rules_set_cause(j, p, rules_find(&j->backend_problems, row->proxy));
 	}
 }

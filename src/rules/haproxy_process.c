@@ -31,7 +31,7 @@ void rule_process_full(struct rule_context *j)
 		const struct hap_info *info = haproxy_process_info(source);
 		if (info == NULL || !hap_is_full(info))
 			continue;
-		struct problem *p = rules_add(j, source->name);
+		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -81,9 +81,10 @@ static void haproxy_process_check_limit(struct rule_context *j,
 	const struct hap_info *info = haproxy_process_info(source);
 	int64_t now = haproxy_process_rate(info, limit->now);
 	int64_t most = info->numbers[limit->limit];
-	struct problem *p = most <= 0 || now < most ? NULL : rules_add(j, source->name);
+	struct problem *p = most <= 0 || now < most ? NULL : rules_add_source(j, source);
 	if (p == NULL)
 		return;
+	p->of_clients = true;
 	p->said = (struct statement){
 		.kind = "clients of",
 		.name = source->name,
@@ -129,17 +130,17 @@ static const struct history_instance *haproxy_process_history(const struct rule_
 
 /* Resources that a process has lacked in the last minutes. */
 static const struct process_want {
-	const char *code;
+	enum problem_code code;
 	size_t tally; /* in struct history_instance */
 	const char *key; /* of "show info" */
 	const char *state;
 	const char *why;
 	const char *step;
 } process_wants[] = {
-	{ "haproxy-was-full", offsetof(struct history_instance, full), "MaxconnReached",
+	{ PROBLEM_HAPROXY_WAS_FULL, offsetof(struct history_instance, full), "MaxconnReached",
 	  "new ones had to wait a short time ago", "it had as many connections as maxconn allows",
 	  "raise maxconn in the section global, or find out who opens so many" },
-	{ "haproxy-no-memory", offsetof(struct history_instance, memory), "PoolFailed",
+	{ PROBLEM_HAPROXY_NO_MEMORY, offsetof(struct history_instance, memory), "PoolFailed",
 	  "connections failed a short time ago", "it had no memory left for them",
 	  "free -m shows whether the machine has more; then raise MemoryMax of the service, or "
 	  "the option -m" },
@@ -147,8 +148,9 @@ static const struct process_want {
 
 void rule_process_lacked(struct rule_context *j)
 {
-	const struct process_want *want =
-		FIND_BY(process_wants, ARRAY_SIZE(process_wants), code, j->rule->code);
+	const struct process_want *want = process_wants;
+	while (want->code != j->rule->id)
+		want++;
 	for (size_t i = 0; i < j->cluster->instance_count; i++) {
 		const struct history_instance *kept = haproxy_process_history(j, i);
 		if (kept == NULL)
@@ -156,7 +158,7 @@ void rule_process_lacked(struct rule_context *j)
 		const struct history_tally *tally =
 			(const void *)((const char *)kept + want->tally);
 		struct problem *p = haproxy_process_has_grown(j, tally)
-					    ? rules_add(j, j->cluster->instances[i].name)
+					    ? rules_add_haproxy(j, j->cluster->instances[i].name)
 					    : NULL;
 		if (p == NULL)
 			continue;
@@ -189,7 +191,7 @@ void rule_process_busy(struct rule_context *j)
 		const struct history_instance *kept = haproxy_process_history(j, i);
 		struct problem *p = kept == NULL || !haproxy_process_lasts(j, &kept->busy, BUSY_MS)
 					    ? NULL
-					    : rules_add(j, j->cluster->instances[i].name);
+					    : rules_add_haproxy(j, j->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "clients of HAProxy",
@@ -214,7 +216,7 @@ void rule_peers_apart(struct rule_context *j)
 		struct problem *p =
 			kept == NULL || !haproxy_process_lasts(j, &kept->apart, PEERS_APART_MS)
 				? NULL
-				: rules_add(j, j->cluster->instances[i].name);
+				: rules_add_haproxy(j, j->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -235,9 +237,10 @@ void rule_certificate_ended(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->cluster->instance_count; i++) {
 		const struct history_instance *kept = haproxy_process_history(j, i);
-		struct problem *p = kept == NULL || kept->ended == NULL
-					    ? NULL
-					    : rules_add(j, rules_text(j, "%s", kept->ended));
+		struct problem *p =
+			kept == NULL || kept->ended == NULL
+				? NULL
+				: rules_add(j, THING_CERTIFICATE, rules_text(j, "%s", kept->ended));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -251,6 +254,7 @@ void rule_certificate_ended(struct rule_context *j)
 		p->evidence = rules_text(j, "haproxy:%s: show ssl cert %s",
 					 j->cluster->instances[i].name, p->subject);
 		p->otherwise = "renew it on all balancers, then reload HAProxy";
+		p->haproxy = j->cluster->instances[i].name;
 		p->since_ms = kept->ended_ms;
 	}
 }
@@ -261,7 +265,7 @@ void rule_port_shared(struct rule_context *j)
 		const struct history_instance *kept = haproxy_process_history(j, i);
 		struct problem *p = kept == NULL || kept->rival < 0
 					    ? NULL
-					    : rules_add(j, j->cluster->instances[i].name);
+					    : rules_add_haproxy(j, j->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -289,9 +293,9 @@ void rule_names_unresolved(struct rule_context *j)
 	for (size_t i = 0; j->free_slot_count == 0 && i < j->cluster->instance_count; i++) {
 		const struct history_instance *kept = haproxy_process_history(j, i);
 		if (kept == NULL || !haproxy_process_has_grown(j, &kept->unresolved) ||
-		    !rules_lasts(j, j->rule->code, kept->name, UNRESOLVED_MS))
+		    !rules_lasts(j, kept->name, UNRESOLVED_MS))
 			continue;
-		struct problem *p = rules_add(j, j->cluster->instances[i].name);
+		struct problem *p = rules_add_haproxy(j, j->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -356,7 +360,7 @@ static void haproxy_process_add_failing_server(struct rule_context *j, size_t at
 {
 	const struct hap_row *row = j->cluster->proxies[at].row;
 	bool checked = row->state != HAP_STATE_NO_CHECK;
-	struct problem *p = rules_add(j, rules_server_subject(j, row));
+	struct problem *p = rules_add_row(j, at);
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
@@ -413,7 +417,7 @@ static void haproxy_process_check_backend(struct rule_context *j, size_t backend
 	       strcmp(all[first - 1].row->proxy, row->proxy) == 0)
 		first--;
 	const char *why = haproxy_process_unnoticed(j, first, backend);
-	struct problem *p = why == NULL ? NULL : rules_add(j, row->proxy);
+	struct problem *p = why == NULL ? NULL : rules_add_row(j, backend);
 	if (p == NULL)
 		return;
 	size_t cause = rules_last(j);

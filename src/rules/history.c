@@ -44,9 +44,7 @@ static int64_t history_joining_since_ms(struct rule_context *j, const struct clu
 {
 	int64_t limit_ms = j->limits->node_pending_ms;
 	if (j->history != NULL)
-		return rules_lasts(j, j->rule->code, node->name, limit_ms)
-			       ? history_seen_ms(j->history, j->rule->code, node->name)
-			       : -1;
+		return rules_lasts(j, node->name, limit_ms) ? rules_seen_ms(j, node->name) : -1;
 	int64_t came_ms = rules_cib(j) == NULL || node->cib == NULL ? -1 : node->cib->came_ms;
 	return came_ms >= 0 && history_earliest_ms(j) - came_ms >= limit_ms ? came_ms : -1;
 }
@@ -58,7 +56,7 @@ void rule_node_pending_long(struct rule_context *j)
 	for (size_t i = 0; i < j->cluster->node_count && !j->starting; i++) {
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		int64_t seen = rules_is_joining(j, node) ? history_joining_since_ms(j, node) : -1;
-		struct problem *p = seen < 0 ? NULL : rules_add(j, node->name);
+		struct problem *p = seen < 0 ? NULL : rules_add(j, THING_NODE, node->name);
 		if (p == NULL)
 			continue;
 		const char *age =
@@ -87,12 +85,14 @@ void rule_operation_pending_long(struct rule_context *j)
 			continue;
 		left--;
 		const char *subject = rules_instance(j, i);
-		if (!rules_lasts(j, j->rule->code, subject, j->limits->operation_pending_ms))
+		if (!rules_lasts(j, subject, j->limits->operation_pending_ms)) {
+			rules_hold_for_resource(j, r->id);
 			continue;
-		struct problem *p = rules_add(j, subject);
+		}
+		struct problem *p = rules_add_leaf(j, i);
 		if (p == NULL)
 			continue;
-		int64_t seen = history_seen_ms(j->history, j->rule->code, subject);
+		int64_t seen = rules_seen_ms(j, subject);
 		const char *what = r->pending != NULL && r->pending[0] != '\0'
 					   ? r->pending
 					   : pcmk_role_name(r->role);
@@ -125,7 +125,7 @@ static void history_add_looping(struct rule_context *j, const struct pcmk_histor
 	int64_t times = fails->count - fails->first;
 	if (times < (int64_t)j->limits->flap_downs || !history_keeps_failing(j, fails, times))
 		return;
-	struct problem *p = rules_add(j, arena_printf(j->arena, "%s@%s", h->resource, h->node));
+	struct problem *p = rules_add_on_node(j, h->resource, h->node);
 	if (p == NULL)
 		return;
 	const char *span = CLOCK_DURATION(fails->last_ms - fails->begun_ms);
@@ -163,7 +163,7 @@ static size_t history_flapping_downs(const struct rule_context *j, const struct 
 {
 	size_t downs = history_downs(row, j->limits->flap_window_ms, j->now_ms);
 	bool flaps = downs >= j->limits->flap_downs ||
-		     (downs > 0 && history_was_reported(j->history, j->rule->code, subject));
+		     (downs > 0 && rules_was_reported(j, j->rule->id, subject));
 	return flaps ? downs : 0;
 }
 
@@ -172,7 +172,7 @@ static void history_add_flapping(struct rule_context *j, size_t i, const char *s
 {
 	const struct cluster_proxy *proxy = &j->cluster->proxies[i];
 	const struct history_row *row = history_proxy(j->history, j->cluster, i);
-	struct problem *p = rules_add(j, subject);
+	struct problem *p = rules_add_proxy(j, proxy);
 	if (p == NULL)
 		return;
 	/* For a server that is up the check only reports success. */
@@ -255,9 +255,7 @@ void rule_queue_growing(struct rule_context *j)
 		if ((proxy->row->type != HAP_SERVER && proxy->row->type != HAP_BACKEND) ||
 		    row == NULL || row->queue_rising < j->limits->queue_readings)
 			continue;
-		bool is_server = proxy->row->type == HAP_SERVER;
-		struct problem *p = rules_add(j, is_server ? rules_server_subject(j, proxy->row)
-							   : proxy->row->proxy);
+		struct problem *p = rules_add_proxy(j, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -283,7 +281,7 @@ void rule_drain_lost(struct rule_context *j)
 		if (proxy->row->type != HAP_SERVER || row == NULL || row->drain_lost_ms < 0 ||
 		    j->now_ms - row->drain_lost_ms >= j->limits->drain_lost_ms)
 			continue;
-		struct problem *p = rules_add(j, rules_server_subject(j, proxy->row));
+		struct problem *p = rules_add_proxy(j, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -312,7 +310,7 @@ void rule_haproxy_reloaded(struct rule_context *j)
 		if (instance == NULL || instance->reloaded_ms < 0 ||
 		    j->now_ms - instance->reloaded_ms >= j->limits->news_ms)
 			continue;
-		struct problem *p = rules_add(j, name);
+		struct problem *p = rules_add_haproxy(j, name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "HAProxy",

@@ -6,24 +6,23 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/text.h"
 #include "rules/context.h"
 #include "rules/resource_facts.h"
 
 /* Whether a problem reports that its subject is down everywhere. */
 static bool impact_is_down(const struct rule_context *j, const struct problem *p)
 {
-	/* A problem with a place is about a clone that runs elsewhere, one with "runs" about a bundle that runs in part. */
-	bool nowhere =
-		(p->said.place == NULL && p->said.verb != VERB_RUNS) || p->said.verb == VERB_CANNOT;
+	if (p->severity != SEVERITY_CRITICAL || p->about.kind == THING_CLUSTER)
+		return false;
 	/* A resource of unknown state, since its node or container is lost, serves nobody either. Single instances do not
 	 * count. */
-	if (strcmp(p->code, "resource-failed") == 0 && p->severity == SEVERITY_CRITICAL)
-		return p->kind != PROBLEM_SIGN && strcmp(p->subject, p->said.name) == 0 &&
-		       strchr(p->subject, '@') == NULL;
-	return p->severity == SEVERITY_CRITICAL && p->said.name != NULL && nowhere &&
-	       !rules_is_connection(j, p->subject) &&
-	       text_is_choice("resource-stopped|shutdown-lock|storage-waits|backend-down", p->code);
+	if (p->id == PROBLEM_RESOURCE_FAILED)
+		return p->kind != PROBLEM_SIGN && p->about.node == NULL;
+	if (p->id == PROBLEM_BACKEND_DOWN)
+		return true;
+	const bool is_stopped = p->id == PROBLEM_RESOURCE_STOPPED ||
+				p->id == PROBLEM_SHUTDOWN_LOCK || p->id == PROBLEM_STORAGE_WAITS;
+	return is_stopped && !p->still_runs && !rules_is_connection(j, p->about.name);
 }
 
 /* The root cause of a problem, if it does not name the problem's subject yet; or PROBLEM_NO_CAUSE. */
@@ -68,5 +67,6 @@ void rules_name_missed(struct rule_context *j)
 		lists[cause][missed->count++] =
 			p->said.kind == NULL ? p->subject
 					     : rules_words(j, p->said.kind, " ", p->said.name);
+		subject_add_thing(&j->items[cause].down, p->about, j->arena);
 	}
 }

@@ -35,7 +35,7 @@ void rule_servers_hidden(struct rule_context *j)
 		/* A query for backends alone returns no server at all. */
 		if (there == 0 || there >= count)
 			continue;
-		struct problem *p = rules_add(j, row->proxy);
+		struct problem *p = rules_add_row(j, service->backend_row);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -61,7 +61,7 @@ void rule_server_state_unknown(struct rule_context *j)
 		if (row->type != HAP_SERVER || row->state != HAP_STATE_UNKNOWN ||
 		    row->status == NULL || row->status[0] == '\0')
 			continue;
-		struct problem *p = rules_add(j, rules_server_subject(j, row));
+		struct problem *p = rules_add_proxy(j, proxy);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "server",
@@ -87,7 +87,7 @@ static int64_t incomplete_status_count_running(const struct pacemaker *p)
 static bool incomplete_status_check_nodes_only(struct rule_context *j, const struct pacemaker *p)
 {
 	int64_t running = p->resource_count > 0 ? 0 : incomplete_status_count_running(p);
-	struct problem *problem = running == 0 ? NULL : rules_add(j, "");
+	struct problem *problem = running == 0 ? NULL : rules_add(j, THING_CLUSTER, "");
 	if (problem == NULL)
 		return running > 0;
 	problem->said = (struct statement){
@@ -112,7 +112,7 @@ void rule_status_partial(struct rule_context *j)
 			    instances < p->summary.resources_configured;
 	if (!of_nodes && !of_resources)
 		return;
-	struct problem *problem = rules_add(j, "");
+	struct problem *problem = rules_add(j, THING_CLUSTER, "");
 	if (problem == NULL)
 		return;
 	problem->said = (struct statement){

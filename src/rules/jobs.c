@@ -12,7 +12,7 @@ void rule_job(struct rule_context *j)
 {
 	const struct cib *cib = rules_cib(j);
 	const char *name = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-name");
-	struct problem *p = name == NULL ? NULL : rules_add(j, "");
+	struct problem *p = name == NULL ? NULL : rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	const char *by = cib_value(&cib->job, "holter-job-by");
@@ -30,6 +30,7 @@ void rule_job(struct rule_context *j)
 		.why = stopped != NULL ? stopped : by,
 	};
 	p->evidence = rules_text(j, "pacemaker: cluster_property_set %s", CIB_JOB_SET);
+	rules_concern(j, p, THING_NODE, node);
 	p->command = "holter job";
 }
 

@@ -116,7 +116,7 @@ void rule_target_role_stopped(struct rule_context *j)
 		size_t whole = kept_stopped_disabled_whole(j, i);
 		done = pcmk_subtree_end(j->pacemaker, whole);
 		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
-		struct problem *p = rules_add(j, rules_id(r));
+		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
 		const char *address = kept_stopped_missed_address(j, whole, done);
@@ -161,7 +161,7 @@ void rule_target_role_unpromoted(struct rule_context *j)
 		size_t whole = rules_whole(j->pacemaker, i, pcmk_is_told_to_follow);
 		done = pcmk_subtree_end(j->pacemaker, whole);
 		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
-		struct problem *p = rules_add(j, rules_id(r));
+		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
 		bool leads = place_role(j->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
@@ -191,9 +191,9 @@ static void kept_stopped_add_no_place(struct rule_context *j, struct problem *p,
 	if (!rules_lacks_node(j, leaf, PLACE_RUNNING, &nowhere))
 		return;
 	p->said.why = rules_words(j, p->said.why, ", and no node can run it: ",
-				  rules_no_place_words(j, leaf, &nowhere, "it"));
+				  rules_no_place_words(j, p, leaf, &nowhere, "it"));
 	p->said.whys = rules_words(j, p->said.whys, ", and no node can run them: ",
-				   rules_no_place_words(j, leaf, &nowhere, "each"));
+				   rules_no_place_words(j, NULL, leaf, &nowhere, "each"));
 	const char *shown = rules_no_place_command(j, &nowhere, p->subject);
 	if (nowhere.by_person)
 		rules_in_turn(p, p->command, j->items[nowhere.easiest].command);
@@ -240,7 +240,7 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 	const char *failed = rules_base(j, j->pacemaker->resources[leaf].id);
 	const struct pcmk_failure *failure = rules_failure(j, failed, NULL);
 	bool all = j->maintenance_mode != PROBLEM_NO_CAUSE;
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -305,7 +305,7 @@ void rule_shutdown_lock(struct rule_context *j)
 		size_t whole = rules_whole(j->pacemaker, i, kept_stopped_is_locked);
 		done = pcmk_subtree_end(j->pacemaker, whole);
 		const char *id = rules_id(&j->pacemaker->resources[whole]);
-		struct problem *p = rules_add(j, id);
+		struct problem *p = rules_add(j, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -321,6 +321,7 @@ void rule_shutdown_lock(struct rule_context *j)
 					 rules_id(leaf), leaf->locked_to);
 		p->command = rules_command(j, "crm_resource", "--refresh", "-r", leaf->id, "-N",
 					   leaf->locked_to);
+		rules_concern(j, p, THING_NODE, leaf->locked_to);
 		rules_set_cause(j, p, rules_of_node(j, j->node_lost, leaf->locked_to));
 		rules_note_resource(j, i);
 	}
@@ -341,7 +342,7 @@ void rule_resource_disabled(struct rule_context *j)
 				 !pcmk_is_running(&j->pacemaker->resources[l]);
 		const struct pcmk_resource *r = &j->pacemaker->resources[whole];
 		const char *id = rules_id(r);
-		struct problem *p = count == 0 ? NULL : rules_add(j, id);
+		struct problem *p = count == 0 ? NULL : rules_add(j, THING_RESOURCE, id);
 		if (p == NULL)
 			continue;
 		/* A backend often has the name of the group that serves it, and is up. */

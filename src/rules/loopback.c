@@ -32,11 +32,13 @@ void rule_corosync_loopback(struct rule_context *j)
 	const struct coro_node *here =
 		j->corosync == NULL ? NULL : corosync_local_node(j->corosync);
 	const char *address = here == NULL ? NULL : loopback_address(here);
-	struct problem *p =
-		address != NULL && loopback_is_alone(j->corosync) ? rules_add(j, "") : NULL;
+	struct problem *p = address != NULL && loopback_is_alone(j->corosync)
+				    ? rules_add(j, THING_CLUSTER, "")
+				    : NULL;
 	if (p == NULL)
 		return;
 	const char *name = rules_here(j);
+	rules_concern_here(j, p);
 	p->said = (struct statement){ .name = rules_words(j, "corosync on ", name),
 				      .verb = VERB_CANNOT,
 				      .state = "reach other nodes",

@@ -24,7 +24,7 @@ static bool loss_is_kept(const struct rule_context *j, const struct loss *loss)
 {
 	enum losses_state state = j->cluster->snapshot->losses.state;
 	return (state == LOSSES_KNOWN || state == LOSSES_OUTDATED) && j->history != NULL &&
-	       history_was_reported(j->history, j->rule->code, loss->node);
+	       rules_was_reported(j, j->rule->id, loss->node);
 }
 
 void rule_node_loss(struct rule_context *j)
@@ -38,7 +38,7 @@ void rule_node_loss(struct rule_context *j)
 		const struct loss *loss = &losses->items[i];
 		struct problem *p = NULL;
 		if (loss->stops > 0 && loss_is_valid(j, loss) && (current || loss_is_kept(j, loss)))
-			p = rules_add(j, loss->node);
+			p = rules_add(j, THING_NODE, loss->node);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){

@@ -91,9 +91,10 @@ static struct problem *lost_requests_add_problem(struct rule_context *j,
 						 const struct served_side *side, const char *state)
 {
 	const struct hap_row *row = side->proxy->row;
-	struct problem *p = rules_add(j, row->proxy);
+	struct problem *p = rules_add_proxy(j, side->proxy);
 	if (p == NULL)
 		return NULL;
+	p->of_clients = true;
 	p->said = (struct statement){ .kind = "clients of",
 				      .name = row->proxy,
 				      .verb = VERB_COLON,
@@ -131,6 +132,7 @@ static void lost_requests_add_silent(struct rule_context *j, const struct served
 	if (silent != 1)
 		return;
 	const struct hap_row *server = j->cluster->proxies[last].row;
+	rules_concern_server(j, p, last);
 	p->said.why = rules_words(j, "server ", server->name, " takes them, and answers no more");
 	if (others > 0)
 		p->command = rules_command(j, "holter", "do", "server-maint",
@@ -184,9 +186,10 @@ void rule_frontend_was_full(struct rule_context *j)
 		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
 		    served_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
 			continue;
-		struct problem *p = rules_add(j, side->proxy->row->proxy);
+		struct problem *p = rules_add_proxy(j, side->proxy);
 		if (p == NULL)
 			continue;
+		p->of_clients = true;
 		p->said = (struct statement){
 			.kind = "clients of",
 			.name = p->subject,
@@ -236,13 +239,14 @@ void rule_tls_refused(struct rule_context *j)
 		if (side->proxy->row->type != HAP_FRONTEND ||
 		    !lost_requests_tls_fails_anew(j, side))
 			continue;
-		struct problem *p = rules_add(j, side->proxy->row->proxy);
+		struct problem *p = rules_add_proxy(j, side->proxy);
 		if (p == NULL)
 			continue;
 		int64_t failed = served_more(side->readings, SERVED_TLS_FAILED);
 		int64_t good = served_more(side->readings, SERVED_TLS);
 		j->clients_lose = true;
 		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
+		p->of_clients = true;
 		p->said = (struct statement){
 			.kind = "clients of",
 			.name = p->subject,
@@ -277,7 +281,7 @@ static bool lost_requests_is_uncounted(const struct rule_context *j)
 /* Adds up the losses of a name in all HAProxys that serve it. */
 void rule_requests_lost(struct rule_context *j)
 {
-	const struct served_way *way = served_way_find(j->rule->code);
+	const struct served_way *way = served_way_find(j->rule->id);
 	if (lost_requests_is_uncounted(j)) {
 		j->uncounted_first = j->uncounted++ == 0 ? j->skipped_count : j->uncounted_first;
 		rules_skip(j);
@@ -300,7 +304,7 @@ void rule_requests_lost(struct rule_context *j)
 
 void rule_clients_wait(struct rule_context *j)
 {
-	const struct served_way *way = served_way_find(j->rule->code);
+	const struct served_way *way = served_way_find(j->rule->id);
 	for (size_t i = 0; i < j->side_count; i++) {
 		const struct hap_row *row = j->sides[i].proxy->row;
 		int64_t level = served_level(way, &j->sides[i]);

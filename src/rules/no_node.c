@@ -288,8 +288,8 @@ static struct statement no_node_describe(struct rule_context *j, size_t n,
 /* Reasons that are written out before the rest is counted. */
 #define REASONS_MOST 3
 
-const char *rules_no_place_words(struct rule_context *j, size_t i, const struct no_place *why,
-				 const char *it)
+const char *rules_no_place_words(struct rule_context *j, struct problem *p, size_t i,
+				 const struct no_place *why, const char *it)
 {
 	struct statement *reasons = arena_array(j->arena, j->cluster->node_count, sizeof(*reasons));
 	size_t count = 0;
@@ -302,7 +302,15 @@ const char *rules_no_place_words(struct rule_context *j, size_t i, const struct 
 			continue;
 		const struct blocker blocker = no_node_find_blocker(j, i, n, needed);
 		reasons[count] = no_node_describe(j, n, &blocker, it);
-		count += reasons[count].state != NULL;
+		if (reasons[count].state == NULL)
+			continue;
+		count++;
+		if (p == NULL)
+			continue;
+		rules_concern(j, p, THING_NODE, j->cluster->nodes[n].name);
+		if (blocker.lonely || blocker.place.reason == PLACE_APART ||
+		    blocker.place.reason == PLACE_TOO_FEW)
+			rules_concern(j, p, THING_RESOURCE, blocker.place.what);
 	}
 	return count == 0 ? "no node can run it now"
 			  : sentence_join(reasons, count, REASONS_MOST, j->arena);
@@ -334,8 +342,8 @@ void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 	size_t asked =
 		place_carries(j->cluster, i) ? pcmk_unit(j->pacemaker, i) : rules_configured(j, i);
 	const char *timed = why->ban == NULL ? NULL : no_node_timed_constraint(j, i);
-	p->said.why = rules_no_place_words(j, i, why, "it");
-	p->said.whys = rules_no_place_words(j, i, why, "each");
+	p->said.why = rules_no_place_words(j, p, i, why, "it");
+	p->said.whys = rules_no_place_words(j, NULL, i, why, "each");
 	if (timed != NULL && strcmp(rules_ban_name(j, why->ban), timed) == 0)
 		p->said.then = rules_words(j, "constraint ", timed, " holds only at certain times");
 	if (failed)
@@ -356,6 +364,7 @@ const char *rules_explain_held(struct rule_context *j, struct problem *p, size_t
 	if (!no_node_is_held(place.reason))
 		return NULL;
 	const struct no_place why = { .held = place.reason, .held_on = n };
+	rules_concern(j, p, THING_NODE, j->cluster->nodes[n].name);
 	p->command = text_or(rules_no_place_command(j, &why, p->subject), p->command);
 	return rules_words(j, j->cluster->nodes[n].name, " ",
 			   place_describe(&place, words, sizeof(words)));
@@ -432,14 +441,17 @@ const char *rules_follows_words(struct rule_context *j, size_t needed)
 }
 
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
-static const char *no_node_circle_words(struct rule_context *j, size_t i)
+static const char *no_node_circle_words(struct rule_context *j, struct problem *p, size_t i)
 {
 	struct place_circle circle;
 	const char *names[PLACE_CIRCLE_MOST + 1] = { "it" };
 	if (!place_find_circle(j->cluster, i, &circle))
 		return NULL;
-	for (size_t k = 0; k < circle.count; k++)
+	for (size_t k = 0; k < circle.count; k++) {
 		names[k + 1] = rules_unit_id(j, circle.others[k]);
+		rules_concern(j, p, THING_RESOURCE, names[k + 1]);
+	}
+	rules_concern(j, p, THING_NODE, circle.guest);
 	if (circle.on_guest && circle.count == 1)
 		return rules_words(j, "it is to run on guest ", circle.guest, ", but ", names[1],
 				   " waits for it");
@@ -455,7 +467,7 @@ void rules_explain_circle(struct rule_context *j, struct problem *p, size_t i)
 {
 	if (p->said.reason != NULL)
 		return;
-	const char *why = no_node_circle_words(j, i);
+	const char *why = no_node_circle_words(j, p, i);
 	const char *timed = why == NULL ? no_node_timed_constraint(j, i) : NULL;
 	if (timed != NULL)
 		why = rules_words(j, "constraint ", timed, " may forbid it at this time");

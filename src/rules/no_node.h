@@ -25,9 +25,9 @@ bool rules_lacks_node(const struct rule_context *j, size_t i, enum place_kind ki
 		      struct no_place *why);
 
 /* The reasons: "kim is in standby, and lea is offline". `it` stands for the resource, "each" if one sentence is about
- * several. */
-const char *rules_no_place_words(struct rule_context *j, size_t i, const struct no_place *why,
-				 const char *it);
+ * several. The nodes and resources in them are added to those that `p` concerns, unless that is NULL. */
+const char *rules_no_place_words(struct rule_context *j, struct problem *p, size_t i,
+				 const struct no_place *why, const char *it);
 
 /* The command that shows them, if they are in the configuration or on a node that takes others; else NULL. */
 const char *rules_no_place_command(struct rule_context *j, const struct no_place *why,

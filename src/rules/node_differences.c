@@ -33,8 +33,9 @@ static void node_differences_add_clock(struct rule_context *j, const struct clus
 	const char *name = node->name;
 	/* On the host that is asked, an operation from the future is older than the last correction of the clock. */
 	int64_t off_ms = strcmp(name, rules_here(j)) == 0 ? 0 : node_differences_clock_ms(j, node);
-	struct problem *p =
-		off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS ? rules_add(j, name) : NULL;
+	struct problem *p = off_ms > CLOCK_OFF_MS || off_ms < -CLOCK_OFF_MS
+				    ? rules_add(j, THING_NODE, name)
+				    : NULL;
 	if (p == NULL)
 		return;
 	const char *span = CLOCK_DURATION(off_ms < 0 ? -off_ms : off_ms);
@@ -89,9 +90,11 @@ static void node_differences_add_feature_set(struct rule_context *j, const struc
 					     const struct cluster_node *b)
 {
 	const char *set = b->pcmk->feature_set;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
+	rules_concern(j, p, THING_NODE, a->name);
+	rules_concern(j, p, THING_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
 		p->severity = SEVERITY_INFO;
 		p->said =

@@ -21,7 +21,7 @@ void rule_node_standby(struct rule_context *j)
 		bool by_failure = node->pcmk->standby_onfail == TRI_TRUE;
 		if (!by_failure && node->pcmk->standby != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(j, node->name);
+		struct problem *p = rules_add(j, THING_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,
@@ -96,7 +96,7 @@ void rule_node_maintenance(struct rule_context *j)
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		if (node->pcmk == NULL || node->pcmk->maintenance != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(j, node->name);
+		struct problem *p = rules_add(j, THING_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,
@@ -128,7 +128,7 @@ void rule_node_pending(struct rule_context *j)
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		if (!rules_is_joining(j, node))
 			continue;
-		struct problem *p = rules_add(j, node->name);
+		struct problem *p = rules_add(j, THING_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said =
@@ -148,7 +148,7 @@ void rule_node_health(struct rule_context *j)
 		const struct cluster_node *node = &j->cluster->nodes[i];
 		if (node->pcmk == NULL || !text_is_choice("red|yellow", node->pcmk->health))
 			continue;
-		struct problem *p = rules_add(j, node->name);
+		struct problem *p = rules_add(j, THING_NODE, node->name);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = node->name,

@@ -134,14 +134,16 @@ static const char *nodes_fenced_for(const struct rule_context *j, const char *no
 }
 
 /* An online node is mostly unclean because a resource could not be stopped on it. */
-static const char *nodes_unclean_state(struct rule_context *j, const struct pcmk_node *node)
+static const char *nodes_unclean_state(struct rule_context *j, struct problem *p,
+				       const struct pcmk_node *node)
 {
 	if (node->online != TRI_TRUE)
 		return "lost";
 	const struct pcmk_failure *f = pcmk_failed_stop(j->pacemaker, node->name);
+	const char *failed = f != NULL ? f->resource : nodes_fenced_for(j, node->name);
+	rules_concern(j, p, THING_RESOURCE, failed);
 	if (f != NULL)
-		return rules_words(j, "unclean, because ", f->resource, " did not stop");
-	const char *failed = nodes_fenced_for(j, node->name);
+		return rules_words(j, "unclean, because ", failed, " did not stop");
 	return failed == NULL ? "unclean, though online"
 			      : rules_words(j, "unclean, because ", failed, " has failed");
 }
@@ -176,9 +178,11 @@ static void nodes_explain_condemned(struct rule_context *j, struct problem *p,
 	p->otherwise_command = take_back;
 }
 
-static struct statement nodes_not_seen(struct rule_context *j, const struct cluster_node *node)
+static struct statement nodes_not_seen(struct rule_context *j, struct problem *p,
+				       const struct cluster_node *node)
 {
 	j->may_run_unseen = true;
+	rules_concern_here(j, p);
 	return (struct statement){
 		.name = node->name,
 		.verb = VERB_IS_NOT,
@@ -195,15 +199,15 @@ static void nodes_describe_unclean(struct rule_context *j, struct problem *p,
 	p->said = (struct statement){
 		.name = node->name,
 		.verb = VERB_IS,
-		.state = nodes_unclean_state(j, node->pcmk),
+		.state = nodes_unclean_state(j, p, node->pcmk),
 		.why = nodes_unclean_words(stage, true),
 		.whys = nodes_unclean_words(stage, false),
 	};
 	p->under_way = stage == FENCING_PENDING;
 	p->command = rules_command(j, "stonith_admin", "--history", node->name, "--verbose");
 	if (away) {
-		struct names unled = rules_unled_with(j, node);
-		p->said.missed = rules_down_with(j, node);
+		struct names unled = rules_unled_with(j, node, &p->also);
+		p->said.missed = rules_down_with(j, node, &p->down);
 		p->said.then = rules_unwritable(j, &unled);
 		nodes_offer_way_out(j, p, node->name, stage);
 	}
@@ -241,6 +245,7 @@ static void nodes_explain_corosync(struct rule_context *j, struct problem *p, si
 	p->said.why = rules_words(j, "its corosync cannot start: ", opinion->conf_error);
 	p->command = rules_command(j, "ssh", node, "cat", "-n", "/etc/corosync/corosync.conf");
 	p->command_looks = p->command != NULL;
+	p->command_does = NULL;
 	p->otherwise = "when the file is correct";
 	p->otherwise_command = rules_command(j, "ssh", node, "systemctl", "start", "pacemaker");
 }
@@ -248,7 +253,7 @@ static void nodes_explain_corosync(struct rule_context *j, struct problem *p, si
 static void nodes_add_unclean(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
-	struct problem *p = rules_add(j, node->name);
+	struct problem *p = rules_add(j, THING_NODE, node->name);
 	if (p == NULL)
 		return;
 	p->evidence = nodes_evidence(j, node);
@@ -261,7 +266,7 @@ static void nodes_add_unclean(struct rule_context *j, size_t i)
 					      .whys = "their containers must be recovered" };
 		p->command = nodes_why_command(j, j->node_container[i]);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(j->cluster)) {
-		p->said = nodes_not_seen(j, node);
+		p->said = nodes_not_seen(j, p, node);
 		p->command = rules_command(j, "ssh", node->name, "crm_mon", "-1");
 		rules_set_cause(j, p, j->no_quorum);
 	} else {
@@ -279,7 +284,7 @@ void rules_mark_unfenceable(struct rule_context *j, const char *node, const char
 {
 	size_t n = map_get(&j->cluster->names, node);
 	size_t lost = n == MAP_NONE ? PROBLEM_NO_CAUSE : j->node_lost[n];
-	if (!rules_has_code(j, lost, "node-unclean") ||
+	if (!rules_has_code(j, lost, PROBLEM_NODE_UNCLEAN) ||
 	    j->cluster->nodes[n].pcmk->online == TRI_TRUE ||
 	    nodes_is_guest_node(j->cluster->nodes[n].pcmk) || cluster_lacks_quorum(j->cluster) ||
 	    nodes_fencing_stage(j, node) != FENCING_DUE)
@@ -287,6 +292,7 @@ void rules_mark_unfenceable(struct rule_context *j, const char *node, const char
 	struct problem *p = &j->items[lost];
 	p->said.why = rules_words(j, "it must be fenced, but ", why);
 	p->said.whys = rules_words(j, "they must be fenced, but ", why);
+	rules_concern_subject_of(j, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && j->items[cause].command != NULL)
 		p->command = j->items[cause].command;
 	nodes_offer_way_out(j, p, node, FENCING_FAILED);
@@ -338,13 +344,14 @@ static bool nodes_may_be_booting(const struct rule_context *j, const struct clus
 }
 
 /* Names the resources that were unmanaged when Pacemaker stopped on the node: they may still run there. NULL: none. */
-static const char *nodes_left_alone(struct rule_context *j, const struct cluster_node *node)
+static const char *nodes_left_alone(struct rule_context *j, struct problem *p,
+				    const struct cluster_node *node)
 {
 	size_t first = node->first_placed;
 	if (node->pcmk->online != TRI_FALSE || node->instances == 0 ||
 	    !j->cluster->resources[j->cluster->placed[first]].last_known)
 		return NULL;
-	struct names left = rules_down_with(j, node);
+	struct names left = rules_down_with(j, node, &p->also);
 	if (left.count == 0)
 		return NULL;
 	j->may_run_unseen = true;
@@ -354,14 +361,14 @@ static const char *nodes_left_alone(struct rule_context *j, const struct cluster
 
 void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cluster_node *node)
 {
-	const char *alone = nodes_left_alone(j, node);
+	const char *alone = nodes_left_alone(j, p, node);
 	if (alone != NULL) {
 		p->said.then = alone;
 		return;
 	}
 	struct names moving = { .count = 0 };
 	if (!j->moving_named)
-		moving = rules_moving(j);
+		moving = rules_moving(j, &p->down);
 	j->moving_named = j->moving_named || moving.count > 0;
 	bool is_known = node->instances == 0 && j->maintenance_mode == PROBLEM_NO_CAUSE;
 	p->said.missed = moving;
@@ -369,6 +376,14 @@ void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cl
 	p->said.then = moving.count > 0               ? "Pacemaker moves that to other nodes"
 		       : is_known && rules_all_run(j) ? "what ran there runs on other nodes"
 						      : NULL;
+}
+
+/* Whether a lost node was fenced by a device, and has not come back. */
+static bool nodes_is_fenced(const struct rule_context *j, const struct cluster_node *node)
+{
+	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
+	return nodes_stays_away(j, node) && nodes_fencing_stage(j, node->name) != FENCING_PENDING &&
+	       fenced != NULL && !rules_is_confirmed(fenced);
 }
 
 static void nodes_describe_lost(const struct rule_context *j, const struct cluster_node *node,
@@ -440,7 +455,7 @@ static bool nodes_was_just_fenced(const struct rule_context *j, const struct clu
 static void nodes_add_without_pacemaker(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
-	struct problem *p = rules_add(j, node->name);
+	struct problem *p = rules_add(j, THING_NODE, node->name);
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
@@ -455,7 +470,7 @@ static void nodes_add_without_pacemaker(struct rule_context *j, size_t i)
 /* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
  * answer: the scheduler has logged why it was fenced. */
 static const char *nodes_offline_command(struct rule_context *j, const struct cluster_node *node,
-					 enum severity severity)
+					 enum severity severity, const char **does)
 {
 	/* Another start would end like the last one. */
 	if (severity == SEVERITY_WARNING && nodes_went_soon(j, node))
@@ -468,9 +483,12 @@ static const char *nodes_offline_command(struct rule_context *j, const struct cl
 	if (nodes_fencing_stage(j, node->name) == FENCING_PENDING)
 		return rules_command(j, "stonith_admin", "--history", node->name, "--verbose");
 	const char *dc = j->pacemaker->summary.dc;
-	if (dc != NULL && nodes_may_be_booting(j, node))
-		return rules_log_command(j, dc, NULL,
-					 rules_text(j, "%s.will.be.fenced", node->name));
+	if (dc != NULL && nodes_may_be_booting(j, node)) {
+		const char *log = rules_log_command(j, dc, NULL,
+						    rules_text(j, "%s.will.be.fenced", node->name));
+		*does = log == NULL ? NULL : "why it was fenced";
+		return log;
+	}
 	return rules_command(j, "ssh", node->name, "systemctl", "status", "corosync", "pacemaker");
 }
 
@@ -491,7 +509,7 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
-	struct problem *p = rules_add(j, node->name);
+	struct problem *p = rules_add(j, THING_NODE, node->name);
 	if (p == NULL)
 		return;
 	if (node->pcmk == NULL) { /* corosync cannot tell left from lost */
@@ -506,16 +524,16 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		bool meant = node->pcmk->expected_up != TRI_TRUE && !nodes_stays_away(j, node);
 		p->severity = meant ? SEVERITY_WARNING : SEVERITY_CRITICAL;
 		if (node->pcmk->expected_up == TRI_TRUE && cluster_lacks_quorum(j->cluster)) {
-			p->said = nodes_not_seen(j, node);
+			p->said = nodes_not_seen(j, p, node);
 		} else {
 			p->said = nodes_why_offline(j, node);
 			nodes_add_effect(j, p, node);
-			if (text_has_prefix(p->said.state, "fenced"))
+			if (nodes_is_fenced(j, node))
 				p->brief = rules_words(j, node->name, " FENCED");
 		}
 		p->evidence = nodes_evidence(j, node);
 	}
-	p->command = nodes_offline_command(j, node, p->severity);
+	p->command = nodes_offline_command(j, node, p->severity, &p->command_does);
 	if (p->severity == SEVERITY_WARNING && nodes_went_soon(j, node)) {
 		p->otherwise = "when its reason is gone";
 		p->otherwise_command =
@@ -524,8 +542,6 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		p->otherwise = nodes_way_back(j, node, p);
 	}
 	nodes_explain_corosync(j, p, i);
-	if (p->command != NULL && strstr(p->command, "will.be.fenced") != NULL)
-		p->command_does = "why it was fenced";
 	rules_set_cause(j, p, j->loopback);
 	j->node_lost[i] = rules_last(j);
 }
@@ -533,7 +549,7 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 /* Reports a remote node that Pacemaker still lists after its resource was removed. */
 static void nodes_add_trace(struct rule_context *j, const struct cluster_node *node)
 {
-	struct problem *p = rules_add(j, node->name);
+	struct problem *p = rules_add(j, THING_NODE, node->name);
 	if (p == NULL)
 		return;
 	p->severity = SEVERITY_WARNING;
@@ -571,7 +587,7 @@ static void nodes_add_offline_remote(struct rule_context *j, size_t i)
 	bool on_purpose = resource != CLUSTER_NONE && pcmk_is_kept_stopped(j->pacemaker, resource);
 	if (on_purpose && nodes_is_guest_node(node->pcmk))
 		return;
-	struct problem *p = rules_add(j, node->name);
+	struct problem *p = rules_add(j, THING_NODE, node->name);
 	if (p == NULL)
 		return;
 	bool clean = resource == CLUSTER_NONE && node->pcmk->expected_up == TRI_FALSE;
@@ -588,6 +604,8 @@ static void nodes_add_offline_remote(struct rule_context *j, size_t i)
 		p->said.why = rules_words(j, "its container is ",
 					  rules_id(&j->pacemaker->resources[resource]));
 	p->evidence = nodes_evidence(j, node);
+	if (resource != CLUSTER_NONE)
+		rules_concern(j, p, THING_RESOURCE, j->pacemaker->resources[resource].id);
 	p->command = nodes_why_command(j, resource);
 	if (!nodes_is_guest_node(node->pcmk) && !on_purpose && resource != CLUSTER_NONE)
 		nodes_explain_connection(j, p, node->name, resource);
@@ -689,7 +707,7 @@ static void nodes_explain_by_connection(struct rule_context *j, struct problem *
 					const char *connection)
 {
 	size_t stopped = rules_find(&j->resource_problems, connection);
-	if (!rules_has_code(j, stopped, "resource-stopped") || p->said.why != NULL ||
+	if (!rules_has_code(j, stopped, PROBLEM_RESOURCE_STOPPED) || p->said.why != NULL ||
 	    p->said.reason != NULL)
 		return;
 	const struct problem *why = &j->items[stopped];
@@ -755,7 +773,7 @@ void rules_set_guest_causes(struct rule_context *j)
 		size_t whole = rules_find(&j->resource_problems, j->pacemaker->resources[unit].id);
 		/* A guest is as grave as its container, which may wait for a ticket. */
 		if (nodes_is_guest_node(node) && r->node_count == 0 &&
-		    rules_has_code(j, whole, "resource-stopped"))
+		    rules_has_code(j, whole, PROBLEM_RESOURCE_STOPPED))
 			nodes_lower(j, p, j->items[whole].severity);
 		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
 		rules_set_cause(j, p, whole);

@@ -21,8 +21,8 @@
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
 	{ \
-		.code = code_, .severity = severity_, .kind = kind_, .brief = brief_, \
-		.help = help_, .find = find_, __VA_ARGS__ \
+		.id = code_, .severity = severity_, .kind = kind_, .brief = brief_, .help = help_, \
+		.find = find_, __VA_ARGS__ \
 	}
 #define X(...) RULE(__VA_ARGS__),
 #define H(...) RULE(__VA_ARGS__, .needs_history = true),
@@ -53,10 +53,21 @@ const struct problem_rule *problem_rules(size_t *count)
 	return rules;
 }
 
+_Static_assert(ARRAY_SIZE(rules) == PROBLEM_CODE_COUNT - 1, "each code has one rule");
+
+const struct problem_rule *problem_rule_of(enum problem_code id)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
+		if (rules[i].id == id)
+			return &rules[i];
+	}
+	return NULL;
+}
+
 const struct problem_rule *problem_rule_find(const char *code)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
-		if (strcmp(rules[i].code, code) == 0)
+		if (strcmp(problem_code_name(rules[i].id), code) == 0)
 			return &rules[i];
 	}
 	return NULL;
@@ -198,7 +209,7 @@ static void end_rule(struct rule_context *j)
 		return;
 	size_t kept = j->rule_kept;
 	j->rule_count = 0; /* room for one more */
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p != NULL)
 		p->said = (struct statement){
 			.state = rules_text(j, "%zu more of these are not listed", kept)
@@ -302,6 +313,18 @@ static void remember(struct rule_context *j)
 	}
 }
 
+/* A problem concerns the nodes in its statement, so no rule has to list them again. */
+static void problems_concern_places(struct rule_context *j)
+{
+	for (size_t i = 0; i < j->count; i++) {
+		struct problem *p = &j->items[i];
+		if (cluster_node_find(j->cluster, p->said.place) != NULL)
+			rules_concern(j, p, THING_NODE, p->said.place);
+		for (size_t k = 0; k < p->said.also_on.count; k++)
+			rules_concern(j, p, THING_NODE, p->said.also_on.items[k]);
+	}
+}
+
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *j) = {
 	rules_prepare_nodes,    rules_prepare_leaves,  rules_prepare_remotes,
@@ -310,9 +333,11 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_set_failure_causes, rules_set_dependency_causes, rules_set_guest_causes,
-	rules_set_source_causes,  rules_name_missed,           rules_find_losses,
-	rules_find_reaches,       nodes_protect_clients,       remember
+	rules_set_failure_causes, rules_set_dependency_causes,
+	rules_set_guest_causes,   rules_set_source_causes,
+	rules_name_missed,        rules_find_losses,
+	rules_find_reaches,       nodes_protect_clients,
+	problems_concern_places,  remember,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))
@@ -334,32 +359,15 @@ bool problems_step(struct rule_context *j, int64_t budget_us)
 	return slices_run(&j->slices, STEPS, take_step, j, budget_us);
 }
 
-static bool has_code(const char *const *codes, size_t count, const char *code)
-{
-	size_t at = 0;
-	while (at < count && strcmp(codes[at], code) != 0)
-		at++;
-	return at < count;
-}
-
 void problems_find_leftovers(struct problems *problems, struct arena *arena)
 {
 	size_t *leftovers = arena_array(arena, problems->count, sizeof(*leftovers));
-	const char *codes[ARRAY_SIZE(rules)]; /* of the few rules that find some */
-	size_t code_count = 0;
+	bool is_leftover[PROBLEM_CODE_COUNT] = { false };
 	size_t count = 0;
-	const char *code = ""; /* of the last problem: those of a rule mostly stand together */
-	bool is_leftover = false;
-	for (size_t i = 0; i < ARRAY_SIZE(rules); i++) {
-		if (rules[i].is_leftover)
-			codes[code_count++] = rules[i].code;
-	}
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
+		is_leftover[rules[i].id] = rules[i].is_leftover;
 	for (size_t i = 0; i < problems->count; i++) {
-		if (problems->items[i].code != code) {
-			code = problems->items[i].code;
-			is_leftover = has_code(codes, code_count, code);
-		}
-		if (is_leftover)
+		if (is_leftover[problems->items[i].id])
 			leftovers[count++] = i;
 	}
 	problems->leftovers = leftovers;

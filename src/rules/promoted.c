@@ -120,7 +120,8 @@ static size_t promoted_ticket_for(const struct rule_context *j, size_t leaf)
 static void promoted_describe_waiting(struct rule_context *j, struct problem *p, size_t cause)
 {
 	const char *needed = j->items[cause].subject;
-	bool ticket = rules_has_code(j, cause, "ticket-not-granted");
+	bool ticket = rules_has_code(j, cause, PROBLEM_TICKET_NOT_GRANTED);
+	rules_concern_subject_of(j, p, cause);
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS_NOT,
@@ -141,6 +142,7 @@ static void promoted_explain_ban(struct rule_context *j, struct problem *p,
 {
 	if (why->cause != PROBLEM_NO_CAUSE)
 		p->said.why = sentence_head(&j->items[why->cause].said, j->arena);
+	rules_concern_subject_of(j, p, why->cause);
 	if (why->ban != NULL) {
 		const char *name = rules_ban_name(j, why->ban);
 		p->said.why = p->said.why == NULL
@@ -228,7 +230,7 @@ static void promoted_add_not(struct rule_context *j, size_t unit, size_t leaf)
 		ticket == PROBLEM_NO_CAUSE && rules_lacks_node(j, leaf, PLACE_PROMOTED, &why);
 	if (ticket == PROBLEM_NO_CAUSE && !placeless && rules_may_be_moving(j, id, failure))
 		return;
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
@@ -269,7 +271,7 @@ static void promoted_add_left_unpromoted(struct rule_context *j, size_t unit, si
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */
 	if (cause == PROBLEM_NO_CAUSE && follower->blocked == TRI_TRUE)
 		cause = rules_find(&j->resource_problems, follower->id);
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -283,6 +285,7 @@ static void promoted_add_left_unpromoted(struct rule_context *j, size_t unit, si
 				 rules_id(follower), id);
 	p->command =
 		cause == PROBLEM_NO_CAUSE ? rules_manage_command(j, unit) : j->items[cause].command;
+	rules_concern_subject_of(j, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && cause != j->maintenance_mode)
 		rules_set_cause(j, p, cause);
 	promoted_note_not(j, leaf);
@@ -316,7 +319,7 @@ static void promoted_add_too_few(struct rule_context *j, size_t unit, const stru
 	const struct pcmk_failure *failure = promoted_promotion_failure(j, leaders->follower);
 	if (rules_may_be_moving(j, id, failure))
 		return;
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){

@@ -153,6 +153,40 @@ const char *rules_server_subject(struct rule_context *j, const struct hap_row *r
 	return subject;
 }
 
+static struct thing proxy_views_thing(struct rule_context *j, const struct cluster_proxy *proxy)
+{
+	const struct hap_row *row = proxy->row;
+	struct thing thing = { .name = row->proxy, .proxy = row->proxy };
+	if (row->type == HAP_FRONTEND || row->type == HAP_BACKEND) {
+		thing.kind = row->type == HAP_FRONTEND ? THING_FRONTEND : THING_BACKEND;
+		return thing;
+	}
+	thing.kind = row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER;
+	thing.name = rules_server_subject(j, row);
+	if (proxy->node != CLUSTER_NONE)
+		thing.node = j->cluster->nodes[proxy->node].name;
+	return thing;
+}
+
+struct problem *rules_add_proxy(struct rule_context *j, const struct cluster_proxy *proxy)
+{
+	const struct thing about = proxy_views_thing(j, proxy);
+	struct problem *p = rules_add_about(j, about.name, about);
+	if (p != NULL)
+		p->haproxy = proxy->instance;
+	return p;
+}
+
+struct problem *rules_add_row(struct rule_context *j, size_t row)
+{
+	return rules_add_proxy(j, &j->cluster->proxies[row]);
+}
+
+void rules_concern_server(struct rule_context *j, struct problem *p, size_t row)
+{
+	subject_add_thing(&p->also, proxy_views_thing(j, &j->cluster->proxies[row]), j->arena);
+}
+
 /* Whether a server that is down passes its checks again: HAProxy waits for some in a row. */
 static bool proxy_views_is_coming_up(const struct hap_row *row)
 {
@@ -189,11 +223,10 @@ const char *rules_check_words(struct rule_context *j, const struct hap_row *row)
 
 bool rules_do_servers_refuse(const struct rule_context *j, const struct problem *p)
 {
-	if (p->said.reason == NULL ||
-	    !text_has_prefix_of("L7STS|L7RSP|L4CON, Connection refused", p->said.reason))
+	if (!p->servers_refuse)
 		return false;
 	const struct cluster_service *service =
-		FIND_BY(j->cluster->services, j->cluster->service_count, backend, p->subject);
+		FIND_BY(j->cluster->services, j->cluster->service_count, backend, p->about.name);
 	return service != NULL && service->node_count > 1;
 }
 

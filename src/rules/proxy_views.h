@@ -71,3 +71,10 @@ size_t rules_down_cause(const struct rule_context *j, size_t row);
 
 /* The service that a server's row belongs to, or CLUSTER_NONE. */
 size_t rules_service(const struct rule_context *j, size_t row);
+
+/* rules_add() about a frontend, backend, server or listener; the second takes its index in cluster.proxies. */
+struct problem *rules_add_proxy(struct rule_context *j, const struct cluster_proxy *proxy);
+struct problem *rules_add_row(struct rule_context *j, size_t row);
+
+/* Notes that a problem concerns a server, by its index in cluster.proxies, and so the server's node. */
+void rules_concern_server(struct rule_context *j, struct problem *p, size_t row);

@@ -27,7 +27,7 @@ void rule_no_dc(struct rule_context *j)
 	}
 	if (!live)
 		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
@@ -105,6 +105,11 @@ static const char *quorum_here(const struct rule_context *j)
 const char *rules_here(const struct rule_context *j)
 {
 	return text_or(quorum_here(j), "this side");
+}
+
+void rules_concern_here(struct rule_context *j, struct problem *p)
+{
+	rules_concern(j, p, THING_NODE, quorum_here(j));
 }
 
 /* The address of a link that is down, or NULL: a ping shows whether the network works. */
@@ -325,7 +330,7 @@ static void quorum_suggest_steps(struct rule_context *j, struct problem *p,
 static void quorum_explain_starting(struct rule_context *j)
 {
 	for (size_t i = 0; j->starting && i < j->no_quorum; i++) {
-		if (strcmp(j->items[i].code, "cluster-starting") == 0)
+		if (j->items[i].id == PROBLEM_CLUSTER_STARTING)
 			rules_set_cause(j, &j->items[i], j->no_quorum);
 	}
 }
@@ -337,7 +342,8 @@ void rule_no_quorum(struct rule_context *j)
 	/* A starting node has no quorum for a moment. */
 	bool lasts = !j->starting || (corosync_waits_for_all(j->corosync) &&
 				      rules_settles(j, "", j->limits->stopped_ms));
-	struct problem *p = (pacemaker || corosync) && lasts ? rules_add(j, "") : NULL;
+	struct problem *p =
+		(pacemaker || corosync) && lasts ? rules_add(j, THING_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	const char *policy = j->pacemaker == NULL ? NULL : j->pacemaker->summary.no_quorum_policy;
@@ -346,6 +352,9 @@ void rule_no_quorum(struct rule_context *j)
 		p->severity = SEVERITY_WARNING;
 	const struct unseen unseen = quorum_find_unseen(j);
 	p->said = quorum_describe_loss(j, policy, &unseen);
+	rules_concern_here(j, p);
+	rules_concern(j, p, THING_NODE, unseen.first);
+	rules_concern(j, p, THING_NODE, unseen.second);
 	if (unseen.seen == 1 && unseen.first != NULL && quorum_here(j) != NULL)
 		p->brief = rules_words(j, quorum_here(j), ": NO QUORUM");
 	if (corosync && j->corosync->total_votes >= 0 && j->corosync->quorum >= 0)
@@ -402,9 +411,9 @@ void rule_qdevice_lost(struct rule_context *j)
 	if (!faulty && without == NULL)
 		return;
 	/* A joining node registers the device a moment later. */
-	if (without != NULL && !rules_lasts(j, j->rule->code, "", j->limits->differ_ms))
+	if (without != NULL && !rules_lasts(j, "", j->limits->differ_ms))
 		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	if (without != NULL) {
@@ -449,7 +458,7 @@ void rule_votes_missing(struct rule_context *j)
 	if (c == NULL || c->total_votes < 0 || c->expected_votes < 0 ||
 	    c->total_votes >= c->expected_votes || !corosync_votes_add_up(c))
 		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	int32_t missing = c->expected_votes - c->total_votes;
@@ -481,12 +490,13 @@ void rule_quorum_margin(struct rule_context *j)
 	if (same_text(policy, "ignore") || members < 2 || ending == 0 || c->quorum <= 0 ||
 	    !corosync_votes_add_up(c))
 		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	const char *which;
 	if (ending == 1) {
 		which = "it";
+		rules_concern(j, p, THING_NODE, quorum_name(j, last));
 		p->said.state = rules_words(j, "quorum depends on ", quorum_name(j, last));
 	} else if (c->total_votes == c->quorum) {
 		which = "one more node";
@@ -566,7 +576,7 @@ static const struct peer_links *quorum_count_links(struct rule_context *j)
 static void quorum_add_cut_off(struct rule_context *j)
 {
 	const char *name = quorum_here(j);
-	struct problem *p = name == NULL ? NULL : rules_add(j, name);
+	struct problem *p = name == NULL ? NULL : rules_add(j, THING_NODE, name);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = name,
@@ -592,7 +602,7 @@ void rule_link_all_down(struct rule_context *j)
 		if (links[i].down == 0 || links[i].up > 0)
 			continue;
 		size_t node = quorum_find_node(j, &c->nodes[i]);
-		struct problem *p = rules_add(j, j->cluster->nodes[node].name);
+		struct problem *p = rules_add(j, THING_NODE, j->cluster->nodes[node].name);
 		if (p == NULL)
 			continue;
 		/* A node that was stopped or lost has no links: this is no graver than its own problem. */
@@ -617,7 +627,8 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 {
 	const char *subject = to == NULL ? arena_printf(j->arena, "link%d", link->id)
 					 : arena_printf(j->arena, "%s/link%d", to, link->id);
-	struct problem *p = rules_add(j, subject);
+	struct problem *p = rules_add_about(
+		j, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = to });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -643,8 +654,9 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 static void quorum_add_own_link(struct rule_context *j, const struct coro_link *link)
 {
 	const char *name = quorum_here(j);
-	struct problem *p =
-		rules_add(j, arena_printf(j->arena, "%s/link%d", text_or(name, "here"), link->id));
+	const char *subject = arena_printf(j->arena, "%s/link%d", text_or(name, "here"), link->id);
+	struct problem *p = rules_add_about(
+		j, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = name });
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = rules_text(j, "link %d of %s", link->id,
@@ -684,9 +696,9 @@ void rule_link_down(struct rule_context *j)
 static void quorum_add_difference(struct rule_context *j, const char *name, const char *state,
 				  size_t cause)
 {
-	if (!rules_lasts(j, j->rule->code, name, j->limits->differ_ms))
+	if (!rules_lasts(j, name, j->limits->differ_ms))
 		return;
-	struct problem *p = rules_add(j, name);
+	struct problem *p = rules_add(j, THING_NODE, name);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = name,

@@ -75,6 +75,17 @@ const char *rules_instance(struct rule_context *j, size_t i)
 	return arena_printf(j->arena, "%s@%s", rules_id(r), r->nodes[0]);
 }
 
+struct problem *rules_add_leaf(struct rule_context *j, size_t i)
+{
+	const struct pcmk_resource *r = &j->pacemaker->resources[i];
+	const struct thing about = {
+		.kind = THING_RESOURCE,
+		.name = rules_id(r),
+		.node = pcmk_unit(j->pacemaker, i) == i ? NULL : rules_node_of(r),
+	};
+	return rules_add_about(j, rules_instance(j, i), about);
+}
+
 static bool resource_facts_is_later(const struct pcmk_failure *a, const struct pcmk_failure *b)
 {
 	if (a->last_change.ms >= 0 && b->last_change.ms >= 0 &&
@@ -458,10 +469,12 @@ bool rules_is_wanted(const struct rule_context *j, size_t i)
 
 bool rules_was_down(const struct rule_context *j, const char *subject)
 {
-	static const char *const codes[] = { "resource-stopped", "resource-not-promoted",
-					     "resource-failed", "resource-blocked" };
+	static const enum problem_code codes[] = { PROBLEM_RESOURCE_STOPPED,
+						   PROBLEM_RESOURCE_NOT_PROMOTED,
+						   PROBLEM_RESOURCE_FAILED,
+						   PROBLEM_RESOURCE_BLOCKED };
 	for (size_t i = 0; j->history != NULL && i < ARRAY_SIZE(codes); i++) {
-		if (history_was_reported(j->history, codes[i], subject))
+		if (rules_was_reported(j, codes[i], subject))
 			return true;
 	}
 	return false;
@@ -470,8 +483,11 @@ bool rules_was_down(const struct rule_context *j, const char *subject)
 bool rules_may_be_moving(struct rule_context *j, const char *subject,
 			 const struct pcmk_failure *failure)
 {
-	return failure == NULL && !rules_was_down(j, subject) &&
-	       !rules_settles(j, subject, j->limits->stopped_ms);
+	if (failure != NULL || rules_was_down(j, subject) ||
+	    rules_settles(j, subject, j->limits->stopped_ms))
+		return false;
+	rules_hold_for_resource(j, subject);
+	return true;
 }
 
 void rules_note_resource(struct rule_context *j, size_t i)

@@ -108,3 +108,6 @@ void rules_prepare_nodes(struct rule_context *j);
 void rules_prepare_leaves(struct rule_context *j);
 void rules_prepare_remotes(struct rule_context *j);
 void rules_prepare_failures(struct rule_context *j);
+
+/* rules_add() about a leaf, with the subject of rules_instance(). */
+struct problem *rules_add_leaf(struct rule_context *j, size_t i);

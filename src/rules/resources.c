@@ -40,7 +40,7 @@ static const char *resources_blocked_until(struct rule_context *j, size_t i,
 static void resources_add_failed(struct rule_context *j, size_t i, bool down)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[i];
-	struct problem *p = rules_add(j, rules_instance(j, i));
+	struct problem *p = rules_add_leaf(j, i);
 	if (p == NULL)
 		return;
 	const struct pcmk_failure *failure = rules_failure(j, r->id, rules_node_of(r));
@@ -96,7 +96,7 @@ void rules_set_failure_causes(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
 		struct problem *p = &j->items[i];
-		if (p->kind == PROBLEM_SIGN && strcmp(p->code, "resource-failed") == 0)
+		if (p->kind == PROBLEM_SIGN && p->id == PROBLEM_RESOURCE_FAILED)
 			rules_set_cause(j, p, rules_find(&j->resource_problems, p->subject));
 	}
 }
@@ -130,6 +130,7 @@ static void resources_describe_frozen(struct rule_context *j, struct problem *p,
 				      .why = rules_words(j, "ticket ", j->items[ticket].subject,
 							 " must be granted again") };
 	p->command = rules_command(j, "crm_ticket", "--info", "--ticket", j->items[ticket].subject);
+	rules_concern_subject_of(j, p, ticket);
 	rules_set_cause(j, p, ticket);
 }
 
@@ -176,7 +177,7 @@ void rule_resource_blocked(struct rule_context *j)
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		if (r->blocked != TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(j, rules_instance(j, i));
+		struct problem *p = rules_add_leaf(j, i);
 		if (p == NULL)
 			continue;
 		rules_grade_fence_device(p, r);
@@ -252,13 +253,15 @@ void rule_resource_multiple(struct rule_context *j)
 		if (cluster_active_count(j->cluster, i) < 2 || r->role == PCMK_ROLE_MIGRATING ||
 		    r->by_node == TRI_TRUE)
 			continue;
-		struct problem *p = rules_add(j, rules_id(r));
+		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = rules_id(r),
 					      .verb = VERB_RUNS,
 					      .state = "on several nodes at once",
 					      .why = resources_node_words(j, r) };
+		for (uint32_t n = 0; n < r->node_count; n++)
+			rules_concern(j, p, THING_NODE, r->nodes[n]);
 		p->evidence = rules_text(j, "pacemaker: %s nodes_running_on=%d", rules_id(r),
 					 r->nodes_running_on);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", r->id);
@@ -291,7 +294,9 @@ static size_t resources_maintained_node(const struct rule_context *j, const stru
 static void resources_add_unmanaged_count(struct rule_context *j, size_t count, const char *node,
 					  size_t cause)
 {
-	struct problem *p = count == 0 ? NULL : rules_add(j, text_or(node, ""));
+	struct problem *p = count == 0 ? NULL
+				       : rules_add(j, node == NULL ? THING_CLUSTER : THING_NODE,
+						   text_or(node, ""));
 	if (p == NULL)
 		return;
 	p->said.state = rules_text(j, "%zu resource%s%s%s %s not managed meanwhile", count,
@@ -347,7 +352,7 @@ static void resources_follow_container(struct rule_context *j, struct problem *p
 static void resources_add_unmanaged(struct rule_context *j, size_t whole)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[whole];
-	struct problem *p = rules_add(j, rules_id(r));
+	struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 	if (p == NULL)
 		return;
 	bool maintenance = rules_is_in_maintenance(j, whole);
@@ -413,7 +418,7 @@ void rule_resource_orphaned(struct rule_context *j)
 		const struct pcmk_resource *r = &j->pacemaker->resources[j->abnormal[k]];
 		if (r->orphaned != TRI_TRUE || pcmk_is_spare(j->pacemaker, j->abnormal[k]))
 			continue;
-		struct problem *p = rules_add(j, rules_id(r));
+		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
 		bool runs = pcmk_is_running(r);

@@ -29,14 +29,17 @@ struct rule_context;
 
 /* A rule of the table, for help and manual. A single problem may get a lower severity, as the help says. */
 struct problem_rule {
-	const char *code;
+	enum problem_code id;
 	enum severity severity;
 	enum problem_kind kind;
 	const char *brief; /* in capitals: at most 16, which fit on a row of 80 columns */
-	bool names_thing; /* a short name or a plural can replace the first word of `brief` */
+	/* Optional variants of "NODE LOST": what follows a name ("LOST"), and the form for several things ("NODES LOST"). */
+	const char *brief_state;
+	const char *brief_plural;
 	const char *help;
 	/* Adds the problems that it finds; called again until its list is done (base/slices.h). */
 	void (*find)(struct rule_context *context);
+	const char *option; /* the option or attribute with which a person causes it, or NULL */
 	bool needs_history; /* skipped without one */
 	bool needs_scheduler; /* skipped if it was not asked */
 	bool is_leftover; /* somebody has caused the state, and not undone it */

@@ -46,6 +46,7 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
 				    ? words
 				    : rules_words(j, problem->said.why, "; ", words);
+	rules_concern(j, problem, THING_NODE, node);
 	if (why != NULL)
 		problem->said.reason = why;
 	problem->evidence =

@@ -44,7 +44,7 @@ void rule_cluster_unreachable(struct rule_context *j)
 		if (failed++ == 0)
 			first = source;
 	}
-	struct problem *p = first == NULL ? NULL : rules_add(j, "");
+	struct problem *p = first == NULL ? NULL : rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	/* A source that is refused names this file in its reason: collector_rights_hint(). */
@@ -98,7 +98,7 @@ static bool sources_add_not_running(struct rule_context *j, enum section_kind ki
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind != kind || !sources_is_not_running(source))
 			continue;
-		struct problem *p = rules_add(j, "");
+		struct problem *p = rules_add(j, THING_CLUSTER, "");
 		if (p == NULL)
 			return false;
 		p->said = (struct statement){ .name = name,
@@ -150,7 +150,7 @@ void rule_source_failed(struct rule_context *j)
 		    (corosync && j->corosync_down != PROBLEM_NO_CAUSE &&
 		     sources_is_not_running(source)))
 			continue;
-		struct problem *p = rules_add(j, source->name);
+		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -175,7 +175,7 @@ void rule_configuration_unread(struct rule_context *j)
 		why = snapshot_cib_error(snapshot, &snapshot->sources[i]);
 	if (why == NULL || !rules_settles(j, "", j->limits->unread_ms))
 		return;
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
@@ -234,7 +234,7 @@ static void sources_explain_source(struct rule_context *j, struct problem *p)
 void rules_set_source_causes(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
-		if (strcmp(j->items[i].code, "source-failed") == 0)
+		if (j->items[i].id == PROBLEM_SOURCE_FAILED)
 			sources_explain_source(j, &j->items[i]);
 	}
 }
@@ -288,7 +288,7 @@ void rule_source_empty(struct rule_context *j)
 		bool nothing = sources_is_empty(source->section);
 		if (!nothing && !sources_has_only_links(j, source->section))
 			continue;
-		struct problem *p = rules_add(j, source->name);
+		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;
 		bool haproxy = source->section_kind == SECTION_HAPROXY;
@@ -316,7 +316,7 @@ void rule_rows_malformed(struct rule_context *j)
 		if (section == NULL || section->kind != SECTION_HAPROXY ||
 		    section->data.haproxy->malformed_count == 0)
 			continue;
-		struct problem *p = rules_add(j, source->name);
+		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;
 		const struct haproxy *haproxy = section->data.haproxy;
@@ -339,7 +339,7 @@ void rule_source_stale(struct rule_context *j)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->status.state != FETCH_STALE)
 			continue;
-		struct problem *p = rules_add(j, source->name);
+		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;
 		const char *age = CLOCK_DURATION(fetch_age_ms(&source->status, j->now_ms));
@@ -358,7 +358,7 @@ void rule_source_stale(struct rule_context *j)
 
 void rule_cluster_starting(struct rule_context *j)
 {
-	struct problem *p = j->starting ? rules_add(j, "") : NULL;
+	struct problem *p = j->starting ? rules_add(j, THING_CLUSTER, "") : NULL;
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = "the cluster",
@@ -375,7 +375,7 @@ void rule_cluster_starting(struct rule_context *j)
 static void sources_add_option(struct rule_context *j, const char *option, const char *value,
 			       const struct statement *statement)
 {
-	struct problem *p = rules_add(j, "");
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = *statement;

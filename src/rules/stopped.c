@@ -143,7 +143,7 @@ static void stopped_offer_step(struct rule_context *j, struct problem *p, size_t
 }
 
 /* The nodes on which a start failed: "node1", "node1 and node2", "3 nodes", "any node"; NULL: no start failed. */
-static const char *stopped_start_failed_on(struct rule_context *j,
+static const char *stopped_start_failed_on(struct rule_context *j, struct problem *p,
 					   const struct pcmk_failure *failure)
 {
 	/* The status may lack this node, such as one inside a bundle. */
@@ -160,6 +160,8 @@ static const char *stopped_start_failed_on(struct rule_context *j,
 			     (failed || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER);
 		if (failed && count < ARRAY_SIZE(nodes))
 			nodes[count] = node->name;
+		if (failed)
+			rules_concern(j, p, THING_NODE, node->name);
 		count += failed;
 	}
 	if (count > ARRAY_SIZE(nodes))
@@ -168,13 +170,14 @@ static const char *stopped_start_failed_on(struct rule_context *j,
 }
 
 /* Describes a resource that is down everywhere. After a failed start it cannot start, for the reason that the agent gave. */
-static struct statement stopped_describe_down(struct rule_context *j, const char *id,
-					      const struct pcmk_failure *failure, const char *why)
+static struct statement stopped_describe_down(struct rule_context *j, struct problem *p,
+					      const char *id, const struct pcmk_failure *failure,
+					      const char *why)
 {
 	struct statement statement = {
 		.name = id, .verb = VERB_IS, .state = "down", .reason = why
 	};
-	const char *nodes = stopped_start_failed_on(j, failure);
+	const char *nodes = stopped_start_failed_on(j, p, failure);
 	if (nodes == NULL)
 		return statement;
 	statement.verb = VERB_CANNOT;
@@ -196,7 +199,7 @@ static struct statement stopped_describe_down(struct rule_context *j, const char
  * PROBLEM_NO_CAUSE. */
 static size_t stopped_lost_with(const struct rule_context *j, const char *subject)
 {
-	int64_t since_ms = rules_since_ms(j, j->rule->code, subject);
+	int64_t since_ms = rules_since_ms(j, j->rule->id, subject);
 	for (size_t n = 0; since_ms >= 0 && n < j->cluster->node_count; n++) {
 		const struct pcmk_fencing *f =
 			j->node_lost[n] == PROBLEM_NO_CAUSE
@@ -224,6 +227,7 @@ static void stopped_explain(struct rule_context *j, struct problem *p, bool fail
 static void stopped_describe_wait(struct rule_context *j, struct problem *p, size_t needed)
 {
 	p->said.why = rules_follows_words(j, needed);
+	rules_concern(j, p, THING_RESOURCE, j->pacemaker->resources[needed].id);
 	p->under_way = true;
 	p->command = NULL;
 }
@@ -254,13 +258,13 @@ static void stopped_add(struct rule_context *j, size_t i)
 	bool placeless = needed == CLUSTER_NONE && rules_lacks_node(j, i, PLACE_RUNNING, &nowhere);
 	if (!placeless && rules_may_be_moving(j, rules_id(r), failure))
 		return;
-	struct problem *p = rules_add(j, rules_id(r));
+	struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 	if (p == NULL)
 		return;
 	rules_grade_fence_device(p, r);
 	rules_note_down(j, i);
 	const char *why = stopped_find_reason(j, p, i, failure, NULL);
-	p->said = stopped_describe_down(j, rules_id(r), failure, why);
+	p->said = stopped_describe_down(j, p, rules_id(r), failure, why);
 	stopped_offer_step(j, p, i, failure, NULL);
 	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", rules_id(r));
 	if (needed != CLUSTER_NONE)
@@ -329,8 +333,10 @@ static const char *stopped_find_hold(struct rule_context *j, struct problem *p, 
 static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 				     const struct partial *partial, size_t n, const char *reason)
 {
+	p->still_runs = true;
 	if (partial->torn) {
 		const struct pcmk_resource *leaf = &j->pacemaker->resources[partial->leaf];
+		rules_concern(j, p, THING_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(j, p, partial->leaf) : NULL;
 		p->said = (struct statement){
 			.name = p->subject,
@@ -379,12 +385,12 @@ static void stopped_add_unit(struct rule_context *j, const struct partial *parti
 			 rules_lacks_node(j, partial->leaf, PLACE_RUNNING, &nowhere);
 	if (!placeless && rules_may_be_moving(j, rules_id(unit), failure))
 		return;
-	struct problem *p = rules_add(j, rules_id(unit));
+	struct problem *p = rules_add(j, THING_RESOURCE, rules_id(unit));
 	if (p == NULL)
 		return;
 	const char *why = stopped_find_reason(j, p, failed, failure, node);
 	if (partial->running == 0)
-		p->said = stopped_describe_down(j, rules_id(unit), failure, why);
+		p->said = stopped_describe_down(j, p, rules_id(unit), failure, why);
 	else
 		stopped_describe_missing(j, p, partial, n, why);
 	stopped_offer_step(j, p, failed, failure, node);
@@ -433,7 +439,7 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 	if (noun == NULL || lasts_ms <= MOVE_MS ||
 	    lasts_ms / 2 <= stopped_timeout_ms(j->cluster->cib, r->cib, moves[r->pcmk->role].task))
 		return false;
-	struct problem *p = rules_add(j, rules_unit_id(j, i));
+	struct problem *p = rules_add(j, THING_RESOURCE, rules_unit_id(j, i));
 	if (p == NULL)
 		return true;
 	p->said = (struct statement){
@@ -445,6 +451,7 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 	p->evidence = rules_text(j, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,
 				 rules_id(r->pcmk));
 	p->command = rules_command(j, "crm_resource", "--why", "-r", rules_base(j, r->pcmk->id));
+	p->still_runs = r->pcmk->node_count > 0;
 	p->since_ms = r->since_ms;
 	rules_note_resource(j, i);
 	return true;
@@ -454,15 +461,16 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 static void stopped_add_starting(struct rule_context *j, size_t i)
 {
 	const char *id = rules_unit_id(j, i);
-	if (j->history == NULL || !history_was_reported(j->history, j->rule->code, id))
+	if (j->history == NULL || !rules_was_reported(j, j->rule->id, id))
 		return;
-	struct problem *p = rules_add(j, id);
+	struct problem *p = rules_add(j, THING_RESOURCE, id);
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .name = id,
 				      .verb = VERB_WAS,
 				      .state = "down and is starting",
 				      .states = "down and are starting" };
+	p->was_lost = true;
 	p->under_way = true;
 	p->evidence =
 		rules_text(j, "pacemaker: %s role=Starting", rules_id(&j->pacemaker->resources[i]));
@@ -496,7 +504,8 @@ static void stopped_add_lost(struct rule_context *j, size_t n)
 	for (size_t k = 0; rules_is_lost_node(j, n) && k < node->instances; k++) {
 		size_t i = j->cluster->placed[node->first_placed + k];
 		const char *id = rules_unit_id(j, i);
-		struct problem *p = stopped_is_lost_whole(j, i) ? rules_add(j, id) : NULL;
+		struct problem *p =
+			stopped_is_lost_whole(j, i) ? rules_add(j, THING_RESOURCE, id) : NULL;
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = id,
@@ -504,6 +513,8 @@ static void stopped_add_lost(struct rule_context *j, size_t n)
 					      .state = rules_words(j, "lost with ", node->name) };
 		p->evidence = rules_text(j, "pacemaker: %s is on %s, which is %s", id, node->name,
 					 node->pcmk->unclean == TRI_TRUE ? "unclean" : "offline");
+		p->was_lost = true;
+		rules_concern(j, p, THING_NODE, node->name);
 		p->command = j->items[cause].command;
 		rules_set_cause(j, p, cause);
 		rules_note_resource(j, i);

@@ -44,14 +44,14 @@ static bool user_impact_is_read_first(const struct rule_context *j, size_t cause
 {
 	size_t worst = user_impact_worst(j);
 	return cause == worst || (cause != PROBLEM_NO_CAUSE && worst != PROBLEM_NO_CAUSE &&
-				  strcmp(j->items[cause].code, j->items[worst].code) == 0);
+				  j->items[cause].id == j->items[worst].id);
 }
 
 /* Whether a problem is about a part of the requests to a service that is up. */
 static bool user_impact_is_of_requests(const struct problem *problem)
 {
-	return problem->kind == PROBLEM_LOSS && (same_text(problem->said.kind, "clients of") ||
-						 same_text(problem->said.kind, "server"));
+	return problem->kind == PROBLEM_LOSS &&
+	       (problem->of_clients || problem->about.kind == THING_SERVER);
 }
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
@@ -112,12 +112,12 @@ static void user_impact_find_lost(struct rule_context *j)
 		size_t lost = j->node_lost[n];
 		if (lost == PROBLEM_NO_CAUSE || node->pcmk == NULL)
 			continue;
-		const struct names down = rules_down_with(j, node);
+		const struct names down = rules_down_with(j, node, NULL);
 		/* The problem of a node that was stopped does not name them. */
 		size_t telling = j->items[lost].said.missed.count > 0 ? lost : PROBLEM_NO_CAUSE;
 		for (size_t i = 0; i < down.count && i <= ARRAY_SIZE(j->losses); i++)
 			user_impact_add_loss(j, down.items[i], telling);
-		const struct names unled = rules_unled_with(j, node);
+		const struct names unled = rules_unled_with(j, node, NULL);
 		for (size_t i = 0; i < unled.count && i <= ARRAY_SIZE(j->losses); i++)
 			user_impact_add_loss(j, user_impact_unit_name(j, unled.items[i]), lost);
 	}
@@ -152,8 +152,9 @@ void rules_find_losses(struct rule_context *j)
 		const struct problem *p = &j->items[i];
 		j->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
 		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING &&
-		    !user_impact_is_of_requests(p) && p->subject[0] != '\0' &&
-		    !rules_is_connection(j, p->subject) && j->loss_count <= ARRAY_SIZE(j->losses))
+		    !user_impact_is_of_requests(p) && p->about.kind != THING_CLUSTER &&
+		    !rules_is_connection(j, subject_resource(&p->about)) &&
+		    j->loss_count <= ARRAY_SIZE(j->losses))
 			user_impact_add_loss(j, user_impact_lost_name(j, i), i);
 	}
 	if (!j->losses_known)
@@ -181,7 +182,7 @@ static struct names user_impact_find_unwritten(struct rule_context *j)
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		if (j->node_lost[n] != PROBLEM_NO_CAUSE && node->pcmk != NULL &&
 		    node->pcmk->online != TRI_TRUE)
-			names = rules_unled_with(j, node);
+			names = rules_unled_with(j, node, NULL);
 	}
 	return names;
 }
@@ -258,9 +259,13 @@ static const char *user_impact_address_words(struct rule_context *j)
 	return rules_words(j, "nobody can reach ", address, also);
 }
 
-static bool user_impact_has_problem(const struct rule_context *j, const char *code)
+static bool user_impact_has_problem(const struct rule_context *j, enum problem_code code)
 {
-	return FIND_BY(j->items, j->count, code, code) != NULL;
+	for (size_t i = 0; i < j->count; i++) {
+		if (j->items[i].id == code)
+			return true;
+	}
+	return false;
 }
 
 /* Next to a critical problem "all is up" would be a contradiction: adds the event that the cluster would not survive. */
@@ -269,18 +274,19 @@ static const char *user_impact_danger_words(const struct rule_context *j,
 {
 	if (worst->severity < SEVERITY_CRITICAL)
 		return "";
-	if (user_impact_has_problem(j, "quorum-margin"))
+	if (user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN))
 		return ", but if one more node is lost, all may stop";
-	if (user_impact_has_problem(j, "fencing-failed"))
+	if (user_impact_has_problem(j, PROBLEM_FENCING_FAILED))
 		return ", but if a node is lost, its resources may not move";
-	return user_impact_has_problem(j, "node-offline") ? ", but on fewer nodes" : " so far";
+	return user_impact_has_problem(j, PROBLEM_NODE_OFFLINE) ? ", but on fewer nodes"
+								: " so far";
 }
 
 /* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
 static bool user_impact_is_unwatched(const struct rule_context *j)
 {
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE ||
-	    user_impact_has_problem(j, "node-maintenance"))
+	    user_impact_has_problem(j, PROBLEM_NODE_MAINTENANCE))
 		return true;
 	for (size_t k = 0; k < j->abnormal_count; k++) {
 		if (j->pacemaker->resources[j->abnormal[k]].maintenance == TRI_TRUE)
@@ -425,8 +431,8 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 	if (user_impact_is_unwatched(j))
 		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
 					    : "every resource ran when Pacemaker last looked";
-	if (is_checked && user_impact_has_problem(j, "quorum-margin") &&
-	    strcmp(worst->code, "node-offline") == 0) {
+	if (is_checked && user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN) &&
+	    worst->id == PROBLEM_NODE_OFFLINE) {
 		j->users_brief = "USERS OK, NO SPARE";
 		j->users_wide = "SERVICES UP, NO SPARE NODE";
 		j->users_brief_warns = true;
@@ -435,10 +441,13 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 			   user_impact_danger_words(j, worst));
 }
 
+/* How sure it is that clients fail. */
+enum impact_certainty { IMPACT_POSSIBLE, IMPACT_LIKELY, IMPACT_CERTAIN };
+
 /* Users come through an address, to the HAProxy of the node that has it. NULL: that node is not known. Of several addresses
  * any may be the backend's. */
 static const char *user_impact_address_view_words(struct rule_context *j, const char *name,
-						  size_t read)
+						  size_t read, enum impact_certainty *certainty)
 {
 	const struct cluster *c = j->cluster;
 	const struct cluster_vip *only = NULL;
@@ -450,6 +459,7 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 		count++;
 	}
 	if (count == 1 && only->node == read) {
+		*certainty = IMPACT_CERTAIN;
 		j->users_brief = "CLIENTS FAIL";
 		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
 				   only->address, "): they cannot use ", name);
@@ -464,7 +474,7 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 static bool user_impact_do_servers_refuse(const struct rule_context *j)
 {
 	for (size_t i = 0; i < j->count; i++) {
-		if (strcmp(j->items[i].code, "backend-down") == 0 &&
+		if (j->items[i].id == PROBLEM_BACKEND_DOWN &&
 		    !rules_do_servers_refuse(j, &j->items[i]))
 			return false;
 	}
@@ -474,20 +484,22 @@ static bool user_impact_do_servers_refuse(const struct rule_context *j)
 /* Each HAProxy has its own view of the servers: a backend that is down in one may be up in others that were not read. NULL:
  * all were read. */
 static const char *user_impact_unread_words(struct rule_context *j, const struct problem *worst,
-					    const char *losses)
+					    const char *losses, enum impact_certainty *certainty)
 {
 	const struct cluster *c = j->cluster;
 	size_t others = rules_unread(j);
-	if (strcmp(worst->code, "backend-down") != 0 || others == 0)
+	if (worst->id != PROBLEM_BACKEND_DOWN || others == 0)
 		return NULL;
 	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
 	const char *down = j->loss_count == 1 ? worst->subject : losses;
 	j->users_brief = "CLIENTS FAIL?";
-	const char *way =
-		node == CLUSTER_NONE ? NULL : user_impact_address_view_words(j, down, node);
+	const char *way = node == CLUSTER_NONE
+				  ? NULL
+				  : user_impact_address_view_words(j, down, node, certainty);
 	if (way != NULL)
 		return way;
 	if (user_impact_do_servers_refuse(j)) {
+		*certainty = IMPACT_LIKELY;
 		j->users_brief = "CLIENTS FAIL";
 		j->users_short = j->loss_count == 1 ? "probably nobody can use it"
 						    : "probably nobody can use them";
@@ -508,13 +520,13 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 static const char *user_impact_full_words(struct rule_context *j, const struct problem *worst)
 {
 	const struct cluster *c = j->cluster;
-	const char *instance = strchr(worst->subject, ':');
-	if (strcmp(worst->code, "haproxy-full") != 0 || instance == NULL)
+	const char *instance = worst->haproxy;
+	if (worst->id != PROBLEM_HAPROXY_FULL || instance == NULL)
 		return NULL;
 	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0; i < c->service_count; i++) {
-		if (strcmp(c->services[i].instance, instance + 1) == 0)
+		if (strcmp(c->services[i].instance, instance) == 0)
 			items[names.count++] = c->services[i].name;
 	}
 	if (names.count == 0)
@@ -534,7 +546,8 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 		    place_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
 		j->users_brief = j->users_short = "primary is up";
-		if (rules_has_code(j, rules_find(&j->application_problems, id), "data-unprotected"))
+		if (rules_has_code(j, rules_find(&j->application_problems, id),
+				   PROBLEM_DATA_UNPROTECTED))
 			j->users_wide = j->users_short = "primary is up, no spare";
 		return rules_words(j, "still served: the primary runs on ", node);
 	}
@@ -576,14 +589,15 @@ static void user_impact_name_services(struct rule_context *j, bool is_sure)
 static const char *user_impact_loss_words(struct rule_context *j, const struct problem *worst,
 					  const char *names)
 {
-	const char *unread = user_impact_unread_words(j, worst, names);
+	enum impact_certainty certainty = IMPACT_POSSIBLE;
+	const char *unread = user_impact_unread_words(j, worst, names, &certainty);
 	/* A doubt keeps its question mark. */
-	if (unread != NULL && j->loss_count > 1 && strchr(j->users_brief, '?') == NULL)
-		user_impact_name_services(j, !text_has_prefix(unread, "probably"));
+	if (certainty != IMPACT_POSSIBLE && j->loss_count > 1)
+		user_impact_name_services(j, certainty == IMPACT_CERTAIN);
 	if (unread != NULL)
 		return unread;
 	/* This problem has a place only if its clone runs elsewhere. */
-	if (j->loss_count == 1 && strcmp(worst->code, "resource-stopped") == 0 &&
+	if (j->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
 	    worst->said.place != NULL && rules_all_run(j))
 		return user_impact_rest_words(j, names, worst->said.place);
 	j->users_brief = user_impact_loss_brief(j, worst, names);
@@ -593,9 +607,9 @@ static const char *user_impact_loss_words(struct rule_context *j, const struct p
 }
 
 /* The service of a problem about requests: "web" for the server "web/node1". */
-static const char *user_impact_service_of(struct rule_context *j, const struct problem *problem)
+static const char *user_impact_service_of(const struct problem *problem)
 {
-	return arena_strndup(j->arena, problem->subject, strcspn(problem->subject, "/"));
+	return text_or(problem->about.proxy, problem->subject);
 }
 
 /* The services that are up and lose requests. */
@@ -608,7 +622,7 @@ static struct names user_impact_find_failing(struct rule_context *j)
 		const struct problem *p = &j->items[i];
 		if (p->severity < SEVERITY_WARNING || !user_impact_is_of_requests(p))
 			continue;
-		const char *service = user_impact_service_of(j, p);
+		const char *service = user_impact_service_of(p);
 		if (!text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), service) &&
 		    map_add(&seen, service, 0))
 			items[names.count++] = service;
@@ -624,9 +638,9 @@ const uint8_t *rules_request_losses(struct rule_context *j)
 	uint8_t *losses = NULL;
 	for (size_t i = 0; i < j->count; i++) {
 		const struct problem *p = &j->items[i];
-		if (!user_impact_is_of_requests(p) && strcmp(p->code, "server-fails-requests") != 0)
+		if (!user_impact_is_of_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
 			continue;
-		const char *service = user_impact_service_of(j, p);
+		const char *service = user_impact_service_of(p);
 		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
 			map_set(&gravest, service, p->severity);
 		if (losses == NULL)
@@ -662,7 +676,7 @@ static bool user_impact_is_being_dropped(struct rule_context *j, const struct cl
 		const struct problem *p = &j->items[i];
 		if (p->severity >= SEVERITY_WARNING && user_impact_is_of_requests(p) &&
 		    (rules_root(j, i) != lost ||
-		     !user_impact_is_failing_on(j->cluster, node, user_impact_service_of(j, p))))
+		     !user_impact_is_failing_on(j->cluster, node, user_impact_service_of(p))))
 			return false;
 	}
 	return true;
@@ -672,7 +686,7 @@ static bool user_impact_is_being_dropped(struct rule_context *j, const struct cl
 static const char *user_impact_failing_words(struct rule_context *j, const struct problem *worst,
 					     const struct names *failing)
 {
-	if (failing->count == 0 || same_text(worst->said.kind, "clients of"))
+	if (failing->count == 0 || worst->of_clients)
 		return NULL;
 	const char *lose = failing->count == 1 ? " loses some requests" : " lose some requests";
 	const char *counted = failing->count == 1 ? failing->items[0]
@@ -682,7 +696,8 @@ static const char *user_impact_failing_words(struct rule_context *j, const struc
 	j->users_brief = "SOME REQUESTS FAIL";
 	j->users_wide = rules_words(j, counted, lose);
 	j->users_short = rules_words(j, first, lose);
-	const struct cluster_node *node = cluster_node_find(j->cluster, worst->subject);
+	const struct cluster_node *node =
+		cluster_node_find(j->cluster, subject_node(&worst->about));
 	if (!user_impact_is_being_dropped(j, node))
 		return rules_words(j, who, lose);
 	j->users_short = rules_words(j, j->users_short, "; wait for HAProxy");
@@ -733,12 +748,15 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 	const struct application *taken_over = user_impact_find_takeover(j->cluster);
 	bool all_run = taken_over == NULL && rules_all_run(j);
 	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
-	if (all_run && strcmp(worst->code, "maintenance-mode") == 0) {
+	if (all_run && worst->id == PROBLEM_MAINTENANCE_MODE) {
 		j->users_brief = "UP, FAILOVER OFF";
 		j->users_wide = "NO OUTAGE SEEN, FAILOVER OFF";
 	}
-	const struct application *a = FIND_BY(
-		j->cluster->applications, j->cluster->application_count, title, worst->said.name);
+	const struct application *a =
+		worst->about.kind != THING_APPLICATION
+			? NULL
+			: FIND_BY(j->cluster->applications, j->cluster->application_count, resource,
+				  worst->about.name);
 	if (all_run && a != NULL && a->class == APPLICATION_UNPROTECTED &&
 	    !user_impact_is_unwatched(j)) {
 		/* The short form of its problem does not name the application. */

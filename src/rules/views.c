@@ -114,9 +114,9 @@ static const char *evidence(struct rule_context *j, const struct camp *camps, si
 static bool has_lasted(struct rule_context *j, const struct aspect *aspect, const char *camps)
 {
 	const char *key = arena_printf(j->arena, "%s: %s", aspect->subject, camps);
-	if (!rules_lasts(j, j->rule->code, key, j->limits->differ_ms))
+	if (!rules_lasts(j, key, j->limits->differ_ms))
 		return false;
-	rules_hold_problem(j, j->rule->code, key);
+	rules_hold_problem(j, key);
 	return true;
 }
 
@@ -133,7 +133,8 @@ void rule_views_differ(struct rule_context *j)
 		struct problem *p = NULL;
 		const char *said = count > 1 ? evidence(j, camps, count) : NULL;
 		if (said != NULL && has_lasted(j, aspect, said))
-			p = rules_add(j, aspect->subject);
+			p = rules_add_about(j, aspect->subject,
+					    (struct thing){ .kind = THING_CLUSTER });
 		if (p != NULL) {
 			p->said.state = aspect->text;
 			p->evidence = said;

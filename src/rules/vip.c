@@ -104,7 +104,7 @@ void rule_vip_without_proxy(struct rule_context *j)
 		if (vip->node == CLUSTER_NONE || vip->again || has_haproxy(j, vip->node))
 			continue;
 		const char *why = reason(j, vip, &balancers);
-		struct problem *p = why == NULL ? NULL : rules_add(j, vip->id);
+		struct problem *p = why == NULL ? NULL : rules_add(j, THING_RESOURCE, vip->id);
 		if (p == NULL)
 			continue;
 		const char *node = c->nodes[vip->node].name;
@@ -135,7 +135,7 @@ static void vip_add_duplicate(struct rule_context *j, const struct cluster_vip *
 			      const struct cluster_vip *vip)
 {
 	const struct cluster *c = j->cluster;
-	struct problem *p = rules_add(j, vip->id);
+	struct problem *p = rules_add(j, THING_RESOURCE, vip->id);
 	if (p == NULL)
 		return;
 	const char **also = arena_alloc(j->arena, sizeof(*also));

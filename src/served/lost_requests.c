@@ -15,7 +15,7 @@
  * an error of both. If the client left while it waited, that also counts as a client abort. */
 static const struct served_way ways[] = {
 	{
-		.code = "queue-timeout",
+		.code = PROBLEM_QUEUE_TIMEOUT,
 		.type = HAP_BACKEND,
 		.of = SERVED_WITH_SERVERS,
 		.lost = { SERVED_UNCONNECTED, SERVED_SERVERS_LEFT },
@@ -26,7 +26,7 @@ static const struct served_way ways[] = {
 			"why they are slow",
 	},
 	{
-		.code = "queue-full",
+		.code = PROBLEM_QUEUE_FULL,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_QUEUES_FULL },
 		.fate = SERVED_REFUSED,
@@ -35,7 +35,7 @@ static const struct served_way ways[] = {
 			"maxqueue",
 	},
 	{
-		.code = "backend-without-servers",
+		.code = PROBLEM_BACKEND_WITHOUT_SERVERS,
 		.type = HAP_BACKEND,
 		.of = SERVED_WITHOUT_SERVERS,
 		.lost = { SERVED_UNCONNECTED },
@@ -45,7 +45,7 @@ static const struct served_way ways[] = {
 			"name is misspelt",
 	},
 	{
-		.code = "backend-was-down",
+		.code = PROBLEM_BACKEND_WAS_DOWN,
 		.type = HAP_BACKEND,
 		.of = SERVED_AFTER_DOWN,
 		.lost = { SERVED_UNCONNECTED },
@@ -54,7 +54,7 @@ static const struct served_way ways[] = {
 		.why = "all of its servers were down",
 	},
 	{
-		.code = "servers-refuse",
+		.code = PROBLEM_SERVERS_REFUSE,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_SERVERS_UNCONNECTED },
 		.but = { SERVED_QUEUES_FULL },
@@ -62,7 +62,7 @@ static const struct served_way ways[] = {
 		.why = "a server takes no connections",
 	},
 	{
-		.code = "answers-missing",
+		.code = PROBLEM_ANSWERS_MISSING,
 		.type = HAP_BACKEND,
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_UNANSWERED },
@@ -71,14 +71,14 @@ static const struct served_way ways[] = {
 		.why = "a server answered too late, or not in HTTP",
 	},
 	{
-		.code = "application-errors",
+		.code = PROBLEM_APPLICATION_ERRORS,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_SERVERS_ERRORS },
 		.fate = SERVED_FAILED,
 		.why = "the application answers with errors (5xx)",
 	},
 	{
-		.code = "answers-cut",
+		.code = PROBLEM_ANSWERS_CUT,
 		.type = HAP_BACKEND,
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_CUT },
@@ -86,7 +86,7 @@ static const struct served_way ways[] = {
 		.why = "a server ended its answers early",
 	},
 	{
-		.code = "connections-closed",
+		.code = PROBLEM_CONNECTIONS_CLOSED,
 		.type = HAP_BACKEND,
 		.of = SERVED_MUTE,
 		.lost = { SERVED_SILENT },
@@ -94,7 +94,7 @@ static const struct served_way ways[] = {
 		.why = "a server takes them, and says nothing",
 	},
 	{
-		.code = "answers-stopped",
+		.code = PROBLEM_ANSWERS_STOPPED,
 		.type = HAP_BACKEND,
 		.of = SERVED_HANGING,
 		.fate = SERVED_WAITING,
@@ -102,21 +102,21 @@ static const struct served_way ways[] = {
 		.step = "look at the load of its servers, and of the database behind them",
 	},
 	{
-		.code = "haproxy-errors",
+		.code = PROBLEM_HAPROXY_ERRORS,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_INTERNAL },
 		.fate = SERVED_FAILED,
 		.why = "HAProxy itself had an error",
 	},
 	{
-		.code = "answers-withheld",
+		.code = PROBLEM_ANSWERS_WITHHELD,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_WITHHELD },
 		.fate = SERVED_REFUSED,
 		.why = "a rule \"http-response deny\" withholds their answers",
 	},
 	{
-		.code = "no-backend",
+		.code = PROBLEM_NO_BACKEND,
 		.type = HAP_FRONTEND,
 		.of = SERVED_ASTRAY,
 		.lost = { SERVED_ERRORS },
@@ -126,7 +126,7 @@ static const struct served_way ways[] = {
 		.step = "add a default_backend, or correct the rules use_backend",
 	},
 	{
-		.code = "frontend-errors",
+		.code = PROBLEM_FRONTEND_ERRORS,
 		.type = HAP_FRONTEND,
 		.of = SERVED_ASTRAY,
 		.lost = { SERVED_INTERNAL },
@@ -134,7 +134,7 @@ static const struct served_way ways[] = {
 		.why = "HAProxy itself had an error, such as a header that does not fit",
 	},
 	{
-		.code = "client-errors",
+		.code = PROBLEM_CLIENT_ERRORS,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_BLAMED },
 		.but = { SERVED_DENIED, SERVED_LEFT },
@@ -145,7 +145,7 @@ static const struct served_way ways[] = {
 		.why = "a page or a login may be missing since a change",
 	},
 	{
-		.code = "requests-redirected",
+		.code = PROBLEM_REQUESTS_REDIRECTED,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_REDIRECTED },
 		.fate = SERVED_SENT_ELSEWHERE,
@@ -157,7 +157,7 @@ static const struct served_way ways[] = {
 			"the header X-Forwarded-Proto",
 	},
 	{
-		.code = "requests-denied",
+		.code = PROBLEM_REQUESTS_DENIED,
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_DENIED },
 		.fate = SERVED_REFUSED,
@@ -168,7 +168,7 @@ static const struct served_way ways[] = {
 		.step = "\"show table\" on its socket tells whom the rule hits",
 	},
 	{
-		.code = "connections-denied",
+		.code = PROBLEM_CONNECTIONS_DENIED,
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_TURNED_AWAY, SERVED_TURNED_AWAY_LATER },
 		.fate = SERVED_REFUSED,
@@ -179,7 +179,7 @@ static const struct served_way ways[] = {
 		.step = "\"show table\" on its socket tells whom the rule hits",
 	},
 	{
-		.code = "requests-broken",
+		.code = PROBLEM_REQUESTS_BROKEN,
 		.type = HAP_FRONTEND,
 		.lost = { SERVED_BROKEN, SERVED_HTTP2_CONNECTIONS, SERVED_HTTP2_REQUESTS },
 		.fate = SERVED_REFUSED,
@@ -190,7 +190,7 @@ static const struct served_way ways[] = {
 		.step = "\"show errors\" on its socket has the last one",
 	},
 	{
-		.code = "clients-leave",
+		.code = PROBLEM_CLIENTS_LEAVE,
 		.type = HAP_BACKEND,
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_LEFT },
@@ -202,7 +202,7 @@ static const struct served_way ways[] = {
 		.step = "look at the load of its servers, and of the database behind them",
 	},
 	{
-		.code = "connections-retried",
+		.code = PROBLEM_CONNECTIONS_RETRIED,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_RETRIED },
 		.fate = SERVED_DELAYED,
@@ -213,7 +213,7 @@ static const struct served_way ways[] = {
 		.step = "ss -ltn on its servers: Recv-Q is at Send-Q where there is no room",
 	},
 	{
-		.code = "rate-limited",
+		.code = PROBLEM_RATE_LIMITED,
 		.type = HAP_FRONTEND,
 		.level = HAP_RATE,
 		.limit = HAP_RATE_LIM,
@@ -223,7 +223,7 @@ static const struct served_way ways[] = {
 			"haproxy.cfg, and reload",
 	},
 	{
-		.code = "queue-slow",
+		.code = PROBLEM_QUEUE_SLOW,
 		.type = HAP_BACKEND,
 		.level = HAP_QTIME,
 		.most = 1000,
@@ -233,7 +233,7 @@ static const struct served_way ways[] = {
 			"why they are slow",
 	},
 	{
-		.code = "connections-slow",
+		.code = PROBLEM_CONNECTIONS_SLOW,
 		.type = HAP_BACKEND,
 		.level = HAP_CTIME,
 		.most = 1000,
@@ -242,7 +242,7 @@ static const struct served_way ways[] = {
 		.step = "ss -ltn on its servers: Recv-Q is at Send-Q where there is no room",
 	},
 	{
-		.code = "answers-slow",
+		.code = PROBLEM_ANSWERS_SLOW,
 		.type = HAP_BACKEND,
 		.level = HAP_RTIME,
 		.most = 5000,
@@ -253,9 +253,13 @@ static const struct served_way ways[] = {
 	},
 };
 
-const struct served_way *served_way_find(const char *code)
+const struct served_way *served_way_find(enum problem_code code)
 {
-	return FIND_BY(ways, ARRAY_SIZE(ways), code, code);
+	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
+		if (ways[i].code == code)
+			return &ways[i];
+	}
+	return NULL;
 }
 
 #define LOST_LEAST 10

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "model/cluster.h"
+#include "model/problem.h"
 #include "model/severity.h"
 #include "served/counts.h"
 
@@ -44,7 +45,7 @@ enum served_fate {
 const char *served_fate_words(enum served_fate fate);
 
 struct served_way {
-	const char *code; /* of the problem */
+	enum problem_code code;
 	enum hap_type type; /* frontend or backend */
 	enum served_of of;
 	/* Counted between two readings: the sum of the first counters, less the sum of the others. */
@@ -66,7 +67,7 @@ struct served_way {
 	const char *step; /* what a person can do, if the log does not show it */
 };
 
-const struct served_way *served_way_find(const char *code); /* or NULL */
+const struct served_way *served_way_find(enum problem_code code); /* or NULL */
 
 /* A frontend or backend with its readings. */
 struct served_side {

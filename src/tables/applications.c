@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 #include "model/problem.h"
 #include "tables/cell.h"
 #include "tables/list.h"
@@ -128,7 +129,7 @@ CELL(applications_get_since)
 	struct stamp since = { .ms = a->since_ms };
 	for (size_t i = 0; since.ms < 0 && wc->problems != NULL && i < wc->problems->count; i++) {
 		const struct problem *p = &wc->problems->items[i];
-		if (strcmp(p->subject, a->resource) == 0)
+		if (same_text(subject_resource(&p->about), a->resource))
 			since.ms = p->since_ms;
 	}
 	return cell_age(&since, now_ms);

@@ -9,9 +9,11 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "changes/events.h"
 #include "model/problem.h"
+#include "rules/problems.h"
 #include "tables/cell.h"
 
 /* A change of the configuration and its effect are seen within this time. */
@@ -34,17 +36,16 @@ static bool author_is_intended(const struct world_cluster *wc, size_t at)
 		if (problems->leftovers[i] == at)
 			return true;
 	}
-	if (strcmp(problem->code, "node-offline") == 0)
+	if (problem->id == PROBLEM_NODE_OFFLINE)
 		return problem->severity == SEVERITY_WARNING &&
-		       !author_is_inside(wc->cluster, problem->subject);
-	return problem->by_person || strcmp(problem->code, "stonith-disabled") == 0;
+		       !author_is_inside(wc->cluster, problem->about.name);
+	return problem->by_person || problem->id == PROBLEM_STONITH_DISABLED;
 }
 
 /* Only Pacemaker's configuration has the name of the person who changed it. There is none for a stopped node, or a server of HAProxy. */
 static bool author_is_configured(const struct problem *problem)
 {
-	return strcmp(problem->code, "node-offline") != 0 &&
-	       (problem->evidence == NULL || !text_has_prefix(problem->evidence, "haproxy:"));
+	return problem->id != PROBLEM_NODE_OFFLINE && problem->haproxy == NULL;
 }
 
 static const char *author_of_change(const struct event *change, struct arena *arena)
@@ -59,32 +60,15 @@ static const char *author_of_change(const struct event *change, struct arena *ar
 	return arena_printf(arena, "%s; who it was: ssh %s last", words, said.place);
 }
 
-/* The options that cause a problem when a person sets them. */
-static const struct causing_option {
-	const char *code;
-	const char *option;
-} options[] = {
-	{ "node-standby", "standby" },
-	{ "node-maintenance", "maintenance" },
-	{ "target-role-stopped", "target-role" },
-	{ "target-role-unpromoted", "target-role" },
-	{ "resource-disabled", "target-role" },
-	{ "resource-unmanaged", "is-managed" },
-	{ "maintenance-mode", "maintenance-mode" },
-	{ "stop-all-resources", "stop-all-resources" },
-	{ "stonith-disabled", "stonith-enabled" },
-};
-
 /* The name of the changed item in events; NULL: no person can have changed it. */
 static const char *author_changed_name(const struct problem *p, struct arena *arena)
 {
-	if (strcmp(p->code, "leftover-constraint") == 0)
+	if (p->id == PROBLEM_LEFTOVER_CONSTRAINT)
 		return p->subject;
-	const struct causing_option *cause = FIND_BY(options, ARRAY_SIZE(options), code, p->code);
-	if (cause == NULL)
-		return NULL;
-	return p->subject[0] == '\0' ? cause->option
-				     : arena_printf(arena, "%s@%s", cause->option, p->subject);
+	const char *option = problem_rule_of(p->id)->option;
+	if (option == NULL || p->about.kind == THING_CLUSTER)
+		return option;
+	return arena_printf(arena, "%s@%s", option, p->about.name);
 }
 
 /* The author of the last change of the configuration, which may be another change. */
@@ -109,8 +93,8 @@ static const char *author_of_balancer(const struct world_cluster *wc, const stru
 {
 	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->instance_count; i++) {
 		const struct cluster_instance *instance = &wc->cluster->instances[i];
-		const char *prefix = arena_printf(arena, "haproxy:%s: ", instance->name);
-		if (instance->node == CLUSTER_NONE || !text_has_prefix(p->evidence, prefix))
+
+		if (instance->node == CLUSTER_NONE || !same_text(p->haproxy, instance->name))
 			continue;
 		const char *node = wc->cluster->nodes[instance->node].name;
 		if (host_check(node, strlen(node), NULL))
@@ -166,9 +150,10 @@ const char *author_words(const struct world_cluster *wc, size_t problem, struct 
 		return author_of_change(change, arena);
 	if (author_is_configured(p))
 		return author_from_events(wc, p, arena);
-	if (strcmp(p->code, "node-offline") != 0)
+	if (p->id != PROBLEM_NODE_OFFLINE)
 		return author_of_balancer(wc, p, arena);
-	return host_check(p->subject, strlen(p->subject), NULL)
-		       ? arena_printf(arena, "somebody; if the host is up: ssh %s last", p->subject)
+	const char *node = p->about.name;
+	return host_check(node, strlen(node), NULL)
+		       ? arena_printf(arena, "somebody; if the host is up: ssh %s last", node)
 		       : "somebody unknown";
 }

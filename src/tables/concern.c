@@ -7,17 +7,25 @@
 
 #include "base/same.h"
 #include "base/text.h"
-#include "model/cluster_log.h"
 #include "model/problem.h"
 #include "tables/list.h"
 #include "tables/words.h"
 
-/* The problems that change the state of all that is on a node, and of all nodes and resources. */
-#define NODE_CODES    "node-unclean|node-offline|node-maintenance"
-#define CLUSTER_CODES "maintenance-mode|stop-all-resources|no-quorum|cluster-starting|no-dc"
+/* Lists of codes end with PROBLEM_NONE. These change the state of all that is on a node, and of all nodes and resources. */
+static const enum problem_code node_codes[] = { PROBLEM_NODE_UNCLEAN, PROBLEM_NODE_OFFLINE,
+						PROBLEM_NODE_MAINTENANCE, PROBLEM_NONE };
+static const enum problem_code cluster_codes[] = { PROBLEM_MAINTENANCE_MODE,
+						   PROBLEM_STOP_ALL_RESOURCES,
+						   PROBLEM_NO_QUORUM,
+						   PROBLEM_CLUSTER_STARTING,
+						   PROBLEM_NO_DC,
+						   PROBLEM_NONE };
 
 /* The problems that stand in the place of a failed source. */
-#define SOURCE_CODES "cluster-unreachable|corosync-down|pacemaker-not-running-here"
+static const enum problem_code source_codes[] = { PROBLEM_CLUSTER_UNREACHABLE,
+						  PROBLEM_COROSYNC_DOWN,
+						  PROBLEM_PACEMAKER_NOT_RUNNING_HERE,
+						  PROBLEM_NONE };
 
 struct concerns {
 	const struct cluster *cluster;
@@ -35,18 +43,26 @@ static struct concerns concern_begin(const struct world_cluster *wc, struct aren
 				  .of = arena_array(arena, count + 1, sizeof(enum concern)) };
 }
 
-/* Most of thousands of texts do not even hold the letters. */
-static bool concern_text_names(const char *text, const char *name)
+/* Whether a thing is the one of this kind and name, or a part of it: a server is part of its backend, and on its node. */
+static bool concern_belongs_to(const struct thing *thing, enum thing_kind kind, const char *name)
 {
-	return text != NULL && strstr(text, name) != NULL && log_names(text, strlen(text), name);
+	switch (kind) {
+	case THING_NODE: return subject_thing_is(thing, kind, name) || same_text(thing->node, name);
+	case THING_RESOURCE: return same_text(subject_resource(thing), name);
+	case THING_FRONTEND:
+	case THING_BACKEND: return same_text(thing->proxy, name);
+	default: return subject_thing_is(thing, kind, name);
+	}
 }
 
-static void concern_add_named(const struct concerns *c, const char *name)
+static void concern_add_thing(const struct concerns *c, enum thing_kind kind, const char *name)
 {
-	for (size_t i = 0; name != NULL && i < c->count; i++) {
-		if (concern_text_names(c->problems[i].subject, name) ||
-		    concern_text_names(c->problems[i].text, name))
-			c->of[i] = CONCERN_OWN;
+	const struct thing *thing;
+	for (size_t i = 0; i < c->count; i++) {
+		for (size_t k = 0; (thing = problem_thing(&c->problems[i], k)) != NULL; k++) {
+			if (concern_belongs_to(thing, kind, name))
+				c->of[i] = CONCERN_OWN;
+		}
 	}
 }
 
@@ -59,19 +75,32 @@ static void concern_add_root(const struct concerns *c, size_t i)
 		c->of[i] = CONCERN_CAUSE;
 }
 
-/* Adds the first causes of the problems with one of these codes. `subject` NULL: whatever they are about. */
-static void concern_add_codes(const struct concerns *c, const char *codes, const char *subject)
+static bool concern_has_code(const struct problem *problem, const enum problem_code *codes)
+{
+	while (*codes != PROBLEM_NONE && *codes != problem->id)
+		codes++;
+	return *codes != PROBLEM_NONE;
+}
+
+/* Adds the first causes of the problems with one of these codes. The codes imply the kind of `name`; NULL: any. */
+static void concern_add_codes(const struct concerns *c, const enum problem_code *codes,
+			      const char *name)
 {
 	for (size_t i = 0; i < c->count; i++) {
-		if ((subject == NULL || same_text(c->problems[i].subject, subject)) &&
-		    text_is_choice(codes, c->problems[i].code))
+		if (concern_has_code(&c->problems[i], codes) &&
+		    (name == NULL || same_text(c->problems[i].about.name, name)))
 			concern_add_root(c, i);
 	}
 }
 
+static void concern_add_code(const struct concerns *c, enum problem_code code, const char *name)
+{
+	concern_add_codes(c, (const enum problem_code[]){ code, PROBLEM_NONE }, name);
+}
+
 /* Adds the causes of what was found, if the thing is wrong. `otherwise` has the codes that explain it if nothing was found, or is NULL. */
 static const enum concern *concern_end(const struct concerns *c, enum mark mark,
-				       const char *otherwise)
+				       const enum problem_code *otherwise)
 {
 	bool is_explained = false;
 	if (mark < MARK_UNKNOWN)
@@ -91,7 +120,24 @@ const enum concern *concern_of_name(const struct world_cluster *wc, const char *
 				    enum mark mark, struct arena *arena)
 {
 	const struct concerns c = concern_begin(wc, arena);
-	concern_add_named(&c, name);
+	const struct thing *thing;
+	for (size_t i = 0; i < c.count; i++) {
+		if (same_text(c.problems[i].subject, name))
+			c.of[i] = CONCERN_OWN;
+		for (size_t k = 0; (thing = problem_thing(&c.problems[i], k)) != NULL; k++) {
+			if (same_text(thing->name, name) || same_text(thing->node, name) ||
+			    same_text(thing->proxy, name))
+				c.of[i] = CONCERN_OWN;
+		}
+	}
+	return concern_end(&c, mark, NULL);
+}
+
+const enum concern *concern_of_thing(const struct world_cluster *wc, enum thing_kind kind,
+				     const char *name, enum mark mark, struct arena *arena)
+{
+	const struct concerns c = concern_begin(wc, arena);
+	concern_add_thing(&c, kind, name);
 	return concern_end(&c, mark, NULL);
 }
 
@@ -99,25 +145,21 @@ const enum concern *concern_of_source(const struct world_cluster *wc, const char
 				      enum mark mark, struct arena *arena)
 {
 	const struct concerns c = concern_begin(wc, arena);
-	/* Many sentences have the word "corosync", and are not about the source. */
-	for (size_t i = 0; i < c.count; i++) {
-		if (same_text(c.problems[i].subject, name))
-			c.of[i] = CONCERN_OWN;
-	}
-	return concern_end(&c, mark, SOURCE_CODES);
+	concern_add_thing(&c, THING_SOURCE, name);
+	return concern_end(&c, mark, source_codes);
 }
 
 const enum concern *concern_of_node(const struct world_cluster *wc, const struct cluster_node *node,
 				    struct arena *arena)
 {
 	const struct concerns c = concern_begin(wc, arena);
-	concern_add_named(&c, node->name);
+	concern_add_thing(&c, THING_NODE, node->name);
 	if (c.cluster->pacemaker == NULL) {
-		concern_add_codes(&c, SOURCE_CODES, NULL);
-		concern_add_codes(&c, "source-failed", "pacemaker");
+		concern_add_codes(&c, source_codes, NULL);
+		concern_add_code(&c, PROBLEM_SOURCE_FAILED, "pacemaker");
 	}
 	return concern_end(&c, nodes_table.mark(wc, (size_t)(node - c.cluster->nodes)),
-			   CLUSTER_CODES);
+			   cluster_codes);
 }
 
 static void concern_add_resource(const struct concerns *c, size_t index)
@@ -136,9 +178,9 @@ static void concern_add_place(const struct concerns *c, size_t index)
 	if (!pcmk_is_leaf(r) || (!resource->last_known && r->managed != TRI_FALSE))
 		return;
 	for (uint32_t n = 0; n < r->node_count; n++)
-		concern_add_codes(c, NODE_CODES, r->nodes[n]);
+		concern_add_codes(c, node_codes, r->nodes[n]);
 	if (r->managed == TRI_FALSE)
-		concern_add_codes(c, "maintenance-mode", "");
+		concern_add_code(c, PROBLEM_MAINTENANCE_MODE, NULL);
 }
 
 const enum concern *concern_of_resource(const struct world_cluster *wc, size_t index,
@@ -151,9 +193,9 @@ const enum concern *concern_of_resource(const struct world_cluster *wc, size_t i
 	const size_t end = resource_end(c.cluster, index);
 	/* A replica has only a number, and problems name its bundle. */
 	const bool is_replica = r->kind == PCMK_REPLICA && r->parent >= 0;
-	concern_add_named(&c, is_replica ? resources[r->parent].pcmk->id : r->id);
+	concern_add_thing(&c, THING_RESOURCE, is_replica ? resources[r->parent].pcmk->id : r->id);
 	for (size_t i = index + 1; r->kind == PCMK_GROUP && i < end; i++)
-		concern_add_named(&c, resources[i].pcmk->id);
+		concern_add_thing(&c, THING_RESOURCE, resources[i].pcmk->id);
 	if (mark < MARK_UNKNOWN)
 		return c.of;
 	for (size_t i = index; i < end; i++) {
@@ -162,7 +204,7 @@ const enum concern *concern_of_resource(const struct world_cluster *wc, size_t i
 	}
 	for (int32_t above = r->parent; above >= 0; above = resources[above].pcmk->parent)
 		concern_add_resource(&c, (size_t)above);
-	return concern_end(&c, mark, CLUSTER_CODES);
+	return concern_end(&c, mark, cluster_codes);
 }
 
 /* Adds that the HAProxy of this name takes no more connections. */
@@ -171,7 +213,7 @@ static void concern_add_full(const struct concerns *c, const char *instance)
 	const struct snapshot *snapshot = c->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		if (same_text(snapshot->sources[i].instance, instance))
-			concern_add_codes(c, "haproxy-full", snapshot->sources[i].name);
+			concern_add_code(c, PROBLEM_HAPROXY_FULL, snapshot->sources[i].name);
 	}
 }
 
@@ -186,20 +228,20 @@ static bool concern_is_down_address(const struct cluster_resource *r)
 /* Whether a problem is about an address that is down, about the group around it, its node, or the whole cluster. */
 static bool concern_explains_address(const struct cluster *cluster, const struct problem *problem)
 {
-	const bool is_of_all = strcmp(problem->code, "maintenance-mode") == 0;
+	const bool is_of_all = problem->id == PROBLEM_MAINTENANCE_MODE;
 	for (size_t i = 0; is_of_all && i < cluster->resource_count; i++) {
 		if (concern_is_down_address(&cluster->resources[i]))
 			return true;
 	}
-	const struct cluster_node *node = text_is_choice(NODE_CODES, problem->code)
-						  ? cluster_node_find(cluster, problem->subject)
+	const struct cluster_node *node = concern_has_code(problem, node_codes)
+						  ? cluster_node_find(cluster, problem->about.name)
 						  : NULL;
 	for (size_t i = 0; node != NULL && i < node->instances; i++) {
 		if (concern_is_down_address(
 			    &cluster->resources[cluster->placed[node->first_placed + i]]))
 			return true;
 	}
-	const size_t first = cluster_resource_first(cluster, problem->said.name);
+	const size_t first = cluster_resource_first(cluster, subject_resource(&problem->about));
 	if (first == CLUSTER_NONE || !words_resource_has_problem(cluster, first, problem))
 		return false;
 	for (size_t i = first, end = resource_end(cluster, first); i < end; i++) {
@@ -222,7 +264,7 @@ static void concern_add_addresses(const struct concerns *c)
 static void concern_add_server(const struct concerns *c, const struct cluster_proxy *server)
 {
 	if (server->node != CLUSTER_NONE && node_is_away(&c->cluster->nodes[server->node]))
-		concern_add_codes(c, NODE_CODES, c->cluster->nodes[server->node].name);
+		concern_add_codes(c, node_codes, c->cluster->nodes[server->node].name);
 }
 
 const enum concern *concern_of_service(const struct world_cluster *wc,
@@ -231,12 +273,12 @@ const enum concern *concern_of_service(const struct world_cluster *wc,
 	const struct concerns c = concern_begin(wc, arena);
 	const enum mark mark = service_mark(wc, service);
 	const enum reach reach = service_reach(wc, service);
-	concern_add_named(&c, service->name);
-	concern_add_named(&c, service->backend);
+	concern_add_thing(&c, THING_FRONTEND, service->name);
+	concern_add_thing(&c, THING_BACKEND, service->backend);
 	if (reach == REACH_FULL)
 		concern_add_full(&c, service->instance);
 	else if (reach == REACH_UNSEEN)
-		concern_add_codes(&c, "no-quorum", NULL);
+		concern_add_code(&c, PROBLEM_NO_QUORUM, NULL);
 	else if (reach != REACH_WELL)
 		concern_add_addresses(&c);
 	for (size_t i = 0; mark >= MARK_UNKNOWN && i < service->servers_total; i++)
@@ -251,9 +293,11 @@ const enum concern *concern_of_proxy(const struct world_cluster *wc, size_t inde
 	const struct cluster_proxy *proxy = &c.cluster->proxies[index];
 	const struct hap_row *row = proxy->row;
 	const enum mark mark = hap_mark(row);
-	const bool has_name = row->type == HAP_SERVER || row->type == HAP_LISTENER;
-	concern_add_named(&c, has_name ? arena_printf(arena, "%s/%s", row->proxy, row->name)
-				       : row->proxy);
+	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
+		concern_add_thing(&c, row->type == HAP_SERVER ? THING_SERVER : THING_LISTENER,
+				  arena_printf(arena, "%s/%s", row->proxy, row->name));
+	else
+		concern_add_thing(&c, THING_FRONTEND, row->proxy);
 	if (mark >= MARK_UNKNOWN && row->type == HAP_SERVER)
 		concern_add_server(&c, proxy);
 	else if (mark >= MARK_UNKNOWN)

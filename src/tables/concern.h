@@ -9,19 +9,23 @@
 #include <stddef.h>
 
 #include "base/arena.h"
+#include "model/subject.h"
 #include "model/world.h"
 
 enum concern {
 	CONCERN_NONE = 0,
-	CONCERN_OWN, /* the problem names the thing */
+	CONCERN_OWN, /* the problem is about the thing, or concerns it */
 	CONCERN_CAUSE, /* it does not, but it is why the thing is marked as wrong */
 };
 
 /* Each returns one value for each of wc->problems, in the arena. A cause comes before its effects, as it does there. */
 
-/* For anything that problems know by a name. `mark` is that of its page. */
+/* For a page that has only a name, and not its kind: that of an event, or of a row that has gone. `mark` is that of the page. */
 const enum concern *concern_of_name(const struct world_cluster *wc, const char *name,
 				    enum mark mark, struct arena *arena);
+
+const enum concern *concern_of_thing(const struct world_cluster *wc, enum thing_kind kind,
+				     const char *name, enum mark mark, struct arena *arena);
 
 const enum concern *concern_of_source(const struct world_cluster *wc, const char *name,
 				      enum mark mark, struct arena *arena);

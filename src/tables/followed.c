@@ -23,7 +23,7 @@ static bool followed_belongs(const struct crowd *crowd, const struct problem *pr
 			     enum likeness *likeness)
 {
 	*likeness = sentence_compare(&crowd->first->said, &problem->said);
-	return strcmp(crowd->first->code, problem->code) == 0 && *likeness != UNLIKE &&
+	return crowd->first->id == problem->id && *likeness != UNLIKE &&
 	       (crowd->likeness == UNLIKE || crowd->likeness == *likeness);
 }
 
@@ -65,24 +65,28 @@ static struct followed followed_make_line(const struct crowd *crowd, struct aren
 
 static bool followed_is_lost(const struct problem *effect)
 {
-	return strcmp(effect->code, "resource-not-promoted") == 0 ||
-	       (strcmp(effect->code, "resource-stopped") == 0 && effect->said.verb == VERB_WAS);
+	return effect->id == PROBLEM_RESOURCE_NOT_PROMOTED ||
+	       (effect->id == PROBLEM_RESOURCE_STOPPED && effect->was_lost);
 }
 
 /* The causes whose sentence can include an effect: a lost node names the resources that are down, a node counts its servers, and a
  * failed resource names the action. */
-#define INCLUDING_CODES "node-unclean|node-servers-down|resource-failed"
+static bool followed_can_include(const struct problem *cause)
+{
+	return cause->id == PROBLEM_NODE_UNCLEAN || cause->id == PROBLEM_NODE_SERVERS_DOWN ||
+	       cause->id == PROBLEM_RESOURCE_FAILED;
+}
 
 bool followed_repeats(const struct followed *followed, const struct problem *cause)
 {
 	const struct problem *first = followed->first;
-	if (strcmp(cause->code, "node-unclean") == 0)
+	if (cause->id == PROBLEM_NODE_UNCLEAN)
 		return followed_is_lost(first);
-	if (strcmp(cause->code, "node-servers-down") == 0)
+	if (cause->id == PROBLEM_NODE_SERVERS_DOWN)
 		return first->kind == PROBLEM_SIGN;
-	return strcmp(cause->code, "resource-failed") == 0 && followed->count == 1 &&
-	       strcmp(first->code, "failed-action") == 0 &&
-	       same_text(first->said.name, cause->said.name) &&
+	return cause->id == PROBLEM_RESOURCE_FAILED && followed->count == 1 &&
+	       first->id == PROBLEM_FAILED_ACTION &&
+	       subject_thing_is(&first->about, THING_RESOURCE, cause->about.name) &&
 	       same_text(first->said.place, cause->said.place);
 }
 
@@ -123,7 +127,7 @@ size_t followed_count(const struct problems *problems, size_t cause)
 {
 	const struct problem *problem = &problems->items[cause];
 	size_t left = problem_effects_end(problems, cause) - cause - 1;
-	if (left == 0 || !text_is_choice(INCLUDING_CODES, problem->code))
+	if (left == 0 || !followed_can_include(problem))
 		return left;
 	struct followed followed[FOLLOWED_MAX];
 	struct arena *arena = arena_new();

@@ -69,7 +69,8 @@ static bool links_peer_is_lost(const struct world_cluster *wc, const struct coro
 				   : peer_name(wc, link);
 	for (size_t i = 0; name != NULL && wc->problems != NULL && i < wc->problems->count; i++) {
 		const struct problem *problem = &wc->problems->items[i];
-		if (same_text(problem->code, "link-all-down") && same_text(problem->subject, name))
+		if (problem->id == PROBLEM_LINK_ALL_DOWN &&
+		    subject_thing_is(&problem->about, THING_NODE, name))
 			return problem->severity == SEVERITY_CRITICAL;
 	}
 	return false;

@@ -32,15 +32,14 @@ const char *problem_card_known(const struct problem *problem, int64_t now_ms, st
 static bool problem_card_is_of(const struct world_cluster *wc, const struct event *event,
 			       const struct problem *problem)
 {
-	const size_t len = strcspn(problem->subject, "@");
-	if (strncmp(event->subject, problem->subject, len) == 0 && event->subject[len] == '\0')
+	if (strcmp(event->subject, text_or(problem->about.name, problem->subject)) == 0)
 		return true;
 	const struct pacemaker *pacemaker = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
 	size_t i = !problem->lacks_reason || pacemaker == NULL
 			   ? CLUSTER_NONE
 			   : cluster_resource_first(wc->cluster, event->subject);
-	return i != CLUSTER_NONE &&
-	       same_text(pacemaker->resources[pcmk_unit(pacemaker, i)].id, problem->subject);
+	return i != CLUSTER_NONE && same_text(pacemaker->resources[pcmk_unit(pacemaker, i)].id,
+					      subject_resource(&problem->about));
 }
 
 /* The event of a log that explains why a problem began, if it is newer than `begin`; else `begin`. NULL: all was well again
@@ -136,6 +135,7 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 	if (clock_stands() || (problem->command == NULL && problem->otherwise == NULL))
 		return card;
 	const bool undoes = problem_card_undoes(problem, card.by);
+	card.undoes = undoes;
 	card.step = undoes ? "undo" : "next";
 	char place[128];
 	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));

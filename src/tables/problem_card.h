@@ -20,6 +20,7 @@ struct problem_card {
 	const char *why; /* the reason in the nodes' logs, if these were read for the events */
 	const char *by; /* the person whose work the command would undo */
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
+	bool undoes; /* the command undoes a person's work */
 	const char *command;
 	const char *note; /* after the command: "(if a mistake)" */
 	const char *otherwise; /* other steps, or the only ones: see problem_otherwise_words() */

@@ -8,26 +8,17 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "changes/history.h"
-#include "model/cluster_log.h"
 #include "model/problem.h"
 #include "wording/sentence.h"
-
-/* The code of the rule under which a history stores the begin of an operation. */
-#define PENDING_CODE "operation-pending-long"
 
 /* Pacemaker repeats the fencing of a lost node within minutes: an older failure belongs to another loss. */
 #define TRIES_MS ((int64_t)3600 * 1000)
 
-static bool recovery_is_named(const char *text, const char *name)
-{
-	return log_names(text, strlen(text), name);
-}
-
-/* Whether a problem or one of its effects, which follow it in the list, names a resource. */
+/* Whether a problem or one of its effects, which follow it in the list, is about a resource. */
 static bool recovery_has_resource(const struct problems *problems, size_t cause, const char *id)
 {
 	for (size_t i = cause, end = problem_effects_end(problems, cause); i < end; i++) {
-		if (recovery_is_named(problems->items[i].subject, id))
+		if (same_text(subject_resource(&problems->items[i].about), id))
 			return true;
 	}
 	return false;
@@ -45,9 +36,10 @@ static int64_t recovery_pending_since(const struct world_cluster *wc, const char
 	int64_t since = -1;
 	for (size_t i = 0; i < problems->held_count && wc->history != NULL; i++) {
 		const struct problem_held *held = &problems->held[i];
-		if (strcmp(held->code, PENDING_CODE) == 0 && recovery_is_named(held->subject, id))
-			since = recovery_earlier(
-				since, history_seen_ms(wc->history, held->code, held->subject));
+		if (held->id == PROBLEM_OPERATION_PENDING_LONG && same_text(held->resource, id))
+			since = recovery_earlier(since, history_seen_ms(wc->history,
+									problem_code_name(held->id),
+									held->subject));
 	}
 	return since;
 }
@@ -102,11 +94,11 @@ const struct statement *recovery_statement(const struct world_cluster *wc, size_
 	if (problem->under_way)
 		return NULL;
 	/* Resources of a lost node are started on other nodes. */
-	bool of_node = cluster_node_find(wc->cluster, problem->subject) != NULL;
-	bool active = of_node && pcmk_fencing_of(pacemaker, problem->subject, "pending") != NULL;
+	const char *node = subject_node(&problem->about);
+	bool of_node = cluster_node_find(wc->cluster, node) != NULL;
+	bool active = of_node && pcmk_fencing_of(pacemaker, node, "pending") != NULL;
 	struct statement said = recovery_describe(
-		of_node, active,
-		active && recovery_has_failed_before(pacemaker, problem->subject, now_ms));
+		of_node, active, active && recovery_has_failed_before(pacemaker, node, now_ms));
 	int64_t since = active ? problem->since_ms : -1;
 	for (size_t i = 0; i < pacemaker->resource_count; i++) {
 		const struct pcmk_resource *r = &pacemaker->resources[i];

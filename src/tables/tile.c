@@ -147,7 +147,10 @@ static const char *tile_resource_words(const struct world_cluster *wc, size_t in
 	const char *word = resource_state_word(wc, index, scratch);
 	if (tile_must_stop(wc->cluster, index))
 		return arena_printf(arena, "%s, must stop", word);
-	if (!resource_is_only_unmanaged(wc->cluster, index) || strstr(word, "unmanaged") != NULL)
+	/* The state of a managed group or clone counts its unmanaged members. */
+	const struct pcmk_resource *r = wc->cluster->resources[index].pcmk;
+	const bool is_counted = !pcmk_is_leaf(r) && r->managed != TRI_FALSE;
+	if (is_counted || !resource_is_only_unmanaged(wc->cluster, index))
 		return arena_strdup(arena, word);
 	return arena_printf(arena, "%s, unmanaged", word);
 }
@@ -233,7 +236,7 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	/* The statement includes similar problems. */
 	const struct statement *said =
 		problem_statement(wc->problems, (size_t)(verdict.worst - wc->problems->items));
-	const struct problem_rule *rule = problem_rule_find(verdict.worst->code);
+	const struct problem_rule *rule = problem_rule_of(verdict.worst->id);
 	tile.brief = rule == NULL ? NULL : rule->brief;
 	const char *users = wc->problems->users;
 	tile.text = tile_add_users(sentence_whole(said, arena), users, arena);

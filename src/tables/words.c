@@ -89,7 +89,7 @@ static bool is_stopped_guest(const struct cluster *cluster, const struct pcmk_no
 		return false;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (strcmp(r->id, node->container) == 0)
+		if (same_text(r->id, node->container))
 			return pcmk_is_disabled(r);
 	}
 	return false;
@@ -142,7 +142,7 @@ enum mark words_node_mark(const struct world_cluster *wc, const struct cluster_n
 	for (size_t i = 0; mark == MARK_WARNING && i < count && i < JUDGED_MOST; i++) {
 		const struct problem *problem = &wc->problems->items[i];
 		if (problem->severity == SEVERITY_CRITICAL &&
-		    strcmp(problem->subject, node->name) == 0)
+		    subject_thing_is(&problem->about, THING_NODE, node->name))
 			mark = MARK_CRITICAL;
 	}
 	return mark;
@@ -153,7 +153,7 @@ bool words_application_is_shaken(const struct world_cluster *wc, const struct ap
 	const struct problems *problems = wc->problems;
 	bool is_down = problems != NULL && application_severity(a) == SEVERITY_CRITICAL;
 	for (size_t i = 0; is_down && i < problems->held_count; i++) {
-		if (strcmp(problems->held[i].subject, a->resource) == 0)
+		if (same_text(problems->held[i].resource, a->resource))
 			return true;
 	}
 	return false;

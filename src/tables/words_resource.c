@@ -121,9 +121,10 @@ static const char *sum_word(const struct resource_sum *sum, bool managed, bool i
 /* Whether a problem says of a resource that it is down: as what it is about, or as what people miss by it. */
 static bool words_resource_missed(const struct problem *problem, const char *id)
 {
-	bool missed = strcmp(problem->subject, id) == 0;
-	for (size_t i = 0; i < problem->said.missed.count && !missed; i++)
-		missed = strcmp(problem->said.missed.items[i], id) == 0;
+	bool missed =
+		problem->about.node == NULL && same_text(subject_resource(&problem->about), id);
+	for (size_t i = 0; i < problem->down.count && !missed; i++)
+		missed = subject_thing_is(&problem->down.items[i], THING_RESOURCE, id);
 	return missed && problem->severity == SEVERITY_CRITICAL;
 }
 
@@ -252,22 +253,11 @@ enum mark resource_mark(const struct cluster *cluster, size_t index)
 bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 				const struct problem *problem)
 {
-	/* A service or a node may have the name of a resource. */
-	static const char *const codes[] = {
-		"resource-",    "failed-action", "fail-count-",
-		"target-role-", "operation-",    "leftover-constraint"
-	};
 	const struct cluster_resource *r = &cluster->resources[index];
-	const char *place = problem->said.place;
-	if (r->pcmk->id == NULL || !same_text(problem->said.name, r->pcmk->id))
+	const char *place = text_or(problem->about.node, problem->said.place);
+	if (!subject_thing_is(&problem->about, THING_RESOURCE, r->pcmk->id))
 		return false;
-	if (strchr(r->key, '@') != NULL && place != NULL && !pcmk_is_on(r->pcmk, place))
-		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(codes); i++) {
-		if (text_has_prefix(problem->code, codes[i]))
-			return true;
-	}
-	return false;
+	return strchr(r->key, '@') == NULL || place == NULL || pcmk_is_on(r->pcmk, place);
 }
 
 const struct application *words_resource_find_critical(const struct world_cluster *wc, size_t index)

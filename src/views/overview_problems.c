@@ -223,7 +223,7 @@ static void add_consequences(struct page *page, const struct problems *problems,
 	}
 	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
 	if (count > 0 && problems->users != NULL &&
-	    strcmp(problems->items[cause].code, "no-quorum") == 0) {
+	    problems->items[cause].id == PROBLEM_NO_QUORUM) {
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "so", ROLE_DIM, WORDS_INDENT,
 			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,

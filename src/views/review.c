@@ -92,8 +92,11 @@ static bool review_is_unfinished(const void *state)
 /* Whether the finding is listed among the problems. */
 static bool review_is_problem(const struct problems *problems, const struct finding *finding)
 {
-	return problems != NULL &&
-	       FIND_BY(problems->items, problems->count, code, finding->problem) != NULL;
+	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
+		if (problems->items[i].id == finding->problem)
+			return true;
+	}
+	return false;
 }
 
 static void review_add_more(struct page *page, const char *label, const char *text)

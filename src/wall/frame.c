@@ -98,7 +98,7 @@ static struct header header_of_cluster(const struct picture *picture, const stru
 		header.plain = arena_printf(picture->arena, "%s: %s", header.text,
 					    sentence_head(&verdict.worst->said, picture->arena));
 	const struct problem_rule *rule =
-		verdict.worst == NULL ? NULL : problem_rule_find(verdict.worst->code);
+		verdict.worst == NULL ? NULL : problem_rule_of(verdict.worst->id);
 	/* The first page has the problem in block letters itself. */
 	if (wc != NULL && rule != NULL && !header.is_known)
 		header.aside = page == &front_page ? frame_header_name(wc) : rule->brief;

@@ -48,6 +48,7 @@ struct trouble {
 	bool users_whole; /* … in all words, and not in short */
 	const char *text;
 	int lines; /* of plain text */
+	bool is_sentence; /* `text` begins with the whole sentence of `said` */
 	const char *cost; /* what people lose, in plain lines of its own; or NULL */
 	int cost_lines;
 	const char *step; /* "next" or "undo" … */
@@ -130,20 +131,20 @@ static const char *troubles_short_form(const struct trouble *trouble,
 				       struct arena *arena)
 {
 	const char *name = trouble->said->name;
-	const char *rest = strchr(rule->brief, ' ');
+
 	size_t others = trouble->said->also.count;
-	if (!rule->names_thing || name == NULL || rest == NULL)
+	if (rule->brief_state == NULL || name == NULL)
 		return rule->brief;
 	if (others > 0) {
 		struct bigtext big;
-		const char *plural = arena_printf(arena, "%.*sS%s", (int)(rest - rule->brief),
-						  rule->brief, rest);
+		const char *plural = rule->brief_plural;
 		const char *counted = arena_printf(arena, "%zu %s", others + 1, plural);
 		return bigtext_fit(&big, counted, width, BIG_LEAST, 1, false) ? counted : plural;
 	}
-	if (text_width(name) > NAME_MOST || text_width(name) + text_width(rest) > SHORT_MOST)
+	if (text_width(name) > NAME_MOST ||
+	    text_width(name) + 1 + text_width(rule->brief_state) > SHORT_MOST)
 		return rule->brief;
-	return arena_printf(arena, "%s%s", name, rest);
+	return arena_printf(arena, "%s %s", name, rule->brief_state);
 }
 
 /* The short form with its age, which shows that a problem was forgotten: "BATCH FAILED 31 DAYS". NULL: it is not that old. */
@@ -160,10 +161,10 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 	/* Others on its line may be new, and a status without operations dates a resource that is down by a failure that it may have
 	 * survived. */
 	if (age_ms < 2 * DAY_LENGTH_MS || problem->over || trouble->said->also.count > 0 ||
-	    strcmp(problem->code, "resource-stopped") == 0)
+	    problem->id == PROBLEM_RESOURCE_STOPPED)
 		return NULL;
 	const int days = (int)(age_ms / DAY_LENGTH_MS);
-	if (strcmp(problem->code, "maintenance-mode") != 0)
+	if (problem->id != PROBLEM_MAINTENANCE_MODE)
 		return arena_printf(picture->arena, "%s %d DAYS",
 				    troubles_short_form(trouble, rule, width, picture->arena),
 				    days);
@@ -189,14 +190,14 @@ static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_
 				  const struct picture *picture, int width, int lines)
 {
 	const char *name = trouble->said->name;
-	if (!rule->names_thing || name == NULL || trouble->said->also.count > 0 ||
+	if (rule->brief_state == NULL || name == NULL || trouble->said->also.count > 0 ||
 	    text_width(name) > NAME_MOST)
 		return false;
 	/* "CONTROLLER-2 OFFLINE" is too long for 80 columns. */
-	const char *const states[] = { strchr(rule->brief, ' '),
-				       strcmp(rule->code, "node-offline") == 0 ? " OUT" : NULL };
+	const char *const states[] = { rule->brief_state,
+				       rule->id == PROBLEM_NODE_OFFLINE ? "OUT" : NULL };
 	for (size_t i = 0; i < ARRAY_SIZE(states) && states[i] != NULL; i++) {
-		const char *form = arena_printf(picture->arena, "%s%s", name, states[i]);
+		const char *form = arena_printf(picture->arena, "%s %s", name, states[i]);
 		if (bigtext_squeeze(&trouble->big, form, width, lines, picture->ascii))
 			return true;
 	}
@@ -209,7 +210,7 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 		     int most)
 {
 	const char *head = sentence_head(trouble->said, picture->arena);
-	const struct problem_rule *rule = problem_rule_find(trouble->problem->code);
+	const struct problem_rule *rule = problem_rule_of(trouble->problem->id);
 	int room = width - SPACE_SIGN;
 	const char *aged = rule == NULL ? NULL : troubles_aged_form(trouble, rule, picture, room);
 	if (bigtext_squeeze(&trouble->big, aged, room, lines, picture->ascii))
@@ -377,8 +378,10 @@ static void choose_text(const struct plan *plan, const struct picture *picture, 
 		struct trouble *trouble = &plan->items[i];
 		const char *rest = sentence_rest(trouble->said, picture->arena);
 		bool has_second = trouble->rest.height > 0 || trouble->users != NULL;
-		if (trouble->big.height > 0 && trouble->whole && !has_second && rest[0] != '\0')
-			trouble->text = troubles_add_effects(trouble, rest, picture, width);
+		if (trouble->big.height == 0 || !trouble->whole || has_second || rest[0] == '\0')
+			continue;
+		trouble->text = troubles_add_effects(trouble, rest, picture, width);
+		trouble->is_sentence = false;
 	}
 }
 
@@ -431,6 +434,7 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 		return; /* block letters say it, and no name is cut for it */
 	const char *said = sentence_within(trouble->said, room - text_width(users), arena);
 	trouble->text = arena_printf(arena, "%s%s%s", said, dot, users);
+	trouble->is_sentence = false;
 }
 
 /* What to do about the gravest one, where there is a line for it; a command that is cut cannot be typed. Returns the lines that it takes. */
@@ -453,7 +457,7 @@ static int add_next(const struct plan *plan, const struct picture *picture, int 
 	if (card.command != NULL && card.note != NULL &&
 	    troubles_step_lines(trouble->next, card.note, width) == trouble->next_lines)
 		trouble->note = card.note;
-	else if (strcmp(card.step, "undo") == 0)
+	else if (card.undoes)
 		trouble->step = "undo?"; /* without its condition it would be read as an order */
 	return trouble->next_lines;
 }
@@ -507,8 +511,7 @@ static void troubles_shorten(const struct plan *plan, const struct picture *pict
 	for (int i = 0; i < plan->count; i++) {
 		struct trouble *trouble = &plan->items[i];
 		const int room = troubles_text_width(trouble, picture, width);
-		if (trouble->lines == 1 && text_width(trouble->text) > room &&
-		    text_has_prefix(trouble->text, sentence_whole(trouble->said, picture->arena)))
+		if (trouble->lines == 1 && text_width(trouble->text) > room && trouble->is_sentence)
 			trouble->text = sentence_within(trouble->said, room, picture->arena);
 	}
 }
@@ -540,6 +543,7 @@ static struct plan make_plan(const struct picture *picture, int width, int heigh
 	for (int i = 0; i < plan.count; i++) {
 		plan.items[i].lines = 1;
 		plan.items[i].text = trouble_text(&plan.items[i], picture, width);
+		plan.items[i].is_sentence = !is_acked(plan.items[i].problem);
 	}
 	int spare = height - plan.count;
 	if (spare <= first_room(height)) {
@@ -674,7 +678,7 @@ static bool is_gone(const struct picture *picture)
 /* What somebody knows of is dimmed, and what is old; not that it is old. */
 static enum role trouble_role(const struct problem *problem, bool gone)
 {
-	bool old = gone && strcmp(problem->code, "cluster-unreachable") != 0;
+	bool old = gone && problem->id != PROBLEM_CLUSTER_UNREACHABLE;
 	return old || is_acked(problem) ? ROLE_DIM
 					: role_of_sign(mark_of_severity(problem->severity));
 }

@@ -6,14 +6,14 @@
 #include "base/attr.h"
 #include "support/test.h"
 
-static const struct thing plane[] = {
+static const struct fake_row plane[] = {
 	{ "web", 3, 0, MARK_OK },         { "web-b", 2, 1, MARK_OK },
 	{ "web-a", 9, 1, MARK_CRITICAL }, { "web-a-x", 1, 2, MARK_OK },
 	{ "db", 7, 0, MARK_OK },          { "db-2", -1, 1, MARK_OK },
 	{ "db-1", 10, 1, MARK_WARNING },  { "alone", 5, 0, MARK_OFF },
 };
 
-const struct thing *things = plane;
+const struct fake_row *things = plane;
 size_t thing_count = ARRAY_SIZE(plane);
 size_t thing_gets;
 

@@ -7,7 +7,7 @@
 
 #include "tables/table.h"
 
-struct thing {
+struct fake_row {
 	const char *name;
 	int64_t size; /* -1 not known */
 	int depth;
@@ -15,7 +15,7 @@ struct thing {
 };
 
 /* What the table has now; a test may put its own there. */
-extern const struct thing *things;
+extern const struct fake_row *things;
 extern size_t thing_count;
 extern size_t thing_gets; /* calls of the getter of names */
 

@@ -84,9 +84,21 @@ static void a_problem_of_the_whole_is_about_the_cluster(void **state)
 static void a_problem_is_of_the_haproxy_that_has_it(void **state)
 {
 	static const struct problem items[] = {
-		{ .code = "server-down", .subject = "api/web1", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "server-flapping", .subject = "api/web1", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "server-maint", .subject = "api/web1", .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_SERVER_DOWN,
+		  .about = { .kind = THING_SERVER, .name = "api/web1" },
+		  .code = "server-down",
+		  .subject = "api/web1",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_SERVER_FLAPPING,
+		  .about = { .kind = THING_SERVER, .name = "api/web1" },
+		  .code = "server-flapping",
+		  .subject = "api/web1",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_SERVER_MAINT,
+		  .about = { .kind = THING_SERVER, .name = "api/web1" },
+		  .code = "server-maint",
+		  .subject = "api/web1",
+		  .cause = PROBLEM_NO_CAUSE },
 	};
 	static const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	struct builder *b = builder_new();
@@ -126,8 +138,14 @@ static void a_problem_is_of_the_haproxy_that_has_it(void **state)
 static void a_problem_of_several_haproxies_is_about_each(void **state)
 {
 	static const struct problem items[] = {
-		{ .code = "server-down", .subject = "api/web1", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "server-down-but-started",
+		{ .id = PROBLEM_SERVER_DOWN,
+		  .about = { .kind = THING_SERVER, .name = "api/web1" },
+		  .code = "server-down",
+		  .subject = "api/web1",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_SERVER_DOWN_BUT_STARTED,
+		  .about = { .kind = THING_SERVER, .name = "api/web1" },
+		  .code = "server-down-but-started",
 		  .subject = "api/web1",
 		  .cause = PROBLEM_NO_CAUSE },
 	};
@@ -156,8 +174,16 @@ static void a_problem_of_several_haproxies_is_about_each(void **state)
 static void a_connection_is_not_its_remote_node(void **state)
 {
 	static const struct problem items[] = {
-		{ .code = "resource-failed", .subject = "rem1", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "node-offline", .subject = "rem1", .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_RESOURCE_FAILED,
+		  .about = { .kind = THING_RESOURCE, .name = "rem1" },
+		  .code = "resource-failed",
+		  .subject = "rem1",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_NODE_OFFLINE,
+		  .about = { .kind = THING_NODE, .name = "rem1" },
+		  .code = "node-offline",
+		  .subject = "rem1",
+		  .cause = PROBLEM_NO_CAUSE },
 	};
 	static const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	struct builder *b = builder_members("n1", NULL);
@@ -188,13 +214,41 @@ static void a_connection_is_not_its_remote_node(void **state)
 static void a_problem_belongs_to_the_kind_of_thing_of_its_rule(void **state)
 {
 	static const struct problem items[] = {
-		{ .code = "backend-degraded", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "frontend-full", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "resource-stopped", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "node-standby", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "ticket-not-granted", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "haproxy-reloaded", .subject = "shop", .cause = PROBLEM_NO_CAUSE },
-		{ .code = "backend-down", .subject = "mail", .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_BACKEND_DEGRADED,
+		  .about = { .kind = THING_BACKEND, .name = "shop" },
+		  .code = "backend-degraded",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_FRONTEND_FULL,
+		  .about = { .kind = THING_FRONTEND, .name = "shop" },
+		  .code = "frontend-full",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_RESOURCE_STOPPED,
+		  .about = { .kind = THING_RESOURCE, .name = "shop" },
+		  .code = "resource-stopped",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_NODE_STANDBY,
+		  .about = { .kind = THING_NODE, .name = "shop" },
+		  .code = "node-standby",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_TICKET_NOT_GRANTED,
+		  .about = { .kind = THING_TICKET, .name = "shop" },
+		  .code = "ticket-not-granted",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_HAPROXY_RELOADED,
+		  .about = { .kind = THING_HAPROXY, .name = "shop" },
+		  .code = "haproxy-reloaded",
+		  .subject = "shop",
+		  .cause = PROBLEM_NO_CAUSE },
+		{ .id = PROBLEM_BACKEND_DOWN,
+		  .about = { .kind = THING_BACKEND, .name = "mail" },
+		  .code = "backend-down",
+		  .subject = "mail",
+		  .cause = PROBLEM_NO_CAUSE },
 	};
 	static const struct problems problems = { .items = items, .count = ARRAY_SIZE(items) };
 	struct builder *b = builder_members("shop", NULL);
@@ -231,10 +285,14 @@ static void a_problem_belongs_to_the_kind_of_thing_of_its_rule(void **state)
 static void a_constraint_is_about_its_resource(void **state)
 {
 	static const struct problem items[] = {
-		{ .code = "leftover-constraint",
+		{ .id = PROBLEM_LEFTOVER_CONSTRAINT,
+		  .about = { .kind = THING_RESOURCE, .name = "vip" },
+		  .code = "leftover-constraint",
 		  .subject = "cli-ban-vip-on-n2",
 		  .cause = PROBLEM_NO_CAUSE },
-		{ .code = "leftover-constraint",
+		{ .id = PROBLEM_LEFTOVER_CONSTRAINT,
+		  .about = { .kind = THING_RESOURCE, .name = "vip" },
+		  .code = "leftover-constraint",
 		  .subject = "cli-prefer-vip",
 		  .cause = PROBLEM_NO_CAUSE },
 	};

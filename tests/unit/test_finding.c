@@ -12,6 +12,8 @@
 
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,
+	  .id = PROBLEM_NODE_UNCLEAN,
+	  .about = { .kind = THING_NODE, .name = "n1" },
 	  .code = "node-unclean",
 	  .subject = "n1",
 	  .text = "n1 is unclean",
@@ -19,6 +21,8 @@ static const struct problem items[] = {
 	  .since_ms = BUILDER_NOW_MS - 180000,
 	  .cause = PROBLEM_NO_CAUSE },
 	{ .severity = SEVERITY_WARNING,
+	  .id = PROBLEM_RESOURCE_STOPPED,
+	  .about = { .kind = THING_RESOURCE, .name = "vip" },
 	  .code = "resource-stopped",
 	  .subject = "vip",
 	  .text = "vip is stopped\033[31m",
@@ -28,6 +32,8 @@ static const struct problem items[] = {
 	  .since_ms = -1,
 	  .cause = 0 },
 	{ .severity = SEVERITY_WARNING,
+	  .id = PROBLEM_NODE_STANDBY,
+	  .about = { .kind = THING_NODE, .name = "n1" },
 	  .code = "node-standby",
 	  .subject = "n1",
 	  .text = "n1 is in standby",
@@ -130,14 +136,18 @@ static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
 
 static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 {
-	const struct problem failed = { .severity = SEVERITY_CRITICAL,
-					.code = "failed-action",
-					.subject = "vip@n1",
-					.text = "vip failed on n1 (start: error)",
-					.said.reason = "start: error",
-					.lacks_reason = true,
-					.since_ms = -1,
-					.cause = PROBLEM_NO_CAUSE };
+	const struct problem failed = {
+		.severity = SEVERITY_CRITICAL,
+		.id = PROBLEM_FAILED_ACTION,
+		.about = { .kind = THING_RESOURCE, .name = "vip", .node = "n1" },
+		.code = "failed-action",
+		.subject = "vip@n1",
+		.text = "vip failed on n1 (start: error)",
+		.said.reason = "start: error",
+		.lacks_reason = true,
+		.since_ms = -1,
+		.cause = PROBLEM_NO_CAUSE
+	};
 	const struct problems one = { .items = &failed, .count = 1 };
 	const struct event_cover cover = { .since_ms = BUILDER_NOW_MS - 3600000 };
 	struct built built = two_nodes();

@@ -26,6 +26,8 @@
 
 static const struct problem lost = {
 	.severity = SEVERITY_CRITICAL,
+	.id = PROBLEM_NODE_UNCLEAN,
+	.about = { .kind = THING_NODE, .name = "ctl2" },
 	.code = "node-unclean",
 	.subject = "ctl2",
 	.kind = PROBLEM_RISK,
@@ -44,6 +46,7 @@ static void problems_of_one_kind_are_one_line(void **state)
 	for (size_t i = 1; i < ARRAY_SIZE(items); i++)
 		items[i] = (struct problem){
 			.severity = SEVERITY_WARNING,
+			.id = PROBLEM_BACKEND_DEGRADED,
 			.code = "backend-degraded",
 			.subject = names[i - 1],
 			.kind = PROBLEM_LESS,
@@ -82,27 +85,27 @@ static void effects_on_users_are_listed_first(void **state)
 {
 	struct arena *arena = arena_new();
 	static const struct {
-		const char *code;
+		enum problem_code code;
 		enum problem_kind kind;
 		struct statement said;
 	} effects[] = {
-		{ "link-all-down",
+		{ PROBLEM_LINK_ALL_DOWN,
 		  PROBLEM_RISK,
 		  { .name = "ctl2", .verb = VERB_HAS, .state = "no connected link" } },
-		{ "votes-missing", PROBLEM_RISK, { .state = "1 of 3 votes is missing" } },
-		{ "backend-degraded",
+		{ PROBLEM_VOTES_MISSING, PROBLEM_RISK, { .state = "1 of 3 votes is missing" } },
+		{ PROBLEM_BACKEND_DEGRADED,
 		  PROBLEM_LESS,
 		  { .kind = "service",
 		    .name = "api",
 		    .verb = VERB_HAS,
 		    .state = "lost 1 server" } },
-		{ "resource-stopped",
+		{ PROBLEM_RESOURCE_STOPPED,
 		  PROBLEM_LOSS,
 		  { .name = "vip",
 		    .verb = VERB_IS,
 		    .state = "down",
 		    .reason = "probe: not installed" } },
-		{ "backend-degraded",
+		{ PROBLEM_BACKEND_DEGRADED,
 		  PROBLEM_LESS,
 		  { .kind = "service",
 		    .name = "web",
@@ -112,7 +115,7 @@ static void effects_on_users_are_listed_first(void **state)
 	struct problem items[1 + ARRAY_SIZE(effects)] = { lost };
 	for (size_t i = 0; i < ARRAY_SIZE(effects); i++)
 		items[i + 1] = (struct problem){ .severity = SEVERITY_WARNING,
-						 .code = effects[i].code,
+						 .id = effects[i].code,
 						 .kind = effects[i].kind,
 						 .subject = "",
 						 .said = effects[i].said,
@@ -133,11 +136,15 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 	struct arena *arena = arena_new();
 	struct problem items[] = {
 		{ .severity = SEVERITY_CRITICAL,
+		  .id = PROBLEM_RESOURCE_FAILED,
+		  .about = { .kind = THING_RESOURCE, .name = "db" },
 		  .code = "resource-failed",
 		  .subject = "db",
 		  .said = { .name = "db", .verb = VERB_HAS, .state = "failed", .place = "ctl1" },
 		  .cause = PROBLEM_NO_CAUSE },
 		{ .severity = SEVERITY_WARNING,
+		  .id = PROBLEM_FAILED_ACTION,
+		  .about = { .kind = THING_RESOURCE, .name = "db" },
 		  .code = "failed-action",
 		  .subject = "db",
 		  .said = { .name = "db",
@@ -145,8 +152,10 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 			    .place = "ctl1",
 			    .reason = "monitor: not running" } },
 		{ .severity = SEVERITY_WARNING,
+		  .id = PROBLEM_FAILED_ACTION,
+		  .about = { .kind = THING_RESOURCE, .name = "mail" },
 		  .code = "failed-action",
-		  .subject = "db",
+		  .subject = "mail",
 		  .said = { .name = "mail",
 			    .verb = VERB_FAILED,
 			    .place = "ctl2",
@@ -160,8 +169,8 @@ static void an_effect_that_repeats_its_cause_is_recognised(void **state)
 	assert_int_equal(followed_count(&problems, 0), 1);
 
 	/* The problem of a node includes all of its servers. */
-	items[0].code = "node-servers-down";
-	items[1].code = "server-down";
+	items[0].id = PROBLEM_NODE_SERVERS_DOWN;
+	items[1].id = PROBLEM_SERVER_DOWN;
 	items[1].kind = PROBLEM_SIGN;
 	assert_int_equal(followed_problems(&problems, 0, arena, followed), 2);
 	assert_false(followed_repeats(&followed[0], &items[0]));
@@ -207,20 +216,20 @@ static void the_verdict_is_of_the_view(void **state)
 static void a_problem_names_the_author_of_its_change(void **state)
 {
 	static const struct {
-		const char *code;
+		enum problem_code code;
 		int64_t since_ms;
 		const char *words;
-		const char *evidence;
+		const char *haproxy;
 	} cases[] = {
-		{ "node-standby", 1000000,
+		{ PROBLEM_NODE_STANDBY, 1000000,
 		  "root with crm_attribute on ctl1; who it was: ssh ctl1 last", NULL },
-		{ "server-maint", 1000000,
-		  "somebody; who was logged in: \"last\" on HAProxy's host",
-		  "haproxy:lb: web/ctl2 status=\"MAINT\"" },
-		{ "node-offline", 1000000, "somebody; if the host is up: ssh ctl2 last", NULL },
-		{ "node-standby", 1040000, "somebody unknown", NULL },
-		{ "node-standby", -1, "somebody unknown", NULL },
-		{ "node-unclean", 1000000, NULL, NULL },
+		{ PROBLEM_SERVER_MAINT, 1000000,
+		  "somebody; who was logged in: \"last\" on HAProxy's host", "lb" },
+		{ PROBLEM_NODE_OFFLINE, 1000000, "somebody; if the host is up: ssh ctl2 last",
+		  NULL },
+		{ PROBLEM_NODE_STANDBY, 1040000, "somebody unknown", NULL },
+		{ PROBLEM_NODE_STANDBY, -1, "somebody unknown", NULL },
+		{ PROBLEM_NODE_UNCLEAN, 1000000, NULL, NULL },
 	};
 	struct arena *arena = arena_new();
 	struct events *events = events_new();
@@ -235,10 +244,13 @@ static void a_problem_names_the_author_of_its_change(void **state)
 	event_list_done(&list);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct problem item = { .severity = SEVERITY_WARNING,
-					.code = cases[i].code,
+					.id = cases[i].code,
+					.about = { .kind = cases[i].haproxy == NULL ? THING_NODE
+										    : THING_SERVER,
+						   .name = "ctl2" },
 					.subject = "ctl2",
 					.text = "ctl2 is in standby",
-					.evidence = cases[i].evidence,
+					.haproxy = cases[i].haproxy,
 					.since_ms = cases[i].since_ms,
 					.cause = PROBLEM_NO_CAUSE };
 		struct problems problems = { .items = &item, .count = 1 };
@@ -286,7 +298,8 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 					    &cases[i].change);
 		events_add(events, &list, NULL, 1000000);
 		struct problem item = { .severity = SEVERITY_WARNING,
-					.code = seen ? "node-standby" : "node-offline",
+					.id = seen ? PROBLEM_NODE_STANDBY : PROBLEM_NODE_OFFLINE,
+					.about = { .kind = THING_NODE, .name = cases[i].subject },
 					.subject = cases[i].subject,
 					.since_ms = 1000000,
 					.cause = PROBLEM_NO_CAUSE };
@@ -305,15 +318,16 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 {
 	static const struct {
-		const char *code;
+		enum problem_code code;
 		const char *subject;
 		const char *words;
 	} cases[] = {
-		{ "node-standby", "n3",
+		{ PROBLEM_NODE_STANDBY, "n3",
 		  "color of n3 set to \"red\", standby of n3 set to \"on\" (root, crm_attribute on "
 		  "n1)" },
-		{ "node-standby", "n1", "somebody unknown" },
-		{ "maintenance-mode", "", "maintenance-mode set to \"true\" (eve, pcs on n2)" },
+		{ PROBLEM_NODE_STANDBY, "n1", "somebody unknown" },
+		{ PROBLEM_MAINTENANCE_MODE, "",
+		  "maintenance-mode set to \"true\" (eve, pcs on n2)" },
 	};
 	struct arena *arena = arena_new();
 	struct events *events = events_new();
@@ -339,11 +353,15 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 	events_add_past(events, &past, &cover);
 	event_list_done(&past);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		struct problem item = { .severity = SEVERITY_WARNING,
-					.code = cases[i].code,
-					.subject = cases[i].subject,
-					.since_ms = -1,
-					.cause = PROBLEM_NO_CAUSE };
+		struct problem item = {
+			.severity = SEVERITY_WARNING,
+			.id = cases[i].code,
+			.about = { .kind = cases[i].subject[0] == '\0' ? THING_CLUSTER : THING_NODE,
+				   .name = cases[i].subject },
+			.subject = cases[i].subject,
+			.since_ms = -1,
+			.cause = PROBLEM_NO_CAUSE
+		};
 		struct problems problems = { .items = &item, .count = 1 };
 		problems_find_leftovers(&problems, arena);
 		const struct world_cluster wc = { .problems = &problems, .events = events };

@@ -200,9 +200,13 @@ static void test_a_new_failure_has_the_logs_read(void **state)
 	struct io_run *run = *state;
 	const struct source pacemaker = { .kind = SOURCE_LOCAL };
 	const struct cluster_settings cluster = { 0 };
-	const struct problem failed = { .code = "failed-action",
-					.subject = "vip@n1",
-					.lacks_reason = true };
+	const struct problem failed = {
+		.id = PROBLEM_FAILED_ACTION,
+		.about = { .kind = THING_RESOURCE, .name = "vip", .node = "n1" },
+		.code = "failed-action",
+		.subject = "vip@n1",
+		.lacks_reason = true
+	};
 	const struct problems calm = { .count = 0 };
 	const struct problems one = { .items = &failed, .count = 1 };
 	struct history *history = history_new();

@@ -353,7 +353,7 @@ static void any_cluster_gives_a_well_formed_list(void **state)
 		const struct problem_rule *rules = problem_rules(&count);
 		for (size_t i = 0; i < judged.problems->count; i++) {
 			size_t r = 0;
-			while (strcmp(rules[r].code, judged.problems->items[i].code) != 0)
+			while (rules[r].id != judged.problems->items[i].id)
 				r++;
 			assert_true(judged.problems->items[i].severity <= rules[r].severity);
 		}
@@ -428,7 +428,7 @@ static void rules_are_documented_and_unique(void **state)
 	struct map codes = { 0 };
 	assert_true(count > 40);
 	for (size_t i = 0; i < count; i++) {
-		assert_true(map_add(&codes, rules[i].code, i));
+		assert_true(map_add(&codes, problem_code_name(rules[i].id), i));
 		assert_int_equal(rules[i].help[strlen(rules[i].help) - 1], '.');
 		assert_non_null(rules[i].find);
 	}

@@ -12,12 +12,16 @@
 
 static const struct problem items[] = {
 	{ .severity = SEVERITY_CRITICAL,
+	  .id = PROBLEM_NODE_UNCLEAN,
+	  .about = { .kind = THING_NODE, .name = "n1" },
 	  .code = "node-unclean",
 	  .subject = "n1",
 	  .text = "n1 is unclean",
 	  .since_ms = BUILDER_NOW_MS - 60000,
 	  .cause = PROBLEM_NO_CAUSE },
 	{ .severity = SEVERITY_WARNING,
+	  .id = PROBLEM_FAILED_ACTION,
+	  .about = { .kind = THING_RESOURCE, .name = "mail", .node = "n2" },
 	  .code = "failed-action",
 	  .subject = "mail@n2",
 	  .text = "mail failed on n2",
@@ -29,7 +33,8 @@ static const struct problem items[] = {
 static void check_pending(enum pcmk_role role, const char *pending, bool fenced,
 			  const char *of_node, const char *of_mail)
 {
-	static const struct problem_held held[] = { { "operation-pending-long", "vip" } };
+	static const struct problem_held held[] = { { PROBLEM_OPERATION_PENDING_LONG, "vip",
+						      "vip" } };
 	const struct problems problems = { .items = items,
 					   .count = ARRAY_SIZE(items),
 					   .held = held,
@@ -87,6 +92,8 @@ static void a_node_is_fenced(UNUSED void **state)
 static void a_problem_under_way_gets_no_recovery_words(UNUSED void **state)
 {
 	static const struct problem said = { .severity = SEVERITY_CRITICAL,
+					     .id = PROBLEM_NODE_UNCLEAN,
+					     .about = { .kind = THING_NODE, .name = "n1" },
 					     .code = "node-unclean",
 					     .subject = "n1",
 					     .under_way = true,

@@ -147,7 +147,7 @@ static int64_t shop_slow(struct shop *shop)
 {
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .readings = &shop->readings };
-	return served_level(served_way_find("answers-slow"), &side);
+	return served_level(served_way_find(PROBLEM_ANSWERS_SLOW), &side);
 }
 
 /* A slow report may always have been slow. */
@@ -207,7 +207,7 @@ static void shop_serve(struct shop *shop, int64_t minute, int64_t good, int64_t 
 	shop_read(shop, minute * 60000, true);
 }
 
-static int64_t shop_lost(struct shop *shop, const char *code)
+static int64_t shop_lost(struct shop *shop, enum problem_code code)
 {
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .servers = SERVERS,
@@ -222,11 +222,11 @@ static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **s
 		shop_open(&shop);
 		for (int64_t minute = 0; minute < 90; minute++) {
 			shop_serve(&shop, minute, minute < 45 ? 990 : 700, 10);
-			assert_int_equal(shop_lost(&shop, "client-errors"), 0);
+			assert_int_equal(shop_lost(&shop, PROBLEM_CLIENT_ERRORS), 0);
 		}
 		for (int64_t minute = 90; minute < 100; minute++)
 			shop_serve(&shop, minute, robot ? 700 : 100, 610);
-		assert_int_equal(shop_lost(&shop, "client-errors"), robot ? 0 : 610);
+		assert_int_equal(shop_lost(&shop, PROBLEM_CLIENT_ERRORS), robot ? 0 : 610);
 		assert_int_equal(shop_account(&shop).failed, 0);
 	}
 }
@@ -241,7 +241,7 @@ static void test_a_site_that_always_redirects_is_no_circle(UNUSED void **state)
 			count(&shop, SERVERS, HAP_REQ_TOT, redirects ? 990 : 10);
 			count(&shop, SERVERS, HAP_HRSP_3XX, redirects ? 990 : 10);
 			shop_serve(&shop, minute, redirects ? 10 : 990, 0);
-			assert_int_equal(shop_lost(&shop, "requests-redirected"),
+			assert_int_equal(shop_lost(&shop, PROBLEM_REQUESTS_REDIRECTED),
 					 always || minute < 60 ? 0 : 990);
 		}
 	}
@@ -252,12 +252,12 @@ static void test_a_site_that_always_redirects_is_no_circle(UNUSED void **state)
 static void test_clients_that_get_no_request_are_counted(UNUSED void **state)
 {
 	static const struct {
-		const char *code;
+		enum problem_code code;
 		enum hap_number number;
-	} cases[] = { { "connections-denied", HAP_DCON },
-		      { "connections-denied", HAP_DSES },
-		      { "requests-broken", HAP_HTTP2_CONNECTIONS },
-		      { "requests-broken", HAP_HTTP2_REQUESTS } };
+	} cases[] = { { PROBLEM_CONNECTIONS_DENIED, HAP_DCON },
+		      { PROBLEM_CONNECTIONS_DENIED, HAP_DSES },
+		      { PROBLEM_REQUESTS_BROKEN, HAP_HTTP2_CONNECTIONS },
+		      { PROBLEM_REQUESTS_BROKEN, HAP_HTTP2_REQUESTS } };
 	for (size_t i = 0; i < 2 * ARRAY_SIZE(cases); i++) {
 		bool robots = i % 2 == 0;
 		struct shop shop;
@@ -393,7 +393,7 @@ static void test_a_server_hangs_from_its_first_request(UNUSED void **state)
 		for (int64_t second = 0; second < 70; second++) {
 			shop_ask(&shop, 0, 1, 0);
 			shop_read(&shop, 1000 + second * 1000, second > 0);
-			assert_int_equal(shop_lost(&shop, "answers-stopped"),
+			assert_int_equal(shop_lost(&shop, PROBLEM_ANSWERS_STOPPED),
 					 second < (known ? 10 : 60) ? 0 : second);
 		}
 	}
@@ -415,7 +415,7 @@ static void test_a_hanging_database_is_no_pool(UNUSED void **state)
 		shop_ask(&shop, 0, 20, 0);
 		for (int64_t second = 200; second < 206; second++)
 			shop_read(&shop, second * 1000, true);
-		assert_int_equal(shop_lost(&shop, "answers-stopped"), ended == 0 ? 0 : 20);
+		assert_int_equal(shop_lost(&shop, PROBLEM_ANSWERS_STOPPED), ended == 0 ? 0 : 20);
 	}
 }
 

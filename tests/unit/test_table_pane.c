@@ -78,7 +78,7 @@ static void a_pane_draws_the_rows_that_are_seen(void **state)
 
 static void an_empty_table_says_why_and_how_to_see_all(void **state)
 {
-	static const struct thing well[] = { { "web", 3, 0, MARK_OK }, { "db", 1, 0, MARK_OK } };
+	static const struct fake_row well[] = { { "web", 3, 0, MARK_OK }, { "db", 1, 0, MARK_OK } };
 	struct table_pane pane;
 	struct surface s;
 	things = well;
@@ -108,8 +108,8 @@ static void a_folded_row_keeps_its_whole_name(void **state)
 {
 	struct table_pane pane;
 	struct surface s;
-	struct thing clone[] = { { "database-clone", 3, 0, MARK_OK },
-				 { "database", 1, 1, MARK_OK } };
+	struct fake_row clone[] = { { "database-clone", 3, 0, MARK_OK },
+				    { "database", 1, 1, MARK_OK } };
 	things = clone;
 	thing_count = ARRAY_SIZE(clone);
 	table_pane_init(&pane, &things_table);
@@ -209,7 +209,7 @@ static bool is_marked(struct table_pane *pane, struct surface *s, struct world *
 
 static void over_a_slow_link_a_change_is_marked_as_long(void **state)
 {
-	struct thing thing = { "web", 3, 0, MARK_OK };
+	struct fake_row thing = { "web", 3, 0, MARK_OK };
 	struct world world = { .slow_link = true };
 	struct table_pane pane;
 	struct surface s;
@@ -238,7 +238,7 @@ static void over_a_slow_link_a_change_is_marked_as_long(void **state)
 static bool is_marked_after(const char *name, enum mark mark, enum subject_kind kind,
 			    int64_t ago_ms)
 {
-	struct thing thing = { name, 3, 0, mark };
+	struct fake_row thing = { name, 3, 0, mark };
 	struct table table = things_table;
 	struct history *history = history_new();
 	const struct snapshot snapshot = { 0 };
@@ -314,7 +314,7 @@ static void draw_anew(struct table_pane *pane, struct surface *s, int64_t now_ms
 
 static void what_is_gone_gives_its_room_back(void **state)
 {
-	struct thing thing = { "web", 3, 0, MARK_OK };
+	struct fake_row thing = { "web", 3, 0, MARK_OK };
 	struct table_pane pane;
 	struct surface s;
 	things = &thing;
@@ -341,13 +341,13 @@ static void what_is_gone_gives_its_room_back(void **state)
 static void a_frame_costs_what_is_seen(void **state)
 {
 	enum { MANY = 20000 };
-	static struct thing many[MANY];
+	static struct fake_row many[MANY];
 	static char names[MANY][8];
 	struct table_pane pane;
 	struct surface s;
 	for (int i = 0; i < MANY; i++) {
 		snprintf(names[i], sizeof(names[i]), "n%d", i);
-		many[i] = (struct thing){ names[i], i, 0, MARK_OK };
+		many[i] = (struct fake_row){ names[i], i, 0, MARK_OK };
 	}
 	things = many;
 	thing_count = MANY;

@@ -166,13 +166,13 @@ static void folded_rows_hide_what_is_below(void **state)
 
 static void whether_anything_is_wrong_is_told_by_marks(void **state)
 {
-	static const struct thing well[] = {
+	static const struct fake_row well[] = {
 		{ "a", 1, 0, MARK_OK },
 		{ "b", 1, 1, MARK_OFF },
 		{ "c", 1, 0, MARK_BUSY },
 	};
-	static const struct thing unknown[] = { { "a", 1, 0, MARK_OK },
-						{ "b", 1, 1, MARK_UNKNOWN } };
+	static const struct fake_row unknown[] = { { "a", 1, 0, MARK_OK },
+						   { "b", 1, 1, MARK_UNKNOWN } };
 	assert_true(table_rows_has_wrong(*state, &things_cluster));
 	things = well;
 	thing_count = ARRAY_SIZE(well);
@@ -186,7 +186,7 @@ static void whether_anything_is_wrong_is_told_by_marks(void **state)
 
 static void the_worst_first_keeps_the_order_of_the_rest(void **state)
 {
-	static const struct thing flat[] = {
+	static const struct fake_row flat[] = {
 		{ "a", 1, 0, MARK_OK },       { "b", 1, 0, MARK_WARNING },
 		{ "c", 1, 0, MARK_CRITICAL }, { "d", 1, 0, MARK_WARNING },
 		{ "e", 1, 0, MARK_OFF },
@@ -199,7 +199,7 @@ static void the_worst_first_keeps_the_order_of_the_rest(void **state)
 
 static void trees_that_begin_deep_or_skip_a_level_are_sorted(void **state)
 {
-	static const struct thing odd[] = {
+	static const struct fake_row odd[] = {
 		{ "z", 1, 2, MARK_OK }, { "y", 1, 0, MARK_OK }, { "x", 1, 3, MARK_OK },
 		{ "w", 1, 1, MARK_OK }, { "a", 1, 0, MARK_OK },
 	};

@@ -50,6 +50,8 @@ static struct problem wrong(const char *subject, enum severity severity)
 {
 	return (struct problem){
 		.severity = severity,
+		.id = PROBLEM_NODE_OFFLINE,
+		.about = { .kind = THING_NODE, .name = subject },
 		.code = "node-offline",
 		.subject = subject,
 		.text = "a node is offline",

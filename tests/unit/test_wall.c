@@ -352,7 +352,8 @@ static void each_problem_has_a_short_form(void **state)
 		struct bigtext big;
 		if (strlen(rules[i].brief) > 16 ||
 		    !bigtext_fit(&big, rules[i].brief, 75, 4, 1, false))
-			fail_msg("%s: \"%s\" is too long", rules[i].code, rules[i].brief);
+			fail_msg("%s: \"%s\" is too long", problem_code_name(rules[i].id),
+				 rules[i].brief);
 	}
 }
 
