@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -122,6 +123,35 @@ const struct zone *zone_read(const char *name, struct arena *arena, struct error
 	else
 		unsetenv("TZ");
 	tzset();
+	return zone;
+}
+
+/* The name in the database that TZ or /etc/localtime refers to, or NULL. */
+static const char *zone_find_user_name(struct arena *arena)
+{
+	static const char directory[] = "zoneinfo/";
+	char link[256] = "";
+	const char *name = getenv("TZ");
+	if (name == NULL)
+		name = readlink("/etc/localtime", link, sizeof(link) - 1) > 0 ? link : "";
+	name += name[0] == ':';
+	const char *inside = strstr(name, directory);
+	if (inside != NULL)
+		name = inside + strlen(directory);
+	return is_known(name) ? arena_strdup(arena, name) : NULL;
+}
+
+const struct zone *zone_of_user(struct arena *arena)
+{
+	struct zone *zone = arena_alloc(arena, sizeof(*zone));
+	tzset();
+	find_spans(zone, arena);
+	zone->name = zone_find_user_name(arena);
+	const struct zone_span *last = &zone->spans[zone->count - 1];
+	if (zone->name == NULL && zone->count > 1)
+		zone->name = arena_printf(arena, "%s/%s", last->name, last[-1].name);
+	else if (zone->name == NULL)
+		zone->name = last->name;
 	return zone;
 }
 

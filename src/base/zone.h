@@ -32,6 +32,9 @@ extern const struct zone zone_utc;
  * that of the first or last. */
 const struct zone *zone_read(const char *name, struct arena *arena, struct error *err);
 
+/* The user's zone: that of TZ, else of the machine. If it has no name, it is called by its abbreviations: "CET/CEST". */
+const struct zone *zone_of_user(struct arena *arena);
+
 /* The offset that holds at a time. */
 const struct zone_span *zone_span_at(const struct zone *zone, int64_t wall_ms);
 

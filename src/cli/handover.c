@@ -248,6 +248,8 @@ static void handover_add_past(struct handover *handover, const struct settings *
 		else if (of == INCIDENT_NONE && incidents->stories.roots[i] == i)
 			handover_add_story(handover, incidents, i);
 	}
+	if (outages.timeline->assumed.is_used)
+		handover_note(handover, "%s", time_zones_describe(&outages.timeline->assumed));
 	past_outages_done(&outages);
 	for (size_t i = 0; i < past->silence_count; i++) {
 		const struct past_silence *silence = &past->silences[i];

@@ -25,7 +25,8 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 					 &outages.account);
 		watcher = uptime_scan_watcher(scan);
 	}
-	outages.timeline = timeline_make(past, span, scan == NULL ? NULL : &watcher);
+	outages.timeline =
+		timeline_make(past, span, clock_shown_zone(), scan == NULL ? NULL : &watcher);
 	/* Logs may begin before the first saved state, and end after the last. */
 	int64_t end_ms = timeline_end_ms(outages.timeline, is_open ? INT64_MAX : outages.to_ms);
 	if (end_ms == INT64_MAX)

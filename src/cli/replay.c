@@ -29,7 +29,7 @@
 static bool replay_has_events_before(const struct past *past, int64_t at_ms)
 {
 	const struct timeline_span span = { .since_ms = CLOCK_UNKNOWN, .until_ms = past->from_ms };
-	struct timeline *timeline = timeline_make(past, &span, NULL);
+	struct timeline *timeline = timeline_make(past, &span, clock_shown_zone(), NULL);
 	bool has_earlier = timeline->count > 0 && timeline->events[0].at_ms / 1000 <= at_ms / 1000;
 	timeline_free(timeline);
 	return has_earlier;
@@ -105,6 +105,8 @@ int replay_run(const struct settings *settings)
 	if (settings->word_count == 0)
 		like = settings->clusters[0];
 	struct replay *replay = replay_new(past, &like, settings_bool(settings, OPT_ESC_ENDS));
+	if (replay_zone_note(replay) != NULL)
+		fprintf(stderr, "holter: %s\n", replay_zone_note(replay));
 	if (!replay_find_moment(replay, past, settings, &err)) {
 		error_tell(&err, EXIT_FAILURE);
 	} else if (isatty(STDOUT_FILENO)) {

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 
 #include "archives/past.h"
+#include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -26,17 +28,19 @@ struct logs_line {
 struct replay_logs {
 	struct bytes text;
 	struct vec lines; /* struct logs_line */
+	struct time_zones offsets; /* as the logs so far show them */
+	struct assumed_zone assumed;
 };
 
 /* A line without a time belongs to the line before it. */
-static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_t until_ms,
-				  const struct zone *zone)
+static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_t until_ms)
 {
 	const char *text = logs->text.data + begin;
 	const char *end = logs->text.data + logs->text.len;
 	struct log_clock clock;
 	struct logs_line *last = NULL;
-	log_clock_begin(&clock, text, (size_t)(end - text), until_ms, zone);
+	log_clock_begin(&clock, text, (size_t)(end - text), until_ms,
+			time_zones_zone(&logs->offsets), &logs->assumed);
 	while (text < end) {
 		struct log_line split;
 		const struct log_piece line = log_next_line(&text, end);
@@ -48,11 +52,11 @@ static void replay_logs_add_lines(struct replay_logs *logs, size_t begin, int64_
 		if (last != NULL)
 			last->len += (size_t)(text - line.s);
 	}
+	log_clock_share_zone(&clock, &logs->offsets);
 	log_clock_done(&clock);
 }
 
-static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index,
-			    const struct zone *zone)
+static void replay_logs_add(struct replay_logs *logs, const struct past *past, size_t index)
 {
 	struct error err;
 	struct bytes text = { 0 };
@@ -65,8 +69,7 @@ static void replay_logs_add(struct replay_logs *logs, const struct past *past, s
 		if (text.data[text.len - 1] != '\n')
 			bytes_append(&logs->text, "\n", 1);
 		/* The time of the file, with a day's margin because its zone is unknown. */
-		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + CLOCK_DAY_MS,
-				      zone);
+		replay_logs_add_lines(logs, begin, past->documents[index].at_ms + CLOCK_DAY_MS);
 	}
 	bytes_done(&text);
 }
@@ -86,16 +89,22 @@ void replay_logs_free(struct replay_logs *logs)
 		return;
 	bytes_done(&logs->text);
 	vec_done(&logs->lines);
+	time_zones_done(&logs->offsets);
+	arena_free(logs->assumed.arena);
 	free(logs);
 }
 
 struct replay_logs *replay_logs_new(const struct past *past, const struct zone *zone)
 {
 	struct replay_logs *logs = xcalloc(1, sizeof(*logs));
-	for (size_t i = 0; i < past->document_count; i++) {
-		enum past_form form = past->documents[i].form;
-		if (form == PAST_LOG || form == PAST_JOURNAL || form == PAST_COROSYNC_LOG)
-			replay_logs_add(logs, past, i, zone);
+	/* The journal comes first, since it mostly names its zone. */
+	static const enum past_form forms[] = { PAST_JOURNAL, PAST_LOG, PAST_COROSYNC_LOG };
+	logs->assumed = time_zones_assume(zone, arena_new());
+	for (size_t k = 0; k < ARRAY_SIZE(forms); k++) {
+		for (size_t i = 0; i < past->document_count; i++) {
+			if (past->documents[i].form == forms[k])
+				replay_logs_add(logs, past, i);
+		}
 	}
 	if (logs->lines.count == 0) {
 		replay_logs_free(logs);
@@ -103,6 +112,11 @@ struct replay_logs *replay_logs_new(const struct past *past, const struct zone *
 	}
 	vec_sort(&logs->lines, sizeof(struct logs_line), replay_logs_by_time);
 	return logs;
+}
+
+const char *replay_logs_zone_note(const struct replay_logs *logs)
+{
+	return time_zones_describe(&logs->assumed);
 }
 
 int64_t replay_logs_last_ms(const struct replay_logs *logs)

@@ -427,6 +427,11 @@ void replay_set_events_path(struct replay *replay, const char *path)
 	replay->path = path;
 }
 
+const char *replay_zone_note(const struct replay *replay)
+{
+	return replay->logs == NULL ? NULL : replay_logs_zone_note(replay->logs);
+}
+
 int64_t replay_from_ms(const struct replay *replay)
 {
 	return replay->world.from_ms;

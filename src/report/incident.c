@@ -19,6 +19,7 @@
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
+#include "report/timeline.h"
 #include "timeline/timeline.h"
 
 /* Limits of the page: events, actions of people, and lines of each other part. */
@@ -441,6 +442,7 @@ static void incident_paper(struct paper *paper, const void *data)
 	paper_list(paper, "Not known", t->notes, MIN(t->note_count, LINES_MAX));
 	if (t->note_count > LINES_MAX)
 		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
+	timeline_put_zone(paper, t);
 }
 
 /* JSON */
@@ -559,6 +561,7 @@ static void incident_json(struct emitter *e, const void *data)
 		}
 	}
 	emit_texts(e, "missing", incidents->timeline->notes, incidents->timeline->note_count);
+	timeline_emit_zone(e, incidents->timeline);
 }
 
 bool incident_write(const struct incident_report *report, const char *format, FILE *out,

@@ -99,6 +99,7 @@ static void timeline_put_sources(struct paper *paper, const struct timeline *t)
 	paper_list(paper, is_text ? "What is corrected:" : "Corrected", t->corrections,
 		   t->correction_count);
 	paper_list(paper, is_text ? "What is missing:" : "Missing", t->notes, t->note_count);
+	timeline_put_zone(paper, t);
 }
 
 static void timeline_paper(struct paper *paper, const void *data)
@@ -246,6 +247,7 @@ static void timeline_json(struct emitter *e, const void *data)
 	}
 	emit_texts(e, "missing", t->notes, t->note_count);
 	emit_texts(e, "corrected", t->corrections, t->correction_count);
+	timeline_emit_zone(e, t);
 }
 
 bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct error *err)
@@ -259,6 +261,9 @@ bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct er
 				  timeline_covered_by(&t->covers[i]), NULL);
 	for (size_t i = 0; i < t->note_count; i++)
 		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL, t->notes[i], NULL);
+	if (t->assumed.is_used)
+		timeline_put_wire(&grid, EVENTS_WIRE_MISSING, NULL, NULL,
+				  time_zones_describe(&t->assumed), NULL);
 	return report_write_table(grid, "csv", out, err);
 }
 
@@ -276,6 +281,26 @@ void timeline_write_cover(const struct timeline *t, FILE *out)
 		report_put(out, "corrected: ", t->corrections[i], "\n");
 	for (size_t i = 0; i < t->note_count; i++)
 		report_put(out, "missing: ", t->notes[i], "\n");
+	if (t->assumed.is_used)
+		report_put(out, "assumed: ", time_zones_describe(&t->assumed), "\n");
+}
+
+void timeline_put_zone(struct paper *paper, const struct timeline *t)
+{
+	const char *sentence = t == NULL ? NULL : time_zones_describe(&t->assumed);
+	paper_list(paper, "Assumed", &sentence, sentence != NULL);
+}
+
+void timeline_emit_zone(struct emitter *e, const struct timeline *t)
+{
+	if (t == NULL || !t->assumed.is_used) {
+		emit_null(e, "assumed_zone");
+		return;
+	}
+	emit_open(e, "assumed_zone", '{', true);
+	emit_text(e, "name", t->assumed.zone->name);
+	emit_text(e, "of", t->assumed.is_configured ? "cluster" : "user");
+	emit_close(e);
 }
 
 bool timeline_write(const struct incidents *incidents, const char *format, FILE *out,

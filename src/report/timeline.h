@@ -11,7 +11,9 @@
 
 #include "base/error.h"
 
+struct emitter;
 struct incidents;
+struct paper;
 struct timeline;
 
 /* Writes the time line of the incidents as report_write() does. */
@@ -20,6 +22,10 @@ bool timeline_write(const struct incidents *incidents, const char *format, FILE 
 
 /* Writes the covered time and the missing sources, to accompany a table, which has no place for them. */
 void timeline_write_cover(const struct timeline *timeline, FILE *out);
+
+/* Name the zone that was assumed for times without one, in each report that is made from a time line. That may be NULL. */
+void timeline_put_zone(struct paper *paper, const struct timeline *timeline);
+void timeline_emit_zone(struct emitter *e, const struct timeline *timeline);
 
 /* Writes the answer for another holter, as timeline/events_wire.h describes it. Returns false with `err` if writing fails. */
 bool timeline_write_wire(const struct incidents *incidents, FILE *out, struct error *err);

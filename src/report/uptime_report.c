@@ -20,6 +20,7 @@
 #include "report/json.h"
 #include "report/paper.h"
 #include "report/report.h"
+#include "report/timeline.h"
 #include "timeline/audit_read.h"
 #include "timeline/timeline.h"
 
@@ -375,6 +376,11 @@ static void uptime_html(FILE *out, const void *data)
 	grid_html(out, uptime_interruption_grid(report));
 	grid_html(out, uptime_action_grid(report, NO_OUTCOME));
 	grid_html(out, uptime_unknown_grid(report->account));
+	if (report->timeline != NULL && report->timeline->assumed.is_used) {
+		fputs("<p>Assumed: ", out);
+		html_text(out, time_zones_describe(&report->timeline->assumed));
+		fputs("</p>\n", out);
+	}
 	html_end(out);
 }
 
@@ -492,6 +498,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	uptime_emit_failures(e, report);
 	uptime_emit_unknown(e, "not_answered", &report->account->silent);
 	emit_texts(e, "notes", report->notes, report->note_count);
+	timeline_emit_zone(e, report->timeline);
 	free(things);
 }
 
@@ -670,6 +677,7 @@ static void uptime_paper(struct paper *paper, const void *data)
 			   text_or(action->outcome, NO_OUTCOME), action->user);
 	uptime_put_silences(paper, report->account);
 	paper_list(paper, "Notes", report->notes, report->note_count);
+	timeline_put_zone(paper, report->timeline);
 }
 
 bool uptime_report_write(const struct uptime_report *report, const char *format, const char *table,

@@ -126,9 +126,11 @@ const char *log_clock_order(const char *text, size_t len, struct arena *arena, s
 }
 
 void log_clock_begin(struct log_clock *clock, const char *text, size_t len, int64_t until_ms,
-		     const struct zone *known)
+		     const struct zone *known, struct assumed_zone *assumed)
 {
-	*clock = (struct log_clock){ .until_ms = until_ms };
+	*clock = (struct log_clock){ .until_ms = until_ms,
+				     .assumed = assumed,
+				     .named_ms = CLOCK_UNKNOWN };
 	clock->croatian = log_is_croatian(text, len, until_ms + ZONE_MAX_MS);
 	for (const char *end = text + len; text < end;) {
 		const struct log_piece whole = log_next_line(&text, end);
@@ -148,6 +150,7 @@ void log_clock_begin(struct log_clock *clock, const char *text, size_t len, int6
 void log_clock_done(struct log_clock *clock)
 {
 	time_zones_done(&clock->offsets);
+	time_zones_done(&clock->named);
 }
 
 /* The hour in which summer time ends happens twice. In the second one the lines seem to go back. */
@@ -158,15 +161,40 @@ static bool log_clock_is_second_hour(const struct log_clock *clock, int64_t at_m
 	       zone_span_at(clock->zone, at_ms) != zone_span_at(clock->zone, at_ms + CLOCK_HOUR_MS);
 }
 
+static void log_clock_learn_zone(struct log_clock *clock, int64_t at_ms, int64_t offset_ms)
+{
+	const bool is_first = clock->named_ms == CLOCK_UNKNOWN;
+	if (!is_first && offset_ms != clock->named_offset_ms)
+		time_zones_learn(&clock->named, clock->named_ms, clock->named_offset_ms);
+	if (is_first || offset_ms != clock->named_offset_ms)
+		time_zones_learn(&clock->named, at_ms, offset_ms);
+	clock->named_ms = at_ms;
+	clock->named_offset_ms = offset_ms;
+}
+
+void log_clock_share_zone(struct log_clock *clock, struct time_zones *offsets)
+{
+	if (clock->named_ms != CLOCK_UNKNOWN) {
+		time_zones_learn(&clock->named, clock->named_ms, clock->named_offset_ms);
+		time_zones_merge(offsets, &clock->named);
+	} else if (offsets->runs.count == 0) {
+		time_zones_merge(offsets, &clock->offsets);
+	}
+}
+
 int64_t log_clock_next(struct log_clock *clock, const struct log_line *line)
 {
 	int64_t at_ms = log_clock_local_ms(clock, line);
 	if (line->has_zone) {
 		at_ms -= line->offset_ms;
-	} else if (clock->zone != NULL) {
+	} else {
+		if (clock->zone == NULL)
+			clock->zone = time_zones_use(clock->assumed);
 		at_ms = zone_instant(clock->zone, at_ms);
 		at_ms += log_clock_is_second_hour(clock, at_ms) ? CLOCK_HOUR_MS : 0;
 	}
+	if (line->names_zone)
+		log_clock_learn_zone(clock, at_ms, line->offset_ms);
 	clock->last_ms = at_ms;
 	return at_ms;
 }

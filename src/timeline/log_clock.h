@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the time of each line of a log: most have neither a year nor a zone, and some have months in a language that must be found out.
- * Pure. */
+/* Finds the time of each line of a log: most have neither a year nor a zone, and some have months in a language that must be found out. */
 
 #pragma once
 
@@ -19,16 +18,23 @@ struct log_clock {
 	bool croatian;
 	int64_t until_ms; /* no line is later: this gives the year */
 	struct time_zones offsets; /* as far as the log itself shows them */
-	const struct zone *zone; /* of lines without one; NULL: UTC */
+	const struct zone *zone; /* of lines without one; NULL: `assumed` */
+	struct assumed_zone *assumed;
+	struct time_zones named; /* by its lines so far, but for the last ones with one offset */
+	int64_t named_ms; /* of the last line that named its zone; CLOCK_UNKNOWN: none did */
+	int64_t named_offset_ms;
 	int64_t last_ms; /* of the line before */
 };
 
-/* Reads a whole log. `known` is the zone if the log does not show it, and may be NULL. */
+/* Reads a whole log. `known` is the zone if the log does not show it, and may be NULL; the last resort is `assumed`. */
 void log_clock_begin(struct log_clock *clock, const char *text, size_t len, int64_t until_ms,
-		     const struct zone *known);
+		     const struct zone *known, struct assumed_zone *assumed);
 void log_clock_done(struct log_clock *clock);
 
 int64_t log_clock_next(struct log_clock *clock, const struct log_line *line);
+
+/* After the last line, adds what the log shows of its zone to `offsets`, for the other logs of the machine. */
+void log_clock_share_zone(struct log_clock *clock, struct time_zones *offsets);
 
 /* Returns the lines of a log with the oldest first: `journalctl --reverse` and web pages write the newest first. `*reversed` gets the number of
  * its lines, or 0 if `text` is in order, which is returned then. */

@@ -175,32 +175,10 @@ static bool log_read_is_cut_in_result(const struct log_line *line, const char *e
 	return false;
 }
 
-/* The last line that named its zone. */
-struct zoned {
-	int64_t at_ms;
-	int64_t offset_ms;
-	bool any;
-};
-
-static void log_read_learn_zone(struct time_zones *offsets, struct zoned *last,
-				const struct log_line *line, int64_t at_ms)
-{
-	if (!line->names_zone)
-		return;
-	if (!last->any || last->offset_ms != line->offset_ms) {
-		if (last->any)
-			time_zones_learn(offsets, last->at_ms, last->offset_ms);
-		time_zones_learn(offsets, at_ms, line->offset_ms);
-	}
-	*last = (struct zoned){ at_ms, line->offset_ms, true };
-}
-
 size_t log_read(struct reported *said, const struct log_origin *origin, const char *text,
 		size_t len, struct time_zones *offsets)
 {
 	struct log_reader r = { .said = said, .origin = origin };
-	struct time_zones named = { 0 }; /* `offsets` is read until the end */
-	struct zoned zoned = { .any = false };
 	struct log_clock clock;
 	struct log_steps steps = { .started = false };
 	struct log_boots boots = { .marked = false };
@@ -210,7 +188,7 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 	text = log_clock_order(text, len, said->arena, &reversed);
 	const char *end = text + len;
 	const struct log_wrap wrap = log_wrap_find(text, len);
-	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone);
+	log_clock_begin(&clock, text, len, origin->until_ms, origin->zone, &said->assumed);
 	for (size_t joined, before = 0; text < end; before += joined) {
 		struct log_line line;
 		r.whole = log_wrap_join(&wrap, text, end, said->arena, &joined, &text);
@@ -218,7 +196,6 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 		if (log_line_split(r.whole.s, r.whole.len, &line) &&
 		    (text < end || !log_read_is_cut_in_result(&line, end))) {
 			r.at_ms = log_clock_next(&clock, &line);
-			log_read_learn_zone(&named, &zoned, &line, r.at_ms);
 			r.within_ms = 50;
 			if (!line.has_fraction)
 				log_read_set_time(&r);
@@ -236,11 +213,7 @@ size_t log_read(struct reported *said, const struct log_origin *origin, const ch
 		reported_cover(said, r.host, first, r.at_ms);
 		VEC_ADD(&said->logs, struct reported_log, origin->source, first, r.at_ms);
 	}
-	if (zoned.any)
-		time_zones_learn(&named, zoned.at_ms, zoned.offset_ms);
-	if (zoned.any || offsets->runs.count == 0)
-		time_zones_merge(offsets, zoned.any ? &named : &clock.offsets);
-	time_zones_done(&named);
+	log_clock_share_zone(&clock, offsets);
 	map_done(&r.remotes);
 	log_clock_done(&clock);
 	return lines;

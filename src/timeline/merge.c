@@ -270,9 +270,10 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	if (kind == TIMELINE_PACEMAKER_STOPPED && e.text != NULL)
 		e.severity = SEVERITY_WARNING;
 	/* The writer's clock is more exact than the moment at which somebody read the configuration. */
-	int64_t written = reported_instant(said, e.local_ms);
-	if (e.local_ms != 0 && time_zones_zone(&said->offsets) != NULL &&
-	    written <= e.at_ms + SLACK_MS && written >= e.since_ms - SLACK_MS) {
+	const struct zone *zone = time_zones_zone(&said->offsets);
+	int64_t written = zone == NULL ? 0 : zone_instant(zone, e.local_ms);
+	if (e.local_ms != 0 && zone != NULL && written <= e.at_ms + SLACK_MS &&
+	    written >= e.since_ms - SLACK_MS) {
 		/* Whole seconds: effects came later. */
 		e.at_ms = written;
 		e.earlier_ms = 0;

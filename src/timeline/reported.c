@@ -22,6 +22,7 @@ void reported_begin(struct reported *said)
 {
 	*said = (struct reported){ .arena = arena_new() };
 	said->intern = intern_new(said->arena);
+	said->assumed = time_zones_assume(NULL, said->arena);
 }
 
 void reported_end(struct reported *said)
@@ -87,7 +88,7 @@ const char *reported_text(struct reported *said, const char *s)
 int64_t reported_instant(struct reported *said, int64_t local_ms)
 {
 	const struct zone *zone = time_zones_zone(&said->offsets);
-	return zone == NULL ? local_ms : zone_instant(zone, local_ms);
+	return zone_instant(zone != NULL ? zone : time_zones_use(&said->assumed), local_ms);
 }
 
 const char *reported_fencing_tool(const char *client, size_t len)

@@ -118,6 +118,7 @@ struct reported {
 	struct vec last_lines; /* struct node_time: in logs of machines that did not shut down */
 	struct clocks clocks; /* which clocks were wrong */
 	struct time_zones offsets; /* of the zone in which the cluster writes times without one */
+	struct assumed_zone assumed; /* as long as `offsets` has none */
 	int64_t silence_ms; /* after which corosync gives a node up; 0: unknown */
 	struct map node_ids; /* by id of a node: its index in `node_names` */
 	struct vec node_names; /* const char * */

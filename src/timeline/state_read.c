@@ -53,6 +53,8 @@ struct state_reader {
 	uint32_t source;
 	struct configured_change options; /* changed options that the last status shows */
 	const char *by; /* who changed the configuration: reported_author() */
+	bool has_offset; /* the document has its own time without a zone, which shows … */
+	int64_t offset_ms; /* … how far its times are ahead of UTC */
 	bool is_fenced;
 	size_t changed; /* index + 1 of the event for state_reader_changed(); 0: none */
 };
@@ -73,9 +75,11 @@ static int64_t state_read_time(const struct state_reader *r, const struct stamp 
 	int64_t ms;
 	if (stamp->ms != CLOCK_UNKNOWN)
 		return stamp->ms;
-	return stamp->text != NULL && clock_parse(stamp->text, &zone_utc, &ms)
-		       ? reported_instant(r->said, ms)
-		       : CLOCK_UNKNOWN;
+	if (stamp->text == NULL || !clock_parse(stamp->text, &zone_utc, &ms))
+		return CLOCK_UNKNOWN;
+	if (r->has_offset && time_zones_zone(&r->said->offsets) == NULL)
+		return ms - r->offset_ms;
+	return reported_instant(r->said, ms);
 }
 
 /* Notes an operation; false if it is known. */
@@ -649,6 +653,8 @@ bool state_reader_read(struct state_reader *r, const struct past_document *docum
 	struct section *section = state_read_parse(last, &from, text, len, err);
 	if (section == NULL)
 		return false;
+	r->has_offset = section->zoneless_ms != CLOCK_UNKNOWN &&
+			time_zones_offset(section->zoneless_ms, document->at_ms, &r->offset_ms);
 	r->is_fenced = document->form == PAST_STATUS && section->data.pacemaker->fencing_count > 0;
 	if (r->watcher != NULL)
 		r->watcher->take(r->watcher->user, source, section,

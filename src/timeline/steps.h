@@ -69,7 +69,7 @@ void cause_find(struct timeline_event *events, size_t count);
 struct log_origin {
 	const char *node; /* the node that wrote the log; NULL: its lines name the host */
 	int64_t until_ms; /* no line is later: this gives the year of lines without one */
-	/* the zone of lines without one, if the log does not show it either; NULL: UTC */
+	/* the zone of lines without one, if the log does not show it either; NULL: the assumed one */
 	const struct zone *zone;
 	uint32_t source;
 };

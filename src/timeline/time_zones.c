@@ -8,6 +8,7 @@
 #include <sys/param.h>
 #include <time.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 
 #define QUARTER_MS ((int64_t)15 * 60 * 1000)
@@ -23,6 +24,32 @@ struct offset_run {
 	int64_t to_ms;
 	int64_t offset_ms;
 };
+
+struct assumed_zone time_zones_assume(const struct zone *configured, struct arena *arena)
+{
+	return (struct assumed_zone){
+		.zone = configured,
+		.is_configured = configured != NULL,
+		.arena = arena,
+	};
+}
+
+const struct zone *time_zones_use(struct assumed_zone *assumed)
+{
+	if (assumed->zone == NULL)
+		assumed->zone = zone_of_user(assumed->arena);
+	assumed->is_used = true;
+	return assumed->zone;
+}
+
+const char *time_zones_describe(const struct assumed_zone *assumed)
+{
+	if (!assumed->is_used)
+		return NULL;
+	return arena_printf(assumed->arena, "times without a zone were read as %s (%s)",
+			    assumed->zone->name,
+			    assumed->is_configured ? "the cluster's tz" : "your time zone");
+}
 
 void time_zones_done(struct time_zones *offsets)
 {

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Finds the zone of times without one, from moments that are recorded both as a local time and in seconds since 1970. Between two moments
- * with different offsets summer time has begun or ended. Pure. */
+ * with different offsets summer time has begun or ended. Without such moments, a zone is assumed. */
 
 #pragma once
 
@@ -18,6 +18,23 @@ struct time_zones {
 	struct vec spans; /* struct zone_span, made of them */
 	struct zone zone;
 };
+
+/* The zone of times for which the data shows none. */
+struct assumed_zone {
+	const struct zone *zone; /* NULL until it is used, unless it is the cluster's */
+	bool is_configured; /* the cluster's `tz`, else the user's zone */
+	bool is_used; /* a time was read in it, so the output must name it */
+	struct arena *arena; /* for the user's zone */
+};
+
+/* `configured` is borrowed; NULL: the cluster has no zone. */
+struct assumed_zone time_zones_assume(const struct zone *configured, struct arena *arena);
+
+/* Returns the zone, and notes that it is used. */
+const struct zone *time_zones_use(struct assumed_zone *assumed);
+
+/* A sentence that names the zone, in its arena; NULL: it was not used. */
+const char *time_zones_describe(const struct assumed_zone *assumed);
 
 void time_zones_done(struct time_zones *offsets);
 

@@ -115,10 +115,11 @@ static void timeline_add_note(struct maker *m, const char *text)
 		VEC_PUSH(&m->notes, const char *, text);
 }
 
-static void timeline_begin(struct maker *m)
+static void timeline_begin(struct maker *m, const struct zone *zone)
 {
 	const struct past *past = m->past;
 	reported_begin(&m->said);
+	m->said.assumed = time_zones_assume(zone, m->said.arena);
 	m->cibs = cib_reader_new(&m->said);
 	m->states = state_reader_new(&m->said, m->watcher);
 	m->silences = past_silences_new(past);
@@ -137,7 +138,7 @@ static void timeline_begin(struct maker *m)
 static struct time_zones *timeline_node_offsets(struct maker *m, const char *node)
 {
 	VEC_FOREACH (struct zone_of_node, zone, &m->zones) {
-		if (same_text(zone->node, node))
+		if (same_or_none(zone->node, node))
 			return &zone->offsets;
 	}
 	struct zone_of_node *added = vec_add(&m->zones, sizeof(*added));
@@ -446,6 +447,7 @@ static struct timeline *timeline_finish(struct maker *m)
 	made->timeline.note_count = made->notes.count;
 	made->timeline.corrections = made->corrections.items;
 	made->timeline.correction_count = made->corrections.count;
+	made->timeline.assumed = made->said.assumed;
 	cib_reader_free(m->cibs);
 	state_reader_free(m->states);
 	past_silences_free(m->silences);
@@ -490,11 +492,11 @@ static void timeline_note_privates(struct maker *m)
 }
 
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
-			       const struct state_watcher *watcher)
+			       const struct zone *zone, const struct state_watcher *watcher)
 {
 	struct maker maker = { .past = past, .span = *span, .watcher = watcher };
 	struct error err;
-	timeline_begin(&maker);
+	timeline_begin(&maker, zone);
 	timeline_note_privates(&maker);
 	for (size_t i = 0; i < maker.count; i++) {
 		if (!timeline_read_document(&maker, maker.order[i], &err))

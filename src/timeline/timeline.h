@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "timeline/event.h"
+#include "timeline/time_zones.h"
 
 struct past;
 struct state_watcher;
@@ -29,6 +30,7 @@ struct timeline {
 	size_t note_count;
 	const char *const *corrections; /* of clocks that were wrong, in sentences */
 	size_t correction_count;
+	struct assumed_zone assumed;
 };
 
 struct timeline_span {
@@ -39,7 +41,8 @@ struct timeline_span {
 /* The end of the covered time; `now_ms` if nothing is covered. */
 int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
 
-/* Makes the time line of a span from all that is kept. Never NULL. */
+/* Makes the time line of a span from all that is kept. `zone` is the cluster's, or NULL. Never NULL. */
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
+			       const struct zone *zone,
 			       const struct state_watcher *watcher); /* or NULL */
 void timeline_free(struct timeline *timeline); /* or NULL */

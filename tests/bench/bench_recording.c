@@ -283,7 +283,7 @@ static double report_ms(const char *folder, int days)
 	struct uptime_scan *scan =
 		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, &account);
 	const struct state_watcher watcher = uptime_scan_watcher(scan);
-	timeline_free(timeline_make(past, &span, &watcher));
+	timeline_free(timeline_make(past, &span, NULL, &watcher));
 	uptime_scan_end(scan, span.until_ms);
 	account_done(&account);
 	past_free(past);

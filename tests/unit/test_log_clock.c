@@ -44,7 +44,8 @@ static void assert_times(const struct timed_line *lines, const char *const *expe
 	struct log_clock clock;
 	for (size_t i = 0; i < count; i++)
 		put_line(&log, &lines[i]);
-	log_clock_begin(&clock, log.data, log.len, instant_of("2026-12-31T00:00:00Z"), NULL);
+	struct assumed_zone utc = time_zones_assume(&zone_utc, NULL);
+	log_clock_begin(&clock, log.data, log.len, instant_of("2026-12-31T00:00:00Z"), NULL, &utc);
 	const char *text = log.data;
 	for (size_t i = 0; i < count; i++) {
 		struct log_line line;

@@ -161,7 +161,7 @@ static void scan(const struct bench *bench, int64_t from, int64_t to, struct acc
 	struct uptime_scan *beside =
 		uptime_scan_begin(past, &cluster, span.since_ms, span.until_ms, account);
 	const struct state_watcher watcher = uptime_scan_watcher(beside);
-	timeline_free(timeline_make(past, &span, &watcher));
+	timeline_free(timeline_make(past, &span, NULL, &watcher));
 	uptime_scan_end(beside, span.until_ms);
 	past_free(past);
 }

@@ -1,0 +1,65 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""A log without a time zone is read in the cluster's zone, else in the user's, and each command says which."""
+
+import calendar
+import json
+import os
+import unittest
+
+from cli_case import STATUS, Case, main, run
+
+SAVED = calendar.timegm((2026, 12, 21, 0, 0, 0))
+BERLIN = "times without a zone were read as Europe/Berlin (your time zone)"
+
+
+def lost(time, node="elm"):
+    return f"{time} oak pacemaker-controld[812]:  notice: Node {node} state is now lost\n"
+
+
+@unittest.skipUnless(os.path.exists("/usr/share/zoneinfo/Europe/Berlin"), "no time zone database")
+class LogZones(Case):
+    def save(self, name, text):
+        os.utime(self.write(name, text), (SAVED, SAVED))
+
+    def holter(self, command, *args, zone="Europe/Berlin"):
+        return run(command, self.folder.name, *args, env={"TZ": zone, "XDG_RUNTIME_DIR": self.folder.name})
+
+    def losses(self, *args, **variables):
+        found = json.loads(self.holter("events", "--format=json", *args, **variables).stdout)
+        return [event["time"][5:16] for event in found["events"] if event["kind"] == "node-lost"], found["assumed_zone"]
+
+    def test_the_user_s_zone_has_daylight_saving_time(self):
+        """The hour after 02:00 on October 25 happens twice."""
+        self.save("messages", lost("Jul 20 02:50:30", "ash") + lost("Oct 25 02:50:30", "fir") + lost("Oct 25 02:10:30", "yew")
+                  + lost("Dec 20 02:50:30"))
+        times = ["07-20T00:50", "10-25T00:50", "10-25T01:10", "12-20T01:50"]
+        self.assertEqual(self.losses(), (times, {"name": "Europe/Berlin", "of": "user"}))
+        self.assertEqual(self.losses(zone="CET-1CEST,M3.5.0,M10.5.0/3"), (times, {"name": "CET/CEST", "of": "user"}))
+
+    def test_the_cluster_s_zone_comes_first(self):
+        self.save("messages", lost("Dec 20 12:50:30"))
+        config = self.write("settings", 'cluster "a" { tz = "Asia/Tokyo" }')
+        self.assertEqual(self.losses(f"--config={config}"), (["12-20T03:50"], {"name": "Asia/Tokyo", "of": "cluster"}))
+        self.assertIn("read as Asia/Tokyo (the cluster's tz)", self.holter("incident", f"--config={config}").stdout)
+
+    def test_nothing_is_assumed_if_another_log_shows_the_zone(self):
+        self.save("pacemaker.log", lost("Dec 20 12:50:30"))
+        self.save("journal.log", lost("2026-12-20T10:00:30-0500", "ash"))
+        self.assertEqual(self.losses(), (["12-20T15:00", "12-20T17:50"], None))
+
+    def test_each_command_names_the_zone(self):
+        self.save("messages", lost("Dec 20 02:50:30"))
+        self.save("crm_mon.xml", STATUS)
+        for command in ("events", "incident", "report"):
+            with self.subTest(command):
+                self.assertIn(BERLIN, self.holter(command).stdout)
+                self.assertIn(BERLIN, self.holter(command, "--format=html").stdout)
+                self.assertEqual(json.loads(self.holter(command, "--format=json").stdout)["assumed_zone"]["name"], "Europe/Berlin")
+        self.assertIn(BERLIN, self.holter("events", "--format=csv").stderr)
+        self.assertIn(BERLIN, self.holter("replay").stderr)
+
+
+if __name__ == "__main__":
+    main()
