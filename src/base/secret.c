@@ -1,0 +1,815 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* One pass over a text notes the spans of its secrets. Each syntax has a function, which gets a name and returns where the pass goes on. */
+
+#include "base/secret.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/map.h"
+#include "base/secret_name.h"
+#include "base/vec.h"
+
+/* Limits that keep the cost linear: the bytes by which a value or a login is judged, and values inside of values. */
+#define LOOK_MAX  512
+#define DEPTH_MAX 3
+
+#define BLANKS " \t\r\n"
+#define QUOTES "\"'"
+
+struct span {
+	const char *from;
+	const char *to;
+};
+
+/* A secret that takes two words to recognize, which may come in either order: "name=passwd value=X", "-u admin -p X". */
+struct couple {
+	bool has_sign;
+	bool is_secret;
+	struct span value;
+};
+
+struct scan {
+	struct span text;
+	struct vec *found; /* struct span, in any order */
+	const struct map *privates; /* or NULL */
+	bool is_output; /* see secret_mask_output() */
+	int depth;
+	struct span
+		word; /* the last value without quotes, which "a=b=c=…" would else read again and again */
+	/* What the current line has said so far. */
+	const struct program *program;
+	struct couple setting;
+	struct couple account;
+};
+
+/* The option with which a program takes a password. "" if "-p" is something else there, also beside "-u". */
+static const struct program {
+	const char *prefix;
+	const char *option;
+} programs[] = {
+	{ "mysql", "-p" },     { "maria", "-p" },     { "sshpass", "-p" },  { "fence_", "-p" },
+	{ "ipmitool", "-P" },  { "redis-cli", "-a" }, { "ldap", "-w" },     { "curl", "-u" },
+	{ "smbclient", "-U" }, { "crm_", "" },        { "journalctl", "" }, { "mkdir", "" },
+};
+
+/* Secrets of a known form begin like this. */
+static const char *const shapes[] = {
+	"eyJhbGciOi", "ghp_", "github_pat_", "glpat-", "xoxb-", "xoxp-",
+};
+
+/* Values that set a switch or a method, and words with which messages go on behind "password". */
+#define SWITCHES "true|false|yes|no|on|off|none|null|md5|(null)"
+#define PROSE \
+	"a|an|the|is|was|not|for|of|required|expired|failed|failure|incorrect|invalid|wrong|" \
+	"missing|changed|mismatch|denied|error|empty|set|given|supplied|unknown|authentication|" \
+	"file|command|permission|cannot|timeout|lost"
+
+#define DIRECTORIES \
+	"/etc/|/var/|/usr/|/opt/|/srv/|/run/|/root/|/home/|/dev/|/tmp/|/mnt/|/data/|/boot/|/hana/"
+
+static void secret_scan(struct scan *scan);
+
+static size_t secret_len(struct span span)
+{
+	return (size_t)(span.to - span.from);
+}
+
+static bool secret_is_one_of(char c, const char *set)
+{
+	return c != '\0' && strchr(set, c) != NULL;
+}
+
+static const char *secret_skip(const char *at, const char *end, const char *set)
+{
+	while (at < end && secret_is_one_of(*at, set))
+		at++;
+	return at;
+}
+
+static const char *secret_until(const char *at, const char *end, const char *set)
+{
+	while (at < end && !secret_is_one_of(*at, set))
+		at++;
+	return at;
+}
+
+static bool secret_begins(const char *at, const char *end, const char *prefix)
+{
+	size_t len = strlen(prefix);
+	return (size_t)(end - at) >= len && memcmp(at, prefix, len) == 0;
+}
+
+/* Where `part` begins, or the end. */
+static const char *secret_search(struct span span, const char *part)
+{
+	const char *at = memmem(span.from, secret_len(span), part, strlen(part));
+	return at == NULL ? span.to : at;
+}
+
+static bool secret_has(struct span span, const char *part)
+{
+	return secret_search(span, part) < span.to;
+}
+
+/* Whether it is one of "a|b|c", ignoring case; or only begins with one. */
+static bool secret_fits(struct span span, const char *choices, bool is_prefix)
+{
+	for (size_t len; (len = strcspn(choices, "|")) > 0;
+	     choices += len + (choices[len] == '|')) {
+		if ((is_prefix ? len <= secret_len(span) : len == secret_len(span)) &&
+		    strncasecmp(span.from, choices, len) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool secret_is(struct span span, const char *choices)
+{
+	return secret_fits(span, choices, false);
+}
+
+static bool secret_is_made_of(struct span span, const char *set)
+{
+	return secret_skip(span.from, span.to, set) == span.to;
+}
+
+static bool secret_is_name_char(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+	       c == '_' || c == '-' || c == '.';
+}
+
+static const char *secret_name_end(const char *at, const char *end)
+{
+	while (at < end && secret_is_name_char(*at))
+		at++;
+	return at;
+}
+
+static void secret_note(struct scan *scan, struct span span)
+{
+	if (span.from < span.to)
+		VEC_PUSH(scan->found, struct span, span);
+}
+
+/* Values. */
+
+static bool secret_is_path(struct span value)
+{
+	return secret_fits(value, DIRECTORIES, true) &&
+	       secret_until(value.from, value.to, BLANKS) == value.to;
+}
+
+/* "$DB_PASS", "${pass}", "$(cat FILE)", but not "$6$salt$hash". */
+static bool secret_is_variable(struct span value)
+{
+	if (secret_len(value) < 2 || *value.from != '$')
+		return false;
+	value.from++;
+	return secret_is_one_of(*value.from, "{(") ||
+	       secret_is_made_of(value, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_");
+}
+
+/* "mail_monitor_10000": the controller calls it just a key. */
+static bool secret_is_operation(struct span value)
+{
+	static const char *const tasks[] = { "_monitor_", "_start_",  "_stop_",  "_promote_",
+					     "_demote_",  "_notify_", "_reload", "_migrate_" };
+	const char *digits = value.to;
+	while (digits > value.from && isdigit((unsigned char)digits[-1]))
+		digits--;
+	if (digits == value.to || digits == value.from || digits[-1] != '_')
+		return false;
+	for (size_t i = 0; i < ARRAY_SIZE(tasks); i++) {
+		if (secret_has(value, tasks[i]))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a value opens no door, although its name sounds like a secret. */
+static bool secret_is_harmless(struct span name, struct span value)
+{
+	if (value.from == value.to || secret_is(value, SWITCHES) || secret_is_path(value))
+		return true;
+	if (secret_is(name, "key"))
+		return secret_is_operation(value);
+	if (secret_is(name, "auth"))
+		return secret_is(value, "password");
+	/* corosync's timeouts, and the promotion score of a resource with such a name */
+	return secret_len(value) <= 9 && secret_is_made_of(value, "0123456789+-INFTYms") &&
+	       (secret_fits(name, "master-|token|totem.|runtime.", true) &&
+		!secret_fits(name, "master-pass", true));
+}
+
+static bool secret_is_private(const struct scan *scan, struct span name)
+{
+	char key[128];
+	if (scan->privates == NULL || scan->privates->used == 0 || secret_len(name) >= sizeof(key))
+		return false;
+	snprintf(key, sizeof(key), "%.*s", (int)secret_len(name), name.from);
+	return map_get(scan->privates, key) != MAP_NONE;
+}
+
+/* Whether a value is a secret because of its name. */
+static bool secret_is_named(const struct scan *scan, struct span name, struct span value)
+{
+	if (secret_is_private(scan, name))
+		return true;
+	enum secret_name kind = secret_name_judge(name.from, secret_len(name));
+	if (secret_len(value) > LOOK_MAX)
+		value.to = value.from + LOOK_MAX;
+	if (kind == SECRET_NAME_SOURCE) /* passwd_script="echo WORD" */
+		return secret_has(value, "echo ") || secret_has(value, "printf ");
+	if (kind == SECRET_NAME_OPEN) /* Oracle's userid=scott/tiger */
+		return secret_is(name, "userid|logon|connect") && secret_has(value, "/") &&
+		       *value.from != '/';
+	return !secret_is_harmless(name, value);
+}
+
+/* Notes the secrets inside of a part of the text. */
+static void secret_scan_inside(const struct scan *outer, struct span part, struct vec *found)
+{
+	struct scan inner = {
+		.text = part,
+		.found = found,
+		.is_output = outer->is_output,
+		.depth = outer->depth + 1,
+	};
+	if (inner.depth > DEPTH_MAX)
+		secret_note(&inner, part);
+	else
+		secret_scan(&inner);
+}
+
+static bool secret_is_inside(const struct scan *scan, struct span value)
+{
+	struct vec found = { 0 };
+	/* Most values are single words, and a large CIB has many. */
+	if (secret_name_end(value.from, value.to) == value.to && secret_len(value) < 16)
+		return false;
+	secret_scan_inside(scan, value, &found);
+	bool is_found = found.count > 0;
+	vec_done(&found);
+	return is_found;
+}
+
+/* The length of the quote at `at`, or 0. In a text inside of JSON or XML a quote is escaped. */
+static size_t secret_quote_len(const char *at, const char *end)
+{
+	static const char *const quotes[] = { "\"", "'", "\\\"", "&quot;", "&apos;", "&#39;" };
+	if (at == end || !secret_is_one_of(*at, QUOTES "\\&"))
+		return 0;
+	for (size_t i = 0; i < ARRAY_SIZE(quotes); i++) {
+		if (secret_begins(at, end, quotes[i]))
+			return strlen(quotes[i]);
+	}
+	return 0;
+}
+
+/* From `at` to the quote that closes `quote`, or to the end of the line. */
+static struct span secret_quoted(const char *at, const char *end, const char *quote, size_t len)
+{
+	const char *to = at;
+	while (to < end && *to != '\n' &&
+	       ((size_t)(end - to) < len || memcmp(to, quote, len) != 0)) {
+		bool is_escape = *to == '\\' && *quote == '"' && to + 1 < end;
+		to += is_escape ? 2 : 1;
+	}
+	return (struct span){ at, to };
+}
+
+/* A value that is quoted, or else one word without the punctuation behind it. */
+static struct span secret_value(struct scan *scan, const char *at)
+{
+	const char *end = scan->text.to;
+	size_t quote = secret_quote_len(at, end);
+	if (quote > 0)
+		return secret_quoted(at + quote, end, at, quote);
+	if (scan->word.from != NULL && at >= scan->word.from && at < scan->word.to)
+		return (struct span){ at, scan->word.to };
+	const char *to = at;
+	while (to < end && !secret_is_one_of(*to, BLANKS) && !secret_begins(to, end, "</"))
+		to += *to == '\\' && to + 1 < end && to[1] == ' ' ? 2 : 1;
+	while (to > at + 1 && secret_is_one_of(to[-1], QUOTES ",;:)]}"))
+		to--;
+	scan->word = (struct span){ at, to };
+	return scan->word;
+}
+
+/* A password without quotes may contain blanks: it goes on up to punctuation, an option, a path or the next pair. */
+static struct span secret_extend(struct scan *scan, struct span value)
+{
+	const char *end = scan->text.to;
+	if (scan->is_output || secret_is(value, SECRET_MASK))
+		return value;
+	while (value.to + 1 < end && *value.to == ' ' && isalnum((unsigned char)value.to[1])) {
+		struct span word = secret_value(scan, value.to + 1);
+		if (secret_has(word, "="))
+			break;
+		value.to = word.to;
+	}
+	return value;
+}
+
+/* Couples. */
+
+static void secret_couple_join(struct scan *scan, struct couple *couple)
+{
+	if (!couple->has_sign || couple->value.from == NULL)
+		return;
+	if (couple->is_secret && !secret_is(couple->value, SWITCHES) &&
+	    !secret_is_path(couple->value))
+		secret_note(scan, couple->value);
+	*couple = (struct couple){ 0 };
+}
+
+/* "name=passwd value=X", as in JSON, in the options of Pacemaker's tools, and in its log of changes to the CIB. */
+static void secret_setting(struct scan *scan, struct span name, const char *at)
+{
+	const bool is_tool = scan->program != NULL && secret_is(name, "-n|-p");
+	struct couple *setting = &scan->setting;
+	if (secret_is(name, "value|--value|--update|--parameter-value|--attr-value|-v")) {
+		setting->value = secret_value(scan, at);
+	} else if (secret_is(name, "name|id|--name|--attr-name|--set-parameter") ||
+		   (is_tool && islower((unsigned char)name.from[1]) &&
+		    *scan->program->option == '\0')) {
+		struct span value = secret_value(scan, at);
+		setting->has_sign = true;
+		setting->is_secret = secret_is_private(scan, value) ||
+				     secret_is_name(value.from, secret_len(value));
+	}
+	secret_couple_join(scan, setting);
+}
+
+/* "mysql -pWORD", "curl -u admin:WORD", "-u admin -p WORD". Elsewhere "-p" is a port, or something else. */
+static const char *secret_short_option(struct scan *scan, struct span word)
+{
+	const bool is_user = secret_is(word, "--user|--username");
+	const char *option = is_user ? "-u" : word.from;
+	const char *at = is_user ? word.to : word.from + 2;
+	const char *own = scan->program == NULL ? "-p" : scan->program->option;
+	if (*own == '\0' || !secret_is_one_of(option[1], "uUlpPaw"))
+		return word.to;
+	const char *start = secret_skip(at, scan->text.to, is_user ? " =" : " ");
+	struct span value = secret_value(scan, start);
+	const bool is_port = secret_is_made_of(value, "0123456789.:/tcpud") && start > at;
+	if (value.from == value.to || is_port || secret_is_one_of(*value.from, "-/") ||
+	    secret_is_variable(value))
+		return word.to;
+	if (scan->program != NULL && memcmp(option, own, 2) == 0) {
+		secret_note(scan, value);
+		return value.to;
+	}
+	if (option[1] == 'p')
+		scan->account.value = value;
+	else if (secret_is_one_of(option[1], "uUl"))
+		scan->account.has_sign = scan->account.is_secret = true;
+	secret_couple_join(scan, &scan->account);
+	return word.to;
+}
+
+/* Names with a value behind them. */
+
+/* "NAME=VALUE", "--NAME VALUE", "\"NAME\": VALUE". */
+static const char *secret_pair(struct scan *scan, struct span name, const char *at)
+{
+	secret_setting(scan, name, at);
+	if (secret_name_judge(name.from, secret_len(name)) == SECRET_NAME_OPEN &&
+	    !secret_is_private(scan, name) && !secret_is(name, "userid|logon|connect"))
+		return name.to;
+	struct span value = secret_value(scan, at);
+	const bool is_bare = value.from == at;
+	if (secret_is_variable(value) || !secret_is_named(scan, name, value) ||
+	    (is_bare && secret_is_one_of(at[-1], BLANKS) && secret_is_one_of(*at, "-{[")))
+		return name.to;
+	/* A shell's word in quotes: '--password=two words' */
+	const char *quote = name.from - 1;
+	if (is_bare && name.from > scan->text.from && secret_is_one_of(*quote, QUOTES) &&
+	    *name.to == '=' && !secret_fits(value, SECRET_MASK, true))
+		value = secret_quoted(at, scan->text.to, quote, 1);
+	else if (is_bare && *name.to == '=' && *name.from != '-')
+		value = secret_extend(scan, value);
+	secret_note(scan, value);
+	return value.to;
+}
+
+/* Whether a word behind a name is a secret, and not the rest of a sentence. */
+static bool secret_is_telling(const struct scan *scan, enum secret_name kind, struct span word,
+			      bool has_colon)
+{
+	if (secret_is(word, PROSE "|" SWITCHES) || secret_is_path(word) ||
+	    secret_is_variable(word) || secret_is_one_of(*word.from, "-(["))
+		return false;
+	const char *rest = secret_skip(word.to, scan->text.to, " \r");
+	const bool is_last = rest == scan->text.to || *rest == '\n';
+	const bool has_digit = secret_until(word.from, word.to, "0123456789") < word.to;
+	if (kind == SECRET_NAME_PASSWORD)
+		return has_colon || (is_last && word.to[-1] != '.') ||
+		       !secret_is_made_of(word, "abcdefghijklmnopqrstuvwxyz.");
+	return !secret_is_made_of(word, "0123456789.ms") &&
+	       ((has_colon && is_last) || (has_digit && secret_len(word) >= 6));
+}
+
+/* "password: WORD", "password WORD", and the lines of haproxy.cfg: "stats auth USER:WORD", "user U insecure-password WORD groups G". */
+static const char *secret_phrase(struct scan *scan, struct span name, const char *at,
+				 bool has_colon)
+{
+	const char *end = scan->text.to;
+	enum secret_name kind = secret_name_judge(name.from, secret_len(name));
+	const bool is_file = name.from > scan->text.from && name.from[-1] == '/';
+	if (secret_is(name, "identified") && secret_fits((struct span){ at, end }, "by ", true)) {
+		struct span password = secret_value(scan, at + strlen("by "));
+		secret_note(scan, password);
+		return password.to;
+	}
+	if (secret_is(name, "sqlplus|rman|dgmgrl")) {
+		while (at < end && *at == '-')
+			at = secret_skip(secret_until(at, end, BLANKS), end, " ");
+		at = secret_name_end(at, end);
+		if (end - at < 2 || *at != '/' || !isgraph((unsigned char)at[1]))
+			return at;
+		struct span password = secret_value(scan, at + 1);
+		secret_note(scan, password);
+		return password.to;
+	}
+	if (kind < SECRET_NAME_WEAK || is_file)
+		return name.to;
+	at = secret_skip(at, end, "\\ ");
+	struct span value = secret_value(scan, at);
+	bool is_sure = value.from > at && kind > SECRET_NAME_WEAK && !secret_is_path(value);
+	if (secret_fits(value, "basic|bearer", true) && kind == SECRET_NAME_PASSWORD && !is_sure) {
+		value = secret_value(scan, secret_skip(secret_name_end(at, end), end, "\\ "));
+		is_sure = true;
+	} else if (secret_is(name, "auth") && !has_colon) {
+		value.from = secret_skip(secret_until(value.from, value.to, ":"), value.to, ":");
+		is_sure = true;
+	}
+	is_sure = is_sure ||
+		  secret_is(name, "insecure-password|requirepass|masterauth|auth_pass") ||
+		  (kind == SECRET_NAME_PASSWORD && secret_begins(value.to, end, " groups "));
+	if (value.from == value.to ||
+	    !(is_sure ||
+	      (kind > SECRET_NAME_WEAK && secret_is_telling(scan, kind, value, has_colon))))
+		return name.to;
+	secret_note(scan, value);
+	return value.to;
+}
+
+static void secret_program(struct scan *scan, struct span word)
+{
+	/* "journalctl -u mysql" */
+	if (scan->program != NULL && *scan->program->option == '\0')
+		return;
+	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
+		if (*word.from == *programs[i].prefix &&
+		    secret_begins(word.from, word.to, programs[i].prefix))
+			scan->program = &programs[i];
+	}
+}
+
+static bool secret_has_shape(struct span word)
+{
+	for (size_t i = 0; secret_len(word) >= 16 && i < ARRAY_SIZE(shapes); i++) {
+		if (secret_begins(word.from, word.to, shapes[i]))
+			return true;
+	}
+	return false;
+}
+
+/* From "-----BEGIN RSA PRIVATE KEY-----" to its end, or to that of the text. */
+static const char *secret_key_block(struct scan *scan, struct span word)
+{
+	struct span head = { word.to, secret_until(word.to, scan->text.to, "-\n") };
+	if (!secret_has(head, "PRIVATE KEY"))
+		return word.to;
+	struct span key = { secret_skip(head.to, scan->text.to, "-"), scan->text.to };
+	key.to = secret_search(key, "-----END");
+	secret_note(scan, key);
+	return key.to;
+}
+
+/* Finds out in which syntax a word stands. */
+static const char *secret_word(struct scan *scan, struct span word)
+{
+	const char *end = scan->text.to;
+	if (secret_has_shape(word)) {
+		secret_note(scan, word);
+		return word.to;
+	}
+	if (secret_is(word, "-----BEGIN"))
+		return secret_key_block(scan, word);
+	secret_program(scan, word);
+	const bool is_option = *word.from == '-' && secret_len(word) > 1;
+	const bool is_short = is_option && word.from[1] != '-';
+	if (!scan->is_output && (is_short || secret_is(word, "--user|--username"))) {
+		const char *next = secret_short_option(scan, word);
+		if (next > word.to)
+			return next;
+	}
+	const size_t quote = secret_quote_len(word.to, end);
+	const char *sign = secret_skip(word.to + quote, end, " \t");
+	if (sign == end)
+		return word.to;
+	const char *value = secret_skip(sign + 1, end, " \t");
+	if (*sign == '=' && sign == word.to)
+		return sign + 1 < end ? secret_pair(scan, word, sign + 1) : word.to;
+	if (*sign == '=' || (*sign == ':' && quote > 0))
+		return value < end ? secret_pair(scan, word, value) : word.to;
+	if (is_option && sign > word.to && quote == 0)
+		return secret_pair(scan, word, sign);
+	if (scan->is_output || quote > 0 || (sign == word.to && *sign != ':'))
+		return word.to;
+	return secret_phrase(scan, word, *sign == ':' ? value : sign, *sign == ':');
+}
+
+/* Logins, from the "@" backward. */
+
+/* The password of "USER:WORD", or of Oracle's "USER/WORD", behind "NAME=" and the like. Empty if there is none. */
+static struct span secret_login_password(struct span login, bool is_url)
+{
+	const struct span none = { login.to, login.to };
+	for (const char *at = login.from; at < login.to; at++) {
+		struct span user = { at, secret_name_end(at, login.to) };
+		at = user.to;
+		if (at == login.to || !secret_is_one_of(*at, ":/"))
+			continue;
+		struct span password = { at + 1, login.to };
+		const char *digits_end = secret_skip(password.from, login.to, "0123456789");
+		const bool is_port = digits_end > password.from && *digits_end == '/';
+		if (is_port || (*at == '/' && (is_url || secret_has(password, "/"))))
+			return none;
+		/* A template unit, an instance of a clone */
+		if (!is_url && (user.from == user.to || secret_is(user, "mailto|systemd|service") ||
+				(digits_end == login.to && secret_len(password) < 3)))
+			return none;
+		return password;
+	}
+	return none;
+}
+
+static void secret_login(struct scan *scan, const char *sign)
+{
+	struct span login = { sign, sign };
+	while (login.from > scan->text.from && secret_len(login) < LOOK_MAX &&
+	       !secret_is_one_of(login.from[-1], BLANKS QUOTES))
+		login.from--;
+	const char *scheme = secret_search(login, "://");
+	const bool is_url = scheme < sign;
+	const struct span host = { sign + 1, secret_name_end(sign + 1, scan->text.to) };
+	if (is_url)
+		login.from = scheme + strlen("://");
+	else if (scan->is_output || login.from == sign || secret_is_one_of(sign[-1], ":[") ||
+		 secret_is(host, "sha256") || secret_has(host, ".service"))
+		return;
+	secret_note(scan, secret_login_password(login, is_url));
+}
+
+/* XML. */
+
+/* Reads NAME="VALUE" at `*at`, and moves behind it. The value of a text that was cut goes to its end. */
+static bool secret_next_attribute(const char **at, const char *end, struct span *name,
+				  struct span *value)
+{
+	name->from = secret_skip(*at, end, BLANKS);
+	name->to = secret_name_end(name->from, end);
+	while (name->to < end && *name->to == ':')
+		name->to = secret_name_end(name->to + 1, end);
+	const char *sign = secret_skip(name->to, end, BLANKS);
+	if (name->from == name->to || sign == end || *sign != '=')
+		return false;
+	const char *quote = secret_skip(sign + 1, end, BLANKS);
+	if (quote == end || !secret_is_one_of(*quote, QUOTES))
+		return false;
+	value->from = quote + 1;
+	value->to = secret_search((struct span){ value->from, end }, *quote == '"' ? "\"" : "'");
+	*at = value->to + (value->to < end);
+	return true;
+}
+
+/* The name of the parameter that an element sets or compares. `from` is NULL if it has none, or has lost it where the text was cut. */
+static struct span secret_element_parameter(const char *at, const char *end)
+{
+	struct span name;
+	struct span value;
+	while (secret_next_attribute(&at, end, &name, &value)) {
+		if (secret_is(name, "name|attribute"))
+			return value;
+	}
+	return (struct span){ 0 };
+}
+
+/* Only some elements have parameters as their attributes, and "user" is private only as a parameter. */
+static bool secret_is_attribute(const struct scan *scan, struct span tag, struct span name,
+				struct span value)
+{
+	if (secret_is(tag, "parameters|attributes"))
+		return secret_is_named(scan, name, value);
+	return secret_is_name(name.from, secret_len(name)) && !secret_is_harmless(name, value);
+}
+
+static const char *secret_element(struct scan *scan, const char *at)
+{
+	const char *end = scan->text.to;
+	const struct span tag = { at + 1, secret_name_end(at + 1, end) };
+	const struct span parameter = secret_element_parameter(tag.to, end);
+	struct span name;
+	struct span value;
+	for (at = tag.to; secret_next_attribute(&at, end, &name, &value);) {
+		bool is_secret;
+		if (secret_is(name, "exit-reason|exitreason|exit_reason")) {
+			secret_scan_inside(scan, value, scan->found);
+			continue;
+		}
+		if (secret_is(name,
+			      "id|name|uname|transition-key|transition-magic|op-secure-params"))
+			continue;
+		if (!secret_is(name, "value"))
+			is_secret = secret_is_attribute(scan, tag, name, value);
+		else if (parameter.from != NULL)
+			is_secret = secret_is_named(scan, parameter, value);
+		else
+			is_secret = secret_is(tag, "nvpair");
+		if (is_secret || secret_is_inside(scan, value))
+			secret_note(scan, value);
+	}
+	if (at == end || *at != '>')
+		return at;
+	/* <password>WORD</password>, but not "<password>" in a usage message */
+	struct span content = { at + 1, secret_until(at + 1, end, "<") };
+	if (secret_begins(content.to, end, "</") && !secret_is_made_of(content, BLANKS) &&
+	    secret_is_named(scan, tag, content))
+		secret_note(scan, content);
+	return at + 1;
+}
+
+/* A value in a comment ends with it. */
+static const char *secret_comment(struct scan *scan, const char *at)
+{
+	struct span comment = { at + strlen("<!--"), scan->text.to };
+	comment.to = secret_search(comment, "-->");
+	secret_scan_inside(scan, comment, scan->found);
+	return comment.to;
+}
+
+/* The text. */
+
+static void secret_scan(struct scan *scan)
+{
+	const char *end = scan->text.to;
+	for (const char *at = scan->text.from; at < end;) {
+		if (secret_is_name_char(*at)) {
+			at = secret_word(scan, (struct span){ at, secret_name_end(at, end) });
+			continue;
+		}
+		if (*at == '<' && at + 1 < end && isalpha((unsigned char)at[1])) {
+			at = secret_element(scan, at);
+			continue;
+		}
+		if (*at == '<' && secret_begins(at, end, "<!--")) {
+			at = secret_comment(scan, at);
+			continue;
+		}
+		/* The members of an object in JSON, and the words of a command, may go on in the next line. */
+		const bool ends_line =
+			*at == '\n' && (at == scan->text.from || !secret_is_one_of(at[-1], ",\\"));
+		if (ends_line || *at == '{') {
+			scan->program = NULL;
+			scan->setting = scan->account = (struct couple){ 0 };
+		} else if (secret_is_one_of(*at, ";|&")) {
+			scan->program = NULL;
+		} else if (*at == '@') {
+			secret_login(scan, at);
+		}
+		at++;
+	}
+}
+
+static int secret_compare(const void *a, const void *b)
+{
+	const struct span *x = a;
+	const struct span *y = b;
+	return (x->from > y->from) - (x->from < y->from);
+}
+
+/* Appends a part of a text. Secrets that overlap get one mask. */
+static void secret_write(struct bytes *out, struct span part, struct vec *found)
+{
+	const char *at = part.from;
+	bool is_behind_mask = false;
+	vec_sort(found, sizeof(struct span), secret_compare);
+	VEC_FOREACH (const struct span, span, found) {
+		if (span->to <= at || span->from >= part.to)
+			continue;
+		if (span->from > at)
+			bytes_append(out, at, (size_t)(span->from - at));
+		if (span->from > at || !is_behind_mask)
+			bytes_append_string(out, SECRET_MASK);
+		is_behind_mask = true;
+		at = span->to < part.to ? span->to : part.to;
+	}
+	bytes_append(out, at, (size_t)(part.to - at));
+	vec_done(found);
+}
+
+static void secret_add_privates(struct map *privates, struct span names, struct arena *arena)
+{
+	for (const char *at = names.from; (at = secret_skip(at, names.to, " ")) < names.to;) {
+		const char *name = at;
+		at = secret_until(at, names.to, " ");
+		map_add(privates, arena_strndup(arena, name, (size_t)(at - name)), 1);
+	}
+}
+
+/* Pacemaker copies the names that an agent's metadata marks as private into the history of each operation. */
+static void secret_learn_privates(struct map *privates, struct span text, struct arena *arena)
+{
+	struct span name;
+	struct span names;
+	while ((text.from = secret_search(text, "op-secure-params=")) < text.to) {
+		if (secret_next_attribute(&text.from, text.to, &name, &names))
+			secret_add_privates(privates, names, arena);
+		else
+			text.from++;
+	}
+}
+
+bool secret_is_name(const char *name, size_t len)
+{
+	return secret_name_judge(name, len) >= SECRET_NAME_WEAK;
+}
+
+bool secret_is_pair(const char *name, size_t name_len, const char *value, size_t value_len)
+{
+	const struct scan scan = { 0 };
+	if (value_len == 0)
+		return false;
+	const struct span text = { value, value + value_len };
+	return secret_is_named(&scan, (struct span){ name, name + name_len }, text) ||
+	       secret_has(text, SECRET_MASK) || secret_is_inside(&scan, text);
+}
+
+void secret_mask(struct bytes *out, const char *text, size_t len, const char *privates)
+{
+	struct arena *arena = arena_new();
+	struct map names = { 0 };
+	struct vec found = { 0 };
+	text = len == 0 ? "" : text;
+	struct scan scan = { .text = { text, text + len }, .found = &found, .privates = &names };
+	if (privates != NULL)
+		secret_add_privates(&names, (struct span){ privates, strchr(privates, '\0') },
+				    arena);
+	secret_learn_privates(&names, scan.text, arena);
+	secret_scan(&scan);
+	secret_write(out, scan.text, &found);
+	map_done(&names);
+	arena_free(arena);
+}
+
+void secret_mask_part(struct bytes *out, const char *text, size_t len, const char *part,
+		      size_t part_len)
+{
+	struct vec found = { 0 };
+	struct scan scan = { .text = { text, text + len }, .found = &found };
+	secret_scan(&scan);
+	secret_write(out, (struct span){ part, part + part_len }, &found);
+}
+
+char *secret_mask_line(const char *text, size_t len, char *out, size_t size)
+{
+	struct bytes masked = { 0 };
+	text = len == 0 ? "" : text;
+	secret_mask_part(&masked, text, len, text, len);
+	size_t kept = masked.len < size ? masked.len : size - 1;
+	while (kept > 0 && ((unsigned char)masked.data[kept] & 0xC0) == 0x80)
+		kept--;
+	snprintf(out, size, "%.*s", (int)kept, masked.data);
+	bytes_done(&masked);
+	return out;
+}
+
+const char *secret_mask_output(const char *text, struct bytes *copy)
+{
+	/* Most of what is written has none of the syntax. */
+	if (strpbrk(text, "=@<\"") == NULL && strstr(text, "--") == NULL &&
+	    strstr(text, " -v ") == NULL)
+		return text;
+	struct vec found = { 0 };
+	struct scan scan = { .text = { text, text + strlen(text) },
+			     .found = &found,
+			     .is_output = true };
+	secret_scan(&scan);
+	if (found.count == 0)
+		return text;
+	bytes_reset(copy);
+	secret_write(copy, scan.text, &found);
+	return copy->data;
+}

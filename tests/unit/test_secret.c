@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What is a secret, and what is left of a text around it. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/mem.h"
+#include "base/secret.h"
+#include "support/test.h"
+
+/* The secret of each text stands between "«" and "»". Syntax marks these, so that they are masked in all output. */
+static const char *const marked[] = {
+	"password=«tulip» port=22",
+	"DBPASS=«tulip»",
+	"rootpw = «tulip»",
+	"privateKey='«tu lip»' next",
+	"PGPASSWORD=\"«tu\\\"lip»\" psql",
+	"passwd=«$6$salt$tulip»",
+	"hexadecimal_kg=«c0ffee17»",
+	"mysqld --wsrep_sst_auth=«sst:tulip» --port=1",
+	"ssh oak 'tool --password=«tulip»'",
+	"tool '--password=«tu lip»' next",
+	"tool --password «tulip» next",
+	"tool --requirepass '«tu lip»'",
+	"(dsn password=«tulip»): refused",
+	"https://admin:«tulip»@oak/x",
+	"amqp://a:«tu/l@ip»@oak:5672/",
+	"redis://:«tulip»@oak",
+	"https://oak/?token=«tulip»",
+	"{\"user\": \"a\", \"pass\": \"«tulip»\", \"port\": 1}",
+	"{\"user\":\"a\",\"api_key\":\"«tulip»\"}",
+	"{\\\"secret\\\": \\\"«tulip»\\\"}",
+	"{\n \"name\": \"passwd\",\n \"value\": \"«tulip»\"\n}",
+	"{\"value\": \"«tulip»\", \"name\": \"passwd\"}",
+	"<nvpair id=\"a\" name=\"passwd\" value=\"«tulip»\"/>",
+	"<nvpair value='«tu>lip»'\n    name='passwd'/>",
+	"<nvpair name=\"options\" value=\"«-e DB_PASS=tulip --net=host»\"/>",
+	"<nvpair name=\"json\" value=\"«{&quot;pass&quot;: &quot;tulip&quot;}»\"/>",
+	"<nvpair id=\"cut\" value=\"«tulip»",
+	"<nvpair name=\"pat\" value=\"«tulip»\"/><op op-secure-params=\" pat \"/>",
+	"<parameters ip=\"1\" passwd=\"«tulip»\"/>",
+	"<op exit-reason=\"bad password=«tulip», giving up\"/>",
+	"<!-- password=«tulip»--><a/>",
+	"<password>«tulip»</password>",
+	"+ /cib/nvpair[@id='b-params-passwd']:  @value=«tulip»",
+	"crm_resource -r mysql -p passwd -v «tulip»",
+	"crm_resource --set-parameter=passwd --parameter-value=«tulip» --resource=db",
+	"crm_attribute --update «tulip» --name api_key",
+	"passwd_script=\"«/bin/echo tulip»\"",
+	"-----BEGIN EC PRIVATE KEY-----«\nMHcCAQ\ntulip\n»-----END EC PRIVATE KEY-----",
+};
+
+/* These take a guess, which is only made in what others wrote. */
+static const char *const guessed[] = {
+	"password=«two words», port=22",
+	"password: «tulip» user: a",
+	"login failed with password «Tulip4» for a",
+	"client_secret: «tulip»",
+	"root:«tulip»@tcp(db:3306)/nova",
+	"connect=«scott/tulip@orcl»",
+	"as scott/«tulip»@orcl",
+	"sqlplus -S scott/«tulip» as sysdba",
+	"CREATE USER a IDENTIFIED BY '«tulip»';",
+	"mysql -uroot -p«tulip» shop",
+	"tool -p «tulip» -u admin",
+	"ipmitool -H h -U a -P «tulip» power",
+	"curl -u «admin:tulip» http://oak/",
+	"    stats auth admin:«tulip»",
+	"    user a insecure-password «tulip» groups b",
+	"    user a password «$5$tulip» groups b",
+	"    http-check send hdr Authorization \"«Basic dHVsaXA=»\"",
+	"    option httpchk GET / HTTP/1.1\\r\\nAuthorization:\\ Basic\\ «dHVsaXA=»",
+	"-H 'Authorization: Bearer «tulip»'",
+	"push «ghp_0123456789abcdef»",
+};
+
+static const char *const open_texts[] = {
+	"passwd_script=/usr/local/bin/ipmi-password bypass=1 keyfile=site.key",
+	"replication_master_ssl_key=/etc/mysql/client.key check_passwd_use_empty=true",
+	"auth=md5 auth_url=https://oak:5000/v3 identity_file=id_rsa",
+	"-e DB_PASS=$DB_PASS",
+	"sudo: a password is required",
+	"password authentication failed for user \"a\"",
+	"Access denied for user 'a'@'oak' (using password: YES)",
+	"/etc/passwd: No such file or directory",
+	"login: start timeout is 20s",
+	"totem.token (u32) = 3000",
+	"token: 3000",
+	"Token has not been received in 2250 ms",
+	"fail-count-token#start_0=1 master-login=10 key=vip_start_0",
+	"systemd:postgresql@15-main /system.slice/getty@tty1.service db:0@oak",
+	"http://oak:8080/a@b quay.io/a/db:10@sha256:0a1b ops@example.com",
+	"journalctl -u mysql -p err",
+	"crm_resource --meta -r mysql -p target-role -v Started",
+	"ssh -l root -p 22 oak",
+	"cookie SERVERID insert",
+	"<nvpair id=\"login-ip\" name=\"ip\" value=\"192.0.2.1\"/>",
+	"<lrm_rsc_op operation_key=\"a_start_0\" transition-key=\"1:2:0:ab\"/>",
+	"usage: tool <password> <host>",
+};
+
+/* Makes a text without its marks, and what masking should leave of it. */
+static void split(const char *text, struct bytes *plain, struct bytes *masked)
+{
+	const char *from = strstr(text, "«");
+	const char *secret = from + strlen("«");
+	const char *to = strstr(secret, "»");
+	const int before = (int)(from - text);
+	bytes_printf(plain, "%.*s%.*s%s", before, text, (int)(to - secret), secret,
+		     to + strlen("»"));
+	bytes_printf(masked, "%.*s" SECRET_MASK "%s", before, text, to + strlen("»"));
+}
+
+static void masks_as(const char *text, const char *expected)
+{
+	struct bytes out = { 0 };
+	secret_mask(&out, text, strlen(text), NULL);
+	assert_string_equal(out.data, expected);
+	bytes_done(&out);
+}
+
+static void check(const char *const *texts, size_t count, bool is_marked)
+{
+	for (size_t i = 0; i < count; i++) {
+		struct bytes plain = { 0 };
+		struct bytes masked = { 0 };
+		struct bytes copy = { 0 };
+		split(texts[i], &plain, &masked);
+		masks_as(plain.data, masked.data);
+		masks_as(masked.data, masked.data);
+		assert_true(secret_is_pair("options", strlen("options"), plain.data, plain.len) ||
+			    strstr(plain.data, "op-secure-params") != NULL);
+		assert_string_equal(secret_mask_output(masked.data, &copy), masked.data);
+		if (is_marked && strstr(plain.data, "op-secure-params") == NULL)
+			assert_string_equal(secret_mask_output(plain.data, &copy), masked.data);
+		bytes_done(&plain);
+		bytes_done(&masked);
+		bytes_done(&copy);
+	}
+}
+
+static void only_the_secret_goes(UNUSED void **state)
+{
+	check(marked, ARRAY_SIZE(marked), true);
+	check(guessed, ARRAY_SIZE(guessed), false);
+}
+
+static void what_operators_need_stays(UNUSED void **state)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(open_texts); i++)
+		masks_as(open_texts[i], open_texts[i]);
+}
+
+static void names_in_output_are_not_guessed_at(UNUSED void **state)
+{
+	static const char *const texts[] = { "holter ack failed-action:mail@node3",
+					     "reset-password: down for 21s | rc=1", "web/oak@vip" };
+	struct bytes copy = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		assert_ptr_equal(secret_mask_output(texts[i], &copy), texts[i]);
+}
+
+static void a_caller_knows_private_names(UNUSED void **state)
+{
+	static const char text[] = "<nvpair name=\"pat\" value=\"a\"/> pat=b path=c";
+	struct bytes out = { 0 };
+	secret_mask(&out, text, strlen(text), "phrase pat");
+	assert_string_equal(out.data, "<nvpair name=\"pat\" value=\"******\"/> pat=****** path=c");
+	bytes_done(&out);
+}
+
+static void a_part_or_a_cut_shows_no_secret(UNUSED void **state)
+{
+	static const char text[] = "get https://admin:tulip@oak/";
+	struct bytes out = { 0 };
+	char line[22];
+	secret_mask_part(&out, text, strlen(text), strstr(text, "lip"), strlen("lip@oak"));
+	assert_string_equal(out.data, "******@oak");
+	assert_string_equal(secret_mask_line(text, strlen(text), line, sizeof(line)),
+			    "get https://admin:***");
+	bytes_done(&out);
+}
+
+/* Texts without a NUL, in memory of their exact size: the sanitizers see each byte that is read behind them. */
+static void no_text_hides_the_next_lines_secret(UNUSED void **state)
+{
+	static const char *const pieces[] = {
+		"password", "name",    "value",
+		"-p",       "-u",      "--user",
+		"mysql ",   "auth",    "=",
+		":",        " ",       "'",
+		"\"",       "\\",      "@",
+		"://",      "/",       "<a",
+		">",        "</",      "<!--",
+		"-->",      "&quot;",  "{",
+		",",        "sqlplus", "identified by ",
+		"x",        "-",
+	};
+	unsigned seed = 61;
+	for (int round = 0; round < 4000; round++) {
+		struct bytes text = { 0 };
+		struct bytes out = { 0 };
+		for (int n = 1 + rand_r(&seed) % 10; n > 0; n--)
+			bytes_append_string(&text,
+					    pieces[(size_t)rand_r(&seed) % ARRAY_SIZE(pieces)]);
+		char *exact = memcpy(xcalloc(1, text.len), text.data, text.len);
+		secret_mask(&out, exact, text.len, NULL);
+		free(exact);
+		bytes_append_string(&text, "\n\nthen passwd=tulip\n");
+		secret_mask(&out, text.data, text.len, NULL);
+		if (strstr(out.data, "tulip") != NULL)
+			fail_msg("shown: %s", text.data);
+		bytes_done(&text);
+		bytes_done(&out);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_the_secret_goes),
+		cmocka_unit_test(what_operators_need_stays),
+		cmocka_unit_test(names_in_output_are_not_guessed_at),
+		cmocka_unit_test(a_caller_knows_private_names),
+		cmocka_unit_test(a_part_or_a_cut_shows_no_secret),
+		cmocka_unit_test(no_text_hides_the_next_lines_secret),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
