@@ -14,60 +14,124 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/program.h"
-#include "helpers/rights.h"
+#include "base/text.h"
+#include "rights/rights.h"
 
-/* Whether a rule of sudo allows the command: then "sudo -n -l PROGRAM ARGUMENT…" succeeds, and runs nothing. */
-static bool as_root_is_allowed(char *const *question)
+/* Returns "sudo -n [OPTION] PROGRAM ARGUMENT…". `option` and `arguments` can be NULL. */
+static char *const *as_root_sudo_words(const char *option, const char *program,
+				       const char *const *arguments, struct arena *arena)
+{
+	size_t count = 0;
+	while (arguments != NULL && arguments[count] != NULL)
+		count++;
+	char **words = arena_array(arena, count + 5, sizeof(*words));
+	char **at = words;
+	*at++ = arena_strdup(arena, "sudo");
+	*at++ = arena_strdup(arena, "-n");
+	if (option != NULL)
+		*at++ = arena_strdup(arena, option);
+	*at++ = arena_strdup(arena, program);
+	for (size_t i = 0; i < count; i++)
+		*at++ = arena_strdup(arena, arguments[i]);
+	*at = NULL;
+	return words;
+}
+
+/* Runs a command and returns its exit status, 1 if it cannot be started. `quiet`: it gets none of our standard streams. */
+static int as_root_wait_for(char *const *words, bool quiet)
 {
 	pid_t child = fork();
 	if (child == 0) {
-		/* The caller reads our standard output: sudo must not write there. */
 		int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-		for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
+		for (int fd = STDIN_FILENO; quiet && fd <= STDERR_FILENO; fd++)
 			dup2(null, fd);
-		execvp(question[0], question);
+		signal(SIGPIPE, SIG_DFL);
+		execvp(words[0], words);
 		_exit(EXIT_FAILURE);
 	}
-	int status = -1;
-	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
+	int status;
+	if (child == -1 || waitpid(child, &status, 0) != child)
+		return EXIT_FAILURE;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-/* Runs the program with these arguments as root, in place of this one. Returns if no rule allows it. */
-static void as_root_try(const char *program, const char *const *words, struct arena *arena)
+/* Whether a sudo rule matches the command. This includes rules that need a password. */
+static bool as_root_is_listed(const char *program, const char *const *arguments,
+			      struct arena *arena)
 {
-	size_t count = 0;
-	while (words[count] != NULL)
-		count++;
-	char **question = arena_array(arena, count + 5, sizeof(*question));
-	question[0] = arena_strdup(arena, "sudo");
-	question[1] = arena_strdup(arena, "-n");
-	question[2] = arena_strdup(arena, "-l");
-	question[3] = arena_strdup(arena, program);
-	for (size_t i = 0; i < count; i++)
-		question[4 + i] = arena_strdup(arena, words[i]);
-	question[4 + count] = NULL;
-	if (!as_root_is_allowed(question))
-		return;
-	/* The same without -l. */
-	question[2] = question[1];
-	question[1] = question[0];
-	signal(SIGPIPE, SIG_DFL);
-	execvp(question[1], question + 1);
-	signal(SIGPIPE, SIG_IGN);
+	return as_root_wait_for(as_root_sudo_words("-l", program, arguments, arena), true) == 0;
+}
+
+/* Whether sudo runs a program without a password. With AS_ROOT_PROBE, the program must do nothing and succeed. */
+static bool as_root_probe(const char *program, struct arena *arena)
+{
+	static const char *const arguments[] = { AS_ROOT_PROBE, NULL };
+	return as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena), true) == 0;
+}
+
+/* Returns the path of one of holter's helpers, and any other name unchanged. */
+static const char *as_root_locate(const char *self, const char *name, struct arena *arena)
+{
+	if (!text_has_prefix(name, "holter-"))
+		return name;
+	return arena_printf(arena, "%.*s%s", (int)(strrchr(self, '/') + 1 - self), self, name);
+}
+
+/* Whether a role's program returns less than the command itself does, in a way that holter would notice. */
+static bool as_root_is_reduced(const char *const *words)
+{
+	if (strcmp(words[0], "cibadmin") == 0)
+		return strcmp(words[1], "--query") == 0 && words[2] == NULL;
+	for (; *words != NULL; words++) {
+		if (rights_drops(*words))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the command should go through this program of a role. */
+static bool as_root_prefers(const char *role, const char *program, const char *const *words,
+			    struct arena *arena)
+{
+	if (access(role, X_OK) == -1 || !as_root_is_listed(role, words, arena))
+		return false;
+	if (!as_root_is_listed(program, words + 1, arena))
+		return true;
+	/* Both match, probably a rule for ALL. Without a password, it grants more than the role. With one, it grants nothing. */
+	if (as_root_is_reduced(words) && as_root_probe("true", arena))
+		return false;
+	return as_root_probe(role, arena);
 }
 
 void as_root_run(const char *const *words)
 {
 	const char *self = program_self();
-	const char *program = rights_program(rights_for(words));
-	if (self == NULL || program == NULL)
-		return;
+	const enum rights needed = rights_for(words);
 	struct arena *arena = arena_new();
-	size_t folder = (size_t)(strrchr(self, '/') + 1 - self);
-	const char *path = arena_printf(arena, "%.*s%s", (int)folder, self, program);
-	if (access(path, X_OK) == 0)
-		as_root_try(path, words, arena);
+	for (enum rights role = 0; self != NULL && role < RIGHTS_NONE; role++) {
+		const char *path = as_root_locate(self, rights_program(role), arena);
+		if (!rights_include(role, needed) ||
+		    !as_root_prefers(path, as_root_locate(self, words[0], arena), words, arena))
+			continue;
+		char *const *sudo = as_root_sudo_words(NULL, path, words, arena);
+		signal(SIGPIPE, SIG_DFL);
+		execvp(sudo[0], sudo);
+		signal(SIGPIPE, SIG_IGN);
+	}
 	arena_free(arena);
+}
+
+void as_root_by_own_rule(const char *program, const char *const *arguments)
+{
+	struct arena *arena = arena_new();
+	int status = EXIT_FAILURE;
+	if (as_root_is_listed(program, arguments, arena))
+		status = as_root_wait_for(as_root_sudo_words(NULL, program, arguments, arena),
+					  false);
+	arena_free(arena);
+	/* sudo exits with 1 if the rule needs a password. */
+	if (status != EXIT_FAILURE)
+		_exit(status);
 }
 
 void as_root(int argc, char **argv)
@@ -83,7 +147,7 @@ void as_root(int argc, char **argv)
 		words[i] = argv[i];
 	words[0] = strrchr(self, '/') + 1;
 	as_root_run(words);
-	as_root_try(self, words + 1, arena);
+	as_root_by_own_rule(self, words + 1);
 	arena_free(arena);
 }
 

@@ -8,12 +8,20 @@
 /* Where root finds programs that a user has started by sudo: the user's PATH could lead elsewhere. */
 #define AS_ROOT_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 
+/* With this as its only argument, the program of a role does nothing and succeeds. */
+#define AS_ROOT_PROBE "--probe"
+
 /* Continues as root with the same arguments, if a rule of sudo allows exactly this call without a password. Returns if none
  * does, or if this is root already. Tries it only once: sudo logs each question. */
 void as_root(int argc, char **argv);
 
-/* Runs a command (NULL-terminated, its program without a folder) in place of this program. Returns if rights.h forbids it. */
+/* Runs a command (NULL-terminated, its program without a directory) through the program of a role, in place of this one. Returns
+ * if the user has no role that allows it without a password. */
 void as_root_run(const char *const *words);
+
+/* Runs a program as root if a sudo rule names it, and exits with its status. Returns if there is no such rule, or on status 1,
+ * which is also sudo's refusal: the caller must be able to continue even if the program has run. */
+void as_root_by_own_rule(const char *program, const char *const *arguments);
 
 /* Removes the folders that have this program under the name "sudo" from the PATH, which then leads to sudo itself. */
 void as_root_leave_path(void);

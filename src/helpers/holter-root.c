@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Runs a command as root for the sudoers file, if it is one of the commands of a right: "holter-root-read crm_mon …". Each
- * right has a program of its own, so that a rule of sudo only has to name that. */
+/* Runs a command as root for the sudoers file, if its role allows it: "holter-root-read crm_mon …". Each role has its own copy
+ * of this program, so a sudo rule only has to name that. */
 
 #include <errno.h>
 #include <stdio.h>
@@ -11,32 +11,116 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/bytes.h"
+#include "base/num.h"
 #include "base/program.h"
 #include "base/text.h"
 #include "helpers/as_root.h"
-#include "helpers/rights.h"
+#include "helpers/masked.h"
+#include "helpers/output_read.h"
+#include "rights/rights.h"
 
-static bool holter_root_allows(const char *self, const char *const *words)
+#define SBD_CONFIG_MAX ((size_t)1 << 20)
+
+static enum rights holter_root_role(const char *self)
 {
-	const char *program = rights_program(rights_for(words));
-	return program != NULL && strcmp(strrchr(self, '/') + 1, program) == 0;
+	enum rights role = 0;
+	while (role < RIGHTS_NONE && strcmp(strrchr(self, '/') + 1, rights_program(role)) != 0)
+		role++;
+	return role;
+}
+
+/* sbd opens its device for writing, which would arm /dev/watchdog. collectors/node_tools.c reads the same files. */
+static bool holter_root_is_sbd_device(const char *device)
+{
+	struct bytes config = { 0 };
+	output_read_tail("/etc/sysconfig/sbd", SBD_CONFIG_MAX, &config);
+	bytes_append_string(&config, "\n");
+	output_read_tail("/etc/default/sbd", SBD_CONFIG_MAX, &config);
+	bool listed = rights_is_sbd_device(config.data, device);
+	bytes_done(&config);
+	return listed;
+}
+
+/* A name like "db" or "cafe" can also be the prefix of a container ID, so the engine has to resolve it. */
+static bool holter_root_is_open_container(const char *engine, const char *name)
+{
+	if (name[strspn(name, "0123456789abcdef")] != '\0')
+		return true;
+	const char *const argv[] = {
+		engine, "inspect", "--type=container", "--format={{.Name}}", "--", name, NULL,
+	};
+	struct bytes answer = { 0 };
+	char *rest = output_run(argv, &answer) ? answer.data : NULL;
+	const char *resolved = rest == NULL ? NULL : output_next_line(&rest);
+	bool is_open = resolved != NULL && !rights_is_bundle_container(resolved);
+	bytes_done(&answer);
+	return is_open;
+}
+
+/* Returns why the role may not run a command of `count` words, or NULL. */
+static const char *holter_root_refusal(enum rights role, const char *const *words, int count)
+{
+	static const char not_in_role[] = "this role does not allow the command";
+	if (!rights_include(role, rights_for(words)))
+		return not_in_role;
+	if (strcmp(words[0], "tail") == 0 && count != 5)
+		return not_in_role;
+	if (strcmp(words[0], "sbd") == 0 && (count != 4 || !holter_root_is_sbd_device(words[2])))
+		return "the device is not in SBD_DEVICE";
+	if (text_is_choice("docker|podman", words[0]) &&
+	    !holter_root_is_open_container(words[0], words[count - 1]))
+		return "the container does not exist or belongs to a Pacemaker bundle";
+	return NULL;
+}
+
+static void holter_root_drop_arguments(char **words)
+{
+	char **kept = words;
+	for (; *words != NULL; words++) {
+		if (!rights_drops(*words))
+			*kept++ = *words;
+	}
+	*kept = NULL;
+}
+
+/* Runs an allowed command, and returns its exit status. */
+static int holter_root_run(const char *self, char **words)
+{
+	int64_t size;
+	holter_root_drop_arguments(words);
+	/* "tail -c SIZE -- LOG" */
+	if (strcmp(words[0], "tail") == 0)
+		return num_i64(words[2], 0, INT32_MAX, &size) ? masked_tail(words[4], (size_t)size)
+							      : EXIT_FAILURE;
+	if (rights_prints_secrets(words[0]))
+		return masked_run(words);
+	struct arena *arena = arena_new();
+	int directory = (int)(strrchr(self, '/') + 1 - self);
+	execvp(text_has_prefix(words[0], "holter-")
+		       ? arena_printf(arena, "%.*s%s", directory, self, words[0])
+		       : words[0],
+	       words);
+	fprintf(stderr, "%s: %s\n", words[0], strerror(errno));
+	arena_free(arena);
+	return 127;
 }
 
 int main(int argc, char **argv)
 {
 	const char *self = program_self();
-	if (argc < 2 || self == NULL || !holter_root_allows(self, (const char *const *)argv + 1)) {
-		fprintf(stderr, "%s: this command is none of those that it may run\n", argv[0]);
+	if (argc == 2 && strcmp(argv[1], AS_ROOT_PROBE) == 0)
+		return EXIT_SUCCESS;
+	if (argc < 2 || self == NULL) {
+		fprintf(stderr, "usage: %s PROGRAM [ARGUMENT...]\n", argv[0]);
 		return EXIT_FAILURE;
 	}
-	struct arena *arena = arena_new();
-	size_t folder = (size_t)(strrchr(self, '/') + 1 - self);
-	const char *path = text_has_prefix(argv[1], "holter-")
-				   ? arena_printf(arena, "%.*s%s", (int)folder, self, argv[1])
-				   : argv[1];
 	setenv("PATH", AS_ROOT_PATH, 1);
-	execvp(path, argv + 1);
-	fprintf(stderr, "%s: %s\n", argv[1], strerror(errno));
-	arena_free(arena);
-	return 127;
+	const char *refusal = holter_root_refusal(holter_root_role(self),
+						  (const char *const *)argv + 1, argc - 1);
+	if (refusal != NULL) {
+		fprintf(stderr, "%s: %s\n", argv[0], refusal);
+		return EXIT_FAILURE;
+	}
+	return holter_root_run(self, argv + 1);
 }

@@ -73,7 +73,7 @@ static bool cib_is_own_attribute(const struct xml_element *element, const char *
 /* Masks the value of an element if it is a secret. A parameter that one agent calls private is masked in all resources. */
 static void cib_mask(struct xml_element *element, const struct map *private_names)
 {
-	static const char *const free_texts[] = { "description", "exit-reason" };
+	static const char *const free_texts[] = { "description", "exit-reason", "exitreason" };
 	const char *value = xml_edit_get(element, "value");
 	const char *name = text_or(xml_edit_get(element, "name"), cib_get(element, "attribute"));
 	if (value != NULL && value[0] != '\0' && !cib_is_own_attribute(element, name, value) &&
@@ -258,23 +258,29 @@ static bool cib_has_secret(const struct xml_element *resource, const struct map 
 	       map_get(secretive, cib_get(resource, "type")) != MAP_NONE;
 }
 
-/* Removes the attributes that the scheduler does not need, and those that follow from others. Also removes digests of
- * parameters with a secret, since the secret could be found by trying. */
+/* A secret can be found from a digest of the parameters by brute force. */
+static void cib_remove_digests(struct xml_element *operation)
+{
+	static const char *const digests[] = { "op-digest", "op-force-restart",
+					       "op-restart-digest" };
+	for (size_t i = 0; i < ARRAY_SIZE(digests); i++)
+		xml_edit_set(operation, digests[i], NULL);
+}
+
+/* Removes the attributes that the scheduler does not need, those that follow from others, and digests of secrets. */
 static void cib_shorten_history(struct xml_element *resource, const struct map *secretive)
 {
 	static const char *const unused[] = {
 		"crm-debug-origin", "transition-magic", "exec-time", "queue-time",
 		"op-secure-params", "op-secure-digest", "on_node",
 	};
-	static const char *const digests[] = { "op-digest", "op-force-restart",
-					       "op-restart-digest" };
 	bool secret = cib_has_secret(resource, secretive);
 	for (struct xml_element *at = xml_edit_child(resource, NULL); at != NULL;
 	     at = xml_edit_next(at, NULL)) {
 		for (size_t i = 0; i < ARRAY_SIZE(unused); i++)
 			xml_edit_set(at, unused[i], NULL);
-		for (size_t i = 0; secret && i < ARRAY_SIZE(digests); i++)
-			xml_edit_set(at, digests[i], NULL);
+		if (secret)
+			cib_remove_digests(at);
 	}
 }
 
@@ -450,4 +456,35 @@ bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *
 	bytes_done(&parameters);
 	return (added < RESTORED_MAX && out->len < RESTORED_MAX) ||
 	       error_set(err, "it is damaged: the whole CIB would be too large");
+}
+
+bool cib_redact(const char *text, size_t len, struct bytes *out, struct error *err)
+{
+	struct map secretive = { 0 };
+	struct bytes parameters = { 0 };
+	struct bytes whole = { 0 };
+	struct xml_edit *document = xml_edit_parse(text, len, err);
+	if (document == NULL)
+		return false;
+	const struct xml_element *root = xml_edit_root(document);
+	cib_mask_secrets(root);
+	cib_find_secrets(root, &secretive);
+	cib_list_parameters(root, &parameters);
+	for (struct xml_element *resource = NULL;
+	     (resource = xml_edit_walk(root, resource, "lrm_resource")) != NULL;) {
+		if (!cib_has_secret(resource, &secretive))
+			continue;
+		for (struct xml_element *at = xml_edit_child(resource, "lrm_rsc_op"); at != NULL;
+		     at = xml_edit_next(at, "lrm_rsc_op")) {
+			cib_remove_digests(at);
+			cib_restore_operation(at, &parameters);
+		}
+	}
+	xml_edit_write(document, &whole);
+	cib_remove_comments((struct xml_span){ whole.data, whole.data + whole.len }, out);
+	map_done(&secretive);
+	bytes_done(&parameters);
+	bytes_done(&whole);
+	xml_edit_free(document);
+	return true;
 }

@@ -5,7 +5,7 @@
  * runs. */
 
 #include "base/attr.h"
-#include "helpers/rights.h"
+#include "rights/rights.h"
 #include "support/test.h"
 
 static void a_command_has_one_right_or_none(UNUSED void **state)

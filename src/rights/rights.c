@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "helpers/rights.h"
+#include "rights/rights.h"
 
 #include <ctype.h>
 #include <regex.h>
@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/text.h"
 
 /* The arguments of each program, with blanks between them, as an extended regular expression that must match all of them. */
 static const struct {
@@ -16,14 +17,14 @@ static const struct {
 	const char *program;
 	const char *arguments;
 } rules[] = {
-	{ RIGHTS_READ, "holter-haproxy-ask",
+	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show (info; show stat|servers "
 	  "state|table; show resolvers)" },
-	{ RIGHTS_READ, "holter-haproxy-ask",
+	{ RIGHTS_STATUS, "holter-haproxy-ask",
 	  "/(run|var/run|var/lib)/haproxy/[A-Za-z0-9_.-]+ show ssl cert( [^ ;]+(;show ssl cert [^ "
 	  ";]+)*)?" },
-	{ RIGHTS_READ, "corosync-quorumtool", "-s" },
-	{ RIGHTS_READ, "corosync-cfgtool", "-s" },
+	{ RIGHTS_STATUS, "corosync-quorumtool", "-s" },
+	{ RIGHTS_STATUS, "corosync-cfgtool", "-s" },
 	{ RIGHTS_READ, "crm_mon", "--one-shot --inactive --output-as=xml" },
 	{ RIGHTS_READ, "crm_mon",
 	  "--one-shot --inactive --output-as=xml --exclude=operations,failcounts" },
@@ -35,20 +36,24 @@ static const struct {
 	  "--run --output-as=xml --live-check --node-fail=[^ ]+( --quorum=false)?" },
 	{ RIGHTS_READ, "crm_resource", "--(why|constraints) --resource=[^ ]+ --output-as=xml" },
 	{ RIGHTS_READ, "stonith_admin", "--history=\\* --verbose --output-as=xml" },
-	{ RIGHTS_READ, "corosync-qdevice-tool", "-sv" },
-	{ RIGHTS_READ, "drbdsetup", "status --json" },
-	{ RIGHTS_READ, "drbdsetup", "events2 --now all" },
-	{ RIGHTS_READ, "sbd", "-d /dev/[^ ]+ (list|dump)" },
+	{ RIGHTS_STATUS, "corosync-qdevice-tool", "-sv" },
+	{ RIGHTS_STATUS, "drbdsetup", "status --json" },
+	{ RIGHTS_STATUS, "drbdsetup", "events2 --now all" },
+	{ RIGHTS_STATUS, "sbd", "-d /dev/[^ ]+ (list|dump)" },
 	{ RIGHTS_READ, "booth", "list" },
 	{ RIGHTS_READ, "booth", "peers" },
 	{ RIGHTS_READ, "journalctl",
-	  "--no-pager --quiet --output=short-iso( --unit=[a-z_]+)+ --since=@[0-9]+ "
+	  "--no-pager --quiet --output=short-iso( "
+	  "--unit=(pacemaker|pacemaker_remote|corosync|sbd|haproxy))+ --since=@[0-9]+ "
 	  "--until=@[0-9]+" },
+	/* For the last two identifiers, see rights_drops(). */
 	{ RIGHTS_READ, "journalctl",
 	  "--since=@[0-9]+ --no-pager --quiet --output=(short-iso-precise|cat)( "
-	  "--identifier=[a-z-]+)+( --priority=notice)?" },
+	  "--identifier=(pacemaker-(controld|fenced|attrd|schedulerd)|pacemakerd|crmd|stonith-ng|"
+	  "attrd|pengine|corosync|sbd|holter))+( --identifier=sudo --identifier=systemd-logind)?" },
 	{ RIGHTS_READ, "journalctl",
-	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise --priority=err" },
+	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise --identifier=haproxy "
+	  "--priority=notice" },
 	{ RIGHTS_READ, "tail", "-c 4194304 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "tail", "-c 16777216 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "journalctl",
@@ -86,9 +91,8 @@ static const struct {
 	{ RIGHTS_ACT, "systemctl",
 	  "(reset-failed|restart) -- (tripleo_[a-z0-9_]+|kolla-[a-z0-9_]+-container)\\.service" },
 	{ RIGHTS_ACT, "systemctl", "(start|stop) pacemaker" },
-	/* Only by name, since an ID could be that of a container of Pacemaker. The names of those have a dash. */
-	{ RIGHTS_ACT, "podman", "(inspect --format=ok|restart) -- [a-z0-9_]*[g-z_][a-z0-9_]*" },
-	{ RIGHTS_ACT, "docker", "(inspect --format=ok|restart) -- [a-z0-9_]*[g-z_][a-z0-9_]*" },
+	{ RIGHTS_ACT, "podman", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
+	{ RIGHTS_ACT, "docker", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
 	{ RIGHTS_JOB, "crm_resource", "--validate --resource=[^ ]+" },
 	{ RIGHTS_JOB, "cibadmin",
 	  "--create --scope=crm_config --xml-text=<cluster_property_set id=\"holter-job\">(<nvpair "
@@ -126,11 +130,13 @@ static bool rights_fit(const char *pattern, const char *text)
 	return fits;
 }
 
-/* Joins the arguments with blanks between them. False if one has a control character. */
+/* Joins the arguments with blanks. False if one has a control character, or would look like two with an option as the second. */
 static bool rights_join(const char *const *words, struct bytes *out)
 {
 	bytes_append_string(out, "");
 	for (size_t i = 0; words[i] != NULL; i++) {
+		if (strstr(words[i], " -") != NULL)
+			return false;
 		for (const char *c = words[i]; *c != '\0'; c++) {
 			if (iscntrl((unsigned char)*c))
 				return false;
@@ -140,12 +146,27 @@ static bool rights_join(const char *const *words, struct bytes *out)
 	return true;
 }
 
+bool rights_is_bundle_container(const char *name)
+{
+	return rights_fit(".+-(docker|podman|rkt)-[0-9]+", name);
+}
+
+/* Whether a command ends with a container that belongs to a bundle, or with a container ID, which could. */
+static bool rights_names_closed_container(const char *program, const char *arguments)
+{
+	const char *blank = strrchr(arguments, ' ');
+	if (!text_is_choice("docker|podman", program) || blank == NULL)
+		return false;
+	return rights_is_bundle_container(blank + 1) || rights_fit("[0-9a-f]{12,}", blank + 1);
+}
+
 enum rights rights_for(const char *const *words)
 {
 	struct bytes text = { 0 };
 	enum rights found = RIGHTS_NONE;
-	bool plain = words[0] != NULL && rights_join(words + 1, &text);
-	for (size_t i = 0; plain && found == RIGHTS_NONE && i < ARRAY_SIZE(rules); i++) {
+	bool possible = words[0] != NULL && rights_join(words + 1, &text) &&
+			!rights_names_closed_container(words[0], text.data);
+	for (size_t i = 0; possible && found == RIGHTS_NONE && i < ARRAY_SIZE(rules); i++) {
 		if (strcmp(rules[i].program, words[0]) == 0 &&
 		    rights_fit(rules[i].arguments, text.data))
 			found = rules[i].rights;
@@ -154,11 +175,59 @@ enum rights rights_for(const char *const *words)
 	return found;
 }
 
-const char *rights_program(enum rights rights)
+bool rights_include(enum rights role, enum rights needed)
 {
-	static const char *const programs[] = { [RIGHTS_READ] = "holter-root-read",
+	if (needed == RIGHTS_NONE)
+		return false;
+	return role == needed || (role == RIGHTS_READ && needed == RIGHTS_STATUS);
+}
+
+const char *rights_program(enum rights role)
+{
+	static const char *const programs[] = { [RIGHTS_STATUS] = "holter-root-status",
+						[RIGHTS_READ] = "holter-root-read",
 						[RIGHTS_ACT] = "holter-root-act",
 						[RIGHTS_JOB] = "holter-root-job",
 						[RIGHTS_NONE] = NULL };
-	return programs[rights];
+	return programs[role];
+}
+
+bool rights_prints_secrets(const char *program)
+{
+	/* This includes changes: cibadmin prints the whole CIB if an update violates the schema. */
+	return text_has_prefix(program, "crm_") ||
+	       text_is_choice("cibadmin|stonith_admin|journalctl|tail", program);
+}
+
+/* holter requests these along with the cluster's journal, to show who ran a command. They have every user's command lines. */
+bool rights_drops(const char *argument)
+{
+	return text_is_choice("--identifier=sudo|--identifier=systemd-logind", argument);
+}
+
+/* Returns the value of the last assignment to SBD_DEVICE, up to the end of the text; "" if there is none. */
+static const char *rights_find_sbd_devices(const char *config)
+{
+	static const char assignment[] = "SBD_DEVICE=";
+	const char *value = "";
+	for (const char *line = config; *line != '\0'; line += strcspn(line, "\n")) {
+		line += strspn(line, " \t\n");
+		if (text_has_prefix(line, assignment))
+			value = line + strlen(assignment);
+	}
+	return value;
+}
+
+bool rights_is_sbd_device(const char *config, const char *device)
+{
+	static const char separators[] = "\"'; \t\r";
+	const char *at = rights_find_sbd_devices(config);
+	for (at += strspn(at, separators); strchr("#\n", *at) == NULL;
+	     at += strspn(at, separators)) {
+		size_t len = MIN(strcspn(at, separators), strcspn(at, "\n"));
+		if (len == strlen(device) && memcmp(at, device, len) == 0)
+			return true;
+		at += len;
+	}
+	return false;
 }

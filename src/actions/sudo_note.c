@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/sudo_note.h"
+
+#include "actions/request.h"
+#include "base/arena.h"
+#include "base/same.h"
+#include "rights/rights.h"
+
+/* Returns the program that a step runs through sudo without a role that allows it, or NULL. */
+static const char *sudo_note_uncovered(const struct step *step, const struct engine *engine,
+				       struct arena *arena)
+{
+	struct request request;
+	struct error err;
+	if (step->kind != STEP_TOOL ||
+	    !action_request(step, action_source(step, engine), false, arena, &request, &err))
+		return NULL;
+	const char *const *argv = request.argv;
+	if (!same_text(argv[0], "sudo") || !same_text(argv[1], "-n"))
+		return NULL;
+	return rights_for(argv + 2) == RIGHTS_NONE ? argv[2] : NULL;
+}
+
+void sudo_note_add(struct plan *plan, const struct engine *engine)
+{
+	struct arena *arena = arena_new();
+	const char *program = NULL;
+	for (size_t i = 0; program == NULL && i < plan->steps.count; i++)
+		program = sudo_note_uncovered(plan_step(plan, i), engine, arena);
+	if (program != NULL)
+		plan_warn(plan,
+			  "HOLTER_ACT does not cover this %s command; it needs a separate NOPASSWD "
+			  "rule in sudoers",
+			  program);
+	arena_free(arena);
+}

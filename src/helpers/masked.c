@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/masked.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/bytes.h"
+#include "model/cluster_log.h"
+#include "recording/cib.h"
+
+/* Longer lines are truncated. */
+#define LINE_SIZE 65536
+
+#define EXIT_NOT_FOUND 127
+
+static int masked_fail(const char *what, const char *why)
+{
+	fprintf(stderr, "%s: %s\n", what, why);
+	return EXIT_FAILURE;
+}
+
+static void masked_print_line(const char *line, size_t len, FILE *out)
+{
+	static char masked[LINE_SIZE];
+	fprintf(out, "%s\n", log_mask(line, len, masked, sizeof(masked)));
+}
+
+static void masked_copy_lines(FILE *in, FILE *out)
+{
+	char *line = NULL;
+	size_t size = 0;
+	for (ssize_t len; !ferror(out) && (len = getline(&line, &size, in)) > 0;)
+		masked_print_line(line, (size_t)len - (line[len - 1] == '\n'), out);
+	free(line);
+}
+
+/* Malformed XML is masked line by line. */
+static void masked_copy_xml(FILE *in, FILE *out)
+{
+	struct bytes text = { 0 };
+	struct bytes masked = { 0 };
+	struct error err;
+	char piece[BUFSIZ];
+	while (!feof(in) && !ferror(in))
+		bytes_append(&text, piece, fread(piece, 1, sizeof(piece), in));
+	if (cib_redact(text.data, text.len, &masked, &err)) {
+		fwrite(masked.data, 1, masked.len, out);
+	} else {
+		for (size_t at = 0, len; at < text.len; at += len + 1) {
+			len = strcspn(text.data + at, "\n");
+			masked_print_line(text.data + at, len, out);
+		}
+	}
+	bytes_done(&text);
+	bytes_done(&masked);
+}
+
+/* Copies XML or lines of text, and closes `fd`. */
+static void masked_copy(int fd, FILE *out)
+{
+	FILE *in = fdopen(fd, "r");
+	if (in == NULL) {
+		close(fd);
+		return;
+	}
+	int first = ungetc(getc(in), in);
+	if (first == '<')
+		masked_copy_xml(in, out);
+	else if (first != EOF)
+		masked_copy_lines(in, out);
+	fclose(in);
+}
+
+/* Returns the child's process ID, or -1. */
+static pid_t masked_start(char *const *argv, int output, int errors)
+{
+	pid_t child = fork();
+	if (child != 0)
+		return child;
+	/* sudo forwards signals only to this program. */
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (dup2(output, STDOUT_FILENO) != -1 && dup2(errors, STDERR_FILENO) != -1)
+		execvp(argv[0], argv);
+	masked_fail(argv[0], strerror(errno));
+	_exit(EXIT_NOT_FOUND);
+}
+
+int masked_run(char *const *argv)
+{
+	int output[2];
+	int status;
+	/* A file cannot fill up and block the child while its standard output is being read. */
+	int errors = memfd_create("stderr", MFD_CLOEXEC);
+	if (errors == -1)
+		return masked_fail(argv[0], strerror(errno));
+	if (pipe2(output, O_CLOEXEC) == -1) {
+		close(errors);
+		return masked_fail(argv[0], "cannot create a pipe");
+	}
+	pid_t child = masked_start(argv, output[1], errors);
+	close(output[1]);
+	masked_copy(output[0], stdout);
+	bool ended = child != -1 && waitpid(child, &status, 0) == child;
+	lseek(errors, 0, SEEK_SET);
+	masked_copy(errors, stderr);
+	if (!ended)
+		return masked_fail(argv[0], "cannot start it");
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+/* A partial first line may have lost the name that marks its value as a secret. */
+static void masked_seek_line(FILE *in, off_t offset)
+{
+	fseeko(in, offset - 1, SEEK_SET);
+	for (int c = 0; c != '\n' && c != EOF;)
+		c = getc(in);
+}
+
+int masked_tail(const char *path, size_t most)
+{
+	struct stat info;
+	int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd == -1)
+		return masked_fail(path, strerror(errno));
+	bool regular = fstat(fd, &info) == 0 && S_ISREG(info.st_mode) && info.st_nlink == 1;
+	FILE *in = regular ? fdopen(fd, "r") : NULL;
+	if (in == NULL) {
+		close(fd);
+		return masked_fail(path, "not a regular file with a single link");
+	}
+	if (info.st_size > (off_t)most)
+		masked_seek_line(in, info.st_size - (off_t)most);
+	masked_copy_lines(in, stdout);
+	fclose(in);
+	return EXIT_SUCCESS;
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The commands that each role of the sudoers file may run as root. Its rules name one program per role, without arguments:
+ * sudo-rs has no patterns, and sudo has none before 1.9.10. These programs look the command up here. Pure.
+ *
+ * `words` is always a program name without a directory, its arguments, and NULL. */
+
+#pragma once
+
+#include <stdbool.h>
+
+enum rights {
+	RIGHTS_STATUS, /* HOLTER_STATUS: nothing that Pacemaker's ACLs protect */
+	RIGHTS_READ, /* HOLTER_READ, which includes HOLTER_STATUS */
+	RIGHTS_ACT, /* HOLTER_ACT */
+	RIGHTS_JOB, /* HOLTER_JOB */
+	RIGHTS_NONE, /* no role allows the command */
+};
+
+/* The smallest role that allows a command. holter-root also checks devices and containers against the host. */
+enum rights rights_for(const char *const *words);
+
+/* Whether `role` allows a command that needs the role `needed`. */
+bool rights_include(enum rights role, enum rights needed);
+
+/* The program that runs the commands of a role, such as "holter-root-read"; NULL for RIGHTS_NONE. */
+const char *rights_program(enum rights role);
+
+/* Whether a program can print parts of the CIB or of a log, so that its output must be masked. */
+bool rights_prints_secrets(const char *program);
+
+/* Whether an argument of an allowed command is dropped: it selects a journal that is not the cluster's. */
+bool rights_drops(const char *argument);
+
+/* Whether Pacemaker gives this name to the containers of a bundle: "galera-bundle-podman-0". */
+bool rights_is_bundle_container(const char *name);
+
+/* Whether the text of sbd's configuration file lists this device in SBD_DEVICE. The last assignment counts. */
+bool rights_is_sbd_device(const char *config, const char *device);
