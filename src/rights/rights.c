@@ -11,6 +11,9 @@
 #include "base/bytes.h"
 #include "base/text.h"
 
+/* Between the devices of SBD_DEVICE, and around them. */
+#define SBD_SEPARATORS "\"'; \t\r"
+
 /* The arguments of each program, with blanks between them, as an extended regular expression that must match all of them. */
 static const struct {
 	enum rights rights;
@@ -220,11 +223,10 @@ static const char *rights_find_sbd_devices(const char *config)
 
 bool rights_is_sbd_device(const char *config, const char *device)
 {
-	static const char separators[] = "\"'; \t\r";
 	const char *at = rights_find_sbd_devices(config);
-	for (at += strspn(at, separators); strchr("#\n", *at) == NULL;
-	     at += strspn(at, separators)) {
-		size_t len = MIN(strcspn(at, separators), strcspn(at, "\n"));
+	for (at += strspn(at, SBD_SEPARATORS); strchr("#\n", *at) == NULL;
+	     at += strspn(at, SBD_SEPARATORS)) {
+		size_t len = strcspn(at, SBD_SEPARATORS "\n");
 		if (len == strlen(device) && memcmp(at, device, len) == 0)
 			return true;
 		at += len;

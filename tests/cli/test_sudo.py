@@ -27,7 +27,7 @@ exec "$@"
 SUDO_THAT_HELPS = """#!/bin/sh
 [ "$1" = -n ] || exit 9
 shift
-[ "$1" != -l ] || exit 0
+[ "$1" != -l ] && [ "$2" != --probe ] || exit 0
 case $1 in */holter-root-*) PATH=$PATH:${1%/*} && shift ;; esac
 printf '%s\\n' "$*" >>"$LAB/sudo"
 case $1 in *haproxy-ask) chmod 600 "$LAB/haproxy.sock" ;; esac
@@ -59,12 +59,12 @@ def planned():
 
 def rules(alias):
     """The calls of one right: the program's name, and a pattern for its arguments."""
-    with open(os.path.join(SOURCE, "src", "helpers", "rights.c"), encoding="utf-8") as file:
+    with open(os.path.join(SOURCE, "src", "rights", "rights.c"), encoding="utf-8") as file:
         rows = re.findall(r'\{ RIGHTS_(\w+), "([^"]+)",((?:\s*"(?:[^"\\]|\\.)*")+) \}', file.read())
     found = []
     for right, program, strings in rows:
         pattern = "".join(re.findall(r'"((?:[^"\\]|\\.)*)"', strings))
-        if alias == f"HOLTER_{right}":
+        if alias == f"HOLTER_{right}" or (alias, right) == ("HOLTER_READ", "STATUS"):
             found.append((program, re.compile(re.sub(r"\\(.)", r"\1", pattern))))
     return found
 

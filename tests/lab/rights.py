@@ -2,6 +2,7 @@
 # Copyright The holter authors
 """Who may not act is told what is missing, and has the rest."""
 
+import contextlib
 import json
 import os
 import re
@@ -145,6 +146,12 @@ class Sudo:
     def run(self, *words, rules=True):
         return self.lab.run("node1", *(self.mounted if rules else []), *self.user, self.lab.holter, *words)
 
+    def tool(self, *words):
+        return self.lab.run("node1", *self.mounted, *self.user, *words)
+
+    def role(self, name, *words):
+        return self.tool("/usr/bin/sudo", "-n", f"{os.path.dirname(self.lab.holter)}/holter-root-{name}", *words)
+
     def states(self, rules=True):
         sources = json.loads(self.run("snapshot", "--format=json", rules=rules).stdout)["clusters"][0]["sources"]
         return {source["name"].partition(":")[0]: (source["state"], source["error"]) for source in sources}
@@ -180,3 +187,114 @@ def who_is_not_in_haclient_reads_by_sudo_and_acts_as_far_as_the_rules_go(lab):
             for words in (["standby", "node2"], ["unstandby", "node2"], ["server-drain", "web/node3"], ["server-ready", "web/node3"]):
                 done = actor.run("do", *words, "--yes")
                 assert done.returncode == 0, (program, words, done.stdout + done.stderr)
+
+
+SECRET = "Tr0ub4dor"
+STATUS = ("crm_mon", "--one-shot", "--inactive", "--output-as=xml")
+LOG = ("tail", "-c", "4194304", "--", "/var/log/pacemaker/pacemaker.log")
+
+
+@contextlib.contextmanager
+def with_secrets(lab):
+    """A running resource "vault" with a password, and a node attribute with another."""
+    with restored(lab, "cibadmin --delete --xpath //primitive[@id=\\'vault\\']", "crm_attribute --node=node1 --name=db_password --delete"):
+        lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text",
+                '<primitive id="vault" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="vault-1">'
+                f'<nvpair id="vault-passwd" name="passwd" value="{SECRET}"/></instance_attributes></primitive>')
+        lab.out("node1", "crm_attribute", "--node=node1", "--name=db_password", f"--update={SECRET}")
+        lab.wait("stable")
+        yield
+
+
+@test
+def the_package_lets_no_member_of_haclient_bypass_an_acl(lab):
+    with with_secrets(lab), restored(lab, "crm_attribute --type=crm_config --name=enable-acl --delete",
+                                     "cibadmin --delete --xpath //acls/acl_target", "cibadmin --delete --xpath //acls/acl_role"):
+        lab.out("node1", "cibadmin", "--modify", "--allow-create", "--scope=acls", "--xml-text",
+                '<acls><acl_role id="reader"><acl_permission id="reader-1" kind="deny" reference="vault"/>'
+                '<acl_permission id="reader-2" kind="read" xpath="/cib"/></acl_role>'
+                '<acl_target id="games"><role id="reader"/></acl_target></acls>')
+        lab.out("node1", "crm_attribute", "--type=crm_config", "--name=enable-acl", "--update=true")
+        lab.wait("stable")
+        for program in sudos(lab):
+            games = Sudo(lab, program, "games", "haclient")
+            standby = ("crm_attribute", "--node=node2", "--name=standby", "--update=on", "--lifetime=forever")
+            for role, words in (("read", ("cibadmin", "--query")), ("status", ("cibadmin", "--query")), ("status", STATUS), ("status", LOG),
+                                ("act", standby), ("status", standby)):
+                done = games.role(role, *words)
+                assert (done.returncode, done.stdout) == (1, ""), (program, role, words, done.stdout[:400])
+            assert games.tool("/usr/bin/sudo", "-n", "/usr/sbin/cibadmin", "--query").returncode == 1
+            # What holter runs with "sudo = yes" is the member's own view.
+            own = games.tool("env", f"PATH={games.folder}/path:/usr/bin:/usr/sbin", "sudo", "-n", "cibadmin", "--query")
+            assert "<configuration" in own.stdout and "vault-passwd" not in own.stdout, own
+            with open(f"{games.folder}/conf", "w", encoding="utf-8") as file:
+                file.write('cluster "lab" { sudo = yes }\n')
+            sources = json.loads(games.run("snapshot", "--format=json", f"--config={games.folder}/conf").stdout)["clusters"][0]["sources"]
+            assert {source["state"] for source in sources} == {"ok"}, (program, sources)
+
+
+@test
+def the_read_role_gets_no_secret_and_the_same_preview(lab):
+    with with_secrets(lab):
+        assert SECRET in lab.out("node1", *STATUS) and SECRET in lab.out("node1", "cibadmin", "--query")
+        for program in sudos(lab):
+            reader = Sudo(lab, program, "news", "nogroup", "news ALL = (root) NOPASSWD: HOLTER_READ")
+            for words in (("cibadmin", "--query"), STATUS, ("crm_simulate", "--show-scores", "--live-check", "--output-as=xml"),
+                          ("crm_simulate", "--run", "--output-as=xml", "--live-check", "--node-fail=node2"),
+                          ("crm_resource", "--why", "--resource=vault", "--output-as=xml"), LOG):
+                done = reader.role("read", *words)
+                assert done.returncode == 0 and "vault" in done.stdout, (program, words, done.stderr)
+                assert SECRET not in done.stdout + done.stderr, (words, [line for line in done.stdout.splitlines() if SECRET in line])
+            assert reader.tool("/usr/bin/sudo", "-n", "/usr/sbin/cibadmin", "--query").returncode == 1
+        # The scheduler must not take the mask for a changed parameter.
+        shown = reader.run("do", "stop", "web", "--preview")
+        assert shown.returncode == 0 and "computed by Pacemaker's scheduler" in shown.stdout, shown.stdout + shown.stderr
+        assert "vault" not in shown.stdout, shown.stdout
+        # Root without a password is not limited to a role.
+        admin = Sudo(lab, program, "news", "nogroup", "news ALL = (root) NOPASSWD: ALL")
+        assert SECRET in admin.tool("sudo", "-n", "cibadmin", "--query").stdout
+
+
+@test
+def a_nopasswd_rule_works_beside_a_rule_for_all(lab):
+    wheel = "news ALL = (ALL) ALL\nnews ALL = (root) NOPASSWD: HOLTER_READ"
+    for program in sudos(lab):
+        admin = Sudo(lab, program, "news", "nogroup", f"{wheel}, /usr/sbin/crm_resource")
+        assert {state for state, _ in admin.states().values()} == {"ok"}, (program, admin.states())
+        with restored(lab, "crm_resource --meta --resource=web --delete-parameter=is-managed"):
+            done = admin.run("do", "unmanage", "web", "--yes")
+            assert done.returncode == 0 and "HOLTER_ACT" not in done.stdout, (program, done.stdout + done.stderr)
+
+
+@test
+def the_roles_check_devices_containers_and_logs_on_the_host(lab):
+    """The tools are stand-ins that print their arguments."""
+    folder = open_folder(lab)
+    for name in ("sbin", "default", "log"):
+        os.mkdir(f"{folder}/{name}")
+    echo = '#!/bin/sh\ncase "$*" in *Name*" ab") echo /db-bundle-docker-0 ;; *) echo "$*" ;; esac\n'
+    files = {"sbin/sbd": echo, "sbin/docker": echo, "sbin/journalctl": f'{echo}echo "agent: password={SECRET}" | tee /dev/stderr\n',
+             "default/sbd": 'SBD_DEVICE="/dev/lab-a;/dev/lab-b"\n', "private": "private\n"}
+    for name, text in files.items():
+        with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
+            file.write(text)
+        os.chmod(f"{folder}/{name}", 0o755)
+    os.symlink(f"{folder}/private", f"{folder}/log/pacemaker.log")
+
+    def run(role, *words):
+        script = (f"mount --bind {folder}/default /etc/default && mount --bind {folder}/log /var/log/pacemaker && "
+                  f'mount --bind {folder}/sbin /usr/sbin && exec "$@"')
+        return lab.run("node1", "unshare", "--mount", "sh", "-c", script, "sh", f"{os.path.dirname(lab.holter)}/holter-root-{role}", *words)
+
+    assert run("status", "sbd", "-d", "/dev/lab-b", "list").stdout == "-d /dev/lab-b list\n"
+    for words in (("-d", "/dev/lab-c", "list"), ("-d", "/dev/lab-a;/dev/lab-c", "dump"), ("-d /dev/lab-a", "list")):
+        assert "not in SBD_DEVICE" in run("status", "sbd", *words).stderr, words
+    for name in ("shop-web-1", "db"):
+        assert run("act", "docker", "restart", "--", name).stdout == f"restart -- {name}\n"
+    assert "bundle" in run("act", "docker", "restart", "--", "ab").stderr
+    journal = run("read", "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=cat", "--identifier=corosync", "--identifier=sudo",
+                  "--identifier=systemd-logind")
+    assert journal.stdout.splitlines() == ["--since=@0 --no-pager --quiet --output=cat --identifier=corosync", "agent: password=******"], journal
+    assert "agent: password=******" in journal.stderr and SECRET not in journal.stderr, journal
+    linked = run("read", *LOG)
+    assert (linked.returncode, linked.stdout) == (1, ""), linked

@@ -8,13 +8,30 @@
 #include "rights/rights.h"
 #include "support/test.h"
 
+#define JOURNAL "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise"
+#define UNITS(unit) \
+	"journalctl", "--no-pager", "--quiet", "--output=short-iso", unit, "--since=@0", \
+		"--until=@9"
+
 static void a_command_has_one_right_or_none(UNUSED void **state)
 {
 	static const struct {
 		const char *words[8];
 		enum rights rights;
 	} rows[] = {
-		{ { "corosync-quorumtool", "-s" }, RIGHTS_READ },
+		{ { "corosync-quorumtool", "-s" }, RIGHTS_STATUS },
+		{ { "cibadmin", "--query" }, RIGHTS_READ },
+		{ { "sbd", "-d", "/dev/sdb", "list" }, RIGHTS_STATUS },
+		{ { "crm_ticket", "--ticket=a --grant", "--force" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=corosync", "--identifier=sbd" }, RIGHTS_READ },
+		{ { JOURNAL, "--identifier=postgres" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=corosync", "--identifier=postgres" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=sudo", "--identifier=systemd-logind" }, RIGHTS_NONE },
+		{ { JOURNAL, "--identifier=haproxy" }, RIGHTS_NONE },
+		{ { JOURNAL, "--priority=err" }, RIGHTS_NONE },
+		{ { JOURNAL }, RIGHTS_NONE },
+		{ { UNITS("--unit=corosync") }, RIGHTS_READ },
+		{ { UNITS("--unit=postgresql") }, RIGHTS_NONE },
 		{ { "corosync-quorumtool", "-s", "-e5" }, RIGHTS_NONE },
 		{ { "corosync-quorumtool" }, RIGHTS_NONE },
 		{ { "/tmp/corosync-quorumtool", "-s" }, RIGHTS_NONE },
@@ -28,10 +45,16 @@ static void a_command_has_one_right_or_none(UNUSED void **state)
 		  RIGHTS_NONE },
 		{ { "docker", "restart", "--", "nova_api" }, RIGHTS_ACT },
 		{ { "podman", "restart", "--", "galera-bundle-podman-0" }, RIGHTS_NONE },
+		{ { "docker", "restart", "--", "shop-web-1" }, RIGHTS_ACT },
+		{ { "docker", "restart", "--", "Web.1" }, RIGHTS_ACT },
+		{ { "docker", "restart", "--", "cafe" }, RIGHTS_ACT },
+		{ { "docker", "restart", "--", "redis-bundle-docker-12" }, RIGHTS_NONE },
+		{ { "docker", "restart", "--", "/redis-bundle-docker-0" }, RIGHTS_NONE },
+		{ { "docker", "restart", "--", "web", "db" }, RIGHTS_NONE },
 		{ { "podman", "restart", "--", "0123456789ab" }, RIGHTS_NONE },
 		{ { "podman", "restart", "--all" }, RIGHTS_NONE },
 		{ { "holter-haproxy-ask", "/run/haproxy/admin.sock", "show info; show stat" },
-		  RIGHTS_READ },
+		  RIGHTS_STATUS },
 		{ { "holter-haproxy-ask", "/run/haproxy/admin.sock", "set server a/b state maint" },
 		  RIGHTS_ACT },
 		{ { "holter-haproxy-ask", "/run/haproxy/../x", "show info; show stat" },
@@ -46,10 +69,42 @@ static void a_command_has_one_right_or_none(UNUSED void **state)
 	}
 }
 
+static void only_the_read_role_includes_another(UNUSED void **state)
+{
+	for (enum rights role = 0; role <= RIGHTS_NONE; role++) {
+		assert_false(rights_include(role, RIGHTS_NONE));
+		assert_int_equal(rights_include(role, RIGHTS_READ), role == RIGHTS_READ);
+		assert_int_equal(rights_include(role, RIGHTS_ACT), role == RIGHTS_ACT);
+		assert_int_equal(rights_include(role, RIGHTS_STATUS),
+				 role == RIGHTS_STATUS || role == RIGHTS_READ);
+	}
+}
+
+static void sbd_devices_are_those_of_the_last_assignment(UNUSED void **state)
+{
+	static const char config[] = "SBD_DEVICE=/dev/old\n"
+				     "SBD_WATCHDOG_DEV=/dev/watchdog\n"
+				     "  SBD_DEVICE=\"/dev/sdb1; /dev/sdc;\" # /dev/noted\n"
+				     "#SBD_DEVICE=/dev/disabled\n"
+				     "/dev/next";
+	static const char *const others[] = {
+		"/dev/old",      "/dev/watchdog", "/dev/sdb",           "/dev/sdb12", "/dev/noted",
+		"/dev/disabled", "/dev/next",     "/dev/sdb1;/dev/sdc", "",
+	};
+	assert_true(rights_is_sbd_device(config, "/dev/sdb1"));
+	assert_true(rights_is_sbd_device(config, "/dev/sdc"));
+	assert_true(rights_is_sbd_device("SBD_DEVICE=/dev/sdc", "/dev/sdc"));
+	assert_false(rights_is_sbd_device("", "/dev/sdc"));
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
+		assert_false(rights_is_sbd_device(config, others[i]));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_has_one_right_or_none),
+		cmocka_unit_test(only_the_read_role_includes_another),
+		cmocka_unit_test(sbd_devices_are_those_of_the_last_assignment),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
