@@ -335,7 +335,7 @@ class Causes(Told):
                 "Sep 18 14:05:11 fern pacemakerd[17]:  notice: Shutting down Pacemaker\n"
                 "Sep 18 14:05:12 fern pacemakerd[17]:  notice: Shutdown complete\n")
         events = self.tell(fern=fern)
-        self.assertIn("the watchdog shall fence, but sbd does not run", self.find(events, "pacemaker-stopped")["text"])
+        self.assertIn("watchdog fencing is configured but sbd is not running", self.find(events, "pacemaker-stopped")["text"])
 
     def test_a_clean_end_is_no_reason(self):
         stop = self.tell(venus=log("venus", (10, "pacemakerd: Shutting down Pacemaker"),
@@ -367,14 +367,14 @@ class Causes(Told):
                    (52, "pacemaker-controld: Result of stop operation for mail on mars: error (forced stop failed)"),
                    (53, "pacemaker-controld: Result of stop operation for shop on mars: error (device busy)"))
         texts = [event["text"] for event in self.tell(mars=told) if event["kind"] == "failure"]
-        self.assertEqual(["libvirt does not answer" in text for text in texts], [True, False])
+        self.assertEqual(["libvirt is not responding" in text for text in texts], [True, False])
 
     def test_a_killed_agent_explains_its_own_resource_alone(self):
         told = raw("mars", (50, "pacemaker-execd: shop_db_monitor_10000[41] terminated with signal 9"),
                    (51, "pacemaker-controld: Result of monitor operation for mail on mars: error"),
                    (52, "pacemaker-controld: Result of monitor operation for shop_db on mars: error"))
         texts = [event["text"] for event in self.tell(mars=told) if event["kind"] == "failure"]
-        self.assertEqual(["a signal ended it" in text for text in texts], [False, True])
+        self.assertEqual(["was killed by a signal" in text for text in texts], [False, True])
 
     def test_a_stop_that_fails_leads_to_fencing(self):
         """The others see the node go a moment before they are told; what starts there then is of the same story."""

@@ -55,11 +55,11 @@ class Explain(Case):
 
     def test_a_line_can_be_pasted_without_its_program(self):
         result = run("explain", "Node venus is unclean but cannot be fenced")
-        self.assertIn("venus must be fenced, and no device can do it", words(result))
+        self.assertIn("venus is UNCLEAN and no device can fence it", words(result))
 
     def test_a_line_with_the_unit_of_its_daemon(self):
         said = run("explain", "Mon 2026-03-02 10:00:01 UTC mars pacemaker.service[812]:  notice: Node venus state is now lost").stdout
-        self.assertIn("venus has left the cluster", said)
+        self.assertIn("venus left the cluster", said)
 
     def test_the_reason_of_an_agent_is_found_within_a_message(self):
         result = run("explain", "Dec 23 02:14:08 mars pacemaker-controld[812]: notice: Result of start operation for ip on mars: "
@@ -76,11 +76,11 @@ class Explain(Case):
                      "Could not connect to cib_ro IPC: Connection refused",
                      "Connection to CIB manager for attrd failed: Transport endpoint is not connected"):
             with self.subTest(line):
-                self.assertIn("Helps: nothing has to be done", words(run("explain", line)))
+                self.assertIn("Helps: no action is needed", words(run("explain", line)))
 
     def test_what_only_looks_like_trouble_is_told_of_one_line_alone(self):
         line = "Dec 23 02:14:08 mars corosync[99]:   [WD    ] Watchdog not enabled by configuration"
-        self.assertIn("nothing has to be done", run("explain", line).stdout)
+        self.assertIn("no action is needed", run("explain", line).stdout)
         result = run("explain", stdin="\n".join([line, NO_DEVICE, ""]))
         self.assertNotIn("Watchdog", result.stdout)
         self.assertIn("1 of 2 lines are explained.\n1 others only look like trouble.", result.stdout)
@@ -91,11 +91,11 @@ class Explain(Case):
                 ("pacemaker-schedulerd", "Unexpected result (not installed: /opt/x: No such file or directory) was recorded for start of web on venus",
                  "is missing"),
                 ("pacemaker-schedulerd", "Unexpected result (error) was recorded for start of web on venus at Dec 23 02:14:07 2026",
-                 "start of web failed on venus"),
+                 "the start operation for web failed on venus"),
                 ("pacemaker-fenced", "Operation 'reboot' targeting venus by mars for crmd.8@mars: OK (complete)", "venus was fenced"),
                 ("pacemaker-fenced", "Operation 'reboot' targeting venus by mars for crmd.8@mars: No such device", "venus could not be fenced"),
-                ("corosync", "[TOTEM ] Failed to receive the leave message. failed: 2", "node 2 went away without a word"),
-                ("haproxy", "[ALERT] (9) : config : parsing [/etc/haproxy/haproxy.cfg:69] : own words", "a mistake in line 69: own words")):
+                ("corosync", "[TOTEM ] Failed to receive the leave message. failed: 2", "node 2 left unexpectedly"),
+                ("haproxy", "[ALERT] (9) : config : parsing [/etc/haproxy/haproxy.cfg:69] : own words", "an error on line 69: own words")):
             self.assertIn(meaning, words(run("explain", f"Dec 23 02:14:08 mars {program}[9]: error: {said}")))
 
     def test_tools_print_what_the_scheduler_says(self):
@@ -103,7 +103,7 @@ class Explain(Case):
                       words(run("explain", "crm_verify[9]: error: Resource start-up disabled since no STONITH resources have been defined")))
 
     def test_a_monitor_that_took_too_long_did_not_crash(self):
-        self.assertIn("took longer than its timeout", words(run("explain", "pacemaker-execd[9]: warning: shop_db_monitor_10000[41] timed out after 20000ms")))
+        self.assertIn("timed out and was killed", words(run("explain", "pacemaker-execd[9]: warning: shop_db_monitor_10000[41] timed out after 20000ms")))
 
     def test_an_unreadable_disk_of_sbd_is_not_written_anew(self):
         said = words(run("explain", "sbd[9]: error: header_get: Unable to read header from device 5"))

@@ -87,7 +87,7 @@ class NextStep(Screen):
     def test_a_look_runs_on_the_node_and_shows_its_output(self):
         self.fail("No nic found or specified")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 ip -brief link", b"set nic of vip", b"crm_resource --cleanup")
+        self.press(terminal, b"1", b"ssh n1 ip -brief link", b"set nic on vip", b"crm_resource --cleanup")
         self.press(terminal, b"x", b"eth7", b"Close")
         self.assertNotIn(b"\x1b[31mUP", terminal.seen)
         self.assertIn("ip\t-brief\tlink", self.get("calls"))
@@ -127,7 +127,7 @@ class NextStep(Screen):
     def test_the_exit_code_tells_of_a_wrong_parameter(self):
         self.fail("words that no agent has")
         terminal = self.open()
-        self.press(terminal, b"1", b"crm_resource --resource=vip --query-xml-raw", b"correct the parameters of vip, then: crm_resource --cleanup")
+        self.press(terminal, b"1", b"crm_resource --resource=vip --query-xml-raw", b"fix the parameters of vip, then: crm_resource --cleanup")
 
     def test_the_value_that_a_change_lacks_is_typed(self):
         self.fail("unrecognized arp_sender value: ping")
@@ -268,7 +268,7 @@ class Names(cli_case.Case):
         done = cli_case.run("snapshot", "--format=json", f"--pacemaker=cib:{self.write('cib.xml', cib)}", "--haproxy=off", "--corosync=off")
         down = next(p for p in json.loads(done.stdout)["clusters"][0]["problems"] if p["code"] == "resource-stopped")
         self.assertEqual((down["command"], down["otherwise"], down["otherwise_command"]),
-                         ("ssh n1 which ip", "install ip on each node, then", "crm_resource --refresh -r vip"))
+                         ("ssh n1 which ip", "install ip on every node, then", "crm_resource --refresh -r vip"))
 
     @unittest.skipUnless(os.path.exists(AGENTS), "there are no resource agents")
     def test_each_default_is_that_of_the_agent(self):

@@ -655,7 +655,7 @@ class Explained(Verdicts):
         found = self.problems(cib(state(1, stuck) + state(2), dummy("web")).replace("<crm_config/>", off))["resource-failed"]
         self.assertIn(": the disk is full", found["text"])
         self.assertEqual(found["command"], "holter job recover web n1")
-        for words, meaning in (("write: No space left on device", ": the disk is full, or takes no changes"), ("own words", "")):
+        for words, meaning in (("write: No space left on device", ": the disk is full or read-only"), ("own words", "")):
             failed = ran("web", 1, 1).replace('exit-reason=""', f'exit-reason="{words}"')
             found = self.problems(cib(state(1, CUT + failed) + state(2), dummy("web")))["resource-failed"]
             self.assertEqual(found["text"], f"web has failed on n1 (start: error, {words}){meaning}")

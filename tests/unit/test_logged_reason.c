@@ -48,7 +48,7 @@ static void a_logged_reason_chooses_the_step(void **state)
 	};
 	static const char *const others[] = {
 		"when you know the reason",
-		"create what is missing on each node, or correct state of stamp, then",
+		"create the missing path on every node, or fix state on stamp, then",
 		"when it is as before",
 	};
 	struct former_change added = { "state@stamp", NULL, "/srv/own/state", NOW - 2000, false };

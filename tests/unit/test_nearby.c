@@ -99,7 +99,7 @@ static void lines_with_one_meaning_are_explained_once(UNUSED void **state)
 	};
 	const struct nearby_line *items = nearby.lines.items;
 	nearby_explain(&nearby, catalogue_read(folders, nearby.arena));
-	assert_string_equal(items[0].means, "one network link to a node is lost");
+	assert_string_equal(items[0].means, "a corosync link to a node is down");
 	assert_null(items[1].means);
 	assert_null(items[2].means);
 	finish(&nearby);
