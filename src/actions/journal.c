@@ -10,6 +10,7 @@
  *   socket TEXT INSTANCE LINE
  *   on INSTANCE ADDRESS HOSTS
  *   command measured TEXT 0              for how long services were interrupted
+ * command parameter SETTING 0           how a parameter was left; also "meta-attribute"
  *   command keep  0                      the command has --keep; also "keep"
  *   command NAME LIFETIME OFF ARGUMENT…
  *   target NAME                          one for each of several
@@ -29,6 +30,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "actions/journal_change.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -90,7 +92,8 @@ static void put_left(struct bytes *out, const struct condition *c)
 /* "web-ip nic=eth0", and without a value "web-ip nic": neither name has a blank or "=". */
 static void journal_put_parameter(struct bytes *out, const struct condition *c)
 {
-	bytes_append_string(out, "command\tparameter\t");
+	bytes_printf(out, "command\t%s\t",
+		     c->kind == CONDITION_META ? "meta-attribute" : "parameter");
 	fields_append(out, c->name);
 	bytes_printf(out, " %s%s", c->place, c->value == NULL ? "" : "=");
 	fields_append(out, c->value == NULL ? "" : c->value);
@@ -132,7 +135,8 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 	if (entry->measured != NULL)
 		FIELDS_PUT(out, NULL, "command", "measured", entry->measured, "0");
 	for (size_t i = 0; i < entry->left_count; i++) {
-		if (entry->left[i].kind == CONDITION_PARAMETER)
+		if (entry->left[i].kind == CONDITION_PARAMETER ||
+		    entry->left[i].kind == CONDITION_META)
 			journal_put_parameter(out, &entry->left[i]);
 	}
 	put_input(out, &entry->input);
@@ -202,6 +206,8 @@ static bool read_step(struct journal *journal, struct journal_entry *entry, char
 		step->instance = fields[2];
 		step->line = fields[3];
 	}
+	const struct step_change change = journal_change_parse(step, journal->arena);
+	plan_set_change(step, &change, journal->arena);
 	return true;
 }
 
@@ -262,9 +268,11 @@ static bool read_command(struct journal *journal, struct journal_entry *entry, c
 	struct command_input *input = &entry->input;
 	struct error err;
 	int64_t off;
-	if (count == 4 && strcmp(fields[1], "parameter") == 0) {
+	bool meta = strcmp(fields[1], "meta-attribute") == 0;
+	if (count == 4 && (meta || strcmp(fields[1], "parameter") == 0)) {
 		char *rest = fields[2];
-		struct condition c = { .kind = CONDITION_PARAMETER, .name = strsep(&rest, " ") };
+		struct condition c = { .kind = meta ? CONDITION_META : CONDITION_PARAMETER,
+				       .name = strsep(&rest, " ") };
 		c.place = strsep(&rest, "=");
 		c.value = rest;
 		if (c.place != NULL)
@@ -359,7 +367,34 @@ static void forget_parts(struct journal *journal)
 	entry->input = (struct command_input){ 0 };
 	entry->undo = NULL;
 	entry->undo_count = 0;
+	entry->command = "";
 	entry->undo_reason = "its entry in the journal was damaged";
+}
+
+/* The first release stored a command only as words: "move web node1", or for several targets "evacuate node1 node2". */
+static void journal_read_words(struct journal *journal, struct journal_entry *entry)
+{
+	struct command_input input = { 0 };
+	struct vec list = { 0 };
+	struct error err;
+	char *rest = arena_strdup(journal->arena, entry->command);
+	const struct command *command = command_find(strsep(&rest, " "), &err);
+	if (command == NULL)
+		return;
+	while (rest != NULL)
+		VEC_PUSH(&list, const char *, strsep(&rest, " "));
+	size_t count = list.count;
+	const char *const *words = vec_give(&list, sizeof(*words), journal->arena);
+	enum argument_kind kind = command->arguments[0].kind;
+	bool takes_one_name = (kind == ARGUMENT_NODE || kind == ARGUMENT_RESOURCE) &&
+			      command->arguments[1].kind == ARGUMENT_NONE;
+	if (takes_one_name && count > 1) {
+		input.targets = words;
+		input.target_count = count;
+		count = 1;
+	}
+	if (command_read(command, words, count, &input, &err))
+		entry->input = input;
 }
 
 /* Takes in what is good. Behind a damaged line nothing is known to be the last entry's, until another begins. */
@@ -377,6 +412,10 @@ static void read_lines(struct journal *journal, char *rest)
 		if (!good && !lost && !begins)
 			forget_parts(journal);
 		lost = !good || number == 1;
+	}
+	VEC_FOREACH (struct journal_entry, entry, &journal->entries) {
+		if (entry->input.command == NULL)
+			journal_read_words(journal, entry);
 	}
 }
 

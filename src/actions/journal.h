@@ -108,7 +108,7 @@ const struct journal_entry *journal_undoable(const struct journal *journal, int6
 const struct journal_entry *journal_interrupted(const struct journal *journal);
 
 /* Notes in a plan how long the same took the last time that it was done, where this cluster's journal knows. */
-void journal_note_last(struct plan *plan, const char *cluster);
+void journal_note_last(struct plan *plan, const struct command_input *input, const char *cluster);
 
 /* Plans a command with what this cluster's journal knows: how long the same took the last time, and what an evacuation
  * drained. As command_plan(). */

@@ -11,7 +11,18 @@
 #include "base/same.h"
 #include "base/text.h"
 
-void journal_note_last(struct plan *plan, const char *cluster)
+static bool journal_recall_is_same_input(const struct command_input *a,
+					 const struct command_input *b)
+{
+	for (size_t i = 0; i < COMMAND_ARGUMENTS_MAX; i++) {
+		if (!same_or_none(a->values[i], b->values[i]))
+			return false;
+	}
+	return a->command == b->command && a->keep == b->keep && a->off == b->off &&
+	       a->target_count < 2 && b->target_count < 2;
+}
+
+void journal_note_last(struct plan *plan, const struct command_input *input, const char *cluster)
 {
 	struct journal journal;
 	struct error err;
@@ -20,7 +31,7 @@ void journal_note_last(struct plan *plan, const char *cluster)
 	bool read = journal_read(&journal, cluster, &err);
 	for (size_t i = 0; read && i < journal.entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(&journal, i);
-		if (entry->took_ms <= 0 || strcmp(entry->summary, plan->summary) != 0)
+		if (entry->took_ms <= 0 || !journal_recall_is_same_input(&entry->input, input))
 			continue;
 		last_ms = entry->took_ms;
 		measured = entry->measured;
@@ -32,29 +43,21 @@ void journal_note_last(struct plan *plan, const char *cluster)
 	journal_done(&journal);
 }
 
-/* Whether the entry is one of this command. Each version of holter writes the words: "evacuate node1 node2". */
 static bool journal_recall_is_command(const struct journal_entry *entry, const char *command)
 {
-	size_t len = strlen(command);
-	return text_has_prefix(entry->command, command) &&
-	       (entry->command[len] == ' ' || entry->command[len] == '\0');
+	return entry->input.command != NULL && strcmp(entry->input.command->name, command) == 0;
 }
 
-/* Whether a command with a node argument was run for several nodes. */
+/* Whether a command was run for several nodes. An interrupted entry lists only the remaining ones. */
 static bool journal_recall_has_several_nodes(const struct journal_entry *entry)
 {
-	return strchr(entry->command + strcspn(entry->command, " "), ' ') !=
-	       strrchr(entry->command, ' ');
+	return entry->input.target_count > (entry->state == JOURNAL_BEGUN ? 0 : 1);
 }
 
-/* Whether a command with a node argument was run for this node. Also true if the entry does not list its nodes. */
+/* Whether a command with a node argument was run for this node. */
 static bool journal_recall_has_node(const struct journal_entry *entry, const char *node)
 {
-	const char *blank = strchr(entry->command, ' ');
-	if (!journal_recall_has_several_nodes(entry))
-		return same_text(entry->target, node) ||
-		       (blank != NULL && strcmp(blank + 1, node) == 0);
-	return entry->input.target_count == 0 ||
+	return same_text(entry->target, node) || same_text(entry->input.values[0], node) ||
 	       text_is_among(entry->input.targets, entry->input.target_count, node);
 }
 
@@ -81,17 +84,6 @@ static void journal_recall_evacuations(const struct journal *journal, const char
 			 entry->state != JOURNAL_UNDONE)
 			journal_recall_add_undo(entry, steps);
 	}
-}
-
-static bool journal_recall_is_same_input(const struct command_input *a,
-					 const struct command_input *b)
-{
-	for (size_t i = 0; i < COMMAND_ARGUMENTS_MAX; i++) {
-		if (!same_or_none(a->values[i], b->values[i]))
-			return false;
-	}
-	return a->command == b->command && a->keep == b->keep && a->target_count < 2 &&
-	       b->target_count < 2;
 }
 
 /* If the same move was interrupted before, its constraint is still there; if it was the restart of a service, servers are still out of use.
@@ -146,7 +138,7 @@ struct plan *journal_plan(const struct command_input *input, const char *cluster
 	if (plan != NULL && journal.notice != NULL)
 		plan_note_add(plan, "%s", journal.notice);
 	if (plan != NULL)
-		journal_note_last(plan, cluster);
+		journal_note_last(plan, input, cluster);
 	vec_done(&steps);
 	vec_done(&stops);
 	journal_done(&journal);

@@ -17,6 +17,7 @@
 struct parts {
 	const char *items[8];
 	size_t count;
+	size_t things; /* the sum of the numbers in the items */
 };
 
 static const char *summary_join_parts(const struct parts *parts, struct arena *arena)
@@ -35,6 +36,7 @@ static const char *summary_join_parts(const struct parts *parts, struct arena *a
 static void summary_count_part(struct parts *parts, const struct plan *plan, size_t count,
 			       const char *one, const char *many)
 {
+	parts->things += count;
 	if (count > 0)
 		parts->items[parts->count++] =
 			arena_printf(plan->arena, "%zu %s", count, count == 1 ? one : many);
@@ -74,8 +76,8 @@ static void summary_find_outage(const struct plan *plan, const struct preview *p
 	size_t frontends = 0;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)
 		services += backend->left == 0;
-	for (size_t i = 0; i < plan->steps.count; i++)
-		frontends += plan_step(plan, i)->closes;
+	VEC_FOREACH (const struct step, step, &plan->steps)
+		frontends += step->change.kind == CHANGE_FRONTEND && !step->change.on;
 	size_t addresses = summary_count_addresses(preview, true);
 	size_t resources = summary_count_stops(preview, false) + preview->unrecovered;
 	summary_count_part(parts, plan, addresses, "address", "addresses");
@@ -217,7 +219,7 @@ static void summary_find_changes(const struct plan *plan, const struct preview *
 static const char *summary_outage(const struct plan *plan, const struct preview *preview,
 				  const struct parts *parts)
 {
-	bool one = parts->count == 1 && strncmp(parts->items[0], "1 ", 2) == 0;
+	bool one = parts->count == 1 && parts->things == 1;
 	return arena_printf(plan->arena, "OUTAGE: %s%s%s%s",
 			    preview->ends_quorum ? "the cluster loses quorum" : "",
 			    preview->ends_quorum && parts->count > 0 ? ", " : "",

@@ -122,32 +122,16 @@ bool task_command(struct task *task, const struct command_input *input, struct e
 	       task_is_read(task->plan, engine_cluster(task->options.engine), err);
 }
 
-/* Reads the command of an entry. An earlier version wrote only the words, with blanks between them. */
-static bool task_read_entry(const struct journal *journal, const struct journal_entry *entry,
-			    struct command_input *input, struct error *err)
-{
-	const char *words[COMMAND_ARGUMENTS_MAX + 2] = { 0 };
-	size_t count = 0;
-	*input = entry->input;
-	if (input->command != NULL)
-		return true;
-	char *rest = arena_strdup(journal->arena, entry->command);
-	for (char *word; count < ARRAY_SIZE(words) && (word = strsep(&rest, " ")) != NULL;)
-		words[count++] = word;
-	const struct command *command = command_find(words[0], err);
-	return command != NULL && command_read(command, words + 1, count - 1, input, err);
-}
-
 bool task_continue(struct task *task, int64_t id, struct error *err)
 {
-	struct command_input input;
 	if (!journal_read(&task->journal, task->cluster, err))
 		return false;
 	task->continues = journal_entry_of(&task->journal, id);
 	if (task->continues == NULL)
 		return error_set(err, "the action is no longer in the journal");
-	if (!task_read_entry(&task->journal, task->continues, &input, err))
-		return false;
+	struct command_input input = task->continues->input;
+	if (input.command == NULL)
+		return error_set(err, "the journal has no usable command for this action");
 	/* The plan omits the steps that are done already, but its undo needs them. */
 	input.earlier = task->continues->undo;
 	input.earlier_count = task->continues->undo_count;

@@ -371,12 +371,15 @@ enum risk action_risk(const struct plan *plan, const struct preview *preview)
 	if (preview != NULL && preview->data_at_risk)
 		return RISK_DATA;
 	bool unsure = plan->warnings.count > 0 || (preview != NULL && !preview->ok);
-	return unsure && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
+	bool stops = preview != NULL && !plan->supposed && preview_stops(preview);
+	return (unsure || stops) && plan->risk == RISK_LOW ? RISK_STOPS : plan->risk;
 }
 
 const char *action_sentence(const struct plan *plan)
 {
-	return text_or(plan->command == NULL ? NULL : plan->command->sentence, "data may be lost");
+	/* A command's sentence is about its own risk, not about one that only the preview found. */
+	bool own = plan->risk == RISK_DATA && plan->command != NULL;
+	return text_or(own ? plan->command->sentence : NULL, "data may be lost");
 }
 
 /* The longest interruptions have a line each, the others share one. */

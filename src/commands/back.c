@@ -7,19 +7,20 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/text.h"
+#include "commands/assess.h"
+#include "commands/balancers.h"
 #include "commands/command.h"
 #include "commands/constraints.h"
 #include "commands/servers.h"
+#include "model/pacemaker.h"
 #include "model/tri.h"
 
 /* The row of what is taken back, which is no command of the table. */
-static const struct command undo_command = { .name = "undo", .risk = RISK_LOW, .killable = true };
+static const struct command undo_command = { .name = "undo", .risk = RISK_STOPS, .killable = true };
 
 static bool is_awaited(const struct cluster *cluster, const struct step *step)
 {
-	return step->kind == STEP_SOCKET && cluster != NULL &&
-	       server_is_awaited(cluster, step->instance);
+	return step->kind == STEP_SOCKET && server_is_awaited(cluster, step->instance);
 }
 
 static void add_step(struct plan *plan, const struct step *from)
@@ -29,52 +30,30 @@ static void add_step(struct plan *plan, const struct step *from)
 	step->go_on = step->kind == STEP_SOCKET;
 }
 
-static bool has_word(const struct step *step, const char *word)
-{
-	for (size_t i = 0; step->kind == STEP_TOOL && step->argv[i] != NULL; i++) {
-		if (strcmp(step->argv[i], word) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* What an option of a step is set to, or NULL. */
-static const char *word_of(const struct step *step, const char *option)
-{
-	for (size_t i = 0; step->kind == STEP_TOOL && step->argv[i] != NULL; i++) {
-		if (text_has_prefix(step->argv[i], option))
-			return step->argv[i] + strlen(option);
-	}
-	return NULL;
-}
-
 bool back_is_move(const struct step *steps, size_t count)
 {
-	return count >= 2 && word_of(steps, "--resource=") != NULL &&
-	       word_of(steps, "--node=") != NULL && has_word(steps, "--move") &&
-	       has_word(&steps[1], "--delete");
+	return count >= 2 && steps[0].change.kind == CHANGE_PREFER &&
+	       step_change_is(&steps[1].change, CHANGE_UNCONSTRAIN, NULL, steps[0].change.name);
 }
 
 /* A move back, and the removal of its constraint, which is the step behind it. False where the first is something else. */
 static bool add_move_back(struct plan *plan, const struct step *steps, size_t left,
 			  const struct cluster *cluster)
 {
-	if (cluster == NULL || !back_is_move(steps, left))
+	if (!back_is_move(steps, left))
 		return false;
-	const char *resource = word_of(steps, "--resource=");
+	const struct step_change move = step_change_copy(&steps->change, plan->arena);
 	const struct condition there = { .kind = CONDITION_ON_NODE,
-					 .name = arena_strdup(plan->arena, resource),
-					 .place = arena_strdup(plan->arena,
-							       word_of(steps, "--node=")),
+					 .name = move.thing,
+					 .place = move.value,
 					 .wanted = true,
-					 .as_promoted = has_word(steps, "--master") };
+					 .as_promoted = move.promoted };
 	/* The tool refuses to move what is there already, whoever has brought it back. */
 	if (condition_judge(cluster, &there) != TRI_TRUE)
 		add_step(plan, steps);
 	else
 		plan_note_add(plan, "%s is back on %s already", there.name, there.place);
-	constraint_clear_when(plan, cluster, &there,
-			      arena_printf(plan->arena, PREFER "%s", resource));
+	constraint_clear_when(plan, cluster, &there, move.name);
 	plan_expect(plan, &there);
 	return true;
 }
@@ -101,26 +80,38 @@ static bool is_again(const struct step *steps, size_t at)
 	return false;
 }
 
-/* The risk that a command has which does the same. */
-static enum risk step_risk(const struct step *step)
+/* Adds what evacuate, restore and the server commands say about the HAProxys that miss a change. */
+static void back_check_balancers(struct plan *plan, const struct cluster *cluster)
 {
-	/* Each does what "standby", "stop", "ban", "move" and "ticket revoke" do; cibadmin writes constraints. */
-	static const char *const stopping[][2] = {
-		{ "--name=standby", "--update=on" },
-		{ "--set-parameter=target-role", "--parameter-value=Stopped" },
-		{ "crm_resource", "--ban" },
-		{ "crm_resource", "--move" },
-		{ "crm_ticket", "--revoke" },
-		{ "cibadmin", "--create" },
-		{ "cibadmin", "--replace" },
-	};
-	if (step->kind == STEP_SOCKET)
-		return text_has_prefix(step->line, "disable frontend ") ? RISK_STOPS : RISK_LOW;
-	for (size_t i = 0; i < ARRAY_SIZE(stopping); i++) {
-		if (has_word(step, stopping[i][0]) && has_word(step, stopping[i][1]))
-			return RISK_STOPS;
+	const struct cluster_node *returning = NULL;
+	const char *leaving = NULL;
+	bool sends = false;
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		const struct step_change *change = &step->change;
+		sends = sends || step->kind == STEP_SOCKET;
+		if (!step_change_is(change, CHANGE_NODE_ATTRIBUTE, NULL, "standby"))
+			continue;
+		if (value_true(change->value))
+			leaving = change->thing;
+		else
+			returning = cluster_node_find(cluster, change->thing);
 	}
-	return RISK_LOW;
+	balancers_warn_unread_receivers(cluster, returning, plan);
+	if (sends && returning == NULL)
+		balancers_add_notes(cluster, plan, leaving);
+}
+
+/* The name to type for a journal entry that does not record it. */
+static const char *back_target(const struct plan *plan, const struct cluster *cluster)
+{
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		const struct step_change *change = &step->change;
+		if (step->kind == STEP_SOCKET && change->name != NULL)
+			return change->name;
+		if (change->thing != NULL)
+			return change->thing;
+	}
+	return arena_strdup(plan->arena, cluster->name);
 }
 
 static void tell_origin(struct plan *plan, const struct back *back, int64_t now_ms)
@@ -141,7 +132,7 @@ static void warn_of_changes(struct plan *plan, const struct back *back,
 {
 	char left[512];
 	char found[512];
-	for (size_t i = 0; cluster != NULL && i < back->left_count; i++) {
+	for (size_t i = 0; i < back->left_count; i++) {
 		const struct condition *c = &back->left[i];
 		if (condition_judge(cluster, c) == TRI_FALSE)
 			plan_warn(plan,
@@ -162,11 +153,7 @@ struct plan *back_plan(const struct back *back, const struct cluster *cluster, i
 	const struct step *steps = back->undo;
 	struct plan *plan = plan_of_steps(&undo_command, "", NULL, 0, now_ms);
 	plan->summary = arena_printf(plan->arena, "undo \"%s\"", back->summary);
-	plan->target =
-		back->target == NULL ? plan->summary : arena_strdup(plan->arena, back->target);
 	for (size_t i = 0; i < back->undo_count; i++) {
-		enum risk risk = step_risk(&steps[i]);
-		plan->risk = risk > plan->risk ? risk : plan->risk;
 		if (add_move_back(plan, &steps[i], back->undo_count - i, cluster))
 			i++;
 		else if (!is_awaited(cluster, &steps[i]))
@@ -176,7 +163,12 @@ struct plan *back_plan(const struct back *back, const struct cluster *cluster, i
 		if (is_awaited(cluster, &steps[i]) && !is_again(steps, i))
 			add_awaited(plan, steps, back->undo_count, steps[i].instance);
 	}
+	plan->target = back->target == NULL ? back_target(plan, cluster)
+					    : arena_strdup(plan->arena, back->target);
+	plan->risk = undo_command.risk; /* of a step that this release does not recognize */
 	tell_origin(plan, back, now_ms);
+	back_check_balancers(plan, cluster);
+	assess_steps(plan, 0, cluster);
 	warn_of_changes(plan, back, cluster);
 	command_warn_cut_off(cluster, plan);
 	return plan;

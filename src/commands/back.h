@@ -25,9 +25,8 @@ struct back {
 	size_t left_count;
 };
 
-/* Takes it back. The risk is that of what its steps do, and what somebody has changed since is warned of. A HAProxy that
- * cannot be reached keeps no other one waiting, and what does not answer now (it may run on a node that is in standby until
- * then) comes last, when it does. `cluster` NULL: all answer, and nothing was changed. The caller frees it. */
+/* Plans the undo. Risk, warnings and the expected outcome are those of a command with the same changes, plus a warning for what was
+ * changed since. Steps for a HAProxy that is down (it may run on a node in standby) come last. The caller frees the plan. */
 struct plan *back_plan(const struct back *back, const struct cluster *cluster, int64_t now_ms);
 
 /* Whether the first of these steps moves something back, and the second removes the constraint of that once it is there. */

@@ -34,18 +34,22 @@ static bool balancers_restarts_with(const struct cluster *cluster, const char *i
 	       (len == node_len || !isalnum((unsigned char)instance[len - node_len - 1]));
 }
 
+static void balancers_warn_if_unread(const struct cluster *cluster,
+				     const struct snapshot_source *source,
+				     const struct cluster_node *returns, struct plan *plan)
+{
+	if (source->section_kind != SECTION_HAPROXY || source->status.state != FETCH_FAILED)
+		return;
+	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
+		plan_warn(plan, "%s was not read, so this command may fail there: %s", source->name,
+			  source->status.reason);
+}
+
 void balancers_warn_unread(const struct cluster *cluster, const struct cluster_node *returns,
 			   struct plan *plan)
 {
-	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
-		const struct snapshot_source *source = &cluster->snapshot->sources[i];
-		if (source->section_kind == SECTION_HAPROXY &&
-		    source->status.state == FETCH_FAILED &&
-		    (returns == NULL ||
-		     !balancers_restarts_with(cluster, source->instance, returns)))
-			plan_warn(plan, "%s was not read, so this command may fail there: %s",
-				  source->name, source->status.reason);
-	}
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++)
+		balancers_warn_if_unread(cluster, &cluster->snapshot->sources[i], returns, plan);
 }
 
 const char *balancers_lost(const struct cluster *cluster, const struct cluster_node *returns)
@@ -75,6 +79,16 @@ static bool balancers_gets_command(const struct plan *plan, const char *instance
 			return true;
 	}
 	return false;
+}
+
+void balancers_warn_unread_receivers(const struct cluster *cluster,
+				     const struct cluster_node *returns, struct plan *plan)
+{
+	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
+		const struct snapshot_source *source = &cluster->snapshot->sources[i];
+		if (balancers_gets_command(plan, source->instance))
+			balancers_warn_if_unread(cluster, source, returns, plan);
+	}
 }
 
 static bool balancers_node_gets_command(const struct cluster *cluster, const struct plan *plan,

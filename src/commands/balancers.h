@@ -14,6 +14,10 @@
 void balancers_warn_unread(const struct cluster *cluster, const struct cluster_node *returns,
 			   struct plan *plan);
 
+/* The same for only those HAProxys that the plan has steps for. */
+void balancers_warn_unread_receivers(const struct cluster *cluster,
+				     const struct cluster_node *returns, struct plan *plan);
+
 /* Notes in a plan which HAProxys get its commands, and which nodes have the addresses of the requests. Sets
  * plan.unheard if some requests come through a HAProxy or a process that does not get them. `leaving`: a node whose
  * addresses the same plan moves away, or NULL. */

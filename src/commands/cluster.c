@@ -23,33 +23,16 @@ static bool can_maintenance_mode(const struct command_input *input, struct error
 static bool plan_maintenance_mode(const struct command_input *input, struct plan *plan,
 				  UNUSED struct error *err)
 {
-	const struct cluster *cluster = input->cluster;
 	bool on = strcmp(input->values[0], "on") == 0;
-	const struct condition wanted = { .kind = CONDITION_MAINTENANCE_MODE, .wanted = on };
-	const char *earlier = cluster->cib == NULL
-				      ? NULL
-				      : cib_value(&cluster->cib->properties, "maintenance-mode");
 	plan->summary = on ? "put the cluster into maintenance mode"
 			   : "take the cluster out of maintenance mode";
 	if (on)
-		plan->lasting = "From now on nothing is recovered: a failed service stays down "
-				"until you end this";
-	struct step *step =
-		plan_tool(plan, on ? "Pacemaker manages nothing" : "Pacemaker manages everything",
-			  "crm_attribute", "--type=crm_config", "--name=maintenance-mode",
-			  on ? "--update=true" : "--delete", NULL);
-	if (cluster->cib == NULL)
-		step->undo_reason = "the earlier value is not known: the CIB was not read";
+		settings_set_property(input, plan, "Pacemaker manages nothing",
+				      "Pacemaker manages everything again", "maintenance-mode",
+				      "true");
 	else
-		plan_undo_tool(plan, step,
-			       on ? "Pacemaker manages everything again"
-				  : "Pacemaker manages nothing again",
-			       "crm_attribute", "--type=crm_config", "--name=maintenance-mode",
-			       earlier == NULL ? "--delete" : option_word(plan, "update", earlier),
-			       NULL);
-	plan_expect(plan, &wanted);
-	if (!on)
-		expect_well(cluster, plan, NULL);
+		settings_set_property(input, plan, "Pacemaker manages everything",
+				      "Pacemaker manages nothing again", "maintenance-mode", NULL);
 	return true;
 }
 
@@ -64,33 +47,13 @@ static bool can_fencing(const struct command_input *input, struct error *err)
 static bool plan_fencing(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
-	const struct cluster *cluster = input->cluster;
+	static const char *const texts[] = { "Pacemaker fences no node",
+					     "Pacemaker fences lost nodes" };
 	bool on = strcmp(input->values[0], "on") == 0;
-	const struct condition wanted = { .kind = CONDITION_FENCING, .wanted = on };
-	const char *property = cib_option_name(cluster, "fencing-enabled");
-	const char *earlier =
-		cluster->cib == NULL ? NULL : cib_value(&cluster->cib->properties, property);
-	const char *name = option_word(plan, "name", property);
 	plan->summary = on ? "switch fencing on" : "switch fencing off";
-	plan->risk = on ? RISK_LOW : RISK_STOPS;
-	struct step *step =
-		plan_tool(plan, on ? "Pacemaker fences lost nodes" : "Pacemaker fences no node",
-			  "crm_attribute", "--type=crm_config", name,
-			  option_word(plan, "update", on ? "true" : "false"), NULL);
-	if (on && !cluster_can_fence(cluster))
-		plan_warn(plan, "there is no fencing device: Pacemaker will manage no resource "
-				"until there is one");
-	if (!on)
-		plan_warn(plan, "without fencing, a lost node may continue to write while other "
-				"nodes take over its resources");
-	if (cluster->cib == NULL)
-		step->undo_reason = "the earlier value is not known: the CIB was not read";
-	else
-		plan_undo_tool(
-			plan, step, on ? "Pacemaker fences no node" : "Pacemaker fences lost nodes",
-			"crm_attribute", "--type=crm_config", name,
-			earlier == NULL ? "--delete" : option_word(plan, "update", earlier), NULL);
-	plan_expect(plan, &wanted);
+	settings_set_property(input, plan, texts[on], texts[!on],
+			      cib_option_name(input->cluster, "fencing-enabled"),
+			      on ? "true" : "false");
 	return true;
 }
 
@@ -108,16 +71,35 @@ static bool is_ticket(const struct cluster *cluster, const char *id)
 	return false;
 }
 
-static void set_ticket(struct plan *plan, const char *text, const char *id, const char *what,
-		       const char *undo_text, const char *undo_what)
+static const char *cluster_ticket_option(const struct step_change *change)
 {
+	if (change->kind == CHANGE_TICKET)
+		return change->on ? "--grant" : "--revoke";
+	return change->on ? "--standby" : "--activate";
+}
+
+static const char *cluster_ticket_text(struct plan *plan, const struct step_change *change)
+{
+	if (change->kind == CHANGE_TICKET)
+		return arena_printf(plan->arena, "this site %s %s",
+				    change->on ? "holds" : "gives up", change->thing);
+	return arena_printf(plan->arena, "%s %s standby", change->thing,
+			    change->on ? "goes into" : "leaves");
+}
+
+static void set_ticket(struct plan *plan, enum step_change_kind kind, const char *id, bool on)
+{
+	const struct step_change change = { .kind = kind, .thing = id, .on = on };
+	const struct step_change undo = { .kind = kind, .thing = id, .on = !on };
 	const char *ticket = option_word(plan, "ticket", id);
-	struct step *step = plan_tool(plan, text, "crm_ticket", ticket, what, "--force", NULL);
-	if (undo_what == NULL)
-		step->undo_reason = undo_text;
+	struct step *step = plan_tool(plan, cluster_ticket_text(plan, &change), "crm_ticket",
+				      ticket, cluster_ticket_option(&change), "--force", NULL);
+	plan_set_change(step, &change, plan->arena);
+	if (kind == CHANGE_TICKET && !on)
+		step->undo_reason = "a ticket is never granted automatically";
 	else
-		plan_undo_tool(plan, step, undo_text, "crm_ticket", ticket, undo_what, "--force",
-			       NULL);
+		plan_undo_tool(plan, step, cluster_ticket_text(plan, &undo), &undo, "crm_ticket",
+			       ticket, cluster_ticket_option(&undo), "--force", NULL);
 }
 
 /* Whether a grant takes it out of standby: one that is held and in standby is granted, and nothing that depends on it runs. */
@@ -135,13 +117,9 @@ static bool is_activation(const struct command_input *input)
 
 static bool plan_activation(struct plan *plan, const char *id)
 {
-	const struct condition active = { .kind = CONDITION_TICKET_STANDBY, .name = id };
 	plan->summary = arena_printf(plan->arena, "take ticket %s out of standby", id);
-	plan->risk = RISK_LOW;
 	plan_note_add(plan, "this site already holds %s: it is only in standby", id);
-	set_ticket(plan, arena_printf(plan->arena, "%s leaves standby", id), id, "--activate",
-		   arena_printf(plan->arena, "%s goes into standby", id), "--standby");
-	plan_expect(plan, &active);
+	set_ticket(plan, CHANGE_TICKET_STANDBY, id, false);
 	return true;
 }
 
@@ -173,25 +151,15 @@ static bool plan_ticket(const struct command_input *input, struct plan *plan,
 {
 	const char *word = input->values[0];
 	const char *id = arena_strdup(plan->arena, input->values[1]);
-	const struct condition wanted = wanted_of(word, id);
 	if (is_activation(input))
 		return plan_activation(plan, id);
 	plan->summary = arena_printf(plan->arena, "%s ticket %s%s",
 				     strcmp(word, "standby") == 0 ? "put" : word, id,
 				     strcmp(word, "standby") == 0 ? " into standby" : "");
-	/* That two sites hold one ticket is what tickets are there to prevent. */
-	plan->risk = strcmp(word, "grant") == 0 ? RISK_DATA : RISK_STOPS;
-	if (strcmp(word, "grant") == 0)
-		set_ticket(plan, arena_printf(plan->arena, "this site holds %s", id), id, "--grant",
-			   arena_printf(plan->arena, "%s is revoked", id), "--revoke");
-	else if (strcmp(word, "revoke") == 0)
-		set_ticket(plan, arena_printf(plan->arena, "this site gives up %s", id), id,
-			   "--revoke", "a ticket is never granted automatically", NULL);
+	if (strcmp(word, "standby") == 0)
+		set_ticket(plan, CHANGE_TICKET_STANDBY, id, true);
 	else
-		set_ticket(plan, arena_printf(plan->arena, "%s goes into standby", id), id,
-			   "--standby", arena_printf(plan->arena, "%s leaves standby", id),
-			   "--activate");
-	plan_expect(plan, &wanted);
+		set_ticket(plan, CHANGE_TICKET, id, strcmp(word, "grant") == 0);
 	return true;
 }
 

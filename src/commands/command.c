@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "base/text.h"
+#include "commands/assess.h"
 #include "commands/list.h"
 #include "commands/lookup.h"
 
@@ -228,7 +229,11 @@ static bool applies_to_one(const struct command_input *input, struct error *err)
 
 static bool plan_one(const struct command_input *input, struct plan *plan, struct error *err)
 {
-	return applies_to_one(input, err) && input->command->plan(input, plan, err);
+	size_t first = plan->steps.count;
+	if (!applies_to_one(input, err) || !input->command->plan(input, plan, err))
+		return false;
+	assess_steps(plan, first, input->cluster);
+	return true;
 }
 
 static bool check_several(const struct command *command, struct error *err)
@@ -288,21 +293,18 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 	return true;
 }
 
-#define CUT_OFF "this node may be cut off from the others"
-
 /* What such a side changes may be lost, or win over what the others have done. */
 void command_warn_cut_off(const struct cluster *cluster, struct plan *plan)
 {
 	bool acts = false;
 	for (size_t i = 0; i < plan->steps.count; i++)
 		acts = acts || plan_step(plan, i)->kind == STEP_TOOL;
-	for (size_t i = 0; i < plan->warnings.count; i++)
-		acts = acts && !text_has_prefix(plan_warning(plan, i), CUT_OFF);
-	if (!acts || cluster == NULL || !lookup_is_without_quorum(cluster))
+	if (!acts || plan->cut_off || cluster == NULL || !lookup_is_without_quorum(cluster))
 		return;
 	size_t before = plan->warnings.count;
-	plan_warn(plan, CUT_OFF ": it has no quorum, and a change here may be lost, or may undo "
-				"changes made elsewhere");
+	plan->cut_off = true;
+	plan_warn(plan, "this node may be cut off from the others: it has no quorum, and a change "
+			"here may be lost, or may undo changes made elsewhere");
 	const char **warnings = plan->warnings.items;
 	const char *first = warnings[before];
 	memmove(&warnings[1], &warnings[0], before * sizeof(*warnings));

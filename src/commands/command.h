@@ -82,7 +82,8 @@ struct command {
 	const char *help; /* one phrase */
 	struct argument arguments[COMMAND_ARGUMENTS_MAX];
 	unsigned options; /* COMMAND_… */
-	enum risk risk; /* the highest that it can have; a plan may find less */
+	enum risk
+		risk; /* the highest that it can have; a plan has that of its changes (commands/assess.h) */
 	bool mends; /* it can be planned only where something is not as it should be, and ends that: such come first */
 	bool unread; /* it can be planned where Pacemaker cannot be read: its `applies` looks itself */
 	bool needs_service; /* what serves its server is asked before it is planned */

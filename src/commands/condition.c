@@ -265,14 +265,19 @@ static int8_t judge_constraint(const struct cluster *cluster, const struct condi
 	return tri_of(is_there == condition->wanted);
 }
 
+/* The resource's own value of the setting that a PARAMETER or META is about. */
+static const char *condition_setting(const struct cib_resource *r, const struct condition *c)
+{
+	return cib_own_value(c->kind == CONDITION_META ? &r->meta : cib_settings(r), c->place);
+}
+
 static int8_t condition_judge_parameter(const struct cluster *cluster,
 					const struct condition *condition)
 {
 	const struct cib_resource *r = lookup_cib(cluster, condition->name);
 	if (r == NULL)
 		return TRI_UNKNOWN;
-	return tri_of(
-		same_or_none(cib_own_value(cib_settings(r), condition->place), condition->value));
+	return tri_of(same_or_none(condition_setting(r, condition), condition->value));
 }
 
 static int8_t judge_pacemaker(const struct cluster *cluster, const struct condition *condition)
@@ -293,6 +298,7 @@ static int8_t judge_pacemaker(const struct cluster *cluster, const struct condit
 	case CONDITION_NO_FAILURE: return judge_failures(cluster, condition);
 	case CONDITION_WELL: return judge_well(cluster, condition);
 	case CONDITION_CONSTRAINT: return judge_constraint(cluster, condition);
+	case CONDITION_META:
 	case CONDITION_PARAMETER: return condition_judge_parameter(cluster, condition);
 	case CONDITION_TICKET:
 	case CONDITION_TICKET_STANDBY: return judge_ticket(cluster, condition);
@@ -522,6 +528,7 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_CONSTRAINT:
 		snprintf(out, size, "%s is %s", c->name, c->wanted ? "there" : "gone");
 		break;
+	case CONDITION_META:
 	case CONDITION_PARAMETER: return condition_parameter_text(c, c->value, out, size);
 	case CONDITION_TICKET:
 		snprintf(out, size, "ticket %s is %sgranted", c->name, not_if(c->wanted));
@@ -634,11 +641,10 @@ char *condition_found(const struct cluster *cluster, const struct condition *c, 
 		arena_free(arena);
 		return out;
 	}
-	const struct cib_resource *r =
-		c->kind == CONDITION_PARAMETER ? lookup_cib(cluster, c->name) : NULL;
+	bool is_setting = c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META;
+	const struct cib_resource *r = is_setting ? lookup_cib(cluster, c->name) : NULL;
 	if (r != NULL)
-		return condition_parameter_text(c, cib_own_value(cib_settings(r), c->place), out,
-						size);
+		return condition_parameter_text(c, condition_setting(r, c), out, size);
 	if (condition_judge(cluster, c) == TRI_FALSE)
 		return opposite_text(c, out, size);
 	snprintf(out, size, "this is not known");

@@ -36,6 +36,7 @@ enum condition_kind {
 			 * `since_ms`, when something did last before; -1: nothing had */
 	CONDITION_CONSTRAINT, /* one has the id `name`: `wanted` */
 	CONDITION_PARAMETER, /* parameter `place` of resource `name` is `value`; NULL: it has none of its own */
+	CONDITION_META, /* the same for a meta attribute */
 	CONDITION_TICKET, /* `name` is granted: `wanted` */
 	CONDITION_TICKET_STANDBY,
 	CONDITION_FENCED, /* node `name` was fenced after `since_ms`, when it was last before; -1: it never was */

@@ -11,6 +11,7 @@
 #include "commands/lookup.h"
 #include "commands/settings.h"
 #include "model/names.h"
+#include "model/pacemaker.h"
 
 #define FOREIGN "it replaces a constraint that crm_resource did not write"
 
@@ -94,25 +95,39 @@ static const char *constraint_only_id(struct plan *plan, const char *id)
 	return option_word(plan, "xml-text", arena_take(plan->arena, &xml));
 }
 
+struct step_change constraint_change(const struct cib_constraint *c)
+{
+	return (struct step_change){
+		.kind = value_score(c->score) < 0 ? CHANGE_BAN : CHANGE_PREFER,
+		.thing = c->resource,
+		.name = c->id,
+		.value = c->node,
+		.promoted = value_is_promoted(c->role),
+		.expires = c->expires.text != NULL,
+	};
+}
+
 static void constraint_undo_by(struct plan *plan, struct step *step, const char *how,
 			       const struct cib_constraint *c)
 {
 	const char *xml = constraint_xml(plan, c);
+	const struct step_change change = constraint_change(c);
 	if (xml == NULL)
 		step->undo_reason = FOREIGN;
 	else
 		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s is restored", c->id),
-			       "cibadmin", how, "--scope=constraints",
+			       &change, "cibadmin", how, "--scope=constraints",
 			       option_word(plan, "xml-text", xml), NULL);
 }
 
 void constraint_undo(struct plan *plan, struct step *step, const char *id,
 		     const struct cib_constraint *earlier)
 {
+	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
 	if (earlier != NULL)
 		constraint_undo_by(plan, step, "--replace", earlier);
 	else
-		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s is removed", id),
+		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s is removed", id), &removal,
 			       "cibadmin", "--delete", "--scope=constraints",
 			       constraint_only_id(plan, id), NULL);
 }
@@ -130,6 +145,8 @@ struct step *constraint_write(struct plan *plan, const char *text, const struct 
 		plan_tool(plan, text, "cibadmin", earlier == NULL ? "--create" : "--replace",
 			  "--scope=constraints",
 			  option_word(plan, "xml-text", constraint_xml(plan, c)), NULL);
+	const struct step_change change = constraint_change(c);
+	plan_set_change(step, &change, plan->arena);
 	constraint_undo(plan, step, c->id, earlier);
 	return step;
 }
@@ -137,8 +154,12 @@ struct step *constraint_write(struct plan *plan, const char *text, const struct 
 /* Adds a step that removes the constraint `id`, whatever that contains by then. It has no undo yet. */
 static struct step *constraint_clear(struct plan *plan, const char *id)
 {
-	return plan_tool(plan, arena_printf(plan->arena, "%s is removed", id), "cibadmin",
-			 "--delete", "--scope=constraints", constraint_only_id(plan, id), NULL);
+	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
+	struct step *step =
+		plan_tool(plan, arena_printf(plan->arena, "%s is removed", id), "cibadmin",
+			  "--delete", "--scope=constraints", constraint_only_id(plan, id), NULL);
+	plan_set_change(step, &removal, plan->arena);
+	return step;
 }
 
 struct step *constraint_delete(struct plan *plan, const struct cib_constraint *c)

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Writes constraints like those of crm_resource (cli-prefer-RESOURCE, cli-ban-RESOURCE-on-NODE) by cibadmin: for an
- * undo, and if crm_resource itself fails. For src/commands only. */
+ * undo, and if crm_resource itself fails.  */
 
 #pragma once
 
@@ -13,6 +13,9 @@
 #define BAN    "cli-ban-"
 
 const struct cib_constraint *constraint_find(const struct cluster *cluster, const char *id);
+
+/* The change that writing this location constraint makes. Borrows its strings. */
+struct step_change constraint_change(const struct cib_constraint *constraint);
 
 /* Adds a step that writes a constraint, or atomically replaces the one with the same id (`earlier`, or NULL). Its
  * undo restores that one. */

@@ -3,7 +3,6 @@
 
 /* Commands on both layers: evacuate takes traffic and then resources off a node, restore brings them back. */
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -117,13 +116,11 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 /* Whether the evacuation drained this server, as far as is known. */
 static bool is_ours(const struct command_input *input, const struct cluster_proxy *proxy)
 {
-	char start[1024];
-	snprintf(start, sizeof(start), "set server %s/%s state ", proxy->row->proxy,
-		 proxy->row->name);
 	for (size_t i = 0; i < input->evacuated_count; i++) {
 		const struct step *step = &input->evacuated[i];
-		if (step->kind == STEP_SOCKET && strcmp(step->instance, proxy->instance) == 0 &&
-		    strncmp(step->line, start, strlen(start)) == 0)
+		if (step_change_is(&step->change, CHANGE_SERVER_STATE, proxy->row->proxy,
+				   proxy->row->name) &&
+		    strcmp(step->instance, proxy->instance) == 0)
 			return true;
 	}
 	return input->evacuated == NULL;

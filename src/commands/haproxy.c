@@ -389,14 +389,17 @@ static bool weight_row(const struct command_input *input, struct plan *plan,
 			     proxy->instance),
 		proxy->instance,
 		arena_printf(plan->arena, "set server %s weight %s", name, input->values[1]));
+	struct step_change change = server_change(CHANGE_SERVER_WEIGHT, proxy);
+	change.weight = weight;
+	plan_set_change(step, &change, plan->arena);
+	change.weight = earlier;
 	if (earlier < 0)
 		step->undo_reason = "its current weight is not known";
 	else
 		plan_undo_socket(plan, step,
 				 arena_printf(plan->arena, "%s has weight %lld again", name,
 					      (long long)earlier),
-				 arena_printf(plan->arena, "set server %s weight %lld", name,
-					      (long long)earlier));
+				 &change);
 	struct condition expected = server_condition(plan, CONDITION_WEIGHT, proxy);
 	expected.number = weight;
 	if (share >= 0) {
@@ -453,7 +456,10 @@ static bool health_row(const struct command_input *input, struct plan *plan,
 		plan,
 		arena_printf(plan->arena, "%s gets health %s in %s", name, word, proxy->instance),
 		proxy->instance, arena_printf(plan->arena, "set server %s health %s", name, word));
-	step->idles = strcmp(word, "up") == 0 ? NULL : name;
+	struct step_change change = server_change(CHANGE_SERVER_HEALTH, proxy);
+	change.state = step_change_state_of(change.kind, word);
+	plan_set_change(step, &change, plan->arena);
+	step->idles = change.state == HAP_STATE_UP ? NULL : name;
 	step->undo_reason = "the next health check decides";
 	return true;
 }
@@ -461,20 +467,16 @@ static bool health_row(const struct command_input *input, struct plan *plan,
 static void set_frontend(struct plan *plan, const struct cluster_proxy *proxy, bool enabled)
 {
 	const char *name = proxy->row->proxy;
-	struct step *step = plan_socket(
-		plan,
-		arena_printf(plan->arena, "%s takes %s in %s", name,
-			     enabled ? "connections again" : "no more connections",
-			     proxy->instance),
-		proxy->instance,
-		arena_printf(plan->arena, "%s frontend %s", enabled ? "enable" : "disable", name));
-	step->closes = !enabled;
-	plan_undo_socket(
-		plan, step, arena_printf(plan->arena, "%s has its earlier state again", name),
-		arena_printf(plan->arena, "%s frontend %s", enabled ? "disable" : "enable", name));
-	struct condition expected = server_condition(plan, CONDITION_FRONTEND, proxy);
-	expected.wanted = enabled;
-	plan_expect(plan, &expected);
+	const struct step_change change = { .kind = CHANGE_FRONTEND, .thing = name, .on = enabled };
+	const struct step_change undo = { .kind = CHANGE_FRONTEND, .thing = name, .on = !enabled };
+	struct step *step =
+		plan_haproxy(plan,
+			     arena_printf(plan->arena, "%s takes %s in %s", name,
+					  enabled ? "connections again" : "no more connections",
+					  proxy->instance),
+			     proxy->instance, &change);
+	plan_undo_socket(plan, step,
+			 arena_printf(plan->arena, "%s has its earlier state again", name), &undo);
 }
 
 static bool is_open(const struct hap_row *row)

@@ -34,16 +34,10 @@ static bool plan_standby(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	const struct condition standby = {
-		.kind = CONDITION_STANDBY,
-		.name = arena_strdup(plan->arena, node->name),
-		.wanted = true,
-	};
 	plan->summary = arena_printf(plan->arena, "put %s into standby", node->name);
 	set_node_attribute(input, plan,
 			   arena_printf(plan->arena, "%s goes into standby", node->name),
 			   node->name, "standby", "on");
-	plan_expect(plan, &standby);
 	return true;
 }
 
@@ -83,12 +77,9 @@ static bool plan_unstandby(const struct command_input *input, struct plan *plan,
 			   UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	const struct condition active = { .kind = CONDITION_STANDBY,
-					  .name = arena_strdup(plan->arena, node->name) };
 	plan->summary = arena_printf(plan->arena, "take %s out of standby", node->name);
 	note_drained(input->cluster, node, plan);
 	end_standby(input, plan, node->name);
-	plan_expect(plan, &active);
 	return true;
 }
 
@@ -115,15 +106,9 @@ static void end_maintenance(const struct command_input *input, struct plan *plan
 		set_node_attribute(input, plan, text, node->name, "maintenance", NULL);
 	if (!passing)
 		return;
-	const char *of = option_word(plan, "node", node->name);
-	struct step *step = plan_tool(
-		plan,
-		lasting ? "a maintenance that was set only until the next start also ends" : text,
-		"crm_attribute", of, "--name=maintenance", "--delete", "--lifetime=reboot", NULL);
-	plan_undo_tool(plan, step,
-		       arena_printf(plan->arena, "%s goes into maintenance", node->name),
-		       "crm_attribute", of, "--name=maintenance", "--update=true",
-		       "--lifetime=reboot", NULL);
+	if (lasting)
+		text = "a maintenance that was set only until the next start also ends";
+	settings_delete_transient(plan, text, node->name, "maintenance", "true");
 }
 
 static bool plan_maintenance(const struct command_input *input, struct plan *plan,
@@ -131,19 +116,8 @@ static bool plan_maintenance(const struct command_input *input, struct plan *pla
 {
 	bool on = strcmp(input->values[0], "on") == 0;
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[1]);
-	const struct condition wanted = {
-		.kind = CONDITION_NODE_MAINTENANCE,
-		.name = arena_strdup(plan->arena, node->name),
-		.wanted = on,
-	};
 	plan->summary = on ? arena_printf(plan->arena, "put %s into maintenance", node->name)
 			   : arena_printf(plan->arena, "take %s out of maintenance", node->name);
-	if (on)
-		plan->lasting =
-			arena_printf(plan->arena,
-				     "From now on nothing on %s is recovered: what fails there "
-				     "stays down until you end this",
-				     node->name);
 	if (on)
 		set_node_attribute(input, plan,
 				   arena_printf(plan->arena,
@@ -152,9 +126,6 @@ static bool plan_maintenance(const struct command_input *input, struct plan *pla
 				   node->name, "maintenance", "true");
 	else
 		end_maintenance(input, plan, node);
-	plan_expect(plan, &wanted);
-	if (!on)
-		expect_well(input->cluster, plan, wanted.name);
 	return true;
 }
 
@@ -224,6 +195,7 @@ static void warn_cut_off(const struct cluster *cluster, const char *name, const 
 	size_t seen = nodes_seen(cluster, &total);
 	if (total < 2 || (seen > 1 && !lookup_is_without_quorum(cluster)))
 		return;
+	plan->cut_off = true;
 	plan_warn(plan,
 		  "this node may be cut off from the others, and %s may be alive: %s; check the "
 		  "machines first, or %s",

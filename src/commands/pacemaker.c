@@ -12,9 +12,6 @@
 
 #include <string.h>
 
-/* Pacemaker stops every resource of the node first, and a database may take minutes for it. */
-#define STOP_SLACK_MS ((int64_t)120000)
-
 /* Returns the node, if it is no remote or guest node and its name can be passed to ssh. NULL with `err`. */
 static const struct cluster_node *pacemaker_node(const struct command_input *input,
 						 struct error *err)
@@ -50,29 +47,26 @@ static bool pacemaker_can_start(const struct command_input *input, struct error 
 }
 
 /* Adds a step that runs systemctl on the node itself: by ssh, unless holter is there. */
-static struct step *pacemaker_change(const struct command_input *input, struct plan *plan, bool run)
+static void pacemaker_change(const struct command_input *input, struct plan *plan, bool run)
 {
 	static const char *const verbs[] = { "stop", "start" };
 	const char *name = plan->target = arena_strdup(plan->arena, input->values[0]);
-	const struct condition online = { .kind = CONDITION_ONLINE, .name = name, .wanted = run };
+	const struct step_change change = { .kind = CHANGE_PACEMAKER, .thing = name, .on = run };
+	const struct step_change undo = { .kind = CHANGE_PACEMAKER, .thing = name, .on = !run };
 	plan->summary = arena_printf(plan->arena, "%s Pacemaker on %s", verbs[run], name);
 	struct step *step =
 		plan_tool(plan, arena_printf(plan->arena, "Pacemaker %ss on %s", verbs[run], name),
 			  "ssh", name, "systemctl", verbs[run], "pacemaker", NULL);
 	plan_undo_tool(plan, step,
-		       arena_printf(plan->arena, "Pacemaker %ss on %s", verbs[!run], name), "ssh",
-		       name, "systemctl", verbs[!run], "pacemaker", NULL);
-	step->trial = run ? TRIAL_RETURN : TRIAL_LEAVE;
-	step->trial_node = name;
-	plan_expect(plan, &online);
-	return step;
+		       arena_printf(plan->arena, "Pacemaker %ss on %s", verbs[!run], name), &undo,
+		       "ssh", name, "systemctl", verbs[!run], "pacemaker", NULL);
+	plan_set_change(step, &change, plan->arena);
 }
 
 static bool pacemaker_plan_stop(const struct command_input *input, struct plan *plan,
 				UNUSED struct error *err)
 {
 	pacemaker_change(input, plan, false);
-	plan->slack_ms = STOP_SLACK_MS;
 	return true;
 }
 

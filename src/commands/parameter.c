@@ -79,20 +79,9 @@ static struct step *parameter_change(const struct command_input *input, struct p
 				     const struct parameter *p, const char *value, const char *text)
 {
 	const char *id = plan->target = arena_strdup(plan->arena, p->owner->id);
-	const struct condition wanted = { .kind = CONDITION_PARAMETER,
-					  .name = id,
-					  .place = arena_strdup(plan->arena, p->name),
-					  .value = arena_strdup(plan->arena, value) };
-	const struct condition runs = { .kind = CONDITION_RUNNING, .name = id };
-	if (condition_judge(input->cluster, &runs) == TRI_FALSE)
-		plan->risk = RISK_LOW;
-	plan_expect(plan, &wanted);
 	if (p->owner->kind == CIB_CLONE)
 		return set_meta(input, plan, text, id, p->name, value);
-	struct step *step = settings_set_parameter(input, plan, text, id, p->name, value);
-	step->trial = TRIAL_PARAMETER;
-	step->trial_resource = id;
-	return step;
+	return settings_set_parameter(input, plan, text, id, p->name, value);
 }
 
 static bool parameter_plan_set(const struct command_input *input, struct plan *plan,

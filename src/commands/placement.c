@@ -127,13 +127,17 @@ static const char *const *place_words(struct plan *plan, const char *how,
 	return argv;
 }
 
-/* A run of crm_resource on the target, without an undo yet. */
-static struct step *place_step(struct plan *plan, const char *text, const char *how,
-			       const struct place_target *target, const char *node,
+/* A run of crm_resource that writes the constraint `left`, without an undo yet. */
+static struct step *place_step(struct plan *plan, const char *text,
+			       const struct place_target *target, const struct cib_constraint *left,
 			       const char *lifetime)
 {
+	struct step_change change = constraint_change(left);
 	struct step *step = plan_tool(plan, text, "crm_resource", NULL);
-	step->argv = place_words(plan, how, target, node, lifetime);
+	change.expires = lifetime != NULL;
+	plan_set_change(step, &change, plan->arena);
+	step->argv = place_words(plan, change.kind == CHANGE_BAN ? "--ban" : "--move", target,
+				 left->node, lifetime);
 	return step;
 }
 
@@ -152,10 +156,10 @@ static void note_left(const struct command_input *input, struct plan *plan, cons
 
 /* A run of crm_resource that leaves a constraint, and its undo. */
 static struct step *leave(const struct command_input *input, struct plan *plan, const char *text,
-			  const char *how, const struct place_target *target,
-			  const struct cib_constraint *left, const char *lifetime)
+			  const struct place_target *target, const struct cib_constraint *left,
+			  const char *lifetime)
 {
-	struct step *step = place_step(plan, text, how, target, left->node, lifetime);
+	struct step *step = place_step(plan, text, target, left, lifetime);
 	if (input->cluster->cib == NULL)
 		step->undo_reason = NO_CIB;
 	else
@@ -245,16 +249,20 @@ static void undo_move(struct plan *plan, struct step *step, const struct place_t
 			target->id, from);
 		return;
 	}
+	const struct step_change back = { .kind = CHANGE_PREFER,
+					  .thing = target->id,
+					  .name = arena_printf(plan->arena, PREFER "%s",
+							       target->id),
+					  .value = from,
+					  .promoted = target->promotable };
 	if (earlier == NULL)
 		plan_undo_tool(
 			plan, step,
 			arena_printf(plan->arena, "%s is moved back to %s", target->id, from),
-			"crm_resource", "--move", option_word(plan, "resource", target->id),
+			&back, "crm_resource", "--move", option_word(plan, "resource", target->id),
 			option_word(plan, "node", from), target->promotable ? "--master" : NULL,
 			NULL);
-	constraint_undo(plan, step,
-			earlier == NULL ? arena_printf(plan->arena, PREFER "%s", target->id) : id,
-			NULL);
+	constraint_undo(plan, step, earlier == NULL ? back.name : id, NULL);
 	constraint_undo_clear(plan, step, earlier);
 }
 
@@ -342,10 +350,10 @@ static void write_ban(const struct command_input *input, struct plan *plan,
 			plan,
 			arena_printf(plan->arena, "%s is rewritten so that it can expire", ban->id),
 			&ending, earlier);
-		place_step(plan, text, "--ban", target, ban->node, lifetime);
+		place_step(plan, text, target, ban, lifetime);
 		return;
 	}
-	struct step *step = leave(input, plan, text, "--ban", target, ban, lifetime);
+	struct step *step = leave(input, plan, text, target, ban, lifetime);
 	/* The scheduler chooses a node, and there may be a better one. */
 	if (strcmp(input->command->name, "move") == 0 && target->successor == NULL)
 		add_others(input->cluster, plan, step, target, ban->node, lifetime);
@@ -383,7 +391,6 @@ static bool plan_ban_from(const struct command_input *input, struct plan *plan,
 	const char *node = arena_strdup(plan->arena, find_node(input, target, NULL));
 	const char *id = ban_id(target, node, plan->arena);
 	bool leads = place_set_has(&target->nodes, node);
-	plan->risk = leads ? RISK_STOPS : RISK_LOW;
 	bool stops = leads && target->successor != NULL;
 	struct place_target banned = *target;
 	banned.promotable = target->promotable && !stops;
@@ -430,7 +437,7 @@ static void write_preference(const struct command_input *input, struct plan *pla
 		constraint_write(plan, text, preference, constraint_find(cluster, preference->id));
 		return;
 	}
-	struct step *step = leave(input, plan, text, "--move", target, preference, lifetime);
+	struct step *step = leave(input, plan, text, target, preference, lifetime);
 	constraint_undo_clear(plan, step, ban);
 	if (target->nodes.count > 0)
 		add_others(cluster, plan, step, target, preference->node, lifetime);
@@ -468,7 +475,6 @@ static bool plan_move_to(const struct command_input *input, struct plan *plan,
 		make_constraint(input, target, id, node, "INFINITY");
 	if (!check_schema(input, target, &by_us, err))
 		return false;
-	plan->risk = target->nodes.count > 0 ? RISK_STOPS : RISK_LOW;
 	plan->summary = arena_printf(plan->arena, "move %s to %s", target->id, node);
 	const char *hindrance = lookup_hindrance(to);
 	if (hindrance != NULL)
@@ -492,13 +498,10 @@ static bool plan_move_to(const struct command_input *input, struct plan *plan,
 /* Whether an undo takes this constraint away. */
 static bool is_taken_back(const struct command_input *input, const char *id)
 {
+	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
 	for (size_t i = 0; i < input->earlier_count; i++) {
-		const struct step *step = &input->earlier[i];
-		for (size_t a = 0; step->kind == STEP_TOOL && step->argv[a] != NULL; a++) {
-			const char *at = strstr(step->argv[a], id);
-			if (at != NULL && at[strlen(id)] == '"')
-				return true;
-		}
+		if (step_change_overlaps(&removal, &input->earlier[i].change))
+			return true;
 	}
 	return false;
 }
@@ -529,7 +532,6 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 	const struct condition there = place_condition(target, node, input->values[1] != NULL);
 	constraint_undo_clear(plan, constraint_clear_when(plan, input->cluster, &there, made->id),
 			      made);
-	plan->risk = RISK_LOW;
 	plan->summary = arena_printf(plan->arena, "end the move of %s", target->id);
 	plan_expect(plan, &there);
 }

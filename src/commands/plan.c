@@ -10,7 +10,6 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
-#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 
@@ -128,75 +127,52 @@ static const char *const *copy_argv(struct arena *arena, const char *const *from
 	return argv;
 }
 
-/* What "set server BACKEND/NAME state|weight|health VALUE" brings about: the health of those that nobody checks. */
-static bool read_server_line(char *server, const char *what, const char *value,
-			     struct condition *out)
+struct condition *plan_find_expected(const struct plan *plan, const struct condition *condition)
 {
-	out->place = strsep(&server, "/");
-	out->name = server;
-	if (server == NULL)
-		return false;
-	if (strcmp(what, "weight") == 0) {
-		out->kind = CONDITION_WEIGHT;
-		return num_i64(value, 0, INT32_MAX, &out->number);
+	VEC_FOREACH (struct condition, known, &plan->expected) {
+		if (known->kind == condition->kind && same_or_none(known->name, condition->name) &&
+		    same_or_none(known->place, condition->place) &&
+		    same_or_none(known->instance, condition->instance))
+			return known;
 	}
-	static const struct {
-		const char *word;
-		enum hap_state state;
-	} states[] = { { "ready", HAP_STATE_UP },
-		       { "drain", HAP_STATE_DRAIN },
-		       { "maint", HAP_STATE_MAINT } };
-	out->kind = CONDITION_SERVER;
-	if (strcmp(what, "health") == 0) {
-		out->state = strcmp(value, "down") == 0       ? HAP_STATE_DOWN
-			     : strcmp(value, "stopping") == 0 ? HAP_STATE_NOLB
-							      : HAP_STATE_UP;
-		out->wanted = out->state == HAP_STATE_UP;
-		return true;
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(states) && strcmp(what, "state") == 0; i++) {
-		out->state = states[i].state;
-		if (strcmp(value, states[i].word) == 0)
-			return true;
-	}
-	return false;
+	return NULL;
 }
 
-static bool read_line(char *line, struct condition *out)
+void plan_set_change(struct step *step, const struct step_change *change, struct arena *arena)
 {
-	char *words[5] = { 0 };
-	size_t count = 0;
-	while (count < ARRAY_SIZE(words) && line != NULL)
-		words[count++] = strsep(&line, " ");
-	if (count == 5 && line == NULL && strcmp(words[0], "set") == 0 &&
-	    strcmp(words[1], "server") == 0)
-		return read_server_line(words[2], words[3], words[4], out);
-	out->kind = CONDITION_FRONTEND;
-	out->place = out->name = words[2];
-	out->wanted = strcmp(words[0], "enable") == 0;
-	return count == 3 && strcmp(words[1], "frontend") == 0 &&
-	       (out->wanted || strcmp(words[0], "disable") == 0);
+	step->change = step_change_copy(change, arena);
+	if (change->kind == CHANGE_PARAMETER) {
+		step->trial = TRIAL_PARAMETER;
+		step->trial_resource = step->change.thing;
+	} else if (change->kind == CHANGE_PACEMAKER) {
+		step->trial = change->on ? TRIAL_RETURN : TRIAL_LEAVE;
+		step->trial_node = step->change.thing;
+	}
 }
 
-static bool is_of_same(const struct condition *a, const struct condition *b)
+/* Expects the result of a change to HAProxy, in place of an earlier result for the same thing. */
+static void plan_expect_haproxy(struct plan *plan, const struct step *step)
 {
-	return a->kind == b->kind && strcmp(a->instance, b->instance) == 0 &&
-	       strcmp(a->place, b->place) == 0 && strcmp(a->name, b->name) == 0;
-}
-
-void plan_expect_line(struct plan *plan, const char *instance, const char *line)
-{
-	struct condition expected = { .instance = arena_strdup(plan->arena, instance) };
-	struct condition *known = plan->expected.items;
-	if (!read_line(arena_strdup(plan->arena, line), &expected))
+	struct condition result;
+	if (!step_change_haproxy_result(&step->change, step->instance, &result))
 		return;
-	for (size_t i = 0; i < plan->expected.count; i++) {
-		if (is_of_same(&known[i], &expected)) {
-			known[i] = expected;
-			return;
-		}
-	}
-	plan_expect(plan, &expected);
+	struct condition *known = plan_find_expected(plan, &result);
+	if (known != NULL)
+		*known = result;
+	else
+		plan_expect(plan, &result);
+}
+
+struct step *plan_haproxy(struct plan *plan, const char *text, const char *instance,
+			  const struct step_change *change)
+{
+	struct condition result;
+	struct step *step =
+		plan_socket(plan, text, instance, step_change_line(change, plan->arena));
+	plan_set_change(step, change, plan->arena);
+	if (step_change_haproxy_result(&step->change, step->instance, &result))
+		plan_expect(plan, &result);
+	return step;
 }
 
 void plan_add_steps(struct plan *plan, const struct step *steps, size_t count)
@@ -211,8 +187,8 @@ void plan_add_steps(struct plan *plan, const struct step *steps, size_t count)
 			step->argv = copy_argv(plan->arena, from->argv);
 		step->undo_reason = TAKEN_BACK;
 		step->go_on = from->go_on;
-		if (from->kind == STEP_SOCKET)
-			plan_expect_line(plan, from->instance, from->line);
+		plan_set_change(step, &from->change, plan->arena);
+		plan_expect_haproxy(plan, step);
 	}
 }
 
@@ -246,7 +222,7 @@ struct plan *plan_of_steps(const struct command *command, const char *summary,
 }
 
 static struct step *add_undo(struct plan *plan, struct step *of, enum step_kind kind,
-			     const char *text)
+			     const char *text, const struct step_change *change)
 {
 	/* An undo has three steps at most: a longer array is made each time. */
 	struct step *undo = arena_array(plan->arena, of->undo_count + 1, sizeof(*undo));
@@ -255,14 +231,15 @@ static struct step *add_undo(struct plan *plan, struct step *of, enum step_kind 
 	struct step *step = &undo[of->undo_count++];
 	of->undo = undo;
 	step->kind = kind;
+	plan_set_change(step, change, plan->arena);
 	step->text = arena_strdup(plan->arena, text);
 	return step;
 }
 
 struct step *plan_undo_tool(struct plan *plan, struct step *of, const char *text,
-			    const char *program, ...)
+			    const struct step_change *change, const char *program, ...)
 {
-	struct step *step = add_undo(plan, of, STEP_TOOL, text);
+	struct step *step = add_undo(plan, of, STEP_TOOL, text, change);
 	va_list args;
 	va_start(args, program);
 	step->argv = copy_words(plan->arena, program, args);
@@ -270,17 +247,19 @@ struct step *plan_undo_tool(struct plan *plan, struct step *of, const char *text
 	return step;
 }
 
-void plan_undo_socket(struct plan *plan, struct step *of, const char *text, const char *line)
+void plan_undo_socket(struct plan *plan, struct step *of, const char *text,
+		      const struct step_change *change)
 {
-	struct step *step = add_undo(plan, of, STEP_SOCKET, text);
+	struct step *step = add_undo(plan, of, STEP_SOCKET, text, change);
 	step->instance = of->instance;
-	step->line = arena_strdup(plan->arena, line);
+	step->line = step_change_line(change, plan->arena);
 }
 
-static bool is_same_step(const struct step *a, const struct step *b)
+/* Ignores the texts: a step from the journal may have those of another release. */
+static bool plan_is_same_command(const struct step *a, const struct step *b)
 {
 	if (a->kind != b->kind || !same_or_none(a->instance, b->instance) ||
-	    !same_or_none(a->line, b->line) || !same_or_none(a->text, b->text))
+	    !same_or_none(a->line, b->line))
 		return false;
 	if (a->kind != STEP_TOOL)
 		return true;
@@ -288,6 +267,11 @@ static bool is_same_step(const struct step *a, const struct step *b)
 	while (a->argv[i] != NULL && same_or_none(a->argv[i], b->argv[i]))
 		i++;
 	return a->argv[i] == NULL && b->argv[i] == NULL;
+}
+
+static bool is_same_step(const struct step *a, const struct step *b)
+{
+	return plan_is_same_command(a, b) && same_or_none(a->text, b->text);
 }
 
 bool plan_drop_repeated(struct plan *plan, size_t first)
@@ -311,10 +295,10 @@ static bool has_undo(const struct plan *plan, size_t steps, const struct step *u
 {
 	for (size_t i = 0; i < steps; i++) {
 		const struct step *step = plan_step(plan, i);
-		if (is_same_step(step, undo))
+		if (plan_is_same_command(step, undo))
 			return true;
 		for (size_t u = 0; u < step->undo_count; u++) {
-			if (is_same_step(&step->undo[u], undo))
+			if (plan_is_same_command(&step->undo[u], undo))
 				return true;
 		}
 	}

@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/vec.h"
 #include "commands/condition.h"
+#include "commands/step_change.h"
 
 struct command;
 
@@ -54,6 +55,7 @@ struct other_way {
 
 struct step {
 	enum step_kind kind;
+	struct step_change change; /* set by plan_set_change() */
 	const char *text; /* what it does, in words: "node1 goes into standby" */
 	const char *
 		many; /* the same of a number of such steps: "servers are drained in lb"; or NULL */
@@ -82,7 +84,6 @@ struct step {
 	const char *
 		idles; /* SOCKET: the server ("web/node1") that gets no more sessions by it, where no expected
 			    * condition says so */
-	bool closes; /* SOCKET: a frontend takes no more connections, which no server shows */
 	int64_t cuts; /* SOCKET: so many sessions of people end */
 	/* SOCKET, of a server that gets a share of its configured weight, which no statistics tell: what is sent behind
 	 * the line ("get weight web/node1"; NULL: nothing), the share in percent, and in `until` what is to hold then, but
@@ -126,6 +127,7 @@ struct plan {
 	bool unseen; /* the state of what runs is not known to Pacemaker, and so to no preview */
 	const char *
 		lasting; /* what is so from then on, until a person ends it; NULL: nothing else than was asked */
+	bool cut_off; /* it has a warning that this node may be cut off from the others */
 	bool supposed; /* what if: its step is only tried, and there is nothing to do */
 	struct vec steps; /* of struct step */
 	struct vec
@@ -187,24 +189,32 @@ struct step *plan_wait(struct plan *plan, const char *text, const struct conditi
 bool plan_drop_repeated(struct plan *plan, size_t first);
 void plan_expect(struct plan *plan, const struct condition *condition);
 
-/* Expects what a line to the runtime socket brings about, where it is one of those that take something back: "set server
- * web/node1 state ready", "… weight 10", "enable frontend public". A later line about the same thing replaces what an earlier
- * one has brought about; of any other line nothing is expected. */
-void plan_expect_line(struct plan *plan, const char *instance, const char *line);
+/* The condition that the plan expects of the same thing, whatever its value; or NULL. */
+struct condition *plan_find_expected(const struct plan *plan, const struct condition *condition);
+
+/* Sets what a step changes, and from that how it is tried on a copy of the CIB. Strings are copied into `arena`. */
+void plan_set_change(struct step *step, const struct step_change *change, struct arena *arena);
+
+/* Adds a step that sends a change to a HAProxy, and expects its result. */
+struct step *plan_haproxy(struct plan *plan, const char *text, const char *instance,
+			  const struct step_change *change);
+
 /* One that is there is not added. */
 void plan_note_add(struct plan *plan, const char *fmt, ...) PRINTF_LIKE(2, 3);
 void plan_warn(struct plan *plan, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* The undo of a step, for step->undo; the first one is run first. */
 struct step *plan_undo_tool(struct plan *plan, struct step *of, const char *text,
-			    const char *program, ...) __attribute__((sentinel));
-void plan_undo_socket(struct plan *plan, struct step *of, const char *text, const char *line);
+			    const struct step_change *change, const char *program, ...)
+	__attribute__((sentinel));
+void plan_undo_socket(struct plan *plan, struct step *of, const char *text,
+		      const struct step_change *change);
 
 /* Notes how old the data is that a plan is made from: as old as its oldest source. `cluster` may be NULL: none. */
 void plan_date(struct plan *plan, const struct cluster *cluster);
 
-/* Adds given steps (TOOL and SOCKET), which are copied and cannot be taken back. What the lines to a socket bring about is
- * expected of it. */
+/* Adds given steps (TOOL and SOCKET), which are copied and cannot be taken back. The results of changes to HAProxy are
+ * expected. */
 void plan_add_steps(struct plan *plan, const struct step *steps, size_t count);
 
 /* A plan of such steps. The caller frees it. */

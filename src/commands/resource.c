@@ -10,6 +10,7 @@
 #include "commands/command.h"
 #include "commands/list.h"
 #include "commands/lookup.h"
+#include "commands/resource_meta.h"
 #include "commands/settings.h"
 #include "commands/top_level.h"
 #include "model/pacemaker.h"
@@ -54,7 +55,7 @@ static bool is_kept_stopped(const struct cluster *cluster, size_t index, const c
 {
 	const struct pcmk_resource *r = cluster->resources[index].pcmk;
 	if (lookup_cib(cluster, id) != NULL)
-		return top_level_is_stopped(cluster, id);
+		return resource_meta_is_stopped(cluster, id, NULL);
 	return cluster->cib == NULL &&
 	       (r->disabled == TRI_TRUE || value_role(r->target_role) == PCMK_ROLE_STOPPED);
 }
@@ -66,40 +67,6 @@ static bool is_stopped_by_rule(const struct cluster *cluster, size_t index, cons
 	const struct cib_pair *pair = cib == NULL ? NULL : cib_pair_find(&cib->meta, TARGET_ROLE);
 	bool stopped = pcmk_is_disabled(cluster->resources[index].pcmk);
 	return stopped && pair != NULL && pair->conditional;
-}
-
-/* Whether Pacemaker would neither start nor stop it, and why. */
-static bool is_left_alone(const struct cluster *cluster, size_t whole, struct error *why)
-{
-	if (cluster->pacemaker->summary.maintenance_mode == TRI_TRUE)
-		return !error_set(why, "the cluster is in maintenance mode");
-	for (size_t i = lookup_first_leaf(cluster, whole); i != CLUSTER_NONE;
-	     i = lookup_next_leaf(cluster, whole, i)) {
-		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		for (size_t n = 0; n < r->node_count; n++) {
-			const struct cluster_node *node = cluster_node_find(cluster, r->nodes[n]);
-			if (node != NULL && node->pcmk != NULL &&
-			    node->pcmk->maintenance == TRI_TRUE)
-				return !error_set(why, "%s is in maintenance", r->nodes[n]);
-		}
-		if (r->managed == TRI_FALSE)
-			return !error_set(why, "%s is not managed", r->id);
-	}
-	return false;
-}
-
-/* What is to come of a new role: nothing for as long as Pacemaker leaves the resource alone. */
-static void expect_role(const struct command_input *input, struct plan *plan, size_t whole,
-			const char *id, enum condition_kind kind)
-{
-	const struct condition expected = { .kind = kind, .name = id };
-	struct error why;
-	if (!is_left_alone(input->cluster, whole, &why) ||
-	    condition_judge(input->cluster, &expected) == TRI_TRUE)
-		plan_expect(plan, &expected);
-	else
-		plan_warn(plan, "%s cannot %s yet: %s", id,
-			  kind == CONDITION_STOPPED ? "stop" : "start", why.text);
 }
 
 static bool can_start(const struct command_input *input, struct error *err)
@@ -123,7 +90,6 @@ static bool plan_start(const struct command_input *input, struct plan *plan,
 	const char *id = aim_at_whole(input, plan, &whole);
 	plan->summary = arena_printf(plan->arena, "start %s", id);
 	top_level_start(input, plan, id);
-	expect_role(input, plan, whole, id, CONDITION_RUNNING);
 	return true;
 }
 
@@ -142,10 +108,7 @@ static bool plan_stop(const struct command_input *input, struct plan *plan,
 	size_t whole;
 	const char *id = aim_at_whole(input, plan, &whole);
 	top_level_stop(input, plan, id);
-	if (!runs(input->cluster, id))
-		plan->risk = RISK_LOW;
 	plan->summary = arena_printf(plan->arena, "stop %s", id);
-	expect_role(input, plan, whole, id, CONDITION_STOPPED);
 	return true;
 }
 
@@ -153,12 +116,8 @@ static bool plan_stop(const struct command_input *input, struct plan *plan,
 static bool is_setting_of(const struct command_input *input, const struct step *step,
 			  const char *id)
 {
-	static const char option[] = "--resource=";
-	const char *const *argv = step->argv;
-	return step->kind == STEP_TOOL && strcmp(argv[0], "crm_resource") == 0 && argv[1] != NULL &&
-	       strcmp(argv[1], "--meta") == 0 && argv[2] != NULL &&
-	       text_has_prefix(argv[2], option) &&
-	       lookup_is_within(input->cluster, argv[2] + strlen(option), id);
+	return step->change.kind == CHANGE_META &&
+	       lookup_is_within(input->cluster, step->change.thing, id);
 }
 
 /* Adds the steps that give back the roles which an interrupted restart took away. Returns how many. */
@@ -207,7 +166,7 @@ static bool check_restart(const struct cluster *cluster, size_t whole, const cha
 	if (cluster->cib == NULL)
 		return error_set(
 			err, "the CIB was not read: the target role before the stop is not known");
-	return !is_left_alone(cluster, whole, &why) ||
+	return !resource_meta_is_left_alone(cluster, whole, &why) ||
 	       error_set(err, "%s cannot stop yet: %s", id, why.text);
 }
 
@@ -231,7 +190,8 @@ static bool plan_restart(const struct command_input *input, struct plan *plan, s
 		await_stop(plan, id);
 		if (add_interrupted(input, plan, id) == 0)
 			plan->steps.count = first;
-		else if (input->cluster->cib != NULL && !top_level_is_stopped(input->cluster, id))
+		else if (input->cluster->cib != NULL &&
+			 !resource_meta_is_stopped(input->cluster, id, NULL))
 			return error_set(
 				err, "%s is not kept stopped any more: nothing is left to do", id);
 	}

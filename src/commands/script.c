@@ -85,7 +85,7 @@ static void add_command(struct bytes *line, const struct step *step,
 /* What was let happen to a copy is nobody's command. */
 static bool is_supposed(const struct step *step)
 {
-	return step->kind == STEP_TOOL &&
+	return step->kind == STEP_TOOL && step->change.kind == CHANGE_OTHER &&
 	       (step->trial == TRIAL_FAIL || step->trial == TRIAL_RETURN ||
 		strcmp(step->argv[0], "true") == 0);
 }

@@ -38,32 +38,36 @@ struct condition server_condition(struct plan *plan, enum condition_kind kind,
 	};
 }
 
-/* "ready", "drain", "maint". */
-static const char *state_word(enum hap_state state)
+struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy)
 {
-	return state == HAP_STATE_MAINT ? "maint" : state == HAP_STATE_DRAIN ? "drain" : "ready";
+	return (struct step_change){ .kind = kind,
+				     .thing = proxy->row->proxy,
+				     .name = proxy->row->name };
 }
 
-static const char *health_line(struct plan *plan, const char *name, const char *word)
+static void server_undo(struct plan *plan, struct step *step, enum step_change_kind kind,
+			enum hap_state state)
 {
-	return arena_printf(plan->arena, "set server %s health %s", name, word);
+	struct step_change undo = step->change;
+	undo.kind = kind;
+	undo.state = state;
+	plan_undo_socket(plan, step,
+			 arena_printf(plan->arena, "%s/%s has its earlier state again", undo.thing,
+				      undo.name),
+			 &undo);
 }
 
 void server_set_health(struct plan *plan, const struct cluster_proxy *proxy, const char *word)
 {
 	const struct hap_row *row = proxy->row;
-	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
-	const char *earlier = row->state == HAP_STATE_DOWN   ? "down"
-			      : row->state == HAP_STATE_NOLB ? "stopping"
-							     : "up";
-	struct step *step = plan_socket(
-		plan,
-		arena_printf(plan->arena, "%s gets health %s in %s", name, word, proxy->instance),
-		proxy->instance, health_line(plan, name, word));
-	plan_undo_socket(plan, step,
-			 arena_printf(plan->arena, "%s has its earlier state again", name),
-			 health_line(plan, name, earlier));
-	plan_expect_line(plan, proxy->instance, step->line);
+	bool was_up = row->state != HAP_STATE_DOWN && row->state != HAP_STATE_NOLB;
+	struct step_change change = server_change(CHANGE_SERVER_HEALTH, proxy);
+	change.state = step_change_state_of(change.kind, word);
+	struct step *step = plan_haproxy(plan,
+					 arena_printf(plan->arena, "%s/%s gets health %s in %s",
+						      row->proxy, row->name, word, proxy->instance),
+					 proxy->instance, &change);
+	server_undo(plan, step, change.kind, was_up ? HAP_STATE_UP : row->state);
 }
 
 bool server_check_state(const struct cluster_proxy *proxy, struct error *err)
@@ -86,22 +90,17 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 	const char *done = state == HAP_STATE_MAINT   ? "taken out"
 			   : state == HAP_STATE_DRAIN ? "drained"
 						      : "in use again";
-	struct step *step = plan_socket(
+	struct step_change change = server_change(CHANGE_SERVER_STATE, proxy);
+	change.state = state;
+	struct step *step = plan_haproxy(
 		plan, arena_printf(plan->arena, "%s is %s in %s", name, done, proxy->instance),
-		proxy->instance,
-		arena_printf(plan->arena, "set server %s state %s", name, state_word(state)));
+		proxy->instance, &change);
 	step->many = arena_printf(plan->arena, "servers are %s in %s", done, proxy->instance);
-	const char *as_it_was = arena_printf(plan->arena, "%s has its earlier state again", name);
-	plan_undo_socket(plan, step, as_it_was,
-			 arena_printf(plan->arena, "set server %s state %s", name,
-				      state_word(server_given_state(cluster, proxy))));
+	server_undo(plan, step, change.kind, server_given_state(cluster, proxy));
 	/* Who comes out of maintenance is up, whatever it was before, and no check takes it down again. */
 	if (state == HAP_STATE_MAINT && row->state == HAP_STATE_DOWN &&
 	    server_is_unchecked(cluster, proxy))
-		plan_undo_socket(plan, step, as_it_was, health_line(plan, name, "down"));
-	struct condition expected = server_condition(plan, CONDITION_SERVER, proxy);
-	expected.state = state;
-	plan_expect(plan, &expected);
+		server_undo(plan, step, CHANGE_SERVER_HEALTH, HAP_STATE_DOWN);
 	return true;
 }
 

@@ -28,6 +28,9 @@ bool server_check_state(const struct cluster_proxy *proxy, struct error *err);
 bool server_set_state(struct plan *plan, const struct cluster *cluster,
 		      const struct cluster_proxy *proxy, enum hap_state state, struct error *err);
 
+/* A change of this kind to a server, to be completed by the caller. Borrows the row's strings. */
+struct step_change server_change(enum step_change_kind kind, const struct cluster_proxy *proxy);
+
 /* A condition about this row, with strings of the plan. */
 struct condition server_condition(struct plan *plan, enum condition_kind kind,
 				  const struct cluster_proxy *proxy);

@@ -47,97 +47,131 @@ static const char *settings_own_parameter(const struct cluster *cluster, const c
 	return resource == NULL ? NULL : cib_own_value(&resource->parameters, name);
 }
 
-/* `meta`: of a meta attribute, else of a parameter. */
-static const char *const *settings_words(const struct command_input *input, struct plan *plan,
-					 const char *id, bool meta, const char *name,
-					 const char *value)
+static const char *const *settings_resource_words(const struct cluster *cluster, struct plan *plan,
+						  const struct step_change *change)
 {
 	const char **argv = arena_array(plan->arena, 7, sizeof(*argv));
 	size_t n = 0;
 	argv[n++] = "crm_resource";
-	if (meta)
+	if (change->kind == CHANGE_META)
 		argv[n++] = "--meta";
-	argv[n++] = option_word(plan, "resource", id);
-	argv[n++] = option_word(plan, value == NULL ? "delete-parameter" : "set-parameter", name);
-	if (value != NULL)
-		argv[n++] = option_word(plan, "parameter-value", value);
+	argv[n++] = option_word(plan, "resource", change->thing);
+	argv[n++] = option_word(plan, change->value == NULL ? "delete-parameter" : "set-parameter",
+				change->name);
+	if (change->value != NULL)
+		argv[n++] = option_word(plan, "parameter-value", change->value);
 	/* Without it crm_resource changes members, or a clone's primitive, in the place of what is named. */
-	if (has_relatives(input->cluster, id))
+	if (has_relatives(cluster, change->thing))
 		argv[n++] = "--force";
 	return argv;
 }
 
-static const char *const *attribute_words(struct plan *plan, const char *node, const char *name,
-					  const char *value)
+static const char *const *settings_words(const struct cluster *cluster, struct plan *plan,
+					 const struct step_change *change)
 {
+	if (change->kind == CHANGE_META || change->kind == CHANGE_PARAMETER)
+		return settings_resource_words(cluster, plan, change);
 	const char **argv = arena_array(plan->arena, 6, sizeof(*argv));
+	bool of_node = change->kind == CHANGE_NODE_ATTRIBUTE;
 	argv[0] = "crm_attribute";
-	argv[1] = option_word(plan, "node", node);
-	argv[2] = option_word(plan, "name", name);
-	argv[3] = value == NULL ? "--delete" : option_word(plan, "update", value);
-	argv[4] = "--lifetime=forever";
+	argv[1] = of_node ? option_word(plan, "node", change->thing) : "--type=crm_config";
+	argv[2] = option_word(plan, "name", change->name);
+	argv[3] = change->value == NULL ? "--delete" : option_word(plan, "update", change->value);
+	argv[4] = of_node ? "--lifetime=forever" : NULL;
 	return argv;
 }
 
-/* The step, and in its undo the words that give back what was there. */
-static struct step *set_value(const struct command_input *input, struct plan *plan,
-			      const char *text, const char *const *words,
-			      const char *const *undo_words, const char *undo_text)
+static const char *settings_undo_text(struct plan *plan, const struct step_change *undo)
 {
+	if (undo->value == NULL)
+		return arena_printf(plan->arena, "%s of %s is removed", undo->name, undo->thing);
+	return arena_printf(plan->arena, "%s of %s is %s again", undo->name, undo->thing,
+			    undo->value);
+}
+
+/* Adds the step for a change, and an undo that restores the `earlier` value. `undo_text` NULL: it names that value. */
+static struct step *settings_apply(const struct cluster *cluster, struct plan *plan,
+				   const char *text, const char *undo_text,
+				   const struct step_change *change, const char *earlier)
+{
+	const char *const *words = settings_words(cluster, plan, change);
 	struct step *step = plan_tool(plan, text, words[0], NULL);
 	step->argv = words;
-	if (input->cluster->cib == NULL) {
+	plan_set_change(step, change, plan->arena);
+	if (cluster->cib == NULL) {
 		step->undo_reason = NOT_KNOWN;
 		return step;
 	}
-	plan_undo_tool(plan, step, undo_text, undo_words[0], NULL)->argv = undo_words;
+	struct step_change undo = *change;
+	undo.value = earlier;
+	if (undo_text == NULL)
+		undo_text = settings_undo_text(plan, &undo);
+	plan_undo_tool(plan, step, undo_text, &undo, words[0], NULL)->argv =
+		settings_words(cluster, plan, &undo);
 	return step;
-}
-
-static struct step *settings_of_resource(const struct command_input *input, struct plan *plan,
-					 const char *text, const char *id, bool meta,
-					 const char *name, const char *value)
-{
-	const char *earlier = meta ? own_meta(input->cluster, id, name)
-				   : settings_own_parameter(input->cluster, id, name);
-	return set_value(
-		input, plan, text, settings_words(input, plan, id, meta, name, value),
-		settings_words(input, plan, id, meta, name, earlier),
-		earlier == NULL
-			? arena_printf(plan->arena, "%s of %s is removed", name, id)
-			: arena_printf(plan->arena, "%s of %s is %s again", name, id, earlier));
 }
 
 struct step *set_meta(const struct command_input *input, struct plan *plan, const char *text,
 		      const char *id, const char *name, const char *value)
 {
-	return settings_of_resource(input, plan, text, id, true, name, value);
+	const struct step_change change = {
+		.kind = CHANGE_META, .thing = id, .name = name, .value = value
+	};
+	return settings_apply(input->cluster, plan, text, NULL, &change,
+			      own_meta(input->cluster, id, name));
 }
 
 struct step *settings_set_parameter(const struct command_input *input, struct plan *plan,
 				    const char *text, const char *id, const char *name,
 				    const char *value)
 {
-	return settings_of_resource(input, plan, text, id, false, name, value);
+	const struct step_change change = {
+		.kind = CHANGE_PARAMETER, .thing = id, .name = name, .value = value
+	};
+	return settings_apply(input->cluster, plan, text, NULL, &change,
+			      settings_own_parameter(input->cluster, id, name));
 }
 
 struct step *set_node_attribute(const struct command_input *input, struct plan *plan,
 				const char *text, const char *node, const char *name,
 				const char *value)
 {
-	const char *earlier = own_node_attribute(input->cluster, node, name);
-	return set_value(
-		input, plan, text, attribute_words(plan, node, name, value),
-		attribute_words(plan, node, name, earlier),
-		earlier == NULL
-			? arena_printf(plan->arena, "%s of %s is removed", name, node)
-			: arena_printf(plan->arena, "%s of %s is %s again", name, node, earlier));
+	const struct step_change change = {
+		.kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name, .value = value
+	};
+	return settings_apply(input->cluster, plan, text, NULL, &change,
+			      own_node_attribute(input->cluster, node, name));
+}
+
+struct step *settings_set_property(const struct command_input *input, struct plan *plan,
+				   const char *text, const char *undo_text, const char *name,
+				   const char *value)
+{
+	const struct cib *cib = input->cluster->cib;
+	const struct step_change change = { .kind = CHANGE_PROPERTY, .name = name, .value = value };
+	return settings_apply(input->cluster, plan, text, undo_text, &change,
+			      cib == NULL ? NULL : cib_value(&cib->properties, name));
+}
+
+void settings_delete_transient(struct plan *plan, const char *text, const char *node,
+			       const char *name, const char *earlier)
+{
+	struct step_change change = { .kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name };
+	const char *node_word = option_word(plan, "node", node);
+	const char *name_word = option_word(plan, "name", name);
+	struct step *step = plan_tool(plan, text, "crm_attribute", node_word, name_word, "--delete",
+				      "--lifetime=reboot", NULL);
+	plan_set_change(step, &change, plan->arena);
+	change.value = earlier;
+	if (earlier != NULL)
+		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s goes into %s", node, name),
+			       &change, "crm_attribute", node_word, name_word,
+			       option_word(plan, "update", earlier), "--lifetime=reboot", NULL);
 }
 
 void end_standby(const struct command_input *input, struct plan *plan, const char *node)
 {
 	const char *text = arena_printf(plan->arena, "%s leaves standby", node);
-	const char *of = option_word(plan, "node", node);
 	bool lasting = input->cluster->cib == NULL ||
 		       value_true(own_node_attribute(input->cluster, node, "standby"));
 	if (lasting) {
@@ -145,26 +179,5 @@ void end_standby(const struct command_input *input, struct plan *plan, const cha
 		text = "a standby that was set only until the next start also ends";
 	}
 	/* That wins over what is set for good, and only the status has it: crm_standby --lifetime=reboot. */
-	struct step *step = plan_tool(plan, text, "crm_attribute", of, "--name=standby", "--delete",
-				      "--lifetime=reboot", NULL);
-	if (!lasting)
-		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s goes into standby", node),
-			       "crm_attribute", of, "--name=standby", "--update=on",
-			       "--lifetime=reboot", NULL);
-}
-
-void expect_well(const struct cluster *cluster, struct plan *plan, const char *node)
-{
-	struct condition well = { .kind = CONDITION_WELL, .place = node, .since_ms = -1 };
-	/* By the cluster's own clock, from which this one may differ. */
-	for (size_t i = 0; i < cluster->pacemaker->failure_count; i++) {
-		const struct pcmk_failure *f = &cluster->pacemaker->failures[i];
-		well.since_ms =
-			f->last_change.ms > well.since_ms ? f->last_change.ms : well.since_ms;
-	}
-	plan->unseen = true;
-	plan_note_add(plan,
-		      "Pacemaker has not monitored the resources there since the maintenance "
-		      "began: it now restarts the failed resources, and no preview can show this");
-	plan_expect(plan, &well);
+	settings_delete_transient(plan, text, node, "standby", lasting ? NULL : "on");
 }

@@ -22,6 +22,15 @@ struct step *set_node_attribute(const struct command_input *input, struct plan *
 				const char *text, const char *node, const char *name,
 				const char *value);
 
+/* Sets (NULL: deletes) a cluster property. */
+struct step *settings_set_property(const struct command_input *input, struct plan *plan,
+				   const char *text, const char *undo_text, const char *name,
+				   const char *value);
+
+/* Deletes an attribute that a node has until it leaves the cluster. The undo sets it to `earlier`; NULL: it needs no undo. */
+void settings_delete_transient(struct plan *plan, const char *text, const char *node,
+			       const char *name, const char *earlier);
+
 /* Takes a node out of standby, for whichever time it was set. */
 void end_standby(const struct command_input *input, struct plan *plan, const char *node);
 
@@ -31,9 +40,6 @@ const char *own_node_attribute(const struct cluster *cluster, const char *node, 
 
 /* The value that a resource has of a meta attribute without one of its own, or NULL. */
 const char *meta_around(const struct cluster *cluster, const char *id, const char *name);
-
-/* What runs has not been looked at while the cluster, or this node, was in maintenance: expects that none of it had died. */
-void expect_well(const struct cluster *cluster, struct plan *plan, const char *node);
 
 /* "--NAME=VALUE" in the plan's arena: one argument whatever the value holds. */
 const char *option_word(struct plan *plan, const char *name, const char *value);

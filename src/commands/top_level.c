@@ -7,8 +7,8 @@
 #include <strings.h>
 
 #include "base/attr.h"
-#include "base/text.h"
 #include "commands/lookup.h"
+#include "commands/resource_meta.h"
 #include "commands/settings.h"
 #include "model/pacemaker.h"
 
@@ -21,67 +21,13 @@ static bool top_level_is_stopped_role(const char *role)
 	return value_role(role) == PCMK_ROLE_STOPPED;
 }
 
-/* The value that a resource or its template sets; NULL: none, or a rule decides. */
-static const char *top_level_own_value(const struct cib *cib, const struct cib_resource *r,
-				       const char *name)
-{
-	const struct cib_pair *pair = cib_pair_find(&r->meta, name);
-	const struct cib_resource *from = cib_meta_set_on(cib, r, name);
-	bool own = from != NULL && (from == r || from->kind == CIB_TEMPLATE);
-	return own && !pair->conditional ? pair->value : NULL;
-}
-
-/* The value that applies if the resource sets none. */
-static const char *top_level_template_value(const struct cib *cib, const struct cib_resource *r,
-					    const char *name)
-{
-	const struct cib_resource *template = cib_resource_find(cib, r->template_id);
-	return template == NULL ? NULL : cib_value(&template->meta, name);
-}
-
-/* Whether the members of a group wait for each other. */
-static bool top_level_is_ordered(const struct cib_resource *group)
-{
-	static const char *const names[] = { "ordered", "collocated" };
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		const char *value = cib_value(&group->meta, names[i]);
-		if (value != NULL && !value_true(value))
-			return false;
-	}
-	return true;
-}
-
-/* Whether no part of `whole` runs while this member is stopped. */
-static bool top_level_decides(const struct cib *cib, const struct cib_resource *r,
-			      const struct cib_resource *whole)
-{
-	while (r != whole) {
-		const struct cib_resource *parent = &cib->resources[r->parent];
-		if (parent->kind == CIB_GROUP && r != parent + 1 && top_level_is_ordered(parent))
-			return false;
-		r = parent;
-	}
-	return true;
-}
-
-/* Returns the next member of `whole` after `at`, or NULL. In the CIB, members follow their parent. */
-static const struct cib_resource *top_level_next_member(const struct cib *cib,
-							const struct cib_resource *whole,
-							const struct cib_resource *at)
-{
-	const struct cib_resource *next = at + 1;
-	int32_t up = next < cib->resources + cib->resource_count ? next->parent : -1;
-	while (up >= 0 && &cib->resources[up] != whole)
-		up = cib->resources[up].parent;
-	return up < 0 ? NULL : next;
-}
-
 /* Whether a target role of its own would keep a member of `whole` running. */
 static bool top_level_has_own_role(const struct cib *cib, const struct cib_resource *r,
 				   const struct cib_resource *whole)
 {
-	const char *role = top_level_own_value(cib, r, TARGET_ROLE);
-	return role != NULL && !top_level_is_stopped_role(role) && top_level_decides(cib, r, whole);
+	const char *role = resource_meta_own(cib, r, TARGET_ROLE);
+	return role != NULL && !top_level_is_stopped_role(role) &&
+	       resource_meta_decides(cib, r, whole);
 }
 
 /* Returns the next member after `at` with such a target role. A bundle has none: its containers stop the resources in
@@ -93,7 +39,7 @@ static const struct cib_resource *top_level_next_with_role(const struct cib *cib
 	if (whole == NULL || whole->kind == CIB_BUNDLE)
 		return NULL;
 	do
-		at = top_level_next_member(cib, whole, at);
+		at = resource_meta_next_member(cib, whole, at);
 	while (at != NULL && !top_level_has_own_role(cib, at, whole));
 	return at;
 }
@@ -122,41 +68,17 @@ size_t top_level_stop(const struct command_input *input, struct plan *plan, cons
 	return plan->steps.count - before;
 }
 
-bool top_level_is_stopped(const struct cluster *cluster, const char *id)
-{
-	const struct cib_resource *whole = lookup_cib(cluster, id);
-	for (const struct cib_resource *r = whole; r != NULL;
-	     r = top_level_next_member(cluster->cib, whole, r)) {
-		const char *role = r == whole ? cib_value(&r->meta, TARGET_ROLE)
-					      : top_level_own_value(cluster->cib, r, TARGET_ROLE);
-		if (top_level_is_stopped_role(role) && top_level_decides(cluster->cib, r, whole))
-			return true;
-	}
-	return false;
-}
-
 /* The target role that a resource had before a stop in the journal; `*known` is false if there was no stop. */
-static const char *top_level_earlier_role(const struct command_input *input, struct plan *plan,
-					  const char *id, bool *known)
+static const char *top_level_earlier_role(const struct command_input *input, const char *id,
+					  bool *known)
 {
-	const char *of = option_word(plan, "resource", id);
 	const char *role = NULL;
 	*known = false;
 	for (size_t i = 0; i < input->stopped_count; i++) {
-		const char *const *argv = input->stopped[i].argv;
-		const char *value = NULL;
-		bool same = false;
-		bool is_role = false;
-		for (size_t a = 0; argv != NULL && argv[a] != NULL; a++) {
-			same = same || strcmp(argv[a], of) == 0;
-			is_role = is_role ||
-				  text_has_prefix(argv[a], "--set-parameter=target-role") ||
-				  text_has_prefix(argv[a], "--delete-parameter=target-role");
-			if (text_has_prefix(argv[a], "--parameter-value="))
-				value = argv[a] + strlen("--parameter-value=");
-		}
-		if (same && is_role && !top_level_is_stopped_role(value)) {
-			role = value;
+		const struct step_change *undo = &input->stopped[i].change;
+		if (step_change_is(undo, CHANGE_META, id, TARGET_ROLE) &&
+		    !top_level_is_stopped_role(undo->value)) {
+			role = undo->value;
 			*known = true;
 		}
 	}
@@ -169,7 +91,7 @@ static void top_level_allow_start(const struct command_input *input, struct plan
 				  const char *id, bool contradicts)
 {
 	bool known;
-	const char *role = top_level_earlier_role(input, plan, id, &known);
+	const char *role = top_level_earlier_role(input, id, &known);
 	if (role == NULL && contradicts)
 		role = "Started";
 	const char *text =
@@ -192,16 +114,16 @@ void top_level_start(const struct command_input *input, struct plan *plan, const
 		top_level_allow_start(input, plan, id,
 				      own == NULL || top_level_is_stopped_role(meta_around(
 							     cluster, id, TARGET_ROLE)));
-	for (const struct cib_resource *r = top_level_next_member(cluster->cib, whole, whole);
-	     r != NULL; r = top_level_next_member(cluster->cib, whole, r)) {
+	for (const struct cib_resource *r = resource_meta_next_member(cluster->cib, whole, whole);
+	     r != NULL; r = resource_meta_next_member(cluster->cib, whole, r)) {
 		bool known = false;
-		if (!top_level_is_stopped_role(top_level_own_value(cluster->cib, r, TARGET_ROLE)))
+		if (!top_level_is_stopped_role(resource_meta_own(cluster->cib, r, TARGET_ROLE)))
 			continue;
 		if (own_meta(cluster, r->id, TARGET_ROLE) != NULL)
-			top_level_earlier_role(input, plan, r->id, &known);
-		if (known || top_level_decides(cluster->cib, r, whole))
+			top_level_earlier_role(input, r->id, &known);
+		if (known || resource_meta_decides(cluster->cib, r, whole))
 			top_level_allow_start(input, plan, r->id,
-					      top_level_is_stopped_role(top_level_template_value(
+					      top_level_is_stopped_role(resource_meta_of_template(
 						      cluster->cib, r, TARGET_ROLE)));
 		else
 			plan_note_add(plan, "%s stays stopped: it has its own target role", r->id);
@@ -217,10 +139,10 @@ bool top_level_is_set_unmanaged(const struct cluster *cluster, const char *id)
 	bool alone = (managed != NULL && !value_true(managed)) ||
 		     value_true(cib_value(&whole->meta, MAINTENANCE));
 	for (const struct cib_resource *r = whole; r != NULL && !alone;
-	     r = top_level_next_member(cluster->cib, whole, r)) {
-		const char *own = top_level_own_value(cluster->cib, r, IS_MANAGED);
+	     r = resource_meta_next_member(cluster->cib, whole, r)) {
+		const char *own = resource_meta_own(cluster->cib, r, IS_MANAGED);
 		alone = (own != NULL && !value_true(own)) ||
-			value_true(top_level_own_value(cluster->cib, r, MAINTENANCE));
+			value_true(resource_meta_own(cluster->cib, r, MAINTENANCE));
 	}
 	return alone;
 }
@@ -230,15 +152,15 @@ static void top_level_manage_one(const struct command_input *input, struct plan 
 {
 	const struct cib *cib = input->cluster->cib;
 	const char *text = arena_printf(plan->arena, "Pacemaker manages %s", r->id);
-	const char *managed = outermost ? cib_value(&r->meta, IS_MANAGED)
-					: top_level_own_value(cib, r, IS_MANAGED);
+	const char *managed =
+		outermost ? cib_value(&r->meta, IS_MANAGED) : resource_meta_own(cib, r, IS_MANAGED);
 	const char *alone = outermost ? cib_value(&r->meta, MAINTENANCE)
-				      : top_level_own_value(cib, r, MAINTENANCE);
+				      : resource_meta_own(cib, r, MAINTENANCE);
 	/* The values that apply when its own are deleted. */
 	const char *rest = outermost ? cib_meta_around(cib, r, IS_MANAGED)
-				     : top_level_template_value(cib, r, IS_MANAGED);
+				     : resource_meta_of_template(cib, r, IS_MANAGED);
 	const char *rest_alone = outermost ? cib_meta_around(cib, r, MAINTENANCE)
-					   : top_level_template_value(cib, r, MAINTENANCE);
+					   : resource_meta_of_template(cib, r, MAINTENANCE);
 	if (managed != NULL && !value_true(managed))
 		set_meta(input, plan, text, r->id, IS_MANAGED, rest == NULL ? NULL : "true");
 	if (value_true(alone))
@@ -256,10 +178,10 @@ void top_level_manage(const struct command_input *input, struct plan *plan, cons
 		set_meta(input, plan, arena_printf(plan->arena, "Pacemaker does not manage %s", id),
 			 id, IS_MANAGED, "false");
 	for (const struct cib_resource *r = whole; r != NULL;
-	     r = top_level_next_member(cib, whole, r)) {
+	     r = resource_meta_next_member(cib, whole, r)) {
 		if (managed)
 			top_level_manage_one(input, plan, r, r == whole);
-		else if (r != whole && value_true(top_level_own_value(cib, r, IS_MANAGED)))
+		else if (r != whole && value_true(resource_meta_own(cib, r, IS_MANAGED)))
 			set_meta(input, plan,
 				 arena_printf(plan->arena, "Pacemaker does not manage %s", r->id),
 				 r->id, IS_MANAGED, "false");

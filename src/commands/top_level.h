@@ -18,9 +18,6 @@ bool top_level_can_stop(const struct cluster *cluster, const char *id);
 /* Adds the steps that stop all of `id`. Returns how many. */
 size_t top_level_stop(const struct command_input *input, struct plan *plan, const char *id);
 
-/* Whether a target role keeps all of resource `id` from running: its own, or that of a member that the rest depends on. */
-bool top_level_is_stopped(const struct cluster *cluster, const char *id);
-
 /* Adds the steps that let `id` run. Other members with a target role of their own stay stopped, with a note. */
 void top_level_start(const struct command_input *input, struct plan *plan, const char *id);
 

@@ -65,15 +65,6 @@ void action_dialog_free(struct act_dialog *d)
 	free(d);
 }
 
-/* Returns the risk that decides what has to be typed: an undo that stops something needs more than its plan's risk. */
-static enum risk action_dialog_asked_risk(const struct act_dialog *d)
-{
-	enum risk risk = action_risk(d->task->plan, d->task->preview);
-	bool back = d->task->input.command == NULL && !d->task->plan->supposed;
-	bool stops = back && d->task->preview != NULL && preview_stops(d->task->preview);
-	return stops && risk == RISK_LOW ? RISK_STOPS : risk;
-}
-
 /* Adds a text that the user has to type. */
 static void action_dialog_add_word(const struct act_dialog *d, const char *label, const char *text)
 {
@@ -141,7 +132,7 @@ static void action_dialog_arrange(struct act_dialog *d)
 	if (d->layer == NULL)
 		return;
 	struct dialog *dialog = &d->layer->dialog;
-	enum risk risk = action_dialog_asked_risk(d);
+	enum risk risk = action_risk(d->task->plan, d->task->preview);
 	dialog->title = action_dialog_own_title(d);
 	dialog->button_count = 0;
 	dialog->word_count = 0;
@@ -247,11 +238,12 @@ static void action_dialog_keep_simulation_undo(const struct act_dialog *d,
 	const struct step *undo =
 		plan_undo(d->task->plan, done, d->task->plan->arena, &count, &reason);
 	plan_free(act->simulation_undo);
-	const struct back back = { .summary = d->task->plan->summary,
-				   .target = d->task->plan->target,
-				   .undo = undo,
-				   .undo_count = count };
-	act->simulation_undo = undo == NULL ? NULL : back_plan(&back, NULL, clock_wall_ms());
+	act->simulation_undo = NULL;
+	if (undo == NULL)
+		return;
+	struct plan *kept = plan_of_steps(NULL, d->task->plan->summary, undo, count, 0);
+	kept->target = arena_strdup(kept->arena, d->task->plan->target);
+	act->simulation_undo = kept;
 }
 
 static void action_dialog_on_done(void *user, const struct action_result *result)
@@ -440,10 +432,12 @@ bool action_dialog_begin_undo(struct console_actions *act, const struct world *w
 void action_dialog_undo_simulation(struct console_actions *act, const struct world *world)
 {
 	const struct plan *kept = act->simulation_undo;
-	/* A copy, so that the undo is still possible if the user only looks at it. */
-	struct plan *plan = plan_of_steps(kept->command, kept->summary, kept->steps.items,
-					  kept->steps.count, clock_wall_ms());
-	plan->target = arena_strdup(plan->arena, kept->target);
-	plan->risk = kept->risk;
-	action_dialog_begin_plan(act, world, plan);
+	const struct cluster *cluster =
+		engine_cluster(display_engine(act->display, world->current));
+	const struct back back = { .summary = kept->summary,
+				   .target = kept->target,
+				   .undo = kept->steps.items,
+				   .undo_count = kept->steps.count };
+	if (cluster != NULL)
+		action_dialog_begin_plan(act, world, back_plan(&back, cluster, clock_wall_ms()));
 }

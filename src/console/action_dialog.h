@@ -58,7 +58,7 @@ struct console_actions {
 	struct act_dialog *unseen;
 	/* char *: clusters whose journal was searched for unfinished actions of earlier runs */
 	struct vec looked;
-	/* undoes the last action in a simulation, which has no journal; NULL: none */
+	/* the summary, target and undo steps of the last action in a simulation, which has no journal; NULL: none */
 	struct plan *simulation_undo;
 	struct {
 		const struct own_command *commands;

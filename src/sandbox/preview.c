@@ -313,7 +313,8 @@ static bool undo_next(struct preview_job *job)
 	const struct step *step = &job->undo[job->undone];
 	/* When the constraint of a move back is removed, all stays where it is. */
 	job->undone += back_is_move(step, job->undo_count - job->undone) ? 2 : 1;
-	return step->trial == TRIAL_SAME && run(job, STAGE_UNDO, step->argv, TOOL_CIB, &err);
+	bool edits_cib = step->trial == TRIAL_SAME || step->trial == TRIAL_PARAMETER;
+	return edits_cib && run(job, STAGE_UNDO, step->argv, TOOL_CIB, &err);
 }
 
 static bool next_step(struct preview_job *job, struct error *err);

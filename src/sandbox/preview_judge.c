@@ -78,7 +78,7 @@ static enum taken how_taken_out(const struct plan *plan, const struct cluster_pr
 		if (step->idles == NULL || strcmp(step->instance, proxy->instance) != 0 ||
 		    !hap_is_called(proxy->row, step->idles))
 			continue;
-		if (strstr(step->line, " weight ") == NULL)
+		if (step->change.kind != CHANGE_SERVER_WEIGHT)
 			return TAKEN_WITH_OTHERS;
 		taken = TAKEN_ALONE;
 	}

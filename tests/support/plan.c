@@ -74,6 +74,7 @@ static void put_condition(struct bytes *out, const struct condition *c)
 		[CONDITION_WELL] = "well",
 		[CONDITION_CONSTRAINT] = "?constraint",
 		[CONDITION_PARAMETER] = "parameter",
+		[CONDITION_META] = "meta",
 		[CONDITION_TICKET] = "?ticket",
 		[CONDITION_TICKET_STANDBY] = "?ticket standby",
 		[CONDITION_FENCED] = "fenced",
@@ -93,7 +94,7 @@ static void put_condition(struct bytes *out, const struct condition *c)
 	}
 	if (c->kind == CONDITION_SERVER)
 		bytes_printf(out, " %s", hap_state_name(c->state));
-	if (c->kind == CONDITION_PARAMETER)
+	if (c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META)
 		bytes_printf(out, " %s", c->value == NULL ? "(none)" : c->value);
 	if (c->kind == CONDITION_WEIGHT)
 		bytes_printf(out, " %lld", (long long)c->number);

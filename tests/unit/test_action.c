@@ -160,28 +160,32 @@ static void entries_are_read_as_they_were_written(void **state)
 static void how_long_it_took_is_noted_the_next_time(void **state)
 {
 	static const char text[] = "holter-journal 1\n"
-				   "entry\t1\tdone\t1\t1\tundo: standby node1\tc\t\t90000\n"
-				   "entry\t2\tundone\t1\t1\tundo: standby node1\tc\t\t4000\n"
-				   "entry\t3\tstopped\t1\t1\tundo: standby node1\tc\t\t0\n"
-				   "entry\t4\tdone\t1\t1\tundo: standby node2\tc\t\n"
-				   "entry\t5\tdone\t1\t1\tundo: standby node3\tc\t\t7000\n"
+				   "entry\t1\tdone\t1\t1\told words\tstandby node1\t\t90000\n"
+				   "entry\t2\tundone\t1\t1\told words\tstandby node1\t\t4000\n"
+				   "entry\t3\tstopped\t1\t1\told words\tstandby node1\t\t0\n"
+				   "entry\t4\tdone\t1\t1\told words\tstandby node2\t\n"
+				   "entry\t5\tdone\t1\t1\told words\tstandby node3\t\t7000\n"
 				   "command\tmeasured\tweb was interrupted for 3.8 s\t0\n";
 	struct arena *arena = arena_new();
 	struct error err;
 	const char *path = state_path("journal-", "lab", arena, &err);
 	assert_true(state_write_text(path, text, strlen(text), &err));
-	struct plan *plan = plan_of_steps(NULL, "undo: standby node1", NULL, 0, NOW_MS);
-	journal_note_last(plan, "lab");
+	struct command_input input = { .command = command_find("standby", &err) };
+	struct plan *plan = plan_of_steps(NULL, "new words", NULL, 0, NOW_MS);
+	input.values[0] = "node1";
+	journal_note_last(plan, &input, "lab");
 	assert_int_equal(plan->notes.count, 1);
 	assert_string_equal(plan_note(plan, 0), "it took 4 s the last time");
 	plan_free(plan);
-	plan = plan_of_steps(NULL, "undo: standby node2", NULL, 0, NOW_MS);
-	journal_note_last(plan, "lab");
-	journal_note_last(plan, "elsewhere");
+	plan = plan_of_steps(NULL, "new words", NULL, 0, NOW_MS);
+	input.values[0] = "node2";
+	journal_note_last(plan, &input, "lab");
+	journal_note_last(plan, &input, "elsewhere");
 	assert_int_equal(plan->notes.count, 0);
 	plan_free(plan);
-	plan = plan_of_steps(NULL, "undo: standby node3", NULL, 0, NOW_MS);
-	journal_note_last(plan, "lab");
+	plan = plan_of_steps(NULL, "new words", NULL, 0, NOW_MS);
+	input.values[0] = "node3";
+	journal_note_last(plan, &input, "lab");
 	assert_int_equal(plan->notes.count, 2);
 	assert_string_equal(plan_note(plan, 1), "the last time web was interrupted for 3.8 s");
 	plan_free(plan);
@@ -294,11 +298,12 @@ static void a_stop_is_recognised_by_its_command(void **state)
 					     .values = { "db" } };
 	const char *path = state_path("journal-", "lab", arena, &err);
 	for (size_t i = 0; i < ARRAY_SIZE(entries); i++) {
-		const char *text = arena_printf(arena,
-						"holter-journal 1\n%stool\tt\tcrm_resource\t"
-						"--resource=db\t--set-parameter=target-role\t"
-						"--parameter-value=Promoted\n",
-						entries[i]);
+		const char *text =
+			arena_printf(arena,
+				     "holter-journal 1\n%stool\tt\tcrm_resource\t"
+				     "--meta\t--resource=db\t--set-parameter=target-role\t"
+				     "--parameter-value=Promoted\n",
+				     entries[i]);
 		assert_true(state_write_text(path, text, strlen(text), &err));
 		struct plan *plan = journal_plan(&input, "lab", &err);
 		assert_non_null(plan);

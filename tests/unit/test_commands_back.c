@@ -163,7 +163,10 @@ static void who_did_it_and_what_was_changed_since_is_told(void **state)
 	static const char *const standby[] = { "crm_attribute", "--node=node1", "--name=standby",
 					       "--update=on", NULL };
 	static const struct step undo[] = {
-		{ .kind = STEP_TOOL, .text = "standby", .argv = standby },
+		{ .kind = STEP_TOOL,
+		  .text = "standby",
+		  .argv = standby,
+		  .change = { CHANGE_NODE_ATTRIBUTE, "node1", "standby", "on" } },
 	};
 	static const struct condition left[] = {
 		{ .kind = CONDITION_STANDBY, .name = "node1" },
@@ -201,8 +204,14 @@ static void a_move_is_taken_back_by_another(void **state)
 					    "--node=node2", NULL };
 	static const char *const clear[] = { "cibadmin", "--delete", "x", NULL };
 	static const struct step undo[] = {
-		{ .kind = STEP_TOOL, .text = "mail is moved back to node2", .argv = move },
-		{ .kind = STEP_TOOL, .text = "cli-prefer-mail is removed", .argv = clear },
+		{ .kind = STEP_TOOL,
+		  .text = "mail is moved back to node2",
+		  .argv = move,
+		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node2" } },
+		{ .kind = STEP_TOOL,
+		  .text = "cli-prefer-mail is removed",
+		  .argv = clear,
+		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node1", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));
@@ -222,8 +231,14 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 					    "--node=node1", NULL };
 	static const char *const clear[] = { "cibadmin", "--delete", "x", NULL };
 	static const struct step undo[] = {
-		{ .kind = STEP_TOOL, .text = "mail is moved back to node1", .argv = move },
-		{ .kind = STEP_TOOL, .text = "cli-prefer-mail is removed", .argv = clear },
+		{ .kind = STEP_TOOL,
+		  .text = "mail is moved back to node1",
+		  .argv = move,
+		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node1" } },
+		{ .kind = STEP_TOOL,
+		  .text = "cli-prefer-mail is removed",
+		  .argv = clear,
+		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node2", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));

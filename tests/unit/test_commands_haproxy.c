@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/journal_change.h"
 #include "actions/request.h"
 #include "actions/text.h"
 #include "base/arena.h"
@@ -415,11 +416,15 @@ static void lines_that_take_back_are_expected_to_work(void **state)
 		"public takes no connections in lb1",
 	};
 	struct step steps[ARRAY_SIZE(lines)];
-	for (size_t i = 0; i < ARRAY_SIZE(lines); i++)
+	struct arena *arena = arena_new();
+	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
 		steps[i] = (struct step){
 			.kind = STEP_SOCKET, .text = "t", .instance = "lb1", .line = lines[i]
 		};
+		steps[i].change = journal_change_parse(&steps[i], arena);
+	}
 	struct plan *plan = plan_of_steps(NULL, "take back", steps, ARRAY_SIZE(lines), 0);
+	arena_free(arena);
 	assert_int_equal(plan->expected.count, ARRAY_SIZE(expected));
 	for (size_t i = 0; i < ARRAY_SIZE(expected); i++) {
 		char text[256];

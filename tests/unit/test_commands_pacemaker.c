@@ -518,7 +518,9 @@ static void an_interrupted_move_is_ended(void **state)
 					    NULL };
 	static const struct step earlier = { .kind = STEP_TOOL,
 					     .text = "cli-prefer-web is removed",
-					     .argv = argv };
+					     .argv = argv,
+					     .change = { CHANGE_UNCONSTRAIN, NULL,
+							 "cli-prefer-web" } };
 	static const char *const words[] = { "web", "node1" };
 	struct pcmk_resource *mail;
 	struct error err;

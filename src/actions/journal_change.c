@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/journal_change.h"
+
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "commands/constraints.h"
+#include "model/pacemaker.h"
+#include "xml/edit.h"
+
+static const struct step_change unknown = { .kind = CHANGE_OTHER };
+
+static bool journal_change_has(const char *const *argv, const char *word)
+{
+	while (*argv != NULL && strcmp(*argv, word) != 0)
+		argv++;
+	return *argv != NULL;
+}
+
+/* The value of an option such as "--node=", or NULL. */
+static const char *journal_change_option(const char *const *argv, const char *option)
+{
+	for (; *argv != NULL; argv++) {
+		if (text_has_prefix(*argv, option))
+			return *argv + strlen(option);
+	}
+	return NULL;
+}
+
+static struct step_change journal_change_of_attribute(const char *const *argv)
+{
+	struct step_change change = { .kind = CHANGE_NODE_ATTRIBUTE,
+				      .thing = journal_change_option(argv, "--node="),
+				      .name = journal_change_option(argv, "--name="),
+				      .value = journal_change_option(argv, "--update=") };
+	if (change.name == NULL || (change.value == NULL && !journal_change_has(argv, "--delete")))
+		return unknown;
+	if (change.thing == NULL)
+		change.kind = CHANGE_PROPERTY;
+	return change;
+}
+
+static struct step_change journal_change_of_resource(const char *const *argv, struct arena *arena)
+{
+	struct step_change change = { .thing = journal_change_option(argv, "--resource=") };
+	if (change.thing == NULL)
+		return unknown;
+	if (journal_change_has(argv, "--move")) {
+		change.kind = CHANGE_PREFER;
+		change.name = arena_printf(arena, PREFER "%s", change.thing);
+		change.value = journal_change_option(argv, "--node=");
+		change.promoted = journal_change_has(argv, "--master");
+		return change.value == NULL ? unknown : change;
+	}
+	change.kind = journal_change_has(argv, "--meta") ? CHANGE_META : CHANGE_PARAMETER;
+	change.name = journal_change_option(argv, "--delete-parameter=");
+	if (change.name != NULL)
+		return change;
+	change.name = journal_change_option(argv, "--set-parameter=");
+	change.value = journal_change_option(argv, "--parameter-value=");
+	return change.name == NULL || change.value == NULL ? unknown : change;
+}
+
+/* An <rsc_location> has its node and score itself, or in a rule. */
+static struct step_change journal_change_of_location(const struct xml_element *location)
+{
+	const struct xml_element *rule = xml_edit_child(location, "rule");
+	const struct xml_element *node = rule == NULL ? NULL : xml_edit_child(rule, "expression");
+	const char *score = xml_edit_get(rule == NULL ? location : rule, "score");
+	const struct step_change change = {
+		.kind = value_score(score) < 0 ? CHANGE_BAN : CHANGE_PREFER,
+		.thing = xml_edit_get(location, "rsc"),
+		.name = xml_edit_get(location, "id"),
+		.value =
+			node == NULL ? xml_edit_get(location, "node") : xml_edit_get(node, "value"),
+		.promoted = value_is_promoted(xml_edit_get(location, "role")),
+		.expires = rule != NULL && xml_edit_child(rule, "date_expression") != NULL,
+	};
+	return change.thing == NULL || change.value == NULL ? unknown : change;
+}
+
+static struct step_change journal_change_of_constraint(const char *const *argv, struct arena *arena)
+{
+	struct error err;
+	struct step_change change = unknown;
+	const char *text = journal_change_option(argv, "--xml-text=");
+	struct xml_edit *xml = text == NULL ? NULL : xml_edit_parse(text, strlen(text), &err);
+	if (xml == NULL)
+		return unknown;
+	const struct xml_element *root = xml_edit_root(xml);
+	const char *id = xml_edit_get(root, "id");
+	if (id != NULL && strcmp(xml_edit_name(root), "rsc_location") == 0) {
+		if (journal_change_has(argv, "--delete"))
+			change = (struct step_change){ .kind = CHANGE_UNCONSTRAIN, .name = id };
+		else
+			change = journal_change_of_location(root);
+	}
+	change = step_change_copy(&change, arena);
+	xml_edit_free(xml);
+	return change;
+}
+
+static struct step_change journal_change_of_ticket(const char *const *argv)
+{
+	static const struct {
+		const char *option;
+		enum step_change_kind kind;
+		bool on;
+	} options[] = {
+		{ "--grant", CHANGE_TICKET, true },
+		{ "--revoke", CHANGE_TICKET, false },
+		{ "--standby", CHANGE_TICKET_STANDBY, true },
+		{ "--activate", CHANGE_TICKET_STANDBY, false },
+	};
+	const char *ticket = journal_change_option(argv, "--ticket=");
+	for (size_t i = 0; ticket != NULL && i < ARRAY_SIZE(options); i++) {
+		if (journal_change_has(argv, options[i].option))
+			return (struct step_change){ .kind = options[i].kind,
+						     .thing = ticket,
+						     .on = options[i].on };
+	}
+	return unknown;
+}
+
+/* "ssh NODE systemctl start|stop pacemaker" */
+static struct step_change journal_change_of_ssh(const char *const *argv)
+{
+	if (argv[1] == NULL || !same_text(argv[2], "systemctl") ||
+	    !text_is_choice("start|stop", argv[3]) || !same_text(argv[4], "pacemaker"))
+		return unknown;
+	return (struct step_change){ .kind = CHANGE_PACEMAKER,
+				     .thing = argv[1],
+				     .on = strcmp(argv[3], "start") == 0 };
+}
+
+/* "set server BACKEND/SERVER state|health|weight VALUE" */
+static struct step_change journal_change_of_server(char *server, const char *what,
+						   const char *value)
+{
+	struct step_change change = { .thing = strsep(&server, "/") };
+	change.name = server;
+	if (server == NULL || !text_is_choice("state|health|weight", what))
+		return unknown;
+	if (strcmp(what, "weight") == 0) {
+		change.kind = CHANGE_SERVER_WEIGHT;
+		return num_i64(value, 0, INT32_MAX, &change.weight) ? change : unknown;
+	}
+	change.kind = strcmp(what, "state") == 0 ? CHANGE_SERVER_STATE : CHANGE_SERVER_HEALTH;
+	change.state = step_change_state_of(change.kind, value);
+	return change.state == HAP_STATE_UNKNOWN ? unknown : change;
+}
+
+static struct step_change journal_change_of_line(char *line)
+{
+	char *words[5] = { 0 };
+	size_t count = 0;
+	while (count < ARRAY_SIZE(words) && line != NULL)
+		words[count++] = strsep(&line, " ");
+	if (line != NULL)
+		return unknown;
+	if (count == 5 && same_text(words[0], "set") && same_text(words[1], "server"))
+		return journal_change_of_server(words[2], words[3], words[4]);
+	if (count == 3 && text_is_choice("enable|disable", words[0]) &&
+	    same_text(words[1], "frontend"))
+		return (struct step_change){ .kind = CHANGE_FRONTEND,
+					     .thing = words[2],
+					     .on = same_text(words[0], "enable") };
+	return unknown;
+}
+
+struct step_change journal_change_parse(const struct step *step, struct arena *arena)
+{
+	if (step->kind == STEP_SOCKET)
+		return journal_change_of_line(arena_strdup(arena, step->line));
+	const char *program = step->argv[0];
+	if (strcmp(program, "crm_attribute") == 0)
+		return journal_change_of_attribute(step->argv);
+	if (strcmp(program, "crm_resource") == 0)
+		return journal_change_of_resource(step->argv, arena);
+	if (strcmp(program, "cibadmin") == 0)
+		return journal_change_of_constraint(step->argv, arena);
+	if (strcmp(program, "crm_ticket") == 0)
+		return journal_change_of_ticket(step->argv);
+	if (strcmp(program, "ssh") == 0)
+		return journal_change_of_ssh(step->argv);
+	return unknown;
+}

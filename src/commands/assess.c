@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "commands/assess.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "commands/lookup.h"
+#include "commands/resource_meta.h"
+#include "model/cib_option.h"
+#include "model/pacemaker.h"
+#include "model/tri.h"
+
+/* Pacemaker stops every resource of the node first, and a database may take minutes for that. */
+#define STOP_SLACK_MS ((int64_t)120000)
+
+static bool assess_is_running(const struct cluster *cluster, const char *id)
+{
+	const struct condition running = { .kind = CONDITION_RUNNING, .name = id };
+	return condition_judge(cluster, &running) != TRI_FALSE;
+}
+
+static bool assess_is_fencing(const struct step_change *change)
+{
+	return change->kind == CHANGE_PROPERTY &&
+	       text_is_choice("fencing-enabled|stonith-enabled", change->name);
+}
+
+/* Whether fencing is enabled after the change. Without the property's new name its old name applies, and then the default. */
+static bool assess_enables_fencing(const struct cluster *cluster, const struct step_change *change)
+{
+	const char *value = change->value;
+	const char *old_name = cib_option_earlier(change->name);
+	if (value == NULL && old_name != NULL && cluster->cib != NULL)
+		value = cib_value(&cluster->cib->properties, old_name);
+	return value_tri(value) != TRI_FALSE;
+}
+
+/* Where the resource of a PREFER or BAN is meant to be. */
+static struct condition assess_placement(const struct step_change *change)
+{
+	return (struct condition){ .kind = CONDITION_ON_NODE,
+				   .name = change->thing,
+				   .place = change->value,
+				   .wanted = change->kind == CHANGE_PREFER,
+				   .as_promoted = change->promoted };
+}
+
+/* Whether the resource of a PREFER or BAN has the constrained role anywhere. */
+static bool assess_is_placed(const struct cluster *cluster, const struct step_change *change,
+			     struct arena *arena)
+{
+	size_t index = lookup_resource_id(cluster, change->thing);
+	struct place_set nodes = { 0 };
+	if (index != CLUSTER_NONE)
+		lookup_nodes(cluster, index, change->promoted, arena, &nodes);
+	return nodes.count > 0;
+}
+
+/* Risk. */
+
+static bool assess_meta_can_stop(const struct step_change *change)
+{
+	if (text_is_choice("is-managed|maintenance", change->name))
+		return false;
+	if (strcmp(change->name, "target-role") != 0)
+		return true;
+	enum pcmk_role role = value_role(change->value);
+	return role == PCMK_ROLE_STOPPED || role == PCMK_ROLE_UNPROMOTED;
+}
+
+static enum risk assess_stops_if(bool stops)
+{
+	return stops ? RISK_STOPS : RISK_LOW;
+}
+
+static enum risk assess_constraint_risk(const struct plan *plan, const struct cluster *cluster,
+					const struct step_change *change)
+{
+	const struct condition wanted = assess_placement(change);
+	int8_t holds = condition_judge(cluster, &wanted);
+	return assess_stops_if(
+		holds == TRI_UNKNOWN ||
+		(holds == TRI_FALSE && assess_is_placed(cluster, change, plan->arena)));
+}
+
+static enum risk assess_risk(const struct plan *plan, const struct cluster *cluster,
+			     const struct step_change *change)
+{
+	switch (change->kind) {
+	case CHANGE_OTHER:
+	case CHANGE_SERVICE: return plan->risk;
+	case CHANGE_PROPERTY:
+		return assess_stops_if(assess_is_fencing(change) &&
+				       !assess_enables_fencing(cluster, change));
+	case CHANGE_NODE_ATTRIBUTE:
+		return assess_stops_if(strcmp(change->name, "standby") == 0 &&
+				       value_true(change->value));
+	case CHANGE_META:
+		return assess_stops_if(assess_meta_can_stop(change) &&
+				       assess_is_running(cluster, change->thing));
+	case CHANGE_PARAMETER: return assess_stops_if(assess_is_running(cluster, change->thing));
+	case CHANGE_PREFER:
+	case CHANGE_BAN: return assess_constraint_risk(plan, cluster, change);
+	/* Tickets exist to keep two sites from running the same resources. */
+	case CHANGE_TICKET: return change->on ? RISK_DATA : RISK_STOPS;
+	case CHANGE_TICKET_STANDBY: return assess_stops_if(change->on);
+	case CHANGE_PACEMAKER:
+	case CHANGE_FRONTEND: return assess_stops_if(!change->on);
+	case CHANGE_UNCONSTRAIN:
+	case CHANGE_SERVER_STATE:
+	case CHANGE_SERVER_HEALTH:
+	case CHANGE_SERVER_WEIGHT: return RISK_LOW;
+	}
+	return RISK_STOPS;
+}
+
+/* Warnings and the expected outcome. */
+
+static void assess_expect(struct plan *plan, const struct condition *condition)
+{
+	if (plan_find_expected(plan, condition) == NULL)
+		plan_expect(plan, condition);
+}
+
+static void assess_expect_flag(struct plan *plan, enum condition_kind kind, const char *name,
+			       bool wanted)
+{
+	assess_expect(plan, &(struct condition){ .kind = kind, .name = name, .wanted = wanted });
+}
+
+/* Nothing was monitored during the maintenance of the cluster, or of this node: expects that nothing died meanwhile. */
+static void assess_maintenance_end(struct plan *plan, const struct cluster *cluster,
+				   const char *node)
+{
+	struct condition well = { .kind = CONDITION_WELL, .place = node, .since_ms = -1 };
+	const struct pacemaker *pacemaker = cluster->pacemaker;
+	/* By the cluster's clock, from which this host's may differ. */
+	for (size_t i = 0; pacemaker != NULL && i < pacemaker->failure_count; i++) {
+		if (pacemaker->failures[i].last_change.ms > well.since_ms)
+			well.since_ms = pacemaker->failures[i].last_change.ms;
+	}
+	plan->unseen = true;
+	plan_note_add(plan,
+		      "Pacemaker has not monitored the resources there since the maintenance "
+		      "began: it now restarts the failed resources, and no preview can show this");
+	assess_expect(plan, &well);
+}
+
+static void assess_fencing(struct plan *plan, const struct cluster *cluster, bool on)
+{
+	assess_expect_flag(plan, CONDITION_FENCING, NULL, on);
+	if (!on)
+		plan_warn(plan, "without fencing, a lost node may continue to write while other "
+				"nodes take over its resources");
+	else if (!cluster_can_fence(cluster))
+		plan_warn(plan, "there is no fencing device: Pacemaker will manage no resource "
+				"until there is one");
+}
+
+static void assess_maintenance_mode(struct plan *plan, const struct cluster *cluster, bool on)
+{
+	assess_expect_flag(plan, CONDITION_MAINTENANCE_MODE, NULL, on);
+	if (on)
+		plan->lasting = "From now on nothing is recovered: a failed service stays down "
+				"until you end this";
+	else
+		assess_maintenance_end(plan, cluster, NULL);
+}
+
+static void assess_node_attribute(struct plan *plan, const struct cluster *cluster,
+				  const struct step_change *change)
+{
+	const char *node = change->thing;
+	bool on = false;
+	/* A plan may set both the permanent and the transient attribute; either one is enough. */
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step_change_overlaps(change, &step->change))
+			on = on || value_true(step->change.value);
+	}
+	if (strcmp(change->name, "standby") == 0)
+		assess_expect_flag(plan, CONDITION_STANDBY, node, on);
+	if (strcmp(change->name, "maintenance") != 0)
+		return;
+	assess_expect_flag(plan, CONDITION_NODE_MAINTENANCE, node, on);
+	if (on)
+		plan->lasting = arena_printf(plan->arena,
+					     "From now on nothing on %s is recovered: what fails "
+					     "there stays down until you end this",
+					     node);
+	else
+		assess_maintenance_end(plan, cluster, node);
+}
+
+/* The resource that a target-role is changed for: a member's own role is changed on behalf of its group or clone. */
+static const char *assess_role_owner(const struct plan *plan, const struct cluster *cluster,
+				     const char *id)
+{
+	if (lookup_is_within(cluster, id, plan->target))
+		id = plan->target;
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step_change_is(&step->change, CHANGE_META, NULL, "target-role") &&
+		    lookup_is_within(cluster, id, step->change.thing))
+			id = step->change.thing;
+	}
+	return id;
+}
+
+static void assess_target_role(struct plan *plan, const struct cluster *cluster,
+			       const struct step_change *change)
+{
+	const char *id = assess_role_owner(plan, cluster, change->thing);
+	size_t index = lookup_resource_id(cluster, id);
+	bool stops = value_role(change->value) == PCMK_ROLE_STOPPED;
+	if (lookup_cib(cluster, id) != NULL)
+		stops = resource_meta_is_stopped(cluster, id, plan);
+	const struct condition expected = { .kind = stops ? CONDITION_STOPPED : CONDITION_RUNNING,
+					    .name = id };
+	struct error why;
+	if (index == CLUSTER_NONE)
+		return;
+	if (resource_meta_is_left_alone(cluster, index, &why) &&
+	    condition_judge(cluster, &expected) != TRI_TRUE)
+		plan_warn(plan, "%s cannot %s yet: %s", id, stops ? "stop" : "start", why.text);
+	else
+		assess_expect(plan, &expected);
+}
+
+static void assess_setting(struct plan *plan, const struct cluster *cluster,
+			   const struct step_change *change)
+{
+	const struct condition stored = {
+		.kind = change->kind == CHANGE_META ? CONDITION_META : CONDITION_PARAMETER,
+		.name = change->thing,
+		.place = change->name,
+		.value = change->value,
+	};
+	if (step_change_is(change, CHANGE_META, NULL, "target-role"))
+		assess_target_role(plan, cluster, change);
+	else if (cluster->cib != NULL)
+		assess_expect(plan, &stored);
+}
+
+static void assess_constraint(struct plan *plan, const struct cluster *cluster,
+			      const struct step_change *change)
+{
+	const struct condition placed = assess_placement(change);
+	assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, true);
+	/* A stopped resource may be waiting for something else. */
+	if (!change->expires && assess_is_placed(cluster, change, plan->arena))
+		assess_expect(plan, &placed);
+}
+
+static void assess_outcome(struct plan *plan, const struct cluster *cluster,
+			   const struct step *step)
+{
+	const struct step_change *change = &step->change;
+	switch (change->kind) {
+	case CHANGE_PROPERTY:
+		if (assess_is_fencing(change))
+			assess_fencing(plan, cluster, assess_enables_fencing(cluster, change));
+		else if (strcmp(change->name, "maintenance-mode") == 0)
+			assess_maintenance_mode(plan, cluster, value_true(change->value));
+		break;
+	case CHANGE_NODE_ATTRIBUTE: assess_node_attribute(plan, cluster, change); break;
+	case CHANGE_META:
+	case CHANGE_PARAMETER: assess_setting(plan, cluster, change); break;
+	case CHANGE_PREFER:
+	case CHANGE_BAN: assess_constraint(plan, cluster, change); break;
+	case CHANGE_UNCONSTRAIN:
+		/* A step that may be skipped is verified only if it has run. */
+		if (step->stay == NULL)
+			assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, false);
+		break;
+	case CHANGE_TICKET:
+		assess_expect_flag(plan, CONDITION_TICKET, change->thing, change->on);
+		break;
+	case CHANGE_TICKET_STANDBY:
+		assess_expect_flag(plan, CONDITION_TICKET_STANDBY, change->thing, change->on);
+		break;
+	case CHANGE_PACEMAKER:
+		assess_expect_flag(plan, CONDITION_ONLINE, change->thing, change->on);
+		if (!change->on)
+			plan->slack_ms = STOP_SLACK_MS;
+		break;
+	/* HAProxy's state is expected when the step is added, since waits between steps check it. */
+	case CHANGE_SERVER_STATE:
+	case CHANGE_SERVER_HEALTH:
+	case CHANGE_SERVER_WEIGHT:
+	case CHANGE_FRONTEND:
+	case CHANGE_SERVICE:
+	case CHANGE_OTHER: break;
+	}
+}
+
+/* Whether a later step overrides this one. */
+static bool assess_is_overridden(const struct plan *plan, size_t index)
+{
+	for (size_t i = index + 1; i < plan->steps.count; i++) {
+		if (step_change_overlaps(&plan_step(plan, index)->change,
+					 &plan_step(plan, i)->change))
+			return true;
+	}
+	return false;
+}
+
+void assess_steps(struct plan *plan, size_t first, const struct cluster *cluster)
+{
+	enum risk highest = RISK_LOW;
+	for (size_t i = first; i < plan->steps.count; i++) {
+		const struct step *step = plan_step(plan, i);
+		if (step->kind == STEP_WAIT)
+			continue;
+		enum risk risk = assess_risk(plan, cluster, &step->change);
+		if (risk > highest)
+			highest = risk;
+		if (step->kind == STEP_TOOL && !assess_is_overridden(plan, i))
+			assess_outcome(plan, cluster, step);
+	}
+	plan->risk = highest;
+}
