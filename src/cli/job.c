@@ -63,6 +63,7 @@ struct leading {
 	struct arena *arena;
 	struct typed_answer answer;
 
+	bool services_wanted; /* a new job has asked what is behind its servers */
 	int64_t sources_ms; /* monotonic: when all sources had been read; 0: not yet */
 	bool read; /* the cluster has been read, and the verb has begun */
 	const struct job *own; /* jobs from the configuration */
@@ -264,13 +265,13 @@ static void job_ended(void *user, enum job_outcome outcome, const char *text)
 }
 
 /* Asks which services are behind HAProxy's servers only if a command of the job needs that: absent nodes answer late. */
-static void job_want_services(struct leading *l)
+static void job_want_services(struct leading *l, const struct job *job)
 {
 	struct error err;
-	for (size_t i = 0; i < l->job->stage_count; i++) {
+	for (size_t i = 0; i < job->stage_count; i++) {
 		struct command_input input = { 0 };
-		if (l->job->stages[i].kind == JOB_DO &&
-		    job_command(&l->job->stages[i], NULL, l->arena, &input, &err) &&
+		if (job->stages[i].kind == JOB_DO &&
+		    job_command(&job->stages[i], NULL, l->arena, &input, &err) &&
 		    input.command->needs_service)
 			engine_want_service(l->engine, "");
 	}
@@ -278,7 +279,7 @@ static void job_want_services(struct leading *l)
 
 static void job_start_run(struct leading *l)
 {
-	job_want_services(l);
+	job_want_services(l, l->job);
 	size_t known_count = 0;
 	const char *const *known =
 		l->forecast == NULL ? NULL : job_forecast_warnings(l->forecast, &known_count);
@@ -628,6 +629,19 @@ static bool job_waits_for_tools(struct leading *l)
 	return wants && snapshot->tool_count == 0;
 }
 
+/* Whether the nodes may still report the services that a new job would restart: it refuses to start if one must not be restarted. */
+static bool job_waits_for_services(struct leading *l)
+{
+	struct error err;
+	if (l->verb == NULL || l->verb->begin != job_begin_new)
+		return false;
+	const struct job *job = job_find(l->settings->words[0], l->own, l->own_count, &err);
+	if (job != NULL && !l->services_wanted)
+		job_want_services(l, job);
+	l->services_wanted = true;
+	return !action_is_read_since(l->engine, 0) && clock_mono_ms() - l->sources_ms < TOOLS_MS;
+}
+
 static void job_changed(void *user)
 {
 	struct leading *l = user;
@@ -635,7 +649,8 @@ static void job_changed(void *user)
 		job_run_update(l->run);
 		return;
 	}
-	if (l->over || l->read || !action_is_read_since(l->engine, 0) || job_waits_for_tools(l))
+	if (l->over || l->read || (!l->services_wanted && !action_is_read_since(l->engine, 0)) ||
+	    job_waits_for_tools(l) || job_waits_for_services(l))
 		return;
 	l->read = true;
 	timer_stop(&l->timer);

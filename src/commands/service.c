@@ -18,6 +18,7 @@
 #include "commands/lookup.h"
 #include "commands/servers.h"
 #include "model/tri.h"
+#include "services/restartable.h"
 #include "services/services.h"
 
 /* Time for sessions to end. */
@@ -34,40 +35,6 @@ struct service_target {
 	const struct cluster_proxy *server; /* the first one that was typed */
 	int64_t sessions; /* of the servers that were taken out of use */
 };
-
-static bool service_set_unknown_error(const struct cluster *cluster,
-				      const struct cluster_proxy *server, struct error *err)
-{
-	const struct hap_row *row = server->row;
-	if (server->node == CLUSTER_NONE)
-		return error_set(err, "no node has the name or the address of %s/%s", row->proxy,
-				 row->name);
-	const char *node = cluster->nodes[server->node].name;
-	const struct snapshot_source *source = services_source(cluster->snapshot, node);
-	if (source == NULL)
-		return error_set(err,
-				 "it is not known what serves %s/%s: holter does not ask %s (name "
-				 "it in 'hosts')",
-				 row->proxy, row->name, node);
-	const char *why = service_missing_reason(source);
-	return error_set(err, "it is not known what serves %s/%s%s%s", row->proxy, row->name,
-			 why == NULL ? "" : ": ", text_or(why, ""));
-}
-
-/* False with `err` if Pacemaker manages the service. */
-static bool service_check_unmanaged(const struct cluster *cluster,
-				    const struct service_target *target, struct error *err)
-{
-	const struct hap_row *row = target->server->row;
-	uint32_t service = target->server->service;
-	size_t resource = service == 0 ? CLUSTER_NONE : cluster->services[service - 1].resource;
-	if (resource != CLUSTER_NONE)
-		return error_set(err, "Pacemaker manages what serves %s/%s: holter do restart %s",
-				 row->proxy, row->name, cluster->resources[resource].pcmk->id);
-	return !target->service->pacemaker ||
-	       error_set(err, "Pacemaker manages what serves %s/%s: restart its resource",
-			 row->proxy, row->name);
-}
 
 /* The unit, or the container if there is none. */
 static const char *service_unit_name(const struct node_service *service)
@@ -92,9 +59,10 @@ static bool service_find(const struct command_input *input, struct service_targe
 	for (size_t i = 0; ok && i < rows.count; i++) {
 		const size_t *indices = rows.items;
 		const struct cluster_proxy *server = &c->proxies[indices[i]];
-		const struct node_service *service = service_behind(c, server);
-		if (service == NULL)
-			ok = service_set_unknown_error(c, server, err);
+		const struct restartable restartable = restartable_judge(c, server);
+		const struct node_service *service = restartable.service;
+		if (!restartable_check(c, server, &restartable, err))
+			ok = false;
 		else if (out->service != NULL && !service_is_same(service, out->service))
 			ok = error_set(err, "%s is served by several units: name a BACKEND/SERVER",
 				       input->values[0]);
@@ -105,7 +73,6 @@ static bool service_find(const struct command_input *input, struct service_targe
 				.source = services_source(c->snapshot, c->nodes[server->node].name),
 				.server = server,
 			};
-		ok = ok && service_check_unmanaged(c, out, err);
 	}
 	vec_done(&rows);
 	return ok && out->source != NULL;

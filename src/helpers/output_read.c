@@ -13,10 +13,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/arena.h"
 #include "base/mem.h"
 
 /* A log may grow while it is read. */
 #define OUTPUT_MOST ((size_t)4 << 20)
+
+#define OUTPUT_SMALL_FILE ((size_t)256 * 1024)
 
 static void output_copy(int fd, struct bytes *out)
 {
@@ -74,6 +77,30 @@ bool output_read_tail(const char *path, size_t most, struct bytes *out)
 	output_copy(fd, out);
 	close(fd);
 	return true;
+}
+
+char *output_run_text(struct arena *arena, const char *const *argv)
+{
+	struct bytes text = { 0 };
+	output_run(argv, &text);
+	return arena_take(arena, &text);
+}
+
+char *output_read_text(struct arena *arena, const char *path)
+{
+	struct bytes text = { 0 };
+	output_read_tail(path, OUTPUT_SMALL_FILE, &text);
+	return arena_take(arena, &text);
+}
+
+const char *output_find_value(struct arena *arena, const char *text, const char *word)
+{
+	const char *at = strstr(text, word);
+	if (at == NULL)
+		return NULL;
+	at += strlen(word);
+	at += strspn(at, " \t");
+	return arena_strndup(arena, at, strcspn(at, " \t\n,)\032"));
 }
 
 char *output_next_line(char **text)

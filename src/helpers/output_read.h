@@ -10,12 +10,21 @@
 
 #include "base/bytes.h"
 
+struct arena;
+
 /* Runs a program and appends its standard output to `out`, NUL-terminated; drops its standard error. `argv` ends with NULL.
  * False if the program did not run or failed. */
 bool output_run(const char *const *argv, struct bytes *out);
 
 /* Appends up to `most` bytes of a file, the last ones if it has more. False if it cannot be read. */
 bool output_read_tail(const char *path, size_t most, struct bytes *out);
+
+/* The output of a program, and the text of a small file of /proc, /sys or /etc; "" if there is none. */
+char *output_run_text(struct arena *arena, const char *const *argv);
+char *output_read_text(struct arena *arena, const char *path);
+
+/* Returns the value after a word in a text, up to the next blank or separator; NULL: the word is not there. */
+const char *output_find_value(struct arena *arena, const char *text, const char *word);
 
 /* Returns the next line of a text, which is cut there; NULL: there is none. */
 char *output_next_line(char **text);

@@ -13,60 +13,58 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/output_read.h"
+#include "helpers/published_ports.h"
+#include "helpers/unit_processes.h"
 #include "model/names.h"
+#include "services/services.h"
 
-#define OWNER_FILE_MOST    ((size_t)256 * 1024)
 #define OWNER_ANCESTORS    16
 #define OWNER_CONTAINER_ID 64
 
-/* Reads a small file of /proc or /sys; "" if it is unreadable. */
-static char *owner_read_file(struct arena *arena, const char *path)
+static bool owner_has_suffix(const char *name, const char *suffix)
 {
-	struct bytes text = { 0 };
-	output_read_tail(path, OWNER_FILE_MOST, &text);
-	return arena_take(arena, &text);
+	return name != NULL && same_text(strrchr(name, '.'), suffix);
 }
 
-/* Returns the value after a word in a text, up to the next blank or separator; NULL: the word is not there. */
-static const char *owner_find_value(struct arena *arena, const char *text, const char *word)
-{
-	const char *at = strstr(text, word);
-	if (at == NULL)
-		return NULL;
-	at += strlen(word);
-	at += strspn(at, " \t");
-	return arena_strndup(arena, at, strcspn(at, " \t\n,)\032"));
-}
-
-/* Returns the last part of a path that ends with ".service" or ".socket", or NULL. */
+/* Returns the unit or scope of a control group: the first part of the path that is no slice. What is below it belongs to
+ * another manager, such as a user's or a container's, whose units this host's systemctl does not know. NULL: there is none. */
 static const char *owner_find_unit(struct arena *arena, const char *group)
 {
-	const char *unit = NULL;
-	for (const char *part = group; part != NULL; part = strchr(part, '/')) {
-		part += strspn(part, "/");
-		size_t len = strcspn(part, "/\n");
-		if ((len > 8 && memcmp(part + len - 8, ".service", 8) == 0) ||
-		    (len > 7 && memcmp(part + len - 7, ".socket", 7) == 0))
-			unit = arena_strndup(arena, part, len);
-		if (part[len] != '/')
-			break;
+	char *rest = arena_strdup(arena, group);
+	for (const char *part; (part = strsep(&rest, "/")) != NULL;) {
+		if (*part != '\0' && !owner_has_suffix(part, ".slice"))
+			return part;
 	}
-	return unit;
+	return NULL;
+}
+
+static enum holder owner_find_holder(const char *group, const char *unit)
+{
+	if (text_has_prefix(group, "/user.slice/"))
+		return HOLDER_SESSION;
+	if (text_has_prefix_of("/kubepods|/lxc", group) ||
+	    text_has_prefix_of("libpod|cri-containerd-|crio-|nerdctl-", text_or(unit, "")))
+		return HOLDER_ENGINE;
+	if (unit != NULL && !owner_has_suffix(unit, ".service") &&
+	    !owner_has_suffix(unit, ".socket"))
+		return HOLDER_LAUNCHER;
+	return holder_of_unit(unit);
 }
 
 /* The control group of a process. Version 2 has one hierarchy; in version 1, systemd has its own. A host with both uses one of
  * them, and has all processes at the root of the other. */
 static const char *owner_read_group(struct arena *arena, const char *pid)
 {
-	const char *text = owner_read_file(arena, arena_printf(arena, "/proc/%s/cgroup", pid));
-	const char *group = owner_find_value(arena, text, "0::");
+	const char *text = output_read_text(arena, arena_printf(arena, "/proc/%s/cgroup", pid));
+	const char *group = output_find_value(arena, text, "0::");
 	return group != NULL && strcmp(group, "/") != 0
 		       ? group
-		       : owner_find_value(arena, text, "name=systemd:");
+		       : output_find_value(arena, text, "name=systemd:");
 }
 
 /* The processes of a control group, one on each line. */
@@ -75,31 +73,48 @@ static char *owner_processes(struct arena *arena, const char *group)
 	static const char *const places[] = { "", "/unified", "/systemd" };
 	char *text = NULL;
 	for (size_t i = 0; i < ARRAY_SIZE(places) && (text == NULL || *text == '\0'); i++)
-		text = owner_read_file(arena, arena_printf(arena, "/sys/fs/cgroup%s%s/cgroup.procs",
-							   places[i], group));
+		text = output_read_text(
+			arena,
+			arena_printf(arena, "/sys/fs/cgroup%s%s/cgroup.procs", places[i], group));
 	return text;
+}
+
+/* Whether a unit exists to run the container of this process, a conmon or a client. A container stays in the control group of whatever started it,
+ * which may be cron or a script that starts many. */
+static bool owner_runs_container(struct arena *arena, const char *unit, const char *process)
+{
+	int64_t pid;
+	if (!owner_has_suffix(unit, ".service") || holder_of_unit(unit) != HOLDER_NONE ||
+	    !num_i64(process, 1, INT32_MAX, &pid))
+		return false;
+	int64_t main_pid = unit_processes_main(unit, arena);
+	const char *name =
+		output_read_text(arena, arena_printf(arena, "/proc/%d/comm", (int)main_pid));
+	return main_pid == pid || strcmp(name, "podman\n") == 0;
 }
 
 /* conmon, podman's monitor of a container, is an ancestor of its processes: its command line has the name and the log, its
  * control group the unit. This needs no rights, and takes 1 ms; podman takes 40. */
 static void owner_ask_conmon(struct arena *arena, struct owner *owner)
 {
-	char *processes = owner_processes(arena, owner->group);
+	char *processes = owner->group[0] == '\0' ? NULL : owner_processes(arena, owner->group);
 	const char *pid = output_next_line(&processes);
 	for (int i = 0; i < OWNER_ANCESTORS && pid != NULL && strcmp(pid, "1") != 0; i++) {
 		const char *status =
-			owner_read_file(arena, arena_printf(arena, "/proc/%s/status", pid));
+			output_read_text(arena, arena_printf(arena, "/proc/%s/status", pid));
 		if (text_has_prefix(status, "Name:\tconmon\n"))
 			break;
-		pid = owner_find_value(arena, status, "\nPPid:");
+		pid = output_find_value(arena, status, "\nPPid:");
 	}
 	if (pid == NULL || strcmp(pid, "1") == 0 || strcmp(pid, "0") == 0)
 		return;
 	/* The words end with NUL bytes, which are SUB here. */
-	const char *command = owner_read_file(arena, arena_printf(arena, "/proc/%s/cmdline", pid));
-	owner->container = owner_find_value(arena, command, "\032-n\032");
-	owner->output = owner_find_value(arena, command, "\032k8s-file:");
-	owner->unit = owner_find_unit(arena, owner_read_group(arena, pid));
+	const char *command = output_read_text(arena, arena_printf(arena, "/proc/%s/cmdline", pid));
+	owner->container = output_find_value(arena, command, "\032-n\032");
+	owner->output = output_find_value(arena, command, "\032k8s-file:");
+	const char *unit = owner_find_unit(arena, owner_read_group(arena, pid));
+	if (service_is_pacemaker_unit(unit) || owner_runs_container(arena, unit, pid))
+		owner->unit = unit;
 }
 
 static void owner_ask_docker(struct arena *arena, const char *id, struct owner *owner)
@@ -112,8 +127,17 @@ static void owner_ask_docker(struct arena *arena, const char *id, struct owner *
 	bytes_done(&name);
 }
 
-/* The unit that starts a container, by its name in the usual deployments, or NULL. */
-static const char *owner_guess_unit(const char *container, struct arena *arena)
+static bool owner_starts_container(char *unit_file)
+{
+	for (const char *line; (line = output_next_line(&unit_file)) != NULL;) {
+		if (text_has_prefix(line, "ExecStart") &&
+		    (strstr(line, "podman") != NULL || strstr(line, "docker") != NULL))
+			return true;
+	}
+	return false;
+}
+
+const char *owner_guess_unit(const char *container, struct arena *arena)
 {
 	static const char *const forms[][2] = {
 		{ "tripleo_", "" }, { "kolla-", "-container" }, { "container-", "" }, { "", "" }
@@ -124,7 +148,10 @@ static const char *owner_guess_unit(const char *container, struct arena *arena)
 		for (size_t k = 0; k < ARRAY_SIZE(folders); k++) {
 			const char *unit = arena_printf(arena, "%s%s%s.service", forms[i][0],
 							container, forms[i][1]);
-			if (access(arena_printf(arena, "%s/%s", folders[k], unit), F_OK) == 0)
+			const char *path = arena_printf(arena, "%s/%s", folders[k], unit);
+			/* The host's nginx.service has nothing to do with a container named nginx. */
+			if (holder_of_unit(unit) == HOLDER_NONE &&
+			    owner_starts_container(output_read_text(arena, path)))
 				return unit;
 		}
 	}
@@ -148,29 +175,123 @@ static const char *owner_container_id(const char *group, const char **engine)
 	return NULL;
 }
 
-static void owner_identify(struct arena *arena, struct owner *owner)
+/* A socket unit only passes the port on to its service. With Accept=yes there is no such service. */
+static const char *owner_follow_socket(struct arena *arena, const char *unit)
 {
-	const char *engine;
-	const char *id = owner_container_id(owner->group, &engine);
-	if (id == NULL) {
-		owner->unit = owner_find_unit(arena, owner->group);
-		return;
-	}
-	owner->engine = engine;
-	if (strcmp(engine, "podman") == 0)
+	const char *const argv[] = { "systemctl", "show", "--property=Triggers", "--", unit, NULL };
+	const char *service = output_find_value(arena, output_run_text(arena, argv), "Triggers=");
+	return owner_has_suffix(service, ".service") && strchr(service, '@') == NULL ? service
+										     : unit;
+}
+
+static void owner_identify_container(struct arena *arena, const char *id, struct owner *owner)
+{
+	if (strcmp(owner->engine, "podman") == 0)
 		owner_ask_conmon(arena, owner);
-	else
+	else if (owner->container == NULL)
 		owner_ask_docker(arena, arena_strndup(arena, id, OWNER_CONTAINER_ID), owner);
 	/* After a manual restart, the container is outside of its unit. */
 	if (owner->unit == NULL && owner->container != NULL)
 		owner->unit = owner_guess_unit(owner->container, arena);
 }
 
+static void owner_identify(struct arena *arena, struct owner *owner)
+{
+	const char *engine;
+	const char *id = owner_container_id(owner->group, &engine);
+	/* A user's containers are unknown to root's engine, and Kubernetes restarts its own. */
+	if (id != NULL && !text_has_prefix_of("/user.slice/|/kubepods", owner->group)) {
+		owner->engine = engine;
+		owner_identify_container(arena, id, owner);
+		return;
+	}
+	owner->unit = owner_find_unit(arena, owner->group);
+	if (owner_has_suffix(owner->unit, ".socket"))
+		owner->unit = owner_follow_socket(arena, owner->unit);
+	owner->holder = owner_find_holder(owner->group, owner->unit);
+}
+
+static struct owner owner_of_container(struct arena *arena, const char *engine, const char *name)
+{
+	const char *const argv[] = {
+		engine, "inspect", "--type=container", "--format={{.State.Pid}}", "--", name, NULL
+	};
+	char *pid = output_run_text(arena, argv);
+	pid[strspn(pid, "0123456789")] = '\0';
+	struct owner owner = { .group = text_or(owner_read_group(arena, pid), ""),
+			       .container = name,
+			       .engine = engine };
+	owner_identify_container(arena, NULL, &owner);
+	return owner;
+}
+
+static bool owner_is_wildcard(const char *address)
+{
+	return text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", address);
+}
+
+static bool owner_is_same_address(const char *a, const char *b)
+{
+	return strcmp(a, b) == 0 || (owner_is_wildcard(a) && owner_is_wildcard(b) &&
+				     same_text(strrchr(a, ':'), strrchr(b, ':')));
+}
+
+/* Gives a published port to its container, in place of the forwarder if there is one. */
+static void owner_publish(struct vec *listeners, const char *address, const struct owner *owner)
+{
+	bool forwarded = false;
+	VEC_FOREACH (struct listener, listener, listeners) {
+		if (!owner_is_same_address(listener->address, address))
+			continue;
+		/* Any container of a pod may be the server. */
+		bool shared = listener->examined &&
+			      !same_text(listener->owner.container, owner->container);
+		listener->owner = *owner;
+		if (shared)
+			listener->owner = (struct owner){ .group = "",
+							  .unit = owner->engine,
+							  .holder = HOLDER_ENGINE };
+		listener->examined = true;
+		forwarded = true;
+	}
+	if (forwarded)
+		return;
+	struct listener *listener = vec_add(listeners, sizeof(*listener));
+	*listener = (struct listener){ .address = address, .examined = true, .owner = *owner };
+}
+
+static void owner_add_published(struct arena *arena, const char *engine, struct vec *listeners)
+{
+	struct vec ports = { 0 };
+	struct owner owner = { .group = "" };
+	published_ports_list(engine, arena, &ports);
+	VEC_FOREACH (const struct published_port, port, &ports) {
+		if (!same_text(owner.container, port->container))
+			owner = owner_of_container(arena, engine, port->container);
+		owner_publish(listeners, port->address, &owner);
+	}
+	vec_done(&ports);
+}
+
+/* Queries only engines that are in use: the query would start Docker through its socket, or set up podman's storage. */
+static void owner_ask_engines(struct arena *arena, struct vec *listeners)
+{
+	bool docker = access("/run/docker.pid", F_OK) == 0;
+	VEC_FOREACH (const struct listener, listener, listeners)
+		docker = docker || (listener->owner.holder == HOLDER_ENGINE &&
+				    strstr(listener->owner.group, "docker") != NULL);
+	if (docker)
+		owner_add_published(arena, "docker", listeners);
+	/* For other users podman lists their own containers, which a restart as root would not find. */
+	if (geteuid() == 0 && access("/run/libpod", F_OK) == 0)
+		owner_add_published(arena, "podman", listeners);
+}
+
 /* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* users:((…,pid=7,…)) … cgroup:/system.slice/nginx.service". */
 static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
 {
 	const char *group = strstr(line, " cgroup:/");
-	const char *pid = owner_find_value(arena, line, "pid=");
+	const char *pid = output_find_value(arena, line, "pid=");
 	const char *address = line + strspn(line, " ");
 	group = group == NULL ? NULL : arena_strdup(arena, group + strlen(" cgroup:"));
 	for (int i = 0; i < 3; i++) {
@@ -183,14 +304,61 @@ static void owner_add_line(struct arena *arena, const char *line, struct vec *ou
 		group = owner_read_group(arena, pid);
 	struct listener *listener = vec_add(out, sizeof(*listener));
 	listener->address = arena_strndup(arena, address, strcspn(address, " "));
+	listener->inode = output_find_value(arena, line, " ino:");
 	listener->owner.group =
 		group == NULL ? "" : arena_strndup(arena, group, strcspn(group, " \n"));
 }
 
+/* Whether a command line, whose words end with SUB, is "ENGINE run --name CONTAINER …" or "ENGINE start … CONTAINER". */
+static bool owner_is_client_of(struct arena *arena, const char *command, const char *container)
+{
+	const char *word = arena_printf(arena, "\032%s\032", container);
+	if (strstr(command, "\032start\032") != NULL && strstr(command, word) != NULL)
+		return true;
+	return strstr(command, arena_printf(arena, "\032--name%s", word)) != NULL ||
+	       strstr(command, arena_printf(arena, "\032--name=%s", word + 1)) != NULL;
+}
+
+/* If a unit's main process is an engine's client, gives that unit the container to which the client is attached. */
+static void owner_add_client(struct arena *arena, const char *pid, struct vec *listeners)
+{
+	const char *command = output_read_text(arena, arena_printf(arena, "/proc/%s/cmdline", pid));
+	VEC_FOREACH (struct listener, listener, listeners) {
+		struct owner *owner = &listener->owner;
+		if (owner->unit != NULL || owner->container == NULL ||
+		    !owner_is_client_of(arena, command, owner->container))
+			continue;
+		const char *unit = owner_find_unit(arena, owner_read_group(arena, pid));
+		if (owner_runs_container(arena, unit, pid))
+			owner->unit = unit;
+	}
+}
+
+/* Docker runs a container outside of the unit that starts it, where only the client stays. */
+static void owner_find_clients(struct arena *arena, struct vec *listeners)
+{
+	bool needed = false;
+	VEC_FOREACH (const struct listener, listener, listeners)
+		needed = needed ||
+			 (listener->owner.container != NULL && listener->owner.unit == NULL);
+	DIR *processes = needed ? opendir("/proc") : NULL;
+	if (processes == NULL)
+		return;
+	for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
+		if (!isdigit((unsigned char)entry->d_name[0]))
+			continue;
+		const char *name = output_read_text(
+			arena, arena_printf(arena, "/proc/%s/comm", entry->d_name));
+		if (text_is_choice("docker\n|podman\n", name))
+			owner_add_client(arena, entry->d_name, listeners);
+	}
+	closedir(processes);
+}
+
 void owner_list(struct arena *arena, struct vec *out)
 {
-	static const char *const quick[] = { "ss", "-ltnH", "--cgroup", NULL };
-	static const char *const by_process[] = { "ss", "-ltnpH", NULL };
+	static const char *const quick[] = { "ss", "-ltneH", "--cgroup", NULL };
+	static const char *const by_process[] = { "ss", "-ltnpeH", NULL };
 	struct bytes text = { 0 };
 	/* Before Linux 5.8, and with version 1 of control groups, ss prints no groups: root can find the processes. */
 	if (!output_run(quick, &text) || strstr(text.data, " cgroup:/") == NULL) {
@@ -211,29 +379,61 @@ void owner_list(struct arena *arena, struct vec *out)
 		else if (all[i].owner.group[0] != '\0')
 			owner_identify(arena, &all[i].owner);
 	}
+	owner_ask_engines(arena, out);
+	owner_find_clients(arena, out);
 }
 
-const struct listener *owner_find(const struct vec *listeners, const char *address)
+void owner_examine(struct listener *listener, struct arena *arena)
 {
-	const struct listener *everywhere = NULL;
+	struct owner *owner = &listener->owner;
+	if (listener->examined || owner->unit == NULL || owner->engine != NULL)
+		return;
+	listener->examined = true;
+	if (owner->holder == HOLDER_NONE && !owner_is_pacemaker(owner))
+		owner->holder = unit_processes_judge(
+			owner->unit, owner_processes(arena, owner->group), listener->inode, arena);
+	/* su moves an agent's program out of Pacemaker's unit, into a session. */
+	if (owner->holder != HOLDER_NONE || owner_is_pacemaker(owner))
+		owner->resource = unit_processes_find_resource(owner_processes(arena, owner->group),
+							       listener->inode, arena);
+}
+
+static struct listener *owner_match(const struct vec *listeners, const char *address)
+{
+	struct listener *everywhere = NULL;
 	const char *port = strrchr(address, ':');
 	char wanted_host[NAMES_MAX];
 	char wanted[ADDRESS_KEY_SIZE];
 	if (port == NULL || !address_host(address, wanted_host, sizeof(wanted_host)) ||
 	    !address_key(wanted_host, wanted))
 		return NULL;
-	VEC_FOREACH (const struct listener, one, listeners) {
+	VEC_FOREACH (struct listener, one, listeners) {
 		char host[NAMES_MAX];
 		char key[ADDRESS_KEY_SIZE];
 		if (!same_text(strrchr(one->address, ':'), port))
 			continue;
-		if (text_has_prefix_of("*:|0.0.0.0:|[::]:|:::", one->address))
+		if (owner_is_wildcard(one->address))
 			everywhere = one;
 		else if (address_host(one->address, host, sizeof(host)) && address_key(host, key) &&
 			 strcmp(key, wanted) == 0)
 			return one;
 	}
 	return everywhere;
+}
+
+const struct listener *owner_find(const struct vec *listeners, const char *address,
+				  struct arena *arena)
+{
+	struct listener *listener = owner_match(listeners, address);
+	if (listener != NULL)
+		owner_examine(listener, arena);
+	return listener;
+}
+
+bool owner_is_clustered(struct arena *arena)
+{
+	return *owner_processes(arena, "/system.slice/pacemaker.service") != '\0' ||
+	       *owner_processes(arena, "/system.slice/pacemaker_remote.service") != '\0';
 }
 
 /* Whether a container is named like a replica of a bundle: "redis-bundle-podman-0". */
@@ -248,8 +448,8 @@ static bool owner_is_replica(const char *container)
 
 bool owner_is_pacemaker(const struct owner *owner)
 {
-	if (owner->unit != NULL)
-		return text_is_choice("pacemaker.service|pacemaker_remote.service", owner->unit);
+	if (service_is_pacemaker_unit(owner->unit) || owner->resource != NULL)
+		return true;
 	return owner->container != NULL && owner_is_replica(owner->container);
 }
 
@@ -349,7 +549,7 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 		line[strcspn(line, " ")] = '\0';
 		const char *core = owner_core_name(arena, line);
 		int fit = owner_rate_match(wanted, core);
-		if (fit <= best)
+		if (fit <= best || holder_of_unit(line) != HOLDER_NONE)
 			continue;
 		best = fit;
 		bool contained = text_has_prefix_of("tripleo_|kolla-|container-", line);
@@ -384,7 +584,7 @@ static bool owner_is_below(const char *path, const char *folder)
 static bool owner_find_mount(struct arena *arena, const char *pid, const char *path,
 			     const char *device, struct owner_mount *out)
 {
-	char *text = owner_read_file(arena, arena_printf(arena, "/proc/%s/mountinfo", pid));
+	char *text = output_read_text(arena, arena_printf(arena, "/proc/%s/mountinfo", pid));
 	size_t best = 0;
 	for (char *line; (line = output_next_line(&text)) != NULL;) {
 		struct owner_mount mount;
@@ -444,7 +644,8 @@ static size_t owner_add_logs(struct arena *arena, const char *pid, const char **
 size_t owner_logs(const struct owner *owner, struct arena *arena, const char **out, size_t most)
 {
 	size_t count = 0;
-	char *processes = owner_processes(arena, owner->group);
+	/* An unknown group would be read as the root group, with unrelated processes. */
+	char *processes = owner->group[0] == '\0' ? NULL : owner_processes(arena, owner->group);
 	for (const char *pid; count < most && (pid = output_next_line(&processes)) != NULL;)
 		count = owner_add_logs(arena, pid, out, count, most);
 	return count;

@@ -10,6 +10,7 @@
 #include <stddef.h>
 
 #include "base/vec.h"
+#include "services/holders.h"
 
 struct arena;
 
@@ -20,6 +21,9 @@ struct owner {
 	const char *container;
 	const char *engine; /* podman, docker */
 	const char *output; /* log file with the output of the container */
+	const char *resource; /* whose agent started it */
+	enum holder
+		holder; /* other than HOLDER_NONE: `unit`, which may be a scope, is not the server */
 };
 
 static inline bool owner_is_known(const struct owner *owner)
@@ -29,14 +33,26 @@ static inline bool owner_is_known(const struct owner *owner)
 
 struct listener {
 	const char *address; /* as ss prints it: "127.0.0.1:8774", "*:80" */
+	const char *inode; /* of the socket; NULL: unknown */
+	bool examined; /* owner_examine() has run */
 	struct owner owner;
 };
 
-/* All listening TCP ports, as struct listener. */
+/* All listening and published TCP ports, as struct listener. Holders are recognized only by their names so far. */
 void owner_list(struct arena *arena, struct vec *out);
 
-/* The listener for ADDRESS:PORT; one on exactly that address is preferred to one on all. NULL: there is none. */
-const struct listener *owner_find(const struct vec *listeners, const char *address);
+/* Checks the processes of a listener's unit: whether the unit is the server, and whether an agent started it. */
+void owner_examine(struct listener *listener, struct arena *arena);
+
+/* The examined listener for ADDRESS:PORT; one on exactly that address is preferred to one on all. NULL: there is none. */
+const struct listener *owner_find(const struct vec *listeners, const char *address,
+				  struct arena *arena);
+
+/* The unit that starts a container, by its name in the usual deployments, or NULL. */
+const char *owner_guess_unit(const char *container, struct arena *arena);
+
+/* Whether Pacemaker is running on this node, as a cluster node or a remote one. */
+bool owner_is_clustered(struct arena *arena);
 
 /* Whether Pacemaker's agents started it: a restart of its unit would stop the whole node. */
 bool owner_is_pacemaker(const struct owner *owner);

@@ -109,19 +109,40 @@ static void service_log_print_end(char *text)
 	}
 }
 
-/* Prints the last lines of the newest of these files, or else of the journal of the unit or container. `listens`: the unit
- * serves a port now. Through sudo, the journal is allowed only for such a unit, and for those of deployments. */
+/* How the caller's claim to a journal was verified. */
+enum service_claim {
+	CLAIM_NONE, /* the caller has merely named the unit or container */
+	CLAIM_FAILED, /* it has failed, which opens the one line with the reason */
+	CLAIM_LISTENS, /* it serves a port now */
+};
+
+/* Returns the owner without the names whose journal is closed to the caller. Through sudo, only journals with a verified claim
+ * and those of deployments are open, since others may contain secrets. The caller chooses both names, so each is checked. */
+static struct owner service_log_restrict(const struct owner *owner, enum service_claim claim,
+					 struct arena *arena)
+{
+	struct owner open = *owner;
+	if (getenv("SUDO_UID") == NULL || claim == CLAIM_LISTENS)
+		return open;
+	if (claim == CLAIM_NONE && !text_has_prefix_of("tripleo_|kolla-", text_or(open.unit, "")))
+		open.unit = open.container = NULL;
+	if (open.unit != NULL && open.container != NULL &&
+	    !same_text(owner_guess_unit(open.container, arena), open.unit))
+		open.container = NULL;
+	return open;
+}
+
+/* Prints the last lines of the newest of these files, or else of the journal of the unit or container. */
 static void service_log_print(const char *const *paths, size_t count, const struct owner *owner,
-			      bool listens, struct arena *arena)
+			      enum service_claim claim, struct arena *arena)
 {
 	struct bytes text = { 0 };
 	const char *path = service_log_newest(paths, count);
-	bool closed = getenv("SUDO_UID") != NULL && !listens &&
-		      (owner->unit == NULL || !text_has_prefix_of("tripleo_|kolla-", owner->unit));
+	const struct owner open = service_log_restrict(owner, claim, arena);
 	if (path != NULL)
 		service_log_read(path, SERVICE_LOG_TAIL, &text);
-	else if (!closed)
-		service_log_read_journal(owner, arena, &text);
+	else
+		service_log_read_journal(&open, arena, &text);
 	service_log_print_end(text.data);
 	bytes_done(&text);
 }
@@ -177,6 +198,11 @@ static bool service_asked_read(char *text, struct service_asked *out)
 		else if (text_has_prefix(word, "log=") && out->log_count < SERVICE_LOGS_MAX)
 			out->logs[out->log_count++] = value;
 	}
+	/* Earlier releases noted holders, too. */
+	if (holder_of_unit(out->noted.unit) != HOLDER_NONE && out->noted.container == NULL) {
+		out->noted.unit = NULL;
+		out->log_count = 0;
+	}
 	const struct owner *noted = &out->noted;
 	return strrchr(out->address, ':') != NULL && out->address[0] != '-' &&
 	       service_asked_is_name(noted->unit) && service_asked_is_name(noted->container) &&
@@ -229,12 +255,14 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 
 /* Returns the line that explains a failure between two times; `until_ms` 0: until now. NULL: no readable log explains it. */
 static const char *service_find_reason(const struct service_asked *asked, const struct owner *owner,
-				       int64_t since_ms, int64_t until_ms, struct arena *arena)
+				       enum service_claim claim, int64_t since_ms, int64_t until_ms,
+				       struct arena *arena)
 {
+	const struct owner open = service_log_restrict(owner, claim, arena);
 	struct failure_reason words = { .rank = LAST_WORDS_NONE, .until_ms = until_ms };
 	char log_reason[LOG_REASON_SIZE];
 	const char *found = NULL;
-	service_search_logs(asked, owner, since_ms, arena, &words);
+	service_search_logs(asked, &open, since_ms, arena, &words);
 	if (words.rank != LAST_WORDS_NONE)
 		found = arena_strdup(arena, text_one_line(words.text.data, words.text.len,
 							  log_reason, sizeof(log_reason)));
@@ -281,8 +309,9 @@ static void service_failures_print(const struct service_asked *asked, const stru
 	const struct node_service service = {
 		.unit = owner->unit,
 		.container = owner->container,
-		.log_reason = service_find_reason(asked, owner, at_ms - FAILURES_BEFORE_MS,
-						  last_ms + FAILURES_AFTER_MS, arena),
+		.log_reason =
+			service_find_reason(asked, owner, CLAIM_FAILED, at_ms - FAILURES_BEFORE_MS,
+					    last_ms + FAILURES_AFTER_MS, arena),
 	};
 	char when[CLOCK_MOMENT_SIZE];
 	char node[256] = "";
@@ -340,6 +369,10 @@ struct unit_state {
 	const char *status;
 	const char *restarts;
 	const char *stops; /* units that would stop with it, with blanks between them */
+	const char *aliases; /* names under which it can be started and stopped, likewise */
+	const char *load; /* loaded, not-found, masked */
+	const char *enabled; /* enabled, disabled, static */
+	const char *drop_ins;
 	int64_t since_ms; /* -1: unknown */
 	int64_t begun_ms; /* start of its last run */
 };
@@ -357,9 +390,9 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 	static const char properties[] =
 		"--property=ActiveState,SubState,Result,ExecMainStatus,NRestarts,"
 		"StateChangeTimestampMonotonic,InactiveExitTimestampMonotonic,RequiredBy,BoundBy,"
-		"ConsistsOf";
+		"ConsistsOf,Names,PartOf,TriggeredBy,LoadState,UnitFileState,DropInPaths";
 	const char *const argv[] = { "systemctl", "show", properties, "--", unit, NULL };
-	struct unit_state state = { .stops = "" };
+	struct unit_state state = { .stops = "", .aliases = "" };
 	struct bytes text = { 0 };
 	const char *changed = NULL;
 	const char *begun = NULL;
@@ -374,6 +407,9 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 			const char *name;
 			const char **out;
 		} fields[] = { { "ActiveState", &state.active },
+			       { "LoadState", &state.load },
+			       { "UnitFileState", &state.enabled },
+			       { "DropInPaths", &state.drop_ins },
 			       { "SubState", &state.sub },
 			       { "Result", &state.result },
 			       { "ExecMainStatus", &state.status },
@@ -383,7 +419,9 @@ static struct unit_state service_ask_unit(const char *unit, struct arena *arena)
 		const struct unit_field *field = FIND_BY(fields, ARRAY_SIZE(fields), name, line);
 		if (field != NULL)
 			*field->out = value;
-		else if (*value != '\0')
+		else if (text_is_choice("Names|PartOf|TriggeredBy", line))
+			state.aliases = arena_printf(arena, "%s %s", state.aliases, value);
+		else if (text_is_choice("RequiredBy|BoundBy|ConsistsOf", line))
 			state.stops = arena_printf(arena, "%s %s", state.stops, value);
 	}
 	state.since_ms = service_wall_ms(changed);
@@ -398,7 +436,7 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 				     "--format={{.State.Status}} {{.State.ExitCode}} "
 				     "{{json .State.FinishedAt}}",
 				     owner->container, NULL };
-	struct unit_state state = { .stops = "", .since_ms = -1, .begun_ms = -1 };
+	struct unit_state state = { .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
 	struct bytes text = { 0 };
 	bool known = output_run(argv, &text);
 	char *rest = arena_take(arena, &text);
@@ -412,6 +450,20 @@ static struct unit_state service_ask_container(const struct owner *owner, struct
 			state.since_ms = -1;
 	}
 	return state;
+}
+
+static struct unit_state service_ask_state(const struct owner *owner, struct arena *arena)
+{
+	if (owner->unit != NULL)
+		return service_ask_unit(owner->unit, arena);
+	if (owner->engine != NULL && owner->container != NULL)
+		return service_ask_container(owner, arena);
+	return (struct unit_state){ .stops = "", .aliases = "", .since_ms = -1, .begun_ms = -1 };
+}
+
+static bool service_has_failed(const struct unit_state *state)
+{
+	return text_is_choice("failed|activating|exited|restarting", text_or(state->active, ""));
 }
 
 /* For a container without a unit: only its last exit is known, until it starts again. */
@@ -441,13 +493,13 @@ static bool service_failures(int argc, char **argv)
 		     asked.server != NULL;
 		if (!ok || !service_failures_is_here(asked.address))
 			continue;
-		const struct listener *listener = owner_find(&listeners, asked.address);
+		const struct listener *listener = owner_find(&listeners, asked.address, arena);
 		struct owner owner = listener == NULL ? asked.noted : listener->owner;
 		if (listener != NULL)
 			service_asked_find_logs(&asked, &owner, arena);
 		bool known = owner_is_known(&owner) ||
 			     (asked.proxy != NULL && owner_guess(asked.proxy, arena, &owner));
-		if (!known || owner_is_pacemaker(&owner))
+		if (!known || owner_is_pacemaker(&owner) || owner.holder != HOLDER_NONE)
 			continue;
 		if (owner.unit != NULL)
 			service_failures_find(&asked, &owner, since_s * 1000, arena);
@@ -459,7 +511,19 @@ static bool service_failures(int argc, char **argv)
 	return ok;
 }
 
-static void service_print_state(const struct unit_state *state)
+/* Prints a line for each of the units, which have blanks between them, except for `own`. */
+static void service_print_units(const char *key, const char *units, const char *own)
+{
+	for (const char *at = units + strspn(units, " "); *at != '\0'; at += strspn(at, " ")) {
+		size_t len = strcspn(at, " ");
+		if (own == NULL || strlen(own) != len || memcmp(own, at, len) != 0)
+			printf("%s %.*s\n", key, (int)len, at);
+		at += len;
+	}
+}
+
+static void service_print_state(const struct owner *owner, const struct unit_state *state,
+				struct arena *arena)
 {
 	if (state->active != NULL)
 		printf("state %s %s\n", state->active, text_or(state->sub, ""));
@@ -469,12 +533,13 @@ static void service_print_state(const struct unit_state *state)
 		printf("since %" PRId64 "\n", state->since_ms);
 	if (state->restarts != NULL)
 		printf("restarts %s\n", state->restarts);
-	for (const char *at = state->stops + strspn(state->stops, " "); *at != '\0';
-	     at += strspn(at, " ")) {
-		int len = (int)strcspn(at, " ");
-		printf("stops %.*s\n", len, at);
-		at += len;
-	}
+	service_print_units("stops", state->stops, owner->unit);
+	service_print_units("alias", state->aliases, owner->unit);
+	/* Pacemaker adds this file to a unit when it starts it, and removes it when it stops it. */
+	if (strstr(text_or(state->drop_ins, ""), "/50-pacemaker.conf") != NULL)
+		printf("controlled yes\n");
+	if (owner_is_clustered(arena))
+		printf("clustered yes\n");
 }
 
 static void service_print_owner(const struct owner *owner)
@@ -487,15 +552,18 @@ static void service_print_owner(const struct owner *owner)
 		printf("container %s\n", owner->container);
 	if (owner->engine != NULL)
 		printf("engine %s\n", owner->engine);
+	if (owner->resource != NULL)
+		printf("resource %s\n", owner->resource);
 }
 
 static void service_print_reason(const struct service_asked *asked, const struct owner *owner,
-				 const struct unit_state *state, struct arena *arena)
+				 const struct unit_state *state, enum service_claim claim,
+				 struct arena *arena)
 {
 	bool runs = same_text(state->active, "active");
 	int64_t since_ms =
 		state->begun_ms < 0 ? 0 : state->begun_ms - (runs ? 0 : BEFORE_LAST_TRY_MS);
-	const char *log_reason = service_find_reason(asked, owner, since_ms, 0, arena);
+	const char *log_reason = service_find_reason(asked, owner, claim, since_ms, 0, arena);
 	if (log_reason != NULL)
 		printf("said %s\n", log_reason);
 }
@@ -508,75 +576,160 @@ static void service_print_logs(struct service_asked *asked, const struct owner *
 		printf("log %s\n", asked->logs[i]);
 }
 
+/* Prints who is listening, and returns whether that is a service. A holder is not printed as a unit, so that no release offers to
+ * restart it. */
+static bool service_print_listener(struct service_asked *asked, const struct owner *owner,
+				   struct arena *arena)
+{
+	if (owner->holder != HOLDER_NONE && !owner_is_pacemaker(owner)) {
+		printf("held %s %s\n", holder_word(owner->holder),
+		       text_or(owner->unit, owner->group));
+		return false;
+	}
+	if (!owner_is_known(owner))
+		return false;
+	printf("found listens\n");
+	service_print_owner(owner);
+	service_print_logs(asked, owner, arena);
+	return true;
+}
+
 static void service_answer_up(struct service_asked *asked, const struct vec *listeners,
 			      const struct listener *listener, struct arena *arena)
 {
 	const struct owner *owner = &listener->owner;
-	if (!owner_is_known(owner))
+	if (!service_print_listener(asked, owner, arena) || owner_is_pacemaker(owner))
 		return;
-	printf("found listens\n");
-	service_print_owner(owner);
-	service_print_logs(asked, owner, arena);
-	if (owner_is_pacemaker(owner) || owner->unit == NULL)
-		return;
-	const struct unit_state state = service_ask_unit(owner->unit, arena);
-	service_print_state(&state);
+	const struct unit_state state = service_ask_state(owner, arena);
+	service_print_state(owner, &state, arena);
 	VEC_FOREACH (const struct listener, other, listeners) {
-		if (other != listener && same_text(other->owner.unit, owner->unit))
+		if (other != listener &&
+		    service_is_same_owner(other->owner.unit, other->owner.container, owner->unit,
+					  owner->container))
 			printf("shares %s\n", other->address);
 	}
 	if (asked->down)
-		service_print_reason(asked, owner, &state, arena);
+		service_print_reason(asked, owner, &state, CLAIM_LISTENS, arena);
 	if (asked->lines)
-		service_log_print(asked->logs, asked->log_count, owner, true, arena);
+		service_log_print(asked->logs, asked->log_count, owner, CLAIM_LISTENS, arena);
 }
 
 /* Lists all listening services, so that they are known when one is down later. Their state is not needed. */
 static void service_answer_ports(const struct vec *listeners, struct arena *arena)
 {
-	VEC_FOREACH (const struct listener, listener, listeners) {
+	VEC_FOREACH (struct listener, listener, listeners) {
 		struct service_asked asked = { .address = listener->address };
 		if (!owner_is_known(&listener->owner))
 			continue;
-		printf("service %s\nfound listens\n", listener->address);
-		service_print_owner(&listener->owner);
-		service_print_logs(&asked, &listener->owner, arena);
+		owner_examine(listener, arena);
+		printf("service %s\n", listener->address);
+		service_print_listener(&asked, &listener->owner, arena);
 	}
 }
 
-static void service_answer_down(const struct service_asked *asked, struct arena *arena)
+/* Reports the noted or guessed owner of a port on which it is not listening. */
+static void service_answer_down(const struct service_asked *asked, const struct owner *owner,
+				struct arena *arena)
 {
-	struct owner owner = asked->noted;
-	bool is_noted = owner_is_known(&owner);
-	if (!is_noted && (asked->proxy == NULL || !owner_guess(asked->proxy, arena, &owner)))
-		return;
-	printf("found %s\n", is_noted ? "noted" : "guessed");
-	service_print_owner(&owner);
+	printf("found %s\n", owner_is_known(&asked->noted) ? "noted" : "guessed");
+	service_print_owner(owner);
 	for (size_t i = 0; i < asked->log_count; i++)
 		printf("log %s\n", asked->logs[i]);
-	if (owner_is_pacemaker(&owner))
+	if (owner_is_pacemaker(owner))
 		return;
-	struct unit_state state = { .stops = "" };
-	if (owner.unit != NULL)
-		state = service_ask_unit(owner.unit, arena);
-	else if (owner.engine != NULL)
-		state = service_ask_container(&owner, arena);
-	service_print_state(&state);
-	service_print_reason(asked, &owner, &state, arena);
+	const struct unit_state state = service_ask_state(owner, arena);
+	service_print_state(owner, &state, arena);
+	service_print_reason(asked, owner, &state,
+			     service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE, arena);
 	if (asked->lines)
-		service_log_print(asked->logs, asked->log_count, &owner, false, arena);
+		service_log_print(asked->logs, asked->log_count, owner, CLAIM_NONE, arena);
 }
 
-/* Only root can read logs and other users' processes: sudo is used only if they are needed. */
+/* Finds who should own the port: by the caller's note, else by the backend's name. */
+static bool service_find_expected(const struct service_asked *asked, struct arena *arena,
+				  struct owner *out)
+{
+	*out = asked->noted;
+	return owner_is_known(out) ||
+	       (asked->proxy != NULL && owner_guess(asked->proxy, arena, out));
+}
+
+/* Whether an administrator has removed, masked or disabled the former owner of a port. */
+static bool service_is_retired(const struct owner *former, struct arena *arena)
+{
+	if (owner_is_pacemaker(former))
+		return true;
+	const struct unit_state state = service_ask_state(former, arena);
+	if (former->unit == NULL)
+		return state.active == NULL;
+	return text_is_choice("not-found|masked", text_or(state.load, "")) ||
+	       (same_text(state.enabled, "disabled") && !service_has_failed(&state));
+}
+
+enum service_tenure {
+	TENURE_OWNER, /* the listener is the expected one, or there is no reason to expect another */
+	TENURE_SUCCESSOR, /* it has replaced the noted owner for good */
+	TENURE_INTRUDER,
+};
+
+/* Compares a listener with the expected owner of its port, which is returned in `expected`. */
+static enum service_tenure service_judge_tenure(const struct service_asked *asked,
+						const struct owner *owner, struct arena *arena,
+						struct owner *expected)
+{
+	bool noted = owner_is_known(&asked->noted);
+	if (!owner_is_known(owner) || (!noted && (!asked->down || owner_is_pacemaker(owner))) ||
+	    !service_find_expected(asked, arena, expected))
+		return TENURE_OWNER;
+	if (service_is_same_owner(expected->unit, expected->container, owner->unit,
+				  owner->container) ||
+	    (owner_is_pacemaker(expected) && owner_is_pacemaker(owner)))
+		return TENURE_OWNER;
+	if (!noted) {
+		/* A name alone is weak evidence, unless its unit cannot start. */
+		const struct unit_state state = service_ask_state(expected, arena);
+		return service_has_failed(&state) ? TENURE_INTRUDER : TENURE_OWNER;
+	}
+	/* Without root, the engine may be all that is visible of the noted container. */
+	if (owner->holder == HOLDER_ENGINE && geteuid() != 0)
+		return TENURE_OWNER;
+	if (!asked->down && (owner_is_pacemaker(owner) || service_is_retired(expected, arena)))
+		return TENURE_SUCCESSOR;
+	return TENURE_INTRUDER;
+}
+
+static void service_answer_one(struct service_asked *asked, const struct vec *listeners,
+			       struct arena *arena)
+{
+	const struct listener *listener = owner_find(listeners, asked->address, arena);
+	struct owner expected;
+	printf("service %s\n", asked->address);
+	if (listener == NULL) {
+		if (service_find_expected(asked, arena, &expected))
+			service_answer_down(asked, &expected, arena);
+		return;
+	}
+	const struct owner *owner = &listener->owner;
+	enum service_tenure tenure = service_judge_tenure(asked, owner, arena, &expected);
+	if (tenure == TENURE_INTRUDER) {
+		service_answer_down(asked, &expected, arena);
+		printf("taken %s\n", text_or(owner->container, owner->unit));
+		return;
+	}
+	service_answer_up(asked, listeners, listener, arena);
+	if (tenure == TENURE_SUCCESSOR)
+		printf("successor yes\n");
+}
+
+/* Only root can read logs and other users' processes, and query the engines: sudo is used only if that is needed. */
 static void service_get_rights(int argc, char **argv, const struct vec *listeners,
-			       const struct service_asked *asked, size_t count)
+			       const struct service_asked *asked, size_t count, struct arena *arena)
 {
 	bool needed = count == 0;
-	for (size_t i = 0; i < count; i++) {
-		const struct listener *listener = owner_find(listeners, asked[i].address);
-		needed = needed || asked[i].lines || listener == NULL ||
-			 listener->owner.group[0] == '\0' ||
-			 (listener->owner.engine != NULL && listener->owner.container == NULL);
+	for (size_t i = 0; i < count && !needed; i++) {
+		const struct listener *listener = owner_find(listeners, asked[i].address, arena);
+		needed = asked[i].lines || listener == NULL || !owner_is_known(&listener->owner) ||
+			 listener->owner.holder != HOLDER_NONE;
 	}
 	if (needed)
 		as_root(argc, argv);
@@ -589,14 +742,8 @@ static void service_print_all(struct service_asked *asked, size_t count,
 	       geteuid() == 0 && getenv("SUDO_UID") == NULL ? "yes" : "no");
 	if (count == 0)
 		service_answer_ports(listeners, arena);
-	for (size_t i = 0; i < count; i++) {
-		const struct listener *listener = owner_find(listeners, asked[i].address);
-		printf("service %s\n", asked[i].address);
-		if (listener != NULL)
-			service_answer_up(&asked[i], listeners, listener, arena);
-		else
-			service_answer_down(&asked[i], arena);
-	}
+	for (size_t i = 0; i < count; i++)
+		service_answer_one(&asked[i], listeners, arena);
 	printf("end\n");
 }
 
@@ -615,7 +762,7 @@ bool service_answer(int argc, char **argv)
 	bool ok = all || (count > 0 && count + 1 == (size_t)argc);
 	if (ok) {
 		owner_list(arena, &listeners);
-		service_get_rights(argc, argv, &listeners, asked, count);
+		service_get_rights(argc, argv, &listeners, asked, count, arena);
 		service_print_all(asked, count, &listeners, arena);
 	}
 	vec_done(&listeners);

@@ -12,6 +12,7 @@
 #include "jobs/job.h"
 #include "jobs/list.h"
 #include "model/cluster.h"
+#include "services/restartable.h"
 
 #define RESTART_STEADY_MS ((int64_t)5000)
 #define RESTART_LIMIT_MS  ((int64_t)300000)
@@ -78,6 +79,24 @@ static const char *restart_nodes(const struct cluster *cluster, const char *back
 	return nodes;
 }
 
+/* Refuses the job before its first restart if a later one would be refused. A node that has not reported yet is checked in its turn. */
+static bool restart_check(const struct cluster *cluster, const char *backend, const char *nodes,
+			  struct error *err)
+{
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct cluster_proxy *server = &cluster->proxies[i];
+		if (server->row->type != HAP_SERVER || server->node == CLUSTER_NONE ||
+		    strcmp(server->row->proxy, backend) != 0 ||
+		    !text_has_word(nodes, cluster->nodes[server->node].name))
+			continue;
+		const struct restartable restartable = restartable_judge(cluster, server);
+		if (restartable.answer != RESTARTABLE_UNREPORTED &&
+		    !restartable_check(cluster, server, &restartable, err))
+			return false;
+	}
+	return true;
+}
+
 static bool restart_begin(const struct cluster *cluster, const char *const *words, size_t count,
 			  struct job_values *values, struct error *err)
 {
@@ -95,6 +114,8 @@ static bool restart_begin(const struct cluster *cluster, const char *const *word
 		if (!text_has_word(nodes, name))
 			nodes = job_words_add(nodes, name, values->arena);
 	}
+	if (!restart_check(cluster, service, nodes, err))
+		return false;
 	job_value_set(values, "service", service);
 	job_value_set(values, JOB_TODO, nodes);
 	return nodes[0] != '\0' || error_set(err, "no node has a server of %s", service);

@@ -16,17 +16,18 @@
 #define SERVICES_MAX 1000
 #define WORDS_MAX    256
 
+enum { SHARES, STOPS, LOGS, LINES, ALIASES, WORDS_COUNT };
+
 /* An answer that is being read. */
 struct services_build {
 	struct arena *arena;
 	struct node_services *out;
 	struct vec items; /* struct node_service */
-	struct vec words[4]; /* const char *, in the order below */
+	struct vec words[WORDS_COUNT]; /* const char *, in the order above */
 };
 
-enum { SHARES, STOPS, LOGS, LINES, WORDS_COUNT };
-
-static const char *const services_lists[WORDS_COUNT] = { "shares", "stops", "log", "line" };
+static const char *const services_lists[WORDS_COUNT] = { "shares", "stops", "log", "line",
+							 "alias" };
 
 /* Moves the lists of the last service into the arena. */
 static void services_end_item(struct services_build *b)
@@ -35,7 +36,7 @@ static void services_end_item(struct services_build *b)
 		return;
 	struct node_service *item = vec_last(&b->items, sizeof(*item));
 	struct service_words *const lists[WORDS_COUNT] = { &item->shares, &item->stops, &item->logs,
-							   &item->lines };
+							   &item->lines, &item->aliases };
 	for (size_t i = 0; i < WORDS_COUNT; i++) {
 		lists[i]->count = b->words[i].count;
 		lists[i]->items = vec_move(&b->words[i], sizeof(const char *), b->arena);
@@ -55,6 +56,14 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		item->container = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "engine") == 0) {
 		item->engine = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "resource") == 0) {
+		item->resource = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "taken") == 0) {
+		item->intruder = arena_strdup(b->arena, value);
+	} else if (strcmp(key, "held") == 0) { /* "KIND NAME" */
+		item->found = SERVICE_LISTENS;
+		item->holder = holder_parse(strsep(&value, " "));
+		item->held_by = arena_strdup(b->arena, text_or(value, "an unknown unit"));
 	} else if (strcmp(key, "said") == 0) {
 		item->log_reason = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "since") == 0) {
@@ -92,6 +101,12 @@ static void services_read_line(struct services_build *b, const char *key, char *
 							    : SERVICE_GUESSED;
 	else if (strcmp(key, "pacemaker") == 0)
 		item->pacemaker = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "controlled") == 0)
+		item->controlled = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "clustered") == 0)
+		item->clustered = strcmp(value, "yes") == 0;
+	else if (strcmp(key, "successor") == 0)
+		item->successor = strcmp(value, "yes") == 0;
 	else
 		services_read_fact(b, item, key, value);
 }

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "rules/proxy_views.h"
+#include "services/restartable.h"
 #include "services/services.h"
 
 /* "container nova_api on ctl2 has exited 3 min ago" */
@@ -34,27 +35,36 @@ static const char *server_units_service_evidence(struct rule_context *j,
 			   service->result == NULL ? "" : " result=", text_or(service->result, ""));
 }
 
-void rules_add_service(struct rule_context *j, struct problem *problem, size_t row)
+static void server_units_add_cause(struct rule_context *j, struct problem *problem,
+				   const char *words)
 {
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
-	const struct node_service *service = service_behind(j->cluster, server);
-	if (service == NULL || service->pacemaker || service_name(service, j->scratch) == NULL)
-		return;
-	const char *node = j->cluster->nodes[server->node].name;
-	const char *words = server_units_service_words(j, service, node);
-	const char *why = service_reason(service, j->arena);
 	problem->said.why = problem->said.why == NULL || problem->said.why[0] == '\0'
 				    ? words
 				    : rules_words(j, problem->said.why, "; ", words);
-	rules_concern(j, problem, THING_NODE, node);
+}
+
+void rules_add_service(struct rule_context *j, struct problem *problem, size_t row)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const struct restartable restartable = restartable_judge(j->cluster, server);
+	const struct node_service *service = restartable.service;
+	if (service == NULL)
+		return;
+	const char *node = j->cluster->nodes[server->node].name;
+	if (service->intruder != NULL)
+		server_units_add_cause(
+			j, problem,
+			rules_words(j, service->intruder, " has taken the port on ", node));
+	if (service->pacemaker || service_name(service, j->scratch) == NULL)
+		return;
+	const char *why = service_reason(service, j->arena);
+	server_units_add_cause(j, problem, server_units_service_words(j, service, node));
 	if (why != NULL)
 		problem->said.reason = why;
 	problem->evidence =
 		rules_words(j, problem->evidence, server_units_service_evidence(j, service, node));
-	/* Pacemaker itself restarts a unit that is a resource. */
-	bool managed = server->service > 0 &&
-		       j->cluster->services[server->service - 1].resource != CLUSTER_NONE;
-	if (!managed && (service->found != SERVICE_GUESSED || problem->command == NULL))
+	if (restartable.answer == RESTARTABLE_YES &&
+	    (service->found != SERVICE_GUESSED || problem->command == NULL))
 		problem->command = rules_command(j, "holter", "do", "service-restart",
 						 rules_server_subject(j, server->row));
 }

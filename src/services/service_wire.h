@@ -4,7 +4,7 @@
 /* The arguments and the output of holter-service-ask, which finds the unit or container that serves an address of this node.
  *
  * Each argument is about one server: "ADDRESS:PORT" and, after blanks, what is known of it. Earlier units, containers and logs
- * count only if nothing listens there now:
+ * count only if nothing listens there now, or an intruder does:
  *
  *   down=yes         HAProxy's check fails: the answer has the reason, also if something listens
  *   lines=yes        also print the last lines of its log
@@ -26,7 +26,14 @@
  *   service ADDRESS:PORT          the following lines are about this server
  *   found listens|noted|guessed   how the unit was found; absent: it is not known
  *   pacemaker yes                 Pacemaker manages it: nobody else may restart the unit
+ *   resource ID                   the resource whose agent started it
+ *   controlled yes                Pacemaker has started the unit as a resource
+ *   clustered yes                 Pacemaker is running on the node
+ *   held KIND NAME                in place of "found": the listener is in this unit or scope, which is not the server (holders.h)
+ *   taken NAME                    this unit, scope or container is listening in place of the noted or guessed one
+ *   successor yes                 the listener has replaced the noted owner for good
  *   unit NAME
+ *   alias UNIT                    another name of the unit, its socket, or a unit that it is part of; once for each
  *   container NAME
  *   engine NAME
  *   state ACTIVE SUB              of the unit, as in systemd; of a container without a unit: running, exited

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/find_text.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
@@ -87,6 +88,35 @@ const char *service_name(const struct node_service *service, struct arena *arena
 	size_t end = sizeof(suffix) - 1;
 	bool is_service = len > end && strcmp(service->unit + len - end, suffix) == 0;
 	return arena_strndup(arena, service->unit, is_service ? len - end : len);
+}
+
+const char *service_owner_name(const struct node_service *service)
+{
+	if (service->unit != NULL)
+		return service->unit;
+	if (service->container != NULL)
+		return service->container;
+	return text_or(service->held_by, "Pacemaker's resource");
+}
+
+bool service_is_pacemaker_unit(const char *unit)
+{
+	return unit != NULL &&
+	       text_is_choice("pacemaker.service|pacemaker_remote.service|pacemaker-remote.service",
+			      unit);
+}
+
+bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
+			   const char *other_container)
+{
+	if (container != NULL && container[0] != '\0' && same_text(container, other_container))
+		return true;
+	const char *suffix = unit == NULL ? NULL : strrchr(unit, '.');
+	if (suffix == NULL || other_unit == NULL)
+		return false;
+	/* web.socket is the same as web.service. */
+	size_t len = (size_t)(suffix - unit);
+	return strncmp(unit, other_unit, len) == 0 && strrchr(other_unit, '.') == other_unit + len;
 }
 
 bool service_is_down(const struct node_service *service)

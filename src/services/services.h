@@ -9,6 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "services/holders.h"
+
 struct arena;
 struct bytes;
 struct cluster;
@@ -33,6 +35,13 @@ struct node_service {
 	const char *address; /* ADDRESS:PORT, as HAProxy or as the node has it */
 	enum service_found found;
 	bool pacemaker; /* Pacemaker manages it: its unit must not be restarted */
+	bool controlled; /* Pacemaker has started `unit` as a resource */
+	bool clustered; /* Pacemaker is running on the node */
+	bool successor; /* it has replaced the noted owner of the port for good */
+	const char *resource; /* whose agent started it */
+	enum holder holder; /* other than HOLDER_NONE: it has no unit or container of its own */
+	const char *held_by; /* then: the unit or scope that contains it */
+	const char *intruder; /* the unit, scope or container that is listening in its place */
 	const char *unit;
 	const char *container;
 	const char *engine; /* podman, docker */
@@ -42,6 +51,7 @@ struct node_service {
 	int64_t exit_status;
 	int64_t since_ms; /* wall clock: when this state began */
 	int64_t restarts; /* by systemd, since the last manual start */
+	struct service_words aliases; /* other names under which the unit is started and stopped */
 	struct service_words shares; /* other addresses that stop with the unit */
 	struct service_words stops; /* other units that restart with it */
 	struct service_words logs; /* files on the node */
@@ -80,6 +90,16 @@ const char *service_missing_reason(const struct snapshot_source *source);
 
 /* The name to show: the container, else the unit without ".service". NULL: neither is known. */
 const char *service_name(const struct node_service *service, struct arena *arena);
+
+/* The full name of its unit, container or holder. Never NULL. */
+const char *service_owner_name(const struct node_service *service);
+
+/* Whether a unit is Pacemaker's own, in which the programs of its agents run. NULL is fine. */
+bool service_is_pacemaker_unit(const char *unit);
+
+/* Whether two owners of a port, each a unit, a container or both, are the same service. A missing name is NULL or "". */
+bool service_is_same_owner(const char *unit, const char *container, const char *other_unit,
+			   const char *other_container);
 
 /* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again. */
 bool service_is_down(const struct node_service *service);

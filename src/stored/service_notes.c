@@ -174,6 +174,20 @@ static bool service_notes_are_same(const struct service_note *a, const struct se
 	return same;
 }
 
+/* Whether a listener may be noted as the owner of its port. An intruder must not replace the note that exposes it. */
+static bool service_notes_accept(const struct service_notes *notes,
+				 const struct node_service *service,
+				 const struct service_note *note)
+{
+	if (service->found != SERVICE_LISTENS || service->holder != HOLDER_NONE ||
+	    holder_of_unit(service->unit) != HOLDER_NONE)
+		return false;
+	const struct service_note *former = service_notes_find(notes, note->node, note->address);
+	return former == NULL || service->successor ||
+	       holder_of_unit(former->unit) != HOLDER_NONE ||
+	       service_is_same_owner(former->unit, former->container, note->unit, note->container);
+}
+
 void service_notes_take(struct service_notes *notes, const char *node,
 			const struct node_services *services, int64_t now_ms)
 {
@@ -198,7 +212,7 @@ void service_notes_take(struct service_notes *notes, const char *node,
 		};
 		const struct service_note *known =
 			service_notes_find_same(notes, node, service->address);
-		if (service->found != SERVICE_LISTENS ||
+		if (!service_notes_accept(notes, service, &note) ||
 		    (known != NULL && service_notes_are_same(known, &note) &&
 		     now_ms - known->seen_ms < CLOCK_DAY_MS))
 			continue;

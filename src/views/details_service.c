@@ -51,12 +51,14 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 	}
 	details_row(d, "unit", ROLE_TEXT, service->unit);
 	details_row(d, "container", ROLE_TEXT, service->container);
+	details_row(d, "runs in", ROLE_TEXT, service->held_by);
+	details_row(d, "port taken by", ROLE_WARNING, service->intruder);
 	details_row(d, "known", ROLE_TEXT,
 		    service->pacemaker                  ? "Pacemaker manages it"
 		    : service->found == SERVICE_LISTENS ? "it listens on the server's port"
 		    : service->found == SERVICE_NOTED   ? "it listened on the server's port earlier"
 							: "a guess by its name");
-	if (service->pacemaker)
+	if (service->pacemaker || service->holder != HOLDER_NONE)
 		return;
 	const struct stamp since = { .ms = service->since_ms, .text = "" };
 	char when[96];

@@ -4,6 +4,7 @@
 """holter-service-ask finds the unit or container behind a port, with the tools of a node as stand-ins."""
 
 import os
+import random
 import subprocess
 import unittest
 
@@ -103,6 +104,59 @@ esac""")
         answer = self.ask("10.0.0.2:2224 down=yes")["10.0.0.2:2224"]
         self.assertIn("pacemaker yes", answer)
         self.assertFalse([line for line in answer if line.startswith("unit")])
+
+    def listen(self, *groups):
+        """Each control group has a port, from 7000 on."""
+        lines = "\n".join(f"LISTEN 0 128 0.0.0.0:{7000 + i} 0.0.0.0:* cgroup:{group}" for i, group in enumerate(groups))
+        self.stand_in("ss", f"cat <<'END'\n{lines}\nEND")
+
+    def test_a_holder_is_not_reported_as_a_unit(self):
+        held = {"/system.slice/docker.service": "engine docker.service",
+                "/system.slice/snap.docker.dockerd.service": "engine snap.docker.dockerd.service",
+                f"/kubepods.slice/docker-{'a' * 64}.scope": f"engine docker-{'a' * 64}.scope",
+                "/lxc.payload.shop/system.slice/nginx.service": "engine lxc.payload.shop",
+                "/machine.slice/systemd-nspawn@shop.service/payload/system.slice/nginx.service": "engine systemd-nspawn@shop.service",
+                "/user.slice/user-1000.slice/user@1000.service/app.slice/nginx.service": "session user@1000.service",
+                f"/user.slice/user-1000.slice/user@1000.service/user.slice/libpod-{'a' * 64}.scope": "session user@1000.service",
+                "/user.slice/user-0.slice/session-4.scope": "session session-4.scope",
+                "/system.slice/run-r1.scope": "launcher run-r1.scope",
+                "/system.slice/cron.service": "launcher cron.service"}
+        self.listen(*held)
+        answer = self.ask(*(f"10.0.0.2:{7000 + i} lines=yes" for i in range(len(held))))
+        self.assertEqual([[line for line in lines if line != "end"] for lines in answer.values()], [[f"held {words}"] for words in held.values()])
+
+    def test_a_published_port_leads_to_its_container(self):
+        self.listen("/system.slice/docker.service", "/system.slice/docker.service", "/system.slice/docker.service")
+        self.stand_in("docker", """[ "$1" = ps ] || exit
+echo 'shop-web-1 443/tcp, 0.0.0.0:7000->80/tcp, :::7000->80/tcp, 0.0.0.0:7001->53/udp'
+echo 'media 10.0.0.2:8000-8002->80-82/tcp'
+echo 'pod-a 0.0.0.0:7002->80/tcp'; echo 'pod-b 0.0.0.0:7002->80/tcp'""")
+        answer = self.ask("10.0.0.2:7000 unit=docker.service", "10.0.0.2:7001", "10.0.0.2:7002", "10.0.0.2:8002", "10.0.0.3:8002")
+        self.assertEqual(answer["10.0.0.2:7000"][:3], ["found listens", "container shop-web-1", "engine docker"])
+        self.assertEqual(answer["10.0.0.2:7001"], ["held engine docker.service"])
+        self.assertEqual(answer["10.0.0.2:7002"], ["held engine docker"])
+        self.assertEqual(answer["10.0.0.2:8002"][:2], ["found listens", "container media"])
+        self.assertEqual(answer["10.0.0.3:8002"], ["end"])
+
+    def test_a_damaged_list_of_ports_does_not_hide_a_good_line(self):
+        self.listen("/system.slice/docker.service")
+        chance = random.Random(61)
+        parts = ["0.0.0.0", ":", "::", "[", "]", "-", "->", "/tcp", ", ", " ", "1", "80", "65535", "99999999999999999999", "%s"]
+        lines = "\n".join("x " + "".join(chance.choices(parts, k=chance.randrange(12))) for _ in range(500))
+        self.stand_in("docker", f"[ $1 = ps ] || exit\ncat <<'END'\n{lines}\ngood 0.0.0.0:7000->80/tcp\nEND")
+        self.assertIn("container good", self.ask("10.0.0.2:7000")["10.0.0.2:7000"])
+
+    def test_an_intruder_is_reported_with_the_expected_unit(self):
+        for question, found in (("unit=web.service", "noted"), ("unit=web.service down=yes", "noted"), ("proxy=glance_api down=yes", "guessed")):
+            answer = self.ask(f"10.0.0.2:80 {question}")["10.0.0.2:80"]
+            self.assertEqual(answer[0], f"found {found}")
+            self.assertIn("taken nginx.service", answer)
+            self.assertNotIn("unit nginx.service", answer)
+
+    def test_a_working_server_succeeds_a_disabled_unit(self):
+        self.stand_in("systemctl", "echo ActiveState=inactive; echo UnitFileState=disabled")
+        self.assertIn("successor yes", self.ask("10.0.0.2:80 unit=web.service")["10.0.0.2:80"])
+        self.assertIn("taken nginx.service", self.ask("10.0.0.2:80 unit=web.service down=yes")["10.0.0.2:80"])
 
     def test_all_that_listens_is_told(self):
         self.assertEqual(set(self.ask("all")), {"10.0.0.2:5000", "10.0.0.2:8778", "*:80", "10.0.0.2:2224"})

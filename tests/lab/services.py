@@ -41,17 +41,30 @@ RestartSec=200ms
 """
 # The same service in a container that no unit starts, as is usual with Docker. It uses the programs of its node.
 CONTAINER = f"""set -e
+engine=$1
+shift
 mkdir -p /run/image/usr /run/image/srv
-ln -s usr/bin usr/lib usr/lib64 /run/image
-tar -C /run/image -c . | $1 import - lab
+ln -sf usr/bin usr/lib usr/lib64 /run/image
+tar -C /run/image -c . | $engine import - lab
+# Kernel settings are read-only in the lab, so podman must not set any.
+printf '[containers]\\ndefault_sysctls = []\\n' >/run/containers.conf
+export CONTAINERS_CONF=/run/containers.conf
 # Where limits may not be raised, podman needs these options, and Docker may not use them.
-[ $1 = docker ] || set -- $1 --privileged --pids-limit=0
-exec $1 run $2 $3 --detach --name=web --network=host --stop-signal=KILL --volume=/usr:/usr:ro --volume={PLACE}:/srv:ro \
-    lab /usr/bin/python3 /srv/http-server.py $(hostname)
+[ $engine = docker ] || set -- "$@" --privileged --pids-limit=0
+exec $engine run "$@" --detach --stop-signal=KILL --volume=/usr:/usr:ro --volume={PLACE}:/srv:ro lab /usr/bin/python3 /srv/http-server.py $(hostname)
 """
 DOCKER = """[Service]
-ExecStart=/usr/sbin/dockerd --iptables=false --ip6tables=false --ip-forward=false --bridge=none --storage-driver=vfs
+ExecStart=/usr/sbin/dockerd --iptables=false --ip6tables=false --ip-forward=false --storage-driver=vfs
 """
+SERVER = f"/usr/bin/python3 {PLACE}/http-server.py node1"
+# Units in which the server's program is listening: whether the unit is the server, and its settings.
+HOLDING = {
+    "wrapped": (True, f"ExecStart=/bin/sh -c '{SERVER} | cat'"),
+    "forking": (True, f"Type=forking\nExecStart=/bin/sh -c '{SERVER} &'"),
+    "supervisor-of-two": (False, f"ExecStart=/bin/sh -c '{SERVER} & python3 -c \"import signal; signal.pause()\" & wait'"),
+    "left-behind": (False, f"ExecStart=/bin/sh -c '({SERVER} &); exec python3 -c \"import signal; signal.pause()\"'"),
+    "in-a-session": (False, f"Slice=user-1000.slice\nExecStart={SERVER}"),
+}
 
 
 def installed(lab, files, sudo):
@@ -71,7 +84,7 @@ def installed(lab, files, sudo):
 
 
 @contextlib.contextmanager
-def services(lab, node, engine=None, sudo=None):
+def services(lab, node, engine=None, sudo=None, container=("--name=web", "--network=host")):
     """Runs a systemd on the node, with its HTTP servers as a unit, or in a container of this engine. Yields the folder with their files."""
     units, files = lab.empty_folder(), lab.empty_folder()
     write(f"{units}/lab-docker.service" if engine else f"{units}/web.service", DOCKER if engine else WEB)
@@ -97,7 +110,7 @@ def services(lab, node, engine=None, sudo=None):
             until(f"sshd on {node}", 60, lambda: lab.run("jump", *on(node, "true")).returncode == 0)
             if engine:
                 until(f"{engine} on {node}", 60, lambda: lab.run("jump", *on(node, engine, "info")).returncode == 0)
-                lab.out("jump", *on(node, "sh", f"{PLACE}/container", engine))
+                lab.out("jump", *on(node, "sh", f"{PLACE}/container", engine, *container))
             lab.wait(*(f"server web/{node} UP on {each}" for each in NODES))
             yield files
     finally:
@@ -200,6 +213,107 @@ def who_may_not_restart_a_service_keeps_its_server_in_use(lab):
             rules.write(f"{USER} ALL = (root) NOPASSWD: {commands}\n")
         done = holter(lab, *restart, nodes=["node1"], user=f"{USER}@")
         assert done.returncode == 0, done.stdout + done.stderr
+
+
+def preview(lab):
+    """What holter says to a restart of web/node1, and whether it would go ahead."""
+    done = holter(lab, "do", "service-restart", "web/node1", "--preview", nodes=["node1"])
+    return done.stdout + done.stderr, done.returncode == 0
+
+
+def forget_owners(lab):
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink(f"{lab.scratch}/state/holter/services-local")
+
+
+def start_unit(lab, name, settings):
+    """Starts a new unit on node1, and waits until the server's port is open."""
+    script = f"cat >/run/systemd/system/{name}.service <<'END'\n[Service]\n{settings}\nEND\nsystemctl daemon-reload; systemctl start {name}"
+    lab.out("jump", *on("node1", script))
+    until(f"{name} to listen", 60, lambda: lab.out("node1", "ss", "-ltnH", "sport = :8080"))
+
+
+@contextlib.contextmanager
+def stopped_resource(lab, agent, parameters=""):
+    """The resource "elsewhere", which Pacemaker neither probes nor starts: the lab's Pacemaker runs outside of the systemd."""
+    resources = f'<primitive id="elsewhere" {agent}><instance_attributes id="elsewhere-parameters">{parameters}</instance_attributes></primitive>'
+    ban = ('<rsc_location id="elsewhere-ban" rsc="elsewhere" resource-discovery="never"><rule id="elsewhere-rule" score="-INFINITY">'
+           '<expression id="elsewhere-all" attribute="#uname" operation="defined"/></rule></rsc_location>')
+    lab.out("node1", "cibadmin", "--modify", "--allow-create", "--scope=configuration",
+            f"--xml-text=<configuration><resources>{resources}</resources><constraints>{ban}</constraints></configuration>")
+    try:
+        yield
+    finally:
+        lab.out("node1", "cibadmin", "--delete-all", "--force", "--xpath=//*[@id='elsewhere' or @id='elsewhere-ban']")
+
+
+@test
+def only_a_unit_that_is_the_server_is_restarted(lab):
+    forget_owners(lab)
+    with services(lab, "node1"):
+        assert preview(lab)[1]
+        lab.out("jump", *on("node1", "ln -s web.service /etc/systemd/system/shop.service; systemctl daemon-reload"))
+        with stopped_resource(lab, 'class="systemd" type="shop"'):
+            text, allowed = preview(lab)
+            assert not allowed and "Pacemaker manages" in text and "elsewhere" in text, text
+            job = holter(lab, "job", "restart", "web", "node1", "--preview", nodes=["node1"])
+            assert job.returncode != 0 and "Pacemaker manages" in job.stderr, job.stdout + job.stderr
+        lab.out("jump", *on("node1", "systemctl", "stop", "web"))
+        start_unit(lab, "intruder", f"ExecStart={SERVER}")
+        text, allowed = preview(lab)
+        assert not allowed and "intruder.service is listening on node1 instead of web.service" in text, text
+        lab.out("jump", *on("node1", "systemctl", "stop", "intruder"))
+        for name, (is_server, settings) in HOLDING.items():
+            forget_owners(lab)
+            start_unit(lab, name, settings)
+            text, allowed = preview(lab)
+            assert allowed == is_server and f"{'restart --' if is_server else 'runs in'} {name}.service" in text, text
+            lab.out("jump", *on("node1", "systemctl", "stop", name))
+    forget_owners(lab)
+
+
+@test
+def a_reader_gets_no_journal_by_naming_a_unit_or_container(lab):
+    with services(lab, "node1"):
+        lab.out("jump", *on("node1", "printf 'MESSAGE=ERROR the secret\\nCONTAINER_NAME=payroll\\n' | logger --journald"))
+        start_unit(lab, "payroll", "ExecStart=/bin/sh -c 'echo ERROR the secret; exec sleep infinity'")
+        for names in ("unit=payroll.service", "container=payroll", "unit=tripleo_none.service container=payroll",
+                      "unit=tripleo_payroll.service container=payroll"):
+            ask = f"/usr/libexec/holter/holter-service-ask '127.0.0.1:1 {names} lines=yes'"
+            until("root to get the journal", 30, lambda ask=ask: "the secret" in lab.out("jump", *on("node1", ask)))
+            assert "the secret" not in lab.out("jump", *on("node1", f"SUDO_UID=1000 {ask}")), names
+
+
+def restart_published(lab, engine, *network):
+    """Restarts a container that publishes the server's port, unless Pacemaker has it as a resource."""
+    if lab.run("node1", "sh", "-c", f"command -v {'dockerd' if engine == 'docker' else engine}").returncode != 0:
+        raise Skip(f"{engine} is not installed")
+    forget_owners(lab)
+    with services(lab, "node1", engine, container=("--name=shop-web-1", "--publish=8080:8080", *network)):
+        started = on("node1", engine, "inspect", "--format={{.State.Pid}}", "shop-web-1")
+        before = lab.out("jump", *started)
+        with stopped_resource(lab, f'class="ocf" provider="heartbeat" type="{engine}"', '<nvpair id="elsewhere-name" name="name" value="shop-web-1"/>'):
+            text, allowed = preview(lab)
+            assert not allowed and "Pacemaker manages" in text and "elsewhere" in text, text
+        done = holter(lab, "do", "service-restart", "web/node1", "--yes=node1", nodes=["node1"])
+        assert done.returncode == 0 and f"{engine} restart -- shop-web-1" in done.stdout + done.stderr, done.stdout + done.stderr
+        assert lab.out("jump", *started) not in (before, "0\n")
+        # Once a unit runs the container, that unit is the server.
+        lab.out("jump", *on("node1", engine, "stop", "shop-web-1"))
+        start_unit(lab, "storefront", f"ExecStart={engine} start --attach shop-web-1")
+        until("a restart of the unit", 60, lambda: "systemctl restart -- storefront.service" in preview(lab)[0])
+    forget_owners(lab)
+
+
+@test
+def a_port_that_docker_publishes_leads_to_its_container(lab):
+    restart_published(lab, "docker")
+
+
+@test
+def a_port_that_podman_publishes_leads_to_its_container(lab):
+    # Its bridge would need to change kernel settings, which are read-only in the lab.
+    restart_published(lab, "podman", "--network=slirp4netns")
 
 
 def restart_in_turn(lab, **more):

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/published_ports.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "helpers/output_read.h"
+
+/* Media servers publish thousands of ports in one range. */
+#define PUBLISHED_RANGE_MAX 256
+
+/* Parses "0.0.0.0:8080->80/tcp", ":::8080->80/tcp" or "[::]:8080-8081->80-81/tcp". A port that is only exposed has no arrow. */
+static void published_ports_add(char *mapping, const char *container, struct arena *arena,
+				struct vec *out)
+{
+	char *arrow = strstr(mapping, "->");
+	if (arrow == NULL || strstr(arrow, "/tcp") == NULL)
+		return;
+	*arrow = '\0';
+	char *range = strrchr(mapping, ':');
+	if (range == NULL)
+		return;
+	*range++ = '\0';
+	int64_t first;
+	if (!num_i64(strsep(&range, "-"), 1, UINT16_MAX, &first))
+		return;
+	int64_t last = first;
+	if (range != NULL && !num_i64(range, first, UINT16_MAX, &last))
+		return;
+	bool bare_ipv6 = mapping[0] != '[' && strchr(mapping, ':') != NULL;
+	const char *host = bare_ipv6 ? arena_printf(arena, "[%s]", mapping) : mapping;
+	for (int64_t port = first; port <= last && port - first < PUBLISHED_RANGE_MAX; port++) {
+		struct published_port *published = vec_add(out, sizeof(*published));
+		published->address = arena_printf(arena, "%s:%" PRId64, host, port);
+		published->container = container;
+	}
+}
+
+void published_ports_list(const char *engine, struct arena *arena, struct vec *out)
+{
+	const char *const argv[] = { engine, "ps", "--format={{.Names}} {{.Ports}}", NULL };
+	char *text = output_run_text(arena, argv);
+	for (char *line; (line = output_next_line(&text)) != NULL;) {
+		const char *container = strsep(&line, " ");
+		/* A pod's ports are listed for each of its containers, including the one that only keeps its namespaces. */
+		const char *last_part = strrchr(container, '-');
+		if (last_part != NULL && strcmp(last_part, "-infra") == 0)
+			continue;
+		for (char *mapping; (mapping = strsep(&line, ", ")) != NULL;)
+			published_ports_add(mapping, container, arena, out);
+	}
+}

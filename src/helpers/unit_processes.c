@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/unit_processes.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "helpers/output_read.h"
+
+/* A program that starts later than this after the unit's first process was not started by the unit's own start. */
+#define UNIT_START_S 120
+
+#define UNIT_ANCESTORS 32
+
+/* Programs that wrap a server or carry its log, and have no purpose without it. */
+#define UNIT_WRAPPERS \
+	"sh|bash|dash|ksh|su|runuser|sudo|(sd-pam)|tini|dumb-init|mysqld_safe|mariadbd-safe|" \
+	"logger|" \
+	"tee|cat|sleep|rotatelogs|cronolog|systemd-cat"
+
+struct unit_process {
+	int64_t pid;
+	int64_t parent;
+	int64_t started; /* clock ticks since boot */
+	const char *name;
+	const char *program; /* the name, or for an interpreter its command line */
+	bool listens;
+};
+
+static char *unit_processes_read_file(int64_t pid, const char *file, struct arena *arena)
+{
+	return output_read_text(arena, arena_printf(arena, "/proc/%" PRId64 "/%s", pid, file));
+}
+
+/* Parses /proc/PID/stat: "PID (NAME) STATE PARENT …", with the start time in field 22. False if the process is gone or hidden. */
+static bool unit_processes_read_one(int64_t pid, struct arena *arena, struct unit_process *out)
+{
+	char *stat = unit_processes_read_file(pid, "stat", arena);
+	const char *open = strchr(stat, '(');
+	char *rest = strrchr(stat, ')');
+	if (open == NULL || rest == NULL || rest[1] != ' ')
+		return false;
+	*rest = '\0';
+	rest += 2;
+	*out = (struct unit_process){ .pid = pid, .name = open + 1, .program = open + 1 };
+	for (int field = 3; field <= 22 && rest != NULL; field++) {
+		const char *value = strsep(&rest, " ");
+		if (field == 4)
+			num_i64(value, 0, INT64_MAX, &out->parent);
+		else if (field == 22)
+			num_i64(value, 0, INT64_MAX, &out->started);
+	}
+	if (text_has_prefix_of("python|perl|ruby|node|java", out->name))
+		out->program = unit_processes_read_file(pid, "cmdline", arena);
+	return true;
+}
+
+static int unit_processes_compare(const void *a, const void *b)
+{
+	const struct unit_process *x = a;
+	const struct unit_process *y = b;
+	return (x->pid > y->pid) - (x->pid < y->pid);
+}
+
+/* Reads the processes into `out`, sorted by ID. */
+static void unit_processes_read(char *pids, struct arena *arena, struct vec *out)
+{
+	for (const char *line; (line = output_next_line(&pids)) != NULL;) {
+		struct unit_process process;
+		int64_t pid;
+		if (num_i64(line, 1, INT32_MAX, &pid) &&
+		    unit_processes_read_one(pid, arena, &process))
+			VEC_PUSH(out, struct unit_process, process);
+	}
+	if (out->count > 0)
+		qsort(out->items, out->count, sizeof(struct unit_process), unit_processes_compare);
+}
+
+static const struct unit_process *unit_processes_find(const struct vec *all, int64_t pid)
+{
+	const struct unit_process key = { .pid = pid };
+	return bsearch(&key, all->items, all->count, sizeof(key), unit_processes_compare);
+}
+
+/* Only root and the process's own user can see its open files. */
+static bool unit_processes_has_socket(int64_t pid, const char *inode)
+{
+	char path[64];
+	char wanted[64];
+	bool found = false;
+	snprintf(path, sizeof(path), "/proc/%" PRId64 "/fd", pid);
+	snprintf(wanted, sizeof(wanted), "socket:[%s]", text_or(inode, ""));
+	DIR *files = opendir(path);
+	if (files == NULL)
+		return false;
+	for (const struct dirent *entry; !found && (entry = readdir(files)) != NULL;) {
+		char target[sizeof(wanted)];
+		ssize_t len = readlinkat(dirfd(files), entry->d_name, target, sizeof(target) - 1);
+		target[len < 0 ? 0 : len] = '\0';
+		found = strcmp(target, wanted) == 0;
+	}
+	closedir(files);
+	return found;
+}
+
+/* Marks the processes with the socket, and returns the oldest one, or NULL. */
+static const struct unit_process *unit_processes_find_listener(struct vec *all, const char *inode)
+{
+	const struct unit_process *oldest = NULL;
+	VEC_FOREACH (struct unit_process, process, all) {
+		process->listens = unit_processes_has_socket(process->pid, inode);
+		if (process->listens && (oldest == NULL || process->started < oldest->started))
+			oldest = process;
+	}
+	return oldest;
+}
+
+static bool unit_processes_descends(const struct vec *all, const struct unit_process *process,
+				    int64_t ancestor)
+{
+	for (int i = 0; i < UNIT_ANCESTORS && process != NULL; i++) {
+		if (process->pid == ancestor || process->parent == ancestor)
+			return true;
+		process = unit_processes_find(all, process->parent);
+	}
+	return false;
+}
+
+static bool unit_processes_is_wrapper(const struct unit_process *process)
+{
+	return text_is_choice(UNIT_WRAPPERS, process->name);
+}
+
+/* Whether all processes but wrappers run the same program. */
+static bool unit_processes_are_one_program(const struct vec *all)
+{
+	const char *program = NULL;
+	VEC_FOREACH (const struct unit_process, process, all) {
+		if (unit_processes_is_wrapper(process))
+			continue;
+		if (program != NULL && strcmp(program, process->program) != 0)
+			return false;
+		program = process->program;
+	}
+	return true;
+}
+
+/* Whether the unit runs nothing but the listener, its workers and children, and what started it together with the unit. */
+static bool unit_processes_serve_only(const struct vec *all, const struct unit_process *listener)
+{
+	int64_t start_ticks = UNIT_START_S * (int64_t)sysconf(_SC_CLK_TCK);
+	VEC_FOREACH (const struct unit_process, process, all) {
+		if (process->listens || unit_processes_is_wrapper(process) ||
+		    strcmp(process->program, listener->program) == 0 ||
+		    unit_processes_descends(all, process, listener->pid))
+			continue;
+		if (!unit_processes_descends(all, listener, process->pid) ||
+		    listener->started - process->started > start_ticks)
+			return false;
+	}
+	return true;
+}
+
+static enum holder unit_processes_decide(const char *unit, struct vec *all, const char *inode,
+					 struct arena *arena)
+{
+	const struct unit_process *first = all->items;
+	if (all->count == 1)
+		return holder_of_program(first->name);
+	int64_t main_pid = unit_processes_main(unit, arena);
+	const struct unit_process *leader = unit_processes_find(all, main_pid);
+	if (leader != NULL && holder_of_program(leader->name) != HOLDER_NONE)
+		return holder_of_program(leader->name);
+	if (leader != NULL && unit_processes_has_socket(main_pid, inode))
+		return HOLDER_NONE;
+	VEC_FOREACH (const struct unit_process, process, all) {
+		if (holder_of_program(process->name) != HOLDER_NONE)
+			return holder_of_program(process->name);
+	}
+	const struct unit_process *listener = unit_processes_find_listener(all, inode);
+	if (listener == NULL)
+		return unit_processes_are_one_program(all) ? HOLDER_NONE : HOLDER_UNKNOWN;
+	/* A unit made from an init script has no main process. */
+	if (main_pid != 0 && !unit_processes_descends(all, listener, main_pid))
+		return HOLDER_LAUNCHER;
+	return unit_processes_serve_only(all, listener) ? HOLDER_NONE : HOLDER_LAUNCHER;
+}
+
+enum holder unit_processes_judge(const char *unit, char *pids, const char *inode,
+				 struct arena *arena)
+{
+	struct vec all = { 0 };
+	if (*pids == '\0')
+		return HOLDER_NONE;
+	unit_processes_read(pids, arena, &all);
+	/* The mount option hidepid hides them from users. */
+	enum holder holder =
+		all.count == 0 ? HOLDER_UNKNOWN : unit_processes_decide(unit, &all, inode, arena);
+	vec_done(&all);
+	return holder;
+}
+
+const char *unit_processes_find_resource(char *pids, const char *inode, struct arena *arena)
+{
+	static const char variable[] = "OCF_RESOURCE_INSTANCE=";
+	struct vec all = { 0 };
+	const char *resource = NULL;
+	unit_processes_read(pids, arena, &all);
+	const struct unit_process *listener = unit_processes_find_listener(&all, inode);
+	/* The variables end with NUL bytes, which are SUB here. */
+	char *rest =
+		listener == NULL ? NULL : unit_processes_read_file(listener->pid, "environ", arena);
+	for (const char *entry; resource == NULL && (entry = strsep(&rest, "\032")) != NULL;) {
+		if (text_has_prefix(entry, variable) && strpbrk(entry, " \n") == NULL)
+			resource = entry + strlen(variable);
+	}
+	vec_done(&all);
+	return resource;
+}
+
+int64_t unit_processes_main(const char *unit, struct arena *arena)
+{
+	const char *const argv[] = { "systemctl", "show", "--property=MainPID", "--", unit, NULL };
+	int64_t pid = 0;
+	num_i64(text_or(output_find_value(arena, output_run_text(arena, argv), "MainPID="), ""), 0,
+		INT32_MAX, &pid);
+	return pid;
+}
