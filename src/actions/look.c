@@ -14,7 +14,6 @@
 #include "collectors/ask.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
-#include "engine/hosts.h"
 #include "io/io.h"
 
 #define TIMEOUT_MS ((int64_t)30000)
@@ -63,9 +62,10 @@ static bool look_make_request(struct look *look, const char *node, const char *c
 	if (!ask_tool(source, argv, look->arena, &look->request, err))
 		return false;
 	look->request.host = source->host;
+	look->request.gate = engine_gate(look->options.engine);
 	if (node != NULL) {
 		look->request.argv = argv;
-		look->request.host = arena_strdup(look->arena, hosts_of_node(source, node));
+		look->request.node = arena_strdup(look->arena, node);
 	}
 	look->request.timeout_ms = TIMEOUT_MS;
 	look->request.max_bytes = OUTPUT_MAX;

@@ -6,13 +6,14 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/host.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
-#include "engine/hosts.h"
+#include "engine/node_hosts.h"
 #include "engine/simulation.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
@@ -28,12 +29,20 @@ static bool is_saved(const struct source *source)
 	return source != NULL && (source->kind == SOURCE_FILE || source->kind == SOURCE_CIB);
 }
 
+static bool request_is_source_node(const struct source *source, const char *node)
+{
+	const char *host;
+	if (source->kind == SOURCE_LOCAL && host_is_here(node))
+		return true;
+	return node_hosts_find(source->gate, node, &host) && same_or_none(host, source->host);
+}
+
 bool action_ends_reading(const struct plan *plan, const struct source *source)
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
 		if (step->trial == TRIAL_LEAVE && source->host_count <= 1 &&
-		    same_or_none(hosts_of_node(source, step->trial_node), source->host))
+		    request_is_source_node(source, step->trial_node))
 			return true;
 	}
 	return false;
@@ -46,19 +55,31 @@ static bool request_is_for_node(const struct step *step)
 	       strcmp(step->argv[0], "ssh") == 0;
 }
 
-bool action_request(const struct step *step, const struct source *source, bool killable,
-		    struct arena *arena, struct request *out, struct error *err)
+const char *action_node(const struct step *step)
+{
+	if (request_is_for_node(step))
+		return step->argv[1];
+	return step->kind == STEP_TOOL && step->from_here && step->host != NULL ? step->trial_node
+										: NULL;
+}
+
+bool action_request(const struct step *step, const struct source *source, struct io_gate *gate,
+		    bool killable, struct arena *arena, struct request *out, struct error *err)
 {
 	bool tool = step->kind == STEP_TOOL;
 	/* HAProxy answers a line at once, or hangs. */
 	killable = killable || !tool || step->silent != NULL;
 	bool here = tool && step->from_here && !is_saved(source);
+	if (here && step->host != NULL && action_node(step) == NULL)
+		return error_set(err, "the step for host %s names no node", step->host);
 	if (source == NULL && !here)
 		return error_set(err, "nothing is known about %s",
 				 tool ? "Pacemaker" : step->instance);
 	*out = (struct request){
 		.effect = EFFECT_ACT,
-		.host = here ? step->host : source->host,
+		.host = here ? NULL : source->host,
+		.node = action_node(step),
+		.gate = tool ? gate : NULL,
 		.timeout_ms = killable ? RUN_DEADLINE_MS : FOREVER_MS,
 		.max_bytes = ANSWER_MAX,
 	};
@@ -70,10 +91,8 @@ bool action_request(const struct step *step, const struct source *source, bool k
 				    ? step->argv
 				    : ask_with_rights(source, step->argv, arena);
 		out->outlives = !killable;
-		if (request_is_for_node(step)) {
-			out->host = hosts_of_node(source, step->argv[1]);
+		if (request_is_for_node(step))
 			out->argv = ask_with_rights(source, step->argv + 2, arena);
-		}
 		return true;
 	}
 	if (!tool && ask_is_socket(source)) {
@@ -105,8 +124,8 @@ static bool is_step_possible(const struct step *step, const struct engine *engin
 		return true;
 	struct request request;
 	struct arena *arena = arena_new();
-	bool possible =
-		action_request(step, action_source(step, engine), false, arena, &request, err);
+	bool possible = action_request(step, action_source(step, engine), engine_gate(engine),
+				       false, arena, &request, err);
 	arena_free(arena);
 	return possible;
 }

@@ -20,9 +20,12 @@ struct simulation;
 #define RUN_DEADLINE_MS ((int64_t)30000)
 
 /* The request of a step (TOOL or SOCKET) to the cluster's source, NULL where there is none; what is `killable` is ended at
- * its deadline. Strings live in `arena` or in the step. False with `err` where nothing can be done there. */
-bool action_request(const struct step *step, const struct source *source, bool killable,
-		    struct arena *arena, struct request *out, struct error *err);
+ * its deadline. `gate` is the cluster's. Strings live in `arena` or in the step. False with `err` where nothing can be done there. */
+bool action_request(const struct step *step, const struct source *source, struct io_gate *gate,
+		    bool killable, struct arena *arena, struct request *out, struct error *err);
+
+/* The node on which a step runs its command, or NULL if it runs here or where Pacemaker is queried. */
+const char *action_node(const struct step *step);
 
 /* Whether a plan stops Pacemaker where its status is read: then nothing here tells what comes of it. */
 bool action_ends_reading(const struct plan *plan, const struct source *source);

@@ -9,6 +9,7 @@
 
 #include "actions/audit.h"
 #include "actions/journal.h"
+#include "actions/preflight.h"
 #include "actions/request.h"
 #include "actions/verify.h"
 #include "base/arena.h"
@@ -45,6 +46,7 @@ struct action_run {
 	int64_t acted_mono_ms;
 	int64_t begun_ms; /* monotonic */
 	int64_t begun_wall_ms;
+	struct preflight *preflight; /* NULL: a simulation has no hosts */
 	struct verification *verification; /* of a wait or of the outcome, or NULL */
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
 	/* the things that omitted steps would have removed, and why they stay; or NULL */
@@ -435,8 +437,8 @@ static bool run_start_step(struct action_run *run, const struct step *step, stru
 	static const struct io_callbacks callbacks = { .done = run_tool_done };
 	char shown[2048];
 	const struct source *source = action_source(step, run->options.engine);
-	if (!action_request(step, source, run->options.plan->command->killable, run->arena,
-			    &run->request, err)) {
+	if (!action_request(step, source, engine_gate(run->options.engine),
+			    run->options.plan->command->killable, run->arena, &run->request, err)) {
 		if (step->go_on)
 			run_miss_step(run, RUN_FAILED, err->text);
 		return step->go_on;
@@ -672,6 +674,15 @@ static void run_start(void *data)
 		run_finish(run, RUN_REFUSED, err.text);
 }
 
+static void run_preflight_done(void *user, const struct error *err)
+{
+	struct action_run *run = user;
+	if (err != NULL)
+		run_finish(run, RUN_REFUSED, err->text);
+	else
+		run_start(run);
+}
+
 struct action_run *action_run_new(const struct action_options *options)
 {
 	struct action_run *run = xcalloc(1, sizeof(*run));
@@ -683,7 +694,16 @@ struct action_run *action_run_new(const struct action_options *options)
 	run->acted_ms = run->id;
 	run->acted_mono_ms = run->begun_ms;
 	run->held = -1;
-	run_set_timer(run, 0, run_start);
+	if (options->simulation != NULL)
+		run_set_timer(run, 0, run_start);
+	else
+		run->preflight = preflight_new(&(struct preflight_options){
+			.io = options->io,
+			.engine = options->engine,
+			.plan = options->plan,
+			.done = run_preflight_done,
+			.user = run,
+		});
 	return run;
 }
 
@@ -747,6 +767,7 @@ void action_run_free(struct action_run *run)
 	if (run == NULL)
 		return;
 	timer_stop(&run->timer);
+	preflight_free(run->preflight);
 	verify_free(run->verification);
 	would_move_free(run->would_move);
 	io_cancel(run->job);

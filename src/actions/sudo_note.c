@@ -6,6 +6,7 @@
 #include "actions/request.h"
 #include "base/arena.h"
 #include "base/same.h"
+#include "engine/engine.h"
 #include "rights/rights.h"
 
 /* Returns the program that a step runs through sudo without a role that allows it, or NULL. */
@@ -15,7 +16,8 @@ static const char *sudo_note_uncovered(const struct step *step, const struct eng
 	struct request request;
 	struct error err;
 	if (step->kind != STEP_TOOL ||
-	    !action_request(step, action_source(step, engine), false, arena, &request, &err))
+	    !action_request(step, action_source(step, engine), engine_gate(engine), false, arena,
+			    &request, &err))
 		return NULL;
 	const char *const *argv = request.argv;
 	if (!same_text(argv[0], "sudo") || !same_text(argv[1], "-n"))

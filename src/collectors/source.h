@@ -13,6 +13,7 @@
 
 struct arena;
 struct fenced;
+struct io_gate;
 struct zone;
 
 enum source_kind {
@@ -42,6 +43,9 @@ struct source {
 		*hosts; /* SSH: "[USER@]HOST" each, in the order in which they are tried */
 	size_t host_count;
 	const char *host; /* SSH: the one that is asked now */
+	const char *node; /* SSH: the node that `host` must be; NULL: any of the cluster */
+	struct io_gate *
+		gate; /* of the cluster (engine/node_hosts.h), for each request to `host` or a node; or NULL */
 	const char *const *argv; /* EXEC: its words, NULL-terminated; otherwise NULL */
 	const char
 		*helper; /* LOCAL, SSH and UNIX: path of the helper, or its bare name: look for it;

@@ -26,6 +26,7 @@
 #include "engine/certificates.h"
 #include "engine/fleet.h"
 #include "engine/list.h"
+#include "engine/node_hosts.h"
 #include "files/private_folder.h"
 #include "io/main_loop.h"
 #include "model/haproxy.h"
@@ -181,6 +182,7 @@ struct gathering {
 	struct main_loop loop;
 	struct arena *arena;
 	enum collect_wish wish;
+	struct io_gate *gate;
 	struct question *questions;
 	size_t count;
 	size_t open;
@@ -363,6 +365,7 @@ static void collect_add_host(struct gathering *run, const char *host, const char
 		question->request = request_in_background(collect_command(run, what),
 							  run->timeout_ms, ANSWER_MAX);
 		question->request.host = host;
+		question->request.gate = run->gate;
 	}
 }
 
@@ -381,6 +384,8 @@ static void collect_start_hosts(struct gathering *run, const struct cluster_sett
 	char name[256] = "";
 	gethostname(name, sizeof(name) - 1);
 	run->sudo = source->sudo;
+	run->gate = node_hosts_new(run->loop.io, cluster, false);
+	node_hosts_follow(run->gate, source);
 	size_t hosts = 1 + source->host_count + cluster->host_count;
 	run->questions = xcalloc(hosts * WHAT_COUNT, sizeof(*run->questions));
 	/* Actions are recorded on the machine where holter ran. */
@@ -549,6 +554,7 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 		qb_loop_run(run.loop.qb);
 	struct past *past = collect_end(&run);
 	fleet_free(run.fleet);
+	node_hosts_free(run.gate);
 	main_loop_done(&run.loop);
 	folder_free(folder);
 	arena_free(run.arena);

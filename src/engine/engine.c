@@ -20,6 +20,7 @@
 #include "engine/joiner.h"
 #include "engine/list.h"
 #include "engine/logged_reasons.h"
+#include "engine/node_hosts.h"
 #include "engine/poller.h"
 #include "following/follower.h"
 #include "io/timer.h"
@@ -233,13 +234,19 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 	}
 }
 
-static struct poller *engine_add_poller(struct engine *engine, const struct discovered *item)
+static struct poller *engine_add_poller(struct engine *engine, const struct discovered *found)
 {
+	struct discovered gated = *found;
+	const struct discovered *item = &gated;
+	/* A HAProxy need not run on a node. A single reading takes the first host that responds, and so has no cluster to leave. */
+	if (found->source.section != SECTION_HAPROXY && !engine->options.once)
+		gated.source.gate = engine->poller_options.gate;
 	bool asked_more = !item->expected && !engine_is_tapped(engine);
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
 		cib_poller_init(&engine->cib, &item->source, &engine->poller_options);
 	struct poller *poller = poller_new(item, &engine->poller_options);
 	const size_t index = engine->pollers.count;
+	node_hosts_follow(engine->poller_options.gate, poller_get_source(poller));
 	if (!engine_is_tapped(engine)) {
 		haproxy_asked_add(engine->server_states, index, &item->source);
 		certificate_ends_add(engine->certificate_ends, index, &item->source);
@@ -355,6 +362,7 @@ struct engine *engine_new(qb_loop_t *loop, struct io *io, const struct cluster_s
 	engine->poller_options = (struct poller_options){
 		.loop = loop,
 		.io = io,
+		.gate = node_hosts_new(io, cluster, !options->once),
 		.interval_ms = options->interval_ms,
 		.timeout_ms = options->timeout_ms,
 		.once = options->once,
@@ -392,6 +400,7 @@ void engine_free(struct engine *engine)
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_free(engine_poller(engine, i));
+	node_hosts_free(engine->poller_options.gate);
 	timer_stop(&engine->publish_timer);
 	earlier_events_free(engine->earlier);
 	logged_reasons_free(engine->reasons);
@@ -738,6 +747,11 @@ const struct source *engine_source(const struct engine *engine, enum section_kin
 bool engine_is_read_only(const struct engine *engine)
 {
 	return !io_may_act(engine->poller_options.io, engine->io_cluster);
+}
+
+struct io_gate *engine_gate(const struct engine *engine)
+{
+	return engine->poller_options.gate;
 }
 
 unsigned engine_io_cluster(const struct engine *engine)

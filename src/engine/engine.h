@@ -97,8 +97,8 @@ bool engine_is_settled(const struct engine *engine);
  * engine_refresh(), and the newest snapshot has what it said. */
 bool engine_has_server_states(const struct engine *engine);
 
-/* A command is about what serves this server or backend, as a person names it; "": any. Its nodes are asked what that is, and those
- * without a host in the configuration over ssh by their names. The word is borrowed. */
+/* A command is about what serves this server or backend, as a person names it; "": any. Its nodes are asked what that is, also
+ * those without a host in the configuration, if the host of their name proves to be them. The word is borrowed. */
 void engine_want_service(struct engine *engine, const char *word);
 
 /* True where each node that a command on a service needs to know of has said what serves there, or failed to. */
@@ -129,6 +129,9 @@ const struct source *engine_source(const struct engine *engine, enum section_kin
 
 /* Whether src/io refuses to act on the cluster: its section forbids it, or the process acts on none. */
 bool engine_is_read_only(const struct engine *engine);
+
+/* The gate of a request for one of the cluster's nodes (request.gate). */
+struct io_gate *engine_gate(const struct engine *engine);
 
 /* What a request that acts on the cluster says of it (request.cluster). */
 unsigned engine_io_cluster(const struct engine *engine);

@@ -217,6 +217,8 @@ struct fetch *fetch_begin(struct io *io, const struct source *source, int64_t ti
 		if (fetch->requests[i].max_bytes == 0)
 			fetch->requests[i].max_bytes = collector->max_bytes;
 		fetch->requests[i].host = source->host;
+		fetch->requests[i].node = source->node;
+		fetch->requests[i].gate = source->gate;
 		fetch->requests[i].nice += nice;
 	}
 	if (fetch->request_count == 0 || !start_request(fetch, err)) {

@@ -61,12 +61,3 @@ size_t hosts_earlier(const struct hosts *hosts, const struct source *source,
 	}
 	return hosts->at;
 }
-
-const char *hosts_of_node(const struct source *source, const char *node)
-{
-	for (size_t i = 0; source != NULL && i < source->host_count; i++) {
-		if (strcmp(host_name(source->hosts[i]), node) == 0)
-			return source->hosts[i];
-	}
-	return source != NULL && source->kind == SOURCE_LOCAL && host_is_here(node) ? NULL : node;
-}

@@ -35,7 +35,3 @@ size_t hosts_earlier(const struct hosts *hosts, const struct source *source,
 
 /* Begins a new round: one has answered, or all have failed. */
 void hosts_begin_round(struct hosts *hosts);
-
-/* Returns how ssh reaches a node: as the source of Pacemaker's status names it, else by its name, which is borrowed; NULL: it is this
- * host. `source` can be NULL. */
-const char *hosts_of_node(const struct source *source, const char *node);

@@ -146,7 +146,8 @@ static void notifier_start(struct notifier *notifier)
 	notifier->request = (struct request){ .kind = REQUEST_STREAM,
 					      .effect = EFFECT_READ,
 					      .max_bytes = FRAME_MAX_LEN,
-					      .host = source->host };
+					      .host = source->host,
+					      .gate = source->gate };
 	notifier->collector->watch(source, notifier->arena, &notifier->request);
 	notifier->heard_mono_ms = clock_mono_ms();
 	notifier->job = io_start(notifier->io, &notifier->request, &callbacks, notifier, &err);

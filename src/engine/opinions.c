@@ -85,6 +85,7 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 			.hosts = &opinions->hosts[i],
 			.host_count = 1,
 			.host = opinions->hosts[i],
+			.gate = options->gate,
 			.sudo = cluster->pacemaker.sudo,
 		};
 		opinions_add_poller(opinions, &source, &own);

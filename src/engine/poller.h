@@ -27,6 +27,7 @@ struct poller;
 struct poller_options {
 	qb_loop_t *loop;
 	struct io *io;
+	struct io_gate *gate; /* for the sources that follow-up questions make for nodes */
 	int64_t interval_ms; /* or -1 for the collector's */
 	int64_t timeout_ms; /* -1: 4 times the last or last full reading, from 10 s to 120 s */
 	bool once;

@@ -100,6 +100,7 @@ static void questions_item_init(struct questions *questions, struct item *item,
 		what.source.hosts = item->hosts;
 		what.source.host_count = 1;
 		what.source.host = item->host;
+		what.source.gate = questions->asker.polling.gate;
 	}
 	if (need->kind == SECTION_SERVICES) {
 		what.source.helper = SERVICES_HELPER;

@@ -19,6 +19,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "collectors/collector.h"
+#include "engine/node_hosts.h"
 #include "io/timer.h"
 #include "model/cluster.h"
 #include "services/services.h"
@@ -100,7 +101,8 @@ static const char *services_find_among(const char *const *hosts, size_t count, c
 	return NULL;
 }
 
-/* Finds the ssh host for a node; NULL: this host. False if the configuration names none: in the background holter logs in nowhere else. */
+/* Finds the likely ssh host for a node; NULL: this host. The gate has the last word. False if the configuration names none: in the
+ * background holter logs in nowhere else. */
 static bool services_find_host(const struct services_asked *asked, const char *node,
 			       const char **host)
 {
@@ -108,6 +110,8 @@ static bool services_find_host(const struct services_asked *asked, const char *n
 	struct utsname here;
 	*host = NULL;
 	if (c->services != NULL)
+		return true;
+	if (node_hosts_find(asked->asker.polling.gate, node, host))
 		return true;
 	*host = services_find_among(c->pacemaker.hosts, c->pacemaker.host_count, node);
 	if (*host == NULL)
@@ -260,6 +264,8 @@ static void services_ask(struct services_asked *asked, struct services_node *nod
 			.hosts = node->hosts,
 			.host_count = here ? 0 : 1,
 			.host = here ? NULL : node->hosts[0],
+			.node = here || asked->options.all ? NULL : node->name,
+			.gate = asked->asker.polling.gate,
 			.helper = here ? asked->options.helper : SERVICES_HELPER,
 			.subject = node->subject,
 		},
@@ -303,6 +309,18 @@ static void services_ask_due(struct services_asked *asked, const struct cluster 
 	}
 }
 
+/* Replaces the likely host of a node with the one that has answered. */
+static void services_note_host(struct services_asked *asked, struct services_node *node)
+{
+	const char *host;
+	if (node->hosts == NULL || !node_hosts_find(asked->asker.polling.gate, node->name, &host) ||
+	    same_text(host, node->hosts[0]))
+		return;
+	const char **hosts = arena_array(asked->arena, 1, sizeof(*hosts));
+	hosts[0] = arena_strdup(asked->arena, host);
+	node->hosts = host == NULL ? NULL : hosts;
+}
+
 /* Takes the answers of all questions that have ended. Some may have failed at once. */
 static void services_take_answers(void *user)
 {
@@ -319,6 +337,7 @@ static void services_take_answers(void *user)
 			continue;
 		section_unref(node->section);
 		node->section = answer.section;
+		services_note_host(asked, node);
 		/* Answers from a folder are of no live cluster, and are not noted. */
 		if (asked->options.cluster->services == NULL)
 			service_notes_take(asked->notes, node->name, answer.section->data.services,
@@ -327,13 +346,14 @@ static void services_take_answers(void *user)
 	asked->asker.changed(asked->asker.user);
 }
 
-/* Makes a new list of nodes if those of the cluster have changed. */
+/* Makes a new list of nodes if those that can be asked have changed. */
 static void services_follow_nodes(struct services_asked *asked, const struct cluster *cluster)
 {
 	uint64_t key = 1;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->server_count > 0)
+		const char *host;
+		if (node->server_count > 0 && services_find_host(asked, node->name, &host))
 			key = hash_mix(key, hash_bytes(node->name, strlen(node->name)));
 	}
 	if (key == asked->key)

@@ -95,6 +95,8 @@ struct io_job *io_start(struct io *io, const struct request *request,
 	}
 	if ((unsigned)request->kind >= ARRAY_SIZE(kinds))
 		return error_null(err, "there is no kind %d of request", (int)request->kind);
+	if (request->node != NULL || (request->gate != NULL && request->host != NULL))
+		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	return io_job_begin(io, request->host != NULL ? &remote_kind : kinds[request->kind],
 			    request, callbacks, user, err);
 }
@@ -106,7 +108,12 @@ void io_cancel(struct io_job *job)
 
 bool io_host_is_up(const struct io *io, const char *host)
 {
-	return ssh_is_up(io, host);
+	return ssh_connection(io, host) != 0;
+}
+
+unsigned io_host_connection(const struct io *io, const char *host)
+{
+	return ssh_connection(io, host);
 }
 
 size_t io_pending(const struct io *io)

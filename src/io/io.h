@@ -61,6 +61,9 @@ void io_cancel(struct io_job *job);
 /* Whether there is a connection with this host now. */
 bool io_host_is_up(const struct io *io, const char *host);
 
+/* The number of that connection, which no later one with this host has; 0: there is none. */
+unsigned io_host_connection(const struct io *io, const char *host);
+
 /* Jobs and children that still run; a connection with a host is one. */
 size_t io_pending(const struct io *io);
 

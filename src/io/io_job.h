@@ -53,6 +53,8 @@ struct io_job {
 	const struct io_callbacks *callbacks;
 	void *user;
 	void *state; /* the transport's own */
+	struct request passed; /* the request with the host that its gate has chosen */
+	char passed_host[320];
 	struct remote *remote; /* NULL: it is for this host */
 	const struct remote_end *away; /* NULL: it is for this host */
 	struct bytes greeting; /* output before the request's mark */

@@ -40,8 +40,11 @@ void http_free(struct http *http);
  * process, however that ends, and the commands on the host end with it. */
 extern const struct job_kind remote_kind;
 
-/* Whether there is a connection with this host now. */
-bool ssh_is_up(const struct io *io, const char *host);
+/* Requests that wait for their gate, and then go on as one of the other kinds. */
+extern const struct job_kind gate_kind;
+
+/* See io_host_connection(). */
+unsigned ssh_connection(const struct io *io, const char *host);
 
 /* Closes all connections. No job may be left. */
 void ssh_free(struct io *io);

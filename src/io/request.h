@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 struct bytes;
+struct io_gate;
 
 enum request_kind {
 	REQUEST_COMMAND = 0, /* a child; its standard output is the answer */
@@ -46,6 +47,11 @@ struct request {
 	const char *
 		host; /* COMMAND, STREAM, SOCKET of "unix:": "[USER@]HOST" on which all this is, asked
 			   * over ssh; NULL: this one */
+
+	/* COMMAND, STREAM: the node to run on, instead of `host`. Only the gate knows its host. */
+	const char *node;
+	/* Finds the host of `node`, or checks that `host` is in the cluster (io/gate.h). NULL: `host` is taken as it is. */
+	struct io_gate *gate;
 
 	const char *
 		mark; /* COMMAND, STREAM: a line behind which the answer begins: what comes before it is not
@@ -101,5 +107,6 @@ struct outcome {
 	size_t bytes; /* of the answer */
 	char reason[256]; /* why the transport failed, in words; "" otherwise */
 	bool refused; /* a socket: this user may not ask it; over ssh it may also be missing */
+	bool unproven; /* the gate refused the hosts that responded; nothing has run */
 	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
 };

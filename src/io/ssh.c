@@ -631,13 +631,13 @@ static void leave(struct io_job *job)
 		pump(link);
 }
 
-bool ssh_is_up(const struct io *io, const char *host)
+unsigned ssh_connection(const struct io *io, const char *host)
 {
 	for (const struct link *link = io->links; link != NULL; link = link->next) {
 		if (strcmp(link->host, host) == 0)
-			return link->state == LINK_UP;
+			return link->state == LINK_UP ? link->connection : 0;
 	}
-	return false;
+	return 0;
 }
 
 void ssh_free(struct io *io)

@@ -8,7 +8,6 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/host.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -16,7 +15,6 @@
 #include "collectors/collector.h"
 #include "commands/lookup.h"
 #include "engine/engine.h"
-#include "engine/hosts.h"
 #include "io/io.h"
 #include "model/cluster.h"
 #include "model/tri.h"
@@ -270,8 +268,6 @@ static bool checkup_begin(struct lane *lane, struct error *err)
 		return error_set(err, "%s", test->why);
 	if (source == NULL || !source_is_live(source))
 		return error_set(err, "Pacemaker is not asked on the nodes themselves");
-	if (!host_check(test->node, strlen(test->node), err))
-		return false;
 	bytes_reset(&lane->answer);
 	lane->request = (struct request){
 		.kind = REQUEST_COMMAND,
@@ -280,7 +276,8 @@ static bool checkup_begin(struct lane *lane, struct error *err)
 		.argv = strcmp(test->argv[0], "sh") == 0
 				? test->argv
 				: ask_with_rights(source, test->argv, c->arena),
-		.host = hosts_of_node(source, test->node),
+		.node = test->node,
+		.gate = engine_gate(c->options.engine),
 		.timeout_ms = TIMEOUT_MS,
 		.max_bytes = ANSWER_MAX,
 		.answer = &lane->answer,

@@ -14,11 +14,8 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "collectors/collector.h"
-#include "collectors/source.h"
 #include "engine/engine.h"
-#include "engine/hosts.h"
 #include "io/io.h"
-#include "model/snapshot.h"
 
 #define TIMEOUT_MS ((int64_t)20000)
 #define ANSWER_MAX ((size_t)64 << 10)
@@ -117,7 +114,8 @@ static void remote_program_on_done(void *user, const struct outcome *outcome)
 	if (collector_outcome_check(outcome, 0, &err)) {
 		job_program_read(text_or(away->answer.data, ""), away->answer.len, &answer);
 	} else {
-		answer = (struct job_program_answer){ .program = JOB_PROGRAM_LOST };
+		answer = (struct job_program_answer){ .program = JOB_PROGRAM_LOST,
+						      .unproven = outcome->unproven };
 		text_clean(err.text, answer.output, sizeof(answer.output));
 	}
 	away->options.done(away->options.user, &answer);
@@ -147,13 +145,13 @@ bool job_program_ask(struct job_program_run *away, const char *node, const char 
 	memcpy(argv, first, sizeof(first));
 	for (size_t i = 0; i < count; i++)
 		argv[ARRAY_SIZE(first) + i] = arena_strdup(away->arena, program[i]);
-	const struct source *source = engine_source(away->options.engine, SECTION_PACEMAKER, NULL);
 	away->request = (struct request){
 		.kind = REQUEST_COMMAND,
 		.effect = count == 0 ? EFFECT_READ : EFFECT_ACT,
 		.cluster = engine_io_cluster(away->options.engine),
 		.argv = argv,
-		.host = arena_strdup(away->arena, hosts_of_node(source, node)),
+		.node = arena_strdup(away->arena, node),
+		.gate = engine_gate(away->options.engine),
 		.timeout_ms = TIMEOUT_MS,
 		.max_bytes = ANSWER_MAX,
 		.answer = &away->answer,

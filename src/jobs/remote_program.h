@@ -24,6 +24,7 @@ enum job_program {
 
 struct job_program_answer {
 	bool reached; /* false: `output` has the reason */
+	bool unproven; /* not reached, because no host that responded proved to be the node */
 	char boot[64]; /* /proc/sys/kernel/random/boot_id; "": unknown */
 	enum job_program program;
 	int status; /* ENDED: its exit status */

@@ -84,8 +84,7 @@ static void runner_work_each(struct job_run *run)
 	if (!run->answered || run->at != AT_WORK)
 		return;
 	if (!run->answer.reached && runner_runs_programs(run)) {
-		stage_stop(run, "%s cannot be reached over ssh: %s", stage_node(run),
-			   run->answer.output);
+		stage_stop_unreached(run, stage_node(run));
 		return;
 	}
 	job_value_set(values, "boot", stage_boot(run));

@@ -251,6 +251,14 @@ void stage_ask_node(struct job_run *run, const char *node)
 		stage_stop(run, "%s", err.text);
 }
 
+void stage_stop_unreached(struct job_run *run, const char *node)
+{
+	if (run->answer.unproven)
+		stage_stop(run, "%s", run->answer.output);
+	else
+		stage_stop(run, "%s cannot be reached over ssh: %s", node, run->answer.output);
+}
+
 const char *stage_boot(const struct job_run *run)
 {
 	return run->answered && run->answer.reached && run->answer.boot[0] != '\0'

@@ -158,7 +158,7 @@ void stage_run(struct job_run *run)
 	} else if (run->answer.reached) {
 		stage_run_judge_program(run, node);
 	} else if (!run->begun && stage_is_late(run, REACH_MS)) {
-		stage_stop(run, "%s cannot be reached over ssh: %s", node, run->answer.output);
+		stage_stop_unreached(run, node);
 	} else if (stage_is_late(run, stage_now(run)->limit_ms)) {
 		stage_stop_late(run, arena_printf(run->arena, "%s does not answer", node));
 	} else {

@@ -94,8 +94,8 @@ static bool job_state_file_start(struct job_state_file *keeper, const char *cons
 	static const struct io_callbacks callbacks = { .done = job_state_file_on_done };
 	const struct engine *engine = keeper->options.engine;
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
-	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL), true,
-			    keeper->arena, &keeper->request, err))
+	if (!action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
+			    engine_gate(engine), true, keeper->arena, &keeper->request, err))
 		return false;
 	keeper->request.cluster = engine_io_cluster(engine);
 	keeper->job = io_start(keeper->options.io, &keeper->request, &callbacks, keeper, err);

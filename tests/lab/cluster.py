@@ -20,10 +20,10 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 
 
 class Lab:
-    def __init__(self, holter, debian=None):
+    def __init__(self, holter, debian=None, name=None):
         """`debian` is the version that its nodes have, where it is not this machine's."""
         self.debian = debian
-        self.name = f"e2e-{os.getpid()}"
+        self.name = name or f"e2e-{os.getpid()}"
         self.tool = [f"{HERE}/lab", "--id", self.name]
         self.folder = os.environ.get("HOLTER_LAB_BASE", "/dev/shm/holter-lab") + "/" + self.name
         self.holter = holter
@@ -123,10 +123,11 @@ class Lab:
         os.chmod(folder, 0o755)
         return folder
 
-    def up(self, owner):
+    def up(self, owner, nodes=3):
         """Says whether the lab runs; `owner` whether it is to end with this process. Skip, where the machine cannot run one."""
         system = [f"--debian={self.debian}"] if self.debian else []
-        done = subprocess.run(self.tool + system + ["up"] + (["--owner", str(os.getpid())] if owner else []), stderr=subprocess.PIPE, text=True)
+        options = ["--nodes", str(nodes)] + (["--owner", str(os.getpid())] if owner else [])
+        done = subprocess.run(self.tool + system + ["up"] + options, stderr=subprocess.PIPE, text=True)
         sys.stderr.write(done.stderr)
         if done.returncode == 77:
             raise Skip(done.stderr.splitlines()[-1].removeprefix("lab: "))

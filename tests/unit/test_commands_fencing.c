@@ -296,9 +296,9 @@ static void a_node_is_asked_for_life_without_sudo(UNUSED void **state)
 	struct arena *arena = arena_new();
 	struct request request;
 	struct error err;
-	assert_true(action_request(&asks, &source, false, arena, &request, &err));
+	assert_true(action_request(&asks, &source, NULL, false, arena, &request, &err));
 	assert_string_equal(request.argv[0], "ssh");
-	assert_true(action_request(&acts, &source, false, arena, &request, &err));
+	assert_true(action_request(&acts, &source, NULL, false, arena, &request, &err));
 	assert_string_equal(request.argv[0], "sudo");
 	arena_free(arena);
 }

@@ -723,7 +723,7 @@ static void a_haproxy_that_hangs_is_not_waited_for(UNUSED void **state)
 	struct arena *arena = arena_new();
 	struct request request;
 	struct error err;
-	assert_true(action_request(&step, &source, false, arena, &request, &err));
+	assert_true(action_request(&step, &source, NULL, false, arena, &request, &err));
 	assert_int_equal(request.timeout_ms, RUN_DEADLINE_MS);
 	arena_free(arena);
 }
