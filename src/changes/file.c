@@ -407,12 +407,19 @@ static bool file_read_answers(struct reading *r)
 	return true;
 }
 
+/* Release cf3f8bcd wrote numbers below -1 for a server with more open sessions than HAProxy had counted. */
 static bool file_read_silence(struct reading *r)
 {
-	const int64_t *n = file_read_numbers(r, 5, 4);
-	for (size_t i = 0; n != NULL && i < 4; i++)
-		r->numbers[i] = MIN(n[i], SERVED_MOST);
-	struct history_row *item = n == NULL ? NULL : file_row(r);
+	if (r->line.count != 5 + 4)
+		return false;
+	for (size_t i = 0; i < 4; i++) {
+		int64_t number;
+		if (!num_i64(r->line.items[5 + i], INT64_MIN, INT64_MAX, &number))
+			return false;
+		r->numbers[i] = MIN(MAX(number, -1), SERVED_MOST);
+	}
+	const int64_t *n = r->numbers;
+	struct history_row *item = file_row(r);
 	if (item == NULL)
 		return false;
 	SILENCE(SET)

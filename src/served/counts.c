@@ -189,11 +189,12 @@ void served_add_server(struct served_readings *backend, struct served_silence *s
 {
 	const int64_t *numbers = server->numbers;
 	int64_t begun = counts_bounded(numbers[HAP_STOT]);
+	int64_t closed = MAX(begun - counts_bounded(numbers[HAP_SCUR]), -1);
 	const struct served_silence now = {
 		.ms = backend->last.ms,
 		.begun = begun,
-		.answered = numbers[HAP_HRSP_5XX] < 0 ? begun - counts_bounded(numbers[HAP_SCUR])
-						      : counts_bounded(hap_answered(server)),
+		.answered =
+			numbers[HAP_HRSP_5XX] < 0 ? closed : counts_bounded(hap_answered(server)),
 		.all = backend->last.of[SERVED_BEGUN],
 	};
 	int64_t more = begun - silence->begun;
