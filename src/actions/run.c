@@ -622,6 +622,8 @@ static void run_next_step(void *data)
 	struct action_run *run = data;
 	const struct plan *plan = run->options.plan;
 	if (run->step >= plan->steps.count) {
+		if (run->options.acted != NULL)
+			run->options.acted(run->options.user);
 		run_verify(run);
 		return;
 	}
@@ -668,7 +670,9 @@ static void run_start(void *data)
 {
 	struct action_run *run = data;
 	struct error err;
-	if (run_audit(run, NULL, "begun", &err))
+	if (run->options.refusal != NULL)
+		run_finish(run, RUN_REFUSED, run->options.refusal);
+	else if (run_audit(run, NULL, "begun", &err))
 		run_write_journal(run, run_begin_entry, run_begin_written);
 	else
 		run_finish(run, RUN_REFUSED, err.text);

@@ -59,11 +59,14 @@ struct action_options {
 	const struct journal_entry *continues;
 	/* the journal entry that this undoes, and that keeps the steps that failed; 0: none */
 	int64_t undo_of;
+	const char *refusal; /* the run only audits and reports this reason; NULL: it runs */
 
 	/* Called from the loop. `progress`: a line such as "step 2 of 5: …". `stepped`, which may be NULL: a step has worked.
 	 * `done`: the end, once; it must not free the run. */
 	void (*progress)(void *user, const char *text);
 	void (*stepped)(void *user, const struct step *step);
+	/* The last step is done, and the outcome is verified next. May be NULL. */
+	void (*acted)(void *user);
 	/* Returns the `measured` of the result, which must live as long as the run. May be NULL. */
 	const char *(*measured)(void *user);
 	/* Returns the interrupted services that must be back before the run ends, in words, or NULL. May be NULL. */

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/lock.h"
+#include "actions/request.h"
 #include "actions/run.h"
 #include "actions/text.h"
 #include "base/arena.h"
@@ -20,6 +22,10 @@
 #include "sandbox/baseline.h"
 #include "sandbox/preview.h"
 
+/* How long a confirmed action waits for its sources to be read again. After that it goes by the CIB alone, which the preview reads. */
+#define REREAD_MS      ((int64_t)5000)
+#define REREAD_POLL_MS ((int64_t)10)
+
 struct task *task_new(const struct task_options *options, const char *cluster)
 {
 	struct task *task = xcalloc(1, sizeof(*task));
@@ -33,6 +39,8 @@ void task_free(struct task *task)
 {
 	if (task == NULL)
 		return;
+	timer_stop(&task->timer);
+	action_lock_free(task->lock);
 	preview_cancel(task->job);
 	baseline_free(task->options.baseline);
 	action_run_free(task->run);
@@ -169,6 +177,25 @@ static void task_refresh_lines(struct task *task)
 	action_lines(task->plan, task->preview, &task->lines);
 }
 
+static void task_start_run(struct task *task, const char *refusal);
+
+/* Calls `released` once the lock is released, at once if there is none. */
+static void task_unlock(struct task *task, void (*released)(void *user))
+{
+	if (task->lock == NULL)
+		released(task);
+	else
+		action_lock_release(task->lock, released);
+}
+
+static void task_ask(void *user)
+{
+	struct task *task = user;
+	action_lock_free(task->lock);
+	task->lock = NULL;
+	task_set_stage(task, TASK_ASKING);
+}
+
 static void task_previewed(void *user, struct preview *preview)
 {
 	struct task *task = user;
@@ -192,9 +219,9 @@ static void task_previewed(void *user, struct preview *preview)
 	if (task->differs)
 		action_difference(task->plan, &task->confirmed, &task->lines, &task->difference);
 	if (checking && !task->differs)
-		task_run(task);
+		task_start_run(task, NULL);
 	else
-		task_set_stage(task, TASK_ASKING);
+		task_unlock(task, task_ask);
 }
 
 /* Returns the baseline for the first preview. NULL: there is none, or it is out of date, so the preview reads its own. */
@@ -208,10 +235,9 @@ static struct baseline *task_take_baseline(struct task *task)
 	return NULL;
 }
 
-static void task_start_preview(struct task *task, enum task_stage stage)
+static void task_start_preview(struct task *task)
 {
 	const struct source *source = engine_source(task->options.engine, SECTION_PACEMAKER, NULL);
-	task_set_stage(task, stage);
 	struct preview_job *job =
 		preview_start_on(task_take_baseline(task), task->options.io, source,
 				 engine_recording(task->options.engine), task->plan,
@@ -224,47 +250,143 @@ static void task_start_preview(struct task *task, enum task_stage stage)
 void task_preview(struct task *task)
 {
 	task_refresh_lines(task);
-	task_start_preview(task, TASK_PREVIEWING);
+	task_set_stage(task, TASK_PREVIEWING);
+	task_start_preview(task);
 }
 
 /* Plans the confirmed action again on the current cluster. */
 static bool task_plan_again(struct task *task, struct error *err)
 {
-	if (task->input.command == NULL && task->undo_of == 0) {
-		task->differs = false; /* the person has read the differences */
+	if (task->input.command == NULL && task->undo_of == 0)
 		return true;
-	}
 	struct plan *plan = task_make_plan(task, err);
 	if (plan == NULL)
 		return false;
-	task->differs = !plan_is_same(task->plan, plan);
+	task->differs = task->differs || !plan_is_same(task->plan, plan);
 	plan_free(task->plan);
 	task->plan = plan;
 	task_refresh_lines(task); /* the old lines belonged to the old plan */
 	return true;
 }
 
-bool task_confirm(struct task *task, struct error *err)
+static void task_check(struct task *task)
 {
-	/* Keeps the lines that the person confirms, to show differences later. */
+	struct error err;
+	if (task_plan_again(task, &err))
+		task_start_preview(task);
+	else
+		task_start_run(task, err.text);
+}
+
+static void task_await_reading(void *user)
+{
+	struct task *task = user;
+	if (action_is_read_since(task->options.engine, task->locked_ms) ||
+	    clock_mono_ms() - task->locked_ms >= REREAD_MS)
+		task_check(task);
+	else
+		timer_start(task->options.io, &task->timer, REREAD_POLL_MS, task_await_reading,
+			    task);
+}
+
+static void task_locked(void *user, const char *refusal)
+{
+	struct task *task = user;
+	task->lock_progress = NULL;
+	if (refusal != NULL) {
+		task_start_run(task, refusal);
+		return;
+	}
+	task->locked_ms = clock_mono_ms();
+	engine_refresh(task->options.engine);
+	task_await_reading(task);
+}
+
+static void task_lock_progress(void *user, const char *text)
+{
+	struct task *task = user;
+	task->lock_progress = text;
+	task->options.progress(task->options.user, text);
+}
+
+static void task_lock_lost(void *user)
+{
+	struct task *task = user;
+	task->options.progress(task->options.user, "another action has taken over the lock");
+	if (task->run != NULL)
+		action_run_stop(task->run);
+	else
+		task->differs = true;
+}
+
+static void task_lock(struct task *task)
+{
+	task_set_stage(task, TASK_CHECKING);
+	if (task->options.simulation != NULL || !action_lock_is_needed(task->plan)) {
+		task_check(task);
+		return;
+	}
+	const struct action_lock_options options = {
+		.io = task->options.io,
+		.engine = task->options.engine,
+		.cluster = task->cluster,
+		.plan = task->plan,
+		.wait_ms = task->options.wait_ms >= 0 ? task->options.wait_ms : RUN_WAIT_MS,
+		.progress = task_lock_progress,
+		.done = task_locked,
+		.lost = task_lock_lost,
+		.user = task,
+	};
+	task->lock = action_lock_new(&options);
+}
+
+/* Keeps the lines that are confirmed, to show differences later. */
+static void task_note_confirmed(struct task *task)
+{
+	task->differs = false;
 	task->confirmed.count = 0;
 	VEC_FOREACH (const struct action_line, line, &task->lines)
 		VEC_ADD(&task->confirmed, struct action_line, .severity = line->severity,
 			.text = arena_strdup(task->arena, line->text));
-	/* The CIB may have changed since the preview. */
+}
+
+bool task_confirm(struct task *task, struct error *err)
+{
+	task_note_confirmed(task);
 	if (!task_plan_again(task, err))
 		return false;
-	task_start_preview(task, TASK_CHECKING);
+	task_lock(task);
 	return true;
+}
+
+void task_run(struct task *task)
+{
+	task_note_confirmed(task);
+	task_lock(task);
 }
 
 /* Doing. */
 
-static void task_run_done(void *user, const struct action_result *result)
+static void task_end(void *user)
 {
 	struct task *task = user;
 	task->stage = TASK_OVER;
-	task->options.done(task->options.user, result);
+	task->options.done(task->options.user, task->result);
+}
+
+static void task_run_done(void *user, const struct action_result *result)
+{
+	struct task *task = user;
+	task->result = result;
+	task_unlock(task, task_end);
+}
+
+/* The next action need not wait for the outcome of this one: its preview includes what the cluster has yet to do. */
+static void task_run_acted(void *user)
+{
+	const struct task *task = user;
+	if (task->lock != NULL)
+		action_lock_release(task->lock, NULL);
 }
 
 static void task_run_progress(void *user, const char *text)
@@ -307,7 +429,7 @@ static const char *task_run_owed(void *user)
 	return measured_interrupted(task->measured, &preview->forecast, task->arena);
 }
 
-void task_run(struct task *task)
+static void task_start_run(struct task *task, const char *refusal)
 {
 	const struct cluster *cluster = engine_cluster(task->options.engine);
 	const struct action_options options = {
@@ -323,7 +445,9 @@ void task_run(struct task *task)
 		.wait_ms = task->options.wait_ms,
 		.continues = task->continues,
 		.undo_of = task->undo_of,
+		.refusal = arena_strdup(task->arena, refusal),
 		.progress = task_run_progress,
+		.acted = task_run_acted,
 		.stepped = task_run_stepped,
 		.measured = task_run_measured,
 		/* Otherwise `expected` above waits for the final places. */
@@ -333,7 +457,7 @@ void task_run(struct task *task)
 	};
 	task->differs = false;
 	/* A simulation has no real durations. */
-	if (cluster != NULL && task->measured == NULL && task->options.simulation == NULL)
+	if (cluster != NULL && task->options.simulation == NULL && refusal == NULL)
 		task->measured = measured_new(cluster, clock_mono_ms());
 	task->run = action_run_new(&options);
 	task_set_stage(task, TASK_RUNNING);

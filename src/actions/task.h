@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Takes one action from its plan to its outcome, for the console and `holter do`: plan, preview, confirm, plan and
- * preview again on the current cluster, run. If the second plan or preview differs, the person must confirm again. */
+/* Takes one action from its plan to its outcome, for the console and `holter do`: plan, preview, confirm, lock out
+ * other actions (actions/lock.h), read, plan and preview again, run. If the second plan or preview differs, it must be confirmed again. */
 
 #pragma once
 
@@ -13,7 +13,9 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "commands/command.h"
+#include "io/timer.h"
 
+struct action_lock;
 struct action_result;
 struct action_run;
 struct arena;
@@ -28,7 +30,7 @@ struct measured;
 enum task_stage {
 	TASK_PREVIEWING = 0,
 	TASK_ASKING, /* waits for confirmation */
-	TASK_CHECKING, /* confirmed; previewed again on the current CIB */
+	TASK_CHECKING, /* confirmed; takes the lock, and previews again on the current cluster */
 	TASK_RUNNING,
 	TASK_OVER,
 };
@@ -65,7 +67,12 @@ struct task {
 	struct plan *plan; /* NULL: none yet */
 	struct preview *preview; /* NULL: none yet */
 	struct preview_job *job;
+	struct action_lock *lock; /* from the confirmation on; NULL: none is needed */
+	const char *lock_progress; /* what the lock is waiting for, or NULL */
+	int64_t locked_ms; /* monotonic: only later readings include the previous action */
+	struct timer timer;
 	struct action_run *run;
+	const struct action_result *result; /* of the run, or NULL */
 	struct measured *measured; /* measures how long services are interrupted, or NULL */
 	struct vec lines; /* of struct action_line: plan and preview */
 	struct vec confirmed; /* the lines as they were confirmed; strings are in `arena` */
@@ -95,11 +102,11 @@ void task_plan(struct task *task, struct plan *plan);
 /* Starts the first preview. */
 void task_preview(struct task *task);
 
-/* The person has confirmed: plans and previews again, and runs the action if nothing differs. False with `err` if it
- * can no longer be planned. */
+/* The operator has confirmed: as task_run(), but false with `err` if the action can no longer be planned. */
 bool task_confirm(struct task *task, struct error *err);
 
-/* Runs the action as shown, without a second preview. */
+/* Takes the lock, plans and previews again, and runs the action if nothing differs. Otherwise the stage becomes TASK_ASKING again, with
+ * `differs` set. */
 void task_run(struct task *task);
 
 /* Call this after each reading of the cluster. */

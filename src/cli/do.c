@@ -287,8 +287,12 @@ static void do_stage_changed(void *user)
 	do_print_lines(&d->task->difference);
 	putchar('\n');
 	do_print_preview(d);
-	if (do_check_duration(d))
+	if (!do_check_duration(d))
+		return;
+	if (settings_text(d->settings, OPT_YES) == NULL)
 		do_ask(d);
+	else
+		do_refuse(d, "not confirmed: --yes was for the first preview; nothing was done");
 }
 
 static void do_begin_task(struct doing *d)

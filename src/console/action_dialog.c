@@ -122,7 +122,7 @@ static const char *action_dialog_better_label(const struct act_dialog *d)
 /* Switches off the button for stopping once the last step has begun. */
 static void action_dialog_update_stop(struct act_dialog *d)
 {
-	if (d->layer != NULL && d->layer->dialog.button_count > BUTTON_GO)
+	if (d->layer != NULL && d->task->run != NULL && d->layer->dialog.button_count > BUTTON_GO)
 		d->layer->dialog.buttons[BUTTON_GO].off = !action_run_can_stop(d->task->run);
 }
 

@@ -305,7 +305,7 @@ void action_page_write(void *user, struct page *page, bool ascii)
 {
 	const struct act_dialog *d = user;
 	char who[1024];
-	if (d->task->differs) {
+	if (d->task->differs && d->task->stage == TASK_ASKING) {
 		page_addf(page, ROLE_WARNING, 0,
 			  "%s. The effects are different from what you confirmed.",
 			  text_or(d->task->meanwhile, "The cluster has changed meanwhile"));
@@ -316,6 +316,8 @@ void action_page_write(void *user, struct page *page, bool ascii)
 		page_add(page, ROLE_WARNING, 0, who);
 	if (d->refusal.text[0] != '\0')
 		page_addf(page, ROLE_WARNING, 0, "No action is possible: %s.", d->refusal.text);
+	if (d->task->lock_progress != NULL)
+		page_add(page, ROLE_STRONG, 0, d->task->lock_progress);
 	/* While the action runs, its progress comes first: the rest was read before. */
 	if (d->task->stage == TASK_RUNNING || d->task->stage == TASK_OVER)
 		action_page_progress(d, page, ascii);

@@ -80,6 +80,13 @@ static const struct {
 	{ RIGHTS_ACT, "crm_ticket", "--ticket=[^ ]+ --(grant|revoke|standby|activate) --force" },
 	{ RIGHTS_ACT, "cibadmin",
 	  "--(create|replace|delete) --scope=constraints --xml-text=<rsc_location ([^ ]| [^ -])+" },
+	/* The lease of actions/lease.c. */
+	{ RIGHTS_ACT, "cibadmin", "--query --xpath=/cib/status --no-children" },
+	{ RIGHTS_ACT, "cibadmin",
+	  "--modify "
+	  "--xpath=/cib/"
+	  "status(\\[(not\\(string\\(@holter-lock\\)\\)|starts-with\\(@holter-lock,'[0-9a-f./"
+	  "]+'\\))\\])? --xml-text=<status holter-lock=\"[A-Za-z0-9._@/-]*\"/>" },
 	{ RIGHTS_ACT, "stonith_admin", "--(reboot|fence|confirm)=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--cleanup --history=[^ ]+" },
 	{ RIGHTS_ACT, "holter-haproxy-ask",

@@ -36,7 +36,7 @@ static bool combine_cib_write(const struct xml_edit *cib, const struct xml_edit 
 	struct bytes status = { 0 };
 	xml_edit_write(cib, &text);
 	xml_edit_write(cluster, &status);
-	const char *from = strstr(status.data, "<status>");
+	const char *from = strstr(status.data, "<status");
 	const char *to = from == NULL ? NULL : strstr(from, end);
 	const char *rest = strstr(text.data, "</cib>");
 	bool ok = to != NULL && rest != NULL;

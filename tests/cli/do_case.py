@@ -207,9 +207,9 @@ class Do(unittest.TestCase):
                               stdin=subprocess.DEVNULL, check=False)
 
     def acts(self):
-        """What was run on the cluster, not on a copy, and does not only read."""
+        """What was run on the cluster, not on a copy, and neither only reads nor handles the action lock (test_lock.py)."""
         reads = ("crm_mon", "cibadmin\t--query", "cibadmin\t--empty", "crm_simulate", "crm_resource\t--why",
-                 "crm_resource\t--constraints")
+                 "crm_resource\t--constraints", "cibadmin\t--modify\t--xpath=/cib/status")
         return [line for line in self.get("calls").splitlines() if not line.startswith(reads) and "COPY" not in line]
 
     def refused(self, why, *words):

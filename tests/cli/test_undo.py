@@ -143,8 +143,9 @@ class Undo(Screen):
     def test_what_was_continued_is_taken_back_as_a_whole(self):
         terminal = self.interrupted()
         self.press(terminal, b"\t\r", b"Type the name")
+        self.press(terminal, b"n1\t\t\r", b"Hide, it continues")
         os.unlink(f"{self.lab}/stuck")
-        self.press(terminal, b"n1\t\t\r", b"done, and as expected")
+        terminal.wait_for(b"done, and as expected")
         self.assertEqual(self.states(), ["done"])
         self.assertEqual(self.undo(), ["set server app/n1 state ready"])
 

@@ -161,6 +161,24 @@ def sticky(lab):
 
 
 @test
+def of_two_standbys_at_once_the_second_is_refused_and_a_dead_holder_blocks_neither(lab):
+    online = [f"crm_attribute --node={node} --name=standby --delete" for node in ("node1", "node2", "node3")]
+    with restored(lab, *online):
+        lab.out("node1", "crm_attribute", "--node=node3", "--name=standby", "--update=on")
+        lab.wait("stable")
+        # What a killed holter leaves behind. Both wait for it with their previews made, and then race for it.
+        lab.out("node1", "cibadmin", "--modify", "--xpath=/cib/status", '--xml-text=<status holter-lock="dead.1/0/ann@jump/move"/>')
+        started = {node: Actor(lab, node).start("standby", node, f"--yes={node}") for node in ("node1", "node2")}
+        shown = {node: process.communicate(timeout=180)[0] for node, process in started.items()}
+        assert all("waiting for another action (move by ann@jump)" in text for text in shown.values()), shown
+        assert sorted(process.returncode for process in started.values()) == [0, 1], shown
+        refused = next(node for node, process in started.items() if process.returncode == 1)
+        assert "nothing was done" in shown[refused], shown[refused]
+        assert list(placement(lab)["web-ip"]) == [refused], placement(lab)
+        assert 'holter-lock=""' in lab.out("node3", "cibadmin", "--query", "--xpath=/cib/status", "--no-children")
+
+
+@test
 def a_move_a_standby_and_a_stop_come_out_as_predicted(lab):
     actor = Actor(lab)
     with restored(lab, "crm_resource --clear --resource=web", "crm_attribute --node=node2 --name=standby --delete",

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/socket_locks.h"
+
+#include <libgen.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "actions/request.h"
+#include "base/arena.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/vec.h"
+#include "collectors/source.h"
+#include "commands/plan.h"
+#include "io/io.h"
+#include "io/timer.h"
+
+#define EXIT_BUSY     75
+#define START_WAIT_MS ((int64_t)5000)
+
+/* Prints a frame that identifies the directory, and an empty one once it is locked. The timeout frees the lock of a host that lost its
+ * network while it held it. One line, as csh needs it. */
+#define SCRIPT \
+	"exec 9<\"$1\" || exit 1; " \
+	"d=$(uname -n)/$(cat /proc/sys/kernel/random/boot_id)/$(stat -Lc %d/%i \"$1\"); " \
+	"printf '%s\\n%s' ${#d} \"$d\"; flock -n -E 75 9 || exit; echo 0; exec timeout 900 cat"
+
+struct socket_lock {
+	struct socket_locks *all;
+	const char *argv[6];
+	struct request request;
+	struct io_job *job;
+	const char *directory; /* its identity; NULL: not known yet */
+	bool held;
+};
+
+struct socket_locks {
+	struct io *io;
+	struct arena *arena;
+	struct vec items; /* of struct socket_lock *, in the arena */
+	size_t next; /* the one that is being taken */
+	struct timer timer;
+	lock_attempt_fn attempted;
+	void *user;
+};
+
+static void socket_locks_add(struct socket_locks *locks, const struct source *source)
+{
+	if (source == NULL || (source->kind != SOURCE_UNIX && source->kind != SOURCE_SSH))
+		return;
+	const char *directory = dirname(arena_strdup(locks->arena, source->target));
+	VEC_FOREACH (struct socket_lock *, known, &locks->items) {
+		if (same_or_none((*known)->request.host, source->host) &&
+		    strcmp((*known)->argv[4], directory) == 0)
+			return;
+	}
+	struct socket_lock *lock = arena_alloc(locks->arena, sizeof(*lock));
+	*lock = (struct socket_lock){
+		.all = locks,
+		.argv = { "sh", "-c", SCRIPT, "sh", directory, NULL },
+		.request = { .kind = REQUEST_STREAM,
+			     .argv = lock->argv,
+			     .host = arena_strdup(locks->arena, source->host),
+			     .max_bytes = 1024 },
+	};
+	VEC_PUSH(&locks->items, struct socket_lock *, lock);
+}
+
+struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
+				      const struct plan *plan, lock_attempt_fn attempted,
+				      void *user)
+{
+	struct socket_locks *locks = xcalloc(1, sizeof(*locks));
+	*locks = (struct socket_locks){
+		.io = io,
+		.arena = arena_new(),
+		.attempted = attempted,
+		.user = user,
+	};
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step->kind == STEP_SOCKET)
+			socket_locks_add(locks, action_source(step, engine));
+	}
+	return locks;
+}
+
+static void socket_lock_release(struct socket_lock *lock)
+{
+	io_cancel(lock->job);
+	lock->job = NULL;
+	lock->held = false;
+}
+
+static void socket_locks_release(struct socket_locks *locks)
+{
+	timer_stop(&locks->timer);
+	VEC_FOREACH (struct socket_lock *, lock, &locks->items)
+		socket_lock_release(*lock);
+}
+
+void socket_locks_free(struct socket_locks *locks)
+{
+	if (locks == NULL)
+		return;
+	socket_locks_release(locks);
+	vec_done(&locks->items);
+	arena_free(locks->arena);
+	free(locks);
+}
+
+static void socket_locks_take_next(void *user);
+
+static void socket_locks_advance(struct socket_locks *locks)
+{
+	locks->next++;
+	timer_start(locks->io, &locks->timer, 0, socket_locks_take_next, locks);
+}
+
+/* Two names can lead to one host, and two paths to one directory. */
+static bool socket_locks_hold(const struct socket_locks *locks, const char *directory)
+{
+	VEC_FOREACH (struct socket_lock *, lock, &locks->items) {
+		if ((*lock)->held && same_text((*lock)->directory, directory))
+			return true;
+	}
+	return false;
+}
+
+static bool socket_lock_on_frame(void *user, const char *data, size_t len)
+{
+	struct socket_lock *lock = user;
+	if (len > 0) {
+		lock->directory = arena_strndup(lock->all->arena, data, len);
+	} else if (!lock->held) {
+		lock->held = true;
+		socket_locks_advance(lock->all);
+	}
+	return true;
+}
+
+static void socket_lock_on_exit(void *user, const struct outcome *outcome)
+{
+	struct socket_lock *lock = user;
+	struct socket_locks *locks = lock->all;
+	lock->job = NULL;
+	if (lock->held)
+		return;
+	if (outcome->exit_status != EXIT_BUSY || socket_locks_hold(locks, lock->directory)) {
+		socket_locks_advance(locks);
+		return;
+	}
+	socket_locks_release(locks);
+	locks->attempted(locks->user, LOCK_BUSY, NULL);
+}
+
+static struct socket_lock *socket_locks_current(const struct socket_locks *locks)
+{
+	struct socket_lock *const *items = locks->items.items;
+	return items[locks->next];
+}
+
+static void socket_locks_skip_current(void *user)
+{
+	struct socket_locks *locks = user;
+	socket_lock_release(socket_locks_current(locks));
+	socket_locks_advance(locks);
+}
+
+static void socket_locks_take_next(void *user)
+{
+	static const struct io_callbacks callbacks = { .frame = socket_lock_on_frame,
+						       .done = socket_lock_on_exit };
+	struct socket_locks *locks = user;
+	struct error err;
+	if (locks->next == locks->items.count) {
+		locks->attempted(locks->user, LOCK_TAKEN, NULL);
+		return;
+	}
+	struct socket_lock *lock = socket_locks_current(locks);
+	lock->job = io_start(locks->io, &lock->request, &callbacks, lock, &err);
+	timer_start(locks->io, &locks->timer, lock->job == NULL ? 0 : START_WAIT_MS,
+		    socket_locks_skip_current, locks);
+}
+
+void socket_locks_try(struct socket_locks *locks)
+{
+	locks->next = 0;
+	timer_start(locks->io, &locks->timer, 0, socket_locks_take_next, locks);
+}
