@@ -18,6 +18,8 @@
 /* CRM_EX_INSUFFICIENT_PRIV */
 #define EXIT_INSUFFICIENT_PRIV 4
 
+#define EXIT_SSH_FAILED 255
+
 /* Words beyond this are no help to a person who reads them on one line. */
 #define WORDS_SIZE 400
 
@@ -35,32 +37,53 @@ static bool says(const char *text, const char *const *words)
 	return *words != NULL;
 }
 
-bool collector_is_refused(const struct request *request, const struct outcome *o)
+/* `words`: what the command printed. */
+static enum fetch_failure collector_classify_exit(int status, const char *words)
 {
-	/* Only crm_mon tells a refusal from a daemon that does not run; corosync's tools and cibadmin do not. */
-	static const char *const tools[] = { "ermission denied",    "nsufficient privileges",
-					     "annot initialize",    "ould not initialize",
-					     "onnect to the CIB: ", NULL };
-	if (request->kind == REQUEST_SOCKET)
-		return o->refused;
-	return request->kind == REQUEST_COMMAND && o->transport == TRANSPORT_OK &&
-	       (o->exit_status == EXIT_INSUFFICIENT_PRIV ||
-		(o->exit_status > 0 && says(o->stderr_text, tools)));
+	static const char *const sudo[] = { "sudo: ", "sudo-rs: ", NULL };
+	/* The last one is corosync's CS_ERR_ACCESS. */
+	static const char *const denied[] = { "ermission denied", "nsufficient privileges",
+					      "API error 11", NULL };
+	/* Only crm_mon always distinguishes a refusal from a stopped daemon. */
+	static const char *const ambiguous[] = { "annot initialize", "ould not initialize",
+						 "onnect to the CIB: ", NULL };
+	if (status <= 0 || status == EXIT_SSH_FAILED)
+		return FAILURE_OTHER;
+	if (status == EXIT_INSUFFICIENT_PRIV || says(words, denied))
+		return FAILURE_DENIED;
+	if (status == EXIT_FAILURE && says(words, sudo))
+		return FAILURE_SUDO_DENIED;
+	return says(words, ambiguous) ? FAILURE_MAYBE_DENIED : FAILURE_OTHER;
 }
 
-/* rules/sources.c knows by the file's name that somebody was refused. */
+enum fetch_failure collector_classify(const struct source *source, const struct request *request,
+				      const struct outcome *o)
+{
+	if (o->transport == TRANSPORT_TIMEOUT)
+		return FAILURE_LATE;
+	if (o->transport == TRANSPORT_TOO_LARGE)
+		return FAILURE_TOO_LARGE;
+	/* ssh does not report why it could not open a remote socket. */
+	if (request->kind == REQUEST_SOCKET && o->refused)
+		return request->host == NULL ? FAILURE_DENIED : FAILURE_MAYBE_DENIED;
+	/* A user's own command needs other permissions than the cluster's. */
+	if (request->kind != REQUEST_COMMAND || o->transport != TRANSPORT_OK ||
+	    source->kind == SOURCE_EXEC)
+		return FAILURE_OTHER;
+	return collector_classify_exit(o->exit_status, o->stderr_text);
+}
+
 const char *collector_rights_hint(const struct outcome *o, const char *words)
 {
-	bool denied = o->exit_status == EXIT_INSUFFICIENT_PRIV ||
-		      (o->exit_status > 0 && (strstr(words, "ermission denied") != NULL ||
-					      strstr(words, "nsufficient privileges") != NULL));
-	if (o->exit_status > 0 &&
-	    (strstr(words, "sudo: ") != NULL || strstr(words, "sudo-rs: ") != NULL))
+	if (o->transport != TRANSPORT_OK)
+		return "";
+	enum fetch_failure failure = collector_classify_exit(o->exit_status, words);
+	if (failure == FAILURE_SUDO_DENIED)
 		return " (contrib/sudoers has the rules: HOLTER_READ to look, HOLTER_ACT to act)";
-	return o->transport == TRANSPORT_OK && denied
-		       ? " (Pacemaker answers only root and the members of the group haclient, as "
-			 "far as its ACLs allow; a rule of contrib/sudoers also helps)"
-		       : "";
+	if (failure == FAILURE_DENIED)
+		return " (Pacemaker answers only root and the members of the group haclient, as "
+		       "far as its ACLs allow; a rule of contrib/sudoers also helps)";
+	return "";
 }
 
 /* "exit status 102: WORDS", with what the tool printed on its standard error. */

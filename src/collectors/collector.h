@@ -79,6 +79,9 @@ struct collector {
 	int (*next_dialect)(const struct source *source, const struct outcome *outcomes,
 			    size_t count);
 
+	/* Whether a helper's frame reports that the daemon refused this user. NULL: no frame does. */
+	bool (*is_denial)(const char *data, size_t len);
+
 	/* Whether a single reading can ask this source in a quicker way first: in dialect COLLECTOR_SINGLE. NULL: it cannot. */
 	bool (*has_single)(const struct source *source);
 
@@ -142,8 +145,9 @@ bool collector_outcome_check(const struct outcome *outcome, int max_status, stru
  * thought. */
 bool collector_option_refused(const struct outcome *outcome);
 
-/* Whether this user was refused what root may have: a rule of sudo's may help. */
-bool collector_is_refused(const struct request *request, const struct outcome *outcome);
+/* Why a request to a source failed, by its exit status and the messages of the tools. */
+enum fetch_failure collector_classify(const struct source *source, const struct request *request,
+				      const struct outcome *outcome);
 
 /* What is missing, to be put behind the words of a tool of Pacemaker's that was not permitted; "" where that is not why it
  * ended. */

@@ -15,6 +15,7 @@
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
+#include "model/corosync_wire.h"
 #include "parsers/corosync_build.h"
 #include "parsers/corosync_text.h"
 #include "parsers/corosync_word.h"
@@ -215,6 +216,12 @@ static struct section *corosync_parse_end(void *parser, const struct outcome *ou
 	return section;
 }
 
+static bool corosync_is_denial(const char *data, size_t len)
+{
+	static const char line[] = "\n" COROSYNC_WIRE_DENIED "\n";
+	return memmem(data, len, line, strlen(line)) != NULL;
+}
+
 const struct collector corosync_collector = {
 	.name = "corosync",
 	.section = SECTION_COROSYNC,
@@ -226,4 +233,5 @@ const struct collector corosync_collector = {
 	.parse_feed = whole_answer_feed,
 	.parse_end = corosync_parse_end,
 	.next_dialect = corosync_next_dialect,
+	.is_denial = corosync_is_denial,
 };

@@ -59,6 +59,14 @@ int64_t fetch_begun_ms(const struct fetch *fetch)
 	return fetch->begun_mono_ms;
 }
 
+static enum fetch_failure fetch_classify(const struct fetch *fetch)
+{
+	if (fetch->request_at == 0)
+		return FAILURE_OTHER;
+	size_t last = fetch->request_at - 1;
+	return collector_classify(fetch->source, &fetch->requests[last], &fetch->outcomes[last]);
+}
+
 /* Tells the end, when nothing of it is left. */
 static void end(struct fetch *fetch, const char *reason, int next_dialect)
 {
@@ -66,15 +74,7 @@ static void end(struct fetch *fetch, const char *reason, int next_dialect)
 	const struct fetch_end how = {
 		.reason = reason,
 		.next_dialect = next_dialect,
-		.refused = reason != NULL && fetch->source->kind != SOURCE_EXEC &&
-			   fetch->request_at > 0 &&
-			   collector_is_refused(&fetch->requests[fetch->request_at - 1],
-						&fetch->outcomes[fetch->request_at - 1]),
-		.late = fetch->request_at > 0 &&
-			fetch->outcomes[fetch->request_at - 1].transport == TRANSPORT_TIMEOUT,
-		.too_large =
-			fetch->request_at > 0 &&
-			fetch->outcomes[fetch->request_at - 1].transport == TRANSPORT_TOO_LARGE,
+		.failure = reason == NULL ? FAILURE_OTHER : fetch_classify(fetch),
 	};
 	void *user = fetch->user;
 	fetch_free(fetch);
@@ -152,9 +152,12 @@ static bool on_frame(void *user, const char *data, size_t len)
 	if (!document_feed(fetch->document, data, len, &err)) {
 		document_drop(fetch->document);
 		fetch->document = NULL;
-		fetch->callbacks->unreadable(fetch->user, err.text);
+		fetch->callbacks->unreadable(fetch->user, err.text, FAILURE_OTHER);
 	} else if (!finish_document(fetch, &whole, 1, &err)) {
-		fetch->callbacks->unreadable(fetch->user, err.text);
+		bool denied = fetch->collector->is_denial != NULL &&
+			      fetch->collector->is_denial(data, len);
+		fetch->callbacks->unreadable(fetch->user, err.text,
+					     denied ? FAILURE_DENIED : FAILURE_OTHER);
 	}
 	return true;
 }

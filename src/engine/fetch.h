@@ -21,9 +21,7 @@ struct document_hook;
 struct fetch_end {
 	const char *reason; /* NULL: well */
 	int next_dialect; /* in which an older tool may understand, or -1 */
-	bool refused; /* this user may not ask; root may */
-	bool late; /* no answer came in time */
-	bool too_large; /* the answer was longer than its limit */
+	enum fetch_failure failure; /* valid with a reason */
 };
 
 /* All are called from the loop, and never from inside fetch_begin() or fetch_cancel(). */
@@ -35,7 +33,7 @@ struct fetch_callbacks {
 	/* A helper says that its last document is still true. */
 	void (*still)(void *user);
 	/* A helper's document is none; the helper goes on. */
-	void (*unreadable)(void *user, const char *reason);
+	void (*unreadable)(void *user, const char *reason, enum fetch_failure failure);
 	/* The end, once: the fetch is gone. */
 	void (*ended)(void *user, const struct fetch_end *end);
 };

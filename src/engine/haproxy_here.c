@@ -214,13 +214,15 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 	size_t size = 0;
 	FILE *file = fopen(path, "re");
 	if (file == NULL) {
+		bool denied = errno == EACCES;
 		const char *why =
 			arena_printf(in->arena, "cannot read %s: %s", path, strerror(errno));
 		bool absent = errno == ENOENT || errno == ENOTDIR || in->apart;
 		if (!absent && in->process != NULL && text_has_prefix(path, in->process))
 			in->unread = why;
 		else if (!absent)
-			haproxy_here_add(in, NULL, path, why);
+			VEC_ADD(in->found, struct haproxy_here, .what = path, .failure = why,
+				.denied = denied);
 		return;
 	}
 	in->files++;

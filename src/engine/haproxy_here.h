@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct arena;
@@ -13,6 +14,7 @@ struct haproxy_here {
 	const char *spec; /* our SPEC for its socket; NULL: it has none that can be asked */
 	const char *what; /* the address or file that this is about */
 	const char *failure; /* the error if it cannot be asked; without a spec with the reason */
+	bool denied; /* the failure is that this user cannot read the file */
 };
 
 /* Finds those of a configuration file (NULL or absent: none) and of the processes below `proc`. Takes one socket of each

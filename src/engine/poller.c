@@ -32,6 +32,8 @@ struct poller {
 	bool by_sudo; /* sudo is being tried */
 	int64_t sudo_ms; /* when it was last tried; monotonic; 0: never */
 	char refusal[sizeof(((struct fetch_status *)NULL)->reason)];
+	enum fetch_failure refusal_kind;
+	enum fetch_failure round_failure; /* of the hosts that have failed in this round */
 
 	struct hosts hosts;
 	struct timing timing;
@@ -199,6 +201,7 @@ void poller_expect(struct poller *poller, const struct discovered *found)
 	if (poller->source.kind != SOURCE_OFF || poller->status.state == state)
 		return;
 	poller->status.state = state;
+	poller->status.failure = expected && found->denied ? FAILURE_DENIED : FAILURE_OTHER;
 	poller_set_reason(poller, expected ? found->reason : "it is no longer found");
 	poller->options.changed(poller->options.user);
 }
@@ -240,7 +243,7 @@ static void poller_read_when_due(struct poller *poller)
 }
 
 /* Reports that the last attempt failed. Older data stays. */
-static void poller_fail(struct poller *poller, const char *reason)
+static void poller_fail(struct poller *poller, const char *reason, enum fetch_failure failure)
 {
 	const char *absent = poller->source.absent;
 	if (absent != NULL && absent[0] != '\0')
@@ -248,6 +251,7 @@ static void poller_fail(struct poller *poller, const char *reason)
 	log_warning("%s: %s", poller->source.name, reason);
 	poller->answered = true;
 	poller->status.state = FETCH_FAILED;
+	poller->status.failure = failure;
 	poller->status.failures++;
 	poller_set_reason(poller, reason);
 	poller->options.changed(poller->options.user);
@@ -262,7 +266,7 @@ static void poller_host_changed(struct poller *poller)
 
 /* Tries sudo, whose rules may allow more than the rights of this user. Only now and then, because sudo logs each
  * attempt. */
-static bool poller_try_sudo(struct poller *poller, const char *reason)
+static bool poller_try_sudo(struct poller *poller, const struct fetch_end *end)
 {
 	int64_t now_ms = clock_mono_ms();
 	const enum section_kind section = poller->source.section;
@@ -270,25 +274,33 @@ static bool poller_try_sudo(struct poller *poller, const char *reason)
 		       section == SECTION_HAPROXY_TABLES;
 	bool possible = haproxy ? poller->source.helper != NULL : source_is_live(&poller->source);
 	bool root = poller->source.host == NULL && geteuid() == 0;
-	if (poller->source.sudo || root || !possible ||
+	bool refused = end->failure == FAILURE_DENIED || end->failure == FAILURE_MAYBE_DENIED;
+	if (!refused || poller->source.sudo || root || !possible ||
 	    (poller->sudo_ms != 0 && now_ms - poller->sudo_ms < SUDO_AGAIN_MS))
 		return false;
 	poller->source.sudo = true;
 	poller->by_sudo = true;
 	poller->sudo_ms = now_ms;
-	snprintf(poller->refusal, sizeof(poller->refusal), "%s", reason);
+	snprintf(poller->refusal, sizeof(poller->refusal), "%s", end->reason);
+	poller->refusal_kind = end->failure;
 	return true;
 }
 
 /* Handles a failed attempt. The next host is asked at once, and the reading has failed when all were asked. */
-static void poller_attempt_failed(struct poller *poller, const char *reason)
+static void poller_attempt_failed(struct poller *poller, const char *reason,
+				  enum fetch_failure failure)
 {
 	if (poller->by_sudo) {
 		/* The error without sudo is more helpful. */
 		reason = poller->refusal;
+		if (failure != FAILURE_DENIED)
+			failure = poller->refusal_kind;
 		poller->source.sudo = false;
 		poller->by_sudo = false;
 	}
+	/* A host that denies access is up, whatever the others do. */
+	if (poller->hosts.failed == 0 || !fetch_is_denial(poller->round_failure))
+		poller->round_failure = failure;
 	bool another = hosts_failed(&poller->hosts, &poller->source, &reason, clock_mono_ms());
 	if (poller->source.host_count > 1)
 		poller_host_changed(poller);
@@ -296,7 +308,7 @@ static void poller_attempt_failed(struct poller *poller, const char *reason)
 		poller_begin_full(poller);
 		return;
 	}
-	poller_fail(poller, reason);
+	poller_fail(poller, reason, poller->round_failure);
 	hosts_begin_round(&poller->hosts);
 	poller_arm_retry(poller);
 }
@@ -379,7 +391,7 @@ static void poller_on_section(void *user, struct section *section)
 	if (poller_is_late(poller, clock_wall_ms()))
 		poller->status.state = FETCH_STALE;
 	if (poller->source.silent != NULL)
-		poller_fail(poller, poller->source.silent);
+		poller_fail(poller, poller->source.silent, FAILURE_OTHER);
 	else
 		poller->options.changed(poller->options.user);
 }
@@ -435,9 +447,9 @@ static void poller_on_unchanged(void *user)
 	poller->options.changed(poller->options.user);
 }
 
-static void poller_on_unreadable(void *user, const char *reason)
+static void poller_on_unreadable(void *user, const char *reason, enum fetch_failure failure)
 {
-	poller_fail(user, reason);
+	poller_fail(user, reason, failure);
 }
 
 /* Begins a full reading instead, from another host if there is one. */
@@ -448,7 +460,7 @@ static void poller_quick_failed(struct poller *poller, const struct fetch_end *e
 	poller->timing.quick_failures++;
 	poller->timing.has_quick = poller->timing.has_quick && !refused;
 	if (!refused && poller->source.host_count > 1)
-		poller_attempt_failed(poller, end->reason);
+		poller_attempt_failed(poller, end->reason, end->failure);
 	else
 		poller_begin_full(poller);
 }
@@ -458,8 +470,6 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 	struct poller *poller = user;
 	bool quick = poller->source.quick;
 	poller->fetch = NULL;
-	poller->status.late = end->late;
-	poller->status.too_large = end->too_large;
 	poller->source.quick = false;
 	poller->timing.ended_ms = clock_mono_ms();
 	bool owes = poller->timing.owes_whole && poller->timing.watched && !poller->timing.untold;
@@ -478,12 +488,12 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		poller->source.dialect = end->next_dialect;
 		poller_find_quick(poller);
 		poller_begin_full(poller);
-	} else if (end->refused && poller_try_sudo(poller, end->reason)) {
+	} else if (poller_try_sudo(poller, end)) {
 		poller_begin_full(poller);
 	} else {
 		/* A full reading fails, too, so the earlier failures were not those of quick readings. */
 		poller->timing.quick_failures = 0;
-		poller_attempt_failed(poller, end->reason);
+		poller_attempt_failed(poller, end->reason, end->failure);
 	}
 }
 
@@ -512,8 +522,7 @@ static void poller_begin(struct poller *poller, bool quick)
 	if (poller->fetch == NULL && quick) {
 		poller_begin_full(poller);
 	} else if (poller->fetch == NULL) {
-		poller->status.late = poller->status.too_large = false;
-		poller_attempt_failed(poller, err.text);
+		poller_attempt_failed(poller, err.text, FAILURE_OTHER);
 	}
 }
 
@@ -631,15 +640,14 @@ void poller_give_up(struct poller *poller, const char *reason)
 	if (poller->answered || poller->source.kind == SOURCE_OFF)
 		return;
 	poller_drop_fetch(poller);
-	poller->status.late = true;
-	poller_fail(poller, reason);
+	poller_fail(poller, reason, FAILURE_LATE);
 }
 
 /* Cancels the reading and asks the next host. */
 static void poller_try_next_host(struct poller *poller, const char *reason)
 {
 	poller_drop_fetch(poller);
-	poller_attempt_failed(poller, reason);
+	poller_attempt_failed(poller, reason, FAILURE_OTHER);
 }
 
 static bool poller_is_host_up(void *user, const char *host)
@@ -680,7 +688,7 @@ void poller_tick(struct poller *poller, int64_t now_wall_ms)
 		if (poller->source.host_count > 1)
 			poller_try_next_host(poller, "its helper has not sent anything");
 		else
-			poller_fail(poller, "its helper has not sent anything yet");
+			poller_fail(poller, "its helper has not sent anything yet", FAILURE_OTHER);
 	}
 	if (poller->hosts.at > 0 && poller->status.state == FETCH_OK)
 		poller_return_to_earlier(poller);

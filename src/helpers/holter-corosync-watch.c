@@ -55,10 +55,10 @@ static void confirm(struct watch *w)
 		print_frame(w, NULL);
 }
 
-static void say_error(struct watch *w, const char *text)
+static void say_error(struct watch *w, const char *text, bool denied)
 {
 	struct bytes record = { 0 };
-	reading_write_error(text, &record);
+	reading_write_error(text, denied, &record);
 	if (w->said.data != NULL && strcmp(w->said.data, record.data) == 0) {
 		bytes_done(&record);
 		confirm(w);
@@ -103,7 +103,7 @@ static void wait_busy(struct watch *w, const char *why)
 	if (w->busy_since_ms < 0)
 		w->busy_since_ms = now;
 	else if (now - w->busy_since_ms >= BUSY_MS)
-		say_error(w, why);
+		say_error(w, why, false);
 }
 
 static void drop(struct watch *w)
@@ -134,7 +134,7 @@ static void open_connection(struct watch *w)
 	case ANSWER_AGAIN: wait_busy(w, why); break;
 	case ANSWER_REFUSED:
 	case ANSWER_GONE:
-		say_error(w, why);
+		say_error(w, why, answer == ANSWER_REFUSED);
 		w->busy_since_ms = -1;
 		w->next_ms = clock_mono_ms() + RETRY_MS;
 		break;

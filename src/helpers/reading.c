@@ -172,9 +172,11 @@ void reading_write(const struct reading *reading, bool measures, struct bytes *o
 	bytes_append_string(out, "end\n");
 }
 
-void reading_write_error(const char *text, struct bytes *out)
+void reading_write_error(const char *text, bool denied, struct bytes *out)
 {
 	write_head(out);
+	if (denied)
+		bytes_append_string(out, COROSYNC_WIRE_DENIED "\n");
 	add_line(out, "error", text);
 	bytes_append_string(out, "end\n");
 }

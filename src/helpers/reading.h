@@ -73,7 +73,7 @@ struct reading_node *reading_node(struct reading *reading, uint32_t id);
 void reading_write(const struct reading *reading, bool measures, struct bytes *out);
 
 /* Appends the record that says why corosync is not reachable. */
-void reading_write_error(const char *text, struct bytes *out);
+void reading_write_error(const char *text, bool denied, struct bytes *out);
 
 /* True where the latency of a link changed so much that a person would want to know: to its double or half,
  * and by at least a millisecond. */

@@ -7,6 +7,7 @@
  * together. An empty frame is a heartbeat: what was said last is still so.
  *
  *   holter-corosync 1                      first line; the version of this format
+ *   denied                                 before the error: corosync refused this user
  *   error TEXT                             corosync is not reachable; nothing else follows
  *   cluster NAME
  *   provider NAME                          absent: no quorum provider
@@ -27,6 +28,7 @@
 
 #pragma once
 
+#define COROSYNC_WIRE_DENIED  "denied"
 #define COROSYNC_WIRE_MAGIC   "holter-corosync"
 #define COROSYNC_WIRE_VERSION 1
 

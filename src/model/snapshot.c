@@ -204,7 +204,7 @@ const struct asked *asked_find(const struct asked *asked, size_t count, enum sec
 
 static bool stands_alike(const struct fetch_status *a, const struct fetch_status *b)
 {
-	return a->state == b->state && a->failures == b->failures &&
+	return a->state == b->state && a->failures == b->failures && a->failure == b->failure &&
 	       strcmp(a->reason, b->reason) == 0;
 }
 

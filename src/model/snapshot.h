@@ -116,6 +116,21 @@ enum fetch_state {
  * is fine: no. */
 bool section_is_since(const struct section *section, int64_t mono_ms, int64_t wall_ms);
 
+/* Why an attempt to read a source failed. */
+enum fetch_failure {
+	FAILURE_OTHER = 0,
+	FAILURE_LATE, /* no response in time */
+	FAILURE_TOO_LARGE, /* the response exceeded its limit */
+	FAILURE_DENIED, /* the source refused this user */
+	FAILURE_SUDO_DENIED, /* sudo refused this user */
+	FAILURE_MAYBE_DENIED, /* the error is the same for a refusal and for a stopped daemon */
+};
+
+static inline bool fetch_is_denial(enum fetch_failure failure)
+{
+	return failure == FAILURE_DENIED || failure == FAILURE_SUDO_DENIED;
+}
+
 /* The state of one source's fetching. Times are milliseconds of the wall clock, -1 unknown. */
 struct fetch_status {
 	enum fetch_state state;
@@ -125,10 +140,9 @@ struct fetch_status {
 	int64_t took_ms; /* of the last good reading */
 	int64_t interval_ms; /* the present one */
 	unsigned failures; /* in a row */
-	bool late; /* the last attempt failed because no answer came in time */
-	bool too_large; /* … because the answer was longer than its limit */
+	enum fetch_failure failure; /* valid if the state is FETCH_FAILED */
 	bool pushed; /* by a helper that says what changes: nothing is to be asked */
-	char reason[256]; /* why the last attempt failed; "" where it did not */
+	char reason[512]; /* why the last attempt failed; "" where it did not */
 	char polled
 		[128]; /* why its changes are not told at once though they could be; "" otherwise */
 };
@@ -181,7 +195,7 @@ struct losses {
 	uint64_t key; /* of the cluster that they are of: losses_are_current() */
 	int64_t made_ms; /* wall clock; -1 */
 	int64_t round_ms; /* how long a round takes, or would take; -1 */
-	char reason[256];
+	char reason[512];
 };
 
 /* Frees what the list holds, not the list itself. */
@@ -288,6 +302,12 @@ const char *snapshot_cib_error(const struct snapshot *snapshot,
 			       const struct snapshot_source *source);
 
 const char *fetch_state_name(enum fetch_state state); /* "never", "ok" … */
+
+/* Whether the last attempt failed because this user lacks permission. */
+static inline bool fetch_was_denied(const struct fetch_status *status)
+{
+	return status->state == FETCH_FAILED && fetch_is_denial(status->failure);
+}
 
 /* Milliseconds since the data was last known to be true, or -1 where there is none. */
 int64_t fetch_age_ms(const struct fetch_status *status, int64_t now_wall_ms);

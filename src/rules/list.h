@@ -11,6 +11,9 @@
 /* The rules in the order in which they run: a cause before its effects. X(function, code, severity, kind, brief, help,
  * further fields of struct problem_rule …); a single finding may get a lower severity, as the help of its rule says. */
 #define PROBLEM_RULES(X) \
+	X(rule_permission_denied, PROBLEM_PERMISSION_DENIED, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
+	  "NO ACCESS", \
+	  "This user has no permission to read the cluster, so its state is unknown.") \
 	X(rule_cluster_unreachable, PROBLEM_CLUSTER_UNREACHABLE, SEVERITY_CRITICAL, \
 	  PROBLEM_UNREAD, "NO ANSWER", "None of the sources could be read.") \
 	X(rule_corosync_down, PROBLEM_COROSYNC_DOWN, SEVERITY_CRITICAL, PROBLEM_UNREAD, \
@@ -20,7 +23,9 @@
 	X(rule_pacemaker_not_running, PROBLEM_PACEMAKER_NOT_RUNNING_HERE, SEVERITY_WARNING, \
 	  PROBLEM_UNREAD, "NO PACEMAKER", "Pacemaker does not run on the host that holter asks.") \
 	X(rule_source_failed, PROBLEM_SOURCE_FAILED, SEVERITY_WARNING, PROBLEM_UNREAD, \
-	  "SOURCE FAILED", "A source could not be read. Its last data is shown, with its age.") \
+	  "SOURCE FAILED", \
+	  "A source could not be read. Its last data is shown, with its age. The severity is " \
+	  "unknown if this user has no permission to read it.") \
 	X(rule_configuration_unread, PROBLEM_CONFIGURATION_UNREAD, SEVERITY_WARNING, \
 	  PROBLEM_UNREAD, "NOT ALL READ", \
 	  "Pacemaker's status was read, but not its configuration. Problems that only the " \

@@ -30,33 +30,88 @@ static const char *sources_state_evidence(struct rule_context *j,
 			  fetch_state_name(source->status.state), sources_reason(source));
 }
 
-void rule_cluster_unreachable(struct rule_context *j)
+/* Returns the first source if all have failed, else NULL. Sets `count` to their number. */
+static const struct snapshot_source *sources_all_failed(const struct snapshot *snapshot,
+							size_t *count)
 {
-	const struct snapshot *snapshot = j->cluster->snapshot;
 	const struct snapshot_source *first = NULL;
-	size_t failed = 0;
+	*count = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->status.state == FETCH_OFF)
 			continue;
 		if (!sources_has_failed(source))
-			return;
-		if (failed++ == 0)
+			return NULL;
+		if ((*count)++ == 0)
 			first = source;
 	}
-	struct problem *p = first == NULL ? NULL : rules_add(j, THING_CLUSTER, "");
+	return first;
+}
+
+static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_PACEMAKER && fetch_was_denied(&source->status))
+			return true;
+	}
+	return false;
+}
+
+/* If Pacemaker refuses this user, the cluster is running, and an ambiguous error of another source is a refusal as well. */
+static bool sources_is_denied(const struct snapshot *snapshot, const struct snapshot_source *source)
+{
+	return fetch_was_denied(&source->status) ||
+	       (sources_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
+		sources_is_pacemaker_denied(snapshot));
+}
+
+/* What a user needs to read a source that denied access. */
+static const char *sources_permission_advice(const struct snapshot_source *source)
+{
+	if (source->status.failure == FAILURE_SUDO_DENIED)
+		return "sudo refused this user, who needs the group haclient or the sudo role "
+		       "HOLTER_READ";
+	if (source->section_kind == SECTION_PACEMAKER)
+		return "this user needs the group haclient (and an ACL role, if ACLs are enabled) "
+		       "or the sudo role HOLTER_READ";
+	if (source->section_kind == SECTION_COROSYNC)
+		return "this user needs the group haclient and the sudo rules of holter-node";
+	return "this user needs the group of HAProxy's socket and configuration, or the group "
+	       "haclient and the sudo rules of holter-node";
+}
+
+void rule_permission_denied(struct rule_context *j)
+{
+	size_t failed;
+	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot_source *first = sources_all_failed(snapshot, &failed);
+	if (first == NULL || !fetch_was_denied(&first->status))
+		return;
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	/* A source that is refused names this file in its reason: collector_rights_hint(). */
-	bool refused = strstr(sources_reason(first), "contrib/sudoers") != NULL;
+	p->said = (struct statement){ .state = "no permission to read the cluster",
+				      .why = sources_permission_advice(first) };
+	p->evidence = sources_state_evidence(j, first);
+	j->unreachable = rules_last(j);
+}
+
+void rule_cluster_unreachable(struct rule_context *j)
+{
+	size_t failed;
+	const struct snapshot_source *first = sources_all_failed(j->cluster->snapshot, &failed);
+	if (first == NULL || fetch_was_denied(&first->status))
+		return;
+	struct problem *p = rules_add(j, THING_CLUSTER, "");
+	if (p == NULL)
+		return;
+	bool too_large = first->status.failure == FAILURE_TOO_LARGE;
 	p->said = (struct statement){ .name = "the cluster",
 				      .verb = VERB_CANNOT,
-				      .state = first->status.too_large ? "be read" : "be reached",
+				      .state = too_large ? "be read" : "be reached",
 				      .why = sources_reason(first) };
-	if (failed > 1 && refused)
-		p->said.why = "this user cannot read it; the group haclient can, and a rule of "
-			      "contrib/sudoers also helps";
-	else if (failed > 1)
+	if (failed > 1)
 		p->said.why = rules_text(j, "none of %zu sources answers", failed);
 	p->evidence = sources_state_evidence(j, first);
 	j->unreachable = rules_last(j);
@@ -83,7 +138,8 @@ static bool sources_is_not_running(const struct snapshot_source *source)
 						"configuration API error 2",
 						"not running",
 						NULL };
-	if (!sources_has_failed(source) || strcmp(source->kind, "file") == 0)
+	if (!sources_has_failed(source) || fetch_was_denied(&source->status) ||
+	    strcmp(source->kind, "file") == 0)
 		return false;
 	return sources_has_any(source->status.reason,
 			       source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
@@ -116,7 +172,7 @@ static bool sources_add_not_running(struct rule_context *j, enum section_kind ki
 void rule_corosync_down(struct rule_context *j)
 {
 	/* Pacemaker needs corosync to answer: if it does, this is a matter of rights. */
-	if (!j->pacemaker_now &&
+	if (!j->pacemaker_now && !sources_is_pacemaker_denied(j->cluster->snapshot) &&
 	    sources_add_not_running(j, SECTION_COROSYNC, "corosync", "corosync"))
 		j->corosync_down = rules_last(j);
 }
@@ -130,7 +186,7 @@ void rule_pacemaker_not_running(struct rule_context *j)
 static const char *sources_daemon_command(struct rule_context *j,
 					  const struct snapshot_source *source)
 {
-	if (strcmp(source->kind, "local") != 0 || !source->status.late)
+	if (strcmp(source->kind, "local") != 0 || source->status.failure != FAILURE_LATE)
 		return NULL;
 	return source->section_kind == SECTION_PACEMAKER
 		       ? rules_command(j, "systemctl", "status", "pacemaker")
@@ -160,6 +216,11 @@ void rule_source_failed(struct rule_context *j)
 			.why = sources_reason(source),
 			.then = source->section == NULL ? NULL : "older data is shown",
 		};
+		if (sources_is_denied(snapshot, source)) {
+			p->severity = SEVERITY_UNKNOWN;
+			p->said.reason = "permission denied";
+			p->said.why = sources_permission_advice(source);
+		}
 		p->evidence = sources_state_evidence(j, source);
 		p->command = sources_daemon_command(j, source);
 		rules_set_cause(j, p, j->unreachable);

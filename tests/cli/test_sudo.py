@@ -250,8 +250,19 @@ class Refused(Do):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
         result = subprocess.run([*self.user, HOLTER, "check", *self.command()[2:]], capture_output=True, text=True, env=self.environment,
                                 timeout=60, check=False)
-        self.assertEqual(result.returncode, 2)
-        self.assertIn("this user cannot read it; the group haclient can", result.stdout)
+        self.assertEqual(result.returncode, 3, result.stdout)
+        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: no permission to read the cluster: this user needs the group haclient .* HOLTER_READ")
+        self.assertNotIn("reached", result.stdout)
+
+    def test_a_single_denied_source_and_a_refusing_sudo_are_unknown(self):
+        self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
+        self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')
+        for options, advice in (([f"--config={self.lab}/conf"], "sudo refused this user, who needs the group haclient"),
+                                (["--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.lab}/haproxy.sock"], "the group of HAProxy's socket")):
+            result = subprocess.run([*self.user, HOLTER, "check", *options], capture_output=True, text=True, env=self.environment,
+                                    timeout=60, check=False)
+            self.assertEqual(result.returncode, 3, result.stdout)
+            self.assertIn(advice, result.stdout)
 
     def test_what_is_closed_of_the_past_is_named_with_who_may_read_it(self):
         """tar packs what it may read, here nothing, and that is a good archive."""

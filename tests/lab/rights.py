@@ -298,3 +298,16 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
     assert "agent: password=******" in journal.stderr and SECRET not in journal.stderr, journal
     linked = run("read", *LOG)
     assert (linked.returncode, linked.stdout) == (1, ""), linked
+
+
+@test
+def missing_rights_are_unknown_and_name_the_group(lab):
+    nobody = [*as_user("nobody", "nogroup", open_folder(lab)), lab.holter]
+    check = lab.run("node1", *nobody, "check")
+    assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: no permission") and "haclient" in check.stdout, check.stdout
+    shown = " ".join(lab.run("node1", *nobody, "snapshot").stdout.split())
+    assert "or the sudo role HOLTER_READ" in shown and "CRITICAL" not in shown and "be reached" not in shown, shown
+    # A member without the sudo rules reads only Pacemaker.
+    member = lab.run("node1", *as_user("games", "haclient", open_folder(lab)), lab.holter, "snapshot", "--format=json")
+    problems = json.loads(member.stdout)["clusters"][0]["problems"]
+    assert [problem["severity"] for problem in problems if problem["code"] == "source-failed"] == ["unknown"] * 2, problems

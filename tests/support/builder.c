@@ -492,7 +492,7 @@ void builder_failed_source(struct builder *b, const char *name, const char *kind
 		.took_ms = -1,
 		.interval_ms = 2000,
 		.failures = 1,
-		.late = strstr(reason, "timed out") != NULL,
+		.failure = strstr(reason, "timed out") != NULL ? FAILURE_LATE : FAILURE_OTHER,
 	};
 	snprintf(source->status.reason, sizeof(source->status.reason), "%s", reason);
 }

@@ -138,7 +138,7 @@ static void an_error_comes_back_in_its_words(void **state)
 {
 	struct bytes record = { 0 };
 	struct error err = { "" };
-	reading_write_error("corosync is not running here", &record);
+	reading_write_error("corosync is not running here", false, &record);
 	assert_null(parse(&record, &err));
 	assert_string_equal(err.text, "corosync is not running here");
 	bytes_done(&record);
