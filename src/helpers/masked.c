@@ -16,11 +16,11 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
-#include "model/cluster_log.h"
+#include "base/secret.h"
+#include "base/text.h"
 #include "recording/cib.h"
 
-/* Longer lines are truncated. */
-#define LINE_SIZE 65536
+#define BLOCK_BYTES ((size_t)1 << 20)
 
 #define EXIT_NOT_FOUND 127
 
@@ -30,40 +30,48 @@ static int masked_fail(const char *what, const char *why)
 	return EXIT_FAILURE;
 }
 
-static void masked_print_line(const char *line, size_t len, FILE *out)
+static void masked_print(const struct bytes *text, FILE *out)
 {
-	static char masked[LINE_SIZE];
-	fprintf(out, "%s\n", log_mask(line, len, masked, sizeof(masked)));
+	struct bytes masked = { 0 };
+	secret_mask(&masked, text->data, text->len, NULL);
+	if (masked.len > 0)
+		fwrite(masked.data, 1, masked.len, out);
+	bytes_done(&masked);
 }
 
+/* Masks blocks of whole lines, since a journal can be larger than memory. */
 static void masked_copy_lines(FILE *in, FILE *out)
 {
+	struct bytes block = { 0 };
 	char *line = NULL;
 	size_t size = 0;
-	for (ssize_t len; !ferror(out) && (len = getline(&line, &size, in)) > 0;)
-		masked_print_line(line, (size_t)len - (line[len - 1] == '\n'), out);
+	for (ssize_t len; !ferror(out) && (len = getline(&line, &size, in)) > 0;) {
+		bytes_append(&block, line, (size_t)len);
+		if (block.len >= BLOCK_BYTES) {
+			masked_print(&block, out);
+			bytes_reset(&block);
+		}
+	}
+	if (block.len > 0)
+		masked_print(&block, out);
 	free(line);
+	bytes_done(&block);
 }
 
-/* Malformed XML is masked line by line. */
+/* A CIB also has digests of its secrets. */
 static void masked_copy_xml(FILE *in, FILE *out)
 {
 	struct bytes text = { 0 };
-	struct bytes masked = { 0 };
+	struct bytes cib = { 0 };
 	struct error err;
 	char piece[BUFSIZ];
 	while (!feof(in) && !ferror(in))
 		bytes_append(&text, piece, fread(piece, 1, sizeof(piece), in));
-	if (cib_redact(text.data, text.len, &masked, &err)) {
-		fwrite(masked.data, 1, masked.len, out);
-	} else {
-		for (size_t at = 0, len; at < text.len; at += len + 1) {
-			len = strcspn(text.data + at, "\n");
-			masked_print_line(text.data + at, len, out);
-		}
-	}
+	bool is_cib = text.data != NULL && text_has_prefix(text.data, "<cib ") &&
+		      cib_redact(text.data, text.len, &cib, &err);
+	masked_print(is_cib ? &cib : &text, out);
 	bytes_done(&text);
-	bytes_done(&masked);
+	bytes_done(&cib);
 }
 
 /* Copies XML or lines of text, and closes `fd`. */

@@ -73,7 +73,7 @@ static bool cib_is_own_attribute(const struct xml_element *element, const char *
 /* Masks the value of an element if it is a secret. A parameter that one agent calls private is masked in all resources. */
 static void cib_mask(struct xml_element *element, const struct map *private_names)
 {
-	static const char *const free_texts[] = { "description", "exit-reason", "exitreason" };
+	static const char *const free_texts[] = { "description", "exit-reason" };
 	const char *value = xml_edit_get(element, "value");
 	const char *name = text_or(xml_edit_get(element, "name"), cib_get(element, "attribute"));
 	if (value != NULL && value[0] != '\0' && !cib_is_own_attribute(element, name, value) &&
@@ -463,7 +463,7 @@ bool cib_redact(const char *text, size_t len, struct bytes *out, struct error *e
 	struct map secretive = { 0 };
 	struct bytes parameters = { 0 };
 	struct bytes whole = { 0 };
-	struct xml_edit *document = xml_edit_parse(text, len, err);
+	struct xml_edit *document = cib_parse(text, len, err);
 	if (document == NULL)
 		return false;
 	const struct xml_element *root = xml_edit_root(document);

@@ -29,6 +29,6 @@ bool cib_shorten(const char *text, size_t len, struct operations_memory *operati
 /* Appends the restored CIB. False with `err` if it is damaged, or none was recorded. */
 bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *err);
 
-/* Appends a CIB, or other XML output of Pacemaker's tools, with its secrets masked and nothing shortened. The scheduler does
- * not treat the masked parameters as changed. False with `err` if the text is not XML. */
+/* Appends a CIB without its secrets and their digests, but with nothing shortened. The scheduler does not treat the masked
+ * parameters as changed. False with `err` if it is no CIB. */
 bool cib_redact(const char *text, size_t len, struct bytes *out, struct error *err);

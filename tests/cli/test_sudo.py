@@ -254,6 +254,14 @@ class Refused(Do):
         self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: no permission to read the cluster: this user needs the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
 
+    def test_the_console_and_the_wall_say_the_same(self):
+        self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
+        for screen in ("console", "wall"):
+            terminal = test_console.Terminal(screen, "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
+            self.addCleanup(terminal.close)
+            terminal.wait_for(b"NO ACCESS")
+            terminal.wait_for(b"haclient")
+
     def test_a_single_denied_source_and_a_refusing_sudo_are_unknown(self):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
         self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')

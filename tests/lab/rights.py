@@ -201,6 +201,8 @@ def with_secrets(lab):
         lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text",
                 '<primitive id="vault" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="vault-1">'
                 f'<nvpair id="vault-passwd" name="passwd" value="{SECRET}"/></instance_attributes></primitive>')
+        # Pacemaker logs a changed value without its name.
+        lab.out("node1", "crm_resource", "--resource=vault", "--set-parameter=passwd", f"--parameter-value={SECRET}2")
         lab.out("node1", "crm_attribute", "--node=node1", "--name=db_password", f"--update={SECRET}")
         lab.wait("stable")
         yield
@@ -246,6 +248,9 @@ def the_read_role_gets_no_secret_and_the_same_preview(lab):
                 assert done.returncode == 0 and "vault" in done.stdout, (program, words, done.stderr)
                 assert SECRET not in done.stdout + done.stderr, (words, [line for line in done.stdout.splitlines() if SECRET in line])
             assert reader.tool("/usr/bin/sudo", "-n", "/usr/sbin/cibadmin", "--query").returncode == 1
+        cib = reader.role("read", "cibadmin", "--query").stdout
+        history = re.findall('<lrm_rsc_op id="vault_[^>]*', cib)
+        assert history and not [operation for operation in history if "op-digest" in operation], history
         # The scheduler must not take the mask for a changed parameter.
         shown = reader.run("do", "stop", "web", "--preview")
         assert shown.returncode == 0 and "computed by Pacemaker's scheduler" in shown.stdout, shown.stdout + shown.stderr
@@ -264,6 +269,8 @@ def a_nopasswd_rule_works_beside_a_rule_for_all(lab):
         with restored(lab, "crm_resource --meta --resource=web --delete-parameter=is-managed"):
             done = admin.run("do", "unmanage", "web", "--yes")
             assert done.returncode == 0 and "HOLTER_ACT" not in done.stdout, (program, done.stdout + done.stderr)
+    shown = admin.run("do", "set-parameter", "web-ip", "cidr_netmask", "25", "--preview")
+    assert "HOLTER_ACT does not cover this crm_resource command" in shown.stdout, shown.stdout + shown.stderr
 
 
 @test
@@ -307,7 +314,7 @@ def missing_rights_are_unknown_and_name_the_group(lab):
     assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: no permission") and "haclient" in check.stdout, check.stdout
     shown = " ".join(lab.run("node1", *nobody, "snapshot").stdout.split())
     assert "or the sudo role HOLTER_READ" in shown and "CRITICAL" not in shown and "be reached" not in shown, shown
-    # A member without the sudo rules reads only Pacemaker.
+    # Without the sudo rules, HAProxy refuses a member.
     member = lab.run("node1", *as_user("games", "haclient", open_folder(lab)), lab.holter, "snapshot", "--format=json")
     problems = json.loads(member.stdout)["clusters"][0]["problems"]
-    assert [problem["severity"] for problem in problems if problem["code"] == "source-failed"] == ["unknown"] * 2, problems
+    assert [problem["severity"] for problem in problems if problem["code"] == "source-failed"] == ["unknown"], problems
