@@ -299,7 +299,7 @@ static void poller_attempt_failed(struct poller *poller, const char *reason,
 		poller->by_sudo = false;
 	}
 	/* A host that denies access is up, whatever the others do. */
-	if (poller->hosts.failed == 0 || !fetch_is_denial(poller->round_failure))
+	if (poller->hosts.failed == 0 || !snapshot_is_denial(poller->round_failure))
 		poller->round_failure = failure;
 	bool another = hosts_failed(&poller->hosts, &poller->source, &reason, clock_mono_ms());
 	if (poller->source.host_count > 1)

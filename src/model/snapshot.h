@@ -126,7 +126,7 @@ enum fetch_failure {
 	FAILURE_MAYBE_DENIED, /* the error is the same for a refusal and for a stopped daemon */
 };
 
-static inline bool fetch_is_denial(enum fetch_failure failure)
+static inline bool snapshot_is_denial(enum fetch_failure failure)
 {
 	return failure == FAILURE_DENIED || failure == FAILURE_SUDO_DENIED;
 }
@@ -304,9 +304,9 @@ const char *snapshot_cib_error(const struct snapshot *snapshot,
 const char *fetch_state_name(enum fetch_state state); /* "never", "ok" … */
 
 /* Whether the last attempt failed because this user lacks permission. */
-static inline bool fetch_was_denied(const struct fetch_status *status)
+static inline bool snapshot_was_denied(const struct fetch_status *status)
 {
-	return status->state == FETCH_FAILED && fetch_is_denial(status->failure);
+	return status->state == FETCH_FAILED && snapshot_is_denial(status->failure);
 }
 
 /* Milliseconds since the data was last known to be true, or -1 where there is none. */

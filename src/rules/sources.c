@@ -52,7 +52,8 @@ static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == SECTION_PACEMAKER && fetch_was_denied(&source->status))
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    snapshot_was_denied(&source->status))
 			return true;
 	}
 	return false;
@@ -61,7 +62,7 @@ static bool sources_is_pacemaker_denied(const struct snapshot *snapshot)
 /* If Pacemaker refuses this user, the cluster is running, and an ambiguous error of another source is a refusal as well. */
 static bool sources_is_denied(const struct snapshot *snapshot, const struct snapshot_source *source)
 {
-	return fetch_was_denied(&source->status) ||
+	return snapshot_was_denied(&source->status) ||
 	       (sources_has_failed(source) && source->status.failure == FAILURE_MAYBE_DENIED &&
 		sources_is_pacemaker_denied(snapshot));
 }
@@ -73,8 +74,7 @@ static const char *sources_permission_advice(const struct snapshot_source *sourc
 		return "sudo refused this user, who needs the group haclient or the sudo role "
 		       "HOLTER_READ";
 	if (source->section_kind == SECTION_PACEMAKER)
-		return "this user needs the group haclient (and an ACL role, if ACLs are enabled) "
-		       "or the sudo role HOLTER_READ";
+		return "this user needs the group haclient or the sudo role HOLTER_READ";
 	if (source->section_kind == SECTION_COROSYNC)
 		return "this user needs the group haclient and the sudo rules of holter-node";
 	return "this user needs the group of HAProxy's socket and configuration, or the group "
@@ -86,13 +86,15 @@ void rule_permission_denied(struct rule_context *j)
 	size_t failed;
 	const struct snapshot *snapshot = j->cluster->snapshot;
 	const struct snapshot_source *first = sources_all_failed(snapshot, &failed);
-	if (first == NULL || !fetch_was_denied(&first->status))
+	if (first == NULL || !snapshot_was_denied(&first->status))
 		return;
 	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
 	p->said = (struct statement){ .state = "no permission to read the cluster",
 				      .why = sources_permission_advice(first) };
+	if (first->section_kind == SECTION_PACEMAKER)
+		p->said.then = "with ACLs enabled, a member of the group also needs an ACL role";
 	p->evidence = sources_state_evidence(j, first);
 	j->unreachable = rules_last(j);
 }
@@ -101,7 +103,7 @@ void rule_cluster_unreachable(struct rule_context *j)
 {
 	size_t failed;
 	const struct snapshot_source *first = sources_all_failed(j->cluster->snapshot, &failed);
-	if (first == NULL || fetch_was_denied(&first->status))
+	if (first == NULL || snapshot_was_denied(&first->status))
 		return;
 	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
@@ -138,7 +140,7 @@ static bool sources_is_not_running(const struct snapshot_source *source)
 						"configuration API error 2",
 						"not running",
 						NULL };
-	if (!sources_has_failed(source) || fetch_was_denied(&source->status) ||
+	if (!sources_has_failed(source) || snapshot_was_denied(&source->status) ||
 	    strcmp(source->kind, "file") == 0)
 		return false;
 	return sources_has_any(source->status.reason,

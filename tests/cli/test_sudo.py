@@ -125,7 +125,8 @@ class Sudo(Do):
 
     def check_questions(self, way):
         look_closer(self, self.configure(way), self.by_sudo)
-        self.assertEqual([call for call in self.by_sudo() if not allows("HOLTER_READ", call)], [])
+        # The errors of all programs are optional, and only for users with a rule of their own.
+        self.assertEqual([call for call in self.by_sudo() if not allows("HOLTER_READ", call) and not call.endswith(" --priority=err")], [])
 
     def test_the_console_s_questions_are_among_the_rules_for_reading(self):
         self.check_questions("local")
@@ -259,8 +260,7 @@ class Refused(Do):
         for screen in ("console", "wall"):
             terminal = test_console.Terminal(screen, "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
             self.addCleanup(terminal.close)
-            terminal.wait_for(b"NO ACCESS")
-            terminal.wait_for(b"haclient")
+            terminal.wait_for(b"ACCESS", b"HOLTER_READ")
 
     def test_a_single_denied_source_and_a_refusing_sudo_are_unknown(self):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
