@@ -273,6 +273,29 @@ def only_a_unit_that_is_the_server_is_restarted(lab):
 
 
 @test
+def the_node_shows_what_pacemaker_or_a_socket_has_started(lab):
+    with services(lab, "node1"):
+        forget_owners(lab)
+        # Pacemaker writes this file when it starts a unit.
+        drop_in = "/run/systemd/system/web.service.d"
+        lab.out("jump", *on("node1", f"mkdir -p {drop_in}; echo [Unit] >{drop_in}/50-pacemaker.conf; systemctl daemon-reload"))
+        assert "Pacemaker manages" in preview(lab)[0]
+        lab.out("jump", *on("node1", "systemctl", "stop", "web"))
+        forget_owners(lab)
+        start_unit(lab, "by-agent", f"Slice=user-1000.slice\nEnvironment=OCF_RESOURCE_INSTANCE=elsewhere\nExecStart={SERVER}")
+        with stopped_resource(lab, 'class="ocf" provider="pacemaker" type="Dummy"'):
+            text, allowed = preview(lab)
+            assert not allowed and "Pacemaker manages" in text and "elsewhere" in text, text
+        lab.out("jump", *on("node1", "systemctl", "stop", "by-agent"))
+        forget_owners(lab)
+        lab.out("jump", *on("node1", "printf '[Socket]\\nListenStream=8080\\n' >/run/systemd/system/activated.socket"))
+        start_unit(lab, "activated", "ExecStart=/bin/sleep infinity\n[Unit]\nRequires=activated.socket\nAfter=activated.socket")
+        text, allowed = preview(lab)
+        assert allowed and "restart -- activated.service" in text, text
+    forget_owners(lab)
+
+
+@test
 def a_reader_gets_no_journal_by_naming_a_unit_or_container(lab):
     with services(lab, "node1"):
         lab.out("jump", *on("node1", "printf 'MESSAGE=ERROR the secret\\nCONTAINER_NAME=payroll\\n' | logger --journald"))
