@@ -21,6 +21,7 @@
 #include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/as_root.h"
@@ -94,6 +95,16 @@ static bool service_log_read_journal(const struct owner *owner, struct arena *ar
 	return count > 5 && output_run(argv, out);
 }
 
+/* Masks before the text leaves this program: through sudo, the caller could not read it otherwise. Returns `out`. */
+static const char *service_log_clean(const char *text, size_t len, char *out, size_t size)
+{
+	struct bytes masked = { 0 };
+	secret_mask(&masked, text, len, NULL);
+	text_one_line(text_or(masked.data, ""), masked.len, out, size);
+	bytes_done(&masked);
+	return out;
+}
+
 static void service_log_print_end(char *text)
 {
 	const char *lines[SERVICE_LOG_LINES];
@@ -105,7 +116,7 @@ static void service_log_print_end(char *text)
 	for (size_t i = count > SERVICE_LOG_LINES ? count - SERVICE_LOG_LINES : 0; i < count; i++) {
 		char shown[SERVICE_LOG_WIDTH];
 		const char *line = lines[i % SERVICE_LOG_LINES];
-		printf("line %s\n", text_one_line(line, strlen(line), shown, sizeof(shown)));
+		printf("line %s\n", service_log_clean(line, strlen(line), shown, sizeof(shown)));
 	}
 }
 
@@ -264,8 +275,8 @@ static const char *service_find_reason(const struct service_asked *asked, const 
 	const char *found = NULL;
 	service_search_logs(asked, &open, since_ms, arena, &words);
 	if (words.rank != LAST_WORDS_NONE)
-		found = arena_strdup(arena, text_one_line(words.text.data, words.text.len,
-							  log_reason, sizeof(log_reason)));
+		found = arena_strdup(arena, service_log_clean(words.text.data, words.text.len,
+							      log_reason, sizeof(log_reason)));
 	bytes_done(&words.text);
 	return found;
 }

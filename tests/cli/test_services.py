@@ -82,6 +82,12 @@ esac""")
         for address, told in (("10.0.0.2:5000", []), ("10.0.0.2:80", lines), ("10.0.0.2:7", lines)):
             self.assertEqual([line for line in answer[address] if line.startswith("line ")], told)
 
+    def test_secrets_in_logs_are_masked(self):
+        self.stand_in("journalctl", "echo 'ERROR login failed: password=Tr0ub4dor'")
+        answer = self.ask("10.0.0.2:7 lines=yes unit=web.service")["10.0.0.2:7"]
+        self.assertEqual([line.split()[0] for line in answer if "password=******" in line], ["said", "line"])
+        self.assertNotIn("Tr0ub4dor", str(answer))
+
     def test_failures_are_told_with_their_times_and_reasons(self):
         path = f"{self.folder.name}:{os.environ['PATH']}"
         done = subprocess.run([os.path.join(BUILD, "holter-service-ask"), "failures", "@1797999999", "127.0.0.1:80 server=web/ctl2",
