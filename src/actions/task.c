@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/agent_query.h"
 #include "actions/lock.h"
 #include "actions/request.h"
 #include "actions/run.h"
@@ -41,6 +42,7 @@ void task_free(struct task *task)
 		return;
 	timer_stop(&task->timer);
 	action_lock_free(task->lock);
+	agent_query_free(task->query);
 	preview_cancel(task->job);
 	baseline_free(task->options.baseline);
 	action_run_free(task->run);
@@ -247,8 +249,52 @@ static void task_start_preview(struct task *task)
 		task->job = job;
 }
 
+static void task_agent_read(void *user);
+
+/* Returns whether the query is running. Otherwise the input has the reason why the metadata is unavailable. */
+static bool task_query_agent(struct task *task)
+{
+	const struct source *source = engine_source(task->options.engine, SECTION_PACEMAKER, NULL);
+	struct agent_parameters *agent = arena_array(task->arena, 1, sizeof(*agent));
+	agent->agent = arena_strdup(task->arena, task->plan->unread_agent);
+	agent->next = task->input.agents;
+	task->input.agents = agent;
+	agent_query_free(task->query);
+	task->query = agent_query_start(task->options.io, source, agent, task->arena,
+					task_agent_read, task);
+	return task->query != NULL;
+}
+
+/* Replaces a provisional plan. False if the command is refused now. */
+static bool task_plan_with_agent(struct task *task)
+{
+	struct plan *plan = task_make_plan(task, &task->refusal);
+	task->lines.count = 0;
+	if (plan == NULL) {
+		task_set_stage(task, TASK_REFUSED);
+		return false;
+	}
+	plan_free(task->plan);
+	task->plan = plan;
+	return true;
+}
+
+static void task_agent_read(void *user)
+{
+	if (task_plan_with_agent(user))
+		task_preview(user);
+}
+
 void task_preview(struct task *task)
 {
+	while (task->plan->unread_agent != NULL) {
+		if (task_query_agent(task)) {
+			task_set_stage(task, TASK_PREVIEWING);
+			return;
+		}
+		if (!task_plan_with_agent(task))
+			return;
+	}
 	task_refresh_lines(task);
 	task_set_stage(task, TASK_PREVIEWING);
 	task_start_preview(task);

@@ -18,6 +18,7 @@
 struct action_lock;
 struct action_result;
 struct action_run;
+struct agent_query;
 struct arena;
 struct engine;
 struct baseline;
@@ -29,6 +30,7 @@ struct measured;
 
 enum task_stage {
 	TASK_PREVIEWING = 0,
+	TASK_REFUSED, /* the agent's metadata rules the command out: see `refusal` */
 	TASK_ASKING, /* waits for confirmation */
 	TASK_CHECKING, /* confirmed; takes the lock, and previews again on the current cluster */
 	TASK_RUNNING,
@@ -66,6 +68,8 @@ struct task {
 	enum task_stage stage;
 	struct plan *plan; /* NULL: none yet */
 	struct preview *preview; /* NULL: none yet */
+	struct agent_query *query; /* for plan.unread_agent, or NULL */
+	struct error refusal;
 	struct preview_job *job;
 	struct action_lock *lock; /* from the confirmation on; NULL: none is needed */
 	const char *lock_progress; /* what the lock is waiting for, or NULL */
@@ -99,7 +103,7 @@ bool task_undo(struct task *task, const struct journal_entry *entry, struct erro
 /* Uses a plan that was not made from a command, and owns it. */
 void task_plan(struct task *task, struct plan *plan);
 
-/* Starts the first preview. */
+/* Starts the first preview. If the plan needs an agent's metadata, reads that first and plans again. */
 void task_preview(struct task *task);
 
 /* The operator has confirmed: as task_run(), but false with `err` if the action can no longer be planned. */

@@ -276,6 +276,8 @@ static void do_confirm(struct doing *d)
 static void do_stage_changed(void *user)
 {
 	struct doing *d = user;
+	if (d->task->stage == TASK_REFUSED)
+		do_refuse(d, "%s", d->task->refusal.text);
 	if (d->task->stage != TASK_ASKING)
 		return;
 	if (!d->task->differs) {
@@ -380,6 +382,7 @@ static bool do_parse_words(struct doing *d, struct error *err)
 	if (!command_read(command, words, count, &d->input, err))
 		return false;
 	d->input.lifetime = settings_text(s, OPT_LIFETIME);
+	d->input.force = settings_bool(s, OPT_FORCE);
 	d->input.off = settings_bool(s, OPT_OFF);
 	d->input.keep = settings_bool(s, OPT_KEEP_CONSTRAINT);
 	return true;

@@ -112,10 +112,11 @@ char *command_usage(const struct command *command, char *out, size_t size)
 		len += strlen(out + len);
 	}
 	if (command->options != 0)
-		snprintf(out + len, size - len, "%s%s%s",
+		snprintf(out + len, size - len, "%s%s%s%s",
 			 command->options & COMMAND_LIFETIME ? " [--lifetime=DURATION]" : "",
 			 command->options & COMMAND_KEEP ? " [--keep]" : "",
-			 command->options & COMMAND_OFF ? " [--off]" : "");
+			 command->options & COMMAND_OFF ? " [--off]" : "",
+			 command->options & COMMAND_FORCE ? " [--force]" : "");
 	return out;
 }
 
@@ -173,6 +174,7 @@ struct command_input command_input_copy(const struct command_input *input, struc
 		.lifetime = arena_strdup(arena, input->lifetime),
 		.off = input->off,
 		.keep = input->keep,
+		.force = input->force,
 		.mends = arena_strdup(arena, input->mends),
 	};
 	for (size_t i = 0; i < COMMAND_ARGUMENTS_MAX; i++)
@@ -212,6 +214,8 @@ const char *command_text(const struct command_input *input, struct arena *arena)
 		text = arena_printf(arena, "%s --lifetime=%s", text, input->lifetime);
 	if (input->keep)
 		text = arena_printf(arena, "%s --keep", text);
+	if (input->force)
+		text = arena_printf(arena, "%s --force", text);
 	return input->off ? arena_printf(arena, "%s --off", text) : text;
 }
 
@@ -380,6 +384,8 @@ struct plan *command_plan(const struct command_input *typed, struct error *err)
 		error_set(err, "%s has no option --off", command->name);
 	else if (input->keep && !(command->options & COMMAND_KEEP))
 		error_set(err, "%s has no option --keep", command->name);
+	else if (input->force && !(command->options & COMMAND_FORCE))
+		error_set(err, "%s has no option --force", command->name);
 	else if (plan_targets(input, plan, err)) {
 		/* The command's row can say why none of its steps can be undone. */
 		struct step *steps = plan->steps.items;

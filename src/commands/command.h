@@ -44,6 +44,15 @@ enum {
 	COMMAND_LIFETIME = 1 << 0, /* --lifetime=DURATION: a constraint ends by itself */
 	COMMAND_OFF = 1 << 1, /* --off: fencing leaves the node off */
 	COMMAND_KEEP = 1 << 2, /* --keep: the constraint of a move stays */
+	COMMAND_FORCE = 1 << 3, /* --force: a setting's name and value are not checked */
+};
+
+/* The parameters that a resource agent's metadata lists. */
+struct agent_parameters {
+	const char *agent; /* "ocf:heartbeat:IPaddr2" */
+	const char *const *names; /* ends with NULL; NULL: the metadata is unavailable */
+	const char *trouble; /* why it is unavailable */
+	const struct agent_parameters *next;
 };
 
 struct command_input {
@@ -65,6 +74,8 @@ struct command_input {
 	const char *lifetime; /* verbatim, or NULL */
 	bool off;
 	bool keep;
+	bool force;
+	const struct agent_parameters *agents; /* those queried so far; see plan.unread_agent */
 	/* Where it goes on with what was interrupted: what takes back what was done of that. */
 	const struct step *earlier;
 	size_t earlier_count;
@@ -123,7 +134,7 @@ bool command_lacks_value(const struct command *command, size_t count);
 bool command_read(const struct command *command, const char *const *words, size_t count,
 		  struct command_input *input, struct error *err);
 
-/* A copy in an arena of all but the cluster and `earlier`. */
+/* A copy in an arena of all but the cluster, `earlier` and `agents`. */
 struct command_input command_input_copy(const struct command_input *input, struct arena *arena);
 
 /* What is left of it when the first `steps` of its plan are done: of several targets those that are not. Borrows its

@@ -1,41 +1,115 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Commands that set or delete a parameter of a resource's agent, or an option of a clone. */
+/* Commands that set or delete a parameter of a resource's agent, or a meta attribute. */
 
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "commands/command.h"
 #include "commands/list.h"
 #include "commands/lookup.h"
 #include "commands/settings.h"
-#include "model/tri.h"
+#include "model/cib_meta.h"
 
-/* The parameter or option that a command is about. */
+/* The setting that a command is about. */
 struct parameter {
-	const struct cib_resource *owner; /* a clone: `name` is an option */
+	const struct cib_resource *owner;
 	const char *name;
+	bool is_meta;
 	const struct cib_pair *pair; /* its value, which may be inherited; NULL: it has none */
 };
+
+/* NULL: the agent has not been queried. */
+static const struct agent_parameters *parameter_agent(const struct command_input *input,
+						      const struct cib_resource *r)
+{
+	const struct agent_parameters *agent = input->agents;
+	while (agent != NULL && !same_text(agent->agent, r->agent))
+		agent = agent->next;
+	return agent;
+}
+
+static bool parameter_is_listed(const struct agent_parameters *agent, const char *name)
+{
+	for (size_t i = 0; agent->names[i] != NULL; i++) {
+		if (strcmp(agent->names[i], name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Whether only the agent's metadata can tell a meta attribute's name from that of a parameter. Parameters reach an agent as
+ * environment variables, so their names have no hyphen. */
+static bool parameter_is_ambiguous(const struct cib_resource *r, const char *name)
+{
+	return r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_meta_is_known(name) &&
+	       strchr(name, '-') == NULL;
+}
+
+/* Whether set-parameter means a meta attribute. If the agent has a parameter of the same name ("priority"), that wins. */
+static bool parameter_sets_meta(const struct command_input *input, const struct cib_resource *r,
+				const char *name)
+{
+	if (!parameter_is_ambiguous(r, name))
+		return cib_meta_is_known(name);
+	const struct agent_parameters *agent = parameter_agent(input, r);
+	if (agent == NULL)
+		return false;
+	if (agent->names == NULL)
+		return cib_pair_find(&r->parameters, name) == NULL;
+	return !parameter_is_listed(agent, name);
+}
+
+/* An instance attribute is deleted first, so that a misplaced one can be removed. */
+static bool parameter_deletes_meta(const struct cib_resource *r, const char *name)
+{
+	return cib_meta_is_known(name) && cib_own_value(&r->parameters, name) == NULL;
+}
+
+/* The resource that a meta attribute belongs on: the named one, or its clone for a clone option. NULL with `err`. */
+static const struct cib_resource *parameter_meta_owner(const struct cib *cib,
+						       const struct cib_resource *named,
+						       const char *name, struct error *err)
+{
+	static const struct cib_resource any_clone = { .kind = CIB_CLONE };
+	if (!cib_is_setting(&any_clone, name) || cib_own_value(&named->meta, name) != NULL ||
+	    named->kind == CIB_BUNDLE || (named->kind == CIB_GROUP && strcmp(name, "ordered") == 0))
+		return named;
+	const struct cib_resource *r = named;
+	while (r->kind != CIB_CLONE && r->parent >= 0)
+		r = &cib->resources[r->parent];
+	if (r->kind != CIB_CLONE)
+		return error_null(err, "%s is a clone option, and %s is not cloned", name,
+				  named->id);
+	return r;
+}
 
 /* False with `err` if there is no such resource, the name cannot be that of a parameter, or a rule decides its value. */
 static bool parameter_find(const struct command_input *input, struct parameter *out,
 			   struct error *err)
 {
 	const struct cib_resource *named = lookup_cib(input->cluster, input->values[0]);
-	*out = (struct parameter){ named, input->values[1], NULL };
-	if (named == NULL || named->kind != CIB_CLONE || !cib_is_setting(named, out->name))
-		out->owner = lookup_primitive(input->cluster, input->values[0], err);
+	bool deletes = input->values[2] == NULL;
+	*out = (struct parameter){ .name = input->values[1] };
+	if (named != NULL)
+		out->is_meta = deletes ? parameter_deletes_meta(named, out->name)
+				       : parameter_sets_meta(input, named, out->name);
+	out->owner = out->is_meta ? parameter_meta_owner(input->cluster->cib, named, out->name, err)
+				  : lookup_primitive(input->cluster, input->values[0], err);
 	if (out->owner == NULL)
 		return false;
 	/* Pacemaker's tools look for the name with an XPath expression. */
-	if (!cib_is_setting(out->owner, out->name))
+	if (!out->is_meta && !cib_is_setting(out->owner, out->name))
 		return error_set(err, "'%s' cannot be the name of a parameter", out->name);
-	const struct cib_pairs *pairs = cib_settings(out->owner);
+	const struct cib_pairs *pairs = out->is_meta ? &out->owner->meta : &out->owner->parameters;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
-		if (strcmp(pair->name, out->name) != 0)
+		/* A resource's own meta attribute overrides any inherited one. */
+		if (strcmp(pair->name, out->name) != 0 ||
+		    (out->is_meta && !deletes && pair->from != NULL))
 			continue;
 		if (pair->conditional)
 			return error_set(err, "a rule in the CIB decides %s of %s", out->name,
@@ -43,6 +117,45 @@ static bool parameter_find(const struct command_input *input, struct parameter *
 		out->pair = pair;
 	}
 	return true;
+}
+
+/* Whether Pacemaker or the agents' shell library reads this parameter, which no agent lists. */
+static bool parameter_is_builtin(const struct cib_resource *r, const char *name)
+{
+	static const char fencing[] =
+		"pcmk_action_limit pcmk_delay_base pcmk_delay_max pcmk_host_argument "
+		"pcmk_host_check pcmk_host_list pcmk_host_map stonith-timeout";
+	if (!cib_is_fencing(r))
+		return text_has_word("trace_ra trace_file trace_dir OCF_CHECK_LEVEL", name);
+	/* pcmk_reboot_timeout and the like exist for each fencing action. */
+	const char *suffix = strrchr(name, '_');
+	return text_has_word(fencing, name) ||
+	       (text_has_prefix(name, "pcmk_") &&
+		text_is_choice("_action|_timeout|_retries", suffix));
+}
+
+/* False with `err` if the setting would have no effect. */
+static bool parameter_check_effect(const struct command_input *input, const struct parameter *p,
+				   struct error *err)
+{
+	const char *value = input->values[2];
+	if (p->is_meta) {
+		const char *expected = cib_meta_check_value(p->name, value);
+		return expected == NULL ||
+		       error_set(err, "%s must be %s, not '%s'", p->name, expected, value);
+	}
+	const struct agent_parameters *agent = parameter_agent(input, p->owner);
+	if (agent == NULL || agent->names == NULL || parameter_is_listed(agent, p->name) ||
+	    parameter_is_builtin(p->owner, p->name))
+		return true;
+	const char *nearest = text_nearest(p->name, agent->names);
+	if (nearest == NULL)
+		nearest = text_nearest(p->name, cib_meta_names);
+	if (nearest == NULL)
+		return error_set(err, "%s has no parameter %s (--force sets it anyway)",
+				 agent->agent, p->name);
+	return error_set(err, "%s has no parameter %s; did you mean %s? (--force sets it anyway)",
+			 agent->agent, p->name, nearest);
 }
 
 static bool parameter_can_set(const struct command_input *input, struct error *err)
@@ -58,7 +171,11 @@ static bool parameter_can_set(const struct command_input *input, struct error *e
 				 "%s of %s is a secret, which holter neither shows nor stores: set "
 				 "it with another tool",
 				 p.name, p.owner->id);
-	return p.pair == NULL || strcmp(p.pair->value, value) != 0 ||
+	if (!input->force && !parameter_check_effect(input, &p, err))
+		return false;
+	bool undecided =
+		parameter_is_ambiguous(p.owner, p.name) && parameter_agent(input, p.owner) == NULL;
+	return undecided || p.pair == NULL || strcmp(p.pair->value, value) != 0 ||
 	       error_set(err, "%s of %s is already %s", p.name, p.owner->id, value);
 }
 
@@ -74,14 +191,46 @@ static bool parameter_can_delete(const struct command_input *input, struct error
 			 p.name, p.pair->from);
 }
 
-/* Adds the step and its expected result to a plan. `value` NULL: the parameter is deleted. */
+/* Adds the step to a plan. `value` NULL: the setting is deleted. */
 static struct step *parameter_change(const struct command_input *input, struct plan *plan,
 				     const struct parameter *p, const char *value, const char *text)
 {
 	const char *id = plan->target = arena_strdup(plan->arena, p->owner->id);
-	if (p->owner->kind == CIB_CLONE)
-		return set_meta(input, plan, text, id, p->name, value);
+	if (p->is_meta)
+		return set_meta(input, plan, arena_printf(plan->arena, "meta attribute %s", text),
+				id, p->name, value);
 	return settings_set_parameter(input, plan, text, id, p->name, value);
+}
+
+/* Requests the agent's metadata if the name depends on it, and says what could not be checked. */
+static void parameter_add_notes(const struct command_input *input, struct plan *plan,
+				const struct parameter *p)
+{
+	const struct cib_resource *r = p->owner;
+	const struct agent_parameters *agent = parameter_agent(input, r);
+	bool ambiguous = parameter_is_ambiguous(r, p->name);
+	if (p->is_meta && cib_own_value(&r->parameters, p->name) != NULL)
+		plan_note_add(plan,
+			      "%s also has an instance attribute %s, which has no effect; "
+			      "delete-parameter removes it",
+			      r->id, p->name);
+	if (r->agent == NULL || (p->is_meta && !ambiguous))
+		return;
+	if (agent == NULL)
+		plan->unread_agent = arena_strdup(plan->arena, r->agent);
+	else if (agent->names == NULL && p->pair == NULL && !input->force)
+		plan_warn(plan,
+			  "cannot check whether %s has a parameter %s: its metadata is unavailable "
+			  "(%s)",
+			  r->agent, p->name, agent->trouble);
+	else if (agent->names == NULL)
+		plan_note_add(plan, "the metadata of %s is unavailable (%s)", r->agent,
+			      agent->trouble);
+	else if (ambiguous && !p->is_meta)
+		plan_note_add(plan,
+			      "this sets the agent's parameter %s; for the meta attribute of the "
+			      "same name, use crm_resource --meta",
+			      p->name);
 }
 
 static bool parameter_plan_set(const struct command_input *input, struct plan *plan,
@@ -93,18 +242,12 @@ static bool parameter_plan_set(const struct command_input *input, struct plan *p
 		return false;
 	const char *id = p.owner->id;
 	plan->summary = arena_printf(plan->arena, "set %s of %s to %s", p.name, id, value);
-	if (p.pair != NULL) {
-		parameter_change(input, plan, &p, value,
-				 arena_printf(plan->arena, "%s of %s changes from %s to %s", p.name,
-					      id, p.pair->value, value));
-		return true;
-	}
-	parameter_change(input, plan, &p, value,
-			 arena_printf(plan->arena, "%s of %s becomes %s", p.name, id, value));
-	if (p.owner->kind != CIB_CLONE)
-		plan_note_add(plan,
-			      "%s has no parameter %s yet: check that its agent knows this name",
-			      id, p.name);
+	const char *text =
+		p.pair == NULL ? arena_printf(plan->arena, "%s of %s becomes %s", p.name, id, value)
+			       : arena_printf(plan->arena, "%s of %s changes from %s to %s", p.name,
+					      id, p.pair->value, value);
+	parameter_change(input, plan, &p, value, text);
+	parameter_add_notes(input, plan, &p);
 	return true;
 }
 
@@ -130,10 +273,11 @@ static const struct command commands[] = {
 	{
 		.name = "set-parameter",
 		.letters = "p",
-		.help = "Set a parameter of a resource's agent, or an option of a clone",
+		.help = "Set a parameter of a resource's agent, or a meta attribute",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_PARAMETER },
 			       { .kind = ARGUMENT_VALUE } },
+		.options = COMMAND_FORCE,
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = parameter_can_set,
@@ -142,7 +286,8 @@ static const struct command commands[] = {
 	{
 		.name = "delete-parameter",
 		.letters = "d",
-		.help = "Delete a parameter of a resource's agent, which then uses its default",
+		.help = "Delete a parameter or a meta attribute of a resource; its default then "
+			"applies",
 		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_PARAMETER } },
 		.risk = RISK_STOPS,
 		.killable = true,

@@ -139,6 +139,8 @@ struct plan {
 	/* Why what is done is not all of what was asked: requests come through a HAProxy that does not hear of it. NULL: it is.
 	 * The outcome is then never "as expected". */
 	const char *unheard;
+	/* The plan is provisional: it must be made again with this agent's parameters in the input. NULL: it is final. */
+	const char *unread_agent;
 	const struct step *earlier; /* takes back what was done of it before it was interrupted */
 	size_t earlier_count;
 	int64_t planned_ms;

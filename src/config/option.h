@@ -195,6 +195,8 @@ enum option_type {
 	  "for move: leave the constraint in place afterwards") \
 	X(OPT_OFF, "off", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
 	  "for fence: leave the node off") \
+	X(OPT_FORCE, "force", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
+	  "for set-parameter: set a name that the agent does not list") \
 	X(OPT_AT, "at", OPTION_TEXT, "TIME", FOR_REPLAY, false, NULL, \
 	  "the first moment to show: 03:12, 2026-12-20T03:12:00Z, or 10min for ten minutes " \
 	  "before the end (default: the last moment)") \

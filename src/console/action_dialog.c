@@ -80,6 +80,10 @@ static bool action_dialog_can_be_done(struct act_dialog *d)
 	const struct simulation *simulation = display_simulation(d->act->display);
 	struct error why; /* ignored: an event that is only supposed need not be possible */
 	d->refusal.text[0] = '\0';
+	if (d->task->stage == TASK_REFUSED) {
+		d->refusal = d->task->refusal;
+		return false;
+	}
 	if (d->task->plan->steps.count == 0)
 		return false;
 	if (d->task->plan->supposed)

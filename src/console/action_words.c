@@ -32,8 +32,11 @@ static bool set_option(void *user, enum option_id id, const char *value, struct 
 		return option_bool(value, &input->off) || error_set(err, "expected yes or no");
 	else if (id == OPT_KEEP_CONSTRAINT)
 		return option_bool(value, &input->keep) || error_set(err, "expected yes or no");
+	else if (id == OPT_FORCE)
+		return option_bool(value, &input->force) || error_set(err, "expected yes or no");
 	else
-		return error_set(err, "only --lifetime, --keep and --off are options here");
+		return error_set(err,
+				 "only --lifetime, --keep, --off and --force are options here");
 	return true;
 }
 

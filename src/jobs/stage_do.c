@@ -70,6 +70,10 @@ static const char *stage_do_find_warning(const struct job_run *run)
 static void stage_do_task_changed(void *user)
 {
 	struct job_run *run = user;
+	if (run->task->stage == TASK_REFUSED) {
+		run->task_over = true;
+		stage_stop(run, "%s", run->task->refusal.text);
+	}
 	if (run->task->stage != TASK_ASKING)
 		return;
 	/* A node that has just come back is still being probed, so the forecast would be wrong. A cluster that needs a

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "model/cib_meta.h"
 #include "review/list.h"
 
 static const char *const options[] = { "batch-limit",
@@ -78,44 +79,6 @@ static const char *const options[] = { "batch-limit",
 				       "transition-delay",
 				       NULL };
 
-static const char *const metas[] = { "allow-migrate",
-				     "allow-unhealthy-nodes",
-				     "clone-max",
-				     "clone-min",
-				     "clone-node-max",
-				     "collocated",
-				     "container",
-				     "container-attribute-target",
-				     "critical",
-				     "description",
-				     "failure-timeout",
-				     "globally-unique",
-				     "interleave",
-				     "is-managed",
-				     "maintenance",
-				     "master-max",
-				     "master-node-max",
-				     "migration-threshold",
-				     "multiple-active",
-				     "notify",
-				     "ordered",
-				     "priority",
-				     "promotable",
-				     "promoted-max",
-				     "promoted-node-max",
-				     "provides",
-				     "remote-addr",
-				     "remote-allow-migrate",
-				     "remote-connect-timeout",
-				     "remote-node",
-				     "remote-port",
-				     "requires",
-				     "resource-failure-stickiness",
-				     "resource-stickiness",
-				     "restart-type",
-				     "target-role",
-				     NULL };
-
 static bool names_is_among(const char *name, const char *const *known)
 {
 	for (size_t i = 0; known[i] != NULL; i++) {
@@ -166,7 +129,7 @@ void check_option_misspelt(struct review *review)
 	const struct cib_pairs *pairs = &review->cib->properties;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
-		bool is_meta = names_is_among(pair->name, metas);
+		bool is_meta = names_is_among(pair->name, cib_meta_names);
 		const char *meant = names_is_among(pair->name, options) ? NULL
 				    : is_meta                           ? pair->name
 					      : review_nearest_name(pair->name, options);
@@ -192,9 +155,9 @@ static void names_check_metas(struct review *review, const char *id, const struc
 {
 	for (size_t n = 0; n < pairs->count; n++) {
 		const struct cib_pair *pair = &pairs->items[n];
-		if (pair->from != NULL || names_is_among(pair->name, metas))
+		if (pair->from != NULL || names_is_among(pair->name, cib_meta_names))
 			continue;
-		const char *meant = review_nearest_name(pair->name, metas);
+		const char *meant = review_nearest_name(pair->name, cib_meta_names);
 		bool is_option = meant == NULL && names_is_among(pair->name, options);
 		if (meant == NULL && !is_option)
 			continue;
@@ -277,7 +240,7 @@ static void names_check_place(struct review *review, const struct cib_resource *
 			      const struct cib_pair *pair, const char *known)
 {
 	/* If the agent is not known, only a name with a dash is surely none of its parameters. */
-	if (!names_is_among(pair->name, metas) ||
+	if (!names_is_among(pair->name, cib_meta_names) ||
 	    (known == NULL ? strchr(pair->name, '-') == NULL
 			   : names_has_parameter(known, pair->name)))
 		return;
@@ -317,7 +280,7 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 			     const struct cib_pair *pair, const char *known)
 {
 	if (known == NULL || names_has_parameter(known, pair->name) ||
-	    names_is_among(pair->name, metas) ||
+	    names_is_among(pair->name, cib_meta_names) ||
 	    text_has_prefix_of("CRM_meta|OCF_|trace_|$", pair->name))
 		return;
 	const char *meant = names_nearest_parameter(review, r, known, pair->name);

@@ -225,7 +225,7 @@ date +%N >"$LAB/epoch"
     def test_options_of_a_command_are_those_of_holter_do(self):
         for typed, seen in ((b":move vip --lifetime=1h\r", b"--lifetime=PT3600S"), (b":move vip n2 --lifetime 2h\r", b"--lifetime=PT7200S"),
                             (b":fence --off n2\r", b"--fence=n2"),
-                            (b":fence n2 --lifetime=1h\r", b"fence has no option --lifetime"), (b":fence n2 --yes\r", b"only --lifetime, --keep and --off")):
+                            (b":fence n2 --lifetime=1h\r", b"fence has no option --lifetime"), (b":fence n2 --yes\r", b"only --lifetime, --keep, --off")):
             self.press(self.open(), typed, seen)
 
     def test_what_is_gone_on_with_has_its_options_and_names(self):

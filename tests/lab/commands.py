@@ -145,6 +145,11 @@ def command_set_parameter(lab):
     there_and_back(lab, ["set-parameter", "web-ip", "nic", "eth1"],
                    lambda: same((parameter(lab, "web-ip", "nic"), len(placement(lab)["web-ip"])), ("eth1", 1)),
                    lambda: same(parameter(lab, "web-ip", "nic"), "eth0"))
+    started = lab.out("node1", "cibadmin", "--query", "--xpath", "//lrm_rsc_op[@id='web-ip_last_0']")
+    there_and_back(lab, ["set-parameter", "web-ip", "migration-threshold", "7"],
+                   lambda: same((meta(lab, "web-ip", "migration-threshold"), parameter(lab, "web-ip", "migration-threshold")), ("7", "")),
+                   lambda: same(meta(lab, "web-ip", "migration-threshold") == "7", False))
+    same(lab.out("node1", "cibadmin", "--query", "--xpath", "//lrm_rsc_op[@id='web-ip_last_0']"), started)
 
 
 @command("delete-parameter")

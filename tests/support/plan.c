@@ -30,6 +30,8 @@ struct plan *plan_words(const struct built *built, const char *line, struct erro
 			input.off = true;
 		else if (strcmp(word, "--keep") == 0)
 			input.keep = true;
+		else if (strcmp(word, "--force") == 0)
+			input.force = true;
 		else if (count < WORDS_MAX)
 			words[count++] = word;
 	}

@@ -3,6 +3,10 @@
 
 /* Sets and deletes parameters of resources, and checks the refusals. */
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "actions/agent_query.h"
 #include "support/plan.h"
 #include "support/test.h"
 
@@ -40,11 +44,16 @@ static void a_parameter_is_set_and_deleted(void **state)
 {
 	static const struct planned rows[] = {
 		{ "set-parameter ip nic eth0", "nic of ip changes from eth9 to eth0" },
-		{ "set-parameter ip iflabel shop",
-		  "ip has no parameter iflabel yet: check that its agent knows this name" },
+		{ "set-parameter ip iflabel shop", "iflabel of ip becomes shop" },
 		{ "set-parameter ip cidr_netmask 16", NULL },
 		{ "set-parameter sql-clone port 3307", NULL },
-		{ "set-parameter sql-clone notify true", "notify of sql-clone becomes true" },
+		{ "set-parameter sql-clone notify true",
+		  "meta attribute notify of sql-clone becomes true" },
+		{ "set-parameter sql resource-stickiness 100", NULL },
+		{ "set-parameter web migration-threshold INFINITY", NULL },
+		{ "set-parameter sql clone-max 2", NULL },
+		{ "set-parameter sql-clone target-role Stopped", "sql-clone is stopped" },
+		{ "set-parameter sql is-managed false", NULL },
 		{ "set-parameter mail greeting good\001morning", NULL },
 		{ "delete-parameter ip nic", "nic of ip is deleted: it was eth9" },
 		{ "delete-parameter sql password",
@@ -64,6 +73,12 @@ static void impossible_parameter_changes_are_refused(void **state)
 		  "password of sql is a secret, which holter neither shows nor stores: set it "
 		  "with another tool" },
 		{ "set-parameter mail queue /var", "a rule in the CIB decides queue of mail" },
+		{ "set-parameter ip resource-stickiness high",
+		  "resource-stickiness must be an integer or INFINITY, not 'high'" },
+		{ "set-parameter ip target-role off",
+		  "target-role must be Started, Stopped, Promoted or Unpromoted, not 'off'" },
+		{ "set-parameter ip clone-max 2",
+		  "clone-max is a clone option, and ip is not cloned" },
 		{ "delete-parameter ip gateway", "ip has no parameter gateway" },
 		{ "delete-parameter ip cidr_netmask",
 		  "ip has its cidr_netmask from addresses: set another value instead" },
@@ -71,10 +86,88 @@ static void impossible_parameter_changes_are_refused(void **state)
 	plan_check_refused(cluster_with_parameters(), rows, ARRAY_SIZE(rows));
 }
 
+static void the_metadata_decides_what_a_name_means(void **state)
+{
+	static const char *const names[] = { "port", "priority", NULL };
+	static const struct agent_parameters listed = { .agent = "ocf:x:sql", .names = names };
+	static const struct agent_parameters missing = { .agent = "ocf:x:sql", .trouble = "gone" };
+	static const struct {
+		const struct agent_parameters *agent;
+		const char *name;
+		bool force;
+		enum step_change_kind kind; /* CHANGE_OTHER: refused */
+		size_t warnings;
+		const char *says;
+	} rows[] = {
+		{ &listed, "port", false, CHANGE_PARAMETER, 0, "" },
+		{ &listed, "trace_ra", false, CHANGE_PARAMETER, 0, "" },
+		{ &listed, "priority", false, CHANGE_PARAMETER, 0, "crm_resource --meta" },
+		{ &listed, "critical", false, CHANGE_META, 0, "" },
+		{ &listed, "prot", false, CHANGE_OTHER, 0, "did you mean port?" },
+		{ &listed, "resource_stickiness", false, CHANGE_OTHER, 0,
+		  "did you mean resource-stickiness?" },
+		{ &listed, "banana", false, CHANGE_OTHER, 0,
+		  "ocf:x:sql has no parameter banana (" },
+		{ &listed, "banana", true, CHANGE_PARAMETER, 0, "" },
+		{ &missing, "banana", false, CHANGE_PARAMETER, 1, "unavailable (gone)" },
+		{ &missing, "port", false, CHANGE_PARAMETER, 0, "unavailable (gone)" },
+		{ &missing, "priority", false, CHANGE_META, 1, "unavailable (gone)" },
+	};
+	struct built built = built_new(cluster_with_parameters());
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct error err;
+		const struct command_input input = { .cluster = built.cluster,
+						     .command = command_find("set-parameter", &err),
+						     .values = { "sql", rows[i].name, "1" },
+						     .force = rows[i].force,
+						     .agents = rows[i].agent };
+		struct plan *plan = command_plan(&input, &err);
+		assert_int_equal(plan == NULL ? CHANGE_OTHER : plan_step(plan, 0)->change.kind,
+				 rows[i].kind);
+		char *words = plan == NULL ? NULL : plan_words_of(plan);
+		assert_non_null(strstr(plan == NULL ? err.text : words, rows[i].says));
+		assert_true(plan == NULL || (plan->unread_agent == NULL &&
+					     plan->warnings.count == rows[i].warnings));
+		free(words);
+		plan_free(plan);
+	}
+	built_done(&built);
+}
+
+/* Seeded: metadata that is cut or has a wrong byte gives an error, or no more names than it has. */
+static void damaged_metadata_is_no_harm(void **state)
+{
+	static const char metadata[] =
+		"<?xml version='1.0'?><!DOCTYPE resource-agent SYSTEM "
+		"'ra-api-1.dtd'><resource-agent name='x'><parameters><parameter "
+		"name='ip'/><parameter/><parameter name='nic'/></parameters></resource-agent>";
+	struct arena *arena = arena_new();
+	struct error err;
+	uint32_t seed = 61;
+	const char *const *names = agent_query_parse(metadata, arena, &err);
+	assert_string_equal(names[0], "ip");
+	assert_string_equal(names[1], "nic");
+	assert_null(names[2]);
+	for (size_t round = 0; round < 1000; round++) {
+		char *text = arena_strdup(arena, metadata);
+		seed = seed * 1103515245U + 12345U;
+		text[(seed >> 16) % strlen(metadata)] = round % 4 == 0 ? '\0' : (char)(seed >> 8);
+		err.text[0] = '\0';
+		names = agent_query_parse(text, arena, &err);
+		if (names == NULL)
+			assert_true(err.text[0] != '\0');
+		else
+			assert_true(names[0] == NULL || names[1] == NULL || names[2] == NULL);
+	}
+	arena_free(arena);
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_parameter_is_set_and_deleted),
+		cmocka_unit_test(the_metadata_decides_what_a_name_means),
+		cmocka_unit_test(damaged_metadata_is_no_harm),
 		cmocka_unit_test(impossible_parameter_changes_are_refused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
