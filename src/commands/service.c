@@ -199,24 +199,27 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 	const struct node_service *s = target->service;
 	const char *const restart[] = { "systemctl", "restart", "--", s->unit, NULL };
 	const char *const container[] = { s->engine, "restart", "--", s->container, NULL };
-	return service_add_tool(plan, target,
-				arena_printf(plan->arena, "%s restarts on %s", service_unit_name(s),
-					     target->node->name),
-				s->unit == NULL ? container : restart);
+	const struct step_change change = { .kind = CHANGE_SERVICE,
+					    .thing = target->node->name,
+					    .name = service_unit_name(s) };
+	struct step *step = service_add_tool(plan, target,
+					     arena_printf(plan->arena, "%s restarts on %s",
+							  service_unit_name(s), target->node->name),
+					     s->unit == NULL ? container : restart);
+	plan_set_change(step, &change, plan->arena);
+	return step;
 }
 
 /* Whether the restart has to put the server back into use: it takes it out, or an interrupted one has done so, whose undo is known. */
-static bool service_gets_back(const struct command_input *input, const struct plan *plan,
-			      const struct cluster_proxy *server)
+static bool service_gets_back(const struct command_input *input, const struct cluster_proxy *server)
 {
 	const struct hap_row *row = server->row;
-	const char *line =
-		arena_printf(plan->arena, "set server %s/%s state ready", row->proxy, row->name);
 	bool back = hap_gets_clients(row);
 	for (size_t i = 0; !back && row->state == HAP_STATE_MAINT && i < input->earlier_count;
 	     i++) {
 		const struct step *undo = &input->earlier[i];
-		back = undo->kind == STEP_SOCKET && strcmp(undo->line, line) == 0 &&
+		back = step_change_is(&undo->change, CHANGE_SERVER_STATE, row->proxy, row->name) &&
+		       undo->change.state == HAP_STATE_UP &&
 		       strcmp(undo->instance, server->instance) == 0;
 	}
 	return back;
@@ -224,12 +227,12 @@ static bool service_gets_back(const struct command_input *input, const struct pl
 
 /* Whether HAProxy checks all servers that were taken out of use: they go back into use also if the restart fails, and get clients when
  * somebody has mended the service. False if none was taken out. */
-static bool service_is_checked(const struct command_input *input, const struct plan *plan,
+static bool service_is_checked(const struct command_input *input,
 			       const struct cluster_proxy *const *servers, size_t count)
 {
 	size_t taken_out = 0;
 	for (size_t i = 0; i < count; i++) {
-		if (!service_gets_back(input, plan, servers[i]))
+		if (!service_gets_back(input, servers[i]))
 			continue;
 		if (server_is_unchecked(input->cluster, servers[i]))
 			return false;
@@ -262,7 +265,7 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 {
 	const struct cluster *c = input->cluster;
 	const struct hap_row *row = server->row;
-	bool taken_out = service_gets_back(input, plan, server);
+	bool taken_out = service_gets_back(input, server);
 	bool checked = !server_is_unchecked(c, server);
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
 	if (!checked)
@@ -325,7 +328,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	for (size_t i = 0; i < count; i++)
 		service_await_idle(plan, servers[i]);
 	service_add_notes(plan, &target);
-	service_add_restart(plan, &target)->go_on = service_is_checked(input, plan, servers, count);
+	service_add_restart(plan, &target)->go_on = service_is_checked(input, servers, count);
 	for (size_t i = 0; i < count; i++)
 		service_expect_up(input, plan, &target, servers[i]);
 	struct step *last = vec_last(&plan->steps, sizeof(*last));

@@ -40,6 +40,16 @@ static bool set_option(void *user, enum option_id id, const char *value, struct 
 	return true;
 }
 
+/* A VALUE is the rest of the line, so it includes a --force at the end. Removes that, and returns whether it was there. */
+static bool action_words_cut_force(char *value)
+{
+	char *blank = strrchr(value, ' ');
+	if (blank == NULL || strcmp(blank, " --force") != 0)
+		return false;
+	*blank = '\0';
+	return true;
+}
+
 /* Options and arguments as `holter do` takes them; a choice in front ("on NODE") is told with all that follows. */
 static bool read_words(const struct command *command, size_t count, const char *const *typed,
 		       struct arena *arena, struct command_input *input, struct error *err)
@@ -55,6 +65,8 @@ static bool read_words(const struct command *command, size_t count, const char *
 		while (argc <= PALETTE_TYPED_MAX && (argv[argc] = strsep(&rest, " ")) != NULL)
 			argc++;
 	}
+	if ((command->options & COMMAND_FORCE) != 0 && count == COMMAND_ARGUMENTS_MAX)
+		input->force = action_words_cut_force(argv[argc - 1]);
 	return options_parse(FOR_DO, argc, argv, set_option, input, &words, err) &&
 	       command_read(command, words.items, words.count, input, err);
 }

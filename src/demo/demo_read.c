@@ -83,14 +83,13 @@ bool demo_services_write(const struct demo *demo, struct error *err)
 bool demo_service_order(struct demo *demo, const struct step *step)
 {
 	char unit[128];
-	size_t last = 0;
-	while (step->argv[last + 1] != NULL)
-		last++;
+	/* The check before a restart has nothing to do here. */
+	if (step->change.kind != CHANGE_SERVICE)
+		return step->trial_node != NULL;
 	for (size_t s = 0; s < balancer_service_count(); s++) {
 		snprintf(unit, sizeof(unit), DEMO_UNIT, balancer_service(s)->name);
-		for (size_t n = 0; n < DEMO_NODES && strcmp(unit, step->argv[last]) == 0; n++) {
-			if (step->trial_node == NULL ||
-			    strcmp(demo->nodes[n].name, step->trial_node) != 0)
+		for (size_t n = 0; n < DEMO_NODES && strcmp(unit, step->change.name) == 0; n++) {
+			if (strcmp(demo->nodes[n].name, step->change.thing) != 0)
 				continue;
 			demo->server_failed[s][n] = false;
 			demo->service_since_ms[s][n] = demo->now_ms;

@@ -68,6 +68,19 @@ class Rehearsal(Rehearsing):
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
+    def test_a_parameter_that_the_agent_does_not_list_needs_force(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b":set-parameter mail stat x\r", b"did you mean state?", b"Close")
+        self.press(terminal, b"\r", b"ctions")
+        self.press(terminal, b":set-parameter mail stat x --force\r", b"stat of mail becomes x", b"Type the name")
+
+    def test_the_undo_of_a_move_is_previewed_as_a_move(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b":move web node3\r", b"Type the name")
+        self.press(terminal, b"web\ry", b"done, and as expected")
+        self.press(terminal, b"\r", b"ctions")
+        self.press(terminal, b"u", b"wait until web is on node2", b"moves from node3 to node2", b"Type the name")
+
     def test_a_parameter_is_set_and_taken_back(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":set-parameter web-ip ", b"cidr_netmask", b"eth0")  # its parameters with their values

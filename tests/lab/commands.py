@@ -150,6 +150,9 @@ def command_set_parameter(lab):
                    lambda: same((meta(lab, "web-ip", "migration-threshold"), parameter(lab, "web-ip", "migration-threshold")), ("7", "")),
                    lambda: same(meta(lab, "web-ip", "migration-threshold") == "7", False))
     same(lab.out("node1", "cibadmin", "--query", "--xpath", "//lrm_rsc_op[@id='web-ip_last_0']"), started)
+    assert "did you mean nic?" in Actor(lab).do("set-parameter", "web-ip", "nci", "eth1", "--yes", status=1)
+    same(parameter(lab, "web-ip", "nci"), "")
+    there_and_back(lab, ["set-parameter", "mail", "note", "x", "--force"], lambda: same(parameter(lab, "mail", "note"), "x"))
 
 
 @command("delete-parameter")

@@ -51,7 +51,8 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
             take_back(console, "evacuate node3")
             console.keys("+")
             console.see("until HAProxy lb3 answers")
-            console.keys("Tab", "Enter")
+            console.see("haproxy:lb3 was not read")  # as for restore
+            console.keys("node3", "Enter", "y")
             console.see("done, and as expected", 120)
         lab.wait("stable")
         assert not drained(lab)
@@ -71,16 +72,14 @@ def a_killed_restart_leaves_nothing_stopped(lab):
         lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text", SLOW)
         lab.wait("stable")
         before = configuration(lab)
-        for keys, asked in ((("Tab", "Enter"), "Type the name to confirm: slow"), (("Tab", "Tab", "Enter"), 'undo "restart slow"')):
+        for keys, asked in ((("Tab", "Enter"), r"restart slow\?"), (("Tab", "Tab", "Enter"), 'undo "restart slow"')):
             actor = Actor(lab)
             killed(lab, actor, 2, "restart", "slow")
             with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
                 console.see("An action was interrupted")
                 console.keys(*keys)
                 console.see(asked)
-                console.see("computed by Pacemaker|Type the name")
-                if "Type the name" in asked:
-                    console.keys("slow", "Tab")
+                console.see("computed by Pacemaker")
                 console.keys("Tab", "Enter")
                 console.see("done, and as expected", 90)
             lab.wait("stable")
