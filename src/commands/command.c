@@ -237,6 +237,8 @@ static bool plan_one(const struct command_input *input, struct plan *plan, struc
 	if (!applies_to_one(input, err) || !input->command->plan(input, plan, err))
 		return false;
 	assess_steps(plan, first, input->cluster);
+	if (input->command->keeps_risk)
+		plan->risk = input->command->risk;
 	return true;
 }
 

@@ -95,6 +95,7 @@ struct command {
 	unsigned options; /* COMMAND_… */
 	enum risk
 		risk; /* the highest that it can have; a plan has that of its changes (commands/assess.h) */
+	bool keeps_risk; /* also the rest of an interrupted run has `risk`, whatever its steps change */
 	bool mends; /* it can be planned only where something is not as it should be, and ends that: such come first */
 	bool unread; /* it can be planned where Pacemaker cannot be read: its `applies` looks itself */
 	bool needs_service; /* what serves its server is asked before it is planned */

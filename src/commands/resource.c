@@ -486,6 +486,7 @@ static const struct command commands[] = {
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
 		.risk = RISK_STOPS,
 		.killable = true,
+		.keeps_risk = true,
 		.applies = can_restart,
 		.plan = plan_restart,
 	},

@@ -72,14 +72,16 @@ def a_killed_restart_leaves_nothing_stopped(lab):
         lab.out("node1", "cibadmin", "--create", "--scope=resources", "--xml-text", SLOW)
         lab.wait("stable")
         before = configuration(lab)
-        for keys, asked in ((("Tab", "Enter"), r"restart slow\?"), (("Tab", "Tab", "Enter"), 'undo "restart slow"')):
+        for keys, asked in ((("Tab", "Enter"), "Type the name to confirm: slow"), (("Tab", "Tab", "Enter"), 'undo "restart slow"')):
             actor = Actor(lab)
             killed(lab, actor, 2, "restart", "slow")
             with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
                 console.see("An action was interrupted")
                 console.keys(*keys)
                 console.see(asked)
-                console.see("computed by Pacemaker")
+                console.see("computed by Pacemaker|Type the name")
+                if "Type the name" in asked:
+                    console.keys("slow", "Tab")
                 console.keys("Tab", "Enter")
                 console.see("done, and as expected", 90)
             lab.wait("stable")
