@@ -51,6 +51,7 @@ struct action_run {
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
 	/* the things that omitted steps would have removed, and why they stay; or NULL */
 	const char *kept;
+	struct vec skipped; /* of const struct step *: those steps */
 	struct action_result result;
 	bool ended;
 	bool stopping; /* before the next step */
@@ -612,6 +613,7 @@ static void run_stay_tested(void *user, const char *why)
 	}
 	run->kept = arena_printf(run->arena, "%s%s%s: %s", text_or(run->kept, ""),
 				 run->kept == NULL ? "" : "; ", step->kept, why);
+	VEC_PUSH(&run->skipped, const struct step *, step);
 	run_report(run, "%s: %s", step->kept, why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);
@@ -749,7 +751,11 @@ size_t action_run_steps_done(const struct action_run *run)
 
 bool action_run_has_kept(const struct action_run *run, const struct step *step)
 {
-	return step->kept != NULL && run->kept != NULL && strstr(run->kept, step->kept) != NULL;
+	VEC_FOREACH (const struct step *, skipped, &run->skipped) {
+		if (*skipped == step)
+			return true;
+	}
+	return false;
 }
 
 bool action_run_has_missed(const struct action_run *run, const struct step *step)
@@ -779,6 +785,7 @@ void action_run_free(struct action_run *run)
 	run_release_entry(run);
 	vec_done(&run->learned);
 	vec_done(&run->missed);
+	vec_done(&run->skipped);
 	bytes_done(&run->missed_why);
 	bytes_done(&run->answer);
 	arena_free(run->arena);

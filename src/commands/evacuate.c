@@ -233,6 +233,7 @@ static const struct command commands[] = {
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_STOPS,
 		.killable = true,
+		.keeps_risk = true,
 		.applies = can_evacuate,
 		.plan = plan_evacuate,
 	},
