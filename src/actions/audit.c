@@ -19,27 +19,11 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "base/user.h"
-#include "commands/script.h"
 #include "files/owned.h"
 #include "stored/state.h"
 
 #define SYSLOG_SOCKET "/dev/log"
 #define LINE_SIZE     4096
-
-/* Appends a text in which the values of secrets ("--password=…") are hidden. */
-static void mask(const char *text, struct bytes *out)
-{
-	char word[LINE_SIZE];
-	while (*text != '\0') {
-		size_t blanks = strspn(text, " ");
-		bytes_append(out, text, blanks);
-		text += blanks;
-		size_t len = strcspn(text, " ");
-		snprintf(word, sizeof(word), "%.*s", (int)len, text);
-		text += len;
-		script_mask(out, word);
-	}
-}
 
 static void append_pair(struct bytes *out, const char *name, const char *value)
 {
@@ -47,15 +31,11 @@ static void append_pair(struct bytes *out, const char *name, const char *value)
 	if (value == NULL)
 		return;
 	bytes_printf(out, " %s=\"", name);
-	text_clean(value, clean, sizeof(clean));
-	struct bytes masked = { 0 };
-	mask(clean, &masked);
-	for (const char *c = masked.data == NULL ? "" : masked.data; *c != '\0'; c++) {
+	for (const char *c = text_clean(value, clean, sizeof(clean)); *c != '\0'; c++) {
 		if (*c == '"' || *c == '\\')
 			bytes_append(out, "\\", 1);
 		bytes_append(out, c, 1);
 	}
-	bytes_done(&masked);
 	bytes_append_string(out, "\"");
 }
 

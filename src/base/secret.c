@@ -8,7 +8,6 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -65,8 +64,8 @@ static const char *const shapes[] = {
 	"eyJhbGciOi", "ghp_", "github_pat_", "glpat-", "xoxb-", "xoxp-",
 };
 
-/* Values that set a switch or a method, and words with which messages go on behind "password". */
-#define SWITCHES "true|false|yes|no|on|off|none|null|md5|(null)"
+/* Values that set a switch or a method or are left out already, and words with which messages go on behind "password". */
+#define SWITCHES "true|false|yes|no|on|off|none|null|md5|(null)|…"
 #define PROSE \
 	"a|an|the|is|was|not|for|of|required|expired|failed|failure|incorrect|invalid|wrong|" \
 	"missing|changed|mismatch|denied|error|empty|set|given|supplied|unknown|authentication|" \
@@ -122,13 +121,21 @@ static bool secret_has(struct span span, const char *part)
 /* Whether it is one of "a|b|c", ignoring case; or only begins with one. */
 static bool secret_fits(struct span span, const char *choices, bool is_prefix)
 {
-	for (size_t len; (len = strcspn(choices, "|")) > 0;
-	     choices += len + (choices[len] == '|')) {
-		if ((is_prefix ? len <= secret_len(span) : len == secret_len(span)) &&
-		    strncasecmp(span.from, choices, len) == 0)
-			return true;
+	const char *at = span.from; /* NULL: the current choice differs */
+	for (;; choices++) {
+		if (*choices == '|' || *choices == '\0') {
+			if (at != NULL && (is_prefix || at == span.to))
+				return true;
+			if (*choices == '\0')
+				return false;
+			at = span.from;
+		} else if (at != NULL) {
+			at = at < span.to && tolower((unsigned char)*at) ==
+						     tolower((unsigned char)*choices)
+				     ? at + 1
+				     : NULL;
+		}
 	}
-	return false;
 }
 
 static bool secret_is(struct span span, const char *choices)
@@ -204,10 +211,18 @@ static bool secret_is_harmless(struct span name, struct span value)
 		return secret_is_operation(value);
 	if (secret_is(name, "auth"))
 		return secret_is(value, "password");
-	/* corosync's timeouts, and the promotion score of a resource with such a name */
-	return secret_len(value) <= 9 && secret_is_made_of(value, "0123456789+-INFTYms") &&
-	       (secret_fits(name, "master-|token|totem.|runtime.", true) &&
-		!secret_fits(name, "master-pass", true));
+	/* The promotion score of a resource with such a name */
+	if (!secret_fits(name, "master-", true) || secret_fits(name, "master-pass", true))
+		return false;
+	return secret_is(value, "INFINITY|-INFINITY") ||
+	       (secret_len(value) <= 7 && secret_is_made_of(value, "0123456789-"));
+}
+
+/* corosync's "token=3000". A CIB has no such setting. */
+static bool secret_is_timeout(struct span name, struct span value)
+{
+	return secret_fits(name, "token|totem.|runtime.", true) && secret_len(value) <= 6 &&
+	       secret_is_made_of(value, "0123456789ms");
 }
 
 static bool secret_is_private(const struct scan *scan, struct span name)
@@ -388,7 +403,8 @@ static const char *secret_pair(struct scan *scan, struct span name, const char *
 		return name.to;
 	struct span value = secret_value(scan, at);
 	const bool is_bare = value.from == at;
-	if (secret_is_variable(value) || !secret_is_named(scan, name, value) ||
+	if (secret_is_variable(value) || secret_is_timeout(name, value) ||
+	    !secret_is_named(scan, name, value) ||
 	    (is_bare && secret_is_one_of(at[-1], BLANKS) && secret_is_one_of(*at, "-{[")))
 		return name.to;
 	/* A shell's word in quotes: '--password=two words' */
@@ -425,7 +441,9 @@ static const char *secret_phrase(struct scan *scan, struct span name, const char
 {
 	const char *end = scan->text.to;
 	enum secret_name kind = secret_name_judge(name.from, secret_len(name));
-	const bool is_file = name.from > scan->text.from && name.from[-1] == '/';
+	/* "/etc/passwd: …", HAProxy's "mux=PASS flg=…" */
+	const bool is_value = name.from > scan->text.from &&
+			      (name.from[-1] == '/' || (name.from[-1] == '=' && !has_colon));
 	if (secret_is(name, "identified") && secret_fits((struct span){ at, end }, "by ", true)) {
 		struct span password = secret_value(scan, at + strlen("by "));
 		secret_note(scan, password);
@@ -441,7 +459,7 @@ static const char *secret_phrase(struct scan *scan, struct span name, const char
 		secret_note(scan, password);
 		return password.to;
 	}
-	if (kind < SECRET_NAME_WEAK || is_file)
+	if (kind < SECRET_NAME_WEAK || is_value)
 		return name.to;
 	at = secret_skip(at, end, "\\ ");
 	struct span value = secret_value(scan, at);
@@ -522,7 +540,8 @@ static const char *secret_word(struct scan *scan, struct span word)
 	const char *value = secret_skip(sign + 1, end, " \t");
 	if (*sign == '=' && sign == word.to)
 		return sign + 1 < end ? secret_pair(scan, word, sign + 1) : word.to;
-	if (*sign == '=' || (*sign == ':' && quote > 0))
+	if (*sign == '=' ||
+	    (*sign == ':' && quote > 0 && (sign == word.to + quote || *word.to != '\'')))
 		return value < end ? secret_pair(scan, word, value) : word.to;
 	if (is_option && sign > word.to && quote == 0)
 		return secret_pair(scan, word, sign);
@@ -548,8 +567,9 @@ static struct span secret_login_password(struct span login, bool is_url)
 		if (is_port || (*at == '/' && (is_url || secret_has(password, "/"))))
 			return none;
 		/* A template unit, an instance of a clone */
-		if (!is_url && (user.from == user.to || secret_is(user, "mailto|systemd|service") ||
-				(digits_end == login.to && secret_len(password) < 3)))
+		if (!is_url &&
+		    (user.from == user.to || secret_is(user, "mailto|ssh|systemd|service") ||
+		     (digits_end == login.to && secret_len(password) < 3)))
 			return none;
 		return password;
 	}
@@ -629,8 +649,7 @@ static const char *secret_element(struct scan *scan, const char *at)
 			secret_scan_inside(scan, value, scan->found);
 			continue;
 		}
-		if (secret_is(name,
-			      "id|name|uname|transition-key|transition-magic|op-secure-params"))
+		if (secret_is(name, "id|name|uname|op-secure-params|op-force-restart"))
 			continue;
 		if (!secret_is(name, "value"))
 			is_secret = secret_is_attribute(scan, tag, name, value);
@@ -754,7 +773,7 @@ bool secret_is_pair(const char *name, size_t name_len, const char *value, size_t
 		return false;
 	const struct span text = { value, value + value_len };
 	return secret_is_named(&scan, (struct span){ name, name + name_len }, text) ||
-	       secret_has(text, SECRET_MASK) || secret_is_inside(&scan, text);
+	       secret_is_inside(&scan, text);
 }
 
 void secret_mask(struct bytes *out, const char *text, size_t len, const char *privates)

@@ -17,7 +17,7 @@ struct bytes;
 /* Whether a parameter of this name holds a secret: "passwd", "DBPASS", "hexadecimal_kg", but not "passwd_script" or "bypass". */
 bool secret_is_name(const char *name, size_t len);
 
-/* Whether the value of a parameter must not be shown: because of its name, or because it contains a secret or a mask. */
+/* Whether the value of a parameter must not be shown: because of its name, or because it contains a secret. */
 bool secret_is_pair(const char *name, size_t name_len, const char *value, size_t value_len);
 
 /* Appends a text of any length, such as a tool's output or a whole CIB, with SECRET_MASK for each secret. XML stays well-formed, and a

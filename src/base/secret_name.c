@@ -32,9 +32,10 @@ static const char *const token_ends[] = {
 
 /* These count anywhere in a name. */
 static const char *const weak_parts[] = {
-	"pass ",  "passw", "pasw",        "passphrase", "passcode", "pwd",   "pw ",
-	"secret", "token", "creds",       "credential", "cookie",   "key ",  " keys ",
-	"login ", "auth ", " community ", " pin ",      " kg ",     " psk ",
+	"pass ", "passw",           "pasw",     "passphrase", "passcode",    "pwd",
+	"pw ",   "secret",          "token",    "creds",      "credential",  "cookie",
+	"key ",  " keys ",          "login ",   "auth ",      " community ", " pin ",
+	" kg ",  " authorization ", " bearer ", " psk ",
 };
 
 /* Words that only end like a secret. */
@@ -51,8 +52,9 @@ static const char *const source_ends[] = {
 };
 
 /* Pacemaker's names for an operation, and its attributes that are named after a resource. */
-static const char *const own_starts[] = {
-	" transition key ", " op key ", " operation key ", " fail count ", " last failure ",
+static const char *const own_parts[] = {
+	" transition key ", " op key ",     " operation key ",
+	" notify key ",     " fail count ", " last failure ",
 };
 
 struct words {
@@ -112,13 +114,10 @@ enum secret_name secret_name_judge(const char *name, size_t len)
 	if (len < 2)
 		return SECRET_NAME_OPEN;
 	secret_name_split(name, len, &words);
-	const bool may_be_secret =
-		secret_name_has_part(&words) || strstr(words.s, " authorization ") != NULL ||
-		strstr(words.s, " bearer ") != NULL || strstr(words.s, " pass phrase ") != NULL;
-	if (!may_be_secret)
+	if (!secret_name_has_part(&words))
 		return SECRET_NAME_OPEN;
-	for (size_t i = 0; i < ARRAY_SIZE(own_starts); i++) {
-		if (strncmp(words.s, own_starts[i], strlen(own_starts[i])) == 0)
+	for (size_t i = 0; i < ARRAY_SIZE(own_parts); i++) {
+		if (strstr(words.s, own_parts[i]) != NULL)
 			return SECRET_NAME_OPEN;
 	}
 	secret_name_strike_lookalikes(&words);

@@ -8,7 +8,9 @@
 #include <string.h>
 #include <wchar.h>
 
+#include "base/bytes.h"
 #include "base/num.h"
+#include "base/secret.h"
 
 #define REPLACEMENT 0xFFFDu
 #define WORD_SIZE   256 /* longer words are cut before they are shortened */
@@ -122,6 +124,8 @@ char *text_clean(const char *s, char *out, size_t size)
 	assert(size > 0);
 	size_t len = 0;
 	uint32_t code;
+	struct bytes masked = { 0 };
+	s = secret_mask_output(s, &masked);
 	for (size_t n; (n = text_next(s, &code)) > 0; s += n) {
 		char utf8[4];
 		size_t bytes = text_encode(text_clean_code(code), utf8);
@@ -131,6 +135,7 @@ char *text_clean(const char *s, char *out, size_t size)
 		len += bytes;
 	}
 	out[len] = '\0';
+	bytes_done(&masked);
 	return out;
 }
 
@@ -376,6 +381,10 @@ char *text_one_line(const char *text, size_t len, char *out, size_t size)
 {
 	char line[LINE_SIZE];
 	size_t used = 0;
+	struct bytes masked = { 0 };
+	secret_mask(&masked, text, len, NULL);
+	text = masked.data;
+	len = masked.len;
 	out[0] = '\0';
 	while (len > 0) {
 		const char *newline = memchr(text, '\n', len);
@@ -400,5 +409,6 @@ char *text_one_line(const char *text, size_t len, char *out, size_t size)
 		text += whole;
 		len -= whole;
 	}
+	bytes_done(&masked);
 	return out;
 }

@@ -41,14 +41,15 @@ bool text_code_is_unsafe(uint32_t code);
 uint32_t text_clean_code(uint32_t code);
 
 /* Copies `s` into `out` as valid UTF-8 in which each unsafe character and each byte that is not
- * UTF-8 is one U+FFFD; newlines and tabs become one blank. Cut at a character's boundary to fit
- * `size` bytes with the NUL. Returns `out`. */
+ * UTF-8 is one U+FFFD; newlines and tabs become one blank, and secrets are masked (secret_mask_output()).
+ * Cut at a character's boundary to fit `size` bytes with the NUL. Returns `out`. */
 char *text_clean(const char *s, char *out, size_t size);
 
-/* The first character of `s` as text_clean() copies it, a string of its own. Returns its bytes in `s`; 0 at the end. */
+/* The first character of `s` as text_clean() copies it, a string of its own. Returns its bytes in `s`; 0 at the end.
+ * One character shows no secret: the caller masks the whole text first. */
 size_t text_clean_next(const char *s, char out[static 5]);
 
-/* True where text_clean() would copy the string unchanged. */
+/* True where text_clean() would replace no character. */
 bool text_is_clean(const char *s);
 
 /* Bytes at the start of `s` that fit into `columns`; combining marks stay with their letter. */
@@ -99,6 +100,6 @@ bool text_is_costly_pattern(const char *pattern);
 /* True where `s` begins with `prefix`. */
 bool text_has_prefix(const char *s, const char *prefix);
 
-/* What a tool printed for a person, as one clean line: lines are trimmed and joined by "; ", empty ones
+/* What a tool printed for a person, as one clean line without secrets: lines are trimmed and joined by "; ", empty ones
  * left out. Cut to fit `size`. Returns `out`; "" where there are no words. */
 char *text_one_line(const char *text, size_t len, char *out, size_t size);

@@ -21,7 +21,7 @@ struct catalogue_names {
 const char *catalogue_fill(const char *words, const struct catalogue_names *names,
 			   struct arena *arena);
 
-/* Returns the words of a command, and their number. A part in double quotes is one word. NULL if a name is not known, or its value would
- * be read as an option. */
+/* Returns the words of a command, and their number. A part in double quotes is one word. NULL if a name is unknown, its value is
+ * masked or would be read as an option, or the message would choose the program. */
 const char *const *catalogue_fill_command(const char *words, const struct catalogue_names *names,
 					  struct arena *arena, size_t *count);

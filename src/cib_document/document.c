@@ -11,6 +11,7 @@
 #include "base/intern.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/vec.h"
 #include "cib_document/element.h"
 #include "cib_document/histories.h"
@@ -123,7 +124,7 @@ static const char *document_pair_value(const struct document_reader *reader,
 	if (name.s == NULL)
 		name = xml_attribute(reader->source.attributes, SW_ATTRIBUTE);
 	if ((is_parameter || reader->model != NULL) && reader->follower == NULL && name.s != NULL &&
-	    value.len > 0 && cib_is_secret(name.s, name.len, value.s, value.len)) {
+	    value.len > 0 && secret_is_pair(name.s, name.len, value.s, value.len)) {
 		reader->document->hidden += is_configured;
 		return CIB_MASK;
 	}

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/intern.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cib_document/document.h"
@@ -206,7 +207,7 @@ static void output_add_attributes(const struct output *output, const struct st_n
 		    text_has_prefix_of("fail-count|last-failure|shutdown|terminate|standby|#",
 				       name))
 			continue;
-		bool is_secret = cib_is_secret(name, strlen(name), value, strlen(value));
+		bool is_secret = secret_is_pair(name, strlen(name), value, strlen(value));
 		listed[count++] = (struct pcmk_attribute){
 			.name = output_text(output, name),
 			.value = is_secret ? CIB_MASK : output_text(output, value),

@@ -18,13 +18,13 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/row.h"
 #include "config/settings.h"
 #include "files/decode.h"
-#include "model/cluster_log.h"
 #include "report/report.h"
 #include "report/sheet.h"
 #include "timeline/log_meaning.h"
@@ -45,6 +45,8 @@
 struct item {
 	const char *line; /* the first of them, masked */
 	struct log_meaning meaning;
+	const struct catalogue_step *steps;
+	size_t step_count;
 	size_t count;
 	bool is_printed;
 };
@@ -78,11 +80,12 @@ static void explain_add(struct explain *explain, const char *line, size_t len,
 		return;
 	}
 	char masked[SHEET_TEXT_SIZE];
-	log_mask(line, len, masked, sizeof(masked));
+	secret_mask_line(line, len, masked, sizeof(masked));
 	map_add(&explain->known, arena_strdup(explain->arena, key), explain->items.count);
 	struct item *item = vec_push(&explain->items, sizeof(*item));
 	*item = (struct item){ .line = arena_strdup(explain->arena, masked), .count = 1 };
 	log_meaning_find(catalogue_shared(), line, len, explain->arena, &item->meaning);
+	item->steps = log_meaning_steps(&item->meaning, explain->arena, &item->step_count);
 }
 
 static void explain_line(struct explain *explain, const char *line, size_t len)
@@ -115,18 +118,15 @@ static bool explain_text(void *user, const char *data, size_t len, UNUSED struct
 	return true;
 }
 
-static void explain_print_steps(struct sheet *sheet, const struct log_meaning *meaning)
+static void explain_print_steps(struct sheet *sheet, const struct item *item)
 {
-	for (size_t i = 0; i < meaning->step_count; i++) {
-		const struct catalogue_step *step = &meaning->steps[i];
+	for (size_t i = 0; i < item->step_count; i++) {
+		const struct catalogue_step *step = &item->steps[i];
 		sheet_label(sheet, 2, i == 0 ? "Helps:" : "", 10);
-		if (step->kind == CATALOGUE_LOOK) {
-			sheet_command(sheet, 10, step->words);
-			sheet_end(sheet);
-		} else {
-			sheet_line(sheet, 10, "%s%s",
-				   step->kind == CATALOGUE_ADVICE ? "" : "holter do ", step->words);
-		}
+		if (step->kind == CATALOGUE_ADVICE)
+			sheet_line(sheet, 10, "%s", step->words);
+		else
+			sheet_command(sheet, step->words);
 	}
 }
 
@@ -139,7 +139,7 @@ static void explain_print_item(struct sheet *sheet, const struct item *item)
 		sheet_line(sheet, 10, "%s (%zu such lines)", item->meaning.means, item->count);
 	else
 		sheet_line(sheet, 10, "%s", item->meaning.means);
-	explain_print_steps(sheet, &item->meaning);
+	explain_print_steps(sheet, item);
 	sheet_end(sheet);
 }
 

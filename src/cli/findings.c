@@ -30,6 +30,20 @@ static void findings_put_labelled(struct sheet *sheet, const char *label, const 
 	sheet_line(sheet, TEXT_COLUMN + LABEL_WIDTH, "%s", text);
 }
 
+static void findings_put_remedy(struct sheet *sheet, const struct finding *finding)
+{
+	const char *command = finding->remedy_command;
+	if (command == NULL) {
+		findings_put_labelled(sheet, "mend", finding->remedy);
+		return;
+	}
+	sheet_label(sheet, TEXT_COLUMN, "mend", TEXT_COLUMN + LABEL_WIDTH);
+	sheet_line(sheet, TEXT_COLUMN + LABEL_WIDTH, "%.*s", (int)(command - finding->remedy),
+		   finding->remedy);
+	sheet_to(sheet, TEXT_COLUMN + LABEL_WIDTH);
+	sheet_command(sheet, command);
+}
+
 static void findings_put_finding(struct sheet *sheet, const struct finding *finding)
 {
 	struct bytes seen = { 0 };
@@ -38,12 +52,11 @@ static void findings_put_finding(struct sheet *sheet, const struct finding *find
 	bytes_printf(&seen, "%s [%s]", finding->evidence, finding->code);
 	findings_put_labelled(sheet, "seen", seen.data);
 	findings_put_labelled(sheet, "later", finding->effect);
-	findings_put_labelled(sheet, "mend", finding->remedy);
+	findings_put_remedy(sheet, finding);
 	if (finding->command != NULL) {
 		sheet_label(sheet, TEXT_COLUMN, finding->remedy == NULL ? "mend" : "",
 			    TEXT_COLUMN + LABEL_WIDTH);
-		sheet_command(sheet, TEXT_COLUMN + LABEL_WIDTH, finding->command);
-		sheet_end(sheet);
+		sheet_command(sheet, finding->command);
 	}
 	findings_put_labelled(sheet, "source", finding->source);
 	bytes_done(&seen);

@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -150,7 +151,8 @@ static void around_end_line(struct parser *parser)
 	if (around_is_wanted(line)) {
 		bytes_replace_nul(line);
 		const struct kept_line kept = {
-			.text = xstrdup(log_mask(line->data, line->len, masked, sizeof(masked))),
+			.text = xstrdup(
+				secret_mask_line(line->data, line->len, masked, sizeof(masked))),
 			.end = parser->line_end,
 		};
 		struct kept_line *lines = parser->lines.items;

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -176,7 +177,7 @@ static struct section *make(struct parser *parser)
 	for (size_t i = 0; i < log->count; i++) {
 		struct bytes *kept = &parser->kept[(oldest + i) % LOG_LINES_MAX];
 		bytes_replace_nul(kept);
-		log_mask(kept->data, kept->len, masked, sizeof(masked));
+		secret_mask_line(kept->data, kept->len, masked, sizeof(masked));
 		lines[i] = arena_strdup(arena, masked);
 	}
 	log->lines = lines;

@@ -5,21 +5,10 @@
 
 #include <string.h>
 
+#include "base/secret.h"
 #include "base/text.h"
-#include "model/cib.h"
 
 #define LINE_SIZE 4096
-
-void script_mask(struct bytes *out, const char *word)
-{
-	const char *equals = strchr(word, '=');
-	const char *name = word + strspn(word, "-");
-	bool secret = equals != NULL && equals > name &&
-		      cib_is_secret(name, (size_t)(equals - name), equals + 1, strlen(equals + 1));
-	bytes_append(out, word, secret ? (size_t)(equals - word) : strlen(word));
-	if (secret)
-		bytes_append_string(out, "=" CIB_MASK);
-}
 
 static void add_comment(struct bytes *out, const char *words, const char *text)
 {
@@ -30,8 +19,7 @@ static void add_comment(struct bytes *out, const char *words, const char *text)
 static void add_word(struct bytes *line, const char *word)
 {
 	struct bytes masked = { 0 };
-	bytes_append_string(&masked, "");
-	script_mask(&masked, word);
+	secret_mask(&masked, word, strlen(word), NULL);
 	if (line->len > 0)
 		bytes_append_string(line, " ");
 	bytes_append_quoted(line, masked.data);

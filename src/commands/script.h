@@ -19,6 +19,3 @@ struct script_target {
  * A wait for Pacemaker is one for its rest (crm_resource --wait); what has no command (a wait for sessions, something
  * that was let happen to a copy) is a comment. Values of secrets are hidden. */
 void script_add(struct bytes *out, const struct step *step, const struct script_target *target);
-
-/* Appends a word; of "--password=value" and the like the value is hidden. */
-void script_mask(struct bytes *out, const char *word);

@@ -13,7 +13,9 @@
 #include "actions/look.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "commands/command.h"
@@ -23,6 +25,8 @@
 #include "console/screen_box.h"
 #include "console/screen_state.h"
 #include "display/display.h"
+#include "engine/engine.h"
+#include "model/cluster.h"
 #include "model/problem.h"
 #include "tables/finding.h"
 #include "ui/keymap.h"
@@ -103,7 +107,9 @@ struct next_step_output {
 	struct look *look;
 	struct display *display;
 	struct dialog_layer *layer;
+	const struct engine *engine;
 	char *title;
+	struct bytes text; /* masked, which takes all of it: empty while the command runs */
 	bool is_log; /* the newest lines are the last ones */
 };
 
@@ -192,8 +198,8 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 	struct arena *arena = arena_new();
 	const char *trouble = look_trouble(output->look);
 	char clean[4096];
-	size_t len;
-	const char *text = look_text(output->look, &len);
+	const size_t len = output->text.len;
+	const char *text = text_or(output->text.data, "");
 	for (const char *end = text + len; text < end;) {
 		const char *newline = memchr(text, '\n', (size_t)(end - text));
 		const char *line = arena_strndup(
@@ -213,6 +219,15 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 static void next_step_ended(void *user)
 {
 	struct next_step_output *output = user;
+	const struct cluster *cluster = engine_cluster(output->engine);
+	struct arena *arena = arena_new();
+	size_t len;
+	const char *text = look_text(output->look, &len);
+	secret_mask(&output->text, text, len,
+		    cluster == NULL || cluster->cib == NULL
+			    ? NULL
+			    : cib_masked_names(cluster->cib, arena));
+	arena_free(arena);
 	if (output->is_log)
 		output->layer->dialog.page.top = SIZE_MAX;
 	display_redraw(output->display);
@@ -222,6 +237,7 @@ static void next_step_closed(void *user)
 {
 	struct next_step_output *output = user;
 	look_free(output->look);
+	bytes_done(&output->text);
 	free(output->title);
 	free(output);
 }
@@ -246,6 +262,7 @@ static void next_step_run_tool(struct console_actions *act, const struct world *
 	};
 	display_reach_hosts(act->display);
 	output->display = act->display;
+	output->engine = options.engine;
 	output->title = xstrdup(title);
 	output->is_log = text_is_choice("grep|journalctl", step->argv[0]);
 	output->look = look_begin(&options, step->node, step->argv, err);

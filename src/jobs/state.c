@@ -12,6 +12,7 @@
 #include "base/fields.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "jobs/job.h"
 #include "jobs/order_next.h"
@@ -232,7 +233,7 @@ bool job_state_may_hold(const char *name, const char *value, struct error *err)
 {
 	if (strlen(value) > VALUE_MAX)
 		return error_set(err, "%s is longer than %d characters", name, VALUE_MAX);
-	return !cib_is_secret(name, strlen(name), value, strlen(value)) ||
+	return !secret_is_pair(name, strlen(name), value, strlen(value)) ||
 	       error_set(
 		       err,
 		       "%s seems to hold a password, and would stand in the cluster's "

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/secret.h"
 #include "base/text.h"
 
 struct sample {
@@ -20,14 +21,16 @@ struct sample {
 static void metric_family_append_label(struct bytes *text, const char *name, const char *value)
 {
 	char piece[5];
+	struct bytes masked = { 0 };
+	value = secret_mask_output(text_or(value, ""), &masked);
 	bytes_printf(text, "%s%s=\"", text->len == 0 ? "{" : ",", name);
-	for (size_t taken; value != NULL && (taken = text_clean_next(value, piece)) > 0;
-	     value += taken) {
+	for (size_t taken; (taken = text_clean_next(value, piece)) > 0; value += taken) {
 		if (piece[0] == '"' || piece[0] == '\\')
 			bytes_append_string(text, "\\");
 		bytes_append_string(text, piece);
 	}
 	bytes_append_string(text, "\"");
+	bytes_done(&masked);
 }
 
 void metrics_put(struct metrics *m, double value, const struct metric_label *labels)

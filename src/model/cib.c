@@ -7,7 +7,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -321,4 +323,18 @@ int64_t cib_failure_timeout_ms(const struct cib_resource *r)
 {
 	int64_t ms = r == NULL ? -1 : value_ms(cib_value(&r->meta, "failure-timeout"), -1);
 	return ms > 0 ? ms : -1;
+}
+
+const char *cib_masked_names(const struct cib *cib, struct arena *arena)
+{
+	struct bytes names = { 0 };
+	bytes_append_string(&names, "");
+	for (size_t i = 0; i < cib->resource_count; i++) {
+		const struct cib_pairs *pairs = &cib->resources[i].parameters;
+		for (size_t k = 0; k < pairs->count; k++) {
+			if (pairs->items[k].masked)
+				bytes_printf(&names, "%s ", pairs->items[k].name);
+		}
+	}
+	return arena_take(arena, &names);
 }

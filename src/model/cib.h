@@ -16,12 +16,15 @@
 #include <stdint.h>
 
 #include "base/map.h"
+#include "base/secret.h"
 #include "model/pacemaker.h"
 #include "model/stamp.h"
 #include "model/tri.h"
 
 /* Stands for a value that must not be shown. */
-#define CIB_MASK "******"
+struct arena;
+
+#define CIB_MASK SECRET_MASK
 
 /* How the list of private parameters begins that a recording gives each operation, so that the scheduler compares none of them. No
  * agent has a parameter of this name. */
@@ -340,6 +343,7 @@ bool cib_is_agents(const char *name);
 /* Whether it only tells that its writer was alive, as the time of each monitor does ("lpa_prd_lpt", "hana_prd_site_lpt_EAST"). */
 bool cib_is_heartbeat(const char *name);
 
-/* Whether a pair must not be shown: a name that is a secret's ("passwd", "api_key", "AUTH_TOKEN", "login"
- * …), or a value that holds one ("http://user:word@host", "--password=word"). Bytes, not terminated. */
-bool cib_is_secret(const char *name, size_t name_len, const char *value, size_t value_len);
+/* The parameters whose values are masked, as "NAME NAME": among them those that only their agents declare private. */
+const char *cib_masked_names(const struct cib *cib, struct arena *arena);
+
+#define cib_is_secret secret_is_pair

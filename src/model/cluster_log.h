@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The log lines about one thing, and how lines are matched and masked. */
+/* The log lines about one thing, and how lines are matched. */
 
 #pragma once
 
@@ -12,7 +12,7 @@ struct intern;
 
 #define LOG_LINES_MAX 50
 
-/* The last lines of a log that name a subject, oldest first, without pieces of the CIB. Secrets are masked by log_mask(). */
+/* The last lines of a log that name a subject, oldest first, without pieces of the CIB. Secrets are masked. */
 struct log {
 	const char *where; /* the file's path, "the journal" */
 	const char *const *lines;
@@ -29,10 +29,6 @@ bool log_names(const char *line, size_t len, const char *name);
 /* Whether Pacemaker logs a piece of its CIB in this line. It writes several such lines for each change, which the CIB
  * itself shows. */
 bool log_is_cib(const char *line, size_t len);
-
-/* Replaces secrets in a line, by the rules of cib_is_secret(), by CIB_MASK: values of pairs in XML and of words
- * NAME=VALUE. Writes at most `size` bytes with the NUL. Returns `out`. */
-char *log_mask(const char *line, size_t len, char *out, size_t size);
 
 /* Copies a text by an agent or a person, such as why an operation failed, with secrets masked. NULL for NULL. */
 const char *log_plain(const char *text, size_t len, struct intern *intern);

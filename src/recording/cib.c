@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "recording/operations.h"
@@ -77,12 +78,12 @@ static void cib_mask(struct xml_element *element, const struct map *private_name
 	const char *value = xml_edit_get(element, "value");
 	const char *name = text_or(xml_edit_get(element, "name"), cib_get(element, "attribute"));
 	if (value != NULL && value[0] != '\0' && !cib_is_own_attribute(element, name, value) &&
-	    (cib_is_secret(name, strlen(name), value, strlen(value)) ||
+	    (secret_is_pair(name, strlen(name), value, strlen(value)) ||
 	     map_get(private_names, name) != MAP_NONE))
 		xml_edit_set(element, "value", CIB_MASK);
 	for (size_t i = 0; i < ARRAY_SIZE(free_texts); i++) {
 		const char *text = xml_edit_get(element, free_texts[i]);
-		if (text != NULL && cib_is_secret("", 0, text, strlen(text)))
+		if (text != NULL && secret_is_pair("", 0, text, strlen(text)))
 			xml_edit_set(element, free_texts[i], CIB_MASK);
 	}
 }
@@ -217,7 +218,7 @@ static void cib_mask_bundle(const struct xml_element *bundle, struct map *secret
 	     at = xml_edit_next(at, NULL)) {
 		for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 			const char *value = cib_get(at, names[i]);
-			if (!cib_is_secret("", 0, value, strlen(value)))
+			if (!secret_is_pair("", 0, value, strlen(value)))
 				continue;
 			xml_edit_set(at, names[i], CIB_MASK);
 			map_add(secretive, xml_edit_name(at), 1);

@@ -5,7 +5,9 @@
 
 #include <string.h>
 
+#include "base/bytes.h"
 #include "base/num.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "report/grid.h"
 #include "report/report.h"
@@ -24,8 +26,10 @@ static bool csv_report_is_formula(const char *text)
 static void csv_report_put_cell(FILE *out, const char *text)
 {
 	char piece[5];
+	struct bytes masked = { 0 };
 	if (text == NULL)
 		return;
+	text = secret_mask_output(text, &masked);
 	bool quoted = text[strcspn(text, "\",;")] != '\0';
 	if (quoted)
 		putc('"', out);
@@ -35,6 +39,7 @@ static void csv_report_put_cell(FILE *out, const char *text)
 		fputs(piece[0] == '"' ? "\"\"" : piece, out);
 	if (quoted)
 		putc('"', out);
+	bytes_done(&masked);
 }
 
 static bool csv_report_write(const struct grid *grid, FILE *out, UNUSED struct error *err)

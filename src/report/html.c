@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/secret.h"
 #include "base/text.h"
 
 /* Each rule has its own colours, since many mail programs do not support CSS variables. Paper is always light. */
@@ -223,8 +224,10 @@ static size_t html_plain(const char *text)
 void html_text(FILE *out, const char *text)
 {
 	char piece[5];
+	struct bytes masked = { 0 };
 	if (text == NULL)
 		return;
+	text = secret_mask_output(text, &masked);
 	for (size_t taken = 1; taken > 0; text += taken) {
 		const size_t plain = html_plain(text);
 		fwrite(text, 1, plain, out);
@@ -239,6 +242,7 @@ void html_text(FILE *out, const char *text)
 		default: fputs(piece, out); break;
 		}
 	}
+	bytes_done(&masked);
 }
 
 void html_between(FILE *out, const char *before, const char *text, const char *after)

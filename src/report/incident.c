@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "incident/client_errors.h"
 #include "incident/fold.h"
@@ -214,7 +215,8 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 	paper_part(paper, "Seen", NULL);
 	if (raw != NULL)
 		paper_line(paper, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
-			paper_text(paper, "%s", log_mask(raw, strlen(raw), line, sizeof(line)));
+			paper_text(paper, "%s",
+				   secret_mask_line(raw, strlen(raw), line, sizeof(line)));
 	else
 		paper_line(paper, 0, "%s: %s", t->sources[main->source], main->text);
 	for (size_t i = 0; i < incident->why_count; i++) {
@@ -494,7 +496,8 @@ static void incident_emit_events(struct emitter *e, const struct incident_report
 		emit_text(e, "source", t->sources[t->events[i].source]);
 		const char *raw = t->events[i].raw.line;
 		emit_text(e, "line",
-			  raw == NULL ? NULL : log_mask(raw, strlen(raw), line, sizeof(line)));
+			  raw == NULL ? NULL
+				      : secret_mask_line(raw, strlen(raw), line, sizeof(line)));
 		emit_close(e);
 	}
 	emit_close(e);

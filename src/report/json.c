@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
@@ -41,7 +42,7 @@ static bool repair(const char *s, struct bytes *copy)
 	return unsafe;
 }
 
-static void write_string(FILE *out, const char *s)
+static void json_write_escaped(FILE *out, const char *s)
 {
 	if (is_plain(s)) {
 		fprintf(out, "\"%s\"", s);
@@ -66,6 +67,13 @@ static void write_string(FILE *out, const char *s)
 	free(text);
 	json_decref(string);
 	bytes_done(&copy);
+}
+
+static void write_string(FILE *out, const char *s)
+{
+	struct bytes masked = { 0 };
+	json_write_escaped(out, secret_mask_output(s, &masked));
+	bytes_done(&masked);
 }
 
 static void indent(struct emitter *e)

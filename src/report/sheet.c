@@ -6,6 +6,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/bytes.h"
+#include "base/secret.h"
 #include "base/text.h"
 
 #define ELLIPSIS 0x2026u
@@ -151,11 +153,10 @@ void sheet_mark(struct sheet *sheet, enum mark mark)
 	sheet_to(sheet, sheet->column + 1);
 }
 
-/* Breaks before the next word; `tail` ends the line that goes on. */
-static void break_line(struct sheet *sheet, int indent, const char *tail)
+/* Breaks before the next word. */
+static void break_line(struct sheet *sheet, int indent)
 {
 	sheet->blanks = 0;
-	fputs(tail, sheet->out);
 	sheet_end(sheet);
 	sheet_to(sheet, indent);
 }
@@ -165,52 +166,39 @@ static void break_line(struct sheet *sheet, int indent, const char *tail)
 static void outdent(struct sheet *sheet, int column)
 {
 	if (sheet->blanks < sheet->column)
-		break_line(sheet, 0, "");
+		break_line(sheet, 0);
 	sheet->column = column;
 	sheet->blanks = column;
 }
 
-/* Whether a quote of a shell's is open behind so many bytes. */
-static bool is_quoted(const char *text, const char *end)
+/* Wraps what stands in sheet->text. */
+static void wrap(struct sheet *sheet, int indent)
 {
-	bool quoted = false;
-	for (; text < end; text++)
-		quoted = quoted != (*text == '\'');
-	return quoted;
-}
-
-/* Wraps what stands in sheet->text. Each line but the last ends in `tail`, for which room is kept. Inside of quotes a shell would take that
- * for a part of the text, and a line that ends there for a blank, which XML does not mind. */
-static void wrap(struct sheet *sheet, int indent, const char *tail)
-{
-	int edge = SHEET_WIDTH - text_width(tail);
 	const char *word = sheet->text;
 	bool begun = false;
 	while (*(word += strspn(word, " ")) != '\0') {
 		size_t len = strcspn(word, " ");
 		int width = word_width(word, len);
-		bool last = word[len + strspn(word + len, " ")] == '\0';
-		int limit = last ? SHEET_WIDTH : edge;
-		if (sheet->column + begun + width > limit && begun) {
-			break_line(sheet, indent, is_quoted(sheet->text, word) ? "" : tail);
+		if (sheet->column + begun + width > SHEET_WIDTH && begun) {
+			break_line(sheet, indent);
 			begun = false;
 		}
 		if (begun)
 			sheet_to(sheet, sheet->column + 1);
-		if (sheet->column + width > limit && width <= limit)
-			outdent(sheet, limit - width);
+		if (sheet->column + width > SHEET_WIDTH && width <= SHEET_WIDTH)
+			outdent(sheet, SHEET_WIDTH - width);
 		/* A word that is longer than any line is split. */
-		while (sheet->column + width > limit) {
-			if (limit - sheet->column < 2)
-				break_line(sheet, indent, "");
+		while (sheet->column + width > SHEET_WIDTH) {
+			if (SHEET_WIDTH - sheet->column < 2)
+				break_line(sheet, indent);
 			int used;
-			size_t part = fitting(word, len, limit - sheet->column, &used);
+			size_t part = fitting(word, len, SHEET_WIDTH - sheet->column, &used);
 			put_raw(sheet, word, part, used);
 			word += part;
 			len -= part;
 			width -= used;
 			if (len > 0)
-				break_line(sheet, indent, "");
+				break_line(sheet, indent);
 		}
 		put_raw(sheet, word, len, width);
 		word += len;
@@ -228,7 +216,7 @@ static void put_long(struct sheet *sheet, const char *text, int end)
 		sheet->column = need < SHEET_WIDTH ? SHEET_WIDTH - need : 0;
 	}
 	if (need > SHEET_WIDTH)
-		wrap(sheet, 0, "");
+		wrap(sheet, 0);
 	else
 		put_string(sheet, text);
 	sheet->column = end;
@@ -273,7 +261,7 @@ void sheet_wrap(struct sheet *sheet, int indent, const char *text)
 {
 	assert(indent < SHEET_WIDTH - 2);
 	clean(sheet, text);
-	wrap(sheet, indent, "");
+	wrap(sheet, indent);
 }
 
 void sheet_line(struct sheet *sheet, int indent, const char *fmt, ...)
@@ -299,11 +287,20 @@ void sheet_severity(struct sheet *sheet, int column, enum severity severity)
 	sheet_cell(sheet, severity_name(severity), 9, ALIGN_LEFT);
 }
 
-void sheet_command(struct sheet *sheet, int indent, const char *command)
+void sheet_command(struct sheet *sheet, const char *command)
 {
-	assert(indent < SHEET_WIDTH - 4);
-	clean(sheet, command);
-	wrap(sheet, indent, " \\");
+	struct bytes masked = { 0 };
+	char piece[5];
+	command = secret_mask_output(command, &masked);
+	for (size_t taken; (taken = text_clean_next(command, piece)) > 0; command += taken) {
+		uint32_t code;
+		text_next(piece, &code);
+		if (sheet->ascii)
+			piece[put_ascii(code, piece)] = '\0';
+		put_string(sheet, piece);
+	}
+	sheet_end(sheet);
+	bytes_done(&masked);
 }
 
 void sheet_heading(struct sheet *sheet, const char *fmt, ...)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Lines of at most 80 columns on a stream. All text is cleaned on its way, so that nothing from a
+/* Lines of at most 80 columns on a stream; only commands are longer. All text is cleaned on its way, so that nothing from a
  * cluster can do more than be read; with `ascii` nothing but ASCII is written. Lines have no blanks at
  * their end. A no-break space is a blank at which lines are not broken. */
 
@@ -53,8 +53,8 @@ void sheet_mark(struct sheet *sheet, enum mark mark);
  * end the last line. */
 void sheet_wrap(struct sheet *sheet, int indent, const char *text);
 
-/* The same for a shell command: a line that goes on ends in a backslash, so that it can be copied. */
-void sheet_command(struct sheet *sheet, int indent, const char *command);
+/* Writes a shell command from here on, and ends the line. It is never broken or cut, so that it can be pasted: the terminal wraps it. */
+void sheet_command(struct sheet *sheet, const char *command);
 
 /* Goes to column `indent`, writes words as sheet_wrap() does, and ends the line. */
 void sheet_line(struct sheet *sheet, int indent, const char *fmt, ...) PRINTF_LIKE(3, 4);

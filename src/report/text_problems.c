@@ -56,8 +56,7 @@ static void text_put_command(struct sheet *sheet, const char *label, const char 
 	if (command == NULL)
 		return;
 	sheet_label(sheet, TEXT_MARGIN + 11, label, TEXT_MARGIN + 11 + LABEL_WIDTH);
-	sheet_command(sheet, TEXT_MARGIN + 11 + LABEL_WIDTH, command);
-	sheet_end(sheet);
+	sheet_command(sheet, command);
 }
 
 static void text_put_next(struct sheet *sheet, const struct problem *problem,

@@ -10,6 +10,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "files/zip.h"
 #include "report/grid.h"
@@ -80,12 +81,15 @@ static size_t workbook_text(struct bytes *to, const char *text)
 {
 	char piece[5];
 	size_t count = 0;
+	struct bytes masked = { 0 };
+	text = secret_mask_output(text, &masked);
 	for (size_t taken; count < TEXT_MAX && (taken = text_clean_next(text, piece)) > 0;
 	     text += taken, count++)
 		bytes_append_string(to, piece[0] == '&'   ? "&amp;"
 					: piece[0] == '<' ? "&lt;"
 					: piece[0] == '>' ? "&gt;"
 							  : piece);
+	bytes_done(&masked);
 	return count;
 }
 

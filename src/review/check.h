@@ -198,6 +198,10 @@ const char *mend_default(struct review *review, const char *section, const char 
 const char *mend_inherited(struct review *review, const struct cib_resource *resource,
 			   const char *name, const char *value);
 
+/* Sets a remedy that ends in a command for an operator to run: "WORDS: COMMAND". Only the words if `command` is NULL. */
+void mend_manually(struct review *review, struct finding *finding, const char *words,
+		   const char *command);
+
 /* The second command runs if the first one succeeds. NULL if either is NULL. */
 const char *mend_both(struct review *review, const char *first, const char *then);
 

@@ -25,6 +25,7 @@ struct finding {
 	const char *effect; /* its effect in the future, in the same form */
 	const char *command; /* mends it; NULL: no single command does */
 	const char *remedy; /* the remedy if the command is missing or not enough, or NULL */
+	const char *remedy_command; /* with which `remedy` ends, or NULL; it has no preview */
 	const char *source; /* the documentation of this */
 	enum problem_code problem; /* of the rule that also reports it, or PROBLEM_NONE */
 	/* The person who accepted the finding, and the reason; NULL: none. The end of that; 0: for good. */

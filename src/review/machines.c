@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/map.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cib_option.h"
@@ -204,8 +205,8 @@ void check_enabled_at_boot(struct review *review)
 			unit, r->id);
 		finding->evidence =
 			review_text(review, "systemctl: %s.service is enabled on %s", unit, nodes);
-		finding->remedy =
-			review_text(review, "run on %s: systemctl disable %s", nodes, unit);
+		mend_manually(review, finding, review_text(review, "run on %s", nodes),
+			      SHELL_COMMAND(review->arena, "systemctl", "disable", unit));
 	}
 	map_done(&all);
 }

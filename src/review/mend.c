@@ -213,3 +213,13 @@ const char *mend_promoted(const struct review *review)
 		return "Promoted";
 	return major > 3 || (major == 3 && minor >= 7) ? "Promoted" : "Master";
 }
+
+void mend_manually(struct review *review, struct finding *finding, const char *words,
+		   const char *command)
+{
+	finding->remedy = words;
+	if (command == NULL)
+		return;
+	finding->remedy = arena_printf(review->arena, "%s: %s", words, command);
+	finding->remedy_command = finding->remedy + strlen(words) + strlen(": ");
+}

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cib_meta.h"
@@ -113,7 +114,7 @@ static void names_move_value(struct review *review, struct finding *finding,
 		finding->command = remove;
 		return;
 	}
-	bool is_secret = pair->masked || cib_is_secret(meant, strlen(meant), "", 0);
+	bool is_secret = pair->masked || secret_is_name(meant, strlen(meant));
 	finding->command = is_secret ? remove : mend_both(review, set, remove);
 	if (!is_secret)
 		return;

@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "review/list.h"
 
@@ -181,12 +182,13 @@ void check_nodes_differ(struct review *review)
 					      : review_names(review, new, only_corosync));
 	finding->evidence = review_text(review, "corosync.conf: %zu nodes; cib: %zu nodes",
 					review->conf->node_count, review->member_count);
-	finding->remedy =
-		only_pacemaker > 0
-			? review_text(review,
-				      "if %s is gone for good, run: crm_node --remove=%s --force",
-				      first, first)
-			: "start Pacemaker there, or remove the node from corosync.conf";
+	if (only_pacemaker == 0) {
+		finding->remedy = "start Pacemaker there, or remove the node from corosync.conf";
+		return;
+	}
+	mend_manually(review, finding, review_text(review, "if %s is gone for good, run", first),
+		      SHELL_COMMAND(review->arena, "crm_node",
+				    review_text(review, "--remove=%s", first), "--force"));
 }
 
 /* The names of settings that differ in two files. Those of logging do no harm, and are left out. */

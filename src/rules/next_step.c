@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "catalogue/fill.h"
 #include "changes/events.h"
@@ -82,7 +83,7 @@ static bool next_step_is_settable(const struct rule_context *j, const char *cons
 	const struct cib_pair *pair = cib_pair_find(cib_settings(r), words[2]);
 	if (strcmp(words[0], "delete-parameter") == 0)
 		return pair != NULL && !pair->conditional && pair->from == NULL;
-	return pair == NULL ? !cib_is_secret(words[2], strlen(words[2]), "", 0)
+	return pair == NULL ? !secret_is_name(words[2], strlen(words[2]))
 			    : !pair->masked && !pair->conditional &&
 				      (count == 3 || strcmp(pair->value, words[3]) != 0);
 }

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "cib_document/element.h"
 #include "model/cib.h"
@@ -110,7 +111,7 @@ static const char *cib_configured_open_value(const struct element *element,
 	if (a->word != SW_VALUE && a->word != XML_WORD_UNKNOWN)
 		return a->value;
 	const char *name = text_or(cib_configured_value_name(element, a), "");
-	return cib_is_secret(name, strlen(name), a->value, strlen(a->value)) ? CIB_MASK : a->value;
+	return secret_is_pair(name, strlen(name), a->value, strlen(a->value)) ? CIB_MASK : a->value;
 }
 
 /* Completes an agent, "ocf:heartbeat:apache", after its class. */

@@ -50,7 +50,7 @@ struct timeline_event {
 	const char *decision; /* the same for all events by one decision of the cluster; or NULL */
 	uint32_t source; /* the document with the most exact report */
 	uint32_t source_count; /* the number of reports */
-	struct log_quote raw; /* the line of that document, with its secrets: log_mask() */
+	struct log_quote raw; /* the line of that document, with its secrets: secret_mask_line() */
 	size_t cause; /* index of another event, or TIMELINE_NO_CAUSE */
 	char id[20]; /* the same for the same event each time */
 };

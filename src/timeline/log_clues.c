@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/windows.h"
@@ -276,7 +277,7 @@ static bool log_clues_set_command(struct finder *f, struct log_piece user, struc
 					       " dump",      NULL };
 	if (!log_is_one_of(log_clues_program(command), acting) || log_has_one_of(command, looking))
 		return false;
-	log_mask(command.s, command.len, text, sizeof(text));
+	secret_mask_line(command.s, command.len, text, sizeof(text));
 	size_t before = (size_t)(command.s - f->place->whole.s);
 	f->clue.user = user.len == 0 ? NULL : log_clues_name(f, user);
 	f->clue.text = reported_text(f->said, text);
@@ -565,7 +566,7 @@ static const char *log_clues_fill(const struct finder *f, const char *words,
 		memcpy(out + len, part.s, part.len);
 		len += part.len;
 	}
-	log_mask(out, len, masked, sizeof(masked));
+	secret_mask_line(out, len, masked, sizeof(masked));
 	return reported_text(f->said, masked);
 }
 

@@ -7,7 +7,10 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/same.h"
+#include "base/secret.h"
+#include "base/shell.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/fill.h"
 #include "catalogue/row.h"
@@ -57,19 +60,51 @@ static const char *log_meaning_resource(struct log_piece own, const struct catal
 		       : arena_strndup(arena, own.s, log_before(own, ")").len);
 }
 
-/* Adds the steps of the row, without those that need a name which is not in the line. */
-static void log_meaning_add_steps(const struct catalogue_names *names, struct arena *arena,
-				  struct log_meaning *out)
+/* Masks the parts of a message, so that nothing that is made of them shows a secret. */
+static void log_meaning_mask(struct catalogue_found *found, struct log_piece text,
+			     struct arena *arena)
 {
-	const struct catalogue_row *row = out->row;
-	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
-	for (size_t i = 0; i < row->step_count; i++) {
-		const char *words = catalogue_fill(row->steps[i].words, names, arena);
-		if (words != NULL)
-			steps[out->step_count++] =
-				(struct catalogue_step){ row->steps[i].kind, words };
+	if (found->parts[0].s == NULL || !secret_is_pair("", 0, text.s, text.len))
+		return;
+	for (size_t i = 0; i < CATALOGUE_PARTS_MAX; i++) {
+		struct catalogue_part *part = &found->parts[i];
+		struct bytes masked = { 0 };
+		if (part->len == 0)
+			continue;
+		secret_mask_part(&masked, text.s, text.len, part->s, part->len);
+		part->len = masked.len;
+		part->s = arena_take(arena, &masked);
 	}
-	out->steps = steps;
+}
+
+/* A sentence, or a command line for a shell. NULL if the line lacks a name for it. */
+static const char *log_meaning_step(const struct catalogue_step *step,
+				    const struct catalogue_names *names, struct arena *arena)
+{
+	size_t count;
+	if (step->kind == CATALOGUE_ADVICE)
+		return catalogue_fill(step->words, names, arena);
+	const char *const *words = catalogue_fill_command(step->words, names, arena, &count);
+	const char *command = words == NULL ? NULL : shell_command(arena, words, count);
+	if (command == NULL || step->kind == CATALOGUE_LOOK)
+		return command;
+	return arena_printf(arena, "holter do %s", command);
+}
+
+const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,
+					       struct arena *arena, size_t *count)
+{
+	const struct catalogue_row *row = meaning->row;
+	const struct catalogue_names names = { .found = &meaning->found,
+					       .find = log_meaning_no_name };
+	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
+	*count = 0;
+	for (size_t i = 0; i < row->step_count; i++) {
+		const char *words = log_meaning_step(&row->steps[i], &names, arena);
+		if (words != NULL)
+			steps[(*count)++] = (struct catalogue_step){ row->steps[i].kind, words };
+	}
+	return steps;
 }
 
 bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece program,
@@ -99,6 +134,7 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 	}
 	if (!is_found || found.row->means == NULL)
 		return false;
+	log_meaning_mask(&found, text, arena);
 	const struct catalogue_names names = { .found = &found, .find = log_meaning_no_name };
 	out->row = found.row;
 	out->is_harmless = same_text(found.row->kind, "harmless");
@@ -106,7 +142,7 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 	out->resource = log_meaning_resource(resource, &names, arena);
 	out->unit = catalogue_fill("{unit}", &names, arena);
 	out->means = catalogue_fill(found.row->means, &names, arena);
-	log_meaning_add_steps(&names, arena, out);
+	out->found = found;
 	return out->means != NULL;
 }
 

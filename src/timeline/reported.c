@@ -13,9 +13,9 @@
 #include "base/intern.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "model/cib.h"
-#include "model/cluster_log.h"
 #include "wording/configured.h"
 
 void reported_begin(struct reported *said)
@@ -102,7 +102,7 @@ struct log_quote reported_quote(struct reported *said, const char *line, size_t 
 {
 	char text[LOG_QUOTE_MAX];
 	return (struct log_quote){
-		arena_strdup(said->arena, log_mask(line, len, text, sizeof(text))), number
+		arena_strdup(said->arena, secret_mask_line(line, len, text, sizeof(text))), number
 	};
 }
 
@@ -208,8 +208,8 @@ const char *reported_change(struct reported *said, const char *name, const char 
 			    const char *after)
 {
 	size_t len = strlen(name);
-	if (cib_is_secret(name, len, before, strlen(before)) ||
-	    cib_is_secret(name, len, after, strlen(after)))
+	if (secret_is_pair(name, len, before, strlen(before)) ||
+	    secret_is_pair(name, len, after, strlen(after)))
 		return "changed";
 	return arena_printf(said->arena, "%s -> %s", before, after);
 }

@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/bytes.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "ui/keymap.h"
 #include "ui/list.h"
@@ -116,6 +118,8 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 	       enum role role, int indent, const char *text)
 {
 	bool first = true;
+	struct bytes masked = { 0 };
+	text = secret_mask_output(text, &masked);
 	page->added = page->count;
 	do {
 		size_t len = page->cut ? strlen(text) : line_bytes(text, page->width - indent);
@@ -132,6 +136,7 @@ void page_pair(struct page *page, enum role left_role, int left_indent, const ch
 		text += strspn(text, " ");
 		first = false;
 	} while (text[0] != '\0');
+	bytes_done(&masked);
 }
 
 void page_add(struct page *page, enum role role, int indent, const char *text)

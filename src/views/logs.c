@@ -16,6 +16,7 @@
 #include "base/host.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
@@ -325,15 +326,16 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 	snprintf(agent, sizeof(agent), "(%.*s)", (int)key.resource_len, s->operation);
 	snprintf(output, sizeof(output), "%s[[@ ]", s->operation);
 	const char *const file[] = { "grep", "-e", agent, "-e", output, log };
-	struct bytes line = { 0 };
-	bytes_append_remote(&line, none ? journal : file,
-			    none ? ARRAY_SIZE(journal) : ARRAY_SIZE(file));
+	struct arena *arena = arena_new();
+	const char *command = shell_command_on(arena, s->node, none ? journal : file,
+					       none ? ARRAY_SIZE(journal) : ARRAY_SIZE(file));
 	page_addf(&s->page, ROLE_WARNING, 2,
 		  "No line is from %s, where it failed. To see its log here, add it to hosts in "
-		  "holter.conf. Or run:",
-		  s->node);
-	page_addf(&s->page, ROLE_TEXT, 4, "ssh %s %s", s->node, line.data);
-	bytes_done(&line);
+		  "holter.conf.%s",
+		  s->node, command == NULL ? "" : " Or run:");
+	if (command != NULL)
+		page_add(&s->page, ROLE_TEXT, 4, command);
+	arena_free(arena);
 }
 
 /* Lists the hosts that were asked, and those that failed. */

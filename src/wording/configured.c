@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "model/cib.h"
 
@@ -110,7 +111,7 @@ static bool configured_is_secret(const struct fact *fact)
 {
 	return fact->value != NULL &&
 	       (text_has_prefix(fact->value, CIB_MASK) ||
-		cib_is_secret(fact->name, (size_t)fact->name_len, fact->value, (size_t)fact->len));
+		secret_is_pair(fact->name, (size_t)fact->name_len, fact->value, (size_t)fact->len));
 }
 
 /* "score of constraint web-on-node1 set to "5", was "10"". A setting without a value now was deleted. */

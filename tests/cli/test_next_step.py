@@ -93,6 +93,14 @@ class NextStep(Screen):
         self.assertIn("ip\t-brief\tlink", self.get("calls"))
         self.press(terminal, b"\x1b", b"Problems")
 
+    def test_the_output_of_a_look_has_no_secrets(self):
+        self.fail("No nic found or specified")
+        self.put("bin/ip", TOOL + """printf '<nvpair value="Tulip"\\n name="passwd"/>\\neth7\\n'; echo 'no login as scott/Tulip@orcl' >&2\n""", 0o755)
+        terminal = self.open()
+        self.press(terminal, b"1", LOOK)
+        self.press(terminal, b"x", b'value="******"', b"eth7", b"scott/******@orcl")
+        self.assertNotIn(b"Tulip", terminal.seen)
+
     def test_without_a_reason_the_log_comes_first(self):
         self.fail("")
         terminal = self.open()

@@ -55,6 +55,16 @@ class OnProblem(test_serve.Service):
         finally:
             timer.cancel()
 
+    def test_the_command_and_the_page_get_no_secret(self):
+        self.start()
+        failure = ('<failures><failure op_key="vip_start_0" node="n1" exitstatus="error" exitcode="1" call="9" status="complete" interval="0" '
+                   'task="start" exitreason="no login as scott/Tulip@orcl with DBPASS=Tulip"/></failures><status ')
+        self.write("status.xml", STATUS.replace("<status ", failure).replace('failed="false"', 'failed="true"'))
+        self.wait_for(lambda: "scott/******@orcl" in "".join(self.lines("json")))
+        self.assertNotIn("Tulip", "".join(self.lines("json")))
+        self.wait_for(lambda: "scott/******@orcl" in self.ask("/")[2])
+        self.assertNotIn("Tulip", self.ask("/")[2] + self.ask("/metrics")[2])
+
     def test_a_problem_is_told_when_it_begins_and_when_it_ends(self):
         self.start()
         self.write("status.xml", STANDBY)

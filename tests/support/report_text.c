@@ -24,6 +24,16 @@ char *report_text(const struct world *world, const char *format)
 	return text;
 }
 
+/* A command has a line of its own, behind at most a label. */
+static bool report_is_command(const char *line)
+{
+	static const char programs[] = "ssh |crm_|cibadmin |stonith_admin |attrd_updater |holter ";
+	const char *label = line + strspn(line, " ");
+	const char *text = label + strcspn(label, " ");
+	return text_has_prefix_of(programs, label) ||
+	       text_has_prefix_of(programs, text + strspn(text, " "));
+}
+
 void report_check_lines(const char *text, bool ascii)
 {
 	char line[8192];
@@ -33,7 +43,7 @@ void report_check_lines(const char *text, bool ascii)
 		assert_true(text[len] == '\n' && len < sizeof(line));
 		memcpy(line, text, len);
 		line[len] = '\0';
-		if (text_width(line) > SHEET_WIDTH)
+		if (text_width(line) > SHEET_WIDTH && !report_is_command(line))
 			fail_msg("wider than 80 columns: %s", line);
 		if (!text_is_clean(line))
 			fail_msg("not clean: %s", line);

@@ -8,6 +8,7 @@
 
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/secret.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/cib_option.h"
@@ -319,11 +320,11 @@ static void passwords_in_free_text_are_hidden(void **state)
 		"wait for it: pass or fail",
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(secret); i++) {
-		if (!cib_is_secret("", 0, secret[i], strlen(secret[i])))
+		if (!secret_is_pair("", 0, secret[i], strlen(secret[i])))
 			fail_msg("shown: %s", secret[i]);
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(open); i++) {
-		if (cib_is_secret("", 0, open[i], strlen(open[i])))
+		if (secret_is_pair("", 0, open[i], strlen(open[i])))
 			fail_msg("hidden: %s", open[i]);
 	}
 }
@@ -343,11 +344,11 @@ static void secrets_are_never_held(void **state)
 		{ "x", "passwords" },        { "", "" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(secret); i++)
-		assert_true(cib_is_secret(secret[i][0], strlen(secret[i][0]), secret[i][1],
-					  strlen(secret[i][1])));
+		assert_true(secret_is_pair(secret[i][0], strlen(secret[i][0]), secret[i][1],
+					   strlen(secret[i][1])));
 	for (size_t i = 0; i < ARRAY_SIZE(open); i++)
-		assert_false(cib_is_secret(open[i][0], strlen(open[i][0]), open[i][1],
-					   strlen(open[i][1])));
+		assert_false(secret_is_pair(open[i][0], strlen(open[i][0]), open[i][1],
+					    strlen(open[i][1])));
 
 	struct section *section = fixture(EVERYTHING);
 	const struct cib_resource *db = found(section->data.cib, "db-other");

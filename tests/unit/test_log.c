@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/secret.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "model/cluster_log.h"
@@ -93,7 +94,7 @@ static void secrets_are_masked(UNUSED void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
 		char out[256];
-		log_mask(lines[i].line, strlen(lines[i].line), out, sizeof(out));
+		secret_mask_line(lines[i].line, strlen(lines[i].line), out, sizeof(out));
 		if (strstr(out, "hunter2") != NULL || strstr(out, "******") == NULL ||
 		    strncmp(out, lines[i].kept, strlen(lines[i].kept)) != 0)
 			fail_msg("%s gives %s", lines[i].line, out);
@@ -115,7 +116,7 @@ static void other_lines_stay(UNUSED void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(lines); i++) {
 		char out[256];
-		assert_string_equal(log_mask(lines[i], strlen(lines[i]), out, sizeof(out)),
+		assert_string_equal(secret_mask_line(lines[i], strlen(lines[i]), out, sizeof(out)),
 				    lines[i]);
 	}
 }

@@ -100,6 +100,9 @@ static const char *const open_texts[] = {
 	"cookie SERVERID insert",
 	"<nvpair id=\"login-ip\" name=\"ip\" value=\"192.0.2.1\"/>",
 	"<lrm_rsc_op operation_key=\"a_start_0\" transition-key=\"1:2:0:ab\"/>",
+	"<op op-force-restart=\" passwd  state \" internal_operation_key=\"a_stop_0\"/>",
+	"Lua filter 'auth' : runtime error",
+	"mux=PASS flg=0x300 ssh:root@oak",
 	"usage: tool <password> <host>",
 };
 
