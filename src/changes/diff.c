@@ -362,8 +362,8 @@ void diff_end(struct diff *d)
 }
 
 /* For `holter diff`: the live console only reports who changed the configuration. */
-static void diff_configuration_add(void *user, const struct configured_item *item, const char *what,
-				   const struct configured_item *before)
+static void diff_configuration_add(void *user, const struct configured_item *item,
+				   enum configured_edit what, const struct configured_item *before)
 {
 	static const enum event_kind kinds[] = {
 		[OWNED_BY_CLUSTER] = EVENT_CLUSTER,

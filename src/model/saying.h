@@ -56,6 +56,7 @@ struct names {
  * be missing. */
 struct statement {
 	const char *kind; /* a noun, if the name does not make it clear: "backend" */
+	const char *kinds; /* `kind` for several things; NULL: with an "s" */
 	const char *name;
 	enum verb verb;
 	const char *state; /* must fit several things, too: "down", not "down on its node" */
@@ -69,6 +70,7 @@ struct statement {
 	const char *why;
 	const char *whys; /* `why` for several things; NULL: `why` fits them, too */
 	struct names missed; /* things that are down for users because of this */
+	bool is_down; /* the thing itself is down, so `missed` are "also" down */
 	const char *then; /* a further fact */
 	bool either; /* one of them is enough: "the loss of node1 or node2 would …" */
 	bool each; /* the numbers are for each thing: "have lost 1 of 3 servers each" */

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/names.h"
 
 bool subject_set(struct subject *subject, enum subject_kind kind, const char *key)
 {
@@ -60,6 +61,15 @@ const char *subject_resource(const struct thing *thing)
 {
 	return thing->kind == THING_RESOURCE || thing->kind == THING_APPLICATION ? thing->name
 										 : NULL;
+}
+
+bool subject_is_of_resource(const struct thing *thing, const char *id)
+{
+	const char *own = subject_resource(thing);
+	if (own == NULL || id == NULL)
+		return false;
+	const size_t len = strlen(id);
+	return strncmp(own, id, len) == 0 && (own[len] == '\0' || name_base_len(own) == len);
 }
 
 const char *subject_node(const struct thing *thing)

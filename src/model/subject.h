@@ -92,6 +92,9 @@ bool subject_thing_is(const struct thing *thing, enum thing_kind kind, const cha
 /* The id of the resource that a thing is, or whose application it is; else NULL. */
 const char *subject_resource(const struct thing *thing);
 
+/* Whether a thing is this resource, its application, or one of its instances ("web:1"). */
+bool subject_is_of_resource(const struct thing *thing, const char *id);
+
 /* The name of the node that a thing is, else NULL. */
 const char *subject_node(const struct thing *thing);
 

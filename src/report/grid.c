@@ -136,7 +136,7 @@ static void grid_write_html_cell(FILE *out, const struct grid *grid, const struc
 	if (i == 0)
 		html_mark(out, row->mark);
 	if (i > 0 || row->place == NULL || row->cells[i] == NULL)
-		html_linked(out, grid->links, row->cells[i]);
+		html_linked_cell(out, grid->links, grid->columns[i].name, row->cells[i]);
 	else if (strcmp(row->place, GRID_NO_LINK) == 0)
 		html_text(out, row->cells[i]);
 	else

@@ -47,7 +47,7 @@ static void html_details_put_columns(FILE *out, const struct html_links *links,
 		if (text[0] == '\0')
 			continue;
 		html_between(out, "<dt>", column->title, "</dt><dd>");
-		html_linked(out, links, text);
+		html_linked_cell(out, links, column->name, text);
 		fputs("</dd>", out);
 	}
 }
@@ -116,7 +116,7 @@ static void html_details_put_resources(FILE *out, const struct html_links *links
 	for (size_t i = 0; i < node->instances && i < RESOURCES_MOST; i++) {
 		const uint32_t at = cluster->placed[node->first_placed + i];
 		fputs(i > 0 ? ", " : "", out);
-		html_linked(out, links, cluster->resources[at].pcmk->id);
+		html_linked_names(out, links, HTML_RESOURCE, cluster->resources[at].pcmk->id);
 	}
 	if (node->instances > RESOURCES_MOST)
 		fprintf(out, " and %zu more", node->instances - RESOURCES_MOST);
@@ -135,7 +135,7 @@ static void html_details_put_servers(FILE *out, const struct html_links *links,
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
 		snprintf(name, sizeof(name), "%s/%s", row->proxy, row->name);
 		fputs(i > 0 ? ", " : "", out);
-		html_linked(out, links, name);
+		html_linked_names(out, links, HTML_SERVER, name);
 		html_between(out, " ", row->status, "");
 	}
 	if (service->servers_total > SERVERS_MOST)

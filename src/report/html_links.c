@@ -10,6 +10,9 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/text.h"
+#include "changes/events.h"
+#include "model/names.h"
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/text_table.h"
@@ -18,6 +21,8 @@
 
 /* Most things of a kind that have details. */
 #define THINGS_MOST 100
+
+#define WORD_SIZE 256
 
 static bool html_links_is_server(const struct world_cluster *wc, size_t row)
 {
@@ -155,7 +160,18 @@ static void html_links_allow(struct html_links *narrow, enum html_kind kind, con
 {
 	const struct html_thing *thing = html_links_find(narrow, kind, name);
 	if (thing != NULL)
-		map_add(&narrow->words, thing->name, (size_t)(thing - narrow->things));
+		map_add(&narrow->named, thing->name, (size_t)(thing - narrow->things));
+}
+
+/* The rows of an anonymous clone have no instance number: "web" for "web:1". */
+static void html_links_allow_resource(struct html_links *narrow, const char *id)
+{
+	char base[WORD_SIZE];
+	if (id == NULL)
+		return;
+	snprintf(base, sizeof(base), "%.*s", (int)name_base_len(id), id);
+	html_links_allow(narrow, HTML_RESOURCE, id);
+	html_links_allow(narrow, HTML_RESOURCE, base);
 }
 
 static void html_links_allow_thing(struct html_links *narrow, const struct thing *thing)
@@ -167,7 +183,7 @@ static void html_links_allow_thing(struct html_links *narrow, const struct thing
 		html_links_allow(narrow, HTML_APPLICATION, a == NULL ? NULL : a->title);
 	}
 	html_links_allow(narrow, HTML_NODE, subject_node(thing));
-	html_links_allow(narrow, HTML_RESOURCE, subject_resource(thing));
+	html_links_allow_resource(narrow, subject_resource(thing));
 	html_links_allow(narrow, HTML_SERVER, thing->kind == THING_SERVER ? thing->name : NULL);
 	html_links_allow(narrow, HTML_SERVICE, thing->proxy);
 	html_links_allow(narrow, HTML_NODE, thing->node);
@@ -183,8 +199,7 @@ static void html_links_allow_problem(struct html_links *narrow, const struct pro
 static struct html_links *html_links_narrow(const struct html_links *links, struct arena *arena)
 {
 	struct html_links *narrow = arena_copy(arena, links, 1, sizeof(*links));
-	narrow->words = (struct map){ 0 };
-	narrow->is_narrow = true;
+	narrow->named = (struct map){ 0 };
 	return narrow;
 }
 
@@ -200,7 +215,7 @@ const struct html_links *html_links_of_problem(const struct html_links *links,
 		for (size_t i = index; (i = problem_crowd_next(problems, i)) != PROBLEM_NO_CAUSE;)
 			html_links_allow_problem(narrow, &problems->items[i]);
 	}
-	map_give(&narrow->words, arena);
+	map_give(&narrow->named, arena);
 	return narrow;
 }
 
@@ -213,19 +228,38 @@ const struct html_links *html_links_of_effects(const struct html_links *links,
 	struct html_links *narrow = html_links_narrow(links, arena);
 	for (size_t i = cause + 1, end = problem_effects_end(problems, cause); i < end; i++)
 		html_links_allow_problem(narrow, &problems->items[i]);
-	map_give(&narrow->words, arena);
+	map_give(&narrow->named, arena);
 	return narrow;
 }
 
-#define WORD_SIZE 256
+const struct html_links *html_links_of_event(const struct html_links *links,
+					     const struct event *event, struct arena *arena)
+{
+	static const enum html_kind subjects[EVENT_KIND_COUNT] = {
+		[EVENT_RESOURCE] = HTML_RESOURCE, [EVENT_STARTED] = HTML_RESOURCE,
+		[EVENT_STOPPED] = HTML_RESOURCE,  [EVENT_FORGOTTEN] = HTML_RESOURCE,
+		[EVENT_PROXY] = HTML_SERVICE,     [EVENT_FLAPPING] = HTML_SERVICE,
+	};
+	if (links == NULL)
+		return NULL;
+	struct html_links *narrow = html_links_narrow(links, arena);
+	const struct statement said = event_statement(event);
+	html_links_allow(narrow, subjects[event->kind],
+			 arena_strndup(arena, event->subject, strcspn(event->subject, "@")));
+	html_links_allow(narrow, HTML_NODE, event->place);
+	html_links_allow(narrow, HTML_NODE, said.place);
+	html_links_allow(narrow, HTML_NODE, said.from);
+	map_give(&narrow->named, arena);
+	return narrow;
+}
 
 /* Whether the name is no ordinary word: "database" in a sentence need not be the service of this name. */
-static bool html_links_is_clear(enum html_kind kind, const char *name)
+static bool html_links_is_clear(const char *name)
 {
 	size_t letters = 0;
 	while (isalpha((unsigned char)name[letters]))
 		letters++;
-	return kind == HTML_NODE || kind == HTML_RESOURCE || name[letters] != '\0';
+	return name[letters] != '\0';
 }
 
 /* Returns the thing that a word names, or NULL. `whole`: the word is all of the text. */
@@ -237,14 +271,17 @@ static const struct html_thing *html_links_find_word(const struct html_links *li
 		return NULL;
 	memcpy(word, text, len);
 	word[len] = '\0';
-	const size_t at = map_get(&links->words, word);
+	size_t at = map_get(&links->named, word);
+	if (at != MAP_NONE)
+		return &links->things[at];
+	at = map_get(&links->words, word);
 	const struct html_thing *thing = at == MAP_NONE ? NULL : &links->things[at];
-	if (thing == NULL || whole || links->is_narrow)
+	if (thing == NULL || (whole && thing->kind == HTML_CLUSTER))
 		return thing;
 	/* A sentence does not tell which is meant if a resource and a service have this name. */
 	if (thing->kind == HTML_RESOURCE && html_links_find(links, HTML_SERVICE, word) != NULL)
 		return NULL;
-	return html_links_is_clear(thing->kind, word) ? thing : NULL;
+	return html_links_is_clear(word) ? thing : NULL;
 }
 
 void html_linked(FILE *out, const struct html_links *links, const char *text)
@@ -277,4 +314,27 @@ void html_linked(FILE *out, const struct html_links *links, const char *text)
 		at += len;
 	}
 	html_text(out, written);
+}
+
+void html_linked_names(FILE *out, const struct html_links *links, enum html_kind kind,
+		       const char *text)
+{
+	if (links == NULL || text == NULL) {
+		html_text(out, text);
+		return;
+	}
+	struct html_links of_kind = *links;
+	of_kind.named = links->names[kind];
+	html_linked(out, &of_kind, text);
+}
+
+void html_linked_cell(FILE *out, const struct html_links *links, const char *column,
+		      const char *text)
+{
+	if (text_is_choice("node|nodes|target|delegate|origin|peer", column))
+		html_linked_names(out, links, HTML_NODE, text);
+	else if (text_is_choice("resource", column))
+		html_linked_names(out, links, HTML_RESOURCE, text);
+	else
+		html_linked(out, links, text);
 }

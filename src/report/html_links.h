@@ -14,6 +14,7 @@
 #include "model/world.h"
 
 struct arena;
+struct event;
 struct problems;
 struct table;
 
@@ -41,10 +42,10 @@ struct html_links {
 	struct html_thing *things;
 	size_t count;
 	bool served; /* the page comes from a server, which has a page for each incident */
-	bool is_narrow; /* `words` has only the things of some problems, so no name is in doubt */
 	/* Name → index into `things`. If several have the name: `names` has the worst of each kind, `words` that of the first kind. */
 	struct map names[HTML_KIND_COUNT];
 	struct map words;
+	struct map named; /* the same for the things that the text is known to be about */
 	const struct cluster *cluster; /* NULL: these are links to clusters */
 };
 
@@ -53,14 +54,16 @@ struct html_links {
 struct html_links *html_links_make(const struct world_cluster *wc, size_t page, bool served,
 				   struct arena *arena);
 
-/* Narrows the links to the things that a problem, and the others on its line, concern: any other name in its sentence is just a
- * word. The second does that for its effects. NULL for NULL. */
+/* The links for the sentence of a problem and of the others on its line, for those of its effects, and for that of an event: they
+ * also cover the things that these concern and whose names are ordinary words. NULL for NULL. */
 const struct html_links *html_links_of_problem(const struct html_links *links,
 					       const struct problems *problems, size_t index,
 					       struct arena *arena);
 const struct html_links *html_links_of_effects(const struct html_links *links,
 					       const struct problems *problems, size_t cause,
 					       struct arena *arena);
+const struct html_links *html_links_of_event(const struct html_links *links,
+					     const struct event *event, struct arena *arena);
 
 /* Returns the link target of a table's row, or NULL. */
 const char *html_links_row_place(const struct html_links *links, const struct table *table,
@@ -77,8 +80,16 @@ bool html_incident(FILE *out, const struct html_links *links, int64_t at_ms);
 const struct html_thing *html_links_find(const struct html_links *links, enum html_kind kind,
 					 const char *name);
 
-/* Writes text as html_text() does, with a link for each name in it. `links` and `text` may be NULL. */
+/* Writes text as html_text() does, with a link for each name in it that is no ordinary word. `links` and `text` may be NULL. */
 void html_linked(FILE *out, const struct html_links *links, const char *text);
+
+/* The same for the name of a thing of this kind, or a list of such names, whatever they look like. */
+void html_linked_names(FILE *out, const struct html_links *links, enum html_kind kind,
+		       const char *text);
+
+/* The same for a cell of the table column with this name. */
+void html_linked_cell(FILE *out, const struct html_links *links, const char *column,
+		      const char *text);
 
 /* Writes the details of all things. The page shows only those that a link has opened. */
 void html_details(FILE *out, const struct html_links *links, const struct world_cluster *wc,

@@ -129,9 +129,9 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	const struct html_links *named = html_links_of_problem(links, wc->problems, 0, arena);
 	html_now_put_sentence(out, named, head, sentence_whole(statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
-	html_now_put_row(out, links, "Users", card.users);
+	html_now_put_row(out, named, "Users", card.users);
 	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
-	html_now_put_row(out, links, "Why", card.why);
+	html_now_put_row(out, named, "Why", card.why);
 	html_now_put_row(out, NULL, "Known", card.known);
 	html_now_put_next(out, &wc->problems->items[0], &card);
 	fputs("</dl>\n", out);

@@ -66,7 +66,10 @@ static void html_past_put_event(FILE *out, const struct world_cluster *wc,
 			   html_incident(out, links, at_ms);
 	fprintf(out, "<time>%s</time>%s ", CLOCK_LOCAL(at_ms, CLOCK_MINUTES), leads ? "</a>" : "");
 	html_mark(out, events_table.mark(wc, row));
-	html_linked(out, links, text.text);
+	struct arena *arena = arena_new();
+	html_linked(out, html_links_of_event(links, events_newest(wc->events, row), arena),
+		    text.text);
+	arena_free(arena);
 }
 
 /* A story: the rows from `row` to `end`, newest first. `head` is the row that sums it up. */

@@ -332,6 +332,7 @@ void rule_backend_down(struct rule_context *j)
 					      .name = s->subject,
 					      .verb = VERB_IS,
 					      .state = "down",
+					      .is_down = true,
 					      .then = rules_seen_in(j, s) };
 		p->evidence = haproxy_row_evidence(j, s->row);
 		haproxy_explain_backend(j, s->row, p);

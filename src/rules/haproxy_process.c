@@ -87,6 +87,7 @@ static void haproxy_process_check_limit(struct rule_context *j,
 	p->of_clients = true;
 	p->said = (struct statement){
 		.kind = "clients of",
+		.kinds = "clients of",
 		.name = source->name,
 		.verb = VERB_COLON,
 		.state = "new ones have to wait",
@@ -163,6 +164,7 @@ void rule_process_lacked(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "clients of HAProxy",
+					      .kinds = "clients of HAProxy",
 					      .name = p->subject,
 					      .verb = VERB_COLON,
 					      .state = want->state,
@@ -195,6 +197,7 @@ void rule_process_busy(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .kind = "clients of HAProxy",
+					      .kinds = "clients of HAProxy",
 					      .name = p->subject,
 					      .verb = VERB_COLON,
 					      .state = "all of them wait",
@@ -270,6 +273,7 @@ void rule_port_shared(struct rule_context *j)
 			continue;
 		p->said = (struct statement){
 			.kind = "clients of HAProxy",
+			.kinds = "clients of HAProxy",
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = "another HAProxy answers some of them",

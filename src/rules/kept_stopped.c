@@ -128,6 +128,7 @@ void rule_target_role_stopped(struct rule_context *j)
 				.name = address,
 				.verb = VERB_IS,
 				.state = "down",
+				.is_down = true,
 				.why = rules_words(j,
 						   r->kind == PCMK_GROUP ? "group " : "resource ",
 						   rules_id(r), " was stopped on purpose"),
@@ -247,6 +248,7 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 		.name = id,
 		.verb = VERB_IS,
 		.state = "down",
+		.is_down = true,
 		.reason = rules_failure_reason(j, failure),
 		.why = all ? "in maintenance mode Pacemaker does not start it"
 			   : "Pacemaker does not manage it",
@@ -312,6 +314,7 @@ void rule_shutdown_lock(struct rule_context *j)
 			.name = id,
 			.verb = VERB_IS,
 			.state = "down",
+			.is_down = true,
 			.why = rules_words(j, "a shutdown lock keeps it for ", leaf->locked_to,
 					   ", which was shut down"),
 			.whys = rules_words(j, "a shutdown lock keeps them for ", leaf->locked_to,

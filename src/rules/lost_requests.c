@@ -96,6 +96,7 @@ static struct problem *lost_requests_add_problem(struct rule_context *j,
 		return NULL;
 	p->of_clients = true;
 	p->said = (struct statement){ .kind = "clients of",
+				      .kinds = "clients of",
 				      .name = row->proxy,
 				      .verb = VERB_COLON,
 				      .state = state,
@@ -192,6 +193,7 @@ void rule_frontend_was_full(struct rule_context *j)
 		p->of_clients = true;
 		p->said = (struct statement){
 			.kind = "clients of",
+			.kinds = "clients of",
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_words(
@@ -249,6 +251,7 @@ void rule_tls_refused(struct rule_context *j)
 		p->of_clients = true;
 		p->said = (struct statement){
 			.kind = "clients of",
+			.kinds = "clients of",
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_text(

@@ -232,7 +232,7 @@ static void next_step_offer_log(struct rule_context *j, struct problem *p,
 {
 	const struct pcmk_failure *failure = names->failure;
 	if (p->command == NULL ||
-	    !text_has_prefix_of("crm_resource --cleanup|crm_resource --refresh", p->command) ||
+
 	    failure->key == NULL || failure->node == NULL)
 		return;
 	const char *log =
@@ -252,8 +252,8 @@ void rules_offer_look(struct rule_context *j, struct problem *p, const struct pc
 		next_step_offer_log(j, p, &known);
 }
 
-void rules_offer_step(struct rule_context *j, struct problem *p, const char *resource,
-		      const char *node, const struct pcmk_failure *failure)
+static void next_step_offer_any(struct rule_context *j, struct problem *p, const char *resource,
+				const char *node, const struct pcmk_failure *failure, bool retries)
 {
 	const char *recovery = rules_recovery_command(j, resource, node);
 	struct step_names known;
@@ -275,6 +275,18 @@ void rules_offer_step(struct rule_context *j, struct problem *p, const char *res
 		return;
 	if (is_known)
 		next_step_offer(j, p, &names, false);
-	else
+	else if (retries)
 		next_step_offer_log(j, p, &known);
+}
+
+void rules_offer_step(struct rule_context *j, struct problem *p, const char *resource,
+		      const char *node, const struct pcmk_failure *failure)
+{
+	next_step_offer_any(j, p, resource, node, failure, true);
+}
+
+void rules_offer_known_step(struct rule_context *j, struct problem *p, const char *resource,
+			    const char *node, const struct pcmk_failure *failure)
+{
+	next_step_offer_any(j, p, resource, node, failure, false);
 }

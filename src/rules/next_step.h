@@ -16,3 +16,7 @@ void rules_offer_step(struct rule_context *j, struct problem *p, const char *res
 /* Puts the command that shows the cause of a past failure before the problem's cleanup: the log, if the agent gave no reason. */
 void rules_offer_look(struct rule_context *j, struct problem *p,
 		      const struct pcmk_failure *failure);
+
+/* As rules_offer_step(), for a command that is no cleanup or refresh: the log need not be read before it. */
+void rules_offer_known_step(struct rule_context *j, struct problem *p, const char *resource,
+			    const char *node, const struct pcmk_failure *failure);

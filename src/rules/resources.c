@@ -146,7 +146,8 @@ static void resources_suggest_stop(struct rule_context *j, struct problem *p,
 	p->otherwise_command = again;
 }
 
-static void resources_describe_blocked(struct rule_context *j, struct problem *p, size_t i)
+/* Returns whether the next step is a cleanup. */
+static bool resources_describe_blocked(struct rule_context *j, struct problem *p, size_t i)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[i];
 	size_t ticket = r->failed == TRI_TRUE ? PROBLEM_NO_CAUSE : resources_frozen_by(j, i);
@@ -165,9 +166,12 @@ static void resources_describe_blocked(struct rule_context *j, struct problem *p
 		p->said.why = "it runs on several nodes at once";
 		p->said.whys = "they run on several nodes at once";
 		resources_suggest_stop(j, p, r);
-	} else if (ticket != PROBLEM_NO_CAUSE) {
-		resources_describe_frozen(j, p, i, ticket);
+		return false;
 	}
+	if (ticket == PROBLEM_NO_CAUSE)
+		return true;
+	resources_describe_frozen(j, p, i, ticket);
+	return false;
 }
 
 void rule_resource_blocked(struct rule_context *j)
@@ -181,9 +185,11 @@ void rule_resource_blocked(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		rules_grade_fence_device(p, r);
-		resources_describe_blocked(j, p, i);
-		rules_offer_step(j, p, r->id, rules_node_of(r),
-				 rules_failure(j, r->id, rules_node_of(r)));
+		const struct pcmk_failure *failure = rules_failure(j, r->id, rules_node_of(r));
+		if (resources_describe_blocked(j, p, i))
+			rules_offer_step(j, p, r->id, rules_node_of(r), failure);
+		else
+			rules_offer_known_step(j, p, r->id, rules_node_of(r), failure);
 		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
 			rules_set_cause(j, p,

@@ -175,7 +175,7 @@ static struct statement stopped_describe_down(struct rule_context *j, struct pro
 					      const char *why)
 {
 	struct statement statement = {
-		.name = id, .verb = VERB_IS, .state = "down", .reason = why
+		.name = id, .verb = VERB_IS, .state = "down", .is_down = true, .reason = why
 	};
 	const char *nodes = stopped_start_failed_on(j, p, failure);
 	if (nodes == NULL)
@@ -354,6 +354,7 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 	p->said = (struct statement){ .name = p->subject,
 				      .verb = VERB_IS,
 				      .state = "down",
+				      .is_down = true,
 				      .place = j->cluster->nodes[n].name,
 				      .reason = reason,
 				      .why = text_or(held, "it should run there"),

@@ -48,7 +48,7 @@ static bool concern_belongs_to(const struct thing *thing, enum thing_kind kind, 
 {
 	switch (kind) {
 	case THING_NODE: return subject_thing_is(thing, kind, name) || same_text(thing->node, name);
-	case THING_RESOURCE: return same_text(subject_resource(thing), name);
+	case THING_RESOURCE: return subject_is_of_resource(thing, name);
 	case THING_FRONTEND:
 	case THING_BACKEND: return same_text(thing->proxy, name);
 	default: return subject_thing_is(thing, kind, name);

@@ -18,7 +18,7 @@
 static bool recovery_has_resource(const struct problems *problems, size_t cause, const char *id)
 {
 	for (size_t i = cause, end = problem_effects_end(problems, cause); i < end; i++) {
-		if (same_text(subject_resource(&problems->items[i].about), id))
+		if (subject_is_of_resource(&problems->items[i].about, id))
 			return true;
 	}
 	return false;
@@ -74,12 +74,14 @@ bool recovery_is_active(const struct world_cluster *wc)
 static struct statement recovery_describe(bool of_node, bool is_fencing, bool has_failed_before)
 {
 	struct statement said = { .name = "Pacemaker", .verb = VERB_IS };
-	if (is_fencing && has_failed_before)
+	if (is_fencing && has_failed_before) {
 		said.verb = VERB_KEEPS;
-	said.state = said.verb == VERB_KEEPS ? "trying to fence it"
-		     : is_fencing            ? "fencing it"
-		     : of_node               ? "moving resources"
-					     : "working on it";
+		said.state = "trying to fence it";
+	} else if (is_fencing) {
+		said.state = "fencing it";
+	} else {
+		said.state = of_node ? "moving resources" : "working on it";
+	}
 	return said;
 }
 

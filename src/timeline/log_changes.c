@@ -143,7 +143,7 @@ static bool log_changes_is_shell(const struct configured_item *item)
 }
 
 static void log_changes_add(struct log_changes *changes, const struct reported *said,
-			    struct configured_item item, const char *what)
+			    struct configured_item item, enum configured_edit what)
 {
 	reported_hide_private(said, &item);
 	configured_add(&changes->change, &item, what, NULL);
@@ -170,7 +170,8 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 		return;
 	/* The contents of an element are not listed besides it. */
 	changes->goes_with_it = text.len > 2 && text.s[text.len - 2] != '/';
-	log_changes_add(changes, said, item, changes->is_back ? "changed" : "added");
+	log_changes_add(changes, said, item,
+			changes->is_back ? CONFIGURED_CHANGED : CONFIGURED_ADDED);
 }
 
 /* Reads a changed element: as above, "-- PATH" or "+ PATH: @value=on, @other=…". */
@@ -195,7 +196,8 @@ static void log_changes_read_changed(struct log_changes *changes, struct reporte
 	else
 		item.value = log_changes_keep(said, log_changes_between(text, "@value=", ", @"));
 	if (item.id != NULL && !log_changes_is_shell(&item))
-		log_changes_add(changes, said, item, deleted ? "deleted" : "changed");
+		log_changes_add(changes, said, item,
+				deleted ? CONFIGURED_DELETED : CONFIGURED_CHANGED);
 }
 
 bool log_changes_read(struct log_changes *changes, struct reported *said, struct log_piece text,

@@ -164,7 +164,7 @@ static void state_read_note_option(struct state_reader *r, const char *node, con
 		.owner = node,
 		.owned_by = node == NULL ? OWNED_BY_CLUSTER : OWNED_BY_NODE,
 	};
-	configured_add(&r->options, &item, "changed", NULL);
+	configured_add(&r->options, &item, CONFIGURED_CHANGED, NULL);
 }
 
 static void state_read_compare_node(struct state_reader *r, const struct pacemaker *before,

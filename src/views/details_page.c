@@ -132,9 +132,7 @@ void details_command(struct details *d, const char *label, const char *command)
 	char place[128];
 	const char *where = problem_card_place(d->wc, command, place, sizeof(place));
 	if (command == NULL || !clock_stands())
-		details_row(d,
-			    d->has_command && text_is_choice("next|undo", label) ? "also" : label,
-			    d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
+		details_row(d, label, d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else
 		details_rowf(d, "then", ROLE_TEXT, "%s  (would have helped)", command);
 	d->has_command = d->has_command || command != NULL;

@@ -228,7 +228,7 @@ static void add_application(struct details *d, size_t index)
 				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""));
 			details_link(d, SUBJECT_NODE, part->node);
 		}
-		details_command(d, "next", a->command);
+		details_command(d, d->has_command ? "also" : "next", a->command);
 	}
 }
 

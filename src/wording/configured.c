@@ -186,9 +186,15 @@ static void configured_write_element(struct bytes *out, const char *name, const 
 		bytes_append_string(out, ")");
 }
 
-void configured_words(const struct configured_item *item, const char *what,
+void configured_words(const struct configured_item *item, enum configured_edit what,
 		      const struct configured_item *before, char *out, size_t size)
 {
+	static const char *const edits[] = {
+		[CONFIGURED_ADDED] = "added",
+		[CONFIGURED_CHANGED] = "changed",
+		[CONFIGURED_DELETED] = "deleted",
+		[CONFIGURED_REORDERED] = "reordered",
+	};
 	struct bytes words = { 0 };
 	char name[CONFIGURED_WORDS];
 	if (strcmp(item->element, "op") == 0 && item->name != NULL && item->owner != NULL)
@@ -199,18 +205,19 @@ void configured_words(const struct configured_item *item, const char *what,
 			 strcmp(item->element, "node") == 0 && item->name != NULL ? item->name
 										  : item->id);
 	if (configured_is_pair(item))
-		configured_write_pair(&words, item, strcmp(what, "deleted") == 0, before);
+		configured_write_pair(&words, item, what == CONFIGURED_DELETED, before);
 	else if (before != NULL && before != item)
 		configured_write_differences(&words, name, item->says, before->says);
-	if (strcmp(what, "reordered") == 0)
+	if (what == CONFIGURED_REORDERED)
 		bytes_append_string(&words, " (both are there, in another order)");
 	if (words.len == 0)
-		configured_write_element(&words, name, what, before == NULL ? item->says : NULL);
+		configured_write_element(&words, name, edits[what],
+					 before == NULL ? item->says : NULL);
 	snprintf(out, size, "%s", words.data);
 	bytes_done(&words);
 }
 
-enum severity configured_severity(const struct configured_item *item, const char *what)
+enum severity configured_severity(const struct configured_item *item, enum configured_edit what)
 {
 	static const struct {
 		const char *name;
@@ -220,7 +227,7 @@ enum severity configured_severity(const struct configured_item *item, const char
 		{ "maintenance-mode", false },   { "maintenance", false },
 		{ "stop-all-resources", false }, { "standby", false },
 	};
-	if (strcmp(what, "deleted") == 0)
+	if (what == CONFIGURED_DELETED)
 		return SEVERITY_INFO;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		if (same_text(item->name, rows[i].name) &&
@@ -252,15 +259,15 @@ static void configured_add_name(struct configured_change *change,
 
 /* Notes the values of a resource's parameter, if both are known: a person may want to restore the old one. */
 static void configured_add_setting(struct configured_change *change,
-				   const struct configured_item *item, const char *what,
+				   const struct configured_item *item, enum configured_edit what,
 				   const struct configured_item *before)
 {
 	const struct fact is = configured_pair_fact(item);
 	const struct fact was = configured_pair_fact(before == NULL ? item : before);
-	bool is_gone = strcmp(what, "deleted") == 0;
+	bool is_gone = what == CONFIGURED_DELETED;
 	size_t len = strlen(change->settings);
 	size_t room = sizeof(change->settings) - len;
-	if (!item->is_parameter || (before == NULL && strcmp(what, "added") != 0) ||
+	if (!item->is_parameter || (before == NULL && what != CONFIGURED_ADDED) ||
 	    item->is_private || configured_is_secret(&is) || configured_is_secret(&was))
 		return;
 	int needed = snprintf(change->settings + len, room,
@@ -279,14 +286,14 @@ static void configured_narrow(const char **of, const char *name, size_t count)
 }
 
 /* A job stores its name again with each of its notes. */
-static bool configured_is_same_job(const struct configured_item *item, const char *what)
+static bool configured_is_same_job(const struct configured_item *item, enum configured_edit what)
 {
 	return configured_is_pair(item) && same_text(item->name, JOB_NAME) &&
-	       strcmp(what, "changed") == 0;
+	       what == CONFIGURED_CHANGED;
 }
 
 void configured_add(struct configured_change *change, const struct configured_item *item,
-		    const char *what, const struct configured_item *before)
+		    enum configured_edit what, const struct configured_item *before)
 {
 	char words[CONFIGURED_WORDS];
 	const char *resource = item->owned_by == OWNED_BY_RESOURCE ? item->owner : item->resource;
@@ -298,7 +305,7 @@ void configured_add(struct configured_change *change, const struct configured_it
 	configured_add_name(change, item);
 	configured_add_setting(change, item, what, before);
 	if (same_text(item->name, "maintenance-mode") || same_text(item->name, "maintenance"))
-		change->watch = strcmp(what, "deleted") != 0 && value_true(item->value)
+		change->watch = what != CONFIGURED_DELETED && value_true(item->value)
 					? WATCH_ENDS
 					: WATCH_BEGINS;
 	enum severity severity = configured_severity(item, what);
@@ -437,7 +444,7 @@ static void configured_each_reordered(const struct configured *older,
 		size_t first = before == MAP_NONE ? MAP_NONE : counted[before];
 		if (first != MAP_NONE && first != before && m->after[first] != MAP_NONE &&
 		    !configured_is_equal(&was[first], &now[i]))
-			take(user, &now[i], "reordered", &was[first]);
+			take(user, &now[i], CONFIGURED_REORDERED, &was[first]);
 	}
 	free(counted);
 	free(counting);
@@ -453,14 +460,14 @@ void configured_each(const struct configured *older, const struct configured *ne
 		const struct configured_item *before =
 			m.before[i] == MAP_NONE ? NULL : &was[m.before[i]];
 		if (configured_is_news(now, i, m.before))
-			take(user, &now[i], "added", NULL);
+			take(user, &now[i], CONFIGURED_ADDED, NULL);
 		else if (before != NULL && !configured_is_equal(before, &now[i]) &&
 			 !configured_is_of_agent(&now[i]))
-			take(user, &now[i], "changed", before);
+			take(user, &now[i], CONFIGURED_CHANGED, before);
 	}
 	for (size_t i = 0; i < older->items.count; i++) {
 		if (configured_is_news(was, i, m.after))
-			take(user, &was[i], "deleted", &was[i]);
+			take(user, &was[i], CONFIGURED_DELETED, &was[i]);
 	}
 	configured_each_reordered(older, newer, &m, take, user);
 	configured_matches_free(&m);
@@ -482,7 +489,8 @@ bool configured_is_same(const struct configured *older, const struct configured 
 }
 
 static void configured_add_difference(void *user, const struct configured_item *item,
-				      const char *what, const struct configured_item *before)
+				      enum configured_edit what,
+				      const struct configured_item *before)
 {
 	configured_add(user, item, what, before);
 }

@@ -60,10 +60,17 @@ void configured_done(struct configured *configured);
 /* Begins another attribute of an element, "score"; the caller appends its value. */
 void configured_begin_attribute(struct bytes *out, const char *name);
 
-/* Gets an element that was "added", "changed" or "deleted", or a pair that was "reordered": it takes effect now, and
- * `before` did. Else `before` is the earlier element, or NULL. */
-typedef void (*configured_taker)(void *user, const struct configured_item *item, const char *what,
-				 const struct configured_item *before);
+enum configured_edit {
+	CONFIGURED_ADDED,
+	CONFIGURED_CHANGED,
+	CONFIGURED_DELETED,
+	CONFIGURED_REORDERED
+};
+
+/* Gets an element that was edited. A reordered pair takes effect now, and `before` did. Else `before` is the earlier element,
+ * or NULL. */
+typedef void (*configured_taker)(void *user, const struct configured_item *item,
+				 enum configured_edit what, const struct configured_item *before);
 
 /* Calls `take` for each difference, except elements that came or went with the one around them, and values that agents
  * store. */
@@ -78,11 +85,11 @@ bool configured_is_same(const struct configured *older, const struct configured 
 
 /* Describes an element that was "added", "changed", "deleted" or "reordered": "standby of node2 set to "on", was "off"",
  * "constraint off added (resource web, node n1)". `before` is as for a taker. */
-void configured_words(const struct configured_item *item, const char *what,
+void configured_words(const struct configured_item *item, enum configured_edit what,
 		      const struct configured_item *before, char *out, size_t size);
 
 /* The severity of a change: a warning if the setting keeps the cluster from doing its work. */
-enum severity configured_severity(const struct configured_item *item, const char *what);
+enum severity configured_severity(const struct configured_item *item, enum configured_edit what);
 
 /* The name by which a program finds the element, as in `changed` of holter-events/1: "standby@node2", or the id if it is no
  * option. Returns the length that it needs. */
@@ -112,7 +119,7 @@ struct configured_change {
 
 /* Adds an element to a change, as a taker gets it. */
 void configured_add(struct configured_change *change, const struct configured_item *item,
-		    const char *what, const struct configured_item *before);
+		    enum configured_edit what, const struct configured_item *before);
 
 void configured_compare(const struct configured *older, const struct configured *newer,
 			struct configured_change *change);

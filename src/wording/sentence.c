@@ -68,11 +68,10 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 {
 	bool several = saying->also.count > 0;
 	const char *verb = verbs[saying->verb][several];
-	/* "clients of" has no plural. */
-	bool plural = several && !saying->either && saying->kind != NULL &&
-		      strchr(saying->kind, ' ') == NULL;
-	if (saying->kind != NULL)
-		bytes_printf(out, "%s%s ", saying->kind, plural ? "s" : "");
+	if (several && saying->kinds != NULL)
+		bytes_printf(out, "%s ", saying->kinds);
+	else if (saying->kind != NULL)
+		bytes_printf(out, "%s%s ", saying->kind, several && !saying->either ? "s" : "");
 	if (saying->name != NULL)
 		sentence_add_list(out, saying->name, &saying->also, named,
 				  saying->either ? " or " : " and ");
@@ -111,9 +110,9 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : ": ", why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
-		/* If the thing itself is down, these are down as well. */
-		bool also = same_text(saying->state, "down");
-		bytes_printf(out, "%s%sdown: ", out->len == 0 ? "" : "; ", also ? "also " : "");
+
+		bytes_printf(out, "%s%sdown: ", out->len == 0 ? "" : "; ",
+			     saying->is_down ? "also " : "");
 		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
 	}
 	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
