@@ -38,8 +38,7 @@ struct bars {
 /* "about 16 s (6 to 31 s)" */
 static const char *action_bars_words(const struct interruption *item, char out[WORDS_SIZE])
 {
-	interruption_time(item, out, WORDS_SIZE);
-	return text_has_prefix(out, "for ") ? out + strlen("for ") : out;
+	return interruption_duration(item, out, WORDS_SIZE);
 }
 
 /* Returns the longest measured time. Time limits count only if nothing was measured: they would make all other bars short. */

@@ -214,7 +214,7 @@ static struct rounded_time forecast_round(int64_t ms, int64_t rounding_ms)
 	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "min" };
 }
 
-char *interruption_time(const struct interruption *interruption, char *out, size_t size)
+char *interruption_duration(const struct interruption *interruption, char *out, size_t size)
 {
 	const struct span *span = &interruption->span;
 	struct rounded_time least = forecast_round(span->least_ms, 0);
@@ -224,19 +224,27 @@ char *interruption_time(const struct interruption *interruption, char *out, size
 	if (interruption->lasts)
 		snprintf(out, size, "from then on");
 	else if (!interruption->known)
-		snprintf(out, size, "for an unknown time, at most %lld %s", (long long)most.number,
+		snprintf(out, size, "an unknown time, at most %lld %s", (long long)most.number,
 			 most.unit);
 	else if (span->most_ms <= 1000)
-		snprintf(out, size, "for less than 1 s");
+		snprintf(out, size, "less than 1 s");
 	else if (least.number == 0)
-		snprintf(out, size, "for about %lld %s (at most %lld %s)", about, likely.unit,
+		snprintf(out, size, "about %lld %s (at most %lld %s)", about, likely.unit,
 			 (long long)most.number, most.unit);
 	else if (strcmp(least.unit, most.unit) == 0)
-		snprintf(out, size, "for about %lld %s (%lld to %lld %s)", about, likely.unit,
+		snprintf(out, size, "about %lld %s (%lld to %lld %s)", about, likely.unit,
 			 (long long)least.number, (long long)most.number, most.unit);
 	else
-		snprintf(out, size, "for about %lld %s (%lld %s to %lld %s)", about, likely.unit,
+		snprintf(out, size, "about %lld %s (%lld %s to %lld %s)", about, likely.unit,
 			 (long long)least.number, least.unit, (long long)most.number, most.unit);
+	return out;
+}
+
+char *interruption_time(const struct interruption *interruption, char *out, size_t size)
+{
+	char duration[128];
+	interruption_duration(interruption, duration, sizeof(duration));
+	snprintf(out, size, "%s%s", interruption->lasts ? "" : "for ", duration);
 	return out;
 }
 

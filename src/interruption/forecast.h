@@ -59,6 +59,9 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena,
 /* The interruption of a service, or NULL. */
 const struct interruption *forecast_find(const struct forecast *forecast, const char *service);
 
+/* "about 4 s (1 to 8 s)". Returns `out`. */
+char *interruption_duration(const struct interruption *interruption, char *out, size_t size);
+
 /* "for about 4 s (1 to 8 s)". Returns `out`. */
 char *interruption_time(const struct interruption *interruption, char *out, size_t size);
 
