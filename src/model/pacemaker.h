@@ -3,7 +3,8 @@
 
 /* What Pacemaker said: one crm_mon document, of any version from 1.1 to 3.0, in one vocabulary.
  * Plain data in a section's arena. Strings are as the source wrote them (decoded, not cleaned for a
- * terminal) and NULL where it said nothing; numbers are -1 where it said nothing.
+ * terminal) and NULL where it said nothing; numbers are -1 where it said nothing. Nodes always have a name, and resources,
+ * their histories and tickets an id: the parser refuses a document without.
  * Source: the schemas in xml/api of Pacemaker; the older documents were observed. */
 
 #pragma once

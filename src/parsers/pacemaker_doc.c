@@ -119,9 +119,8 @@ static void pacemaker_tree_start(struct pacemaker_tree *tree, int word, bool by_
 	struct pacemaker_attrs *attrs = tree->attrs;
 	enum pcmk_kind kind;
 	if (word == W_NODE && tree->open.count > 0) {
-		const char *name = attr_text(attrs, W_NAME);
 		const char **slot = vec_push(&tree->names, sizeof(*slot));
-		*slot = name == NULL ? "" : name;
+		*slot = pacemaker_row_node_name(attrs);
 		return;
 	}
 	if (!kind_of(word, &kind))
@@ -242,7 +241,7 @@ enum row_depth { DEPTH_NODE = 2, DEPTH_OF_NODE, DEPTH_OPERATION };
 static void attributes_start(struct pacemaker_doc *doc, int word)
 {
 	if (word == W_NODE && doc->depth == DEPTH_NODE)
-		doc->here = attr_text(&doc->attrs, W_NAME);
+		doc->here = pacemaker_row_node_name(&doc->attrs);
 	if (word == W_ATTRIBUTE && doc->depth == DEPTH_OF_NODE &&
 	    attr_text(&doc->attrs, W_NAME) != NULL)
 		pacemaker_row_attribute(&doc->attrs,
@@ -263,7 +262,7 @@ static void history_start(struct pacemaker_doc *doc, int word)
 {
 	struct pacemaker_attrs *attrs = &doc->attrs;
 	if (word == W_NODE && doc->depth == DEPTH_NODE)
-		doc->here = attr_text(attrs, W_NAME);
+		doc->here = pacemaker_row_node_name(attrs);
 	if (word == W_RESOURCE_HISTORY && doc->depth == DEPTH_OF_NODE) {
 		doc->operations.count = 0;
 		pacemaker_row_history(attrs, doc->here,
@@ -394,6 +393,24 @@ static bool root_start(struct pacemaker_doc *doc, int word, const char *name, st
 	}
 }
 
+/* The attribute that identifies an element and that it lacks, or NULL. crm_mon always prints these, and all that reads a status
+ * relies on them. */
+static const char *pacemaker_doc_missing_name(struct pacemaker_doc *doc, int word)
+{
+	enum pcmk_kind kind;
+	const bool has_resources = doc->part == W_RESOURCES || doc->part == W_NODES;
+	const bool needs_id = (has_resources && kind_of(word, &kind)) ||
+			      (doc->part == W_NODE_HISTORY && word == W_RESOURCE_HISTORY) ||
+			      (doc->part == W_TICKETS && word == W_TICKET);
+	if (needs_id)
+		return attr_slice(&doc->attrs, W_ID).len == 0 ? "id" : NULL;
+	const bool has_nodes =
+		has_resources || doc->part == W_NODE_HISTORY || doc->part == W_NODE_ATTRIBUTES;
+	if (has_nodes && word == W_NODE && pacemaker_row_node_name(&doc->attrs) == NULL)
+		return "name";
+	return NULL;
+}
+
 static bool on_start(void *user, int word, const char *name, struct error *err)
 {
 	struct pacemaker_doc *doc = user;
@@ -401,6 +418,9 @@ static bool on_start(void *user, int word, const char *name, struct error *err)
 		return false;
 	if (doc->depth == 1)
 		part_start(doc, word);
+	const char *missing = doc->depth < 2 ? NULL : pacemaker_doc_missing_name(doc, word);
+	if (missing != NULL)
+		return error_set(err, "the status is damaged: <%s> has no %s", name, missing);
 	if (doc->depth >= 2 && doc->part != XML_WORD_UNKNOWN && parts[doc->part].start != NULL)
 		parts[doc->part].start(doc, word);
 	doc->depth++;
@@ -497,10 +517,8 @@ static void join_attributes(struct pacemaker_doc *doc)
 	struct pcmk_node *nodes = doc->nodes.items;
 	const struct attribute_run *runs = doc->runs.items;
 	struct map by_name = { 0 };
-	for (size_t i = 0; i < doc->nodes.count; i++) {
-		if (nodes[i].name != NULL)
-			map_add(&by_name, nodes[i].name, i);
-	}
+	for (size_t i = 0; i < doc->nodes.count; i++)
+		map_add(&by_name, nodes[i].name, i);
 	for (size_t i = 0; i < doc->runs.count; i++) {
 		size_t at = map_get(&by_name, runs[i].node);
 		if (at == MAP_NONE)
@@ -520,7 +538,7 @@ static void tell_bundle_nodes(struct pacemaker_doc *doc)
 	struct map members = { 0 };
 	for (size_t i = 0; i < doc->tree.resources.count; i++) {
 		const struct pcmk_resource *r = &resources[i];
-		if (r->parent >= 0 && resources[r->parent].kind == PCMK_REPLICA && r->id != NULL)
+		if (r->parent >= 0 && resources[r->parent].kind == PCMK_REPLICA)
 			map_add(&members, r->id, i);
 	}
 	for (size_t i = 0; i < doc->nodes.count; i++) {

@@ -63,12 +63,18 @@ void pacemaker_row_summary(struct pacemaker_attrs *attrs, int word, struct pcmk_
 	}
 }
 
+const char *pacemaker_row_node_name(struct pacemaker_attrs *attrs)
+{
+	const char *name = attr_filled(attrs, W_NAME);
+	return name != NULL ? name : attr_filled(attrs, W_ID);
+}
+
 void pacemaker_row_node(struct pacemaker_attrs *attrs, struct pcmk_node *out)
 {
 	struct xml_slice type = attr_slice(attrs, W_TYPE);
 	const char *container = attr_filled(attrs, W_ID_AS_RESOURCE);
 	*out = (struct pcmk_node){
-		.name = attr_text(attrs, W_NAME),
+		.name = pacemaker_row_node_name(attrs),
 		.id = attr_text(attrs, W_ID),
 		.container = container != NULL ? container : attr_filled(attrs, W_CONTAINER_ID),
 		.health = attr_filled(attrs, W_HEALTH),

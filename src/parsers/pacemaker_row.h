@@ -104,3 +104,6 @@ void pacemaker_row_failure(struct pacemaker_attrs *attrs, struct pcmk_failure *o
 void pacemaker_row_fencing(struct pacemaker_attrs *attrs, struct pcmk_fencing *out);
 void pacemaker_row_ban(struct pacemaker_attrs *attrs, struct pcmk_ban *out);
 void pacemaker_row_ticket(struct pacemaker_attrs *attrs, struct pcmk_ticket *out);
+
+/* The name of a <node>; its id if Pacemaker has not learned the name yet; NULL if it has neither. */
+const char *pacemaker_row_node_name(struct pacemaker_attrs *attrs);
