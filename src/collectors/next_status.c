@@ -41,8 +41,8 @@ static const struct {
 	[ELEMENT_UPDATE] = { "<last_update ", "</last_update>", "<summary>", "</summary>" },
 	[ELEMENT_NODE] = { "<node ", "</node>", "<nodes>", "</nodes>" },
 	[ELEMENT_RESOURCE] = { "<resource ", "</resource>", "<resources>", "</resources>" },
-	[ELEMENT_HISTORY] = { "<resource_history ", "</resource_history>", "<node_history><node>",
-			      "</node></node_history>" },
+	[ELEMENT_HISTORY] = { "<resource_history ", "</resource_history>",
+			      "<node_history><node name=\"-\">", "</node></node_history>" },
 };
 
 /* The place of an element in the text, and its row in the model. */

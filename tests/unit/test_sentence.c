@@ -125,12 +125,14 @@ static void numbers_of_several_things_are_added_up(void **state)
 	struct arena *arena = *state;
 	const struct statement all[] = {
 		{ .kind = "clients of",
+		  .kinds = "clients of",
 		  .name = "shop",
 		  .verb = VERB_COLON,
 		  .some = 3,
 		  .all = 40,
 		  .state = "requests failed" },
 		{ .kind = "clients of",
+		  .kinds = "clients of",
 		  .name = "mail",
 		  .verb = VERB_COLON,
 		  .some = 5,
