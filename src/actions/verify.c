@@ -48,6 +48,7 @@ struct verification {
 	int64_t rested_wall_ms;
 	bool can_ask;
 	const char *host; /* where crm_simulate runs; NULL: here */
+	struct io_gate *gate; /* for that host */
 	bool wait_reported; /* `waits` was called */
 };
 
@@ -192,6 +193,7 @@ static void verify_ask_scheduler(struct verification *verification)
 		.effect = EFFECT_READ,
 		.argv = verification->argv,
 		.host = verification->host,
+		.gate = verification->gate,
 		.timeout_ms = ASK_TIMEOUT,
 		.max_bytes = ANSWER_MAX,
 		.answer = &verification->answer,
@@ -308,6 +310,7 @@ struct verification *verify_new(const struct verify_options *options)
 	verification->can_ask =
 		verification->of_pacemaker && source != NULL && source_is_live(source);
 	verification->host = source == NULL ? NULL : source->host;
+	verification->gate = source == NULL ? NULL : source->gate;
 	if (verification->can_ask)
 		verification->argv =
 			ask_with_rights(source, ask_scheduler(source, argv, verification->arena),

@@ -238,8 +238,9 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 {
 	struct discovered gated = *found;
 	const struct discovered *item = &gated;
-	/* A HAProxy need not run on a node. A single reading takes the first host that responds, and so has no cluster to leave. */
-	if (found->source.section != SECTION_HAPROXY && !engine->options.once)
+	/* A HAProxy need not run on a node. A single reading does not wait for a proof of corosync's host. */
+	if (found->source.section == SECTION_PACEMAKER ||
+	    (found->source.section == SECTION_COROSYNC && !engine->options.once))
 		gated.source.gate = engine->poller_options.gate;
 	bool asked_more = !item->expected && !engine_is_tapped(engine);
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)

@@ -438,6 +438,22 @@ static void node_hosts_watch(struct node_host *host)
 		all->watched = host;
 }
 
+/* A single reading queries no identity unless it fails over from a host that still accepts ssh: that host defines the cluster. */
+static void node_hosts_watch_late(struct node_hosts *all, const struct node_host *current)
+{
+	if (all->watches || all->reference != NULL || all->watched != NULL)
+		return;
+	for (size_t i = 0; i < all->source->host_count; i++) {
+		struct node_host *host = node_hosts_get(all, all->source->hosts[i]);
+		if (host == current)
+			return;
+		if (io_host_is_up(all->io, host->name) && !node_hosts_is_asked(host, 0)) {
+			all->watched = host;
+			return;
+		}
+	}
+}
+
 /* The host on which a request can run without a query, or NULL. */
 static const struct node_host *node_hosts_at_once(struct node_hosts *all,
 						  const struct request *request)
@@ -453,6 +469,8 @@ static const struct node_host *node_hosts_at_once(struct node_hosts *all,
 		return holds && request->effect == EFFECT_READ ? known : NULL;
 	}
 	struct node_host *host = node_hosts_get(all, request->host);
+	if (host == current)
+		node_hosts_watch_late(all, current);
 	if (host == current && node_hosts_defines(host)) {
 		node_hosts_watch(host);
 		return host;

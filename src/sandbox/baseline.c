@@ -261,6 +261,7 @@ static bool baseline_start(struct baseline *baseline, const struct source *sourc
 	    !folder_write(sandbox_folder(baseline->sandbox), TOOL_CIB, "", 0, err))
 		return false;
 	baseline->requests[0].host = host;
+	baseline->requests[0].gate = source->gate;
 	baseline->requests[0].timeout_ms = TIMEOUT_MS;
 	baseline->requests[0].max_bytes = MAX_BYTES;
 	baseline->requests[0].answer = &baseline->cib;

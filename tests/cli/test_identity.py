@@ -3,6 +3,7 @@
 # Copyright The holter authors
 """A command for a node runs on the host that proves to be this node. tests/lab/twins.py has real clones."""
 
+import json
 import subprocess
 
 from cli_case import HOLTER, main
@@ -59,6 +60,13 @@ class Identity(Do):
         result = self.holter("prod1,n2,prod2", "events")
         self.assertIn("journal of n2: host n2 is in cluster staging, not shop", result.stdout + result.stderr)
         self.assertEqual({line.split()[0] for line in self.get("ran").splitlines()}, {"prod1", "prod2"})
+
+    def test_a_check_fails_over_only_within_the_cluster(self):
+        self.put("bin/crm_mon", self.get("bin/crm_mon").replace("\n", '\n[ "$STAND_IN_HOST" != prod1 ] || exit 102\n', 1), 0o755)
+        result = self.holter("prod1,n2", "snapshot", "--format=json")
+        self.assertIn("host n2 is in cluster staging, not shop", result.stdout)
+        sources = json.loads(self.holter("prod1,n2,prod2", "snapshot", "--format=json").stdout)["clusters"][0]["sources"]
+        self.assertEqual([(s["host"], s["state"]) for s in sources if s["name"] == "pacemaker"], [("prod2", "ok")])
 
     def test_a_check_queries_no_identity(self):
         self.put("bin/crm_node", SYSTEMCTL, 0o755)
