@@ -103,7 +103,7 @@ static const char *fencing_key(struct diff *d, const struct pcmk_fencing *f)
 {
 	return arena_printf(d->arena, "%s %s %s %s %s", diff_name(f->target), diff_name(f->action),
 			    diff_name(f->status), diff_name(f->client),
-			    f->completed.text == NULL || pcmk_fencing_is(f, "pending")
+			    f->completed.text == NULL || f->outcome == PCMK_FENCING_PENDING
 				    ? "-"
 				    : f->completed.text);
 }
@@ -115,8 +115,13 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	const char *by = f->delegate != NULL ? f->delegate : f->origin;
 	const char *why =
 		f->exit_reason != NULL && f->exit_reason[0] != '\0' ? f->exit_reason : NULL;
-	bool done = pcmk_fencing_is(f, "success");
-	if (pcmk_fencing_is(f, "pending")) {
+	bool done = pcmk_fencing_is_down(f);
+	if (f->outcome == PCMK_FENCING_UNFENCED) {
+		event_list_add(d->out, EVENT_FENCING, SEVERITY_INFO, target, "%s was unfenced",
+			       target);
+		return;
+	}
+	if (f->outcome == PCMK_FENCING_PENDING) {
 		event_list_add(d->out, EVENT_FENCING, SEVERITY_WARNING, target,
 			       "fencing of %s: %s begun, requested by %s", target, action,
 			       diff_name(f->client));

@@ -99,16 +99,13 @@ bool meta_is_disabled(struct st_resource *resource)
 static bool meta_needs_fencing(const struct st_cluster *cluster, const struct st_resource *resource,
 			       const char *requires)
 {
-	const struct st_options *options = &cluster->options;
-	bool is_device = value_same(element_get(resource->xml, SW_CLASS), "stonith");
-	if (value_same(requires, "unfencing") && !is_device && options->fencing)
-		return true;
-	if (value_same(requires, "fencing"))
-		return true;
-	if (value_same(requires, "nothing") || value_same(requires, "quorum") ||
-	    value_same(requires, "unfencing"))
-		return false;
-	return options->fencing && !is_device && !resource->is_connection;
+	const struct pcmk_requirement_facts facts = {
+		.meta = requires,
+		.is_fence_device = value_same(element_get(resource->xml, SW_CLASS), "stonith"),
+		.is_remote_connection = resource->is_connection,
+		.fencing_enabled = cluster->options.fencing,
+	};
+	return pcmk_requirement_of(&facts) >= PCMK_REQUIRES_FENCING;
 }
 
 /* Whether instances are distinguished. A resource outside of clones counts as unique. */

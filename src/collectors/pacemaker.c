@@ -301,8 +301,8 @@ static bool pacemaker_goes_on_untold(const struct section *section)
 	for (size_t i = 0; i < status->fencing_count; i++) {
 		const struct pcmk_fencing *f = &status->fencing[i];
 		int64_t now_ms = status->summary.last_update.ms;
-		if (pcmk_fencing_is(f, "pending") ||
-		    (pcmk_fencing_is(f, "failed") && f->completed.ms >= 0 &&
+		if (f->outcome == PCMK_FENCING_PENDING ||
+		    (f->outcome == PCMK_FENCING_FAILED && f->completed.ms >= 0 &&
 		     now_ms - f->completed.ms < FENCING_FAILED_LATELY_MS))
 			return true;
 	}

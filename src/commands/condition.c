@@ -140,8 +140,7 @@ static int8_t judge_fenced(const struct cluster *cluster, const struct condition
 	for (size_t i = 0; i < cluster->pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &cluster->pacemaker->fencing[i];
 		if (f->target != NULL && strcmp(f->target, condition->name) == 0 &&
-		    f->status != NULL && strcmp(f->status, "success") == 0 &&
-		    f->completed.ms > condition->since_ms)
+		    pcmk_fencing_is_down(f) && f->completed.ms > condition->since_ms)
 			return TRI_TRUE;
 	}
 	return cluster->pacemaker->fencing_unavailable == TRI_TRUE ? TRI_UNKNOWN : TRI_FALSE;
@@ -166,7 +165,7 @@ static int8_t judge_node(const struct cluster *cluster, const struct condition *
 static int8_t judge_fencing_failures(const struct cluster *cluster,
 				     const struct condition *condition)
 {
-	if (pcmk_fencing_of(cluster->pacemaker, condition->name, "failed") != NULL)
+	if (pcmk_fencing_of(cluster->pacemaker, condition->name, PCMK_FENCING_FAILED) != NULL)
 		return TRI_FALSE;
 	return cluster->pacemaker->fencing_unavailable == TRI_TRUE ? TRI_UNKNOWN : TRI_TRUE;
 }

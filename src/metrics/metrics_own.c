@@ -112,7 +112,7 @@ static void metrics_own_put_fencing(struct metrics *m, const struct world_cluste
 	const struct pacemaker *p = metrics_status(wc);
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		bool pending = pcmk_fencing_is(f, "pending");
+		bool pending = f->outcome == PCMK_FENCING_PENDING;
 		int64_t ms = pending ? wc->snapshot->wall_ms : f->completed.ms;
 		int64_t seconds = ms / 1000;
 		if (ms >= 0)

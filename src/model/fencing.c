@@ -356,7 +356,7 @@ static const char watchdog_timeout[] = "fencing-watchdog-timeout";
 static bool fencing_is_watchdog_wanted(const struct cib *cib)
 {
 	const char *value = cib_option_value(cib, watchdog_timeout);
-	return value != NULL && strspn(value, "0smin") != strlen(value);
+	return value_int(value, 0) < 0 || value_ms(value, 0) > 0;
 }
 
 bool fencing_by_watchdog(const struct cib *cib)
@@ -367,17 +367,6 @@ bool fencing_by_watchdog(const struct cib *cib)
 bool fencing_misses_watchdog(const struct cib *cib)
 {
 	return fencing_is_watchdog_wanted(cib) && fencing_lacks_sbd(cib);
-}
-
-/* The latest fencing of this node that has ended, successfully or not, or NULL. */
-static const struct pcmk_fencing *fencing_last_try(const struct pacemaker *p, const char *node)
-{
-	for (size_t i = 0; i < p->fencing_count; i++) {
-		const struct pcmk_fencing *f = &p->fencing[i];
-		if (same_text(f->target, node) && !pcmk_fencing_is(f, "pending"))
-			return f;
-	}
-	return NULL;
 }
 
 static struct fencing_answer fencing_make_answer(int8_t works, const char *text,
@@ -473,12 +462,10 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 static void fencing_apply_last_try(const struct fencing *fencing, const char *node,
 				   struct fencing_answer *answer)
 {
-	const struct pcmk_fencing *f = fencing_last_try(fencing->cluster->pacemaker, node);
+	const struct pcmk_fencing *f = pcmk_fencing_last_try(fencing->cluster->pacemaker, node);
 	if (f == NULL || answer->works == TRI_FALSE)
 		return;
-	bool failed = pcmk_fencing_is(f, "failed");
-	if (!failed && !pcmk_fencing_is(f, "success"))
-		return;
+	bool failed = f->outcome == PCMK_FENCING_FAILED;
 	answer->works = tri_of(!failed);
 	answer->text =
 		arena_printf(fencing->arena, "%s; its last fencing %s%s%s", answer->text,

@@ -216,9 +216,32 @@ const char *pcmk_failure_result(const struct pcmk_failure *failure)
 	return failure->rc_text == NULL ? "failed" : failure->rc_text;
 }
 
-bool pcmk_fencing_is(const struct pcmk_fencing *fencing, const char *status)
+#define UNFENCING_ACTION "on"
+
+enum pcmk_fencing_outcome pcmk_fencing_classify(const char *status, const char *action,
+						const char *delegate)
 {
-	return fencing->status != NULL && strcmp(fencing->status, status) == 0;
+	if (same_text(status, "pending"))
+		return PCMK_FENCING_PENDING;
+	if (same_text(status, "failed"))
+		return PCMK_FENCING_FAILED;
+	if (!same_text(status, "success") || action == NULL)
+		return PCMK_FENCING_UNKNOWN;
+	if (same_text(action, UNFENCING_ACTION))
+		return PCMK_FENCING_UNFENCED;
+	/* The fencer's delegate for `stonith_admin --confirm`. */
+	return same_text(delegate, "a human") ? PCMK_FENCING_CONFIRMED : PCMK_FENCING_FENCED;
+}
+
+bool pcmk_is_unfencing(const struct pcmk_fencing *fencing)
+{
+	return same_text(fencing->action, UNFENCING_ACTION);
+}
+
+bool pcmk_fencing_is_down(const struct pcmk_fencing *fencing)
+{
+	return fencing->outcome == PCMK_FENCING_FENCED ||
+	       fencing->outcome == PCMK_FENCING_CONFIRMED;
 }
 
 bool pcmk_is_given_up(const struct pcmk_history *history)
@@ -286,13 +309,24 @@ bool pcmk_is_granted(const struct pacemaker *pacemaker, const char *ticket)
 }
 
 const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, const char *node,
-					   const char *status)
+					   enum pcmk_fencing_outcome outcome)
 {
 	/* The history is told newest first. */
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if ((node == NULL || same_text(f->target, node)) &&
-		    (status == NULL || pcmk_fencing_is(f, status)))
+		if ((node == NULL || same_text(f->target, node)) && f->outcome == outcome)
+			return f;
+	}
+	return NULL;
+}
+
+const struct pcmk_fencing *pcmk_fencing_last_try(const struct pacemaker *pacemaker,
+						 const char *node)
+{
+	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
+		const struct pcmk_fencing *f = &pacemaker->fencing[i];
+		if (same_text(f->target, node) &&
+		    (f->outcome == PCMK_FENCING_FENCED || f->outcome == PCMK_FENCING_FAILED))
 			return f;
 	}
 	return NULL;
@@ -301,8 +335,7 @@ const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, co
 static bool has_fenced(const struct pcmk_fencing *f, const char *node)
 {
 	return f->target != NULL && (node == NULL || strcmp(f->target, node) == 0) &&
-	       pcmk_fencing_is(f, "success") && f->action != NULL &&
-	       (strcmp(f->action, "reboot") == 0 || strcmp(f->action, "off") == 0);
+	       pcmk_fencing_is_down(f);
 }
 
 const struct pcmk_fencing *pcmk_last_fenced(const struct pacemaker *pacemaker, const char *node)
@@ -323,6 +356,26 @@ int64_t pcmk_fenced_ms(const struct pacemaker *pacemaker, const char *node, int6
 			return f->completed.ms;
 	}
 	return -1;
+}
+
+enum pcmk_requirement pcmk_requirement_of(const struct pcmk_requirement_facts *facts)
+{
+	if (value_same(facts->meta, "nothing"))
+		return PCMK_REQUIRES_NOTHING;
+	if (value_same(facts->meta, "quorum"))
+		return PCMK_REQUIRES_QUORUM;
+	if (value_same(facts->meta, "fencing"))
+		return PCMK_REQUIRES_FENCING;
+	if (value_same(facts->meta, "unfencing"))
+		return facts->fencing_enabled && !facts->is_fence_device ? PCMK_REQUIRES_UNFENCING
+									 : PCMK_REQUIRES_QUORUM;
+	if (facts->is_fence_device || facts->is_remote_connection)
+		return PCMK_REQUIRES_QUORUM;
+	if (facts->has_unfencing)
+		return PCMK_REQUIRES_UNFENCING;
+	if (facts->fencing_enabled)
+		return PCMK_REQUIRES_FENCING;
+	return facts->ignores_quorum ? PCMK_REQUIRES_NOTHING : PCMK_REQUIRES_QUORUM;
 }
 
 /* Values */

@@ -160,10 +160,21 @@ struct pcmk_failure {
 	int32_t call;
 };
 
+/* What an entry of the fencing history means. Pacemaker calls the first three a success, but only the first proves that fencing works. */
+enum pcmk_fencing_outcome {
+	PCMK_FENCING_UNKNOWN = 0,
+	PCMK_FENCING_FENCED, /* a device has fenced the node */
+	PCMK_FENCING_CONFIRMED, /* an operator has confirmed that the node is off */
+	PCMK_FENCING_UNFENCED,
+	PCMK_FENCING_FAILED, /* also an unfencing */
+	PCMK_FENCING_PENDING, /* also an unfencing */
+};
+
 struct pcmk_fencing {
+	enum pcmk_fencing_outcome outcome;
 	const char *target;
 	const char *action; /* "reboot", "off", "on" */
-	const char *status; /* "success", "failed", "pending" */
+	const char *status; /* "success", "failed", "pending": for output */
 	const char *delegate;
 	const char *client;
 	const char *origin;
@@ -332,12 +343,23 @@ const char *pcmk_attribute(const struct pcmk_node *node, const char *name);
 /* Whether this site has a ticket, and uses it. */
 bool pcmk_is_granted(const struct pacemaker *pacemaker, const char *ticket);
 
-/* The newest fencing of a node, or of any (NULL), with this status, or with any (NULL); or NULL. */
-const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, const char *node,
-					   const char *status);
+/* The outcome for Pacemaker's words, each of which may be NULL. */
+enum pcmk_fencing_outcome pcmk_fencing_classify(const char *status, const char *action,
+						const char *delegate);
 
-/* Whether a fencing has this status. */
-bool pcmk_fencing_is(const struct pcmk_fencing *fencing, const char *status);
+/* Whether it was meant to give the node its access back, whatever its outcome. */
+bool pcmk_is_unfencing(const struct pcmk_fencing *fencing);
+
+/* Whether Pacemaker has taken the node for safely down: it was fenced, or confirmed to be off. */
+bool pcmk_fencing_is_down(const struct pcmk_fencing *fencing);
+
+/* The newest fencing of a node, or of any (NULL), with this outcome; or NULL. */
+const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, const char *node,
+					   enum pcmk_fencing_outcome outcome);
+
+/* The newest entry that shows whether a device works for this node: it has fenced it, or has failed. Or NULL. */
+const struct pcmk_fencing *pcmk_fencing_last_try(const struct pacemaker *pacemaker,
+						 const char *node);
 
 /* Whether a resource has failed so often on a node that it may not run there. */
 bool pcmk_is_given_up(const struct pcmk_history *history);
@@ -353,11 +375,31 @@ const struct pcmk_operation *pcmk_newer(const struct pcmk_operation *a,
 /* The failed stop of a resource on a node, for which that is fenced, or NULL. `pacemaker` may be NULL. */
 const struct pcmk_failure *pcmk_failed_stop(const struct pacemaker *pacemaker, const char *node);
 
-/* The latest fencing that has cut a node's power ("reboot" and "off", not "on"), or any node's (NULL); or NULL. */
+/* The latest fencing of a node, or of any (NULL), for which pcmk_fencing_is_down() holds; or NULL. */
 const struct pcmk_fencing *pcmk_last_fenced(const struct pacemaker *pacemaker, const char *node);
 
 /* When that was, at the latest at `until_ms` (INT64_MAX: whenever); -1 never. `pacemaker` may be NULL. */
 int64_t pcmk_fenced_ms(const struct pacemaker *pacemaker, const char *node, int64_t until_ms);
+
+/* What a resource needs before it starts. Each includes those before it. */
+enum pcmk_requirement {
+	PCMK_REQUIRES_NOTHING = 0,
+	PCMK_REQUIRES_QUORUM,
+	PCMK_REQUIRES_FENCING,
+	PCMK_REQUIRES_UNFENCING,
+};
+
+struct pcmk_requirement_facts {
+	const char *meta; /* the resource's meta attribute `requires`, or NULL */
+	bool is_fence_device;
+	bool is_remote_connection;
+	bool fencing_enabled;
+	bool has_unfencing;
+	bool ignores_quorum;
+};
+
+/* Source: "requires" in Pacemaker Explained, and lib/pengine/complex.c. */
+enum pcmk_requirement pcmk_requirement_of(const struct pcmk_requirement_facts *facts);
 
 /* Values of a CIB as Pacemaker reads them, which accepts more spellings than holter does in its own files. NULL means no value. */
 

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reasons by the requirements of a resource: quorum and fencing. Source: "requires" in Pacemaker Explained, lib/pengine/complex.c. */
-
-#include <string.h>
-#include <strings.h>
+/* Reasons by the requirements of a resource: quorum and fencing. */
 
 #include "base/attr.h"
 #include "base/same.h"
@@ -13,40 +10,23 @@
 #include "places/place.h"
 #include "places/question.h"
 
-/* Each includes those before it. */
-enum requirement { REQUIRES_NOTHING, REQUIRES_QUORUM, REQUIRES_FENCING, REQUIRES_UNFENCING };
-
 static bool needs_ignores_quorum(const struct pcmk_summary *summary)
 {
 	return value_same(summary->no_quorum_policy, "ignore");
 }
 
-static enum requirement needs_default(const struct question *q)
+static enum pcmk_requirement needs_requirement(const struct question *q)
 {
 	const struct cluster_resource *r = &q->cluster->resources[q->leaf];
 	const struct pcmk_summary *summary = &q->cluster->pacemaker->summary;
-	if (pacemaker_is_fence_device(r->pcmk) || same_text(r->pcmk->agent, "ocf:pacemaker:remote"))
-		return REQUIRES_QUORUM;
-	if (q->cluster->has_unfencing)
-		return REQUIRES_UNFENCING;
-	if (summary->stonith_enabled == TRI_TRUE)
-		return REQUIRES_FENCING;
-	return needs_ignores_quorum(summary) ? REQUIRES_NOTHING : REQUIRES_QUORUM;
-}
-
-static enum requirement needs_requirement(const struct question *q)
-{
-	static const char *const words[] = { "nothing", "quorum", "fencing", "unfencing" };
-	const struct cluster_resource *r = &q->cluster->resources[q->leaf];
-	const char *requires = r->cib == NULL ? NULL : cib_value(&r->cib->meta, "requires");
-	for (enum requirement need = REQUIRES_NOTHING;
-	     requires != NULL && need <= REQUIRES_UNFENCING; need++) {
-		bool fences = !pacemaker_is_fence_device(r->pcmk) &&
-			      q->cluster->pacemaker->summary.stonith_enabled == TRI_TRUE;
-		if (strcasecmp(requires, words[need]) == 0)
-			return need == REQUIRES_UNFENCING && !fences ? REQUIRES_QUORUM : need;
-	}
-	return needs_default(q);
+	return pcmk_requirement_of(&(struct pcmk_requirement_facts){
+		.meta = r->cib == NULL ? NULL : cib_value(&r->cib->meta, "requires"),
+		.is_fence_device = pacemaker_is_fence_device(r->pcmk),
+		.is_remote_connection = same_text(r->pcmk->agent, "ocf:pacemaker:remote"),
+		.fencing_enabled = summary->stonith_enabled == TRI_TRUE,
+		.has_unfencing = q->cluster->has_unfencing,
+		.ignores_quorum = needs_ignores_quorum(summary),
+	});
 }
 
 bool find_no_fencing(const struct question *q, UNUSED struct place *place)
@@ -59,14 +39,14 @@ bool find_no_quorum(const struct question *q, UNUSED struct place *place)
 {
 	const struct pcmk_summary *summary = &q->cluster->pacemaker->summary;
 	return summary->quorate == TRI_FALSE && !needs_ignores_quorum(summary) &&
-	       needs_requirement(q) != REQUIRES_NOTHING;
+	       needs_requirement(q) != PCMK_REQUIRES_NOTHING;
 }
 
 bool find_fencing(const struct question *q, struct place *place)
 {
 	size_t unclean = q->cluster->unclean;
 	if (unclean == CLUSTER_NONE || q->cluster->pacemaker->summary.stonith_enabled != TRI_TRUE ||
-	    needs_requirement(q) < REQUIRES_FENCING)
+	    needs_requirement(q) < PCMK_REQUIRES_FENCING)
 		return false;
 	place->what = q->cluster->nodes[unclean].name;
 	return true;
@@ -78,8 +58,8 @@ static bool needs_is_unfencing_undone(const struct pacemaker *pacemaker,
 {
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if (same_text(f->action, "on") && same_text(f->target, node->name))
-			return !pcmk_fencing_is(f, "success");
+		if (pcmk_is_unfencing(f) && same_text(f->target, node->name))
+			return f->outcome != PCMK_FENCING_UNFENCED;
 	}
 	return node->never_unfenced;
 }
@@ -88,7 +68,7 @@ static bool needs_is_unfencing_undone(const struct pacemaker *pacemaker,
 bool find_not_unfenced(const struct question *q, UNUSED struct place *place)
 {
 	return q->cluster->has_unfencing &&
-	       (needs_requirement(q) == REQUIRES_UNFENCING ||
+	       (needs_requirement(q) == PCMK_REQUIRES_UNFENCING ||
 		pacemaker_is_fence_device(q->cluster->resources[q->leaf].pcmk)) &&
 	       needs_is_unfencing_undone(q->cluster->pacemaker, q->node->pcmk);
 }

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -224,8 +225,8 @@ static void recovery_find_applications(struct search *s)
 
 static bool recovery_has_fencing_failed(const struct pacemaker *p, const char *node)
 {
-	const struct pcmk_fencing *last = pcmk_fencing_of(p, node, NULL);
-	return last != NULL && pcmk_fencing_is(last, "failed");
+	const struct pcmk_fencing *last = FIND_BY(p->fencing, p->fencing_count, target, node);
+	return last != NULL && last->outcome == PCMK_FENCING_FAILED;
 }
 
 static void recovery_find_nodes(struct search *s)

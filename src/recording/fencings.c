@@ -10,14 +10,28 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/mem.h"
+#include "model/pacemaker.h"
 #include "recording/operations.h"
 #include "xml/reader.h"
 
-enum { W_NODE = 0, W_EVENT, W_NAME, W_ONLINE, W_UNCLEAN, W_TARGET, W_STATUS, W_COMPLETED, W_COUNT };
+enum {
+	W_NODE = 0,
+	W_EVENT,
+	W_NAME,
+	W_ONLINE,
+	W_UNCLEAN,
+	W_TARGET,
+	W_STATUS,
+	W_ACTION,
+	W_DELEGATE,
+	W_COMPLETED,
+	W_COUNT
+};
 static const char *const words[W_COUNT] = {
-	[W_NODE] = "node",     [W_EVENT] = "fence_event",   [W_NAME] = "name",
-	[W_ONLINE] = "online", [W_UNCLEAN] = "unclean",     [W_TARGET] = "target",
-	[W_STATUS] = "status", [W_COMPLETED] = "completed",
+	[W_NODE] = "node",           [W_EVENT] = "fence_event", [W_NAME] = "name",
+	[W_ONLINE] = "online",       [W_UNCLEAN] = "unclean",   [W_TARGET] = "target",
+	[W_STATUS] = "status",       [W_ACTION] = "action",     [W_DELEGATE] = "delegate",
+	[W_COMPLETED] = "completed",
 };
 
 struct awaited_fencing {
@@ -56,14 +70,16 @@ static bool fencings_on_element(void *user, int word, UNUSED const char *name,
 {
 	struct status_fencings *found = user;
 	const char *node = fencings_text(found, word == W_NODE ? W_NAME : W_TARGET);
-	const char *status = fencings_text(found, W_STATUS);
+	const enum pcmk_fencing_outcome outcome = pcmk_fencing_classify(
+		fencings_text(found, W_STATUS), fencings_text(found, W_ACTION),
+		fencings_text(found, W_DELEGATE));
 	if ((word == W_NODE && strcmp(fencings_text(found, W_UNCLEAN), "true") == 0) ||
-	    (word == W_EVENT && strcmp(status, "pending") == 0))
+	    (word == W_EVENT && outcome == PCMK_FENCING_PENDING))
 		VEC_ADD(&found->under_way, struct fencing_under_way, node,
 			strcmp(fencings_text(found, W_ONLINE), "false") == 0);
-	else if (word == W_EVENT)
+	else if (word == W_EVENT && outcome != PCMK_FENCING_UNFENCED)
 		VEC_ADD(&found->ended, struct ended_fencing, node,
-			fencings_text(found, W_COMPLETED), strcmp(status, "success") == 0);
+			fencings_text(found, W_COMPLETED), outcome == PCMK_FENCING_FENCED);
 	return true;
 }
 

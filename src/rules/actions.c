@@ -262,8 +262,7 @@ static bool actions_has_worked_since(const struct rule_context *j,
 				     const struct pcmk_fencing *failed)
 {
 	for (const struct pcmk_fencing *f = j->pacemaker->fencing; f < failed; f++) {
-		if (same_text(f->target, failed->target) && pcmk_fencing_is(f, "success") &&
-		    !rules_is_confirmed(f) && !same_text(f->action, "on"))
+		if (same_text(f->target, failed->target) && f->outcome == PCMK_FENCING_FENCED)
 			return true;
 	}
 	return false;
@@ -274,7 +273,7 @@ void rule_fencing_failed(struct rule_context *j)
 	size_t count = actions_fencing_count(j);
 	for (size_t i = 0; i < count; i++) {
 		const struct pcmk_fencing *f = &j->pacemaker->fencing[i];
-		if (f->target != NULL && pcmk_fencing_is(f, "failed") &&
+		if (f->target != NULL && f->outcome == PCMK_FENCING_FAILED &&
 		    !actions_has_worked_since(j, f))
 			actions_add_fencing_failed(j, f);
 	}
@@ -285,7 +284,7 @@ void rule_fencing_pending(struct rule_context *j)
 	size_t count = actions_fencing_count(j);
 	for (size_t i = 0; i < count; i++) {
 		const struct pcmk_fencing *f = &j->pacemaker->fencing[i];
-		if (f->target == NULL || !pcmk_fencing_is(f, "pending"))
+		if (f->target == NULL || f->outcome != PCMK_FENCING_PENDING)
 			continue;
 		struct problem *p = rules_add(j, THING_NODE, f->target);
 		if (p == NULL)

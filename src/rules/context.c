@@ -348,8 +348,3 @@ bool rules_is_joining(const struct rule_context *j, const struct cluster_node *n
 	       node->pcmk->unclean != TRI_TRUE && node->pcmk->shutdown != TRI_TRUE &&
 	       !rules_is_without_pacemaker(j, node);
 }
-
-bool rules_is_confirmed(const struct pcmk_fencing *fencing)
-{
-	return fencing->delegate != NULL && strcmp(fencing->delegate, "a human") == 0;
-}

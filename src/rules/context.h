@@ -275,9 +275,6 @@ bool rules_is_joining(const struct rule_context *j, const struct cluster_node *n
 /* Whether Pacemaker neither runs nor starts on a node. */
 bool rules_is_without_pacemaker(const struct rule_context *j, const struct cluster_node *node);
 
-/* Whether a person has confirmed that the node is off, and no device has fenced it. */
-bool rules_is_confirmed(const struct pcmk_fencing *fencing);
-
 /* quorum.c: the node that was queried, according to corosync, or CLUSTER_NONE. */
 size_t rules_node_here(const struct rule_context *j);
 

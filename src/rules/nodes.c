@@ -69,10 +69,10 @@ static enum fencing_stage nodes_fencing_stage(const struct rule_context *j, cons
 	/* The history has the newest first. */
 	for (size_t i = 0; i < p->fencing_count && &p->fencing[i] != last; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (!same_text(f->target, node) || same_text(f->action, "on"))
+		if (!same_text(f->target, node) || pcmk_is_unfencing(f))
 			continue;
-		pending = pending || pcmk_fencing_is(f, "pending");
-		if (pcmk_fencing_is(f, "failed"))
+		pending = pending || f->outcome == PCMK_FENCING_PENDING;
+		if (f->outcome == PCMK_FENCING_FAILED)
 			return pending ? FENCING_FAILS : FENCING_FAILED;
 	}
 	return pending ? FENCING_PENDING : FENCING_DUE;
@@ -320,7 +320,7 @@ static bool nodes_was_lost_lately(const struct rule_context *j, const struct clu
 	const struct pcmk_fencing *f = pcmk_last_fenced(j->pacemaker, node->name);
 	return f != NULL && f->client != NULL &&
 	       (text_has_prefix_of("pacemaker-controld|crmd", f->client) ||
-		rules_is_confirmed(f)) &&
+		f->outcome == PCMK_FENCING_CONFIRMED) &&
 	       f->completed.ms >= 0 && j->now_ms - f->completed.ms < FENCED_AWAY_MS;
 }
 
@@ -339,8 +339,9 @@ static bool nodes_stays_away(const struct rule_context *j, const struct cluster_
 static bool nodes_may_be_booting(const struct rule_context *j, const struct cluster_node *node)
 {
 	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
-	return nodes_stays_away(j, node) && fenced != NULL && !rules_is_confirmed(fenced) &&
-	       fenced->completed.ms >= 0 && j->now_ms - fenced->completed.ms < BOOT_MS;
+	return nodes_stays_away(j, node) && fenced != NULL &&
+	       fenced->outcome != PCMK_FENCING_CONFIRMED && fenced->completed.ms >= 0 &&
+	       j->now_ms - fenced->completed.ms < BOOT_MS;
 }
 
 /* Names the resources that were unmanaged when Pacemaker stopped on the node: they may still run there. NULL: none. */
@@ -383,7 +384,7 @@ static bool nodes_is_fenced(const struct rule_context *j, const struct cluster_n
 {
 	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
 	return nodes_stays_away(j, node) && nodes_fencing_stage(j, node->name) != FENCING_PENDING &&
-	       fenced != NULL && !rules_is_confirmed(fenced);
+	       fenced != NULL && fenced->outcome != PCMK_FENCING_CONFIRMED;
 }
 
 static void nodes_describe_lost(const struct rule_context *j, const struct cluster_node *node,
@@ -402,7 +403,7 @@ static void nodes_describe_lost(const struct rule_context *j, const struct clust
 	};
 	size_t how = nodes_fencing_stage(j, node->name) == FENCING_PENDING ? 0
 		     : fenced == NULL                                      ? 1
-		     : rules_is_confirmed(fenced)                          ? 2
+		     : fenced->outcome == PCMK_FENCING_CONFIRMED           ? 2
 		     : nodes_may_be_booting(j, node)                       ? 3
 									   : 4;
 	statement->verb = VERB_WAS;

@@ -25,14 +25,15 @@ static const char *key(const struct world_cluster *wc, size_t row, char *scratch
 
 static enum mark mark(const struct world_cluster *wc, size_t row)
 {
-	const char *status = event_at(wc, row)->status;
-	if (status == NULL)
-		return MARK_UNKNOWN;
-	if (strcmp(status, "success") == 0)
-		return MARK_OK;
-	if (strcmp(status, "failed") == 0)
-		return MARK_CRITICAL;
-	return strcmp(status, "pending") == 0 ? MARK_BUSY : MARK_UNKNOWN;
+	switch (event_at(wc, row)->outcome) {
+	case PCMK_FENCING_FENCED:
+	case PCMK_FENCING_CONFIRMED:
+	case PCMK_FENCING_UNFENCED: return MARK_OK;
+	case PCMK_FENCING_FAILED: return MARK_CRITICAL;
+	case PCMK_FENCING_PENDING: return MARK_BUSY;
+	case PCMK_FENCING_UNKNOWN: break;
+	}
+	return MARK_UNKNOWN;
 }
 
 CELL_IS(get_target, cell_text(event_at(wc, row)->target))

@@ -51,7 +51,7 @@ static bool recovery_has_failed_before(const struct pacemaker *pacemaker, const 
 	const struct pcmk_fencing *last = pcmk_last_fenced(pacemaker, node);
 	for (size_t i = 0; i < pacemaker->fencing_count && &pacemaker->fencing[i] != last; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if (same_text(f->target, node) && pcmk_fencing_is(f, "failed") &&
+		if (same_text(f->target, node) && f->outcome == PCMK_FENCING_FAILED &&
 		    (f->completed.ms < 0 || now_ms - f->completed.ms < TRIES_MS))
 			return true;
 	}
@@ -64,7 +64,7 @@ bool recovery_is_active(const struct world_cluster *wc)
 	if (pacemaker == NULL)
 		return false;
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
-		if (pcmk_fencing_is(&pacemaker->fencing[i], "pending"))
+		if (pacemaker->fencing[i].outcome == PCMK_FENCING_PENDING)
 			return true;
 	}
 	return wc->cluster->under_way > 0;
@@ -98,7 +98,7 @@ const struct statement *recovery_statement(const struct world_cluster *wc, size_
 	/* Resources of a lost node are started on other nodes. */
 	const char *node = subject_node(&problem->about);
 	bool of_node = cluster_node_find(wc->cluster, node) != NULL;
-	bool active = of_node && pcmk_fencing_of(pacemaker, node, "pending") != NULL;
+	bool active = of_node && pcmk_fencing_of(pacemaker, node, PCMK_FENCING_PENDING) != NULL;
 	struct statement said = recovery_describe(
 		of_node, active, active && recovery_has_failed_before(pacemaker, node, now_ms));
 	int64_t since = active ? problem->since_ms : -1;

@@ -41,6 +41,9 @@ const char *verdict_word(enum severity severity);
 /* Its mark alone, without a word: a thousand clusters are counted with each key. */
 enum mark verdict_mark(const struct world_cluster *wc);
 
+/* The first of the clusters with the highest severity; NULL: there is none. */
+const struct world_cluster *verdict_worst_cluster(const struct world *world);
+
 /* The verdict in one line that is never cut: "CRITICAL  ctl2 is UNCLEAN · 1 more critical, 2 warnings". */
 const char *verdict_line(const struct verdict *verdict, const struct problems *problems,
 			 int columns, struct arena *arena);

@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/zone.h"
+#include "model/pacemaker.h"
 #include "timeline/reported.h"
 #include "xml/reader.h"
 
@@ -59,8 +60,11 @@ static bool fencing_read_start(void *user, int word, UNUSED const char *name,
 	const char *action = fencing_read_text(p, W_ACTION);
 	if (status == NULL || target == NULL || action == NULL || !fencing_read_time(p, &at_ms))
 		return true;
-	bool failed = strcmp(status, "failed") == 0;
-	if (!failed && strcmp(status, "success") != 0)
+	const char *delegate = fencing_read_text(p, W_DELEGATE);
+	const struct pcmk_fencing entry = { .outcome = pcmk_fencing_classify(status, action,
+									     delegate) };
+	bool failed = entry.outcome == PCMK_FENCING_FAILED;
+	if (!failed && !pcmk_fencing_is_down(&entry))
 		return true;
 	/* The time is in whole seconds. */
 	struct reported_event *event =
@@ -68,7 +72,6 @@ static bool fencing_read_start(void *user, int word, UNUSED const char *name,
 			     at_ms + 500, target, p->source);
 	event->earlier_ms = 500;
 	event->later_ms = 500;
-	const char *delegate = fencing_read_text(p, W_DELEGATE);
 	const char *client = fencing_read_text(p, W_CLIENT);
 	event->asked = client == NULL ? NULL : reported_fencing_tool(client, strlen(client));
 	event->text = delegate == NULL ? action

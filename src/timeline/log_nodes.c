@@ -92,6 +92,9 @@ static void log_read_peer_fencing(struct log_reader *r, const struct log_piece *
 	const struct log_piece by = p[2];
 	const struct log_piece outcome = p[4];
 	bool ok = log_begins(outcome, "OK") || log_begins(outcome, "ok");
+	/* An unfencing gives the node its access back. */
+	if (ok && log_is(action, "on"))
+		return;
 	bool nobody = by.len == 0 || *by.s == '<' || log_is(by, "unknown node");
 	struct log_piece why = ok ? (struct log_piece){ "", 0 } : log_read_fencing_error(outcome);
 	struct reported_event *event = log_read_add_event(

@@ -111,14 +111,10 @@ static struct header header_of_all(const struct picture *picture)
 {
 	const struct world *world = picture->world;
 	size_t counts[MARK_COUNT] = { 0 };
-	struct verdict worst = { .mark = MARK_NONE, .word = "OK" };
+	const struct verdict worst = verdict_of(verdict_worst_cluster(world), picture->arena);
 	struct bytes text = { 0 };
-	for (size_t i = 0; i < world->count; i++) {
-		const enum mark mark = verdict_mark(&world->clusters[i]);
-		counts[mark]++;
-		if (mark > worst.mark)
-			worst = verdict_of(&world->clusters[i], picture->arena);
-	}
+	for (size_t i = 0; i < world->count; i++)
+		counts[verdict_mark(&world->clusters[i])]++;
 	bytes_printf(&text, "%zu clusters: ", world->count);
 	bool first = true;
 	for (int mark = MARK_COUNT - 1; mark > MARK_NONE; mark--) {

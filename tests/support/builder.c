@@ -538,6 +538,11 @@ struct snapshot *builder_snapshot(struct builder *b)
 {
 	struct snapshot *snapshot = snapshot_new(b->source_count);
 	snapshot->wall_ms = BUILDER_NOW_MS;
+	/* As the parser does, after the test has set its words. */
+	for (size_t i = 0; b->pacemaker != NULL && i < b->pacemaker->fencing_count; i++) {
+		struct pcmk_fencing *f = &b->fencing[i];
+		f->outcome = pcmk_fencing_classify(f->status, f->action, f->delegate);
+	}
 	for (size_t i = 0; i < b->source_count; i++)
 		snapshot->sources[i] = b->sources[i];
 	snapshot->cib = b->cib;

@@ -99,6 +99,11 @@ static void each_node_has_one_answer(void **state)
 		  NULL },
 		{ "the watchdog fences whom no device is for",
 		  SBD("10", "true") DEVICE(HOSTS("n2")), true, NULL, TRI_TRUE, NULL },
+		{ "a timeout of zero has a unit", SBD("0sec", "true"), true, NULL, TRI_FALSE,
+		  NULL },
+		{ "it is zero hours", SBD("0h", "true"), true, NULL, TRI_FALSE, NULL },
+		{ "it is zero in ISO 8601", SBD("PT0S", "true"), true, NULL, TRI_FALSE, NULL },
+		{ "SBD's own timeout is used", SBD("-1", "true"), true, NULL, TRI_TRUE, NULL },
 		{ "nothing is configured", SBD("0", "true"), true, NULL, TRI_FALSE, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(scenes); i++)
@@ -144,9 +149,44 @@ static void a_failed_device_makes_the_fencing_uncertain(void **state)
 	}
 }
 
+static void test_only_a_device_proves_that_fencing_works(UNUSED void **state)
+{
+	static const struct {
+		const char *action;
+		const char *delegate;
+		bool failed_before;
+		int8_t works;
+	} rows[] = {
+		{ "off", "n2", true, TRI_TRUE },    { "off", "a human", true, TRI_FALSE },
+		{ "on", "n1", true, TRI_FALSE },    { "off", "a human", false, TRI_UNKNOWN },
+		{ "on", "n1", false, TRI_UNKNOWN },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct builder *b = builder_members("n1", "n2", NULL);
+		builder_run(
+			b,
+			builder_resource(b, NULL, PCMK_PRIMITIVE, "power", "stonith:fence_ipmilan"),
+			PCMK_ROLE_STARTED, "n2");
+		builder_cib(b, DEVICE(""));
+		struct pcmk_fencing *newest = builder_fencing(b, "n1", "success");
+		newest->action = rows[i].action;
+		newest->delegate = rows[i].delegate;
+		if (rows[i].failed_before)
+			builder_fencing(b, "n1", "failed");
+		struct cluster *cluster = builder_join(b, NULL, 0);
+		struct arena *arena = arena_new();
+		const struct fencing fencing = fencing_find(cluster, cluster->cib, arena);
+		assert_int_equal(fencing_of_node(&fencing, &cluster->nodes[0]).works,
+				 rows[i].works);
+		arena_free(arena);
+		cluster_free(cluster);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_only_a_device_proves_that_fencing_works),
 		cmocka_unit_test(each_node_has_one_answer),
 		cmocka_unit_test(a_failed_device_makes_the_fencing_uncertain),
 	};

@@ -176,6 +176,12 @@ static void a_reboot_is_proved_by_a_new_boot_id(void **state)
 	p = plane_new();
 	builder_fencing(p.b, "node2", "success")->completed.ms = BUILDER_NOW_MS - 100000;
 	assert_int_equal(judge(&p, "rebooted node2", "boot=a", "b").holds, TRI_TRUE);
+	/* A node is unfenced each time it joins. */
+	p = plane_new();
+	struct pcmk_fencing *unfenced = builder_fencing(p.b, "node2", "success");
+	unfenced->action = "on";
+	unfenced->completed.ms = BUILDER_NOW_MS - 1000;
+	assert_int_equal(judge(&p, "rebooted node2", "boot=a", "b").holds, TRI_TRUE);
 }
 
 static void nodes_that_lead_come_later_and_the_dc_last(void **state)
