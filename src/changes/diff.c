@@ -115,7 +115,7 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	const char *by = f->delegate != NULL ? f->delegate : f->origin;
 	const char *why =
 		f->exit_reason != NULL && f->exit_reason[0] != '\0' ? f->exit_reason : NULL;
-	bool done = pcmk_fencing_is_down(f);
+	bool done = pacemaker_fencing_is_down(f);
 	if (f->outcome == PCMK_FENCING_UNFENCED) {
 		event_list_add(d->out, EVENT_FENCING, SEVERITY_INFO, target, "%s was unfenced",
 			       target);

@@ -105,7 +105,7 @@ static bool meta_needs_fencing(const struct st_cluster *cluster, const struct st
 		.is_remote_connection = resource->is_connection,
 		.fencing_enabled = cluster->options.fencing,
 	};
-	return pcmk_requirement_of(&facts) >= PCMK_REQUIRES_FENCING;
+	return pacemaker_requirement_of(&facts) >= PCMK_REQUIRES_FENCING;
 }
 
 /* Whether instances are distinguished. A resource outside of clones counts as unique. */

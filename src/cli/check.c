@@ -21,6 +21,7 @@
 #include "review/review.h"
 #include "wording/counted.h"
 #include "wording/sentence.h"
+#include "wording/unchecked.h"
 
 #define TIMEOUT_MS 10000
 
@@ -274,7 +275,10 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		return;
 	}
 	if (verdict->sentence_count == 0) {
+		const char *unchecked = counted_unchecked(wc->cluster, verdict->arena);
 		counted_cluster(line, wc->cluster);
+		if (unchecked != NULL)
+			bytes_printf(line, " (%s)", unchecked);
 		return;
 	}
 	for (size_t i = 0; i < verdict->sentence_count; i++) {
@@ -323,6 +327,9 @@ static void check_append_many(struct bytes *line, const struct check *check)
 		bytes_printf(line, "; %zu more clusters are not OK", world->count - good - named);
 	if (good > 0)
 		bytes_printf(line, "%s%zu clusters are OK", good < world->count ? "; " : "", good);
+	const char *unchecked = counted_unchecked_of_all(world, check->arena);
+	if (good == world->count && unchecked != NULL)
+		bytes_printf(line, " (%s)", unchecked);
 }
 
 /* Writes the texts of all clusters, the worst first. */
@@ -390,6 +397,8 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 			  check_status_name(check_grade(rules, wc->problems, problem)));
 		emit_problem(e, problem);
 	}
+	const char *unchecked[UNCHECKED_PART_COUNT];
+	emit_texts(e, "not_checked", unchecked, unchecked_keys(wc->cluster, unchecked));
 	emit_open(e, "figures", '{', false);
 	for (size_t i = 0; i < FIGURES; i++)
 		emit_number(e, figures[i].label, figures[i].value);

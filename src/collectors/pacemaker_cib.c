@@ -32,7 +32,7 @@ static void pacemaker_cib_add_fencing(struct pacemaker *model, const struct fenc
 			.client = "the scheduler",
 			.completed = { .ms = node->ms, .text = arena_strdup(arena, text) },
 		};
-		all[i].outcome = pcmk_fencing_classify(all[i].status, all[i].action, NULL);
+		all[i].outcome = pacemaker_fencing_classify(all[i].status, all[i].action, NULL);
 	}
 	model->fencing = all;
 	model->fencing_count = fenced->count;

@@ -140,7 +140,7 @@ static int8_t judge_fenced(const struct cluster *cluster, const struct condition
 	for (size_t i = 0; i < cluster->pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &cluster->pacemaker->fencing[i];
 		if (f->target != NULL && strcmp(f->target, condition->name) == 0 &&
-		    pcmk_fencing_is_down(f) && f->completed.ms > condition->since_ms)
+		    pacemaker_fencing_is_down(f) && f->completed.ms > condition->since_ms)
 			return TRI_TRUE;
 	}
 	return cluster->pacemaker->fencing_unavailable == TRI_TRUE ? TRI_UNKNOWN : TRI_FALSE;

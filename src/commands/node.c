@@ -136,8 +136,8 @@ static int64_t last_fenced_ms(const struct cluster *cluster, const char *node)
 	int64_t last_ms = CLOCK_UNKNOWN;
 	for (size_t i = 0; i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (f->target != NULL && strcmp(f->target, node) == 0 && pcmk_fencing_is_down(f) &&
-		    f->completed.ms > last_ms)
+		if (f->target != NULL && strcmp(f->target, node) == 0 &&
+		    pacemaker_fencing_is_down(f) && f->completed.ms > last_ms)
 			last_ms = f->completed.ms;
 	}
 	return last_ms;

@@ -239,7 +239,7 @@ static bool conditions_deny_fenced(const struct job_view *view, const char *node
 	const struct pacemaker *p = view->cluster->pacemaker;
 	for (size_t i = 0; view->since_ms >= 0 && i < p->fencing_count; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (!same_text(f->target, node) || !pcmk_fencing_is_down(f) ||
+		if (!same_text(f->target, node) || !pacemaker_fencing_is_down(f) ||
 		    f->completed.ms <= view->since_ms)
 			continue;
 		deny(out, "%s was fenced at %s: it did not leave the cluster cleanly", node,

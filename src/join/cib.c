@@ -136,6 +136,18 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 	return binary != NULL && strcmp(name == NULL ? binary : name + 1, "haproxy") == 0;
 }
 
+static bool join_cib_names_haproxy(const char *name)
+{
+	return name != NULL && strcasestr(name, "haproxy") != NULL;
+}
+
+/* Whether its agent, unit or container image is named after HAProxy: "systemd:tripleo_haproxy", "registry/haproxy:2.8". */
+static bool join_cib_mentions_haproxy(const struct cluster_resource *r)
+{
+	return join_cib_names_haproxy(r->pcmk->agent) || join_cib_names_haproxy(r->pcmk->image) ||
+	       (r->cib != NULL && join_cib_names_haproxy(cib_value(&r->cib->parameters, "image")));
+}
+
 /* The node of an instance: its own word, else its name or address. */
 static size_t instance_node(struct cluster_join *join, const struct haproxy *haproxy,
 			    const char *name)
@@ -192,6 +204,8 @@ bool join_leaves(struct cluster_join *join)
 	for (size_t n = 0; n < JOIN_SLICE && join->cursor < cluster->resource_count; n++) {
 		size_t i = join->cursor++;
 		const struct cluster_resource *r = &join->resources[i];
+		if (!cluster->mentions_haproxy && (r->cib == NULL || r->cib != leaf->cib))
+			cluster->mentions_haproxy = join_cib_mentions_haproxy(r);
 		if (!pcmk_is_leaf(r->pcmk))
 			continue;
 		if (r->cib == NULL || r->cib != leaf->cib)
@@ -211,6 +225,7 @@ bool join_leaves(struct cluster_join *join)
 			join_listener(join, i, leaf->port);
 		if (!leaf->is_haproxy)
 			continue;
+		cluster->mentions_haproxy = true;
 		join->haproxy_leaves =
 			arena_grow(join->arena, join->haproxy_leaves, join->haproxy_leaf_count,
 				   &join->haproxy_leaf_cap, sizeof(*join->haproxy_leaves));

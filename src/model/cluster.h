@@ -250,6 +250,7 @@ struct cluster {
 	size_t instance_count;
 	const uint32_t *balancers; /* leaves that run a HAProxy, indices into resources */
 	size_t balancer_count;
+	bool mentions_haproxy; /* there are such leaves, or a unit or a container is named after HAProxy */
 	/* Leaves that are fencing devices, the instances of a clone as one; indices into resources */
 	const uint32_t *fencing;
 	size_t fencing_count;

@@ -462,7 +462,8 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 static void fencing_apply_last_try(const struct fencing *fencing, const char *node,
 				   struct fencing_answer *answer)
 {
-	const struct pcmk_fencing *f = pcmk_fencing_last_try(fencing->cluster->pacemaker, node);
+	const struct pcmk_fencing *f =
+		pacemaker_fencing_last_try(fencing->cluster->pacemaker, node);
 	if (f == NULL || answer->works == TRI_FALSE)
 		return;
 	bool failed = f->outcome == PCMK_FENCING_FAILED;

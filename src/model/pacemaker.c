@@ -218,8 +218,8 @@ const char *pcmk_failure_result(const struct pcmk_failure *failure)
 
 #define UNFENCING_ACTION "on"
 
-enum pcmk_fencing_outcome pcmk_fencing_classify(const char *status, const char *action,
-						const char *delegate)
+enum pcmk_fencing_outcome pacemaker_fencing_classify(const char *status, const char *action,
+						     const char *delegate)
 {
 	if (same_text(status, "pending"))
 		return PCMK_FENCING_PENDING;
@@ -233,12 +233,12 @@ enum pcmk_fencing_outcome pcmk_fencing_classify(const char *status, const char *
 	return same_text(delegate, "a human") ? PCMK_FENCING_CONFIRMED : PCMK_FENCING_FENCED;
 }
 
-bool pcmk_is_unfencing(const struct pcmk_fencing *fencing)
+bool pacemaker_is_unfencing(const struct pcmk_fencing *fencing)
 {
 	return same_text(fencing->action, UNFENCING_ACTION);
 }
 
-bool pcmk_fencing_is_down(const struct pcmk_fencing *fencing)
+bool pacemaker_fencing_is_down(const struct pcmk_fencing *fencing)
 {
 	return fencing->outcome == PCMK_FENCING_FENCED ||
 	       fencing->outcome == PCMK_FENCING_CONFIRMED;
@@ -320,8 +320,8 @@ const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, co
 	return NULL;
 }
 
-const struct pcmk_fencing *pcmk_fencing_last_try(const struct pacemaker *pacemaker,
-						 const char *node)
+const struct pcmk_fencing *pacemaker_fencing_last_try(const struct pacemaker *pacemaker,
+						      const char *node)
 {
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
@@ -335,7 +335,7 @@ const struct pcmk_fencing *pcmk_fencing_last_try(const struct pacemaker *pacemak
 static bool has_fenced(const struct pcmk_fencing *f, const char *node)
 {
 	return f->target != NULL && (node == NULL || strcmp(f->target, node) == 0) &&
-	       pcmk_fencing_is_down(f);
+	       pacemaker_fencing_is_down(f);
 }
 
 const struct pcmk_fencing *pcmk_last_fenced(const struct pacemaker *pacemaker, const char *node)
@@ -358,7 +358,7 @@ int64_t pcmk_fenced_ms(const struct pacemaker *pacemaker, const char *node, int6
 	return -1;
 }
 
-enum pcmk_requirement pcmk_requirement_of(const struct pcmk_requirement_facts *facts)
+enum pcmk_requirement pacemaker_requirement_of(const struct pcmk_requirement_facts *facts)
 {
 	if (value_same(facts->meta, "nothing"))
 		return PCMK_REQUIRES_NOTHING;

@@ -344,22 +344,22 @@ const char *pcmk_attribute(const struct pcmk_node *node, const char *name);
 bool pcmk_is_granted(const struct pacemaker *pacemaker, const char *ticket);
 
 /* The outcome for Pacemaker's words, each of which may be NULL. */
-enum pcmk_fencing_outcome pcmk_fencing_classify(const char *status, const char *action,
-						const char *delegate);
+enum pcmk_fencing_outcome pacemaker_fencing_classify(const char *status, const char *action,
+						     const char *delegate);
 
 /* Whether it was meant to give the node its access back, whatever its outcome. */
-bool pcmk_is_unfencing(const struct pcmk_fencing *fencing);
+bool pacemaker_is_unfencing(const struct pcmk_fencing *fencing);
 
 /* Whether Pacemaker has taken the node for safely down: it was fenced, or confirmed to be off. */
-bool pcmk_fencing_is_down(const struct pcmk_fencing *fencing);
+bool pacemaker_fencing_is_down(const struct pcmk_fencing *fencing);
 
 /* The newest fencing of a node, or of any (NULL), with this outcome; or NULL. */
 const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, const char *node,
 					   enum pcmk_fencing_outcome outcome);
 
 /* The newest entry that shows whether a device works for this node: it has fenced it, or has failed. Or NULL. */
-const struct pcmk_fencing *pcmk_fencing_last_try(const struct pacemaker *pacemaker,
-						 const char *node);
+const struct pcmk_fencing *pacemaker_fencing_last_try(const struct pacemaker *pacemaker,
+						      const char *node);
 
 /* Whether a resource has failed so often on a node that it may not run there. */
 bool pcmk_is_given_up(const struct pcmk_history *history);
@@ -375,7 +375,7 @@ const struct pcmk_operation *pcmk_newer(const struct pcmk_operation *a,
 /* The failed stop of a resource on a node, for which that is fenced, or NULL. `pacemaker` may be NULL. */
 const struct pcmk_failure *pcmk_failed_stop(const struct pacemaker *pacemaker, const char *node);
 
-/* The latest fencing of a node, or of any (NULL), for which pcmk_fencing_is_down() holds; or NULL. */
+/* The latest fencing of a node, or of any (NULL), for which pacemaker_fencing_is_down() holds; or NULL. */
 const struct pcmk_fencing *pcmk_last_fenced(const struct pacemaker *pacemaker, const char *node);
 
 /* When that was, at the latest at `until_ms` (INT64_MAX: whenever); -1 never. `pacemaker` may be NULL. */
@@ -399,7 +399,7 @@ struct pcmk_requirement_facts {
 };
 
 /* Source: "requires" in Pacemaker Explained, and lib/pengine/complex.c. */
-enum pcmk_requirement pcmk_requirement_of(const struct pcmk_requirement_facts *facts);
+enum pcmk_requirement pacemaker_requirement_of(const struct pcmk_requirement_facts *facts);
 
 /* Values of a CIB as Pacemaker reads them, which accepts more spellings than holter does in its own files. NULL means no value. */
 

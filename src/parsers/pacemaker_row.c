@@ -199,7 +199,7 @@ void pacemaker_row_fencing(struct pacemaker_attrs *attrs, struct pcmk_fencing *o
 		.exit_reason = attr_plain(attrs, W_EXIT_REASON),
 		.completed = attr_stamp(attrs, W_COMPLETED),
 	};
-	out->outcome = pcmk_fencing_classify(out->status, out->action, out->delegate);
+	out->outcome = pacemaker_fencing_classify(out->status, out->action, out->delegate);
 }
 
 void pacemaker_row_ban(struct pacemaker_attrs *attrs, struct pcmk_ban *out)

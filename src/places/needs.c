@@ -19,7 +19,7 @@ static enum pcmk_requirement needs_requirement(const struct question *q)
 {
 	const struct cluster_resource *r = &q->cluster->resources[q->leaf];
 	const struct pcmk_summary *summary = &q->cluster->pacemaker->summary;
-	return pcmk_requirement_of(&(struct pcmk_requirement_facts){
+	return pacemaker_requirement_of(&(struct pcmk_requirement_facts){
 		.meta = r->cib == NULL ? NULL : cib_value(&r->cib->meta, "requires"),
 		.is_fence_device = pacemaker_is_fence_device(r->pcmk),
 		.is_remote_connection = same_text(r->pcmk->agent, "ocf:pacemaker:remote"),
@@ -58,7 +58,7 @@ static bool needs_is_unfencing_undone(const struct pacemaker *pacemaker,
 {
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if (pcmk_is_unfencing(f) && same_text(f->target, node->name))
+		if (pacemaker_is_unfencing(f) && same_text(f->target, node->name))
 			return f->outcome != PCMK_FENCING_UNFENCED;
 	}
 	return node->never_unfenced;

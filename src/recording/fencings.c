@@ -70,7 +70,7 @@ static bool fencings_on_element(void *user, int word, UNUSED const char *name,
 {
 	struct status_fencings *found = user;
 	const char *node = fencings_text(found, word == W_NODE ? W_NAME : W_TARGET);
-	const enum pcmk_fencing_outcome outcome = pcmk_fencing_classify(
+	const enum pcmk_fencing_outcome outcome = pacemaker_fencing_classify(
 		fencings_text(found, W_STATUS), fencings_text(found, W_ACTION),
 		fencings_text(found, W_DELEGATE));
 	if ((word == W_NODE && strcmp(fencings_text(found, W_UNCLEAN), "true") == 0) ||

@@ -69,7 +69,7 @@ static enum fencing_stage nodes_fencing_stage(const struct rule_context *j, cons
 	/* The history has the newest first. */
 	for (size_t i = 0; i < p->fencing_count && &p->fencing[i] != last; i++) {
 		const struct pcmk_fencing *f = &p->fencing[i];
-		if (!same_text(f->target, node) || pcmk_is_unfencing(f))
+		if (!same_text(f->target, node) || pacemaker_is_unfencing(f))
 			continue;
 		pending = pending || f->outcome == PCMK_FENCING_PENDING;
 		if (f->outcome == PCMK_FENCING_FAILED)

@@ -11,6 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "places/place.h"
+#include "wording/unchecked.h"
 
 /* The backends for two roles of a database are at most this far apart. */
 #define ROLES_APART 8
@@ -104,19 +105,11 @@ const char *rules_clients_command(struct rule_context *j, const char *instance)
 	return NULL;
 }
 
-size_t rules_unread(const struct rule_context *j)
-{
-	const struct cluster *c = j->cluster;
-	size_t running = 0;
-	for (size_t i = 0; i < c->balancer_count; i++)
-		running += pcmk_is_running(c->resources[c->balancers[i]].pcmk);
-	return running > c->instance_count ? running - c->instance_count : 0;
-}
-
 const char *rules_only_here(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
-	if (c->instance_count != 1 || c->instances[0].node == CLUSTER_NONE || rules_unread(j) == 0)
+	if (c->instance_count != 1 || c->instances[0].node == CLUSTER_NONE ||
+	    unchecked_count_haproxies(j->cluster) == 0)
 		return "";
 	return rules_words(j, " in ", c->nodes[c->instances[0].node].name, "'s HAProxy");
 }

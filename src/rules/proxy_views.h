@@ -31,9 +31,6 @@ size_t rules_odd_from(const struct rule_context *j, size_t row);
 /* "seen in ctl1, ctl2" if there are several instances, else NULL. */
 const char *rules_seen_in(struct rule_context *j, const struct sighting *sighting);
 
-/* The number of HAProxies that Pacemaker runs besides those that were read: each has its own states of its servers. */
-size_t rules_unread(const struct rule_context *j);
-
 /* " in node1's HAProxy" if only that one of several was read, else "". */
 const char *rules_only_here(struct rule_context *j);
 

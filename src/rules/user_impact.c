@@ -16,6 +16,7 @@
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
+#include "wording/unchecked.h"
 
 /* The bytes of names that fit into a line of 80 columns. */
 #define NAMES_MOST 42
@@ -487,7 +488,7 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 					    const char *losses, enum impact_certainty *certainty)
 {
 	const struct cluster *c = j->cluster;
-	size_t others = rules_unread(j);
+	size_t others = unchecked_count_haproxies(j->cluster);
 	if (worst->id != PROBLEM_BACKEND_DOWN || others == 0)
 		return NULL;
 	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;

@@ -61,10 +61,10 @@ static bool fencing_read_start(void *user, int word, UNUSED const char *name,
 	if (status == NULL || target == NULL || action == NULL || !fencing_read_time(p, &at_ms))
 		return true;
 	const char *delegate = fencing_read_text(p, W_DELEGATE);
-	const struct pcmk_fencing entry = { .outcome = pcmk_fencing_classify(status, action,
-									     delegate) };
+	const struct pcmk_fencing entry = { .outcome = pacemaker_fencing_classify(status, action,
+										  delegate) };
 	bool failed = entry.outcome == PCMK_FENCING_FAILED;
-	if (!failed && !pcmk_fencing_is_down(&entry))
+	if (!failed && !pacemaker_fencing_is_down(&entry))
 		return true;
 	/* The time is in whole seconds. */
 	struct reported_event *event =

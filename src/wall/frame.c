@@ -15,6 +15,7 @@
 #include "ui/spacing.h"
 #include "views/parts.h"
 #include "wall/list.h"
+#include "wording/counted.h"
 #include "wording/sentence.h"
 
 #define HEADER_SHARE 5 /* the verdict takes this part of the height */
@@ -124,6 +125,9 @@ static struct header header_of_all(const struct picture *picture)
 			     mark == MARK_BUSY ? "reading" : mark_word((enum mark)mark));
 		first = false;
 	}
+	const char *unchecked = counted_unchecked_of_all(world, picture->arena);
+	if (unchecked != NULL && mark_severity(worst.mark) <= SEVERITY_INFO)
+		bytes_printf(&text, "; %s", unchecked);
 	struct header header = {
 		.mark = worst.mark,
 		.word = worst.word,

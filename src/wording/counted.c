@@ -6,7 +6,9 @@
 #include <inttypes.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
+#include "wording/unchecked.h"
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
 {
@@ -82,6 +84,45 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 		bytes_printf(out, "%squorate", sep);
 	if (out->len == before)
 		bytes_append_string(out, "nothing is known about this cluster");
+}
+
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy" };
+
+const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
+{
+	const struct unchecked found = unchecked_find(cluster);
+	const char *names = NULL;
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		const char *name = part_names[part];
+		if (!found.parts[part])
+			continue;
+		if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
+			name = arena_printf(arena, "%zu of %zu HAProxy instances",
+					    found.other_haproxies,
+					    found.other_haproxies + cluster->instance_count);
+		names = names == NULL ? name : arena_printf(arena, "%s and %s", names, name);
+	}
+	return names == NULL ? NULL : arena_printf(arena, "%s not checked", names);
+}
+
+const char *counted_unchecked_of_all(const struct world *world, struct arena *arena)
+{
+	size_t counts[UNCHECKED_PART_COUNT] = { 0 };
+	const char *text = NULL;
+	for (size_t i = 0; i < world->count; i++) {
+		const struct unchecked found = unchecked_find(world->clusters[i].cluster);
+		for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++)
+			counts[part] += found.parts[part];
+	}
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		const char *name = part_names[part];
+		if (counts[part] == 0)
+			continue;
+		text = text == NULL
+			       ? arena_printf(arena, "%s not checked in %zu", name, counts[part])
+			       : arena_printf(arena, "%s, %s in %zu", text, name, counts[part]);
+	}
+	return text;
 }
 
 void counted_problems(struct bytes *out, const struct problems *problems,

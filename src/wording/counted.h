@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "model/world.h"
 
 /* Appends "2 of 5 instances running, 1 of them unwatched". */
 void counted_running(struct bytes *out, const struct cluster_counts *counts);
@@ -22,6 +23,13 @@ void counted_servers(struct bytes *out, const struct cluster_counts *counts, int
 
 /* Appends a summary of the cluster: "3 of 3 nodes online, all 11 instances running, all 9 servers up, quorate". */
 void counted_cluster(struct bytes *out, const struct cluster *cluster);
+
+/* What an OK does not cover: "corosync and HAProxy not checked"; NULL: nothing. `cluster` may be NULL. */
+const char *counted_unchecked(const struct cluster *cluster, struct arena *arena);
+
+/* The same for several clusters: "corosync not checked in 2, HAProxy in 1". */
+const char *counted_unchecked_of_all(const struct world *world, struct arena *arena);
+
 /* Appends "2 critical, 1 warning": the lines of the problems, without effects and informational ones; nothing if there are
  * none. `told` is not counted, since it is shown beside the others: "1 more critical"; may be NULL. */
 void counted_problems(struct bytes *out, const struct problems *problems,

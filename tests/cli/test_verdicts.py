@@ -319,14 +319,14 @@ class Roots(Verdicts):
     def test_a_node_that_joins_for_long_is_told_at_the_first_look(self):
         """Since Pacemaker 2.1.7 the CIB says since when it is there; the status is of the latest operation in it, 1797750000."""
         for came, line in ((1797742800, "CLUSTER WARNING: n2 has been joining the cluster for 2 h (node-pending-long)"),
-                           (1797749990, "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running")):
+                           (1797749990, "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running (corosync not checked)")):
             joins = state(2, in_ccm=str(came), crmd=str(came), join="pending")
             self.assertEqual(self.tell(state(1, CUT + ran("web", 1)) + joins, WEB), line)
 
     def test_a_node_whose_pacemaker_has_just_stopped_is_told_at_the_first_look(self):
         """A node that joins has its Pacemaker already, which the status does not tell apart."""
         for peer, line in (("offline", "CLUSTER WARNING: n2 runs corosync, but not Pacemaker (node-offline)"),
-                           ("online", "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running")):
+                           ("online", "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running (corosync not checked)")):
             stopped = state(2, ran("web", 2, 0, "stop"), crmd=peer, join="down", expected="down")
             self.assertEqual(self.tell(state(1, CUT + ran("web", 1)) + stopped, WEB), line)
 

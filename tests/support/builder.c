@@ -541,7 +541,7 @@ struct snapshot *builder_snapshot(struct builder *b)
 	/* As the parser does, after the test has set its words. */
 	for (size_t i = 0; b->pacemaker != NULL && i < b->pacemaker->fencing_count; i++) {
 		struct pcmk_fencing *f = &b->fencing[i];
-		f->outcome = pcmk_fencing_classify(f->status, f->action, f->delegate);
+		f->outcome = pacemaker_fencing_classify(f->status, f->action, f->delegate);
 	}
 	for (size_t i = 0; i < b->source_count; i++)
 		snapshot->sources[i] = b->sources[i];

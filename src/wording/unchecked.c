@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "wording/unchecked.h"
+
+#include "model/cluster.h"
+#include "model/pacemaker.h"
+
+size_t unchecked_count_haproxies(const struct cluster *cluster)
+{
+	size_t running = 0;
+	for (size_t i = 0; i < cluster->balancer_count; i++)
+		running += pcmk_is_running(cluster->resources[cluster->balancers[i]].pcmk);
+	return running > cluster->instance_count ? running - cluster->instance_count : 0;
+}
+
+struct unchecked unchecked_find(const struct cluster *cluster)
+{
+	struct unchecked found = { .other_haproxies = 0 };
+	if (cluster == NULL)
+		return found;
+	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
+	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
+	if (cluster->instance_count == 0) {
+		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
+	} else {
+		found.other_haproxies = unchecked_count_haproxies(cluster);
+		found.parts[UNCHECKED_HAPROXY] = found.other_haproxies > 0;
+	}
+	return found;
+}
+
+size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
+{
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy" };
+	const struct unchecked found = unchecked_find(cluster);
+	size_t count = 0;
+	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {
+		if (found.parts[part])
+			keys[count++] = all[part];
+	}
+	return count;
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The parts of a cluster that the data shows to exist, but that holter has no data of. An OK does not cover them, and must name them. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct cluster;
+
+enum unchecked_part {
+	UNCHECKED_PACEMAKER = 0,
+	UNCHECKED_COROSYNC,
+	UNCHECKED_HAPROXY,
+	UNCHECKED_PART_COUNT
+};
+
+struct unchecked {
+	bool parts[UNCHECKED_PART_COUNT];
+	size_t other_haproxies; /* if only some HAProxy instances are monitored: how many are not; else 0 */
+};
+
+/* `cluster` may be NULL. */
+struct unchecked unchecked_find(const struct cluster *cluster);
+
+/* Fills `keys` with the parts as JSON has them, "haproxy". Returns their number. */
+size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT]);
+
+/* How many more HAProxy instances Pacemaker runs than are monitored. */
+size_t unchecked_count_haproxies(const struct cluster *cluster);
