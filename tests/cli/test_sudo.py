@@ -107,7 +107,9 @@ class Sudo(Do):
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertIn("vip moves from n1 to n2", result.stdout)
         calls = self.by_sudo()[before:]
-        acts = [call for call in calls if not allows("HOLTER_READ", call)]
+        lease = [call for call in calls if "--xpath=/cib/status" in call]
+        self.assertTrue(lease and all(allows("HOLTER_ACT", call) for call in lease), lease)
+        acts = [call for call in calls if not allows("HOLTER_READ", call) and call not in lease]
         self.assertEqual(acts, [act.replace("\t", " ") for act in self.acts()])
         self.assertEqual(len(acts), 1)
         self.assertTrue(allows("HOLTER_ACT", acts[0]), acts)
@@ -138,7 +140,8 @@ class Sudo(Do):
     def test_the_rules_for_acting_allow_what_commands_run_and_no_more(self):
         # A parameter of a resource can name a program, which root would run: who sets one needs the rights of Pacemaker itself.
         parameter = re.compile(r"crm_resource (--meta )?--resource=[^ ]+ --(set|delete)-parameter=(?!target-role|is-managed)")
-        given = planned()
+        given = planned() | {"cibadmin --query --xpath=/cib/status --no-children",
+                             'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock=""/>'}
         calls = {call for call in given if not parameter.match(call)}
         self.assertGreater(len(calls), 80)
         self.assertEqual([call for call in calls if not allows("HOLTER_ACT", call)], [])
@@ -148,6 +151,8 @@ class Sudo(Do):
         for call in ("crm_resource --wipe", "crm_resource --ban --resource=a --node=b --force", "cibadmin --erase --force", "crm_attribute",
                      'cibadmin --delete --scope=constraints --xml-text=<rsc_location id="a"/> --scope=resources',
                      "holter-haproxy-ask /run/haproxy/admin.sock set server a/b state maint;shutdown frontend c",
+                     'cibadmin --modify --xpath=/cib/status --xml-text=<status other="1"/>',
+                     'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock="" other="1"/>',
                      "holter-haproxy-ask /run/other.sock set server a/b state maint"):
             self.assertFalse(allows("HOLTER_ACT", call), call)
 
