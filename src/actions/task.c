@@ -10,6 +10,7 @@
 #include "actions/lock.h"
 #include "actions/request.h"
 #include "actions/run.h"
+#include "actions/sudo_note.h"
 #include "actions/text.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -102,7 +103,10 @@ static struct plan *task_make_plan(const struct task *task, struct error *err)
 	struct command_input input = task->input;
 	input.cluster = engine_cluster(task->options.engine);
 	input.now_ms = clock_wall_ms();
-	return journal_plan(&input, task->cluster, err);
+	struct plan *plan = journal_plan(&input, task->cluster, err);
+	if (plan != NULL)
+		sudo_note_add(plan, task->options.engine);
+	return plan;
 }
 
 /* Whether Pacemaker has answered, if the plan needs it: its first answer may come after those of other sources. A

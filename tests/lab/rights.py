@@ -275,6 +275,8 @@ def a_nopasswd_rule_works_beside_a_rule_for_all(lab):
         with restored(lab, "crm_resource --meta --resource=web --delete-parameter=is-managed"):
             done = admin.run("do", "unmanage", "web", "--yes")
             assert done.returncode == 0 and "HOLTER_ACT" not in done.stdout, (program, done.stdout + done.stderr)
+    shown = admin.run("do", "set-parameter", "web-ip", "cidr_netmask", "25", "--preview")
+    assert "HOLTER_ACT does not cover this crm_resource command" in shown.stdout, shown.stdout + shown.stderr
 
 
 @test
