@@ -16,6 +16,9 @@
 /* The margin of text that was copied from a page or a terminal: blanks before all its lines, or after them up to the width of
  * the window. The first line with text shows it. Zero-initialise. */
 
+/* More blanks than this at the end of a line are text: no window is so wide. */
+#define PADDING_MAX 4096
+
 struct margin {
 	bool known; /* the first line with text has ended */
 	bool padded; /* blanks at the ends of lines are removed */
@@ -57,7 +60,7 @@ static void decode_margin_add(struct margin *margin, char c)
 		decode_margin_end_line(margin);
 	} else if (decode_margin_has(margin, c)) {
 		return;
-	} else if (c == ' ' && (margin->padded || !margin->known)) {
+	} else if (c == ' ' && (margin->padded || !margin->known) && margin->held < PADDING_MAX) {
 		margin->in_text = true;
 		margin->held++;
 		return;
@@ -636,10 +639,22 @@ static bool decode_append(void *user, const char *data, size_t len, UNUSED struc
 	return true;
 }
 
+/* A step that changes or looks ahead copies its piece, so a large document is fed in slices. */
+#define SLICE_BYTES ((size_t)65536)
+
+static bool decode_feed_all(struct decode *decode, const char *data, size_t len, struct error *err)
+{
+	for (size_t at = 0; at < len; at += SLICE_BYTES) {
+		if (!decode_feed(decode, data + at, MIN(len - at, SLICE_BYTES), err))
+			return false;
+	}
+	return decode_end(decode, err);
+}
+
 bool decode_whole(const char *data, size_t len, size_t max, struct bytes *out, struct error *err)
 {
 	struct decode *decode = decode_new(max, decode_append, out);
-	bool ok = decode_feed(decode, data, len, err) && decode_end(decode, err);
+	bool ok = decode_feed_all(decode, data, len, err);
 	decode_free(decode);
 	return ok;
 }
@@ -661,18 +676,12 @@ static bool decode_compare(void *user, const char *data, size_t len, UNUSED stru
 	return true;
 }
 
-/* A step that looks ahead copies its piece. */
-#define SLICE_BYTES ((size_t)65536)
-
 bool decode_is_text(const char *data, size_t len)
 {
 	struct error err = { "" };
 	struct expected rest = { data, len };
 	struct decode *decode = decode_new(len, decode_compare, &rest);
-	bool same = true;
-	for (size_t at = 0; same && at < len; at += SLICE_BYTES)
-		same = decode_feed(decode, data + at, MIN(len - at, SLICE_BYTES), &err);
-	same = same && decode_end(decode, &err);
+	bool same = decode_feed_all(decode, data, len, &err);
 	decode_free(decode);
 	return same && rest.len == 0;
 }

@@ -27,6 +27,7 @@ struct mail {
 	bool is_picture; /* the part stays as it is */
 	bool is_page; /* the part is HTML … */
 	bool has_text; /* … and the same as the text before it */
+	bool in_line; /* the start of a long line was passed on already */
 	bool changed;
 	uint32_t bits; /* of Base64, which are no whole byte yet */
 	unsigned bit_count;

@@ -8,8 +8,15 @@
 #include <ctype.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/num.h"
+
+/* A longer line is passed on in pieces. */
+#define HELD_MAX ((size_t)64 * 1024)
+
+/* "=3D" in quoted-printable text. */
+#define ESCAPE_LEN 3
 
 static bool mail_begins(const char *line, size_t len, const char *words)
 {
@@ -99,13 +106,13 @@ static bool mail_is_next(const struct mail *mail, const char *line, size_t len)
 	return mail->is_mailbox && mail_begins(line, len, "From ");
 }
 
-/* Takes a line with its end, if it has one. */
+/* Takes a line or a piece of one, with its end if it has one. */
 static void mail_add_line(struct mail *mail, const char *line, size_t whole)
 {
 	size_t len = whole;
 	while (len > 0 && strchr("\r\n", line[len - 1]) != NULL)
 		len--;
-	if (mail->place == MAIL_BODY &&
+	if (mail->place == MAIL_BODY && !mail->in_line && whole < HELD_MAX - ESCAPE_LEN &&
 	    (mail_is_boundary(line, len) || mail_is_next(mail, line, len))) {
 		mail->place = MAIL_HEAD;
 		mail->encoding = MAIL_PLAIN;
@@ -115,7 +122,8 @@ static void mail_add_line(struct mail *mail, const char *line, size_t whole)
 		mail->bit_count = 0;
 		bytes_append(&mail->out, "\n", 1);
 	} else if (mail->place == MAIL_HEAD) {
-		bytes_append(&mail->out, line, mail_read_header(mail, line, len));
+		bytes_append(&mail->out, line,
+			     mail->in_line ? len : mail_read_header(mail, line, len));
 		line += len;
 		whole -= len;
 	} else if (mail->is_page && mail->has_text) {
@@ -137,6 +145,22 @@ static void mail_add_line(struct mail *mail, const char *line, size_t whole)
 	bytes_append(&mail->out, line, whole);
 }
 
+/* Passes on the held bytes. A piece of a longer line must not end within an escape or a soft line break. */
+static void mail_flush(struct mail *mail, bool is_line_end)
+{
+	struct bytes *held = &mail->held;
+	size_t len = held->len;
+	if (!is_line_end && mail->place == MAIL_BODY) {
+		const char *escape =
+			memchr(held->data + len - (ESCAPE_LEN - 1), '=', ESCAPE_LEN - 1);
+		if (escape != NULL)
+			len = (size_t)(escape - held->data);
+	}
+	mail_add_line(mail, held->data, len);
+	bytes_consume(held, len);
+	mail->in_line = !is_line_end;
+}
+
 void mail_open(struct mail *mail, const char **data, size_t *len, bool end)
 {
 	const char *at = *data;
@@ -148,19 +172,16 @@ void mail_open(struct mail *mail, const char **data, size_t *len, bool end)
 		return;
 	bytes_reset(&mail->out);
 	while (at < last && mail->place != MAIL_NONE) {
-		const char *newline = memchr(at, '\n', (size_t)(last - at));
-		const char *next = newline == NULL ? last : newline + 1;
+		const size_t room = MIN((size_t)(last - at), HELD_MAX - held->len);
+		const char *newline = memchr(at, '\n', room);
+		const char *next = newline == NULL ? at + room : newline + 1;
 		bytes_append(held, at, (size_t)(next - at));
 		at = next;
-		if (newline == NULL)
-			break;
-		mail_add_line(mail, held->data, held->len);
-		bytes_reset(held);
+		if (newline != NULL || held->len == HELD_MAX)
+			mail_flush(mail, newline != NULL);
 	}
-	if (end && held->len > 0) {
-		mail_add_line(mail, held->data, held->len);
-		bytes_reset(held);
-	}
+	if (end && held->len > 0)
+		mail_flush(mail, true);
 	if (at < last)
 		bytes_append(&mail->out, at, (size_t)(last - at));
 	*data = mail->out.data == NULL ? "" : mail->out.data;

@@ -78,7 +78,7 @@ static bool starts_seek(struct decode_starts *starts, const char *text, size_t t
 	for (int lines = 0; lines < 2;) {
 		const char *newline = memchr(at, '\n', (size_t)(last - at));
 		size_t len = (size_t)((newline == NULL ? last : newline) - at);
-		if (newline == NULL && len < START_MAX && !end)
+		if (newline == NULL && len < START_MAX && !end && text_len < HELD_MAX)
 			return false;
 		bool is_empty =
 			starts_count_blanks(at, len) + (len > 0 && at[len - 1] == '\r') >= len;

@@ -327,6 +327,53 @@ static void no_more_is_unpacked_than_the_limit(void **state)
 	}
 }
 
+#define MAIL(encoding) "MIME-Version: 1.0\nContent-Transfer-Encoding: " encoding "\n\n"
+
+/* Each step holds back a bounded part of a line, and a line that is decoded in pieces loses nothing. */
+static void endless_input_is_passed_on_as_it_comes(void **state)
+{
+	static const struct {
+		const char *start;
+		const char *unit;
+		const char *decoded;
+	} streams[] = {
+		{ "", "a", "a" },
+		{ "", "\n", "\n" },
+		{ "a", " ", " " },
+		{ "Subject: ", "a b", "a b" },
+		{ "a b\nc d\n", "a", "a" },
+		{ "1: a\n2: ", "a", "a" },
+		{ MAIL("8bit") "--", "a", "a" },
+		{ MAIL("base64"), "YWJj", "abc" },
+		{ MAIL("quoted-printable"), "=41", "A" },
+		{ MAIL("quoted-printable"), "ab=3D", "ab=" },
+	};
+	enum { UNITS = 4000, PIECES = 100, HELD_MAX = 150000 };
+	for (size_t i = 0; i < ARRAY_SIZE(streams); i++) {
+		struct bytes piece = { 0 }, expected = { 0 }, out = { 0 };
+		struct error err;
+		for (int n = 0; n < UNITS; n++) {
+			bytes_append_string(&piece, streams[i].unit);
+			bytes_append_string(&expected, streams[i].decoded);
+		}
+		struct decode *decode = decode_new(SIZE_MAX, take, &out);
+		assert_true(decode_feed(decode, streams[i].start, strlen(streams[i].start), &err));
+		for (size_t n = 1; n <= PIECES; n++) {
+			assert_true(decode_feed(decode, piece.data, piece.len, &err));
+			assert_true(out.len + HELD_MAX > n * expected.len);
+		}
+		assert_true(decode_feed(decode, "\n", 1, &err) && decode_end(decode, &err));
+		const char *end = out.data + out.len - (out.data[out.len - 1] == '\n');
+		/* Blanks at the end of the line may be taken for padding. */
+		for (size_t n = 1; *streams[i].unit != ' ' && n <= PIECES; n++)
+			assert_memory_equal(end - n * expected.len, expected.data, expected.len);
+		decode_free(decode);
+		bytes_done(&piece);
+		bytes_done(&expected);
+		bytes_done(&out);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -335,6 +382,7 @@ int main(void)
 		cmocka_unit_test(only_text_that_stays_as_it_is_needs_no_copy),
 		cmocka_unit_test(packed_text_is_unpacked),
 		cmocka_unit_test(zeros_may_follow_packed_data),
+		cmocka_unit_test(endless_input_is_passed_on_as_it_comes),
 		cmocka_unit_test(no_more_is_unpacked_than_the_limit),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
