@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/arena.h"
@@ -18,6 +19,7 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "catalogue/gap.h"
 #include "catalogue/windows.h"
 #include "files/decode.h"
 #include "files/folder_files.h"
@@ -26,45 +28,14 @@
 /* Reads the files of the catalogue, and finds messages in it. A file has rows of lines "FIELD: VALUE", with an empty line
  * between them. */
 
-/* A place in a text where the messages differ: "{}", or "{NAME}" with a name of small letters, digits, "-" and "_". */
-struct catalogue_gap {
-	size_t before; /* bytes before it, or of the whole text */
-	const char *name;
-	size_t name_len;
-	const char *behind; /* the text after it; NULL: there is no gap */
-};
-
 #define FILE_MAX_BYTES (16 << 20)
 
-/* How a value is stored. */
-enum field_kind {
-	FIELD_TEXT, /* a single text */
-	FIELD_TEXTS, /* each line adds one */
-	FIELD_STEP,
-	FIELD_SPAN, /* a duration, in milliseconds */
-};
-
-static const struct field {
-	const char *name;
-	enum field_kind kind;
-	size_t to; /* the member, or the kind of step */
-} fields[] = {
-#define MEMBER(name) offsetof(struct catalogue_row, name)
-	{ "agent", FIELD_TEXT, MEMBER(agent) },
-	{ "program", FIELD_TEXT, MEMBER(program) },
-	{ "operation", FIELD_TEXT, MEMBER(operation) },
-	{ "code", FIELD_TEXT, MEMBER(code) },
-	{ "text", FIELD_TEXTS, MEMBER(texts) },
-	{ "kind", FIELD_TEXT, MEMBER(kind) },
-	{ "parameter", FIELD_TEXT, MEMBER(parameter) },
-	{ "means", FIELD_TEXT, MEMBER(means) },
-	{ "explains", FIELD_TEXT, MEMBER(explains) },
-	{ "lasts", FIELD_SPAN, MEMBER(lasts_ms) },
-	{ "look", FIELD_STEP, CATALOGUE_LOOK },
-	{ "change", FIELD_STEP, CATALOGUE_CHANGE },
-	{ "advice", FIELD_STEP, CATALOGUE_ADVICE },
-	{ "example", FIELD_TEXTS, MEMBER(examples) },
-#undef MEMBER
+static const char *const field_names[ROW_FIELD_COUNT + 1] = {
+	[ROW_AGENT] = "agent",         [ROW_PROGRAM] = "program", [ROW_OPERATION] = "operation",
+	[ROW_CODE] = "code",           [ROW_TEXT] = "text",       [ROW_KIND] = "kind",
+	[ROW_PARAMETER] = "parameter", [ROW_MEANS] = "means",     [ROW_EXPLAINS] = "explains",
+	[ROW_LASTS] = "lasts",         [ROW_LOOK] = "look",       [ROW_CHANGE] = "change",
+	[ROW_ADVICE] = "advice",       [ROW_EXAMPLE] = "example",
 };
 
 struct reader {
@@ -73,92 +44,31 @@ struct reader {
 	struct vec *errors;
 	const char *path;
 	unsigned line;
+	bool is_sites;
+
+	/* The current row, and its lists until it ends. */
 	struct catalogue_row row;
+	struct vec lines;
+	struct vec texts;
+	struct vec examples;
+	struct vec steps;
 	unsigned row_line; /* 0: between rows */
 	bool is_bad; /* a mistake in the row was reported already */
-	bool is_sites;
 };
+
+static void catalogue_add_error(struct vec *errors, struct arena *arena, const char *path,
+				unsigned line, const char *text)
+{
+	if (errors->count < CATALOGUE_MISTAKES_MAX)
+		VEC_PUSH(errors, const char *, arena_printf(arena, "%s:%u: %s", path, line, text));
+}
 
 static void PRINTF_LIKE(3, 4) catalogue_error(struct reader *r, unsigned line, const char *fmt, ...)
 {
 	char text[512];
 	TEXT_FORMAT(text, fmt);
-	const char *error = arena_printf(r->arena, "%s:%u: %s", r->path, line, text);
-	if (!r->is_bad)
-		VEC_PUSH(r->errors, const char *, error);
+	catalogue_add_error(r->errors, r->arena, r->path, line, text);
 	r->is_bad = true;
-}
-
-/* A copy of two arrays, one after the other. Lists are short, so each new item copies them. */
-static void *catalogue_concat(struct arena *arena, const void *a, size_t a_count, const void *b,
-			      size_t b_count, size_t size)
-{
-	char *all = arena_array(arena, a_count + b_count, size);
-	if (a_count > 0)
-		memcpy(all, a, a_count * size);
-	if (b_count > 0)
-		memcpy(all + a_count * size, b, b_count * size);
-	return all;
-}
-
-static void catalogue_add_text(struct reader *r, struct catalogue_texts *texts, const char *value)
-{
-	texts->items =
-		catalogue_concat(r->arena, texts->items, texts->count, &value, 1, sizeof(value));
-	texts->count++;
-}
-
-/* Appends steps to those of a row. Of each sort, the first step whose names are all known is used. */
-static void catalogue_add_steps(struct catalogue_row *row, const struct catalogue_step *steps,
-				size_t count, struct arena *arena)
-{
-	row->steps =
-		catalogue_concat(arena, row->steps, row->step_count, steps, count, sizeof(*steps));
-	row->step_count += count;
-}
-
-static void catalogue_read_field(struct reader *r, const char *name, size_t name_len,
-				 const char *value)
-{
-	const struct field *field = NULL;
-	for (size_t i = 0; i < ARRAY_SIZE(fields) && field == NULL; i++) {
-		if (strlen(fields[i].name) == name_len &&
-		    memcmp(fields[i].name, name, name_len) == 0)
-			field = &fields[i];
-	}
-	if (field == NULL) {
-		catalogue_error(r, r->line, "there is no field \"%.*s\"", (int)name_len, name);
-		return;
-	}
-	if (*value == '\0') {
-		catalogue_error(r, r->line, "%s has no value", field->name);
-		return;
-	}
-	char *member = (char *)&r->row + field->to;
-	const struct catalogue_step step = { (enum catalogue_step_kind)field->to, value };
-	if (field->kind == FIELD_STEP)
-		catalogue_add_steps(&r->row, &step, 1, r->arena);
-	else if (field->kind == FIELD_SPAN && !num_duration_ms(value, (int64_t *)(void *)member))
-		catalogue_error(r, r->line, "\"%s\" is no duration, such as 30s or 2min", value);
-	else if (field->kind == FIELD_SPAN)
-		return;
-	else if (field->kind == FIELD_TEXTS)
-		catalogue_add_text(r, (struct catalogue_texts *)(void *)member, value);
-	else if (*(const char **)(void *)member != NULL)
-		catalogue_error(r, r->line, "%s is given twice", field->name);
-	else
-		*(const char **)(void *)member = value;
-}
-
-static struct catalogue_gap catalogue_find_gap(const char *text)
-{
-	for (const char *open = strchr(text, '{'); open != NULL; open = strchr(open + 1, '{')) {
-		size_t len = strspn(open + 1, "abcdefghijklmnopqrstuvwxyz0123456789-_");
-		if (open[1 + len] == '}')
-			return (struct catalogue_gap){ (size_t)(open - text), open + 1, len,
-						       open + len + 2 };
-	}
-	return (struct catalogue_gap){ .before = strlen(text) };
 }
 
 /* The longest part of a text without a gap, which the index has. */
@@ -174,27 +84,111 @@ static struct windows_word catalogue_longest_part(const char *text)
 	return longest;
 }
 
+static void catalogue_set_once(struct reader *r, enum catalogue_field field, const char **member,
+			       const char *value)
+{
+	if (*member != NULL)
+		catalogue_error(r, r->line,
+				"%s is given twice; rows need an empty line between them",
+				field_names[field]);
+	*member = value;
+}
+
+static void catalogue_add_text(struct reader *r, const char *text)
+{
+	if (catalogue_longest_part(text).len < WINDOW_MIN)
+		catalogue_error(r, r->line, "the text \"%s\" needs %d characters in a row", text,
+				WINDOW_MIN);
+	VEC_PUSH(&r->texts, const char *, text);
+}
+
+static void catalogue_add_step(struct reader *r, enum catalogue_step_kind kind, const char *words)
+{
+	if (r->steps.count < CATALOGUE_STEPS_MAX)
+		VEC_ADD(&r->steps, struct catalogue_step, kind, words);
+}
+
+static void catalogue_store(struct reader *r, enum catalogue_field field, const char *value)
+{
+	struct catalogue_row *row = &r->row;
+	VEC_ADD(&r->lines, struct catalogue_line, field, r->line, value);
+	switch (field) {
+	case ROW_AGENT: catalogue_set_once(r, field, &row->agent, value); break;
+	case ROW_PROGRAM: catalogue_set_once(r, field, &row->program, value); break;
+	case ROW_OPERATION: catalogue_set_once(r, field, &row->operation, value); break;
+	case ROW_CODE: catalogue_set_once(r, field, &row->code, value); break;
+	case ROW_KIND: catalogue_set_once(r, field, &row->kind, value); break;
+	case ROW_PARAMETER: catalogue_set_once(r, field, &row->parameter, value); break;
+	case ROW_MEANS: catalogue_set_once(r, field, &row->means, value); break;
+	case ROW_EXPLAINS: catalogue_set_once(r, field, &row->explains, value); break;
+	case ROW_TEXT: catalogue_add_text(r, value); break;
+	case ROW_EXAMPLE: VEC_PUSH(&r->examples, const char *, value); break;
+	case ROW_LOOK: catalogue_add_step(r, CATALOGUE_LOOK, value); break;
+	case ROW_CHANGE: catalogue_add_step(r, CATALOGUE_CHANGE, value); break;
+	case ROW_ADVICE: catalogue_add_step(r, CATALOGUE_ADVICE, value); break;
+	case ROW_LASTS:
+		if (!num_duration_ms(value, &row->lasts_ms))
+			catalogue_error(r, r->line, "\"%s\" is not a duration, such as 30s or 2min",
+					value);
+		break;
+	case ROW_FIELD_COUNT: break;
+	}
+}
+
+static void catalogue_read_field(struct reader *r, const char *name, const char *value)
+{
+	enum catalogue_field field = 0;
+	while (field < ROW_FIELD_COUNT && strcmp(field_names[field], name) != 0)
+		field++;
+	const char *nearest = field == ROW_FIELD_COUNT ? text_nearest(name, field_names) : NULL;
+	if (nearest != NULL)
+		catalogue_error(r, r->line, "unknown field \"%s\"; did you mean %s?", name,
+				nearest);
+	else if (field == ROW_FIELD_COUNT)
+		catalogue_error(r, r->line, "unknown field \"%s\"", name);
+	else if (*value == '\0')
+		catalogue_error(r, r->line, "%s has no value", name);
+	else
+		catalogue_store(r, field, value);
+}
+
+static struct catalogue_texts catalogue_move_texts(struct vec *texts, struct arena *arena)
+{
+	const size_t count = texts->count;
+	return (struct catalogue_texts){ vec_move(texts, sizeof(char *), arena), count };
+}
+
+static void catalogue_keep_row(struct reader *r)
+{
+	struct catalogue_row *row = &r->row;
+	row->texts = catalogue_move_texts(&r->texts, r->arena);
+	row->examples = catalogue_move_texts(&r->examples, r->arena);
+	row->step_count = r->steps.count;
+	row->steps = vec_move(&r->steps, sizeof(*row->steps), r->arena);
+	row->line_count = r->lines.count;
+	row->lines = vec_move(&r->lines, sizeof(*row->lines), r->arena);
+	row->path = r->path;
+	row->origin = arena_printf(r->arena, "%s:%u", r->path, r->row_line);
+	row->is_sites = r->is_sites;
+	VEC_PUSH(r->rows, struct catalogue_row, *row);
+}
+
 static void catalogue_end_row(struct reader *r)
 {
-	const struct catalogue_row *row = &r->row;
 	if (r->row_line == 0)
 		return;
-	for (size_t i = 0; i < row->texts.count; i++) {
-		if (catalogue_longest_part(row->texts.items[i]).len < WINDOW_MIN)
+	/* After another mistake, the missing field may be the one that was misspelled. */
+	if (!r->is_bad && r->row.kind == NULL) {
+		if (r->texts.count == 0)
 			catalogue_error(r, r->row_line,
-					"the text \"%s\" needs %d characters in a row",
-					row->texts.items[i], WINDOW_MIN);
+					"a row needs a text, or a kind that it describes");
+		else if (r->row.means == NULL && r->steps.count == 0)
+			catalogue_error(r, r->row_line, "a row needs a kind, a meaning or a step");
 	}
-	if (row->texts.count == 0 && row->kind == NULL)
-		catalogue_error(r, r->row_line, "a row needs a text, or a kind that it describes");
-	else if (row->kind == NULL && row->means == NULL && row->step_count == 0)
-		catalogue_error(r, r->row_line, "a row needs a kind, a meaning or a step");
-	if (!r->is_bad) {
-		r->row.origin = arena_printf(r->arena, "%s:%u", r->path, r->row_line);
-		r->row.is_sites = r->is_sites;
-		VEC_PUSH(r->rows, struct catalogue_row, r->row);
-	}
+	if (!r->is_bad)
+		catalogue_keep_row(r);
 	r->row = (struct catalogue_row){ 0 };
+	r->lines.count = r->texts.count = r->examples.count = r->steps.count = 0;
 	r->row_line = 0;
 	r->is_bad = false;
 }
@@ -211,19 +205,23 @@ static void catalogue_read_line(struct reader *r, const char *line, size_t len)
 		return;
 	if (r->row_line == 0)
 		r->row_line = r->line;
-	const char *colon = memchr(line, ':', len);
-	if (colon == NULL) {
+	if (isspace((unsigned char)*line)) {
+		catalogue_error(r, r->line, "lines cannot be indented or continued");
+		return;
+	}
+	char *name = arena_strndup(r->arena, line, len);
+	char *value = strchr(name, ':');
+	if (value == NULL) {
 		catalogue_error(r, r->line, "expected \"FIELD: VALUE\"");
 		return;
 	}
-	const char *value = colon + 1;
-	while (value < line + len && isspace((unsigned char)*value))
+	*value++ = '\0';
+	while (isspace((unsigned char)*value))
 		value++;
-	const char *copy = arena_strndup(r->arena, value, (size_t)(line + len - value));
-	if (memchr(line, '\0', len) != NULL || !text_is_clean(copy))
-		catalogue_error(r, r->line, "the value has characters that are not text");
+	if (memchr(line, '\0', len) != NULL || !text_is_clean(name) || !text_is_clean(value))
+		catalogue_error(r, r->line, "the line has a control character or is not UTF-8");
 	else
-		catalogue_read_field(r, line, (size_t)(colon - line), copy);
+		catalogue_read_field(r, name, value);
 }
 
 /* Adds the rows of a file (struct catalogue_row), and the mistakes in others (const char *), which are left out. */
@@ -250,6 +248,10 @@ static void catalogue_read_file(const char *path, bool is_sites, struct vec *row
 		at += len + 1;
 	}
 	catalogue_end_row(&r);
+	vec_done(&r.lines);
+	vec_done(&r.texts);
+	vec_done(&r.examples);
+	vec_done(&r.steps);
 	bytes_done(&text);
 }
 
@@ -283,7 +285,7 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	struct vec texts = { 0 };
 	struct vec words = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		for (size_t k = 0; k < rows[i].texts.count; k++) {
+		for (size_t k = 0; !rows[i].is_left_out && k < rows[i].texts.count; k++) {
 			const char *pattern = rows[i].texts.items[k];
 			struct windows_word word = catalogue_longest_part(pattern);
 			word.owner = (uint32_t)texts.count;
@@ -297,6 +299,29 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	index->texts = vec_give(&texts, sizeof(struct catalogue_text), arena);
 	vec_done(&words);
 	return index;
+}
+
+static void catalogue_inherit_steps(struct catalogue_row *row, const struct catalogue_row *kind,
+				    struct arena *arena)
+{
+	const size_t count = MIN(row->step_count + kind->step_count, CATALOGUE_STEPS_MAX);
+	struct catalogue_step *steps = arena_array(arena, count, sizeof(*steps));
+	for (size_t i = 0; i < count; i++)
+		steps[i] = i < row->step_count ? row->steps[i] : kind->steps[i - row->step_count];
+	row->steps = steps;
+	row->step_count = count;
+}
+
+static void catalogue_refuse_kind(struct catalogue_row *row, struct vec *errors,
+				  struct arena *arena)
+{
+	const struct catalogue_line *line = row->lines;
+	while (line->field != ROW_KIND)
+		line++;
+	catalogue_add_error(
+		errors, arena, row->path, line->number,
+		arena_printf(arena, "unknown kind \"%s\"; see kinds.messages", row->kind));
+	row->is_left_out = true;
 }
 
 /* Gives each row the meaning and steps of its kind. The last description of a kind is valid, which may be the site's. */
@@ -314,14 +339,11 @@ static void catalogue_inherit(struct catalogue_row *rows, size_t count, struct v
 		if (row->texts.count == 0 || row->kind == NULL)
 			continue;
 		if (at == MAP_NONE) {
-			VEC_PUSH(errors, const char *,
-				 arena_printf(arena, "%s: the kind \"%s\" is described nowhere",
-					      row->origin, row->kind));
-			row->texts.count = 0;
+			catalogue_refuse_kind(row, errors, arena);
 			continue;
 		}
 		row->means = text_or(row->means, rows[at].means);
-		catalogue_add_steps(row, rows[at].steps, rows[at].step_count, arena);
+		catalogue_inherit_steps(row, &rows[at], arena);
 	}
 	map_done(&kinds);
 }
@@ -333,6 +355,7 @@ const struct catalogue *catalogue_read(const char *const *folders, struct arena 
 	struct vec errors = { 0 };
 	for (; *folders != NULL; folders++) {
 		struct error err;
+		catalogue->site_directory = arena_strdup(arena, *folders);
 		if (access(*folders, F_OK) != 0)
 			continue;
 		const char *const *paths = folder_files(*folders, ENDING, arena, &err);
@@ -504,6 +527,22 @@ bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_sa
 		memset(found->parts, 0, sizeof(found->parts));
 	found->row = best == NULL ? catalogue_find_code(catalogue, said) : best->row;
 	return found->row != NULL;
+}
+
+const char *catalogue_text_of(const struct catalogue *catalogue, const struct catalogue_row *row,
+			      const char *message)
+{
+	const struct catalogue_said said = { .text = message, .len = strlen(message) };
+	struct windows_search search = { .index = catalogue->index->windows,
+					 .text = said.text,
+					 .len = said.len };
+	for (uint32_t at; windows_next(&search, &at);) {
+		const struct catalogue_text *text = &catalogue->index->texts[at];
+		struct catalogue_part parts[CATALOGUE_PARTS_MAX];
+		if (text->row == row && catalogue_match(text->pattern, &said, parts))
+			return text->pattern;
+	}
+	return NULL;
 }
 
 static const char *const *shared_folders;

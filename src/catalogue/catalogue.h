@@ -16,10 +16,14 @@ struct arena;
 
 #define CATALOGUE_PARTS_MAX 8
 
+/* A file that is not a catalog at all has a mistake on every line. */
+#define CATALOGUE_MISTAKES_MAX 100
+
 struct catalogue {
 	const struct catalogue_row *rows;
 	size_t count;
 	struct catalogue_texts errors; /* "FILE:LINE: MISTAKE": these rows are left out */
+	const char *site_directory; /* NULL: there are no directories */
 	const struct catalogue_index *index;
 };
 
@@ -56,6 +60,10 @@ struct catalogue_found {
  * the longest text. False if there is none. */
 bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
 		    struct catalogue_found *found);
+
+/* Returns the text of this row that matches a message, whoever sent it; NULL if there is none. */
+const char *catalogue_text_of(const struct catalogue *catalogue, const struct catalogue_row *row,
+			      const char *message);
 
 /* The folders of this program for catalogue_read(): its own, which is next to it where it was built, and the site's. */
 const char *const *catalogue_folders(struct arena *arena);

@@ -26,6 +26,34 @@ struct catalogue_texts {
 	size_t count;
 };
 
+enum catalogue_field {
+	ROW_AGENT,
+	ROW_PROGRAM,
+	ROW_OPERATION,
+	ROW_CODE,
+	ROW_TEXT,
+	ROW_KIND,
+	ROW_PARAMETER,
+	ROW_MEANS,
+	ROW_EXPLAINS,
+	ROW_LASTS,
+	ROW_LOOK,
+	ROW_CHANGE,
+	ROW_ADVICE,
+	ROW_EXAMPLE,
+	ROW_FIELD_COUNT
+};
+
+/* A line of a row as it was written, so that a mistake can be reported at its place. */
+struct catalogue_line {
+	enum catalogue_field field;
+	unsigned number;
+	const char *value;
+};
+
+/* Further steps are dropped: each row has a copy of its kind's steps. */
+#define CATALOGUE_STEPS_MAX 32
+
 /* A message, or a kind of messages. A row without a meaning or steps has those of its kind. */
 struct catalogue_row {
 	const char *agent; /* resource agents: "IPaddr2 ocf:linbit:drbd systemd:*"; NULL: any */
@@ -42,6 +70,10 @@ struct catalogue_row {
 	const struct catalogue_step *steps;
 	size_t step_count;
 	struct catalogue_texts examples;
+	const struct catalogue_line *lines;
+	size_t line_count;
+	const char *path;
 	const char *origin; /* "FILE:LINE" */
+	bool is_left_out; /* its kind is unknown */
 	bool is_sites; /* a site has added it */
 };

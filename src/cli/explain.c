@@ -23,6 +23,7 @@
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/row.h"
+#include "cli/catalogue_mistakes.h"
 #include "config/settings.h"
 #include "files/decode.h"
 #include "report/report.h"
@@ -38,8 +39,9 @@
 /* Maximum scratch memory for lines before it is freed. */
 #define SCRATCH_MAX_BYTES (1 << 20)
 
-/* Maximum number of different items: a hostile log could contain any number. */
-#define ITEMS_MAX 1000
+/* Maximum number and size of different items: a hostile log could contain any number. */
+#define ITEMS_MAX       1000
+#define ITEMS_MAX_BYTES (32 << 20)
 
 /* Lines with the same meaning. */
 struct item {
@@ -60,22 +62,36 @@ struct explain {
 	size_t lines;
 	size_t explained;
 	size_t harmless; /* lines that only look like trouble */
-	size_t left_out; /* lines beyond ITEMS_MAX */
+	size_t left_out; /* lines beyond the limits for items */
 	struct sheet sheet;
 };
+
+/* What distinguishes lines of the same row: the meaning, or else the first step. NULL if the line yields neither. */
+static const char *explain_gist(const struct log_meaning *meaning, struct arena *arena)
+{
+	if (meaning->means != NULL)
+		return meaning->means;
+	size_t count;
+	const struct catalogue_step *steps = log_meaning_steps(meaning, arena, &count);
+	return count == 0 ? NULL : steps[0].words;
+}
 
 static void explain_add(struct explain *explain, const char *line, size_t len,
 			const struct log_meaning *meaning)
 {
-	const char *key =
-		arena_printf(explain->scratch, "%s %s", meaning->row->origin, meaning->means);
+	const char *gist = explain_gist(meaning, explain->scratch);
+	if (gist == NULL)
+		return;
+	explain->explained += !meaning->is_harmless;
+	explain->harmless += meaning->is_harmless;
+	const char *key = arena_printf(explain->scratch, "%s %s", meaning->row->origin, gist);
 	struct item *items = explain->items.items;
 	size_t at = map_get(&explain->known, key);
 	if (items != NULL && at != MAP_NONE) {
 		items[at].count++;
 		return;
 	}
-	if (explain->items.count == ITEMS_MAX) {
+	if (explain->items.count == ITEMS_MAX || arena_size(explain->arena) > ITEMS_MAX_BYTES) {
 		explain->left_out++;
 		return;
 	}
@@ -91,12 +107,11 @@ static void explain_add(struct explain *explain, const char *line, size_t len,
 static void explain_line(struct explain *explain, const char *line, size_t len)
 {
 	struct log_meaning meaning;
-	explain->lines += len > 0;
-	if (!log_meaning_find(catalogue_shared(), line, len, explain->scratch, &meaning))
+	if (len == 0)
 		return;
-	explain->explained += !meaning.is_harmless;
-	explain->harmless += meaning.is_harmless;
-	explain_add(explain, line, len, &meaning);
+	explain->lines++;
+	if (log_meaning_find(catalogue_shared(), line, len, explain->scratch, &meaning))
+		explain_add(explain, line, len, &meaning);
 	if (arena_size(explain->scratch) < SCRATCH_MAX_BYTES)
 		return;
 	arena_free(explain->scratch);
@@ -130,15 +145,25 @@ static void explain_print_steps(struct sheet *sheet, const struct item *item)
 	}
 }
 
-static void explain_print_item(struct sheet *sheet, const struct item *item)
+static void explain_print_meaning(struct sheet *sheet, const struct item *item)
 {
-	sheet_wrap(sheet, 4, item->line);
-	sheet_end(sheet);
+	if (item->meaning.means == NULL) {
+		if (item->count > 1)
+			sheet_line(sheet, 2, "(%zu such lines)", item->count);
+		return;
+	}
 	sheet_label(sheet, 2, "Means:", 10);
 	if (item->count > 1)
 		sheet_line(sheet, 10, "%s (%zu such lines)", item->meaning.means, item->count);
 	else
 		sheet_line(sheet, 10, "%s", item->meaning.means);
+}
+
+static void explain_print_item(struct sheet *sheet, const struct item *item)
+{
+	sheet_wrap(sheet, 4, item->line);
+	sheet_end(sheet);
+	explain_print_meaning(sheet, item);
 	explain_print_steps(sheet, item);
 	sheet_end(sheet);
 }
@@ -220,8 +245,9 @@ static void explain_print_sum(struct explain *explain)
 	if (explain->harmless > 0 && explain->lines > 1)
 		sheet_line(sheet, 0, "%zu others only look like trouble.", explain->harmless);
 	if (explain->left_out > 0)
-		sheet_line(sheet, 0, "%zu of them are left out: there are more than %d kinds.",
-			   explain->left_out, ITEMS_MAX);
+		sheet_line(sheet, 0,
+			   "%zu of them are left out: there are too many different messages.",
+			   explain->left_out);
 }
 
 int explain_run(const struct settings *settings)
@@ -244,10 +270,8 @@ int explain_run(const struct settings *settings)
 	/* A file that cannot be read has no lines, and only an error. */
 	if (ok || explain.lines > 0)
 		explain_print_sum(&explain);
-	/* The catalogue's errors: authors of rows test them with this command. */
-	const struct catalogue *catalogue = catalogue_shared();
-	for (size_t i = 0; i < catalogue->errors.count; i++)
-		fprintf(stderr, "holter: %s\n", catalogue->errors.items[i]);
+	/* Authors of rows test them with this command. */
+	catalogue_mistakes_print(catalogue_shared(), stderr);
 	int status =
 		ok && report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, EXIT_NOT_READ);
 	vec_done(&explain.items);

@@ -664,7 +664,7 @@ static bool log_clues_read_message(struct finder *f)
 	if (f->is_refused || program.len == 0 ||
 	    !log_meaning_find_split(catalogue_shared(), program, f->line->text, f->said->arena,
 				    &meaning) ||
-	    meaning.row->explains == NULL)
+	    meaning.row->explains == NULL || meaning.means == NULL)
 		return false;
 	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning.row->lasts_ms);
 	f->clue.node = text_or(reported_text(f->said, meaning.node), f->place->host);

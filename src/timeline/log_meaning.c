@@ -132,7 +132,7 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 		said.is_anyones = false;
 		is_found = catalogue_find(catalogue, &said, &found);
 	}
-	if (!is_found || found.row->means == NULL)
+	if (!is_found)
 		return false;
 	log_meaning_mask(&found, text, arena);
 	const struct catalogue_names names = { .found = &found, .find = log_meaning_no_name };
@@ -141,9 +141,10 @@ bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece 
 	out->node = catalogue_fill("{node}", &names, arena);
 	out->resource = log_meaning_resource(resource, &names, arena);
 	out->unit = catalogue_fill("{unit}", &names, arena);
-	out->means = catalogue_fill(found.row->means, &names, arena);
+	if (found.row->means != NULL)
+		out->means = catalogue_fill(found.row->means, &names, arena);
 	out->found = found;
-	return out->means != NULL;
+	return true;
 }
 
 bool log_meaning_find(const struct catalogue *catalogue, const char *line, size_t len,

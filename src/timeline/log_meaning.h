@@ -20,7 +20,8 @@ struct log_meaning {
 	const char *resource;
 	const char *unit; /* systemd unit, or NULL */
 	bool is_harmless; /* it only looks like trouble */
-	const char *means; /* a sentence without a full stop */
+	const char *
+		means; /* a sentence without a period; NULL: the row has none, or the line lacks a name in it */
 	struct catalogue_found found; /* the parts of the message */
 };
 

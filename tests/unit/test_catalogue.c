@@ -10,8 +10,10 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/fill.h"
+#include "catalogue/lint.h"
 #include "support/test.h"
 #include "wording/change.h"
 
@@ -294,15 +296,21 @@ static void test_mistakes(void **state)
 		const char *text;
 		const char *error; /* behind the path */
 	} cases[] = {
-		{ "text: one good row\ncolour: red\n", ":2: there is no field \"colour\"" },
+		{ "text: one good row\ncolour: red\n", ":2: unknown field \"colour\"" },
+		{ "text: one good row\nMeans: a\n",
+		  ":2: unknown field \"Means\"; did you mean means?" },
+		{ "text: one good row\nmeans: a\n  and b\n",
+		  ":3: lines cannot be indented or continued" },
+		{ "text: one good row\nmeans: K\xf6ln\n",
+		  ":2: the line has a control character or is not UTF-8" },
 		{ "# why\ntext: one good row\nmeans:\n", ":3: means has no value" },
 		{ "text: one good row\nmeans: a\nmeans: b\n", ":3: means is given twice" },
 		{ "\n\ntext: {} are {}\nmeans: a\n", ":3: the text \"{} are {}\" needs" },
 		{ "means: a\n", ":1: a row needs a text, or a kind" },
 		{ "text: one good row\n", ":1: a row needs a kind, a meaning or a step" },
-		{ "text: one good row\nkind: odd\n", ":1: the kind \"odd\" is described nowhere" },
-		{ "text: one good row\nmeans: \x1b[31m\n", ":2: the value has characters" },
-		{ "text: one good row\nlasts: long\n", ":2: \"long\" is no duration" },
+		{ "text: one good row\nkind: odd\n", ":2: unknown kind \"odd\"" },
+		{ "text: one good row\nmeans: \x1b[31m\n", ":2: the line has a control character" },
+		{ "text: one good row\nlasts: long\n", ":2: \"long\" is not a duration" },
 		{ "text\nmeans: a\n", ":1: expected \"FIELD: VALUE\"" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -319,12 +327,124 @@ static void test_mistakes(void **state)
 	}
 }
 
+static void test_all_mistakes_of_a_row(void **state)
+{
+	struct arena *arena = arena_new();
+	struct folders f;
+	const struct catalogue *c =
+		read_texts("", "txet: one good row\nmeans:\nlasts: x\n", &f, arena);
+	assert_int_equal(c->errors.count, 3);
+	assert_non_null(strstr(c->errors.items[2], ":3: "));
+	arena_free(arena);
+}
+
+static void test_long_rows_take_linear_memory(void **state)
+{
+	struct arena *arena = arena_new();
+	struct folders f;
+	struct bytes row = { 0 };
+	for (int i = 0; i < 20000; i++)
+		bytes_printf(&row, "text: own error %d.\nlook: ls /%d\n", i, i);
+	bytes_append_string(&row, "means: numbered\n");
+	const struct catalogue *c = read_texts("", row.data, &f, arena);
+	assert_string_equal(means(c, NULL, NULL, "own error 19999."), "numbered");
+	assert_int_equal(c->rows[0].step_count, CATALOGUE_STEPS_MAX);
+	assert_true(arena_size(arena) < 20 * row.len);
+	bytes_done(&row);
+	arena_free(arena);
+}
+
+static bool is_event(UNUSED const char *name)
+{
+	return false;
+}
+
+static bool check_change(const char *const *words, size_t count, struct error *err)
+{
+	return error_set(err, "%s", words[count - 1]);
+}
+
+static void assert_places(struct catalogue_texts mistakes, const char *path, int line_count)
+{
+	assert_true(mistakes.count <= CATALOGUE_MISTAKES_MAX);
+	for (size_t i = 0; i < mistakes.count; i++) {
+		assert_memory_equal(mistakes.items[i], path, strlen(path));
+		assert_in_range(atoi(mistakes.items[i] + strlen(path)), 1, line_count);
+		assert_true(text_is_clean(mistakes.items[i]));
+	}
+}
+
+/* Whatever a file contains, each mistake is clean text that names one of its lines. */
+static void test_random_files(void **state)
+{
+	static const struct lint_vocabulary vocabulary = { is_event, check_change };
+	static const char *const starts[] = {
+		"",        "",          "text: own words ", "text: own words ", "means: ",
+		"look: ",  "change: ",  "advice: ",         "example: ",        "kind: ",
+		"agent: ", "program: ", "code: ",           "explains: ",
+	};
+	static const char *const pieces[] = {
+		"{", "}", "{}", "{a}", "{node|x}", "\"",        " ",
+		"|", "*", "$",  " # ", "a",        "own words", "[",
+	};
+	unsigned seed = 61;
+	for (int round = 0; round < 300; round++) {
+		enum { LINES = 40 };
+		struct arena *arena = arena_new();
+		struct folders f;
+		struct bytes file = { 0 };
+		for (int line = 0; line < LINES; line++) {
+			const char *start = starts[(size_t)rand_r(&seed) % ARRAY_SIZE(starts)];
+			bytes_append_string(&file, start);
+			for (int n = *start == '\0' ? 0 : 1 + rand_r(&seed) % 4; n > 0; n--)
+				bytes_append_string(
+					&file, pieces[(size_t)rand_r(&seed) % ARRAY_SIZE(pieces)]);
+			bytes_append_string(&file, "\n");
+		}
+		const struct catalogue *c = read_texts("", file.data, &f, arena);
+		const char *path = arena_printf(arena, "%s/a.messages:", f.site);
+		assert_places(c->errors, path, LINES);
+		assert_places(catalogue_lint(c, &vocabulary, arena), path, LINES);
+		bytes_done(&file);
+		arena_free(arena);
+	}
+}
+
+/* The warnings about single rows are in tests/cli/test_messages.py; these are for the site's directory only. */
+static void test_site_warnings(void **state)
+{
+	static const struct lint_vocabulary vocabulary = { is_event, check_change };
+	static const char row[] = "text: one good row\nmeans: a\n\n";
+	struct arena *arena = arena_new();
+	struct folders f;
+	const struct catalogue *c =
+		read_texts(row, arena_printf(arena, "%s%s", row, row), &f, arena);
+	const char *misnamed = arena_printf(arena, "%s/a.conf", f.site);
+	const char *backup = arena_printf(arena, "%s/a.messages.rpmsave", f.site);
+	assert_int_equal(mkdir(f.path, 0700) | mkdir(f.site, 0700), 0);
+	assert_int_equal(symlink("/dev/null", misnamed) | symlink("/dev/null", backup), 0);
+	const struct catalogue_texts warnings = catalogue_lint(c, &vocabulary, arena);
+	assert_int_equal(unlink(misnamed) | unlink(backup), 0);
+	rmdir(f.site);
+	rmdir(f.path);
+	assert_int_equal(warnings.count, 2);
+	assert_non_null(strstr(warnings.items[0], "/a.conf: warning: ignored because"));
+	assert_non_null(strstr(warnings.items[1], "/site/a.messages:4: warning: the row at"));
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_examples), cmocka_unit_test(test_priority),
-		cmocka_unit_test(test_parts),    cmocka_unit_test(test_mistakes),
+		cmocka_unit_test(test_examples),
+		cmocka_unit_test(test_priority),
+		cmocka_unit_test(test_parts),
+		cmocka_unit_test(test_mistakes),
 		cmocka_unit_test(test_fill),
+		cmocka_unit_test(test_all_mistakes_of_a_row),
+		cmocka_unit_test(test_long_rows_take_linear_memory),
+		cmocka_unit_test(test_random_files),
+		cmocka_unit_test(test_site_warnings),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

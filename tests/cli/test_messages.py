@@ -1,0 +1,114 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""holter explain with a site's own rows: what doc/messages.md allows works, and each mistake is reported with its line."""
+
+import os
+import shutil
+import subprocess
+
+from cli_case import HOLTER, Case, main, run
+
+TEXT = "text: cannot reach the vault {vault}"
+LINE = "Dec 20 10:00:01 oak backup[1]: cannot reach the vault v1"
+GOOD = ["program: backup", TEXT, "means: {vault} is down"]
+
+# The last line of each row has the mistake.
+WARNINGS = [
+    ([*GOOD[:2], "means: {valut} is down"], "did you mean {vault}?"),
+    ([TEXT, "means: {server} is down"], "no text has the gap {server}"),
+    (["agent: backup", TEXT, "advice: restart {resorce}"], "did you mean {resource}?"),
+    ([*GOOD, "look: ping {node}"], "no text has the gap {node}"),
+    ([*GOOD[:2], "text: the vault is gone", GOOD[2]], "missing from some texts"),
+    ([*GOOD, "advice: start {vault"], "a { is not closed"),
+    (["means: down", "text: cannot reach the vault {Vault}"], "lowercase"),
+    (["means: down", "text: cannot reach the vault {vault"], "a gap is {} or {name}"),
+    (["means: down", "text: cannot reach the vault # since 2.1"], "a comment needs its own line"),
+    (["means: down", "text: cannot\u00a0reach the vault"], "no-break space"),
+    (["means: down", "text: cannot reach .* vault"], "not a regular expression"),
+    (["means: down", 'text: "cannot reach the vault"'], "the quotes are part of the text"),
+    (["means: down", f"text: {LINE}"], "without the time, host and program"),
+    (["means: down", "program: backup", "text: backup[1]: cannot reach"], "without the time, host and program"),
+    (["means: down", "text: cannot reach {a}{b}"], "two gaps need text"),
+    (["means: down", "text: cannot reach" + " {}" * 8 + " {last}"], "only the first 8 gaps"),
+    ([*GOOD, "example: can not reach the vault v1"], "no text of this row matches"),
+    ([*GOOD[1:], "program: backup # ours"], "a comment needs its own line"),
+    ([*GOOD[1:], "program: backup, restore"], "with spaces only"),
+    ([*GOOD[1:], "program: *-backup"], "only works at the end"),
+    ([*GOOD[1:], "program: backup[1]:"], "without a PID"),
+    ([*GOOD[1:], "agent: ocf::heartbeat:backup"], "single colons"),
+    ([*GOOD[1:], "agent: backup", "operation: moniter"], 'unknown operation "moniter"'),
+    ([*GOOD[1:], "agent: backup", "code: OCF_ERR_GENERIC"], "not an exit code"),
+    ([*GOOD, "code: 5"], "only apply to a row with an agent"),
+    ([*GOOD, "explains: failure node-gone"], 'unknown event "node-gone"'),
+    ([TEXT, "advice: wait", "explains: failure"], "needs the field means"),
+    ([*GOOD, "lasts: 1min"], "needs the field explains"),
+    (["kind: own", "program: backup"], "this row has no text"),
+    ([*GOOD, "look: ps ax | grep backup"], "so | is passed on literally"),
+    ([*GOOD, "look: ls $HOME"], "so $ is passed on literally"),
+    ([*GOOD, "look: grep 'a b' /etc/backup"], "only double quotes group words"),
+    ([*GOOD, 'look: grep "a b /etc/backup'], "a double quote is not closed"),
+    ([*GOOD, "change: claenup {vault}"], "cleanup"),
+    ([*GOOD, "change: holter do cleanup {vault}"], 'without "holter do"'),
+    ([*GOOD, "change: standby"], "NODE is missing"),
+    ([*GOOD, "change: standby a b c d e"], "unexpected argument"),
+    ([*GOOD, *["advice: wait"] * 33], "only the first 32 steps"),
+]
+
+
+class Messages(Case):
+    def explain(self, rows, *lines):
+        """A program that is not installed reads the directory next to it."""
+        program = os.path.join(self.folder.name, "holter")
+        if not os.path.exists(program):
+            shutil.copy(HOLTER, program)
+            os.mkdir(os.path.join(self.folder.name, "messages"))
+        self.write("messages/site.messages", "".join("\n".join(row) + "\n\n" for row in rows))
+        done = subprocess.run([program, "explain"], input="\n".join(lines), capture_output=True, text=True, timeout=60, check=True)
+        return done.stdout, done.stderr.splitlines()
+
+    def test_the_shipped_rows_have_no_mistakes(self):
+        self.assertEqual(run("explain", "/dev/null").stderr, "")
+
+    def test_each_warning_names_its_line(self):
+        _, warnings = self.explain([row for row, _ in WARNINGS])
+        self.assertEqual(len(warnings), len(WARNINGS), "\n".join(warnings))
+        end = 0
+        for (row, expected), warning in zip(WARNINGS, warnings):
+            end += len(row) + 1
+            with self.subTest(row[-1]):
+                self.assertIn(f"/site.messages:{end - 1}: warning: ", warning)
+                self.assertIn(expected, warning)
+
+    def test_a_row_with_a_warning_stays_in_effect(self):
+        output, warnings = self.explain([[*GOOD, "explains: node-gone"]], LINE)
+        self.assertIn("v1 is down", output)
+        self.assertEqual(len(warnings), 1)
+
+    def test_a_step_is_enough(self):
+        for step, shown in (("advice: unlock {vault}", "unlock v1"), ("look: ping {vault}", "ping v1"), ("change: start {vault}", "holter do start v1")):
+            with self.subTest(step):
+                output, warnings = self.explain([[*GOOD[:2], step]], LINE)
+                self.assertIn(shown, output)
+                self.assertNotIn("Means", output)
+                self.assertEqual(warnings, [])
+
+    def test_odd_but_valid_rows_get_no_warning(self):
+        rows = [["text: pattern .* in {Braces} # 3", "example: a pattern .* in {Braces} # 3", "means: odd"],
+                [*GOOD, 'look: grep -E "a|b$" {file|/etc/backup}', "change: move {vault} --lifetime=1h", "change: set-parameter {vault} port"],
+                ["agent: backup", TEXT, "means: {resource} cannot use {device}", "look: ls {config}"]]
+        self.assertEqual(self.explain(rows)[1], [])
+
+    def test_a_file_of_another_kind_does_not_flood_the_terminal(self):
+        errors = self.explain([["no catalog"] * 1000])[1]
+        self.assertEqual((len(errors), errors[-1]), (101, "holter: only the first 100 errors are shown"))
+
+    def test_long_explanations_are_limited_by_size(self):
+        lines = [f"{LINE}{n}{'x' * 60000}" for n in range(30)]
+        output, _ = self.explain([[*GOOD[:2], "means: " + "{vault} " * 20]], *lines)
+        self.assertIn("30 of 30 lines", output)
+        self.assertRegex(output, r"\d+ of them are left out")
+
+
+if __name__ == "__main__":
+    main()
