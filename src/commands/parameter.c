@@ -12,7 +12,7 @@
 #include "commands/list.h"
 #include "commands/lookup.h"
 #include "commands/settings.h"
-#include "model/cib_meta.h"
+#include "model/cib_option.h"
 
 /* The setting that a command is about. */
 struct parameter {
@@ -45,7 +45,7 @@ static bool parameter_is_listed(const struct agent_parameters *agent, const char
  * environment variables, so their names have no hyphen. */
 static bool parameter_is_ambiguous(const struct cib_resource *r, const char *name)
 {
-	return r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_meta_is_known(name) &&
+	return r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_option_is_meta(name) &&
 	       strchr(name, '-') == NULL;
 }
 
@@ -54,7 +54,7 @@ static bool parameter_sets_meta(const struct command_input *input, const struct 
 				const char *name)
 {
 	if (!parameter_is_ambiguous(r, name))
-		return cib_meta_is_known(name);
+		return cib_option_is_meta(name);
 	const struct agent_parameters *agent = parameter_agent(input, r);
 	if (agent == NULL)
 		return false;
@@ -66,7 +66,7 @@ static bool parameter_sets_meta(const struct command_input *input, const struct 
 /* An instance attribute is deleted first, so that a misplaced one can be removed. */
 static bool parameter_deletes_meta(const struct cib_resource *r, const char *name)
 {
-	return cib_meta_is_known(name) && cib_own_value(&r->parameters, name) == NULL;
+	return cib_option_is_meta(name) && cib_own_value(&r->parameters, name) == NULL;
 }
 
 /* The resource that a meta attribute belongs on: the named one, or its clone for a clone option. NULL with `err`. */
@@ -140,7 +140,7 @@ static bool parameter_check_effect(const struct command_input *input, const stru
 {
 	const char *value = input->values[2];
 	if (p->is_meta) {
-		const char *expected = cib_meta_check_value(p->name, value);
+		const char *expected = cib_option_check_meta(p->name, value);
 		return expected == NULL ||
 		       error_set(err, "%s must be %s, not '%s'", p->name, expected, value);
 	}
@@ -150,7 +150,7 @@ static bool parameter_check_effect(const struct command_input *input, const stru
 		return true;
 	const char *nearest = text_nearest(p->name, agent->names);
 	if (nearest == NULL)
-		nearest = text_nearest(p->name, cib_meta_names);
+		nearest = text_nearest(p->name, cib_option_metas);
 	if (nearest == NULL)
 		return error_set(err, "%s has no parameter %s (--force sets it anyway)",
 				 agent->agent, p->name);

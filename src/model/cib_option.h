@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads cluster options by their current names. Pacemaker 3.0.2 renamed some. It still reads the earlier names, but if both are
+/* Knows the names of meta attributes, and reads cluster options by their current names. Pacemaker 3.0.2 renamed some. It still reads the earlier names, but if both are
  * set, only the new one counts; before 3.0.2 only the earlier ones do. Source: lib/common/options.c of Pacemaker 3.0.2. */
 
 #pragma once
@@ -32,3 +32,11 @@ const char *cib_option_value(const struct cib *cib, const char *name);
 
 /* The name by which a cluster's Pacemaker reads the option, for commands that set it. */
 const char *cib_option_name(const struct cluster *cluster, const char *name);
+
+/* The meta attributes that Pacemaker reads from a resource. Ends with NULL. */
+extern const char *const cib_option_metas[];
+
+bool cib_option_is_meta(const char *name);
+
+/* If Pacemaker would ignore this value, returns what it expects instead ("true or false"); else NULL. */
+const char *cib_option_check_meta(const char *name, const char *value);

@@ -11,7 +11,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
-#include "model/cib_meta.h"
+#include "model/cib_option.h"
 #include "review/list.h"
 
 static const char *const options[] = { "batch-limit",
@@ -130,7 +130,7 @@ void check_option_misspelt(struct review *review)
 	const struct cib_pairs *pairs = &review->cib->properties;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
-		bool is_meta = names_is_among(pair->name, cib_meta_names);
+		bool is_meta = names_is_among(pair->name, cib_option_metas);
 		const char *meant = names_is_among(pair->name, options) ? NULL
 				    : is_meta                           ? pair->name
 					      : review_nearest_name(pair->name, options);
@@ -156,9 +156,9 @@ static void names_check_metas(struct review *review, const char *id, const struc
 {
 	for (size_t n = 0; n < pairs->count; n++) {
 		const struct cib_pair *pair = &pairs->items[n];
-		if (pair->from != NULL || names_is_among(pair->name, cib_meta_names))
+		if (pair->from != NULL || names_is_among(pair->name, cib_option_metas))
 			continue;
-		const char *meant = review_nearest_name(pair->name, cib_meta_names);
+		const char *meant = review_nearest_name(pair->name, cib_option_metas);
 		bool is_option = meant == NULL && names_is_among(pair->name, options);
 		if (meant == NULL && !is_option)
 			continue;
@@ -241,7 +241,7 @@ static void names_check_place(struct review *review, const struct cib_resource *
 			      const struct cib_pair *pair, const char *known)
 {
 	/* If the agent is not known, only a name with a dash is surely none of its parameters. */
-	if (!names_is_among(pair->name, cib_meta_names) ||
+	if (!names_is_among(pair->name, cib_option_metas) ||
 	    (known == NULL ? strchr(pair->name, '-') == NULL
 			   : names_has_parameter(known, pair->name)))
 		return;
@@ -281,7 +281,7 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 			     const struct cib_pair *pair, const char *known)
 {
 	if (known == NULL || names_has_parameter(known, pair->name) ||
-	    names_is_among(pair->name, cib_meta_names) ||
+	    names_is_among(pair->name, cib_option_metas) ||
 	    text_has_prefix_of("CRM_meta|OCF_|trace_|$", pair->name))
 		return;
 	const char *meant = names_nearest_parameter(review, r, known, pair->name);

@@ -121,7 +121,7 @@ class Undo(Screen):
     def test_an_action_is_stopped_behind_the_tool_that_is_at_work(self):
         self.balancer.sessions = 0
         self.put("bin/crm_attribute", TOOL + """[ -n "$CIB_file" ] || { : >"$LAB/at-work"; while [ ! -e "$LAB/go" ]; do sleep 0.1; done; }
-: >"$LAB/standby"
+[ -n "$CIB_file" ] || : >"$LAB/standby"
 """, 0o755)
         terminal = self.open()
         self.press(terminal, b":evacuate n1\r", b"Type the name")
