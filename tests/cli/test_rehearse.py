@@ -70,7 +70,7 @@ class Rehearsal(Rehearsing):
 
     def test_a_parameter_that_the_agent_does_not_list_needs_force(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b":set-parameter mail stat x\r", b"did you mean state?", b"Close")
+        self.press(terminal, b":set-parameter mail stat x\r", b"has no parameter stat;", b"state?", b"Close")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b":set-parameter mail stat x --force\r", b"stat of mail becomes x", b"Type the name")
 
