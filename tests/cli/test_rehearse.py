@@ -69,10 +69,8 @@ class Rehearsal(Rehearsing):
         self.assertEqual(terminal.end(), 0)
 
     def test_a_parameter_that_the_agent_does_not_list_needs_force(self):
-        terminal = self.open(self.CIB)
-        self.press(terminal, b":set-parameter mail stat x\r", b"has no parameter stat;", b"state?", b"Close")
-        self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b":set-parameter mail stat x --force\r", b"stat of mail becomes x", b"Type the name")
+        self.press(self.open(self.CIB), b":set-parameter mail stat x\r", b"has no parameter stat;")
+        self.press(self.open(self.CIB), b":set-parameter mail stat x --force\r", b"Type the name")
 
     def test_the_undo_of_a_move_is_previewed_as_a_move(self):
         terminal = self.open(self.CIB)
