@@ -171,21 +171,21 @@ char *clock_duration(int64_t ms, char *out, size_t size)
 {
 	long long s = ms / 1000;
 	if (ms != 0 && ms < 1000)
-		snprintf(out, size, "%lld ms", (long long)ms);
+		snprintf(out, size, "%lldms", (long long)ms);
 	else if (s < 60)
-		snprintf(out, size, "%lld s", s);
+		snprintf(out, size, "%llds", s);
 	else if (s < 3600 && s % 60 == 0)
-		snprintf(out, size, "%lld min", s / 60);
+		snprintf(out, size, "%lldm", s / 60);
 	else if (s < 3600)
-		snprintf(out, size, "%lld min %lld s", s / 60, s % 60);
+		snprintf(out, size, "%lldm %llds", s / 60, s % 60);
 	else if (s < 86400 && s / 60 % 60 == 0)
-		snprintf(out, size, "%lld h", s / 3600);
+		snprintf(out, size, "%lldh", s / 3600);
 	else if (s < 86400)
-		snprintf(out, size, "%lld h %lld min", s / 3600, s / 60 % 60);
+		snprintf(out, size, "%lldh %lldm", s / 3600, s / 60 % 60);
 	else if (s / 3600 % 24 == 0)
-		snprintf(out, size, "%lld d", s / 86400);
+		snprintf(out, size, "%lldd", s / 86400);
 	else
-		snprintf(out, size, "%lld d %lld h", s / 86400, s / 3600 % 24);
+		snprintf(out, size, "%lldd %lldh", s / 86400, s / 3600 % 24);
 	return out;
 }
 

@@ -81,8 +81,7 @@ char *clock_ctime(int64_t wall_ms, char *out, size_t size);
 /* Seconds that somebody else counted, as milliseconds; -1 where they are negative, which is "not told", or too many. */
 int64_t clock_span_ms(int64_t seconds);
 
-/* Writes a short age or duration with one or two units: "85 ms", "4 s", "3 min 20 s", "2 h 5 min",
- * "6 d 3 h". */
+/* Writes a short age or duration with one or two units: "85ms", "4s", "3m 20s", "2h 5m", "6d 3h". */
 char *clock_duration(int64_t ms, char *out, size_t size);
 
 /* How long ago something happened: each second at first, from 20 seconds on in steps of ten, then whole minutes, so that a

@@ -3,6 +3,7 @@
 
 #include "ui/page.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,14 +88,15 @@ void page_drop(struct page *page, size_t from)
 		page->count = from;
 }
 
-/* Whether the blank at `at` parts a number from its unit of time: "13 s". */
-static bool page_is_before_unit(const char *text, size_t at)
+/* Whether the blank at `at` separates the two parts of a duration: "2m 7s". */
+static bool page_is_inside_duration(const char *text, size_t at)
 {
-	const char *unit = text + at + 1;
-	size_t len = strcspn(unit, " ,;:.)");
-	bool is_unit = (len == 1 && strchr("shd", *unit) != NULL) ||
-		       (len == 3 && text_has_prefix(unit, "min"));
-	return is_unit && at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9';
+	if (at < 2 || strchr("dhm", text[at - 1]) == NULL || !isdigit((unsigned char)text[at - 2]))
+		return false;
+	const char *rest = text + at + 1;
+	size_t digits = strspn(rest, "0123456789");
+	return digits > 0 && strcspn(rest, " ,;:.)") == digits + 1 &&
+	       strchr("hms", rest[digits]) != NULL;
 }
 
 /* Bytes of the text that go on one line: up to a blank where there is one; at least one character. */
@@ -106,7 +108,7 @@ static size_t line_bytes(const char *text, int room)
 	uint32_t code;
 	for (size_t n; (n = text_next(text + len, &code)) > 0; len += n) {
 		width += text_code_width(code);
-		if (code == ' ' && (blank == 0 || !page_is_before_unit(text, len)))
+		if (code == ' ' && (blank == 0 || !page_is_inside_duration(text, len)))
 			blank = len;
 		if (width > room && len > 0)
 			return blank > 0 ? blank : len;
