@@ -31,21 +31,21 @@ static void certificates_check_end(struct review *review, const struct machine *
 	if (left_ms >= soon_ms)
 		return;
 	const char *file = certificate->file;
-	const char *ends = left_ms < 0 ? "has ended" : "ends today";
+	const char *ends = left_ms < 0 ? "has expired" : "expires today";
 	if (left_ms >= CLOCK_DAY_MS)
-		ends = review_text(review, "ends in %lld day%s",
+		ends = review_text(review, "expires in %lld day%s",
 				   (long long)(left_ms / CLOCK_DAY_MS),
 				   left_ms < 2 * CLOCK_DAY_MS ? "" : "s");
-	struct finding *finding = review_add(review, file, "the certificate %s %s", file, ends);
+	struct finding *finding = review_add(review, file, "certificate %s %s", file, ends);
 	finding->severity = left_ms < soon_ms / 3 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 	finding->evidence = review_text(
-		review, "%s on %s: it is valid until %s%s%s", text_or(certificate->user, "HAProxy"),
+		review, "%s on %s: valid until %s%s%s", text_or(certificate->user, "HAProxy"),
 		review_machine_name(machine), certificates_day(review, certificate->until_ms),
 		certificate->subject == NULL ? "" : ", for ", text_or(certificate->subject, ""));
 	finding->remedy =
 		certificate->user == NULL
-			? "renew it on all balancers, then reload HAProxy"
-			: review_text(review, "renew the certificate of %s", certificate->user);
+			? "renew it on all load balancers, then reload HAProxy"
+			: review_text(review, "renew the %s certificate", certificate->user);
 }
 
 void check_certificate_ends(struct review *review)
@@ -92,16 +92,17 @@ void check_certificates_differ(struct review *review)
 				at == MAP_NONE ? NULL : &machines[0]->certificates[at];
 			if (first == NULL || !certificates_differ(first, one))
 				continue;
-			struct finding *finding = review_add(
-				review, one->file, "%s and %s have different certificates %s",
-				review_machine_name(machines[0]), review_machine_name(machines[i]),
-				one->file);
-			finding->evidence = review_text(
-				review, "haproxy: one is valid until %s, the other one until %s",
-				certificates_day(review, first->until_ms),
-				certificates_day(review, one->until_ms));
+			struct finding *finding =
+				review_add(review, one->file,
+					   "%s and %s have different versions of certificate %s",
+					   review_machine_name(machines[0]),
+					   review_machine_name(machines[i]), one->file);
+			finding->evidence =
+				review_text(review, "haproxy: one expires on %s, the other on %s",
+					    certificates_day(review, first->until_ms),
+					    certificates_day(review, one->until_ms));
 			finding->remedy =
-				"copy the right file to all balancers, then reload HAProxy";
+				"copy the correct file to all load balancers, then reload HAProxy";
 		}
 	}
 	map_done(&files);

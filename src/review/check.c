@@ -72,10 +72,10 @@ const char *review_names(struct review *review, const char *const *names, size_t
 const char *review_time(struct review *review, int64_t ms)
 {
 	if (ms >= 120000 && ms % 60000 == 0)
-		return review_text(review, "%lld min", (long long)ms / 60000);
+		return review_text(review, "%lldm", (long long)ms / 60000);
 	if (ms % 1000 == 0 || ms >= 100000)
-		return review_text(review, "%lld s", (long long)ms / 1000);
-	return review_text(review, "%.1f s", (double)ms / 1000);
+		return review_text(review, "%llds", (long long)ms / 1000);
+	return review_text(review, "%.1fs", (double)ms / 1000);
 }
 
 const struct machine **review_machines(struct review *review, enum machine_text what, size_t *count)

@@ -32,13 +32,13 @@ void check_not_interleaved(struct review *review)
 			continue;
 		reported = then;
 		struct finding *finding =
-			review_add(review, then->id, "%s starts after %s, and is not interleaved",
+			review_add(review, then->id, "%s starts after %s but is not interleaved",
 				   then->id, first->id);
-		finding->evidence =
-			review_text(review, "cib: the order %s; interleave of %s is not true",
-				    review_id(bond->constraint->id), then->id);
+		finding->evidence = review_text(
+			review, "cib: order constraint %s; interleave is not true for %s",
+			review_id(bond->constraint->id), then->id);
 		finding->effect = review_text(
-			review, "if one node leaves or returns, %s restarts on all nodes",
+			review, "if one node leaves or rejoins, %s restarts on all nodes",
 			then->id);
 		finding->command = mend_meta(review, then->id, "interleave", "true");
 	}
@@ -57,10 +57,10 @@ void check_notify_missing(struct review *review)
 		    value_true(cib_value(&r->parameters, "ignore_missing_notifications")))
 			continue;
 		const char *clone = around->id;
-		struct finding *finding = review_add(
-			review, clone, "%s does not tell its instances about one another", clone);
+		struct finding *finding =
+			review_add(review, clone, "clone notifications are disabled for %s", clone);
 		finding->evidence = review_text(
-			review, "cib: notify is not true, and the agent %s needs it", r->type);
+			review, "cib: notify is not true, but the %s agent requires it", r->type);
 		finding->command = mend_meta(review, clone, "notify", "true");
 	}
 }
@@ -78,8 +78,8 @@ void check_galera_one_promoted(struct review *review)
 		if (most != NULL && strcmp(most, "1") != 0)
 			continue;
 		struct finding *finding = review_add(
-			review, clone->id, "only one node may run the database of %s", clone->id);
-		finding->evidence = most == NULL ? "cib: promoted-max is not set, so it is 1"
+			review, clone->id, "%s can be promoted on only one node", clone->id);
+		finding->evidence = most == NULL ? "cib: promoted-max is not set and defaults to 1"
 						 : "cib: promoted-max=1";
 		finding->command = mend_meta(review, clone->id, "promoted-max",
 					     review_text(review, "%zu", review->member_count));
@@ -120,9 +120,9 @@ void check_order_before_promotion(struct review *review)
 		    (bond->first_role != NULL && strcasecmp(bond->first_role, "start") != 0))
 			continue;
 		const char *id = bond->constraint->id;
-		struct finding *finding = review_add(
-			review, id, "%s waits for the start of %s, not for its promotion",
-			mount->id, drbd->id);
+		struct finding *finding =
+			review_add(review, id, "%s waits for %s to start, not to be promoted",
+				   mount->id, drbd->id);
 		finding->evidence =
 			review_text(review, "cib: first-action of %s is %s", review_id(id),
 				    text_or(bond->first_role, "not set"));
@@ -132,7 +132,7 @@ void check_order_before_promotion(struct review *review)
 				mend_attribute(review, "rsc_order", id, "first-action", "promote"),
 				mend_attribute(review, "rsc_order", id, "then-action", "start"));
 		if (finding->command == NULL)
-			finding->remedy = "set action=promote on the set of the device";
+			finding->remedy = "set action=promote on the device's resource set";
 	}
 }
 
@@ -142,16 +142,18 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 						const struct cib_resource *drbd, const char *role)
 {
 	const struct cib_constraint *c = bond->constraint;
-	struct finding *finding = review_add(review, c->id, "%s may run where %s is not promoted",
-					     mount->id, drbd->id);
+	struct finding *finding =
+		review_add(review, c->id, "%s can run on a node where %s is not promoted",
+			   mount->id, drbd->id);
 	finding->evidence = review_text(review, "cib: %s of %s is not %s", role, review_id(c->id),
 					mend_promoted(review));
 	if (c->set_count == 0)
 		finding->command = mend_attribute(review, "rsc_colocation", c->id, role,
 						  mend_promoted(review));
 	if (finding->command == NULL)
-		finding->remedy = review_text(review, "set role=%s on the set of %s",
-					      mend_promoted(review), drbd->id);
+		finding->remedy =
+			review_text(review, "set role=%s on the resource set that contains %s",
+				    mend_promoted(review), drbd->id);
 	return finding;
 }
 
@@ -201,10 +203,10 @@ static void clones_check_addresses(struct review *review)
 			clones_report_unpromoted(review, bond, address, primary, "with-rsc-role");
 		is_led_to[bond->then] = true;
 		finding->severity = SEVERITY_WARNING;
-		finding->evidence = review_text(
-			review, "cib: no address has the role %s in its colocation with %s",
-			mend_promoted(review), review_resource(review, bond->then)->id);
-		finding->effect = "clients reach an instance that refuses their changes";
+		finding->evidence =
+			review_text(review, "cib: no VIP is colocated with the %s role of %s",
+				    mend_promoted(review), review_resource(review, bond->then)->id);
+		finding->effect = "clients reach an instance that rejects writes";
 	}
 }
 
@@ -272,8 +274,8 @@ static void clones_check_ers(struct review *review, uint32_t ers)
 		const char *with = mend_escape(review, review_top(review, r)->id);
 		const char *id = mend_escape(review, review_top(review, copy)->id);
 		struct finding *finding = review_add(
-			review, copy->id, "%s may run on the node of %s", copy->id, r->id);
-		finding->evidence = "cib: no colocation keeps them apart";
+			review, copy->id, "%s can run on the same node as %s", copy->id, r->id);
+		finding->evidence = "cib: no colocation constraint keeps them apart";
 		const char *xml = arena_printf(
 			review->arena,
 			"<rsc_colocation id=\"apart-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "

@@ -62,7 +62,7 @@ void check_constraints_contradict(struct review *review)
 			continue;
 		struct finding *finding = review_add(
 			review, forbidden->constraint->id,
-			"%s forbids what %s demands: %s and %s on one node",
+			"%s contradicts %s on whether %s and %s share a node",
 			review_id(forbidden->constraint->id), review_id(must->constraint->id),
 			review_resource(review, must->first)->id,
 			review_resource(review, must->then)->id);
@@ -110,10 +110,10 @@ static void constraints_report_circle(struct review *review, const struct walk *
 		names[count++] = review_resource(review, path[i]->first)->id;
 	names[count++] = review_resource(review, last->first)->id;
 	struct finding *finding =
-		review_add(review, last->constraint->id, "%s wait for one another",
+		review_add(review, last->constraint->id, "%s are in an ordering loop",
 			   review_names(review, names, count));
 	finding->evidence =
-		review_text(review, "cib: the order %s closes a circle of %zu orders",
+		review_text(review, "cib: %s closes a loop of %zu order constraints",
 			    review_id(last->constraint->id), walk->path.count - begin + 1);
 	finding->command = mend_delete(review, "rsc_order", last->constraint->id);
 }
@@ -255,8 +255,8 @@ static void constraints_check_pair(struct review *review, const struct bond *bon
 	const char *after = mend_escape(review, review_top(review, user)->id);
 	bool promote = review_is_promotable(review, storage);
 	struct finding *finding = review_add(
-		review, user->id, "no order says that %s starts before %s", storage->id, user->id);
-	finding->evidence = review_text(review, "cib: %s keeps them on one node",
+		review, user->id, "no order constraint starts %s before %s", storage->id, user->id);
+	finding->evidence = review_text(review, "cib: %s keeps them on the same node",
 					review_id(bond->constraint->id));
 	const char *xml = arena_printf(
 		review->arena, "<rsc_order id=\"order-%s-%s\" first=\"%s\" %sthen=\"%s\"/>", before,
@@ -358,14 +358,15 @@ void check_address_stops_first(struct review *review)
 				     "kind=\"Optional\" symmetrical=\"false\"/>",
 				     first, then, first, then);
 		struct finding *finding =
-			review_add(review, address->id, "%s may stop before %s is demoted",
+			review_add(review, address->id, "%s can stop before %s is demoted",
 				   address->id, database->id);
-		finding->evidence = "cib: no order has first-action=demote and then-action=stop";
+		finding->evidence =
+			"cib: no order constraint has first-action=demote and then-action=stop";
 		finding->command = mend_add_constraint(review, xml);
 		if (start == NULL || start->constraint->symmetrical == TRI_FALSE)
 			continue;
 		const char *id = start->constraint->id;
-		finding->evidence = review_text(review, "cib: the order %s, which is symmetrical",
+		finding->evidence = review_text(review, "cib: order constraint %s is symmetrical",
 						review_id(id));
 		finding->command = mend_both(
 			review, mend_attribute(review, "rsc_order", id, "symmetrical", "false"),
@@ -411,10 +412,11 @@ void check_ordered_but_apart(struct review *review)
 		const char *with = mend_escape(review, review_top(review, storage)->id);
 		const char *id = mend_escape(review, review_top(review, user)->id);
 		struct finding *finding = review_add(
-			review, user->id, "%s starts after %s, but may run on another node",
+			review, user->id, "%s starts after %s but can run on a different node",
 			user->id, storage->id);
-		finding->evidence = review_text(review, "cib: the order %s, and no colocation",
-						review_id(bond->constraint->id));
+		finding->evidence =
+			review_text(review, "cib: order constraint %s has no matching colocation",
+				    review_id(bond->constraint->id));
 		const char *xml =
 			arena_printf(review->arena,
 				     "<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
@@ -433,10 +435,11 @@ void check_colocation_no_effect(struct review *review)
 		if (bond->score != 0 || bond->constraint == last)
 			continue;
 		last = bond->constraint;
-		struct finding *finding = review_add(
-			review, last->id, "the colocation %s has no effect", review_id(last->id));
+		struct finding *finding =
+			review_add(review, last->id, "colocation constraint %s has no effect",
+				   review_id(last->id));
 		finding->evidence = review_text(
-			review, "cib: %s%s; it is for %s and %s",
+			review, "cib: %s%s; it applies to %s and %s",
 			last->score == NULL ? "it has no score" : "its score is ",
 			text_or(last->score, ""), review_resource(review, bond->first)->id,
 			review_resource(review, bond->then)->id);
@@ -458,11 +461,11 @@ void check_constraint_in_group(struct review *review)
 			    !constraints_is_plain(bond))
 				continue;
 			struct finding *finding = review_add(review, bond->constraint->id,
-							     "the constraint %s is not needed",
+							     "constraint %s is redundant",
 							     review_id(bond->constraint->id));
 			finding->evidence =
-				review_text(review, "cib: %s and %s are members of the group %s",
-					    a->id, b->id, review->cib->resources[a->parent].id);
+				review_text(review, "cib: %s and %s are both in group %s", a->id,
+					    b->id, review->cib->resources[a->parent].id);
 			finding->command =
 				mend_delete(review, n == 0 ? "rsc_order" : "rsc_colocation",
 					    bond->constraint->id);
@@ -478,19 +481,19 @@ void check_location_node_unknown(struct review *review)
 			continue;
 		const char *meant = review_nearest_name(c->node, review_nodes(review));
 		struct finding *finding = review_add(
-			review, c->id, "the constraint %s names the node %s, which does not exist",
+			review, c->id, "constraint %s refers to node %s, which does not exist",
 			review_id(c->id), c->node);
 		finding->severity = meant == NULL ? SEVERITY_INFO : SEVERITY_WARNING;
 		finding->evidence =
 			meant == NULL ? "cib: no node has this name"
-				      : review_text(review, "cib: the nearest name is %s", meant);
+				      : review_text(review, "cib: the closest match is %s", meant);
 		if (meant == NULL)
 			finding->command = mend_delete(review, "rsc_location", c->id);
 		else if (c->rule_count == 0)
 			finding->command =
 				mend_attribute(review, "rsc_location", c->id, "node", meant);
 		else
-			finding->remedy = review_text(review, "write %s in its rule", meant);
+			finding->remedy = review_text(review, "use %s in its rule", meant);
 	}
 }
 
@@ -533,16 +536,15 @@ static void constraints_report_banned(struct review *review, const struct ban *b
 	    review_is_disabled(r))
 		return;
 	struct finding *finding =
-		review_add(review, r->id, "constraints %s %s on %s", left > 0 ? "allow" : "forbid",
-			   r->id, left > 0 ? "one node only" : "every node");
+		review_add(review, r->id, "constraints %s %s %s", left > 0 ? "allow" : "ban", r->id,
+			   left > 0 ? "on only one node" : "from every node");
 	if (left > 0)
 		finding->evidence =
-			review_text(review, "cib: %s forbids %s%s", review_id(id),
-				    bans[0].constraint->node, nodes > 1 ? ", and so on" : "");
+			review_text(review, "cib: %s bans it from %s%s", review_id(id),
+				    bans[0].constraint->node, nodes > 1 ? " and other nodes" : "");
 	else
-		finding->evidence =
-			review_text(review, "cib: %s and %zu more with the score -INFINITY",
-				    review_id(id), count - 1);
+		finding->evidence = review_text(review, "cib: %s and %zu more with score -INFINITY",
+						review_id(id), count - 1);
 	finding->command = mend_delete(review, "rsc_location", id);
 }
 

@@ -33,7 +33,7 @@ void check_startup_fencing_off(struct review *review)
 		return;
 	struct finding *finding =
 		review_add(review, "startup-fencing",
-			   "nodes that are missing when the cluster starts are not fenced");
+			   "nodes that are missing at cluster startup are not fenced");
 	finding->evidence = review_text(review, "cib: startup-fencing=%s", value);
 	finding->command = mend_option(review, "startup-fencing", NULL);
 }
@@ -126,18 +126,17 @@ void check_fence_race(struct review *review)
 	/* A device for both nodes delays both by the same time, unless the delay is random. */
 	bool for_one = cib_can_fence(device, review->members[0]->name) == TRI_FALSE ||
 		       cib_can_fence(device, review->members[1]->name) == TRI_FALSE;
-	struct finding *finding = review_add(
-		review, device->id, "no fencing device has a delay, and there are two nodes");
+	struct finding *finding =
+		review_add(review, device->id, "two-node cluster has no fencing delay");
 	if (delay_ms != 0)
-		finding->text =
-			review_text(review, "both nodes are fenced after the same delay, %s",
-				    review_time(review, delay_ms));
-	finding->evidence = review_text(
-		review, "cib: %s pcmk_delay_base%s",
-		delay_ms == 0 ? "no" : "for both nodes the same",
-		review->conf != NULL || review->cluster->corosync != NULL
-			? "; corosync: no quorum device"
-			: "; whether there is a quorum device, which prevents it, is not known");
+		finding->text = review_text(review, "both nodes have the same fencing delay, %s",
+					    review_time(review, delay_ms));
+	finding->evidence = review_text(review, "cib: %s pcmk_delay_base%s",
+					delay_ms == 0 ? "no" : "both nodes have the same",
+					review->conf != NULL || review->cluster->corosync != NULL
+						? "; corosync: no quorum device"
+						: "; a quorum device would prevent this, but it is "
+						  "unknown whether there is one");
 	finding->command =
 		mend_parameter(review, device->id, for_one ? "pcmk_delay_base" : "pcmk_delay_max",
 			       review_text(review, "%llds", (long long)delay_ms / 1000 + 10));
@@ -158,7 +157,7 @@ void check_priority_delay_no_effect(struct review *review)
 	}
 	struct finding *finding = review_add(
 		review, "priority-fencing-delay",
-		"priority-fencing-delay has no effect, because no resource has a priority");
+		"priority-fencing-delay has no effect because no resource has a priority");
 	finding->evidence = review_text(review, "cib: priority-fencing-delay=%s", priority);
 	finding->command =
 		service == NULL ? NULL : mend_meta(review, service->id, "priority", "10");
@@ -205,7 +204,7 @@ void check_fencing_timeout_short(struct review *review)
 		if (own_ms >= need_ms || own_ms <= 0)
 			continue;
 		struct finding *finding =
-			review_add(review, r->id, "%s may need %s, but must end within %s", r->id,
+			review_add(review, r->id, "%s may need %s, but its timeout is %s", r->id,
 				   review_time(review, need_ms), review_time(review, own_ms));
 		finding->evidence = review_text(review, "cib: %s", why);
 		finding->command =
@@ -216,7 +215,7 @@ void check_fencing_timeout_short(struct review *review)
 		return;
 	struct finding *finding =
 		review_add(review, cib_option_name(review->cluster, "fencing-timeout"),
-			   "fencing must end within %s", review_time(review, limit_ms));
+			   "fencing times out after only %s", review_time(review, limit_ms));
 	finding->evidence =
 		review_text(review, "cib: the timeout is %s; the default is 60s", option);
 	finding->command = mend_option(review, "fencing-timeout", NULL);
@@ -231,9 +230,9 @@ void check_fence_action_set(struct review *review)
 		    strcasecmp(action, "off") == 0)
 			continue;
 		struct finding *finding = review_add(
-			review, r->id, "%s always does \"%s\", whatever Pacemaker asks for", r->id,
-			action);
-		finding->evidence = review_text(review, "cib: the parameter action=%s", action);
+			review, r->id, "%s always performs \"%s\", whatever Pacemaker requests",
+			r->id, action);
+		finding->evidence = review_text(review, "cib: parameter action=%s", action);
 		finding->command = mend_parameter(review, r->id, "action", NULL);
 	}
 }
@@ -247,9 +246,9 @@ void check_fence_device_for_tests(struct review *review)
 		if (!text_is_choice(types, r->type))
 			continue;
 		struct finding *finding =
-			review_add(review, r->id, "%s cannot switch off a dead node", r->id);
+			review_add(review, r->id, "%s cannot power off a dead node", r->id);
 		finding->evidence =
-			review_text(review, "cib: its agent is %s, which is for tests", r->type);
+			review_text(review, "cib: its agent, %s, is for testing only", r->type);
 		finding->remedy = "configure a device that controls the node's power or storage";
 	}
 }
@@ -267,17 +266,17 @@ static struct finding *fencing_report_unknown(struct review *review, const char 
 {
 	bool one = strangers->count == 1;
 	struct finding *finding = review_add(
-		review, subject, "%s is for the node%s %s, which do%s not exist",
+		review, subject, "%s targets node%s %s, which do%s not exist",
 		text_or(subject, "a fencing level"), one ? "" : "s",
 		review_names(review, strangers->names, strangers->count), one ? "es" : "");
 	finding->severity = strangers->meant ? SEVERITY_WARNING : SEVERITY_INFO;
 	if (strangers->meant)
 		finding->evidence =
-			review_text(review, "cib: the nearest name%s %s", one ? " is" : "s are",
+			review_text(review, "cib: the closest match%s %s", one ? " is" : "es are",
 				    review_names(review, strangers->near, strangers->count));
 	else
 		finding->evidence =
-			one ? "cib: no node has this name" : "cib: no node has one of these names";
+			one ? "cib: no node has this name" : "cib: no node has any of these names";
 	return finding;
 }
 
@@ -384,7 +383,7 @@ void check_fence_level_broken(struct review *review)
 		if (missing == NULL)
 			continue;
 		struct finding *finding =
-			review_add(review, level->id, "the fencing level %s always fails",
+			review_add(review, level->id, "fencing level %s will always fail",
 				   review_id(level->id));
 		finding->evidence =
 			review_text(review, "cib: its device %s does not exist", missing);

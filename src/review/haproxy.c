@@ -38,8 +38,8 @@ void check_server_unchecked(struct review *review)
 		if (count == 0)
 			continue;
 		struct finding *finding =
-			review_add(review, row->proxy, "nobody checks %s of the backend %s",
-				   review_names(review, names, count), row->proxy);
+			review_add(review, row->proxy, "backend %s has no health check for %s",
+				   row->proxy, review_names(review, names, count));
 		finding->evidence =
 			review_text(review, "haproxy %s: %zu of %zu servers have no check",
 				    cluster->proxies[i].instance, count, end - i);
@@ -56,17 +56,16 @@ void check_frontend_was_full(struct review *review)
 		int64_t limit = hap_number(row, HAP_SLIM);
 		if (row->type != HAP_FRONTEND || limit <= 0 || most < limit)
 			continue;
-		struct finding *finding = review_add(
-			review, row->proxy,
-			"the frontend %s has reached its maximum of connections", row->proxy);
+		struct finding *finding =
+			review_add(review, row->proxy,
+				   "frontend %s has reached its connection limit", row->proxy);
 		finding->evidence = review_text(
-			review, "haproxy %s: %lld connections of %lld since its start",
+			review, "haproxy %s: peak of %lld/%lld connections since it started",
 			cluster->proxies[i].instance, (long long)most, (long long)limit);
-		finding->remedy =
-			review_text(review,
-				    "raise maxconn in HAProxy's configuration; until the next "
-				    "reload: set maxconn frontend %s N",
-				    row->proxy);
+		finding->remedy = review_text(review,
+					      "raise maxconn in haproxy.cfg; as a stopgap until "
+					      "the next reload: set maxconn frontend %s N",
+					      row->proxy);
 	}
 }
 
@@ -107,10 +106,11 @@ void check_balancers_differ(struct review *review)
 			continue;
 		const char *subject = review_text(review, "%s/%s", row->proxy, row->name);
 		struct finding *finding = review_add(
-			review, subject, "not all balancers have the server %s", subject);
-		finding->evidence = review_text(review, "haproxy: %zu of %zu have it, such as %s",
+			review, subject, "server %s is missing on some load balancers", subject);
+		finding->evidence = review_text(review, "haproxy: %zu of %zu have it, including %s",
 						end - i, backends, servers[i]->instance);
-		finding->remedy = "copy the right haproxy.cfg to all balancers, then reload them";
+		finding->remedy =
+			"copy the correct haproxy.cfg to all load balancers, then reload them";
 	}
 	map_done(&counts);
 }
@@ -150,12 +150,12 @@ static void haproxy_compare_port(struct review *review, const struct machine *ma
 		return;
 	struct finding *finding =
 		review_add(review, review_text(review, "%s/%s", row->proxy, row->name),
-			   "HAProxy uses port %s of the server %s/%s, not %s", used, row->proxy,
+			   "HAProxy is using port %s for server %s/%s, not %s", used, row->proxy,
 			   row->name, port);
-	finding->evidence = review_text(review, "haproxy.cfg of %s: %s; HAProxy: %s",
+	finding->evidence = review_text(review, "haproxy.cfg on %s: %s; HAProxy: %s",
 					review_machine_name(machine), wanted, row->texts[HAP_ADDR]);
-	finding->remedy = "remove the server-state-file, or the server's line in it, then reload "
-			  "HAProxy; if a command has set the port, correct haproxy.cfg";
+	finding->remedy = "remove the server-state-file or the server's line in it, then reload "
+			  "HAProxy; if the port was set at runtime, correct haproxy.cfg";
 }
 
 void haproxy_check_port(struct review *review)

@@ -49,14 +49,14 @@ void check_timeout_missing(struct review *review)
 				continue;
 			const char *names = haproxy_conf_timeout_names(review, missing);
 			struct finding *finding =
-				review_add(review, proxy->name, "the %s has no timeout %s",
+				review_add(review, proxy->name, "%s has no timeout %s",
 					   haproxy_conf_title(review, proxy), names);
 			finding->evidence = review_text(
 				review,
-				"haproxy.cfg of %s: no such timeout there or in its defaults",
+				"haproxy.cfg on %s: not set in this section or its defaults",
 				review_machine_name(machines[i]));
-			finding->remedy = "add timeout client, connect and server to the defaults, "
-					  "then reload HAProxy";
+			finding->remedy = "add timeout client, connect and server to the defaults "
+					  "section, then reload HAProxy";
 		}
 	}
 	map_done(&reported);
@@ -107,18 +107,16 @@ void check_bind_without_address(struct review *review)
 					continue;
 				struct finding *finding = review_add(
 					review, vip->id,
-					"HAProxy cannot start on a node that does not have the "
-					"address %s",
+					"HAProxy cannot start on a node that does not hold VIP %s",
 					vip->address);
 				finding->evidence =
 					review_text(review,
-						    "haproxy.cfg of %s: the %s listens on it; "
+						    "haproxy.cfg on %s: %s binds to it; "
 						    "net.ipv4.ip_nonlocal_bind is 0",
 						    review_machine_name(machines[i]),
 						    haproxy_conf_title(review, &proxies->items[p]));
-				finding->remedy =
-					"on all nodes, set net.ipv4.ip_nonlocal_bind=1 in "
-					"/etc/sysctl.d, and run: sysctl --system";
+				finding->remedy = "on all nodes, set net.ipv4.ip_nonlocal_bind=1 "
+						  "in /etc/sysctl.d, then run: sysctl --system";
 			}
 		}
 	}
@@ -274,7 +272,7 @@ static void haproxy_conf_compare_proxies(struct review *review, struct compariso
 		if (line != NULL)
 			haproxy_conf_note_difference(
 				c, title,
-				review_text(review, "only %s has there this line: %s …",
+				review_text(review, "only %s has this line: %s …",
 					    review_machine_name(c->machines[owner]),
 					    haproxy_conf_first_words(review, line)));
 	}
@@ -296,14 +294,15 @@ void check_haproxy_conf_differs(struct review *review)
 			continue;
 		const char *name = review_machine_name(machines[i]);
 		struct finding *finding =
-			review_add(review, name, "the haproxy.cfg of %s differs from that of %s",
-				   name, review_machine_name(machines[0]));
+			review_add(review, name, "haproxy.cfg differs between %s and %s", name,
+				   review_machine_name(machines[0]));
 		finding->evidence = review_text(
 			review, "haproxy.cfg, %s: %s%s", c.first, c.evidence,
 			c.count == 1 ? ""
 				     : review_text(review, "; %zu more section%s", c.count - 1,
 						   c.count == 2 ? " differs" : "s differ"));
-		finding->remedy = "copy the right haproxy.cfg to all balancers, then reload them";
+		finding->remedy =
+			"copy the correct haproxy.cfg to all load balancers, then reload them";
 	}
 	map_done(&reported);
 }

@@ -12,136 +12,137 @@
  * further fields of struct review_check …). */
 #define REVIEW_CHECKS(X) \
 	X(check_same_value_twice, "same-value-twice", SEVERITY_WARNING, \
-	  "when both are active, clients reach one or the other by chance, or data is damaged", \
+	  "when both are active, clients reach either one at random, or data is corrupted", \
 	  "Pacemaker Explained: parameters with unique=1") \
 	X(check_two_node_missing, "two-node-missing", SEVERITY_CRITICAL, \
-	  "if one node is lost, the other one has no quorum and stops everything", \
+	  "if one node is lost, the other loses quorum and stops all resources", \
 	  "votequorum(5), two_node", .needs_conf = true) \
 	X(check_near_time_limit, "near-time-limit", SEVERITY_WARNING, \
-	  "a slower one fails, and the resource is recovered or moved", \
+	  "a slower run times out, and the resource is recovered or moved", \
 	  "Pacemaker Explained: operations, timeout") \
 	X(check_promoted_not_monitored, "promoted-not-monitored", SEVERITY_WARNING, \
-	  "if the instance that serves fails, nobody notices", \
+	  "a failure of the promoted instance goes undetected", \
 	  "Pacemaker Explained: promotable clones, monitoring") \
 	X(check_fence_race, "fence-race", SEVERITY_WARNING, \
 	  "if the link between them fails, both nodes may fence each other", \
 	  "Pacemaker Explained: fencing, pcmk_delay_base") \
 	X(check_certificate_ends, "certificate-ends", SEVERITY_WARNING, \
-	  "from then on, clients refuse to connect", "HAProxy: management.txt, show ssl cert", \
-	  .is_balancing = true) \
+	  "once it has expired, clients refuse to connect", \
+	  "HAProxy: management.txt, show ssl cert", .is_balancing = true) \
 	X(check_not_interleaved, "not-interleaved", SEVERITY_WARNING, \
-	  "if one node leaves or returns, the clone restarts on all nodes", \
+	  "if one node leaves or rejoins, the clone restarts on all nodes", \
 	  "Pacemaker Explained: clones, interleave") \
 	X(check_return_interrupts, "return-interrupts", SEVERITY_INFO, \
-	  "services are interrupted a second time", "Pacemaker Explained: resources, stickiness") \
+	  "services go down a second time", "Pacemaker Explained: resources, stickiness") \
 	X(check_nowhere_without_node, "nowhere-without-node", SEVERITY_WARNING, \
-	  "it is down until this node is back", "crm_simulate --node-fail", \
+	  "it stays down until this node is back", "crm_simulate --node-fail", \
 	  .problem = PROBLEM_NODE_LOSS_NOT_SURVIVED) \
 	X(check_no_monitor, "no-monitor", SEVERITY_WARNING, \
-	  "if it fails, nobody notices, and Pacemaker does not restart it", \
+	  "a failure goes undetected, so Pacemaker does not restart it", \
 	  "Pacemaker Explained: operations, monitoring") \
 	X(check_quorum_ignored, "quorum-ignored", SEVERITY_WARNING, \
-	  "a node that starts without a network fences the others, and they fence it in turn", \
+	  "a node that boots without a network fences the others, and they fence it in turn", \
 	  "Pacemaker Explained: cluster options, no-quorum-policy") \
 	X(check_stop_failure_ignored, "stop-failure-ignored", SEVERITY_CRITICAL, \
-	  "the resource starts on another node while it still runs here", \
+	  "the resource starts on another node while it is still running on this one", \
 	  "Pacemaker Explained: operations, on-fail") \
 	X(check_order_before_promotion, "order-before-promotion", SEVERITY_CRITICAL, \
 	  "it starts too early and fails", "Pacemaker Explained: constraints, first-action") \
 	X(check_with_unpromoted, "with-unpromoted", SEVERITY_CRITICAL, \
-	  "it starts there and fails", "Pacemaker Explained: constraints, with-rsc-role") \
+	  "it starts on that node and fails", "Pacemaker Explained: constraints, with-rsc-role") \
 	X(check_address_stops_first, "address-stops-first", SEVERITY_WARNING, \
-	  "standbys miss the end of the log, so after a planned change the old primary cannot " \
-	  "simply follow", \
+	  "standbys miss the end of the WAL, so after a switchover the old primary cannot simply " \
+	  "rejoin as a standby", \
 	  "PAF: Quick Start, cluster resource creation and management") \
 	X(check_qdevice_disabled, "qdevice-disabled", SEVERITY_CRITICAL, \
 	  "the device does not vote when it is needed", "votequorum(5)", .needs_conf = true) \
 	X(check_dlm_without_fencing, "dlm-without-fencing", SEVERITY_CRITICAL, \
-	  "if a node is lost, its shared file systems stand still on all nodes", \
+	  "if a node is lost, its shared file systems hang on all nodes", \
 	  "Clusters from Scratch: active/active") \
 	X(check_fencing_off, "fencing-off", SEVERITY_WARNING, \
-	  "after a lost connection, resources can run on two nodes and damage data", \
+	  "after a network split, resources can run on two nodes and corrupt data", \
 	  "Pacemaker Explained: cluster options, stonith-enabled", \
 	  .problem = PROBLEM_STONITH_DISABLED) \
 	X(check_node_not_fenceable, "node-not-fenceable", SEVERITY_CRITICAL, \
-	  "if this node is lost, what ran there starts nowhere else", \
+	  "if this node is lost, its resources cannot fail over", \
 	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = PROBLEM_NODE_NOT_FENCEABLE) \
 	X(check_watchdog_two_nodes, "watchdog-two-nodes", SEVERITY_CRITICAL, \
-	  "if the link between them fails, both nodes go on, or both restart", \
+	  "if the link between them fails, both nodes keep running or both reboot", \
 	  "SUSE Linux Enterprise High Availability: QDevice and QNetd", .needs_conf = true) \
 	X(check_unfencing_missing, "unfencing-missing", SEVERITY_WARNING, \
-	  "a node that was fenced comes back without its shared disks", \
+	  "a fenced node comes back without access to its shared disks", \
 	  "Pacemaker Explained: fencing, unfencing") \
 	X(check_dlm_without_freeze, "dlm-without-freeze", SEVERITY_WARNING, \
 	  "the stop fails, and the nodes are fenced", "Clusters from Scratch: active/active") \
 	X(check_sbd_times, "sbd-times", SEVERITY_WARNING, \
-	  "fencing is given up too early, and the resources of the lost node start nowhere", \
+	  "fencing times out too early, and the lost node's resources cannot fail over", \
 	  "sbd(8), timeouts") \
 	X(check_fencing_timeout_short, "fencing-timeout-short", SEVERITY_WARNING, \
-	  "fencing is given up too early, and the resources of the lost node start nowhere", \
+	  "fencing times out too early, and the lost node's resources cannot fail over", \
 	  "Pacemaker Explained: fencing, pcmk_reboot_timeout") \
 	X(check_priority_delay_no_effect, "priority-delay-no-effect", SEVERITY_WARNING, \
 	  "if the link between them fails, both nodes may fence each other", \
 	  "Pacemaker Explained: cluster options, priority-fencing-delay") \
 	X(check_token_short_for_cloud, "token-short-for-cloud", SEVERITY_WARNING, \
-	  "when the provider moves a virtual machine, its node is fenced", \
+	  "when the provider migrates a virtual machine, its node is fenced", \
 	  "corosync.conf(5), token", .needs_conf = true) \
 	X(check_server_unchecked, "server-unchecked", SEVERITY_WARNING, \
-	  "a dead server still gets requests", "HAProxy: configuration.txt, check", \
+	  "a dead server keeps receiving requests", "HAProxy: configuration.txt, check", \
 	  .is_balancing = true) \
 	X(haproxy_check_port, "server-port-old", SEVERITY_WARNING, \
-	  "the server is down, or another program gets its requests", \
+	  "the server is down, or another program receives its requests", \
 	  "HAProxy: configuration.txt, load-server-state-from-file", .is_balancing = true) \
 	X(check_notify_missing, "notify-missing", SEVERITY_CRITICAL, \
-	  "a promotion fails, or two instances lead", "the documentation of the agent") \
+	  "a promotion fails, or two instances are promoted", "the agent's documentation") \
 	X(check_ascs_with_ers, "ascs-with-ers", SEVERITY_WARNING, \
 	  "if this node is lost, SAP loses its locks", "SAP: high availability of ASCS and ERS") \
 	X(check_enabled_at_boot, "enabled-at-boot", SEVERITY_WARNING, \
-	  "after a reboot it can run on two nodes, until Pacemaker stops it", \
+	  "after a reboot it can run on two nodes until Pacemaker stops it", \
 	  "Pacemaker Explained: resources, systemd") \
 	X(check_start_failure_not_fatal, "start-failure-not-fatal", SEVERITY_WARNING, \
-	  "the resource stays down, although another node could run it", \
+	  "the resource stays down even though another node could run it", \
 	  "Pacemaker Explained: cluster options, start-failure-is-fatal") \
 	X(check_threshold_never_reached, "threshold-never-reached", SEVERITY_WARNING, \
-	  "it restarts for ever, and never moves to another node", \
+	  "it restarts indefinitely and never moves to another node", \
 	  "Pacemaker Explained: resources, migration-threshold") \
 	X(check_startup_fencing_off, "startup-fencing-off", SEVERITY_WARNING, \
-	  "a missing node may still run resources, which then run twice", \
+	  "a missing node may still be running resources, which then run twice", \
 	  "Pacemaker Explained: cluster options, startup-fencing") \
 	X(check_wait_for_all_off, "wait-for-all-off", SEVERITY_WARNING, \
 	  "after a reboot without a network, the nodes fence each other in turn", \
 	  "votequorum(5), wait_for_all", .needs_conf = true) \
 	X(check_failure_ignored, "failure-ignored", SEVERITY_WARNING, \
-	  "the resource stays down, and Pacemaker does nothing", \
+	  "the resource stays down, and Pacemaker does not recover it", \
 	  "Pacemaker Explained: operations, on-fail") \
 	X(check_monitor_ignored, "monitor-ignored", SEVERITY_WARNING, \
-	  "Pacemaker ignores the second one, and what only this one sees goes unnoticed", \
+	  "Pacemaker ignores the second monitor, so failures that only it would detect go " \
+	  "unnoticed", \
 	  "Pacemaker Explained: operations, interval") \
 	X(check_monitor_disabled, "monitor-disabled", SEVERITY_WARNING, \
-	  "if it fails, nobody notices, and Pacemaker does not restart it", \
+	  "a failure goes undetected, so Pacemaker does not restart it", \
 	  "Pacemaker Explained: operations, enabled") \
 	X(check_meta_misspelt, "meta-misspelt", SEVERITY_WARNING, "it has no effect", \
 	  "Pacemaker Explained: resources, meta attributes") \
 	X(check_option_misspelt, "option-misspelt", SEVERITY_WARNING, "it has no effect", \
 	  "Pacemaker Explained: cluster options") \
 	X(check_parameter_unknown, "parameter-unknown", SEVERITY_WARNING, "it has no effect", \
-	  "the metadata of the agent") \
+	  "the agent's metadata") \
 	X(check_parameter_misplaced, "parameter-misplaced", SEVERITY_WARNING, \
 	  "it has no effect there", "Pacemaker Explained: resources, meta attributes") \
 	X(check_parameter_missing, "parameter-missing", SEVERITY_WARNING, "it cannot start", \
-	  "the metadata of the agent") \
+	  "the agent's metadata") \
 	X(check_value_invalid, "value-invalid", SEVERITY_WARNING, \
 	  "Pacemaker uses the default instead", "Pacemaker Explained: cluster options") \
 	X(check_together_without_order, "together-without-order", SEVERITY_WARNING, \
-	  "it may start before its storage is there, and fail; a stop can fail, too", \
+	  "it may start before its storage is available and fail; a stop can also fail", \
 	  "Pacemaker Explained: constraints, ordering") \
 	X(check_ordered_but_apart, "ordered-but-apart", SEVERITY_WARNING, \
-	  "on another node it finds no data, and fails", \
+	  "on another node it cannot find its data and fails", \
 	  "Pacemaker Explained: constraints, colocation") \
 	X(check_constraints_contradict, "constraints-contradict", SEVERITY_CRITICAL, \
 	  "one of the two resources never runs", "Pacemaker Explained: constraints, colocation") \
 	X(check_order_circle, "order-circle", SEVERITY_CRITICAL, \
-	  "after a stop, none of them starts again", "Pacemaker Explained: constraints, ordering") \
+	  "once stopped, none of them starts again", "Pacemaker Explained: constraints, ordering") \
 	X(check_runs_nowhere, "runs-nowhere", SEVERITY_CRITICAL, "it never runs", \
 	  "Pacemaker Explained: constraints, location", .problem = PROBLEM_RESOURCE_STOPPED) \
 	X(check_location_node_unknown, "location-node-unknown", SEVERITY_WARNING, \
@@ -153,78 +154,81 @@
 	  "services stay on a node that clients cannot reach", \
 	  "Pacemaker Explained: rules, moving resources due to connectivity changes") \
 	X(check_utilization_no_effect, "utilization-no-effect", SEVERITY_WARNING, \
-	  "a node can get more than it has room for", \
+	  "a node can be assigned more than its capacity", \
 	  "Pacemaker Explained: utilization and placement strategy") \
 	X(check_health_no_effect, "health-no-effect", SEVERITY_WARNING, \
 	  "services stay on a node that is about to fail", \
 	  "Pacemaker Explained: nodes, node health") \
 	X(check_galera_one_promoted, "galera-one-promoted", SEVERITY_WARNING, \
-	  "if this node is lost, the database is down until another one has started", \
-	  "the documentation of the agent") \
+	  "if this node is lost, the database is down until another instance has started", \
+	  "the agent's documentation") \
 	X(check_fence_action_set, "fence-action-set", SEVERITY_CRITICAL, \
-	  "a node that Pacemaker wants to fence stays up, or a healthy one is switched off", \
+	  "a node that should be fenced stays up, or a healthy one is powered off", \
 	  "Pacemaker Explained: fencing, pcmk_reboot_action") \
 	X(check_fence_target_unknown, "fence-target-unknown", SEVERITY_WARNING, \
-	  "the node that was meant cannot be fenced by it", \
-	  "Pacemaker Explained: fencing, pcmk_host_list", .problem = PROBLEM_NODE_NOT_FENCEABLE) \
+	  "it cannot fence the intended node", "Pacemaker Explained: fencing, pcmk_host_list", \
+	  .problem = PROBLEM_NODE_NOT_FENCEABLE) \
 	X(check_fence_level_broken, "fence-level-broken", SEVERITY_CRITICAL, \
-	  "a lost node is not fenced by this level", "Pacemaker Explained: fencing, topology") \
+	  "this level cannot fence a lost node", "Pacemaker Explained: fencing, topology") \
 	X(check_fence_device_for_tests, "fence-device-for-tests", SEVERITY_CRITICAL, \
-	  "when a node dies, fencing fails or lies, and its resources start nowhere or twice", \
+	  "when a node dies, fencing fails or falsely reports success, so its resources stay " \
+	  "down or run twice", \
 	  "Pacemaker Explained: fencing") \
 	X(check_consensus_short, "consensus-short", SEVERITY_WARNING, \
-	  "the cluster forms again and again while a node leaves", "corosync.conf(5), consensus", \
-	  .needs_conf = true) \
+	  "the membership re-forms repeatedly while a node is leaving", \
+	  "corosync.conf(5), consensus", .needs_conf = true) \
 	X(check_votes_differ, "votes-differ", SEVERITY_WARNING, \
-	  "the cluster has quorum when it should not, or has none when it should", \
+	  "the cluster has quorum when it should not, or lacks it when it should have it", \
 	  "votequorum(5), expected_votes", .needs_conf = true) \
 	X(check_nodes_differ, "nodes-differ", SEVERITY_WARNING, \
-	  "Pacemaker waits for a node that never comes, or does not use one", \
+	  "Pacemaker waits for a node that never joins, or leaves one unused", \
 	  "Pacemaker Explained: nodes", .needs_conf = true) \
 	X(check_corosync_conf_differs, "corosync-conf-differs", SEVERITY_WARNING, \
 	  "after a restart, the cluster can split", "corosync.conf(5)", .needs_conf = true) \
 	X(check_balancers_differ, "balancers-differ", SEVERITY_WARNING, \
-	  "when the address moves to the other balancer, requests go elsewhere, or fail", \
+	  "when the VIP moves to the other load balancer, requests go elsewhere or fail", \
 	  "HAProxy: management.txt, show stat", .is_balancing = true) \
 	X(check_haproxy_conf_differs, "haproxy-conf-differs", SEVERITY_WARNING, \
-	  "when the address moves to the other balancer, requests are treated otherwise, or fail", \
+	  "when the VIP moves to the other load balancer, requests are handled differently or " \
+	  "fail", \
 	  "HAProxy: configuration.txt", .is_balancing = true) \
 	X(check_certificates_differ, "certificates-differ", SEVERITY_WARNING, \
-	  "when the address moves to the other balancer, clients get another certificate", \
+	  "when the VIP moves to the other load balancer, clients get a different certificate", \
 	  "HAProxy: management.txt, show ssl cert", .is_balancing = true) \
 	X(check_timeout_missing, "timeout-missing", SEVERITY_WARNING, \
-	  "dead connections stay until HAProxy has no room for others", \
+	  "dead connections pile up until HAProxy cannot accept new ones", \
 	  "HAProxy: configuration.txt, timeout client", .is_balancing = true) \
 	X(check_bind_without_address, "bind-without-address", SEVERITY_WARNING, \
-	  "after a restart this node does not balance, and the address cannot move there", \
+	  "after a restart, HAProxy is down on this node and the VIP cannot move there", \
 	  "ip(7), ip_nonlocal_bind") \
 	X(check_versions_differ, "versions-differ", SEVERITY_WARNING, \
-	  "a resource can behave otherwise on another node, or not start there", \
+	  "a resource can behave differently on another node, or fail to start there", \
 	  "Pacemaker Explained: rolling upgrades", .is_balancing = true) \
 	X(check_frontend_was_full, "frontend-was-full", SEVERITY_WARNING, \
-	  "clients wait again when it is as busy", "HAProxy: management.txt, show stat, smax", \
-	  .is_balancing = true) \
+	  "clients will have to wait again under the same load", \
+	  "HAProxy: management.txt, show stat, smax", .is_balancing = true) \
 	X(check_constraint_in_group, "constraint-in-group", SEVERITY_INFO, \
-	  "the group does the same without it", "Pacemaker Explained: groups") \
+	  "the group already has the same effect", "Pacemaker Explained: groups") \
 	X(check_limit_below_advice, "limit-below-advice", SEVERITY_INFO, \
-	  "an operation that takes longer fails, and the resource is recovered or moved", \
-	  "the metadata of the agent") \
+	  "a slower operation times out, and the resource is recovered or moved", \
+	  "the agent's metadata") \
 	X(check_one_node_only, "one-node-only", SEVERITY_INFO, \
-	  "if this node is lost, it is down until the node is back", \
+	  "if this node is lost, it stays down until the node is back", \
 	  "Pacemaker Explained: constraints, location") \
 	X(check_even_votes, "even-votes", SEVERITY_INFO, \
-	  "if the network splits into halves, both halves stop everything", "votequorum(5)", \
+	  "if the network splits evenly, both halves stop all resources", "votequorum(5)", \
 	  .needs_conf = true) \
 	X(check_one_link, "one-link", SEVERITY_INFO, "if this network fails, nodes are fenced", \
 	  "corosync.conf(5), ring1_addr", .needs_conf = true) \
 	X(check_lost_in_3, "lost-in-3.0", SEVERITY_CRITICAL, \
-	  "it is gone with its constraints, and crm_verify does not tell", \
-	  "ChangeLog of Pacemaker 3.0.0", .is_upgrade = true) \
+	  "it is dropped along with its constraints, and crm_verify does not warn about it", \
+	  "Pacemaker 3.0.0 ChangeLog", .is_upgrade = true) \
 	X(check_agent_removed, "agent-removed", SEVERITY_WARNING, \
 	  "the resource cannot start there", "crmsh: migration-unsupported-resource-agents.txt", \
 	  .is_upgrade = true) \
-	X(check_changed_in_3, "changed-in-3.0", SEVERITY_INFO, "the upgrade does this by itself", \
-	  "ChangeLog of Pacemaker 3.0.0", .is_upgrade = true)
+	X(check_changed_in_3, "changed-in-3.0", SEVERITY_INFO, \
+	  "the upgrade makes this change automatically", "Pacemaker 3.0.0 ChangeLog", \
+	  .is_upgrade = true)
 
 #define X(function, ...) void function(struct review *review);
 REVIEW_CHECKS(X)

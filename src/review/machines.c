@@ -64,11 +64,11 @@ static bool machines_report_versions(struct review *review, struct vec *versions
 	if (!differ)
 		return false;
 	struct finding *finding =
-		review_add(review, what, "not all nodes have the same version of %s", what);
+		review_add(review, what, "nodes have different versions of %s", what);
 	if (machines_has_idle_node(review->cluster))
 		finding->severity = SEVERITY_INFO;
 	finding->evidence = review_text(review, "%s: %s", source, words);
-	finding->remedy = "install the same version on all nodes, one after the other";
+	finding->remedy = "install the same version on all nodes, one at a time";
 	return true;
 }
 
@@ -84,7 +84,7 @@ static void machines_compare_features(struct review *review)
 			machines_add_version(&versions, node->feature_set, node->name);
 	}
 	machines_report_versions(review, &versions, "pacemaker",
-				 "the feature set in Pacemaker's status");
+				 "feature set in Pacemaker's status");
 }
 
 void check_versions_differ(struct review *review)
@@ -200,9 +200,10 @@ void check_enabled_at_boot(struct review *review)
 		if (found == 0)
 			continue;
 		const char *nodes = review_names(review, names, found);
-		struct finding *finding = review_add(
-			review, r->id, "the system starts %s, too, which the cluster runs as %s",
-			unit, r->id);
+		struct finding *finding =
+			review_add(review, r->id,
+				   "%s is enabled at boot, but the cluster also manages it as %s",
+				   unit, r->id);
 		finding->evidence =
 			review_text(review, "systemctl: %s.service is enabled on %s", unit, nodes);
 		mend_manually(review, finding, review_text(review, "run on %s", nodes),
@@ -235,22 +236,22 @@ static void machines_check_disk(struct review *review, const struct sbd_device *
 	if (watchdog_s > 0 && msgwait_s > 0 && msgwait_s < 2 * watchdog_s) {
 		struct finding *finding = review_add(
 			review, disk->path,
-			"msgwait of the SBD disk %s is less than twice its watchdog time",
-			disk->path);
+			"SBD disk %s: msgwait is less than twice the watchdog timeout", disk->path);
 		finding->evidence =
-			review_text(review, "sbd dump on %s: msgwait %lld s, watchdog %lld s", node,
+			review_text(review, "sbd dump on %s: msgwait %llds, watchdog %llds", node,
 				    (long long)msgwait_s, (long long)watchdog_s);
-		finding->effect = "a lost node is taken to be off, and may still run its resources";
+		finding->effect =
+			"a lost node is assumed to be down while it may still be running resources";
 		finding->remedy = review_text(review, "run: crm sbd configure msgwait-timeout=%lld",
 					      (long long)watchdog_s * 2);
 	}
 	if (msgwait_s > 0 && limit_ms > 0 && limit_ms < msgwait_s * 1200) {
 		struct finding *finding =
 			review_add(review, cib_option_name(review->cluster, "fencing-timeout"),
-				   "fencing is given up after %s, before SBD is done",
+				   "fencing times out after %s, before SBD has finished",
 				   review_time(review, limit_ms));
 		finding->evidence = review_text(
-			review, "sbd dump on %s: msgwait %lld s; fencing needs 1.2 times as long",
+			review, "sbd dump on %s: msgwait %llds; fencing needs 1.2 times as long",
 			node, (long long)msgwait_s);
 		finding->command = mend_option(
 			review, "fencing-timeout",
@@ -269,11 +270,12 @@ static void machines_check_watchdog(struct review *review, const struct machine 
 		return;
 	const char *option = cib_option_name(review->cluster, "fencing-watchdog-timeout");
 	struct finding *finding =
-		review_add(review, option, "%s is less than twice the watchdog's time", option);
+		review_add(review, option, "%s is less than twice the watchdog timeout", option);
 	finding->evidence = review_text(review, "cib: %s; SBD_WATCHDOG_TIMEOUT on %s: %s", value,
 					review_machine_name(machine),
 					review_time(review, machine->sbd_watchdog_ms));
-	finding->effect = "a lost node is taken to be off, and may still run its resources";
+	finding->effect =
+		"a lost node is assumed to be down while it may still be running resources";
 	finding->command = mend_option(
 		review, "fencing-watchdog-timeout",
 		review_text(review, "%llds", (long long)machine->sbd_watchdog_ms / 500));

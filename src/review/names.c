@@ -120,8 +120,8 @@ static void names_move_value(struct review *review, struct finding *finding,
 		return;
 	finding->remedy =
 		strcmp(meant, pair->name) == 0
-			? review_text(review, "first set %s by hand at the right place", meant)
-			: review_text(review, "first set %s by hand, then remove %s", meant,
+			? review_text(review, "first set %s manually in the correct place", meant)
+			: review_text(review, "first set %s manually, then remove %s", meant,
 				      pair->name);
 }
 
@@ -137,11 +137,11 @@ void check_option_misspelt(struct review *review)
 		if (meant == NULL)
 			continue;
 		struct finding *finding =
-			review_add(review, pair->name, "there is no cluster option %s", pair->name);
+			review_add(review, pair->name, "unknown cluster property %s", pair->name);
 		finding->evidence =
 			is_meta ? review_text(review, "cib: %s=%s; it is a meta attribute",
 					      pair->name, pair->value)
-				: review_text(review, "cib: %s=%s; the nearest name is %s",
+				: review_text(review, "cib: %s=%s; the closest match is %s",
 					      pair->name, pair->value, meant);
 		names_move_value(review, finding, pair, meant,
 				 is_meta ? &review->cib->resource_defaults : pairs,
@@ -162,12 +162,11 @@ static void names_check_metas(struct review *review, const char *id, const struc
 		bool is_option = meant == NULL && names_is_among(pair->name, options);
 		if (meant == NULL && !is_option)
 			continue;
-		struct finding *finding =
-			review_add(review, id, "%s has the meta attribute %s, which does not exist",
-				   id, pair->name);
+		struct finding *finding = review_add(
+			review, id, "%s has an unknown meta attribute, %s", id, pair->name);
 		finding->evidence =
-			meant == NULL ? "cib: it is an option of the whole cluster"
-				      : review_text(review, "cib: the nearest name is %s", meant);
+			meant == NULL ? "cib: it is a cluster property"
+				      : review_text(review, "cib: the closest match is %s", meant);
 		names_move_value(review, finding, pair, meant == NULL ? pair->name : meant,
 				 meant == NULL ? &review->cib->properties : pairs,
 				 meant == NULL ? mend_option(review, pair->name, pair->value)
@@ -245,8 +244,8 @@ static void names_check_place(struct review *review, const struct cib_resource *
 	    (known == NULL ? strchr(pair->name, '-') == NULL
 			   : names_has_parameter(known, pair->name)))
 		return;
-	struct finding *finding = review_add(
-		review, r->id, "%s of %s is set as a parameter of its agent", pair->name, r->id);
+	struct finding *finding = review_add(review, r->id, "%s of %s is set as an agent parameter",
+					     pair->name, r->id);
 	finding->evidence =
 		review_text(review, "cib: %s=%s in the instance attributes; it is a meta attribute",
 			    pair->name, pair->value);
@@ -286,12 +285,12 @@ static void names_check_name(struct review *review, const struct cib_resource *r
 		return;
 	const char *meant = names_nearest_parameter(review, r, known, pair->name);
 	struct finding *finding =
-		review_add(review, r->id, "the agent of %s has no parameter %s", r->id, pair->name);
+		review_add(review, r->id, "%s: the agent has no parameter %s", r->id, pair->name);
 	finding->severity = meant == NULL ? SEVERITY_INFO : SEVERITY_WARNING;
 	finding->evidence = meant == NULL
 				    ? review_text(review, "cib: %s=%s for %s", pair->name,
 						  pair->value, r->agent)
-				    : review_text(review, "cib: the nearest parameter of %s is %s",
+				    : review_text(review, "cib: the closest %s parameter is %s",
 						  r->agent, meant);
 	const char *remove = mend_parameter(review, r->id, pair->name, NULL);
 	finding->command = remove;
@@ -334,10 +333,11 @@ void check_parameter_missing(struct review *review)
 			if (cib_pair_find(&r->parameters, name) != NULL ||
 			    names_is_misspelt(review, r, known, name))
 				continue;
-			struct finding *finding = review_add(
-				review, r->id, "%s has no %s, which its agent needs", r->id, name);
+			struct finding *finding =
+				review_add(review, r->id, "%s is missing the required parameter %s",
+					   r->id, name);
 			finding->evidence = review_text(
-				review, "cib: the parameter %s of %s is not set", name, r->agent);
+				review, "cib: parameter %s of %s is not set", name, r->agent);
 			finding->command = mend_parameter(review, r->id, name, "VALUE");
 		}
 	}

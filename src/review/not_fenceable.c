@@ -102,12 +102,12 @@ static const struct cib_resource *not_fenceable_find_useless(struct review *revi
 static void not_fenceable_report_node(struct review *review, const char *node,
 				      const struct cib_resource *useless)
 {
-	struct finding *finding = review_add(review, node, "no fencing device is for %s", node);
+	struct finding *finding = review_add(review, node, "no fence device covers %s", node);
 	finding->evidence =
 		useless == NULL
-			? "cib: no pcmk_host_list or pcmk_host_map has its name"
+			? "cib: it is not in any pcmk_host_list or pcmk_host_map"
 			: review_text(review, "cib: %s only waits for a kernel dump", useless->id);
-	finding->remedy = review_text(review, "configure a device for %s", node);
+	finding->remedy = review_text(review, "configure a fence device for %s", node);
 }
 
 /* A node that only a disabled device could fence. */
@@ -130,12 +130,11 @@ static void not_fenceable_report_disabled(struct review *review, struct waiting 
 		waiting[i].device = NULL;
 	}
 	struct finding *finding =
-		review_add(review, nodes[0], "the fencing device for %s, %s, is disabled",
+		review_add(review, nodes[0], "the fence device for %s (%s) is disabled",
 			   review_names(review, nodes, node_count), device->id);
-	finding->evidence = review_text(review, "cib: target-role of %s is Stopped", device->id);
+	finding->evidence = review_text(review, "cib: %s has target-role=Stopped", device->id);
 	if (node_count > 1)
-		finding->effect =
-			"if one of these nodes is lost, what ran there starts nowhere else";
+		finding->effect = "if one of these nodes is lost, its resources cannot fail over";
 	finding->command = mend_meta(review, device->id, "target-role", "Started");
 }
 
@@ -164,8 +163,8 @@ static void not_fenceable_check_node(struct review *review, const char *node, st
 		return;
 	}
 	struct finding *finding = review_add(
-		review, node, "only %s itself may use its fencing device, %s", node, device->id);
-	finding->evidence = review_text(review, "cib: %s keeps %s from %s", review_id(ban->id),
+		review, node, "only %s itself can use its fence device, %s", node, device->id);
+	finding->evidence = review_text(review, "cib: %s bans %s from %s", review_id(ban->id),
 					device->id, ban->node);
 	finding->command = mend_delete(review, "rsc_location", ban->id);
 }
@@ -189,10 +188,10 @@ void check_node_not_fenceable(struct review *review)
 	if (not_fenceable_count_devices(review, true) == 0) {
 		struct finding *finding =
 			review_add(review, cib_option_name(review->cluster, "fencing-enabled"),
-				   "no fencing device is configured");
-		finding->evidence = "cib: fencing is on, and no resource can do it";
-		finding->effect = "Pacemaker starts no resource";
-		finding->remedy = "configure a fencing device for each node";
+				   "no fence device is configured");
+		finding->evidence = "cib: fencing is enabled, but there is no fencing resource";
+		finding->effect = "Pacemaker will not start any resources";
+		finding->remedy = "configure a fence device for each node";
 		return;
 	}
 	struct vec waiting = { 0 };
@@ -223,12 +222,11 @@ void check_watchdog_two_nodes(struct review *review)
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
 		return;
 	const char *name = cib_option_name(review->cluster, "fencing-watchdog-timeout");
-	struct finding *finding =
-		review_add(review, name,
-			   "two nodes have only their watchdogs for fencing, and no quorum device");
+	struct finding *finding = review_add(
+		review, name, "two-node cluster has watchdog-only fencing and no quorum device");
 	finding->evidence = review_text(
-		review, "cib: %s is set, no fencing device; corosync.conf: no quorum device", name);
-	finding->remedy = "add a quorum device, or an SBD disk";
+		review, "cib: %s is set, no fence device; corosync.conf: no quorum device", name);
+	finding->remedy = "add a quorum device or an SBD disk";
 }
 
 void check_unfencing_missing(struct review *review)
@@ -240,11 +238,11 @@ void check_unfencing_missing(struct review *review)
 		    value_same(cib_value(&r->meta, "provides"), "unfencing"))
 			continue;
 		struct finding *finding =
-			review_add(review, r->id, "%s does not give a node its disks back", r->id);
-		finding->evidence = review_text(
-			review,
-			"cib: the agent is %s, without the meta attribute provides=unfencing",
-			r->type);
+			review_add(review, r->id, "%s does not unfence nodes", r->id);
+		finding->evidence = review_text(review,
+						"cib: the agent is %s, but the meta attribute "
+						"provides=unfencing is not set",
+						r->type);
 		finding->command = mend_meta(review, r->id, "provides", "unfencing");
 	}
 }

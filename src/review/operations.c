@@ -90,8 +90,8 @@ void check_monitor_disabled(struct review *review)
 		if (monitors.first != NULL || monitors.off == NULL || !operations_is_service(r))
 			continue;
 		struct finding *finding =
-			review_add(review, r->id, "the monitor of %s is switched off", r->id);
-		finding->evidence = review_text(review, "cib: enabled=false in the operation %s",
+			review_add(review, r->id, "%s has a disabled monitor", r->id);
+		finding->evidence = review_text(review, "cib: operation %s has enabled=false",
 						review_id(monitors.off->id));
 		finding->command =
 			mend_attribute(review, "op", monitors.off->id, "enabled", "true");
@@ -120,7 +120,7 @@ void check_promoted_not_monitored(struct review *review)
 			continue;
 		struct finding *finding = review_add(
 			review, r->id, "the promoted instance of %s is not monitored", r->id);
-		finding->evidence = review_text(review, "cib: no monitor of %s has the role %s",
+		finding->evidence = review_text(review, "cib: %s has no monitor with role=%s",
 						r->id, mend_promoted(review));
 		finding->command =
 			mend_operation(review, r, "monitor", monitors.first->interval_ms + 1000,
@@ -152,7 +152,7 @@ void check_monitor_ignored(struct review *review)
 			    first == NULL)
 				continue;
 			struct finding *finding = review_add(
-				review, r->id, "two monitors of %s have the same interval", r->id);
+				review, r->id, "%s has two monitors with the same interval", r->id);
 			finding->evidence = review_text(review, "cib: %s and %s run every %s",
 							review_id(first->id), review_id(op->id),
 							review_time(review, op->interval_ms));
@@ -190,9 +190,8 @@ static void operations_find_ignored(struct review *review, bool stops)
 					   stops ? "a failed %s of %s counts as a success"
 						 : "Pacemaker ignores a failed %s of %s",
 					   op->name, r->id);
-			finding->evidence =
-				review_text(review, "cib: on-fail=ignore in the operation %s",
-					    review_id(op->id));
+			finding->evidence = review_text(
+				review, "cib: operation %s has on-fail=ignore", review_id(op->id));
 			finding->command = mend_attribute(review, "op", op->id, "on-fail",
 							  stops ? "fence" : "restart");
 			break;
@@ -207,7 +206,7 @@ void check_stop_failure_ignored(struct review *review)
 		return;
 	struct finding *finding =
 		review_add(review, "op_defaults", "by default, a failed stop counts as a success");
-	finding->evidence = "cib: on-fail=ignore in the defaults of all operations";
+	finding->evidence = "cib: on-fail=ignore in the operation defaults";
 	finding->command = mend_default(review, "op_defaults", "on-fail", NULL);
 }
 
@@ -307,19 +306,20 @@ void check_near_time_limit(struct review *review)
 	VEC_FOREACH (const struct slow_run, run, &review->slow) {
 		int64_t more_ms = (run->took_ms / 4 + 999) / 1000 * 10000;
 		struct finding *finding = review_add(
-			review, run->resource->id, "the %s of %s took %s, and its limit is %s",
-			run->task, run->resource->id, review_time(review, run->took_ms),
+			review, run->resource->id, "%s: %s took %s, close to its %s timeout",
+			run->resource->id, run->task, review_time(review, run->took_ms),
 			review_time(review, run->limit_ms));
 		finding->evidence =
-			run->runs == 1 ? review_text(review, "pacemaker: the last %s on %s",
-						     run->task, run->node)
-				       : review_text(review,
-						     "pacemaker: %zu times it took %s to %s, the "
-						     "longest on %s",
-						     run->runs, review_time(review, run->least_ms),
-						     review_time(review, run->took_ms), run->node);
+			run->runs == 1
+				? review_text(review, "pacemaker: last %s on %s", run->task,
+					      run->node)
+				: review_text(
+					  review,
+					  "pacemaker: %zu runs took %s to %s, the slowest on %s",
+					  run->runs, review_time(review, run->least_ms),
+					  review_time(review, run->took_ms), run->node);
 		if (review->fencing && strcmp(run->task, "stop") == 0)
-			finding->effect = "a slower stop fails, and the node is fenced";
+			finding->effect = "a slower stop times out, and the node is fenced";
 		finding->command = mend_operation(review, run->resource, run->task,
 						  run->interval_ms, MAX(more_ms, MORE_MS), NULL);
 	}
@@ -388,9 +388,9 @@ void check_limit_below_advice(struct review *review)
 			    operations_was_quick(review->cluster, r, tasks[t], limit_ms))
 				continue;
 			struct finding *finding =
-				review_add(review, r->id, "the %s of %s must end within %s",
-					   tasks[t], r->id, review_time(review, limit_ms));
-			finding->evidence = review_text(review, "cib; the agent advises %s",
+				review_add(review, r->id, "%s: %s timeout is only %s", r->id,
+					   tasks[t], review_time(review, limit_ms));
+			finding->evidence = review_text(review, "cib; the agent recommends %s",
 							review_time(review, advice_ms));
 			finding->command = mend_operation(
 				review, r, tasks[t],

@@ -22,18 +22,18 @@ void check_quorum_ignored(struct review *review)
 	if (strcasecmp(policy, "ignore") != 0 || review->member_count < 2)
 		return;
 	struct finding *finding = review_add(review, "no-quorum-policy",
-					     "a part of the cluster without quorum goes on");
+					     "a partition without quorum keeps running resources");
 	finding->severity = review->fencing ? SEVERITY_WARNING : SEVERITY_CRITICAL;
 	finding->evidence = "cib: no-quorum-policy=ignore";
 	if (!review->fencing)
 		finding->effect =
-			"after a lost connection, both parts run all resources and damage data";
+			"after a network split, both partitions run all resources and corrupt data";
 	/* Without two_node, the node that is left would stop everything. */
 	if (review->member_count == 2 &&
 	    (review->conf == NULL ||
 	     (!corosync_conf_is_on(review->conf, "quorum.two_node") &&
 	      corosync_conf_get(review->conf, "quorum.device.model") == NULL)))
-		finding->remedy = "first set two_node: 1 in the section quorum of corosync.conf, "
+		finding->remedy = "first set two_node: 1 in the quorum section of corosync.conf, "
 				  "then delete no-quorum-policy";
 	else
 		finding->command = mend_option(review, "no-quorum-policy", NULL);
@@ -57,7 +57,7 @@ static void options_switch_fencing_on(struct review *review, struct finding *fin
 	if (cluster_can_fence(review->cluster))
 		finding->command = mend_option(review, "fencing-enabled", "true");
 	else
-		finding->remedy = "configure a fencing device first, then switch fencing on";
+		finding->remedy = "configure a fence device first, then enable fencing";
 }
 
 /* With DLM, check_dlm_without_fencing() reports it. */
@@ -66,8 +66,8 @@ void check_fencing_off(struct review *review)
 	if (review->fencing || review->member_count < 2 || options_find_dlm(review) != NULL)
 		return;
 	struct finding *finding = review_add(
-		review, cib_option_name(review->cluster, "fencing-enabled"), "fencing is off");
-	finding->evidence = "cib: the cluster option is false";
+		review, cib_option_name(review->cluster, "fencing-enabled"), "fencing is disabled");
+	finding->evidence = "cib: the cluster property is false";
 	options_switch_fencing_on(review, finding);
 }
 
@@ -77,8 +77,8 @@ void check_dlm_without_fencing(struct review *review)
 	if (dlm == NULL || review->fencing)
 		return;
 	struct finding *finding =
-		review_add(review, dlm->id, "%s needs fencing, which is off", dlm->id);
-	finding->evidence = "cib: the cluster option is false";
+		review_add(review, dlm->id, "%s requires fencing, which is disabled", dlm->id);
+	finding->evidence = "cib: the cluster property is false";
 	options_switch_fencing_on(review, finding);
 }
 
@@ -88,11 +88,13 @@ void check_dlm_without_freeze(struct review *review)
 	const char *policy = review_option(review, "no-quorum-policy", "stop");
 	if (dlm == NULL || review->member_count < 3 || strcasecmp(policy, "stop") != 0)
 		return;
-	struct finding *finding =
-		review_add(review, dlm->id,
-			   "without quorum, Pacemaker tries to stop file systems that cannot stop");
+	struct finding *finding = review_add(
+		review, dlm->id,
+		"on quorum loss, Pacemaker tries to stop file systems that cannot be stopped");
 	finding->evidence = review_text(
-		review, "cib: no-quorum-policy=stop, and %s locks a shared file system", dlm->id);
+		review,
+		"cib: no-quorum-policy=stop, and %s provides locking for a shared file system",
+		dlm->id);
 	finding->command = mend_option(review, "no-quorum-policy", "freeze");
 }
 
@@ -121,11 +123,11 @@ void check_start_failure_not_fatal(struct review *review)
 	}
 	if (count == 0)
 		return;
-	struct finding *finding =
-		review_add(review, "start-failure-is-fatal",
-			   "a resource that cannot start is tried on its node for ever");
+	struct finding *finding = review_add(
+		review, "start-failure-is-fatal",
+		"a resource that fails to start is retried on the same node indefinitely");
 	finding->evidence = review_text(
-		review, "cib: start-failure-is-fatal=%s, and no migration-threshold for %s", value,
+		review, "cib: start-failure-is-fatal=%s and no migration-threshold for %s", value,
 		review_names(review, endless, count));
 	finding->command = mend_option(review, "start-failure-is-fatal", NULL);
 }
@@ -161,10 +163,10 @@ static void options_report_forgetful(struct review *review, const struct cib_res
 	int64_t better_ms = options_monitor_ms(r) * threshold * 3;
 	struct finding *finding = review_add(
 		review, from == NULL ? r->id : from,
-		"failures of %s%s are forgotten before there are %lld of them", r->id,
+		"failures of %s%s expire before the fail count can reach %lld", r->id,
 		others == 0 ? "" : review_text(review, " and %zu more", others), threshold);
 	finding->evidence = review_text(
-		review, "cib: failure-timeout %s, a monitor every %s, migration-threshold %lld",
+		review, "cib: failure-timeout %s, monitor interval %s, migration-threshold %lld",
 		review_time(review, cib_failure_timeout_ms(r)),
 		review_time(review, options_monitor_ms(r)), threshold);
 	finding->command = mend_inherited(
@@ -209,10 +211,9 @@ void check_utilization_no_effect(struct review *review)
 	const char *strategy = review_option(review, "placement-strategy", "default");
 	if (strcasecmp(strategy, "default") != 0 || !options_has_utilization(review->cib))
 		return;
-	struct finding *finding =
-		review_add(review, "placement-strategy",
-			   "Pacemaker does not use the capacities that are configured");
-	finding->evidence = "cib: utilization is set, and placement-strategy is default";
+	struct finding *finding = review_add(review, "placement-strategy",
+					     "Pacemaker ignores the configured node capacities");
+	finding->evidence = "cib: utilization is set, but placement-strategy is default";
 	finding->command = mend_option(review, "placement-strategy", "balanced");
 }
 
@@ -227,7 +228,7 @@ void check_health_no_effect(struct review *review)
 		    !text_has_prefix(r->type, "Health"))
 			continue;
 		struct finding *finding = review_add(
-			review, r->id, "nothing uses the health that %s measures", r->id);
+			review, r->id, "the node health that %s reports is not used", r->id);
 		finding->evidence = "cib: node-health-strategy is none";
 		finding->command = mend_option(review, "node-health-strategy", "migrate-on-red");
 		return;
@@ -265,9 +266,10 @@ void check_ping_no_effect(struct review *review)
 			continue;
 		const char *served = mend_escape(review, options_find_service(review));
 		struct finding *finding =
-			review_add(review, r->id, "no constraint uses what %s measures", r->id);
+			review_add(review, r->id,
+				   "no constraint uses the connectivity that %s measures", r->id);
 		finding->evidence =
-			review_text(review, "cib: no rule has the node attribute %s", name);
+			review_text(review, "cib: no rule refers to node attribute %s", name);
 		const char *xml = arena_printf(
 			review->arena,
 			"<rsc_location id=\"connected\" rsc=\"%s\">"

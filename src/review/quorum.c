@@ -32,13 +32,13 @@ void check_two_node_missing(struct review *review)
 	    corosync_conf_get(conf, "quorum.provider") == NULL)
 		return;
 	struct finding *finding = review_add(review, "quorum.two_node",
-					     "two_node is not set, and there are two nodes");
+					     "two-node cluster does not have two_node set");
 	finding->evidence = "corosync.conf: two nodes, no quorum device";
 	finding->remedy = "set two_node: 1 " RELOAD;
 	if (strcasecmp(review_option(review, "no-quorum-policy", "stop"), "ignore") == 0) {
 		finding->severity = SEVERITY_WARNING;
-		finding->effect =
-			"if one node is lost, the other one goes on only since quorum is ignored";
+		finding->effect = "if one node is lost, the other keeps running only because "
+				  "quorum is ignored";
 	}
 }
 
@@ -50,9 +50,9 @@ void check_qdevice_disabled(struct review *review)
 		if (!corosync_conf_is_on(review->conf, name))
 			continue;
 		struct finding *finding =
-			review_add(review, name, "%s switches off the quorum device", names[i]);
-		finding->evidence =
-			review_text(review, "corosync.conf: %s and a quorum device", names[i]);
+			review_add(review, name, "%s disables the quorum device", names[i]);
+		finding->evidence = review_text(
+			review, "corosync.conf: %s is set along with a quorum device", names[i]);
 		finding->remedy = review_text(review, "remove %s " RESTART, names[i]);
 	}
 }
@@ -63,9 +63,8 @@ void check_wait_for_all_off(struct review *review)
 	if (!corosync_conf_is_on(review->conf, "quorum.two_node") || value == NULL ||
 	    corosync_conf_is_on(review->conf, "quorum.wait_for_all"))
 		return;
-	struct finding *finding =
-		review_add(review, "quorum.wait_for_all",
-			   "a node that starts alone does not wait for the other one");
+	struct finding *finding = review_add(review, "quorum.wait_for_all",
+					     "a node that starts alone does not wait for its peer");
 	finding->evidence =
 		review_text(review, "corosync.conf: two_node with wait_for_all: %s", value);
 	finding->remedy = "remove wait_for_all " RESTART;
@@ -88,12 +87,12 @@ void check_token_short_for_cloud(struct review *review)
 		const struct cloud *cloud = FIND_BY(clouds, ARRAY_SIZE(clouds), type, r->type);
 		if (cloud == NULL || !cib_is_fencing(r) || token_ms >= cloud->token_ms)
 			continue;
-		struct finding *finding =
-			review_add(review, "totem.token",
-				   "a node is given up after %s, which is too short in a cloud",
-				   review_time(review, token_ms));
+		struct finding *finding = review_add(review, "totem.token",
+						     "token timeout of %s is too short for a cloud",
+						     review_time(review, token_ms));
 		finding->evidence = review_text(
-			review, "corosync.conf: token %lld ms; for %s the provider advises %lld ms",
+			review,
+			"corosync.conf: token %lldms; for %s the provider recommends %lldms",
 			(long long)token_ms, r->type, (long long)cloud->token_ms);
 		finding->remedy =
 			review_text(review, "set token: %lld " RELOAD, (long long)cloud->token_ms);
@@ -111,8 +110,9 @@ void check_consensus_short(struct review *review)
 	if (review->conf->node_count < 3 || consensus_ms == 0 || consensus_ms * 10 >= token_ms * 12)
 		return;
 	struct finding *finding =
-		review_add(review, "totem.consensus", "consensus is less than 1.2 times token");
-	finding->evidence = review_text(review, "corosync.conf: consensus %lld ms, token %lld ms",
+		review_add(review, "totem.consensus",
+			   "consensus timeout is less than 1.2 times the token timeout");
+	finding->evidence = review_text(review, "corosync.conf: consensus %lldms, token %lldms",
 					(long long)consensus_ms, (long long)token_ms);
 	finding->remedy = "remove consensus " RELOAD;
 }
@@ -131,7 +131,7 @@ void check_votes_differ(struct review *review)
 					     "corosync expects %lld votes, but there are %lld",
 					     (long long)expected, (long long)votes);
 	finding->evidence = review_text(
-		review, "corosync.conf: expected_votes %lld, and the votes of %zu nodes",
+		review, "corosync.conf: expected_votes %lld, compared with the votes of %zu nodes",
 		(long long)expected, conf->node_count);
 	finding->remedy = "remove expected_votes " RELOAD;
 }
@@ -176,17 +176,17 @@ void check_nodes_differ(struct review *review)
 	const char *first = only_pacemaker > 0 ? old[0] : new[0];
 	struct finding *finding =
 		review_add(review, first,
-			   only_pacemaker > 0 ? "only Pacemaker knows %s, and corosync does not"
-					      : "only corosync knows %s, and Pacemaker does not",
+			   only_pacemaker > 0 ? "Pacemaker lists %s, but corosync does not"
+					      : "corosync lists %s, but Pacemaker does not",
 			   only_pacemaker > 0 ? review_names(review, old, only_pacemaker)
 					      : review_names(review, new, only_corosync));
 	finding->evidence = review_text(review, "corosync.conf: %zu nodes; cib: %zu nodes",
 					review->conf->node_count, review->member_count);
 	if (only_pacemaker == 0) {
-		finding->remedy = "start Pacemaker there, or remove the node from corosync.conf";
+		finding->remedy = "start Pacemaker on that node, or remove it from corosync.conf";
 		return;
 	}
-	mend_manually(review, finding, review_text(review, "if %s is gone for good, run", first),
+	mend_manually(review, finding, review_text(review, "if %s is permanently gone, run", first),
 		      SHELL_COMMAND(review->arena, "crm_node",
 				    review_text(review, "--remove=%s", first), "--force"));
 }
@@ -225,16 +225,15 @@ void check_corosync_conf_differs(struct review *review)
 		const char *there = corosync_conf_get(confs[i], names[0]);
 		const char *host = text_or(confs[i]->host, "another node");
 		struct finding *finding =
-			review_add(review, host, "the corosync.conf of %s differs from that of %s",
-				   host, text_or(confs[0]->host, "the first node"));
+			review_add(review, host, "corosync.conf differs between %s and %s", host,
+				   text_or(confs[0]->host, "the first node"));
 		finding->evidence = review_text(
-			review, "corosync.conf: %s is %s and %s%s", names[0],
+			review, "corosync.conf: %s is %s versus %s%s", names[0],
 			text_or(here, "not set"), text_or(there, "not set"),
 			count == 1 ? ""
 				   : review_text(review, "; %zu more settings differ", count - 1));
-		finding->remedy =
-			"copy the right file to all nodes (pcs cluster sync, or csync2 -xv), then "
-			"run: corosync-cfgtool -R";
+		finding->remedy = "copy the correct file to all nodes (pcs cluster sync or csync2 "
+				  "-xv), then run: corosync-cfgtool -R";
 	}
 }
 
@@ -244,8 +243,8 @@ void check_even_votes(struct review *review)
 	if (conf->node_count < 4 || conf->node_count % 2 != 0 || quorum_has_device(conf) ||
 	    corosync_conf_is_on(conf, "quorum.auto_tie_breaker"))
 		return;
-	struct finding *finding =
-		review_add(review, "quorum", "%zu nodes have no quorum device", conf->node_count);
+	struct finding *finding = review_add(
+		review, "quorum", "%zu-node cluster has no quorum device", conf->node_count);
 	finding->evidence = "corosync.conf: an even number of votes";
 	finding->remedy = "add a quorum device";
 }
@@ -257,7 +256,7 @@ void check_one_link(struct review *review)
 		return;
 	struct finding *finding =
 		review_add(review, "nodelist", "corosync has only one link between the nodes");
-	finding->evidence = review_text(review, "corosync.conf: %s has one address",
+	finding->evidence = review_text(review, "corosync.conf: %s has only one address",
 					text_or(conf->nodes[0].name, "a node"));
-	finding->remedy = "add a second link, unless the first one is bonded";
+	finding->remedy = "add a second link, unless the first is bonded";
 }

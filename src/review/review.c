@@ -221,17 +221,17 @@ bool review_step(struct review *review, const struct review_wish *wish, int64_t 
 static void review_note_unknown(struct review *review, bool upgrade)
 {
 	if (review->cib == NULL)
-		review_note(review,
-			    "Pacemaker's configuration is not known: its checks were left out");
+		review_note(review, "checks skipped: the Pacemaker configuration is unavailable");
 	if (review->cib != NULL && review->cib->nameless > 0)
-		review_note(review,
-			    review_text(review,
-					"%zu resource%s left out: Pacemaker ignores what has no id",
-					review->cib->nameless,
-					review->cib->nameless == 1 ? " was" : "s were"));
+		review_note(
+			review,
+			review_text(
+				review,
+				"%zu resource%s skipped: Pacemaker ignores resources without an id",
+				review->cib->nameless,
+				review->cib->nameless == 1 ? " was" : "s were"));
 	if (review->conf == NULL && !upgrade)
-		review_note(review,
-			    "corosync's configuration is not known: its checks were left out");
+		review_note(review, "checks skipped: the corosync configuration is unavailable");
 }
 
 /* Marks the findings that somebody has accepted. */

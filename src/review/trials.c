@@ -55,10 +55,10 @@ void check_nowhere_without_node(struct review *review)
 			continue;
 		const struct cib_constraint *c = trials_find_location(review, r, true);
 		struct finding *finding = review_add(
-			review, r->id, "no other node runs %s if %s is lost", r->id, trial->node);
+			review, r->id, "%s cannot fail over if %s is lost", r->id, trial->node);
 		finding->evidence = trials_evidence(review, "stop", r->id, trial->reason);
 		finding->command = c == NULL ? NULL : mend_delete(review, "rsc_location", c->id);
-		finding->remedy = c == NULL ? "let another node run it, or accept this" : NULL;
+		finding->remedy = c == NULL ? "allow it on another node, or accept the risk" : NULL;
 	}
 }
 
@@ -96,14 +96,15 @@ static void trials_check_return(struct review *review, size_t first, enum review
 	if (count == 0)
 		return;
 	bool moves = outcome == REVIEW_MOVES;
-	struct finding *finding = review_add(review, node, "when %s comes back, %s %s%s", node,
+	struct finding *finding = review_add(review, node, "when %s rejoins, %s %s%s", node,
 					     review_names(review, names, count),
 					     moves ? "move" : "restart", count == 1 ? "s" : "");
 	finding->severity = moves ? SEVERITY_INFO : SEVERITY_WARNING;
 	finding->evidence = trials_evidence(review, moves ? "move" : "restart", names[0], reason);
 	finding->command =
 		moves ? mend_default(review, MEND_DEFAULTS, "resource-stickiness", "100") : NULL;
-	finding->remedy = moves ? NULL : "look at the orders and colocations of these resources";
+	finding->remedy =
+		moves ? NULL : "check the order and colocation constraints of these resources";
 }
 
 void check_return_interrupts(struct review *review)

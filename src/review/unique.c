@@ -28,15 +28,15 @@ static const struct {
 	{ "heartbeat:Filesystem", "directory", "mount point" },
 	{ "heartbeat:Filesystem", "device", "device" },
 	{ "heartbeat:azure-lb", "port", "port" },
-	{ "heartbeat:exportfs", "fsid", "file system number" },
+	{ "heartbeat:exportfs", "fsid", "fsid" },
 	{ "heartbeat:LVM", "volgrpname", "volume group" },
 	{ "heartbeat:ZFS", "pool", "pool" },
 	{ "linbit:drbd", "drbd_resource", "DRBD resource" },
 	{ "heartbeat:apache", "configfile", "configuration file" },
 	{ "heartbeat:nginx", "configfile", "configuration file" },
 	{ "heartbeat:VirtualDomain", "config", "configuration file" },
-	{ "heartbeat:mysql", "datadir", "data folder" },
-	{ "heartbeat:pgsql", "pgdata", "data folder" },
+	{ "heartbeat:mysql", "datadir", "data directory" },
+	{ "heartbeat:pgsql", "pgdata", "data directory" },
 	{ "heartbeat:SAPInstance", "InstanceName", "SAP instance" },
 	{ "heartbeat:SAPDatabase", "SID", "database" },
 };
@@ -144,9 +144,8 @@ static void unique_report(struct review *review, const struct cib_resource *a,
 		finding->problem =
 			cib_is_address_agent(a->agent) ? PROBLEM_ADDRESS_TWICE : PROBLEM_NONE;
 		finding->severity = SEVERITY_CRITICAL;
-		finding->effect =
-			"both are active now: clients reach one or the other by chance, or "
-			"data is damaged";
+		finding->effect = "both are active now: clients reach either one at random, or "
+				  "data is corrupted";
 	}
 	if (managed->parameter == NULL)
 		finding->remedy = "delete one of the two";

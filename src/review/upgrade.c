@@ -23,20 +23,20 @@ static void upgrade_find_lost_resources(struct review *review)
 		const struct cib_resource *r = review_resource(review, i);
 		struct finding *finding;
 		if (value_same(r->class_name, "nagios") || value_same(r->class_name, "upstart")) {
-			finding = review_add(review, r->id, "%s is removed from the configuration",
-					     r->id);
+			finding = review_add(review, r->id,
+					     "%s will be removed from the configuration", r->id);
 			finding->evidence = review_text(
 				review, "cib: the class %s no longer exists", r->class_name);
 			finding->remedy =
-				"before the upgrade, replace it by a systemd or ocf resource";
+				"before the upgrade, replace it with a systemd or ocf resource";
 		} else if (r->is_rkt) {
-			finding = review_add(review, r->id, "%s is removed from the configuration",
-					     r->id);
-			finding->evidence = "cib: its containers are those of rkt";
+			finding = review_add(review, r->id,
+					     "%s will be removed from the configuration", r->id);
+			finding->evidence = "cib: it uses rkt containers";
 			finding->remedy = "before the upgrade, move it to podman";
 		} else if (review_is_agent(r, "pacemaker:o2cb")) {
-			finding = review_add(review, r->id, "%s cannot start any more", r->id);
-			finding->evidence = "cib: the agent ocf:pacemaker:o2cb is removed";
+			finding = review_add(review, r->id, "%s will no longer start", r->id);
+			finding->evidence = "cib: the ocf:pacemaker:o2cb agent has been removed";
 			finding->remedy = "before the upgrade, move the data from OCFS2 to another "
 					  "file system";
 		}
@@ -57,12 +57,13 @@ static void upgrade_find_lost_levels(struct review *review)
 		const struct cib_level *level = &review->cib->levels[i];
 		if (level->index <= 9)
 			continue;
-		struct finding *finding = review_add(
-			review, level->id, "the fencing level %s is removed", review_id(level->id));
+		struct finding *finding =
+			review_add(review, level->id, "fencing level %s will be removed",
+				   review_id(level->id));
 		finding->evidence =
-			review_text(review, "cib: its index %d is above 9", level->index);
+			review_text(review, "cib: its index, %d, is greater than 9", level->index);
 		finding->command = mend_attribute(review, "fencing-level", level->id, "index", "9");
-		finding->effect = "if the levels before it fail, the node is not fenced";
+		finding->effect = "if the earlier levels fail, the node is not fenced";
 	}
 }
 
@@ -73,8 +74,8 @@ void check_lost_in_3(struct review *review)
 	upgrade_find_lost_resources(review);
 	upgrade_find_lost_levels(review);
 	if (!upgrade_is_known_schema(cib->schema)) {
-		struct finding *finding = review_add(review, "validate-with",
-						     "Pacemaker 3.0 refuses this configuration");
+		struct finding *finding = review_add(
+			review, "validate-with", "Pacemaker 3.0 will reject this configuration");
 		finding->evidence = review_text(review, "cib: validate-with is %s",
 						text_or(cib->schema, "not set"));
 		finding->command = "cibadmin --upgrade --force";
@@ -103,8 +104,8 @@ static void upgrade_find_renamed_options(struct review *review)
 		const char *value = cib_value(&review->cib->properties, old);
 		if (value == NULL)
 			continue;
-		struct finding *finding =
-			review_add(review, old, "the cluster option %s becomes %s", old, new);
+		struct finding *finding = review_add(
+			review, old, "cluster property %s will be renamed to %s", old, new);
 		finding->evidence = review_text(review, "cib: %s=%s", old, value);
 		finding->command = mend_both(review, mend_option(review, new, value),
 					     mend_option(review, old, NULL));
@@ -117,19 +118,19 @@ static void upgrade_find_changed_options(struct review *review)
 	upgrade_find_renamed_options(review);
 	if (cib_pair_find(&review->cib->properties, "remove-after-stop") != NULL) {
 		finding = review_add(review, "remove-after-stop",
-				     "the cluster option remove-after-stop is removed");
+				     "cluster property remove-after-stop will be removed");
 		finding->evidence = "cib: it is set";
 		finding->command = mend_option(review, "remove-after-stop", NULL);
 	}
 	if (value_same(review_option(review, "fencing-action", "reboot"), "poweroff")) {
 		finding = review_add(review, cib_option_name(review->cluster, "fencing-action"),
-				     "the value poweroff is removed; off means the same");
+				     "the value poweroff will be removed; off is equivalent");
 		finding->evidence = "cib: it is set";
 		finding->command = mend_option(review, "fencing-action", "off");
 	}
 	if (same_text(review->cib->schema, "none")) {
 		finding = review_add(review, "validate-with",
-				     "a configuration that is not checked is deprecated");
+				     "disabling schema validation is deprecated");
 		finding->evidence = "cib: validate-with=none";
 		finding->command = "cibadmin --upgrade --force";
 	}
@@ -143,29 +144,28 @@ static void upgrade_check_resource(struct review *review, const struct cib_resou
 	struct finding *finding;
 	int64_t number;
 	if (r->is_master) {
-		finding =
-			review_add(review, r->id, "%s becomes a clone with promotable=true", r->id);
+		finding = review_add(review, r->id, "%s will become a clone with promotable=true",
+				     r->id);
 		finding->evidence = "cib: it is a <master>";
 		finding->remedy = AFTERWARDS;
 	}
 	if (restart != NULL && restart->from == NULL) {
-		finding = review_add(review, r->id,
-				     "the meta attribute restart-type of %s is removed", r->id);
+		finding = review_add(review, r->id, "%s will lose its restart-type meta attribute",
+				     r->id);
 		finding->evidence = review_text(review, "cib: restart-type=%s", restart->value);
 		finding->command = mend_meta(review, r->id, "restart-type", NULL);
 	}
 	if (r->kind == CIB_CLONE && num_i64(most, 2, INT32_MAX, &number) &&
 	    cib_pair_find(&r->meta, "globally-unique") == NULL) {
-		finding = review_add(review, r->id, "several instances of %s start on one node",
-				     r->id);
+		finding = review_add(review, r->id,
+				     "several instances of %s will start on the same node", r->id);
 		finding->evidence = review_text(
 			review, "cib: clone-node-max=%s, and globally-unique is not set", most);
 		finding->command = mend_meta(review, r->id, "globally-unique", "false");
 	}
 	if (threshold != NULL && threshold->from == NULL &&
 	    num_i64(threshold->value, INT32_MIN, -1, &number)) {
-		finding = review_add(review, r->id, "the migration-threshold of %s is invalid",
-				     r->id);
+		finding = review_add(review, r->id, "%s has an invalid migration-threshold", r->id);
 		finding->evidence =
 			review_text(review, "cib: migration-threshold=%s", threshold->value);
 		finding->command = mend_meta(review, r->id, "migration-threshold", NULL);
@@ -182,14 +182,15 @@ void check_changed_in_3(struct review *review)
 		const struct cib_constraint *c = &review->cib->constraints[i];
 		if (c->kind == CIB_LOCATION && c->rule_count > 1) {
 			finding = review_add(review, c->id,
-					     "%s becomes several constraints, one for each rule",
+					     "%s will be split into one constraint per rule",
 					     review_id(c->id));
 			finding->evidence =
 				review_text(review, "cib: it has %zu rules", c->rule_count);
 			finding->remedy = AFTERWARDS;
 		} else if (c->kind != CIB_LOCATION && c->rule_count > 0) {
-			finding = review_add(review, c->id, "%s always applies", review_id(c->id));
-			finding->evidence = "cib: its lifetime is dropped";
+			finding =
+				review_add(review, c->id, "%s will always apply", review_id(c->id));
+			finding->evidence = "cib: its lifetime will be dropped";
 			finding->command = mend_delete(
 				review, c->kind == CIB_ORDER ? "rsc_order" : "rsc_colocation",
 				c->id);
@@ -200,7 +201,7 @@ void check_changed_in_3(struct review *review)
 		if (!same_text(node->type, "ping"))
 			continue;
 		finding = review_add(review, node->name,
-				     "the node %s becomes a member that runs nothing",
+				     "node %s will become a member that runs no resources",
 				     text_or(node->name, review_id(node->id)));
 		finding->evidence = "cib: its type is ping";
 		finding->command = mend_delete(review, "node", node->id);
@@ -227,21 +228,21 @@ static const struct {
 	{ "heartbeat:conntrackd", NULL },
 	{ "heartbeat:sybaseASE", NULL },
 	{ "heartbeat:jboss", NULL },
-	{ "heartbeat:iscsi", "a unit of systemd" },
-	{ "heartbeat:dovecot", "a unit of systemd" },
-	{ "heartbeat:asterisk", "a unit of systemd" },
-	{ "heartbeat:varnish", "a unit of systemd" },
-	{ "heartbeat:vsftpd", "a unit of systemd" },
-	{ "heartbeat:proftpd", "a unit of systemd" },
-	{ "heartbeat:Pure-FTPd", "a unit of systemd" },
-	{ "heartbeat:rsyslog", "a unit of systemd" },
-	{ "heartbeat:syslog-ng", "a unit of systemd" },
-	{ "heartbeat:zabbixserver", "a unit of systemd" },
-	{ "heartbeat:kamailio", "a unit of systemd" },
-	{ "heartbeat:pound", "a unit of systemd" },
-	{ "heartbeat:ipsec", "a unit of systemd" },
-	{ "heartbeat:minio", "a unit of systemd" },
-	{ "heartbeat:smb-share", "a unit of systemd" },
+	{ "heartbeat:iscsi", "a systemd unit" },
+	{ "heartbeat:dovecot", "a systemd unit" },
+	{ "heartbeat:asterisk", "a systemd unit" },
+	{ "heartbeat:varnish", "a systemd unit" },
+	{ "heartbeat:vsftpd", "a systemd unit" },
+	{ "heartbeat:proftpd", "a systemd unit" },
+	{ "heartbeat:Pure-FTPd", "a systemd unit" },
+	{ "heartbeat:rsyslog", "a systemd unit" },
+	{ "heartbeat:syslog-ng", "a systemd unit" },
+	{ "heartbeat:zabbixserver", "a systemd unit" },
+	{ "heartbeat:kamailio", "a systemd unit" },
+	{ "heartbeat:pound", "a systemd unit" },
+	{ "heartbeat:ipsec", "a systemd unit" },
+	{ "heartbeat:minio", "a systemd unit" },
+	{ "heartbeat:smb-share", "a systemd unit" },
 	{ "stonith:external/sbd", "stonith:fence_sbd" },
 	{ "stonith:fence_legacy", NULL },
 	{ "stonith:fence_rhevm", NULL },
@@ -266,10 +267,11 @@ static void upgrade_report_file_systems(struct review *review, const char *type,
 		    !same_text(own, type))
 			continue;
 		struct finding *finding = review_add(
-			review, r->id, "the file system of %s is not in %s", r->id, distribution);
+			review, r->id, "%s uses a file system that is not available in %s", r->id,
+			distribution);
 		finding->evidence = review_text(review, "cib: fstype=%s", type);
-		finding->remedy = review_text(
-			review, "before you upgrade to it, move the data to %s", instead);
+		finding->remedy =
+			review_text(review, "before upgrading, move the data to %s", instead);
 	}
 }
 
@@ -288,13 +290,15 @@ void check_agent_removed(struct review *review)
 			if (!review_is_agent(r, removed_agents[n].agent))
 				continue;
 			const char *instead = removed_agents[n].instead;
-			struct finding *finding = review_add(
-				review, r->id, "the agent of %s is not in SUSE Linux Enterprise 16",
-				r->id);
+			struct finding *finding =
+				review_add(review, r->id,
+					   "%s uses an agent that is not available in SUSE Linux "
+					   "Enterprise 16",
+					   r->id);
 			finding->evidence = review_text(review, "cib: %s", r->agent);
-			finding->remedy = review_text(
-				review, "before you upgrade to it, replace the %s%s",
-				instead == NULL ? "resource" : "agent by ", text_or(instead, ""));
+			finding->remedy = review_text(review, "before upgrading, replace the %s%s",
+						      instead == NULL ? "resource" : "agent with ",
+						      text_or(instead, ""));
 		}
 	}
 }

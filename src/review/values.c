@@ -16,7 +16,7 @@
 /* The values that are allowed: one of these, or one of several words with "|" between them. */
 static const char truth[] = "true or false";
 static const char number[] = "a number";
-static const char duration[] = "a time";
+static const char duration[] = "a duration";
 
 struct known_value {
 	const char *name;
@@ -100,7 +100,7 @@ static const char *values_evidence(struct review *review, const struct known_val
 							   : ", ",
 				    (int)len, choices);
 	}
-	return review_text(review, "cib: %s=%s; it must be %s", known->name, value, words);
+	return review_text(review, "cib: %s=%s; expected %s", known->name, value, words);
 }
 
 /* Checks the values that a resource, a template or the resource defaults set themselves. */
@@ -114,9 +114,8 @@ static void values_check_metas(struct review *review, const char *id, const stru
 		const char *meant = strcmp(pair->name, "migration-threshold") == 0
 					    ? "3"
 					    : values_correct(&metas[i], pair->value);
-		struct finding *finding =
-			review_add(review, id, "\"%s\" is not a value of the %s of %s", pair->value,
-				   pair->name, id);
+		struct finding *finding = review_add(review, id, "\"%s\" is not a valid %s for %s",
+						     pair->value, pair->name, id);
 		finding->evidence = values_evidence(review, &metas[i], pair->value);
 		finding->command = mend_meta(review, id, pair->name, meant);
 	}
@@ -130,7 +129,7 @@ void check_value_invalid(struct review *review)
 			continue;
 		const char *name = cib_option_name(review->cluster, options[i].name);
 		struct finding *finding =
-			review_add(review, name, "\"%s\" is not a value of %s", value, name);
+			review_add(review, name, "\"%s\" is not a valid value for %s", value, name);
 		finding->evidence = values_evidence(review, &options[i], value);
 		finding->command = mend_option(review, name, values_correct(&options[i], value));
 	}
