@@ -52,7 +52,8 @@ const struct table_choice *table_report_find(const char *name, struct error *err
 	}
 	if (name == NULL)
 		error_set(err,
-			  "this format has one table: name it with --table=NAME. The tables are %s",
+			  "this format holds a single table: choose one with --table=NAME. The "
+			  "tables are %s",
 			  names.data);
 	else
 		error_set(err, "table '%s' not found. The tables are %s",
@@ -66,13 +67,6 @@ bool table_report_has_events(const struct table_choice *choice)
 	return choice->table == &events_table;
 }
 
-/* For people, an uncertain number has a question mark: "1?". */
-static bool table_report_is_doubtful(const struct column *column, const char *text)
-{
-	size_t digits = strspn(text, "0123456789");
-	return column->align == ALIGN_RIGHT && digits > 0 && strcmp(text + digits, "?") == 0;
-}
-
 /* Writes a field without units. Durations are in seconds, unless the column's name ends in _ms. */
 static void table_report_put_plain(struct grid *grid, const struct column *column,
 				   const struct field *field)
@@ -84,9 +78,7 @@ static void table_report_put_plain(struct grid *grid, const struct column *colum
 	case FIELD_TYPE_COUNT: grid_put(grid, NULL); break;
 	/* Leading blanks only align the column. */
 	case FIELD_TEXT:
-		grid_put(grid, table_report_is_doubtful(column, field->text)
-				       ? NULL
-				       : field->text + strspn(field->text, " "));
+		grid_put(grid, field->is_uncertain ? NULL : field->text + strspn(field->text, " "));
 		break;
 	case FIELD_DURATION:
 		if (ms)

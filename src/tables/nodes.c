@@ -78,7 +78,9 @@ CELL(get_resources)
 		return cell_count(running);
 	/* Nobody knows whether they run. */
 	snprintf(scratch, SCRATCH_SIZE, "%" PRId64 "?", running);
-	return cell_text_as(scratch, SEVERITY_UNKNOWN);
+	struct field field = cell_text_as(scratch, SEVERITY_UNKNOWN);
+	field.is_uncertain = true;
+	return field;
 }
 
 CELL(get_failed)
