@@ -140,23 +140,22 @@ static void metrics_corosync_put_links(struct metrics *m, const struct world_clu
 void metrics_corosync(struct metrics *m)
 {
 	static const struct metric_family families[] = {
-		{ "ha_cluster_corosync_quorate", "Whether the cluster has quorum",
+		{ "ha_cluster_corosync_quorate", "Whether the cluster is quorate",
 		  metrics_corosync_put_quorate },
-		{ "ha_cluster_corosync_quorum_votes", "Votes: expected, present and needed",
-		  metrics_corosync_put_votes },
-		{ "ha_cluster_corosync_member_votes", "The votes of a member",
+		{ "ha_cluster_corosync_quorum_votes",
+		  "Votes: expected, present and required for quorum", metrics_corosync_put_votes },
+		{ "ha_cluster_corosync_member_votes", "Votes of a member",
 		  metrics_corosync_put_member_votes },
-		{ "ha_cluster_corosync_rings", "Whether a ring of the asked node is healthy",
+		{ "ha_cluster_corosync_rings", "Whether a ring on the queried node is healthy",
 		  metrics_corosync_put_rings },
-		{ "ha_cluster_corosync_ring_errors", "Faulty rings of the asked node",
+		{ "ha_cluster_corosync_ring_errors", "Faulty rings on the queried node",
 		  metrics_corosync_put_ring_errors },
 	};
 	metrics_families(m, families, ARRAY_SIZE(families));
-	metrics_family(m, "holter_link_up", "Whether a link of corosync to this node is connected",
+	metrics_family(m, "holter_link_up", "Whether a corosync link to this node is connected",
 		       metrics_corosync_put_links, &(enum link_number){ LINK_UP });
-	metrics_family(m, "holter_link_latency_seconds",
-		       "How long a message takes to this node and back", metrics_corosync_put_links,
-		       &(enum link_number){ LINK_LATENCY });
-	metrics_family(m, "holter_link_downs_total", "How often a link went down",
+	metrics_family(m, "holter_link_latency_seconds", "Round-trip time to this node",
+		       metrics_corosync_put_links, &(enum link_number){ LINK_LATENCY });
+	metrics_family(m, "holter_link_downs_total", "Number of times a link went down",
 		       metrics_corosync_put_links, &(enum link_number){ LINK_DOWNS });
 }

@@ -190,32 +190,32 @@ static void metrics_tools_put_drbd(struct metrics *m, const struct world_cluster
 }
 
 static const struct drbd_family drbd[] = {
-	{ "resources", "A volume of DRBD on a node; always 1", false, VOLUME_ITSELF },
-	{ "written", "KiB written to the disk", false, DRBD_WRITTEN },
-	{ "read", "KiB read from the disk", false, DRBD_READ },
-	{ "al_writes", "Writes of the activity log", false, DRBD_AL_WRITES },
-	{ "bm_writes", "Writes of the bitmap", false, DRBD_BM_WRITES },
-	{ "upper_pending", "Requests that DRBD has not answered", false, DRBD_UPPER_PENDING },
-	{ "lower_pending", "Requests that the disk has not answered", false, DRBD_LOWER_PENDING },
-	{ "quorum", "Whether the volume has DRBD's quorum", false, VOLUME_QUORUM },
-	{ "connections", "A volume on another node, as this node sees it; always 1", true,
-	  VOLUME_ITSELF },
-	{ "connections_sync", "Percent of the volume that is the same on the other node", true,
+	{ "resources", "A DRBD volume on a node; always 1", false, VOLUME_ITSELF },
+	{ "written", "KiB written to disk", false, DRBD_WRITTEN },
+	{ "read", "KiB read from disk", false, DRBD_READ },
+	{ "al_writes", "Activity log writes", false, DRBD_AL_WRITES },
+	{ "bm_writes", "Bitmap writes", false, DRBD_BM_WRITES },
+	{ "upper_pending", "Requests that DRBD has not yet completed", false, DRBD_UPPER_PENDING },
+	{ "lower_pending", "Requests that the backing disk has not yet completed", false,
+	  DRBD_LOWER_PENDING },
+	{ "quorum", "Whether the volume has DRBD quorum", false, VOLUME_QUORUM },
+	{ "connections", "A peer's volume, as seen from this node; always 1", true, VOLUME_ITSELF },
+	{ "connections_sync", "Percentage of the volume that is in sync with the peer", true,
 	  VOLUME_IN_SYNC },
-	{ "connections_received", "KiB received from the other node", true, DRBD_RECEIVED },
-	{ "connections_sent", "KiB sent to the other node", true, DRBD_SENT },
-	{ "connections_pending", "Requests that the other node has not answered", true,
+	{ "connections_received", "KiB received from the peer", true, DRBD_RECEIVED },
+	{ "connections_sent", "KiB sent to the peer", true, DRBD_SENT },
+	{ "connections_pending", "Requests that the peer has not yet acknowledged", true,
 	  DRBD_PENDING },
-	{ "connections_unacked", "Requests of the other node that this node has not answered", true,
-	  DRBD_UNACKED },
+	{ "connections_unacked", "Requests from the peer that this node has not yet acknowledged",
+	  true, DRBD_UNACKED },
 };
 
 void metrics_tools(struct metrics *m)
 {
 	metrics_family(m, "ha_cluster_sbd_devices",
-		       "A disk of SBD, and whether the nodes can read it; always 1",
+		       "An SBD disk and whether the nodes can read it; always 1",
 		       metrics_tools_put_sbd, NULL);
-	metrics_family(m, "ha_cluster_sbd_timeouts", "The timeouts on a disk of SBD, in seconds",
+	metrics_family(m, "ha_cluster_sbd_timeouts", "Timeouts of an SBD disk, in seconds",
 		       metrics_tools_put_sbd_timeouts, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(drbd); i++) {
 		char name[64];
