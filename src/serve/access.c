@@ -107,7 +107,7 @@ const char *access_login(const char *user_and_password, struct arena *arena, str
 {
 	const char *colon = strchr(user_and_password, ':');
 	if (colon == NULL || colon == user_and_password || colon[1] == '\0')
-		return error_null(err, "expected USER:PASSWORD in its first line");
+		return error_null(err, "expected USER:PASSWORD on the first line");
 	struct bytes header = { 0 };
 	bytes_append_string(&header, SCHEME);
 	bytes_append_base64(&header, user_and_password);

@@ -86,19 +86,19 @@ bool certificate_check(const char *certificate, const char *key, struct error *e
 	if (tls == NULL)
 		return true; /* the start of the server will report the mistake */
 	if ((status = certificate_read_certificate(tls, &pem[0])) < 0)
-		return error_set(err, "tls-cert holds no certificate in PEM: %s",
+		return error_set(err, "tls-cert contains no PEM certificate: %s",
 				 tls->strerror(status));
 	if (strstr(key, "ENCRYPTED") != NULL)
-		return error_set(err, "the key in tls-key has a password: holter serve needs a key "
-				      "without a password");
+		return error_set(err, "the key in tls-key is encrypted: holter serve needs a key "
+				      "without a passphrase");
 	if ((status = certificate_read_key(tls, &pem[1])) < 0)
-		return error_set(err, "tls-key holds no key in PEM: %s", tls->strerror(status));
+		return error_set(err, "tls-key contains no PEM key: %s", tls->strerror(status));
 	if ((status = certificate_read_pair(tls, &pem[0], &pem[1])) ==
 	    GNUTLS_E_CERTIFICATE_KEY_MISMATCH)
-		return error_set(err, "the key in tls-key does not belong to the certificate in "
-				      "tls-cert");
+		return error_set(err,
+				 "the key in tls-key does not match the certificate in tls-cert");
 	return status >= 0 ||
-	       error_set(err, "tls-cert and tls-key cannot be used: %s", tls->strerror(status));
+	       error_set(err, "cannot use tls-cert and tls-key: %s", tls->strerror(status));
 }
 
 bool certificate_read(const char *certificate, int64_t *from_ms, int64_t *until_ms,

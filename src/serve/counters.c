@@ -199,7 +199,7 @@ static struct counted *counters_open_cluster(struct counters *counters, const ch
 	}
 	const struct cluster_settings *cluster = counters_find_settings(counters->fleet, name);
 	if (cluster == NULL || cluster->follow != NULL)
-		return error_null(err, "holter serve does not ask the HAProxys of %.100s here",
+		return error_null(err, "this holter serve does not monitor HAProxy for %.100s",
 				  name);
 	struct arena *arena = arena_new();
 	const struct cluster_settings *configured =

@@ -149,7 +149,7 @@ static void events_json_emit_missing(struct emitter *e, const struct world *worl
 		const struct world_cluster *wc = &world->clusters[c];
 		if (wc->events != NULL && wc->events->cover.since_ms != CLOCK_UNKNOWN)
 			continue;
-		snprintf(text, sizeof(text), "%.60s: events from before the start of holter serve",
+		snprintf(text, sizeof(text), "%.60s: events from before holter serve started",
 			 text_or(wc->name, "the cluster"));
 		emit_text(e, NULL, text);
 	}

@@ -36,10 +36,9 @@
 	"frame-ancestors 'none'"
 
 static const char waiting[] =
-	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-	"<meta http-equiv=\"refresh\" content=\"1\"><meta name=\"color-scheme\" content=\"light "
-	"dark\">"
-	"<title>Incident</title></head><body><p>The recording is being read.</p></body></html>\n";
+	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta "
+	"http-equiv=\"refresh\" content=\"1\"><meta name=\"color-scheme\" content=\"light "
+	"dark\"><title>Incident</title></head><body><p>Loading the recording.</p></body></html>\n";
 
 struct incident_page {
 	char *recording; /* NULL: unused */
@@ -92,7 +91,7 @@ void incident_pages_free(struct incident_pages *pages)
 static struct body *incident_pages_make(const struct bytes *answer)
 {
 	static const char begin[] = "<body>\n";
-	static const char back[] = "<nav><a href=\"?\">The cluster now</a></nav>\n";
+	static const char back[] = "<nav><a href=\"?\">Current status</a></nav>\n";
 	const char *at = memmem(answer->data, answer->len, begin, strlen(begin));
 	const size_t head = at == NULL ? 0 : (size_t)(at - answer->data) + strlen(begin);
 	struct bytes whole = { 0 };

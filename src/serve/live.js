@@ -81,7 +81,7 @@ function tellSilence() {
 	const silent = Date.now() - heardAt > LATE_MS;
 	let note = document.getElementById("holter-silent");
 	document.documentElement.classList.toggle("silent", silent);
-	document.title = silent ? "? no answer: " + title.replace(/^[^:]*: /, "") : title;
+	document.title = silent ? "? not responding: " + title.replace(/^[^:]*: /, "") : title;
 	if (!silent && note !== null)
 		note.remove();
 	if (!silent)
@@ -93,7 +93,7 @@ function tellSilence() {
 		document.body.prepend(note);
 	}
 	const since = new Date(heardAt).toISOString().slice(11, 19);
-	const words = "holter does not answer since " + since + " UTC: what stands here is old";
+	const words = "No response from holter since " + since + " UTC: this page is out of date";
 	if (note.textContent !== words)
 		note.textContent = words;
 }

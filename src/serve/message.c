@@ -88,9 +88,9 @@ static const char *message_title(const struct message *message, struct arena *ar
 {
 	const char *grade =
 		message->severity == SEVERITY_INFO ? "INFO" : verdict_word(message->severity);
-	const char *begin = message->kind == MESSAGE_END ? "ENDED" : grade;
-	const char *more = message->kind == MESSAGE_WORSE ? " (now worse)"
-			   : message->again               ? " (comes and goes)"
+	const char *begin = message->kind == MESSAGE_END ? "RESOLVED" : grade;
+	const char *more = message->kind == MESSAGE_WORSE ? " (worsened)"
+			   : message->again               ? " (flapping)"
 							  : "";
 	return arena_printf(arena, "%s: %s: %s%s", begin, message->texts[MESSAGE_CLUSTER],
 			    message->texts[MESSAGE_TEXT], more);

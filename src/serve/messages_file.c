@@ -167,7 +167,7 @@ bool messages_load(const char *data, size_t len, struct notification_filter *fil
 	if (len == 0)
 		return true;
 	if (len <= title || memcmp(data, TITLE, title) != 0 || data[title] != '\n')
-		return error_set(err, "line 1: not a file of holter's messages, version 1");
+		return error_set(err, "line 1: not a holter notification state file, version 1");
 	for (size_t at = title + 1; at < len && !ended;) {
 		const char *end = memchr(data + at, '\n', len - at);
 		size_t size = end == NULL ? len - at : (size_t)(end - data) - at;
@@ -180,6 +180,6 @@ bool messages_load(const char *data, size_t len, struct notification_filter *fil
 	}
 	fields_done(&line);
 	if (damaged > 0)
-		return error_set(err, "line %zu is damaged", damaged);
-	return ended || error_set(err, "its end is missing");
+		return error_set(err, "line %zu is corrupt", damaged);
+	return ended || error_set(err, "the file is truncated");
 }

@@ -68,7 +68,7 @@ static void messenger_load(struct messenger *m)
 	struct bytes text = { 0 };
 	char aside[PATH_MAX];
 	if (!state_read_text(m->path, &text, &err)) {
-		log_warning("cannot read which messages were sent: %s", err.text);
+		log_warning("cannot read the list of sent notifications: %s", err.text);
 	} else if (!messages_load(text.data, text.len, &m->filter, &m->waiting, &err)) {
 		log_warning("%s: %s", m->path, err.text);
 		if (!state_set_aside(m->path, aside, &err))
@@ -85,8 +85,8 @@ static bool messenger_take_over(struct messenger *m)
 		return true;
 	if (m->path != NULL && !state_hold(m->path, &m->lock)) {
 		if (!m->yields)
-			log_warning("on-problem: another holter serve sends the messages of "
-				    "cluster %s; if it ends, this holter serve continues",
+			log_warning("on-problem: another holter serve is sending notifications for "
+				    "cluster %s; this one will take over if it exits",
 				    m->cluster);
 		m->yields = true;
 		return false;
@@ -94,15 +94,16 @@ static bool messenger_take_over(struct messenger *m)
 	if (m->path != NULL)
 		messenger_load(m);
 	if (m->yields)
-		log_warning("on-problem: this holter serve sends the messages of cluster %s now",
-			    m->cluster);
+		log_warning(
+			"on-problem: this holter serve is now sending notifications for cluster %s",
+			m->cluster);
 	m->sends = true;
 	return true;
 }
 
 static void messenger_save(struct messenger *m)
 {
-	struct error err = { "no memory" };
+	struct error err = { "out of memory" };
 	char *text = NULL;
 	size_t len;
 	FILE *out = m->changed && m->path != NULL ? open_memstream(&text, &len) : NULL;
@@ -111,7 +112,7 @@ static void messenger_save(struct messenger *m)
 	messages_save(&m->filter, &m->waiting, out);
 	bool ok = fclose(out) == 0 && state_write_text(m->path, text, len, &err);
 	if (!ok && !m->unwritten)
-		log_warning("cannot save which messages were sent: %s", err.text);
+		log_warning("cannot save the list of sent notifications: %s", err.text);
 	m->unwritten = !ok;
 	m->changed = !ok;
 	free(text);
@@ -126,7 +127,7 @@ static void messenger_fail(struct messenger *m, const struct outcome *outcome)
 	if (outcome->transport != TRANSPORT_OK)
 		snprintf(why, sizeof(why), "%s", outcome->reason);
 	else if (outcome->signal != 0)
-		snprintf(why, sizeof(why), "%.100s was ended by signal %d", m->options.argv[0],
+		snprintf(why, sizeof(why), "%.100s was killed by signal %d", m->options.argv[0],
 			 outcome->signal);
 	else
 		snprintf(why, sizeof(why), "%.100s: exit status %d: %.200s", m->options.argv[0],
@@ -138,7 +139,7 @@ static void messenger_fail(struct messenger *m, const struct outcome *outcome)
 	else if (again)
 		m->pause_ms = MIN(2 * m->pause_ms, PAUSE_MOST_MS);
 	m->again_ms = clock_mono_ms() + m->pause_ms;
-	log_warning("on-problem: %s; %zu waiting, next attempt in %s", why, m->waiting.count,
+	log_warning("on-problem: %s; %zu queued, retrying in %s", why, m->waiting.count,
 		    CLOCK_DURATION(m->pause_ms));
 }
 
@@ -240,7 +241,7 @@ static void messenger_add_message(void *user, const struct message *message)
 	if (m->waiting.count >= WAITING_MAX) {
 		/* The message that is being delivered stays. */
 		size_t oldest = m->current == 0;
-		log_error("on-problem: too many messages wait; this message is lost: %s",
+		log_error("on-problem: the queue is full; dropped this notification: %s",
 			  m->waiting.items[oldest].message.texts[MESSAGE_TEXT]);
 		messages_file_waiting_remove(&m->waiting, oldest);
 		if (m->current != NOTHING && m->current > oldest)
@@ -287,7 +288,7 @@ struct messenger *messenger_new(const struct messenger_options *options, const c
 	m->lock = -1;
 	m->path = state_path("messages-", cluster, m->arena, &err);
 	if (m->path == NULL)
-		log_warning("after a restart, holter will not know which messages were sent: %s",
+		log_warning("the list of sent notifications will not survive a restart: %s",
 			    err.text);
 	return m;
 }

@@ -281,7 +281,7 @@ struct subject_of_page {
 static struct body *pages_write_page(const struct pages *pages, const struct kind *kind,
 				     const struct subject_of_page *of)
 {
-	struct error err = { "no memory" };
+	struct error err = { "out of memory" };
 	struct body *page = NULL;
 	char *data = NULL;
 	size_t len;
@@ -302,7 +302,7 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 		page = kind->live ? pages_make_live_page(kind, data, len)
 				  : body_new(kind->type, NOTHING, data, len);
 	else
-		log_error("%s cannot be written: %s", kind->path, err.text);
+		log_error("cannot generate %s: %s", kind->path, err.text);
 	free(data);
 	return page;
 }
@@ -379,8 +379,9 @@ static struct body *pages_selected_page(struct pages *pages, const struct world 
 		return pages_make_note(pages, status, 404, "no cluster has these labels\n");
 	struct selection *selection = pages_find_selection(pages, labels->text);
 	if (selection == NULL)
-		return pages_make_note(pages, status, 503,
-				       "too many other labels are asked for just now\n");
+		return pages_make_note(
+			pages, status, 503,
+			"too many different label filters are in use; try again later\n");
 	return pages_renew(pages, &kinds[0], &selection->written, SELECTIONS, &of);
 }
 
@@ -429,7 +430,7 @@ static struct body *pages_find_incident(struct pages *pages, const struct kind *
 					: NULL;
 	int64_t at_ms;
 	if (recording == NULL || !clock_parse(time, NULL, &at_ms))
-		return pages_make_note(pages, status, 404, "no recording tells of this incident\n");
+		return pages_make_note(pages, status, 404, "no recording covers this incident\n");
 	return incident_pages_find(pages->incidents, recording, at_ms, status);
 }
 
@@ -456,13 +457,12 @@ struct body *pages_find(void *user, const struct server_query *query, unsigned *
 	while (i < ARRAY_SIZE(kinds) && !pages_fits_query(pages, &kinds[i], query, &cluster))
 		i++;
 	if (i == ARRAY_SIZE(kinds) && !health)
-		return pages_make_note(
-			pages, status, 404,
-			"there is no such page; the pages are /, /cluster/NAME, /metrics, "
-			"/snapshot.json, /events.json and /healthz\n");
+		return pages_make_note(pages, status, 404,
+				       "page not found; available pages: /, /cluster/NAME, "
+				       "/metrics, /snapshot.json, /events.json and /healthz\n");
 	if (!pages->open)
 		return pages_make_note(pages, status, 503,
-				       "the cluster is being read for the first time\n");
+				       "waiting for the first poll of the cluster\n");
 	if (!health && kinds[i].live && query->incident[0] != '\0')
 		return pages_find_incident(pages, &kinds[i], cluster, query->incident, status);
 	const bool first = i == 0 && query->labels != NULL && query->labels->count > 0;
@@ -470,5 +470,5 @@ struct body *pages_find(void *user, const struct server_query *query, unsigned *
 			    : first ? pages_first_page(pages, query->labels, status)
 				    : pages_get(pages, i, cluster);
 	return page != NULL ? page
-			    : pages_make_note(pages, status, 500, "the page cannot be written\n");
+			    : pages_make_note(pages, status, 500, "cannot generate the page\n");
 }

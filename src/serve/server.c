@@ -341,7 +341,7 @@ static bool server_answer_stream(struct server *server, struct MHD_Connection *c
 		streams->close(stream);
 		stream = NULL;
 		status = MHD_HTTP_SERVICE_UNAVAILABLE;
-		error_set(&why, "%d clients already follow the recordings of this host",
+		error_set(&why, "%d clients are already following this host's recordings",
 			  SERVER_LISTENERS);
 	}
 	if (stream != NULL)
@@ -358,12 +358,12 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 	if (server->options.listen->loopback &&
 	    !access_host_is_local(server_header(server, connection, "Host")))
 		return server_refuse(server, connection, MHD_HTTP_FORBIDDEN,
-				     "this server answers only requests to localhost\n", NULL,
-				     NULL);
+				     "this server only accepts requests addressed to localhost\n",
+				     NULL, NULL);
 	if (login != NULL &&
 	    !access_is_allowed(login, server_header(server, connection, "Authorization")))
 		return server_refuse(server, connection, MHD_HTTP_UNAUTHORIZED,
-				     "user and password are needed\n", "WWW-Authenticate",
+				     "user name and password required\n", "WWW-Authenticate",
 				     "Basic realm=\"holter\", charset=\"UTF-8\"");
 
 	const char *known = server_header(server, connection, "If-None-Match");
@@ -404,7 +404,7 @@ static enum MHD_Result server_on_request(void *user, struct MHD_Connection *conn
 		server_client_restart_time(server, connection);
 	if (strcmp(method, MHD_HTTP_METHOD_GET) != 0 && strcmp(method, MHD_HTTP_METHOD_HEAD) != 0)
 		return server_refuse(server, connection, MHD_HTTP_METHOD_NOT_ALLOWED,
-				     "holter serve only reads: GET and HEAD\n", "Allow",
+				     "holter serve is read-only: use GET or HEAD\n", "Allow",
 				     "GET, HEAD");
 	/* The first call is for the headers alone, later ones for each piece of the request's body, which is ignored. */
 	if (*context == NULL || *len > 0) {
@@ -468,8 +468,8 @@ void server_tick(struct server *server)
 static const char *server_listen_hint(int number)
 {
 	switch (number) {
-	case EADDRINUSE: return "; name another port with --listen";
-	case EACCES: return "; only root may use ports below 1024";
+	case EADDRINUSE: return "; choose another port with --listen";
+	case EACCES: return "; ports below 1024 require root";
 	case EADDRNOTAVAIL: return "; this host has no such address";
 	default: return "";
 	}
@@ -549,8 +549,9 @@ struct server *server_new(qb_loop_t *loop, const struct server_options *options,
 	server->daemon = server_start(server, fd);
 	if (server->daemon == NULL) {
 		server->why[strcspn(server->why, "\n")] = '\0';
-		error_set(err, "the server cannot start: %s",
-			  server->why[0] != '\0' ? server->why : "libmicrohttpd gives no reason");
+		error_set(err, "cannot start the server: %s",
+			  server->why[0] != '\0' ? server->why
+						 : "libmicrohttpd reported no reason");
 		free(server);
 		return NULL;
 	}

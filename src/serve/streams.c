@@ -135,7 +135,7 @@ static const char *streams_path_cluster(const struct streams *streams, const cha
 	if (name[0] != '\0')
 		return name;
 	if (fleet_count(streams->fleet) != 1)
-		return error_null(why, "there are several clusters here: name one, as in "
+		return error_null(why, "this server has several clusters: specify one, as in "
 				       "https://HOST:PORT/CLUSTER");
 	return fleet_name(streams->fleet, 0);
 }
@@ -198,8 +198,8 @@ static struct listener *streams_open_recording(struct streams *streams,
 	arena_free(arena);
 	if (listener.recording == NULL)
 		return error_null(why,
-				  "it has no recording of %.100s that holter serve can read "
-				  "(systemctl start holter-record)",
+				  "holter serve has no readable recording of %.100s (systemctl "
+				  "start holter-record)",
 				  cluster);
 	if (num_i64(query->since, 0, CLOCK_END_MS, &since_ms)) {
 		listener.past = past_files_open(listener.recording->folder, since_ms, why);
