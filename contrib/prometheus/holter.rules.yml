@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# Alerts for holter's problems (PROBLEMS in holter(1)). They cover all codes, also new ones.
+# Alerts for holter's problems (PROBLEMS in holter(1)). They cover all codes, including new ones.
 # There is no alert for an effect of another problem, or for a problem that was acknowledged with "holter ack".
 #
-# If holter, its host or node_exporter dies, ClusterUnwatched begins, and all other alerts go on until holter answers again. To end
-# them for a cluster that is gone for good, remove its target from Prometheus; then they last for one more day.
+# If holter, its host or node_exporter dies, ClusterUnwatched fires, and all other alerts keep firing until holter responds again. To clear
+# them for a cluster that has been retired, remove its target from Prometheus; they resolve one day later.
 #
 # To treat one code differently, add a route in Alertmanager: matchers: [ code = "backend-degraded" ].
 
@@ -29,8 +29,8 @@ groups:
         annotations:
           summary: >-
             {{ with printf "last_over_time(holter_cluster_info{job=%q, instance=%q, cluster=%q}[1d])" $labels.job $labels.instance $labels.cluster | query -}}
-            Cluster {{ . | first | label "name" }}{{ else }}The cluster{{ end }} is not watched: holter on {{ $labels.instance }} does not answer
-          description: "Its other alerts are as they were last. Check whether the host is up, then: systemctl status holter-serve (or holter-metrics.timer and node_exporter)."
+            Cluster {{ . | first | label "name" }}{{ else }}The cluster{{ end }} is not being monitored: holter on {{ $labels.instance }} is not responding
+          description: "Its other alerts keep their last state. Check that the host is up, then run: systemctl status holter-serve (or holter-metrics.timer and node_exporter)."
 
       - alert: ClusterCritical
         expr: |
@@ -41,7 +41,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          # "Cluster shop: node2 is lost": the newest words, also if holter does not answer any more.
+          # "Cluster shop: node2 is lost": the latest text, even if holter has stopped responding.
           summary: &summary >-
             {{ $of := printf "job=%q, instance=%q, cluster=%q" $labels.job $labels.instance $labels.cluster -}}
             {{ $text := printf "holter_problem_text{%s, code=%q, subject=%q}" $of $labels.code $labels.subject -}}
@@ -49,8 +49,8 @@ groups:
             Cluster {{ . | first | label "name" }}{{ else }}The cluster{{ end }}:
             {{ with printf "%s or topk(1, max_over_time(timestamp(%s)[1d:1m]))" $text $text | query -}}
             {{ . | first | label "text" }}
-            {{- else }}{{ if $labels.code }}it has the problem {{ $labels.code }}{{ with $labels.subject }} ({{ . }}){{ end }}{{ else }}its state is not known{{ end }}{{ end }}
-          description: &description "For the cause, the evidence and the next command, run holter snapshot on a node of the cluster."
+            {{- else }}{{ if $labels.code }}problem {{ $labels.code }}{{ with $labels.subject }} ({{ . }}){{ end }}{{ else }}status unknown{{ end }}{{ end }}
+          description: &description "For the cause, the evidence and the next command, run holter snapshot on a cluster node."
 
       - alert: ClusterWarning
         expr: |
@@ -64,7 +64,7 @@ groups:
           summary: *summary
           description: *description
 
-      # What is not known may hide a problem.
+      # An unknown status may hide a problem.
       - alert: ClusterUnknown
         expr: |
           holter_problem{severity="unknown", consequence="false", acknowledged="false"} == 1
@@ -89,5 +89,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The metrics of the cluster on {{ $labels.instance }} are old"
-          description: "See: systemctl status holter-metrics.timer holter-metrics.service, on {{ $labels.instance }}."
+          summary: "Cluster metrics on {{ $labels.instance }} are stale"
+          description: "On {{ $labels.instance }}, run: systemctl status holter-metrics.timer holter-metrics.service"

@@ -39,7 +39,7 @@ tests:
           - exp_labels: { code: node-unclean, severity: critical, subject: n3, consequence: "false", acknowledged: "false" }
             exp_annotations:
               summary: "Cluster shop: n3 is lost, and was not fenced"
-              description: "For the cause, the evidence and the next command, run holter snapshot on a node of the cluster."
+              description: "For the cause, the evidence and the next command, run holter snapshot on a cluster node."
       - eval_time: 4m
         alertname: ClusterWarning
         exp_alerts: []
@@ -48,8 +48,8 @@ tests:
         exp_alerts:
           - exp_labels: { code: node-standby, severity: warning, subject: n2, consequence: "false", acknowledged: "false" }
             exp_annotations: # of a holter that does not tell its words
-              summary: "Cluster shop: it has the problem node-standby (n2)"
-              description: "For the cause, the evidence and the next command, run holter snapshot on a node of the cluster."
+              summary: "Cluster shop: problem node-standby (n2)"
+              description: "For the cause, the evidence and the next command, run holter snapshot on a cluster node."
       - eval_time: 4m
         alertname: ClusterUnknown
         exp_alerts: []
@@ -58,8 +58,8 @@ tests:
         exp_alerts:
           - exp_labels: { state: unknown, severity: warning }
             exp_annotations:
-              summary: "Cluster shop: its state is not known"
-              description: "For the cause, the evidence and the next command, run holter snapshot on a node of the cluster."
+              summary: "Cluster shop: status unknown"
+              description: "For the cause, the evidence and the next command, run holter snapshot on a cluster node."
       - eval_time: 3m
         alertname: ClusterMetricsOld
         exp_alerts: []
@@ -68,8 +68,8 @@ tests:
         exp_alerts:
           - exp_labels: { file: /var/lib/prometheus/node-exporter/holter.prom, instance: "n1:9100", severity: warning }
             exp_annotations:
-              summary: "The metrics of the cluster on n1:9100 are old"
-              description: "See: systemctl status holter-metrics.timer holter-metrics.service, on n1:9100."
+              summary: "Cluster metrics on n1:9100 are stale"
+              description: "On n1:9100, run: systemctl status holter-metrics.timer holter-metrics.service"
       - eval_time: 10m
         alertname: ClusterUnwatched
         exp_alerts: []
@@ -104,7 +104,7 @@ tests:
           - exp_labels: { job: cluster, instance: "n1:9664", cluster: east, code: node-unclean, severity: critical, subject: n3, consequence: "false", acknowledged: "false" }
             exp_annotations:
               summary: "Cluster east: n3 is lost"
-              description: "For the cause, the evidence and the next command, run holter snapshot on a node of the cluster."
+              description: "For the cause, the evidence and the next command, run holter snapshot on a cluster node."
       - eval_time: 11m
         alertname: ClusterCritical
         exp_alerts: *lost
@@ -122,11 +122,11 @@ tests:
         exp_alerts:
           - exp_labels: { job: cluster, instance: "n1:9664", cluster: east, severity: critical }
             exp_annotations:
-              summary: "Cluster east is not watched: holter on n1:9664 does not answer"
-              description: &unwatched "Its other alerts are as they were last. Check whether the host is up, then: systemctl status holter-serve (or holter-metrics.timer and node_exporter)."
+              summary: "Cluster east is not being monitored: holter on n1:9664 is not responding"
+              description: &unwatched "Its other alerts keep their last state. Check that the host is up, then run: systemctl status holter-serve (or holter-metrics.timer and node_exporter)."
           - exp_labels: { job: cluster, instance: "n1:9664", cluster: west, severity: critical }
             exp_annotations:
-              summary: "Cluster west is not watched: holter on n1:9664 does not answer"
+              summary: "Cluster west is not being monitored: holter on n1:9664 is not responding"
               description: *unwatched
       - eval_time: 62m
         alertname: ClusterUnwatched
