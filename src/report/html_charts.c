@@ -59,7 +59,7 @@ static void html_charts_put_chart(FILE *out, const struct cluster_proxy *proxy,
 	html_between(out, "<figure><figcaption>", proxy->row->proxy, "");
 	if (now != SERIES_GAP)
 		fprintf(out, ": %d", now);
-	fprintf(out, " (most %d)", most);
+	fprintf(out, " (peak %d)", most);
 	html_charts_begin(out, WIDTH);
 	for (int i = 0; i < series->count; i++) {
 		int32_t value = series_at(series, (size_t)i);

@@ -72,7 +72,7 @@ static void html_clusters_put_group_link(FILE *out, const struct world *world,
 				    ? NULL
 				    : labels_value(labels, world->group_by);
 	if (value != NULL && place[0] != '#')
-		fprintf(out, "<p><a href=\"?%s=%s\">Only these</a></p>",
+		fprintf(out, "<p><a href=\"?%s=%s\">Show only these</a></p>",
 			html_url_encode(world->group_by, arena), html_url_encode(value, arena));
 }
 

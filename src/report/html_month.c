@@ -36,8 +36,8 @@ static const struct {
 	int height;
 } shapes[] = {
 	[DAY_DOWN] = { "down", "down", HEIGHT },
-	[DAY_PLANNED] = { "planned", "planned interruptions", 9 },
-	[DAY_UNKNOWN] = { "gap", "not known", HEIGHT },
+	[DAY_PLANNED] = { "planned", "planned downtime", 9 },
+	[DAY_UNKNOWN] = { "gap", "no data", HEIGHT },
 };
 _Static_assert(ARRAY_SIZE(shapes) == DAY_STATE_COUNT, "each state has its shape");
 
@@ -174,11 +174,11 @@ static void html_month_put_numbers(FILE *out, const struct day_thing *thing)
 		fputs("<p>100", out);
 	else
 		fprintf(out, "<p>%" PRId64 ".%03" PRId64, ppm / 10000, ppm % 10000 / 10);
-	fprintf(out, " %% in %s", html_month_period(thing->known_ms, text));
+	fprintf(out, "%% over %s", html_month_period(thing->known_ms, text));
 	if (down_ms > 0)
 		fprintf(out, ", longest outage %s", CLOCK_DURATION(down_ms));
 	else if (planned_ms > 0)
-		fprintf(out, ", planned %s", CLOCK_DURATION(planned_ms));
+		fprintf(out, ", planned downtime %s", CLOCK_DURATION(planned_ms));
 	fputs("</p>", out);
 }
 
@@ -216,9 +216,8 @@ int64_t html_month_ppm(const struct day *month, const char *kind, const char *na
 void html_month_legend(FILE *out, const struct day *month)
 {
 	if (month != NULL)
-		fputs("<p class=\"legend dim\">Each piece is a day, the last one today: a high one "
-		      "had an outage, a middle one planned interruptions, an empty one is not "
-		      "known.</p>\n",
+		fputs("<p class=\"legend dim\">One bar per day, ending today. Tall red: outage. "
+		      "Medium blue: planned downtime. Empty: no data.</p>\n",
 		      out);
 }
 

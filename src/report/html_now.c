@@ -102,7 +102,7 @@ static void html_now_put_calm(FILE *out, const struct verdict *verdict,
 static void html_now_put_next(FILE *out, const struct problem *problem,
 			      const struct problem_card *card)
 {
-	html_now_put_row(out, NULL, "Done by", card->by);
+	html_now_put_row(out, NULL, "By", card->by);
 	if (card->command == NULL && card->otherwise == NULL)
 		return;
 	fprintf(out, "<dt>%s</dt><dd>", card->undoes ? "Undo" : "Next");
@@ -129,10 +129,10 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 	const struct html_links *named = html_links_of_problem(links, wc->problems, 0, arena);
 	html_now_put_sentence(out, named, head, sentence_whole(statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
-	html_now_put_row(out, named, "Users", card.users);
+	html_now_put_row(out, named, "Impact", card.users);
 	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, named, "Why", card.why);
-	html_now_put_row(out, NULL, "Known", card.known);
+	html_now_put_row(out, NULL, "Acknowledged", card.known);
 	html_now_put_next(out, &wc->problems->items[0], &card);
 	fputs("</dl>\n", out);
 }
@@ -142,11 +142,10 @@ static void html_now_put_details_link(FILE *out, const struct problems *problems
 {
 	fprintf(out, "<p class=\"all\"><a href=\"#%s\">", details);
 	if (more > 0)
-		fprintf(out, "%zu more problem%s, what was seen and what follows", more,
+		fprintf(out, "%zu more problem%s, evidence and effects", more,
 			more == 1 ? "" : "s");
 	else
-		fputs(problems->count > 1 ? "What was seen, and what follows" : "What was seen",
-		      out);
+		fputs(problems->count > 1 ? "Evidence and effects" : "Evidence", out);
 	fputs("</a></p>\n", out);
 }
 

@@ -32,12 +32,11 @@ static const char *html_past_cover_note(const struct world_cluster *wc, struct a
 	if (cover == NULL || cover->text[0] == '\0')
 		return NULL;
 	if (cover->since_ms == CLOCK_UNKNOWN)
-		return arena_printf(arena, "Earlier events are not known: %s", cover->text);
+		return arena_printf(arena, "Earlier events are unavailable: %s", cover->text);
 	const char *since = CLOCK_LOCAL(cover->since_ms, CLOCK_DAY);
 	return events_count(wc->events) == 0
-		       ? arena_printf(arena, "Nothing has changed since %s (reported by %s)", since,
-				      cover->text)
-		       : arena_printf(arena, "Reported since %s by %s", since, cover->text);
+		       ? arena_printf(arena, "No changes since %s (source: %s)", since, cover->text)
+		       : arena_printf(arena, "Events since %s (source: %s)", since, cover->text);
 }
 
 /* Writes the day of an event, "Tue 24 Nov", as a line of its own if the line above is of another day. */
@@ -186,7 +185,7 @@ void html_past(FILE *out, const struct world_cluster *wc, const struct html_link
 	       int64_t now_ms, struct arena *arena)
 {
 	const char *note = html_past_cover_note(wc, arena);
-	fputs("<section><h2>What happened</h2>\n", out);
+	fputs("<section><h2>Recent events</h2>\n", out);
 	if (events_count(wc->events) > 0)
 		html_past_put_stories(out, wc, links, now_ms);
 	if (note != NULL)

@@ -36,15 +36,15 @@ struct page_table {
 
 static const struct page_table page_tables[] = {
 	{ &layers_table,
-	  "Nodes in each layer",
+	  "Node status by component",
 	  { "name", "corosync", "pacemaker", "resources", "servers" },
 	  100 },
 	{ &applications_table,
-	  "Applications on each node",
+	  "Applications by node",
 	  { "name", "role", "site", "sync", "takeover", "text" },
 	  100 },
 	{ &resources_table,
-	  "Resources on each node",
+	  "Resources by node",
 	  { "name", "state", "nodes", "flags", "fail_count", "since", "agent" },
 	  150 },
 	{ &proxies_table,
@@ -87,7 +87,7 @@ static void html_report_put_table(FILE *out, const struct page_table *part,
 	grid.left_out = hidden;
 	if (hidden > 0) {
 		snprintf(note, sizeof(note),
-			 "%zu more rows are not shown. All of them: holter snapshot --format=csv "
+			 "%zu more rows are not shown. To list all: holter snapshot --format=csv "
 			 "--table=%s",
 			 hidden, part->table->name);
 		grid.note = note;
@@ -127,7 +127,7 @@ static void html_report_put_problem(FILE *out, const struct world_cluster *wc,
 		html_command(out, problem->command);
 		fputs("</div>", out);
 	}
-	html_between(out, "<div class=\"more dim\">seen: ", problem->evidence, "");
+	html_between(out, "<div class=\"more dim\">evidence: ", problem->evidence, "");
 	html_textf(out, " [%s]", problem->code);
 	fputs("</div>", out);
 }
@@ -147,7 +147,8 @@ static void html_report_put_consequences(FILE *out, const struct problems *probl
 	for (size_t i = 0; i < count; i++) {
 		if (followed_repeats(&followed[i], &problems->items[cause]))
 			continue;
-		fputs(shown_count++ == 0 ? "<div class=\"more\">so:</div>\n<ul><li>" : "<li>", out);
+		fputs(shown_count++ == 0 ? "<div class=\"more\">effects:</div>\n<ul><li>" : "<li>",
+		      out);
 		html_mark(out, mark_of_severity(followed[i].first->severity));
 		html_linked(out, named, followed[i].words);
 		fputs("</li>\n", out);
@@ -258,7 +259,7 @@ static void html_report_put_all(FILE *out, const struct world *world, bool in_fi
 {
 	static const struct page_table clusters = {
 		&clusters_table,
-		"Clusters in numbers",
+		"Cluster summary",
 		{ "name", "verdict", "quorum", "nodes", "resources", "servers", "age" },
 		100,
 	};
@@ -294,7 +295,7 @@ static void html_report_put_time(FILE *out, const struct world *world)
 	fprintf(out, "<time>%s UTC</time></p>\n</header>\n<main>\n",
 		CLOCK_LOCAL(world->now_ms, CLOCK_STAMP));
 	if (world->list_trouble != NULL)
-		html_textf(out, "%s; the clusters are those of before", world->list_trouble);
+		html_textf(out, "%s; keeping the previous list of clusters", world->list_trouble);
 }
 
 /* Writes the link back to all clusters, with the number of others that are critical. */
@@ -318,8 +319,8 @@ static void html_report_put_back_link(FILE *out, const struct world *world, size
 static bool html_report_end_page(FILE *out, const struct zone *shown, struct arena *arena,
 				 struct error *err)
 {
-	fputs("</main>\n<footer>Times are UTC; one with a weekday is in the zone of the host that "
-	      "wrote it.</footer>\n",
+	fputs("</main>\n<footer>All times are UTC, except those with a weekday, which are in the "
+	      "reporting host's time zone.</footer>\n",
 	      out);
 	html_end(out);
 	clock_show_zone(shown);

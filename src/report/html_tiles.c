@@ -120,7 +120,7 @@ static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 		return;
 	html_month(tiles->out, month, tiles->links, kind, least->name);
 	if (least_ppm < 1000000)
-		html_between(tiles->out, "<p>", least->name, ", the least available of them</p>");
+		html_between(tiles->out, "<p>", least->name, " has the lowest availability</p>");
 }
 
 /* Ends a list of tiles with the number of things that had no room. */

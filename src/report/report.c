@@ -58,8 +58,7 @@ bool report_is_table(const char *format)
 bool report_check_table(const char *format, const char *table, struct error *err)
 {
 	return table == NULL || report_is_table(format) ||
-	       error_set(err, "--table works only with --format=%s",
-			 &(TABLE_FORMATS(FORMAT_CHOICE))[1]);
+	       error_set(err, "--table requires --format=%s", &(TABLE_FORMATS(FORMAT_CHOICE))[1]);
 }
 
 void report_put(FILE *out, const char *before, const char *text, const char *after)

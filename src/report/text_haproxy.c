@@ -242,12 +242,12 @@ static void put_frontend(struct sheet *sheet, const struct cluster_proxy *proxy,
 {
 	const struct hap_row *r = proxy->row;
 	struct bytes text = { 0 };
-	bytes_printf(&text, "frontend %s %s of %s", r->proxy,
+	bytes_printf(&text, "frontend %s %s on %s", r->proxy,
 		     r->status == NULL ? "in an unknown state" : r->status, proxy->instance);
 	if (r->numbers[HAP_SCUR] >= 0)
 		bytes_printf(&text, ": %" PRId64 " sessions", r->numbers[HAP_SCUR]);
 	if (r->numbers[HAP_SCUR] >= 0 && r->numbers[HAP_SLIM] >= 0)
-		bytes_printf(&text, " of at most %" PRId64, r->numbers[HAP_SLIM]);
+		bytes_printf(&text, " (limit %" PRId64 ")", r->numbers[HAP_SLIM]);
 	sheet_to(sheet, TEXT_MARGIN);
 	sheet_mark(sheet, mark);
 	sheet_wrap(sheet, TEXT_INDENT + 2, text.data);
@@ -306,5 +306,5 @@ void text_haproxy(struct sheet *sheet, const struct world_cluster *wc, int64_t n
 		text_titles(sheet, &t.table, t.shown);
 	walk(&t);
 	text_not_shown(sheet, &t.servers, "Servers");
-	text_not_shown(sheet, &t.hidden, "Services");
+	text_not_shown(sheet, &t.hidden, "Backends");
 }

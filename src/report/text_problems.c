@@ -22,7 +22,7 @@
 #define CONSEQUENCES_WHOLE 8
 #define CROWD_NAMED        60 /* of what one line tells */
 
-#define LABEL_WIDTH 6
+#define LABEL_WIDTH 9
 
 static void put_labelled(struct sheet *sheet, int indent, const char *label, const char *text)
 {
@@ -82,14 +82,14 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, size_
 	const char *recovery = recovery_words(wc, cause, now_ms, arena);
 	put_line(sheet, problem, TEXT_MARGIN, now_ms);
 	if (card.users != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "users", card.users);
+		put_labelled(sheet, TEXT_MARGIN + 11, "impact", card.users);
 	if (recovery != NULL)
 		put_labelled(sheet, TEXT_MARGIN + 11, "now", recovery);
 	if (card.why != NULL)
 		put_labelled(sheet, TEXT_MARGIN + 11, "why", card.why);
 	if (problem->severity < SEVERITY_UNKNOWN)
 		return; /* worth knowing, and no more */
-	put_labelled(sheet, TEXT_MARGIN + 11, "seen",
+	put_labelled(sheet, TEXT_MARGIN + 11, "evidence",
 		     arena_printf(arena, "%s [%s]",
 				  problem->evidence == NULL ? "" : problem->evidence,
 				  problem->code));
@@ -142,7 +142,7 @@ static void put_heading(struct sheet *sheet, const struct problems *problems)
 	struct bytes text = { 0 };
 	counted_problems(&text, problems, NULL);
 	if (text.len == 0 && problems->count > 0)
-		sheet_heading(sheet, "For information: %zu", problems->lines[SEVERITY_INFO]);
+		sheet_heading(sheet, "Notices: %zu", problems->lines[SEVERITY_INFO]);
 	else
 		sheet_heading(sheet, "Problems: %s", text.len > 0 ? text.data : "none");
 	bytes_done(&text);
@@ -170,15 +170,14 @@ static void put_skipped(struct sheet *sheet, const struct problems *problems)
 	struct bytes text = { 0 };
 	if (problems->skipped_count == 0)
 		return;
-	bytes_append_string(&text, "not checked by this reading:");
+	bytes_append_string(&text, "checks skipped in this snapshot:");
 	for (size_t i = 0; i < problems->skipped_count; i++) {
 		const char *sep = i > 0 ? "," : "";
 		if (problems->uncounted == 0 || i != problems->uncounted_first) {
 			bytes_printf(&text, "%s %s", sep, problems->skipped[i]);
 			continue;
 		}
-		bytes_printf(&text, "%s what clients of HAProxy got (this takes two readings)",
-			     sep);
+		bytes_printf(&text, "%s HAProxy client errors (needs two samples)", sep);
 		i += problems->uncounted - 1;
 	}
 	sheet_line(sheet, TEXT_MARGIN, "%s", text.data);
@@ -213,9 +212,9 @@ static void put_crowd(struct sheet *sheet, const struct problems *problems, size
 	bytes_printf(&names, " [%s]", problem->code);
 	sheet_severity(sheet, TEXT_MARGIN, problem->severity);
 	sheet_line(sheet, TEXT_MARGIN + 11, "%s", words);
-	put_labelled(sheet, TEXT_MARGIN + 11, "each", names.data);
+	put_labelled(sheet, TEXT_MARGIN + 11, "affects", names.data);
 	if (cause == 0 && problems->users != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "users", problems->users);
+		put_labelled(sheet, TEXT_MARGIN + 11, "impact", problems->users);
 	text_put_command(sheet, "next", problem->command);
 	put_counts(sheet, &follow, TEXT_MARGIN + 13);
 	bytes_done(&names);

@@ -22,7 +22,7 @@ void text_not_shown(struct sheet *sheet, const struct mark_counts *hidden, const
 	}
 	if (counts.len > 0)
 		sheet_line(sheet, TEXT_INDENT,
-			   "%s not shown: %s. All of them: holter, or snapshot --format=json.",
+			   "%s not shown: %s. To see all, run holter or snapshot --format=json.",
 			   what, counts.data);
 	bytes_done(&counts);
 }

@@ -145,10 +145,11 @@ static bool workbook_write(const struct grid *grid, FILE *out, struct error *err
 {
 	if (grid->rows.count + 1 > ROWS_MAX)
 		return error_set(err,
-				 "a sheet has %zu rows at most, and this table has %zu: use csv",
+				 "a sheet holds at most %zu rows, but this table has %zu: use csv",
 				 ROWS_MAX, grid->rows.count + 1);
 	if (isatty(fileno(out)) == 1)
-		return error_set(err, "xlsx is no text: write it to a file, with > FILE.xlsx");
+		return error_set(err,
+				 "xlsx is a binary format: redirect it to a file with > FILE.xlsx");
 	struct zip zip = { .out = out };
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)

@@ -97,10 +97,10 @@ void check_certificates_differ(struct review *review)
 					   "%s and %s have different versions of certificate %s",
 					   review_machine_name(machines[0]),
 					   review_machine_name(machines[i]), one->file);
-			finding->evidence =
-				review_text(review, "haproxy: one expires on %s, the other on %s",
-					    certificates_day(review, first->until_ms),
-					    certificates_day(review, one->until_ms));
+			finding->evidence = review_text(
+				review, "haproxy: one is valid until %s, the other until %s",
+				certificates_day(review, first->until_ms),
+				certificates_day(review, one->until_ms));
 			finding->remedy =
 				"copy the correct file to all load balancers, then reload HAProxy";
 		}
