@@ -7,8 +7,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "base/bytes.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -23,6 +26,9 @@
 /* The length of a shorter stop is not reported. */
 #define MOMENT_MS   5000
 #define OUTAGE_SIZE 40
+
+/* The outages of an incident leave this much room for its headline and reason. */
+#define HEADLINE_ROOM 128
 
 /* Pacemaker may still probe a resource this long after a cleanup. */
 #define LOOK_MS 10000
@@ -117,6 +123,9 @@ void event_set_statement(struct event *event, const struct statement *said)
 	};
 	size_t used = 0;
 	event->verb = said->verb;
+	event->digest = hash_mix(hash_mix(said->verb, (uint64_t)said->some), (uint64_t)said->all);
+	for (size_t i = 0; i < PART_COUNT; i++)
+		event->digest = hash_text(event->digest, parts[i]);
 	memset(event->parts, 0, sizeof(event->parts));
 	for (size_t i = 0; i < PART_COUNT && said->all == 0; i++) {
 		size_t len = parts[i] == NULL ? 0 : strlen(parts[i]);
@@ -188,18 +197,77 @@ void event_set_changed(struct event *event, const char *changed)
 	event_copy(event->changed, sizeof(event->changed), changed);
 }
 
+/* Returns the offset in `pieces` of the string with this index. */
+static size_t event_piece_offset(const struct event *event, size_t index)
+{
+	size_t offset = 0;
+	for (size_t i = 0; i < index; i++)
+		offset += strlen(event->pieces + offset) + 1;
+	return offset;
+}
+
+static const char *event_piece(const struct event *event, size_t index)
+{
+	return event->pieces + event_piece_offset(event, index);
+}
+
+/* Stores the next piece, cut so that `spare` bytes are left for later ones. */
+static void event_set_piece(struct event *event, size_t index, const char *text, size_t spare)
+{
+	const size_t offset = event_piece_offset(event, index);
+	assert(offset + spare < sizeof(event->pieces));
+	event_copy(event->pieces + offset, sizeof(event->pieces) - offset - spare, text);
+}
+
+void event_set_incident(struct event *event, const struct event_incident *incident)
+{
+	const size_t count = MIN(incident->outage_count, EVENT_OUTAGES_MAX);
+	event->is_incident = true;
+	event->outage_count = count;
+	for (size_t i = 0; i < count; i++)
+		event_set_piece(event, i, incident->outages[i], HEADLINE_ROOM + count - i);
+	event_set_piece(event, count, incident->headline, 1);
+	event_set_piece(event, count + 1, incident->reason, 0);
+}
+
+struct event_incident event_incident(const struct event *event)
+{
+	if (!event->is_incident)
+		return (struct event_incident){ .headline = event->text, .reason = "" };
+	struct event_incident incident = {
+		.headline = event_piece(event, event->outage_count),
+		.reason = event_piece(event, event->outage_count + 1),
+		.outage_count = event->outage_count,
+	};
+	for (size_t i = 0; i < event->outage_count; i++)
+		incident.outages[i] = event_piece(event, i);
+	return incident;
+}
+
+/* Names one more instance in the text: "… (in lb1, lb2)". False if there is no room for it. */
+static bool event_add_instance(struct event *event, const char *instance)
+{
+	struct bytes text = { 0 };
+	bytes_printf(&text, "%s (in ", event_piece(event, 0));
+	for (size_t i = 1; i <= event->instance_count; i++)
+		bytes_printf(&text, "%s, ", event_piece(event, i));
+	bytes_printf(&text, "%s)", instance);
+	const bool fits = text.len < sizeof(event->text);
+	if (fits) {
+		event_set_piece(event, ++event->instance_count, instance, 0);
+		event_copy(event->text, sizeof(event->text), text.data);
+	}
+	bytes_done(&text);
+	return fits;
+}
+
 void event_set_instance(struct event *event, const char *instance, bool named)
 {
-	size_t len = strlen(event->text);
 	event_set_place(event, instance);
 	if (!named)
 		return;
-	int wrote =
-		snprintf(event->text + len, sizeof(event->text) - len, " (in %s)", event->place);
-	if (len + (size_t)wrote < sizeof(event->text))
-		event->told_by = len;
-	else
-		event->text[len] = '\0';
+	event_set_piece(event, 0, event->text, 0);
+	event_add_instance(event, event->place);
 }
 
 void event_list_done(struct event_list *list)
@@ -275,25 +343,6 @@ static size_t event_find_recent(const struct events *events, const struct event 
 	return MAP_NONE;
 }
 
-/* The length of a text without the instances that report it. */
-static size_t event_core_length(const struct event *event)
-{
-	return event->told_by > 0 ? event->told_by : strlen(event->text);
-}
-
-/* Adds the instance to the text of an event that another instance has reported already. */
-static void event_add_instance(struct events *events, size_t index, const struct event *event)
-{
-	struct event both = *events_newest(events, index);
-	size_t len = strlen(both.text);
-	if (both.told_by == 0)
-		return;
-	int wrote =
-		snprintf(both.text + len - 1, sizeof(both.text) - len + 1, ", %s)", event->place);
-	if (len - 1 + (size_t)wrote < sizeof(both.text))
-		ring_set(&events->ring, events->ring.count - 1 - index, &both);
-}
-
 /* Whether another HAProxy has reported the same of this server. Adds the instance to that event. */
 static bool event_is_repeated(struct events *events, const struct event *event)
 {
@@ -301,11 +350,11 @@ static bool event_is_repeated(struct events *events, const struct event *event)
 	if (index == MAP_NONE)
 		return false;
 	const struct event *other = events_newest(events, index);
-	size_t len = event_core_length(event);
-	if (event_core_length(other) != len || strncmp(other->text, event->text, len) != 0 ||
-	    strcmp(other->place, event->place) == 0)
+	if (event->digest == 0 || other->digest != event->digest || strcmp(other->place, event->place) == 0)
 		return false;
-	event_add_instance(events, index, event);
+	struct event both = *other;
+	if (both.instance_count > 0 && event_add_instance(&both, event->place))
+		ring_set(&events->ring, events->ring.count - 1 - index, &both);
 	return true;
 }
 
@@ -483,7 +532,7 @@ bool events_can_explain(const struct problem *problem, const char *word)
 
 bool event_has_hit(const struct event *event)
 {
-	return event->outages_at > 0 ||
+	return event->outage_count > 0 ||
 	       (event->part != EVENT_BELOW &&
 		same_text(event->word, change_kind_name(TIMELINE_CLIENTS_FAILED)));
 }

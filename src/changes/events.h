@@ -26,6 +26,8 @@ struct vec;
 #define EVENT_TEXT_SIZE     256
 #define EVENT_INSTANCE_SIZE 48
 #define EVENT_PARTS_SIZE    192
+#define EVENT_PIECES_SIZE 384
+#define EVENT_OUTAGES_MAX 4
 
 /* The type of the thing that an event is about. Only events on the same thing are merged. */
 enum event_kind {
@@ -57,21 +59,38 @@ struct event {
 	enum event_kind kind;
 	enum event_part part;
 	const char *word; /* of an event from logs: its kind in holter-events/1; else NULL */
+	bool is_incident; /* event_set_incident() was called */
 	bool change; /* a change of state; too many of them are reported as flapping */
 	char subject[EVENT_SUBJECT_SIZE]; /* "ctl2", "nova_api/ctl2"; "" for the cluster */
-	char text[EVENT_TEXT_SIZE];
+	char text[EVENT_TEXT_SIZE]; /* only for output */
 	/* STARTED, STOPPED, FORGOTTEN: the node; PROXY, and FLAPPING of a server: the instance; else "" */
 	char place[EVENT_INSTANCE_SIZE];
-	/* of an incident: offset in `text` of CHANGE_PEOPLE, which may lie beyond a text that is cut; 0: it had no outage */
-	size_t outages_at;
+	size_t outage_count; /* of an incident; else 0 */
 	int64_t lasted_ms; /* of an incident that has ended; else 0 */
-	size_t told_by; /* offset in `text` of the HAProxy instances that report this; 0: none are named */
+	size_t instance_count; /* HAProxy instances that report this, if the text names them; else 0 */
 	/* of an event from logs: the changed part of the configuration, as in holter-events/1; else "" */
 	char changed[EVENT_SUBJECT_SIZE];
 	/* The parts of the text, for event_statement(). */
 	enum verb verb;
 	char parts[EVENT_PARTS_SIZE];
+	uint64_t digest; /* equal for equal statements, even if they do not fit into `parts`; 0: it has none */
+	/* Strings, one after the other. Of an incident: see event_incident(). Else the sentence and the instances that report it. */
+	char pieces[EVENT_PIECES_SIZE];
 };
+
+/* The parts of an incident, for views that give each its own line. */
+struct event_incident {
+	const char *headline; /* "start of web failed on node1" */
+	const char *reason; /* "" if there is none */
+	const char *outages[EVENT_OUTAGES_MAX]; /* the one that matters most is the first */
+	size_t outage_count;
+};
+
+/* Texts are cut to fit, the reason first. */
+void event_set_incident(struct event *event, const struct event_incident *incident);
+
+/* The texts live as long as the event. If it is no incident, the whole text is the headline. */
+struct event_incident event_incident(const struct event *event);
 
 /* The severity for signs and colours. For scripts, a failed operation is a warning. */
 static inline enum severity event_shown_severity(const struct event *event)

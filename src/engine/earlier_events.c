@@ -40,7 +40,7 @@ struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
 	bool is_grave;
-	size_t outages_at; /* these two are as in struct event */
+	struct event_incident incident; /* without a headline: the event is the main one of none */
 	int64_t lasted_ms;
 };
 
@@ -96,17 +96,24 @@ static void earlier_events_read_setting(struct rows *rows, const struct row *row
 }
 
 /* Reads a row that adds to the event above it. */
-static void earlier_events_read_note(struct rows *rows, const char *kind, const char *text)
+static void earlier_events_read_note(struct rows *rows, const struct row *note)
 {
+	const char *kind = note->cells[EVENTS_WIRE_KIND];
+	const char *text = note->cells[EVENTS_WIRE_TEXT];
 	if (rows->items.count == 0)
 		return;
 	struct row *above = vec_last(&rows->items, sizeof(*above));
-	if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0)
+	struct event_incident *incident = &above->incident;
+	if (strcmp(kind, EVENTS_WIRE_GRAVE) == 0) {
 		above->is_grave = true;
-	else if (strcmp(kind, EVENTS_WIRE_ENDED) == 0)
+	} else if (strcmp(kind, EVENTS_WIRE_ENDED) == 0) {
 		num_i64(text, 0, INT64_MAX, &above->lasted_ms);
-	else
-		above->outages_at = strlen(text);
+	} else if (strcmp(kind, EVENTS_WIRE_HEADLINE) == 0) {
+		incident->headline = text;
+		incident->reason = note->cells[EVENTS_WIRE_REASON];
+	} else if (incident->outage_count < EVENT_OUTAGES_MAX) {
+		incident->outages[incident->outage_count++] = text;
+	}
 }
 
 static void earlier_events_read_record(struct rows *rows, const struct csv_cells *cells)
@@ -120,9 +127,9 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
-	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_MISSED,
+	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_HEADLINE "|" EVENTS_WIRE_OUTAGE,
 				  kind)) {
-		earlier_events_read_note(rows, kind, row.cells[EVENTS_WIRE_TEXT]);
+		earlier_events_read_note(rows, &row);
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {
 		earlier_events_read_setting(rows, &row);
 	} else if (!clock_parse(row.cells[EVENTS_WIRE_TIME], NULL, &row.at_ms)) {
@@ -206,7 +213,8 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 	event->wall_ms = row->at_ms;
 	event->part = part;
 	event->is_grave = row->is_grave;
-	event->outages_at = part == EVENT_STORY ? row->outages_at : 0;
+	if (part == EVENT_STORY && row->incident.headline != NULL)
+		event_set_incident(event, &row->incident);
 	event->lasted_ms = part == EVENT_STORY ? row->lasted_ms : 0;
 	/* Later events may continue the story, and need its last state. The reason that an agent gives would not fit
 	 * besides. */

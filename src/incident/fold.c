@@ -62,7 +62,7 @@ static bool fold_is_same(const struct group *group, const struct timeline_event 
 	       fold_words(event->kind) != NULL &&
 	       (fold_is_seen_by_several(event->kind) || same_text(first->node, event->node)) &&
 	       (event->kind != TIMELINE_STOP || first->severity == event->severity) &&
-	       (event->kind != TIMELINE_FAILURE || same_text(first->text, event->text));
+	       (event->kind != TIMELINE_FAILURE || timeline_event_repeats(first, event));
 }
 
 static bool fold_is_named(const struct group *group, const char *subject)

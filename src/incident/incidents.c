@@ -189,6 +189,14 @@ static bool incident_is_of_proxy(const struct timeline_event *event)
 	return event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_UP;
 }
 
+/* Whether the agents of two resources, or the logs, give the same reason: an NFS server that is not responding. */
+static bool incident_has_same_reason(const struct timeline_event *a, const struct timeline_event *b)
+{
+	if (a->resource == NULL || (a->exit_reason == NULL && a->reasons.items[0] == NULL))
+		return false;
+	return same_or_none(a->exit_reason, b->exit_reason) && clue_reasons_equal(&a->reasons, &b->reasons);
+}
+
 /* Whether two things that went wrong at one time have one cause, judging by their kinds. Several nodes that are lost at once do, such as a
  * power cut; so do servers of HAProxy, which go down with their node. */
 static bool incident_has_same_cause(const struct timeline_event *a, const struct timeline_event *b)
@@ -206,11 +214,9 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 		return a->kind == b->kind || (wide_a && wide_b && same_text(a->node, b->node));
 	if (wide_a && wide_b)
 		return true;
-	/* "monitor of shop failed on mars: error (NFS server nas did not answer)": failures on one node with the same reason have one cause. */
-	const char *why = a->resource == NULL ? NULL : strchr(a->text, '(');
-	return same_text(a->resource, b->resource) ||
-	       (same_text(a->node, b->node) &&
-		(wide_a || wide_b || same_text(why, strchr(b->text, '('))));
+	if (same_text(a->resource, b->resource))
+		return true;
+	return same_text(a->node, b->node) && (wide_a || wide_b || incident_has_same_reason(a, b));
 }
 
 /* Finds the last incident with the same cause that was still going on when the episode began; NULL: none. */
@@ -402,18 +408,17 @@ static void incident_assign_outages(struct finder *f)
 	}
 }
 
-static void incident_add_reason(struct incident *incident, const char *text,
-				const struct timeline_clue *clue)
+static void incident_add_reason(struct incident *incident, struct incident_reason reason)
 {
 	for (size_t i = 0; i < incident->why_count; i++) {
-		if (strcmp(incident->why[i].text, text) != 0)
+		if (strcmp(incident->why[i].text, reason.text) != 0)
 			continue;
 		if (incident->why[i].clue == NULL)
-			incident->why[i].clue = clue;
+			incident->why[i].clue = reason.clue;
 		return;
 	}
 	if (incident->why_count < INCIDENT_REASONS)
-		incident->why[incident->why_count++] = (struct incident_reason){ text, clue };
+		incident->why[incident->why_count++] = reason;
 }
 
 /* Finds the nodes that had a problem in the incident. */
@@ -441,13 +446,6 @@ static bool incident_is_shared(enum timeline_kind kind)
 				     KIND(BACKEND_DOWN));
 }
 
-/* Whether the event is a failure with a reason behind its result: "error (device busy)". */
-static bool incident_has_own_reason(const struct timeline_event *event)
-{
-	return event->kind == TIMELINE_FAILURE && event->detail != NULL &&
-	       strpbrk(event->detail, "(:") != NULL;
-}
-
 /* Whether the clue can explain the event. If a resource was stopped on request, only a command can. */
 static bool incident_explains(const struct timeline_clue *clue, const struct timeline_event *event)
 {
@@ -455,7 +453,7 @@ static bool incident_explains(const struct timeline_clue *clue, const struct tim
 		return clue->kind == CLUE_COMMAND;
 	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
 		return false;
-	if (clue->kind == CLUE_KILLED && incident_has_own_reason(event))
+	if (clue->kind == CLUE_KILLED && event->exit_reason != NULL)
 		return false;
 	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
 	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);
@@ -512,8 +510,7 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 		if (!in_time || clue->from_ms > main->at_ms + CLOCKS_MS)
 			continue;
 		const struct timeline_clue *known = first[clue->kind];
-		bool better = known == NULL || (strstr(main->text, known->text) == NULL &&
-						strstr(main->text, clue->text) != NULL);
+		bool better = known == NULL || (!timeline_event_quotes(main, known) && timeline_event_quotes(main, clue));
 		if (better && incident_is_reason(main, &hit, clue))
 			first[clue->kind] = clue;
 	}
@@ -521,7 +518,7 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 	clues_drop_effects(first);
 	for (size_t i = 0; i < CLUE_KIND_COUNT; i++) {
 		if (first[i] != NULL)
-			incident_add_reason(incident, first[i]->text, first[i]);
+			incident_add_reason(incident, (struct incident_reason){ first[i]->text, first[i], timeline_event_quotes(main, first[i]) });
 	}
 }
 
@@ -532,10 +529,10 @@ static void incident_find_later_reason(const struct finder *f, struct incident *
 	INCIDENT_EVENTS(f->incidents, incident, i)
 	{
 		const struct timeline_event *event = &f->timeline->events[i];
-		if (incident->why_count == 0 && incident_has_own_reason(event) &&
+		if (incident->why_count == 0 && event->exit_reason != NULL &&
 		    same_text(event->resource, main->resource) &&
 		    same_text(event->node, main->node))
-			incident_add_reason(incident, event->text, NULL);
+			incident_add_reason(incident, (struct incident_reason){ .text = event->text, .is_stated = event == main });
 	}
 }
 
@@ -543,9 +540,9 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 {
 	const struct timeline_event *main = &f->timeline->events[incident->main];
 	if (main->kind == TIMELINE_CONFIGURATION)
-		incident_add_reason(incident, main->text, NULL);
+		incident_add_reason(incident, (struct incident_reason){ .text = main->text, .is_stated = true });
 	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
-		incident_add_reason(incident, main->detail, NULL);
+		incident_add_reason(incident, (struct incident_reason){ .text = main->detail, .is_stated = true });
 	incident_find_clues(f, incident);
 	incident_find_later_reason(f, incident);
 	/* Nothing went wrong, and a person typed a command for it. */

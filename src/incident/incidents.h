@@ -43,6 +43,7 @@ struct outage {
 struct incident_reason {
 	const char *text; /* "it stood still for 15 s" */
 	const struct timeline_clue *clue; /* the log line that shows it; NULL: the event does */
+	bool is_stated; /* by the main event itself, and so by incident_what() */
 };
 
 struct incident {
@@ -114,6 +115,17 @@ char *incident_effects(const struct incidents *incidents, const struct incident 
 /* The unavailable things, the longest outage first: "web for 34 s, mail for 3 s, and 2 others"; "" if there are none. */
 char *incident_missed(const struct incident *incident, char *out, size_t size);
 
+/* At most this many outages are named; one more item counts the others. */
+#define INCIDENT_NAMED_MAX 3
+
+/* The items of incident_missed(): "web for 34 s", "mail for 3 s", "2 others". */
+struct incident_missed {
+	char items[INCIDENT_NAMED_MAX + 1][320];
+	size_t count;
+};
+
+void incident_list_missed(const struct incident *incident, struct incident_missed *out);
+
 /* "34 s", "3 h, not over" */
 char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out, size_t size);
 
@@ -124,8 +136,10 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 /* An agent may end its reason with a full stop, but the sentence around it goes on, or gets its own. */
 void incident_drop_full_stop(char *words);
 
-/* What happened and why, as incident_line() begins. */
-char *incident_cause(const struct incidents *incidents, const struct incident *incident, char *out,
+/* For two lines: what happened, "start of web failed on mars", and all reasons that this leaves out ("" if there are none). */
+char *incident_headline(const struct incidents *incidents, const struct incident *incident, char *out,
+		     size_t size);
+char *incident_explanation(const struct incidents *incidents, const struct incident *incident, char *out,
 		     size_t size);
 
 /* All in one line. */

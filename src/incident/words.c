@@ -16,10 +16,6 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "timeline/timeline.h"
-#include "wording/change.h"
-
-/* At most this many things are named; more are counted. */
-#define NAMED_MAX 3
 
 /* Below this, a time is exact for people. */
 #define ABOUT_MS 2000
@@ -61,20 +57,18 @@ static void words_add_other_losses(const struct incidents *incidents,
 	map_done(&lost);
 }
 
-static char *words_main(const struct incidents *incidents, const struct incident *incident,
-			char *out, size_t size)
-{
-	size_t head;
-	story_parts(incidents->timeline, &incidents->stories, incident->main, out, size, &head);
-	if (head < size)
-		out[head] = '\0';
-	return out;
-}
-
 char *incident_what(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
-	words_main(incidents, incident, out, size);
+	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_ROOT, out, size);
+	words_add_other_losses(incidents, incident, out, size);
+	return out;
+}
+
+char *incident_headline(const struct incidents *incidents, const struct incident *incident, char *out,
+		    size_t size)
+{
+	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out, size);
 	words_add_other_losses(incidents, incident, out, size);
 	return out;
 }
@@ -82,13 +76,7 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size)
 {
-	size_t head;
-	story_parts(incidents->timeline, &incidents->stories, incident->main, out, size, &head);
-	const char *tail = out + head;
-	if (tail[0] == ';')
-		tail += strlen("; ");
-	memmove(out, tail, strlen(tail) + 1);
-	return out;
+	return story_part(incidents->timeline, &incidents->stories, incident->main, STORY_EFFECTS, out, size);
 }
 
 char *words_outage_name(const struct outage *outage, char *out, size_t size)
@@ -149,7 +137,7 @@ static struct vec words_find_mentions(const struct incident *incident)
 	struct mention folded = { .addresses = 0 };
 	for (size_t i = 0; i < incident->outage_count; i++) {
 		const struct outage *outage = &incident->outages[i];
-		if (!outage->is_address || incident->outage_count <= NAMED_MAX)
+		if (!outage->is_address || incident->outage_count <= INCIDENT_NAMED_MAX)
 			VEC_ADD(&mentions, struct mention, .outage = outage);
 		else if (folded.addresses++ == 0)
 			folded = (struct mention){ outage, 1, outage->companion };
@@ -162,24 +150,35 @@ static struct vec words_find_mentions(const struct incident *incident)
 	return mentions;
 }
 
-char *incident_missed(const struct incident *incident, char *out, size_t size)
+void incident_list_missed(const struct incident *incident, struct incident_missed *out)
 {
 	char name[256];
 	struct vec mentions = words_find_mentions(incident);
 	const struct mention *items = mentions.items;
-	out[0] = '\0';
-	for (size_t i = 0; i < mentions.count && i < NAMED_MAX; i++) {
+	out->count = 0;
+	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
-		const char *link = i + 1 == mentions.count ? " and " : ", ";
-		words_add(out, size, "%s%s for %s%s", i == 0 ? "" : link,
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s for %s%s",
 			  words_mention_name(&items[i], name, sizeof(name)),
 			  words_exactness(outage->within_ms, outage->at_most),
 			  STORY_SECONDS(outage->lost_ms));
 	}
-	if (mentions.count > NAMED_MAX)
-		words_add(out, size, ", and %zu other%s", mentions.count - NAMED_MAX,
-			  mentions.count == NAMED_MAX + 1 ? "" : "s");
+	const size_t others = mentions.count - out->count;
+	if (others > 0)
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%zu other%s", others, others == 1 ? "" : "s");
 	vec_done(&mentions);
+}
+
+char *incident_missed(const struct incident *incident, char *out, size_t size)
+{
+	struct incident_missed missed;
+	incident_list_missed(incident, &missed);
+	const char *last_link = missed.count > INCIDENT_NAMED_MAX ? ", and " : " and ";
+	out[0] = '\0';
+	for (size_t i = 0; i < missed.count; i++) {
+		const char *link = i + 1 == missed.count ? last_link : ", ";
+		words_add(out, size, "%s%s", i == 0 ? "" : link, missed.items[i]);
+	}
 	return out;
 }
 
@@ -193,30 +192,38 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 
 char *words_clue(const struct timeline_clue *clue, char *out, size_t size)
 {
-	/* Most texts call the node "it", but some name it. */
-	bool named = clue->node == NULL || strstr(clue->text, clue->node) != NULL;
+	bool named = clue->node == NULL || clue->names_node;
 	snprintf(out, size, "%s%s%s%s%s", text_or(clue->user, ""), clue->user == NULL ? "" : " on ",
 		 named && clue->user == NULL ? "" : clue->node,
 		 named && clue->user == NULL ? "" : ": ", clue->text);
 	return out;
 }
 
+/* Whether the sentence about an incident with this main event names the node. */
+static bool words_is_node_named(const struct timeline_event *main, const char *node)
+{
+	if (node == NULL || main->kind == TIMELINE_QUORUM_LOST)
+		return false;
+	/* Servers are often named after their nodes. */
+	if (KIND_IN(main->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)))
+		return strstr(main->subject, node) != NULL;
+	return same_text(main->node, node) || same_text(main->peer, node);
+}
+
 char *incident_why(const struct incidents *incidents, const struct incident *incident, char *out,
 		   size_t size)
 {
-	char what[1024];
+	const struct timeline_event *main = &incidents->timeline->events[incident->main];
 	char words[512];
-	words_main(incidents, incident, what, sizeof(what));
 	out[0] = '\0';
 	for (size_t i = 0; i < incident->why_count; i++) {
 		const struct incident_reason *why = &incident->why[i];
-		/* The node is named already. */
-		bool there =
-			why->clue == NULL || (why->clue->user == NULL && why->clue->node != NULL &&
-					      strstr(what, why->clue->node) != NULL);
-		if (strstr(what, why->text) == NULL)
-			words_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
-				  there ? why->text : words_clue(why->clue, words, sizeof(words)));
+		const struct timeline_clue *clue = why->clue;
+		if (why->is_stated)
+			continue;
+		bool is_clear = clue == NULL || (clue->user == NULL && words_is_node_named(main, clue->node));
+		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
+			  is_clear ? why->text : words_clue(clue, words, sizeof(words)));
 	}
 	return out;
 }
@@ -227,13 +234,15 @@ void incident_drop_full_stop(char *words)
 		words[len - 1] = '\0';
 }
 
-char *incident_cause(const struct incidents *incidents, const struct incident *incident, char *out,
+char *incident_explanation(const struct incidents *incidents, const struct incident *incident, char *out,
 		     size_t size)
 {
+	const struct timeline_event *main = &incidents->timeline->events[incident->main];
 	char why[1024];
-	incident_what(incidents, incident, out, size);
+	out[0] = '\0';
+	words_add(out, size, "%s", text_or(main->explanation, ""));
 	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
-		words_add(out, size, ": %s", why);
+		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ": ", why);
 	incident_drop_full_stop(out);
 	return out;
 }
@@ -241,9 +250,13 @@ char *incident_cause(const struct incidents *incidents, const struct incident *i
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size)
 {
+	char why[1024];
 	char missed[1024];
-	incident_cause(incidents, incident, out, size);
+	incident_what(incidents, incident, out, size);
+	if (incident_why(incidents, incident, why, sizeof(why))[0] != '\0')
+		words_add(out, size, ": %s", why);
+	incident_drop_full_stop(out);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		words_add(out, size, CHANGE_PEOPLE "%s", missed);
+		words_add(out, size, "; people could not use %s", missed);
 	return out;
 }

@@ -167,21 +167,31 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
-/* The rows that only another holter gets below an event. `incident`: the one whose main event this is, or NULL. */
-static void timeline_put_notes(struct grid *grid, const struct incidents *incidents,
-			       const struct timeline_event *event, const struct incident *incident)
+static void timeline_put_incident(struct grid *grid, const struct incidents *incidents, const struct incident *incident)
 {
 	char words[LINE_SIZE];
-	if (incident_event_severity(event) > event->severity)
-		timeline_put_wire(grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
-	if (incident != NULL && incident->to_ms != CLOCK_UNKNOWN) {
+	char reason[LINE_SIZE];
+	struct incident_missed missed;
+	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, NULL, NULL, incident_headline(incidents, incident, words, sizeof(words)),
+			  incident_explanation(incidents, incident, reason, sizeof(reason)));
+	if (incident->to_ms != CLOCK_UNKNOWN) {
 		snprintf(words, sizeof(words), "%lld",
 			 (long long)(incident->to_ms - incident->from_ms));
 		timeline_put_wire(grid, EVENTS_WIRE_ENDED, NULL, NULL, words, NULL);
 	}
-	if (incident != NULL && incident_missed(incident, words, sizeof(words))[0] != '\0')
-		timeline_put_wire(grid, EVENTS_WIRE_MISSED, NULL, NULL,
-				  incident_cause(incidents, incident, words, sizeof(words)), NULL);
+	incident_list_missed(incident, &missed);
+	for (size_t i = 0; i < missed.count; i++)
+		timeline_put_wire(grid, EVENTS_WIRE_OUTAGE, NULL, NULL, missed.items[i], NULL);
+}
+
+/* The rows that only another holter gets below an event. `incident`: the one whose main event this is, or NULL. */
+static void timeline_put_notes(struct grid *grid, const struct incidents *incidents,
+			       const struct timeline_event *event, const struct incident *incident)
+{
+	if (incident_event_severity(event) > event->severity)
+		timeline_put_wire(grid, EVENTS_WIRE_GRAVE, NULL, NULL, NULL, NULL);
+	if (incident != NULL)
+		timeline_put_incident(grid, incidents, incident);
 	timeline_put_settings(grid, event->settings);
 }
 

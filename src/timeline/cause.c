@@ -127,11 +127,10 @@ static size_t cause_find_loop(const struct finder *f, size_t at)
 			event->began_ms - f->events[i].at_ms <= PAUSE_MS;
 	     n++, i = f->earlier[i]) {
 		const struct timeline_event *before = &f->events[i];
-		if (before->kind != event->kind || strcmp(before->text, event->text) != 0)
+		if (!timeline_event_repeats(before, event))
 			continue;
 		size_t first = before->cause;
-		bool repeats = first != TIMELINE_NO_CAUSE && f->events[first].kind == event->kind &&
-			       strcmp(f->events[first].text, event->text) == 0;
+		bool repeats = first != TIMELINE_NO_CAUSE && timeline_event_repeats(&f->events[first], event);
 		return repeats ? first : i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -217,10 +216,9 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 static size_t cause_find_link(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	const char *to = strstr(event->subject, " to ");
 	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
 		if (KIND_IN(f->events[i].kind, KINDS_LOSS) &&
-		    ((to != NULL && same_text(to + 4, f->events[i].node)) ||
+		    (same_text(event->peer, f->events[i].node) ||
 		     same_text(event->node, f->events[i].node)))
 			return i;
 	}

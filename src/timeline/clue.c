@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "timeline/sorted.h"
@@ -198,4 +199,21 @@ size_t clues_find(const struct timeline_clue *clues, size_t count,
 			found[reasons++] = latest[i];
 	}
 	return reasons;
+}
+
+bool clue_reasons_equal(const struct clue_reasons *a, const struct clue_reasons *b)
+{
+	for (size_t i = 0; i < CLUES_TOLD; i++) {
+		if (!same_or_none(a->items[i], b->items[i]))
+			return false;
+	}
+	return true;
+}
+
+const char *clue_reasons_format(const struct clue_reasons *reasons, struct arena *arena)
+{
+	const char *text = reasons->items[0];
+	for (size_t i = 1; i < CLUES_TOLD && reasons->items[i] != NULL; i++)
+		text = arena_printf(arena, "%s; %s", text, reasons->items[i]);
+	return text;
 }

@@ -11,6 +11,8 @@
 
 #include "wording/change.h"
 
+struct arena;
+
 /* Longer lines are cut when quoted. */
 #define LOG_QUOTE_MAX 600
 
@@ -86,6 +88,7 @@ struct timeline_clue {
 	const char *service; /* MESSAGE: the systemd unit that it is about, or NULL */
 	unsigned explains; /* MESSAGE: events, each as 1 << enum timeline_kind */
 	const char *by; /* the node whose clock gave the time */
+	bool names_node; /* `text` has the node's name; other texts call it "it" */
 	uint32_t source; /* the document */
 	uint32_t count; /* how often the line was logged */
 	struct log_quote quote;
@@ -118,6 +121,16 @@ bool clues_have_message(const struct timeline_clue *clues, size_t count, const c
 
 /* An event has at most this many reasons: if two are possible, both are given. */
 #define CLUES_TOLD 2
+
+/* The clues that an event gives as its reasons, each by its text; the unused ones are NULL. */
+struct clue_reasons {
+	const char *items[CLUES_TOLD];
+};
+
+bool clue_reasons_equal(const struct clue_reasons *a, const struct clue_reasons *b);
+
+/* "REASON; REASON", or NULL if there is none. */
+const char *clue_reasons_format(const struct clue_reasons *reasons, struct arena *arena);
 
 /* The event to explain. */
 struct clue_question {

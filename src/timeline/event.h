@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -43,7 +44,13 @@ struct timeline_event {
 	const char *companion; /* the resource or clone that an address must run with, or NULL */
 	unsigned traits; /* enum timeline_trait */
 	const char *subject; /* the thing that the event is about: never NULL, "" for the cluster */
-	const char *text; /* a sentence */
+	const char *peer; /* LINK_DOWN, LINK_UP: the node at the other end, or NULL */
+	const char *attribute; /* ATTRIBUTE: its name */
+	const char *exit_reason; /* FAILURE: what Pacemaker gives after the result, or NULL */
+	struct clue_reasons reasons; /* from the logs */
+	const char *text; /* a sentence, made of the other members: only for output */
+	const char *headline; /* FAILURE: the sentence without its reasons … */
+	const char *explanation; /* … and these, or NULL */
 	const char *changed; /* CONFIGURATION: the changed items, as in holter-events/1; or NULL */
 	const char *settings; /* CONFIGURATION: as in struct configured_change; or NULL */
 	const char *detail; /* the part of the text that only this event has, or NULL */
@@ -54,6 +61,12 @@ struct timeline_event {
 	size_t cause; /* index of another event, or TIMELINE_NO_CAUSE */
 	char id[20]; /* the same for the same event each time */
 };
+
+/* Whether two events differ in nothing but their times and sources. */
+bool timeline_event_repeats(const struct timeline_event *a, const struct timeline_event *b);
+
+/* Whether the event already gives this clue as a reason. */
+bool timeline_event_quotes(const struct timeline_event *event, const struct timeline_clue *clue);
 
 /* A span of time for which there is data of a node. */
 struct timeline_cover {

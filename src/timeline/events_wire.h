@@ -7,10 +7,11 @@
  *
  *   kind EVENTS_WIRE_GRAVE     has no other cells
  *
- * Below the main event of an incident, one row if it has ended, and one if it had outages:
+ * Below the main event of an incident,
  *
- *   kind EVENTS_WIRE_ENDED     `text` is how long it lasted, in milliseconds
- *   kind EVENTS_WIRE_MISSED    `text` is `incident_told` up to the list of outages
+ *   kind EVENTS_WIRE_HEADLINE  `text` is what happened, and `reason` why
+ *   kind EVENTS_WIRE_ENDED     if it has ended; `text` is how long it lasted, in milliseconds
+ *   kind EVENTS_WIRE_OUTAGE    one for each item of the list of outages, which is `text`
  *
  * Below the change of a resource's parameter:
  *
@@ -28,7 +29,8 @@
 #define EVENTS_WIRE_ASK     "HOLTER_EVENTS_WIRE"
 #define EVENTS_WIRE_GRAVE   "grave"
 #define EVENTS_WIRE_ENDED   "ended"
-#define EVENTS_WIRE_MISSED  "missed"
+#define EVENTS_WIRE_HEADLINE "headline"
+#define EVENTS_WIRE_OUTAGE "outage"
 #define EVENTS_WIRE_SETTING "setting"
 #define EVENTS_WIRE_COVERED "covered"
 #define EVENTS_WIRE_MISSING "missing"

@@ -230,7 +230,7 @@ struct merge_past {
 };
 
 /* "reboot by node1: billing-app failed there" */
-static const char *merge_add_reasons(struct reported *said, const struct reported_event *event,
+static struct clue_reasons merge_add_reasons(struct reported *said, struct reported_event *event,
 				     const struct merge_past *past)
 {
 	const struct clue_question question = {
@@ -241,10 +241,13 @@ static const char *merge_add_reasons(struct reported *said, const struct reporte
 		.after_ms = past->same_ms,
 		.known = past->was_tried ? CLUE_WAS_TRIED : 0,
 	};
-	const char *why = reported_reasons(said, &question);
+	const struct clue_reasons reasons = reported_reasons(said, &question);
+	const char *why = clue_reasons_format(&reasons, said->arena);
 	if (why == NULL || event->text == NULL)
-		return text_or(why, event->text);
-	return arena_printf(said->arena, "%s: %s", event->text, why);
+		event->text = text_or(why, event->text);
+	else
+		event->text = arena_printf(said->arena, "%s: %s", event->text, why);
+	return reasons;
 }
 
 static const char *merge_subject(const struct reported_event *e)
@@ -261,11 +264,12 @@ static void merge_add_event(struct reported *said, const struct group *group,
 			    struct vec *events)
 {
 	struct reported_event e = group->best;
+	struct clue_reasons reasons = { { NULL } };
 	e.kind = kind;
 	if (e.asked != NULL)
 		e.text = arena_printf(said->arena, "%s, wanted by %s", e.text, e.asked);
 	if (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN)
-		e.text = merge_add_reasons(said, &e, past);
+		reasons = merge_add_reasons(said, &e, past);
 	/* The log gives a reason only if nobody wanted the stop. */
 	if (kind == TIMELINE_PACEMAKER_STOPPED && e.text != NULL)
 		e.severity = SEVERITY_WARNING;
@@ -292,6 +296,9 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.resource = e.resource,
 		.traits = e.asked != NULL ? TIMELINE_WANTED : 0,
 		.subject = merge_subject(&e),
+		.peer = e.peer,
+		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,
+		.reasons = reasons,
 		.text = merge_sentence(said, &e),
 		.changed = e.changed,
 		.settings = e.settings,

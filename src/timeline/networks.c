@@ -26,9 +26,17 @@
 /* A link between two nodes that failed, or came back, as one of them saw it. */
 struct failure {
 	const struct reported_event *event;
-	const char *network; /* "link 1" */
+	const char *network; /* the number of the link */
 	const char *from;
 	const char *to;
+};
+
+/* Networks that failed at once, and in the same way, have one reason. */
+struct fault {
+	struct timeline_clue clue; /* without its text */
+	struct vec networks; /* const char *, as in struct failure */
+	/* The nodes at an end of each failed link. Both: two nodes lost each other; one: it lost the others; none: all did. */
+	const char *ends[2];
 };
 
 static int networks_by_network_and_time(const void *a, const void *b)
@@ -72,32 +80,32 @@ static int64_t networks_find_end(const struct failure *link, const struct failur
 	return late_ms;
 }
 
-/* Two networks that fail at once have one reason, and one clue. False if no other has failed. */
-static bool networks_join(struct reported *said, size_t own, const struct failure *link,
-			  const struct timeline_clue *clue)
+static struct fault *networks_find_fault(const struct vec *faults, const struct fault *like)
 {
-	static const char its[] = ": its ";
-	struct timeline_clue *clues = said->clues.items;
-	const char *words = clue->text + strlen(link->network);
-	const char *reason = strstr(words, its);
-	size_t until = reason == NULL ? strlen(clue->text) : (size_t)(reason - clue->text);
-	for (size_t i = own; i < said->clues.count; i++) {
-		size_t len = strlen(clues[i].text);
-		if (len <= strlen(words) ||
-		    strcmp(clues[i].text + len - strlen(words), words) != 0 ||
-		    llabs(clues[i].at_ms - clue->at_ms) > TOGETHER_MS)
-			continue;
-		clues[i].text = arena_printf(said->arena, "%.*s and %.*s%s%s",
-					     (int)(len - strlen(words)), clues[i].text, (int)until,
-					     clue->text, reason == NULL ? "" : ": their ",
-					     reason == NULL ? "" : reason + strlen(its));
-		return true;
+	VEC_FOREACH (struct fault, fault, faults) {
+		if (llabs(fault->clue.at_ms - like->clue.at_ms) <= TOGETHER_MS &&
+		    same_or_none(fault->ends[0], like->ends[0]) && same_or_none(fault->ends[1], like->ends[1]))
+			return fault;
 	}
-	return false;
+	return NULL;
 }
 
-/* Adds a clue for links that failed at once. The clues from `own` on are of other links. */
-static void networks_add_clue(struct reported *said, size_t own, const struct failure *failures,
+static const char *networks_describe(const struct fault *fault, struct arena *arena)
+{
+	const char *const *networks = fault->networks.items;
+	const char *whose = fault->networks.count == 1 ? "its" : "their";
+	const char *names = arena_printf(arena, "link %s", networks[0]);
+	for (size_t i = 1; i < fault->networks.count; i++)
+		names = arena_printf(arena, "%s and link %s", names, networks[i]);
+	if (fault->ends[1] != NULL)
+		return arena_printf(arena, "%s failed between %s and %s, which both ran", names, fault->ends[0], fault->ends[1]);
+	if (fault->ends[0] != NULL)
+		return arena_printf(arena, "%s of %s failed: %s cable, port or card", names, fault->ends[0], whose);
+	return arena_printf(arena, "%s failed between all nodes at once: %s switch", names, whose);
+}
+
+/* Adds links of one network that failed at once. `faults`: struct fault. */
+static void networks_add_fault(struct reported *said, struct vec *faults, const struct failure *failures,
 			      size_t count, const struct failure *end)
 {
 	size_t first = 0;
@@ -121,45 +129,39 @@ static void networks_add_clue(struct reported *said, size_t own, const struct fa
 	if (event->raw.line != NULL)
 		clue.quote = reported_quote(said, event->raw.line, strlen(event->raw.line),
 					    event->raw.number);
+	struct fault fault = { .clue = clue };
 	if (from && to) {
-		clue.text = arena_printf(said->arena, "%s failed between %s and %s, which both ran",
-					 link->network, link->from, link->to);
+		fault.ends[0] = link->from;
+		fault.ends[1] = link->to;
 	} else if (from || to) {
-		clue.node = from ? link->from : link->to;
-		clue.text = arena_printf(said->arena, "%s of %s failed: its cable, port or card",
-					 link->network, clue.node);
-	} else {
-		clue.text =
-			arena_printf(said->arena, "%s failed between all nodes at once: its switch",
-				     link->network);
+		fault.ends[0] = fault.clue.node = from ? link->from : link->to;
+		fault.clue.names_node = true;
 	}
-	if (!networks_join(said, own, link, &clue))
-		VEC_PUSH(&said->clues, struct timeline_clue, clue);
+	struct fault *known = networks_find_fault(faults, &fault);
+	if (known == NULL) {
+		known = vec_push(faults, sizeof(*known));
+		*known = fault;
+	}
+	VEC_PUSH(&known->networks, const char *, link->network);
 }
 
-/* Adds an event of a link, "link 1 to venus". Names its other end if the link failed before a log showed which node has that id. */
+/* Adds an event of a link. Names its other end if the link failed before a log showed which node has that id. */
 static void networks_add_link(struct reported *said, struct reported_event *event,
 			      struct vec *links)
 {
-	const char *id = strstr(event->subject, " to node ");
-	const char *name = id == NULL ? NULL : reported_node_by_id(said, id + strlen(" to node "));
-	if (name != NULL)
-		event->subject = arena_printf(said->arena, "%.*s to %s", (int)(id - event->subject),
-					      event->subject, name);
-	const char *to = strstr(event->subject, " to ");
+	if (event->peer_id != NULL)
+		reported_set_link(said, event, event->link, reported_node_by_id(said, event->peer_id), event->peer_id);
+	const char *to = event->peer != NULL ? event->peer : event->peer_id;
 	if (to != NULL && event->node != NULL)
-		VEC_ADD(links, struct failure, .event = event,
-			.network =
-				reported_name(said, event->subject, (size_t)(to - event->subject)),
-			.from = event->node, .to = to + strlen(" to "));
+		VEC_ADD(links, struct failure, .event = event, .network = event->link, .from = event->node, .to = to);
 }
 
 void networks_find_failures(struct reported *said)
 {
 	struct vec links = { 0 };
-	size_t own = said->clues.count;
+	struct vec faults = { 0 };
 	VEC_FOREACH (struct reported_event, event, &said->events) {
-		if (KIND_IN(event->kind, KIND(LINK_DOWN) | KIND(LINK_UP)) && event->subject != NULL)
+		if (KIND_IN(event->kind, KIND(LINK_DOWN) | KIND(LINK_UP)) && event->link != NULL)
 			networks_add_link(said, event, &links);
 	}
 	vec_sort(&links, sizeof(struct failure), networks_by_network_and_time);
@@ -172,7 +174,13 @@ void networks_find_failures(struct reported *said)
 		       failures[end].event->kind == TIMELINE_LINK_DOWN &&
 		       failures[end].event->at_ms - failures[i].event->at_ms <= TOGETHER_MS)
 			end++;
-		networks_add_clue(said, own, failures + i, end - i, failures + links.count);
+		networks_add_fault(said, &faults, failures + i, end - i, failures + links.count);
 	}
+	VEC_FOREACH (struct fault, fault, &faults) {
+		fault->clue.text = networks_describe(fault, said->arena);
+		VEC_PUSH(&said->clues, struct timeline_clue, fault->clue);
+		vec_done(&fault->networks);
+	}
+	vec_done(&faults);
 	vec_done(&links);
 }

@@ -200,24 +200,26 @@ static int64_t operations_unseen_ms(const struct place *place, const struct repo
 	return o->ended_ms - MAX(since_ms, place->since_ms);
 }
 
-/* " (REASON)", or "" for NULL. */
-static const char *operations_why_words(const struct place *place, const char *why)
+/* " (REASON)", or "" if there is none. */
+static const char *operations_why_words(const struct place *place, const struct clue_reasons *reasons)
 {
+	const char *why = clue_reasons_format(reasons, place->said->arena);
 	return why == NULL ? "" : arena_printf(place->said->arena, " (%s)", why);
 }
 
 /* A monitor notices the end of a resource some time after it. */
 static void operations_add_end(struct place *place, const struct reported_operation *o,
-			       const char *why)
+			       const struct clue_reasons *reasons)
 {
 	int64_t half = operations_unseen_ms(place, o) / 2;
 	struct timeline_event *event = operations_add_event(place, TIMELINE_STOP, o);
 	event->at_ms = event->began_ms = o->ended_ms - half;
 	event->within_ms = half + o->within_ms;
 	event->severity = SEVERITY_WARNING;
-	event->detail = why;
+	event->reasons = *reasons;
+	event->detail = clue_reasons_format(reasons, place->said->arena);
 	event->text = arena_printf(place->said->arena, "%s stopped by itself on %s%s", o->resource,
-				   o->node, operations_why_words(place, why));
+				   o->node, operations_why_words(place, reasons));
 	place->ended = true;
 }
 
@@ -247,10 +249,25 @@ static bool operations_has_timed_out(const struct reported_operation *o)
 				     strstr(o->reason, "did not complete within") != NULL);
 }
 
-/* "error (no answer on port 9000)", but not "error" */
-static bool operations_has_reason(const struct reported_operation *o)
+/* What Pacemaker or an agent adds to a result: "(no answer on port 9000)" of "error (no answer on port 9000)". NULL: nothing. */
+static const char *operations_exit_reason(const char *result)
 {
-	return o->reason != NULL && strpbrk(o->reason, "(:") != NULL;
+	return result == NULL ? NULL : strpbrk(result, "(:");
+}
+
+/* `result` can be NULL. */
+static void operations_format_failure(const struct place *place, struct timeline_event *event, const char *task, const char *result)
+{
+	struct arena *arena = place->said->arena;
+	const char *why = operations_why_words(place, &event->reasons);
+	event->headline = arena_printf(arena, "%s of %s failed on %s", task, event->resource, event->node);
+	if (result == NULL) {
+		event->explanation = clue_reasons_format(&event->reasons, arena);
+		event->text = arena_printf(arena, "%s%s", event->headline, why);
+		return;
+	}
+	event->explanation = arena_printf(arena, "%s%s", result, why);
+	event->text = arena_printf(arena, "%s: %s", event->headline, event->explanation);
 }
 
 static void operations_note_failure(struct place *place, const struct reported_operation *o)
@@ -282,12 +299,12 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		.agent = reported_thing(place->said, o->resource)->agent,
 		.at_ms = o->ended_ms,
 		.known = (late && operations_were_slow(place, o) ? CLUE_WAS_LATE : 0) |
-			 (operations_has_reason(o) ? CLUE_WAS_TOLD : 0),
+			 (operations_exit_reason(o->reason) != NULL ? CLUE_WAS_TOLD : 0),
 	};
-	const char *why = reported_reasons(place->said, &question);
+	struct clue_reasons reasons = reported_reasons(place->said, &question);
 	if (not_running) {
-		operations_add_end(place, o, why);
-		why = NULL;
+		operations_add_end(place, o, &reasons);
+		reasons = (struct clue_reasons){ { NULL } };
 	}
 	struct timeline_event *event = operations_add_event(place, TIMELINE_FAILURE, o);
 	event->traits |= tasks[o->task].traits | (late ? TIMELINE_TIMED_OUT : 0);
@@ -296,11 +313,9 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		event->severity = SEVERITY_CRITICAL;
 	if (o->reason != NULL)
 		event->detail = log_plain(o->reason, strlen(o->reason), place->said->intern);
-	const char *reason = text_or(event->detail, not_running ? "not running" : NULL);
-	event->text =
-		arena_printf(place->said->arena, "%s of %s failed on %s%s%s%s", tasks[o->task].name,
-			     o->resource, o->node, reason == NULL ? "" : ": ", text_or(reason, ""),
-			     operations_why_words(place, why));
+	event->exit_reason = operations_exit_reason(event->detail);
+	event->reasons = reasons;
+	operations_format_failure(place, event, tasks[o->task].name, text_or(event->detail, not_running ? "not running" : NULL));
 	place->failed = o;
 }
 

@@ -204,14 +204,33 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 	event->watch = change->watch;
 }
 
+bool reported_is_secret(const char *name, const char *before, const char *after)
+{
+	size_t len = strlen(name);
+	return secret_is_pair(name, len, before, strlen(before)) ||
+	       secret_is_pair(name, len, after, strlen(after));
+}
+
 const char *reported_change(struct reported *said, const char *name, const char *before,
 			    const char *after)
 {
-	size_t len = strlen(name);
-	if (secret_is_pair(name, len, before, strlen(before)) ||
-	    secret_is_pair(name, len, after, strlen(after)))
+	if (reported_is_secret(name, before, after))
 		return "changed";
 	return arena_printf(said->arena, "%s -> %s", before, after);
+}
+
+void reported_set_link(struct reported *said, struct reported_event *event, const char *link,
+		       const char *peer, const char *peer_id)
+{
+	event->link = link;
+	event->peer = peer;
+	event->peer_id = peer == NULL ? peer_id : NULL;
+	if (peer != NULL)
+		event->subject = arena_printf(said->arena, "link %s to %s", link, peer);
+	else if (peer_id != NULL)
+		event->subject = arena_printf(said->arena, "link %s to node %s", link, peer_id);
+	else
+		event->subject = arena_printf(said->arena, "link %s", link);
 }
 
 void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms)
@@ -251,15 +270,14 @@ void reported_correct(struct reported *said, struct vec *sentences)
 	}
 }
 
-const char *reported_reasons(struct reported *said, const struct clue_question *question)
+struct clue_reasons reported_reasons(const struct reported *said, const struct clue_question *question)
 {
 	const struct timeline_clue *clues[CLUES_TOLD];
-	const char *words = NULL;
+	struct clue_reasons reasons = { { NULL } };
 	size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
 	for (size_t i = 0; i < count; i++)
-		words = words == NULL ? clues[i]->text
-				      : arena_printf(said->arena, "%s; %s", words, clues[i]->text);
-	return words;
+		reasons.items[i] = clues[i]->text;
+	return reasons;
 }
 
 struct reported_thing *reported_thing(struct reported *said, const char *name)

@@ -80,6 +80,9 @@ struct reported_event {
 	const char *by; /* the node that reports it, by its own clock, or NULL */
 	const char *resource; /* or NULL */
 	const char *subject; /* a server, link, attribute …, or NULL */
+	const char *link; /* LINK_DOWN, LINK_UP: its number. `subject` is made from these three: */
+	const char *peer; /* the node at the other end, or NULL */
+	const char *peer_id; /* its corosync id, while the name is unknown; or NULL */
 	const char *text; /* details for people, which follow the subject, or NULL */
 	const char *changed; /* CONFIGURATION: the changed items, as in holter-events/1; or NULL */
 	const char *settings; /* CONFIGURATION: as in struct configured_change; or NULL */
@@ -181,9 +184,16 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 			 const struct configured_change *change, const char *author,
 			 const char *tool);
 
+/* Whether one of these values of an attribute is a secret. */
+bool reported_is_secret(const char *name, const char *before, const char *after);
+
 /* "OLD -> NEW" for an attribute, or only "changed" if one of them is a secret. */
 const char *reported_change(struct reported *said, const char *name, const char *before,
 			    const char *after);
+
+/* Sets the ends of a link's event, and its subject: "link 1 to node3". */
+void reported_set_link(struct reported *said, struct reported_event *event, const char *link,
+		       const char *peer, const char *peer_id);
 
 /* Moves all times of a clue. */
 void reported_shift_clue(struct timeline_clue *clue, int64_t by_ms);
@@ -194,8 +204,8 @@ void reported_correct(struct reported *said, struct vec *sentences);
 /* Notes that a source has data of a node for this time. */
 void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms);
 
-/* The possible reasons of an event, from the clues in time: at most two. NULL: unknown. The clues are sorted. */
-const char *reported_reasons(struct reported *said, const struct clue_question *question);
+/* The possible reasons of an event, from the clues in time: at most two. The clues are sorted. */
+struct clue_reasons reported_reasons(const struct reported *said, const struct clue_question *question);
 
 /* A resource, group or clone in configurations and states. */
 struct reported_thing {

@@ -556,7 +556,6 @@ static const char *state_read_node_name(const struct state_reader *r, const stru
 	return name != NULL ? name : arena_printf(r->said->arena, "node %s", id);
 }
 
-/* The words are those of corosync's log: "link 1 to node3". */
 static void state_read_add_link(void *user, const struct corosync *now,
 				const struct coro_link *link, const struct coro_node *peer)
 {
@@ -565,9 +564,8 @@ static void state_read_add_link(void *user, const struct corosync *now,
 	struct reported_event *event = state_read_add_event(
 		r, link->connected == 1 ? TIMELINE_LINK_UP : TIMELINE_LINK_DOWN,
 		here == NULL ? NULL : state_read_node_name(r, here));
-	event->subject = arena_printf(r->said->arena, "link %" PRId32 "%s%s", link->id,
-				      peer == NULL ? "" : " to ",
-				      peer == NULL ? "" : state_read_node_name(r, peer));
+	reported_set_link(r->said, event, arena_printf(r->said->arena, "%" PRId32, link->id),
+			  peer == NULL ? NULL : state_read_node_name(r, peer), NULL);
 }
 
 /* Corosync's tools name only nodes that are there: remember the names. */

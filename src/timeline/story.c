@@ -52,7 +52,6 @@ struct story {
 	struct map fate_places; /* by resource */
 	char *out;
 	size_t size;
-	size_t head; /* the length of the part about the root */
 	const char
 		*subject; /* the root's resource, until the sentence names another one; or NULL */
 };
@@ -186,6 +185,17 @@ static void PRINTF_LIKE(2, 3) story_append(struct story *s, const char *fmt, ...
 	va_end(args);
 }
 
+static void PRINTF_LIKE(2, 3) story_add_clause(struct story *s, const char *fmt, ...)
+{
+	if (s->out[0] != '\0')
+		story_append(s, "; ");
+	size_t len = strlen(s->out);
+	va_list args;
+	va_start(args, fmt);
+	vsnprintf(s->out + len, s->size - len, fmt, args);
+	va_end(args);
+}
+
 /* The next event of a story by time, or NULL. The root is left out: a server can be down before the loss of its node is known. */
 static const struct timeline_event *story_after(const struct story *s,
 						const struct timeline_event *e)
@@ -310,10 +320,10 @@ static void story_add_refusals(struct story *s, const struct fate *fate)
 static void story_add_resource(struct story *s, const struct fate *fate, const char *word)
 {
 	if (same_text(s->subject, fate->resource)) {
-		story_append(s, "; %s", word);
+		story_add_clause(s, "%s", word);
 		return;
 	}
-	story_append(s, "; %s %s", fate->resource, word);
+	story_add_clause(s, "%s %s", fate->resource, word);
 	s->subject = NULL;
 }
 
@@ -328,7 +338,7 @@ static void story_add_stuck(struct story *s)
 		story_append(s, " on %s", fate->stuck);
 	}
 	if (count > NAMED_MAX)
-		story_append(s, "; %zu more did not stop", count - NAMED_MAX);
+		story_add_clause(s, "%zu more did not stop", count - NAMED_MAX);
 }
 
 static void story_add_fates(struct story *s)
@@ -343,7 +353,7 @@ static void story_add_fates(struct story *s)
 		VEC_FOREACH (const struct fate, fate, &s->fates)
 			count += story_outcome(s, fate) == outcome;
 		if (count > NAMED_MAX) {
-			story_append(s, "; %zu resources %s", count, words[outcome]);
+			story_add_clause(s, "%zu resources %s", count, words[outcome]);
 			s->subject = NULL;
 		}
 		VEC_FOREACH (const struct fate, fate, &s->fates) {
@@ -360,7 +370,7 @@ static void story_add_fates(struct story *s)
 	}
 	VEC_FOREACH (const struct fate, fate, &s->fates) {
 		if (fate->promoted != NULL)
-			story_append(s, "; %s promoted on %s", fate->resource, fate->promoted);
+			story_add_clause(s, "%s promoted on %s", fate->resource, fate->promoted);
 	}
 }
 
@@ -371,9 +381,9 @@ static void story_add_fencing(struct story *s)
 	for (; e != NULL && e->kind != TIMELINE_FENCED; e = story_after(s, e))
 		failed += e->kind == TIMELINE_FENCING_FAILED;
 	if (failed > 0)
-		story_append(s, "; fencing failed %zu time%s", failed, failed == 1 ? "" : "s");
+		story_add_clause(s, "fencing failed %zu time%s", failed, failed == 1 ? "" : "s");
 	if (e != NULL)
-		story_append(s, "; fenced after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+		story_add_clause(s, "fenced after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
 }
 
 /* Without quorum a cluster starts no resources, and stops those that run. */
@@ -386,12 +396,12 @@ static void story_add_quorum(struct story *s)
 		if (lost == NULL || e->kind != TIMELINE_QUORUM_GAINED)
 			continue;
 		int64_t ms = e->at_ms - lost->at_ms;
-		story_append(s, lost == s->root ? "; back after %s" : "; no quorum for %s",
+		story_add_clause(s, lost == s->root ? "back after %s" : "no quorum for %s",
 			     STORY_SECONDS(ms));
 		return;
 	}
 	if (lost != NULL && lost != s->root)
-		story_append(s, "; quorum lost");
+		story_add_clause(s, "quorum lost");
 }
 
 /* An outage of a server or backend, which several balancers can report. */
@@ -439,9 +449,9 @@ static void story_add_common(struct story *s, const struct outage *items, size_t
 }
 
 /* Adds which servers or backends were down, and for how long. */
-static void story_add_proxies(struct story *s, enum timeline_kind down, const char *one,
-			      const char *many)
+static void story_add_proxies(struct story *s, enum timeline_kind down)
 {
+	const char *noun = down == TIMELINE_SERVER_DOWN ? "server" : "service";
 	struct outages outages = { 0 };
 	int64_t longest = 0;
 	size_t over = 0;
@@ -454,13 +464,10 @@ static void story_add_proxies(struct story *s, enum timeline_kind down, const ch
 		longest = MAX(longest, items[i].longest_ms);
 		over += items[i].longest_ms > 0;
 	}
-	if (outages.items.count > 0 && is_root)
-		s->out[0] = '\0';
-	const char *link = is_root ? "" : "; ";
 	if (outages.items.count == 1)
-		story_append(s, "%s%s %s down", link, one, items[0].subject);
+		story_add_clause(s, "%s %s down", noun, items[0].subject);
 	else if (outages.items.count > 1) {
-		story_append(s, "%s%zu %s", link, outages.items.count, many);
+		story_add_clause(s, "%zu %ss", outages.items.count, noun);
 		if (is_root)
 			story_add_common(s, items, outages.items.count);
 		story_append(s, " down");
@@ -469,8 +476,6 @@ static void story_add_proxies(struct story *s, enum timeline_kind down, const ch
 		story_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
 	if (is_root && s->root->detail != NULL)
 		story_append(s, " (%s)", s->root->detail);
-	if (outages.items.count > 0 && is_root)
-		s->head = strlen(s->out);
 	vec_done(&outages.items);
 	map_done(&outages.places);
 }
@@ -501,7 +506,7 @@ static void story_add_return(struct story *s)
 	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
 		if (s->root->kind != TIMELINE_LINK_DOWN || e->kind != TIMELINE_LINK_UP)
 			continue;
-		story_append(s, "; up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
+		story_add_clause(s, "up again after %s", STORY_SECONDS(e->at_ms - s->root->at_ms));
 		return;
 	}
 	if (s->gone == NULL)
@@ -510,7 +515,7 @@ static void story_add_return(struct story *s)
 		int64_t away_ms = e->at_ms - s->gone->at_ms;
 		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
 			continue;
-		story_append(s, "; %sback after %s", s->gone == s->root ? "" : "the node was ",
+		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "the node was ",
 			     STORY_SECONDS(away_ms));
 		return;
 	}
@@ -521,7 +526,7 @@ static size_t story_count_again(const struct story *s)
 {
 	size_t times = 1;
 	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e))
-		times += e->kind == s->root->kind && strcmp(e->text, s->root->text) == 0;
+		times += timeline_event_repeats(e, s->root);
 	return times;
 }
 
@@ -544,8 +549,9 @@ struct vec story_lines(const struct timeline *timeline, const struct stories *st
 	struct map known = { 0 };
 	bool loops = story_count_again(&s) >= LOOP_TIMES;
 	for (const struct timeline_event *e = s.first; e != NULL; e = story_after(&s, e)) {
-		if (loops && strcmp(e->text, s.root->text) == 0)
+		if (loops && timeline_event_repeats(e, s.root))
 			continue;
+		/* Lines that would look the same are listed once. */
 		size_t same = loops ? map_add_or_get(&known, e->text, lines.count) : lines.count;
 		if (same < lines.count)
 			((struct story_line *)lines.items)[same].times++;
@@ -564,47 +570,72 @@ static void story_add_loop(struct story *s)
 	if (times < LOOP_TIMES)
 		return;
 	for (const struct timeline_event *e = s->first; e != NULL; e = story_after(s, e)) {
-		if (strcmp(e->text, s->root->text) == 0)
+		if (timeline_event_repeats(e, s->root))
 			end_ms = e->at_ms;
 	}
 	int64_t ms = end_ms - s->root->at_ms;
 	story_append(s, ", %zu times in %s", times, STORY_SECONDS(ms));
 }
 
-char *story_parts(const struct timeline *timeline, const struct stories *stories, size_t root,
-		  char *out, size_t size, size_t *head)
+static bool story_is_of_proxies(const struct story *s)
+{
+	return KIND_IN(s->root->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN));
+}
+
+/* Begins the sentence with the root, in these words. */
+static void story_add_root(struct story *s, const char *text)
+{
+	if (story_is_of_proxies(s)) {
+		story_add_proxies(s, s->root->kind);
+		return;
+	}
+	story_append(s, "%s", text);
+	story_add_arrivals(s);
+	story_add_loop(s);
+}
+
+static void story_add_effects(struct story *s)
+{
+	s->gone = story_find_gone(s);
+	if (!story_is_of_proxies(s)) {
+		story_note_fates(s);
+		story_add_quorum(s);
+		story_add_stuck(s);
+		story_add_fencing(s);
+		story_add_fates(s);
+	}
+	if (s->root->kind != TIMELINE_BACKEND_DOWN)
+		story_add_proxies(s, TIMELINE_BACKEND_DOWN);
+	if (s->root->kind != TIMELINE_SERVER_DOWN)
+		story_add_proxies(s, TIMELINE_SERVER_DOWN);
+	story_add_return(s);
+	vec_done(&s->fates);
+	map_done(&s->fate_places);
+}
+
+char *story_part(const struct timeline *timeline, const struct stories *stories, size_t root,
+		 enum story_part part, char *out, size_t size)
 {
 	struct story s = story_of_root(timeline, stories, root);
 	s.out = out;
 	s.size = size;
-	s.gone = story_find_gone(&s);
-	if (head == NULL && KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
-		s.subject = s.root->resource;
-	snprintf(out, size, "%s", s.root->text);
-	story_add_arrivals(&s);
-	story_add_loop(&s);
-	s.head = strlen(out);
-	story_note_fates(&s);
-	story_add_quorum(&s);
-	story_add_stuck(&s);
-	story_add_fencing(&s);
-	story_add_fates(&s);
-	/* The kind of the root begins the sentence anew. */
-	if (s.root->kind == TIMELINE_SERVER_DOWN)
-		story_add_proxies(&s, TIMELINE_SERVER_DOWN, "server", "servers");
-	story_add_proxies(&s, TIMELINE_BACKEND_DOWN, "service", "services");
-	if (s.root->kind != TIMELINE_SERVER_DOWN)
-		story_add_proxies(&s, TIMELINE_SERVER_DOWN, "server", "servers");
-	story_add_return(&s);
-	vec_done(&s.fates);
-	map_done(&s.fate_places);
-	if (head != NULL)
-		*head = s.head;
+	out[0] = '\0';
+	switch (part) {
+	case STORY_HEADLINE: story_add_root(&s, text_or(s.root->headline, s.root->text)); break;
+	case STORY_ROOT: story_add_root(&s, s.root->text); break;
+	case STORY_EFFECTS: story_add_effects(&s); break;
+	case STORY_WHOLE:
+		if (KIND_IN(s.root->kind, KIND(STOP) | KIND(FAILURE)))
+			s.subject = s.root->resource;
+		story_add_root(&s, s.root->text);
+		story_add_effects(&s);
+		break;
+	}
 	return out;
 }
 
 char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size)
 {
-	return story_parts(timeline, stories, root, out, size, NULL);
+	return story_part(timeline, stories, root, STORY_WHOLE, out, size);
 }

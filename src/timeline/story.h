@@ -40,6 +40,13 @@ struct vec story_lines(const struct timeline *timeline, const struct stories *st
 char *story_words(const struct timeline *timeline, const struct stories *stories, size_t root,
 		  char *out, size_t size);
 
-/* The same in two parts that can stand alone: `*head` gets the length of the part about the root, and the effects name each resource. */
-char *story_parts(const struct timeline *timeline, const struct stories *stories, size_t root,
-		  char *out, size_t size, size_t *head);
+enum story_part {
+	STORY_WHOLE = 0,
+	STORY_ROOT, /* what happened first */
+	STORY_HEADLINE, /* the same without the `explanation` of its event */
+	STORY_EFFECTS, /* these name each resource, so that they can stand alone; "" if there are none */
+};
+
+/* Writes a part of that sentence. Returns `out`. */
+char *story_part(const struct timeline *timeline, const struct stories *stories, size_t root,
+		 enum story_part part, char *out, size_t size);

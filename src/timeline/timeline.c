@@ -22,6 +22,7 @@
 #include "timeline/log_line.h"
 #include "timeline/reported.h"
 #include "timeline/state_read.h"
+#include "timeline/sorted.h"
 #include "timeline/steps.h"
 #include "wording/configured.h"
 
@@ -313,7 +314,13 @@ static int timeline_by_time(const void *a, const void *b)
 	if (x->at_ms != y->at_ms)
 		return x->at_ms < y->at_ms ? -1 : 1;
 	int order = timeline_rank(x->kind) - timeline_rank(y->kind);
-	return order != 0 ? order : strcmp(x->text, y->text);
+	if (order == 0)
+		order = sorted_compare_names(x->attribute, y->attribute);
+	if (order == 0)
+		order = sorted_compare_names(x->subject, y->subject);
+	if (order == 0)
+		order = sorted_compare_names(x->node, y->node);
+	return order != 0 ? order : sorted_compare_names(x->detail, y->detail);
 }
 
 static uint64_t timeline_mix(uint64_t h, const char *s)

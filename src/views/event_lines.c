@@ -14,7 +14,6 @@
 #include "ui/keymap.h"
 #include "ui/page.h"
 #include "views/parts.h"
-#include "wording/change.h"
 
 #define AGE_WIDTH    13
 #define USERS_WIDTH  6
@@ -39,7 +38,7 @@ static enum rank event_lines_rank(const struct event_lines *lines, const struct 
 {
 	if (!lines->is_ranked)
 		return RANK_REST;
-	return event->outages_at > 0                              ? RANK_OUTAGE
+	return event->outage_count > 0 ? RANK_OUTAGE
 	       : event_shown_severity(event) == SEVERITY_CRITICAL ? RANK_CRITICAL
 								  : RANK_REST;
 }
@@ -72,17 +71,13 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 }
 
 /* A line for each outage of a list; the first is the one that matters most. */
-static void event_lines_write_outages(const char *list, struct page *page)
+static void event_lines_write_outages(const struct event_incident *incident, struct page *page)
 {
-	char item[2 * EVENT_TEXT_SIZE];
-	for (bool first = true; list != NULL; first = false) {
-		const char *comma = strstr(list, ", ");
-		int len = comma == NULL ? (int)strlen(list) : (int)(comma - list) + 1;
-		snprintf(item, sizeof(item), "%s%.*s", first ? "missed " : "", len, list);
-		page_pair(page, ROLE_DIM, 0, first ? "users" : "", first ? ROLE_STRONG : ROLE_TEXT,
-			  USERS_WIDTH, item);
-		list = comma == NULL ? NULL : comma + strlen(", ");
-	}
+	char first[2 * EVENT_TEXT_SIZE];
+	snprintf(first, sizeof(first), "missed %s", incident->outages[0]);
+	page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, first);
+	for (size_t i = 1; i < incident->outage_count; i++)
+		page_pair(page, ROLE_DIM, 0, "", ROLE_TEXT, USERS_WIDTH, incident->outages[i]);
 }
 
 /* The time line has no counts of requests. A service that lost a server during the incident is the one to suspect. */
@@ -109,32 +104,30 @@ static void event_lines_write_doubt(const struct events *events, const struct ev
 static void event_lines_write(const struct events *events, const struct event *event, int height,
 			      struct page *page)
 {
-	const bool is_listed = event->outages_at > 0 &&
-			       event->outages_at + strlen(CHANGE_PEOPLE) < strlen(event->text);
-	const char *people = is_listed ? event->text + event->outages_at : NULL;
-	if (height == 1 || (people == NULL && !event_may_have_hit(event))) {
+	const struct event_incident incident = event_incident(event);
+	const bool has_outages = incident.outage_count > 0;
+	const bool has_reason = incident.reason[0] != '\0';
+	if (height == 1 || (!has_outages && !event_may_have_hit(event))) {
 		page_add(page, ROLE_TEXT, 0, event->text);
 		return;
 	}
-	int len = people == NULL ? (int)strlen(event->text) : (int)(people - event->text);
-	/* The agent's reason gets a line of its own, so that the bold line only says what has failed. */
-	const char *reason = people == NULL ? strstr(event->text, ": ") : NULL;
-	len = reason == NULL ? len : (int)(reason - event->text);
-	/* Only an outage has a colour. The others have their sign. */
-	page_addf(page,
-		  people != NULL ? role_of_severity(event_shown_severity(event)) : ROLE_STRONG, 0,
-		  "%.*s", len, event->text);
+	/* Only an outage has a colour. Without one, the reason gets a line of its own, so that the bold line only says what has failed. */
+	if (has_outages)
+		page_addf(page, role_of_severity(event_shown_severity(event)), 0, "%s%s%s",
+			  incident.headline, has_reason ? ": " : "", incident.reason);
+	else
+		page_add(page, ROLE_STRONG, 0, incident.headline);
 	char ended[64];
 	if (event->lasted_ms >= 1000) {
 		snprintf(ended, sizeof(ended), "ended after %s",
 			 CLOCK_DURATION(event->lasted_ms / 1000 * 1000));
 		page_tail(page, ROLE_DIM, ended);
 	}
-	if (reason != NULL)
-		page_add(page, ROLE_TEXT, 0, reason + strlen(": "));
+	if (has_reason && !has_outages)
+		page_add(page, ROLE_TEXT, 0, incident.reason);
 	page_limit(page, (size_t)height - 1);
-	if (people != NULL)
-		event_lines_write_outages(people + strlen(CHANGE_PEOPLE), page);
+	if (has_outages)
+		event_lines_write_outages(&incident, page);
 	else
 		event_lines_write_doubt(events, event, page);
 }
@@ -182,7 +175,7 @@ static void draw_event(const struct events *events, const struct event *event, i
 /* Whether an event is the first one below the outages. It gets a heading. */
 static bool event_lines_begins_rest(const struct event *before, const struct event *event)
 {
-	return before->outages_at > 0 && event->outages_at == 0;
+	return before->outage_count > 0 && event->outage_count == 0;
 }
 
 /* The first of the events that were found, as many as have room: struct entry. The caller has vec_done(). */

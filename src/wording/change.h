@@ -16,9 +16,6 @@
 struct arena;
 struct hap_row;
 
-/* In the sentence of an incident, the list of its outages follows this. */
-#define CHANGE_PEOPLE "; people could not use "
-
 /* X(enumerator, word, severity, noun, verb, state) */
 #define TIMELINE_KINDS(X) \
 	/* a resource on a node */ \

@@ -172,6 +172,23 @@ static void what_three_balancers_say_is_said_once(void **state)
 	events_free(events);
 }
 
+static void an_incident_keeps_its_parts_however_long_they_are(void **state)
+{
+	char name[2 * EVENT_PIECES_SIZE] = "";
+	for (size_t len = 0; len < sizeof(name); len++) {
+		struct event event = { 0 };
+		memset(name, 'x', len);
+		event_set_incident(&event, &(struct event_incident){ "a: b", name, { "c, d", name, name, name }, 4 });
+		const struct event_incident parts = event_incident(&event);
+		assert_string_equal(parts.headline, "a: b");
+		assert_int_equal(parts.outage_count, 4);
+		assert_string_equal(parts.outages[0], "c, d");
+		assert_true(strlen(parts.reason) >= (len < 100 ? len : 100));
+		event_set_incident(&event, &(struct event_incident){ name, name, { name }, 1 });
+		assert_true(strlen(event_incident(&event).headline) >= (len < 100 ? len : 100));
+	}
+}
+
 static void flapping_is_news_once_and_ends_with_calm(void **state)
 {
 	struct history *h = history_new();
@@ -265,6 +282,7 @@ int main(void)
 		cmocka_unit_test(an_outage_does_not_end_with_the_return_of_the_node),
 		cmocka_unit_test(a_cleanup_is_no_restart),
 		cmocka_unit_test(what_three_balancers_say_is_said_once),
+		cmocka_unit_test(an_incident_keeps_its_parts_however_long_they_are),
 		cmocka_unit_test(flapping_is_news_once_and_ends_with_calm),
 		cmocka_unit_test(flapping_is_told_once_and_then_weighs_less),
 		cmocka_unit_test(what_is_lost_weighs_as_much_however_often),

@@ -90,7 +90,9 @@ static void test_an_incident_is_listed_above_its_stories(void **state)
 		"2026-03-02T10:00:01.000Z,stop,warning,venus,shop,shop,shop ended,log,b,,50,"
 		"b,shop ended,,b,shop ended; people could not use it for 3 s,\n"
 		",ended,,,,,3500,,,,,,,,,,\n"
-		",missed,,,,,shop ended,,,,,,,,,,\n"
+		",headline,,,,,shop ended,,,,,,,,,,\"disk: full, again\"\n"
+		",outage,,,,,\"a, b for 3 s\",,,,,,,,,,\n"
+		",outage,,,,,2 others,,,,,,,,,,\n"
 		"2026-03-02T10:00:02.000Z,start,ok,mars,shop,shop,shop started,log,c,b,50,b,,,b,,\n"
 		"2026-03-02T10:05:00.000Z,start,ok,mars,desk,desk,desk started,log,d,,50,"
 		"d,desk started,,,,\n";
@@ -103,9 +105,14 @@ static void test_an_incident_is_listed_above_its_stories(void **state)
 	assert_event(events, 0, "desk started", EVENT_STORY);
 	assert_event(events, 1, "shop ended; people could not use it for 3 s", EVENT_STORY);
 	assert_int_equal(events_newest(events, 1)->severity, SEVERITY_CRITICAL);
-	assert_int_equal(events_newest(events, 1)->outages_at, strlen("shop ended"));
+	const struct event_incident parts = event_incident(events_newest(events, 1));
+	assert_string_equal(parts.headline, "shop ended");
+	assert_string_equal(parts.reason, "disk: full, again");
+	assert_int_equal(parts.outage_count, 2);
+	assert_string_equal(parts.outages[0], "a, b for 3 s");
+	assert_string_equal(parts.outages[1], "2 others");
 	assert_int_equal(events_newest(events, 1)->lasted_ms, 3500);
-	assert_int_equal(events_newest(events, 0)->outages_at, 0);
+	assert_int_equal(events_newest(events, 0)->outage_count, 0);
 	assert_event(events, 2, "shop failed", EVENT_BELOW);
 	assert_event(events, 3, "shop started", EVENT_BELOW);
 	event_list_done(&past);
