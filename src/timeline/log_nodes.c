@@ -173,9 +173,11 @@ static void log_read_attribute(struct log_reader *r, const struct log_piece *p)
 	struct reported_event *event =
 		log_read_add_event(r, TIMELINE_ATTRIBUTE, log_read_name(r, p[1]));
 	event->subject = name;
-	event->text = reported_change(r->said, name, log_read_name(r, was), log_read_name(r, now));
-	/* The value is a secret, so the line is not quoted, either. */
-	if (strstr(event->text, " -> ") == NULL)
+	const char *before = log_read_name(r, was);
+	const char *after = log_read_name(r, now);
+	event->text = reported_change(r->said, name, before, after);
+	/* The line of a secret is not quoted, either. */
+	if (reported_is_secret(name, before, after))
 		event->raw.line = NULL;
 }
 
@@ -278,12 +280,9 @@ static void log_read_single_member(struct log_reader *r, const struct log_piece 
 
 static void log_read_link(struct log_reader *r, const struct log_piece *p)
 {
-	char id[16];
-	snprintf(id, sizeof(id), "%.*s", (int)p[0].len, p[0].s);
-	const char *node = reported_node_by_id(r->said, id);
-	struct reported_event *event = log_read_add_event(r, r->kind, r->host);
-	event->subject = arena_printf(r->said->arena, "link %.*s to %s%s", (int)p[1].len, p[1].s,
-				      node == NULL ? "node " : "", text_or(node, id));
+	const char *id = log_read_name(r, p[0]);
+	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[1]),
+			  reported_node_by_id(r->said, id), id);
 }
 
 /* "Marking ringid 1 interface 10.0.1.1 FAULTY", where both are used at once "Marking seqid 812 ringid 1 …", "Automatically recovered ring
@@ -291,8 +290,7 @@ static void log_read_link(struct log_reader *r, const struct log_piece *p)
 static void log_read_ring(struct log_reader *r, const struct log_piece *p)
 {
 	const struct log_place place = log_read_place(r);
-	log_read_add_event(r, r->kind, r->host)->subject =
-		arena_printf(r->said->arena, "link %.*s", (int)p[0].len, p[0].s);
+	reported_set_link(r->said, log_read_add_event(r, r->kind, r->host), log_read_name(r, p[0]), NULL, NULL);
 	/* It can also explain the loss of a node. */
 	if (r->kind == TIMELINE_LINK_DOWN)
 		log_clues_read(r->said, &place, r->line);
