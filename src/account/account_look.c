@@ -110,13 +110,6 @@ static void account_read_failures(struct look *look)
 		look->account->failed_ms = 1;
 }
 
-/* Puts the node's name into a cause: "it was lost" becomes "node3 was lost". */
-static void account_name_node(const char *name, const char *cause, char *out, size_t size)
-{
-	bool its = strncmp(cause, "it ", 3) == 0;
-	snprintf(out, size, "%s%s%.100s", name, its ? " " : ": ", its ? cause + 3 : cause);
-}
-
 /* Finds the resource that carries a node: the connection to a remote node, or the container of a guest. SIZE_MAX: none. */
 static size_t account_find_carrier(const struct pacemaker *pacemaker, const struct pcmk_node *node)
 {
@@ -141,32 +134,32 @@ static bool account_is_lost(const struct look *look, const struct pcmk_node *nod
 	       pcmk_is_lost(pacemaker, node, was_known ? known->since_ms - 1000 : INT64_MAX);
 }
 
+/* Unless the node is up, sets what follows its name in the cause. */
 static enum account_state account_node_state(const struct look *look, const struct pcmk_node *node,
-					     const char **cause)
+					     const char **predicate)
 {
 	if (node->unclean == TRI_TRUE || node->online == TRI_FALSE) {
 		bool lost = account_is_lost(look, node);
-		*cause = lost ? "it was lost" : "it was stopped";
+		*predicate = lost ? "was lost" : "was stopped";
 		return lost ? ACCOUNT_DOWN : ACCOUNT_PLANNED;
 	}
 	if (node->online == TRI_UNKNOWN) {
-		*cause = "Pacemaker did not tell";
+		*predicate = "had no known state";
 		return ACCOUNT_UNKNOWN;
 	}
 	/* When a node is stopped, its resources leave first, then Pacemaker ends: after that it looks like a node in standby. */
 	if (node->shutdown == TRI_TRUE || pcmk_is_without_pacemaker(node)) {
-		*cause = "it was stopped";
+		*predicate = "was stopped";
 		return ACCOUNT_PLANNED;
 	}
 	if (node->standby_onfail == TRI_TRUE) {
-		*cause = "it was put into standby by a failure";
+		*predicate = "was put in standby after a failure";
 		return ACCOUNT_DOWN;
 	}
 	if (node->standby == TRI_TRUE || node->pending == TRI_TRUE) {
-		*cause = node->standby == TRI_TRUE ? "it was put into standby" : "it was joining";
+		*predicate = node->standby == TRI_TRUE ? "was put in standby" : "was joining";
 		return ACCOUNT_PLANNED;
 	}
-	*cause = NULL;
 	return ACCOUNT_UP;
 }
 
@@ -174,15 +167,17 @@ static void account_read_node(struct look *look, const struct pcmk_node *node)
 {
 	const struct account_thing *known = account_find(look->account, ACCOUNT_NODE, node->name);
 	enum account_state before = known == NULL ? ACCOUNT_UNKNOWN : known->state;
-	const char *cause;
-	enum account_state state = account_node_state(look, node, &cause);
-	account_set(look->account, ACCOUNT_NODE, node->name, state, cause, NULL);
+	const char *predicate = "";
+	enum account_state state = account_node_state(look, node, &predicate);
+	/* It names the node, because the outages of its resources have the same cause. */
+	char cause[ACCOUNT_CAUSE_SIZE];
+	snprintf(cause, sizeof(cause), "%.100s %s", node->name, predicate);
+	account_set(look->account, ACCOUNT_NODE, node->name, state,
+		    state == ACCOUNT_UP ? NULL : cause, NULL);
 	if (state == before || before == ACCOUNT_UNKNOWN)
 		return;
 	if (state == ACCOUNT_DOWN || state == ACCOUNT_PLANNED) {
-		char words[ACCOUNT_CAUSE_SIZE];
-		account_name_node(node->name, cause, words, sizeof(words));
-		account_set_trigger(look, state == ACCOUNT_PLANNED, "%s", words);
+		account_set_trigger(look, state == ACCOUNT_PLANNED, "%s", cause);
 	} else if (state == ACCOUNT_UP) {
 		const struct account_outage *last = vec_last(&known->outages, sizeof(*last));
 		account_set_trigger(look, last->planned, "%s was back", node->name);
@@ -336,7 +331,7 @@ static enum account_state account_why_not(struct look *look, const struct instan
 	const struct account_outage *away =
 		node == NULL ? NULL : vec_last(&node->outages, sizeof(*away));
 	if (node != NULL && node->state == ACCOUNT_DOWN) {
-		account_name_node(node->name, away->cause, cause, size);
+		snprintf(cause, size, "%s", away->cause);
 		return ACCOUNT_DOWN;
 	}
 	if (failure != NULL) {
@@ -350,7 +345,7 @@ static enum account_state account_why_not(struct look *look, const struct instan
 		return ACCOUNT_DOWN;
 	}
 	if (node != NULL) {
-		account_name_node(node->name, away->cause, cause, size);
+		snprintf(cause, size, "%s", away->cause);
 		return ACCOUNT_PLANNED;
 	}
 	return account_why_moved(look, all, known);

@@ -350,7 +350,8 @@ static bool event_is_repeated(struct events *events, const struct event *event)
 	if (index == MAP_NONE)
 		return false;
 	const struct event *other = events_newest(events, index);
-	if (event->digest == 0 || other->digest != event->digest || strcmp(other->place, event->place) == 0)
+	if (event->digest == 0 || other->digest != event->digest ||
+	    strcmp(other->place, event->place) == 0)
 		return false;
 	struct event both = *other;
 	if (both.instance_count > 0 && event_add_instance(&both, event->place))

@@ -26,8 +26,8 @@ struct vec;
 #define EVENT_TEXT_SIZE     256
 #define EVENT_INSTANCE_SIZE 48
 #define EVENT_PARTS_SIZE    192
-#define EVENT_PIECES_SIZE 384
-#define EVENT_OUTAGES_MAX 4
+#define EVENT_PIECES_SIZE   384
+#define EVENT_OUTAGES_MAX   4
 
 /* The type of the thing that an event is about. Only events on the same thing are merged. */
 enum event_kind {
@@ -73,7 +73,8 @@ struct event {
 	/* The parts of the text, for event_statement(). */
 	enum verb verb;
 	char parts[EVENT_PARTS_SIZE];
-	uint64_t digest; /* equal for equal statements, even if they do not fit into `parts`; 0: it has none */
+	uint64_t
+		digest; /* equal for equal statements, even if they do not fit into `parts`; 0: it has none */
 	/* Strings, one after the other. Of an incident: see event_incident(). Else the sentence and the instances that report it. */
 	char pieces[EVENT_PIECES_SIZE];
 };

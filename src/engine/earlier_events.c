@@ -127,7 +127,8 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 	if (strcmp(kind, EVENTS_WIRE_MISSING) == 0) {
 		if (rows->missing_count++ == 0)
 			rows->missing = row.cells[EVENTS_WIRE_TEXT];
-	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_HEADLINE "|" EVENTS_WIRE_OUTAGE,
+	} else if (text_is_choice(EVENTS_WIRE_GRAVE "|" EVENTS_WIRE_ENDED "|" EVENTS_WIRE_HEADLINE
+						    "|" EVENTS_WIRE_OUTAGE,
 				  kind)) {
 		earlier_events_read_note(rows, &row);
 	} else if (strcmp(kind, EVENTS_WIRE_SETTING) == 0) {

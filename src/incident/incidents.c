@@ -194,7 +194,8 @@ static bool incident_has_same_reason(const struct timeline_event *a, const struc
 {
 	if (a->resource == NULL || (a->exit_reason == NULL && a->reasons.items[0] == NULL))
 		return false;
-	return same_or_none(a->exit_reason, b->exit_reason) && clue_reasons_equal(&a->reasons, &b->reasons);
+	return same_or_none(a->exit_reason, b->exit_reason) &&
+	       clue_reasons_equal(&a->reasons, &b->reasons);
 }
 
 /* Whether two things that went wrong at one time have one cause, judging by their kinds. Several nodes that are lost at once do, such as a
@@ -510,7 +511,8 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 		if (!in_time || clue->from_ms > main->at_ms + CLOCKS_MS)
 			continue;
 		const struct timeline_clue *known = first[clue->kind];
-		bool better = known == NULL || (!timeline_event_quotes(main, known) && timeline_event_quotes(main, clue));
+		bool better = known == NULL || (!timeline_event_quotes(main, known) &&
+						timeline_event_quotes(main, clue));
 		if (better && incident_is_reason(main, &hit, clue))
 			first[clue->kind] = clue;
 	}
@@ -518,7 +520,10 @@ static void incident_find_clues(const struct finder *f, struct incident *inciden
 	clues_drop_effects(first);
 	for (size_t i = 0; i < CLUE_KIND_COUNT; i++) {
 		if (first[i] != NULL)
-			incident_add_reason(incident, (struct incident_reason){ first[i]->text, first[i], timeline_event_quotes(main, first[i]) });
+			incident_add_reason(
+				incident,
+				(struct incident_reason){ first[i]->text, first[i],
+							  timeline_event_quotes(main, first[i]) });
 	}
 }
 
@@ -532,7 +537,9 @@ static void incident_find_later_reason(const struct finder *f, struct incident *
 		if (incident->why_count == 0 && event->exit_reason != NULL &&
 		    same_text(event->resource, main->resource) &&
 		    same_text(event->node, main->node))
-			incident_add_reason(incident, (struct incident_reason){ .text = event->text, .is_stated = event == main });
+			incident_add_reason(incident,
+					    (struct incident_reason){ .text = event->text,
+								      .is_stated = event == main });
 	}
 }
 
@@ -540,9 +547,11 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 {
 	const struct timeline_event *main = &f->timeline->events[incident->main];
 	if (main->kind == TIMELINE_CONFIGURATION)
-		incident_add_reason(incident, (struct incident_reason){ .text = main->text, .is_stated = true });
+		incident_add_reason(incident, (struct incident_reason){ .text = main->text,
+									.is_stated = true });
 	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
-		incident_add_reason(incident, (struct incident_reason){ .text = main->detail, .is_stated = true });
+		incident_add_reason(incident, (struct incident_reason){ .text = main->detail,
+									.is_stated = true });
 	incident_find_clues(f, incident);
 	incident_find_later_reason(f, incident);
 	/* Nothing went wrong, and a person typed a command for it. */

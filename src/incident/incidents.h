@@ -137,10 +137,10 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 void incident_drop_full_stop(char *words);
 
 /* For two lines: what happened, "start of web failed on mars", and all reasons that this leaves out ("" if there are none). */
-char *incident_headline(const struct incidents *incidents, const struct incident *incident, char *out,
-		     size_t size);
-char *incident_explanation(const struct incidents *incidents, const struct incident *incident, char *out,
-		     size_t size);
+char *incident_headline(const struct incidents *incidents, const struct incident *incident,
+			char *out, size_t size);
+char *incident_explanation(const struct incidents *incidents, const struct incident *incident,
+			   char *out, size_t size);
 
 /* All in one line. */
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,

@@ -65,10 +65,11 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 	return out;
 }
 
-char *incident_headline(const struct incidents *incidents, const struct incident *incident, char *out,
-		    size_t size)
+char *incident_headline(const struct incidents *incidents, const struct incident *incident,
+			char *out, size_t size)
 {
-	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out, size);
+	story_part(incidents->timeline, &incidents->stories, incident->main, STORY_HEADLINE, out,
+		   size);
 	words_add_other_losses(incidents, incident, out, size);
 	return out;
 }
@@ -76,7 +77,8 @@ char *incident_headline(const struct incidents *incidents, const struct incident
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size)
 {
-	return story_part(incidents->timeline, &incidents->stories, incident->main, STORY_EFFECTS, out, size);
+	return story_part(incidents->timeline, &incidents->stories, incident->main, STORY_EFFECTS,
+			  out, size);
 }
 
 char *words_outage_name(const struct outage *outage, char *out, size_t size)
@@ -159,13 +161,14 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
 		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s for %s%s",
-			  words_mention_name(&items[i], name, sizeof(name)),
-			  words_exactness(outage->within_ms, outage->at_most),
-			  STORY_SECONDS(outage->lost_ms));
+			 words_mention_name(&items[i], name, sizeof(name)),
+			 words_exactness(outage->within_ms, outage->at_most),
+			 STORY_SECONDS(outage->lost_ms));
 	}
 	const size_t others = mentions.count - out->count;
 	if (others > 0)
-		snprintf(out->items[out->count++], sizeof(out->items[0]), "%zu other%s", others, others == 1 ? "" : "s");
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%zu other%s", others,
+			 others == 1 ? "" : "s");
 	vec_done(&mentions);
 }
 
@@ -221,7 +224,8 @@ char *incident_why(const struct incidents *incidents, const struct incident *inc
 		const struct timeline_clue *clue = why->clue;
 		if (why->is_stated)
 			continue;
-		bool is_clear = clue == NULL || (clue->user == NULL && words_is_node_named(main, clue->node));
+		bool is_clear = clue == NULL ||
+				(clue->user == NULL && words_is_node_named(main, clue->node));
 		words_add(out, size, "%s%s", out[0] == '\0' ? "" : ", or ",
 			  is_clear ? why->text : words_clue(clue, words, sizeof(words)));
 	}
@@ -234,8 +238,8 @@ void incident_drop_full_stop(char *words)
 		words[len - 1] = '\0';
 }
 
-char *incident_explanation(const struct incidents *incidents, const struct incident *incident, char *out,
-		     size_t size)
+char *incident_explanation(const struct incidents *incidents, const struct incident *incident,
+			   char *out, size_t size)
 {
 	const struct timeline_event *main = &incidents->timeline->events[incident->main];
 	char why[1024];

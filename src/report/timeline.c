@@ -167,12 +167,14 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 	free(text);
 }
 
-static void timeline_put_incident(struct grid *grid, const struct incidents *incidents, const struct incident *incident)
+static void timeline_put_incident(struct grid *grid, const struct incidents *incidents,
+				  const struct incident *incident)
 {
 	char words[LINE_SIZE];
 	char reason[LINE_SIZE];
 	struct incident_missed missed;
-	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, NULL, NULL, incident_headline(incidents, incident, words, sizeof(words)),
+	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, NULL, NULL,
+			  incident_headline(incidents, incident, words, sizeof(words)),
 			  incident_explanation(incidents, incident, reason, sizeof(reason)));
 	if (incident->to_ms != CLOCK_UNKNOWN) {
 		snprintf(words, sizeof(words), "%lld",

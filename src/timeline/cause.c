@@ -130,7 +130,8 @@ static size_t cause_find_loop(const struct finder *f, size_t at)
 		if (!timeline_event_repeats(before, event))
 			continue;
 		size_t first = before->cause;
-		bool repeats = first != TIMELINE_NO_CAUSE && timeline_event_repeats(&f->events[first], event);
+		bool repeats = first != TIMELINE_NO_CAUSE &&
+			       timeline_event_repeats(&f->events[first], event);
 		return repeats ? first : i;
 	}
 	return TIMELINE_NO_CAUSE;

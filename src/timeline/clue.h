@@ -82,6 +82,8 @@ struct timeline_clue {
 	int64_t to_ms;
 	const char *node; /* the node that the clue is about; NULL: all */
 	const char *text; /* a phrase: "out of memory: the kernel ended postgres" */
+	const char
+		*process; /* CRASH, PANIC, KILLED: the program or unit that has exited, or NULL */
 	const char *user; /* COMMAND: who ran it, or NULL */
 	/* BARRED: the resource that may not run on the node; SERVICE: BACKEND/SERVER; MESSAGE: its subject; or NULL. */
 	const char *resource;

@@ -26,14 +26,14 @@
 
 #pragma once
 
-#define EVENTS_WIRE_ASK     "HOLTER_EVENTS_WIRE"
-#define EVENTS_WIRE_GRAVE   "grave"
-#define EVENTS_WIRE_ENDED   "ended"
+#define EVENTS_WIRE_ASK      "HOLTER_EVENTS_WIRE"
+#define EVENTS_WIRE_GRAVE    "grave"
+#define EVENTS_WIRE_ENDED    "ended"
 #define EVENTS_WIRE_HEADLINE "headline"
-#define EVENTS_WIRE_OUTAGE "outage"
-#define EVENTS_WIRE_SETTING "setting"
-#define EVENTS_WIRE_COVERED "covered"
-#define EVENTS_WIRE_MISSING "missing"
+#define EVENTS_WIRE_OUTAGE   "outage"
+#define EVENTS_WIRE_SETTING  "setting"
+#define EVENTS_WIRE_COVERED  "covered"
+#define EVENTS_WIRE_MISSING  "missing"
 
 /* X(enumerator, name, title, is a number): the columns of the table, in this order. Programs of users read them by their names. New
  * columns are added at the end. */

@@ -112,14 +112,26 @@ static bool log_clues_check_segfault(struct finder *f, const struct log_piece *p
 		return false;
 	const char *blank = memrchr(p->s, ' ', (size_t)(end - p->s));
 	const char *begin = blank == NULL ? p->s : blank + 1;
-	f->clue.text = arena_printf(f->said->arena, "%.*s crashed", (int)(end - begin), begin);
+	f->clue.process = reported_name(f->said, begin, (size_t)(end - begin));
+	f->clue.text = arena_printf(f->said->arena, "%s crashed", f->clue.process);
 	return true;
 }
 
-/* A service that somebody stops ends by SIGTERM, too. */
-static bool log_clues_check_signal(UNUSED struct finder *f, const struct log_piece *p)
+static bool log_clues_set_process(struct finder *f, const struct log_piece *p)
 {
-	return !log_has(p[1], "TERM");
+	f->clue.process = reported_name(f->said, p->s, p->len);
+	return true;
+}
+
+static bool log_clues_set_second_process(struct finder *f, const struct log_piece *p)
+{
+	return log_clues_set_process(f, p + 1);
+}
+
+/* A service that somebody stops ends by SIGTERM, too. */
+static bool log_clues_check_signal(struct finder *f, const struct log_piece *p)
+{
+	return !log_has(p[1], "TERM") && log_clues_set_process(f, p);
 }
 
 /* XFS logs successes, too. */
@@ -388,19 +400,19 @@ static const struct row {
 	{ CLUE_PANIC, "kernel", "Kernel panic - not syncing: {}", "its kernel panicked: {1}",
 	  NULL },
 	{ CLUE_CRASH, "kernel", "{}: segfault at ", NULL, log_clues_check_segfault },
-	{ CLUE_CRASH, "kernel", "traps: {}[{}] ", "{1} crashed", NULL },
+	{ CLUE_CRASH, "kernel", "traps: {}[{}] ", "{1} crashed", log_clues_set_process },
 	{ CLUE_CRASH, "systemd-coredump", "Process {} ({}) of user {} dumped core", "{2} crashed",
-	  NULL },
+	  log_clues_set_second_process },
 	{ CLUE_CRASH, "systemd", "{}: Main process exited, code=killed, status={}",
 	  "{1} was ended by signal {2}", log_clues_check_signal },
 	{ CLUE_CRASH, "systemd", "{}: Main process exited, code=dumped, status={}",
-	  "{1} was ended by signal {2}", NULL },
+	  "{1} was ended by signal {2}", log_clues_set_process },
 	{ CLUE_KILLED, "pacemakerd", "{}[{}] terminated with signal {}",
-	  "{1} was ended by signal {3}", NULL },
+	  "{1} was ended by signal {3}", log_clues_set_process },
 	{ CLUE_KILLED, "pacemakerd", "hild process {} terminated with signal {}",
-	  "{1} was ended by signal {2}", NULL },
+	  "{1} was ended by signal {2}", log_clues_set_process },
 	{ CLUE_KILLED, "pacemakerd", "The {} process ({}) terminated with signal {}",
-	  "{1} was ended by signal {3}", NULL },
+	  "{1} was ended by signal {3}", log_clues_set_process },
 	{ CLUE_KILLED, "pacemaker-controld", "Lost connection to cluster layer", "corosync ended",
 	  log_clues_is_first_end },
 	{ CLUE_DISK, NULL, "No space left on device", "the disk was full for {0}", NULL },
@@ -590,12 +602,12 @@ static bool log_clues_is_repeated(struct reported *said, const struct timeline_c
 }
 
 /* A node is lost without some daemons. The crash of any other program does not affect it. */
-static enum clue_kind log_clues_crash_kind(const char *text)
+static enum clue_kind log_clues_crash_kind(const char *process)
 {
 	static const char *const needed[] = { "corosync", "sbd", "dlm_controld", NULL };
-	if (strstr(text, "pacemaker") != NULL)
+	if (strstr(process, "pacemaker") != NULL)
 		return CLUE_KILLED;
-	return log_has_one_of(log_piece_of(text), needed) ? CLUE_PANIC : CLUE_CRASH;
+	return log_has_one_of(log_piece_of(process), needed) ? CLUE_PANIC : CLUE_CRASH;
 }
 
 struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
@@ -629,8 +641,8 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 		return false;
 	if (row->words != NULL)
 		f->clue.text = log_clues_fill(f, row->words, parts);
-	if (row->kind == CLUE_CRASH && f->clue.text != NULL)
-		f->clue.kind = log_clues_crash_kind(f->clue.text);
+	if (row->kind == CLUE_CRASH && f->clue.process != NULL)
+		f->clue.kind = log_clues_crash_kind(f->clue.process);
 	return true;
 }
 

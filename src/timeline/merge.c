@@ -231,7 +231,7 @@ struct merge_past {
 
 /* "reboot by node1: billing-app failed there" */
 static struct clue_reasons merge_add_reasons(struct reported *said, struct reported_event *event,
-				     const struct merge_past *past)
+					     const struct merge_past *past)
 {
 	const struct clue_question question = {
 		.kind = event->kind,

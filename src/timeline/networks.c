@@ -84,7 +84,8 @@ static struct fault *networks_find_fault(const struct vec *faults, const struct 
 {
 	VEC_FOREACH (struct fault, fault, faults) {
 		if (llabs(fault->clue.at_ms - like->clue.at_ms) <= TOGETHER_MS &&
-		    same_or_none(fault->ends[0], like->ends[0]) && same_or_none(fault->ends[1], like->ends[1]))
+		    same_or_none(fault->ends[0], like->ends[0]) &&
+		    same_or_none(fault->ends[1], like->ends[1]))
 			return fault;
 	}
 	return NULL;
@@ -98,15 +99,18 @@ static const char *networks_describe(const struct fault *fault, struct arena *ar
 	for (size_t i = 1; i < fault->networks.count; i++)
 		names = arena_printf(arena, "%s and link %s", names, networks[i]);
 	if (fault->ends[1] != NULL)
-		return arena_printf(arena, "%s failed between %s and %s, which both ran", names, fault->ends[0], fault->ends[1]);
+		return arena_printf(arena, "%s failed between %s and %s, which both ran", names,
+				    fault->ends[0], fault->ends[1]);
 	if (fault->ends[0] != NULL)
-		return arena_printf(arena, "%s of %s failed: %s cable, port or card", names, fault->ends[0], whose);
+		return arena_printf(arena, "%s of %s failed: %s cable, port or card", names,
+				    fault->ends[0], whose);
 	return arena_printf(arena, "%s failed between all nodes at once: %s switch", names, whose);
 }
 
 /* Adds links of one network that failed at once. `faults`: struct fault. */
-static void networks_add_fault(struct reported *said, struct vec *faults, const struct failure *failures,
-			      size_t count, const struct failure *end)
+static void networks_add_fault(struct reported *said, struct vec *faults,
+			       const struct failure *failures, size_t count,
+			       const struct failure *end)
 {
 	size_t first = 0;
 	while (first < count && !networks_is_seen_by_both(failures, count, first))
@@ -150,10 +154,12 @@ static void networks_add_link(struct reported *said, struct reported_event *even
 			      struct vec *links)
 {
 	if (event->peer_id != NULL)
-		reported_set_link(said, event, event->link, reported_node_by_id(said, event->peer_id), event->peer_id);
+		reported_set_link(said, event, event->link,
+				  reported_node_by_id(said, event->peer_id), event->peer_id);
 	const char *to = event->peer != NULL ? event->peer : event->peer_id;
 	if (to != NULL && event->node != NULL)
-		VEC_ADD(links, struct failure, .event = event, .network = event->link, .from = event->node, .to = to);
+		VEC_ADD(links, struct failure, .event = event, .network = event->link,
+			.from = event->node, .to = to);
 }
 
 void networks_find_failures(struct reported *said)

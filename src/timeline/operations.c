@@ -201,7 +201,8 @@ static int64_t operations_unseen_ms(const struct place *place, const struct repo
 }
 
 /* " (REASON)", or "" if there is none. */
-static const char *operations_why_words(const struct place *place, const struct clue_reasons *reasons)
+static const char *operations_why_words(const struct place *place,
+					const struct clue_reasons *reasons)
 {
 	const char *why = clue_reasons_format(reasons, place->said->arena);
 	return why == NULL ? "" : arena_printf(place->said->arena, " (%s)", why);
@@ -256,11 +257,13 @@ static const char *operations_exit_reason(const char *result)
 }
 
 /* `result` can be NULL. */
-static void operations_format_failure(const struct place *place, struct timeline_event *event, const char *task, const char *result)
+static void operations_format_failure(const struct place *place, struct timeline_event *event,
+				      const char *task, const char *result)
 {
 	struct arena *arena = place->said->arena;
 	const char *why = operations_why_words(place, &event->reasons);
-	event->headline = arena_printf(arena, "%s of %s failed on %s", task, event->resource, event->node);
+	event->headline =
+		arena_printf(arena, "%s of %s failed on %s", task, event->resource, event->node);
 	if (result == NULL) {
 		event->explanation = clue_reasons_format(&event->reasons, arena);
 		event->text = arena_printf(arena, "%s%s", event->headline, why);
@@ -315,7 +318,8 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		event->detail = log_plain(o->reason, strlen(o->reason), place->said->intern);
 	event->exit_reason = operations_exit_reason(event->detail);
 	event->reasons = reasons;
-	operations_format_failure(place, event, tasks[o->task].name, text_or(event->detail, not_running ? "not running" : NULL));
+	operations_format_failure(place, event, tasks[o->task].name,
+				  text_or(event->detail, not_running ? "not running" : NULL));
 	place->failed = o;
 }
 

@@ -270,7 +270,8 @@ void reported_correct(struct reported *said, struct vec *sentences)
 	}
 }
 
-struct clue_reasons reported_reasons(const struct reported *said, const struct clue_question *question)
+struct clue_reasons reported_reasons(const struct reported *said,
+				     const struct clue_question *question)
 {
 	const struct timeline_clue *clues[CLUES_TOLD];
 	struct clue_reasons reasons = { { NULL } };

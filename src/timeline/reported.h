@@ -205,7 +205,8 @@ void reported_correct(struct reported *said, struct vec *sentences);
 void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms);
 
 /* The possible reasons of an event, from the clues in time: at most two. The clues are sorted. */
-struct clue_reasons reported_reasons(const struct reported *said, const struct clue_question *question);
+struct clue_reasons reported_reasons(const struct reported *said,
+				     const struct clue_question *question);
 
 /* A resource, group or clone in configurations and states. */
 struct reported_thing {

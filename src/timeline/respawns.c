@@ -19,8 +19,13 @@
 /* A loss because of the daemon can lead to fencing within this time. */
 #define FENCING_MS ((int64_t)10 * 60 * 1000)
 
-static const char respawn_daemons[] =
-	"pacemaker-|crmd |cib |lrmd |attrd |stonith-ng |stonithd |pengine ";
+/* Whether pacemakerd starts this program. NULL is none. */
+static bool respawn_is_daemon(const char *process)
+{
+	return process != NULL &&
+	       (text_has_prefix(process, "pacemaker-") ||
+		text_is_choice("crmd|cib|lrmd|attrd|stonith-ng|stonithd|pengine", process));
+}
 
 static bool respawn_is_of(const struct timeline_event *event, const struct timeline_clue *ended,
 			  int64_t within_ms)
@@ -118,8 +123,7 @@ void respawns_merge(struct reported *said, struct vec *events)
 			continue;
 		int64_t back_ms =
 			respawn_find(events, TIMELINE_NODE_JOINED, clue->node, clue->at_ms - 1000);
-		if (text_has_prefix_of(respawn_daemons, clue->text) &&
-		    back_ms <= clue->at_ms + RESPAWN_MS &&
+		if (respawn_is_daemon(clue->process) && back_ms <= clue->at_ms + RESPAWN_MS &&
 		    !respawn_was_fenced(said, events, clue, back_ms)) {
 			respawn_merge(said, events, clue, back_ms);
 			continue;

@@ -397,7 +397,7 @@ static void story_add_quorum(struct story *s)
 			continue;
 		int64_t ms = e->at_ms - lost->at_ms;
 		story_add_clause(s, lost == s->root ? "back after %s" : "no quorum for %s",
-			     STORY_SECONDS(ms));
+				 STORY_SECONDS(ms));
 		return;
 	}
 	if (lost != NULL && lost != s->root)
@@ -516,7 +516,7 @@ static void story_add_return(struct story *s)
 		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
 			continue;
 		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "the node was ",
-			     STORY_SECONDS(away_ms));
+				 STORY_SECONDS(away_ms));
 		return;
 	}
 }

@@ -21,8 +21,8 @@
 #include "timeline/cib_read.h"
 #include "timeline/log_line.h"
 #include "timeline/reported.h"
-#include "timeline/state_read.h"
 #include "timeline/sorted.h"
+#include "timeline/state_read.h"
 #include "timeline/steps.h"
 #include "wording/configured.h"
 

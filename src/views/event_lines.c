@@ -38,7 +38,7 @@ static enum rank event_lines_rank(const struct event_lines *lines, const struct 
 {
 	if (!lines->is_ranked)
 		return RANK_REST;
-	return event->outage_count > 0 ? RANK_OUTAGE
+	return event->outage_count > 0                            ? RANK_OUTAGE
 	       : event_shown_severity(event) == SEVERITY_CRITICAL ? RANK_CRITICAL
 								  : RANK_REST;
 }

@@ -146,7 +146,7 @@ class Agreement(Case):
 
     def test_what_ran_on_a_lost_node_may_have_worked_until_it_was_fenced(self):
         """The loss of the node itself is known to the second."""
-        causes = {"node": ["it was lost"], "resource": ["node1 was lost", "node3 was lost"]}
+        causes = {"node": ["node1 was lost", "node3 was lost"], "resource": ["node1 was lost", "node3 was lost"]}
         exact = {(thing["kind"], one["from"][11:19], one["within_ms"] // 1000) for thing in self.told("report", self.PAST)["things"]
                  for one in thing["interruptions"] if one["cause"] in causes.get(thing["kind"], []) and one["within_ms"] is not None}
         self.assertEqual(exact, {("node", "21:34:26", 0), ("resource", "21:34:26", 9), ("node", "21:34:58", 0), ("resource", "21:34:58", 5)})

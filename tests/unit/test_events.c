@@ -178,7 +178,8 @@ static void an_incident_keeps_its_parts_however_long_they_are(void **state)
 	for (size_t len = 0; len < sizeof(name); len++) {
 		struct event event = { 0 };
 		memset(name, 'x', len);
-		event_set_incident(&event, &(struct event_incident){ "a: b", name, { "c, d", name, name, name }, 4 });
+		event_set_incident(&event, &(struct event_incident){
+						   "a: b", name, { "c, d", name, name, name }, 4 });
 		const struct event_incident parts = event_incident(&event);
 		assert_string_equal(parts.headline, "a: b");
 		assert_int_equal(parts.outage_count, 4);

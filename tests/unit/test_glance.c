@@ -678,7 +678,8 @@ static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char
 	struct world_cluster wc = f->w.wc;
 	struct event_list list = { 0 };
 	struct events *events = events_new();
-	event_set_incident(event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "n1", "n1 was lost"),
+	event_set_incident(
+		event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "n1", "n1 was lost"),
 		&(struct event_incident){ "n1 was lost", "", { "web for 9 s" }, 1 });
 	events_add(events, &list, NULL, now_ms - outage_ms);
 	wc.events = events;
@@ -724,8 +725,10 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	show_lab(f, "healthy", 80, 24);
 	struct world_cluster wc = f->w.wc;
 	struct events *events = events_new();
-	event_set_incident(event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1", "in one line"),
-		&(struct event_incident){ "controller-1 was lost", "", { "ip-198.51.100.74 for about 11 s" }, 1 });
+	event_set_incident(
+		event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1", "in one line"),
+		&(struct event_incident){
+			"controller-1 was lost", "", { "ip-198.51.100.74 for about 11 s" }, 1 });
 	/* The words of an agent make no outage. */
 	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db",
 		       "db failed; people could not use x")

@@ -225,15 +225,15 @@ static void test_planned_and_unplanned(void **state)
 	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 107, false, "node2 was lost");
 	assert_interruption(vip, 1, 300, 330, true, "it was disabled");
-	assert_interruption(vip, 2, 400, 402, true, "node2 was put into standby");
+	assert_interruption(vip, 2, 400, 402, true, "node2 was put in standby");
 	assert_int_equal(vip->outages.count, 3);
 	assert_int_equal(vip->known_ms, 1000 * SECOND);
 	assert_int_equal(vip->up_ms, (1000 - 7 - 30 - 2) * SECOND);
 	assert_int_equal(vip->failovers, 1);
 	assert_int_equal(vip->moves, 2);
 	const struct account_thing *node2 = account_find(&account, ACCOUNT_NODE, "node2");
-	assert_interruption(node2, 0, 100, 200, false, "it was lost");
-	assert_interruption(node2, 1, 400, 1001, true, "it was put into standby");
+	assert_interruption(node2, 0, 100, 200, false, "node2 was lost");
+	assert_interruption(node2, 1, 400, 1001, true, "node2 was put in standby");
 	assert_int_equal(account.blind.count, 0);
 	account_done(&account);
 }
@@ -337,7 +337,8 @@ static void test_an_interruption_by_a_person_is_planned(void **state)
 		  "the cluster stopped or moved it after node2 was lost" },
 		{ { .node2 = ON_FAIL },
 		  false,
-		  "the cluster stopped or moved it after node2 was put into standby by a failure" },
+		  "the cluster stopped or moved it after node2 was put in standby after a "
+		  "failure" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct account account;
@@ -380,7 +381,7 @@ static void test_a_clean_stop(void **state)
 	assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 101, 103, true,
 			    "node2 was stopped");
 	assert_interruption(account_find(&account, ACCOUNT_NODE, "node2"), 0, 100, 400, true,
-			    "it was stopped");
+			    "node2 was stopped");
 	account_done(&account);
 }
 
