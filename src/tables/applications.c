@@ -142,7 +142,7 @@ static const struct column columns[] = {
 	{ "sync", "SYNC", 6, 20, 1, 2, ALIGN_LEFT, applications_get_sync },
 	{ "takeover", "TAKEOVER", 8, 8, 0, 2, ALIGN_LEFT, applications_get_takeover },
 	{ "since", "SINCE", 8, 14, 0, 4, ALIGN_RIGHT, applications_get_since },
-	{ "text", "IN WORDS", 20, 0, 4, 1, ALIGN_PROSE, applications_get_text },
+	{ "text", "SUMMARY", 20, 0, 4, 1, ALIGN_PROSE, applications_get_text },
 };
 
 const struct table applications_table = {

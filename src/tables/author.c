@@ -51,13 +51,13 @@ static bool author_is_configured(const struct problem *problem)
 static const char *author_of_change(const struct event *change, struct arena *arena)
 {
 	const struct statement said = event_statement(change);
-	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " with %s", said.reason);
+	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
 	if (said.place == NULL)
 		return arena_printf(arena, "%s%s", said.name, tool);
 	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.place);
 	if (strcmp(said.name, "root") != 0 || !host_check(said.place, strlen(said.place), NULL))
 		return words;
-	return arena_printf(arena, "%s; who it was: ssh %s last", words, said.place);
+	return arena_printf(arena, "%s; to see who was logged in: ssh %s last", words, said.place);
 }
 
 /* The name of the changed item in events; NULL: no person can have changed it. */
@@ -77,12 +77,12 @@ static const char *author_of_last_change(const struct world_cluster *wc, struct 
 	const struct pacemaker *p = wc->cluster == NULL ? NULL : wc->cluster->pacemaker;
 	const char *user = p == NULL ? NULL : p->summary.change_user;
 	if (user == NULL || pcmk_is_own_change(user, p->summary.change_client))
-		return "somebody unknown";
+		return "unknown";
 	char when[SCRATCH_SIZE];
 	const char *tool = p->summary.change_client;
 	const char *node = p->summary.change_origin;
 	stamp_words(&p->summary.last_change, wc->cluster->snapshot->wall_ms, when, sizeof(when));
-	return arena_printf(arena, "perhaps %s (last change%s%s%s%s%s%s)", user,
+	return arena_printf(arena, "possibly %s (last change%s%s%s%s%s%s)", user,
 			    when[0] == '\0' ? "" : " ", when, tool == NULL ? "" : ", ",
 			    text_or(tool, ""), node == NULL ? "" : " on ", text_or(node, ""));
 }
@@ -98,10 +98,10 @@ static const char *author_of_balancer(const struct world_cluster *wc, const stru
 			continue;
 		const char *node = wc->cluster->nodes[instance->node].name;
 		if (host_check(node, strlen(node), NULL))
-			return arena_printf(arena, "somebody; who was logged in: ssh %s last",
+			return arena_printf(arena, "unknown; to see who was logged in: ssh %s last",
 					    node);
 	}
-	return "somebody; who was logged in: \"last\" on HAProxy's host";
+	return "unknown; to see who was logged in, run \"last\" on the HAProxy host";
 }
 
 /* The change of the configuration that was seen together with the problem, or NULL. */
@@ -154,6 +154,6 @@ const char *author_words(const struct world_cluster *wc, size_t problem, struct 
 		return author_of_balancer(wc, p, arena);
 	const char *node = p->about.name;
 	return host_check(node, strlen(node), NULL)
-		       ? arena_printf(arena, "somebody; if the host is up: ssh %s last", node)
-		       : "somebody unknown";
+		       ? arena_printf(arena, "unknown; if the host is up, check: ssh %s last", node)
+		       : "unknown";
 }

@@ -37,7 +37,7 @@ CELL_IS(get_id, cell_text(ban_at(wc, row)->id))
 
 static const struct column columns[] = {
 	{ "resource", "RESOURCE", 12, 40, 3, 1, ALIGN_LEFT, get_resource },
-	{ "node", "NOT ON", 6, 30, 2, 1, ALIGN_LEFT, get_node },
+	{ "node", "BANNED FROM", 11, 30, 2, 1, ALIGN_LEFT, get_node },
 	{ "score", "SCORE", 9, 10, 0, 2, ALIGN_RIGHT, get_score },
 	{ "role", "ROLE", 4, 13, 0, 3, ALIGN_LEFT, get_role },
 	{ "id", "CONSTRAINT", 12, 60, 3, 2, ALIGN_LEFT, get_id },

@@ -134,7 +134,7 @@ static bool add_fenced(struct facts *facts, const struct cluster *cluster,
 	if (why == NULL)
 		return true;
 	next_part(facts, ", ");
-	bytes_printf(&facts->text, "because %s did not stop", why);
+	bytes_printf(&facts->text, "because %s failed to stop", why);
 	return true;
 }
 
@@ -148,11 +148,11 @@ static void add_nodes(struct facts *facts, const struct cluster *cluster,
 		return;
 	for (size_t i = 0; i < cluster->node_count; i++)
 		unseen += node_is_unseen(cluster, &cluster->nodes[i]);
-	bytes_printf(&facts->text, "%" PRId64 " of %" PRId64 " online", counts->nodes.joined,
+	bytes_printf(&facts->text, "%" PRId64 "/%" PRId64 " online", counts->nodes.joined,
 		     counts->nodes.total);
 	if (counts->nodes.joined < counts->nodes.total)
 		mark = MARK_WARNING;
-	if (blame_count(facts, unseen, "not seen from here", MARK_UNKNOWN))
+	if (blame_count(facts, unseen, "not visible from here", MARK_UNKNOWN))
 		mark = MARK_UNKNOWN;
 	else if (blame_count(facts, counts->nodes.unclean, "UNCLEAN", MARK_CRITICAL))
 		mark = MARK_CRITICAL;
@@ -265,7 +265,7 @@ static void add_resources(struct facts *facts, const struct cluster *cluster)
 	enum mark mark = stopped_mark(cluster);
 	counted_running(&facts->text, counts);
 	if (words_resources_must_stop(cluster))
-		bytes_append_string(&facts->text, " but must stop");
+		bytes_append_string(&facts->text, " but due to stop");
 	if (counts->resources.unknown > 0) {
 		add_unknown(facts, cluster);
 		mark = mark == MARK_CRITICAL ? mark : MARK_UNKNOWN;
@@ -402,10 +402,9 @@ const char *facts_lost(const struct cluster *cluster, const struct history *hist
 		loss.all += account.all;
 	}
 	*mark = mark_of_severity(served_loss_severity(&loss));
-	return *mark < MARK_WARNING
-		       ? NULL
-		       : arena_printf(arena, "%" PRId64 " of %" PRId64 " requests lost", loss.lost,
-				      loss.all);
+	return *mark < MARK_WARNING ? NULL
+				    : arena_printf(arena, "%" PRId64 "/%" PRId64 " requests lost",
+						   loss.lost, loss.all);
 }
 
 /* Returns true if something is lost. */
@@ -435,13 +434,14 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 	if (blame_count(facts, counts->haproxy.servers_down, "DOWN", MARK_WARNING))
 		mark = MARK_WARNING;
 	int64_t failing = (int64_t)cluster->servers_failing;
-	if (blame_count(facts, failing, failing == 1 ? "check fails" : "checks fail", MARK_INFO) &&
+	if (blame_count(facts, failing, failing == 1 ? "failing check" : "failing checks",
+			MARK_INFO) &&
 	    mark == MARK_OK)
 		mark = MARK_INFO;
 	mark = worse(mark, facts_add_lost(facts, cluster, history));
 	add_count(facts, counts->haproxy.servers_maint, "in maintenance");
 	add_count(facts, counts->haproxy.servers_drain, "draining");
-	add_count(facts, counts->haproxy.servers_nolb, "without new traffic");
+	add_count(facts, counts->haproxy.servers_nolb, "not load-balanced (NOLB)");
 	if (counted_checked(counts) > 0 &&
 	    add_count(facts, counts->haproxy.servers_no_check, "not checked"))
 		name_unchecked(&facts->text, cluster);
@@ -451,7 +451,7 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 				       MARK_WARNING));
 	if (instances > 1) {
 		next_part(facts, "; ");
-		bytes_printf(&facts->text, "from %zu HAProxys", instances);
+		bytes_printf(&facts->text, "from %zu HAProxy instances", instances);
 	}
 	add(facts, LAYER_HAPROXY, "HAProxy", is_down ? MARK_CRITICAL : mark);
 }
@@ -467,21 +467,21 @@ static void add_unjoined(struct facts *facts, const struct cluster *cluster)
 		next_part(facts, ", ");
 		bytes_printf(&facts->text, "%s/%s", row->proxy, row->name);
 	}
-	bytes_printf(&facts->text, "%s: on no known node", u->more ? " and others" : "");
+	bytes_printf(&facts->text, "%s: not matched to a node", u->more ? " and others" : "");
 	if (u->unaddressed == u->servers) {
 		next_part(facts, "; ");
 		bytes_append_string(&facts->text,
-				    "HAProxy does not report addresses (this needs a socket with "
-				    "level operator, or stats show-legends for a page)");
+				    "HAProxy is not reporting addresses (requires level operator "
+				    "on the socket, or stats show-legends on the stats page)");
 	}
-	add(facts, LAYER_HAPROXY, "not placed", MARK_OK);
+	add(facts, LAYER_HAPROXY, "unmatched", MARK_OK);
 }
 
 static void add_votes(struct facts *facts, const struct corosync *c, bool quorate)
 {
 	struct bytes *text = &facts->text;
 	if (c->total_votes >= 0 && c->expected_votes >= 0)
-		bytes_printf(text, ": %" PRId32 " of %" PRId32 " votes", c->total_votes,
+		bytes_printf(text, ": %" PRId32 "/%" PRId32 " votes", c->total_votes,
 			     c->expected_votes);
 	if (c->quorum < 0)
 		return;
@@ -490,14 +490,12 @@ static void add_votes(struct facts *facts, const struct corosync *c, bool quorat
 	if (c->total_votes < 0)
 		return;
 	int32_t margin = c->total_votes - c->quorum;
-	if (quorate && margin > 0)
-		add_count(facts, margin, "to spare");
 	if (!quorate && margin < 0)
-		add_count(facts, -margin, "too few");
+		add_count(facts, -margin, "short");
 	if (!quorate || margin != 0)
 		return;
 	size_t begin = next_part(facts, ", ");
-	bytes_append_string(text, "none to spare");
+	bytes_append_string(text, "no margin");
 	blame(facts, begin, MARK_WARNING);
 }
 
@@ -522,7 +520,7 @@ static enum mark tell_quorum(struct facts *facts, const struct cluster *cluster)
 		quorate = cluster->pacemaker->summary.quorate;
 	if (quorate == TRI_UNKNOWN)
 		return MARK_NONE;
-	bytes_append_string(&facts->text, quorate == TRI_TRUE ? "held" : "NO QUORUM");
+	bytes_append_string(&facts->text, quorate == TRI_TRUE ? "quorate" : "NO QUORUM");
 	if (c != NULL)
 		add_votes(facts, c, quorate == TRI_TRUE);
 	end_part(facts);
@@ -556,7 +554,7 @@ static void add_links(struct facts *facts, const struct corosync *c)
 		corosync_count_links(&c->nodes[i], &total, &up);
 	if (total == 0)
 		return;
-	bytes_printf(&facts->text, "%zu of %zu connected", up, total);
+	bytes_printf(&facts->text, "%zu/%zu connected", up, total);
 	add(facts, LAYER_COROSYNC, "links", up < total ? MARK_WARNING : MARK_OK);
 }
 
@@ -605,10 +603,9 @@ static void add_options(struct facts *facts, const struct pcmk_summary *s)
 		const char *words;
 	} unusual[] = {
 		{ s->maintenance_mode == TRI_TRUE, "maintenance mode: nothing is managed" },
-		{ s->stop_all_resources == TRI_TRUE,
-		  "all resources must stop (stop-all-resources)" },
-		{ s->stonith_enabled == TRI_FALSE, "fencing is switched off" },
-		{ s->symmetric == TRI_FALSE, "resources run only where a constraint allows it" },
+		{ s->stop_all_resources == TRI_TRUE, "stop-all-resources is enabled" },
+		{ s->stonith_enabled == TRI_FALSE, "fencing is disabled" },
+		{ s->symmetric == TRI_FALSE, "opt-in cluster (symmetric-cluster=false)" },
 	};
 	enum mark mark = MARK_OK;
 	for (size_t i = 0; i < ARRAY_SIZE(unusual); i++) {
@@ -620,9 +617,9 @@ static void add_options(struct facts *facts, const struct pcmk_summary *s)
 	}
 	if (s->no_quorum_policy != NULL) {
 		next_part(facts, "; ");
-		bytes_printf(&facts->text, "no-quorum-policy %s", s->no_quorum_policy);
+		bytes_printf(&facts->text, "no-quorum-policy=%s", s->no_quorum_policy);
 	}
-	add(facts, LAYER_PACEMAKER, "options", mark);
+	add(facts, LAYER_PACEMAKER, "properties", mark);
 }
 
 /* " (checked 3 min ago)" */
@@ -639,7 +636,7 @@ static void add_made(struct facts *facts, const struct snapshot *snapshot)
 	bytes_printf(&facts->text, " (checked %s%s%s)",
 		     minutes < 1 ? "just now" : clock_duration(minutes * 60000, age, sizeof(age)),
 		     minutes < 1 ? "" : " ago",
-		     losses->state == LOSSES_OUTDATED ? ", being checked again" : "");
+		     losses->state == LOSSES_OUTDATED ? ", rechecking" : "");
 }
 
 /* Whether Pacemaker knows nodes that are no members: what their loss does is not asked. */
@@ -661,7 +658,7 @@ static bool add_lost_application(struct facts *facts, const struct cluster *clus
 		for (size_t k = 0; a->takeover == TAKEOVER_NO && k < a->node_count; k++) {
 			if (a->nodes[k].role != APPLICATION_PRIMARY)
 				continue;
-			bytes_printf(&facts->text, "the loss of %s stops %s", a->nodes[k].node,
+			bytes_printf(&facts->text, "losing %s would stop %s", a->nodes[k].node,
 				     a->title);
 			return true;
 		}
@@ -681,22 +678,22 @@ static enum mark add_lost_nodes(struct facts *facts, const struct cluster *clust
 		if (!losses->items[i].stops)
 			continue;
 		next_part(facts, ++count == all ? " or " : ", ");
-		bytes_printf(&facts->text, "%s%s", count == 1 ? "the loss of " : "",
+		bytes_printf(&facts->text, "%s%s", count == 1 ? "losing " : "",
 			     losses->items[i].node);
 	}
 	bool loses = count > 0 || add_lost_application(facts, cluster);
 	bool current = losses_are_current(cluster);
 	if (count > 0)
-		bytes_append_string(&facts->text, " stops resources");
+		bytes_append_string(&facts->text, " would stop resources");
 	else if (!loses && !current)
-		bytes_append_string(&facts->text,
-				    "before the last change, any one node could be lost");
+		bytes_append_string(
+			&facts->text,
+			"could survive the loss of any one node before the last change");
 	else if (!loses)
-		bytes_append_string(&facts->text,
-				    has_others(cluster->pacemaker)
-					    ? "if any one member is lost, what runs now still runs "
-					      "(remote nodes: not known)"
-					    : "if any one node is lost, what runs now still runs");
+		bytes_append_string(&facts->text, has_others(cluster->pacemaker)
+							  ? "survives the loss of any one cluster "
+							    "node (remote nodes not checked)"
+							  : "survives the loss of any one node");
 	if (loses)
 		blame(facts, 0, MARK_WARNING);
 	add_made(facts, cluster->snapshot);
@@ -713,20 +710,20 @@ static void add_losses(struct facts *facts, const struct cluster *cluster)
 	if (losses->state == LOSSES_NONE)
 		return;
 	if (cluster->pacemaker->summary.maintenance_mode == TRI_TRUE) {
-		bytes_append_string(&facts->text, "nothing would be recovered: maintenance mode");
+		bytes_append_string(&facts->text, "no recovery in maintenance mode");
 		mark = MARK_WARNING;
 	} else if (losses->state == LOSSES_PENDING) {
-		bytes_append_string(&facts->text, "checking what stops if one node is lost");
+		bytes_append_string(&facts->text, "simulating the loss of each node");
 	} else if (losses->state == LOSSES_FAILED) {
-		bytes_printf(&facts->text, "cannot be checked: %s", losses->reason);
+		bytes_printf(&facts->text, "cannot check: %s", losses->reason);
 		mark = MARK_WARNING;
 	} else if (losses->state == LOSSES_TOO_SLOW) {
-		bytes_printf(&facts->text, "the check takes %s, so it runs only on request",
+		bytes_printf(&facts->text, "the check takes %s, so it runs only on demand",
 			     clock_duration(losses->round_ms, round, sizeof(round)));
 	} else {
 		mark = add_lost_nodes(facts, cluster);
 	}
-	add(facts, LAYER_PACEMAKER, "spare", mark);
+	add(facts, LAYER_PACEMAKER, "redundancy", mark);
 }
 
 static void add_change(struct facts *facts, const struct cluster *cluster)

@@ -20,7 +20,7 @@ struct fact_span {
 
 struct fact {
 	const char *label; /* "quorum" */
-	const char *text; /* "held: 3 of 3 votes, 2 needed, 1 to spare" */
+	const char *text; /* "quorate: 3/3 votes, 2 needed" */
 	enum mark mark; /* how grave it is … */
 	struct fact_span wrong; /* … and where the text says so; empty if nothing is wrong */
 	const size_t *ends; /* where the text may end if there is no room for all of it */

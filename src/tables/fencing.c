@@ -53,8 +53,8 @@ static const struct column columns[] = {
 	{ "when", "WHEN", 19, 25, 0, 2, ALIGN_LEFT, get_when },
 	{ "age", "AGO", 9, 14, 0, 5, ALIGN_RIGHT, get_age },
 	{ "delegate", "BY", 6, 30, 1, 3, ALIGN_LEFT, get_delegate },
-	{ "client", "ASKED BY", 8, 40, 2, 4, ALIGN_LEFT, get_client },
-	{ "origin", "FROM", 6, 30, 1, 6, ALIGN_LEFT, get_origin },
+	{ "client", "CLIENT", 8, 40, 2, 4, ALIGN_LEFT, get_client },
+	{ "origin", "ORIGIN", 6, 30, 1, 6, ALIGN_LEFT, get_origin },
 	{ "reason", "REASON", 12, 0, 4, 3, ALIGN_PROSE, get_reason },
 };
 

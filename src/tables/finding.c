@@ -104,10 +104,10 @@ const char *finding_text(const struct world_cluster *wc, const struct problem *p
 	finding_add_sentence(&text, "", problem, arena);
 	finding_add_line(&text, "cluster", wc->name, arena);
 	finding_add_line(&text, "since", stamp_words(&since, now_ms, when, sizeof(when)), arena);
-	finding_add_line(&text, "users", card.users, arena);
-	finding_add_line(&text, "known", card.known, arena);
-	finding_add_line(&text, "why", card.why, arena);
-	finding_add_line(&text, "seen", problem->evidence, arena);
+	finding_add_line(&text, "impact", card.users, arena);
+	finding_add_line(&text, "ack", card.known, arena);
+	finding_add_line(&text, "reason", card.why, arena);
+	finding_add_line(&text, "evidence", problem->evidence, arena);
 	finding_add_line(&text, "by", card.by, arena);
 	finding_add_line(&text, card.step, card.command, arena);
 	if (card.otherwise != NULL)

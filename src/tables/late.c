@@ -71,7 +71,7 @@ const char *layer_late_words(const struct world_cluster *wc, enum layer layer, i
 	int64_t age_ms = fetch_age_ms(&first->status, now_ms);
 	char age[32];
 	if (total > 1)
-		snprintf(out, size, "%zu of %zu are late", late, total);
+		snprintf(out, size, "%zu of %zu stale", late, total);
 	else if (age_ms < 0)
 		snprintf(out, size, "failed");
 	else

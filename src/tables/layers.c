@@ -89,7 +89,7 @@ CELL(get_corosync)
 		corosync_links_of(wc->cluster, node->coro, &total, &up);
 	if (up == total)
 		return cell_text(word);
-	snprintf(scratch, SCRATCH_SIZE, "%zu of %zu links", up, total);
+	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu links", up, total);
 	return cell_text(scratch);
 }
 
@@ -155,13 +155,12 @@ CELL(get_servers)
 			snprintf(worst, sizeof(worst), ", %zu %s", count, worst_first[i].word);
 	}
 	if (failing > 0 && counts[HAP_STATE_DOWN] == 0)
-		snprintf(worst, sizeof(worst), ", %zu check%s", failing,
-			 failing == 1 ? " fails" : "s fail");
+		snprintf(worst, sizeof(worst), ", %zu failing", failing);
 	bool was = late || (up == total && failing == 0 &&
 			    node_has_just_gone(wc->cluster, wc->history, node));
 	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
 	int len = snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst,
-			   was ? " before" : "");
+			   was ? " (stale)" : "");
 	if (was || up == 0 || up == total || up != counts[HAP_STATE_NO_CHECK] ||
 	    up + counts[HAP_STATE_DOWN] != total)
 		return cell_text(scratch);

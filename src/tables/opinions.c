@@ -130,7 +130,7 @@ CELL(get_reason)
 }
 
 static const struct column columns[] = {
-	{ "name", "NODE SAYS", 9, 30, 1, 1, ALIGN_LEFT, get_name },
+	{ "name", "REPORTED BY", 11, 30, 1, 1, ALIGN_LEFT, get_name },
 	{ "quorum", "QUORUM", 9, 9, 0, 1, ALIGN_LEFT, get_quorum },
 	{ "dc", "DC", 5, 30, 1, 1, ALIGN_LEFT, get_dc },
 	{ "version", "CIB", 5, 12, 0, 3, ALIGN_LEFT, get_version },
@@ -141,7 +141,7 @@ static const struct column columns[] = {
 
 const struct table opinions_table = {
 	.name = "opinions",
-	.title = "Opinions",
+	.title = "Status by node",
 	.columns = columns,
 	.column_count = ARRAY_SIZE(columns),
 	.count = count,

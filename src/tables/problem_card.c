@@ -77,26 +77,33 @@ static const char *problem_card_why(const struct world_cluster *wc, const struct
 	return begin == NULL ? NULL : arena_strdup(arena, event_statement(begin).why);
 }
 
+/* Whether it does not matter where a command is typed: its program connects to the right host. */
+static bool problem_card_runs_anywhere(const char *command)
+{
+	char program[16];
+	snprintf(program, sizeof(program), "%.*s", (int)strcspn(command, " "), command);
+	return text_is_choice("ssh|holter", program);
+}
+
 const char *problem_card_place(const struct world_cluster *wc, const char *command, char *out,
 			       size_t size)
 {
 	const struct snapshot *snapshot = wc->snapshot;
 	size_t i = 0;
-	if (command == NULL || wc->world == NULL || text_has_prefix(command, "ssh ") ||
-	    text_has_prefix(command, "holter "))
+	if (command == NULL || wc->world == NULL || problem_card_runs_anywhere(command))
 		return NULL;
 	while (i < snapshot->source_count && snapshot->sources[i].section_kind != SECTION_PACEMAKER)
 		i++;
 	const struct snapshot_source *source =
 		i == snapshot->source_count ? NULL : &snapshot->sources[i];
 	if (source != NULL && source->host != NULL)
-		snprintf(out, size, "(on %s)", host_name(source->host));
+		snprintf(out, size, "on %s", host_name(source->host));
 	else if (wc->world->count < 2)
 		return NULL;
 	else if (source != NULL && strcmp(source->kind, "local") == 0)
-		snprintf(out, size, "(on this host)");
+		snprintf(out, size, "on this host");
 	else
-		snprintf(out, size, "(on a node of %s)", wc->name);
+		snprintf(out, size, "on a node of %s", wc->name);
 	return out;
 }
 
@@ -121,6 +128,20 @@ const char *problem_card_step(const struct world_cluster *wc, size_t index, stru
 		       : "next";
 }
 
+/* The note after a problem's command, or NULL. */
+static const char *problem_card_note(const struct world_cluster *wc, const struct problem *problem,
+				     bool undoes, struct arena *arena)
+{
+	char place[128];
+	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));
+	if (undoes && where != NULL)
+		return arena_printf(arena, "(if unintended, %s)", where);
+	if (undoes)
+		return "(if unintended)";
+	const char *note = text_or(where, problem->command_does);
+	return note == NULL ? NULL : arena_printf(arena, "(%s)", note);
+}
+
 struct problem_card problem_card(const struct world_cluster *wc, size_t index, int64_t now_ms,
 				 struct arena *arena)
 {
@@ -137,14 +158,7 @@ struct problem_card problem_card(const struct world_cluster *wc, size_t index, i
 	const bool undoes = problem_card_undoes(problem, card.by);
 	card.undoes = undoes;
 	card.step = undoes ? "undo" : "next";
-	char place[128];
-	const char *where = problem_card_place(wc, problem->command, place, sizeof(place));
-	card.note = undoes && where != NULL ? arena_printf(arena, "(if a mistake, %s", where + 1)
-		    : undoes                ? "(if a mistake)"
-		    : where != NULL         ? arena_strdup(arena, where)
-					    : NULL;
-	if (card.note == NULL && problem->command_does != NULL)
-		card.note = arena_printf(arena, "(%s)", problem->command_does);
+	card.note = problem_card_note(wc, problem, undoes, arena);
 	card.command = problem->command;
 	card.otherwise = problem->otherwise;
 	return card;

@@ -22,12 +22,12 @@ struct problem_card {
 	const char *step; /* "next"; "undo" for a person's work; "": nothing to do */
 	bool undoes; /* the command undoes a person's work */
 	const char *command;
-	const char *note; /* after the command: "(if a mistake)" */
+	const char *note; /* after the command: "(if unintended)" */
 	const char *otherwise; /* other steps, or the only ones: see problem_otherwise_words() */
 };
 
-/* Where a command is to be typed, if the cluster is read over ssh or several are shown: "(on node1)". Returns `out`; NULL: here, or its own
- * words say it. */
+/* Where a command is to be typed, if the cluster is read over ssh or several are shown: "on node1". Returns `out`; NULL: here, or
+ * anywhere. */
 const char *problem_card_place(const struct world_cluster *wc, const char *command, char *out,
 			       size_t size);
 

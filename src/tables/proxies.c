@@ -300,7 +300,7 @@ static const struct column columns[] = {
 	{ "failed", "FAILED", 6, 9, 0, 7, ALIGN_RIGHT, proxies_failed },
 	{ "cut", "CUT", 5, 9, 0, 8, ALIGN_RIGHT, proxies_cut },
 	{ "queue_ms", "WAIT", 7, 10, 0, 8, ALIGN_RIGHT, proxies_waited },
-	{ "lost_why", "LOST BECAUSE", 12, 40, 1, 9, ALIGN_PROSE, proxies_lost_why },
+	{ "lost_why", "LOSS REASON", 12, 40, 1, 9, ALIGN_PROSE, proxies_lost_why },
 };
 
 /* Of one instance everything is. */

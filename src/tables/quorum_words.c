@@ -32,7 +32,7 @@ static void add_expected(struct bytes *text, const struct corosync *c)
 	if (each > 0 && c->node_count > 1)
 		bytes_printf(text, ": %zu nodes with %" PRId32 " each", c->node_count, each);
 	if (c->qdevice != NULL && c->qdevice->expected_votes > 0)
-		bytes_printf(text, ", and %" PRId32 " of the quorum device",
+		bytes_printf(text, ", and %" PRId32 " from the quorum device",
 			     c->qdevice->expected_votes);
 	bytes_append_string(text, ".");
 }
@@ -40,11 +40,13 @@ static void add_expected(struct bytes *text, const struct corosync *c)
 static void add_needed(struct bytes *text, const struct corosync *c)
 {
 	bytes_printf(text, " %" PRId32 " needed%s.", c->quorum,
-		     corosync_has_flag(c, "2Node")            ? ": one of two is enough (two_node)"
-		     : c->quorum == c->expected_votes / 2 + 1 ? ": more than half"
+		     corosync_has_flag(c, "2Node")            ? ": either node is enough (two_node)"
+		     : c->quorum == c->expected_votes / 2 + 1 ? ": a majority"
 							      : "");
 	if (c->quorate == TRI_FALSE && c->total_votes >= c->quorum)
-		bytes_printf(text, " %" PRId32 " present are enough, but there is no quorum.",
+		bytes_printf(text,
+			     " %" PRId32
+			     " present, which is enough, but the cluster is not quorate.",
 			     c->total_votes);
 }
 
@@ -54,12 +56,11 @@ const char *facts_arithmetic(const struct corosync *c, struct arena *arena)
 		const char *flag;
 		const char *words;
 	} flags[] = {
-		{ "WaitForAll", " After a start of the whole cluster, each node must be seen "
-				"once (wait_for_all)." },
-		{ SHRINKING, " The expected votes shrink as nodes leave "
-			     "(last_man_standing)." },
-		{ "AutoTieBreaker", " If the cluster splits in half, the half with the lowest node "
-				    "ID continues (auto_tie_breaker)." },
+		{ "WaitForAll",
+		  " After a full cluster start, every node must join once (wait_for_all)." },
+		{ SHRINKING, " Expected votes decrease as nodes leave (last_man_standing)." },
+		{ "AutoTieBreaker", " In an even split, the half with the lowest node ID keeps "
+				    "quorum (auto_tie_breaker)." },
 	};
 	if (c->expected_votes < 0 || c->quorum < 0 || c->total_votes < 0)
 		return NULL;
@@ -81,9 +82,9 @@ static const char *policy_words(const struct cluster *cluster)
 		const char *words;
 	} policies[] = {
 		{ "stop", ", so all resources stop" },
-		{ "freeze", ", so running resources stay, but nothing is recovered" },
-		{ "ignore", ", and Pacemaker continues anyway" },
-		{ "demote", ", so promoted instances are demoted, and all others stop" },
+		{ "freeze", ", so resources keep running but nothing is recovered" },
+		{ "ignore", ", but Pacemaker ignores that" },
+		{ "demote", ", so promoted instances are demoted and all others stop" },
 		{ "suicide", ", so Pacemaker fences the remaining nodes" },
 		{ "fence", ", so Pacemaker fences the remaining nodes" },
 	};
@@ -123,16 +124,15 @@ static struct fact left_fact(const struct cluster *cluster, struct arena *arena,
 	const struct corosync *c = cluster->corosync;
 	struct fact fact = { .label = label, .mark = MARK_OK, .layer = LAYER_COROSYNC };
 	const char *votes =
-		arena_printf(arena, "%" PRId32 " of %" PRId32 " votes", left, c->expected_votes);
+		arena_printf(arena, "%" PRId32 "/%" PRId32 " votes", left, c->expected_votes);
 	if (left > c->quorum || (left == c->quorum && corosync_has_flag(c, SHRINKING))) {
-		fact.text = arena_printf(arena, "%s: the cluster continues", votes);
+		fact.text = arena_printf(arena, "%s: still quorate", votes);
 	} else if (left == c->quorum) {
-		fact.text = arena_printf(arena, "%s: the cluster continues, with no vote to spare",
-					 votes);
+		fact.text = arena_printf(arena, "%s: still quorate, with no margin", votes);
 	} else if (2 * left == c->expected_votes && corosync_has_flag(c, "AutoTieBreaker")) {
 		fact.text = arena_printf(arena,
-					 "%s: the half with the lowest node ID continues, unless "
-					 "auto_tie_breaker_node is set",
+					 "%s: the half with the lowest node ID keeps quorum, "
+					 "unless auto_tie_breaker_node is set",
 					 votes);
 	} else {
 		fact.text = arena_printf(arena, "%s: no quorum%s", votes, policy_words(cluster));
@@ -148,7 +148,7 @@ static struct fact nodes_fact(const struct cluster *cluster, struct arena *arena
 	const char *label = arena_printf(arena, "%zu node%s", lost, lost > 1 ? "s" : "");
 	struct fact fact = left_fact(cluster, arena, label, left);
 	if (differ)
-		fact.text = arena_printf(arena, "in the worst case %s", fact.text);
+		fact.text = arena_printf(arena, "worst case %s", fact.text);
 	if (lost == 1 && fact.mark == MARK_OFF)
 		fact.mark = MARK_WARNING;
 	return fact;
@@ -161,9 +161,8 @@ static size_t missing_fact(const struct cluster *cluster, struct arena *arena, s
 	if (missing <= 0)
 		return 0;
 	*out = (struct fact){
-		.label = arena_printf(arena, "%" PRId32 " back", missing),
-		.text = arena_printf(arena,
-				     "%" PRId32 " of %" PRId32 " votes: there is quorum again",
+		.label = arena_printf(arena, "%" PRId32 " more", missing),
+		.text = arena_printf(arena, "%" PRId32 "/%" PRId32 " votes: quorate again",
 				     c->quorum, c->expected_votes),
 		.mark = MARK_OK,
 		.layer = LAYER_COROSYNC,

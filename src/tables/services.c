@@ -69,12 +69,13 @@ CELL(service_status)
 		return (struct field){ .type = FIELD_TEXT, .text = status, .plain = own };
 	if (status != own) {
 		struct field field = cell_text_as(status, mark_severity(mark(wc, row)));
-		field.plain = service_reach(wc, service) == REACH_WELL ? own : NULL;
+		field.plain = service_reach(wc, service) == REACH_WELL
+				      ? own
+				      : words_service_plain(wc, service);
 		return field;
 	}
 	if (failing > 0 && status != NULL) {
-		snprintf(scratch, SCRATCH_SIZE, "%s, %zu check%s", status, failing,
-			 failing == 1 ? " fails" : "s fail");
+		snprintf(scratch, SCRATCH_SIZE, "%s, %zu failing", status, failing);
 		status = scratch;
 	}
 	/* What is wrong then is the number of its servers. */
@@ -191,7 +192,7 @@ CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))
 
 /* The columns of both tables: COLUMN(name, and what it has before its getter). */
 #define COLUMNS(COLUMN) \
-	COLUMN(name, "SERVICE", 12, 40, 3, 1, ALIGN_LEFT) \
+	COLUMN(name, "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
 	COLUMN(instance, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
 	COLUMN(status, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
 	COLUMN(servers, "SERVERS UP", 10, 12, 0, 1, ALIGN_RIGHT) \

@@ -61,7 +61,7 @@ static const char *tile_node_fault(const struct cluster *cluster, const struct c
 	if (node->coro != NULL)
 		corosync_links_of(cluster, node->coro, &links, &up);
 	if (up < links)
-		return arena_printf(arena, "%zu of %zu links", up, links);
+		return arena_printf(arena, "%zu/%zu links", up, links);
 	size_t unused = node->server_count - tile_count_in_use(cluster, node);
 	if (unused == 0 || node->servers_mark < MARK_WARNING)
 		return NULL;
@@ -115,8 +115,7 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 					  service_up(cluster, service), service->servers_total);
 	size_t failing = words_service_count_failing(cluster, service);
 	if (failing > 0 && mark == MARK_INFO)
-		tile->word = arena_printf(arena, "%s, %zu check%s", tile->word, failing,
-					  failing == 1 ? " fails" : "s fail");
+		tile->word = arena_printf(arena, "%s, %zu failing", tile->word, failing);
 	tile->text = service->resource == CLUSTER_NONE
 			     ? ""
 			     : cluster->resources[service->resource].pcmk->id;

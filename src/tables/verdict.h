@@ -17,15 +17,15 @@
 
 /* What to do where there is no source to read. */
 #define VERDICT_NO_SOURCE \
-	"Name one: --pacemaker=ssh:HOST, --corosync=ssh:HOST, " \
-	"--haproxy=unix:/run/haproxy/admin.sock, or a cluster of the configuration. All forms " \
-	"are in holter(1). \"holter demo\" needs no cluster."
+	"Specify a source with --pacemaker=ssh:HOST, --corosync=ssh:HOST or " \
+	"--haproxy=unix:/run/haproxy/admin.sock, or name a cluster from the configuration file. " \
+	"See holter(1) for all forms. \"holter demo\" needs no cluster."
 
 /* Texts are constants or live in the arena of the call. */
 struct verdict {
 	enum mark mark;
 	const char *word; /* "CRITICAL", "OK", "READING" … */
-	const char *text; /* "2 critical, 1 warning", "nothing is wrong" … */
+	const char *text; /* "2 critical, 1 warning", "no problems" … */
 	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
 	const char *
 		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
@@ -57,7 +57,7 @@ size_t verdict_others(const struct world *world);
 /* What is worst in the only one of these: "site6: node3 is unclean". NULL where there is none, or more. */
 const char *verdict_other(const struct world *world, struct arena *arena);
 
-/* What is late or lost of a cluster's sources, and why the first is: "NOTHING ANSWERS: all data here may be old.
+/* What is late or lost of a cluster's sources, and why the first is: "NO SOURCE IS RESPONDING: all data shown may be stale.
  * pacemaker failed, data 3 min old: …", with how grave that is. Where there never was a picture it says so. NULL where
  * all answer in time. */
 const char *verdict_lost(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,

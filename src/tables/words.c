@@ -389,7 +389,7 @@ static const struct {
 } reaches[] = {
 	[REACH_WELL] = { MARK_OK, "UP" },
 	[REACH_UNSURE] = { MARK_UNKNOWN, "UNREACHABLE?" },
-	[REACH_UNSEEN] = { MARK_UNKNOWN, "NOT KNOWN" },
+	[REACH_UNSEEN] = { MARK_UNKNOWN, "UNKNOWN" },
 	[REACH_STOPPED] = { MARK_WARNING, "UNREACHABLE" },
 	[REACH_FULL] = { MARK_CRITICAL, "FULL" },
 	[REACH_NONE] = { MARK_CRITICAL, "UNREACHABLE" },
@@ -442,6 +442,13 @@ bool words_service_is_unchecked(const struct world_cluster *wc,
 	       service_reach(wc, service) == REACH_WELL;
 }
 
+const char *words_service_plain(const struct world_cluster *wc,
+				const struct cluster_service *service)
+{
+	/* The released value in CSV. */
+	return service_reach(wc, service) == REACH_UNSEEN ? "NOT KNOWN" : NULL;
+}
+
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;
@@ -463,7 +470,7 @@ void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct byt
 	if (summary->change_user != NULL && summary->change_user[0] != '\0')
 		bytes_printf(out, " by %s", summary->change_user);
 	if (summary->change_client != NULL && summary->change_client[0] != '\0')
-		bytes_printf(out, " with %s", summary->change_client);
+		bytes_printf(out, " via %s", summary->change_client);
 	if (summary->change_origin != NULL && summary->change_origin[0] != '\0')
 		bytes_printf(out, " on %s", summary->change_origin);
 }
@@ -475,7 +482,7 @@ void problem_ack_words(const struct problem *problem, int64_t now_ms, struct byt
 	clock_local(problem->acked_until_ms, soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES, until,
 		    sizeof(until));
 	bool named = problem->acked_by != NULL && problem->acked_by[0] != '\0';
-	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "somebody", until);
+	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "an operator", until);
 }
 
 const char *problem_otherwise_words(const struct problem *problem, struct arena *arena)

@@ -24,97 +24,90 @@ enum binding_group {
 	X(BINDING_QUIT, "quit", "q", BINDING_EVERYWHERE, "quit", "Quits holter.") \
 	X(BINDING_HELP, "help", "?", BINDING_EVERYWHERE, "help", "Opens or closes the help.") \
 	X(BINDING_DETAILS, NULL, "Enter", BINDING_IN_TABLES, "details", \
-	  "Shows everything about the selected row. A second click on the row does the same.") \
+	  "Shows the details of the selected row. Clicking the row again does the same.") \
 	X(BINDING_FIND, "find", "/", BINDING_IN_TABLES, "filter", \
-	  "In a table, shows only the rows that match a regular expression, or each of several " \
-	  "words; with ! in front, " \
-	  "only the rows that do not match. In a text, searches for a word.") \
+	  "In a table, shows only the rows that match a regular expression or all of several " \
+	  "words; a leading ! inverts the match. On a text page, searches for a word.") \
 	X(BINDING_SEARCH_NEXT, "next-match", "n", BINDING_IN_TEXTS, "next match", \
-	  "Goes to the next match of the search.") \
+	  "Goes to the next search match.") \
 	X(BINDING_SEARCH_BACK, "previous-match", "N", BINDING_IN_TEXTS, NULL, \
-	  "Goes to the previous match.") \
-	X(BINDING_ONLY_WRONG, "only-wrong", "!", BINDING_IN_TABLES, "only wrong", \
-	  "Shows only what is wrong or unknown, and how many rows are hidden.") \
+	  "Goes to the previous search match.") \
+	X(BINDING_ONLY_WRONG, "only-wrong", "!", BINDING_IN_TABLES, "problems", \
+	  "Shows only the rows with a problem or an unknown state, and how many rows are hidden.") \
 	X(BINDING_SORT, "sort", "s", BINDING_IN_TABLES, "sort", \
-	  "Sorts by the next column; after the last column, restores the order of the source. A " \
-	  "click on the title of a column sorts by this column, a second click reverses the " \
-	  "order.") \
-	X(BINDING_REVERSE, "reverse", "S", BINDING_IN_TABLES, NULL, "Reverses the order.") \
+	  "Sorts by the next column; after the last one, restores the original order. Click a " \
+	  "column heading to sort by it, and click again to reverse the order.") \
+	X(BINDING_REVERSE, "reverse", "S", BINDING_IN_TABLES, NULL, "Reverses the sort order.") \
 	X(BINDING_PALETTE, "palette", ":", BINDING_EVERYWHERE, "command", \
-	  "Asks for a command, a view, or the name of a node, resource or server, and completes " \
-	  "it.") \
+	  "Prompts for a command, a view, or a node, resource or server name, with completion.") \
 	X(BINDING_MENU, "menu", "a", BINDING_ON_CLUSTER, "actions", \
-	  "Shows the commands for the selected row, or for the marked rows.") \
+	  "Opens the action menu for the selected row or the marked rows.") \
 	X(BINDING_NEXT_STEP, "next-step", "x", BINDING_ON_CLUSTER, "next step", \
-	  "Does the next step of the selected problem: shows the output of a command that only " \
-	  "looks, on the right node, or the effects of one that changes something.") \
+	  "Runs the next step for the selected problem. A read-only command runs on the right " \
+	  "node and shows its output; a command that changes something shows a preview first.") \
 	X(BINDING_UNDO, "undo", "u", BINDING_ON_CLUSTER, "undo", \
-	  "Shows the effects of undoing the last action, and undoes it if you confirm.") \
+	  "Previews undoing the last action, and undoes it if you confirm.") \
 	X(BINDING_WHAT_IF, "what-if", "w", BINDING_ON_CLUSTER, "what if", \
-	  "Shows what happens if the selected node is lost, or if the selected resource fails.") \
+	  "Simulates the loss of the selected node or the failure of the selected resource.") \
 	X(BINDING_BY_NODE, "by-node", "b", BINDING_IN_VIEWS, "by node", \
-	  "Shows resources by node, or HAProxy by proxy. A second press goes back.") \
+	  "Shows resources by node, or HAProxy by proxy. Press it again to switch back.") \
 	X(BINDING_FOLD, "fold", "-", BINDING_IN_TREES, "fold", \
-	  "Hides the rows below the selected one. Similar problems become one line.") \
-	X(BINDING_UNFOLD, "unfold", "+", BINDING_IN_TREES, NULL, "Shows the hidden rows again.") \
+	  "Collapses the selected row. Similar problems are merged into one line.") \
+	X(BINDING_UNFOLD, "unfold", "+", BINDING_IN_TREES, NULL, "Expands the selected row.") \
 	X(BINDING_MARK, "mark", "Space", BINDING_IN_TABLES, "mark", \
-	  "Marks the selected row or removes its mark, and goes to the next row.") \
+	  "Marks or unmarks the selected row and moves to the next one.") \
 	X(BINDING_FOLLOW, "follow", "F", BINDING_IN_TABLES, "follow", \
-	  "Keeps the first row selected until you select another row. The first row is often the " \
-	  "newest.") \
+	  "Keeps the first row, often the newest, selected until you select another one.") \
 	X(BINDING_PAUSE, "pause", "z", BINDING_EVERYWHERE, "pause", \
-	  "Freezes the screen, or continues. holter also reads the sources while the screen is " \
-	  "frozen.") \
-	X(BINDING_REFRESH, "refresh", "r", BINDING_EVERYWHERE, "read now", \
-	  "Reads every source now.") \
+	  "Freezes or unfreezes the screen. Polling continues while it is frozen.") \
+	X(BINDING_REFRESH, "refresh", "r", BINDING_EVERYWHERE, "refresh", \
+	  "Polls all sources now.") \
 	X(BINDING_LOGS, "logs", "L", BINDING_EVERYWHERE, "logs", \
-	  "Shows what all nodes have logged around the time of the selected failure.") \
+	  "Shows the logs of all nodes around the time of the selected failure.") \
 	X(BINDING_COPY, "copy", "y", BINDING_EVERYWHERE, "copy", \
-	  "Copies the next command for the selected row to the clipboard of your terminal.") \
+	  "Copies the next command for the selected row to your terminal's clipboard.") \
 	X(BINDING_COPY_FINDING, "copy-finding", "Y", BINDING_EVERYWHERE, NULL, \
-	  "Copies everything about the problem: the sentence, the evidence, the next command and " \
-	  "the effects.") \
+	  "Copies the whole problem: summary, evidence, next command and effects.") \
 	X(BINDING_ACKNOWLEDGE, "acknowledge", "A", BINDING_IN_VIEWS, "acknowledge", \
-	  "Acknowledges the selected problem: asks for how long, and why.") \
+	  "Acknowledges the selected problem, prompting for a duration and a reason.") \
 	X(BINDING_MOUSE, "mouse", "m", BINDING_EVERYWHERE, NULL, \
-	  "Switches the mouse between holter and the terminal. The terminal selects text with " \
-	  "the mouse.") \
+	  "Toggles mouse capture. Disable it to select text in the terminal.") \
 	X(BINDING_CHANGE_BEFORE, "change-before", "<", BINDING_IN_PAST, "earlier", \
-	  "Goes to the last change before this moment.") \
+	  "Goes to the previous change.") \
 	X(BINDING_CHANGE_AFTER, "change-after", ">", BINDING_IN_PAST, "later", \
 	  "Goes to the next change.") \
-	X(BINDING_RED_BEFORE, "red-before", "{", BINDING_IN_PAST, "previous critical", \
-	  "Goes to the last moment before this one at which something became critical.") \
-	X(BINDING_RED_AFTER, "red-after", "}", BINDING_IN_PAST, "following", \
-	  "Goes to the next moment at which something becomes critical.") \
+	X(BINDING_RED_BEFORE, "red-before", "{", BINDING_IN_PAST, "prev critical", \
+	  "Goes to the previous time something became critical.") \
+	X(BINDING_RED_AFTER, "red-after", "}", BINDING_IN_PAST, "next critical", \
+	  "Goes to the next time something became critical.") \
 	X(BINDING_MINUTE_BACK, "minute-back", ",", BINDING_IN_PAST, "minute back", \
 	  "Goes back one minute.") \
-	X(BINDING_MINUTE_ON, "minute-on", ".", BINDING_IN_PAST, "minute on", \
+	X(BINDING_MINUTE_ON, "minute-on", ".", BINDING_IN_PAST, "minute forward", \
 	  "Goes forward one minute.") \
 	X(BINDING_TIME, "time", "@", BINDING_IN_PAST, "time", \
-	  "Asks for a time in the past: 03:12, 2026-12-20 03:12, or 10min for ten minutes back.") \
-	X(BINDING_THEME, "theme", "t", BINDING_EVERYWHERE, "theme", "Changes to the next theme.") \
+	  "Prompts for a time to go to: 03:12, 2026-12-20 03:12, or 10min for ten minutes back.") \
+	X(BINDING_THEME, "theme", "t", BINDING_EVERYWHERE, "theme", "Switches to the next theme.") \
 	X(BINDING_REPAINT, NULL, "Ctrl-L", BINDING_EVERYWHERE, NULL, "Redraws the screen.") \
 	X(BINDING_NEXT_VIEW, NULL, "Tab", BINDING_EVERYWHERE, "next view", \
-	  "Shows the next view; a digit shows the view with that number.") \
+	  "Shows the next view. A digit shows the view with that number.") \
 	X(BINDING_PREVIOUS_VIEW, NULL, "Shift-Tab", BINDING_EVERYWHERE, NULL, \
 	  "Shows the previous view.") \
 	X(BINDING_BACK, "back", "[", BINDING_EVERYWHERE, "back", \
-	  "Goes back to the previous page and its selected row.") \
+	  "Returns to the previous page and its selected row.") \
 	X(BINDING_FORWARD, "forward", "]", BINDING_EVERYWHERE, NULL, "Goes forward again.") \
 	X(BINDING_PEEL, NULL, "Esc", BINDING_EVERYWHERE, "back", \
-	  "Closes one thing, in this order: the text that you type, a box, a filter, the marks, " \
-	  "the opened page, the past.") \
+	  "Closes or clears one thing, in this order: the prompt, a dialog, the filter, the " \
+	  "marks, the open page, history mode.") \
 	X(BINDING_DOWN, "down", "j", BINDING_MOVES, NULL, \
-	  "Selects the next row, or scrolls a text. The arrows, PgUp, PgDn, Home, End, a click " \
-	  "and the wheel also move the selection.") \
+	  "Selects the next row, or scrolls a text page. The arrow keys, PgUp, PgDn, Home, End " \
+	  "and the mouse also move the selection.") \
 	X(BINDING_UP, "up", "k", BINDING_MOVES, NULL, "Selects the previous row.") \
 	X(BINDING_FIRST, "first", "g", BINDING_MOVES, NULL, "Selects the first row.") \
 	X(BINDING_LAST, "last", "G", BINDING_MOVES, NULL, "Selects the last row.") \
 	X(BINDING_LEFT, "left", "h", BINDING_MOVES, NULL, \
-	  "Shows the view to the left. The left arrow does the same.") \
+	  "Shows the view to the left, as does the left arrow key.") \
 	X(BINDING_RIGHT, "right", "l", BINDING_MOVES, NULL, \
-	  "Shows the view to the right. The right arrow does the same.")
+	  "Shows the view to the right, as does the right arrow key.")
 
 #define X(id, ...) id,
 enum binding { BINDING_NONE = 0, BINDINGS(X) BINDING_COUNT };

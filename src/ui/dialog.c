@@ -159,8 +159,8 @@ static void dialog_draw_more(const struct dialog *dialog, struct surface *surfac
 		warns = warns || page->lines[i].role == ROLE_WARNING ||
 			page->lines[i].left_role == ROLE_WARNING ||
 			page->lines[i].role == ROLE_CRITICAL_TEXT;
-	const char *note = warns                       ? ", with a warning"
-			   : rest > 0 && dialog->folds ? ", none is a warning"
+	const char *note = warns                       ? ", including a warning"
+			   : rest > 0 && dialog->folds ? ", no warnings"
 						       : "";
 	if (more > 0)
 		surface_printf(surface, inside, inside.x, inside.y + seen,

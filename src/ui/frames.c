@@ -20,7 +20,7 @@ bool frames_open(struct frames *frames, struct error *err)
 	frames->sent = 0;
 	frames->fd = memfd_create("holter-frames", MFD_CLOEXEC);
 	if (frames->fd == -1)
-		return error_set(err, "cannot make room for frames: %s", strerror(errno));
+		return error_set(err, "cannot create the frame buffer: %s", strerror(errno));
 	return true;
 }
 
@@ -46,7 +46,7 @@ void frames_write(struct frames *frames, const char *bytes, size_t len)
 void frames_cut(struct frames *frames, off_t from)
 {
 	if (ftruncate(frames->fd, from) == -1 || lseek(frames->fd, from, SEEK_SET) == -1)
-		die("cannot empty the frame: %s", strerror(errno));
+		die("cannot clear the frame buffer: %s", strerror(errno));
 }
 
 /* Returns how long the bytes are then. */

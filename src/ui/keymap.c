@@ -84,7 +84,7 @@ bool keymap_bind(struct keymap *keymap, enum binding binding, const char *key, s
 				 "\"Ctrl-T\" or \"F5\"",
 				 key);
 	if (!may_be_bound(&parsed))
-		return error_set(err, "the key %s cannot be given to another action", key);
+		return error_set(err, "the key %s is reserved and cannot be rebound", key);
 	keymap->keys[binding] = parsed;
 	return true;
 }

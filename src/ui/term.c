@@ -163,15 +163,15 @@ static bool open_screen(struct terminal *term, struct error *err)
 	/* Asked before newterm(), which leaks what it could not use. */
 	int found;
 	if (setupterm(type, term->frames.fd, &found) == ERR)
-		return error_set(err, "the terminal type \"%s\" (TERM) is not known here", type);
+		return error_set(err, "unknown terminal type \"%s\" (TERM)", type);
 	bool usable = capability("cup") != NULL && capability("clear") != NULL;
 	del_curterm(cur_term);
 	if (usable)
 		term->screen = new_screen(term->frames_file, term->keys_file);
 	if (term->screen == NULL)
 		return error_set(err,
-				 "a terminal of type \"%s\" (TERM) cannot place its cursor; "
-				 "\"holter snapshot\" prints the same as text",
+				 "terminal type \"%s\" (TERM) does not support cursor positioning; "
+				 "use \"holter snapshot\" for plain text",
 				 type);
 	return true;
 }

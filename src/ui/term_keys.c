@@ -45,7 +45,7 @@ WINDOW *term_keys_open(void)
 	}
 	WINDOW *keys = newpad(1, 1);
 	if (keys == NULL)
-		die("not enough memory");
+		die("out of memory");
 	keypad(keys, TRUE);
 	nodelay(keys, TRUE);
 	return keys;

@@ -244,14 +244,14 @@ bool style_parse(const char *text, struct style *out, struct error *err)
 		if (!on && attribute_parse(word, &style.attributes))
 			continue;
 		if (on && !next_word(&text, word))
-			return error_set(err, "expected a colour after \"on\"");
+			return error_set(err, "expected a color after \"on\"");
 		if (!color_parse(word, on ? &style.background : &style.foreground))
 			return error_set(err,
 					 "expected %s (a name, 0 to 255 or #rrggbb), found \"%s\"",
-					 on ? "a colour" : "an attribute or a colour", word);
+					 on ? "a color" : "an attribute or a color", word);
 		bool *had = on ? &has_background : &has_foreground;
 		if (*had)
-			return error_set(err, "expected one %s colour, found a second: \"%s\"",
+			return error_set(err, "expected one %s color, found a second: \"%s\"",
 					 on ? "background" : "foreground", word);
 		*had = true;
 	}

@@ -109,7 +109,7 @@ bool tty_take(int tty, struct error *err)
 	if (restore.taken)
 		settings = restore.settings;
 	else if (tcgetattr(tty, &settings) == -1)
-		return error_set(err, "cannot read the terminal's settings: %s", strerror(errno));
+		return error_set(err, "cannot read the terminal settings: %s", strerror(errno));
 	restore.settings = settings;
 	if (restore.shared_flags != -1)
 		fcntl(tty, F_SETFL, restore.shared_flags | O_NONBLOCK);

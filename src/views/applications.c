@@ -32,8 +32,8 @@ const struct view applications_view = {
 	.brief = "Apps",
 	.digit = '8',
 	.of_applications = true,
-	.help = "Each database and storage: which node serves, whether the other nodes are in "
-		"sync, and whether one of them could take over.",
+	.help = "Databases and storage: the primary node, whether the replicas are in sync, and "
+		"whether one of them could take over.",
 	.state_size = sizeof(struct table_pane),
 	.init = applications_init,
 	.draw = applications_draw,

@@ -170,8 +170,7 @@ const struct view clusters_view = {
 	.brief = "All",
 	.digit = '0',
 	.several = true,
-	.help = "All clusters, the worst first, and what is wrong in the selected one; Enter shows "
-		"it.",
+	.help = "All clusters, worst first, and the problems of the selected one. Enter opens it.",
 	.state_size = sizeof(struct clusters),
 	.init = init,
 	.draw = draw,

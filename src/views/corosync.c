@@ -28,7 +28,7 @@
 #define PANE_MIN     3 /* lines from which one more pane is worth its place */
 
 static const struct event_lines changes = {
-	.title = "Changes of membership and links",
+	.title = "Membership and link changes",
 	.kinds = EVENT_KIND(EVENT_QUORUM) | EVENT_KIND(EVENT_NODE) | EVENT_KIND(EVENT_FENCING) |
 		 EVENT_KIND(EVENT_LINK),
 	.newer_than_ms = EVENT_LINES_ANY_AGE,
@@ -78,18 +78,18 @@ static struct rect draw_facts(const struct cluster *cluster, struct surface *sur
 	page_begin(&page, rect.width);
 	const char *quorum = facts_quorum(cluster, arena, &mark);
 	page_pair(&page, ROLE_DIM, 2, "quorum", ROLE_STRONG, FACTS_INDENT,
-		  quorum != NULL ? quorum : "not known");
+		  quorum != NULL ? quorum : "unknown");
 	/* Where there is room to learn from it. */
 	if (rect.height >= WORDS_FROM)
 		add_fact(&page, "votes", facts_arithmetic(c, arena));
 	add_fact(&page, "cluster", c->cluster_name);
 	add_fact(&page, "ring", c->ring_id);
 	if (c->transport != NULL || c->provider != NULL)
-		add_fact(&page, "runs on",
+		add_fact(&page, "transport",
 			 arena_printf(arena, "%s%s%s", c->transport != NULL ? c->transport : "",
 				      c->transport != NULL && c->provider != NULL ? ", " : "",
 				      c->provider != NULL ? c->provider : ""));
-	add_fact(&page, "seen from", local_name(c));
+	add_fact(&page, "local node", local_name(c));
 	int height = (int)page.count < rect.height ? (int)page.count : rect.height;
 	page_draw(&page, surface, (struct rect){ rect.x, rect.y, rect.width, height });
 	surface_sign(surface, rect, rect.x, rect.y, mark, false);
@@ -129,7 +129,7 @@ static void link_words(const struct coro_link *link, const char *word, int colum
 	const char *gap = link->address != NULL ? " " : "";
 	const char *address = link->address != NULL ? link->address : "";
 	if (link->connected == TRI_TRUE && link->latency_us >= 0)
-		snprintf(latency, sizeof(latency), " %" PRId64 " us", link->latency_us);
+		snprintf(latency, sizeof(latency), " %" PRId64 "us", link->latency_us);
 	if (link->down_count > 0)
 		snprintf(downs, sizeof(downs), ", %" PRId64 " %s", link->down_count,
 			 link->down_count == 1 ? "down" : "downs");
@@ -146,8 +146,8 @@ static void draw_link(const struct coro_link *link, enum mark mark, struct surfa
 	const bool is_down = mark >= MARK_WARNING;
 	const char *word = mark == MARK_OK    ? "connected"
 			   : is_down          ? "DISCONNECTED"
-			   : mark == MARK_OFF ? "not enabled"
-					      : "not known";
+			   : mark == MARK_OFF ? "disabled"
+					      : "unknown";
 	char text[256];
 	int room = cell.width - 3;
 	link_words(link, word, room, text, sizeof(text));
@@ -223,7 +223,7 @@ static int draw_losses(const struct cluster *cluster, struct surface *surface, s
 	if (lines > 0 && lines <= rect.height) {
 		bool quorate = cluster->corosync->quorate == TRI_TRUE;
 		struct rect place = parts_section(
-			surface, rect, quorate ? "If more is lost" : "If votes come back");
+			surface, rect, quorate ? "If more nodes fail" : "If nodes rejoin");
 		page_draw(&page, surface, place);
 		for (size_t i = 0; i < count; i++)
 			surface_sign(surface, place, place.x, place.y + at[i], facts[i].mark,
@@ -322,7 +322,7 @@ const struct view corosync_view = {
 	.name = "corosync",
 	.title = "Corosync",
 	.digit = '5',
-	.help = "Quorum and its votes, the members, and the links between the nodes.",
+	.help = "Quorum, votes, membership and the links between nodes.",
 	.state_size = sizeof(struct corosync_state),
 	.init = init,
 	.draw = draw,

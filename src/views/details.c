@@ -210,8 +210,8 @@ static size_t needs(const struct world *world, void *state, struct need needs[NE
 const struct view details_view = {
 	.name = "details",
 	.title = "Details",
-	.help = "Everything about one resource, node or server: for example why a resource runs on "
-		"its node, or the result of a server's checks.",
+	.help = "Everything about one resource, node or server, such as why a resource runs on its "
+		"node or a server's health check results.",
 	.state_size = sizeof(struct state),
 	.draw = draw,
 	.key = parts_text_key,

@@ -46,7 +46,7 @@ static void append_countdown(struct bytes *text, const struct details *d,
 	}
 	int64_t left_ms = h->last_failure.ms + timeout_ms - d->now_ms;
 	if (left_ms <= 0)
-		bytes_append_string(text, "; expires at the next check by the cluster");
+		bytes_append_string(text, "; expires at the next cluster recheck");
 	else
 		bytes_printf(text, "; expires in %s", details_age(left_ms, left, sizeof(left)));
 }
@@ -58,7 +58,7 @@ static void begin_section(struct details *d, const char *title)
 	char lag[32];
 	details_section_of(d, title, SECTION_PACEMAKER);
 	if (status != NULL && status->history_of != NULL)
-		details_say(d, ROLE_DIM, "This part is %s older than the rest.",
+		details_say(d, ROLE_DIM, "This section is %s older than the rest.",
 			    details_age(status->history_lag_ms, lag, sizeof(lag)));
 }
 
@@ -76,11 +76,11 @@ static void add_fail_counts(struct details *d, size_t index)
 			bytes_printf(&text, "%s: %s", h->resource,
 				     details_score(h->fail_count, number, sizeof(number)));
 			if (r->migration_threshold > 0)
-				bytes_printf(&text, " of %s",
+				bytes_printf(&text, "/%s",
 					     details_score(r->migration_threshold, number,
 							   sizeof(number)));
 			if (h->last_failure.text != NULL)
-				bytes_printf(&text, ", latest: %s",
+				bytes_printf(&text, ", last failure %s",
 					     details_when(d, &h->last_failure, when, sizeof(when)));
 			append_countdown(&text, d, r, h);
 			details_row(d, h->node, ROLE_WARNING, text.data);
@@ -153,7 +153,8 @@ static void add_operation(struct details *d, const struct done *done)
 	char took[32];
 	bytes_printf(&text, "%s %s", done->history->resource, o->task != NULL ? o->task : "?");
 	if (o->interval_ms > 0)
-		bytes_printf(&text, " each %s", clock_duration(o->interval_ms, took, sizeof(took)));
+		bytes_printf(&text, " interval=%s",
+			     clock_duration(o->interval_ms, took, sizeof(took)));
 	bytes_printf(&text, ": %s", o->rc_text != NULL ? o->rc_text : "?");
 	if (o->exec_ms >= 0)
 		bytes_printf(&text, ", took %s", clock_duration(o->exec_ms, took, sizeof(took)));
@@ -181,7 +182,7 @@ static void collect_operations(const struct cluster *cluster, size_t resource, s
 static void add_operations(struct details *d, size_t index)
 {
 	struct vec all = { 0 };
-	begin_section(d, "Last operations");
+	begin_section(d, "Operation history");
 	for (size_t i = index; i < resource_end(d->cluster, index); i++) {
 		const struct cluster_resource *r = &d->cluster->resources[i];
 		/* Instances of one id share their histories; the first that is here tells them. */
@@ -194,7 +195,8 @@ static void add_operations(struct details *d, size_t index)
 	for (size_t i = 0; i < all.count && i < OPERATIONS_SHOWN; i++)
 		add_operation(d, &items[i]);
 	if (all.count > OPERATIONS_SHOWN)
-		details_say(d, ROLE_DIM, "… and %zu older ones.", all.count - OPERATIONS_SHOWN);
+		details_say(d, ROLE_DIM, "… and %zu older operations.",
+			    all.count - OPERATIONS_SHOWN);
 	if (all.count == 0)
 		details_say(d, ROLE_DIM, "None reported.");
 	vec_done(&all);
@@ -216,18 +218,18 @@ static void add_pairs(struct details *d, const char *title, const struct cib_pai
 		details_rowf(d, "", ROLE_TEXT, "%s = %s%s%s%s%s", pair->name, pair->value,
 			     pair->from != NULL ? "  (from " : "",
 			     pair->from != NULL ? pair->from : "", pair->from != NULL ? ")" : "",
-			     pair->conditional ? "  (by a rule)" : "");
+			     pair->conditional ? "  (rule-based)" : "");
 	}
 }
 
 static void add_configured_operation(struct details *d, const struct cib_operation *o)
 {
 	details_rowf(d, "", ROLE_TEXT, "%s%s%s%s%s%s%s%s%s%s", o->name != NULL ? o->name : "?",
-		     o->role != NULL ? " as " : "", o->role != NULL ? o->role : "",
-		     o->interval_ms > 0 ? " each " : "", o->interval_ms > 0 ? o->interval : "",
-		     o->timeout != NULL ? ", at most " : "", o->timeout != NULL ? o->timeout : "",
-		     o->on_fail != NULL ? ", on-fail " : "", o->on_fail != NULL ? o->on_fail : "",
-		     o->enabled == TRI_FALSE ? ", switched off" : "");
+		     o->role != NULL ? " role=" : "", o->role != NULL ? o->role : "",
+		     o->interval_ms > 0 ? " interval=" : "", o->interval_ms > 0 ? o->interval : "",
+		     o->timeout != NULL ? " timeout=" : "", o->timeout != NULL ? o->timeout : "",
+		     o->on_fail != NULL ? " on-fail=" : "", o->on_fail != NULL ? o->on_fail : "",
+		     o->enabled == TRI_FALSE ? " enabled=false" : "");
 }
 
 void details_configuration(struct details *d, size_t index)
@@ -236,7 +238,7 @@ void details_configuration(struct details *d, size_t index)
 	if (!details_section_cib(d, "Configuration"))
 		return;
 	if (r == NULL) {
-		details_say(d, ROLE_DIM, "The CIB does not contain this resource.");
+		details_say(d, ROLE_DIM, "This resource is not in the CIB.");
 		return;
 	}
 	details_row(d, "id", ROLE_TEXT, r->id);

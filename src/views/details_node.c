@@ -33,12 +33,12 @@ static void add_state(struct details *d, const struct cluster_node *node)
 	for (size_t i = 0; i < node->address_count; i++)
 		details_row(d, i == 0 ? "addresses" : "", ROLE_TEXT, node->addresses[i]);
 	if (p == NULL) {
-		details_say(d, ROLE_DIM, "Pacemaker does not know this node.");
+		details_say(d, ROLE_DIM, "This node is unknown to Pacemaker.");
 		return;
 	}
 	details_row(d, "type", ROLE_TEXT, pcmk_node_type_name(p->type));
 	details_row(d, "id", ROLE_TEXT, p->id);
-	details_row(d, "runs in", ROLE_TEXT, p->container);
+	details_row(d, "container", ROLE_TEXT, p->container);
 	details_row(d, "feature set", ROLE_TEXT, p->feature_set);
 	details_row(d, "health", ROLE_TEXT, p->health);
 }
@@ -47,8 +47,9 @@ static void add_running(struct details *d, const struct cluster_node *node)
 {
 	size_t shown = 0;
 	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
-	details_section_of(d, unclean ? "Ran here; state not known now" : "Runs here",
-			   SECTION_PACEMAKER);
+	details_section_of(
+		d, unclean ? "Last seen running here; current state unknown" : "Running here",
+		SECTION_PACEMAKER);
 	for (size_t i = 0; i < d->cluster->resource_count; i++) {
 		const struct cluster_resource *r = &d->cluster->resources[i];
 		char scratch[SCRATCH_SIZE];
@@ -68,7 +69,7 @@ static void add_running(struct details *d, const struct cluster_node *node)
 	if (shown > ROWS_MAX)
 		details_say(d, ROLE_DIM, "… and %zu more.", shown - ROWS_MAX);
 	if (shown == 0)
-		details_say(d, ROLE_DIM, "Nothing.");
+		details_say(d, ROLE_DIM, "None.");
 }
 
 /* Fail counts here that keep a resource away. */
@@ -88,7 +89,7 @@ static size_t add_failed_here(struct details *d, const struct cluster_node *node
 				details_score(r->migration_threshold, most, sizeof(most));
 			details_rowf(d, "fail count", ROLE_WARNING, "%s: %s%s%s%s", h->resource,
 				     details_score(h->fail_count, count, sizeof(count)),
-				     most[0] != '\0' ? " of " : "", most,
+				     most[0] != '\0' ? "/" : "", most,
 				     pcmk_history_lag(d->cluster->pacemaker, lag, sizeof(lag)));
 			details_link(d, SUBJECT_RESOURCE, r->key);
 			shown++;
@@ -107,9 +108,9 @@ static size_t add_bans(struct details *d, const struct cluster_node *node)
 		if (ban->node == NULL || strcmp(ban->node, node->name) != 0)
 			continue;
 		/* A rule is as it was meant; what a person has left behind is told as a problem. */
-		details_rowf(d, "not allowed", ROLE_TEXT, "%s%s by %s, score %s",
+		details_rowf(d, "banned", ROLE_TEXT, "%s%s by %s, score %s",
 			     ban->resource != NULL ? ban->resource : "?",
-			     ban->promoted_only == TRI_TRUE ? " as promoted" : "",
+			     ban->promoted_only == TRI_TRUE ? " (Promoted role)" : "",
 			     ban->id != NULL ? ban->id : "a rule",
 			     details_score(ban->score, score, sizeof(score)));
 		details_link_row(d, &bans_table, i);
@@ -175,15 +176,14 @@ static void add_kept_away(struct details *d, const struct scores *scores, size_t
 	if (found > 0)
 		details_row(d, "-INFINITY", ROLE_TEXT, text.data);
 	else
-		details_say(d, ROLE_DIM, "Nothing else.");
+		details_say(d, ROLE_DIM, "No others.");
 	bytes_done(&text);
 }
 
 static void add_forbidden(struct details *d, const char *name)
 {
-	const struct section *section =
-		details_asked(d, "Not allowed here by the scheduler", "crm_simulate --show-scores",
-			      SECTION_SCORES, "");
+	const struct section *section = details_asked(
+		d, "Ruled out by the scheduler", "crm_simulate --show-scores", SECTION_SCORES, "");
 	size_t node = 0;
 	if (section == NULL)
 		return;
@@ -194,7 +194,7 @@ static void add_forbidden(struct details *d, const char *name)
 		add_kept_away(d, scores, node);
 	else
 		details_say(d, ROLE_DIM,
-			    "The scheduler has no score for this node: nothing can run on it.");
+			    "The scheduler has no scores for this node, so nothing can run on it.");
 }
 
 static void add_could_not(struct details *d, const struct cluster_node *node)
@@ -209,7 +209,7 @@ static void add_could_not(struct details *d, const struct cluster_node *node)
 	shown += add_failed_here(d, node);
 	shown += add_bans(d, node);
 	if (shown == 0)
-		details_say(d, ROLE_DIM, "No bans and no failures are known.");
+		details_say(d, ROLE_DIM, "No known bans or failures.");
 	add_forbidden(d, node->name);
 }
 
@@ -249,7 +249,7 @@ static void add_configuration(struct details *d, const struct cluster_node *node
 		}
 	}
 	if (shown == 0)
-		details_say(d, ROLE_DIM, "Its capacity is not configured.");
+		details_say(d, ROLE_DIM, "No capacity configured.");
 }
 
 static void add_corosync(struct details *d, const struct cluster_node *node)
@@ -258,7 +258,7 @@ static void add_corosync(struct details *d, const struct cluster_node *node)
 	const char *word = node_corosync_word(node);
 	details_section_of(d, "Corosync", SECTION_COROSYNC);
 	if (node->coro == NULL) {
-		details_say(d, ROLE_DIM, "Corosync does not know this node.");
+		details_say(d, ROLE_DIM, "This node is unknown to corosync.");
 		return;
 	}
 	details_row(d, "membership", ROLE_TEXT, word);
@@ -291,7 +291,7 @@ static void add_corosync(struct details *d, const struct cluster_node *node)
 
 static void add_servers(struct details *d, const struct cluster_node *node)
 {
-	details_section_of(d, "Servers of HAProxy", SECTION_HAPROXY);
+	details_section_of(d, "HAProxy servers", SECTION_HAPROXY);
 	for (size_t i = 0; i < node->server_count && i < ROWS_MAX; i++)
 		details_proxy_row(d, "", node->servers[i]);
 	if (node->server_count > ROWS_MAX)
@@ -302,7 +302,7 @@ static void add_servers(struct details *d, const struct cluster_node *node)
 			details_row(d, "runs HAProxy", ROLE_TEXT, instance->name);
 	}
 	if (node->server_count == 0)
-		details_say(d, ROLE_DIM, "No HAProxy server is known on this node.");
+		details_say(d, ROLE_DIM, "No known HAProxy servers on this node.");
 }
 
 /* Devices that can fence it, in the order of its levels where there are any. */
@@ -310,7 +310,7 @@ static void add_devices(struct details *d, const char *node)
 {
 	const struct cib *cib = d->cluster->cib;
 	size_t shown = 0;
-	if (!details_section_cib(d, "Fencing devices"))
+	if (!details_section_cib(d, "Fence devices"))
 		return;
 	for (size_t i = 0; i < cib->level_count; i++) {
 		const struct cib_level *level = &cib->levels[i];
@@ -325,7 +325,7 @@ static void add_devices(struct details *d, const char *node)
 		int8_t covers = cib_is_fencing(device) ? cib_can_fence(device, node) : TRI_FALSE;
 		if (covers == TRI_FALSE)
 			continue;
-		details_rowf(d, covers == TRI_TRUE ? "covered by" : "perhaps by", ROLE_TEXT,
+		details_rowf(d, covers == TRI_TRUE ? "device" : "possible device", ROLE_TEXT,
 			     "%s  %s", device->id, device->agent != NULL ? device->agent : "");
 		details_link_resource(d, device->id);
 		shown++;
@@ -371,13 +371,13 @@ static void add_fenceable(struct details *d, const struct cluster_node *node)
 						   : MARK_UNKNOWN,
 		       answer.works == TRI_TRUE    ? "yes"
 		       : answer.works == TRI_FALSE ? "no"
-						   : "not known",
+						   : "unknown",
 		       answer.text);
-	details_row(d, "by", ROLE_DIM, answer.evidence);
+	details_row(d, "evidence", ROLE_DIM, answer.evidence);
 	for (size_t i = 0; i < answer.fact_count; i++)
 		add_fact(d, &answer.facts[i]);
 	if (answer.last_answer_ms >= 0)
-		details_rowf(d, "last answer", ROLE_TEXT, "%s %s",
+		details_rowf(d, "last response", ROLE_TEXT, "%s %s",
 			     details_age(d->now_ms - answer.last_answer_ms, age, sizeof(age)),
 			     clock_ago_word());
 	arena_free(arena);

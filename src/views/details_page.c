@@ -17,7 +17,7 @@
 #define LABEL_INDENT 2
 #define TEXT_INDENT  18
 #define CARD_LABEL   4
-#define CARD_TEXT    11
+#define CARD_TEXT    12
 #define TEXT_SIZE    1024
 
 void details_title(struct details *d, enum mark mark, const char *name, const char *fmt, ...)
@@ -134,10 +134,10 @@ void details_command(struct details *d, const char *label, const char *command)
 	if (command == NULL || !clock_stands())
 		details_row(d, label, d->has_command ? ROLE_KEY : ROLE_COMMAND, command);
 	else
-		details_rowf(d, "then", ROLE_TEXT, "%s  (would have helped)", command);
+		details_rowf(d, "then", ROLE_TEXT, "%s  (suggested at the time)", command);
 	d->has_command = d->has_command || command != NULL;
 	if (where != NULL && !clock_stands())
-		page_tail(d->page, ROLE_DIM, where);
+		page_tail(d->page, ROLE_DIM, arena_printf(d->arena, "(%s)", where));
 }
 
 void details_rowf(struct details *d, const char *label, enum role role, const char *fmt, ...)
@@ -203,7 +203,7 @@ char *details_when(const struct details *d, const struct stamp *stamp, char *out
 char *details_age(int64_t ms, char *out, size_t size)
 {
 	if (ms < 1000)
-		snprintf(out, size, "0 s");
+		snprintf(out, size, "0s");
 	else
 		clock_duration(ms / 1000 * 1000, out, size);
 	return out;
@@ -229,9 +229,9 @@ static void say_not_asked(struct details *d)
 {
 	const struct snapshot_source *source = source_of(d, SECTION_PACEMAKER);
 	if (source == NULL || source->status.state == FETCH_OFF)
-		details_say(d, ROLE_DIM, "Not asked: Pacemaker is not among the sources.");
+		details_say(d, ROLE_DIM, "Unavailable: Pacemaker is not monitored.");
 	else
-		details_say(d, ROLE_DIM, "Being asked…");
+		details_say(d, ROLE_DIM, "Loading…");
 }
 
 const struct section *details_asked(struct details *d, const char *title, const char *source,
@@ -257,7 +257,7 @@ const struct section *details_asked(struct details *d, const char *title, const 
 	if (asked->status.state == FETCH_FAILED)
 		details_say(d, ROLE_WARNING, "%s", asked->status.reason);
 	else if (asked->section == NULL)
-		details_say(d, ROLE_DIM, "Being asked…");
+		details_say(d, ROLE_DIM, "Loading…");
 	for (size_t i = 0; asked->section != NULL && i < asked->section->note_count; i++)
 		details_say(d, ROLE_DIM, "%s", asked->section->notes[i]);
 	return asked->section;
@@ -286,7 +286,7 @@ bool details_section_cib(struct details *d, const char *title)
 	if (d->cluster->cib != NULL)
 		return true;
 	if (snapshot->cib_status.reason[0] != '\0')
-		details_say(d, ROLE_DIM, "Not read: %s.", snapshot->cib_status.reason);
+		details_say(d, ROLE_DIM, "Unavailable: %s.", snapshot->cib_status.reason);
 	else
 		details_say(d, ROLE_DIM, "Reading…");
 	return false;

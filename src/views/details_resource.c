@@ -94,18 +94,18 @@ static void add_why(struct details *d, const char *name)
 	if (why->running == TRI_FALSE)
 		details_say(d, ROLE_TEXT, "%s is not running.", name);
 	if (why->remain_stopped == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s is configured to stay stopped.", checked);
+		details_say(d, ROLE_WARNING, "%s is disabled (target-role=Stopped).", checked);
 	if (why->unpromotable == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s is configured not to be promoted.", checked);
+		details_say(d, ROLE_WARNING, "%s is configured to stay unpromoted.", checked);
 	if (why->unmanaged == TRI_TRUE)
 		details_say(d, ROLE_WARNING,
-			    "%s is not managed: the cluster neither starts nor stops it.", checked);
+			    "%s is unmanaged: the cluster will not start or stop it.", checked);
 	if (why->unhealthy == TRI_TRUE)
-		details_say(d, ROLE_WARNING, "%s cannot run on nodes that are not healthy.",
-			    checked);
+		details_say(d, ROLE_WARNING, "%s cannot run on unhealthy nodes.", checked);
 	if (why->locked_to != NULL) {
-		details_say(d, ROLE_WARNING, "%s is kept for node %s, which was shut down.",
-			    checked, why->locked_to);
+		details_say(d, ROLE_WARNING,
+			    "%s is locked to %s, which was shut down (shutdown-lock).", checked,
+			    why->locked_to);
 		details_link(d, SUBJECT_NODE, why->locked_to);
 	}
 	for (size_t i = 0; i < why->lines.count; i++)
@@ -121,15 +121,14 @@ static void add_colocation(struct details *d, const struct why_colocation *c)
 		     text_or(c->role, ""), c->role != NULL ? " " : "", text_or(c->resource, "?"),
 		     text_or(c->with_role, ""), c->with_role != NULL ? " " : "",
 		     text_or(c->with, "?"), text_or(c->score, "?"),
-		     c->node_attribute != NULL ? ", by " : "", text_or(c->node_attribute, ""),
-		     text_or(c->id, "no id"));
+		     c->node_attribute != NULL ? ", node-attribute " : "",
+		     text_or(c->node_attribute, ""), text_or(c->id, "no id"));
 }
 
 static void add_asked_constraints(struct details *d, const char *name)
 {
-	const struct section *section =
-		details_asked(d, "Constraints in effect", "crm_resource --constraints",
-			      SECTION_CONSTRAINTS, name);
+	const struct section *section = details_asked(
+		d, "Active constraints", "crm_resource --constraints", SECTION_CONSTRAINTS, name);
 	if (section == NULL)
 		return;
 	const struct why_constraints *c = section->data.constraints;
@@ -185,7 +184,7 @@ static void add_configured_constraints(struct details *d, const struct cluster_r
 {
 	const struct cib *cib = d->cluster->cib;
 	size_t shown = 0;
-	if (!details_section_cib(d, "Constraints as configured"))
+	if (!details_section_cib(d, "Configured constraints"))
 		return;
 	for (size_t c = 0; c < cib->constraint_count; c++) {
 		const struct cib_constraint *constraint = &cib->constraints[c];

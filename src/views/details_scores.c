@@ -122,7 +122,7 @@ static void add_table(struct details *d, size_t index, const struct scores *scor
 	else if (shown > ROWS_MAX)
 		details_say(d, ROLE_DIM, "… and %zu more.", shown - ROWS_MAX);
 	if (scores->node_count > COLUMNS_MAX)
-		details_say(d, ROLE_DIM, "… and the scores of %zu more nodes.",
+		details_say(d, ROLE_DIM, "… and scores for %zu more nodes.",
 			    scores->node_count - COLUMNS_MAX);
 }
 
@@ -151,9 +151,9 @@ static enum mark mark_on(const struct cluster *cluster, size_t index, const char
 
 static const char *words_on(enum mark mark)
 {
-	return mark == MARK_OK        ? "runs here"
+	return mark == MARK_OK        ? "running here"
 	       : mark == MARK_UNKNOWN ? "was running here"
-				      : "has failed here";
+				      : "failed here";
 }
 
 /* The best score on each node of the resource and of what is in it, in an array of the caller's; NULL: not told. */
@@ -225,11 +225,11 @@ static enum mark node_reasons(struct details *d, const struct places *places,
 	enum mark mark = append_places(&text, d, places->index, node);
 	/* The scheduler's word goes without its reason, and is told where no other is known. */
 	if (mark == MARK_OK && is_ruled_out(places, node->name)) {
-		append_reason(&text, "the scheduler does not allow it (score -INFINITY)");
+		append_reason(&text, "ruled out by the scheduler (score -INFINITY)");
 		mark = MARK_WARNING;
 	}
 	if (text.len == 0)
-		append_reason(&text, "no known reason prevents this");
+		append_reason(&text, "eligible");
 	*out = text;
 	return here != MARK_NONE ? here : mark;
 }

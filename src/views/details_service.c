@@ -30,7 +30,7 @@ static void details_service_log(struct details *d, const struct node_service *se
 		return;
 	bytes_printf(&command, "ssh %s ", node);
 	bytes_append_remote(&command, words, file ? 4 : 5);
-	details_command(d, "its log", command.data);
+	details_command(d, "view log", command.data);
 	bytes_done(&command);
 }
 
@@ -44,20 +44,20 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 	const char *unread = source == NULL ? NULL : service_missing_reason(source);
 	if (service == NULL && unread == NULL)
 		return;
-	details_section(d, "What serves it", node);
+	details_section(d, "Service", node);
 	if (service == NULL) {
-		details_say(d, ROLE_DIM, "Not known: %s", unread);
+		details_say(d, ROLE_DIM, "Unknown: %s", unread);
 		return;
 	}
 	details_row(d, "unit", ROLE_TEXT, service->unit);
 	details_row(d, "container", ROLE_TEXT, service->container);
 	details_row(d, "runs in", ROLE_TEXT, service->held_by);
-	details_row(d, "port taken by", ROLE_WARNING, service->intruder);
-	details_row(d, "known", ROLE_TEXT,
-		    service->pacemaker                  ? "Pacemaker manages it"
-		    : service->found == SERVICE_LISTENS ? "it listens on the server's port"
-		    : service->found == SERVICE_NOTED   ? "it listened on the server's port earlier"
-							: "a guess by its name");
+	details_row(d, "port held by", ROLE_WARNING, service->intruder);
+	details_row(d, "identified", ROLE_TEXT,
+		    service->pacemaker                  ? "managed by Pacemaker"
+		    : service->found == SERVICE_LISTENS ? "listening on the server's port"
+		    : service->found == SERVICE_NOTED   ? "previously listened on the server's port"
+							: "guessed from its name");
 	if (service->pacemaker || service->holder != HOLDER_NONE)
 		return;
 	const struct stamp since = { .ms = service->since_ms, .text = "" };
@@ -65,12 +65,12 @@ void details_service(struct details *d, const struct cluster_proxy *proxy)
 	details_row(d, "state", service_is_down(service) ? ROLE_WARNING : ROLE_TEXT,
 		    service_state_words(service));
 	if (service->since_ms >= 0)
-		details_row(d, "began", ROLE_TEXT, details_when(d, &since, when, sizeof(when)));
+		details_row(d, "started", ROLE_TEXT, details_when(d, &since, when, sizeof(when)));
 	if (service->restarts > 0)
 		details_rowf(d, "restarts", ROLE_TEXT, "%" PRId64 " by systemd", service->restarts);
 	details_row(d, "last error", ROLE_TEXT, service->log_reason);
 	details_service_words(d, "also serves", &service->shares);
-	details_service_words(d, "restarts with it", &service->stops);
+	details_service_words(d, "also restarts", &service->stops);
 	details_service_words(d, "log", &service->logs);
 	details_service_log(d, service, node);
 }

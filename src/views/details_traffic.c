@@ -29,11 +29,11 @@ static size_t add_vips(struct details *d, size_t index)
 		const struct cluster_vip *vip = &d->cluster->vips[i];
 		if (!is_within(d->cluster, index, vip->resource))
 			continue;
-		details_row(d, "address", ROLE_TEXT, vip->address);
+		details_row(d, "VIP", ROLE_TEXT, vip->address);
 		if (vip->node != CLUSTER_NONE)
 			details_link(d, SUBJECT_NODE, d->cluster->nodes[vip->node].name);
 		for (size_t p = 0; p < vip->proxy_count; p++)
-			details_proxy_row(d, p == 0 ? "listened at" : "", vip->proxies[p]);
+			details_proxy_row(d, p == 0 ? "listeners" : "", vip->proxies[p]);
 		shown++;
 	}
 	return shown;
@@ -46,7 +46,7 @@ static size_t add_services(struct details *d, size_t index)
 		const struct cluster_service *s = &d->cluster->services[i];
 		if (!is_within(d->cluster, index, s->resource))
 			continue;
-		details_rowf(d, "service", ROLE_TEXT, "%s of %s: %zu of %zu servers up", s->backend,
+		details_rowf(d, "backend", ROLE_TEXT, "%s on %s: %zu/%zu servers up", s->backend,
 			     s->instance, service_up(d->cluster, s), s->servers_total);
 		details_link_row(d, &services_table, i);
 		for (size_t p = 0; p < s->servers_total && p < SERVERS_SHOWN; p++)
@@ -80,5 +80,5 @@ void details_traffic(struct details *d, size_t index)
 	shown += add_instances(d, index);
 	if (shown == 0)
 		details_say(d, ROLE_DIM,
-			    "HAProxy has no address, service or process for this resource.");
+			    "No HAProxy address, backend or process matches this resource.");
 }

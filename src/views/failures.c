@@ -36,9 +36,9 @@ static const char *empty_words(const struct world_cluster *wc, const struct tabl
 	if (table == &leftovers_table)
 		return wc->problems == NULL ? "not checked yet" : "none";
 	if (pacemaker == NULL)
-		return "not known: Pacemaker was not read";
+		return "unknown (no data from Pacemaker)";
 	if (table == &fencing_table && pacemaker->fencing_unavailable == TRI_TRUE)
-		return "not known: it could not be read";
+		return "unavailable";
 	return "none";
 }
 
@@ -137,13 +137,13 @@ static struct rect draw_now(const struct world_cluster *wc, int64_t now_ms, stru
 	}
 	arena_free(arena);
 	char title[64];
-	const char *now = clock_stands() ? "At that moment" : "Now";
+	const char *now = clock_stands() ? "At that time" : "Now";
 	if (problems == NULL)
 		snprintf(title, sizeof(title), "%s: not checked yet", now);
 	else if (lines == 0)
-		snprintf(title, sizeof(title), "%s: nothing is wrong", now);
+		snprintf(title, sizeof(title), "%s: no problems", now);
 	else if (more > 0)
-		snprintf(title, sizeof(title), "%s: and %zu more", now, more);
+		snprintf(title, sizeof(title), "%s: %zu more not shown", now, more);
 	else
 		snprintf(title, sizeof(title), "%s", now);
 	parts_section(surface, rect, title);
@@ -253,8 +253,8 @@ const struct view failures_view = {
 	.title = "Failures",
 	.brief = "Fails",
 	.digit = '6',
-	.help = "Failed actions, the fencing history, and leftovers: bans, standby, maintenance, "
-		"and what is unmanaged, stopped or drained.",
+	.help = "Failed actions, fencing history and manual overrides: bans, standby, maintenance, "
+		"and anything unmanaged, disabled or drained.",
 	.state_size = sizeof(struct parts_panes),
 	.init = init,
 	.draw = draw,

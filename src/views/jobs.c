@@ -69,20 +69,20 @@ static void jobs_add_running(struct page *page, const struct job_state *state,
 	if (job != NULL)
 		jobs_add_stages(page, job, state, arena);
 	page_gap(page);
-	jobs_add_next(page, "go on", "holter job resume");
-	jobs_add_next(page, "end it", "holter job stop");
+	jobs_add_next(page, "resume", "holter job resume");
+	jobs_add_next(page, "stop", "holter job stop");
 }
 
 static void jobs_add_choices(struct page *page, const struct cluster *cluster, struct arena *arena)
 {
 	struct vec due = { 0 };
 	struct vec proofs = { 0 };
-	page_add(page, ROLE_TEXT, TEXT_INDENT, "No job is at work.");
+	page_add(page, ROLE_TEXT, TEXT_INDENT, "No job is running.");
 	recover_lines(cluster, arena, &due);
 	if (due.count > 0)
-		jobs_add_section(page, "What can be recovered now");
+		jobs_add_section(page, "Available recoveries");
 	jobs_add_lines(page, ROLE_COMMAND, &due);
-	jobs_add_section(page, "What can be begun");
+	jobs_add_section(page, "Available jobs");
 	for (size_t i = 0; i < job_count(); i++) {
 		const struct job *job = job_at(i);
 		if (job->recovery != NULL)
@@ -93,7 +93,7 @@ static void jobs_add_choices(struct page *page, const struct cluster *cluster, s
 			  ROLE_TEXT, HELP_INDENT, job->help);
 	}
 	page_pair(page, ROLE_COMMAND, TEXT_INDENT, "holter job check", ROLE_TEXT, HELP_INDENT,
-		  "Test agents and fencing devices on each node; nothing stops");
+		  "Test agents and fence devices on each node without stopping anything");
 	proof_lines(cluster, clock_wall_ms(), arena, &proofs);
 	jobs_add_section(page, "Last tested");
 	jobs_add_lines(page, ROLE_TEXT, &proofs);
@@ -103,14 +103,14 @@ static void jobs_fill(struct page *page, const struct cluster *cluster)
 {
 	struct job_state state;
 	struct error err;
-	page_add(page, ROLE_SECTION, 1, "Jobs: work of many steps");
+	page_add(page, ROLE_SECTION, 1, "Jobs: multi-step procedures");
 	if (clock_stands()) {
 		page_add(page, ROLE_DIM, 1,
-			 "holter shows the past: jobs work on the live cluster.");
+			 "You are viewing history. Jobs run only on the live cluster.");
 		return;
 	}
 	if (cluster == NULL || cluster->cib == NULL) {
-		page_add(page, ROLE_DIM, 1, "Pacemaker's configuration has not been read.");
+		page_add(page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");
 		return;
 	}
 	struct arena *arena = arena_new();
@@ -124,8 +124,8 @@ static void jobs_fill(struct page *page, const struct cluster *cluster)
 	char key[KEY_NAME_SIZE];
 	page_gap(page);
 	page_addf(page, ROLE_DIM, 1,
-		  "%s begins a job or goes on with it, and so does :job NAME. It shows all of its "
-		  "stages, and asks, before it does anything.",
+		  "Press %s or type :job NAME to start or resume a job. holter shows every stage "
+		  "and asks for confirmation first.",
 		  binding_key_label(BINDING_MENU, key));
 	job_state_done(&state);
 	arena_free(arena);
@@ -145,7 +145,7 @@ const struct view jobs_view = {
 	.name = "jobs",
 	.title = "Jobs",
 	.aside = true,
-	.help = "The job that is at work, with its stages, or the jobs that can be begun.",
+	.help = "The running job and its stages, or the jobs you can start.",
 	.state_size = sizeof(struct page),
 	.draw = jobs_draw,
 	.key = parts_text_key,

@@ -110,7 +110,7 @@ static int load_draw_past(const struct day *day, const struct past *past, struct
 	char title[96];
 	if (rect.height < GRAPH_HEIGHT + 2)
 		return 0;
-	snprintf(title, sizeof(title), "Sessions since %s: %" PRId32 " to %" PRId32 " a minute",
+	snprintf(title, sizeof(title), "Sessions since %s: %" PRId32 " to %" PRId32 " per minute",
 		 CLOCK_LOCAL(day->from_ms, CLOCK_DAY_MINUTES), past->least, past->most);
 	struct rect place = parts_section(surface, rect, title);
 	place.x += SPACE_SIGN;
@@ -229,7 +229,7 @@ static int load_draw_sessions(const struct world_cluster *wc, struct surface *su
 	if (rect.height < GRAPH_HEIGHT + 1 || !load_needs_graph(&all, surface->ascii))
 		return 0;
 	snprintf(title, sizeof(title),
-		 "Sessions: %" PRId32 " now, %" PRId32 " to %" PRId32 " lately",
+		 "Sessions: %" PRId32 " now, %" PRId32 " to %" PRId32 " recently",
 		 series_at(&all, all.count - 1u), series_least(&all), series_most(&all));
 	struct rect place = parts_section(surface, rect, title);
 	place.x += 2;

@@ -330,8 +330,8 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 	const char *command = shell_command_on(arena, s->node, none ? journal : file,
 					       none ? ARRAY_SIZE(journal) : ARRAY_SIZE(file));
 	page_addf(&s->page, ROLE_WARNING, 2,
-		  "No line is from %s, where it failed. To see its log here, add it to hosts in "
-		  "holter.conf.%s",
+		  "No lines from %s, where it failed. To see that node's log here, add it to hosts "
+		  "in holter.conf.%s",
 		  s->node, command == NULL ? "" : " Or run:");
 	if (command != NULL)
 		page_add(&s->page, ROLE_TEXT, 4, command);
@@ -342,12 +342,12 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 static void logs_add_hosts(struct logs *s, const struct world_cluster *wc)
 {
 	page_gap(&s->page);
-	page_add(&s->page, ROLE_SECTION, 0, "Sources of these lines");
+	page_add(&s->page, ROLE_SECTION, 0, "Log sources");
 	for (size_t i = 0; i < wc->asked_count; i++) {
 		const struct asked *asked = &wc->asked[i];
 		if (!logs_is_answer(s, asked))
 			continue;
-		const char *host = asked->host == NULL ? "the host that answers for all nodes"
+		const char *host = asked->host == NULL ? "the host queried for all nodes"
 						       : host_name(asked->host);
 		if (asked->section != NULL)
 			page_addf(&s->page, ROLE_TEXT, 2, "%s: %s", host,
@@ -355,12 +355,12 @@ static void logs_add_hosts(struct logs *s, const struct world_cluster *wc)
 		else if (asked->status.reason[0] != '\0')
 			page_addf(&s->page, ROLE_WARNING, 2, "%s: %s", host, asked->status.reason);
 		else
-			page_addf(&s->page, ROLE_DIM, 2, "%s: being asked…", host);
+			page_addf(&s->page, ROLE_DIM, 2, "%s: loading…", host);
 	}
 	logs_add_ssh_hint(s, wc);
 	if (s->nearby.left_out > 0)
 		page_addf(&s->page, ROLE_DIM, 2,
-			  "%zu repeated lines of the scheduler and others are hidden.",
+			  "%zu repeated lines from the scheduler and other daemons are hidden.",
 			  s->nearby.left_out);
 }
 
@@ -371,8 +371,8 @@ static void logs_add_title(struct logs *s, int64_t now_ms)
 	const char *to = CLOCK_LOCAL(s->nearby.to_ms, CLOCK_TIME);
 	subject_text(&s->subject, name, sizeof(name));
 	if (s->moment_ms < 0)
-		page_addf(&s->page, ROLE_STRONG, 0,
-			  "%s: no failure is known, the log from %s to %s", name, from, to);
+		page_addf(&s->page, ROLE_STRONG, 0, "%s: no known failure; log from %s to %s", name,
+			  from, to);
 	else
 		page_addf(&s->page, ROLE_STRONG, 0, "%s: around the failure %s %s, %s to %s", name,
 			  CLOCK_AGO(now_ms - s->moment_ms), clock_ago_word(), from, to);
@@ -402,14 +402,14 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 	page_begin(&s->page, rect.width);
 	logs_add_title(s, world->now_ms);
 	page_gap(&s->page);
-	page_add(&s->page, ROLE_SECTION, 0, "Messages of resource agents");
+	page_add(&s->page, ROLE_SECTION, 0, "Resource agent messages");
 	if (logs_add_lines(s, true, name) == 0)
-		page_add(&s->page, ROLE_DIM, 2, "Nothing.");
+		page_add(&s->page, ROLE_DIM, 2, "None.");
 	page_gap(&s->page);
 	s->event_line = 0;
 	logs_add_nodes(s);
 	if (logs_add_lines(s, false, name) == 0)
-		page_add(&s->page, ROLE_DIM, 2, "No log lines, or they have not been read yet.");
+		page_add(&s->page, ROLE_DIM, 2, "No log lines, or none loaded yet.");
 	logs_add_hosts(s, wc);
 	logs_draw_page(s, surface, rect);
 }
@@ -432,7 +432,7 @@ static void logs_done(void *state)
 const struct view logs_view = {
 	.name = "logs",
 	.title = "Logs",
-	.help = "The logs of all nodes around a failure, the agents' own messages first; of a "
+	.help = "Logs from all nodes around a failure, resource agent messages first. For a "
 		"server, the log of its unit or container.",
 	.state_size = sizeof(struct logs),
 	.draw = logs_draw,

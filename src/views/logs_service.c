@@ -86,8 +86,8 @@ static const struct asked *logs_service_answer(const struct logs_service *servic
 static const char *logs_service_missing(const struct asked *asked)
 {
 	if (asked != NULL && asked->section != NULL)
-		return "Nothing, or this user may not read it: a rule of contrib/sudoers helps.";
-	return asked == NULL || asked->status.reason[0] == '\0' ? "The node is being asked…"
+		return "The log is empty, or this user cannot read it (see contrib/sudoers).";
+	return asked == NULL || asked->status.reason[0] == '\0' ? "Querying the node…"
 								: asked->status.reason;
 }
 

@@ -62,7 +62,7 @@ static void add_resources(struct page *page, const struct cluster *cluster,
 	if (unknown.len > 0)
 		page_pair(page, role_of_mark(MARK_UNKNOWN), LABEL_INDENT, "was running",
 			  role_of_mark(MARK_UNKNOWN), TEXT_INDENT, unknown.data);
-	add_list(page, "runs", &running);
+	add_list(page, "running", &running);
 	bytes_done(&running);
 	bytes_done(&unknown);
 	bytes_done(&failed);
@@ -84,7 +84,7 @@ static void add_servers(struct page *page, const struct cluster *cluster,
 	if (other.len > 0)
 		page_pair(page, ROLE_WARNING, LABEL_INDENT, "not up", ROLE_WARNING, TEXT_INDENT,
 			  other.data);
-	add_list(page, "serves", &up);
+	add_list(page, "servers up", &up);
 	bytes_done(&up);
 	bytes_done(&other);
 }
@@ -102,7 +102,7 @@ static void add_links(struct page *page, const struct cluster_node *node)
 							    : "unknown");
 		/* Of a link that is down it is what was measured before. */
 		if (link->connected == TRI_TRUE && link->latency_us >= 0)
-			bytes_printf(&text, " (%" PRId64 " us)", link->latency_us);
+			bytes_printf(&text, " (%" PRId64 "us)", link->latency_us);
 	}
 	add_list(page, "links", &text);
 	bytes_done(&text);
@@ -132,7 +132,7 @@ static void add_problems(struct page *page, const struct problems *problems, con
 		if (!subject_thing_is(&problem->about, THING_NODE, node))
 			continue;
 		bytes_append_string(&text, problem->text);
-		page_pair(page, ROLE_DIM, LABEL_INDENT, shown++ == 0 ? "wrong" : "",
+		page_pair(page, ROLE_DIM, LABEL_INDENT, shown++ == 0 ? "problems" : "",
 			  role_of_severity(problem->severity), TEXT_INDENT, text.data);
 		bytes_done(&text);
 	}
@@ -154,7 +154,7 @@ static void draw_detail(const struct world_cluster *wc, const struct cluster_nod
 	add_list(&page, "addresses", &addresses);
 	add_attributes(&page, node);
 	if (page.count == 0)
-		page_add(&page, ROLE_DIM, LABEL_INDENT, "Nothing is known about this node.");
+		page_add(&page, ROLE_DIM, LABEL_INDENT, "No information about this node.");
 	parts_page(&page, surface, parts_section(surface, rect, node->name));
 	bytes_done(&addresses);
 	page_done(&page);
@@ -196,7 +196,7 @@ const struct view nodes_view = {
 	.name = "nodes",
 	.title = "Nodes",
 	.digit = '2',
-	.help = "Each node as Pacemaker, corosync and HAProxy see it, and what runs there.",
+	.help = "Each node's state in Pacemaker, corosync and HAProxy, and what is running on it.",
 	.state_size = sizeof(struct table_pane),
 	.init = init,
 	.draw = draw,

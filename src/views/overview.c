@@ -427,7 +427,7 @@ static struct rect draw_right(struct overview *o, const struct world_cluster *wc
 		least(table_pane_height(&o->services, wc, now_ms) + 1, rect.height - sources - 1);
 	if (services > 2)
 		draw_part(o, PART_SERVICES, wc, now_ms, surface,
-			  parts_section(surface, take(&rect, services, 1), "Services"));
+			  parts_section(surface, take(&rect, services, 1), "Backends"));
 	draw_changes(wc, now_ms, surface, &rect);
 	draw_sources(o, wc, now_ms, surface, &rect);
 	return rect;
@@ -464,12 +464,12 @@ static void add_failures(struct page *page, const struct world_cluster *wc)
 	if (failed > 0)
 		page_gap(page);
 	if (awaited > 0 || failed == 0)
-		page_add(page, ROLE_TEXT, 0, "Waiting for the first answers.");
+		page_add(page, ROLE_TEXT, 0, "Waiting for the first responses.");
 	else if (!wc->demo)
 		page_add(page, ROLE_TEXT, 0,
-			 "holter keeps trying. To read a cluster from elsewhere: "
-			 "--pacemaker=ssh:HOST, --corosync=ssh:HOST, --haproxy=ssh:HOST:SOCKET. "
-			 "\"holter demo\" needs no cluster.");
+			 "Retrying. To monitor a remote cluster, use --pacemaker=ssh:HOST, "
+			 "--corosync=ssh:HOST and --haproxy=ssh:HOST:SOCKET. \"holter demo\" needs "
+			 "no cluster.");
 }
 
 /* Before the first answer: what is asked, or how to name what to ask. */
@@ -479,7 +479,8 @@ static void draw_reading(struct overview *o, const struct world_cluster *wc, int
 	struct page page = { 0 };
 	page_begin(&page, rect.width);
 	if (wc == NULL || !snapshot_has_source(wc->snapshot)) {
-		page_add(&page, ROLE_WARNING, 0, "No source was found on this machine.");
+		page_add(&page, ROLE_WARNING, 0,
+			 "No Pacemaker, corosync or HAProxy found on this host.");
 		page_gap(&page);
 		page_add(&page, ROLE_TEXT, 0, VERDICT_NO_SOURCE);
 	} else {
@@ -586,19 +587,18 @@ static void selected(const struct world *world, void *state, struct subject *out
 
 static const struct view_key keys[] = {
 	{ BINDING_DOWN, "next row",
-	  "Selects the next problem, and shows its evidence, its effects and the next "
-	  "command. The nodes and the other tables follow the last problem.",
+	  "Selects the next problem and shows its evidence, effects and next command. After the "
+	  "last problem, moves on to the nodes and the other tables.",
 	  NULL },
 	{ BINDING_UNFOLD, NULL,
-	  "Unfolds the problems in the selected line and their effects; - folds them again.",
-	  NULL },
+	  "Expands the selected line into its problems and their effects; - collapses it.", NULL },
 };
 
 const struct view overview_view = {
 	.name = "overview",
 	.title = "Overview",
 	.digit = '1',
-	.help = "Problems, nodes, services and sources on one screen.",
+	.help = "Problems, nodes, backends and sources on one screen.",
 	.keys = keys,
 	.key_count = sizeof(keys) / sizeof(keys[0]),
 	.state_size = sizeof(struct overview),

@@ -23,8 +23,8 @@
 #include "wording/sentence.h"
 
 #define TEXT_INDENT  2
-#define LABEL_INDENT 4
-#define WORDS_INDENT 10
+#define LABEL_INDENT 2
+#define WORDS_INDENT 11 /* after the longest label, "evidence" */
 #define KINDS        4 /* of consequences that have a line each */
 #define MORE_WIDTH   22 /* of "; press + for 123 more" */
 
@@ -196,7 +196,8 @@ static void add_kinds(struct page *page, const struct followed *followed, size_t
 	size_t i = 0;
 	for (; i < count && i < KINDS && followed[i].felt; i++) {
 		enum severity severity = followed[i].first->severity;
-		page_pair(page, ROLE_DIM, LABEL_INDENT, i == 0 ? "so" : "", ROLE_TEXT, WORDS_INDENT,
+		page_pair(page, ROLE_DIM, LABEL_INDENT, i == 0 ? "effects" : "", ROLE_TEXT,
+			  WORDS_INDENT,
 			  arena_printf(arena, "%s %s",
 				       mark_glyph(mark_of_severity(severity), ascii),
 				       followed[i].words));
@@ -204,7 +205,7 @@ static void add_kinds(struct page *page, const struct followed *followed, size_t
 		left -= followed[i].count;
 	}
 	if (left > 0)
-		add_in_line(page, i == 0 ? "so" : "", ROLE_DIM, followed + i, count - i, left);
+		add_in_line(page, i == 0 ? "effects" : "", ROLE_DIM, followed + i, count - i, left);
 }
 
 /* What follows, the same of several things as one. */
@@ -224,12 +225,12 @@ static void add_consequences(struct page *page, const struct problems *problems,
 	/* Who is cut off sees no one else's servers: that is no loss yet, and would look like one. */
 	if (count > 0 && problems->users != NULL &&
 	    problems->items[cause].id == PROBLEM_NO_QUORUM) {
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "so", ROLE_DIM, WORDS_INDENT,
+		page_pair(page, ROLE_DIM, LABEL_INDENT, "effects", ROLE_DIM, WORDS_INDENT,
 			  arena_printf(arena, "press %s for %zu effect%s, as seen from here",
 				       binding_key_label(BINDING_UNFOLD, key), total,
 				       total == 1 ? "" : "s"));
 	} else if (count > 0 && page->cut)
-		add_in_line(page, "so", ROLE_TEXT, followed, count, total);
+		add_in_line(page, "effects", ROLE_TEXT, followed, count, total);
 	else if (count > 0)
 		add_kinds(page, followed, count, total, ascii, arena);
 	arena_free(arena);
@@ -273,7 +274,8 @@ static void add_next(struct overview_problems *state, size_t cause, int64_t now_
 	const struct problem_card card = problem_card(state->wc, cause, now_ms, arena);
 	const bool first = state->causes[state->list.cursor] == cause;
 	if (card.why != NULL)
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "why", ROLE_TEXT, WORDS_INDENT, card.why);
+		page_pair(page, ROLE_DIM, LABEL_INDENT, "reason", ROLE_TEXT, WORDS_INDENT,
+			  card.why);
 	if (card.by != NULL)
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "by", ROLE_TEXT, WORDS_INDENT, card.by);
 	if (card.command != NULL)
@@ -289,7 +291,7 @@ static void add_users(struct page *page, const char *users)
 {
 	bool cut = page->cut;
 	page_cut(page, false);
-	page_pair(page, ROLE_DIM, LABEL_INDENT, "users", ROLE_STRONG, WORDS_INDENT, users);
+	page_pair(page, ROLE_DIM, LABEL_INDENT, "impact", ROLE_STRONG, WORDS_INDENT, users);
 	page_cut(page, cut);
 }
 
@@ -309,7 +311,7 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 		add_users(page, state->wc->problems->users);
 	add_next(state, cause, now_ms);
 	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
-		  "lists them one by one");
+		  "lists them individually");
 }
 
 static void add_problem(struct overview_problems *state, const struct problems *problems,
@@ -341,7 +343,7 @@ static void add_problem(struct overview_problems *state, const struct problems *
 		add_next(state, cause, now_ms);
 	size_t lines = page->count;
 	if (open && !state->unproved && problem->evidence != NULL && problem->evidence[0] != '\0')
-		page_pair(page, ROLE_DIM, LABEL_INDENT, "seen", ROLE_DIM, WORDS_INDENT,
+		page_pair(page, ROLE_DIM, LABEL_INDENT, "evidence", ROLE_DIM, WORDS_INDENT,
 			  problem->evidence);
 	state->proofs += page->count - lines;
 	for (size_t i = cause + 1; each && i < end; i++)
@@ -428,7 +430,7 @@ static const char *heading_word(const struct problems *problems)
 		if (problems->items[i].severity > SEVERITY_INFO)
 			return "Problems";
 	}
-	return "For information";
+	return "Notices";
 }
 
 static void draw_heading(const struct overview_problems *state, const struct world_cluster *wc,
@@ -445,10 +447,11 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");
-	else if (state->count == 0)
+	else if (state->count == 0 && verdict_mark(wc) >= MARK_WARNING)
 		/* What has just begun is in the verdict, and may be over in a moment. */
-		snprintf(title, sizeof(title), "Problems: none%s",
-			 verdict_mark(wc) >= MARK_WARNING ? " yet" : "");
+		snprintf(title, sizeof(title), "Problems: pending");
+	else if (state->count == 0)
+		snprintf(title, sizeof(title), "Problems: none");
 	else if (effects > 0)
 		snprintf(title, sizeof(title), "%s: %zu, with %zu effect%s",
 			 heading_word(wc->problems), causes, effects, effects == 1 ? "" : "s");
@@ -461,7 +464,7 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	bool past = world != NULL && world->past != NULL;
 	parts_section(surface, rect,
 		      arena_printf(arena, "%s%s%s%s", other ? wc->name : "", other ? ": " : "",
-				   title, past ? ", at that moment" : ""));
+				   title, past ? ", at that time" : ""));
 	arena_free(arena);
 }
 

@@ -32,7 +32,7 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 			continue;
 		asked++;
 		if (off)
-			page_addf(&page, ROLE_DIM, 0, "%s is not read: %s.", names[kind],
+			page_addf(&page, ROLE_DIM, 0, "%s is not monitored: %s.", names[kind],
 				  source->status.reason);
 		else if (source->status.state == FETCH_FAILED)
 			page_addf(&page, ROLE_CRITICAL_TEXT, 0, "%s failed: %s", source->name,
@@ -41,7 +41,7 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 			page_addf(&page, ROLE_DIM, 0, "Reading %s…", source->name);
 	}
 	if (asked == 0)
-		page_addf(&page, ROLE_DIM, 0, "%s is not among the sources. See --%s in holter(1).",
+		page_addf(&page, ROLE_DIM, 0, "%s is not monitored. See --%s in holter(1).",
 			  names[kind],
 			  kind == SECTION_PACEMAKER  ? "pacemaker"
 			  : kind == SECTION_COROSYNC ? "corosync"
@@ -140,7 +140,7 @@ static void say_more(struct surface *surface, struct rect rect)
 {
 	char key[KEY_NAME_SIZE];
 	char text[KEY_NAME_SIZE + 32];
-	snprintf(text, sizeof(text), " … %s shows all", binding_key_label(BINDING_DETAILS, key));
+	snprintf(text, sizeof(text), " … %s for details", binding_key_label(BINDING_DETAILS, key));
 	int width = text_width(text);
 	struct rect end = { rect.x + rect.width - width, rect.y + rect.height - 1, width, 1 };
 	surface_fill(surface, rect_cut(end, rect), ROLE_TEXT);

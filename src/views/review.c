@@ -12,7 +12,7 @@
 #include "views/parts.h"
 
 #define TEXT_INDENT 3
-#define MORE_INDENT 11
+#define MORE_INDENT 13
 
 /* The review runs again when the configuration has changed, or after this time. */
 #define AGAIN_MS 300000
@@ -118,10 +118,10 @@ static void review_add_finding(struct page *page, const struct world_cluster *wc
 		subject_set(&subject, SUBJECT_RESOURCE, wc->cluster->resources[resource].key);
 		page_link(page, &subject);
 	}
-	review_add_more(page, "seen", finding->evidence);
-	review_add_more(page, "later", finding->effect);
-	review_add_more(page, "mend", finding->remedy);
-	review_add_more(page, finding->remedy == NULL ? "mend" : "", finding->command);
+	review_add_more(page, "evidence", finding->evidence);
+	review_add_more(page, "risk", finding->effect);
+	review_add_more(page, "fix", finding->remedy);
+	review_add_more(page, finding->remedy == NULL ? "fix" : "", finding->command);
 }
 
 static void review_draw(const struct world *world, void *state, struct surface *surface,
@@ -133,14 +133,14 @@ static void review_draw(const struct world *world, void *state, struct surface *
 	page_begin(&s->page, rect.width);
 	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
 		review_stop(s);
-		page_add(&s->page, ROLE_DIM, 1, "Pacemaker's configuration has not been read.");
+		page_add(&s->page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");
 		page_draw(&s->page, surface, rect);
 		return;
 	}
 	review_update(s, wc, world->now_ms);
-	page_addf(&s->page, ROLE_SECTION, 1, "What will hurt later");
+	page_addf(&s->page, ROLE_SECTION, 1, "Configuration risks");
 	if (s->findings == NULL || s->cluster != wc->name) {
-		page_add(&s->page, ROLE_DIM, 1, "The configuration is being looked at …");
+		page_add(&s->page, ROLE_DIM, 1, "Reviewing the configuration…");
 		page_draw(&s->page, surface, rect);
 		return;
 	}
@@ -152,17 +152,16 @@ static void review_draw(const struct world *world, void *state, struct surface *
 	}
 	page_gap(&s->page);
 	if (s->findings->count == 0)
-		page_add(&s->page, ROLE_TEXT, 1, "Nothing was found.");
+		page_add(&s->page, ROLE_TEXT, 1, "No risks found.");
 	if (known > 0)
-		page_addf(&s->page, ROLE_DIM, 1, "%zu more %s among the problems.", known,
+		page_addf(&s->page, ROLE_DIM, 1, "%zu more %s listed under Problems.", known,
 			  known == 1 ? "is" : "are");
 	if (s->findings->accepted_count > 0)
 		page_addf(&s->page, ROLE_DIM, 1, "%zu more %s accepted.",
 			  s->findings->accepted_count,
 			  s->findings->accepted_count == 1 ? "is" : "are");
 	page_add(&s->page, ROLE_DIM, 1,
-		 "What each node has for itself, and the loss of each node, are checked by: holter "
-		 "review");
+		 "To also check per-node settings and the loss of each node, run: holter review");
 	page_draw(&s->page, surface, rect);
 }
 
@@ -185,7 +184,7 @@ const struct view review_view = {
 	.name = "review",
 	.title = "Review",
 	.aside = true,
-	.help = "What will hurt later: risks and mistakes of the configuration.",
+	.help = "Risks and mistakes in the configuration.",
 	.state_size = sizeof(struct reviewed),
 	.draw = review_draw,
 	.key = parts_text_key,

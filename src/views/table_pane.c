@@ -506,7 +506,7 @@ static int table_pane_titles_end(const struct table_pane *pane, int left)
 static void table_pane_write_filter(const struct table_rows *rows, struct bytes *note)
 {
 	if (rows->only_wrong)
-		bytes_append_string(note, "only what is wrong · ");
+		bytes_append_string(note, "problems only · ");
 	if (rows->filter.text[0] != '\0')
 		bytes_printf(note, "/%s · ", rows->filter.text);
 	if (rows->only_wrong)
@@ -547,8 +547,8 @@ static void table_pane_draw_filter(const struct table_pane *pane, struct surface
 	size_t below = MIN(rows->count - pane->list.top, (size_t)pane->seen.height);
 	if (rows->count == 0 && rows->total > 0 && table_pane_is_filtered(rows))
 		bytes_printf(&text, "%s%s; %s shows all %zu.",
-			     !filtered          ? "Nothing is wrong here"
-			     : rows->only_wrong ? "Nothing that is wrong matches /"
+			     !filtered          ? "No problems here"
+			     : rows->only_wrong ? "No problems match /"
 						: "Nothing matches /",
 			     rows->filter.text,
 			     binding_key_label(filtered ? BINDING_PEEL : BINDING_ONLY_WRONG, key),
@@ -580,7 +580,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 	if (rows->marked_count > 0)
 		bytes_printf(note, "%zu marked · ", rows->marked_count);
 	if (follows)
-		bytes_append_string(note, "follows · ");
+		bytes_append_string(note, "following · ");
 	if (shows_filter)
 		table_pane_write_filter(rows, note);
 	else if (!table_pane_is_filtered(rows) && rows->count < rows->total &&

@@ -31,17 +31,16 @@ static const struct wall_key {
 	const char *help;
 } wall_keys[] = {
 	{ BINDING_QUIT, "quit", "Quits holter." },
-	{ BINDING_HELP, "help", "Shows this page, for a minute." },
+	{ BINDING_HELP, "help", "Shows this page for one minute." },
 	{ BINDING_RIGHT, "next",
-	  "Shows the next page. An arrow, Space, PgDn and Tab do the same." },
+	  "Shows the next page, as do the right arrow key, Space, PgDn and Tab." },
 	{ BINDING_LEFT, NULL,
-	  "Shows the previous page. An arrow, PgUp and Shift-Tab do the same." },
-	{ BINDING_DOWN, "next cluster", "Shows the next cluster. An arrow does the same." },
-	{ BINDING_UP, NULL, "Shows the previous cluster. An arrow does the same." },
-	{ BINDING_PAUSE, "pause",
-	  "Stays on this page, or continues with the next page. The page stays live." },
-	{ BINDING_REFRESH, "read now", "Reads every source now." },
-	{ BINDING_THEME, "theme", "Changes to the next theme." },
+	  "Shows the previous page, as do the left arrow key, PgUp and Shift-Tab." },
+	{ BINDING_DOWN, "next cluster", "Shows the next cluster, as does the down arrow key." },
+	{ BINDING_UP, NULL, "Shows the previous cluster, as does the up arrow key." },
+	{ BINDING_PAUSE, "pause", "Pauses or resumes page rotation. The page keeps updating." },
+	{ BINDING_REFRESH, "refresh", "Polls all sources now." },
+	{ BINDING_THEME, "theme", "Switches to the next theme." },
 	{ BINDING_REPAINT, NULL, "Redraws the screen." },
 };
 
@@ -129,7 +128,7 @@ static const char *turn_text(const struct board *board, const struct cycle_scene
 		return arena_printf(scene->arena, "%spaused", text);
 	if (left < 0 || alone)
 		return text;
-	return arena_printf(scene->arena, "%snext in %lld s", text,
+	return arena_printf(scene->arena, "%snext in %llds", text,
 			    (long long)((left + 999) / 1000));
 }
 
@@ -176,7 +175,7 @@ static void draw_inner(struct board *board, const struct cycle_scene *scene, int
 		.message = board->message[0] != '\0' ? board->message
 			   : trouble != NULL
 				   ? arena_printf(scene->arena,
-						  "%s; the clusters are those of before", trouble)
+						  "%s; keeping the previous cluster list", trouble)
 				   : NULL,
 		.keys = keys,
 	};
@@ -232,7 +231,7 @@ static void raise_alarm(struct board *board, const struct cycle_scene *scene, si
 {
 	board->alarm_ms = now_ms;
 	if (board->cycle.paused)
-		board_message(board, now_ms, "new and critical: %s",
+		board_message(board, now_ms, "new critical problem: %s",
 			      scene->world->clusters[cluster].name);
 	else
 		cycle_show(&board->cycle, scene, cluster, now_ms);
@@ -298,7 +297,7 @@ static bool carry_out(struct board *board, const struct cycle_scene *scene, enum
 		cycle->since_ms = now_ms;
 		return true;
 	case BINDING_REFRESH:
-		board_message(board, now_ms, "reading all sources");
+		board_message(board, now_ms, "polling all sources");
 		*out = BOARD_REFRESH;
 		return true;
 	case BINDING_THEME: *out = BOARD_NEXT_THEME; return true;

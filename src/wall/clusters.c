@@ -198,8 +198,8 @@ static void draw(UNUSED const struct wall_page *page, const struct picture *pict
 const struct wall_page clusters_page = {
 	.name = "clusters",
 	.title = "Clusters",
-	.help = "Every cluster as a tile: its name, its verdict, its worst problem and the age of "
-		"this problem. Of many clusters, those that are well are counted for each site.",
+	.help = "One tile per cluster: its name, status, worst problem and that problem's age. "
+		"With many clusters, the healthy ones are counted per site.",
 	.of_all = true,
 	.is_wanted = is_wanted,
 	.draw = draw,

@@ -233,8 +233,8 @@ static bool is_wanted(UNUSED const struct wall_page *page, UNUSED const struct p
 const struct wall_page front_page = {
 	.name = "front",
 	.title = "",
-	.help = "The problems of a cluster in words, its nodes, services and resources as tiles, "
-		"and recent changes, as far as they fit.",
+	.help = "A cluster's problems, then as many of its node, service and resource tiles and "
+		"recent changes as fit.",
 	.is_wanted = is_wanted,
 	.draw = draw,
 };
@@ -254,7 +254,7 @@ static bool is_left_out(const struct wall_page *page, const struct picture *pict
 const struct wall_page nodes_page = {
 	.name = "nodes",
 	.title = "Nodes",
-	.help = "The nodes of a cluster, as tiles, if its first page has no room for them.",
+	.help = "A cluster's node tiles, if they do not fit on its front page.",
 	.is_wanted = is_left_out,
 	.draw = tiles_draw_page,
 	.things = tiles_nodes,
@@ -264,8 +264,7 @@ const struct wall_page nodes_page = {
 const struct wall_page services_page = {
 	.name = "services",
 	.title = "Services",
-	.help = "HAProxy's services, as tiles, if the first page of a cluster has no room for "
-		"them.",
+	.help = "A cluster's HAProxy service tiles, if they do not fit on its front page.",
 	.is_wanted = is_left_out,
 	.draw = tiles_draw_page,
 	.things = tiles_services,
@@ -275,8 +274,7 @@ const struct wall_page services_page = {
 const struct wall_page resources_page = {
 	.name = "resources",
 	.title = "Resources",
-	.help = "Pacemaker's resources, as tiles, if the first page of a cluster has no room for "
-		"them.",
+	.help = "A cluster's Pacemaker resource tiles, if they do not fit on its front page.",
 	.is_wanted = is_left_out,
 	.draw = tiles_draw_page,
 	.things = tiles_resources,
@@ -292,8 +290,7 @@ static void draw_events(UNUSED const struct wall_page *page, const struct pictur
 const struct wall_page events_page = {
 	.name = "events",
 	.title = "Events",
-	.help = "The changes in a cluster, the newest first, if its first page has no room for "
-		"them.",
+	.help = "A cluster's changes, newest first, if they do not fit on its front page.",
 	.is_wanted = is_left_out,
 	.draw = draw_events,
 };
@@ -309,7 +306,7 @@ static bool front_has_applications(UNUSED const struct wall_page *page,
 const struct wall_page applications_page = {
 	.name = "applications",
 	.title = "Applications",
-	.help = "Databases and storage as tiles: whether another node could take over.",
+	.help = "Database and storage tiles, showing whether another node could take over.",
 	.is_wanted = front_has_applications,
 	.draw = tiles_draw_page,
 	.things = tiles_applications,

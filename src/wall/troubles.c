@@ -22,7 +22,7 @@
 
 #define AGE_WIDTH  17 /* "for 59 min 59 s" and a gap */
 #define AGE_NARROW 10 /* "for 59 s" and a gap, where the sentence needs the columns more */
-#define STEP_WIDTH 7 /* "users", "next" or "undo", and a gap */
+#define STEP_WIDTH 7 /* "impact", "next" or "undo", and a gap */
 #define BIG_LEAST  4 /* lines of the smallest block letters */
 #define BIG_SHARE  5 /* block letters take at most two such parts of the height */
 #define BIG_FIRST  5 /* … but the first one may always have so many lines */
@@ -53,7 +53,7 @@ struct trouble {
 	int cost_lines;
 	const char *step; /* "next" or "undo" … */
 	const char *next; /* … and what to do, in a line below; NULL: no room, or nobody knows */
-	const char *note; /* behind a command: "(if a mistake)"; or NULL */
+	const char *note; /* behind a command: "(if unintended)"; or NULL */
 	int next_lines;
 	const char *advice; /* below a command: what to look for, or to do then; or NULL */
 	int advice_lines;
@@ -169,7 +169,7 @@ static const char *troubles_aged_form(const struct trouble *trouble,
 				    troubles_short_form(trouble, rule, width, picture->arena),
 				    days);
 	/* "MAINTENANCE 30 DAYS" would be read as a plan, and "MAINT" alone as the state of a server. */
-	return width < WIDE_ROOM ? arena_printf(picture->arena, "CLUSTER MAINT %d D", days)
+	return width < WIDE_ROOM ? arena_printf(picture->arena, "CLUSTER MAINT %dD", days)
 				 : arena_printf(picture->arena, "IN MAINTENANCE %d DAYS", days);
 }
 
@@ -426,7 +426,7 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->users_whole || trouble->cost != NULL)
 		return;
-	const char *dot = picture->ascii ? " - users: " : " · users: ";
+	const char *dot = picture->ascii ? " - impact: " : " · impact: ";
 	int room = troubles_text_width(trouble, picture, width) - text_width(dot);
 	int left = room - text_width(sentence_head(trouble->said, arena));
 	users = text_width(users) > left ? text_or(problems->users_short, users) : users;
@@ -632,7 +632,7 @@ static int troubles_draw_steps(const struct trouble *trouble, enum role role,
 	page_begin(&page, rect.width);
 	page_cut(&page, trouble->cost_lines == 1);
 	if (trouble->cost != NULL)
-		page_pair(&page, ROLE_DIM, SPACE_SIGN, "users",
+		page_pair(&page, ROLE_DIM, SPACE_SIGN, "impact",
 			  role == ROLE_DIM ? role : ROLE_STRONG, SPACE_SIGN + STEP_WIDTH,
 			  trouble->cost);
 	rect.height = (int)page.count + trouble->next_lines;
