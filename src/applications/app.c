@@ -454,8 +454,7 @@ static void app_find_leaders_max(struct app *a)
 	if (promoted < 2)
 		return;
 	a->leaders_max = promoted;
-	a->doubt = "it is not known whether more than one primary is allowed, because the "
-		   "configuration was not read";
+	a->doubt = "unknown whether multiple primaries are allowed (CIB unavailable)";
 }
 
 void app_prepare(struct app *a, const struct cluster *cluster, const struct cib_resource *cib,
@@ -533,18 +532,18 @@ bool app_judge_down(const struct app *a, struct app_node *n)
 	if (n->failing && (n->role == PCMK_ROLE_PROMOTED || n->role == PCMK_ROLE_UNPROMOTED ||
 			   n->role == PCMK_ROLE_STARTED)) {
 		bool left = n->blocked || n->unmanaged;
-		app_say(a, n, APPLICATION_STOPPED, left ? COPY_BAD : COPY_BUSY,
-			"it has failed on %s, %s", name,
-			left ? "but Pacemaker does not recover it" : "and is being recovered");
+		app_say(a, n, APPLICATION_STOPPED, left ? COPY_BAD : COPY_BUSY, "failed on %s %s",
+			name,
+			left ? "but Pacemaker is not recovering it" : "and is being recovered");
 		return true;
 	}
 	switch (n->role) {
 	case PCMK_ROLE_STARTING:
-		app_say(a, n, APPLICATION_STARTING, COPY_BUSY, "it is starting on %s", name);
+		app_say(a, n, APPLICATION_STARTING, COPY_BUSY, "starting on %s", name);
 		return true;
 	case PCMK_ROLE_STOPPING:
 	case PCMK_ROLE_MIGRATING:
-		app_say(a, n, APPLICATION_STOPPED, COPY_BUSY, "it is stopping on %s", name);
+		app_say(a, n, APPLICATION_STOPPED, COPY_BUSY, "stopping on %s", name);
 		return true;
 	case PCMK_ROLE_UNKNOWN:
 	case PCMK_ROLE_STOPPED: break;
@@ -555,11 +554,10 @@ bool app_judge_down(const struct app *a, struct app_node *n)
 	else if (n->standby)
 		app_say(a, n, APPLICATION_STOPPED, COPY_PLANNED, "%s is in standby", name);
 	else if (a->disabled)
-		app_say(a, n, APPLICATION_STOPPED, COPY_PLANNED,
-			"it is kept stopped by its target-role");
+		app_say(a, n, APPLICATION_STOPPED, COPY_PLANNED, "stopped by its target-role");
 	else
-		app_say(a, n, APPLICATION_STOPPED, COPY_BAD, "it is stopped on %s%s", name,
-			n->has_failed ? ", where it has failed" : "");
+		app_say(a, n, APPLICATION_STOPPED, COPY_BAD, "stopped on %s%s", name,
+			n->has_failed ? " after a failure" : "");
 	return true;
 }
 
@@ -593,17 +591,17 @@ bool app_judge_barred(const struct app *a, struct app_node *n, enum application_
 		break;
 	case BAR_NOW:
 		app_say(a, n, role, COPY_BAD,
-			"a rule of a constraint keeps %s from taking over now", name);
+			"a constraint rule currently prevents %s from taking over", name);
 		break;
 	case BAR_LEFT:
-		app_say(a, n, role, COPY_BAD, "a leftover constraint keeps %s from taking over",
+		app_say(a, n, role, COPY_BAD, "a leftover constraint prevents %s from taking over",
 			name);
 		n->command = app_command(a, "crm_resource", "--clear", "-r", app_whole_id(a), "-N",
 					 name);
 		break;
 	case BAR_STORAGE:
-		app_say(a, n, role, COPY_BAD,
-			"DRBD keeps %s from taking over: its data is outdated", name);
+		app_say(a, n, role, COPY_BAD, "DRBD prevents %s from taking over (outdated data)",
+			name);
 		break;
 	}
 	return true;

@@ -29,10 +29,9 @@ struct tally {
 static const char *conclude_planned_note(const struct app *a, const struct app_node *n)
 {
 	const char *name = n->node->name;
-	return n->standby ? app_text(a, "%s is in standby", name)
-	       : n->node->pcmk->maintenance == TRI_TRUE
-		       ? app_text(a, "%s is in maintenance", name)
-		       : app_text(a, "it is not managed on %s", name);
+	return n->standby                               ? app_text(a, "%s is in standby", name)
+	       : n->node->pcmk->maintenance == TRI_TRUE ? app_text(a, "%s is in maintenance", name)
+							: app_text(a, "unmanaged on %s", name);
 }
 
 /* Marks good copies as planned if a person has taken their node or instance out of use: Pacemaker does not promote them, and an unmanaged
@@ -173,13 +172,12 @@ static void conclude_down(const struct app *a, const struct tally *t, struct app
 	if (t->copies[COPY_UNKNOWN] > 0)
 		out->takeover = TAKEOVER_UNKNOWN;
 	if (t->copies[COPY_UNKNOWN] > 0 && !down) {
-		conclude_set(out, APPLICATION_UNKNOWN, "it is not known which node serves",
+		conclude_set(out, APPLICATION_UNKNOWN, "unknown which node is active",
 			     conclude_doubts(a));
 	} else if (a->disabled) {
-		conclude_set(out, APPLICATION_PLANNED, "it is kept stopped by its target-role",
-			     NULL);
+		conclude_set(out, APPLICATION_PLANNED, "stopped by its target-role", NULL);
 	} else {
-		conclude_set(out, APPLICATION_NOT_SERVED, "no node serves",
+		conclude_set(out, APPLICATION_NOT_SERVED, "not available on any node",
 			     text_or(conclude_first_bad(a), conclude_app_notes(a, COPY_PLANNED)));
 	}
 }
@@ -189,8 +187,7 @@ static void conclude_alone(const struct app *a, const struct tally *t, struct ap
 {
 	if (t->copies[COPY_UNKNOWN] > 0) {
 		conclude_set(out, APPLICATION_UNKNOWN,
-			     "it is not known whether another node could take over",
-			     conclude_doubts(a));
+			     "unknown whether another node could take over", conclude_doubts(a));
 	} else if (t->copies[COPY_BAD] > 0) {
 		conclude_set(out, APPLICATION_UNPROTECTED, "no other node can take over",
 			     conclude_first_bad(a));
@@ -204,11 +201,11 @@ static void conclude_alone(const struct app *a, const struct tally *t, struct ap
 static void conclude_covered(const struct app *a, const struct tally *t, struct application *out)
 {
 	bool equals = a->kind->equals || t->copies[COPY_READY] == 0;
-	const char *who = equals ? app_text(a, "%zu nodes serve", t->copies[COPY_SERVES])
+	const char *who = equals ? app_text(a, "%zu nodes up", t->copies[COPY_SERVES])
 				 : app_text(a, "%s could take over", conclude_names(a, COPY_READY));
 	if (t->copies[COPY_UNKNOWN] > 0 || a->doubt != NULL) {
 		const char *notes = text_or(conclude_app_notes(a, COPY_UNKNOWN), a->doubt);
-		conclude_set(out, APPLICATION_UNKNOWN, app_text(a, "%s, and %s", who, notes), NULL);
+		conclude_set(out, APPLICATION_UNKNOWN, app_text(a, "%s; %s", who, notes), NULL);
 	} else if (t->copies[COPY_BAD] > 0 || a->trouble != NULL) {
 		conclude_set(out, APPLICATION_DEGRADED,
 			     app_text(a, "%s, but %s", who, conclude_first_bad(a)), NULL);
@@ -259,17 +256,17 @@ static void conclude_from_copies(const struct app *a, const struct tally *t,
 	} else if (conclude_find_unmanaged(a) != NULL) {
 		out->takeover = TAKEOVER_NO;
 		conclude_set(out, APPLICATION_PLANNED,
-			     app_text(a, "%s, and Pacemaker would not let another node take over",
+			     app_text(a, "%s, so Pacemaker would not fail over",
 				      conclude_planned_note(a, conclude_find_unmanaged(a))),
 			     NULL);
 	} else if (t->copies[COPY_PLANNED] > 0 && t->copies[COPY_BAD] == 0) {
 		conclude_set(out, APPLICATION_PLANNED,
 			     !t->could                          ? "no other node can take over"
-			     : conclude_has_unmanaged_member(a) ? "a copy is not monitored"
-								: "a copy is out of use",
+			     : conclude_has_unmanaged_member(a) ? "a replica is not monitored"
+								: "a replica is out of service",
 			     conclude_app_notes(a, COPY_PLANNED));
 	} else if (a->alone) {
-		conclude_set(out, APPLICATION_BY_DESIGN, text_or(a->design, "it has one copy"),
+		conclude_set(out, APPLICATION_BY_DESIGN, text_or(a->design, "single instance"),
 			     NULL);
 	} else if (t->could) {
 		conclude_covered(a, t, out);
@@ -289,11 +286,11 @@ static const char *conclude_intended_stop(const struct app *a)
 		leads = leads || a->nodes[i].role == PCMK_ROLE_PROMOTED ||
 			a->nodes[i].role == PCMK_ROLE_PROMOTING;
 	if (a->running == 0 && a->cluster->pacemaker->summary.stop_all_resources == TRI_TRUE)
-		return "all resources are stopped by the option stop-all-resources";
+		return "stopped by the cluster property stop-all-resources";
 	if (a->only_follows && !leads)
-		return "it is kept from being promoted by its target-role";
+		return "its target-role prevents promotion";
 	if (a->ticket != NULL && (a->ticket_leads ? a->promotable && !leads : a->running == 0))
-		return app_text(a, "this site must not serve: ticket %s is not granted", a->ticket);
+		return app_text(a, "this site is passive: ticket %s is not granted", a->ticket);
 	return NULL;
 }
 
@@ -428,7 +425,7 @@ void conclude_app(const struct app *a, struct application *out)
 	if (a->count == 0) {
 		/* The CIB has no status. */
 		out->takeover = TAKEOVER_UNKNOWN;
-		conclude_set(out, APPLICATION_UNKNOWN, "it is not known which node serves", NULL);
+		conclude_set(out, APPLICATION_UNKNOWN, "unknown which node is active", NULL);
 	} else if (rest != NULL) {
 		out->takeover = a->alone ? TAKEOVER_NONE : TAKEOVER_NO;
 		conclude_set(out, APPLICATION_PLANNED, rest, NULL);

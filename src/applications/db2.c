@@ -41,7 +41,7 @@ static void db2_judge_standby(struct app *a, struct app_node *n)
 	else if (!app_score(a, n, &score) || score <= 0)
 		app_say(a, n, APPLICATION_SECONDARY,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY,
-			"%s is not in peer state, and cannot take over", name);
+			"%s is not in peer state and cannot take over", name);
 	else
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
 }
@@ -61,7 +61,7 @@ static void db2_judge(struct app *a)
 		if (!n->offline && n->out.role != APPLICATION_PRIMARY &&
 		    n->out.role != APPLICATION_NONE && db2_must_reintegrate(a, n))
 			app_say(a, n, APPLICATION_WAITING, COPY_BAD,
-				"%s was primary, and must be integrated again", n->node->name);
+				"former primary %s must be reintegrated", n->node->name);
 	}
 	const char *instance = app_parameter(a, "instance");
 	if (instance != NULL)

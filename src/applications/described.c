@@ -44,15 +44,14 @@ static void described_judge_copy(const struct app *a, struct app_node *n,
 		app_set(n, role, good, NULL);
 	else if (sync == NULL)
 		app_say(a, n, role, app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			"it is not known whether %s is in sync", name);
+			"the sync state of %s is unknown", name);
 	else if (text_is_among(rule->bad, rule->bad_count, sync))
 		app_set_out_of_sync(a, n, role, sync);
 	else if (rule->good_count == 0 || text_is_among(rule->good, rule->good_count, sync))
 		app_set(n, role, good, NULL);
 	else
 		app_say(a, n, role, COPY_UNKNOWN,
-			"%s reports the sync state \"%s\", which the configuration does "
-			"not describe",
+			"%s reports sync state \"%s\", which is not defined in the configuration",
 			name, sync);
 }
 
@@ -74,7 +73,7 @@ static void described_judge_node(const struct app *a, struct app_node *n)
 	else
 		app_say(a, n, APPLICATION_SECONDARY,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			"%s does not report its role", n->node->name);
+			"%s is not reporting its role", n->node->name);
 }
 
 static void described_judge(struct app *a)

@@ -80,9 +80,8 @@ static void drbd_judge_unconnected(const struct drbd *d, struct app_node *n)
 	else
 		app_say(d->a, n, APPLICATION_SECONDARY,
 			missed == MISSES_PRIMARY ? COPY_BAD : COPY_UNKNOWN,
-			missed == MISSES_PRIMARY
-				? "%s is cut off from the primary"
-				: "it is not known whether %s is connected to the primary",
+			missed == MISSES_PRIMARY ? "%s is disconnected from the primary"
+						 : "unknown whether %s is connected to the primary",
 			name);
 }
 
@@ -93,22 +92,23 @@ static void drbd_judge_unscored(const struct drbd *d, struct app_node *n)
 	struct app *a = d->a;
 	if (n->leads == BAR_STORAGE)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is cut off, and its data is outdated", name);
+			"%s is disconnected and its data is outdated", name);
 	else if (d->removes && app_leader(a) != NULL)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE,
-			"the agent reports no score while there is a primary");
+			"the agent reports no promotion score although there is a primary");
 	else if (!app_has_run_for(a, n, TOLD_MS))
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY,
-			"%s has not reported the state of its data yet", name);
+			"%s has not reported its disk state yet", name);
 	else if (app_hides_scores(a))
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
-			"the agent does not report whether the data of %s is good", name);
+			"the agent does not report whether %s has up-to-date data", name);
 	else if (n->leads != BAR_NONE)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s has no good data, and a constraint keeps it from taking over", name);
+			"%s has no up-to-date data, and a constraint prevents it from taking over",
+			name);
 	else
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD, "%s has no good data%s", name,
-			app_leader(a) == NULL ? "" : ", and DRBD's own fencing is not set up");
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD, "%s has no up-to-date data%s", name,
+			app_leader(a) == NULL ? "" : ", and DRBD fencing is not configured");
 }
 
 static void drbd_judge_secondary(const struct drbd *d, struct app_node *n, int64_t score)
@@ -118,16 +118,16 @@ static void drbd_judge_secondary(const struct drbd *d, struct app_node *n, int64
 	bool client = score == d->good - 1 || score == d->alone - 1;
 	if (score < d->resync && app_leader(a) != NULL)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is cut off, and its data may be outdated", name);
+			"%s is disconnected and its data may be outdated", name);
 	else if (score == d->resync)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing", name);
 	else if (client)
-		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE, "%s has no disk of its own", name);
+		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE, "%s is diskless", name);
 	else if (n->leads == BAR_STORAGE)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			score < d->good ? "%s is cut off, and its data is outdated"
-					: "%s reports good data, but DRBD's constraint still "
-					  "keeps it from taking over: this may be a leftover",
+			score < d->good ? "%s is disconnected and its data is outdated"
+					: "%s reports up-to-date data, but a possibly stale DRBD "
+					  "fencing constraint prevents it from taking over",
 			name);
 	else if (app_judge_barred(a, n, APPLICATION_SECONDARY))
 		return;
@@ -147,14 +147,15 @@ static void drbd_judge_primary(const struct drbd *d, struct app_node *n, bool sc
 	const char *name = n->node->name;
 	if (n->leads == BAR_STORAGE && app_has_other_leader(d->a, n)) {
 		app_say(d->a, n, APPLICATION_PRIMARY, COPY_BAD,
-			"%s is cut off, and its data is outdated", name);
+			"%s is disconnected and its data is outdated", name);
 		return;
 	}
 	app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
 	if (!scored)
-		d->a->doubt = app_text(d->a, "%s does not report whether its data is good", name);
+		d->a->doubt =
+			app_text(d->a, "%s is not reporting whether its data is up to date", name);
 	else if (score <= d->resync)
-		d->a->trouble = app_text(d->a, "%s serves with the data of another node", name);
+		d->a->trouble = app_text(d->a, "%s is serving data from a peer's disk", name);
 }
 
 /* The resource as the tools of a node report it, or NULL. */
@@ -189,8 +190,8 @@ static const char *drbd_progress(const struct app *a, const char *name,
 	if (peer->done < 0)
 		return app_text(a, "%s is resyncing", name);
 	if (peer->left_s < 0)
-		return app_text(a, "%s is resyncing, %d %% done", name, (int)peer->done);
-	return app_text(a, "%s is resyncing, %d %% done, %s left", name, (int)peer->done,
+		return app_text(a, "%s is resyncing, %d%% done", name, (int)peer->done);
+	return app_text(a, "%s is resyncing, %d%% done, %s left", name, (int)peer->done,
 			CLOCK_DURATION(clock_span_ms(peer->left_s)));
 }
 
@@ -203,8 +204,7 @@ static void drbd_judge_by_tools(const struct app *a, struct app_node *n)
 		drbd_tools_resource(a, node_tools_find(a->cluster->snapshot, name));
 	if (n->out.copy == COPY_SERVES && own != NULL && own->suspended != NULL)
 		app_say(a, n, APPLICATION_PRIMARY, COPY_BAD,
-			"reads and writes hang on %s: DRBD is suspended (%s)", name,
-			own->suspended);
+			"I/O is blocked on %s: DRBD is suspended (%s)", name, own->suspended);
 	if (peer == NULL || n->out.role != APPLICATION_SECONDARY || peer->connection == NULL ||
 	    n->out.copy == COPY_SPARE)
 		return;
@@ -212,14 +212,14 @@ static void drbd_judge_by_tools(const struct app *a, struct app_node *n)
 	bool copies = peer->replication != NULL && strstr(peer->replication, "Sync") != NULL;
 	if (strcmp(peer->connection, "StandAlone") == 0)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"DRBD does not connect to %s any more (StandAlone), as after a "
-			"split brain",
+			"DRBD has stopped connecting to %s (StandAlone), possibly after a split "
+			"brain",
 			name);
 	else if (copies && strcmp(disk, "UpToDate") != 0)
 		app_set(n, APPLICATION_SECONDARY, COPY_BUSY, drbd_progress(a, name, peer));
 	else if (n->out.copy == COPY_READY && text_is_choice("Outdated|Failed|Diskless", disk))
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD, "the data of %s is not good (%s)",
-			name, disk);
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
+			"the data on %s is not up to date (%s)", name, disk);
 	n->out.sync = app_text(a, "%s", disk);
 }
 

@@ -19,14 +19,13 @@ static void etcd_judge_member(struct app *a, struct app_node *n, const char *alo
 	n->out.sync = app_attribute(n, "revision");
 	if (!a->alone && !app_has_properties(a))
 		app_set(n, APPLICATION_MEMBER, COPY_UNKNOWN,
-			"it is not known which nodes vote, because the cluster properties cannot "
-			"be read");
+			"the voting members are unknown (cluster properties unavailable)");
 	else if (same_text(joins, name))
-		app_say(a, n, APPLICATION_MEMBER, COPY_BUSY, "%s joins as a learner", name);
+		app_say(a, n, APPLICATION_MEMBER, COPY_BUSY, "%s is joining as a learner", name);
 	else if (alone != NULL && strcmp(alone, name) != 0)
 		app_say(a, n, APPLICATION_MEMBER,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY,
-			"%s does not vote: %s is the only member of etcd", name, alone);
+			"%s is not voting: %s is the only etcd member", name, alone);
 	else if (alone == NULL && app_attribute(n, "member_id") == NULL &&
 		 app_attribute(n, "cluster_id") == NULL)
 		app_say(a, n, APPLICATION_MEMBER,
@@ -50,7 +49,7 @@ static void etcd_find_split(struct app *a)
 		if (id != NULL && first != NULL && strcmp(id, first) != 0 &&
 		    n->out.copy == COPY_SERVES)
 			app_set_verdict(a, APPLICATION_TWO_PRIMARIES,
-					"its nodes are members of two clusters, with two histories",
+					"its nodes belong to two clusters with diverged histories",
 					NULL);
 		first = text_or(first, id);
 	}
@@ -67,7 +66,7 @@ static void etcd_judge(struct app *a)
 	const char *map = app_parameter(a, "node_ip_map");
 	if (map != NULL && strchr(map, ';') == NULL) {
 		a->alone = true;
-		a->design = "it has only one node";
+		a->design = "only one member";
 	}
 	for (size_t i = 0; i < a->count; i++) {
 		if (!app_judge_down(a, &a->nodes[i]))

@@ -108,10 +108,10 @@ static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 	}
 	if (app_leader(a) != NULL)
 		app_say(a, n, APPLICATION_WAITING, n->has_failed ? COPY_BAD : COPY_BUSY,
-			n->has_failed ? "%s has failed to join" : "%s joins the other nodes", name);
+			n->has_failed ? "%s failed to join" : "%s is joining the cluster", name);
 	else if (begins)
 		app_say(a, n, APPLICATION_WAITING, COPY_BUSY,
-			"%s waits until the first node has bootstrapped", name);
+			"%s is waiting for the first node to bootstrap", name);
 	else
 		app_set(n, APPLICATION_WAITING, COPY_BAD, NULL);
 }
@@ -140,14 +140,13 @@ static void galera_judge(struct app *a)
 	/* After a crash, the remaining members continue only if they are more than half of all. */
 	if (app_count(a, COPY_SERVES) == 2 && !galera_runs_arbitrator(a->cluster) &&
 	    !galera_is_pair(a))
-		a->frail = "if one of them fails, the other one stops, too";
+		a->frail = "if either fails, the other stops too";
 	if (app_leader(a) != NULL || begins || a->running == 0)
 		return;
-	a->trouble =
-		app_text(a, "no node can bootstrap before %s has reported its last commit", silent);
+	a->trouble = app_text(a, "no node can bootstrap until %s reports its last commit", silent);
 	a->command = app_command(a, "crm_resource", "--why", "-r", a->id);
 	if (app_count(a, COPY_BUSY) == 0)
-		app_set_verdict(a, APPLICATION_NOT_SERVED, "no node serves", a->trouble);
+		app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node", a->trouble);
 }
 
 const struct application_kind galera_application = {

@@ -206,22 +206,22 @@ static bool hana_judge_waiting(const struct hana *h, struct app_node *n, const s
 		app_set(n, APPLICATION_WORKER, COPY_BAD, NULL);
 	} else if (strcmp(state, "WAITING4LPA") == 0) {
 		app_say(h->a, n, APPLICATION_WAITING, COPY_BUSY,
-			"%s waits until it knows which site was primary last", name);
+			"%s is waiting to learn which site was last primary", name);
 		h->a->normal_ms = h->doubt_ms;
 	} else if (strcmp(state, "WAITING4REG") == 0 || (was_primary && !h->registers)) {
 		app_say(h->a, n, APPLICATION_WAITING, COPY_BAD,
-			"%s was primary, and a person must register it as secondary", name);
+			"former primary %s must be registered as secondary manually", name);
 		n->command = hana_register_command(h, n, f->site, app_leader(h->a));
-		n->by_hand = app_text(h->a, "by hand, with a cleanup of %s behind it", h->a->id);
+		n->by_hand = app_text(h->a, "or manually, followed by a cleanup of %s", h->a->id);
 		n->out.needs_person = true;
 	} else if (was_primary) {
 		app_say(h->a, n, APPLICATION_WAITING, COPY_BAD,
-			"%s was primary, but is not registered as secondary yet", name);
+			"former primary %s is not registered as secondary yet", name);
 	} else if (text_has_prefix(state, "WAITING4")) {
-		app_say(h->a, n, APPLICATION_WAITING, COPY_BAD, "%s waits for %s", name,
+		app_say(h->a, n, APPLICATION_WAITING, COPY_BAD, "%s is waiting for %s", name,
 			strcmp(state, "WAITING4PRIM") == 0    ? "the primary"
-			: strcmp(state, "WAITING4NODES") == 0 ? "more nodes of its site"
-							      : "its source");
+			: strcmp(state, "WAITING4NODES") == 0 ? "more nodes at its site"
+							      : "its replication source");
 	} else {
 		return false;
 	}
@@ -254,22 +254,17 @@ static void hana_judge_secondary(const struct hana *h, struct app_node *n,
 	enum application_role role = f->is_master ? APPLICATION_SECONDARY : APPLICATION_WORKER;
 	if (f->site == NULL)
 		app_say(h->a, n, role, COPY_UNKNOWN,
-			"it is not known whether %s is in sync, because its site is not "
-			"known",
-			name);
+			"the sync state of %s is unknown because its site is unknown", name);
 	else if (!app_has_properties(h->a) && !same_text(word, "SFAIL"))
 		app_say(h->a, n, role, COPY_UNKNOWN,
-			"it is not known whether %s is in sync, because the cluster "
-			"properties cannot be read",
-			name);
+			"the sync state of %s is unknown (cluster properties unavailable)", name);
 	else if (word == NULL && hana_hook_state(h, f->site) == NULL &&
 		 hana_polled_state(h, n, f->site) == NULL)
-		app_say(h->a, n, role, COPY_UNKNOWN, "it is not known whether %s is in sync", name);
+		app_say(h->a, n, role, COPY_UNKNOWN, "the sync state of %s is unknown", name);
 	else if (word == NULL)
-		app_say(h->a, n, role, COPY_BAD, "the agent does not report that %s is in sync",
-			name);
+		app_say(h->a, n, role, COPY_BAD, "the agent does not report %s as in sync", name);
 	else if (strcmp(word, "SREG") == 0 || strcmp(word, "SWAIT") == 0)
-		app_say(h->a, n, role, COPY_BUSY, "%s joins the replication", name);
+		app_say(h->a, n, role, COPY_BUSY, "%s is joining replication", name);
 	else if (strcmp(word, "SNA") == 0 || strcmp(word, "DR") == 0)
 		app_say(h->a, n, role, COPY_SPARE, "%s is configured not to take over", name);
 	else if (strcmp(word, "SFAIL") == 0 && !app_has_run_for(h->a, n, RESYNC_MS))
@@ -277,8 +272,8 @@ static void hana_judge_secondary(const struct hana *h, struct app_node *n,
 	else if (strcmp(word, "SFAIL") == 0)
 		hana_set_out_of_sync(h, n, role);
 	else if (strcmp(word, "SOK") != 0)
-		app_say(h->a, n, role, COPY_UNKNOWN,
-			"%s reports the sync state \"%s\", which holter does not know", name, word);
+		app_say(h->a, n, role, COPY_UNKNOWN, "%s reports unrecognized sync state \"%s\"",
+			name, word);
 	else if (h->never)
 		app_say(h->a, n, role, COPY_SPARE, "%s is configured not to take over", name);
 	else if (!app_judge_barred(h->a, n, role))
@@ -296,22 +291,22 @@ static void hana_judge_running(const struct hana *h, struct app_node *n, const s
 			  app_score(h->a, n, &score) && score <= -PCMK_INFINITY;
 	if (is_refused) {
 		app_say(h->a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"the agent keeps %s from taking over, which is normal while HANA "
-			"is out of sync",
+			"the agent prevents %s from taking over, which is normal while HANA is out "
+			"of sync",
 			name);
 	} else if (f->acts == 'F' && f->srr != 'P') {
-		app_say(h->a, n, APPLICATION_SECONDARY, COPY_BAD, "the takeover has failed on %s",
-			name);
+		app_say(h->a, n, APPLICATION_SECONDARY, COPY_BAD, "takeover failed on %s", name);
 	} else if (f->acts == 'R') {
 		app_say(h->a, n, APPLICATION_STARTING, COPY_BUSY,
 			"%s is being registered as secondary", name);
 	} else if (n->role == PCMK_ROLE_PROMOTING || f->acts == 'T' || (leads && f->srr == 'S')) {
-		app_say(h->a, n, APPLICATION_PROMOTING, COPY_BUSY, "a takeover runs on %s", name);
+		app_say(h->a, n, APPLICATION_PROMOTING, COPY_BUSY, "takeover in progress on %s",
+			name);
 	} else if (f->srr == 0 || f->lss == 0 || (f->srr == '-' && f->lss >= '2')) {
 		bool late = app_has_run_for(h->a, n, ROLES_MS);
 		app_say(h->a, n, leads ? APPLICATION_PRIMARY : APPLICATION_SECONDARY,
 			late ? COPY_UNKNOWN : COPY_BUSY, "%s has not reported %s", name,
-			f->site == NULL ? "its site and its role in HANA" : "its role in HANA");
+			f->site == NULL ? "its HANA site and role" : "its HANA role");
 	} else if (f->lss < '2') {
 		app_set(n, APPLICATION_STOPPED, COPY_BAD,
 			f->is_master ? app_text(h->a, "HANA is down on %s", name) : NULL);
@@ -339,8 +334,7 @@ static void hana_judge_node(const struct hana *h, struct app_node *n, const stru
 	} else if (!app_judge_down(h->a, n)) {
 		hana_judge_running(h, n, f);
 	} else if (n->out.role == APPLICATION_NONE) {
-		app_say(h->a, n, APPLICATION_STOPPED, COPY_BAD, "it is stopped on %s",
-			n->node->name);
+		app_say(h->a, n, APPLICATION_STOPPED, COPY_BAD, "stopped on %s", n->node->name);
 	}
 }
 
@@ -372,7 +366,7 @@ static void hana_distrust_unwatched(const struct hana *h)
 			continue;
 		const char *note = app_text(
 			h->a,
-			"SAPHanaTopology does not run on %s, so the state of HANA there is old",
+			"SAPHanaTopology is not running on %s, so the HANA state there is stale",
 			n->node->name);
 		if (n->out.copy == COPY_READY)
 			app_set(n, n->out.role, COPY_UNKNOWN, note);
@@ -408,10 +402,8 @@ static void hana_find_third_site(const struct hana *h)
 			continue;
 		const char *site = pair->name + strlen(prefix);
 		if (hana_count_nodes(h, site) == 0)
-			h->a->trouble = app_text(h->a,
-						 "the site %s, which is outside of the cluster, is "
-						 "out of sync",
-						 site);
+			h->a->trouble = app_text(
+				h->a, "site %s (outside the cluster) is out of sync", site);
 	}
 }
 
@@ -474,8 +466,7 @@ static void hana_judge_without_sid(struct app *a)
 			app_set(n,
 				n->role == PCMK_ROLE_PROMOTED ? APPLICATION_PRIMARY
 							      : APPLICATION_SECONDARY,
-				COPY_UNKNOWN,
-				"its SID is not known: it is not in the configuration");
+				COPY_UNKNOWN, "no SID found in the configuration");
 	}
 }
 
@@ -507,12 +498,12 @@ static void hana_judge(struct app *a)
 	if (leader != NULL && leader->out.copy == COPY_SERVES)
 		hana_find_successor(&h, leader);
 	if (leader != NULL && h.leading_site == NULL)
-		a->doubt = app_text(a, "the site of %s is not known", leader->node->name);
+		a->doubt = app_text(a, "the site of %s is unknown", leader->node->name);
 	const char *mode = leader == NULL ? NULL : app_attribute(leader, "hana_%s_srmode", h.sid);
 	if (mode == NULL)
 		mode = hana_site_property(&h, "srMode", h.leading_site);
 	if (same_text(mode, "async"))
-		a->design = "asynchronous, so the last changes may be lost";
+		a->design = "replication is asynchronous, so recent changes may be lost";
 	app_show_with(a, "SAPHanaSR-showAttr");
 }
 

@@ -33,11 +33,11 @@ static void mariadb_judge_standby(struct app *a, struct app_node *n, bool elects
 		app_judge_barred(a, n, APPLICATION_SECONDARY);
 	} else if (!mariadb_is_voter(a, n)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE,
-			"%s is not in node_list, and cannot take over", name);
+			"%s is not in node_list and cannot take over", name);
 	} else if (!elects) {
 		bool planned = app_count(a, COPY_PLANNED) > 0 && app_count(a, COPY_BAD) == 0;
 		app_say(a, n, APPLICATION_SECONDARY, planned ? COPY_PLANNED : COPY_BAD,
-			"%s cannot take over while another copy is missing", n->node->name);
+			"%s cannot take over while another replica is missing", n->node->name);
 	} else if (app_leader(a) != NULL) {
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
 	} else {

@@ -18,17 +18,15 @@ static void mysql_judge_standby(struct app *a, struct app_node *n, const char *r
 	if (readable == NULL)
 		app_say(a, n, APPLICATION_SECONDARY,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			"it is not known whether %s follows the master", name);
+			"unknown whether %s is replicating from the primary", name);
 	else if (strcmp(readable, "1") == 0)
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
 	else if (strcmp(readable, "0") == 0)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"the replication to %s is broken, or lags too far behind", name);
+			"replication to %s is broken or lagging too far behind", name);
 	else
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
-			"%s reports the replication state \"%s\", which holter does not "
-			"know",
-			name, readable);
+			"%s reports unrecognized replication state \"%s\"", name, readable);
 }
 
 /* False: no monitor checks the replication, and the attribute keeps its value from the start. */
@@ -51,7 +49,7 @@ static void mysql_judge(struct app *a)
 	app_judge_by_roles(a);
 	app_show_with(a, "mysql", "-e", "SHOW SLAVE STATUS\\G");
 	if (!mysql_checks_replication(a)) {
-		a->design = "no monitor checks the replication (OCF_CHECK_LEVEL=10)";
+		a->design = "no monitor checks replication (OCF_CHECK_LEVEL=10)";
 		return;
 	}
 	for (size_t i = 0; i < a->count; i++) {

@@ -15,18 +15,18 @@ static void paf_judge_standby(struct app *a, struct app_node *n, bool scored, in
 	if (!scored)
 		app_say(a, n, APPLICATION_SECONDARY,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			"%s has no score yet", name);
+			"%s has no promotion score yet", name);
 	else if (score == -1 && app_has_followed_for(a, n, TOLD_MS))
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s cannot follow the primary: its data must be copied again", name);
+			"%s cannot replicate from the primary and must be rebuilt", name);
 	else if (score == -1)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing", name);
 	else if (score <= 0)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s lags too far behind, or is not connected", name);
+			"%s is lagging too far behind or disconnected", name);
 	else if (!app_judge_barred(a, n, APPLICATION_SECONDARY))
 		app_set(n, APPLICATION_SECONDARY, app_leader(a) == NULL ? COPY_BUSY : COPY_READY,
-			app_leader(a) == NULL ? app_text(a, "%s is a candidate for primary", name)
+			app_leader(a) == NULL ? app_text(a, "%s is a promotion candidate", name)
 					      : NULL);
 }
 
@@ -45,10 +45,10 @@ static void paf_judge(struct app *a)
 	}
 	if (any || app_leader(a) != NULL || app_count(a, COPY_BUSY) > 0 || a->running == 0)
 		return;
-	app_set_verdict(a, APPLICATION_NOT_SERVED, "no node serves",
+	app_set_verdict(a, APPLICATION_NOT_SERVED, "not available on any node",
 			app_text(a,
-				 "no node was ever primary, and a person must choose the first "
-				 "one: crm_master -r %s -N NODE -l forever -v 1",
+				 "no node has ever been primary; choose the first one manually: "
+				 "crm_master -r %s -N NODE -l forever -v 1",
 				 a->id));
 }
 

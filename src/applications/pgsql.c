@@ -47,15 +47,14 @@ static void pgsql_judge_catching_up(const struct app *a, struct app_node *n, con
 	/* Such a connection stays in its beginning: the standby has data from after the point where the new primary began. */
 	if (text_has_prefix(data, "STARTUP|") && app_has_followed_for(a, n, TOLD_MS)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s cannot follow the primary (%s): its data must be copied again", name,
+			"%s cannot replicate from the primary (%s) and must be rebuilt", name,
 			data);
 		n->command = pgsql_log_command(a, n);
 	} else if (known) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing (%s)", name, data);
 	} else {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
-			"%s reports \"%s\" for its data, while another node is primary", name,
-			data);
+			"%s reports data status \"%s\" while another node is primary", name, data);
 	}
 }
 
@@ -67,21 +66,23 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 	struct app *a = p->a;
 	bool alone = same_text(status, "HS:alone") || same_text(data, "DISCONNECT");
 	if (alone && !app_has_followed_for(a, n, TOLD_MS)) {
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s connects to the primary", name);
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is connecting to the primary",
+			name);
 	} else if (alone) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is cut off from the primary (%s)", name, data == NULL ? status : data);
+			"%s is disconnected from the primary (%s)", name,
+			data == NULL ? status : data);
 		n->command = pgsql_log_command(a, n);
 	} else if (same_text(app_attribute(n, "%s-receiver-status", a->id), "ERROR")) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s receives nothing from the primary", name);
+			"%s is receiving nothing from the primary", name);
 	} else if (data == NULL || status == NULL) {
 		app_say(a, n, APPLICATION_SECONDARY,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			"it is not known how %s follows the primary", name);
+			"the replication state of %s is unknown", name);
 	} else if (!text_is_choice("HS:sync|HS:async|HS:potential|HS:connected", status)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
-			"%s reports \"%s\" for itself, which holter does not know", name, status);
+			"%s reports unrecognized status \"%s\"", name, status);
 	} else if (same_text(data, "STREAMING|QUORUM")) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s uses quorum replication, which the agent does not support", name);
@@ -91,12 +92,10 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 		return;
 	} else if (!pgsql_may_lead(p, n, data) && !p->sync && !p->async) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
-			"%s follows asynchronously, and it is not known whether it can "
-			"take over",
-			name);
+			"%s is an asynchronous replica; unknown whether it can take over", name);
 	} else if (!pgsql_may_lead(p, n, data)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE,
-			"%s follows asynchronously, and cannot take over", name);
+			"%s is an asynchronous replica and cannot take over", name);
 	} else {
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
 	}
@@ -119,12 +118,11 @@ static void pgsql_judge_candidate(const struct pgsql *p, struct app_node *n, con
 {
 	bool leads = pgsql_may_lead(p, n, data) && n->leads == BAR_NONE;
 	if (leads || !app_has_run_for(p->a, n, TOLD_MS))
-		app_say(p->a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is a candidate for primary",
+		app_say(p->a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is a promotion candidate",
 			n->node->name);
 	else
 		app_say(p->a, n, APPLICATION_SECONDARY, data == NULL ? COPY_UNKNOWN : COPY_BAD,
-			"%s cannot become primary (%s)", n->node->name,
-			text_or(data, "not reported"));
+			"%s cannot be promoted (%s)", n->node->name, text_or(data, "not reported"));
 }
 
 /* Whether an instance does not start because of the lock that a primary leaves behind unless it was stopped last. */
@@ -154,7 +152,7 @@ static void pgsql_judge_down(const struct app *a, struct app_node *n)
 	    !pgsql_is_locked(a, n))
 		return;
 	app_say(a, n, APPLICATION_WAITING, COPY_BAD,
-		"%s was primary, and its data must be copied again", n->node->name);
+		"former primary %s must be rebuilt from a new base backup", n->node->name);
 	/* The old data is kept, since it may have changes that the new primary lacks. */
 	const char *data = text_or(app_parameter(a, "pgdata"), "/var/lib/pgsql/data");
 	const char *copy = app_command(a, "pg_basebackup", "-h", app_parameter(a, "master_ip"),
@@ -163,8 +161,8 @@ static void pgsql_judge_down(const struct app *a, struct app_node *n)
 	n->command = app_command_as(a, n, text_or(app_parameter(a, "pgdba"), "postgres"), copy);
 	n->by_hand =
 		app_text(a,
-			 "by hand: move %s away, copy the data as below, remove %s/PGSQL.lock, "
-			 "and clean up %s",
+			 "or manually: move %s aside, copy the data as shown below, remove "
+			 "%s/PGSQL.lock and clean up %s",
 			 data, text_or(app_parameter(a, "tmpdir"), "/var/lib/pgsql/tmp"), a->id);
 	n->out.needs_person = true;
 }
@@ -184,7 +182,7 @@ static void pgsql_judge_node(const struct pgsql *p, struct app_node *n)
 	else if (n->role == PCMK_ROLE_PROMOTED && !same_text(status, "PRI") &&
 		 app_has_run_for(a, n, TOLD_MS))
 		app_say(a, n, APPLICATION_PRIMARY, COPY_UNKNOWN,
-			"%s is promoted but does not report that it is primary", n->node->name);
+			"%s is promoted but is not reporting as primary", n->node->name);
 	else if (n->role == PCMK_ROLE_PROMOTED || same_text(status, "PRI"))
 		app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
 	else if (app_leader(a) != NULL)
@@ -204,7 +202,7 @@ static void pgsql_judge(struct app *a)
 	if (app_judge_alone(a)) {
 		if (!same_text(mode, "slave"))
 			return;
-		a->design = "it follows a primary outside of the cluster";
+		a->design = "replicating from a primary outside the cluster";
 		for (size_t i = 0; i < a->count; i++) {
 			if (a->nodes[i].out.role == APPLICATION_PRIMARY)
 				a->nodes[i].out.role = APPLICATION_SECONDARY;
@@ -216,7 +214,7 @@ static void pgsql_judge(struct app *a)
 		p.sync = same_text(app_attribute(&a->nodes[i], "%s-data-status", a->id),
 				   "STREAMING|SYNC");
 	if (p.async)
-		a->design = "asynchronous, so the last changes may be lost";
+		a->design = "replication is asynchronous, so recent changes may be lost";
 	a->command = app_command(a, "crm_mon", "-1", "-A");
 	for (size_t i = 0; i < a->count; i++)
 		pgsql_judge_node(&p, &a->nodes[i]);

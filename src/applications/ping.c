@@ -64,8 +64,8 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 	if (wanted < 0 || !num_i64(text, 0, INT64_MAX, &value)) {
 		app_set(n, APPLICATION_MEMBER,
 			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-			wanted < 0 ? "the hosts to ping are not known"
-				   : app_text(a, "%s has not reported which hosts it reaches",
+			wanted < 0 ? "the ping targets are unknown"
+				   : app_text(a, "%s has not reported its connectivity",
 					      n->node->name));
 		n->out.sync = text;
 		return;
@@ -74,9 +74,10 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 	if (value >= wanted)
 		app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);
 	else if (value == 0)
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s reaches no host", n->node->name);
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach any ping target",
+			n->node->name);
 	else
-		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s does not reach all hosts",
+		app_say(a, n, APPLICATION_MEMBER, COPY_BAD, "%s cannot reach some ping targets",
 			n->node->name);
 }
 
@@ -91,9 +92,10 @@ static const char *ping_describe_cut_off(const struct app *a, const char *name)
 		const char *service = ping_service_on(a, n);
 		if (n->out.role == APPLICATION_MEMBER && n->out.copy == COPY_BAD &&
 		    service != NULL && n->out.sync[0] == '0')
-			return app_text(
-				a, "%s reaches no host, and %s stays there: no constraint uses %s",
-				n->node->name, service, name);
+			return app_text(a,
+					"%s cannot reach any ping target, but %s stays there: no "
+					"constraint uses %s",
+					n->node->name, service, name);
 	}
 	return NULL;
 }
@@ -125,10 +127,10 @@ static void ping_judge(struct app *a)
 	a->command = app_command(a, "attrd_updater", "--query", "--all", "-n", name);
 	const char *cut = ping_describe_cut_off(a, name);
 	if (a->disabled)
-		ping_set_verdict(a, APPLICATION_PLANNED, "it is kept stopped by its target-role");
+		ping_set_verdict(a, APPLICATION_PLANNED, "stopped by its target-role");
 	else if (a->running == 0)
 		ping_set_verdict(a, APPLICATION_NOT_SERVED,
-				 "it runs on no node, so connectivity is not known");
+				 "not running on any node, so connectivity is unknown");
 	else if (a->maintenance)
 		ping_set_verdict(a, APPLICATION_PLANNED,
 				 "in maintenance: connectivity is not monitored");
@@ -141,7 +143,7 @@ static void ping_judge(struct app *a)
 	else if (app_count(a, COPY_BAD) > 0)
 		ping_set_verdict(a, APPLICATION_DEGRADED, conclude_app_notes(a, COPY_BAD));
 	else
-		ping_set_verdict(a, APPLICATION_HEALTHY, "all nodes reach all hosts");
+		ping_set_verdict(a, APPLICATION_HEALTHY, "all nodes can reach all ping targets");
 }
 
 const struct application_kind ping_application = {

@@ -22,7 +22,7 @@ static void rabbitmq_judge(struct app *a)
 		else
 			app_say(a, n, APPLICATION_MEMBER,
 				app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
-				"%s has not reported that it has joined", n->node->name);
+				"%s has not reported joining the cluster", n->node->name);
 	}
 	/* With rabbitmq-server-ha, the other nodes join the promoted one. */
 	if (a->promotable && app_leader(a) == NULL)

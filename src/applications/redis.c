@@ -30,7 +30,7 @@ static void redis_judge_without_notify(struct app *a, const struct app_node *lea
 		struct app_node *n = &a->nodes[i];
 		if (n->out.copy == COPY_READY && !redis_follows(a, leader, n))
 			app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-				"%s follows no master, since notify is not true", n->node->name);
+				"%s is not replicating because notify is not true", n->node->name);
 	}
 	a->command = app_command(a, "holter", "do", "set-parameter", clone, "notify", "true");
 }
@@ -49,8 +49,8 @@ static void redis_judge_without_master(struct app *a)
 		app_set(n, must_wait && late ? APPLICATION_WAITING : APPLICATION_SECONDARY,
 			late ? COPY_BAD : COPY_BUSY,
 			must_wait && last != NULL && strcmp(last, n->node->name) != 0
-				? app_text(a, "%s waits for %s, the last master", n->node->name,
-					   last)
+				? app_text(a, "%s is waiting for %s, the last primary",
+					   n->node->name, last)
 				: app_text(a, "%s is not promoted", n->node->name));
 	}
 }

@@ -94,9 +94,10 @@ static void recovery_find_copy(struct search *s, const struct application *a,
 		if (kind == RECOVERY_PGSQL || node->note == NULL)
 			recovery_add(
 				s, copy,
-				arena_printf(s->arena,
-					     "%s does not start on %s: another node is primary now",
-					     a->title, node->node));
+				arena_printf(
+					s->arena,
+					"%s is not starting on %s: another node is now primary",
+					a->title, node->node));
 		else
 			recovery_add(s, copy, node->note);
 	}
@@ -158,7 +159,7 @@ static void recovery_find_split(struct search *s, const struct application *a)
 			continue;
 		recovery_add(s, recovery_of_copy(RECOVERY_DRBD, a, node->node, other->name),
 			     arena_printf(s->arena,
-					  "DRBD on %s does not connect to %s any more (StandAlone)",
+					  "DRBD on %s has stopped connecting to %s (StandAlone)",
 					  node->node, other->name));
 		return;
 	}
@@ -198,7 +199,7 @@ static void recovery_find_silent(struct search *s, const struct application *a)
 	if (helper != NULL && silent != NULL)
 		recovery_add(s, recovery_of_copy(RECOVERY_GALERA, a, silent, helper),
 			     arena_printf(s->arena,
-					  "no node starts before %s has reported its last commit",
+					  "no node can start until %s reports its last commit",
 					  silent));
 }
 
@@ -242,14 +243,14 @@ static void recovery_find_nodes(struct search *s)
 					       .title = n->name,
 					       .node = n->name };
 		if (is_unclean && recovery_has_fencing_failed(p, n->name))
-			recovery_add(
-				s, node,
-				arena_printf(s->arena,
-					     "%s is lost and could not be fenced, so nothing moves",
-					     n->name));
+			recovery_add(s, node,
+				     arena_printf(s->arena,
+						  "%s is UNCLEAN and could not be fenced, so "
+						  "failover is blocked",
+						  n->name));
 		else if (!is_unclean && pcmk_last_fenced(p, n->name) != NULL)
 			recovery_add(s, node,
-				     arena_printf(s->arena, "%s is offline, and was fenced before",
+				     arena_printf(s->arena, "%s was fenced and is still offline",
 						  n->name));
 	}
 }
@@ -269,11 +270,12 @@ static void recovery_find_stops(struct search *s)
 		const struct recovery stop = {
 			.kind = RECOVERY_STOP, .title = id, .resource = id, .node = r->nodes[0]
 		};
-		recovery_add(s, stop,
-			     arena_printf(s->arena,
-					  "the stop of %s failed on %s (%s), so nobody knows "
-					  "whether it still runs there",
-					  id, r->nodes[0], pcmk_failure_result(f)));
+		recovery_add(
+			s, stop,
+			arena_printf(
+				s->arena,
+				"%s failed to stop on %s (%s), so it may still be running there",
+				id, r->nodes[0], pcmk_failure_result(f)));
 	}
 }
 

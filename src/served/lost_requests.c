@@ -21,17 +21,17 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNCONNECTED, SERVED_SERVERS_LEFT },
 		.but = { SERVED_SERVERS_UNCONNECTED, SERVED_LEFT },
 		.fate = SERVED_REFUSED,
-		.why = "they waited too long in its queue",
-		.step = "raise maxconn of its servers if they can do more, or find out "
-			"why they are slow",
+		.why = "they timed out in the queue",
+		.step = "raise the servers' maxconn if they have capacity, or find out why they "
+			"are slow",
 	},
 	{
 		.code = PROBLEM_QUEUE_FULL,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_QUEUES_FULL },
 		.fate = SERVED_REFUSED,
-		.why = "its queue is full",
-		.step = "raise maxconn of its servers if they can do more, else their "
+		.why = "the queue is full",
+		.step = "raise the servers' maxconn if they have capacity, otherwise their "
 			"maxqueue",
 	},
 	{
@@ -40,9 +40,9 @@ static const struct served_way ways[] = {
 		.of = SERVED_WITHOUT_SERVERS,
 		.lost = { SERVED_UNCONNECTED },
 		.fate = SERVED_REFUSED,
-		.why = "it has no server",
-		.step = "its servers may be in another section of haproxy.cfg, or its "
-			"name is misspelt",
+		.why = "the backend has no servers",
+		.step = "its servers may be in another section of haproxy.cfg, or its name may be "
+			"misspelled",
 	},
 	{
 		.code = PROBLEM_BACKEND_WAS_DOWN,
@@ -51,7 +51,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNCONNECTED },
 		.but = { SERVED_SERVERS_UNCONNECTED },
 		.fate = SERVED_REFUSED,
-		.why = "all of its servers were down",
+		.why = "all servers were down",
 	},
 	{
 		.code = PROBLEM_SERVERS_REFUSE,
@@ -59,7 +59,7 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_SERVERS_UNCONNECTED },
 		.but = { SERVED_QUEUES_FULL },
 		.fate = SERVED_FAILED,
-		.why = "a server takes no connections",
+		.why = "a server is not accepting connections",
 	},
 	{
 		.code = PROBLEM_ANSWERS_MISSING,
@@ -68,14 +68,14 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_UNANSWERED },
 		.but = { SERVED_CUT },
 		.fate = SERVED_FAILED,
-		.why = "a server answered too late, or not in HTTP",
+		.why = "a server timed out or sent an invalid response",
 	},
 	{
 		.code = PROBLEM_APPLICATION_ERRORS,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_SERVERS_ERRORS },
 		.fate = SERVED_FAILED,
-		.why = "the application answers with errors (5xx)",
+		.why = "the application is returning 5xx",
 	},
 	{
 		.code = PROBLEM_ANSWERS_CUT,
@@ -83,7 +83,7 @@ static const struct served_way ways[] = {
 		.of = SERVED_OF_HTTP,
 		.lost = { SERVED_CUT },
 		.fate = SERVED_CUT_OFF,
-		.why = "a server ended its answers early",
+		.why = "a server truncated its responses",
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_CLOSED,
@@ -91,29 +91,29 @@ static const struct served_way ways[] = {
 		.of = SERVED_MUTE,
 		.lost = { SERVED_SILENT },
 		.fate = SERVED_CLOSED,
-		.why = "a server takes them, and says nothing",
+		.why = "a server accepts them but sends nothing",
 	},
 	{
 		.code = PROBLEM_ANSWERS_STOPPED,
 		.type = HAP_BACKEND,
 		.of = SERVED_HANGING,
 		.fate = SERVED_WAITING,
-		.why = "its servers take them, and answer no more",
-		.step = "look at the load of its servers, and of the database behind them",
+		.why = "the servers accept them but have stopped responding",
+		.step = "check the load on the servers and their database",
 	},
 	{
 		.code = PROBLEM_HAPROXY_ERRORS,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_INTERNAL },
 		.fate = SERVED_FAILED,
-		.why = "HAProxy itself had an error",
+		.why = "internal HAProxy error",
 	},
 	{
 		.code = PROBLEM_ANSWERS_WITHHELD,
 		.type = HAP_BACKEND,
 		.lost = { SERVED_WITHHELD },
 		.fate = SERVED_REFUSED,
-		.why = "a rule \"http-response deny\" withholds their answers",
+		.why = "an \"http-response deny\" rule is blocking the responses",
 	},
 	{
 		.code = PROBLEM_NO_BACKEND,
@@ -122,8 +122,8 @@ static const struct served_way ways[] = {
 		.lost = { SERVED_ERRORS },
 		.but = { SERVED_DENIED, SERVED_OWN_PAGES, SERVED_WITHHELD, SERVED_INTERNAL },
 		.fate = SERVED_REFUSED,
-		.why = "no rule gives them to a backend",
-		.step = "add a default_backend, or correct the rules use_backend",
+		.why = "no rule routes them to a backend",
+		.step = "add a default_backend or fix the use_backend rules",
 	},
 	{
 		.code = PROBLEM_FRONTEND_ERRORS,
@@ -131,7 +131,7 @@ static const struct served_way ways[] = {
 		.of = SERVED_ASTRAY,
 		.lost = { SERVED_INTERNAL },
 		.fate = SERVED_FAILED,
-		.why = "HAProxy itself had an error, such as a header that does not fit",
+		.why = "internal HAProxy error, such as an oversized header",
 	},
 	{
 		.code = PROBLEM_CLIENT_ERRORS,
@@ -142,7 +142,7 @@ static const struct served_way ways[] = {
 		.least = 100,
 		.percent = 20,
 		.times = 3,
-		.why = "a page or a login may be missing since a change",
+		.why = "a recent change may have broken a page or login",
 	},
 	{
 		.code = PROBLEM_REQUESTS_REDIRECTED,
@@ -152,9 +152,9 @@ static const struct served_way ways[] = {
 		.least = 100,
 		.percent = 90,
 		.times = 3,
-		.why = "its servers may send browsers in a circle",
-		.step = "curl -sIL shows each step; where HAProxy ends TLS, many applications need "
-			"the header X-Forwarded-Proto",
+		.why = "the servers may be causing a redirect loop",
+		.step = "trace the redirects with curl -sIL; if HAProxy terminates TLS, many "
+			"applications need the X-Forwarded-Proto header",
 	},
 	{
 		.code = PROBLEM_REQUESTS_DENIED,
@@ -164,8 +164,8 @@ static const struct served_way ways[] = {
 		.least = 100,
 		.percent = 20,
 		.times = 10,
-		.why = "a rule \"http-request deny\" hits many more than usually",
-		.step = "\"show table\" on its socket tells whom the rule hits",
+		.why = "an \"http-request deny\" rule is matching far more than usual",
+		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_DENIED,
@@ -175,8 +175,8 @@ static const struct served_way ways[] = {
 		.least = 100,
 		.percent = 20,
 		.times = 10,
-		.why = "a rule \"tcp-request ... reject\" hits many more than usually",
-		.step = "\"show table\" on its socket tells whom the rule hits",
+		.why = "a \"tcp-request ... reject\" rule is matching far more than usual",
+		.step = "\"show table\" on the HAProxy socket lists the affected clients",
 	},
 	{
 		.code = PROBLEM_REQUESTS_BROKEN,
@@ -186,8 +186,9 @@ static const struct served_way ways[] = {
 		.least = 20,
 		.percent = 5,
 		.times = 5,
-		.why = "they are too large, too slow or no HTTP, such as with a large cookie",
-		.step = "\"show errors\" on its socket has the last one",
+		.why = "they are too large (an oversized cookie, for example), too slow or not "
+		       "HTTP",
+		.step = "\"show errors\" on the HAProxy socket prints the most recent one",
 	},
 	{
 		.code = PROBLEM_CLIENTS_LEAVE,
@@ -198,8 +199,8 @@ static const struct served_way ways[] = {
 		.least = 20,
 		.percent = 10,
 		.times = 5,
-		.why = "they did not wait for the answer",
-		.step = "look at the load of its servers, and of the database behind them",
+		.why = "clients gave up before the response arrived",
+		.step = "check the load on the servers and their database",
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_RETRIED,
@@ -208,38 +209,38 @@ static const struct served_way ways[] = {
 		.fate = SERVED_DELAYED,
 		.least = 20,
 		.percent = 5,
-		.why = "a server takes no connections or does not answer at first, which costs "
-		       "time",
-		.step = "ss -ltn on its servers: Recv-Q is at Send-Q where there is no room",
+		.why = "a server refuses or ignores the first attempt, which adds latency",
+		.step = "run ss -ltn on the servers: the backlog is full if Recv-Q has reached "
+			"Send-Q",
 	},
 	{
 		.code = PROBLEM_RATE_LIMITED,
 		.type = HAP_FRONTEND,
 		.level = HAP_RATE,
 		.limit = HAP_RATE_LIM,
-		.around = { "only ", " new sessions a second are let in" },
-		.why = "the others wait for \"rate-limit sessions\"",
-		.step = "raise \"rate-limit sessions\" of this frontend in "
-			"haproxy.cfg, and reload",
+		.around = { "only ", " new sessions per second are accepted" },
+		.why = "\"rate-limit sessions\" is delaying the rest",
+		.step = "raise this frontend's \"rate-limit sessions\" in haproxy.cfg and reload",
 	},
 	{
 		.code = PROBLEM_QUEUE_SLOW,
 		.type = HAP_BACKEND,
 		.level = HAP_QTIME,
 		.most = 1000,
-		.around = { "they wait ", " in its queue" },
-		.why = "its servers have as many sessions as maxconn allows",
-		.step = "raise maxconn of its servers if they can do more, or find out "
-			"why they are slow",
+		.around = { "clients are waiting ", " in the queue" },
+		.why = "the servers have reached maxconn",
+		.step = "raise the servers' maxconn if they have capacity, or find out why they "
+			"are slow",
 	},
 	{
 		.code = PROBLEM_CONNECTIONS_SLOW,
 		.type = HAP_BACKEND,
 		.level = HAP_CTIME,
 		.most = 1000,
-		.around = { "it takes ", " to connect to a server" },
-		.why = "packets are lost, or a server has no room for new connections",
-		.step = "ss -ltn on its servers: Recv-Q is at Send-Q where there is no room",
+		.around = { "connecting to a server takes ", "" },
+		.why = "packet loss, or a server's backlog is full",
+		.step = "run ss -ltn on the servers: the backlog is full if Recv-Q has reached "
+			"Send-Q",
 	},
 	{
 		.code = PROBLEM_ANSWERS_SLOW,
@@ -247,9 +248,9 @@ static const struct served_way ways[] = {
 		.level = HAP_RTIME,
 		.most = 5000,
 		.usual = SERVED_USUAL_MS,
-		.around = { "an answer takes ", "" },
-		.why = "its servers are slow",
-		.step = "look at the load of its servers, and of the database behind them",
+		.around = { "responses are taking ", "" },
+		.why = "the servers are slow",
+		.step = "check the load on the servers and their database",
 	},
 };
 
@@ -488,13 +489,13 @@ const char *served_fate_words(enum served_fate fate)
 	static const char *const words[] = {
 		[SERVED_REFUSED] = "refused",
 		[SERVED_FAILED] = "failed",
-		[SERVED_WAITING] = "not answered",
-		[SERVED_CUT_OFF] = "cut off",
-		[SERVED_CLOSED] = "closed without an answer",
-		[SERVED_BLAMED_CLIENT] = "answered with an error 4xx",
-		[SERVED_GIVEN_UP] = "given up",
+		[SERVED_WAITING] = "unanswered",
+		[SERVED_CUT_OFF] = "truncated",
+		[SERVED_CLOSED] = "closed without a response",
+		[SERVED_BLAMED_CLIENT] = "returned 4xx",
+		[SERVED_GIVEN_UP] = "aborted",
 		[SERVED_SENT_ELSEWHERE] = "redirected",
-		[SERVED_DELAYED] = "sent once more",
+		[SERVED_DELAYED] = "retried",
 	};
 	return words[fate];
 }
