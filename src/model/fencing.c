@@ -103,9 +103,9 @@ static const char *fencing_useless(const struct cluster *cluster, size_t device)
 	if (pcmk_is_kept_stopped(cluster->pacemaker, device))
 		return "is disabled";
 	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
-		return "needs SBD, which does not run";
+		return "needs SBD, which is not running";
 	if (cib != NULL && same_text(cib->type, "fence_kdump"))
-		return "only waits for a kernel dump";
+		return "only waits for a kernel crash dump";
 	return NULL;
 }
 
@@ -133,9 +133,9 @@ int8_t fencing_device_works(const struct cluster *cluster, size_t device, const 
 	}
 	if (others == 0)
 		return TRI_TRUE;
-	*trouble = failed > 0     ? "has failed on every node that could run it"
-		   : node == NULL ? "has no node that could run it"
-				  : "has no other node that could run it";
+	*trouble = failed > 0     ? "has failed on every eligible node"
+		   : node == NULL ? "has no eligible node to run on"
+				  : "has no other eligible node to run on";
 	return failed > 0 ? TRI_UNKNOWN : TRI_FALSE;
 }
 
@@ -387,11 +387,11 @@ static struct fencing_answer fencing_answer_watchdog(const struct fencing *fenci
 	if (cib_value(&fencing->cib->properties, "have-watchdog") == NULL)
 		return fencing_make_answer(
 			TRI_UNKNOWN,
-			"its own watchdog should reset it, but it is not known whether SBD runs",
-			arena_printf(fencing->arena, "cib: %s is set, there is no have-watchdog",
+			"its watchdog should reset it, but it is unknown whether SBD is running",
+			arena_printf(fencing->arena, "cib: %s is set, have-watchdog is missing",
 				     name));
 	return fencing_make_answer(
-		TRI_TRUE, "its own watchdog resets it when it is cut off",
+		TRI_TRUE, "its watchdog resets it if it is isolated",
 		arena_printf(fencing->arena, "cib: have-watchdog=true, %s is set", name));
 }
 
@@ -404,12 +404,12 @@ static struct fencing_answer fencing_answer_best(const struct fencing *fencing,
 	const char *device = cover->device;
 	bool fails = cover->runs != NULL &&
 		     fencing->cluster->resources[cover->runs->resource].pcmk->failed == TRI_TRUE;
-	const char *evidence = arena_printf(
-		arena, "cib: %zu %s%s for %s; pacemaker: %s %s", cover->devices,
-		cover->by_level ? "level" : "device", cover->devices == 1 ? "" : "s", node, device,
-		fails             ? "failed=true"
-		: cover->doubtful ? "has failed on every node that could run it"
-				  : "is enabled");
+	const char *evidence = arena_printf(arena, "cib: %zu %s%s for %s; pacemaker: %s %s",
+					    cover->devices, cover->by_level ? "level" : "device",
+					    cover->devices == 1 ? "" : "s", node, device,
+					    fails             ? "failed=true"
+					    : cover->doubtful ? "has failed on every eligible node"
+							      : "is enabled");
 	int8_t works = TRI_UNKNOWN;
 	const char *text;
 	if ((fails || cover->doubtful) && cover->by_level) {
@@ -422,7 +422,7 @@ static struct fencing_answer fencing_answer_best(const struct fencing *fencing,
 		works = TRI_TRUE;
 		text = arena_printf(arena, "%s can fence it", device);
 	} else {
-		text = arena_printf(arena, "only %s itself knows whether it can fence this node",
+		text = arena_printf(arena, "only %s can report whether it can fence this node",
 				    device);
 	}
 	return fencing_make_answer(works, text, evidence);
@@ -435,15 +435,14 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 	if (cover.fenceable == TRI_FALSE && !cover.by_level && fencing_by_watchdog(fencing->cib))
 		return fencing_answer_watchdog(fencing);
 	if (cover.devices == 0)
-		return fencing_make_answer(TRI_FALSE, "no fencing device can fence it",
+		return fencing_make_answer(TRI_FALSE, "no fence device can fence it",
 					   arena_printf(arena,
-							"cib: %zu fencing devices, none for %s",
+							"cib: %zu fence devices, none for %s",
 							fencing->count, node));
 	if (cover.fenceable == TRI_FALSE && cover.by_level)
 		return fencing_make_answer(
 			TRI_FALSE,
-			arena_printf(arena,
-				     "no fencing level works for it: not all of %s can be used",
+			arena_printf(arena, "no usable fencing level; not all of %s are usable",
 				     cover.device),
 			arena_printf(arena, "cib: %zu level%s for %s", cover.devices,
 				     cover.devices == 1 ? "" : "s", node));
@@ -470,8 +469,8 @@ static void fencing_apply_last_try(const struct fencing *fencing, const char *no
 	answer->works = tri_of(!failed);
 	answer->text =
 		arena_printf(fencing->arena, "%s; its last fencing %s%s%s", answer->text,
-			     failed ? "has failed" : "has succeeded",
-			     f->completed.text == NULL ? "" : ", ", text_or(f->completed.text, ""));
+			     failed ? "failed" : "succeeded", f->completed.text == NULL ? "" : ", ",
+			     text_or(f->completed.text, ""));
 	if (!failed && f->completed.ms > answer->last_answer_ms)
 		answer->last_answer_ms = f->completed.ms;
 }
@@ -483,18 +482,18 @@ static struct fencing_answer fencing_judge(const struct fencing *fencing,
 	const struct cluster *cluster = fencing->cluster;
 	const struct pacemaker *p = cluster->pacemaker;
 	if (p == NULL || node->pcmk == NULL)
-		return fencing_make_answer(TRI_UNKNOWN, "Pacemaker does not report it", NULL);
+		return fencing_make_answer(TRI_UNKNOWN, "not reported by Pacemaker", NULL);
 	if (p->summary.stonith_enabled == TRI_FALSE)
-		return fencing_make_answer(TRI_FALSE, "fencing is switched off",
+		return fencing_make_answer(TRI_FALSE, "fencing is disabled",
 					   "pacemaker: stonith_enabled=false");
 	if (node->pcmk->type == PCMK_NODE_GUEST || node->pcmk->type == PCMK_NODE_BUNDLE)
 		return fencing_make_answer(TRI_UNKNOWN, "it is fenced by stopping its container",
 					   NULL);
 	if (p->summary.quorate == TRI_FALSE)
-		return fencing_make_answer(TRI_FALSE, "without quorum no node is fenced",
+		return fencing_make_answer(TRI_FALSE, "no node can be fenced without quorum",
 					   "pacemaker: with_quorum=false");
 	if (fencing->cib == NULL)
-		return fencing_make_answer(TRI_UNKNOWN, "the configuration was not read", NULL);
+		return fencing_make_answer(TRI_UNKNOWN, "the CIB is unavailable", NULL);
 	struct fencing_answer answer;
 	if (fencing->count > 0)
 		answer = fencing_answer_devices(fencing, node->name);
@@ -502,12 +501,12 @@ static struct fencing_answer fencing_judge(const struct fencing *fencing,
 		answer = fencing_answer_watchdog(fencing);
 	else if (fencing_misses_watchdog(fencing->cib))
 		return fencing_make_answer(
-			TRI_FALSE, "its watchdog should reset it, but SBD does not run",
+			TRI_FALSE, "its watchdog should reset it, but SBD is not running",
 			arena_printf(fencing->arena, "cib: %s is set, have-watchdog is not true",
 				     cib_option_name(cluster, watchdog_timeout)));
 	else
 		return fencing_make_answer(
-			TRI_FALSE, "no fencing device is configured",
+			TRI_FALSE, "no fence device is configured",
 			arena_printf(fencing->arena, "cib: no stonith resource, no %s",
 				     cib_option_name(cluster, watchdog_timeout)));
 	fencing_apply_last_try(fencing, node->name, &answer);
@@ -554,7 +553,7 @@ static void fencing_add_devices(const struct fencing *fencing, const char *node,
 		fencing_fact(
 			facts, "device",
 			fencing_device_works(fencing->cluster, device->resource, node, &trouble),
-			answered, "%s%s", device->cib->id, answered < 0 ? "" : " answered");
+			answered, "%s%s", device->cib->id, answered < 0 ? "" : " responded");
 	}
 }
 

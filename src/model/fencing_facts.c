@@ -50,17 +50,17 @@ static bool fencing_facts_add_device(struct fencing_facts *facts, const struct s
 	const struct sbd_slot *slot = fencing_facts_slot(device, node);
 	const char *path = device->path;
 	if (device->error != NULL)
-		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s does not answer: %s", path,
+		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s is not responding: %s", path,
 			     device->error);
 	else if (slot == NULL)
 		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s has no slot for this node", path);
 	else if (text_is_choice("clear|test", slot->message))
-		fencing_fact(facts, "SBD", TRI_TRUE, -1, "%s: its slot is clear", path);
+		fencing_fact(facts, "SBD", TRI_TRUE, -1, "%s: slot is clear", path);
 	else if (strcmp(slot->message, "exit") == 0)
-		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s: sbd was stopped there", path);
+		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s: sbd was stopped on this node", path);
 	else
 		fencing_fact(facts, "SBD", TRI_FALSE, -1,
-			     "%s: \"%s\" from %s, and sbd has not started there since", path,
+			     "%s: \"%s\" from %s; sbd has not started on this node since", path,
 			     slot->message, text_or(slot->sender, "?"));
 	return facts->items[facts->count - 1].good == TRI_TRUE;
 }
@@ -87,7 +87,7 @@ static const char *fencing_facts_check_limit(const struct fencing_facts *facts,
 	if (limit == NULL || device->msgwait_s < 0 || !num_duration_ms(limit, &limit_ms) ||
 	    limit_ms >= device->msgwait_s * INT64_C(1000))
 		return NULL;
-	return arena_printf(facts->arena, "%s is %s, and SBD takes %" PRId32 " s (msgwait)",
+	return arena_printf(facts->arena, "%s is %s, and SBD takes %" PRId32 "s (msgwait)",
 			    cib_option_name(cluster, name), limit, device->msgwait_s);
 }
 
@@ -109,8 +109,8 @@ const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster 
 		return why;
 	return tools->sbd_count == 1 ? facts->items[facts->count - 1].text
 				     : arena_printf(facts->arena,
-						    "SBD could reach this node through %zu of %zu "
-						    "devices, which is not a majority",
+						    "SBD can reach this node through only %zu of "
+						    "%zu devices (no majority)",
 						    good, tools->sbd_count);
 }
 
@@ -118,7 +118,7 @@ static const char *fencing_facts_vote(int8_t votes)
 {
 	if (votes == TRI_UNKNOWN)
 		return "";
-	return votes == TRI_TRUE ? ", votes" : ", does not vote";
+	return votes == TRI_TRUE ? ", voting" : ", not voting";
 }
 
 static void fencing_facts_add_qdevice(struct fencing_facts *facts, const struct cluster *cluster,
@@ -134,8 +134,8 @@ static void fencing_facts_add_qdevice(struct fencing_facts *facts, const struct 
 			     fencing_facts_vote(q->votes));
 	} else if (device != NULL) {
 		fencing_fact(facts, "quorum device", device->alive, -1, "%s%s%s",
-			     text_or(device->model, "its model is not known"),
-			     device->alive == TRI_FALSE ? ", does not answer" : "",
+			     text_or(device->model, "unknown model"),
+			     device->alive == TRI_FALSE ? ", not responding" : "",
 			     fencing_facts_vote(device->casts_vote));
 	}
 }
@@ -148,14 +148,16 @@ static void fencing_facts_add_ticket(struct fencing_facts *facts, const struct b
 		fencing_fact(facts, "ticket", TRI_FALSE, -1, "%s is granted to several sites",
 			     t->name);
 	else if (t->leader == NULL)
-		fencing_fact(facts, "ticket", TRI_FALSE, -1, "%s is granted to no site", t->name);
+		fencing_fact(facts, "ticket", TRI_FALSE, -1, "%s is not granted to any site",
+			     t->name);
 	else
-		fencing_fact(facts, "ticket", tri_of(!over), t->expires.ms, "%s is at %s%s%s",
-			     t->name, t->leader, t->pending ? ", not yet in the CIB" : "",
-			     over                      ? ", has expired"
+		fencing_fact(facts, "ticket", tri_of(!over), t->expires.ms,
+			     "%s is granted to %s%s%s", t->name, t->leader,
+			     t->pending ? ", not yet in the CIB" : "",
+			     over                      ? ", expired"
 			     : t->expires.ms >= 0      ? ", expires"
 			     : t->expires.text == NULL ? ""
-						       : ", expiry time not known");
+						       : ", expiry time unknown");
 }
 
 /* Adds the tickets and sites of the first node where booth answered. */
@@ -174,7 +176,7 @@ static void fencing_facts_add_tickets(struct fencing_facts *facts, const struct 
 		const struct booth_peer *site = &tools->sites[i];
 		bool lost = site->heard.ms < 0 || snapshot->wall_ms - site->heard.ms > SITE_LOST_MS;
 		fencing_fact(facts, site->kind, site->heard.ms < 0 ? TRI_UNKNOWN : tri_of(!lost),
-			     site->heard.ms, "%s was heard", site->address);
+			     site->heard.ms, "%s last seen", site->address);
 	}
 }
 
@@ -188,7 +190,7 @@ void fencing_facts_around(struct fencing_facts *facts, const struct cluster *clu
 	for (size_t i = 0; tools != NULL && i < tools->sbd_count; i++) {
 		if (tools->sbd[i].watched == TRI_FALSE)
 			fencing_fact(facts, "SBD", TRI_FALSE, -1,
-				     "sbd on this node does not watch %s", tools->sbd[i].path);
+				     "sbd on this node is not watching %s", tools->sbd[i].path);
 	}
 	fencing_facts_add_qdevice(facts, cluster, tools);
 	fencing_facts_add_tickets(facts, cluster);

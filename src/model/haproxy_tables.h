@@ -26,13 +26,13 @@ struct stick_table {
 	  "Invalid responses with an alias (CNAME)") \
 	X(NAME_SERVER_ANY_ERR, "any_err", "any_err", "Responses without an address") \
 	X(NAME_SERVER_NX, "nx", "nx", "Responses for names that do not exist (NXDOMAIN)") \
-	X(NAME_SERVER_TIMEOUT, "timeout", "timeout", "Queries without a response in time") \
-	X(NAME_SERVER_REFUSED, "refused", "refused", "Queries that were refused") \
+	X(NAME_SERVER_TIMEOUT, "timeout", "timeout", "Queries that timed out") \
+	X(NAME_SERVER_REFUSED, "refused", "refused", "Refused queries") \
 	X(NAME_SERVER_OTHER, "other", "other", "Other errors") \
 	X(NAME_SERVER_INVALID, "invalid", "invalid", "Invalid responses") \
-	X(NAME_SERVER_TOO_BIG, "too_big", "too_big", "Responses that were too long") \
-	X(NAME_SERVER_TRUNCATED, "truncated", "truncated", "Responses that were truncated") \
-	X(NAME_SERVER_OUTDATED, "outdated", "outdated", "Responses that came too late")
+	X(NAME_SERVER_TOO_BIG, "too_big", "too_big", "Oversized responses") \
+	X(NAME_SERVER_TRUNCATED, "truncated", "truncated", "Truncated responses") \
+	X(NAME_SERVER_OUTDATED, "outdated", "outdated", "Responses that arrived too late")
 
 enum name_server_number {
 #define X(id, word, name, help) id,

@@ -184,7 +184,7 @@ const char *pcmk_history_lag(const struct pacemaker *pacemaker, char *out, size_
 	char lag[32];
 	out[0] = '\0';
 	if (pacemaker->history_of != NULL)
-		snprintf(out, size, " (%s before the rest)",
+		snprintf(out, size, " (%s older than the status)",
 			 clock_duration(pacemaker->history_lag_ms, lag, sizeof(lag)));
 	return out;
 }

@@ -31,13 +31,12 @@ bool placeholder_check(const char *word, struct error *err)
 	size_t len;
 	for (const char *at = strchr(word, '{'); at != NULL; at = strchr(at + len, '{')) {
 		if (strchr(at, '}') == NULL)
-			return error_set(err, "\"%s\" lacks a }", at);
+			return error_set(err, "\"%s\" is missing a }", at);
 		if (placeholder_find(at, &len) == PLACEHOLDER_COUNT)
-			return error_set(
-				err,
-				"%.*s is not a known placeholder; the placeholders are {cluster}, "
-				"{node}, {resource}, {instance}, {proxy} and {server}",
-				(int)len, at);
+			return error_set(err,
+					 "unknown placeholder %.*s; use {cluster}, {node}, "
+					 "{resource}, {instance}, {proxy} or {server}",
+					 (int)len, at);
 	}
 	return true;
 }
@@ -129,7 +128,7 @@ const char *placeholder_fill(const char *word, const struct placeholder_values *
 	bytes_append_string(&out, rest);
 	const char *filled = arena_take(arena, &out);
 	if (filled[0] == '-' && word[0] != '-')
-		return error_null(err, "%s begins with a dash and would be taken for an option",
+		return error_null(err, "%s begins with a dash and would be parsed as an option",
 				  filled);
 	return filled;
 }

@@ -15,13 +15,13 @@ struct cluster;
 
 /* X(enumerator, name, meaning) */
 #define PLACEHOLDERS(X) \
-	X(PLACEHOLDER_CLUSTER, "cluster", "the name of the cluster") \
+	X(PLACEHOLDER_CLUSTER, "cluster", "the cluster name") \
 	X(PLACEHOLDER_NODE, "node", \
-	  "the node of the selected row: the node itself, or where the resource or server is") \
-	X(PLACEHOLDER_RESOURCE, "resource", "the id of a resource") \
-	X(PLACEHOLDER_INSTANCE, "instance", "the HAProxy of the selected row") \
+	  "the selected node, or the node of the selected resource or server") \
+	X(PLACEHOLDER_RESOURCE, "resource", "a resource ID") \
+	X(PLACEHOLDER_INSTANCE, "instance", "the HAProxy instance of the selected row") \
 	X(PLACEHOLDER_PROXY, "proxy", "a backend or frontend") \
-	X(PLACEHOLDER_SERVER, "server", "a server of a backend")
+	X(PLACEHOLDER_SERVER, "server", "a backend server")
 
 #define X(id, ...) id,
 enum placeholder { PLACEHOLDERS(X) PLACEHOLDER_COUNT };

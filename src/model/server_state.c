@@ -45,7 +45,7 @@ static void add_maint(const struct hap_row *row, const struct server_state *stat
 		add_followed(row, out);
 	if ((admin & SERVER_RESOLUTION_MAINT) != 0)
 		add(out, state->fqdn == NULL ? "its name" : "its name ", state->fqdn,
-		    " has no address");
+		    " does not resolve");
 }
 
 static void add_drain(const struct hap_row *row, const struct server_state *state,

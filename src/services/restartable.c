@@ -93,13 +93,12 @@ static bool restartable_refuse_unreported(const struct cluster *cluster,
 {
 	const struct snapshot_source *source = services_source(cluster->snapshot, names->node);
 	if (source == NULL)
-		return error_set(
-			err,
-			"it is not known what serves %s: holter does not ask %s (name it in "
-			"'hosts')",
-			names->server, names->node);
+		return error_set(err,
+				 "the service behind %s is unknown: holter is not monitoring %s "
+				 "(add it to 'hosts')",
+				 names->server, names->node);
 	const char *why = service_missing_reason(source);
-	return error_set(err, "it is not known what serves %s%s%s", names->server,
+	return error_set(err, "the service behind %s is unknown%s%s", names->server,
 			 why == NULL ? "" : ": ", text_or(why, ""));
 }
 
@@ -114,20 +113,19 @@ static bool restartable_refuse_managed(const struct cluster *cluster, size_t res
 				       const struct restartable_names *names, struct error *err)
 {
 	if (resource == CLUSTER_NONE)
-		return error_set(
-			err,
-			"Pacemaker manages what serves %s: find its resource on %s, and use "
-			"holter do restart RESOURCE",
-			names->server, names->node);
+		return error_set(err,
+				 "Pacemaker manages the service behind %s: find its resource on %s "
+				 "and use holter do restart RESOURCE",
+				 names->server, names->node);
 	const struct pcmk_resource *r = cluster->resources[resource].pcmk;
 	const char *id = cluster->resources[pcmk_unit(cluster->pacemaker, resource)].pcmk->id;
 	if (pcmk_is_leaf(r) && !pcmk_is_on(r, names->node))
 		return error_set(err,
-				 "Pacemaker manages what serves %s, and is not running it on %s: "
-				 "holter do %s %s",
+				 "Pacemaker manages the service behind %s and is not running it on "
+				 "%s: holter do %s %s",
 				 names->server, names->node,
 				 restartable_resource_command(cluster, resource), id);
-	return error_set(err, "Pacemaker manages what serves %s: holter do restart %s",
+	return error_set(err, "Pacemaker manages the service behind %s: holter do restart %s",
 			 names->server, id);
 }
 
@@ -140,11 +138,10 @@ static bool restartable_refuse_held(enum holder holder, const struct restartable
 			"port: restart the right one manually",
 		[HOLDER_SESSION] = "which belongs to a user's session: restart the program as that "
 				   "user, or give it a system unit",
-		[HOLDER_LAUNCHER] =
-			"which only holds the program: restart the program the way it was "
-			"started, or give it its own unit",
-		[HOLDER_UNKNOWN] = "which has several programs: holter needs root or the sudo rule "
-				   "HOLTER_READ to check which one is the server",
+		[HOLDER_LAUNCHER] = "which only hosts the program: restart the program the way it "
+				    "was started, or give it its own unit",
+		[HOLDER_UNKNOWN] = "which runs several programs: holter needs root or the sudo "
+				   "rule HOLTER_READ to check which one is the server",
 	};
 	return error_set(err, "%s runs in %s on %s, %s", names->server, names->owner, names->node,
 			 reasons[holder]);
@@ -159,8 +156,8 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 	case RESTARTABLE_TAKEN:
 		return error_set(
 			err,
-			"another program has taken the port of %s: %s is listening on %s "
-			"instead of %s. Stop it first, or disable the old one if it was replaced",
+			"another program is using the port of %s: %s is listening on %s instead of "
+			"%s. Stop it first, or disable the old one if it was replaced",
 			names->server, r->service->intruder, names->node, names->owner);
 	case RESTARTABLE_MANAGED:
 		return restartable_refuse_managed(cluster, r->resource, names, err);
@@ -176,13 +173,13 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 			names->node);
 	case RESTARTABLE_NO_STATUS:
 		return error_set(err,
-				 "Pacemaker may manage %s on %s, and its status was not read: "
+				 "Pacemaker may manage %s on %s, but its status is unavailable: "
 				 "check --pacemaker",
 				 names->owner, names->node);
 	case RESTARTABLE_NO_CIB:
 		return error_set(err,
-				 "a resource agent may manage %s, and the CIB was not read: use a "
-				 "Pacemaker source that provides it",
+				 "a resource agent may manage %s, but the CIB is unavailable: use "
+				 "a Pacemaker source that provides it",
 				 names->owner);
 	}
 	return restartable_refuse_unreported(cluster, names, err);
@@ -193,7 +190,7 @@ bool restartable_check(const struct cluster *cluster, const struct cluster_proxy
 {
 	const struct hap_row *row = server->row;
 	if (server->node == CLUSTER_NONE)
-		return error_set(err, "no node has the name or the address of %s/%s", row->proxy,
+		return error_set(err, "no node matches the name or address of %s/%s", row->proxy,
 				 row->name);
 	struct arena *arena = arena_new();
 	const struct restartable_names names = {

@@ -75,7 +75,7 @@ const char *service_ask_log(const struct node_service *service, struct arena *ar
 const char *service_missing_reason(const struct snapshot_source *source)
 {
 	return source->section != NULL         ? NULL
-	       : source->status.reason[0] == 0 ? "the node has not answered yet"
+	       : source->status.reason[0] == 0 ? "the node has not responded yet"
 					       : source->status.reason;
 }
 
@@ -96,7 +96,7 @@ const char *service_owner_name(const struct node_service *service)
 		return service->unit;
 	if (service->container != NULL)
 		return service->container;
-	return text_or(service->held_by, "Pacemaker's resource");
+	return text_or(service->held_by, "the Pacemaker resource");
 }
 
 bool service_is_pacemaker_unit(const char *unit)
@@ -130,17 +130,16 @@ const char *service_state_words(const struct node_service *service)
 	const char *active = text_or(service->active, "");
 	bool contained = service->container != NULL;
 	if (strcmp(active, "failed") == 0)
-		return contained ? "has exited" : "has failed";
+		return contained ? "exited" : "failed";
 	if (text_is_choice("inactive|deactivating", active))
 		return "was stopped";
 	if (text_is_choice("exited|stopped|created", active))
-		return "has exited";
+		return "exited";
 	if (strcmp(active, "activating") == 0)
-		return service->restarts > 0 ? "fails again and again" : "is starting";
+		return service->restarts > 0 ? "keeps failing" : "is starting";
 	if (service->found == SERVICE_LISTENS)
-		return "runs";
-	return service->restarts > 0 ? "fails again and again"
-				     : "runs, but does not listen on its port";
+		return "is running";
+	return service->restarts > 0 ? "keeps failing" : "is running but not listening on its port";
 }
 
 /* Skips the time, process, level and module that services of OpenStack write: "2026-12-23 14:12:08.000 7 CRITICAL nova [-] WORDS". */
@@ -199,6 +198,6 @@ const char *service_reason(const struct node_service *service, struct arena *are
 	if (strcmp(service->result, "exit-code") == 0 && service->exit_status >= 0)
 		return arena_printf(arena, "exit status %d", (int)service->exit_status);
 	if (strcmp(service->result, "start-limit-hit") == 0)
-		return "started too often";
-	return strcmp(service->result, "oom-kill") == 0 ? "no memory was left" : service->result;
+		return "start limit hit";
+	return strcmp(service->result, "oom-kill") == 0 ? "out of memory" : service->result;
 }
