@@ -67,7 +67,7 @@ const char *clock_watch_words(const struct clock_watch *watch, char out[CLOCK_WA
 	char how_long[32];
 	if (watch->stood_ms >= STOOD_MS) {
 		snprintf(
-			out, CLOCK_WATCH_SIZE, "clock has stopped for %s",
+			out, CLOCK_WATCH_SIZE, "clock stopped for %s",
 			clock_duration(whole_seconds(watch->stood_ms), how_long, sizeof(how_long)));
 		return out;
 	}

@@ -30,8 +30,8 @@ bool host_check(const char *host, size_t len, struct error *err)
 		/* "DOMAIN\user@host": ssh takes it, but for one at the end of the name. */
 		bool domain = host[i] == '\\' && i > 0 && i + 2 < user;
 		if (!is_plain(host[i]) && !domain)
-			return error_set(err, "a host name cannot have spaces or characters that "
-					      "are special to a shell");
+			return error_set(
+				err, "a host name cannot contain spaces or shell metacharacters");
 	}
 	return true;
 }

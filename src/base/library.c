@@ -14,7 +14,7 @@ static void *library_open(const char *title, const char *const *files, struct er
 			return handle;
 		/* The error for the usual file is more helpful. */
 		if (i == 0)
-			error_set(err, "%s cannot be loaded: %s", title, dlerror());
+			error_set(err, "cannot load %s: %s", title, dlerror());
 	}
 	return NULL;
 }

@@ -109,7 +109,7 @@ const struct zone *zone_read(const char *name, struct arena *arena, struct error
 		return &zone_utc;
 	if (!is_known(name))
 		return error_null(err,
-				  "'%s' is not a time zone of " DATABASE
+				  "'%s' is not a time zone in " DATABASE
 				  "; expected a name such as Europe/Berlin",
 				  name);
 	struct zone *zone = arena_alloc(arena, sizeof(*zone));

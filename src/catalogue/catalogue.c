@@ -97,7 +97,7 @@ static void catalogue_set_once(struct reader *r, enum catalogue_field field, con
 static void catalogue_add_text(struct reader *r, const char *text)
 {
 	if (catalogue_longest_part(text).len < WINDOW_MIN)
-		catalogue_error(r, r->line, "the text \"%s\" needs %d characters in a row", text,
+		catalogue_error(r, r->line, "the text \"%s\" needs %d consecutive characters", text,
 				WINDOW_MIN);
 	VEC_PUSH(&r->texts, const char *, text);
 }

@@ -221,7 +221,7 @@ static bool document_root_start(struct document_reader *reader, int word, const 
 	if (strcmp(name, "pacemaker-result") == 0 || strcmp(name, "crm_mon") == 0)
 		return error_set(err, "this is the output of crm_mon, not a CIB: use file:PATH");
 	if (word != SW_CIB)
-		return error_set(err, "the document is <%s>, not <cib>", name);
+		return error_set(err, "the root element is <%s>, not <cib>", name);
 	document_tree_start(reader, word);
 	reader->document->cib = reader->tree;
 	reader->tree = NULL;

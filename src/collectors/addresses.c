@@ -25,10 +25,10 @@ static size_t addresses_request(const struct source *source, struct arena *arena
 {
 	const char **argv = arena_array(arena, 4, sizeof(*argv));
 	if (!source_is_live(source))
-		return error_set(err, "holter cannot look up names for the source '%s'",
+		return error_set(err, "cannot resolve host names for source '%s'",
 				 source_kind_name(source->kind));
 	if (source->subject == NULL || source->subject[0] == '\0' || source->subject[0] == '-')
-		return error_set(err, "this is not a host name");
+		return error_set(err, "not a valid host name");
 	argv[0] = "getent";
 	argv[1] = "ahosts";
 	argv[2] = source->subject;
@@ -73,7 +73,7 @@ static struct section *addresses_end(void *user, const struct outcome *outcomes,
 	if (outcomes != NULL && count == 1 &&
 	    collector_outcome_check(&outcomes[0], NOT_FOUND, err)) {
 		if (outcomes[0].exit_status == 1)
-			error_set(err, "getent does not know how to look up names");
+			error_set(err, "getent does not support host name lookups");
 		else
 			section = read_lines(answer);
 	}

@@ -112,7 +112,7 @@ static size_t around_request(const struct source *source, struct arena *arena,
 	int64_t from;
 	int64_t to;
 	if (source->subject == NULL || !around_read_window(source->subject, &from, &to))
-		return error_set(err, "no time is asked for");
+		return error_set(err, "no time range was given");
 	if (source_has_past_log(source)) {
 		requests[0].kind = REQUEST_FILE;
 		requests[0].effect = EFFECT_READ;
@@ -120,7 +120,7 @@ static size_t around_request(const struct source *source, struct arena *arena,
 		return 1;
 	}
 	if (source->kind == SOURCE_CIB)
-		return error_set(err, "a CIB in a file has no log");
+		return error_set(err, "a CIB file has no log");
 	if (!around_ask_journal(source, from, to, arena, &requests[OF_JOURNAL], err))
 		return 0;
 	if (source->dialect == JOURNAL || !around_keeps_log(source))
@@ -237,7 +237,7 @@ static bool around_choose(const struct parser *parser, const struct outcome *out
 	if (journal && (around_has_pacemaker(parser, journal_end) || !around_keeps_log(source)))
 		return true;
 	if (count == 1)
-		return error_set(err, journal ? "Pacemaker has written nothing into the journal"
+		return error_set(err, journal ? "Pacemaker has logged nothing to the journal"
 					      : "this user cannot read the journal");
 	if (!collector_outcome_check(&outcomes[OF_LOG], 0, err) &&
 	    (!journal || around_is_refused(&outcomes[OF_LOG])))

@@ -67,7 +67,7 @@ bool ask_tool(const struct source *source, const char *const *argv, struct arena
 	if (source->kind != SOURCE_CIB && source->no_cib != NULL)
 		return error_set(err, "%s", source->no_cib);
 	if (source->kind != SOURCE_CIB)
-		return error_set(err, "holter cannot run %s for the source '%s'", argv[0],
+		return error_set(err, "cannot run %s for source '%s'", argv[0],
 				 source_kind_name(source->kind));
 	const char **env = arena_array(arena, 3, sizeof(*env));
 	env[0] = arena_printf(arena, "CIB_file=%s", source->target);

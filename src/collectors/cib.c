@@ -46,11 +46,10 @@ static size_t cib_request(const struct source *source, struct arena *arena,
 		return 1;
 	case SOURCE_EXEC:
 		if (source_way(source) == SIZE_MAX)
-			return error_set(
-				err,
-				"the command of '%s' does not contain crm_mon, so holter cannot "
-				"run cibadmin in the same way",
-				source->name);
+			return error_set(err,
+					 "the command for '%s' does not contain crm_mon, so holter "
+					 "cannot derive a cibadmin command from it",
+					 source->name);
 		r->kind = REQUEST_COMMAND;
 		r->argv = ask_with_rights(source, argv, arena);
 		return 1;
@@ -62,7 +61,7 @@ static size_t cib_request(const struct source *source, struct arena *arena,
 		if (source->no_cib != NULL)
 			error_set(err, "%s", source->no_cib);
 		else
-			error_set(err, "the CIB cannot be read from '%s'",
+			error_set(err, "cannot read the CIB from '%s'",
 				  source_kind_name(source->kind));
 		return 0;
 	}

@@ -79,10 +79,11 @@ const char *collector_rights_hint(const struct outcome *o, const char *words)
 		return "";
 	enum fetch_failure failure = collector_classify_exit(o->exit_status, words);
 	if (failure == FAILURE_SUDO_DENIED)
-		return " (contrib/sudoers has the rules: HOLTER_READ to look, HOLTER_ACT to act)";
+		return " (see the rules in contrib/sudoers: HOLTER_READ for monitoring, HOLTER_ACT "
+		       "for actions)";
 	if (failure == FAILURE_DENIED)
-		return " (Pacemaker answers only root and the members of the group haclient, as "
-		       "far as its ACLs allow; a rule of contrib/sudoers also helps)";
+		return " (Pacemaker allows only root and the haclient group, subject to its ACLs; "
+		       "or use a rule from contrib/sudoers)";
 	return "";
 }
 
@@ -101,8 +102,8 @@ static bool ended_badly(const struct outcome *outcome, const char *how, int numb
 static const char *socket_hint(const char *reason)
 {
 	return strstr(reason, " unix:") != NULL && strstr(reason, "Permission denied") != NULL
-		       ? " (its mode and group in haproxy.cfg decide who can use it, or SELinux "
-			 "denies it; a rule of contrib/sudoers also helps)"
+		       ? " (check the socket's mode and group in haproxy.cfg, and SELinux; or use "
+			 "a rule from contrib/sudoers)"
 		       : "";
 }
 
@@ -119,10 +120,10 @@ bool collector_outcome_check(const struct outcome *outcome, int max_status, stru
 		return error_set(err, "timed out after %s",
 				 clock_duration(outcome->took_ms, took, sizeof(took)));
 	case TRANSPORT_TOO_LARGE:
-		return error_set(err, "sent %s, which is the limit", outcome->reason);
+		return error_set(err, "output reached the limit of %s", outcome->reason);
 	}
 	if (outcome->signal != 0)
-		return ended_badly(outcome, "ended by signal", outcome->signal, err);
+		return ended_badly(outcome, "killed by signal", outcome->signal, err);
 	if (outcome->exit_status > max_status)
 		return ended_badly(outcome, "exit status", outcome->exit_status, err);
 	return true;

@@ -60,7 +60,7 @@ static size_t corosync_request(const struct source *source, struct arena *arena,
 		requests[0].kind = REQUEST_COMMAND;
 		requests[0].argv = source->argv;
 		return 1;
-	default: error_set(err, "corosync cannot be read from %s", source->spec); return 0;
+	default: error_set(err, "cannot read corosync from %s", source->spec); return 0;
 	}
 }
 
@@ -91,19 +91,19 @@ static bool fail_with_words(const struct whole_answer *p, const struct outcome *
 	text_one_line(said, strcspn(said, "\n"), words, sizeof(words));
 
 	if (strstr(words, "API error 11") != NULL) /* CS_ERR_ACCESS */
-		return error_set(err, "corosync refuses this user (%s)", words);
+		return error_set(err, "corosync denied access to this user (%s)", words);
 	/* The same words for a corosync that is not there and for one that we may not ask. */
 	if (text_has_prefix(words, "Cannot initialize") ||
 	    text_has_prefix(words, "Could not initialize"))
-		return error_set(err, "corosync is not running, or this user cannot reach it (%s)",
+		return error_set(err,
+				 "corosync is not running, or this user cannot connect to it (%s)",
 				 words);
 	if (words[0] == '\0')
-		return error_set(err, "an empty answer");
+		return error_set(err, "empty response");
 	if (source_is_live(p->source) || outcome->exit_status > 0)
 		return error_set(err, "%s%s",
 				 source_is_live(p->source) ? "corosync-quorumtool: " : "", words);
-	return error_set(err,
-			 "no output of corosync-quorumtool or corosync-cfgtool was found: \"%s\"",
+	return error_set(err, "no corosync-quorumtool or corosync-cfgtool output found: \"%s\"",
 			 words);
 }
 
@@ -206,7 +206,7 @@ static struct section *corosync_parse_end(void *parser, const struct outcome *ou
 			clock_parse(found.date, &zone_utc, &section->zoneless_ms);
 		set_notes(section, outcomes, count, &found);
 		if (found.readings > 1)
-			section_note(section, "%zu readings found; the newest one is used",
+			section_note(section, "%zu samples found; using the newest",
 				     found.readings);
 	} else {
 		arena_free(build.arena);

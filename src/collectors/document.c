@@ -127,12 +127,11 @@ static bool document_same_cluster(const struct section *before, const struct sec
 	if (before->kind != section->kind)
 		return true;
 	if (document_has_other_nodes(before, section) || document_has_other_name(before, section))
-		return error_set(err,
-				 "these are readings of two clusters: put each into its own file");
+		return error_set(err, "this is output from two clusters: put each in its own file");
 	if (document_are_split(before, section))
 		return error_set(err,
-				 "these are the readings of two nodes that do not see each other "
-				 "(their DCs are %s and %s): put each into its own file",
+				 "this is output from two nodes that cannot see each other (DCs %s "
+				 "and %s): put each in its own file",
 				 before->data.pacemaker->summary.dc,
 				 section->data.pacemaker->summary.dc);
 	return true;
@@ -155,8 +154,8 @@ static void document_explain(const struct document *document, struct error *err)
 	static const char *const right[] = {
 		[READ_STATUS] = "use the output of \"crm_mon --output-as=xml\"",
 		[READ_CIB] = "use the output of \"cibadmin --query\"",
-		[READ_HAPROXY] = "use the answer to \"show stat\" on HAProxy's socket, or the "
-				 "statistics page with ;csv at the end of its address",
+		[READ_HAPROXY] = "use the output of \"show stat\" on the HAProxy socket, or the "
+				 "stats page with ;csv appended to its URL",
 		[READ_COROSYNC] = "use the output of \"corosync-quorumtool -s\"",
 	};
 	static const char *const option[] = {
@@ -184,7 +183,7 @@ static void document_explain(const struct document *document, struct error *err)
 	if (memmem(head, len, "=\xe2\x80\x9c", 4) != NULL ||
 	    memmem(head, len, "=\xe2\x80\x9d", 4) != NULL ||
 	    memmem(head, len, "=\xe2\x80\x9e", 4) != NULL)
-		error_prefix(err, "its quotes are typographic, as mail programs make them");
+		error_prefix(err, "it has curly quotes, as inserted by email clients");
 }
 
 /* Whether a person may have saved the document, and changed it by that. */
@@ -272,7 +271,7 @@ static bool document_begin_xml(void *user, struct error *err)
 	struct section *section = document->collector->parse_end(document->parser, &good, 1, err);
 	document->parser = document->collector->parse_begin(document->source);
 	if (section == NULL)
-		return error_prefix(err, "reading %zu in the document", document->count - 1);
+		return error_prefix(err, "sample %zu in the input", document->count - 1);
 	if (!document_keep_newer(document, section, err))
 		return false;
 	if (document->kept != NULL)
@@ -326,11 +325,10 @@ static struct section *document_end_parser(struct document *document,
 		bytes_append(document->kept, document->newest_text.data, document->newest_text.len);
 	}
 	if (section->taken_wall_ms >= 0)
-		section_note(section, "%zu readings found; the newest one is used, from %s",
+		section_note(section, "%zu samples found; using the newest, from %s",
 			     document->count, CLOCK_RFC3339(section->taken_wall_ms));
 	else
-		section_note(section, "%zu readings found; the newest one is used",
-			     document->count);
+		section_note(section, "%zu samples found; using the newest", document->count);
 	return section;
 }
 

@@ -104,7 +104,7 @@ static size_t haproxy_request(const struct source *source, struct arena *arena,
 		r->kind = REQUEST_COMMAND;
 		r->argv = source->argv;
 		return 1;
-	default: error_set(err, "HAProxy cannot be read from %s", source->spec); return 0;
+	default: error_set(err, "cannot read HAProxy from %s", source->spec); return 0;
 	}
 }
 
@@ -274,8 +274,8 @@ static bool take_outside(struct parser *p, const struct csv_record *record, stru
 		return haproxy_readings_info(&p->readings, p->info, err);
 	/* A master's socket stays open behind this, and would be waited for until the deadline. */
 	if (begins_with(record, "Unknown command") && ask_is_socket(p->source))
-		return error_set(err, "HAProxy does not know the commands show info and show stat "
-				      "on this socket; is this the socket of a master process?");
+		return error_set(err, "this socket does not support show info and show stat; is it "
+				      "HAProxy's master socket?");
 	if (p->state == BEFORE && haproxy_table_headless(&p->table, record)) {
 		p->headless = true;
 		return begin_table(p, NULL, ',', err) && haproxy_table_row(&p->table, record, err);
@@ -333,7 +333,7 @@ static bool haproxy_parse_feed(void *parser, const char *data, size_t len, struc
 			return false;
 	}
 	if (p->reader.held.len > MAX_RECORD)
-		return error_set(err, "line %zu is longer than %zu KiB: these are not statistics",
+		return error_set(err, "line %zu is longer than %zu KiB: not HAProxy statistics",
 				 p->reader.lines + 1, MAX_RECORD / 1024);
 	return true;
 }
@@ -346,19 +346,18 @@ static bool check_http(const struct parser *p, const struct outcome *outcome, st
 	case 200: break;
 	case 401:
 		return error_set(err, p->source->user != NULL
-					      ? "HTTP 401: the user or the password is wrong"
-					      : "HTTP 401: a user and a password are needed");
-	case 403: return error_set(err, "HTTP 403: access to the statistics page is forbidden");
-	case 404: return error_set(err, "HTTP 404: no statistics page at this address");
+					      ? "HTTP 401: wrong user name or password"
+					      : "HTTP 401: user name and password required");
+	case 403: return error_set(err, "HTTP 403: access to the stats page is forbidden");
+	case 404: return error_set(err, "HTTP 404: no stats page at this URL");
 	case 503:
-		return error_set(
-			err,
-			"HTTP 503: nothing answers at this address; is this the statistics page?");
+		return error_set(err, "HTTP 503: service unavailable; is this URL the stats page?");
 	default: return error_set(err, "HTTP %d instead of statistics", outcome->http_status);
 	}
 	if (p->html || strcmp(outcome->content_type, "text/html") == 0)
-		return error_set(err, "an HTML page instead of CSV: the address needs ;csv, in "
-				      "lower case, at the end of the path");
+		return error_set(
+			err,
+			"got an HTML page instead of CSV: append ;csv (lowercase) to the URL path");
 	return true;
 }
 
@@ -391,18 +390,18 @@ static bool check_content(const struct parser *p, struct error *err)
 	if (p->state == BEFORE) {
 		char words[256];
 		if (p->html)
-			return error_set(err, "an HTML page instead of statistics");
+			return error_set(err, "got an HTML page instead of statistics");
 		if (p->said == NULL)
 			return error_set(
-				err, p->info == NULL
-					     ? "an empty answer"
-					     : "HAProxy has answered show info, but not show stat");
+				err,
+				p->info == NULL
+					? "empty response"
+					: "HAProxy responded to show info but not to show stat");
 		text_clean(p->said, words, sizeof(words));
-		return error_set(err, "no statistics; the answer is \"%s\"", words);
+		return error_set(err, "no statistics; the response was \"%s\"", words);
 	}
 	if (ask_is_socket(p->source) && !p->complete)
-		return error_set(err,
-				 "truncated after line %zu: the empty line at the end is missing",
+		return error_set(err, "truncated after line %zu: the final empty line is missing",
 				 p->reader.lines);
 	return true;
 }
@@ -422,7 +421,7 @@ static struct section *finish(struct parser *p)
 	if (p->headless)
 		section_note(section, "no_header");
 	if (p->readings.replaced > 0)
-		section_note(section, "%zu readings found; the newest one is used",
+		section_note(section, "%zu samples found; using the newest",
 			     p->readings.replaced + 1);
 	p->arena = NULL;
 	return section;

@@ -42,7 +42,7 @@ static size_t haproxy_tables_request(const struct source *source, struct arena *
 				     struct error *err)
 {
 	if (!ask_is_socket(source))
-		return error_set(err, "'%s' is not the socket of a HAProxy",
+		return error_set(err, "'%s' is not an HAProxy socket",
 				 source_kind_name(source->kind));
 	ask_socket(source, "show table; show resolvers\n", arena, &requests[0]);
 	return 1;
@@ -162,7 +162,7 @@ static bool haproxy_tables_feed(void *parser, const char *data, size_t len, stru
 			return false;
 	}
 	if (p->reader.held.len > RECORD_MAX)
-		return error_set(err, "line %zu is too long: these are no stick tables",
+		return error_set(err, "line %zu is too long: not \"show table\" output",
 				 p->reader.lines + 1);
 	return true;
 }
@@ -173,7 +173,7 @@ static struct section *haproxy_tables_end(void *parser, const struct outcome *ou
 	struct parser *p = parser;
 	struct section *section = NULL;
 	if (outcomes != NULL && count == 1 && collector_outcome_check(&outcomes[0], 0, err) &&
-	    (p->blank || error_set(err, "truncated: the empty line at the end is missing"))) {
+	    (p->blank || error_set(err, "truncated: the final empty line is missing"))) {
 		struct haproxy_tables *tables = arena_alloc(p->arena, sizeof(*tables));
 		tables->table_count = p->tables.count;
 		tables->tables = vec_give(&p->tables, sizeof(struct stick_table), p->arena);

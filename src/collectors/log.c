@@ -62,9 +62,9 @@ static bool ask_machine(const struct source *source, const char *const *argv, st
 			struct request *request, struct error *err)
 {
 	if (source_has_past_log(source))
-		return error_set(err, "the lines of the journal are in the log");
+		return error_set(err, "journal entries are included in the log");
 	if (source->kind == SOURCE_CIB)
-		return error_set(err, "a CIB in a file has no log");
+		return error_set(err, "a CIB file has no log");
 	return ask_tool(source, argv, arena, request, err);
 }
 
@@ -73,8 +73,7 @@ static size_t log_request(const struct source *source, struct arena *arena,
 {
 	const char **argv = arena_array(arena, 6, sizeof(*argv));
 	if (source->log != NULL && strcmp(source->log, "none") == 0)
-		return error_set(err, "Pacemaker is configured to keep no log file "
-				      "(PCMK_logfile=none)");
+		return error_set(err, "Pacemaker's log file is disabled (PCMK_logfile=none)");
 	if (source_has_past_log(source)) {
 		requests[0].kind = REQUEST_FILE;
 		requests[0].effect = EFFECT_READ;

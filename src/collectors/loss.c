@@ -54,7 +54,7 @@ static const struct pacemaker *read_status(const struct bytes *text, struct aren
 	const char *status = text->data == NULL ? NULL : strstr(text->data, begin);
 	const char *end = status == NULL ? NULL : strstr(status, "</cluster_status>");
 	if (end == NULL)
-		return error_null(err, "the answer of " TOOL " has no status");
+		return error_null(err, "the output of " TOOL " has no status");
 	status += strlen(begin);
 	struct pacemaker_doc *doc = pacemaker_doc_new(arena, NULL);
 	const struct pacemaker *pacemaker = NULL;

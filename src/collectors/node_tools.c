@@ -75,7 +75,7 @@ static size_t node_tools_request(const struct source *source, struct arena *aren
 				 struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	if (!source_is_live(source))
-		return error_set(err, "holter cannot run the tools of a node on '%s'",
+		return error_set(err, "cannot run node tools on '%s'",
 				 source_kind_name(source->kind));
 	if (!ask_tool(source, argv, arena, &requests[0], err))
 		return 0;
@@ -142,9 +142,9 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 	bool failed = strcmp(status, "0") != 0;
 	text_one_line(text, strlen(text), words, sizeof(words));
 	if (text_is_choice("124|137", status))
-		strcpy(words, "it did not answer in time");
+		strcpy(words, "timed out");
 	else if (failed && words[0] == '\0')
-		strcpy(words, "it did not answer");
+		strcpy(words, "no response");
 	if (text_has_prefix(what, "sbd-list ") || text_has_prefix(what, "sbd-dump "))
 		node_tools_read_device(b, what[4] == 'l', what + strlen("sbd-list "), text, failed,
 				       words);

@@ -61,7 +61,7 @@ static size_t opinion_request(const struct source *source, struct arena *arena,
 			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	if (!source_is_live(source))
-		return error_set(err, "holter cannot ask '%s' for its own view of the cluster",
+		return error_set(err, "cannot query '%s' for its own view of the cluster",
 				 source_kind_name(source->kind));
 	requests[OF_PACEMAKER].kind = REQUEST_COMMAND;
 	requests[OF_PACEMAKER].argv = ask_with_rights(source, cibadmin, arena);
@@ -92,7 +92,7 @@ static bool on_start(void *user, int word, const char *name, struct error *err)
 	struct root *root = user;
 	struct opinion *o = root->opinion;
 	if (word != CIB)
-		return error_set(err, "the document is <%s>, not <cib>", name);
+		return error_set(err, "the root element is <%s>, not <cib>", name);
 	o->admin_epoch = number_of(root, ADMIN_EPOCH);
 	o->epoch = number_of(root, EPOCH);
 	o->num_updates = number_of(root, NUM_UPDATES);
@@ -133,7 +133,7 @@ static void take_pacemaker(const char *text, size_t len, const struct outcome *o
 static void take_corosync(char *text, const struct outcome *outcome, struct arena *arena,
 			  struct opinion *opinion)
 {
-	struct error err = { "no quorum in the answer" };
+	struct error err = { "no quorum state in the output" };
 	struct corosync_build build;
 	struct corosync_found found = { .quorum = false };
 	corosync_build_init(&build, arena);
@@ -191,7 +191,7 @@ static struct section *opinion_end(void *user, const struct outcome *outcomes, s
 	struct whole_answer *answer = user; /* of both tools, one after the other */
 	struct section *section = NULL;
 	if (outcomes != NULL && opinion_next_dialect(answer->source, outcomes, count) >= 0) {
-		error_set(err, "other daemons answer than before");
+		error_set(err, "the set of responding daemons has changed");
 	} else if (outcomes != NULL && count >= 2 && check_ways(outcomes, count, err)) {
 		struct arena *arena = arena_new();
 		struct opinion *opinion = arena_alloc(arena, sizeof(*opinion));

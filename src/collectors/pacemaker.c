@@ -245,7 +245,7 @@ static size_t pacemaker_request(const struct source *source, struct arena *arena
 		r->target = source->target;
 		return 1;
 	default:
-		return error_set(err, "Pacemaker cannot be read from '%s'",
+		return error_set(err, "cannot read Pacemaker from '%s'",
 				 source_kind_name(source->kind));
 	}
 }
@@ -282,7 +282,8 @@ static void pacemaker_complete(struct section *quick, struct section *whole)
 	const char **notes = arena_array(quick->arena, quick->note_count + 1, sizeof(*notes));
 	for (size_t i = 0; i < quick->note_count; i++)
 		notes[i] = quick->notes[i];
-	notes[quick->note_count++] = "operations and fail counts are older than the rest";
+	notes[quick->note_count++] =
+		"operations and fail counts are older than the rest of the status";
 	quick->notes = notes;
 }
 
@@ -384,7 +385,7 @@ static void add_outcome(const struct source *source, const struct outcome *outco
 	if (!collector_outcome_check(outcome, 0, &ended))
 		error_set(err, "%s; %s", before.text, ended.text);
 	else if (words[0] != '\0')
-		error_set(err, "%s; on standard error: %s", before.text, words);
+		error_set(err, "%s; stderr: %s", before.text, words);
 	/* A person's own command, or a file, asks for other rights than the cluster's. */
 	before = *err;
 	if (source_is_live(source))
@@ -408,7 +409,7 @@ static void text_in_place(const struct parser *parser, struct error *err)
 	const char *xml = memmem(parser->head.data, parser->head.len, "\n<", 2);
 	size_t len = xml == NULL ? parser->head.len : (size_t)(xml - parser->head.data);
 	text_one_line(parser->head.data, len, words, sizeof(words));
-	error_set(err, "%s has text instead of XML: %s", who(parser->source), words);
+	error_set(err, "%s contains text instead of XML: %s", who(parser->source), words);
 }
 
 /* What a whole document that is no status says of the reason. */
@@ -420,11 +421,11 @@ static void explain(const struct parser *parser, const struct pacemaker_verdict 
 		error_set(err, "%s is not connected to the cluster: %s", name,
 			  verdict->errors[0] == '\0' ? "no reason given" : verdict->errors);
 	else if (verdict->errors[0] != '\0')
-		error_set(err, "%s says: %s", name, verdict->errors);
+		error_set(err, "%s reports: %s", name, verdict->errors);
 	else if (verdict->code > 0)
 		error_set(err, "%s returned no status", name);
 	else
-		error_set(err, "%s returned a document without a status", name);
+		error_set(err, "%s returned XML without a status", name);
 	if (verdict->code > 0) {
 		struct error before = *err;
 		error_set(err, "%s (status %d%s%s)", before.text, verdict->code,
@@ -444,7 +445,7 @@ static void add_notes(struct parser *parser, struct section *section,
 	if (section->data.pacemaker->fencing_unavailable == TRI_TRUE)
 		notes[count++] = "Pacemaker could not fetch the fencing history";
 	if (verdict->errors[0] != '\0')
-		notes[count++] = arena_printf(parser->arena, "%s also says: %s",
+		notes[count++] = arena_printf(parser->arena, "%s also reports: %s",
 					      who(parser->source), verdict->errors);
 	if (!collector_outcome_check(outcome, 0, &ended))
 		notes[count++] = arena_strdup(parser->arena, ended.text);

@@ -48,22 +48,21 @@ static void pacemaker_cib_add_notes(struct section *section,
 		notes[count++] = "a CIB does not contain the fencing history";
 	if (verdict->has_no_status)
 		notes[count++] = section->why_empty =
-			"the CIB has no status of any node: only the configuration is known";
+			"the CIB has no node status: only the configuration is available";
 	else if (verdict->is_unknown_schema)
-		notes[count++] = "the CIB is from a newer Pacemaker than this holter knows: states "
-				 "are unknown";
+		notes[count++] = "the CIB is from a newer Pacemaker than this holter supports: "
+				 "states are unknown";
 	else if (verdict->doubtful > 0)
 		notes[count++] = arena_printf(
 			arena,
-			"the CIB alone is not enough to know the state of %zu nodes and resources",
+			"the CIB alone does not determine the state of %zu nodes and resources",
 			verdict->doubtful);
 	if (verdict->has_doubtful_bans)
-		notes[count++] = "the CIB alone is not enough to know which location constraints "
-				 "with dates apply now";
+		notes[count++] = "the CIB alone does not determine which date-based location "
+				 "constraints apply now";
 	if (verdict->mended > 0)
 		notes[count++] = arena_printf(
-			arena,
-			"the CIB has %zu character%s that XML does not allow: it was read anyway",
+			arena, "the CIB has %zu character%s not allowed in XML; it was read anyway",
 			verdict->mended, verdict->mended == 1 ? "" : "s");
 	section->notes = notes;
 	section->note_count = count;

@@ -144,7 +144,7 @@ bool reply_end(struct reply *reply, const struct outcome *outcome, struct error 
 		return true;
 	if (!reply->begun)
 		return error_set(err, "%s printed nothing", reply->tool);
-	error_set(err, "the answer has no data for this request");
+	error_set(err, "the response has no data for this request");
 	return fail(reply, outcome, err);
 }
 

@@ -83,7 +83,7 @@ static size_t states_request(const struct source *source, struct arena *arena,
 			     struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	if (!ask_is_socket(source))
-		return error_set(err, "'%s' is not the socket of a HAProxy",
+		return error_set(err, "'%s' is not an HAProxy socket",
 				 source_kind_name(source->kind));
 	ask_socket(source, "show servers state\n", arena, &requests[0]);
 	return 1;
@@ -121,7 +121,8 @@ static bool is_word(struct csv_cell cell, const char *word)
 static bool take_header(struct parser *p, const struct words *words, struct error *err)
 {
 	if (words->count > COLUMNS_MAX)
-		return error_set(err, "a header of %zu columns: this is not the servers' state",
+		return error_set(err,
+				 "the header has %zu columns: not \"show servers state\" output",
 				 words->count);
 	p->column_count = words->count - 1;
 	for (size_t w = 0; w < WANTED_COUNT; w++) {
@@ -131,7 +132,7 @@ static bool take_header(struct parser *p, const struct words *words, struct erro
 				p->columns[w] = i - 1;
 		}
 		if (p->columns[w] == COLUMNS_MAX && w <= ADMIN)
-			return error_set(err, "the servers' state has no column %s", names[w]);
+			return error_set(err, "\"show servers state\" has no column %s", names[w]);
 	}
 	p->state = ROWS;
 	return true;
@@ -210,7 +211,7 @@ static bool take_before(struct parser *p, const struct csv_record *record,
 	char said[80];
 	char clean[sizeof(said) * 4];
 	snprintf(said, sizeof(said), "%.*s", (int)len, record->text);
-	return error_set(err, "no servers' state; the answer is \"%s\"",
+	return error_set(err, "no server state; the response was \"%s\"",
 			 text_clean(said, clean, sizeof(clean)));
 }
 
@@ -241,7 +242,7 @@ static bool states_feed(void *parser, const char *data, size_t len, struct error
 			return false;
 	}
 	if (p->reader.held.len > RECORD_MAX)
-		return error_set(err, "line %zu is too long: this is not the servers' state",
+		return error_set(err, "line %zu is too long: not \"show servers state\" output",
 				 p->reader.lines + 1);
 	return true;
 }
@@ -250,9 +251,8 @@ static bool is_whole(const struct parser *p, struct error *err)
 {
 	if (p->state == OVER || p->state == REFUSED)
 		return true;
-	return error_set(err, p->state == BEFORE ? "an empty answer"
-						 : "truncated: the empty line at the end is "
-						   "missing");
+	return error_set(err, p->state == BEFORE ? "empty response"
+						 : "truncated: the final empty line is missing");
 }
 
 static struct section *states_end(void *parser, const struct outcome *outcomes, size_t count,

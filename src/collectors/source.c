@@ -61,8 +61,8 @@ static bool check_host(const char *host, size_t len, struct error *err)
 static bool check_authority(const char *s, size_t len, bool need_port, struct error *err)
 {
 	if (memchr(s, '@', len) != NULL)
-		return error_set(err, "the address must not contain a user or a password: set them "
-				      "in the configuration (user, password-file)");
+		return error_set(err, "the address must not contain a user name or password: set "
+				      "them in the configuration (user, password-file)");
 	const char *end = s + len;
 	const char *host = s;
 	const char *host_end = memchr(s, ':', len);
@@ -87,9 +87,9 @@ static bool check_authority(const char *s, size_t len, bool need_port, struct er
 	snprintf(digits, sizeof(digits), "%.*s", (int)(digits_len < 7 ? digits_len : 7), port + 1);
 	if (*port != ':' || !isdigit((unsigned char)digits[0]) ||
 	    !num_i64(digits, 1, 65535, &number))
-		return error_set(err, "the port is a number from 1 to 65535%s",
+		return error_set(err, "the port must be a number from 1 to 65535%s",
 				 memchr(port + 1, ':', digits_len) != NULL
-					 ? ", and an IPv6 address is written in brackets"
+					 ? ", and an IPv6 address must be in brackets"
 					 : "");
 	return true;
 }
@@ -110,7 +110,7 @@ static bool read_tcp(UNUSED const char *spec, const char *rest, struct arena *ar
 		     struct source *out, struct error *err)
 {
 	if (has_blank_or_control(rest))
-		return error_set(err, "an address cannot have spaces");
+		return error_set(err, "an address cannot contain spaces");
 	if (!check_authority(rest, strlen(rest), true, err))
 		return false;
 	out->target = arena_strdup(arena, rest);
@@ -180,7 +180,7 @@ static bool read_url(const char *spec, const char *rest, struct arena *arena, st
 {
 	size_t authority = strcspn(rest, "/?#;");
 	if (has_blank_or_control(rest))
-		return error_set(err, "a URL cannot have spaces");
+		return error_set(err, "a URL cannot contain spaces");
 	if (!check_authority(rest, authority, false, err))
 		return false;
 
@@ -236,9 +236,9 @@ static bool read_ssh(UNUSED const char *spec, const char *rest, struct arena *ar
 		return read_hosts(rest, strlen(rest), arena, out, err);
 	const char *path = strstr(rest, ":/");
 	if (path == NULL)
-		return error_set(err, "the path of HAProxy's socket is missing: ssh:HOST:/PATH");
+		return error_set(err, "the HAProxy socket path is missing: ssh:HOST:/PATH");
 	if (strstr(path, "${") != NULL)
-		return error_set(err, "ssh would read the '${' in the path as a variable");
+		return error_set(err, "ssh would expand '${' in the path as a variable");
 	if (!read_hosts(rest, (size_t)(path - rest), arena, out, err))
 		return false;
 	out->target = arena_strdup(arena, path + 1);
@@ -314,7 +314,7 @@ static bool refuse_kind(const char *spec, enum section_kind section, struct erro
 	char shown[64];
 	char clean[64];
 	snprintf(shown, sizeof(shown), "%.*s", shown_len(spec), spec);
-	error_set(err, "'%s' is not a source of %s: %s", text_clean(shown, clean, sizeof(clean)),
+	error_set(err, "'%s' is not a valid %s source: %s", text_clean(shown, clean, sizeof(clean)),
 		  section_name(section), forms.data);
 	bytes_done(&forms);
 	return false;
@@ -339,7 +339,7 @@ bool source_parse(const char *spec, enum section_kind section, struct arena *are
 	if (kind == NULL || (kind->sections & 1u << section) == 0)
 		return refuse_kind(rest, section, err);
 	if (name > 0 && kind->read == NULL)
-		return error_set(err, "'%s' of %s takes no name", kind->form,
+		return error_set(err, "'%s' for %s does not take a name", kind->form,
 				 section_name(section));
 
 	struct source source = { .kind = kind->kind, .section = section };
@@ -479,7 +479,7 @@ const char *const *source_split_words(const char *line, struct arena *arena, str
 	}
 	bytes_done(&word);
 	if (line == NULL)
-		return error_null(err, "a quote or backslash in the command does not end");
+		return error_null(err, "unterminated quote or trailing backslash in the command");
 	if (count == 0 || words[0][0] == '\0')
 		return error_null(err, "the command is missing");
 	words = arena_grow(arena, words, count, &cap, sizeof(*words));

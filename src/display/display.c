@@ -185,7 +185,7 @@ bool display_go(struct display *display, enum past_way way, int64_t ms, struct e
 {
 	const struct simulation *simulation = display->simulation;
 	if (simulation == NULL || simulation->past == NULL)
-		return error_set(err, "this key works only in the past");
+		return error_set(err, "this key works only in history mode");
 	if (!simulation->past->go(simulation->user, way, ms, err))
 		return false;
 	fleet_renew(display->fleet);
@@ -554,7 +554,7 @@ static void show(struct display *display)
 		discovery_due(display);
 	qb_loop_run(display->loop);
 	run_in_terminal_cancel(display->lent);
-	log_info("the display ends with status %d", display->status);
+	log_info("the display exited with status %d", display->status);
 	if (display->owner->close != NULL)
 		display->owner->close(display->user);
 }

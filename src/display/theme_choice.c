@@ -56,7 +56,7 @@ bool theme_choice_cluster(struct theme_choice *choice, const struct cluster_sett
 bool theme_choice_set(struct theme_choice *choice, const char *name, struct error *err)
 {
 	if (choice->mono)
-		return error_set(err, "no colour here: the theme stays mono");
+		return error_set(err, "color is unavailable; keeping the mono theme");
 	if (theme_load(name, &choice->theme, err) != THEME_LOADED)
 		return false;
 	if (!choice->has_own)
@@ -67,7 +67,7 @@ bool theme_choice_set(struct theme_choice *choice, const char *name, struct erro
 bool theme_choice_next(struct theme_choice *choice, struct error *err)
 {
 	if (choice->mono)
-		return error_set(err, "no colour here: the theme stays mono");
+		return error_set(err, "color is unavailable; keeping the mono theme");
 	bool good = theme_next(choice->theme.name, &choice->theme, err);
 	if (!choice->has_own)
 		choice->general = choice->theme;

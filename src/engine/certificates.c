@@ -246,7 +246,7 @@ static void certificates_read_names(struct certificates *c)
 	/* Some versions report a refusal as a lack of memory. */
 	if (text_has_prefix(first, "Permission denied") ||
 	    text_has_prefix(first, "Can't allocate memory"))
-		c->refusal = "only a socket with the level operator or admin tells of them";
+		c->refusal = "listing them requires a socket with level operator or admin";
 	c->next = c->names.len;
 }
 

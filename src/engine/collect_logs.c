@@ -242,7 +242,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 		    !text_has_prefix(at, "ermission denied (") &&
 		    memmem(line, strcspn(line, "\n"), corosync, strlen(corosync)) == NULL;
 	snprintf(question->reason, sizeof(question->reason), "%.*s%s", (int)strcspn(line, "\n"),
-		 line, file ? " (only root and the group haclient may read it)" : "");
+		 line, file ? " (only root and the haclient group can read it)" : "");
 }
 
 static void collect_on_done(void *user, const struct outcome *outcome)
@@ -453,7 +453,7 @@ static void collect_add_answer(struct question *question, struct gathered *gathe
 	const char *name = questions[question->what].name;
 	if (question->job != NULL) {
 		io_cancel(question->job);
-		snprintf(question->reason, sizeof(question->reason), "no answer in time");
+		snprintf(question->reason, sizeof(question->reason), "timed out");
 	}
 	if (question->is_usable && name != NULL)
 		past_gather_file(gathered, question->node, name, clock_wall_ms(),
@@ -531,11 +531,11 @@ struct past *collect_past(const struct settings *settings, const struct cluster_
 	*signal = 0;
 	if (cluster->follow != NULL)
 		return error_null(err,
-				  "this cluster is only followed here; log in to %s, and ask there",
+				  "this cluster is only followed from here; run the command on %s",
 				  cluster->follow->host);
 	if (!has_hosts && !collect_asks_haproxy(cluster, wish))
 		return error_null(err,
-				  "--pacemaker=%s names no machine to ask; give the file as PATH",
+				  "--pacemaker=%s names no host to query; pass the file as PATH",
 				  source->spec);
 	struct gathering run = {
 		.arena = arena_new(),

@@ -160,7 +160,7 @@ static void day_summary_on_done(void *user, const struct outcome *outcome)
 	summary->due_ms = clock_mono_ms() + MAX(outcome->took_ms * COST, EVERY_MS);
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
-		log_notice("%s does not tell of the last days: %s", summary->path,
+		log_notice("%s did not provide recent history: %s", summary->path,
 			   outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
 		arena_free(arena);
 		return;
@@ -192,7 +192,7 @@ static void day_summary_ask(struct day_summary *summary)
 	summary->request.answer = &summary->answer;
 	summary->job = io_start(summary->io, &summary->request, &callbacks, summary, &err);
 	if (summary->job == NULL)
-		log_warning("the last days cannot be asked for: %s", err.text);
+		log_warning("cannot request recent history: %s", err.text);
 	summary->done = summary->done || summary->job == NULL;
 	summary->due_ms = clock_mono_ms() + EVERY_MS;
 }

@@ -140,7 +140,7 @@ static void fleet_raise_file_limit(size_t connections)
 	limit.rlim_cur =
 		connections + OTHERS < limit.rlim_max ? connections + OTHERS : limit.rlim_max;
 	if (setrlimit(RLIMIT_NOFILE, &limit) == -1 || limit.rlim_cur < connections + OTHERS)
-		log_warning("this system allows too few connections for %zu clusters (ulimit -n)",
+		log_warning("the open file limit is too low for %zu clusters (ulimit -n)",
 			    connections);
 }
 
@@ -440,7 +440,7 @@ static bool fleet_update_clusters(struct fleet *fleet, const struct settings *no
 		.from = xcalloc(most, sizeof(*renewal.from)),
 	};
 	/* Without clusters, the settings would be those of this machine. */
-	bool ok = now->choice == NULL ? error_set(err, "there is no cluster any more")
+	bool ok = now->choice == NULL ? error_set(err, "no clusters are left")
 				      : fleet_match_members(fleet, now, &renewal, err);
 	if (ok) {
 		fleet_add_kept(fleet, &renewal);
@@ -472,7 +472,7 @@ enum fleet_lists fleet_look_at_lists(struct fleet *fleet)
 	fleet->lists_stamp = stamp;
 	snprintf(fleet->list_trouble, sizeof(fleet->list_trouble), "%s", taken ? "" : err.text);
 	if (!taken)
-		log_error("the clusters stay as they were: %s", err.text);
+		log_error("keeping the current clusters: %s", err.text);
 	fleet->options.changed(fleet->options.user);
 	return taken ? LISTS_TAKEN : LISTS_REFUSED;
 }
@@ -564,7 +564,7 @@ struct folder *fleet_make_ssh_folder(struct io *io)
 	struct error err;
 	struct folder *folder = folder_new(&err);
 	if (folder == NULL)
-		log_error("no folder for ssh's connections: %s", err.text);
+		log_error("no directory for ssh connections: %s", err.text);
 	else
 		io_set_folder(io, folder_path(folder));
 	return folder;

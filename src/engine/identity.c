@@ -349,7 +349,7 @@ static enum identity_verdict identity_weigh(const struct identity_case *c, struc
 	if (has_ring == TRI_FALSE)
 		return identity_reject(why, "does not have the node's corosync address");
 	if (neighbor == NEIGHBOR_OTHER || (neighbor == NEIGHBOR_NOBODY && !rebooted))
-		return identity_reject(why, "is a different machine from this cluster's node");
+		return identity_reject(why, "is a different host from this cluster's node");
 	if (rebooted || (c->direct && identity_is_at_ring(host, reference)))
 		return IDENTITY_PROVEN;
 	return same_cib == TRI_FALSE ? identity_reject(why, other) : IDENTITY_UNPROVEN;

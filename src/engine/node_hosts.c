@@ -123,7 +123,7 @@ static void node_hosts_on_answer(void *user, const struct outcome *outcome)
 	if (collector_outcome_check(outcome, 0, &host->failure)) {
 		identity = identity_parse(text_or(host->answer.data, ""), host->answer.len);
 		error_set(&host->failure, "%s did not report its identity",
-			  text_or(host->name, "this machine"));
+			  text_or(host->name, "this host"));
 	}
 	bytes_reset(&host->answer);
 	if (identity != NULL) {
@@ -135,7 +135,7 @@ static void node_hosts_on_answer(void *user, const struct outcome *outcome)
 		host->admitted = false;
 		host->failure.text[0] = '\0';
 		if (!node_hosts_is_connected(host))
-			error_set(&host->failure, "ssh %s: the connection has ended",
+			error_set(&host->failure, "ssh %s: connection closed",
 				  text_or(host->name, ""));
 	}
 	if (host->all->watched == host) {
@@ -300,7 +300,7 @@ static void node_hosts_consider(struct node_search *search, struct node_host *ho
 {
 	struct error why;
 	const char *node = search->wait->request->node;
-	const char *name = text_or(host->name, "this machine");
+	const char *name = text_or(host->name, "this host");
 	bool is_other = node_hosts_responds(host) && !node_hosts_is_likely(host, node) &&
 			identity_is_node(host->identity);
 	if (is_other)
@@ -345,8 +345,8 @@ static void node_hosts_refuse_node(const struct node_search *search)
 		error_set(&err,
 			  "both %s and %s claim to be %s; remove the wrong one from the "
 			  "configuration",
-			  text_or(search->trusted->name, "this machine"),
-			  text_or(search->rival->name, "this machine"), node);
+			  text_or(search->trusted->name, "this host"),
+			  text_or(search->rival->name, "this host"), node);
 		io_gate_refuse(search->wait->job, err.text, true);
 	} else if (search->failure != NULL && search->was_known) {
 		io_gate_refuse(search->wait->job, search->failure, false);
@@ -357,7 +357,7 @@ static void node_hosts_refuse_node(const struct node_search *search)
 			  "--pacemaker=ssh:HOST,... or to the cluster's \"hosts\"",
 			  node,
 			  rejected ? search->rejected.text
-				   : text_or(search->failure, "none responds"));
+				   : text_or(search->failure, "none is responding"));
 		io_gate_refuse(search->wait->job, err.text, rejected);
 	}
 }

@@ -132,7 +132,7 @@ static void notifier_on_done(void *user, const struct outcome *outcome)
 {
 	struct error err;
 	if (collector_outcome_check(outcome, -1, &err))
-		error_set(&err, "it has ended");
+		error_set(&err, "exited");
 	notifier_retry_later(user, err.text);
 }
 
@@ -163,7 +163,7 @@ void notifier_tick(struct notifier *notifier)
 	if (notifier->job != NULL &&
 	    notifier->request.host != poller_get_source(notifier->poller)->host) {
 		notifier_end(notifier);
-		notifier_start_polling(notifier, "another host is asked now");
+		notifier_start_polling(notifier, "switched to another host");
 	}
 	if (notifier->job == NULL) {
 		if (now >= notifier->retry_mono_ms)
@@ -173,6 +173,6 @@ void notifier_tick(struct notifier *notifier)
 	if (notifier->sees &&
 	    now - notifier->heard_mono_ms > SILENT_BEATS * COLLECTOR_HEARTBEAT_MS) {
 		notifier->hangs = true;
-		notifier_start_polling(notifier, "it has stopped sending");
+		notifier_start_polling(notifier, "stopped sending");
 	}
 }

@@ -202,7 +202,7 @@ void poller_expect(struct poller *poller, const struct discovered *found)
 		return;
 	poller->status.state = state;
 	poller->status.failure = expected && found->denied ? FAILURE_DENIED : FAILURE_OTHER;
-	poller_set_reason(poller, expected ? found->reason : "it is no longer found");
+	poller_set_reason(poller, expected ? found->reason : "no longer found");
 	poller->options.changed(poller->options.user);
 }
 
@@ -411,7 +411,7 @@ static bool poller_show_reported(struct poller *poller, struct section *reported
 	joined->begun_mono_ms = clock_mono_ms();
 	joined->taken_wall_ms = clock_wall_ms();
 	joined->took_ms = whole->took_ms;
-	log_debug("%s: its helper told the status", poller->source.name);
+	log_debug("%s: its helper reported the status", poller->source.name);
 	poller_set_section(poller, joined);
 	poller->options.changed(poller->options.user);
 	return true;
@@ -456,7 +456,7 @@ static void poller_on_unreadable(void *user, const char *reason, enum fetch_fail
 static void poller_quick_failed(struct poller *poller, const struct fetch_end *end)
 {
 	bool refused = end->next_dialect >= 0;
-	log_info("%s: the quick reading failed: %s", poller->source.name, end->reason);
+	log_info("%s: the quick poll failed: %s", poller->source.name, end->reason);
 	poller->timing.quick_failures++;
 	poller->timing.has_quick = poller->timing.has_quick && !refused;
 	if (!refused && poller->source.host_count > 1)
@@ -484,7 +484,7 @@ static void poller_on_ended(void *user, const struct fetch_end *end)
 		poller_arm_next(poller);
 	} else if (end->next_dialect >= 0) {
 		/* this dialect is used from now on */
-		log_info("%s: asking in dialect %d", poller->source.name, end->next_dialect);
+		log_info("%s: querying in dialect %d", poller->source.name, end->next_dialect);
 		poller->source.dialect = end->next_dialect;
 		poller_find_quick(poller);
 		poller_begin_full(poller);

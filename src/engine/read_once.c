@@ -107,7 +107,7 @@ static void read_once_on_deadline(void *user)
 {
 	struct read_once *reading = user;
 	reading->ready = true;
-	fleet_give_up(reading->fleet, "no answer within --timeout");
+	fleet_give_up(reading->fleet, "no response within --timeout");
 }
 
 /* Returns the name of a cluster's part in the file. Two services may share a file and read different sources of a

@@ -30,7 +30,7 @@ const char *const *folder_files(const char *path, const char *ending, struct are
 	size_t used = 0;
 	int count = scandir(path, &entries, NULL, folder_files_compare);
 	if (count < 0)
-		return error_null(err, "cannot read the folder %s: %s", path, strerror(errno));
+		return error_null(err, "cannot read directory %s: %s", path, strerror(errno));
 	const char **paths = arena_array(arena, (size_t)count + 1, sizeof(*paths));
 	for (int i = 0; i < count; i++) {
 		if (folder_files_has_ending(entries[i]->d_name, ending))

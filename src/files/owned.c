@@ -71,7 +71,7 @@ bool owned_make_folders(const char *path, struct error *err)
 	for (char *slash = strchr(folder + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
 		if (!owned_make_folder(folder))
-			return error_set(err, "cannot make %s: %s", folder, strerror(errno));
+			return error_set(err, "cannot create %s: %s", folder, strerror(errno));
 		*slash = '/';
 	}
 	return true;

@@ -189,7 +189,8 @@ static struct folder *make_in(const char *base, struct error *err)
 	for (int tries = 0; tries < 10; tries++) {
 		char *path = join(base, FOLDER_PREFIX "XXXXXX");
 		if (mkdtemp(path) == NULL) {
-			error_set(err, "cannot make a folder in %s: %s", base, strerror(errno));
+			error_set(err, "cannot create a directory in %s: %s", base,
+				  strerror(errno));
 			free(path);
 			return NULL;
 		}

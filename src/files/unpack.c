@@ -207,7 +207,7 @@ static bool unpack_pass_on(struct unpack *unpack, size_t len, struct error *err)
 {
 	unpack->given += len;
 	if (unpack->given > unpack->max)
-		return error_set(err, "it is more than %zu MiB when unpacked, which is too much",
+		return error_set(err, "it exceeds the limit of %zu MiB when decompressed",
 				 unpack->max >> 20);
 	return len == 0 || unpack->take(unpack->user, unpack->out, len, err);
 }
@@ -227,7 +227,7 @@ bool unpack_feed(struct unpack *unpack, const char *data, size_t len, struct err
 			unpack_begin_part(unpack);
 		enum step step = unpack->kind->run(unpack, &data, &len, &made);
 		if (step == STEP_DAMAGED)
-			return error_set(err, "the %s data is damaged", unpack->kind->name);
+			return error_set(err, "the %s data is corrupt", unpack->kind->name);
 		if (!unpack_pass_on(unpack, made, err))
 			return false;
 		if (step == STEP_END)
@@ -238,5 +238,5 @@ bool unpack_feed(struct unpack *unpack, const char *data, size_t len, struct err
 
 bool unpack_end(const struct unpack *unpack, struct error *err)
 {
-	return !unpack->open || error_set(err, "the %s data ends early", unpack->kind->name);
+	return !unpack->open || error_set(err, "the %s data is truncated", unpack->kind->name);
 }

@@ -180,16 +180,17 @@ static void explain(cs_error_t rc, char *why, size_t size)
 {
 	switch (rc) {
 	case CS_ERR_LIBRARY:
-	case CS_ERR_BAD_HANDLE: snprintf(why, size, "corosync is not running here"); break;
+	case CS_ERR_BAD_HANDLE: snprintf(why, size, "corosync is not running on this host"); break;
 	case CS_ERR_ACCESS:
-		snprintf(why, size,
-			 "corosync refuses this user. Run holter as root, add the user to a uidgid "
-			 "section, or use the sudo rule for this helper (contrib/sudoers)");
+		snprintf(
+			why, size,
+			"corosync denied access to this user. Run holter as root, add the user to "
+			"a uidgid section, or use the sudo rule for this helper (contrib/sudoers)");
 		break;
 	case CS_ERR_TRY_AGAIN:
 	case CS_ERR_TIMEOUT:
 	case CS_ERR_BUSY: snprintf(why, size, "corosync is busy (%s)", cs_strerror(rc)); break;
-	default: snprintf(why, size, "cannot ask corosync: %s", cs_strerror(rc));
+	default: snprintf(why, size, "cannot query corosync: %s", cs_strerror(rc));
 	}
 }
 

@@ -105,7 +105,7 @@ static struct pacemaker *holter_cib_read_cib(struct arena *arena)
 		model = cib_status_end(status, (int64_t)time(NULL) * 1000, arena, &verdict, &err);
 	if (model != NULL && verdict.doubtful == 0 && !verdict.has_doubtful_bans)
 		return model;
-	holter_cib_fail("the CIB", model == NULL ? err.text : "does not tell all states");
+	holter_cib_fail("the CIB", model == NULL ? err.text : "does not determine all states");
 	return NULL;
 }
 
@@ -157,7 +157,7 @@ static bool holter_cib_print_fencing(struct arena *arena, struct bytes *out)
 		rc = fencer->cmds->history(fencer, st_opt_sync_call, NULL, &first,
 					   FENCER_TIMEOUT_S);
 	if (rc != pcmk_ok)
-		return holter_cib_fail("the history of fencing", pcmk_strerror(rc));
+		return holter_cib_fail("fencing history", pcmk_strerror(rc));
 	size_t count = 0;
 	for (const stonith_history_t *event = first; event != NULL; event = event->next)
 		count++;
@@ -471,7 +471,7 @@ static void holter_cib_disconnect(struct watch *w, const char *why)
 
 static void holter_cib_on_disconnect(UNUSED gpointer user)
 {
-	holter_cib_disconnect(the_watch, "the CIB manager has ended the connection");
+	holter_cib_disconnect(the_watch, "the CIB manager closed the connection");
 }
 
 static gboolean holter_cib_connect(gpointer user)

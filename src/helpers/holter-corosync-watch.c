@@ -154,7 +154,7 @@ static void read_all(struct watch *w)
 		int64_t heartbeat = w->frame_ms + COROSYNC_WIRE_HEARTBEAT_MS;
 		w->next_ms = next < heartbeat ? next : heartbeat;
 		return;
-	case ANSWER_AGAIN: wait_busy(w, "corosync is busy and gives no answer"); break;
+	case ANSWER_AGAIN: wait_busy(w, "corosync is busy and not responding"); break;
 	default: drop(w); break;
 	}
 	reading_done(&reading);

@@ -65,7 +65,7 @@ int main(int argc, char **argv)
 {
 	if (argc != 3 || argv[1][0] != '/' || strpbrk(argv[2], "\r\n") != NULL) {
 		fprintf(stderr,
-			"usage: %s SOCKET LINE\nholter starts this program to ask HAProxy.\n",
+			"usage: %s SOCKET LINE\nholter starts this program to query HAProxy.\n",
 			argv[0]);
 		return EXIT_FAILURE;
 	}
@@ -80,8 +80,8 @@ int main(int argc, char **argv)
 	if (fd != -1 && holter_haproxy_send(fd, argv[2]) && holter_haproxy_copy_answer(fd))
 		return EXIT_SUCCESS;
 	fprintf(stderr, "%s: %s%s\n", argv[1], strerror(errno),
-		errno == EACCES ? " (its mode and group in haproxy.cfg decide who can use it; a "
-				  "rule of contrib/sudoers also helps)"
+		errno == EACCES ? " (check the socket's mode and group in haproxy.cfg, or use a "
+				  "rule from contrib/sudoers)"
 				: "");
 	return EXIT_FAILURE;
 }

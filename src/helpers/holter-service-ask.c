@@ -24,8 +24,8 @@ int main(int argc, char **argv)
 	if (service_answer(argc, argv))
 		return EXIT_SUCCESS;
 	fprintf(stderr,
-		"usage: %s all | ADDRESS:PORT...\nholter starts this program to learn what serves "
-		"the servers of HAProxy on this node.\n",
+		"usage: %s all | ADDRESS:PORT...\nholter starts this program to find the services "
+		"behind HAProxy's servers on this node.\n",
 		argv[0]);
 	return EXIT_FAILURE;
 }

@@ -267,7 +267,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 	if (!make_pipe(&out, &spawn.out, true) || !make_pipe(&error_text, &spawn.err, true) ||
 	    (stream && !make_pipe(&child->in, &spawn.in, false)) ||
 	    (fed && !make_pipe(&feed, &spawn.in, false)))
-		error_set(err, "cannot make a pipe: %s", strerror(errno));
+		error_set(err, "cannot create a pipe: %s", strerror(errno));
 	else
 		started = spawn_start(&spawn, &child->pid, err);
 	close_fd(&spawn.in);

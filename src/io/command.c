@@ -11,7 +11,7 @@ bool command_check(const struct request *request, struct error *err)
 	if (request->argv == NULL || request->argv[0] == NULL || request->argv[0][0] == '\0')
 		return error_set(err, "the request names no program");
 	if (request->nice < 0)
-		return error_set(err, "the request wants more than its share (nice %d)",
+		return error_set(err, "the request has an invalid priority (nice %d)",
 				 request->nice);
 	return true;
 }

@@ -119,16 +119,16 @@ static bool check_parts(const char *scheme, const char *user, const char *name, 
 			int64_t *port, struct error *err)
 {
 	if (scheme == NULL || (strcmp(scheme, "http") != 0 && strcmp(scheme, "https") != 0))
-		return error_set(err, "only URLs of http and https are read");
+		return error_set(err, "only http and https URLs are supported");
 	if (user != NULL)
-		return error_set(err, "put the user and password into the configuration, not into "
-				      "the URL");
+		return error_set(
+			err, "put the user name and password in the configuration, not in the URL");
 	if (name == NULL || !num_i64(number, 1, UINT16_MAX, port))
-		return error_set(err, "the URL has no host or no port");
+		return error_set(err, "the URL is missing a host or port");
 	/* libcurl would look for its own form of it among the addresses that we give it. */
 	for (const char *p = name; *p != '\0'; p++) {
 		if ((*p & 0x80) != 0)
-			return error_set(err, "the host of a URL is written in ASCII (xn--…)");
+			return error_set(err, "the host in a URL must be ASCII (xn--…)");
 	}
 	return true;
 }
@@ -144,7 +144,7 @@ static bool read_url(const char *text, char **host, uint16_t *port, struct error
 		die("out of memory");
 	if (curl->url_set(url, CURLUPART_URL, text, 0) != CURLUE_OK) {
 		curl->url_cleanup(url);
-		return error_set(err, "this is not an http or https URL");
+		return error_set(err, "not an http or https URL");
 	}
 	char *name = url_part(url, CURLUPART_HOST);
 	char *number = url_part(url, CURLUPART_PORT);
@@ -205,7 +205,7 @@ static void finish(const struct transfer *transfer)
 	if (result == CURLE_OK && transfer->head_ended)
 		io_job_end(job);
 	else if (result == CURLE_OK)
-		io_job_fail(job, TRANSPORT_FAILED, "the head of the answer was truncated");
+		io_job_fail(job, TRANSPORT_FAILED, "the response header was truncated");
 	else if (result == CURLE_COULDNT_CONNECT && os_error != 0)
 		io_job_fail(job, TRANSPORT_FAILED, "cannot connect: %s", strerror((int)os_error));
 	else if (transfer->error[0] != '\0')
@@ -385,12 +385,12 @@ static struct http *http_of(struct io *io)
 	if (io->http != NULL)
 		return io->http;
 	if (curl->global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
-		die("cannot initialise libcurl");
+		die("cannot initialize libcurl");
 	struct http *http = xcalloc(1, sizeof(*http));
 	http->io = io;
 	http->multi = curl->multi_init();
 	if (http->multi == NULL)
-		die("cannot initialise libcurl");
+		die("cannot initialize libcurl");
 	curl->multi_setopt(http->multi, CURLMOPT_SOCKETFUNCTION, watch_wanted);
 	curl->multi_setopt(http->multi, CURLMOPT_SOCKETDATA, http);
 	curl->multi_setopt(http->multi, CURLMOPT_TIMERFUNCTION, timer_wanted);
@@ -526,7 +526,7 @@ static void http_start(struct io_job *job)
 	if (transfer->host == NULL) {
 		good = begin(transfer, &err);
 	} else {
-		job->doing = "looking up the name";
+		job->doing = "resolving the host name";
 		transfer->resolve = resolve_start(job->io, transfer->host, transfer->port,
 						  looked_up, job, &err);
 		good = transfer->resolve != NULL;

@@ -94,7 +94,7 @@ struct io_job *io_start(struct io *io, const struct request *request,
 		return NULL;
 	}
 	if ((unsigned)request->kind >= ARRAY_SIZE(kinds))
-		return error_null(err, "there is no kind %d of request", (int)request->kind);
+		return error_null(err, "unknown request kind %d", (int)request->kind);
 	if (request->node != NULL || (request->gate != NULL && request->host != NULL))
 		return io_job_begin(io, &gate_kind, request, callbacks, user, err);
 	return io_job_begin(io, request->host != NULL ? &remote_kind : kinds[request->kind],

@@ -51,7 +51,7 @@ static void io_job_log_end(const struct io_job *job, const char *how)
 	}
 	if (request->host != NULL)
 		bytes_printf(&what, " on %s", request->host);
-	log_debug("%s %s: %s, %zu bytes in %" PRId64 " ms", job->kind->name, what.data, how,
+	log_debug("%s %s: %s, %zu bytes in %" PRId64 "ms", job->kind->name, what.data, how,
 		  job->outcome.bytes, job->outcome.took_ms);
 	bytes_done(&what);
 }
@@ -141,7 +141,7 @@ static void io_job_on_deadline(void *user)
 	char limit[32];
 	clock_duration(job->request->timeout_ms, limit, sizeof(limit));
 	if (job->request->endless && job->outcome.bytes > 0)
-		io_job_fail(job, TRANSPORT_TIMEOUT, "nothing has come for %s", limit);
+		io_job_fail(job, TRANSPORT_TIMEOUT, "no data for %s", limit);
 	else if (job->doing != NULL)
 		io_job_fail(job, TRANSPORT_TIMEOUT, "timed out after %s (%s)", limit, job->doing);
 	else
@@ -167,7 +167,7 @@ bool io_job_skip_greeting(struct io_job *job, const char **data, size_t *len)
 	if (at == NULL || end == greeting->len) {
 		if (greeting->len > GREETING_MAX)
 			io_job_fail(job, TRANSPORT_TOO_LARGE,
-				    "more than %d bytes before the answer", GREETING_MAX);
+				    "more than %d bytes before the response", GREETING_MAX);
 		return false;
 	}
 	/* A newline follows the mark. The rest came with this piece, since the mark was not there before. */

@@ -126,7 +126,7 @@ static void look_up_ended(void *owner)
 	else if (outcome.exit_status == GETENT_NOT_FOUND)
 		snprintf(resolve->why, sizeof(resolve->why), "%s: no such host", resolve->host);
 	else
-		snprintf(resolve->why, sizeof(resolve->why), "cannot look up %s", resolve->host);
+		snprintf(resolve->why, sizeof(resolve->why), "cannot resolve %s", resolve->host);
 	resolve->done(resolve->owner, resolve->addresses, resolve->count, resolve->why);
 }
 
@@ -148,7 +148,7 @@ struct resolve *resolve_start(struct io *io, const char *host, uint16_t port,
 	resolve->child = child_start(io, &resolve->request, false, &calls, resolve, err);
 	if (resolve->child != NULL)
 		return resolve;
-	error_prefix(err, "cannot look up %s", host);
+	error_prefix(err, "cannot resolve %s", host);
 	resolve_free(resolve);
 	return NULL;
 }

@@ -99,7 +99,7 @@ struct lent *run_in_terminal_begin(qb_loop_t *loop, const char *const *argv,
 {
 	int fds[2];
 	if (pipe2(fds, O_CLOEXEC) == -1)
-		return error_null(err, "cannot make a pipe: %s", strerror(errno));
+		return error_null(err, "cannot create a pipe: %s", strerror(errno));
 	struct lent *lent = xcalloc(1, sizeof(*lent));
 	*lent = (struct lent){ .loop = loop, .words_fd = fds[0], .ended = ended, .user = user };
 	struct arena *arena = arena_new();

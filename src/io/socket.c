@@ -48,8 +48,7 @@ static bool unix_address(const char *path, struct address *out, struct error *er
 	if (len == 0)
 		return error_set(err, "the request names no socket");
 	if (at + len >= sizeof(address.sun_path))
-		return error_set(err,
-				 "the path of a socket has at most %zu bytes, this path has %zu",
+		return error_set(err, "a socket path is limited to %zu bytes; this one has %zu",
 				 sizeof(address.sun_path) - 1, len);
 	memcpy(address.sun_path + at, path, len);
 	*out = (struct address){ .socket_len = sizeof(address) };
@@ -82,7 +81,7 @@ static bool split_tcp(const char *target, char *host, size_t size, uint16_t *por
 	if (bracketed && (!numeric || address.socket.ss_family != AF_INET6))
 		return error_set(err, "\"[%s]\" is not an IPv6 address", host);
 	if (!bracketed && strchr(host, ':') != NULL)
-		return error_set(err, "an IPv6 address is written in brackets: [%s]:%d", host,
+		return error_set(err, "an IPv6 address must be in brackets: [%s]:%d", host,
 				 (int)number);
 	return numeric || resolve_check(host, err);
 }
@@ -121,7 +120,7 @@ static void send_more(struct io_job *job, int fd)
 	}
 	/* The write side stays open: old HAProxys take its end for the end of the conversation. */
 	watch_set(job->io, &talk->watch, EPOLLIN);
-	job->doing = "waiting for the answer";
+	job->doing = "waiting for the response";
 }
 
 static void receive(struct io_job *job, int fd)
@@ -140,7 +139,7 @@ static void receive(struct io_job *job, int fd)
 			    strerror(errno));
 	else if (talk->sent < job->request->payload_len)
 		io_job_fail(job, TRANSPORT_FAILED,
-			    "%s closed the connection before it had received the whole request",
+			    "%s closed the connection before receiving the whole request",
 			    job->request->target);
 	else
 		io_job_end(job);
@@ -211,7 +210,7 @@ static void try_next(void *user)
 	int error = rc == -1 ? errno : 0;
 	if (error == EAGAIN) { /* the backlog of a UNIX socket is full */
 		close(fd);
-		job->doing = "it is busy: its backlog of connections is full";
+		job->doing = "busy (its connection backlog is full)";
 		timer_start(job->io, &talk->timer, BUSY_RETRY_MS, try_next, job);
 		return;
 	}
@@ -268,7 +267,7 @@ static void socket_start(struct io_job *job)
 		try_next(job);
 		return;
 	}
-	job->doing = "looking up the name";
+	job->doing = "resolving the host name";
 	talk->resolve = resolve_start(job->io, host, port, looked_up, job, &err);
 	if (talk->resolve == NULL)
 		io_job_fail_soon(job, "%s", err.text);

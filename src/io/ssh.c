@@ -147,9 +147,9 @@ static const char *explain(const struct outcome *outcome, char *out, size_t size
 	if (ssh_reason(outcome->stderr_text, out, size)[0] != '\0')
 		return out;
 	if (outcome->signal != 0)
-		snprintf(out, size, "ended by signal %d", outcome->signal);
+		snprintf(out, size, "killed by signal %d", outcome->signal);
 	else
-		snprintf(out, size, "ended with exit status %d", outcome->exit_status);
+		snprintf(out, size, "exited with status %d", outcome->exit_status);
 	return out;
 }
 
@@ -207,7 +207,7 @@ static void ask_settings(struct link *link)
 	link->asking =
 		io_job_begin(link->io, &command_kind, &link->settings, &callbacks, link, &err);
 	if (link->asking == NULL)
-		die("cannot ask for ssh's settings: %s", err.text);
+		die("cannot query the ssh configuration: %s", err.text);
 }
 
 /* Where the first way does not lead there, another one may. */
@@ -255,7 +255,7 @@ static void connect_limit(void *user)
 	io_job_cancel(link->master);
 	io_job_cancel(link->asking);
 	link->asking = NULL;
-	link_down(link, "no connection within 20 s");
+	link_down(link, "connection timed out after 20s");
 }
 
 static void link_connect(struct link *link)
@@ -273,7 +273,7 @@ static void link_connect(struct link *link)
 	};
 	link->master = io_job_begin(link->io, &stream_kind, &link->request, &callbacks, link, &err);
 	if (link->master == NULL)
-		die("cannot ask for a connection: %s", err.text);
+		die("cannot open a connection: %s", err.text);
 	timer_start(link->io, &link->limit, CONNECT_LIMIT_MS, connect_limit, link);
 }
 
@@ -283,7 +283,7 @@ static struct link *link_new(struct io *io, const char *host)
 	link->io = io;
 	link->arena = arena_new();
 	link->host = arena_strdup(link->arena, host);
-	link->doing = arena_printf(link->arena, "connecting to %s by ssh", host);
+	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
 	link->control = arena_printf(link->arena, "%s/%zu", io->folder, ++io->folder_files);
 	link->own_control = link->control;
 	link->room = SESSIONS_MAX;
@@ -347,7 +347,7 @@ static void forward_ask(struct forward *forward)
 	forward->job = io_job_begin(forward->link->io, &command_kind, &forward->request, &callbacks,
 				    forward, &err);
 	if (forward->job == NULL)
-		die("cannot set up the ssh forwarding: %s", err.text);
+		die("cannot set up ssh forwarding: %s", err.text);
 }
 
 /* The forward of a socket of the host; made where it is the first one's that asks. */
@@ -432,9 +432,8 @@ static bool remote_check(const struct request *request, struct error *err)
 	case REQUEST_SOCKET:
 		if (request->target != NULL && text_has_prefix(request->target, "unix:/"))
 			return socket_kind.check(request, err);
-		return error_set(err,
-				 "over ssh, holter can read only UNIX sockets of another host");
-	default: return error_set(err, "only commands and sockets are asked over ssh");
+		return error_set(err, "only UNIX sockets can be read over ssh");
+	default: return error_set(err, "only commands and sockets are supported over ssh");
 	}
 }
 
@@ -447,7 +446,7 @@ static void remote_start(struct io_job *job)
 {
 	struct io *io = job->io;
 	if (io->folder == NULL) {
-		io_job_fail_soon(job, "there is no private folder for ssh's connections");
+		io_job_fail_soon(job, "no private directory for ssh connections");
 		return;
 	}
 	struct link *link = link_find(io, job->request->host);
@@ -514,7 +513,8 @@ static void end_stream(struct link *link)
 		struct remote *remote = job->remote;
 		if (remote == NULL || remote->link != link || !remote->session || !remote->stream)
 			continue;
-		io_job_fail_soon(job, "ssh %s: sshd there allows few sessions (MaxSessions)",
+		io_job_fail_soon(job,
+				 "ssh %s: the remote sshd allows too few sessions (MaxSessions)",
 				 link->host);
 		return;
 	}
@@ -527,8 +527,7 @@ static void wait_for_room(struct remote *remote)
 	link->room = link->sessions > 0 ? link->sessions : 1;
 	if (++remote->refused > REFUSED_MAX) {
 		io_job_fail_soon(remote->job,
-				 "ssh %s: sshd there allows only one session "
-				 "(MaxSessions)",
+				 "ssh %s: the remote sshd allows only one session (MaxSessions)",
 				 link->host);
 		return;
 	}
@@ -548,13 +547,13 @@ static void probe_done(void *user, const struct outcome *outcome)
 	bool exists = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
 	if (exists)
 		snprintf(reason, sizeof(reason),
-			 "%.80s exists, but sshd does not forward to it: is that forbidden "
-			 "(AllowStreamLocalForwarding), or does no process listen there?",
+			 "%.80s exists, but sshd cannot forward to it: forwarding may be disabled "
+			 "(AllowStreamLocalForwarding), or no process is listening",
 			 forward->remote);
 	else
 		snprintf(reason, sizeof(reason),
-			 "nothing answers at %.80s; does this socket exist, and can this user open "
-			 "it?",
+			 "cannot connect to %.80s; check that the socket exists and that this user "
+			 "can open it",
 			 forward->remote);
 	fail_waiting(forward->link, forward, reason, !exists);
 }
@@ -574,7 +573,7 @@ static void probe(struct remote *remote)
 	forward->job =
 		io_job_begin(link->io, &remote_kind, &forward->probe, &callbacks, forward, &err);
 	if (forward->job == NULL)
-		die("cannot ask for a socket: %s", err.text);
+		die("cannot check the socket: %s", err.text);
 }
 
 static bool is_refused(const struct outcome *outcome)

@@ -72,7 +72,7 @@ static void fail_greeting(struct io_job *job)
 	snprintf(line, sizeof(line), "%.*s", (int)strcspn(job->greeting.data, "\r\n"),
 		 job->greeting.data);
 	text_trim_partial(line);
-	io_job_fail(job, TRANSPORT_FAILED, "printed \"%s\", and ended", line);
+	io_job_fail(job, TRANSPORT_FAILED, "printed \"%s\" and exited", line);
 }
 
 static bool stream_output(void *owner, const char *data, size_t len)
@@ -95,7 +95,7 @@ static bool stream_output(void *owner, const char *data, size_t len)
 			return false;
 		}
 		if (header == HEADER_WHOLE && frame_len > job->request->max_bytes) {
-			io_job_fail(job, TRANSPORT_TOO_LARGE, "a frame of more than %zu bytes",
+			io_job_fail(job, TRANSPORT_TOO_LARGE, "a frame is larger than %zu bytes",
 				    job->request->max_bytes);
 			return false;
 		}
@@ -116,11 +116,11 @@ static void stream_ended(void *owner)
 	struct io_job *job = owner;
 	const struct stream *stream = job->state;
 	if (!child_exited(stream->child))
-		io_job_fail(job, TRANSPORT_FAILED, "closed its output, but did not exit");
+		io_job_fail(job, TRANSPORT_FAILED, "closed its output but did not exit");
 	else if (job->greeting.len > 0 && !job->begun)
 		fail_greeting(job);
 	else if (stream->buffer.len > 0)
-		io_job_fail(job, TRANSPORT_FAILED, "ended within a frame");
+		io_job_fail(job, TRANSPORT_FAILED, "exited in the middle of a frame");
 	else
 		io_job_end(job);
 }

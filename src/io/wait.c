@@ -38,7 +38,7 @@ void wait_init(struct io *io)
 {
 	io->epoll_fd = epoll_create1(EPOLL_CLOEXEC);
 	if (io->epoll_fd == -1)
-		die("cannot make an epoll set: %s", strerror(errno));
+		die("cannot create an epoll set: %s", strerror(errno));
 	int32_t rc = qb_loop_poll_add(io->loop, QB_LOOP_MED, io->epoll_fd, POLLIN, io, serve_ready);
 	if (rc < 0)
 		die("cannot watch the epoll set: %s", strerror(-rc));
@@ -66,7 +66,7 @@ void watch_set(struct io *io, struct watch *watch, uint32_t events)
 {
 	struct epoll_event event = { .events = events, .data.ptr = watch };
 	if (epoll_ctl(io->epoll_fd, EPOLL_CTL_MOD, watch->fd, &event) == -1)
-		die("cannot change what a descriptor is watched for: %s", strerror(errno));
+		die("cannot modify a descriptor's epoll events: %s", strerror(errno));
 }
 
 void watch_del(struct io *io, struct watch *watch)

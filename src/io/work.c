@@ -36,10 +36,10 @@ void work_init(struct io *io)
 {
 	int fd = eventfd(1, EFD_CLOEXEC | EFD_NONBLOCK);
 	if (fd == -1)
-		die("cannot make a descriptor for work: %s", strerror(errno));
+		die("cannot create a descriptor for background work: %s", strerror(errno));
 	int rc = watch_add(io, &io->work_watch, fd, 0, work_ready, io);
 	if (rc != 0)
-		die("cannot watch a descriptor for work: %s", strerror(-rc));
+		die("cannot watch a descriptor for background work: %s", strerror(-rc));
 	TAILQ_INIT(&io->works);
 }
 

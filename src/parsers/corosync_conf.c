@@ -66,7 +66,7 @@ static bool corosync_conf_open_section(struct conf_reader *reader, struct span n
 								    : NULL;
 	char index[24] = "";
 	if (reader->depth == DEPTH_MAX || len + name.len + sizeof(index) + 2 > NAME_SIZE)
-		return error_set(err, "line %zu: too many sections are open", reader->line);
+		return error_set(err, "line %zu: sections are nested too deeply", reader->line);
 	if (number != NULL)
 		snprintf(index, sizeof(index), "%zu.", (*number)++);
 	reader->lengths[reader->depth++] = len;
@@ -100,12 +100,12 @@ static bool corosync_conf_read_line(struct conf_reader *reader, struct span line
 						  err);
 	if (line.s[0] == '}') {
 		if (reader->depth == 0)
-			return error_set(err, "line %zu: no section is open here", reader->line);
+			return error_set(err, "line %zu: no section is open", reader->line);
 		reader->section[reader->lengths[--reader->depth]] = '\0';
 		return true;
 	}
 	if (colon == NULL || reader->depth == 0)
-		return error_set(err, "line %zu is not a setting of corosync.conf", reader->line);
+		return error_set(err, "line %zu is not a corosync.conf setting", reader->line);
 	const char *value = colon + 1;
 	corosync_conf_add(reader, corosync_conf_trim(line.s, (size_t)(colon - line.s)),
 			  corosync_conf_trim(value, (size_t)(line.s + line.len - value)));
@@ -161,15 +161,15 @@ static bool corosync_conf_read_lines(struct conf_reader *reader, const char *tex
 			stop = end;
 		reader->line++;
 		if (memchr(text, '\0', (size_t)(stop - text)) != NULL)
-			return error_set(err, "line %zu is no text", reader->line);
+			return error_set(err, "line %zu is not text", reader->line);
 		if (!corosync_conf_read_line(reader,
 					     corosync_conf_trim(text, (size_t)(stop - text)), err))
 			return false;
 		text = stop + (stop < end);
 	}
 	if (reader->depth > 0)
-		return error_set(err, "the last section is not closed: the file is not whole");
-	return reader->settings.count > 0 || error_set(err, "it has no settings of corosync");
+		return error_set(err, "the last section is not closed: the file is incomplete");
+	return reader->settings.count > 0 || error_set(err, "it contains no corosync settings");
 }
 
 size_t corosync_conf_first(const char *text, size_t len)

@@ -78,11 +78,10 @@ char *corosync_newest_reading(char *text, size_t *count, struct error *err)
 		const char *words = line + strspn(line, COROSYNC_BLANKS);
 		int64_t id = corosync_readings_local_id(words);
 		if (id >= 0 && node >= 0 && id != node)
-			return error_null(
-				err,
-				"these are the answers of two nodes (%lld and %lld): put each "
-				"into its own file",
-				(long long)node, (long long)id);
+			return error_null(err,
+					  "this is output from two nodes (%lld and %lld): put each "
+					  "in its own file",
+					  (long long)node, (long long)id);
 		node = id >= 0 ? id : node;
 		/* Lines before the first reading belong to it. */
 		if (text_has_prefix(words, "Quorum information") && (*count)++ > 0) {

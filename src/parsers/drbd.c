@@ -96,7 +96,7 @@ static bool drbd_add_resource(struct build *b, const char *name)
 	if (b->resource != NULL)
 		return true;
 	if (name == NULL || name[0] == '\0')
-		return error_set(b->err, "a resource of DRBD has no name");
+		return error_set(b->err, "a DRBD resource has no name");
 	if (b->count == DRBD_RESOURCES_MAX)
 		return error_set(b->err, "DRBD has more than %d resources", DRBD_RESOURCES_MAX);
 	b->resources = arena_grow(b->arena, b->resources, b->count, &b->cap, sizeof(*b->resources));
@@ -110,7 +110,7 @@ static bool drbd_add_peer(struct build *b, const char *name)
 {
 	struct drbd_resource *r = b->resource;
 	if (r == NULL || name == NULL)
-		return error_set(b->err, "a connection of DRBD has no %s",
+		return error_set(b->err, "a DRBD connection has no %s",
 				 r == NULL ? "resource" : "name");
 	b->peer = FIND_BY(r->peers, r->peer_count, name, name);
 	if (b->peer != NULL)
@@ -217,7 +217,7 @@ static bool drbd_read_status(struct build *b, char *line)
 	/* A line of a resource has a name and values; the indented lines follow such a line. */
 	bool is_resource = named && strchr(rest, ':') != NULL;
 	if (depth == 0 ? !is_resource : b->resource == NULL)
-		return error_set(b->err, "this is not an answer of drbdsetup");
+		return error_set(b->err, "not drbdsetup output");
 	if (named) {
 		const char *name = arena_strndup(b->arena, rest, len);
 		rest += len;
@@ -299,7 +299,7 @@ static bool drbd_read_json_resource(struct build *b, const json_t *resource)
 	const json_t *connection;
 	if (!json_is_object(resource) || !drbd_add_resource(b, drbd_json_text(resource, "name")) ||
 	    b->resource == NULL)
-		return error_set(b->err, "a resource of DRBD has no name, or there are too many");
+		return error_set(b->err, "a DRBD resource has no name, or there are too many");
 	b->resource->role = arena_strdup(b->arena, drbd_json_text(resource, "role"));
 	if (json_is_true(json_object_get(resource, "suspended")))
 		b->resource->suspended = "yes";
@@ -331,8 +331,8 @@ static bool drbd_read_json(struct build *b, const char *text)
 	json_t *root = json_loads(text, 0, &wrong);
 	bool ok = json_is_array(root);
 	if (!ok)
-		error_set(b->err, "the JSON of drbdsetup cannot be read: line %d: %s", wrong.line,
-			  root == NULL ? wrong.text : "it is not an array");
+		error_set(b->err, "cannot parse drbdsetup's JSON: line %d: %s", wrong.line,
+			  root == NULL ? wrong.text : "not an array");
 	json_array_foreach(root, i, resource)
 	{
 		ok = ok && drbd_read_json_resource(b, resource);

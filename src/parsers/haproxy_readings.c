@@ -17,8 +17,8 @@
 
 static bool haproxy_readings_refuse_others(struct error *err)
 {
-	return error_set(err, "these are the answers of two HAProxys: put each into its own file, "
-			      "with its own --haproxy");
+	return error_set(err, "this is output from two HAProxy instances: put each in its own "
+			      "file, with its own --haproxy");
 }
 
 /* How a table relates to an earlier one with the same process number. */
@@ -254,7 +254,7 @@ bool haproxy_readings_end(struct haproxy_readings *readings, struct haproxy_tabl
 	struct rows rows = haproxy_readings_rows(table, last, table->row_count);
 	/* A last row without a name may be the missing one of the backend. */
 	if (!table->ends_nameless && haproxy_readings_is_truncated(rows.first, rows.count))
-		return error_set(err, "truncated: the row of the backend %s is missing",
+		return error_set(err, "truncated: the row for backend %s is missing",
 				 rows.first[rows.count - 1].proxy);
 	last->process = rows.count == 0 ? -1 : rows.first[0].numbers[HAP_PID];
 	for (size_t i = 0; i + 1 < readings->items.count; i++) {
@@ -264,9 +264,9 @@ bool haproxy_readings_end(struct haproxy_readings *readings, struct haproxy_tabl
 		switch (haproxy_readings_relation(&old, &rows)) {
 		case RELATION_OTHER: return haproxy_readings_refuse_others(err);
 		case RELATION_UNLIKE:
-			return error_set(err, "these are the answers of two HAProxys, or of one "
-					      "that was restarted in between: put each into its "
-					      "own file, with its own --haproxy");
+			return error_set(err, "this is output from two HAProxy instances, or from "
+					      "one that restarted in between: put each in its own "
+					      "file, with its own --haproxy");
 		case RELATION_NEWER: haproxy_readings_drop(readings, table, i); return true;
 		case RELATION_MORE: break;
 		}

@@ -235,13 +235,13 @@ bool haproxy_table_header(struct haproxy_table *table, const struct csv_record *
 	csv_split(record, &table->cells, &table->scratch);
 	size_t count = table->cells.count;
 	if (count > HAPROXY_CELLS_MAX)
-		return error_set(err, "a header of %zu columns: these are not statistics", count);
+		return error_set(err, "the header has %zu columns: not HAProxy statistics", count);
 	haproxy_table_map_columns(table, count);
 	table->cell_count = count;
 	if (!haproxy_table_has_column(table, KIND_PROXY))
-		return error_set(err, "the header has no column pxname: these are not statistics");
+		return error_set(err, "the header has no pxname column: not HAProxy statistics");
 	if (!haproxy_table_has_column(table, KIND_NAME))
-		return error_set(err, "the header has no column svname");
+		return error_set(err, "the header has no svname column");
 	return true;
 }
 
@@ -575,9 +575,7 @@ static bool haproxy_table_note_malformed(struct haproxy_table *table,
 					 const struct csv_record *record, struct error *err)
 {
 	if (table->malformed_count == MAX_MALFORMED)
-		return error_set(err,
-				 "%zu rows that do not fit the header: these are not "
-				 "statistics",
+		return error_set(err, "%zu rows do not match the header: not HAProxy statistics",
 				 MAX_MALFORMED);
 	table->malformed = arena_grow(table->arena, table->malformed, table->malformed_count,
 				      &table->malformed_cap, sizeof(*table->malformed));

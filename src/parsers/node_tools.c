@@ -112,7 +112,7 @@ bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena
 			q.answered = node_tools_time(value, offset, arena);
 	}
 	if (q.state == NULL || q.state[0] == '\0')
-		return error_set(err, "the answer has no state of the quorum device");
+		return error_set(err, "no quorum device state in the output");
 	*out = q;
 	return true;
 }

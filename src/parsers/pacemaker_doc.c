@@ -388,8 +388,8 @@ static bool root_start(struct pacemaker_doc *doc, int word, const char *name, st
 	case W_CRM_MON: doc->model->version = attr_filled(&doc->attrs, W_VERSION); return true;
 	case W_CIB: return error_set(err, "this is a CIB, not the output of crm_mon: use cib:PATH");
 	default:
-		return error_set(err, "the document is <%s>, not <pacemaker-result> or <crm_mon>",
-				 name);
+		return error_set(
+			err, "the root element is <%s>, not <pacemaker-result> or <crm_mon>", name);
 	}
 }
 
@@ -420,7 +420,7 @@ static bool on_start(void *user, int word, const char *name, struct error *err)
 		part_start(doc, word);
 	const char *missing = doc->depth < 2 ? NULL : pacemaker_doc_missing_name(doc, word);
 	if (missing != NULL)
-		return error_set(err, "the status is damaged: <%s> has no %s", name, missing);
+		return error_set(err, "the status is malformed: <%s> has no %s", name, missing);
 	if (doc->depth >= 2 && doc->part != XML_WORD_UNKNOWN && parts[doc->part].start != NULL)
 		parts[doc->part].start(doc, word);
 	doc->depth++;

@@ -118,7 +118,7 @@ bool services_read(char *text, struct arena *arena, struct node_services *out, s
 	*out = (struct node_services){ .root = TRI_UNKNOWN };
 	/* The first line has the version, which only grows: new facts have new keys. */
 	if (!text_has_prefix(text, SERVICE_WIRE_MAGIC " "))
-		return error_set(err, "this is no answer of holter-service-ask");
+		return error_set(err, "not holter-service-ask output");
 	for (char *line; !ended && (line = strsep(&text, "\n")) != NULL;) {
 		const char *key = strsep(&line, " ");
 		ended = strcmp(key, "end") == 0;
@@ -130,5 +130,5 @@ bool services_read(char *text, struct arena *arena, struct node_services *out, s
 	out->items = vec_give(&b.items, sizeof(struct node_service), arena);
 	for (size_t i = 0; i < WORDS_COUNT; i++)
 		vec_done(&b.words[i]);
-	return ended || error_set(err, "the answer was cut short");
+	return ended || error_set(err, "the response was truncated");
 }

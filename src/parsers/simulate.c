@@ -115,7 +115,7 @@ static bool start(void *user, int word, const char *name, struct error *err)
 {
 	struct parser *p = user;
 	if (!p->root && word != W_RESULT)
-		return error_set(err, "not an answer of crm_simulate: its root is <%.40s>", name);
+		return error_set(err, "not crm_simulate output: the root element is <%.40s>", name);
 	p->root = true;
 	if (word == W_ACTIONS)
 		p->listed = true;
@@ -135,7 +135,7 @@ bool simulate_parse(const char *data, size_t len, struct arena *arena, struct si
 	p.attributes = xml_reader_attributes(p.reader);
 	bool ok = xml_reader_feed(p.reader, data, len, err) && xml_reader_end(p.reader, err);
 	if (ok && !p.listed)
-		ok = error_set(err, "the answer of crm_simulate has no actions");
+		ok = error_set(err, "the crm_simulate output has no actions");
 	if (ok) {
 		out->action_count = p.actions.count;
 		out->actions = vec_give(&p.actions, sizeof(struct simulated_action), arena);

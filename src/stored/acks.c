@@ -19,9 +19,9 @@ static bool acks_keep_damaged(const char *path, const struct error *why, struct 
 	char shown[sizeof(why->text)];
 	if (!state_set_aside(path, aside, err))
 		return false;
-	*notice =
-		arena_printf(arena, "%s; the good part is used, and the damaged file is kept as %s",
-			     text_clean(why->text, shown, sizeof(shown)), aside);
+	*notice = arena_printf(arena,
+			       "%s; the readable part is used, and the damaged file is kept as %s",
+			       text_clean(why->text, shown, sizeof(shown)), aside);
 	return true;
 }
 

@@ -37,7 +37,6 @@ const char *recordings_find(const struct settings *settings, const char *cluster
 	const char *service = recordings_below(SERVICE, cluster, arena);
 	if (settings_text(settings, OPT_RECORDINGS) == NULL && access(service, R_OK | X_OK) == 0)
 		return service;
-	return error_null(
-		err, "there is no recording in %s: start one with holter record, or name a PATH",
-		own);
+	return error_null(err, "no recording in %s: start one with holter record, or give a PATH",
+			  own);
 }

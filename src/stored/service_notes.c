@@ -161,7 +161,7 @@ static void service_notes_write(const struct service_notes *notes)
 			   n->container, n->engine);
 	}
 	if (!state_write_text(notes->path, out.data, out.len, &err))
-		log_warning("the services behind HAProxy were not noted: %s", err.text);
+		log_warning("cannot save the list of services behind HAProxy: %s", err.text);
 	bytes_done(&out);
 }
 

@@ -57,7 +57,8 @@ const char *state_path(const char *name, const char *cluster, struct arena *aren
 	} else if (home != NULL && home[0] == '/') {
 		bytes_printf(&path, "%s/.local/state/holter/%s", home, name);
 	} else {
-		return error_null(err, "neither XDG_STATE_HOME nor HOME names a folder for it");
+		return error_null(err,
+				  "neither XDG_STATE_HOME nor HOME is set to a usable directory");
 	}
 	if (cluster != NULL)
 		bytes_append_string(&path, state_file_name(cluster, arena));

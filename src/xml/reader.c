@@ -473,9 +473,9 @@ bool xml_reader_end(struct xml_reader *reader, struct error *err)
 	int line = xml_reader_line(reader);
 	xmlParseChunk(reader->parser, NULL, 0, 1);
 	if (!reader->begun)
-		return error_set(err, "the document ends before its first element");
+		return error_set(err, "the XML ends before its first element");
 	if (reader->depth > 0)
-		return error_set(err, "line %d: the document ends early", line);
+		return error_set(err, "line %d: the XML is truncated", line);
 	return !reader->failed || report(reader, err);
 }
 
