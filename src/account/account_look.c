@@ -29,7 +29,7 @@ struct look {
 char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *source,
 			     const char *reason)
 {
-	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not answer%s%.160s", source,
+	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not respond%s%.160s", source,
 		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
 	return out;
 }
@@ -83,9 +83,9 @@ static void account_read_changes(struct look *look)
 		return;
 	if (account->changed != NULL && !pcmk_is_own_change(user, client) &&
 	    !same_text(client, "crm_attribute") && !cluster_is_agent(look->cluster, user, client))
-		account_set_trigger(look, true, "%s had changed the configuration%s%s",
-				    text_or(user, "somebody"), client == NULL ? "" : " with ",
-				    text_or(client, ""));
+		account_set_trigger(look, true, "%s changed the configuration%s%s",
+				    text_or(user, "an unknown user"),
+				    client == NULL ? "" : " with ", text_or(client, ""));
 	free(account->changed);
 	account->changed = xstrdup(changed);
 }
@@ -180,7 +180,7 @@ static void account_read_node(struct look *look, const struct pcmk_node *node)
 		account_set_trigger(look, state == ACCOUNT_PLANNED, "%s", cause);
 	} else if (state == ACCOUNT_UP) {
 		const struct account_outage *last = vec_last(&known->outages, sizeof(*last));
-		account_set_trigger(look, last->planned, "%s was back", node->name);
+		account_set_trigger(look, last->planned, "%s came back", node->name);
 	}
 }
 
@@ -292,7 +292,7 @@ static enum account_state account_why_moved(struct look *look, const struct inst
 		return ACCOUNT_PLANNED;
 	}
 	if (pacemaker->summary.stop_all_resources == TRI_TRUE) {
-		snprintf(look->cause, size, "all resources were told to stop");
+		snprintf(look->cause, size, "stop-all-resources was set");
 		return ACCOUNT_PLANNED;
 	}
 	const struct account_trigger *trigger = account_continue_trigger(look);
@@ -304,7 +304,7 @@ static enum account_state account_why_moved(struct look *look, const struct inst
 	}
 	const char *what =
 		known == NULL ? "it had not been started yet" : "the cluster stopped or moved it";
-	const char *why = known == NULL ? "" : ", and nobody had asked for that";
+	const char *why = known == NULL ? "" : " without an operator request";
 	snprintf(look->cause, size, "%s%s", what,
 		 pacemaker->summary.quorate == TRI_FALSE ? ": there was no quorum" : why);
 	return ACCOUNT_MOVED;
@@ -448,7 +448,7 @@ static enum account_state account_service_state(const struct look *look,
 			down = server;
 	}
 	if (down == NULL) {
-		snprintf(cause, ACCOUNT_CAUSE_SIZE, "all servers were taken out of use");
+		snprintf(cause, ACCOUNT_CAUSE_SIZE, "all servers were in maintenance or draining");
 		return ACCOUNT_PLANNED;
 	}
 	snprintf(cause, ACCOUNT_CAUSE_SIZE, "no server was left; %s: %s", down->row->name,
@@ -552,7 +552,7 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 	if (silent != NULL)
 		unheard = account_format_silence(look.cause, silent->name, silent->status.reason);
 	else if (cluster->pacemaker != NULL && pcmk_is_starting(cluster->pacemaker))
-		unheard = "the node that was asked had only just started";
+		unheard = "the queried node had only just started";
 	else if (cluster->pacemaker != NULL)
 		account_read_pacemaker(&look);
 	account_read_services(&look);

@@ -192,13 +192,13 @@ static enum member archive_classify_member(const struct reading *r, struct archi
 	if (!archive_is_inside("", 0, name) ||
 	    (link != NULL && !archive_is_inside(name, strlen(name), link)) ||
 	    (hard != NULL && !archive_is_inside("", 0, hard))) {
-		store_note(r->list, "%s is skipped: it points outside the archive", name);
+		store_note(r->list, "skipped %s: it points outside the archive", name);
 		return MEMBER_NONE;
 	}
 	if (is_link)
 		return MEMBER_NONE;
 	if (r->lib->entry_filetype(entry) != AE_IFREG) {
-		store_note(r->list, "%s is skipped: it is not a file", name);
+		store_note(r->list, "skipped %s: not a regular file", name);
 		return MEMBER_NONE;
 	}
 	return member;
@@ -267,7 +267,7 @@ static bool archive_keep_member(const struct reading *r, struct archive_entry *e
 		return archive_keep_nested(r, path);
 	bool whole = archive_read_member(r, &data, &cut);
 	if (cut)
-		store_note(r->list, "%s is too long: only its last part is read", path);
+		store_note(r->list, "%s is too large: only its end was read", path);
 	if (member != MEMBER_UNNAMED) {
 		archive_keep(r->state, path, modified_ms, &data);
 	} else if (data.len > 0 && intake_is_text(data.data, data.len)) {
@@ -297,7 +297,7 @@ static void archive_read_members(const struct reading *r)
 	if (result == ARCHIVE_EOF)
 		return;
 	if (is_full || archive_is_too_large(r))
-		store_note(r->list, "the archive is too large: only its first %zu files are read",
+		store_note(r->list, "the archive is too large: only its first %zu files were read",
 			   seen);
 	else
 		store_note(r->list, "the archive is damaged after file %zu: %s", seen,
@@ -324,7 +324,8 @@ static void archive_list_unnamed(struct archive_state *state, struct past_list *
 	const struct unnamed_known known = intake_find_known(list);
 	if (!known.has_log &&
 	    (state->unnamed.count == UNNAMED_MAX || state->unnamed_bytes >= KEPT_MAX / 2))
-		store_note(list, "no file is called as logs are: of the others only %zu were read",
+		store_note(list,
+			   "no file is named like a log; only %zu of the other files were read",
 			   state->unnamed.count);
 	VEC_FOREACH (struct kept_file, kept, &state->unnamed) {
 		const char *slash = strrchr(kept->path, '/');
@@ -401,7 +402,7 @@ static bool archive_keep_nested(const struct reading *outer, const char *path)
 	if (r.lib->read_open(r.archive, nested, NULL, archive_read_nested, NULL) == ARCHIVE_OK)
 		archive_read_members(&r);
 	else
-		store_note(r.list, "%s cannot be read: %s", path, r.lib->error_string(r.archive));
+		store_note(r.list, "cannot read %s: %s", path, r.lib->error_string(r.archive));
 	r.lib->read_free(r.archive);
 	free(nested);
 	return !archive_is_too_large(outer);

@@ -127,7 +127,7 @@ static void folder_add_entry(struct folder_state *state, struct past_list *list,
 	}
 	if (S_ISLNK(st.st_mode)) {
 		if (!folder_is_inside(state, path)) {
-			store_note(list, "%s is skipped: the link points outside the folder", path);
+			store_note(list, "skipped %s: the link points outside the directory", path);
 			return;
 		}
 		if (stat(path, &st) == -1)
@@ -141,12 +141,12 @@ static void folder_walk(struct folder_state *state, struct past_list *list, cons
 			int depth)
 {
 	if (depth > DEPTH_MAX) {
-		store_note(list, "%s is skipped: it is more than %d folders deep", path, DEPTH_MAX);
+		store_note(list, "skipped %s: more than %d directories deep", path, DEPTH_MAX);
 		return;
 	}
 	DIR *dir = opendir(path);
 	if (dir == NULL) {
-		store_note(list, "%s cannot be read: %s", path, strerror(errno));
+		store_note(list, "cannot read %s: %s", path, strerror(errno));
 		return;
 	}
 	const struct dirent *entry;
@@ -155,7 +155,7 @@ static void folder_walk(struct folder_state *state, struct past_list *list, cons
 		if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
 			continue;
 		if (state->seen++ >= FILES_MAX) {
-			store_note(list, "the folder has too many files: only %d files were read",
+			store_note(list, "the directory has too many files: only %d were read",
 				   FILES_MAX);
 			break;
 		}
@@ -182,7 +182,8 @@ static void folder_list_others(struct folder_state *state, struct past_list *lis
 {
 	const struct unnamed_known known = intake_find_known(list);
 	if (state->more_others && !known.has_log)
-		store_note(list, "no file is called as logs are: of the others only %d were read",
+		store_note(list,
+			   "no file is named like a log; only %d of the other files were read",
 			   UNNAMED_MAX);
 	VEC_FOREACH (const char *const, path, &state->others) {
 		struct stat st;
@@ -206,16 +207,14 @@ static void folder_refuse(const char *path, const struct bytes *bytes, struct er
 		text.len == 0 ? NULL : guess_text(text.data, MIN(text.len, GUESS_HEAD));
 	if (guess != NULL && guess->readable == READ_LOG)
 		error_set(err,
-			  "%s is a log without dates: write it with \"journalctl -o short-iso\"",
+			  "%s is a log without dates: export it with \"journalctl -o short-iso\"",
 			  path);
 	/* The file has a format that holter reads, so it is damaged. */
 	else if (guess == NULL || guess->readable == READ_STATUS || guess->readable == READ_CIB)
-		error_set(err,
-			  "%s is damaged, or is not a CIB, XML of crm_mon, a log or an archive",
+		error_set(err, "%s is damaged, or is not a CIB, crm_mon XML, a log or an archive",
 			  path);
 	else
-		error_set(err,
-			  "%s is %s: use a CIB, XML of crm_mon, a log, or an archive with them",
+		error_set(err, "%s is %s: use a CIB, crm_mon XML, a log, or an archive of these",
 			  path, guess->what);
 	bytes_done(&text);
 }

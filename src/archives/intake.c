@@ -177,7 +177,7 @@ static void intake_add_cib(struct intake *intake, const struct intake_file *file
 	struct part_head head;
 	struct error err;
 	if (!part_read_head(file->data, file->len, &head, &err)) {
-		store_note(intake->list, "%s cannot be read: %s", file->part.name, err.text);
+		store_note(intake->list, "cannot read %s: %s", file->part.name, err.text);
 		return;
 	}
 	if (!head.is_cib) {
@@ -273,7 +273,7 @@ void intake_add_file(struct intake *intake, const struct intake_file *given)
 		return;
 	}
 	if (!decode_whole(file->data, file->len, PAST_DOCUMENT_MAX, &text, &err))
-		store_note(intake->list, "%s cannot be read to its end: %s", file->part.name,
+		store_note(intake->list, "cannot read %s to the end: %s", file->part.name,
 			   err.text);
 	if (text.len > 0 && file->part.has_sections)
 		intake_add_sections(intake, file, &text);

@@ -261,7 +261,7 @@ bool part_read_head(const char *data, size_t len, struct part_head *head, struct
 	decode_free(decode);
 	xml_found_free(found);
 	xml_reader_free(looker.reader);
-	return looker.seen || (ok && error_set(err, "it has no element"));
+	return looker.seen || (ok && error_set(err, "it contains no XML element"));
 }
 
 /* Copies the time of crm_mon's output; false if there is none. */

@@ -55,7 +55,7 @@ static bool past_read_head(const char *path, struct stat *st, char *head, size_t
 	if (S_ISDIR(st->st_mode))
 		return true;
 	if (!S_ISREG(st->st_mode))
-		return error_set(err, "cannot open %s: it is neither a file nor a folder", path);
+		return error_set(err, "cannot open %s: not a file or directory", path);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
 	ssize_t got = fd == -1 ? -1 : read(fd, head, PAST_HEAD);
 	int number = errno;
@@ -89,7 +89,7 @@ static const struct past_store *past_find_store(const char *path, struct error *
 		if (stores[i]->knows(path, &st, head, len))
 			return stores[i];
 	}
-	return error_null(err, "%s contains no cluster data that holter knows", path);
+	return error_null(err, "%s contains no cluster data that holter recognizes", path);
 }
 
 /* If the next state comes later than PAST_HOLDS_MS, a state is taken to hold only this long. */

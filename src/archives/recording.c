@@ -316,7 +316,7 @@ static void recording_end_segment(struct recording *recording, struct past_list 
 {
 	if (recording->from == NULL)
 		return;
-	store_note(list, "the time before %s is known only from %s",
+	store_note(list, "history before %s is available only from %s",
 		   CLOCK_RFC3339(recording->seen_ms), recording->from);
 	recording->from = NULL;
 	recording->seen_ms = CLOCK_UNKNOWN;
@@ -453,7 +453,7 @@ static bool recording_add_folder(struct recording *recording, struct past_list *
 		number = file[i].number;
 		int len = snprintf(path, sizeof(path), "%s/%s", folder, file[i].name);
 		if (len < 0 || (size_t)len >= sizeof(path))
-			store_note(list, "%s: its path is too long", file[i].name);
+			store_note(list, "%s: path too long", file[i].name);
 		else if (!recording_add_segment(recording, list, path, &own))
 			store_note(list, "%s", own.text);
 	}

@@ -342,8 +342,8 @@ static void *snapshot_open(const char *path, struct past_list *list, struct erro
 		if (root == NULL) {
 			error_set(err, "%s is damaged: line %d: %s", path, wrong.line, wrong.text);
 		} else if (schema == NULL || strcmp(schema, SCHEMA) != 0) {
-			error_set(err, "%s is no snapshot of holter: its schema is %s", path,
-				  text_or(schema, "not named"));
+			error_set(err, "%s is not a holter snapshot: its schema is %s", path,
+				  text_or(schema, "missing"));
 			json_decref(root);
 			root = NULL;
 		}
@@ -356,7 +356,7 @@ static void *snapshot_open(const char *path, struct past_list *list, struct erro
 	struct vec *texts = xcalloc(1, sizeof(*texts)); /* const char *, by document number */
 	clock_parse(snapshot_get_text(root, "generated"), NULL, &at_ms);
 	if (json_array_size(clusters) > 1)
-		store_note(list, "only the first of %zu clusters in %s is read",
+		store_note(list, "only the first of %zu clusters in %s was read",
 			   json_array_size(clusters), path);
 	snapshot_add_cluster(texts, list, at_ms, json_array_get(clusters, 0));
 	json_decref(root);

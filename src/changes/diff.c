@@ -25,11 +25,11 @@ static void diff_sources(struct diff *d)
 		struct statement said = { .kind = "source", .name = now->name };
 		if (now->status.state == FETCH_FAILED) {
 			said.verb = VERB_FAILED;
-			said.why = now->status.reason[0] == '\0' ? "no reason is known"
+			said.why = now->status.reason[0] == '\0' ? "reason unknown"
 								 : now->status.reason;
 		} else if (now->status.state == FETCH_STALE) {
 			said.verb = VERB_DOES_NOT;
-			said.state = "answer in time";
+			said.state = "respond in time";
 		} else if (now->status.state == FETCH_OK) {
 			said.verb = VERB_IS;
 			said.state = "back";
@@ -50,12 +50,12 @@ static void diff_dc(struct diff *d, const struct pcmk_summary *before,
 	struct statement said = change_statement(TIMELINE_NEW_DC, diff_name(now->dc));
 	if (now->dc_present == TRI_FALSE && before->dc_present == TRI_TRUE) {
 		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_CRITICAL, "",
-			       "%s is no longer DC, and there is no other DC",
+			       "%s is no longer the DC; the cluster has no DC",
 			       diff_name(before->dc))
 			->change = true;
 	} else if (change_is_new_dc(before, now)) {
 		if (moved)
-			said.reason = arena_printf(d->arena, "before: %s", before->dc);
+			said.reason = arena_printf(d->arena, "previously %s", before->dc);
 		event_list_change(d->out, TIMELINE_NEW_DC, "", &said)->severity =
 			moved ? SEVERITY_INFO : SEVERITY_OK;
 	}
@@ -77,22 +77,22 @@ static void diff_summary(struct diff *d)
 	const struct pcmk_summary *now = &d->now->pacemaker->summary;
 	diff_dc(d, before, now);
 	diff_option(d, before->maintenance_mode, now->maintenance_mode, TRI_TRUE,
-		    "maintenance mode on", "maintenance mode off");
+		    "maintenance mode enabled", "maintenance mode disabled");
 	diff_option(d, before->stop_all_resources, now->stop_all_resources, TRI_TRUE,
-		    "all resources must stop (stop-all-resources)",
+		    "stop-all-resources is set: all resources will stop",
 		    "resources are allowed to run again");
-	diff_option(d, before->stonith_enabled, now->stonith_enabled, TRI_FALSE,
-		    "fencing switched on", "fencing switched off");
+	diff_option(d, before->stonith_enabled, now->stonith_enabled, TRI_FALSE, "fencing enabled",
+		    "fencing disabled");
 	if (!d->configured && before->no_quorum_policy != NULL && now->no_quorum_policy != NULL &&
 	    strcmp(before->no_quorum_policy, now->no_quorum_policy) != 0)
 		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, "",
-			       "no-quorum-policy is %s, was %s", now->no_quorum_policy,
+			       "no-quorum-policy changed to %s (was %s)", now->no_quorum_policy,
 			       before->no_quorum_policy);
 	if (change_is_by_somebody(before, now) &&
 	    !cluster_is_agent(d->now, now->change_user, now->change_client) && !d->is_set_alike)
 		event_add_statement(d->out, EVENT_CHANGE, SEVERITY_INFO, "",
 				    &(struct statement){ .name = now->change_user == NULL
-									 ? "somebody"
+									 ? "an unknown user"
 									 : now->change_user,
 							 .state = "changed the configuration",
 							 .place = now->change_origin,
@@ -123,7 +123,7 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	}
 	if (f->outcome == PCMK_FENCING_PENDING) {
 		event_list_add(d->out, EVENT_FENCING, SEVERITY_WARNING, target,
-			       "fencing of %s: %s begun, requested by %s", target, action,
+			       "fencing of %s (%s) started, requested by %s", target, action,
 			       diff_name(f->client));
 		return;
 	}
@@ -180,7 +180,8 @@ static void tell_bans(struct diff *d, const struct pacemaker *in, const struct p
 				&(struct statement){
 					.name = resource,
 					.verb = verb,
-					.state = promoted ? "banned from being promoted" : "banned",
+					.state = promoted ? "banned from the Promoted role"
+							  : "banned",
 					.from = promoted ? NULL : node,
 					.place = promoted ? node : NULL });
 	}
@@ -257,7 +258,7 @@ static void diff_qdevice(struct diff *d)
 	bool is = now->alive != TRI_FALSE && now->casts_vote != TRI_FALSE;
 	if (was != is)
 		event_list_add(d->out, EVENT_QUORUM, is ? SEVERITY_OK : SEVERITY_WARNING, "",
-			       is ? "quorum device votes again" : "quorum device lost")
+			       is ? "quorum device is voting again" : "quorum device lost")
 			->change = true;
 }
 
@@ -276,7 +277,7 @@ static void diff_quorum(struct diff *d)
 	if (before->expected_votes >= 0 && now->expected_votes >= 0 &&
 	    before->expected_votes != now->expected_votes)
 		event_list_add(d->out, EVENT_QUORUM, SEVERITY_INFO, "",
-			       "%d votes are expected, were %d", now->expected_votes,
+			       "expected votes changed to %d (was %d)", now->expected_votes,
 			       before->expected_votes);
 	diff_qdevice(d);
 }

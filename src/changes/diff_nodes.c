@@ -35,7 +35,7 @@ bool diff_node_serves(const struct cluster *cluster, const char *name)
 static const char *diff_nodes_why_unclean(struct diff *d, const char *node)
 {
 	const struct pcmk_failure *f = pcmk_failed_stop(d->now->pacemaker, node);
-	return f == NULL ? NULL : arena_printf(d->arena, "%s did not stop", f->resource);
+	return f == NULL ? NULL : arena_printf(d->arena, "%s failed to stop", f->resource);
 }
 
 static struct statement diff_nodes_statement(const struct cluster_node *node, enum verb verb,
@@ -63,14 +63,14 @@ static struct statement diff_nodes_describe_standing(const struct cluster_node *
 		return change_statement(TIMELINE_NODE_LOST, now->name);
 	*severity = SEVERITY_WARNING;
 	if (is->standing == NODE_BETWEEN && was_online && pcmk_is_without_pacemaker(&is->node))
-		return diff_nodes_statement(now, VERB_IS, "without Pacemaker");
+		return diff_nodes_statement(now, VERB_IS, "not running Pacemaker");
 	*severity = SEVERITY_INFO;
 	if (is->standing == NODE_AWAY && !was_unclean)
 		return change_statement(TIMELINE_NODE_LEFT, now->name);
 	if (is->standing == NODE_BETWEEN)
 		return diff_nodes_statement(now, VERB_IS, "joining");
 	if (is->standing == NODE_AWAY)
-		return diff_nodes_statement(now, VERB_IS, "offline, and no longer UNCLEAN");
+		return diff_nodes_statement(now, VERB_IS, "offline and no longer UNCLEAN");
 	*severity = SEVERITY_OK;
 	return was_unclean && was_online ? diff_nodes_statement(now, VERB_IS, "no longer UNCLEAN")
 					 : change_statement(TIMELINE_NODE_JOINED, now->name);
@@ -135,7 +135,7 @@ static void diff_nodes_compare_node(struct diff *d, const struct cluster_node *b
 	if (is->health != NULL && was->health != NULL && strcmp(was->health, is->health) != 0)
 		event_list_add(d->out, EVENT_NODE,
 			       strcmp(is->health, "green") == 0 ? SEVERITY_OK : SEVERITY_WARNING,
-			       now->name, "health of %s is %s, was %s", now->name, is->health,
+			       now->name, "%s health changed to %s (was %s)", now->name, is->health,
 			       was->health);
 }
 

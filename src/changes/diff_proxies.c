@@ -71,13 +71,12 @@ static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 	in->signs.is = diff_proxies_process(in->now);
 	in->reloaded = !in->another && process_is_another(&in->signs);
 	if (in->reloaded)
-		event_set_place(
-			event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name,
-					    &(struct statement){ .name = "HAProxy",
-								 .state = "reloaded",
-								 .place = in->name,
-								 .why = "counters restarted" }),
-			in->name);
+		event_set_place(event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name,
+						    &(struct statement){ .name = "HAProxy",
+									 .state = "reloaded",
+									 .place = in->name,
+									 .why = "counters reset" }),
+				in->name);
 }
 
 static struct statement diff_proxies_describe_state(struct diff *d, const struct diff_instance *in,
@@ -93,20 +92,20 @@ static struct statement diff_proxies_describe_state(struct diff *d, const struct
 		*severity = change_kind_severity(change);
 	}
 	switch (row->state) {
-	case HAP_STATE_NO_CHECK: said.state = "in use, not checked"; FALLTHROUGH;
+	case HAP_STATE_NO_CHECK: said.state = "in use with no health check"; FALLTHROUGH;
 	case HAP_STATE_UP:
 		if (undone) {
 			*severity = SEVERITY_WARNING;
-			said.why = "the reload has ended its drain or maintenance";
+			said.why = "the reload cleared its drain or maintenance state";
 		}
 		break;
 	case HAP_STATE_DOWN:
 		said.why = row->type == HAP_SERVER ? change_check_words(row, d->arena) : NULL;
 		break;
 	case HAP_STATE_MAINT: said.state = "in maintenance"; break;
-	case HAP_STATE_DRAIN: said.why = "no new clients"; break;
+	case HAP_STATE_DRAIN: said.why = "no new connections"; break;
 	case HAP_STATE_NOLB:
-		said.state = "without new clients";
+		said.state = "not accepting new connections";
 		said.reason = "NOLB";
 		break;
 	case HAP_STATE_OPEN:
@@ -133,7 +132,7 @@ static struct event *diff_proxies_add(struct diff *d, const struct diff_instance
 				      const struct hap_row *row, enum severity severity,
 				      struct statement said)
 {
-	said.kind = row->type == HAP_BACKEND ? "service" : hap_type_name(row->type);
+	said.kind = hap_type_name(row->type);
 	said.name = diff_proxies_row_subject(d, row);
 	struct event *event = event_add_statement(d->out, EVENT_PROXY, severity, said.name, &said);
 	event_set_instance(event, in->name, in->several);
@@ -163,9 +162,9 @@ static void diff_proxies_add_rest(struct diff *d, const struct diff_instance *in
 	for (size_t i = 0; i < in->before->row_count; i++) {
 		const struct hap_row *row = &in->before->rows[i];
 		if (!in->found[i] && row->type != HAP_LISTENER && diff_room(d))
-			diff_proxies_add(
-				d, in, row, SEVERITY_INFO,
-				(struct statement){ .verb = VERB_IS_NO_LONGER, .state = "there" });
+			diff_proxies_add(d, in, row, SEVERITY_INFO,
+					 (struct statement){ .verb = VERB_IS_NO_LONGER,
+							     .state = "configured" });
 	}
 	if (d->more > 0)
 		event_set_place(event_list_add(d->out, EVENT_PROXY, SEVERITY_WARNING, in->name,

@@ -222,7 +222,7 @@ static void tell_flags(struct diff *d, const struct cluster_resource *before,
 		tell_unit(d, is, VERB_NONE, pcmk_is_disabled(is) ? "disabled" : "enabled",
 			  SEVERITY_INFO);
 	if (was->orphaned == TRI_FALSE && is->orphaned == TRI_TRUE)
-		tell_unit(d, is, VERB_IS, "still there, but no longer configured",
+		tell_unit(d, is, VERB_IS, "orphaned: still present, but no longer configured",
 			  SEVERITY_WARNING);
 }
 
@@ -255,7 +255,7 @@ static void tell_gone(struct diff *d, const struct cluster_resource *before)
 		event_add_statement(d->out, EVENT_RESOURCE, SEVERITY_INFO, id,
 				    &(struct statement){ .name = id,
 							 .verb = VERB_IS_NO_LONGER,
-							 .state = "there" });
+							 .state = "configured" });
 	}
 }
 
@@ -295,5 +295,5 @@ void diff_resources_gone(struct diff *d)
 	}
 	if (d->slices.at == 0 && d->more > 0)
 		event_list_add(d->out, EVENT_RESOURCE, SEVERITY_WARNING, "",
-			       "and %zu more changes of resources", d->more);
+			       "and %zu more resource changes", d->more);
 }

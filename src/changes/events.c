@@ -500,7 +500,7 @@ const char *events_coverage(const struct events *events, char *text, size_t size
 	char since[32];
 	text[0] = '\0';
 	if (events != NULL && events->cover.since_ms != CLOCK_UNKNOWN)
-		snprintf(text, size, "reported since %s by %s",
+		snprintf(text, size, "history since %s from %s",
 			 clock_local(events->cover.since_ms, CLOCK_DAY_MINUTES, since,
 				     sizeof(since)),
 			 events->cover.text);

@@ -542,7 +542,7 @@ bool file_history_load(const char *data, size_t len, const char *cluster, struct
 		const char *name = file_title(&r, line, line_len);
 		if (name != NULL) {
 			if (r.wanted)
-				file_report_damage(&r, "follows a part that is truncated");
+				file_report_damage(&r, "follows a truncated section");
 			r.wanted = strcmp(name, cluster) == 0;
 			r.lines = 0;
 			any = true;
@@ -553,7 +553,7 @@ bool file_history_load(const char *data, size_t len, const char *cluster, struct
 		}
 	}
 	if (r.wanted)
-		file_report_damage(&r, "is the last of a part that is truncated");
+		file_report_damage(&r, "is the last line of a truncated section");
 	fields_done(&r.line);
 	*out = r.history;
 	return !r.damaged;

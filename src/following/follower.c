@@ -197,13 +197,13 @@ static void follower_update_status(const struct follower *follower, struct shown
 		ended = silence = NULL;
 	if (stream == NULL && follower->caught_up > 0) {
 		status->state = FETCH_OFF;
-		snprintf(status->reason, sizeof(status->reason), "it is not recorded");
+		snprintf(status->reason, sizeof(status->reason), "not recorded");
 	} else if (silence != NULL) {
 		follower_fail(status, silence);
 	} else if (follower->caught_up == 0) {
 		status->state = FETCH_NEVER;
 	} else if (ended != NULL) {
-		follower_fail(status, "the recording has ended (systemctl start holter-record)");
+		follower_fail(status, "recording has stopped (systemctl start holter-record)");
 	} else if (stream == follower->stream && stream_is_idle(stream)) {
 		follower_fail(status, "the recorder is not running or cannot write (systemctl "
 				      "status holter-record)");
@@ -232,7 +232,7 @@ static void follower_name_host(struct follower *follower)
 	text_clean(host[0] != '\0' ? host : follower->options.cluster->follow->host, clean,
 		   sizeof(clean));
 	snprintf(follower->no_action, sizeof(follower->no_action),
-		 "this cluster is only followed here; to act on it, log in to %s", clean);
+		 "this console only follows the cluster; to make changes, log in to %s", clean);
 }
 
 /* Sets the status of each source, and publishes them. */

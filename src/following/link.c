@@ -46,15 +46,15 @@ void link_set_error(const struct follow *follow, int status, const char *text, s
 	char words[256];
 	text_one_line(text_or(text, ""), len, words, sizeof(words));
 	if (status == 200)
-		error_set(out, "it does not answer with a recording");
+		error_set(out, "the response is not a recording");
 	else if (status == 401 && follow->user == NULL)
-		error_set(out, "it needs a login: name a file with follow-login-file");
+		error_set(out, "login required: specify a credentials file with follow-login-file");
 	else if (status == 401)
-		error_set(out, "it refuses this user and password");
+		error_set(out, "the user name or password was rejected");
 	else if (words[0] != '\0')
 		error_set(out, "%s", words);
 	else
-		error_set(out, "it answers with status %d", status);
+		error_set(out, "it responded with HTTP status %d", status);
 }
 
 /* Pauses before another attempt. */
@@ -153,7 +153,7 @@ static void link_on_done(void *user, const struct outcome *outcome)
 	struct error why;
 	/* libcurl's own message would be about HTTP. */
 	if (link->has_begun && outcome->transport != TRANSPORT_TIMEOUT)
-		error_set(&why, "the connection has ended");
+		error_set(&why, "the connection was closed");
 	else if (outcome->transport != TRANSPORT_OK)
 		error_set(&why, "%s", outcome->reason);
 	else
@@ -170,7 +170,7 @@ static bool link_on_text(struct link *link, const char *data, size_t len)
 		bytes_append(&link->words, data, len);
 		return true;
 	}
-	link_fail(link, "it does not answer with a recording");
+	link_fail(link, "the response is not a recording");
 	link_connect_next();
 	return false;
 }

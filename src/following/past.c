@@ -72,7 +72,7 @@ static struct past *past_open_folder(struct folder *folder, struct error *err)
 		return past_make(&store, fetched, &list);
 	}
 	if (recording != NULL) {
-		error_set(err, "nothing is recorded of this time");
+		error_set(err, "nothing was recorded in this period");
 		past_store_recording.free(recording);
 	}
 	vec_done(&list.documents);
@@ -141,7 +141,7 @@ struct past *past_read_followed(const struct follow *follow, int64_t since_ms, i
 	*signal = fetching.loop.signal;
 	bytes_done(&fetching.words);
 	if (fetching.error.text[0] == '\0' && !whole)
-		error_set(&fetching.error, "the connection has ended");
+		error_set(&fetching.error, "the connection was closed");
 	if (fetching.error.text[0] == '\0' && fetching.loop.signal == 0)
 		return past_open_folder(folder, err);
 	folder_free(folder);

@@ -107,7 +107,7 @@ const char *client_errors_words(const struct client_errors *failed, struct arena
 	const char *what = failed->requests ? "request" : "connection";
 	const char *fewer = NULL;
 	if (failed->fewer != 0)
-		fewer = arena_printf(arena, "about %" PRId64 " sessions fewer than usual",
+		fewer = arena_printf(arena, "about %" PRId64 " fewer sessions than usual",
 				     failed->fewer);
 	if (failed->count == 0)
 		return fewer;

@@ -38,12 +38,12 @@ static const char *fold_words(enum timeline_kind kind)
 		[TIMELINE_DEMOTE] = "resources demoted on",
 		[TIMELINE_RELOAD] = "resources reloaded on",
 		[TIMELINE_FAILURE] = "", /* the texts differ, except those of retries */
-		[TIMELINE_FENCING_FAILED] = "attempts failed to fence",
-		[TIMELINE_LINK_DOWN] = "links were down, reported by",
-		[TIMELINE_LINK_UP] = "links were up, reported by",
-		[TIMELINE_SERVER_DOWN] = "servers were down, reported by HAProxy on",
-		[TIMELINE_SERVER_UP] = "servers were up, reported by HAProxy on",
-		[TIMELINE_BACKEND_DOWN] = "services were down, reported by HAProxy on",
+		[TIMELINE_FENCING_FAILED] = "failed attempts to fence",
+		[TIMELINE_LINK_DOWN] = "links down, reported by",
+		[TIMELINE_LINK_UP] = "links up, reported by",
+		[TIMELINE_SERVER_DOWN] = "servers down, reported by HAProxy on",
+		[TIMELINE_SERVER_UP] = "servers up, reported by HAProxy on",
+		[TIMELINE_BACKEND_DOWN] = "backends down, reported by HAProxy on",
 	};
 	return words[kind];
 }

@@ -112,13 +112,13 @@ char *incident_what(const struct incidents *incidents, const struct incident *in
 char *incident_effects(const struct incidents *incidents, const struct incident *incident,
 		       char *out, size_t size);
 
-/* The unavailable things, the longest outage first: "web for 34 s, mail for 3 s, and 2 others"; "" if there are none. */
+/* The unavailable things, the longest outage first: "web down for 34s and mail down for 3s"; "" if there are none. */
 char *incident_missed(const struct incident *incident, char *out, size_t size);
 
 /* At most this many outages are named; one more item counts the others. */
 #define INCIDENT_NAMED_MAX 3
 
-/* The items of incident_missed(): "web for 34 s", "mail for 3 s", "2 others". */
+/* The items of incident_missed(): "web down for 34s", "mail down for 3s", "2 others". */
 struct incident_missed {
 	char items[INCIDENT_NAMED_MAX + 1][320];
 	size_t count;
@@ -149,7 +149,7 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 /* How sure the length of an outage is: "at most ", "about ", or "" if it is exact to two seconds. */
 const char *words_exactness(int64_t within_ms, bool at_most);
 
-/* "web", "database (no promoted instance)" */
+/* "web", "database primary" */
 char *words_outage_name(const struct outage *outage, char *out, size_t size);
 
 /* "ada on mars: pcs node standby venus", "mars: it stood still for 15 s" */

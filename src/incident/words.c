@@ -51,9 +51,9 @@ static void words_add_other_losses(const struct incidents *incidents,
 		count++;
 	}
 	if (count == 1)
-		words_add(out, size, ", and so was %s", other);
+		words_add(out, size, ", as was %s", other);
 	else if (count > 1)
-		words_add(out, size, ", and so were %zu other nodes", count);
+		words_add(out, size, ", as were %zu other nodes", count);
 	map_done(&lost);
 }
 
@@ -84,7 +84,7 @@ char *incident_effects(const struct incidents *incidents, const struct incident 
 char *words_outage_name(const struct outage *outage, char *out, size_t size)
 {
 	snprintf(out, size, "%s%s", outage->name,
-		 outage->kind == ACCOUNT_PROMOTED ? " (no promoted instance)" : "");
+		 outage->kind == ACCOUNT_PROMOTED ? " primary" : "");
 	return out;
 }
 
@@ -125,10 +125,10 @@ static char *words_mention_name(const struct mention *mention, char *out, size_t
 	if (mention->addresses <= 1)
 		return words_outage_name(mention->outage, out, size);
 	if (whose != NULL && mention->outage->services > 1)
-		snprintf(out, size, "up to %zu services of HAProxy", mention->outage->services);
+		snprintf(out, size, "up to %zu HAProxy services", mention->outage->services);
 	else
-		snprintf(out, size, "%s%s services at %zu addresses", text_or(whose, "the"),
-			 whose == NULL ? "" : "'s", mention->addresses);
+		snprintf(out, size, "%s%sservices on %zu VIPs", text_or(whose, ""),
+			 whose == NULL ? "" : " ", mention->addresses);
 	return out;
 }
 
@@ -160,7 +160,7 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 	out->count = 0;
 	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
 		const struct outage *outage = items[i].outage;
-		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s for %s%s",
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s%s",
 			 words_mention_name(&items[i], name, sizeof(name)),
 			 words_exactness(outage->within_ms, outage->at_most),
 			 STORY_SECONDS(outage->lost_ms));
@@ -189,7 +189,7 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 {
 	bool over = incident->to_ms != CLOCK_UNKNOWN;
 	int64_t ms = (over ? incident->to_ms : now_ms) - incident->from_ms;
-	snprintf(out, size, "%s%s", STORY_SECONDS(ms), over ? "" : ", not over");
+	snprintf(out, size, "%s%s", STORY_SECONDS(ms), over ? "" : ", ongoing");
 	return out;
 }
 
@@ -261,6 +261,6 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 		words_add(out, size, ": %s", why);
 	incident_drop_full_stop(out);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		words_add(out, size, "; people could not use %s", missed);
+		words_add(out, size, "; %s", missed);
 	return out;
 }

@@ -312,7 +312,7 @@ bool cib_shorten(const char *text, size_t len, struct operations_memory *operati
 	struct bytes folded = { 0 };
 	struct bytes whole = { 0 };
 	if (len > RECORDED_CIB_MAX)
-		return error_set(err, "it has more than %zu MB", RECORDED_CIB_MAX >> 20);
+		return error_set(err, "it is larger than %zu MB", RECORDED_CIB_MAX >> 20);
 	cib_fold((struct xml_span){ text, text + len }, &folded);
 	struct xml_edit *cib = cib_parse(folded.data, folded.len, err);
 	bytes_done(&folded);
@@ -456,7 +456,7 @@ bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *
 	bytes_done(&text);
 	bytes_done(&parameters);
 	return (added < RESTORED_MAX && out->len < RESTORED_MAX) ||
-	       error_set(err, "it is damaged: the whole CIB would be too large");
+	       error_set(err, "it is damaged: the expanded CIB would be too large");
 }
 
 bool cib_redact(const char *text, size_t len, struct bytes *out, struct error *err)

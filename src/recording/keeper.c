@@ -245,7 +245,7 @@ static bool keeper_shorten(struct kept_source *source, struct record_time now, c
 	if (source->form == RECORDING_HAPROXY) {
 		if (haproxy_state_keep(&source->table, text, len, now.wall_ms, out))
 			return true;
-		log_warning("%s: its answer has no table that can be recorded", source->name);
+		log_warning("%s: the response contains no table to record", source->name);
 		return false;
 	}
 	bytes_reset(&source->operations.fresh);
@@ -253,7 +253,7 @@ static bool keeper_shorten(struct kept_source *source, struct record_time now, c
 	if (len == 0) {
 		bytes_append_string(out, RECORDED_CIB_NOT_KNOWN "\n");
 	} else if (!cib_shorten(text, len, &source->operations, out, &err)) {
-		log_warning("%s: the CIB is not recorded: %s", source->name, err.text);
+		log_warning("%s: cannot record the CIB: %s", source->name, err.text);
 		bytes_reset(out);
 		bytes_printf(out, RECORDED_CIB_NOT_KNOWN ": %s\n", err.text);
 	}
@@ -332,7 +332,7 @@ void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_f
 	struct kept_source *source = keeper_find_source(keeper, form, name);
 	if (source->lost || !keeper_prepare_source(keeper, now, source))
 		return;
-	reason = reason[0] == '\0' ? "no answer" : reason;
+	reason = reason[0] == '\0' ? "no response" : reason;
 	writer_note(keeper->writer, now, RECORD_LOST, source->number, reason, strlen(reason),
 		    &keeper->out);
 	source->lost = true;

@@ -95,7 +95,7 @@ bool pack_unpack(struct unpacker *unpacker, const struct bytes *before, const ch
 	ZSTD_DCtx *zstd = unpacker->zstd;
 	/* Do not allocate the claimed length of a damaged record. */
 	if (ZSTD_getFrameContentSize(data, len) != raw)
-		return error_set(err, "its length is wrong");
+		return error_set(err, "invalid length");
 	char *text = xreallocarray(NULL, raw + 1, 1);
 	ZSTD_DCtx_reset(zstd, ZSTD_reset_session_and_parameters);
 	ZSTD_DCtx_setParameter(zstd, ZSTD_d_windowLogMax, WINDOW_MOST);
@@ -112,8 +112,8 @@ bool pack_unpack(struct unpacker *unpacker, const struct bytes *before, const ch
 	if (ok)
 		bytes_append(out, text, raw);
 	else
-		error_set(err, "it cannot be unpacked: %s",
-			  ZSTD_isError(size) ? ZSTD_getErrorName(size) : "its length is wrong");
+		error_set(err, "cannot decompress it: %s",
+			  ZSTD_isError(size) ? ZSTD_getErrorName(size) : "invalid length");
 	free(text);
 	return ok;
 }
@@ -131,5 +131,5 @@ bool pack_read_record(struct unpacker *unpacker, const struct record *record, co
 		return pack_unpack(unpacker, before, payload, record->stored, record->raw, out,
 				   err);
 	}
-	return error_set(err, "it is packed in a way that this holter does not know");
+	return error_set(err, "its compression is not supported by this version of holter");
 }

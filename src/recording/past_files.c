@@ -131,11 +131,11 @@ static bool past_files_parse_line(struct past_taker *taker, struct error *err)
 	if (blank == NULL || blank == taker->line.data || taker->line.data[0] == '.' ||
 	    taker->line.data + strspn(taker->line.data, "0123456789-TZ.rec") != blank ||
 	    !num_i64(blank + 1, 0, INT64_MAX, &size))
-		return error_set(err, "it does not answer with a recording");
+		return error_set(err, "the response is not a recording");
 	if ((uint64_t)size > PAST_FILES_MAX - taker->total)
 		return error_set(err,
-				 "the recording since then has more than %" PRIu64
-				 " MiB: ask for a shorter time with --since",
+				 "the requested recording is larger than %" PRIu64
+				 " MiB: request a shorter period with --since",
 				 PAST_FILES_MAX >> 20);
 	*blank = '\0';
 	snprintf(path, sizeof(path), "%s/%s", taker->folder, taker->line.data);

@@ -102,13 +102,13 @@ bool record_decode(const unsigned char in[static RECORD_HEAD_SIZE], struct recor
 bool record_check(const struct record *record, size_t most, struct error *err)
 {
 	if (record->wall_ms < 0 || record->wall_ms >= CLOCK_END_MS)
-		return error_set(err, "its time is wrong");
+		return error_set(err, "invalid timestamp");
 	if (record->source > RECORD_SOURCES_MAX)
-		return error_set(err, "its source is not known");
+		return error_set(err, "unknown source");
 	if (record->raw > most || record->stored > (uint64_t)record->raw + PACKED_MORE)
 		return error_set(err, "it is too long");
 	return record->codec != CODEC_PLAIN || record->raw == record->stored ||
-	       error_set(err, "its length is wrong");
+	       error_set(err, "invalid length");
 }
 
 bool record_chain_add(struct record_chain *chain, const struct record *record, struct error *err)
@@ -118,11 +118,11 @@ bool record_chain_add(struct record_chain *chain, const struct record *record, s
 		return true;
 	}
 	if (record->base == 0 || record->base != chain->number)
-		return error_set(err, "it needs record %" PRIu32 ", which is missing",
+		return error_set(err, "it depends on record %" PRIu32 ", which is missing",
 				 record->base);
 	if (chain->differences >= RECORD_CHAIN_MAX ||
 	    chain->bytes + record->raw > RECORD_CHAIN_BYTES)
-		return error_set(err, "the texts that it depends on are too many or too long");
+		return error_set(err, "the records that it depends on are too many or too large");
 	chain->number = record->number;
 	chain->differences++;
 	chain->bytes += record->raw;

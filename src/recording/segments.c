@@ -139,7 +139,7 @@ static bool segments_lock_folder(struct segments *segments, struct error *err)
 	char path[PATH_MAX];
 	const char *folder = segments->folder;
 	if (snprintf(path, sizeof(path), "%s/", folder) >= (int)sizeof(path))
-		return error_set(err, "the name of the folder is too long");
+		return error_set(err, "directory name too long");
 	if (!owned_make_folders(path, err))
 		return false;
 	segments->folder_fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -151,7 +151,7 @@ static bool segments_lock_folder(struct segments *segments, struct error *err)
 	if (flock(segments->lock, LOCK_EX | LOCK_NB) == 0)
 		return true;
 	return errno == EWOULDBLOCK
-		       ? error_set(err, "another holter already records to %s", folder)
+		       ? error_set(err, "another holter is already recording to %s", folder)
 		       : error_set(err, "cannot lock %s/lock: %s", folder, strerror(errno));
 }
 
@@ -277,7 +277,7 @@ bool segments_write(struct segments *segments, const char *data, size_t len, str
 			break;
 		/* Remove the incomplete record. */
 		if (ftruncate(segments->fd, (off_t)segments->size) == -1)
-			log_warning("cannot cut a record that is not whole: %s", strerror(errno));
+			log_warning("cannot truncate an incomplete record: %s", strerror(errno));
 		bool full = why == ENOSPC || why == EDQUOT;
 		if (full && segments_clean_up(segments, 0, clock_wall_ms(), 1) > 0)
 			continue;

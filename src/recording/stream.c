@@ -102,7 +102,7 @@ static const struct bytes *stream_unpack(struct stream *stream, struct known_sou
 	struct error err;
 	if (!pack_unpack(stream_get_unpacker(stream), NULL, source->packed.data, source->packed.len,
 			 source->raw, &source->text, &err))
-		die("what was packed cannot be unpacked: %s", err.text);
+		die("cannot decompress the stream: %s", err.text);
 	bytes_done(&source->packed);
 	return &source->text;
 }
@@ -152,7 +152,7 @@ static bool stream_on_source(struct stream *stream, uint16_t number, const char 
 	enum recording_form form;
 	const char *name = recording_split_label(text, &form);
 	if (name == NULL || number == 0)
-		return error_set(err, "it names no source");
+		return error_set(err, "missing source name");
 	struct known_source *sources = stream->sources.items;
 	struct known_source *source = NULL;
 	for (size_t i = 0; i < stream->sources.count && source == NULL; i++) {
@@ -180,10 +180,9 @@ static bool stream_on_document(struct stream *stream, const struct record *recor
 	struct known_source *source = stream_find_number(stream, record->source);
 	struct bytes text = { 0 };
 	if (source == NULL)
-		return error_set(err, "its source is not known");
+		return error_set(err, "unknown source");
 	if (stream->texts - source->raw + record->raw > STREAM_TEXTS_MAX)
-		return error_set(err, "the documents have more than %zu MiB",
-				 STREAM_TEXTS_MAX >> 20);
+		return error_set(err, "the recorded data exceeds %zu MiB", STREAM_TEXTS_MAX >> 20);
 	const struct bytes *before = stream_unpack(stream, source);
 	if (!record_chain_add(&source->chain, record, err) ||
 	    !pack_read_record(stream_get_unpacker(stream), record, payload, before, &text, err))
@@ -284,7 +283,7 @@ static bool stream_is_sane(const struct stream *stream, const struct record *rec
 {
 	size_t most = record->kind == RECORD_DOCUMENT ? STREAM_TEXT_MAX : STREAM_NOTE_MAX;
 	if (record->kind != RECORD_NOW && record->number <= stream->number)
-		return error_set(err, "its number is wrong");
+		return error_set(err, "invalid record number");
 	return record_check(record, stream_is_needed(record) ? most : RECORD_RAW_MAX, err);
 }
 

@@ -282,7 +282,7 @@ static bool replay_find_critical(const struct replay *replay, bool before, int64
 	bool seen =
 		replay->work == NULL || (count > 0 && moments[count - 1].at_ms >= replay->at_ms);
 	if ((before && !seen) || (*at_ms == CLOCK_UNKNOWN && replay->work != NULL))
-		return error_set(err, "the past is still being looked through: try again soon");
+		return error_set(err, "still scanning the history; try again shortly");
 	return *at_ms != CLOCK_UNKNOWN || error_set(err, "nothing became critical %s this moment",
 						    before ? "before" : "after");
 }
@@ -351,7 +351,7 @@ static const char *replay_gap_words(struct replay *replay)
 			continue;
 		const bool is_short = gap->to_ms - gap->from_ms < 2 * CLOCK_MINUTE_MS;
 		const enum clock_form form = is_short ? CLOCK_TIME : CLOCK_DAY_MINUTES;
-		snprintf(replay->gap, sizeof(replay->gap), "not recorded from %s to %s",
+		snprintf(replay->gap, sizeof(replay->gap), "no recording from %s to %s",
 			 CLOCK_LOCAL(gap->from_ms, form), CLOCK_LOCAL(gap->to_ms, form));
 		return replay->gap;
 	}

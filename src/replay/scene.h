@@ -22,9 +22,9 @@ struct zone;
 #define SCENE_NONE SIZE_MAX
 
 /* Why a source is off if the past has no data of it. */
-#define SCENE_NO_DATA "there is no past data of it"
+#define SCENE_NO_DATA "not in the history"
 /* Why a source is silent at a moment, if the past has no reason. */
-#define SCENE_SILENT "it had not answered yet"
+#define SCENE_SILENT "it had not responded yet"
 
 /* A source of the past. */
 struct scene_source {

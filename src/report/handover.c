@@ -69,7 +69,7 @@ void handover_silence(struct handover *handover, const char *source, const char 
 	if (from_ms < to_ms)
 		handover_note(handover, "%s%s from %s to %s%s%s",
 			      text_or(source, "nothing was recorded"),
-			      source == NULL ? "" : " did not answer",
+			      source == NULL ? "" : " did not respond",
 			      CLOCK_LOCAL(from_ms, CLOCK_STAMP), CLOCK_LOCAL(to_ms, CLOCK_STAMP),
 			      reason == NULL ? "" : ": ", text_or(reason, ""));
 }
@@ -148,7 +148,7 @@ static void handover_put_part(struct paper *paper, const struct handover *handov
 	struct again *again = handover_find_again(handover);
 	size_t left = handover_choose(handover, part, again, shown);
 	paper_part(paper, parts[part].title,
-		   handover->unknown[part] ? "Not known, see below." : parts[part].none);
+		   handover->unknown[part] ? "Unknown; see below." : parts[part].none);
 	for (size_t i = 0; i < handover->items.count; i++) {
 		if (shown[i])
 			paper_line(paper, items[i].at_ms, "%s",
@@ -166,11 +166,11 @@ static void handover_paper(struct paper *paper, const void *data)
 {
 	const struct handover *handover = data;
 	paper->title =
-		paper_text(paper, "%s%s", paper->is_text ? "" : "Handover of ", handover->cluster);
+		paper_text(paper, "%s%s", paper->is_text ? "" : "Handover for ", handover->cluster);
 	paper_span(paper, handover->from_ms, handover->to_ms);
 	for (size_t part = 0; part < ARRAY_SIZE(parts); part++)
 		handover_put_part(paper, handover, part);
-	paper_list(paper, "Not known", handover->notes.items, handover->notes.count);
+	paper_list(paper, "Missing data", handover->notes.items, handover->notes.count);
 }
 
 static const struct grid_column columns[] = {

@@ -17,11 +17,11 @@
 /* The parts in the order of the report: X(enumerator, word, title, text of an empty part, most items for people, command that
  * lists the others). */
 #define HANDOVER_PARTS(X) \
-	X(HANDOVER_WRONG, "problem", "Still wrong", "Nothing is wrong.", 12, "holter snapshot") \
-	X(HANDOVER_LEFT, "left-behind", "Leftovers", "No leftovers.", 8, "holter snapshot") \
-	X(HANDOVER_DONE, "action", "Done with holter", "Nothing was done.", 8, \
+	X(HANDOVER_WRONG, "problem", "Open problems", "No problems.", 12, "holter snapshot") \
+	X(HANDOVER_LEFT, "left-behind", "Manual overrides", "None.", 8, "holter snapshot") \
+	X(HANDOVER_DONE, "action", "Actions run with holter", "None.", 8, \
 	  "holter handover --format=csv") \
-	X(HANDOVER_HAPPENED, "event", "Happened", "No events found.", 12, "holter events --since=")
+	X(HANDOVER_HAPPENED, "event", "Events", "No events found.", 12, "holter events --since=")
 
 #define X(id, ...) id,
 enum handover_part { HANDOVER_PARTS(X) HANDOVER_PART_COUNT };

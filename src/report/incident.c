@@ -51,7 +51,7 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 	bool unread = incidents->timeline->count == 0 && incidents->timeline->cover_count == 0;
 	paper->title = report->cluster;
 	paper_span(paper, report->from_ms, report->now_ms);
-	paper_part(paper, "Incidents", unread ? "Not known, see below." : "No incidents found.");
+	paper_part(paper, "Incidents", unread ? "Unknown; see below." : "No incidents found.");
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
 		incident_line(incidents, incident, words, sizeof(words));
@@ -60,7 +60,7 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (incidents->count > 0)
-		paper_more(paper, "One of them in full: holter incident TIME%s%s",
+		paper_more(paper, "For details: holter incident TIME%s%s",
 			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
@@ -87,10 +87,10 @@ static const char *incident_describe_loss(struct paper *paper, const struct inci
 	char missed[WORDS_SIZE];
 	const char *failed = incident_count_failed(paper, &report->failed);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		return paper_text(paper, "People could not use %s%s%s", missed,
-				  failed == NULL ? "" : "; ", text_or(failed, ""));
+		return paper_text(paper, "Impact: %s%s%s", missed, failed == NULL ? "" : "; ",
+				  text_or(failed, ""));
 	return failed == NULL
-		       ? "No interruption of a service is known"
+		       ? "No known downtime"
 		       : paper_text(paper, "No service is known to have been down, but %s", failed);
 }
 
@@ -109,14 +109,14 @@ static const char *incident_summary(struct paper *paper, const struct incident_r
 	int64_t ms = incident_end_ms(report, incident) - incident->from_ms;
 	const char *lasted = CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000);
 	return paper_text(paper, "%s%s%s. %s. %s%s%s%s.", what,
-			  why[0] != '\0'            ? "; possible reason: "
+			  why[0] != '\0'            ? "; possible cause: "
 			  : incident->why_count > 0 ? ""
-						    : "; no log that was read says why",
+						    : "; cause not found in the available logs",
 			  why, incident_describe_loss(paper, report, incident),
-			  over           ? "It was over after "
-			  : report->live ? "It is not over after "
-					 : "It was not over at the end of the data, after ",
-			  lasted, effects[0] == '\0' ? "" : ". Meanwhile: ", effects);
+			  over           ? "Resolved after "
+			  : report->live ? "Still ongoing after "
+					 : "Still ongoing when the data ends, after ",
+			  lasted, effects[0] == '\0' ? "" : ". Effects: ", effects);
 }
 
 /* Writes the outages, and the failures that HAProxy counted for each service. */
@@ -125,25 +125,26 @@ static void incident_put_missed(struct paper *paper, const struct incident_repor
 {
 	const struct client_errors *failed = report->failed.items;
 	char name[256];
-	paper_part(paper, "What people could not use", "Nothing is known.");
+	paper_part(paper, "Impact", "None known.");
 	for (size_t i = 0; i < incident->outage_count && i < LINES_MAX; i++) {
 		const struct outage *outage = &incident->outages[i];
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;
-		paper_line(paper, outage->from_ms, "%s for %s%s%s%s%s%s",
+		paper_line(paper, outage->from_ms, "%s down for %s%s%s%s%s%s",
 			   words_outage_name(outage, name, sizeof(name)),
 			   words_exactness(outage->within_ms, outage->at_most),
 			   CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
 			   outage->times > 1 ? paper_text(paper, " (%zu times)", outage->times)
 					     : "",
-			   outage->kind == ACCOUNT_SERVICE ? ", as HAProxy counts" : "",
-			   over ? ", until " : ", and still not",
+			   outage->kind == ACCOUNT_SERVICE ? ", according to HAProxy" : "",
+			   over ? ", until " : ", not yet recovered",
 			   over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
 	}
 	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
 		const char *words = client_errors_words(&failed[i], paper->arena);
 		if (words != NULL)
-			paper_line(paper, 0, "%s: %s, as HAProxy counts", failed[i].service, words);
+			paper_line(paper, 0, "%s: %s, according to HAProxy", failed[i].service,
+				   words);
 	}
 	if (incident->outage_count > LINES_MAX)
 		paper_more(paper, "%zu more", incident->outage_count - LINES_MAX);
@@ -166,8 +167,8 @@ static void incident_put_events(struct paper *paper, const struct incident_repor
 	size_t left;
 	struct vec lines =
 		incident_fold(report->incidents, incident, part, EVENTS_MAX, paper->arena, &left);
-	paper_part(paper, part == FOLD_CLUSTER ? "What the cluster did" : "What happened",
-		   part == FOLD_CLUSTER ? "Nothing." : NULL);
+	paper_part(paper, part == FOLD_CLUSTER ? "Cluster actions" : "What happened",
+		   part == FOLD_CLUSTER ? "None." : NULL);
 	VEC_FOREACH (const struct folded, item, &lines)
 		paper_line(paper, item->at_ms, "%s", item->text)->mark =
 			severity_event_mark(item->severity);
@@ -185,7 +186,7 @@ static void incident_put_persons(struct paper *paper, const struct incident_repo
 	int64_t to_ms = incident_end_ms(report, incident);
 	size_t count = 0;
 	char words[WORDS_SIZE];
-	paper_part(paper, "What persons did", "Nothing that a log tells.");
+	paper_part(paper, "Operator actions", "None logged.");
 	for (size_t i = 0; i < t->count && count < PERSONS_MAX; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (event->kind != TIMELINE_CONFIGURATION ||
@@ -212,7 +213,7 @@ static void incident_put_evidence(struct paper *paper, const struct incident_rep
 	const struct timeline_event *main = &t->events[incident->main];
 	const char *raw = main->raw.line;
 	char line[LOG_QUOTE_MAX];
-	paper_part(paper, "Seen", NULL);
+	paper_part(paper, "Evidence", NULL);
 	if (raw != NULL)
 		paper_line(paper, 0, "%s:%u", t->sources[main->source], main->raw.number)->code =
 			paper_text(paper, "%s",
@@ -367,7 +368,8 @@ static void incident_put_hardware(struct paper *paper, const struct incident *in
 		const struct timeline_clue *clue = incident->why[i].clue;
 		if (clue == NULL || clue->kind != CLUE_DEAD)
 			continue;
-		paper_line(paper, 0, "%s: its hardware or hypervisor may tell why", clue->node)
+		paper_line(paper, 0, "%s: check its hardware or hypervisor logs for the cause",
+			   clue->node)
 			->code = incident_command(paper, "ssh ", clue->node, " ipmitool sel elist");
 	}
 }
@@ -382,14 +384,14 @@ static void incident_put_missing(struct paper *paper, const struct incident_repo
 	{
 		if (incidents->back[i] != CLOCK_UNKNOWN || count++ >= LINES_MAX)
 			continue;
-		paper_line(paper, 0, "%s was not back at the end of the logs",
+		paper_line(paper, 0, "%s had not recovered when the logs end",
 			   incidents->timeline->events[i].subject);
 	}
 	for (size_t i = 0; i < incident->outage_count && count < LINES_MAX; i++) {
 		char name[256];
 		if (incident->outages[i].to_ms != CLOCK_UNKNOWN)
 			continue;
-		paper_line(paper, 0, "%s was not back at the end of the logs",
+		paper_line(paper, 0, "%s had not recovered when the logs end",
 			   words_outage_name(&incident->outages[i], name, sizeof(name)));
 		count++;
 	}
@@ -399,12 +401,11 @@ static void incident_put_open(struct paper *paper, const struct incident_report 
 			      const struct incident *incident)
 {
 	const struct incident_open *open = report->open.items;
-	paper_part(paper, "Still open",
-		   report->not_open == NULL
-			   ? "Nothing."
-			   : paper_text(paper, "Not known: %s.", report->not_open));
+	paper_part(paper, "Open items",
+		   report->not_open == NULL ? "None."
+					    : paper_text(paper, "Unknown: %s.", report->not_open));
 	if (incident->why_count == 0)
-		paper_line(paper, 0, "the reason is not known; all events of it:")->code =
+		paper_line(paper, 0, "cause unknown; to list all events of this incident:")->code =
 			incident_events_command(paper, report, incident);
 	incident_put_hardware(paper, incident);
 	incident_put_follow_ups(paper, report, incident);
@@ -441,7 +442,7 @@ static void incident_paper(struct paper *paper, const void *data)
 		incident_list(paper, report);
 	else
 		incident_page(paper, report, report->incident);
-	paper_list(paper, "Not known", t->notes, MIN(t->note_count, LINES_MAX));
+	paper_list(paper, "Missing data", t->notes, MIN(t->note_count, LINES_MAX));
 	if (t->note_count > LINES_MAX)
 		paper_more(paper, "%zu more: holter events", t->note_count - LINES_MAX);
 	timeline_put_zone(paper, t);

@@ -43,7 +43,7 @@ static bool timeline_begins_day(int64_t at_ms, char *last, size_t size)
 /* Returns the source that covers a span: a node's log, or the operations that Pacemaker keeps. */
 static const char *timeline_covered_by(const struct timeline_cover *cover)
 {
-	return text_or(cover->node, "Pacemaker's history");
+	return text_or(cover->node, "Pacemaker's operation history");
 }
 
 static void timeline_put_event(struct paper *paper, const struct timeline *t, size_t at,
@@ -51,7 +51,7 @@ static void timeline_put_event(struct paper *paper, const struct timeline *t, si
 {
 	const struct timeline_event *e = &t->events[at];
 	if (e->within_ms >= 2000)
-		words = paper_text(paper, "%s (within %s)", words,
+		words = paper_text(paper, "%s (time ±%s)", words,
 				   CLOCK_DURATION(e->within_ms / 1000 * 1000));
 	struct paper_line *line = paper_line(paper, e->at_ms, "%s", words);
 	line->mark = follows ? MARK_NONE : severity_event_mark(incident_event_severity(e));
@@ -80,7 +80,7 @@ static void timeline_put_story(struct paper *paper, const struct timeline *t,
 static void timeline_put_sources(struct paper *paper, const struct timeline *t)
 {
 	const bool is_text = paper->is_text;
-	paper_part(paper, is_text ? "Seen:" : "Seen", NULL);
+	paper_part(paper, is_text ? "Evidence:" : "Evidence", NULL);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
 		struct paper_line *line =
@@ -91,14 +91,14 @@ static void timeline_put_sources(struct paper *paper, const struct timeline *t)
 			paper_text(paper, "%s:%u", t->sources[clue->source], clue->quote.number);
 		line->code = clue->quote.line;
 	}
-	paper_part(paper, is_text ? "What is covered:" : "Covered", NULL);
+	paper_part(paper, is_text ? "Coverage:" : "Coverage", NULL);
 	for (size_t i = 0; i < t->cover_count; i++)
 		paper_line(paper, 0, "%s: %s to %s", timeline_covered_by(&t->covers[i]),
 			   CLOCK_LOCAL(t->covers[i].from_ms, CLOCK_STAMP),
 			   CLOCK_LOCAL(t->covers[i].to_ms, CLOCK_STAMP));
-	paper_list(paper, is_text ? "What is corrected:" : "Corrected", t->corrections,
+	paper_list(paper, is_text ? "Corrections:" : "Corrections", t->corrections,
 		   t->correction_count);
-	paper_list(paper, is_text ? "What is missing:" : "Missing", t->notes, t->note_count);
+	paper_list(paper, is_text ? "Missing data:" : "Missing data", t->notes, t->note_count);
 	timeline_put_zone(paper, t);
 }
 

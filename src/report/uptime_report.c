@@ -27,7 +27,7 @@
 /* Longer sentences are cut. */
 #define WORDS_SIZE 1024
 
-#define NO_OUTCOME "its end is not recorded"
+#define NO_OUTCOME "no outcome recorded"
 
 /* A time in which a thing was interrupted, or its state is unknown. */
 struct period {
@@ -161,7 +161,7 @@ static const struct grid_column availability_columns[] = {
 	{ "planned_count", "Planned", true },
 	{ "failovers", "Failovers", true },
 	{ "moves", "Moves", true },
-	{ "unknown_s", "Not known s", true },
+	{ "unknown_s", "Unknown s", true },
 };
 
 static const struct grid_column interruption_columns[] = {
@@ -226,7 +226,7 @@ static struct grid uptime_interruption_grid(const void *data)
 		[UNPLANNED] = MARK_WARNING, [PLANNED] = MARK_NONE, [NOT_KNOWN] = MARK_UNKNOWN
 	};
 	const struct uptime_report *report = data;
-	struct grid grid = GRID("interruptions", "Interruptions", interruption_columns);
+	struct grid grid = GRID("interruptions", "Downtime", interruption_columns);
 	struct vec list = uptime_list_periods(report->account,
 					      PERIOD_OUTAGE | PERIOD_UNKNOWN | PERIOD_NOT_RECORDED);
 	VEC_FOREACH (const struct period, period, &list) {
@@ -245,7 +245,7 @@ static struct grid uptime_interruption_grid(const void *data)
 
 static struct grid uptime_unknown_grid(const struct account *account)
 {
-	struct grid grid = GRID("not_recorded", "Not known", unknown_columns);
+	struct grid grid = GRID("not_recorded", "No data", unknown_columns);
 	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
 	VEC_FOREACH (const struct period, period, &list) {
 		grid_row(&grid, MARK_UNKNOWN);
@@ -292,11 +292,11 @@ static struct grid uptime_action_grid(const struct uptime_report *report, const 
 {
 	static const struct grid_column columns[] = {
 		{ "time", "Time", false },
-		{ "command", "Done with holter", false },
+		{ "command", "Actions run with holter", false },
 		{ "outcome", "Outcome", false },
 		{ "by", "By", false },
 	};
-	struct grid grid = GRID("actions", "Done with holter", columns);
+	struct grid grid = GRID("actions", "Actions run with holter", columns);
 	VEC_FOREACH (const struct audit_action, action, &report->actions) {
 		grid_row(&grid, MARK_NONE);
 		grid_put_time(&grid, action->at_ms);
@@ -350,9 +350,9 @@ static void uptime_put_worst(FILE *out, const struct incidents *incidents,
 	html_text(out, incident_what(incidents, incident, words, sizeof(words)));
 	fputs("</strong></p>\n<dl>\n", out);
 	if (incident_missed(incident, words, sizeof(words))[0] != '\0')
-		html_between(out, "<dt>Users</dt><dd>could not use ", words, "</dd>\n");
+		html_between(out, "<dt>Impact</dt><dd>", words, "</dd>\n");
 	if (incident_effects(incidents, incident, words, sizeof(words))[0] != '\0')
-		html_between(out, "<dt>Then</dt><dd>", words, "</dd>\n");
+		html_between(out, "<dt>Effects</dt><dd>", words, "</dd>\n");
 	fputs("</dl>\n</section>\n", out);
 }
 
@@ -537,7 +537,7 @@ static const char *uptime_lost_text(struct paper *paper, const struct account_th
 {
 	size_t count = uptime_count_planned(thing, planned);
 	const char *span = CLOCK_DURATION(account_lost_ms(thing, planned));
-	return count > 1 ? paper_text(paper, "%s in %zu", span, count)
+	return count > 1 ? paper_text(paper, "%s (%zu times)", span, count)
 			 : paper_text(paper, "%s", count == 0 ? "-" : span);
 }
 
@@ -550,7 +550,7 @@ static void uptime_put_thing(struct paper *paper, const struct account *account,
 	uptime_shown_name(thing->name, name);
 	const char *unknown = unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "-";
 	uptime_available(thing, percent);
-	paper_line(paper, 0, "%-12s %s%*s %8s %s  %-18s  %-18s  %-12s  %9zu  %5zu",
+	paper_line(paper, 0, "%-12s %s%*s %9s%s  %-18s  %-18s  %-12s  %9zu  %5zu",
 		   account_kind_word(thing->kind), name, columns - text_width(name), "",
 		   percent[0] == '\0' ? "?" : percent, percent[0] == '\0' ? " " : "%",
 		   uptime_lost_text(paper, thing, false), uptime_lost_text(paper, thing, true),
@@ -561,10 +561,9 @@ static void uptime_put_thing(struct paper *paper, const struct account *account,
 static void uptime_put_others(struct paper *paper, enum account_kind kind, size_t others,
 			      bool any_listed, int64_t unknown_ms)
 {
-	const char *other = others == 1 ? "other " : "others ";
-	paper_line(paper, 0, "%-12s %zu %s%s always OK%s%s", account_kind_word(kind), others,
-		   any_listed ? other : "", others == 1 ? "was" : "were",
-		   unknown_ms > 0 ? ", but not known for up to " : "",
+	paper_line(paper, 0, "%-12s %zu %s: 100%% available%s%s", account_kind_word(kind), others,
+		   any_listed ? "more" : "in total",
+		   unknown_ms > 0 ? ", with no data for up to " : "",
 		   unknown_ms > 0 ? CLOCK_DURATION(unknown_ms) : "");
 }
 
@@ -590,7 +589,7 @@ static void uptime_put_things(struct paper *paper, const struct account *account
 	paper_part(paper, NULL, NULL);
 	if (count > 0)
 		paper_line(paper, 0, "%-12s %-*s  available  %-18s  %-18s  %-12s  failovers  moves",
-			   "", columns, "", "unplanned", "planned", "not known");
+			   "", columns, "", "unplanned", "planned", "unknown");
 	/* They are sorted by kind. */
 	for (size_t first = 0, end; first < count; first = end) {
 		size_t others = 0;
@@ -623,14 +622,14 @@ static void uptime_put_incidents(struct paper *paper, const struct uptime_report
 			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
 			   incident_line(report->incidents, incident, words, sizeof(words)));
 	if (any)
-		paper_line(paper, 0, "One of them in full: holter incident TIME%s%s",
+		paper_line(paper, 0, "For details: holter incident TIME%s%s",
 			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
 
 static void uptime_put_interruptions(struct paper *paper, const struct account *account)
 {
 	struct vec list = uptime_list_periods(account, PERIOD_OUTAGE);
-	paper_part(paper, "Interruptions", NULL);
+	paper_part(paper, "Downtime", NULL);
 	VEC_FOREACH (const struct period, period, &list) {
 		const char *took = paper_text(paper, "%s%s", period->exactness,
 					      CLOCK_DURATION(period->to_ms - period->from_ms));
@@ -638,7 +637,7 @@ static void uptime_put_interruptions(struct paper *paper, const struct account *
 			   period->how == PLANNED ? "planned" : "unplanned",
 			   account_kind_word(period->thing->kind), period->thing->name,
 			   period->cause[0] == '\0' ? "" : ": ", period->cause,
-			   period->open ? " (still not over at the last reading)" : "");
+			   period->open ? " (ongoing when the data ends)" : "");
 	}
 	vec_done(&list);
 }
@@ -646,7 +645,7 @@ static void uptime_put_interruptions(struct paper *paper, const struct account *
 static void uptime_put_silences(struct paper *paper, const struct account *account)
 {
 	struct vec list = uptime_list_periods(account, PERIOD_NOT_RECORDED | PERIOD_NO_ANSWER);
-	paper_part(paper, "Not known (these times do not count)", NULL);
+	paper_part(paper, "No data (excluded from availability)", NULL);
 	VEC_FOREACH (const struct period, period, &list)
 		paper_line(paper, 0, "%s to %s  %-12s %s",
 			   CLOCK_LOCAL(period->from_ms, CLOCK_STAMP),
@@ -664,14 +663,14 @@ static void uptime_paper(struct paper *paper, const void *data)
 	paper->title = report->cluster;
 	paper_span(paper, report->from_ms, report->to_ms);
 	paper->span =
-		paper_text(paper, "%s, recorded for %s", paper->span, CLOCK_DURATION(recorded_ms));
+		paper_text(paper, "%s, %s recorded", paper->span, CLOCK_DURATION(recorded_ms));
 	uptime_put_things(paper, report->account);
 	uptime_put_incidents(paper, report);
 	uptime_put_interruptions(paper, report->account);
 	paper_part(paper, "Failed requests", NULL);
 	for (size_t i = 0; (event = uptime_next_failure(report, &i)) != NULL;)
 		paper_line(paper, event->at_ms, "%s", event->text);
-	paper_part(paper, "Done with holter", NULL);
+	paper_part(paper, "Actions run with holter", NULL);
 	VEC_FOREACH (const struct audit_action, action, &report->actions)
 		paper_line(paper, action->at_ms, "%s (%s), by %s", action->command,
 			   text_or(action->outcome, NO_OUTCOME), action->user);

@@ -165,9 +165,10 @@ void clocks_list_wrong(const struct clocks *clocks, struct arena *arena, struct 
 		bool is_zone = llabs(off) <= ZONES_MS &&
 			       (llabs(off) + RIGHT_MS) % QUARTER_MS <= 2 * RIGHT_MS;
 		VEC_PUSH(sentences, const char *,
-			 arena_printf(arena, "the clock of %s was %s %s%s: its times are corrected",
+			 arena_printf(arena,
+				      "%s's clock was %s %s%s; its timestamps were corrected",
 				      sight->node, CLOCK_DURATION((llabs(off) + 500) / 1000 * 1000),
 				      off > 0 ? "ahead" : "behind",
-				      is_zone ? ", or showed another time zone" : ""));
+				      is_zone ? " or in another time zone" : ""));
 	}
 }

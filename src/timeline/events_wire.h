@@ -50,10 +50,10 @@
 	X(EVENTS_WIRE_CAUSE, "cause", "Cause", false) \
 	X(EVENTS_WIRE_WITHIN_MS, "within_ms", "Within ms", true) \
 	X(EVENTS_WIRE_STORY, "story", "Story", false) \
-	X(EVENTS_WIRE_TOLD, "told", "All of it", false) \
+	X(EVENTS_WIRE_TOLD, "told", "Summary", false) \
 	X(EVENTS_WIRE_CHANGED, "changed", "Changed", false) \
 	X(EVENTS_WIRE_INCIDENT, "incident", "Incident", false) \
-	X(EVENTS_WIRE_INCIDENT_TOLD, "incident_told", "The whole incident", false) \
+	X(EVENTS_WIRE_INCIDENT_TOLD, "incident_told", "Incident summary", false) \
 	X(EVENTS_WIRE_REASON, "reason", "Reason", false)
 
 #define X(column, ...) column,

@@ -76,7 +76,7 @@ void log_boots_read_line(struct log_boots *boots, struct reported *said,
 		    (boots->ending_ms == 0 || at_ms - boots->ending_ms > ENDING_MS)) {
 			struct timeline_clue clue = log_clues_make(place, CLUE_DEAD, 0);
 			clue.from_ms = boots->last_ms;
-			clue.text = "it went down without a last line in its log";
+			clue.text = "it went down without logging a shutdown";
 			clue.quote = reported_quote(said, place->whole.s, place->whole.len,
 						    place->number);
 			VEC_PUSH(&said->clues, struct timeline_clue, clue);

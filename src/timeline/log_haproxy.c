@@ -40,7 +40,7 @@ static void log_read_server_maintenance(struct log_reader *r, const struct log_p
 						 "entry removed from SRV", NULL };
 	if (log_begins_one_of(p[1], by_itself))
 		log_read_add_server(r, TIMELINE_SERVER_DOWN, p[0])->text =
-			"its name has no address";
+			"its host name does not resolve";
 	else
 		log_read_server(r, p);
 }

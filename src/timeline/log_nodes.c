@@ -80,7 +80,7 @@ static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
 static struct log_piece log_read_fencing_error(struct log_piece words)
 {
 	if (log_begins(words, "No such device") || log_begins(words, "No fence device"))
-		return log_piece_of("no device can fence it");
+		return log_piece_of("no fence device can fence it");
 	/* "No data available (ref=5ab1) by client crmd.12", but "Error (fence_ipmilan: timed out)" */
 	return log_before(words, " (ref=");
 }

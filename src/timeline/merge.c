@@ -209,7 +209,7 @@ static const char *merge_sentence(struct reported *said, const struct reported_e
 	    e->kind == TIMELINE_CLIENTS_FAILED)
 		return e->text;
 	if (e->kind == TIMELINE_ATTRIBUTE)
-		return arena_printf(said->arena, "attribute %s of %s: %s", e->subject, node,
+		return arena_printf(said->arena, "attribute %s on %s: %s", e->subject, node,
 				    e->text);
 	struct statement words =
 		change_statement(e->kind, merge_is_of_node(e->kind) ? node : e->subject);
@@ -267,7 +267,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	struct clue_reasons reasons = { { NULL } };
 	e.kind = kind;
 	if (e.asked != NULL)
-		e.text = arena_printf(said->arena, "%s, wanted by %s", e.text, e.asked);
+		e.text = arena_printf(said->arena, "%s, requested by %s", e.text, e.asked);
 	if (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN)
 		reasons = merge_add_reasons(said, &e, past);
 	/* The log gives a reason only if nobody wanted the stop. */

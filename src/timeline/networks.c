@@ -99,10 +99,10 @@ static const char *networks_describe(const struct fault *fault, struct arena *ar
 	for (size_t i = 1; i < fault->networks.count; i++)
 		names = arena_printf(arena, "%s and link %s", names, networks[i]);
 	if (fault->ends[1] != NULL)
-		return arena_printf(arena, "%s failed between %s and %s, which both ran", names,
-				    fault->ends[0], fault->ends[1]);
+		return arena_printf(arena, "%s failed between %s and %s while both were running",
+				    names, fault->ends[0], fault->ends[1]);
 	if (fault->ends[0] != NULL)
-		return arena_printf(arena, "%s of %s failed: %s cable, port or card", names,
+		return arena_printf(arena, "%s failed on %s: %s cable, switch port or NIC", names,
 				    fault->ends[0], whose);
 	return arena_printf(arena, "%s failed between all nodes at once: %s switch", names, whose);
 }

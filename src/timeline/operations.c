@@ -98,10 +98,10 @@ static void operations_add(struct place *place, enum timeline_kind kind,
 	struct statement words = change_statement(kind, o->resource);
 	words.place = o->node;
 	if (o->task == OPERATION_MIGRATE_FROM)
-		words.state = "migrated here and runs";
+		words.state = "live-migrated and is running";
 	const char *text = sentence_whole(&words, arena);
 	if (o->took_ms >= LONG_MS)
-		text = arena_printf(arena, "%s, which took %s", text,
+		text = arena_printf(arena, "%s (took %s)", text,
 				    CLOCK_DURATION(o->took_ms / 1000 * 1000));
 	operations_add_event(place, kind, o)->text = text;
 }
@@ -219,7 +219,7 @@ static void operations_add_end(struct place *place, const struct reported_operat
 	event->severity = SEVERITY_WARNING;
 	event->reasons = *reasons;
 	event->detail = clue_reasons_format(reasons, place->said->arena);
-	event->text = arena_printf(place->said->arena, "%s stopped by itself on %s%s", o->resource,
+	event->text = arena_printf(place->said->arena, "%s was found stopped on %s%s", o->resource,
 				   o->node, operations_why_words(place, reasons));
 	place->ended = true;
 }
@@ -281,8 +281,8 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	} tasks[] = {
 		[OPERATION_START] = { "start", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START },
 		[OPERATION_STOP] = { "stop", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_STOP },
-		[OPERATION_PROMOTE] = { "promotion", TIMELINE_ATTEMPT | TIMELINE_NOT_PROMOTED },
-		[OPERATION_DEMOTE] = { "demotion", TIMELINE_ATTEMPT | TIMELINE_NOT_DEMOTED },
+		[OPERATION_PROMOTE] = { "promote", TIMELINE_ATTEMPT | TIMELINE_NOT_PROMOTED },
+		[OPERATION_DEMOTE] = { "demote", TIMELINE_ATTEMPT | TIMELINE_NOT_DEMOTED },
 		[OPERATION_RELOAD] = { "reload", TIMELINE_ATTEMPT },
 		[OPERATION_PROBE] = { "probe", TIMELINE_PROBED },
 		[OPERATION_MONITOR] = { "monitor", 0 },

@@ -144,7 +144,7 @@ static void partition_add_clue(struct reported *said, const struct reported_even
 		return;
 	VEC_ADD(&said->clues, struct timeline_clue, .kind = CLUE_DEAF, .at_ms = own->at_ms,
 		.from_ms = loss->at_ms - NOTICE_MS, .to_ms = loss->at_ms + NOTICE_MS,
-		.node = loss->node, .text = "it still ran, but did not hear the other nodes",
+		.node = loss->node, .text = "it kept running but lost contact with the other nodes",
 		.by = own->by, .source = own->source, .count = 1,
 		.quote = reported_quote(said, own->raw.line, strlen(own->raw.line),
 					own->raw.number));

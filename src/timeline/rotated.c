@@ -118,8 +118,8 @@ static void rotated_list_gaps(const struct turn *turns, size_t count, struct are
 			continue;
 		VEC_PUSH(notes, const char *,
 			 arena_printf(arena,
-				      "%s%sa log between %s and %s is missing or empty: "
-				      "what it told from %s to %s is not known",
+				      "%s%sa log between %s and %s is missing or empty: no data "
+				      "from %s to %s",
 				      text_or(older->node, ""), older->node == NULL ? "" : ": ",
 				      older->name, newer->name,
 				      CLOCK_LOCAL(older->to_ms, CLOCK_STAMP),

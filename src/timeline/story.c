@@ -334,11 +334,11 @@ static void story_add_stuck(struct story *s)
 	VEC_FOREACH (const struct fate, fate, &s->fates) {
 		if (fate->stuck == NULL || count++ >= NAMED_MAX)
 			continue;
-		story_add_resource(s, fate, "did not stop");
+		story_add_resource(s, fate, "failed to stop");
 		story_append(s, " on %s", fate->stuck);
 	}
 	if (count > NAMED_MAX)
-		story_add_clause(s, "%zu more did not stop", count - NAMED_MAX);
+		story_add_clause(s, "%zu more failed to stop", count - NAMED_MAX);
 }
 
 static void story_add_fates(struct story *s)
@@ -347,7 +347,7 @@ static void story_add_fates(struct story *s)
 					     [RESTARTED] = "restarted",
 					     [STARTED] = "started",
 					     [STOPPED] = "stopped",
-					     [REFUSED] = "did not start" };
+					     [REFUSED] = "failed to start" };
 	for (enum outcome outcome = MOVED; outcome < OUTCOME_COUNT; outcome++) {
 		size_t count = 0;
 		VEC_FOREACH (const struct fate, fate, &s->fates)
@@ -443,15 +443,15 @@ static void story_add_common(struct story *s, const struct outage *items, size_t
 		of_backend += story_is_one_backend(first, items[i].subject);
 	}
 	if (of_host == count)
-		story_append(s, " of %s", story_server_name(first));
+		story_append(s, " on %s", story_server_name(first));
 	else if (of_backend == count)
-		story_append(s, " of %.*s", (int)strcspn(first, "/"), first);
+		story_append(s, " in %.*s", (int)strcspn(first, "/"), first);
 }
 
 /* Adds which servers or backends were down, and for how long. */
 static void story_add_proxies(struct story *s, enum timeline_kind down)
 {
-	const char *noun = down == TIMELINE_SERVER_DOWN ? "server" : "service";
+	const char *noun = down == TIMELINE_SERVER_DOWN ? "server" : "backend";
 	struct outages outages = { 0 };
 	int64_t longest = 0;
 	size_t over = 0;
@@ -515,7 +515,7 @@ static void story_add_return(struct story *s)
 		int64_t away_ms = e->at_ms - s->gone->at_ms;
 		if (e->kind != TIMELINE_NODE_JOINED || strcmp(e->node, s->gone->node) != 0)
 			continue;
-		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "the node was ",
+		story_add_clause(s, "%sback after %s", s->gone == s->root ? "" : "node ",
 				 STORY_SECONDS(away_ms));
 		return;
 	}

@@ -46,9 +46,9 @@ const char *time_zones_describe(const struct assumed_zone *assumed)
 {
 	if (!assumed->is_used)
 		return NULL;
-	return arena_printf(assumed->arena, "times without a zone were read as %s (%s)",
+	return arena_printf(assumed->arena, "timestamps without a time zone were read as %s (%s)",
 			    assumed->zone->name,
-			    assumed->is_configured ? "the cluster's tz" : "your time zone");
+			    assumed->is_configured ? "the cluster's tz setting" : "your time zone");
 }
 
 void time_zones_done(struct time_zones *offsets)

@@ -174,9 +174,10 @@ static void timeline_read_log(struct maker *m, const struct past_document *docum
 	bool is_empty = text->len < 64 &&
 			log_has((struct log_piece){ text->data, text->len }, "-- No entries");
 	if (log_read(&m->said, &origin, text->data, text->len, offsets) == 0 && !is_empty)
-		timeline_add_note(m, arena_printf(m->said.arena,
-						  "%s has no line with a time that holter can read",
-						  timeline_source_name(m->said.arena, document)));
+		timeline_add_note(
+			m, arena_printf(m->said.arena,
+					"%s has no line with a timestamp that holter can read",
+					timeline_source_name(m->said.arena, document)));
 }
 
 /* The time until which the source is known to be unchanged: a recorder reads it again and again, but not while the source is
@@ -259,9 +260,9 @@ static void timeline_read_actions(struct maker *m, uint32_t at, const struct byt
 			&m->said, TIMELINE_ACTION, action->at_ms, m->past->documents[at].node, at);
 		event->later_ms = 1000;
 		event->subject = action->command;
-		event->text =
-			arena_printf(arena, "%s with holter: %s: %s", action->user, action->command,
-				     text_or(action->outcome, "its end is not recorded"));
+		event->text = arena_printf(arena, "%s ran \"%s\" with holter: %s", action->user,
+					   action->command,
+					   text_or(action->outcome, "no outcome recorded"));
 	}
 	vec_done(&actions);
 }
@@ -278,7 +279,7 @@ static bool timeline_read_document(struct maker *m, uint32_t at, struct error *e
 	bool ok = past_read(m->past, at, &text, err);
 	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
 		timeline_add_note(m, arena_printf(m->said.arena,
-						  "%s; only what comes before that is read",
+						  "%s; only the data before that was read",
 						  err->text));
 		ok = true;
 	}
@@ -410,11 +411,10 @@ static bool timeline_note_absent_nodes(struct maker *m)
 		len += wrote > 0 ? (size_t)wrote : 0;
 	}
 	if (count > 0)
-		timeline_add_note(
-			m, arena_printf(m->said.arena,
-					"there are no logs and no scheduler inputs of %s: only the "
-					"reports of other nodes about %s are listed",
-					names, count == 1 ? "it" : "them"));
+		timeline_add_note(m, arena_printf(m->said.arena,
+						  "no logs or scheduler inputs from %s: only what "
+						  "other nodes reported about %s is listed",
+						  names, count == 1 ? "it" : "them"));
 	return count > 0;
 }
 
@@ -508,7 +508,7 @@ struct timeline *timeline_make(const struct past *past, const struct timeline_sp
 	for (size_t i = 0; i < maker.count; i++) {
 		if (!timeline_read_document(&maker, maker.order[i], &err))
 			timeline_add_note(&maker,
-					  arena_printf(maker.said.arena, "%s cannot be read: %s",
+					  arena_printf(maker.said.arena, "cannot read %s: %s",
 						       past->documents[maker.order[i]].source,
 						       err.text));
 	}

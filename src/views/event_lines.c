@@ -16,7 +16,7 @@
 #include "views/parts.h"
 
 #define AGE_WIDTH    13
-#define USERS_WIDTH  6
+#define IMPACT_WIDTH 7
 #define LINES_WANTED 5
 
 /* A recording that ended so long ago gets a note that nothing later is known. */
@@ -73,18 +73,16 @@ int event_lines_height(const struct event_lines *lines, const struct world_clust
 /* A line for each outage of a list; the first is the one that matters most. */
 static void event_lines_write_outages(const struct event_incident *incident, struct page *page)
 {
-	char first[2 * EVENT_TEXT_SIZE];
-	snprintf(first, sizeof(first), "missed %s", incident->outages[0]);
-	page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, first);
+	page_pair(page, ROLE_DIM, 0, "impact", ROLE_STRONG, IMPACT_WIDTH, incident->outages[0]);
 	for (size_t i = 1; i < incident->outage_count; i++)
-		page_pair(page, ROLE_DIM, 0, "", ROLE_TEXT, USERS_WIDTH, incident->outages[i]);
+		page_pair(page, ROLE_DIM, 0, "", ROLE_TEXT, IMPACT_WIDTH, incident->outages[i]);
 }
 
 /* The time line has no counts of requests. A service that lost a server during the incident is the one to suspect. */
 static void event_lines_write_doubt(const struct events *events, const struct event *incident,
 				    struct page *page)
 {
-	char words[2 * EVENT_SUBJECT_SIZE] = "were perhaps hit: some requests may have failed";
+	char words[2 * EVENT_SUBJECT_SIZE] = "some requests may have failed";
 	for (size_t i = 0; i < events_count(events); i++) {
 		const struct event *event = events_newest(events, i);
 		const int64_t after_ms = event->wall_ms - incident->wall_ms;
@@ -93,11 +91,10 @@ static void event_lines_write_doubt(const struct events *events, const struct ev
 			break;
 		if (event->kind == EVENT_PROXY && event->severity >= SEVERITY_WARNING &&
 		    slash != NULL && after_ms <= incident->lasted_ms + INCIDENT_SLACK_MS)
-			snprintf(words, sizeof(words),
-				 "were perhaps hit: requests to %.*s may have failed",
+			snprintf(words, sizeof(words), "requests to %.*s may have failed",
 				 (int)(slash - event->subject), event->subject);
 	}
-	page_pair(page, ROLE_DIM, 0, "users", ROLE_STRONG, USERS_WIDTH, words);
+	page_pair(page, ROLE_DIM, 0, "impact", ROLE_STRONG, IMPACT_WIDTH, words);
 }
 
 /* The effect on people has lines of its own, as it has below a problem, if these fit into `height`. */
@@ -269,12 +266,12 @@ int event_lines_draw(const struct event_lines *lines, const struct world_cluster
 static void event_lines_write_summary(struct bytes *title, bool is_day, size_t critical,
 				      size_t warnings)
 {
-	bytes_printf(title, "What went wrong before%s: ", is_day ? ", in 24 h" : "");
+	bytes_printf(title, "Earlier incidents%s: ", is_day ? " (last 24h)" : "");
 	if (critical > 0)
 		bytes_printf(title, "%zu critical, ", critical);
 	if (warnings > 0)
 		bytes_printf(title, "%zu warning%s, ", warnings, warnings == 1 ? "" : "s");
-	bytes_append_string(title, "all ended");
+	bytes_append_string(title, "all resolved");
 }
 
 /* Counts the presses of the key for the previous critical moment that lead to an incident. 0: they lead past it. */
@@ -309,7 +306,7 @@ static void event_lines_write_step(struct bytes *step, const struct world *world
 	if (presses == 0)
 		bytes_append_string(step, " to step back to each critical moment");
 	else
-		bytes_printf(step, " to see why: it steps back to %s",
+		bytes_printf(step, " to see why (steps back to %s)",
 			     CLOCK_LOCAL(incident->wall_ms, CLOCK_MINUTES));
 }
 
@@ -340,7 +337,7 @@ int event_lines_before(const struct world_cluster *wc, const struct world *world
 	/* "All ended" says nothing of the time between the end of a recording and now. */
 	const bool is_end =
 		world->now_ms >= world->past->to_ms && clock_stands_back_ms() >= UNRECORDED_MS;
-	before.step_note = is_end ? "(nothing later is known)" : "";
+	before.step_note = is_end ? "(no later data)" : "";
 	rect.height = rect.height * 2 / 3 + (before.step != NULL);
 	const int lines = event_lines_draw(&before, wc, world->now_ms, surface, rect);
 	bytes_done(&step);
