@@ -91,7 +91,7 @@ static const struct column columns[] = {
 	{ "state", "STATE", 6, 8, 0, 1, ALIGN_LEFT, get_state },
 	{ "age", "AGE", 10, 14, 0, 1, ALIGN_RIGHT, get_age },
 	{ "took", "TOOK", 8, 12, 0, 3, ALIGN_RIGHT, get_took },
-	{ "VIA", "BY", 5, 30, 0, 4, ALIGN_LEFT, get_kind },
+	{ "kind", "VIA", 5, 30, 0, 4, ALIGN_LEFT, get_kind },
 	{ "interval", "INTERVAL", 8, 12, 0, 5, ALIGN_RIGHT, get_interval },
 	{ "reason", "REASON", 12, 0, 5, 2, ALIGN_LEFT, get_reason },
 	{ "notes", "NOTES", 8, 40, 1, 4, ALIGN_LIST, get_notes },
