@@ -309,7 +309,7 @@ static void earlier_events_fail(struct earlier_events *earlier, const char *reas
 	const struct vec settings = { 0 };
 	struct event_cover cover = { .since_ms = CLOCK_UNKNOWN };
 	earlier->job = NULL;
-	log_warning("earlier events are not known: %s", reason);
+	log_warning("earlier events are unavailable: %s", reason);
 	snprintf(cover.text, sizeof(cover.text), "%s", reason);
 	earlier->take(earlier->user, &past, &settings, &cover);
 }
@@ -418,7 +418,7 @@ struct earlier_events *earlier_events_new(struct io *io, const struct source *pa
 	earlier->request.env = env;
 	earlier->job = io_start(io, &earlier->request, &callbacks, earlier, &err);
 	if (earlier->job == NULL)
-		log_warning("earlier events cannot be asked for: %s", err.text);
+		log_warning("cannot request earlier events: %s", err.text);
 	return earlier;
 }
 
