@@ -20,24 +20,18 @@
 	X(VERB_WAS, "was", "were") \
 	X(VERB_HAS, "has", "have") \
 	X(VERB_HAD, "had", "had") \
-	X(VERB_CASTS, "casts", "cast") \
 	X(VERB_DOES_NOT, "does not", "do not") \
 	X(VERB_CAN, "can", "can") \
 	X(VERB_CANNOT, "cannot", "cannot") \
-	X(VERB_LEADS, "leads", "lead") \
 	X(VERB_LEAVES, "leaves", "leave") \
 	X(VERB_MAY, "may", "may") \
 	X(VERB_MUST_NOT, "must not", "must not") \
-	X(VERB_FAILS, "fails", "fail") \
 	X(VERB_FAILED, "failed", "failed") \
 	X(VERB_KEEPS, "keeps", "keep") \
 	X(VERB_NEEDS, "needs", "need") \
-	X(VERB_REFUSES, "refuses", "refuse") \
 	X(VERB_REPORTS, "reports", "report") \
 	X(VERB_RUNS, "runs", "run") \
-	X(VERB_STILL_RUNS, "still runs", "still run") \
 	X(VERB_STARTS, "starts", "start") \
-	X(VERB_TAKES, "takes", "take") \
 	X(VERB_WAITS, "waits", "wait") \
 	X(VERB_WENT, "went", "went") \
 	X(VERB_WORKS, "works", "work") \
@@ -52,7 +46,7 @@ struct names {
 	size_t count;
 };
 
-/* A sentence is "KIND NAME VERB STATE on PLACE (REASON): WHY; down: MISSED; THEN", or "… from FROM to PLACE …". All but the state may
+/* A sentence is "KIND NAME VERB STATE on PLACE (REASON): WHY; MISSED are down; THEN", or "… from FROM to PLACE …". All but the state may
  * be missing. */
 struct statement {
 	const char *kind; /* a noun, if the name does not make it clear: "backend" */
@@ -65,6 +59,7 @@ struct statement {
 	int64_t all; /* 0: the state has no numbers */
 	const char *from; /* a node that it has left or may not use */
 	const char *place; /* a node */
+	bool to_place; /* "to PLACE" without a `from`, too: "is pinned to node1" */
 	/* as written by an agent or a tool: never changed, and only cut at its end */
 	const char *reason;
 	const char *why;
@@ -72,7 +67,7 @@ struct statement {
 	struct names missed; /* things that are down for users because of this */
 	bool is_down; /* the thing itself is down, so `missed` are "also" down */
 	const char *then; /* a further fact */
-	bool either; /* one of them is enough: "the loss of node1 or node2 would …" */
+	bool either; /* one of them is enough: "losing node1 or node2 would …" */
 	bool each; /* the numbers are for each thing: "have lost 1 of 3 servers each" */
 	struct names also; /* other things with the same statement */
 	struct names also_on; /* other nodes with the same statement */

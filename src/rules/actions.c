@@ -22,7 +22,7 @@ static const char *actions_past_reason(struct rule_context *j, const struct pcmk
 {
 	bool stopped = same_text(f->task, "monitor") &&
 		       strcasecmp(pcmk_failure_result(f), "not running") == 0;
-	return stopped && rules_exit_reason(f) == NULL ? "it had stopped"
+	return stopped && rules_exit_reason(f) == NULL ? "found stopped"
 						       : rules_failure_reason(j, f);
 }
 
@@ -52,12 +52,12 @@ static void actions_describe_recovery(struct rule_context *j, struct problem *p,
 {
 	int32_t count = actions_count_failures(j, f);
 	p->over = true;
-	p->said.why = "it works again";
-	p->said.whys = "they work again";
+	p->said.why = "recovered";
+
 	if (count < 2)
 		return;
-	p->said.why = rules_text(j, "it works again, after %d failures", count);
-	p->said.whys = rules_text(j, "they work again, after %d failures each", count);
+	p->said.why = rules_text(j, "recovered (fail count %d)", count);
+	p->said.whys = rules_text(j, "recovered (fail count %d each)", count);
 }
 
 /* A failure can put its node into standby (on-fail=standby), until it is cleaned up. */
@@ -147,9 +147,8 @@ static const char *actions_times_words(struct rule_context *j, const struct pcmk
 	char lag[64];
 	const char *old = pcmk_history_lag(j->pacemaker, lag, sizeof(lag));
 	if (h->fail_count >= PCMK_INFINITY)
-		return rules_words(j, "it has failed permanently there", old);
-	return rules_text(j, "it has failed %d time%s there%s", h->fail_count,
-			  h->fail_count == 1 ? "" : "s", old);
+		return rules_words(j, "fail count INFINITY", old);
+	return rules_text(j, "fail count %d%s", h->fail_count, old);
 }
 
 static void actions_add_fail_count(struct rule_context *j, const struct cluster_resource *r,
@@ -161,8 +160,8 @@ static void actions_add_fail_count(struct rule_context *j, const struct cluster_
 		return;
 	const struct pcmk_failure *failure = rules_failure(j, h->resource, h->node);
 	p->said = (struct statement){ .name = h->resource,
-				      .verb = reached ? VERB_CANNOT : VERB_MAY,
-				      .state = reached ? "run" : "fail only once more",
+				      .verb = VERB_CANNOT,
+				      .state = "run",
 				      .place = h->node,
 				      .why = actions_times_words(j, h),
 				      .then = rules_expiry_words(j, r->cib, failure,
@@ -172,6 +171,12 @@ static void actions_add_fail_count(struct rule_context *j, const struct cluster_
 					   h->node);
 		rules_offer_step(j, p, h->resource, h->node, failure);
 	} else {
+		p->said.verb = VERB_HAS;
+		p->said.state =
+			rules_text(j, "fail count %d/%d%s", h->fail_count, h->migration_threshold,
+				   pcmk_history_lag(j->pacemaker, lag, sizeof(lag)));
+		p->said.why = "the next failure bans it there";
+		p->said.whys = "the next failure bans them there";
 		p->command = rules_command(j, "crm_failcount", "--query", "-r", h->resource, "-N",
 					   h->node);
 	}
@@ -234,7 +239,7 @@ static void actions_add_fencing_failed(struct rule_context *j, const struct pcmk
 				      .verb = VERB_HAS,
 				      .state = "failed",
 				      .reason = reason ? f->exit_reason : NULL,
-				      .then = back           ? "the node has come back"
+				      .then = back           ? "the node has rejoined"
 					      : node == NULL ? "this node no longer exists"
 							     : NULL };
 	p->evidence = actions_fencing_evidence(j, f);
@@ -335,13 +340,10 @@ static enum without_ticket actions_without_ticket(const struct rule_context *j, 
 
 void rule_ticket(struct rule_context *j)
 {
-	static const char *const losses[][2] = {
-		[WITHOUT_PROMOTION] = { "nothing that depends on it is promoted",
-					"nothing that depends on them is promoted" },
-		[WITHOUT_RECOVERY] = { "nothing that depends on it is started or recovered",
-				       "nothing that depends on them is started or recovered" },
-		[WITHOUT_ALL] = { "resources that depend on it do not run",
-				  "resources that depend on them do not run" },
+	static const char *const losses[] = {
+		[WITHOUT_PROMOTION] = "dependent resources are not promoted",
+		[WITHOUT_RECOVERY] = "dependent resources are not started or recovered",
+		[WITHOUT_ALL] = "dependent resources cannot run",
 	};
 	for (size_t i = 0; j->pacemaker != NULL && i < j->pacemaker->ticket_count; i++) {
 		const struct pcmk_ticket *ticket = &j->pacemaker->tickets[i];
@@ -352,13 +354,12 @@ void rule_ticket(struct rule_context *j)
 		struct problem *p = rules_add(j, THING_TICKET, ticket->id);
 		if (p == NULL)
 			continue;
-		const char *const *loss = losses[actions_without_ticket(j, ticket->id, granted)];
+		const char *loss = losses[actions_without_ticket(j, ticket->id, granted)];
 		p->said = (struct statement){ .kind = "ticket",
 					      .name = ticket->id,
 					      .verb = VERB_IS,
 					      .state = granted ? "in standby" : "not granted",
-					      .why = loss[0],
-					      .whys = loss[1] };
+					      .why = loss };
 		p->evidence = rules_text(j, "pacemaker: ticket %s status=%s standby=%s", ticket->id,
 					 text_or(ticket->status, "?"), standby ? "true" : "false");
 		/* Somebody at this site has put the ticket into standby, but who may grant it is not known here. */
@@ -387,8 +388,8 @@ void rule_ticket_expired(struct rule_context *j)
 			.verb = VERB_HAS,
 			.state = rules_text(j, "expired %s ago and was not renewed", age),
 			.states = rules_text(j, "expired %s ago and were not renewed", age),
-			.why = "resources that depend on it may stop at any time",
-			.whys = "resources that depend on them may stop at any time",
+			.why = "dependent resources may stop at any time",
+
 		};
 		p->evidence = rules_text(j, "pacemaker: ticket %s expires=%s", ticket->id,
 					 CLOCK_RFC3339(ticket->expires_ms));

@@ -109,7 +109,7 @@ static struct problem *applications_add(struct rule_context *j, const struct app
 	p->command = job != NULL ? job : a->command;
 	p->command_looks = job == NULL && a->command_looks;
 	if (a->command != NULL && job != NULL) {
-		p->otherwise = text_or(a->by_hand, "by hand");
+		p->otherwise = text_or(a->by_hand, "or manually");
 		p->otherwise_command = a->command;
 	}
 	p->since_ms = a->since_ms;
@@ -265,7 +265,7 @@ void rule_storage_waits(struct rule_context *j)
 		return;
 	bool fencing = state == LOCKS_WAIT_FOR_FENCING;
 	const char *event =
-		fencing ? rules_words(j, "until ", j->cluster->nodes[lost].name, " is fenced")
+		fencing ? rules_words(j, "for ", j->cluster->nodes[lost].name, " to be fenced")
 			: "for quorum";
 	for (size_t i = 0; i < j->pacemaker->resource_count;
 	     i = pcmk_subtree_end(j->pacemaker, i)) {
@@ -278,11 +278,10 @@ void rule_storage_waits(struct rule_context *j)
 			continue;
 		p->said = (struct statement){ .kind = "file system",
 					      .name = directory,
-					      .verb = VERB_DOES_NOT,
-					      .state = "work on any node",
-					      .why = rules_words(j, "it waits ", event),
-					      .whys = rules_words(j, "they wait ", event) };
-		p->evidence = rules_text(j, "pacemaker: %s is started, and DLM waits %s",
+					      .verb = VERB_IS,
+					      .state = "blocked on all nodes",
+					      .why = rules_words(j, "waiting ", event) };
+		p->evidence = rules_text(j, "pacemaker: %s is started; DLM is waiting %s",
 					 p->subject, event);
 		p->command = rules_command(j, "dlm_tool", "ls");
 		if (fencing)
@@ -311,12 +310,10 @@ void rule_application_changing_long(struct rule_context *j)
 			late = rules_lasts(j, a->resource, a->normal_ms);
 		if (late)
 			applications_add(j, a,
-					 rules_text(j, "%s, for longer than %s", a->state,
+					 rules_text(j, "%s for more than %s", a->state,
 						    CLOCK_DURATION(a->normal_ms)));
 		else if (j->history == NULL &&
 			 (is_untimed || applications_is_longer(a, from_ms, a->read_ms)))
-			applications_add(
-				j, a,
-				rules_text(j, "%s, and it is not known for how long", a->state));
+			applications_add(j, a, rules_text(j, "%s (duration unknown)", a->state));
 	}
 }

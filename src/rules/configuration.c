@@ -61,16 +61,16 @@ static struct statement configuration_describe_useless(struct rule_context *j,
 	if (found->failed == 1) {
 		statement.why = "Pacemaker still uses it, but fencing may fail";
 	} else if (found->failed > 1) {
-		statement.name = rules_text(j, "each of %zu fencing devices", found->failed);
+		statement.name = rules_text(j, "each of the %zu fence devices", found->failed);
 		statement.why = "Pacemaker still uses them, but fencing may fail";
 	} else if (found->devices > 1 && found->disabled) {
 		statement.name = NULL;
 		statement.state =
-			rules_text(j, "all %zu fencing devices are disabled", found->devices);
+			rules_text(j, "all %zu fence devices are disabled", found->devices);
 	} else if (found->devices > 1) {
 		statement.name = NULL;
-		statement.state = rules_text(j, "none of the %zu fencing devices can be used",
-					     found->devices);
+		statement.state =
+			rules_text(j, "none of the %zu fence devices is usable", found->devices);
 		statement.then = rules_words(j, found->device, " ", found->trouble);
 	}
 	return statement;
@@ -142,16 +142,16 @@ static struct statement configuration_describe_cover(struct rule_context *j,
 						.verb = VERB_MAY,
 						.state = "fail" };
 	if (cover->doubtful && cover->by_level) {
-		statement.why = rules_words(j, "a device of its level ", cover->device,
-					    " has failed on every node that could run it");
+		statement.why = rules_words(j, "a device in fencing level ", cover->device,
+					    " has failed on every eligible node");
 	} else if (cover->device != NULL && cover->by_level) {
-		statement.why = rules_words(j, "no fencing level works for it, because not all of ",
-					    cover->device, " can be used");
+		statement.why = rules_words(j, "no usable fencing level; not all of ",
+					    cover->device, " are usable");
 	} else if (cover->device != NULL) {
 		statement.why = rules_words(j, cover->device, " ", text_or(cover->trouble, ""));
 	} else if (!cover->doubtful) {
-		statement.why = "no fencing device is for it";
-		statement.whys = "no fencing device is for them";
+		statement.why = "no fence device covers it";
+		statement.whys = "no fence device covers them";
 	}
 	return statement;
 }
@@ -169,10 +169,10 @@ static void configuration_check_node(struct rule_context *j, const struct fencin
 		return;
 	p->said = configuration_describe_cover(j, &cover, node);
 	rules_concern(j, p, THING_RESOURCE, cover.device);
-	p->evidence = rules_text(j, "cib: %zu of its fencing %s for %s; pacemaker: none %s",
-				 cover.devices,
-				 fencing->cib->level_count > 0 ? "devices or levels" : "devices",
-				 node, cover.doubtful ? "is sure to work" : "can be used");
+	p->evidence = rules_text(j, "cib: %zu %s for %s; pacemaker: none %s", cover.devices,
+				 fencing->cib->level_count > 0 ? "fence devices or levels"
+							       : "fence devices",
+				 node, cover.doubtful ? "is known to work" : "is usable");
 	p->command = rules_command(j, "stonith_admin", "--list", node);
 	rules_set_cause(j, p, rules_find(&j->resource_problems, cover.device));
 	rules_set_cause(j, p, rules_find(&j->disabled, cover.device));
@@ -206,12 +206,12 @@ static void configuration_none_configured(struct rule_context *j, const struct c
 	bool watchdog = fencing_misses_watchdog(cib);
 	if (watchdog) {
 		p->said.state = "no node can be fenced";
-		p->said.why = "the nodes' watchdogs should do it, but SBD does not run";
+		p->said.why = "watchdog fencing is configured, but SBD is not running";
 		p->evidence = rules_text(
 			j, "cib: no stonith resource, %s is set, have-watchdog is not true",
 			cib_option_name(j->cluster, "fencing-watchdog-timeout"));
 	} else {
-		p->said.state = "no fencing device is configured";
+		p->said.state = "no fence device is configured";
 		p->said.why = "no node can be fenced";
 		p->evidence =
 			"pacemaker: stonith_enabled=true; cib: no stonith resource, no watchdog";
@@ -265,11 +265,11 @@ static void configuration_describe_expiry(struct rule_context *j, struct problem
 		return;
 	p->severity = SEVERITY_INFO;
 	if (c->expires.ms == CLOCK_UNKNOWN)
-		p->said.then = rules_words(j, "it ends at ", c->expires.text);
+		p->said.then = rules_words(j, "it expires at ", c->expires.text);
 	else
-		p->said.then =
-			rules_words(j, c->expires.ms < j->now_ms ? "it ended at " : "it ends at ",
-				    CLOCK_RFC3339(c->expires.ms));
+		p->said.then = rules_words(
+			j, c->expires.ms < j->now_ms ? "it expired at " : "it expires at ",
+			CLOCK_RFC3339(c->expires.ms));
 }
 
 /* crm_resource does not find a node that has gone, nor its constraints. */
@@ -297,9 +297,9 @@ static const char *configuration_place_words(struct rule_context *j, struct prob
 		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || r->node_count != 1)
 			continue;
 		rules_concern(j, p, THING_NODE, r->nodes[0]);
-		return rules_words(j, "it runs on ", r->nodes[0]);
+		return rules_words(j, "it is running on ", r->nodes[0]);
 	}
-	return "it does not run";
+	return "it is not running";
 }
 
 static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban *ban,
@@ -312,9 +312,9 @@ static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban 
 	p->said = (struct statement){
 		.name = ban->resource,
 		.verb = VERB_IS,
-		.state = ban->promoted_only == TRI_TRUE ? "banned from being promoted" : "banned",
+		.state = ban->promoted_only == TRI_TRUE ? "banned from promotion" : "banned",
 		.place = ban->node,
-		.why = "a move or ban left this constraint",
+		.why = "leftover move or ban constraint",
 		.then = configuration_place_words(j, p, ban->resource),
 	};
 	p->evidence = rules_text(j, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
@@ -334,9 +334,10 @@ static void configuration_add_constraint(struct rule_context *j, const struct ci
 	p->said = (struct statement){
 		.name = c->resource,
 		.verb = VERB_IS,
-		.state = ban ? "banned" : "preferred",
+		.state = ban ? "banned" : "pinned",
 		.place = c->node,
-		.why = "a move or ban left this constraint",
+		.to_place = !ban,
+		.why = ban ? "leftover move or ban constraint" : "leftover move constraint",
 	};
 	p->evidence = rules_text(j, "cib: rsc_location %s rsc=%s node=%s score=%s", c->id,
 				 c->resource, c->node, text_or(c->score, "?"));

@@ -196,7 +196,7 @@ void rules_in_turn(struct problem *p, const char *first, const char *second)
 {
 	bool both = first != NULL && second != NULL;
 	p->command = first;
-	p->otherwise = both ? "after that" : NULL;
+	p->otherwise = both ? "then" : NULL;
 	p->otherwise_command = both ? second : NULL;
 }
 

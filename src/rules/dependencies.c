@@ -361,9 +361,9 @@ static void dependencies_follow_change(struct rule_context *j, size_t stopped,
 	struct problem *p = &j->items[stopped];
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = p->subject,
-				      .verb = VERB_DOES_NOT,
-				      .state = "run yet",
-				      .why = rules_words(j, a->title, " must serve first"),
+				      .verb = VERB_IS_NOT,
+				      .state = "running yet",
+				      .why = rules_words(j, a->title, " must be available first"),
 				      .then = a->text };
 	rules_concern(j, p, THING_APPLICATION, a->resource);
 	rules_set_cause(
@@ -479,15 +479,15 @@ bool rules_add_waiting(struct rule_context *j, size_t leaf, size_t unit, const c
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){
 		.name = id,
-		.verb = VERB_DOES_NOT,
-		.state = "run",
+		.verb = VERB_IS_NOT,
+		.state = "running",
 		.place = node,
-		.why = guessed ? rules_words(j, "without the CIB it is not known whether ticket ",
-					     why->subject, " is why")
+		.why = guessed ? rules_words(j, "possibly because of ticket ", why->subject,
+					     " (unknown without the CIB)")
 			       : rules_words(j, ticket ? "ticket " : "", why->subject,
 					     ticket ? dependencies_ticket_words(j, why->subject)
 					     : unpromoted ? " must be promoted first"
-							  : " must run first"),
+							  : " must start first"),
 	};
 	rules_concern_subject_of(j, p, cause);
 	p->evidence = rules_text(j, "pacemaker: %s role=Stopped", id);

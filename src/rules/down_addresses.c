@@ -135,8 +135,8 @@ const char *rules_unwritable(struct rule_context *j, const struct names *names)
 		return NULL;
 	const struct statement unwritable = { .name = names->items[0],
 					      .also = { names->items + 1, names->count - 1 },
-					      .verb = VERB_TAKES,
-					      .state = "no writes" };
+					      .verb = VERB_IS_NOT,
+					      .state = "accepting writes" };
 	return sentence_head(&unwritable, j->arena);
 }
 

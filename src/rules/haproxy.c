@@ -109,10 +109,10 @@ static const char *haproxy_down_words(struct rule_context *j, const struct hap_r
 	if (row->state == HAP_STATE_DOWN)
 		return rules_check_words(j, row);
 	if (row->state == HAP_STATE_NOLB && row->numbers[HAP_CHECK_CODE] > 0)
-		return rules_text(j, "the check answers %" PRId64 ", which means no new sessions",
+		return rules_text(j, "health check returned %" PRId64 ": no new sessions",
 				  row->numbers[HAP_CHECK_CODE]);
 	if (row->state == HAP_STATE_NOLB)
-		return "the check allows no new sessions";
+		return "health check allows no new sessions";
 	return NULL;
 }
 
@@ -204,7 +204,7 @@ static const char *haproxy_refusal_hint(const struct rule_context *j, const stru
 	    j->pacemaker == NULL || j->abnormal_count > 0 || j->pacemaker->failure_count > 0 ||
 	    j->cluster->counts.nodes.online != j->cluster->counts.nodes.total)
 		return "";
-	return "; Pacemaker sees no fault: check the server's program, and the firewall";
+	return "; Pacemaker reports no failure, so check the application and the firewall";
 }
 
 /* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
@@ -213,11 +213,11 @@ static void haproxy_offer_check(struct rule_context *j, struct problem *p,
 {
 	const struct cluster_proxy *server = &j->cluster->proxies[reason->row];
 	const char *port = haproxy_checked_port(j, server);
-	const char *does = "this tries server ";
+	const char *does = "this tests server ";
 	if (haproxy_all_refuse(reason) && server->node != CLUSTER_NONE && port != NULL) {
 		p->command = rules_command(j, "ssh", j->cluster->nodes[server->node].name, "ss",
 					   "-ltnp", "sport", "=", rules_words(j, ":", port));
-		does = "this shows what listens for server ";
+		does = "this shows what is listening for server ";
 	}
 	p->otherwise = rules_words(j, does, rules_server_subject(j, server->row),
 				   haproxy_refusal_hint(j, p, reason));
@@ -242,7 +242,7 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	p->servers_refuse = haproxy_checks_agree(reason) && reason->weightless == 0 &&
 			    (reason->refused || reason->rejected);
 	if (!haproxy_checks_agree(reason))
-		p->said.why = "no server takes requests";
+		p->said.why = "no server is available";
 	if (reason->weightless == 0 && reason->row != CLUSTER_NONE)
 		rules_add_service(j, p, reason->row);
 	if (reason->weightless == 0 && same_text(p->command, reason->command))
@@ -250,9 +250,8 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;
-		p->said.why = reason->weightless == reason->count
-				      ? "all servers have weight 0"
-				      : "all servers that are up have weight 0";
+		p->said.why = reason->weightless == reason->count ? "all servers have weight 0"
+								  : "all UP servers have weight 0";
 		p->command = rules_command(j, "holter", "do", "server-weight",
 					   rules_server_subject(j, reason->weighted), "100%");
 		return;
@@ -260,14 +259,14 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	if (reason->words != NULL || reason->idle == 0 || reason->idle < reason->count)
 		return;
 	if (reason->nameless == reason->count) {
-		p->said.why = reason->count == 1 ? "the name of its server has no address"
-						 : "the names of its servers have no address";
+		p->said.why = reason->count == 1 ? "its server's name does not resolve"
+						 : "its servers' names do not resolve";
 		p->otherwise = HAPROXY_ASK_NAMES;
 		return;
 	}
 	if (reason->by_agent == reason->count) {
-		p->said.why = "the agents of its servers have taken them out of use";
-		p->otherwise = "ask the agents why: nc ADDRESS AGENT-PORT, as agent-check does";
+		p->said.why = "agent checks have disabled its servers";
+		p->otherwise = "query the agents as agent-check does: nc ADDRESS AGENT-PORT";
 		return;
 	}
 	/* The node's own tools have no command that is as short. */
@@ -277,12 +276,11 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 	/* A server without an address cannot be made ready. */
 	size_t others = reason->count - reason->nameless - 1;
 	if (others > 0)
-		p->otherwise =
-			others == 1
-				? "then the same for the other server"
-				: rules_text(j, "then the same for the other %zu servers", others);
+		p->otherwise = others == 1
+				       ? "repeat for the other server"
+				       : rules_text(j, "repeat for the other %zu servers", others);
 	p->said.why = reason->maint < reason->count || reason->nameless > 0
-			      ? "all servers are out of use"
+			      ? "all servers are out of rotation"
 		      : reason->count == 1
 			      ? "its server is in maintenance"
 			      : rules_text(j, "all %zu servers are in maintenance", reason->count);
@@ -328,7 +326,7 @@ void rule_backend_down(struct rule_context *j)
 		struct problem *p = rules_add_row(j, s->row);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "service",
+		p->said = (struct statement){ .kind = "backend",
 					      .name = s->subject,
 					      .verb = VERB_IS,
 					      .state = "down",
@@ -369,7 +367,7 @@ static void haproxy_add_limit(struct rule_context *j, const struct sighting *s, 
 	if (p->said.then == NULL)
 		p->said.then = effect;
 	p->command = rules_clients_command(j, j->cluster->proxies[s->row].instance);
-	p->otherwise = "if all of them are wanted, raise maxconn";
+	p->otherwise = "if the traffic is legitimate, raise maxconn";
 	if (row->numbers[HAP_SLIM] > 0)
 		p->said.why = rules_text(j, "%" PRId64 " of %" PRId64 " sessions",
 					 row->numbers[HAP_SCUR], row->numbers[HAP_SLIM]);
@@ -382,7 +380,7 @@ static void haproxy_add_limit(struct rule_context *j, const struct sighting *s, 
 void rule_frontend_full(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->full.count; i++)
-		haproxy_add_limit(j, &j->full.items[i], "full", "new connections have to wait");
+		haproxy_add_limit(j, &j->full.items[i], "full", "new connections are waiting");
 }
 
 void rule_frontend_closed(struct rule_context *j)
@@ -395,14 +393,14 @@ void rule_frontend_closed(struct rule_context *j)
 			continue;
 		p->said = (struct statement){ .kind = "frontend",
 					      .name = s->subject,
-					      .verb = VERB_TAKES,
-					      .state = "no connections",
+					      .verb = VERB_IS_NOT,
+					      .state = "accepting connections",
 					      .then = rules_seen_in(j, s) };
 		if (row->state == HAP_STATE_PAUSED)
 			p->command =
 				rules_command(j, "holter", "do", "frontend-enable", row->proxy);
 		else
-			p->otherwise = "it was shut down: only a reload of HAProxy opens it again";
+			p->otherwise = "it was shut down; reload HAProxy to reopen it";
 		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND status=\"%s\"",
 					 j->cluster->proxies[s->row].instance, row->proxy,
 					 text_or(row->status, "?"));
@@ -420,15 +418,15 @@ static const char *haproxy_queue_words(struct rule_context *j, const struct sigh
 		waiting = MAX(j->cluster->proxies[backend].row->numbers[HAP_QCUR], waiting);
 	}
 	return waiting == 0   ? NULL
-	       : waiting == 1 ? "1 request waits"
-			      : rules_text(j, "%" PRId64 " requests wait", waiting);
+	       : waiting == 1 ? "1 request queued"
+			      : rules_text(j, "%" PRId64 " requests queued", waiting);
 }
 
 void rule_sessions_near(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->near.count; i++) {
 		const struct sighting *s = &j->near.items[i];
-		haproxy_add_limit(j, s, "near the limit", haproxy_queue_words(j, s));
+		haproxy_add_limit(j, s, "near the session limit", haproxy_queue_words(j, s));
 	}
 }
 
@@ -535,10 +533,11 @@ static void haproxy_describe_refusal(struct rule_context *j, struct problem *p, 
 {
 	if (ports != NULL)
 		p->said = (struct statement){ .name = p->subject,
-					      .verb = VERB_REFUSES,
-					      .state = rules_words(j, "connections on ", ports) };
+					      .verb = VERB_IS,
+					      .state = rules_words(j, "refusing connections on ",
+								   ports) };
 	p->command = rules_command(j, "ssh", p->subject, "journalctl", "-t", "systemd", "-n", "20");
-	p->otherwise = "if it shows a unit that has stopped, start that again";
+	p->otherwise = "if it shows a stopped unit, restart that unit";
 }
 
 static void haproxy_check_node(struct rule_context *j, size_t n)
@@ -658,16 +657,16 @@ static const char *haproxy_left_words(struct rule_context *j, const struct clust
 {
 	if (s->servers_serving == 0 && s->backups_ready > 0)
 		return haproxy_shares_backups(j, s)
-			       ? rules_text(j, "%zu backup servers take the requests",
+			       ? rules_text(j, "%zu backup servers are handling requests",
 					    s->backups_ready)
-			       : "only a backup server takes requests";
+			       : "only a backup server is handling requests";
 	if (s->servers_serving != 1)
 		return NULL;
 	if (s->backups_ready == 0)
-		return "only one is left";
-	return s->backups_ready == 1 ? "one server and a backup server are left"
-				     : rules_text(j, "one server and %zu backup servers are left",
-						  s->backups_ready);
+		return "only one left";
+	return s->backups_ready == 1
+		       ? "one server and one backup left"
+		       : rules_text(j, "one server and %zu backups left", s->backups_ready);
 }
 
 /* Whether users still get answers: the first question once the cause is known. NULL: they do not. */
@@ -690,7 +689,7 @@ static const struct statement *haproxy_still_up(struct rule_context *j,
 		return NULL;
 	struct statement *statement = arena_alloc(j->arena, sizeof(*statement));
 	*statement = (struct statement){
-		.kind = "service", .name = s->backend, .verb = VERB_IS, .each = true
+		.kind = "backend", .name = s->backend, .verb = VERB_IS, .each = true
 	};
 	/* The check only shows that a server answers, which unpromoted instances do, too. */
 	if (rules_is_unled(j, s->resource)) {
@@ -722,7 +721,7 @@ static void haproxy_add_degraded(struct rule_context *j, const struct cluster_se
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
-		.kind = "service",
+		.kind = "backend",
 		.name = s->backend,
 		.verb = VERB_HAS,
 		.state = rules_words(j, "lost ", rules_count(j, down.count), " of ",
@@ -784,10 +783,10 @@ static void haproxy_add_margin(struct rule_context *j, const struct cluster_serv
 	if (p == NULL)
 		return;
 	p->said = (struct statement){
-		.kind = "service",
+		.kind = "backend",
 		.name = s->backend,
 		.verb = VERB_HAS,
-		.state = rules_text(j, "only one of %zu servers that takes requests",
+		.state = rules_text(j, "only one of %zu servers in rotation",
 				    haproxy_count_servers(j, s)),
 		.then = rules_seen_in(j, most),
 		.each = true,
@@ -837,8 +836,8 @@ void rule_server_started(struct rule_context *j)
 			.verb = VERB_IS,
 			.state = "down in HAProxy",
 			.reason = check,
-			.why = rules_words(j, "but Pacemaker has ", id, " ", pcmk_role_name(role),
-					   " on ", c->nodes[node].name),
+			.why = rules_words(j, "but Pacemaker reports ", id, " ",
+					   pcmk_role_name(role), " on ", c->nodes[node].name),
 		};
 		p->evidence = rules_words(j, haproxy_row_evidence(j, s->row), "; pacemaker: ", id,
 					  " role=", pcmk_role_name(role));
@@ -883,8 +882,8 @@ void rule_server_down(struct rule_context *j)
 			.reason = rules_check_words(j, row),
 			.why = !design ? s->reason
 			       : row->numbers[HAP_CHECK_CODE] == 503
-				       ? "it has another role, and serves in that"
-				       : "the resource behind it serves elsewhere",
+				       ? "expected, since it is serving in another role"
+				       : "expected, since its resource is active elsewhere",
 			.then = rules_seen_in(j, s),
 		};
 		p->evidence = haproxy_row_evidence(j, s->row);
@@ -915,14 +914,14 @@ void rule_server_checks(struct rule_context *j)
 			.kind = "server",
 			.name = p->subject,
 			.verb = VERB_IS,
-			.state = "still up, but its checks fail",
-			.states = "still up, but their checks fail",
+			.state = "still up but failing health checks",
+
 			.reason = rules_check_words(j, row),
 		};
 		p->evidence = haproxy_row_evidence(j, i);
 		p->command = haproxy_check_command(j, i);
 		if (p->command == NULL)
-			p->otherwise = "read the server's own log";
+			p->otherwise = "check the server's own log";
 	}
 }
 
@@ -944,7 +943,7 @@ void rule_server_standby(struct rule_context *j)
 				.kind = "server",
 				.name = p->subject,
 				.verb = VERB_IS,
-				.state = "still used by HAProxy",
+				.state = "still in rotation in HAProxy",
 				.why = rules_words(j, "drain it before you stop ",
 						   c->nodes[n].name),
 				.whys = rules_words(j, "drain them before you stop ",
@@ -966,12 +965,12 @@ static const char *haproxy_idle_reason(struct rule_context *j, const struct sigh
 	if (s->reason[0] != '\0')
 		return s->reason;
 	if (row->status != NULL && strstr(row->status, "(resolution)") != NULL)
-		return "its name has no address";
-	return other == NULL || other[0] == '\0' ? NULL : rules_words(j, "with ", other);
+		return "its name does not resolve";
+	return other == NULL || other[0] == '\0' ? NULL : rules_words(j, "tracks ", other);
 }
 
 static void haproxy_add_idle(struct rule_context *j, const struct sightings *sightings,
-			     enum verb verb, const char *state)
+			     const char *state)
 {
 	for (size_t i; slices_next(&j->slices, sightings->count, &i);) {
 		const struct sighting *s = &sightings->items[i];
@@ -983,7 +982,7 @@ static void haproxy_add_idle(struct rule_context *j, const struct sightings *sig
 			continue;
 		p->said = (struct statement){ .kind = "server",
 					      .name = s->subject,
-					      .verb = verb,
+					      .verb = VERB_IS,
 					      .state = state,
 					      .reason = haproxy_idle_reason(j, s),
 					      .then = rules_seen_in(j, s) };
@@ -1010,11 +1009,11 @@ void rule_server_no_address(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
-			.kind = "service",
+			.kind = "backend",
 			.name = row->proxy,
 			.verb = VERB_HAS,
 			.state = rules_text(j, "%zu servers without an address", slots->count),
-			.why = rules_words(j, "from ", row->name, " on"),
+			.why = rules_words(j, "starting with ", row->name),
 			.each = true,
 		};
 		p->evidence = haproxy_row_evidence(j, slots->row);
@@ -1025,10 +1024,10 @@ void rule_server_no_address(struct rule_context *j)
 
 void rule_server_maint(struct rule_context *j)
 {
-	haproxy_add_idle(j, &j->maint, VERB_IS, "in maintenance");
+	haproxy_add_idle(j, &j->maint, "in maintenance");
 }
 
 void rule_server_drain(struct rule_context *j)
 {
-	haproxy_add_idle(j, &j->drain, VERB_TAKES, "no new clients");
+	haproxy_add_idle(j, &j->drain, "draining");
 }

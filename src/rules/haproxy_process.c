@@ -36,18 +36,19 @@ void rule_process_full(struct rule_context *j)
 			continue;
 		p->said = (struct statement){
 			.name = source->name,
-			.verb = VERB_TAKES,
-			.state = "no new connections",
-			.why = rules_text(j, "%" PRId64 " are open, and maxconn is %" PRId64,
+			.verb = VERB_IS_NOT,
+			.state = "accepting new connections",
+			.why = rules_text(j, "%" PRId64 " open, maxconn is %" PRId64,
 					  info->connections, info->max_connections),
 		};
 		p->evidence = rules_text(j, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
 					 source->name, info->connections, info->max_connections);
 		p->command = rules_clients_command(j, source->instance);
-		p->command_does =
-			p->command == NULL ? NULL : "shows which clients hold the connections";
-		p->otherwise = "to let more in, raise maxconn in the section global, and reload "
-			       "HAProxy; if one client holds most, block it";
+		p->command_does = p->command == NULL
+					  ? NULL
+					  : "shows which clients are holding the connections";
+		p->otherwise = "raise maxconn in the global section and reload HAProxy; if one "
+			       "client holds most connections, block it";
 	}
 }
 
@@ -58,12 +59,12 @@ static const struct process_limit {
 	const char *of; /* what is limited */
 	const char *setting; /* in the section global */
 } process_limits[] = {
-	{ HAP_PROCESS_CURRSSLCONNS, HAP_PROCESS_MAXSSLCONNS, "connections with TLS", "maxsslconn" },
-	{ HAP_PROCESS_MAXCONNRATE, HAP_PROCESS_CONNRATELIMIT, "new connections a second",
+	{ HAP_PROCESS_CURRSSLCONNS, HAP_PROCESS_MAXSSLCONNS, "TLS connections", "maxsslconn" },
+	{ HAP_PROCESS_MAXCONNRATE, HAP_PROCESS_CONNRATELIMIT, "new connections per second",
 	  "maxconnrate" },
-	{ HAP_PROCESS_MAXSESSRATE, HAP_PROCESS_SESSRATELIMIT, "new sessions a second",
+	{ HAP_PROCESS_MAXSESSRATE, HAP_PROCESS_SESSRATELIMIT, "new sessions per second",
 	  "maxsessrate" },
-	{ HAP_PROCESS_SSLRATE, HAP_PROCESS_SSLRATELIMIT, "new connections with TLS a second",
+	{ HAP_PROCESS_SSLRATE, HAP_PROCESS_SSLRATELIMIT, "new TLS connections per second",
 	  "maxsslrate" },
 };
 
@@ -86,19 +87,18 @@ static void haproxy_process_check_limit(struct rule_context *j,
 		return;
 	p->of_clients = true;
 	p->said = (struct statement){
-		.kind = "clients of",
-		.kinds = "clients of",
+
 		.name = source->name,
 		.verb = VERB_COLON,
-		.state = "new ones have to wait",
-		.why = rules_text(j, "it allows %" PRId64 " %s (%s)", most, limit->of,
+		.state = "new clients are waiting",
+		.why = rules_text(j, "limit of %" PRId64 " %s (%s)", most, limit->of,
 				  limit->setting),
 	};
-	p->evidence = rules_text(j, "%s: %" PRId64 " %s, and %s is %" PRId64, source->name, now,
+	p->evidence = rules_text(j, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
 				 limit->of, limit->setting, most);
 	p->command = rules_clients_command(j, source->instance);
-	p->otherwise = rules_words(j, "if all of them are wanted, raise ", limit->setting,
-				   " in the section global");
+	p->otherwise = rules_words(j, "if the traffic is legitimate, raise ", limit->setting,
+				   " in the global section");
 }
 
 void rule_process_limited(struct rule_context *j)
@@ -139,12 +139,12 @@ static const struct process_want {
 	const char *step;
 } process_wants[] = {
 	{ PROBLEM_HAPROXY_WAS_FULL, offsetof(struct history_instance, full), "MaxconnReached",
-	  "new ones had to wait a short time ago", "it had as many connections as maxconn allows",
-	  "raise maxconn in the section global, or find out who opens so many" },
+	  "new clients recently had to wait", "maxconn was reached",
+	  "raise maxconn in the global section, or find out who is opening the connections" },
 	{ PROBLEM_HAPROXY_NO_MEMORY, offsetof(struct history_instance, memory), "PoolFailed",
-	  "connections failed a short time ago", "it had no memory left for them",
-	  "free -m shows whether the machine has more; then raise MemoryMax of the service, or "
-	  "the option -m" },
+	  "connections recently failed", "out of memory",
+	  "check the host with free -m; if it has memory left, raise the unit's MemoryMax or "
+	  "HAProxy's -m option" },
 };
 
 void rule_process_lacked(struct rule_context *j)
@@ -163,8 +163,8 @@ void rule_process_lacked(struct rule_context *j)
 					    : NULL;
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "clients of HAProxy",
-					      .kinds = "clients of HAProxy",
+		p->said = (struct statement){ .kind = "HAProxy",
+					      .kinds = "HAProxy",
 					      .name = p->subject,
 					      .verb = VERB_COLON,
 					      .state = want->state,
@@ -196,15 +196,15 @@ void rule_process_busy(struct rule_context *j)
 					    : rules_add_haproxy(j, j->cluster->instances[i].name);
 		if (p == NULL)
 			continue;
-		p->said = (struct statement){ .kind = "clients of HAProxy",
-					      .kinds = "clients of HAProxy",
+		p->said = (struct statement){ .kind = "HAProxy",
+					      .kinds = "HAProxy",
 					      .name = p->subject,
 					      .verb = VERB_COLON,
-					      .state = "all of them wait",
-					      .why = "it needs more processor time than it has" };
+					      .state = "all clients are delayed",
+					      .why = "not enough CPU" };
 		p->evidence = rules_text(j, "haproxy:%s: Idle_pct is below 10", kept->name);
-		p->otherwise = "top -H shows whether it is HAProxy or another program; give it "
-			       "more threads (nbthread), or fewer regular expressions";
+		p->otherwise = "check with top -H which process is using the CPU; give HAProxy "
+			       "more threads (nbthread) or fewer regular expressions";
 		p->since_ms = kept->busy.from_ms;
 	}
 }
@@ -227,11 +227,12 @@ void rule_peers_apart(struct rule_context *j)
 			.name = p->subject,
 			.verb = VERB_CANNOT,
 			.state = "reach one of its peers",
-			.why = "if another HAProxy takes over, clients lose their server",
+			.why = "clients lose stickiness if another HAProxy takes over",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: ConnectedPeers is below ActivePeers",
 					 kept->name);
-		p->otherwise = "\"show peers\" on its socket names the peer: nc -zv PEER PORT";
+		p->otherwise = "find the peer with \"show peers\" on the HAProxy socket, then: nc "
+			       "-zv PEER PORT";
 		p->since_ms = kept->apart.from_ms;
 	}
 }
@@ -250,13 +251,13 @@ void rule_certificate_ended(struct rule_context *j)
 			.kind = "certificate",
 			.name = p->subject,
 			.verb = VERB_HAS,
-			.state = "ended",
+			.state = "expired",
 			.why = "clients refuse to connect",
 			.then = rules_words(j, "seen in ", j->cluster->instances[i].name),
 		};
 		p->evidence = rules_text(j, "haproxy:%s: show ssl cert %s",
 					 j->cluster->instances[i].name, p->subject);
-		p->otherwise = "renew it on all balancers, then reload HAProxy";
+		p->otherwise = "renew it on all load balancers, then reload HAProxy";
 		p->haproxy = j->cluster->instances[i].name;
 		p->since_ms = kept->ended_ms;
 	}
@@ -272,19 +273,20 @@ void rule_port_shared(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
-			.kind = "clients of HAProxy",
-			.kinds = "clients of HAProxy",
+			.kind = "HAProxy",
+			.kinds = "HAProxy",
 			.name = p->subject,
 			.verb = VERB_COLON,
-			.state = "another HAProxy answers some of them",
-			.why = rules_text(j, "process %" PRId64 " listens on port %d, too",
+			.state = "some clients reach another HAProxy",
+			.why = rules_text(j, "process %" PRId64 " is also listening on port %d",
 					  kept->rival, kept->rival_port),
 		};
 		p->evidence =
 			rules_text(j, "/proc/%" PRId64 ": port %d", kept->rival, kept->rival_port);
 		p->command = rules_command(j, "ss", "-ltnp",
 					   rules_text(j, "sport = :%d", kept->rival_port));
-		p->otherwise = "end the one that is not the service's (systemctl status haproxy)";
+		p->otherwise = "stop the process that does not belong to the unit (systemctl "
+			       "status haproxy)";
 	}
 }
 
@@ -306,8 +308,8 @@ void rule_names_unresolved(struct rule_context *j)
 			.kind = "HAProxy",
 			.name = p->subject,
 			.verb = VERB_CANNOT,
-			.state = "look up the names of its servers",
-			.why = "servers whose address is not known any more get no requests",
+			.state = "resolve server names",
+			.why = "servers without an address get no requests",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: FailedResolutions=%" PRId64, kept->name,
 					 kept->unresolved.count);
@@ -371,18 +373,17 @@ static void haproxy_process_add_failing_server(struct rule_context *j, size_t at
 	p->said = (struct statement){
 		.kind = "server",
 		.name = p->subject,
-		.verb = VERB_FAILS,
-		.state = "nearly every request",
-		.why = checked ? "its check does not notice, so HAProxy goes on using it"
-			       : "nobody checks it, so HAProxy goes on using it",
-		.whys = checked ? "their checks do not notice, so HAProxy goes on using them"
-				: "nobody checks them, so HAProxy goes on using them",
+		.verb = VERB_IS,
+		.state = "failing nearly every request",
+		.why = checked ? "its health check passes, so it stays in rotation"
+			       : "it has no health check, so it stays in rotation",
+		.whys = checked ? "their health checks pass, so they stay in rotation"
+				: "they have no health check, so they stay in rotation",
 	};
 	p->evidence = rules_error_counters(j, &j->cluster->proxies[at]);
-	p->otherwise =
-		checked ? "read the server's own log; \"option httpchk\" with a page that needs "
-			  "all of it would notice"
-			: "add \"check\" to the server's line, so that HAProxy finds out itself";
+	p->otherwise = checked ? "check the server's own log; \"option httpchk\" on a URL that "
+				 "exercises the application would detect this"
+			       : "add \"check\" to the server line so that HAProxy detects this";
 	const size_t node = j->cluster->proxies[at].node;
 	rules_set_cause(j, p, node == CLUSTER_NONE ? PROBLEM_NO_CAUSE : j->node_lost[node]);
 	map_add(&j->server_problems, p->subject, rules_last(j));
@@ -407,8 +408,8 @@ static const char *haproxy_process_unnoticed(const struct rule_context *j, size_
 		checked = checked || (tried.all > 0 && server->state != HAP_STATE_NO_CHECK);
 	}
 	return all < TRIED_LEAST ? NULL
-	       : checked         ? "each of its servers does, and their checks do not notice"
-				 : "each of its servers does, and nobody checks them";
+	       : checked         ? "all of its servers are failing, yet pass their health checks"
+				 : "all of its servers are failing and have no health check";
 }
 
 /* A backend's row follows those of its servers. */
@@ -425,10 +426,10 @@ static void haproxy_process_check_backend(struct rule_context *j, size_t backend
 	if (p == NULL)
 		return;
 	size_t cause = rules_last(j);
-	p->said = (struct statement){ .kind = "service",
+	p->said = (struct statement){ .kind = "backend",
 				      .name = row->proxy,
-				      .verb = VERB_FAILS,
-				      .state = "nearly every request",
+				      .verb = VERB_IS,
+				      .state = "failing nearly every request",
 				      .why = why };
 	p->evidence = rules_error_counters(j, &all[backend]);
 	for (size_t i = first; i < backend; i++) {

@@ -66,7 +66,7 @@ void rule_node_pending_long(struct rule_context *j)
 			.verb = VERB_HAS,
 			.state = rules_words(j, "been joining the cluster for ", age),
 			.then = pcmk_is_without_pacemaker(node->pcmk)
-					? "or Pacemaker does not run there"
+					? "or Pacemaker is not running there"
 					: NULL,
 		};
 		p->evidence = rules_text(j, "pacemaker: %s pending=true", node->name);
@@ -134,8 +134,8 @@ static void history_add_looping(struct rule_context *j, const struct pcmk_histor
 		.verb = VERB_HAS,
 		.state = rules_text(j, "failed %" PRId64 " times in %s", times, span),
 		.place = h->node,
-		.why = "it is restarted in a loop",
-		.whys = "they are restarted in a loop",
+		.why = "restart loop",
+
 	};
 	p->evidence = rules_text(j, "pacemaker: %s on %s fail-count=%d, was %d", h->resource,
 				 h->node, fails->count, fails->first);
@@ -184,7 +184,7 @@ static void history_add_flapping(struct rule_context *j, size_t i, const char *s
 		.state = rules_words(j, "down ",
 				     downs == 1 ? "once" : rules_text(j, "%zu times", downs),
 				     " in the last ", CLOCK_DURATION(j->limits->flap_window_ms)),
-		.reason = up ? "it is up now" : rules_check_words(j, proxy->row),
+		.reason = up ? "now up" : rules_check_words(j, proxy->row),
 	};
 	p->evidence = rules_text(j, "haproxy:%s: %s status=\"%s\" chkdown=%" PRId64,
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
@@ -262,13 +262,12 @@ void rule_queue_growing(struct rule_context *j)
 			.name = p->subject,
 			.verb = VERB_HAS,
 			.state = "a growing queue",
-			.why = rules_text(j, "%" PRId64 " requests wait", row->queue),
+			.why = rules_text(j, "%" PRId64 " requests queued", row->queue),
 		};
-		p->evidence = rules_text(j,
-					 "haproxy:%s: %s/%s qcur=%" PRId64
-					 ", longer in each of the last %u readings",
-					 proxy->instance, proxy->row->proxy, proxy->row->name,
-					 row->queue, row->queue_rising);
+		p->evidence = rules_text(
+			j, "haproxy:%s: %s/%s qcur=%" PRId64 ", up in each of the last %u polls",
+			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue,
+			row->queue_rising);
 		rules_set_cause(j, p, rules_find(&j->backend_problems, proxy->row->proxy));
 	}
 }
@@ -287,9 +286,9 @@ void rule_drain_lost(struct rule_context *j)
 		p->said = (struct statement){
 			.kind = "server",
 			.name = p->subject,
-			.verb = VERB_TAKES,
-			.state = "requests again",
-			.why = "a reload of HAProxy has ended the drain or maintenance",
+			.verb = VERB_IS,
+			.state = "back in rotation",
+			.why = "an HAProxy reload cleared the drain or maintenance state",
 		};
 		p->evidence =
 			rules_text(j, "haproxy:%s: %s status=\"%s\" after a reload",
@@ -317,10 +316,10 @@ void rule_haproxy_reloaded(struct rule_context *j)
 					      .name = name,
 					      .verb = VERB_WAS,
 					      .state = "reloaded or restarted",
-					      .why = "the counters began again" };
+					      .why = "counters were reset" };
 		p->evidence = rules_text(j,
-					 "haproxy:%s: counters or uptime went back, or another "
-					 "process answers: pid %" PRId64,
+					 "haproxy:%s: counters or uptime decreased, or the process "
+					 "changed: pid %" PRId64,
 					 name, instance->pid);
 		p->since_ms = instance->reloaded_ms;
 	}

@@ -39,12 +39,12 @@ void rule_servers_hidden(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
-			.kind = "service",
+			.kind = "backend",
 			.name = row->proxy,
 			.verb = VERB_HAS,
 			.state = rules_text(j, "%lld servers, but the statistics show only %lld",
 					    (long long)count, (long long)there),
-			.why = "those that are down may be hidden",
+			.why = "down servers may be hidden",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: %s/BACKEND status=\"%s\"",
 					 service->instance, row->proxy, row->status);
@@ -67,7 +67,7 @@ void rule_server_state_unknown(struct rule_context *j)
 		p->said = (struct statement){ .kind = "server",
 					      .name = p->subject,
 					      .verb = VERB_HAS,
-					      .state = "a state that holter does not know",
+					      .state = "an unrecognized state",
 					      .reason = row->status };
 		p->evidence = rules_text(j, "haproxy:%s: %s status=\"%.60s\"", proxy->instance,
 					 p->subject, row->status);
@@ -91,8 +91,8 @@ static bool incomplete_status_check_nodes_only(struct rule_context *j, const str
 	if (problem == NULL)
 		return running > 0;
 	problem->said = (struct statement){
-		.state = "the status shows none of the resources that run on the nodes",
-		.why = "others may have failed",
+		.state = "the status lists none of the running resources",
+		.why = "other resources may have failed",
 	};
 	problem->evidence = rules_text(
 		j, "pacemaker: resources_running=%lld, no resource is listed", (long long)running);
@@ -123,10 +123,10 @@ void rule_status_partial(struct rule_context *j)
 				    of_nodes ? "nodes" : "resources"),
 		.why = "the others may have failed",
 	};
-	problem->evidence = rules_text(
-		j,
-		"pacemaker: nodes_configured=%d resources_configured=%d, %lld nodes and %lld "
-		"resources are listed",
-		(int)p->summary.nodes_configured, (int)p->summary.resources_configured,
-		(long long)nodes, (long long)instances);
+	problem->evidence =
+		rules_text(j,
+			   "pacemaker: nodes_configured=%d resources_configured=%d, but %lld nodes "
+			   "and %lld resources listed",
+			   (int)p->summary.nodes_configured, (int)p->summary.resources_configured,
+			   (long long)nodes, (long long)instances);
 }

@@ -25,8 +25,8 @@ void rule_job(struct rule_context *j)
 		.name = name,
 		.verb = stopped == NULL ? VERB_IS : VERB_HAS,
 		.state = stopped != NULL ? "stopped"
-			 : node != NULL  ? rules_words(j, "at work on ", node)
-					 : "at work",
+			 : node != NULL  ? rules_words(j, "running on ", node)
+					 : "running",
 		.why = stopped != NULL ? stopped : by,
 	};
 	p->evidence = rules_text(j, "pacemaker: cluster_property_set %s", CIB_JOB_SET);

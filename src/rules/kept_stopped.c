@@ -85,15 +85,15 @@ static struct statement kept_stopped_describe_running(struct rule_context *j, si
 	}
 	if (!managed)
 		return (struct statement){ .name = id,
-					   .verb = VERB_STILL_RUNS,
-					   .state = "but the target-role is Stopped" };
+					   .verb = VERB_IS,
+					   .state = "still running despite target-role=Stopped" };
 	return (struct statement){ .name = id,
 				   .verb = VERB_IS,
 				   .state = "being stopped",
-				   .why = "the target-role is Stopped",
+				   .why = "target-role=Stopped",
 				   .then = address == NULL
 						   ? NULL
-						   : rules_words(j, "users lose ", address) };
+						   : rules_words(j, "users will lose ", address) };
 }
 
 /* A connection has the name of its remote node. Users miss the node, so the node's problem gets the command. */
@@ -124,19 +124,19 @@ void rule_target_role_stopped(struct rule_context *j)
 			p->said = kept_stopped_describe_running(j, whole, done);
 		else if (address != NULL)
 			p->said = (struct statement){
-				.kind = "address",
+				.kind = "VIP",
 				.name = address,
 				.verb = VERB_IS,
 				.state = "down",
 				.is_down = true,
 				.why = rules_words(j,
 						   r->kind == PCMK_GROUP ? "group " : "resource ",
-						   rules_id(r), " was stopped on purpose"),
+						   rules_id(r), " is disabled (target-role)"),
 			};
 		else
 			p->said = (struct statement){ .name = rules_id(r),
 						      .verb = VERB_IS,
-						      .state = "kept stopped by the target-role" };
+						      .state = "disabled (target-role=Stopped)" };
 		kept_stopped_offer_start(j, p, whole, i);
 		map_add(&j->disabled, rules_id(r), rules_last(j));
 		kept_stopped_explain_connection(j, p);
@@ -169,8 +169,8 @@ void rule_target_role_unpromoted(struct rule_context *j)
 		p->said = (struct statement){
 			.name = rules_id(r),
 			.verb = VERB_IS,
-			.state = leads ? "still promoted, but the target-role is Unpromoted"
-				       : "kept from being promoted by the target-role",
+			.state = leads ? "still promoted despite target-role=Unpromoted"
+				       : "kept unpromoted by target-role",
 		};
 		kept_stopped_offer_start(j, p, whole, i);
 		map_add(&j->unpromoted, rules_id(r), rules_last(j));
@@ -191,9 +191,9 @@ static void kept_stopped_add_no_place(struct rule_context *j, struct problem *p,
 	struct no_place nowhere;
 	if (!rules_lacks_node(j, leaf, PLACE_RUNNING, &nowhere))
 		return;
-	p->said.why = rules_words(j, p->said.why, ", and no node can run it: ",
+	p->said.why = rules_words(j, p->said.why, " and no node can run it: ",
 				  rules_no_place_words(j, p, leaf, &nowhere, "it"));
-	p->said.whys = rules_words(j, p->said.whys, ", and no node can run them: ",
+	p->said.whys = rules_words(j, p->said.whys, " and no node can run them: ",
 				   rules_no_place_words(j, NULL, leaf, &nowhere, "each"));
 	const char *shown = rules_no_place_command(j, &nowhere, p->subject);
 	if (nowhere.by_person)
@@ -250,10 +250,9 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 		.state = "down",
 		.is_down = true,
 		.reason = rules_failure_reason(j, failure),
-		.why = all ? "in maintenance mode Pacemaker does not start it"
-			   : "Pacemaker does not manage it",
-		.whys = all ? "in maintenance mode Pacemaker does not start them"
-			    : "Pacemaker does not manage them",
+		.why = all ? "Pacemaker will not start it in maintenance mode" : "it is unmanaged",
+		.whys = all ? "Pacemaker will not start them in maintenance mode"
+			    : "they are unmanaged",
 	};
 	p->evidence = rules_text(j, "pacemaker: %s role=Stopped managed=false", id);
 	p->command = all ? j->items[j->maintenance_mode].command : rules_manage_command(j, whole);
@@ -263,6 +262,8 @@ static void kept_stopped_add_left_down(struct rule_context *j, size_t whole, siz
 		rules_in_turn(p, p->command, cleanup);
 	else if (!all)
 		kept_stopped_add_no_place(j, p, leaf);
+	if (!all && p->otherwise_command != NULL)
+		p->manages_first = rules_manage_target(j, whole);
 }
 
 /* Failed resources have a problem already. */
@@ -315,9 +316,9 @@ void rule_shutdown_lock(struct rule_context *j)
 			.verb = VERB_IS,
 			.state = "down",
 			.is_down = true,
-			.why = rules_words(j, "a shutdown lock keeps it for ", leaf->locked_to,
+			.why = rules_words(j, "a shutdown lock ties it to ", leaf->locked_to,
 					   ", which was shut down"),
-			.whys = rules_words(j, "a shutdown lock keeps them for ", leaf->locked_to,
+			.whys = rules_words(j, "a shutdown lock ties them to ", leaf->locked_to,
 					    ", which was shut down")
 		};
 		p->evidence = rules_text(j, "pacemaker: %s role=Stopped locked_to=%s",

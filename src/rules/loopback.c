@@ -42,12 +42,12 @@ void rule_corosync_loopback(struct rule_context *j)
 	p->said = (struct statement){ .name = rules_words(j, "corosync on ", name),
 				      .verb = VERB_CANNOT,
 				      .state = "reach other nodes",
-				      .why = rules_words(j, "it uses the loopback address ",
+				      .why = rules_words(j, "it is using the loopback address ",
 							 address) };
-	p->evidence = rules_text(j, "corosync: the address of node %lld is %s", (long long)here->id,
-				 address);
+	p->evidence =
+		rules_text(j, "corosync: node %lld has address %s", (long long)here->id, address);
 	p->command = rules_command(j, "grep", "-n", "^127", "/etc/hosts");
-	p->otherwise = "remove the name of this node from that line, then";
+	p->otherwise = "remove this node's name from that line, then";
 	p->otherwise_command = "systemctl restart corosync pacemaker";
 	j->loopback = rules_last(j);
 }

@@ -42,13 +42,13 @@ void rule_node_loss(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
-			.kind = "the loss of",
+			.kind = "losing",
 			.name = loss->node,
 			.either = true,
 			.verb = VERB_WOULD,
-			.state = loss->ends_quorum ? "end quorum"
+			.state = loss->ends_quorum ? "lose quorum"
 						   : rules_words(j, "stop ", loss->names),
-			.why = loss->ends_quorum ? rules_words(j, "that would stop ", loss->names)
+			.why = loss->ends_quorum ? rules_words(j, "this would stop ", loss->names)
 						 : NULL,
 		};
 		p->evidence = rules_text(j, "crm_simulate: node-fail=%s stops %zu resource%s%s",

@@ -95,12 +95,9 @@ static struct problem *lost_requests_add_problem(struct rule_context *j,
 	if (p == NULL)
 		return NULL;
 	p->of_clients = true;
-	p->said = (struct statement){ .kind = "clients of",
-				      .kinds = "clients of",
-				      .name = row->proxy,
-				      .verb = VERB_COLON,
-				      .state = state,
-				      .why = way->why };
+	p->said = (struct statement){
+		.name = row->proxy, .verb = VERB_COLON, .state = state, .why = way->why
+	};
 	j->clients_lose = j->clients_lose || j->rule->severity > SEVERITY_INFO;
 	p->otherwise = way->step;
 	if (way->step == NULL)
@@ -128,13 +125,15 @@ static void lost_requests_add_silent(struct rule_context *j, const struct served
 		last = row;
 	}
 	if (silent > 1 && others > 0)
-		p->said.why = rules_text(j, "%zu of its %zu servers take them, and answer no more",
-					 silent, side->servers);
+		p->said.why =
+			rules_text(j, "%zu of %zu servers accept them but have stopped responding",
+				   silent, side->servers);
 	if (silent != 1)
 		return;
 	const struct hap_row *server = j->cluster->proxies[last].row;
 	rules_concern_server(j, p, last);
-	p->said.why = rules_words(j, "server ", server->name, " takes them, and answers no more");
+	p->said.why =
+		rules_words(j, "server ", server->name, " accepts them but has stopped responding");
 	if (others > 0)
 		p->command = rules_command(j, "holter", "do", "server-maint",
 					   rules_server_subject(j, server));
@@ -192,20 +191,19 @@ void rule_frontend_was_full(struct rule_context *j)
 			continue;
 		p->of_clients = true;
 		p->said = (struct statement){
-			.kind = "clients of",
-			.kinds = "clients of",
+
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_words(
-				j, "new ones had to wait in the last ",
+				j, "new clients had to wait in the last ",
 				lost_requests_span_words(j, served_span_ms(side->readings))),
-			.why = rules_text(j, "all %" PRId64 " sessions were taken", limit),
+			.why = rules_text(j, "all %" PRId64 " sessions were in use", limit),
 		};
 		p->evidence =
 			rules_text(j, "haproxy:%s: %s/FRONTEND smax=%" PRId64 " slim=%" PRId64,
 				   side->proxy->instance, p->subject, numbers[HAP_SMAX], limit);
 		p->command = rules_clients_command(j, side->proxy->instance);
-		p->otherwise = "if all of them are wanted, raise maxconn of this frontend";
+		p->otherwise = "if the traffic is legitimate, raise this frontend's maxconn";
 	}
 }
 
@@ -250,22 +248,21 @@ void rule_tls_refused(struct rule_context *j)
 		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 		p->of_clients = true;
 		p->said = (struct statement){
-			.kind = "clients of",
-			.kinds = "clients of",
+
 			.name = p->subject,
 			.verb = VERB_COLON,
 			.state = rules_text(
 				j,
-				"%" PRId64 " of %" PRId64
-				" connections with TLS failed in the last %s",
+				"%" PRId64 " of %" PRId64 " TLS handshakes failed in the last %s",
 				failed, failed + good,
 				lost_requests_span_words(j, served_span_ms(side->readings))),
-			.why = "they refuse the certificate, or no version suits both",
+			.why = "certificate rejected, or no common TLS version",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
 					 side->proxy->instance, p->subject,
 					 side->proxy->row->numbers[HAP_TLS_FAILURES]);
-		p->otherwise = "openssl s_client -connect ADDRESS:443 -servername NAME shows which";
+		p->otherwise =
+			"to find out which: openssl s_client -connect ADDRESS:443 -servername NAME";
 	}
 }
 

@@ -160,13 +160,13 @@ static bool next_step_undo_change(struct rule_context *j, struct problem *p,
 		return false;
 	if (p->otherwise_command == NULL)
 		p->otherwise_command = p->command;
-	p->otherwise = "when it is as before";
+	p->otherwise = "once it is reverted";
 	p->command = command;
 	p->command_looks = false;
 	if (p->said.then == NULL)
 		p->said.then =
 			was == NULL  ? rules_words(j, name, " was added: ", is)
-			: is == NULL ? rules_words(j, name, " was deleted: it was ", was)
+			: is == NULL ? rules_words(j, name, " was deleted; it was ", was)
 				     : rules_words(j, name, " was changed from ", was, " to ", is);
 	return true;
 }
@@ -220,8 +220,8 @@ static void next_step_offer(struct rule_context *j, struct problem *p,
 	bool is_open = j->history == NULL && names->find(names->user, "parameter") != NULL;
 	rules_put_first(
 		p, command,
-		advice == NULL ? "when the cause is fixed"
-		: is_open ? rules_words(j, advice, " (holter events has the last changes), then")
+		advice == NULL ? "once the cause is fixed"
+		: is_open ? rules_words(j, advice, " (see holter events for recent changes), then")
 			  : rules_words(j, advice, ", then"));
 	p->command_looks = command != NULL && looks;
 }
@@ -238,8 +238,8 @@ static void next_step_offer_log(struct rule_context *j, struct problem *p,
 	const char *log =
 		rules_log_command(j, failure->node, rules_base(j, failure->resource), failure->key);
 	rules_put_first(p, log,
-			names->reason == NULL ? "when you know the reason"
-					      : "when the cause is fixed");
+			names->reason == NULL ? "once you know the cause"
+					      : "once the cause is fixed");
 }
 
 void rules_offer_look(struct rule_context *j, struct problem *p, const struct pcmk_failure *failure)

@@ -260,8 +260,7 @@ static const char *no_node_general_words(struct rule_context *j, size_t i)
 					   place_describe(&place, words, sizeof(words)));
 		let = let || place.reason != PLACE_NOT_LET;
 	}
-	return let ? NULL
-		   : "no constraint lets it run on any node, as symmetric-cluster=false requires";
+	return let ? NULL : "symmetric-cluster=false, and no constraint allows it on any node";
 }
 
 /* The statement has no state if the problem has this as its reason already. */
@@ -345,7 +344,8 @@ void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 	p->said.why = rules_no_place_words(j, p, i, why, "it");
 	p->said.whys = rules_no_place_words(j, NULL, i, why, "each");
 	if (timed != NULL && strcmp(rules_ban_name(j, why->ban), timed) == 0)
-		p->said.then = rules_words(j, "constraint ", timed, " holds only at certain times");
+		p->said.then =
+			rules_words(j, "constraint ", timed, " applies only at certain times");
 	if (failed)
 		return;
 	const char *id = rules_base(j, j->pacemaker->resources[asked].id);
@@ -437,7 +437,7 @@ const char *rules_follows_words(struct rule_context *j, size_t needed)
 		[PCMK_ROLE_MIGRATING] = " is still moving",
 	};
 	const struct pcmk_resource *r = &j->pacemaker->resources[needed];
-	return rules_words(j, rules_id(r), text_or(words[r->role], " is still being checked"));
+	return rules_words(j, rules_id(r), text_or(words[r->role], " is still being probed"));
 }
 
 /* Describes a resource that waits for itself through others: "it and web wait for one another"; else NULL. */
@@ -453,14 +453,14 @@ static const char *no_node_circle_words(struct rule_context *j, struct problem *
 	}
 	rules_concern(j, p, THING_NODE, circle.guest);
 	if (circle.on_guest && circle.count == 1)
-		return rules_words(j, "it is to run on guest ", circle.guest, ", but ", names[1],
-				   " waits for it");
+		return rules_words(j, "it is assigned to guest ", circle.guest, ", but ", names[1],
+				   " is waiting for it");
 	if (circle.guest != NULL && circle.count == 1)
-		return rules_words(j, "it waits for ", names[1],
+		return rules_words(j, "it is waiting for ", names[1],
 				   ", which would also run on its guest ", circle.guest);
 	const struct names all = { names, circle.count + 1 };
 	return rules_words(j, sentence_names_words(&all, PLACE_CIRCLE_MOST + 1, j->arena),
-			   " wait for one another");
+			   " are waiting for each other");
 }
 
 void rules_explain_circle(struct rule_context *j, struct problem *p, size_t i)
@@ -470,7 +470,8 @@ void rules_explain_circle(struct rule_context *j, struct problem *p, size_t i)
 	const char *why = no_node_circle_words(j, p, i);
 	const char *timed = why == NULL ? no_node_timed_constraint(j, i) : NULL;
 	if (timed != NULL)
-		why = rules_words(j, "constraint ", timed, " may forbid it at this time");
+		why = rules_words(j, "constraint ", timed,
+				  " may currently prevent it from running");
 	if (why == NULL)
 		return;
 	p->said.why = why;

@@ -97,14 +97,14 @@ static void node_differences_add_feature_set(struct rule_context *j, const struc
 	rules_concern(j, p, THING_NODE, b->name);
 	if (node_differences_is_unreported(set)) {
 		p->severity = SEVERITY_INFO;
-		p->said =
-			(struct statement){ .name = b->name,
-					    .verb = VERB_HAS,
-					    .state = rules_words(j, "an older Pacemaker than ",
-								 a->name, ", or has just joined") };
+		p->said = (struct statement){ .name = b->name,
+					      .verb = VERB_HAS,
+					      .state = rules_words(
+						      j, "an older Pacemaker version than ",
+						      a->name, " or has just joined") };
 	} else {
 		p->said = (struct statement){
-			.state = "nodes run different versions of Pacemaker",
+			.state = "nodes are running different Pacemaker versions",
 			.why = rules_text(j, "%s has feature set %s, %s has %s", a->name,
 					  node_differences_feature_set(a), b->name,
 					  node_differences_feature_set(b)),

@@ -36,7 +36,7 @@ void rule_node_standby(struct rule_context *j)
 				   : rules_command(j, "crm_standby", "--delete", "-N", node->name);
 		/* Without the standby, the job would continue with a node that is not empty. */
 		if (rule_job_is_on(j, node->name)) {
-			p->said.then = "a job of holter is at work there";
+			p->said.then = "a holter job is running there";
 			p->command = "holter job";
 		}
 		j->node_standby[i] = rules_last(j);
@@ -102,7 +102,7 @@ void rule_node_maintenance(struct rule_context *j)
 		p->said = (struct statement){ .name = node->name,
 					      .verb = VERB_IS,
 					      .state = "in maintenance",
-					      .why = "new failures there are not recovered" };
+					      .why = "new failures there will not be recovered" };
 		p->evidence = rules_text(j, "pacemaker: %s maintenance=true", node->name);
 		node_modes_end_maintenance(j, p, i);
 		rules_set_cause(j, p, j->maintenance_mode);

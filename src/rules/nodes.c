@@ -83,11 +83,13 @@ static const char *nodes_unclean_words(enum fencing_stage stage, bool one)
 {
 	switch (stage) {
 	case FENCING_OFF:
-		return one ? "fencing is switched off, so you must make sure that it is down"
-			   : "fencing is switched off, so you must make sure that they are down";
-	case FENCING_DUE: return one ? "it must be fenced" : "they must be fenced";
-	case FENCING_PENDING: return one ? "it is being fenced" : "they are being fenced";
-	case FENCING_FAILED: return "fencing has failed, so nothing moves";
+		return one ? "fencing is disabled, so verify manually that it is down"
+			   : "fencing is disabled, so verify manually that they are down";
+	case FENCING_DUE:
+		return one ? "waiting for Pacemaker to fence it"
+			   : "waiting for Pacemaker to fence them";
+	case FENCING_PENDING: return "fencing in progress";
+	case FENCING_FAILED: return "fencing failed, so failover is blocked";
 	case FENCING_FAILS: break;
 	}
 	return "fencing has failed so far";
@@ -106,14 +108,13 @@ static void nodes_offer_way_out(struct rule_context *j, struct problem *p, const
 	if (again != NULL)
 		/* Pacemaker has given up, and does not retry when the device works again. */
 		p->otherwise = rules_text(j,
-					  "when the device works again: %s; or switch %s off, SEE "
-					  "that it is off, then",
+					  "once the device works again: %s; or power off %s, "
+					  "VERIFY that it is off, then",
 					  again, node);
 	else if (command != NULL)
-		p->otherwise = rules_text(j,
-					  "if fencing keeps failing, switch %s off, SEE that it is "
-					  "off, then",
-					  node);
+		p->otherwise = rules_text(
+			j, "if fencing keeps failing, power off %s, VERIFY that it is off, then",
+			node);
 	else if (stage == FENCING_PENDING)
 		p->otherwise = rules_text(
 			j, "wait until %s is fenced, then find out why it was lost", node);
@@ -138,14 +139,14 @@ static const char *nodes_unclean_state(struct rule_context *j, struct problem *p
 				       const struct pcmk_node *node)
 {
 	if (node->online != TRI_TRUE)
-		return "lost";
+		return "UNCLEAN";
 	const struct pcmk_failure *f = pcmk_failed_stop(j->pacemaker, node->name);
 	const char *failed = f != NULL ? f->resource : nodes_fenced_for(j, node->name);
 	rules_concern(j, p, THING_RESOURCE, failed);
 	if (f != NULL)
-		return rules_words(j, "unclean, because ", failed, " did not stop");
-	return failed == NULL ? "unclean, though online"
-			      : rules_words(j, "unclean, because ", failed, " has failed");
+		return rules_words(j, "UNCLEAN because ", failed, " failed to stop");
+	return failed == NULL ? "UNCLEAN (online)"
+			      : rules_words(j, "UNCLEAN because ", failed, " failed");
 }
 
 /* The lifetime of a request to fence the node, for crm_attribute -l; NULL: no request is known. */
@@ -163,7 +164,7 @@ static const char *nodes_condemned_until(const struct rule_context *j,
 static void nodes_explain_condemned(struct rule_context *j, struct problem *p,
 				    const struct cluster_node *node, enum fencing_stage stage)
 {
-	static const char asked[] = "somebody has asked to have it fenced";
+	static const char asked[] = "fencing was requested";
 	const char *until = nodes_condemned_until(j, node);
 	if (until == NULL)
 		return;
@@ -174,7 +175,7 @@ static void nodes_explain_condemned(struct rule_context *j, struct problem *p,
 					      "-n", "terminate", "-l", until);
 	if (take_back == NULL || p->otherwise != NULL)
 		return;
-	p->otherwise = "to keep the node";
+	p->otherwise = "to cancel the request";
 	p->otherwise_command = take_back;
 }
 
@@ -186,8 +187,8 @@ static struct statement nodes_not_seen(struct rule_context *j, struct problem *p
 	return (struct statement){
 		.name = node->name,
 		.verb = VERB_IS_NOT,
-		.state = rules_words(j, "seen from ", rules_here(j)),
-		.then = "services there may still run",
+		.state = rules_words(j, "visible from ", rules_here(j)),
+		.then = "its resources may still be running",
 	};
 }
 
@@ -237,16 +238,17 @@ static void nodes_explain_corosync(struct rule_context *j, struct problem *p, si
 		return;
 	p->said.whys = NULL;
 	if (opinion->conf_error == NULL) {
-		static const char hangs[] = "its corosync does not answer, but its host does";
+		static const char hangs[] = "the host responds, but corosync does not";
 		p->said.why =
 			p->said.why == NULL ? hangs : rules_words(j, hangs, "; ", p->said.why);
 		return;
 	}
-	p->said.why = rules_words(j, "its corosync cannot start: ", opinion->conf_error);
+	p->said.why = rules_words(j, "corosync cannot start there: ", opinion->conf_error);
 	p->command = rules_command(j, "ssh", node, "cat", "-n", "/etc/corosync/corosync.conf");
 	p->command_looks = p->command != NULL;
 	p->command_does = NULL;
-	p->otherwise = "when the file is correct";
+	p->starts_pacemaker = false;
+	p->otherwise = "once the file is fixed";
 	p->otherwise_command = rules_command(j, "ssh", node, "systemctl", "start", "pacemaker");
 }
 
@@ -258,12 +260,14 @@ static void nodes_add_unclean(struct rule_context *j, size_t i)
 		return;
 	p->evidence = nodes_evidence(j, node);
 	if (nodes_is_guest_node(node->pcmk)) {
-		p->said = (struct statement){ .kind = "guest",
-					      .name = node->name,
-					      .verb = VERB_IS,
-					      .state = "lost",
-					      .why = "its container must be recovered",
-					      .whys = "their containers must be recovered" };
+		p->said = (struct statement){
+			.kind = "guest",
+			.name = node->name,
+			.verb = VERB_IS,
+			.state = "UNCLEAN",
+			.why = "waiting for Pacemaker to recover its container",
+			.whys = "waiting for Pacemaker to recover their containers"
+		};
 		p->command = nodes_why_command(j, j->node_container[i]);
 	} else if (node->pcmk->online != TRI_TRUE && cluster_lacks_quorum(j->cluster)) {
 		p->said = nodes_not_seen(j, p, node);
@@ -290,14 +294,14 @@ void rules_mark_unfenceable(struct rule_context *j, const char *node, const char
 	    nodes_fencing_stage(j, node) != FENCING_DUE)
 		return;
 	struct problem *p = &j->items[lost];
-	p->said.why = rules_words(j, "it must be fenced, but ", why);
-	p->said.whys = rules_words(j, "they must be fenced, but ", why);
+	p->said.why = rules_words(j, "fencing is required, but ", why);
+	p->said.whys = NULL;
 	rules_concern_subject_of(j, p, cause);
 	if (cause != PROBLEM_NO_CAUSE && j->items[cause].command != NULL)
 		p->command = j->items[cause].command;
 	nodes_offer_way_out(j, p, node, FENCING_FAILED);
 	if (!j->cluster->has_fence_device)
-		p->otherwise = rules_text(j, "switch %s off, SEE that it is off, then", node);
+		p->otherwise = rules_text(j, "power off %s, VERIFY that it is off, then", node);
 }
 
 void rule_node_unclean(struct rule_context *j)
@@ -356,8 +360,9 @@ static const char *nodes_left_alone(struct rule_context *j, struct problem *p,
 	if (left.count == 0)
 		return NULL;
 	j->may_run_unseen = true;
-	return rules_words(j, "nobody sees whether ", sentence_names_words(&left, 2, j->arena),
-			   left.count == 1 ? " still runs there" : " still run there");
+	return rules_words(j, "unknown whether ", sentence_names_words(&left, 2, j->arena),
+			   left.count == 1 ? " is still running there"
+					   : " are still running there");
 }
 
 void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cluster_node *node)
@@ -374,8 +379,8 @@ void nodes_add_effect(struct rule_context *j, struct problem *p, const struct cl
 	bool is_known = node->instances == 0 && j->maintenance_mode == PROBLEM_NO_CAUSE;
 	p->said.missed = moving;
 	/* This is true of a clone, too, though it has one instance less. */
-	p->said.then = moving.count > 0               ? "Pacemaker moves that to other nodes"
-		       : is_known && rules_all_run(j) ? "what ran there runs on other nodes"
+	p->said.then = moving.count > 0 ? "Pacemaker is moving resources to other nodes"
+		       : is_known && rules_all_run(j) ? "resources are running on other nodes"
 						      : NULL;
 }
 
@@ -396,9 +401,8 @@ static void nodes_describe_lost(const struct rule_context *j, const struct clust
 	} words[] = {
 		{ "lost and is being fenced", "lost and are being fenced" },
 		{ "lost and is still offline", "lost and are still offline" },
-		{ "lost and a person confirmed that it is off",
-		  "lost and a person confirmed that they are off" },
-		{ "fenced and is not back yet", "fenced and are not back yet" },
+		{ "lost and manually confirmed down", "lost and manually confirmed down" },
+		{ "fenced and has not rejoined yet", "fenced and have not rejoined yet" },
 		{ "fenced and is still offline", "fenced and are still offline" },
 	};
 	size_t how = nodes_fencing_stage(j, node->name) == FENCING_PENDING ? 0
@@ -425,7 +429,7 @@ static struct statement nodes_why_offline(const struct rule_context *j,
 	const struct pcmk_fencing *fenced = pcmk_last_fenced(j->pacemaker, node->name);
 	struct statement statement = { .name = node->name, .verb = VERB_IS, .state = "offline" };
 	if (node->pcmk->expected_up == TRI_TRUE) {
-		statement.state = "offline and should be up";
+		statement.state = "unexpectedly offline";
 	} else if (nodes_stays_away(j, node)) {
 		nodes_describe_lost(j, node, fenced, &statement);
 	} else if (node->pcmk->expected_up == TRI_FALSE) {
@@ -435,10 +439,10 @@ static struct statement nodes_why_offline(const struct rule_context *j,
 		bool is_corosync_up = node->coro != NULL && node->coro->member == TRI_TRUE;
 		statement.why = fenced != NULL && !stopped ? "it was fenced or stopped"
 				: is_corosync_up           ? "Pacemaker was stopped there"
-						 : "the host or its Pacemaker was stopped";
+							   : "the host or Pacemaker was stopped";
 		statement.whys = fenced != NULL && !stopped ? "they were fenced or stopped" : NULL;
 		if (nodes_went_soon(j, node))
-			statement.why = "it ended soon after its start";
+			statement.why = "Pacemaker exited soon after it started";
 	}
 	return statement;
 }
@@ -461,8 +465,8 @@ static void nodes_add_without_pacemaker(struct rule_context *j, size_t i)
 		return;
 	p->severity = SEVERITY_WARNING;
 	p->said = (struct statement){ .name = node->name,
-				      .verb = VERB_RUNS,
-				      .state = "corosync, but not Pacemaker" };
+				      .verb = VERB_IS,
+				      .state = "running corosync but not Pacemaker" };
 	p->evidence = rules_text(j, "pacemaker: %s pending=true expected_up=false", node->name);
 	p->command = rules_command(j, "ssh", node->name, "systemctl", "status", "pacemaker");
 	j->node_lost[i] = rules_last(j);
@@ -470,24 +474,26 @@ static void nodes_add_without_pacemaker(struct rule_context *j, size_t i)
 
 /* Starts a node that was stopped, and looks for the reason if the node should be up. A node that was just fenced does not
  * answer: the scheduler has logged why it was fenced. */
-static const char *nodes_offline_command(struct rule_context *j, const struct cluster_node *node,
-					 enum severity severity, const char **does)
+static const char *nodes_offline_command(struct rule_context *j, struct problem *p,
+					 const struct cluster_node *node)
 {
 	/* Another start would end like the last one. */
-	if (severity == SEVERITY_WARNING && nodes_went_soon(j, node))
+	if (p->severity == SEVERITY_WARNING && nodes_went_soon(j, node))
 		return rules_command(j, "ssh", node->name, "systemctl", "status", "pacemaker");
 	if (node->pcmk == NULL || j->pacemaker == NULL)
 		return rules_command(j, "ssh", node->name, "systemctl", "status", "corosync",
 				     "pacemaker");
-	if (severity == SEVERITY_WARNING)
+	if (p->severity == SEVERITY_WARNING) {
+		p->starts_pacemaker = true;
 		return rules_command(j, "ssh", node->name, "systemctl", "start", "pacemaker");
+	}
 	if (nodes_fencing_stage(j, node->name) == FENCING_PENDING)
 		return rules_command(j, "stonith_admin", "--history", node->name, "--verbose");
 	const char *dc = j->pacemaker->summary.dc;
 	if (dc != NULL && nodes_may_be_booting(j, node)) {
 		const char *log = rules_log_command(j, dc, NULL,
 						    rules_text(j, "%s.will.be.fenced", node->name));
-		*does = log == NULL ? NULL : "why it was fenced";
+		p->command_does = log == NULL ? NULL : "shows why it was fenced";
 		return log;
 	}
 	return rules_command(j, "ssh", node->name, "systemctl", "status", "corosync", "pacemaker");
@@ -500,11 +506,11 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 	if (node->pcmk == NULL || p->command == NULL)
 		return NULL;
 	if (p->severity == SEVERITY_WARNING)
-		return rules_text(j, "if %s does not answer, switch it on", node->name);
+		return rules_text(j, "if %s does not respond, power it on", node->name);
 	/* A node that is being fenced again is not starting yet. */
 	if (nodes_fencing_stage(j, node->name) == FENCING_PENDING || !nodes_may_be_booting(j, node))
 		return NULL;
-	return rules_text(j, "%s may still be starting; if it stays off, switch it on", node->name);
+	return rules_text(j, "%s may still be booting; if it stays off, power it on", node->name);
 }
 
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
@@ -518,9 +524,10 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		p->said = (struct statement){ .kind = "node",
 					      .name = node->name,
 					      .verb = VERB_IS_NOT,
-					      .state = "in corosync's membership" };
-		p->evidence = rules_text(j, "corosync: node %lld is in the nodelist, not a member",
-					 (long long)node->coro->id);
+					      .state = "in the corosync membership" };
+		p->evidence =
+			rules_text(j, "corosync: node %lld is in the nodelist but not a member",
+				   (long long)node->coro->id);
 	} else {
 		bool meant = node->pcmk->expected_up != TRI_TRUE && !nodes_stays_away(j, node);
 		p->severity = meant ? SEVERITY_WARNING : SEVERITY_CRITICAL;
@@ -534,9 +541,9 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 		}
 		p->evidence = nodes_evidence(j, node);
 	}
-	p->command = nodes_offline_command(j, node, p->severity, &p->command_does);
+	p->command = nodes_offline_command(j, p, node);
 	if (p->severity == SEVERITY_WARNING && nodes_went_soon(j, node)) {
-		p->otherwise = "when its reason is gone";
+		p->otherwise = "once the cause is fixed";
 		p->otherwise_command =
 			rules_command(j, "ssh", node->name, "systemctl", "start", "pacemaker");
 	} else {
@@ -557,9 +564,9 @@ static void nodes_add_trace(struct rule_context *j, const struct cluster_node *n
 	p->said = (struct statement){ .kind = "remote node",
 				      .name = node->name,
 				      .verb = VERB_IS,
-				      .state = "left over",
-				      .why = "no resource connects it any more",
-				      .whys = "no resource connects them any more" };
+				      .state = "orphaned",
+				      .why = "its connection resource no longer exists",
+				      .whys = "their connection resources no longer exist" };
 	p->evidence = nodes_evidence(j, node);
 	p->command = rules_command(j, "crm_node", "--force", "--remove", node->name);
 }
@@ -573,7 +580,7 @@ static void nodes_explain_connection(struct rule_context *j, struct problem *p, 
 	const char *look = rules_command(j, "ssh", node, "systemctl", "status", "pacemaker_remote");
 	p->said.reason = rules_failure_reason(j, failure);
 	if (failure != NULL && look != NULL)
-		rules_put_first(p, look, "when the cause is fixed");
+		rules_put_first(p, look, "once the cause is fixed");
 }
 
 /* A remote or guest node is offline while its connection or container is down. */
@@ -735,12 +742,12 @@ static void nodes_describe_no_answer(struct rule_context *j, struct problem *p, 
 	const struct pcmk_failure *f = rules_failure(j, name, NULL);
 	const char *id = rules_id(&j->pacemaker->resources[container]);
 	size_t self = (size_t)(p - j->items);
-	p->said.verb = VERB_DOES_NOT;
-	p->said.state = "answer";
-	p->said.why = rules_words(j, id, " starts, but pacemaker_remote in it cannot be reached");
+	p->said.verb = VERB_IS_NOT;
+	p->said.state = "responding";
+	p->said.why = rules_words(j, id, " starts, but its pacemaker_remote is unreachable");
 	p->command = rules_log_command(j, f->node, NULL, rules_words(j, name, "_start_0"));
 	p->otherwise = rules_words(j, "start pacemaker_remote in ", id,
-				   ", open its port 3121, compare /etc/pacemaker/authkey, then");
+				   ", open port 3121, compare /etc/pacemaker/authkey, then");
 	p->otherwise_command = rules_command(j, "crm_resource", "--cleanup", "-r", name);
 	p->since_ms = f->last_change.ms;
 	size_t down = rules_find(&j->resource_problems, j->pacemaker->resources[container].id);
@@ -830,9 +837,11 @@ static void nodes_offer_server_maint(struct rule_context *j, const struct cluste
 		return;
 	rules_put_first(
 		p, command,
-		rules_words(j, has_others ? "do the same for its other unchecked servers; " : "",
-			    "if the stop was a mistake, switch ", node->name, " on, or"));
-	p->command_does = "takes it out of HAProxy";
+		rules_words(j,
+			    has_others ? "repeat for its other servers without a health check; "
+				       : "",
+			    "if the shutdown was a mistake, power ", node->name, " on, or"));
+	p->command_does = "takes it out of rotation";
 }
 
 void nodes_protect_clients(struct rule_context *j)
@@ -842,9 +851,7 @@ void nodes_protect_clients(struct rule_context *j)
 		struct problem *p =
 			j->node_lost[i] == PROBLEM_NO_CAUSE ? NULL : &j->items[j->node_lost[i]];
 		/* Only a checked server that is down shows that the host is off. */
-		if (p != NULL && node->servers_mark >= MARK_WARNING &&
-		    same_text(p->command, rules_command(j, "ssh", node->name, "systemctl", "start",
-							"pacemaker")))
+		if (p != NULL && node->servers_mark >= MARK_WARNING && p->starts_pacemaker)
 			nodes_offer_server_maint(j, node, p);
 	}
 }

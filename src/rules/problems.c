@@ -211,9 +211,8 @@ static void end_rule(struct rule_context *j)
 	j->rule_count = 0; /* room for one more */
 	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p != NULL)
-		p->said = (struct statement){
-			.state = rules_text(j, "%zu more of these are not listed", kept)
-		};
+		p->said = (struct statement){ .state = rules_text(
+						      j, "%zu more like this not listed", kept) };
 }
 
 static void try_rule(struct rule_context *j, const struct problem_rule *rule)

@@ -128,8 +128,7 @@ static void promoted_describe_waiting(struct rule_context *j, struct problem *p,
 				      .state = "promoted here" };
 	if (rules_cib(j) == NULL)
 		p->said.why =
-			rules_words(j, "without the CIB it is not known whether it needs ticket ",
-				    needed, " or something else is wrong");
+			rules_words(j, "it may need ticket ", needed, " (unknown without the CIB)");
 	else
 		p->said.why = rules_words(j, "it needs ", ticket ? "ticket " : "", needed);
 	p->command = rules_command(j, "crm_resource", "--constraints", "-r", p->subject);
@@ -146,9 +145,9 @@ static void promoted_explain_ban(struct rule_context *j, struct problem *p,
 	if (why->ban != NULL) {
 		const char *name = rules_ban_name(j, why->ban);
 		p->said.why = p->said.why == NULL
-				      ? rules_words(j, "constraint ", name, " forbids it")
+				      ? rules_words(j, "constraint ", name, " prevents promotion")
 				      : rules_words(j, p->said.why, "; constraint ", name,
-						    " forbids it on other nodes");
+						    " prevents promotion on other nodes");
 		p->evidence = rules_text(j, "%s; constraint %s: %s not promoted on %s", p->evidence,
 					 name, why->ban->resource, why->ban->node);
 		p->command = rules_command(j, "crm_resource", "--constraints", "-r", p->subject);
@@ -206,7 +205,7 @@ static void promoted_explain(struct rule_context *j, struct problem *p, size_t u
 	const struct pcmk_resource *r = &j->pacemaker->resources[leaf];
 	if (promoted_may_have_score(j, unit))
 		return;
-	p->said.why = "its agent gives no node a promotion score";
+	p->said.why = "its agent has not set a promotion score on any node";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
 	p->command = rules_log_command(j, r->nodes[0], rules_base(j, r->id), NULL);
 	/* A database that has to wait first reports for what. */
@@ -278,7 +277,7 @@ static void promoted_add_left_unpromoted(struct rule_context *j, size_t unit, si
 		.name = id,
 		.verb = VERB_HAS,
 		.state = "no promoted instance",
-		.why = cause == PROBLEM_NO_CAUSE ? "Pacemaker does not manage it"
+		.why = cause == PROBLEM_NO_CAUSE ? "it is unmanaged"
 						 : sentence_head(&j->items[cause].said, j->arena)
 	};
 	p->evidence = rules_text(j, "pacemaker: no %s in %s has role=Promoted, managed=false",

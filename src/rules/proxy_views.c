@@ -200,7 +200,7 @@ const char *rules_check_words(struct rule_context *j, const struct hap_row *row)
 		status = row->texts[HAP_AGENT_STATUS];
 		words = row->texts[HAP_LAST_AGT];
 	} else if (proxy_views_is_coming_up(row)) {
-		return "checks succeed again";
+		return "health checks are passing again";
 	}
 	if (words != NULL)
 		words += strspn(words, " ");

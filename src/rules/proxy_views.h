@@ -11,7 +11,7 @@
 const char *rules_clients_command(struct rule_context *j, const char *instance);
 
 #define HAPROXY_ASK_NAMES \
-	"ask each name server of the section resolvers for one of the names (dig NAME @SERVER)"
+	"query each name server in the resolvers section for one of the names (dig NAME @SERVER)"
 
 /* Collects the reports of the HAProxies on each server and backend; before the rules. */
 void rules_prepare_proxies(struct rule_context *j);

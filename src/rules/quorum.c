@@ -33,7 +33,7 @@ void rule_no_dc(struct rule_context *j)
 	p->said = (struct statement){ .name = "the cluster",
 				      .verb = VERB_HAS,
 				      .state = "no DC",
-				      .why = "nothing is decided or recovered" };
+				      .why = "nothing is scheduled or recovered" };
 	p->evidence = "pacemaker: current_dc present=false";
 	p->command = rules_command(j, "crmadmin", "-D");
 }
@@ -104,7 +104,7 @@ static const char *quorum_here(const struct rule_context *j)
 
 const char *rules_here(const struct rule_context *j)
 {
-	return text_or(quorum_here(j), "this side");
+	return text_or(quorum_here(j), "this partition");
 }
 
 void rules_concern_here(struct rule_context *j, struct problem *p)
@@ -137,20 +137,20 @@ static const char *quorum_policy_words(struct rule_context *j, const char *polic
 				       const char *alone)
 {
 	if (quorum_fences_itself(policy))
-		return alone == NULL ? "all nodes on this side are fenced"
-				     : rules_words(j, alone, " is fenced");
-	const char *place = alone == NULL ? "on this side" : rules_words(j, "on ", alone);
+		return alone == NULL ? "all nodes in this partition will be fenced"
+				     : rules_words(j, alone, " will be fenced");
+	const char *place = alone == NULL ? "in this partition" : rules_words(j, "on ", alone);
 	if (same_text(policy, "ignore"))
-		return "Pacemaker continues anyway";
+		return "Pacemaker is configured to ignore this";
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE)
 		return NULL;
 	if (same_text(policy, "stop"))
-		return rules_words(j, "all resources ", place, " stop");
+		return rules_words(j, "Pacemaker stops all resources ", place);
 	if (same_text(policy, "freeze"))
-		return rules_words(j, "nothing ", place, " is recovered");
+		return rules_words(j, "nothing ", place, " will be recovered");
 	if (same_text(policy, "demote"))
 		return rules_words(j, "promoted instances ", place,
-				   " are demoted, and all others stop");
+				   " are demoted and all others stopped");
 	return NULL;
 }
 
@@ -185,22 +185,23 @@ static const char *quorum_unknown_words(struct rule_context *j, const char *poli
 					const struct unseen *unseen)
 {
 	j->users_brief = "SERVICES UNKNOWN";
-	j->users_wide = rules_words(j, "SERVICES UNKNOWN: ASK ", unseen->first);
+	j->users_wide = rules_words(j, "SERVICES UNKNOWN: SEE ", unseen->first);
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
 	    quorum_may_others_continue(j->corosync)) {
 		bool runs = j->cluster->counts.resources.running > 0;
 		if (strlen(unseen->first) <= ASKED_NAME_MOST)
-			j->users_brief = rules_words(j, "OUTAGE? ASK ", unseen->first);
-		j->users_short = runs ? "it stops serving; outage not known"
-				      : "it serves nobody; outage not known";
-		return rules_words(j, "outage not known: ", rules_here(j),
-				   runs ? " stops serving" : " serves nobody", "; see on ",
-				   unseen->words);
+			j->users_brief = rules_words(j, "OUTAGE? SEE ", unseen->first);
+		j->users_short =
+			runs ? "stopping services; outage unknown" : "not serving; outage unknown";
+		return rules_words(j, "outage unknown: ", rules_here(j),
+				   runs ? " is stopping its services" : " is not serving",
+				   "; check on ", unseen->words);
 	}
-	return rules_words(j, rules_here(j), " cannot tell if services are up: log in to ",
-			   unseen->first, unseen->second == NULL ? "" : " or ",
-			   text_or(unseen->second, ""), " from another machine");
+	return rules_words(j, rules_here(j),
+			   " cannot determine whether services are up: log in to ", unseen->first,
+			   unseen->second == NULL ? "" : " or ", text_or(unseen->second, ""),
+			   " from another host");
 }
 
 /* A lone node that the others do not see either is fenced if they have quorum. */
@@ -222,8 +223,8 @@ static bool quorum_find_qdevice_fault(const struct coro_qdevice *q, struct state
 		statement->state = "alive";
 		return true;
 	}
-	statement->verb = VERB_CASTS;
-	statement->state = "no vote";
+	statement->verb = VERB_IS_NOT;
+	statement->state = "voting";
 	return q->casts_vote == TRI_FALSE || (q->votes == 0 && q->expected_votes > 0);
 }
 
@@ -260,23 +261,22 @@ static struct statement quorum_describe_loss(struct rule_context *j, const char 
 	};
 	if (corosync_waits_for_all(j->corosync)) {
 		statement.why =
-			"it has not seen all nodes since its start, as wait_for_all requires";
+			"wait_for_all is set, and it has not seen all nodes since it started";
 		const char *up = quorum_answering_node(j, unseen);
 		if (up != NULL)
-			statement.then =
-				rules_words(j, up, " answers, and may run everything alone");
+			statement.then = rules_words(
+				j, up, " is responding and may be running everything alone");
 		else if (unseen->first != NULL)
 			statement.then = rules_words(j, "if ", unseen->words,
-						     " is surely off, you can unblock it");
+						     " is definitely off, you can unblock quorum");
 	} else if (unseen->first == NULL) {
 		statement.why = quorum_without_device(j->corosync)
-					? "the quorum device gives it no vote"
+					? "the quorum device is not voting for it"
 					: "it may be cut off";
 	} else {
-		statement.why = rules_words(j, "it cannot see ", unseen->words,
-					    quorum_without_device(j->corosync)
-						    ? ", and the quorum device gives it no vote"
-						    : "");
+		statement.why = rules_words(
+			j, "it cannot see ", unseen->words,
+			quorum_without_device(j->corosync) ? " and has no quorum device vote" : "");
 		/* This node's own network is broken, and it may be fenced while somebody is logged in. */
 		if (quorum_may_be_fenced(j, policy, unseen))
 			statement.then =
@@ -308,8 +308,7 @@ static void quorum_suggest_steps(struct rule_context *j, struct problem *p,
 		return;
 	}
 	if (corosync_waits_for_all(j->corosync)) {
-		p->otherwise =
-			"switch the nodes off that are not seen, SEE that they are off, then";
+		p->otherwise = "power off the missing nodes, VERIFY that they are off, then";
 		p->otherwise_command = rules_command(j, "corosync-cmapctl", "-s",
 						     "quorum.cancel_wait_for_all", "u8", "1");
 		return;
@@ -321,8 +320,8 @@ static void quorum_suggest_steps(struct rule_context *j, struct problem *p,
 		p->command = look;
 		return;
 	}
-	p->otherwise = rules_words(j, "if it does not answer, check ", rules_here(j),
-				   "'s network; from another machine");
+	p->otherwise = rules_words(j, "if it does not respond, check ", rules_here(j),
+				   "'s network; from another host");
 	p->otherwise_command = look;
 }
 
@@ -423,7 +422,7 @@ void rule_qdevice_lost(struct rule_context *j)
 					      .verb = VERB_IS_NOT,
 					      .state = missing ? "registered" : "alive",
 					      .place = name,
-					      .then = missing ? NULL : "or it casts no vote" };
+					      .then = missing ? NULL : "or it is not voting" };
 		p->evidence =
 			rules_text(j, "corosync: Qdevice of %s is %s", name, without->qdevice);
 		p->command =
@@ -581,7 +580,7 @@ static void quorum_add_cut_off(struct rule_context *j)
 		return;
 	p->said = (struct statement){ .name = name,
 				      .verb = VERB_HAS,
-				      .state = "no link to another node",
+				      .state = "no link to any other node",
 				      .why = "it may be cut off" };
 	p->evidence = "corosync: no link to another node is connected";
 	p->command = rules_command(j, "corosync-cfgtool", "-s");
@@ -609,9 +608,10 @@ void rule_link_all_down(struct rule_context *j)
 		size_t lost = j->node_lost[node];
 		if (lost != PROBLEM_NO_CAUSE && j->items[lost].severity < p->severity)
 			p->severity = j->items[lost].severity;
-		p->said = (struct statement){ .name = p->subject,
-					      .verb = VERB_HAS,
-					      .state = "no connected link" };
+		p->said = (struct statement){ .kind = "all corosync links to",
+					      .kinds = "all corosync links to",
+					      .name = p->subject,
+					      .state = "are down" };
 		p->evidence = rules_text(j, "corosync: node %lld has %zu links, none connected",
 					 (long long)c->nodes[i].id, links[i].down);
 		p->command = rules_command(j, "corosync-cfgtool", "-s");
@@ -634,11 +634,11 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 	p->said = (struct statement){
 		.name = rules_text(j, "link %d%s%s", link->id, to == NULL ? "" : " to ",
 				   text_or(to, "")),
-		.verb = VERB_IS_NOT,
-		.state = "connected",
+		.verb = VERB_IS,
+		.state = "down",
 		.why = to == NULL  ? NULL
-		       : left == 1 ? "only one other link is left"
-				   : rules_text(j, "%zu other links are left", left),
+		       : left == 1 ? "only one link left"
+				   : rules_text(j, "%zu links left", left),
 	};
 	p->brief = to == NULL ? NULL : rules_text(j, "%s: LINK %d DOWN", to, link->id);
 	p->evidence = rules_text(j, "corosync: link %d%s%s: %s", link->id,
@@ -647,7 +647,7 @@ static void quorum_add_link(struct rule_context *j, const struct coro_link *link
 	p->command = link->address == NULL ? rules_command(j, "corosync-cfgtool", "-s")
 					   : rules_command(j, "ping", "-c", "3", link->address);
 	if (link->address != NULL && p->command != NULL)
-		p->otherwise = "if it does not answer, check the cable and the switch";
+		p->otherwise = "if it does not respond, check the cable and the switch";
 }
 
 /* A link that reaches no node is reported once, for the node that it belongs to. */
@@ -659,12 +659,12 @@ static void quorum_add_own_link(struct rule_context *j, const struct coro_link *
 		j, subject, (struct thing){ .kind = THING_LINK, .name = subject, .node = name });
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .name = rules_text(j, "link %d of %s", link->id,
+	p->said = (struct statement){ .name = rules_text(j, "link %d on %s", link->id,
 							 text_or(name, "this node")),
-				      .verb = VERB_LEADS,
-				      .state = "to no other node" };
+				      .verb = VERB_IS,
+				      .state = "down to all other nodes" };
 	p->evidence =
-		rules_text(j, "corosync: link %d to each other node: not connected", link->id);
+		rules_text(j, "corosync: link %d to all other nodes: not connected", link->id);
 	p->command = rules_command(j, "corosync-cfgtool", "-s");
 }
 
@@ -704,7 +704,7 @@ static void quorum_add_difference(struct rule_context *j, const char *name, cons
 	p->said = (struct statement){ .name = name,
 				      .verb = VERB_IS,
 				      .state = state,
-				      .then = "corosync and Pacemaker differ" };
+				      .then = "corosync and Pacemaker disagree" };
 	p->evidence = rules_text(j, "corosync: membership; pacemaker: online of %s", name);
 	p->command = rules_command(j, "crm_node", "--list");
 	rules_set_cause(j, p, cause);
@@ -758,15 +758,15 @@ void rule_membership_differs(struct rule_context *j)
 			/* Pacemaker may have it under another name. */
 			if (member == TRI_TRUE && !sides.pacemaker_alone)
 				quorum_add_difference(j, node->name,
-						      "a member that Pacemaker does not know",
+						      "a corosync member, but unknown to Pacemaker",
 						      PROBLEM_NO_CAUSE);
 		} else if (member == TRI_TRUE && node->pcmk->online == TRI_FALSE) {
 			quorum_add_difference(j, node->name,
-					      "a member of corosync, but offline in Pacemaker",
+					      "a corosync member, but offline in Pacemaker",
 					      j->node_lost[i]);
 		} else if (member == TRI_FALSE && node->pcmk->online == TRI_TRUE) {
 			quorum_add_difference(j, node->name,
-					      "online in Pacemaker, but not a member of corosync",
+					      "online in Pacemaker, but not a corosync member",
 					      j->node_lost[i]);
 		}
 	}

@@ -173,8 +173,8 @@ const char *rules_expiry_words(struct rule_context *j, const struct cib_resource
 		return NULL;
 	int64_t left_ms = failed_ms + timeout_ms - j->now_ms;
 	if (left_ms <= 0)
-		return "that failure expires soon";
-	return rules_text(j, "that failure expires in %s", CLOCK_DURATION(left_ms));
+		return "the failure expires soon";
+	return rules_text(j, "the failure expires in %s", CLOCK_DURATION(left_ms));
 }
 
 const char *rules_recovery_command(struct rule_context *j, const char *resource, const char *node)
@@ -248,13 +248,18 @@ size_t rules_configured(const struct rule_context *j, size_t i)
 	return machine == CLUSTER_NONE ? i : machine;
 }
 
-const char *rules_manage_command(struct rule_context *j, size_t i)
+const char *rules_manage_target(struct rule_context *j, size_t i)
 {
 	i = rules_configured(j, i);
-	bool maintenance = rules_is_in_maintenance(j, i);
-	const char *name = maintenance ? "maintenance" : "is-managed";
-	return rules_command(j, "crm_resource", "--meta", "-r",
-			     resource_facts_meta_owner(j, i, name), "-p", name, "-v",
+	return resource_facts_meta_owner(
+		j, i, rules_is_in_maintenance(j, i) ? "maintenance" : "is-managed");
+}
+
+const char *rules_manage_command(struct rule_context *j, size_t i)
+{
+	bool maintenance = rules_is_in_maintenance(j, rules_configured(j, i));
+	return rules_command(j, "crm_resource", "--meta", "-r", rules_manage_target(j, i), "-p",
+			     maintenance ? "maintenance" : "is-managed", "-v",
 			     maintenance ? "false" : "true");
 }
 

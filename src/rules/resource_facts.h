@@ -74,6 +74,9 @@ size_t rules_configured(const struct rule_context *j, size_t i);
 /* The command that makes Pacemaker manage a resource, by a change where this is configured. */
 const char *rules_manage_command(struct rule_context *j, size_t i);
 
+/* The id of the resource that rules_manage_command() changes. */
+const char *rules_manage_target(struct rule_context *j, size_t i);
+
 /* The reason that the agent gave for a failure; NULL if it is missing or empty. */
 const char *rules_exit_reason(const struct pcmk_failure *failure);
 

@@ -142,7 +142,7 @@ static void resources_suggest_stop(struct rule_context *j, struct problem *p,
 	p->command = rules_command(j, "crm_resource", "--locate", "-r", r->id);
 	if (again == NULL)
 		return;
-	p->otherwise = "stop it by hand on all of these nodes but one, then";
+	p->otherwise = "stop it manually on all but one of these nodes, then";
 	p->otherwise_command = again;
 }
 
@@ -155,16 +155,16 @@ static bool resources_describe_blocked(struct rule_context *j, struct problem *p
 				      .verb = VERB_IS,
 				      .state = "blocked",
 				      .place = rules_node_of(r),
-				      .why = "Pacemaker waits until it is cleaned up",
-				      .whys = "Pacemaker waits until they are cleaned up",
+				      .why = "manual cleanup required",
+
 				      .then = resources_blocked_until(
 					      j, i, rules_failure(j, r->id, rules_node_of(r))) };
 	p->evidence = rules_text(j, "pacemaker: %s blocked=true role=%s", rules_id(r),
 				 pcmk_role_name(r->role));
 	p->command = rules_next_command(j, r->id, true);
 	if (rules_is_left_multiple(j, i)) {
-		p->said.why = "it runs on several nodes at once";
-		p->said.whys = "they run on several nodes at once";
+		p->said.why = "it is active on multiple nodes";
+		p->said.whys = "they are active on multiple nodes";
 		resources_suggest_stop(j, p, r);
 		return false;
 	}
@@ -203,7 +203,7 @@ void rule_resource_blocked(struct rule_context *j)
 /* "node1, node2", at most eight of them. */
 static const char *resources_node_words(struct rule_context *j, const struct pcmk_resource *r)
 {
-	const char *words = r->node_count == 0 ? "nodes that are not known" : r->nodes[0];
+	const char *words = r->node_count == 0 ? "unknown nodes" : r->nodes[0];
 	for (uint32_t i = 1; i < r->node_count && i < 8; i++)
 		words = rules_text(j, "%s, %s", words, r->nodes[i]);
 	return words;
@@ -243,7 +243,7 @@ static void resources_explain_outside_start(struct rule_context *j, struct probl
 		.task = "probe",
 		.exit_reason = "active outside of the cluster",
 	};
-	p->said.then = rules_words(j, "it was started on ", h->node, " outside of the cluster");
+	p->said.then = rules_words(j, "it was started on ", h->node, " outside the cluster");
 	p->evidence = rules_words(j, p->evidence, "; a probe found it on ", h->node);
 	p->command = rules_command(j, "crm_resource", "--refresh", "-r", found.resource);
 	rules_offer_step(j, p, found.resource, h->node, &found);
@@ -263,8 +263,8 @@ void rule_resource_multiple(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){ .name = rules_id(r),
-					      .verb = VERB_RUNS,
-					      .state = "on several nodes at once",
+					      .verb = VERB_IS,
+					      .state = "active on multiple nodes",
 					      .why = resources_node_words(j, r) };
 		for (uint32_t n = 0; n < r->node_count; n++)
 			rules_concern(j, p, THING_NODE, r->nodes[n]);
@@ -305,7 +305,7 @@ static void resources_add_unmanaged_count(struct rule_context *j, size_t count, 
 						   text_or(node, ""));
 	if (p == NULL)
 		return;
-	p->said.state = rules_text(j, "%zu resource%s%s%s %s not managed meanwhile", count,
+	p->said.state = rules_text(j, "%zu resource%s%s%s %s unmanaged as a result", count,
 				   count == 1 ? "" : "s", node == NULL ? "" : " on ",
 				   text_or(node, ""), count == 1 ? "is" : "are");
 	p->evidence = rules_text(j, "pacemaker: %zu resources managed=false", count);
@@ -321,7 +321,7 @@ static void resources_note_unattended(struct rule_context *j, struct problem *p,
 	bool leads_none = role == PCMK_ROLE_UNPROMOTED &&
 			  all[pcmk_unit(j->pacemaker, whole)].promotable == TRI_TRUE;
 	if (role == PCMK_ROLE_STOPPED || leads_none)
-		p->said.then = leads_none ? "no instance is promoted" : "it does not run";
+		p->said.then = leads_none ? "no instance is promoted" : "it is not running";
 	for (size_t i = whole; i < pcmk_subtree_end(j->pacemaker, whole); i++) {
 		const char *id = rules_base(j, all[i].id);
 		if (id != NULL && role == PCMK_ROLE_STOPPED)
@@ -367,19 +367,20 @@ static void resources_add_unmanaged(struct rule_context *j, size_t whole)
 	p->said = (struct statement){
 		.name = rules_id(r),
 		.verb = VERB_IS,
-		.state = maintenance ? "in maintenance" : "not managed",
-		.why = blocked ? "it is blocked" : "Pacemaker does nothing about it",
-		.whys = blocked ? "they are blocked" : "Pacemaker does nothing about them"
+		.state = maintenance ? "in maintenance" : "unmanaged",
+		.why = blocked ? "it is blocked" : "Pacemaker will not start, stop or recover it",
+		.whys = blocked ? "they are blocked"
+				: "Pacemaker will not start, stop or recover them"
 	};
 	p->evidence = rules_text(j, "pacemaker: %s managed=false%s", rules_id(r),
 				 maintenance ? " maintenance=true" : "");
 	p->command = rules_manage_command(j, whole);
 	size_t cause = rules_find(&j->resource_problems, r->id);
-	const char *instead = cause == PROBLEM_NO_CAUSE ? NULL : j->items[cause].command;
+	const struct problem *down = cause == PROBLEM_NO_CAUSE ? NULL : &j->items[cause];
 	/* A resource that is down may need more than to be managed. */
-	if (instead != NULL && p->command != NULL &&
-	    (blocked || text_has_prefix(instead, p->command)))
-		rules_copy_steps(p, &j->items[cause]);
+	if (down != NULL && p->command != NULL &&
+	    (blocked || same_text(down->manages_first, rules_manage_target(j, whole))))
+		rules_copy_steps(p, down);
 	rules_set_cause(j, p, cause);
 	resources_follow_container(j, p);
 	/* A guest is in maintenance if its connection, which has its name, is not managed. */
@@ -428,19 +429,20 @@ void rule_resource_orphaned(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		bool runs = pcmk_is_running(r);
-		p->said = (struct statement){ .name = rules_id(r),
-					      .verb = runs ? VERB_STILL_RUNS : VERB_IS,
-					      .state = runs ? "and is not configured any more"
-							    : "not configured any more",
-					      .states = runs ? "and are not configured any more"
-							     : NULL,
-					      .then = runs ? NULL : "only its history is left" };
+		p->said =
+			(struct statement){ .name = rules_id(r),
+					    .verb = VERB_IS,
+					    .state = runs ? "still running but no longer configured"
+							  : "no longer configured",
+
+					    .then = runs ? NULL
+							 : "only the operation history remains" };
 		p->evidence = rules_text(j, "pacemaker: %s orphaned=true", rules_id(r));
 		/* Since Pacemaker 2.0, --cleanup forgets failures alone. */
 		p->command = rules_command(j, "crm_resource", "--refresh", "-r", r->id);
 		if (runs && p->command != NULL)
 			rules_put_first(p,
 					rules_command(j, "crm_resource", "--locate", "-r", r->id),
-					"stop it there by hand, then");
+					"stop it there manually, then");
 	}
 }

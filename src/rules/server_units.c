@@ -19,8 +19,9 @@ static const char *server_units_service_words(struct rule_context *j,
 	bool listens = service->found == SERVICE_LISTENS && !service_is_down(service);
 	return rules_words(j, service->container == NULL ? "unit " : "container ",
 			   service_name(service, j->arena), " on ", node,
-			   service->found == SERVICE_GUESSED ? " (a guess by its name) " : " ",
-			   service_state_words(service), listens ? ", but does not serve" : "",
+			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
+			   service_state_words(service),
+			   listens ? " but failing its health check" : "",
 			   ago[0] == '\0' ? "" : rules_words(j, " ", ago, " ", clock_ago_word()));
 }
 
@@ -54,7 +55,7 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 	if (service->intruder != NULL)
 		server_units_add_cause(
 			j, problem,
-			rules_words(j, service->intruder, " has taken the port on ", node));
+			rules_words(j, service->intruder, " is using the port on ", node));
 	if (service->pacemaker || service_name(service, j->scratch) == NULL)
 		return;
 	const char *why = service_reason(service, j->arena);

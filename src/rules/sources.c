@@ -20,7 +20,7 @@ static bool sources_has_failed(const struct snapshot_source *source)
 
 static const char *sources_reason(const struct snapshot_source *source)
 {
-	return source->status.reason[0] == '\0' ? "no reason is known" : source->status.reason;
+	return source->status.reason[0] == '\0' ? "reason unknown" : source->status.reason;
 }
 
 static const char *sources_state_evidence(struct rule_context *j,
@@ -71,14 +71,14 @@ static bool sources_is_denied(const struct snapshot *snapshot, const struct snap
 static const char *sources_permission_advice(const struct snapshot_source *source)
 {
 	if (source->status.failure == FAILURE_SUDO_DENIED)
-		return "sudo refused this user, who needs the group haclient or the sudo role "
+		return "sudo denied access; add this user to the group haclient or the sudo role "
 		       "HOLTER_READ";
 	if (source->section_kind == SECTION_PACEMAKER)
-		return "this user needs the group haclient or the sudo role HOLTER_READ";
+		return "add this user to the group haclient or the sudo role HOLTER_READ";
 	if (source->section_kind == SECTION_COROSYNC)
-		return "this user needs the group haclient and the sudo rules of holter-node";
-	return "this user needs the group of HAProxy's socket and configuration, or the group "
-	       "haclient and the sudo rules of holter-node";
+		return "add this user to the group haclient and install holter-node's sudo rules";
+	return "add this user to the group that owns the HAProxy socket and configuration, or to "
+	       "haclient with holter-node's sudo rules";
 }
 
 void rule_permission_denied(struct rule_context *j)
@@ -91,10 +91,10 @@ void rule_permission_denied(struct rule_context *j)
 	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
 		return;
-	p->said = (struct statement){ .state = "no permission to read the cluster",
+	p->said = (struct statement){ .state = "permission denied",
 				      .why = sources_permission_advice(first) };
 	if (first->section_kind == SECTION_PACEMAKER)
-		p->said.then = "with ACLs enabled, a member of the group also needs an ACL role";
+		p->said.then = "with ACLs enabled, the user also needs an ACL role";
 	p->evidence = sources_state_evidence(j, first);
 	j->unreachable = rules_last(j);
 }
@@ -114,7 +114,7 @@ void rule_cluster_unreachable(struct rule_context *j)
 				      .state = too_large ? "be read" : "be reached",
 				      .why = sources_reason(first) };
 	if (failed > 1)
-		p->said.why = rules_text(j, "none of %zu sources answers", failed);
+		p->said.why = rules_text(j, "none of the %zu sources is responding", failed);
 	p->evidence = sources_state_evidence(j, first);
 	j->unreachable = rules_last(j);
 }
@@ -147,6 +147,13 @@ static bool sources_is_not_running(const struct snapshot_source *source)
 			       source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
 }
 
+static const char *sources_host_words(const struct snapshot_source *source)
+{
+	if (source->host != NULL)
+		return source->host;
+	return strcmp(source->kind, "local") == 0 ? "this host" : "the monitored host";
+}
+
 /* Reports the first source of a kind whose daemon does not run. False: there is none. */
 static bool sources_add_not_running(struct rule_context *j, enum section_kind kind,
 				    const char *name, const char *unit)
@@ -160,8 +167,9 @@ static bool sources_add_not_running(struct rule_context *j, enum section_kind ki
 		if (p == NULL)
 			return false;
 		p->said = (struct statement){ .name = name,
-					      .verb = VERB_DOES_NOT,
-					      .state = "run on the host that holter asks" };
+					      .verb = VERB_IS_NOT,
+					      .state = "running",
+					      .place = sources_host_words(source) };
 		p->evidence = sources_state_evidence(j, source);
 		p->command = rules_command(j, "systemctl", "status", unit);
 		rules_set_cause(j, p, j->corosync_down);
@@ -216,7 +224,7 @@ void rule_source_failed(struct rule_context *j)
 			.verb = VERB_CANNOT,
 			.state = "be read",
 			.why = sources_reason(source),
-			.then = source->section == NULL ? NULL : "older data is shown",
+			.then = source->section == NULL ? NULL : "showing older data",
 		};
 		if (sources_is_denied(snapshot, source)) {
 			p->severity = SEVERITY_UNKNOWN;
@@ -244,7 +252,7 @@ void rule_configuration_unread(struct rule_context *j)
 	p->said = (struct statement){
 		.name = "Pacemaker's configuration",
 		.verb = VERB_CANNOT,
-		.state = snapshot->cib == NULL ? "be read" : "be read again",
+		.state = snapshot->cib == NULL ? "be read" : "be refreshed",
 		.why = why,
 	};
 	p->evidence = rules_text(j, "cib: state=failed, %s", why);
@@ -358,15 +366,15 @@ void rule_source_empty(struct rule_context *j)
 		p->said = (struct statement){ .name = source->name,
 					      .verb = VERB_REPORTS,
 					      .state = haproxy ? "no backend or server with a state"
-							       : "no node",
+							       : "no nodes",
 					      .why = source->section->why_empty };
 		if (!nothing) {
 			p->said.state = "only links";
-			p->said.then = "it is not known whether there is quorum";
+			p->said.then = "quorum state unknown";
 		}
 		p->evidence = rules_text(j, "%s: state=%s, %s", source->name,
 					 fetch_state_name(source->status.state),
-					 nothing ? "nothing in it" : "no state of quorum");
+					 nothing ? "empty" : "no quorum state");
 	}
 }
 
@@ -388,7 +396,7 @@ void rule_rows_malformed(struct rule_context *j)
 			.verb = VERB_HAS,
 			.state = rules_text(j, "%zu malformed rows in its statistics",
 					    haproxy->malformed_count),
-			.why = "they are not counted",
+			.why = "they are ignored",
 		};
 		p->evidence = rules_text(j, "%s: line %zu is malformed: %.60s", source->name,
 					 haproxy->malformed[0].line, haproxy->malformed[0].text);
@@ -410,9 +418,9 @@ void rule_source_stale(struct rule_context *j)
 			.name = source->name,
 			.verb = VERB_HAS,
 			.state = strcmp(source->kind, "file") == 0
-					 ? rules_words(j, "a document that is ", age, " old")
-					 : "not answered in time",
-			.why = "what is shown here may be out of date",
+					 ? rules_words(j, "data that is ", age, " old")
+					 : "not responded in time",
+			.why = "what is shown may be out of date",
 		};
 		p->evidence = rules_text(j, "%s: state=stale", source->name);
 		p->since_ms = source->status.confirmed_ms;
@@ -427,7 +435,7 @@ void rule_cluster_starting(struct rule_context *j)
 	p->said = (struct statement){ .name = "the cluster",
 				      .verb = VERB_IS,
 				      .state = "starting",
-				      .why = "there is no DC yet, and no node has joined" };
+				      .why = "no DC has been elected and no node has joined yet" };
 	p->evidence = rules_text(j,
 				 "pacemaker: current_dc present=false, %lld nodes unclean=true "
 				 "online=false expected_up=false",
@@ -453,11 +461,12 @@ void rule_maintenance_mode(struct rule_context *j)
 {
 	if (j->pacemaker == NULL || j->pacemaker->summary.maintenance_mode != TRI_TRUE)
 		return;
-	sources_add_option(j, "maintenance-mode", "true",
-			   &(struct statement){ .name = "the cluster",
-						.verb = VERB_IS,
-						.state = "in maintenance mode",
-						.why = "new failures are not seen or recovered" });
+	sources_add_option(
+		j, "maintenance-mode", "true",
+		&(struct statement){ .name = "the cluster",
+				     .verb = VERB_IS,
+				     .state = "in maintenance mode",
+				     .why = "new failures will not be detected or recovered" });
 	j->maintenance_mode = rules_last(j);
 }
 
@@ -467,7 +476,7 @@ void rule_stop_all(struct rule_context *j)
 		return;
 	sources_add_option(j, "stop-all-resources", "true",
 			   &(struct statement){ .state = "all resources are stopped",
-						.why = "somebody has set stop-all-resources" });
+						.why = "stop-all-resources is set" });
 	j->stop_all = rules_last(j);
 }
 
@@ -476,10 +485,10 @@ void rule_stonith_disabled(struct rule_context *j)
 	if (j->pacemaker == NULL || j->pacemaker->summary.stonith_enabled != TRI_FALSE)
 		return;
 	sources_add_option(j, cib_option_name(j->cluster, "fencing-enabled"), "false",
-			   &(struct statement){ .state = "fencing is switched off",
-						.why = "a lost node can damage data" });
+			   &(struct statement){ .state = "fencing is disabled",
+						.why = "a node failure can corrupt data" });
 	/* With fencing and no device, Pacemaker manages no resource. */
 	if (!cluster_can_fence(j->cluster))
 		rules_put_first(&j->items[rules_last(j)], NULL,
-				"configure a fencing device first, then");
+				"configure a fence device first, then");
 }

@@ -340,8 +340,8 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 		const char *hold = reason == NULL ? stopped_find_hold(j, p, partial->leaf) : NULL;
 		p->said = (struct statement){
 			.name = p->subject,
-			.verb = VERB_RUNS,
-			.state = "only in part",
+			.verb = VERB_IS,
+			.state = "only partly running",
 			.reason = reason,
 			.why = rules_words(j, rules_id(leaf), " is down on at least one node",
 					   hold == NULL ? "" : ": ", text_or(hold, ""))
@@ -357,8 +357,8 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 				      .is_down = true,
 				      .place = j->cluster->nodes[n].name,
 				      .reason = reason,
-				      .why = text_or(held, "it should run there"),
-				      .whys = text_or(held, "they should run there") };
+				      .why = text_or(held, "it should be running there"),
+				      .whys = text_or(held, "they should be running there") };
 	if (starting != CLUSTER_NONE) {
 		p->said.whys = NULL;
 		stopped_describe_wait(j, p, starting);
@@ -446,7 +446,7 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 	p->said = (struct statement){
 		.name = rules_words(j, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
-		.state = rules_words(j, "lasted for ", CLOCK_DURATION(lasts_ms)),
+		.state = rules_words(j, "been pending for ", CLOCK_DURATION(lasts_ms)),
 		.place = rules_node_of(r->pcmk),
 	};
 	p->evidence = rules_text(j, "pacemaker: a %s of %s is pending", moves[r->pcmk->role].task,

@@ -243,21 +243,20 @@ static const char *user_impact_address_words(struct rule_context *j)
 	const char *address =
 		j->addresses_down > 1 ? NULL : text_or(rules_address(j, j->address), id);
 	bool is_short = address != NULL && strlen(address) <= WORD_MOST;
-	j->users_brief = rules_words(j, is_short ? address : "ADDRESS", " DOWN");
+	j->users_brief = rules_words(j, is_short ? address : "VIP", " DOWN");
 	const char *unreached = user_impact_unreached_words(j);
 	const struct names unwritten = user_impact_find_unwritten(j);
 	const char *unwritable = rules_unwritable(j, &unwritten);
 	const char *also = unwritable == NULL ? "" : rules_words(j, "; ", unwritable);
 	const struct names down =
 		j->cut_off.count > 0 ? j->cut_off : (struct names){ &address, address != NULL };
-	const char *way =
-		down.count == 0 ? "several addresses" : user_impact_fitting_names(j, &down);
+	const char *way = down.count == 0 ? "several VIPs" : user_impact_fitting_names(j, &down);
 	if (unreached != NULL)
-		return rules_words(j, unreached, down.count == 1 ? ": address " : ": ", way,
+		return rules_words(j, unreached, down.count == 1 ? ": VIP " : ": ", way,
 				   down.count == 1 ? " is down" : " are down", also);
 	if (address == NULL)
-		return rules_words(j, "several addresses cannot be reached", also);
-	return rules_words(j, "nobody can reach ", address, also);
+		return rules_words(j, "several VIPs are unreachable", also);
+	return rules_words(j, "clients cannot reach ", address, also);
 }
 
 static bool user_impact_has_problem(const struct rule_context *j, enum problem_code code)
@@ -276,9 +275,9 @@ static const char *user_impact_danger_words(const struct rule_context *j,
 	if (worst->severity < SEVERITY_CRITICAL)
 		return "";
 	if (user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN))
-		return ", but if one more node is lost, all may stop";
+		return ", but losing one more node may stop them all";
 	if (user_impact_has_problem(j, PROBLEM_FENCING_FAILED))
-		return ", but if a node is lost, its resources may not move";
+		return ", but if a node is lost, its resources may not fail over";
 	return user_impact_has_problem(j, PROBLEM_NODE_OFFLINE) ? ", but on fewer nodes"
 								: " so far";
 }
@@ -315,8 +314,8 @@ static const char *user_impact_moving_words(struct rule_context *j)
 	const struct names names = { moving, count };
 	const char *words = sentence_names_words(&names, count, j->arena);
 	return count == ARRAY_SIZE(moving) || strlen(words) > NAMES_MOST
-		       ? "services may be interrupted while resources start or move"
-		       : rules_words(j, words, " may be interrupted for a moment");
+		       ? "services may be down while resources start or move"
+		       : rules_words(j, words, " may be down briefly");
 }
 
 /* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
@@ -380,10 +379,10 @@ static const char *user_impact_unchecked_words(struct rule_context *j)
 	const char *named = rules_words(j, who, " MAY FAIL");
 	j->users_brief = strlen(named) <= BRIEF_MOST ? named : "REQUESTS MAY FAIL";
 	j->users_wide = rules_words(j, who, " REQUESTS MAY FAIL");
-	j->users_short = rules_words(j, "requests to ", who, " may fail now");
+	j->users_short = rules_words(j, "requests to ", who, " may be failing");
 	return rules_words(j, j->users_short,
 			   names.count == 1 ? ": its server on " : ": their servers on ", where,
-			   names.count == 1 ? " has no check" : " have no checks");
+			   names.count == 1 ? " has no health check" : " have no health checks");
 }
 
 /* The services of the first HAProxy that has any: those with a server that passes its checks, or those that it calls up only because
@@ -412,7 +411,7 @@ static const char *user_impact_unwatched_words(struct rule_context *j,
 {
 	const struct names up = user_impact_find_up(j, true);
 	if (up.count == 0)
-		return "not known: no service has a health check";
+		return "unknown: no service has a health check";
 	return rules_words(j, user_impact_fitting_names(j, &up),
 			   up.count == 1 ? " is up; " : " are up; ",
 			   unchecked->count == 1 ? "service " : "services ",
@@ -431,14 +430,14 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 		return user_impact_unwatched_words(j, &unchecked);
 	if (user_impact_is_unwatched(j))
 		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
-					    : "every resource ran when Pacemaker last looked";
+					    : "every resource was running when last monitored";
 	if (is_checked && user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN) &&
 	    worst->id == PROBLEM_NODE_OFFLINE) {
-		j->users_brief = "USERS OK, NO SPARE";
-		j->users_wide = "SERVICES UP, NO SPARE NODE";
+		j->users_brief = "UP, NO REDUNDANCY";
+		j->users_wide = "SERVICES UP, NO REDUNDANCY";
 		j->users_brief_warns = true;
 	}
-	return rules_words(j, c->service_count > 0 ? up : "every resource runs",
+	return rules_words(j, c->service_count > 0 ? up : "every resource is running",
 			   user_impact_danger_words(j, worst));
 }
 
@@ -462,13 +461,13 @@ static const char *user_impact_address_view_words(struct rule_context *j, const 
 	if (count == 1 && only->node == read) {
 		*certainty = IMPACT_CERTAIN;
 		j->users_brief = "CLIENTS FAIL";
-		return rules_words(j, "clients come through ", c->nodes[read].name, " (",
-				   only->address, "): they cannot use ", name);
+		return rules_words(j, "clients connect through ", c->nodes[read].name, " (",
+				   only->address, ") and cannot use ", name);
 	}
 	return count != 1 || !rules_is_balancer_on(c, only->node)
 		       ? NULL
 		       : rules_words(j, "only ", c->nodes[only->node].name,
-				     " sees whether users reach ", name, ": ", only->address,
+				     " can show whether users reach ", name, ": ", only->address,
 				     " is there");
 }
 
@@ -502,18 +501,18 @@ static const char *user_impact_unread_words(struct rule_context *j, const struct
 	if (user_impact_do_servers_refuse(j)) {
 		*certainty = IMPACT_LIKELY;
 		j->users_brief = "CLIENTS FAIL";
-		j->users_short = j->loss_count == 1 ? "probably nobody can use it"
-						    : "probably nobody can use them";
-		return rules_text(
-			j,
-			"probably nobody can use %s: the servers reject the checks; %zu other "
-			"HAProxy%s not read",
-			down, others, others == 1 ? " was" : "s were");
+		j->users_short = "probably unavailable";
+		return rules_text(j,
+				  "%s %s probably unavailable: the servers are failing their "
+				  "health checks; %zu other HAProxy instance%s not monitored",
+				  down, j->loss_count == 1 ? "is" : "are", others,
+				  others == 1 ? "" : "s");
 	}
-	return rules_text(j, "clients of %s cannot use %s; %zu other HAProxy%s not read",
-			  node == CLUSTER_NONE ? "a HAProxy that was read"
+	return rules_text(j,
+			  "clients of %s cannot use %s; %zu other HAProxy instance%s not monitored",
+			  node == CLUSTER_NONE ? "a monitored HAProxy"
 					       : rules_text(j, "%s's HAProxy", c->nodes[node].name),
-			  down, others, others == 1 ? " was" : "s were");
+			  down, others, others == 1 ? "" : "s");
 }
 
 /* New clients of a full HAProxy wait until their program gives up. NULL: it is another problem, or the HAProxy has no
@@ -549,10 +548,10 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 		j->users_brief = j->users_short = "primary is up";
 		if (rules_has_code(j, rules_find(&j->application_problems, id),
 				   PROBLEM_DATA_UNPROTECTED))
-			j->users_wide = j->users_short = "primary is up, no spare";
-		return rules_words(j, "still served: the primary runs on ", node);
+			j->users_wide = j->users_short = "primary up, no failover";
+		return rules_words(j, "still available: the primary is running on ", node);
 	}
-	return rules_words(j, id, " still runs on another node");
+	return rules_words(j, id, " is still running on another node");
 }
 
 /* The second headline of the wall. "All else" needs a first one that has the name of all that is lost. */
@@ -560,11 +559,11 @@ static const char *user_impact_loss_brief(struct rule_context *j, const struct p
 					  const char *names)
 {
 	if (j->loss_count > 1)
-		return rules_text(j, "%zu PARTS HIT", j->loss_count);
+		return rules_text(j, "%zu AFFECTED", j->loss_count);
 	if (same_text(worst->said.name, names))
-		return "ALL ELSE RUNS";
+		return "ALL ELSE UP";
 	return strlen(names) + strlen(" HIT") <= WORD_MOST ? rules_words(j, names, " HIT")
-							   : "1 PART HIT";
+							   : "1 AFFECTED";
 }
 
 /* Several services are only counted in the first headline of the wall: the second one names as many as fit, "web, api +1". */
@@ -689,7 +688,8 @@ static const char *user_impact_failing_words(struct rule_context *j, const struc
 {
 	if (failing->count == 0 || worst->of_clients)
 		return NULL;
-	const char *lose = failing->count == 1 ? " loses some requests" : " lose some requests";
+	const char *lose =
+		failing->count == 1 ? " is losing some requests" : " are losing some requests";
 	const char *counted = failing->count == 1 ? failing->items[0]
 						  : rules_text(j, "%zu services", failing->count);
 	const char *first = sentence_names_words(failing, 1, j->arena);
@@ -702,7 +702,7 @@ static const char *user_impact_failing_words(struct rule_context *j, const struc
 	if (!user_impact_is_being_dropped(j, node))
 		return rules_words(j, who, lose);
 	j->users_short = rules_words(j, j->users_short, "; wait for HAProxy");
-	return rules_words(j, who, lose, "; wait, HAProxy drops ", node->name, " by itself");
+	return rules_words(j, who, lose, "; wait for HAProxy to drop ", node->name);
 }
 
 /* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more. */
@@ -714,10 +714,10 @@ static const char *user_impact_at_least_words(struct rule_context *j, const stru
 	const char *who = has_more ? rules_words(j, j->losses[0], " and many more")
 				   : user_impact_fitting_names(j, &known);
 	const char *hit = rules_words(j, j->losses[0], " HIT");
-	j->users_brief = has_more || failing->count > 0 ? "SEVERAL PARTS HIT"
-			 : j->loss_count > 1         ? rules_text(j, "%zu PARTS HIT", j->loss_count)
+	j->users_brief = has_more || failing->count > 0 ? "SEVERAL AFFECTED"
+			 : j->loss_count > 1         ? rules_text(j, "%zu AFFECTED", j->loss_count)
 			 : strlen(hit) <= BRIEF_MOST ? hit
-						     : "1 PART HIT";
+						     : "1 AFFECTED";
 	return rules_words(j, "at least ", who, j->loss_count == 1 ? " is" : " are", " affected",
 			   failing->count > 0 ? ", and some requests fail" : "");
 }
@@ -766,10 +766,10 @@ const char *rules_users_words(struct rule_context *j, const struct problem *wors
 			is_short ? rules_words(j, a->label, " UP, NO SPARE") : "UP, NO FAILOVER";
 		j->users_wide = rules_words(j, a->label, " UP, NO FAILOVER");
 		j->users_short = "no outage so far";
-		return rules_words(j, "not affected so far: ", a->title, " still serves");
+		return rules_words(j, "not affected so far: ", a->title, " is still available");
 	}
 	if (taken_over != NULL)
-		return rules_words(j, taken_over->title, " is interrupted until its takeover ends");
+		return rules_words(j, taken_over->title, " is down until the takeover completes");
 	if (!all_run)
 		return user_impact_moving_words(j);
 	const char *unchecked = user_impact_unchecked_words(j);

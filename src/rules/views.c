@@ -53,16 +53,13 @@ static const struct aspect {
 	const char *command[2];
 } aspects[] = {
 	{ "membership",
-	  "nodes disagree on the members",
+	  "nodes disagree on membership",
 	  say_members,
 	  { "corosync-quorumtool", "-l" } },
-	{ "quorum",
-	  "nodes disagree on whether there is quorum",
-	  say_quorum,
-	  { "corosync-quorumtool", "-s" } },
-	{ "DC", "nodes disagree on which of them is the DC", say_dc, { "crmadmin", "-D" } },
+	{ "quorum", "nodes disagree on quorum", say_quorum, { "corosync-quorumtool", "-s" } },
+	{ "DC", "nodes disagree on which node is the DC", say_dc, { "crmadmin", "-D" } },
 	{ "configuration",
-	  "nodes have different versions of the configuration",
+	  "nodes have different configuration versions",
 	  say_version,
 	  { "cibadmin", "--query" } },
 };
@@ -104,7 +101,7 @@ static const char *evidence(struct rule_context *j, const struct camp *camps, si
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < count; i++)
 		bytes_printf(&text, "%s%s: %s", i > 0 ? "; " : "", camps[i].nodes.data,
-			     camps[i].words[0] == '\0' ? "nobody" : camps[i].words);
+			     camps[i].words[0] == '\0' ? "none" : camps[i].words);
 	const char *kept = rules_text(j, "%s", text.data);
 	bytes_done(&text);
 	return kept;

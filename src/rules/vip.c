@@ -109,13 +109,13 @@ void rule_vip_without_proxy(struct rule_context *j)
 			continue;
 		const char *node = c->nodes[vip->node].name;
 		const char *haproxy = rules_id(c->resources[c->balancers[0]].pcmk);
-		p->said = (struct statement){ .kind = "address",
+		p->said = (struct statement){ .kind = "VIP",
 					      .name = vip->address,
 					      .verb = VERB_IS,
 					      .place = node,
-					      .why = "no HAProxy runs there" };
-		p->evidence = rules_text(j, "pacemaker: %s on %s, %s not; cib: %s", vip->id, node,
-					 haproxy, why);
+					      .why = "HAProxy is not running there" };
+		p->evidence = rules_text(j, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id,
+					 node, haproxy, why);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", haproxy);
 		rules_set_cause(j, p, rules_find(&j->resource_problems, haproxy));
 	}
@@ -140,13 +140,13 @@ static void vip_add_duplicate(struct rule_context *j, const struct cluster_vip *
 		return;
 	const char **also = arena_alloc(j->arena, sizeof(*also));
 	*also = c->nodes[vip->node].name;
-	p->said = (struct statement){ .kind = "address",
+	p->said = (struct statement){ .kind = "VIP",
 				      .name = vip->address,
 				      .verb = VERB_IS,
 				      .state = "active",
 				      .place = c->nodes[first->node].name,
 				      .also_on = { also, 1 },
-				      .why = "clients reach one or the other by chance" };
+				      .why = "clients reach either node at random" };
 	p->evidence = rules_text(j, "pacemaker: %s on %s, %s on %s; cib: both have this address",
 				 first->id, c->nodes[first->node].name, vip->id, *also);
 	p->command = rules_command(j, "crm_resource", "--query-xml", "--resource", vip->id);

@@ -129,7 +129,7 @@ static void configured_write_setting(struct bytes *out, const struct fact *now,
 	else
 		bytes_printf(out, " set to \"%.*s\"", now->len, now->value);
 	if (was->value != NULL && !hidden)
-		bytes_printf(out, ", was \"%.*s\"", was->len, was->value);
+		bytes_printf(out, " (was \"%.*s\")", was->len, was->value);
 }
 
 static void configured_write_pair(struct bytes *out, const struct configured_item *item, bool gone,
@@ -138,7 +138,7 @@ static void configured_write_pair(struct bytes *out, const struct configured_ite
 	const struct fact none = { .value = NULL };
 	struct fact now = configured_pair_fact(item);
 	if (strcmp(now.name, JOB_NAME) == 0) {
-		bytes_printf(out, "job %s %s", now.value, gone ? "ended" : "began");
+		bytes_printf(out, "job %s %s", now.value, gone ? "ended" : "started");
 	} else if (strcmp(now.name, "last-lrm-refresh") == 0) {
 		/* Its value is the time, in seconds since 1970. */
 		bytes_append_string(out, "resources cleaned up or refreshed");
@@ -209,7 +209,7 @@ void configured_words(const struct configured_item *item, enum configured_edit w
 	else if (before != NULL && before != item)
 		configured_write_differences(&words, name, item->says, before->says);
 	if (what == CONFIGURED_REORDERED)
-		bytes_append_string(&words, " (both are there, in another order)");
+		bytes_append_string(&words, " (same items, different order)");
 	if (words.len == 0)
 		configured_write_element(&words, name, edits[what],
 					 before == NULL ? item->says : NULL);

@@ -17,9 +17,10 @@ void counted_running(struct bytes *out, const struct cluster_counts *counts)
 	/* In maintenance no monitor sees an instance fail. */
 	bool none_is_seen = unwatched > 0 && unwatched == counts->resources.running;
 	bytes_printf(out, "%" PRId64 " of %" PRId64 " instances %s", running,
-		     counts->resources.instances, none_is_seen ? "ran when last seen" : "running");
+		     counts->resources.instances,
+		     none_is_seen ? "running when last monitored" : "running");
 	if (unwatched > 0 && !none_is_seen)
-		bytes_printf(out, ", %" PRId64 " of them unwatched", unwatched);
+		bytes_printf(out, ", %" PRId64 " of them unmonitored", unwatched);
 }
 
 int64_t counted_checked(const struct cluster_counts *counts)
@@ -35,7 +36,8 @@ void counted_servers(struct bytes *out, const struct cluster_counts *counts, int
 	int64_t up = counts->haproxy.servers_up - doubtful;
 	const char *what = unchecked > 0 ? "checked servers" : "servers";
 	if (checked == 0)
-		bytes_printf(out, "servers up: unknown (%" PRId64 " not checked)", unchecked);
+		bytes_printf(out, "servers up: unknown (%" PRId64 " without a health check)",
+			     unchecked);
 	else if (up == checked && checked > 1)
 		bytes_printf(out, "all %" PRId64 " %s up", checked, what);
 	else
@@ -55,7 +57,7 @@ static void counted_proxies(struct bytes *out, const struct cluster *cluster, co
 	enum hap_type type = total[HAP_BACKEND] > 0 ? HAP_BACKEND : HAP_FRONTEND;
 	if (total[type] > 0)
 		bytes_printf(out, "%s%zu of %zu %s", sep, up[type], total[type],
-			     type == HAP_BACKEND ? "services up" : "frontends open");
+			     type == HAP_BACKEND ? "backends up" : "frontends open");
 }
 
 void counted_cluster(struct bytes *out, const struct cluster *cluster)
@@ -83,7 +85,7 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 	if (cluster->corosync != NULL && cluster->corosync->quorate == TRI_TRUE)
 		bytes_printf(out, "%squorate", sep);
 	if (out->len == before)
-		bytes_append_string(out, "nothing is known about this cluster");
+		bytes_append_string(out, "no data for this cluster");
 }
 
 static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy" };

@@ -90,7 +90,7 @@ static void sentence_add_head(struct bytes *out, const struct statement *saying,
 		bytes_printf(out, " from %s", saying->from);
 	if (saying->place == NULL)
 		return;
-	bytes_append_string(out, saying->from != NULL ? " to " : " on ");
+	bytes_append_string(out, saying->from != NULL || saying->to_place ? " to " : " on ");
 	sentence_add_list(out, saying->place, &saying->also_on, named, " and ");
 }
 
@@ -110,10 +110,10 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : ": ", why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
-
-		bytes_printf(out, "%s%sdown: ", out->len == 0 ? "" : "; ",
-			     saying->is_down ? "also " : "");
+		bytes_append_string(out, out->len == 0 ? "" : "; ");
 		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
+		bytes_printf(out, " %s %sdown", verbs[VERB_IS][saying->missed.count > 1],
+			     saying->is_down ? "also " : "");
 	}
 	if ((form->parts & PART_THEN) != 0 && sentence_has_text(saying->then))
 		bytes_printf(out, "%s%s", out->len == 0 ? "" : "; ", saying->then);
