@@ -36,7 +36,7 @@
 	  "Some rows of HAProxy's statistics do not match the header, or have no name or state. " \
 	  "They are not counted.") \
 	X(rule_servers_hidden, PROBLEM_SERVERS_HIDDEN, SEVERITY_WARNING, PROBLEM_DOUBT, \
-	  "SERVERS HIDDEN", \
+	  "PARTIAL STATS", \
 	  "A backend has more servers than HAProxy's statistics show. The missing ones may be " \
 	  "down.") \
 	X(rule_server_state_unknown, PROBLEM_SERVER_STATE_UNKNOWN, SEVERITY_UNKNOWN, \
@@ -88,13 +88,13 @@
 	  .is_leftover = true, .option = "maintenance") \
 	X(rule_node_pending, PROBLEM_NODE_PENDING, SEVERITY_INFO, PROBLEM_SIGN, "NODE JOINING", \
 	  "A node is joining the cluster.") \
-	X(rule_node_health, PROBLEM_NODE_HEALTH, SEVERITY_WARNING, PROBLEM_RISK, "UNHEALTHY NODE", \
+	X(rule_node_health, PROBLEM_NODE_HEALTH, SEVERITY_WARNING, PROBLEM_RISK, "NODE HEALTH", \
 	  "A node's health is yellow or red.") \
 	X(rule_clock_differs, PROBLEM_CLOCK_DIFFERS, SEVERITY_WARNING, PROBLEM_RISK, "CLOCK SKEW", \
 	  "A node's clock differs by more than a minute from that of the host that provides " \
 	  "Pacemaker's status.") \
 	X(rule_feature_set, PROBLEM_FEATURE_SET_MIXED, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "MIXED VERSIONS", \
+	  "VERSION SKEW", \
 	  "Nodes are running different Pacemaker versions: an upgrade is incomplete. This is " \
 	  "only informational if a node has not reported its version.") \
 	X(rule_no_dc, PROBLEM_NO_DC, SEVERITY_CRITICAL, PROBLEM_DOUBT, "NO DC", \
@@ -106,24 +106,24 @@
 	X(rule_quorum_margin, PROBLEM_QUORUM_MARGIN, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NO REDUNDANCY", "If one more node is lost, the cluster loses quorum.") \
 	X(rule_link_all_down, PROBLEM_LINK_ALL_DOWN, SEVERITY_CRITICAL, PROBLEM_RISK, \
-	  "ALL LINKS DOWN", "All corosync links to a node are down.") \
+	  "NO LINK LEFT", "All corosync links to a node are down.") \
 	X(rule_link_down, PROBLEM_LINK_DOWN, SEVERITY_WARNING, PROBLEM_RISK, "ONE LINK DOWN", \
 	  "One corosync link to a node is down, but another is up.") \
 	X(rule_membership_differs, PROBLEM_MEMBERSHIP_DIFFERS, SEVERITY_WARNING, PROBLEM_DOUBT, \
-	  "NODES DISAGREE", "corosync and Pacemaker disagree on which nodes are members.") \
+	  "NODES DIFFER", "corosync and Pacemaker disagree on which nodes are members.") \
 	X(rule_ticket, PROBLEM_TICKET_NOT_GRANTED, SEVERITY_WARNING, PROBLEM_DOUBT, "NO TICKET", \
 	  "A ticket is not granted, or is in standby.") \
 	X(rule_ticket_expired, PROBLEM_TICKET_EXPIRED, SEVERITY_WARNING, PROBLEM_DOUBT, \
-	  "TICKET EXPIRED", \
+	  "STALE TICKET", \
 	  "A ticket is still granted, but booth has not renewed it in time. Resources that " \
 	  "depend on it will stop soon.") \
 	X(rule_resource_failed, PROBLEM_RESOURCE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "RESOURCE FAILED", \
+	  "RSC FAILED", \
 	  "A resource has failed. This is a warning if its failures are ignored or if it is a " \
 	  "fence device.", \
 	  .brief_state = "FAILED", .brief_plural = "RESOURCES FAILED") \
 	X(rule_resource_blocked, PROBLEM_RESOURCE_BLOCKED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "RESOURCE BLOCKED", \
+	  "RSC BLOCKED", \
 	  "A resource has failed, and Pacemaker takes no further action until the failure is " \
 	  "cleaned up. This is a warning for a fence device.", \
 	  .brief_state = "BLOCKED", .brief_plural = "RESOURCES BLOCKED") \
@@ -134,11 +134,10 @@
 	  PROBLEM_RISK, "NO PROMOTION", "A promotable resource's target-role prevents promotion.", \
 	  .is_leftover = true, .option = "target-role") \
 	X(rule_resource_disabled, PROBLEM_RESOURCE_DISABLED, SEVERITY_INFO, PROBLEM_RISK, \
-	  "PARTLY DISABLED", \
-	  "Some instances of a resource are stopped because of its target-role.", \
+	  "PARTLY OFF", "Some instances of a resource are stopped because of its target-role.", \
 	  .is_leftover = true, .option = "target-role") \
 	X(rule_shutdown_lock, PROBLEM_SHUTDOWN_LOCK, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "RESOURCE LOCKED", \
+	  "RSC LOCKED", \
 	  "A resource was stopped when its node shut down and is locked to that node " \
 	  "(shutdown-lock). It will not start elsewhere.", \
 	  .brief_state = "LOCKED", .brief_plural = "RESOURCES LOCKED") \
@@ -158,7 +157,7 @@
 	X(rule_application_down, PROBLEM_APPLICATION_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DATA OFFLINE", "A database or storage is not available on any node.") \
 	X(rule_storage_waits, PROBLEM_STORAGE_WAITS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "STORAGE BLOCKED", \
+	  "I/O BLOCKED", \
 	  "A shared file system (GFS2, OCFS2) is mounted but blocked on all nodes: its locks are " \
 	  "waiting for quorum or for a lost node to be fenced.") \
 	X(rule_data_unprotected, PROBLEM_DATA_UNPROTECTED, SEVERITY_CRITICAL, PROBLEM_RISK, \
@@ -167,11 +166,11 @@
 	  "loss. This is not reported if the configuration allows no takeover, or if an operator " \
 	  "put the other node in standby or maintenance.") \
 	X(rule_replication_degraded, PROBLEM_REPLICATION_DEGRADED, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "FEWER REPLICAS", \
+	  "DEGRADED", \
 	  "A database or storage replica is missing or out of sync, but another node could take " \
 	  "over.") \
 	X(rule_application_unknown, PROBLEM_APPLICATION_UNKNOWN, SEVERITY_WARNING, PROBLEM_DOUBT, \
-	  "REPLICA UNKNOWN", \
+	  "SYNC UNKNOWN", \
 	  "A database or storage agent does not report whether another node could take over.") \
 	X(rule_application_changing_long, PROBLEM_APPLICATION_CHANGING_LONG, SEVERITY_WARNING, \
 	  PROBLEM_LESS, "SLOW RECOVERY", \
@@ -190,7 +189,7 @@
 	  "A resource has fewer promoted instances than promoted-max, although another instance " \
 	  "could be promoted.") \
 	X(rule_resource_multiple, PROBLEM_RESOURCE_MULTIPLE_ACTIVE, SEVERITY_CRITICAL, \
-	  PROBLEM_LOSS, "MULTIPLE ACTIVE", \
+	  PROBLEM_LOSS, "ACTIVE TWICE", \
 	  "A resource that should run on only one node is active on several.") \
 	X(rule_resource_unmanaged, PROBLEM_RESOURCE_UNMANAGED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "UNMANAGED", "A resource is unmanaged: Pacemaker does not start, stop or recover it.", \
@@ -202,7 +201,7 @@
 	X(rule_failed_action_old, PROBLEM_FAILED_ACTION_OLD, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "OLD FAILURE", "An action failed and later succeeded. Only the failure record remains.") \
 	X(rule_fail_count_ban, PROBLEM_FAIL_COUNT_BAN, SEVERITY_WARNING, PROBLEM_SIGN, \
-	  "RESOURCE BANNED", \
+	  "RSC BANNED", \
 	  "A resource's fail count on a node has reached its migration-threshold, so it can no " \
 	  "longer run there.") \
 	X(rule_fail_count_near, PROBLEM_FAIL_COUNT_NEAR, SEVERITY_WARNING, PROBLEM_RISK, \
@@ -210,20 +209,20 @@
 	  "A resource's fail count on a node is one below its migration-threshold. The next " \
 	  "failure bans it there.") \
 	X(rule_fencing_failed, PROBLEM_FENCING_FAILED, SEVERITY_CRITICAL, PROBLEM_RISK, \
-	  "FENCING FAILED", \
+	  "FENCE FAILED", \
 	  "A device's last attempt to fence a node failed. This is a warning if the node has " \
 	  "rejoined.") \
 	X(rule_fencing_pending, PROBLEM_FENCING_PENDING, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "FENCING NODE", "A node is being fenced.") \
 	X(rule_not_fenceable, PROBLEM_NODE_NOT_FENCEABLE, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "FENCING AT RISK", \
+	  "FENCING RISK", \
 	  "It may be impossible to fence this node. Each of its fence devices is disabled, can " \
 	  "run only on the node itself, needs SBD while SBD is not running, or has failed on " \
 	  "every other node. Pacemaker still uses a failed device. Devices that look up their " \
 	  "targets at run time are not checked. Without the CIB, this is reported only if no " \
 	  "device works at all.") \
 	X(rule_leftover_constraint, PROBLEM_LEFTOVER_CONSTRAINT, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "MOVE NOT CLEARED", \
+	  "PIN OR BAN", \
 	  "A move or ban left a location constraint behind. This is only informational if the " \
 	  "constraint has an expiration time.", \
 	  .is_leftover = true) \
@@ -297,11 +296,11 @@
 	  "A server is down. This is only informational if its resource is running on another " \
 	  "node and the server there is up.") \
 	X(rule_server_checks, PROBLEM_SERVER_CHECKS_FAIL, SEVERITY_INFO, PROBLEM_RISK, \
-	  "CHECKS FAILING", \
+	  "CHECK FAILED", \
 	  "A server is still in rotation, but its latest health checks failed. Further failures " \
 	  "will mark it down.") \
 	X(rule_server_fails, PROBLEM_SERVER_FAILS_REQUESTS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "SERVERS FAILING", \
+	  "SERVERS FAIL", \
 	  "HAProxy is using servers that fail nearly every request: they have no health check, " \
 	  "or the check does not detect the failure. This is a warning if other servers in the " \
 	  "backend work.") \
@@ -319,7 +318,7 @@
 	  "QUEUE TIMEOUT", \
 	  "HAProxy is rejecting requests that were queued for too long (timeout queue).") \
 	X(rule_requests_lost, PROBLEM_SERVERS_REFUSE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "CONNECT ERRORS", \
+	  "CONNECT FAILS", \
 	  "Requests are failing because a server in rotation is not accepting connections.") \
 	X(rule_requests_lost, PROBLEM_ANSWERS_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO RESPONSE", \
@@ -345,7 +344,7 @@
 	  "HAProxy is returning internal errors before requests reach a backend: a header does " \
 	  "not fit in its buffer, or a rule is failing.") \
 	X(rule_requests_lost, PROBLEM_ANSWERS_WITHHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "RESPONSES DENIED", "An HAProxy rule (http-response deny) is blocking responses.") \
+	  "REPLY DENIED", "An HAProxy rule (http-response deny) is blocking responses.") \
 	X(rule_requests_lost, PROBLEM_CLIENT_ERRORS, SEVERITY_WARNING, PROBLEM_LESS, "4XX ERRORS", \
 	  "There are far more client errors (4xx) than usual and fewer successful responses. A " \
 	  "change may have broken a page or login.") \
@@ -379,12 +378,11 @@
 	  "Requests are queued for a second or longer before a server becomes available.") \
 	X(rule_clients_wait, PROBLEM_CONNECTIONS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "SLOW CONNECT", "A backend's average connect time is a second or longer.") \
-	X(rule_clients_wait, PROBLEM_ANSWERS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, \
-	  "SLOW RESPONSES", \
+	X(rule_clients_wait, PROBLEM_ANSWERS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, "SLOW SERVERS", \
 	  "A backend's average response time is 5 seconds or longer. This is not reported if it " \
 	  "has been about that long for a day, as with long polling.") \
 	X(rule_server_standby, PROBLEM_SERVER_UP_ON_STANDBY_NODE, SEVERITY_WARNING, PROBLEM_SIGN, \
-	  "STANDBY IN USE", "HAProxy is sending requests to a node that is in standby.") \
+	  "NOT DRAINED", "HAProxy is sending requests to a node that is in standby.") \
 	X(rule_sessions_near, PROBLEM_SESSIONS_NEAR_LIMIT, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NEARLY FULL", "A frontend, listener or server is close to its session limit.") \
 	X(rule_server_no_address, PROBLEM_SERVER_NO_ADDRESS, SEVERITY_INFO, PROBLEM_SIGN, \
@@ -393,7 +391,7 @@
 	  "server-template, or their names do not resolve.") \
 	X(rule_server_maint, PROBLEM_SERVER_MAINT, SEVERITY_INFO, PROBLEM_SIGN, "SERVER MAINT", \
 	  "A server is in maintenance.", .is_leftover = true) \
-	X(rule_server_drain, PROBLEM_SERVER_DRAIN, SEVERITY_INFO, PROBLEM_SIGN, "SERVER DRAINING", \
+	X(rule_server_drain, PROBLEM_SERVER_DRAIN, SEVERITY_INFO, PROBLEM_SIGN, "DRAINING", \
 	  "A server is draining: it gets no new clients.", .is_leftover = true) \
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
@@ -405,12 +403,12 @@
 	X(rule_resource_looping, PROBLEM_RESOURCE_LOOPING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RESTART LOOP", "A resource keeps failing and being restarted on a node.") \
 	X(rule_views_differ, PROBLEM_VIEWS_DIFFER, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
-	  "NODES DISAGREE", "Nodes disagree on membership, quorum, the DC or the configuration.") \
+	  "NODES DIFFER", "Nodes disagree on membership, quorum, the DC or the configuration.") \
 	X(rule_operation_pending_long, PROBLEM_OPERATION_PENDING_LONG, SEVERITY_WARNING, \
 	  PROBLEM_RISK, "ACTION STUCK", \
 	  "A resource operation has been pending for several minutes.") \
 	X(rule_server_flapping, PROBLEM_SERVER_FLAPPING, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "SERVER FLAPPING", "A server goes down repeatedly.") \
+	  "FLAPPING", "A server goes down repeatedly.") \
 	X(rule_queue_growing, PROBLEM_QUEUE_GROWING, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "QUEUE GROWING", "A backend or server queue is growing with each poll.") \
 	X(rule_drain_lost, PROBLEM_DRAIN_LOST, SEVERITY_WARNING, PROBLEM_RISK, "DRAIN LOST", \

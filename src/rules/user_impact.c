@@ -434,7 +434,7 @@ static const char *user_impact_all_up_words(struct rule_context *j, const struct
 	if (is_checked && user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN) &&
 	    worst->id == PROBLEM_NODE_OFFLINE) {
 		j->users_brief = "UP, NO REDUNDANCY";
-		j->users_wide = "SERVICES UP, NO REDUNDANCY";
+		j->users_wide = "SERVICES UP, NO SPARE NODE";
 		j->users_brief_warns = true;
 	}
 	return rules_words(j, c->service_count > 0 ? up : "every resource is running",
