@@ -28,7 +28,7 @@
 /* $1: the device, $2: its agent, $3: the monitor action, then the names of its parameters. Their values, passwords among them, are read on
  * the node and go to the agent through a pipe, as Pacemaker does it. */
 #define DEVICE_SCRIPT \
-	"[ \"$(id -u)\" = 0 ] || { echo \"only root can ask it\"; exit 75; }; " \
+	"[ \"$(id -u)\" = 0 ] || { echo \"only root can test it\"; exit 75; }; " \
 	"PATH=$PATH:/usr/sbin:/sbin; r=$1; a=$2; w=$3; shift 3; " \
 	"{ echo \"action=$w\"; for n; do v=$(crm_resource --resource=\"$r\" " \
 	"--get-parameter=\"$n\"); " \
@@ -154,7 +154,7 @@ bool checkup_list(const struct cluster *cluster, const char *const *words, size_
 {
 	struct choice choice = { 0 };
 	if (cluster->cib == NULL || cluster->pacemaker == NULL)
-		return error_set(err, "Pacemaker's configuration has not been read");
+		return error_set(err, "the CIB is unavailable");
 	bool ok = checkup_read_choice(cluster, words, count, &choice, err);
 	for (size_t i = 0; ok && i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
@@ -267,7 +267,7 @@ static bool checkup_begin(struct lane *lane, struct error *err)
 	if (test->argv == NULL)
 		return error_set(err, "%s", test->why);
 	if (source == NULL || !source_is_live(source))
-		return error_set(err, "Pacemaker is not asked on the nodes themselves");
+		return error_set(err, "these tests require a live Pacemaker source (local or ssh)");
 	bytes_reset(&lane->answer);
 	lane->request = (struct request){
 		.kind = REQUEST_COMMAND,

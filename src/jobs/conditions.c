@@ -51,7 +51,7 @@ JUDGE(conditions_judge_idle)
 	}
 	for (size_t i = 0; c->under_way > 0 && i < c->resource_count; i++) {
 		if (pcmk_is_under_way(c->resources[i].pcmk)) {
-			deny(out, "something is still done with %s", c->resources[i].key);
+			deny(out, "an operation on %s is still in progress", c->resources[i].key);
 			return;
 		}
 	}
@@ -62,7 +62,7 @@ JUDGE(conditions_judge_no_failures)
 	const struct pacemaker *p = view->cluster->pacemaker;
 	const struct pcmk_failure *f = p->failures;
 	if (p->failure_count > 0)
-		deny(out, "%s of %s failed on %s; when its cause is gone: holter do cleanup %s",
+		deny(out, "%s of %s failed on %s; fix the cause, then run: holter do cleanup %s",
 		     text_or(f->task, "an operation"), text_or(f->resource, "a resource"),
 		     text_or(f->node, "a node"), text_or(f->resource, ""));
 }
@@ -80,14 +80,14 @@ JUDGE(conditions_judge_quorum_without)
 	if (lookup_is_without_quorum(view->cluster))
 		deny(out, "the cluster has no quorum");
 	else if (loss_turns_quorum(view->cluster, node))
-		deny(out, "without %s the cluster has no quorum", subject);
+		deny(out, "the cluster would lose quorum without %s", subject);
 }
 
 /* Returns why a node cannot take resources, "is unclean"; NULL: it can. */
 static const char *conditions_hindrance(const struct cluster_node *node)
 {
 	if (node->pcmk->unclean == TRI_TRUE)
-		return "is unclean";
+		return "is UNCLEAN";
 	return node->pcmk->pending == TRI_TRUE ? "is still joining" : lookup_hindrance(node);
 }
 
@@ -141,10 +141,10 @@ JUDGE(conditions_judge_copies_elsewhere)
 			continue;
 		bool leads = on->role == APPLICATION_PRIMARY;
 		if (!conditions_has_other_copy(a, subject) || (leads && a->takeover == TAKEOVER_NO))
-			deny(out, "no other node has a copy of %s that could take over%s%s",
+			deny(out, "no other node has a replica of %s that could take over%s%s",
 			     a->title, a->why == NULL ? "" : ": ", text_or(a->why, ""));
 		else if (leads && a->takeover == TAKEOVER_UNKNOWN)
-			doubt(out, "it is not known whether another copy of %s could take over",
+			doubt(out, "cannot determine whether another replica of %s could take over",
 			      a->title);
 	}
 }
@@ -175,7 +175,7 @@ JUDGE(conditions_judge_servers_elsewhere)
 			elsewhere += conditions_is_in_use(proxy) && proxy->node != at;
 		}
 		if (here > 0 && elsewhere == 0 && !conditions_moves(c, service)) {
-			deny(out, "service %s in %s has no server in use but that of %s",
+			deny(out, "backend %s (HAProxy %s) has no active server except on %s",
 			     service->backend, service->instance, subject);
 			return;
 		}
@@ -190,7 +190,7 @@ JUDGE(conditions_judge_away)
 	if (node->pcmk->online == TRI_TRUE && node->pcmk->standby != TRI_TRUE)
 		deny(out, "%s is not in standby", subject);
 	else if (condition_judge(view->cluster, &empty) != TRI_TRUE)
-		deny(out, "resources still run on %s", subject);
+		deny(out, "resources are still running on %s", subject);
 }
 
 static bool conditions_is_taken_elsewhere(const struct cluster *c, size_t resource,
@@ -214,7 +214,7 @@ JUDGE(conditions_judge_served)
 		bool down = cloned ? r->parent < 0 && !place_serves(c, i)
 				   : pcmk_is_leaf(r) && !pcmk_is_running(r);
 		if (down && conditions_is_taken_elsewhere(c, i, node)) {
-			deny(out, "%s does not run yet", r->id);
+			deny(out, "%s is not running yet", r->id);
 			return;
 		}
 	}
@@ -258,13 +258,13 @@ JUDGE(conditions_judge_rebooted)
 	if (conditions_deny_fenced(view, subject, out))
 		return;
 	if (before != NULL && view->boot == NULL)
-		deny(out, "%s does not answer over ssh yet", subject);
+		deny(out, "%s is not reachable over ssh yet", subject);
 	else if (same_text(before, view->boot))
 		deny(out, "%s has not been rebooted yet", subject);
 	else if (before == NULL && job_value(view->values, "gone") == NULL)
-		deny(out, online ? "%s has not left the cluster yet" : "%s is away", subject);
+		deny(out, online ? "%s has not left the cluster yet" : "%s is offline", subject);
 	else if (!online)
-		deny(out, "%s is not back in the cluster yet", subject);
+		deny(out, "%s has not rejoined the cluster yet", subject);
 }
 
 JUDGE(conditions_judge_not_fenced)
@@ -284,10 +284,10 @@ JUDGE(conditions_judge_copies_in_sync)
 		    on->copy == COPY_READY || on->copy == COPY_SPARE)
 			continue;
 		if (on->copy == COPY_UNKNOWN)
-			doubt(out, "it is not known whether the copy of %s on %s is in sync",
+			doubt(out, "cannot determine whether the %s replica on %s is in sync",
 			      a->title, subject);
 		else
-			deny(out, "the copy of %s on %s is not in sync%s%s", a->title, subject,
+			deny(out, "the %s replica on %s is not in sync%s%s", a->title, subject,
 			     on->note == NULL ? "" : ": ", text_or(on->note, ""));
 		out->hopeless = on->needs_person;
 	}
@@ -307,7 +307,7 @@ JUDGE(conditions_judge_instances_run)
 			running += place_role(c, i, c->nodes[n].name) != PCMK_ROLE_STOPPED;
 		if (running < place_wanted(c, i) &&
 		    place_role(c, i, subject) == PCMK_ROLE_STOPPED) {
-			deny(out, "%s does not run on %s yet", r->id, subject);
+			deny(out, "%s is not running on %s yet", r->id, subject);
 			return;
 		}
 	}
@@ -334,7 +334,7 @@ JUDGE(conditions_judge_servers_up)
 		    (proxy->service > 0 && conditions_moves(c, &c->services[proxy->service - 1])))
 			continue;
 		if (conditions_is_not_up(c, proxy)) {
-			deny(out, "server %s/%s is not up in %s", proxy->row->proxy,
+			deny(out, "server %s/%s is not up (HAProxy %s)", proxy->row->proxy,
 			     proxy->row->name, proxy->instance);
 			return;
 		}
@@ -345,7 +345,7 @@ JUDGE(conditions_judge_haproxys_read)
 {
 	const char *lost = balancers_lost(view->cluster, node);
 	if (lost != NULL)
-		deny(out, "HAProxy %s does not answer", lost);
+		deny(out, "HAProxy %s is not responding", lost);
 }
 
 JUDGE(conditions_judge_well)
@@ -372,9 +372,9 @@ JUDGE(conditions_judge_runs)
 	const struct condition runs = { .kind = CONDITION_RUNNING, .name = subject };
 	int8_t holds = condition_judge(view->cluster, &runs);
 	if (holds == TRI_UNKNOWN)
-		doubt(out, "there is no resource %s", subject);
+		doubt(out, "no such resource: %s", subject);
 	else if (holds == TRI_FALSE)
-		deny(out, "%s runs nowhere", subject);
+		deny(out, "%s is not running on any node", subject);
 }
 
 /* A resource without roles counts as led where it runs. */
@@ -382,7 +382,7 @@ JUDGE(conditions_judge_led)
 {
 	size_t index = lookup_resource_id(view->cluster, subject);
 	if (index == CLUSTER_NONE) {
-		doubt(out, "there is no resource %s", subject);
+		doubt(out, "no such resource: %s", subject);
 		return;
 	}
 	struct arena *arena = arena_new();
@@ -391,7 +391,8 @@ JUDGE(conditions_judge_led)
 	bool promotable = view->cluster->resources[index].pcmk->promotable == TRI_TRUE;
 	lookup_nodes(view->cluster, index, promotable, arena, &leaders);
 	if (leaders.count == 0)
-		deny(out, promotable ? "no instance of %s is promoted" : "%s runs nowhere",
+		deny(out,
+		     promotable ? "no instance of %s is promoted" : "%s is not running on any node",
 		     subject);
 	arena_free(arena);
 }
@@ -417,17 +418,17 @@ JUDGE(conditions_judge_on)
 	};
 	int8_t holds = condition_judge(view->cluster, &there);
 	if (holds == TRI_UNKNOWN)
-		doubt(out, "it is not known where %s runs", id);
+		doubt(out, "cannot determine where %s is running", id);
 	else if (holds == TRI_FALSE)
-		deny(out, "%s %s on %s", id, there.as_promoted ? "is not promoted" : "does not run",
-		     at + 1);
+		deny(out, "%s %s on %s", id,
+		     there.as_promoted ? "is not promoted" : "is not running", at + 1);
 	arena_free(arena);
 }
 
 JUDGE(conditions_judge_clean)
 {
 	if (node->pcmk->unclean == TRI_TRUE)
-		deny(out, "%s is unclean", subject);
+		deny(out, "%s is UNCLEAN", subject);
 }
 
 /* "nova_api/node2" */
@@ -441,7 +442,7 @@ JUDGE(conditions_judge_serves)
 	VEC_FOREACH (const size_t, index, &rows) {
 		const struct cluster_proxy *proxy = &c->proxies[*index];
 		if (conditions_is_not_up(c, proxy))
-			deny(out, "%s is not up in %s", subject, proxy->instance);
+			deny(out, "%s is not up (HAProxy %s)", subject, proxy->instance);
 	}
 	vec_done(&rows);
 }
@@ -460,61 +461,60 @@ JUDGE(conditions_judge_others_serve)
 				(proxy->node == CLUSTER_NONE ||
 				 strcmp(c->nodes[proxy->node].name, slash + 1) != 0);
 		if (is_other && row->state == HAP_STATE_DOWN) {
-			deny(out, "%s/%s is down in %s", row->proxy, row->name, proxy->instance);
+			deny(out, "%s/%s is down (HAProxy %s)", row->proxy, row->name,
+			     proxy->instance);
 			return;
 		}
 	}
 }
 
 static const struct job_condition conditions[] = {
-	{ "idle", "nothing is in progress, and the cluster is not in maintenance mode",
+	{ "idle", "no operation is in progress and the cluster is not in maintenance mode",
 	  JOB_SUBJECT_NONE, conditions_judge_idle },
-	{ "no-failures", "no failed operation is left in the status", JOB_SUBJECT_NONE,
+	{ "no-failures", "there are no failed resource actions", JOB_SUBJECT_NONE,
 	  conditions_judge_no_failures },
 	{ "quorum", "the cluster has quorum", JOB_SUBJECT_NONE, conditions_judge_quorum },
-	{ "quorum-without", "the cluster keeps its quorum if this node leaves", JOB_SUBJECT_NODE,
+	{ "quorum-without", "the cluster keeps quorum without this node", JOB_SUBJECT_NODE,
 	  conditions_judge_quorum_without },
-	{ "others-well", "all other members are online, and not in standby or maintenance",
+	{ "others-well", "all other members are online and not in standby or maintenance",
 	  JOB_SUBJECT_NODE, conditions_judge_others_well },
-	{ "fencing-works", "the node could be fenced, if the cluster uses fencing",
-	  JOB_SUBJECT_NODE, conditions_judge_fencing },
-	{ "copies-elsewhere",
-	  "each database on the node has another copy in sync, which may take over",
+	{ "fencing-works", "the node can be fenced, if fencing is enabled", JOB_SUBJECT_NODE,
+	  conditions_judge_fencing },
+	{ "copies-elsewhere", "each database on the node has an in-sync replica that can take over",
 	  JOB_SUBJECT_NODE, conditions_judge_copies_elsewhere },
-	{ "servers-elsewhere", "each HAProxy backend has a server in use on another node",
+	{ "servers-elsewhere", "each HAProxy backend has an active server on another node",
 	  JOB_SUBJECT_NODE, conditions_judge_servers_elsewhere },
-	{ "away", "the node is in standby, and no resource runs there", JOB_SUBJECT_NODE,
+	{ "away", "the node is in standby and is running no resources", JOB_SUBJECT_NODE,
 	  conditions_judge_away },
-	{ "served", "every resource runs that another node can take", JOB_SUBJECT_NODE,
+	{ "served", "every resource that can run on another node is running", JOB_SUBJECT_NODE,
 	  conditions_judge_served },
-	{ "active", "the node is online, and not in standby or maintenance", JOB_SUBJECT_NODE,
+	{ "active", "the node is online and not in standby or maintenance", JOB_SUBJECT_NODE,
 	  conditions_judge_active },
 	{ "online", "the node is online", JOB_SUBJECT_NODE, conditions_judge_online },
-	{ "rebooted", "the node was rebooted since its round began, and is online again",
+	{ "rebooted", "the node has rebooted since its turn began and is back online",
 	  JOB_SUBJECT_NODE, conditions_judge_rebooted },
-	{ "not-fenced", "the node was not fenced since its round began", JOB_SUBJECT_NODE,
+	{ "not-fenced", "the node has not been fenced since its turn began", JOB_SUBJECT_NODE,
 	  conditions_judge_not_fenced },
-	{ "copies-in-sync", "the copies of databases on the node are in sync", JOB_SUBJECT_NODE,
+	{ "copies-in-sync", "the node's database replicas are in sync", JOB_SUBJECT_NODE,
 	  conditions_judge_copies_in_sync },
-	{ "instances-run", "the node has its instances of clones and bundles", JOB_SUBJECT_NODE,
+	{ "instances-run", "the node's clone and bundle instances are running", JOB_SUBJECT_NODE,
 	  conditions_judge_instances_run },
 	{ "servers-up", "the node's HAProxy servers are up", JOB_SUBJECT_NODE,
 	  conditions_judge_servers_up },
 	{ "haproxys-read",
-	  "each HAProxy that has answered before does so now, but for the node's own",
+	  "every HAProxy that responded before still responds, except the node's own",
 	  JOB_SUBJECT_NODE, conditions_judge_haproxys_read },
-	{ "well", "nothing has failed, and the node was not fenced, since the round began",
-	  JOB_SUBJECT_NODE, conditions_judge_well },
-	{ "clean", "the cluster knows whether the node is down", JOB_SUBJECT_NODE,
-	  conditions_judge_clean },
-	{ "runs", "the resource runs", JOB_SUBJECT_RESOURCE, conditions_judge_runs },
-	{ "led", "a node leads the resource", JOB_SUBJECT_RESOURCE, conditions_judge_led },
+	{ "well", "no failures and no fencing of the node since its turn began", JOB_SUBJECT_NODE,
+	  conditions_judge_well },
+	{ "clean", "the node is not UNCLEAN", JOB_SUBJECT_NODE, conditions_judge_clean },
+	{ "runs", "the resource is running", JOB_SUBJECT_RESOURCE, conditions_judge_runs },
+	{ "led", "the resource is promoted (or running, if it is not promotable)",
+	  JOB_SUBJECT_RESOURCE, conditions_judge_led },
 	{ "serves", "the backend's server on the node is up: serves BACKEND/NODE",
 	  JOB_SUBJECT_RESOURCE, conditions_judge_serves },
-	{ "others-serve",
-	  "no other server of the node's backend is down: others-serve BACKEND/NODE",
+	{ "others-serve", "no other server in the backend is down: others-serve BACKEND/NODE",
 	  JOB_SUBJECT_RESOURCE, conditions_judge_others_serve },
-	{ "on", "the resource runs on the node, or is promoted there: on RESOURCE@NODE",
+	{ "on", "the resource is running or promoted on the node: on RESOURCE@NODE",
 	  JOB_SUBJECT_RESOURCE, conditions_judge_on },
 };
 
@@ -577,7 +577,7 @@ bool job_conditions_check(const char *text, struct error *err)
 		if (condition->subject == JOB_SUBJECT_NONE && written.subject != NULL)
 			written.more = written.subject;
 		if (written.more != NULL)
-			return error_set(err, "unexpected word '%s' behind %s", written.more,
+			return error_set(err, "unexpected word '%s' after %s", written.more,
 					 written.name);
 	}
 	return any || error_set(err, "expected a condition, such as idle");
@@ -590,7 +590,8 @@ static void conditions_judge_one(const struct job_view *view, const struct writt
 	const struct cluster_node *node = NULL;
 	*out = (struct job_verdict){ .holds = TRI_TRUE };
 	if (condition == NULL || view->cluster->pacemaker == NULL) {
-		doubt(out, condition == NULL ? "unknown condition" : "Pacemaker was not read");
+		doubt(out,
+		      condition == NULL ? "unknown condition" : "Pacemaker status is unavailable");
 		return;
 	}
 	if (condition->subject == JOB_SUBJECT_NODE) {

@@ -24,7 +24,7 @@
 static const struct job_stage stages[] = {
 	{ .kind = JOB_EACH, .words = "node", .given = "!resource" },
 	{ .kind = JOB_REQUIRE,
-	  .text = "check that {node} may leave",
+	  .text = "check that {node} can be taken out of service",
 	  .words = "active {node}; served {node}; " JOB_MAY_LEAVE("{node}"),
 	  .given = "!resource" },
 	{ .kind = JOB_DO,
@@ -34,7 +34,7 @@ static const struct job_stage stages[] = {
 	  .goes_on = true,
 	  .given = "!resource" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until everything runs elsewhere, for 5 s",
+	  .text = "wait until everything has been running elsewhere for 5s",
 	  .words = "away {node}; served {node}; idle",
 	  .steady_ms = STEADY_MS,
 	  .limit_ms = 30 * JOB_MINUTE_MS,
@@ -42,32 +42,32 @@ static const struct job_stage stages[] = {
 	  .given = "!resource" },
 	/* Other nodes that were away meanwhile, such as by a restart of Pacemaker, have to be back before this one returns. */
 	{ .kind = JOB_WAIT,
-	  .text = "wait until the other nodes and their HAProxys answer",
+	  .text = "wait until the other nodes and their HAProxy instances respond",
 	  .words = "others-well {node}; haproxys-read {node}; idle",
 	  .limit_ms = 5 * JOB_MINUTE_MS,
 	  .goes_on = true,
 	  .given = "!resource" },
 	TAKEOVER_FOLLOWS,
-	OLD_PRIMARY_FOLLOWS(", if it has led {postgresql}"),
+	OLD_PRIMARY_FOLLOWS(", if it was primary for {postgresql}"),
 	{ .kind = JOB_DO,
 	  .words = "restore {node}",
 	  .until = "active {node}",
 	  .tells = "back",
 	  .given = "!resource" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until all is well with {node}, for 5 s",
+	  .text = "wait until {node} has been healthy for 5s",
 	  .words = "active {node}; well {node}; instances-run {node}; copies-in-sync {node}; "
 		   "servers-up {node}; idle",
 	  .steady_ms = STEADY_MS,
 	  .limit_ms = 120 * JOB_MINUTE_MS,
 	  .given = "!resource" },
 	{ .kind = JOB_PROVE,
-	  .text = "note in the cluster that {node} can fail over",
+	  .text = "record the successful failover of {node} in the CIB",
 	  .words = "{node}",
 	  .given = "!resource !" JOB_LATE },
 
 	{ .kind = JOB_REQUIRE,
-	  .text = "check that {resource} may move from {from} to {to}",
+	  .text = "check that {resource} can move from {from} to {to}",
 	  .words = "quorum; no-failures; on {resource}@{from}; active {to}; idle",
 	  .given = "resource" },
 	{ .kind = JOB_DO,
@@ -76,7 +76,7 @@ static const struct job_stage stages[] = {
 	  .tells = "away",
 	  .given = "resource" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {resource} runs on {to}, for 5 s",
+	  .text = "wait until {resource} has been running on {to} for 5s",
 	  .words = "on {resource}@{to}; idle",
 	  .steady_ms = STEADY_MS,
 	  .limit_ms = 30 * JOB_MINUTE_MS,
@@ -87,13 +87,13 @@ static const struct job_stage stages[] = {
 	  .tells = "back",
 	  .given = "resource" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {resource} runs on {from} again, for 5 s",
+	  .text = "wait until {resource} has been back on {from} for 5s",
 	  .words = "on {resource}@{from}; no-failures; idle",
 	  .steady_ms = STEADY_MS,
 	  .limit_ms = 120 * JOB_MINUTE_MS,
 	  .given = "resource" },
 	{ .kind = JOB_PROVE,
-	  .text = "note in the cluster that {resource} can fail over",
+	  .text = "record the successful failover of {resource} in the CIB",
 	  .words = "{resource}",
 	  .given = "resource" },
 };
@@ -128,7 +128,7 @@ static const char *drill_choose_target(const struct cluster *cluster, size_t res
 			       ? node->name
 			       : NULL;
 	}
-	error_set(err, "there is no other node for %s", cluster->resources[resource].pcmk->id);
+	error_set(err, "no other node is available for %s", cluster->resources[resource].pcmk->id);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER &&
@@ -152,14 +152,15 @@ static bool drill_begin_resource(const struct cluster *cluster, const char *cons
 	const struct pcmk_resource *r = cluster->resources[index].pcmk;
 	if (old_primary_is_barred(cluster, index))
 		return error_set(err,
-				 "an old primary of %s does not start again by itself: name its "
-				 "node, which this job prepares for that",
+				 "a former primary of %s does not restart automatically: drill its "
+				 "node instead, which includes the rejoin steps",
 				 r->id);
 	lookup_nodes(cluster, index, r->promotable == TRI_TRUE, values->arena, &nodes);
 	if (nodes.count != 1)
 		return error_set(err,
-				 nodes.count == 0 ? "%s runs nowhere"
-						  : "%s runs on several nodes: name a node",
+				 nodes.count == 0
+					 ? "%s is not running on any node"
+					 : "%s is running on several nodes: specify a node",
 				 r->id);
 	const char *to = drill_choose_target(cluster, index, nodes.names[0],
 					     count > 1 ? words[1] : NULL, err);
@@ -185,11 +186,10 @@ static bool drill_begin(const struct cluster *cluster, const char *const *words,
 
 const struct job job_drill = {
 	.name = "drill",
-	.help = "Fail over and back, and compare the interruption with the preview",
+	.help = "Fail over and back, and compare the downtime with the preview",
 	.usage = "NODE|RESOURCE",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),
 	.begin = drill_begin,
 	.begin_round = { old_primary_set_values, takeover_set_values },
-	.earlier = { .digest = "b70d7125015b19bd", .lacks = 4 }, /* the wait for the other nodes */
 };

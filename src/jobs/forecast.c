@@ -100,7 +100,7 @@ const char *job_forecast_stop(const struct preview *preview, struct arena *arena
 {
 	VEC_FOREACH (const struct preview_stop, stop, &preview->stopped) {
 		if (!stop->meant)
-			return arena_printf(arena, "%s stops, and no other node takes it",
+			return arena_printf(arena, "%s stops and no other node takes it over",
 					    stop->resource);
 	}
 	return NULL;
@@ -141,7 +141,7 @@ static void job_forecast_report_preview(struct job_forecast *f, const struct pre
 	const struct job_foreseen foreseen = {
 		.node = f->node,
 		.known = true,
-		.text = lines.count == 0 ? "nothing stops" : first->text,
+		.text = lines.count == 0 ? "no resources stop" : first->text,
 		.stops = job_forecast_stop(preview, f->arena),
 		.warnings = all == NULL ? NULL : all + reported,
 		.warning_count = f->warnings.count - reported,
@@ -277,5 +277,6 @@ const char *job_forecast_total(const struct job_forecast *f, struct arena *arena
 				    sums[i].known ? time : "");
 	}
 	return count <= NAMED ? text
-			      : arena_printf(arena, "%s; %zu more for less", text, count - NAMED);
+			      : arena_printf(arena, "%s; %zu more with less downtime", text,
+					     count - NAMED);
 }

@@ -81,7 +81,7 @@ bool job_check(const struct job *job, size_t *stage, struct error *err)
 	for (*stage = 0; *stage < job->stage_count; (*stage)++) {
 		rounds += job->stages[*stage].kind == JOB_EACH;
 		if (rounds > 1)
-			return error_set(err, "a job has only one `each`");
+			return error_set(err, "a job can have only one `each`");
 		if (!job_check_stage(&job->stages[*stage], err))
 			return false;
 	}
@@ -93,8 +93,9 @@ uint64_t job_digest(const struct job *job)
 	uint64_t digest = hash_text(0, job->name);
 	for (size_t i = 0; i < job->stage_count; i++) {
 		const struct job_stage *stage = &job->stages[i];
+		bool is_prose = stage->kind == JOB_ASK && !job->is_configured;
 		digest = hash_mix(digest, (uint64_t)stage->kind);
-		digest = hash_text(digest, stage->words);
+		digest = hash_text(digest, is_prose ? NULL : stage->words);
 		digest = hash_text(digest, stage->given);
 	}
 	return digest;

@@ -85,12 +85,7 @@ struct job {
 	void (*begin_round[2])(const struct cluster *cluster, struct job_values *values);
 	bool yields; /* a job of the configuration with the same name replaces it */
 	const struct job_recovery *recovery; /* recover.h; NULL: no recovery */
-	/* For continuing a job that an earlier release began: the digest of its stages, and the index of the one that
-	 * it lacks. */
-	struct {
-		const char *digest; /* NULL: there is none */
-		size_t lacks;
-	} earlier;
+	bool is_configured; /* a section `job` of the configuration defines it */
 };
 
 /* Holter's own jobs. */
@@ -104,7 +99,8 @@ const struct job *job_find(const char *name, const struct job *more, size_t more
 /* Checks the words of all stages. False with `err`, and `*stage` is the index of the wrong one. */
 bool job_check(const struct job *job, size_t *stage, struct error *err);
 
-/* A hash of the job's stages, to recognise another version of the job. */
+/* A hash of what the job's stages do, to recognize another version of the job. The descriptions and questions of holter's own jobs are not
+ * part of it. If it changes for a released job, see `released` in state.c. */
 uint64_t job_digest(const struct job *job);
 
 /* Calls the functions `begin_round` of the job. */

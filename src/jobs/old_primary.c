@@ -62,14 +62,12 @@ const char old_primary_compare[] = AS_POSTGRES(
  * complete: the agent, as root, writes into the configuration there. The first check is for a node that was repaired
  * after a failed attempt. */
 #define COPY \
-	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); " \
-	"if pg_ctl -D \"$d\" status >/dev/null 2>&1; then echo \"PostgreSQL runs on $d\"; exit " \
-	"2; fi; " \
-	"if mountpoint -q \"$d\"; then echo \"$d is a mount point: copy the data by hand\"; exit " \
-	"2; fi; " \
-	"pg_basebackup -h \"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; " \
-	"if [ -e \"$d\" ]; then mv \"$d\" \"$d.old-$t\" || exit 2; " \
-	"echo \"the old data is kept in $d.old-$t\"; fi; mv \"$d.new-$t\" \"$d\""
+	"d=$(readlink -f \"$1\") || exit 2; t=$(date +%s); if pg_ctl -D \"$d\" status >/dev/null " \
+	"2>&1; then echo \"PostgreSQL is running on $d\"; exit 2; fi; if mountpoint -q \"$d\"; " \
+	"then echo \"$d is a mount point: copy the data manually\"; exit 2; fi; pg_basebackup -h " \
+	"\"$2\" -U \"$3\" -D \"$d.new-$t\" -X stream -c fast || exit 2; if [ -e \"$d\" ]; then " \
+	"mv \"$d\" \"$d.old-$t\" || exit 2; echo \"the old data is kept in $d.old-$t\"; fi; mv " \
+	"\"$d.new-$t\" \"$d\""
 
 const char old_primary_copy[] = AS_POSTGRES(COPY);
 

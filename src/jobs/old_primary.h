@@ -28,40 +28,38 @@ extern const char old_primary_copy[];
 /* clang-format off */
 #define OLD_PRIMARY_FOLLOWS(where) \
 	{ .kind = JOB_WAIT, \
-	  .text = "wait until {other} leads" where, \
+	  .text = "wait until {other} is promoted" where, \
 	  .words = "led {" OLD_PRIMARY "}", \
 	  .given = OLD_PRIMARY, \
 	  .limit_ms = 10 * JOB_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
-	  .text = "compare the data of {node} with that of {other}" where, \
+	  .text = "compare the data on {node} with {other}" where, \
 	  .words = old_primary_compare, \
 	  .on = "{node}", \
 	  .tells = "follows rewinds diverged at fork", \
 	  .given = OLD_PRIMARY, \
 	  .limit_ms = JOB_MINUTE_MS }, \
 	{ .kind = JOB_RUN, \
-	  .text = "rewind {node}, or copy the data of {other}, if only the end of its log differs", \
+	  .text = "rewind {node} or resync it from {other}, if only the end of its WAL differs", \
 	  .words = old_primary_rewind, \
 	  .on = "{node}", \
 	  .tells = "", \
 	  .given = "rewinds", \
 	  .limit_ms = 24 * JOB_HOUR_MS }, \
 	{ .kind = JOB_ASK, \
-	  .text = "decide whether the data of {node} may be replaced, if it differs", \
-	  .words = "{node} has written up to {at}, and {other} has gone on alone from {fork}: what " \
-		   "{node} wrote after that is on no other node. It gets a new copy of the data of " \
-		   "{other}; its own data is kept beside it, under another name", \
+	  .text = "confirm replacing the data on {node}, if it has diverged", \
+	  .words = "{node} wrote up to {at}, but {other} diverged at {fork}: anything {node} wrote after that exists on no other node. It will get a fresh copy of the data from {other}. Its old data directory will be renamed and kept", \
 	  .sentence = "replace the data of {node}", \
 	  .given = "diverged" }, \
 	{ .kind = JOB_RUN, \
-	  .text = "copy the data of {other} to {node}, if it differs", \
+	  .text = "copy the data from {other} to {node}, if it has diverged", \
 	  .words = old_primary_copy, \
 	  .on = "{node}", \
 	  .tells = "", \
 	  .given = "diverged", \
 	  .limit_ms = 24 * JOB_HOUR_MS }, \
 	{ .kind = JOB_RUN, \
-	  .text = "remove the lock of {node}" where, \
+	  .text = "remove the lock file on {node}" where, \
 	  .words = "rm -f -- {tmpdir}/PGSQL.lock", \
 	  .on = "{node}", \
 	  .given = "at", /* set if there is a lock and the data was compared */ \

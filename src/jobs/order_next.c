@@ -53,9 +53,8 @@ const char *job_order_reason(const struct cluster *cluster, const char *node, st
 {
 	const struct pcmk_resource *led = job_order_find_led(cluster, node);
 	if (job_order_rank(cluster, node) == RANK_DC)
-		return led == NULL ? "is the DC"
-				   : arena_printf(arena, "is the DC, and leads %s", led->id);
-	return led == NULL ? "leads nothing" : arena_printf(arena, "leads %s", led->id);
+		return led == NULL ? "DC" : arena_printf(arena, "DC; promoted: %s", led->id);
+	return led == NULL ? "no promoted resources" : arena_printf(arena, "promoted: %s", led->id);
 }
 
 const char *job_order_nodes(const struct cluster *cluster, const char *const *words, size_t count,

@@ -45,7 +45,7 @@ static const struct recovery *recover_find_due(const struct cluster *cluster,
 		return NULL;
 	const struct recoveries found = recovery_find(cluster, arena);
 	if (found.count == 0)
-		return error_null(err, "nothing is to be recovered, as far as holter can see");
+		return error_null(err, "found nothing to recover");
 	for (size_t i = 0; i < found.count; i++) {
 		const struct recovery *due = &found.items[i];
 		const struct job *job = recover_job(due->kind);
@@ -53,7 +53,7 @@ static const struct recovery *recover_find_due(const struct cluster *cluster,
 		    recover_fits(due, job->recovery, words, count))
 			return due;
 	}
-	return error_null(err, "no recovery fits '%s': see holter job",
+	return error_null(err, "no recovery matches '%s': see holter job",
 			  count == 0 ? "" : words[count - 1]);
 }
 
@@ -89,11 +89,12 @@ bool recover_set_parameters(const struct job_recovery *way, const struct cluster
 		const struct recover_parameter *p = &way->parameters[i];
 		const struct cib_resource *cib = lookup_cib(cluster, resource);
 		if (cib == NULL)
-			return error_set(err, "the configuration of %s was not read", resource);
+			return error_set(err, "the configuration of %s is unavailable", resource);
 		const char *value = text_or(cib_value(&cib->parameters, p->name), p->otherwise);
 		if (value == NULL)
-			return error_set(err, "%s has no parameter %s, which this needs", resource,
-					 p->name);
+			return error_set(err,
+					 "%s has no parameter %s, which this recovery requires",
+					 resource, p->name);
 		job_value_set(values, p->name, value);
 	}
 	return true;
@@ -111,10 +112,11 @@ static bool recover_set_node(const struct recovery *due, const char *const *word
 		job_value_set(values, "other", first ? due->other : due->node);
 		return true;
 	}
-	return error_set(err,
-			 "%s: the data of which node may go? Compare what was written on %s and on "
-			 "%s since, save it, and name the node: holter job recover %s NODE",
-			 due->why, due->node, due->other, due->resource);
+	return error_set(
+		err,
+		"%s: which node's changes should be discarded? Compare what has been written on %s "
+		"and %s since the split, back it up, then run: holter job recover %s NODE",
+		due->why, due->node, due->other, due->resource);
 }
 
 bool recover_begin(const struct job_recovery *way, const struct cluster *cluster,

@@ -17,28 +17,28 @@
  * fence them as soon as there is quorum. */
 #define UNBLOCK \
 	"if ! command -v ping >/dev/null; then echo \"ping is not installed here\"; exit 1; fi; " \
-	"for node in $1; do ping -c 1 -W 2 \"$node\" >/dev/null 2>&1; case $? in " \
-	"0) echo \"$node answers: it is not off\"; exit 1 ;; 1) ;; " \
-	"*) echo \"ping cannot ask $node\"; exit 1 ;; esac; done; " \
-	"for node in $1; do stonith_admin --confirm=\"$node\" || exit; done; " \
-	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+	"for node in $1; do ping -c 1 -W 2 \"$node\" >/dev/null 2>&1; case $? in 0) echo \"$node " \
+	"responds to ping: it is not powered off\"; exit 1 ;; 1) ;; *) echo \"cannot ping " \
+	"$node\"; exit 1 ;; esac; done; for node in $1; do stonith_admin --confirm=\"$node\" || " \
+	"exit; done; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
 
 static const struct job_stage quorum_stages[] = {
 	{ .kind = JOB_ASK,
-	  .words = "start the cluster services on the missing nodes: {other}; if the cluster waits "
-		   "for them after a start, and they stay off, end this job and begin again with "
-		   "the word off: holter job recover off",
+	  .words = "start the cluster services on the missing nodes ({other}). If they will stay "
+		   "powered off and the cluster is waiting for them at startup, stop this job and "
+		   "run: holter job recover off",
 	  .shows = "systemctl start pacemaker",
 	  .until = "quorum",
 	  .given = "!chosen" },
 	{ .kind = JOB_ASK,
-	  .text = "decide whether the cluster may start without {other}",
-	  .words = "The cluster starts everything without {other}. SEE that they are off: what "
-		   "still runs there would run twice, and its data is destroyed",
+	  .text = "confirm starting the cluster without {other}",
+	  .words = "The cluster will start all resources without {other}. VERIFY that those nodes "
+		   "are powered off: anything still running there would run twice and destroy its "
+		   "data",
 	  .sentence = "switched off: {other}",
 	  .given = "chosen" },
 	{ .kind = JOB_RUN,
-	  .text = "let the cluster wait no longer for {other}",
+	  .text = "stop waiting for {other}",
 	  .words = "sh -c '" UNBLOCK "' holter {off}",
 	  .on = "{here}",
 	  .given = "chosen",
@@ -59,10 +59,10 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 	if (job_value(values, "chosen") == NULL)
 		return true;
 	if (cluster->corosync == NULL)
-		return error_set(err, "corosync was not read");
+		return error_set(err, "corosync status is unavailable");
 	if (!corosync_waits_for_all(cluster->corosync))
-		return error_set(err, "corosync does not wait for nodes after a start: without "
-				      "more nodes there is no quorum");
+		return error_set(err, "corosync is not waiting for nodes at startup "
+				      "(wait_for_all): quorum requires more nodes");
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *n = &cluster->nodes[i];
 		if (n->pcmk == NULL || n->pcmk->type != PCMK_NODE_MEMBER)
@@ -70,7 +70,8 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 		if (n->pcmk->online == TRI_TRUE)
 			job_value_set(values, "here", n->name);
 		else if (n->coro != NULL && n->coro->member == TRI_TRUE)
-			return error_set(err, "%s is not off: corosync sees it", n->name);
+			return error_set(err, "%s is not powered off: it is a corosync member",
+					 n->name);
 		else if (!host_check(n->name, strlen(n->name), err))
 			return false;
 		else
@@ -82,13 +83,13 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 
 static const struct job_stage node_stages[] = {
 	{ .kind = JOB_ASK,
-	  .words = "find out why {node} was fenced (holter events), switch it on, and start its "
-		   "cluster services: they may be disabled at boot, or SBD_STARTMODE=clean may "
-		   "keep them from starting",
+	  .words = "find out why {node} was fenced (holter events), power it on and start its "
+		   "cluster services. They may be disabled at boot or blocked by "
+		   "SBD_STARTMODE=clean",
 	  .shows = "ssh {node} systemctl start pacemaker",
 	  .until = "online {node}" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until all is well with {node}",
+	  .text = "wait until {node} is healthy",
 	  .words = "active {node}; instances-run {node}; copies-in-sync {node}; idle",
 	  .limit_ms = 120 * JOB_MINUTE_MS },
 };
@@ -96,10 +97,10 @@ static const struct job_stage node_stages[] = {
 static const struct job_stage stop_stages[] = {
 	{ .kind = JOB_REQUIRE, .text = "check that {node} is online", .words = "online {node}" },
 	{ .kind = JOB_ASK,
-	  .text = "end {resource} on {node} by hand",
-	  .words = "{why}. On {node}, remove the cause, such as a busy mount or a hanging process, "
-		   "end the service by hand, and look that it is down. If it still ran, it could "
-		   "now start a second time on another node",
+	  .text = "stop {resource} on {node} manually",
+	  .words = "{why}. On {node}, fix the cause (such as a busy mount or a hung process), stop "
+		   "the service manually and verify that it is down. If it is still running, it "
+		   "could be started a second time on another node",
 	  .shows = "ssh {node}",
 	  .sentence = "{resource} is down on {node}" },
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "runs {resource}" },
@@ -108,10 +109,10 @@ static const struct job_stage stop_stages[] = {
 
 static const struct job_stage fencing_stages[] = {
 	{ .kind = JOB_ASK,
-	  .text = "switch {node} off",
-	  .words = "{why}. Repair the fencing device: then the cluster fences {node} itself, and "
-		   "you can end this job. Or switch {node} off, and SEE that it is off. That it "
-		   "does not answer is no proof: if it still runs, its data is destroyed",
+	  .text = "power off {node}",
+	  .words = "{why}. Repair the fence device so that the cluster can fence {node}, then stop "
+		   "this job. Or power off {node} and VERIFY that it is off. A lack of response is "
+		   "not proof: if it is still running, its data will be destroyed",
 	  .sentence = "{node} is off" },
 	{ .kind = JOB_DO, .words = "confirm-fenced {node}", .until = "clean {node}" },
 	{ .kind = JOB_WAIT, .words = "clean {node}", .limit_ms = 10 * JOB_MINUTE_MS },
@@ -128,7 +129,7 @@ static const struct job_recovery fencing = { .kind = RECOVERY_FENCING };
 
 const struct job job_recover_quorum = {
 	.name = "recover-quorum",
-	.help = "Bring the nodes back that the cluster needs for quorum, or start without them",
+	.help = "Bring back the nodes needed for quorum, or start without them",
 	.stages = quorum_stages,
 	.stage_count = ARRAY_SIZE(quorum_stages),
 	.recovery = &quorum,
@@ -136,7 +137,7 @@ const struct job job_recover_quorum = {
 
 const struct job job_recover_node = {
 	.name = "recover-node",
-	.help = "Bring a node back that was fenced and stays away",
+	.help = "Bring back a fenced node that has not rejoined",
 	.stages = node_stages,
 	.stage_count = ARRAY_SIZE(node_stages),
 	.recovery = &node,
@@ -144,7 +145,7 @@ const struct job job_recover_node = {
 
 const struct job job_recover_stop = {
 	.name = "recover-stop",
-	.help = "Let a resource run again whose stop has failed",
+	.help = "Recover a resource after a failed stop",
 	.stages = stop_stages,
 	.stage_count = ARRAY_SIZE(stop_stages),
 	.recovery = &stop,
@@ -152,7 +153,7 @@ const struct job job_recover_stop = {
 
 const struct job job_recover_fencing = {
 	.name = "recover-fencing",
-	.help = "Let the cluster go on when a lost node cannot be fenced",
+	.help = "Unblock the cluster when a lost node cannot be fenced",
 	.stages = fencing_stages,
 	.stage_count = ARRAY_SIZE(fencing_stages),
 	.recovery = &fencing,

@@ -13,25 +13,25 @@ static const struct job_stage stages[] = {
 	  .text = "check that both nodes are online",
 	  .words = "online {node}; online {other}" },
 	{ .kind = JOB_ASK,
-	  .text = "decide that the data of {node} may go",
-	  .words = "{why}. All that was written on {node} since then is lost for good: save it "
-		   "first. {node} then gets the data of {other}",
+	  .text = "confirm discarding the changes on {node}",
+	  .words = "{why}. Everything written on {node} since then will be lost permanently: back "
+		   "it up first. {node} will then resync from {other}",
 	  .shows = "ssh {node} drbdadm status {drbd_resource}",
 	  .sentence = "discard the data of {node}" },
 	{ .kind = JOB_RUN,
-	  .text = "let {node} discard its data, and connect",
+	  .text = "reconnect {node}, discarding its changes",
 	  .words = "sh -c 'drbdadm disconnect \"$1\"; drbdadm secondary \"$1\" && "
 		   "drbdadm connect --discard-my-data \"$1\"' holter {drbd_resource}",
 	  .on = "{node}",
 	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_RUN,
-	  .text = "let {other} connect, if it does not try",
+	  .text = "reconnect {other}, if it is StandAlone",
 	  .words = "sh -c 'if drbdadm cstate \"$1\" | grep -q StandAlone; then "
 		   "drbdadm connect \"$1\"; fi' holter {drbd_resource}",
 	  .on = "{other}",
 	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {node} has the data of {other}",
+	  .text = "wait until {node} has resynced from {other}",
 	  .words = "copies-in-sync {node}",
 	  .limit_ms = 48 * JOB_HOUR_MS },
 };
@@ -47,7 +47,7 @@ static const struct job_recovery recovery = {
 
 const struct job job_recover_drbd = {
 	.name = "recover-drbd",
-	.help = "Unite the two sides of a DRBD resource after a split brain",
+	.help = "Resolve a DRBD split brain",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),
 	.recovery = &recovery,

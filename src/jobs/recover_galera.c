@@ -18,40 +18,38 @@ static const struct job_stage stages[] = {
 	  .until = "active {node}",
 	  .given = "standby !chosen" },
 	{ .kind = JOB_ASK,
-	  .words =
-		  "start {node} and its cluster services; if {node} is gone for good, end this job "
-		  "and begin again with the word gone: holter job recover {resource} gone",
+	  .words = "start {node} and its cluster services. If {node} is permanently lost, stop "
+		   "this job and run: holter job recover {resource} gone",
 	  .shows = "ssh {node} systemctl start pacemaker",
 	  .until = "online {node}",
 	  .given = "!chosen !standby" },
 	{ .kind = JOB_ASK,
-	  .text = "decide whether {node} may be left out",
-	  .words =
-		  "{title} starts without {node}, with what {other} and the others have. What only "
-		  "{node} has is lost. Be sure that it stopped before the others, and never let it "
-		  "start alone",
+	  .text = "confirm starting without {node}",
+	  .words = "{title} will start without {node}, using the data on {other} and the other "
+		   "members. Any data that exists only on {node} will be lost. Make sure that it "
+		   "stopped before the others, and never let it start on its own",
 	  .sentence = "{node} has nothing newer",
 	  .given = "chosen" },
 	{ .kind = JOB_RUN,
-	  .text = "report a last commit in the place of {node}",
+	  .text = "set last-committed on behalf of {node}",
 	  .words = "crm_attribute " TOLD " --update=0",
 	  .on = "{other}",
 	  .given = "chosen",
 	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until a node serves {title}",
+	  .text = "wait until {title} is up on a node",
 	  .words = "led {resource}",
 	  .limit_ms = 30 * JOB_MINUTE_MS,
-	  .late = "see which node the agent waits for: crm_mon -1 -A" },
+	  .late = "check which node the agent is waiting for: crm_mon -1 -A" },
 	/* A probe on that node would take the instance for running as long as the report exists. */
 	{ .kind = JOB_RUN,
-	  .text = "remove the report in the place of {node}",
+	  .text = "remove the last-committed value set for {node}",
 	  .words = "crm_attribute " TOLD " --delete",
 	  .on = "{other}",
 	  .given = "chosen",
 	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {other} serves",
+	  .text = "wait until {other} is in sync",
 	  .words = "copies-in-sync {other}",
 	  .limit_ms = 120 * JOB_MINUTE_MS },
 };
@@ -75,7 +73,7 @@ static const struct job_recovery recovery = {
 
 const struct job job_recover_galera = {
 	.name = "recover-galera",
-	.help = "Start Galera after a full stop, also without a member that is gone for good",
+	.help = "Bootstrap Galera after a full stop, even if a member is permanently lost",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),
 	.recovery = &recovery,

@@ -14,13 +14,12 @@
 
 static const struct job_stage stages[] = {
 	{ .kind = JOB_REQUIRE,
-	  .text = "check that {other} is primary, and that {node} is online",
+	  .text = "check that {other} is primary and {node} is online",
 	  .words = "led {resource}; online {node}" },
 	{ .kind = JOB_ASK,
-	  .text = "decide that the data of {node} may go",
-	  .words =
-		  "{why}. It then gets the data of {other}. If it was not in sync at the takeover, "
-		  "its last transactions exist only there, and are lost",
+	  .text = "confirm replacing the data on {node}",
+	  .words = "{why}. It will then resync from {other}. If it was not in sync at the "
+		   "takeover, its last transactions exist nowhere else and will be lost",
 	  .sentence = "replace the data of {node}" },
 	{ .kind = JOB_RUN,
 	  .text = "register {node} as secondary of {other}",
@@ -45,11 +44,10 @@ static bool recover_hana_prepare(const struct cluster *cluster, const struct rec
 		takeover_registration(found == NULL ? NULL : found->command, due->node, arena);
 	job_value_set(values, "register", line);
 	arena_free(arena);
-	return line != NULL ||
-	       error_set(err,
-			 "it is not known how %s is registered: the site or the instance number is "
-			 "missing",
-			 due->node);
+	return line != NULL || error_set(err,
+					 "cannot determine how to register %s: the site or "
+					 "instance number is missing",
+					 due->node);
 }
 
 static const struct job_recovery recovery = { .kind = RECOVERY_HANA,
@@ -57,7 +55,7 @@ static const struct job_recovery recovery = { .kind = RECOVERY_HANA,
 
 const struct job job_recover_hana = {
 	.name = "recover-hana",
-	.help = "Register an old primary of SAP HANA as secondary",
+	.help = "Register a former SAP HANA primary as secondary",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),
 	.recovery = &recovery,

@@ -10,15 +10,15 @@
 
 static const struct job_stage stages[] = {
 	{ .kind = JOB_REQUIRE,
-	  .text = "check that another node is primary, and that {node} is online",
+	  .text = "check that another node is primary and {node} is online",
 	  .words = "led {resource}; online {node}" },
 	OLD_PRIMARY_FOLLOWS(""),
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {node} follows the primary",
+	  .text = "wait until {node} is replicating from the primary",
 	  .words = "copies-in-sync {node}",
 	  .limit_ms = 2 * JOB_HOUR_MS,
-	  .late = "see the log of PostgreSQL on {node}" },
+	  .late = "see the PostgreSQL log on {node}" },
 };
 
 static const struct recover_parameter parameters[] = {
@@ -43,7 +43,7 @@ static const struct job_recovery recovery = {
 
 const struct job job_recover_pgsql = {
 	.name = "recover-pgsql",
-	.help = "Let an old primary of PostgreSQL follow the new one (PGSQL.lock)",
+	.help = "Rejoin a former PostgreSQL primary as a standby (PGSQL.lock)",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),
 	.recovery = &recovery,

@@ -12,9 +12,9 @@
 #define START_AGAIN \
 	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" }, \
 	{ \
-		.kind = JOB_WAIT, .text = "wait until {node} follows {other}", \
+		.kind = JOB_WAIT, .text = "wait until {node} is replicating from {other}", \
 		.words = "copies-in-sync {node}", .limit_ms = 24 * JOB_HOUR_MS, \
-		.late = "see the log of the database on {node}" \
+		.late = "see the database log on {node}" \
 	}
 
 static const struct job_stage paf_stages[] = {
@@ -22,11 +22,11 @@ static const struct job_stage paf_stages[] = {
 	  .text = "check that another node is primary",
 	  .words = "led {resource}; online {node}" },
 	{ .kind = JOB_ASK,
-	  .text = "copy the data of {other} to {node}",
-	  .words = "{title} on {node} cannot follow {other}. With PostgreSQL stopped on {node}, "
-		   "save its data and copy that of {other} (pg_basebackup, or pg_rewind). Keep the "
-		   "node's own pg_hba.conf and recovery.conf.pcmk, and make the file "
-		   "standby.signal (PostgreSQL 12 and later). Do not start it. Is it done?",
+	  .text = "copy the data from {other} to {node}",
+	  .words = "{title} on {node} cannot replicate from {other}. With PostgreSQL stopped on "
+		   "{node}, back up its data and resync it from {other} (pg_basebackup or "
+		   "pg_rewind). Keep the node's own pg_hba.conf and recovery.conf.pcmk, and create "
+		   "standby.signal (PostgreSQL 12 and later). Do not start it. Done?",
 	  .sentence = "the data of {node} is copied" },
 	START_AGAIN,
 };
@@ -36,16 +36,16 @@ static const struct job_stage mysql_stages[] = {
 	  .text = "check that another node is primary",
 	  .words = "led {resource}; online {node}" },
 	{ .kind = JOB_RUN,
-	  .text = "show the replication of {node}",
+	  .text = "show the replication status of {node}",
 	  .words =
 		  "sh -c 'mysql -e \"SHOW SLAVE STATUS\\\\G\" | grep -E \"Running|Error\" || true'",
 	  .on = "{node}",
 	  .tells = "",
 	  .limit_ms = JOB_MINUTE_MS },
 	{ .kind = JOB_ASK,
-	  .text = "copy the data of {other} to {node}",
-	  .words = "{title} on {node} does not follow {other}. Remove the cause, or copy the data "
-		   "of {other} again. Do not skip events: the copies would differ. Is it done?",
+	  .text = "copy the data from {other} to {node}",
+	  .words = "{title} on {node} is not replicating from {other}. Fix the cause or copy the "
+		   "data from {other} again. Do not skip events: the replica would diverge. Done?",
 	  .sentence = "the data of {node} is good" },
 	START_AGAIN,
 };
@@ -55,7 +55,7 @@ static const struct job_recovery mysql = { .kind = RECOVERY_MYSQL };
 
 const struct job job_recover_paf = {
 	.name = "recover-paf",
-	.help = "Let an old primary of PostgreSQL follow the new one (PAF)",
+	.help = "Rejoin a former PostgreSQL primary as a standby (PAF)",
 	.stages = paf_stages,
 	.stage_count = ARRAY_SIZE(paf_stages),
 	.recovery = &paf,
@@ -63,7 +63,7 @@ const struct job job_recover_paf = {
 
 const struct job job_recover_mysql = {
 	.name = "recover-mysql",
-	.help = "Repair a broken replica of MySQL or MariaDB",
+	.help = "Repair a broken MySQL or MariaDB replica",
 	.stages = mysql_stages,
 	.stage_count = ARRAY_SIZE(mysql_stages),
 	.recovery = &mysql,

@@ -25,17 +25,17 @@ static const struct job_stage stages[] = {
 	{ .kind = JOB_EACH, .words = "node" },
 	/* Goes on after the limit: a server that stays down may be the reason for the restart. */
 	{ .kind = JOB_WAIT,
-	  .text = "wait until the other servers of {service} are up",
+	  .text = "wait until the other {service} servers are up",
 	  .words = "others-serve {service}/{node}",
 	  .limit_ms = RESTART_OTHERS_MS,
 	  .goes_on = true },
 	{ .kind = JOB_DO,
-	  .text = "restart {service} on {node}: drain it, restart it, and let HAProxy check it",
+	  .text = "drain and restart {service} on {node}, then wait for its health check",
 	  .words = "service-restart {service}/{node}",
 	  /* always set: this only keeps the stage out of the forecast, since each restart has its own preview */
 	  .given = "service" },
 	{ .kind = JOB_WAIT,
-	  .text = "wait until {service} serves on {node}, for 5 s",
+	  .text = "wait until {service} has been up on {node} for 5s",
 	  .words = "serves {service}/{node}",
 	  .steady_ms = RESTART_STEADY_MS,
 	  .limit_ms = RESTART_LIMIT_MS },
@@ -118,12 +118,12 @@ static bool restart_begin(const struct cluster *cluster, const char *const *word
 		return false;
 	job_value_set(values, "service", service);
 	job_value_set(values, JOB_TODO, nodes);
-	return nodes[0] != '\0' || error_set(err, "no node has a server of %s", service);
+	return nodes[0] != '\0' || error_set(err, "%s has no server on any node", service);
 }
 
 const struct job job_restart = {
 	.name = "restart",
-	.help = "Restart a service behind HAProxy on its nodes, one after the other",
+	.help = "Restart a service behind HAProxy, one node at a time",
 	.usage = "SERVICE [NODE]...",
 	.stages = stages,
 	.stage_count = ARRAY_SIZE(stages),

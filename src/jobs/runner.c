@@ -102,7 +102,7 @@ static void runner_work_require(struct job_run *run)
 		stage_next(run);
 	else if (stage_is_late(run, stage->limit_ms > 0 ? stage->limit_ms : SETTLE_MS))
 		stage_stop(run, "%s",
-			   verdict.why[0] == '\0' ? "the cluster cannot be read" : verdict.why);
+			   verdict.why[0] == '\0' ? "cluster status is unavailable" : verdict.why);
 	else
 		stage_report_wait(run, verdict.why);
 }
@@ -163,7 +163,7 @@ static void runner_on_proof_written(void *user, enum job_kept kept, const char *
 {
 	struct job_run *run = user;
 	if (kept != JOB_KEPT)
-		stage_report(run, "this could not be noted in the cluster: %s", why);
+		stage_report(run, "could not record the result in the CIB: %s", why);
 	if (run->at == AT_WORK)
 		stage_next(run);
 }
@@ -187,7 +187,7 @@ static void runner_prove(struct job_run *run)
 						       .user = run };
 	run->prover = job_state_file_new(&prover);
 	run->begun = true;
-	stage_report(run, "%s has failed over, and back:", thing);
+	stage_report(run, "%s failed over and back:", thing);
 	stage_report(run, "  away: %s", text_or(away, "not measured"));
 	stage_report(run, "  back: %s", text_or(back, "not measured"));
 	proof_write(&proofs, stage_node(run) == NULL ? PROOF_RESOURCE : PROOF_NODE, thing, now_ms,
@@ -254,11 +254,11 @@ static const char *runner_taken(const struct job_run *run)
 	const char *owner = cib_value(job, "holter-job-owner");
 	const char *by = cib_value(job, "holter-job-by");
 	if (owner == NULL)
-		return "the cluster's configuration no longer has the job: somebody has ended it";
+		return "the job is no longer in the CIB: it was stopped from elsewhere";
 	return strcmp(owner, run->state.owner) == 0
 		       ? NULL
-		       : arena_printf(run->arena, "%s has gone on with the job",
-				      text_or(by, "somebody else"));
+		       : arena_printf(run->arena, "%s has taken over the job",
+				      text_or(by, "another operator"));
 }
 
 static void runner_free_task(struct job_run *run)

@@ -85,15 +85,14 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 	} else if (outcome == JOB_KEPT_BY_OTHER) {
 		stage_end_with(run,
 			       run->kept || run->owner_before != NULL ? JOB_TAKEN : JOB_REFUSED,
-			       run->kept ? "somebody else has gone on with the job, or ended it"
-					 : "another job is there already: see holter job");
+			       run->kept ? "another operator has taken over or stopped the job"
+					 : "another job already exists: see holter job");
 	} else if (outcome == JOB_NOT_KEPT && now_ms - run->keep_since_ms < KEEP_MS) {
 		run->doubtful = !run->kept;
-		stage_report_wait(run, "the cluster does not take the state of the job yet");
+		stage_report_wait(run, "cannot save the job state in the CIB yet");
 	} else if (outcome == JOB_NOT_KEPT) {
 		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED,
-			       arena_printf(run->arena,
-					    "the state of the job cannot be written: %s", why));
+			       arena_printf(run->arena, "cannot save the job state: %s", why));
 	} else {
 		run->kept = true;
 		run->doubtful = false;
@@ -215,7 +214,7 @@ void stage_stop_late(struct job_run *run, const char *why)
 
 void stage_go_on_late(struct job_run *run, const char *why)
 {
-	stage_report(run, "  not waiting any longer: %s", why);
+	stage_report(run, "  no longer waiting: %s", why);
 	job_value_set(&run->state.values, JOB_LATE, "yes");
 	stage_next(run);
 }
@@ -256,7 +255,7 @@ void stage_stop_unreached(struct job_run *run, const char *node)
 	if (run->answer.unproven)
 		stage_stop(run, "%s", run->answer.output);
 	else
-		stage_stop(run, "%s cannot be reached over ssh: %s", node, run->answer.output);
+		stage_stop(run, "%s is not reachable over ssh: %s", node, run->answer.output);
 }
 
 const char *stage_boot(const struct job_run *run)

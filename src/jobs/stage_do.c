@@ -52,7 +52,7 @@ static const char *stage_do_find_warning(const struct job_run *run)
 	const struct plan *plan = run->task->plan;
 	const struct preview *preview = run->task->preview;
 	if (!preview->ok)
-		return arena_printf(run->arena, "there is no preview: %s", preview->error.text);
+		return arena_printf(run->arena, "no preview: %s", preview->error.text);
 	const char *stop = job_forecast_stop(preview, run->arena);
 	if (stop != NULL)
 		return stop;
@@ -94,7 +94,8 @@ static void stage_do_task_changed(void *user)
 		return;
 	}
 	const struct job_question question = {
-		.text = arena_printf(run->arena, "%s: %s. Go on?", run->task->plan->summary, why),
+		.text = arena_printf(run->arena, "%s: %s. Continue?", run->task->plan->summary,
+				     why),
 	};
 	run->at = AT_QUESTION;
 	run->options.asked(run->options.user, &question);
@@ -120,12 +121,12 @@ static const char *stage_do_interrupted_text(struct job_run *run, const char *me
 			? &preview->forecast.items[0]
 			: NULL;
 	if (foretold == NULL)
-		return text_or(measured, "nothing was interrupted, as foretold");
+		return text_or(measured, "no downtime, as predicted");
 	/* The measured text contains the prediction already. */
 	if (measured != NULL && foretold->known)
 		return measured;
-	return arena_printf(run->arena, "%s; foretold: %s %s",
-			    text_or(measured, "no interruption was seen"), foretold->service,
+	return arena_printf(run->arena, "%s; predicted: %s %s",
+			    text_or(measured, "no downtime observed"), foretold->service,
 			    interruption_time(foretold, time, sizeof(time)));
 }
 
@@ -156,7 +157,7 @@ static void stage_do_task_done(void *user, const struct action_result *result)
 	}
 	bool unexpected = result->outcome == RUN_DIFFERENT || result->outcome == RUN_LATE;
 	if (unexpected && stage_now(run)->goes_on) {
-		stage_report(run, "  not all came as expected: %s", result->text);
+		stage_report(run, "  verification failed: %s", result->text);
 	} else if (result->outcome != RUN_DONE) {
 		stage_stop(run, "%s: %s", run->task->plan->summary,
 			   action_outcome_text(result, run->arena));

@@ -103,19 +103,19 @@ static void stage_run_judge_program(struct job_run *run, const char *node)
 	if (ended && answer->status != 0)
 		stage_run_stop_failed(
 			run, node,
-			arena_printf(run->arena, "ended with status %d", answer->status));
+			arena_printf(run->arena, "exited with status %d", answer->status));
 	else if (ended && !stage_run_read_values(run))
-		stage_run_stop_failed(run, node, "did not find out what it was to");
+		stage_run_stop_failed(run, node, "did not report the expected result");
 	else if (ended)
 		stage_next(run);
 	else if (answer->program == JOB_PROGRAM_LOST)
 		stage_run_stop_failed(run, node, "was interrupted");
 	else if (stage_is_late(run, stage_now(run)->limit_ms))
-		stage_stop_late(run,
-				arena_printf(run->arena, "the command on %s still runs", node));
+		stage_stop_late(
+			run, arena_printf(run->arena, "the command on %s is still running", node));
 	else if (answer->program == JOB_PROGRAM_RUNS)
 		stage_report_wait(run, answer->output[0] == '\0' || stage_now(run)->tells != NULL
-					       ? "the command runs"
+					       ? "the command is running"
 					       : answer->output);
 	else
 		stage_run_begin_program(run, node);
@@ -152,7 +152,7 @@ void stage_run(struct job_run *run)
 		/* The person who resumes the job decides whether the program runs or is skipped. */
 		job_value_set(&run->state.values, "boot", stage_boot(run));
 		job_value_set(&run->state.values, STAGE_BOOTED, NULL);
-		stage_stop(run, "%s was rebooted before its command had ended", node);
+		stage_stop(run, "%s rebooted before its command finished", node);
 	} else if (rebooted || stage_run_is_down(run, node)) {
 		stage_next(run);
 	} else if (run->answer.reached) {
@@ -160,9 +160,9 @@ void stage_run(struct job_run *run)
 	} else if (!run->begun && stage_is_late(run, REACH_MS)) {
 		stage_stop_unreached(run, node);
 	} else if (stage_is_late(run, stage_now(run)->limit_ms)) {
-		stage_stop_late(run, arena_printf(run->arena, "%s does not answer", node));
+		stage_stop_late(run, arena_printf(run->arena, "%s is not responding", node));
 	} else {
 		stage_report_wait(run,
-				  arena_printf(run->arena, "%s does not answer over ssh", node));
+				  arena_printf(run->arena, "%s is not reachable over ssh", node));
 	}
 }

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/fields.h"
+#include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/secret.h"
@@ -68,7 +70,7 @@ static bool job_state_read_number(const char *value, int64_t most, int64_t *out,
 				  struct error *err)
 {
 	return num_i64(value, 0, most, out) ||
-	       error_set(err, "the state of the job is damaged: %s is no number", name);
+	       error_set(err, "the job state is corrupt: %s is not a number", name);
 }
 
 /* Reads one pair; `name` is without the prefix. Unknown names are ignored, since a later version may add some. */
@@ -89,7 +91,7 @@ static bool job_state_read_pair(struct job_state *state, const char *name, const
 	NUMBERS(X)
 #undef X
 	if (strcmp(name, "format") == 0 && strcmp(value, "1") != 0)
-		return error_set(err, "a later version of holter runs this job");
+		return error_set(err, "this job was started by a newer version of holter");
 	if (strcmp(name, "stage") == 0) {
 		if (!job_state_read_number(value, STAGES_MAX, &number, name, err))
 			return false;
@@ -100,21 +102,46 @@ static bool job_state_read_pair(struct job_state *state, const char *name, const
 	name += strlen("value-");
 	/* The name is written back unquoted. */
 	if (name[0] == '\0' || name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-_")] != '\0')
-		return error_set(err, "the state of the job is damaged: a value has no good name");
+		return error_set(err, "the job state is corrupt: invalid value name");
 	job_value_set(&state->values, name, value);
 	return true;
 }
 
-/* Checks that a state that was read is whole, and converts it if an earlier release began the job (struct job, `earlier`). */
+#define LACKS_NONE SIZE_MAX
+
+/* The digests that releases have stored for holter's own jobs, and what they are today. A row no longer fits once the stages of its job
+ * change, so a job never resumes at the wrong stage. */
+static const struct released_job {
+	const char *digest;
+	const char *today;
+	size_t lacks; /* the index of a stage that was added since */
+} released[] = {
+	{ "b70d7125015b19bd", "aa4802c1dca87aa0",
+	  4 }, /* drill, without the wait for the other nodes */
+	{ "6ce00def8746e07a", "fa029be726e24520", LACKS_NONE }, /* patch */
+	{ "60486ab0c340276f", "aa4802c1dca87aa0", LACKS_NONE }, /* drill */
+	{ "110fe52ca1f1b3be", "d119359cff7d5f17", LACKS_NONE }, /* recover-quorum */
+	{ "5ef4d3dce54e3afa", "b33cabd4b6bb2d9f", LACKS_NONE }, /* recover-fencing */
+	{ "5eec3f9e2dd90179", "b71a9129f7b32252", LACKS_NONE }, /* recover-node */
+	{ "39909d5f8d1e6631", "3b26003882ab1844", LACKS_NONE }, /* recover-stop */
+	{ "8049cdbfd950a711", "f1e00d1fe8d36aac", LACKS_NONE }, /* recover-galera */
+	{ "0dc128536cddae8e", "fc180fbd4d165d28", LACKS_NONE }, /* recover-drbd */
+	{ "91b37286e1922bd0", "6717997608f0ba67", LACKS_NONE }, /* recover-hana */
+	{ "a2fb83f8fff02123", "4bd6979bccef3e04", LACKS_NONE }, /* recover-pgsql */
+	{ "90bdf806655fe6dd", "44a1816026d76291", LACKS_NONE }, /* recover-paf */
+	{ "6818dae0bd2f1ade", "f8b421fc9d5a3256", LACKS_NONE }, /* recover-mysql */
+};
+
+/* Checks that a state that was read is whole, and converts it if an earlier release began the job. */
 static bool job_state_finish_reading(struct job_state *state, struct error *err)
 {
 	if (state->name == NULL || state->owner == NULL || state->digest == NULL)
-		return error_set(err, "the state of the job is damaged: a part of it is missing");
-	const struct job *job = job_find(state->name, NULL, 0, NULL);
-	if (job != NULL && same_text(state->digest, job->earlier.digest)) {
-		state->digest =
-			arena_printf(state->arena, "%016llx", (unsigned long long)job_digest(job));
-		state->stage += state->stage >= job->earlier.lacks;
+		return error_set(err, "the job state is corrupt: a required field is missing");
+	const struct released_job *earlier =
+		FIND_BY(released, ARRAY_SIZE(released), digest, state->digest);
+	if (earlier != NULL) {
+		state->digest = earlier->today;
+		state->stage += state->stage >= earlier->lacks;
 	}
 	return true;
 }
@@ -128,8 +155,8 @@ bool job_state_read(struct job_state *state, const struct cib_pairs *pairs, stru
 		    !text_has_prefix(pair->name, PREFIX))
 			continue;
 		if (pair->masked)
-			return error_set(err, "the state of the job has a value that looks like a "
-					      "secret");
+			return error_set(err,
+					 "the job state contains a value that looks like a secret");
 		if (!job_state_read_pair(state, pair->name + strlen(PREFIX), pair->value, err))
 			return false;
 		any = true;
@@ -221,7 +248,7 @@ bool job_state_read_text(struct job_state *state, const char *text, size_t len, 
 		const char *newline = memchr(text, '\n', (size_t)(end - text));
 		size_t line = newline == NULL ? (size_t)(end - text) : (size_t)(newline - text);
 		ok = (fields_read(&fields, text, line) && fields.count == 2) ||
-		     error_set(err, "the copy of the job's state is damaged");
+		     error_set(err, "the local copy of the job state is corrupt");
 		ok = ok && job_state_read_pair(state, fields.items[0], fields.items[1], err);
 		text += line + 1;
 	}
@@ -234,11 +261,10 @@ bool job_state_may_hold(const char *name, const char *value, struct error *err)
 	if (strlen(value) > VALUE_MAX)
 		return error_set(err, "%s is longer than %d characters", name, VALUE_MAX);
 	return !secret_is_pair(name, strlen(name), value, strlen(value)) ||
-	       error_set(
-		       err,
-		       "%s seems to hold a password, and would stand in the cluster's "
-		       "configuration, where others can read it: put it into a script on the nodes",
-		       name);
+	       error_set(err,
+			 "%s appears to contain a password and would be stored in the CIB, where "
+			 "others can read it: move it into a script on the nodes",
+			 name);
 }
 
 const struct job *job_of_state(const struct job_state *state, const struct job *more,
@@ -251,12 +277,11 @@ const struct job *job_of_state(const struct job_state *state, const struct job *
 	snprintf(digest, sizeof(digest), "%016llx", (unsigned long long)job_digest(job));
 	if (strcmp(digest, state->digest) == 0)
 		return job;
-	return error_null(
-		err,
-		"the job %s was begun by a holter that has other stages for it: go on with that "
-		"one, or end it here (holter job stop) and begin again with the nodes that are "
-		"left",
-		state->name);
+	return error_null(err,
+			  "job %s was started by a holter that defines different stages for it: "
+			  "resume it with that one, or stop it here (holter job stop) and start "
+			  "again with the remaining nodes",
+			  state->name);
 }
 
 /* Sets the nodes to do: those that the words name, or all members. */
@@ -265,7 +290,7 @@ static bool job_state_begin_nodes(struct job_state *state, const struct job *job
 				  size_t count, struct error *err)
 {
 	if (job_each_stage(job) == job->stage_count)
-		return count == 0 || error_set(err, "%s takes no names", job->name);
+		return count == 0 || error_set(err, "%s takes no arguments", job->name);
 	const char *nodes = job_order_nodes(cluster, words, count, state->arena, err);
 	job_value_set(&state->values, JOB_TODO, nodes);
 	return nodes != NULL;

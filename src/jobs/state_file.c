@@ -67,7 +67,7 @@ static void job_state_file_write_copy(const struct job_state_file *keeper)
 	else if (path != NULL)
 		state_write_text(path, keeper->copy.data, keeper->copy.len, &err);
 	if (err.text[0] != '\0')
-		log_warning("no copy of the job's state: %s", err.text);
+		log_warning("no local copy of the job state: %s", err.text);
 	arena_free(arena);
 }
 

@@ -19,12 +19,12 @@ struct job_values;
 /* clang-format off */
 #define TAKEOVER_BEGINS \
 	{ .kind = JOB_DO, \
-	  .text = "if {node} leads {" TAKEOVER "}, stop it there, so that {takes} takes over", \
+	  .text = "if {node} is primary for {" TAKEOVER "}, stop it there so that {takes} takes over", \
 	  .words = "ban {" TAKEOVER "} {node}", \
 	  .until = "online {takes}", \
 	  .given = TAKEOVER }, \
 	{ .kind = JOB_WAIT, \
-	  .text = "wait until {takes} leads {" TAKEOVER "}", \
+	  .text = "wait until {takes} is primary for {" TAKEOVER "}", \
 	  .words = "on {" TAKEOVER "}@{takes}; idle", \
 	  .given = TAKEOVER, \
 	  .limit_ms = 2 * JOB_HOUR_MS, \
@@ -41,13 +41,12 @@ struct job_values;
 
 #define TAKEOVER_FOLLOWS \
 	{ .kind = JOB_ASK, \
-	  .text = "decide that the data of the old primary may go", \
-	  .words = "{takes} has taken over {" TAKEOVER "}, and gets its data asynchronously: the last transactions of " \
-		   "{node} may exist only there. It gets the data of {takes}, and they are lost", \
+	  .text = "confirm replacing the data on the former primary", \
+	  .words = "{takes} has taken over {" TAKEOVER "}, but replication was asynchronous: the last transactions on {node} may exist nowhere else. They will be lost when it resyncs from {takes}", \
 	  .sentence = "replace the data of {node}", \
 	  .given = "asynchronous" }, \
 	{ .kind = JOB_RUN, \
-	  .text = "register the old primary on {node} as secondary of {takes}", \
+	  .text = "register the former primary on {node} as secondary of {takes}", \
 	  .words = "sh -c {register}", \
 	  .on = "{node}", \
 	  .given = "register", \

@@ -86,7 +86,7 @@ const char *job_stage_text(const struct job *job, size_t at, const struct job_st
 	case JOB_RUN:
 		return arena_printf(arena, "run on %s: %s", job_text_fill(stage->on, state, arena),
 				    text_or(job_text_program(stage, state, arena), words));
-	case JOB_ASK: return arena_printf(arena, "you %s", words);
+	case JOB_ASK: return arena_printf(arena, "manual step: %s", words);
 	default: return words;
 	}
 }
@@ -99,8 +99,8 @@ const char *job_reboot_warning(const struct job *job, const struct job_values *v
 		reboots = reboots || (job->stages[i].kind == JOB_WAIT &&
 				      !job_skips_stage(&job->stages[i], values) &&
 				      job_conditions_have(job->stages[i].words, "rebooted"));
-	return reboots && host_is_here(node) ? "; this job runs there, and ends with the reboot: "
-					       "then type holter job resume"
+	return reboots && host_is_here(node) ? "; this job is running there and the reboot will "
+					       "interrupt it: afterward, run holter job resume"
 					     : "";
 }
 
@@ -114,7 +114,7 @@ static void job_text_add_nodes(const struct job *job, const struct job_state *st
 		const char *node = job_order_next(cluster, todo, arena);
 		if (node[0] == '\0')
 			break;
-		job_text_add(lines, arena, "  %zu. %s, which %s%s", ++number, node,
+		job_text_add(lines, arena, "  %zu. %s (%s)%s", ++number, node,
 			     job_order_reason(cluster, node, arena),
 			     job_reboot_warning(job, &state->values, node));
 		todo = job_words_without(todo, node, arena);
@@ -160,9 +160,9 @@ void job_plan_lines(const struct job *job, const struct job_state *state,
 			job_text_add_conditions(&job->stages[i], arena, lines);
 			continue;
 		}
-		job_text_add(lines, arena, "Nodes, in this order:");
+		job_text_add(lines, arena, "Nodes, in order:");
 		job_text_add_nodes(job, state, cluster, arena, lines);
-		job_text_add(lines, arena, "For each of them:");
+		job_text_add(lines, arena, "For each node:");
 	}
 }
 
@@ -174,11 +174,10 @@ void job_state_lines(const struct job *job, const struct job_state *state, struc
 	const char *todo = job_value(&state->values, JOB_TODO);
 	const char *since = CLOCK_LOCAL(state->since_ms, CLOCK_STAMP);
 	if (state->stopped == NULL)
-		job_text_add(lines, arena, "The job %s runs: %s", state->name,
+		job_text_add(lines, arena, "Job %s is running: %s", state->name,
 			     text_or(state->by, ""));
 	else
-		job_text_add(lines, arena, "The job %s has stopped: %s", state->name,
-			     state->stopped);
+		job_text_add(lines, arena, "Job %s has stopped: %s", state->name, state->stopped);
 	if (job != NULL && state->stage < job->stage_count)
 		job_text_add(lines, arena, "  since %s at stage %zu of %zu: %s%s%s", since,
 			     state->stage + 1, job->stage_count, text_or(node, ""),
@@ -187,7 +186,7 @@ void job_state_lines(const struct job *job, const struct job_state *state, struc
 	if (done != NULL)
 		job_text_add(lines, arena, "  done: %s", done);
 	if (todo != NULL && todo[0] != '\0')
-		job_text_add(lines, arena, "  to come: %s", todo);
+		job_text_add(lines, arena, "  remaining: %s", todo);
 }
 
 const char *job_left_text(const struct job_state *state, const struct cluster *cluster,
@@ -199,10 +198,10 @@ const char *job_left_text(const struct job_state *state, const struct cluster *c
 		return NULL;
 	const struct condition empty = { .kind = CONDITION_EMPTY, .name = name };
 	if (node->pcmk->online != TRI_TRUE)
-		return arena_printf(arena, "%s is not in the cluster", name);
+		return arena_printf(arena, "%s is offline", name);
 	if (node->pcmk->standby != TRI_TRUE)
 		return NULL;
 	return arena_printf(
 		arena, "%s is in standby%s", name,
-		condition_judge(cluster, &empty) == TRI_TRUE ? ", and nothing runs there" : "");
+		condition_judge(cluster, &empty) == TRI_TRUE ? " and is running no resources" : "");
 }

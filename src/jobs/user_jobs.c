@@ -75,7 +75,7 @@ bool job_stage_read(const char *line, struct arena *arena, struct job_stage *out
 		return error_set(err, "expected each, require, do, run, ask or wait, not '%s'",
 				 word);
 	if (rest == NULL || *user_jobs_trim(rest) == '\0')
-		return error_set(err, "%s needs words", word);
+		return error_set(err, "%s needs an argument", word);
 	*out = (struct job_stage){ .kind = found->kind };
 	if (out->kind == JOB_RUN) {
 		char *command = rest + strspn(rest, " ");
@@ -123,9 +123,10 @@ static bool user_jobs_read_job(const struct own_job *own, struct arena *arena, s
 	size_t at;
 	*out = (struct job){
 		.name = own->name,
-		.help = text_or(own->help, "A job of the configuration"),
+		.help = text_or(own->help, "A job defined in the configuration"),
 		.stages = stages,
 		.stage_count = own->count,
+		.is_configured = true,
 	};
 	for (at = 0; at < own->count; at++) {
 		if (!job_stage_read(own->stages[at], arena, &stages[at], err) ||
@@ -136,7 +137,7 @@ static bool user_jobs_read_job(const struct own_job *own, struct arena *arena, s
 	}
 	const struct job *same = job_find(own->name, NULL, 0, NULL);
 	if (same != NULL && !same->yields)
-		return error_set(err, "%s: job \"%s\": holter has a job of this name", own->origin,
+		return error_set(err, "%s: job \"%s\": a built-in job has this name", own->origin,
 				 own->name);
 	return job_check(out, &at, err) ||
 	       error_prefix(err, "%s: job \"%s\"", at < own->count ? own->origins[at] : own->origin,

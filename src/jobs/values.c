@@ -66,7 +66,7 @@ const char *job_values_fill(const char *text, const struct job_values *values, s
 				? NULL
 				: job_values_find(values, open + 1, (size_t)(close - open - 1));
 		if (found == NULL) {
-			error_set(err, "there is no value for %.*s", (int)(close - open + 1), open);
+			error_set(err, "no value for %.*s", (int)(close - open + 1), open);
 			bytes_done(&out);
 			return NULL;
 		}

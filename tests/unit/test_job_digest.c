@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* A job resumes after an upgrade that has only reworded it. */
+
+#include <stdint.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "jobs/job.h"
+#include "jobs/state.h"
+#include "support/test.h"
+
+static void every_released_job_resumes_at_its_stage(UNUSED void **state)
+{
+	static const char *const released[][2] = {
+		{ "patch", "6ce00def8746e07a" },           { "drill", "60486ab0c340276f" },
+		{ "restart", "1f7b5174c8ad2f1d" },         { "recover-quorum", "110fe52ca1f1b3be" },
+		{ "recover-fencing", "5ef4d3dce54e3afa" }, { "recover-node", "5eec3f9e2dd90179" },
+		{ "recover-stop", "39909d5f8d1e6631" },    { "recover-galera", "8049cdbfd950a711" },
+		{ "recover-drbd", "0dc128536cddae8e" },    { "recover-hana", "91b37286e1922bd0" },
+		{ "recover-pgsql", "a2fb83f8fff02123" },   { "recover-paf", "90bdf806655fe6dd" },
+		{ "recover-mysql", "6818dae0bd2f1ade" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(released); i++) {
+		struct error err;
+		struct job_state read;
+		job_state_init(&read);
+		const char *copy =
+			arena_printf(read.arena, "name\t%s\nowner\t1.2.3\ndigest\t%s\nstage\t1\n",
+				     released[i][0], released[i][1]);
+		assert_true(job_state_read_text(&read, copy, strlen(copy), &err));
+		if (job_of_state(&read, NULL, 0, &err) == NULL)
+			fail_msg("%s", err.text);
+		assert_int_equal(read.stage, 1);
+		job_state_done(&read);
+	}
+}
+
+static uint64_t digest_of(enum job_stage_kind kind, const char *words, bool is_configured)
+{
+	const struct job_stage stage = { .kind = kind, .words = words };
+	const struct job job = {
+		.name = "j", .stages = &stage, .stage_count = 1, .is_configured = is_configured
+	};
+	return job_digest(&job);
+}
+
+static void only_the_questions_of_built_in_jobs_may_change(UNUSED void **state)
+{
+	assert_int_equal(digest_of(JOB_ASK, "a", false), digest_of(JOB_ASK, "b", false));
+	assert_int_not_equal(digest_of(JOB_ASK, "a", true), digest_of(JOB_ASK, "b", true));
+	assert_int_not_equal(digest_of(JOB_RUN, "a", false), digest_of(JOB_RUN, "b", false));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(every_released_job_resumes_at_its_stage),
+		cmocka_unit_test(only_the_questions_of_built_in_jobs_may_change),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
