@@ -36,9 +36,10 @@ static void accept_print(const struct accepted *item, int64_t now_ms)
 	printf("%s%s%s", item->code, item->subject[0] == '\0' ? "" : ":",
 	       text_clean(item->subject, text, sizeof(text)));
 	if (item->until_ms != 0 && item->until_ms <= now_ms)
-		printf(" is not accepted any more\n");
+		printf(" is no longer accepted\n");
 	else if (item->until_ms == 0)
-		printf(" is accepted for good by %s\n", text_clean(item->by, text, sizeof(text)));
+		printf(" is accepted permanently by %s\n",
+		       text_clean(item->by, text, sizeof(text)));
 	else
 		printf(" is accepted until %s by %s\n", CLOCK_RFC3339(item->until_ms),
 		       text_clean(item->by, text, sizeof(text)));

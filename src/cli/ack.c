@@ -54,9 +54,9 @@ static bool read_words(const struct settings *settings, struct request_words *ou
 	out->accepts = is_finding && (out->reason != NULL || (timed && out->for_ms == 0));
 	if (out->acknowledges || out->accepts)
 		return true;
-	return error_set(err, is_problem ? "for how long? --for=2h, or --for=0 to end the "
-					   "acknowledgement"
-					 : "why? --reason=TEXT stands in each later report");
+	return error_set(
+		err, is_problem ? "for how long? --for=2h, or --for=0 to remove the acknowledgement"
+				: "why? add --reason=TEXT, which is shown in later reviews");
 }
 
 static void print_name(const char *code, const char *subject)
@@ -78,7 +78,7 @@ static void print_ended(const struct check_match *match, const struct history *k
 {
 	printf("the acknowledgement of ");
 	print_name(match->code, match->subject);
-	printf(" has ended");
+	printf(" was removed");
 	for (size_t i = 0; i < known->ack_count; i++) {
 		const struct history_ack *ack = &known->acks[i];
 		if (strcmp(ack->code, match->code) != 0 ||
@@ -86,7 +86,7 @@ static void print_ended(const struct check_match *match, const struct history *k
 			continue;
 		printf("; the acknowledgement of ");
 		print_name(ack->code, ack->subject);
-		printf(" lasts");
+		printf(" remains");
 		print_until(ack->until_ms, ack->by);
 	}
 }
@@ -117,7 +117,7 @@ static void print_unmatched(const struct world_cluster *wc, const struct check_m
 	}
 	if (!is_judged(wc, match->code))
 		return;
-	printf("there is no such problem now%s", count > 0 ? ", but" : "");
+	printf("no such problem is active%s", count > 0 ? "; active with this code:" : "");
 	for (size_t i = 0; i < count && i < NAMED_MOST; i++) {
 		fputs(i == 0 ? " " : ", ", stdout);
 		print_name(others[i]->code, others[i]->subject);

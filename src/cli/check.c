@@ -270,8 +270,9 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 		bytes_append_string(line, ": ");
 	}
 	if (verdict->status == CHECK_UNKNOWN && verdict->sentence_count == 0) {
-		bytes_append_string(line, "no source to read: none was found here, and no option "
-					  "names one (--pacemaker=ssh:HOST)");
+		bytes_append_string(
+			line,
+			"no source found on this host and none specified (--pacemaker=ssh:HOST)");
 		return;
 	}
 	if (verdict->sentence_count == 0) {
@@ -473,8 +474,8 @@ static bool check_save_state(const struct read_once *reading, const char *path, 
 	const char *unread = read_once_state_error(reading);
 	bool saved = read_once_save_state(reading, path, err);
 	if (unread != NULL)
-		return error_set(err, "checked without earlier readings: %s", unread);
-	return saved || error_prefix(err, "not saved for the next check");
+		return error_set(err, "checked without earlier samples: %s", unread);
+	return saved || error_prefix(err, "state not saved for the next check");
 }
 
 /* Reviews all clusters. Returns a note with the most severe finding and their number, or NULL if there are none. */
@@ -496,8 +497,8 @@ static const char *check_review_world(const struct settings *settings, const str
 		review_findings_free(findings);
 	}
 	return count == 0 ? NULL
-			  : arena_printf(arena, "%zu finding%s of holter review: %s (%s)%s", count,
-					 count == 1 ? "" : "s", worst.text, worst.code,
+			  : arena_printf(arena, "%zu finding%s from holter review: %s (%s)%s",
+					 count, count == 1 ? "" : "s", worst.text, worst.code,
 					 count == 1 ? "" : " …");
 }
 
@@ -530,7 +531,7 @@ int check_run(const struct settings *settings)
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
 		.state = settings_text(settings, OPT_STATE),
 		.counts = true,
-		.acks = settings_bool(settings, OPT_HONOUR_ACKS),
+		.acks = settings_bool(settings, OPT_HONOR_ACKS),
 	};
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	int status = reading == NULL ? check_print_error(&err, json)

@@ -18,7 +18,7 @@ static bool refuse_code(struct arena *arena, const char *code, struct error *err
 	const char *nearest = text_nearest(code, codes);
 	if (nearest != NULL)
 		return error_set(err, "unknown problem '%s'; did you mean %s?", code, nearest);
-	return error_set(err, "unknown problem '%s'; the console's help lists all", code);
+	return error_set(err, "unknown problem '%s'; see the console's help for a list", code);
 }
 
 bool check_match_parse(const char *text, struct arena *arena, struct check_match *out,
@@ -64,7 +64,7 @@ static bool can_be_tried(const struct problem_rule *rule, bool state, struct err
 		return error_set(err, "--only: %s is checked only by a running console",
 				 problem_code_name(rule->id));
 	if (rule->needs_history && !state)
-		return error_set(err, "--only: %s needs earlier readings: add --state=FILE",
+		return error_set(err, "--only: %s needs earlier samples: add --state=FILE",
 				 problem_code_name(rule->id));
 	return true;
 }
@@ -82,7 +82,7 @@ bool check_rules_init(struct check_rules *rules, const struct settings *settings
 {
 	*rules = (struct check_rules){
 		.arena = arena_new(),
-		.honour_acks = settings_bool(settings, OPT_HONOUR_ACKS),
+		.honor_acks = settings_bool(settings, OPT_HONOR_ACKS),
 	};
 	bool ok = parse_list(rules, settings, OPT_ONLY, &rules->only, err) &&
 		  parse_list(rules, settings, OPT_IGNORE, &rules->ignore, err) &&
@@ -131,7 +131,7 @@ static bool is_acknowledged(const struct problems *problems, const struct proble
 enum severity check_rules_grade(const struct check_rules *rules, const struct problems *problems,
 				const struct problem *problem)
 {
-	if (rules->honour_acks && is_acknowledged(problems, problem))
+	if (rules->honor_acks && is_acknowledged(problems, problem))
 		return SEVERITY_OK;
 	if (!is_chosen(rules, problem))
 		return SEVERITY_OK;

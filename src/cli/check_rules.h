@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Which problems a check counts, and how gravely: --only, --ignore, --warning, --critical, --honour-acks. */
+/* Which problems a check counts, and how gravely: --only, --ignore, --warning, --critical, --honor-acks. */
 
 #pragma once
 
@@ -36,7 +36,7 @@ struct check_rules {
 	struct check_list ignore;
 	struct check_list warning;
 	struct check_list critical;
-	bool honour_acks; /* what a person knows of does not count */
+	bool honor_acks; /* what a person knows of does not count */
 };
 
 /* Reads the options. A code that no rule has is refused, and the nearest one named. */

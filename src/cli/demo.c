@@ -115,7 +115,7 @@ static void demo_on_past(void *user, const struct outcome *outcome)
 	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0)
 		simulation->recording = folder_path(simulation->past_folder);
 	else
-		log_warning("the demo has no past: %s",
+		log_warning("the demo has no history: %s",
 			    outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text);
 }
 
@@ -124,7 +124,7 @@ static bool demo_start_past(struct demo_simulation *simulation, struct error *er
 	static const struct io_callbacks callbacks = { .done = demo_on_past };
 	struct arena *arena = simulation->arena;
 	if (program_self() == NULL)
-		return error_set(err, "it is not known where holter is installed");
+		return error_set(err, "cannot determine where holter is installed");
 	simulation->past_folder = folder_new(err);
 	if (simulation->past_folder == NULL)
 		return false;
@@ -149,7 +149,7 @@ static const char *demo_recording(void *user)
 	if (simulation->is_up && !simulation->is_asked) {
 		simulation->is_asked = true;
 		if (!demo_start_past(simulation, &err))
-			log_warning("the demo has no past: %s", err.text);
+			log_warning("the demo has no history: %s", err.text);
 	}
 	return simulation->recording;
 }
@@ -265,7 +265,7 @@ int demo_run(const struct settings *settings)
 		return demo_hana_run(settings);
 	if (settings->word_count > 0) {
 		char shown[100];
-		fprintf(stderr, "holter: there is no demo \"%s\"; expected hana\n",
+		fprintf(stderr, "holter: unknown demo \"%s\"; expected hana\n",
 			text_clean(settings->words[0], shown, sizeof(shown)));
 		return 1;
 	}

@@ -169,7 +169,7 @@ static bool demo_past_check_folder(const char *folder, struct error *err)
 {
 	struct vec files = { 0 };
 	bool ok = !segments_list(folder, &files, NULL) || files.count == 0 ||
-		  error_set(err, "%s already has a recording", folder);
+		  error_set(err, "%s already contains a recording", folder);
 	vec_done(&files);
 	return ok;
 }

@@ -92,14 +92,14 @@ static int diff_try_load(const char *format, const struct side *side, struct tri
 	char file[PATH_MAX + 16];
 	const char *const argv[] = { "cibadmin", "--replace", file, NULL };
 	const struct step step = { .kind = STEP_TOOL,
-				   .text = "the configuration is loaded",
+				   .text = "load the configuration",
 				   .argv = argv };
 	int status = DIFF_TROUBLE;
 	snprintf(file, sizeof(file), "--xml-file=%s", path);
 	struct plan *plan = plan_of_steps(&load, "load a configuration", &step, 1, clock_wall_ms());
 	struct preview *preview = trials_run(trials, plan, side->cluster);
 	if (preview == NULL) {
-		error_set(err, "the scheduler did not answer in time");
+		error_set(err, "the scheduler timed out");
 	} else if (!preview->ok) {
 		*err = preview->error;
 	} else {
@@ -122,7 +122,7 @@ static int diff_print_effects(const char *format, const struct side sides[2], st
 	struct trials *trials = NULL;
 	const char *path = NULL;
 	if (strcmp(format, "text") != 0 && strcmp(format, "json") != 0) {
-		error_set(err, "--effects has the formats text and json");
+		error_set(err, "--effects supports only the text and json formats");
 		return DIFF_TROUBLE;
 	}
 	if (past_read(sides[0].past, sides[0].cib, &old, err) &&
@@ -158,7 +158,7 @@ static bool diff_find_time(struct side *side, const char *time, const struct set
 	const struct past_document *first = diff_find_end(side->past, false);
 	const struct past_document *last = diff_find_end(side->past, true);
 	if (first == NULL || last == NULL)
-		return error_set(err, "%s contains no state of a cluster", side->word);
+		return error_set(err, "%s contains no cluster state", side->word);
 	side->at_ms = last->at_ms;
 	if (time == NULL)
 		return true;
@@ -238,15 +238,15 @@ struct differences {
 
 static const char *diff_time_text(const struct side *side, char out[static 64])
 {
-	return side->at_ms < 0 ? "time not known" : clock_local(side->at_ms, CLOCK_STAMP, out, 64);
+	return side->at_ms < 0 ? "time unknown" : clock_local(side->at_ms, CLOCK_STAMP, out, 64);
 }
 
 static struct grid diff_table(const void *data)
 {
 	static const struct grid_column columns[] = {
-		{ "severity", "Severity", false },      { "kind", "Kind", false },
-		{ "subject", "Subject", false },        { "place", "Place", false },
-		{ "text", "What is different", false },
+		{ "severity", "Severity", false }, { "kind", "Kind", false },
+		{ "subject", "Subject", false },   { "place", "Place", false },
+		{ "text", "Difference", false },
 	};
 	const struct differences *found = data;
 	struct grid grid = GRID("differences", "Differences", columns);
@@ -270,7 +270,7 @@ static void diff_text(FILE *out, const void *data)
 		report_put(out, i == 0 ? "before  " : "after   ", found->sides[i].word, "");
 		fprintf(out, " (%s)\n", diff_time_text(&found->sides[i], time));
 	}
-	fputs(found->list.count == 0 ? "\nNothing is different.\n" : "\n", out);
+	fputs(found->list.count == 0 ? "\nNo differences.\n" : "\n", out);
 	for (size_t i = 0; i < found->list.count; i++) {
 		const struct event *event = &found->list.items[i];
 		fputs(mark_glyph(mark_of_severity(event->severity), false), out);
@@ -296,11 +296,11 @@ static void diff_html(FILE *out, const void *data)
 	const struct side *sides = found->sides;
 	char from[64];
 	char to[64];
-	html_begin(out, "What is different");
+	html_begin(out, "Difference");
 	fputs("<p>", out);
 	html_textf(out, "%s (%s) and %s (%s)%s", sides[0].word, diff_time_text(&sides[0], from),
 		   sides[1].word, diff_time_text(&sides[1], to),
-		   found->list.count == 0 ? ": nothing is different." : "");
+		   found->list.count == 0 ? ": no differences." : "");
 	fputs("</p>\n", out);
 	grid_html(out, diff_table(found));
 	html_end(out);
@@ -346,8 +346,8 @@ static int diff_compare(const char *format, const struct side sides[2], struct e
 		.html = diff_html,
 	};
 	if (!diff_share_source(&sides[0], &sides[1])) {
-		error_set(err, "%s and %s have nothing in common that could be compared",
-			  sides[0].word, sides[1].word);
+		error_set(err, "%s and %s have nothing in common to compare", sides[0].word,
+			  sides[1].word);
 		return DIFF_TROUBLE;
 	}
 	int status = DIFF_TROUBLE;

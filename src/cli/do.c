@@ -122,8 +122,7 @@ static const char *do_failed_step_text(const struct doing *d, const struct actio
 	plan_undo(plan, result->steps_done, d->arena, &count, &reason);
 	return arena_printf(d->arena, "step %zu of %zu failed: %s%s", result->steps_done + 1,
 			    plan->steps.count, result->text,
-			    count == 0 ? ""
-				       : "; the key u of the console undoes the steps before it");
+			    count == 0 ? "" : "; press u in the console to undo the earlier steps");
 }
 
 static void do_run_done(void *user, const struct action_result *result)
@@ -141,7 +140,7 @@ static void do_run_done(void *user, const struct action_result *result)
 	if (result->outcome == RUN_FAILED && result->steps_done < steps)
 		text = do_failed_step_text(d, result);
 	else if (result->outcome == RUN_FAILED)
-		text = arena_printf(d->arena, "only a part of the action was done: %s", text);
+		text = arena_printf(d->arena, "the action was only partly completed: %s", text);
 	else if (result->outcome != RUN_REFUSED)
 		text = action_outcome_text(result, d->arena);
 	text_clean(text, shown, sizeof(shown));
@@ -155,7 +154,7 @@ static void do_run_done(void *user, const struct action_result *result)
 static void do_read_timeout(void *data)
 {
 	struct doing *d = data;
-	do_refuse(d, "the cluster was not read%s within --timeout",
+	do_refuse(d, "could not read the cluster status%s within --timeout",
 		  d->stage == STAGE_AGAIN ? " again" : "");
 }
 
@@ -170,11 +169,11 @@ static void do_print_question(struct doing *d)
 	char name[512];
 	text_clean(d->task->plan->target, name, sizeof(name));
 	if (action_risk(d->task->plan, d->task->preview) == RISK_LOW)
-		printf("Do it? [y/N] ");
+		printf("Proceed? [y/N] ");
 	else if (!d->name_typed)
 		printf("To confirm, type the name %s: ", name);
 	else
-		printf("and then: %s: ", action_sentence(d->task->plan));
+		printf("then type: %s: ", action_sentence(d->task->plan));
 	fflush(stdout);
 }
 
@@ -225,15 +224,16 @@ static void do_check_yes(struct doing *d)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
 	bool named = strcmp(yes, target) == 0 || (typed && lookup_is_meant(yes, target));
 	if (yes[0] != '\0' && !named)
-		do_refuse(d, "not confirmed: --yes names %s, but the target is %s", yes, target);
+		do_refuse(d, "not confirmed: --yes specifies %s, but the target is %s", yes,
+			  target);
 	else if (action_risk(d->task->plan, d->task->preview) == RISK_DATA && !named)
-		do_refuse(d, "not confirmed: this command can destroy data, and needs --yes=%s",
+		do_refuse(d, "not confirmed: this command can destroy data and requires --yes=%s",
 			  target);
 	else if (!d->task->preview->ok && !named)
-		do_refuse(d, "no preview: %s; without a preview, this command needs --yes=%s",
+		do_refuse(d, "no preview: %s; without a preview, this command requires --yes=%s",
 			  d->task->preview->error.text, target);
 	else if (d->task->plan->warnings.count > 0 && !named)
-		do_refuse(d, "not confirmed: %s; this command needs --yes=%s",
+		do_refuse(d, "not confirmed: %s; this command requires --yes=%s",
 			  plan_warning(d->task->plan, 0), target);
 	else
 		task_run(d->task);
@@ -268,7 +268,7 @@ static void do_confirm(struct doing *d)
 	} else if (typed_answer_is_possible()) {
 		do_ask(d);
 	} else {
-		do_refuse(d, "not confirmed: there is no terminal to ask on, and no --yes");
+		do_refuse(d, "not confirmed: no terminal to prompt on and no --yes");
 	}
 }
 
@@ -285,7 +285,7 @@ static void do_stage_changed(void *user)
 		do_confirm(d);
 		return;
 	}
-	printf("\n%s, and the effects are different now:\n", d->task->meanwhile);
+	printf("\n%s, and the effects have changed:\n", d->task->meanwhile);
 	do_print_lines(&d->task->difference);
 	putchar('\n');
 	do_print_preview(d);
@@ -294,7 +294,9 @@ static void do_stage_changed(void *user)
 	if (settings_text(d->settings, OPT_YES) == NULL)
 		do_ask(d);
 	else
-		do_refuse(d, "not confirmed: --yes was for the first preview; nothing was done");
+		do_refuse(
+			d,
+			"not confirmed: --yes applied only to the first preview; nothing was done");
 }
 
 static void do_begin_task(struct doing *d)
@@ -340,7 +342,8 @@ static int32_t do_interrupted(int32_t signal, void *data)
 {
 	struct doing *d = data;
 	if (d->task != NULL && d->task->stage == TASK_RUNNING)
-		fprintf(stderr, "holter: interrupted; the journal shows which steps were done\n");
+		fprintf(stderr,
+			"holter: interrupted; the journal shows which steps were completed\n");
 	do_end(d, 128 + signal);
 	return 0;
 }
@@ -367,7 +370,7 @@ static bool do_parse_words(struct doing *d, struct error *err)
 	if (s->word_count == 0)
 		return error_set(err, "which command? see holter do --help");
 	if (do_is_json(s) && !settings_bool(s, OPT_PREVIEW))
-		return error_set(err, "--format=json needs --preview");
+		return error_set(err, "--format=json requires --preview");
 	if (!settings_check_one_cluster(s, err))
 		return false;
 	const struct command *command = command_find(s->words[0], err);
@@ -435,8 +438,8 @@ int do_run(const struct settings *settings)
 	const struct follow *follow = settings->clusters[0].follow;
 	if (ok && follow != NULL)
 		ok = error_set(&err,
-			       "refused: this cluster is only followed here; to act on it, log in "
-			       "to %s",
+			       "refused: this host only follows the cluster; to make changes, log "
+			       "in to %s",
 			       follow->host);
 	else if (ok && read_only && !settings_bool(settings, OPT_PREVIEW))
 		ok = error_set(&err,

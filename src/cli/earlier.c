@@ -194,11 +194,11 @@ static bool earlier_add_cluster(const struct settings *settings,
 	bool ok = earlier.writer == NULL || signal != 0 ||
 		  earlier_write_segment(&earlier, folder, arena, err);
 	if (ok && earlier.writer != NULL && signal == 0)
-		earlier_print(
-			"the states of %s are known since %s, from the scheduler inputs of %s",
-			name, CLOCK_RFC3339(earlier.first_ms), earlier_name_nodes(past, arena));
+		earlier_print("imported the history of %s since %s from the scheduler inputs on %s",
+			      name, CLOCK_RFC3339(earlier.first_ms),
+			      earlier_name_nodes(past, arena));
 	for (size_t i = 0; earlier.writer == NULL && signal == 0 && i < past->note_count; i++)
-		earlier_print("no earlier states of %s are known: %s", name, past->notes[i]);
+		earlier_print("no earlier history found for %s: %s", name, past->notes[i]);
 	writer_free(earlier.writer);
 	bytes_done(&earlier.out);
 	bytes_done(&earlier.steady);

@@ -36,6 +36,9 @@
 /* Longer lines are cut. */
 #define LINE_MAX_BYTES (64 << 10)
 
+/* Where the text after a label begins. */
+#define TEXT_COLUMN 11
+
 /* Maximum scratch memory for lines before it is freed. */
 #define SCRATCH_MAX_BYTES (1 << 20)
 
@@ -137,9 +140,9 @@ static void explain_print_steps(struct sheet *sheet, const struct item *item)
 {
 	for (size_t i = 0; i < item->step_count; i++) {
 		const struct catalogue_step *step = &item->steps[i];
-		sheet_label(sheet, 2, i == 0 ? "Helps:" : "", 10);
+		sheet_label(sheet, 2, i == 0 ? "Next:" : "", TEXT_COLUMN);
 		if (step->kind == CATALOGUE_ADVICE)
-			sheet_line(sheet, 10, "%s", step->words);
+			sheet_line(sheet, TEXT_COLUMN, "%s", step->words);
 		else
 			sheet_command(sheet, step->words);
 	}
@@ -149,14 +152,15 @@ static void explain_print_meaning(struct sheet *sheet, const struct item *item)
 {
 	if (item->meaning.means == NULL) {
 		if (item->count > 1)
-			sheet_line(sheet, 2, "(%zu such lines)", item->count);
+			sheet_line(sheet, 2, "(%zu similar lines)", item->count);
 		return;
 	}
-	sheet_label(sheet, 2, "Means:", 10);
+	sheet_label(sheet, 2, "Meaning:", TEXT_COLUMN);
 	if (item->count > 1)
-		sheet_line(sheet, 10, "%s (%zu such lines)", item->meaning.means, item->count);
+		sheet_line(sheet, TEXT_COLUMN, "%s (%zu similar lines)", item->meaning.means,
+			   item->count);
 	else
-		sheet_line(sheet, 10, "%s", item->meaning.means);
+		sheet_line(sheet, TEXT_COLUMN, "%s", item->meaning.means);
 }
 
 static void explain_print_item(struct sheet *sheet, const struct item *item)
@@ -200,7 +204,7 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 	ssize_t len = explain_read(explain, fd, buffer, sizeof(buffer));
 	/* A person may begin with an empty line. */
 	bool ok = len <= 0 || buffer[0] == '\n' || intake_is_text(buffer, (size_t)len) ||
-		  error_set(err, "this is no log; holter events reads archives");
+		  error_set(err, "not a log file; use holter events for archives");
 	while (ok && len > 0) {
 		ok = decode_feed(decode, buffer, (size_t)len, err);
 		len = ok ? explain_read(explain, fd, buffer, sizeof(buffer)) : 0;
@@ -235,18 +239,18 @@ static void explain_print_sum(struct explain *explain)
 {
 	struct sheet *sheet = &explain->sheet;
 	if (explain->lines == 0)
-		sheet_line(sheet, 0, "There is no line to explain.");
+		sheet_line(sheet, 0, "No lines to explain.");
 	else if (explain->explained == 0 && (explain->harmless == 0 || explain->lines > 1))
-		sheet_line(sheet, 0, "holter knows no trouble behind %s.",
+		sheet_line(sheet, 0, "No known problem matches %s.",
 			   explain->lines == 1 ? "this line" : "these lines");
 	else if (explain->lines > 1)
-		sheet_line(sheet, 0, "%zu of %zu lines are explained.", explain->explained,
+		sheet_line(sheet, 0, "%zu of %zu lines explained.", explain->explained,
 			   explain->lines);
 	if (explain->harmless > 0 && explain->lines > 1)
-		sheet_line(sheet, 0, "%zu others only look like trouble.", explain->harmless);
+		sheet_line(sheet, 0, "%zu others look like errors but are harmless.",
+			   explain->harmless);
 	if (explain->left_out > 0)
-		sheet_line(sheet, 0,
-			   "%zu of them are left out: there are too many different messages.",
+		sheet_line(sheet, 0, "%zu of them are omitted: too many distinct messages.",
 			   explain->left_out);
 }
 

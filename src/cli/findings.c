@@ -20,7 +20,7 @@
 
 #define MARGIN      2
 #define TEXT_COLUMN (MARGIN + 11)
-#define LABEL_WIDTH 8
+#define LABEL_WIDTH 10
 
 static void findings_put_labelled(struct sheet *sheet, const char *label, const char *text)
 {
@@ -34,10 +34,10 @@ static void findings_put_remedy(struct sheet *sheet, const struct finding *findi
 {
 	const char *command = finding->remedy_command;
 	if (command == NULL) {
-		findings_put_labelled(sheet, "mend", finding->remedy);
+		findings_put_labelled(sheet, "fix", finding->remedy);
 		return;
 	}
-	sheet_label(sheet, TEXT_COLUMN, "mend", TEXT_COLUMN + LABEL_WIDTH);
+	sheet_label(sheet, TEXT_COLUMN, "fix", TEXT_COLUMN + LABEL_WIDTH);
 	sheet_line(sheet, TEXT_COLUMN + LABEL_WIDTH, "%.*s", (int)(command - finding->remedy),
 		   finding->remedy);
 	sheet_to(sheet, TEXT_COLUMN + LABEL_WIDTH);
@@ -50,11 +50,11 @@ static void findings_put_finding(struct sheet *sheet, const struct finding *find
 	sheet_severity(sheet, MARGIN, finding->severity);
 	sheet_line(sheet, TEXT_COLUMN, "%s", finding->text);
 	bytes_printf(&seen, "%s [%s]", finding->evidence, finding->code);
-	findings_put_labelled(sheet, "seen", seen.data);
-	findings_put_labelled(sheet, "later", finding->effect);
+	findings_put_labelled(sheet, "evidence", seen.data);
+	findings_put_labelled(sheet, "risk", finding->effect);
 	findings_put_remedy(sheet, finding);
 	if (finding->command != NULL) {
-		sheet_label(sheet, TEXT_COLUMN, finding->remedy == NULL ? "mend" : "",
+		sheet_label(sheet, TEXT_COLUMN, finding->remedy == NULL ? "fix" : "",
 			    TEXT_COLUMN + LABEL_WIDTH);
 		sheet_command(sheet, finding->command);
 	}
@@ -92,7 +92,7 @@ static void findings_put_counts(struct bytes *out, const struct findings *findin
 	static const char *const words[SEVERITY_COUNT][2] = {
 		[SEVERITY_CRITICAL] = { "critical", "critical" },
 		[SEVERITY_WARNING] = { "warning", "warnings" },
-		[SEVERITY_INFO] = { "for information", "for information" },
+		[SEVERITY_INFO] = { "informational", "informational" },
 	};
 	size_t counts[SEVERITY_COUNT] = { 0 };
 	const char *sep = "";
@@ -106,7 +106,7 @@ static void findings_put_counts(struct bytes *out, const struct findings *findin
 		sep = ", ";
 	}
 	if (findings->count == 0)
-		bytes_append_string(out, "nothing was found that will hurt later");
+		bytes_append_string(out, "no risks found");
 }
 
 /* "no-monitor vip: it is watched elsewhere (ann, for good)" */
@@ -116,7 +116,7 @@ static const char *findings_accepted_words(const struct finding *finding, struct
 	bytes_printf(out, "%s %s: %s (%s, ", finding->code, finding->subject,
 		     finding->accepted_reason, finding->accepted_by);
 	if (finding->accepted_until_ms == 0)
-		bytes_append_string(out, "for good)");
+		bytes_append_string(out, "permanently)");
 	else
 		bytes_printf(out, "until %s)",
 			     CLOCK_LOCAL(finding->accepted_until_ms, CLOCK_STAMP));
@@ -200,9 +200,9 @@ static void findings_json(struct emitter *e, const void *data)
 
 static const struct grid_column columns[] = {
 	{ "severity", "Severity", false }, { "code", "Code", false },
-	{ "subject", "Subject", false },   { "text", "What is wrong", false },
-	{ "evidence", "Seen", false },     { "effect", "What will happen", false },
-	{ "remedy", "What to do", false }, { "command", "Command", false },
+	{ "subject", "Subject", false },   { "text", "Finding", false },
+	{ "evidence", "Evidence", false }, { "effect", "Risk", false },
+	{ "remedy", "Fix", false },        { "command", "Command", false },
 	{ "source", "Source", false },
 };
 
@@ -233,7 +233,7 @@ static void findings_html(FILE *out, const void *data)
 	struct bytes words = { 0 };
 	bytes_printf(&words, "%s: ", report->cluster);
 	findings_put_counts(&words, findings);
-	html_begin(out, "What will hurt later");
+	html_begin(out, "Configuration review");
 	html_between(out, "<p>", words.data, "</p>\n");
 	grid_html(out, findings_table(report));
 	for (size_t i = 0; i < findings->accepted_count; i++)

@@ -67,7 +67,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 	bool ok = cluster != NULL && (cluster->pacemaker != NULL || cluster->corosync != NULL ||
 				      cluster->proxy_count > 0);
 	if (!ok)
-		error_set(err, "the cluster could not be read");
+		error_set(err, "cluster status is unavailable");
 	read_once_free(reading);
 	return ok;
 }
@@ -82,7 +82,7 @@ static void handover_read_audits(struct handover *handover, const struct setting
 	int signal;
 	const char *own = state_path("audit.log", NULL, arena, &err);
 	if (own == NULL || !state_read_text(own, &text, &err))
-		handover_note(handover, "your own actions are not known: %s", err.text);
+		handover_note(handover, "your own actions are unavailable: %s", err.text);
 	audit_read(text.data, text.len, arena, actions);
 	bytes_done(&text);
 	if (asked->pacemaker.kind != SOURCE_AUTO && !source_is_live(&asked->pacemaker))
@@ -104,7 +104,7 @@ static void handover_read_audits(struct handover *handover, const struct setting
 		}
 	}
 	for (size_t i = 0; past != NULL && i < past->note_count; i++)
-		handover_note(handover, "the actions of other users are only partly known: %s",
+		handover_note(handover, "other users' actions may be incomplete: %s",
 			      past->notes[i]);
 	past_free(past);
 }
@@ -153,10 +153,9 @@ static void handover_add_audits(struct handover *handover, const struct settings
 		    strcmp(action->cluster, handover->cluster) != 0 ||
 		    handover_is_known(journal, actions, i))
 			continue;
-		handover_add_done(
-			handover, action->at_ms, action->user,
-			arena_printf(arena, "%s (%s)", action->command,
-				     text_or(action->outcome, "its end is not recorded")));
+		handover_add_done(handover, action->at_ms, action->user,
+				  arena_printf(arena, "%s (%s)", action->command,
+					       text_or(action->outcome, "outcome not recorded")));
 	}
 	vec_done(&all);
 	arena_free(arena);
@@ -168,13 +167,14 @@ static void handover_add_actions(struct handover *handover, const struct setting
 	static const char *const outcomes[JOURNAL_STATE_COUNT] = {
 		[JOURNAL_BEGUN] = "interrupted",
 		[JOURNAL_DONE] = "done",
-		[JOURNAL_STOPPED] = "stopped before its end",
-		[JOURNAL_UNDONE] = "undone since",
+		[JOURNAL_STOPPED] = "stopped early",
+		[JOURNAL_UNDONE] = "later undone",
 	};
 	struct journal journal;
 	struct error err;
 	if (!journal_read(&journal, handover->cluster, &err))
-		handover_note(handover, "the actions on this cluster are not known: %s", err.text);
+		handover_note(handover, "the actions on this cluster are unavailable: %s",
+			      err.text);
 	for (size_t i = 0; i < journal.entries.count; i++) {
 		const struct journal_entry *entry = journal_entry_at(&journal, i);
 		char text[1024];
@@ -287,7 +287,7 @@ static void handover_add_recorded(struct handover *handover, const struct settin
 	if (past != NULL)
 		handover_add_past(handover, settings, past);
 	else
-		handover_note(handover, "the events are not known: %s", err.text);
+		handover_note(handover, "events are unavailable: %s", err.text);
 	handover->unknown[HANDOVER_HAPPENED] = past == NULL;
 	past_free(past);
 }
@@ -305,7 +305,7 @@ int handover_run(const struct settings *settings)
 	handover.cluster = cluster_settings_name(&settings->clusters[0]);
 	bool read = handover_add_problems(&handover, settings, &unread);
 	if (!read) {
-		handover_note(&handover, "the current problems are not known: %s", unread.text);
+		handover_note(&handover, "current problems are unavailable: %s", unread.text);
 		handover.unknown[HANDOVER_WRONG] = true;
 		handover.unknown[HANDOVER_LEFT] = true;
 	}

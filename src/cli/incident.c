@@ -58,8 +58,8 @@ static bool incident_read_words(const struct settings *settings, struct wish *wi
 		else if (wish->path == NULL)
 			wish->path = word;
 		else
-			return error_set(err, "one path, please: \"%s\" or \"%s\"", wish->path,
-					 word);
+			return error_set(err, "expected one path, got \"%s\" and \"%s\"",
+					 wish->path, word);
 	}
 	return true;
 }

@@ -100,7 +100,7 @@ static void job_finish(struct leading *l, int status)
 		return;
 	}
 	typed_answer_await_anew(&l->answer);
-	printf("\nEnter goes back to the console. ");
+	printf("\nPress Enter to return to the console. ");
 	fflush(stdout);
 }
 
@@ -163,9 +163,9 @@ static const struct job *job_find_running(const struct leading *l, struct error 
 {
 	const struct cluster *cluster = engine_cluster(l->engine);
 	if (l->state.name == NULL)
-		return error_null(err, "there is no job to go on with%s",
+		return error_null(err, "no job to resume%s",
 				  cluster == NULL || cluster->cib == NULL
-					  ? " on this host, and the CIB was not read"
+					  ? " on this host, and the CIB is unavailable"
 					  : "");
 	return job_of_state(&l->state, l->own, l->own_count, err);
 }
@@ -182,7 +182,7 @@ static void job_print_cluster(struct leading *l, const struct cluster *cluster)
 	struct vec lines = { 0 };
 	recover_lines(cluster, l->arena, &lines);
 	if (lines.count > 0)
-		puts("This can be recovered now:");
+		puts("Available recoveries:");
 	VEC_FOREACH (const char *const, line, &lines)
 		job_print(l, *line);
 	vec_done(&lines);
@@ -205,12 +205,12 @@ static void job_list(struct leading *l)
 	if (job_is_json(l)) {
 		job_write_json(engine_cluster(l->engine), job, &l->state, stdout);
 	} else if (l->state.name == NULL) {
-		puts("No job runs.");
+		puts("No job is running.");
 		if (engine_cluster(l->engine) != NULL)
 			job_print_cluster(l, engine_cluster(l->engine));
 		job_help();
 		if (l->own_count > 0)
-			puts("\nOf the configuration:");
+			puts("\nFrom the configuration:");
 		for (size_t i = 0; i < l->own_count; i++)
 			job_printf("  %-24s %s", l->own[i].name, l->own[i].help);
 	} else {
@@ -219,7 +219,7 @@ static void job_list(struct leading *l)
 		const char *left = job_left_text(&l->state, engine_cluster(l->engine), l->arena);
 		if (left != NULL)
 			job_printf("  %s", left);
-		puts("Go on with it: holter job resume. End it: holter job stop.");
+		puts("To resume it: holter job resume. To cancel it: holter job stop.");
 	}
 	job_finish(l, EXIT_SUCCESS);
 }
@@ -231,7 +231,7 @@ static void job_on_question(void *user, const struct job_question *question)
 	if (question->shows != NULL)
 		job_printf("  %s", question->shows);
 	if (!typed_answer_is_possible()) {
-		job_error("only a person can answer this, and there is no terminal to ask on");
+		job_error("an operator must answer this, but there is no terminal to prompt on");
 		job_run_answer(l->run, false);
 		return;
 	}
@@ -248,7 +248,7 @@ static void job_ended(void *user, enum job_outcome outcome, const char *text)
 {
 	struct leading *l = user;
 	if (outcome == JOB_FINISHED) {
-		job_printf("The job %s is done", l->job->name);
+		job_printf("Job %s is done", l->job->name);
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
@@ -258,8 +258,8 @@ static void job_ended(void *user, enum job_outcome outcome, const char *text)
 			job_left_text(job_run_state(l->run), engine_cluster(l->engine), l->arena);
 		if (left != NULL)
 			job_error(left);
-		job_error("go on: holter job resume, or with --skip if this stage is done; "
-			  "end the job: holter job stop");
+		job_error("to continue: holter job resume (add --skip if this stage is done); to "
+			  "cancel: holter job stop");
 	}
 	job_finish(l, l->signal != 0 ? 128 + l->signal : EXIT_NO);
 }
@@ -306,20 +306,19 @@ static void job_confirm(struct leading *l)
 		job_start_run(l);
 	} else if (typed_answer_is_possible()) {
 		typed_answer_await_anew(&l->answer);
-		printf("Begin? [y/N] ");
+		printf("Start? [y/N] ");
 		fflush(stdout);
 	} else {
-		job_refuse(l, "not confirmed: there is no terminal to ask on, and no --yes",
-			   EXIT_NO);
+		job_refuse(l, "not confirmed: no terminal to prompt on and no --yes", EXIT_NO);
 	}
 }
 
 static void job_print_foreseen(UNUSED void *user, const struct job_foreseen *node)
 {
-	job_printf("  %s: %s%s", node->node,
-		   node->known ? "" : "there is no preview: ", node->text);
+	job_printf("  %s: %s%s", node->node, node->known ? "" : "no preview: ", node->text);
 	if (node->stops != NULL)
-		job_printf("  %s: %s; holter asks again then", node->node, node->stops);
+		job_printf("  %s: %s; holter will prompt again at that point", node->node,
+			   node->stops);
 	for (size_t i = 0; i < node->warning_count; i++)
 		job_printf("  %s: %s", node->node, node->warnings[i]);
 }
@@ -329,7 +328,7 @@ static void job_forecast_done(void *user)
 	struct leading *l = user;
 	const char *total = job_forecast_total(l->forecast, l->arena);
 	if (total != NULL)
-		job_printf("Interrupted in all: %s", total);
+		job_printf("Total downtime: %s", total);
 	job_confirm(l);
 }
 
@@ -384,7 +383,7 @@ static void job_forecast(struct leading *l)
 		.done = job_forecast_done,
 		.user = l,
 	};
-	job_print(l, "What people will notice, if it began now:");
+	job_print(l, "Expected impact:");
 	l->forecast = job_forecast_new(&options, things);
 	job_forecast_start(l->forecast);
 }
@@ -428,7 +427,7 @@ static void job_begin_new(struct leading *l)
 	if (!job_read_state(l))
 		return;
 	if (l->state.name != NULL && !settings_bool(s, OPT_PREVIEW)) {
-		job_refuse(l, "another job is there already: see holter job", EXIT_NO);
+		job_refuse(l, "another job already exists: see holter job", EXIT_NO);
 		return;
 	}
 	job_state_done(&l->state);
@@ -462,7 +461,7 @@ static void job_resume(struct leading *l)
 	job_state_lines(l->job, &l->state, l->arena, &lines);
 	job_print_lines(&lines);
 	if (l->state.stopped == NULL)
-		job_print(l, "If it still runs there, it ends there when you go on with it here.");
+		job_print(l, "If it is still running there, resuming it here will stop it there.");
 	job_forecast(l);
 }
 
@@ -474,9 +473,9 @@ static void job_removed(void *user, enum job_kept kept, const char *why)
 		job_refuse(l, why, EXIT_NO);
 		return;
 	}
-	job_printf("The job %s is ended", l->state.name);
+	job_printf("Job %s canceled", l->state.name);
 	if (left != NULL)
-		job_printf("%s; to use it again: holter do restore %s", left,
+		job_printf("%s; to return it to service: holter do restore %s", left,
 			   job_value(&l->state.values, JOB_NODE));
 	job_finish(l, EXIT_SUCCESS);
 }
@@ -494,12 +493,11 @@ static void job_remove(struct leading *l)
 	if (!job_read_state(l))
 		return;
 	if (l->state.name == NULL) {
-		job_refuse(l, "no job runs", EXIT_NO);
+		job_refuse(l, "no job is running", EXIT_NO);
 		return;
 	}
 	if (settings_bool(l->settings, OPT_PREVIEW)) {
-		job_printf("The job %s would end, and everything would stay as it is",
-			   l->state.name);
+		job_printf("Job %s would be canceled, leaving everything as it is", l->state.name);
 		job_finish(l, EXIT_SUCCESS);
 		return;
 	}
@@ -517,7 +515,7 @@ static void job_print_answer(struct leading *l, const char *node, int8_t may, co
 	else if (may == TRI_TRUE)
 		job_printf("%s: yes", node);
 	else
-		job_printf("%s: %s: %s", node, may == TRI_FALSE ? "no" : "not known", why);
+		job_printf("%s: %s: %s", node, may == TRI_FALSE ? "no" : "unknown", why);
 	l->status = l->status == EXIT_NO || status == EXIT_SUCCESS ? l->status : status;
 }
 
@@ -673,13 +671,13 @@ static void job_read_timeout(void *data)
 	if (l->settings->word_count == 0)
 		job_list(l); /* the copy on this host may have a job */
 	else
-		job_refuse(l, "the cluster was not read within --timeout", EXIT_UNKNOWN);
+		job_refuse(l, "could not read the cluster status within --timeout", EXIT_UNKNOWN);
 }
 
 static void job_end_timeout(void *data)
 {
 	struct leading *l = data;
-	job_error("interrupted; go on: holter job resume");
+	job_error("interrupted; to continue: holter job resume");
 	job_finish(l, 128 + l->signal);
 }
 
@@ -782,14 +780,11 @@ void job_help(void)
 		snprintf(name, sizeof(name), "%s %s", job->name, text_or(job->usage, ""));
 		printf("  %-24s %s\n", name, job->help);
 	}
-	puts("  recover [RESOURCE|NODE]  Lead through the recovery that the state of the cluster "
-	     "calls for");
-	puts("\nAnd:\n"
-	     "  resume                   Go on with the job that is there, from wherever it was "
-	     "begun\n"
-	     "  stop                     End the job, and leave everything as it is\n"
-	     "  ok-to-stop NODE...       Whether a node may leave the cluster now: exit status 0 "
-	     "or 1\n"
-	     "  check [NODE|RESOURCE]... Test agents and fencing devices on each node; nothing "
-	     "stops");
+	puts("  recover [RESOURCE|NODE]  Run the guided recovery that the cluster's state calls "
+	     "for");
+	puts("\nOther commands:\n  resume                   Resume the current job, wherever it "
+	     "was started\n  stop                     Cancel the job and leave everything as it "
+	     "is\n  ok-to-stop NODE...       Check whether a node can be stopped now: exit status "
+	     "0 or 1\n  check [NODE|RESOURCE]... Test agents and fence devices on each node; stops "
+	     "nothing");
 }

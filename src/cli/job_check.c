@@ -79,7 +79,7 @@ static void job_check_on_saved(void *user, enum job_kept kept, const char *why)
 {
 	struct checking *c = user;
 	if (kept != JOB_KEPT)
-		fprintf(stderr, "holter: this could not be noted in the cluster: %s\n", why);
+		fprintf(stderr, "holter: could not record the result in the CIB: %s\n", why);
 	c->options.ended(c->options.user, job_check_exit_status(c));
 }
 
@@ -91,7 +91,7 @@ static void job_check_done(void *user)
 	struct bytes proofs = { 0 };
 	const struct checkup_test *tests = c->tests.items;
 	if (!c->options.json)
-		job_check_print("%zu tests passed, %zu failed, %zu could not be done", c->passed,
+		job_check_print("%zu tests passed, %zu failed, %zu could not be run", c->passed,
 				c->failed, c->unknown);
 	for (size_t i = 0; c->whole && i < c->tests.count; i++) {
 		bool first = i == 0 || tests[i].node != tests[i - 1].node;
@@ -118,7 +118,7 @@ struct checking *job_check_new(const struct job_check_options *options, const ch
 			   cluster_node_find(cluster, lookup_node_name(cluster, words[i])) != NULL;
 	bool ok = checkup_list(cluster, words, count, c->arena, &c->tests, err);
 	if (ok && c->tests.count == 0)
-		ok = error_set(err, "this cannot be tested without harm");
+		ok = error_set(err, "this cannot be tested safely");
 	if (!ok) {
 		job_check_free(c);
 		return NULL;

@@ -143,7 +143,7 @@ static void record_on_changed(void *user)
 					    source->status.reason);
 			else if (source->status.state == FETCH_STALE)
 				keeper_lost(keeper, record_now(), form, source->name,
-					    "its data is out of date");
+					    "its data is stale");
 			else if (source->status.state == FETCH_OK)
 				keeper_back(keeper, record_now(), form, source->name);
 		}
@@ -200,12 +200,11 @@ static bool record_check_settings(const struct settings *settings, struct error 
 		return error_set(err, "--keep-mb: expected at least 1");
 	for (size_t i = 0; i < settings->cluster_count; i++) {
 		if (settings->clusters[i].follow != NULL)
-			return error_set(err, "%s is recorded by the host that it is followed from",
+			return error_set(err, "%s is followed from another host, which records it",
 					 settings->clusters[i].name);
 		if (settings->clusters[i].pacemaker.kind == SOURCE_CIB)
-			return error_set(err,
-					 "a saved CIB never changes: to record a cluster, name "
-					 "another source with --pacemaker");
+			return error_set(err, "a saved CIB never changes: to record a cluster, "
+					      "specify another source with --pacemaker");
 	}
 	return true;
 }

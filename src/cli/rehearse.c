@@ -84,7 +84,7 @@ static void say_what_to_do(struct rehearsal *r)
 			  why.text);
 	else
 		error_set(&r->error,
-			  "there is no CIB %s%s: \"holter rehearse FILE\" opens a CIB in a file "
+			  "no CIB found %s%s: use \"holter rehearse FILE\" to open a CIB file "
 			  "(cibadmin: %s)",
 			  remote ? "on " : "here", remote ? r->live->hosts[r->host] : "", why.text);
 }
@@ -188,8 +188,8 @@ static bool start(void *user, UNUSED qb_loop_t *loop, struct io *io, void (*news
 	if (r->settings->word_count == 0) {
 		const struct cluster_settings *live = live_cluster(r->settings);
 		if (live == NULL)
-			return error_set(err, "there is no live cluster to copy: holter rehearse "
-					      "FILE takes a CIB");
+			return error_set(err, "no live cluster to copy: use holter rehearse FILE "
+					      "with a saved CIB");
 		r->live = &live->pacemaker;
 	}
 	if (r->settings->word_count > 0 && access(r->settings->words[0], R_OK) == -1)

@@ -42,7 +42,7 @@ static bool replay_begin_before(struct replay *replay, const struct past *past, 
 	int64_t from_ms = replay_from_ms(replay);
 	if (!replay_has_events_before(past, at_ms))
 		return error_set(err, "the data begins at %s", CLOCK_LOCAL(from_ms, CLOCK_STAMP));
-	fprintf(stderr, "holter: no earlier state is known than that of %s\n",
+	fprintf(stderr, "holter: no state is available before %s\n",
 		CLOCK_LOCAL(from_ms, CLOCK_STAMP));
 	replay_begin_at(replay, from_ms);
 	return true;
@@ -55,7 +55,7 @@ static bool replay_find_moment(struct replay *replay, const struct past *past,
 	int64_t to_ms = replay_to_ms(replay);
 	int64_t at_ms = to_ms;
 	if (to_ms == CLOCK_UNKNOWN)
-		return error_set(err, "only logs were found: \"holter events\" reads them");
+		return error_set(err, "only logs were found: use \"holter events\" to read them");
 	if (settings_text(settings, OPT_AT) == NULL)
 		return true;
 	if (!chosen_moment(settings, OPT_AT, to_ms, &at_ms, err))

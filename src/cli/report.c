@@ -41,7 +41,7 @@ static bool report_find_span(const struct settings *settings, const struct past 
 	int64_t now_ms = settings->word_count > 0 ? past->until_ms : clock_wall_ms();
 	/* Logs do not show how long something was available. */
 	if (now_ms == CLOCK_UNKNOWN)
-		return error_set(err, "only logs were found: \"holter incident\" reads them");
+		return error_set(err, "only logs were found: use \"holter incident\" to read them");
 	*from_ms = now_ms - MONTH_MS;
 	*to_ms = now_ms;
 	if (!chosen_moment(settings, OPT_SINCE, now_ms, from_ms, err) ||
@@ -58,7 +58,7 @@ static void report_add_actions(const struct settings *settings, struct uptime_re
 	struct error err;
 	const char *path = state_path("audit.log", NULL, settings->arena, &err);
 	if (path == NULL || !state_read_text(path, &text, &err))
-		log_info("the actions are not known: %s", err.text);
+		log_info("operator actions are unavailable: %s", err.text);
 	audit_read(text.data, text.len, settings->arena, &all);
 	VEC_FOREACH (const struct audit_action, action, &all) {
 		if (action->at_ms + 999 >= report->from_ms && action->at_ms < report->to_ms &&

@@ -46,10 +46,10 @@ static struct plan *review_lose_and_return(const struct cluster *cluster,
 {
 	static const char *const nothing[] = { "true", NULL };
 	const struct step steps[] = {
-		{ .kind = STEP_TOOL, .text = "it is lost", .argv = nothing },
-		{ .kind = STEP_TOOL, .text = "it is back", .argv = nothing },
+		{ .kind = STEP_TOOL, .text = "lose the node", .argv = nothing },
+		{ .kind = STEP_TOOL, .text = "bring the node back", .argv = nothing },
 	};
-	struct plan *plan = plan_of_steps(&what_if, "a node is lost and comes back", steps,
+	struct plan *plan = plan_of_steps(&what_if, "lose a node and bring it back", steps,
 					  ARRAY_SIZE(steps), clock_wall_ms());
 	struct step *made = plan->steps.items;
 	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
@@ -61,7 +61,7 @@ static struct plan *review_lose_and_return(const struct cluster *cluster,
 	struct step back = made[1];
 	const struct condition none = { .kind = CONDITION_WELL };
 	plan->steps.count = 1;
-	plan_wait(plan, "all that follows has happened", &none, 0);
+	plan_wait(plan, "the cluster has settled", &none, 0);
 	VEC_PUSH(&plan->steps, struct step, back);
 	return plan;
 }
@@ -96,7 +96,7 @@ static bool review_try_node(struct review *review, struct trials *trials,
 		review_add_change(review, preview_change_at(preview, i), node->name);
 	if (preview != NULL && !ok) {
 		char note[640];
-		snprintf(note, sizeof(note), "the loss of a node was not tried: %s",
+		snprintf(note, sizeof(note), "node loss was not simulated: %s",
 			 preview->error.text);
 		review_note(review, note);
 	}
@@ -139,8 +139,7 @@ static int review_simulate_losses(struct review *review, const struct cluster *c
 	if (!on && clock_mono_ms() >= until_ms) {
 		char note[160];
 		snprintf(note, sizeof(note),
-			 "the loss of %zu of %zu nodes was not tried: there was no more time "
-			 "(--timeout)",
+			 "the loss of %zu of %zu nodes was not simulated: out of time (--timeout)",
 			 members - tried, members);
 		review_note(review, note);
 	}
@@ -153,7 +152,7 @@ static int review_simulate_losses(struct review *review, const struct cluster *c
 /* A finding has one command, or one that sets a value and one that removes another. */
 #define STEPS_MOST 4
 
-static const struct command mend = { .name = "mend", .risk = RISK_LOW };
+static const struct command mend = { .name = "fix", .risk = RISK_LOW };
 
 static const struct finding *review_find(const char *which, const struct findings *findings)
 {
@@ -194,7 +193,7 @@ static struct plan *review_make_plan(const struct finding *finding, struct arena
 static bool review_read_cib(const struct past *past, struct bytes *text, struct error *err)
 {
 	size_t cib = past == NULL ? SIZE_MAX : chosen_last_cib(past);
-	return cib == SIZE_MAX ? error_set(err, "there is no CIB with its status")
+	return cib == SIZE_MAX ? error_set(err, "no CIB with a status section is available")
 			       : past_read(past, cib, text, err);
 }
 
@@ -204,7 +203,7 @@ static bool review_write_preview(struct plan *plan, struct trials *trials,
 	struct vec lines = { 0 };
 	struct preview *preview = trials_run(trials, plan, cluster);
 	if (preview == NULL)
-		return error_set(err, "the scheduler did not answer in time");
+		return error_set(err, "the scheduler timed out");
 	preview_judge(preview, plan, cluster);
 	action_lines(plan, preview, &lines);
 	VEC_FOREACH (const struct action_line, line, &lines)
@@ -222,9 +221,9 @@ static bool review_write_effects(const char *which, const struct findings *findi
 {
 	const struct finding *finding = review_find(which, findings);
 	if (finding == NULL)
-		return error_set(err, "there is no finding %s", which);
+		return error_set(err, "no such finding: %s", which);
 	if (finding->command == NULL)
-		return error_set(err, "no command mends %s: %s", which,
+		return error_set(err, "no command fixes %s: %s", which,
 				 text_or(finding->remedy, "see its source"));
 	struct arena *arena = arena_new();
 	struct trials *trials = trials_new(cib->data, cib->len, TRIAL_MS, err);
@@ -247,7 +246,7 @@ static void review_add_pem(struct review *review, const char *path, const char *
 	struct machine_certificate certificate = { .file = path, .user = user, .subject = subject };
 	if (whole_file_read(path, PEM_MAX, &pem, &err) && pem.len > 0 &&
 	    certificate_read(pem.data, &certificate.from_ms, &certificate.until_ms, subject))
-		review_add_certificate(review, "this machine", &certificate);
+		review_add_certificate(review, "this host", &certificate);
 	bytes_done(&pem);
 }
 
@@ -391,8 +390,8 @@ static int review_try_nodes(struct review *review, const struct settings *settin
 		signal = review_simulate_losses(review, cluster, text.data, text.len,
 						settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
 	else if (cluster->cib != NULL)
-		review_note(review, arena_printf(settings->arena,
-						 "the loss of a node was not tried: %s", err.text));
+		review_note(review, arena_printf(settings->arena, "node loss was not simulated: %s",
+						 err.text));
 	bytes_done(&text);
 	return signal;
 }
@@ -505,7 +504,7 @@ static int review_path(const struct settings *settings, const char *path)
 	else if (scene->cib_error.text[0] != '\0')
 		error_tell(&scene->cib_error, status);
 	else
-		fprintf(stderr, "holter: %s contains no configuration of Pacemaker\n", path);
+		fprintf(stderr, "holter: %s contains no Pacemaker configuration\n", path);
 	cluster_free(cluster);
 	scene_free(scene);
 	past_free(past);
@@ -546,7 +545,7 @@ static int review_live(const struct settings *settings)
 	int status = EXIT_NOT_READ;
 	if (signal == 0 &&
 	    (wc->cluster == NULL || (wc->cluster->cib == NULL && wc->cluster->proxy_count == 0))) {
-		error_set(&err, "Pacemaker's configuration could not be read");
+		error_set(&err, "could not read the Pacemaker configuration");
 		error_tell(&err, status);
 	} else if (signal == 0) {
 		struct past *past =

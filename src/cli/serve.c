@@ -66,13 +66,13 @@ static bool serve_check_reach(const struct settings *settings, const struct serv
 		return true;
 	if (options->login == NULL)
 		return error_set(err,
-				 "other hosts can reach %s: --login-file must name a file with "
-				 "USER:PASSWORD",
+				 "other hosts can reach %s: use --login-file with a file "
+				 "containing USER:PASSWORD",
 				 settings_text(settings, OPT_LISTEN));
 	if (options->certificate == NULL && !settings_bool(settings, OPT_PLAIN_HTTP))
 		return error_set(err,
 				 "other hosts can reach %s: use --tls-cert and --tls-key, or "
-				 "--plain-http if the network is safe",
+				 "--plain-http on a trusted network",
 				 settings_text(settings, OPT_LISTEN));
 	return true;
 }
@@ -85,7 +85,7 @@ static bool serve_read_command(const struct settings *settings, struct arena *ar
 	if (command == NULL)
 		return true;
 	if (settings->exec_refused_by != NULL)
-		return error_set(err, "on-problem is switched off by allow-exec in %s",
+		return error_set(err, "on-problem is disabled by allow-exec in %s",
 				 settings->exec_refused_by);
 	*argv = source_split_words(command, arena, err);
 	return *argv != NULL || error_prefix(err, "%s", option_row(OPT_ON_PROBLEM)->name);

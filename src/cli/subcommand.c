@@ -59,7 +59,7 @@ static void print_help(const struct subcommand *table, const struct subcommand *
 	       command->words == NULL ? "" : command->words);
 	printf("%s.\n", command->help);
 	if (command == table) {
-		puts("\nCommands (holter COMMAND --help shows more):");
+		puts("\nCommands (see holter COMMAND --help for details):");
 		for (const struct subcommand *c = table; c->name != NULL; c++)
 			printf("  %-28s%s\n", c->name, c->help);
 	}
@@ -107,12 +107,11 @@ static void print_version(void)
 {
 	puts("holter " PACKAGE_VERSION);
 	if (program_bundle() != NULL)
-		printf("\nThis copy brings its own libraries, in %s.\nIt cannot:\n- read corosync "
-		       "or HAProxy with the rules of the sudoers file, because these rules name "
-		       "the installed helpers;\n- know users who are only in a directory service "
-		       "(LDAP, SSSD);\n- check https: sources without ca-file, where the "
-		       "authorities are not in /etc/ssl/certs.\nIt uses the ssh and sudo of this "
-		       "machine.\n",
+		printf("\nThis build bundles its own libraries in %s.\nIt cannot:\n- query "
+		       "corosync or HAProxy through the sudoers rules, which name the installed "
+		       "helpers;\n- resolve users that exist only in a directory service (LDAP, "
+		       "SSSD);\n- verify https: sources without ca-file, unless the CA "
+		       "certificates are in /etc/ssl/certs.\nIt uses this host's ssh and sudo.\n",
 		       program_bundle());
 }
 

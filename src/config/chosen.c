@@ -62,7 +62,7 @@ static bool chosen_find_configured(const struct choice *choice, struct arena *ar
 		return true;
 	return targets.missing == NULL
 		       ? error_set(err, "targets: the lists are empty")
-		       : error_set(err, "targets: no file fits %s", targets.missing);
+		       : error_set(err, "targets: no file matches %s", targets.missing);
 }
 
 bool chosen_has_clusters(const struct choice *choice)
@@ -108,8 +108,7 @@ static bool chosen_apply_filter(const char *expression, struct chosen *out, stru
 	out->count = filter.is_set ? kept : out->count;
 	filter_done(&filter);
 	return out->count > 0 ||
-	       error_set(err, "no cluster has a name or a label that fits the filter '%s'",
-			 expression);
+	       error_set(err, "no cluster name or label matches the filter '%s'", expression);
 }
 
 bool chosen_make(const struct choice *choice, struct arena *arena, struct chosen *out,
@@ -188,7 +187,7 @@ bool chosen_finish(const struct choice *choice, struct arena *arena, const struc
 		return false;
 	for (size_t i = 0; i < chosen->count && choice->exec_refused_by != NULL; i++) {
 		if (chosen_runs_commands(&chosen->clusters[i]))
-			return error_set(err, "exec: sources are switched off by allow-exec in %s",
+			return error_set(err, "exec: sources are disabled by allow-exec in %s",
 					 choice->exec_refused_by);
 	}
 	return true;

@@ -64,15 +64,14 @@ static bool conf_text_check_quotes(const char *path, char *text, struct error *e
 		else if (s[0] == '/' && s[1] == '*')
 			next = strstr(s + 2, "*/");
 		else if (s[0] == '/' && s[1] == '/' && s > text && s[-1] == ':')
-			return error_set(
-				err, "%s:%d: an address needs quotes, because // begins a comment",
-				path, line);
+			return error_set(err,
+					 "%s:%d: a URL must be quoted, because // starts a comment",
+					 path, line);
 		else if (s[0] == '/' && s[1] == '/')
 			next = s + strcspn(s, "\n");
 		else if (strncmp(s, "\xe2\x80\x9c", 3) == 0 || strncmp(s, "\xe2\x80\x9d", 3) == 0 ||
 			 strncmp(s, "\xe2\x80\x9e", 3) == 0)
-			return error_set(err,
-					 "%s:%d: typographic quotes do not work here: write \"",
+			return error_set(err, "%s:%d: typographic quotes are not allowed: use \"",
 					 path, line);
 		if (next == NULL)
 			return true; /* not closed: conf_text_find_unclosed() reports that */
@@ -217,20 +216,20 @@ bool conf_text_read(const char *path, struct bytes *out, bool *missing, struct e
 	if (!decoded)
 		return error_prefix(err, "%s", path);
 	if (out->len > MAX_BYTES)
-		return error_set(err, "%s: a configuration has %zu KiB at most", path,
+		return error_set(err, "%s: configuration file is larger than %zu KiB", path,
 				 MAX_BYTES / 1024);
 	if (strlen(out->data) != out->len)
-		return error_set(err, "%s: expected a text file, found something else", path);
+		return error_set(err, "%s: not a text file", path);
 	if (!conf_text_check_quotes(path, out->data, err))
 		return false;
 	conf_text_blank_comments(out->data);
 	struct opened opened = conf_text_find_unclosed(out->data);
 	if (opened.line > 0)
-		return error_set(err, "%s:%d: the %c that opens here is never closed", path,
+		return error_set(err, "%s:%d: the %c opened here is never closed", path,
 				 opened.line, opened.sign);
 	int valueless = conf_text_find_valueless(out->data);
 	if (valueless > 0)
-		return error_set(err, "%s:%d: the value behind = is missing", path, valueless);
+		return error_set(err, "%s:%d: missing value after =", path, valueless);
 	conf_text_trim_values(out->data);
 	return true;
 }

@@ -64,7 +64,7 @@ static void config_file_suggest_option(const cfg_t *cfg, char *text, size_t size
 	names[count] = NULL;
 	const char *nearest = text_nearest(word, names);
 	if (word[0] != '\0' && name[strlen(word)] == ':')
-		snprintf(text, size, "write = instead of : behind %s", word);
+		snprintf(text, size, "use = instead of : after %s", word);
 	else if (nearest != NULL)
 		snprintf(text, size, "no such option '%s'; did you mean %s?", word, nearest);
 }
@@ -82,7 +82,7 @@ static void config_file_on_error(cfg_t *cfg, const char *fmt, va_list args)
 	char text[400];
 	vsnprintf(text, sizeof(text), fmt, args);
 	if (conf_text_has_blank_value(reading.text, cfg->line))
-		snprintf(text, sizeof(text), "a value with a space needs quotes");
+		snprintf(text, sizeof(text), "a value that contains spaces must be quoted");
 	config_file_suggest_option(cfg, text, sizeof(text));
 	error_set(reading.err, "%s:%d: %s", reading.file->path, cfg->line, text);
 }
@@ -256,11 +256,11 @@ static const char *config_file_application_error(const struct application_rule *
 	    strstr(rule->agent, "::") != NULL)
 		return "agent: expected CLASS:PROVIDER:TYPE or CLASS:TYPE, such as ocf:acme:store";
 	if (rule->sync == NULL && rule->good_count + rule->bad_count > 0)
-		return "good and bad need sync, the name of the attribute that has these values";
+		return "good and bad require sync, the attribute that holds these values";
 	for (size_t g = 0; g < rule->good_count; g++) {
 		for (size_t b = 0; b < rule->bad_count; b++) {
 			if (strcmp(rule->good[g], rule->bad[b]) == 0)
-				return "a value is both good and bad";
+				return "a value is listed as both good and bad";
 		}
 	}
 	return NULL;

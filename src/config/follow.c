@@ -72,10 +72,8 @@ struct follow *follow_read(const char *url, struct arena *arena, struct error *e
 	size_t host_len = strcspn(host, "/");
 	/* A password may contain any character, even a slash. */
 	if (strchr(url, '@') != NULL)
-		return error_null(
-			err,
-			"an address must not contain a user or password; put them into a file, "
-			"and name it with follow-login-file");
+		return error_null(err, "the URL must not contain a user name or password; put them "
+				       "in a file and set follow-login-file");
 	if ((!tls && !text_has_prefix(url, "http://")) || !follow_is_plain(url))
 		return error_null(err, EXPECTED);
 	struct follow *follow = arena_alloc(arena, sizeof(*follow));
@@ -84,8 +82,7 @@ struct follow *follow_read(const char *url, struct arena *arena, struct error *e
 	if (follow->host == NULL)
 		return NULL;
 	if (!tls && !host_is_loopback(follow->host))
-		return error_null(err,
-				  "use https; holter follows other hosts only with a certificate");
+		return error_null(err, "use https; following another host requires TLS");
 	const char *path = host + host_len;
 	const char *slash = strrchr(path, '/');
 	const char *name = slash == NULL ? "" : slash + 1;
@@ -116,7 +113,7 @@ bool follow_read_login(struct follow *follow, const char *path, struct arena *ar
 		return false;
 	const char *colon = strchr(line, ':');
 	if (colon == NULL || colon == line || colon[1] == '\0')
-		return error_set(err, "%s: expected USER:PASSWORD in its first line", path);
+		return error_set(err, "%s: expected USER:PASSWORD on the first line", path);
 	follow->user = arena_strndup(arena, line, (size_t)(colon - line));
 	follow->password = colon + 1;
 	return true;

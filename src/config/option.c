@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/num.h"
 #include "base/text.h"
+#include "config/spelling.h"
 
 static const struct option_row rows[] = {
 #define X(id, name, type, argument, commands, configurable, fallback, help) \
@@ -83,7 +84,8 @@ static bool refuse(unsigned command, const char *word, struct error *err)
 	size_t count = 0;
 	bool elsewhere = false;
 	for (size_t i = 0; i < OPTION_COUNT; i++) {
-		bool same = strncmp(name, "--", 2) == 0 && strcmp(name + 2, rows[i].name) == 0;
+		bool same = strncmp(name, "--", 2) == 0 &&
+			    strcmp(spelling_american(name + 2), rows[i].name) == 0;
 		if ((rows[i].commands & command) == 0) {
 			elsewhere |= same;
 			continue;
@@ -114,18 +116,22 @@ bool options_parse(unsigned command, int argc, char **argv,
 		   bool (*set)(void *user, enum option_id id, const char *value, struct error *err),
 		   void *user, struct option_words *words, struct error *err)
 {
-	struct option longs[OPTION_COUNT + 1] = { 0 };
+	struct option longs[2 * OPTION_COUNT + 1] = { 0 }; /* with room for aliases */
 	size_t count = 0;
 	for (int i = 0; i < OPTION_COUNT; i++) {
 		if ((rows[i].commands & command) == 0)
 			continue;
-		longs[count++] = (struct option){
+		struct option option = {
 			.name = rows[i].name,
 			.has_arg = rows[i].argument == NULL ? no_argument
 				   : is_optional(&rows[i])  ? optional_argument
 							    : required_argument,
 			.val = i + 256,
 		};
+		longs[count++] = option;
+		option.name = spelling_other(option.name);
+		if (option.name != NULL)
+			longs[count++] = option;
 	}
 
 	opterr = 0;

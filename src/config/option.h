@@ -58,203 +58,195 @@ enum option_type {
 #define OPTIONS(X) \
 	X(OPT_PACEMAKER, "pacemaker", OPTION_SOURCE, "SPEC", FOR_READING | FOR_REHEARSE, false, \
 	  "auto", \
-	  "where the status of Pacemaker comes from: auto, off, local, ssh:HOST[,HOST]…, " \
-	  "file:PATH, cib:PATH or exec:COMMAND") \
-	X(OPT_COROSYNC, "corosync", OPTION_SOURCE, "SPEC", FOR_READING, false, "auto", \
-	  "where the status of corosync comes from: auto, off, local, ssh:HOST[,HOST]…, " \
-	  "file:PATH or exec:COMMAND") \
-	X(OPT_HAPROXY, "haproxy", OPTION_SOURCE, "[NAME=]SPEC", FOR_READING, false, "auto", \
-	  "where the status of a HAProxy comes from; give the option once for each HAProxy: " \
-	  "auto, off, " \
-	  "unix:PATH, tcp:HOST:PORT, ssh:HOST[,HOST]…:PATH, http://…, https://…, file:PATH or " \
+	  "Pacemaker status source: auto, off, local, ssh:HOST[,HOST]…, file:PATH, cib:PATH or " \
 	  "exec:COMMAND") \
+	X(OPT_COROSYNC, "corosync", OPTION_SOURCE, "SPEC", FOR_READING, false, "auto", \
+	  "corosync status source: auto, off, local, ssh:HOST[,HOST]…, file:PATH or exec:COMMAND") \
+	X(OPT_HAPROXY, "haproxy", OPTION_SOURCE, "[NAME=]SPEC", FOR_READING, false, "auto", \
+	  "HAProxy status source (repeat for each instance): auto, off, unix:PATH, " \
+	  "tcp:HOST:PORT, ssh:HOST[,HOST]…:PATH, http://…, https://…, file:PATH or exec:COMMAND") \
 	X(OPT_FOLLOW, "follow", OPTION_SOURCE, "URL", FOR_FOLLOWING, false, NULL, \
-	  "show a cluster that another host records, as its holter serve hands it out: " \
-	  "https://HOST:PORT/CLUSTER; give the option once for each cluster") \
+	  "follow a cluster that another host records and publishes with holter serve: " \
+	  "https://HOST:PORT/CLUSTER (repeat for each cluster)") \
 	X(OPT_TARGETS, "targets", OPTION_TEXT, "PATTERN,…", FOR_FOLLOWING, true, NULL, \
-	  "follow the hosts in these lists of Prometheus (file_sd, JSON), such as " \
+	  "follow the hosts in these Prometheus target files (file_sd, JSON), such as " \
 	  "/etc/prometheus/holter/*.json") \
 	X(OPT_FOLLOW_LOGIN_FILE, "follow-login-file", OPTION_PATH, "FILE", FOR_FOLLOWING, true, \
 	  NULL, \
-	  "a file with the login for followed clusters, as USER:PASSWORD, which no other user " \
-	  "can " \
-	  "read") \
+	  "file containing USER:PASSWORD for followed clusters; must not be readable by other " \
+	  "users") \
 	X(OPT_FOLLOW_CA_FILE, "follow-ca-file", OPTION_PATH, "FILE", FOR_FOLLOWING, true, NULL, \
-	  "the certificate authority for followed clusters, instead of the system's authorities") \
+	  "CA certificate for followed clusters, used instead of the system trust store") \
 	X(OPT_CLUSTER, "cluster", OPTION_TEXT, "NAME", FOR_READING | FOR_REHEARSE | FOR_REPLAY, \
-	  false, NULL, \
-	  "a cluster of the configuration file; give the option once for each cluster") \
+	  false, NULL, "select a cluster from the configuration file (repeat for each cluster)") \
 	X(OPT_FILTER, "filter", OPTION_TEXT, "EXPRESSION", FOR_READING, false, NULL, \
-	  "only clusters with this in their name or labels, such as site:berlin, as the console " \
-	  "filters after /; ! in front: all others") \
+	  "select clusters by name or label, such as site:berlin, with the syntax of the " \
+	  "console's / filter; a leading ! inverts the match") \
 	X(OPT_GROUP_BY, "group-by", OPTION_TEXT, "LABEL", \
 	  FOR_CONSOLE | FOR_WALL | FOR_SERVE | FOR_SNAPSHOT | FOR_CHECK, true, "site", \
-	  "the label by which many clusters are counted in groups") \
+	  "label by which to group clusters in summaries") \
 	X(OPT_CONFIG, "config", OPTION_PATH, "FILE", FOR_ALL, false, NULL, \
-	  "a configuration file, read after the system's and the user's") \
-	X(OPT_INCLUDE, "include", OPTION_PATH, "FOLDER", FOR_ALL, true, NULL, \
-	  "a folder of configuration files; every *.conf is read, in the order of the names") \
+	  "additional configuration file, read after the system and user files") \
+	X(OPT_INCLUDE, "include", OPTION_PATH, "DIR", FOR_ALL, true, NULL, \
+	  "directory of configuration files; every *.conf is read, in name order") \
 	X(OPT_INTERVAL, "interval", OPTION_DURATION, "DURATION", \
 	  FOR_CONSOLE | FOR_WALL | FOR_SERVE | FOR_RECORD, true, NULL, \
-	  "time between two readings of each source (Pacemaker: 2s, corosync: 5s, HAProxy: 1.8s, " \
-	  "or 0.9s while you look at it or something changes)") \
+	  "polling interval for each source (Pacemaker: 2s, corosync: 5s, HAProxy: 1.8s, or 0.9s " \
+	  "while it is on screen or changing)") \
 	X(OPT_TIMEOUT, "timeout", OPTION_DURATION, "DURATION", \
 	  FOR_READING | FOR_DEMO | FOR_REHEARSE, true, NULL, \
-	  "the time limit for one reading; for snapshot, check and ack also for the whole " \
-	  "command (check and ack: 10s)") \
+	  "timeout for each poll; for snapshot, check and ack, also for the whole command (check " \
+	  "and ack: 10s)") \
 	X(OPT_THEME, "theme", OPTION_TEXT, "NAME", FOR_SCREEN, true, "default", \
-	  "the colours: the name of a theme, or the path of a theme file") \
+	  "color theme: a theme name or the path to a theme file") \
 	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, FOR_SCREEN | FOR_DO | FOR_JOB, true, \
-	  "no", "never act on the cluster") \
+	  "no", "never make changes to the cluster") \
 	X(OPT_ASCII, "ascii", OPTION_SWITCH, NULL, \
 	  FOR_LIVE | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY, true, "no", \
 	  "draw with ASCII characters only") \
 	X(OPT_COLOR, "color", OPTION_CHOICE, "auto|always|never", FOR_SCREEN, true, "auto", \
-	  "whether to use colour; NO_COLOR in the environment means never") \
+	  "when to use color; setting NO_COLOR in the environment implies never") \
 	X(OPT_MOUSE, "mouse", OPTION_CHOICE, "yes|no", FOR_SCREEN, true, "yes", \
-	  "whether holter uses the mouse; with no, the terminal selects text with the mouse") \
+	  "enable mouse support; with no, the mouse selects text in the terminal") \
 	X(OPT_SLOW_LINK, "slow-link", OPTION_SWITCH, NULL, FOR_SCREEN, true, "no", \
-	  "send few bytes to the terminal: no clock, ages in steps of 10s, and at most two " \
-	  "updates a second") \
+	  "minimize terminal output: no clock, ages in steps of 10s, at most two updates per " \
+	  "second") \
 	X(OPT_PAGE_TIME, "page-time", OPTION_DURATION, "DURATION", FOR_WALL, true, "15s", \
-	  "how long each page is shown; 0: until you press a key") \
-	X(OPT_RECORDINGS, "recordings", OPTION_PATH, "FOLDER", \
+	  "how long to show each page; 0 waits for a key press") \
+	X(OPT_RECORDINGS, "recordings", OPTION_PATH, "DIR", \
 	  FOR_RECORD | FOR_REPLAY | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT | FOR_SERVE | \
 		  FOR_SNAPSHOT, \
 	  true, NULL, \
-	  "the folder of the recordings (root: /var/lib/holter; other users: a folder in their " \
-	  "state folder)") \
+	  "directory for recordings (root: /var/lib/holter; other users: under their state " \
+	  "directory)") \
 	X(OPT_KEEP, "keep", OPTION_DURATION, "DURATION", FOR_RECORD, true, "90d", \
-	  "how long a recording is kept") \
+	  "how long to keep recordings") \
 	X(OPT_KEEP_MB, "keep-mb", OPTION_NUMBER, "N", FOR_RECORD, true, "300", \
-	  "how many megabytes the recording of a cluster may take; the oldest part is removed " \
+	  "size limit for each cluster's recording, in megabytes; the oldest data is removed " \
 	  "first") \
 	X(OPT_EARLIER, "earlier", OPTION_SWITCH, NULL, FOR_RECORD, false, "no", \
-	  "only record the earlier states that the cluster has kept, and exit") \
+	  "only import the earlier states that the cluster has saved, then exit") \
 	X(OPT_BELL, "bell", OPTION_SWITCH, NULL, FOR_WALL, true, "no", \
-	  "ring the terminal's bell when there is a new critical problem") \
+	  "ring the terminal bell on a new critical problem") \
 	X(OPT_FLASH, "flash", OPTION_SWITCH, NULL, FOR_WALL, true, "no", \
-	  "flash the verdict for ten seconds when there is a new critical problem") \
+	  "flash the overall status for 10s on a new critical problem") \
 	X(OPT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), \
-	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_REVIEW, false, "text", \
-	  "the format of the report") \
+	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_REVIEW, false, "text", "output format") \
 	X(OPT_INCIDENT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(INCIDENT_FORMATS), \
-	  FOR_INCIDENT, false, "text", "the format of the report") \
+	  FOR_INCIDENT, false, "text", "output format") \
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
-	  FOR_SNAPSHOT, false, "text", "the format of the report") \
+	  FOR_SNAPSHOT, false, "text", "output format") \
 	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", FOR_CHECK | FOR_DO | FOR_JOB, \
-	  false, "text", "the format of the answer") \
+	  false, "text", "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
-	  "the table to print, if the format has only one; a snapshot has nodes, resources, " \
-	  "problems, servers and more, a report has availability and interruptions") \
+	  "table to print in single-table formats: nodes, resources, problems, servers and " \
+	  "others for snapshot; availability or interruptions for report") \
 	X(OPT_SINCE, "since", OPTION_TEXT, "TIME", \
 	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT, false, NULL, \
-	  "the start: a duration (2h) or a time (2026-12-20T08:00:00Z, 08:00)") \
+	  "start of the period: a duration (2h) or a time (2026-12-20T08:00:00Z, 08:00)") \
 	X(OPT_HOSTS, "hosts", OPTION_TEXT, "HOST,…", FOR_EVENTS | FOR_INCIDENT | FOR_REVIEW, \
 	  false, NULL, \
-	  "more nodes to ask over ssh, besides the hosts of the source and the configuration") \
+	  "additional nodes to query over ssh, besides those in the source and the configuration") \
 	X(OPT_UNTIL, "until", OPTION_TEXT, "TIME", FOR_EVENTS | FOR_REPORT, false, NULL, \
-	  "the end: a duration or a time") \
+	  "end of the period: a duration or a time") \
 	X(OPT_OUTPUT, "output", OPTION_PATH, "FILE", FOR_SNAPSHOT, false, NULL, \
 	  "write the report to this file instead of standard output") \
 	X(OPT_ONLY, "only", OPTION_TEXT, "CODE,…", FOR_CHECK, false, NULL, \
-	  "count only these problems, and problems with reading the sources") \
+	  "count only these problems, plus failures to read a source") \
 	X(OPT_IGNORE, "ignore", OPTION_TEXT, "CODE[:SUBJECT],…", FOR_CHECK, false, NULL, \
 	  "do not count these problems") \
 	X(OPT_WARNING, "warning", OPTION_TEXT, "CODE,…", FOR_CHECK, false, NULL, \
 	  "count these problems as warnings") \
 	X(OPT_CRITICAL, "critical", OPTION_TEXT, "CODE,…", FOR_CHECK, false, NULL, \
 	  "count these problems as critical") \
-	X(OPT_HONOUR_ACKS, "honour-acks", OPTION_SWITCH, NULL, FOR_CHECK, false, "no", \
-	  "do not count problems that were acknowledged (holter ack); what people miss by " \
-	  "them still counts") \
+	X(OPT_HONOR_ACKS, "honor-acks", OPTION_SWITCH, NULL, FOR_CHECK, false, "no", \
+	  "do not count acknowledged problems (holter ack); their impact on clients still counts") \
 	X(OPT_REVIEW, "review", OPTION_SWITCH, NULL, FOR_CHECK, false, "no", \
-	  "also warn if holter review finds something; for a daily check") \
+	  "also warn if holter review has findings; intended for a daily check") \
 	X(OPT_STATE, "state", OPTION_PATH, "FILE", FOR_CHECK, false, NULL, \
-	  "a file that stores earlier readings; some problems are found only with them") \
+	  "file that keeps samples between runs; some problems cannot be detected without it") \
 	X(OPT_PREVIEW, "preview", OPTION_SWITCH, NULL, FOR_DO | FOR_JOB, false, "no", \
-	  "show the steps and their effects, and do nothing") \
+	  "show the steps and their effects without running them") \
 	X(OPT_AT_MOST, "at-most", OPTION_DURATION, "DURATION", FOR_DO, false, NULL, \
-	  "do nothing if a service may be interrupted for a longer time") \
+	  "refuse if a service could be down for longer than this") \
 	X(OPT_YES, "yes", OPTION_TEXT, "[TARGET]", FOR_DO, false, NULL, \
-	  "do not ask; a command that can destroy data needs the name of the target") \
+	  "do not prompt; a command that can destroy data requires the target's name") \
 	X(OPT_JOB_YES, "yes", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
-	  "do not ask before the job begins; where only a person can decide, the job stops") \
+	  "start the job without prompting; it stops where an operator has to decide") \
 	X(OPT_RUN, "run", OPTION_TEXT, "COMMAND", FOR_JOB, false, NULL, \
-	  "for patch: a shell command that patches and reboots the node, run there over ssh " \
-	  "(without it, holter waits until you have done that)") \
+	  "for patch: shell command that patches and reboots a node, run on it over ssh " \
+	  "(default: wait for you to do this manually)") \
 	X(OPT_NO_REBOOT, "no-reboot", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
-	  "for patch: the nodes are not rebooted") \
+	  "for patch: do not expect the nodes to reboot") \
 	X(OPT_SKIP, "skip", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
-	  "for resume: the stage where the job stopped is done; go on with the next one") \
+	  "for resume: treat the stage where the job stopped as done and continue with the next") \
 	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_DO, false, "60s", \
 	  "how long to wait for the expected outcome") \
 	X(OPT_LIFETIME, "lifetime", OPTION_TEXT, "DURATION", FOR_DO, false, NULL, \
-	  "for move and ban: the constraint ends by itself after this time") \
+	  "for move and ban: let the constraint expire after this time") \
 	X(OPT_KEEP_CONSTRAINT, "keep", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
-	  "for move: leave the constraint in place afterwards") \
+	  "for move: leave the constraint in place afterward") \
 	X(OPT_OFF, "off", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
-	  "for fence: leave the node off") \
+	  "for fence: leave the node powered off") \
 	X(OPT_FORCE, "force", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
-	  "for set-parameter: set a name that the agent does not list") \
+	  "for set-parameter: allow a parameter that the agent does not list") \
 	X(OPT_AT, "at", OPTION_TEXT, "TIME", FOR_REPLAY, false, NULL, \
-	  "the first moment to show: 03:12, 2026-12-20T03:12:00Z, or 10min for ten minutes " \
-	  "before the end (default: the last moment)") \
+	  "time to start at: 03:12, 2026-12-20T03:12:00Z, or 10min for ten minutes before the " \
+	  "end (default: the end)") \
 	X(OPT_ESC_ENDS, "esc-ends", OPTION_SWITCH, NULL, FOR_REPLAY, false, "no", \
-	  "quit with status 10 on Esc if nothing is open; the live console uses this") \
+	  "exit with status 10 on Esc if nothing is open; used by the live console") \
 	X(OPT_ENTER_ENDS, "enter-ends", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
-	  "wait for Enter at the end; the console uses this") \
+	  "wait for Enter before exiting; used by the console") \
 	X(OPT_DIFF_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(REPORT_FORMATS), FOR_DIFF, \
-	  false, "text", "the format of the report") \
+	  false, "text", "output format") \
 	X(OPT_COROSYNC_CONF, "corosync-conf", OPTION_TEXT, "FILE,…", FOR_REVIEW, false, NULL, \
-	  "the corosync.conf that belongs to a saved CIB; the files of several nodes are also " \
-	  "compared") \
+	  "corosync.conf to review with a saved CIB; files from several nodes are also compared") \
 	X(OPT_ALL, "all", OPTION_SWITCH, NULL, FOR_REVIEW, false, "no", \
-	  "also show what is only worth knowing") \
+	  "also show informational findings") \
 	X(OPT_EFFECTS, "effects", OPTION_SWITCH, NULL, FOR_DIFF, false, "no", \
-	  "show what the cluster of state A would do with the configuration of B: what would " \
-	  "move, stop or start") \
+	  "show what would move, stop or start if configuration B were applied to the cluster in " \
+	  "state A") \
 	X(OPT_REVIEW_PREVIEW, "preview", OPTION_TEXT, "CODE[:SUBJECT]", FOR_REVIEW, false, NULL, \
-	  "show the effects of the command that mends this finding, and do nothing") \
+	  "show the effects of the command that fixes this finding, without running it") \
 	X(OPT_REVIEW_FOR, "for", OPTION_CHOICE, "3.0", FOR_REVIEW, false, NULL, \
-	  "show only what an upgrade to this version of Pacemaker removes or changes") \
+	  "show only what an upgrade to this Pacemaker version removes or changes") \
 	X(OPT_FOR, "for", OPTION_DURATION, "DURATION", FOR_ACK, false, NULL, \
-	  "how long the problem stays acknowledged; 0 ends the acknowledgement") \
+	  "how long to acknowledge the problem; 0 removes the acknowledgement") \
 	X(OPT_BY, "by", OPTION_TEXT, "NAME", FOR_ACK, false, NULL, \
-	  "who acknowledges the problem (default: the user's name)") \
+	  "who is acknowledging the problem (default: your user name)") \
 	X(OPT_REASON, "reason", OPTION_TEXT, "TEXT", FOR_ACK, false, NULL, \
-	  "why: stands with the acknowledgement, and in each later review") \
+	  "a note, shown with the acknowledgement and in later reviews") \
 	X(OPT_SEED, "seed", OPTION_NUMBER, "N", FOR_DEMO, false, "1", \
-	  "a number for the order of events in the demo: the same number gives the same events") \
+	  "random seed for the demo; the same seed produces the same events") \
 	X(OPT_EVENT_EVERY, "event-every", OPTION_DURATION, "DURATION", FOR_DEMO, false, "30s", \
-	  "time between two events of the demo; 0: no events") \
-	X(OPT_DEMO_PAST, "past", OPTION_PATH, "FOLDER", FOR_DEMO, false, NULL, \
-	  "write the last three days of the demo cluster to this folder, as a recording for " \
-	  "holter events, incident and replay, and end") \
+	  "interval between demo events; 0 disables them") \
+	X(OPT_DEMO_PAST, "past", OPTION_PATH, "DIR", FOR_DEMO, false, NULL, \
+	  "write three days of demo history to this directory, as a recording for holter events, " \
+	  "incident and replay, then exit") \
 	X(OPT_DEMO, "demo", OPTION_SWITCH, NULL, FOR_SERVE | FOR_WALL, false, "no", \
-	  "show a demo cluster; no cluster is needed") \
+	  "show a simulated cluster instead of a real one") \
 	X(OPT_LISTEN, "listen", OPTION_TEXT, "ADDRESS:PORT", FOR_SERVE, true, "127.0.0.1:9664", \
-	  "the address to listen on; an address that other hosts can reach needs --login-file " \
-	  "and a certificate") \
+	  "address to listen on; one that other hosts can reach requires --login-file and a " \
+	  "certificate") \
 	X(OPT_LOGIN_FILE, "login-file", OPTION_PATH, "FILE", FOR_SERVE, true, NULL, \
-	  "a file with the user and password that clients must send, as USER:PASSWORD") \
+	  "file containing the USER:PASSWORD that clients must send") \
 	X(OPT_TLS_CERT, "tls-cert", OPTION_PATH, "FILE", FOR_SERVE, true, NULL, \
-	  "the certificate for https, followed by the certificates of its authorities (PEM)") \
+	  "TLS certificate, followed by its CA chain (PEM)") \
 	X(OPT_TLS_KEY, "tls-key", OPTION_PATH, "FILE", FOR_SERVE, true, NULL, \
-	  "the key of the certificate, in a file that no other user can read") \
+	  "private key for the certificate; must not be readable by other users") \
 	X(OPT_PLAIN_HTTP, "plain-http", OPTION_SWITCH, NULL, FOR_SERVE, true, "no", \
-	  "serve other hosts without a certificate; everybody on the network path can then read " \
-	  "the pages and the password") \
+	  "serve other hosts without TLS; anyone on the network path can then read the pages and " \
+	  "the password") \
 	X(OPT_ON_PROBLEM, "on-problem", OPTION_TEXT, "COMMAND", FOR_SERVE, true, NULL, \
-	  "a command to run when a problem begins, gets worse or ends; the command gets the " \
-	  "problem in HOLTER_… and as JSON") \
+	  "command to run when a problem appears, worsens or clears; it receives the problem in " \
+	  "HOLTER_… variables and as JSON") \
 	X(OPT_ON_PROBLEM_AFTER, "on-problem-after", OPTION_DURATION, "DURATION", FOR_SERVE, true, \
-	  "5s", "how long a problem must last before this command runs") \
+	  "5s", "how long a problem must persist before on-problem runs") \
 	X(OPT_LOG_FILE, "log-file", OPTION_PATH, "FILE", FOR_ALL, true, NULL, \
-	  "write holter's log to this file; existing lines stay") \
+	  "append holter's log to this file") \
 	X(OPT_PRINT_CONFIG, "print-config", OPTION_SWITCH, NULL, FOR_ALL, false, "no", \
-	  "print every option with its value and its origin, and exit") \
-	X(OPT_HELP, "help", OPTION_SWITCH, NULL, FOR_ALL, false, "no", "print the help and exit") \
+	  "print every option with its value and origin, then exit") \
+	X(OPT_HELP, "help", OPTION_SWITCH, NULL, FOR_ALL, false, "no", "print this help and exit") \
 	X(OPT_VERSION, "version", OPTION_SWITCH, NULL, FOR_ALL, false, "no", \
 	  "print the version and exit")
 
@@ -306,44 +298,43 @@ enum cluster_option_type {
 /* X(enumerator, name, type, default, help). A default of NULL means that nothing is set. */
 #define CLUSTER_OPTIONS(X) \
 	X(CLUSTER_PACEMAKER, "pacemaker", CLUSTER_TEXT, "auto", \
-	  "the source for Pacemaker, as in the option --pacemaker") \
+	  "Pacemaker status source; same as --pacemaker") \
 	X(CLUSTER_COROSYNC, "corosync", CLUSTER_TEXT, "auto", \
-	  "the source for corosync, as in the option --corosync") \
+	  "corosync status source; same as --corosync") \
 	X(CLUSTER_HAPROXY, "haproxy", CLUSTER_LIST, "auto", \
-	  "the sources for HAProxy, as in the option --haproxy") \
+	  "HAProxy status sources; same as --haproxy") \
 	X(CLUSTER_FOLLOW, "follow", CLUSTER_TEXT, NULL, \
-	  "show what another host records of the cluster, as in the option --follow; there are " \
-	  "no " \
-	  "other sources then") \
+	  "follow another host's recording of the cluster; same as --follow, and excludes all " \
+	  "other sources") \
 	X(CLUSTER_HOSTS, "hosts", CLUSTER_LIST, NULL, \
-	  "more nodes to ask over ssh for their own view of the cluster, besides the hosts of " \
-	  "ssh: sources") \
+	  "additional nodes to query over ssh for their own view of the cluster, besides the " \
+	  "hosts in ssh: sources") \
 	X(CLUSTER_ALIAS, "alias", CLUSTER_LIST, NULL, \
-	  "the node of a server (backend/server=node or server=node), or the resource behind a " \
-	  "backend (backend/=resource), if the names do not show this") \
+	  "map a server to its node (backend/server=node or server=node) or a backend to its " \
+	  "resource (backend/=resource) when the names do not match") \
 	X(CLUSTER_LABELS, "labels", CLUSTER_LIST, NULL, \
-	  "where the cluster is and what it is for, such as site:berlin, to filter and group by") \
-	X(CLUSTER_READ_ONLY, "read-only", CLUSTER_SWITCH, "no", "never act on this cluster") \
+	  "labels for filtering and grouping, such as site:berlin") \
+	X(CLUSTER_READ_ONLY, "read-only", CLUSTER_SWITCH, "no", \
+	  "never make changes to this cluster") \
 	X(CLUSTER_SUDO, "sudo", CLUSTER_SWITCH, "no", \
-	  "run the tools of Pacemaker and corosync with sudo -n, on other hosts too") \
+	  "run the Pacemaker and corosync tools with sudo -n, including on remote hosts") \
 	X(CLUSTER_TZ, "tz", CLUSTER_TEXT, NULL, \
-	  "the time zone in which the times of this cluster are shown, such as Europe/Berlin") \
-	X(CLUSTER_THEME, "theme", CLUSTER_TEXT, NULL, "the colours while this cluster is shown") \
+	  "time zone for displaying this cluster's times, such as Europe/Berlin") \
+	X(CLUSTER_THEME, "theme", CLUSTER_TEXT, NULL, "color theme to use for this cluster") \
 	X(CLUSTER_USER, "user", CLUSTER_TEXT, NULL, \
-	  "the user for the statistics pages of HAProxy, or for follow") \
+	  "user name for HAProxy stats pages or for follow") \
 	X(CLUSTER_PASSWORD_FILE, "password-file", CLUSTER_TEXT, NULL, \
-	  "a file with the password of this user, which no other user can read") \
+	  "file containing this user's password; must not be readable by other users") \
 	X(CLUSTER_CA_FILE, "ca-file", CLUSTER_TEXT, NULL, \
-	  "the certificate authority for https: sources and follow, instead of the system's " \
-	  "authorities") \
-	X(CLUSTER_CERT, "cert", CLUSTER_TEXT, NULL, "the client certificate for https: sources") \
+	  "CA certificate for https: sources and follow, used instead of the system trust store") \
+	X(CLUSTER_CERT, "cert", CLUSTER_TEXT, NULL, "client certificate for https: sources") \
 	X(CLUSTER_KEY, "key", CLUSTER_TEXT, NULL, \
-	  "the key of this certificate, in a file that no other user can read") \
+	  "private key for the client certificate; must not be readable by other users") \
 	X(CLUSTER_TLS_VERIFY, "tls-verify", CLUSTER_SWITCH, "yes", \
-	  "check the certificates of https: sources") \
+	  "verify the certificates of https: sources") \
 	X(CLUSTER_HELPER_PATH, "helper-path", CLUSTER_TEXT, NULL, \
-	  "the path of holter-corosync-watch, if it is not installed with holter; for an ssh: " \
-	  "source, a path on that host")
+	  "path to holter-corosync-watch, if it is not installed with holter; for an ssh: " \
+	  "source, the path on the remote host")
 
 #define X(id, ...) id,
 enum cluster_option_id { CLUSTER_OPTIONS(X) CLUSTER_OPTION_COUNT };

@@ -21,9 +21,9 @@ const char *secret_read(const char *path, struct arena *arena, struct error *err
 	if (fstat(fileno(in), &st) == -1 || !S_ISREG(st.st_mode))
 		error_set(err, "%s: not a regular file", path);
 	else if ((st.st_mode & (S_IRWXG | S_IRWXO)) != 0)
-		error_set(err, "%s: other users can read it; use chmod 600", path);
+		error_set(err, "%s: readable by other users; use chmod 600", path);
 	else if (fgets(line, sizeof(line), in) == NULL)
-		error_set(err, "%s: it is empty", path);
+		error_set(err, "%s: file is empty", path);
 	else
 		secret = arena_strndup(arena, line, strcspn(line, "\r\n"));
 	explicit_bzero(line, sizeof(line));

@@ -133,7 +133,7 @@ static bool settings_read_folder(struct files *files, const char *path, const ch
 			return false;
 		const struct config_file *file = &files->items[files->count - 1];
 		if (file->values[OPT_INCLUDE] != NULL)
-			return error_set(err, "%s: include: a file of a folder cannot name another",
+			return error_set(err, "%s: include: not allowed in an included file",
 					 file->origins[OPT_INCLUDE]);
 	}
 	return true;
@@ -231,17 +231,17 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 	};
 	struct chosen chosen = { 0 };
 	if (line->follow.count > 0 && (sources || line->clusters.count > 0))
-		return error_set(err, "--follow cannot be used together with --cluster or source "
-				      "options");
+		return error_set(err,
+				 "--follow cannot be combined with --cluster or source options");
 	if (sources && line->clusters.count > 0)
-		return error_set(err, "--cluster cannot be used together with source options");
+		return error_set(err, "--cluster cannot be combined with source options");
 	bool ok;
 	if (line->clusters.count > 0 ||
 	    (!sources && line->follow.count == 0 && chosen_has_clusters(&choice))) {
 		ok = chosen_make(&choice, settings->arena, &chosen, err);
 		settings->choice = arena_copy(settings->arena, &choice, 1, sizeof(choice));
 	} else if (choice.filter != NULL) {
-		ok = error_set(err, "--filter needs clusters in the configuration");
+		ok = error_set(err, "--filter requires clusters in the configuration");
 	} else if (line->follow.count > 0) {
 		ok = settings_followed_clusters(settings, line, &chosen, err);
 	} else {
@@ -312,7 +312,7 @@ static bool settings_check_commands(struct settings *settings, struct error *err
 		const struct own_command *command = &settings->commands[i];
 		for (size_t other = 0; other < i; other++) {
 			if (settings_is_same_key(&settings->commands[other].key, &command->key))
-				return error_set(err, "%s: the key %s is already used for \"%s\"",
+				return error_set(err, "%s: key %s is already bound to \"%s\"",
 						 command->origin, command->key_text,
 						 settings->commands[other].name);
 		}
@@ -320,7 +320,7 @@ static bool settings_check_commands(struct settings *settings, struct error *err
 			if (!settings_is_same_key(&settings->keymap.keys[a], &command->key))
 				continue;
 			if (!settings_is_default(settings, (enum binding)a))
-				return error_set(err, "%s: the key %s is already used for %s",
+				return error_set(err, "%s: key %s is already bound to %s",
 						 command->origin, command->key_text,
 						 binding_row((enum binding)a)->name);
 			keymap_unbind(&settings->keymap, (enum binding)a);
@@ -344,7 +344,7 @@ static bool settings_check_keys(struct settings *settings, struct error *err)
 		/* The user should change the later of the two lines. */
 		if (!other && !settings_is_default(settings, second))
 			return error_set(
-				err, "%s: %s is the key of both %s and %s",
+				err, "%s: key %s is bound to both %s and %s",
 				strverscmp(a, b) > 0 ? a : b,
 				key_label(&settings->keymap.keys[second], name, sizeof(name)),
 				binding_row(first)->name, binding_row(second)->name);
@@ -365,7 +365,7 @@ static void settings_print_keys(const struct settings *settings, FILE *out)
 		key_label(&settings->keymap.keys[i], name, sizeof(name));
 		if (settings->keymap.keys[i].kind == KEY_NOTHING) {
 			fprintf(out,
-				"\t# %s\n\t# %s has no key: %s uses its key for another action\n",
+				"\t# %s\n\t# %s is unbound: %s binds its key to another action\n",
 				row->help, row->name, settings->key_origins[i]);
 			continue;
 		}
@@ -482,7 +482,7 @@ int64_t settings_number(const struct settings *settings, enum option_id id)
 bool settings_check_one_cluster(const struct settings *settings, struct error *err)
 {
 	return settings->cluster_count == 1 ||
-	       error_set(err, "which cluster? name one with --cluster");
+	       error_set(err, "which cluster? select one with --cluster");
 }
 
 bool settings_is_read_only(const struct settings *settings)
@@ -689,9 +689,8 @@ void settings_print(const struct settings *settings, unsigned command, FILE *out
 		fputs("\n\n", out);
 	}
 	fprintf(out,
-		"# whether sources may run a command (exec:); once a file says no, no later file "
-		"can allow it\n"
-		"# from: %s\nallow-exec = %s\n\n",
+		"# allow sources that run a command (exec:); once disabled, no later file can "
+		"enable it\n# from: %s\nallow-exec = %s\n\n",
 		text_or(settings->exec_refused_by, DEFAULT_ORIGIN),
 		settings->exec_refused_by == NULL ? "yes" : "no");
 	if ((command & FOR_SCREEN) != 0)

@@ -127,7 +127,7 @@ static bool targets_read_labels(struct reading *r, json_t *labels, const char **
 	{
 		const char *value = json_is_null(item) ? "" : json_string_value(item);
 		if (value == NULL || !text_is_clean(value))
-			return targets_refuse(r, "expected a text for each of the labels");
+			return targets_refuse(r, "expected a string for each label");
 		/* Since Prometheus 3, a label's name may have any character. Replaces them with "_", as Prometheus does for older systems. */
 		char *ours = arena_strdup(r->arena, key);
 		for (char *c = ours; *c != '\0'; c++) {
@@ -204,16 +204,16 @@ bool targets_read(const char *text, size_t len, const char *path, struct arena *
 	r.at++;
 	for (bool first = true; targets_next(&r) != ']'; first = false) {
 		if (!first && targets_next(&r) != ',')
-			return targets_refuse(&r, "expected , or ] behind a group of targets");
+			return targets_refuse(&r, "expected , or ] after a target group");
 		r.at += !first;
 		if (targets_next(&r) != '{')
-			return targets_refuse(&r, "expected a group of targets: { … }");
+			return targets_refuse(&r, "expected a target group: { … }");
 		if (!targets_parse_group(&r, targets))
 			return false;
 	}
 	r.at++;
 	return (targets_next(&r) == '\0' && r.at == len) ||
-	       targets_refuse(&r, "expected nothing behind the list");
+	       targets_refuse(&r, "unexpected text after the list");
 }
 
 static bool targets_read_file(const char *path, struct arena *arena, struct targets *targets,

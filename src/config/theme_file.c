@@ -16,6 +16,7 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "config/conf_text.h"
+#include "config/spelling.h"
 
 #define SUFFIX ".theme"
 
@@ -141,7 +142,7 @@ bool theme_file_read(const char *path, struct theme *out, struct error *err)
 	if (good) {
 		cfg_t *cfg = cfg_init(options, CFGF_NONE);
 		if (cfg == NULL)
-			die("not enough memory");
+			die("out of memory");
 		reading.path = path;
 		reading.err = err;
 		reading.failed = false;
@@ -155,7 +156,7 @@ bool theme_file_read(const char *path, struct theme *out, struct error *err)
 			take_styles(cfg, out);
 			name_of_path(path, out->name);
 		} else if (!reading.failed) {
-			error_set(err, "%s: expected a theme, found something else", path);
+			error_set(err, "%s: not a theme file", path);
 		}
 		cfg_free(cfg);
 	}
@@ -218,7 +219,7 @@ static struct names names_find(void)
 			name_of_path(entry->d_name, name);
 			if (strlen(name) + strlen(SUFFIX) == strlen(entry->d_name) &&
 			    name[0] != '.' && text_is_clean(name))
-				names_add(&names, name);
+				names_add(&names, spelling_american(name));
 		}
 		if (dir != NULL)
 			closedir(dir);
@@ -239,33 +240,57 @@ const char *const *theme_names(struct arena *arena, size_t *count)
 	return copies;
 }
 
+/* Whether a directory has the file of a theme, in either spelling of its name. Only then does `path` have its path. */
+static bool theme_file_find_in(const char *directory, const char *name, struct bytes *path)
+{
+	const char *const spellings[] = { name, spelling_other(name) };
+	for (size_t i = 0; i < ARRAY_SIZE(spellings) && spellings[i] != NULL; i++) {
+		bytes_printf(path, "%s/%s%s", directory, spellings[i], SUFFIX);
+		if (access(path->data, F_OK) == 0)
+			return true;
+		bytes_reset(path);
+	}
+	return false;
+}
+
 /* The file of this name, or "" where none has it. The caller frees `path`. */
 static void find_file(const char *name, struct bytes *path)
 {
 	char *paths[2];
 	size_t count = folders(paths);
 	bool found = false;
-	bytes_append_string(path, "");
 	for (size_t i = 0; i < count; i++) {
-		if (!found) {
-			bytes_reset(path);
-			bytes_printf(path, "%s/%s%s", paths[i], name, SUFFIX);
-			found = access(path->data, F_OK) == 0;
-		}
+		found = found || theme_file_find_in(paths[i], name, path);
 		free(paths[i]);
 	}
-	if (!found)
-		bytes_reset(path);
+}
+
+/* Whether the file exists. The path of a theme that an earlier release installed under another spelling leads to today's file. */
+static bool theme_file_find_path(const char *given, struct bytes *path)
+{
+	char name[THEME_NAME_SIZE];
+	if (access(given, F_OK) == 0) {
+		bytes_append_string(path, given);
+		return true;
+	}
+	const char *slash = strrchr(given, '/');
+	name_of_path(given, name);
+	if (spelling_other(name) == NULL || strcmp(slash + 1 + strlen(name), SUFFIX) != 0)
+		return false;
+	char *directory = xstrdup(given);
+	directory[slash - given] = '\0';
+	bool found = theme_file_find_in(directory, name, path);
+	free(directory);
+	return found;
 }
 
 /* Whether there is a theme of this name, be it broken. `path` gets its file's, or nothing for one that needs none; the
  * caller frees it. */
 static bool find(const char *name, struct bytes *path, struct error *err)
 {
-	if (strchr(name, '/') != NULL) {
-		bytes_append_string(path, name);
-		return access(name, F_OK) == 0 || error_set(err, "theme file %s not found", name);
-	}
+	if (strchr(name, '/') != NULL)
+		return theme_file_find_path(name, path) ||
+		       error_set(err, "theme file %s not found", name);
 	find_file(name, path);
 	if (path->len > 0 || find_builtin(name) != NULL)
 		return true;
@@ -310,14 +335,14 @@ bool theme_load_or_default(const char *name, struct theme *out, struct error *er
 	*out = theme_default;
 	snprintf(out->name, sizeof(out->name), "%s", name);
 	text_trim_partial(out->name);
-	return error_set(err, "%s; the default theme is used", why.text);
+	return error_set(err, "%s; using the default theme", why.text);
 }
 
 bool theme_next(const char *name, struct theme *out, struct error *err)
 {
 	struct names names = names_find();
 	size_t at = 0;
-	while (at < names.count && strcmp(names.items[at], name) <= 0)
+	while (at < names.count && strcmp(names.items[at], spelling_american(name)) <= 0)
 		at++;
 	bool good = theme_load_or_default(names.items[at % names.count], out, err);
 	free(names.items);

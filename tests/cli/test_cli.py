@@ -86,7 +86,7 @@ class Words(Case):
 
     def test_a_program_that_is_not_installed_has_all_themes(self):
         names = [name.removesuffix(".theme") for name in os.listdir(os.path.join(SOURCE, "themes")) if name.endswith(".theme")]
-        self.assertIn("colourblind", names)
+        self.assertIn("colorblind", names)
         for name in names:
             self.assertEqual(run("--print-config", f"--theme={name}").returncode, 0, name)
 

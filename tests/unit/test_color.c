@@ -21,9 +21,9 @@ static const struct {
 	const char *name;
 	double least;
 } themes[] = {
-	{ "default", COLOR_CONTRAST_TEXT },     { "dark", COLOR_CONTRAST_TEXT },
-	{ "light", COLOR_CONTRAST_TEXT },       { "contrast", COLOR_CONTRAST_GRAVE },
-	{ "colourblind", COLOR_CONTRAST_TEXT }, { "colourblind-light", COLOR_CONTRAST_TEXT },
+	{ "default", COLOR_CONTRAST_TEXT },    { "dark", COLOR_CONTRAST_TEXT },
+	{ "light", COLOR_CONTRAST_TEXT },      { "contrast", COLOR_CONTRAST_GRAVE },
+	{ "colorblind", COLOR_CONTRAST_TEXT }, { "colorblind-light", COLOR_CONTRAST_TEXT },
 };
 
 static void read_theme(const char *name, struct theme *theme)
@@ -236,7 +236,7 @@ static double least_difference(const struct theme *theme, const double eye[3][3]
 
 static void severities_are_told_apart_by_every_eye(void **state)
 {
-	static const char *const made_for_it[] = { "colourblind", "colourblind-light" };
+	static const char *const made_for_it[] = { "colorblind", "colorblind-light" };
 	for (size_t i = 0; i < ARRAY_SIZE(made_for_it) * ARRAY_SIZE(eyes); i++) {
 		struct theme theme;
 		read_theme(made_for_it[i / ARRAY_SIZE(eyes)], &theme);
