@@ -172,8 +172,7 @@ static void conclude_down(const struct app *a, const struct tally *t, struct app
 	if (t->copies[COPY_UNKNOWN] > 0)
 		out->takeover = TAKEOVER_UNKNOWN;
 	if (t->copies[COPY_UNKNOWN] > 0 && !down) {
-		conclude_set(out, APPLICATION_UNKNOWN, "unknown which node is active",
-			     conclude_doubts(a));
+		conclude_set(out, APPLICATION_UNKNOWN, "availability unknown", conclude_doubts(a));
 	} else if (a->disabled) {
 		conclude_set(out, APPLICATION_PLANNED, "stopped by its target-role", NULL);
 	} else {
@@ -425,7 +424,7 @@ void conclude_app(const struct app *a, struct application *out)
 	if (a->count == 0) {
 		/* The CIB has no status. */
 		out->takeover = TAKEOVER_UNKNOWN;
-		conclude_set(out, APPLICATION_UNKNOWN, "unknown which node is active", NULL);
+		conclude_set(out, APPLICATION_UNKNOWN, "availability unknown", NULL);
 	} else if (rest != NULL) {
 		out->takeover = a->alone ? TAKEOVER_NONE : TAKEOVER_NO;
 		conclude_set(out, APPLICATION_PLANNED, rest, NULL);
