@@ -32,7 +32,7 @@ const char *const *agent_query_parse(const char *metadata, struct arena *arena, 
 	/* Agents print a DOCTYPE first, which the XML reader refuses. */
 	const char *start = strstr(metadata, "<resource-agent");
 	if (start == NULL)
-		return error_null(err, "the agent printed no metadata");
+		return error_null(err, "the agent returned no metadata");
 	struct xml_edit *xml = xml_edit_parse(start, strlen(start), err);
 	if (xml == NULL)
 		return NULL;

@@ -113,6 +113,5 @@ bool audit_write(const struct audit_record *record, int64_t now_ms, struct error
 	char line[LINE_SIZE];
 	audit_line(record, user_name(), getenv("SSH_CLIENT"), now_ms, line, sizeof(line));
 	bool told = write_syslog(line);
-	return write_file(line, err) || told ||
-	       error_prefix(err, "the audit record cannot be written");
+	return write_file(line, err) || told || error_prefix(err, "cannot write the audit record");
 }

@@ -368,7 +368,7 @@ static void forget_parts(struct journal *journal)
 	entry->undo = NULL;
 	entry->undo_count = 0;
 	entry->command = "";
-	entry->undo_reason = "its entry in the journal was damaged";
+	entry->undo_reason = "its journal entry is corrupt";
 }
 
 /* The first release stored a command only as words: "move web node1", or for several targets "evacuate node1 node2". */
@@ -459,7 +459,7 @@ int journal_lock(const char *cluster, int64_t place, bool *busy, struct error *e
 		return fd;
 	*busy = errno == EAGAIN || errno == EACCES;
 	if (*busy)
-		error_set(err, "another holter is writing the journal of %s", cluster);
+		error_set(err, "another holter process is writing the journal of %s", cluster);
 	else
 		error_set(err, "cannot lock the journal of %s: %s", cluster, strerror(errno));
 	close(fd);
@@ -494,7 +494,7 @@ static bool load(struct journal *journal, const char *cluster, struct error *err
 		read_lines(journal, text.data);
 	bytes_done(&text);
 	if (journal->damaged > 0)
-		journal->notice = arena_printf(journal->arena, "line %zu of %s is damaged",
+		journal->notice = arena_printf(journal->arena, "line %zu of %s is corrupt",
 					       journal->damaged, path);
 	struct journal_entry *entries = journal->entries.items;
 	for (size_t i = 0; ok && i < journal->entries.count; i++)
@@ -553,8 +553,8 @@ static bool mend(struct journal *journal, const char *cluster, struct error *err
 	    !rewrite(cluster, journal, 0, NULL, err))
 		return error_prefix(err, "%s", journal->notice);
 	journal->notice = arena_printf(journal->arena,
-				       "line %zu of the journal was damaged: the good part is "
-				       "used, and the damaged file is kept as %s",
+				       "line %zu of the journal was corrupt; using the intact part "
+				       "and keeping the original as %s",
 				       journal->damaged, aside);
 	log_warning("%s", journal->notice);
 	return true;
@@ -624,7 +624,7 @@ static bool take_over(struct journal *journal, int64_t id, struct error *err)
 	if (at == journal->entries.count || entries[at].state != JOURNAL_BEGUN ||
 	    entries[at].under_way)
 		return error_set(err,
-				 "somebody else has already continued or discarded this action");
+				 "this action was already resumed or discarded in another session");
 	journal->entries.count--;
 	memmove(&entries[at], &entries[at + 1], (journal->entries.count - at) * sizeof(*entries));
 	return true;
@@ -635,7 +635,7 @@ static bool is_left(const struct journal *journal, int64_t id, struct error *err
 {
 	const struct journal_entry *entry = journal_entry_of(journal, id);
 	return (entry != NULL && entry->state != JOURNAL_UNDONE && !entry->under_way) ||
-	       error_set(err, "somebody else has already undone or continued this action");
+	       error_set(err, "this action was already undone or resumed in another session");
 }
 
 int journal_begin(const char *cluster, struct journal_entry *entry, int64_t of, int64_t undo_of,

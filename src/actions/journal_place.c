@@ -107,16 +107,17 @@ static bool is_place(const struct source *source, const struct journal_place *no
 {
 	if (source == NULL)
 		return error_set(
-			err, "this action was done on %s of %s, which holter does not read here",
+			err,
+			"this action ran against %s on %s, which this session is not connected to",
 			noted->address, noted->hosts);
 	struct arena *arena = arena_new();
 	const struct journal_place here = place_of(source, arena);
 	bool same = true;
 	if (strcmp(noted->address, here.address) != 0)
-		same = error_set(err, "this action was done on %s, not on %s", noted->address,
+		same = error_set(err, "this action ran against %s, not %s", noted->address,
 				 here.address);
 	else if (!has_common_host(noted->hosts, here.hosts))
-		same = error_set(err, "this action was done on %s of %s, not of %s", noted->address,
+		same = error_set(err, "this action ran against %s on %s, not on %s", noted->address,
 				 noted->hosts, here.hosts);
 	arena_free(arena);
 	return same;

@@ -37,9 +37,9 @@ void journal_note_last(struct plan *plan, const struct command_input *input, con
 		measured = entry->measured;
 	}
 	if (last_ms > 0)
-		plan_note_add(plan, "it took %s the last time", CLOCK_DURATION(last_ms));
+		plan_note_add(plan, "last run took %s", CLOCK_DURATION(last_ms));
 	if (measured != NULL)
-		plan_note_add(plan, "the last time %s", measured);
+		plan_note_add(plan, "last time, %s", measured);
 	journal_done(&journal);
 }
 

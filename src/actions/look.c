@@ -38,7 +38,7 @@ static void look_done(void *user, const struct outcome *outcome)
 		text_one_line(outcome->stderr_text, strlen(outcome->stderr_text), look->trouble,
 			      sizeof(look->trouble));
 	else if (outcome->exit_status > 0)
-		snprintf(look->trouble, sizeof(look->trouble), "The exit status is %d.",
+		snprintf(look->trouble, sizeof(look->trouble), "Exited with status %d.",
 			 outcome->exit_status);
 	look->options.ended(look->options.user);
 }
@@ -58,7 +58,7 @@ static bool look_make_request(struct look *look, const char *node, const char *c
 	bool is_live = source != NULL && !look->options.is_simulated &&
 		       (source_is_live(source) || source_way(source) != SIZE_MAX);
 	if (!is_live && (source == NULL || node != NULL || !look_reads_file(argv[0])))
-		return error_set(err, "there is no real cluster here to run this command on");
+		return error_set(err, "this command needs a live cluster");
 	if (!ask_tool(source, argv, look->arena, &look->request, err))
 		return false;
 	look->request.host = source->host;

@@ -73,7 +73,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 	if (here && step->host != NULL && action_node(step) == NULL)
 		return error_set(err, "the step for host %s names no node", step->host);
 	if (source == NULL && !here)
-		return error_set(err, "nothing is known about %s",
+		return error_set(err, "no source is configured for %s",
 				 tool ? "Pacemaker" : step->instance);
 	*out = (struct request){
 		.effect = EFFECT_ACT,
@@ -104,7 +104,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 		out->effect = EFFECT_ACT;
 		return true;
 	}
-	return error_set(err, "%s is read from %s: no action is possible there", source->name,
+	return error_set(err, "%s is read from %s, which does not support actions", source->name,
 			 source->spec);
 }
 
@@ -134,7 +134,7 @@ bool action_is_possible(const struct plan *plan, const struct engine *engine,
 			const struct simulation *simulation, struct error *err)
 {
 	if (simulation != NULL && simulation->act == NULL)
-		return error_set(err, "no action is possible here");
+		return error_set(err, "actions are not available here");
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		if (!is_step_possible(plan_step(plan, i), engine, simulation, err))
 			return false;
@@ -169,9 +169,9 @@ static bool socket_answer(const struct step *step, char *words, int64_t *number,
 	if (words[0] == '\0' && told)
 		return true;
 	if (words[0] == '\0')
-		return error_set(err, "HAProxy does not report the weight");
+		return error_set(err, "HAProxy did not report the weight");
 	if (strstr(words, "Permission denied") != NULL)
-		return error_set(err, "permission denied: the socket's level is not admin (stats "
+		return error_set(err, "permission denied: the socket needs admin level (stats "
 				      "socket … level admin)");
 	return error_set(err, "%s", words);
 }
@@ -211,9 +211,9 @@ static bool is_silent(const char *node, const struct outcome *outcome, struct er
 		   outcome->exit_status != EXIT_SSH_FAILED && !no_ssh;
 	if (ran || outcome->transport == TRANSPORT_TIMEOUT || says(said, refusals) ||
 	    (direct && says(said, broken_off)))
-		return error_set(err, "%s is alive: %s; its resources would run twice", node,
+		return error_set(err, "%s is alive (%s); its resources would run twice", node,
 				 outcome->transport == TRANSPORT_TIMEOUT ? "ssh to it hangs"
-									 : "it answers over ssh");
+									 : "it responds to ssh");
 	err->text[0] = '\0';
 	if (!says(said, silences)) {
 		struct error why = { "ssh failed" };

@@ -253,7 +253,7 @@ static void run_report_done(void *data)
 static void run_end_written(struct action_run *run, const struct error *err)
 {
 	if (err != NULL)
-		run_report(run, "the journal was not written: %s", err->text);
+		run_report(run, "could not write the journal: %s", err->text);
 	run_set_timer(run, 0, run_report_done);
 }
 
@@ -313,7 +313,7 @@ static void run_next_step(void *data);
 static void run_step_written(struct action_run *run, const struct error *err)
 {
 	if (err != NULL)
-		run_report(run, "the journal was not written: %s", err->text);
+		run_report(run, "could not write the journal: %s", err->text);
 	run_set_timer(run, 0, run_next_step);
 }
 
@@ -337,11 +337,12 @@ static void run_step_done(struct action_run *run)
 static void run_miss_step(struct action_run *run, enum action_outcome as, const char *why)
 {
 	const struct step *step = plan_step(run->options.plan, run->step);
+	char text[512];
 	VEC_PUSH(&run->missed, const struct step *, step);
 	run->missed_as = as;
-	bytes_printf(&run->missed_why, "%s%s: %s", run->missed_why.len == 0 ? "" : "; ", step->text,
-		     why);
-	run_report(run, "not done: %s", why);
+	bytes_printf(&run->missed_why, "%s%s: %s", run->missed_why.len == 0 ? "" : "; ",
+		     step_text(step, text, sizeof(text)), why);
+	run_report(run, "step not completed: %s", why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);
 }
@@ -371,7 +372,7 @@ static void run_report_output(struct action_run *run)
 		at += at[len] == '\n' ? len + 1 : len;
 	}
 	if (*at != '\0')
-		run_report(run, "and more");
+		run_report(run, "(output truncated)");
 }
 
 static void run_tool_done(void *user, const struct outcome *outcome)
@@ -397,8 +398,8 @@ static void run_tool_done(void *user, const struct outcome *outcome)
 		if (number == 0 && step->share > 0 && step->idles == NULL)
 			run->surprise =
 				arena_printf(run->arena,
-					     "%s/%s has weight 0, which is %lld%% of its "
-					     "configured weight: it gets no new clients",
+					     "%s/%s now has weight 0 (%lld%% of its configured "
+					     "weight) and gets no new clients",
 					     learned->place, learned->name, (long long)step->share);
 	}
 	run_step_done(run);
@@ -410,7 +411,7 @@ static void run_deadline(void *data)
 	const struct step *step = plan_step(run->options.plan, run->step);
 	run_report(
 		run,
-		"%s takes longer than %d s; holter waits for it, because stopping it could do harm",
+		"%s is taking longer than %ds; still waiting, because killing it could be unsafe",
 		step->kind == STEP_TOOL ? step->argv[0] : step->instance,
 		(int)(RUN_DEADLINE_MS / 1000));
 }
@@ -432,7 +433,7 @@ static bool run_start_step(struct action_run *run, const struct step *step, stru
 		run->simulation_acts = simulation->act != NULL
 					       ? simulation->act(simulation->user, step,
 								 run_simulation_done, run, err)
-					       : error_set(err, "no action is possible here");
+					       : error_set(err, "actions are not available here");
 		return run->simulation_acts;
 	}
 	static const struct io_callbacks callbacks = { .done = run_tool_done };
@@ -522,11 +523,11 @@ static void run_verify(struct action_run *run)
 	if (run->options.simulation == NULL &&
 	    action_ends_reading(o->plan, engine_source(o->engine, SECTION_PACEMAKER, NULL))) {
 		run->options.measured = NULL;
-		run->kept = "the other nodes show where its resources run now";
+		run->kept = "check on another node where its resources are running now";
 		run_finish(run, RUN_DONE, "");
 		return;
 	}
-	run_report(run, "waiting for the outcome");
+	run_report(run, "verifying the result");
 	run_start_verification(run, all, n, run_limit_ms(run), o->wait_ms >= 0);
 }
 
@@ -573,7 +574,7 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	} else if (step->needed) {
 		run_miss_step(run, outcome, why);
 	} else {
-		run_report(run, "holter has stopped waiting: %s", why);
+		run_report(run, "stopped waiting: %s", why);
 		run_step_done(run);
 	}
 }
@@ -588,8 +589,9 @@ static void run_stop_here(struct action_run *run)
 
 static void run_report_step(struct action_run *run, const struct step *step)
 {
+	char text[512];
 	run_report(run, "step %zu of %zu: %s", run->step + 1, run->options.plan->steps.count,
-		   step->text);
+		   step_text(step, text, sizeof(text)));
 }
 
 static void run_act(struct action_run *run, const struct step *step)
@@ -740,7 +742,7 @@ void action_run_stop(struct action_run *run)
 		run->would_move = NULL;
 		run_stop_here(run);
 	} else {
-		run_report(run, "will stop after this step");
+		run_report(run, "stopping after this step");
 	}
 }
 

@@ -80,13 +80,13 @@ static void summary_find_outage(const struct plan *plan, const struct preview *p
 		frontends += step->change.kind == CHANGE_FRONTEND && !step->change.on;
 	size_t addresses = summary_count_addresses(preview, true);
 	size_t resources = summary_count_stops(preview, false) + preview->unrecovered;
-	summary_count_part(parts, plan, addresses, "address", "addresses");
+	summary_count_part(parts, plan, addresses, "VIP", "VIPs");
 	if (preview->no_balancer)
 		parts->items[parts->count++] = "all services";
 	else
 		summary_count_part(parts, plan, services, "service", "services");
 	summary_count_part(parts, plan, frontends, "frontend", "frontends");
-	summary_count_part(parts, plan, preview->leaderless, "leader", "leaders");
+	summary_count_part(parts, plan, preview->leaderless, "primary", "primaries");
 	if (resources > addresses)
 		summary_count_part(parts, plan, resources - addresses,
 				   parts->count > 0 ? "other resource" : "resource",
@@ -112,8 +112,8 @@ static void summary_add_weaker(const struct plan *plan, const struct preview *pr
 			arena_printf(plan->arena, "HAProxy keeps %zu of %zu servers for %s",
 				     items[0].left, items[0].left + items[0].lost, whose);
 	else
-		summary_count_part(parts, plan, count, "service has fewer servers",
-				   "services have fewer servers");
+		summary_count_part(parts, plan, count, "service loses servers",
+				   "services lose servers");
 }
 
 /* Whether the preview starts a resource again that it stops. */
@@ -171,6 +171,19 @@ static const char *summary_entry_first(const struct plan *plan, const struct for
 			    interruption_likely_time(longest, longest_time, sizeof(longest_time)));
 }
 
+/* Appends the second of two interruptions to the `text` of the first, without repeating the verb. */
+static const char *summary_add_second(const struct plan *plan, const char *text,
+				      const struct interruption *first,
+				      const struct interruption *second)
+{
+	char time[96];
+	interruption_likely_time(second, time, sizeof(time));
+	if (first->leader == second->leader)
+		return arena_printf(plan->arena, "%s; %s %s", text, second->title, time);
+	return arena_printf(plan->arena, "%s; %s %s %s", text, second->title,
+			    interruption_verb(second), time);
+}
+
 const char *summary_interruptions(const struct plan *plan, const struct preview *preview)
 {
 	char text[LINE_SIZE];
@@ -185,13 +198,12 @@ const char *summary_interruptions(const struct plan *plan, const struct preview 
 	if (others == 0)
 		return arena_strdup(plan->arena, text);
 	if (others == 1)
-		return arena_printf(plan->arena, "%s; %s for less time", text,
-				    f->items[first + 1].title);
+		return summary_add_second(plan, text, &f->items[first], &f->items[first + 1]);
 	for (size_t i = first + 1; i < f->count && !f->items[first].is_entry; i++) {
 		if (f->items[i].is_entry)
 			return summary_entry_first(plan, f, &f->items[first], &f->items[i]);
 	}
-	return arena_printf(plan->arena, "%s; %zu others for less time", text, others);
+	return arena_printf(plan->arena, "%s; %zu others recover sooner", text, others);
 }
 
 /* Collects the effects if nothing stops for good. `interrupted`: the text has the interruptions, and nothing is to soften them. */
@@ -204,15 +216,15 @@ static void summary_find_changes(const struct plan *plan, const struct preview *
 			   "resources stop");
 	if (interrupted)
 		return;
-	summary_count_part(parts, plan, tally.restarted, "resource is restarted",
-			   "resources are restarted");
+	summary_count_part(parts, plan, tally.restarted, "resource restarts", "resources restart");
 	if (addresses > 0)
-		summary_count_part(parts, plan, addresses, "address moves", "addresses move");
+		summary_count_part(parts, plan, addresses, "VIP moves", "VIPs move");
 	else
 		summary_count_part(parts, plan, tally.moved, "resource moves", "resources move");
 	summary_count_part(parts, plan, tally.promoted, "instance is promoted",
 			   "instances are promoted");
-	summary_count_part(parts, plan, summary_count_cut(plan), "session ends", "sessions end");
+	summary_count_part(parts, plan, summary_count_cut(plan), "session is closed",
+			   "sessions are closed");
 	summary_add_weaker(plan, preview, parts);
 }
 
@@ -247,12 +259,23 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 		const struct step *step = plan_step(plan, i);
 		/* Only a service that Pacemaker does not manage is restarted so. */
 		if (step->trial == TRIAL_NOTHING && step->trial_node != NULL)
-			restart = step->text;
+			restart = arena_printf(plan->arena, "the service restarts on %s",
+					       step->trial_node);
 	}
 	return preview->changes.count + preview->fencing.count > 0 ? "no running resource stops"
 	       : restart != NULL                                   ? restart
-	       : plan->unseen ? "nothing starts, stops or moves, as far as holter knows"
+	       : plan->unseen ? "nothing is expected to start, stop or move"
 			      : "nothing starts, stops or moves";
+}
+
+/* Returns the opening words of a verdict without a lasting outage. `meant`: the action asks for a stop. */
+static const char *summary_label(const struct plan *plan, bool meant, bool pauses)
+{
+	if (!meant && !pauses)
+		return "No outage";
+	if (plan->supposed)
+		return "The cluster would recover";
+	return meant ? "As requested" : "Short outage";
 }
 
 const char *summary_text(const struct plan *plan, const struct preview *preview,
@@ -261,8 +284,7 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	struct parts parts = { .count = 0 };
 	*severity = SEVERITY_WARNING;
 	if (!preview->ok)
-		return arena_printf(plan->arena,
-				    "The effects are not known, because there is no preview: %s",
+		return arena_printf(plan->arena, "No preview, so the effects are unknown: %s",
 				    preview->error.text);
 	summary_find_outage(plan, preview, &parts);
 	if (preview->ends_quorum || parts.count > 0) {
@@ -278,13 +300,8 @@ const char *summary_text(const struct plan *plan, const struct preview *preview,
 	if (!meant && !pauses)
 		*severity = SEVERITY_OK;
 	return arena_printf(
-		plan->arena, "%s: %s%s%s%s",
-		plan->supposed ? "Survived"
-		: meant        ? "As requested"
-		: pauses       ? "Short outage"
-			       : "No outage",
+		plan->arena, "%s: %s%s%s%s", summary_label(plan, meant, pauses),
 		text_or(interruptions, ""), interruptions == NULL || parts.count == 0 ? "" : "; ",
 		summary_join_parts(&parts, plan->arena),
-		preview->is_last ? "; if one more node is then lost, the cluster loses quorum"
-				 : "");
+		preview->is_last ? "; one more node failure would then lose quorum" : "");
 }

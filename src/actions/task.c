@@ -118,7 +118,7 @@ static bool task_is_read(const struct plan *plan, const struct cluster *cluster,
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER &&
 		    source->status.state == FETCH_NEVER)
-			return error_set(err, "Pacemaker has not answered yet");
+			return error_set(err, "Pacemaker has not responded yet");
 	}
 	return true;
 }
@@ -130,7 +130,7 @@ bool task_command(struct task *task, const struct command_input *input, struct e
 	task->input.earlier_count = input->earlier_count;
 	task->command = command_text(&task->input, task->arena);
 	if (engine_cluster(task->options.engine) == NULL)
-		return error_set(err, "nothing has been read yet");
+		return error_set(err, "no cluster data yet");
 	task->plan = task_make_plan(task, err);
 	return task->plan != NULL &&
 	       task_is_read(task->plan, engine_cluster(task->options.engine), err);
@@ -155,7 +155,7 @@ bool task_continue(struct task *task, int64_t id, struct error *err)
 bool task_undo(struct task *task, const struct journal_entry *entry, struct error *err)
 {
 	if (engine_cluster(task->options.engine) == NULL)
-		return error_set(err, "nothing has been read yet");
+		return error_set(err, "no cluster data yet");
 	task->undo_of = entry->id;
 	task_plan(task, task_plan_undo(task->options.engine, entry, clock_wall_ms()));
 	return task_is_read(task->plan, engine_cluster(task->options.engine), err);

@@ -40,16 +40,19 @@ static PRINTF_LIKE(4, 5) void text_add(const struct plan *plan, struct vec *line
 static void text_add_step(const struct plan *plan, size_t i, struct vec *lines)
 {
 	char command[LINE_SIZE];
+	char text[LINE_SIZE];
 	const struct step *step = plan_step(plan, i);
 	if (step->kind == STEP_WAIT && step->limit_ms == 0)
-		text_add(plan, lines, SEVERITY_INFO, "  %zu. wait %s", i + 1, step->text);
+		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s", i + 1, step->text);
 	else if (step->kind == STEP_WAIT)
-		text_add(plan, lines, SEVERITY_INFO, "  %zu. wait %s, at most %lld s%s", i + 1,
-			 step->text, (long long)(step->limit_ms / 1000),
-			 step->go_on ? "" : "; if this takes longer, the action stops");
+		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s (up to %llds%s)", i + 1, step->text,
+			 (long long)(step->limit_ms / 1000), step->go_on ? "" : ", then abort");
 	else
-		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s: %s", i + 1, step->text,
-			 step_command_text(step, command, sizeof(command)));
+		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s: %s", i + 1,
+			 step_text(step, text, sizeof(text)),
+			 step->kind == STEP_SOCKET
+				 ? step->line
+				 : step_command_text(step, command, sizeof(command)));
 }
 
 /* Returns how many steps from `first` on share a line: 1, or at least FOLD_FROM. */
@@ -72,8 +75,8 @@ static void text_add_steps(const struct plan *plan, struct vec *lines)
 		if (alike == 1)
 			text_add_step(plan, i, lines);
 		else
-			text_add(plan, lines, SEVERITY_INFO, "  %zu.-%zu. %zu %s", i + 1, i + alike,
-				 alike, plan_step(plan, i)->many);
+			text_add(plan, lines, SEVERITY_INFO, "  %zu-%zu. %s (%zu steps)", i + 1,
+				 i + alike, plan_step(plan, i)->many, alike);
 	}
 }
 
@@ -85,7 +88,7 @@ static void text_add_folded(const struct plan *plan, struct vec *lines)
 	for (size_t i = 0; i < plan->steps.count; i += alike) {
 		alike = text_count_alike(plan, i);
 		if (alike > 1 && !any)
-			text_add(plan, lines, SEVERITY_UNKNOWN, "These steps one by one");
+			text_add(plan, lines, SEVERITY_UNKNOWN, "All steps");
 		any = any || alike > 1;
 		for (size_t k = 0; alike > 1 && k < alike; k++)
 			text_add_step(plan, i + k, lines);
@@ -130,7 +133,7 @@ static void text_add_change(const struct plan *plan, const struct preview_change
 	char text[LINE_SIZE];
 	text_add(plan, lines, change->action.blocked ? SEVERITY_WARNING : SEVERITY_INFO, "  %s%s",
 		 preview_change_text(change, text, sizeof(text)),
-		 change->anyway && !change->action.blocked ? ", anyway" : "");
+		 change->anyway && !change->action.blocked ? " (already pending)" : "");
 }
 
 /* Returns the verb for several resources: "are promoted". */
@@ -146,7 +149,7 @@ static const char *text_plural_verb(const struct plan *plan, const struct previe
 		{ "migrate", "move" },
 		{ "promote", "are promoted" },
 		{ "demote", "are demoted" },
-		{ "restart", "are restarted" },
+		{ "restart", "restart" },
 		{ "recover", "are recovered" },
 	};
 	const char *many = change->action.action;
@@ -154,7 +157,7 @@ static const char *text_plural_verb(const struct plan *plan, const struct previe
 		if (strcmp(words[i].action, change->action.action) == 0)
 			many = words[i].many;
 	}
-	return change->anyway ? arena_printf(plan->arena, "%s anyway", many) : many;
+	return change->anyway ? arena_printf(plan->arena, "%s (already pending)", many) : many;
 }
 
 /* Adds a change, or for several similar ones a common line at the first of them; `single` then gets each. */
@@ -187,21 +190,21 @@ static void text_add_fencing(const struct plan *plan, const struct preview *prev
 	const char *reason = fencing->fencing.reason;
 	struct span span;
 	text_add(plan, lines, SEVERITY_WARNING, "  %s: %s%s%s", node, fencing->fencing.task,
-		 fencing->anyway ? ", anyway" : "",
+		 fencing->anyway ? " (already pending)" : "",
 		 reason == NULL ? "" : arena_printf(plan->arena, " (%s)", reason));
 	size_t seen = durations_fencing(&preview->durations, node, &span);
 	if (seen > 0)
 		text_add(plan, lines, SEVERITY_INFO,
-			 "  a fencing takes about %lld s, as %zu recorded fencing%s",
+			 "  fencing takes about %llds, based on %zu recorded event%s",
 			 span.likely_ms < 1500 ? 1 : (long long)(span.likely_ms + 500) / 1000, seen,
-			 seen == 1 ? " shows" : "s show");
+			 seen == 1 ? "" : "s");
 }
 
 static void text_add_changes(const struct plan *plan, const struct preview *preview,
 			     struct vec *lines, struct vec *single)
 {
 	unsigned phase = 0;
-	text_add(plan, lines, SEVERITY_UNKNOWN, "Effects, computed by Pacemaker's scheduler");
+	text_add(plan, lines, SEVERITY_UNKNOWN, "Effects (computed by Pacemaker's scheduler)");
 	VEC_FOREACH (const struct preview_fencing, fencing, &preview->fencing)
 		text_add_fencing(plan, preview, fencing, lines);
 	for (size_t i = 0; i < preview->changes.count; i++) {
@@ -213,9 +216,8 @@ static void text_add_changes(const struct plan *plan, const struct preview *prev
 	if (preview->changes.count + preview->fencing.count == 0)
 		text_add(plan, lines, SEVERITY_INFO,
 			 preview->unrecovered > 0 ? "  nothing is recovered"
-			 : plan->unseen
-				 ? "  no resource starts, stops or moves, as far as holter knows"
-				 : "  no resource starts, stops or moves");
+			 : plan->unseen ? "  no resource is expected to start, stop or move"
+					: "  no resource starts, stops or moves");
 }
 
 /* Adds the addresses that stop, or those that move. */
@@ -231,12 +233,11 @@ static void text_add_addresses(const struct plan *plan, const struct preview *pr
 	VEC_FOREACH (const struct preview_address, a, &preview->addresses) {
 		if ((a->to == NULL) == stop)
 			text_add(plan, many ? single : lines, SEVERITY_INFO,
-				 "  address %s: from %s to %s", a->address,
-				 text_or(a->from, "nowhere"), text_or(a->to, "nowhere"));
+				 "  VIP %s: from %s to %s", a->address, text_or(a->from, "nowhere"),
+				 text_or(a->to, "nowhere"));
 	}
 	if (many)
-		text_crowd_add_line(&crowd, plan, stop ? "addresses stop" : "addresses move",
-				    lines);
+		text_crowd_add_line(&crowd, plan, stop ? "VIPs stop" : "VIPs move", lines);
 	bytes_done(&crowd.names);
 }
 
@@ -257,12 +258,12 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 	bool many = crowd.count >= FOLD_FROM;
 	size_t all = backend->lost + backend->left;
 	text_add(plan, many ? single : lines, SEVERITY_INFO,
-		 "  service %s in %s loses %zu of %zu servers%s", backend->backend,
-		 backend->instance, backend->lost, all,
-		 backend->on_backup ? ": its backup servers take the requests" : "");
+		 "  backend %s loses %zu of %zu servers (HAProxy %s%s)%s", backend->backend,
+		 backend->lost, all, backend->node == NULL ? "" : "on ", text_or(backend->node, backend->instance),
+		 backend->on_backup ? "; its backup servers take over" : "");
 	if (many && before == 0)
 		text_crowd_add_line(&crowd, plan,
-				    arena_printf(plan->arena, "services lose %zu of %zu servers",
+				    arena_printf(plan->arena, "backends lose %zu of %zu servers",
 						 backend->lost, all),
 				    lines);
 	bytes_done(&crowd.names);
@@ -272,12 +273,12 @@ static void text_add_traffic(const struct plan *plan, const struct preview *prev
 			     struct vec *lines, struct vec *single)
 {
 	if (preview->backends.count + preview->addresses.count + preview->balancers.count > 0)
-		text_add(plan, lines, SEVERITY_UNKNOWN, "Effects on traffic");
+		text_add(plan, lines, SEVERITY_UNKNOWN, "Traffic impact");
 	text_add_addresses(plan, preview, true, lines, single);
 	text_add_addresses(plan, preview, false, lines, single);
 	VEC_FOREACH (const struct preview_balancer, balancer, &preview->balancers)
 		text_add(plan, lines, SEVERITY_INFO,
-			 "  HAProxy on %s stops, with all its frontends", balancer->node);
+			 "  HAProxy on %s stops, including all its frontends", balancer->node);
 	for (size_t i = 0; i < preview->backends.count; i++)
 		text_add_backend(plan, preview, i, lines, single);
 }
@@ -289,10 +290,10 @@ static void text_add_again(const struct plan *plan, const struct preview *previe
 	const struct interruption *again = preview->again.items;
 	char text[LINE_SIZE];
 	for (size_t i = 0; i < preview->again.count && i < NAMED; i++)
-		text_add(plan, lines, SEVERITY_INFO, "  then %s",
+		text_add(plan, lines, SEVERITY_INFO, "  during the undo, %s",
 			 interruption_words(&again[i], text, sizeof(text)));
 	if (preview->again.count > NAMED)
-		text_add(plan, lines, SEVERITY_INFO, "  then %zu others for less time",
+		text_add(plan, lines, SEVERITY_INFO, "  %zu others recover sooner",
 			 preview->again.count - NAMED);
 }
 
@@ -304,7 +305,7 @@ static void text_add_undo(const struct plan *plan, struct vec *lines)
 	if (back_is(plan))
 		return;
 	const struct step *undo = plan_undo(plan, plan->steps.count, plan->arena, &count, &reason);
-	text_add(plan, lines, SEVERITY_UNKNOWN, "How to undo it");
+	text_add(plan, lines, SEVERITY_UNKNOWN, "Undo");
 	if (undo == NULL)
 		text_add(plan, lines, SEVERITY_WARNING, "  not possible: %s", reason);
 	for (size_t i = 0; i < count; i++)
@@ -317,7 +318,7 @@ char *action_age_text(const struct plan *plan, int64_t now_ms, char *out, size_t
 	char name[256];
 	out[0] = '\0';
 	if (plan->data_ms >= 0)
-		snprintf(out, size, "Based on data that is at most %s old (%s)",
+		snprintf(out, size, "Based on data up to %s old (%s)",
 			 CLOCK_DURATION(MAX(now_ms - plan->data_ms, 0)),
 			 text_clean(plan->data_of, name, sizeof(name)));
 	return out;
@@ -328,7 +329,7 @@ char *action_changed_by(const struct cluster *cluster, char *out, size_t size)
 	static const struct cib none;
 	char text[512];
 	const struct cib *cib = cluster == NULL || cluster->cib == NULL ? &none : cluster->cib;
-	snprintf(text, sizeof(text), "%s (%s%son %s)", text_or(cib->update_user, "somebody"),
+	snprintf(text, sizeof(text), "%s (%s%son %s)", text_or(cib->update_user, "an unknown user"),
 		 text_or(cib->update_client, ""), cib->update_client == NULL ? "" : " ",
 		 text_or(cib->update_origin, "an unknown node"));
 	return text_clean(text, out, size);
@@ -339,9 +340,10 @@ char *action_changed_text(const struct preview *confirmed, const struct preview 
 {
 	char who[512];
 	if (confirmed->epoch == now->epoch && confirmed->admin_epoch == now->admin_epoch)
-		snprintf(out, size, "The running resources have changed meanwhile");
+		snprintf(out, size, "Resource state has changed since the preview");
 	else
-		snprintf(out, size, "The cluster was changed meanwhile, the last time by %s",
+		snprintf(out, size,
+			 "The configuration has changed since the preview, most recently by %s",
 			 action_changed_by(cluster, who, sizeof(who)));
 	return out;
 }
@@ -352,14 +354,14 @@ const char *action_outcome_text(const struct action_result *result, struct arena
 		[RUN_DONE] = "done, but not everywhere: ",
 		[RUN_REFUSED] = "not done: ",
 		[RUN_FAILED] = "failed: ",
-		[RUN_DIFFERENT] = "done, but the result is different: ",
-		[RUN_LATE] = "done, but the expected result did not come in time: ",
+		[RUN_DIFFERENT] = "done, but verification failed: ",
+		[RUN_LATE] = "done, but verification timed out: ",
 		[RUN_STOPPED] = "stopped before ",
 	};
 	_Static_assert(ARRAY_SIZE(words) == RUN_OUTCOME_COUNT, "words for each outcome");
 	const char *text =
 		result->outcome == RUN_DONE && result->text[0] == '\0'
-			? "done, and as expected"
+			? "done and verified"
 			: arena_printf(arena, "%s%s", words[result->outcome], result->text);
 	if (result->measured != NULL)
 		text = arena_printf(arena, "%s; %s", text, result->measured);
@@ -397,7 +399,7 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 	/* Services that stop for good are among the effects. */
 	if (summary_interruptions(plan, preview) == NULL || f->count < 2)
 		return;
-	text_add(plan, lines, SEVERITY_UNKNOWN, "Interruptions, the longest first");
+	text_add(plan, lines, SEVERITY_UNKNOWN, "Downtime, longest first");
 	for (size_t i = 0; i < f->count; i++) {
 		if (f->items[i].lasts)
 			text_crowd_add(&lasting, f->items[i].service);
@@ -408,9 +410,9 @@ static void text_add_interruptions(const struct plan *plan, const struct preview
 				 interruption_words(&f->items[i], text, sizeof(text)));
 	}
 	if (lasting.count > 0)
-		text_crowd_add_line(&lasting, plan, "not served afterwards", lines);
+		text_crowd_add_line(&lasting, plan, "down afterward", lines);
 	if (shorter.count > 0)
-		text_crowd_add_line(&shorter, plan, "interrupted for less time", lines);
+		text_crowd_add_line(&shorter, plan, "with shorter downtime", lines);
 }
 
 /* Adds the order of events if a service is interrupted. */
@@ -421,14 +423,14 @@ static void text_add_order(const struct plan *plan, const struct preview *previe
 	if (summary_interruptions(plan, preview) == NULL)
 		return;
 	if (f->order_count > 0)
-		text_add(plan, lines, SEVERITY_UNKNOWN, "In this order");
+		text_add(plan, lines, SEVERITY_UNKNOWN, "Sequence");
 	for (size_t i = 0; i < f->order_count; i++) {
 		const struct order_line *line = &f->order[i];
 		if (line->at_ms < 1000)
 			text_add(plan, lines, SEVERITY_INFO, "  %s%s", i == 0 ? "" : "then ",
 				 line->text);
 		else
-			text_add(plan, lines, SEVERITY_INFO, "  after about %lld s %s",
+			text_add(plan, lines, SEVERITY_INFO, "  after about %llds, %s",
 				 (long long)(line->at_ms + 500) / 1000, line->text);
 	}
 }
@@ -464,7 +466,7 @@ void action_difference(const struct plan *plan, const struct vec *confirmed, con
 		       struct vec *lines)
 {
 	text_add_missing(plan, now, confirmed, "new", lines);
-	text_add_missing(plan, confirmed, now, "no more", lines);
+	text_add_missing(plan, confirmed, now, "gone", lines);
 }
 
 /* Adds each step, its undo, and all effects. */
@@ -489,7 +491,7 @@ static void text_add_rest(const struct plan *plan, const struct preview *preview
 	if (preview != NULL)
 		text_add_traffic(plan, preview, lines, &single);
 	if (single.count > 0)
-		text_add(plan, lines, SEVERITY_UNKNOWN, "One by one");
+		text_add(plan, lines, SEVERITY_UNKNOWN, "Details");
 	VEC_FOREACH (const struct action_line, line, &single)
 		VEC_PUSH(lines, struct action_line, *line);
 	vec_done(&single);

@@ -113,16 +113,16 @@ static void verify_add_failures(const struct verification *verification,
 		    f->last_change.ms < verification->options.acted_ms / 1000 * 1000)
 			continue;
 		const char *name = pcmk_failed_name(f);
-		bytes_printf(why, "; %s of %s failed on %s: %s%s%s",
-			     f->task == NULL ? "an operation" : f->task,
+		bytes_printf(why, "; %s %s failed on %s: %s%s%s",
 			     name == NULL ? "a resource" : name,
+			     f->task == NULL ? "operation" : f->task,
 			     f->node == NULL ? "a node" : f->node, pcmk_failure_result(f),
 			     f->exit_reason == NULL || f->exit_reason[0] == '\0' ? "" : ", ",
 			     f->exit_reason == NULL ? "" : f->exit_reason);
 	}
 	for (size_t i = 0; p != NULL && i < p->node_count; i++) {
 		if (p->nodes[i].unclean == TRI_TRUE)
-			bytes_printf(why, "; %s is unclean", p->nodes[i].name);
+			bytes_printf(why, "; %s is UNCLEAN", p->nodes[i].name);
 		else if (p->nodes[i].online == TRI_FALSE)
 			bytes_printf(why, "; %s is offline", p->nodes[i].name);
 	}
@@ -144,7 +144,7 @@ static void verify_end(struct verification *verification, enum verify_verdict ve
 		const char *text = condition_text(c, wanted, sizeof(wanted));
 		const char *known = verify_is_fresh(verification, cluster->snapshot, c)
 					    ? condition_found(cluster, c, found, sizeof(found))
-					    : "no newer data was read";
+					    : "no newer data is available";
 		char line[1100];
 		snprintf(line, sizeof(line), "expected that %s, but %s", text, known);
 		if (strstr(why.data, line) == NULL)
@@ -170,7 +170,7 @@ static void verify_scheduler_done(void *user, const struct outcome *outcome)
 		  simulate_parse(verification->answer.data == NULL ? "" : verification->answer.data,
 				 verification->answer.len, arena, &simulated, &err);
 	if (!ok)
-		log_info("could not ask the scheduler whether the cluster has settled: %s",
+		log_info("could not check with the scheduler whether the cluster has settled: %s",
 			 err.text);
 	bool rests = ok && simulated.action_count == 0 && simulated.fencing_count == 0;
 	verification->rests = rests ? verification->rests + 1 : 0;
@@ -250,8 +250,8 @@ static bool verify_is_late(struct verification *verification, const struct clust
 	const struct pcmk_resource *r =
 		o->waits == NULL || cluster == NULL ? NULL : verify_find_under_way(cluster, &node);
 	if (r != NULL && !verification->wait_reported) {
-		snprintf(text, sizeof(text),
-			 "waiting longer: an operation of %s on %s has not ended", r->id, node);
+		snprintf(text, sizeof(text), "still waiting: %s has an operation in progress on %s",
+			 r->id, node);
 		verification->wait_reported = true;
 		o->waits(o->user, text);
 	}

@@ -94,8 +94,7 @@ static void would_move_tried(void *user, struct preview *preview)
 	struct error err;
 	would_move->job = NULL;
 	if (!preview->ok)
-		error_set(&err, "what would happen without it is not known: %s",
-			  preview->error.text);
+		error_set(&err, "cannot predict what happens without it: %s", preview->error.text);
 	else if (would_move_may_change(would_move, preview)) {
 		preview_free(preview);
 		would_move_set_timer(would_move, AGAIN_MS);
@@ -117,7 +116,7 @@ static void would_move_try_again(void *data)
 	const struct cluster *cluster = engine_cluster(o->engine);
 	const struct source *source = engine_source(o->engine, SECTION_PACEMAKER, NULL);
 	if (cluster == NULL || source == NULL) {
-		o->done(o->user, "the cluster cannot be read");
+		o->done(o->user, "the cluster status is unavailable");
 		return;
 	}
 	if (would_move_is_under_way(would_move, cluster) &&

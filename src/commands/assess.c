@@ -143,9 +143,8 @@ static void assess_maintenance_end(struct plan *plan, const struct cluster *clus
 			well.since_ms = pacemaker->failures[i].last_change.ms;
 	}
 	plan->unseen = true;
-	plan_note_add(plan,
-		      "Pacemaker has not monitored the resources there since the maintenance "
-		      "began: it now restarts the failed resources, and no preview can show this");
+	plan_note_add(plan, "Pacemaker has not monitored these resources during maintenance; it "
+			    "will now restart any that failed, which the preview cannot show");
 	assess_expect(plan, &well);
 }
 
@@ -153,19 +152,19 @@ static void assess_fencing(struct plan *plan, const struct cluster *cluster, boo
 {
 	assess_expect_flag(plan, CONDITION_FENCING, NULL, on);
 	if (!on)
-		plan_warn(plan, "without fencing, a lost node may continue to write while other "
-				"nodes take over its resources");
+		plan_warn(plan, "without fencing, a lost node can keep writing while other nodes "
+				"take over its resources");
 	else if (!cluster_can_fence(cluster))
-		plan_warn(plan, "there is no fencing device: Pacemaker will manage no resource "
-				"until there is one");
+		plan_warn(plan, "no fence device is configured: Pacemaker will not manage any "
+				"resources until you add one");
 }
 
 static void assess_maintenance_mode(struct plan *plan, const struct cluster *cluster, bool on)
 {
 	assess_expect_flag(plan, CONDITION_MAINTENANCE_MODE, NULL, on);
 	if (on)
-		plan->lasting = "From now on nothing is recovered: a failed service stays down "
-				"until you end this";
+		plan->lasting = "Nothing will be recovered: a failed service stays down until you "
+				"end maintenance";
 	else
 		assess_maintenance_end(plan, cluster, NULL);
 }
@@ -187,8 +186,8 @@ static void assess_node_attribute(struct plan *plan, const struct cluster *clust
 	assess_expect_flag(plan, CONDITION_NODE_MAINTENANCE, node, on);
 	if (on)
 		plan->lasting = arena_printf(plan->arena,
-					     "From now on nothing on %s is recovered: what fails "
-					     "there stays down until you end this",
+					     "Nothing on %s will be recovered: what fails there "
+					     "stays down until you end maintenance",
 					     node);
 	else
 		assess_maintenance_end(plan, cluster, node);

@@ -52,7 +52,7 @@ static bool add_move_back(struct plan *plan, const struct step *steps, size_t le
 	if (condition_judge(cluster, &there) != TRI_TRUE)
 		add_step(plan, steps);
 	else
-		plan_note_add(plan, "%s is back on %s already", there.name, there.place);
+		plan_note_add(plan, "%s is already back on %s", there.name, there.place);
 	constraint_clear_when(plan, cluster, &there, move.name);
 	plan_expect(plan, &there);
 	return true;
@@ -122,8 +122,8 @@ static void tell_origin(struct plan *plan, const struct back *back, int64_t now_
 		return;
 	clock_rfc3339(back->done_ms, time, sizeof(time));
 	clock_duration(now_ms > back->done_ms ? now_ms - back->done_ms : 0, age, sizeof(age));
-	plan_note_add(plan, "this was done by %s at %s, %s ago",
-		      back->user == NULL ? "somebody" : back->user, time, age);
+	plan_note_add(plan, "originally run by %s at %s (%s ago)",
+		      back->user == NULL ? "an unknown user" : back->user, time, age);
 }
 
 /* Where the present state is not the one that was left, somebody had a reason for that. */
@@ -135,9 +135,7 @@ static void warn_of_changes(struct plan *plan, const struct back *back,
 	for (size_t i = 0; i < back->left_count; i++) {
 		const struct condition *c = &back->left[i];
 		if (condition_judge(cluster, c) == TRI_FALSE)
-			plan_warn(plan,
-				  "somebody else has changed this since then: expected that %s, "
-				  "but %s",
+			plan_warn(plan, "this has been changed since: expected that %s, but %s",
 				  condition_text(c, left, sizeof(left)),
 				  condition_found(cluster, c, found, sizeof(found)));
 	}

@@ -41,8 +41,8 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 	if (source->section_kind != SECTION_HAPROXY || source->status.state != FETCH_FAILED)
 		return;
 	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
-		plan_warn(plan, "%s was not read, so this command may fail there: %s", source->name,
-			  source->status.reason);
+		plan_warn(plan, "%s is unavailable, so this command may fail there: %s",
+			  source->name, source->status.reason);
 }
 
 void balancers_warn_unread(const struct cluster *cluster, const struct cluster_node *returns,
@@ -204,18 +204,17 @@ static void balancers_note_addresses(const struct cluster *cluster, struct plan 
 	bool sure = balancers_find_addresses(cluster, plan, true, leaving, &t);
 	if (!sure && !balancers_find_addresses(cluster, plan, false, leaving, &t))
 		return;
-	plan_note_add(plan, "this command goes to HAProxy %s; address %s", t.receivers,
-		      t.addresses);
+	plan_note_add(plan, "this command goes to HAProxy %s; VIP %s", t.receivers, t.addresses);
 	/* If the addresses may lead elsewhere, one that is reached is enough. */
 	if (t.missed == NULL || (!sure && t.reached))
 		return;
 	plan->unheard = arena_printf(plan->arena,
-				     "%s is on %s, and the HAProxy there did not get the command: "
-				     "requests to that address continue as before",
+				     "%s is on %s, whose HAProxy did not receive the command; "
+				     "requests to that VIP are unaffected",
 				     t.missed, t.missed_node);
 	plan_note_add(plan,
-		      "the HAProxy on %s does not get this command: requests to %s continue as "
-		      "before (--haproxy=ssh:%s:SOCKET adds it)",
+		      "HAProxy on %s will not receive this command, so requests to %s are "
+		      "unaffected (add it with --haproxy=ssh:%s:SOCKET)",
 		      t.missed_node, t.missed, t.missed_node);
 }
 
@@ -253,10 +252,11 @@ static void balancers_note_others(const struct cluster *cluster, struct plan *pl
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++)
 		read += cluster->snapshot->sources[i].section_kind == SECTION_HAPROXY;
 	if (read > 0 && running > read)
-		plan_note_add(plan,
-			      "HAProxy runs on %zu nodes, and %zu of these %s read: the others do "
-			      "not get this command (--haproxy=ssh:HOST:SOCKET adds them)",
-			      running, read, read == 1 ? "is" : "are");
+		plan_note_add(
+			plan,
+			"holter is connected to only %zu of %zu HAProxy instances; the others will "
+			"not receive this command (add them with --haproxy=ssh:HOST:SOCKET)",
+			read, running);
 }
 
 /* A socket leads to only one of HAProxy's processes. HAProxy warns of that only at its start, in its log. */
@@ -271,12 +271,11 @@ static void balancers_note_processes(const struct cluster *cluster, struct plan 
 		size_t reached = balancers_count_processes(cluster, plan, info);
 		if (reached >= (size_t)info->processes)
 			continue;
-		plan->unheard =
-			arena_printf(plan->arena,
-				     "HAProxy %s has %lld processes (nbproc), and %zu of "
-				     "them %s reached: the others continue as before",
-				     source->instance, (long long)info->processes,
-				     reached == 0 ? 1 : reached, reached > 1 ? "are" : "is");
+		plan->unheard = arena_printf(
+			plan->arena,
+			"holter is connected to only %zu of the %lld processes (nbproc) of HAProxy "
+			"%s; the others are unaffected",
+			reached == 0 ? 1 : reached, (long long)info->processes, source->instance);
 		plan_note_add(plan, "%s", plan->unheard);
 		return;
 	}

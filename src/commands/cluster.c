@@ -24,15 +24,14 @@ static bool plan_maintenance_mode(const struct command_input *input, struct plan
 				  UNUSED struct error *err)
 {
 	bool on = strcmp(input->values[0], "on") == 0;
-	plan->summary = on ? "put the cluster into maintenance mode"
+	plan->summary = on ? "put the cluster in maintenance mode"
 			   : "take the cluster out of maintenance mode";
 	if (on)
-		settings_set_property(input, plan, "Pacemaker manages nothing",
-				      "Pacemaker manages everything again", "maintenance-mode",
-				      "true");
+		settings_set_property(input, plan, "enable maintenance mode",
+				      "disable maintenance mode", "maintenance-mode", "true");
 	else
-		settings_set_property(input, plan, "Pacemaker manages everything",
-				      "Pacemaker manages nothing again", "maintenance-mode", NULL);
+		settings_set_property(input, plan, "disable maintenance mode",
+				      "enable maintenance mode again", "maintenance-mode", NULL);
 	return true;
 }
 
@@ -41,16 +40,15 @@ static bool can_fencing(const struct command_input *input, struct error *err)
 	bool on = strcmp(input->values[0], "on") == 0;
 	const struct condition wanted = { .kind = CONDITION_FENCING, .wanted = on };
 	return condition_judge(input->cluster, &wanted) != TRI_TRUE ||
-	       error_set(err, "fencing is already %s", on ? "on" : "off");
+	       error_set(err, "fencing is already %s", on ? "enabled" : "disabled");
 }
 
 static bool plan_fencing(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
-	static const char *const texts[] = { "Pacemaker fences no node",
-					     "Pacemaker fences lost nodes" };
+	static const char *const texts[] = { "disable fencing", "enable fencing" };
 	bool on = strcmp(input->values[0], "on") == 0;
-	plan->summary = on ? "switch fencing on" : "switch fencing off";
+	plan->summary = on ? "enable fencing" : "disable fencing";
 	settings_set_property(input, plan, texts[on], texts[!on],
 			      cib_option_name(input->cluster, "fencing-enabled"),
 			      on ? "true" : "false");
@@ -81,10 +79,14 @@ static const char *cluster_ticket_option(const struct step_change *change)
 static const char *cluster_ticket_text(struct plan *plan, const struct step_change *change)
 {
 	if (change->kind == CHANGE_TICKET)
-		return arena_printf(plan->arena, "this site %s %s",
-				    change->on ? "holds" : "gives up", change->thing);
-	return arena_printf(plan->arena, "%s %s standby", change->thing,
-			    change->on ? "goes into" : "leaves");
+		return arena_printf(plan->arena,
+				    change->on ? "grant ticket %s to this site"
+					       : "revoke ticket %s from this site",
+				    change->thing);
+	return arena_printf(plan->arena,
+			    change->on ? "put ticket %s in standby"
+				       : "take ticket %s out of standby",
+			    change->thing);
 }
 
 static void set_ticket(struct plan *plan, enum step_change_kind kind, const char *id, bool on)
@@ -96,7 +98,7 @@ static void set_ticket(struct plan *plan, enum step_change_kind kind, const char
 				      ticket, cluster_ticket_option(&change), "--force", NULL);
 	plan_set_change(step, &change, plan->arena);
 	if (kind == CHANGE_TICKET && !on)
-		step->undo_reason = "a ticket is never granted automatically";
+		step->undo_reason = "holter never grants a ticket automatically";
 	else
 		plan_undo_tool(plan, step, cluster_ticket_text(plan, &undo), &undo, "crm_ticket",
 			       ticket, cluster_ticket_option(&undo), "--force", NULL);
@@ -118,7 +120,7 @@ static bool is_activation(const struct command_input *input)
 static bool plan_activation(struct plan *plan, const char *id)
 {
 	plan->summary = arena_printf(plan->arena, "take ticket %s out of standby", id);
-	plan_note_add(plan, "this site already holds %s: it is only in standby", id);
+	plan_note_add(plan, "this site already holds %s, but the ticket is in standby", id);
 	set_ticket(plan, CHANGE_TICKET_STANDBY, id, false);
 	return true;
 }
@@ -155,7 +157,7 @@ static bool plan_ticket(const struct command_input *input, struct plan *plan,
 		return plan_activation(plan, id);
 	plan->summary = arena_printf(plan->arena, "%s ticket %s%s",
 				     strcmp(word, "standby") == 0 ? "put" : word, id,
-				     strcmp(word, "standby") == 0 ? " into standby" : "");
+				     strcmp(word, "standby") == 0 ? " in standby" : "");
 	if (strcmp(word, "standby") == 0)
 		set_ticket(plan, CHANGE_TICKET_STANDBY, id, true);
 	else
@@ -167,9 +169,9 @@ static const struct command commands[] = {
 	{
 		.name = "maintenance-mode",
 		.letters = "mo",
-		.help = "Switch maintenance mode of the whole cluster on or off",
+		.help = "Enable or disable cluster-wide maintenance mode",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
-		.ways = "Switch maintenance mode on|Switch maintenance mode off",
+		.ways = "Enable maintenance mode|Disable maintenance mode",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_maintenance_mode,
@@ -178,9 +180,9 @@ static const struct command commands[] = {
 	{
 		.name = "fencing",
 		.letters = "fx",
-		.help = "Switch fencing on or off",
+		.help = "Enable or disable fencing",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" } },
-		.ways = "Switch fencing on|Switch fencing off",
+		.ways = "Enable fencing|Disable fencing",
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = can_fencing,
@@ -189,11 +191,11 @@ static const struct command commands[] = {
 	{
 		.name = "ticket",
 		.letters = "nrs",
-		.help = "Grant or revoke a ticket at this site, or put it into standby",
+		.help = "Grant or revoke a ticket at this site, or put it in standby",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "grant|revoke|standby" },
 			       { .kind = ARGUMENT_TICKET } },
-		.ways = "Grant it to this site|Revoke it from this site|Put it into "
-			"standby at this site",
+		.ways = "Grant it to this site|Revoke it from this site|Put it in standby at this "
+			"site",
 		.risk = RISK_DATA,
 		.sentence = "no other site holds it",
 		.applies = can_ticket,

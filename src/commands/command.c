@@ -149,8 +149,8 @@ bool command_read(const struct command *command, const char *const *words, size_
 		if (argument->kind == ARGUMENT_NONE)
 			break;
 		if (word == NULL && !argument->optional)
-			return error_set(err, "%s is missing; usage: %s %s",
-					 argument_name(argument), command->name, usage);
+			return error_set(err, "missing %s; usage: %s %s", argument_name(argument),
+					 command->name, usage);
 		if (word != NULL && word[0] == '\0')
 			return error_set(err, "%s is empty", argument_name(argument));
 		if (word != NULL && argument->kind == ARGUMENT_CHOICE &&
@@ -309,8 +309,8 @@ void command_warn_cut_off(const struct cluster *cluster, struct plan *plan)
 		return;
 	size_t before = plan->warnings.count;
 	plan->cut_off = true;
-	plan_warn(plan, "this node may be cut off from the others: it has no quorum, and a change "
-			"here may be lost, or may undo changes made elsewhere");
+	plan_warn(plan, "this node has no quorum and may be partitioned from the others; a change "
+			"made here may be lost or may overwrite changes made elsewhere");
 	const char **warnings = plan->warnings.items;
 	const char *first = warnings[before];
 	memmove(&warnings[1], &warnings[0], before * sizeof(*warnings));

@@ -422,9 +422,9 @@ static char *placed_text(const char *id, const struct place_set *nodes,
 	if (nodes->count == 0)
 		snprintf(out, size, "%s is stopped", id);
 	else if (promoted->count == 0)
-		snprintf(out, size, "%s is on %s", id, on);
+		snprintf(out, size, "%s is running on %s", id, on);
 	else
-		snprintf(out, size, "%s is on %s, promoted on %s", id, on,
+		snprintf(out, size, "%s is running on %s, promoted on %s", id, on,
 			 place_set_text(promoted, as_promoted, sizeof(as_promoted)));
 	return out;
 }
@@ -433,24 +433,25 @@ static char *haproxy_text(const struct condition *c, char *out, size_t size)
 {
 	switch (c->kind) {
 	case CONDITION_SERVER:
-		snprintf(out, size, "%s/%s is %s in %s", c->place, c->name,
-			 c->state == HAP_STATE_UP      ? "in use"
-			 : c->state == HAP_STATE_DRAIN ? "drained"
+		snprintf(out, size, "%s/%s is %s in HAProxy %s", c->place, c->name,
+			 c->state == HAP_STATE_UP      ? "ready"
+			 : c->state == HAP_STATE_DRAIN ? "draining"
 			 : c->state == HAP_STATE_DOWN  ? "down"
 			 : c->state == HAP_STATE_NOLB  ? "stopping"
 						       : "in maintenance",
 			 c->instance);
 		break;
 	case CONDITION_SERVER_IDLE:
-		snprintf(out, size, "%s/%s has no sessions in %s", c->place, c->name, c->instance);
+		snprintf(out, size, "%s/%s has no sessions in HAProxy %s", c->place, c->name,
+			 c->instance);
 		break;
 	case CONDITION_WEIGHT:
-		snprintf(out, size, "%s/%s has weight %lld in %s", c->place, c->name,
+		snprintf(out, size, "%s/%s has weight %lld in HAProxy %s", c->place, c->name,
 			 (long long)c->number, c->instance);
 		break;
 	default:
-		snprintf(out, size, "%s takes %sconnections in %s", c->name, c->wanted ? "" : "no ",
-			 c->instance);
+		snprintf(out, size, "%s is %saccepting connections in HAProxy %s", c->name,
+			 c->wanted ? "" : "not ", c->instance);
 	}
 	return out;
 }
@@ -474,12 +475,12 @@ static char *node_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_ONLINE:
 		snprintf(out, size, "%s is %sonline", c->name, not_if(c->wanted));
 		break;
-	case CONDITION_NOT_UNCLEAN: snprintf(out, size, "%s is not unclean", c->name); break;
+	case CONDITION_NOT_UNCLEAN: snprintf(out, size, "%s is not UNCLEAN", c->name); break;
 	case CONDITION_NO_SESSIONS:
 		snprintf(out, size, "the servers on %s have no sessions", c->name);
 		break;
 	case CONDITION_FENCED: snprintf(out, size, "%s has been fenced", c->name); break;
-	default: snprintf(out, size, "no resource runs on %s", c->name);
+	default: snprintf(out, size, "no resources are running on %s", c->name);
 	}
 	return out;
 }
@@ -498,10 +499,10 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_PLACED: return placed_text(c->name, &c->nodes, &c->promoted, out, size);
 	case CONDITION_ON_NODE:
 		snprintf(out, size, "%s is %s%son %s", c->name, not_if(c->wanted),
-			 c->as_promoted ? "promoted " : "", c->place);
+			 c->as_promoted ? "promoted " : "running ", c->place);
 		break;
 	case CONDITION_STOPPED: snprintf(out, size, "%s is stopped", c->name); break;
-	case CONDITION_RUNNING: snprintf(out, size, "%s runs", c->name); break;
+	case CONDITION_RUNNING: snprintf(out, size, "%s is running", c->name); break;
 	case CONDITION_MANAGED:
 		snprintf(out, size, "%s is %smanaged", c->name, not_if(c->wanted));
 		break;
@@ -509,23 +510,23 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 		snprintf(out, size, "the cluster is %sin maintenance mode", not_if(c->wanted));
 		break;
 	case CONDITION_FENCING:
-		snprintf(out, size, "fencing is %s", c->wanted ? "on" : "off");
+		snprintf(out, size, "fencing is %s", c->wanted ? "enabled" : "disabled");
 		break;
 	case CONDITION_NO_FENCING_FAILURE:
-		snprintf(out, size, "no failed fencing%s%s is left in the history",
+		snprintf(out, size, "the history has no failed fencing%s%s",
 			 c->name == NULL ? "" : " of ", c->name == NULL ? "" : c->name);
 		break;
 	case CONDITION_NO_FAILURE:
-		snprintf(out, size, "no failure of %s is left%s%s",
+		snprintf(out, size, "no failures remain for %s%s%s",
 			 c->name == NULL ? "any resource" : c->name, c->place == NULL ? "" : " on ",
 			 c->place == NULL ? "" : c->place);
 		break;
 	case CONDITION_WELL:
-		snprintf(out, size, "nothing had failed%s%s", c->place == NULL ? "" : " on ",
+		snprintf(out, size, "nothing has failed%s%s", c->place == NULL ? "" : " on ",
 			 c->place == NULL ? "" : c->place);
 		break;
 	case CONDITION_CONSTRAINT:
-		snprintf(out, size, "%s is %s", c->name, c->wanted ? "there" : "gone");
+		snprintf(out, size, "%s is %s", c->name, c->wanted ? "present" : "removed");
 		break;
 	case CONDITION_META:
 	case CONDITION_PARAMETER: return condition_parameter_text(c, c->value, out, size);
@@ -535,7 +536,7 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_TICKET_STANDBY:
 		snprintf(out, size, "ticket %s is %sin standby", c->name, not_if(c->wanted));
 		break;
-	case CONDITION_ANSWERS: snprintf(out, size, "HAProxy %s answers", c->instance); break;
+	case CONDITION_ANSWERS: snprintf(out, size, "HAProxy %s is responding", c->instance); break;
 	default: return node_text(c, out, size);
 	}
 	return out;
@@ -555,8 +556,8 @@ static char *row_found(const struct cluster_proxy *proxy, const struct condition
 		snprintf(out, size, "it has %lld", (long long)row->numbers[HAP_SCUR]);
 	else
 		snprintf(out, size, "%s%s%s is %s", place, slash, c->name,
-			 row == NULL           ? "not there"
-			 : row->status == NULL ? "in a state that is not known"
+			 row == NULL           ? "missing"
+			 : row->status == NULL ? "in an unknown state"
 					       : row->status);
 	return out;
 }
@@ -591,10 +592,10 @@ static char *well_found(const struct cluster *cluster, const struct condition *c
 	const char *unseen = cluster->pacemaker == NULL ? NULL : not_looked_at(cluster, c);
 	const char *name = f == NULL ? NULL : pcmk_failed_name(f);
 	if (f != NULL)
-		snprintf(out, size, "%s had failed on %s", name == NULL ? "a resource" : name,
+		snprintf(out, size, "%s has failed on %s", name == NULL ? "a resource" : name,
 			 f->node == NULL ? "a node" : f->node);
 	else
-		snprintf(out, size, "%s has not been checked yet",
+		snprintf(out, size, "%s has not been monitored yet",
 			 unseen == NULL ? "the cluster" : unseen);
 	return out;
 }
@@ -607,13 +608,13 @@ static char *opposite_text(const struct condition *c, char *out, size_t size)
 	switch (c->kind) {
 	case CONDITION_STOPPED: other.kind = CONDITION_RUNNING; break;
 	case CONDITION_RUNNING: other.kind = CONDITION_STOPPED; break;
-	case CONDITION_NOT_UNCLEAN: snprintf(out, size, "%s is unclean", c->name); return out;
+	case CONDITION_NOT_UNCLEAN: snprintf(out, size, "%s is UNCLEAN", c->name); return out;
 	case CONDITION_NO_SESSIONS: snprintf(out, size, "they still have sessions"); return out;
-	case CONDITION_EMPTY: snprintf(out, size, "some still run there"); return out;
+	case CONDITION_EMPTY: snprintf(out, size, "some are still running there"); return out;
 	case CONDITION_NO_FENCING_FAILURE:
-	case CONDITION_NO_FAILURE: snprintf(out, size, "one is left"); return out;
+	case CONDITION_NO_FAILURE: snprintf(out, size, "at least one remains"); return out;
 	case CONDITION_FENCED: snprintf(out, size, "%s has not been fenced", c->name); return out;
-	case CONDITION_ANSWERS: snprintf(out, size, "it does not answer"); return out;
+	case CONDITION_ANSWERS: snprintf(out, size, "it is not responding"); return out;
 	default: break;
 	}
 	return condition_text(&other, out, size);
@@ -636,7 +637,7 @@ char *condition_found(const struct cluster *cluster, const struct condition *c, 
 		placed_text(c->name, &nodes, &promoted, out, size);
 		size_t len = strlen(out);
 		if (is_unsettled(cluster, c->name))
-			snprintf(out + len, size - len, ", and not settled");
+			snprintf(out + len, size - len, " and has not settled");
 		arena_free(arena);
 		return out;
 	}
@@ -646,6 +647,6 @@ char *condition_found(const struct cluster *cluster, const struct condition *c, 
 		return condition_parameter_text(c, condition_setting(r, c), out, size);
 	if (condition_judge(cluster, c) == TRI_FALSE)
 		return opposite_text(c, out, size);
-	snprintf(out, size, "this is not known");
+	snprintf(out, size, "the actual state is unknown");
 	return out;
 }

@@ -13,7 +13,7 @@
 #include "model/names.h"
 #include "model/pacemaker.h"
 
-#define FOREIGN "it replaces a constraint that crm_resource did not write"
+#define FOREIGN "it replaces a constraint that crm_resource did not create"
 
 const struct cib_constraint *constraint_find(const struct cluster *cluster, const char *id)
 {
@@ -115,8 +115,9 @@ static void constraint_undo_by(struct plan *plan, struct step *step, const char 
 	if (xml == NULL)
 		step->undo_reason = FOREIGN;
 	else
-		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s is restored", c->id),
-			       &change, "cibadmin", how, "--scope=constraints",
+		plan_undo_tool(plan, step,
+			       arena_printf(plan->arena, "restore constraint %s", c->id), &change,
+			       "cibadmin", how, "--scope=constraints",
 			       option_word(plan, "xml-text", xml), NULL);
 }
 
@@ -127,8 +128,8 @@ void constraint_undo(struct plan *plan, struct step *step, const char *id,
 	if (earlier != NULL)
 		constraint_undo_by(plan, step, "--replace", earlier);
 	else
-		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s is removed", id), &removal,
-			       "cibadmin", "--delete", "--scope=constraints",
+		plan_undo_tool(plan, step, arena_printf(plan->arena, "remove constraint %s", id),
+			       &removal, "cibadmin", "--delete", "--scope=constraints",
 			       constraint_only_id(plan, id), NULL);
 }
 
@@ -156,7 +157,7 @@ static struct step *constraint_clear(struct plan *plan, const char *id)
 {
 	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
 	struct step *step =
-		plan_tool(plan, arena_printf(plan->arena, "%s is removed", id), "cibadmin",
+		plan_tool(plan, arena_printf(plan->arena, "remove constraint %s", id), "cibadmin",
 			  "--delete", "--scope=constraints", constraint_only_id(plan, id), NULL);
 	plan_set_change(step, &removal, plan->arena);
 	return step;
@@ -194,12 +195,13 @@ struct step *constraint_clear_when(struct plan *plan, const struct cluster *clus
 {
 	char text[512];
 	plan_wait(plan,
-		  arena_printf(plan->arena, "until %s", condition_text(there, text, sizeof(text))),
+		  arena_printf(plan->arena, "wait until %s",
+			       condition_text(there, text, sizeof(text))),
 		  there, 0);
 	struct step *step = constraint_clear(plan, id);
 	step->stay = constraint_leaves_of(cluster, there->name, plan->arena);
 	step->may_start = there->as_promoted;
-	step->kept = arena_printf(plan->arena, "constraint %s stays", id);
+	step->kept = arena_printf(plan->arena, "constraint %s is kept", id);
 	step->until = (struct condition){ .kind = CONDITION_CONSTRAINT,
 					  .name = arena_strdup(plan->arena, id) };
 	return step;

@@ -95,7 +95,7 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 	if (node->server_count > 0 && !is_standby) {
 		struct step *wait = plan_wait(
 			plan,
-			arena_printf(plan->arena, "until the sessions on %s have ended", name),
+			arena_printf(plan->arena, "wait for the sessions on %s to finish", name),
 			&idle, SESSIONS_LIMIT_MS);
 		wait->go_on = true;
 		wait->proves = plan->expected.count;
@@ -104,10 +104,11 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 		return false;
 	if (!is_standby)
 		set_node_attribute(input, plan,
-				   arena_printf(plan->arena, "%s goes into standby", name), name,
+				   arena_printf(plan->arena, "put %s in standby", name), name,
 				   "standby", "on");
-	plan_wait(plan, arena_printf(plan->arena, "until nothing runs on %s", name), &empty,
-		  LEAVE_LIMIT_MS);
+	plan_wait(plan,
+		  arena_printf(plan->arena, "wait until no resources are running on %s", name),
+		  &empty, LEAVE_LIMIT_MS);
 	plan_expect(plan, &standby);
 	plan_expect(plan, &empty);
 	return true;
@@ -162,7 +163,7 @@ static bool use_servers(const struct command_input *input, struct plan *plan,
 		if (stays_drained(input, proxy))
 			plan_note_add(
 				plan,
-				"%s/%s in %s stays drained: it was drained before the evacuation",
+				"%s/%s (HAProxy %s) stays drained, as it was before the evacuation",
 				proxy->row->proxy, proxy->row->name, proxy->instance);
 		if (!is_ours(input, proxy))
 			continue;
@@ -203,7 +204,7 @@ static bool can_restore(const struct command_input *input, struct error *err)
 		ours++;
 	}
 	return evacuate_is_standby(input->cluster, node) || ours > 0 ||
-	       error_set(err, "%s is active, and none of its servers is drained%s", node->name,
+	       error_set(err, "%s is online and none of its servers are drained%s", node->name,
 			 others ? " by its evacuation" : "");
 }
 
@@ -216,8 +217,8 @@ static bool plan_restore(const struct command_input *input, struct plan *plan, s
 	balancers_warn_unread(input->cluster, node, plan);
 	if (evacuate_is_standby(input->cluster, node)) {
 		end_standby(input, plan, name);
-		plan_wait(plan, arena_printf(plan->arena, "until %s is active", name), &active,
-			  LEAVE_LIMIT_MS);
+		plan_wait(plan, arena_printf(plan->arena, "wait until %s is out of standby", name),
+			  &active, LEAVE_LIMIT_MS);
 		plan_expect(plan, &active);
 	}
 	return use_servers(input, plan, node, false, err) &&
@@ -228,8 +229,8 @@ static const struct command commands[] = {
 	{
 		.name = "evacuate",
 		.letters = "e",
-		.help = "Drain the servers of a node, let their sessions end, and put the node "
-			"into standby",
+		.help = "Drain a node's servers, wait for their sessions to finish, then put it in "
+			"standby",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_STOPS,
 		.killable = true,
@@ -240,7 +241,7 @@ static const struct command commands[] = {
 	{
 		.name = "restore",
 		.letters = "r",
-		.help = "Undo an evacuation: the node gets resources and clients again",
+		.help = "Undo an evacuation: let the node take resources and clients again",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_LOW,
 		.killable = true,

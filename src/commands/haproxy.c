@@ -100,10 +100,11 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 	const char *verb = input->command->name;
 	plan->target = arena_strdup(plan->arena, name);
 	plan->summary =
-		count < 2 ? arena_printf(plan->arena, "%s %s%s%s in %s", verb, proxy->row->proxy,
-					 how->type == HAP_SERVER ? "/" : "",
+		count < 2 ? arena_printf(plan->arena, "%s %s%s%s (HAProxy %s)", verb,
+					 proxy->row->proxy, how->type == HAP_SERVER ? "/" : "",
 					 how->type == HAP_SERVER ? name : "", proxy->instance)
-			  : arena_printf(plan->arena, "%s %s, %zu times", verb, name, count);
+			  : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, name, count,
+					 how->type == HAP_SERVER ? "server" : "frontend");
 }
 
 /* Whether a row that the words name needs anything. False with `err`: the first reason, or `already`. */
@@ -162,7 +163,7 @@ static bool plan_rows(const struct command_input *input, struct plan *plan,
 
 static const char *status_of(const struct hap_row *row)
 {
-	return row->status == NULL ? "not known" : row->status;
+	return row->status == NULL ? "unknown" : row->status;
 }
 
 /* Says that a server has its state from another one, and from which in the end. */
@@ -179,12 +180,13 @@ static void tell_followed(const struct cluster *cluster, const struct cluster_pr
 		next = server_followed(cluster, root);
 	}
 	bool told = via == NULL || strstr(status_of(row), "(via ") != NULL;
-	error_set(idle, "%s/%s tracks another server: its state is %s%s%s%s", row->proxy, row->name,
+	error_set(idle, "%s/%s tracks another server and is %s%s%s%s", row->proxy, row->name,
 		  status_of(row), told ? "" : " (via ", told ? "" : via, told ? "" : ")");
 	size_t len = strlen(idle->text);
 	if (root != proxy && server_given_state(cluster, root) != HAP_STATE_UP)
 		snprintf(idle->text + len, sizeof(idle->text) - len,
-			 "; server-ready %s/%s ends this", root->row->proxy, root->row->name);
+			 "; run server-ready %s/%s to clear this", root->row->proxy,
+			 root->row->name);
 }
 
 static bool gets_requests(const struct hap_row *row)
@@ -197,17 +199,18 @@ static void tell_idle(const struct cluster *cluster, const struct cluster_proxy 
 		      struct error *idle)
 {
 	const struct hap_row *row = proxy->row;
-	const char *why = server_weight(proxy) == 0 ? "its weight is 0 (server-weight changes this)"
-			  : row->state == HAP_STATE_DOWN  ? "its check says that it is down"
-			  : row->state == HAP_STATE_NOLB  ? "its check asks for no new clients"
-			  : row->state == HAP_STATE_MAINT ? "its name has no address"
+	const char *why = server_weight(proxy) == 0
+				  ? "its weight is 0 (change it with server-weight)"
+			  : row->state == HAP_STATE_DOWN  ? "it is failing its health check"
+			  : row->state == HAP_STATE_NOLB  ? "its health check requests a drain"
+			  : row->state == HAP_STATE_MAINT ? "its hostname does not resolve"
 							  : NULL;
 	if (!gets_requests(row) && server_followed(cluster, proxy) != NULL)
 		tell_followed(cluster, proxy, idle);
 	else if (row->status != NULL && strstr(row->status, "(via ") != NULL)
 		tell_followed(cluster, proxy, idle);
 	else if (why != NULL)
-		error_set(idle, "%s is already in state ready, but %s", row->name, why);
+		error_set(idle, "%s is already ready, but %s", row->name, why);
 }
 
 /* Whether what Pacemaker runs behind a server serves on other nodes only: its check says so, and that is no surprise. */
@@ -243,12 +246,13 @@ static bool end_state(const struct command_input *input, struct plan *plan,
 	bool elsewhere = serves_elsewhere(input->cluster, proxy);
 	expected->wanted = row->state != HAP_STATE_DOWN && !elsewhere;
 	if (elsewhere)
-		plan_note_add(plan, "%s/%s gets requests when its resource serves there",
+		plan_note_add(plan,
+			      "%s/%s gets requests only while its resource is active on that node",
 			      row->proxy, row->name);
 	else if (row->state == HAP_STATE_DOWN)
 		plan_note_add(
 			plan,
-			"%s/%s gets requests only when its check passes, and the check fails now",
+			"%s/%s is failing its health check and gets no requests until it passes",
 			row->proxy, row->name);
 	else if (server_weight(proxy) == 0)
 		plan_note_add(plan, "%s/%s gets no new clients: its weight is 0", row->proxy,
@@ -324,8 +328,8 @@ static void note_cookie(struct plan *plan, const struct cluster_proxy *proxy)
 {
 	if (server_has_cookie(proxy))
 		plan_note_add(plan,
-			      "clients with the cookie of %s/%s still reach it: server-maint sends "
-			      "them to other servers",
+			      "clients with a persistence cookie for %s/%s still reach it; use "
+			      "server-maint to send them elsewhere",
 			      proxy->row->proxy, proxy->row->name);
 }
 
@@ -385,8 +389,7 @@ static bool weight_row(const struct command_input *input, struct plan *plan,
 	int64_t earlier = server_weight(proxy);
 	struct step *step = plan_socket(
 		plan,
-		arena_printf(plan->arena, "%s gets weight %s in %s", name, input->values[1],
-			     proxy->instance),
+		arena_printf(plan->arena, "set the weight of %s to %s", name, input->values[1]),
 		proxy->instance,
 		arena_printf(plan->arena, "set server %s weight %s", name, input->values[1]));
 	struct step_change change = server_change(CHANGE_SERVER_WEIGHT, proxy);
@@ -394,10 +397,10 @@ static bool weight_row(const struct command_input *input, struct plan *plan,
 	plan_set_change(step, &change, plan->arena);
 	change.weight = earlier;
 	if (earlier < 0)
-		step->undo_reason = "its current weight is not known";
+		step->undo_reason = "its current weight is unknown";
 	else
 		plan_undo_socket(plan, step,
-				 arena_printf(plan->arena, "%s has weight %lld again", name,
+				 arena_printf(plan->arena, "reset the weight of %s to %lld", name,
 					      (long long)earlier),
 				 &change);
 	struct condition expected = server_condition(plan, CONDITION_WEIGHT, proxy);
@@ -422,8 +425,7 @@ static bool shutdown_row(UNUSED const struct command_input *input, struct plan *
 	const struct hap_row *row = proxy->row;
 	struct step *step = plan_socket(
 		plan,
-		arena_printf(plan->arena, "all sessions of %s/%s in %s end", row->proxy, row->name,
-			     proxy->instance),
+		arena_printf(plan->arena, "close all sessions on %s/%s", row->proxy, row->name),
 		proxy->instance,
 		arena_printf(plan->arena, "shutdown sessions server %s/%s", row->proxy, row->name));
 	step->cuts = row->numbers[HAP_SCUR] > 0 ? row->numbers[HAP_SCUR] : 0;
@@ -447,20 +449,20 @@ static bool health_row(const struct command_input *input, struct plan *plan,
 	if (server_is_unchecked(input->cluster, proxy)) {
 		server_set_health(plan, proxy, word);
 		plan_note_add(plan,
-			      "%s/%s has no checks: it keeps this health until somebody changes it",
+			      "%s/%s has no health check, so this setting stays until it is "
+			      "changed manually",
 			      row->proxy, row->name);
 		return true;
 	}
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
 	struct step *step = plan_socket(
-		plan,
-		arena_printf(plan->arena, "%s gets health %s in %s", name, word, proxy->instance),
+		plan, arena_printf(plan->arena, "set the health of %s to %s", name, word),
 		proxy->instance, arena_printf(plan->arena, "set server %s health %s", name, word));
 	struct step_change change = server_change(CHANGE_SERVER_HEALTH, proxy);
 	change.state = step_change_state_of(change.kind, word);
 	plan_set_change(step, &change, plan->arena);
 	step->idles = change.state == HAP_STATE_UP ? NULL : name;
-	step->undo_reason = "the next health check decides";
+	step->undo_reason = "the next health check overrides it";
 	return true;
 }
 
@@ -469,14 +471,13 @@ static void set_frontend(struct plan *plan, const struct cluster_proxy *proxy, b
 	const char *name = proxy->row->proxy;
 	const struct step_change change = { .kind = CHANGE_FRONTEND, .thing = name, .on = enabled };
 	const struct step_change undo = { .kind = CHANGE_FRONTEND, .thing = name, .on = !enabled };
-	struct step *step =
-		plan_haproxy(plan,
-			     arena_printf(plan->arena, "%s takes %s in %s", name,
-					  enabled ? "connections again" : "no more connections",
-					  proxy->instance),
-			     proxy->instance, &change);
+	struct step *step = plan_haproxy(
+		plan,
+		arena_printf(plan->arena, "%s frontend %s", enabled ? "enable" : "disable", name),
+		proxy->instance, &change);
 	plan_undo_socket(plan, step,
-			 arena_printf(plan->arena, "%s has its earlier state again", name), &undo);
+			 arena_printf(plan->arena, "restore the previous state of %s", name),
+			 &undo);
 }
 
 static bool is_open(const struct hap_row *row)
@@ -523,11 +524,10 @@ static bool disable_row(UNUSED const struct command_input *input, struct plan *p
 		return plan_rows(input, plan, &name##_rows, err); \
 	}
 
-ROW_COMMAND(ready, .type = HAP_SERVER, .already = "in state ready", .needs = needs_ready,
-	    .plan = ready_row)
-ROW_COMMAND(drain, .type = HAP_SERVER, .already = "in state drain", .needs = needs_drain,
+ROW_COMMAND(ready, .type = HAP_SERVER, .already = "ready", .needs = needs_ready, .plan = ready_row)
+ROW_COMMAND(drain, .type = HAP_SERVER, .already = "draining", .needs = needs_drain,
 	    .plan = drain_row, .note = note_cookie)
-ROW_COMMAND(maint, .type = HAP_SERVER, .already = "in state maint", .needs = needs_maint,
+ROW_COMMAND(maint, .type = HAP_SERVER, .already = "in maintenance", .needs = needs_maint,
 	    .plan = maint_row)
 ROW_COMMAND(weight, .type = HAP_SERVER, .plan = weight_row)
 ROW_COMMAND(shutdown, .type = HAP_SERVER, .plan = shutdown_row)
@@ -541,7 +541,7 @@ static const struct command commands[] = {
 	{
 		.name = "server-ready",
 		.letters = "r",
-		.help = "End the drain or maintenance of a server",
+		.help = "Take a server out of drain or maintenance",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
 		.risk = RISK_LOW,
 		.killable = true,
@@ -551,7 +551,7 @@ static const struct command commands[] = {
 	{
 		.name = "server-drain",
 		.letters = "d",
-		.help = "Drain a server: it gets no new clients, and its sessions can end",
+		.help = "Drain a server: no new clients, existing sessions can finish",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
 		.risk = RISK_LOW,
 		.killable = true,
@@ -561,7 +561,7 @@ static const struct command commands[] = {
 	{
 		.name = "server-maint",
 		.letters = "m",
-		.help = "Put a server into maintenance: it gets no requests and no health checks",
+		.help = "Put a server in maintenance: no requests and no health checks",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
 		.risk = RISK_LOW,
 		.killable = true,
@@ -571,7 +571,7 @@ static const struct command commands[] = {
 	{
 		.name = "server-weight",
 		.letters = "w",
-		.help = "Set the weight of a server, as a number or in percent of its configured "
+		.help = "Set a server's weight, as a number or a percentage of its configured "
 			"weight",
 		.arguments = { { .kind = ARGUMENT_SERVER }, { .kind = ARGUMENT_WEIGHT } },
 		.risk = RISK_LOW,
@@ -582,23 +582,22 @@ static const struct command commands[] = {
 	{
 		.name = "server-sessions-shutdown",
 		.letters = "e",
-		.help = "End all sessions of a server now",
+		.help = "Close all of a server's sessions immediately",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
 		.risk = RISK_STOPS,
 		.killable = true,
-		.not_undoable = "ended sessions cannot be restored",
+		.not_undoable = "closed sessions cannot be restored",
 		.applies = can_shutdown,
 		.plan = plan_shutdown,
 	},
 	{
 		.name = "server-health",
 		.letters = "upn",
-		.help = "Set a server's health until its next check",
+		.help = "Override a server's health until its next check",
 		.arguments = { { .kind = ARGUMENT_SERVER },
 			       { .kind = ARGUMENT_CHOICE, .choices = "up|stopping|down" } },
-		.ways = "Treat it as healthy until its next check|Give it no new "
-			"clients until its next check|Treat it as down until its "
-			"next check",
+		.ways = "Mark it up until its next check|Mark it stopping until its next "
+			"check|Mark it down until its next check",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_health,
@@ -607,7 +606,7 @@ static const struct command commands[] = {
 	{
 		.name = "frontend-enable",
 		.letters = "e",
-		.help = "Allow new connections to a frontend again",
+		.help = "Let a frontend accept new connections again",
 		.arguments = { { .kind = ARGUMENT_FRONTEND } },
 		.risk = RISK_LOW,
 		.killable = true,
@@ -617,7 +616,7 @@ static const struct command commands[] = {
 	{
 		.name = "frontend-disable",
 		.letters = "d",
-		.help = "Stop new connections to a frontend",
+		.help = "Stop a frontend from accepting new connections",
 		.arguments = { { .kind = ARGUMENT_FRONTEND } },
 		.risk = RISK_STOPS,
 		.killable = true,

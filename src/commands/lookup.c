@@ -120,15 +120,15 @@ static bool refuse_unread(const struct cluster *cluster, enum section_kind kind,
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (source->section_kind == kind && source->status.reason[0] != '\0')
-			return error_set(err, "%s was not read: %s", what, source->status.reason);
+			return error_set(err, "%s is unavailable: %s", what, source->status.reason);
 	}
-	return error_set(err, "%s was not read", what);
+	return error_set(err, "%s is unavailable", what);
 }
 
 bool lookup_pacemaker(const struct cluster *cluster, struct error *err)
 {
 	return cluster->pacemaker != NULL ||
-	       refuse_unread(cluster, SECTION_PACEMAKER, "Pacemaker's status", err);
+	       refuse_unread(cluster, SECTION_PACEMAKER, "Pacemaker status", err);
 }
 
 bool lookup_haproxy(const struct cluster *cluster, struct error *err)
@@ -167,7 +167,7 @@ const struct cluster_node *lookup_node(const struct cluster *cluster, const char
 	for (size_t i = 0; i < cluster->node_count && i < SIMILAR_MAX; i++)
 		names[i] = cluster->nodes[i].name;
 	if (node != NULL)
-		error_set(err, "Pacemaker does not know the node %s", word);
+		error_set(err, "%s is not a Pacemaker node", word);
 	else
 		refuse("node", word, names, err);
 	return NULL;
@@ -440,9 +440,9 @@ const struct cib_resource *lookup_primitive(const struct cluster *cluster, const
 		return NULL;
 	const struct cib_resource *r = cluster->resources[named].cib;
 	if (r == NULL)
-		return error_null(err, "the configuration of %s is not known%s",
+		return error_null(err, "the configuration of %s is unknown%s",
 				  cluster->resources[named].pcmk->id,
-				  cib == NULL ? ": the CIB was not read" : "");
+				  cib == NULL ? ": the CIB is unavailable" : "");
 	const struct cib_resource *inner = r + 1;
 	bool has_inner =
 		inner < cib->resources + cib->resource_count && inner->parent == r - cib->resources;
@@ -450,6 +450,6 @@ const struct cib_resource *lookup_primitive(const struct cluster *cluster, const
 		r = inner;
 	return r->kind == CIB_PRIMITIVE
 		       ? r
-		       : error_null(err, "%s is a %s, and only its members have an agent: name one",
+		       : error_null(err, "%s is a %s and has no agent; specify one of its members",
 				    r->id, cib_kind_name(r->kind));
 }

@@ -34,9 +34,8 @@ static bool plan_standby(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	plan->summary = arena_printf(plan->arena, "put %s into standby", node->name);
-	set_node_attribute(input, plan,
-			   arena_printf(plan->arena, "%s goes into standby", node->name),
+	plan->summary = arena_printf(plan->arena, "put %s in standby", node->name);
+	set_node_attribute(input, plan, arena_printf(plan->arena, "put %s in standby", node->name),
 			   node->name, "standby", "on");
 	return true;
 }
@@ -52,7 +51,7 @@ static void note_drained(const struct cluster *cluster, const struct cluster_nod
 	if (drained > 0)
 		plan_note_add(
 			plan,
-			"%zu of its servers stay%s drained: the command restore ends this, too",
+			"%zu of its servers stay%s drained; use restore to undo the drain as well",
 			drained, drained == 1 ? "s" : "");
 }
 
@@ -62,10 +61,10 @@ static bool can_unstandby(const struct command_input *input, struct error *err)
 	if (node == NULL)
 		return false;
 	if (node->pcmk->standby_onfail == TRI_TRUE)
-		return error_set(err,
-				 "%s is in standby because a resource failed there: clean up the "
-				 "failed resource",
-				 node->name);
+		return error_set(
+			err,
+			"%s is in standby because a resource failed there; clean up that resource",
+			node->name);
 	/* One that has not joined reads as in standby. */
 	return (node->pcmk->standby == TRI_TRUE &&
 		(node->pcmk->pending != TRI_TRUE ||
@@ -97,8 +96,7 @@ static bool can_maintenance(const struct command_input *input, struct error *err
 static void end_maintenance(const struct command_input *input, struct plan *plan,
 			    const struct cluster_node *node)
 {
-	const char *text =
-		arena_printf(plan->arena, "Pacemaker manages the resources on %s", node->name);
+	const char *text = arena_printf(plan->arena, "take %s out of maintenance", node->name);
 	bool passing = node->cib != NULL && node->cib->is_maintained;
 	bool lasting =
 		!passing || own_node_attribute(input->cluster, node->name, "maintenance") != NULL;
@@ -107,7 +105,7 @@ static void end_maintenance(const struct command_input *input, struct plan *plan
 	if (!passing)
 		return;
 	if (lasting)
-		text = "a maintenance that was set only until the next start also ends";
+		text = "also clear the maintenance attribute set with lifetime=reboot";
 	settings_delete_transient(plan, text, node->name, "maintenance", "true");
 }
 
@@ -116,13 +114,11 @@ static bool plan_maintenance(const struct command_input *input, struct plan *pla
 {
 	bool on = strcmp(input->values[0], "on") == 0;
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[1]);
-	plan->summary = on ? arena_printf(plan->arena, "put %s into maintenance", node->name)
+	plan->summary = on ? arena_printf(plan->arena, "put %s in maintenance", node->name)
 			   : arena_printf(plan->arena, "take %s out of maintenance", node->name);
 	if (on)
 		set_node_attribute(input, plan,
-				   arena_printf(plan->arena,
-						"Pacemaker does not manage the resources on %s",
-						node->name),
+				   arena_printf(plan->arena, "put %s in maintenance", node->name),
 				   node->name, "maintenance", "true");
 	else
 		end_maintenance(input, plan, node);
@@ -181,9 +177,9 @@ static bool check_not_cut_off(const struct cluster *cluster, const char *name, c
 	size_t seen = nodes_seen(cluster, &total);
 	return total < 2 || !lookup_is_without_quorum(cluster) || total - seen <= seen ||
 	       error_set(err,
-			 "this node may be cut off from the others: it has no quorum and sees %zu "
-			 "of %zu nodes, and %s may still be alive; check the machines, and %s from "
-			 "a node that has quorum",
+			 "this node may be partitioned from the others: it has no quorum and sees "
+			 "%zu of %zu nodes, so %s may still be alive; check the nodes, then %s "
+			 "from one that has quorum",
 			 seen, total, name, what);
 }
 
@@ -197,10 +193,9 @@ static void warn_cut_off(const struct cluster *cluster, const char *name, const 
 		return;
 	plan->cut_off = true;
 	plan_warn(plan,
-		  "this node may be cut off from the others, and %s may be alive: %s; check the "
-		  "machines first, or %s",
-		  name, seen <= 1 ? "no other node is seen from here" : "there is no quorum here",
-		  harm);
+		  "this node may be partitioned from the others (%s), so %s may be alive; check "
+		  "the nodes first, or %s",
+		  seen <= 1 ? "it sees no other node" : "it has no quorum", name, harm);
 }
 
 /* What a guest or bundle node runs in is a resource, and no device switches it off. */
@@ -212,8 +207,8 @@ static bool check_has_device(const struct cluster *cluster, const struct cluster
 	const char *container = node->pcmk->container;
 	size_t index = container == NULL ? CLUSTER_NONE : lookup_resource_id(cluster, container);
 	if (index == CLUSTER_NONE)
-		return error_set(err, "%s is a guest node: no device can fence it", node->name);
-	return error_set(err, "%s is a guest node, which no device can fence: restart %s instead",
+		return error_set(err, "%s is a guest node and has no fence device", node->name);
+	return error_set(err, "%s is a guest node and has no fence device; restart %s instead",
 			 node->name, cluster->resources[lookup_whole(cluster, index)].pcmk->id);
 }
 
@@ -228,15 +223,14 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 		       UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	warn_cut_off(input->cluster, node->name, "a healthy node is killed", plan);
+	warn_cut_off(input->cluster, node->name, "you may kill a healthy node", plan);
 	const char *name = arena_strdup(plan->arena, node->name);
-	const char *text = input->off
-				   ? arena_printf(plan->arena, "%s is switched off", name)
-				   : arena_printf(plan->arena, "%s is switched off and on", name);
+	const char *text = input->off ? arena_printf(plan->arena, "fence %s (off)", name)
+				      : arena_printf(plan->arena, "fence %s (reboot)", name);
 	plan->summary = arena_printf(plan->arena, "fence %s%s", name,
 				     input->off ? " and leave it off" : "");
 	if (input->cluster->pacemaker->summary.stonith_enabled == TRI_FALSE)
-		plan_note_add(plan, "fencing is switched off in this cluster (%s)",
+		plan_note_add(plan, "fencing is disabled in this cluster (%s)",
 			      cib_option_name(input->cluster, "fencing-enabled"));
 	struct step *step =
 		plan_tool(plan, text, "stonith_admin",
@@ -259,7 +253,7 @@ static const char *seen_alive(const struct cluster *cluster, const struct cluste
 		return "corosync reports it as a member";
 	if (node->pcmk->online == TRI_TRUE && node->pcmk->unclean != TRI_TRUE)
 		return "Pacemaker reports it as online";
-	return answers(cluster, node) ? "it answers over ssh" : NULL;
+	return answers(cluster, node) ? "it responds to ssh" : NULL;
 }
 
 /* Whoever is let in or not: an answer is one. No connection that is there already is used, since it may be dead. */
@@ -267,14 +261,14 @@ static void ask_node(struct plan *plan, const char *name, const char *at, bool f
 {
 	struct error err;
 	if (!host_check(at, strlen(at), &err)) {
-		plan_note_add(plan, "holter does not check over ssh whether %s is alive: %s", name,
+		plan_note_add(plan, "cannot check over ssh whether %s is alive: %s", name,
 			      err.text);
 		return;
 	}
 	const char *text =
-		arena_printf(plan->arena, "%s must not answer over ssh%s%s%s", name,
+		arena_printf(plan->arena, "check that %s does not respond to ssh%s%s%s", name,
 			     strcmp(at, name) == 0 ? "" : " at ", strcmp(at, name) == 0 ? "" : at,
-			     from_here ? " from here" : "");
+			     from_here ? " from this host" : "");
 	struct step *step = plan_tool(plan, text, "ssh", "-n", "-oBatchMode=yes",
 				      "-oConnectTimeout=3", "-oControlPath=none",
 				      "-oStrictHostKeyChecking=yes", "--", at, "true", NULL);
@@ -312,8 +306,8 @@ static void await_fencing(const struct cluster *cluster, const char *node, struc
 		    f->outcome != PCMK_FENCING_PENDING)
 			continue;
 		plan_note_add(plan,
-			      "Pacemaker recovers the resources of %s when the current fencing has "
-			      "ended, which may take %s (%s)",
+			      "Pacemaker will recover the resources of %s once the pending fencing "
+			      "ends, which may take %s (%s)",
 			      node, clock_duration(plan->slack_ms, words, sizeof(words)),
 			      cib_option_name(cluster, name));
 		return;
@@ -327,10 +321,10 @@ static bool can_confirm_fenced(const struct command_input *input, struct error *
 		return false;
 	const char *why = seen_alive(input->cluster, node);
 	if (why != NULL)
-		return error_set(err, "%s is alive: %s; its resources would run twice", node->name,
+		return error_set(err, "%s is alive (%s); its resources would run twice", node->name,
 				 why);
 	if (node->pcmk->unclean != TRI_TRUE)
-		return error_set(err, "%s is not unclean: Pacemaker does not wait for its fencing",
+		return error_set(err, "%s is not UNCLEAN, so Pacemaker is not waiting to fence it",
 				 node->name);
 	return check_not_cut_off(input->cluster, node->name, "confirm", err);
 }
@@ -339,17 +333,18 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 				UNUSED struct error *err)
 {
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
-	warn_cut_off(input->cluster, node->name, "its resources run twice", plan);
+	warn_cut_off(input->cluster, node->name, "its resources may run twice", plan);
 	if (input->cluster->corosync == NULL)
-		plan_note_add(plan,
-			      "corosync was not read, so it is not known whether corosync sees %s",
-			      node->name);
+		plan_note_add(
+			plan,
+			"corosync is unavailable, so it is unknown whether %s is still a member",
+			node->name);
 	const char *name = arena_strdup(plan->arena, node->name);
 	plan->summary = arena_printf(plan->arena, "confirm that %s is off", name);
 	ask_whether_alive(input->cluster, node, name, plan);
 	struct step *step = plan_tool(
 		plan,
-		arena_printf(plan->arena, "Pacemaker gets the confirmation that %s is off", name),
+		arena_printf(plan->arena, "confirm to Pacemaker that %s is powered off", name),
 		"stonith_admin", option_word(plan, "confirm", name), NULL);
 	step->trial = TRIAL_CONFIRM;
 	step->trial_node = name;
@@ -377,9 +372,9 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	plan->risk = RISK_LOW;
 	plan->summary = arena_printf(plan->arena, "clean up the fencing history%s%s",
 				     name == NULL ? "" : " of ", name == NULL ? "" : name);
-	struct step *step = plan_tool(
-		plan, "the history of earlier fencing is deleted", "stonith_admin", "--cleanup",
-		option_word(plan, "history", name == NULL ? "*" : name), NULL);
+	struct step *step =
+		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
+			  option_word(plan, "history", name == NULL ? "*" : name), NULL);
 	step->trial = TRIAL_NOTHING;
 	plan_expect(plan, &gone);
 	return true;
@@ -389,7 +384,7 @@ static const struct command commands[] = {
 	{
 		.name = "standby",
 		.letters = "s",
-		.help = "Put a node into standby: its resources move to other nodes",
+		.help = "Put a node in standby, moving its resources to other nodes",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_STOPS,
 		.killable = true,
@@ -409,11 +404,10 @@ static const struct command commands[] = {
 	{
 		.name = "node-maintenance",
 		.letters = "mo",
-		.help = "Switch maintenance mode of a node on or off",
+		.help = "Enable or disable maintenance mode on a node",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
 			       { .kind = ARGUMENT_NODE } },
-		.ways = "Switch its maintenance mode on|Switch its maintenance mode "
-			"off",
+		.ways = "Put it in maintenance|Take it out of maintenance",
 		.risk = RISK_LOW,
 		.killable = true,
 		.applies = can_maintenance,
@@ -422,11 +416,11 @@ static const struct command commands[] = {
 	{
 		.name = "fence",
 		.letters = "f",
-		.help = "Switch a node off and on with its fencing device",
+		.help = "Fence a node (reboot)",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.options = COMMAND_OFF,
 		.risk = RISK_DATA,
-		.not_undoable = "the work on that node is lost",
+		.not_undoable = "work in progress on that node is lost",
 		.sentence = "this kills the node",
 		.applies = can_fence,
 		.plan = plan_fence,
@@ -434,7 +428,7 @@ static const struct command commands[] = {
 	{
 		.name = "fencing-cleanup",
 		.letters = "h",
-		.help = "Clean up the history of failed fencing",
+		.help = "Clear failed fencing actions from the history",
 		.arguments = { { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_LOW,
 		.mends = true,
@@ -446,10 +440,10 @@ static const struct command commands[] = {
 	{
 		.name = "confirm-fenced",
 		.letters = "c",
-		.help = "Confirm to Pacemaker that a node is off, if fencing has failed",
+		.help = "Confirm to Pacemaker that a node is powered off, after fencing has failed",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_DATA,
-		.not_undoable = "the recovery on other nodes cannot be undone",
+		.not_undoable = "recovery on other nodes cannot be undone",
 		.sentence = "I have seen that it is off",
 		.applies = can_confirm_fenced,
 		.plan = plan_confirm_fenced,

@@ -21,16 +21,17 @@ static const struct cluster_node *pacemaker_node(const struct command_input *inp
 		return NULL;
 	return node->pcmk->type == PCMK_NODE_MEMBER
 		       ? node
-		       : error_null(err,
-				    "%s is a remote or guest node: Pacemaker does not run there",
-				    node->name);
+		       : error_null(
+				 err,
+				 "%s is a remote or guest node and does not run the cluster stack",
+				 node->name);
 }
 
 static bool pacemaker_can_stop(const struct command_input *input, struct error *err)
 {
 	const struct cluster_node *node = pacemaker_node(input, err);
 	return node != NULL && (lookup_takes_part(node) == TRI_TRUE ||
-				error_set(err, "Pacemaker does not run on %s", node->name));
+				error_set(err, "Pacemaker is not running on %s", node->name));
 }
 
 /* If Pacemaker is stopped, only corosync may know the node. */
@@ -43,7 +44,7 @@ static bool pacemaker_can_start(const struct command_input *input, struct error 
 		return host_check(unread->name, strlen(unread->name), err);
 	const struct cluster_node *node = pacemaker_node(input, err);
 	return node != NULL && (lookup_takes_part(node) != TRI_TRUE ||
-				error_set(err, "Pacemaker already runs on %s", node->name));
+				error_set(err, "Pacemaker is already running on %s", node->name));
 }
 
 /* Adds a step that runs systemctl on the node itself: by ssh, unless holter is there. */
@@ -55,10 +56,10 @@ static void pacemaker_change(const struct command_input *input, struct plan *pla
 	const struct step_change undo = { .kind = CHANGE_PACEMAKER, .thing = name, .on = !run };
 	plan->summary = arena_printf(plan->arena, "%s Pacemaker on %s", verbs[run], name);
 	struct step *step =
-		plan_tool(plan, arena_printf(plan->arena, "Pacemaker %ss on %s", verbs[run], name),
+		plan_tool(plan, arena_printf(plan->arena, "%s Pacemaker on %s", verbs[run], name),
 			  "ssh", name, "systemctl", verbs[run], "pacemaker", NULL);
 	plan_undo_tool(plan, step,
-		       arena_printf(plan->arena, "Pacemaker %ss on %s", verbs[!run], name), &undo,
+		       arena_printf(plan->arena, "%s Pacemaker on %s", verbs[!run], name), &undo,
 		       "ssh", name, "systemctl", verbs[!run], "pacemaker", NULL);
 	plan_set_change(step, &change, plan->arena);
 }
@@ -81,7 +82,7 @@ static const struct command commands[] = {
 	{
 		.name = "pacemaker-stop",
 		.letters = "t",
-		.help = "Stop Pacemaker on a node: its resources move to other nodes",
+		.help = "Stop Pacemaker on a node, moving its resources to other nodes",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_STOPS,
 		.applies = pacemaker_can_stop,

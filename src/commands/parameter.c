@@ -103,7 +103,7 @@ static bool parameter_find(const struct command_input *input, struct parameter *
 		return false;
 	/* Pacemaker's tools look for the name with an XPath expression. */
 	if (!out->is_meta && !cib_is_setting(out->owner, out->name))
-		return error_set(err, "'%s' cannot be the name of a parameter", out->name);
+		return error_set(err, "'%s' is not a valid parameter name", out->name);
 	const struct cib_pairs *pairs = out->is_meta ? &out->owner->meta : &out->owner->parameters;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
@@ -112,7 +112,7 @@ static bool parameter_find(const struct command_input *input, struct parameter *
 		    (out->is_meta && !deletes && pair->from != NULL))
 			continue;
 		if (pair->conditional)
-			return error_set(err, "a rule in the CIB decides %s of %s", out->name,
+			return error_set(err, "%s of %s is set by a rule in the CIB", out->name,
 					 out->owner->id);
 		out->pair = pair;
 	}
@@ -168,7 +168,7 @@ static bool parameter_can_set(const struct command_input *input, struct error *e
 	if ((p.pair != NULL && p.pair->masked) ||
 	    cib_is_secret(p.name, strlen(p.name), value, strlen(value)))
 		return error_set(err,
-				 "%s of %s is a secret, which holter neither shows nor stores: set "
+				 "%s of %s is a secret, which holter does not show or store; set "
 				 "it with another tool",
 				 p.name, p.owner->id);
 	if (!input->force && !parameter_check_effect(input, &p, err))
@@ -187,8 +187,8 @@ static bool parameter_can_delete(const struct command_input *input, struct error
 	if (p.pair == NULL)
 		return error_set(err, "%s has no parameter %s", p.owner->id, p.name);
 	return p.pair->from == NULL ||
-	       error_set(err, "%s has its %s from %s: set another value instead", p.owner->id,
-			 p.name, p.pair->from);
+	       error_set(err, "%s inherits %s from %s; override it with another value instead",
+			 p.owner->id, p.name, p.pair->from);
 }
 
 /* Adds the step to a plan. `value` NULL: the setting is deleted. */
@@ -197,7 +197,7 @@ static struct step *parameter_change(const struct command_input *input, struct p
 {
 	const char *id = plan->target = arena_strdup(plan->arena, p->owner->id);
 	if (p->is_meta)
-		return set_meta(input, plan, arena_printf(plan->arena, "meta attribute %s", text),
+		return set_meta(input, plan, arena_printf(plan->arena, "%s (meta attribute)", text),
 				id, p->name, value);
 	return settings_set_parameter(input, plan, text, id, p->name, value);
 }
@@ -243,8 +243,8 @@ static bool parameter_plan_set(const struct command_input *input, struct plan *p
 	const char *id = p.owner->id;
 	plan->summary = arena_printf(plan->arena, "set %s of %s to %s", p.name, id, value);
 	const char *text =
-		p.pair == NULL ? arena_printf(plan->arena, "%s of %s becomes %s", p.name, id, value)
-			       : arena_printf(plan->arena, "%s of %s changes from %s to %s", p.name,
+		p.pair == NULL ? arena_printf(plan->arena, "set %s of %s to %s", p.name, id, value)
+			       : arena_printf(plan->arena, "change %s of %s from %s to %s", p.name,
 					      id, p.pair->value, value);
 	parameter_change(input, plan, &p, value, text);
 	parameter_add_notes(input, plan, &p);
@@ -258,13 +258,12 @@ static bool parameter_plan_delete(const struct command_input *input, struct plan
 	if (!parameter_find(input, &p, err) || p.pair == NULL)
 		return false;
 	plan->summary = arena_printf(plan->arena, "delete %s of %s", p.name, p.owner->id);
-	struct step *step =
-		parameter_change(input, plan, &p, NULL,
-				 arena_printf(plan->arena, "%s of %s is deleted: it was %s", p.name,
-					      p.owner->id, p.pair->value));
+	struct step *step = parameter_change(input, plan, &p, NULL,
+					     arena_printf(plan->arena, "delete %s of %s (was %s)",
+							  p.name, p.owner->id, p.pair->value));
 	if (p.pair->masked) {
 		step->undo_count = 0;
-		step->undo_reason = "the earlier value is a secret, which holter does not store";
+		step->undo_reason = "the previous value is a secret, which holter does not store";
 	}
 	return true;
 }
@@ -273,7 +272,7 @@ static const struct command commands[] = {
 	{
 		.name = "set-parameter",
 		.letters = "p",
-		.help = "Set a parameter of a resource's agent, or a meta attribute",
+		.help = "Set a resource parameter or meta attribute",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_PARAMETER },
 			       { .kind = ARGUMENT_VALUE } },
@@ -286,8 +285,7 @@ static const struct command commands[] = {
 	{
 		.name = "delete-parameter",
 		.letters = "d",
-		.help = "Delete a parameter or a meta attribute of a resource; its default then "
-			"applies",
+		.help = "Delete a resource parameter or meta attribute, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_PARAMETER } },
 		.risk = RISK_STOPS,
 		.killable = true,

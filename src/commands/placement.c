@@ -17,7 +17,7 @@
 #include "commands/settings.h"
 #include "model/tri.h"
 
-#define NO_CIB "the constraints are not known: the CIB was not read"
+#define NO_CIB "constraints are unknown: the CIB is unavailable"
 
 /* What is to be moved, banned or cleared. */
 struct place_target {
@@ -100,10 +100,10 @@ static const char *find_node(const struct command_input *input, const struct pla
 	if (target->nodes.count == 1)
 		return target->nodes.names[0];
 	if (target->nodes.count == 0)
-		error_set(err, "%s is not %s on any node: name a node", target->id,
+		error_set(err, "%s is not %s on any node; specify a node", target->id,
 			  target->promotable ? "promoted" : "running");
 	else
-		error_set(err, "%s is on %s: name a node", target->id,
+		error_set(err, "%s is on %s; specify a node", target->id,
 			  place_set_text(&target->nodes, on, sizeof(on)));
 	return NULL;
 }
@@ -148,9 +148,9 @@ static void note_left(const struct command_input *input, struct plan *plan, cons
 					 .name = constraint,
 					 .wanted = true };
 	if (input->lifetime == NULL)
-		plan_note_add(plan, "constraint %s stays until it is cleared", constraint);
+		plan_note_add(plan, "constraint %s remains until you clear it", constraint);
 	else
-		plan_note_add(plan, "constraint %s expires by itself", constraint);
+		plan_note_add(plan, "constraint %s expires automatically", constraint);
 	plan_expect(plan, &there);
 }
 
@@ -201,9 +201,8 @@ static bool check_schema(const struct command_input *input, const struct place_t
 	*by_us = target->promotable && !knows_promoted(input->cluster);
 	return !*by_us || input->lifetime == NULL ||
 	       error_set(err,
-			 "--lifetime is not possible: the CIB has the schema %s, which does not "
-			 "know the role "
-			 "Promoted; cibadmin --upgrade upgrades it",
+			 "cannot use --lifetime: CIB schema %s does not support the Promoted role; "
+			 "upgrade it with cibadmin --upgrade",
 			 input->cluster->cib->schema);
 }
 
@@ -245,7 +244,7 @@ static void undo_move(struct plan *plan, struct step *step, const struct place_t
 	const char *from = target->nodes.names[0];
 	if (target->successor != NULL) {
 		step->undo_reason = arena_printf(
-			plan->arena, "%s can be moved back when the copy of %s is in sync again",
+			plan->arena, "%s can be moved back once the replica on %s is in sync again",
 			target->id, from);
 		return;
 	}
@@ -256,12 +255,12 @@ static void undo_move(struct plan *plan, struct step *step, const struct place_t
 					  .value = from,
 					  .promoted = target->promotable };
 	if (earlier == NULL)
-		plan_undo_tool(
-			plan, step,
-			arena_printf(plan->arena, "%s is moved back to %s", target->id, from),
-			&back, "crm_resource", "--move", option_word(plan, "resource", target->id),
-			option_word(plan, "node", from), target->promotable ? "--master" : NULL,
-			NULL);
+		plan_undo_tool(plan, step,
+			       arena_printf(plan->arena, "move %s back to %s", target->id, from),
+			       &back, "crm_resource", "--move",
+			       option_word(plan, "resource", target->id),
+			       option_word(plan, "node", from),
+			       target->promotable ? "--master" : NULL, NULL);
 	constraint_undo(plan, step, earlier == NULL ? back.name : id, NULL);
 	constraint_undo_clear(plan, step, earlier);
 }
@@ -276,9 +275,8 @@ static struct step *clear_after(const struct command_input *input, struct plan *
 	step->settles = plan->steps.count - 1 - first;
 	undo_move(plan, step, target, id, earlier);
 	plan_note_add(plan,
-		      "constraint %s is removed when %s is there, unless %s would go back without "
-		      "it",
-		      id, target->id, target->id);
+		      "constraint %s is removed after the move, unless %s would then move back", id,
+		      target->id);
 	return step;
 }
 
@@ -346,10 +344,11 @@ static void write_ban(const struct command_input *input, struct plan *plan,
 		struct cib_constraint ending = *ban;
 		ending.rules = &rule;
 		ending.rule_count = 1;
-		constraint_write(
-			plan,
-			arena_printf(plan->arena, "%s is rewritten so that it can expire", ban->id),
-			&ending, earlier);
+		constraint_write(plan,
+				 arena_printf(plan->arena,
+					      "rewrite constraint %s with an expiration time",
+					      ban->id),
+				 &ending, earlier);
 		place_step(plan, text, target, ban, lifetime);
 		return;
 	}
@@ -398,7 +397,7 @@ static bool plan_ban_from(const struct command_input *input, struct plan *plan,
 		return false;
 	const struct cib_constraint ban = make_constraint(input, &banned, id, node, "-INFINITY");
 	plan->summary = arena_printf(plan->arena, "ban %s from %s", target->id, node);
-	const char *text = arena_printf(plan->arena, "%s is banned from %s%s", target->id,
+	const char *text = arena_printf(plan->arena, "ban %s from %s%s", target->id,
 					banned.promotable ? "promotion on " : "", node);
 	const struct condition there =
 		place_condition(target, stops ? target->successor : node, stops);
@@ -429,8 +428,7 @@ static void write_preference(const struct command_input *input, struct plan *pla
 	const struct cluster *cluster = input->cluster;
 	const struct cib_constraint *ban =
 		constraint_find(cluster, ban_id(target, preference->node, plan->arena));
-	const char *text =
-		arena_printf(plan->arena, "%s should be on %s", target->id, preference->node);
+	const char *text = arena_printf(plan->arena, "move %s to %s", target->id, preference->node);
 	if (by_us) {
 		if (ban != NULL)
 			constraint_delete(plan, ban);
@@ -452,13 +450,14 @@ static bool can_move_to(const struct command_input *input, const struct place_ta
 	char id[512];
 	snprintf(id, sizeof(id), PREFER "%s", target->id);
 	if (place_set_has(&target->nodes, to->name))
-		return error_set(err, "%s is already %s %s%s", target->id,
-				 target->promotable ? "promoted on" : "on", to->name,
-				 constraint_find(input->cluster, id) == NULL
-					 ? ""
-					 : "; clear removes the constraint of the earlier move");
+		return error_set(
+			err, "%s is already %s %s%s", target->id,
+			target->promotable ? "promoted on" : "on", to->name,
+			constraint_find(input->cluster, id) == NULL
+				? ""
+				: "; use clear to remove the constraint from the earlier move");
 	return to->pcmk->type != PCMK_NODE_BUNDLE ||
-	       error_set(err, "%s runs only the resource of its bundle", to->name);
+	       error_set(err, "%s is a bundle node and runs only that bundle's resource", to->name);
 }
 
 static bool plan_move_to(const struct command_input *input, struct plan *plan,
@@ -532,7 +531,7 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 	const struct condition there = place_condition(target, node, input->values[1] != NULL);
 	constraint_undo_clear(plan, constraint_clear_when(plan, input->cluster, &there, made->id),
 			      made);
-	plan->summary = arena_printf(plan->arena, "end the move of %s", target->id);
+	plan->summary = arena_printf(plan->arena, "finish moving %s", target->id);
 	plan_expect(plan, &there);
 }
 
@@ -564,7 +563,8 @@ static bool can_move(const struct command_input *typed, struct error *err)
 	const struct command_input moved = ok ? move_input(typed, &target) : *typed;
 	const struct command_input *input = &moved;
 	if (ok && is_spread(input, &target))
-		ok = error_set(err, "%s runs on several nodes: ban it from one of them instead",
+		ok = error_set(err,
+			       "%s is running on several nodes; ban it from one of them instead",
 			       target.id);
 	else if (ok && find_made(input, &target) == NULL)
 		ok = input->values[1] != NULL ? can_move_to(input, &target, err)
@@ -631,7 +631,7 @@ static size_t clear_each(const struct command_input *input, struct plan *plan, c
 			continue;
 		const struct condition gone = { .kind = CONDITION_CONSTRAINT,
 						.name = arena_strdup(plan->arena, c->id) };
-		plan_note_add(plan, "%s is removed: score %s on %s%s", c->id,
+		plan_note_add(plan, "removes constraint %s (score %s on %s%s)", c->id,
 			      c->score == NULL ? "unknown" : c->score,
 			      c->node == NULL ? "some nodes" : c->node,
 			      known || c->node == NULL ? "" : ", which no longer exists");
@@ -662,13 +662,13 @@ static bool can_clear(const struct command_input *input, struct error *err)
 	if (index == CLUSTER_NONE)
 		return false;
 	if (cluster->cib == NULL)
-		return error_set(err, "the constraints are not known: the CIB was not read");
+		return error_set(err, "constraints are unknown: the CIB is unavailable");
 	const char *id = whose_left_overs(cluster, index, node);
 	/* A node that has gone may have left some. */
 	return has_left_overs(cluster, id, node) ||
 	       ((node == NULL || lookup_node(cluster, node, err) != NULL) &&
-		error_set(err, "there is no leftover move or ban of %s%s%s", id,
-			  node == NULL ? "" : " for ", node == NULL ? "" : node));
+		error_set(err, "%s has no move or ban constraints%s%s", id,
+			  node == NULL ? "" : " on ", node == NULL ? "" : node));
 }
 
 static bool plan_clear(const struct command_input *input, struct plan *plan,
@@ -678,9 +678,9 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 	const char *node = input->values[1];
 	const char *id = whose_left_overs(input->cluster, index, node);
 	const char *resource = option_word(plan, "resource", id);
-	const char *text = arena_printf(
-		plan->arena, "constraints of earlier moves and bans of %s%s%s are removed", id,
-		node == NULL ? "" : " on ", node == NULL ? "" : node);
+	const char *text =
+		arena_printf(plan->arena, "remove the move and ban constraints of %s%s%s", id,
+			     node == NULL ? "" : " on ", node == NULL ? "" : node);
 	struct step *step =
 		node == NULL ? plan_tool(plan, text, "crm_resource", "--clear", resource, NULL)
 			     : plan_tool(plan, text, "crm_resource", "--clear", resource,
@@ -689,8 +689,7 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 		plan->steps.count--;
 	clear_each(input, plan, id, node, NULL);
 	plan->target = arena_strdup(plan->arena, id);
-	plan->summary = arena_printf(plan->arena,
-				     "clear the constraints of earlier moves and bans of %s", id);
+	plan->summary = arena_printf(plan->arena, "clear the move and ban constraints of %s", id);
 	return true;
 }
 
@@ -698,7 +697,7 @@ static const struct command commands[] = {
 	{
 		.name = "move",
 		.letters = "m",
-		.help = "Move a resource to a node, or away from its node",
+		.help = "Move a resource to a node, or away from its current node",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.options = COMMAND_LIFETIME | COMMAND_KEEP,
@@ -711,11 +710,11 @@ static const struct command commands[] = {
 	{
 		.name = "ban",
 		.letters = "b",
-		.help = "Prevent a resource from running on a node",
+		.help = "Ban a resource from a node",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.options = COMMAND_LIFETIME,
-		.ways = "Prevent it from running on its current node",
+		.ways = "Ban it from its current node",
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = can_ban,
@@ -724,7 +723,7 @@ static const struct command commands[] = {
 	{
 		.name = "clear",
 		.letters = "c",
-		.help = "Remove the constraints of earlier moves and bans of a resource",
+		.help = "Remove a resource's move and ban constraints",
 		.arguments = { { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_LOW,

@@ -13,7 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 
-#define TAKEN_BACK "this was an undo: repeat the first action instead"
+#define TAKEN_BACK "this was an undo; run the original action again instead"
 
 void plan_free(struct plan *plan)
 {
@@ -373,6 +373,15 @@ bool plan_is_same(const struct plan *a, const struct plan *b)
 			return false;
 	}
 	return true;
+}
+
+char *step_text(const struct step *step, char *out, size_t size)
+{
+	if (step->kind == STEP_SOCKET)
+		snprintf(out, size, "%s (HAProxy %s)", step->text, step->instance);
+	else
+		snprintf(out, size, "%s", step->text);
+	return out;
 }
 
 char *step_command_text(const struct step *step, char *out, size_t size)

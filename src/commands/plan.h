@@ -56,9 +56,9 @@ struct other_way {
 struct step {
 	enum step_kind kind;
 	struct step_change change; /* set by plan_set_change() */
-	const char *text; /* what it does, in words: "node1 goes into standby" */
+	const char *text; /* an imperative: "put node1 in standby"; step_text() adds the HAProxy */
 	const char *
-		many; /* the same of a number of such steps: "servers are drained in lb"; or NULL */
+		many; /* the same of a number of such steps: "drain servers in HAProxy lb"; or NULL */
 
 	/* TOOL: NULL-terminated. "ssh NODE PROGRAM…" is for that node itself, by the connection that holter has to it. */
 	const char *const *argv;
@@ -95,7 +95,7 @@ struct step {
 	 * tried on a copy when its turn comes; otherwise it is left out, and the outcome says so with `kept`. NULL: it is done. */
 	const char *const *stay;
 	bool may_start; /* with `stay`: who leads was moved, and one that only starts does not take that back */
-	const char *kept; /* "constraint cli-prefer-web stays" */
+	const char *kept; /* "constraint cli-prefer-web is kept" */
 
 	struct condition
 		until; /* WAIT; SOCKET with a question; TOOL with `stay`: what is true afterwards */
@@ -230,6 +230,9 @@ const struct step *plan_undo(const struct plan *plan, size_t steps, struct arena
 
 /* True where two plans have the same steps, and the second, which is newer, warns of nothing that the first did not. */
 bool plan_is_same(const struct plan *a, const struct plan *b);
+
+/* A step's text, with the HAProxy that it goes to: "drain web/node1 (HAProxy lb)". Not cleaned. Returns `out`. */
+char *step_text(const struct step *step, char *out, size_t size);
 
 /* A step as a person would type it: words quoted for a shell where they need it, "INSTANCE: LINE" for a
  * socket. Cleaned. Returns `out`. */

@@ -39,7 +39,7 @@ static const char *aim_at_whole(const struct command_input *input, struct plan *
 	*whole = find_whole(input, &id, NULL);
 	plan->target = arena_strdup(plan->arena, id);
 	if (*whole != named)
-		plan_note_add(plan, "%s is part of %s, and the command acts on all parts",
+		plan_note_add(plan, "%s is part of %s; the command applies to all its members",
 			      input->cluster->resources[named].pcmk->id, id);
 	return plan->target;
 }
@@ -78,9 +78,9 @@ static bool can_start(const struct command_input *input, struct error *err)
 	if (is_stopped_by_rule(input->cluster, whole, id))
 		return error_set(err, "%s is stopped by a rule in the CIB", id);
 	return is_kept_stopped(input->cluster, whole, id) ||
-	       error_set(err, "%s is not stopped by its target role%s", id,
-			 runs(input->cluster, id) ? ", and runs"
-						  : "; its problems show why it does not run");
+	       error_set(err, "%s is not disabled by target-role%s", id,
+			 runs(input->cluster, id) ? " and is already running"
+						  : "; see its problems for why it is not running");
 }
 
 static bool plan_start(const struct command_input *input, struct plan *plan,
@@ -99,7 +99,7 @@ static bool can_stop(const struct command_input *input, struct error *err)
 	if (find_whole(input, &id, err) == CLUSTER_NONE)
 		return false;
 	return top_level_can_stop(input->cluster, id) ||
-	       error_set(err, "%s is already stopped: its target role is Stopped", id);
+	       error_set(err, "%s is already stopped (target-role=Stopped)", id);
 }
 
 static bool plan_stop(const struct command_input *input, struct plan *plan,
@@ -136,7 +136,7 @@ static size_t add_interrupted(const struct command_input *input, struct plan *pl
 static void await_stop(struct plan *plan, const char *id)
 {
 	const struct condition stopped = { .kind = CONDITION_STOPPED, .name = id };
-	struct step *step = plan_wait(plan, arena_printf(plan->arena, "until %s is stopped", id),
+	struct step *step = plan_wait(plan, arena_printf(plan->arena, "wait for %s to stop", id),
 				      &stopped, STOP_LIMIT_MS);
 	step->go_on = step->needed = true;
 }
@@ -162,10 +162,10 @@ static bool check_restart(const struct cluster *cluster, size_t whole, const cha
 {
 	struct error why;
 	if (!runs(cluster, id))
-		return error_set(err, "%s does not run", id);
+		return error_set(err, "%s is not running", id);
 	if (cluster->cib == NULL)
-		return error_set(
-			err, "the CIB was not read: the target role before the stop is not known");
+		return error_set(err,
+				 "the CIB is unavailable, so the current target-role is unknown");
 	return !resource_meta_is_left_alone(cluster, whole, &why) ||
 	       error_set(err, "%s cannot stop yet: %s", id, why.text);
 }
@@ -192,8 +192,7 @@ static bool plan_restart(const struct command_input *input, struct plan *plan, s
 			plan->steps.count = first;
 		else if (input->cluster->cib != NULL &&
 			 !resource_meta_is_stopped(input->cluster, id, NULL))
-			return error_set(
-				err, "%s is not kept stopped any more: nothing is left to do", id);
+			return error_set(err, "%s is no longer disabled; nothing left to do", id);
 	}
 	if (plan->steps.count > first) {
 		end_restart(plan, id, first);
@@ -222,7 +221,7 @@ static bool can_change_managed(const struct command_input *input, bool managed, 
 	/* Pacemaker calls that unmanaged, too, though no setting says so. */
 	return !managed || top_level_is_set_unmanaged(input->cluster, id) ||
 	       !lookup_is_blocked(input->cluster, whole) ||
-	       error_set(err, "%s is blocked by a failure: clean up this failure instead", id);
+	       error_set(err, "%s is blocked by a failure; clean up the failure instead", id);
 }
 
 static bool can_manage(const struct command_input *input, struct error *err)
@@ -287,22 +286,25 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 	for (const struct pcmk_failure *f; (f = next_failure(cluster, whole, node, &at)) != NULL;) {
 		const char *name = pcmk_failed_name(f);
 		if (count++ < PROBES_NAMED)
-			plan_note_add(plan, "%s is checked again on %s, where its %s failed",
+			plan_note_add(plan, "%s will be re-probed on %s, where its %s failed",
 				      name == NULL ? "a resource" : name, f->node,
 				      f->task == NULL ? "operation" : f->task);
 	}
 	if (count > PROBES_NAMED)
-		plan_note_add(plan, "%zu more resources are checked again", count - PROBES_NAMED);
+		plan_note_add(plan, "%zu more resources will be re-probed", count - PROBES_NAMED);
 }
 
 /* One run of crm_resource that forgets history: of a resource or all, on a node or every one. */
 static void forget(struct plan *plan, const char *how, const char *id, const char *node)
 {
-	const char *all = strcmp(how, "--cleanup") == 0 ? "what failed" : "every resource";
+	const char *all = strcmp(how, "--cleanup") == 0 ? "failed resources" : "all resources";
 	const char *what = id == NULL ? all : id;
 	const char *text =
-		node == NULL ? arena_printf(plan->arena, "%s is checked again everywhere", what)
-			     : arena_printf(plan->arena, "%s is checked again on %s", what, node);
+		node == NULL
+			? arena_printf(plan->arena,
+				       "clear the history of %s and re-probe on all nodes", what)
+			: arena_printf(plan->arena, "clear the history of %s and re-probe on %s",
+				       what, node);
 	const char **argv = arena_array(plan->arena, 5, sizeof(*argv));
 	size_t n = 0;
 	argv[n++] = "crm_resource";
@@ -327,8 +329,7 @@ static void note_whole(const struct cluster *cluster, struct plan *plan, size_t 
 {
 	size_t whole = lookup_outermost(cluster, index);
 	if (whole != index)
-		plan_note_add(plan, "%s is checked again as a whole",
-			      cluster->resources[whole].pcmk->id);
+		plan_note_add(plan, "this re-probes all of %s", cluster->resources[whole].pcmk->id);
 }
 
 /* Any resource and node can be asked to forget, also where nothing has failed. */
@@ -355,8 +356,9 @@ static bool plan_forget(const struct command_input *input, struct plan *plan, co
 		index = lookup_outermost(input->cluster, index);
 		whole = input->cluster->resources[index].pcmk->id;
 	}
-	plan->summary = arena_printf(plan->arena, "%s %s%s%s", how + strlen("--"),
-				     id == NULL ? "everything" : id, node == NULL ? "" : " on ",
+	plan->summary = arena_printf(plan->arena, "%s %s%s%s",
+				     strcmp(how, "--cleanup") == 0 ? "clean up" : "refresh",
+				     id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
 				     node == NULL ? "" : node);
 	if (strcmp(how, "--cleanup") == 0)
 		note_probes(input->cluster, plan, whole, node);
@@ -377,7 +379,7 @@ static bool can_node_cleanup(const struct command_input *input, struct error *er
 	if (lookup_node(input->cluster, node, err) == NULL)
 		return false;
 	return next_failure(input->cluster, NULL, node, &at) != NULL ||
-	       error_set(err, "no failure on %s is known", node);
+	       error_set(err, "no failures are recorded on %s", node);
 }
 
 static bool plan_node_cleanup(const struct command_input *input, struct plan *plan,
@@ -385,7 +387,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 {
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
-	plan->summary = arena_printf(plan->arena, "clean up everything on %s", node);
+	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
 	forget(plan, "--cleanup", NULL, node);
 	return true;
 }
@@ -423,7 +425,7 @@ static bool can_fail_count(const struct command_input *input, struct error *err)
 	const char *id = cluster->resources[named].pcmk->id;
 	return strcmp(input->values[0], "reset") != 0 ||
 	       next_counted(cluster, id, node, &at) != NULL ||
-	       error_set(err, "%s has no failures that count%s", id,
+	       error_set(err, "%s: fail count 0 on all nodes%s", id,
 			 pcmk_history_lag(cluster->pacemaker, lag, sizeof(lag)));
 }
 
@@ -440,18 +442,18 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 	for (const struct pcmk_history *h;
 	     (h = next_counted(cluster, id, input->values[2], &at)) != NULL;) {
 		if (h->fail_count >= PCMK_INFINITY)
-			plan_note_add(plan, "%s has failed permanently on %s%s", h->resource,
-				      h->node, lag);
+			plan_note_add(plan, "%s: fail count INFINITY on %s%s", h->resource, h->node,
+				      lag);
 		else
-			plan_note_add(plan, "%s has failed %d times on %s%s", h->resource,
-				      h->fail_count, h->node, lag);
+			plan_note_add(plan, "%s: fail count %d on %s%s", h->resource, h->fail_count,
+				      h->node, lag);
 		if (reset)
 			forget(plan, "--cleanup", arena_strdup(plan->arena, h->resource), h->node);
 	}
 	if (reset)
 		note_whole(cluster, plan, named);
 	if (plan->notes.count == 0)
-		plan_note_add(plan, "%s has no failures that count%s", id, lag);
+		plan_note_add(plan, "%s: fail count 0 on all nodes%s", id, lag);
 	plan->summary =
 		arena_printf(plan->arena, "%s the fail count of %s", reset ? "reset" : "show", id);
 	return true;
@@ -461,7 +463,7 @@ static const struct command commands[] = {
 	{
 		.name = "start",
 		.letters = "s",
-		.help = "Start a resource that is stopped by its target role",
+		.help = "Start a resource that is disabled by target-role",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
 		.risk = RISK_LOW,
 		.mends = true,
@@ -482,7 +484,7 @@ static const struct command commands[] = {
 	{
 		.name = "restart",
 		.letters = "r",
-		.help = "Stop a resource, wait until it has stopped, and start it",
+		.help = "Stop a resource, wait for it to stop, then start it again",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
 		.risk = RISK_STOPS,
 		.killable = true,
@@ -493,7 +495,7 @@ static const struct command commands[] = {
 	{
 		.name = "manage",
 		.letters = "n",
-		.help = "Manage a resource again",
+		.help = "Return a resource to Pacemaker's control",
 		.arguments = { { .kind = ARGUMENT_RESOURCE } },
 		.risk = RISK_LOW,
 		.mends = true,
@@ -514,7 +516,7 @@ static const struct command commands[] = {
 	{
 		.name = "cleanup",
 		.letters = "l",
-		.help = "Clean up the failures of a resource, and check it again",
+		.help = "Clear a resource's failures and re-probe it",
 		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_STOPS,
@@ -525,7 +527,7 @@ static const struct command commands[] = {
 	{
 		.name = "node-cleanup",
 		.letters = "l",
-		.help = "Clean up all failures on a node, and check the resources again",
+		.help = "Clear all failures on a node and re-probe the resources",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_LOW,
 		.mends = true,
@@ -536,7 +538,7 @@ static const struct command commands[] = {
 	{
 		.name = "refresh",
 		.letters = "e",
-		.help = "Delete the whole history, and check everything again",
+		.help = "Clear the operation history and re-probe",
 		.arguments = { { .kind = ARGUMENT_RESOURCE, .optional = true },
 			       { .kind = ARGUMENT_NODE, .optional = true } },
 		.risk = RISK_STOPS,
@@ -547,7 +549,7 @@ static const struct command commands[] = {
 	{
 		.name = "fail-count",
 		.letters = "fo",
-		.help = "Show the fail count of a resource, or reset it",
+		.help = "Show or reset a resource's fail count",
 		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "show|reset" },
 			       { .kind = ARGUMENT_RESOURCE },
 			       { .kind = ARGUMENT_NODE, .optional = true } },

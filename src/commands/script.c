@@ -81,7 +81,7 @@ static bool is_supposed(const struct step *step)
 void script_add(struct bytes *out, const struct step *step, const struct script_target *target)
 {
 	struct bytes line = { 0 };
-	add_comment(out, is_supposed(step) ? "let happen: " : "", step->text);
+	add_comment(out, is_supposed(step) ? "simulated: " : "", step->text);
 	if (is_supposed(step) || (step->kind == STEP_WAIT && condition_is_of_haproxy(&step->until)))
 		return;
 	if (step->kind == STEP_SOCKET && target->socket == NULL) {

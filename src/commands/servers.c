@@ -23,7 +23,7 @@ bool server_check_names(const struct cluster_proxy *proxy, struct error *err)
 			  : !is_plain(proxy->row->name) ? proxy->row->name
 							: NULL;
 	return bad == NULL ||
-	       error_set(err, "'%s' cannot be sent to HAProxy's socket as a name", bad);
+	       error_set(err, "'%s' is not a valid name for the HAProxy socket", bad);
 }
 
 struct condition server_condition(struct plan *plan, enum condition_kind kind,
@@ -52,8 +52,8 @@ static void server_undo(struct plan *plan, struct step *step, enum step_change_k
 	undo.kind = kind;
 	undo.state = state;
 	plan_undo_socket(plan, step,
-			 arena_printf(plan->arena, "%s/%s has its earlier state again", undo.thing,
-				      undo.name),
+			 arena_printf(plan->arena, "restore the previous state of %s/%s",
+				      undo.thing, undo.name),
 			 &undo);
 }
 
@@ -64,8 +64,8 @@ void server_set_health(struct plan *plan, const struct cluster_proxy *proxy, con
 	struct step_change change = server_change(CHANGE_SERVER_HEALTH, proxy);
 	change.state = step_change_state_of(change.kind, word);
 	struct step *step = plan_haproxy(plan,
-					 arena_printf(plan->arena, "%s/%s gets health %s in %s",
-						      row->proxy, row->name, word, proxy->instance),
+					 arena_printf(plan->arena, "set the health of %s/%s to %s",
+						      row->proxy, row->name, word),
 					 proxy->instance, &change);
 	server_undo(plan, step, change.kind, was_up ? HAP_STATE_UP : row->state);
 }
@@ -76,8 +76,16 @@ bool server_check_state(const struct cluster_proxy *proxy, struct error *err)
 	if (!server_check_names(proxy, err))
 		return false;
 	return row->status == NULL || strstr(row->status, "(via ") == NULL ||
-	       error_set(err, "%s/%s tracks another server: its state is %s", row->proxy, row->name,
+	       error_set(err, "%s/%s tracks another server and is %s", row->proxy, row->name,
 			 row->status);
+}
+
+static const char *server_state_text(struct plan *plan, const char *name, enum hap_state state)
+{
+	if (state == HAP_STATE_DRAIN)
+		return arena_printf(plan->arena, "drain %s", name);
+	return arena_printf(plan->arena, "set %s to %s", name,
+			    state == HAP_STATE_MAINT ? "maintenance" : "ready");
 }
 
 bool server_set_state(struct plan *plan, const struct cluster *cluster,
@@ -87,15 +95,12 @@ bool server_set_state(struct plan *plan, const struct cluster *cluster,
 	if (!server_check_state(proxy, err))
 		return false;
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
-	const char *done = state == HAP_STATE_MAINT   ? "taken out"
-			   : state == HAP_STATE_DRAIN ? "drained"
-						      : "in use again";
 	struct step_change change = server_change(CHANGE_SERVER_STATE, proxy);
 	change.state = state;
-	struct step *step = plan_haproxy(
-		plan, arena_printf(plan->arena, "%s is %s in %s", name, done, proxy->instance),
-		proxy->instance, &change);
-	step->many = arena_printf(plan->arena, "servers are %s in %s", done, proxy->instance);
+	struct step *step =
+		plan_haproxy(plan, server_state_text(plan, name, state), proxy->instance, &change);
+	step->many = arena_printf(plan->arena, "%s in HAProxy %s",
+				  server_state_text(plan, "servers", state), proxy->instance);
 	server_undo(plan, step, change.kind, server_given_state(cluster, proxy));
 	/* Who comes out of maintenance is up, whatever it was before, and no check takes it down again. */
 	if (state == HAP_STATE_MAINT && row->state == HAP_STATE_DOWN &&
@@ -120,7 +125,7 @@ void server_await(struct plan *plan, const char *instance)
 {
 	const struct condition there = { .kind = CONDITION_ANSWERS,
 					 .instance = arena_strdup(plan->arena, instance) };
-	plan_wait(plan, arena_printf(plan->arena, "until HAProxy %s answers", instance), &there,
-		  ANSWER_LIMIT_MS)
+	plan_wait(plan, arena_printf(plan->arena, "wait for HAProxy %s to respond", instance),
+		  &there, ANSWER_LIMIT_MS)
 		->go_on = true;
 }

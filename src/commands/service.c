@@ -64,7 +64,7 @@ static bool service_find(const struct command_input *input, struct service_targe
 		if (!restartable_check(c, server, &restartable, err))
 			ok = false;
 		else if (out->service != NULL && !service_is_same(service, out->service))
-			ok = error_set(err, "%s is served by several units: name a BACKEND/SERVER",
+			ok = error_set(err, "%s is served by several units; specify BACKEND/SERVER",
 				       input->values[0]);
 		else if (out->service == NULL)
 			*out = (struct service_target){
@@ -131,7 +131,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 	step->idles = name;
 	if (service_count_others(input, target, server) == 0) {
 		plan->risk = RISK_STOPS;
-		plan_warn(plan, "service %s has no other server: it is down until %s is back",
+		plan_warn(plan, "service %s has no other server and will be down until %s is back",
 			  row->proxy, name);
 	}
 	target->sessions += MAX(row->numbers[HAP_SCUR], 0);
@@ -145,7 +145,7 @@ static void service_await_idle(struct plan *plan, const struct cluster_proxy *se
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);
 	if (hap_gets_clients(row))
 		plan_wait(plan,
-			  arena_printf(plan->arena, "until the sessions of %s/%s have ended",
+			  arena_printf(plan->arena, "wait for the sessions on %s/%s to finish",
 				       row->proxy, row->name),
 			  &idle, SERVICE_SESSIONS_MS)
 			->go_on = true;
@@ -183,13 +183,13 @@ static void service_add_trial(struct plan *plan, const struct service_target *ta
 	const char *node = target->node->name;
 	/* After five starts in ten seconds systemd refuses more. It may not know a stopped unit any more. */
 	if (s->unit == NULL)
-		service_add_tool(
-			plan, target,
-			arena_printf(plan->arena, "%s is still there on %s", s->container, node),
-			inspect);
+		service_add_tool(plan, target,
+				 arena_printf(plan->arena, "check that %s still exists on %s",
+					      s->container, node),
+				 inspect);
 	else if (!same_text(s->active, "inactive"))
 		service_add_tool(plan, target,
-				 arena_printf(plan->arena, "the starts of %s on %s count anew",
+				 arena_printf(plan->arena, "reset the start limit of %s on %s",
 					      s->unit, node),
 				 reset);
 }
@@ -203,7 +203,7 @@ static struct step *service_add_restart(struct plan *plan, const struct service_
 					    .thing = target->node->name,
 					    .name = service_unit_name(s) };
 	struct step *step = service_add_tool(plan, target,
-					     arena_printf(plan->arena, "%s restarts on %s",
+					     arena_printf(plan->arena, "restart %s on %s",
 							  service_unit_name(s), target->node->name),
 					     s->unit == NULL ? container : restart);
 	plan_set_change(step, &change, plan->arena);
@@ -252,8 +252,8 @@ static void service_enable_server(struct plan *plan, const struct cluster_proxy 
 						   name, name)
 				    : "";
 	plan_socket(plan,
-		    arena_printf(plan->arena, "%s is in use again in %s%s", name, server->instance,
-				 checked ? " when it passes its checks" : ""),
+		    arena_printf(plan->arena, "set %s to ready%s", name,
+				 checked ? " once it passes its health checks" : ""),
 		    server->instance,
 		    arena_printf(plan->arena, "%sset server %s state ready", proof, name))
 		->go_on = true;
@@ -269,7 +269,7 @@ static void service_expect_up(const struct command_input *input, struct plan *pl
 	bool checked = !server_is_unchecked(c, server);
 	const char *name = arena_printf(plan->arena, "%s/%s", row->proxy, row->name);
 	if (!checked)
-		plan_note_add(plan, "HAProxy does not check %s: nothing proves that it is back",
+		plan_note_add(plan, "%s has no health check, so its recovery cannot be verified",
 			      name);
 	if (taken_out)
 		service_enable_server(plan, server, name, checked);
@@ -289,15 +289,17 @@ static void service_add_notes(struct plan *plan, const struct service_target *ta
 	const struct node_service *s = target->service;
 	const char *name = service_unit_name(s);
 	if (s->found == SERVICE_GUESSED)
-		plan_warn(plan, "%s is a guess by its name: nothing listens on the port of %s/%s",
+		plan_warn(plan, "%s was guessed by name: nothing is listening on the port of %s/%s",
 			  name, target->server->row->proxy, target->server->row->name);
 	for (size_t i = 0; i < s->shares.count; i++)
-		plan_note_add(plan, "%s stops, too: it is also %s", s->shares.items[i], name);
+		plan_note_add(plan, "%s also stops, because it is served by %s too",
+			      s->shares.items[i], name);
 	for (size_t i = 0; i < s->stops.count; i++)
-		plan_note_add(plan, "systemd restarts %s with it", s->stops.items[i]);
+		plan_note_add(plan, "systemd also restarts %s", s->stops.items[i]);
 	if (target->sessions > 0)
 		plan_note_add(plan,
-			      "its sessions: %" PRId64 "; what has not ended after a minute is cut",
+			      "open sessions: %" PRId64
+			      "; any still open after a minute are dropped",
 			      target->sessions);
 }
 
@@ -345,8 +347,8 @@ static const struct command commands[] = {
 	{
 		.name = "service-restart",
 		.letters = "s",
-		.help = "Restart the unit or container behind a server, and let HAProxy's checks "
-			"prove that it is back",
+		.help = "Restart the unit or container behind a server, and verify it with "
+			"HAProxy's health checks",
 		.arguments = { { .kind = ARGUMENT_SERVER } },
 		.risk = RISK_STOPS,
 		.needs_service = true,

@@ -8,7 +8,7 @@
 
 #include "model/pacemaker.h"
 
-#define NOT_KNOWN "the earlier value is not known: the CIB was not read"
+#define NOT_KNOWN "the previous value is unknown: the CIB is unavailable"
 
 const char *option_word(struct plan *plan, const char *name, const char *value)
 {
@@ -84,8 +84,8 @@ static const char *const *settings_words(const struct cluster *cluster, struct p
 static const char *settings_undo_text(struct plan *plan, const struct step_change *undo)
 {
 	if (undo->value == NULL)
-		return arena_printf(plan->arena, "%s of %s is removed", undo->name, undo->thing);
-	return arena_printf(plan->arena, "%s of %s is %s again", undo->name, undo->thing,
+		return arena_printf(plan->arena, "remove %s from %s", undo->name, undo->thing);
+	return arena_printf(plan->arena, "reset %s of %s to %s", undo->name, undo->thing,
 			    undo->value);
 }
 
@@ -164,19 +164,19 @@ void settings_delete_transient(struct plan *plan, const char *text, const char *
 	plan_set_change(step, &change, plan->arena);
 	change.value = earlier;
 	if (earlier != NULL)
-		plan_undo_tool(plan, step, arena_printf(plan->arena, "%s goes into %s", node, name),
+		plan_undo_tool(plan, step, arena_printf(plan->arena, "put %s in %s", node, name),
 			       &change, "crm_attribute", node_word, name_word,
 			       option_word(plan, "update", earlier), "--lifetime=reboot", NULL);
 }
 
 void end_standby(const struct command_input *input, struct plan *plan, const char *node)
 {
-	const char *text = arena_printf(plan->arena, "%s leaves standby", node);
+	const char *text = arena_printf(plan->arena, "take %s out of standby", node);
 	bool lasting = input->cluster->cib == NULL ||
 		       value_true(own_node_attribute(input->cluster, node, "standby"));
 	if (lasting) {
 		set_node_attribute(input, plan, text, node, "standby", NULL);
-		text = "a standby that was set only until the next start also ends";
+		text = "also clear the standby attribute set with lifetime=reboot";
 	}
 	/* That wins over what is set for good, and only the status has it: crm_standby --lifetime=reboot. */
 	settings_delete_transient(plan, text, node, "standby", lasting ? NULL : "on");

@@ -57,12 +57,12 @@ size_t top_level_stop(const struct command_input *input, struct plan *plan, cons
 	const struct cib_resource *whole = lookup_cib(input->cluster, id);
 	size_t before = plan->steps.count;
 	if (!top_level_is_stopped_role(own_meta(input->cluster, id, TARGET_ROLE)))
-		set_meta(input, plan, arena_printf(plan->arena, "%s stops", id), id, TARGET_ROLE,
+		set_meta(input, plan, arena_printf(plan->arena, "stop %s", id), id, TARGET_ROLE,
 			 "Stopped");
 	for (const struct cib_resource *r = whole;
 	     (r = top_level_next_with_role(cib, whole, r)) != NULL;)
 		set_meta(input, plan,
-			 arena_printf(plan->arena, "%s stops, too: it has its own target role",
+			 arena_printf(plan->arena, "also stop %s, which has its own target-role",
 				      r->id),
 			 r->id, TARGET_ROLE, "Stopped");
 	return plan->steps.count - before;
@@ -96,8 +96,8 @@ static void top_level_allow_start(const struct command_input *input, struct plan
 		role = "Started";
 	const char *text =
 		role == NULL || strcasecmp(role, "Started") == 0
-			? arena_printf(plan->arena, "%s is allowed to run", id)
-			: arena_printf(plan->arena, "%s is allowed to run again as %s", id, role);
+			? arena_printf(plan->arena, "allow %s to run", id)
+			: arena_printf(plan->arena, "allow %s to run as %s again", id, role);
 	set_meta(input, plan, text, id, TARGET_ROLE, role);
 }
 
@@ -126,7 +126,7 @@ void top_level_start(const struct command_input *input, struct plan *plan, const
 					      top_level_is_stopped_role(resource_meta_of_template(
 						      cluster->cib, r, TARGET_ROLE)));
 		else
-			plan_note_add(plan, "%s stays stopped: it has its own target role", r->id);
+			plan_note_add(plan, "%s stays stopped: it has its own target-role", r->id);
 	}
 }
 
@@ -151,7 +151,7 @@ static void top_level_manage_one(const struct command_input *input, struct plan 
 				 const struct cib_resource *r, bool outermost)
 {
 	const struct cib *cib = input->cluster->cib;
-	const char *text = arena_printf(plan->arena, "Pacemaker manages %s", r->id);
+	const char *text = arena_printf(plan->arena, "manage %s", r->id);
 	const char *managed =
 		outermost ? cib_value(&r->meta, IS_MANAGED) : resource_meta_own(cib, r, IS_MANAGED);
 	const char *alone = outermost ? cib_value(&r->meta, MAINTENANCE)
@@ -175,20 +175,19 @@ void top_level_manage(const struct command_input *input, struct plan *plan, cons
 	const struct cib_resource *whole = lookup_cib(input->cluster, id);
 	size_t before = plan->steps.count;
 	if (!managed)
-		set_meta(input, plan, arena_printf(plan->arena, "Pacemaker does not manage %s", id),
-			 id, IS_MANAGED, "false");
+		set_meta(input, plan, arena_printf(plan->arena, "unmanage %s", id), id, IS_MANAGED,
+			 "false");
 	for (const struct cib_resource *r = whole; r != NULL;
 	     r = resource_meta_next_member(cib, whole, r)) {
 		if (managed)
 			top_level_manage_one(input, plan, r, r == whole);
 		else if (r != whole && value_true(resource_meta_own(cib, r, IS_MANAGED)))
-			set_meta(input, plan,
-				 arena_printf(plan->arena, "Pacemaker does not manage %s", r->id),
+			set_meta(input, plan, arena_printf(plan->arena, "unmanage %s", r->id),
 				 r->id, IS_MANAGED, "false");
 	}
 	if (plan->steps.count == before)
-		set_meta(input, plan, arena_printf(plan->arena, "Pacemaker manages %s", id), id,
-			 IS_MANAGED, "true");
+		set_meta(input, plan, arena_printf(plan->arena, "manage %s", id), id, IS_MANAGED,
+			 "true");
 }
 
 void top_level_undo_settings(struct plan *plan, size_t first, size_t count, const char *id)
@@ -199,7 +198,7 @@ void top_level_undo_settings(struct plan *plan, size_t first, size_t count, cons
 		plan_add_steps(plan, &undo, 1);
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
 		if (i == first)
-			step->text = arena_printf(plan->arena, "%s is allowed to run again", id);
+			step->text = arena_printf(plan->arena, "allow %s to run again", id);
 		step->undo_reason = NULL;
 	}
 }

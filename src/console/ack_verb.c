@@ -25,11 +25,11 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	const struct world_cluster *wc = view_cluster(world);
 	int64_t for_ms;
 	if (world->past != NULL || display_simulation(act->display) != NULL)
-		return error_set(err, "there is no live cluster here");
+		return error_set(err, "this needs a live cluster");
 	if (wc == NULL || wc->cluster == NULL)
-		return error_set(err, "nothing has been read yet");
+		return error_set(err, "no cluster data yet");
 	if (count < 2 || !num_duration_ms(arguments[1], &for_ms))
-		return error_set(err, "for how long? ack PROBLEM 4h [REASON]");
+		return error_set(err, "missing duration; usage: ack PROBLEM 4h [REASON]");
 	struct arena *arena = arena_new();
 	char *problem = arena_strdup(arena, arguments[0]);
 	struct ack_request ack = {
@@ -49,7 +49,7 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 		screen_message(screen, "acknowledged until %s",
 			       CLOCK_LOCAL(ack.until_ms, CLOCK_DAY_MINUTES));
 	else if (ok)
-		screen_message(screen, "the acknowledgement has ended");
+		screen_message(screen, "acknowledgement removed");
 	arena_free(arena);
 	return ok;
 }
@@ -57,6 +57,6 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 const struct palette_verb act_ack_verb = {
 	.name = "ack",
 	.arguments = { PALETTE_PROBLEM, PALETTE_DURATION, PALETTE_TEXT },
-	.help = "Acknowledges a problem: ack PROBLEM DURATION [REASON]; 0 ends it",
+	.help = "Acknowledge a problem: ack PROBLEM DURATION [REASON]; 0 removes it",
 	.run = ack_verb_run,
 };

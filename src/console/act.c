@@ -103,7 +103,7 @@ static void tell_damage(struct console_actions *act, const struct journal *journ
 {
 	if (journal->notice == NULL)
 		return;
-	struct question *question = question_new(act, "The journal of your actions was damaged");
+	struct question *question = question_new(act, "The action journal was corrupt");
 	question_line(question, arena_strdup(question->arena, journal->notice));
 	question->answered = answer_told;
 	dialog_add_button(question_show(question), "Close", false);
@@ -126,15 +126,15 @@ static void undo_entry(struct console_actions *act, const struct world *world, c
 			       : journal_entry_of(&journal, id);
 		if (entry == NULL) {
 			act->undo_failed = 0;
-			screen_message(act->screen, "there is nothing to undo");
+			screen_message(act->screen, "nothing to undo");
 		} else if (entry->undo_count == 0) {
-			screen_message(act->screen, "cannot be undone: %s",
+			screen_message(act->screen, "cannot undo: %s",
 				       entry->undo_reason == NULL ? "nothing was changed"
 								  : entry->undo_reason);
 		} else if (!journal_is_of(entry, display_engine(act->display, world->current),
 					  &err)) {
 			/* The next undo offers the action before it. */
-			screen_message(act->screen, "cannot be undone: %s", err.text);
+			screen_message(act->screen, "cannot undo: %s", err.text);
 			act->undo_failed = entry->id;
 		} else if (!action_dialog_begin_undo(act, world, entry, &err)) {
 			screen_message(act->screen, "%s", err.text);
@@ -185,8 +185,9 @@ static void offer_unfinished(struct console_actions *act, const struct world *wo
 		question->entry = entry->id;
 		question->cluster = arena_strdup(question->arena, cluster);
 		question->answered = answer_unfinished;
-		question_line(question, arena_printf(question->arena, "%s, after %zu of %zu steps.",
-						     entry->summary, entry->done, entry->total));
+		question_line(question,
+			      arena_printf(question->arena, "%s: %zu of %zu steps completed.",
+					   entry->summary, entry->done, entry->total));
 		bool possible =
 			action_dialog_is_forbidden(act, world)
 				? error_set(&err, "%s", action_dialog_refusal(world))
@@ -195,13 +196,13 @@ static void offer_unfinished(struct console_actions *act, const struct world *wo
 		if (!possible)
 			question_line(question,
 				      arena_printf(question->arena,
-						   "You cannot continue or undo it here: %s.",
+						   "It cannot be resumed or undone here: %s.",
 						   err.text));
 		struct dialog *dialog = question_show(question);
 		dialog_add_button(dialog, "Later", false);
-		dialog_add_button(dialog, "Continue", false);
+		dialog_add_button(dialog, "Resume", false);
 		dialog_add_button(dialog, "Undo", false);
-		dialog_add_button(dialog, "Forget", false);
+		dialog_add_button(dialog, "Discard", false);
 		dialog->buttons[UNFINISHED_CONTINUE].off = !possible || entry->done >= entry->total;
 		dialog->buttons[UNFINISHED_UNDO].off = !possible || entry->undo_count == 0;
 	}
@@ -269,10 +270,10 @@ bool act_may_quit(struct console_actions *act, const struct world *world)
 		const struct plan *plan = act->running->task->plan;
 		const char *what = !action_run_is_acting(act->running->task->run)
 					   ? "stops it before its next step"
-				   : plan->command->killable ? "stops the running tool"
-							     : "lets the running tool finish";
+				   : plan->command->killable ? "kills the running command"
+							     : "lets the running command finish";
 		question_line(question,
-			      arena_printf(question->arena, "Running now: %s. Quitting %s.",
+			      arena_printf(question->arena, "In progress: %s. Quitting %s.",
 					   plan->summary, what));
 	} else {
 		add_left_overs(question, world->count > 1);
@@ -282,12 +283,11 @@ bool act_may_quit(struct console_actions *act, const struct world *world)
 		return true;
 	}
 	if (act->running == NULL)
-		question_line(question,
-			      question->lines.count == 1
-				      ? "This constraint is left over from your actions. "
-					"The command clear removes it."
-				      : "These constraints are left over from your actions. "
-					"The command clear removes them.");
+		question_line(question, question->lines.count == 1
+						? "Your actions left this constraint behind. Use "
+						  "clear to remove it."
+						: "Your actions left these constraints behind. Use "
+						  "clear to remove them.");
 	question->answered = answer_quit;
 	struct dialog *dialog = question_show(question);
 	dialog_add_button(dialog, "Stay", false);
@@ -342,7 +342,7 @@ static void act_on(void *user, struct screen *screen, const struct world *shown,
 	if (action_dialog_is_forbidden(act, world))
 		screen_message(screen, "%s", action_dialog_refusal(world));
 	else if (count > 1 && subjects[0].kind == SUBJECT_CLUSTER)
-		screen_message(screen, "one cluster at a time");
+		screen_message(screen, "select a single cluster first");
 	else if (act->running != NULL)
 		action_dialog_show(act->running);
 	else if (act->unseen != NULL)
@@ -356,7 +356,7 @@ static void act_on(void *user, struct screen *screen, const struct world *shown,
 	else if (binding == BINDING_UNDO && act->simulation_undo != NULL)
 		action_dialog_undo_simulation(act, world);
 	else if (binding == BINDING_UNDO && simulation != NULL)
-		screen_message(screen, "there is nothing to undo");
+		screen_message(screen, "nothing to undo");
 	else if (wc != NULL)
 		undo_entry(act, world, wc->name, -1);
 }
@@ -369,7 +369,7 @@ static bool tell_under_way(void *user, char *out, size_t size)
 	char key[KEY_NAME_SIZE];
 	binding_key_label(BINDING_MENU, key);
 	if (d == NULL && act->unseen != NULL) {
-		snprintf(out, size, "%s%s (%s shows it)", act->unseen->task->plan->summary,
+		snprintf(out, size, "%s%s (%s to view)", act->unseen->task->plan->summary,
 			 act->unseen->how, key);
 		text_trim_partial(out);
 		return true;
@@ -378,7 +378,7 @@ static bool tell_under_way(void *user, char *out, size_t size)
 		return false;
 	size_t count = d->task->plan->steps.count;
 	size_t done = action_run_steps_done(d->task->run);
-	snprintf(out, size, "%s %zu/%zu (%s shows it)", d->task->plan->summary,
+	snprintf(out, size, "%s %zu/%zu (%s to view)", d->task->plan->summary,
 		 done < count ? done + 1 : count, count, key);
 	text_trim_partial(out);
 	return true;

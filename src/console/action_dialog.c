@@ -32,8 +32,8 @@ const char *action_dialog_refusal(const struct world *world)
 {
 	const char *no_action = world->clusters[world->current].no_action;
 	if (world->past != NULL)
-		return "holter shows the past: no action is possible";
-	return text_or(no_action, "holter is read-only");
+		return "actions are not available while viewing history";
+	return text_or(no_action, "holter is in read-only mode");
 }
 
 const char *action_dialog_cluster_name(const struct world *world)
@@ -143,9 +143,8 @@ static void action_dialog_arrange(struct act_dialog *d)
 	dialog->focus = 0;
 	dialog->page.top = 0; /* the result is there, however far the plan was scrolled */
 	if (d->task->stage == TASK_RUNNING || d->task->stage == TASK_OVER) {
-		dialog_add_button(dialog,
-				  d->task->stage == TASK_OVER ? "Close" : "Hide, it continues",
-				  false);
+		dialog_add_button(
+			dialog, d->task->stage == TASK_OVER ? "Close" : "Run in background", false);
 		if (d->task->stage == TASK_RUNNING && d->task->plan->steps.count > 1) {
 			dialog_add_button(dialog, "Stop before the next step", false);
 			action_dialog_update_stop(d);
@@ -162,8 +161,7 @@ static void action_dialog_arrange(struct act_dialog *d)
 	if (!d->task->plan->supposed)
 		dialog->title =
 			arena_printf(d->task->plan->arena, "%s?", action_dialog_own_title(d));
-	dialog_add_yes(dialog, d->task->plan->supposed ? "Let it happen" : "Do it",
-		       risk != RISK_LOW);
+	dialog_add_yes(dialog, d->task->plan->supposed ? "Simulate it" : "Do it", risk != RISK_LOW);
 	dialog->buttons[BUTTON_GO].off = d->task->stage != TASK_ASKING;
 	if (d->task->stage != TASK_ASKING)
 		return;
@@ -261,7 +259,7 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 	bool blocked = result->outcome == RUN_FAILED || result->outcome == RUN_REFUSED;
 	d->how = blocked                          ? " failed"
 		 : result->outcome == RUN_STOPPED ? " was stopped"
-						  : ": not as expected";
+						  : ": not verified";
 	if (!blocked || d->task->undo_of == 0)
 		act->undo_failed = 0;
 	else if (act->undo_tried == d->task->undo_of)
@@ -330,7 +328,7 @@ static void action_dialog_closed(void *user)
 	bool given_up = d->task->stage != TASK_RUNNING && d->task->stage != TASK_OVER;
 	d->layer = NULL;
 	if (given_up && !d->task->plan->supposed && action_dialog_can_be_done(d))
-		screen_message(d->act->screen, "%s: not done", d->task->plan->summary);
+		screen_message(d->act->screen, "%s: canceled", d->task->plan->summary);
 	if (d->task->stage != TASK_RUNNING)
 		action_dialog_free(d);
 }

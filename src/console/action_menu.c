@@ -311,8 +311,9 @@ static void offer_pages(struct act_choices *choices)
 		const char *note;
 		char letter;
 	} pages[] = {
-		{ "review", "Shows what will hurt later", 'v' },
-		{ "jobs", "Shows work of many steps: patch the nodes, recover a copy", 'j' },
+		{ "review", "Check the configuration for risks", 'v' },
+		{ "jobs", "Run a multi-step procedure, such as a rolling patch or replica recovery",
+		  'j' },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(pages); i++) {
 		struct menu_entry *entry = vec_push(&choices->entries, sizeof(*entry));
@@ -333,12 +334,12 @@ void act_menu(struct console_actions *act, const struct world *world,
 	char title[SUBJECT_KEY_SIZE + 32];
 	for (size_t i = 1; i < count; i++) {
 		if (subjects[i].kind != subjects[0].kind) {
-			screen_message(act->screen, "the marked rows are of different kinds");
+			screen_message(act->screen, "the marked rows are of different types");
 			return;
 		}
 	}
 	if (wc == NULL || wc->cluster == NULL) {
-		screen_message(act->screen, "nothing has been read yet");
+		screen_message(act->screen, "no cluster data yet");
 		return;
 	}
 	struct act_choices *choices = xcalloc(1, sizeof(*choices));
@@ -367,8 +368,8 @@ void act_menu(struct console_actions *act, const struct world *world,
 		action_dialog_title(choices->arena, action_dialog_cluster_name(world), title));
 	if (choices->entries.count == 0) {
 		bool told = choices->refusal.text[0] != '\0';
-		screen_message(act->screen, "nothing can be done with %s%s%s", choices->title,
-			       told ? " now: " : "", choices->refusal.text);
+		screen_message(act->screen, "no actions available for %s%s%s", choices->title,
+			       told ? ": " : "", choices->refusal.text);
 		choices_free(choices);
 		return;
 	}
@@ -408,7 +409,7 @@ static struct plan *lose_node(const struct cluster *cluster, const char *name, s
 	struct arena *arena = arena_new();
 	bool online = node->pcmk->online == TRI_TRUE;
 	struct plan *plan = suppose(
-		arena_printf(arena, "what if %s %s", node->name, online ? "is lost" : "comes back"),
+		arena_printf(arena, "what if %s %s", node->name, online ? "fails" : "comes back"),
 		online ? TRIAL_FENCE : TRIAL_RETURN,
 		online ? lookup_loss(cluster, node, arena) : NULL, node->name);
 	struct step *step = plan->steps.items;
@@ -426,16 +427,16 @@ static struct plan *fail_resource(const struct cluster *cluster, const char *key
 	if (index == CLUSTER_NONE)
 		return NULL;
 	if (leaf == CLUSTER_NONE)
-		return error_null(err, "%s does not run", cluster->resources[index].pcmk->id);
+		return error_null(err, "%s is not running", cluster->resources[index].pcmk->id);
 	struct arena *arena = arena_new();
 	const struct pcmk_resource *r = cluster->resources[leaf].pcmk;
 	const char *id = arena_strndup(arena, r->id, strcspn(r->id, ":"));
-	struct plan *plan = suppose(
-		arena_printf(arena, "what if the monitor of %s fails on %s", id, r->nodes[0]),
-		TRIAL_FAIL,
-		arena_printf(arena, "%s_monitor_%lld", id,
-			     (long long)lookup_monitor_ms(cluster, id)),
-		r->nodes[0]);
+	struct plan *plan =
+		suppose(arena_printf(arena, "what if the %s monitor fails on %s", id, r->nodes[0]),
+			TRIAL_FAIL,
+			arena_printf(arena, "%s_monitor_%lld", id,
+				     (long long)lookup_monitor_ms(cluster, id)),
+			r->nodes[0]);
 	arena_free(arena);
 	return plan;
 }
@@ -445,14 +446,14 @@ bool act_what_if(struct console_actions *act, const struct world *world,
 {
 	const struct world_cluster *wc = view_cluster(world);
 	if (wc == NULL || wc->cluster == NULL)
-		return error_set(err, "nothing has been read yet");
+		return error_set(err, "no cluster data yet");
 	struct plan *plan = NULL;
 	if (subject->kind == SUBJECT_NODE)
 		plan = lose_node(wc->cluster, subject->key, err);
 	else if (subject->kind == SUBJECT_RESOURCE)
 		plan = fail_resource(wc->cluster, subject->key, err);
 	else
-		error_set(err, "select a node or a resource to see the effects of its loss");
+		error_set(err, "select a node or resource to see what happens if it fails");
 	if (plan != NULL)
 		action_dialog_begin_plan(act, world, plan);
 	return plan != NULL;

@@ -70,7 +70,7 @@ static struct bars action_bars_fit(const struct forecast *f, int width)
 	return bars;
 }
 
-/* Writes the scale "0 s     10      20      30" with at most four steps of a round length. */
+/* Writes the scale "0s      10      20      30" with at most four steps of a round length. */
 static void action_bars_scale(const struct bars *bars, struct page *page)
 {
 	static const int64_t steps[] = { 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 3600, 7200 };
@@ -79,7 +79,7 @@ static void action_bars_scale(const struct bars *bars, struct page *page)
 	while (i + 1 < ARRAY_SIZE(steps) && steps[i] * 4000 < bars->whole_ms)
 		i++;
 	bool minutes = steps[i] >= 60;
-	bytes_append_string(&line, minutes ? "0 min" : "0 s");
+	bytes_append_string(&line, minutes ? "0m" : "0s");
 	for (int64_t at = steps[i]; at * 1000 <= bars->whole_ms; at += steps[i]) {
 		int64_t column = at * 1000 * bars->bar / bars->whole_ms;
 		while ((int64_t)line.len < column)
@@ -140,10 +140,11 @@ static void action_bars_write(const struct forecast *forecast, bool is_whole, st
 					    clean, sizeof(clean)));
 	}
 	if (forecast->count > SHOWN)
-		page_addf(page, ROLE_DIM, 2, "%zu more, for less time", forecast->count - SHOWN);
+		page_addf(page, ROLE_DIM, 2, "%zu more with shorter downtime",
+			  forecast->count - SHOWN);
 	if (forecast->services != NULL) {
 		char clean[SCRATCH_SIZE];
-		page_addf(page, ROLE_TEXT, 2, "HAProxy serves %s",
+		page_addf(page, ROLE_TEXT, 2, "Behind HAProxy: %s",
 			  text_clean(forecast->services, clean, sizeof(clean)));
 	}
 }
@@ -216,11 +217,24 @@ static void action_page_age(const struct act_dialog *d, struct page *page)
 			  action_changed_by(cluster, text, sizeof(text)));
 }
 
+/* Returns a step's line in the checklist. A finished wait shows its result, unless it may have timed out unreported. */
+static const char *action_page_step(const struct action_run *run, const struct step *step,
+				    bool is_over, char *out, size_t size)
+{
+	if (action_run_has_kept(run, step))
+		return step->kept;
+	if (step->kind == STEP_WAIT && is_over && (!step->go_on || step->needed) &&
+	    !action_run_has_missed(run, step))
+		return condition_text(&step->until, out, size);
+	return step_text(step, out, size);
+}
+
 /* Writes the steps with a mark each: done, running, to come. */
 static void action_page_checklist(const struct act_dialog *d, struct page *page, bool ascii)
 {
 	size_t done = action_run_steps_done(d->task->run);
 	for (size_t i = 0; i < d->task->plan->steps.count; i++) {
+		char text[1024];
 		char clean[1024];
 		const struct step *step = plan_step(d->task->plan, i);
 		bool kept = action_run_has_kept(d->task->run, step);
@@ -242,15 +256,17 @@ static void action_page_checklist(const struct act_dialog *d, struct page *page,
 			mark = "!";
 			mark_role = ROLE_CRITICAL_TEXT;
 		}
+		const char *line =
+			action_page_step(d->task->run, step, i < done, text, sizeof(text));
 		page_pair(page, mark_role, 2, mark, role, 4,
-			  text_clean(kept ? step->kept : step->text, clean, sizeof(clean)));
+			  text_clean(line, clean, sizeof(clean)));
 	}
 }
 
 /* Writes the progress, the latest message first, since the list may be longer than the box. */
 static void action_page_progress(const struct act_dialog *d, struct page *page, bool ascii)
 {
-	char line[1024] = "beginning";
+	char line[1024] = "starting";
 	const char *last = text_or(d->progress.data, "");
 	for (const char *at = last; *at != '\0'; at += strcspn(at, "\n") + 1)
 		last = at;
@@ -297,7 +313,7 @@ static void action_page_plan(const struct act_dialog *d, struct page *page, bool
 	page_gap(page);
 	if (preview != NULL && preview->asked && preview->ok && !page->is_dense)
 		page_add(page, ROLE_DIM, 0, "Effects computed by Pacemaker's scheduler");
-	page_pair(page, ROLE_KEY, 0, "+", ROLE_DIM, 2, "shows each step, all effects and the undo");
+	page_pair(page, ROLE_KEY, 0, "+", ROLE_DIM, 2, "show all steps, effects and the undo");
 }
 
 void action_page_write(void *user, struct page *page, bool ascii)
@@ -305,16 +321,15 @@ void action_page_write(void *user, struct page *page, bool ascii)
 	const struct act_dialog *d = user;
 	char who[1024];
 	if (d->task->differs && d->task->stage == TASK_ASKING) {
-		page_addf(page, ROLE_WARNING, 0,
-			  "%s. The effects are different from what you confirmed.",
-			  text_or(d->task->meanwhile, "The cluster has changed meanwhile"));
+		page_addf(page, ROLE_WARNING, 0, "%s. The effects differ from what you confirmed.",
+			  text_or(d->task->meanwhile, "The cluster has changed since the preview"));
 		action_page_lines(&d->task->difference, ACTION_VERDICT, ACTION_REST, page);
 	} else if (d->task->stage < TASK_RUNNING &&
 		   changes_by_others_text(&d->act->others, d->act->display, d->task->options.engine,
 					  who, sizeof(who))[0] != '\0')
 		page_add(page, ROLE_WARNING, 0, who);
 	if (d->refusal.text[0] != '\0')
-		page_addf(page, ROLE_WARNING, 0, "No action is possible: %s.", d->refusal.text);
+		page_addf(page, ROLE_WARNING, 0, "Cannot run this action: %s.", d->refusal.text);
 	if (d->task->lock_progress != NULL)
 		page_add(page, ROLE_STRONG, 0, d->task->lock_progress);
 	/* While the action runs, its progress comes first: the rest was read before. */

@@ -36,7 +36,7 @@ static bool set_option(void *user, enum option_id id, const char *value, struct 
 		return option_bool(value, &input->force) || error_set(err, "expected yes or no");
 	else
 		return error_set(err,
-				 "only --lifetime, --keep, --off and --force are options here");
+				 "only --lifetime, --keep, --off and --force are allowed here");
 	return true;
 }
 

@@ -79,9 +79,8 @@ char *change_by_others_text(const struct change_by_others *others, char *out, si
 {
 	out[0] = '\0';
 	if (others->changed)
-		snprintf(out, size,
-			 "Somebody has changed the cluster since this view was opened%s: %s",
-			 others->again ? ", the last time" : "", others->last);
+		snprintf(out, size, "The cluster was changed since you opened this view%s: %s",
+			 others->again ? ", most recently" : "", others->last);
 	return out;
 }
 

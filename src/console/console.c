@@ -278,8 +278,7 @@ static void console_arrange(struct console *console, const char *path)
 		size_t wrong = console_screen_restore(console->screen, text.data,
 						      SAVED_VIEW | SAVED_FILTERS);
 		if (wrong > 0)
-			screen_message(console->screen, "%s:%zu: this line is unknown", path,
-				       wrong);
+			screen_message(console->screen, "%s:%zu: unrecognized line", path, wrong);
 	}
 	bytes_done(&text);
 }
@@ -373,9 +372,9 @@ static void console_read_kept(struct console *console)
 	const char *path = state_path("console", NULL, arena, &err);
 	bool good = path == NULL || state_read_text(path, &console->kept, &err);
 	if (good && !saved_state_is_good(&console->kept))
-		good = error_set(&err, "%s: not a file that holter wrote", path);
+		good = error_set(&err, "%s: not a holter state file", path);
 	if (!good) {
-		screen_message(console->screen, "%s; the file is ignored", err.text);
+		screen_message(console->screen, "%s; ignoring the file", err.text);
 		bytes_reset(&console->kept);
 	}
 	arena_free(arena);
@@ -433,11 +432,12 @@ static void console_toggle_mouse(const struct console *console)
 	char key[KEY_NAME_SIZE];
 	bool taken;
 	if (!display_toggle_mouse(console->display, &taken))
-		screen_message(console->screen, "this terminal has no mouse");
+		screen_message(console->screen, "this terminal has no mouse support");
 	else if (taken)
-		screen_message(console->screen, "the mouse selects rows again");
+		screen_message(console->screen, "the mouse now selects rows");
 	else
-		screen_message(console->screen, "the mouse selects text now; %s changes this back",
+		screen_message(console->screen,
+			       "the mouse now selects text; press %s to switch back",
 			       binding_key_label(BINDING_MOUSE, key));
 }
 
@@ -459,12 +459,12 @@ static bool console_open_past(struct console *console, const struct world *world
 {
 	const struct simulation *simulation = display_simulation(console->display);
 	if (simulation != NULL && simulation->recording == NULL)
-		return error_set(err, "this cluster is simulated, and has no past");
+		return error_set(err, "a simulated cluster has no history");
 	const char *recording = simulation == NULL ? NULL : simulation->recording(simulation->user);
 	if (simulation != NULL && recording == NULL)
 		return error_set(
 			err,
-			"the past of the demo is still being made: try again in a few seconds");
+			"the demo's history is still being generated; try again in a few seconds");
 	struct arena *arena = arena_new();
 	const char *at =
 		ms == CLOCK_UNKNOWN ? NULL : arena_printf(arena, "--at=%s", CLOCK_RFC3339(ms));
@@ -508,7 +508,7 @@ static void console_on_key(void *user, const struct world *world, const struct k
 		break;
 	case SCREEN_COPY:
 		if (!display_copy(console->display, screen_wanted_text(console->screen)))
-			screen_message(console->screen, "this terminal has no clipboard");
+			screen_message(console->screen, "this terminal has no clipboard support");
 		break;
 	case SCREEN_MOUSE: console_toggle_mouse(console); break;
 	case SCREEN_GO: console_go_to_moment(console, world); break;
@@ -532,7 +532,7 @@ static void console_save_kept(struct console *console)
 	const char *path = state_path("console", NULL, arena, &err);
 	console_keep_current(console);
 	if (console->cluster != NULL && (path == NULL || !console_write_kept(console, path, &err)))
-		log_warning("the state of the console cannot be saved: %s", err.text);
+		log_warning("cannot save the console state: %s", err.text);
 	arena_free(arena);
 }
 

@@ -33,11 +33,12 @@ void copy_screen(struct screen *screen, const struct world *world, bool command)
 		if (subject.kind == SUBJECT_NONE)
 			screen_message(screen, "nothing to copy: select a row first");
 		else if (wc->problems == NULL || finding_worst_problem(wc, &subject, false) == NULL)
-			screen_message(screen, "nothing to copy: no problem of %s is known", name);
+			screen_message(screen, "nothing to copy: %s has no known problems", name);
 		else
-			screen_message(screen,
-				       "nothing to copy: the problem of %s has no next command",
-				       name);
+			screen_message(
+				screen,
+				"nothing to copy: the problem on %s has no suggested command",
+				name);
 		return;
 	}
 	struct arena *arena = arena_new();
@@ -47,8 +48,8 @@ void copy_screen(struct screen *screen, const struct world *world, bool command)
 		screen_message(screen, "copied: %s", text);
 	} else {
 		copy_request_text(screen, finding_text(wc, problem, world->now_ms, arena));
-		screen_message(screen, "copied: all about %s%s%s", problem->code,
-			       problem->subject[0] == '\0' ? "" : " of ", problem->subject);
+		screen_message(screen, "copied the details of %s%s%s", problem->code,
+			       problem->subject[0] == '\0' ? "" : " on ", problem->subject);
 	}
 	arena_free(arena);
 }

@@ -12,7 +12,7 @@
 #include "console/filters.h"
 #include "console/screen_state.h"
 
-#define FILTER_HINT "Enter keeps it  Esc cancels"
+#define FILTER_HINT "Enter applies  Esc cancels"
 #define SEARCH_HINT "Enter searches  Esc cancels"
 
 struct find_layer {
@@ -30,10 +30,10 @@ static void draw(UNUSED const struct world *world, void *state, struct surface *
 	char hint[FILTER_SIZE + sizeof(FILTER_HINT) + 32];
 	/* What was typed last, also in an earlier run, is offered and never applied by itself. */
 	if (find->prompt.text[0] == '\0' && last != NULL)
-		snprintf(hint, sizeof(hint), "Up offers %s  %s", last, keys);
+		snprintf(hint, sizeof(hint), "Up recalls %s  %s", last, keys);
 	else
 		snprintf(hint, sizeof(hint), "%s%s", keys,
-			 find->in_text ? "" : "  ! in front inverts");
+			 find->in_text ? "" : "  leading ! inverts");
 	prompt_draw_last(&find->prompt, surface, "/", hint);
 }
 

@@ -46,7 +46,7 @@ bool jobs_run(struct console_actions *act, const struct world *world, const char
 	if (action_dialog_is_forbidden(act, world))
 		return error_set(err, "%s", action_dialog_refusal(world));
 	if (display_simulation(act->display) != NULL)
-		return error_set(err, "there is no real cluster here");
+		return error_set(err, "jobs need a live cluster");
 	struct arena *arena = arena_new();
 	size_t count = 0;
 	while (words[count] != NULL)
@@ -88,7 +88,7 @@ static bool jobs_run_verb(void *user, UNUSED struct screen *screen, const struct
 const struct palette_verb act_job_verb = {
 	.name = "job",
 	.arguments = { PALETTE_TEXT },
-	.help = "Begins a job, or goes on with it: job patch, job resume",
+	.help = "Start or resume a job: job patch, job resume",
 	.run = jobs_run_verb,
 };
 
@@ -124,17 +124,17 @@ static void jobs_add_entry(struct job_menu *menu, const char *words, const char 
 static void jobs_add_new(struct job_menu *menu, const struct cluster *cluster)
 {
 	const struct settings *settings = menu->act->settings;
-	jobs_add_entry(menu, "recover", "Leads through the recovery that is due", 'r');
-	jobs_add_entry(menu, "patch", "Patches and reboots all nodes, one after the other", 'p');
-	jobs_add_entry(menu, "check",
-		       "Tests agents and fencing devices on each node; nothing stops", 'c');
+	jobs_add_entry(menu, "recover", "Step through the pending recovery", 'r');
+	jobs_add_entry(menu, "patch", "Patch and reboot all nodes, one at a time", 'p');
+	jobs_add_entry(menu, "check", "Test agents and fence devices on each node; nothing stops",
+		       'c');
 	for (size_t i = 0; i < settings->job_count; i++)
 		jobs_add_entry(menu, settings->jobs[i].name, settings->jobs[i].help, '\0');
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER)
 			jobs_add_entry(menu, arena_printf(menu->arena, "drill %s", node->name),
-				       "Fails over and back, and measures the interruption", '\0');
+				       "Fail over and back, and measure the downtime", '\0');
 	}
 }
 
@@ -142,7 +142,7 @@ void jobs_open_menu(struct console_actions *act, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
 	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
-		screen_message(act->screen, "Pacemaker's configuration has not been read");
+		screen_message(act->screen, "the CIB is unavailable");
 		return;
 	}
 	struct job_menu *menu = xcalloc(1, sizeof(*menu));
@@ -150,9 +150,9 @@ void jobs_open_menu(struct console_actions *act, const struct world *world)
 	menu->arena = arena_new();
 	menu->cluster = world->current;
 	if (cib_pair_find(&wc->cluster->cib->job, "holter-job-name") != NULL) {
-		jobs_add_entry(menu, "resume", "Goes on with the job", 'r');
-		jobs_add_entry(menu, "resume --skip", "Goes on with its next stage", 's');
-		jobs_add_entry(menu, "stop", "Ends the job, and leaves everything as it is", 'e');
+		jobs_add_entry(menu, "resume", "Resume the job", 'r');
+		jobs_add_entry(menu, "resume --skip", "Skip to its next stage", 's');
+		jobs_add_entry(menu, "stop", "Abandon the job and leave everything as it is", 'e');
 	} else {
 		jobs_add_new(menu, wc->cluster);
 	}

@@ -15,7 +15,7 @@
 #include "console/screen_state.h"
 #include "ui/timestrip.h"
 
-#define HINT "03:12, 2026-12-20 03:12, 10min: minutes back  Esc cancels"
+#define HINT "03:12, 2026-12-20 03:12, or 10min (ago)  Esc cancels"
 
 static void moment_draw(UNUSED const struct world *world, void *state, struct surface *surface,
 			UNUSED struct rect body)
@@ -241,7 +241,7 @@ bool moment_click(struct screen *screen, const struct world *world, const struct
 void moment_frame(const struct world *world, int width, struct arena *arena, struct chrome *chrome)
 {
 	/* The label PAST has the moment, and there is no running clock. */
-	chrome->past = arena_printf(arena, "PAST %s, %s ago", chrome->clock,
+	chrome->past = arena_printf(arena, "HISTORY %s, %s ago", chrome->clock,
 				    CLOCK_AGO(clock_stands_back_ms()));
 	chrome->clock = NULL;
 	chrome->timestrip = moment_strip(world, width, arena);

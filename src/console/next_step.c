@@ -158,7 +158,7 @@ static bool next_step_read(const struct problem *problem, struct next_step *step
 			step->command = known_tools[i].command;
 	}
 	return step->command != NULL || strcmp(step->argv[0], "holter") == 0 ||
-	       error_set(err, "holter has no preview for it");
+	       error_set(err, "holter cannot preview this command");
 }
 
 /* Among more problems, the search takes longer than a frame may: the key is offered, and says if there is no step. */
@@ -209,11 +209,11 @@ static void next_step_write(void *user, struct page *page, UNUSED bool ascii)
 	}
 	arena_free(arena);
 	if (look_is_running(output->look))
-		page_add(page, ROLE_DIM, 0, "It is running.");
+		page_add(page, ROLE_DIM, 0, "Running...");
 	else if (trouble != NULL)
 		page_add(page, ROLE_WARNING, 0, trouble);
 	else if (len == 0)
-		page_add(page, ROLE_DIM, 0, "There is no output.");
+		page_add(page, ROLE_DIM, 0, "No output.");
 }
 
 static void next_step_ended(void *user)
@@ -331,7 +331,7 @@ static void next_step_run_holter(struct console_actions *act, const struct world
 	else if (count > 0 && strcmp(words[0], "job") == 0)
 		jobs_run(act, world, words + 1, err);
 	else
-		error_set(err, "holter has no preview for it");
+		error_set(err, "holter cannot preview this command");
 }
 
 void next_step_begin(struct console_actions *act, const struct world *world,
@@ -341,13 +341,13 @@ void next_step_begin(struct console_actions *act, const struct world *world,
 	struct error err = { "" };
 	const struct problem *problem = next_step_problem(world, selected);
 	if (problem == NULL) {
-		screen_message(act->screen, "there is no next step: select a problem first");
+		screen_message(act->screen, "no next step: select a problem first");
 		return;
 	}
 	struct arena *arena = arena_new();
 	char key[KEY_NAME_SIZE];
 	if (!next_step_read(problem, &step, arena, &err))
-		error_set(&err, "%s: %s copies it", arena_strdup(arena, err.text),
+		error_set(&err, "%s; press %s to copy it", arena_strdup(arena, err.text),
 			  binding_key_label(BINDING_COPY, key));
 	else if (step.command == NULL)
 		next_step_run_holter(act, world, &step, &err);

@@ -214,7 +214,7 @@ static void palette_offer_files(struct choice *choice, const char *path)
 	size_t count = file_names(path, arena, &names);
 	for (size_t i = 0; i < count; i++)
 		palette_offer(choice, names[i],
-			      names[i][strlen(names[i]) - 1] == '/' ? "folder" : "file");
+			      names[i][strlen(names[i]) - 1] == '/' ? "directory" : "file");
 	arena_free(arena);
 }
 
@@ -291,7 +291,7 @@ static struct palette_typed palette_typed(const struct screen *screen, const cha
 #define ROWS_MAX  10
 #define NOTE_AT   28 /* column of the notes, unless names are longer */
 #define COMPLETES "Tab completes  "
-#define KEYS      "Enter runs it  Esc cancels"
+#define KEYS      "Enter runs  Esc cancels"
 
 struct palette {
 	struct prompt prompt;
@@ -388,7 +388,7 @@ static void palette_draw(const struct world *world, void *state, struct surface 
 			    ROLE_WARNING, palette->error);
 	else if (palette->total > palette->count)
 		surface_printf(surface, heading, heading.x + 1, heading.y, ROLE_DIM,
-			       "%zu of %zu that match", palette->count, palette->total);
+			       "%zu of %zu matches", palette->count, palette->total);
 	palette_draw_words(palette, surface, list);
 	bool completes = palette->total > 0 || (palette->is_file && !palette->files);
 	prompt_draw_last(&palette->prompt, surface, ":", completes ? COMPLETES KEYS : KEYS);

@@ -121,7 +121,7 @@ static bool palette_run_details(UNUSED void *user, struct screen *screen, const 
 	const struct world_cluster *wc = view_cluster(world);
 	struct subject subject;
 	if (count == 0)
-		return error_set(err, "name a node, a resource or BACKEND/SERVER");
+		return error_set(err, "specify a node, a resource or BACKEND/SERVER");
 	if (wc == NULL || !palette_find_thing(wc, arguments[0], &subject))
 		return error_set(err, "node, resource or server \"%s\" not found", arguments[0]);
 	screen_details(screen, &subject);
@@ -156,14 +156,14 @@ static bool palette_run_save_filter(UNUSED void *user, struct screen *screen,
 	struct table_pane *pane;
 	const char *name = count == 0 ? "" : arguments[0] + (arguments[0][0] == '@');
 	if (!filters_is_name(name))
-		return error_set(err, "type a name for the filter: one word");
+		return error_set(err, "specify a one-word name for the filter");
 	if (!palette_need_table(screen, &pane, err))
 		return false;
 	filters_save(&screen->named_filters, name, pane->rows.filter.text, true);
 	if (pane->rows.filter.text[0] == '\0')
-		screen_message(screen, "this table has no filter: @%s is deleted", name);
+		screen_message(screen, "this table has no filter; deleted @%s", name);
 	else
-		screen_message(screen, "/ and @%s now use the filter %s", name,
+		screen_message(screen, "saved @%s (type it after /): %s", name,
 			       pane->rows.filter.text);
 	return true;
 }
@@ -174,7 +174,7 @@ static bool palette_run_search(UNUSED void *user, struct screen *screen,
 {
 	struct page *page = screen_page(screen);
 	if (page == NULL)
-		return error_set(err, "this view has no text");
+		return error_set(err, "this view has no text to search");
 	if (!page_search(page, count > 0 ? arguments[0] : ""))
 		return error_set(err, "\"%s\" not found", arguments[0]);
 	return true;
@@ -284,45 +284,43 @@ static bool palette_run_quit(UNUSED void *user, struct screen *screen,
 static const struct palette_verb screen_verbs[] = {
 	{ .name = "view",
 	  .arguments = { PALETTE_VIEW },
-	  .help = "Shows a view: view NAME",
+	  .help = "Open a view: view NAME",
 	  .run = palette_run_view },
 	{ .name = "details",
 	  .arguments = { PALETTE_THING },
-	  .help = "Shows everything about a node, resource or server: details NAME",
+	  .help = "Show the details of a node, resource or server: details NAME",
 	  .run = palette_run_details },
 	{ .name = "cluster",
 	  .arguments = { PALETTE_CLUSTER },
-	  .help = "Shows another cluster: cluster NAME",
+	  .help = "Switch to another cluster: cluster NAME",
 	  .run = palette_run_cluster },
 	{ .name = "filter",
 	  .arguments = { PALETTE_FILTER },
-	  .help = "Shows only rows that match: filter EXPRESSION; with ! in front, only the other "
-		  "rows; without an expression, all rows",
+	  .help = "Show only matching rows: filter EXPRESSION. A leading ! inverts it; no "
+		  "expression clears it",
 	  .run = palette_run_filter },
 	{ .name = "save-filter",
 	  .arguments = { PALETTE_FILTER },
-	  .help = "Saves the filter of this table under a name: save-filter NAME. To use this "
-		  "filter, type / and @NAME",
+	  .help = "Save this table's filter: save-filter NAME. To use it, type / and @NAME",
 	  .run = palette_run_save_filter },
 	{ .name = "search",
 	  .arguments = { PALETTE_TEXT },
-	  .help = "Searches the text that is shown: search WORD",
+	  .help = "Search the displayed text: search WORD",
 	  .run = palette_run_search },
 	{ .name = "sort",
 	  .arguments = { PALETTE_COLUMN, PALETTE_TEXT },
-	  .help = "Sorts by a column: sort COLUMN [up|down]; without a column, restores the order "
-		  "of the source",
+	  .help = "Sort by a column: sort COLUMN [up|down]; no column restores the original order",
 	  .run = palette_run_sort },
 	{ .name = "columns",
 	  .arguments = { PALETTE_COLUMN },
 	  .repeats = true,
-	  .help = "Shows only these columns: columns NAME...; without a name, all columns that fit",
+	  .help = "Show only these columns: columns NAME...; no name shows all that fit",
 	  .run = palette_run_columns },
 	{ .name = "theme",
 	  .arguments = { PALETTE_THEME },
-	  .help = "Changes to a theme, or to the next: theme [NAME]",
+	  .help = "Switch to the named or next theme: theme [NAME]",
 	  .run = palette_run_theme },
-	{ .name = "q", .help = "Quits holter, as quit does", .run = palette_run_quit },
+	{ .name = "q", .help = "Quit holter (same as quit)", .run = palette_run_quit },
 };
 
 const struct palette_verb *palette_screen_verbs(size_t *count)
@@ -370,7 +368,7 @@ static bool palette_run_verb(const struct palette_verb *verb, void *user, struct
 	while (*(rest += strspn(rest, " ")) != '\0') {
 		enum palette_argument kind = palette_argument(verb, count);
 		if (kind == PALETTE_NOTHING || count == PALETTE_TYPED_MAX)
-			return error_set(err, "%s: unexpected word \"%s\"", verb->name, rest);
+			return error_set(err, "%s: unexpected argument \"%s\"", verb->name, rest);
 		words[count++] = rest;
 		bool whole = kind == PALETTE_TEXT || kind == PALETTE_FILTER || kind == PALETTE_FILE;
 		rest += whole ? strlen(rest) : strcspn(rest, " ");
@@ -426,7 +424,7 @@ static bool palette_run_name(struct screen *screen, const struct world *world, c
 		screen_details(screen, &subject);
 		return true;
 	}
-	return palette_refuse(screen->actor, name, "is not a command, a view or a name", err);
+	return palette_refuse(screen->actor, name, "is not a command, view or name", err);
 }
 
 bool palette_run(struct screen *screen, const struct world *world, const char *line,
@@ -444,7 +442,7 @@ bool palette_run(struct screen *screen, const struct world *world, const char *l
 	if (verb != NULL)
 		return palette_run_verb(verb, user, screen, world, rest, err);
 	if (rest[strspn(rest, " ")] != '\0')
-		return palette_refuse(screen->actor, words, "takes no arguments, or does not exist",
+		return palette_refuse(screen->actor, words, "takes no arguments or does not exist",
 				      err);
 	return palette_run_name(screen, world, words, err);
 }

@@ -353,7 +353,7 @@ static void screen_peel(struct screen *screen, const struct world *world)
 		return;
 	if (moment_go_back(screen, world))
 		return;
-	screen_message(screen, "nothing is open: %s goes back, %s quits",
+	screen_message(screen, "nothing to close: %s goes back, %s quits",
 		       binding_key_label(BINDING_BACK, back),
 		       binding_key_label(BINDING_QUIT, quit));
 }
@@ -433,7 +433,7 @@ static void screen_open_logs(struct screen *screen, const struct world *world)
 	if (screen_selected(screen, world, &subject) && subject.kind != SUBJECT_CLUSTER)
 		screen_logs(screen, &subject);
 	else
-		screen_message(screen, "select a node, a resource or a failure to read its logs");
+		screen_message(screen, "select a node, resource or failure to view its logs");
 }
 
 /* Opens the palette with the problem's name; the user adds the duration and the reason. */
@@ -454,7 +454,7 @@ static void screen_walk(struct screen *screen, bool (*along)(struct trail *trail
 			const char *where)
 {
 	if (!screen_step(screen, along))
-		screen_message(screen, "there is no page %s this one", where);
+		screen_message(screen, "no page %s this one", where);
 }
 
 /* Handles the keys of the frame. Returns false for others. */
@@ -466,7 +466,7 @@ static bool screen_frame_key(struct screen *screen, const struct world *world,
 	case BINDING_QUIT: screen->wanted = SCREEN_QUIT; return true;
 	case BINDING_REFRESH:
 		screen->wanted = SCREEN_REFRESH;
-		screen_message(screen, "reading all sources");
+		screen_message(screen, "refreshing all sources");
 		return true;
 	case BINDING_PAUSE: screen->wanted = SCREEN_PAUSE; return true;
 	case BINDING_LOGS: screen_open_logs(screen, world); return true;

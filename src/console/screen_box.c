@@ -79,9 +79,9 @@ static void dialog_layer_draw(UNUSED const struct world *world, void *state,
 static void say_mistyped(struct screen *screen, const struct dialog_word *word)
 {
 	if (word->prompt.text[0] == '\0')
-		screen_message(screen, "type it to confirm: %s", word->word);
+		screen_message(screen, "to confirm, type: %s", word->word);
 	else
-		screen_message(screen, "\"%s\" is not %s", word->prompt.text, word->word);
+		screen_message(screen, "\"%s\" does not match %s", word->prompt.text, word->word);
 }
 
 static void dialog_layer_key(struct screen *screen, const struct world *world, void *state,
@@ -91,9 +91,7 @@ static void dialog_layer_key(struct screen *screen, const struct world *world, v
 	switch (dialog_key(&layer->dialog, key)) {
 	case DIALOG_PRESSED: layer->pressed(layer->user, screen, world, layer->dialog.focus); break;
 	case DIALOG_LEFT: screen_close(screen, layer); break;
-	case DIALOG_GUARDED:
-		screen_message(screen, "first type the text that the dialog asks for");
-		break;
+	case DIALOG_GUARDED: screen_message(screen, "type the confirmation text first"); break;
 	case DIALOG_MISTYPED: say_mistyped(screen, dialog_word(&layer->dialog)); break;
 	case DIALOG_IGNORED: screen_unknown_key(screen, key); break;
 	case DIALOG_STAYS: break;
@@ -107,16 +105,16 @@ static size_t dialog_layer_keys(const void *state, struct chrome_key keys[static
 	const struct page *page = &dialog->page;
 	struct chrome_key *end = keys;
 	if (dialog_word(dialog) != NULL)
-		end = add_key(end, KEY_RETURN, "go on");
+		end = add_key(end, KEY_RETURN, "continue");
 	else if (dialog_can_press(dialog, dialog->focus))
 		end = add_key(end, KEY_RETURN, dialog->buttons[dialog->focus].label);
 	if (dialog->button_count + dialog->word_count > 1)
 		end = add_key(end, KEY_TAB, "next");
 	end = add_key(end, KEY_ESCAPE, "close");
 	if (page->top + (size_t)page->height < page->count)
-		end = add_key(end, KEY_PAGE_DOWN, "more text");
+		end = add_key(end, KEY_PAGE_DOWN, "page down");
 	if (page->top > 0)
-		end = add_key(end, KEY_PAGE_UP, "text before");
+		end = add_key(end, KEY_PAGE_UP, "page up");
 	return (size_t)(end - keys);
 }
 

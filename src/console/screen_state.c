@@ -178,7 +178,7 @@ void screen_details(struct screen *screen, const struct subject *subject)
 	if (view < view_count)
 		screen_go(screen, view, subject);
 	else
-		screen_message(screen, "there is no page for %s",
+		screen_message(screen, "no details for %s",
 			       subject_text(subject, text, sizeof(text)));
 }
 

@@ -92,9 +92,9 @@ static bool run(struct console_script *script, struct screen *screen, const stru
 		struct error *err)
 {
 	if (count == 0)
-		return error_set(err, "the name of the file is missing");
+		return error_set(err, "missing file name");
 	if (text_of(script)->len == 0)
-		return error_set(err, "nothing was done yet");
+		return error_set(err, "no actions to save yet");
 	return save(script, screen, world, arguments[0], how, err);
 }
 
@@ -113,11 +113,11 @@ static bool run_write_over(void *user, struct screen *screen, const struct world
 static const struct palette_verb verbs[] = {
 	{ .name = "write",
 	  .arguments = { PALETTE_FILE },
-	  .help = "Saves the actions of this session as a script: write FILE",
+	  .help = "Save this session's actions as a script: write FILE",
 	  .run = run_write },
 	{ .name = "write!",
 	  .arguments = { PALETTE_FILE },
-	  .help = "Does the same, and overwrites an existing file: write! FILE",
+	  .help = "Like write, but overwrite an existing file: write! FILE",
 	  .run = run_write_over },
 };
 

@@ -15,9 +15,9 @@
 /* The properties of a user's command that a plan needs. */
 static const struct command own_row = {
 	.name = "own",
-	.help = "a command of your configuration",
+	.help = "a custom command from your configuration",
 	.risk = RISK_LOW,
-	.not_undoable = "holter does not know what your command has done",
+	.not_undoable = "holter cannot tell what a custom command changed",
 };
 
 const struct own_command *user_command_find(const struct own_command *commands, size_t count,
@@ -76,7 +76,7 @@ static struct plan *user_command_plan(const struct own_command *command,
 	}
 	plan = plan_of_steps(&own_row, items[0].text, items, steps, clock_wall_ms());
 	plan->unseen = true;
-	plan_note_add(plan, "holter does not know what this command does.");
+	plan_note_add(plan, "holter cannot preview a custom command.");
 	VEC_FOREACH (struct step, step, &plan->steps) {
 		step->trial = TRIAL_NOTHING;
 		step->from_here = true;
@@ -97,13 +97,13 @@ static struct plan *user_command_plan_now(const struct console_actions *act,
 {
 	const struct world_cluster *wc = view_cluster(world);
 	if (display_simulation(act->display) != NULL)
-		return error_null(err, "there is no real cluster here");
+		return error_null(err, "custom commands need a live cluster");
 	if (action_dialog_is_forbidden(act, world))
 		return error_null(err, "%s", action_dialog_refusal(world));
 	if (act->own.refused_by != NULL)
 		return error_null(err, "allow-exec is off in %s", act->own.refused_by);
 	if (wc == NULL || wc->cluster == NULL)
-		return error_null(err, "nothing has been read yet");
+		return error_null(err, "no cluster data yet");
 	return user_command_plan(command, wc->cluster, subjects, count, err);
 }
 

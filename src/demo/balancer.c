@@ -507,7 +507,7 @@ static bool balancer_tell_one(struct balancer *balancer, const char *line, struc
 		server->changed_s = balancer->uptime_s;
 		return true;
 	}
-	return error_set(err, "the demo's HAProxy can only change the state of a server");
+	return error_set(err, "the demo's HAProxy supports only server state changes");
 }
 
 bool balancer_tell(struct balancer *balancer, const char *line, struct error *err)

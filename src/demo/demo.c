@@ -239,7 +239,7 @@ static void mend(struct demo *demo, const struct error *why)
 	demo->mending = true;
 	demo->story.open_count = 0;
 	if (!again && set_up(demo, &err)) {
-		snprintf(text, sizeof(text), "the cluster is set up again: %s", why->text);
+		snprintf(text, sizeof(text), "the cluster was reset: %s", why->text);
 		say(demo, SEVERITY_WARNING, text);
 		run_script(demo, demo_script_start());
 		advance(demo);
@@ -370,7 +370,7 @@ static void carried(void *user, const struct error *err)
 bool demo_can(const struct step *step, struct error *err)
 {
 	return step->trial != TRIAL_FENCE ||
-	       error_set(err, "the demo could not switch it on again: omit --off");
+	       error_set(err, "the demo cannot power the node back on; omit --off");
 }
 
 /* As the story loses one; but this one is back soon, whatever else happens. */
@@ -429,7 +429,7 @@ bool demo_carry(struct demo *demo, const struct step *step, demo_done_fn done, v
 		struct error *err)
 {
 	if (demo->broken || demo->order != NULL)
-		return error_set(err, "the demo cannot do that now");
+		return error_set(err, "the demo cannot do that right now");
 	demo->order = step;
 	demo->order_begun = demo->order_over = false;
 	demo->ordered = done;

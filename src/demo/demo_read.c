@@ -149,7 +149,7 @@ static void on_done(void *user, const struct outcome *outcome)
 	if (section != NULL && section->data.pacemaker->node_count == 0) {
 		section_unref(section);
 		section = NULL;
-		error_set(&err, "there is no node in the CIB");
+		error_set(&err, "the CIB has no nodes");
 	}
 	if (section == NULL) {
 		reading->done(demo, reading->refused ? &reading->error : &err);

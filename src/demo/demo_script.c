@@ -18,12 +18,11 @@
 static const struct demo_step start[] = { { 0, ACT_SETTLE, INFO, NULL, NULL } };
 
 static const struct demo_step monitor_begins[] = {
-	{ 0, ACT_FAIL, WARNING, "{resource}", "the monitor of {resource} failed on {node}" },
+	{ 0, ACT_FAIL, WARNING, "{resource}", "the {resource} monitor failed on {node}" },
 	{ 4, ACT_SETTLE, INFO, "{resource}", "{resource} was recovered on {node}" },
 };
 static const struct demo_step monitor_ends[] = {
-	{ 0, ACT_CLEAN_UP, INFO, "{resource}",
-	  "an operator cleaned up the failure of {resource} on {node}" },
+	{ 0, ACT_CLEAN_UP, INFO, "{resource}", "an operator cleaned up {resource} on {node}" },
 	{ 0, ACT_SETTLE, INFO, NULL, NULL },
 };
 static const struct demo_step promoted_begins[] = {
@@ -36,16 +35,16 @@ static const struct demo_step node_lost_begins[] = {
 	  "{node} was fenced, and its resources moved to the other controllers" },
 };
 static const struct demo_step node_lost_ends[] = {
-	{ 0, ACT_RAISE_NODE, INFO, "{node}", "{node} is back in the cluster" },
+	{ 0, ACT_RAISE_NODE, INFO, "{node}", "{node} rejoined the cluster" },
 	{ 3, ACT_SETTLE, INFO, "{node}", "{node} started its resources" },
 	{ 6, ACT_READY_NODE, INFO, NULL, NULL },
 	{ 0, ACT_SETTLE, INFO, "galera", "galera is in sync and promoted on {node}" },
 };
 static const struct demo_step server_begins[] = {
-	{ 0, ACT_SERVER_FAIL, WARNING, "{service}/{node}", "{service} on {node} answers 503" },
+	{ 0, ACT_SERVER_FAIL, WARNING, "{service}/{node}", "{service} on {node} is returning 503" },
 };
 static const struct demo_step server_ends[] = {
-	{ 0, ACT_SERVER_MEND, INFO, "{service}/{node}", "{service} on {node} answers again" },
+	{ 0, ACT_SERVER_MEND, INFO, "{service}/{node}", "{service} on {node} recovered" },
 };
 static const struct demo_step standby_begins[] = {
 	{ 0, ACT_STANDBY, INFO, "{node}", "an operator put {node} in standby" },
@@ -59,18 +58,17 @@ static const struct demo_step standby_ends[] = {
 };
 static const struct demo_step ban_begins[] = {
 	{ 0, ACT_BAN, INFO, "{resource}", "an operator moved {resource} away from {node}" },
-	{ 1, ACT_SETTLE, WARNING, "{resource}",
-	  "{resource} moved, and its ban on {node} is left over" },
+	{ 1, ACT_SETTLE, WARNING, "{resource}", "{resource} moved, leaving a ban on {node}" },
 };
 static const struct demo_step ban_ends[] = {
 	{ 0, ACT_CLEAR, INFO, "{resource}", "an operator cleared the ban of {resource} on {node}" },
 	{ 1, ACT_SETTLE, INFO, NULL, NULL },
 };
 static const struct demo_step link_begins[] = {
-	{ 0, ACT_LINK_CUT, WARNING, "{node}", "corosync's link 1 to {node} is down" },
+	{ 0, ACT_LINK_CUT, WARNING, "{node}", "corosync link 1 to {node} is down" },
 };
 static const struct demo_step link_ends[] = {
-	{ 0, ACT_LINK_MEND, INFO, "{node}", "corosync's link 1 to {node} is up" },
+	{ 0, ACT_LINK_MEND, INFO, "{node}", "corosync link 1 to {node} is up" },
 };
 
 #define SCRIPT(steps_) \

@@ -120,16 +120,17 @@ static const struct fact registered[] = {
 
 static const struct hana_step steps[] = {
 	{ 0, FACTS, in_sync, SEVERITY_INFO, NULL },
-	{ 0, SETTLE, NULL, SEVERITY_INFO, "both sites run, and are in sync" },
-	{ 20, FACTS, out_of_sync, SEVERITY_CRITICAL, "the replication is broken" },
+	{ 0, SETTLE, NULL, SEVERITY_INFO, "both sites are up and in sync" },
+	{ 20, FACTS, out_of_sync, SEVERITY_CRITICAL, "replication is broken" },
 	{ 40, FACTS, in_sync, SEVERITY_INFO, "the sites are in sync again" },
-	{ 20, LOSE, NULL, SEVERITY_CRITICAL, "the primary's node has lost power" },
-	{ 5, SETTLE, takes_over, SEVERITY_WARNING, "the other site takes over" },
-	{ 25, TAKE_OVER, taken_over, SEVERITY_INFO, "the other site is primary" },
-	{ 15, RAISE, NULL, SEVERITY_INFO, "the old primary's node is back" },
-	{ 0, REFUSE, waits, SEVERITY_CRITICAL, "HANA waits there for a person to register it" },
+	{ 20, LOSE, NULL, SEVERITY_CRITICAL, "the primary node lost power" },
+	{ 5, SETTLE, takes_over, SEVERITY_WARNING, "the other site is taking over" },
+	{ 25, TAKE_OVER, taken_over, SEVERITY_INFO, "the other site is now primary" },
+	{ 15, RAISE, NULL, SEVERITY_INFO, "the former primary node is back" },
+	{ 0, REFUSE, waits, SEVERITY_CRITICAL,
+	  "the former primary must be registered as secondary manually" },
 	{ 0, SETTLE, NULL, SEVERITY_INFO, NULL },
-	{ 60, REFRESH, registered, SEVERITY_INFO, "a person has registered it as secondary" },
+	{ 60, REFRESH, registered, SEVERITY_INFO, "an operator registered it as secondary" },
 	{ 0, SETTLE, NULL, SEVERITY_INFO, NULL },
 	{ 25, PASS, in_sync, SEVERITY_INFO, "the sites are in sync again" },
 };
@@ -399,7 +400,7 @@ bool hana_demo_run_step(struct hana_demo *demo, const struct step *step, demo_do
 			void *user, struct error *err)
 {
 	if (demo->broken || demo->order != NULL)
-		return error_set(err, "the demo cannot do that now");
+		return error_set(err, "the demo cannot do that right now");
 	demo->order = step;
 	demo->ordered = done;
 	demo->ordered_user = user;

@@ -109,8 +109,7 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 	item->is_entry = vip->proxy_count > 0 || place_leads_to_haproxy(c, vip);
 	item->is_vague = item->is_entry && vip->proxy_count == 0;
 	if (vip->proxy_count == 0)
-		return arena_printf(arena, "%s (%s)", id,
-				    item->is_entry ? "to HAProxy" : "address");
+		return arena_printf(arena, "%s (%s)", id, item->is_entry ? "to HAProxy" : "VIP");
 	const char **items = arena_array(arena, vip->proxy_count, sizeof(*items));
 	struct names names = { items, 0 };
 	for (size_t i = 0; i < vip->proxy_count; i++) {
@@ -211,32 +210,41 @@ static struct rounded_time forecast_round(int64_t ms, int64_t rounding_ms)
 {
 	if (ms < 120000)
 		return (struct rounded_time){ (ms + rounding_ms) / 1000, "s" };
-	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "min" };
+	return (struct rounded_time){ (ms + rounding_ms * 60) / 60000, "m" };
+}
+
+/* The duration without its range: "about 4s". */
+static char *forecast_likely_text(const struct interruption *interruption, char *out, size_t size)
+{
+	struct rounded_time likely = forecast_round(interruption->span.likely_ms, 500);
+	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
+	if (interruption->lasts)
+		snprintf(out, size, "indefinitely");
+	else if (!interruption->known)
+		snprintf(out, size, "up to %lld%s", (long long)most.number, most.unit);
+	else if (interruption->span.most_ms <= 1000)
+		snprintf(out, size, "less than 1s");
+	else
+		snprintf(out, size, "about %lld%s",
+			 (long long)(likely.number == 0 ? 1 : likely.number), likely.unit);
+	return out;
 }
 
 char *interruption_duration(const struct interruption *interruption, char *out, size_t size)
 {
-	const struct span *span = &interruption->span;
-	struct rounded_time least = forecast_round(span->least_ms, 0);
-	struct rounded_time likely = forecast_round(span->likely_ms, 500);
-	struct rounded_time most = forecast_round(span->most_ms, 999);
-	long long about = (long long)(likely.number == 0 ? 1 : likely.number);
-	if (interruption->lasts)
-		snprintf(out, size, "from then on");
+	char likely[48];
+	struct rounded_time least = forecast_round(interruption->span.least_ms, 0);
+	struct rounded_time most = forecast_round(interruption->span.most_ms, 999);
+	forecast_likely_text(interruption, likely, sizeof(likely));
+	if (interruption->lasts || (interruption->known && interruption->span.most_ms <= 1000))
+		snprintf(out, size, "%s", likely);
 	else if (!interruption->known)
-		snprintf(out, size, "an unknown time, at most %lld %s", (long long)most.number,
-			 most.unit);
-	else if (span->most_ms <= 1000)
-		snprintf(out, size, "less than 1 s");
+		snprintf(out, size, "%s (no timings yet)", likely);
 	else if (least.number == 0)
-		snprintf(out, size, "about %lld %s (at most %lld %s)", about, likely.unit,
-			 (long long)most.number, most.unit);
-	else if (strcmp(least.unit, most.unit) == 0)
-		snprintf(out, size, "about %lld %s (%lld to %lld %s)", about, likely.unit,
-			 (long long)least.number, (long long)most.number, most.unit);
+		snprintf(out, size, "%s (up to %lld%s)", likely, (long long)most.number, most.unit);
 	else
-		snprintf(out, size, "about %lld %s (%lld %s to %lld %s)", about, likely.unit,
-			 (long long)least.number, least.unit, (long long)most.number, most.unit);
+		snprintf(out, size, "%s (%lld%s to %lld%s)", likely, (long long)least.number,
+			 least.unit, (long long)most.number, most.unit);
 	return out;
 }
 
@@ -250,24 +258,24 @@ char *interruption_time(const struct interruption *interruption, char *out, size
 
 char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size)
 {
-	char *range = strstr(interruption_time(interruption, out, size), " (");
-	if (range != NULL)
-		*range = '\0';
+	char likely[48];
+	snprintf(out, size, "%s%s", interruption->lasts ? "" : "for ",
+		 forecast_likely_text(interruption, likely, sizeof(likely)));
 	return out;
 }
 
 const char *interruption_verb(const struct interruption *interruption)
 {
-	return interruption->leader  ? "takes no writes"
-	       : interruption->lasts ? "does not run"
-				     : "is interrupted";
+	return interruption->leader  ? "accepts no writes"
+	       : interruption->lasts ? "is stopped"
+				     : "is down";
 }
 
 char *interruption_words(const struct interruption *interruption, char *out, size_t size)
 {
 	char time[96];
 	snprintf(out, size, "%s %s %s", interruption->title, interruption_verb(interruption),
-		 interruption->lasts ? "afterwards"
+		 interruption->lasts ? "afterward"
 				     : interruption_time(interruption, time, sizeof(time)));
 	return out;
 }

@@ -59,17 +59,17 @@ void forecast_compute(const struct forecast_input *input, struct arena *arena,
 /* The interruption of a service, or NULL. */
 const struct interruption *forecast_find(const struct forecast *forecast, const char *service);
 
-/* "about 4 s (1 to 8 s)". Returns `out`. */
+/* "about 4s (1s to 8s)". Returns `out`. */
 char *interruption_duration(const struct interruption *interruption, char *out, size_t size);
 
-/* "for about 4 s (1 to 8 s)". Returns `out`. */
+/* "for about 4s (1s to 8s)". Returns `out`. */
 char *interruption_time(const struct interruption *interruption, char *out, size_t size);
 
-/* The same without the range: "for about 4 s". */
+/* The same without the range: "for about 4s". */
 char *interruption_likely_time(const struct interruption *interruption, char *out, size_t size);
 
-/* "is interrupted", "takes no writes", "does not run" */
+/* "is down", "accepts no writes", "is stopped" */
 const char *interruption_verb(const struct interruption *interruption);
 
-/* "web is interrupted for about 4 s (1 to 8 s)". Returns `out`. */
+/* "web is down for about 4s (1s to 8s)". Returns `out`. */
 char *interruption_words(const struct interruption *interruption, char *out, size_t size);

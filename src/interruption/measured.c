@@ -306,13 +306,13 @@ static const char *measured_number(int64_t ms, struct arena *arena)
 
 static const char *measured_seconds(int64_t ms, struct arena *arena)
 {
-	return arena_printf(arena, "%s s", measured_number(ms, arena));
+	return arena_printf(arena, "%ss", measured_number(ms, arena));
 }
 
-/* "1.0 to 8.0 s" */
+/* "1.0s to 8.0s" */
 static const char *measured_range(const struct span *span, struct arena *arena)
 {
-	return arena_printf(arena, "%s to %s s", measured_number(span->least_ms, arena),
+	return arena_printf(arena, "%ss to %ss", measured_number(span->least_ms, arena),
 			    measured_number(span->most_ms, arena));
 }
 
@@ -342,7 +342,7 @@ static int64_t measured_find_excess(const struct durations *durations, const cha
 	return op->exec_ms - usual.most_ms;
 }
 
-/* Why a service was interrupted for longer: ": the start of web on n2 took 9.2 s"; "": not known. */
+/* Why a service was interrupted for longer: ": web start on n2 took 9.2s"; "": not known. */
 static const char *measured_find_reason(const struct measured *w, const struct cluster *cluster,
 					const char *service, const struct durations *durations,
 					struct arena *arena)
@@ -364,15 +364,14 @@ static const char *measured_find_reason(const struct measured *w, const struct c
 			if (excess_ms <= worst_ms)
 				continue;
 			worst_ms = excess_ms;
-			reason = arena_printf(arena, ": the %s of %s on %s took %s", op->task,
-					      h->resource, h->node,
-					      measured_seconds(op->exec_ms, arena));
+			reason = arena_printf(arena, ": %s %s on %s took %s", h->resource, op->task,
+					      h->node, measured_seconds(op->exec_ms, arena));
 		}
 	}
 	return reason;
 }
 
-/* ", 4.0 s expected", or how it differs from the expected range; "" if nothing is known. */
+/* " (expected 4.0s)", or how it differs from the expected range; "" if nothing is known. */
 static const char *measured_compare(const struct measured *w, const struct cluster *cluster,
 				    const struct seen_service *seen,
 				    const struct measured_expected *expected, struct arena *arena)
@@ -395,7 +394,7 @@ static const char *measured_compare(const struct measured *w, const struct clust
 	if (seen->total.most_ms + FAR_MS < item->span.least_ms)
 		return arena_printf(arena, ", shorter than expected (%s)",
 				    measured_range(&item->span, arena));
-	return arena_printf(arena, ", %s expected", measured_seconds(item->span.likely_ms, arena));
+	return arena_printf(arena, " (expected %s)", measured_seconds(item->span.likely_ms, arena));
 }
 
 /* `text` may be NULL. */
@@ -419,10 +418,9 @@ const char *measured_interrupted(const struct measured *w, const struct forecast
 	if (count == 0)
 		return NULL;
 	if (count > 1)
-		return arena_printf(arena, "%s and %zu more are still interrupted", first.name,
-				    count - 1);
+		return arena_printf(arena, "%s and %zu more are still down", first.name, count - 1);
 	return arena_printf(arena, "%s is %s", first.name,
-			    first.total.most_ms > 0 ? "interrupted again" : "still interrupted");
+			    first.total.most_ms > 0 ? "down again" : "still down");
 }
 
 const char *measured_text(const struct measured *w, const struct cluster *cluster,
@@ -440,13 +438,13 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 		if (shown >= NAMED)
 			continue;
 		const char *part = arena_printf(arena, "%s %sfor %s%s", one->name,
-						shown == 0 ? "was interrupted " : "",
+						shown == 0 ? "was down " : "",
 						measured_time(&one->total, arena),
 						measured_compare(w, cluster, one, expected, arena));
 		text = measured_join(text, part, arena);
 	}
 	if (shown > NAMED)
-		text = arena_printf(arena, "%s; %zu other%s for less time", text, shown - NAMED,
+		text = arena_printf(arena, "%s; %zu other%s recovered sooner", text, shown - NAMED,
 				    shown == NAMED + 1 ? "" : "s");
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)

@@ -178,10 +178,11 @@ static bool baseline_check_tools(struct baseline *baseline, struct error *err)
 	const struct xml_element *made = empty == NULL ? NULL : xml_edit_root(empty);
 	const char *tools = made == NULL ? NULL : xml_edit_get(made, "crm_feature_set");
 	const char *cib = xml_edit_get(root, "crm_feature_set");
-	bool ok = tools == NULL || cib == NULL || !tool_is_older(tools, cib) ||
-		  error_set(err,
-			    "the CIB has feature set %s, but the tools of this host know only %s",
-			    cib, tools);
+	bool ok =
+		tools == NULL || cib == NULL || !tool_is_older(tools, cib) ||
+		error_set(err,
+			  "the CIB has feature set %s, but the tools on this host support only %s",
+			  cib, tools);
 	baseline->schema = baseline_schema_of(root, made);
 	xml_edit_free(empty);
 	return ok;

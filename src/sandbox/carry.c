@@ -84,14 +84,14 @@ static bool begin(struct carry *carry, struct error *err)
 	const struct step *step = carry->step;
 	struct sandbox_injection injection;
 	if (step->kind != STEP_TOOL)
-		return error_set(err, "no HAProxy can get a command here");
+		return error_set(err, "HAProxy commands are not available here");
 	switch (step->trial) {
 	case TRIAL_SAME: return run_tool(carry, err);
 	case TRIAL_PARAMETER:
 		trial_forget(sandbox_cib(carry->sandbox), step->trial_resource, NULL);
 		return sandbox_save(carry->sandbox, err) && run_tool(carry, err);
 	case TRIAL_NOTHING:
-	case TRIAL_CONFIRM: return error_set(err, "Pacemaker does not wait for a fencing here");
+	case TRIAL_CONFIRM: return error_set(err, "no fencing is pending here");
 	case TRIAL_LEAVE:
 		trial_leave(sandbox_cib(carry->sandbox), step->trial_node);
 		return sandbox_save(carry->sandbox, err) &&

@@ -46,7 +46,7 @@ static bool combine_cib_write(const struct xml_edit *cib, const struct xml_edit 
 		bytes_append_string(out, "</cib>\n");
 	} else {
 		error_set(err,
-			  "the CIB of the cluster has no status: what runs there is not known");
+			  "the cluster's CIB has no status section, so resource state is unknown");
 	}
 	bytes_done(&text);
 	bytes_done(&status);

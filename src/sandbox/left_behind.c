@@ -42,12 +42,11 @@ static void left_behind_judge_pgsql(const struct leaving *l)
 	const char *next =
 		text_has_word(l->plan->mends, l->a->resource)
 			? "this job removes it"
-			: arena_printf(l->preview->arena, "afterwards: holter job recover %s %s",
+			: arena_printf(l->preview->arena, "afterward, run holter job recover %s %s",
 				       l->a->resource, l->node);
-	left_behind_warn(l,
-			 "%s does not start again on %s by itself: its lock PGSQL.lock stays "
-			 "there; %s",
-			 l->a->title, l->node, next);
+	left_behind_warn(
+		l, "%s will not restart on %s automatically, because PGSQL.lock is left behind; %s",
+		l->a->title, l->node, next);
 }
 
 /* Whether the plan already waits for the other site's takeover. */
@@ -68,9 +67,9 @@ static void left_behind_judge_hana(const struct leaving *l)
 	    left_behind_is_planned(l))
 		return;
 	left_behind_warn(l,
-			 "this is no planned takeover of %s: its primary is stopped, and the "
-			 "other site takes over by force%s%s",
-			 l->a->title, l->moves ? "; first: holter do move " : "",
+			 "this is not a planned takeover of %s: its primary is stopped, forcing "
+			 "the other site to take over%s%s",
+			 l->a->title, l->moves ? "; first run holter do move " : "",
 			 l->moves ? l->unit : "");
 }
 
@@ -100,7 +99,7 @@ static void left_behind_judge_rabbitmq(const struct leaving *l)
 		return;
 	left_behind_warn(l,
 			 "%s loses all its queues: %s is its last running member, and the first "
-			 "one that starts again begins empty",
+			 "member to restart comes up empty",
 			 l->a->title, l->node);
 	l->preview->data_at_risk = true;
 }

@@ -90,7 +90,7 @@ static void lock_table_judge_system(struct preview *preview, const struct cib *c
 			continue;
 		VEC_PUSH(&preview->warnings, const char *,
 			 arena_printf(preview->arena,
-				      "SAP's locks are lost: %s stops before %s has started",
+				      "SAP enqueue locks are lost: %s stops before %s has started",
 				      replication->id, central->id));
 	}
 }

@@ -745,8 +745,8 @@ static bool begin(struct preview_job *job, const struct source *source,
 	const char *inputs = source->kind == SOURCE_LOCAL ? EARLIER_FOLDER : source->inputs;
 	/* The scheduler names what changes only: who leads, and goes on, is known by what runs now. */
 	if (cluster->pacemaker == NULL)
-		return error_set(err, "Pacemaker's status has not been read, so the running "
-				      "resources are not known");
+		return error_set(err,
+				 "Pacemaker status is unavailable, so resource state is unknown");
 	if (job->baseline == NULL)
 		job->baseline = baseline_new(job->io, source);
 	baseline_set_changed(job->baseline, ground_changed, job);
@@ -819,7 +819,7 @@ char *preview_change_text(const struct preview_change *change, char *out, size_t
 		snprintf(out + len, size - len, " (%s)", a->reason);
 	len = strlen(out);
 	if (a->blocked)
-		snprintf(out + len, size - len, ": blocked");
+		snprintf(out + len, size - len, " (blocked)");
 	return out;
 }
 

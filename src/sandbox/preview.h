@@ -36,6 +36,7 @@ struct preview_fencing {
 /* A backend that has fewer servers in use afterwards. */
 struct preview_backend {
 	const char *instance;
+	const char *node; /* where that HAProxy runs; NULL: unknown */
 	const char *backend;
 	size_t lost;
 	size_t left; /* in use afterwards */

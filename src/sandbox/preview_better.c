@@ -198,7 +198,7 @@ static void preview_better_switch_first(struct preview *preview, const struct fo
 		return;
 	preview->better = arena_printf(preview->arena, "move %s to %s first", slow->service, node);
 	preview->better_gain = arena_printf(
-		preview->arena, "it then takes no writes for about %lld s, not %lld s",
+		preview->arena, "writes then pause for about %llds instead of %llds",
 		(long long)(left_ms + 999) / 1000, (long long)(slow->span.likely_ms + 500) / 1000);
 }
 
@@ -216,10 +216,9 @@ static void preview_better_evacuate_first(struct preview *preview, const char *c
 		arena_printf(preview->arena, "evacuate %s instead%s", node,
 			     interrupts && !fences ? " (sessions finish, same outage)" : "");
 	preview->better_command = "evacuate";
-	preview->better_way = fences ? "move clients away first" : "drain, then standby";
-	preview->better_gain =
-		fences ? "move clients away first, while it still works; then fence it"
-		       : "it drains the open sessions first; standby cuts them";
+	preview->better_way = fences ? "drain clients first" : "drain, then standby";
+	preview->better_gain = fences ? "drain its clients while it is still up, then fence it"
+				      : "evacuate lets open sessions finish; standby drops them";
 }
 
 /* Whether a part of the moved resource starts on the other node. */
@@ -299,10 +298,10 @@ static void preview_better_other_node(struct preview *preview, const struct plan
 		preview->better =
 			arena_printf(preview->arena, "move %s to %s", plan->target, other->node);
 		preview->better_gain = arena_printf(
-			preview->arena, "%s is then %s%s", gain->service,
-			then == NULL   ? "not interrupted"
-			: then->leader ? "without writes "
-				       : "interrupted ",
+			preview->arena, "%s then %s%s", gain->service,
+			then == NULL   ? "stays up"
+			: then->leader ? "accepts no writes "
+				       : "is down ",
 			then == NULL ? "" : interruption_time(then, time, sizeof(time)));
 		return;
 	}

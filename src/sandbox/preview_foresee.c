@@ -49,8 +49,8 @@ static void preview_foresee_warn_of_limits(struct preview *preview,
 		    span.likely_ms < a->timeout_ms / 10 * NEAR_TENTHS)
 			continue;
 		const char *text = arena_printf(
-			preview->arena, "the %s of %s takes about %lld s, and fails after %lld s",
-			transition_work_name(a->work), a->resource,
+			preview->arena, "%s %s takes about %llds, and its timeout is %llds",
+			a->resource, transition_work_name(a->work),
 			(long long)(span.likely_ms + 500) / 1000, (long long)a->timeout_ms / 1000);
 		if (!text_is_among(preview->warnings.items, preview->warnings.count, text))
 			VEC_PUSH(&preview->warnings, const char *, text);
@@ -139,9 +139,9 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 {
 	char text[256];
 	if (!preview->ok)
-		return error_set(err, "the interruption is not known: %s", preview->error.text);
+		return error_set(err, "downtime is unknown: %s", preview->error.text);
 	if (!preview->foreseen)
-		return error_set(err, "the interruption is not known");
+		return error_set(err, "downtime is unknown");
 	for (size_t i = 0; i < preview->forecast.count; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
 		if (item->lasts || !item->known || item->span.most_ms > limit_ms)
@@ -149,9 +149,9 @@ bool preview_is_within(const struct preview *preview, int64_t limit_ms, struct e
 	}
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
 		if (backend->left == 0)
-			return error_set(err, "service %s has no server afterwards",
+			return error_set(err, "service %s would have no servers left",
 					 backend->backend);
 	}
 	return (!preview->ends_quorum || error_set(err, "the cluster loses quorum")) &&
-	       (preview->unrecovered == 0 || error_set(err, "not everything is recovered"));
+	       (preview->unrecovered == 0 || error_set(err, "some resources are not recovered"));
 }

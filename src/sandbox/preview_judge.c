@@ -233,6 +233,9 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 	*backend = found;
 	backend->instance = arena_strdup(preview->arena, found.instance);
 	backend->backend = arena_strdup(preview->arena, found.backend);
+	const struct cluster_instance *haproxy = FIND_BY(cluster->instances, cluster->instance_count, name, found.instance);
+	if (haproxy != NULL && haproxy->node != CLUSTER_NONE)
+		backend->node = arena_strdup(preview->arena, cluster->nodes[haproxy->node].name);
 }
 
 static void judge_services(struct preview *preview, const struct plan *plan,
@@ -380,9 +383,9 @@ static void judge_unmanaged(struct preview *preview, const struct plan *plan,
 	if (preview->unrecovered == 0)
 		return;
 	if (cluster->pacemaker->summary.maintenance_mode == TRI_TRUE)
-		warn(preview, "nothing would be recovered: maintenance mode");
+		warn(preview, "nothing would be recovered: the cluster is in maintenance mode");
 	else
-		warn(preview, "%zu resource%s would not be recovered: not managed",
+		warn(preview, "%zu unmanaged resource%s would not be recovered",
 		     preview->unrecovered, preview->unrecovered == 1 ? "" : "s");
 }
 
@@ -406,7 +409,7 @@ static void judge_blocked(struct preview *preview)
 	preview->unsettled |= anyway > 0;
 	if (anyway > 0)
 		warn(preview,
-		     "the cluster has not settled: %zu of these effects would happen anyway",
+		     "the cluster has not settled: %zu of these effects are already pending",
 		     anyway);
 }
 
@@ -418,7 +421,7 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 	int64_t lost = 0;
 	for (size_t i = 0; coro == NULL && i < plan->steps.count; i++) {
 		if (is_loss(plan_step(plan, i)) && plan_step(plan, i)->turns_quorum)
-			warn(preview, "the cluster loses quorum, if each node has one vote");
+			warn(preview, "the cluster loses quorum (assuming one vote per node)");
 	}
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
@@ -431,8 +434,7 @@ static void judge_quorum(struct preview *preview, const struct plan *plan,
 	preview->ends_quorum = coro->total_votes - lost < coro->quorum;
 	preview->is_last = !preview->ends_quorum && coro->total_votes - lost - 1 < coro->quorum;
 	if (preview->ends_quorum)
-		warn(preview,
-		     "the cluster loses quorum: %lld of %lld votes would be left, %lld are needed",
+		warn(preview, "the cluster loses quorum: %lld/%lld votes left, %lld needed",
 		     (long long)(coro->total_votes - lost), (long long)coro->total_votes,
 		     (long long)coro->quorum);
 }
@@ -456,7 +458,7 @@ static void judge_leaders(struct preview *preview, const struct plan *plan,
 		    is_meant_to_stop(plan, cluster, c->name))
 			continue;
 		preview->leaderless += c->nodes.count > 0;
-		warn(preview, "after this, no instance of %s is promoted",
+		warn(preview, "this leaves %s with no promoted instance",
 		     cluster->resources[lookup_whole(cluster, leader)].pcmk->id);
 	}
 }
@@ -476,11 +478,11 @@ static void judge_members(struct preview *preview, const struct application *a,
 			  const struct place_set *now, const struct place_set *then)
 {
 	if (now->count > 0 && then->count == 0) {
-		warn(preview, "after this, no node serves %s", a->title);
+		warn(preview, "this leaves no node serving %s", a->title);
 		/* Who is left behind has less than the one that leaves. */
 		preview->data_at_risk = preview->data_at_risk || a->takeover != TAKEOVER_YES;
 	} else if (now->count > 1 && then->count == 1) {
-		warn(preview, "after this, only %s serves %s, and no other node could take over",
+		warn(preview, "this leaves only %s serving %s, with no other node to take over",
 		     then->names[0], a->title);
 	}
 }
@@ -499,7 +501,7 @@ static void judge_spare(struct preview *preview, const struct application *a,
 		    !place_set_has(&c->promoted, node->node))
 			return;
 	}
-	warn(preview, "after this, no other node could take over %s from %s", a->title,
+	warn(preview, "this leaves no node that could take over %s from %s", a->title,
 	     c->promoted.names[0]);
 }
 
@@ -512,13 +514,14 @@ static void judge_leader(struct preview *preview, const struct application *a,
 		return;
 	/* That nobody leads is said of all that can be promoted. */
 	if (part != NULL && part->copy != COPY_READY && part->copy != COPY_SERVES)
-		warn(preview, "%s should take over %s, but this may fail: %s", next, a->title,
+		warn(preview, "%s is expected to take over %s, but may fail: %s", next, a->title,
 		     part->note == NULL ? "it is not in sync" : part->note);
 	else if (then->count > 0)
 		return;
 	/* The one that leaves may have the only good data. */
 	if (a->takeover != TAKEOVER_YES) {
-		warn(preview, "this stops the only good copy of %s: %s", a->title, a->text);
+		warn(preview, "this stops the only up-to-date replica of %s: %s", a->title,
+		     a->text);
 		preview->data_at_risk = true;
 	}
 }
@@ -555,7 +558,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	for (size_t i = 0; preview->asked && preview->ok && i < plan->expected.count; i++) {
 		const struct condition *c = plan_expected(plan, i);
 		if (c->kind == CONDITION_ON_NODE && gets_to(preview, cluster, c) != c->wanted)
-			warn(preview, c->wanted ? "%s does not move to %s" : "%s stays on %s",
+			warn(preview, c->wanted ? "%s will not move to %s" : "%s will stay on %s",
 			     c->name, c->place);
 	}
 	judge_unmanaged(preview, plan, cluster);

@@ -222,9 +222,8 @@ static bool check_outcome(const struct outcome *outcome, struct error *err)
 		return error_set(err, SIMULATE ": %s", outcome->reason);
 	if (outcome->signal != 0)
 		return error_set(err,
-				 SIMULATE
-				 " was ended by signal %d; maybe the CIB is newer than this "
-				 "host's Pacemaker%s%s",
+				 SIMULATE " was killed by signal %d; the CIB may be newer than "
+					  "this host's Pacemaker%s%s",
 				 outcome->signal, colon, words);
 	if (outcome->exit_status != 0)
 		return error_set(err, SIMULATE " exited with status %d%s%s", outcome->exit_status,
@@ -257,7 +256,7 @@ static bool take_actions(struct sandbox *sandbox, unsigned *actions, struct erro
 	struct xml_edit *document =
 		xml_edit_parse(answer->data == NULL ? "" : answer->data, answer->len, err);
 	if (document == NULL)
-		return error_prefix(err, "cannot read what " SIMULATE " says");
+		return error_prefix(err, "cannot parse " SIMULATE " output");
 	*actions = 0;
 	const struct xml_element *list = xml_edit_child(xml_edit_root(document), "actions");
 	for (const struct xml_element *at = xml_edit_child(list, NULL); at != NULL;
@@ -363,8 +362,7 @@ bool sandbox_inject(struct sandbox *sandbox, const struct sandbox_injection *inj
 {
 	int n = -1;
 	if (injection->operation == NULL && is_remote(sandbox, injection->node))
-		return error_set(err,
-				 "the effects are not known: %s is not a member of the cluster",
+		return error_set(err, "effects unknown: %s is not a cluster member",
 				 injection->node);
 	switch (injection->kind) {
 	case SANDBOX_NODE_FAIL:

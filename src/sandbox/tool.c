@@ -43,7 +43,7 @@ const struct transition *tool_graph_take(struct folder *folder, struct arena *ar
 		  transition_parse(text.data == NULL ? "" : text.data, text.len, arena, transition,
 				   &err);
 	if (!ok)
-		log_info("how long services are interrupted is not known: %s", err.text);
+		log_info("cannot estimate downtime: %s", err.text);
 	bytes_done(&text);
 	folder_remove(folder, TOOL_GRAPH);
 	return ok ? transition : NULL;
@@ -86,7 +86,7 @@ static bool take_answer(struct tool *tool, bool good, struct error *err)
 	const char *end = tool->answer.len == 0 ? NULL : memchr(text, '\n', tool->answer.len);
 	if (end == NULL || !num_i64_bytes(text, (size_t)(end - text), 0, INT64_MAX, &len) ||
 	    (size_t)len > tool->answer.len - (size_t)(end + 1 - text))
-		return error_set(err, "the answer from %s is not complete", tool->host);
+		return error_set(err, "incomplete response from %s", tool->host);
 	bytes_append(&tool->output, end + 1, (size_t)len);
 	const char *file = end + 1 + len;
 	size_t size = tool->answer.len - (size_t)(file - text);
@@ -150,8 +150,8 @@ bool tool_is_installed(const char *program, struct error *err)
 {
 	return program_is_installed(program) ||
 	       error_set(err,
-			 "%s is not installed: it is in the package pacemaker-cli-utils (Debian, "
-			 "Ubuntu) or pacemaker-cli (Fedora, RHEL, SUSE)",
+			 "%s is not installed; install pacemaker-cli-utils (Debian, Ubuntu) or "
+			 "pacemaker-cli (Fedora, RHEL, SUSE)",
 			 program);
 }
 
@@ -199,8 +199,8 @@ bool tool_check_scheduler(const struct tool *tool, const struct outcome *outcome
 	if (tool_check(tool, outcome, err))
 		return true;
 	if (collector_option_refused(outcome))
-		return error_set(err, "not possible here: this crm_simulate is too old to know "
-				      "--output-as=xml");
+		return error_set(
+			err, "this crm_simulate is too old: it does not support --output-as=xml");
 	return error_prefix(err, "crm_simulate");
 }
 
