@@ -13,5 +13,5 @@ struct preview;
 const char *summary_text(const struct plan *plan, const struct preview *preview,
 			 enum severity *severity);
 
-/* "web is interrupted for about 4 s (1 to 8 s); 2 others for less time"; NULL: nothing is interrupted temporarily. */
+/* "web is down for about 4s (1s to 8s); 2 others recover sooner"; NULL: nothing is interrupted temporarily. */
 const char *summary_interruptions(const struct plan *plan, const struct preview *preview);

@@ -259,7 +259,8 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 	size_t all = backend->lost + backend->left;
 	text_add(plan, many ? single : lines, SEVERITY_INFO,
 		 "  backend %s loses %zu of %zu servers (HAProxy %s%s)%s", backend->backend,
-		 backend->lost, all, backend->node == NULL ? "" : "on ", text_or(backend->node, backend->instance),
+		 backend->lost, all, backend->node == NULL ? "" : "on ",
+		 text_or(backend->node, backend->instance),
 		 backend->on_backup ? "; its backup servers take over" : "");
 	if (many && before == 0)
 		text_crowd_add_line(&crowd, plan,

@@ -233,7 +233,8 @@ static void judge_service(struct preview *preview, const struct cluster *cluster
 	*backend = found;
 	backend->instance = arena_strdup(preview->arena, found.instance);
 	backend->backend = arena_strdup(preview->arena, found.backend);
-	const struct cluster_instance *haproxy = FIND_BY(cluster->instances, cluster->instance_count, name, found.instance);
+	const struct cluster_instance *haproxy =
+		FIND_BY(cluster->instances, cluster->instance_count, name, found.instance);
 	if (haproxy != NULL && haproxy->node != CLUSTER_NONE)
 		backend->node = arena_strdup(preview->arena, cluster->nodes[haproxy->node].name);
 }
