@@ -7,6 +7,10 @@
 
 #include "rules/context.h"
 
+/* The exit reason that stands for a probe that found a resource active. It is never shown: it is a key, which rows of the
+ * catalog match, also those of a site. So it must not be reworded. */
+#define NEXT_STEP_STARTED_OUTSIDE "active outside of the cluster"
+
 /* Explains the reason of a failure, and puts the command that removes the cause before the problem's cleanup: after a
  * cleanup alone it would fail again. If the agent gave no reason, the log comes first. The guided recovery of a resource on a node
  * (NULL: any) replaces both. `failure` can be NULL. */

@@ -241,7 +241,7 @@ static void resources_explain_outside_start(struct rule_context *j, struct probl
 		.resource = j->pacemaker->resources[i].id,
 		.node = h->node,
 		.task = "probe",
-		.exit_reason = "active outside of the cluster",
+		.exit_reason = NEXT_STEP_STARTED_OUTSIDE,
 	};
 	p->said.then = rules_words(j, "it was started on ", h->node, " outside the cluster");
 	p->evidence = rules_words(j, p->evidence, "; a probe found it on ", h->node);

@@ -4,25 +4,30 @@
 #include "rules/server_units.h"
 
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "rules/proxy_views.h"
 #include "services/restartable.h"
 #include "services/services.h"
 
-/* "container nova_api on ctl2 has exited 3 min ago" */
+/* "container nova_api on ctl2 exited 3m ago" */
 static const char *server_units_service_words(struct rule_context *j,
 					      const struct node_service *service, const char *node)
 {
 	char ago[64] = "";
 	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= j->now_ms)
 		clock_ago(j->now_ms - service->since_ms, ago, sizeof(ago));
+	const char *when = "";
+	if (ago[0] != '\0' && same_text(service->active, "activating"))
+		when = rules_words(j, " (last change ", ago, " ", clock_ago_word(), ")");
+	else if (ago[0] != '\0')
+		when = rules_words(j, " ", ago, " ", clock_ago_word());
 	bool listens = service->found == SERVICE_LISTENS && !service_is_down(service);
 	return rules_words(j, service->container == NULL ? "unit " : "container ",
 			   service_name(service, j->arena), " on ", node,
 			   service->found == SERVICE_GUESSED ? " (guessed from its name) " : " ",
 			   service_state_words(service),
-			   listens ? " but failing its health check" : "",
-			   ago[0] == '\0' ? "" : rules_words(j, " ", ago, " ", clock_ago_word()));
+			   listens ? " but failing its health check" : "", when);
 }
 
 /* "; ctl2: tripleo_nova_api.service state=failed result=exit-code" */

@@ -34,23 +34,24 @@ struct hap_row;
 	  "could not be fenced") \
 	X(PACEMAKER_STARTED, "pacemaker-started", SEVERITY_INFO, "Pacemaker", VERB_NONE, \
 	  "started") \
-	X(PACEMAKER_STOPPED, "pacemaker-stopped", SEVERITY_INFO, "Pacemaker", VERB_NONE, "stops") \
+	X(PACEMAKER_STOPPED, "pacemaker-stopped", SEVERITY_INFO, "Pacemaker", VERB_NONE, \
+	  "is stopping") \
 	X(LINK_DOWN, "link-down", SEVERITY_WARNING, NULL, VERB_IS, "down") \
 	X(LINK_UP, "link-up", SEVERITY_OK, NULL, VERB_IS, "up") \
 	X(ATTRIBUTE, "attribute", SEVERITY_INFO, NULL, VERB_NONE, NULL) \
 	/* the cluster */ \
 	X(QUORUM_LOST, "quorum-lost", SEVERITY_CRITICAL, "quorum", VERB_NONE, "lost") \
 	X(QUORUM_GAINED, "quorum-gained", SEVERITY_OK, "quorum", VERB_NONE, "gained") \
-	X(NEW_DC, "new-dc", SEVERITY_INFO, NULL, VERB_IS, "the DC now") \
+	X(NEW_DC, "new-dc", SEVERITY_INFO, NULL, VERB_IS, "now the DC") \
 	X(CONFIGURATION, "configuration", SEVERITY_INFO, NULL, VERB_NONE, NULL) \
 	/* HAProxy */ \
 	X(SERVER_DOWN, "server-down", SEVERITY_WARNING, "server", VERB_IS, "down") \
 	X(SERVER_UP, "server-up", SEVERITY_OK, "server", VERB_IS, "up") \
 	X(SERVER_MAINTENANCE, "server-maintenance", SEVERITY_INFO, "server", VERB_IS, \
 	  "in maintenance") \
-	X(SERVER_DRAIN, "server-drain", SEVERITY_INFO, "server", VERB_IS, "drained") \
-	X(BACKEND_DOWN, "backend-down", SEVERITY_CRITICAL, "service", VERB_IS, "down") \
-	X(BACKEND_UP, "backend-up", SEVERITY_OK, "service", VERB_IS, "up") \
+	X(SERVER_DRAIN, "server-drain", SEVERITY_INFO, "server", VERB_IS, "draining") \
+	X(BACKEND_DOWN, "backend-down", SEVERITY_CRITICAL, "backend", VERB_IS, "down") \
+	X(BACKEND_UP, "backend-up", SEVERITY_OK, "backend", VERB_IS, "up") \
 	/* done with holter; events refer to kinds by these numbers, so each new kind is the last */ \
 	X(ACTION, "action", SEVERITY_INFO, NULL, VERB_NONE, NULL) \
 	/* HAProxy has read another configuration */ \

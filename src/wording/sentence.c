@@ -107,8 +107,10 @@ static void sentence_add_parts(struct bytes *out, const struct statement *saying
 		saying->also.count > 0 && saying->whys != NULL ? saying->whys : saying->why;
 	if ((form->parts & PART_REASON) != 0 && sentence_has_text(saying->reason))
 		bytes_printf(out, " (%s)", saying->reason);
+	/* A second colon would be hard to read. */
+	const char *before_why = saying->verb == VERB_COLON ? "; " : ": ";
 	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
-		bytes_printf(out, "%s%s", out->len == 0 ? "" : ": ", why);
+		bytes_printf(out, "%s%s", out->len == 0 ? "" : before_why, why);
 	if ((form->parts & PART_MISSED) != 0 && saying->missed.count > 0) {
 		bytes_append_string(out, out->len == 0 ? "" : "; ");
 		sentence_add_list(out, NULL, &saying->missed, form->named, " and ");
