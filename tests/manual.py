@@ -93,7 +93,7 @@ def option_rows():
 
 
 def key_rows():
-    for _, name, key, _, _, text in table("src/ui/binding.h", "BINDINGS"):
+    for _, name, key, *_, text in table("src/ui/binding.h", "BINDINGS"):
         shown = key.replace("-", r"\-")
         shown = shown if len(key) > 1 or key.isalnum() else f'"{shown}"'
         called = name.replace("-", r"\-")

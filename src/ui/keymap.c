@@ -9,7 +9,7 @@
 #include "base/attr.h"
 
 static const struct binding_row rows[] = {
-#define X(id, name, key, group, label, help) [id] = { name, key, group, label, help },
+#define X(id, name, key, group, label, brief, help) [id] = { name, key, group, label, brief, help },
 	BINDINGS(X)
 #undef X
 };

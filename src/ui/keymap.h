@@ -17,6 +17,7 @@ struct binding_row {
 	const char *key; /* the default */
 	enum binding_group group;
 	const char *label; /* for the key line, or NULL */
+	const char *brief; /* for the grid of the help, or NULL */
 	const char *help;
 };
 

@@ -22,10 +22,17 @@
 #define WORD_MOST        16
 #define TAIL_GAP         2
 
+struct page_span {
+	int x;
+	int width;
+	enum role role;
+};
+
 void page_done(struct page *page)
 {
 	bytes_done(&page->text);
 	free(page->lines);
+	vec_done(&page->spans);
 	vec_done(&page->links);
 	*page = (struct page){ 0 };
 }
@@ -35,6 +42,7 @@ void page_begin(struct page *page, int width)
 	bytes_reset(&page->text);
 	bytes_append(&page->text, "", 1); /* offset 0 is the empty text */
 	page->count = 0;
+	page->spans.count = 0;
 	page->links.count = 0;
 	page->width = width;
 	page->columns = 1;
@@ -169,6 +177,15 @@ void page_sign(struct page *page, enum role role)
 {
 	if (page->added < page->count)
 		page->lines[page->added].sign_role = role;
+}
+
+void page_paint(struct page *page, int x, int width, enum role role)
+{
+	struct page_line *last = &page->lines[page->count - 1];
+	if (last->span_count++ == 0)
+		last->first_span = page->spans.count;
+	struct page_span *span = vec_push(&page->spans, sizeof(*span));
+	*span = (struct page_span){ x, width, role };
 }
 
 void page_link(struct page *page, const struct subject *subject)
@@ -309,6 +326,12 @@ static void draw_line(const struct page *page, struct surface *surface, struct r
 		surface_paint(surface,
 			      rect_cut((struct rect){ rect.x + line->indent, rect.y, 1, 1 }, rect),
 			      line->sign_role);
+	for (size_t i = 0; i < line->span_count; i++) {
+		const struct page_span *span =
+			(const struct page_span *)page->spans.items + line->first_span + i;
+		const struct rect place = { rect.x + span->x, rect.y, span->width, 1 };
+		surface_paint(surface, rect_cut(place, rect), span->role);
+	}
 	paint_matches(page, surface, rect, rect.x + line->left_indent, rect.y, line->left);
 	paint_matches(page, surface, rect, rect.x + line->indent, rect.y, line->text);
 }

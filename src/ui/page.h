@@ -30,6 +30,8 @@ struct page_line {
 	int indent; /* of the text */
 	int left_indent;
 	size_t link; /* index into the page's links, or PAGE_NO_LINK */
+	size_t first_span; /* index into the page's spans */
+	size_t span_count;
 };
 
 #define PAGE_NO_LINK ((size_t)-1)
@@ -49,6 +51,7 @@ struct page {
 	char search[PAGE_SEARCH_SIZE]; /* what is searched for; "" for nothing */
 	size_t found; /* the line that the search is at */
 	size_t added; /* the first line of what was added last */
+	struct vec spans; /* see page_paint() */
 	struct vec links; /* struct subject */
 	struct subject linked; /* the one that is selected; SUBJECT_NONE: none */
 	size_t linked_line; /* where it stood last */
@@ -82,6 +85,9 @@ void page_tail(struct page *page, enum role role, const char *note);
 
 /* The text that was added last begins with a sign of this role. */
 void page_sign(struct page *page, enum role role);
+
+/* Gives some columns of the last line another role. */
+void page_paint(struct page *page, int x, int width, enum role role);
 
 /* Takes back the lines from this one on, of which none leads anywhere. */
 void page_drop(struct page *page, size_t from);
