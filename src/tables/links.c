@@ -130,8 +130,11 @@ CELL(get_latency)
 	/* That of a link that is down is of its last answer. */
 	if (link->connected != TRI_TRUE || link->latency_us < 0)
 		return cell_none();
-	snprintf(scratch, SCRATCH_SIZE, "%" PRId64 " us", link->latency_us);
-	return cell_text(scratch);
+	/* CSV keeps its released form. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(scratch, SCRATCH_SIZE / 2, "%" PRId64 "us", link->latency_us);
+	snprintf(plain, SCRATCH_SIZE / 2, "%" PRId64 " us", link->latency_us);
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
 }
 
 CELL(get_down_count)

@@ -80,7 +80,7 @@ static struct statement recovery_describe(bool of_node, bool is_fencing, bool ha
 	} else if (is_fencing) {
 		said.state = "fencing it";
 	} else {
-		said.state = of_node ? "moving resources" : "recovering it";
+		said.state = of_node ? "moving resources" : "working on it";
 	}
 	return said;
 }

@@ -159,8 +159,7 @@ static void add_operation(struct details *d, const struct done *done)
 	if (o->exec_ms >= 0)
 		bytes_printf(&text, ", took %s", clock_duration(o->exec_ms, took, sizeof(took)));
 	if (o->last_change.text != NULL)
-		bytes_printf(&text, ", since %s",
-			     details_when(d, &o->last_change, when, sizeof(when)));
+		bytes_printf(&text, ", %s", details_when(d, &o->last_change, when, sizeof(when)));
 	const char *node = done->history->node;
 	details_row(d, node == NULL ? "?" : node, is_usual(o->rc) ? ROLE_TEXT : ROLE_WARNING,
 		    text.data);

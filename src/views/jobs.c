@@ -20,7 +20,7 @@
 
 #define TEXT_INDENT    3
 #define COMMAND_INDENT 11
-#define HELP_INDENT    36
+#define HELP_INDENT    38
 
 static void jobs_add_lines(struct page *page, enum role role, struct vec *lines)
 {

@@ -580,7 +580,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 	if (rows->marked_count > 0)
 		bytes_printf(note, "%zu marked · ", rows->marked_count);
 	if (follows)
-		bytes_append_string(note, "following · ");
+		bytes_append_string(note, "follows newest · ");
 	if (shows_filter)
 		table_pane_write_filter(rows, note);
 	else if (!table_pane_is_filtered(rows) && rows->count < rows->total &&

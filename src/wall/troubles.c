@@ -20,8 +20,8 @@
 #include "ui/spacing.h"
 #include "wording/sentence.h"
 
-#define AGE_WIDTH  17 /* "for 59 min 59 s" and a gap */
-#define AGE_NARROW 10 /* "for 59 s" and a gap, where the sentence needs the columns more */
+#define AGE_WIDTH  17 /* "at least 59m 59s" and a gap */
+#define AGE_NARROW 10 /* "for 59s" and a gap, where the sentence needs the columns more */
 #define STEP_WIDTH 7 /* "impact", "next" or "undo", and a gap */
 #define BIG_LEAST  4 /* lines of the smallest block letters */
 #define BIG_SHARE  5 /* block letters take at most two such parts of the height */
