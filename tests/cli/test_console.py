@@ -29,7 +29,7 @@ HOLTER = os.path.join(BUILD, "holter")
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
 
 ENTER, LEAVE = b"\x1b[?1049h", b"\x1b[?1049l"
-DEADLINE = 90  # of a wait that normally takes a moment; the machine may be busy
+DEADLINE = int(os.environ.get("HOLTER_TEST_DEADLINE", 90))  # seconds, for a wait that normally takes a moment; the machine may be busy
 # What a sanitizer says of a console: there its standard error goes nowhere.
 COMPLAINTS = tempfile.TemporaryDirectory(prefix="holter-complaints-")
 
