@@ -7,6 +7,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "commands/command.h"
 #include "commands/list.h"
@@ -166,7 +167,7 @@ static bool parameter_can_set(const struct command_input *input, struct error *e
 		return false;
 	/* Every user sees the arguments of a running program, and the journal keeps them. */
 	if ((p.pair != NULL && p.pair->masked) ||
-	    cib_is_secret(p.name, strlen(p.name), value, strlen(value)))
+	    secret_is_pair(p.name, strlen(p.name), value, strlen(value)))
 		return error_set(err,
 				 "%s of %s is a secret, which holter does not show or store; set "
 				 "it with another tool",

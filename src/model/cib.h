@@ -345,5 +345,3 @@ bool cib_is_heartbeat(const char *name);
 
 /* The parameters whose values are masked, as "NAME NAME": among them those that only their agents declare private. */
 const char *cib_masked_names(const struct cib *cib, struct arena *arena);
-
-#define cib_is_secret secret_is_pair

@@ -8,6 +8,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "base/secret.h"
 #include "model/cib.h"
 #include "model/cluster_log.h"
 #include "model/tri.h"
@@ -99,7 +100,7 @@ void pacemaker_row_attribute(struct pacemaker_attrs *attrs, struct pcmk_attribut
 {
 	struct xml_slice value = xml_attribute(attrs->attributes, W_VALUE); /* also "(null)" */
 	const char *name = attr_text(attrs, W_NAME);
-	bool secret = value.len > 0 && cib_is_secret(name, strlen(name), value.s, value.len);
+	bool secret = value.len > 0 && secret_is_pair(name, strlen(name), value.s, value.len);
 	*out = (struct pcmk_attribute){
 		.name = name,
 		.value = value.s == NULL ? NULL
