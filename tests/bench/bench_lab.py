@@ -290,7 +290,7 @@ def main():
     lab = [LAB, "--id", f"bench-{os.getpid()}"]
     up = subprocess.run([*lab, "up", "--owner", str(os.getpid())], capture_output=True, text=True, check=False)
     if up.returncode != 0:
-        skip("all that needs the lab", up.stderr.strip().replace("\n", " ") or "it did not start")
+        skip("all that needs the lab", up.stderr.strip().replace("\n", " ") or "it failed to start")
         return 0 if up.returncode == 77 else 1
     try:
         # Beside the cluster's start nothing of it is measured.

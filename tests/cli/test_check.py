@@ -103,7 +103,7 @@ class Check(Case):
         csv = os.path.join(SOURCE, "tests", "fixtures", "haproxy", "malformed.csv")
         result = run("check", f"--haproxy=lb=file:{csv}", "--only=rows-malformed")
         self.expect(result, 1, "WARNING")
-        self.assertIn("haproxy:lb has 2 malformed rows in its statistics: they are not counted (rows-malformed)", result.stdout)
+        self.assertIn("haproxy:lb has 2 malformed rows in its statistics: they are ignored (rows-malformed)", result.stdout)
 
     def test_what_is_judged_by_what_was_before_needs_a_state(self):
         result = self.lab("healthy", "--only=server-flapping")
@@ -119,7 +119,7 @@ class Check(Case):
         old = os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "crm_mon.xml")
         result = run("check", f"--pacemaker=file:{old}")
         self.expect(result, 1, "WARNING")
-        self.assertRegex(result.stdout, r"pacemaker has a document that is .* old: .*\(source-stale\)")
+        self.assertRegex(result.stdout, r"pacemaker has data that is .* old: .*\(source-stale\)")
         self.expect(run("check", f"--pacemaker=file:{old}", "--ignore=source-stale"), 0, "OK")
         result = run("snapshot", "--format=json", f"--pacemaker=file:{old}")
         self.assertEqual(result.returncode, 0, result.stderr)
@@ -143,7 +143,7 @@ class Check(Case):
                     result = run("check", f"--config={config}", only)
                     self.expect(result, int(known != "OK"), known)
                     if known != "OK":
-                        self.assertIn(f"{name} has a document that is 1 d", result.stdout)
+                        self.assertIn(f"{name} has data that is 1 d", result.stdout)
 
     def test_no_source_is_3(self):
         self.expect(run("check", "--pacemaker=off", "--corosync=off", "--haproxy=off"), 3, "UNKNOWN")
@@ -237,10 +237,10 @@ class Check(Case):
     def test_each_report_says_what_users_lose(self):
         source = f"--pacemaker=file:{self.status('node-unclean')}"
         cluster = json.loads(run("snapshot", "--format=json", source).stdout)["clusters"][0]
-        self.assertEqual(cluster["users"], "nobody can reach web-ip")
-        self.assertRegex(run("snapshot", source).stdout, r"\n +users nobody can reach web-ip\n")
+        self.assertEqual(cluster["users"], "clients cannot reach web-ip")
+        self.assertRegex(run("snapshot", source).stdout, r"\n +users clients cannot reach web-ip\n")
         page = re.sub("</?a[^>]*>", "", run("snapshot", "--format=html", source).stdout)
-        self.assertIn("<dt>Users</dt><dd>nobody can reach web-ip</dd>", page)
+        self.assertIn("<dt>Users</dt><dd>clients cannot reach web-ip</dd>", page)
 
     @unittest.skipUnless(have_scheduler(), "crm_mon is not installed (package pacemaker-cli-utils)")
     def test_what_is_acknowledged_in_one_cluster_is_not_in_another(self):
@@ -260,8 +260,8 @@ class Check(Case):
             self.assertEqual((result.returncode, result.stderr), (0, ""))
             return result.stdout.splitlines()[1:]
 
-        self.assertEqual(ack("node-unclean:nod3"), ["there is no such problem now, but node-unclean:node3"])
-        self.assertEqual(ack("maintenance-mode"), ["there is no such problem now"])
+        self.assertEqual(ack("node-unclean:nod3"), ["no such problem is active, but node-unclean:node3"])
+        self.assertEqual(ack("maintenance-mode"), ["no such problem is active"])
         for there in ("node-unclean:node3", "node-unclean"):
             self.assertEqual(ack(there), [])
 
@@ -309,7 +309,7 @@ class Check(Case):
         self.expect(run("check", source, "--corosync=off", "--haproxy=off", "--honour-acks", env=env), 0, "OK")
         done = run("ack", "link-down", "--for=1h", *NOTHING, env=env)
         self.assertEqual(done.returncode, 0)
-        self.assertIn(f"line 4 of the history is damaged; the good part is used, and the damaged file is kept as {path}.damaged", done.stderr)
+        self.assertIn(f"line 4 of the history is corrupt; the readable part is used, and the damaged file is kept as {path}.damaged", done.stderr)
         with open(path, encoding="utf-8") as file:
             kept = file.read()
         # The line of a later version stays.
@@ -427,7 +427,7 @@ class Check(Case):
                 damaged = self.write("damaged", "this is no state\n")
                 result = self.lab(situation, f"--state={damaged}")
                 self.expect(result, status, word)
-                self.assertIn(f"; checked without earlier readings: {damaged}: line 1 ", result.stdout)
+                self.assertIn(f"; checked without earlier samples: {damaged}: line 1 ", result.stdout)
                 with open(f"{damaged}.damaged", encoding="utf-8") as kept:
                     self.assertEqual(kept.read(), "this is no state\n")
                 self.assertNotIn("checked without", self.lab(situation, f"--state={damaged}").stdout)

@@ -139,7 +139,7 @@ class Settings(OnCib):
     def test_who_is_disabled_on_purpose_stays_so(self):
         self.write('<group id="site">' + meta("site", target_role="Stopped") + primitive("address") +
                    primitive("server", target_role="Stopped") + "</group>")
-        self.assertIn("server stays stopped: it has its own target role", self.do("start", "site"))
+        self.assertIn("server stays stopped: it has its own target-role", self.do("start", "site"))
         self.assertEqual(self.running(), {"address": ["Started"]})
 
     def test_all_of_it_is_managed_again(self):
@@ -169,7 +169,7 @@ class Places(OnCib):
 
     def undo(self, said):
         """What the plan names as its undo, typed."""
-        lines = said.split("How to undo it\n", 1)[1].splitlines()
+        lines = said.split("Undo\n", 1)[1].splitlines()
         for line in lines[:next(i for i, line in enumerate(lines) if not line.startswith("  "))]:
             if not line.startswith("  then "):  # a sentence: who is interrupted once more
                 self.tool("sh", "-c", line)
@@ -246,7 +246,7 @@ class Nodes(OnCib):
     def test_a_database_that_nobody_leads_afterwards_is_the_first_to_be_known(self):
         score = ('<transient_attributes id="{0}"><instance_attributes id="s{0}"><nvpair id="s{0}-score" name="master-sql" value="{1}"/>'
                  "</instance_attributes></transient_attributes>")
-        warning = "Warnings\n  after this, no instance of sql-clone is promoted\n"
+        warning = "Warnings\n  this leaves sql-clone with no promoted instance\n"
         for other in ("", score.format(2, 5)):
             self.write(database(), transient=score.format(1, 10), transient2=other)
             self.assertEqual(self.running()["sql"], ["Promoted", "Unpromoted"])

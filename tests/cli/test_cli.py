@@ -237,7 +237,7 @@ class Snapshot(Case):
         result, world = self.snapshot("--corosync=exec:head -c 2000000 /dev/zero")
         self.assertEqual(result.returncode, 3)
         error = world["clusters"][0]["sources"][1]["error"]
-        self.assertIn("sent more than 1 MiB, which is the limit", error)
+        self.assertIn("output reached the limit of more than 1 MiB", error)
 
     def test_text_fits_80_columns(self):
         result = run("snapshot", f"--pacemaker=file:{self.status}", f"--haproxy=file:{self.csv}")

@@ -22,7 +22,7 @@ class DemoPast(Service):
         made = run("demo", "--seed=3", f"--past={past}")
         self.assertEqual((made.returncode, made.stdout, made.stderr), (0, "", ""))
         again = run("demo", f"--past={past}")
-        self.assertEqual((again.returncode, again.stderr), (1, f"holter: {past} already has a recording\n"))
+        self.assertEqual((again.returncode, again.stderr), (1, f"holter: {past} already contains a recording\n"))
         events = json.loads(run("events", past, "--format=json").stdout)["events"]
         kinds = {event["kind"] for event in events}
         # Days of quiet make no time rough, and a lost node has its name wherever the time line begins.
@@ -51,7 +51,7 @@ class DemoPast(Service):
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "✗.*monitor of galera failed")
-        self.assertRegex(run("incident", past).stdout, r"was lost; people could not use up to 13 services of HAProxy for (about )?\d+ s, ")
+        self.assertRegex(run("incident", past).stdout, r"was lost; people could not use up to 13 HAProxy services for (about )?\d+ s, ")
 
     def test_the_page_tells_of_it(self):
         self.serve(sources=["--demo"])

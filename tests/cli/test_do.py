@@ -37,7 +37,7 @@ class Words(Do):
             with self.subTest(typed):
                 result = self.do(*typed, "--preview")
                 self.assertEqual(result.returncode, 0, result.stderr)
-                self.assertIn("vip" if typed[1] == "VIP" else "put n1 into standby", result.stdout)
+                self.assertIn("vip" if typed[1] == "VIP" else "put n1 in standby", result.stdout)
                 self.assertNotIn(typed[1], result.stdout.replace(f"{typed[0]} {typed[1]}", ""))
         self.refused("node n not found; did you mean n1", "standby", "n")
 
@@ -70,11 +70,11 @@ class Words(Do):
         if os.path.exists("/dev/log"):
             self.skipTest("there is a syslog")
         self.environment["XDG_STATE_HOME"] = "/proc/no"
-        self.refused("the audit record cannot be written", "standby", "n1", "--yes")
+        self.refused("cannot write the audit record", "standby", "n1", "--yes")
 
     def test_who_may_not_read_is_told_who_may(self):
         self.put("bin/crm_mon", TOOL + "echo 'crm_mon: Connection to cluster failed: Permission denied' >&2; exit 4\n", 0o755)
-        result = self.refused("Pacemaker's status was not read: crm_mon", "standby", "n1", "--yes=n1")
+        result = self.refused("Pacemaker's status is unavailable: crm_mon", "standby", "n1", "--yes=n1")
         self.assertIn("Permission denied (Pacemaker answers only root and the members of the group haclient", result.stderr)
 
     def test_a_source_that_cannot_be_acted_on_is_named(self):
@@ -106,7 +106,7 @@ class Pacemaker(Do):
     def test_how_long_it_took_is_told_the_next_time(self):
         self.assertNotIn("the last time", self.do("standby", "n1", "--yes").stdout)
         os.unlink(f"{self.lab}/standby")
-        self.assertRegex(self.do("standby", "n1", "--preview").stdout, r"  it took [0-9]+ m?s the last time\n")
+        self.assertRegex(self.do("standby", "n1", "--preview").stdout, r"  last run took [0-9]+ m?s\n")
         self.assertNotIn("the last time", self.do("standby", "n2", "--preview").stdout)
 
     def test_a_preview_does_nothing(self):
@@ -134,13 +134,13 @@ class Pacemaker(Do):
 
     def test_a_newer_cib_is_named_and_more_is_asked(self):
         self.put("feature_set", "3.20.5\n")
-        self.refused("the CIB has feature set 3.20.5, but the tools of this host know only 3.16.1", "standby", "n1", "--preview")
+        self.refused("the CIB has feature set 3.20.5, but the tools on this host support only 3.16.1", "standby", "n1", "--preview")
         self.refused("without a preview, this command needs --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
 
     def test_a_scheduler_without_xml_is_named_and_more_is_asked(self):
         self.put("bin/crm_simulate", TOOL + "echo \"crm_simulate: unrecognized option '--output-as=xml'\" >&2; exit 64\n", 0o755)
-        why = "no preview: not possible here: this crm_simulate is too old to know --output-as=xml"
+        why = "no preview: this crm_simulate is too old: it does not support --output-as=xml"
         self.refused(why, "standby", "n1", "--preview")
         self.refused(why + "; without a preview, this command needs --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
@@ -160,7 +160,7 @@ class Pacemaker(Do):
                             'task="start"/></failures>')
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("done, but the result is different: expected that vip is on n2, but vip is on n1", result.stderr)
+        self.assertIn("done, but verification failed: expected that vip is on n2, but vip is on n1", result.stderr)
         self.assertIn("start of vip failed on n2: Timed Out, no carrier", result.stderr)
 
     def test_why_it_failed_is_told_after_further_steps(self):
@@ -217,7 +217,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
         self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
         os.unlink(f"{self.lab}/standby")
-        self.assertIn(f"\n  the last time {measured}\n", self.do("standby", "n1", "--preview").stdout)
+        self.assertIn(f"\n  last time, {measured}\n", self.do("standby", "n1", "--preview").stdout)
 
     def test_time_that_is_over_is_3(self):
         self.put("stuck")
@@ -242,14 +242,14 @@ class Interruption(Do):
         self.put("status", "<status/>")
         self.refused("vip is interrupted for an unknown time, at most 40 s", "standby", "n1", "--yes", "--at-most=1h")
         os.unlink(f"{self.lab}/graph")
-        self.refused("refused by --at-most=1h: the interruption is not known", "standby", "n1", "--yes", "--at-most=1h")
+        self.refused("refused by --at-most=1h: downtime is unknown", "standby", "n1", "--yes", "--at-most=1h")
         self.assertIn("\nShort outage: 1 resource moves\n", self.do("standby", "n1", "--preview").stdout)
 
     def test_a_start_that_comes_near_its_limit_is_said(self):
         self.put("graph", GRAPH.replace('<primitive id="vip"/>', '<primitive id="vip"/><attributes CRM_meta_timeout="20000"/>'))
         self.assertNotIn("fails after", self.do("standby", "n1", "--preview").stdout)
         self.put("status", STATUS.replace("3000", "17000"))
-        self.assertIn("\n  the start of vip takes about 17 s, and fails after 20 s\n", self.do("standby", "n1", "--preview").stdout)
+        self.assertIn("\n  start vip takes about 17s, and its timeout is 20s\n", self.do("standby", "n1", "--preview").stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_another_way_that_interrupts_less_is_named(self):
@@ -268,11 +268,11 @@ class Interruption(Do):
                     f'transition-magic="0:0;{key}" call-id="{call + 9}" rc-code="0" op-status="0" interval="0"/></lrm_resource>')
         self.put("cib.xml", cib.replace("<lrm_resources>", f"<lrm_resources>{old}", 1))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        better = "\nRecommended: move database to node1 first\n  it then takes no writes for about 2 s, not 10 s\n"
+        better = "\nRecommended: move database to node1 first\n  writes then pause for about 2s instead of 10s\n"
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.
-        self.assertIn("\nRecommended: evacuate node3 instead\n  move clients away first, while it still works;",
+        self.assertIn("\nRecommended: evacuate node3 instead\n  drain clients first, while it still works;",
                       run("do", "fence", "node3", *options).stdout)
         # Where no leader has to go, nothing is faster.
         self.assertNotIn("move database", run("do", "standby", "node2", *options).stdout)
@@ -308,7 +308,7 @@ class Interruption(Do):
         self.assertEqual(told["order"], [{"after_ms": 0, "text": "vip moves from n1 to n2"}])
         self.assertEqual([step["command"] for step in told["steps"]], ["crm_attribute --node=n1 --name=standby --update=on --lifetime=forever"])
         self.assertEqual(told["changes"][0]["to"], "n2")
-        self.refused("--format=json needs --preview", "standby", "n1", "--format=json")
+        self.refused("--format=json requires --preview", "standby", "n1", "--format=json")
 
 
 class Confirmed(Do):
@@ -405,7 +405,7 @@ class Haproxy(Do):
         self.balancer.stubborn = True
         result = self.do("server-weight", "app/n1", "33%", "--yes", "--wait=5s")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 has weight 13 in lb, but app/n1 has weight 20", result.stderr)
+        self.assertIn("expected that app/n1 has weight 13 in HAProxy lb, but app/n1 has weight 20", result.stderr)
         self.balancer.stubborn = False
         self.balancer.answer = "Backend is using a static LB algorithm and only accepts weights '0%' and '100%'.\n"
         result = self.do("server-weight", "app/n1", "10%", "--yes")
@@ -425,7 +425,7 @@ class Unread(Do):
 
     def test_a_haproxy_that_is_not_there_is_told_and_the_target_named(self):
         preview = self.do("server-drain", "n1", "--preview")
-        self.assertIn("haproxy:other was not read, so this command may fail there: ", preview.stdout)
+        self.assertIn("haproxy:other is unavailable, so this command may fail there: ", preview.stdout)
         self.refused("this command needs --yes=n1", "server-drain", "n1", "--yes")
         result = self.do("server-drain", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
@@ -462,7 +462,7 @@ class Terminal(Do):
             self.put("epoch", "5\n")
 
         status, shown = self.talk(["standby", "n1"], ("type the name n1: ", "n1", change), ("type the name n1: ", "n1", None))
-        self.assertIn("The cluster was changed meanwhile, the last time by ann (cibadmin on n2), and the effects are different now", shown)
+        self.assertIn("The configuration has changed since the preview, most recently by ann (cibadmin on n2), and the effects are different now", shown)
         self.assertIn("  new: db stops on n1 (new)", shown)
         self.assertNotEqual(status, 1, shown)
 
@@ -481,7 +481,7 @@ class Terminal(Do):
                  0o755)
         status, shown = self.talk(["standby", "n1", "--timeout=5s"], ("type the name n1: ", "n1", lambda: self.put("silent")))
         self.assertEqual(status, 1, shown)
-        self.assertIn("the cluster was not read again within --timeout", shown)
+        self.assertIn("could not read the cluster status again within --timeout", shown)
         self.assertEqual(self.acts(), [])
 
 

@@ -19,9 +19,9 @@ class Console(Screen):
         self.press(terminal, b"a", b"standby", b"evacuate")
         self.press(terminal, b"s", b"vip moves from n1 to n2", b"Based on data that is", b"Type the name")
         self.assertRegex(terminal.screen(), r"vip +█+░* +(about|less|an unknown)")  # how long people miss it
-        self.press(terminal, b"n1\r\r", b"done, and as expected")
+        self.press(terminal, b"n1\r\r", b"done and verified")
         # All of it is drawn again: how old the data was is of no interest any more.
-        self.press(terminal, b"\x0c", b"done, and as expected", b"Close")
+        self.press(terminal, b"\x0c", b"done and verified", b"Close")
         self.assertNotIn(b"Based on data", terminal.seen)
         self.assertEqual(self.acts(), ["crm_attribute\t--node=n1\t--name=standby\t--update=on\t--lifetime=forever"])
         self.press(terminal, b"\r", b"ctions")
@@ -29,7 +29,7 @@ class Console(Screen):
         self.press(terminal, b"a", b"unstandby")
         self.press(terminal, b"s", b"s does nothing here")
         self.press(terminal, b"\x1b", b"ctions")
-        self.press(terminal, b"u", b'undo "put n1 into standby"', b"computed by Pacemaker's scheduler")
+        self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
         terminal.press(b"\t\r", b"Close")
         self.assertEqual(self.acts()[1], "crm_attribute\t--node=n1\t--name=standby\t--delete\t--lifetime=forever")
         self.press(terminal, b"\r", b"ctions")
@@ -54,9 +54,9 @@ class Console(Screen):
         self.press(terminal, b"6", b"vip")
         self.press(terminal, b"a", b"cleanup n1", b"cleanup n2", b"Clean up its failures on n2 only")
         # What ends the failure comes first.
-        self.press(terminal, b"\r", b"vip is checked again on n1, where its start failed")
+        self.press(terminal, b"\r", b"vip will be re-probed on n1, where its start failed")
         self.press(terminal, b"\x1b", b"ctions")
-        self.press(terminal, b":cleanup vip n2\r", b"vip is checked again on n2, where its start failed")
+        self.press(terminal, b":cleanup vip n2\r", b"vip will be re-probed on n2, where its start failed")
         self.assertNotIn(b"again on n1", terminal.seen)
 
     def test_of_an_unclean_node_its_fencing_comes_first(self):
@@ -72,26 +72,26 @@ class Console(Screen):
         self.press(terminal, b"s", b"Type the name")
         self.press(terminal, b"n2\t\t\r", b"first type the text")
         self.press(terminal, b"\t\r", b'"n2" is not n1')
-        self.press(terminal, b"\x1b", b"put n1 into standby: not done")
+        self.press(terminal, b"\x1b", b"put n1 in standby: not done")
         self.assertEqual(self.acts(), [])
 
     def test_what_differs_from_what_was_confirmed_is_named_and_asked_about(self):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
         self.put("actions", '<rsc_action action="stop" resource="vip" node="n1" reason="why not"/>')
-        self.press(terminal, b"n1\t\t\r", b"The running resources have changed meanwhile", b"new: vip stops on n1 (why not)",
+        self.press(terminal, b"n1\t\t\r", b"Resource state has changed since the preview", b"new: vip stops on n1 (why not)",
                    b"no more: vip moves from n1 to n2 (standby)", b"Type the name")
         self.assertEqual(self.acts(), [])
 
     def test_what_differs_is_confirmed_once_more_also_where_something_is_taken_back(self):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
-        self.press(terminal, b"n1\r\r", b"done, and as expected")
+        self.press(terminal, b"n1\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b'undo "put n1 into standby"', b"computed by Pacemaker's scheduler")
+        self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
         self.put("actions", '<rsc_action action="move" resource="vip" source="n2" dest="n1" reason="why not"/>')
-        self.press(terminal, b"\t\r", b"The running resources have changed meanwhile", b"new: vip moves from n2 to n1 (why not)")
-        self.press(terminal, b"\t\r", b"Hide, it continues")
+        self.press(terminal, b"\t\r", b"Resource state has changed since the preview", b"new: vip moves from n2 to n1 (why not)")
+        self.press(terminal, b"\t\r", b"Run in background")
         terminal.read_until(lambda _: len(self.acts()) > 1)
         self.assertEqual(self.acts()[1:], ["crm_attribute\t--node=n1\t--name=standby\t--delete\t--lifetime=forever"])
 
@@ -103,16 +103,16 @@ class Console(Screen):
                                          "--timeout=60", env=self.environment)
         self.addCleanup(terminal.close)
         self.press(terminal, b"4", b"app")
-        self.press(terminal, b"u", b"Pacemaker has not answered yet")
+        self.press(terminal, b"u", b"Pacemaker has not responded yet")
         os.remove(f"{self.lab}/silent")
         self.press(terminal, b"2", b"member")
-        self.press(terminal, b"u", b'undo "put n1 into standby"', b"computed by Pacemaker's scheduler")
+        self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
 
     def test_what_is_done_is_done_to_the_cluster_as_it_is_while_the_picture_is_held(self):
         terminal = self.open()
         self.press(terminal, b"z", b"FROZEN")
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
-        self.press(terminal, b"n1\r\r", b"done, and as expected")
+        self.press(terminal, b"n1\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         # It is so by now, whatever is shown.
         self.press(terminal, b":standby n1\r", b"n1 is already in standby")
@@ -120,7 +120,7 @@ class Console(Screen):
     def test_what_others_did_since_an_undo_was_offered_is_told_before_it_is_done(self):
         terminal = self.open()
         self.press(terminal, b":server-drain app/n1\r", b"Do it")
-        self.press(terminal, b"\t\r", b"done, and as expected")
+        self.press(terminal, b"\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "', b"Do it")
         self.balancer.state = "MAINT"
@@ -142,7 +142,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         terminal.wait_for(b"n1")
         self.press(terminal, b"2", b"member")
         self.press(terminal, b":ban vip\r", b"constraint cli-ban-vip-on-n1 stays", b"Type the name")
-        self.press(terminal, b"vip\r\r", b"done, and as expected")
+        self.press(terminal, b"vip\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"0", b"there")
         self.press(terminal, b"G\r", b"lb")
@@ -199,16 +199,16 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         self.assertNotIn(changed, terminal.seen)
         # Also while the question is open.
         change(terminal, 5)
-        terminal.wait_for(changed + b", the last time:", b"ann (cibadmin on n2)")
+        terminal.wait_for(changed + b", most recently:", b"ann (cibadmin on n2)")
         self.press(terminal, b"\x1b", b"not done")
         # Who opens the view again sees the cluster as it is.
         self.press(terminal, b"3", b"RESOURCE")
         self.press(terminal, b"2", b"member")
         standby(terminal)
         self.assertNotIn(changed, terminal.seen)
-        self.press(terminal, b"n1\r\r", b"done, and as expected")
+        self.press(terminal, b"n1\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b'undo "put n1 into standby"', b"computed by Pacemaker's scheduler")
+        self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
         self.assertNotIn(changed, terminal.seen)
         change(terminal, 4)
         terminal.wait_for(changed)
@@ -277,7 +277,7 @@ class Elsewhere(Screen):
                                    f"--haproxy=unix:{self.lab}/{name}/admin.sock"], env=self.environment, capture_output=True, check=False)
             self.assertEqual(done.returncode, 0, done)
         terminal = self.open("--pacemaker=off", f"--haproxy=unix:{self.lab}/one/admin.sock")
-        self.press(terminal, b"u", f"this action was done on {self.lab}/two/admin.sock, not on {self.lab}/one".encode())
+        self.press(terminal, b"u", f"this action ran against {self.lab}/two/admin.sock, not {self.lab}/one".encode())
         terminal = self.open("--pacemaker=off", f"--haproxy=unix:{self.lab}/two/admin.sock")
         self.press(terminal, b"u", b'undo "', b"Do it")
         terminal.type(b"\t\r")
@@ -288,14 +288,14 @@ class Elsewhere(Screen):
         self.use_ssh()
         entry = ("holter-journal 1\nentry\t7\tbegun\t0\t1\tput n1 into standby\tstandby n1\t\n"
                  "tool\tt\tcrm_attribute\t--node=n1\t--name=standby\t--delete\n")
-        for on, source, seen in (("on\t\tPacemaker\ta1,a2\n", "ssh:b1,b2", b"this action was done on Pacemaker of a1,a2, not of b1,b2"),
+        for on, source, seen in (("on\t\tPacemaker\ta1,a2\n", "ssh:b1,b2", b"this action ran against Pacemaker on a1,a2, not on b1,b2"),
                                  ("", "ssh:a1", b"an earlier version of holter recorded this action")):
             self.put("state/holter/journal-local", entry + on)
             terminal = self.open(f"--pacemaker={source}", "--haproxy=off")
             terminal.wait_for(b"An action was interrupted", seen[:27])
             self.press(terminal, b"\t\r", b"Enter does nothing here")
             self.press(terminal, b"\x1b", b"ctions")
-            self.press(terminal, b"u", b"cannot be undone: " + seen)
+            self.press(terminal, b"u", b"cannot undo: " + seen)
         self.put("state/holter/journal-local", entry + "on\t\tPacemaker\ta1,a2\n")
         terminal = self.open("--pacemaker=ssh:root@a2", "--haproxy=off")
         terminal.wait_for(b"An action was interrupted")

@@ -49,7 +49,7 @@ class Causes(Told):
                 venus=log("venus", (80.1, said), (80.2, "pacemakerd: Shutting cluster down because pacemaker-controld[8] had fatal failure"),
                           (80.3, "pacemakerd: Shutting down Pacemaker")))
             stopped = self.find(events, "pacemaker-stopped")
-            self.assertEqual(stopped["text"], "Pacemaker stops on venus (it was told that mars had fenced it)")
+            self.assertEqual(stopped["text"], "Pacemaker stops on venus (it was notified that mars had fenced it)")
             self.assertEqual({stopped["root"]["kind"], self.find(events, "start")["root"]["kind"]}, {"node-lost"})
 
     def test_what_has_started_since_a_change_stops_for_a_newer_one(self):
@@ -145,14 +145,14 @@ class Causes(Told):
         refused = story(mars=log("mars", ran, (60, "Result of monitor operation for shop on mars: error"),
                                  (61, "Result of stop operation for shop on mars: ok"), (62, "Result of start operation for shop on mars: error")),
                         venus=log("venus", (64, "Result of start operation for shop on venus: error")))
-        self.assertTrue(refused.endswith("; did not start on mars and venus"), refused)
+        self.assertTrue(refused.endswith("; failed to start on mars and venus"), refused)
         # What depends on it has stopped a minute before its own stop is given up.
         stuck = story(mars=log("mars", ran, (60, "Result of monitor operation for shop on mars: error"),
                                (61, "Result of stop operation for till on mars: ok"),
                                (61, "Requesting local execution of stop operation for shop on mars"),
                                (121, "Result of stop operation for shop on mars: error")),
                       venus="")
-        self.assertTrue(stuck.endswith("; did not stop on mars; till stopped"), stuck)
+        self.assertTrue(stuck.endswith("; failed to stop on mars; till stopped"), stuck)
 
     def test_a_machine_that_was_fenced_for_a_stop_that_failed(self):
         """It went down for that, though the others saw it go before they were told that it was fenced."""
@@ -214,7 +214,7 @@ class Causes(Told):
                      "[MAIN  ] Corosync main process was not scheduled (@1797802603) for 15230.4121 ms (threshold is 2400.0000 ms).",
                      "[TOTEM ] Process pause detected for 15230 ms, flushing membership messages."):
             events = self.tell(mars=log("mars", (66, "Node venus state is now lost")), venus=log("venus", (76, f"corosync: {said}")))
-            self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost (it stood still for 15 s)")
+            self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost (it was paused for 15 s)")
         events = self.tell(mars=log("mars", (90, "Node venus state is now lost")))
         self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost")
 
@@ -223,7 +223,7 @@ class Causes(Told):
                      "Peer venus was not terminated (reboot) by <anyone> for mars: No such device (ref=5ab1) by client crmd.8",
                      "Peer venus was not terminated (reboot) by the cluster on behalf of pacemaker-controld.8@mars: No fence device"):
             text = self.find(self.tell(mars=log("mars", (66, said))), "fencing-failed")["text"]
-            self.assertRegex(text, r"^venus could not be fenced \(reboot.*: no device can fence it\)$")
+            self.assertRegex(text, r"^venus could not be fenced \(reboot.*: no fence device can fence it\)$")
         said = "Peer venus was not terminated (reboot) by mars on behalf of crmd.8: Timer expired"
         self.assertIn("by mars: Timer expired", self.find(self.tell(mars=log("mars", (66, said))), "fencing-failed")["text"])
 
@@ -266,7 +266,7 @@ class Causes(Told):
                                              "retrying with pdu")):
             lines = raw("mars", (50, f"{program}[9]: " + said.format("ipmi", 1)), (70, f"{program}[9]: " + said.format("pdu", 0)))
             events = self.tell(mars=lines + log("mars", (71, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK")))
-            self.assertEqual(self.find(events, "fenced")["text"], "venus was fenced (reboot by mars: fence device ipmi did not work)")
+            self.assertEqual(self.find(events, "fenced")["text"], "venus was fenced (reboot by mars: fence device ipmi failed)")
         # The first of two devices that are both needed.
         events = self.tell(mars=raw("mars", (50, "pacemaker-fenced[9]: Operation 'reboot' [812] targeting venus using ipmi returned 0 (1 device remaining)")) +
                            log("mars", (71, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK")))
@@ -276,8 +276,8 @@ class Causes(Told):
         """No link is told of: corosync 2, or another transport. A machine that stood still says the same when it goes on."""
         lost = "Node {} state is now lost"
         mars = log("mars", (60, lost.format("venus")), (64, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"))
-        for more, reason in ("", "it still ran, but did not hear the other nodes"), \
-                ("corosync: [TOTEM ] Process pause detected for 9000 ms, flushing", "it stood still for 9 s"):
+        for more, reason in ("", "it kept running but lost contact with the other nodes"), \
+                ("corosync: [TOTEM ] Process pause detected for 9000 ms, flushing", "it was paused for 9 s"):
             lines = [(61, more)] if more else []
             events = self.tell(mars=mars, venus=log("venus", *lines, (61, lost.format("mars")), (61, "Quorum lost")))
             self.assertEqual(self.find(events, "node-lost")["text"], f"venus was lost ({reason})")
@@ -286,7 +286,7 @@ class Causes(Told):
         """A watchdog and a power cut leave nothing; a machine that shuts down says so, and one that is fenced is not lost for that."""
         lost, fenced = "Node venus state is now lost", "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"
         boot = "kernel: Linux version 6.1.0-18-amd64 (gcc-12)"
-        dead = "venus was lost (it went down without a last line in its log)"
+        dead = "venus was lost (it went down without logging a shutdown)"
         for first, before, after, text in ((lost, "CRON[7]: (root) CMD (true)", boot, dead), (lost, "CRON[7]: (root) CMD (true)", "-- Boot 5f3c --", dead),
                                            (lost, "pacemaker-controld[7]: Quorum acquired", "pacemakerd[7]: Starting Pacemaker 2.1.5", dead),
                                            (lost, "pacemakerd[7]: Shutting down Pacemaker", "pacemakerd[7]: Starting Pacemaker 2.1.5", None),
@@ -347,7 +347,7 @@ class Causes(Told):
         fast = [(55, "Requesting local execution of start operation for till on venus"), (55.2, "Result of start operation for till on venus: ok")]
         for lines, told in (late, True), (late + fast, False):
             event = self.find(self.tell(venus=log("venus", *sorted(lines))), "failure")
-            self.assertEqual("its processors had too much to do" in event["text"], told)
+            self.assertEqual("high CPU load" in event["text"], told)
 
     def test_a_unit_is_the_reason_of_its_own_resource_alone(self):
         failed = "pacemaker-controld: Result of monitor operation for shop-db on venus: error"
@@ -389,7 +389,7 @@ class Causes(Told):
             fenced = self.find(events, "fenced")
             self.assertEqual(fenced["text"], "venus was fenced (reboot by mars: shop failed there)")
             self.assertEqual({event["root"]["text"] for event in events}, {"monitor of shop failed on venus: error (no answer)"})
-            self.assertIn("fenced after 4 s; till moved to mars; the node was back after 26 s", events[0]["told"])
+            self.assertIn("fenced after 4 s; till moved to mars; node back after 26 s", events[0]["told"])
 
     def test_a_lost_node_is_no_fault_of_an_old_failure(self):
         events = self.tell(venus=log("venus", (10, "Result of stop operation for shop on venus: error (it does not end)")),
@@ -411,10 +411,10 @@ class Causes(Told):
                 ("kernel: Memory cgroup out of memory: Killed process 812 (mysqld) total-vm:9kB", "out-of-memory",
                  "out of memory: the kernel ended mysqld"),
                 ("postgres: could not write to file: No space left on device", "disk", "the disk was full for postgres"),
-                ("kernel: EXT4-fs (vda1): Remounting filesystem read-only", "disk", "a file system had errors and became read-only"),
+                ("kernel: EXT4-fs (vda1): Remounting filesystem read-only", "disk", "a file system was remounted read-only after errors"),
                 ("sbd: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s (healthy servants: 0)", "watchdog",
                  "sbd saw no sign of life for 4 s"),
-                ("kernel: rcu: INFO: rcu_sched self-detected stall on CPU", "watchdog", "a processor was stuck"),
+                ("kernel: rcu: INFO: rcu_sched self-detected stall on CPU", "watchdog", "a CPU stalled"),
                 ("sbd: warning: inquisitor_child: Latency: No liveness for 4s exceeds watchdog warning timeout of 3s (healthy servants: 0)", "watchdog",
                  "sbd saw no sign of life for 4 s"),
                 ("kernel: oom-kill:constraint=CONSTRAINT_NONE,task_memcg=/system.slice/db.service,task=postgres,pid=812,uid=26", "out-of-memory",
@@ -423,15 +423,15 @@ class Causes(Told):
                  "out of memory: the kernel ended a process of db.service"),
                 ("kernel: Kernel panic - not syncing: Fatal exception", "crashed", "its kernel panicked: Fatal exception"),
                 ("kernel: [ 812.4] corosync[812]: segfault at 0 ip 00 sp 00 error 4 in corosync", "crashed", "corosync crashed"),
-                ("systemd: corosync.service: Main process exited, code=killed, status=9/KILL", "crashed", "corosync.service was ended by signal 9/KILL"),
+                ("systemd: corosync.service: Main process exited, code=killed, status=9/KILL", "crashed", "corosync.service was killed by signal 9/KILL"),
                 ("pacemakerd: pacemaker-based[7] terminated with signal 11 (Segmentation fault)", "crashed",
-                 "pacemaker-based was ended by signal 11 (Segmentation fault)"),
+                 "pacemaker-based was killed by signal 11 (Segmentation fault)"),
                 ("kernel: XFS (dm-3): log I/O error -5", "disk", "the file system on dm-3 had errors"),
                 ("kernel: EXT4-fs error (device dm-3): ext4_find_entry:1436: inode #2", "disk", "the file system on dm-3 had errors"),
                 ("kernel: Buffer I/O error on dev dm-3, logical block 0, lost async page write", "disk", "disk dm-3 had errors"),
                 ("kernel: critical medium error, dev sdb, sector 8", "disk", "disk sdb had errors"),
                 ("kernel: INFO: task postgres:812 blocked for more than 120 seconds.", "disk", "postgres was blocked for more than 120 s"),
-                ("kernel: nfs: server files.example not responding, still trying", "disk", "NFS server files.example did not answer"),
+                ("kernel: nfs: server files.example not responding, still trying", "disk", "NFS server files.example did not respond"),
                 ("multipathd: mpatha: remaining active paths: 0", "disk", "disk mpatha had no path left")):
             for node, text in ("mars", lost), ("venus", failed):
                 events = self.tell(venus=raw("venus", (50, said), *([(60, f"pacemaker-controld: {text}")] if node == "venus" else [])),
@@ -446,7 +446,7 @@ class Causes(Told):
                      "kernel: bond0: (slave eth0): link status definitely down, disabling slave",
                      "NetworkManager: <info>  device (eth0): state change: activated -> unavailable (reason 'carrier-changed')"):
             events = self.tell(mars=log("mars", (60, "Node venus state is now lost")), venus=raw("venus", (50, said)))
-            self.assertEqual(events[0]["text"], "venus was lost (its network card had no link)")
+            self.assertEqual(events[0]["text"], "venus was lost (its network link was down)")
 
     def test_what_goes_well_is_no_reason(self):
         failed = "pacemaker-controld: Result of monitor operation for shop on venus: error"
@@ -462,9 +462,9 @@ class Causes(Told):
                 51, "pacemaker-controld: Peer venus was not terminated (reboot) by mars on behalf of pacemaker-controld.8: Error occurred")))
             self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: no login)")
             self.assertEqual([line[0] for line in self.evidence()], ["fence-agent"])
-        events = self.tell(mars=raw("mars", (50, "pacemaker-fenced: warning: fence_apc[812] stderr: [ the switch does not answer ]"), (
+        events = self.tell(mars=raw("mars", (50, "pacemaker-fenced: warning: fence_apc[812] stderr: [ the switch is not responding ]"), (
             51, "pacemaker-controld: Peer venus was not terminated (reboot) by mars on behalf of pacemaker-controld.8: Error occurred")))
-        self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: the switch does not answer)")
+        self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: the switch is not responding)")
 
     def test_why_an_agent_failed(self):
         """Old versions log no reason with the result: it is what the agent itself or the executor logs before, or the controller behind it."""
@@ -548,7 +548,7 @@ class Causes(Told):
     def test_pacemaker_that_stays_down(self):
         self.tell(venus=log("venus", (80, "We were allegedly just fenced by mars for mars!"), (81, "pacemakerd: Shutting down Pacemaker"),
                             (82, "pacemakerd: Shutting down and staying down after fatal error")))
-        self.assertIn(("stays-down", "venus", "Pacemaker stays down there until somebody starts it"), self.evidence())
+        self.assertIn(("stays-down", "venus", "Pacemaker will stay down there until it is started manually"), self.evidence())
 
     def test_a_network_that_fails_between_nodes_that_run(self):
         """A node that dies loses its links, too, but tells nobody."""
@@ -595,7 +595,7 @@ class Causes(Told):
                 ("doas: ada ran command pcs node standby venus as root from /home/ada", "pcs node standby venus"),
                 ("crm_resource: notice: Invoked: /usr/sbin/crm_resource --ban -r shop", "/usr/sbin/crm_resource --ban -r shop"),
                 ("crm_resource: notice: Invoked: crm_resource -r shop -g ip", None), ("cibadmin: notice: Invoked: cibadmin -Q -o nodes", None),
-                ("systemd-logind: The system will reboot now!", "the machine was rebooted")):
+                ("systemd-logind: The system will reboot now!", "the host was rebooted")):
             self.tell(mars=raw("mars", (50, said)))
             self.assertEqual(self.evidence(), [] if told is None else [("command", "mars", told)])
 

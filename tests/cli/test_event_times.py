@@ -109,7 +109,7 @@ class Clocks(Told):
         self.put("venus/journal.txt", log("venus", (360, formed.format("2f")), (390, formed.format("33")),
                                           (400, "Result of start operation for shop on venus: ok")))
         self.assertEqual(self.told(), [("01:40", "start", "venus", "shop")])
-        self.assertEqual(self.correct(), ["the clock of venus was 5 min ahead: its times are corrected"])
+        self.assertEqual(self.correct(), ["venus's clock was 5 min ahead; its timestamps were corrected"])
 
     def test_logs_of_two_zones(self):
         """Neither names its own."""
@@ -118,7 +118,7 @@ class Clocks(Told):
             text = log(node, (after, formed), (after + 20, f"Result of start operation for shop on {node}: ok"))
             self.put(f"{node}/messages", re.sub(r"2026-03-02T(\d\d:\d\d:\d\d)\S+", r"Mar  2 \1", text.replace("T10:61:", "T11:01:")))
         self.assertEqual({time for time, *_ in self.told()}, {"01:20"})
-        self.assertEqual(self.correct(), ["the clock of venus was 1 h ahead, or showed another time zone: its times are corrected"])
+        self.assertEqual(self.correct(), ["venus's clock was 1 h ahead or in another time zone; its timestamps were corrected"])
 
 
 if __name__ == "__main__":

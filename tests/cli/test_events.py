@@ -211,7 +211,7 @@ class Events(Told):
     def test_more_files_of_any_name_than_are_read(self):
         for number in range(65):
             self.put(f"note{number}", "The shop was slow.\n")
-        note = "no file is called as logs are: of the others only 64 were read"
+        note = "no file is named like a log; only 64 of the other files were read"
         self.assertIn(note, cli_case.run("events", self.folder.name).stderr)
         self.put("messages", "Mar  2 05:10:01 mars crmd[8]:  notice: Quorum lost\n")
         self.assertNotIn(note, self.text())
@@ -307,9 +307,9 @@ class Events(Told):
 
     def test_a_node_whose_remains_are_missing_is_named(self):
         self.put("mars/pengine/pe-input-1.bz2", cib(10, nodes=[("mars", "true", operation("shop", "start", 5, 7)), ("venus", "true", "")]))
-        self.assertIn("there are no logs and no scheduler inputs of venus: ", self.text().split("What is missing:")[1])
+        self.assertIn("there are no logs and no scheduler inputs of venus: ", self.text().split("Missing data:")[1])
         self.put("venus/journal.txt", self.SAY.format("00:31.000000", "venus", "State transition S_IDLE -> S_POLICY_ENGINE"))
-        self.assertNotIn("What is missing:", self.text())
+        self.assertNotIn("Missing data:", self.text())
 
     def test_an_unrelated_failure_is_no_cause(self):
         """What is done for a failure concerns its resource, or is done with that by one decision."""
@@ -393,7 +393,7 @@ class Events(Told):
         self.put("mars/pengine/pe-input-1.bz2", cib(10, nodes=[("mars", "true", operation("shop", "start", 5, 7))]))
         with open(os.path.join(self.folder.name, "mars", "pengine", "pe-input-2.bz2"), "wb") as out:
             out.write(bz2.compress(cib(20).encode())[:60])
-        self.assertIn("pe-input-2.bz2", self.text().split("What is missing:")[1])
+        self.assertIn("pe-input-2.bz2", self.text().split("Missing data:")[1])
         done = cli_case.run("events", os.path.join(self.folder.name, "no\x1b[31mwhere"))
         self.assertEqual((done.returncode, done.stdout), (2, ""))
         self.assertNotIn("\x1b", done.stderr)
@@ -455,7 +455,7 @@ class Archives(Told):
         }, "sosreport.tar.xz")
         self.assertEqual(self.kinds(path), [("stop", "mars", "shop"), ("start", "mars", "desk")])
         shown = cli_case.run("replay", path).stdout
-        self.assertRegex(shown, r"corosync +off .*\n +there is no past data of it\n")
+        self.assertRegex(shown, r"corosync +off .*\n +not in the history\n")
 
     def test_the_end_of_a_long_log(self):
         """sos keeps it elsewhere and links to it; what journalctl says of the journal is no log."""
@@ -547,7 +547,7 @@ class Archives(Told):
             self.assertEqual({event["resource"] for event in document["events"]}, {f"web{number}" for number in range(len(document["events"]))})
             self.assertGreater(len(document["events"]), 100)
             note, = document["missing"]
-            self.assertRegex(note, f"{name}: the .* data ends early; only what comes before that is read")
+            self.assertRegex(note, f"{name}: the .* data is truncated; only the data before that was read")
 
     def test_names_that_lead_out_are_left_out(self):
         text = self.RESULT.format("start", "desk")
@@ -787,10 +787,10 @@ class Live(Told):
         """Nor waits for it any longer than it was told to."""
         for name in "cibadmin", "journalctl":
             self.tool(name, "exit 1")
-        self.assertRegex(self.snapshot("--format=html"), "Earlier events are not known: .*not here")
+        self.assertRegex(self.snapshot("--format=html"), "Earlier events are unavailable: .*not here")
         self.tool("journalctl", "sleep 60")
         page = self.snapshot("--format=html", "--timeout=1s")
-        self.assertRegex(page, "Earlier events are not known: no answer within --timeout")
+        self.assertRegex(page, "Earlier events are unavailable: no response within --timeout")
         self.assertIn("n1", page)
 
     def test_a_cluster_that_says_nothing(self):

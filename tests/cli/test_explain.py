@@ -38,7 +38,7 @@ class Explain(Case):
         self.assertIn("stonith_admin --list=venus", result.stdout)
         self.assertIn("shop/web1", result.stdout)
         self.assertNotIn("S_POLICY_ENGINE", result.stdout)
-        self.assertIn("3 of 4 lines are explained.", result.stdout)
+        self.assertIn("3 of 4 lines explained.", result.stdout)
 
     def test_a_compressed_log_is_the_same(self):
         plain = run("explain", self.write_bytes("log", LOG.encode())).stdout
@@ -47,15 +47,15 @@ class Explain(Case):
     def test_an_archive_is_no_log(self):
         result = run("explain", self.write_bytes("logs.zip", b"PK\x03\x04\x14\0\0\0\x08\0\x01\x02\x03\x04\x05\x06\x07" * 9))
         self.assertEqual((result.returncode, result.stdout), (2, ""))
-        self.assertIn("logs.zip: this is no log; holter events reads archives", result.stderr)
+        self.assertIn("logs.zip: not a log file; use holter events for archives", result.stderr)
 
     def test_standard_input_is_read(self):
         result = run("explain", stdin=LOG)
-        self.assertIn("3 of 4 lines are explained.", result.stdout)
+        self.assertIn("3 of 4 lines explained.", result.stdout)
 
     def test_a_line_can_be_pasted_without_its_program(self):
         result = run("explain", "Node venus is unclean but cannot be fenced")
-        self.assertIn("venus is UNCLEAN and no device can fence it", words(result))
+        self.assertIn("venus is UNCLEAN and no fence device can fence it", words(result))
 
     def test_a_line_with_the_unit_of_its_daemon(self):
         said = run("explain", "Mon 2026-03-02 10:00:01 UTC mars pacemaker.service[812]:  notice: Node venus state is now lost").stdout
@@ -68,7 +68,7 @@ class Explain(Case):
 
     def test_an_ordinary_line_has_no_trouble(self):
         result = run("explain", ORDINARY)
-        self.assertEqual((result.returncode, result.stdout), (0, "holter knows no trouble behind this line.\n"))
+        self.assertEqual((result.returncode, result.stdout), (0, "No known problem matches this line.\n"))
 
     def test_harmless_lines_without_their_program_need_nothing(self):
         for line in ("Using quorum provider corosync_votequorum", "server name: votequorum", "no resources configured.",
@@ -83,7 +83,7 @@ class Explain(Case):
         self.assertIn("no action is needed", run("explain", line).stdout)
         result = run("explain", stdin="\n".join([line, NO_DEVICE, ""]))
         self.assertNotIn("Watchdog", result.stdout)
-        self.assertIn("1 of 2 lines are explained.\n1 others only look like trouble.", result.stdout)
+        self.assertIn("1 of 2 lines explained.\n1 others look like errors but are harmless.", result.stdout)
 
     def test_everyday_lines_of_each_daemon(self):
         """The reason that a daemon quotes is explained before the message around it."""

@@ -199,7 +199,7 @@ class Acting(unittest.TestCase):
     def done(self, *words):
         result = self.do(*words, "--yes")
         self.assertEqual((result.returncode, result.stderr), (0, ""), result.stdout)
-        self.assertIn("done, and as expected", result.stdout)
+        self.assertIn("done and verified", result.stdout)
         return result.stdout
 
     def take_back(self):
@@ -246,14 +246,14 @@ class Acting(unittest.TestCase):
         self.assertNotIn("as expected\n", result.stdout)
         self.assertIn("dead/gone is", result.stderr)
         again = self.do("server-ready", "dead/gone", "--yes")
-        self.assertIn("its check says that it is down", again.stderr)
+        self.assertIn("it is failing its health check", again.stderr)
 
     def test_servers_that_are_backups_are_up(self):
         shown = subprocess.run([HOLTER, "snapshot", "--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.folder}/socket"],
                                capture_output=True, text=True, timeout=DEADLINE, check=False).stdout
         self.assertRegex(shown, r"reserve +UP +3/3")
         shown = self.do("server-drain", "reserve/one", "--preview").stdout
-        self.assertIn("service reserve in lb loses 1 of 2 servers: its backup servers take the requests", shown)
+        self.assertIn("service reserve in lb loses 1 of 2 servers; its backup servers take over", shown)
 
     def test_links_that_hide_servers_hide_none(self):
         for link in (";up", ";no-maint;csv", "?scope=shop", ";json"):
@@ -274,8 +274,8 @@ class Acting(unittest.TestCase):
                 out.write(CIB.format(states=states))
             result = self.do("server-drain", "lb shop/shop2", "--yes", pacemaker=f"cib:{path}")
             self.assertEqual(result.returncode, 0, result.stderr)
-            self.assertIn(f"this command goes to HAProxy lb on balancer2; address 192.0.2.80 is on balancer{place}", result.stdout)
-            self.assertEqual("done, and as expected" in result.stdout, heard, result.stdout)
+            self.assertIn(f"this command goes to HAProxy lb on balancer2; VIP 192.0.2.80 is on balancer{place}", result.stdout)
+            self.assertEqual("done and verified" in result.stdout, heard, result.stdout)
             self.assertEqual("done, but not everywhere: 192.0.2.80 is on balancer1" in result.stdout, not heard, result.stdout)
             self.ask("set server shop/shop2 state ready")
 

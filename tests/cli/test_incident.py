@@ -46,12 +46,12 @@ class Incident(Told):
 
     def test_a_list(self):
         incident, = self.found(**self.PAUSED)
-        self.assertEqual(incident["what"], "venus was lost (it stood still for 15 s)")
+        self.assertEqual(incident["what"], "venus was lost (it was paused for 15 s)")
         self.assertEqual([(missed["name"], missed["ms"]) for missed in incident["missed"]], [("shop", 5000)])
         self.assertEqual((incident["over"], incident["planned"]), (True, False))
         self.assertIn("not scheduled for 15230.4 ms", incident["why"][0]["line"])
         self.assertEqual((incident["why"][0]["source"], incident["why"][0]["number"]), ("venus/journal.txt", 2))
-        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30 s: venus was lost \(it stood still for 15 s\); people could not use shop for about 5 s\n")
+        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30 s: venus was lost \(it was paused for 15 s\); people could not use shop for about 5 s\n")
 
     def test_the_first_change_since_a_time(self):
         """It shows in comparison with the last input before that."""
@@ -79,12 +79,12 @@ class Incident(Told):
     def test_a_page(self):
         """A few sentences, and behind them what somebody wants to know who was not there."""
         page = self.tell("10:01", **self.PAUSED)
-        self.assertIn("venus was lost (it stood still for 15 s). People could not use shop for about 5 s. "
-                      "It was over after 30 s. Meanwhile: fenced after 4 s; ", page)
+        self.assertIn("venus was lost (it was paused for 15 s). Impact: shop for about 5 s. "
+                      "Resolved after 30 s. Meanwhile: fenced after 4 s; ", page)
         parts = dict(part.split("\n", 1) for part in page.split("\n\n")[2:])
-        self.assertRegex(parts["What people could not use"], r"10:01:00  shop for about 5 s, until 10:01:05")
+        self.assertRegex(parts["Impact"], r"10:01:00  shop for about 5 s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
-        self.assertRegex(parts["What the cluster did"], r"10:01:04  venus was fenced")
+        self.assertRegex(parts["Cluster actions"], r"10:01:04  venus was fenced")
         self.assertIn("venus/journal.txt:2\n", parts["Seen"])
 
     def test_who_did_it(self):
@@ -98,7 +98,7 @@ class Incident(Told):
 
     def test_no_reason_is_told_where_no_log_has_one(self):
         page = self.tell("10:01", mars=log("mars", (60, "Node venus state is now lost"), (90, "Node venus state is now member")), venus="")
-        self.assertIn("venus was lost; no log that was read says why. No interruption of a service is known.", page)
+        self.assertIn("venus was lost; cause not found in the available logs. No known downtime.", page)
         self.assertIn("holter events", page.split("Still open")[1])
 
     def test_a_failure_has_the_sign_of_its_problem(self):
@@ -117,7 +117,7 @@ class Incident(Told):
                                            (61, "Result of stop operation for shop on mars: ok"),
                                            (62, "Result of start operation for shop on mars: error (licence expired)")))
         self.assertIn("possible reason: start of shop failed on mars: error (licence expired).", page)
-        self.assertIn("Meanwhile: shop did not start on mars.", page)
+        self.assertIn("Meanwhile: shop failed to start on mars.", page)
         self.assertNotIn("the reason is not known", page)
 
     def test_an_order_is_the_cause_for_the_resource_that_waits(self):
@@ -191,8 +191,8 @@ class Incident(Told):
         self.record(sorted(records, key=lambda record: record[1]))
         down = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(BEGIN + 3400))
         page = self.ask(down)
-        self.assertIn("People could not use web for about 40 s; 412 requests failed.", page)
-        self.assertIn("web: 412 requests failed, about 3500 sessions fewer than usual, as HAProxy counts", page)
+        self.assertIn("Impact: web for about 40 s; 412 requests failed.", page)
+        self.assertIn("web: 412 requests failed, about 3500 fewer sessions than usual, according to HAProxy", page)
         failed, = json.loads(self.ask(down, "--format=json"))["incidents"][0]["failed"]
         self.assertEqual(failed, {"name": "web", "what": "requests", "count": 412, "fewer_sessions": 3500})
 
@@ -233,18 +233,18 @@ class Incident(Told):
                          venus=log("venus", (60, "Result of monitor operation for shop on venus: error (no answer)"),
                                    (61, "Result of stop operation for shop on venus: error (it does not end)")))
         self.assertRegex(page, r"10:01:00  monitor of shop failed on venus: error \(no answer\)\n.*10:01:01  stop of shop failed on venus: error \(it")
-        self.assertIn("shop was not back at the end of the logs", page)
+        self.assertIn("shop had not recovered when the logs end", page)
 
     def test_a_cluster_that_tells_nothing_is_not_well(self):
         done = cli_case.run("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", env={"PATH": self.folder.name, "HOME": self.folder.name})
         self.assertEqual(done.returncode, 2, done.stderr)
-        self.assertIn("Incidents\n  Not known, see below.\n\nNot known\n", done.stdout)
+        self.assertIn("Incidents\n  Unknown; see below.\n\nNot known\n", done.stdout)
 
     def test_a_time_as_the_list_has_it(self):
         self.tell(**self.PAUSED)
         time = re.search(r"(2026-\S+) (\S+)  30 s", self.ask()).groups()
-        self.assertIn("People could not use shop", self.ask(*time))
-        self.assertIn("People could not use shop", self.ask(" ".join(time)))
+        self.assertIn("Impact: shop", self.ask(*time))
+        self.assertIn("Impact: shop", self.ask(" ".join(time)))
 
     def test_pacemaker_that_stays_down_and_a_node_that_nobody_can_fence(self):
         page = self.tell("10:01", mars=log("mars", (60, "Node venus state is now lost"), (64, "Node venus state is now member"),
@@ -255,7 +255,7 @@ class Incident(Told):
         self.assertRegex(page.split("Still open")[1], r"venus: Pacemaker stays down .*\n +ssh venus systemctl start pacemaker\n")
         page = self.tell("10:01", venus="", mars=log("mars", (60, "Node venus state is now lost"),
                                                      (61, "No devices found in cluster to fence venus, giving up")))
-        self.assertRegex(page.split("Still open")[1], r"venus: no device can fence it\n +stonith_admin --list=venus\n")
+        self.assertRegex(page.split("Still open")[1], r"venus: no fence device can fence it\n +stonith_admin --list=venus\n")
 
     def test_a_database_that_nobody_can_write_to(self):
         """It failed first, and so its demotion is not the first that is told of it; nor was the other copy ever promoted."""
@@ -276,12 +276,12 @@ class Incident(Told):
             return log(name, (1, shop), *before) + raw(name, (50, "CRON[7]: (root) CMD (true)"), (1800, "kernel: Linux version 6.1.0")) + \
                 log(name, (1830, "pacemakerd: Starting Pacemaker 2.1.5"), (1860, shop))
         incident, = self.found(mars=node("mars"), venus=node("venus"))
-        self.assertEqual(incident["what"], "mars was lost (it went down without a last line in its log), and so was venus")
+        self.assertEqual(incident["what"], "mars was lost (it went down without logging a shutdown), as was venus")
         self.assertEqual([(missed["name"], missed["ms"]) for missed in incident["missed"]], [("shop-mars", 1810000), ("shop-venus", 1810000)])
         left = (10, "pacemakerd: Shutting down Pacemaker"), (11, "Result of stop operation for shop-venus on venus: ok")
         lost = [incident["what"] for incident in self.found(mars=node("mars"), venus=node("venus", *left).replace("T10:00:50", "T10:29:50"))
                 if not incident["planned"]]
-        self.assertEqual(lost, ["mars was lost (it went down without a last line in its log)"])
+        self.assertEqual(lost, ["mars was lost (it went down without logging a shutdown)"])
 
     def test_a_command_for_all_nodes(self):
         """It is typed on one of them, and what stops on each is of that node's story."""
@@ -329,8 +329,8 @@ class Incident(Told):
         venus = raw("venus", (59, "kernel: corosync[812]: segfault at 8 ip 00007f error 4"),
                     (59.1, "systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV"))
         incident, = self.found(mars=log("mars", (60, "Node venus state is now lost")), venus=venus)
-        self.assertEqual(incident["what"], "venus was lost (corosync.service was ended by signal 11/SEGV)")
-        self.assertEqual([why["text"] for why in incident["why"]], ["corosync.service was ended by signal 11/SEGV"])
+        self.assertEqual(incident["what"], "venus was lost (corosync.service was killed by signal 11/SEGV)")
+        self.assertEqual([why["text"] for why in incident["why"]], ["corosync.service was killed by signal 11/SEGV"])
 
     def test_a_demotion_that_fails(self):
         """From when it began nobody can rely on what was promoted, also where the log begins with it."""
@@ -357,7 +357,7 @@ class Incident(Told):
         killed = "kernel: Out of memory: Killed process 2211 (mysqld) total-vm:18883300kB"
         ended = "systemd[1]: db.service: Main process exited, code=killed, status=9/KILL"
         incident, = self.found(mars=raw("mars", (10, killed), (10.1, ended)) + log("mars", (20, "Result of monitor operation for db on mars: not running")))
-        self.assertRegex(incident["what"], r"db stopped by itself on mars \(out of memory: the kernel ended mysqld\)")
+        self.assertRegex(incident["what"], r"db was found stopped on mars \(out of memory: the kernel ended mysqld\)")
         self.assertEqual([why["line"].split(" mars ")[1] for why in incident["why"]], [killed])
 
     def test_a_command_of_a_person_is_the_reason(self):
@@ -446,9 +446,9 @@ class Incident(Told):
 
     def test_a_load_explains_what_timed_out_and_nothing_else_does(self):
         load, full = (10, "High CPU load detected: 84.310001"), "postgres: PANIC: could not write: No space left on device"
-        for result, more, reason in (("Timed Out after 20s", "", "(its processors had too much to do)"),
+        for result, more, reason in (("Timed Out after 20s", "", "(high CPU load)"),
                                      ("Timed Out after 20s", full, "(the disk was full for postgres)"),
-                                     ("not running", "", "db stopped by itself on mars")):
+                                     ("not running", "", "db was found stopped on mars")):
             incident, = self.found(mars=log("mars", load, (30, f"Result of monitor operation for db on mars: {result}")) +
                                    (raw("mars", (31, more)) if more else ""))
             self.assertTrue(incident["what"].endswith(reason), incident["what"])
@@ -496,11 +496,11 @@ class Incident(Told):
         lines = [(60, "Node venus state is now lost"), (70, "pacemaker-fenced: Operation 'reboot' [8] targeting venus using ipmi returned 1"),
                  (80, "Too many failures (10) to fence venus, giving up")]
         page = self.tell("10:01", mars=log("mars", *lines))
-        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi did not work.*venus: the cluster no longer tries to fence it: 10 failures")
+        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi failed.*venus: the cluster no longer tries to fence it: 10 failures")
         lines += [(90, "Peer venus was terminated (off) by a human on behalf of stonith_admin.8@mars: OK"), (95, "Node venus state is now member")]
         split = "kernel: drbd r0 venus: Split-Brain detected but unresolved, dropping connection!"
         page = self.tell("10:01", mars=log("mars", *lines) + raw("mars", (100, split)))
-        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi did not work.*mars: DRBD does not connect.*ssh mars drbdadm status")
+        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi failed.*mars: DRBD does not connect.*ssh mars drbdadm status")
         self.assertNotIn("no longer tries", page)
 
     def test_settings_with_an_error(self):
@@ -536,14 +536,14 @@ class Incident(Told):
         venus = log("venus", (4, "Node mars state is now member"), (10, "Result of start operation for mail on venus: ok")) + \
             raw("venus", (60, ended)) + log("venus", (61, "Node mars state is now member"))
         incident, = self.found(mars=mars, venus=venus)
-        self.assertEqual(incident["what"], "Pacemaker restarted on venus (pacemaker-controld was ended by signal 9 (Killed))")
+        self.assertEqual(incident["what"], "Pacemaker restarted on venus (pacemaker-controld was killed by signal 9 (Killed))")
         # A third node had joined anew since the daemon saw it.
         earth = log("mars", (0.2, "Node earth state is now lost"), (0.5, "Node earth state is now member"))
         again = raw("venus", (60.1, "pacemakerd[8]: notice: Respawning pacemaker-controld subdaemon after unexpected exit"))
         venus = "".join(sorted((venus + again + log("venus", (61, "Node earth state is now member"))).splitlines(True)))
         _, incident = self.found(mars="".join(sorted((mars + earth).splitlines(True))), venus=venus,
                                  earth=raw("earth", (0.8, "pacemakerd[7]: notice: Starting Pacemaker 2.1.5")))
-        self.assertEqual((incident["what"], incident["missed"]), ("Pacemaker restarted on venus (pacemaker-controld was ended by signal 9 (Killed))", []))
+        self.assertEqual((incident["what"], incident["missed"]), ("Pacemaker restarted on venus (pacemaker-controld was killed by signal 9 (Killed))", []))
 
     def test_daemons_that_end_again_and_again_take_nothing_away(self):
         """Neither two within a minute, nor a node that is fenced for something else minutes later."""

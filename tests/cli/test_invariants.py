@@ -88,7 +88,7 @@ class Invariants(cli_case.Case):
         # A failed instance is still on a node for Pacemaker; the text counts it only as failed.
         failed = len([r for r in report["resources"] if r["kind"] == "primitive" and r["failed"] and r["nodes"] and not r["last_known"]])
         # Of what nobody watches it is known that it ran.
-        self.assertRegex(text, rf"\b{counts['running'] - failed} of {counts['instances']} instances (running|ran when last seen)")
+        self.assertRegex(text, rf"\b{counts['running'] - failed} of {counts['instances']} instances (running|running when last monitored)")
         if report["problems"]:
             first = report["problems"][0]
             self.assertEqual(report["state"], first["severity"] if first["severity"] != "info" else "ok")

@@ -35,7 +35,7 @@ class Check(Do):
 
     def test_what_passes_is_noted_for_each_node(self):
         result = self.check()
-        self.assertEqual((result.returncode, result.stdout, result.stderr), (0, "2 tests passed, 0 failed, 0 could not be done\n", ""))
+        self.assertEqual((result.returncode, result.stdout, result.stderr), (0, "2 tests passed, 0 failed, 0 could not be run\n", ""))
         self.assertEqual([line for line in self.acts() if "validate" in line], ["crm_resource\t--validate\t--resource=vip"] * 2)
         note, = self.notes()
         self.assertIn('id="holter-job-proofs"', note)
@@ -64,7 +64,7 @@ class Check(Do):
     def test_what_has_no_test_is_said_to_have_none(self):
         self.put("bin/cibadmin", CIBADMIN.replace('class="ocf"', 'class="systemd"'), 0o755)
         result = self.check("vip")
-        self.assertEqual((result.returncode, result.stdout, result.stderr), (2, "", "holter: this cannot be tested without harm\n"))
+        self.assertEqual((result.returncode, result.stdout, result.stderr), (2, "", "holter: this cannot be tested safely\n"))
         self.assertEqual(self.acts(), [])
 
     def test_a_preview_runs_nothing(self):
@@ -154,7 +154,7 @@ class OfTheConfiguration(Do):
         self.put("conf", 'job "release" { stages = {"wait away n1"} }\n')
         other = '<cluster_property_set id="holter-job"><nvpair id="a" name="holter-job-owner" value="1.2.3"/>'
         other += '<nvpair id="b" name="holter-job-by" value="ann on n2 (process 7)"/></cluster_property_set>'
-        for kept, said in (("", "somebody has ended it"), (other, "ann on n2 (process 7) has gone on with the job")):
+        for kept, said in (("", "somebody has ended it"), (other, "ann on n2 (process 7) has taken over the job")):
             self.put("epoch", "2")
             self.put("kept", kept)
             written = '$([ "$(cat "$LAB/epoch")" = 2 ] || cat "$LAB/kept")'
@@ -218,10 +218,10 @@ class FromTheConsole(Screen):
 
     def test_a_job_has_the_terminal_until_enter(self):
         terminal = self.open()
-        self.press(terminal, b":jobs\r", b"What can be begun", b"Last tested")
+        self.press(terminal, b":jobs\r", b"Available jobs", b"Last tested")
         self.press(terminal, b"a", b"Tests agents and fencing devices")
         self.press(terminal, b"c", b"2 tests passed, 0 failed", b"Enter goes back to the console")
-        self.press(terminal, b"\r", b"What can be begun")
+        self.press(terminal, b"\r", b"Available jobs")
 
     def test_a_complaint_can_be_read(self):
         terminal = self.open()

@@ -61,7 +61,7 @@ class Kept(Screen):
             terminal = test_console.Terminal("console", *self.sources, env=self.environment)
             self.addCleanup(terminal.close)
             terminal.wait_for(b"member")  # the view that was shown
-            self.press(terminal, b"u", b'undo "put n1 into standby"')
+            self.press(terminal, b"u", b'undo "put n1 in standby"')
             terminal.close()
             self.assertIn('command="standby n1" outcome="done"', self.get("state/holter/audit.log"))
             self.assertFalse([name for name in os.listdir(f"{self.lab}/state/holter") if "damaged" in name])
@@ -157,7 +157,7 @@ class Kept(Screen):
         self.put("config/holter/console", "view nodes\nsort nodes nodes charm up\n")
         terminal = test_console.Terminal("console", *self.sources, env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"console:2: this line is unknown")
+        terminal.wait_for(b"console:2: unrecognized line")
 
     def test_a_theme(self):
         for _ in self.versions():

@@ -45,7 +45,7 @@ class Keys(unittest.TestCase):
         if shutil.which("crm_simulate") is None:
             self.skipTest("Pacemaker's tools are not installed")
         console = self.open("demo", "--event-every=0", **more)
-        console.see(r"OK  nothing is wrong")
+        console.see(r"OK  no problems")
         console.see(r"pacemaker live")
         keys.take(console, steps, ascii_only, DEADLINE)
 
@@ -146,7 +146,7 @@ class Keys(unittest.TestCase):
                         out.write(text)
                     console = self.again(path)
                     console.see("Problems")
-                    console.see(r"/console: not a file that holter wrote; the file is ignored")
+                    console.see(r"/console: not a holter state file; ignoring the file")
                     self.quit(console)
 
     def test_of_a_state_of_another_version_what_is_known_is_taken_up(self):

@@ -24,7 +24,7 @@ class LeftBehind(Recovery):
 
     def test_the_last_member_of_rabbitmq(self):
         self.rabbitmq(node("n2", state="off"))
-        self.assertIn("RabbitMQ db loses all its queues: n1 is its last running member, and the first one that starts again begins empty", self.preview("n1"))
+        self.assertIn("RabbitMQ db loses all its queues: n1 is its last running member, and the first member to restart comes up empty", self.preview("n1"))
 
     def test_one_of_two_members_of_rabbitmq(self):
         self.rabbitmq(node("n2", "start", rmq__node__attr__db="rabbit@n2"))
@@ -37,7 +37,7 @@ class LeftBehind(Recovery):
 
     def test_the_primary_of_hana(self):
         self.hana()
-        self.assertIn("this is no planned takeover of SAP HANA QAS: its primary is stopped, and the other site takes over by force; first: "
+        self.assertIn("this is not a planned takeover of SAP HANA QAS: its primary is stopped, forcing the other site to take over; first: "
                       "holter do move db-clone", self.preview("n1"))
 
     def test_a_planned_takeover_of_hana_stops_its_primary(self):

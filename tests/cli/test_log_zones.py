@@ -11,7 +11,7 @@ import unittest
 from cli_case import STATUS, Case, main, run
 
 SAVED = calendar.timegm((2026, 12, 21, 0, 0, 0))
-BERLIN = "times without a zone were read as Europe/Berlin (your time zone)"
+BERLIN = "timestamps without a time zone were read as Europe/Berlin (your time zone)"
 
 
 def lost(time, node="elm"):

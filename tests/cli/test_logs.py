@@ -38,7 +38,7 @@ class Logs(Screen):
         terminal = self.show(f"--config={self.lab}/hosts.conf")
         self.press(terminal, b"6", b"vip")
         terminal.type(b"L")
-        self.redrawn(terminal, b"around the failure", b"Messages of resource agents", b"IPaddr2(vip): ERROR: the address is gone",
+        self.redrawn(terminal, b"around the failure", b"Resource agent messages", b"IPaddr2(vip): ERROR: the address is gone",
                      b"by time", b"h1", b"h2", b"controld: Result of monitor operation for vip")
         self.assertNotIn(b"Actions: Recover", terminal.seen)
         self.press(terminal, b"\x1b", b"Failed actions")

@@ -104,7 +104,7 @@ class NextStep(Screen):
     def test_without_a_reason_the_log_comes_first(self):
         self.fail("")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"when you know the reason: crm_resource --cleanup -r vip -N n1")
+        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once you know the cause: crm_resource --cleanup -r vip -N n1")
 
     def test_a_change_opens_its_preview(self):
         self.put("standby", "")
@@ -130,7 +130,7 @@ class NextStep(Screen):
     def test_the_log_comes_first_if_the_reason_is_not_known(self):
         self.fail("words that no agent has", "1")
         terminal = self.open()
-        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"when the cause is fixed: crm_resource --cleanup -r vip -N n1")
+        self.press(terminal, b"1", b"ssh n1 \"grep -e '(vip)' -e 'vip_start_0[[@ ]' ", b"once the cause is fixed: crm_resource --cleanup -r vip -N n1")
 
     def test_the_exit_code_tells_of_a_wrong_parameter(self):
         self.fail("words that no agent has")

@@ -22,7 +22,7 @@ class Nothing(Case):
 
     def test_a_snapshot_says_what_to_name(self):
         words = " ".join(self.run_here("snapshot").stdout.split())
-        self.assertIn("No source was found on this machine. Name one: --pacemaker=ssh:HOST", words)
+        self.assertIn("No data source was found on this host. Name one: --pacemaker=ssh:HOST", words)
         self.assertIn('"holter demo" needs no cluster.', words)
 
     def test_a_handover_of_what_was_not_read_does_not_say_that_nothing_is_wrong(self):
@@ -31,17 +31,17 @@ class Nothing(Case):
             self.assertEqual(result.returncode, 2)
             self.assertNotIn("Nothing is wrong", result.stdout)
             self.assertNotIn("No events found", result.stdout)
-            self.assertEqual(result.stdout.count("Not known, see below."), 3)
+            self.assertEqual(result.stdout.count("Unknown; see below."), 3)
 
     def test_a_job_names_what_was_not_read(self):
         for words, missing in ((("recover",), "Pacemaker's status"), (("patch", "--preview"), "Pacemaker's status"), (("restart", "web"), "HAProxy"),
                                (("resume",), "the CIB")):
             result = run("job", *words, "--pacemaker=exec:false", "--corosync=off", "--haproxy=off", env={"XDG_STATE_HOME": self.folder.name})
             self.assertNotEqual(result.returncode, 0)
-            self.assertIn(f"{missing} was not read", result.stderr)
+            self.assertIn(f"{missing} is unavailable", result.stderr)
 
     def test_without_a_line_nothing_is_called_harmless(self):
-        self.assertEqual(run("explain").stdout, "There is no line to explain.\n")
+        self.assertEqual(run("explain").stdout, "No lines to explain.\n")
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_the_wall_shows_the_demo(self):

@@ -134,7 +134,7 @@ class OnProblem(test_serve.Service):
         status = self.write("status.xml", STATUS)
         result = cli_case.run("serve", f"--config={config}", f"--pacemaker=file:{status}", "--listen=127.0.0.1:0")
         self.assertEqual(result.returncode, 1)
-        self.assertIn(f"on-problem is switched off by allow-exec in {config}", result.stderr)
+        self.assertIn(f"on-problem is disabled by allow-exec in {config}", result.stderr)
 
 
 class Commands(cli_case.Case):
@@ -170,10 +170,10 @@ class Commands(cli_case.Case):
         self.assertIn("crm_mon -1", mail.get_payload())
         self.assertNotIn("Users:", mail.get_payload())
         with unittest.mock.patch.dict(self.message, HOLTER_USERS="only web is affected", HOLTER_NOW="Pacemaker is fencing it",
-                                      HOLTER_NEXT="wait until it is back"):
+                                      HOLTER_NEXT="wait until bring the node back"):
             _, sent = self.sent_by("mail", "holter@lab.example", "ops@lab.example")
         self.assertIn("\r\nUsers:    only web is affected\r\nNow:      Pacemaker is fencing it\r\n"
-                      "Next:     crm_mon -1\r\n          wait until it is back\r\nSince:", sent)
+                      "Next:     crm_mon -1\r\n          wait until bring the node back\r\nSince:", sent)
 
     def test_a_mail_has_no_line_that_servers_refuse(self):
         evidence = "haproxy: " + "web/\u0441\u0435\u0440\u0432\u0435\u0440-1 status=DOWN, " * 150

@@ -157,7 +157,7 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is lost : it is being fenced; down: .* "
+                         "^✗ CRITICAL .*node3 is lost : fencing in progress; down: .* "
                          "Users web, api, database and static may be unreachable: address web-ip is down Next stonith_admin ")
 
     def test_a_colleague_s_work_is_no_next_step(self):
@@ -182,18 +182,18 @@ class Page(Written):
 
     def test_a_full_haproxy_has_a_next_step(self):
         self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn "
-                      "(shows which clients hold the connections) to let more in, raise maxconn",
+                      "(shows which clients are holding the connections) to let more in, raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
     def test_the_details_of_a_service_begin_with_the_cause_of_its_mark(self):
         full = f"--haproxy=lb=exec:sed 's/^CurrConns: .*/CurrConns: 1000/' {LAB}/../healthy/haproxy.txt"
         page = run("snapshot", "--format=html", "--pacemaker=off", "--corosync=off", full).stdout
         details = re.search('(?s)<article id="service-[^"]*web".*?</article>', page)[0]
-        self.assertRegex(re.sub("<[^>]*>", "", details), "haproxy:lb takes no new connections.*next: ")
+        self.assertRegex(re.sub("<[^>]*>", "", details), "haproxy:lb is not accepting new connections.*next: ")
 
     def test_each_command_of_the_next_step_can_be_copied_and_breaks_between_words(self):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {LAB}/../failed-blocked/crm_mon.xml", "--corosync=off", "--haproxy=off").stdout
-        self.assertRegex(page, r"(?s)<dt>Next</dt>.*when you know the reason: <code>crm_resource <span>--cleanup</span> <span>-r</span> batch</code><button")
+        self.assertRegex(page, r"(?s)<dt>Next</dt>.*once you know the cause: <code>crm_resource <span>--cleanup</span> <span>-r</span> batch</code><button")
 
     def test_a_failure_is_no_effect_of_itself(self):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {LAB}/../failed-blocked/crm_mon.xml", "--corosync=off", "--haproxy=off").stdout
@@ -349,7 +349,7 @@ class Live(Service):
         self.assertEqual(browser.asked - {address, address + "live.js", address + "favicon.ico"}, set())
         # What is old does not look like now.
         self.end(process)
-        self.wait_for(lambda: re.match(r"(?s)\? no answer: Cluster.*holter does not answer since", browser.text()))
+        self.wait_for(lambda: re.match(r"(?s)\? no answer: Cluster.*holter is not responding since", browser.text()))
         self.assertIn("grayscale", browser.value("getComputedStyle(document.querySelector('.now')).filter"))
 
 

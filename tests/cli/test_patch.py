@@ -78,7 +78,7 @@ class Patch(Leading):
         self.then("pg_rewind", *self.taken)
         self.comes_back()
         shown, acts = self.lead("drill", "n2", "--yes")
-        self.assertIn("n2 has failed over, and back:", shown)
+        self.assertIn("n2 failed over and back:", shown)
         self.assertEqual(acts.count("n2: runuser -u postgres"), 2, shown)
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
 

@@ -39,14 +39,14 @@ class Record(do_case.Do):
     @unittest.skipIf(os.path.exists("/dev/log"), "there is a syslog, which is a record")
     def test_a_record_that_cannot_be_opened_refuses_the_action(self):
         os.makedirs(f"{self.lab}/state/holter/audit.log")
-        self.refused("the audit record cannot be written: cannot write", "standby", "n1", "--yes")
+        self.refused("cannot write the audit record: cannot write", "standby", "n1", "--yes")
 
     @unittest.skipIf(os.path.exists("/dev/log"), "there is a syslog, which is a record")
     def test_a_record_is_never_written_through_a_link(self):
         self.put("elsewhere")
         self.put("state/holter/x")
         os.symlink(f"{self.lab}/elsewhere", f"{self.lab}/state/holter/audit.log")
-        self.refused("the audit record cannot be written: cannot write", "standby", "n1", "--yes")
+        self.refused("cannot write the audit record: cannot write", "standby", "n1", "--yes")
         self.assertEqual(self.get("elsewhere"), "")
 
     def full_disk(self, *words):
@@ -65,7 +65,7 @@ class Record(do_case.Do):
     def test_a_full_disk_refuses_the_action(self):
         result = self.full_disk("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
-        self.assertIn("the audit record cannot be written: cannot write", result.stderr)
+        self.assertIn("cannot write the audit record: cannot write", result.stderr)
         self.assertIn("No space left on device", result.stderr)
         self.assertEqual((self.acts(), self.balancer.lines), ([], []))
 
@@ -78,7 +78,7 @@ class Record(do_case.Do):
         result = self.do("restore", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 2, result.stdout + result.stderr)
         self.assertIn("step 3 of 3 failed", result.stderr)
-        self.assertIn("the audit record cannot be written", result.stderr)
+        self.assertIn("cannot write the audit record", result.stderr)
         self.assertEqual((len(self.acts()), self.balancer.lines), (1, []))
         self.assertEqual([(entry[2], entry[3], entry[4]) for entry in self.entries()], [("stopped", "2", "3")])
 
@@ -93,9 +93,9 @@ class Record(do_case.Do):
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         kept = f"{self.lab}/state/holter/journal-local.damaged"
-        self.assertIn(f"line 3 of the journal was damaged: the good part is used, and the damaged file is kept as {kept}", result.stdout)
+        self.assertIn(f"line 3 of the journal was corrupt; using the intact part and keeping the original as {kept}", result.stdout)
         self.assertEqual(self.get("state/holter/journal-local.damaged"), damaged)
-        self.assertEqual([entry[5] for entry in self.entries()], ["put n2 into standby", "put n1 into standby"])
+        self.assertEqual([entry[5] for entry in self.entries()], ["put n2 in standby", "put n1 in standby"])
 
     def test_a_damaged_journal_that_cannot_be_kept_is_not_written_over(self):
         damaged = "holter-journal 1\nent"
@@ -117,7 +117,7 @@ class Record(do_case.Do):
 
     def test_a_journal_that_another_keeps_locked_refuses_the_action(self):
         self.hold(0)
-        self.refused("another holter is writing the journal of local", "standby", "n1", "--yes")
+        self.refused("another holter process is writing the journal of local", "standby", "n1", "--yes")
 
     def test_a_journal_that_another_is_writing_is_waited_for(self):
         with self.hold(0) as lock:
@@ -149,7 +149,7 @@ class Record(do_case.Do):
         for thread in threads:
             thread.start()
         terminal.press(b":server-health app/n1 stopping\r", b"Do it")
-        terminal.press(b"\t\r", b"done, and as expected")
+        terminal.press(b"\t\r", b"done and verified")
         for thread in threads:
             thread.join()
         for result in results:
@@ -169,7 +169,7 @@ class Record(do_case.Do):
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"n1")
-        terminal.press(b"u", b"there is nothing to undo")
+        terminal.press(b"u", b"nothing to undo")
         self.assertNotIn(b"An action was interrupted", terminal.seen)
         self.assertEqual(terminal.quit(), 0)
 

@@ -127,7 +127,7 @@ class Recorder(Case):
             ("server-drain", "lb", "app/n1", "server app/n1 is drained (reported by HAProxy on lb)"),
             ("configuration", "n1", None, 'standby of n1 set to "on"'),
             ("configuration", "n1", None, 'standby of n1 set to "off"'),
-            ("stop", "n1", "vip", "vip stopped by itself on n1"),
+            ("stop", "n1", "vip", "vip was found stopped on n1"),
             ("failure", "n1", "vip", "monitor of vip failed on n1: not running"),
         ])
 

@@ -136,7 +136,7 @@ class Drbd(Recovery):
                                     stdin=subprocess.DEVNULL, env=self.environment, text=True) for limit in ("8s", "50s")]
         for shown, process in [(process.communicate(timeout=60)[0], process) for process in running]:
             self.assertEqual(process.returncode, 0, shown)
-            self.assertIn("No job runs.", shown)
+            self.assertIn("No job is running.", shown)
 
     def test_two_sides_are_united(self):
         leads = self.split()

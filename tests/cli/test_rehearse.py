@@ -20,13 +20,13 @@ class Rehearsal(Rehearsing):
             before = file.read()
         terminal = self.open(self.CIB)
         self.standby(terminal)
-        self.press(terminal, b"u", b'undo "put node1 into standby"', b"haproxy:2 starts on node1")
+        self.press(terminal, b"u", b'undo "put node1 in standby"', b"haproxy:2 starts on node1")
         self.assertNotIn(b"Somebody has changed", terminal.seen)
         self.let_happen(terminal)
         self.press(terminal, b"a", b"evacuate")
         self.press(terminal, b"f", b"shows each step", b"this kills the node")
         self.press(terminal, b"+", b"Fence (reboot)")
-        self.press(terminal, b"node1\tthis kills the node\t\t\r", b"done, and as expected")
+        self.press(terminal, b"node1\tthis kills the node\t\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.assertEqual(terminal.quit(), 0)
         script = terminal.seen.decode().split("The rehearsed actions", 1)[1].replace("\r", "")
@@ -47,24 +47,24 @@ class Rehearsal(Rehearsing):
         terminal = self.open(copy)
         self.press(terminal, b":standby node3\r", b"OUTAGE: 1 leader", b"this stops the only good copy of MySQL database",
                    b"data may be lost")
-        self.press(terminal, b"node3\tdata may be lost\t\t\r", b"done, and as expected")
+        self.press(terminal, b"node3\tdata may be lost\t\t\r", b"done and verified")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
     def let_happen(self, terminal):
         """What the open dialog is about; and closes it."""
-        self.press(terminal, b"\t\r", b"done, and as expected")
+        self.press(terminal, b"\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
 
     def test_what_if_is_shown_and_can_be_let_happen(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Let it happen")
+        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Simulate it")
         self.press(terminal, b"+", b"mail moves from node1")
         self.let_happen(terminal)
         self.press(terminal, b"w", b"what if node1 comes back", b"starts on node1")
         self.let_happen(terminal)
         terminal.press(b"3", b"mail")
-        self.press(terminal, b"w", b"what if the monitor of", b"fails on", b"Let it happen")
+        self.press(terminal, b"w", b"what if the monitor of", b"fails on", b"Simulate it")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
@@ -75,7 +75,7 @@ class Rehearsal(Rehearsing):
     def test_the_undo_of_a_move_is_previewed_as_a_move(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move web node3\r", b"Type the name")
-        self.press(terminal, b"web\ry", b"done, and as expected")
+        self.press(terminal, b"web\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"wait until web is on node2", b"moves from node3 to node2", b"Type the name")
 
@@ -83,17 +83,17 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.press(terminal, b":set-parameter web-ip ", b"cidr_netmask", b"eth0")  # its parameters with their values
         self.press(terminal, b"nic eth1\r", b"nic of web-ip changes from eth0 to eth1", b"web restarts on node", b"Type the name")
-        self.press(terminal, b"web-ip\ry", b"done, and as expected")
+        self.press(terminal, b"web-ip\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"nic of web-ip is eth0 again", b"web restarts on node", b"Type the name")
-        self.press(terminal, b"web-ip\ry", b"done, and as expected")
+        self.press(terminal, b"web-ip\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         terminal.type(b"q")
         self.assertEqual(terminal.end(), 0)
 
     def test_without_a_majority_nothing_goes_on(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Let it happen")
+        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Simulate it")
         self.press(terminal, b"+", b"mail moves from node1")
         self.let_happen(terminal)
         self.press(terminal, b"jw", b"what if node2 is lost", b"the cluster loses quorum", b"shows each step")
@@ -106,16 +106,16 @@ class Rehearsal(Rehearsing):
     def test_a_failure_is_let_happen_and_cleaned_up(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":details mail\r", b"esource mail")
-        self.press(terminal, b"w", b"what if the monitor of mail fails on node1", b"computed by Pacemaker's scheduler", b"Let it happen")
-        self.press(terminal, b"\t\r", b"done, and as expected", b"works again")
+        self.press(terminal, b"w", b"what if the mail monitor fails on node1", b"computed by Pacemaker's scheduler", b"Simulate it")
+        self.press(terminal, b"\t\r", b"done and verified", b"works again")
         self.press(terminal, b"\r", b"ctions")
         # Of several that are marked any may be the one that has failed.
         self.press(terminal, b"3", b"fencing")
         self.press(terminal, b"Gk  a", b"2 marked: resources", b"Clean up their failures on node1 only")
         self.press(terminal, b"\x1b", b"ctions")
-        self.press(terminal, b":cleanup mail\r", b"mail is checked again on node1, where its monitor failed", b"computed by Pacemaker's scheduler")
+        self.press(terminal, b":cleanup mail\r", b"mail will be re-probed on node1, where its monitor failed", b"computed by Pacemaker's scheduler")
         self.let_happen(terminal)
-        self.press(terminal, b":node-cleanup node1\r", b"no failure on node1 is known")
+        self.press(terminal, b":node-cleanup node1\r", b"no failures are recorded on node1")
         self.press(terminal, b"\x1b", b"ctions")
         self.assertEqual(terminal.quit(), 0)
 
@@ -168,9 +168,9 @@ class Rehearsal(Rehearsing):
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail stays", b"Type the name")
-        self.press(terminal, b"mail\r\r", b"done, and as expected", b"Clear this constraint")
+        self.press(terminal, b"mail\r\r", b"done and verified", b"Clear this constraint")
         self.press(terminal, b"\t\r", b"prefer-mail is removed", b"no resource starts, stops or moves")
-        self.press(terminal, b"\t\r", b"constraints of earlier moves and bans of mail are removed", b"Close")
+        self.press(terminal, b"\t\r", b"remove the move and ban constraints of mail", b"Close")
         self.press(terminal, b"\r", b"ctions")
         self.assertEqual(terminal.quit(), 0)
         script = terminal.seen.decode().split("The rehearsed actions", 1)[1].replace("\r", "")
@@ -180,7 +180,7 @@ class Rehearsal(Rehearsing):
     def test_what_is_left_behind_is_listed_at_the_end(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":ban mail\r", b"constraint cli-ban-mail-on-node1 stays", b"Type the name")
-        self.press(terminal, b"mail\r\r", b"done, and as expected")
+        self.press(terminal, b"mail\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"q", b"Quit?", b"cli-ban-mail-on-node1", b"This constraint is left over from your actions")
         self.press(terminal, b"\r", b"ctions")
@@ -196,7 +196,7 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b":standby node1\r", b"holter is read-only")
         self.press(terminal, b"\x1b", b"hat if")
         self.press(terminal, b"w", b"what if node1 is lost", b"shows each step")
-        self.assertNotIn(b"Let it happen", terminal.seen)
+        self.assertNotIn(b"Simulate it", terminal.seen)
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
@@ -204,7 +204,7 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.press(terminal, b"4", b"HAProxy is not read: a rehearsal works on a copy of Pacemaker's CIB")
         self.press(terminal, b"5", b"corosync is not read: a copy of the CIB has no corosync")
-        self.press(terminal, b":server-drain web/node1\r", b"HAProxy was not read: a rehearsal works on")
+        self.press(terminal, b":server-drain web/node1\r", b"HAProxy is unavailable: a rehearsal works on")
         self.press(terminal, b"\x1b", b"ctions")
         self.assertEqual(terminal.quit(), 0)
 
@@ -228,7 +228,7 @@ class Rehearsal(Rehearsing):
     def test_nodes_that_are_no_members_are_lost_with_their_connection(self):
         terminal = self.open(self.REMOTE_NODES)
         self.press(terminal, b"Gk", b"remote1")
-        self.press(terminal, b"w", b"what if remote1 is lost", b"batch moves from remote1", b"Let it happen")
+        self.press(terminal, b"w", b"what if remote1 is lost", b"batch moves from remote1", b"Simulate it")
         self.let_happen(terminal)
         self.press(terminal, b":fence guest1\r", b"guest1 is a guest node, which no device can fence")
         self.press(terminal, b"\x1b", b"ctions")
@@ -244,7 +244,7 @@ class Rehearsal(Rehearsing):
     def test_without_a_cib_it_says_how_to_open_one(self):
         terminal = test_console.Terminal("rehearse", env={**self.environment, "CIB_file": "/no/such/cib"})
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"NOTHING HAS ANSWERED YET", b"there is no CIB here", b'"holter rehearse FILE" opens a CIB')
+        terminal.wait_for(b"NO RESPONSE YET", b"there is no CIB here", b'"holter rehearse FILE" opens a CIB')
         self.assertEqual(terminal.quit(), 0)
 
     def test_a_file_that_is_none_is_named(self):

@@ -140,7 +140,7 @@ class Replay(Past):
                                (1, 600, 0, b"host b\n"), (3, 601, 1, status.replace(b'standby="false"', b'standby="true"', 1))))
         terminal = test_console.Terminal("replay", path, "--at=20:30", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"not recorded from Thu 20:27 to Thu 20:36")
+        terminal.wait_for(b"no recording from Thu 20:27 to Thu 20:36")
 
     def verdict_at(self, path, at):
         return re.search("(OK|WARNING|CRITICAL): cluster", self.run_piped(path, f"--at={at}").stdout)[1]
@@ -194,7 +194,7 @@ class Replay(Past):
         terminal = self.console()
         terminal.wait_for(b"3 of 3 online")
         terminal.type(b":standby node1\r")
-        terminal.wait_for(b"holter shows the past: no action is possible")
+        terminal.wait_for(b"actions are not available while viewing history")
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_what_if_is_asked_of_that_moment(self):
@@ -211,12 +211,12 @@ class Replay(Past):
         path = os.path.join(self.folder.name, "00000001-20260528T202640Z.rec")
         with open(path, "wb") as file:
             file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"status pacemaker"), (2, 0, 2, b"cib cib"), (3, 10, 1, status),
-                               (3, 10, 2, b"not known: it has more than 32 MB\n")))
+                               (3, 10, 2, b"not known: it is larger than 32 MB\n")))
         terminal = test_console.Terminal("replay", path, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"node1")
         self.press(terminal, b"2", b"member")
-        self.press(terminal, b"w", b"because there is no preview: the CIB was not", b"32 MB")
+        self.press(terminal, b"w", b"because no preview: the CIB was not", b"32 MB")
 
     def test_live_console_leads_there_and_back(self):
         recordings = os.path.join(self.folder.name, "recordings")

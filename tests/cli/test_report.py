@@ -272,7 +272,7 @@ class Report(Case):
         self.assertTrue(any("vip" in item["subject"] + item["text"] for item in parts["event"]), handover)
         self.assertTrue(any("vip" in item["subject"] + item["text"] for item in parts["left-behind"]), handover)
         page = run("handover", "--format=html", *self.options, env=env).stdout
-        titles = ["Still wrong", "Leftovers", "Done with holter", "Happened"]
+        titles = ["Still wrong", "Leftovers", "Actions run with holter", "Happened"]
         self.assertEqual([title for title in re.findall("<h2>(.*?)</h2>", page) if title != "Not known"], titles)
         self.assertEqual(page.count("<li>"), len(handover["items"]) + len(handover["not_known"]))
         text = run("handover", *self.options, env=env).stdout
@@ -297,7 +297,7 @@ class Report(Case):
         happened = text.split("\nHappened\n")[1].split("\n\n")[0].splitlines()
         self.assertEqual(len(happened), 13, text)
         self.assertRegex(happened[-1], r"^  \d+ more: holter events --since=2026-05-28T20:00:00Z$")
-        self.assertRegex(text, r"haproxy:lb did not answer from 2026-05-28 20:47:40 to .*: No route to host")
+        self.assertRegex(text, r"haproxy:lb did not respond from 2026-05-28 20:47:40 to .*: No route to host")
         items = json.loads(run("handover", "--format=json", *options, env={"HOME": self.folder.name}).stdout)["items"]
         self.assertEqual(len([item for item in items if item["part"] == "event"]), 12 + int(happened[-1].split()[0]))
         self.assertEqual(set(items[0]), {"part", "time", "severity", "subject", "text", "by", "until"})
@@ -337,8 +337,8 @@ class Report(Case):
         done = run("handover", "--format=json", *self.options[:3], "--pacemaker=local",
                    env={"PATH": f"{self.folder.name}:/usr/bin:/bin", "XDG_STATE_HOME": self.folder.name})
         actions = [(item["by"], item["text"]) for item in json.loads(done.stdout)["items"] if item["part"] == "action"]
-        self.assertCountEqual(actions, [("ada", "cleanup vip (its end is not recorded)"), ("bob", "standby n1 (done)"),
-                                        ("ada", "put n2 into standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
+        self.assertCountEqual(actions, [("ada", "cleanup vip (no outcome recorded)"), ("bob", "standby n1 (done)"),
+                                        ("ada", "put n2 in standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
 
 
 if __name__ == "__main__":

@@ -63,7 +63,7 @@ class Review(Case):
                 '<nvpair id="p1" name="encrypted_dev" value="/dev/sdb"/><nvpair id="p2" name="crypted_dev" value="data"/></instance_attributes>'
                 '<operations><op id="o" name="monitor" interval="10s"/></operations></primitive>')
         finding = self.review_machines(CIB.replace("<resources>", disk), **{"ocf-parameters": AGENTS})[0]
-        self.assertEqual(finding["evidence"], "cib: the nearest parameter of ocf:heartbeat:crypt is crypt_dev")
+        self.assertEqual(finding["evidence"], "cib: the closest ocf:heartbeat:crypt parameter is crypt_dev")
 
     def test_what_had_no_effect_stops_nothing(self):
         """It is removed, and not moved to where it would count."""
@@ -137,7 +137,7 @@ class Review(Case):
         """A timeout that all balancers lack is told once for each proxy that needs it."""
         findings = self.review_machines(CIB, lambda node, name, text: text.replace("    timeout client 30s\n", ""))
         self.assertEqual([(f["code"], f["text"]) for f in findings], [
-            ("timeout-missing", "the frontend www has no timeout client"), ("timeout-missing", "the listen database has no timeout client")])
+            ("timeout-missing", "frontend www has no timeout client"), ("timeout-missing", "listen database has no timeout client")])
 
     def test_watchdog_of_sbd(self):
         """Without a disk a node must be off before others take over what it ran."""
@@ -173,7 +173,7 @@ class Review(Case):
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("--set-parameter=migration-threshold --parameter-value=3", done.stdout)
         done = run("review", path, "--preview=meta-misspelt:web")
-        self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", "holter: there is no finding meta-misspelt:web\n"))
+        self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", "holter: no such finding: meta-misspelt:web\n"))
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_effects(self):
@@ -200,11 +200,11 @@ class Review(Case):
 
         shared = CIB.replace('name="fstype" value="xfs"', 'name="fstype" value="ocfs2"')
         self.assertEqual([f["text"] for f in self.review(shared, CONF, "--for=3.0")["findings"]],
-                         ["the file system of shop-files is not in SUSE Linux Enterprise 16"])
+                         ["shop-files uses a file system that is not available in SUSE Linux Enterprise 16"])
         shared = shared.replace('"2.1.5-a3f44794f94"', '"2.1.7-5.el9"')
         self.assertEqual(self.review(shared, CONF, "--for=3.0")["findings"], [])
         self.assertEqual([f["text"] for f in self.review(shared.replace('"ocfs2"', '"gfs2"'), CONF, "--for=3.0")["findings"]],
-                         ["the file system of shop-files is not in Red Hat Enterprise Linux 10"])
+                         ["shop-files uses a file system that is not available in Red Hat Enterprise Linux 10"])
 
         cib = cib.replace('value="2.1.5-a3f44794f94"', 'value="2.1.7-5.el9"')
         self.assertNotIn("agent-removed", [f["code"] for f in self.review(cib, CONF, "--for=3.0")["findings"]])
@@ -264,7 +264,7 @@ class Review(Case):
         path = self.write("cib.xml", CIB.replace('value="192.0.2.51"', 'value="192.0.2.50"'))
         done = run("check", f"--pacemaker=cib:{path}", "--corosync=off", "--haproxy=off")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("address 192.0.2.50 is active on alpha and beta: clients reach one or the other by chance (address-twice)", done.stdout)
+        self.assertIn("address 192.0.2.50 is active on alpha and beta: clients reach either node at random (address-twice)", done.stdout)
 
     def test_past(self):
         """Of an action that was slow several times, all times are evidence."""
@@ -273,7 +273,7 @@ class Review(Case):
             text = text.replace("<cib ", f'<cib execution-date="179790{number}900" ', 1).replace('num_updates="3"', f'num_updates="{number}"')
             self.write(f"pe-input-{number}", text)
         done = run("review", self.folder.name, "--format=json", "--timeout=1ms")
-        self.assertIn("pacemaker: 3 times it took 16 s to 18.5 s, the longest on alpha",
+        self.assertIn("pacemaker: 3 runs took 16 s to 18.5 s, the slowest on alpha",
                       [f["evidence"] for f in json.loads(done.stdout)["findings"] if f["code"] == "near-time-limit"], done.stdout + done.stderr)
 
     def test_haproxy(self):

@@ -290,7 +290,7 @@ class Refused(cli_case.Case):
     def test_a_port_that_is_taken_is_named(self):
         with socket.create_server(("127.0.0.1", 0)) as other:
             address = f"127.0.0.1:{other.getsockname()[1]}"
-            self.assertIn(f"cannot listen on {address}: Address already in use; name another port with --listen", self.refused(f"--listen={address}"))
+            self.assertIn(f"cannot listen on {address}: Address already in use; choose another port with --listen", self.refused(f"--listen={address}"))
 
     @unittest.skipUnless(shutil.which("openssl"), "there is no openssl here")
     def test_what_is_wrong_with_a_certificate_is_told(self):
@@ -300,7 +300,7 @@ class Refused(cli_case.Case):
         locked = os.path.join(self.folder.name, "locked")
         subprocess.run(["openssl", "pkey", "-in", pairs[0][1], "-aes128", "-passout", "pass:x", "-out", locked], check=True)
         os.chmod(locked, 0o600)
-        for cert, key, answer in ((pairs[0][0], pairs[1][1], "the key in tls-key does not belong to the certificate in tls-cert"),
+        for cert, key, answer in ((pairs[0][0], pairs[1][1], "the key in tls-key does not match the certificate in tls-cert"),
                                   (words, pairs[0][1], "tls-cert holds no certificate"),
                                   (pairs[0][0], words, "tls-key holds no key"),
                                   (pairs[0][0], locked, "has a password")):

@@ -45,10 +45,10 @@ WEB = "listen web\n    bind 127.0.0.1:{0}\n    "
 SITUATIONS = {
     "queue-timeout": Situation(
         WEB + "timeout queue 300ms\n    server a 127.0.0.1:{1} maxconn 1", ["slow"], 30, 30,
-        r"CRITICAL: clients of web: \d+ of 30 requests refused in the last (second|\d+ s): they waited too long in its queue \(queue-timeout\)"),
+        r"CRITICAL: clients of web: \d+ of 30 requests refused in the last (second|\d+ s): they timed out in the queue \(queue-timeout\)"),
     "queue-full": Situation(
         WEB + "balance source\n    hash-type consistent\n    server a 127.0.0.1:{1} maxconn 1 maxqueue 1", ["slow"], 30, 30,
-        r"clients of web: \d+ of 30 requests refused .*: its queue is full"),
+        r"clients of web: \d+ of 30 requests refused .*: the queue is full"),
     "application-errors": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["half", "half"], 60, 5,
         r"CRITICAL: clients of web: 30 of 60 requests failed .*: the application answers with errors"),
@@ -59,31 +59,31 @@ SITUATIONS = {
         WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"clients of web: 20 of 20 requests cut off"),
     "servers-refuse": Situation(
         WEB + "retries 0\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:1", ["works"], 30, 10,
-        r"clients of web: 15 of 30 requests failed .*: a server takes no connections"),
+        r"clients of web: 15 of 30 requests failed .*: a server is not accepting connections"),
     "connections-closed": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["closes", "works"], 30, 5,
-        r"clients of web: 15 of 30 connections closed without an answer"),
+        r"clients of web: 15 of 30 connections closed without a response"),
     "connections-unanswered": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
-        r"CRITICAL: clients of web: 20 of 20 connections closed without an answer in the last .*: a server takes them, and says nothing"),
+        r"CRITICAL: clients of web: 20 of 20 connections closed without a response in the last .*: a server accepts them but sends nothing"),
     "backend-without-servers": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    default_backend app\nbackend app", [], 20, 5,
-        r"clients of app: 20 of 20 requests refused .*: it has no server"),
+        r"clients of app: 20 of 20 requests refused .*: the backend has no servers"),
     "no-backend": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    use_backend app if {{ path /app }}\nbackend app\n    server a 127.0.0.1:{1}",
-        ["works"], 20, 5, r"clients of web: 20 of 20 requests refused .*: no rule gives them to a backend"),
+        ["works"], 20, 5, r"clients of web: 20 of 20 requests refused .*: no rule routes them to a backend"),
     "frontend-errors": Situation(
         WEB + "".join(f"http-request set-header x-{n} {'y' * 1900}\n    " for n in range(9)) + "server a 127.0.0.1:{1}", ["works"], 20, 5,
-        r"CRITICAL: clients of web: 20 of 20 requests failed .*: HAProxy itself had an error"),
+        r"CRITICAL: clients of web: 20 of 20 requests failed .*: internal HAProxy error"),
     "rate-limited": Situation(
         WEB + "rate-limit sessions 10\n    server a 127.0.0.1:{1} check", ["works"], 40, 20,
-        r"WARNING: clients of web: only 1\d new sessions a second are let in"),
+        r"WARNING: clients of web: only 1\d new sessions per second are accepted"),
     "frontend-full-briefly": Situation(
         WEB + "maxconn 2\n    server a 127.0.0.1:{1}", ["slow"], 20, 20,
-        r"WARNING: clients of web: new ones had to wait in the last .*: all 2 sessions were taken"),
+        r"WARNING: clients of web: new clients had to wait in the last .*: all 2 sessions were in use"),
     "haproxy-limited": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 20,
-        r"WARNING: clients of haproxy:\w+: new ones have to wait: it allows 10 new connections a second", "maxconnrate 10"),
+        r"WARNING: clients of haproxy:\w+: new clients are waiting: it allows 10 new connections per second", "maxconnrate 10"),
     "ordinary-requests": Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 10, None),
     "ordinary-deny": Situation(
         WEB + "http-request deny deny_status 503\n    server a 127.0.0.1:{1}", ["works"], 30, 5, None),
@@ -226,7 +226,7 @@ class Live(Case):
         self.assertRegex(self.check(source), "^CLUSTER OK")
         other = self.start_haproxy()
         until("the other process to listen", DEADLINE, lambda: "Pid: %d" % other.pid in self.ask("show info"))
-        self.assertRegex(self.check(source), r"another HAProxy answers some of them: process \d+ listens on port \d+, too")
+        self.assertRegex(self.check(source), r"some clients reach another HAProxy: process \d+ is also listening on port \d+")
         other.kill()
         other.wait()
 
@@ -241,7 +241,7 @@ class Live(Case):
             client = socket.create_connection(("127.0.0.1", port))
             self.addCleanup(client.close)
             client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
-            return re.search(r"CRITICAL: clients of web: \d+ of \d+ requests not answered in the last \d+ s: server b takes them, and answers no more",
+            return re.search(r"CRITICAL: clients of web: \d+ of \d+ requests not served in the last \d+ s: server b accepts them but has stopped responding",
                              self.check(source))
 
         until("the check to tell", DEADLINE, ask_and_check)
@@ -266,7 +266,7 @@ class Live(Case):
             over.set()
             for visitor in visitors:
                 visitor.join()
-        self.assertRegex(said, r"clients of web: \d+ of \d+ requests refused .*no rule gives them to a backend")
+        self.assertRegex(said, r"clients of web: \d+ of \d+ requests refused .*no rule routes them to a backend")
 
 
 class Recorded(Case):
@@ -294,7 +294,7 @@ class Recorded(Case):
             self.assertIn("clients of web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
 
     def test_a_table_without_its_time_leaves_that_open(self):
-        self.assertIn("Problems: none ── not checked by this reading: what clients of HAProxy got (this takes two readings)",
+        self.assertIn("Problems: none ── checks skipped in this snapshot: HAProxy client errors (needs two samples)",
                       re.sub("─+", "──", self.snapshot("application-errors", "# pxname")))
 
     def test_a_replica_answers_the_check_for_the_primary_with_503(self):
@@ -322,7 +322,7 @@ class Recorded(Case):
         with open(os.path.join(FIXTURES, "ordinary-requests.txt"), encoding="utf-8") as recording:
             info, table = recording.read().split("# ", 2)[:2]
         rows = [row.split(",") for row in table.split("Name: ")[0].splitlines() if row]
-        for failures, wanted in ((1830, "^CLUSTER OK"), (1990, "190 of 190 connections with TLS failed in the last minute")):
+        for failures, wanted in ((1830, "^CLUSTER OK"), (1990, "190 of 190 TLS handshakes failed in the last minute")):
             for count, uptime_s in ((1800, 3600), (failures, 3660)):
                 rows[1][rows[0].index("ssl_failed_handshake")] = str(count)
                 path = f"{self.folder}/answer"
@@ -339,8 +339,8 @@ class Recorded(Case):
         with open(os.path.join(FIXTURES, "ordinary-requests.txt"), encoding="utf-8") as recording:
             answer = recording.read().rpartition("Name: ")[2]
         for name, values, wanted in (
-                ("PoolFailed", (7, 7), "^CLUSTER OK"), ("PoolFailed", (7, 9), "CRITICAL: clients of HAProxy lb0: connections failed .*no memory left"),
-                ("Idle_pct", (4, 60), "^CLUSTER OK"), ("Idle_pct", (4, 3), "WARNING: clients of HAProxy lb0: all of them wait"),
+                ("PoolFailed", (7, 7), "^CLUSTER OK"), ("PoolFailed", (7, 9), "CRITICAL: HAProxy lb0: connections failed .*no memory left"),
+                ("Idle_pct", (4, 60), "^CLUSTER OK"), ("Idle_pct", (4, 3), "WARNING: HAProxy lb0: all clients are delayed"),
                 ("ActivePeers", (1, 1), "WARNING: HAProxy lb0 cannot reach one of its peers")):
             for value in values:
                 path = f"{self.folder}/answer"

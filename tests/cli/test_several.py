@@ -43,7 +43,7 @@ class Several(Keys, Do):
         late = '[ "$STAND_IN_HOST" != prod1 ] || until [ "$(grep -c ^crm_mon "$LAB/calls")" -ge 5 ]; do sleep 0.05; done\n'
         self.put("bin/cibadmin", CIBADMIN.replace(TOOL, TOOL + late), 0o755)
         terminal = self.open()
-        terminal.wait_for(b"no fencing device is configured")
+        terminal.wait_for(b"no fence device is configured")
         self.assertNotIn(b"QUORUM", terminal.seen, "the list of clusters was shown")
 
     def test_the_menu_is_for_the_cluster_that_is_selected_and_names_it(self):

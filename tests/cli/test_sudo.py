@@ -257,7 +257,7 @@ class Refused(Do):
         result = subprocess.run([*self.user, HOLTER, "check", *self.command()[2:]], capture_output=True, text=True, env=self.environment,
                                 timeout=60, check=False)
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: no permission to read the cluster: this user needs the group haclient .* HOLTER_READ")
+        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: permission denied: this user needs the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
 
     def test_the_console_and_the_wall_say_the_same(self):

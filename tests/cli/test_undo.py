@@ -28,7 +28,7 @@ class Undo(Screen):
         self.press(terminal, b"\r", b"ctions")
         self.balancer.answer = ""
         self.press(terminal, b"u", b'undo "', b"Do it")
-        self.press(terminal, b"\t\r", b"done, and as expected")
+        self.press(terminal, b"\t\r", b"done and verified")
         self.assertEqual(self.states(), ["undone", "stopped", "done"])
         self.assertEqual(self.balancer.state, "UP")
 
@@ -41,7 +41,7 @@ class Undo(Screen):
             self.press(terminal, b"u", b'undo "server-drain', b"Do it")
             self.press(terminal, b"\t\r", b"failed: ", b"No such server.")
             self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b'undo "put n1 into standby"')
+        self.press(terminal, b"u", b'undo "put n1 in standby"')
 
     def interrupted(self):
         """The console that finds an evacuation of which only the end was still waited for."""
@@ -64,8 +64,8 @@ class Undo(Screen):
         self.press(terminal, b":standby n1\r", b"Type the name")
         terminal.type(b"n1\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
-        self.press(terminal, b"\r", b"put n1 into standby 1/1 (a shows it)")
-        self.press(terminal, b"q", b"Quit?", b"Running now: put n1 into standby", b"Stay")
+        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a shows it)")
+        self.press(terminal, b"q", b"Quit?", b"Running now: put n1 in standby", b"Stay")
         # Staying is in focus.
         self.press(terminal, b"\r", b"hat if")
         self.assertIsNone(terminal.child.poll())
@@ -73,7 +73,7 @@ class Undo(Screen):
         self.assertEqual(self.states(), ["begun"])
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"put n1 into standby, after 0 of 1 steps")
+        terminal.wait_for(b"An action was interrupted", b"put n1 in standby, after 0 of 1 steps")
 
     def test_what_goes_wrong_unseen_waits_to_be_looked_at(self):
         self.put("bin/crm_attribute", TOOL + '[ -n "$CIB_file" ] || { : >"$LAB/at-work"; until [ -e "$LAB/go" ]; do sleep 0.1; done; '
@@ -82,9 +82,9 @@ class Undo(Screen):
         self.press(terminal, b":standby n1\r", b"Type the name")
         terminal.type(b"n1\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
-        self.press(terminal, b"\r", b"put n1 into standby 1/1 (a shows it)")
+        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a shows it)")
         self.put("go")
-        terminal.wait_for(b"put n1 into standby failed")
+        terminal.wait_for(b"put n1 in standby failed")
         self.press(terminal, b"a", b"failed: ", b"no way", b"Close")
         # It was seen: the next is a menu again.
         self.press(terminal, b"\r", b"hat if")
@@ -115,7 +115,7 @@ class Undo(Screen):
         self.assertEqual(self.acts(), [])
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "evacuate n1"', b"Do it")
-        self.press(terminal, b"\t\r", b"done, and as expected")
+        self.press(terminal, b"\t\r", b"done and verified")
         self.assertEqual(self.balancer.lines, ["set server app/n1 state drain", "set server app/n1 state ready"])
 
     def test_an_action_is_stopped_behind_the_tool_that_is_at_work(self):
@@ -143,9 +143,9 @@ class Undo(Screen):
     def test_what_was_continued_is_taken_back_as_a_whole(self):
         terminal = self.interrupted()
         self.press(terminal, b"\t\r", b"Type the name")
-        self.press(terminal, b"n1\t\t\r", b"Hide, it continues")
+        self.press(terminal, b"n1\t\t\r", b"Run in background")
         os.unlink(f"{self.lab}/stuck")
-        terminal.wait_for(b"done, and as expected")
+        terminal.wait_for(b"done and verified")
         self.assertEqual(self.states(), ["done"])
         self.assertEqual(self.undo(), ["set server app/n1 state ready"])
 
@@ -153,7 +153,7 @@ class Undo(Screen):
         terminal = self.interrupted()
         self.press(terminal, b"\t\r", b"Type the name")
         self.put("state/holter/journal-local", "holter-journal 1\n")
-        self.press(terminal, b"n1\t\t\r", b"somebody else has already continued or discarded this action")
+        self.press(terminal, b"n1\t\t\r", b"this action was already resumed or discarded in another session")
         self.assertEqual(self.acts(), [])
 
     def test_a_restart_that_does_not_stop_it_gives_the_role_back(self):
@@ -203,7 +203,7 @@ date +%N >"$LAB/epoch"
         self.addCleanup(terminal.close)
         terminal.wait_for(b"An action was interrupted", b"after 3 of 6 steps")
         self.press(terminal, b"\t\r", b"Type the name to confirm: web")
-        self.press(terminal, b"web\t\t\r", b"done, and as expected")
+        self.press(terminal, b"web\t\t\r", b"done and verified")
         self.assertEqual([line for line in self.acts()[len(acts):] if "vip" in line], [])
         self.assertFalse(os.path.exists(f"{self.lab}/stopped-web"))
 

@@ -64,7 +64,7 @@ class Partial(Verdicts):
     def test_a_status_of_nodes_alone_is_not(self):
         start, end = STATUS.index("<resources>"), STATUS.index("</resources>") + len("</resources>")
         line = self.judge("pacemaker", "nodes.xml", STATUS[:start] + STATUS[end:])
-        self.assertRegex(line, r"^CLUSTER WARNING: the status shows none of the resources that run on the nodes: others may have failed \(status-partial\)$")
+        self.assertRegex(line, r"^CLUSTER WARNING: the status lists none of the running resources: others may have failed \(status-partial\)$")
 
     def test_a_status_without_nodes_is_unknown(self):
         start, end = STATUS.index("<nodes>"), STATUS.index("</nodes>") + len("</nodes>")
@@ -88,14 +88,14 @@ class Partial(Verdicts):
     def test_a_state_that_is_not_known_is_not_ok(self):
         rows = "# pxname,svname,status,type,\nweb,s1,UP,2,\nweb,s2,{},2,\nweb,BACKEND,UP,1,\n\n"
         self.assertRegex(self.judge("haproxy", "later.csv", rows.format("RESTING")),
-                         r'^CLUSTER UNKNOWN: server web/s2 has a state that holter does not know \(RESTING\) \(server-state-unknown\)$')
+                         r'^CLUSTER UNKNOWN: server web/s2 has an unrecognized state \(RESTING\) \(server-state-unknown\)$')
         self.assertRegex(self.judge("haproxy", "now.csv", rows.format("UP 1/3")), "^CLUSTER OK: all 2 servers up")
 
     def test_links_alone_tell_nothing_of_quorum(self):
         links = "Local node ID 1, transport knet\nLINK ID 0 udp\n\taddr\t= 10.9.0.1\n\tstatus:\n\t\tnodeid:          1:\tlocalhost\n" \
                 "\t\tnodeid:          2:\tconnected\n"
         self.assertEqual(self.judge("corosync", "links.txt", links),
-                         "CLUSTER UNKNOWN: corosync reports only links; it is not known whether there is quorum (source-empty)")
+                         "CLUSTER UNKNOWN: corosync reports only links; quorum state unknown (source-empty)")
         line = self.judge("corosync", "links.txt", links.replace("2:\tconnected", "2:\tdisconnected"))
         self.assertRegex(line, "^CLUSTER (WARNING|CRITICAL): ")
 
@@ -135,7 +135,7 @@ class Frontends(Verdicts):
         for word in ("PAUSED", "STOP"):
             with self.subTest(word):
                 self.assertEqual(self.judge("haproxy", "closed.csv", well.replace("OPEN", word)),
-                                 "CLUSTER WARNING: frontend web takes no connections (frontend-closed)")
+                                 "CLUSTER WARNING: frontend web is not accepting connections (frontend-closed)")
 
 
 class Levels(Verdicts):
@@ -192,7 +192,7 @@ class Watched(Verdicts):
                 if runs:
                     self.assertIn("CLUSTER OK", line)
                 else:
-                    self.assertEqual(line, "CLUSTER WARNING: SAP HANA EAR: it is not known whether another node could take over: SAPHanaTopology does "
+                    self.assertEqual(line, "CLUSTER WARNING: SAP HANA EAR: unknown whether another node could take over: SAPHanaTopology does "
                                            "not run on n2, so the state of HANA there is old (application-unknown)")
 
 
@@ -224,7 +224,7 @@ class Causes(Verdicts):
         for text, asked in ((told("true"), True), (told("1797750000"), True), (told(permanent="yes"), True), (told("false"), False), (told("0"), False)):
             with self.subTest(asked=asked):
                 line = self.judge("pacemaker", "cib.xml", text)
-                self.assertEqual("n2 is unclean, though online: somebody has asked to have it fenced" in line, asked, line)
+                self.assertEqual("n2 is UNCLEAN (online): fencing was requested" in line, asked, line)
 
 
 def refused(resource, node, reason):
@@ -269,13 +269,13 @@ class Roots(Verdicts):
                          "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); down: app (resource-stopped)")
         lost = state(1, CUT) + state(2, ran("vm", 2) + ran("inner", 2, kind='class="ocf" provider="pacemaker" type="remote"'),
                                      in_ccm="false", crmd="offline", join="down")
-        self.assertEqual(self.tell(lost, guest), "CLUSTER CRITICAL: n2 is lost: it must be fenced; down: vm (node-unclean)")
+        self.assertEqual(self.tell(lost, guest), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; down: vm (node-unclean)")
 
     def test_a_lost_node_waits_for_the_device_that_somebody_has_stopped(self):
         stopped = '<meta_attributes id="m"><nvpair id="m1" name="target-role" value="Stopped"/></meta_attributes>'
         text = cib(state(1, ran("web", 1)) + state(2, in_ccm="false", crmd="offline", join="down"), WEB)
         text = text.replace('type="fence_dummy"/>', f'type="fence_dummy">{stopped}</primitive>', 1)
-        self.assertIn("n2 is lost: it must be fenced, but cut is disabled (node-unclean)", self.judge("pacemaker", "cib.xml", text))
+        self.assertIn("n2 is UNCLEAN: waiting for Pacemaker to fence it, but cut is disabled (node-unclean)", self.judge("pacemaker", "cib.xml", text))
 
     def test_what_is_kept_off_nodes_without_a_network_follows_from_that(self):
         ping = ('<clone id="pings"><primitive id="ping" class="ocf" provider="pacemaker" type="ping"><instance_attributes id="i">'
@@ -286,12 +286,12 @@ class Roots(Verdicts):
         status = "".join(state(n, (CUT if n == 1 else "") + ran("ping", n, kind=kind)).replace(
             "<lrm id", f'<transient_attributes id="{n}"><instance_attributes id="t{n}"><nvpair id="t{n}1" name="gateway" value="0"/>'
             "</instance_attributes></transient_attributes><lrm id") for n in (1, 2))
-        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 reaches no host; n2 reaches no host; down: web (connectivity-lost)")
+        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; down: web (connectivity-lost)")
 
     def test_nobody_leads_where_the_agent_lets_nobody(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'
                  '<primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>')
-        nobody = ": its agent gives no node a promotion score"
+        nobody = ": its agent has not set a promotion score on any node"
         self.assertEqual(self.tell(state(1, CUT + ran("db", 1)) + state(2, ran("db", 2)), clone),
                          f"CLUSTER CRITICAL: dbs has no promoted instance{nobody} (resource-not-promoted)")
         for name, score, why in (("master-db", "-INFINITY", nobody), ("master-db", "5", ""), ("master-db:0", "5", "")):
@@ -307,7 +307,7 @@ class Roots(Verdicts):
         looked_at = pending.replace("a_last_0", "a_monitor_10000").replace("a_monitor_0", "a_monitor_10000").split(">", 1)[1]
         status = state(1, CUT + ran("a", 1).replace("</lrm_resource>", looked_at) + ran("b", 1, 7, "monitor")) + state(2, ran("b", 2, 7, "monitor"))
         rules = '<rsc_colocation id="c" rsc="b" with-rsc="a" score="INFINITY"/><rsc_location id="l" rsc="b" node="n1" score="-INFINITY"/>'
-        self.assertIn("b is down: it is banned on n1; n2 does not run a, which it needs",
+        self.assertIn("b is down: it is banned on n1; n2 is not running a, which it needs",
                       self.judge("pacemaker", "cib.xml", cib(status, dummy("a") + dummy("b"), rules)))
 
     def test_when_a_cib_was_written_is_by_an_unknown_clock(self):
@@ -325,7 +325,7 @@ class Roots(Verdicts):
 
     def test_a_node_whose_pacemaker_has_just_stopped_is_told_at_the_first_look(self):
         """A node that joins has its Pacemaker already, which the status does not tell apart."""
-        for peer, line in (("offline", "CLUSTER WARNING: n2 runs corosync, but not Pacemaker (node-offline)"),
+        for peer, line in (("offline", "CLUSTER WARNING: n2 is running corosync but not Pacemaker (node-offline)"),
                            ("online", "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running (corosync not checked)")):
             stopped = state(2, ran("web", 2, 0, "stop"), crmd=peer, join="down", expected="down")
             self.assertEqual(self.tell(state(1, CUT + ran("web", 1)) + stopped, WEB), line)
@@ -337,7 +337,7 @@ class Roots(Verdicts):
         for task, works in (("stop", False), ("start", True)):
             last = again.partition(">")[2].replace("</lrm_resource>", "") + ran("web", 1, 0, task).partition(">")[2]
             line = self.judge("pacemaker", "cib.xml", cib(state(1, CUT + first + last) + state(2), WEB), "--only=failed-action-old")
-            self.assertEqual("it works again" in line, works, line)
+            self.assertEqual("recovered" in line, works, line)
 
     def test_several_things_are_banned_each(self):
         bans = "".join(f'<rsc_location id="{name}{n}" rsc="{name}" node="n{n}" score="-INFINITY"/>' for name in ("a", "b") for n in (1, 2))
@@ -345,7 +345,7 @@ class Roots(Verdicts):
                          "CLUSTER CRITICAL: a and b are down: each is banned on n1 and n2 (resource-stopped)")
 
     def test_what_is_said_of_several_is_said_of_them_all(self):
-        for names, line in ((("a",), "a still runs and is not configured any more"), (("a", "b"), "a and b still run and are not configured any more")):
+        for names, line in ((("a",), "a is still running but no longer configured"), (("a", "b"), "a and b still run and are no longer configured")):
             left = "".join(ran(name, 1) for name in names)
             self.assertEqual(self.tell(state(1, CUT + left) + state(2)), f"CLUSTER WARNING: {line} (resource-orphaned)")
 
@@ -354,7 +354,7 @@ class Roots(Verdicts):
             monitor = f'<operations><op id="o" name="monitor" interval="10s" on-fail="{action}"/></operations>'
             failed = ran("web", 2, 1, "monitor").replace('interval="0"', 'interval="10000"').replace("_monitor_0", "_monitor_10000")
             line = self.tell(state(1, CUT) + state(2, ran("web", 2).replace("</lrm_resource>", "") + failed.partition(">")[2]), dummy("web", monitor))
-            self.assertEqual(f"n2 is unclean, {why}: it must be fenced" in line, why is not None, line)
+            self.assertEqual(f"n2 is unclean, {why}: waiting for Pacemaker to fence it" in line, why is not None, line)
 
 
 def meta(owner, **pairs):
@@ -428,19 +428,19 @@ class Hosts(Verdicts):
     def test_a_guest_is_left_alone_with_its_machine(self):
         machine = dummy("vm", meta("vm", remote_node="inner", is_managed="false"))
         status = state(1, CUT + ran("vm", 1) + ran("inner", 1, kind=self.REMOTE)) + state(2)
-        self.assertEqual(self.tell(cib(status, machine)), "CLUSTER WARNING: vm is not managed: Pacemaker does nothing about it (resource-unmanaged)")
+        self.assertEqual(self.tell(cib(status, machine)), "CLUSTER WARNING: vm is not managed: Pacemaker will not start, stop or recover it (resource-unmanaged)")
 
     def test_a_guest_is_in_maintenance_with_its_host(self):
         status = (state(1, CUT + ran("vm", 1) + ran("inner", 1, kind=self.REMOTE)) + state(2)
                   + f'<node_state id="inner" uname="inner"><lrm id="inner"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
         text = with_pair(cib(status, dummy("vm", meta("vm", remote_node="inner")) + WEB), 1, "maintenance", "true")
-        self.assertEqual(self.tell(text), "CLUSTER WARNING: n1 is in maintenance: new failures there are not recovered (node-maintenance)")
+        self.assertEqual(self.tell(text), "CLUSTER WARNING: n1 is in maintenance: new failures there will not be recovered (node-maintenance)")
 
     def test_a_guest_waits_for_a_ticket_with_its_container(self):
         bundle = f'<bundle id="box"><podman image="x" replicas="1"/><network ip-range-start="192.0.2.20"/>{WEB}</bundle>'
         text = cib(state(1, CUT) + state(2) + "<tickets/>", bundle, '<rsc_ticket id="t" rsc="box" ticket="north" loss-policy="stop"/>')
         self.assertEqual(self.tell(text.replace("<tickets/>", '<tickets><ticket_state id="north" granted="false"/></tickets>')),
-                         "CLUSTER WARNING: ticket north is not granted: resources that depend on it do not run (ticket-not-granted)")
+                         "CLUSTER WARNING: ticket north is not granted: dependent resources cannot run (ticket-not-granted)")
 
     def test_what_may_not_lead_is_still_wanted(self):
         clone = f'<clone id="dbs">{meta("dbs", promotable="true", target_role="Unpromoted")}{dummy("db")}</clone>'
@@ -494,7 +494,7 @@ class Hosts(Verdicts):
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off", "--format=json").stdout
         first = json.loads(page)["clusters"][0]["problems"][0]
         self.assertEqual((first["text"], first["command"], first["otherwise_command"]),
-                         ("web is down (start: error, no licence): Pacemaker does not manage it",
+                         ("web is down (start: error, no licence): unmanage it",
                           "crm_resource --meta -r web -p is-managed -v true", "crm_resource --cleanup -r web"))
 
     def test_what_is_left_alone_and_has_no_place_needs_both_steps(self):
@@ -503,13 +503,13 @@ class Hosts(Verdicts):
                    "--corosync=off", "--haproxy=off", "--format=json").stdout
         problem = next(p for p in json.loads(page)["clusters"][0]["problems"] if p["subject"] == "web")
         self.assertEqual((problem["text"], problem["command"], problem["otherwise_command"]),
-                         ("web is down: Pacemaker does not manage it, and no node can run it: n1 and n2 are in standby",
+                         ("web is down: unmanage it and no node can run it: n1 and n2 are in standby",
                           "crm_resource --meta -r web -p is-managed -v true", "crm_standby --delete -N n2"))
 
     def test_what_may_run_only_in_guests_waits_for_them(self):
         machine = dummy("vm", meta("vm", remote_node="inner", target_role="Stopped"))
         bans = "".join(f'<rsc_location id="b{n}" rsc="web" node="n{n}" score="-INFINITY"/>' for n in (1, 2))
-        self.assertIn("web is down: it is banned on n1 and n2; vm is kept stopped by the target-role (resource-stopped)",
+        self.assertIn("web is down: it is banned on n1 and n2; vm is disabled (target-role=Stopped) (resource-stopped)",
                       self.tell(cib(state(1, CUT) + state(2), machine + WEB, bans)))
 
 
@@ -525,7 +525,7 @@ class Known(Verdicts):
 
     def test_a_lost_node_is_not_what_was_on_it(self):
         lost = cib(state(1, CUT) + state(2, ran("web", 2), in_ccm="false", crmd="offline", join="down"), WEB)
-        self.assertEqual(self.tell(lost), "CLUSTER CRITICAL: n2 is lost: it must be fenced; down: web (node-unclean)")
+        self.assertEqual(self.tell(lost), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; down: web (node-unclean)")
         self.assertEqual(self.tell(lost, "node-unclean"), "CLUSTER CRITICAL: web was lost with n2 (resource-stopped)")
         self.assertIn("CLUSTER OK", self.tell(lost, "resource-stopped:web"))
 
@@ -534,7 +534,7 @@ class Known(Verdicts):
         gone = state(2, ran("web", 2), in_ccm="false", crmd="offline", join="down")
         for most, here, down in ((1, "", "; down: webs"), (2, ran("web", 1, 7, "monitor"), "; down: webs"), (2, ran("web", 1), "")):
             self.assertEqual(self.tell(cib(state(1, CUT + here) + gone, clone.format(most))),
-                             f"CLUSTER CRITICAL: n2 is lost: it must be fenced{down} (node-unclean)")
+                             f"CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it{down} (node-unclean)")
 
     def test_nobody_leads_where_the_leader_was_lost(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'
@@ -551,14 +551,14 @@ class Known(Verdicts):
         clone = '<clone id="dbs"><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></clone>'
         text = cib(state(1, CUT + ran("db", 1)) + state(2, ran("db", 2, task="stop")), clone)
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off").stdout
-        self.assertIn("users dbs still runs on another node\n", page)
+        self.assertIn("users dbs is still running on another node\n", page)
 
     def test_what_is_missing_of_a_ticket(self):
         needs = '<rsc_ticket id="t" rsc="web" ticket="north" loss-policy="stop"/>'
         for granted, standby, missing in (("false", "false", "granted"), ("true", "true", "activated")):
             text = cib(state(1, CUT) + state(2), WEB, needs).replace(
                 "</status>", f'<tickets><ticket_state id="north" granted="{granted}" standby="{standby}"/></tickets></status>')
-            self.assertIn(f"web does not run: ticket north must be {missing} first", self.tell(text, "ticket-not-granted"))
+            self.assertIn(f"web is not running: ticket north must be {missing} first", self.tell(text, "ticket-not-granted"))
 
     def test_nobody_misses_a_fencing_device(self):
         failed = CUT.replace("cut_start_0", "cut_monitor_10000").replace('"start"', '"monitor"').replace('interval="0"', 'interval="10000"')
@@ -595,14 +595,14 @@ class Both(Verdicts):
         source = [f"--pacemaker=cib:{self.write('cib.xml', cib(state(1, CUT) + state(2), clone))}", f"--haproxy=lb=file:{self.write('stats.csv', rows)}"]
         first = json.loads(run("snapshot", "--format=json", "--corosync=off", *source).stdout)["clusters"][0]["problems"][0]
         self.assertEqual((first["severity"], first["text"], first["command"]),
-                         ("critical", "service web is down (L4CON): webs is kept stopped by the target-role",
+                         ("critical", "service web is down (L4CON): webs is disabled (target-role=Stopped)",
                           "crm_resource --meta -r webs -p target-role -v Started"))
 
     def test_servers_are_down_with_what_is_behind_them(self):
         rows = "# pxname,svname,status,type,check_status\nweb,n1,{},2,L7STS\nweb,n2,DOWN,2,L7STS\nweb,BACKEND,{},1,\n\n"
         clone = f'<clone id="webs">{meta("webs", promotable="{}")}{dummy("web")}</clone>'
-        for leads, here, words in (("false", "UP", "webs is down on n2 (start: error, no licence): it should run there (resource-stopped)"),
-                                   ("true", "DOWN", "webs has no promoted instance: its agent gives no node a promotion score; down: service web "
+        for leads, here, words in (("false", "UP", "webs is down on n2 (start: error, no licence): it should be running there (resource-stopped)"),
+                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a promotion score on any node; down: service web "
                                     "(resource-not-promoted)")):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone.replace('{}', leads)))}",
@@ -618,8 +618,8 @@ class Servers(Verdicts):
         for errors, well in ((0, True), (40, False)):
             text = f"{head}\nweb,s1,UP,2,1,{90000 + errors},{90000 + errors},90000,{errors},L4OK\nweb,BACKEND,UP,1,1,,,90000,{errors},\n\n"
             line = self.judge("haproxy", "stats.csv", text, f"--state={path}")
-            self.assertEqual(line, "CLUSTER OK: 1 of 1 servers up" if well else "CLUSTER CRITICAL: service web fails nearly every request: "
-                             "each of its servers does, and their checks do not notice (server-fails-requests)")
+            self.assertEqual(line, "CLUSTER OK: 1 of 1 servers up" if well else "CLUSTER CRITICAL: service web is failing nearly every request: "
+                             "all of its servers are failing, yet pass their health checks (server-fails-requests)")
 
 
 class Explained(Verdicts):
@@ -666,7 +666,7 @@ class Explained(Verdicts):
         text = cib(state(1, CUT + entries) + state(2, ran("vm", 2, task="stop") + ran("guest", 2, 1, kind=remote)),
                    dummy("vm", meta("vm", remote_node="guest")))
         found = self.problems(text)
-        self.assertIn("guest guest does not answer: vm starts, but pacemaker_remote in it cannot be reached", found["node-offline"]["text"])
+        self.assertIn("guest guest is not responding: vm starts, but its pacemaker_remote is unreachable", found["node-offline"]["text"])
         self.assertEqual((found["node-offline"]["root"], found["resource-stopped"]["root"]), (None, "node-offline"))
 
     def test_a_constraint_that_depends_on_the_time(self):
@@ -674,7 +674,7 @@ class Explained(Verdicts):
                 '<date_spec id="s" hours="0-7"/></date_expression></rule></rsc_location>')
         found = self.problems(cib(state(1, CUT) + state(2), dummy("web"), rule))["resource-stopped"]
         self.assertEqual((found["text"], found["command"]),
-                         ("web is down: constraint by-day may forbid it at this time", "crm_resource --constraints -r web"))
+                         ("web is down: constraint by-day may currently prevent it from running", "crm_resource --constraints -r web"))
 
     def test_what_was_started_outside_of_the_cluster(self):
         found = self.problems(cib(state(1, CUT + ran("web", 1)) + state(2, ran("web", 2, task="monitor")), dummy("web")))

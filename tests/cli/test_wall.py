@@ -131,7 +131,7 @@ class Wall(test_console.Console):
                           'corosync = off\nhaproxy = {"off"} }\n')
         terminal = self.open(f"--config={path}", "--page-time=0", columns=80, rows=24)
         terminal.wait_for(b"3 clusters", b"1 critical", b"node3 is lost")
-        for name, words in ((b"north", b"nothing is wrong"), (b"south", b"1 critical"), (b"west", b"nothing is wrong")):
+        for name, words in ((b"north", b"no problems"), (b"south", b"1 critical"), (b"west", b"no problems")):
             terminal.press(b"j", name, words)
 
     @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")

@@ -19,7 +19,7 @@ echo '<pacemaker-result><cluster_status><nodes/><resources/></cluster_status><ac
 """
 # Until another has begun, too.
 TOGETHER = 'echo >>"$LAB/begun"; until [ "$(wc -l <"$LAB/begun")" -gt 1 ]; do sleep 0.01; done'
-SAFE = b"if any one node is lost, what runs now still runs (checked"
+SAFE = b"survives the loss of any one node (checked"
 
 
 class Losses(Screen):

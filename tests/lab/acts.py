@@ -85,7 +85,7 @@ def predicted(before, shown):
     """Applies what a preview says to a placement."""
     after = {name: dict(nodes) for name, nodes in before.items()}
     # In what order things happen is told besides.
-    for line in re.sub(r"^In this order\n(  .*\n)+", "", shown, flags=re.M).splitlines():
+    for line in re.sub(r"^Sequence\n(  .*\n)+", "", shown, flags=re.M).splitlines():
         line = re.sub(r" \(.*\)$", "", line.strip())
         if match := re.fullmatch(r"(\S+?)(:\d+)? moves from (\S+) to (\S+)", line):
             after[match[1]][match[4]] = after[match[1]].pop(match[3])
@@ -279,7 +279,7 @@ def a_move_to_a_node_in_standby_is_3_and_says_why(lab):
         lab.out("node1", "crm_attribute", "--node=node3", "--name=standby", "--update=on")
         lab.wait("stable")
         shown = actor.do("move", "mail", "node3", "--yes", status=3)
-        assert "mail does not move to node3" in shown, shown
+        assert "mail will not move to node3" in shown, shown
         assert re.search(r"expected that mail is on node3, but mail is on node\d, and node3 is in standby", shown), shown
 
 
@@ -301,7 +301,7 @@ def a_standby_whose_goal_is_killed_is_reported_as_different(lab):
             lab.do("fencing", "hold")
             run = actor.start("standby", "node2", "--yes", "--wait=15s")
             shown = ""
-            while "waiting for the outcome" not in shown:
+            while "verifying the result" not in shown:
                 line = run.stdout.readline()
                 assert line, shown
                 shown += line
@@ -467,14 +467,14 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         assert lab.out("node1", *standby).strip() == "on"
         assert not any("node1" in nodes for nodes in placement(lab).values())
         console.keys("Enter")
-        console.lose("How to undo it")
+        console.lose("Undo")
         console.keys("u")
-        console.see('undo "put node1 into standby"')
+        console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
         console.keys("Tab", "Enter")
         console.see(TOLD, 90)
         console.keys("Enter")
-        console.lose("How to undo it")
+        console.lose("Undo")
         assert lab.run("node1", *standby).stdout.strip() != "on"
     lab.wait("stable")
 
@@ -504,10 +504,10 @@ def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
         preview(console)
         assert changed not in console.screen(), console.screen()
         console.keys("node3", "Tab", "Tab", "Enter")
-        console.see("done, and as expected", 90)
+        console.see("done and verified", 90)
         console.keys("Enter")
-        console.lose("How to undo it")
+        console.lose("Undo")
         console.keys("u")
-        console.see('undo "put node3 into standby"')
+        console.see('undo "put node3 in standby"')
         console.see("computed by Pacemaker's scheduler")
         assert changed not in console.screen(), console.screen()

@@ -311,7 +311,7 @@ def command_fence(lab):
     before = fencings(lab)
     Actor(lab).do("fence", "node3", "--yes", status=1)
     same(fencings(lab), before)
-    for_good(lab, ["fence", "node3"], "the work on that node is lost", "--yes=node3")
+    for_good(lab, ["fence", "node3"], "work in progress on that node is lost", "--yes=node3")
     assert fencings(lab) - before, "no new fencing of node3"
     lab.wait("node node3 online", "settled")
 
@@ -320,7 +320,7 @@ def command_fence(lab):
 def command_fence_off(lab):
     before = fencings(lab)
     try:
-        for_good(lab, ["fence", "node3", "--off"], "the work on that node is lost", "--yes=node3")
+        for_good(lab, ["fence", "node3", "--off"], "work in progress on that node is lost", "--yes=node3")
         assert fencings(lab) - before, "no new fencing of node3"
         same(node_is(lab, "node3", "online"), "false")
     finally:
@@ -332,7 +332,7 @@ def command_fence_off(lab):
 def command_confirm_fenced(lab):
     assert "is alive" in Actor(lab).do("confirm-fenced", "node3", "--yes=node3", status=1)
     with dead_and_not_fenced(lab, "node3"):
-        for_good(lab, ["confirm-fenced", "node3"], "the recovery on other nodes cannot be undone", "--yes=node3")
+        for_good(lab, ["confirm-fenced", "node3"], "recovery on other nodes cannot be undone", "--yes=node3")
         same((node_is(lab, "node3", "unclean"), node_is(lab, "node3", "online")), ("false", "false"))
 
 
@@ -425,7 +425,7 @@ def command_ticket_grant(lab):
 @command("ticket revoke")
 def command_ticket_revoke(lab):
     with Ticket(lab, "--grant"):
-        for_good(lab, ["ticket", "revoke", "north"], "a ticket is never granted automatically")
+        for_good(lab, ["ticket", "revoke", "north"], "holter never grants a ticket automatically")
         same(ticket(lab, "granted"), "false")
         lab.wait("stable")
         same(placement(lab)["mail"], {})

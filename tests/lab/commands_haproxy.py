@@ -62,7 +62,7 @@ def command_server_sessions_shutdown(lab):
                               stdin=subprocess.PIPE)
     try:
         until("a session", 10, lambda: proxy(lab, "database", "node1")["scur"] == "1")
-        for_good(lab, ["server-sessions-shutdown", "database/node1"], "ended sessions cannot be restored")
+        for_good(lab, ["server-sessions-shutdown", "database/node1"], "closed sessions cannot be restored")
         until("the session to end", 10, lambda: proxy(lab, "database", "node1")["scur"] == "0")
     finally:
         client.stdin.close()

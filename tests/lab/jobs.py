@@ -205,7 +205,7 @@ def a_node_that_does_not_come_back_stops_the_job(lab):
     leader.options.append(f"--config={folder}/holter.conf")
     output = leader.do("service", "node2", "node3", "--yes", status=1)
     assert "after 15 s" in output and "holter job resume" in output and "is not in the cluster" in output, output
-    away = next(node for node in ("node2", "node3") if f"{node} is not in the cluster" in output)
+    away = next(node for node in ("node2", "node3") if f"{node} is offline" in output)
     state = json.loads(leader.do("--format=json"))
     assert (state["state"], state["node"]) == ("stopped", away), state
     other = "node3" if away == "node2" else "node2"
@@ -218,7 +218,7 @@ def a_node_that_does_not_come_back_stops_the_job(lab):
     lab.wait(f"node {away} standby")
     # The other node is switched off in its turn, too.
     output = leader.do("resume", "--yes", status=1)
-    assert f"{away} is done" in output and f"{other} is not in the cluster" in output, output
+    assert f"{away} is done" in output and f"{other} is offline" in output, output
     lab.do("boot", other)
     lab.wait(f"node {other} standby")
     leader.do("resume", "--yes")
@@ -272,7 +272,7 @@ def a_drill_fails_over_and_back(lab):
     where = lab.running("batch")
     output = leader.do("drill", "batch", "--yes")
     # A move can be too fast for anybody to see an outage.
-    away = re.search(r"batch has failed over, and back:\n  away: (.+)\n  back: ", output)
+    away = re.search(r"batch failed over and back:\n  away: (.+)\n  back: ", output)
     assert away, output
     assert lab.running("batch") == where, output
     proved = json.loads(leader.do("--format=json"))["proved"]
@@ -287,7 +287,7 @@ def a_drill_of_a_node_proves_what_ran_there(lab):
     leader = Leader(lab)
     node = lab.running("web-ip")[0][0]
     output = leader.do("drill", node, "--yes")
-    assert f"{node} has failed over, and back:" in output, output
+    assert f"{node} failed over and back:" in output, output
     lab.wait("settled")
     proved = json.loads(leader.do("--format=json"))["proved"]
     assert [row["failover"] is not None for row in proved if node in row.values() or "web" in row.values()] == [True, True], proved
@@ -302,8 +302,8 @@ def a_drill_does_not_wait_for_what_no_other_node_can_take(lab):
             lab.out("node1", "crm_resource", "--ban", "--resource=batch", f"--node={other}")
     lab.wait("settled")
     try:
-        status, shown = answered(Leader(lab).words("drill", node, "--yes"), [("batch stops, and no other node takes it. Go on?", "yes")], 600)
-        assert status == 0 and f"{node} has failed over, and back:" in shown and "not waiting any longer" not in shown, shown
+        status, shown = answered(Leader(lab).words("drill", node, "--yes"), [("batch stops and no other node takes it over. Go on?", "yes")], 600)
+        assert status == 0 and f"{node} failed over and back:" in shown and "not waiting any longer" not in shown, shown
     finally:
         lab.run("node1", "crm_resource", "--clear", "--resource=batch")
         lab.wait("settled")
@@ -317,7 +317,7 @@ def the_console_lends_its_terminal_to_a_job(lab):
     try:
         console.see("node1")
         console.keys(":jobs", "Enter")
-        console.see("What can be begun")
+        console.see("Available jobs")
         console.keys("a")
         console.see("Tests agents and fencing devices")
         console.keys("c")
@@ -329,14 +329,14 @@ def the_console_lends_its_terminal_to_a_job(lab):
         console.keys(":job drill nosuch", "Enter")
         console.see("holter: .*nosuch")
         console.keys("Enter")
-        console.see("What can be begun")
+        console.see("Available jobs")
         # Nothing happens without a confirmation.
         console.keys(":job drill batch", "Enter")
         console.see(r"Begin\? \[y/N\]", 60)
         console.keys("n", "Enter")
         console.see("nothing was done")
         console.keys("Enter")
-        console.see("What can be begun")
+        console.see("Available jobs")
         assert recorded(lab) == "", recorded(lab)
     finally:
         console.close()

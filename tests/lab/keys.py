@@ -83,7 +83,7 @@ def tables(nodes):
         step("F", r"NODE", r"follows"),
         step("g", first),
         step("Enter", r"^ Problems", r"NODE↑ +PACEMAKER"),
-        step("]", r"there is no page after this one"),
+        step("]", r"no page after this one"),
         step("[", r"NODE↑ +PACEMAKER", r"^ Problems"),
         step("]", r"^ Problems", r"NODE↑ +PACEMAKER"),
         step("Esc", r"NODE↑ +PACEMAKER", r"^ Problems"),
@@ -107,8 +107,8 @@ def tree(clone, other):
         step("/", r"Enter keeps it"),
         *typed(f"!{part}", filtered, rf"{clone}-clone"),
         step("Esc", rf"{clone}-clone", r"Enter keeps it"),
-        step("!", r"only what is wrong · \d+ hidden|Nothing is wrong here"),
-        step("!", other, r"only what is wrong|Nothing is wrong here"),
+        step("!", r"problems only · \d+ hidden|No problems here"),
+        step("!", other, r"only what is wrong|No problems here"),
     ]
 
 
@@ -136,9 +136,9 @@ def places(applications):
         *typed("backend", filtered),
         step("Enter", r"/backend · \d+ of", r"Enter keeps it"),
         step("g", r"PROXY"),
-        step("a", r"nothing can be done with backend \S+ \S+/BACKEND( |$)", r" now:"),
-        step("w", r"select a node or a resource to see the effects of its loss"),
-        step("x", r"there is no next step: select a problem first"),
+        step("a", r"no actions available for backend \S+ \S+/BACKEND( |$)", r" now:"),
+        step("w", r"select a node or resource to see what happens if it fails"),
+        step("x", r"no next step: select a problem first"),
         step("Esc", r"PROXY", r"/backend"),
         step("5", r"quorum +held: \d of \d votes"),
         step("6", r"Failed actions"),
@@ -161,7 +161,7 @@ def texts():
     """What a text can be asked for, in the help."""
     return [
         step("?", r"Keys everywhere"),
-        step("PgDn", r"^ Views|Keys in tables|Marks the selected row", r"Keys everywhere"),
+        step("PgDn", r"^ Views|Tables|Marks the selected row", r"Keys everywhere"),
         step("PgUp", r"Keys everywhere"),
         step("j", r"^ +q F10 +Quits holter", r"Keys everywhere"),
         step("k", r"Keys everywhere"),
@@ -172,7 +172,7 @@ def texts():
         step("N", r"Changes to the next theme", r"Roles: a theme sets"),
         step("/", r"Enter searches"),
         step("Enter", r"Changes to the next theme", r"Enter searches"),  # for nothing any more
-        step("G", r"found by a search or filter", r"Changes to the next theme"),
+        step("G", r"search and filter matches", r"Changes to the next theme"),
         step("g", r"Keys everywhere"),
         step("?", r"Nothing has changed|newest first", r"Keys everywhere"),
     ]
@@ -241,7 +241,7 @@ def acts(nodes, other):
     """Menus and dialogs are opened and left; one action is done, so that there is one to take back."""
     node = nodes[1]
     back = r'─ undo "unmanage'
-    done = r"│ done, and as expected"
+    done = r"│ done and verified"
     said = r"Effects,? computed by Pacemaker's scheduler"
     return [
         step("2", r"NODE. +PACEMAKER"),
@@ -249,7 +249,7 @@ def acts(nodes, other):
         step("j", selected(node)),
         step("a", rf"─ node {node} ─"),
         step("Down", rf"─ node {node} ─"),
-        step("Enter", rf"─ put {node} into maintenance\? ─", rf"─ node {node} ─"),
+        step("Enter", rf"─ put {node} in maintenance\? ─", rf"─ node {node} ─"),
         step("Esc", selected(node), r"into maintenance\? ─"),
         step("a", rf"─ node {node} ─"),
         step("s", rf"Type the name to confirm: {node}"),
@@ -257,9 +257,9 @@ def acts(nodes, other):
         step("a", rf"─ node {node} ─"),
         step("Esc", selected(node), rf"─ node {node} ─"),
         step("w", rf"─ what if {node} is lost", r"is computing the effects"),  # they are what PgDn moves
-        step("PgDn", said + "|traffic|One by one"),  # what stands there depends on where the demo runs it all
+        step("PgDn", said + "|traffic|Details"),  # what stands there depends on where the demo runs it all
         step("Esc", selected(node), rf"─ what if {node}"),
-        step("u", r"there is nothing to undo"),
+        step("u", r"nothing to undo"),
         step(":", r"Tab completes"),
         *typed(f"unmanage {other}", asked),
         step("Enter", said, r"Tab completes"),
@@ -280,7 +280,7 @@ def acts(nodes, other):
         step("Tab", back),
         step("Enter", done),
         step("Enter", WELL, done),
-        step("u", r"there is nothing to undo"),
+        step("u", r"nothing to undo"),
     ]
 
 

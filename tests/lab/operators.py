@@ -154,7 +154,7 @@ def a_change_is_taken_back_by_the_key_for_the_next_step(lab):
             console.see("delete state of batch")
             console.see("computed by Pacemaker's scheduler", 60)
             console.keys("Tab", "Enter")
-            console.see("done, and as expected", 90)
+            console.see("done and verified", 90)
         until("batch to run", 30, lambda: lab.running("batch"))
     finally:
         lab.run("node1", "crm_resource", "--resource=batch", "--delete-parameter=state")

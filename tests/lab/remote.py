@@ -268,7 +268,7 @@ def over_ssh_no_copy_of_the_cib_stays_where_a_preview_is_killed(lab):
     with slow(lab, "node1", "/usr/sbin/crm_simulate"):
         for victim in (os.path.basename(lab.holter), "ssh"):
             preview = actor.start("standby", "node2", "--preview")
-            until("a tool to be at work on a copy", 30, lambda: copies(lab))
+            until("a tool to be running on a copy", 30, lambda: copies(lab))
             for pid, words in at_jump(lab):
                 if os.path.basename(words[0]) == victim:
                     with contextlib.suppress(ProcessLookupError):  # it has ended with one before it
@@ -298,7 +298,7 @@ def over_ssh_a_node_that_still_answers_is_not_confirmed_to_be_off(lab):
     try:
         lab.wait("node node3 unclean")
         shown = actor.do("confirm-fenced", "node3", "--yes=node3", status=1)
-        assert "node3 is alive: it answers over ssh" in shown, shown
+        assert "node3 is alive: it responds to ssh" in shown, shown
         assert "--confirm=node3" not in "".join(actor.audit()), actor.audit()
     finally:
         lab.do("fencing", "ok")

@@ -41,7 +41,7 @@ def who_is_not_in_haclient_is_told_what_is_missing_and_has_the_rest(lab):
     nobody = as_user("nobody", "nogroup", open_folder(lab))
     refused = lab.run("node1", *nobody, lab.holter, "do", "standby", "node2", "--yes")
     assert refused.returncode == 1, refused.stdout + refused.stderr
-    assert "Pacemaker's status was not read: " in refused.stderr, refused.stderr
+    assert "Pacemaker's status is unavailable: " in refused.stderr, refused.stderr
     assert "haclient" in refused.stderr, refused.stderr
     # What may be read is read: the statistics by HTTP.
     done = lab.run("node1", *nobody, lab.holter, "snapshot", "--format=json", "--haproxy=lb=http://127.0.0.1:8404/stats")
@@ -66,7 +66,7 @@ def an_acl_of_pacemaker_that_forbids_is_named(lab):
         lab.wait("stable")
         shown = lab.run("node1", *games, lab.holter, "do", "standby", "node2", "--preview")
         assert shown.returncode == 0, shown.stdout + shown.stderr
-        assert "Effects, computed by Pacemaker's scheduler" in shown.stdout, shown.stdout
+        assert "Effects (computed by Pacemaker's scheduler)" in shown.stdout, shown.stdout
         done = lab.run("node1", *games, lab.holter, "do", "standby", "node2", "--yes")
         assert done.returncode == 2, done.stdout + done.stderr
         assert "Permission denied" in done.stderr and "ACLs" in done.stderr, done.stderr
@@ -178,7 +178,7 @@ def who_is_not_in_haclient_reads_by_sudo_and_acts_as_far_as_the_rules_go(lab):
         allowed = reader.states()
         assert {state for state, _ in allowed.values()} == {"ok"}, (program, allowed)
         shown = reader.run("do", "standby", "node2", "--preview")
-        assert shown.returncode == 0 and "Effects, computed by Pacemaker's scheduler" in shown.stdout, shown.stdout + shown.stderr
+        assert shown.returncode == 0 and "Effects (computed by Pacemaker's scheduler)" in shown.stdout, shown.stdout + shown.stderr
         refused = reader.run("do", "standby", "node2", "--yes")
         assert refused.returncode == 2 and "HOLTER_ACT" in refused.stderr, refused.stdout + refused.stderr
 

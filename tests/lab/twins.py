@@ -24,7 +24,7 @@ JOB = 'job mark {\n stages = {"each node", "run on {node}: touch /srv/marked"}\n
 def twin_of(lab):
     twin = Lab(lab.holter, lab.debian, f"{lab.name}-twin")
     try:
-        assert twin.up(owner=True, nodes=2), "the second lab did not start"
+        assert twin.up(owner=True, nodes=2), "the second lab failed to start"
         yield twin
     finally:
         twin.down()

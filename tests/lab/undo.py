@@ -50,10 +50,10 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
             console.see("node3 is in standby")  # Pacemaker has answered: before that nothing is taken back
             take_back(console, "evacuate node3")
             console.keys("+")
-            console.see("until HAProxy lb3 answers")
-            console.see("haproxy:lb3 was not read")  # as for restore
+            console.see("wait for HAProxy lb3 to respond")
+            console.see("haproxy:lb3 is unavailable")  # as for restore
             console.keys("node3", "Enter", "y")
-            console.see("done, and as expected", 120)
+            console.see("done and verified", 120)
         lab.wait("stable")
         assert not drained(lab)
         assert any("node3" in nodes for nodes in placement(lab).values())
@@ -83,7 +83,7 @@ def a_killed_restart_leaves_nothing_stopped(lab):
                 if "Type the name" in asked:
                     console.keys("slow", "Tab")
                 console.keys("Tab", "Enter")
-                console.see("done, and as expected", 90)
+                console.see("done and verified", 90)
             lab.wait("stable")
             assert placement(lab)["slow"]
             assert empty_sets_gone(configuration(lab)) == empty_sets_gone(before)

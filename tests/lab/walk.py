@@ -226,7 +226,7 @@ def walk_a_reload_undoes_a_drain(walk, lab, cause):
         "/usr/lib/ocf/resource.d/holter/haproxy", "reload",
     )  # fmt: skip
     walk.event("info", r"HAProxy reloaded on .*: counters restarted")
-    walk.event("warning", r"server api/node3 is up: the reload has ended its drain or maintenance", "api/node3")
+    walk.event("warning", r"server api/node3 is up: the reload cleared its drain or maintenance state", "api/node3")
     walk.ended("server-drain", "api/node3")
     status, line = walk.check(*regraded)
     assert status == 1 and "(drain-lost)" in line and "(haproxy-reloaded)" in line, line
@@ -306,7 +306,7 @@ def walk_the_cluster_in_maintenance(walk, lab, cause):
     walk.event("warning", r"maintenance mode on")
     walk.problem("warning", "maintenance-mode", "")
     cause.close()
-    walk.event("ok", r"maintenance mode off")
+    walk.event("ok", r"maintenance mode disabled")
     walk.ended("maintenance-mode", "")
 
 
@@ -363,10 +363,10 @@ def walk_the_loss_of_a_node_would_stop_something(walk, lab, cause):
     for other in {"node1", "node2", "node3"} - {node}:
         lab.out("node1", *ban, "--ban", "--node", other)
     walk.console.keys("1")
-    walk.console.see(rf"spare +the loss of {node} stops resources \(checked", SECONDS)
+    walk.console.see(rf"spare +losing {node} would stop resources \(checked", SECONDS)
     walk.console.see(rf"the loss of {node} would stop mail")
     cause.close()
-    walk.console.see(r"spare +if any one node is lost, what runs now still runs \(checked", SECONDS)
+    walk.console.see(r"spare +survives the loss of any one node \(checked", SECONDS)
     walk.console.lose("would stop mail")
     walk.console.keys("7")
     walk.console.see("newest first")
@@ -390,7 +390,7 @@ def walk_a_monitor_fails_and_fails_again(walk, lab, cause):
     walk.problem("warning", "fail-count-near", subject)
     walk.problem("warning", "failed-action-old", subject)
     cause.close()
-    walk.event("info", rf"batch has no failures left on {node}")
+    walk.event("info", rf"batch has no failures after a cleanup on {node}")
     walk.ended("fail-count-near", subject)
     walk.ended("failed-action-old", subject)
 
@@ -415,8 +415,8 @@ def walk_a_helper_hangs(walk, lab, cause):
     (helper,) = [pid for pid, name in lab.ours("node1") if name == "holter-corosync-watch"]
     cause.callback(os.kill, helper, signal.SIGCONT)
     os.kill(helper, signal.SIGSTOP)
-    walk.event("warning", r"source corosync does not answer in time", "corosync", seconds=LATE_SECONDS)
-    walk.console.see("corosync has not answered in time")
+    walk.event("warning", r"source corosync is not responding in time", "corosync", seconds=LATE_SECONDS)
+    walk.console.see("corosync has not responded in time")
     cause.close()
     walk.event("ok", r"source corosync is back", "corosync")
 
@@ -433,17 +433,17 @@ ALONE = ["node-unclean", "node-offline", "link-all-down", "no-quorum", "no-dc", 
 @situation(critical=ALONE, accident=True)
 def walk_corosync_hangs(walk, lab, cause):
     fencing_off(lab, cause)
-    walk.event("warning", r"fencing switched off")
+    walk.event("warning", r"fencing disabled")
     walk.problem("warning", "stonith-disabled", "")
     with contextlib.ExitStack() as pause:
         pause.callback(lab.do, "service", "node1", "corosync", "continue")
         lab.do("service", "node1", "corosync", "pause")
-        walk.event("warning", r"source corosync does not answer in time", "corosync", seconds=LATE_SECONDS)
-        walk.console.see("corosync has not answered in time")
+        walk.event("warning", r"source corosync is not responding in time", "corosync", seconds=LATE_SECONDS)
+        walk.console.see("corosync has not responded in time")
     walk.event("ok", r"source corosync is back", "corosync")
     lab.wait("settled")
     cause.close()
-    walk.event("ok", r"fencing switched on")
+    walk.event("ok", r"fencing enabled")
     walk.ended("stonith-disabled", "")
 
 
@@ -458,7 +458,7 @@ def walk_corosync_is_killed(walk, lab, cause):
         walk.event("warning", r"source corosync failed: .*", "corosync")
         walk.problem("critical", "corosync-down", "")
         walk.problem("warning", "pacemaker-not-running-here", "")
-        walk.console.see("CRITICAL.*corosync does not run on the host that holter asks")
+        walk.console.see("CRITICAL.*corosync is not running on this host")
     walk.event("ok", r"source corosync is back", "corosync")
     walk.event("ok", r"source pacemaker is back", "pacemaker")
     walk.ended("corosync-down", "")
@@ -476,7 +476,7 @@ def walk_a_node_is_stopped_cleanly(walk, lab, cause):
     cause.callback(lab.do, "boot", "node2")
     lab.do("stop", "node2")
     walk.event("info", r"node2 left the cluster", "node2")
-    assert walk.problem("warning", "node-offline", "node2")["text"].startswith("node2 is offline: the host or its Pacemaker was stopped")
+    assert walk.problem("warning", "node-offline", "node2")["text"].startswith("node2 is offline: the host or Pacemaker was stopped")
     cause.close()
     walk.event("ok", r"node2 joined the cluster", "node2")
     walk.ended("node-offline", "node2")
@@ -488,7 +488,7 @@ def walk_a_node_is_killed(walk, lab, cause):
     lab.do("fencing", "hold")
     lab.do("kill", "node3")
     walk.event("critical", r"node3 was lost|node node3 UNCLEAN", "node3")
-    walk.event("warning", r"fencing of node3: reboot begun, requested by .*", "node3")
+    walk.event("warning", r"fencing of node3 (reboot) started, requested by .*", "node3")
     during = [("node-unclean", "critical", "node3"), ("fencing-pending", "warning", "node3")]
     during += [("votes-missing", "warning", ""), ("quorum-margin", "warning", "")]
     for code, severity, subject in during:
@@ -523,8 +523,8 @@ def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     text = walk.problem("warning", "node-offline", "node3")["text"]
     assert text.startswith("node3 is offline: it was fenced or stopped"), text
     status, line = walk.check("--only=node-offline")
-    assert status == 2 and "node3 was fenced and is not back yet" in line, line
-    walk.console.see("CRITICAL.*node3 was fenced and is not back yet")
+    assert status == 2 and "node3 was fenced and has not rejoined yet" in line, line
+    walk.console.see("CRITICAL.*node3 was fenced and has not rejoined yet")
     cause.close()
     walk.event("ok", r"node3 joined the cluster", "node3")
     walk.ended("node-offline", "node3")

@@ -196,13 +196,13 @@ static void old_data_is_dim_and_has_its_age(void **state)
 		shown_has(f, 38, "▲ pacemaker stale 42 s  ● corosync live  ✗ haproxy:ctl1 failed"));
 	stage(f, scene_lost, 80, 24);
 	assert_true(shown_has(f, 2, "✗ CRITICAL  the cluster cannot be reached"));
-	assert_true(shown_has(f, LINE_ANY, "NOTHING ANSWERS: all data here may be old"));
+	assert_true(shown_has(f, LINE_ANY, "NOTHING ANSWERS: all data shown may be stale"));
 }
 
 /* No action is possible in a past, and no age is counted from now. */
 static void a_past_is_in_the_past_tense(void **state)
 {
-	static const char *const said[] = { "PAST ", "WAS CRITICAL", "at that moment", "recorded" };
+	static const char *const said[] = { "PAST ", "WAS CRITICAL", "at that time", "recorded" };
 	static const char *const unsaid[] = {
 		" ago)",  " next  ",        "read now",           "just now",
 		" s old", "(if a mistake)", "(would have helped)"
@@ -223,7 +223,7 @@ static void a_past_is_in_the_past_tense(void **state)
 	for (int x = 0; x < surface->width; x++)
 		assert_int_equal(surface->cells[x].role, ROLE_PAST);
 	screen_show(f->screen, "failures");
-	assert_true(shown_has(f, LINE_ANY, " At that moment"));
+	assert_true(shown_has(f, LINE_ANY, " At that time"));
 	clock_stand(CLOCK_UNKNOWN);
 }
 
@@ -241,11 +241,12 @@ static void lines_in_special_cases(void **state)
 		int width, height, line;
 		const char *text;
 	} cases[] = {
-		{ scene_empty, "overview", 80, 24, 2, "◐ READING  waiting for the first answers" },
+		{ scene_empty, "overview", 80, 24, 2,
+		  "◐ READING  waiting for the first responses" },
 		{ scene_empty, "nodes", 80, 24, LINE_ANY, "Reading pacemaker…" },
 		{ scene_empty, "haproxy", 80, 24, LINE_ANY, "haproxy:lb1 failed: cannot open" },
 		{ scene_nothing, "overview", 80, 24, LINE_ANY,
-		  "No source was found on this machine." },
+		  "No Pacemaker, corosync or HAProxy found on this host." },
 		{ scene_nothing, "haproxy", 80, 24, LINE_ANY, "HAProxy is not among the sources." },
 		{ scene_single, "corosync", 80, 24, LINE_ANY,
 		  "corosync is not among the sources." },
@@ -256,7 +257,7 @@ static void lines_in_special_cases(void **state)
 		  "… and 57 more, none worse; press 2 for all" },
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
-		  "? nodes       1 of 3 online, 2 not seen from here" },
+		  "? nodes       1 of 3 online, 2 not visible from here" },
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2 absent    not seen" },
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api      NOT KNOWN" },
 		/* A link is as grave as its problem: ctl2 has another one, ctl3 has none. */

@@ -51,7 +51,7 @@ void io_run_need_localhost(void)
 {
 	struct addrinfo *found = NULL;
 	if (getaddrinfo("localhost", NULL, NULL, &found) != 0) {
-		print_message("localhost has no address here\n");
+		print_message("localhost does not resolve here\n");
 		skip();
 	}
 	freeaddrinfo(found);

@@ -175,7 +175,7 @@ static void how_long_it_took_is_noted_the_next_time(void **state)
 	input.values[0] = "node1";
 	journal_note_last(plan, &input, "lab");
 	assert_int_equal(plan->notes.count, 1);
-	assert_string_equal(plan_note(plan, 0), "it took 4 s the last time");
+	assert_string_equal(plan_note(plan, 0), "last run took 4 s");
 	plan_free(plan);
 	plan = plan_of_steps(NULL, "new words", NULL, 0, NOW_MS);
 	input.values[0] = "node2";
@@ -187,7 +187,7 @@ static void how_long_it_took_is_noted_the_next_time(void **state)
 	input.values[0] = "node3";
 	journal_note_last(plan, &input, "lab");
 	assert_int_equal(plan->notes.count, 2);
-	assert_string_equal(plan_note(plan, 1), "the last time web was interrupted for 3.8 s");
+	assert_string_equal(plan_note(plan, 1), "last time, web was interrupted for 3.8 s");
 	plan_free(plan);
 	arena_free(arena);
 }
@@ -221,8 +221,9 @@ static void what_was_drained_before_an_evacuation_stays_so(void **state)
 	struct plan *plan = journal_plan(&input, "lab", &err);
 	assert_int_equal(plan->steps.count, 1);
 	assert_string_equal(plan_step(plan, 0)->line, undo.line);
-	assert_string_equal(plan_note(plan, 0),
-			    "api/node1 in lb stays drained: it was drained before the evacuation");
+	assert_string_equal(
+		plan_note(plan, 0),
+		"api/node1 (HAProxy lb) stays drained, as it was before the evacuation");
 	plan_free(plan);
 	plan = journal_plan(&input, "elsewhere", &err);
 	assert_int_equal(plan->steps.count, 2);
@@ -424,7 +425,7 @@ static void who_writes_is_not_waited_for(void **state)
 	assert_int_not_equal(lock, -1);
 	assert_false(journal_write("lab", &begun, &busy, &err));
 	assert_true(busy);
-	assert_non_null(strstr(err.text, "another holter is writing the journal of lab"));
+	assert_non_null(strstr(err.text, "another holter process is writing the journal of lab"));
 	assert_false(journal_forget("lab", 7, &busy, &err));
 	assert_true(busy);
 	assert_false(journal_mark_undone("lab", 7, NULL, 0, &busy, &err));

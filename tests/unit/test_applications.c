@@ -611,7 +611,7 @@ static void drbd_is_judged_by_scores_and_its_fence(void **state)
 		  "yes",
 		  .class = APPLICATION_DEGRADED,
 		  .constraints = FENCED_BUT("a", "b") },
-		{ "one of three is cut off from the primary alone",
+		{ "one of three is disconnected from the primary alone",
 		  "linbit:drbd drbd_resource=x",
 		  { "a promoted master-app=10000", "b unpromoted master-app=1000",
 		    "c unpromoted master-app=10000" },
@@ -960,7 +960,7 @@ static void users_miss_a_database_until_its_takeover_ends(void **state)
 	fenced_ago_ms = -1;
 	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 	assert_string_equal(or_dash(problems->users),
-			    "SAP HANA T01 is interrupted until its takeover ends");
+			    "SAP HANA T01 is down until the takeover completes");
 	problems_free(problems);
 	cluster_free(cluster);
 	arena_free(texts);
@@ -994,16 +994,16 @@ static void only_a_state_that_began_with_a_start_has_its_time(void **state)
 		.agent = "linbit:drbd", .seats = { "a promoted master-app=10000", "b starting" }
 	};
 	started_ago_ms = 3600000;
-	check_change(&resync, -1, "DRBD app: b is resyncing, and it is not known for how long");
+	check_change(&resync, -1, "DRBD app: b is resyncing (duration unknown)");
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
-		     "DRBD app: it is starting on b, for longer than 5 min");
+		     "DRBD app: starting on b for more than 5 min");
 	/* The CIB was saved shortly after the start, an unknown time ago. */
 	saved_ago_ms = started_ago_ms - 10000;
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
-		     "DRBD app: it is starting on b, and it is not known for how long");
+		     "DRBD app: starting on b (duration unknown)");
 	saved_ago_ms = 0;
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
-		     "DRBD app: it is starting on b, for longer than 5 min");
+		     "DRBD app: starting on b for more than 5 min");
 	saved_ago_ms = -1;
 	started_ago_ms = 10000;
 	check_change(&resync, -1, NULL);
@@ -1050,17 +1050,19 @@ static void a_waiting_application_names_the_node_it_waits_for(void **state)
 		.seats = { "a unpromoted", "b unpromoted" },
 		.properties = "app_REPL_INFO=b"
 	};
-	check_text(&galera,
-		   "no node serves: no node can bootstrap before c has reported its last commit");
-	check_text(&redis, "no node serves: a waits for b, the last master; b is not promoted");
+	check_text(
+		&galera,
+		"not available on any node: no node can bootstrap until c reports its last commit");
+	check_text(&redis, "not available on any node: a is waiting for b, the last primary; b is "
+			   "not promoted");
 }
 
 static void a_standby_of_redis_needs_notifications(void **state)
 {
 	struct scene scene = { .agent = "heartbeat:redis",
 			       .seats = { "a promoted", "b unpromoted" } };
-	check_text(&scene, "no other node can take over: b follows no master, since "
-			   "notify is not true");
+	check_text(&scene,
+		   "no other node can take over: b is not replicating because notify is not true");
 }
 
 static void check_command(const struct scene *scene, const char *expected)
@@ -1150,9 +1152,8 @@ static void a_constraint_on_good_data_is_reported_as_a_leftover(void **state)
 			       "<expression id='e' attribute='#uname' operation='ne' value='a'/>"
 			       "</rule></rsc_location>",
 	};
-	check_text(&scene,
-		   "no other node can take over: b reports good data, but DRBD's constraint "
-		   "still keeps it from taking over: this may be a leftover");
+	check_text(&scene, "no other node can take over: b reports up-to-date data, but a possibly "
+			   "stale DRBD fencing constraint prevents it from taking over");
 }
 
 static void databases_of_equals_count_their_members(void **state)
@@ -1584,15 +1585,14 @@ static void a_preview_warns_of_a_leader_without_the_data(void **state)
 					  .seats = { P("a", "X"), S("b", "Y") },
 					  .properties = HOOK("X", "PRIM") HOOK("Y", "SFAIL") };
 	assert_false(warned(&good, b, 1,
-			    "after this, no other node could take over SAP HANA T01 from b"));
+			    "this leaves no node that could take over SAP HANA T01 from b"));
 	assert_false(warned(&good, b, 0, NULL));
 	assert_true(warned(
 		&bad, b, 1,
-		"b should take over SAP HANA T01, but this may fail: b is out of sync (SFAIL)"));
-	assert_true(warned(
-		&bad, b, 0,
-		"this stops the only good copy of SAP HANA T01: no other node can take over: "
-		"b is out of sync (SFAIL)"));
+		"b is expected to take over SAP HANA T01, but may fail: b is out of sync (SFAIL)"));
+	assert_true(warned(&bad, b, 0,
+			   "this stops the only up-to-date replica of SAP HANA T01: no other node "
+			   "can take over: b is out of sync (SFAIL)"));
 }
 
 /* Consequences that no scheduler knows, when "app" leaves node "a" and runs on `left` nodes afterwards. The first plan is a
@@ -1610,21 +1610,21 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 			       "b unpromoted app-status=HS:sync "
 			       "!app-data-status=STREAMING|SYNC" } },
 		  1,
-		  "PostgreSQL app does not start again on a by itself: its lock PGSQL.lock stays "
-		  "there; this job removes it" },
+		  "PostgreSQL app will not restart on a automatically, because PGSQL.lock is left "
+		  "behind; this job removes it" },
 		{ { .agent = "heartbeat:pgsql rep_mode=sync",
 		    .seats = { "a promoted app-status=PRI !app-data-status=LATEST",
 			       "b unpromoted app-status=HS:sync "
 			       "!app-data-status=STREAMING|SYNC" } },
 		  1,
-		  "PostgreSQL app does not start again on a by itself: its lock PGSQL.lock stays "
-		  "there; afterwards: holter job recover app a" },
+		  "PostgreSQL app will not restart on a automatically, because PGSQL.lock is left "
+		  "behind; afterward, run holter job recover app a" },
 		{ { .agent = "suse:SAPHana " SID,
 		    .seats = { P("a", "X"), S("b", "Y") },
 		    .properties = HOOK("X", "PRIM") HOOK("Y", "SOK") },
 		  1,
-		  "this is no planned takeover of SAP HANA T01: its primary is stopped, and the "
-		  "other site takes over by force; first: holter do move app-clone" },
+		  "this is not a planned takeover of SAP HANA T01: its primary is stopped, forcing "
+		  "the other site to take over; first run holter do move app-clone" },
 		{ { .agent = "heartbeat:galera", .seats = { "a promoted", "b promoted" } },
 		  1,
 		  "Galera app keeps running; if its other nodes fail too, it cannot restart "
@@ -1633,7 +1633,7 @@ static void a_preview_warns_of_databases_that_do_not_restart(void **state)
 		    .seats = { "a started rmq-node-attr-app=x" } },
 		  0,
 		  "RabbitMQ app loses all its queues: a is its last running member, and the first "
-		  "one that starts again begins empty" },
+		  "member to restart comes up empty" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		texts = arena_new();

@@ -209,24 +209,36 @@ static void test_priority(void **state)
 {
 	struct arena *arena = arena_new();
 	struct folders f;
-	const struct catalogue *c =
-		read_texts("kind: lost\nmeans: it is lost\n"
-			   "\n"
-			   "text: not found\nmeans: any\n"
-			   "\n"
-			   "text: file {} not found\nmeans: any file\n"
-			   "\n"
-			   "agent: web ocf:linbit:drbd\ntext: not found\nkind: lost\n"
-			   "\n"
-			   "agent: web\noperation: stop\ntext: is full\nmeans: at a stop\n"
-			   "\n"
-			   "agent: web\ncode: 5 6\ntext: is empty\nmeans: with code 5\n"
-			   "\n"
-			   "program: kernel pacemaker-*\ntext: not found\nmeans: logged\n",
-			   "text: not found\nmeans: of the site\n", &f, arena);
+	const struct catalogue *c = read_texts("kind: lost\n"
+					       "means: lose the node\n"
+					       "\n"
+					       "text: not found\n"
+					       "means: any\n"
+					       "\n"
+					       "text: file {} not found\n"
+					       "means: any file\n"
+					       "\n"
+					       "agent: web ocf:linbit:drbd\n"
+					       "text: not found\n"
+					       "kind: lost\n"
+					       "\n"
+					       "agent: web\n"
+					       "operation: stop\n"
+					       "text: is full\n"
+					       "means: at a stop\n"
+					       "\n"
+					       "agent: web\n"
+					       "code: 5 6\n"
+					       "text: is empty\n"
+					       "means: with code 5\n"
+					       "\n"
+					       "program: kernel pacemaker-*\n"
+					       "text: not found\n"
+					       "means: logged\n",
+					       "text: not found\nmeans: of the site\n", &f, arena);
 	assert_int_equal(c->errors.count, 0);
-	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "x not found"), "it is lost");
-	assert_string_equal(means(c, "ocf:linbit:drbd", NULL, "x NOT FOUND."), "it is lost");
+	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "x not found"), "lose the node");
+	assert_string_equal(means(c, "ocf:linbit:drbd", NULL, "x NOT FOUND."), "lose the node");
 	assert_string_equal(means(c, "ocf:heartbeat:drbd", NULL, "x not found"), "of the site");
 	assert_string_equal(means(c, "ocf:heartbeat:db", NULL, "x not founder"), "");
 	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "disk is full"), "");

@@ -51,7 +51,7 @@ static void of_several_changes_only_the_last_has_an_author(void **state)
 	struct cib cib = cib_of(7, "ann");
 	look(&others, &cib, false);
 	cib = cib_of(10, "bob");
-	assert_non_null(strstr(look(&others, &cib, false), "opened, the last time: bob ("));
+	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: bob ("));
 
 	/* Also where they are seen one by one, or the epoch began anew. */
 	const struct cluster cluster = { .cib = &cib };
@@ -59,11 +59,11 @@ static void of_several_changes_only_the_last_has_an_author(void **state)
 	cib = cib_of(11, "ann");
 	assert_non_null(strstr(look(&others, &cib, false), "opened: ann ("));
 	cib = cib_of(12, "eve");
-	assert_non_null(strstr(look(&others, &cib, false), "opened, the last time: eve ("));
+	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: eve ("));
 	change_by_others_open(&others, &cluster);
 	cib = cib_of(13, "ann");
 	cib.admin_epoch = 1;
-	assert_non_null(strstr(look(&others, &cib, false), "opened, the last time: ann ("));
+	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: ann ("));
 }
 
 static void what_pacemaker_writes_down_is_nobodys_change(void **state)
@@ -80,7 +80,7 @@ static void what_pacemaker_writes_down_is_nobodys_change(void **state)
 	assert_string_equal(look(&others, &cib, false), "");
 	/* Behind it may be another's. */
 	cib.epoch = 11;
-	assert_non_null(strstr(look(&others, &cib, false), "opened, the last time: hacluster ("));
+	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: hacluster ("));
 }
 
 static void what_is_done_here_is_nobody_elses(void **state)

@@ -299,10 +299,10 @@ static void documents_that_are_none(void **state)
 		const char *document;
 		const char *error;
 	} cases[] = {
-		{ "<html/>", "line 1: the document is <html>, not <cib>" },
+		{ "<html/>", "line 1: the root element is <html>, not <cib>" },
 		{ "<pacemaker-result/>", "line 1: this is the output of crm_mon, not a CIB: use "
 					 "file:PATH" },
-		{ "<cib><status>", "line 1: the document ends early" },
+		{ "<cib><status>", "line 1: the XML is truncated" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const char *document = cases[i].document;

@@ -90,7 +90,7 @@ static void a_clock_that_stands_still_is_told(void **state)
 	pass(&c, 2, 0);
 	assert_null(words(&c));
 	pass(&c, 10, 0);
-	assert_string_equal(words(&c), "clock has stopped for 12 s");
+	assert_string_equal(words(&c), "clock stopped for 12 s");
 	/* It goes on from where it stood: what it says is wrong by that. */
 	pass(&c, 1, 1000);
 	assert_non_null(strstr(words(&c), "set back 12 s"));

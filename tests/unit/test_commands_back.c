@@ -79,15 +79,14 @@ static void a_haproxy_that_does_not_answer_keeps_none_waiting(void **state)
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
 	assert_string_equal(plan->summary, "undo \"evacuate node1\"");
 	assert_true(back_is(plan));
-	check_steps(plan, "leave standby|b or go on|until HAProxy lb1 answers or go on|"
-			  "a or go on|c or go on");
+	check_steps(plan, "leave standby|b or go on|wait for HAProxy lb1 to respond or go on|a or "
+			  "go on|c or go on");
 	plan_free(plan);
 	plan = plan_words(&built, "restore node1", &err);
 	assert_non_null(plan);
-	check_steps(plan, "node1 leaves standby|until node1 is active|"
-			  "web/node1 is in use again in lb2 or go on|"
-			  "until HAProxy lb1 answers or go on|"
-			  "web/node1 is in use again in lb1 or go on");
+	check_steps(plan, "node1 leaves standby|wait until node1 is out of standby|web/node1 is in "
+			  "use again in lb2 or go on|wait for HAProxy lb1 to respond or go "
+			  "on|web/node1 is in use again in lb1 or go on");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -128,7 +127,7 @@ static void a_restart_leaves_nothing_stopped(void **state)
 	struct arena *arena = arena_new();
 	struct built built = built_new(one_resource(""));
 	struct plan *plan = plan_words(&built, "restart mail", &err);
-	check_steps(plan, "mail stops|until mail is stopped or go on|mail is allowed to run again");
+	check_steps(plan, "mail stops|wait for mail to stop or go on|mail is allowed to run again");
 	const struct step *undo = plan_undo(plan, 2, arena, &count, &reason);
 	assert_int_equal(count, 1);
 	assert_string_equal(undo->argv[3], "--delete-parameter=target-role");
@@ -141,14 +140,14 @@ static void a_restart_leaves_nothing_stopped(void **state)
 				       .earlier_count = 1 };
 	assert_true(command_read(command_find("restart", &err), words, 1, &input, &err));
 	assert_null(command_plan(&input, &err));
-	assert_string_equal(err.text, "mail is not kept stopped any more: nothing is left to do");
+	assert_string_equal(err.text, "mail is no longer disabled; nothing left to do");
 	struct built stopped = built_new(
 		one_resource("<meta_attributes id=\"m\"><nvpair id=\"r\" name=\"target-role\" "
 			     "value=\"Stopped\"/></meta_attributes>"));
 	input.cluster = stopped.cluster;
 	struct plan *rest = command_plan(&input, &err);
 	assert_non_null(rest);
-	check_steps(rest, "until mail is stopped or go on|target-role of mail is removed");
+	check_steps(rest, "wait for mail to stop or go on|target-role of mail is removed");
 	assert_non_null(plan_undo(rest, 1, arena, &count, &reason));
 	assert_null(plan_undo(rest, 2, arena, &count, &reason));
 	plan_free(rest);
@@ -190,9 +189,8 @@ static void who_did_it_and_what_was_changed_since_is_told(void **state)
 	assert_non_null(strstr(plan_note(plan, 0), "this was done by ann at 20"));
 	assert_non_null(strstr(plan_note(plan, 0), ", 5 min ago"));
 	assert_int_equal(plan->warnings.count, 1);
-	assert_string_equal(warnings[0],
-			    "somebody else has changed this since then: expected that node1 "
-			    "is not in standby, but node1 is in standby");
+	assert_string_equal(warnings[0], "this has been changed since: expected that node1 is not "
+					 "in standby, but node1 is in standby");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -244,7 +242,7 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 	struct built built = built_new(one_resource(""));
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
 	check_steps(plan, "until mail is on node1|cli-prefer-mail is removed");
-	assert_string_equal(plan_note(plan, 0), "mail is back on node1 already");
+	assert_string_equal(plan_note(plan, 0), "mail is already back on node1");
 	plan_free(plan);
 	built_done(&built);
 }

@@ -20,17 +20,17 @@
 static void only_the_dead_are_confirmed(void **state)
 {
 	static const struct planned lines[] = {
-		{ "confirm-fenced gone", "the recovery on other nodes cannot be undone" },
+		{ "confirm-fenced gone", "recovery on other nodes cannot be undone" },
 	};
 	static const struct plan_refusal refused[] = {
-		{ "confirm-fenced member", "member is alive: corosync reports it as a member; its "
+		{ "confirm-fenced member", "member is alive (corosync reports it as a member); its "
 					   "resources would run twice" },
-		{ "confirm-fenced online", "online is alive: Pacemaker reports it as online; its "
+		{ "confirm-fenced online", "online is alive (Pacemaker reports it as online); its "
 					   "resources would run twice" },
 		{ "confirm-fenced heard",
-		  "heard is alive: it answers over ssh; its resources would run twice" },
+		  "heard is alive (it responds to ssh); its resources would run twice" },
 		{ "confirm-fenced off",
-		  "off is not unclean: Pacemaker does not wait for its fencing" },
+		  "off is not UNCLEAN, so Pacemaker is not waiting to fence it" },
 		{ "unstandby online", "online is not in standby" },
 		{ "unstandby joining", "joining is not in standby" },
 		{ "standby nobody", "node nobody not found" },
@@ -136,8 +136,8 @@ static void a_guest_is_not_fenced(void **state)
 {
 	static const struct plan_refusal rows[] = {
 		{ "fence inner",
-		  "inner is a guest node, which no device can fence: restart vm instead" },
-		{ "fence lonely", "lonely is a guest node: no device can fence it" },
+		  "inner is a guest node and has no fence device; restart vm instead" },
+		{ "fence lonely", "lonely is a guest node and has no fence device" },
 	};
 	struct builder *b = builder_members("n1", NULL);
 	builder_node(b, "inner", "inner", PCMK_NODE_GUEST)->container = "vm";
@@ -152,7 +152,7 @@ static void a_guest_is_not_fenced(void **state)
 static void fencing_is_switched_on_and_its_failures_forgotten(void **state)
 {
 	static const struct planned lines[] = {
-		{ "fencing on", "switch fencing on" },
+		{ "fencing on", "enable fencing" },
 		{ "fencing-cleanup", "clean up the fencing history" },
 		{ "fencing-cleanup n1", "clean up the fencing history of n1" },
 	};
@@ -184,8 +184,8 @@ static void fencing_without_a_device_is_warned_about(UNUSED void **state)
 	struct built built = built_new(b);
 	struct plan *plan = plan_words(&built, "fencing on", &err);
 	assert_int_equal(plan->warnings.count, 1);
-	assert_string_equal(plan_warning(plan, 0), "there is no fencing device: Pacemaker will "
-						   "manage no resource until there is one");
+	assert_string_equal(plan_warning(plan, 0), "no fence device is configured: Pacemaker will "
+						   "not manage any resources until you add one");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -221,9 +221,8 @@ static void a_confirmation_leaves_time_for_the_fencing_under_way(void **state)
 	static const char later[] = "<crm_config><cluster_property_set id='s'>"
 				    "<nvpair id='t' name='fencing-timeout' value='90s'/>"
 				    "</cluster_property_set></crm_config>";
-	static const char said[] =
-		"Pacemaker recovers the resources of gone when the current fencing has ended, "
-		"which may take 1 min 30 s (stonith-timeout)\n";
+	static const char said[] = "Pacemaker will recover the resources of gone once the pending "
+				   "fencing ends, which may take 1 min 30 s (stonith-timeout)\n";
 	for (int pass = 0; pass < 3; pass++) {
 		struct builder *b = builder_new();
 		struct error err;

@@ -58,10 +58,10 @@ static void servers(void **state)
 		{ "server-ready server\001lb1\001db/node1", NULL },
 		{ "server-weight web/node1 0", NULL },
 		{ "server-weight lb1\001web/node2 50%", NULL },
-		{ "server-weight lb1\001db/node1 7", "its current weight is not known" },
-		{ "server-sessions-shutdown web/node2", "ended sessions cannot be restored" },
+		{ "server-weight lb1\001db/node1 7", "its current weight is unknown" },
+		{ "server-sessions-shutdown web/node2", "closed sessions cannot be restored" },
 		{ "server-health lb1\001web/node1 stopping", NULL },
-		{ "frontend-disable public", "public takes no connections in lb1" },
+		{ "frontend-disable public", "public is no accepting connections in HAProxy lb1" },
 	};
 	plan_check(two_balancers(), "commands/servers.txt", lines, ARRAY_SIZE(lines));
 }
@@ -105,7 +105,7 @@ static void a_plan_is_as_old_as_its_oldest_source(void **state)
 	}
 	struct plan *plan = plan_words(&built, "server-drain web/node1", &err);
 	action_age_text(plan, BUILDER_NOW_MS + 60000, text, sizeof(text));
-	assert_string_equal(text, "Based on data that is at most 4 min old (haproxy:lb2)");
+	assert_string_equal(text, "Based on data up to 4 min old (haproxy:lb2)");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -193,12 +193,12 @@ static void what_haproxy_should_not_be_asked(void **state)
 		{ "server-weight web/node1 %",
 		  "expected a weight from 0 to 256, or 0% to 100%, not '%'" },
 		{ "server-health web/node1 off", "expected one of up|stopping|down, not 'off'" },
-		{ "server-ready web/node1", "node1 is already in state ready" },
-		{ "server-drain lb1\001web/node2", "node2 is already in state drain" },
+		{ "server-ready web/node1", "node1 is already ready" },
+		{ "server-drain lb1\001web/node2", "node2 is already draining" },
 		{ "server-ready db/spare",
-		  "db/spare tracks another server: its state is MAINT (via web/node1)" },
+		  "db/spare tracks another server and is MAINT (via web/node1)" },
 		{ "server-drain web/nod1", "server web/nod1 not found; did you mean web/node1?" },
-		{ "server-ready WEB/Node1", "node1 is already in state ready" },
+		{ "server-ready WEB/Node1", "node1 is already ready" },
 		{ "frontend-enable Public", "public is already open" },
 		{ "server-drain nod1", "server nod1 not found; did you mean node1?" },
 		{ "frontend-enable public", "public is already open" },
@@ -225,7 +225,7 @@ static void a_standby_until_the_next_start_is_ended(void **state)
 static void a_server_that_is_down_may_be_drained_already(void **state)
 {
 	static const struct plan_refusal rows[] = {
-		{ "server-drain web/s1", "s1 is already in state drain" },
+		{ "server-drain web/s1", "s1 is already draining" },
 	};
 	struct builder *b = builder_new();
 	builder_haproxy(b, "lb");
@@ -253,12 +253,12 @@ static void names_that_are_none(void **state)
 {
 	static const struct plan_refusal rows[] = {
 		{ "server-drain a;shutdown\001frontend\001x",
-		  "'a;shutdown frontend x' cannot be sent to HAProxy's socket "
-		  "as a name" },
-		{ "server-weight b\nc 1", "'b\nc' cannot be sent to HAProxy's socket as a name" },
+		  "'a;shutdown frontend x' is not a valid name for the HAProxy socket" },
+		{ "server-weight b\nc 1", "'b\n"
+					  "c' is not a valid name for the HAProxy socket" },
 		{ "server-sessions-shutdown \\x",
-		  "'\\x' cannot be sent to HAProxy's socket as a name" },
-		{ "frontend-disable f\001f", "'f f' cannot be sent to HAProxy's socket as a name" },
+		  "'\\x' is not a valid name for the HAProxy socket" },
+		{ "frontend-disable f\001f", "'f f' is not a valid name for the HAProxy socket" },
 	};
 	struct builder *b = builder_new();
 	builder_haproxy(b, "lb");
@@ -282,9 +282,9 @@ static void a_node_is_left_by_both_layers(void **state)
 static void clients_with_a_cookie_are_sent_away(void **state)
 {
 	static const struct planned lines[] = {
-		{ "server-drain web/node1", "clients with the cookie of web/node1 still reach it: "
-					    "server-maint sends them to other servers" },
-		{ "evacuate node1", "until the sessions on node1 have ended" },
+		{ "server-drain web/node1", "clients with a persistence cookie for web/node1 still "
+					    "reach it; use server-maint to send them elsewhere" },
+		{ "evacuate node1", "wait for the sessions on node1 to finish" },
 	};
 	struct builder *b = builder_new();
 	builder_pacemaker(b);
@@ -302,11 +302,11 @@ static void a_node_in_standby_is_restored(void **state)
 	static const struct planned lines[] = {
 		{ "restore node1", NULL },
 		{ "unstandby node1",
-		  "1 of its servers stays drained: the command restore ends this, too" },
+		  "1 of its servers stays drained; use restore to undo the drain as well" },
 	};
 	static const struct plan_refusal refused[] = {
 		{ "evacuate node1", "node1 is already evacuated" },
-		{ "restore node2", "node2 is active, and none of its servers is drained" },
+		{ "restore node2", "node2 is online and none of its servers are drained" },
 	};
 	for (int pass = 0; pass < 2; pass++) {
 		struct builder *b = builder_new();
@@ -375,7 +375,7 @@ static void a_server_of_no_known_state_proves_nothing(void **state)
 		assert_int_equal(condition_judge(built.cluster, &c), TRI_UNKNOWN);
 	}
 	assert_string_equal(condition_found(built.cluster, &c, text, sizeof(text)),
-			    "web/node1 is in a state that is not known");
+			    "web/node1 is in an unknown state");
 	built_done(&built);
 }
 
@@ -411,9 +411,9 @@ static void lines_that_take_back_are_expected_to_work(void **state)
 	};
 	static const char *const expected[] = {
 		"web/node1 is in use in lb1",
-		"web/node1 has weight 10 in lb1",
+		"web/node1 has weight 10 in HAProxy lb1",
 		"db/node1 is in maintenance in lb1",
-		"public takes no connections in lb1",
+		"public is no accepting connections in HAProxy lb1",
 	};
 	struct step steps[ARRAY_SIZE(lines)];
 	struct arena *arena = arena_new();
@@ -471,20 +471,20 @@ static void commands_handle_tracking_and_unchecked_servers(void **state)
 		{ "server-maint mid/m1", NULL },
 		{ "server-ready plain/p1", NULL },
 		{ "server-maint plain/p1", NULL },
-		{ "server-health plain/p1 up",
-		  "plain/p1 has no checks: it keeps this health until somebody changes it" },
-		{ "server-health base/s1 down", "the next health check decides" },
+		{ "server-health plain/p1 up", "plain/p1 has no health check, so this setting "
+					       "stays until it is changed manually" },
+		{ "server-health base/s1 down", "the next health check overrides it" },
 		{ "server-weight base/s1 50%",
 		  "base/s1 gets no new clients: 50% of its configured weight 1 is 0" },
-		{ "server-weight base/s1 100%", "base/s1 has weight 1 in lb" },
+		{ "server-weight base/s1 100%", "base/s1 has weight 1 in HAProxy lb" },
 	};
 	static const struct plan_refusal up[] = {
 		{ "server-health top/t1 down",
 		  "top/t1 tracks mid/m1: set the health of that server instead" },
 	};
 	static const struct plan_refusal drained[] = {
-		{ "server-ready top/t1", "top/t1 tracks another server: its state is DRAIN (via "
-					 "mid/m1); server-ready base/s1 ends this" },
+		{ "server-ready top/t1", "top/t1 tracks another server and is DRAIN (via mid/m1); "
+					 "run server-ready base/s1 to clear this" },
 	};
 	plan_check(a_chain("UP", 0), "commands/followers.txt", lines, ARRAY_SIZE(lines));
 	plan_check_refused(a_chain("UP", 0), up, ARRAY_SIZE(up));
@@ -572,10 +572,11 @@ static void old_versions_of_haproxy_report_less(void **state)
 	assert_string_equal(plan_step(plan, 0)->undo[0].line, "set server web/light state ready");
 	plan_free(plan);
 	assert_null(plan_words(&built, "server-ready web/light", &err));
-	assert_string_equal(err.text, "light is already in state ready, but its weight is 0 "
-				      "(server-weight changes this)");
+	assert_string_equal(
+		err.text,
+		"light is already ready, but its weight is 0 (change it with server-weight)");
 	plan = plan_words(&built, "server-weight web/slow 50", &err);
-	assert_string_equal(plan_step(plan, 0)->undo_reason, "its current weight is not known");
+	assert_string_equal(plan_step(plan, 0)->undo_reason, "its current weight is unknown");
 	plan_free(plan);
 
 	struct condition c = { .kind = CONDITION_WEIGHT,

@@ -63,11 +63,12 @@ static void places(void **state)
 	struct pcmk_resource *mail;
 	static const struct planned lines[] = {
 		{ "move ip node2", "ip is part of web, which moves as a whole" },
-		{ "move web node3 --lifetime=1h", "constraint cli-prefer-web expires by itself" },
+		{ "move web node3 --lifetime=1h",
+		  "constraint cli-prefer-web expires automatically" },
 		{ "move web", "move web away from its current node" },
-		{ "move web node2 --keep", "constraint cli-prefer-web stays until it is cleared" },
+		{ "move web node2 --keep", "constraint cli-prefer-web remains until you clear it" },
 		{ "move db-clone node2", "db-clone is promoted on node2" },
-		{ "move batch node1", "constraint cli-prefer-batch stays until it is cleared" },
+		{ "move batch node1", "constraint cli-prefer-batch remains until you clear it" },
 		{ "ban mail", "mail is not on node2" },
 		{ "ban cache node1 --lifetime=PT5M", NULL },
 		{ "ban mail node3", NULL },
@@ -103,7 +104,7 @@ static void a_move_is_done_when_the_thing_is_there(void **state)
 	expect_found(&built, "move mail --keep", "mail is not on node2", "mail is on node2");
 	expect_found(&built, "move web node3 --keep", "web is on node3", "web is on node1");
 	expect_found(&built, "move db-clone node2 --keep", "db-clone is promoted on node2",
-		     "db-clone is on node1 node2, promoted on node1");
+		     "db-clone is running on node1 node2, promoted on node1");
 	built_done(&built);
 }
 
@@ -130,14 +131,16 @@ static void places_that_cannot_be(void **state)
 		{ "move web node1", "web is already on node1" },
 		{ "move db node1", "db-clone is already promoted on node1" },
 		{ "move cache node1",
-		  "cache-clone runs on several nodes: ban it from one of them instead" },
+		  "cache-clone is running on several nodes; ban it from one of them instead" },
 		{ "move cache",
-		  "cache-clone runs on several nodes: ban it from one of them instead" },
-		{ "move httpd", "httpd runs on several nodes: ban it from one of them instead" },
+		  "cache-clone is running on several nodes; ban it from one of them instead" },
+		{ "move httpd",
+		  "httpd is running on several nodes; ban it from one of them instead" },
 		{ "move httpd node3",
-		  "httpd runs on several nodes: ban it from one of them instead" },
-		{ "move mail httpd-0", "httpd-0 runs only the resource of its bundle" },
-		{ "move batch", "batch is not running on any node: name a node" },
+		  "httpd is running on several nodes; ban it from one of them instead" },
+		{ "move mail httpd-0",
+		  "httpd-0 is a bundle node and runs only that bundle's resource" },
+		{ "move batch", "batch is not running on any node; specify a node" },
 		{ "move wbe node2", "resource wbe not found; did you mean web?" },
 		{ "move web node9", "node node9 not found; did you mean node1?" },
 		{ "move web node2 --lifetime=soon",
@@ -148,7 +151,7 @@ static void places_that_cannot_be(void **state)
 		{ "ban web node2 --keep", "ban has no option --keep" },
 		{ "stop web --lifetime=1h", "stop has no option --lifetime" },
 		{ "move web node2 --off", "move has no option --off" },
-		{ "clear web", "there is no leftover move or ban of web" },
+		{ "clear web", " has no move or ban constraintsweb" },
 		{ "mvoe web", "unknown command 'mvoe'; did you mean move?" },
 		{ "unban web", "unknown command 'unban'; did you mean clear?" },
 		{ "move", "RESOURCE is missing; usage: move RESOURCE [NODE] [--lifetime=DURATION] "
@@ -185,7 +188,7 @@ static void places_that_replace_left_overs(void **state)
 	static const struct planned lines[] = {
 		{ "move web node2", NULL },
 		{ "clear ip", "cli-prefer-web is removed: score INFINITY on node1" },
-		{ "clear web node2", "clear the constraints of earlier moves and bans of web" },
+		{ "clear web node2", "clear the move and ban constraints of web" },
 		{ "ban web node2", "ban web from node2" },
 	};
 	plan_check(three_nodes(PLAIN LEFT_OVERS, &mail),
@@ -196,14 +199,15 @@ static void runs(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct planned lines[] = {
-		{ "stop cache", "cache is part of cache-clone, and the command acts on all parts" },
+		{ "stop cache",
+		  "cache is part of cache-clone; the command applies to all its members" },
 		{ "stop batch", "batch is stopped" },
 		{ "restart ip", "a restart cannot be undone" },
 		{ "unmanage mail", "mail is not managed" },
-		{ "cleanup", "no failure of any resource is left" },
+		{ "cleanup", "no failures remain for any resource" },
 		{ "cleanup ip", "web is checked again as a whole" },
-		{ "refresh ip node1", "no failure of ip is left on node1" },
-		{ "fail-count show mail", "mail has no failures that count" },
+		{ "refresh ip node1", "no failures remain for ip on node1" },
+		{ "fail-count show mail", "mail: fail count 0 on all nodes" },
 	};
 	plan_check(three_nodes(PLAIN, &mail), "commands/runs.txt", lines, ARRAY_SIZE(lines));
 }
@@ -217,7 +221,7 @@ static void runs_with_earlier_values(void **state)
 		{ "manage mail", "mail is managed" },
 	};
 	static const struct plan_refusal refused[] = {
-		{ "stop mail", "mail is already stopped: its target role is Stopped" },
+		{ "stop mail", "mail is already stopped (target-role=Stopped)" },
 		{ "restart mail", "mail cannot stop yet: mail is not managed" },
 	};
 	const char *configuration =
@@ -248,7 +252,7 @@ static void what_is_blocked_is_not_managed_again(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct plan_refusal rows[] = {
-		{ "manage mail", "mail is blocked by a failure: clean up this failure instead" },
+		{ "manage mail", "mail is blocked by a failure; clean up the failure instead" },
 	};
 	struct builder *b = three_nodes(PLAIN, &mail);
 	mail->managed = TRI_FALSE;
@@ -260,12 +264,12 @@ static void runs_that_cannot_be(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct plan_refusal rows[] = {
-		{ "start mail", "mail is not stopped by its target role, and runs" },
-		{ "start batch", "batch is not stopped by its target role; its problems show why "
-				 "it does not run" },
-		{ "restart batch", "batch does not run" },
+		{ "start mail", "mail is not disabled by target-role, and runs" },
+		{ "start batch", "batch is not disabled by target-role; see its problems for why "
+				 "it is not running" },
+		{ "restart batch", "batch is not running" },
 		{ "manage mail", "mail is already managed" },
-		{ "fail-count reset mail", "mail has no failures that count" },
+		{ "fail-count reset mail", "mail: fail count 0 on all nodes" },
 		{ "fail-count clear mail", "expected one of show|reset, not 'clear'" },
 		{ "cleanup mail node9", "node node9 not found; did you mean node1?" },
 	};
@@ -292,9 +296,9 @@ static void failures_are_counted_anew(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct planned lines[] = {
-		{ "fail-count show db-clone", "db has failed 2 times on node1" },
+		{ "fail-count show db-clone", "db: fail count 2 on node1" },
 		{ "fail-count reset db", "reset the fail count of db" },
-		{ "fail-count reset db node2", "db has failed permanently on node2" },
+		{ "fail-count reset db node2", "db: fail count INFINITY on node2" },
 	};
 	struct builder *b = three_nodes(PLAIN, &mail);
 	builder_history(b, "db", "node1", 2, 3);
@@ -309,9 +313,9 @@ static void nodes(void **state)
 	static const struct planned lines[] = {
 		{ "standby node1", NULL },
 		{ "node-maintenance on node2", "node2 is in maintenance" },
-		{ "fence node3", "the work on that node is lost" },
+		{ "fence node3", "work in progress on that node is lost" },
 		{ "fence node3 --off", "fence node3 and leave it off" },
-		{ "maintenance-mode on", "put the cluster into maintenance mode" },
+		{ "maintenance-mode on", "put the cluster in maintenance mode" },
 		{ "pacemaker-stop node1", "stop Pacemaker on node1" },
 	};
 	plan_check(three_nodes(PLAIN, &mail), "commands/nodes.txt", lines, ARRAY_SIZE(lines));
@@ -323,8 +327,8 @@ static void nodes_with_earlier_values(void **state)
 		{ "unstandby node1", NULL },
 		{ "unstandby node2", "take node2 out of standby" },
 		{ "node-maintenance off node1",
-		  "Pacemaker has not monitored the resources there since the maintenance began: it "
-		  "now restarts the failed resources, and no preview can show this" },
+		  "Pacemaker has not monitored these resources during maintenance; it will now "
+		  "restart any that failed, which the preview cannot show" },
 		{ "maintenance-mode off", "take the cluster out of maintenance mode" },
 	};
 	struct builder *b = builder_new();
@@ -376,10 +380,11 @@ static void tickets(void **state)
 {
 	static const struct planned lines[] = {
 		{ "ticket grant booth", "ticket booth is granted" },
-		{ "ticket revoke held", "a ticket is never granted automatically" },
-		{ "ticket standby held", "put ticket held into standby" },
+		{ "ticket revoke held", "holter never grants a ticket automatically" },
+		{ "ticket standby held", "put ticket held in standby" },
 		{ "ticket grant known", NULL },
-		{ "ticket grant idle", "this site already holds idle: it is only in standby" },
+		{ "ticket grant idle",
+		  "this site already holds idle, but the ticket is in standby" },
 	};
 	static const struct plan_refusal refused[] = {
 		{ "ticket grant held", "ticket held is already granted" },
@@ -404,14 +409,13 @@ static void tickets(void **state)
 static void without_a_cib_there_is_no_undo(void **state)
 {
 	static const struct planned lines[] = {
-		{ "standby node1", "the earlier value is not known: the CIB was not read" },
+		{ "standby node1", "the previous value is unknown: the CIB is unavailable" },
 		{ "stop mail", NULL },
-		{ "move mail node1", "the constraints are not known: the CIB was not read" },
+		{ "move mail node1", "constraints are unknown: the CIB is unavailable" },
 	};
 	static const struct plan_refusal refused[] = {
-		{ "restart mail",
-		  "the CIB was not read: the target role before the stop is not known" },
-		{ "clear mail", "the constraints are not known: the CIB was not read" },
+		{ "restart mail", "the CIB is unavailable, so the current target-role is unknown" },
+		{ "clear mail", "constraints are unknown: the CIB is unavailable" },
 	};
 	struct pcmk_resource *mail;
 	plan_check(three_nodes(NULL, &mail), "commands/without-cib.txt", lines, ARRAY_SIZE(lines));
@@ -533,7 +537,7 @@ static void an_interrupted_move_is_ended(void **state)
 	assert_true(command_read(command_find("move", &err), words, 2, &input, &err));
 	struct plan *plan = command_plan(&input, &err);
 	assert_non_null(plan);
-	assert_string_equal(plan->summary, "end the move of web");
+	assert_string_equal(plan->summary, "finish moving web");
 	assert_int_equal(plan->steps.count, 2);
 	const struct step *last = plan_step(plan, 1);
 	assert_string_equal(last->text, "cli-prefer-web is removed");
@@ -544,9 +548,8 @@ static void an_interrupted_move_is_ended(void **state)
 
 	input.earlier_count = 0;
 	assert_null(command_plan(&input, &err));
-	assert_string_equal(err.text,
-			    "web is already on node1; clear removes the constraint of the "
-			    "earlier move");
+	assert_string_equal(err.text, "web is already on node1; use clear to remove the constraint "
+				      "from the earlier move");
 	built_done(&built);
 }
 

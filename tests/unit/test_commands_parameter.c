@@ -57,7 +57,7 @@ static void a_parameter_is_set_and_deleted(void **state)
 		{ "set-parameter mail greeting good\001morning", NULL },
 		{ "delete-parameter ip nic", "nic of ip is deleted: it was eth9" },
 		{ "delete-parameter sql password",
-		  "the earlier value is a secret, which holter does not store" },
+		  "the previous value is a secret, which holter does not store" },
 	};
 	plan_check(cluster_with_parameters(), "commands/parameters.txt", rows, ARRAY_SIZE(rows));
 }
@@ -67,11 +67,11 @@ static void impossible_parameter_changes_are_refused(void **state)
 	static const struct plan_refusal rows[] = {
 		{ "set-parameter ip nic eth9", "nic of ip is already eth9" },
 		{ "set-parameter web nic eth0",
-		  "web is a group, and only its members have an agent: name one" },
-		{ "set-parameter ip a'b 1", "'a'b' cannot be the name of a parameter" },
+		  "web is a group and has no agent; specify one of its members" },
+		{ "set-parameter ip a'b 1", "'a'b' is not a valid parameter name" },
 		{ "set-parameter sql password new",
-		  "password of sql is a secret, which holter neither shows nor stores: set it "
-		  "with another tool" },
+		  "password of sql is a secret, which holter does not show or store; set it with "
+		  "another tool" },
 		{ "set-parameter mail queue /var", "a rule in the CIB decides queue of mail" },
 		{ "set-parameter ip resource-stickiness high",
 		  "resource-stickiness must be an integer or INFINITY, not 'high'" },
@@ -80,8 +80,8 @@ static void impossible_parameter_changes_are_refused(void **state)
 		{ "set-parameter ip clone-max 2",
 		  "clone-max is a clone option, and ip is not cloned" },
 		{ "delete-parameter ip gateway", "ip has no parameter gateway" },
-		{ "delete-parameter ip cidr_netmask",
-		  "ip has its cidr_netmask from addresses: set another value instead" },
+		{ "delete-parameter ip cidr_netmask", "ip inherits cidr_netmask from addresses; "
+						      "override it with another value instead" },
 	};
 	plan_check_refused(cluster_with_parameters(), rows, ARRAY_SIZE(rows));
 }

@@ -67,7 +67,7 @@ static void what_is_said_around_is_contradicted(void **state)
 static void members_with_roles_of_their_own_are_restarted(void **state)
 {
 	static const struct planned lines[] = {
-		{ "restart site", "until site is stopped" },
+		{ "restart site", "wait for site to stop" },
 		{ "restart sql-clone", NULL },
 		{ "unmanage site", NULL },
 		{ "stop sql-clone", NULL },

@@ -42,19 +42,19 @@ static void what_a_cleanup_checks_anew_is_named(void **state)
 		const char *line;
 		const char *notes;
 	} rows[] = {
-		{ "cleanup", "ip is checked again on node1, where its start failed\nmail is "
-			     "checked again on node2, where its monitor failed\nmail is checked "
-			     "again on node3, where its start failed\na resource is checked again "
-			     "on node5, where its monitor failed\n" },
+		{ "cleanup", "ip will be re-probed on node1, where its start failed\n"
+			     "mail will be re-probed on node2, where its monitor failed\n"
+			     "mail will be re-probed on node3, where its start failed\n"
+			     "a resource will be re-probed on node5, where its monitor failed\n" },
 		{ "cleanup mail node3",
-		  "mail is checked again on node3, where its start failed\n" },
-		{ "cleanup ip", "web is checked again as a whole\nip is checked again on node1, "
-				"where its start failed\n" },
+		  "mail will be re-probed on node3, where its start failed\n" },
+		{ "cleanup ip", "web is checked again as a whole\n"
+				"ip will be re-probed on node1, where its start failed\n" },
 		{ "cleanup batch", "" },
 		{ "node-cleanup node2",
-		  "mail is checked again on node2, where its monitor failed\n" },
+		  "mail will be re-probed on node2, where its monitor failed\n" },
 		{ "node-cleanup node5",
-		  "a resource is checked again on node5, where its monitor failed\n" },
+		  "a resource will be re-probed on node5, where its monitor failed\n" },
 	};
 	struct builder *b = three_nodes();
 	builder_failure(b, "ip", "start", "node1", 7, 1);
@@ -85,7 +85,7 @@ static void what_a_cleanup_checks_anew_is_named(void **state)
 	assert_null(plan_step(plan, 0)->argv[3]);
 	plan_free(plan);
 	assert_null(plan_words(&built, "node-cleanup node4", &err));
-	assert_string_equal(err.text, "no failure on node4 is known");
+	assert_string_equal(err.text, "no failures are recorded on node4");
 	built_done(&built);
 }
 

@@ -241,8 +241,10 @@ static void print_and_read(const struct settings *settings, unsigned command, co
 	struct error err;
 	const char *printed = print(settings, command);
 	if (!load(&again, command, write_file("printed.conf", printed), NULL, NULL, &err))
-		fail_msg("command %#x cannot read what it printed of\n%s\n%s", command, source,
-			 err.text);
+		fail_msg("command %#x cannot parse it printed of\n"
+			 "%s\n"
+			 "%s",
+			 command, source, err.text);
 	assert_string_equal(describe(&again, command), describe(settings, command));
 	assert_string_equal(without_remarks(print(&again, command)), without_remarks(printed));
 	config_settings_done(&again);

@@ -177,7 +177,7 @@ static void one_name_twice(void **state)
 		{ SET_B, "", "ip of vip deleted, was \"192.0.2.2\"" },
 		/* Where both sets count, their order decides which value wins. */
 		{ SET_A BETWEEN SET_B, SET_B SET_A,
-		  "ip of vip set to \"192.0.2.2\", was \"192.0.2.1\" (both are there, in another "
+		  "ip of vip set to \"192.0.2.2\", was \"192.0.2.1\" (same items, different "
 		  "order)" },
 		{ "192.0.2.2", "192.0.2.3", "ip of vip set to \"192.0.2.3\", was \"192.0.2.2\"" },
 		/* Another tool may use other ids. */

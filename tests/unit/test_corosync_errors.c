@@ -41,8 +41,8 @@ static void assert_file_fails(const char *text, const char *words)
 
 static void what_is_nothing_of_corosync(void **state)
 {
-	assert_file_fails("", "an empty answer");
-	assert_file_fails("\n \n", "an empty answer");
+	assert_file_fails("", "empty response");
+	assert_file_fails("\n \n", "empty response");
 	assert_file_fails("hello\nworld\n", "\"hello\"");
 	assert_file_fails("\n\x1b[2J\x07x\n", "\"\xEF\xBF\xBDx\"");
 	assert_file_fails("Cannot initialize CMAP service\n",
@@ -57,7 +57,7 @@ static void not_running_is_said_in_words(void **state)
 {
 	struct error err = { "" };
 	assert_null(read_tools("", 1, "Cannot initialize CMAP service\n", 1, &err));
-	assert_string_equal(err.text, "corosync is not running, or this user cannot reach it "
+	assert_string_equal(err.text, "corosync is not running, or this user cannot connect to it "
 				      "(Cannot initialize CMAP service)");
 	assert_null(read_tools("", 1, "Something else\n", 1, &err));
 	assert_string_equal(err.text, "corosync-quorumtool: Something else");

@@ -45,7 +45,7 @@ static void a_cib_that_was_spoilt_is_set_up_anew(void **state)
 		stage_event(stage);
 		assert_int_equal(stage_status(stage)->node_count, DEMO_NODES);
 	}
-	assert_non_null(strstr(stage->said.data, "warning|demo|the cluster is set up again: "));
+	assert_non_null(strstr(stage->said.data, "warning|demo|the cluster was reset: "));
 	assert_null(strstr(stage->said.data, "critical|demo"));
 	while (stage->demo->story.open_count > 0)
 		stage_event(stage);

@@ -185,7 +185,7 @@ static void a_failure_is_told_once_with_its_reason(void **state)
 	p.vip->failed = TRI_TRUE;
 	builder_failure(p.b, "vip", "monitor", "ctl1", 7, 7)->rc_text = "not running";
 	expect_to_well(&p, "ok vip: vip works again on ctl1\n"
-			   "info vip: vip has no failures left on ctl1\n");
+			   "info vip: vip has no failures after a cleanup on ctl1\n");
 	p = plane_well(); /* some versions do not say of what */
 	struct pcmk_failure *f = builder_failure(p.b, "x", "monitor", "ctl1", 7, 7);
 	f->resource = f->key = NULL;
@@ -316,7 +316,7 @@ static void failures_are_not_cleaned_up_by_maintenance(void **state)
 		if (again == 0)
 			expect(compare(one, other), "warning : maintenance mode on\n");
 		else
-			expect(compare(other, one), "ok : maintenance mode off\n");
+			expect(compare(other, one), "ok : maintenance mode disabled\n");
 	}
 }
 
@@ -327,7 +327,7 @@ static void fencing_is_told_as_it_goes(void **state)
 	pending->action = "reboot";
 	pending->completed.ms = CLOCK_UNKNOWN;
 	pending->client = "pacemaker-controld";
-	expect_from_well(&p, "warning ctl3: fencing of ctl3: reboot begun, requested by "
+	expect_from_well(&p, "warning ctl3: fencing of ctl3 (reboot) started, requested by "
 			     "pacemaker-controld\n");
 	p = plane_well();
 	struct pcmk_fencing *done = builder_fencing(p.b, "ctl3", "success");
@@ -354,7 +354,7 @@ static void the_cluster_as_a_whole(void **state)
 	p.summary->quorate = TRI_FALSE;
 	p.corosync->quorate = TRI_FALSE;
 	expect_from_well(&p, "critical : quorum lost\n"
-			     "info : ctl2 is the DC now (before: ctl1)\n"
+			     "info : ctl2 is now the DC (before: ctl1)\n"
 			     "warning : maintenance mode on\n");
 	p = plane_well();
 	p.corosync->quorate = TRI_FALSE; /* one of the two is enough */
@@ -362,7 +362,7 @@ static void the_cluster_as_a_whole(void **state)
 	p = plane_well();
 	p.summary->dc = NULL;
 	p.summary->dc_present = TRI_FALSE;
-	expect_from_well(&p, "critical : ctl1 is no longer DC, and there is no other DC\n");
+	expect_from_well(&p, "critical : ctl1 is no longer the DC; the cluster has no DC\n");
 	p = plane_well();
 	p.vip->managed = TRI_FALSE;
 	expect_from_well(&p, "warning vip: vip unmanaged\n");
@@ -441,11 +441,9 @@ static void a_reload_is_told_and_what_it_undid(void **state)
 	p = plane_well();
 	p.info->pid = 9;
 	p.server->state = HAP_STATE_DRAIN;
-	expect_to_well(
-		&p,
-		"info vip: HAProxy reloaded on vip: counters restarted\n"
-		"warning nova_api/ctl2: server nova_api/ctl2 is up: the reload has ended its drain "
-		"or maintenance\n");
+	expect_to_well(&p, "info vip: HAProxy reloaded on vip: counters restarted\n"
+			   "warning nova_api/ctl2: server nova_api/ctl2 is up: the reload cleared "
+			   "its drain or maintenance state\n");
 }
 
 /* Counters can be cleared, and a server can replace another: a page does not name the process, but has the age of a

@@ -31,7 +31,7 @@ static void many_changes_are_counted(void **state)
 	cluster_free(sides[0]);
 	cluster_free(sides[1]);
 	assert_int_equal(list.count, 201);
-	assert_string_equal(list.items[200].text, "and 50 more changes of resources");
+	assert_string_equal(list.items[200].text, "and 50 more resource changes");
 	event_list_done(&list);
 }
 

@@ -87,9 +87,8 @@ static void the_newest_of_several_readings_counts(void **state)
 			fail_msg("%zu: %s", i, err.text);
 		assert_int_equal(section->taken_wall_ms, INT64_C(1772359500000));
 		assert_int_equal(section->note_count, 1);
-		assert_string_equal(
-			section->notes[0],
-			"2 readings found; the newest one is used, from 2026-03-01T10:05:00Z");
+		assert_string_equal(section->notes[0],
+				    "2 samples found; using the newest, from 2026-03-01T10:05:00Z");
 		section_unref(section);
 	}
 }
@@ -172,11 +171,11 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		{ &pacemaker_collector,
 		  &status_file,
 		  "Cluster Summary:\n  * Stack: corosync\n",
-		  { "the text of crm_mon", "crm_mon --output-as=xml" } },
+		  { "crm_mon text output", "crm_mon --output-as=xml" } },
 		{ &pacemaker_collector,
 		  &status_file,
 		  "Cluster name: north\nCluster Summary:\n",
-		  { "the text of pcs", "crm_mon --output-as=xml" } },
+		  { "pcs output", "crm_mon --output-as=xml" } },
 		{ &pacemaker_collector,
 		  &status_file,
 		  "<!DOCTYPE html>\n<html><body/></html>\n",
@@ -188,20 +187,20 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		{ &cib_collector,
 		  &cib_file,
 		  STATUS("2026-03-01 10:00:00Z"),
-		  { "the status that crm_mon prints", "--pacemaker=file:PATH" } },
+		  { "crm_mon status output", "--pacemaker=file:PATH" } },
 		{ &cib_collector,
 		  &cib_file,
 		  "<resources>\n  <primitive id=\"ip\"/>\n</resources>\n",
-		  { "a part of a CIB", "cibadmin --query" } },
+		  { "a CIB fragment", "cibadmin --query" } },
 		{ &pacemaker_collector,
 		  &status_file,
 		  "<pacemaker-result api-version=\"2.25\" request=\"crm_simulate -L\">"
 		  "<cluster_status/></pacemaker-result>\n",
-		  { "what crm_simulate prints", "crm_mon --output-as=xml" } },
+		  { "crm_simulate output", "crm_mon --output-as=xml" } },
 		{ &cib_collector,
 		  &cib_file,
 		  "Node List:\n  * Online: [ north1 ]\n",
-		  { "the text of crm_mon", "cibadmin --query" } },
+		  { "crm_mon text output", "cibadmin --query" } },
 		{ &cib_collector,
 		  &cib_file,
 		  "<cib epoch=\xe2\x80\x9c"
@@ -234,7 +233,7 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		{ &corosync_collector,
 		  &status_file,
 		  "totem {\n  version: 2\n}\n",
-		  { "a configuration of corosync", "corosync-quorumtool -s" } },
+		  { "a corosync configuration", "corosync-quorumtool -s" } },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct error err = { "" };

@@ -75,9 +75,9 @@ static void votes_are_reckoned_in_words(void **state)
 		    .quorum = 2,
 		    .nodes = nodes,
 		    .node_count = 3 },
-		  "3 expected: 3 nodes with 1 each. 2 needed: more than half." },
+		  "3 expected: 3 nodes with 1 each. 2 needed: a majority." },
 		{ { .quorate = TRI_FALSE, .expected_votes = 3, .total_votes = 1, .quorum = 2 },
-		  "3 expected. 2 needed: more than half." },
+		  "3 expected. 2 needed: a majority." },
 		{ { .quorate = TRI_TRUE,
 		    .expected_votes = 2,
 		    .total_votes = 1,
@@ -86,9 +86,8 @@ static void votes_are_reckoned_in_words(void **state)
 		    .node_count = 2,
 		    .flags = two_node,
 		    .flag_count = 3 },
-		  "2 expected: 2 nodes with 1 each. 1 needed: one of two is enough (two_node). "
-		  "After a start of the whole cluster, each node must be seen once "
-		  "(wait_for_all)." },
+		  "2 expected: 2 nodes with 1 each. 1 needed: either node is enough (two_node). "
+		  "After a full cluster start, every node must join once (wait_for_all)." },
 		{ { .quorate = TRI_FALSE,
 		    .expected_votes = 3,
 		    .total_votes = 2,
@@ -96,9 +95,8 @@ static void votes_are_reckoned_in_words(void **state)
 		    .nodes = nodes,
 		    .node_count = 2,
 		    .qdevice = &qdevice },
-		  "3 expected: 2 nodes with 1 each, and 1 of the quorum device. "
-		  "2 needed: more than half. 2 present are enough, but there is no "
-		  "quorum." },
+		  "3 expected: 2 nodes with 1 each, and 1 from the quorum device. 2 needed: a "
+		  "majority. 2 present, which is enough, but the cluster is not quorate." },
 		{ { .expected_votes = -1, .total_votes = 2, .quorum = 2 }, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -146,22 +144,20 @@ static void what_more_losses_would_do(void **state)
 			      .nodes = nodes,
 			      .node_count = 3 };
 	check_losses(&cluster, &c,
-		     (const char *const[]){
-			     "+ 1 node: 2 of 3 votes: the cluster continues, with no vote to spare",
-			     "- 2 nodes: 1 of 3 votes: no quorum, so running resources stay, but "
-			     "nothing is recovered",
-			     NULL });
+		     (const char *const[]){ "+ 1 node: 2 of 3 votes: still quorate, with no margin",
+					    "- 2 nodes: 1 of 3 votes: no quorum, so resources keep "
+					    "running but nothing is recovered",
+					    NULL });
 
 	c.node_count = c.expected_votes = c.total_votes = 7;
 	c.quorum = 4;
 	check_losses(
 		&cluster, &c,
-		(const char *const[]){
-			"+ 1 node: 6 of 7 votes: the cluster continues",
-			"+ 3 nodes: 4 of 7 votes: the cluster continues, with no vote to spare",
-			"- 4 nodes: 3 of 7 votes: no quorum, so running resources stay, but "
-			"nothing is recovered",
-			NULL });
+		(const char *const[]){ "+ 1 node: 6 of 7 votes: still quorate",
+				       "+ 3 nodes: 4 of 7 votes: still quorate, with no margin",
+				       "- 4 nodes: 3 of 7 votes: no quorum, so resources keep "
+				       "running but nothing is recovered",
+				       NULL });
 
 	/* One is gone already: of three with one, one and two votes. */
 	pacemaker.summary.no_quorum_policy = NULL;
@@ -171,8 +167,7 @@ static void what_more_losses_would_do(void **state)
 	c.expected_votes = 4;
 	c.total_votes = c.quorum = 3;
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "! 1 node: in the worst case 1 of 4 votes: no quorum",
-					    NULL });
+		     (const char *const[]){ "! 1 node: worst case 1 of 4 votes: no quorum", NULL });
 
 	/* Half of the votes. */
 	nodes[0].member = TRI_TRUE;
@@ -181,27 +176,23 @@ static void what_more_losses_would_do(void **state)
 	c.expected_votes = c.total_votes = c.quorum = 2;
 	c.flags = breaker;
 	c.flag_count = 1;
-	check_losses(
-		&cluster, &c,
-		(const char *const[]){ "+ 1 node: 1 of 2 votes: the half with the lowest node ID "
-				       "continues, unless auto_tie_breaker_node is set",
-				       NULL });
+	check_losses(&cluster, &c,
+		     (const char *const[]){ "+ 1 node: 1 of 2 votes: the half with the lowest node "
+					    "ID keeps quorum, unless auto_tie_breaker_node is set",
+					    NULL });
 
 	c.flag_count = 0;
 	c.expected_votes = c.total_votes = 3;
 	c.qdevice = &qdevice;
-	check_losses(
-		&cluster, &c,
-		(const char *const[]){
-			"+ 1 node: 2 of 3 votes: the cluster continues, with no vote to spare",
-			"+ qdevice: 2 of 3 votes: the cluster continues, with no vote to spare",
-			NULL });
+	check_losses(&cluster, &c,
+		     (const char *const[]){
+			     "+ 1 node: 2 of 3 votes: still quorate, with no margin",
+			     "+ qdevice: 2 of 3 votes: still quorate, with no margin", NULL });
 
 	c.quorate = TRI_FALSE;
 	c.total_votes = 1;
-	check_losses(
-		&cluster, &c,
-		(const char *const[]){ "+ 1 back: 2 of 3 votes: there is quorum again", NULL });
+	check_losses(&cluster, &c,
+		     (const char *const[]){ "+ 1 back: 2 of 3 votes: quorate again", NULL });
 	c.total_votes = -1;
 	check_losses(&cluster, &c, (const char *const[]){ NULL });
 }
@@ -222,9 +213,8 @@ static void the_last_man_stands(void **state)
 			      .node_count = 3,
 			      .flags = flags,
 			      .flag_count = ARRAY_SIZE(flags) };
-	check_losses(
-		&cluster, &c,
-		(const char *const[]){ "+ 1 node: 2 of 3 votes: the cluster continues", NULL });
+	check_losses(&cluster, &c,
+		     (const char *const[]){ "+ 1 node: 2 of 3 votes: still quorate", NULL });
 }
 
 /* The fact of this name; without a text where there is none. */
@@ -340,7 +330,7 @@ static void why_a_node_was_fenced_is_remembered(void **state)
 		nodes++;
 	assert_in_range(nodes, 0, count - 1);
 	assert_non_null(strstr(facts[nodes].text, "node1 fenced at "));
-	assert_non_null(strstr(facts[nodes].text, ", because store did not stop"));
+	assert_non_null(strstr(facts[nodes].text, ", because store failed to stop"));
 	arena_free(arena);
 	built_done(&built);
 	history_free(history);
@@ -433,10 +423,10 @@ static void servers_on_no_node_are_named(void **state)
 {
 	static const char *const lists[] = {
 		NULL,
-		"web/a: on no known node",
-		"web/a, web/b: on no known node",
-		"web/a, web/b, web/c: on no known node",
-		"web/a, web/b, web/c and others: on no known node",
+		"web/a: not matched to a node",
+		"web/a, web/b: not matched to a node",
+		"web/a, web/b, web/c: not matched to a node",
+		"web/a, web/b, web/c and others: not matched to a node",
 	};
 	static const char *const names[] = { "a", "b", "c", "d" };
 	for (size_t unknown = 0; unknown < ARRAY_SIZE(lists); unknown++) {
@@ -509,9 +499,9 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 		const char *words;
 	} cases[] = {
 		{ LOSSES_KNOWN, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OK,
-		  "if any one node is lost, what runs now still runs" },
+		  "survives the loss of any one node" },
 		{ LOSSES_KNOWN, PCMK_NODE_REMOTE, TRI_FALSE, MARK_OK,
-		  "if any one member is lost, what runs now still runs (remote nodes: not known)" },
+		  "survives the loss of any one cluster node (remote nodes not checked)" },
 		{ LOSSES_OUTDATED, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, "being checked again" },
 		{ LOSSES_PENDING, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, "checking what stops" },
 		{ LOSSES_KNOWN, PCMK_NODE_MEMBER, TRI_TRUE, MARK_WARNING,
@@ -544,7 +534,7 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 		built.cluster->applications = &alone;
 		built.cluster->application_count = 1;
 		fact = fact_of(&built, arena, "spare");
-		assert_int_equal(strstr(fact.text, "the loss of node1 stops SAP HANA QAS") != NULL,
+		assert_int_equal(strstr(fact.text, "losing node1 would stop SAP HANA QAS") != NULL,
 				 cases[i].mark == MARK_OK || i == 2);
 		built.cluster->application_count = 0;
 		arena_free(arena);
@@ -555,9 +545,9 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 static void nodes_that_must_not_be_lost_are_named(void **state)
 {
 	static const char *const words[] = {
-		"the loss of node1 stops resources",
-		"the loss of node1 or node2 stops resources",
-		"the loss of node1, node2 or node3 stops resources",
+		"losing node1 would stop resources",
+		"losing node1 or node2 would stop resources",
+		"losing node1, node2 or node3 would stop resources",
 	};
 	struct loss items[] = { { .node = "node1", .stops = 2 },
 				{ .node = "node2", .stops = 2 },

@@ -63,7 +63,7 @@ static void only_failures_during_the_incident_count(UNUSED void **state)
 					      62 * MINUTE_MS);
 	assert_int_equal(found.count, 3);
 	assert_string_equal(((const struct client_errors *)found.items)->service, "shop");
-	assert_failed(&found, "shop", "401 requests failed, about 410 sessions fewer than usual");
+	assert_failed(&found, "shop", "401 requests failed, about 410 fewer sessions than usual");
 	assert_failed(&found, "db", "1 connection failed");
 	assert_failed(&found, "quiet", NULL);
 	assert_null(failed_of(&found, "before"));

@@ -27,7 +27,7 @@ static const struct problem items[] = {
 	  .subject = "vip",
 	  .text = "vip is stopped\033[31m",
 	  .command = "crm_resource --why --resource=vip",
-	  .otherwise = "when the cause is fixed",
+	  .otherwise = "once the cause is fixed",
 	  .otherwise_command = "crm_resource --cleanup -r vip",
 	  .since_ms = -1,
 	  .cause = 0 },
@@ -85,8 +85,9 @@ static void a_finding_has_its_cause_effects_and_next_step(UNUSED void **state)
 	text = finding_text(&built.wc, &items[1], BUILDER_NOW_MS, arena);
 	assert_non_null(strstr(text, "\n  cause     n1 is unclean\n"));
 	assert_non_null(strstr(
-		text, "\n  next      crm_resource --why --resource=vip\n"
-		      "  then      when the cause is fixed: crm_resource --cleanup -r vip\n"));
+		text, "\n"
+		      "  next      crm_resource --why --resource=vip\n"
+		      "  then      once the cause is fixed: crm_resource --cleanup -r vip\n"));
 	arena_free(arena);
 	built_done(&built);
 }

@@ -31,8 +31,11 @@ static const struct problem lost = {
 	.code = "node-unclean",
 	.subject = "ctl2",
 	.kind = PROBLEM_RISK,
-	.said = { .name = "ctl2", .verb = VERB_IS, .state = "unclean", .why = "it must be fenced" },
-	.text = "ctl2 is unclean: it must be fenced",
+	.said = { .name = "ctl2",
+		  .verb = VERB_IS,
+		  .state = "unclean",
+		  .why = "waiting for Pacemaker to fence it" },
+	.text = "ctl2 is unclean: waiting for Pacemaker to fence it",
 	.cause = PROBLEM_NO_CAUSE,
 };
 
@@ -201,14 +204,15 @@ static void the_verdict_is_of_the_view(void **state)
 	const struct verdict one = verdict_of(&clusters[1], arena);
 	assert_string_equal(verdict_line(&one, &bad, 30, arena), "CRITICAL  ctl2 is unclean");
 	struct problems felt = bad;
-	felt.users = "nobody can reach vip";
+	felt.users = "clients cannot reach vip";
 	assert_string_equal(verdict_line(&one, &felt, 100, arena),
-			    "CRITICAL  ctl2 is unclean: it must be fenced; nobody can reach vip");
+			    "CRITICAL  ctl2 is unclean: waiting for Pacemaker to fence it; clients "
+			    "cannot reach vip");
 	/* The words after a "but" are not left out. */
 	felt.users = "every service is up, but on fewer nodes";
 	assert_string_equal(verdict_line(&one, &felt, 100, arena),
-			    "CRITICAL  ctl2 is unclean: it must be fenced; every service is up, "
-			    "but on fewer nodes");
+			    "CRITICAL  ctl2 is unclean: waiting for Pacemaker to fence it; every "
+			    "service is up, but on fewer nodes");
 	arena_free(arena);
 }
 
@@ -222,10 +226,11 @@ static void a_problem_names_the_author_of_its_change(void **state)
 		const char *haproxy;
 	} cases[] = {
 		{ PROBLEM_NODE_STANDBY, 1000000,
-		  "root with crm_attribute on ctl1; who it was: ssh ctl1 last", NULL },
+		  "root with crm_attribute on ctl1; to see who was logged in: ssh ctl1 last",
+		  NULL },
 		{ PROBLEM_SERVER_MAINT, 1000000,
 		  "somebody; who was logged in: \"last\" on HAProxy's host", "lb" },
-		{ PROBLEM_NODE_OFFLINE, 1000000, "somebody; if the host is up: ssh ctl2 last",
+		{ PROBLEM_NODE_OFFLINE, 1000000, "unknown; if the host is up, check: ssh ctl2 last",
 		  NULL },
 		{ PROBLEM_NODE_STANDBY, 1040000, "somebody unknown", NULL },
 		{ PROBLEM_NODE_STANDBY, -1, "somebody unknown", NULL },
@@ -276,12 +281,12 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		struct statement change; /* without a name: no change was seen */
 		const char *words;
 	} cases[] = {
-		{ "ctl2", { 0 }, "somebody; if the host is up: ssh ctl2 last" },
+		{ "ctl2", { 0 }, "unknown; if the host is up, check: ssh ctl2 last" },
 		{ "ctl2;x", { 0 }, "somebody unknown" },
 		{ "-oProxyCommand=x", { 0 }, "somebody unknown" },
 		{ "ctl2",
 		  { .name = "root", .reason = "pcs", .place = "ctl1" },
-		  "root with pcs on ctl1; who it was: ssh ctl1 last" },
+		  "root with pcs on ctl1; to see who was logged in: ssh ctl1 last" },
 		{ "ctl2",
 		  { .name = "root", .reason = "pcs", .place = "ctl1;x" },
 		  "root with pcs on ctl1;x" },
@@ -535,12 +540,12 @@ static void a_line_for_several_problems_unfolds_in_its_place(void **state)
 	scene_leftovers(&f->w); /* one action has failed on ctl2 for each of 40 resources */
 	shown_press(f, "j");
 	shown_press(f, "j");
-	assert_true(shown_has(f, LINE_ANY, "lists them one by one"));
+	assert_true(shown_has(f, LINE_ANY, "lists them individually"));
 	shown_press(f, "+");
-	assert_false(shown_has(f, LINE_ANY, "lists them one by one"));
+	assert_false(shown_has(f, LINE_ANY, "lists them individually"));
 	assert_true(shown_has(f, LINE_ANY, "db-3 failed on ctl2"));
 	shown_press(f, "-");
-	assert_true(shown_has(f, LINE_ANY, "lists them one by one"));
+	assert_true(shown_has(f, LINE_ANY, "lists them individually"));
 }
 
 static void show_lab(struct shown *f, const char *situation, int columns, int lines)
@@ -557,9 +562,9 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(
 		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
-	assert_true(
-		shown_has(*state, LINE_ANY,
-			  "this shows what listens for server web/node1; Pacemaker sees no fault"));
+	assert_true(shown_has(
+		*state, LINE_ANY,
+		"this shows what is listening for server web/node1; Pacemaker sees no fault"));
 	assert_true(shown_has(*state, LINE_ANY, "next  ssh node1 ss -ltnp sport = :8080"));
 }
 
@@ -580,17 +585,17 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 {
 	struct shown *f = *state;
 	show_lab(f, "node-offline", 120, 40);
-	assert_true(shown_has(f, 2, "; requests to static may fail now"));
-	assert_true(shown_has(
-		f, LINE_ANY,
-		"users requests to static may fail now: its server on node3 has no check"));
+	assert_true(shown_has(f, 2, "; requests to static may be failing"));
+	assert_true(shown_has(f, LINE_ANY,
+			      "users requests to static may be failing: its server on node3 has no "
+			      "health check"));
 	assert_true(shown_has(f, LINE_ANY, "by    somebody"));
 	assert_true(
 		shown_has(f, LINE_ANY,
-			  "next  holter do server-maint static/node3  (takes it out of HAProxy)"));
+			  "next  holter do server-maint static/node3  (takes it out of rotation)"));
 	assert_true(shown_has(f, LINE_ANY,
-			      "if the stop was a mistake, switch node3 on, or: ssh node3 systemctl "
-			      "start pacemaker"));
+			      "if the shutdown was a mistake, power node3 on, or: ssh node3 "
+			      "systemctl start pacemaker"));
 	assert_false(shown_has(f, LINE_ANY, "(if a mistake)"));
 	shown_press(f, "4");
 	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "2?/3");
@@ -642,7 +647,7 @@ static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 {
 	show_lab(*state, "no-quorum", 80, 24);
 	assert_true(shown_has(*state, 2, "node1 has no quorum; it stops serving"));
-	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but must stop"));
+	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but due to stop"));
 }
 
 /* The resource of a database without a replica runs, and its page begins with that sign. */
@@ -697,7 +702,7 @@ static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char
 		step == NULL ? "next  press { to step back to each"
 			     : arena_printf(f->w.arena, "next  %s to see why: it steps back to %s",
 					    step, when)));
-	assert_string_equal(earlier, arena_printf(f->w.arena, "users were hit at %s", when));
+	assert_string_equal(earlier, arena_printf(f->w.arena, "users were affected at %s", when));
 	bytes_done(&dump);
 	surface_done(&surface);
 	event_list_done(&list);
@@ -745,16 +750,17 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	surface_dump(&surface, &dump);
 	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
 	assert_non_null(users);
-	assert_non_null(strstr(dump.data, "critical moment  (nothing later is known)\nOther"));
+	assert_non_null(strstr(dump.data, "critical moment  (no later data)\n"
+					  "Other"));
 	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4 min 14 s\n"));
 	/* These two are as old, and less grave. */
 	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
-	assert_non_null(strstr(verdict, "at that moment; users were hit at "));
-	assert_non_null(strstr(verdict, ", perhaps also at "));
+	assert_non_null(strstr(verdict, "at that time; users were affected at "));
+	assert_non_null(strstr(verdict, ", possibly also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
-	assert_non_null(strstr(users, "users were perhaps hit: requests to web may have failed"));
+	assert_non_null(strstr(users, "users requests to web may have failed"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
 	assert_non_null(strstr(users, "next  press { to step back"));
 	bytes_done(&dump);
@@ -830,14 +836,14 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	assert_string_equal(f->w.problems->users_brief, "ALL SERVICES DOWN?");
 	assert_string_equal(f->w.problems->users_wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_wide, "SERVICES UNKNOWN: ASK node2");
+	assert_string_equal(f->w.problems->users_wide, "SERVICES UNKNOWN: SEE node2");
 	assert_string_equal(f->w.problems->users_brief, "OUTAGE? ASK node2");
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api, database");
 	assert_string_equal(f->w.problems->users_wide, "web, api, database LIKELY DOWN");
 	show_lab(f, "failed-blocked", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "ALL ELSE RUNS");
+	assert_string_equal(f->w.problems->users_brief, "ALL ELSE UP");
 }
 
 static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **state)

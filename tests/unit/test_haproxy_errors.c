@@ -46,15 +46,15 @@ static void assert_fixture_fails(const struct source *source, const char *name,
 
 static void what_is_no_table_is_said(void **state)
 {
-	assert_text_fails(&unix_socket, "", "an empty answer");
-	assert_text_fails(&unix_socket, "\n", "an empty answer");
+	assert_text_fails(&unix_socket, "", "empty response");
+	assert_text_fails(&unix_socket, "\n", "empty response");
 	assert_fixture_fails(&unix_socket, "permission-denied.txt", NULL, "\"Permission denied\"");
 	assert_fixture_fails(&unix_socket, "no-such-proxy.txt", NULL, "\"No such proxy.\"");
 	assert_fixture_fails(&unix_socket, "unknown-command.txt", NULL, "does not know");
 	assert_fixture_fails(&unix_socket, "master-socket.txt", NULL,
 			     "is this the socket of a master process?");
 	assert_fixture_fails(&unix_socket, "info-only.txt", NULL,
-			     "HAProxy has answered show info, but not show stat");
+			     "HAProxy responded to show info but not to show stat");
 	assert_fixture_fails(&unix_socket, "resolvers.txt", NULL, "no column pxname");
 	assert_fixture_fails(&unix_socket, "typed.txt", NULL, "no statistics");
 	assert_text_fails(&file, "# pxname,status,\n", "no column svname");

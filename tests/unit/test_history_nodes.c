@@ -72,8 +72,7 @@ static void a_node_that_was_stopped_is_no_emergency(void **state)
 	struct history *h = history_new();
 	see(h, HERE, -1);
 	see(h, LEAVING, -1);
-	expect_down(h, -1, SEVERITY_WARNING,
-		    "ctl2 is offline: the host or its Pacemaker was stopped");
+	expect_down(h, -1, SEVERITY_WARNING, "ctl2 is offline: the host or Pacemaker was stopped");
 	assert_int_equal(nodes_left(&h->nodes, "ctl2"), HISTORY_STOPPED);
 	history_free(h);
 }
@@ -108,7 +107,7 @@ static void expect_without_pacemaker(struct history *h, int64_t age_ms, const ch
 /* corosync goes on there, and a node that is joining reads the same: who has seen it knows, and else time tells. */
 static void a_node_whose_pacemaker_has_stopped_is_not_joining(void **state)
 {
-	const char *stopped = "ctl2 runs corosync, but not Pacemaker";
+	const char *stopped = "ctl2 is running corosync but not Pacemaker";
 	const char *joining = "ctl2 is joining the cluster, or Pacemaker has just stopped there";
 	expect_without_pacemaker(NULL, -1, "node-pending", joining);
 	expect_without_pacemaker(NULL, 179999, "node-pending", joining);
@@ -119,8 +118,7 @@ static void a_node_whose_pacemaker_has_stopped_is_not_joining(void **state)
 	see(h, HERE, -1);
 	see(h, LEAVING, -1);
 	expect_without_pacemaker(h, 1000, "node-offline", stopped);
-	expect_down(h, -1, SEVERITY_WARNING,
-		    "ctl2 is offline: the host or its Pacemaker was stopped");
+	expect_down(h, -1, SEVERITY_WARNING, "ctl2 is offline: the host or Pacemaker was stopped");
 	expect_without_pacemaker(h, 180000, "node-pending", joining);
 	see(h, HERE, -1);
 	assert_int_equal(nodes_left(&h->nodes, "ctl2"), HISTORY_HERE);
@@ -151,7 +149,7 @@ static void a_fencing_before_the_stop_does_not_count(void **state)
 	see(h, UNCLEAN, -1);
 	see(h, HERE, NOW - 9000);
 	expect_down(h, NOW - 9000, SEVERITY_WARNING,
-		    "ctl2 is offline: the host or its Pacemaker was stopped");
+		    "ctl2 is offline: the host or Pacemaker was stopped");
 	history_free(h);
 }
 
@@ -160,7 +158,7 @@ static void a_node_that_was_fenced_and_stays_away_is_critical(void **state)
 	struct history *h = history_new();
 	see(h, HERE, -1);
 	see(h, UNCLEAN, -1);
-	const char *text = "ctl2 was fenced and is not back yet";
+	const char *text = "ctl2 was fenced and has not rejoined yet";
 	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, text);
 	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, text); /* it does not fade */
 	see(h, JOINING, NOW - 1000);
@@ -175,7 +173,7 @@ static void a_quick_fencing_is_seen_by_its_time(void **state)
 {
 	struct history *h = history_new();
 	see(h, HERE, NOW - 9000);
-	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, "ctl2 was fenced and is not back yet");
+	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, "ctl2 was fenced and has not rejoined yet");
 	history_free(h);
 
 	h = history_new();
@@ -191,11 +189,11 @@ static void a_fencing_that_the_status_does_not_have_yet_counts(void **state)
 	struct history *h = history_new();
 	see(h, HERE, -1);
 	see(h, HERE, NOW - 1000);
-	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, "ctl2 was fenced and is not back yet");
+	expect_down(h, NOW - 1000, SEVERITY_CRITICAL, "ctl2 was fenced and has not rejoined yet");
 	/* Once it is back that is over. */
 	see(h, HERE, NOW - 1000);
 	expect_down(h, NOW - 1000, SEVERITY_WARNING,
-		    "ctl2 is offline: the host or its Pacemaker was stopped");
+		    "ctl2 is offline: the host or Pacemaker was stopped");
 	history_free(h);
 }
 
@@ -204,8 +202,7 @@ static void what_nobody_has_seen_is_not_guessed(void **state)
 	struct history *h = history_new();
 	expect_down(h, NOW - 7200000, SEVERITY_WARNING,
 		    "ctl2 is offline: it was fenced or stopped");
-	expect_down(h, -1, SEVERITY_WARNING,
-		    "ctl2 is offline: the host or its Pacemaker was stopped");
+	expect_down(h, -1, SEVERITY_WARNING, "ctl2 is offline: the host or Pacemaker was stopped");
 	assert_int_equal(nodes_left(&h->nodes, "ctl2"), HISTORY_UNSEEN);
 	assert_int_equal(nodes_left(&h->nodes, "ctl9"), HISTORY_UNSEEN);
 	history_free(h);
@@ -279,7 +276,8 @@ static void a_file_remembers_how_a_node_went(void **state)
 	struct error err;
 	assert_true(file_history_load(data, len, "lab", &back, &err));
 	assert_int_equal(nodes_left(&back->nodes, "ctl1"), HISTORY_HERE);
-	expect_down(back, NOW - 1000, SEVERITY_CRITICAL, "ctl2 was fenced and is not back yet");
+	expect_down(back, NOW - 1000, SEVERITY_CRITICAL,
+		    "ctl2 was fenced and has not rejoined yet");
 	history_free(back);
 	free(data);
 }

@@ -287,7 +287,8 @@ static void a_resource_that_stops_for_good_comes_first(void **state)
 	run_on(&s, NULL, "fencing", "stonith:fence_ipmilan", PCMK_ROLE_STARTED, "n1");
 	act(&s, WORK_STOP, "mail", DUMMY, "n1", -1, -1);
 	act(&s, WORK_STOP, "fencing", "stonith:fence_ipmilan", "n1", -1, -1);
-	assert_string_equal(scene_end(&s), "mail does not run afterwards\nmail stops on n1\n");
+	assert_string_equal(scene_end(&s), "mail is not running afterwards\n"
+					   "mail stops on n1\n");
 }
 
 /* The state of a group of an address and a site in one reading. */
@@ -384,7 +385,7 @@ static void an_interruption_is_measured(void **state)
 			    "web was interrupted for 3.8 s, 4.0 s expected");
 	assert_string_equal(measure(moves, 5, false, &less),
 			    "web was interrupted for 3.8 s, longer than expected (0.0 to 2.0 s): "
-			    "the start of site on n2 took 9.2 s");
+			    "start site on n2 took 9.2 s");
 	assert_string_equal(measure(moves, 5, false, &more),
 			    "web was interrupted for 3.8 s, shorter than expected (5.0 to 9.0 s)");
 	assert_string_equal(measure(moves, 3, false, &fits), "web is still interrupted");
@@ -514,7 +515,7 @@ static void an_address_names_the_frontends_that_are_bound_to_it(void **state)
 		builder_row(s.builder, HAP_LISTENER, bound[i][0], bound[i][1], "OPEN")
 			->texts[HAP_ADDR] = bound[i][1];
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
-	assert_non_null(strstr(scene_end(&s), "ip (to web and api) does not run afterwards\n"));
+	assert_non_null(strstr(scene_end(&s), "ip (to web and api) is not running afterwards\n"));
 }
 
 int main(void)

@@ -392,7 +392,7 @@ static void no_descriptors_left_is_a_reason(void **state)
 	ask_and_wait(run, &answer, &request);
 	assert_int_equal(setrlimit(RLIMIT_NOFILE, &saved), 0);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
-	assert_string_equal(answer.outcome.reason, "cannot make a pipe: Too many open files");
+	assert_string_equal(answer.outcome.reason, "cannot create a pipe: Too many open files");
 }
 
 static void children_start_well_where_standard_descriptors_are_closed(void **state)

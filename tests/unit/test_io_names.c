@@ -188,10 +188,10 @@ static void a_name_that_is_not_found_says_so(void **state)
 		const char *says;
 	} cases[] = {
 		{ "#!/bin/sh\nexit 2\n", "nobody.example: no such host" },
-		{ "#!/bin/sh\nexit 1\n", "cannot look up nobody.example" },
-		{ "#!/bin/sh\nkill -9 $$\n", "cannot look up nobody.example" },
-		{ "#!/bin/sh\nexec head -c 1000000 /dev/zero\n", "cannot look up nobody.example" },
-		{ NULL, "cannot look up nobody.example: getent: not found" },
+		{ "#!/bin/sh\nexit 1\n", "cannot resolve nobody.example" },
+		{ "#!/bin/sh\nkill -9 $$\n", "cannot resolve nobody.example" },
+		{ "#!/bin/sh\nexec head -c 1000000 /dev/zero\n", "cannot resolve nobody.example" },
+		{ NULL, "cannot resolve nobody.example: getent: not found" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct typed_answer answer = { 0 };
@@ -209,7 +209,8 @@ static void a_look_up_that_hangs_is_ended(void **state)
 	struct typed_answer answer = { 0 };
 	ask_with_getent(run, "#!/bin/sh\nexec sleep 1000\n", &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(answer.outcome.reason, "timed out after 200 ms (looking up the name)");
+	assert_string_equal(answer.outcome.reason,
+			    "timed out after 200 ms (resolving the host name)");
 	run_until_idle(run);
 }
 

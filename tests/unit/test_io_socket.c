@@ -185,7 +185,7 @@ static void a_server_that_hangs_ends_at_the_deadline(void **state)
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason,
-			    "timed out after 200 ms (waiting for the answer)");
+			    "timed out after 200 ms (waiting for the response)");
 	assert_string_equal(answer.data.data, "some");
 	typed_answer_done(&answer);
 }
@@ -338,9 +338,8 @@ static void a_busy_socket_is_tried_again(void **state)
 	struct typed_answer in_vain = { 0 };
 	ask_and_wait(run, &in_vain, &request);
 	assert_int_equal(in_vain.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(
-		in_vain.outcome.reason,
-		"timed out after 150 ms (it is busy: its backlog of connections is full)");
+	assert_string_equal(in_vain.outcome.reason,
+			    "timed out after 150 ms (busy (its connection backlog is full))");
 
 	qb_loop_timer_handle timer;
 	request.timeout_ms = AMPLE_MS;

@@ -185,7 +185,7 @@ static void a_deadline_tells_what_was_waited_for(void **state)
 	request.timeout_ms = 50;
 	ask_anew(run, &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_non_null(strstr(answer.outcome.reason, "(connecting to silent by ssh)"));
+	assert_non_null(strstr(answer.outcome.reason, "(connecting to silent over ssh)"));
 }
 
 static void one_that_waits_can_be_cancelled(void **state)

@@ -84,7 +84,7 @@ static void a_frame_above_the_limit_ends_the_stream(void **state)
 	request.max_bytes = 10;
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TOO_LARGE);
-	assert_string_equal(answer.outcome.reason, "a frame of more than 10 bytes");
+	assert_string_equal(answer.outcome.reason, "a frame is larger than 10 bytes");
 	assert_string_equal(answer.data.data, "[10:0123456789]");
 	run_until_idle(run);
 	typed_answer_done(&answer);
@@ -134,7 +134,7 @@ static void a_stream_that_ends_within_a_frame_has_failed(void **state)
 		struct typed_answer answer = { 0 };
 		run_stream(run, &answer, scripts[i]);
 		assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
-		assert_string_equal(answer.outcome.reason, "ended within a frame");
+		assert_string_equal(answer.outcome.reason, "exited in the middle of a frame");
 		assert_int_equal(answer.outcome.exit_status, 1);
 		assert_int_equal(answer.pieces, 0);
 	}
@@ -156,7 +156,7 @@ static void a_stream_that_lives_on_without_output_has_failed(void **state)
 	struct typed_answer answer = { 0 };
 	run_stream(run, &answer, "printf '1\\na'; exec sleep 1000 >&-");
 	assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
-	assert_string_equal(answer.outcome.reason, "closed its output, but did not exit");
+	assert_string_equal(answer.outcome.reason, "closed its output but did not exit");
 	assert_string_equal(answer.data.data, "[1:a]");
 	run_until_idle(run);
 	typed_answer_done(&answer);

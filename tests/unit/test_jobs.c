@@ -107,7 +107,8 @@ static void each_reason_against_leaving_is_named(void **state)
 	} cases[] = {
 		{ spoil_other, "others-well node2", "node3 is in standby" },
 		{ spoil_joining, "others-well node2", "node3 is still joining" },
-		{ spoil_quorum, "quorum-without node2", "without node2 the cluster has no quorum" },
+		{ spoil_quorum, "quorum-without node2",
+		  "the cluster would lose quorum without node2" },
 		{ spoil_operation, "no-failures", "holter do cleanup vip" },
 		{ spoil_rest, "idle", "something is still done with" },
 		{ spoil_maintenance, "idle", "maintenance mode" },
@@ -130,7 +131,7 @@ static void a_service_that_no_other_node_can_take_is_not_waited_for(void **state
 {
 	struct plane p = plane_new();
 	plane_stop(p.vip);
-	expect(&p, "served node2", TRI_FALSE, "vip does not run yet");
+	expect(&p, "served node2", TRI_FALSE, "vip is not running yet");
 	p = plane_new();
 	plane_stop(p.vip);
 	p.nodes[0]->standby = TRI_TRUE;
@@ -326,7 +327,7 @@ static void assert_page(struct cluster *cluster, const char *const *texts, size_
 static void the_page_of_jobs_shows_the_next_step(void **state)
 {
 	static const char *const before[] = { "No job is at work", "holter job patch [NODE]" };
-	static const char *const stopped[] = { "The job patch has stopped: node2 is late",
+	static const char *const stopped[] = { "Job patch has stopped: node2 is late",
 					       "done: node1", "evacuate node2",
 					       "holter job resume" };
 	struct error err;

@@ -32,17 +32,15 @@
 static const char table[] = HEADER
 	"2026-03-02T10:00:01.500Z,node-lost,critical,venus,,venus,venus was lost,log,a,,50,a,venus "
 	"was lost; \"\",,,,\n"
-	"2026-03-02T10:00:02.000Z,start,ok,mars,shop,shop,shop started on "
-	"mars,log,b,a,50,a,,,,,\n"
-	"2026-03-02T10:00:03.000Z,start,ok,mars,desk,desk,desk started on "
-	"mars,log,c,a,50,a,,,,,\n"
-	"2026-03-02T10:05:00.000Z,configuration,info,,,cluster,x set,cib,d,,50,d,x set by ada,"
-	"standby@mars x,,,\n"
+	"2026-03-02T10:00:02.000Z,start,ok,mars,shop,shop,shop started on mars,log,b,a,50,a,,,,,\n"
+	"2026-03-02T10:00:03.000Z,start,ok,mars,desk,desk,desk started on mars,log,c,a,50,a,,,,,\n"
+	"2026-03-02T10:05:00.000Z,configuration,info,,,cluster,x set,cib,d,,50,d,x set by "
+	"ada,standby@mars x,,,\n"
 	",setting,,,,nic@vip,:eth7,,,,,,,,,,:eth0\n"
 	",setting,,,,ip@vip,,,,,,,,,,,:192.0.2.7\n"
 	"2026-03-02T09:30:00.000Z,covered,,,,,Pacemaker's history,,,,,,,,,,\n"
 	"2026-03-02T09:00:00.000Z,covered,,,,,mars,,,,,,,,,,\n"
-	",missing,,,,,journal of venus: no answer in time,,,,,,,,,,\n";
+	",missing,,,,,journal of venus: timed out,,,,,,,,,,\n";
 
 static void assert_event(const struct events *events, size_t index, const char *text,
 			 enum event_part part)
@@ -283,9 +281,9 @@ static void test_a_process_that_dies_or_hangs_is_the_reason(void **state)
 		"2026-03-02T10:05:00.000Z,start,ok,mars,desk,desk,desk started,log,d,,50,"
 		"d,desk started,,,,\nEND\nkill -9 $$\n";
 	struct taken taken = taken_from(*state, "#!/bin/sh\nkill -9 $$\n", AMPLE_MS);
-	assert_not_known(&taken, 0, "ended by signal 9");
+	assert_not_known(&taken, 0, "killed by signal 9");
 	taken = taken_from(*state, begun, AMPLE_MS);
-	assert_not_known(&taken, 1, "ended by signal 9");
+	assert_not_known(&taken, 1, "killed by signal 9");
 	taken = taken_from(*state, "#!/bin/sh\necho 'no memory' >&2\nexit 1\n", AMPLE_MS);
 	assert_not_known(&taken, 0, "no memory");
 	taken = taken_from(*state, "#!/bin/sh\nexit 1\n", AMPLE_MS);

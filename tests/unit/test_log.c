@@ -238,7 +238,7 @@ static void what_is_asked(UNUSED void **state)
 	source.log = NULL;
 	source.kind = SOURCE_CIB;
 	assert_int_equal(log_collector.request(&source, arena, requests, &err), 0);
-	assert_string_equal(err.text, "a CIB in a file has no log");
+	assert_string_equal(err.text, "a CIB file has no log");
 	arena_free(arena);
 }
 

@@ -47,9 +47,9 @@ static void a_logged_reason_chooses_the_step(void **state)
 		"holter do delete-parameter stamp state",
 	};
 	static const char *const others[] = {
-		"when you know the reason",
+		"once you know the cause",
 		"create the missing path on every node, or fix state on stamp, then",
-		"when it is as before",
+		"once it is reverted",
 	};
 	struct former_change added = { "state@stamp", NULL, "/srv/own/state", NOW - 2000, false };
 	const struct vec settings = { .items = &added, .count = 1 };

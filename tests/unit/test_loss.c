@@ -278,7 +278,7 @@ static void an_answer_that_is_none_is_refused(void **state)
 	assert_null(read_answer("", &err));
 	assert_null(read_answer("crm_simulate: cannot", &err));
 	assert_null(read_answer(ANSWER(""), &err));
-	assert_string_equal(err.text, "the answer of crm_simulate has no status");
+	assert_string_equal(err.text, "the output of crm_simulate has no status");
 	assert_null(read_answer("<pacemaker-result><status code='102'/></pacemaker-result>", &err));
 	assert_non_null(strstr(err.text, "crm_simulate"));
 }

@@ -103,7 +103,7 @@ static void sites_are_counted(void **state)
 		assert_int_equal(groups.of[i], i);
 	}
 	assert_string_equal(groups_words(&groups.items[0], arena), "249 of 250 OK");
-	assert_string_equal(groups_words(&groups.items[1], arena), "249 of 250 OK, 1 not read yet");
+	assert_string_equal(groups_words(&groups.items[1], arena), "249 of 250 OK, 1 pending");
 	assert_string_equal(groups_words(&groups.items[2], arena), "63 of 250 OK");
 	assert_string_equal(groups_words(&groups.items[3], arena), "250 OK");
 	assert_false(groups.items[0].is_down);

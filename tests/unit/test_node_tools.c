@@ -124,10 +124,10 @@ static void failures_of_tools_are_reported(UNUSED void **state)
 	assert_null(t->qdevice);
 	assert_int_equal(t->error_count, 2);
 	assert_non_null(strstr(t->errors[0], "qdevice: Can't connect"));
-	assert_string_equal(t->errors[1], "booth-list: it did not answer in time");
+	assert_string_equal(t->errors[1], "booth-list: timed out");
 	assert_int_equal(t->sbd_count, 3);
 	assert_string_equal(t->sbd[0].error, "it is not there");
-	assert_string_equal(t->sbd[1].error, "it did not answer in time");
+	assert_string_equal(t->sbd[1].error, "timed out");
 	assert_string_equal(t->sbd[2].error, "== disk /dev/sdz unreadable!");
 	section_unref(section);
 

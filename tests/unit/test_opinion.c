@@ -107,7 +107,7 @@ static void a_daemon_that_does_not_run_is_an_answer(void **state)
 				       .quorum_error = "Cannot initialize CMAP service" };
 	section = read_opinion(&both, &err);
 	assert_string_equal(section->data.opinion->pacemaker_error,
-			    "cibadmin: line 1: the document is <html>, not <cib>");
+			    "cibadmin: line 1: the root element is <html>, not <cib>");
 	assert_non_null(strstr(section->data.opinion->corosync_error, "Cannot initialize CMAP"));
 	section_unref(section);
 }

@@ -61,9 +61,8 @@ static void a_cluster_that_does_not_run(void **state)
 			     "<error> (status 102, Not connected); exit status 102");
 	assert_fixture_fails("pacemaker/not-running.legacy.xml", 102,
 			     "error: Could not connect to launcher: Connection refused\n",
-			     "crm_mon returned a document without a status; exit status "
-			     "102: error: Could not connect to launcher: Connection "
-			     "refused");
+			     "crm_mon returned XML without a status; exit status 102: error: Could "
+			     "not connect to launcher: Connection refused");
 	assert_fixture_fails("pacemaker/by-hand/disconnected.xml", 0, "",
 			     "crm_mon is not connected to the cluster: Waiting for initial "
 			     "connection (status 102, Not connected)");
@@ -79,25 +78,24 @@ static void a_good_exit_status_proves_nothing(void **state)
 		"crm_mon says: Could not connect to the CIB: No such device or address");
 	assert_fixture_fails("pacemaker/not-valid.legacy.xml", 0,
 			     "crm_mon: Could not connect to the CIB: Update does not conform\n",
-			     "crm_mon returned a document without a status; on standard "
-			     "error: crm_mon: Could not connect to the CIB: Update does "
-			     "not conform");
+			     "crm_mon returned XML without a status; stderr: crm_mon: Could not "
+			     "connect to the CIB: Update does not conform");
 }
 
 static void text_in_place_of_xml(void **state)
 {
 	assert_fixture_fails("pacemaker/by-hand/2.0.2-not-running.txt", 102, "",
-			     "crm_mon has text instead of XML: Error: cluster is not available on "
-			     "this node; exit status 102");
+			     "crm_mon contains text instead of XML: Error: cluster is not "
+			     "available on this node; exit status 102");
 	assert_fixture_fails("pacemaker/by-hand/2.0.3-text-before.txt", 78, "",
-			     "crm_mon has text instead of XML: Upgrade failed: Update does not "
-			     "conform to the configured schema; exit status 78");
+			     "crm_mon contains text instead of XML: Upgrade failed: Update does "
+			     "not conform to the configured schema; exit status 78");
 	assert_fixture_fails("pacemaker/by-hand/simple-status.txt", 0, "",
-			     "crm_mon has text instead of XML: CLUSTER OK: 2 nodes online, 3 "
+			     "crm_mon contains text instead of XML: CLUSTER OK: 2 nodes online, 3 "
 			     "resource instances configured");
 	/* Escapes are not repeated. */
 	assert_fails("\x1B[2J\x1B[1;1H",
-		     "crm_mon has text instead of XML: \xEF\xBF\xBD[2J\xEF\xBF\xBD[1;1H");
+		     "crm_mon contains text instead of XML: \xEF\xBF\xBD[2J\xEF\xBF\xBD[1;1H");
 }
 
 /* Who is in the group haclient may ask Pacemaker; a command of a person's own and a file have rights of their own. */
@@ -106,11 +104,10 @@ static void what_is_not_permitted_is_told_of_tools_of_the_cluster(void **state)
 	static const char denied[] = "cat: status.xml: Permission denied\n";
 	static const char *const argv[] = { "cat", "status.xml", NULL };
 	struct source source = pacemaker_local;
-	assert_fails_as(
-		&source, "", 0, 1, denied,
-		"crm_mon printed nothing; exit status 1: cat: status.xml: Permission "
-		"denied (Pacemaker answers only root and the members of the group haclient, as far "
-		"as its ACLs allow; a rule of contrib/sudoers also helps)");
+	assert_fails_as(&source, "", 0, 1, denied,
+			"crm_mon printed nothing; exit status 1: cat: status.xml: Permission "
+			"denied (Pacemaker allows only root and the haclient group, subject to its "
+			"ACLs; or use a rule from contrib/sudoers)");
 	source.kind = SOURCE_EXEC;
 	source.argv = argv;
 	assert_fails_as(&source, "", 0, 1, denied,
@@ -135,8 +132,8 @@ static void much_text_is_cut(void **state)
 
 static void another_document(void **state)
 {
-	assert_fails("<html><head/></html>", "line 1: the document is <html>, not "
-					     "<pacemaker-result> or <crm_mon>");
+	assert_fails("<html><head/></html>",
+		     "line 1: the root element is <html>, not <pacemaker-result> or <crm_mon>");
 	assert_fails("\n<!-- c --><cib epoch='1'/>",
 		     "line 1: this is a CIB, not the output of crm_mon: use "
 		     "cib:PATH");
@@ -147,16 +144,16 @@ static void another_document(void **state)
 
 static void a_document_without_a_status(void **state)
 {
-	assert_fails("<crm_mon version='2.1.5'/>", "crm_mon returned a document without a status");
+	assert_fails("<crm_mon version='2.1.5'/>", "crm_mon returned XML without a status");
 	assert_fails("<pacemaker-result><status code='0' message='OK'/></pacemaker-result>",
-		     "crm_mon returned a document without a status");
+		     "crm_mon returned XML without a status");
 	assert_fails("<pacemaker-result><status code='124' message='Timeout occurred'/>"
 		     "</pacemaker-result>",
 		     "crm_mon returned no status (status 124, Timeout occurred)");
 	/* What crm_simulate prints has the same root, and its parts one level deeper. */
 	assert_fails("<pacemaker-result request='crm_simulate'><cluster_status><nodes/>"
 		     "</cluster_status></pacemaker-result>",
-		     "crm_mon returned a document without a status");
+		     "crm_mon returned XML without a status");
 }
 
 static void a_document_cut_at_every_byte(void **state)
@@ -208,9 +205,9 @@ static void a_source_that_failed(void **state)
 		{ { .transport = TRANSPORT_FAILED, .reason = "no program of that name on PATH" },
 		  "crm_mon: no program of that name on PATH" },
 		{ { .transport = TRANSPORT_TOO_LARGE, .reason = "more than 64 MiB" },
-		  "crm_mon: sent more than 64 MiB, which is the limit" },
+		  "crm_mon: output reached the limit of more than 64 MiB" },
 		{ { .exit_status = -1, .signal = 11 },
-		  "crm_mon printed nothing; ended by signal 11" },
+		  "crm_mon printed nothing; killed by signal 11" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct error err = { "" };
@@ -327,7 +324,7 @@ static void what_is_asked_of_each_source(void **state)
 
 	struct source off = { .kind = SOURCE_OFF };
 	assert_int_equal(c->request(&off, arena, r, &err), 0);
-	assert_string_equal(err.text, "Pacemaker cannot be read from 'off'");
+	assert_string_equal(err.text, "cannot read Pacemaker from 'off'");
 	arena_free(arena);
 }
 

@@ -122,10 +122,10 @@ static void what_is_wrong_is_said_and_can_be_mended(void **state)
 		const char *error;
 	} cases[] = {
 		{ "resorces", "did you mean resources?" },
-		{ "zzz", "\"zzz\" is not a command, a view or a name" },
-		{ "unban", "\"unban\" is not a command, a view or a name; did you mean clear?" },
-		{ "unban web", "takes no arguments, or does not exist; did you mean clear?" },
-		{ "zzz yyy", "\"zzz\" takes no arguments, or does not exist" },
+		{ "zzz", "\"zzz\" is not a command, view or name" },
+		{ "unban", "\"unban\" is not a command, view or name; did you mean clear?" },
+		{ "unban web", "takes no arguments or does not exist; did you mean clear?" },
+		{ "zzz yyy", "\"zzz\" takes no arguments or does not exist" },
 		{ "filter a(", "is not a regular expression" },
 		{ "sort trunk", "Nodes has no column \"trunk\"" },
 		{ "sort name sideways", "unknown order \"sideways\"" },

@@ -347,8 +347,8 @@ static void a_preview_shows_the_duration_of_a_fencing(void **state)
 		int64_t took_ms;
 		const char *line;
 	} fencings[] = {
-		{ 300, "  a fencing takes about 1 s, as 1 recorded fencing shows" },
-		{ 7000, "  a fencing takes about 7 s, as 1 recorded fencing shows" },
+		{ 300, "  fencing takes about 1s, based on 1 recorded event shows" },
+		{ 7000, "  fencing takes about 7s, based on 1 recorded event shows" },
 	};
 	struct preview_bench *bench = *state;
 	struct error err;
@@ -382,9 +382,9 @@ static void a_newer_cib_is_refused_in_words(void **state)
 	struct plan *plan = plan_words(&bench->built, "standby node1", &err);
 	struct preview *preview = preview_bench_of(bench, plan, path);
 	assert_false(preview->ok);
-	assert_non_null(
-		strstr(preview->error.text,
-		       "the CIB has feature set 99.20.5, but the tools of this host know only "));
+	assert_non_null(strstr(
+		preview->error.text,
+		"the CIB has feature set 99.20.5, but the tools on this host support only "));
 	preview_free(preview);
 	plan_free(plan);
 }
@@ -459,9 +459,8 @@ static void a_preview_needs_the_status_of_pacemaker(void **state)
 		  &(struct preview_patience){ bench, SIZE_MAX });
 	preview_judge(bench->preview, plan, bench->built.cluster);
 	assert_false(bench->preview->ok);
-	assert_string_equal(
-		bench->preview->error.text,
-		"Pacemaker's status has not been read, so the running resources are not known");
+	assert_string_equal(bench->preview->error.text,
+			    "Pacemaker status is unavailable, so resource state is unknown");
 	assert_int_equal(bench->preview->warnings.count, 0);
 	preview_free(bench->preview);
 	plan_free(plan);
@@ -536,12 +535,11 @@ static void what_to_beware_of_is_warned_of(void **state)
 		assert_int_equal(preview->warnings.count, lost == 0 ? 2 : lost - 1);
 		assert_int_equal(warns(preview, "start of mail is blocked"), lost == 0);
 		assert_int_equal(warns(preview, "the cluster has not settled: 1 of these effects "
-						"would happen anyway"),
+						"are already pending"),
 				 lost == 0);
-		assert_int_equal(warns(preview,
-				       "the cluster loses quorum: 1 of 3 votes would be left, 2 "
-				       "are needed"),
-				 lost == 2);
+		assert_int_equal(
+			warns(preview, "the cluster loses quorum: 1/3 votes left, 2 needed"),
+			lost == 2);
 		preview_free(preview);
 	}
 	plan_free(plan);
@@ -602,7 +600,8 @@ static void a_preview_warns_of_lost_sap_locks(void **state)
 				changes[k];
 		preview_judge(preview, &plan, built.cluster);
 		assert_int_equal(
-			warns(preview, "SAP's locks are lost: ers stops before ascs has started"),
+			warns(preview,
+			      "SAP enqueue locks are lost: ers stops before ascs has started"),
 			cases[i].lost);
 		preview_free(preview);
 		built_done(&built);
@@ -633,7 +632,7 @@ static void what_is_blocked_is_told_once(void **state)
 	assert_true(warns(preview, "start of c is blocked"));
 	assert_true(warns(preview, "and 2 more are blocked"));
 	assert_true(warns(preview,
-			  "the cluster has not settled: 2 of these effects would happen anyway"));
+			  "the cluster has not settled: 2 of these effects are already pending"));
 	assert_true(preview->unsettled);
 	preview_free(preview);
 	plan_free(plan);
@@ -659,10 +658,9 @@ static void what_is_not_managed_is_not_recovered(void **state)
 		preview->arena = arena_new();
 		preview_judge(preview, plan, built.cluster);
 		assert_int_equal(preview->unrecovered, 1);
-		assert_true(
-			warns(preview, all == TRI_TRUE
-					       ? "nothing would be recovered: maintenance mode"
-					       : "1 resource would not be recovered: not managed"));
+		assert_true(warns(preview,
+				  all == TRI_TRUE ? "nothing would be recovered: maintenance mode"
+						  : "1 unmanaged resource would not be recovered"));
 		preview_free(preview);
 		plan_free(plan);
 		built_done(&built);

@@ -180,9 +180,8 @@ static void stale_source_is_told_and_not_compared(void **state)
 	snapshot->sources[0].status.confirmed_ms = BUILDER_NOW_MS - 7200000;
 	judged = (struct judged){ .cluster = join_cluster_build(snapshot, NULL, 0) };
 	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
-	assert_string_equal(
-		judged_find(&judged, "source-stale", "pacemaker")->text,
-		"pacemaker has a document that is 2 h old: what is shown here may be out of date");
+	assert_string_equal(judged_find(&judged, "source-stale", "pacemaker")->text,
+			    "pacemaker has data that is 2 h old: what is shown may be out of date");
 	snapshot_unref(snapshot);
 	judged_done(&judged);
 }
@@ -235,7 +234,7 @@ static void very_many_problems_are_cut_and_counted(void **state)
 	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
 	assert_int_equal(judged.problems->count, 1001);
 	assert_string_equal(judged_find(&judged, "leftover-constraint", "")->text,
-			    "500 more of these are not listed");
+			    "500 more like this not listed");
 	snapshot_unref(snapshot);
 	judged_done(&judged);
 }

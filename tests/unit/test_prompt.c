@@ -458,7 +458,7 @@ static void a_dialog_says_whether_a_warning_is_out_of_sight(void **state)
 	surface_init(&s, 80, 12, false);
 	assert_true(drawn(&s, &dialog, "PgDn: 5 more lines, with a warning"));
 	dialog.write = write_twelve_lines;
-	assert_true(drawn(&s, &dialog, "PgDn: 4 more lines, none is a warning"));
+	assert_true(drawn(&s, &dialog, "PgDn: 4 more lines, no warnings"));
 	surface_done(&s);
 	dialog_done(&dialog);
 }

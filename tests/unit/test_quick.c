@@ -188,8 +188,8 @@ static void fail_counts_say_how_much_older_they_are(UNUSED void **state)
 		if (strcmp(problems->items[i].code, "fail-count-ban") == 0)
 			evidence = problems->items[i].evidence;
 	}
-	assert_string_equal(evidence, "pacemaker: a on n1 fail-count=2 migration-threshold=2 "
-				      "(8 s before the rest)");
+	assert_string_equal(evidence, "pacemaker: a on n1 fail-count=2 migration-threshold=2 (8 s "
+				      "older than the status)");
 	problems_free(problems);
 	cluster_free(cluster);
 }

@@ -132,8 +132,8 @@ static void test_a_missing_cib_has_its_reason(void **state UNUSED)
 {
 	static const char *const texts[][2] = {
 		{ RECORDED_CIB_NOT_KNOWN "\n", "the CIB could not be read at that time" },
-		{ RECORDED_CIB_NOT_KNOWN ": it has more than 32 MB\n",
-		  "the CIB was not recorded: it has more than 32 MB" },
+		{ RECORDED_CIB_NOT_KNOWN ": it is larger than 32 MB\n",
+		  "the CIB was not recorded: it is larger than 32 MB" },
 		{ RECORDED_CIB_NOT_KNOWN, "the CIB could not be read at that time" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {

@@ -157,7 +157,7 @@ static void a_stop_that_failed(void **state)
 	check_stages(&built, NULL, 0, "recover-stop", NULL);
 	static const char *const other[] = { "n2" };
 	assert_null(recover_choose(built.cluster, other, 1, &err));
-	assert_string_equal(err.text, "no recovery fits 'n2': see holter job");
+	assert_string_equal(err.text, "no recovery matches 'n2': see holter job");
 	built_done(&built);
 	arena_free(arena);
 }
@@ -217,7 +217,7 @@ static void a_wait_for_nodes_ends_only_if_they_are_off(void **state)
 		size_t flags;
 		const char *refused; /* NULL: the job begins */
 	} rows[] = { { 2, 1, NULL },
-		     { 3, 1, "n3 is not off: corosync sees it" },
+		     { 3, 1, "n3 is not powered off: it is a corosync member" },
 		     { 2, 0, "corosync does not wait for nodes after a start" } };
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct error err;
@@ -282,7 +282,7 @@ static void a_cluster_that_is_well_calls_for_nothing(void **state)
 	struct built built = built_new(b);
 	assert_int_equal(recovery_find(built.cluster, arena).count, 0);
 	assert_null(recover_choose(built.cluster, NULL, 0, &err));
-	assert_string_equal(err.text, "nothing is to be recovered, as far as holter can see");
+	assert_string_equal(err.text, "found nothing to recover");
 	built_done(&built);
 	arena_free(arena);
 }

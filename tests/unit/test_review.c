@@ -109,7 +109,7 @@ static void a_review_leaves_out_resources_without_an_id(void **state)
 	struct findings *findings = review_of(c, false);
 	assert_int_equal(c->cib->resource_count, 0);
 	assert_string_equal(findings->untried[0],
-			    "1 resource was left out: Pacemaker ignores what has no id");
+			    "1 resource was skipped: Pacemaker ignores resources without an id");
 	review_findings_free(findings);
 	cluster_free(c);
 }
@@ -128,7 +128,7 @@ static void a_secret_is_in_no_command(void **state)
 	assert_string_equal(f->command,
 			    "crm_resource --resource=db --delete-parameter=replication_psswd");
 	assert_string_equal(f->remedy,
-			    "first set replication_passwd by hand, then remove replication_psswd");
+			    "first set replication_passwd manually, then remove replication_psswd");
 	assert_null(strstr(f->evidence, "opensesame"));
 	review_findings_free(findings);
 	cluster_free(c);
@@ -140,7 +140,7 @@ static void one_command_mends_a_list(void **state)
 		"f", PAIR("pcmk_host_list", "alhpa brvao") DELAY, "") "</resources>");
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "fence-target-unknown");
-	assert_string_equal(f->text, "f is for the nodes alhpa and brvao, which do not exist");
+	assert_string_equal(f->text, "f targets nodes alhpa and brvao, which do not exist");
 	assert_string_equal(f->command, "crm_resource --resource=f --set-parameter=pcmk_host_list "
 					"'--parameter-value=alpha bravo'");
 	review_findings_free(findings);
@@ -154,7 +154,7 @@ static void a_disabled_device_is_reported_once(void **state)
 	struct findings *findings = review_of(c, false);
 	assert_int_equal(findings->count, 1);
 	assert_string_equal(findings->items[0].text,
-			    "the fencing device for alpha and bravo, f, is disabled");
+			    "the fence device for alpha and bravo (f) is disabled");
 	review_findings_free(findings);
 	cluster_free(c);
 }
@@ -167,7 +167,7 @@ static void a_disabled_device_is_to_be_enabled(void **state)
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "node-not-fenceable");
 	assert_string_equal(f->subject, "bravo");
-	assert_string_equal(f->text, "the fencing device for bravo, fb, is disabled");
+	assert_string_equal(f->text, "the fence device for bravo (fb) is disabled");
 	assert_string_equal(f->command,
 			    "crm_resource --resource=fb --meta --set-parameter=target-role "
 			    "--parameter-value=Started");
@@ -193,7 +193,7 @@ static void an_old_port_of_a_server_is_a_finding(UNUSED void **state)
 	const struct finding *finding = find(findings, "server-port-old");
 	assert_string_equal(finding->subject, "wiki/w1");
 	assert_string_equal(finding->text,
-			    "HAProxy uses port 8080 of the server wiki/w1, not 8081");
+			    "HAProxy is using port 8080 for server wiki/w1, not 8081");
 	review_findings_free(findings);
 	cluster_free(cluster);
 }

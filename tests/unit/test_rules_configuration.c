@@ -35,7 +35,7 @@ static void a_node_that_no_device_is_for_cannot_be_fenced(void **state)
 		"ipmi", PAIR("pcmk_host_list", "NODE1, node3")) "</resources>");
 	const struct problem *p = judged_find(&judged, "node-not-fenceable", "node2");
 	assert_int_equal(p->severity, SEVERITY_WARNING);
-	assert_string_equal(p->text, "node2 cannot be fenced: no fencing device is for it");
+	assert_string_equal(p->text, "node2 cannot be fenced: no fence device covers it");
 	assert_non_null(strstr(p->evidence, "cib: 0 of its fencing devices for node2"));
 	assert_string_equal(p->command, "stonith_admin --list node2");
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node1"), PROBLEM_NO_CAUSE);
@@ -81,7 +81,7 @@ static void a_cluster_without_any_device_is_told_once(void **state)
 {
 	struct judged judged = judged_fencing("<resources/>");
 	const struct problem *p = judged_find(&judged, "node-not-fenceable", "");
-	assert_string_equal(p->text, "no fencing device is configured: no node can be fenced");
+	assert_string_equal(p->text, "no fence device is configured: no node can be fenced");
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node1"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);
 
@@ -261,10 +261,9 @@ static void watchdogs_fence_only_if_sbd_runs(void **state)
 		if (runs == 1)
 			assert_no_problem(&judged, "node-not-fenceable");
 		else
-			assert_string_equal(
-				judged_find(&judged, "node-not-fenceable", "")->text,
-				"no node can be fenced: the nodes' watchdogs should do it, "
-				"but SBD does not run");
+			assert_string_equal(judged_find(&judged, "node-not-fenceable", "")->text,
+					    "no node can be fenced: watchdog fencing is "
+					    "configured, but SBD is not running");
 		judged_done(&judged);
 	}
 }
@@ -284,10 +283,10 @@ static void a_device_that_has_failed_everywhere_is_a_warning(void **state)
 		const struct problem *problem =
 			judged_find(&judged, "node-not-fenceable", count == 3 ? "" : "node3");
 		assert_string_equal(problem->text,
-				    count == 3 ? "ipmi has failed on every node that could run it: "
+				    count == 3 ? "ipmi has failed on every eligible node: "
 						 "Pacemaker still uses it, but fencing may fail"
 					       : "fencing of node3 may fail: ipmi has failed on "
-						 "every node that could run it");
+						 "every eligible node");
 		assert_int_equal(problem->severity, SEVERITY_WARNING);
 		assert_int_equal(judged_index(&judged, "node-not-fenceable", "node1"),
 				 PROBLEM_NO_CAUSE);
@@ -310,14 +309,14 @@ static void a_ban_that_ends_by_itself_is_an_information(void **state)
 	const struct problem *ends =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node2");
 	assert_int_equal(ends->severity, SEVERITY_INFO);
-	assert_string_equal(ends->text, "vip is banned on node2: a move or ban left this "
-					"constraint; it ends at 2030-01-02T03:04:05Z");
+	assert_string_equal(ends->text, "vip is banned on node2: leftover move or ban constraint; "
+					"it expires at 2030-01-02T03:04:05Z");
 	const struct problem *stays =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node3");
 	assert_int_equal(stays->severity, SEVERITY_WARNING);
 	assert_string_equal(
 		stays->text,
-		"vip is banned on node3: a move or ban left this constraint; it runs on node1");
+		"vip is banned on node3: leftover move or ban constraint; it is running on node1");
 	judged_done(&judged);
 }
 
@@ -330,10 +329,10 @@ static void a_fail_count_with_a_timeout_says_when_it_is_forgotten(void **state)
 	} cases[] = {
 		{ "", 60000, "vip may fail only once more on node2: it has failed 2 times there" },
 		{ PAIR("failure-timeout", "PT3M20S"), 60000,
-		  "vip may fail only once more on node2: it has failed 2 times there; that failure "
+		  "vip may fail only once more on node2: it has failed 2 times there; the failure "
 		  "expires in 2 min 20 s" },
 		{ PAIR("failure-timeout", "30s"), 60000,
-		  "vip may fail only once more on node2: it has failed 2 times there; that failure "
+		  "vip may fail only once more on node2: it has failed 2 times there; the failure "
 		  "expires soon" },
 		{ PAIR("failure-timeout", "0"), 60000,
 		  "vip may fail only once more on node2: it has failed 2 times there" },
@@ -382,13 +381,13 @@ static void what_the_status_does_not_list_is_found_in_the_cib(void **state)
 	const struct problem *prefers =
 		judged_find(&judged, "leftover-constraint", "cli-prefer-vip");
 	assert_string_equal(prefers->text,
-			    "vip is preferred on node1: a move or ban left this constraint");
+			    "vip is pinned to node1: leftover move or ban constraint");
 	assert_string_equal(prefers->command, "crm_resource --clear -r vip -N node1");
 	assert_int_equal(prefers->severity, SEVERITY_WARNING);
 	const struct problem *ended =
 		judged_find(&judged, "leftover-constraint", "cli-ban-vip-on-node2");
 	assert_int_equal(ended->severity, SEVERITY_INFO);
-	assert_non_null(strstr(ended->text, "it ended at 2020-01-02T02:04:05Z"));
+	assert_non_null(strstr(ended->text, "it expired at 2020-01-02T02:04:05Z"));
 	assert_int_equal(judged_index(&judged, "leftover-constraint", "mine"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);
 }
@@ -431,8 +430,8 @@ static void an_address_without_its_haproxy_takes_no_requests(void **state)
 		struct judged judged = judged_vip(cases[i].configuration, true);
 		const struct problem *p = judged_find(&judged, "vip-without-proxy", "vip");
 		assert_int_equal(p->severity, SEVERITY_CRITICAL);
-		assert_string_equal(p->text,
-				    "address 192.0.2.100 is on node2: no HAProxy runs there");
+		assert_string_equal(
+			p->text, "address 192.0.2.100 is on node2: HAProxy is not running there");
 		assert_non_null(strstr(p->evidence, cases[i].reason));
 		judged_done(&judged);
 	}

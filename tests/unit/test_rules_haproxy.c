@@ -45,8 +45,9 @@ static void a_server_whose_checks_succeed_again_is_coming_up(void **state)
 	p.servers[0]->texts[HAP_CHECK_STATUS] = "L7OK";
 	p.servers[0]->texts[HAP_LAST_CHK] = "Layer7 check passed";
 	struct judged judged = judged_build(p.b);
-	assert_string_equal(judged_find(&judged, "server-down", "galera/node1")->text,
-			    "server galera/node1 is down in HAProxy (checks succeed again)");
+	assert_string_equal(
+		judged_find(&judged, "server-down", "galera/node1")->text,
+		"server galera/node1 is down in HAProxy (health checks are passing again)");
 	judged_done(&judged);
 }
 
@@ -87,7 +88,7 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *down = judged_find(&judged, "backend-down", "galera");
 		assert_string_equal(down->text,
-				    differ ? "service galera is down: no server takes requests"
+				    differ ? "service galera is down: no server is available"
 					   : "service galera is down (L4CON, Connection refused)");
 		assert_string_equal(down->command, differ ? "nc -zv 10.0.0.1 3306"
 							  : "ssh node1 ss -ltnp sport = :3306");
@@ -115,14 +116,15 @@ static void an_unchecked_server_is_only_doubted_where_no_other_answers(void **st
 		assert_string_equal(offline->command,
 				    answers ? "ssh node2 systemctl start pacemaker"
 					    : "holter do server-maint img/node2");
-		assert_string_equal(offline->otherwise,
-				    answers ? "if node2 does not answer, switch it on"
-					    : "do the same for its other unchecked servers; if "
-					      "the stop was a mistake, switch node2 on, or");
+		assert_string_equal(
+			offline->otherwise,
+			answers ? "if node2 does not respond, power it on"
+				: "repeat for its other servers without a health check; if the "
+				  "shutdown was a mistake, power node2 on, or");
 		assert_string_equal(judged.problems->users,
 				    answers ? "every checked service is up"
-					    : "requests to img and css may fail now: their servers "
-					      "on node2 have no checks");
+					    : "requests to img and css may be failing: their "
+					      "servers on node2 have no health checks");
 		judged_done(&judged);
 	}
 }
@@ -176,8 +178,7 @@ static void backend_down_has_the_reason_of_those_that_should_serve(void **state)
 		const char *status;
 		const char *words;
 	} cases[] = {
-		{ "NOLB", " (the check answers 404, which means no new "
-			  "sessions)" },
+		{ "NOLB", " (the check answers 404: no new sessions)" },
 		{ "MAINT", ": all 2 servers are in maintenance" },
 		{ "DOWN", " (L7STS, HTTP status 503)" },
 	};
@@ -242,13 +243,13 @@ static void a_backend_with_unresolved_names_is_reported(void **state)
 		const struct problem *down = judged_find(&judged, "backend-down", "web");
 		if (named == 1) {
 			assert_string_equal(down->text,
-					    "service web is down: all servers are out of use");
+					    "service web is down: all servers are out of rotation");
 			assert_string_equal(down->command, "holter do server-ready web/node1");
 			assert_null(down->otherwise);
 		} else {
 			assert_string_equal(
 				down->text,
-				"service web is down: the names of its servers have no address");
+				"service web is down: its servers' names do not resolve");
 			assert_null(down->command);
 		}
 		judged_done(&judged);
@@ -321,8 +322,7 @@ static void the_last_server_of_a_backend_is_told(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	struct judged judged = judged_build(b);
 	const struct problem *degraded = judged_find(&judged, "backend-degraded", "web");
-	assert_string_equal(degraded->text,
-			    "service web has lost 2 of 3 servers: only one is left");
+	assert_string_equal(degraded->text, "service web has lost 2 of 3 servers: only one left");
 	assert_string_equal(degraded->command, "nc -zv 10.0.0.2 80");
 	judged_done(&judged);
 }
@@ -336,8 +336,7 @@ static void a_backend_with_unresolved_names_has_a_next_step(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
 	struct judged judged = judged_build(b);
 	const struct problem *down = judged_find(&judged, "backend-down", "web");
-	assert_string_equal(down->text,
-			    "service web is down: the name of its server has no address");
+	assert_string_equal(down->text, "service web is down: its server's name does not resolve");
 	assert_non_null(strstr(down->otherwise, "dig NAME @SERVER"));
 	judged_done(&judged);
 }
@@ -361,7 +360,7 @@ static void a_backend_is_not_judged_by_a_group_of_its_name(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	struct judged judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "backend-degraded", "web")->text,
-			    "service web has lost 2 of 3 servers: only one is left");
+			    "service web has lost 2 of 3 servers: only one left");
 	assert_int_equal(judged_find(&judged, "server-down", "web/node2")->severity,
 			 SEVERITY_WARNING);
 	judged_done(&judged);
@@ -383,7 +382,7 @@ static void a_backup_that_serves_alone_is_called_so(void **state)
 	struct judged judged = judged_build(b);
 	assert_string_equal(
 		judged_find(&judged, "backend-degraded", "web")->text,
-		"service web has lost 2 of 3 servers: only a backup server takes requests");
+		"service web has lost 2 of 3 servers: only a backup server is handling requests");
 	judged_done(&judged);
 }
 
@@ -405,7 +404,7 @@ static void backups_that_serve_together_are_counted(void **state)
 	struct judged judged = judged_build(b);
 	assert_string_equal(
 		judged_find(&judged, "backend-degraded", "web")->text,
-		"service web has lost 1 of 3 servers: 2 backup servers take the requests");
+		"service web has lost 1 of 3 servers: 2 backup servers are handling requests");
 	judged_done(&judged);
 }
 
@@ -474,9 +473,8 @@ static void the_last_server_that_is_left_in_use_is_told(void **state)
 		if (k == 0) {
 			const struct problem *last = judged_find(&judged, "backend-margin", "web");
 			assert_int_equal(last->severity, SEVERITY_INFO);
-			assert_string_equal(
-				last->text,
-				"service web has only one of 3 servers that takes requests");
+			assert_string_equal(last->text,
+					    "service web has only one of 3 servers in rotation");
 			assert_cause(&judged, judged_find(&judged, "server-drain", "web/node3"),
 				     "backend-margin", "web");
 		} else {
@@ -497,9 +495,8 @@ static void the_instances_with_one_server_in_use_are_named(void **state)
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	}
 	struct judged judged = judged_build(b);
-	assert_string_equal(
-		judged_find(&judged, "backend-margin", "web")->text,
-		"service web has only one of 2 servers that takes requests; seen in lb2, lb3");
+	assert_string_equal(judged_find(&judged, "backend-margin", "web")->text,
+			    "service web has only one of 2 servers in rotation; seen in lb2, lb3");
 	judged_done(&judged);
 }
 
@@ -528,7 +525,7 @@ static void the_worst_of_several_instances_is_told_of_a_backend(void **state)
 		const char *words;
 		const char *servers[4][3]; /* by instance */
 	} cases[] = {
-		{ "service api has lost 2 of 3 servers: only one is left; seen in ctl2, ctl3",
+		{ "service api has lost 2 of 3 servers: only one left; seen in ctl2, ctl3",
 		  { { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "DOWN" },
 		    { "DOWN", "DOWN", "UP" },
@@ -572,7 +569,7 @@ static void a_backend_that_is_down_in_one_instance_and_degraded_in_others(void *
 	assert_non_null(
 		strstr(judged_find(&judged, "backend-down", "api")->text, "; seen in ctl1"));
 	assert_string_equal(judged_find(&judged, "backend-degraded", "api")->text,
-			    "service api has lost 2 of 3 servers: only one is left; seen in ctl3");
+			    "service api has lost 2 of 3 servers: only one left; seen in ctl3");
 	judged_done(&judged);
 }
 
@@ -641,8 +638,8 @@ static void limits_are_told_near_and_full(void **state)
 	struct judged judged = judged_build(p.b);
 	assert_int_equal(judged_index(&judged, "sessions-near-limit", "galera"), PROBLEM_NO_CAUSE);
 	assert_string_equal(judged_find(&judged, "sessions-near-limit", "galera/node1")->text,
-			    "server galera/node1 is near the limit: 10 of 10 sessions; "
-			    "7 requests wait");
+			    "server galera/node1 is near the session limit: 10 of 10 sessions; 7 "
+			    "requests wait");
 	judged_find(&judged, "sessions-near-limit", "huge");
 	assert_int_equal(judged_find(&judged, "frontend-full", "galera/sock-1")->severity,
 			 SEVERITY_CRITICAL);
@@ -847,22 +844,22 @@ static void a_node_that_refuses_connections_names_the_ports(void **state)
 		int check_port; /* of the first, if it is another one; -1: unknown */
 	} cases[] = {
 		{ { "10.0.0.2:80", "10.0.0.2:80", "10.0.0.2:80", "10.0.0.2:80" },
-		  "node2 refuses connections on port 80",
+		  "node2 is refusing connections on port 80",
 		  0 },
 		{ { "10.0.0.2:80", "10.0.0.2:81", "10.0.0.2:80", "10.0.0.2:80" },
-		  "node2 refuses connections on ports 80 and 81",
+		  "node2 is refusing connections on ports 80 and 81",
 		  0 },
 		{ { "10.0.0.2:80", "10.0.0.2:81", "10.0.0.2:82", "10.0.0.2:80" },
-		  "node2 refuses connections on ports 80, 81 and 82",
+		  "node2 is refusing connections on ports 80, 81 and 82",
 		  0 },
 		{ { "10.0.0.2:80", "10.0.0.2:81", "10.0.0.2:82", "10.0.0.2:83" },
-		  "node2 refuses connections on ports 80, 81 and others",
+		  "node2 is refusing connections on ports 80, 81 and others",
 		  0 },
 		{ { "10.0.0.2:80", "/run/web", "10.0.0.2:82", "10.0.0.2:83" },
 		  "node2 has all 4 backend servers down (L4CON, Connection refused)",
 		  0 },
 		{ { "10.0.0.2:3306", "10.0.0.2:80", "10.0.0.2:80", "10.0.0.2:80" },
-		  "node2 refuses connections on ports 9200 and 80",
+		  "node2 is refusing connections on ports 9200 and 80",
 		  9200 },
 		{ { "10.0.0.2:3306", "10.0.0.2:80", "10.0.0.2:80", "10.0.0.2:80" },
 		  "node2 has all 4 backend servers down (L4CON, Connection refused)",

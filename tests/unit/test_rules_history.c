@@ -75,7 +75,7 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	}
 	judged = refusals_look(h, 30, false);
 	assert_string_equal(judged.problems->items[0].code, "node-offline");
-	assert_string_equal(judged.problems->users, "galera loses some requests");
+	assert_string_equal(judged.problems->users, "galera is losing some requests");
 	assert_string_equal(judged.problems->users_brief, "SOME REQUESTS FAIL");
 	const struct world_cluster wc = { .cluster = judged.cluster,
 					  .problems = judged.problems,
@@ -103,9 +103,9 @@ static void requests_to_a_lost_node_fail_only_until_its_checks_do(void **state)
 		refusals_count(&p, 2, seconds);
 		struct judged judged = look(&p, h, NOW + seconds * 1000);
 		if (seconds == 30)
-			assert_string_equal(
-				judged.problems->users,
-				"galera loses some requests; wait, HAProxy drops node3 by itself");
+			assert_string_equal(judged.problems->users,
+					    "galera is losing some requests; wait for HAProxy to "
+					    "drop node3 by itself");
 		judged_done(&judged);
 	}
 	history_free(h);
@@ -124,7 +124,8 @@ static void nobody_is_told_to_wait_for_another_servers_errors(void **state)
 		refusals_count(&p, 0, seconds);
 		struct judged judged = look(&p, h, NOW + seconds * 1000);
 		if (seconds == 30)
-			assert_string_equal(judged.problems->users, "galera loses some requests");
+			assert_string_equal(judged.problems->users,
+					    "galera is losing some requests");
 		judged_done(&judged);
 	}
 	history_free(h);
@@ -339,13 +340,13 @@ static void a_node_that_runs_nothing_names_the_stopped_resources(void **state)
 		const char *text;
 	} cases[] = {
 		{ false, PCMK_ROLE_STARTED, "node-standby",
-		  "node2 is in standby; what ran there runs on other nodes" },
+		  "node2 is in standby; resources are running on other nodes" },
 		{ false, PCMK_ROLE_STARTING, "node-standby", "node2 is in standby" },
 		{ false, PCMK_ROLE_STOPPED, "node-standby",
-		  "node2 is in standby; down: vip; Pacemaker moves that to other nodes" },
+		  "node2 is in standby; down: vip; Pacemaker is moving resources to other nodes" },
 		{ true, PCMK_ROLE_STOPPED, "node-offline",
-		  "node2 is offline and should be up; down: vip; Pacemaker moves that to other "
-		  "nodes" },
+		  "node2 is unexpectedly offline; down: vip; Pacemaker is moving resources to "
+		  "other nodes" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct history *h = history_new();
@@ -539,8 +540,7 @@ static void repeated_failures_are_reported_as_a_loop(void **state)
 		if (i == 5)
 			assert_string_equal(
 				judged_find(&judged, "resource-looping", "vip@node1")->text,
-				"vip has failed 5 times in 10 s on node1: it is restarted in a "
-				"loop");
+				"vip has failed 5 times in 10 s on node1: restart loop");
 		judged_done(&judged);
 	}
 	judged = look_at_fails(h, 12, NOW + 60000); /* it has ended */

@@ -38,8 +38,8 @@ static void an_unclean_node_that_answers_says_what_did_not_stop(void **state)
 		builder_failure(p.b, "vip", stop ? "stop" : "monitor", "node2", 9, 1);
 		struct judged judged = judged_build(p.b);
 		assert_non_null(strstr(judged_find(&judged, "node-unclean", "node2")->text,
-				       stop ? "node2 is unclean, because vip did not stop: "
-					    : "node2 is unclean, though online: "));
+				       stop ? "node2 is unclean, because vip failed to stop: "
+					    : "node2 is UNCLEAN (online): "));
 		judged_done(&judged);
 	}
 }
@@ -54,8 +54,9 @@ static void a_silent_corosync_has_a_reason_from_its_node(void **state)
 	opinion->conf_error = "/etc/corosync/corosync.conf:3: Missing closing brace";
 	struct judged judged = judged_build(p.b);
 	const struct problem *offline = judged_find(&judged, "node-offline", "node2");
-	assert_non_null(strstr(offline->text, "its corosync cannot start: "
-					      "/etc/corosync/corosync.conf:3: Missing closing"));
+	assert_non_null(strstr(
+		offline->text,
+		"corosync cannot start there: /etc/corosync/corosync.conf:3: Missing closing"));
 	assert_string_equal(offline->command, "ssh node2 cat -n /etc/corosync/corosync.conf");
 	assert_string_equal(offline->otherwise_command, "ssh node2 systemctl start pacemaker");
 	judged_done(&judged);
@@ -67,9 +68,9 @@ static void a_silent_corosync_has_a_reason_from_its_node(void **state)
 	opinion->corosync = NULL;
 	opinion->corosync_hangs = true;
 	judged = judged_build(p.b);
-	assert_non_null(strstr(judged_find(&judged, "node-unclean", "node2")->text,
-			       "its corosync does not answer, but its host does; it must be "
-			       "fenced"));
+	assert_non_null(strstr(
+		judged_find(&judged, "node-unclean", "node2")->text,
+		"the host responds, but corosync does not; waiting for Pacemaker to fence it"));
 	judged_done(&judged);
 }
 
@@ -79,9 +80,9 @@ static void an_unclean_node_says_how_far_its_fencing_is(void **state)
 		const char *history[2]; /* newest first */
 		const char *words;
 	} cases[] = {
-		{ { "success" }, "it must be fenced" },
-		{ { "failed" }, "fencing has failed, so nothing moves" },
-		{ { "pending", "success" }, "it is being fenced" },
+		{ { "success" }, "waiting for Pacemaker to fence it" },
+		{ { "failed" }, "fencing failed, so failover is blocked" },
+		{ { "pending", "success" }, "fencing in progress" },
 		{ { "pending", "failed" }, "fencing has failed so far" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -108,11 +109,11 @@ static void a_confirmation_of_a_fencing_has_a_condition(void **state)
 		  "wait until node2 is fenced, then find out why it was lost",
 		  false },
 		{ { "failed" },
-		  "when the device works again: holter do fence node2; or switch node2 off, SEE "
+		  "once the device works again: holter do fence node2; or power off node2, VERIFY "
 		  "that it is off, then",
 		  true },
 		{ { "pending", "failed" },
-		  "if fencing keeps failing, switch node2 off, SEE that it is off, then",
+		  "if fencing keeps failing, power off node2, VERIFY that it is off, then",
 		  true },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -179,9 +180,9 @@ static void an_unclean_node_names_databases_without_a_leader(void **state)
 		struct judged judged = judged_build(p.b);
 		assert_string_equal(
 			judged_find(&judged, "node-unclean", "node1")->text,
-			led ? "node1 is lost: it is being fenced; down: vip and haproxy"
-			    : "node1 is lost: it is being fenced; down: vip and haproxy; galera "
-			      "takes no writes");
+			led ? "node1 is UNCLEAN: fencing in progress; down: vip and haproxy"
+			    : "node1 is UNCLEAN: fencing in progress; down: vip and haproxy; "
+			      "galera takes no writes");
 		judged_done(&judged);
 	}
 }
@@ -237,7 +238,7 @@ static void fenced_node_is_not_said_to_have_been_stopped(void **state)
 	assert_string_equal(judged_find(&judged, "node-offline", "node1")->text,
 			    "node1 is offline: it was fenced or stopped");
 	assert_string_equal(judged_find(&judged, "node-offline", "node2")->text,
-			    "node2 is offline: the host or its Pacemaker was stopped");
+			    "node2 is offline: the host or Pacemaker was stopped");
 	assert_string_equal(judged_find(&judged, "node-offline", "node3")->text,
 			    "node3 is offline");
 	judged_done(&judged);
@@ -281,9 +282,9 @@ static void a_node_is_reported_as_being_fenced_until_the_end(void **state)
 	} cases[] = {
 		{ "reboot", "node3 was lost and is being fenced",
 		  "stonith_admin --history node3 --verbose", NULL },
-		{ "on", "node3 was fenced and is not back yet",
+		{ "on", "node3 was fenced and has not rejoined yet",
 		  "ssh node1 grep node3.will.be.fenced /var/log/pacemaker/pacemaker.log",
-		  "node3 may still be starting; if it stays off, switch it on" },
+		  "node3 may still be booting; if it stays off, power it on" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct plane p = plane_new();
@@ -320,7 +321,7 @@ static void a_person_who_confirms_a_fencing_ends_no_problem(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *node = judged_find(&judged, "node-offline", "node3");
 	assert_int_equal(node->severity, SEVERITY_CRITICAL);
-	assert_string_equal(node->text, "node3 was lost and a person confirmed that it is off");
+	assert_string_equal(node->text, "node3 was lost and manually confirmed down");
 	const struct problem *failed = judged_find(&judged, "fencing-failed", "node3");
 	assert_int_equal(failed->severity, SEVERITY_CRITICAL);
 	assert_cause(&judged, failed, "node-offline", "node3");
@@ -552,10 +553,8 @@ static void a_requested_fencing_can_be_taken_back(void **state)
 		    "name='terminate' value='true'/></instance_attributes></node></nodes>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *unclean = judged_find(&judged, "node-unclean", "node2");
-	assert_string_equal(
-		unclean->text,
-		"node2 is unclean, though online: somebody has asked to have it fenced");
-	assert_string_equal(unclean->otherwise, "to keep the node");
+	assert_string_equal(unclean->text, "node2 is UNCLEAN (online): fencing was requested");
+	assert_string_equal(unclean->otherwise, "to cancel the request");
 	assert_string_equal(unclean->otherwise_command,
 			    "crm_attribute --delete -N node2 -n terminate -l forever");
 	judged_done(&judged);

@@ -62,7 +62,7 @@ static void a_resource_for_a_stopped_guest_names_its_container(void **state)
 			 "node='inner' score='INFINITY'/></constraints>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "app");
-	assert_non_null(strstr(stopped->text, "; vm is kept stopped by the target-role"));
+	assert_non_null(strstr(stopped->text, "; vm is disabled (target-role=Stopped)"));
 	assert_string_equal(stopped->command,
 			    judged_find(&judged, "target-role-stopped", "vm")->command);
 	judged_done(&judged);
@@ -79,8 +79,8 @@ static void a_ban_on_the_only_allowed_node_is_reported(void **state)
 			 "</constraints>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
-			    "app is down: it is banned on node1; node2 and node3 are allowed by no "
-			    "constraint");
+			    "app is down: it is banned on node1; node2 and node3 are allowed by "
+			    "any constraint");
 	judged_done(&judged);
 }
 
@@ -94,7 +94,7 @@ static void without_a_fencing_device_all_that_is_down_has_one_cause(void **state
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "ipmi");
 	assert_string_equal(stopped->text,
-			    "ipmi is down: Pacemaker starts nothing without a fencing device");
+			    "ipmi is down: Pacemaker starts start anything without a fence device");
 	assert_cause(&judged, stopped, "node-not-fenceable", "");
 	judged_done(&judged);
 }
@@ -108,7 +108,7 @@ static void without_a_fencing_device_a_person_switches_a_lost_node_off(void **st
 	builder_cib(p.b, "");
 	struct judged judged = judged_build(p.b);
 	const struct problem *lost = judged_find(&judged, "node-unclean", "node2");
-	assert_string_equal(lost->otherwise, "switch node2 off, SEE that it is off, then");
+	assert_string_equal(lost->otherwise, "power off node2, VERIFY that it is off, then");
 	assert_string_equal(lost->otherwise_command, "holter do confirm-fenced node2");
 	judged_done(&judged);
 }
@@ -194,8 +194,8 @@ static void a_clone_names_the_member_without_room(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *torn = judged_find(&judged, "resource-stopped", "web-clone");
 	assert_string_equal(torn->text,
-			    "web-clone runs only in part: app is down on at least one node: node1 "
-			    "has no room for it (7 of memory needed, 0 left)");
+			    "web-clone is only partly running: app is down on at least one node: "
+			    "node1 has no room for it (7 of memory needed, 0 left)");
 	assert_string_equal(torn->command, "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
@@ -277,10 +277,9 @@ static void an_unmanaged_resource_may_have_no_allowed_node(void **state)
 	builder_cib(p.b, "<constraints/>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *down = judged_find(&judged, "resource-stopped", "app");
-	assert_string_equal(
-		down->text,
-		"app is down: Pacemaker does not manage it, and no node can run it: no "
-		"constraint lets it run on any node, as symmetric-cluster=false requires");
+	assert_string_equal(down->text,
+			    "app is down: unmanage it and no node can run it: "
+			    "symmetric-cluster=false, and no constraint allows it on any node");
 	assert_string_equal(down->command, "crm_resource --constraints -r app");
 	judged_done(&judged);
 }
@@ -333,9 +332,8 @@ static void nodes_that_wait_for_unfencing_are_reported(void **state)
 		    "</meta_attributes></primitive></resources>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "vip");
-	assert_string_equal(stopped->text,
-			    "vip is down: node1, node2 and node3 wait for unfencing, "
-			    "without access to shared storage");
+	assert_string_equal(stopped->text, "vip is down: node1, node2 and node3 wait waiting for "
+					   "unfencing (no access to shared storage)");
 	assert_string_equal(stopped->command, "stonith_admin --history node1 --verbose");
 	judged_done(&judged);
 }
@@ -540,8 +538,8 @@ static void an_agent_that_gives_no_promotion_score_has_logged_why(void **state)
 	builder_cib(p.b, "");
 	struct judged judged = judged_build(p.b);
 	const struct problem *follows = judged_find(&judged, "resource-not-promoted", "shop-clone");
-	assert_string_equal(follows->text, "shop-clone has no promoted instance: its agent gives "
-					   "no node a promotion score");
+	assert_string_equal(follows->text, "shop-clone has no promoted instance: its agent has not "
+					   "set a promotion score on any node");
 	assert_string_equal(follows->command,
 			    "ssh node2 \"grep '(shop)' /var/log/pacemaker/pacemaker.log\"");
 	judged_done(&judged);
@@ -578,12 +576,12 @@ static void a_missing_ticket_is_reported_with_its_effects(void **state)
 		const char *status;
 		const char *says;
 	} cases[] = {
-		{ "stop", "Started", "revoked", "resources that depend on it do not run" },
-		{ "demote", "Master", "revoked", "nothing that depends on it is promoted" },
-		{ "fence", "Master", "revoked", "resources that depend on it do not run" },
+		{ "stop", "Started", "revoked", "dependent resources cannot run" },
+		{ "demote", "Master", "revoked", "dependent resources are not promoted" },
+		{ "fence", "Master", "revoked", "dependent resources cannot run" },
 		{ "freeze", "Started", "revoked",
-		  "nothing that depends on it is started or recovered" },
-		{ "freeze", "Started", "granted", "resources that depend on it do not run" },
+		  "dependent resources are not started or recovered" },
+		{ "freeze", "Started", "granted", "dependent resources cannot run" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		char constraint[200];
@@ -619,7 +617,7 @@ static void a_forbidden_promotion_is_reported_with_its_effects(void **state)
 	assert_string_equal(follows->command,
 			    "crm_resource --meta -r galera-clone -p target-role -v Started");
 	const struct problem *vip = judged_find(&judged, "resource-stopped", "vip");
-	assert_string_equal(vip->text, "vip does not run: galera-clone must be promoted first");
+	assert_string_equal(vip->text, "vip is not running: galera-clone must be promoted first");
 	assert_cause(&judged, vip, "target-role-unpromoted", "galera-clone");
 	assert_int_equal(judged_index(&judged, "target-role-unpromoted", "ipmi"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);
@@ -673,7 +671,7 @@ static void the_only_possible_leader_may_be_in_standby(void **state)
 			judged_find(&judged, "resource-not-promoted", "galera-clone");
 		assert_int_equal(follows->severity, SEVERITY_CRITICAL);
 		assert_non_null(strstr(follows->text, ": node1 is in standby; constraint "));
-		assert_non_null(strstr(follows->text, " forbids it on other nodes"));
+		assert_non_null(strstr(follows->text, " prevents promotion on other nodes"));
 		assert_cause(&judged, judged_find(&judged, "resource-stopped", "vip"),
 			     "resource-not-promoted", "galera-clone");
 		judged_done(&judged);
@@ -684,8 +682,7 @@ static void the_only_possible_leader_may_be_in_standby(void **state)
 static void an_unmanaged_clone_without_a_leader_is_critical(void **state)
 {
 	enum { ALONE, NODE, ALL, CASES };
-	static const char *const whys[] = { "Pacemaker does not manage it",
-					    "node1 is in maintenance",
+	static const char *const whys[] = { "unmanage it", "node1 is in maintenance",
 					    "the cluster is in maintenance mode" };
 	for (int i = ALONE; i < CASES; i++) {
 		struct plane p = plane_new();
@@ -777,10 +774,11 @@ static void resources_that_wait_for_one_another_are_named(void **state)
 		{ ORDER("app", "log") ORDER("log", "vm") ORDER("vm", "app"), "log",
 		  "log is down: it, vm and app wait for one another" },
 		{ ORDER("galera-clone", "vm"), "vm",
-		  "vm is down: it waits for galera-clone, which would also run on its guest "
+		  "vm is down: it is waiting for galera-clone, which would also run on its guest "
 		  "inner" },
 		{ ORDER("app", "vm"), "app",
-		  "app is down: it is to run on guest inner, but vm waits for it; also down: vm" },
+		  "app is down: it is assigned to guest inner, but vm is waiting for it; also "
+		  "down: vm" },
 		{ ORDER("app", "vm") "<rsc_location id='l' rsc='app' node='node1' score='50'/>",
 		  "app", "app is down; also down: vm" },
 		{ ORDER("app", "log"), "app", "app is down; also down: log" },
@@ -890,7 +888,7 @@ static void a_missing_instance_is_reported_with_its_probe(void **state)
 	const struct problem *missing = judged_find(&judged, "resource-stopped", "galera-clone");
 	assert_string_equal(
 		missing->text,
-		"galera-clone is down on node3 (probe: not installed): it should run there");
+		"galera-clone is down on node3 (probe: not installed): it should be running there");
 	assert_string_equal(missing->command,
 			    "ssh node3 \"grep -e '(galera)' -e 'galera_monitor_0[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");

@@ -38,8 +38,8 @@ static void votes_and_margin(void **state)
 	builder_corosync(b)->flag_count = 2;
 	judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "quorum-margin", "")->text,
-			    "quorum depends on node1: if it is lost, the cluster loses quorum (2 "
-			    "votes, 2 needed)");
+			    "quorum depends on node1: if lose the node, the cluster loses quorum "
+			    "(2 votes, 2 needed)");
 	assert_int_equal(judged.problems->count, 1);
 	assert_false(
 		loss_ends_quorum(judged.cluster->corosync, &judged.cluster->corosync->nodes[0]));
@@ -108,9 +108,9 @@ static void quorum_device_is_watched(void **state)
 	assert_string_equal(judged_find(&judged, "no-quorum", "")->command,
 			    "corosync-qdevice-tool -s");
 	assert_cause(&judged, judged_find(&judged, "qdevice-lost", ""), "no-quorum", "");
-	assert_string_equal(judged_find(&judged, "no-quorum", "")->text,
-			    "node1 has no quorum: it cannot see node2, and the quorum device "
-			    "gives it no vote");
+	assert_string_equal(
+		judged_find(&judged, "no-quorum", "")->text,
+		"node1 has no quorum: it cannot see node2 and has no quorum device vote");
 	judged_done(&judged);
 }
 
@@ -163,7 +163,7 @@ static void a_link_with_a_known_address_can_be_pinged(void **state)
 	const struct problem *link = judged_find(&judged, "link-down", "node2/link2");
 	assert_string_equal(link->command, "ping -c 3 10.0.2.2");
 	assert_string_equal(link->otherwise,
-			    "if it does not answer, check the cable and the switch");
+			    "if it does not respond, check the cable and the switch");
 	judged_done(&judged);
 }
 
@@ -187,7 +187,7 @@ static void a_link_without_any_connection_belongs_to_its_node(void **state)
 				     "link-all-down", "node1");
 		} else {
 			assert_string_equal(judged_find(&judged, "link-down", "node1/link0")->text,
-					    "link 0 of node1 leads to no other node");
+					    "link 0 of node1 is down to all other nodes");
 			assert_int_equal(judged.problems->count, 1);
 		}
 		judged_done(&judged);
@@ -238,8 +238,8 @@ static void node_that_corosync_does_not_list_is_no_member(void **state)
 		if (named_alike)
 			assert_string_equal(
 				judged_find(&judged, "membership-differs", "node2")->text,
-				"node2 is online in Pacemaker, but not a member of corosync; "
-				"corosync and Pacemaker differ");
+				"node2 is online in Pacemaker, but not a corosync member; corosync "
+				"and Pacemaker disagree");
 		else
 			assert_no_problem(&judged, "membership-differs");
 		assert_int_equal(judged_index(&judged, "membership-differs", "far"),
@@ -322,9 +322,10 @@ static void quorum_is_not_unblocked_if_the_other_node_answers(void **state)
 		struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
 		const struct problem *p = &problems->items[0];
 		assert_string_equal(p->code, "no-quorum");
-		assert_int_equal(strstr(p->text, "node2 answers, and may run everything alone") !=
-					 NULL,
-				 answers);
+		assert_int_equal(
+			strstr(p->text,
+			       "node2 is responding and may be running everything alone") != NULL,
+			answers);
 		assert_int_equal(p->otherwise_command == NULL, answers);
 		problems_free(problems);
 		cluster_free(cluster);
@@ -352,9 +353,10 @@ static void wait_for_all_is_the_cause_of_a_late_start(void **state)
 	c->quorate = TRI_FALSE;
 	struct judged judged = judged_build(b);
 	const struct problem *waits = judged_find(&judged, "no-quorum", "");
-	assert_string_equal(waits->text,
-			    "node1 has no quorum: it has not seen all nodes since its start, as "
-			    "wait_for_all requires; if node2 is surely off, you can unblock it");
+	assert_string_equal(
+		waits->text,
+		"node1 has no quorum: wait_for_all is set, and it has not seen all nodes since it "
+		"started; if node2 is definitely off, you can unblock quorum");
 	assert_non_null(strstr(waits->otherwise_command, "quorum.cancel_wait_for_all u8 1"));
 	assert_cause(&judged, judged_find(&judged, "cluster-starting", ""), "no-quorum", "");
 	judged_done(&judged);
@@ -380,10 +382,10 @@ static void assert_cut_off(const char *policy, int8_t managed, const char *words
 /* A node that is cut off does not know the state of the others: the text names the nodes that do. */
 static void a_node_without_quorum_names_the_nodes_to_ask(void **state)
 {
-	static const char unknown[] = "node1 cannot tell if services are up: log in to node2 or "
-				      "node3 from another machine";
+	static const char unknown[] = "node1 cannot determine whether services are up: log in to "
+				      "node2 or node3 from another host";
 	assert_cut_off("stop", TRI_TRUE,
-		       "outage not known: node1 stops serving; see on node2 and node3");
+		       "outage unknown: node1 stops serving; see on node2 and node3");
 	assert_cut_off("stop", TRI_FALSE, unknown);
 	assert_cut_off("freeze", TRI_TRUE, unknown);
 }

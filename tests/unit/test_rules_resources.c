@@ -294,7 +294,7 @@ static void replica_that_runs_in_part_is_missed(void **state)
 {
 	struct judged judged = judge_bundle(2, true);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "mq");
-	assert_non_null(strstr(stopped->text, "runs only in part"));
+	assert_non_null(strstr(stopped->text, "is only partly running"));
 	assert_non_null(strstr(stopped->text, "rabbitmq is down"));
 	assert_non_null(strstr(stopped->text, "start: Timed Out"));
 	assert_cause(&judged, judged_find(&judged, "failed-action", "rabbitmq@mq-0"),
@@ -311,7 +311,7 @@ static void a_bundle_of_empty_containers_is_down(void **state)
 	judged_done(&judged);
 	judged = judge_bundle(1, false);
 	const struct problem *left = judged_find(&judged, "resource-stopped", "rabbitmq");
-	assert_string_equal(left->text, "rabbitmq is down: Pacemaker does not manage it");
+	assert_string_equal(left->text, "rabbitmq is down: unmanage it");
 	assert_int_equal(left->severity, SEVERITY_CRITICAL);
 	judged_done(&judged);
 }
@@ -362,8 +362,8 @@ static void an_unmanaged_stopped_resource_is_down(void **state)
 		assert_int_equal(down->severity, SEVERITY_CRITICAL);
 		assert_string_equal(
 			down->text,
-			all ? "front is down: in maintenance mode Pacemaker does not start it"
-			    : "front is down: Pacemaker does not manage it");
+			all ? "front is down: Pacemaker will not start it in maintenance mode"
+			    : "front is down: unmanage it");
 		assert_string_equal(
 			down->command,
 			all ? "crm_attribute --type=crm_config --name=maintenance-mode --delete"
@@ -403,7 +403,7 @@ static void a_resource_blocked_on_two_nodes_is_stopped_by_hand(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *twice = judged_find(&judged, "resource-multiple-active", "vip");
 	assert_string_equal(twice->otherwise,
-			    "stop it by hand on all of these nodes but one, then");
+			    "stop it manually on all but one of these nodes, then");
 	assert_string_equal(twice->otherwise_command, "crm_resource --refresh -r vip");
 	const struct problem *blocked = judged_find(&judged, "resource-blocked", "vip");
 	assert_cause(&judged, blocked, "resource-multiple-active", "vip");
@@ -433,14 +433,15 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 	} cases[] = {
 		{ NULL, 0, false, "only galera is affected" },
 		{ NULL, 1, false,
-		  "clients of a HAProxy that was read cannot use galera; 1 other HAProxy was not "
-		  "read" },
+		  "clients of a monitored HAProxy cannot use galera; 1 other HAProxy instance was "
+		  "not monitored" },
 		{ "node1", 2, false,
-		  "clients of node1's HAProxy cannot use galera; 2 other HAProxys were not read" },
+		  "clients of node1's HAProxy cannot use galera; 2 other HAProxy instances were "
+		  "not monitored" },
 		{ "node1", 1, true,
-		  "clients come through node1 (192.0.2.5): they cannot use galera" },
+		  "clients connect through node1 (192.0.2.5) and cannot use galera" },
 		{ "node2", 1, true,
-		  "only node1 sees whether users reach galera: 192.0.2.5 is there" },
+		  "only node1 can show whether users reach galera: 192.0.2.5 is there" },
 	};
 	for (size_t c = 0; c < ARRAY_SIZE(cases); c++) {
 		struct plane p = plane_new();
@@ -466,7 +467,7 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 static void all_else_runs_only_beside_the_one_loss_that_is_named(void **state)
 {
 	static const char *const names[] = { "batch", "mail" };
-	static const char *const briefs[] = { "ALL ELSE RUNS", "2 PARTS HIT" };
+	static const char *const briefs[] = { "ALL ELSE UP", "2 PARTS HIT" };
 	for (size_t count = 1; count <= ARRAY_SIZE(names); count++) {
 		struct plane p = plane_new();
 		for (size_t i = 0; i < count; i++)
@@ -493,23 +494,23 @@ static void the_effect_on_users_is_reported_if_it_is_known(void **state)
 	p = plane_new();
 	p.fence->managed = TRI_FALSE;
 	p.vip->role = PCMK_ROLE_STARTING;
-	assert_users(&p, "vip may be interrupted for a moment");
+	assert_users(&p, "vip may be down briefly");
 
 	p = plane_new();
 	plane_lose(&p, 0); /* with the address */
 	p.nodes[0]->unclean = TRI_TRUE;
-	assert_users(&p, "nobody can reach vip; galera takes no writes");
+	assert_users(&p, "clients cannot reach vip; galera takes no writes");
 
 	p = plane_new();
 	plane_lose(&p, 0);
 	p.nodes[0]->unclean = TRI_TRUE;
 	p.galera[1]->role = PCMK_ROLE_PROMOTED;
-	assert_users(&p, "nobody can reach vip");
+	assert_users(&p, "clients cannot reach vip");
 
 	p = plane_new();
 	for (int i = 0; i < 3; i++)
 		plane_lose(&p, i);
-	assert_users(&p, "nobody can reach vip; galera takes no writes");
+	assert_users(&p, "clients cannot reach vip; galera takes no writes");
 
 	/* A cluster that continues without quorum does not know the resources on an unseen node. */
 	p = plane_new();
@@ -560,9 +561,10 @@ static void all_that_is_up_does_not_hide_a_danger(void **state)
 		p.nodes[2]->expected_up = TRI_TRUE; /* so it is critical */
 		builder_corosync(p.b)->quorum = 2 - spare;
 		builder_corosync(p.b)->total_votes = 2;
-		assert_users(&p, spare ? "every service is up, but on fewer nodes"
-				       : "every service is up, but if one more node is lost, all "
-					 "may stop");
+		assert_users(
+			&p,
+			spare ? "every service is up, but on fewer nodes"
+			      : "every service is up, but losing one more node may stop them all");
 	}
 }
 
@@ -635,8 +637,8 @@ static void an_address_that_is_kept_down_is_named(void **state)
 			 "value='192.0.2.7'/></instance_attributes></primitive></resources>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "target-role-stopped", "vip")->text,
-			    "address 192.0.2.7 is down: resource vip was stopped on purpose");
-	assert_string_equal(judged.problems->users, "nobody can reach 192.0.2.7");
+			    "address 192.0.2.7 is down: resource vip is disabled (target-role)");
+	assert_string_equal(judged.problems->users, "clients cannot reach 192.0.2.7");
 	judged_done(&judged);
 }
 
@@ -654,7 +656,7 @@ static void an_address_of_a_cloud_is_missed_once(void **state)
 			 "</instance_attributes></primitive><primitive id='probe' class='ocf' "
 			 "provider='heartbeat' type='azure-lb'/></group></resources>");
 	struct judged judged = judged_build(p.b);
-	assert_string_equal(judged.problems->users, "nobody can reach 192.0.2.7");
+	assert_string_equal(judged.problems->users, "clients cannot reach 192.0.2.7");
 	judged_done(&judged);
 }
 
@@ -762,15 +764,15 @@ static void failure_that_was_overcome_is_old(void **state)
 			    "ssh node1 \"grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
 	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->otherwise,
-			    "when you know the reason");
+			    "once you know the cause");
 	assert_string_equal(
 		judged_find(&judged, "failed-action-old", "vip@node1")->otherwise_command,
 		"crm_resource --cleanup -r vip -N node1");
 	assert_non_null(strstr(judged_find(&judged, "failed-action-old", "galera@node3")->text,
-			       ": it works again"));
+			       ": recovered"));
 	/* "not running" would deny that it works. */
 	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->text,
-			    "vip failed on node1 (it had stopped): it works again");
+			    "vip failed on node1 (found stopped): recovered");
 	judged_find(&judged, "failed-action-old", "deleted@node1");
 	judged_find(&judged, "failed-action", "galera@node2");
 	judged_done(&judged);
@@ -809,7 +811,7 @@ static void resources_in_a_stopped_virtual_machine_are_down(void **state)
 	builder_run(p.b, app, PCMK_ROLE_STARTED, "inner");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "vm")->text,
-			    "vm is down: Pacemaker does not manage it; also down: app");
+			    "vm is down: unmanage it; also down: app");
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
 			    "app was lost with inner");
 	judged_done(&judged);
@@ -823,8 +825,7 @@ static void a_recovered_resource_has_its_number_of_failures(void **state)
 	builder_failure(p.b, "vip", "monitor", "node1", 40, 7);
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "failed-action-old", "vip@node1")->text,
-			    "vip failed on node1 (it had stopped): it works again, after 57 "
-			    "failures");
+			    "vip failed on node1 (found stopped): recovered (fail count 57)");
 	judged_done(&judged);
 }
 
@@ -923,7 +924,7 @@ static void fencing_without_a_device_is_not_switched_on(UNUSED void **state)
 	struct judged judged = judged_build(b);
 	const struct problem *off = judged_find(&judged, "stonith-disabled", "");
 	assert_null(off->command);
-	assert_string_equal(off->otherwise, "configure a fencing device first, then");
+	assert_string_equal(off->otherwise, "configure a fence device first, then");
 	assert_string_equal(off->otherwise_command,
 			    "crm_attribute --type=crm_config --name=stonith-enabled --update=true");
 	judged_done(&judged);

@@ -37,9 +37,9 @@ static void what_needs_a_ticket_waits_for_it(void **state)
 	builder_cib(p.b, "<constraints><rsc_order first=\"app\" then=\"web\"/>"
 			 "<rsc_ticket rsc=\"app\" ticket=\"site\"/></constraints>");
 	struct judged judged = judged_build(p.b);
-	assert_waits(&judged, "app", "app does not run: ticket site must be granted first",
+	assert_waits(&judged, "app", "app is not running: ticket site must be granted first",
 		     "ticket-not-granted", "site");
-	assert_waits(&judged, "web", "web does not run: ticket site must be granted first",
+	assert_waits(&judged, "web", "web is not running: ticket site must be granted first",
 		     "ticket-not-granted", "site");
 	judged_done(&judged);
 }
@@ -53,7 +53,7 @@ static void what_stops_without_a_ticket_waits_for_it_whatever_its_role(void **st
 	builder_cib(p.b, "<constraints><rsc_ticket rsc='app' rsc-role='Promoted' ticket='site' "
 			 "loss-policy='stop'/></constraints>");
 	struct judged judged = judged_build(p.b);
-	assert_waits(&judged, "app", "app does not run: ticket site must be granted first",
+	assert_waits(&judged, "app", "app is not running: ticket site must be granted first",
 		     "ticket-not-granted", "site");
 	judged_done(&judged);
 }
@@ -71,16 +71,14 @@ static void without_the_cib_a_missing_ticket_may_be_the_reason(void **state)
 	builder_ticket(p.b, "site", "revoked");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped_app = judged_find(&judged, "resource-stopped", "app");
-	assert_string_equal(
-		stopped_app->text,
-		"app does not run: without the CIB it is not known whether ticket site is why");
+	assert_string_equal(stopped_app->text,
+			    "app is not running: possibly because of ticket site is why");
 	assert_int_equal(stopped_app->severity, SEVERITY_WARNING);
 	assert_cause(&judged, stopped_app, "ticket-not-granted", "site");
 	const struct problem *follows =
 		judged_find(&judged, "resource-not-promoted", "galera-clone");
-	assert_string_equal(follows->text,
-			    "galera-clone is not promoted here: without the CIB it is not known "
-			    "whether it needs ticket site or something else is wrong");
+	assert_string_equal(follows->text, "galera-clone is not promoted here: it may need ticket "
+					   "site (unknown without the CIB)");
 	assert_cause(&judged, follows, "ticket-not-granted", "site");
 	const struct problem *failed = judged_find(&judged, "resource-stopped", "web");
 	assert_int_equal(failed->severity, SEVERITY_CRITICAL);
@@ -135,7 +133,7 @@ static void what_needs_a_disabled_resource_waits_for_it(void **state)
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(needs); i++) {
 		struct judged judged = judged_with(needs[i]);
-		assert_waits(&judged, "app", "app does not run: base must run first",
+		assert_waits(&judged, "app", "app is not running: base must start first",
 			     "target-role-stopped", "base");
 		judged_done(&judged);
 	}
@@ -246,7 +244,7 @@ static void members_of_a_group_wait_for_those_before_them(void **state)
 	assert_int_equal(judged_find(&judged, "resource-stopped", "first")->severity,
 			 SEVERITY_CRITICAL);
 	const struct problem *third = judged_find(&judged, "resource-stopped", "third");
-	assert_string_equal(third->text, "third does not run: second must run first");
+	assert_string_equal(third->text, "third is not running: second must start first");
 	assert_cause(&judged, third, "target-role-stopped", "second");
 	judged_done(&judged);
 }
@@ -260,7 +258,7 @@ static void the_connection_of_a_guest_waits_for_its_container(void **state)
 	guest->container = "vm";
 	guest->online = guest->expected_up = TRI_FALSE;
 	struct judged judged = judged_build(p.b);
-	assert_waits(&judged, "guest", "guest does not run: vm must run first",
+	assert_waits(&judged, "guest", "guest is not running: vm must start first",
 		     "target-role-stopped", "vm");
 	judged_done(&judged);
 }
@@ -328,9 +326,7 @@ static void an_unmanaged_resource_blocks_those_that_need_it(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *disk = judged_find(&judged, "resource-stopped", "disk");
 	assert_int_equal(disk->severity, SEVERITY_CRITICAL);
-	assert_string_equal(
-		disk->text,
-		"disk is down: Pacemaker does not manage it; also down: till and audit");
+	assert_string_equal(disk->text, "disk is down: unmanage it; also down: till and audit");
 	assert_cause(&judged, judged_find(&judged, "resource-unmanaged", "disk"),
 		     "resource-stopped", "disk");
 	assert_cause(&judged, judged_find(&judged, "resource-stopped", "till"), "resource-stopped",
@@ -379,7 +375,7 @@ static void an_address_follows_a_takeover(void **state)
 		const struct problem *problem = judged_find(&judged, "resource-stopped", "address");
 		assert_int_equal(problem->severity,
 				 taken_over ? SEVERITY_WARNING : SEVERITY_CRITICAL);
-		assert_int_equal(strstr(problem->text, "DRBD disk must serve first") != NULL,
+		assert_int_equal(strstr(problem->text, "DRBD disk must be available first") != NULL,
 				 taken_over);
 		judged_done(&judged);
 	}
@@ -456,8 +452,8 @@ static void an_unmanaged_resource_can_wait_for_another(void **state)
 	stopped(&p, NULL, "app")->managed = TRI_FALSE;
 	builder_cib(p.b, "<constraints><rsc_order first=\"base\" then=\"app\"/></constraints>");
 	struct judged judged = judged_build(p.b);
-	assert_waits(&judged, "app", "app does not run: base must run first", "target-role-stopped",
-		     "base");
+	assert_waits(&judged, "app", "app is not running: base must start first",
+		     "target-role-stopped", "base");
 	judged_done(&judged);
 }
 
@@ -476,11 +472,10 @@ static void a_resource_that_still_runs_blocks_nothing(void **state)
 		builder_cib(p.b, "<constraints><rsc_order first='base' then='app'/></constraints>");
 		struct judged judged = judged_build(p.b);
 		const struct problem *app = judged_find(&judged, "resource-stopped", "app");
-		assert_string_equal(app->text, all ? "app is down: Pacemaker does not manage it"
-						   : "app is down");
+		assert_string_equal(app->text, all ? "app is down: unmanage it" : "app is down");
 		assert_int_equal(app->severity, SEVERITY_CRITICAL);
 		assert_string_equal(judged_find(&judged, "target-role-stopped", "base")->text,
-				    "base still runs but the target-role is Stopped");
+				    "base is still running despite target-role=Stopped");
 		judged_done(&judged);
 	}
 }

@@ -18,8 +18,8 @@ static const struct statement lost = {
 	.name = "ctl2",
 	.verb = VERB_IS,
 	.state = "unclean",
-	.why = "it must be fenced",
-	.whys = "they must be fenced",
+	.why = "waiting for Pacemaker to fence it",
+	.whys = "waiting for Pacemaker to fence them",
 	.missed = { down, ARRAY_SIZE(down) },
 	.then = "galera takes no writes",
 };
@@ -36,22 +36,22 @@ static void each_part_has_its_place(void **state)
 {
 	struct arena *arena = *state;
 	assert_string_equal(sentence_whole(&lost, arena),
-			    "ctl2 is unclean: it must be fenced; down: vip 10.0.0.9, mail and db; "
-			    "galera takes no writes");
+			    "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip "
+			    "10.0.0.9, mail and db; galera takes no writes");
 	assert_string_equal(sentence_head(&lost, arena), "ctl2 is unclean");
 	assert_string_equal(sentence_rest(&lost, arena),
-			    "it must be fenced; down: vip 10.0.0.9, mail and db; galera takes no "
-			    "writes");
+			    "waiting for Pacemaker to fence it; down: vip 10.0.0.9, mail and db; "
+			    "galera takes no writes");
 	assert_string_equal(sentence_whole(&failed, arena),
 			    "db cannot start on n1 (/srv has no room, and is read-only: see (8))");
 	assert_string_equal(sentence_rest(&failed, arena),
 			    "/srv has no room, and is read-only: see (8)");
 	const struct statement odd = { .reason = "not in primary mode. Unknown state.",
-				       .why = "it waits for another node" };
+				       .why = "it is waiting for another node" };
 	assert_string_equal(sentence_rest(&odd, arena),
-			    "not in primary mode. Unknown state: it waits for another node");
-	const struct statement bare = { .state = "fencing is switched off" };
-	assert_string_equal(sentence_whole(&bare, arena), "fencing is switched off");
+			    "not in primary mode. Unknown state: it is waiting for another node");
+	const struct statement bare = { .state = "fencing is disabled" };
+	assert_string_equal(sentence_whole(&bare, arena), "fencing is disabled");
 	assert_string_equal(sentence_rest(&bare, arena), "");
 }
 
@@ -62,9 +62,10 @@ static void a_part_without_room_is_left_out_as_a_whole(void **state)
 		int columns;
 		const char *words;
 	} cases[] = {
-		{ 200, "ctl2 is unclean: it must be fenced; down: vip 10.0.0.9, mail and db; "
-		       "galera takes no writes" },
-		{ 75, "ctl2 is unclean: it must be fenced; down: vip 10.0.0.9, mail and db" },
+		{ 200, "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip 10.0.0.9, "
+		       "mail and db; galera takes no writes" },
+		{ 75, "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip 10.0.0.9, "
+		      "mail and db" },
 		{ 60, "ctl2 is unclean; down: vip 10.0.0.9, mail and db" },
 		{ 45, "ctl2 is unclean" },
 		{ 20, "ctl2 is unclean" },
@@ -183,8 +184,8 @@ static void merged_statements_are_in_the_plural(void **state)
 	const struct statement *all[] = { &lost, &other };
 	const struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
 	assert_string_equal(sentence_whole(&said, arena),
-			    "ctl2 and ctl3 are unclean: they must be fenced; down: vip 10.0.0.9, "
-			    "mail, db and web; galera takes no writes");
+			    "ctl2 and ctl3 are unclean: waiting for Pacemaker to fence them; down: "
+			    "vip 10.0.0.9, mail, db and web; galera takes no writes");
 }
 
 static void reasons_of_one_kind_are_one_thought(void **state)
@@ -214,7 +215,7 @@ static void other_things_are_not_put_together(void **state)
 	other = failed;
 	other.verb = VERB_HAS;
 	assert_int_equal(sentence_compare(&failed, &other), UNLIKE);
-	const struct statement bare = { .state = "fencing is switched off" };
+	const struct statement bare = { .state = "fencing is disabled" };
 	assert_int_equal(sentence_compare(&bare, &bare), UNLIKE);
 }
 

@@ -111,7 +111,7 @@ static void what_is_no_whole_answer_is_refused(UNUSED void **state)
 		const char *text;
 		const char *reason;
 	} bad[] = {
-		{ "", "an empty answer" },
+		{ "", "empty response" },
 		{ HEAD "2 web 1 s1 127.0.0.1 0 1 1 1\n", "truncated" },
 		{ HEAD "2 web 1 s1 127.0.0.1 0 1 1 1", "truncated" },
 		{ "1\n# be_id srv_name srv_admin_state\n\n", "no column be_name" },
@@ -194,7 +194,7 @@ static void each_reason_has_its_words(UNUSED void **state)
 		{ "follow", "one", "tracks base/one" },
 		{ "follow", "two", "tracks base/two" },
 		{ "follow", "three", "set by an operator and tracks base/one" },
-		{ "follow", "named", "its name nowhere.invalid has no address" },
+		{ "follow", "named", "its name nowhere.invalid does not resolve" },
 		{ "follow", "down", "also drained: set by an operator" },
 		{ "follow", "agent", "set by an operator or by the agent" },
 	};
@@ -266,7 +266,7 @@ static void problems_and_left_overs_say_why(UNUSED void **state)
 	assert_string_equal(problem_text(problems, "server-maint", "follow/one"),
 			    "server follow/one is in maintenance (tracks base/one)");
 	assert_string_equal(problem_text(problems, "server-drain", "base/two"),
-			    "server base/two takes no new clients (set by an operator)");
+			    "server base/two is draining (set by an operator)");
 	assert_non_null(strstr(problem_text(problems, "server-down", "follow/down"),
 			       ": also drained: set by an operator"));
 	size_t told = 0;
@@ -285,7 +285,7 @@ static void problems_and_left_overs_say_why(UNUSED void **state)
 	assert_string_equal(problem_text(problems, "server-maint", "follow/one"),
 			    "server follow/one is in maintenance (with base/one)");
 	assert_string_equal(problem_text(problems, "server-maint", "follow/named"),
-			    "server follow/named is in maintenance (its name has no address)");
+			    "server follow/named is in maintenance (its name does not resolve)");
 	problems_free(problems);
 	cluster_free(cluster);
 }

@@ -183,12 +183,12 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		  "nova_api on ctl2 has exited 3 min ago",
 		  "holter do service-restart api/ctl2", false },
 		{ "10.0.0.2:9292",
-		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (a guess by its "
+		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (guessed from its "
 		  "name) was stopped 16 min ago",
 		  "nc -zv 10.0.0.2 9292", false },
 		{ "10.0.0.2:5000",
-		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 runs, but does not "
-		  "serve",
+		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 runs but failing its "
+		  "health check",
 		  "holter do service-restart api/ctl2", false },
 		/* A unit that Pacemaker starts, as its resources of the class systemd. */
 		{ "10.0.0.2:8774",
@@ -309,7 +309,7 @@ static void a_restart_is_proved_by_checks(UNUSED void **state)
 		{ "10.0.0.2:5000", "ctl2", NULL, NULL },
 		{ "10.0.0.2:9292", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:3306", "api/ctl2", "Pacemaker manages what serves api/ctl2", NULL },
-		{ "10.0.0.2:7777", "api/ctl2", "it is not known what serves api/ctl2", NULL },
+		{ "10.0.0.2:7777", "api/ctl2", "the service behind  is unknownapi/ctl2", NULL },
 		{ "10.0.0.2:8774", "api/ctl1", "holter does not ask ctl1", NULL },
 	};
 	struct bytes text = { 0 };

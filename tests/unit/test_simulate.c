@@ -127,10 +127,12 @@ static void actions_give_places(void **state)
 	preview_take(&preview, &s, &none, 0);
 	preview_expect(&preview, &placement);
 	placement_copy(&placement, &preview.ended);
-	static const char *const expected[] = { "ip is on n2",   "db is on n2, promoted on n2",
-						"web is on n3",  "q is on n3, promoted on n3",
-						"old is on n2",  "mail is on n2",
-						"stuck is on n2" };
+	static const char *const expected[] = {
+		"ip is on n2",   "db is running on n2, promoted on n2",
+		"web is on n3",  "q is running on n3, promoted on n3",
+		"old is on n2",  "mail is on n2",
+		"stuck is on n2"
+	};
 	assert_int_equal(preview.expected.count, sizeof(expected) / sizeof(expected[0]));
 	for (size_t i = 0; i < preview.expected.count; i++) {
 		const struct condition *conditions = preview.expected.items;

@@ -184,10 +184,9 @@ static void all_backends_that_people_miss_are_named(void **state)
 {
 	struct cluster *cluster = read_situation("http-all-down", "crm_mon.xml", 0, NULL);
 	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
-	assert_string_equal(
-		problems->users,
-		"probably nobody can use web, api and database: the servers reject the checks; "
-		"2 other HAProxys were not read");
+	assert_string_equal(problems->users,
+			    "web, api and database probably unavailable: the servers fail their "
+			    "health checks; 2 other HAProxy instances were not monitored");
 	problems_free(problems);
 	cluster_free(cluster);
 }
@@ -219,7 +218,7 @@ static void failed_start_has_its_failures_and_bans_below(void **state)
 	assert_string_equal(stopped->command,
 			    "ssh node3 \"grep -e '(batch)' -e 'batch_start_0[[@ ]' "
 			    "/var/log/pacemaker/pacemaker.log\"");
-	assert_string_equal(stopped->otherwise, "when you know the reason");
+	assert_string_equal(stopped->otherwise, "once you know the cause");
 	assert_string_equal(stopped->otherwise_command, "crm_resource --cleanup -r batch");
 	problems_free(problems);
 	cluster_free(cluster);

@@ -208,12 +208,12 @@ static void addresses_are_checked(void **state)
 static void kinds_that_do_not_fit_are_refused_by_name(void **state)
 {
 	assert_refused("unix:/x", SECTION_PACEMAKER,
-		       "'unix' is not a source of pacemaker: auto, off, local, "
-		       "ssh:HOST[,HOST], file:PATH, cib:PATH, exec:COMMAND");
-	assert_refused("cib:/x", SECTION_COROSYNC, "'cib' is not a source of corosync: ");
+		       "'unix' is not a valid pacemaker source: auto, off, local, ssh:HOST[,HOST], "
+		       "file:PATH, cib:PATH, exec:COMMAND");
+	assert_refused("cib:/x", SECTION_COROSYNC, "'cib' is not a valid corosync source: ");
 	assert_refused("local", SECTION_HAPROXY,
-		       "'local' is not a source of haproxy: auto, off, "
-		       "ssh:HOST[,HOST], unix:PATH, tcp:HOST:PORT");
+		       "'local' is not a valid haproxy source: auto, off, ssh:HOST[,HOST], "
+		       "unix:PATH, tcp:HOST:PORT");
 	assert_refused("/var/lib/x.xml", SECTION_PACEMAKER, "is not a source of pacemaker");
 	assert_refused("", SECTION_PACEMAKER, "'' is not a source of pacemaker");
 	assert_refused("\x1B[2J", SECTION_PACEMAKER, "is not a source of pacemaker");
@@ -366,7 +366,7 @@ static void outcomes_are_told_in_words(void **state)
 	snprintf(o.stderr_text, sizeof(o.stderr_text), "\n  one \n\n two\x1B[2J\n");
 	assert_outcome(&o, 0, "exit status 2: one; two\xEF\xBF\xBD[2J");
 	o = (struct outcome){ .exit_status = -1, .signal = 11 };
-	assert_outcome(&o, 0, "ended by signal 11");
+	assert_outcome(&o, 0, "killed by signal 11");
 	o = (struct outcome){ .transport = TRANSPORT_FAILED, .reason = "no such file" };
 	assert_outcome(&o, 0, "no such file");
 	o = (struct outcome){ .transport = TRANSPORT_FAILED };
@@ -376,7 +376,7 @@ static void outcomes_are_told_in_words(void **state)
 	o = (struct outcome){ .transport = TRANSPORT_TOO_LARGE,
 			      .reason = "more than 4096 bytes",
 			      .bytes = 4000 };
-	assert_outcome(&o, 0, "sent more than 4096 bytes, which is the limit");
+	assert_outcome(&o, 0, "output reached the limit of more than 4096 bytes");
 }
 
 static void a_tools_words_fit(void **state)

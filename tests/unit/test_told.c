@@ -295,7 +295,7 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		[MESSAGE_COMMAND] = "crm_mon -1",
 		[MESSAGE_USERS] = "only web is affected",
 		[MESSAGE_NOW] = "Pacemaker is fencing it",
-		[MESSAGE_NEXT] = "wait until it is back",
+		[MESSAGE_NEXT] = "wait until bring the node back",
 	};
 	struct message message = { .kind = MESSAGE_WORSE,
 				   .severity = SEVERITY_CRITICAL,
@@ -312,7 +312,7 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		"HOLTER_COMMAND=crm_mon -1",
 		"HOLTER_USERS=only web is affected",
 		"HOLTER_NOW=Pacemaker is fencing it",
-		"HOLTER_NEXT=wait until it is back",
+		"HOLTER_NEXT=wait until bring the node back",
 		"HOLTER_WHAT=worse",
 		"HOLTER_SEVERITY=critical",
 		"HOLTER_AGAIN=no",

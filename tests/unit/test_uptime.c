@@ -301,14 +301,14 @@ static void test_an_old_failure_is_no_cause(void **state)
 	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
 	assert_interruption(vip, 0, 100, 101, false, "monitor failed on node1: not running");
 	assert_interruption(vip, 1, 300, 302, false,
-			    "the cluster stopped or moved it, and nobody had asked for that");
+			    "the cluster stopped or moved it without an operator request");
 	account_done(&account);
 }
 
 /* An interruption is planned only if a person has caused it. */
 static void test_an_interruption_by_a_person_is_planned(void **state)
 {
-#define NOBODY   "the cluster stopped or moved it, and nobody had asked for that"
+#define NOBODY   "the cluster stopped or moved it without an operator request"
 #define HAS_LEFT "online=\"false\" standby=\"false\" unclean=\"false\" expected_up=\"false\""
 #define NO_WORD  "online=\"false\" standby=\"false\" unclean=\"false\" expected_up=\"true\""
 #define ON_FAIL  "online=\"true\" standby=\"true\" standby_onfail=\"true\" unclean=\"false\""
@@ -323,7 +323,7 @@ static void test_an_interruption_by_a_person_is_planned(void **state)
 		{ { .client = NULL }, false, NOBODY },
 		{ { .client = "crm_resource" },
 		  true,
-		  "the cluster stopped or moved it after root had changed the configuration with "
+		  "the cluster stopped or moved it after root changed the configuration with "
 		  "crm_resource" },
 		/* Agents write their results into the configuration, some each minute. */
 		{ { .client = "crm_attribute" }, false, NOBODY },
@@ -484,7 +484,7 @@ static void test_services(void **state)
 	scan(bench, 1, 101, &account);
 	const struct account_thing *web = account_find(&account, ACCOUNT_SERVICE, "web");
 	assert_interruption(web, 0, 20, 61, false, "no server was left; b: refused");
-	assert_interruption(web, 1, 80, 90, true, "all servers were taken out of use");
+	assert_interruption(web, 1, 80, 90, true, "all servers were in maintenance or draining");
 	assert_int_equal(web->up_ms, 49 * SECOND);
 	account_done(&account);
 }
@@ -519,7 +519,7 @@ static void test_a_silent_haproxy(void **state)
 	assert_int_equal(web->known_ms, 19 * SECOND);
 	assert_int_equal(account_unknown_ms(&account, web), 81 * SECOND);
 	const struct account_unknown *unknown = web->unknown.items;
-	assert_string_equal(unknown->cause, "haproxy:lb1 did not answer: No route to host");
+	assert_string_equal(unknown->cause, "haproxy:lb1 did not respond: No route to host");
 	const struct uptime_report report = {
 		.cluster = "lab",
 		.from_ms = BEGIN_MS + SECOND,
@@ -527,12 +527,12 @@ static void test_a_silent_haproxy(void **state)
 		.account = &account,
 	};
 	assert_written(&report, "text", NULL, "1 min 21 s");
-	assert_written(&report, "text", NULL, "haproxy:lb1 did not answer: No route to host");
+	assert_written(&report, "text", NULL, "haproxy:lb1 did not respond: No route to host");
 	assert_written(&report, "csv", NULL,
 		       "service,web,100.000,19.000,0.000,0,0.000,0,0,0,81.000\r\n");
 	assert_written(&report, "csv", "interruptions",
-		       "81.000,service,web,unknown,yes,haproxy:lb1 did not answer");
-	assert_written(&report, "html", NULL, "haproxy:lb1 did not answer");
+		       "81.000,service,web,unknown,yes,haproxy:lb1 did not respond");
+	assert_written(&report, "html", NULL, "haproxy:lb1 did not respond");
 	assert_written(&report, "json", NULL, "\"unknown_ms\": 81000");
 	assert_written(&report, "json", NULL, "\"not_answered\": [");
 	account_done(&account);
@@ -627,7 +627,8 @@ static void set_both(struct account *account, int64_t at_ms, enum account_state 
 		     enum account_state resource)
 {
 	set(account, at_ms, resource, "it failed");
-	account_set(account, ACCOUNT_APPLICATION, "db", application, "no node serves", NULL);
+	account_set(account, ACCOUNT_APPLICATION, "db", application, "not available on any node",
+		    NULL);
 	account_set_resource(account, "db", "vip");
 }
 

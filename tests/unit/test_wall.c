@@ -189,17 +189,17 @@ static void keys_do_what_the_help_says_and_no_other_does_anything(void **state)
 	struct board *board = board_new(&options, 120, 40);
 	assert_true(shows(board, &f, 0, "2 clusters"));
 	assert_int_equal(press(board, &f, "Right", 0), BOARD_NOTHING);
-	assert_true(shows(board, &f, 0, "c0  nothing is wrong"));
+	assert_true(shows(board, &f, 0, "c0  no problems"));
 	press(board, &f, "Down", 0);
-	assert_true(shows(board, &f, 0, "c1  nothing is wrong"));
+	assert_true(shows(board, &f, 0, "c1  no problems"));
 	press(board, &f, "k", 0);
-	assert_true(shows(board, &f, 0, "c0  nothing is wrong"));
+	assert_true(shows(board, &f, 0, "c0  no problems"));
 	press(board, &f, "h", 0);
 	assert_true(shows(board, &f, 0, "2 clusters"));
 	press(board, &f, "Tab", 0);
 	press(board, &f, "j", 0);
 	press(board, &f, "Up", 0);
-	assert_true(shows(board, &f, 0, "c0  nothing is wrong"));
+	assert_true(shows(board, &f, 0, "c0  no problems"));
 	press(board, &f, "Left", 0);
 	assert_true(shows(board, &f, 0, "2 clusters"));
 	press(board, &f, "?", 1);
@@ -210,7 +210,7 @@ static void keys_do_what_the_help_says_and_no_other_does_anything(void **state)
 	assert_true(shows(board, &f, 10 * PAGE_MS, "paused"));
 	assert_true(shows(board, &f, 11 * PAGE_MS, "2 clusters"));
 	press(board, &f, "z", 11 * PAGE_MS);
-	assert_true(shows(board, &f, 12 * PAGE_MS, "c0  nothing is wrong"));
+	assert_true(shows(board, &f, 12 * PAGE_MS, "c0  no problems"));
 	assert_int_equal(press(board, &f, "r", 0), BOARD_REFRESH);
 	assert_int_equal(press(board, &f, "t", 0), BOARD_NEXT_THEME);
 	assert_int_equal(press(board, &f, "q", 0), BOARD_QUIT);
@@ -249,12 +249,12 @@ static void something_critical_comes_to_the_front_rings_and_flashes(void **state
 	/* A page that a person holds stays. */
 	press(board, &f, "k", 15000);
 	press(board, &f, "z", 15000);
-	assert_true(shows(board, &f, 15000, "c2  nothing is wrong"));
+	assert_true(shows(board, &f, 15000, "c2  no problems"));
 	wall_clusters_fail(&f, 5);
 	board_draw(board, &f.world, 16000, &rings);
 	assert_true(rings);
-	assert_true(shows(board, &f, 16500, "c2  nothing is wrong"));
-	assert_true(shows(board, &f, 16500, "new and critical: c5"));
+	assert_true(shows(board, &f, 16500, "c2  no problems"));
+	assert_true(shows(board, &f, 16500, "new critical problem: c5"));
 	board_free(board);
 	wall_clusters_end(&f);
 }
@@ -322,7 +322,8 @@ static void a_long_headline_is_read_from_afar(void **state)
 	struct bytes dump = { 0 };
 	bool rings;
 	surface_dump(board_draw(board, &world, 0, &rings), &dump);
-	assert_non_null(strstr(dump.data, "\n   haproxy:lb takes no new connections"));
+	assert_non_null(strstr(dump.data, "\n"
+					  "   haproxy:lb is not accepting new connections"));
 	assert_non_null(
 		strstr(dump.data, "\n   users  new connections to web and api wait or fail\n"));
 	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
@@ -337,7 +338,8 @@ static void a_long_headline_is_read_from_afar(void **state)
 	assert_non_null(strstr(
 		dump.data,
 		"\n   ▄▀▀ █   ▀█▀ █▀▀ █▄ █ ▀█▀ ▄▀▀   █   █ ▄▀▄ ▀█▀ ▀█▀     █ █▀▀ ▄▀▄ ▀█▀ █\n"));
-	assert_non_null(strstr(dump.data, "haproxy:lb takes no new connections: 100 are open"));
+	assert_non_null(
+		strstr(dump.data, "haproxy:lb is not accepting new connections: 100 are open"));
 	bytes_done(&dump);
 	board_free(board);
 	built_done(&built);
@@ -393,7 +395,7 @@ static void the_wall_clock_may_step(void **state)
 	assert_true(shows(board, &f, 2 * PAGE_MS, "Applications"));
 	assert_true(shows(board, &f, 3 * PAGE_MS, "Resources  page 3/4"));
 	assert_true(shows(board, &f, 4 * PAGE_MS, "page 4/4"));
-	assert_true(shows(board, &f, 5 * PAGE_MS, "c1  nothing is wrong"));
+	assert_true(shows(board, &f, 5 * PAGE_MS, "c1  no problems"));
 	board_free(board);
 	wall_clusters_end(&f);
 }
@@ -472,8 +474,7 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 {
 	struct built built = built_hana(false);
 	struct arena *arena = arena_new();
-	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief,
-			    "NO SPARE COPY");
+	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief, "NO FAILOVER");
 	assert_string_equal(built.problems->users_brief, "SAP HANA UP, NO SPARE");
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);

@@ -108,9 +108,9 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? ASK NODE2" }, NULL },
 		{ "no-quorum",
 		  120,
-		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: ASK NODE2" },
+		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: SEE NODE2" },
 		  "2 unknown, must stop" },
-		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE RUNS", "LAB" }, NULL },
+		{ "failed-blocked", 80, { "BATCH FAILED", "ALL ELSE UP", "LAB" }, NULL },
 		{ "failed-blocked", 120, { "BATCH FAILED", "ONLY BATCH IS AFFECTED" }, NULL },
 		/* The effects are those of all three services, as on the overview. */
 		{ "http-all-down", 80, { "SERVICES DOWN", "WEB, API, DATABASE" }, "(+13 effects)" },
@@ -198,7 +198,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	built.wc.problems = &renamed;
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "USERS OK, NO SPARE", NULL },
+	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "UP, NO REDUNDANCY", NULL },
 		    "does not answer, switch it on");
 	built_done(&built);
 }

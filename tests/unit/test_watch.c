@@ -138,9 +138,9 @@ static void an_error_comes_back_in_its_words(void **state)
 {
 	struct bytes record = { 0 };
 	struct error err = { "" };
-	reading_write_error("corosync is not running here", false, &record);
+	reading_write_error("corosync is not running on this host", false, &record);
 	assert_null(parse(&record, &err));
-	assert_string_equal(err.text, "corosync is not running here");
+	assert_string_equal(err.text, "corosync is not running on this host");
 	bytes_done(&record);
 }
 

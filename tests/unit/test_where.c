@@ -95,8 +95,8 @@ static void what_speaks_against_a_node_is_told(void **state)
 	built.wc.asked_count = 1;
 	page_of(&built.wc, "big", &page);
 	expect(&page, "node1           ▲ has no room for it (700 of memory needed, 300 left)");
-	expect(&page, "node2           ▲ the scheduler does not allow it (score -INFINITY)");
-	expect(&page, "node3           ● no known reason prevents this");
+	expect(&page, "node2           ▲ ruled out by the scheduler (score -INFINITY)");
+	expect(&page, "node3           ● eligible");
 	section_unref(section);
 	bytes_done(&page);
 	built_done(&built);
