@@ -341,7 +341,7 @@ static void run_miss_step(struct action_run *run, enum action_outcome as, const 
 	VEC_PUSH(&run->missed, const struct step *, step);
 	run->missed_as = as;
 	bytes_printf(&run->missed_why, "%s%s: %s", run->missed_why.len == 0 ? "" : "; ",
-		     step_text(step, text, sizeof(text)), why);
+		     plan_step_text(step, text, sizeof(text)), why);
 	run_report(run, "step not completed: %s", why);
 	run->step++;
 	run_write_journal(run, run_update_entry, run_step_written);
@@ -591,7 +591,7 @@ static void run_report_step(struct action_run *run, const struct step *step)
 {
 	char text[512];
 	run_report(run, "step %zu of %zu: %s", run->step + 1, run->options.plan->steps.count,
-		   step_text(step, text, sizeof(text)));
+		   plan_step_text(step, text, sizeof(text)));
 }
 
 static void run_act(struct action_run *run, const struct step *step)

@@ -49,7 +49,7 @@ static void text_add_step(const struct plan *plan, size_t i, struct vec *lines)
 			 (long long)(step->limit_ms / 1000), step->go_on ? "" : ", then abort");
 	else
 		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s: %s", i + 1,
-			 step_text(step, text, sizeof(text)),
+			 plan_step_text(step, text, sizeof(text)),
 			 step->kind == STEP_SOCKET
 				 ? step->line
 				 : step_command_text(step, command, sizeof(command)));

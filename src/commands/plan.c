@@ -375,7 +375,7 @@ bool plan_is_same(const struct plan *a, const struct plan *b)
 	return true;
 }
 
-char *step_text(const struct step *step, char *out, size_t size)
+char *plan_step_text(const struct step *step, char *out, size_t size)
 {
 	if (step->kind == STEP_SOCKET)
 		snprintf(out, size, "%s (HAProxy %s)", step->text, step->instance);

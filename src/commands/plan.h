@@ -56,7 +56,8 @@ struct other_way {
 struct step {
 	enum step_kind kind;
 	struct step_change change; /* set by plan_set_change() */
-	const char *text; /* an imperative: "put node1 in standby"; step_text() adds the HAProxy */
+	const char *
+		text; /* an imperative: "put node1 in standby"; plan_step_text() adds the HAProxy */
 	const char *
 		many; /* the same of a number of such steps: "drain servers in HAProxy lb"; or NULL */
 
@@ -232,7 +233,7 @@ const struct step *plan_undo(const struct plan *plan, size_t steps, struct arena
 bool plan_is_same(const struct plan *a, const struct plan *b);
 
 /* A step's text, with the HAProxy that it goes to: "drain web/node1 (HAProxy lb)". Not cleaned. Returns `out`. */
-char *step_text(const struct step *step, char *out, size_t size);
+char *plan_step_text(const struct step *step, char *out, size_t size);
 
 /* A step as a person would type it: words quoted for a shell where they need it, "INSTANCE: LINE" for a
  * socket. Cleaned. Returns `out`. */

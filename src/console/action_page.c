@@ -226,7 +226,7 @@ static const char *action_page_step(const struct action_run *run, const struct s
 	if (step->kind == STEP_WAIT && is_over && (!step->go_on || step->needed) &&
 	    !action_run_has_missed(run, step))
 		return condition_text(&step->until, out, size);
-	return step_text(step, out, size);
+	return plan_step_text(step, out, size);
 }
 
 /* Writes the steps with a mark each: done, running, to come. */

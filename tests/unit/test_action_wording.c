@@ -14,8 +14,9 @@ static void only_a_socket_step_names_its_haproxy(void **state)
 	char text[128];
 	const struct step drain = { .kind = STEP_SOCKET, .text = "drain web/n1", .instance = "lb" };
 	const struct step stop = { .kind = STEP_TOOL, .text = "stop web" };
-	assert_string_equal(step_text(&drain, text, sizeof(text)), "drain web/n1 (HAProxy lb)");
-	assert_string_equal(step_text(&stop, text, sizeof(text)), "stop web");
+	assert_string_equal(plan_step_text(&drain, text, sizeof(text)),
+			    "drain web/n1 (HAProxy lb)");
+	assert_string_equal(plan_step_text(&stop, text, sizeof(text)), "stop web");
 }
 
 static void two_interruptions_share_a_verb_only_if_it_fits_both(void **state)
