@@ -155,7 +155,7 @@ static void handover_add_audits(struct handover *handover, const struct settings
 			continue;
 		handover_add_done(handover, action->at_ms, action->user,
 				  arena_printf(arena, "%s (%s)", action->command,
-					       text_or(action->outcome, "outcome not recorded")));
+					       text_or(action->outcome, "no outcome recorded")));
 	}
 	vec_done(&all);
 	arena_free(arena);
