@@ -106,7 +106,7 @@ def as_predicted(lab, actor, *words, status=0):
     before = placement(lab)
     shown = actor.do(*words, status=status)
     wanted, real = predicted(before, shown), placement(lab)
-    assert wanted != before or "no resource starts" in shown, shown
+    assert wanted != before or re.search("no resource (starts|is expected to start)", shown), shown
     assert wanted == real, f"{' '.join(words)}: predicted {wanted}, real {real}\n{shown}"
     return shown
 
@@ -232,7 +232,7 @@ def a_move_that_would_go_back_keeps_its_constraint(lab):
                 f'<rsc_location id="mail-home" rsc="mail" node="{home}" score="5000"/>')
         lab.wait("stable")
         shown = actor.do("move", "mail", there, "--yes")
-        assert f"constraint cli-prefer-mail stays: without it, mail moves from {there} to {home}" in shown.splitlines()[-1], shown
+        assert f"constraint cli-prefer-mail is kept: without it, mail moves from {there} to {home}" in shown.splitlines()[-1], shown
         assert "cli-prefer-mail" in configuration(lab)
         same(set(placement(lab)["mail"]), {there})
 
@@ -267,8 +267,8 @@ def a_move_that_cannot_succeed_is_3_and_says_why(lab):
         lab.out("node1", "crm_resource", "--resource=batch", "--set-parameter=fail_start_on", f"--parameter-value={there}")
         lab.wait("stable")
         shown = actor.do("move", "batch", there, "--yes", status=3)
-        assert f"expected that batch is on {there}, but" in shown, shown
-        assert f"start of batch failed on {there}" in shown, shown
+        assert f"expected that batch is running on {there}, but" in shown, shown
+        assert f"batch start failed on {there}" in shown, shown
         assert "different" in actor.audit()[-1] or "not as expected" in actor.audit()[-1], actor.audit()[-1]
 
 
@@ -280,7 +280,7 @@ def a_move_to_a_node_in_standby_is_3_and_says_why(lab):
         lab.wait("stable")
         shown = actor.do("move", "mail", "node3", "--yes", status=3)
         assert "mail will not move to node3" in shown, shown
-        assert re.search(r"expected that mail is on node3, but mail is on node\d, and node3 is in standby", shown), shown
+        assert re.search(r"expected that mail is running on node3, but mail is running on node\d, and node3 is in standby", shown), shown
 
 
 @test
@@ -369,7 +369,7 @@ def an_evacuation_that_is_killed_is_ended_by_doing_it_again(lab):
 
 
 # How an evacuation ends that tells node1's HAProxy alone: another one that has the address goes on as before.
-TOLD = r"done, (and as expected|but not everywhere: 10\.77\.0\.100 is on node[23])"
+TOLD = r"done( and verified|, but not everywhere: 10\.77\.0\.100 is on node[23])"
 
 
 @contextlib.contextmanager
@@ -377,7 +377,7 @@ def offered(lab, actor, entry):
     """The console that finds it, with its question open."""
     with lab.console("node1", environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
         console.see("An action was interrupted")
-        console.see(f"evacuate node3, after {entry['done']} of {entry['total']} steps")
+        console.see(f"evacuate node3: {entry['done']} of {entry['total']} steps completed")
         yield console
 
 
@@ -443,7 +443,7 @@ def what_was_drained_before_an_evacuation_stays_so(lab):
     try:
         until("its drain to be seen", 20, lambda: drained(lab))
         actor.do("evacuate", "node3", "--yes")
-        assert "web/node3 in admin.sock stays drained" in actor.do("restore", "node3", "--yes")
+        assert "web/node3 (HAProxy admin.sock) stays drained" in actor.do("restore", "node3", "--yes")
         until("the others to be in use", 30, lambda: drained(lab) == ["web"])
     finally:
         lab.haproxy("node1", "set server web/node3 state ready")
@@ -482,7 +482,7 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
 @test
 def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
     """And what was done here is nobody else's change."""
-    changed = "Somebody has changed the cluster since this view was opened"
+    changed = "The cluster was changed since you opened this view"
 
     def preview(console):
         console.keys(":standby node3", "Enter")

@@ -248,7 +248,7 @@ def command_fail_count_show(lab):
     with restored(lab, *WELL):
         failing(lab)
         before = lab.out("node1", "cibadmin", "--query", "--scope=status")
-        assert "batch has failed permanently on" in Actor(lab).do("fail-count", "show", "batch")
+        assert "batch: fail count INFINITY on" in Actor(lab).do("fail-count", "show", "batch")
         same(lab.out("node1", "cibadmin", "--query", "--scope=status"), before)
 
 
@@ -380,7 +380,7 @@ def command_fencing_on(lab):
 def command_fencing_off(lab):
     with restored(lab, "crm_attribute --type=crm_config --name=stonith-enabled --update=true"):
         actor = Actor(lab)
-        assert "without fencing, a lost node may continue to write" in actor.do("fencing", "off", "--yes", status=1)
+        assert "without fencing, a lost node can keep writing" in actor.do("fencing", "off", "--yes", status=1)
         actor.do("fencing", "off", "--yes=lab")
         same(option(lab, "stonith-enabled"), "false")
         actor.take_back()

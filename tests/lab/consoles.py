@@ -93,7 +93,7 @@ def console_tells_why_a_resource_is_stopped(lab):
             said = lab.out("node1", "crm_resource", "--why", "--resource", "mail")
             assert "is not running" in said and "should remain stopped" in said, said
             console.see("mail is not running")
-            console.see("mail is configured to stay stopped")
+            console.see(r"mail is disabled \(target-role=Stopped\)")
             console.see("target role +Stopped, set on primitive mail")
             page_has_scores(console, lab, "mail")
             console.see("notice: Result of .* operation for mail on node1")
@@ -101,7 +101,7 @@ def console_tells_why_a_resource_is_stopped(lab):
             lab.out("node1", "crm_resource", "--resource", "mail", "--meta", "--delete-parameter", "target-role")
         # The page lives on.
         console.see("mail +Started +node", 60)
-        console.see("runs here")
+        console.see("running here")
         lab.wait("settled")
 
 
@@ -116,7 +116,7 @@ def console_tells_why_a_resource_keeps_off_a_node(lab):
             ban = re.search(r"Node (\S+) +\(score=(\S+), id=(\S+), rsc=batch\)", said)
             assert ban and ban[1] == "node2", said
             console.see(rf"location +batch on {ban[1]}, score {ban[2]}  \({ban[3]}\)")
-            console.see(rf"node2 +. is forbidden by constraint {ban[3]}")
+            console.see(rf"node2 +. is banned by constraint {ban[3]}")
             page_has_scores(console, lab, "batch")
         finally:
             lab.out("node1", "crm_resource", "--clear", "--resource", "batch")
@@ -134,7 +134,7 @@ def console_tells_why_a_resource_has_failed_and_no_secret(lab):
             details(console, "3", "batch")
             console.see("batch is not running")
             for node in ("node1", "node2", "node3"):
-                console.see(rf"{node} +. had too many failures of batch")
+                console.see(rf"{node} +. has reached the migration-threshold for batch")
             page_has_scores(console, lab, "batch")
             console.see(r"passwd = \*+$")
             console.see("state = /no/such/folder/state")
@@ -162,7 +162,7 @@ def console_tells_what_became_of_a_killed_node(lab):
             console.see(r"node3 +UNCLEAN")
             console.see("the node +is UNCLEAN")
             console.see("reboot pending")
-            console.see("covered by +fencing")
+            console.see(r"^ +device +fencing")
         finally:
             lab.do("fencing", "ok")
         console.see("reboot success", 60)

@@ -178,11 +178,11 @@ def a_cluster_that_waits_for_a_node_starts_without_it_when_a_person_says_that_it
     leader = Leader(lab)
     assert "holter job recover: the cluster has no quorum without node3" in leader.do()
     words = leader.words("recover", "off")
-    status, shown = answered(words, [("Begin?", "y"), ("To confirm, type", "yes")], 120)
+    status, shown = answered(words, [("Start?", "y"), ("To confirm, type", "yes")], 120)
     assert status == 1 and "not confirmed" in shown, shown
     assert "WITHOUT quorum" in lab.out("node1", "crm_mon", "-1"), shown
     leader.do("stop")
-    status, shown = answered(words, [("Begin?", "y"), ("To confirm, type", "switched off: node3")], 300)
+    status, shown = answered(words, [("Start?", "y"), ("To confirm, type", "switched off: node3")], 300)
     assert status == 0, shown
     lab.wait("quorum node1 yes", "quorum node2 yes")
     until("the address to be there", 60, lambda: lab.running("web-ip"))
@@ -204,14 +204,14 @@ def a_node_that_does_not_come_back_stops_the_job(lab):
             """)
     leader.options.append(f"--config={folder}/holter.conf")
     output = leader.do("service", "node2", "node3", "--yes", status=1)
-    assert "after 15 s" in output and "holter job resume" in output and "is not in the cluster" in output, output
+    assert re.search(r"is offline after 15s\b", output) and "holter job resume" in output, output
     away = next(node for node in ("node2", "node3") if f"{node} is offline" in output)
     state = json.loads(leader.do("--format=json"))
     assert (state["state"], state["node"]) == ("stopped", away), state
     other = "node3" if away == "node2" else "node2"
     assert patched(lab, other) == 0, "the next node was touched"
     refused = leader.do("patch", "--yes", status=1)
-    assert "another job is there" in refused, refused
+    assert "another job already exists" in refused, refused
     answer = leader.do("ok-to-stop", other, status=1)
     assert f"{other}: no: {away} is not online" in answer, answer
     lab.do("boot", away)
@@ -250,7 +250,7 @@ def what_does_no_harm_is_tested_on_each_node(lab):
     leader = Leader(lab)
     before = places(lab)
     output = leader.do("check")
-    assert " 0 failed, 0 could not be done" in output, output
+    assert " 0 failed, 0 could not be run" in output, output
     tested = {row.get("node"): row["check"] for row in json.loads(leader.do("--format=json"))["proved"] if "node" in row}
     assert set(tested) == set(NODES) and all(tested.values()), tested
     assert places(lab) == before
@@ -302,8 +302,8 @@ def a_drill_does_not_wait_for_what_no_other_node_can_take(lab):
             lab.out("node1", "crm_resource", "--ban", "--resource=batch", f"--node={other}")
     lab.wait("settled")
     try:
-        status, shown = answered(Leader(lab).words("drill", node, "--yes"), [("batch stops and no other node takes it over. Go on?", "yes")], 600)
-        assert status == 0 and f"{node} failed over and back:" in shown and "not waiting any longer" not in shown, shown
+        status, shown = answered(Leader(lab).words("drill", node, "--yes"), [("batch stops and no other node takes it over. Continue?", "yes")], 600)
+        assert status == 0 and f"{node} failed over and back:" in shown and "no longer waiting" not in shown, shown
     finally:
         lab.run("node1", "crm_resource", "--clear", "--resource=batch")
         lab.wait("settled")
@@ -319,12 +319,12 @@ def the_console_lends_its_terminal_to_a_job(lab):
         console.keys(":jobs", "Enter")
         console.see("Available jobs")
         console.keys("a")
-        console.see("Tests agents and fencing devices")
+        console.see("Test agents and fence devices on each node; nothing")
         console.keys("c")
         console.see(r"\d+ tests passed, 0 failed", 120)
-        console.see("Enter goes back to the console")
+        console.see("Press Enter to return to the console")
         console.keys("Enter")
-        console.see(r"node1: failover .*; check \d+ m?s ago")
+        console.see(r"node1: failover .*; check \d+m?s ago")
         # The error is shown until a key is pressed.
         console.keys(":job drill nosuch", "Enter")
         console.see("holter: .*nosuch")
@@ -332,7 +332,7 @@ def the_console_lends_its_terminal_to_a_job(lab):
         console.see("Available jobs")
         # Nothing happens without a confirmation.
         console.keys(":job drill batch", "Enter")
-        console.see(r"Begin\? \[y/N\]", 60)
+        console.see(r"Start\? \[y/N\]", 60)
         console.keys("n", "Enter")
         console.see("nothing was done")
         console.keys("Enter")
@@ -349,6 +349,6 @@ def a_console_that_may_not_act_begins_no_job(lab):
     try:
         console.see("node1")
         console.keys(":job patch", "Enter")
-        console.see("holter is read-only")
+        console.see("holter is in read-only mode")
     finally:
         console.close()

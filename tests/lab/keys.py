@@ -79,8 +79,8 @@ def tables(nodes):
         step("a", r"─ 2 marked: nodes ─"),
         step("Esc", r"2 marked", r"─ 2 marked: nodes ─"),
         step("Esc", r"NODE", r"2 marked"),
-        step("F", r"follows"),
-        step("F", r"NODE", r"follows"),
+        step("F", r"follows newest"),
+        step("F", r"NODE", r"follows newest"),
         step("g", first),
         step("Enter", r"^ Problems", r"NODE↑ +PACEMAKER"),
         step("]", r"no page after this one"),
@@ -98,61 +98,61 @@ def tree(clone, other):
         step("-", r"RESOURCE"),
         step("b", r"NODE, RESOURCE"),
         step("b", r"RESOURCE +STATE", r"NODE, RESOURCE"),
-        step("/", r"Enter keeps it"),
+        step("/", r"Enter applies"),
         *typed(part, filtered, other),
-        step("Enter", rf"/{part} · \d+ of", r"Enter keeps it"),
+        step("Enter", rf"/{part} · \d+ of", r"Enter applies"),
         step("-", rf"▸ {clone}-clone", r"├"),
         step("+", rf"├ {clone}", rf"▸ {clone}"),
         step("Esc", other, rf"/{part} ·"),
-        step("/", r"Enter keeps it"),
+        step("/", r"Enter applies"),
         *typed(f"!{part}", filtered, rf"{clone}-clone"),
-        step("Esc", rf"{clone}-clone", r"Enter keeps it"),
+        step("Esc", rf"{clone}-clone", r"Enter applies"),
         step("!", r"problems only · \d+ hidden|No problems here"),
-        step("!", other, r"only what is wrong|No problems here"),
+        step("!", other, r"problems only ·|No problems here"),
     ]
 
 
 def applied():
     """The view of databases and storages, which is only where there are some; and back to the one before it."""
     return [
-        step("8", APPLICATIONS, r"Nothing has changed|newest first"),
-        step("Tab", r"Keys everywhere", APPLICATIONS),
-        step("Shift-Tab", APPLICATIONS, r"Keys everywhere"),
-        step("7", r"Nothing has changed|newest first", APPLICATIONS),
+        step("8", APPLICATIONS, r"No changes since|newest first"),
+        step("Tab", r"Global keys", APPLICATIONS),
+        step("Shift-Tab", APPLICATIONS, r"Global keys"),
+        step("7", r"No changes since|newest first", APPLICATIONS),
     ]
 
 
 def places(applications):
     """The other views, and the ways between them."""
-    behind = APPLICATIONS if applications else r"Keys everywhere"
+    behind = APPLICATIONS if applications else r"Global keys"
     return [
-        step("4", r"SERVICE +STATUS"),
+        step("4", r"BACKEND +STATUS"),
         step("+", r"├ \S+ +UP"),
-        step("-", r"SERVICE +STATUS", r"├ \S+ +UP"),
-        step("b", r"PROXY", r"SERVICE +STATUS"),
+        step("-", r"BACKEND +STATUS", r"├ \S+ +UP"),
+        step("b", r"PROXY", r"BACKEND +STATUS"),
         step("PgDn", r"PROXY"),
         step("PgUp", r"PROXY"),
-        step("/", r"Enter keeps it"),
+        step("/", r"Enter applies"),
         *typed("backend", filtered),
-        step("Enter", r"/backend · \d+ of", r"Enter keeps it"),
+        step("Enter", r"/backend · \d+ of", r"Enter applies"),
         step("g", r"PROXY"),
         step("a", r"no actions available for backend \S+ \S+/BACKEND( |$)", r" now:"),
         step("w", r"select a node or resource to see what happens if it fails"),
         step("x", r"no next step: select a problem first"),
         step("Esc", r"PROXY", r"/backend"),
-        step("5", r"quorum +held: \d of \d votes"),
+        step("5", r"quorum +quorate: \d/\d votes"),
         step("6", r"Failed actions"),
-        step("Esc", r"nothing is open: \[ goes back"),
-        step("7", r"Nothing has changed|newest first", r"Failed actions"),
+        step("Esc", r"nothing to close: \[ goes back"),
+        step("7", r"No changes since|newest first", r"Failed actions"),
         step("[", r"Failed actions"),
-        step("]", r"Nothing has changed|newest first", r"Failed actions"),
+        step("]", r"No changes since|newest first", r"Failed actions"),
         *(applied() if applications else []),
         step("Tab", behind),
-        step("Shift-Tab", r"Nothing has changed|newest first", behind),
+        step("Shift-Tab", r"No changes since|newest first", behind),
         step("Left", r"Failed actions"),
-        step("Right", r"Nothing has changed|newest first", r"Failed actions"),
+        step("Right", r"No changes since|newest first", r"Failed actions"),
         step("h", r"Failed actions"),
-        step("l", r"Nothing has changed|newest first", r"Failed actions"),
+        step("l", r"No changes since|newest first", r"Failed actions"),
         step("0", f"0 {UNKNOWN}"),  # there is one cluster
     ]
 
@@ -160,21 +160,21 @@ def places(applications):
 def texts():
     """What a text can be asked for, in the help."""
     return [
-        step("?", r"Keys everywhere"),
-        step("PgDn", r"^ Views|Tables|Marks the selected row", r"Keys everywhere"),
-        step("PgUp", r"Keys everywhere"),
-        step("j", r"^ +q F10 +Quits holter", r"Keys everywhere"),
-        step("k", r"Keys everywhere"),
+        step("?", r"Global keys"),
+        step("PgDn", r"^ Views|Tables|Marks or unmarks the selected row", r"Global keys"),
+        step("PgUp", r"Global keys"),
+        step("j", r"^ +q F10 +Quits holter", r"Global keys"),
+        step("k", r"Global keys"),
         step("/", r"Enter searches"),
         *typed("theme", filtered),
-        step("Enter", r"Changes to the next theme", r"Enter searches"),
-        step("n", r"Roles: a theme sets", r"Changes to the next theme"),
-        step("N", r"Changes to the next theme", r"Roles: a theme sets"),
+        step("Enter", r"Switches to the next theme", r"Enter searches"),
+        step("n", r"Color roles, set by the theme", r"Switches to the next theme"),
+        step("N", r"Switches to the next theme", r"Color roles, set by the theme"),
         step("/", r"Enter searches"),
-        step("Enter", r"Changes to the next theme", r"Enter searches"),  # for nothing any more
-        step("G", r"search and filter matches", r"Changes to the next theme"),
-        step("g", r"Keys everywhere"),
-        step("?", r"Nothing has changed|newest first", r"Keys everywhere"),
+        step("Enter", r"Switches to the next theme", r"Enter searches"),  # for nothing any more
+        step("G", r"search and filter matches", r"Switches to the next theme"),
+        step("g", r"Global keys"),
+        step("?", r"No changes since|newest first", r"Global keys"),
     ]
 
 
@@ -183,19 +183,19 @@ def frame(function):
     return [
         step("z", r"FROZEN"),
         step("z", r"holter", r"FROZEN"),
-        step("r", r"reading all sources"),
-        step("L", r"by time|select a node, a resource or a failure"),
-        step("Esc", r"holter", r"by time|select a node, a resource or a failure"),
-        step("y", r"nothing (to copy|is copied)|copied:"),
-        step("Y", r"nothing (to copy|is copied)|copied:"),
+        step("r", r"refreshing all sources"),
+        step("L", r"by time|select a node, resource or failure"),
+        step("Esc", r"holter", r"by time|select a node, resource or failure"),
+        step("y", r"nothing to copy|no clipboard support|copied:"),
+        step("Y", r"nothing to copy|no clipboard support|copied:"),
         step("A", r"select a problem|:ack "),
         step("Esc", r"holter", r"select a problem|:ack "),
-        step("m", r"selects text now|has no mouse"),
-        step("m", r"selects rows again|has no mouse"),
+        step("m", r"now selects text|has no mouse"),
+        step("m", r"now selects rows|has no mouse"),
         step("t", r"theme \w+"),
         *[step(key, f"{re.escape(key)} {UNKNOWN}") for key in "<>,.{}"],  # they are of the past
-        step("@", r"minutes back"),
-        step("Esc", r"holter", r"minutes back"),
+        step("@", r"or 10min \(ago\)"),
+        step("Esc", r"holter", r"or 10min \(ago\)"),
         step("X", f"X {UNKNOWN}"),
         step(function, f"{function} {UNKNOWN}"),
     ]
@@ -250,13 +250,13 @@ def acts(nodes, other):
         step("a", rf"─ node {node} ─"),
         step("Down", rf"─ node {node} ─"),
         step("Enter", rf"─ put {node} in maintenance\? ─", rf"─ node {node} ─"),
-        step("Esc", selected(node), r"into maintenance\? ─"),
+        step("Esc", selected(node), r"in maintenance\? ─"),
         step("a", rf"─ node {node} ─"),
         step("s", rf"Type the name to confirm: {node}"),
         step("Esc", selected(node), r"Type the name"),
         step("a", rf"─ node {node} ─"),
         step("Esc", selected(node), rf"─ node {node} ─"),
-        step("w", rf"─ what if {node} is lost", r"is computing the effects"),  # they are what PgDn moves
+        step("w", rf"─ what if {node} fails", r"is computing the effects"),  # they are what PgDn moves
         step("PgDn", said + "|traffic|Details"),  # what stands there depends on where the demo runs it all
         step("Esc", selected(node), rf"─ what if {node}"),
         step("u", r"nothing to undo"),
@@ -298,10 +298,10 @@ def mouse(nodes):
         step("Wheel-Down", last, first, at=middle),
         step("Click", r"NODE↓", r"NODE↑", at=r"NODE↑ "),
         step("Click", r"NODE↑", r"NODE↓", at=r"NODE↓ "),
-        step("Click", r"Keys everywhere", at=r"help"),
-        step("Wheel-Down", r"Changes to the next theme", r"Keys everywhere", at=r"Quits holter"),
-        step("Wheel-Up", r"Keys everywhere", at=r"Changes to the next theme"),
-        step("Esc", last, r"Keys everywhere"),
+        step("Click", r"Global keys", at=r"help"),
+        step("Wheel-Down", r"Switches to the next theme", r"Global keys", at=r"Quits holter"),
+        step("Wheel-Up", r"Global keys", at=r"Switches to the next theme"),
+        step("Esc", last, r"Global keys"),
     ]
 
 

@@ -32,7 +32,7 @@ def status_of(lab, balancer, backend, server):
 @test
 def a_job_says_before_it_reboots_its_own_node(lab):
     lab.wait("settled")
-    own = "ends with the reboot: then type holter job resume"
+    own = "the reboot will interrupt it: afterward, run holter job resume"
     output = Leader(lab, "node2").do("patch", "--preview", f"--run={PATCH}")
     assert [line.split()[1].rstrip(",") for line in output.splitlines() if own in line] == ["node2"], output
     assert own not in Leader(lab).do("patch", "--preview", f"--run={PATCH}")
@@ -45,14 +45,14 @@ def a_server_is_used_again_where_it_was_not(lab):
     lab.haproxy("node2", "set server api/node3 state maint")
     try:
         shown = Operator(lab).do("server-ready", "api/node3", "--yes")
-        assert "server-ready api/node3 in node2" in shown and "does not get" not in shown and "times" not in shown, shown
+        assert "server-ready api/node3 (HAProxy node2)" in shown and "will not receive" not in shown and "times" not in shown, shown
         until("the server to be in use", 30, lambda: status_of(lab, "node2", "api", "node3").startswith("UP"))
         # The users' HAProxy is not read: a warning names it, and no other one.
         unread = lab.running("web-ip")[0][0]
         read = [node for node in NODES if node != unread]
         lab.haproxy(read[0], "set server api/node3 state maint")
         shown = Operator(lab, read).do("server-ready", "api/node3", "--preview")
-        assert re.findall(r"HAProxy on (\w+) does not get", shown) == [unread], shown
+        assert re.findall(r"HAProxy on (\w+) will not receive", shown) == [unread], shown
     finally:
         for node in NODES:
             lab.haproxy(node, "set server api/node3 state ready")
@@ -70,7 +70,7 @@ def a_move_tells_of_its_constraint_what_is_so(lab):
         shown = Operator(lab).do("move", "batch", there, "--yes")
         stays = "cli-prefer-batch" in lab.out("node1", "cibadmin", "--query", "--scope=constraints")
         assert lab.running("batch")[0][0] == there, shown
-        assert stays and "constraint cli-prefer-batch stays" in shown and not re.search(r"step \d of \d: cli-prefer-batch is removed", shown), shown
+        assert stays and "constraint cli-prefer-batch is kept" in shown and not re.search(r"step \d of \d: remove constraint cli-prefer-batch", shown), shown
     finally:
         lab.run("node1", "crm_resource", "--clear", "-r", "batch")
         lab.out("node1", "cibadmin", "--delete", "--scope=constraints", '--xml-text=<rsc_location id="home"/>')
@@ -84,7 +84,7 @@ def an_agent_that_cannot_be_tested_has_not_failed(lab):
         <meta_attributes id="old-m"><nvpair id="old-managed" name="is-managed" value="false"/></meta_attributes></primitive>""")
     try:
         output = Leader(lab).do("check", "old", status=2)
-        assert " 0 failed, 3 could not be done" in output, output
+        assert " 0 failed, 3 could not be run" in output, output
     finally:
         lab.out("node1", "cibadmin", "--delete", "--scope=resources", '--xml-text=<primitive id="old"/>')
         lab.run("node1", "crm_resource", "--cleanup")

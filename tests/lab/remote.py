@@ -298,7 +298,7 @@ def over_ssh_a_node_that_still_answers_is_not_confirmed_to_be_off(lab):
     try:
         lab.wait("node node3 unclean")
         shown = actor.do("confirm-fenced", "node3", "--yes=node3", status=1)
-        assert "node3 is alive: it responds to ssh" in shown, shown
+        assert "node3 is alive (it responds to ssh)" in shown, shown
         assert "--confirm=node3" not in "".join(actor.audit()), actor.audit()
     finally:
         lab.do("fencing", "ok")
@@ -310,4 +310,4 @@ def over_ssh_a_node_that_still_answers_is_not_confirmed_to_be_off(lab):
 @test
 def over_ssh_a_socket_that_is_not_there_is_told(lab):
     _, cluster = lab.snapshot("jump", "--haproxy=ssh:node1:/run/nothing.sock")
-    assert "nothing answers at /run/nothing.sock" in state(cluster, "haproxy:node1")["error"], cluster["sources"]
+    assert "cannot connect to /run/nothing.sock" in state(cluster, "haproxy:node1")["error"], cluster["sources"]

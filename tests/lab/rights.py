@@ -41,7 +41,7 @@ def who_is_not_in_haclient_is_told_what_is_missing_and_has_the_rest(lab):
     nobody = as_user("nobody", "nogroup", open_folder(lab))
     refused = lab.run("node1", *nobody, lab.holter, "do", "standby", "node2", "--yes")
     assert refused.returncode == 1, refused.stdout + refused.stderr
-    assert "Pacemaker's status is unavailable: " in refused.stderr, refused.stderr
+    assert "Pacemaker status is unavailable: " in refused.stderr, refused.stderr
     assert "haclient" in refused.stderr, refused.stderr
     # What may be read is read: the statistics by HTTP.
     done = lab.run("node1", *nobody, lab.holter, "snapshot", "--format=json", "--haproxy=lb=http://127.0.0.1:8404/stats")
@@ -88,7 +88,7 @@ def a_socket_below_admin_and_a_file_are_named(lab):
         for level in ("user", "operator"):
             denied = lab.run("node1", lab.holter, *alone, f"--haproxy=unix:{folder}/{level}.sock", "server-maint", "one", "--yes")
             assert denied.returncode == 2, denied.stdout + denied.stderr
-            assert "the socket's level is not admin" in denied.stderr, denied.stderr
+            assert "the socket needs admin level" in denied.stderr, denied.stderr
             # What may be looked at is shown all the same.
             shown = lab.run("node1", lab.holter, *alone, f"--haproxy=unix:{folder}/{level}.sock", "server-maint", "one", "--preview")
             assert shown.returncode == 0 and "set server lone/one state maint" in shown.stdout, shown.stdout + shown.stderr
@@ -103,7 +103,7 @@ def a_socket_below_admin_and_a_file_are_named(lab):
             file.write(statistics)
         done = lab.run("node1", lab.holter, *alone, f"--haproxy=file:{folder}/stat.csv", "server-maint", "one", "--yes")
         assert done.returncode == 1, done.stdout + done.stderr
-        assert "no action is possible there" in done.stderr, done.stderr
+        assert "which does not support actions" in done.stderr, done.stderr
     finally:
         with open(f"{folder}/pid", encoding="utf-8") as file:
             lab.run("node1", "kill", file.read().strip())
@@ -317,7 +317,7 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
 def missing_rights_are_unknown_and_name_the_group(lab):
     nobody = [*as_user("nobody", "nogroup", open_folder(lab)), lab.holter]
     check = lab.run("node1", *nobody, "check")
-    assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: no permission") and "haclient" in check.stdout, check.stdout
+    assert check.returncode == 3 and check.stdout.startswith("CLUSTER UNKNOWN: permission denied") and "haclient" in check.stdout, check.stdout
     shown = " ".join(lab.run("node1", *nobody, "snapshot").stdout.split())
     assert "or the sudo role HOLTER_READ" in shown and "CRITICAL" not in shown and "be reached" not in shown, shown
     # Without the sudo rules, HAProxy refuses a member.

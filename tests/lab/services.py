@@ -162,7 +162,7 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
         lab.wait("server web/node1 DOWN on node1")
         # The unit is known, not guessed, so there is a next step. A busy node may not answer in time.
         until("the unit, its reason and the next step", 120, lambda: any(
-            "the disk is full): unit web on node1 has failed" in text and step == "holter do service-restart web/node1" for text, step in problems_of(lab)))
+            "the disk is full): unit web on node1 failed" in text and step == "holter do service-restart web/node1" for text, step in problems_of(lab)))
         # A restart that does not help has failed, even if systemctl succeeds.
         done = holter(lab, "do", "service-restart", "web/node1", "--yes=node1", "--wait=8s")
         assert done.returncode != 0, done.stdout + done.stderr
@@ -203,7 +203,7 @@ def who_may_not_restart_a_service_keeps_its_server_in_use(lab):
     with services(lab, "node1", sudo=sudos(lab)[-1]) as files:
         restart = ["do", "service-restart", "web/node1", "--yes=node1"]
         refused = holter(lab, *restart, nodes=["node1"], user=f"{USER}@")
-        assert refused.returncode == 2 and "contrib/sudoers has the rules" in refused.stderr, refused.stdout + refused.stderr
+        assert refused.returncode == 2 and "see the rules in contrib/sudoers" in refused.stderr, refused.stdout + refused.stderr
         # sudo-rs prints each rule that it cannot read.
         assert "sudoers.d" not in refused.stderr, refused.stderr
         lab.wait("server web/node1 UP on node1")

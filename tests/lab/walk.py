@@ -17,7 +17,7 @@ from console import WELL, Timeout, until
 SITUATIONS = []
 
 Event = collections.namedtuple("Event", "severity subject text")
-HEADING = re.compile(r"^\s+AGO\s+TIME\s+SEVERITY\s+SUBJECT\s+WHAT\b")
+HEADING = re.compile(r"^\s+AGO\s+TIME\s+SEVERITY\s+SUBJECT\s+EVENT\b")
 ROW = re.compile(r"^[ >]\W*[\w ]+ (\d\d):(\d\d):(\d\d) ")
 DAY_SECONDS = 86400
 FOLDED = "▸"
@@ -75,7 +75,7 @@ class Walk:
         console.see("node1")
         console.keys("7")
         # What was before comes later than the first reading, and is no news of the walk's: earlier tests may have killed nodes.
-        console.see(r"reported since \S+", SECONDS)
+        console.see(r"history since \S+", SECONDS)
 
     # --- events --------------------------------------------------------------------------------------------------------
 
@@ -99,7 +99,7 @@ class Walk:
         heading, rows = self.table()
         if not rows:
             return []
-        columns = [heading.index(word) for word in ("SEVERITY", "SUBJECT", "WHAT")] + [None]
+        columns = [heading.index(word) for word in ("SEVERITY", "SUBJECT", "EVENT")] + [None]
         events = []
         for line in rows:
             if begun is not None and not is_since(line, begun):
@@ -217,7 +217,7 @@ def walk_a_reload_undoes_a_drain(walk, lab, cause):
     regraded = ("--only=drain-lost,haproxy-reloaded", "--warning=haproxy-reloaded")
     lab.haproxy("node1", "set server api/node3 state drain")
     cause.callback(lab.haproxy, "node1", "set server api/node3 state ready")
-    walk.event("info", r"server api/node3 is drained: no new clients", "api/node3")
+    walk.event("info", r"server api/node3 is draining: no new connections", "api/node3")
     walk.problem("info", "server-drain", "api/node3")
     status, line = walk.check(*regraded)
     assert status == 0, line
@@ -225,14 +225,14 @@ def walk_a_reload_undoes_a_drain(walk, lab, cause):
         "node1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=haproxy",
         "/usr/lib/ocf/resource.d/holter/haproxy", "reload",
     )  # fmt: skip
-    walk.event("info", r"HAProxy reloaded on .*: counters restarted")
+    walk.event("info", r"HAProxy reloaded on .*: counters reset")
     walk.event("warning", r"server api/node3 is up: the reload cleared its drain or maintenance state", "api/node3")
     walk.ended("server-drain", "api/node3")
     status, line = walk.check(*regraded)
     assert status == 1 and "(drain-lost)" in line and "(haproxy-reloaded)" in line, line
     # It is set again: nothing is lost any more.
     lab.haproxy("node1", "set server api/node3 state drain")
-    walk.event("info", r"server api/node3 is drained: no new clients", "api/node3", count=2)
+    walk.event("info", r"server api/node3 is draining: no new connections", "api/node3", count=2)
     status, line = walk.check("--only=drain-lost")
     assert status == 0, line
     cause.close()
@@ -248,7 +248,7 @@ def walk_a_server_stops(walk, lab, cause):
     walk.problem("warning", "server-down", "web/node2")
     # Alone it tells what is lost, below its node what is left.
     text = walk.problem("warning", "backend-degraded", "web")["text"]
-    assert text in ("service web has lost 1 of 3 servers", "service web is still up, with 2 of 3 servers"), text
+    assert text in ("backend web has lost 1 of 3 servers", "backend web is still up, with 2 of 3 servers"), text
     cause.close()
     walk.event("ok", r".*web/node2.* (is|are) up.*")
     walk.ended("server-down", "web/node2")
@@ -261,11 +261,11 @@ def walk_no_server_is_left(walk, lab, cause):
         cause.callback(lab.haproxy, "node1", f"set server web/{node} state ready")
         lab.haproxy("node1", f"set server web/{node} state maint")
     walk.event("info", r"(server web/node2 is|servers web/node\d, web/node\d and web/node\d are) in maintenance.*")  # one event where one reading has all three
-    walk.event("critical", r"service web is down", "web")
+    walk.event("critical", r"backend web is down", "web")
     walk.problem("critical", "backend-down", "web")
     walk.problem("info", "server-maint", "web/node2")
     cause.close()
-    walk.event("ok", r"service web is up", "web")
+    walk.event("ok", r"backend web is up", "web")
     walk.ended("backend-down", "web")
     walk.ended("server-maint", "web/node2")
 
@@ -278,7 +278,7 @@ def walk_a_node_in_standby(walk, lab, cause):
     cause.callback(lab.out, "node1", "crm_standby", "--node", "node3", "--delete")
     lab.out("node1", "crm_standby", "--node", "node3", "--update", "on")
     walk.event("warning", r"node3 in standby", "node3")
-    assert walk.logged("its helper told the status")
+    assert walk.logged("its helper reported the status")
     walk.problem("warning", "node-standby", "node3")
     walk.problem("warning", "server-up-on-standby-node", "web/node3")
     cause.close()
@@ -303,7 +303,7 @@ def walk_a_node_in_maintenance(walk, lab, cause):
 def walk_the_cluster_in_maintenance(walk, lab, cause):
     cause.callback(lab.out, "node1", "crm_attribute", "--name", "maintenance-mode", "--delete")
     lab.out("node1", "crm_attribute", "--name", "maintenance-mode", "--update", "true")
-    walk.event("warning", r"maintenance mode on")
+    walk.event("warning", r"maintenance mode enabled")
     walk.problem("warning", "maintenance-mode", "")
     cause.close()
     walk.event("ok", r"maintenance mode disabled")
@@ -316,13 +316,13 @@ def walk_a_ban_moves_the_promotion(walk, lab, cause):
     ban = ("crm_resource", "--resource", "database-clone")
     cause.callback(lab.out, "node1", *ban, "--clear")
     lab.out("node1", *ban, "--ban", "--node", promoted, "--promoted")
-    walk.event("warning", rf"database-clone is banned from being promoted on {promoted}", "database-clone")
+    walk.event("warning", rf"database-clone is banned from the Promoted role on {promoted}", "database-clone")
     # It stops for a moment on its way down, which a reading may see.
     walk.event("info|ok", rf"database (demoted|restarted) on {promoted}")
     walk.event("ok", r"database promoted on node\d")
     walk.problem("warning", "leftover-constraint", f"cli-ban-database-clone-on-{promoted}")
     cause.close()
-    walk.event("info", rf"database-clone is no longer banned from being promoted on {promoted}")
+    walk.event("info", rf"database-clone is no longer banned from the Promoted role on {promoted}")
     walk.ended("leftover-constraint", f"cli-ban-database-clone-on-{promoted}")
 
 
@@ -363,10 +363,10 @@ def walk_the_loss_of_a_node_would_stop_something(walk, lab, cause):
     for other in {"node1", "node2", "node3"} - {node}:
         lab.out("node1", *ban, "--ban", "--node", other)
     walk.console.keys("1")
-    walk.console.see(rf"spare +losing {node} would stop resources \(checked", SECONDS)
-    walk.console.see(rf"the loss of {node} would stop mail")
+    walk.console.see(rf"redundancy +losing {node} would stop resources \(checked", SECONDS)
+    walk.console.see(rf"losing {node} would stop mail")
     cause.close()
-    walk.console.see(r"spare +survives the loss of any one node \(checked", SECONDS)
+    walk.console.see(r"redundancy +survives the loss of any one node \(checked", SECONDS)
     walk.console.lose("would stop mail")
     walk.console.keys("7")
     walk.console.see("newest first")
@@ -415,7 +415,7 @@ def walk_a_helper_hangs(walk, lab, cause):
     (helper,) = [pid for pid, name in lab.ours("node1") if name == "holter-corosync-watch"]
     cause.callback(os.kill, helper, signal.SIGCONT)
     os.kill(helper, signal.SIGSTOP)
-    walk.event("warning", r"source corosync is not responding in time", "corosync", seconds=LATE_SECONDS)
+    walk.event("warning", r"source corosync does not respond in time", "corosync", seconds=LATE_SECONDS)
     walk.console.see("corosync has not responded in time")
     cause.close()
     walk.event("ok", r"source corosync is back", "corosync")
@@ -438,7 +438,7 @@ def walk_corosync_hangs(walk, lab, cause):
     with contextlib.ExitStack() as pause:
         pause.callback(lab.do, "service", "node1", "corosync", "continue")
         lab.do("service", "node1", "corosync", "pause")
-        walk.event("warning", r"source corosync is not responding in time", "corosync", seconds=LATE_SECONDS)
+        walk.event("warning", r"source corosync does not respond in time", "corosync", seconds=LATE_SECONDS)
         walk.console.see("corosync has not responded in time")
     walk.event("ok", r"source corosync is back", "corosync")
     lab.wait("settled")
@@ -488,7 +488,7 @@ def walk_a_node_is_killed(walk, lab, cause):
     lab.do("fencing", "hold")
     lab.do("kill", "node3")
     walk.event("critical", r"node3 was lost|node node3 UNCLEAN", "node3")
-    walk.event("warning", r"fencing of node3 (reboot) started, requested by .*", "node3")
+    walk.event("warning", r"fencing of node3 \(reboot\) started, requested by .*", "node3")
     during = [("node-unclean", "critical", "node3"), ("fencing-pending", "warning", "node3")]
     during += [("votes-missing", "warning", ""), ("quorum-margin", "warning", "")]
     for code, severity, subject in during:
