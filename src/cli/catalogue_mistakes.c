@@ -9,10 +9,16 @@
 #include "base/text.h"
 #include "catalogue/lint.h"
 #include "commands/command.h"
+#include "timeline/clue.h"
 #include "wording/change.h"
 
+/* holter-events/1 also names the kinds of causes. They have no effect here, but released versions accepted them. */
 static bool catalogue_mistakes_is_event(const char *name)
 {
+	for (enum clue_kind kind = 0; kind < CLUE_KIND_COUNT; kind++) {
+		if (strcmp(clue_kind_name(kind), name) == 0)
+			return true;
+	}
 	return change_kind_find(name) != TIMELINE_KIND_COUNT;
 }
 
