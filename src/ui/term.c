@@ -327,7 +327,7 @@ static int curses_color(theme_color color)
  * a terminal with eight colours has. */
 void term_set_theme(struct terminal *term, const struct theme *theme)
 {
-	_Static_assert(2 * ROLE_COUNT < 64, "each role has two colour pairs");
+	_Static_assert(2 * ROLE_COUNT < 64, "each role has two color pairs");
 	term->changed = curses_attributes(theme->styles[ROLE_CHANGED].attributes);
 	if (term->changed == A_NORMAL)
 		term->changed = A_UNDERLINE;

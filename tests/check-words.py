@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""What users read has none of the words that doc/dev/words.md retires: the program's texts, the catalog's explanations, and the manuals."""
+
+import os
+import pathlib
+import re
+import sys
+
+TOP = pathlib.Path(os.environ.get("HOLTER_SRCDIR", pathlib.Path(__file__).resolve().parents[1]))
+
+RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nobody", "(is|are) well", "well again", "time limits?", "not known", "by hand",
+           "by (itself|themselves)", "for good", "time line", "telephone", "processors?", "switch(es|ed)? (on|off)", "go(es)? on with", "what helps",
+           "will hurt", "verdict", "colours?", "honours?", "afterwards")
+# A word within a name, such as an option or a problem code, is not prose.
+PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNORECASE)
+
+# Other programs' messages, and released values.
+KEPT = {
+    ("src/timeline/log_clues.c", "Name or service not known"),  # glibc
+    ("src/timeline/log_nodes.c", "A processor failed"),  # corosync
+    ("src/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
+    ("src/recording/cib.h", "not known"),  # stored in recordings
+    ("src/tables/words.c", "NOT KNOWN"),  # a status in CSV
+}
+
+LITERAL = r'"(?:\\.|[^"\\\n])*"'
+C_TOKEN = re.compile(rf"/\*.*?\*/|'(?:\\.|[^'\\])+'|(?P<text>{LITERAL}(?:[\s\\]*{LITERAL})*)", re.DOTALL)
+
+
+def source_texts(source):
+    """Adjacent literals are one text. A single word may be a key."""
+    for token in C_TOKEN.finditer(source):
+        text = "".join(literal[1:-1] for literal in re.findall(LITERAL, token["text"] or ""))
+        if " " in text:
+            yield source.count("\n", 0, token.start()) + 1, text.replace("\\n", " ")
+
+
+def catalog_texts(source):
+    return ((number, line) for number, line in enumerate(source.splitlines(), 1) if line.startswith(("means:", "advice:")))
+
+
+def page_texts(source):
+    return ((number, re.sub("`[^`]*`", "", line).replace("\\-", "-")) for number, line in enumerate(source.splitlines(), 1))
+
+
+def findings():
+    for pattern, texts in (("src/**/*.[ch]", source_texts), ("messages/*.messages", catalog_texts), ("*.md", page_texts), ("doc/*.md", page_texts),
+                           ("doc/*.[15]", page_texts), ("examples/*.conf", page_texts)):
+        paths = sorted(TOP.glob(pattern))
+        assert paths, f"no file matches {pattern}"
+        for path in paths:
+            for number, text in texts(path.read_text(encoding="utf-8")):
+                if match := PATTERN.search(text):
+                    yield str(path.relative_to(TOP)), number, match[1], text
+
+
+def main():
+    unused, failed = set(KEPT), False
+    for path, number, word, text in findings():
+        kept = {(file, part) for file, part in KEPT if file == path and part in text}
+        unused -= kept
+        if not kept:
+            print(f'FAIL: {path}:{number}: "{word}" is retired (doc/dev/words.md): {text.strip()[:100]}')
+            failed = True
+    for path, part in sorted(unused):
+        print(f'FAIL: {path} no longer has "{part}": remove it from KEPT')
+    return failed or bool(unused)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
