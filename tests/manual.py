@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""The manual's lists of options, operator commands, keys, problems, views and applications are what the program's tables say.
+"""The manual's lists of options, operator commands, keys, problems, views and applications match the program's tables.
 
-usage: manual.py [--update]     --update writes them anew
+usage: manual.py [--update]     --update regenerates them
 
-An entry of a list begins with lines from its table: how a thing is called, and one line that says what it does. What follows
-in the entry is written by hand, and stays.
+Each list entry begins with two generated lines: the name and a one-line description. The rest of the entry is written
+manually and is preserved.
 """
 import itertools
 import os
@@ -175,22 +175,28 @@ def option_parts(name, lines):
     return [(lines[a][len(".SS "):].split(", "), lines, a, b) for a, b in zip(marks, marks[1:])]
 
 
+def option_name(tag):
+    """The tag of an option without its argument."""
+    return tag.split("=")[0]
+
+
 def update_options(pages):
-    """Each option stands in a section for all, or in that of each command that has it."""
+    """Each option is listed in a shared section, or in the section of each command that has it."""
     rows = [row for row, _ in option_rows()]
     parts = [part for name, lines in pages.items() for part in option_parts(name, lines)]
-    shared = {lines[i] for titles, lines, a, b in parts if titles[0] in SHARED for i in entries(lines, a, b)}
+    # By name, so that an option whose argument has changed stays in its section.
+    shared = {option_name(lines[i]) for titles, lines, a, b in parts if titles[0] in SHARED for i in entries(lines, a, b)}
     alone = {command for titles, *_ in parts for command in titles}
     for titles, lines, a, b in reversed(parts):
-        here = [row for row in rows if titles[0] in SHARED or (row.tag not in shared and row.commands & set(titles))]
+        here = [row for row in rows if titles[0] in SHARED or (option_name(row.tag) not in shared and row.commands & set(titles))]
         known = entries(lines, a, b)
         for i in known:
             fits = [row for row in here if row.tag == lines[i]]
             if not fits:
                 complaints.append(f"{titles[0]} has no such option: {lines[i]}")
-                # It may only have other values now.
-                present = [lines[k].split("=")[0] for k in known if k != i]
-                fits = [row for row in here if row.tag.split("=")[0] == lines[i].split("=")[0] not in present]
+                # Perhaps only its argument has changed.
+                present = [option_name(lines[k]) for k in known if k != i]
+                fits = [row for row in here if option_name(row.tag) == option_name(lines[i]) not in present]
                 lines[i] = fits[0].tag if fits else lines[i]
             if fits and lines[i + 1] not in [row.text for row in fits]:
                 take(lines, i, fits[0])
@@ -198,7 +204,7 @@ def update_options(pages):
             if row.tag not in [lines[i] for i in known]:
                 add(lines, b, row)
     for row in rows:
-        if row.tag not in shared and not row.commands <= alone:
+        if option_name(row.tag) not in shared and not row.commands <= alone:
             complaints.append(f"no section for {row.tag} of {', '.join(sorted(row.commands - alone))}")
 
 
@@ -218,7 +224,7 @@ def update_list(lines, title, rows, form=r'\.BR .* " \(" [a-z\\-]+ "\)"$'):
     for i in reversed(entries(lines, *section(lines, title))):
         if re.match(form, lines[i]) and lines[i] not in known:
             complaints.append(f"{title} has no such thing: {lines[i]}")
-            # What was written by hand is for a person to move or to remove.
+            # An entry with handwritten text has to be moved or removed manually.
             if lines[i + 2].startswith((".TP", ".PP", ".SH")):
                 del lines[i - 1:i + 2]
 
@@ -239,7 +245,7 @@ def update_clusters(lines):
 
 def update_problems(lines):
     start, end = section(lines, ".SH PROBLEMS")
-    wanted = [".SH PROBLEMS", "The names of the problems with their severity. The text says when a problem has another one."]
+    wanted = [".SH PROBLEMS", "Problem codes and their usual severity. The description notes when the severity differs."]
     for macro in ("PROBLEM_RULES", "PROBLEM_HISTORY_RULES", "PROBLEM_SCHEDULER_RULES"):
         for _, code, severity, _, _, text, *_ in table("src/rules/list.h", macro):
             name = code.removeprefix("PROBLEM_").lower().replace("_", r"\-")
@@ -303,9 +309,9 @@ def main():
     update(CONF, lambda lines: update_list(lines, ".SH GENERAL OPTIONS", general), update_clusters,
            lambda lines: update_list(lines, ".SH CONDITIONS", list(condition_rows()), r"\.BI? "))
     for complaint in complaints:
-        print("mended:" if "--update" in sys.argv else "FAIL:", complaint)
+        print("updated:" if "--update" in sys.argv else "FAIL:", complaint)
     if complaints and "--update" not in sys.argv:
-        print("tests/manual.py --update mends what the tables say")
+        print("run tests/manual.py --update to regenerate the lists from the tables")
     return bool(complaints) and "--update" not in sys.argv
 
 
