@@ -304,7 +304,7 @@ def main():
     update(MANUAL, lambda lines: update_list(lines, ".SH OPERATOR COMMANDS", list(command_rows()), r"\.BI "),
            lambda lines: update_list(lines, ".SH KEYS", list(key_rows())), update_problems,
            lambda lines: update_words(lines, "The views are ", " and ".join([", ".join(views[:-1]), views[-1]]), "."),
-           lambda lines: update_words(lines, "that holter knows: ", ", ".join(applications), "."))
+           lambda lines: update_words(lines, "runs a supported application: ", ", ".join(applications), "."))
     update("README.md", lambda lines: update_words(lines, "| the views: ", ", ".join(views), " |"))
     update(CONF, lambda lines: update_list(lines, ".SH GENERAL OPTIONS", general), update_clusters,
            lambda lines: update_list(lines, ".SH CONDITIONS", list(condition_rows()), r"\.BI? "))
