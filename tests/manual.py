@@ -55,7 +55,9 @@ def roff(text):
 
 
 def sentence(text, fallback):
-    text = text[0].upper() + text[1:]
+    # A file name keeps its case.
+    if not re.match(r"\w+\.\w", text):
+        text = text[0].upper() + text[1:]
     # A theme is called "default", too.
     return roff(text if fallback in ("NULL", "default") else f"{text} (default: {fallback})") + "."
 
@@ -107,7 +109,8 @@ def command_words(block, names):
         choices = re.search(r'\.choices = "([^"]*)"', rest)
         word = choices[1] if choices else names[kind]
         yield f"[{word}]" if ".optional = true" in rest else word, bool(choices)
-    for option, word in (("COMMAND_LIFETIME", "[--lifetime=DURATION]"), ("COMMAND_KEEP", "[--keep]"), ("COMMAND_OFF", "[--off]")):
+    for option, word in (("COMMAND_LIFETIME", "[--lifetime=DURATION]"), ("COMMAND_KEEP", "[--keep]"), ("COMMAND_OFF", "[--off]"),
+                         ("COMMAND_FORCE", "[--force]")):
         if option in block:
             yield word, True
 
