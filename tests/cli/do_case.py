@@ -294,7 +294,7 @@ class Rehearsing(Keys, unittest.TestCase):
 
     def standby(self, terminal):
         self.press(terminal, b"a", b"evacuate")
-        self.press(terminal, b"s", b"shows each step", b"Type the name")
+        self.press(terminal, b"s", b"show all steps", b"Type the name")
         self.press(terminal, b"+", b"mail moves from node1 to node2")
         self.press(terminal, b"node1\t\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")

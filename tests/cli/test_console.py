@@ -275,8 +275,8 @@ class Console(unittest.TestCase):
                                       "ASAN_OPTIONS": "detect_leaks=0:verify_asan_link_order=0"})
             terminal.wait_for(b"node1")
             # Each of another length than the one before, or a terminal is sent only the digit that differs.
-            for where, seconds, words in ((step, -180, b"clock set back 3 min"), (step, 7020, b"clock set forward 2 h"),
-                                          (step + ".read", 7740, b"12 min"), (step + ".read", -6660, b"back 4 h")):
+            for where, seconds, words in ((step, -180, b"clock set back 3m"), (step, 7020, b"clock set forward 2h"),
+                                          (step + ".read", 7740, b"12m"), (step + ".read", -6660, b"back 4h")):
                 terminal.seen = b""
                 before = os.path.getsize(mark)
                 set_clock(seconds, where)
@@ -403,11 +403,11 @@ class Console(unittest.TestCase):
                 out.write('# a comment\nok = "green"\nbroken = "red"\n')
             terminal = self.open("--pacemaker=off", f"--theme={path}")
             terminal.wait_for(b"bad.theme:3")
-            terminal.wait_for(b"the default theme is used")
+            terminal.wait_for(b"using the default theme")
             self.assertEqual(terminal.quit(), 0)
 
     def test_themes_keep_to_the_terminal(self):
-        for theme in ("default", "dark", "light", "contrast", "colourblind", "colourblind-light"):
+        for theme in ("default", "dark", "light", "contrast", "colorblind", "colorblind-light"):
             path = os.path.join(SOURCE, "themes", f"{theme}.theme")
             for term, has, has_not in (("xterm-256color", rb"\[38;5;", rb"\[38;2;"), ("xterm", rb"\[3[0-7]m", rb"\[38;[25];"),
                                        ("vt100", rb"node1", rb"\[[34][0-7]m")):
@@ -429,7 +429,7 @@ class Console(unittest.TestCase):
             terminal = self.open(env={"XDG_CONFIG_HOME": folder})
             terminal.wait_for(b"node1")
             shown = {}
-            for theme in ("light", "mono", "colourblind", "colourblind-light", "contrast", "dark", "default"):
+            for theme in ("light", "mono", "colorblind", "colorblind-light", "contrast", "dark", "default"):
                 terminal.press(b"t", f"theme {theme}".encode())
                 frame = next(frame for frame in terminal.seen.split(b"\x1b[?2026h") if f"theme {theme}".encode() in frame)
                 shown[theme] = frozenset(re.findall(rb"[34]8;5;\d+", frame))
