@@ -59,12 +59,12 @@ STATES = {
     "a lost node is back": node(LOST, {}, ["ok n2 joined the cluster"]),
     "a lost node is offline": node(LOST, OFFLINE, [], ["info node n2 is offline and no longer UNCLEAN"]),
     "a node was fenced at once": node({}, OFFLINE, ["critical n2 was lost", "warning n2 was fenced (reboot by n1)"], fencing=FENCED),
-    "Pacemaker was stopped": node({}, STOPPED, [], ["warning node n2 is without Pacemaker"], ["info n2 left the cluster"]),
+    "Pacemaker was stopped": node({}, STOPPED, [], ["warning node n2 is not running Pacemaker"], ["info n2 left the cluster"]),
     "then corosync was, too": node(STOPPED, OFFLINE, [], ["info n2 left the cluster"]),
     "pacemakerd was killed": node({}, KILLED, [], ["critical node n2 UNCLEAN"], ["critical n2 was lost"]),
     "pacemakerd was killed, and the node fenced at once": node({}, STOPPED, ["critical n2 was lost", "warning n2 was fenced (reboot by n1)"], fencing=FENCED),
     "pacemakerd was killed, and node fenced later": node(
-        KILLED, STOPPED, ["warning n2 was fenced (reboot by n1)"], ["warning node n2 is without Pacemaker"], fencing=FENCED),
+        KILLED, STOPPED, ["warning n2 was fenced (reboot by n1)"], ["warning node n2 is not running Pacemaker"], fencing=FENCED),
     "pacemakerd works again": node(KILLED, {}, [], ["ok node n2 is no longer UNCLEAN"], ["ok n2 joined the cluster"]),
     "a node works until it is fenced for what failed to stop": node(
         {}, KILLED, [], ["critical node n2 UNCLEAN: vip failed to stop", "critical vip failed on n2 (stop: error)"], failures=UNSTOPPED),

@@ -56,7 +56,7 @@ class Check(Case):
                 self.expect(self.lab(situation), status, word)
 
     def test_the_line_names_the_problem_and_its_code(self):
-        self.assertRegex(self.lab("node-unclean").stdout, r"node3 is lost.*\(node-unclean\)")
+        self.assertRegex(self.lab("node-unclean").stdout, r"node3 is UNCLEAN.*\(node-unclean\)")
 
     def test_performance_data_are_the_counts(self):
         line = self.lab("healthy").stdout
@@ -108,7 +108,7 @@ class Check(Case):
     def test_what_is_judged_by_what_was_before_needs_a_state(self):
         result = self.lab("healthy", "--only=server-flapping")
         self.assertEqual((result.returncode, result.stderr), (3, ""))
-        self.assertIn("server-flapping needs earlier readings: add --state=FILE", result.stdout)
+        self.assertIn("server-flapping needs earlier samples: add --state=FILE", result.stdout)
         result = self.lab("healthy", "--only=node-loss-not-survived", f"--state={self.folder.name}/state")
         self.assertEqual((result.returncode, result.stderr), (3, ""))
         self.assertIn("is checked only by a running console", result.stdout)
@@ -143,7 +143,7 @@ class Check(Case):
                     result = run("check", f"--config={config}", only)
                     self.expect(result, int(known != "OK"), known)
                     if known != "OK":
-                        self.assertIn(f"{name} has data that is 1 d", result.stdout)
+                        self.assertIn(f"{name} has data that is 1d", result.stdout)
 
     def test_no_source_is_3(self):
         self.expect(run("check", "--pacemaker=off", "--corosync=off", "--haproxy=off"), 3, "UNKNOWN")
@@ -203,12 +203,12 @@ class Check(Case):
         self.assertRegex(ack("node-offline", "--for=2h", "--by=ann"), r"^node-offline is acknowledged until \S+ by ann$")
         self.assertRegex(ack("node-offline:n3", "--for=1h", "--by=bob"), r"^node-offline:n3 is acknowledged until")
         self.assertRegex(ack("node-offline:n3", "--for=0"),
-                         r"^the acknowledgement of node-offline:n3 has ended; the acknowledgement of node-offline lasts until \S+ by ann$")
+                         r"^the acknowledgement of node-offline:n3 was removed; the acknowledgement of node-offline remains until \S+ by ann$")
         ack("node-offline:n1", "--for=1h", "--by=bob")
         ack("link-down", "--for=1h")
         self.assertRegex(ack("node-offline", "--for=0"),
-                         r" of node-offline has ended; the acknowledgement of node-offline:n1 lasts until \S+Z by bob$")
-        self.assertEqual(ack("node-offline:n1", "--for=0"), "the acknowledgement of node-offline:n1 has ended\n")
+                         r" of node-offline was removed; the acknowledgement of node-offline:n1 remains until \S+Z by bob$")
+        self.assertEqual(ack("node-offline:n1", "--for=0"), "the acknowledgement of node-offline:n1 was removed\n")
 
     def test_a_snapshot_says_who_knows_and_until_when(self):
         env = {"XDG_STATE_HOME": self.folder.name}
@@ -229,7 +229,7 @@ class Check(Case):
         for key in ("state", "rules_skipped", "users"):
             self.assertEqual(after[key], before[key])
         text = " ".join(run("snapshot", source, env=env).stdout.split())
-        self.assertRegex(text, r"node3 is lost[^[]* · ack by ann until \d\d:\d\d ")
+        self.assertRegex(text, r"node3 is UNCLEAN[^[]* · ack by ann until \d\d:\d\d ")
         with open(os.path.join(self.folder.name, "holter", "acknowledged-local"), "w", encoding="utf-8") as damaged:
             damaged.write("x")
         self.assertEqual(cluster()["problems"][0]["acknowledged"], None)
@@ -238,9 +238,9 @@ class Check(Case):
         source = f"--pacemaker=file:{self.status('node-unclean')}"
         cluster = json.loads(run("snapshot", "--format=json", source).stdout)["clusters"][0]
         self.assertEqual(cluster["users"], "clients cannot reach web-ip")
-        self.assertRegex(run("snapshot", source).stdout, r"\n +users clients cannot reach web-ip\n")
+        self.assertRegex(run("snapshot", source).stdout, r"\n +impact +clients cannot reach web-ip\n")
         page = re.sub("</?a[^>]*>", "", run("snapshot", "--format=html", source).stdout)
-        self.assertIn("<dt>Users</dt><dd>clients cannot reach web-ip</dd>", page)
+        self.assertIn("<dt>Impact</dt><dd>clients cannot reach web-ip</dd>", page)
 
     @unittest.skipUnless(have_scheduler(), "crm_mon is not installed (package pacemaker-cli-utils)")
     def test_what_is_acknowledged_in_one_cluster_is_not_in_another(self):
@@ -260,7 +260,7 @@ class Check(Case):
             self.assertEqual((result.returncode, result.stderr), (0, ""))
             return result.stdout.splitlines()[1:]
 
-        self.assertEqual(ack("node-unclean:nod3"), ["no such problem is active, but node-unclean:node3"])
+        self.assertEqual(ack("node-unclean:nod3"), ["no such problem is active; active with this code: node-unclean:node3"])
         self.assertEqual(ack("maintenance-mode"), ["no such problem is active"])
         for there in ("node-unclean:node3", "node-unclean"):
             self.assertEqual(ack(there), [])
@@ -309,7 +309,7 @@ class Check(Case):
         self.expect(run("check", source, "--corosync=off", "--haproxy=off", "--honour-acks", env=env), 0, "OK")
         done = run("ack", "link-down", "--for=1h", *NOTHING, env=env)
         self.assertEqual(done.returncode, 0)
-        self.assertIn(f"line 4 of the history is corrupt; the readable part is used, and the damaged file is kept as {path}.damaged", done.stderr)
+        self.assertIn(f"line 4 of the history is damaged; the readable part is used, and the damaged file is kept as {path}.damaged", done.stderr)
         with open(path, encoding="utf-8") as file:
             kept = file.read()
         # The line of a later version stays.

@@ -206,7 +206,7 @@ class Places(OnCib):
             self.do("ban", "sql-clone", here)
             self.assertEqual(self.constraints(), {f"cli-ban-sql-clone-on-{here}": (role, "-INFINITY", here, False)})
         self.write(database(), schema="pacemaker-3.4")
-        self.refused("the CIB has the schema pacemaker-3.4, which does not know the role Promoted", "ban", "sql-clone", "node1", "--lifetime=1h")
+        self.refused("CIB schema pacemaker-3.4 does not support the Promoted role", "ban", "sql-clone", "node1", "--lifetime=1h")
 
     def test_bans_of_nodes_that_have_gone_are_cleared(self):
         gone = '<rsc_location id="cli-ban-address-on-{0}" rsc="address" role="Started" node="{0}" score="-INFINITY"/>'
@@ -252,14 +252,14 @@ class Nodes(OnCib):
             self.assertEqual(self.running()["sql"], ["Promoted", "Unpromoted"])
             said = self.previewed("standby", "node1")
             self.assertEqual(warning in said, not other, said)
-            self.assertNotIn("after this, no instance of", self.previewed("restart", "sql-clone"))
+            self.assertNotIn("with no promoted instance", self.previewed("restart", "sql-clone"))
 
     def test_what_maintenance_hides_is_not_said_to_be_well(self):
         self.write(primitive("address"))
         self.tool("crm_attribute", "--type=crm_config", "--name=maintenance-mode", "--update=true")
         said = self.previewed("maintenance-mode", "off")
-        self.assertIn("it now restarts the failed resources, and no preview can show this", said)
-        self.assertIn("no resource starts, stops or moves, as far as holter knows", said)
+        self.assertIn("it will now restart any that failed, which the preview cannot show", said)
+        self.assertIn("no resource is expected to start, stop or move", said)
 
     def test_what_a_confirmed_fencing_sets_free_does_not_happen_anyway(self):
         self.write(primitive("address") + '<primitive id="power" class="stonith" type="fence_none"/>')
@@ -274,8 +274,8 @@ class Nodes(OnCib):
 
     def test_corosync_notices_no_remote_node_that_is_fenced(self):
         shutil.copy(f"{SOURCE}/tests/fixtures/cib/remote-nodes.xml", self.path)
-        self.assertIn("batch is interrupted for an unknown time, at most 61 s\n", self.previewed("fence", "remote1"))
-        self.assertIn("vm is interrupted for an unknown time, at most 73 s\n", self.previewed("fence", "node2"))
+        self.assertIn("batch is interrupted for an unknown time, at most 61s\n", self.previewed("fence", "remote1"))
+        self.assertIn("vm is interrupted for an unknown time, at most 73s\n", self.previewed("fence", "node2"))
 
     def test_no_copy_of_the_cib_is_left_however_a_preview_ends(self):
         self.write(primitive("address"))

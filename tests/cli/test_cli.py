@@ -109,7 +109,7 @@ class Words(Case):
             self.assertEqual(cluster["tickets"][0]["last_granted"], instant)
             report = run("snapshot", f"--config={config}").stdout
             # An age where the zone is known, else the time as it was written.
-            self.assertRegex(report, r"(?m)granted .*\b\d{3,} d" if zone else "Tue Jul  2 03:04:05 2024")
+            self.assertRegex(report, r"(?m)granted .*\b\d{3,}d" if zone else "Tue Jul  2 03:04:05 2024")
 
     def test_a_wrong_configuration_stops_the_start(self):
         config = self.write("h.conf", "interval = 7s\nthemes = x\n")
@@ -161,7 +161,7 @@ class Snapshot(Case):
         self.assertEqual(result.returncode, 2, result.stderr)
         sources = {s["name"]: s for s in world["clusters"][0]["sources"]}
         self.assertEqual([name for name, s in sources.items() if s["state"] == "failed"], ["haproxy:web"])
-        self.assertRegex(sources["haproxy:web"]["error"], r"^libcurl cannot be loaded: .*libcurl\.so\.4")
+        self.assertRegex(sources["haproxy:web"]["error"], r"^cannot load libcurl: .*libcurl\.so\.4")
 
     def test_none_read_is_3(self):
         result, world = self.snapshot("--pacemaker=file:/nonexistent.xml")

@@ -108,7 +108,7 @@ class Copies(cli_case.Case):
         path = self.put("configuration.xml", CIB[:CIB.index("<status>")] + "</cib>")
         done = cli_case.run("check", "--corosync=off", "--haproxy=off", f"--pacemaker=cib:{path}")
         self.assertEqual(done.returncode, 3, done.stdout)
-        self.assertIn("only the configuration is known", done.stdout)
+        self.assertIn("only the configuration is available", done.stdout)
         database = self.put("database.xml", CIB[:CIB.index("<status>")].replace('type="IPaddr2"', 'type="pgsql"') + "</cib>")
         done = cli_case.run("snapshot", "--format=json", "--corosync=off", "--haproxy=off", f"--pacemaker=cib:{database}")
         self.assertEqual({application["class"] for application in json.loads(done.stdout)["clusters"][0]["applications"]}, {"unknown"})

@@ -51,7 +51,7 @@ class DemoPast(Service):
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "✗.*monitor of galera failed")
-        self.assertRegex(run("incident", past).stdout, r"was lost; people could not use up to 13 HAProxy services for (about )?\d+ s, ")
+        self.assertRegex(run("incident", past).stdout, r"was lost; people could not use up to 13 HAProxy services for (about )?\d+s, ")
 
     def test_the_page_tells_of_it(self):
         self.serve(sources=["--demo"])

@@ -27,7 +27,7 @@ class Diff(test_replay.Past):
         self.assertIn("node2 was lost", result.stdout)
         result = self.diff(f"{self.past}@{WELL}", self.past)
         self.assertEqual((result.returncode, result.stderr), (0, ""), result.stdout)
-        self.assertIn("Nothing is different.", result.stdout)
+        self.assertIn("No differences.", result.stdout)
 
     def test_forms(self):
         sides = (f"{self.past}@{WELL}", f"{self.past}@{LOST}")
@@ -115,7 +115,7 @@ class Diff(test_replay.Past):
         written = ('cib-last-written="', 'cib-last-written="Fri '), ('update-client="', 'update-client="crm_attribute" was="')
         for old, new in ('<node id="1" uname="node1">', by_node), ('<cluster_property_set id="cib-bootstrap-options">', by_site):
             result = self.cibs((old, new), *written)
-            self.assertIn("Nothing is different.", result.stdout, result.stderr)
+            self.assertIn("No differences.", result.stdout, result.stderr)
 
     def test_snapshots(self):
         paths = []
@@ -140,7 +140,7 @@ class Diff(test_replay.Past):
                             f"--output={path}"], check=False, timeout=60, env={**os.environ, **self.environment})
             for sides in ((path, status), (status, path)):
                 result = self.diff(*sides)
-                self.assertIn("Nothing is different.", result.stdout, name + result.stderr)
+                self.assertIn("No differences.", result.stdout, name + result.stderr)
 
     def test_trouble(self):
         for args, words in (((self.past,), "diff compares two states"), ((self.past, "/no/such/file"), "/no/such/file"),

@@ -42,9 +42,9 @@ class Words(Do):
         self.refused("node n not found; did you mean n1", "standby", "n")
 
     def test_it_does_nothing_unasked(self):
-        self.refused("no terminal to ask on, and no --yes", "standby", "n1")
-        self.refused("--yes names n2, but the target is n1", "standby", "n1", "--yes=n2")
-        self.refused("--yes names N1, but the target is n1", "standby", "n1", "--yes=N1")
+        self.refused("no terminal to prompt on and no --yes", "standby", "n1")
+        self.refused("--yes specifies n2, but the target is n1", "standby", "n1", "--yes=n2")
+        self.refused("--yes specifies N1, but the target is n1", "standby", "n1", "--yes=N1")
         self.refused("needs --yes=n1", "fence", "n1", "--yes")
 
     def test_read_only_refuses_every_command_and_previews(self):
@@ -75,7 +75,7 @@ class Words(Do):
     def test_who_may_not_read_is_told_who_may(self):
         self.put("bin/crm_mon", TOOL + "echo 'crm_mon: Connection to cluster failed: Permission denied' >&2; exit 4\n", 0o755)
         result = self.refused("Pacemaker's status is unavailable: crm_mon", "standby", "n1", "--yes=n1")
-        self.assertIn("Permission denied (Pacemaker answers only root and the members of the group haclient", result.stderr)
+        self.assertIn("Permission denied (Pacemaker allows only root and the haclient group", result.stderr)
 
     def test_a_source_that_cannot_be_acted_on_is_named(self):
         self.put("status.xml", subprocess.run([f"{self.lab}/bin/crm_mon"], env=self.environment, capture_output=True,
@@ -99,15 +99,15 @@ class Pacemaker(Do):
         self.assertIn('step="crm_attribute --node=n1', record[1])
         self.assertTrue(record[2].endswith('outcome="done"'))
         journal = self.get("state/holter/journal-local").splitlines()
-        self.assertIn("\tdone\t1\t1\tput n1 into standby\tstandby n1\t", journal[1])
+        self.assertIn("\tdone\t1\t1\tput n1 in standby\tstandby n1\t", journal[1])
         self.assertEqual(journal[2].split("\t")[2:],
                          ["crm_attribute", "--node=n1", "--name=standby", "--delete", "--lifetime=forever"])
 
     def test_how_long_it_took_is_told_the_next_time(self):
-        self.assertNotIn("the last time", self.do("standby", "n1", "--yes").stdout)
+        self.assertNotIn("most recently", self.do("standby", "n1", "--yes").stdout)
         os.unlink(f"{self.lab}/standby")
         self.assertRegex(self.do("standby", "n1", "--preview").stdout, r"  last run took [0-9]+ m?s\n")
-        self.assertNotIn("the last time", self.do("standby", "n2", "--preview").stdout)
+        self.assertNotIn("most recently", self.do("standby", "n2", "--preview").stdout)
 
     def test_a_preview_does_nothing(self):
         result = self.do("standby", "n1", "--preview")
@@ -212,7 +212,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
         # crm_mon is asked again and again here, and each change came between two readings. On a busy machine it takes longer than foretold.
-        measured = re.search(r"\ndone, and as expected; (vip was interrupted for [0-9.]+( to [0-9.]+)? s, (4\.0 s|longer than) expected.*)\n$",
+        measured = re.search(r"\ndone and verified; (vip was interrupted for [0-9.]+( to [0-9.]+)?s, (4\.0s|longer than) expected.*)\n$",
                              result.stdout)[1]
         self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
         self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
@@ -223,7 +223,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         self.put("stuck")
         result = self.do("standby", "n1", "--yes", "--wait=1s")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stderr, "the expected result did not come in time: .*expected that vip is on n2")
+        self.assertRegex(result.stderr, "verification timed out: .*expected that vip is on n2")
 
 
 class Interruption(Do):
@@ -231,23 +231,23 @@ class Interruption(Do):
 
     def test_a_preview_says_for_how_long(self):
         result = self.do("standby", "n1", "--preview")
-        self.assertIn("\nShort outage: vip is interrupted for about 4 s (1 to 8 s)\n", result.stdout)
+        self.assertIn("\nShort outage: vip is interrupted for about 4s (1 to 8s)\n", result.stdout)
         self.assertIn("\nIn this order\n  vip moves from n1 to n2\n", result.stdout)
 
     def test_too_long_is_refused(self):
-        self.refused("refused by --at-most=5s: vip is interrupted for about 4 s (1 to 8 s)", "standby", "n1", "--yes=n1", "--at-most=5s")
+        self.refused("refused by --at-most=5s: vip is interrupted for about 4s (1 to 8s)", "standby", "n1", "--yes=n1", "--at-most=5s")
         self.assertEqual(self.do("standby", "n1", "--yes", "--at-most=8s").returncode, 0)
 
     def test_what_is_not_known_is_too_long(self):
         self.put("status", "<status/>")
-        self.refused("vip is interrupted for an unknown time, at most 40 s", "standby", "n1", "--yes", "--at-most=1h")
+        self.refused("vip is interrupted for an unknown time, at most 40s", "standby", "n1", "--yes", "--at-most=1h")
         os.unlink(f"{self.lab}/graph")
         self.refused("refused by --at-most=1h: downtime is unknown", "standby", "n1", "--yes", "--at-most=1h")
         self.assertIn("\nShort outage: 1 resource moves\n", self.do("standby", "n1", "--preview").stdout)
 
     def test_a_start_that_comes_near_its_limit_is_said(self):
         self.put("graph", GRAPH.replace('<primitive id="vip"/>', '<primitive id="vip"/><attributes CRM_meta_timeout="20000"/>'))
-        self.assertNotIn("fails after", self.do("standby", "n1", "--preview").stdout)
+        self.assertNotIn("its timeout is", self.do("standby", "n1", "--preview").stdout)
         self.put("status", STATUS.replace("3000", "17000"))
         self.assertIn("\n  start vip takes about 17s, and its timeout is 20s\n", self.do("standby", "n1", "--preview").stdout)
 
@@ -272,7 +272,7 @@ class Interruption(Do):
         self.assertIn(better, run("do", "standby", "node3", *options).stdout)
         self.assertIn(better, run("do", "evacuate", "node3", *options).stdout)
         # A node that is fenced does not wait for anything to stop.
-        self.assertIn("\nRecommended: evacuate node3 instead\n  drain clients first, while it still works;",
+        self.assertIn("\nRecommended: evacuate node3 instead\n  drain its clients while it is still up,",
                       run("do", "fence", "node3", *options).stdout)
         # Where no leader has to go, nothing is faster.
         self.assertNotIn("move database", run("do", "standby", "node2", *options).stdout)
@@ -293,7 +293,7 @@ class Interruption(Do):
         alone = run("do", "move", "web", "node1", *options).stdout
         self.assertNotIn("Recommended", alone)
         # Who moves it back interrupts it once more.
-        self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  then web is interrupted for an unknown time, at most 41 s\n", alone)
+        self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  then web is interrupted for an unknown time, at most 41s\n", alone)
         # The scheduler chooses a node by its scores, whatever has to leave it.
         prefers = '<rsc_location id="prefers" rsc="web" node="node3" score="5000"/>'
         self.put("cib.xml", cib.replace("</constraints>", prefers + apart + stay))
@@ -376,7 +376,7 @@ class Haproxy(Do):
         self.balancer.answer = "Permission denied\n"
         result = self.do("server-maint", "app/n1", "--yes")
         self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn("the socket's level is not admin", result.stderr)
+        self.assertIn("the socket needs admin level", result.stderr)
         self.balancer.answer = "No such server.\n"
         result = self.do("server-maint", "app/n1", "--yes")
         self.assertEqual(result.returncode, 2, result.stdout)
@@ -462,7 +462,7 @@ class Terminal(Do):
             self.put("epoch", "5\n")
 
         status, shown = self.talk(["standby", "n1"], ("type the name n1: ", "n1", change), ("type the name n1: ", "n1", None))
-        self.assertIn("The configuration has changed since the preview, most recently by ann (cibadmin on n2), and the effects are different now", shown)
+        self.assertIn("The configuration has changed since the preview, most recently by ann (cibadmin on n2), and the effects have changed", shown)
         self.assertIn("  new: db stops on n1 (new)", shown)
         self.assertNotEqual(status, 1, shown)
 
@@ -472,7 +472,7 @@ class Terminal(Do):
             self.put("epoch", "5\n")
 
         status, shown = self.talk(["standby", "n1"], ("type the name n1: ", "n1\nn1", change), ("type the name n1: ", "no", None))
-        self.assertIn("the effects are different now", shown)
+        self.assertIn("the effects have changed", shown)
         self.assertEqual(status, 1, shown)
         self.assertEqual(self.acts(), [])
 

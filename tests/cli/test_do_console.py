@@ -17,7 +17,7 @@ class Console(Screen):
     def test_a_node_is_put_into_standby_and_that_is_taken_back(self):
         terminal = self.open()
         self.press(terminal, b"a", b"standby", b"evacuate")
-        self.press(terminal, b"s", b"vip moves from n1 to n2", b"Based on data that is", b"Type the name")
+        self.press(terminal, b"s", b"vip moves from n1 to n2", b"Based on data up to", b"Type the name")
         self.assertRegex(terminal.screen(), r"vip +█+░* +(about|less|an unknown)")  # how long people miss it
         self.press(terminal, b"n1\r\r", b"done and verified")
         # All of it is drawn again: how old the data was is of no interest any more.
@@ -57,7 +57,7 @@ class Console(Screen):
         self.press(terminal, b"\r", b"vip will be re-probed on n1, where its start failed")
         self.press(terminal, b"\x1b", b"ctions")
         self.press(terminal, b":cleanup vip n2\r", b"vip will be re-probed on n2, where its start failed")
-        self.assertNotIn(b"again on n1", terminal.seen)
+        self.assertNotIn(b"re-probed on n1", terminal.seen)
 
     def test_of_an_unclean_node_its_fencing_comes_first(self):
         self.put("unclean")
@@ -70,7 +70,7 @@ class Console(Screen):
         terminal = self.open()
         self.press(terminal, b"a", b"standby")
         self.press(terminal, b"s", b"Type the name")
-        self.press(terminal, b"n2\t\t\r", b"first type the text")
+        self.press(terminal, b"n2\t\t\r", b"type the confirmation text first")
         self.press(terminal, b"\t\r", b'"n2" is not n1')
         self.press(terminal, b"\x1b", b"put n1 in standby: not done")
         self.assertEqual(self.acts(), [])
@@ -125,7 +125,7 @@ class Console(Screen):
         self.press(terminal, b"u", b'undo "', b"Do it")
         self.balancer.state = "MAINT"
         terminal.wait_for(b"in maintenance")  # the event, beside the dialog: what was read is known by now
-        self.press(terminal, b"\t\r", b"new: somebody else has changed this since then")
+        self.press(terminal, b"\t\r", b"new: this has been changed since")
         self.assertEqual(self.balancer.lines, ["set server app/n1 state drain"])
 
     def test_what_was_left_in_another_cluster_is_listed_once_at_the_end(self):
@@ -146,7 +146,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"0", b"there")
         self.press(terminal, b"G\r", b"lb")
-        self.press(terminal, b"q", b"Quit?", b"cli-ban-vip-on-n1 in here", b"This constraint is left over from your actions")
+        self.press(terminal, b"q", b"Quit?", b"cli-ban-vip-on-n1 in here", b"Your actions left this constraint behind")
 
     def test_a_preview_that_is_still_computed_can_be_given_up(self):
         # The loss of each node is computed meanwhile, too, and not in a sandbox.
@@ -166,7 +166,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
 
     def test_commands_are_words_of_the_palette(self):
         # A terminal each: what two screens have in common is not drawn again.
-        for typed, seen in ((b":standby n1\r", b"Type the name"), (b":node-maintenance on n2\r", b"does not manage the resources on n2"),
+        for typed, seen in ((b":standby n1\r", b"Type the name"), (b":node-maintenance on n2\r", b"put n2 in maintenance"),
                             (b":standby n9\r", b"node n9 not found")):
             self.press(self.open(), typed, seen)
         self.assertEqual(self.acts(), [])
@@ -176,7 +176,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         terminal = test_console.Terminal("console", f"--pacemaker=file:{status}", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"node1")
-        self.press(terminal, b":standby node1\r", b"No action is possible", b"Close")
+        self.press(terminal, b":standby node1\r", b"Cannot run this action", b"Close")
         self.assertNotIn(b"Do it", terminal.seen)
         self.assertNotIn(b"Type the name", terminal.seen)
         terminal.type(b"\rq")
@@ -184,7 +184,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
 
     def test_what_others_changed_since_the_view_was_opened_is_warned_of(self):
         """The configuration is another than the one that was looked at; what is done here makes it another, too."""
-        changed = b"Somebody has changed the cluster since this view was opened"
+        changed = b"The cluster was changed since you opened this view"
 
         def change(terminal, epoch):
             self.put("epoch", f"{epoch}\n")

@@ -49,7 +49,7 @@ class Causes(Told):
                 venus=log("venus", (80.1, said), (80.2, "pacemakerd: Shutting cluster down because pacemaker-controld[8] had fatal failure"),
                           (80.3, "pacemakerd: Shutting down Pacemaker")))
             stopped = self.find(events, "pacemaker-stopped")
-            self.assertEqual(stopped["text"], "Pacemaker stops on venus (it was notified that mars had fenced it)")
+            self.assertEqual(stopped["text"], "Pacemaker is stopping on venus (it was notified that mars had fenced it)")
             self.assertEqual({stopped["root"]["kind"], self.find(events, "start")["root"]["kind"]}, {"node-lost"})
 
     def test_what_has_started_since_a_change_stops_for_a_newer_one(self):
@@ -78,7 +78,7 @@ class Causes(Told):
                      (65, "Node venus state is now member")),
             venus=log("venus", (51, "pacemakerd: Could not connect to Corosync CFG: CS_ERR_LIBRARY | rc=2"), (62, "pacemakerd: Starting Pacemaker 2.1.5"),
                       (90, "pacemakerd: Shutting down Pacemaker")))
-        self.assertEqual(self.find(events, "pacemaker-stopped")["text"], "Pacemaker stops on venus")
+        self.assertEqual(self.find(events, "pacemaker-stopped")["text"], "Pacemaker is stopping on venus")
 
     def test_a_stop_that_its_node_did_not_live_to_end(self):
         """Two logs have the request, and none its result."""
@@ -111,7 +111,7 @@ class Causes(Told):
                                      (81, "pacemakerd: Shutting cluster down because pacemaker-controld[8] had fatal failure"),
                                      (81.1, "pacemakerd: Shutting down Pacemaker")))
         stopped = self.find(events, "pacemaker-stopped")
-        self.assertEqual(stopped["text"], "Pacemaker stops on venus (its Pacemaker is too old for the cluster: feature set 3.7.1, and 3.20.0 there)")
+        self.assertEqual(stopped["text"], "Pacemaker is stopping on venus (its Pacemaker is too old for the cluster: feature set 3.7.1, but the DC has 3.20.0)")
         self.assertEqual(stopped["severity"], "warning")
 
     def test_a_remote_node(self):
@@ -123,7 +123,7 @@ class Causes(Told):
         lost = self.find(events, "node-lost")
         self.assertEqual(lost["time"][11:19], "10:01:00")
         self.assertEqual({event["root"]["id"] for event in events}, {lost["id"]})
-        self.assertIn("edge was lost; fenced after 39 s; back after 3 min 59 s\n", self.text())
+        self.assertIn("edge was lost; fenced after 39s; back after 3m 59s\n", self.text())
 
     def test_what_became_of_a_resource(self):
         """In the sentence of its story."""
@@ -167,7 +167,7 @@ class Causes(Told):
         events = self.tell(mars=log("mars", (60, "Node venus state is now lost"), (60.1, "Quorum lost"), (62, "Result of stop operation for shop on mars: ok"),
                                     (660, "Quorum acquired"), (662, "Result of start operation for shop on mars: ok")))
         self.assertEqual({event["root"]["kind"] for event in events}, {"node-lost"})
-        self.assertIn("venus was lost; no quorum for 9 min 59 s; shop restarted", self.text())
+        self.assertIn("venus was lost; no quorum for 9m 59s; shop restarted", self.text())
 
     def test_a_resource_that_ran_twice(self):
         """Of two halves of a cluster without fencing: the worst there is, and told once while it is so."""
@@ -200,12 +200,12 @@ class Causes(Told):
     def test_a_backend_without_a_server(self):
         down = 'haproxy: Server web/a is DOWN, reason: Layer4 timeout, check duration: 1ms. 0 active'
         self.tell(mars=raw("mars", (60, down), (60, "haproxy: backend web has no server available!")))
-        self.assertIn("server web/a down (Layer4 timeout); service web down", self.text())
+        self.assertIn("server web/a down (Layer4 timeout); backend web down", self.text())
         self.tell(mars=raw("mars", *((60 + i, down.replace("web/a", f"web/{i}")) for i in range(3)), (62, "haproxy: backend web has no server available!")))
-        self.assertIn("3 servers of web down (Layer4 timeout); service web down", self.text())
+        self.assertIn("3 servers of web down (Layer4 timeout); backend web down", self.text())
         # They were down for so long when the last of them is up.
         back = [(90 + 10 * i, f"haproxy: Server web/{i} is UP, reason: Layer4 check passed") for i in range(2)]
-        for count, told in (1, "2 servers of web down (Layer4 timeout)"), (2, "2 servers of web down for 40 s (Layer4 timeout)"):
+        for count, told in (1, "2 servers of web down (Layer4 timeout)"), (2, "2 servers of web down for 40s (Layer4 timeout)"):
             self.tell(mars=raw("mars", *((60, down.replace("web/a", f"web/{i}")) for i in range(2)), *back[:count]))
             self.assertIn(told, self.text())
 
@@ -214,7 +214,7 @@ class Causes(Told):
                      "[MAIN  ] Corosync main process was not scheduled (@1797802603) for 15230.4121 ms (threshold is 2400.0000 ms).",
                      "[TOTEM ] Process pause detected for 15230 ms, flushing membership messages."):
             events = self.tell(mars=log("mars", (66, "Node venus state is now lost")), venus=log("venus", (76, f"corosync: {said}")))
-            self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost (it was paused for 15 s)")
+            self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost (it was paused for 15s)")
         events = self.tell(mars=log("mars", (90, "Node venus state is now lost")))
         self.assertEqual(self.find(events, "node-lost")["text"], "venus was lost")
 
@@ -236,7 +236,7 @@ class Causes(Told):
                       (20.1, "Requesting local execution of stop operation for shop on venus"),
                       (80.1, "Result of stop operation for shop on venus: Timed Out after 1m (Resource agent did not complete within 1m)")))
         self.assertEqual({(event["root"]["kind"], event["root"]["time"][14:19]) for event in events}, {("failure", "00:20")})
-        self.assertEqual(self.find(events, "start")["text"], "shop started on mars, which took 5 min 15 s")
+        self.assertEqual(self.find(events, "start")["text"], "shop started on mars (took 5m 15s)")
 
     def test_a_failure_on_a_node_whose_log_is_missing(self):
         """The controller of the cluster tells it; where the node does, too, it is one failure, and the node says more."""
@@ -277,7 +277,7 @@ class Causes(Told):
         lost = "Node {} state is now lost"
         mars = log("mars", (60, lost.format("venus")), (64, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"))
         for more, reason in ("", "it kept running but lost contact with the other nodes"), \
-                ("corosync: [TOTEM ] Process pause detected for 9000 ms, flushing", "it was paused for 9 s"):
+                ("corosync: [TOTEM ] Process pause detected for 9000 ms, flushing", "it was paused for 9s"):
             lines = [(61, more)] if more else []
             events = self.tell(mars=mars, venus=log("venus", *lines, (61, lost.format("mars")), (61, "Quorum lost")))
             self.assertEqual(self.find(events, "node-lost")["text"], f"venus was lost ({reason})")
@@ -310,7 +310,7 @@ class Causes(Told):
         fenced = log("mars", (60, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"))
         events = self.tell(mars=cut("mars", 2, "venus") + fenced, venus=cut("venus", 1, "mars"))
         self.assertRegex(self.find(events, "node-lost")["text"],
-                         r"^venus was lost \(link 0 and link 1 failed between (mars and venus|venus and mars), which both ran\)$")
+                         r"^venus was lost \(link 0 and link 1 failed between (mars and venus|venus and mars) while both were running\)$")
         self.assertEqual({event["root"]["kind"] for event in events}, {"node-lost"})
 
     def test_a_node_that_an_administrator_stopped_is_not_lost(self):
@@ -340,7 +340,7 @@ class Causes(Told):
     def test_a_clean_end_is_no_reason(self):
         stop = self.tell(venus=log("venus", (10, "pacemakerd: Shutting down Pacemaker"),
                                    (11, "pacemakerd: pacemaker-controld[8] exited with status 0 (OK)")))[0]
-        self.assertEqual((stop["text"], stop["severity"]), ("Pacemaker stops on venus", "info"))
+        self.assertEqual((stop["text"], stop["severity"]), ("Pacemaker is stopping on venus", "info"))
 
     def test_a_load_is_no_reason_where_all_else_is_fast(self):
         late = [(10, "High CPU load detected: 9.1"), (60, "Result of monitor operation for shop on venus: Timed Out after 20s")]
@@ -389,7 +389,7 @@ class Causes(Told):
             fenced = self.find(events, "fenced")
             self.assertEqual(fenced["text"], "venus was fenced (reboot by mars: shop failed there)")
             self.assertEqual({event["root"]["text"] for event in events}, {"monitor of shop failed on venus: error (no answer)"})
-            self.assertIn("fenced after 4 s; till moved to mars; node back after 26 s", events[0]["told"])
+            self.assertIn("fenced after 4s; till moved to mars; node back after 26s", events[0]["told"])
 
     def test_a_lost_node_is_no_fault_of_an_old_failure(self):
         events = self.tell(venus=log("venus", (10, "Result of stop operation for shop on venus: error (it does not end)")),
@@ -407,32 +407,32 @@ class Causes(Told):
         """Each with its words, as they are told of the event that comes soon behind it."""
         lost, failed = "Node venus state is now lost", "Result of monitor operation for shop on venus: error"
         for said, kind, words in (
-                ("kernel: [ 812.4] Out of memory: Killed process 812 (postgres) total-vm:9kB", "out-of-memory", "out of memory: the kernel ended postgres"),
+                ("kernel: [ 812.4] Out of memory: Killed process 812 (postgres) total-vm:9kB", "out-of-memory", "out of memory: the kernel killed postgres"),
                 ("kernel: Memory cgroup out of memory: Killed process 812 (mysqld) total-vm:9kB", "out-of-memory",
-                 "out of memory: the kernel ended mysqld"),
-                ("postgres: could not write to file: No space left on device", "disk", "the disk was full for postgres"),
+                 "out of memory: the kernel killed mysqld"),
+                ("postgres: could not write to file: No space left on device", "disk", "postgres ran out of disk space"),
                 ("kernel: EXT4-fs (vda1): Remounting filesystem read-only", "disk", "a file system was remounted read-only after errors"),
                 ("sbd: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s (healthy servants: 0)", "watchdog",
-                 "sbd saw no sign of life for 4 s"),
+                 "sbd detected no liveness for 4s"),
                 ("kernel: rcu: INFO: rcu_sched self-detected stall on CPU", "watchdog", "a CPU stalled"),
                 ("sbd: warning: inquisitor_child: Latency: No liveness for 4s exceeds watchdog warning timeout of 3s (healthy servants: 0)", "watchdog",
-                 "sbd saw no sign of life for 4 s"),
+                 "sbd detected no liveness for 4s"),
                 ("kernel: oom-kill:constraint=CONSTRAINT_NONE,task_memcg=/system.slice/db.service,task=postgres,pid=812,uid=26", "out-of-memory",
-                 "out of memory: the kernel ended postgres"),
+                 "out of memory: the kernel killed postgres"),
                 ("systemd: db.service: A process of this unit has been killed by the OOM killer.", "out-of-memory",
-                 "out of memory: the kernel ended a process of db.service"),
-                ("kernel: Kernel panic - not syncing: Fatal exception", "crashed", "its kernel panicked: Fatal exception"),
+                 "out of memory: the kernel killed a process of db.service"),
+                ("kernel: Kernel panic - not syncing: Fatal exception", "crashed", "kernel panic: Fatal exception"),
                 ("kernel: [ 812.4] corosync[812]: segfault at 0 ip 00 sp 00 error 4 in corosync", "crashed", "corosync crashed"),
                 ("systemd: corosync.service: Main process exited, code=killed, status=9/KILL", "crashed", "corosync.service was killed by signal 9/KILL"),
                 ("pacemakerd: pacemaker-based[7] terminated with signal 11 (Segmentation fault)", "crashed",
                  "pacemaker-based was killed by signal 11 (Segmentation fault)"),
-                ("kernel: XFS (dm-3): log I/O error -5", "disk", "the file system on dm-3 had errors"),
-                ("kernel: EXT4-fs error (device dm-3): ext4_find_entry:1436: inode #2", "disk", "the file system on dm-3 had errors"),
+                ("kernel: XFS (dm-3): log I/O error -5", "disk", "file system errors on dm-3"),
+                ("kernel: EXT4-fs error (device dm-3): ext4_find_entry:1436: inode #2", "disk", "file system errors on dm-3"),
                 ("kernel: Buffer I/O error on dev dm-3, logical block 0, lost async page write", "disk", "disk dm-3 had errors"),
                 ("kernel: critical medium error, dev sdb, sector 8", "disk", "disk sdb had errors"),
-                ("kernel: INFO: task postgres:812 blocked for more than 120 seconds.", "disk", "postgres was blocked for more than 120 s"),
-                ("kernel: nfs: server files.example not responding, still trying", "disk", "NFS server files.example did not respond"),
-                ("multipathd: mpatha: remaining active paths: 0", "disk", "disk mpatha had no path left")):
+                ("kernel: INFO: task postgres:812 blocked for more than 120 seconds.", "disk", "postgres was blocked for more than 120s"),
+                ("kernel: nfs: server files.example not responding, still trying", "disk", "NFS server files.example was not responding"),
+                ("multipathd: mpatha: remaining active paths: 0", "disk", "disk mpatha had no active paths")):
             for node, text in ("mars", lost), ("venus", failed):
                 events = self.tell(venus=raw("venus", (50, said), *([(60, f"pacemaker-controld: {text}")] if node == "venus" else [])),
                                    mars=log("mars", (60, text)) if node == "mars" else "")
@@ -462,9 +462,9 @@ class Causes(Told):
                 51, "pacemaker-controld: Peer venus was not terminated (reboot) by mars on behalf of pacemaker-controld.8: Error occurred")))
             self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: no login)")
             self.assertEqual([line[0] for line in self.evidence()], ["fence-agent"])
-        events = self.tell(mars=raw("mars", (50, "pacemaker-fenced: warning: fence_apc[812] stderr: [ the switch is not responding ]"), (
+        events = self.tell(mars=raw("mars", (50, "pacemaker-fenced: warning: fence_apc[812] stderr: [ the switch does not answer ]"), (
             51, "pacemaker-controld: Peer venus was not terminated (reboot) by mars on behalf of pacemaker-controld.8: Error occurred")))
-        self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: the switch is not responding)")
+        self.assertEqual(events[0]["text"], "venus could not be fenced (reboot by mars: Error occurred: the switch does not answer)")
 
     def test_why_an_agent_failed(self):
         """Old versions log no reason with the result: it is what the agent itself or the executor logs before, or the controller behind it."""
@@ -493,7 +493,7 @@ class Causes(Told):
         for said in ("on behalf of stonith_admin.812: OK", "on behalf of stonith_admin.812@mars: OK", "for mars: OK (ref=5ab1) by client stonith_admin.812"):
             events = self.tell(mars=log("mars", (60, "Node venus state is now lost"), (61, f"Peer venus was terminated (reboot) by mars {said}"),
                                         (62, "Result of start operation for shop on mars: ok")))
-            self.assertEqual(self.find(events, "fenced")["text"], "venus was fenced (reboot by mars, wanted by stonith_admin)")
+            self.assertEqual(self.find(events, "fenced")["text"], "venus was fenced (reboot by mars, requested by stonith_admin)")
             self.assertEqual({event["root"]["kind"] for event in events}, {"fenced"})
 
     def test_a_loss_that_a_person_confirms_later(self):
@@ -510,14 +510,14 @@ class Causes(Told):
         for words, told in (("(null) -> 1000 from mars", "(unset) -> 1000"), ("1000 -> (null) from mars", "1000 -> (unset)"),
                             ("100 -> 1000 | from mars", "100 -> 1000")):
             events = self.tell(mars=raw("mars", (50, f"attrd: info: attrd_peer_update: Setting pingd[mars]: {words}")))
-            self.assertEqual([event["text"] for event in events], [f"attribute pingd of mars: {told}"])
+            self.assertEqual([event["text"] for event in events], [f"attribute pingd on mars: {told}"])
 
     def test_connections_that_fail(self):
         failed = "pacemaker-controld: Result of monitor operation for shop on venus: error"
         for said, kind, words in (
                 ("fence_vmware: Failed: certificate verify failed: certificate has expired", "certificate", "a certificate had expired"),
-                ("shopd: db.example: Name or service not known", "name-not-resolved", "shopd found no address for a name"),
-                ("shopd: db.example: Temporary failure in name resolution", "name-not-resolved", "shopd got no answer from its name server")):
+                ("shopd: db.example: Name or service not known", "name-not-resolved", "shopd could not resolve a host name"),
+                ("shopd: db.example: Temporary failure in name resolution", "name-not-resolved", "shopd hit a temporary name resolution failure")):
             self.assertIn(f"({words})", self.tell(venus=raw("venus", (50, said), (60, failed)))[0]["text"])
             self.assertEqual(self.evidence(), [(kind, "venus", words)])
 
@@ -543,7 +543,7 @@ class Causes(Told):
         events = self.tell(mars=log("mars", (60, "Node venus state is now lost")),
                            venus=raw("venus", (40, "kernel: Out of memory: Killed process 812 (corosync) total-vm:9kB"),
                                      (55, "kernel: blk_update_request: I/O error, dev sda, sector 8")))
-        self.assertEqual(events[0]["text"], "venus was lost (out of memory: the kernel ended corosync; disk sda had errors)")
+        self.assertEqual(events[0]["text"], "venus was lost (out of memory: the kernel killed corosync; I/O errors on disk sda)")
 
     def test_pacemaker_that_stays_down(self):
         self.tell(venus=log("venus", (80, "We were allegedly just fenced by mars for mars!"), (81, "pacemakerd: Shutting down Pacemaker"),
@@ -560,7 +560,7 @@ class Causes(Told):
         self.assertEqual(self.evidence(), [("network-lost", None, "link 1 failed between all nodes at once: its switch")])
         far = {"mars": raw("mars", (60, down.format(3))), "venus": raw("venus", (60, down.format(3)))}
         self.tell(**far, pluto=raw("pluto", *((60, down.format(end)) for end in (1, 2))))
-        self.assertEqual(self.evidence(), [("network-lost", "pluto", "link 1 of pluto failed: its cable, port or card")])
+        self.assertEqual(self.evidence(), [("network-lost", "pluto", "link 1 failed on pluto: its cable, switch port or NIC")])
         self.tell(**far, pluto="")
         self.assertEqual(self.evidence(), [])
 
@@ -679,7 +679,7 @@ class Causes(Told):
         lines = (*added, done.format(5), deleted, *added, done.format(6), deleted, done.format(7), *added, done.format(8))
         events = self.tell(mars=log("mars", *((40 + at, f"pacemaker-based: {line}") for at, line in enumerate(lines))))
         # The second is another job: the first had ended.
-        self.assertEqual([event["text"] for event in events], 2 * ["job patch began (cibadmin on mars)"])
+        self.assertEqual([event["text"] for event in events], 2 * ["job patch started (cibadmin on mars)"])
 
     def test_what_agents_write_down_starts_nothing(self):
         """A node that comes learns what the others have; and its database says what it is."""

@@ -74,11 +74,11 @@ class Clocks(Told):
         return [(at, kind, resource) for at, kind, _, resource in self.told()]
 
     def test_a_clock_that_is_ahead_or_behind(self):
-        for off, words in (1200, "20 min ahead"), (-540, "9 min behind"):
+        for off, words in (1200, "20m ahead"), (-540, "9m behind"):
             told = self.wrong(off)
             self.assertEqual([one[1:] for one in told], [("stop", "shop"), ("start", "shop"), ("start", "till"), ("stop", "till")], off)
             self.assertTrue(all(at[:2] in ("10", "11") for at, *_ in told), told)
-            self.assertEqual(self.correct(), [f"the clock of venus was {words}: its times are corrected"])
+            self.assertEqual(self.correct(), [f"venus's clock was {words}; its timestamps were corrected"])
 
     def test_a_clock_that_is_set(self):
         """A program says by how much, ntpd by the wrong clock. What was before the machine's start had a clock that was right."""
@@ -109,7 +109,7 @@ class Clocks(Told):
         self.put("venus/journal.txt", log("venus", (360, formed.format("2f")), (390, formed.format("33")),
                                           (400, "Result of start operation for shop on venus: ok")))
         self.assertEqual(self.told(), [("01:40", "start", "venus", "shop")])
-        self.assertEqual(self.correct(), ["venus's clock was 5 min ahead; its timestamps were corrected"])
+        self.assertEqual(self.correct(), ["venus's clock was 5m ahead; its timestamps were corrected"])
 
     def test_logs_of_two_zones(self):
         """Neither names its own."""
@@ -118,7 +118,7 @@ class Clocks(Told):
             text = log(node, (after, formed), (after + 20, f"Result of start operation for shop on {node}: ok"))
             self.put(f"{node}/messages", re.sub(r"2026-03-02T(\d\d:\d\d:\d\d)\S+", r"Mar  2 \1", text.replace("T10:61:", "T11:01:")))
         self.assertEqual({time for time, *_ in self.told()}, {"01:20"})
-        self.assertEqual(self.correct(), ["venus's clock was 1 h ahead or in another time zone; its timestamps were corrected"])
+        self.assertEqual(self.correct(), ["venus's clock was 1h ahead or in another time zone; its timestamps were corrected"])
 
 
 if __name__ == "__main__":

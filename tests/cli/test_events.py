@@ -85,7 +85,7 @@ class Events(Told):
         self.put("mars/holter-audit.log", line.format("12:01:00Z", "begun") + line.format("12:01:09Z", "done: web was interrupted for 3.8 s, 4.0 s expected"))
         event, = self.events()
         self.assertEqual((event["kind"], event["time"][11:19], event["node"]), ("action", "12:01:00", "mars"))
-        self.assertEqual(event["text"], "ada with holter: standby venus: done: web was interrupted for 3.8 s, 4.0 s expected")
+        self.assertEqual(event["text"], 'ada ran "standby venus" with holter: done: web was interrupted for 3.8 s, 4.0 s expected')
 
     def test_a_start_that_took_the_place_of_a_stop(self):
         """A restart leaves its start alone; a reload is written down as a start, too, and only digests tell it."""
@@ -220,7 +220,7 @@ class Events(Told):
         line = "2026-03-02T05:10:01.001000-0500 mars pacemaker-attrd[9]:  notice: Setting {}[mars] in instance_attributes: {} -> {}\n"
         self.put("mars/pacemaker.log", line.format("db-password", "tulip", "rose") + line.format("zone", "east", "west"))
         told = " ".join(e["text"] for e in self.events())
-        self.assertIn("attribute db-password of mars: changed", told)
+        self.assertIn("attribute db-password on mars: changed", told)
         self.assertIn("east -> west", told)
         self.assertNotIn("tulip", told)
 
@@ -229,7 +229,7 @@ class Events(Told):
         lost, server, fenced, start = self.events()
         self.assertIsNone(lost["cause"])
         self.assertEqual({server["cause"], fenced["cause"], start["cause"]}, {lost["id"]})
-        self.assertIn("venus was lost; fenced after 6 s; shop moved to mars; server web/venus down\n", self.text())
+        self.assertIn("venus was lost; fenced after 6s; shop moved to mars; server web/venus down\n", self.text())
 
     def test_since_and_until_cut_the_line(self):
         self.lose_venus()
@@ -251,8 +251,8 @@ class Events(Told):
     def test_a_page_has_each_story_once_with_what_followed_below_it(self):
         self.lose_venus()
         page = self.text("--format=html")
-        self.assertEqual(page.count("<li>"), len(self.events()) + len(re.findall(r"(?m)^  \S", self.text().partition("What is")[2])))
-        self.assertRegex(page, r"(?s)<h2>Mon 02 Mar, UTC</h2>.*<li>.*venus was lost; fenced after 6 s; shop moved to mars.*<ul>\s*<li>.*fenced")
+        self.assertEqual(page.count("<li>"), len(self.events()) + len(re.findall(r"(?m)^  \S", self.text().partition("Coverage:")[2])))
+        self.assertRegex(page, r"(?s)<h2>Mon 02 Mar, UTC</h2>.*<li>.*venus was lost; fenced after 6s; shop moved to mars.*<ul>\s*<li>.*fenced")
         self.assertEqual(page.count("<ul>"), page.count("</ul>"))
 
     def test_what_the_dc_asked_of_other_nodes(self):
@@ -307,7 +307,7 @@ class Events(Told):
 
     def test_a_node_whose_remains_are_missing_is_named(self):
         self.put("mars/pengine/pe-input-1.bz2", cib(10, nodes=[("mars", "true", operation("shop", "start", 5, 7)), ("venus", "true", "")]))
-        self.assertIn("there are no logs and no scheduler inputs of venus: ", self.text().split("Missing data:")[1])
+        self.assertIn("no logs or scheduler inputs from venus: ", self.text().split("Missing data:")[1])
         self.put("venus/journal.txt", self.SAY.format("00:31.000000", "venus", "State transition S_IDLE -> S_POLICY_ENGINE"))
         self.assertNotIn("Missing data:", self.text())
 
@@ -378,7 +378,7 @@ class Events(Told):
         self.put("pe-input-3.bz2", cib(900, epoch=9, updates=0, properties=setting("batch-limit", 8)))
         self.assertEqual([e["text"] for e in self.events() if e["kind"] == "configuration"],
                          ['batch-limit set to "7" (ada, cibadmin on mars)',
-                          'batch-limit set to "8", was "7" (the last of 3 changes: ada, cibadmin on mars)'])
+                          'batch-limit set to "8" (was "7") (the last of 3 changes: ada, cibadmin on mars)'])
 
     def test_a_job_is_told_once(self):
         """When it begins and when it ends, and not each of its stages."""
@@ -387,7 +387,7 @@ class Events(Told):
         for number, notes in enumerate(("", name, name + note("holter-job-stage", 2), name + note("holter-proof-check-mars", 7), ""), 1):
             self.put(f"pe-input-{number}.bz2", cib(10 * number, epoch=number, updates=0, properties=notes))
         self.assertEqual([e["text"] for e in self.events() if e["kind"] == "configuration" and ("holter-" in e["text"] or "job" in e["text"])],
-                         ["job patch began (ada, cibadmin on mars)", "job patch ended (ada, cibadmin on mars)"])
+                         ["job patch started (ada, cibadmin on mars)", "job patch ended (ada, cibadmin on mars)"])
 
     def test_what_cannot_be_read_is_named(self):
         self.put("mars/pengine/pe-input-1.bz2", cib(10, nodes=[("mars", "true", operation("shop", "start", 5, 7))]))
@@ -513,7 +513,7 @@ class Archives(Told):
             return json.loads(cli_case.run("events", self.folder.name, "--format=json", env={"TZ": "UTC"}).stdout)["missing"]
         self.assertEqual(tell(("messages", 20, 9), ("messages.1", 20, 7), ("messages.3", 20, 1)),
                          ["a log between messages.3 and messages.1 is missing or empty: "
-                          "what it told from 2026-02-20 01:00:00 to 2026-02-20 07:00:00 is not known"])
+                          "no data from 2026-02-20 01:00:00 to 2026-02-20 07:00:00"])
         self.assertEqual(tell(("messages", 20, 9), ("messages.1", 20, 7), ("messages.2", 20, 1)), [])
         weekly = [(f"messages-202602{day:02}", day, 9) for day in (1, 8, 15)]
         self.assertEqual(tell(("messages", 20, 9), *weekly), [])
@@ -592,9 +592,9 @@ class Recorded(Told):
             if minute % 5 == 0:
                 records.append((8, minute * 60, 3, b"proxies 300000 stot req_tot\n1 2000 2000\n3 2000 2000\n"))
         self.assertEqual(self.record(*records), [
-            ("31:40", "clients-failed", "lb", "clients of shop: 644 of 2000 requests failed in 5 min")])
+            ("31:40", "clients-failed", "lb", "clients of shop: 644 of 2000 requests failed in 5m")])
         self.assertRegex(cli_case.run("report", self.folder.name).stdout,
-                         r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5 min\n")
+                         r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5m\n")
 
     def test_the_last_failures_are_held_against_the_requests_before(self):
         """A recording ends between two counts of the requests."""
@@ -602,10 +602,10 @@ class Recorded(Told):
         counted = [(2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows), (8, 300, 3, b"proxies 300000 stot req_tot\n1 2000 2000\n3 2000 2000\n")]
         self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 12\n3 12\n")), [])
         self.assertEqual(self.record(*counted, (8, 360, 3, b"errors 60000 hrsp_5xx econ\n2 120\n3 120\n")), [
-            ("31:40", "clients-failed", "lb", "clients of shop: 120 requests failed in 1 min")])
+            ("31:40", "clients-failed", "lb", "clients of shop: 120 requests failed in 1m")])
         # An hour without a recording has no requests.
         self.assertEqual([event[3] for event in self.record(*counted, (8, 3900, 3, b"errors 60000 hrsp_5xx econ\n2 400\n3 400\n"))
-                          if event[1] == "clients-failed"], ["clients of shop: 400 requests failed in 1 min"])
+                          if event[1] == "clients-failed"], ["clients of shop: 400 requests failed in 1m"])
 
     def test_the_recorded_cib_says_what_was_changed(self):
         """The status says who has changed something, and when; without a CIB it still has a few options."""
@@ -759,7 +759,7 @@ class Live(Told):
         terminal = Terminal("--pacemaker=local", "--corosync=off", "--haproxy=off", env={"PATH": f"{self.bin}:/usr/bin:/bin"})
         self.addCleanup(terminal.close)
         terminal.wait_for(b"verview")
-        terminal.press(b"7", b"shop started on mars", b"reported since")
+        terminal.press(b"7", b"shop started on mars", b"history since")
 
     def snapshot(self, *options):
         self.tool("crm_mon", f"cat <<'END'\n{cli_case.STATUS}\nEND")
@@ -769,7 +769,7 @@ class Live(Told):
     def test_a_page_tells_the_last_day(self):
         """So does the table of events; what is asked each minute does not wait for it."""
         page = self.snapshot("--format=html")
-        self.assertRegex(page, "(?s)What happened.*desk started on mars.*shop started on mars.*Reported since .* by .*mars; \\d+ sources? (is|are) missing")
+        self.assertRegex(page, "(?s)Recent events.*desk started on mars.*shop started on mars.*Events since .* \\(source: .*mars\\); \\d+ sources? (is|are) missing")
         self.assertIn("shop started on mars", self.snapshot("--format=csv", "--table=events"))
         self.tool("cibadmin", f"touch {self.folder.name}/asked")
         self.assertNotIn("shop started", self.snapshot("--format=json"))

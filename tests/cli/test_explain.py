@@ -34,7 +34,7 @@ class Explain(Case):
     def test_a_log_is_told_once_for_each_meaning(self):
         result = run("explain", self.write_bytes("log", LOG.encode()))
         self.assertEqual(result.returncode, 0)
-        self.assertIn("no fence device can fence venus (2 such lines)", words(result))
+        self.assertIn("no fence device can fence venus (2 similar lines)", words(result))
         self.assertIn("stonith_admin --list=venus", result.stdout)
         self.assertIn("shop/web1", result.stdout)
         self.assertNotIn("S_POLICY_ENGINE", result.stdout)

@@ -124,7 +124,7 @@ class Follow(Followed):
         self.wait_for(lambda: sources()["pacemaker"]["state"] == "failed")
         # The log keeps the first reason. The source has it only until the next attempt to connect is refused.
         with open(log, encoding="utf-8") as file:
-            self.assertIn("connection has ended", file.read())
+            self.assertIn("connection was closed", file.read())
         self.wait_for(lambda: "Connection refused" in sources()["pacemaker"]["error"])
         self.assertTrue(read()["nodes"][0]["standby"])
         self.write("status.xml", STATUS)
@@ -155,7 +155,7 @@ class Follow(Followed):
         for command in ("events", "report", "replay"):
             missing = self.run_holter(command, f"--follow={url}x")
             self.assertNotEqual(missing.returncode, 0)
-            self.assertIn("no recording of localx", missing.stderr)
+            self.assertIn("no readable recording of localx", missing.stderr)
         # Nothing of it stays.
         self.assertEqual([name for name in os.listdir(self.runtime) if name != "lock"], [])
 
@@ -172,7 +172,7 @@ class Follow(Followed):
     def test_what_is_not_recorded_is_said_with_what_to_start(self):
         address = self.hand_out()
         shown = self.run_holter("snapshot", f"--follow=http://{address}/prod")
-        self.assertIn("no recording of prod", " ".join(shown.stdout.split()))
+        self.assertIn("no readable recording of prod", " ".join(shown.stdout.split()))
         self.assertIn("systemctl start holter-record", " ".join(shown.stdout.split()))
 
     def test_a_login_and_a_certificate_are_needed(self):
@@ -190,8 +190,8 @@ class Follow(Followed):
             self.assertNotIn("secret", shown)
             return " ".join(shown.split())
         self.assertIn("1 of 1 online", look(f"--follow-ca-file={cert}", f"--follow-login-file={login}"))
-        self.assertIn("refuses this user and password", look(f"--follow-ca-file={cert}", f"--follow-login-file={wrong}"))
-        self.assertIn("needs a login", look(f"--follow-ca-file={cert}"))
+        self.assertIn("the user name or password was rejected", look(f"--follow-ca-file={cert}", f"--follow-login-file={wrong}"))
+        self.assertIn("login required", look(f"--follow-ca-file={cert}"))
         for args in ([], [f"--follow-ca-file={other}"]):
             self.assertIn("certificate", look(f"--follow-login-file={login}", *args))
         # The same, as a configuration has it.
@@ -219,7 +219,7 @@ class Follow(Followed):
 
         def look():
             return self.run_holter("snapshot", f"--follow=http://{address}/local").stdout
-        self.assertIn("100 clients already follow", " ".join(look().split()))
+        self.assertIn("100 clients are already following", " ".join(look().split()))
         for client in clients:
             client.close()
         self.assertIn("1 of 1 online", look())
@@ -258,7 +258,7 @@ class Refused(cli_case.Case):
         config = self.write("holter.conf", 'cluster "a" { follow = "https://h/c" }')
         done = cli_case.run("record", f"--config={config}", f"--recordings={self.folder.name}")
         self.assertEqual(done.returncode, 1, done)
-        self.assertIn("a is recorded by the host", done.stderr)
+        self.assertIn("a is followed from another host, which records it", done.stderr)
 
     def test_what_cannot_go_together_is_named(self):
         self.assertIn("--follow cannot be used together", self.refused("--follow=https://h/c", "--pacemaker=off"))

@@ -225,7 +225,7 @@ class Acting(unittest.TestCase):
                 self.assertIn(f"service {backend} in lb loses 1 of 1 servers", shown)
                 self.assertEqual(self.status(backend, "BACKEND"), "DOWN")
             refused = self.do("server-ready", "pay/pay1", "--yes")
-            self.assertIn("server-ready shop/shop1 ends this", refused.stderr)
+            self.assertIn("run server-ready shop/shop1 to clear this", refused.stderr)
             self.take_back()
             until("all to be up again", DEADLINE, lambda: self.status("pay", "pay1") == "UP")
 
@@ -243,7 +243,7 @@ class Acting(unittest.TestCase):
     def test_ready_is_not_in_use(self):
         self.ask("set server dead/gone state maint")
         result = self.do("server-ready", "dead/gone", "--yes", "--wait=3s")
-        self.assertNotIn("as expected\n", result.stdout)
+        self.assertNotIn("done and verified", result.stdout)
         self.assertIn("dead/gone is", result.stderr)
         again = self.do("server-ready", "dead/gone", "--yes")
         self.assertIn("it is failing its health check", again.stderr)

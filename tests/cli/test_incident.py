@@ -46,12 +46,12 @@ class Incident(Told):
 
     def test_a_list(self):
         incident, = self.found(**self.PAUSED)
-        self.assertEqual(incident["what"], "venus was lost (it was paused for 15 s)")
+        self.assertEqual(incident["what"], "venus was lost (it was paused for 15s)")
         self.assertEqual([(missed["name"], missed["ms"]) for missed in incident["missed"]], [("shop", 5000)])
         self.assertEqual((incident["over"], incident["planned"]), (True, False))
         self.assertIn("not scheduled for 15230.4 ms", incident["why"][0]["line"])
         self.assertEqual((incident["why"][0]["source"], incident["why"][0]["number"]), ("venus/journal.txt", 2))
-        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30 s: venus was lost \(it was paused for 15 s\); people could not use shop for about 5 s\n")
+        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30s: venus was lost \(it was paused for 15s\); shop down for about 5s\n")
 
     def test_the_first_change_since_a_time(self):
         """It shows in comparison with the last input before that."""
@@ -74,15 +74,15 @@ class Incident(Told):
         done = cli_case.run("events", "--format=json", self.folder.name)
         covered = {cover["node"]: (cover["from"][14:19], cover["to"][14:19]) for cover in json.loads(done.stdout)["covered"] if cover["node"]}
         self.assertEqual(covered["venus"], ("00:10", "00:30"))
-        self.assertNotIn("there are no logs", done.stdout)
+        self.assertNotIn("no logs", done.stdout)
 
     def test_a_page(self):
         """A few sentences, and behind them what somebody wants to know who was not there."""
         page = self.tell("10:01", **self.PAUSED)
-        self.assertIn("venus was lost (it was paused for 15 s). Impact: shop for about 5 s. "
-                      "Resolved after 30 s. Meanwhile: fenced after 4 s; ", page)
+        self.assertIn("venus was lost (it was paused for 15s). Impact: shop down for about 5s. "
+                      "Resolved after 30s. Effects: fenced after 4s; ", page)
         parts = dict(part.split("\n", 1) for part in page.split("\n\n")[2:])
-        self.assertRegex(parts["Impact"], r"10:01:00  shop for about 5 s, until 10:01:05")
+        self.assertRegex(parts["Impact"], r"10:01:00  shop down for about 5s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
         self.assertRegex(parts["Cluster actions"], r"10:01:04  venus was fenced")
         self.assertIn("venus/journal.txt:2\n", parts["Seen"])
@@ -93,13 +93,13 @@ class Incident(Told):
         self.assertEqual([(why["user"], why["text"]) for why in incident["why"]], [("ada", "/usr/bin/systemctl stop corosync")])
         self.assertFalse(incident["over"])
         page = self.ask("10:01")
-        self.assertIn("possible reason: ada on venus: /usr/bin/systemctl stop corosync", page)
-        self.assertIn("It was not over at the end of the data", page)
+        self.assertIn("possible cause: ada on venus: /usr/bin/systemctl stop corosync", page)
+        self.assertIn("Still ongoing when the data ends", page)
 
     def test_no_reason_is_told_where_no_log_has_one(self):
         page = self.tell("10:01", mars=log("mars", (60, "Node venus state is now lost"), (90, "Node venus state is now member")), venus="")
         self.assertIn("venus was lost; cause not found in the available logs. No known downtime.", page)
-        self.assertIn("holter events", page.split("Still open")[1])
+        self.assertIn("holter events", page.split("Open items")[1])
 
     def test_a_failure_has_the_sign_of_its_problem(self):
         """Scripts get a warning."""
@@ -116,9 +116,9 @@ class Incident(Told):
                                            (60, "Result of monitor operation for shop on mars: not running"),
                                            (61, "Result of stop operation for shop on mars: ok"),
                                            (62, "Result of start operation for shop on mars: error (licence expired)")))
-        self.assertIn("possible reason: start of shop failed on mars: error (licence expired).", page)
-        self.assertIn("Meanwhile: shop failed to start on mars.", page)
-        self.assertNotIn("the reason is not known", page)
+        self.assertIn("possible cause: start of shop failed on mars: error (licence expired).", page)
+        self.assertIn("Effects: shop failed to start on mars.", page)
+        self.assertNotIn("cause unknown", page)
 
     def test_an_order_is_the_cause_for_the_resource_that_waits(self):
         """Although another change came later in the same second."""
@@ -167,7 +167,7 @@ class Incident(Told):
         self.record([(begin, 0, 0, "host mars\n"), (source, 0, 1, "haproxy haproxy:mars"), (document, 0, 1, self.ROWS.format("UP")),
                      *((mark, 60 * i, 0, "") for i in range(1, 5)), (document, 300, 1, self.ROWS.format("DOWN")),
                      *((mark, 60 * i, 0, "") for i in range(6, 66))])
-        self.assertIn("people could not use web for about 1 h\n", self.ask())
+        self.assertIn("web down for about 1h\n", self.ask())
 
     def test_a_recorder_whose_clock_is_set_back(self):
         """What it saw an hour ahead of time is not later than what it saw after that."""
@@ -191,7 +191,7 @@ class Incident(Told):
         self.record(sorted(records, key=lambda record: record[1]))
         down = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(BEGIN + 3400))
         page = self.ask(down)
-        self.assertIn("Impact: web for about 40 s; 412 requests failed.", page)
+        self.assertIn("Impact: web down for about 40s; 412 requests failed.", page)
         self.assertIn("web: 412 requests failed, about 3500 fewer sessions than usual, according to HAProxy", page)
         failed, = json.loads(self.ask(down, "--format=json"))["incidents"][0]["failed"]
         self.assertEqual(failed, {"name": "web", "what": "requests", "count": 412, "fewer_sessions": 3500})
@@ -202,7 +202,7 @@ class Incident(Told):
         text = cib(95, nodes=[("mars", "true", ""), ("venus", "true", operation("shop", "start", 65, 9))])
         self.put("mars/pengine/pe-input-1.bz2", text.replace("<resources/><constraints/>", f"<resources>{shop}</resources><constraints>{left}</constraints>"))
         page = self.tell("10:01", **self.PAUSED)
-        self.assertRegex(page.split("Still open")[1], r"shop.*\n.*(crm_resource|holter do|pcs)")
+        self.assertRegex(page.split("Open items")[1], r"shop.*\n.*(crm_resource|holter do|pcs)")
 
     def test_hostile_lines_stay_text(self):
         evil = "Out of memory: Killed process 812 (</li><script>x</script>`](http://e.example)\x1b[31m) total"
@@ -238,11 +238,11 @@ class Incident(Told):
     def test_a_cluster_that_tells_nothing_is_not_well(self):
         done = cli_case.run("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", env={"PATH": self.folder.name, "HOME": self.folder.name})
         self.assertEqual(done.returncode, 2, done.stderr)
-        self.assertIn("Incidents\n  Unknown; see below.\n\nNot known\n", done.stdout)
+        self.assertIn("Incidents\n  Unknown; see below.\n\nMissing data\n", done.stdout)
 
     def test_a_time_as_the_list_has_it(self):
         self.tell(**self.PAUSED)
-        time = re.search(r"(2026-\S+) (\S+)  30 s", self.ask()).groups()
+        time = re.search(r"(2026-\S+) (\S+)  30s", self.ask()).groups()
         self.assertIn("Impact: shop", self.ask(*time))
         self.assertIn("Impact: shop", self.ask(" ".join(time)))
 
@@ -251,11 +251,11 @@ class Incident(Told):
                                            (65, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK")),
                          venus=log("venus", (65, "We were allegedly just fenced by mars for mars!"), (66, "pacemakerd: Shutting down Pacemaker"),
                                    (67, "pacemakerd: Shutting down and staying down after fatal error")))
-        self.assertIn("It was not over at the end of the data", page)
-        self.assertRegex(page.split("Still open")[1], r"venus: Pacemaker stays down .*\n +ssh venus systemctl start pacemaker\n")
+        self.assertIn("Still ongoing when the data ends", page)
+        self.assertRegex(page.split("Open items")[1], r"venus: Pacemaker will stay down .*\n +ssh venus systemctl start pacemaker\n")
         page = self.tell("10:01", venus="", mars=log("mars", (60, "Node venus state is now lost"),
                                                      (61, "No devices found in cluster to fence venus, giving up")))
-        self.assertRegex(page.split("Still open")[1], r"venus: no fence device can fence it\n +stonith_admin --list=venus\n")
+        self.assertRegex(page.split("Open items")[1], r"venus: no fence device can fence it\n +stonith_admin --list=venus\n")
 
     def test_a_database_that_nobody_can_write_to(self):
         """It failed first, and so its demotion is not the first that is told of it; nor was the other copy ever promoted."""
@@ -346,18 +346,18 @@ class Incident(Told):
         """Only the connection to a remote node is used by nobody: a member of the cluster needs none, and nothing connects the node that it is on."""
         stop = "Result of stop operation for venus on {}: ok"
         mars = log("mars", (20, stop.format("mars")), (60, "Node venus state is now lost"), (90, "Node venus state is now member"))
-        self.assertNotIn("people could not use", self.tell(mars=mars, venus=log("venus", (5, "hello"), (95, "hello"))))
-        self.assertIn("people could not use venus", self.tell(mars=mars, venus=log("venus", (10, stop.format("venus")), (95, "hello"))))
+        self.assertNotIn(" down for", self.tell(mars=mars, venus=log("venus", (5, "hello"), (95, "hello"))))
+        self.assertIn("; venus down for", self.tell(mars=mars, venus=log("venus", (10, stop.format("venus")), (95, "hello"))))
         self.put("mars/pe-input-1.bz2", cib(5, nodes=[("mars", "true", ""), ("venus", "true", "")]))
-        self.assertIn("people could not use venus", self.tell(venus=log("venus", (5, "hello"), (95, "hello"))))
+        self.assertIn("; venus down for", self.tell(venus=log("venus", (5, "hello"), (95, "hello"))))
         self.put("mars/pe-input-1.bz2", cib(5, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace('id="2"', 'id="venus"'))
-        self.assertNotIn("people could not use", self.tell(mars=log("mars", (20, stop.format("mars")), (95, "hello"))))
+        self.assertNotIn(" down for", self.tell(mars=log("mars", (20, stop.format("mars")), (95, "hello"))))
 
     def test_why_something_ended_by_itself(self):
         killed = "kernel: Out of memory: Killed process 2211 (mysqld) total-vm:18883300kB"
         ended = "systemd[1]: db.service: Main process exited, code=killed, status=9/KILL"
         incident, = self.found(mars=raw("mars", (10, killed), (10.1, ended)) + log("mars", (20, "Result of monitor operation for db on mars: not running")))
-        self.assertRegex(incident["what"], r"db was found stopped on mars \(out of memory: the kernel ended mysqld\)")
+        self.assertRegex(incident["what"], r"db was found stopped on mars \(out of memory: the kernel killed mysqld\)")
         self.assertEqual([why["line"].split(" mars ")[1] for why in incident["why"]], [killed])
 
     def test_a_command_of_a_person_is_the_reason(self):
@@ -394,7 +394,7 @@ class Incident(Told):
         for said in "haproxy: backend web has no server available!", "haproxy: [ALERT]    (12) : backend 'web' has no server available!":
             incident, = self.found(mars=raw("mars", (10, down), (10.1, said), (70, up)))
             self.assertEqual(([(missed["name"], missed["ms"]) for missed in incident["missed"]], incident["over"]), ([("web", 59900)], True))
-            self.assertRegex(incident["what"], "^server web/a down for 1 min")
+            self.assertRegex(incident["what"], "^server web/a down for 1m")
 
     def test_a_backend_that_is_down_again_within_a_minute(self):
         """HAProxy does not say that a backend is back, only that its server is."""
@@ -429,7 +429,7 @@ class Incident(Told):
                      "pengine: Forcing shop away from mars after 1000000 failures (max=1000000)",
                      "pacemaker-schedulerd: Preventing shop from restarting on mars because of hard failure (not installed)"):
             page = self.tell("10:00:30", mars=log("mars", failed, (31, said), (32, "Result of stop operation for shop on mars: ok")), **moved)
-            self.assertRegex(page.split("Still open")[1], r"crm_resource --cleanup --resource=shop --node=mars\n")
+            self.assertRegex(page.split("Open items")[1], r"crm_resource --cleanup --resource=shop --node=mars\n")
         page = self.tell("10:00:30", mars=log("mars", failed, (31, said), (32, "Result of stop operation for shop on mars: ok"),
                                               (90, "Result of start operation for shop on mars: ok")), **moved)
         self.assertNotIn("--cleanup", page)
@@ -442,12 +442,12 @@ class Incident(Told):
                                                   (30, "Result of monitor operation for shop on mars: error"), (31, barred),
                                                   (32, "Result of stop operation for shop on mars: ok"), (1000, barred)) +
                              raw("mars", (1100, sudo.format(cleanup))) + log("mars", (1200, "Node venus state is now member")))
-            self.assertEqual(page.split("Still open")[1].count("does not run there until"), told)
+            self.assertEqual(page.split("Open items")[1].count("is banned there until"), told)
 
     def test_a_load_explains_what_timed_out_and_nothing_else_does(self):
         load, full = (10, "High CPU load detected: 84.310001"), "postgres: PANIC: could not write: No space left on device"
         for result, more, reason in (("Timed Out after 20s", "", "(high CPU load)"),
-                                     ("Timed Out after 20s", full, "(the disk was full for postgres)"),
+                                     ("Timed Out after 20s", full, "(postgres ran out of disk space)"),
                                      ("not running", "", "db was found stopped on mars")):
             incident, = self.found(mars=log("mars", load, (30, f"Result of monitor operation for db on mars: {result}")) +
                                    (raw("mars", (31, more)) if more else ""))
@@ -460,13 +460,13 @@ class Incident(Told):
                                   (86, "Result of monitor operation for venus on mars: error"), (90, "Result of start operation for shop on mars: ok"),
                                   (99, "Result of start operation for venus on mars: ok")),
                          venus=log("venus", (20, begun), (80, "Result of stop operation for shop on venus: Timed Out after 1m")))
-        self.assertRegex(page, r"2026-03-02 10:00:20 .*people could not use shop for 1 min 10 s\n")
+        self.assertRegex(page, r"2026-03-02 10:00:20 .*shop down for 1m 10s\n")
 
     def test_an_incident_that_began_before_the_log(self):
         """The node had been lost, or the resource had ended, before the first line."""
         start = (9, "Result of start operation for shop on mars: ok")
         for first in (1, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"), (1, "Result of start operation for shop on mars: error"):
-            self.assertRegex(self.tell(mars=log("mars", first, start)), r"people could not use shop for at least 8 s\n")
+            self.assertRegex(self.tell(mars=log("mars", first, start)), r"shop down for at least 8s\n")
 
     def test_a_ring_of_corosync_2(self):
         for said in "Marking ringid 1 interface 10.0.1.1 FAULTY", "Marking seqid 812 ringid 1 interface 10.0.1.1 FAULTY":
@@ -474,7 +474,7 @@ class Incident(Told):
             incident, = self.found(mars=log("mars", down, up), venus="")
             self.assertEqual((incident["what"], incident["over"], incident["to"][14:19]), ("link 1 is down (reported by mars)", True, "01:10"))
             incident, = self.found(mars=log("mars", down), venus=log("venus", (12, "Node mars state is now lost")))
-            self.assertEqual(incident["what"], "mars was lost (network 1 failed at 10.0.1.1)")
+            self.assertEqual(incident["what"], "mars was lost (ring 1 was marked faulty on 10.0.1.1)")
 
     def test_a_machine_that_could_not_move_runs_on(self):
         begun, failed = "Requesting local execution of migrate_to operation for vm on mars", "Result of migrate_to operation for vm on mars: error"
@@ -496,25 +496,25 @@ class Incident(Told):
         lines = [(60, "Node venus state is now lost"), (70, "pacemaker-fenced: Operation 'reboot' [8] targeting venus using ipmi returned 1"),
                  (80, "Too many failures (10) to fence venus, giving up")]
         page = self.tell("10:01", mars=log("mars", *lines))
-        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi failed.*venus: the cluster no longer tries to fence it: 10 failures")
+        self.assertRegex(page.split("Open items")[1], r"(?s)venus: fence device ipmi failed.*venus: the cluster gave up fencing it after 10 failures")
         lines += [(90, "Peer venus was terminated (off) by a human on behalf of stonith_admin.8@mars: OK"), (95, "Node venus state is now member")]
         split = "kernel: drbd r0 venus: Split-Brain detected but unresolved, dropping connection!"
         page = self.tell("10:01", mars=log("mars", *lines) + raw("mars", (100, split)))
-        self.assertRegex(page.split("Still open")[1], r"(?s)venus: fence device ipmi failed.*mars: DRBD does not connect.*ssh mars drbdadm status")
-        self.assertNotIn("no longer tries", page)
+        self.assertRegex(page.split("Open items")[1], r"(?s)venus: fence device ipmi failed.*mars: DRBD split brain.*ssh mars drbdadm status")
+        self.assertNotIn("gave up fencing", page)
 
     def test_settings_with_an_error(self):
         for said, why in (("haproxy: [ALERT]    (97) : config : parsing [/etc/haproxy/haproxy.cfg:41] : unknown keyword 'bakend'",
                            "/etc/haproxy/haproxy.cfg:41: unknown keyword 'bakend'"),
                           ("haproxy: [WARNING]  (97) : config : parsing [/etc/haproxy/haproxy.cfg:41] : 'option httplog' not usable", None),
                           ("httpd: AH00526: Syntax error on line 12 of /etc/httpd/conf/httpd.conf: x", "/etc/httpd/conf/httpd.conf: syntax error on line 12"),
-                          ("mariadbd: [ERROR] mariadbd: unknown variable 'max_conections=9'", "mariadbd does not know the setting max_conections=9")):
+                          ("mariadbd: [ERROR] mariadbd: unknown variable 'max_conections=9'", "mariadbd does not recognize the setting max_conections=9")):
             incident, = self.found(mars=raw("mars", (10, said)) + log("mars", (12, "Result of start operation for web on mars: error")))
             self.assertEqual(incident["what"], "start of web failed on mars: error" + (f" ({why})" if why else ""))
 
     def test_settings_explain_a_start_alone_and_keep_secrets(self):
         said = "mariadbd: [ERROR] mariadbd: unknown variable 'master-password=swordfish'"
-        for task, why in ("start", " (mariadbd does not know the setting master-password=******)"), ("monitor", ""):
+        for task, why in ("start", " (mariadbd does not recognize the setting master-password=******)"), ("monitor", ""):
             incident, = self.found(mars=raw("mars", (10, said)) + log("mars", (12, f"Result of {task} operation for web on mars: error")))
             self.assertEqual(incident["what"], f"{task} of web failed on mars: error{why}")
             self.assertNotIn("swordfish", json.dumps(incident))
@@ -586,7 +586,7 @@ class Incident(Told):
         again = [line for at in (10, 60) for line in ((at, "Node venus state is now lost"), (at + 10, "Node venus state is now member"),
                                                       (at + 4, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"))]
         first, second = self.found(mars=log("mars", *sorted(again)), venus=raw("venus", (8, "postgres: PANIC: could not write: No space left on device")))
-        self.assertEqual(([why["text"] for why in first["why"]], second["why"]), (["the disk was full for postgres"], []))
+        self.assertEqual(([why["text"] for why in first["why"]], second["why"]), (["postgres ran out of disk space"], []))
 
     def test_a_node_that_loses_another_after_its_return_was_not_cut_off(self):
         mars = log("mars", (60, "Node venus state is now lost"), (64, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
@@ -626,7 +626,7 @@ class Incident(Told):
                  (191, "Result of stop operation for proxy on venus: ok"), (195, "Result of start operation for proxy on venus: ok")]
         incidents = self.found(mars=log("mars", *mars), venus=log("venus", *venus))
         self.assertEqual([[(missed["name"], missed["ms"]) for missed in incident["missed"]] for incident in incidents], [[("vip", 5000)], []])
-        self.assertIn("people could not use vip for 5 s", self.ask("--since=2026-03-02T10:00:30Z"))
+        self.assertIn("vip down for 5s", self.ask("--since=2026-03-02T10:00:30Z"))
 
     def test_an_address_answers_until_its_stop_has_ended(self):
         primitive = '<primitive id="{}" class="ocf" provider="heartbeat" type="{}"/>'
@@ -646,11 +646,11 @@ class Incident(Told):
                    *sorted(starts))
         venus = log("venus", *((30, f"Result of start operation for {name} on venus: ok") for name in agents))
         ties = "".join(f'<rsc_colocation id="{name}-c" rsc="{name}" with-rsc="shop" score="INFINITY"/>' for name in ("vip1", "vip2", "vip3"))
-        for constraints, whose in ("", "the"), (ties, "shop's"):
+        for constraints, whose in ("", ""), (ties, "shop's "):
             self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace("<constraints/>", "").replace(
                 "<resources/>", f"<resources>{primitives}</resources><constraints>{constraints}</constraints>"))
             self.assertRegex(self.tell(mars=mars, venus=venus),
-                             rf"could not use {whose} services at 3 addresses for (about )?10 s and shop for (about )?5 s\n")
+                             rf"; {whose}services on 3 VIPs down for (about )?10s and shop down for (about )?5s\n")
 
     def test_a_restarted_pacemaker_counts_its_calls_anew(self):
         """The same number within two minutes is another start, and the outage lasts until that one is done."""
@@ -692,7 +692,7 @@ class Incident(Told):
                                                              (at + 1.5, "Result of start operation for mail on mars: ok"))]
         incident, = self.found(mars=log("mars", (1, "Result of start operation for mail on mars: ok"), *loop))
         self.assertEqual([(missed["name"], missed["ms"]) for missed in incident["missed"]], [("mail", 29500)])
-        self.assertTrue(incident["what"].endswith("monitor of mail failed on mars: error, 15 times in 28 s"), incident["what"])
+        self.assertTrue(incident["what"].endswith("monitor of mail failed on mars: error, 15 times in 28s"), incident["what"])
         told = cli_case.run("events", self.folder.name, env={"TZ": "UTC"}).stdout
         self.assertIn("mail started on mars, 15 times", told)
         self.assertEqual(told.count("monitor of mail failed"), 1, told)
@@ -711,7 +711,7 @@ class Incident(Told):
         again = [line for at in range(10, 200, 20) for line in ((at, "Result of monitor operation for mail on mars: not running"),
                                                                 (at + 1, "Result of start operation for mail on mars: ok"))]
         self.assertEqual(len(self.found(mars=log("mars", *again))), 1)
-        self.assertRegex(self.ask("10:00:10"), r"  10:00:0\d  mail for \d+ s \(10 times\), until 10:03:11\n")
+        self.assertRegex(self.ask("10:00:10"), r"  10:00:0\d  mail down for \d+s \(10 times\), until 10:03:11\n")
 
     def test_ten_times_as_many_events(self):
         """All of one incident: its page stays a page."""

@@ -21,7 +21,7 @@ SECONDS = float(os.environ.get("HOLTER_SECONDS", "0"))
 CLUSTERS = 25  # where no time is given
 CHANGES = 3
 # What a random configuration can lack from the beginning.
-LACKING = ("no node is left for another replica", "has no room for it")
+LACKING = ("no node is left for another replica", "has insufficient")
 ENDING = ("crm_standby --delete", "crm_resource --clear", "crm_resource --meta", "crm_attribute --delete")
 
 

@@ -105,8 +105,8 @@ class OfTheConfiguration(Do):
         result = self.do("release", "--yes")
         self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
         self.assertIn("look at the graphs", result.stdout)
-        self.assertIn("no terminal to ask on", result.stderr)
-        self.assertIn("go on: holter job resume", result.stderr)
+        self.assertIn("no terminal to prompt on", result.stderr)
+        self.assertIn("to continue: holter job resume", result.stderr)
         self.assertEqual([call for call in self.acts() if "standby" in call], [])
 
     def test_a_job_that_is_stopped_during_a_preview_runs_no_command(self):
@@ -154,7 +154,7 @@ class OfTheConfiguration(Do):
         self.put("conf", 'job "release" { stages = {"wait away n1"} }\n')
         other = '<cluster_property_set id="holter-job"><nvpair id="a" name="holter-job-owner" value="1.2.3"/>'
         other += '<nvpair id="b" name="holter-job-by" value="ann on n2 (process 7)"/></cluster_property_set>'
-        for kept, said in (("", "somebody has ended it"), (other, "ann on n2 (process 7) has taken over the job")):
+        for kept, said in (("", "it was stopped from elsewhere"), (other, "ann on n2 (process 7) has taken over the job")):
             self.put("epoch", "2")
             self.put("kept", kept)
             written = '$([ "$(cat "$LAB/epoch")" = 2 ] || cat "$LAB/kept")'
@@ -219,7 +219,7 @@ class FromTheConsole(Screen):
     def test_a_job_has_the_terminal_until_enter(self):
         terminal = self.open()
         self.press(terminal, b":jobs\r", b"Available jobs", b"Last tested")
-        self.press(terminal, b"a", b"Tests agents and fencing devices")
+        self.press(terminal, b"a", b"Test agents and fence devices")
         self.press(terminal, b"c", b"2 tests passed, 0 failed", b"Enter goes back to the console")
         self.press(terminal, b"\r", b"Available jobs")
 

@@ -118,7 +118,7 @@ class Kept(Screen):
         # Nobody has hidden a row today: the filter is only at hand.
         terminal = open_cluster("a", b"member")
         self.assertNotIn(b"/n[12]", terminal.seen)
-        self.press(terminal, b"/", b"Up offers n[12]")
+        self.press(terminal, b"/", b"Up recalls n[12]")
         self.press(terminal, b"\x1b[A\r", b"/n[12]")
         leave(terminal)
         self.assertRegex(self.get("state/holter/console"), r"(?s)cluster a\nview nodes\nfilter nodes nodes n\[12\]\n")

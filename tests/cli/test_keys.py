@@ -71,7 +71,7 @@ class Keys(unittest.TestCase):
         for title, digit in views.items():
             with self.subTest(view=title):
                 self.assertIn(digit, pressed)
-                self.assertLessEqual(groups.get(f"Keys in {title}", {}).keys(), keys.pressed_in(steps, digit))
+                self.assertLessEqual(groups.get(f"{title} view", {}).keys(), keys.pressed_in(steps, digit))
         done = subprocess.run([HOLTER, "--print-config"], capture_output=True, text=True, check=True)
         section = done.stdout[done.stdout.index("\nkeys {"):].split("\n}\n")[0]
         self.assertLessEqual(set(re.findall(r'^\s[a-z-]+ = "(.+)" # from', section, re.M)), pressed)
@@ -217,7 +217,7 @@ class Keys(unittest.TestCase):
             ('keys {\n\tquitt = "x"\n}\n', ":2:", "quitt"),
             ('keys {\n\tquit = "Hyper-x"\n}\n', ":2:", "Hyper-x"),
             ('keys {\n\tquit = "5"\n}\n', ":2:", "5"),
-            ('keys {\n\tsort = "x"\n\tquit = "x"\n}\n', ":3:", "x is the key of both"),
+            ('keys {\n\tsort = "x"\n\tquit = "x"\n}\n', ":3:", "key x is bound to both"),
         )
         with tempfile.TemporaryDirectory() as folder:
             path = os.path.join(folder, "holter.conf")
@@ -245,7 +245,7 @@ class Keys(unittest.TestCase):
             done = subprocess.run([HOLTER, f"--config={path}", "--print-config"], capture_output=True, text=True)
             self.assertEqual((done.returncode, done.stderr), (0, ""))
             self.assertIn(f'sort = "q" # from: {path}:2', done.stdout)
-            self.assertIn(f"# quit has no key: {path}:2 uses its key for another action", done.stdout)
+            self.assertIn(f"# quit is unbound: {path}:2 binds its key to another action", done.stdout)
             with open(path, "w", encoding="utf-8") as out:
                 out.write('keys {\n\tsort = "x"\n\tquit = "x"\n}\n')
             done = subprocess.run([HOLTER, "check", f"--config={path}", "--print-config"], capture_output=True, text=True)

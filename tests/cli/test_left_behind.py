@@ -44,13 +44,13 @@ class LeftBehind(Recovery):
         """Its agent only notes a demotion, and there would be two primaries for a while."""
         self.hana()
         shown = self.preview("db-clone", "move")
-        self.assertNotIn("by force", shown)
-        self.assertIn("db-clone is banned from n1: crm_resource --ban --resource=db-clone --node=n1 2. wait until db-clone is promoted on n2 3.", shown)
+        self.assertNotIn("forcing the other site", shown)
+        self.assertIn("ban db-clone from n1: crm_resource --ban --resource=db-clone --node=n1 2. wait until db-clone is promoted on n2 3.", shown)
         self.assertIn("db stops on n1 then db is promoted on n2", shown)
 
     def test_the_secondary_of_hana(self):
         self.hana()
-        self.assertNotIn("by force", self.preview("n2"))
+        self.assertNotIn("forcing the other site", self.preview("n2"))
 
 
 if __name__ == "__main__":

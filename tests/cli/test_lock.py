@@ -95,7 +95,7 @@ class Cluster(Actions):
         self.put("actions", '<rsc_action action="stop" resource="vip" node="n2" reason="standby"/>')
         self.release()
         self.finish(first, 0)
-        self.assertIn("--yes was for the first preview; nothing was done", self.finish(second, 1))
+        self.assertIn("--yes applied only to the first preview; nothing was done", self.finish(second, 1))
         self.assertEqual([act.split("\t")[1] for act in self.acts()], ["--node=n1"])
         self.assertEqual(self.lease(), "")
 

@@ -59,7 +59,7 @@ class Logs(Screen):
         self.press(terminal, b"6", b"vip")
         terminal.type(b"L")
         self.redrawn(terminal, b"controld: Result of monitor for vip: gone", b"haproxy: Server app/n1 is DOWN", b"the journal and Pacemaker's log",
-                     b"No line is from n1, where it failed", b"""ssh n1 "grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' """)
+                     b"No lines from n1, where it failed", b"""ssh n1 "grep -e '(vip)' -e 'vip_monitor_10000[[@ ]' """)
 
     def redrawn(self, terminal, *words):
         """Answers come one after the other, and what changes is sent in pieces: so all of it is drawn again."""
