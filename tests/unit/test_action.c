@@ -175,7 +175,7 @@ static void how_long_it_took_is_noted_the_next_time(void **state)
 	input.values[0] = "node1";
 	journal_note_last(plan, &input, "lab");
 	assert_int_equal(plan->notes.count, 1);
-	assert_string_equal(plan_note(plan, 0), "last run took 4 s");
+	assert_string_equal(plan_note(plan, 0), "last run took 4s");
 	plan_free(plan);
 	plan = plan_of_steps(NULL, "new words", NULL, 0, NOW_MS);
 	input.values[0] = "node2";
@@ -409,7 +409,7 @@ static void nothing_is_taken_back_twice(void **state)
 	assert_true(journal_mark_undone("lab", 7, NULL, 0, &busy, &err));
 	assert_int_equal(journal_begin("lab", &undo, 0, 7, &busy, &err), -1);
 	assert_false(busy);
-	assert_non_null(strstr(err.text, "somebody else has already undone or continued this"));
+	assert_non_null(strstr(err.text, "already undone or resumed in another session"));
 }
 
 /* While another process writes nothing is written, and nothing of the journal is another. */

@@ -996,14 +996,14 @@ static void only_a_state_that_began_with_a_start_has_its_time(void **state)
 	started_ago_ms = 3600000;
 	check_change(&resync, -1, "DRBD app: b is resyncing (duration unknown)");
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
-		     "DRBD app: starting on b for more than 5 min");
+		     "DRBD app: starting on b for more than 5m");
 	/* The CIB was saved shortly after the start, an unknown time ago. */
 	saved_ago_ms = started_ago_ms - 10000;
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
 		     "DRBD app: starting on b (duration unknown)");
 	saved_ago_ms = 0;
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
-		     "DRBD app: starting on b for more than 5 min");
+		     "DRBD app: starting on b for more than 5m");
 	saved_ago_ms = -1;
 	started_ago_ms = 10000;
 	check_change(&resync, -1, NULL);
@@ -1115,8 +1115,7 @@ static void an_old_primary_is_registered_with_its_own_modes(void **state)
 			 "--remoteHost=va --remoteInstance=00 %s'\"",
 			 cases[i].modes);
 		check_command(&cases[i].scene, expected);
-		check_text(&cases[i].scene, "no other node can take over: b was primary, and a "
-					    "person must register it as secondary");
+		check_text(&cases[i].scene, "no other node can take over: former primary b must be registered as secondary manually");
 	}
 }
 

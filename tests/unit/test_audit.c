@@ -83,7 +83,7 @@ static void a_record_that_is_not_possible_is_an_error(void **state)
 	}
 	setenv("XDG_STATE_HOME", "/proc/no", 1);
 	assert_false(audit_write(&record, NOW_MS, &err));
-	assert_non_null(strstr(err.text, "cannot write the audit record: cannot make /proc/no"));
+	assert_non_null(strstr(err.text, "cannot write the audit record: cannot create /proc/no"));
 	setenv("XDG_STATE_HOME", state_folder(), 1);
 }
 

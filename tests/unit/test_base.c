@@ -339,9 +339,9 @@ static void durations_read_well(void **state)
 	static const struct {
 		int64_t ms;
 		const char *text;
-	} cases[] = { { 85, "85 ms" },          { 4000, "4 s" },          { 120000, "2 min" },
-		      { 200000, "3 min 20 s" }, { 7500000, "2 h 5 min" }, { 529200000, "6 d 3 h" },
-		      { 86400000, "1 d" } };
+	} cases[] = { { 85, "85ms" },          { 4000, "4s" },          { 120000, "2m" },
+		      { 200000, "3m 20s" }, { 7500000, "2h 5m" }, { 529200000, "6d 3h" },
+		      { 86400000, "1d" } };
 	char out[32];
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_string_equal(clock_duration(cases[i].ms, out, sizeof(out)), cases[i].text);
@@ -352,9 +352,9 @@ static void older_ages_are_written_less_precisely(void **state)
 	static const struct {
 		int64_t ms;
 		const char *text;
-	} cases[] = { { 1999, "1 s" },     { 19999, "19 s" },       { 20000, "20 s" },
-		      { 29999, "20 s" },   { 59999, "50 s" },       { 60000, "1 min" },
-		      { 119999, "1 min" }, { 7500000, "2 h 5 min" } };
+	} cases[] = { { 1999, "1s" },     { 19999, "19s" },       { 20000, "20s" },
+		      { 29999, "20s" },   { 59999, "50s" },       { 60000, "1m" },
+		      { 119999, "1m" }, { 7500000, "2h 5m" } };
 	char out[32];
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_string_equal(clock_ago(cases[i].ms, out, sizeof(out)), cases[i].text);

@@ -210,7 +210,7 @@ static void test_priority(void **state)
 	struct arena *arena = arena_new();
 	struct folders f;
 	const struct catalogue *c = read_texts("kind: lost\n"
-					       "means: lose the node\n"
+					       "means: it is lost\n"
 					       "\n"
 					       "text: not found\n"
 					       "means: any\n"
@@ -237,8 +237,8 @@ static void test_priority(void **state)
 					       "means: logged\n",
 					       "text: not found\nmeans: of the site\n", &f, arena);
 	assert_int_equal(c->errors.count, 0);
-	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "x not found"), "lose the node");
-	assert_string_equal(means(c, "ocf:linbit:drbd", NULL, "x NOT FOUND."), "lose the node");
+	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "x not found"), "it is lost");
+	assert_string_equal(means(c, "ocf:linbit:drbd", NULL, "x NOT FOUND."), "it is lost");
 	assert_string_equal(means(c, "ocf:heartbeat:drbd", NULL, "x not found"), "of the site");
 	assert_string_equal(means(c, "ocf:heartbeat:db", NULL, "x not founder"), "");
 	assert_string_equal(means(c, "ocf:heartbeat:web", NULL, "disk is full"), "");

@@ -10,7 +10,7 @@
 #include "model/cluster.h"
 #include "support/test.h"
 
-#define TEXT "Somebody has changed the cluster since this view was opened"
+#define TEXT "The cluster was changed since you opened this view"
 
 static struct cib cib_of(int64_t epoch, const char *user)
 {
@@ -51,19 +51,19 @@ static void of_several_changes_only_the_last_has_an_author(void **state)
 	struct cib cib = cib_of(7, "ann");
 	look(&others, &cib, false);
 	cib = cib_of(10, "bob");
-	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: bob ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view, most recently: bob ("));
 
 	/* Also where they are seen one by one, or the epoch began anew. */
 	const struct cluster cluster = { .cib = &cib };
 	change_by_others_open(&others, &cluster);
 	cib = cib_of(11, "ann");
-	assert_non_null(strstr(look(&others, &cib, false), "opened: ann ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view: ann ("));
 	cib = cib_of(12, "eve");
-	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: eve ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view, most recently: eve ("));
 	change_by_others_open(&others, &cluster);
 	cib = cib_of(13, "ann");
 	cib.admin_epoch = 1;
-	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: ann ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view, most recently: ann ("));
 }
 
 static void what_pacemaker_writes_down_is_nobodys_change(void **state)
@@ -80,7 +80,7 @@ static void what_pacemaker_writes_down_is_nobodys_change(void **state)
 	assert_string_equal(look(&others, &cib, false), "");
 	/* Behind it may be another's. */
 	cib.epoch = 11;
-	assert_non_null(strstr(look(&others, &cib, false), "opened, most recently: hacluster ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view, most recently: hacluster ("));
 }
 
 static void what_is_done_here_is_nobody_elses(void **state)
@@ -91,10 +91,10 @@ static void what_is_done_here_is_nobody_elses(void **state)
 	cib = cib_of(8, "me");
 	assert_string_equal(look(&others, &cib, true), "");
 	cib = cib_of(9, "bob");
-	assert_non_null(strstr(look(&others, &cib, false), "opened: bob ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view: bob ("));
 	/* What was told before stays true. */
 	cib = cib_of(10, "me");
-	assert_non_null(strstr(look(&others, &cib, true), "opened: bob ("));
+	assert_non_null(strstr(look(&others, &cib, true), "this view: bob ("));
 }
 
 static void what_was_before_the_view_was_opened_is_seen_in_it(void **state)
@@ -114,7 +114,7 @@ static void what_was_before_the_view_was_opened_is_seen_in_it(void **state)
 	cib = cib_of(9, "eve");
 	look(&others, &cib, false);
 	change_by_others_open(&others, &shown);
-	assert_non_null(strstr(look(&others, &cib, false), "opened: eve ("));
+	assert_non_null(strstr(look(&others, &cib, false), "this view: eve ("));
 
 	/* Before the first reading nothing is shown that could be another now. */
 	change_by_others_open(&others, NULL);

@@ -56,14 +56,14 @@ static void a_clock_that_is_set_is_told_for_some_minutes(void **state)
 	struct clocks c = begin();
 	c.wall_ms -= 180000;
 	pass(&c, 1, 1000);
-	assert_string_equal(words(&c), "clock set back 3 min");
+	assert_string_equal(words(&c), "clock set back 3m");
 	pass(&c, 500, 1000);
 	assert_non_null(words(&c));
 	pass(&c, 200, 1000);
 	assert_null(words(&c));
 	c.wall_ms += 3600000;
 	pass(&c, 1, 1000);
-	assert_string_equal(words(&c), "clock set forward 1 h");
+	assert_string_equal(words(&c), "clock set forward 1h");
 }
 
 /* What would be thought to be old for it is looked at right afterwards. */
@@ -80,7 +80,7 @@ static void a_step_is_found_at_the_next_look(void **state)
 	assert_in_range(clock_watch(&c.watch, c.wall_ms, c.mono_ms), 7199000, 7201000);
 	assert_int_equal(clock_watch(&c.watch, c.wall_ms + 10, c.mono_ms + 10), 0);
 	pass(&c, 10, 1000);
-	assert_string_equal(words(&c), "clock set forward 2 h");
+	assert_string_equal(words(&c), "clock set forward 2h");
 }
 
 static void a_clock_that_stands_still_is_told(void **state)
@@ -90,10 +90,10 @@ static void a_clock_that_stands_still_is_told(void **state)
 	pass(&c, 2, 0);
 	assert_null(words(&c));
 	pass(&c, 10, 0);
-	assert_string_equal(words(&c), "clock stopped for 12 s");
+	assert_string_equal(words(&c), "clock stopped for 12s");
 	/* It goes on from where it stood: what it says is wrong by that. */
 	pass(&c, 1, 1000);
-	assert_non_null(strstr(words(&c), "set back 12 s"));
+	assert_non_null(strstr(words(&c), "set back 12s"));
 }
 
 static void looks_at_any_pace_see_the_same(void **state)

@@ -53,9 +53,10 @@ static struct builder *one_resource(const char *meta)
 static void check_steps(const struct plan *plan, const char *wanted)
 {
 	struct bytes found = { 0 };
+	char text[256];
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		bytes_printf(&found, "%s%s%s", i == 0 ? "" : "|", step->text,
+		bytes_printf(&found, "%s%s%s", i == 0 ? "" : "|", plan_step_text(step, text, sizeof(text)),
 			     step->go_on ? " or go on" : "");
 	}
 	assert_string_equal(found.data, wanted);
@@ -79,14 +80,12 @@ static void a_haproxy_that_does_not_answer_keeps_none_waiting(void **state)
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
 	assert_string_equal(plan->summary, "undo \"evacuate node1\"");
 	assert_true(back_is(plan));
-	check_steps(plan, "leave standby|b or go on|wait for HAProxy lb1 to respond or go on|a or "
-			  "go on|c or go on");
+	check_steps(plan, "leave standby|b (HAProxy lb2) or go on|wait for HAProxy lb1 to respond or go on|a (HAProxy lb1) or go on|c (HAProxy lb1) or go on");
 	plan_free(plan);
 	plan = plan_words(&built, "restore node1", &err);
 	assert_non_null(plan);
-	check_steps(plan, "node1 leaves standby|wait until node1 is out of standby|web/node1 is in "
-			  "use again in lb2 or go on|wait for HAProxy lb1 to respond or go "
-			  "on|web/node1 is in use again in lb1 or go on");
+	check_steps(plan, "take node1 out of standby|wait until node1 is out of standby|set web/node1 to ready (HAProxy lb2) or go on|wait for HAProxy lb1 to respond or go "
+			  "on|set web/node1 to ready (HAProxy lb1) or go on");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -127,7 +126,7 @@ static void a_restart_leaves_nothing_stopped(void **state)
 	struct arena *arena = arena_new();
 	struct built built = built_new(one_resource(""));
 	struct plan *plan = plan_words(&built, "restart mail", &err);
-	check_steps(plan, "mail stops|wait for mail to stop or go on|mail is allowed to run again");
+	check_steps(plan, "stop mail|wait for mail to stop or go on|allow mail to run again");
 	const struct step *undo = plan_undo(plan, 2, arena, &count, &reason);
 	assert_int_equal(count, 1);
 	assert_string_equal(undo->argv[3], "--delete-parameter=target-role");
@@ -147,7 +146,7 @@ static void a_restart_leaves_nothing_stopped(void **state)
 	input.cluster = stopped.cluster;
 	struct plan *rest = command_plan(&input, &err);
 	assert_non_null(rest);
-	check_steps(rest, "wait for mail to stop or go on|target-role of mail is removed");
+	check_steps(rest, "wait for mail to stop or go on|remove target-role from mail");
 	assert_non_null(plan_undo(rest, 1, arena, &count, &reason));
 	assert_null(plan_undo(rest, 2, arena, &count, &reason));
 	plan_free(rest);
@@ -186,8 +185,8 @@ static void who_did_it_and_what_was_changed_since_is_told(void **state)
 	const char *const *warnings = plan->warnings.items;
 	assert_int_equal(plan->risk, RISK_STOPS);
 	assert_string_equal(plan->target, "node1");
-	assert_non_null(strstr(plan_note(plan, 0), "this was done by ann at 20"));
-	assert_non_null(strstr(plan_note(plan, 0), ", 5 min ago"));
+	assert_non_null(strstr(plan_note(plan, 0), "originally run by ann at 20"));
+	assert_non_null(strstr(plan_note(plan, 0), " (5m ago)"));
 	assert_int_equal(plan->warnings.count, 1);
 	assert_string_equal(warnings[0], "this has been changed since: expected that node1 is not "
 					 "in standby, but node1 is in standby");
@@ -203,19 +202,19 @@ static void a_move_is_taken_back_by_another(void **state)
 	static const char *const clear[] = { "cibadmin", "--delete", "x", NULL };
 	static const struct step undo[] = {
 		{ .kind = STEP_TOOL,
-		  .text = "mail is moved back to node2",
+		  .text = "move mail back to node2",
 		  .argv = move,
 		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node2" } },
 		{ .kind = STEP_TOOL,
-		  .text = "cli-prefer-mail is removed",
+		  .text = "remove constraint cli-prefer-mail",
 		  .argv = clear,
 		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node1", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
-	check_steps(plan, "mail is moved back to node2|until mail is on node2|"
-			  "cli-prefer-mail is removed");
+	check_steps(plan, "move mail back to node2|wait until mail is running on node2|"
+			  "remove constraint cli-prefer-mail");
 	assert_int_equal(plan->risk, RISK_STOPS);
 	assert_string_equal(plan_step(plan, 2)->stay[0], "mail");
 	plan_free(plan);
@@ -230,18 +229,18 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 	static const char *const clear[] = { "cibadmin", "--delete", "x", NULL };
 	static const struct step undo[] = {
 		{ .kind = STEP_TOOL,
-		  .text = "mail is moved back to node1",
+		  .text = "move mail back to node1",
 		  .argv = move,
 		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node1" } },
 		{ .kind = STEP_TOOL,
-		  .text = "cli-prefer-mail is removed",
+		  .text = "remove constraint cli-prefer-mail",
 		  .argv = clear,
 		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node2", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
-	check_steps(plan, "until mail is on node1|cli-prefer-mail is removed");
+	check_steps(plan, "wait until mail is running on node1|remove constraint cli-prefer-mail");
 	assert_string_equal(plan_note(plan, 0), "mail is already back on node1");
 	plan_free(plan);
 	built_done(&built);

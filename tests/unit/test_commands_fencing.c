@@ -72,7 +72,7 @@ static void who_sees_nobody_declares_nobody_dead(void **state)
 		{ 3, 1, TRI_FALSE, REFUSED }, { 2, 1, TRI_FALSE, WARNED },
 	};
 	static const char *const names[] = { "n1", "n2", "n3" };
-	static const char cut_off[] = "this node may be cut off from the others";
+	static const char cut_off[] = "this node may be partitioned from the others";
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_new();
 		struct error err = { "" };
@@ -100,8 +100,8 @@ static void who_sees_nobody_declares_nobody_dead(void **state)
 				fail_msg("%zu: %d '%s'", i, verdict, first);
 			if (plan == NULL)
 				assert_non_null(strstr(
-					err.text, fence ? "fence from a node that has quorum"
-							: "confirm from a node that has quorum"));
+					err.text, fence ? "fence from one that has quorum"
+							: "confirm from one that has quorum"));
 			plan_free(plan);
 		}
 		built_done(&built);
@@ -112,6 +112,7 @@ static void who_sees_nobody_declares_nobody_dead(void **state)
 static void without_quorum_the_first_word_is_that(void **state)
 {
 	static const char *const lines[] = { "standby n1", "maintenance-mode on", "stop vip" };
+	static const char no_quorum[] = "this node has no quorum and may be partitioned from the others";
 	for (int8_t quorate = TRI_FALSE; quorate <= TRI_TRUE; quorate++) {
 		struct builder *b = builder_new();
 		builder_pacemaker(b)->quorate = quorate;
@@ -123,8 +124,7 @@ static void without_quorum_the_first_word_is_that(void **state)
 			struct plan *plan = plan_words(&built, lines[i], &err);
 			assert_int_equal(plan->warnings.count, quorate == TRI_FALSE ? 1 : 0);
 			if (quorate == TRI_FALSE)
-				assert_memory_equal(plan_warning(plan, 0),
-						    "this node may be cut off from the others", 40);
+				assert_memory_equal(plan_warning(plan, 0), no_quorum, strlen(no_quorum));
 			plan_free(plan);
 		}
 		built_done(&built);
@@ -157,7 +157,7 @@ static void fencing_is_switched_on_and_its_failures_forgotten(void **state)
 		{ "fencing-cleanup n1", "clean up the fencing history of n1" },
 	};
 	static const struct plan_refusal refused[] = {
-		{ "fencing off", "fencing is already off" },
+		{ "fencing off", "fencing is already disabled" },
 		{ "fencing-cleanup n2", "no fencing of n2 has failed" },
 	};
 	for (int pass = 0; pass < 2; pass++) {
@@ -222,7 +222,7 @@ static void a_confirmation_leaves_time_for_the_fencing_under_way(void **state)
 				    "<nvpair id='t' name='fencing-timeout' value='90s'/>"
 				    "</cluster_property_set></crm_config>";
 	static const char said[] = "Pacemaker will recover the resources of gone once the pending "
-				   "fencing ends, which may take 1 min 30 s (stonith-timeout)\n";
+				   "fencing ends, which may take 1m 30s (stonith-timeout)\n";
 	for (int pass = 0; pass < 3; pass++) {
 		struct builder *b = builder_new();
 		struct error err;

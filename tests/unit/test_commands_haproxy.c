@@ -52,8 +52,8 @@ static void servers(void **state)
 {
 	static const struct planned lines[] = {
 		{ "server-drain web/node1", NULL },
-		{ "server-maint lb2\001web/node1", "server-maint web/node1 in lb2" },
-		{ "server-maint node1", "server-maint node1, 3 times" },
+		{ "server-maint lb2\001web/node1", "server-maint web/node1 (HAProxy lb2)" },
+		{ "server-maint node1", "server-maint node1 (3 servers)" },
 		{ "server-ready web/node2", NULL },
 		{ "server-ready server\001lb1\001db/node1", NULL },
 		{ "server-weight web/node1 0", NULL },
@@ -61,7 +61,7 @@ static void servers(void **state)
 		{ "server-weight lb1\001db/node1 7", "its current weight is unknown" },
 		{ "server-sessions-shutdown web/node2", "closed sessions cannot be restored" },
 		{ "server-health lb1\001web/node1 stopping", NULL },
-		{ "frontend-disable public", "public is no accepting connections in HAProxy lb1" },
+		{ "frontend-disable public", "public is not accepting connections in HAProxy lb1" },
 	};
 	plan_check(two_balancers(), "commands/servers.txt", lines, ARRAY_SIZE(lines));
 }
@@ -105,7 +105,7 @@ static void a_plan_is_as_old_as_its_oldest_source(void **state)
 	}
 	struct plan *plan = plan_words(&built, "server-drain web/node1", &err);
 	action_age_text(plan, BUILDER_NOW_MS + 60000, text, sizeof(text));
-	assert_string_equal(text, "Based on data up to 4 min old (haproxy:lb2)");
+	assert_string_equal(text, "Based on data up to 4m old (haproxy:lb2)");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -273,7 +273,7 @@ static void a_node_is_left_by_both_layers(void **state)
 {
 	static const struct planned lines[] = {
 		{ "evacuate node1", NULL },
-		{ "restore node2", "web/node2 is in use in lb1" },
+		{ "restore node2", "web/node2 is ready in HAProxy lb1" },
 	};
 	plan_check(two_balancers(), "commands/evacuate.txt", lines, ARRAY_SIZE(lines));
 }
@@ -410,10 +410,10 @@ static void lines_that_take_back_are_expected_to_work(void **state)
 		"set server web/node1 weight 50%",  "enable frontend",
 	};
 	static const char *const expected[] = {
-		"web/node1 is in use in lb1",
+		"web/node1 is ready in HAProxy lb1",
 		"web/node1 has weight 10 in HAProxy lb1",
-		"db/node1 is in maintenance in lb1",
-		"public is no accepting connections in HAProxy lb1",
+		"db/node1 is in maintenance in HAProxy lb1",
+		"public is not accepting connections in HAProxy lb1",
 	};
 	struct step steps[ARRAY_SIZE(lines)];
 	struct arena *arena = arena_new();

@@ -69,7 +69,7 @@ static void places(void **state)
 		{ "move web node2 --keep", "constraint cli-prefer-web remains until you clear it" },
 		{ "move db-clone node2", "db-clone is promoted on node2" },
 		{ "move batch node1", "constraint cli-prefer-batch remains until you clear it" },
-		{ "ban mail", "mail is not on node2" },
+		{ "ban mail", "mail is not running on node2" },
 		{ "ban cache node1 --lifetime=PT5M", NULL },
 		{ "ban mail node3", NULL },
 	};
@@ -99,10 +99,10 @@ static void a_move_is_done_when_the_thing_is_there(void **state)
 	struct builder *b = three_nodes(PLAIN, &mail);
 	builder_node(b, "node4", "4", PCMK_NODE_MEMBER)->standby = TRI_TRUE;
 	struct built built = built_new(b);
-	expect_found(&built, "move mail node4 --keep", "mail is on node4",
-		     "mail is on node2, and node4 is in standby");
-	expect_found(&built, "move mail --keep", "mail is not on node2", "mail is on node2");
-	expect_found(&built, "move web node3 --keep", "web is on node3", "web is on node1");
+	expect_found(&built, "move mail node4 --keep", "mail is running on node4",
+		     "mail is running on node2, and node4 is in standby");
+	expect_found(&built, "move mail --keep", "mail is not running on node2", "mail is running on node2");
+	expect_found(&built, "move web node3 --keep", "web is running on node3", "web is running on node1");
 	expect_found(&built, "move db-clone node2 --keep", "db-clone is promoted on node2",
 		     "db-clone is running on node1 node2, promoted on node1");
 	built_done(&built);
@@ -151,10 +151,10 @@ static void places_that_cannot_be(void **state)
 		{ "ban web node2 --keep", "ban has no option --keep" },
 		{ "stop web --lifetime=1h", "stop has no option --lifetime" },
 		{ "move web node2 --off", "move has no option --off" },
-		{ "clear web", " has no move or ban constraintsweb" },
+		{ "clear web", "web has no move or ban constraints" },
 		{ "mvoe web", "unknown command 'mvoe'; did you mean move?" },
 		{ "unban web", "unknown command 'unban'; did you mean clear?" },
-		{ "move", "RESOURCE is missing; usage: move RESOURCE [NODE] [--lifetime=DURATION] "
+		{ "move", "missing RESOURCE; usage: move RESOURCE [NODE] [--lifetime=DURATION] "
 			  "[--keep]" },
 	};
 	struct builder *b = three_nodes(PLAIN, &mail);
@@ -187,7 +187,7 @@ static void places_that_replace_left_overs(void **state)
 	struct pcmk_resource *mail;
 	static const struct planned lines[] = {
 		{ "move web node2", NULL },
-		{ "clear ip", "cli-prefer-web is removed: score INFINITY on node1" },
+		{ "clear ip", "removes constraint cli-prefer-web (score INFINITY on node1)" },
 		{ "clear web node2", "clear the move and ban constraints of web" },
 		{ "ban web node2", "ban web from node2" },
 	};
@@ -205,7 +205,7 @@ static void runs(void **state)
 		{ "restart ip", "a restart cannot be undone" },
 		{ "unmanage mail", "mail is not managed" },
 		{ "cleanup", "no failures remain for any resource" },
-		{ "cleanup ip", "web is checked again as a whole" },
+		{ "cleanup ip", "this re-probes all of web" },
 		{ "refresh ip node1", "no failures remain for ip on node1" },
 		{ "fail-count show mail", "mail: fail count 0 on all nodes" },
 	};
@@ -216,7 +216,7 @@ static void runs_with_earlier_values(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct planned lines[] = {
-		{ "start mail", "mail runs" },
+		{ "start mail", "mail is running" },
 		{ "restart db", NULL },
 		{ "manage mail", "mail is managed" },
 	};
@@ -264,7 +264,7 @@ static void runs_that_cannot_be(void **state)
 {
 	struct pcmk_resource *mail;
 	static const struct plan_refusal rows[] = {
-		{ "start mail", "mail is not disabled by target-role, and runs" },
+		{ "start mail", "mail is not disabled by target-role and is already running" },
 		{ "start batch", "batch is not disabled by target-role; see its problems for why "
 				 "it is not running" },
 		{ "restart batch", "batch is not running" },
@@ -504,12 +504,12 @@ static void a_move_can_be_undone_after_each_of_its_steps(void **state)
 	for (size_t done = 1; done < 3; done++) {
 		const struct step *undo = plan_undo(plan, done, plan->arena, &count, &reason);
 		assert_int_equal(count, 1);
-		assert_string_equal(undo[0].text, "cli-prefer-web is removed");
+		assert_string_equal(undo[0].text, "remove constraint cli-prefer-web");
 	}
 	const struct step *undo = plan_undo(plan, 3, plan->arena, &count, &reason);
 	assert_int_equal(count, 2);
-	assert_string_equal(undo[0].text, "web is moved back to node1");
-	assert_string_equal(undo[1].text, "cli-prefer-web is removed");
+	assert_string_equal(undo[0].text, "move web back to node1");
+	assert_string_equal(undo[1].text, "remove constraint cli-prefer-web");
 	plan_free(plan);
 	built_done(&built);
 }
@@ -521,7 +521,7 @@ static void an_interrupted_move_is_ended(void **state)
 					    "--xml-text=<rsc_location id=\"cli-prefer-web\"/>",
 					    NULL };
 	static const struct step earlier = { .kind = STEP_TOOL,
-					     .text = "cli-prefer-web is removed",
+					     .text = "remove constraint cli-prefer-web",
 					     .argv = argv,
 					     .change = { CHANGE_UNCONSTRAIN, NULL,
 							 "cli-prefer-web" } };
@@ -540,7 +540,7 @@ static void an_interrupted_move_is_ended(void **state)
 	assert_string_equal(plan->summary, "finish moving web");
 	assert_int_equal(plan->steps.count, 2);
 	const struct step *last = plan_step(plan, 1);
-	assert_string_equal(last->text, "cli-prefer-web is removed");
+	assert_string_equal(last->text, "remove constraint cli-prefer-web");
 	assert_string_equal(last->stay[0], "ip");
 	plan_undo(plan, 2, plan->arena, &count, &reason);
 	assert_int_equal(count, 1);

@@ -43,19 +43,19 @@ static struct builder *cluster_with_parameters(void)
 static void a_parameter_is_set_and_deleted(void **state)
 {
 	static const struct planned rows[] = {
-		{ "set-parameter ip nic eth0", "nic of ip changes from eth9 to eth0" },
-		{ "set-parameter ip iflabel shop", "iflabel of ip becomes shop" },
+		{ "set-parameter ip nic eth0", "change nic of ip from eth9 to eth0" },
+		{ "set-parameter ip iflabel shop", "set iflabel of ip to shop" },
 		{ "set-parameter ip cidr_netmask 16", NULL },
 		{ "set-parameter sql-clone port 3307", NULL },
 		{ "set-parameter sql-clone notify true",
-		  "meta attribute notify of sql-clone becomes true" },
+		  "set notify of sql-clone to true (meta attribute)" },
 		{ "set-parameter sql resource-stickiness 100", NULL },
 		{ "set-parameter web migration-threshold INFINITY", NULL },
 		{ "set-parameter sql clone-max 2", NULL },
 		{ "set-parameter sql-clone target-role Stopped", "sql-clone is stopped" },
 		{ "set-parameter sql is-managed false", NULL },
 		{ "set-parameter mail greeting good\001morning", NULL },
-		{ "delete-parameter ip nic", "nic of ip is deleted: it was eth9" },
+		{ "delete-parameter ip nic", "delete nic of ip (was eth9)" },
 		{ "delete-parameter sql password",
 		  "the previous value is a secret, which holter does not store" },
 	};
@@ -72,7 +72,7 @@ static void impossible_parameter_changes_are_refused(void **state)
 		{ "set-parameter sql password new",
 		  "password of sql is a secret, which holter does not show or store; set it with "
 		  "another tool" },
-		{ "set-parameter mail queue /var", "a rule in the CIB decides queue of mail" },
+		{ "set-parameter mail queue /var", "queue of mail is set by a rule in the CIB" },
 		{ "set-parameter ip resource-stickiness high",
 		  "resource-stickiness must be an integer or INFINITY, not 'high'" },
 		{ "set-parameter ip target-role off",

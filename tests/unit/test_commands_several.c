@@ -48,7 +48,7 @@ static void what_a_cleanup_checks_anew_is_named(void **state)
 			     "a resource will be re-probed on node5, where its monitor failed\n" },
 		{ "cleanup mail node3",
 		  "mail will be re-probed on node3, where its start failed\n" },
-		{ "cleanup ip", "web is checked again as a whole\n"
+		{ "cleanup ip", "this re-probes all of web\n"
 				"ip will be re-probed on node1, where its start failed\n" },
 		{ "cleanup batch", "" },
 		{ "node-cleanup node2",

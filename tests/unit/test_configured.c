@@ -136,17 +136,17 @@ static void check_fixture(const char *name, const struct edit *edits, size_t cou
 static void words(void **state)
 {
 	static const struct edit edits[] = {
-		{ "value=\"15s\"", "value=\"20s\"", "timeout of mail set to \"20s\", was \"15s\"" },
+		{ "value=\"15s\"", "value=\"20s\"", "timeout of mail set to \"20s\" (was \"15s\")" },
 		{ "HIDE-ME-1", "HIDE-ME-2", "password of mail changed" },
 		/* A recording has "******" in place of secrets. */
 		{ "HIDE-ME-1", "******", "" },
 		/* Another tool may use another id for the same pair. */
 		{ "id=\"mail-timeout\"", "id=\"x\"", "" },
 		{ "mail.sh", "sms.sh",
-		  "path of alert mail set to \"/usr/local/bin/sms.sh\", was "
-		  "\"/usr/local/bin/mail.sh\"" },
+		  "path of alert mail set to \"/usr/local/bin/sms.sh\" (was "
+		  "\"/usr/local/bin/mail.sh\")" },
 		{ "<role id=\"operator\"/>", "",
-		  "role of acl_group staff set to \"observer\", was \"observer, operator\"" },
+		  "role of acl_group staff set to \"observer\" (was \"observer, operator\")" },
 		{ "</alerts>",
 		  "<alert id=\"log\" path=\"/bin/log\"><recipient id=\"r\" "
 		  "value=\"x\"/></alert></alerts>",
@@ -173,13 +173,13 @@ static void words(void **state)
 static void one_name_twice(void **state)
 {
 	static const struct edit edits[] = {
-		{ SET_A, "", "rule vip-rule deleted, ip of vip deleted, was \"192.0.2.1\"" },
-		{ SET_B, "", "ip of vip deleted, was \"192.0.2.2\"" },
+		{ SET_A, "", "rule vip-rule deleted, ip of vip deleted (was \"192.0.2.1\")" },
+		{ SET_B, "", "ip of vip deleted (was \"192.0.2.2\")" },
 		/* Where both sets count, their order decides which value wins. */
 		{ SET_A BETWEEN SET_B, SET_B SET_A,
-		  "ip of vip set to \"192.0.2.2\", was \"192.0.2.1\" (same items, different "
+		  "ip of vip set to \"192.0.2.2\" (was \"192.0.2.1\") (same items, different "
 		  "order)" },
-		{ "192.0.2.2", "192.0.2.3", "ip of vip set to \"192.0.2.3\", was \"192.0.2.2\"" },
+		{ "192.0.2.2", "192.0.2.3", "ip of vip set to \"192.0.2.3\" (was \"192.0.2.2\")" },
 		/* Another tool may use other ids. */
 		{ SET_A BETWEEN SET_B,
 		  "<instance_attributes id=\"a\"><nvpair id=\"b\" name=\"ip\" value=\"192.0.2.1\"/>"
@@ -239,17 +239,17 @@ static void members_of_a_group(void **state)
 #define MEMBER(id) "<primitive id=\"" id "\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>"
 	static const struct edit edits[] = {
 		{ MEMBER("a") MEMBER("b"), MEMBER("b") MEMBER("a"),
-		  "members of group all set to \"b, a\", was \"a, b\"" },
+		  "members of group all set to \"b, a\" (was \"a, b\")" },
 		{ MEMBER("b") "</group>", "</group>" MEMBER("b"),
-		  "members of group all set to \"a\", was \"a, b\"" },
+		  "members of group all set to \"a\" (was \"a, b\")" },
 		{ "</group>" MEMBER("c"), "</group><group id=\"more\">" MEMBER("c") "</group>",
 		  "group more added (members c)" },
 		{ MEMBER("a"), "",
-		  "members of group all set to \"b\", was \"a, b\", primitive a deleted" },
+		  "members of group all set to \"b\" (was \"a, b\"), primitive a deleted" },
 		/* A clone has one member. */
 		{ MEMBER("c") "<clone id=\"each\">" MEMBER("d"),
 		  MEMBER("d") "<clone id=\"each\">" MEMBER("c"),
-		  "members of clone each set to \"c\", was \"d\"" },
+		  "members of clone each set to \"c\" (was \"d\")" },
 	};
 	static char cib[] = "<cib><configuration><resources><group id=\"all\">" MEMBER("a")
 		MEMBER("b") "</group>" MEMBER("c") "<clone id=\"each\">" MEMBER(
@@ -270,8 +270,8 @@ static void secrets_among_others(void **state)
 		{ "-e ROOT_PASSWORD=HIDE-ME-1 --memory 1g", "******", "" },
 		{ "box:1\" options=\"-e ROOT_PASSWORD=HIDE-ME-1 --memory 1g",
 		  "box:2\" options=\"******",
-		  "podman of bundle box set to \"image registry/box:2 options ******\", was "
-		  "\"image registry/box:1 options ******\"" },
+		  "podman of bundle box set to \"image registry/box:2 options ******\" (was "
+		  "\"image registry/box:1 options ******\")" },
 	};
 	check_fixture("configuration/one-name-twice.xml", edits, ARRAY_SIZE(edits));
 }

@@ -75,8 +75,8 @@ static void a_refusal_names_the_place(void **state)
 		{ "totem {\n token: 3000\n}\n}\n", "line 4:" },
 		{ "totem {\n token: 3000\n", "not closed" },
 		{ "<cib/>\n", "line 1 " },
-		{ "# nothing\n", "no settings" },
-		{ "", "no settings" },
+		{ "# nothing\n", "no corosync settings" },
+		{ "", "no corosync settings" },
 		{ "a {\nb {\nc {\nd {\ne {\nf {\ng {\nh {\ni {\n", "line 9:" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {

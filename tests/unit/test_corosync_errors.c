@@ -50,7 +50,7 @@ static void what_is_nothing_of_corosync(void **state)
 	assert_file_fails("Could not initialize corosync configuration API error 2\n",
 			  "corosync is not running, or this user");
 	assert_file_fails("Could not initialize corosync configuration API error 11\n",
-			  "corosync refuses this user");
+			  "corosync denied access to this user");
 }
 
 static void not_running_is_said_in_words(void **state)
@@ -284,7 +284,7 @@ static void the_newest_of_several_quorum_statuses_counts(void **state)
 	assert_quorate(NEW OLD "$ ", TRI_FALSE, 1);
 	assert_quorate("Local node ID 1, transport knet\n" NEW, TRI_FALSE, 0);
 	assert_file_fails(OLD WORDS_OF("Sun Mar  1 10:00:00 2026", "2", "No", "1"),
-			  "the answers of two nodes (1 and 2)");
+			  "output from two nodes (1 and 2)");
 	/* The newest is cut short. */
 	assert_file_fails(OLD "\nQuorum information\nDate: Sun Mar  1 10:05:00 2026\nQuorum "
 			      "provider:  corosync_votequorum\n",

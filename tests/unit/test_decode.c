@@ -273,7 +273,7 @@ static void packed_text_is_unpacked(void **state)
 		assert_true(out.len > 6);
 		bytes_reset(&out);
 		assert_false(read_pieces(packed, len - 3, 4096, &out, &changed, &err));
-		assert_non_null(strstr(err.text, "ends early"));
+		assert_non_null(strstr(err.text, "data is truncated"));
 		bytes_reset(&out);
 		packed[len / 2] ^= 0x55;
 		packed[len / 2 + 1] ^= 0x55;
@@ -321,7 +321,7 @@ static void no_more_is_unpacked_than_the_limit(void **state)
 		bool changed;
 		size_t len = pack(how, zeros, sizeof(zeros), packed, sizeof(packed));
 		assert_false(read_pieces(packed, len, 100, &out, &changed, &err));
-		assert_non_null(strstr(err.text, "more than 1 MiB"));
+		assert_non_null(strstr(err.text, "exceeds the limit of 1 MiB"));
 		assert_true(out.len <= SOME);
 		bytes_done(&out);
 	}

@@ -199,7 +199,7 @@ static void every_event_ends_as_it_should_and_everything_heals(void **state)
 	}
 	for (size_t kind = 0; kind < STORY_KIND_COUNT; kind++)
 		assert_true(begun[kind] > 0 && ended[kind] > 0);
-	assert_null(strstr(stage->said.data, "set up again"));
+	assert_null(strstr(stage->said.data, "the cluster was reset"));
 	while (stage->demo->story.open_count > 0) /* no new ones are begun that do not end */
 		stage_event(stage);
 	stage_pass(stage, 6);

@@ -260,7 +260,7 @@ static void a_node_that_leaves_does_not_join(void **state)
 {
 	struct plane leaving = plane_well();
 	leaving.nodes[1]->pending = leaving.nodes[1]->shutdown = TRI_TRUE;
-	expect_from_well(&leaving, "info ctl2: Pacemaker stops on ctl2\n");
+	expect_from_well(&leaving, "info ctl2: Pacemaker is stopping on ctl2\n");
 	leaving = plane_well();
 	leaving.nodes[1]->pending = leaving.nodes[1]->shutdown = TRI_TRUE;
 	struct plane gone = plane_well();
@@ -314,7 +314,7 @@ static void failures_are_not_cleaned_up_by_maintenance(void **state)
 		struct cluster *one = builder_join(failed.b, NULL, 0);
 		struct cluster *other = builder_join(p.b, NULL, 0);
 		if (again == 0)
-			expect(compare(one, other), "warning : maintenance mode on\n");
+			expect(compare(one, other), "warning : maintenance mode enabled\n");
 		else
 			expect(compare(other, one), "ok : maintenance mode disabled\n");
 	}
@@ -354,8 +354,8 @@ static void the_cluster_as_a_whole(void **state)
 	p.summary->quorate = TRI_FALSE;
 	p.corosync->quorate = TRI_FALSE;
 	expect_from_well(&p, "critical : quorum lost\n"
-			     "info : ctl2 is now the DC (before: ctl1)\n"
-			     "warning : maintenance mode on\n");
+			     "info : ctl2 is now the DC (previously ctl1)\n"
+			     "warning : maintenance mode enabled\n");
 	p = plane_well();
 	p.corosync->quorate = TRI_FALSE; /* one of the two is enough */
 	expect_to_well(&p, "ok : quorum gained\n");
@@ -400,7 +400,7 @@ static void resources_that_come_and_go(void **state)
 	p = plane_well();
 	r = builder_resource(p.b, NULL, PCMK_PRIMITIVE, "new", "ocf:a:b");
 	builder_run(p.b, r, PCMK_ROLE_STARTED, "ctl1");
-	expect_to_well(&p, "info new: new is no longer there\n");
+	expect_to_well(&p, "info new: new is no longer configured\n");
 }
 
 static void links_name_both_ends(void **state)
@@ -426,22 +426,22 @@ static void servers_are_told_with_their_check(void **state)
 	expect_from_well(
 		&p,
 		"warning nova_api/ctl2: server nova_api/ctl2 is down: L4CON Connection refused\n"
-		"critical nova_api: service nova_api is down\n");
+		"critical nova_api: backend nova_api is down\n");
 	p = plane_well();
 	p.server->state = HAP_STATE_DRAIN;
 	expect_from_well(&p,
-			 "info nova_api/ctl2: server nova_api/ctl2 is drained: no new clients\n");
+			 "info nova_api/ctl2: server nova_api/ctl2 is draining: no new connections\n");
 }
 
 static void a_reload_is_told_and_what_it_undid(void **state)
 {
 	struct plane p = plane_well();
 	p.info->pid = 11;
-	expect_from_well(&p, "info vip: HAProxy reloaded on vip: counters restarted\n");
+	expect_from_well(&p, "info vip: HAProxy reloaded on vip: counters reset\n");
 	p = plane_well();
 	p.info->pid = 9;
 	p.server->state = HAP_STATE_DRAIN;
-	expect_to_well(&p, "info vip: HAProxy reloaded on vip: counters restarted\n"
+	expect_to_well(&p, "info vip: HAProxy reloaded on vip: counters reset\n"
 			   "warning nova_api/ctl2: server nova_api/ctl2 is up: the reload cleared "
 			   "its drain or maintenance state\n");
 }
@@ -472,7 +472,7 @@ static void counters_that_went_back_are_no_reload_by_themselves(void **state)
 		}
 		expect(compare(builder_join(planes[0].b, NULL, 0),
 			       builder_join(planes[1].b, NULL, 0)),
-		       rows[i].reloaded ? "info vip: HAProxy reloaded on vip: counters restarted\n"
+		       rows[i].reloaded ? "info vip: HAProxy reloaded on vip: counters reset\n"
 					: "");
 	}
 }

@@ -82,7 +82,7 @@ static void a_node_whose_pacemaker_stops_does_not_join(UNUSED void **state)
 	struct event_list list = { 0 };
 	diff_documents(before, now, NULL, &list);
 	assert_int_equal(list.count, 1);
-	assert_string_equal(list.items[0].text, "node ctl2 is without Pacemaker");
+	assert_string_equal(list.items[0].text, "node ctl2 is not running Pacemaker");
 	assert_int_equal(list.items[0].severity, SEVERITY_WARNING);
 	event_list_done(&list);
 	cluster_free(before);

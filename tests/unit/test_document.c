@@ -122,15 +122,15 @@ static void readings_of_two_clusters_are_refused(void **state)
 		{ &pacemaker_collector,
 		  PAIR("2026-03-01 10:00:00Z", "one", "true", "false")
 			  PAIR("2026-03-01 10:00:02Z", "two", "false", "true"),
-		  "two nodes that do not see each other (their DCs are one and two)" },
+		  "two nodes that cannot see each other (DCs one and two)" },
 		/* Another DC an hour later is no second side. */
 		{ &pacemaker_collector,
 		  PAIR("2026-03-01 10:00:00Z", "one", "true", "false")
 			  PAIR("2026-03-01 11:00:00Z", "two", "false", "true"),
 		  NULL },
 		{ &cib_collector, NAMED("north", "one") NAMED("north", "one"), NULL },
-		{ &cib_collector, NAMED("north", "one") NAMED("north", "two"), "of two clusters" },
-		{ &cib_collector, NAMED("north", "one") NAMED("south", "one"), "of two clusters" },
+		{ &cib_collector, NAMED("north", "one") NAMED("north", "two"), "from two clusters" },
+		{ &cib_collector, NAMED("north", "one") NAMED("south", "one"), "from two clusters" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct error err = { "" };
@@ -205,7 +205,7 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		  &cib_file,
 		  "<cib epoch=\xe2\x80\x9c"
 		  "7\xe2\x80\x9d>\n</cib>\n",
-		  { "typographic", "line 1" } },
+		  { "curly quotes", "line 1" } },
 		{ &haproxy_collector,
 		  &status_file,
 		  "[[{\"objType\":\"Frontend\"}]]\n",
