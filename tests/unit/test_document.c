@@ -229,7 +229,7 @@ static void an_error_names_the_likely_kind_of_document(void **state)
 		{ &haproxy_collector,
 		  &status_file,
 		  "PK\x03\x04xl/workbook.xml",
-		  { "a spreadsheet program", "show stat" } },
+		  { "a spreadsheet", "show stat" } },
 		{ &corosync_collector,
 		  &status_file,
 		  "totem {\n  version: 2\n}\n",
