@@ -1115,7 +1115,8 @@ static void an_old_primary_is_registered_with_its_own_modes(void **state)
 			 "--remoteHost=va --remoteInstance=00 %s'\"",
 			 cases[i].modes);
 		check_command(&cases[i].scene, expected);
-		check_text(&cases[i].scene, "no other node can take over: former primary b must be registered as secondary manually");
+		check_text(&cases[i].scene, "no other node can take over: former primary b must be "
+					    "registered as secondary manually");
 	}
 }
 

@@ -339,7 +339,7 @@ static void durations_read_well(void **state)
 	static const struct {
 		int64_t ms;
 		const char *text;
-	} cases[] = { { 85, "85ms" },          { 4000, "4s" },          { 120000, "2m" },
+	} cases[] = { { 85, "85ms" },       { 4000, "4s" },       { 120000, "2m" },
 		      { 200000, "3m 20s" }, { 7500000, "2h 5m" }, { 529200000, "6d 3h" },
 		      { 86400000, "1d" } };
 	char out[32];
@@ -352,9 +352,8 @@ static void older_ages_are_written_less_precisely(void **state)
 	static const struct {
 		int64_t ms;
 		const char *text;
-	} cases[] = { { 1999, "1s" },     { 19999, "19s" },       { 20000, "20s" },
-		      { 29999, "20s" },   { 59999, "50s" },       { 60000, "1m" },
-		      { 119999, "1m" }, { 7500000, "2h 5m" } };
+	} cases[] = { { 1999, "1s" },   { 19999, "19s" }, { 20000, "20s" }, { 29999, "20s" },
+		      { 59999, "50s" }, { 60000, "1m" },  { 119999, "1m" }, { 7500000, "2h 5m" } };
 	char out[32];
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_string_equal(clock_ago(cases[i].ms, out, sizeof(out)), cases[i].text);

@@ -80,7 +80,8 @@ static void what_pacemaker_writes_down_is_nobodys_change(void **state)
 	assert_string_equal(look(&others, &cib, false), "");
 	/* Behind it may be another's. */
 	cib.epoch = 11;
-	assert_non_null(strstr(look(&others, &cib, false), "this view, most recently: hacluster ("));
+	assert_non_null(
+		strstr(look(&others, &cib, false), "this view, most recently: hacluster ("));
 }
 
 static void what_is_done_here_is_nobody_elses(void **state)

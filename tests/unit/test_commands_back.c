@@ -56,7 +56,8 @@ static void check_steps(const struct plan *plan, const char *wanted)
 	char text[256];
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		bytes_printf(&found, "%s%s%s", i == 0 ? "" : "|", plan_step_text(step, text, sizeof(text)),
+		bytes_printf(&found, "%s%s%s", i == 0 ? "" : "|",
+			     plan_step_text(step, text, sizeof(text)),
 			     step->go_on ? " or go on" : "");
 	}
 	assert_string_equal(found.data, wanted);
@@ -80,12 +81,15 @@ static void a_haproxy_that_does_not_answer_keeps_none_waiting(void **state)
 	struct plan *plan = back_plan(&back, built.cluster, BUILDER_NOW_MS);
 	assert_string_equal(plan->summary, "undo \"evacuate node1\"");
 	assert_true(back_is(plan));
-	check_steps(plan, "leave standby|b (HAProxy lb2) or go on|wait for HAProxy lb1 to respond or go on|a (HAProxy lb1) or go on|c (HAProxy lb1) or go on");
+	check_steps(plan, "leave standby|b (HAProxy lb2) or go on|wait for HAProxy lb1 to respond "
+			  "or go on|a (HAProxy lb1) or go on|c (HAProxy lb1) or go on");
 	plan_free(plan);
 	plan = plan_words(&built, "restore node1", &err);
 	assert_non_null(plan);
-	check_steps(plan, "take node1 out of standby|wait until node1 is out of standby|set web/node1 to ready (HAProxy lb2) or go on|wait for HAProxy lb1 to respond or go "
-			  "on|set web/node1 to ready (HAProxy lb1) or go on");
+	check_steps(plan,
+		    "take node1 out of standby|wait until node1 is out of standby|set web/node1 to "
+		    "ready (HAProxy lb2) or go on|wait for HAProxy lb1 to respond or go "
+		    "on|set web/node1 to ready (HAProxy lb1) or go on");
 	plan_free(plan);
 	built_done(&built);
 }

@@ -99,9 +99,9 @@ static void who_sees_nobody_declares_nobody_dead(void **state)
 			    strncmp(first, cut_off, strlen(cut_off)) != 0)
 				fail_msg("%zu: %d '%s'", i, verdict, first);
 			if (plan == NULL)
-				assert_non_null(strstr(
-					err.text, fence ? "fence from one that has quorum"
-							: "confirm from one that has quorum"));
+				assert_non_null(strstr(err.text,
+						       fence ? "fence from one that has quorum"
+							     : "confirm from one that has quorum"));
 			plan_free(plan);
 		}
 		built_done(&built);
@@ -112,7 +112,8 @@ static void who_sees_nobody_declares_nobody_dead(void **state)
 static void without_quorum_the_first_word_is_that(void **state)
 {
 	static const char *const lines[] = { "standby n1", "maintenance-mode on", "stop vip" };
-	static const char no_quorum[] = "this node has no quorum and may be partitioned from the others";
+	static const char no_quorum[] =
+		"this node has no quorum and may be partitioned from the others";
 	for (int8_t quorate = TRI_FALSE; quorate <= TRI_TRUE; quorate++) {
 		struct builder *b = builder_new();
 		builder_pacemaker(b)->quorate = quorate;
@@ -124,7 +125,8 @@ static void without_quorum_the_first_word_is_that(void **state)
 			struct plan *plan = plan_words(&built, lines[i], &err);
 			assert_int_equal(plan->warnings.count, quorate == TRI_FALSE ? 1 : 0);
 			if (quorate == TRI_FALSE)
-				assert_memory_equal(plan_warning(plan, 0), no_quorum, strlen(no_quorum));
+				assert_memory_equal(plan_warning(plan, 0), no_quorum,
+						    strlen(no_quorum));
 			plan_free(plan);
 		}
 		built_done(&built);

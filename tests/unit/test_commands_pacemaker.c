@@ -101,8 +101,10 @@ static void a_move_is_done_when_the_thing_is_there(void **state)
 	struct built built = built_new(b);
 	expect_found(&built, "move mail node4 --keep", "mail is running on node4",
 		     "mail is running on node2, and node4 is in standby");
-	expect_found(&built, "move mail --keep", "mail is not running on node2", "mail is running on node2");
-	expect_found(&built, "move web node3 --keep", "web is running on node3", "web is running on node1");
+	expect_found(&built, "move mail --keep", "mail is not running on node2",
+		     "mail is running on node2");
+	expect_found(&built, "move web node3 --keep", "web is running on node3",
+		     "web is running on node1");
 	expect_found(&built, "move db-clone node2 --keep", "db-clone is promoted on node2",
 		     "db-clone is running on node1 node2, promoted on node1");
 	built_done(&built);

@@ -136,7 +136,8 @@ static void check_fixture(const char *name, const struct edit *edits, size_t cou
 static void words(void **state)
 {
 	static const struct edit edits[] = {
-		{ "value=\"15s\"", "value=\"20s\"", "timeout of mail set to \"20s\" (was \"15s\")" },
+		{ "value=\"15s\"", "value=\"20s\"",
+		  "timeout of mail set to \"20s\" (was \"15s\")" },
 		{ "HIDE-ME-1", "HIDE-ME-2", "password of mail changed" },
 		/* A recording has "******" in place of secrets. */
 		{ "HIDE-ME-1", "******", "" },

@@ -429,8 +429,8 @@ static void servers_are_told_with_their_check(void **state)
 		"critical nova_api: backend nova_api is down\n");
 	p = plane_well();
 	p.server->state = HAP_STATE_DRAIN;
-	expect_from_well(&p,
-			 "info nova_api/ctl2: server nova_api/ctl2 is draining: no new connections\n");
+	expect_from_well(
+		&p, "info nova_api/ctl2: server nova_api/ctl2 is draining: no new connections\n");
 }
 
 static void a_reload_is_told_and_what_it_undid(void **state)

@@ -129,8 +129,10 @@ static void readings_of_two_clusters_are_refused(void **state)
 			  PAIR("2026-03-01 11:00:00Z", "two", "false", "true"),
 		  NULL },
 		{ &cib_collector, NAMED("north", "one") NAMED("north", "one"), NULL },
-		{ &cib_collector, NAMED("north", "one") NAMED("north", "two"), "from two clusters" },
-		{ &cib_collector, NAMED("north", "one") NAMED("south", "one"), "from two clusters" },
+		{ &cib_collector, NAMED("north", "one") NAMED("north", "two"),
+		  "from two clusters" },
+		{ &cib_collector, NAMED("north", "one") NAMED("south", "one"),
+		  "from two clusters" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct error err = { "" };
