@@ -17,7 +17,7 @@ struct cluster;
 /* Returns the next of these names, which have blanks between them; "": none is left. Valid as long as the arena. */
 const char *job_order_next(const struct cluster *cluster, const char *names, struct arena *arena);
 
-/* The reason for a node's position: "leads nothing", "leads database", "is the DC". In the arena. */
+/* The reason for a node's position: "DC", "promoted: database". In the arena. */
 const char *job_order_reason(const struct cluster *cluster, const char *node, struct arena *arena);
 
 /* The members that the words name, or all, in this order and with blanks between them. NULL with `err`. */

@@ -414,7 +414,8 @@ static struct fencing_answer fencing_answer_best(const struct fencing *fencing,
 	const char *text;
 	if ((fails || cover->doubtful) && cover->by_level) {
 		text = arena_printf(
-			arena, "not all of %s are OK, but Pacemaker would still use them", device);
+			arena, "a device in level %s is not OK, but Pacemaker would still use it",
+			device);
 	} else if (fails || cover->doubtful) {
 		text = arena_printf(arena, "%s has failed, but Pacemaker would still use it",
 				    device);
@@ -442,7 +443,8 @@ static struct fencing_answer fencing_answer_devices(const struct fencing *fencin
 	if (cover.fenceable == TRI_FALSE && cover.by_level)
 		return fencing_make_answer(
 			TRI_FALSE,
-			arena_printf(arena, "no usable fencing level; not all of %s are usable",
+			arena_printf(arena,
+				     "no usable fencing level; a device in level %s is unusable",
 				     cover.device),
 			arena_printf(arena, "cib: %zu level%s for %s", cover.devices,
 				     cover.devices == 1 ? "" : "s", node));

@@ -145,8 +145,8 @@ static struct statement configuration_describe_cover(struct rule_context *j,
 		statement.why = rules_words(j, "a device in fencing level ", cover->device,
 					    " has failed on every eligible node");
 	} else if (cover->device != NULL && cover->by_level) {
-		statement.why = rules_words(j, "no usable fencing level; not all of ",
-					    cover->device, " are usable");
+		statement.why = rules_words(j, "no usable fencing level; a device in level ",
+					    cover->device, " is unusable");
 	} else if (cover->device != NULL) {
 		statement.why = rules_words(j, cover->device, " ", text_or(cover->trouble, ""));
 	} else if (!cover->doubtful) {
