@@ -6,7 +6,6 @@ is only written down, and brings the next state where it is the command that thi
 import glob
 import hashlib
 import os
-import shutil
 import subprocess
 import time
 import unittest
@@ -18,16 +17,24 @@ from do_case import Do
 NODES = ("n1", "n2", "n3")
 SOURCES = ("--pacemaker=ssh:n1,n2", "--corosync=off", "--haproxy=off", "--timeout=50s")
 # What only reads is Pacemaker's own tool, and so is all that a preview does to its copy, and what keeps the state of a job. These tools write
-# a CIB where it is, and who reads it meanwhile would get a part: they write a copy, which takes its place.
+# a CIB where it is, and who reads it meanwhile would get a part: they write a copy, which takes its place, one at a time, since holter renews its
+# lease meanwhile. The lease is an attribute of <status>, and outlasts a new state of the nodes as it does in Pacemaker.
 TOOL = """#!/bin/sh
 tool=${0##*/}
 PATH=${PATH#*:}
 [ -z "${CIB_file:-}" ] || exec "$tool" "$@"
 export CIB_file="$LAB/cib.xml"
-write() {
-    cp "$CIB_file" "$LAB/cib-$$.xml" && CIB_file="$LAB/cib-$$.xml" "$@" && mv "$LAB/cib-$$.xml" "$CIB_file"
+write() (
+    flock 9 && cp "$CIB_file" "$LAB/cib-$$.xml" && export CIB_file="$LAB/cib-$$.xml" && "$@" && mv "$CIB_file" "$LAB/cib.xml"
+) 9>"$LAB/cib.lock"
+set_nodes() {
+    { grep -o '<status[^>]*>' "$CIB_file"; cat "$1"; echo '</status>'; } | cibadmin --replace --scope=status --xml-pipe
 }
 case "$tool $*" in
+set-nodes*)
+    write set_nodes "$1"
+    exit
+    ;;
 crm_mon*)
     "$tool" "$@" | sed "/<status code=/,\\$d"
     cat "$LAB/fencing"
@@ -46,7 +53,7 @@ esac
 echo "$STAND_IN_HOST: $tool $*" >>"$LAB/acts"
 for next in "$LAB"/next/*; do
     echo "$tool $*" | grep -qF -e "$(cat "$next/after")" || exit 0
-    write cibadmin --replace --scope=status --xml-file="$next/status" && cat "$next/says" && cp "$next"/files/* "$LAB"
+    write set_nodes "$next/status" && cat "$next/says" && cp "$next"/files/* "$LAB"
     rm -r "$next"
     exit
 done
@@ -69,7 +76,7 @@ done
 exec "$STAND_IN" "$@"
 """
 TOOLS = ("runuser", "crm_mon", "cibadmin", "crm_simulate", "crm_resource", "crm_attribute", "stonith_admin", "corosync-cmapctl", "drbdadm", "drbdsetup",
-         "su", "mysql", "ping")
+         "su", "mysql", "ping", "set-nodes")
 RUN = "01234567-89ab-cdef-0123-456789abcdef"
 PROMOTABLE = '<meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/><nvpair id="m2" name="notify" value="true"/></meta_attributes>'
 
@@ -138,10 +145,10 @@ class Recovery(Do):
         self.put("cib.xml", f'<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="2" num_updates="0" admin_epoch="0" dc-uuid="2"'
                             f' have-quorum="{int(quorate)}"><configuration><crm_config><cluster_property_set id="o">{pairs("o", properties)}'
                             f'</cluster_property_set></crm_config><nodes>{members}</nodes><resources>{resources}</resources>'
-                            f'<constraints>{constraints}</constraints></configuration>{self.status(nodes)}</cib>')
+                            f'<constraints>{constraints}</constraints></configuration><status>{self.status(nodes)}</status></cib>')
 
     def status(self, nodes):
-        return f"<status>{''.join(nodes)}</status>".replace("{agent}", self.agent).replace("{digest}", self.digest)
+        return "".join(nodes).replace("{agent}", self.agent).replace("{digest}", self.digest)
 
     def then(self, after, *nodes, says="", **files):
         """What the cluster is like after a command that has these words; `says`: what the command prints."""
@@ -153,10 +160,8 @@ class Recovery(Do):
 
     def change(self, *nodes):
         """Something happens that nobody does by holter."""
-        changed = shutil.copy(f"{self.lab}/cib.xml", f"{self.lab}/cib-changed.xml")
-        subprocess.run(["cibadmin", "--replace", "--scope=status", f"--xml-text={self.status(nodes)}"], check=True, timeout=60,
-                       env={**os.environ, "CIB_file": changed})
-        os.replace(changed, f"{self.lab}/cib.xml")
+        self.put("changed", self.status(nodes))
+        subprocess.run(["set-nodes", f"{self.lab}/changed"], check=True, timeout=60, env=self.environment)
 
     def recover(self, *typed, words=(), status=0):
         """Leads through it on a terminal; `typed`: (what is waited for, what is typed then). Returns what was shown, and what was done
