@@ -90,7 +90,7 @@ class Messages(Case):
             with self.subTest(step):
                 output, warnings = self.explain([[*GOOD[:2], step]], LINE)
                 self.assertIn(shown, output)
-                self.assertNotIn("Means", output)
+                self.assertNotIn("Meaning", output)
                 self.assertEqual(warnings, [])
 
     def test_odd_but_valid_rows_get_no_warning(self):
@@ -107,7 +107,7 @@ class Messages(Case):
         lines = [f"{LINE}{n}{'x' * 60000}" for n in range(30)]
         output, _ = self.explain([[*GOOD[:2], "means: " + "{vault} " * 20]], *lines)
         self.assertIn("30 of 30 lines", output)
-        self.assertRegex(output, r"\d+ of them are left out")
+        self.assertRegex(output, r"\d+ of them are omitted")
 
 
 if __name__ == "__main__":

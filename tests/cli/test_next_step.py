@@ -142,11 +142,11 @@ class NextStep(Screen):
         terminal = self.open()
         self.press(terminal, b"1", b"holter do set-parameter vip arp_sender")
         self.press(terminal, b"x", b"set-parameter vip arp_sender ")
-        self.press(terminal, b"send_arp\r", b"arp_sender of vip becomes send_arp", b"Cancel")
+        self.press(terminal, b"send_arp\r", b"set arp_sender of vip to send_arp", b"Cancel")
 
     def test_holter_do_asks_for_that_value(self):
         status, shown = self.talk(["set-parameter", "vip", "arp_sender"], ("arp_sender of vip: ", "send_arp", None), ("name vip: ", "no", None))
-        self.assertIn("arp_sender of vip becomes send_arp", shown)
+        self.assertIn("set arp_sender of vip to send_arp", shown)
         self.assertEqual((status, self.acts()), (1, []))
         self.refused("VALUE is missing", "set-parameter", "vip", "arp_sender")
 
@@ -154,7 +154,7 @@ class NextStep(Screen):
         self.fail("No nic found or specified")
         terminal = self.open("--read-only")
         self.press(terminal, b"1", b"ssh n1 ip -brief link")
-        self.press(terminal, b"x", b"holter is read-only")
+        self.press(terminal, b"x", b"holter is in read-only mode")
         self.assertNotIn("ip\t-brief\tlink", self.get("calls"))
 
     def test_the_wall_has_no_such_key(self):
@@ -173,9 +173,9 @@ class NextStep(Screen):
             file.write(bz2.compress(CIB.encode()))
         self.put("past.conf", f'recordings = "{self.lab}/past"\n')
         terminal = self.open(f"--config={self.lab}/past.conf")
-        self.press(terminal, b"@2026-05-28 20:27:40\r", b"PAST")
+        self.press(terminal, b"@2026-05-28 20:27:40\r", b"HISTORY")
         self.press(terminal, b"1", b"vip has failed on n1")
-        self.press(terminal, b"x", b"holter shows the past")
+        self.press(terminal, b"x", b"not available while viewing history")
         self.assertEqual(terminal.quit(), 0)
         self.assertNotIn("ip\t-brief\tlink", self.get("calls"))
 
@@ -205,10 +205,10 @@ class NoRealCluster(Rehearsing):
         self.assertFalse(os.path.exists(self.calls), "a real node was asked")
 
     def test_a_rehearsal_asks_no_node(self):
-        self.assert_refused("rehearse", "cib.xml", b"there is no real cluster here")
+        self.assert_refused("rehearse", "cib.xml", b"this command needs a live cluster")
 
     def test_the_past_asks_no_node(self):
-        self.assert_refused("replay", "pe-input-0.bz2", b"holter shows the past")
+        self.assert_refused("replay", "pe-input-0.bz2", b"not available while viewing history")
 
 
 class Documents(cli_case.Case):

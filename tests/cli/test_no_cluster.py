@@ -22,19 +22,19 @@ class Nothing(Case):
 
     def test_a_snapshot_says_what_to_name(self):
         words = " ".join(self.run_here("snapshot").stdout.split())
-        self.assertIn("No data source was found on this host. Name one: --pacemaker=ssh:HOST", words)
+        self.assertIn("No data source was found on this host. Specify a source with --pacemaker=ssh:HOST", words)
         self.assertIn('"holter demo" needs no cluster.', words)
 
     def test_a_handover_of_what_was_not_read_does_not_say_that_nothing_is_wrong(self):
         for form in "text", "html":
             result = self.run_here("handover", f"--format={form}")
             self.assertEqual(result.returncode, 2)
-            self.assertNotIn("Nothing is wrong", result.stdout)
+            self.assertNotIn("No problems", result.stdout)
             self.assertNotIn("No events found", result.stdout)
             self.assertEqual(result.stdout.count("Unknown; see below."), 3)
 
     def test_a_job_names_what_was_not_read(self):
-        for words, missing in ((("recover",), "Pacemaker's status"), (("patch", "--preview"), "Pacemaker's status"), (("restart", "web"), "HAProxy"),
+        for words, missing in ((("recover",), "Pacemaker status"), (("patch", "--preview"), "Pacemaker status"), (("restart", "web"), "HAProxy"),
                                (("resume",), "the CIB")):
             result = run("job", *words, "--pacemaker=exec:false", "--corosync=off", "--haproxy=off", env={"XDG_STATE_HOME": self.folder.name})
             self.assertNotEqual(result.returncode, 0)
@@ -53,7 +53,7 @@ class Nothing(Case):
     def test_the_console_waits_for_no_answer(self):
         terminal = test_console.Terminal("console", *NOTHING)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"No source was found")
+        terminal.wait_for(b"No Pacemaker, corosync or HAProxy found on this host.")
 
 
 if __name__ == "__main__":

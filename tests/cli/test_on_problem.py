@@ -104,7 +104,7 @@ class OnProblem(test_serve.Service):
         process = self.start()
         self.write("status.xml", STANDBY.replace('stonith-enabled="true"', 'stonith-enabled="false"'))
         for _ in range(2):
-            self.assertRegex(self.logged(process), r"next attempt in 5 s$")
+            self.assertRegex(self.logged(process), r"retrying in 5s$")
 
     def test_a_hostile_name_stays_text(self):
         name = "=1+@n\"'$(touch here)`touch here`\\;<b>\n\x9bend forged"
@@ -122,9 +122,9 @@ class OnProblem(test_serve.Service):
         self.write("status.xml", STANDBY)
         self.wait_for(lambda: "begin node-standby n1" in self.lines("told"))
         second = self.serve(f"--on-problem=sh {self.command}", "--on-problem-after=40ms", status=STANDBY)
-        self.assertIn("another holter serve sends the messages of cluster local", self.logged(second))
+        self.assertIn("another holter serve is sending notifications for cluster local", self.logged(second))
         self.end(first)
-        self.assertIn("sends the messages of cluster local now", self.logged(second))
+        self.assertIn("is now sending notifications for cluster local", self.logged(second))
         self.write("status.xml", STATUS)
         self.wait_for(lambda: "end node-standby n1" in self.lines("told"))
         self.assertEqual(len(self.lines("told")), len(set(self.lines("told"))))
@@ -168,12 +168,12 @@ class Commands(cli_case.Case):
         self.assertEqual(mail["Subject"].defects + mail["Date"].defects, ())
         self.assertLessEqual(max(len(word) for word in re.findall(r"=\?\S+\?=", sent)), 75)
         self.assertIn("crm_mon -1", mail.get_payload())
-        self.assertNotIn("Users:", mail.get_payload())
+        self.assertNotIn("Impact:", mail.get_payload())
         with unittest.mock.patch.dict(self.message, HOLTER_USERS="only web is affected", HOLTER_NOW="Pacemaker is fencing it",
-                                      HOLTER_NEXT="wait until bring the node back"):
+                                      HOLTER_NEXT="wait until it is back"):
             _, sent = self.sent_by("mail", "holter@lab.example", "ops@lab.example")
-        self.assertIn("\r\nUsers:    only web is affected\r\nNow:      Pacemaker is fencing it\r\n"
-                      "Next:     crm_mon -1\r\n          wait until bring the node back\r\nSince:", sent)
+        self.assertIn("\r\nImpact:   only web is affected\r\nNow:      Pacemaker is fencing it\r\n"
+                      "Next:     crm_mon -1\r\n          wait until it is back\r\nSince:", sent)
 
     def test_a_mail_has_no_line_that_servers_refuse(self):
         evidence = "haproxy: " + "web/\u0441\u0435\u0440\u0432\u0435\u0440-1 status=DOWN, " * 150

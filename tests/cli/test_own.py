@@ -27,7 +27,7 @@ class Own(Screen):
 
     def test_it_is_run_for_the_selected_row_without_a_shell(self):
         terminal = self.open(self.configure(COMMAND))
-        self.press(terminal, b"K", b"look for node n1", b"own-tool --on=n1", b"as far as holter knows")
+        self.press(terminal, b"K", b"look for node n1", b"own-tool --on=n1", b"is expected to start, stop or move")
         self.assertEqual(self.ran(), [])
         self.press(terminal, b"\t\r", b"done", b"all is well", b"a second line")
         self.assertEqual(self.ran(), ["own-tool\t--on=n1\ta b; $(id)"])
@@ -45,20 +45,20 @@ class Own(Screen):
     def test_cancel_is_in_focus(self):
         terminal = self.open(self.configure(COMMAND))
         self.press(terminal, b"K", b"own-tool --on=n1", b"Do it")
-        self.press(terminal, b"\r", b"not done")
+        self.press(terminal, b"\r", b"canceled")
         self.assertEqual(self.ran(), [])
 
     def test_the_menu_and_the_help_have_it(self):
         terminal = self.open(self.configure(COMMAND))
         self.press(terminal, b"a", b"standby", b"look", b"own-tool --on={node}")
         self.press(terminal, b"K", b"look for node n1", b"own-tool --on=n1")
-        self.press(terminal, b"\r", b"not done")
-        self.press(terminal, b"?", b"Keys everywhere")
-        self.press(terminal, b"/your own commands\r", b"look: own-tool --on={node}")
+        self.press(terminal, b"\r", b"canceled")
+        self.press(terminal, b"?", b"Global keys")
+        self.press(terminal, b"/custom commands\r", b"look: own-tool --on={node}")
 
     def test_what_forbids_it_is_told(self):
         for words, text, why in (
-                (["--read-only"], COMMAND, b"holter is read-only"),
+                (["--read-only"], COMMAND, b"holter is in read-only mode"),
                 ([], "allow-exec = no\n" + COMMAND, b"allow-exec is off in"),
                 ([], COMMAND.replace("{node}", "{resource}"), b"has no resource")):
             with self.subTest(why):
@@ -69,11 +69,11 @@ class Own(Screen):
 
     def test_a_wrong_line_is_named(self):
         for text, line, why in (
-                (COMMAND.replace('"K"', '"5"'), 4, "cannot be given to another action"),
-                (COMMAND.replace("{node}", "{nod}"), 4, "{nod} is not a known placeholder"),
+                (COMMAND.replace('"K"', '"5"'), 4, "the key 5 is reserved and cannot be rebound"),
+                (COMMAND.replace("{node}", "{nod}"), 4, "unknown placeholder {nod}"),
                 (COMMAND.replace("    key", "    kee"), 2, "kee"),
-                ('keys {\n    theme = "K"\n}\n' + COMMAND, 7, "the key K is already used for theme"),
-                (COMMAND + COMMAND.replace('"look"', '"more"'), 8, 'the key K is already used for "look"')):
+                ('keys {\n    theme = "K"\n}\n' + COMMAND, 7, "key K is already bound to theme"),
+                (COMMAND + COMMAND.replace('"look"', '"more"'), 8, 'key K is already bound to "look"')):
             with self.subTest(why):
                 done = subprocess.run([HOLTER, self.configure(text), "--print-config"], capture_output=True, text=True,
                                       env=self.environment, timeout=60, check=False)

@@ -123,7 +123,7 @@ class Page(Written):
         self.assertNotRegex(self.page, r"https?:|url\(|@import")
 
     def test_what_is_wrong_comes_first_with_its_next_command(self):
-        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> is lost.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
+        self.assertRegex(self.page, r"(?s)CRITICAL.*node3</a> is UNCLEAN.*<code>stonith_admin.*<h2>Nodes.*<h2>Resources.*<h2>HAProxy.*<h2>Quorum")
 
     def test_of_several_clusters_the_first_thing_is_how_each_stands(self):
         config = self.write("two.conf", "".join(f"""cluster {name} {{ pacemaker = "file:{path}"
@@ -144,7 +144,7 @@ class Page(Written):
         table = re.search("(?s)<h2>HAProxy: .*?</table>", page)[0]
         self.assertRegex(table, r'<tr class="unknown">.*href="#service-[^"]*">web</a>.*>backend<.*>UNREACHABLE\?<')
         self.assertNotIn('"#resource-web"', table)
-        self.assertIn("service web has lost", page)
+        self.assertIn("backend web has lost", page)
         # Scripts get what HAProxy says.
         self.assertIn(",web,lb,backend,UP,0,40,0,", run("snapshot", "--format=csv", "--table=proxies", *sources).stdout)
 
@@ -157,16 +157,16 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is lost : fencing in progress; down: .* "
-                         "Users web, api, database and static may be unreachable: address web-ip is down Next stonith_admin ")
+                         "^✗ CRITICAL .*node3 is UNCLEAN : fencing in progress; .* are down "
+                         "Impact web, api, database and static may be unreachable: VIP web-ip is down Next stonith_admin ")
 
     def test_a_colleague_s_work_is_no_next_step(self):
         self.assertRegex(self.first_screen("node-standby"),
-                         r"node2 is in standby .* Done by perhaps root \(last change Wed 25 Nov [^,]*, crm_attribute on node1\) "
-                         r"Undo crm_standby --delete -N node2 \(if a mistake\)")
+                         r"node2 is in standby .* By possibly root \(last change Wed 25 Nov [^,]*, crm_attribute on node1\) "
+                         r"Undo crm_standby --delete -N node2 \(if unintended\)")
 
     def test_a_step_that_spares_clients_a_colleague_s_work_is_no_undo(self):
-        self.assertRegex(self.first_screen("node-offline"), r"Done by somebody.* Next holter do server-maint static/node3 ")
+        self.assertRegex(self.first_screen("node-offline"), r"By unknown.* Next holter do server-maint static/node3 ")
 
     def test_hostile_names_stay_text_in_links_and_ids(self):
         with open(f"{LAB}/crm_mon.xml", encoding="utf-8") as file:
@@ -181,8 +181,8 @@ class Page(Written):
                 self.assertRegex(page, f'<a href="#resource-[%0-9A-Za-z_-]+">{re.escape(html.escape(name).replace("&#x27;", "&#39;"))}</a>')
 
     def test_a_full_haproxy_has_a_next_step(self):
-        self.assertIn("Users new connections to web, api, database and static wait or fail Next ssh node1 ss -tn "
-                      "(shows which clients are holding the connections) to let more in, raise maxconn",
+        self.assertIn("Impact new connections to web, api, database and static wait or fail Next ssh node1 ss -tn "
+                      "(shows which clients are holding the connections) raise maxconn",
                       self.first_screen("healthy", "sed 's/^CurrConns: .*/CurrConns: 1000/'"))
 
     def test_the_details_of_a_service_begin_with_the_cause_of_its_mark(self):
@@ -197,7 +197,7 @@ class Page(Written):
 
     def test_a_failure_is_no_effect_of_itself(self):
         page = run("snapshot", "--format=html", f"--pacemaker=exec:cat {LAB}/../failed-blocked/crm_mon.xml", "--corosync=off", "--haproxy=off").stdout
-        effects = re.search("(?s)>so:<.*?</ul>", page)[0]
+        effects = re.search("(?s)>effects:<.*?</ul>", page)[0]
         effects = re.sub("<[^>]*>", "", effects)
         self.assertIn("batch is blocked on node3", effects)
         self.assertNotIn("batch failed on node3", effects)
@@ -349,7 +349,7 @@ class Live(Service):
         self.assertEqual(browser.asked - {address, address + "live.js", address + "favicon.ico"}, set())
         # What is old does not look like now.
         self.end(process)
-        self.wait_for(lambda: re.match(r"(?s)\? no answer: Cluster.*holter is not responding since", browser.text()))
+        self.wait_for(lambda: re.match(r"(?s)\? not responding: Cluster.*No response from holter since", browser.text()))
         self.assertIn("grayscale", browser.value("getComputedStyle(document.querySelector('.now')).filter"))
 
 
@@ -439,13 +439,13 @@ class Past(Visit):
         for scheme in "light", "dark":
             self.browser.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
             self.assertEqual(self.browser.value(f"{FAULTS}; faultsOf(window, innerWidth, false)"), [])
-        self.assertRegex(self.browser.text(), r"98\.3\d\d % in 2 h.*, longest outage 2 min")
+        self.assertRegex(self.browser.text(), r"98\.3\d\d% over 2h.*, longest outage 2m")
         self.browser.call("Emulation.setScriptExecutionDisabled", value=True)  # each link leads on without scripts
         self.browser.call("Page.reload")
-        self.wait_for(lambda: "longest outage 2 min" in self.browser.text())
-        incident = "(?s)^Incident of .*n1 was lost.*back after 2 min"
+        self.wait_for(lambda: "longest outage 2m" in self.browser.text())
+        incident = "(?s)^Incident of .*n1 was lost.*back after 2m"
         self.follow(".month .down", incident)
-        self.follow("nav a", "longest outage 2 min")
+        self.follow("nav a", "longest outage 2m")
         self.click(".tiles .tile > a")
         self.wait_for(lambda: "n1 node" in (self.browser.value("document.querySelector('article:target')?.innerText") or ""))
         self.follow("article:target li a", incident)

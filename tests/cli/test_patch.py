@@ -68,7 +68,7 @@ class Patch(Leading):
         shown, acts = self.lead("patch", "n2", "--no-reboot", "--run=true", "--yes")
         self.assertIn("n2 is done", shown)
         # What was read before is not asked about.
-        self.assertIn("its lock PGSQL.lock stays there; this job removes it", " ".join(shown.partition("n2: is the DC")[0].split()))
+        self.assertIn("because PGSQL.lock is left behind; this job removes it", " ".join(shown.partition("n2: DC")[0].split()))
         self.assertEqual(acts, [STANDBY, "n2: runuser -u postgres", STANDBY, STANDBY], shown)
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
         self.check_sudo()
@@ -86,7 +86,7 @@ class Patch(Leading):
         self.told("diverged=yes\nat=0/5000028 fork=0/4000000\n")
         code, shown = self.talk(["drill", "n2", "--yes"], ("To confirm, type: replace the data of n2", "y", None))
         self.assertEqual(code, 1, shown)
-        self.assertIn("n2 has written up to 0/5000028, and the new primary has gone on alone from 0/4000000", " ".join(shown.split()))
+        self.assertIn("n2 wrote up to 0/5000028, but the new primary diverged at 0/4000000", " ".join(shown.split()))
         self.assertEqual(self.get("acts").count("runuser"), 1, shown)
         # What relies on the answer is not begun without it.
         code, shown = self.talk(["resume", "--skip", "--yes"], ("To confirm, type: replace the data of n2", "y", None))
@@ -115,7 +115,7 @@ class TwoDatabases(Leading):
         shown, acts = self.lead("patch", "n2", "--no-reboot", "--run=true", "--yes")
         self.assertEqual(acts.count("n2: runuser -u postgres"), 2, shown)
         for name in ("db", "db2"):
-            self.assertIn(f"on n2: remove the lock of n2, if it has led {name}\r", shown)
+            self.assertIn(f"on n2: remove the lock file on n2, if it was primary for {name}\r", shown)
 
 
 class Hana(Leading):
@@ -136,7 +136,7 @@ class Hana(Leading):
     def test_the_other_site_takes_over_before_the_node_is_patched(self):
         self.start("sync")
         shown, acts = self.lead("patch", "n2", "--no-reboot", "--run=true", "--yes")
-        self.assertNotIn("by force", shown)
+        self.assertNotIn("not a planned takeover", shown)
         self.assertEqual(acts, ["crm_resource --ban --resource=db-clone", STANDBY, "crm_resource --clear --resource=db-clone", "n2: su - qasadm",
                                 STANDBY, STANDBY], shown)
         self.assertIn("--name=SITE2 --remoteHost=n1 --remoteInstance=00 --replicationMode=sync", self.get("acts"))
@@ -146,7 +146,7 @@ class Hana(Leading):
         self.start("async")
         code, shown = self.talk(["patch", "n2", "--no-reboot", "--run=true", "--yes"], ("To confirm, type: replace the data of n2", "y", None))
         self.assertEqual(code, 1, shown)
-        self.assertIn("n1 has taken over db-clone, and gets its data asynchronously", " ".join(shown.split()))
+        self.assertIn("n1 has taken over db-clone, but replication was asynchronous", " ".join(shown.split()))
         self.assertNotIn("sr_register", self.get("acts"))
 
 

@@ -50,7 +50,7 @@ class Quick(Screen):
         self.press(terminal, b"2", b"standby")
         self.assertIn(True, self.readings()[asked:])
         self.press(terminal, b"3", b"2 of 3")
-        self.press(terminal, b"\r", b"before the rest")
+        self.press(terminal, b"\r", b"older than the status")
         quick = len(self.readings())
         self.wait_for_readings(terminal, lambda readings: False in readings[quick:])
         self.leave(terminal)

@@ -164,7 +164,7 @@ class ReadOnly(do_case.Do):
         terminal.press(b"2", b"member", b"hat if")
         self.assertNotIn(b"ndo", terminal.seen)
         for key in (b"a", b"u"):
-            terminal.press(key, b"holter is read-only")
+            terminal.press(key, b"holter is in read-only mode")
             self.press(terminal, b"1")
             self.press(terminal, b"2")
         self.assertEqual(terminal.quit(), 0)
@@ -176,7 +176,7 @@ class ReadOnly(do_case.Do):
         self.assertGreater(len(names), 25)
         terminal = self.open()
         for name in names:
-            terminal.press(f":{name} n1\r".encode(), b"holter is read-only")
+            terminal.press(f":{name} n1\r".encode(), b"holter is in read-only mode")
             terminal.press(b"\x1b", b"hat if")
         self.assertEqual(terminal.quit(), 0)
         self.assert_only_read()

@@ -95,7 +95,7 @@ class Record(do_case.Do):
         kept = f"{self.lab}/state/holter/journal-local.damaged"
         self.assertIn(f"line 3 of the journal was corrupt; using the intact part and keeping the original as {kept}", result.stdout)
         self.assertEqual(self.get("state/holter/journal-local.damaged"), damaged)
-        self.assertEqual([entry[5] for entry in self.entries()], ["put n2 in standby", "put n1 in standby"])
+        self.assertEqual([entry[5] for entry in self.entries()], ["put n2 into standby", "put n1 in standby"])
 
     def test_a_damaged_journal_that_cannot_be_kept_is_not_written_over(self):
         damaged = "holter-journal 1\nent"
@@ -111,7 +111,7 @@ class Record(do_case.Do):
         self.put("state/holter/journal-local", "holter-journal 1\nent")
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"line 2 of the journal was damaged", b"journal-local.damaged", b"Close")
+        terminal.wait_for(b"line 2 of the journal was corrupt", b"journal-local.damaged", b"Close")
         terminal.press(b"\r", b"ctions")
         self.assertEqual(terminal.quit(), 0)
 

@@ -124,7 +124,7 @@ class Recorder(Case):
         self.assertEqual(done.returncode, 0, done.stderr)
         told = [(event["kind"], event["node"], event["resource"], event["text"]) for event in json.loads(done.stdout)["events"]]
         self.assertCountEqual(told, [
-            ("server-drain", "lb", "app/n1", "server app/n1 is drained (reported by HAProxy on lb)"),
+            ("server-drain", "lb", "app/n1", "server app/n1 is draining (reported by HAProxy on lb)"),
             ("configuration", "n1", None, 'standby of n1 set to "on"'),
             ("configuration", "n1", None, 'standby of n1 set to "off"'),
             ("stop", "n1", "vip", "vip was found stopped on n1"),
@@ -159,7 +159,7 @@ class Recorder(Case):
         # A head, a source and its documents: two of before, and what is true now.
         self.wait_for(lambda: self.records().count(HEAD) >= 7, "the status")
         self.assertIn("recording local to ", child.stderr.readline())
-        self.assertIn("are known since", child.stderr.readline())
+        self.assertIn("imported the history of", child.stderr.readline())
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
         self.assertNotIn(b"tulip", self.records())
@@ -224,9 +224,9 @@ class Recorder(Case):
         environment = {"XDG_RUNTIME_DIR": self.folder.name, "XDG_STATE_HOME": self.folder.name}
         terminal = test_console.Terminal("replay", self.recordings, env=environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         terminal.press(b"2", b"member")
-        terminal.press(b"w", b"what if node1 is lost", b"shows each step")
+        terminal.press(b"w", b"what if node1 fails", b"show all steps")
         terminal.press(b"+", b"letters moves from node1")
 
     def test_second_writer_is_refused(self):
@@ -235,7 +235,7 @@ class Recorder(Case):
         self.wait_for(lambda: HEAD in self.records(), "the first record")
         second = self.start("--pacemaker=off")
         self.assertEqual(second.wait(30), 2)
-        self.assertIn("another holter already records to", second.stderr.read())
+        self.assertIn("another holter is already recording to", second.stderr.read())
 
     def test_a_saved_cib_is_refused(self):
         done = run("record", "--pacemaker=cib:/nowhere.xml", f"--recordings={self.folder.name}")

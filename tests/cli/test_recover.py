@@ -11,7 +11,7 @@ import subprocess
 from cli_case import main
 from recover_case import Recovery, node
 
-BEGIN = ("Begin?", "y")
+BEGIN = ("Start?", "y")
 CLEANUP = "crm_resource --cleanup --resource=db --node="
 HANA = {"hana_qas_srmode": "sync", "hana_qas_op_mode": "logreplay", "hana_qas_version": "2.00.059"}
 FENCED = """<fence_history status="0"><fence_event action="reboot" target="{}" client="c" origin="n1" status="{}" delegate="n1"
@@ -62,7 +62,7 @@ class Databases(Recovery):
         self.cluster("heartbeat:pgsqlms", leads, refused)
         self.then(CLEANUP, leads, refused)
         shown, acts = self.recover(BEGIN, typed("the data of n2 is copied"), status=1)
-        self.assertIn("stopped: cleanup db on n2", shown)
+        self.assertIn("stopped: clean up db on n2", shown)
         self.assertEqual(acts, ["n1: " + CLEANUP + "n2"], shown)
 
     def test_without_the_sentence_nothing_is_done(self):
@@ -82,7 +82,7 @@ class Databases(Recovery):
         self.then("sh -c cd /; PATH", leads, refused, says="diverged=yes\nat=0/5000028 fork=0/4000000\n")
         self.then(CLEANUP, leads, node("n2", "start", master__db=100, db__status="HS:async", db__data__status="STREAMING|ASYNC"))
         shown, acts = self.recover(BEGIN, typed("replace the data of n2"))
-        self.assertIn("n2 has written up to 0/5000028, and n1 has gone on alone from 0/4000000", shown)
+        self.assertIn("n2 wrote up to 0/5000028, but n1 diverged at 0/4000000", shown)
         self.assertEqual([" ".join(act.split()[:2]) for act in acts], ["n2: runuser", "n2: runuser", "n1: crm_resource"], shown)
         self.assertIn("pg_basebackup -h \"$2\"", acts[1])
         self.assertFalse(os.path.exists(f"{self.lab}/PGSQL.lock"))
@@ -125,7 +125,7 @@ class Drbd(Recovery):
     def test_the_node_is_named_whose_data_goes(self):
         self.split()
         shown, acts = self.recover(status=1)
-        self.assertIn("the data of which node may go?", shown)
+        self.assertIn("which node's changes should be discarded?", shown)
         self.assertEqual(acts, [])
 
     def test_a_node_that_does_not_answer_is_awaited_only_for_a_while(self):

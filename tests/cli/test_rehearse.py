@@ -21,10 +21,10 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.standby(terminal)
         self.press(terminal, b"u", b'undo "put node1 in standby"', b"haproxy:2 starts on node1")
-        self.assertNotIn(b"Somebody has changed", terminal.seen)
+        self.assertNotIn(b"The cluster was changed since", terminal.seen)
         self.let_happen(terminal)
         self.press(terminal, b"a", b"evacuate")
-        self.press(terminal, b"f", b"shows each step", b"this kills the node")
+        self.press(terminal, b"f", b"show all steps", b"this kills the node")
         self.press(terminal, b"+", b"Fence (reboot)")
         self.press(terminal, b"node1\tthis kills the node\t\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
@@ -45,7 +45,7 @@ class Rehearsal(Rehearsing):
             out.write(file.read().replace('provider="pacemaker" type="Stateful"', 'provider="heartbeat" type="mysql"')
                       .replace('name="master-database" value="5"', 'name="readable" value="0"'))
         terminal = self.open(copy)
-        self.press(terminal, b":standby node3\r", b"OUTAGE: 1 leader", b"this stops the only good copy of MySQL database",
+        self.press(terminal, b":standby node3\r", b"OUTAGE: 1 primary", b"this stops the only up-to-date replica of MySQL database",
                    b"data may be lost")
         self.press(terminal, b"node3\tdata may be lost\t\t\r", b"done and verified")
         terminal.type(b"\rq")
@@ -58,13 +58,13 @@ class Rehearsal(Rehearsing):
 
     def test_what_if_is_shown_and_can_be_let_happen(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Simulate it")
+        self.press(terminal, b"w", b"what if node1 fails", b"show all steps", b"Simulate it")
         self.press(terminal, b"+", b"mail moves from node1")
         self.let_happen(terminal)
         self.press(terminal, b"w", b"what if node1 comes back", b"starts on node1")
         self.let_happen(terminal)
         terminal.press(b"3", b"mail")
-        self.press(terminal, b"w", b"what if the monitor of", b"fails on", b"Simulate it")
+        self.press(terminal, b"w", b"what if the ", b" monitor fails on", b"Simulate it")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
@@ -82,10 +82,10 @@ class Rehearsal(Rehearsing):
     def test_a_parameter_is_set_and_taken_back(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":set-parameter web-ip ", b"cidr_netmask", b"eth0")  # its parameters with their values
-        self.press(terminal, b"nic eth1\r", b"nic of web-ip changes from eth0 to eth1", b"web restarts on node", b"Type the name")
+        self.press(terminal, b"nic eth1\r", b"change nic of web-ip from eth0 to eth1", b"web restarts on node", b"Type the name")
         self.press(terminal, b"web-ip\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b"nic of web-ip is eth0 again", b"web restarts on node", b"Type the name")
+        self.press(terminal, b"u", b"reset nic of web-ip to eth0", b"web restarts on node", b"Type the name")
         self.press(terminal, b"web-ip\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         terminal.type(b"q")
@@ -93,10 +93,10 @@ class Rehearsal(Rehearsing):
 
     def test_without_a_majority_nothing_goes_on(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step", b"Simulate it")
+        self.press(terminal, b"w", b"what if node1 fails", b"show all steps", b"Simulate it")
         self.press(terminal, b"+", b"mail moves from node1")
         self.let_happen(terminal)
-        self.press(terminal, b"jw", b"what if node2 is lost", b"the cluster loses quorum", b"shows each step")
+        self.press(terminal, b"jw", b"what if node2 fails", b"the cluster loses quorum", b"show all steps")
         self.press(terminal, b"+", b"stops on node3 (no quorum)")
         self.let_happen(terminal)
         self.press(terminal, b"w", b"what if node2 comes back", b"starts on node3")
@@ -107,7 +107,7 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.press(terminal, b":details mail\r", b"esource mail")
         self.press(terminal, b"w", b"what if the mail monitor fails on node1", b"computed by Pacemaker's scheduler", b"Simulate it")
-        self.press(terminal, b"\t\r", b"done and verified", b"works again")
+        self.press(terminal, b"\t\r", b"done and verified", b"recovered")
         self.press(terminal, b"\r", b"ctions")
         # Of several that are marked any may be the one that has failed.
         self.press(terminal, b"3", b"fencing")
@@ -131,9 +131,9 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
         terminal.resize(80, 24)
-        self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby cuts them")
+        self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
-        self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+ s; +│\n │ redis takes no writes for about \d+ s +│")
+        self.assertRegex(screen, r"│ Short outage: up to 13 services are unreachable for about \d+s; +│\n │ redis accepts no writes for about \d+s +│")
         self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
         self.assertIn("│ Recommended: evacuate controller-0 instead (sessions finish, same outage)", screen)
         self.assertNotIn("more line", screen)
@@ -143,15 +143,15 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
         self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to HAProxy)",
-                   b"up to 13 services are unreachable", b"HAProxy serves keystone_public")
-        self.press(terminal, b"\x1b[Z\r", b"shows each step", b"Type the name")
-        self.press(terminal, b"+", b"servers are drained in vip")
+                   b"up to 13 services are unreachable", b"Behind HAProxy: keystone_public")
+        self.press(terminal, b"\x1b[Z\r", b"show all steps", b"Type the name")
+        self.press(terminal, b"+", b"drain servers in HAProxy vip")
 
     def test_what_the_demo_cannot_do_is_not_asked_about(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
-        self.press(terminal, b":fence --off controller-0\r", b"the demo could not switch it on again", b"Close")
+        self.press(terminal, b":fence --off controller-0\r", b"the demo cannot power the node back on", b"Close")
         self.assertNotIn(b"Type the name", terminal.seen)
 
     def test_what_was_stopped_is_taken_back_as_far_as_it_was_done(self):
@@ -162,14 +162,14 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"controller-0\r\r", b"Stop before the next")
         self.press(terminal, b"\t\r", b"stopped before step")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b"keystone_public/controller-0 has its earlier state again", b"Do it")
-        self.assertNotIn(b"standby of controller-0 is removed", terminal.seen)
+        self.press(terminal, b"u", b"restore the previous state of keystone_public/controller-0", b"Do it")
+        self.assertNotIn(b"take controller-0 out of standby", terminal.seen)
 
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail stays", b"Type the name")
         self.press(terminal, b"mail\r\r", b"done and verified", b"Clear this constraint")
-        self.press(terminal, b"\t\r", b"prefer-mail is removed", b"no resource starts, stops or moves")
+        self.press(terminal, b"\t\r", b"remove constraint cli-prefer-mail", b"no resource starts, stops or moves")
         self.press(terminal, b"\t\r", b"remove the move and ban constraints of mail", b"Close")
         self.press(terminal, b"\r", b"ctions")
         self.assertEqual(terminal.quit(), 0)
@@ -182,28 +182,28 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b":ban mail\r", b"constraint cli-ban-mail-on-node1 stays", b"Type the name")
         self.press(terminal, b"mail\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"q", b"Quit?", b"cli-ban-mail-on-node1", b"This constraint is left over from your actions")
+        self.press(terminal, b"q", b"Quit?", b"cli-ban-mail-on-node1", b"Your actions left this constraint behind")
         self.press(terminal, b"\r", b"ctions")
         self.assertIsNone(terminal.child.poll())
-        self.press(terminal, b":clear mail\r", b"cli-ban-mail-on-node1 is removed", b"computed by Pacemaker's scheduler")
+        self.press(terminal, b":clear mail\r", b"remove constraint cli-ban-mail-on-node1", b"computed by Pacemaker's scheduler")
         terminal.press(b"\t\r", b"Close")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
     def test_read_only_is_read_only_here_too(self):
         terminal = self.open(self.CIB, "--read-only")
-        self.press(terminal, b"a", b"holter is read-only")
-        self.press(terminal, b":standby node1\r", b"holter is read-only")
+        self.press(terminal, b"a", b"holter is in read-only mode")
+        self.press(terminal, b":standby node1\r", b"holter is in read-only mode")
         self.press(terminal, b"\x1b", b"hat if")
-        self.press(terminal, b"w", b"what if node1 is lost", b"shows each step")
+        self.press(terminal, b"w", b"what if node1 fails", b"show all steps")
         self.assertNotIn(b"Simulate it", terminal.seen)
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
     def test_the_other_layers_are_absent_and_say_why(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"4", b"HAProxy is not read: a rehearsal works on a copy of Pacemaker's CIB")
-        self.press(terminal, b"5", b"corosync is not read: a copy of the CIB has no corosync")
+        self.press(terminal, b"4", b"HAProxy is not monitored: a rehearsal works on a copy of Pacemaker's CIB")
+        self.press(terminal, b"5", b"corosync is not monitored: a copy of the CIB has no corosync")
         self.press(terminal, b":server-drain web/node1\r", b"HAProxy is unavailable: a rehearsal works on")
         self.press(terminal, b"\x1b", b"ctions")
         self.assertEqual(terminal.quit(), 0)
@@ -228,9 +228,9 @@ class Rehearsal(Rehearsing):
     def test_nodes_that_are_no_members_are_lost_with_their_connection(self):
         terminal = self.open(self.REMOTE_NODES)
         self.press(terminal, b"Gk", b"remote1")
-        self.press(terminal, b"w", b"what if remote1 is lost", b"batch moves from remote1", b"Simulate it")
+        self.press(terminal, b"w", b"what if remote1 fails", b"batch moves from remote1", b"Simulate it")
         self.let_happen(terminal)
-        self.press(terminal, b":fence guest1\r", b"guest1 is a guest node, which no device can fence")
+        self.press(terminal, b":fence guest1\r", b"guest1 is a guest node and has no fence device")
         self.press(terminal, b"\x1b", b"ctions")
         self.assertEqual(terminal.quit(), 0)
 
@@ -244,7 +244,7 @@ class Rehearsal(Rehearsing):
     def test_without_a_cib_it_says_how_to_open_one(self):
         terminal = test_console.Terminal("rehearse", env={**self.environment, "CIB_file": "/no/such/cib"})
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"NO RESPONSE YET", b"there is no CIB here", b'"holter rehearse FILE" opens a CIB')
+        terminal.wait_for(b"NO RESPONSE YET", b"no CIB found here", b'use "holter rehearse FILE" to open a CIB')
         self.assertEqual(terminal.quit(), 0)
 
     def test_a_file_that_is_none_is_named(self):

@@ -73,7 +73,7 @@ class Replay(Past):
         for _ in range(100):
             terminal.read_for(0.05)
             terminal.type(b"\x0c")
-            terminal.wait_for(b"PAST")
+            terminal.wait_for(b"HISTORY")
             terminal.read_for(0.05)
             if all(word in terminal.seen for word in words):
                 return
@@ -91,14 +91,14 @@ class Replay(Past):
 
     def test_keys_go_from_change_to_change(self):
         terminal = self.console("--ascii", "--color=never")
-        terminal.wait_for(b"PAST Thu 28 May 20:28:40 UTC", b"3 of 3 online")
+        terminal.wait_for(b"HISTORY Thu 28 May 20:28:40 UTC", b"3/3 online")
         self.look_through(terminal)
         self.press(terminal, b"<", b"20:27:40", b"UNCLEAN")
-        self.press(terminal, b",", b"20:26:40", b"3 of 3 online")
+        self.press(terminal, b",", b"20:26:40", b"3/3 online")
         terminal.type(b"<")
         terminal.wait_for(b"there is no change before this moment")
-        self.press(terminal, b"@20:27:50\r", b"PAST Thu 28 May 20:27:50", b"UNCLEAN")
-        self.press(terminal, b">", b"20:28:40", b"3 of 3 online")
+        self.press(terminal, b"@20:27:50\r", b"HISTORY Thu 28 May 20:27:50", b"UNCLEAN")
+        self.press(terminal, b">", b"20:28:40", b"3/3 online")
         self.press(terminal, b"7", b"node2 was lost")
         terminal.type(b"@nonsense\r")
         terminal.wait_for(b"nor a time")
@@ -106,23 +106,23 @@ class Replay(Past):
 
     def test_it_begins_with_what_went_wrong_and_a_key_leads_there(self):
         terminal = self.console()
-        terminal.wait_for(b"What went wrong before", b"node2 was lost")
+        terminal.wait_for(b"Earlier incidents", b"node2 was lost")
         # While the past is still being looked through, the key says so.
         end = time.monotonic() + test_console.DEADLINE
         while b"UNCLEAN" not in terminal.seen and time.monotonic() < end:
             terminal.type(b"{")
             terminal.read_for(0.3)
-        self.press(terminal, b"", b"PAST Thu 28 May 20:27:40", b"UNCLEAN")
+        self.press(terminal, b"", b"HISTORY Thu 28 May 20:27:40", b"UNCLEAN")
         # An earlier key may have had this answer already: it is then not written again.
         self.press(terminal, b"{", b"nothing became critical before this moment")
-        self.press(terminal, b",", b"20:26:40", b"3 of 3 online")
+        self.press(terminal, b",", b"20:26:40", b"3/3 online")
         self.press(terminal, b"}", b"20:27:40", b"UNCLEAN")
 
     def test_a_click_on_the_time_line_goes_to_its_moment(self):
         terminal = self.console("--ascii", "--color=never", columns=80, rows=24)
         self.look_through(terminal)
         # Of 66 columns for two minutes, the loss begins in the one in the middle, the 41st of the line.
-        for column, *words in ((41, b"PAST Thu 28 May 20:27:40", b"UNCLEAN"), (8, b"PAST Thu 28 May 20:26:40", b"3 of 3 online")):
+        for column, *words in ((41, b"HISTORY Thu 28 May 20:27:40", b"UNCLEAN"), (8, b"HISTORY Thu 28 May 20:26:40", b"3/3 online")):
             self.press(terminal, b"\x1b[<0;%d;4M\x1b[<0;%d;4m" % (column, column), *words)
         self.assertEqual(terminal.quit(), 0)
 
@@ -161,7 +161,7 @@ class Replay(Past):
         terminal = test_console.Terminal("replay", path, "--ascii", "--color=never", env=self.environment)
         self.addCleanup(terminal.close)
         self.look_through(terminal, r"20:26 -+X+\| 21:08")
-        self.press(terminal, b"{", b"PAST Thu 28 May 21:06:50", b"mail is down")
+        self.press(terminal, b"{", b"HISTORY Thu 28 May 21:06:50", b"mail is down")
         self.press(terminal, b"{", b"nothing became critical before this moment")
 
     def test_a_scheduler_input_before_a_start_is_not_critical(self):
@@ -192,17 +192,17 @@ class Replay(Past):
 
     def test_nothing_acts(self):
         terminal = self.console()
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         terminal.type(b":standby node1\r")
         terminal.wait_for(b"actions are not available while viewing history")
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_what_if_is_asked_of_that_moment(self):
         terminal = self.console("--at=20:26:50")
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         self.press(terminal, b"2", b"member")
         terminal.type(b"w")
-        terminal.wait_for(b"what if node1 is lost", b"Survived")
+        terminal.wait_for(b"what if node1 fails", b"The cluster would recover")
         self.press(terminal, b"+", b"mail moves from node1")
 
     def test_a_cib_that_was_not_recorded_says_why(self):
@@ -216,7 +216,7 @@ class Replay(Past):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"node1")
         self.press(terminal, b"2", b"member")
-        self.press(terminal, b"w", b"because no preview: the CIB was not", b"32 MB")
+        self.press(terminal, b"w", b"No preview, so the effects are unknown: the CIB was not", b"32 MB")
 
     def test_live_console_leads_there_and_back(self):
         recordings = os.path.join(self.folder.name, "recordings")
@@ -227,11 +227,11 @@ class Replay(Past):
             file.write(f'recordings = "{recordings}"\n')
         terminal = test_console.Terminal(f"--config={config}", *test_console.SOURCES, env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"3 of 3 online")
-        self.press(terminal, b"@2026-05-28 20:27:45\r", b"PAST Thu 28 May 20:27:45", b"UNCLEAN")
+        terminal.wait_for(b"3/3 online")
+        self.press(terminal, b"@2026-05-28 20:27:45\r", b"HISTORY Thu 28 May 20:27:45", b"UNCLEAN")
         terminal.type(b"\x1b")
-        terminal.wait_for(b"3 of 3 online")
-        self.assertNotIn(b"PAST", terminal.seen.rsplit(test_console.ENTER, 1)[-1])
+        terminal.wait_for(b"3/3 online")
+        self.assertNotIn(b"HISTORY", terminal.seen.rsplit(test_console.ENTER, 1)[-1])
         terminal.type(b"@2026-01-01\r")
         terminal.wait_for(b"the data begins at 2026-05-28 20:26:40")
         self.assertEqual(terminal.quit(), 0)
@@ -270,13 +270,13 @@ class Recording(unittest.TestCase):
         records = (4, 60, 0, b""), (4, 120, 0, b""), (9, 130, 0, b"terminated")
         shown = self.show(*records)
         self.assertIn("20:28:50 UTC", shown)
-        self.assertRegex(shown, r"service web is down.*\(for 2 min")
-        self.assertRegex(shown, r"haproxy:lb ok +0 s")
-        self.assertRegex(self.show(*records, at="20:27:30"), r"service web is down.*\(for 40 s")
+        self.assertRegex(shown, r"backend web is down.*\(for 2m")
+        self.assertRegex(shown, r"haproxy:lb ok +0s")
+        self.assertRegex(self.show(*records, at="20:27:30"), r"backend web is down.*\(for 40s")
 
     def test_who_did_not_answer(self):
         records = (6, 40, 1, b"No route to host"), (4, 60, 0, b""), (9, 100, 0, b"terminated")
-        self.assertRegex(self.show(*records), r"haproxy:lb failed +1 min.*\n +No route to host")
+        self.assertRegex(self.show(*records), r"haproxy:lb failed +1m.*\n +No route to host")
         self.assertRegex(self.show(*records, at="20:27:10"), r"haproxy:lb ok")
 
 

@@ -140,7 +140,7 @@ class Agreement(Case):
     def test_a_lost_node_is_back_when_the_incident_says_so(self):
         away = [(one["from"], one["ms"] // 1000) for thing in self.told("report", self.PAST)["things"] if thing["kind"] == "node"
                 for one in thing["interruptions"] if not one["planned"]]
-        back = [(incident["from"], int(re.search(r"; back after (\d+) s", incident["effects"])[1]))
+        back = [(incident["from"], int(re.search(r"; back after (\d+)s", incident["effects"])[1]))
                 for incident in self.told("incident", self.PAST)["incidents"] if "was lost" in incident["what"]]
         self.assertEqual((sorted(away), len(back)), (back, 2))
 
@@ -190,7 +190,7 @@ class Report(Case):
         with open(path, "w") as out:
             out.write("Mar  2 10:00:01 mars crmd[7]: notice: Quorum lost\n")
         done = run("report", path, "--since=2026-03-01T00:00:00Z")
-        self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", 'holter: only logs were found: "holter incident" reads them\n'))
+        self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", 'holter: only logs were found: use "holter incident" to read them\n'))
 
     def test_report(self):
         self.record(STATUS, STOPPED, STATUS)
@@ -235,9 +235,9 @@ class Report(Case):
     def test_a_page_shows_the_interruptions_of_the_last_days(self):
         self.record(STATUS, STATUS.replace('standby="false"', 'standby="true"'), STATUS, interval="600ms")
         page = run("snapshot", "--format=html", *self.options).stdout
-        lines = re.findall(r'<a href="#node-[^>]*>([^<]*)</a>(?:(?!</li>).)*<rect class="planned"[^>]*><title>([^<]*)</title>.*?<p>([0-9.]+) % in', page)
+        lines = re.findall(r'<a href="#node-[^>]*>([^<]*)</a>(?:(?!</li>).)*<rect class="planned"[^>]*><title>([^<]*)</title>.*?<p>([0-9.]+)% over', page)
         self.assertEqual([name for name, *_ in lines], ["n1"])
-        self.assertRegex(lines[0][1], "^[A-Z][a-z]+ [0-9]+ [A-Z][a-z]+: planned interruptions for [0-9.]+ m?s$")
+        self.assertRegex(lines[0][1], "^[A-Z][a-z]+ [0-9]+ [A-Z][a-z]+: planned downtime for [0-9.]+m?s$")
         self.assertTrue(0 < float(lines[0][2]) < 100)
         self.assertNotIn("<svg", run("snapshot", "--format=html", *self.options[1:], f"--recordings={self.folder.name}/none").stdout)
 
@@ -272,11 +272,11 @@ class Report(Case):
         self.assertTrue(any("vip" in item["subject"] + item["text"] for item in parts["event"]), handover)
         self.assertTrue(any("vip" in item["subject"] + item["text"] for item in parts["left-behind"]), handover)
         page = run("handover", "--format=html", *self.options, env=env).stdout
-        titles = ["Still wrong", "Leftovers", "Actions run with holter", "Happened"]
-        self.assertEqual([title for title in re.findall("<h2>(.*?)</h2>", page) if title != "Not known"], titles)
+        titles = ["Open problems", "Manual overrides", "Actions run with holter", "Events"]
+        self.assertEqual([title for title in re.findall("<h2>(.*?)</h2>", page) if title != "Missing data"], titles)
         self.assertEqual(page.count("<li>"), len(handover["items"]) + len(handover["not_known"]))
         text = run("handover", *self.options, env=env).stdout
-        self.assertIn("\nLeftovers\n", text)
+        self.assertIn("\nManual overrides\n", text)
 
     def test_handover_is_short(self):
         """An incident is a line, and of many the worst are told."""
@@ -294,7 +294,7 @@ class Report(Case):
         self.write("status.xml", STATUS)
         options = [*self.options, "--since=2026-05-28T20:00:00Z"]
         text = run("handover", *options, env={"HOME": self.folder.name, "TZ": "UTC"}).stdout
-        happened = text.split("\nHappened\n")[1].split("\n\n")[0].splitlines()
+        happened = text.split("\nEvents\n")[1].split("\n\n")[0].splitlines()
         self.assertEqual(len(happened), 13, text)
         self.assertRegex(happened[-1], r"^  \d+ more: holter events --since=2026-05-28T20:00:00Z$")
         self.assertRegex(text, r"haproxy:lb did not respond from 2026-05-28 20:47:40 to .*: No route to host")
@@ -313,9 +313,9 @@ class Report(Case):
         self.write("status.xml", STATUS)
         options = [*self.options, "--since=2026-03-02T09:00:00Z"]
         env = {"HOME": self.folder.name, "TZ": "UTC"}
-        happened = run("handover", *options, env=env).stdout.split("\nHappened\n")[1].split("\n\n")[0].splitlines()
+        happened = run("handover", *options, env=env).stdout.split("\nEvents\n")[1].split("\n\n")[0].splitlines()
         self.assertIn("✗ 2026-03-02 10:29:00  venus was lost, 30 times since 2026-03-02 10:00:00", happened)
-        self.assertEqual(len([line for line in happened if "people could not use shop for 20 min" in line]), 1, happened)
+        self.assertEqual(len([line for line in happened if "shop down for 20m" in line]), 1, happened)
         items = json.loads(run("handover", "--format=json", *options, env=env).stdout)["items"]
         self.assertEqual(len([item for item in items if item["subject"] == "venus"]), 30)
 
@@ -338,7 +338,7 @@ class Report(Case):
                    env={"PATH": f"{self.folder.name}:/usr/bin:/bin", "XDG_STATE_HOME": self.folder.name})
         actions = [(item["by"], item["text"]) for item in json.loads(done.stdout)["items"] if item["part"] == "action"]
         self.assertCountEqual(actions, [("ada", "cleanup vip (no outcome recorded)"), ("bob", "standby n1 (done)"),
-                                        ("ada", "put n2 in standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
+                                        ("ada", "put n2 into standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
 
 
 if __name__ == "__main__":

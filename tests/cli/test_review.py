@@ -86,7 +86,7 @@ class Review(Case):
         first, second = self.write("a.conf", CONF), self.write("b.conf", CONF.replace("token: 3000", "token: 5000"))
         done = run("review", self.write("cib.xml", CIB), f"--corosync-conf={first},{second}")
         self.assertIn("[corosync-conf-differs]", done.stdout)
-        self.assertIn("totem.token is 3000 and 5000", " ".join(done.stdout.split()))
+        self.assertIn("totem.token is 3000 versus 5000", " ".join(done.stdout.split()))
 
     def review_machines(self, cib, change=lambda node, name, text: text, **files):
         """Reviews a folder in which each node has its own files. These are of the time of the CIB."""
@@ -242,7 +242,7 @@ class Review(Case):
         done = run("ack", "meta-misspelt:shop-database", "--by=ann", *options, env=env)
         self.assertEqual((done.returncode, "--reason" in done.stderr), (1, True), done.stderr)
         done = run("ack", "meta-misspelt:shop-database", "--reason=goes in May", "--by=ann", *options, env=env)
-        self.assertEqual(done.stdout, "meta-misspelt:shop-database is accepted for good by ann\n", done.stderr)
+        self.assertEqual(done.stdout, "meta-misspelt:shop-database is accepted permanently by ann\n", done.stderr)
         answer = json.loads(run("review", "--format=json", "--timeout=30s", *options, env=env).stdout)
         self.assertEqual(answer["findings"], [])
         self.assertEqual([(f["code"], f["accepted_by"], f["reason"], f["until"]) for f in answer["accepted"]], [
@@ -257,14 +257,14 @@ class Review(Case):
         cib = CIB.replace('name="migration-threshold"', 'name="migration-treshold"')
         for text, extra, found in ((CIB, "--review", False), (cib, "--review", True), (cib, "--timeout=30s", False)):
             done = run("check", extra, f"--pacemaker=cib:{self.write('cib.xml', text)}", *options)
-            self.assertEqual("1 finding of holter review: shop-database has the meta attribute migration-treshold" in done.stdout, found, done.stdout)
+            self.assertEqual("1 finding from holter review: shop-database has an unknown meta attribute, migration-treshold" in done.stdout, found, done.stdout)
 
     def test_harm_now(self):
         """One address on two nodes is a problem of a check, too."""
         path = self.write("cib.xml", CIB.replace('value="192.0.2.51"', 'value="192.0.2.50"'))
         done = run("check", f"--pacemaker=cib:{path}", "--corosync=off", "--haproxy=off")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("address 192.0.2.50 is active on alpha and beta: clients reach either node at random (address-twice)", done.stdout)
+        self.assertIn("VIP 192.0.2.50 is active on alpha and beta: clients reach either node at random (address-twice)", done.stdout)
 
     def test_past(self):
         """Of an action that was slow several times, all times are evidence."""
@@ -273,7 +273,7 @@ class Review(Case):
             text = text.replace("<cib ", f'<cib execution-date="179790{number}900" ', 1).replace('num_updates="3"', f'num_updates="{number}"')
             self.write(f"pe-input-{number}", text)
         done = run("review", self.folder.name, "--format=json", "--timeout=1ms")
-        self.assertIn("pacemaker: 3 runs took 16 s to 18.5 s, the slowest on alpha",
+        self.assertIn("pacemaker: 3 runs took 16s to 18.5s, the slowest on alpha",
                       [f["evidence"] for f in json.loads(done.stdout)["findings"] if f["code"] == "near-time-limit"], done.stdout + done.stderr)
 
     def test_haproxy(self):
@@ -294,7 +294,7 @@ class Review(Case):
         self.assertNotIn("office<b>", page)
         text = run("review", path).stdout
         self.assertIn("1 critical", text)
-        self.assertIn("corosync's configuration is not known", " ".join(text.split()))
+        self.assertIn("the corosync configuration is unavailable", " ".join(text.split()))
 
     def test_only_on_request(self):
         conf = re.sub(r" +ring1_addr.*\n", "", CONF)

@@ -85,7 +85,7 @@ class Rehearsed(do_case.Rehearsing):
         self.press(terminal, b":restart mail\r", b"Type the name")
         self.press(terminal, b"mail\t\t\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        terminal.press(b":wri", b"Saves the actions of this session as a script")
+        terminal.press(b":wri", b"Save this session's actions as a script")
         terminal.type(b"\x15")
         self.press(terminal, f"write {path}\r".encode(), b"saved as")
         self.assertEqual(terminal.quit(), 0)

@@ -283,7 +283,7 @@ class Refused(cli_case.Case):
     def test_what_others_can_reach_needs_a_login_and_a_certificate(self):
         login = self.write("login", "ann:s3cret\n")
         self.assertIn("--login-file", self.refused("--listen=192.0.2.1:9664", "--plain-http"))
-        self.assertIn("other users can read it", self.refused("--listen=192.0.2.1:9664", f"--login-file={login}"))
+        self.assertIn("readable by other users", self.refused("--listen=192.0.2.1:9664", f"--login-file={login}"))
         os.chmod(login, 0o600)
         self.assertIn("--tls-cert", self.refused("--listen=192.0.2.1:9664", f"--login-file={login}"))
 
@@ -301,9 +301,9 @@ class Refused(cli_case.Case):
         subprocess.run(["openssl", "pkey", "-in", pairs[0][1], "-aes128", "-passout", "pass:x", "-out", locked], check=True)
         os.chmod(locked, 0o600)
         for cert, key, answer in ((pairs[0][0], pairs[1][1], "the key in tls-key does not match the certificate in tls-cert"),
-                                  (words, pairs[0][1], "tls-cert holds no certificate"),
-                                  (pairs[0][0], words, "tls-key holds no key"),
-                                  (pairs[0][0], locked, "has a password")):
+                                  (words, pairs[0][1], "tls-cert contains no PEM certificate"),
+                                  (pairs[0][0], words, "tls-key contains no PEM key"),
+                                  (pairs[0][0], locked, "is encrypted")):
             with self.subTest(answer):
                 self.assertIn(answer, self.refused("--listen=127.0.0.1:0", f"--tls-cert={cert}", f"--tls-key={key}"))
 

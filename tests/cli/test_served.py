@@ -45,45 +45,45 @@ WEB = "listen web\n    bind 127.0.0.1:{0}\n    "
 SITUATIONS = {
     "queue-timeout": Situation(
         WEB + "timeout queue 300ms\n    server a 127.0.0.1:{1} maxconn 1", ["slow"], 30, 30,
-        r"CRITICAL: clients of web: \d+ of 30 requests refused in the last (second|\d+ s): they timed out in the queue \(queue-timeout\)"),
+        r"CRITICAL: web: \d+ of 30 requests refused in the last (second|\d+s): they timed out in the queue \(queue-timeout\)"),
     "queue-full": Situation(
         WEB + "balance source\n    hash-type consistent\n    server a 127.0.0.1:{1} maxconn 1 maxqueue 1", ["slow"], 30, 30,
-        r"clients of web: \d+ of 30 requests refused .*: the queue is full"),
+        r"[:;] web: \d+ of 30 requests refused .*: the queue is full"),
     "application-errors": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["half", "half"], 60, 5,
-        r"CRITICAL: clients of web: 30 of 60 requests failed .*: the application answers with errors"),
+        r"CRITICAL: web: 30 of 60 requests failed .*: the application is returning 5xx"),
     "answers-missing": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["hangs", "works"], 20, 20,
-        r"clients of web: 10 of 20 requests failed .*: a server answered too late"),
+        r"[:;] web: 10 of 20 requests failed .*: a server timed out"),
     "answers-cut": Situation(
-        WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"clients of web: 20 of 20 requests cut off"),
+        WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"[:;] web: 20 of 20 requests truncated"),
     "servers-refuse": Situation(
         WEB + "retries 0\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:1", ["works"], 30, 10,
-        r"clients of web: 15 of 30 requests failed .*: a server is not accepting connections"),
+        r"[:;] web: 15 of 30 requests failed .*: a server is not accepting connections"),
     "connections-closed": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["closes", "works"], 30, 5,
-        r"clients of web: 15 of 30 connections closed without a response"),
+        r"[:;] web: 15 of 30 connections closed without a response"),
     "connections-unanswered": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
-        r"CRITICAL: clients of web: 20 of 20 connections closed without a response in the last .*: a server accepts them but sends nothing"),
+        r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*: a server accepts them but sends nothing"),
     "backend-without-servers": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    default_backend app\nbackend app", [], 20, 5,
-        r"clients of app: 20 of 20 requests refused .*: the backend has no servers"),
+        r"[:;] app: 20 of 20 requests refused .*: the backend has no servers"),
     "no-backend": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    use_backend app if {{ path /app }}\nbackend app\n    server a 127.0.0.1:{1}",
-        ["works"], 20, 5, r"clients of web: 20 of 20 requests refused .*: no rule routes them to a backend"),
+        ["works"], 20, 5, r"[:;] web: 20 of 20 requests refused .*: no rule routes them to a backend"),
     "frontend-errors": Situation(
         WEB + "".join(f"http-request set-header x-{n} {'y' * 1900}\n    " for n in range(9)) + "server a 127.0.0.1:{1}", ["works"], 20, 5,
-        r"CRITICAL: clients of web: 20 of 20 requests failed .*: internal HAProxy error"),
+        r"CRITICAL: web: 20 of 20 requests failed .*: internal HAProxy error"),
     "rate-limited": Situation(
         WEB + "rate-limit sessions 10\n    server a 127.0.0.1:{1} check", ["works"], 40, 20,
-        r"WARNING: clients of web: only 1\d new sessions per second are accepted"),
+        r"WARNING: web: only 1\d new sessions per second are accepted"),
     "frontend-full-briefly": Situation(
         WEB + "maxconn 2\n    server a 127.0.0.1:{1}", ["slow"], 20, 20,
-        r"WARNING: clients of web: new clients had to wait in the last .*: all 2 sessions were in use"),
+        r"WARNING: web: new clients had to wait in the last .*: all 2 sessions were in use"),
     "haproxy-limited": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 20,
-        r"WARNING: clients of haproxy:\w+: new clients are waiting: it allows 10 new connections per second", "maxconnrate 10"),
+        r"WARNING: haproxy:\w+: new clients are waiting: limit of 10 new connections per second", "maxconnrate 10"),
     "ordinary-requests": Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 10, None),
     "ordinary-deny": Situation(
         WEB + "http-request deny deny_status 503\n    server a 127.0.0.1:{1}", ["works"], 30, 5, None),
@@ -241,7 +241,7 @@ class Live(Case):
             client = socket.create_connection(("127.0.0.1", port))
             self.addCleanup(client.close)
             client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
-            return re.search(r"CRITICAL: clients of web: \d+ of \d+ requests not served in the last \d+ s: server b accepts them but has stopped responding",
+            return re.search(r"CRITICAL: web: \d+ of \d+ requests not served in the last \d+s: server b accepts them but has stopped responding",
                              self.check(source))
 
         until("the check to tell", DEADLINE, ask_and_check)
@@ -266,7 +266,7 @@ class Live(Case):
             over.set()
             for visitor in visitors:
                 visitor.join()
-        self.assertRegex(said, r"clients of web: \d+ of \d+ requests refused .*no rule routes them to a backend")
+        self.assertRegex(said, r"[:;] web: \d+ of \d+ requests refused .*no rule routes them to a backend")
 
 
 class Recorded(Case):
@@ -291,7 +291,7 @@ class Recorded(Case):
 
     def test_a_saved_answer_tells_what_clients_got_since_the_start(self):
         for _ in range(2):
-            self.assertIn("clients of web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
+            self.assertIn("web: 30 of 60 requests failed", self.snapshot("application-errors", "Name: HAProxy"))
 
     def test_a_table_without_its_time_leaves_that_open(self):
         self.assertIn("Problems: none ── checks skipped in this snapshot: HAProxy client errors (needs two samples)",
@@ -299,8 +299,8 @@ class Recorded(Case):
 
     def test_a_replica_answers_the_check_for_the_primary_with_503(self):
         path = f"{self.folder}/answer"
-        for port, answer, wanted in (("5432", "L7STS,503", "^CLUSTER OK"), ("5432", "L4CON,", "^CLUSTER WARNING: service db has lost 1 of 2"),
-                                     ("3306", "L7STS,503", "^CLUSTER WARNING: service db has lost 1 of 2")):
+        for port, answer, wanted in (("5432", "L7STS,503", "^CLUSTER OK"), ("5432", "L4CON,", "^CLUSTER WARNING: backend db has lost 1 of 2"),
+                                     ("3306", "L7STS,503", "^CLUSTER WARNING: backend db has lost 1 of 2")):
             with open(path, "w", encoding="utf-8") as out:
                 out.write("# pxname,svname,status,weight,act,type,check_status,check_code,addr,mode,\n"
                           f"db,a,UP,1,1,2,L7OK,200,192.0.2.1:{port},tcp,\ndb,b,DOWN,1,1,2,{answer},192.0.2.2:{port},tcp,\n"
@@ -310,7 +310,7 @@ class Recorded(Case):
     def test_a_replica_serves_those_who_only_read(self):
         """Its check for reading proves that it works, and a port that is open does not."""
         path = f"{self.folder}/answer"
-        for check, wanted in (("L7OK,200", "^CLUSTER OK"), ("L4OK,", "^CLUSTER WARNING: service db has lost 1 of 2")):
+        for check, wanted in (("L7OK,200", "^CLUSTER OK"), ("L4OK,", "^CLUSTER WARNING: backend db has lost 1 of 2")):
             with open(path, "w", encoding="utf-8") as out:
                 out.write("# pxname,svname,status,weight,act,type,check_status,check_code,addr,mode,\n"
                           "db,a,UP,1,1,2,L7OK,200,192.0.2.1:7432,tcp,\ndb,b,DOWN,1,1,2,L7STS,503,192.0.2.2:7432,tcp,\ndb,BACKEND,UP,1,1,1,,,,tcp,\n"
@@ -339,7 +339,7 @@ class Recorded(Case):
         with open(os.path.join(FIXTURES, "ordinary-requests.txt"), encoding="utf-8") as recording:
             answer = recording.read().rpartition("Name: ")[2]
         for name, values, wanted in (
-                ("PoolFailed", (7, 7), "^CLUSTER OK"), ("PoolFailed", (7, 9), "CRITICAL: HAProxy lb0: connections failed .*no memory left"),
+                ("PoolFailed", (7, 7), "^CLUSTER OK"), ("PoolFailed", (7, 9), "CRITICAL: HAProxy lb0: connections recently failed.*out of memory"),
                 ("Idle_pct", (4, 60), "^CLUSTER OK"), ("Idle_pct", (4, 3), "WARNING: HAProxy lb0: all clients are delayed"),
                 ("ActivePeers", (1, 1), "WARNING: HAProxy lb0 cannot reach one of its peers")):
             for value in values:

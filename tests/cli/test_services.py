@@ -188,9 +188,9 @@ class Log(Case):
     def test_the_console_shows_the_log_of_what_serves_a_server(self):
         terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         terminal.press(b":nova_api/controller-1\r", b"tripleo_nova_api.service")
-        terminal.press(b"L", b"Log of nova_api on controller-1, which runs", b"GET /healthcheck")
+        terminal.press(b"L", b"Log of nova_api on controller-1, which is running", b"GET /healthcheck")
 
 
 if __name__ == "__main__":

@@ -32,10 +32,10 @@ class Several(Keys, Do):
         self.put("state/holter/journal-prod", "holter-journal 1\n" + entry)
         for keys in (b"\t\r", b"\t\t\r"):  # Continue, Undo
             terminal = self.open(prod="\tread-only = yes\n")
-            terminal.wait_for(b"An action was interrupted", b"here: holter is read-only", b"READ-ONLY")
+            terminal.wait_for(b"An action was interrupted", b"here: holter is in read-only mode", b"READ-ONLY")
             self.press(terminal, keys, b"Enter does nothing here")
             self.press(terminal, b"\x1b", b"hat if")
-            self.press(terminal, b"u", b"holter is read-only")
+            self.press(terminal, b"u", b"holter is in read-only mode")
             self.assertEqual(terminal.quit(), 0)
         self.assertEqual((self.acts(), self.get("acted")), ([], ""))
 

@@ -247,8 +247,8 @@ class Refused(Do):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
         sources = self.sources()
         self.assertEqual((sources["pacemaker"][0], sources["haproxy:lb"][0]), ("failed", "failed"))
-        self.assertIn("Permission denied (Pacemaker answers only root and the members of the group haclient", sources["pacemaker"][1])
-        self.assertIn("Permission denied (its mode and group in haproxy.cfg decide who can use it, or SELinux denies it;", sources["haproxy:lb"][1])
+        self.assertIn("Permission denied (Pacemaker allows only root and the haclient group", sources["pacemaker"][1])
+        self.assertIn("Permission denied (check the socket's mode and group in haproxy.cfg, and SELinux;", sources["haproxy:lb"][1])
         calls = self.get("sudo").splitlines()
         self.assertEqual(len(calls), len(set(calls)), calls)
 
@@ -257,7 +257,7 @@ class Refused(Do):
         result = subprocess.run([*self.user, HOLTER, "check", *self.command()[2:]], capture_output=True, text=True, env=self.environment,
                                 timeout=60, check=False)
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: permission denied: this user needs the group haclient .* HOLTER_READ")
+        self.assertRegex(result.stdout, "^CLUSTER UNKNOWN: permission denied: add this user to the group haclient .* HOLTER_READ")
         self.assertNotIn("reached", result.stdout)
 
     def test_the_console_and_the_wall_say_the_same(self):
@@ -270,8 +270,8 @@ class Refused(Do):
     def test_a_single_denied_source_and_a_refusing_sudo_are_unknown(self):
         self.put("bin/sudo", SUDO_THAT_REFUSES, 0o755)
         self.put("conf", 'cluster "east" { pacemaker = "local" corosync = "off" haproxy = {"off"} sudo = yes }\n')
-        for options, advice in (([f"--config={self.lab}/conf"], "sudo refused this user, who needs the group haclient"),
-                                (["--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.lab}/haproxy.sock"], "the group of HAProxy's socket")):
+        for options, advice in (([f"--config={self.lab}/conf"], "sudo denied access; add this user to the group haclient"),
+                                (["--pacemaker=off", "--corosync=off", f"--haproxy=unix:{self.lab}/haproxy.sock"], "the group that owns the HAProxy socket")):
             result = subprocess.run([*self.user, HOLTER, "check", *options], capture_output=True, text=True, env=self.environment,
                                     timeout=60, check=False)
             self.assertEqual(result.returncode, 3, result.stdout)
@@ -283,7 +283,7 @@ class Refused(Do):
             self.put(f"bin/{name}", "#!/bin/sh\nexit 1\n", 0o755)
         # An error of Pacemaker's tools is a document, too, and tells nothing of the past.
         self.put("bin/stonith_admin", "#!/bin/sh\necho '<pacemaker-result><status code=\"102\"/></pacemaker-result>'\nexit 102\n", 0o755)
-        for path, who in (("/var/lib/pacemaker/pengine", r" \(only root and the group haclient may read it"),
+        for path, who in (("/var/lib/pacemaker/pengine", r" \(only root and the haclient group can read it"),
                           ("/var/log/cluster/corosync.log", r"(?! \(only)")):
             self.put("bin/tar", "#!/bin/sh\necho 'tar: Removing leading slashes from member names' >&2\nhead -c 10240 /dev/zero\n"
                                 f"echo 'tar: {path}: Warning: Cannot open: Permission denied' >&2\n", 0o755)

@@ -69,7 +69,7 @@ class Targets(Followed):
                        for number, site in enumerate(sites))
         self.serve(self.configure("all", text), sources=["--timeout=20s"])
         whole = self.ask("/")[2]
-        self.assertIn('<a href="?site=rome%20%26%20paris">Only these</a>', whole)
+        self.assertIn('<a href="?site=rome%20%26%20paris">Show only these</a>', whole)
         status, _, rome = self.ask("/?site=rome%20%26%20paris")
         self.assertEqual((status, "own39" in rome, "own19" in rome), (200, True, False))
         self.assertIn("20 clusters</h1>", rome)
@@ -150,7 +150,7 @@ class Targets(Followed):
             refused = cli_case.run("snapshot", f"--targets={self.folder.name}/*.json")
             self.assertEqual(refused.returncode, 1, refused)
             self.assertIn(words, refused.stderr)
-        self.assertIn("no file fits", cli_case.run("snapshot", f"--targets={self.folder.name}/*.txt").stderr)
+        self.assertIn("no file matches", cli_case.run("snapshot", f"--targets={self.folder.name}/*.txt").stderr)
 
     def test_what_prometheus_takes_stops_no_other_cluster(self):
         """A list that is not there yet, a target that is no host, and labels that Prometheus alone can have."""

@@ -50,7 +50,7 @@ class Tools(Case):
 
     def test_a_quorum_device_is_told_with_its_server(self):
         said = self.evidence("true", f"cat {self.folder.name}/device", words="quorum device")
-        self.assertIn("quorum device: witness.example:5403, Fifty-Fifty split: Connected, votes", said)
+        self.assertIn("quorum device: witness.example:5403, Fifty-Fifty split: Connected, voting", said)
         with open(f"{self.folder.name}/calls", encoding="utf-8") as file:
             calls = file.read().splitlines()
         self.assertEqual(set(calls), {"-sv"})

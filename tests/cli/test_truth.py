@@ -49,7 +49,7 @@ class Truth(cli_case.Case):
 
     def test_the_page_of_a_report_begins_with_what_was_worst(self):
         page = cli_case.run("report", ARCHIVE, "--format=html").stdout
-        self.assertRegex(page, r'(?s)</h1>\n<section class="now critical">.*<strong>node3 was lost.*<dt>Impact</dt><dd>web-cache for '
+        self.assertRegex(page, r'(?s)</h1>\n<section class="now critical">.*<strong>node3 was lost.*<dt>Impact</dt><dd>web-cache down for '
                          r'.*</section>\n.*<h2>Availability')
 
     def test_a_report_and_its_incidents_tell_the_same_outages(self):

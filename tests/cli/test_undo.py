@@ -54,7 +54,7 @@ class Undo(Screen):
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock",
                                          env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"Forget")
+        terminal.wait_for(b"An action was interrupted", b"Discard")
         return terminal
 
     def leave(self, end):
@@ -64,8 +64,8 @@ class Undo(Screen):
         self.press(terminal, b":standby n1\r", b"Type the name")
         terminal.type(b"n1\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
-        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a shows it)")
-        self.press(terminal, b"q", b"Quit?", b"Running now: put n1 in standby", b"Stay")
+        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a to view)")
+        self.press(terminal, b"q", b"Quit?", b"In progress: put n1 in standby", b"Stay")
         # Staying is in focus.
         self.press(terminal, b"\r", b"hat if")
         self.assertIsNone(terminal.child.poll())
@@ -73,7 +73,7 @@ class Undo(Screen):
         self.assertEqual(self.states(), ["begun"])
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"put n1 in standby, after 0 of 1 steps")
+        terminal.wait_for(b"An action was interrupted", b"put n1 in standby: 0 of 1 steps completed")
 
     def test_what_goes_wrong_unseen_waits_to_be_looked_at(self):
         self.put("bin/crm_attribute", TOOL + '[ -n "$CIB_file" ] || { : >"$LAB/at-work"; until [ -e "$LAB/go" ]; do sleep 0.1; done; '
@@ -82,7 +82,7 @@ class Undo(Screen):
         self.press(terminal, b":standby n1\r", b"Type the name")
         terminal.type(b"n1\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
-        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a shows it)")
+        self.press(terminal, b"\r", b"put n1 in standby 1/1 (a to view)")
         self.put("go")
         terminal.wait_for(b"put n1 in standby failed")
         self.press(terminal, b"a", b"failed: ", b"no way", b"Close")
@@ -127,7 +127,7 @@ class Undo(Screen):
         self.press(terminal, b":evacuate n1\r", b"Type the name")
         terminal.type(b"n1\r\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
-        self.press(terminal, b"\t\r", b"ill stop after this step")
+        self.press(terminal, b"\t\r\x0c", b"stopping after this step")
         self.put("go")
         terminal.wait_for(b"before step 4 of 4")
 
@@ -201,7 +201,7 @@ date +%N >"$LAB/epoch"
         acts = self.acts()
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"after 3 of 6 steps")
+        terminal.wait_for(b"An action was interrupted", b"3 of 6 steps completed")
         self.press(terminal, b"\t\r", b"Type the name to confirm: web")
         self.press(terminal, b"web\t\t\r", b"done and verified")
         self.assertEqual([line for line in self.acts()[len(acts):] if "vip" in line], [])
@@ -215,12 +215,12 @@ date +%N >"$LAB/epoch"
             'uname="n1"/>', 'uname="n1"><instance_attributes id="i"><nvpair id="s" name="standby" value="on"/></instance_attributes></node>'), 0o755)
         result = self.do("unstandby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        self.press(self.open(), b"u", b'undo "take n1 out of standby"', b"this was done by ", b"Type the name to confirm: n1")
+        self.press(self.open(), b"u", b'undo "take n1 out of standby"', b"originally run by ", b"Type the name to confirm: n1")
 
     def test_what_somebody_changed_since_is_warned_of(self):
         self.assertEqual(self.do("server-drain", "app/n1", "--yes").returncode, 0)
         self.balancer.state = "MAINT"
-        self.press(self.open(), b"u", b'undo "', b"somebody else has changed this since then", b"app/n1 is MAINT")
+        self.press(self.open(), b"u", b'undo "', b"this has been changed since", b"but app/n1 is", b"MAINT")
 
     def test_options_of_a_command_are_those_of_holter_do(self):
         for typed, seen in ((b":move vip --lifetime=1h\r", b"--lifetime=PT3600S"), (b":move vip n2 --lifetime 2h\r", b"--lifetime=PT7200S"),
@@ -236,8 +236,8 @@ date +%N >"$LAB/epoch"
                  f"on\t\tPacemaker\t{os.uname().nodename}\n")
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"Forget")
-        self.press(terminal, b"\t\r", b"1. n2 goes into standby", b"Type the name")
+        terminal.wait_for(b"An action was interrupted", b"Discard")
+        self.press(terminal, b"\t\r", b"1. put n2 in standby", b"Type the name")
 
 
 if __name__ == "__main__":

@@ -64,12 +64,12 @@ class Partial(Verdicts):
     def test_a_status_of_nodes_alone_is_not(self):
         start, end = STATUS.index("<resources>"), STATUS.index("</resources>") + len("</resources>")
         line = self.judge("pacemaker", "nodes.xml", STATUS[:start] + STATUS[end:])
-        self.assertRegex(line, r"^CLUSTER WARNING: the status lists none of the running resources: others may have failed \(status-partial\)$")
+        self.assertRegex(line, r"^CLUSTER WARNING: the status lists none of the running resources: other resources may have failed \(status-partial\)$")
 
     def test_a_status_without_nodes_is_unknown(self):
         start, end = STATUS.index("<nodes>"), STATUS.index("</nodes>") + len("</nodes>")
         line = self.judge("pacemaker", "none.xml", self.status(1, 1, STATUS[:start] + STATUS[end:]))
-        self.assertRegex(line, r"^CLUSTER UNKNOWN: pacemaker reports no node \(source-empty\)$")
+        self.assertRegex(line, r"^CLUSTER UNKNOWN: pacemaker reports no nodes \(source-empty\)$")
 
     def test_frontends_alone_are_unknown_unless_a_socket_tells_of_all(self):
         line = self.judge("haproxy", "front.csv", "".join(CSV.splitlines(True)[:2]) + "\n")
@@ -79,7 +79,7 @@ class Partial(Verdicts):
 
     def test_backends_alone_are_counted(self):
         rows = "# pxname,svname,status,type,\nweb,BACKEND,UP,1,\nmail,BACKEND,UP,1,\n\n"
-        self.assertEqual(self.judge("haproxy", "back.csv", rows), "CLUSTER OK: 2 of 2 services up")
+        self.assertEqual(self.judge("haproxy", "back.csv", rows), "CLUSTER OK: 2 of 2 backends up")
 
     def test_a_remark_above_a_table_is_no_header(self):
         rows = "# taken on lb1, Monday morning\n# pxname,svname,status,type,\nweb,s1,UP,2,\nweb,BACKEND,UP,1,\n\n"
@@ -119,13 +119,13 @@ class Status(Verdicts):
                      whole[:whole.index("<status>")] + "</cib>", "<cib/>",
                      "<cib><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"):
             with self.subTest(text):
-                self.assertEqual(self.judge("pacemaker", "cib.xml", text), "CLUSTER UNKNOWN: pacemaker reports no node: the CIB has no status of any node: "
-                                                                           "only the configuration is known (source-empty)")
+                self.assertEqual(self.judge("pacemaker", "cib.xml", text), "CLUSTER UNKNOWN: pacemaker reports no nodes: the CIB has no node status: "
+                                                                           "only the configuration is available (source-empty)")
 
     def test_of_several_cibs_the_newest_counts_wherever_it_stands(self):
         lost = cib(state(1, CUT) + state(2, in_ccm="false", crmd="offline", join="down"), epoch=12)
         for text in (lost + cib(epoch=9), cib(epoch=9) + lost, lost + cib(epoch=9) + cib(epoch=11)):
-            self.assertRegex(self.judge("pacemaker", "cib.xml", text), "^CLUSTER CRITICAL: n2 is lost")
+            self.assertRegex(self.judge("pacemaker", "cib.xml", text), "^CLUSTER CRITICAL: n2 is UNCLEAN")
 
 
 class Frontends(Verdicts):
@@ -149,7 +149,7 @@ class Levels(Verdicts):
                 level = f'<fencing-topology><fencing-level id="l" target="n2" index="1" devices="{devices}"/></fencing-topology>'
                 line = self.judge("pacemaker", "cib.xml", cib(status, one, more=level))
                 self.assertEqual(line.startswith("CLUSTER OK"), works, line)
-                self.assertEqual("n2 cannot be fenced: no fencing level works for it" in line, not works, line)
+                self.assertEqual("n2 cannot be fenced: no usable fencing level" in line, not works, line)
 
 
 class Places(Verdicts):
@@ -192,8 +192,8 @@ class Watched(Verdicts):
                 if runs:
                     self.assertIn("CLUSTER OK", line)
                 else:
-                    self.assertEqual(line, "CLUSTER WARNING: SAP HANA EAR: unknown whether another node could take over: SAPHanaTopology does "
-                                           "not run on n2, so the state of HANA there is old (application-unknown)")
+                    self.assertEqual(line, "CLUSTER WARNING: SAP HANA EAR: unknown whether another node could take over; SAPHanaTopology is "
+                                           "not running on n2, so the HANA state there is stale (application-unknown)")
 
 
 WEB = '<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>'
@@ -248,7 +248,7 @@ class Roots(Verdicts):
                  '<resource_set id="t"><resource_ref id="app"/></resource_set></rsc_order>')
         status = state(1, CUT + ran("db", 1) + refused("mq", 1, "no licence")) + state(2, refused("mq", 2, "no licence"))
         self.assertEqual(self.tell(status, dummy("db") + dummy("mq") + dummy("app"), order),
-                         "CLUSTER CRITICAL: mq cannot start on n1 and n2 (no licence); down: app (resource-stopped)")
+                         "CLUSTER CRITICAL: mq cannot start on n1 and n2 (no licence); app is also down (resource-stopped)")
 
     def test_two_things_with_two_reasons_are_told_apart(self):
         for other, line in (("no way", "ip cannot start on n1 and n2 (no way) (resource-stopped); db cannot start on n1 and n2 (no room) (resource-stopped)"),
@@ -266,16 +266,16 @@ class Roots(Verdicts):
         bans = "".join(f'<rsc_location id="b{n}" rsc="app" node="n{n}" score="-INFINITY"/>' for n in (1, 2))
         status = state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
         self.assertEqual(self.tell(status, guest + dummy("app"), bans),
-                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); down: app (resource-stopped)")
+                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); app is also down (resource-stopped)")
         lost = state(1, CUT) + state(2, ran("vm", 2) + ran("inner", 2, kind='class="ocf" provider="pacemaker" type="remote"'),
                                      in_ccm="false", crmd="offline", join="down")
-        self.assertEqual(self.tell(lost, guest), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; down: vm (node-unclean)")
+        self.assertEqual(self.tell(lost, guest), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; vm is down (node-unclean)")
 
     def test_a_lost_node_waits_for_the_device_that_somebody_has_stopped(self):
         stopped = '<meta_attributes id="m"><nvpair id="m1" name="target-role" value="Stopped"/></meta_attributes>'
         text = cib(state(1, ran("web", 1)) + state(2, in_ccm="false", crmd="offline", join="down"), WEB)
         text = text.replace('type="fence_dummy"/>', f'type="fence_dummy">{stopped}</primitive>', 1)
-        self.assertIn("n2 is UNCLEAN: waiting for Pacemaker to fence it, but cut is disabled (node-unclean)", self.judge("pacemaker", "cib.xml", text))
+        self.assertIn("n2 is UNCLEAN: fencing is required, but cut is disabled (node-unclean)", self.judge("pacemaker", "cib.xml", text))
 
     def test_what_is_kept_off_nodes_without_a_network_follows_from_that(self):
         ping = ('<clone id="pings"><primitive id="ping" class="ocf" provider="pacemaker" type="ping"><instance_attributes id="i">'
@@ -286,7 +286,7 @@ class Roots(Verdicts):
         status = "".join(state(n, (CUT if n == 1 else "") + ran("ping", n, kind=kind)).replace(
             "<lrm id", f'<transient_attributes id="{n}"><instance_attributes id="t{n}"><nvpair id="t{n}1" name="gateway" value="0"/>'
             "</instance_attributes></transient_attributes><lrm id") for n in (1, 2))
-        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; down: web (connectivity-lost)")
+        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; web is down (connectivity-lost)")
 
     def test_nobody_leads_where_the_agent_lets_nobody(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'
@@ -307,7 +307,7 @@ class Roots(Verdicts):
         looked_at = pending.replace("a_last_0", "a_monitor_10000").replace("a_monitor_0", "a_monitor_10000").split(">", 1)[1]
         status = state(1, CUT + ran("a", 1).replace("</lrm_resource>", looked_at) + ran("b", 1, 7, "monitor")) + state(2, ran("b", 2, 7, "monitor"))
         rules = '<rsc_colocation id="c" rsc="b" with-rsc="a" score="INFINITY"/><rsc_location id="l" rsc="b" node="n1" score="-INFINITY"/>'
-        self.assertIn("b is down: it is banned on n1; n2 is not running a, which it needs",
+        self.assertIn("b is down: it is banned on n1; n2 is not running a, which it depends on",
                       self.judge("pacemaker", "cib.xml", cib(status, dummy("a") + dummy("b"), rules)))
 
     def test_when_a_cib_was_written_is_by_an_unknown_clock(self):
@@ -318,7 +318,7 @@ class Roots(Verdicts):
 
     def test_a_node_that_joins_for_long_is_told_at_the_first_look(self):
         """Since Pacemaker 2.1.7 the CIB says since when it is there; the status is of the latest operation in it, 1797750000."""
-        for came, line in ((1797742800, "CLUSTER WARNING: n2 has been joining the cluster for 2 h (node-pending-long)"),
+        for came, line in ((1797742800, "CLUSTER WARNING: n2 has been joining the cluster for 2h (node-pending-long)"),
                            (1797749990, "CLUSTER OK: 1 of 2 nodes online, 2 of 2 instances running (corosync not checked)")):
             joins = state(2, in_ccm=str(came), crmd=str(came), join="pending")
             self.assertEqual(self.tell(state(1, CUT + ran("web", 1)) + joins, WEB), line)
@@ -345,16 +345,16 @@ class Roots(Verdicts):
                          "CLUSTER CRITICAL: a and b are down: each is banned on n1 and n2 (resource-stopped)")
 
     def test_what_is_said_of_several_is_said_of_them_all(self):
-        for names, line in ((("a",), "a is still running but no longer configured"), (("a", "b"), "a and b still run and are no longer configured")):
+        for names, line in ((("a",), "a is still running but no longer configured"), (("a", "b"), "a and b are still running but no longer configured")):
             left = "".join(ran(name, 1) for name in names)
             self.assertEqual(self.tell(state(1, CUT + left) + state(2)), f"CLUSTER WARNING: {line} (resource-orphaned)")
 
     def test_whose_fencing_a_failure_calls_for(self):
-        for action, why in (("fence", "because web has failed"), ("restart", None)):
+        for action, why in (("fence", "because web failed"), ("restart", None)):
             monitor = f'<operations><op id="o" name="monitor" interval="10s" on-fail="{action}"/></operations>'
             failed = ran("web", 2, 1, "monitor").replace('interval="0"', 'interval="10000"').replace("_monitor_0", "_monitor_10000")
             line = self.tell(state(1, CUT) + state(2, ran("web", 2).replace("</lrm_resource>", "") + failed.partition(">")[2]), dummy("web", monitor))
-            self.assertEqual(f"n2 is unclean, {why}: waiting for Pacemaker to fence it" in line, why is not None, line)
+            self.assertEqual(f"n2 is UNCLEAN {why}: waiting for Pacemaker to fence it" in line, why is not None, line)
 
 
 def meta(owner, **pairs):
@@ -386,7 +386,7 @@ class Hosts(Verdicts):
     def test_a_member_of_a_group_waits_until_a_later_one_has_stopped(self):
         options = '<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
         text = cib(state(1, ran("b", 1, 1, "stop")) + state(2), f'<group id="all">{dummy("a")}{dummy("b")}</group>')
-        self.assertIn("CLUSTER CRITICAL: b has failed on n1 (stop: error); down: a", self.tell(text.replace("<crm_config/>", options)))
+        self.assertIn("CLUSTER CRITICAL: b has failed on n1 (stop: error); a is down", self.tell(text.replace("<crm_config/>", options)))
 
     def test_a_node_takes_nothing_with_a_health_below_zero(self):
         """It need not be -INFINITY."""
@@ -405,7 +405,7 @@ class Hosts(Verdicts):
         text = cib(state(1, CUT) + state(2), dummy("vm", size("vm", 60))).replace("<crm_config/>", options)
         for node in (1, 2):
             text = text.replace(f'uname="n{node}"/>', f'uname="n{node}">{size(node, 40)}</node>', 1)
-        self.assertIn("vm is down: n1 and n2 have no room for it (60 of memory needed, 40 left)", self.tell(text))
+        self.assertIn("vm is down: n1 and n2 have insufficient memory (60 needed, 40 free)", self.tell(text))
         # Nothing is won by opening a node that has no room either.
         text = text.replace('uname="n2">', 'uname="n2"><instance_attributes id="a2"><nvpair id="a21" name="standby" value="on"/></instance_attributes>', 1)
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off", "--format=json").stdout
@@ -428,7 +428,7 @@ class Hosts(Verdicts):
     def test_a_guest_is_left_alone_with_its_machine(self):
         machine = dummy("vm", meta("vm", remote_node="inner", is_managed="false"))
         status = state(1, CUT + ran("vm", 1) + ran("inner", 1, kind=self.REMOTE)) + state(2)
-        self.assertEqual(self.tell(cib(status, machine)), "CLUSTER WARNING: vm is not managed: Pacemaker will not start, stop or recover it (resource-unmanaged)")
+        self.assertEqual(self.tell(cib(status, machine)), "CLUSTER WARNING: vm is unmanaged: Pacemaker will not start, stop or recover it (resource-unmanaged)")
 
     def test_a_guest_is_in_maintenance_with_its_host(self):
         status = (state(1, CUT + ran("vm", 1) + ran("inner", 1, kind=self.REMOTE)) + state(2)
@@ -452,7 +452,7 @@ class Hosts(Verdicts):
         status = (state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
                   + f'<node_state id="inner" uname="inner"><lrm id="inner"><lrm_resources>{ran("web", 1)}</lrm_resources></lrm></node_state>')
         self.assertEqual(self.tell(cib(status, dummy("vm", meta("vm", remote_node="inner")) + WEB)),
-                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); down: web (resource-stopped)")
+                         "CLUSTER CRITICAL: vm cannot start on n1 and n2 (no image); web is also down (resource-stopped)")
 
     def test_what_has_failed_and_is_down_is_found_by_either_code(self):
         status = (state(1, CUT + refused("vm", 1, "no image")) + state(2, refused("vm", 2, "no image"))
@@ -494,7 +494,7 @@ class Hosts(Verdicts):
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off", "--format=json").stdout
         first = json.loads(page)["clusters"][0]["problems"][0]
         self.assertEqual((first["text"], first["command"], first["otherwise_command"]),
-                         ("web is down (start: error, no licence): unmanage it",
+                         ("web is down (start: error, no licence): it is unmanaged",
                           "crm_resource --meta -r web -p is-managed -v true", "crm_resource --cleanup -r web"))
 
     def test_what_is_left_alone_and_has_no_place_needs_both_steps(self):
@@ -503,7 +503,7 @@ class Hosts(Verdicts):
                    "--corosync=off", "--haproxy=off", "--format=json").stdout
         problem = next(p for p in json.loads(page)["clusters"][0]["problems"] if p["subject"] == "web")
         self.assertEqual((problem["text"], problem["command"], problem["otherwise_command"]),
-                         ("web is down: unmanage it and no node can run it: n1 and n2 are in standby",
+                         ("web is down: it is unmanaged and no node can run it: n1 and n2 are in standby",
                           "crm_resource --meta -r web -p is-managed -v true", "crm_standby --delete -N n2"))
 
     def test_what_may_run_only_in_guests_waits_for_them(self):
@@ -525,14 +525,14 @@ class Known(Verdicts):
 
     def test_a_lost_node_is_not_what_was_on_it(self):
         lost = cib(state(1, CUT) + state(2, ran("web", 2), in_ccm="false", crmd="offline", join="down"), WEB)
-        self.assertEqual(self.tell(lost), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; down: web (node-unclean)")
+        self.assertEqual(self.tell(lost), "CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it; web is down (node-unclean)")
         self.assertEqual(self.tell(lost, "node-unclean"), "CLUSTER CRITICAL: web was lost with n2 (resource-stopped)")
         self.assertIn("CLUSTER OK", self.tell(lost, "resource-stopped:web"))
 
     def test_a_clone_is_lost_with_the_only_node_that_it_was_on(self):
         clone = '<clone id="webs"><meta_attributes id="m"><nvpair id="m1" name="clone-max" value="{}"/></meta_attributes>' + WEB + "</clone>"
         gone = state(2, ran("web", 2), in_ccm="false", crmd="offline", join="down")
-        for most, here, down in ((1, "", "; down: webs"), (2, ran("web", 1, 7, "monitor"), "; down: webs"), (2, ran("web", 1), "")):
+        for most, here, down in ((1, "", "; webs is down"), (2, ran("web", 1, 7, "monitor"), "; webs is down"), (2, ran("web", 1), "")):
             self.assertEqual(self.tell(cib(state(1, CUT + here) + gone, clone.format(most))),
                              f"CLUSTER CRITICAL: n2 is UNCLEAN: waiting for Pacemaker to fence it{down} (node-unclean)")
 
@@ -545,13 +545,13 @@ class Known(Verdicts):
                    + state(2, ran("db", 2, task="promote"), in_ccm="false", crmd="offline", join="down"), clone)
         self.assertEqual(self.tell(lost, "node-unclean"), "CLUSTER CRITICAL: dbs has no promoted instance (resource-not-promoted)")
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', lost)}", "--corosync=off", "--haproxy=off").stdout
-        self.assertIn("users only dbs is affected\n", page)
+        self.assertIn("impact   only dbs is affected\n", page)
 
     def test_users_keep_a_clone_that_has_lost_one_instance(self):
         clone = '<clone id="dbs"><primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/></clone>'
         text = cib(state(1, CUT + ran("db", 1)) + state(2, ran("db", 2, task="stop")), clone)
         page = run("snapshot", f"--pacemaker=cib:{self.write('cib.xml', text)}", "--corosync=off", "--haproxy=off").stdout
-        self.assertIn("users dbs is still running on another node\n", page)
+        self.assertIn("impact   dbs is still running on another node\n", page)
 
     def test_what_is_missing_of_a_ticket(self):
         needs = '<rsc_ticket id="t" rsc="web" ticket="north" loss-policy="stop"/>'
@@ -583,7 +583,7 @@ class Both(Verdicts):
         clone = f'<clone id="webs">{dummy("web")}</clone>'
         status = state(1, CUT + refused("web", 1, "no licence")) + state(2, refused("web", 2, "no licence"))
         rows = "# pxname,svname,status,type,check_status\n{0},n1,DOWN,2,L4CON\n{0},n2,DOWN,2,L4CON\n{0},BACKEND,DOWN,1,\n\n"
-        for backend, missed in (("web", "; down: service web"), ("webs", "")):
+        for backend, missed in (("web", "; backend web is also down"), ("webs", "")):
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone))}",
                        f"--haproxy=lb=file:{self.write('stats.csv', rows.format(backend))}").stdout.split(" | ")[0]
             self.assertEqual(line, f"CLUSTER CRITICAL: webs cannot start on n1 and n2 (no licence){missed} (resource-stopped)")
@@ -595,14 +595,14 @@ class Both(Verdicts):
         source = [f"--pacemaker=cib:{self.write('cib.xml', cib(state(1, CUT) + state(2), clone))}", f"--haproxy=lb=file:{self.write('stats.csv', rows)}"]
         first = json.loads(run("snapshot", "--format=json", "--corosync=off", *source).stdout)["clusters"][0]["problems"][0]
         self.assertEqual((first["severity"], first["text"], first["command"]),
-                         ("critical", "service web is down (L4CON): webs is disabled (target-role=Stopped)",
+                         ("critical", "backend web is down (L4CON): webs is disabled (target-role=Stopped)",
                           "crm_resource --meta -r webs -p target-role -v Started"))
 
     def test_servers_are_down_with_what_is_behind_them(self):
         rows = "# pxname,svname,status,type,check_status\nweb,n1,{},2,L7STS\nweb,n2,DOWN,2,L7STS\nweb,BACKEND,{},1,\n\n"
         clone = f'<clone id="webs">{meta("webs", promotable="{}")}{dummy("web")}</clone>'
         for leads, here, words in (("false", "UP", "webs is down on n2 (start: error, no licence): it should be running there (resource-stopped)"),
-                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a promotion score on any node; down: service web "
+                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a promotion score on any node; backend web is down "
                                     "(resource-not-promoted)")):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone.replace('{}', leads)))}",
@@ -618,7 +618,7 @@ class Servers(Verdicts):
         for errors, well in ((0, True), (40, False)):
             text = f"{head}\nweb,s1,UP,2,1,{90000 + errors},{90000 + errors},90000,{errors},L4OK\nweb,BACKEND,UP,1,1,,,90000,{errors},\n\n"
             line = self.judge("haproxy", "stats.csv", text, f"--state={path}")
-            self.assertEqual(line, "CLUSTER OK: 1 of 1 servers up" if well else "CLUSTER CRITICAL: service web is failing nearly every request: "
+            self.assertEqual(line, "CLUSTER OK: 1 of 1 servers up" if well else "CLUSTER CRITICAL: backend web is failing nearly every request: "
                              "all of its servers are failing, yet pass their health checks (server-fails-requests)")
 
 
@@ -647,7 +647,7 @@ class Explained(Verdicts):
         off = '<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
         for more, expires in ((meta("web", failure_timeout="2min"), True), ("", False)):
             text = cib(state(1, ran("web", 1, 1, "stop")) + state(2), dummy("web", more)).replace("<crm_config/>", off)
-            self.assertEqual("that failure expires" in self.problems(text)["resource-blocked"]["text"], expires)
+            self.assertEqual("the failure expires" in self.problems(text)["resource-blocked"]["text"], expires)
 
     def test_what_the_words_of_an_agent_mean(self):
         off = '<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>'
@@ -678,7 +678,7 @@ class Explained(Verdicts):
 
     def test_what_was_started_outside_of_the_cluster(self):
         found = self.problems(cib(state(1, CUT + ran("web", 1)) + state(2, ran("web", 2, task="monitor")), dummy("web")))
-        self.assertIn("it was started on n2 outside of the cluster", found["resource-multiple-active"]["text"])
+        self.assertIn("it was started on n2 outside the cluster", found["resource-multiple-active"]["text"])
         found = self.problems(cib(state(1, CUT + ran("web", 1)) + state(2, ran("web", 2)), dummy("web")))
         self.assertNotIn("outside", found["resource-multiple-active"]["text"])
 

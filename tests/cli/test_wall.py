@@ -118,10 +118,10 @@ class Wall(test_console.Console):
         for _ in range(2):
             terminal.seen = b""
             self.say(None)
-            terminal.wait_for(b"NOTHING ANSWERS", b"failed")
+            terminal.wait_for(b"NO SOURCE IS RESPONDING", b"failed")
             terminal.seen = b""
             self.say("healthy")
-            terminal.wait_for(b"NOTHING IS WRONG", b"live")
+            terminal.wait_for(b"NO PROBLEMS", b"live")
 
     def test_clusters_have_a_tile_each_and_then_their_own_pages(self):
         path = os.path.join(self.folder, "holter.conf")
@@ -130,7 +130,7 @@ class Wall(test_console.Console):
                 out.write(f'cluster "{name}" {{ pacemaker = "exec:cat {LAB}/{situation}/crm_mon.xml"\n'
                           'corosync = off\nhaproxy = {"off"} }\n')
         terminal = self.open(f"--config={path}", "--page-time=0", columns=80, rows=24)
-        terminal.wait_for(b"3 clusters", b"1 critical", b"node3 is lost")
+        terminal.wait_for(b"3 clusters", b"1 critical", b"node3 is UNCLEAN")
         for name, words in ((b"north", b"no problems"), (b"south", b"1 critical"), (b"west", b"no problems")):
             terminal.press(b"j", name, words)
 

@@ -44,7 +44,7 @@ class Losses(Screen):
         terminal.read_until(lambda _: self.readings() > readings + 10)
         self.assertEqual(len(self.runs()), 2)
         self.put("epoch", "3\n")
-        terminal.wait_for(b"being checked again")
+        terminal.wait_for(b"rechecking")
         terminal.read_until(lambda _: len(self.runs()) == 4)
 
     def test_changes_that_go_on_do_not_put_it_off(self):
@@ -62,7 +62,7 @@ class Losses(Screen):
         node = '<node name="n{0}" id="{0}" online="true" standby="false" unclean="false" pending="false" type="member"/>'
         self.put("bin/crm_mon", self.get("bin/crm_mon").replace("</nodes>", "".join(map(node.format, range(3, 403))) + "</nodes>"), 0o755)
         terminal = self.start("sleep 1")
-        terminal.wait_for(b", so it runs only on request")
+        terminal.wait_for(b", so it runs only on demand")
         terminal.read_until(lambda _: len(self.runs()) == 2)
         readings = self.readings()
         terminal.read_until(lambda _: self.readings() > readings + 5)
