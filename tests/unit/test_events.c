@@ -61,11 +61,11 @@ static void a_slow_move_is_one_event_in_the_end(void **state)
 	/* An outage is told. */
 	place(events, h, EVENT_STOPPED, "db", "ctl1", NOW + 10000);
 	place(events, h, EVENT_STARTED, "db", "ctl1", NOW + 38000);
-	assert_string_equal(events_newest(events, 0)->text, "db restarted on ctl1: down for 28 s");
+	assert_string_equal(events_newest(events, 0)->text, "db restarted on ctl1: down for 28s");
 	place(events, h, EVENT_STOPPED, "db", "ctl1", NOW + 40000);
 	place(events, h, EVENT_STARTED, "db", "ctl2", NOW + 60000);
 	assert_string_equal(events_newest(events, 0)->text,
-			    "db moved from ctl1 to ctl2: down for 20 s");
+			    "db moved from ctl1 to ctl2: down for 20s");
 
 	/* A stop of long ago is a stop. */
 	place(events, h, EVENT_STOPPED, "vip", "ctl2", NOW + 70000);
@@ -90,7 +90,7 @@ static void an_outage_begins_with_the_loss_of_the_node(void **state)
 	place(events, NULL, EVENT_STOPPED, "db", "ctl2", NOW + 18000);
 	place(events, NULL, EVENT_STARTED, "db", "ctl1", NOW + 20000);
 	assert_string_equal(events_newest(events, 0)->text,
-			    "db moved from ctl2 to ctl1: down for 20 s");
+			    "db moved from ctl2 to ctl1: down for 20s");
 
 	/* It is back since. */
 	event_list_add(&list, EVENT_NODE, SEVERITY_OK, "ctl2", "node ctl2 online");
@@ -117,7 +117,7 @@ static void an_outage_does_not_end_with_the_return_of_the_node(void **state)
 	event_list_done(&list);
 	place(events, NULL, EVENT_STARTED, "db", "ctl2", NOW + 131000);
 	assert_string_equal(events_newest(events, 0)->text,
-			    "db restarted on ctl2: down for 2 min 11 s");
+			    "db restarted on ctl2: down for 2m 11s");
 	events_free(events);
 }
 
@@ -222,7 +222,7 @@ static void flapping_is_told_once_and_then_weighs_less(void **state)
 		     NOW + i * 1000);
 	assert_int_equal(events_count(events), 11);
 	assert_string_equal(events_newest(events, 5)->text,
-			    "a/s is flapping: more than 5 changes in 10 min");
+			    "a/s is flapping: more than 5 changes in 10m");
 	assert_string_equal(events_newest(events, 5)->place, "lb1");
 	assert_int_equal(events_newest(events, 6)->severity, SEVERITY_WARNING);
 	assert_int_equal(events_newest(events, 0)->severity, SEVERITY_INFO);

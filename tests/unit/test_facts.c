@@ -54,7 +54,7 @@ static void since_when_it_runs_is_told_by_its_node(void **state)
 	builder_operation(b, builder_history(b, "web", "node1", 0, -1), "start", 1, 0);
 	struct built built = built_new(b);
 	/* web-clone, web, web, vip, idle */
-	static const char *const since[] = { "", "", "", "2 h", "5 min" };
+	static const char *const since[] = { "", "", "", "2h", "5m" };
 	for (size_t i = 0; i < ARRAY_SIZE(since); i++)
 		assert_string_equal(built_cell(&built, &resources_table, i, "since"), since[i]);
 	built_done(&built);
@@ -144,20 +144,19 @@ static void what_more_losses_would_do(void **state)
 			      .nodes = nodes,
 			      .node_count = 3 };
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "+ 1 node: 2 of 3 votes: still quorate, with no margin",
-					    "- 2 nodes: 1 of 3 votes: no quorum, so resources keep "
+		     (const char *const[]){ "+ 1 node: 2/3 votes: still quorate, with no margin",
+					    "- 2 nodes: 1/3 votes: no quorum, so resources keep "
 					    "running but nothing is recovered",
 					    NULL });
 
 	c.node_count = c.expected_votes = c.total_votes = 7;
 	c.quorum = 4;
-	check_losses(
-		&cluster, &c,
-		(const char *const[]){ "+ 1 node: 6 of 7 votes: still quorate",
-				       "+ 3 nodes: 4 of 7 votes: still quorate, with no margin",
-				       "- 4 nodes: 3 of 7 votes: no quorum, so resources keep "
-				       "running but nothing is recovered",
-				       NULL });
+	check_losses(&cluster, &c,
+		     (const char *const[]){ "+ 1 node: 6/7 votes: still quorate",
+					    "+ 3 nodes: 4/7 votes: still quorate, with no margin",
+					    "- 4 nodes: 3/7 votes: no quorum, so resources keep "
+					    "running but nothing is recovered",
+					    NULL });
 
 	/* One is gone already: of three with one, one and two votes. */
 	pacemaker.summary.no_quorum_policy = NULL;
@@ -167,7 +166,7 @@ static void what_more_losses_would_do(void **state)
 	c.expected_votes = 4;
 	c.total_votes = c.quorum = 3;
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "! 1 node: worst case 1 of 4 votes: no quorum", NULL });
+		     (const char *const[]){ "! 1 node: worst case 1/4 votes: no quorum", NULL });
 
 	/* Half of the votes. */
 	nodes[0].member = TRI_TRUE;
@@ -177,22 +176,22 @@ static void what_more_losses_would_do(void **state)
 	c.flags = breaker;
 	c.flag_count = 1;
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "+ 1 node: 1 of 2 votes: the half with the lowest node "
-					    "ID keeps quorum, unless auto_tie_breaker_node is set",
+		     (const char *const[]){ "+ 1 node: 1/2 votes: the half with the lowest node ID "
+					    "keeps quorum, unless auto_tie_breaker_node is set",
 					    NULL });
 
 	c.flag_count = 0;
 	c.expected_votes = c.total_votes = 3;
 	c.qdevice = &qdevice;
 	check_losses(&cluster, &c,
-		     (const char *const[]){
-			     "+ 1 node: 2 of 3 votes: still quorate, with no margin",
-			     "+ qdevice: 2 of 3 votes: still quorate, with no margin", NULL });
+		     (const char *const[]){ "+ 1 node: 2/3 votes: still quorate, with no margin",
+					    "+ qdevice: 2/3 votes: still quorate, with no margin",
+					    NULL });
 
 	c.quorate = TRI_FALSE;
 	c.total_votes = 1;
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "+ 1 back: 2 of 3 votes: quorate again", NULL });
+		     (const char *const[]){ "+ 1 more: 2/3 votes: quorate again", NULL });
 	c.total_votes = -1;
 	check_losses(&cluster, &c, (const char *const[]){ NULL });
 }
@@ -214,7 +213,7 @@ static void the_last_man_stands(void **state)
 			      .flags = flags,
 			      .flag_count = ARRAY_SIZE(flags) };
 	check_losses(&cluster, &c,
-		     (const char *const[]){ "+ 1 node: 2 of 3 votes: still quorate", NULL });
+		     (const char *const[]){ "+ 1 node: 2/3 votes: still quorate", NULL });
 }
 
 /* The fact of this name; without a text where there is none. */
@@ -347,12 +346,12 @@ static void servers_on_a_node_that_was_just_lost_are_unknown(void **state)
 		enum mark mark;
 	} cases[] = {
 		{ -1, "UP", "all 2 servers up", "1/1", MARK_OK },
-		{ 5000, "UP", "1 of 2 servers up, 1 unknown (n2)", "1/1 before", MARK_UNKNOWN },
+		{ 5000, "UP", "1 of 2 servers up, 1 unknown (n2)", "1/1 (stale)", MARK_UNKNOWN },
 		/* after the snapshot was made */
-		{ -20, "UP", "1 of 2 servers up, 1 unknown (n2)", "1/1 before", MARK_UNKNOWN },
+		{ -20, "UP", "1 of 2 servers up, 1 unknown (n2)", "1/1 (stale)", MARK_UNKNOWN },
 		/* Sign and colour are those of the gravest part: failing checks are only a notice. */
-		{ 5000, "UP 1/3", "1 of 2 servers up, 1 unknown (n2), 1 check fails",
-		  "1/1, 1 check fails", MARK_UNKNOWN },
+		{ 5000, "UP 1/3", "1 of 2 servers up, 1 unknown (n2), 1 failing check",
+		  "1/1, 1 failing", MARK_UNKNOWN },
 		{ 60000, "UP", "all 2 servers up", "1/1", MARK_OK },
 		{ 5000, "DOWN", "1 of 2 servers up, 1 DOWN", "0/1, 1 DOWN", MARK_WARNING },
 	};
@@ -383,14 +382,14 @@ static void a_node_that_was_fenced_lately_is_told(void **state)
 {
 	for (int days = 0; days <= 1; days++) {
 		struct builder *b = builder_new();
-		char wanted[64] = "1 of 1 online";
+		char wanted[64] = "1/1 online";
 		char when[32];
 		builder_node(b, "node1", "1", PCMK_NODE_MEMBER);
 		builder_fencing(b, "node1", "failed");
 		int64_t *at = &builder_fencing(b, "node1", "success")->completed.ms;
 		*at -= days * INT64_C(86400000);
 		if (days == 0)
-			snprintf(wanted, sizeof(wanted), "1 of 1 online; node1 fenced at %s",
+			snprintf(wanted, sizeof(wanted), "1/1 online; node1 fenced at %s",
 				 clock_local(*at, CLOCK_TIME, when, sizeof(when)));
 		struct built built = built_new(b);
 		struct arena *arena = arena_new();
@@ -440,7 +439,7 @@ static void servers_on_no_node_are_named(void **state)
 		}
 		struct built built = built_new(b);
 		struct arena *arena = arena_new();
-		const char *text = fact_text(&built, arena, "not placed");
+		const char *text = fact_text(&built, arena, "unmatched");
 		if (lists[unknown] == NULL)
 			assert_null(text);
 		else
@@ -458,8 +457,8 @@ static void servers_without_addresses_have_a_reason(void **state)
 	builder_row(b, HAP_SERVER, "web", "a", "UP");
 	struct built built = built_new(b);
 	struct arena *arena = arena_new();
-	assert_non_null(strstr(fact_text(&built, arena, "not placed"),
-			       "HAProxy does not report addresses"));
+	assert_non_null(strstr(fact_text(&built, arena, "unmatched"),
+			       "HAProxy is not reporting addresses"));
 	arena_free(arena);
 	built_done(&built);
 }
@@ -502,10 +501,11 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 		  "survives the loss of any one node" },
 		{ LOSSES_KNOWN, PCMK_NODE_REMOTE, TRI_FALSE, MARK_OK,
 		  "survives the loss of any one cluster node (remote nodes not checked)" },
-		{ LOSSES_OUTDATED, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, "being checked again" },
-		{ LOSSES_PENDING, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, "checking what stops" },
+		{ LOSSES_OUTDATED, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, ", rechecking" },
+		{ LOSSES_PENDING, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF,
+		  "simulating the loss of each node" },
 		{ LOSSES_KNOWN, PCMK_NODE_MEMBER, TRI_TRUE, MARK_WARNING,
-		  "nothing would be recovered: maintenance mode" },
+		  "no recovery in maintenance mode" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct builder *b = builder_members("node1", NULL);
@@ -515,7 +515,7 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 		built.snapshot->losses.state = cases[i].state;
 		built.snapshot->losses.key = loss_key(built.cluster);
 		struct arena *arena = arena_new();
-		struct fact fact = fact_of(&built, arena, "spare");
+		struct fact fact = fact_of(&built, arena, "redundancy");
 		assert_non_null(fact.text);
 		assert_int_equal(fact.mark, cases[i].mark);
 		assert_non_null(strstr(fact.text, cases[i].words));
@@ -533,7 +533,7 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 						   .takeover = TAKEOVER_NO };
 		built.cluster->applications = &alone;
 		built.cluster->application_count = 1;
-		fact = fact_of(&built, arena, "spare");
+		fact = fact_of(&built, arena, "redundancy");
 		assert_int_equal(strstr(fact.text, "losing node1 would stop SAP HANA QAS") != NULL,
 				 cases[i].mark == MARK_OK || i == 2);
 		built.cluster->application_count = 0;
@@ -559,7 +559,7 @@ static void nodes_that_must_not_be_lost_are_named(void **state)
 		built.snapshot->losses.items = items;
 		built.snapshot->losses.count = i + 1;
 		struct arena *arena = arena_new();
-		assert_non_null(strstr(fact_of(&built, arena, "spare").text, words[i]));
+		assert_non_null(strstr(fact_of(&built, arena, "redundancy").text, words[i]));
 		built.snapshot->losses.items = NULL;
 		built.snapshot->losses.count = 0;
 		arena_free(arena);

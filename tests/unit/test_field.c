@@ -32,13 +32,13 @@ static void numbers_have_their_unit(void **state)
 	assert_shown(FIELD_RATE, 99999, "99999/s");
 	assert_shown(FIELD_RATE, 100000, "100k/s");
 	assert_shown(FIELD_RATE, 1250000, "1.2M/s");
-	assert_shown(FIELD_DURATION, 85, "85 ms");
-	assert_shown(FIELD_DURATION, 0, "0 s");
-	assert_shown(FIELD_DURATION, 59999, "59 s");
-	assert_shown(FIELD_DURATION, 127000, "2 min 7 s");
-	assert_shown(FIELD_DURATION, 180000, "3 min");
-	assert_shown(FIELD_DURATION, 11100000, "3 h 5 min");
-	assert_shown(FIELD_DURATION, 529200000, "6 d 3 h");
+	assert_shown(FIELD_DURATION, 85, "85ms");
+	assert_shown(FIELD_DURATION, 0, "0s");
+	assert_shown(FIELD_DURATION, 59999, "59s");
+	assert_shown(FIELD_DURATION, 127000, "2m 7s");
+	assert_shown(FIELD_DURATION, 180000, "3m");
+	assert_shown(FIELD_DURATION, 11100000, "3h 5m");
+	assert_shown(FIELD_DURATION, 529200000, "6d 3h");
 	assert_shown(FIELD_PERCENT, 85, "85%");
 }
 
@@ -47,11 +47,11 @@ static void a_brief_duration_has_its_largest_unit(void **state)
 	static const struct {
 		int64_t ms;
 		const char *text;
-	} cases[] = { { 85, "85 ms" },
-		      { 59999, "59 s" },
-		      { 127000, "2 min" },
-		      { 11100000, "3 h" },
-		      { 529200000, "6 d" } };
+	} cases[] = { { 85, "85ms" },
+		      { 59999, "59s" },
+		      { 127000, "2m" },
+		      { 11100000, "3h" },
+		      { 529200000, "6d" } };
 	char buffer[FIELD_TEXT_SIZE];
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		const struct field field = { .type = FIELD_DURATION, .number = cases[i].ms };

@@ -78,8 +78,10 @@ static void a_finding_has_its_cause_effects_and_next_step(UNUSED void **state)
 	struct arena *arena = arena_new();
 	const char *text = finding_text(&built.wc, &items[0], BUILDER_NOW_MS, arena);
 	assert_ptr_equal(strstr(text, "critical: n1 is unclean (node-unclean)\n"), text);
-	assert_non_null(strstr(text, "\n  seen      pacemaker: n1 unclean=true\n"));
-	assert_non_null(strstr(text, "\n  since     3 min ago"));
+	assert_non_null(strstr(text, "\n"
+				     "  evidence  pacemaker: n1 unclean=true\n"));
+	assert_non_null(strstr(text, "\n"
+				     "  since     3m ago"));
 	assert_non_null(strstr(text, "\n    warning: vip is stopped\xEF\xBF\xBD[31m (resource"));
 	assert_null(strstr(text, "standby"));
 	text = finding_text(&built.wc, &items[1], BUILDER_NOW_MS, arena);
@@ -126,7 +128,8 @@ static void a_story_from_the_logs_is_the_reason(UNUSED void **state)
 		/* Stories that were read at the start count, and so do those that were read since then. */
 		*(i % 2 == 0 ? &built.wc.logged : &built.wc.events) = events;
 		const char *text = finding_text(&built.wc, &items[0], BUILDER_NOW_MS, arena);
-		assert_int_equal(strstr(text, "\n  why       its power failed\n") != NULL,
+		assert_int_equal(strstr(text, "\n"
+					      "  reason    its power failed\n") != NULL,
 				 rows[i].is_why);
 		event_list_done(&past);
 		events_free(events);
@@ -165,7 +168,8 @@ static void a_logged_error_of_an_agent_is_the_reason(UNUSED void **state)
 	built.wc.events = events;
 	built.wc.problems = &one;
 	assert_non_null(strstr(finding_text(&built.wc, &failed, BUILDER_NOW_MS, arena),
-			       "\n  why       error: no such file\n"));
+			       "\n"
+			       "  reason    error: no such file\n"));
 	event_list_done(&past);
 	events_free(events);
 	arena_free(arena);

@@ -210,7 +210,7 @@ static void the_verdict_is_of_the_view(void **state)
 			    "cannot reach vip");
 	/* The words after a "but" are not left out. */
 	felt.users = "every service is up, but on fewer nodes";
-	assert_string_equal(verdict_line(&one, &felt, 100, arena),
+	assert_string_equal(verdict_line(&one, &felt, 110, arena),
 			    "CRITICAL  ctl2 is unclean: waiting for Pacemaker to fence it; every "
 			    "service is up, but on fewer nodes");
 	arena_free(arena);
@@ -226,14 +226,13 @@ static void a_problem_names_the_author_of_its_change(void **state)
 		const char *haproxy;
 	} cases[] = {
 		{ PROBLEM_NODE_STANDBY, 1000000,
-		  "root with crm_attribute on ctl1; to see who was logged in: ssh ctl1 last",
-		  NULL },
+		  "root via crm_attribute on ctl1; to see who was logged in: ssh ctl1 last", NULL },
 		{ PROBLEM_SERVER_MAINT, 1000000,
-		  "somebody; who was logged in: \"last\" on HAProxy's host", "lb" },
+		  "unknown; to see who was logged in, run \"last\" on the HAProxy host", "lb" },
 		{ PROBLEM_NODE_OFFLINE, 1000000, "unknown; if the host is up, check: ssh ctl2 last",
 		  NULL },
-		{ PROBLEM_NODE_STANDBY, 1040000, "somebody unknown", NULL },
-		{ PROBLEM_NODE_STANDBY, -1, "somebody unknown", NULL },
+		{ PROBLEM_NODE_STANDBY, 1040000, "unknown", NULL },
+		{ PROBLEM_NODE_STANDBY, -1, "unknown", NULL },
 		{ PROBLEM_NODE_UNCLEAN, 1000000, NULL, NULL },
 	};
 	struct arena *arena = arena_new();
@@ -282,15 +281,15 @@ static void a_suggested_ssh_command_has_only_names_of_hosts(void **state)
 		const char *words;
 	} cases[] = {
 		{ "ctl2", { 0 }, "unknown; if the host is up, check: ssh ctl2 last" },
-		{ "ctl2;x", { 0 }, "somebody unknown" },
-		{ "-oProxyCommand=x", { 0 }, "somebody unknown" },
+		{ "ctl2;x", { 0 }, "unknown" },
+		{ "-oProxyCommand=x", { 0 }, "unknown" },
 		{ "ctl2",
 		  { .name = "root", .reason = "pcs", .place = "ctl1" },
-		  "root with pcs on ctl1; to see who was logged in: ssh ctl1 last" },
+		  "root via pcs on ctl1; to see who was logged in: ssh ctl1 last" },
 		{ "ctl2",
 		  { .name = "root", .reason = "pcs", .place = "ctl1;x" },
-		  "root with pcs on ctl1;x" },
-		{ "ctl2", { .name = "root", .reason = "pcs" }, "root with pcs" },
+		  "root via pcs on ctl1;x" },
+		{ "ctl2", { .name = "root", .reason = "pcs" }, "root via pcs" },
 		{ "ctl2", { .name = "anna", .place = "ctl1" }, "anna on ctl1" },
 	};
 	struct arena *arena = arena_new();
@@ -330,7 +329,7 @@ static void the_author_of_an_earlier_change_is_in_the_logs(void **state)
 		{ PROBLEM_NODE_STANDBY, "n3",
 		  "color of n3 set to \"red\", standby of n3 set to \"on\" (root, crm_attribute on "
 		  "n1)" },
-		{ PROBLEM_NODE_STANDBY, "n1", "somebody unknown" },
+		{ PROBLEM_NODE_STANDBY, "n1", "unknown" },
 		{ PROBLEM_MAINTENANCE_MODE, "",
 		  "maintenance-mode set to \"true\" (eve, pcs on n2)" },
 	};
@@ -560,12 +559,12 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	show_lab(*state, "http-all-down", 120, 40);
 	assert_true(shown_has(*state, 2, "web, api and database are down"));
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
-	assert_true(
-		shown_has(*state, LINE_ANY, "users probably nobody can use web, api and database"));
+	assert_true(shown_has(*state, LINE_ANY,
+			      "impact   web, api and database are probably unavailable"));
 	assert_true(shown_has(
 		*state, LINE_ANY,
-		"this shows what is listening for server web/node1; Pacemaker sees no fault"));
-	assert_true(shown_has(*state, LINE_ANY, "next  ssh node1 ss -ltnp sport = :8080"));
+		"this shows what is listening for server web/node1; Pacemaker reports no failure"));
+	assert_true(shown_has(*state, LINE_ANY, "next     ssh node1 ss -ltnp sport = :8080"));
 }
 
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
@@ -587,16 +586,16 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 	show_lab(f, "node-offline", 120, 40);
 	assert_true(shown_has(f, 2, "; requests to static may be failing"));
 	assert_true(shown_has(f, LINE_ANY,
-			      "users requests to static may be failing: its server on node3 has no "
-			      "health check"));
-	assert_true(shown_has(f, LINE_ANY, "by    somebody"));
-	assert_true(
-		shown_has(f, LINE_ANY,
-			  "next  holter do server-maint static/node3  (takes it out of rotation)"));
+			      "impact   requests to static may be failing: its server on node3 has "
+			      "no health check"));
+	assert_true(shown_has(f, LINE_ANY, "by       unknown"));
+	assert_true(shown_has(
+		f, LINE_ANY,
+		"next     holter do server-maint static/node3  (takes it out of rotation)"));
 	assert_true(shown_has(f, LINE_ANY,
 			      "if the shutdown was a mistake, power node3 on, or: ssh node3 "
 			      "systemctl start pacemaker"));
-	assert_false(shown_has(f, LINE_ANY, "(if a mistake)"));
+	assert_false(shown_has(f, LINE_ANY, "(if unintended)"));
 	shown_press(f, "4");
 	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "2?/3");
 }
@@ -608,25 +607,26 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	struct world *world = &((struct shown *)*state)->w.world;
 	/* The time of the last change has no zone, so it may be 12 hours later than it reads. */
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &world->now_ms));
-	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 31 d)"));
+	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 31d)"));
 	world->now_ms -= 3600000;
-	assert_true(shown_has(*state, 2, "not seen or recovered (for at least 30 d)"));
+	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 30d)"));
 	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, FAILOVER OFF");
-	assert_true(shown_has(*state, LINE_ANY, "by    perhaps root (last change Wed 25 Nov"));
-	assert_true(shown_has(*state, LINE_ANY, "--delete  (if a mistake)"));
+	assert_true(shown_has(*state, LINE_ANY, "by       possibly root (last change Wed 25 Nov"));
+	assert_true(shown_has(*state, LINE_ANY, "--delete  (if unintended)"));
 	/* A condition below its command would be read too late. */
 	show_lab(*state, "maintenance-mode", 80, 24);
-	assert_true(shown_has(*state, LINE_ANY, "undo  (if a mistake)"));
+	assert_true(shown_has(*state, LINE_ANY, "undo     (if unintended)"));
 }
 
 static void effects_have_one_label_and_name_their_key(void **state)
 {
 	show_lab(*state, "node-unclean", 80, 24);
 	assert_true(
-		shown_has(*state, LINE_ANY, "so    ▲ services web, api and database have lost"));
+		shown_has(*state, LINE_ANY, "effects  ▲ backends web, api and database have lost"));
 	assert_true(shown_has(*state, LINE_ANY, "; press + for 6 more effects"));
 	show_lab(*state, "no-quorum", 80, 24);
-	assert_true(shown_has(*state, LINE_ANY, "so    press + for 15 effects, as seen from here"));
+	assert_true(
+		shown_has(*state, LINE_ANY, "effects  press + for 15 effects, as seen from here"));
 }
 
 /* An age has both units where its column has room for them. */
@@ -637,7 +637,7 @@ static void a_failure_has_one_age_and_one_mark(void **state)
 	f->w.world.now_ms = f->w.cluster->pacemaker->failures[0].last_change.ms +
 			    (31 * 24 + 1) * INT64_C(3600000);
 	shown_press(f, "6");
-	assert_string_equal(shown_cell(f, "batch", "AGO"), "31 d 1 h");
+	assert_string_equal(shown_cell(f, "batch", "AGO"), "31d 1h");
 	shown_press(f, "3");
 	assert_true(shown_has(f, LINE_ANY, "▲ batch "));
 	assert_int_equal(shown_role(f, "batch", "STATE"), shown_role(f, "mail", "STATE"));
@@ -646,7 +646,7 @@ static void a_failure_has_one_age_and_one_mark(void **state)
 static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 {
 	show_lab(*state, "no-quorum", 80, 24);
-	assert_true(shown_has(*state, 2, "node1 has no quorum; it stops serving"));
+	assert_true(shown_has(*state, 2, "node1 has no quorum; stopping services"));
 	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but due to stop"));
 }
 
@@ -697,11 +697,11 @@ static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char
 	clock_stand(CLOCK_UNKNOWN);
 	surface_dump(&surface, &dump);
 	const char *when = CLOCK_LOCAL(now_ms - outage_ms, CLOCK_MINUTES);
-	assert_non_null(strstr(
-		dump.data,
-		step == NULL ? "next  press { to step back to each"
-			     : arena_printf(f->w.arena, "next  %s to see why: it steps back to %s",
-					    step, when)));
+	assert_non_null(strstr(dump.data,
+			       step == NULL ? "next  press { to step back to each"
+					    : arena_printf(f->w.arena,
+							   "next  %s to see why (steps back to %s)",
+							   step, when)));
 	assert_string_equal(earlier, arena_printf(f->w.arena, "users were affected at %s", when));
 	bytes_done(&dump);
 	surface_done(&surface);
@@ -732,11 +732,12 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	struct events *events = events_new();
 	event_set_incident(
 		event_list_add(&list, EVENT_NODE, SEVERITY_CRITICAL, "controller-1", "in one line"),
-		&(struct event_incident){
-			"controller-1 was lost", "", { "ip-198.51.100.74 for about 11 s" }, 1 });
+		&(struct event_incident){ "controller-1 was lost",
+					  "",
+					  { "ip-198.51.100.74 down for about 11s" },
+					  1 });
 	/* The words of an agent make no outage. */
-	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db",
-		       "db failed; people could not use x")
+	event_list_add(&list, EVENT_RESOURCE, SEVERITY_CRITICAL, "db", "db failed; x down for 9s")
 		->part = EVENT_STORY;
 	event_list_add(&list, EVENT_PROXY, SEVERITY_WARNING, "web/n1", "server web/n1 is down");
 	list.items[0].lasted_ms = 254300;
@@ -748,19 +749,21 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	assert_int_equal(event_lines_before(&wc, &world, &surface, (struct rect){ 0, 0, 80, 18 }),
 			 9);
 	surface_dump(&surface, &dump);
-	const char *users = strstr(dump.data, "users missed ip-198.51.100.74 for about 11 s\n");
+	const char *users = strstr(dump.data, "impact ip-198.51.100.74 down for about 11s\n");
 	assert_non_null(users);
 	assert_non_null(strstr(dump.data, "critical moment  (no later data)\n"
 					  "Other"));
-	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4 min 14 s\n"));
+	assert_non_null(strstr(dump.data, "controller-1 was lost  ended after 4m 14s\n"));
 	/* These two are as old, and less grave. */
-	assert_non_null(strstr(dump.data, "in 24 h: 2 critical, 1 warning, all ended"));
+	assert_non_null(strstr(dump.data, "(last 24h): 2 critical, 1 warning, all resolved"));
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
-	assert_non_null(strstr(verdict, "at that time; users were affected at "));
+	assert_non_null(strstr(
+		verdict,
+		"at that time; 2 of 3 HAProxy instances not checked; users were affected at "));
 	assert_non_null(strstr(verdict, ", possibly also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
-	assert_non_null(strstr(users, "users requests to web may have failed"));
+	assert_non_null(strstr(users, "impact requests to web may have failed"));
 	assert_non_null(strstr(users, "server web/n1 is down"));
 	assert_non_null(strstr(users, "next  press { to step back"));
 	bytes_done(&dump);
@@ -785,7 +788,7 @@ static void the_key_line_lists_the_keys_of_the_page(void **state)
 	shown_press(f, "4");
 	assert_true(shown_has(f, LINE_LAST, "by proxy"));
 	shown_press(f, "b");
-	assert_true(shown_has(f, LINE_LAST, "by service"));
+	assert_true(shown_has(f, LINE_LAST, "by backend"));
 	assert_false(shown_has(f, LINE_LAST, "by proxy"));
 }
 
@@ -837,7 +840,7 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 	assert_string_equal(f->w.problems->users_wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
 	assert_string_equal(f->w.problems->users_wide, "SERVICES UNKNOWN: SEE node2");
-	assert_string_equal(f->w.problems->users_brief, "OUTAGE? ASK node2");
+	assert_string_equal(f->w.problems->users_brief, "OUTAGE? SEE node2");
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
 	assert_string_equal(f->w.problems->users_brief, "web, api, database");
@@ -853,7 +856,7 @@ static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **sta
 		size_t node;
 		const char *word;
 	} cases[] = {
-		{ "link-down", 1, "online, 1 of 2 links" },
+		{ "link-down", 1, "online, 1/2 links" },
 		{ "failed-blocked", 2, "online, 1 failed" },
 		{ "http-all-down", 0, "online, 3 servers out" },
 	};

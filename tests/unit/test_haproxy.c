@@ -513,29 +513,29 @@ static void the_newest_of_several_statistics_counts(void **state)
 		/* Two HAProxys: one counts less, has run longer or for a shorter time, or has another view of a server. */
 		{ HEADER "\n" WEB("500", "UP", "0", "10", "10",
 				  "1") "\n" HEADER "\n" WEB("1", "DOWN", "1", "99", "99", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ HEADER "\n" WEB("5", "DOWN", "1", "700", "9000",
 				  "1") "\n" HEADER "\n" WEB("9", "UP", "1", "4000", "4000", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ HEADER "\n" WEB("0", "DOWN", "1", "700", "720",
 				  "1") "\n" HEADER "\n" WEB("0", "UP", "1", "721", "721", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ "10:00:00\n" HEADER "\n" WEB("5", "DOWN", "1", "700", "9000",
 					       "1") "\n10:00:02\n" HEADER
 						    "\n" WEB("9", "UP", "1", "4000", "4000", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ INFO("lb", "77") HEADER
 		  "\n" WEB("5", "DOWN", "1", "700", "9000",
 			   "1") "\n10:00:02\n" HEADER "\n" WEB("9", "UP", "1", "4000", "4000", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ HEADER "\n" WEB("5", "UP", "0", "10", "10", "1") "\n" HEADER "\n" ROW(
 			  "mail,BACKEND", "1", "UP", "0", "10", "1", "4", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ HEADER "\n" ROW("all,FRONTEND", "1", "OPEN", "", "", "1", "2", "0")
 			  WEB("5", "DOWN", "1", "10", "10", "1") "\n" HEADER "\n" ROW(
 				  "all,FRONTEND", "2", "OPEN", "", "", "1", "2", "0")
 				  ROW("mail,BACKEND", "1", "UP", "0", "10", "1", "4", "1"),
-		  0, 0, "the answers of two HAProxys" },
+		  0, 0, "output from two HAProxy instances" },
 		{ INFO("lb1", "77") HEADER "\n" WEB("5", "UP", "0", "10", "10", "1") "\n" INFO(
 			  "lb2", "77") HEADER "\n" WEB("5", "UP", "0", "10", "10", "1"),
 		  0, 0, "lb1 and lb2" },

@@ -50,14 +50,14 @@ static void what_is_no_table_is_said(void **state)
 	assert_text_fails(&unix_socket, "\n", "empty response");
 	assert_fixture_fails(&unix_socket, "permission-denied.txt", NULL, "\"Permission denied\"");
 	assert_fixture_fails(&unix_socket, "no-such-proxy.txt", NULL, "\"No such proxy.\"");
-	assert_fixture_fails(&unix_socket, "unknown-command.txt", NULL, "does not know");
+	assert_fixture_fails(&unix_socket, "unknown-command.txt", NULL, "does not support");
 	assert_fixture_fails(&unix_socket, "master-socket.txt", NULL,
-			     "is this the socket of a master process?");
+			     "is it HAProxy's master socket?");
 	assert_fixture_fails(&unix_socket, "info-only.txt", NULL,
 			     "HAProxy responded to show info but not to show stat");
-	assert_fixture_fails(&unix_socket, "resolvers.txt", NULL, "no column pxname");
+	assert_fixture_fails(&unix_socket, "resolvers.txt", NULL, "no pxname column");
 	assert_fixture_fails(&unix_socket, "typed.txt", NULL, "no statistics");
-	assert_text_fails(&file, "# pxname,status,\n", "no column svname");
+	assert_text_fails(&file, "# pxname,status,\n", "no svname column");
 	assert_text_fails(&file, "\x1b[31mred\x07\n", "\"red\xEF\xBF\xBD\"");
 	/* Enough commas for a row, and no type where the type would be. */
 	assert_text_fails(&file,
@@ -79,10 +79,9 @@ static void a_masters_refusal_ends_the_reading(void **state)
 static void http_refusals(void **state)
 {
 	struct outcome outcome = { .http_status = 401, .content_type = "text/html" };
-	assert_fixture_fails(&http, "http-401.html", &outcome, "a user and a password are needed");
+	assert_fixture_fails(&http, "http-401.html", &outcome, "user name and password required");
 	const struct source with_user = { .kind = SOURCE_HTTP, .spec = "http://x", .user = "oper" };
-	assert_fixture_fails(&with_user, "http-401.html", &outcome,
-			     "user or the password is wrong");
+	assert_fixture_fails(&with_user, "http-401.html", &outcome, "wrong user name or password");
 	outcome.http_status = 503;
 	assert_fixture_fails(&http, "http-503.html", &outcome, "HTTP 503");
 	outcome.http_status = 404;
@@ -167,7 +166,7 @@ static void floods_end_the_reading(void **state)
 	bytes_append_string(&text, "# pxname,svname,\n");
 	for (int i = 0; i < 10001; i++)
 		bytes_append_string(&text, "a\n");
-	assert_fails(&file, text.data, text.len, NULL, "do not fit the header");
+	assert_fails(&file, text.data, text.len, NULL, "do not match the header");
 
 	bytes_reset(&text);
 	bytes_append_string(&text, "# pxname,svname,\n");

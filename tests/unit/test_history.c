@@ -247,7 +247,7 @@ static void a_server_that_flaps_is_said_to_be_up_where_it_is(void **state)
 	m.downs = 3;
 	struct problems *problems = pass(h, haproxy_at(&m, NOW + 5000), NOW + 5000);
 	assert_string_equal(find(problems, "server-flapping", "api/web1")->text,
-			    "server api/web1 went down 3 times in the last 10 min (now up)");
+			    "server api/web1 went down 3 times in the last 10m (now up)");
 	problems_free(problems);
 	history_free(h);
 }
@@ -288,7 +288,7 @@ static void what_is_under_way_for_long_is_told(void **state)
 	problems_free(problems);
 	problems = pass(h, joining(), NOW + 200000);
 	assert_string_equal(find(problems, "node-pending-long", "ctl2")->text,
-			    "ctl2 has been joining the cluster for 3 min 20 s");
+			    "ctl2 has been joining the cluster for 3m 20s");
 	assert_int_equal(find(problems, "node-pending-long", "ctl2")->since_ms, NOW);
 	assert_non_null(find(problems, "operation-pending-long", "vip"));
 	assert_int_equal(problems->held_count, 0);

@@ -62,17 +62,17 @@ static void a_day_shows_an_outage_before_planned_interruptions(void **state)
 	assert_non_null(strstr(bar,
 			       "<a href=\"?incident=2026-03-30T12:00:00Z\"><rect class=\"down\" "
 			       "x=\"280\""));
-	assert_non_null(strstr(bar, "<title>Mon 30 Mar: down for 1 min</title>"));
-	assert_null(strstr(bar, "not known"));
-	assert_non_null(strstr(bar, "<p>99.856 % in 30 days, longest outage 1 min</p>"));
+	assert_non_null(strstr(bar, "<title>Mon 30 Mar: down for 1m</title>"));
+	assert_null(strstr(bar, "no data"));
+	assert_non_null(strstr(bar, "<p>99.856% over 30 days, longest outage 1m</p>"));
 	free(bar);
 }
 
 static void days_before_the_first_record_of_a_thing_are_unknown(void **state)
 {
 	char *bar = bar_of(NULL, 0, 5 * DAY_LENGTH_MS, 1000000);
-	assert_non_null(strstr(bar, "<title>Mon 02 Mar to Wed 25 Mar: not known</title>"));
-	assert_non_null(strstr(bar, "<p>100 % in 5 days</p>"));
+	assert_non_null(strstr(bar, "<title>Mon 02 Mar to Wed 25 Mar: no data</title>"));
+	assert_non_null(strstr(bar, "<p>100% over 5 days</p>"));
 	free(bar);
 }
 
@@ -81,7 +81,7 @@ static void a_mostly_unknown_day_is_not_good(void **state)
 	struct day_span silent = span("2026-03-31T02:00:00Z", 8 * HOUR_MS, DAY_UNKNOWN);
 	char *bar = bar_of(&silent, 1, DAY_MONTH_MS - 8 * HOUR_MS, 1000000);
 	assert_non_null(strstr(bar, "x=\"290\""));
-	assert_non_null(strstr(bar, "<title>Tue 31 Mar: not known</title>"));
+	assert_non_null(strstr(bar, "<title>Tue 31 Mar: no data</title>"));
 	free(bar);
 }
 

@@ -119,7 +119,7 @@ static void a_move_is_a_stop_and_a_start(void **state)
 	took(&s, "mail", DUMMY, WORK_START, 3000);
 	act(&s, WORK_STOP, "mail", DUMMY, "n1", -1, -1);
 	act(&s, WORK_START, "mail", DUMMY, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 4 s (2 to 8 s)\n"
+	assert_string_equal(scene_end(&s), "mail is down for about 4s (2s to 8s)\n"
 					   "mail moves from n1 to n2\n");
 }
 
@@ -137,7 +137,7 @@ static void an_address_answers_until_its_stop_has_ended(void **state)
 	took(&s, "ip", IP, WORK_START, 2000);
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
 	act(&s, WORK_START, "ip", IP, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "ip (address) is interrupted for about 2 s (1 to 4 s)\n"
+	assert_string_equal(scene_end(&s), "ip (VIP) is down for about 2s (1s to 4s)\n"
 					   "ip moves from n1 to n2\n");
 }
 
@@ -158,8 +158,8 @@ static void a_group_is_back_with_its_last_member(void **state)
 	act(&s, WORK_START, "site", DUMMY, "n2", 2, -1);
 	act(&s, WORK_STOP, "batch", DUMMY, "n1", -1, -1);
 	act(&s, WORK_START, "batch", DUMMY, "n2", 4, -1);
-	assert_string_equal(scene_end(&s), "web is interrupted for about 4 s (2 to 8 s)\n"
-					   "batch is interrupted for about 2 s (1 to 4 s)\n"
+	assert_string_equal(scene_end(&s), "web is down for about 4s (2s to 8s)\n"
+					   "batch is down for about 2s (1s to 4s)\n"
 					   "batch and web move from n1 to n2\n");
 }
 
@@ -181,11 +181,10 @@ static void a_clone_serves_as_long_as_one_instance_does(void **state)
 		act(&s, WORK_START, "http", DUMMY, "n2", 1, -1);
 		const char *said = scene_end(&s);
 		if (all)
-			assert_string_equal(said,
-					    "http is interrupted for about 1 s (at most 2 s)\n"
-					    "http restarts on 2 nodes\n");
+			assert_string_equal(said, "http is down for about 1s (up to 2s)\n"
+						  "http restarts on 2 nodes\n");
 		else
-			assert_null(strstr(said, "interrupted"));
+			assert_null(strstr(said, " is down"));
 	}
 }
 
@@ -201,8 +200,9 @@ static void a_new_leader_is_waited_for(void **state)
 	took(&s, "db", DUMMY, WORK_PROMOTE, 6000);
 	act(&s, WORK_DEMOTE, "db", DUMMY, "n1", -1, -1);
 	act(&s, WORK_PROMOTE, "db", DUMMY, "n2", 0, -1);
-	assert_string_equal(scene_end(&s), "db takes no writes for about 10 s (5 to 20 s)\n"
-					   "db is demoted on n1\ndb is promoted on n2\n");
+	assert_string_equal(scene_end(&s), "db accepts no writes for about 10s (5s to 20s)\n"
+					   "db is demoted on n1\n"
+					   "db is promoted on n2\n");
 }
 
 static void a_live_migration_is_no_interruption(void **state)
@@ -213,7 +213,7 @@ static void a_live_migration_is_no_interruption(void **state)
 	act(&s, WORK_MIGRATE_TO, "vm", NULL, "n1", -1, -1);
 	act(&s, WORK_MIGRATE_FROM, "vm", NULL, "n2", 0, -1);
 	act(&s, WORK_STOP, "vm", NULL, "n1", 1, -1);
-	assert_null(strstr(scene_end(&s), "interrupted"));
+	assert_null(strstr(scene_end(&s), " is down"));
 }
 
 /* No such start was measured: its timeout is the limit. */
@@ -225,8 +225,7 @@ static void an_unknown_duration_has_a_limit(void **state)
 	took(&s, "mail", DUMMY, WORK_STOP, 1000);
 	act(&s, WORK_STOP, "mail", DUMMY, "n1", -1, -1);
 	act(&s, WORK_START, "mail", DUMMY, "n2", 0, -1);
-	assert_non_null(
-		strstr(scene_end(&s), "mail is interrupted for an unknown time, at most 42 s\n"));
+	assert_non_null(strstr(scene_end(&s), "mail is down for up to 42s (no timings yet)\n"));
 }
 
 /* Before anything starts elsewhere, the cluster has to notice the loss and to fence the node. */
@@ -240,8 +239,9 @@ static void the_loss_of_a_node_interrupts_its_resources_at_once(void **state)
 	act(&s, WORK_FENCE, NULL, NULL, "n1", -1, -1);
 	act(&s, WORK_START, "mail", DUMMY, "n3", 0, -1);
 	s.lost = "n1";
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s (3 to 12 s)\n"
-					   "n1 is fenced\nmail starts on n3\n");
+	assert_string_equal(scene_end(&s), "mail is down for about 7s (3s to 12s)\n"
+					   "n1 is fenced\n"
+					   "mail starts on n3\n");
 }
 
 /* The same holds if a person has the node fenced: the other nodes do nothing until they notice its loss. */
@@ -257,8 +257,9 @@ static void a_requested_fencing_takes_the_time_to_notice_it(void **state)
 	s.actions[1].joins = true;
 	act(&s, WORK_START, "mail", DUMMY, "n3", 1, -1);
 	s.fences = true;
-	assert_string_equal(scene_end(&s), "mail is interrupted for about 7 s (3 to 12 s)\n"
-					   "n1 is fenced\nmail starts on n3\n");
+	assert_string_equal(scene_end(&s), "mail is down for about 7s (3s to 12s)\n"
+					   "n1 is fenced\n"
+					   "mail starts on n3\n");
 }
 
 /* The time of an action is unknown if it waits for another one of unknown length. The time to notice a loss is only a part
@@ -287,7 +288,7 @@ static void a_resource_that_stops_for_good_comes_first(void **state)
 	run_on(&s, NULL, "fencing", "stonith:fence_ipmilan", PCMK_ROLE_STARTED, "n1");
 	act(&s, WORK_STOP, "mail", DUMMY, "n1", -1, -1);
 	act(&s, WORK_STOP, "fencing", "stonith:fence_ipmilan", "n1", -1, -1);
-	assert_string_equal(scene_end(&s), "mail is not running afterwards\n"
+	assert_string_equal(scene_end(&s), "mail is stopped afterward\n"
 					   "mail stops on n1\n");
 }
 
@@ -382,16 +383,15 @@ static void an_interruption_is_measured(void **state)
 					   .span = { 5000, 8000, 9000 },
 					   .known = true };
 	assert_string_equal(measure(moves, 5, false, &fits),
-			    "web was interrupted for 3.8 s, 4.0 s expected");
+			    "web was down for 3.8s (expected 4.0s)");
 	assert_string_equal(measure(moves, 5, false, &less),
-			    "web was interrupted for 3.8 s, longer than expected (0.0 to 2.0 s): "
-			    "start site on n2 took 9.2 s");
+			    "web was down for 3.8s, longer than expected (0.0s to 2.0s): site "
+			    "start on n2 took 9.2s");
 	assert_string_equal(measure(moves, 5, false, &more),
-			    "web was interrupted for 3.8 s, shorter than expected (5.0 to 9.0 s)");
-	assert_string_equal(measure(moves, 3, false, &fits), "web is still interrupted");
-	assert_string_equal(
-		measure(moves, 6, false, &fits),
-		"web was interrupted for 3.8 s, 4.0 s expected; web is interrupted again");
+			    "web was down for 3.8s, shorter than expected (5.0s to 9.0s)");
+	assert_string_equal(measure(moves, 3, false, &fits), "web is still down");
+	assert_string_equal(measure(moves, 6, false, &fits),
+			    "web was down for 3.8s (expected 4.0s); web is down again");
 	/* No node runs the resource for 40 ms, which is no interruption. */
 	static const struct reading blinks[] = {
 		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 1000, 0, 7, 4 },
@@ -401,7 +401,7 @@ static void an_interruption_is_measured(void **state)
 	assert_string_equal(measure(blinks, 3, false, &fits), "nothing");
 	/* Without a helper, a change came at an unknown time since the reading before. */
 	assert_string_equal(measure(moves, 5, true, &fits),
-			    "web was interrupted for 1.9 to 4.9 s, 4.0 s expected");
+			    "web was down for 1.9s to 4.9s (expected 4.0s)");
 }
 
 /* After a cleanup, Pacemaker calls a resource stopped until it has probed it again. A real stop is in the history of its
@@ -409,9 +409,8 @@ static void an_interruption_is_measured(void **state)
 static void a_probe_after_a_cleanup_is_no_interruption(void **state)
 {
 	static const char *const nodes[] = { "n1", "n2" }; /* the second has a history */
-	static const char *const said[] = {
-		"nothing", "web was interrupted for 3.0 s, which was not expected"
-	};
+	static const char *const said[] = { "nothing",
+					    "web was down for 3.0s, which was not expected" };
 	for (size_t i = 0; i < ARRAY_SIZE(nodes); i++) {
 		const struct reading readings[] = {
 			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, nodes[i], 1000, 0, 7, 4 },
@@ -419,7 +418,7 @@ static void a_probe_after_a_cleanup_is_no_interruption(void **state)
 			{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, nodes[i], 5000, 0, 7, 4 },
 		};
 		assert_string_equal(measure(readings, 2, false, NULL),
-				    i == 0 ? "nothing" : "web is still interrupted");
+				    i == 0 ? "nothing" : "web is still down");
 		assert_string_equal(measure(readings, 3, false, NULL), said[i]);
 	}
 }
@@ -515,7 +514,7 @@ static void an_address_names_the_frontends_that_are_bound_to_it(void **state)
 		builder_row(s.builder, HAP_LISTENER, bound[i][0], bound[i][1], "OPEN")
 			->texts[HAP_ADDR] = bound[i][1];
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
-	assert_non_null(strstr(scene_end(&s), "ip (to web and api) is not running afterwards\n"));
+	assert_non_null(strstr(scene_end(&s), "ip (to web and api) is stopped afterward\n"));
 }
 
 int main(void)

@@ -281,7 +281,7 @@ static void log_tells_what_ran_and_no_secret(void **state)
 				       "exit status 0, 0 bytes in "));
 	assert_non_null(strstr(logged, "http http://127.0.0.1:1/x?…: cannot connect"));
 	assert_non_null(strstr(logged, "file /dev/zero: cancelled"));
-	assert_non_null(strstr(logged, " ms\n"));
+	assert_non_null(strstr(logged, "ms\n"));
 }
 
 static void ending_the_engine_ends_what_runs(void **state)

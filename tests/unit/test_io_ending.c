@@ -29,7 +29,7 @@ static void a_child_that_hangs_ends_at_the_deadline(void **state)
 	request.timeout_ms = 300;
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(answer.outcome.reason, "timed out after 300 ms");
+	assert_string_equal(answer.outcome.reason, "timed out after 300ms");
 	assert_string_equal(answer.outcome.stderr_text, "stuck\n");
 	assert_int_equal(answer.outcome.exit_status, -1);
 	assert_true(answer.outcome.took_ms >= 300);

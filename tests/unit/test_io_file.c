@@ -162,7 +162,7 @@ static void a_fifo_without_a_writer_ends_at_the_deadline(void **state)
 	request.timeout_ms = 100;
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(answer.outcome.reason, "timed out after 100 ms (waiting for data)");
+	assert_string_equal(answer.outcome.reason, "timed out after 100ms (waiting for data)");
 	assert_true(answer.outcome.took_ms >= 100);
 }
 

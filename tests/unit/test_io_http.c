@@ -198,7 +198,7 @@ static void a_server_that_hangs_ends_at_the_deadline(void **state)
 	request.timeout_ms = 200;
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(answer.outcome.reason, "timed out after 200 ms");
+	assert_string_equal(answer.outcome.reason, "timed out after 200ms");
 	assert_non_null(answer.data.data);
 	assert_string_equal(answer.data.data, "some");
 	typed_answer_done(&answer);

@@ -172,7 +172,7 @@ static void an_address_that_swallows_packets_leaves_time_for_the_next(void **sta
 	struct typed_answer alone = { 0 };
 	ask_and_wait(run, &alone, &request);
 	assert_int_equal(alone.outcome.transport, TRANSPORT_TIMEOUT);
-	assert_string_equal(alone.outcome.reason, "timed out after 200 ms (connecting)");
+	assert_string_equal(alone.outcome.reason, "timed out after 200ms (connecting)");
 	for (size_t i = 0; i < count; i++)
 		close(fds[i]);
 	close(listening);
@@ -210,7 +210,7 @@ static void a_look_up_that_hangs_is_ended(void **state)
 	ask_with_getent(run, "#!/bin/sh\nexec sleep 1000\n", &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason,
-			    "timed out after 200 ms (resolving the host name)");
+			    "timed out after 200ms (resolving the host name)");
 	run_until_idle(run);
 }
 

@@ -148,7 +148,7 @@ static void malformed_requests_are_refused_with_words(void **state)
 		{ { .kind = REQUEST_SOCKET }, "names no socket" },
 		{ { .kind = REQUEST_SOCKET, .target = "unix:" }, "names no socket" },
 		{ { .kind = REQUEST_SOCKET, .target = "udp:a:1" }, "names no socket" },
-		{ { .kind = REQUEST_SOCKET, .target = long_path }, "at most 107 bytes" },
+		{ { .kind = REQUEST_SOCKET, .target = long_path }, "limited to 107 bytes" },
 		{ { .kind = REQUEST_SOCKET, .target = "tcp:host" }, "not HOST:PORT" },
 		{ { .kind = REQUEST_SOCKET, .target = "tcp:host:" }, "not HOST:PORT" },
 		{ { .kind = REQUEST_SOCKET, .target = "tcp:host:0" }, "not HOST:PORT" },
@@ -166,9 +166,10 @@ static void malformed_requests_are_refused_with_words(void **state)
 		{ { .kind = REQUEST_HTTP, .target = "file:///etc/passwd" }, "http and https" },
 		{ { .kind = REQUEST_HTTP, .target = "ftp://host/" }, "http and https" },
 		{ { .kind = REQUEST_HTTP, .target = "http://a b/" }, "URL" },
-		{ { .kind = REQUEST_HTTP, .target = "http://me:secret@host/" }, "user and pass" },
+		{ { .kind = REQUEST_HTTP, .target = "http://me:secret@host/" },
+		  "user name and pass" },
 		{ { .kind = REQUEST_HTTP, .target = "http://-h/" }, "not a host name" },
-		{ { .kind = REQUEST_HTTP, .target = "http://k\xc3\xb6ln/" }, "in ASCII" },
+		{ { .kind = REQUEST_HTTP, .target = "http://k\xc3\xb6ln/" }, "must be ASCII" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct request request = cases[i].request;

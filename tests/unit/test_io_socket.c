@@ -185,7 +185,7 @@ static void a_server_that_hangs_ends_at_the_deadline(void **state)
 	struct typed_answer answer = answer_to(run, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(answer.outcome.reason,
-			    "timed out after 200 ms (waiting for the response)");
+			    "timed out after 200ms (waiting for the response)");
 	assert_string_equal(answer.data.data, "some");
 	typed_answer_done(&answer);
 }
@@ -339,7 +339,7 @@ static void a_busy_socket_is_tried_again(void **state)
 	ask_and_wait(run, &in_vain, &request);
 	assert_int_equal(in_vain.outcome.transport, TRANSPORT_TIMEOUT);
 	assert_string_equal(in_vain.outcome.reason,
-			    "timed out after 150 ms (busy (its connection backlog is full))");
+			    "timed out after 150ms (busy (its connection backlog is full))");
 
 	qb_loop_timer_handle timer;
 	request.timeout_ms = AMPLE_MS;

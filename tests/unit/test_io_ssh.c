@@ -143,7 +143,7 @@ static void ssh_says_why_in_its_own_words(void **state)
 		{ "changed", "ssh changed: Host key for changed has changed and you have requested "
 			     "strict checking.; Host key verification failed." },
 		{ "denied", "ssh denied: me@denied: Permission denied (publickey,password)." },
-		{ "closed", "ssh closed: printed \"This account is not available.\", and ended" },
+		{ "closed", "ssh closed: printed \"This account is not available.\" and exited" },
 		{ "theirs-is-gone", "ssh theirs-is-gone: me@theirs-is-gone: Permission denied "
 				    "(keyboard-interactive)." },
 	};
@@ -334,13 +334,14 @@ static void a_socket_that_is_not_there_is_told(void **state)
 	struct typed_answer answer = { 0 };
 	ask_anew(run, &answer, &request);
 	assert_int_equal(answer.outcome.transport, TRANSPORT_FAILED);
-	assert_non_null(strstr(answer.outcome.reason, "closed.sock exists, but sshd does not"));
+	assert_non_null(
+		strstr(answer.outcome.reason, "closed.sock exists, but sshd cannot forward"));
 	assert_false(answer.outcome.refused);
 
 	in_folder(run, "absent.sock", path, sizeof(path));
 	snprintf(target, sizeof(target), "unix:%s", path);
 	ask_anew(run, &answer, &request);
-	assert_non_null(strstr(answer.outcome.reason, "absent.sock; does this socket exist"));
+	assert_non_null(strstr(answer.outcome.reason, "absent.sock; check that the socket exists"));
 	assert_true(answer.outcome.refused);
 
 	request.target = "unix:/run/refused.sock";
@@ -365,11 +366,14 @@ static void what_cannot_be_asked_there_is_refused(void **state)
 		{ { .kind = REQUEST_SOCKET, .target = "tcp:x:1", .host = "node1" }, "UNIX socket" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "-oProxyCommand=x" }, "'-'" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "me@-x" }, "'-'" },
-		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a b" }, "cannot have spaces" },
-		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a;b" }, "cannot have spaces" },
-		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a\\b" }, "cannot have spaces" },
+		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a b" },
+		  "cannot contain spaces" },
+		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a;b" },
+		  "cannot contain spaces" },
+		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a\\b" },
+		  "cannot contain spaces" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "a\\@b" },
-		  "cannot have spaces" },
+		  "cannot contain spaces" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "" }, "missing" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "me@" }, "missing" },
 		{ { .kind = REQUEST_COMMAND, .argv = argv, .host = "@x" }, "missing" },
@@ -409,7 +413,7 @@ static void without_a_folder_there_is_no_ssh(void **state)
 	struct request request = on_host("node1", "echo", argv);
 	io_set_folder(run->io, NULL);
 	ask_anew(run, &answer, &request);
-	assert_non_null(strstr(answer.outcome.reason, "no private folder"));
+	assert_non_null(strstr(answer.outcome.reason, "no private directory"));
 }
 
 /* Each host has another kind of connection, and answers like any other. */

@@ -110,9 +110,9 @@ static void each_reason_against_leaving_is_named(void **state)
 		{ spoil_quorum, "quorum-without node2",
 		  "the cluster would lose quorum without node2" },
 		{ spoil_operation, "no-failures", "holter do cleanup vip" },
-		{ spoil_rest, "idle", "something is still done with" },
+		{ spoil_rest, "idle", "is still in progress" },
 		{ spoil_maintenance, "idle", "maintenance mode" },
-		{ spoil_servers, "servers-elsewhere node2", "has no server in use but that of" },
+		{ spoil_servers, "servers-elsewhere node2", "has no active server except on" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct plane p = plane_new();
@@ -143,7 +143,7 @@ static void the_next_server_waits_until_the_others_are_up(void **state)
 {
 	struct plane p = plane_new();
 	plane_server(p.servers[2], HAP_STATE_DOWN, "DOWN");
-	expect(&p, "others-serve galera/node1", TRI_FALSE, "galera/node3 is down in ctl1");
+	expect(&p, "others-serve galera/node1", TRI_FALSE, "galera/node3 is down (HAProxy ctl1)");
 	p = plane_new();
 	plane_server(p.servers[0], HAP_STATE_DOWN, "DOWN");
 	plane_server(p.servers[2], HAP_STATE_MAINT, "MAINT");
@@ -326,7 +326,7 @@ static void assert_page(struct cluster *cluster, const char *const *texts, size_
 /* The page without a job, and with one that has stopped at its second node. */
 static void the_page_of_jobs_shows_the_next_step(void **state)
 {
-	static const char *const before[] = { "No job is at work", "holter job patch [NODE]" };
+	static const char *const before[] = { "No job is running", "holter job patch [NODE]" };
 	static const char *const stopped[] = { "Job patch has stopped: node2 is late",
 					       "done: node1", "evacuate node2",
 					       "holter job resume" };

@@ -102,7 +102,7 @@ static void what_has_lost_a_line_is_not_taken_back(void **state)
 	assert_int_equal(journal.entries.count, 4);
 	assert_string_equal(journal_entry_of(&journal, 1)->undo[0].argv[1], "--one");
 	assert_int_equal(journal_entry_of(&journal, 2)->undo_count, 0);
-	assert_non_null(strstr(journal_entry_of(&journal, 2)->undo_reason, "damaged"));
+	assert_non_null(strstr(journal_entry_of(&journal, 2)->undo_reason, "corrupt"));
 	assert_int_equal(journal_entry_of(&journal, 3)->undo_count, 1);
 	assert_string_equal(journal_entry_of(&journal, 3)->undo[0].argv[1], "--three");
 	assert_string_equal(journal_interrupted(&journal)->undo[0].argv[1], "--five");

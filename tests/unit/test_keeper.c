@@ -300,7 +300,7 @@ static void test_one_writer(void **state)
 	struct keeper *keeper = open_keeper(*state, 1 << 20, 0);
 	const struct keeper_options options = { .folder = *state, .about = "", .max_bytes = 1 };
 	assert_null(keeper_open(&options, after(1), &err));
-	assert_non_null(strstr(err.text, "another holter already records to"));
+	assert_non_null(strstr(err.text, "another holter is already recording to"));
 	keeper_close(keeper, after(2), "done");
 	struct stat st;
 	assert_int_equal(stat(*state, &st), 0);

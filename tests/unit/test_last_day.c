@@ -73,7 +73,7 @@ static void test_a_story_is_listed_above_its_events(void **state)
 	assert_string_equal(events_newest(events, 1)->changed, "standby@mars x");
 	assert_string_equal(events_newest(events, 2)->word, "node-lost");
 	assert_non_null(strstr(events_coverage(events, told, sizeof(told)),
-			       "by Pacemaker's history, mars; 1 source is missing"));
+			       "from Pacemaker's history, mars; 1 source is missing"));
 	event_list_done(&past);
 	event_list_done(&seen);
 	events_free(events);
@@ -83,17 +83,17 @@ static void test_a_story_is_listed_above_its_events(void **state)
 static void test_an_incident_is_listed_above_its_stories(void **state)
 {
 	static const char incident[] = HEADER
-		"2026-03-02T10:00:00.000Z,failure,critical,venus,shop,shop,shop failed,log,a,,50,"
-		"a,shop failed,,b,,\n"
-		"2026-03-02T10:00:01.000Z,stop,warning,venus,shop,shop,shop ended,log,b,,50,"
-		"b,shop ended,,b,shop ended; people could not use it for 3 s,\n"
+		"2026-03-02T10:00:00.000Z,failure,critical,venus,shop,shop,shop "
+		"failed,log,a,,50,a,shop failed,,b,,\n"
+		"2026-03-02T10:00:01.000Z,stop,warning,venus,shop,shop,shop ended,log,b,,50,b,shop "
+		"ended,,b,shop ended; shop down for 3s,\n"
 		",ended,,,,,3500,,,,,,,,,,\n"
 		",headline,,,,,shop ended,,,,,,,,,,\"disk: full, again\"\n"
 		",outage,,,,,\"a, b for 3 s\",,,,,,,,,,\n"
 		",outage,,,,,2 others,,,,,,,,,,\n"
 		"2026-03-02T10:00:02.000Z,start,ok,mars,shop,shop,shop started,log,c,b,50,b,,,b,,\n"
-		"2026-03-02T10:05:00.000Z,start,ok,mars,desk,desk,desk started,log,d,,50,"
-		"d,desk started,,,,\n";
+		"2026-03-02T10:05:00.000Z,start,ok,mars,desk,desk,desk started,log,d,,50,d,desk "
+		"started,,,,\n";
 	struct event_list past = { 0 };
 	struct event_cover cover;
 	struct events *events = events_new();
@@ -101,7 +101,7 @@ static void test_an_incident_is_listed_above_its_stories(void **state)
 	events_add_past(events, &past, &cover);
 	assert_int_equal(events_count(events), 4);
 	assert_event(events, 0, "desk started", EVENT_STORY);
-	assert_event(events, 1, "shop ended; people could not use it for 3 s", EVENT_STORY);
+	assert_event(events, 1, "shop ended; shop down for 3s", EVENT_STORY);
 	assert_int_equal(events_newest(events, 1)->severity, SEVERITY_CRITICAL);
 	const struct event_incident parts = event_incident(events_newest(events, 1));
 	assert_string_equal(parts.headline, "shop ended");

@@ -125,7 +125,7 @@ static void a_file_system_that_waits_for_fencing_is_reported(void **state)
 	struct judged judged = judged_build(s.b);
 	const struct problem *p = judged_find(&judged, "storage-waits", "share");
 	assert_string_equal(
-		p->text, "file system /share is blocked on all nodes: it waits until n2 is fenced");
+		p->text, "file system /share is blocked on all nodes: waiting for n2 to be fenced");
 	assert_cause(&judged, p, "node-unclean", "n2");
 	assert_int_equal(judged_index(&judged, "storage-waits", "own"), PROBLEM_NO_CAUSE);
 	judged_done(&judged);

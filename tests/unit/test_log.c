@@ -234,7 +234,7 @@ static void what_is_asked(UNUSED void **state)
 	assert_string_equal(requests[0].argv[4], "/srv/my log");
 	source.log = "none";
 	assert_int_equal(log_collector.request(&source, arena, requests, &err), 0);
-	assert_non_null(strstr(err.text, "keep no log"));
+	assert_non_null(strstr(err.text, "log file is disabled"));
 	source.log = NULL;
 	source.kind = SOURCE_CIB;
 	assert_int_equal(log_collector.request(&source, arena, requests, &err), 0);

@@ -292,10 +292,10 @@ static void test_lines_that_were_broken(void **state)
 	assert_joined(LONG_LINE "\nfor shop on mars: ok\n", LONG_LINE " for shop on mars: ok", 2);
 	assert_joined(LONG_LINE
 		      " f\n"
-		      "or shop on mars: error (it is not responding, and that for so long ti\n"
+		      "or shop on mars: error (it does not answer, and that for so long ti\n"
 		      "me)\n",
 		      LONG_LINE
-		      " for shop on mars: error (it is not responding, and that for so long time)",
+		      " for shop on mars: error (it does not answer, and that for so long time)",
 		      3);
 	/* Whole lines: further lines of a message, and words that had room in the line before. */
 	const char *const whole[] = {

@@ -42,7 +42,7 @@ static void test_words(void **state)
 	happen(events, history, SEVERITY_WARNING, "web failed", 2 * HOUR_MS);
 	happen(events, history, SEVERITY_OK, "web is well", 3 * HOUR_MS);
 	assert_string_equal(words(events, HOUR_MS + MINUTE_MS, 4 * HOUR_MS, arena, &mark),
-			    "Since your last visit (01:01): 2 changes, the worst: web failed");
+			    "Since your last visit (01:01): 2 changes, worst: web failed");
 	assert_int_equal(mark, MARK_WARNING);
 	assert_string_equal(words(events, 2 * HOUR_MS, 4 * HOUR_MS, arena, &mark),
 			    "Since your last visit (02:00): 1 change: web is well");

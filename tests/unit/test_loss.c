@@ -96,7 +96,7 @@ static void what_stops_is_named(void **state)
 	const struct problem *problem = judged_find(&judged, "node-loss-not-survived", "node1");
 	assert_int_equal(problem->severity, SEVERITY_WARNING);
 	assert_string_equal(problem->text,
-			    "the loss of node1 would stop vip and galera-clone (promoted)");
+			    "losing node1 would stop vip and galera-clone (promoted)");
 	assert_string_equal(problem->command, "crm_simulate --live-check --run --node-fail node1");
 
 	judged_done(&judged);
@@ -149,7 +149,7 @@ static void what_is_not_managed_stops_with_its_node(void **state)
 	p.galera[0]->managed = TRI_FALSE;
 	struct judged judged = judged_loss(&p, ANSWER(""), false);
 	assert_string_equal(judged_find(&judged, "node-loss-not-survived", "node1")->text,
-			    "the loss of node1 would stop vip and galera-clone (promoted)");
+			    "losing node1 would stop vip and galera-clone (promoted)");
 	judged_done(&judged);
 
 	p = plane_new();
@@ -172,7 +172,7 @@ static void a_loss_that_ends_quorum_says_so_while_it_does(void **state)
 	plane_lose(&p, 2);
 	struct judged judged = judged_loss(&p, stops, true);
 	assert_string_equal(judged_find(&judged, "node-loss-not-survived", "node1")->text,
-			    "the loss of node1 would end quorum: that would stop galera-clone");
+			    "losing node1 would lose quorum: this would stop galera-clone");
 	judged_done(&judged);
 
 	p = plane_new();

@@ -192,11 +192,12 @@ static void sbd_fences_only_nodes_that_read_their_slots(UNUSED void **state)
 		int8_t works;
 		const char *words;
 	} rows[] = {
-		{ "ber1", "60", TRI_TRUE, "its slot is clear" },
-		{ "ber2", "60", TRI_FALSE, "\"reset\" from ber1, and sbd has not started there" },
-		{ "ber3", "60", TRI_FALSE, "sbd was stopped there" },
+		{ "ber1", "60", TRI_TRUE, "slot is clear" },
+		{ "ber2", "60", TRI_FALSE,
+		  "\"reset\" from ber1; sbd has not started on this node" },
+		{ "ber3", "60", TRI_FALSE, "sbd was stopped on this node" },
 		{ "ber9", "60", TRI_FALSE, "has no slot for this node" },
-		{ "ber1", "15s", TRI_FALSE, "SBD takes 20 s (msgwait)" },
+		{ "ber1", "15s", TRI_FALSE, "SBD takes 20s (msgwait)" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct builder *b = builder_new();
@@ -283,8 +284,7 @@ static void drbd_is_judged_by_the_status_of_its_primary(UNUSED void **state)
 		const char *words;
 	} rows[] = {
 		{ "spool", APPLICATION_HEALTHY, "UpToDate", "ber2 could take over" },
-		{ "photos", APPLICATION_TRANSITIONAL, "Inconsistent",
-		  "41 % done, 1 min 35 s left" },
+		{ "photos", APPLICATION_TRANSITIONAL, "Inconsistent", "41% done, 1m 35s left" },
 		{ "ledger", APPLICATION_UNPROTECTED, "DUnknown", "StandAlone" },
 		{ "queue", APPLICATION_NOT_SERVED, "Outdated", "DRBD is suspended (fencing)" },
 		{ "unheard", APPLICATION_HEALTHY, "10000", "ber2 could take over" },

@@ -51,14 +51,13 @@ static void nothing_at_all(void **state)
 
 static void a_cluster_that_does_not_run(void **state)
 {
-	assert_fixture_fails(
-		"pacemaker/not-running.xml", 102, "",
-		"crm_mon says: error: Could not connect to launcher: Connection refused; crm_mon: "
-		"Connection to cluster failed: Connection refused (status 102, Not connected); "
-		"exit status 102");
+	assert_fixture_fails("pacemaker/not-running.xml", 102, "",
+			     "crm_mon reports: error: Could not connect to launcher: Connection "
+			     "refused; crm_mon: Connection to cluster failed: Connection refused "
+			     "(status 102, Not connected); exit status 102");
 	assert_fixture_fails("pacemaker/by-hand/2.0.3-error.xml", 102, "",
-			     "crm_mon says: Error: cluster is not available on this node; second "
-			     "<error> (status 102, Not connected); exit status 102");
+			     "crm_mon reports: Error: cluster is not available on this node; "
+			     "second <error> (status 102, Not connected); exit status 102");
 	assert_fixture_fails("pacemaker/not-running.legacy.xml", 102,
 			     "error: Could not connect to launcher: Connection refused\n",
 			     "crm_mon returned XML without a status; exit status 102: error: Could "
@@ -71,11 +70,11 @@ static void a_cluster_that_does_not_run(void **state)
 static void a_good_exit_status_proves_nothing(void **state)
 {
 	assert_fixture_fails("pacemaker/not-valid.xml", 0, "",
-			     "crm_mon says: Could not connect to the CIB: Update does not conform "
-			     "to the configured schema");
+			     "crm_mon reports: Could not connect to the CIB: Update does not "
+			     "conform to the configured schema");
 	assert_fixture_fails(
 		"pacemaker/missing.xml", 0, "",
-		"crm_mon says: Could not connect to the CIB: No such device or address");
+		"crm_mon reports: Could not connect to the CIB: No such device or address");
 	assert_fixture_fails("pacemaker/not-valid.legacy.xml", 0,
 			     "crm_mon: Could not connect to the CIB: Update does not conform\n",
 			     "crm_mon returned XML without a status; stderr: crm_mon: Could not "
@@ -164,8 +163,9 @@ static void a_document_cut_at_every_byte(void **state)
 		struct error err = { "" };
 		assert_null(collector_parse(&pacemaker_collector, &pacemaker_local, data.data, len,
 					    NULL, &err));
-		const char *expected = len == 0 ? "crm_mon printed nothing" : "the document ends ";
-		if (strstr(err.text, expected) == NULL)
+		bool is_cut = strstr(err.text, "the XML ends before its first element") != NULL ||
+			      strstr(err.text, "the XML is truncated") != NULL;
+		if (len == 0 ? strstr(err.text, "crm_mon printed nothing") == NULL : !is_cut)
 			fail_msg("%zu bytes: %s", len, err.text);
 		assert_true(strlen(err.text) > 0);
 	}
@@ -201,11 +201,11 @@ static void a_source_that_failed(void **state)
 		const char *expected;
 	} cases[] = {
 		{ { .transport = TRANSPORT_TIMEOUT, .took_ms = 10000 },
-		  "crm_mon: timed out after 10 s" },
+		  "crm_mon: timed out after 10s" },
 		{ { .transport = TRANSPORT_FAILED, .reason = "no program of that name on PATH" },
 		  "crm_mon: no program of that name on PATH" },
 		{ { .transport = TRANSPORT_TOO_LARGE, .reason = "more than 64 MiB" },
-		  "crm_mon: output reached the limit of more than 64 MiB" },
+		  "crm_mon: output is too large: more than 64 MiB" },
 		{ { .exit_status = -1, .signal = 11 },
 		  "crm_mon printed nothing; killed by signal 11" },
 	};
@@ -250,7 +250,7 @@ static void a_status_with_a_bad_end_is_noted(void **state)
 						  strlen(document), &outcome, &err);
 	assert_non_null(section);
 	assert_int_equal(section->note_count, 2);
-	assert_string_equal(section->notes[0], "crm_mon also says: something");
+	assert_string_equal(section->notes[0], "crm_mon also reports: something");
 	assert_string_equal(section->notes[1], "exit status 1: words");
 	section_unref(section);
 }
@@ -276,7 +276,7 @@ static void a_document_without_end(void **state)
 				   .reason = "more than was asked for",
 				   .bytes = fed };
 	assert_null(c->parse_end(parser, &outcome, 1, &err));
-	assert_non_null(strstr(err.text, "which is the limit"));
+	assert_non_null(strstr(err.text, "output is too large"));
 	bytes_done(&piece);
 }
 

@@ -24,7 +24,7 @@ static void views_and_keys_are_known_by_name(void **state)
 	shown_run(f, "view corosync");
 	assert_true(shown_has(f, 4, "quorum"));
 	shown_run(f, "only-wrong");
-	assert_true(shown_has(f, LINE_ANY, "only what is wrong"));
+	assert_true(shown_has(f, LINE_ANY, "problems only"));
 	assert_int_equal(shown_run(f, "quit"), SCREEN_QUIT);
 	assert_int_equal(shown_run(f, "pause"), SCREEN_PAUSE);
 	assert_int_equal(shown_run(f, "theme mono"), SCREEN_THEME);
@@ -130,7 +130,7 @@ static void what_is_wrong_is_said_and_can_be_mended(void **state)
 		{ "sort trunk", "Nodes has no column \"trunk\"" },
 		{ "sort name sideways", "unknown order \"sideways\"" },
 		{ "view moon", "no view \"moon\"" },
-		{ "view nodes now", "view: unexpected word \"now\"" },
+		{ "view nodes now", "view: unexpected argument \"now\"" },
 		{ "theme zzz", "zzz" },
 		{ "search x", "this view has no text" },
 		{ "cluster x", "cluster \"x\" not found" },
@@ -168,7 +168,7 @@ static void arrows_walk_through_what_answers(void **state)
 	shown_type_line(f, "detai");
 	shown_press(f, "Down");
 	shown_press(f, "Enter");
-	assert_true(shown_has(f, LINE_ANY, "name a node, a resource or BACKEND"));
+	assert_true(shown_has(f, LINE_ANY, "specify a node, a resource or BACKEND"));
 	shown_type(f, "ctl2");
 	shown_press(f, "Enter");
 	assert_true(shown_has(f, 1, "node ctl2"));
@@ -219,14 +219,14 @@ static void act(void *user, struct screen *screen, const struct world *world, en
 static bool tell_under_way(void *user, char *out, size_t size)
 {
 	assert_ptr_equal(user, &asked);
-	snprintf(out, size, "evacuate ctl2 14/16 (a shows it)");
+	snprintf(out, size, "evacuate ctl2 14/16 (a to view)");
 	return asked_count == 2;
 }
 
 static const struct palette_verb verbs[] = {
 	{ .name = "standby",
 	  .arguments = { PALETTE_NODE },
-	  .help = "Puts a node into standby",
+	  .help = "Puts a node in standby",
 	  .run = standby },
 };
 static const struct actor actor = {
@@ -265,7 +265,7 @@ static void an_actors_words_and_keys_join(void **state)
 	/* What is under way is seen wherever one is, and however small the terminal is. */
 	for (const char *view = "1234567?"; *view != '\0'; view++) {
 		shown_type(f, (const char[]){ *view, '\0' });
-		assert_true(shown_has(f, 38, "evacuate ctl2 14/16 (a shows it)"));
+		assert_true(shown_has(f, 38, "evacuate ctl2 14/16 (a to view)"));
 	}
 	screen_resize(f->screen, 40, 10);
 	assert_true(shown_has(f, 8, "evacuate ctl2 14/16"));

@@ -121,7 +121,7 @@ static void files_are_looked_for_when_they_are_asked_for(void **state)
 	assert_false(shown_has(f, LINE_ANY, "alpha.sh"));
 	shown_press(f, "Tab");
 	assert_true(shown_has(f, LINE_ANY, "alpha.sh"));
-	assert_true(shown_has(f, LINE_ANY, "folder"));
+	assert_true(shown_has(f, LINE_ANY, "directory"));
 	assert_false(shown_has(f, LINE_ANY, ".hidden"));
 	shown_press(f, "Esc");
 }

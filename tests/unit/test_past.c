@@ -348,7 +348,7 @@ static void test_a_path_without_cluster_data_is_refused(void **state)
 {
 	char path[256];
 	assert_refused("/nowhere/at/all", "No such file");
-	assert_refused("/dev/null", "neither a file nor a folder");
+	assert_refused("/dev/null", "not a file or directory");
 	assert_refused(*state, "contains no cluster data");
 	write_text(*state, "letter", "Dear all,\n");
 	snprintf(path, sizeof(path), "%s/letter", (const char *)*state);
@@ -360,7 +360,7 @@ static void test_a_snapshot_with_another_schema_is_refused(void **state)
 	char path[256];
 	write_text(*state, "other.json", "{\"clusters\": [], \"schema\": \"other/1\"}\n");
 	snprintf(path, sizeof(path), "%s/other.json", (const char *)*state);
-	assert_refused(path, "is no snapshot of holter: its schema is other/1");
+	assert_refused(path, "is not a holter snapshot: its schema is other/1");
 }
 
 /* 2026-12-20T03:12:05Z in the form without a zone. */

@@ -66,7 +66,7 @@ static void words_are_checked(UNUSED void **state)
 	struct error err;
 	assert_true(placeholder_check("a{node}b{cluster}", &err));
 	assert_false(placeholder_check("{nodes}", &err));
-	assert_non_null(strstr(err.text, "{nodes} is not a known placeholder"));
+	assert_non_null(strstr(err.text, "unknown placeholder {nodes}"));
 	assert_false(placeholder_check("{node", &err));
 	assert_false(placeholder_check("{}", &err));
 }

@@ -272,8 +272,8 @@ static void a_reason_is_a_phrase_about_the_node(void **state)
 	char words[128];
 	assert_string_equal(place_describe(&standby, words, sizeof(words)), "is in standby");
 	assert_string_equal(place_describe(&room, words, sizeof(words)),
-			    "has no room for it (700 of memory needed, 300 left)");
-	assert_string_equal(place_describe(&room, words, 20), "has no room for it ");
+			    "has insufficient memory (700 needed, 300 free)");
+	assert_string_equal(place_describe(&room, words, 20), "has insufficient me");
 }
 
 /* A constraint on the promoted role does not affect other roles. */

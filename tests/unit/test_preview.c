@@ -347,8 +347,8 @@ static void a_preview_shows_the_duration_of_a_fencing(void **state)
 		int64_t took_ms;
 		const char *line;
 	} fencings[] = {
-		{ 300, "  fencing takes about 1s, based on 1 recorded event shows" },
-		{ 7000, "  fencing takes about 7s, based on 1 recorded event shows" },
+		{ 300, "  fencing takes about 1s, based on 1 recorded event" },
+		{ 7000, "  fencing takes about 7s, based on 1 recorded event" },
 	};
 	struct preview_bench *bench = *state;
 	struct error err;

@@ -283,7 +283,7 @@ static void write_two_parts(void *user, struct page *page, bool ascii)
 	for (int i = 0; dialog->whole && i < 10; i++)
 		page_addf(page, ROLE_TEXT, 0, "step %d", i);
 	if (!dialog->whole)
-		page_add(page, ROLE_TEXT, 0, "+ shows each step");
+		page_add(page, ROLE_TEXT, 0, "+ show all steps");
 }
 
 /* The second part is visible if it fits, else after a key, also before a word is typed. */
@@ -297,11 +297,11 @@ static void a_long_text_folds(void **state)
 	surface_done(&s);
 	surface_init(&s, 80, 10, false);
 	dialog_add_word(&dialog, "Type the name", "node1");
-	assert_true(drawn(&s, &dialog, "+ shows each step"));
+	assert_true(drawn(&s, &dialog, "+ show all steps"));
 	assert_false(drawn(&s, &dialog, "step 0"));
 	assert_int_equal(give(&dialog, "+"), DIALOG_STAYS);
 	assert_true(drawn(&s, &dialog, "step 0"));
-	assert_false(drawn(&s, &dialog, "shows each step"));
+	assert_false(drawn(&s, &dialog, "show all steps"));
 	assert_int_equal(give(&dialog, "+"), DIALOG_STAYS);
 	assert_true(drawn(&s, &dialog, "what it does"));
 	/* A word that is being typed gets it. */
@@ -456,20 +456,20 @@ static void a_dialog_says_whether_a_warning_is_out_of_sight(void **state)
 	struct surface s;
 	dialog_add_button(&dialog, "Cancel", false);
 	surface_init(&s, 80, 12, false);
-	assert_true(drawn(&s, &dialog, "PgDn: 5 more lines, with a warning"));
+	assert_true(drawn(&s, &dialog, "PgDn: 5 more lines, including a warning"));
 	dialog.write = write_twelve_lines;
 	assert_true(drawn(&s, &dialog, "PgDn: 4 more lines, no warnings"));
 	surface_done(&s);
 	dialog_done(&dialog);
 }
 
-static void a_line_does_not_break_between_a_number_and_its_unit(void **state)
+static void a_line_does_not_break_inside_a_duration(void **state)
 {
 	struct page page = { 0 };
 	page_begin(&page, 11);
-	page_add(&page, ROLE_TEXT, 0, "down for 13 s, or 2 servers");
+	page_add(&page, ROLE_TEXT, 0, "down for 2m 7s, or 2 servers");
 	assert_int_equal(page.count, 3);
-	assert_string_equal(page.text.data + page.lines[1].text, "13 s, or 2");
+	assert_string_equal(page.text.data + page.lines[1].text, "2m 7s, or 2");
 	page_done(&page);
 }
 
@@ -492,7 +492,7 @@ int main(void)
 		cmocka_unit_test(no_size_is_too_small),
 		cmocka_unit_test(a_dialog_says_which_key_shows_the_rest),
 		cmocka_unit_test(a_dialog_says_whether_a_warning_is_out_of_sight),
-		cmocka_unit_test(a_line_does_not_break_between_a_number_and_its_unit),
+		cmocka_unit_test(a_line_does_not_break_inside_a_duration),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

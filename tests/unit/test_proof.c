@@ -154,11 +154,10 @@ static void a_cluster_stores_the_last_proofs(void **state)
 	proof_write(&xml, PROOF_RESOURCE, "gone", BUILDER_NOW_MS - hour_ms, NULL);
 	proof_write(&xml, PROOF_RESOURCE, "b'/><a>", BUILDER_NOW_MS - hour_ms, NULL);
 	const char *text = remembered(xml.data, arena);
-	assert_non_null(
-		strstr(text, "node1: failover 2 h ago (web \"for\" <3 s); check 1 h ago\n"));
+	assert_non_null(strstr(text, "node1: failover 2h ago (web \"for\" <3 s); check 1h ago\n"));
 	assert_non_null(strstr(text, "node2: failover never; check never\n"));
 	assert_non_null(strstr(text, "galera-clone: failover never\n"));
-	assert_non_null(strstr(text, "front: failover 1 h ago\n"));
+	assert_non_null(strstr(text, "front: failover 1h ago\n"));
 	assert_null(strstr(text, "gone"));
 	bytes_done(&xml);
 	arena_free(arena);

@@ -363,7 +363,7 @@ static void a_document_cannot_be_asked(UNUSED void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(needs); i++) {
 		const struct asked *asked = answer_of(&run, needs[i].kind, "vip");
 		assert_int_equal(asked->status.state, FETCH_OFF);
-		assert_non_null(strstr(asked->status.reason, "holter cannot run"));
+		assert_non_null(strstr(asked->status.reason, "cannot run "));
 	}
 	run_end(&run);
 }

@@ -94,7 +94,8 @@ static void history_is_taken_over(UNUSED void **state)
 	pacemaker_collector.complete(quick, whole);
 	section_unref(whole); /* what it took over keeps it */
 	assert_int_equal(quick->note_count, 1);
-	assert_string_equal(quick->notes[0], "operations and fail counts are older than the rest");
+	assert_string_equal(quick->notes[0],
+			    "operations and fail counts are older than the rest of the status");
 	/* What it took over was read before. */
 	assert_true(section_is_since(quick, 1000, 0));
 	assert_false(section_is_since(quick, 1001, 0));
@@ -165,7 +166,8 @@ static void what_was_noted_of_a_status_stays(UNUSED void **state)
 	section_unref(whole);
 	assert_int_equal(quick->note_count, 2);
 	assert_string_equal(quick->notes[0], "grouped_by_node");
-	assert_string_equal(quick->notes[1], "operations and fail counts are older than the rest");
+	assert_string_equal(quick->notes[1],
+			    "operations and fail counts are older than the rest of the status");
 	section_unref(quick);
 }
 
@@ -188,8 +190,9 @@ static void fail_counts_say_how_much_older_they_are(UNUSED void **state)
 		if (strcmp(problems->items[i].code, "fail-count-ban") == 0)
 			evidence = problems->items[i].evidence;
 	}
-	assert_string_equal(evidence, "pacemaker: a on n1 fail-count=2 migration-threshold=2 (8 s "
-				      "older than the status)");
+	assert_string_equal(
+		evidence,
+		"pacemaker: a on n1 fail-count=2 migration-threshold=2 (8s older than the status)");
 	problems_free(problems);
 	cluster_free(cluster);
 }

@@ -285,7 +285,7 @@ static void test_a_long_chain_is_refused(UNUSED void **state)
 	reader_free(reader);
 	reader = open_bytes(&written.segment, &err);
 	assert_false(reader_text(reader, last, &text, &err));
-	assert_non_null(strstr(err.text, "too long"));
+	assert_non_null(strstr(err.text, "too many or too large"));
 	reader_free(reader);
 	bytes_done(&text);
 	written_done(&written);

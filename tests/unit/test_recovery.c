@@ -81,12 +81,12 @@ static void a_started_resource_is_not_recovering(UNUSED void **state)
 
 static void the_move_off_a_lost_node_is_reported(UNUSED void **state)
 {
-	check(PCMK_ROLE_STARTING, false, "Pacemaker is moving resources (for 12 s)", NULL);
+	check(PCMK_ROLE_STARTING, false, "Pacemaker is moving resources (for 12s)", NULL);
 }
 
 static void a_node_is_fenced(UNUSED void **state)
 {
-	check(PCMK_ROLE_STARTED, true, "Pacemaker is fencing it (for 1 min)", NULL);
+	check(PCMK_ROLE_STARTED, true, "Pacemaker is fencing it (for 1m)", NULL);
 }
 
 static void a_problem_under_way_gets_no_recovery_words(UNUSED void **state)
@@ -127,8 +127,8 @@ static void check_tried(int64_t ago_ms, const char *wanted)
 
 static void fencing_that_has_just_failed_is_tried_again(UNUSED void **state)
 {
-	check_tried(30000, "Pacemaker keeps trying to fence it (for 1 min)");
-	check_tried(INT64_C(20) * 86400 * 1000, "Pacemaker is fencing it (for 1 min)");
+	check_tried(30000, "Pacemaker keeps trying to fence it (for 1m)");
+	check_tried(INT64_C(20) * 86400 * 1000, "Pacemaker is fencing it (for 1m)");
 }
 
 int main(void)

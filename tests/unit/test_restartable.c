@@ -210,7 +210,7 @@ static void a_holder_or_an_intruder_is_refused(UNUSED void **state)
 		{ "held session user@1000.service\n", .answer = RESTARTABLE_HELD,
 		  .refusal = "as that user" },
 		{ "held launcher jobs.service\n", .answer = RESTARTABLE_HELD,
-		  .refusal = "only holds the program" },
+		  .refusal = "only hosts the program" },
 		{ "held unknown jobs.service\n", .answer = RESTARTABLE_HELD,
 		  .refusal = "HOLTER_READ" },
 		{ "held novel\n", .answer = RESTARTABLE_HELD },

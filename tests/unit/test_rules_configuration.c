@@ -36,7 +36,7 @@ static void a_node_that_no_device_is_for_cannot_be_fenced(void **state)
 	const struct problem *p = judged_find(&judged, "node-not-fenceable", "node2");
 	assert_int_equal(p->severity, SEVERITY_WARNING);
 	assert_string_equal(p->text, "node2 cannot be fenced: no fence device covers it");
-	assert_non_null(strstr(p->evidence, "cib: 0 of its fencing devices for node2"));
+	assert_non_null(strstr(p->evidence, "cib: 0 fence devices for node2"));
 	assert_string_equal(p->command, "stonith_admin --list node2");
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node1"), PROBLEM_NO_CAUSE);
 	assert_int_equal(judged_index(&judged, "node-not-fenceable", "node3"), PROBLEM_NO_CAUSE);
@@ -200,7 +200,7 @@ static void a_dump_is_no_fencing(void **state)
 	struct judged judged = judged_fencing(
 		"<resources><primitive id='ipmi' class='stonith' type='fence_kdump'/></resources>");
 	assert_string_equal(judged_find(&judged, "node-not-fenceable", "")->text,
-			    "ipmi only waits for a kernel dump: no node can be fenced");
+			    "ipmi only waits for a kernel crash dump: no node can be fenced");
 	judged_done(&judged);
 }
 
@@ -327,17 +327,17 @@ static void a_fail_count_with_a_timeout_says_when_it_is_forgotten(void **state)
 		int64_t ago_ms;
 		const char *text;
 	} cases[] = {
-		{ "", 60000, "vip may fail only once more on node2: it has failed 2 times there" },
+		{ "", 60000, "vip has fail count 2/3 on node2: the next failure bans it there" },
 		{ PAIR("failure-timeout", "PT3M20S"), 60000,
-		  "vip may fail only once more on node2: it has failed 2 times there; the failure "
-		  "expires in 2 min 20 s" },
+		  "vip has fail count 2/3 on node2: the next failure bans it there; the failure "
+		  "expires in 2m 20s" },
 		{ PAIR("failure-timeout", "30s"), 60000,
-		  "vip may fail only once more on node2: it has failed 2 times there; the failure "
+		  "vip has fail count 2/3 on node2: the next failure bans it there; the failure "
 		  "expires soon" },
 		{ PAIR("failure-timeout", "0"), 60000,
-		  "vip may fail only once more on node2: it has failed 2 times there" },
+		  "vip has fail count 2/3 on node2: the next failure bans it there" },
 		{ PAIR("failure-timeout", "1h"), -1,
-		  "vip may fail only once more on node2: it has failed 2 times there" },
+		  "vip has fail count 2/3 on node2: the next failure bans it there" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct plane p = plane_new();
@@ -380,8 +380,7 @@ static void what_the_status_does_not_list_is_found_in_the_cib(void **state)
 		"'<rsc_location id=\"cli-ban-vip-on-gone\"/>'");
 	const struct problem *prefers =
 		judged_find(&judged, "leftover-constraint", "cli-prefer-vip");
-	assert_string_equal(prefers->text,
-			    "vip is pinned to node1: leftover move or ban constraint");
+	assert_string_equal(prefers->text, "vip is pinned to node1: leftover move constraint");
 	assert_string_equal(prefers->command, "crm_resource --clear -r vip -N node1");
 	assert_int_equal(prefers->severity, SEVERITY_WARNING);
 	const struct problem *ended =
@@ -430,8 +429,8 @@ static void an_address_without_its_haproxy_takes_no_requests(void **state)
 		struct judged judged = judged_vip(cases[i].configuration, true);
 		const struct problem *p = judged_find(&judged, "vip-without-proxy", "vip");
 		assert_int_equal(p->severity, SEVERITY_CRITICAL);
-		assert_string_equal(
-			p->text, "address 192.0.2.100 is on node2: HAProxy is not running there");
+		assert_string_equal(p->text,
+				    "VIP 192.0.2.100 is on node2: HAProxy is not running there");
 		assert_non_null(strstr(p->evidence, cases[i].reason));
 		judged_done(&judged);
 	}

@@ -88,8 +88,8 @@ static void backend_down_has_the_reason_that_its_servers_share(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *down = judged_find(&judged, "backend-down", "galera");
 		assert_string_equal(down->text,
-				    differ ? "service galera is down: no server is available"
-					   : "service galera is down (L4CON, Connection refused)");
+				    differ ? "backend galera is down: no server is available"
+					   : "backend galera is down (L4CON, Connection refused)");
 		assert_string_equal(down->command, differ ? "nc -zv 10.0.0.1 3306"
 							  : "ssh node1 ss -ltnp sport = :3306");
 		judged_done(&judged);
@@ -178,7 +178,7 @@ static void backend_down_has_the_reason_of_those_that_should_serve(void **state)
 		const char *status;
 		const char *words;
 	} cases[] = {
-		{ "NOLB", " (the check answers 404: no new sessions)" },
+		{ "NOLB", " (health check returned 404: no new sessions)" },
 		{ "MAINT", ": all 2 servers are in maintenance" },
 		{ "DOWN", " (L7STS, HTTP status 503)" },
 	};
@@ -198,7 +198,7 @@ static void backend_down_has_the_reason_of_those_that_should_serve(void **state)
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
 		struct judged judged = judged_build(b);
 		char text[200];
-		snprintf(text, sizeof(text), "service web is down%s", cases[i].words);
+		snprintf(text, sizeof(text), "backend web is down%s", cases[i].words);
 		assert_string_equal(judged_find(&judged, "backend-down", "web")->text, text);
 		judged_done(&judged);
 	}
@@ -221,7 +221,7 @@ static void free_slots_of_a_template_are_one_line(void **state)
 	const struct problem *slots = judged_find(&judged, "server-no-address", "web");
 	assert_int_equal(slots->severity, SEVERITY_INFO);
 	assert_string_equal(slots->text,
-			    "service web has 29 servers without an address: from s2 on");
+			    "backend web has 29 servers without an address: starting with s2");
 	judged_find(&judged, "server-maint", "mail/m2");
 	judged_find(&judged, "backend-margin", "mail");
 	assert_int_equal(judged.problems->count, 3);
@@ -243,13 +243,13 @@ static void a_backend_with_unresolved_names_is_reported(void **state)
 		const struct problem *down = judged_find(&judged, "backend-down", "web");
 		if (named == 1) {
 			assert_string_equal(down->text,
-					    "service web is down: all servers are out of rotation");
+					    "backend web is down: all servers are out of rotation");
 			assert_string_equal(down->command, "holter do server-ready web/node1");
 			assert_null(down->otherwise);
 		} else {
 			assert_string_equal(
 				down->text,
-				"service web is down: its servers' names do not resolve");
+				"backend web is down: its servers' names do not resolve");
 			assert_null(down->command);
 		}
 		judged_done(&judged);
@@ -271,11 +271,11 @@ static void a_backend_that_is_down_names_the_haproxy_that_was_read(void **state)
 						     "systemd:haproxy"),
 				    PCMK_ROLE_STARTED, "node2");
 		struct judged judged = judged_build(p.b);
-		assert_string_equal(judged_find(&judged, "backend-down", "galera")->text,
-				    others == 1 ? "service galera is down in node1's HAProxy: all "
-						  "3 servers are in maintenance"
-						: "service galera is down: all 3 servers are in "
-						  "maintenance");
+		assert_string_equal(
+			judged_find(&judged, "backend-down", "galera")->text,
+			others == 1 ? "backend galera is down in node1's HAProxy: all 3 servers "
+				      "are in maintenance"
+				    : "backend galera is down: all 3 servers are in maintenance");
 		judged_done(&judged);
 	}
 }
@@ -322,7 +322,7 @@ static void the_last_server_of_a_backend_is_told(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	struct judged judged = judged_build(b);
 	const struct problem *degraded = judged_find(&judged, "backend-degraded", "web");
-	assert_string_equal(degraded->text, "service web has lost 2 of 3 servers: only one left");
+	assert_string_equal(degraded->text, "backend web has lost 2 of 3 servers: only one left");
 	assert_string_equal(degraded->command, "nc -zv 10.0.0.2 80");
 	judged_done(&judged);
 }
@@ -336,7 +336,7 @@ static void a_backend_with_unresolved_names_has_a_next_step(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN");
 	struct judged judged = judged_build(b);
 	const struct problem *down = judged_find(&judged, "backend-down", "web");
-	assert_string_equal(down->text, "service web is down: its server's name does not resolve");
+	assert_string_equal(down->text, "backend web is down: its server's name does not resolve");
 	assert_non_null(strstr(down->otherwise, "dig NAME @SERVER"));
 	judged_done(&judged);
 }
@@ -360,7 +360,7 @@ static void a_backend_is_not_judged_by_a_group_of_its_name(void **state)
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
 	struct judged judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "backend-degraded", "web")->text,
-			    "service web has lost 2 of 3 servers: only one left");
+			    "backend web has lost 2 of 3 servers: only one left");
 	assert_int_equal(judged_find(&judged, "server-down", "web/node2")->severity,
 			 SEVERITY_WARNING);
 	judged_done(&judged);
@@ -382,7 +382,7 @@ static void a_backup_that_serves_alone_is_called_so(void **state)
 	struct judged judged = judged_build(b);
 	assert_string_equal(
 		judged_find(&judged, "backend-degraded", "web")->text,
-		"service web has lost 2 of 3 servers: only a backup server is handling requests");
+		"backend web has lost 2 of 3 servers: only a backup server is handling requests");
 	judged_done(&judged);
 }
 
@@ -404,7 +404,7 @@ static void backups_that_serve_together_are_counted(void **state)
 	struct judged judged = judged_build(b);
 	assert_string_equal(
 		judged_find(&judged, "backend-degraded", "web")->text,
-		"service web has lost 1 of 3 servers: 2 backup servers are handling requests");
+		"backend web has lost 1 of 3 servers: 2 backup servers are handling requests");
 	judged_done(&judged);
 }
 
@@ -444,14 +444,14 @@ static void free_slots_are_not_missed_below_a_cause(void **state)
 	p.nodes[2]->unclean = TRI_TRUE;
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "backend-degraded", "web")->text,
-			    "service web is still up, with 2 of 3 servers");
+			    "backend web is still up, with 2 of 3 servers");
 	judged_done(&judged);
 }
 
 static void a_backend_below_its_cause_is_reported_as_still_up(void **state)
 {
-	expect_below_its_cause(false, "service web is still up, with 2 of 3 servers");
-	expect_below_its_cause(true, "service web has lost 1 of 3 servers");
+	expect_below_its_cause(false, "backend web is still up, with 2 of 3 servers");
+	expect_below_its_cause(true, "backend web has lost 1 of 3 servers");
 }
 
 static void the_last_server_that_is_left_in_use_is_told(void **state)
@@ -474,7 +474,7 @@ static void the_last_server_that_is_left_in_use_is_told(void **state)
 			const struct problem *last = judged_find(&judged, "backend-margin", "web");
 			assert_int_equal(last->severity, SEVERITY_INFO);
 			assert_string_equal(last->text,
-					    "service web has only one of 3 servers in rotation");
+					    "backend web has only one of 3 servers in rotation");
 			assert_cause(&judged, judged_find(&judged, "server-drain", "web/node3"),
 				     "backend-margin", "web");
 		} else {
@@ -496,7 +496,7 @@ static void the_instances_with_one_server_in_use_are_named(void **state)
 	}
 	struct judged judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "backend-margin", "web")->text,
-			    "service web has only one of 2 servers in rotation; seen in lb2, lb3");
+			    "backend web has only one of 2 servers in rotation; seen in lb2, lb3");
 	judged_done(&judged);
 }
 
@@ -525,12 +525,12 @@ static void the_worst_of_several_instances_is_told_of_a_backend(void **state)
 		const char *words;
 		const char *servers[4][3]; /* by instance */
 	} cases[] = {
-		{ "service api has lost 2 of 3 servers: only one left; seen in ctl2, ctl3",
+		{ "backend api has lost 2 of 3 servers: only one left; seen in ctl2, ctl3",
 		  { { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "DOWN" },
 		    { "DOWN", "DOWN", "UP" },
 		    { "UP", "UP", "DOWN" } } },
-		{ "service api has lost 1 of 3 servers; seen in ctl1, ctl2, ctl3 …",
+		{ "backend api has lost 1 of 3 servers; seen in ctl1, ctl2, ctl3 …",
 		  { { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "UP" },
 		    { "DOWN", "UP", "UP" },
@@ -569,7 +569,7 @@ static void a_backend_that_is_down_in_one_instance_and_degraded_in_others(void *
 	assert_non_null(
 		strstr(judged_find(&judged, "backend-down", "api")->text, "; seen in ctl1"));
 	assert_string_equal(judged_find(&judged, "backend-degraded", "api")->text,
-			    "service api has lost 2 of 3 servers: only one left; seen in ctl3");
+			    "backend api has lost 2 of 3 servers: only one left; seen in ctl3");
 	judged_done(&judged);
 }
 
@@ -606,7 +606,7 @@ static void tracking_server_is_told_below_the_tracked(void **state)
 	builder_row(b, HAP_SERVER, "b", "m", "MAINT");
 	struct judged judged = judged_build(b);
 	assert_cause(&judged, judged_find(&judged, "server-down", "a/s"), "server-down", "b/s");
-	assert_non_null(strstr(judged_find(&judged, "server-maint", "a/m")->text, "with b/m"));
+	assert_non_null(strstr(judged_find(&judged, "server-maint", "a/m")->text, "(tracks b/m)"));
 	judged_done(&judged);
 }
 
@@ -639,7 +639,7 @@ static void limits_are_told_near_and_full(void **state)
 	assert_int_equal(judged_index(&judged, "sessions-near-limit", "galera"), PROBLEM_NO_CAUSE);
 	assert_string_equal(judged_find(&judged, "sessions-near-limit", "galera/node1")->text,
 			    "server galera/node1 is near the session limit: 10 of 10 sessions; 7 "
-			    "requests wait");
+			    "requests queued");
 	judged_find(&judged, "sessions-near-limit", "huge");
 	assert_int_equal(judged_find(&judged, "frontend-full", "galera/sock-1")->severity,
 			 SEVERITY_CRITICAL);
@@ -673,8 +673,8 @@ static void unnoticed_failures_are_reported_with_the_backend(void **state)
 		const struct problem *server =
 			judged_find(&judged, "server-fails-requests", "galera/node1");
 		assert_int_equal(server->severity, SEVERITY_WARNING);
-		assert_non_null(
-			strstr(server->text, checked ? "its check does not" : "nobody checks it"));
+		assert_non_null(strstr(server->text, checked ? "its health check passes"
+							     : "it has no health check"));
 		if (failing < 3) {
 			assert_no_cause(server);
 		} else {
@@ -743,7 +743,7 @@ static void a_backend_of_unchecked_servers_may_have_weight_0(void **state)
 	plane_server(p.backend, HAP_STATE_DOWN, "DOWN");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "backend-down", "galera")->text,
-			    "service galera is down: all servers have weight 0");
+			    "backend galera is down: all servers have weight 0");
 	judged_done(&judged);
 }
 

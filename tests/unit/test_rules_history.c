@@ -103,9 +103,9 @@ static void requests_to_a_lost_node_fail_only_until_its_checks_do(void **state)
 		refusals_count(&p, 2, seconds);
 		struct judged judged = look(&p, h, NOW + seconds * 1000);
 		if (seconds == 30)
-			assert_string_equal(judged.problems->users,
-					    "galera is losing some requests; wait for HAProxy to "
-					    "drop node3 by itself");
+			assert_string_equal(
+				judged.problems->users,
+				"galera is losing some requests; wait for HAProxy to drop node3");
 		judged_done(&judged);
 	}
 	history_free(h);
@@ -343,9 +343,10 @@ static void a_node_that_runs_nothing_names_the_stopped_resources(void **state)
 		  "node2 is in standby; resources are running on other nodes" },
 		{ false, PCMK_ROLE_STARTING, "node-standby", "node2 is in standby" },
 		{ false, PCMK_ROLE_STOPPED, "node-standby",
-		  "node2 is in standby; down: vip; Pacemaker is moving resources to other nodes" },
+		  "node2 is in standby; vip is down; Pacemaker is moving resources to other "
+		  "nodes" },
 		{ true, PCMK_ROLE_STOPPED, "node-offline",
-		  "node2 is unexpectedly offline; down: vip; Pacemaker is moving resources to "
+		  "node2 is unexpectedly offline; vip is down; Pacemaker is moving resources to "
 		  "other nodes" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -540,7 +541,7 @@ static void repeated_failures_are_reported_as_a_loop(void **state)
 		if (i == 5)
 			assert_string_equal(
 				judged_find(&judged, "resource-looping", "vip@node1")->text,
-				"vip has failed 5 times in 10 s on node1: restart loop");
+				"vip has failed 5 times in 10s on node1: restart loop");
 		judged_done(&judged);
 	}
 	judged = look_at_fails(h, 12, NOW + 60000); /* it has ended */
@@ -628,14 +629,14 @@ static void a_node_whose_clock_differs_is_reported(void **state)
 	judged_done(&judged);
 	judged = look_at_clock(h, NOW - 600000, NOW + 2000);
 	assert_string_equal(judged_find(&judged, "clock-differs", "node2")->text,
-			    "node2's clock is 10 min behind");
+			    "node2's clock is 10m behind");
 	judged_done(&judged);
 	judged = look_at_clock(h, NOW + 3000, NOW + 4000); /* it was set */
 	assert_no_problem(&judged, "clock-differs");
 	judged_done(&judged);
 	judged = look_at_clock(h, NOW + 6000 + 600000, NOW + 6000);
 	assert_string_equal(judged_find(&judged, "clock-differs", "node2")->text,
-			    "node2's clock is 10 min ahead");
+			    "node2's clock is 10m ahead");
 	judged_done(&judged);
 	history_free(h);
 }

@@ -38,7 +38,7 @@ static void an_unclean_node_that_answers_says_what_did_not_stop(void **state)
 		builder_failure(p.b, "vip", stop ? "stop" : "monitor", "node2", 9, 1);
 		struct judged judged = judged_build(p.b);
 		assert_non_null(strstr(judged_find(&judged, "node-unclean", "node2")->text,
-				       stop ? "node2 is unclean, because vip failed to stop: "
+				       stop ? "node2 is UNCLEAN because vip failed to stop: "
 					    : "node2 is UNCLEAN (online): "));
 		judged_done(&judged);
 	}
@@ -156,10 +156,11 @@ static void an_unclean_node_names_what_ran_only_there(void **state)
 		const char *down =
 			strstr(judged_find(&judged, "node-unclean", "node1")->text, "; ");
 		assert_non_null(down);
-		assert_string_equal(
-			down, more == 0 ? "; down: vip 10.0.0.9 and haproxy; galera takes no writes"
-					: "; down: vip 10.0.0.9, haproxy, batch, mail and cron; "
-					  "galera takes no writes");
+		assert_string_equal(down, more == 0
+						  ? "; vip 10.0.0.9 and haproxy are down; galera "
+						    "is not accepting writes"
+						  : "; vip 10.0.0.9, haproxy, batch, mail and cron "
+						    "are down; galera is not accepting writes");
 		judged_done(&judged);
 	}
 }
@@ -180,9 +181,9 @@ static void an_unclean_node_names_databases_without_a_leader(void **state)
 		struct judged judged = judged_build(p.b);
 		assert_string_equal(
 			judged_find(&judged, "node-unclean", "node1")->text,
-			led ? "node1 is UNCLEAN: fencing in progress; down: vip and haproxy"
-			    : "node1 is UNCLEAN: fencing in progress; down: vip and haproxy; "
-			      "galera takes no writes");
+			led ? "node1 is UNCLEAN: fencing in progress; vip and haproxy are down"
+			    : "node1 is UNCLEAN: fencing in progress; vip and haproxy are down; "
+			      "galera is not accepting writes");
 		judged_done(&judged);
 	}
 }

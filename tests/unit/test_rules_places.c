@@ -79,8 +79,8 @@ static void a_ban_on_the_only_allowed_node_is_reported(void **state)
 			 "</constraints>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
-			    "app is down: it is banned on node1; node2 and node3 are allowed by "
-			    "any constraint");
+			    "app is down: it is banned on node1; node2 and node3 are not allowed "
+			    "by any constraint");
 	judged_done(&judged);
 }
 
@@ -94,7 +94,7 @@ static void without_a_fencing_device_all_that_is_down_has_one_cause(void **state
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "ipmi");
 	assert_string_equal(stopped->text,
-			    "ipmi is down: Pacemaker starts start anything without a fence device");
+			    "ipmi is down: Pacemaker cannot start anything without a fence device");
 	assert_cause(&judged, stopped, "node-not-fenceable", "");
 	judged_done(&judged);
 }
@@ -126,8 +126,7 @@ static void a_lack_of_capacity_is_reported_with_its_numbers(void **state)
 			 "value='7'/></utilization></primitive></resources>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "ipmi");
-	assert_non_null(
-		strstr(stopped->text, "node3 has no room for it (7 of memory needed, 0 left)"));
+	assert_non_null(strstr(stopped->text, "node3 has insufficient memory (7 needed, 0 free)"));
 	judged_done(&judged);
 }
 
@@ -150,8 +149,8 @@ static void a_group_needs_room_for_all_of_it(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "haproxy");
 	assert_non_null(strstr(stopped->text,
-			       "node1 has no room for it (7 of memory needed, 0 left); "
-			       "node2 and node3 do not run vip, which it needs"));
+			       "node1 has insufficient memory (7 needed, 0 free); node2 and "
+			       "node3 are not running vip, which it depends on"));
 	assert_string_equal(stopped->command, "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
@@ -168,9 +167,9 @@ static void a_clone_names_the_node_without_room_for_it(void **state)
 			 "</clone></resources>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *missing = judged_find(&judged, "resource-stopped", "galera-clone");
-	assert_string_equal(missing->text,
-			    "galera-clone is down on node3: node3 has no room for it (7 of memory "
-			    "needed, 0 left)");
+	assert_string_equal(
+		missing->text,
+		"galera-clone is down on node3: node3 has insufficient memory (7 needed, 0 free)");
 	assert_string_equal(missing->command, "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
@@ -195,7 +194,7 @@ static void a_clone_names_the_member_without_room(void **state)
 	const struct problem *torn = judged_find(&judged, "resource-stopped", "web-clone");
 	assert_string_equal(torn->text,
 			    "web-clone is only partly running: app is down on at least one node: "
-			    "node1 has no room for it (7 of memory needed, 0 left)");
+			    "node1 has insufficient memory (7 needed, 0 free)");
 	assert_string_equal(torn->command, "crm_simulate --live-check --show-utilization");
 	judged_done(&judged);
 }
@@ -214,9 +213,8 @@ static void an_order_may_need_more_instances_than_run(void **state)
 			 "then='app'/></constraints>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *waits = judged_find(&judged, "resource-stopped", "app");
-	assert_string_equal(waits->text,
-			    "app is down: node1 waits until 2 instances of galera-clone "
-			    "run; node2 and node3 are in standby");
+	assert_string_equal(waits->text, "app is down: node1 is waiting for 2 instances of "
+					 "galera-clone to start; node2 and node3 are in standby");
 	assert_string_equal(waits->command, "crm_standby --delete -N node3");
 	judged_done(&judged);
 }
@@ -278,7 +276,7 @@ static void an_unmanaged_resource_may_have_no_allowed_node(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *down = judged_find(&judged, "resource-stopped", "app");
 	assert_string_equal(down->text,
-			    "app is down: unmanage it and no node can run it: "
+			    "app is down: it is unmanaged and no node can run it: "
 			    "symmetric-cluster=false, and no constraint allows it on any node");
 	assert_string_equal(down->command, "crm_resource --constraints -r app");
 	judged_done(&judged);
@@ -313,8 +311,8 @@ static void an_order_that_counts_is_not_of_each_node(void **state)
 		builder_cib(p.b, cib);
 		struct judged judged = judged_build(p.b);
 		assert_string_equal(judged_find(&judged, "resource-stopped", "web-clone")->text,
-				    i == 0 ? "web-clone is down: node1, node2 and node3 wait until "
-					     "2 instances of galera-clone run"
+				    i == 0 ? "web-clone is down: node1, node2 and node3 are "
+					     "waiting for 2 instances of galera-clone to start"
 					   : "web-clone is down");
 		judged_done(&judged);
 	}
@@ -332,7 +330,7 @@ static void nodes_that_wait_for_unfencing_are_reported(void **state)
 		    "</meta_attributes></primitive></resources>");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped = judged_find(&judged, "resource-stopped", "vip");
-	assert_string_equal(stopped->text, "vip is down: node1, node2 and node3 wait waiting for "
+	assert_string_equal(stopped->text, "vip is down: node1, node2 and node3 are waiting for "
 					   "unfencing (no access to shared storage)");
 	assert_string_equal(stopped->command, "stonith_admin --history node1 --verbose");
 	judged_done(&judged);
@@ -414,9 +412,11 @@ static void sets_keep_apart_as_pacemaker_has_it(void **state)
 		builder_cib(p.b, cib);
 		struct judged judged = judged_build(p.b);
 		const char *text = judged_find(&judged, "resource-stopped", "app")->text;
-		assert_int_equal(strstr(text, "node2 runs mail, which must not run with it") !=
-					 NULL,
-				 cases[i].apart);
+		assert_int_equal(
+			strstr(text,
+			       "node2 is running mail, which it must not be colocated with") !=
+				NULL,
+			cases[i].apart);
 		judged_done(&judged);
 	}
 }
@@ -643,7 +643,7 @@ static void a_ban_on_promotion_is_the_cause_of_stopped_resources(void **state)
 		judged_find(&judged, "resource-not-promoted", "galera-clone");
 	assert_no_cause(follows);
 	assert_int_equal(follows->severity, SEVERITY_CRITICAL);
-	assert_non_null(strstr(follows->text, ": constraint fence-by-handler forbids it"));
+	assert_non_null(strstr(follows->text, ": constraint fence-by-handler prevents promotion"));
 	assert_cause(&judged, judged_find(&judged, "resource-stopped", "vip"),
 		     "resource-not-promoted", "galera-clone");
 	judged_done(&judged);
@@ -682,7 +682,7 @@ static void the_only_possible_leader_may_be_in_standby(void **state)
 static void an_unmanaged_clone_without_a_leader_is_critical(void **state)
 {
 	enum { ALONE, NODE, ALL, CASES };
-	static const char *const whys[] = { "unmanage it", "node1 is in maintenance",
+	static const char *const whys[] = { "it is unmanaged", "node1 is in maintenance",
 					    "the cluster is in maintenance mode" };
 	for (int i = ALONE; i < CASES; i++) {
 		struct plane p = plane_new();
@@ -735,8 +735,8 @@ static void a_resource_names_those_it_must_not_run_with(void **state)
 			 "score='-INFINITY'/></constraints>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
-			    "app is down: node1, node2 and node3 run galera-clone, which must not "
-			    "run with it; it is banned on edge");
+			    "app is down: node1, node2 and node3 are running galera-clone, which "
+			    "it must not be colocated with; it is banned on edge");
 	judged_done(&judged);
 }
 
@@ -770,18 +770,18 @@ static void resources_that_wait_for_one_another_are_named(void **state)
 		const char *text;
 	} cases[] = {
 		{ ORDER("app", "log") ORDER("log", "app"), "app",
-		  "app is down: it and log wait for one another; also down: log" },
+		  "app is down: it and log are waiting for each other; log is also down" },
 		{ ORDER("app", "log") ORDER("log", "vm") ORDER("vm", "app"), "log",
-		  "log is down: it, vm and app wait for one another" },
+		  "log is down: it, vm and app are waiting for each other" },
 		{ ORDER("galera-clone", "vm"), "vm",
 		  "vm is down: it is waiting for galera-clone, which would also run on its guest "
 		  "inner" },
 		{ ORDER("app", "vm"), "app",
-		  "app is down: it is assigned to guest inner, but vm is waiting for it; also "
-		  "down: vm" },
+		  "app is down: it is assigned to guest inner, but vm is waiting for it; vm is "
+		  "also down" },
 		{ ORDER("app", "vm") "<rsc_location id='l' rsc='app' node='node1' score='50'/>",
-		  "app", "app is down; also down: vm" },
-		{ ORDER("app", "log"), "app", "app is down; also down: log" },
+		  "app", "app is down; vm is also down" },
+		{ ORDER("app", "log"), "app", "app is down; log is also down" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct judged judged = judge_waiting(cases[i].constraints);
@@ -963,8 +963,8 @@ static void a_hanging_start_or_stop_is_reported(void **state)
 		else
 			assert_string_equal(
 				judged_find(&judged, "resource-stopped", "vip")->text,
-				stops ? "the stop of vip has lasted for 1 h 5 min on node1"
-				      : "the start of vip has lasted for 45 min on node1");
+				stops ? "the stop of vip has been pending for 1h 5m on node1"
+				      : "the start of vip has been pending for 45m on node1");
 		judged_done(&judged);
 	}
 }
@@ -987,8 +987,9 @@ static void an_operation_within_the_default_timeout_is_no_problem(void **state)
 		builder_cib(p.b, text);
 		struct judged judged = judged_build(p.b);
 		if (strcmp(timeouts[i], "20s") == 0)
-			assert_string_equal(judged_find(&judged, "resource-stopped", "vip")->text,
-					    "the migration of vip has lasted for 45 min on node1");
+			assert_string_equal(
+				judged_find(&judged, "resource-stopped", "vip")->text,
+				"the migration of vip has been pending for 45m on node1");
 		else
 			assert_int_equal(judged_index(&judged, "resource-stopped", "vip"),
 					 PROBLEM_NO_CAUSE);

@@ -32,7 +32,7 @@ static void a_certificate_that_has_ended_is_named(void **state)
 		judged_find(&judged, "certificate-ended", "/etc/haproxy/shop.pem");
 	assert_int_equal(p->severity, SEVERITY_CRITICAL);
 	assert_int_equal(p->since_ms, NOW - 3600000);
-	assert_non_null(strstr(p->text, "/etc/haproxy/shop.pem has ended: clients refuse"));
+	assert_non_null(strstr(p->text, "/etc/haproxy/shop.pem has expired: clients refuse"));
 	judged_done(&judged);
 	history_free(history);
 }

@@ -38,8 +38,8 @@ static void votes_and_margin(void **state)
 	builder_corosync(b)->flag_count = 2;
 	judged = judged_build(b);
 	assert_string_equal(judged_find(&judged, "quorum-margin", "")->text,
-			    "quorum depends on node1: if lose the node, the cluster loses quorum "
-			    "(2 votes, 2 needed)");
+			    "quorum depends on node1: if it is lost, the cluster loses quorum (2 "
+			    "votes, 2 needed)");
 	assert_int_equal(judged.problems->count, 1);
 	assert_false(
 		loss_ends_quorum(judged.cluster->corosync, &judged.cluster->corosync->nodes[0]));
@@ -187,7 +187,7 @@ static void a_link_without_any_connection_belongs_to_its_node(void **state)
 				     "link-all-down", "node1");
 		} else {
 			assert_string_equal(judged_find(&judged, "link-down", "node1/link0")->text,
-					    "link 0 of node1 is down to all other nodes");
+					    "link 0 on node1 is down to all other nodes");
 			assert_int_equal(judged.problems->count, 1);
 		}
 		judged_done(&judged);
@@ -292,8 +292,8 @@ static void a_node_in_wait_for_all_is_not_cut_off(void **state)
 		c->quorate = TRI_FALSE;
 		struct judged judged = judged_build(b);
 		const char *text = judged_find(&judged, "no-quorum", "")->text;
-		assert_int_equal(strstr(text, "has not seen all nodes since its start, as "
-					      "wait_for_all requires") != NULL,
+		assert_int_equal(strstr(text, "wait_for_all is set, and it has not seen all nodes "
+					      "since it started") != NULL,
 				 votes == 1);
 		judged_done(&judged);
 	}
@@ -385,7 +385,7 @@ static void a_node_without_quorum_names_the_nodes_to_ask(void **state)
 	static const char unknown[] = "node1 cannot determine whether services are up: log in to "
 				      "node2 or node3 from another host";
 	assert_cut_off("stop", TRI_TRUE,
-		       "outage unknown: node1 stops serving; see on node2 and node3");
+		       "outage unknown: node1 is stopping its services; check on node2 and node3");
 	assert_cut_off("stop", TRI_FALSE, unknown);
 	assert_cut_off("freeze", TRI_TRUE, unknown);
 }

@@ -227,7 +227,8 @@ static void banned_from_every_node_is_told_with_that_reason(void **state)
 	builder_ban(p.b, "location-2", "ipmi", "node2");
 	judged = judged_build(p.b);
 	stopped = judged_find(&judged, "resource-stopped", "ipmi");
-	assert_non_null(strstr(stopped->text, "it is banned on node1 and node2; node3 is offline"));
+	assert_non_null(strstr(stopped->text,
+			       "it is banned on node1 and node2; node3 is unexpectedly offline"));
 	assert_cause(&judged, stopped, "node-offline", "node3");
 	judged_done(&judged);
 }
@@ -311,7 +312,7 @@ static void a_bundle_of_empty_containers_is_down(void **state)
 	judged_done(&judged);
 	judged = judge_bundle(1, false);
 	const struct problem *left = judged_find(&judged, "resource-stopped", "rabbitmq");
-	assert_string_equal(left->text, "rabbitmq is down: unmanage it");
+	assert_string_equal(left->text, "rabbitmq is down: it is unmanaged");
 	assert_int_equal(left->severity, SEVERITY_CRITICAL);
 	judged_done(&judged);
 }
@@ -363,7 +364,7 @@ static void an_unmanaged_stopped_resource_is_down(void **state)
 		assert_string_equal(
 			down->text,
 			all ? "front is down: Pacemaker will not start it in maintenance mode"
-			    : "front is down: unmanage it");
+			    : "front is down: it is unmanaged");
 		assert_string_equal(
 			down->command,
 			all ? "crm_attribute --type=crm_config --name=maintenance-mode --delete"
@@ -433,11 +434,11 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 	} cases[] = {
 		{ NULL, 0, false, "only galera is affected" },
 		{ NULL, 1, false,
-		  "clients of a monitored HAProxy cannot use galera; 1 other HAProxy instance was "
-		  "not monitored" },
+		  "clients of a monitored HAProxy cannot use galera; 1 other HAProxy instance not "
+		  "monitored" },
 		{ "node1", 2, false,
-		  "clients of node1's HAProxy cannot use galera; 2 other HAProxy instances were "
-		  "not monitored" },
+		  "clients of node1's HAProxy cannot use galera; 2 other HAProxy instances not "
+		  "monitored" },
 		{ "node1", 1, true,
 		  "clients connect through node1 (192.0.2.5) and cannot use galera" },
 		{ "node2", 1, true,
@@ -467,7 +468,7 @@ static void one_haproxy_does_not_show_the_state_of_others(void **state)
 static void all_else_runs_only_beside_the_one_loss_that_is_named(void **state)
 {
 	static const char *const names[] = { "batch", "mail" };
-	static const char *const briefs[] = { "ALL ELSE UP", "2 PARTS HIT" };
+	static const char *const briefs[] = { "ALL ELSE UP", "2 AFFECTED" };
 	for (size_t count = 1; count <= ARRAY_SIZE(names); count++) {
 		struct plane p = plane_new();
 		for (size_t i = 0; i < count; i++)
@@ -499,7 +500,7 @@ static void the_effect_on_users_is_reported_if_it_is_known(void **state)
 	p = plane_new();
 	plane_lose(&p, 0); /* with the address */
 	p.nodes[0]->unclean = TRI_TRUE;
-	assert_users(&p, "clients cannot reach vip; galera takes no writes");
+	assert_users(&p, "clients cannot reach vip; galera is not accepting writes");
 
 	p = plane_new();
 	plane_lose(&p, 0);
@@ -510,7 +511,7 @@ static void the_effect_on_users_is_reported_if_it_is_known(void **state)
 	p = plane_new();
 	for (int i = 0; i < 3; i++)
 		plane_lose(&p, i);
-	assert_users(&p, "clients cannot reach vip; galera takes no writes");
+	assert_users(&p, "clients cannot reach vip; galera is not accepting writes");
 
 	/* A cluster that continues without quorum does not know the resources on an unseen node. */
 	p = plane_new();
@@ -637,7 +638,7 @@ static void an_address_that_is_kept_down_is_named(void **state)
 			 "value='192.0.2.7'/></instance_attributes></primitive></resources>");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "target-role-stopped", "vip")->text,
-			    "address 192.0.2.7 is down: resource vip is disabled (target-role)");
+			    "VIP 192.0.2.7 is down: resource vip is disabled (target-role)");
 	assert_string_equal(judged.problems->users, "clients cannot reach 192.0.2.7");
 	judged_done(&judged);
 }
@@ -811,7 +812,7 @@ static void resources_in_a_stopped_virtual_machine_are_down(void **state)
 	builder_run(p.b, app, PCMK_ROLE_STARTED, "inner");
 	struct judged judged = judged_build(p.b);
 	assert_string_equal(judged_find(&judged, "resource-stopped", "vm")->text,
-			    "vm is down: unmanage it; also down: app");
+			    "vm is down: it is unmanaged; app is also down");
 	assert_string_equal(judged_find(&judged, "resource-stopped", "app")->text,
 			    "app was lost with inner");
 	judged_done(&judged);
@@ -861,7 +862,7 @@ static void fail_counts_near_and_past_the_threshold(void **state)
 	builder_failure(p.b, "vip", "monitor", "node2", 40, 7);
 	struct judged judged = judged_build(p.b);
 	assert_non_null(strstr(judged_find(&judged, "fail-count-near", "vip@node1")->text,
-			       "it has failed 2 times"));
+			       "has fail count 2/3"));
 	assert_cause(&judged, judged_find(&judged, "fail-count-ban", "vip@node2"), "failed-action",
 		     "vip@node2");
 	judged_find(&judged, "fail-count-ban", "haproxy@node3");

@@ -71,8 +71,9 @@ static void without_the_cib_a_missing_ticket_may_be_the_reason(void **state)
 	builder_ticket(p.b, "site", "revoked");
 	struct judged judged = judged_build(p.b);
 	const struct problem *stopped_app = judged_find(&judged, "resource-stopped", "app");
-	assert_string_equal(stopped_app->text,
-			    "app is not running: possibly because of ticket site is why");
+	assert_string_equal(
+		stopped_app->text,
+		"app is not running: possibly because of ticket site (unknown without the CIB)");
 	assert_int_equal(stopped_app->severity, SEVERITY_WARNING);
 	assert_cause(&judged, stopped_app, "ticket-not-granted", "site");
 	const struct problem *follows =
@@ -282,7 +283,7 @@ static void in_an_opt_in_cluster_it_should_run_where_it_is_let(void **state)
 		struct judged judged = judged_build(p.b);
 		const struct problem *missed = judged_find(&judged, "resource-stopped", "db");
 		assert_int_equal(missed->severity, SEVERITY_CRITICAL);
-		assert_int_equal(strstr(missed->text, "no constraint lets it run") != NULL,
+		assert_int_equal(strstr(missed->text, "no constraint allows it") != NULL,
 				 !cases[i].is_let);
 		judged_done(&judged);
 	}
@@ -307,7 +308,7 @@ static void an_earlier_run_allows_no_node_in_an_opt_in_cluster(void **state)
 		builder_cib(p.b, text);
 		struct judged judged = judged_build(p.b);
 		const struct problem *db = judged_find(&judged, "resource-stopped", "db");
-		assert_int_equal(strstr(db->text, "no constraint lets it run") != NULL, i == 0);
+		assert_int_equal(strstr(db->text, "no constraint allows it") != NULL, i == 0);
 		assert_int_equal(db->severity, SEVERITY_CRITICAL);
 		judged_done(&judged);
 	}
@@ -326,7 +327,8 @@ static void an_unmanaged_resource_blocks_those_that_need_it(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *disk = judged_find(&judged, "resource-stopped", "disk");
 	assert_int_equal(disk->severity, SEVERITY_CRITICAL);
-	assert_string_equal(disk->text, "disk is down: unmanage it; also down: till and audit");
+	assert_string_equal(disk->text,
+			    "disk is down: it is unmanaged; till and audit are also down");
 	assert_cause(&judged, judged_find(&judged, "resource-unmanaged", "disk"),
 		     "resource-stopped", "disk");
 	assert_cause(&judged, judged_find(&judged, "resource-stopped", "till"), "resource-stopped",
@@ -472,7 +474,8 @@ static void a_resource_that_still_runs_blocks_nothing(void **state)
 		builder_cib(p.b, "<constraints><rsc_order first='base' then='app'/></constraints>");
 		struct judged judged = judged_build(p.b);
 		const struct problem *app = judged_find(&judged, "resource-stopped", "app");
-		assert_string_equal(app->text, all ? "app is down: unmanage it" : "app is down");
+		assert_string_equal(app->text,
+				    all ? "app is down: it is unmanaged" : "app is down");
 		assert_int_equal(app->severity, SEVERITY_CRITICAL);
 		assert_string_equal(judged_find(&judged, "target-role-stopped", "base")->text,
 				    "base is still running despite target-role=Stopped");
