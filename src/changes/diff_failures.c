@@ -104,13 +104,13 @@ static void tell_cleaned(struct diff *d)
 		    !diff_room(d))
 			continue;
 		/* A cleanup, or their time is over. */
-		event_set_place(event_add_statement(
-					d->out, EVENT_FORGOTTEN, SEVERITY_INFO, resource_of(f),
-					&(struct statement){ .name = operation_name(f),
-							     .verb = VERB_HAS,
-							     .state = "no failures after a cleanup",
-							     .place = diff_name(f->node) }),
-				f->node);
+		event_set_place(
+			event_add_statement(d->out, EVENT_FORGOTTEN, SEVERITY_INFO, resource_of(f),
+					    &(struct statement){ .name = operation_name(f),
+								 .verb = VERB_HAS,
+								 .state = "no remaining failures",
+								 .place = diff_name(f->node) }),
+			f->node);
 	}
 }
 

@@ -185,7 +185,7 @@ static void a_failure_is_told_once_with_its_reason(void **state)
 	p.vip->failed = TRI_TRUE;
 	builder_failure(p.b, "vip", "monitor", "ctl1", 7, 7)->rc_text = "not running";
 	expect_to_well(&p, "ok vip: vip works again on ctl1\n"
-			   "info vip: vip has no failures after a cleanup on ctl1\n");
+			   "info vip: vip has no remaining failures on ctl1\n");
 	p = plane_well(); /* some versions do not say of what */
 	struct pcmk_failure *f = builder_failure(p.b, "x", "monitor", "ctl1", 7, 7);
 	f->resource = f->key = NULL;
