@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
+#include "commands/balancers.h"
 #include "engine/engine.h"
 #include "io/io.h"
 #include "io/timer.h"
@@ -83,6 +84,10 @@ static bool verify_is_fresh(const struct verification *verification,
 static bool verify_holds(const struct verification *verification, const struct cluster *cluster,
 			 const struct condition *c)
 {
+	/* An evacuation stops the node's own HAProxy, often before it is read again. Its servers get no clients from it either way. */
+	if (c->kind == CONDITION_SERVER && c->state != HAP_STATE_UP &&
+	    balancers_is_in_standby(cluster, c->instance))
+		return true;
 	return verify_is_fresh(verification, cluster->snapshot, c) &&
 	       condition_judge(cluster, c) == TRI_TRUE;
 }

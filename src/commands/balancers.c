@@ -52,6 +52,20 @@ void balancers_warn_unread(const struct cluster *cluster, const struct cluster_n
 		balancers_warn_if_unread(cluster, &cluster->snapshot->sources[i], returns, plan);
 }
 
+bool balancers_is_in_standby(const struct cluster *cluster, const char *instance)
+{
+	const struct condition responds = { .kind = CONDITION_ANSWERS, .instance = instance };
+	if (condition_judge(cluster, &responds) != TRI_FALSE)
+		return false;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct cluster_node *node = &cluster->nodes[i];
+		if (node->pcmk != NULL && node->pcmk->standby == TRI_TRUE &&
+		    balancers_restarts_with(cluster, instance, node))
+			return true;
+	}
+	return false;
+}
+
 const char *balancers_lost(const struct cluster *cluster, const struct cluster_node *returns)
 {
 	for (size_t i = 0; i < cluster->snapshot->source_count; i++) {

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Finds out which HAProxys get a command on servers, and which ones the requests come through: a HAProxy that does
- * not get the command continues as before. For src/commands only. */
+ * not get the command continues as before. */
 
 #pragma once
 
@@ -22,6 +22,9 @@ void balancers_warn_unread_receivers(const struct cluster *cluster,
  * plan.unheard if some requests come through a HAProxy or a process that does not get them. `leaving`: a node whose
  * addresses the same plan moves away, or NULL. */
 void balancers_add_notes(const struct cluster *cluster, struct plan *plan, const char *leaving);
+
+/* Whether this HAProxy is not responding because Pacemaker has stopped it on a node in standby. */
+bool balancers_is_in_standby(const struct cluster *cluster, const char *instance);
 
 /* Returns a HAProxy that has answered before but does not now, or NULL. One that will start again with the node
  * `returns` does not count. */
