@@ -131,7 +131,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 	step->idles = name;
 	if (service_count_others(input, target, server) == 0) {
 		plan->risk = RISK_STOPS;
-		plan_warn(plan, "service %s has no other server and will be down until %s is back",
+		plan_warn(plan, "backend %s has no other server and will be down until %s is back",
 			  row->proxy, name);
 	}
 	target->sessions += MAX(row->numbers[HAP_SCUR], 0);
