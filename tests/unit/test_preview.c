@@ -658,9 +658,11 @@ static void what_is_not_managed_is_not_recovered(void **state)
 		preview->arena = arena_new();
 		preview_judge(preview, plan, built.cluster);
 		assert_int_equal(preview->unrecovered, 1);
-		assert_true(warns(preview,
-				  all == TRI_TRUE ? "nothing would be recovered: maintenance mode"
-						  : "1 unmanaged resource would not be recovered"));
+		assert_true(warns(
+			preview,
+			all == TRI_TRUE
+				? "nothing would be recovered: the cluster is in maintenance mode"
+				: "1 unmanaged resource would not be recovered"));
 		preview_free(preview);
 		plan_free(plan);
 		built_done(&built);
