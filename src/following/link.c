@@ -180,8 +180,7 @@ static bool link_on_data(void *user, const char *data, size_t len)
 	struct link *link = user;
 	struct stream *stream = link->options.stream;
 	struct error err;
-	/* The line of a segment and a record begin with the same letter. */
-	if (link->words.len > 0 || (!link->has_begun && data[0] != RECORDING_HEAD[0]))
+	if (link->words.len > 0 || (!link->has_begun && !record_is_start(data, len)))
 		return link_on_text(link, data, len);
 	link->has_begun = true;
 	if (!stream_feed(stream, data, len, &err)) {

@@ -62,6 +62,12 @@ bool record_check_segment(const char *head, size_t len, struct error *err)
 			 "it was recorded by a newer holter: this holter reads only version 1");
 }
 
+bool record_is_start(const char *data, size_t len)
+{
+	return memcmp(data, RECORDING_HEAD, MIN(len, RECORDING_NAME_LEN)) == 0 ||
+	       memcmp(data, magic, MIN(len, MAGIC_LEN)) == 0;
+}
+
 void record_encode(const struct record *record, unsigned char out[static RECORD_HEAD_SIZE])
 {
 	memcpy(out, magic, MAGIC_LEN);

@@ -86,6 +86,9 @@ struct record_chain {
 /* Checks the start of a segment, of which `len` bytes are there. */
 bool record_check_segment(const char *head, size_t len, struct error *err);
 
+/* Whether these `len` bytes can be the start of a segment or a record. */
+bool record_is_start(const char *data, size_t len);
+
 /* Writes the head of a record. */
 void record_encode(const struct record *record, unsigned char out[static RECORD_HEAD_SIZE]);
 

@@ -198,8 +198,7 @@ static struct listener *streams_open_recording(struct streams *streams,
 	arena_free(arena);
 	if (listener.recording == NULL)
 		return error_null(why,
-				  "holter serve has no readable recording of %.100s (systemctl "
-				  "start holter-record)",
+				  "no readable recording of %.100s (systemctl start holter-record)",
 				  cluster);
 	if (num_i64(query->since, 0, CLOCK_END_MS, &since_ms)) {
 		listener.past = past_files_open(listener.recording->folder, since_ms, why);

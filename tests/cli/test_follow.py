@@ -3,9 +3,11 @@
 # Copyright The holter authors
 """A recorded cluster that another holter follows: over a network, with a login and a certificate, through breaks and restarts."""
 
+import http.server
 import json
 import os
 import subprocess
+import threading
 
 import cli_case
 from cli_case import CSV, HOLTER, STATUS
@@ -175,6 +177,20 @@ class Follow(Followed):
         self.assertIn("no readable recording of prod", " ".join(shown.stdout.split()))
         self.assertIn("systemctl start holter-record", " ".join(shown.stdout.split()))
 
+    def test_an_error_that_begins_like_a_recording_is_shown(self):
+        class Refusal(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response_only(503)
+                self.end_headers()
+                self.wfile.write(b"holter serve is restarting\n")
+
+        server = http.server.HTTPServer(("127.0.0.1", 0), Refusal)
+        self.addCleanup(server.server_close)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        shown = self.run_holter("snapshot", f"--follow=http://127.0.0.1:{server.server_port}/prod")
+        self.assertIn("127.0.0.1: holter serve is restarting", " ".join(shown.stdout.split()))
+
     def test_a_login_and_a_certificate_are_needed(self):
         self.record()
         cert, key = make_certificate(self.folder.name, "server")
@@ -189,7 +205,7 @@ class Follow(Followed):
             shown = self.run_holter("snapshot", f"--follow=https://{address}/local", *args).stdout
             self.assertNotIn("secret", shown)
             return " ".join(shown.split())
-        self.assertIn("1 of 1 online", look(f"--follow-ca-file={cert}", f"--follow-login-file={login}"))
+        self.assertIn("1/1 online", look(f"--follow-ca-file={cert}", f"--follow-login-file={login}"))
         self.assertIn("the user name or password was rejected", look(f"--follow-ca-file={cert}", f"--follow-login-file={wrong}"))
         self.assertIn("login required", look(f"--follow-ca-file={cert}"))
         for args in ([], [f"--follow-ca-file={other}"]):
@@ -205,7 +221,7 @@ class Follow(Followed):
         }}""")
         shown = self.run_holter("snapshot", f"--config={config}").stdout
         self.assertIn("cluster berlin", shown)
-        self.assertIn("1 of 1 online", shown)
+        self.assertIn("1/1 online", shown)
         refused = self.run_holter("do", f"--config={config}", "standby", "n1", "--yes")
         self.assertEqual(refused.returncode, 1, refused)
         self.assertIn("log in to 127.0.0.1", refused.stderr)
@@ -222,7 +238,7 @@ class Follow(Followed):
         self.assertIn("100 clients are already following", " ".join(look().split()))
         for client in clients:
             client.close()
-        self.assertIn("1 of 1 online", look())
+        self.assertIn("1/1 online", look())
 
     def test_no_follower_holds_up_another(self):
         """One reads nothing of what it is sent."""
@@ -261,7 +277,7 @@ class Refused(cli_case.Case):
         self.assertIn("a is followed from another host, which records it", done.stderr)
 
     def test_what_cannot_go_together_is_named(self):
-        self.assertIn("--follow cannot be used together", self.refused("--follow=https://h/c", "--pacemaker=off"))
+        self.assertIn("--follow cannot be combined", self.refused("--follow=https://h/c", "--pacemaker=off"))
         for line in ('pacemaker = "cib:/nonexistent"', 'hosts = {"a"}', "tls-verify = no"):
             config = self.write("holter.conf", f'cluster "a" {{\nfollow = "https://h/c"\n{line}\n}}')
             self.assertIn("holter.conf:3: cluster a", self.refused(f"--config={config}"))
