@@ -39,7 +39,7 @@ class Acknowledged(unittest.TestCase):
     def test_the_key_asks_for_how_long_and_why(self):
         terminal = self.open("console")
         terminal.press(b"A", b"ack resource-stopped:batch", b"4h", b"until")
-        terminal.press(b"\r", b"for how long?")
+        terminal.press(b"\r", b"missing duration")
         terminal.press(b"4h we know\r", b"acknowledged until", b"(we know)")
         report = run("snapshot", "--format=json", *SOURCES, env=self.environment)
         self.assertIn("(we know)", report.stdout)

@@ -51,7 +51,7 @@ def node(before, after, *told, **more):
 STATES = {
     "a node is lost": node({}, LOST, ["critical n2 was lost"]),
     "a node left": node({}, OFFLINE, ["info n2 left the cluster"]),
-    "a node is about to leave": node({}, {"shutdown": "true", "expected_up": "false"}, ["info Pacemaker stops on n2"]),
+    "a node is about to leave": node({}, {"shutdown": "true", "expected_up": "false"}, ["info Pacemaker is stopping on n2"]),
     "a node that was about to leave": node({"shutdown": "true", "expected_up": "false"}, OFFLINE, ["info n2 left the cluster"]),
     "a node joined": node(OFFLINE, {}, ["ok n2 joined the cluster"]),
     "a node that is joining has not joined": node(OFFLINE, STOPPED, [], ["info node n2 is joining"]),
@@ -73,7 +73,7 @@ STATES = {
     "maintenance": node({}, {"maintenance": "true"}, [], ["warning n2 in maintenance"], ['warning maintenance of n2 set to "true"']),
     "quorum lost": ({}, {"quorum": "false"}, ["critical quorum lost"]),
     "quorum gained": ({"quorum": "false"}, {}, ["ok quorum gained"]),
-    "another DC": ({}, {"dc": "n2"}, [], ["info n2 is now the DC (before: n1)"], ["info n2 is now the DC"]),
+    "another DC": ({}, {"dc": "n2"}, [], ["info n2 is now the DC (previously n1)"], ["info n2 is now the DC"]),
     "a DC again": ({"dc": ""}, {"dc": "n2"}, [], ["ok n2 is now the DC"], ["info n2 is now the DC"]),
     "started": ({"vip": ""}, {}, ["ok vip started on n1"]),
     "stopped": ({}, {"vip": ""}, [], ["warning vip stopped on n1"], ["info vip stopped on n1"]),
@@ -85,7 +85,7 @@ STATES = {
     "an instance starts": ({"places": "n1"}, {}, ["ok db started on n2"]),
     "the promoted instance stops": ({}, {"places": "n2"}, [], ["warning db stopped on n1"], ["info db demoted on n1", "info db stopped on n1"]),
     "somebody changed an option": ({"changed": CLUSTER.replace("27:05", "20:05")}, {"changed": ROOT, "maintenance": "true"}, [],
-                                   ["warning maintenance mode on", "info root changed the configuration on n1 (crmsh)"],
+                                   ["warning maintenance mode enabled", "info root changed the configuration on n1 (crmsh)"],
                                    ['warning maintenance-mode set to "true" (root, crmsh on n1)']),
     "somebody changed something else": ({"changed": CLUSTER.replace("27:05", "20:05")}, {"changed": ROOT}, [],
                                         ["info root changed the configuration on n1 (crmsh)"], ["info configuration changed (root, crmsh on n1)"]),
@@ -99,12 +99,12 @@ ROWS = {
     ("n1", "UP", "UP 1/3"): ([],),
     ("n1", "UP", "MAINT"): (["info server app/n1 is in maintenance"],),
     ("n1", "MAINT", "DOWN"): (["warning server app/n1 is down: L4CON Connection refused"],),
-    ("n1", "UP", "DRAIN"): ([], ["info server app/n1 is drained: no new clients"], ["info server app/n1 is drained"]),
-    ("n1", "UP", "NOLB"): ([], ["info server app/n1 is not accepting new connections (NOLB)"], ["info server app/n1 is drained"]),
+    ("n1", "UP", "DRAIN"): ([], ["info server app/n1 is draining: no new connections"], ["info server app/n1 is draining"]),
+    ("n1", "UP", "NOLB"): ([], ["info server app/n1 is not accepting new connections (NOLB)"], ["info server app/n1 is draining"]),
     ("n1", "UP", "no check"): ([], ["ok server app/n1 is in use with no health check"]),
     ("n1", "DOWN", "no check"): ([], ["ok server app/n1 is in use with no health check"], ["ok server app/n1 is up"]),
-    ("BACKEND", "UP", "DOWN"): (["critical service app is down"],),
-    ("BACKEND", "DOWN", "UP"): (["ok service app is up"],),
+    ("BACKEND", "UP", "DOWN"): (["critical backend app is down"],),
+    ("BACKEND", "DOWN", "UP"): (["ok backend app is up"],),
 }
 
 BAN = ('<rsc_location id="off" rsc="mail"><rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="eq" value="node3"/></rule>'
@@ -112,8 +112,8 @@ BAN = ('<rsc_location id="off" rsc="mail"><rule id="r" score="-INFINITY"><expres
 
 # What is put in place of what in a CIB, and what both tell.
 SETTINGS = {
-    ('name="stonith-enabled" value="true"', 'name="stonith-enabled" value="false"'): 'warning stonith-enabled set to "false", was "true"',
-    ('name="ip" value="10.77.0.100"', 'name="ip" value="10.77.0.101"'): 'info ip of web-ip set to "10.77.0.101", was "10.77.0.100"',
+    ('name="stonith-enabled" value="true"', 'name="stonith-enabled" value="false"'): 'warning stonith-enabled set to "false" (was "true")',
+    ('name="ip" value="10.77.0.100"', 'name="ip" value="10.77.0.101"'): 'info ip of web-ip set to "10.77.0.101" (was "10.77.0.100")',
     ('name="room" value="1"/>', 'name="room" value="1"/><nvpair id="wait" name="standby" value="on"/>'): 'warning standby of node1 set to "on"',
     ("</constraints>", '<rsc_location id="off" rsc="mail" node="node3" score="-INFINITY"/></constraints>'):
         "warning constraint off added (resource mail, node node3, score -INFINITY)",
@@ -121,7 +121,7 @@ SETTINGS = {
     ("</constraints>", '<rsc_location id="likes" rsc="mail" node="node3" score="50"/></constraints>'):
         "info constraint likes added (resource mail, node node3, score 50)",
     ('<op id="mail-monitor" name="monitor" interval="10s"', '<op id="mail-monitor" name="monitor" interval="30s"'):
-        'info interval of monitor of mail set to "30s", was "10s"',
+        'info interval of monitor of mail set to "30s" (was "10s")',
     ("</resources>", '<primitive id="more" class="ocf" provider="pacemaker" type="Dummy"/></resources>'):
         "info primitive more added (agent ocf:pacemaker:Dummy)",
     ("</configuration>", '<fencing-topology><fencing-level id="first" index="1" target="node1" devices="fencing"/></fencing-topology></configuration>'):

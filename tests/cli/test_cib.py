@@ -274,8 +274,8 @@ class Nodes(OnCib):
 
     def test_corosync_notices_no_remote_node_that_is_fenced(self):
         shutil.copy(f"{SOURCE}/tests/fixtures/cib/remote-nodes.xml", self.path)
-        self.assertIn("batch is interrupted for an unknown time, at most 61s\n", self.previewed("fence", "remote1"))
-        self.assertIn("vm is interrupted for an unknown time, at most 73s\n", self.previewed("fence", "node2"))
+        self.assertIn("batch is down for up to 61s (no timings yet)\n", self.previewed("fence", "remote1"))
+        self.assertIn("vm is down for up to 73s (no timings yet)\n", self.previewed("fence", "node2"))
 
     def test_no_copy_of_the_cib_is_left_however_a_preview_ends(self):
         self.write(primitive("address"))

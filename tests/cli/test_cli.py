@@ -237,7 +237,7 @@ class Snapshot(Case):
         result, world = self.snapshot("--corosync=exec:head -c 2000000 /dev/zero")
         self.assertEqual(result.returncode, 3)
         error = world["clusters"][0]["sources"][1]["error"]
-        self.assertIn("output reached the limit of more than 1 MiB", error)
+        self.assertIn("output is too large: more than 1 MiB", error)
 
     def test_text_fits_80_columns(self):
         result = run("snapshot", f"--pacemaker=file:{self.status}", f"--haproxy=file:{self.csv}")
@@ -342,7 +342,7 @@ class Pacemaker(Case):
         code, cluster = self.snapshot(self.crm_mon("""echo '<pacemaker-result><status code="0" message="OK"><errors>
             <error>Could not connect to the CIB</error></errors></status></pacemaker-result>'"""))
         self.assertEqual(code, 3)
-        self.assertEqual(cluster["sources"][0]["error"], "crm_mon says: Could not connect to the CIB")
+        self.assertEqual(cluster["sources"][0]["error"], "crm_mon reports: Could not connect to the CIB")
 
 
 @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")

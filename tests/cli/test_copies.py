@@ -156,7 +156,7 @@ class Copies(cli_case.Case):
                     out.writestr(member, data)
                 done = cli_case.run("events", os.path.join(self.folder.name, name))
                 self.assertIn("venus was lost", done.stdout)
-                self.assertRegex(done.stdout, r"covered:\s+mars: 2")
+                self.assertRegex(done.stdout, r"Coverage:\s+mars: 2")
 
     @unittest.skipUnless(shutil.which("zstd"), "there is no zstd here")
     def test_an_archive_packed_with_zstd(self):

@@ -85,7 +85,7 @@ class Diff(test_replay.Past):
         """Pacemaker's status has it, too."""
         result = self.cibs(('name="stonith-enabled" value="true"', 'name="stonith-enabled" value="false"'))
         self.assertEqual(result.returncode, 1, result.stderr)
-        self.assertEqual(result.stdout.splitlines()[3:], ['▲ stonith-enabled set to "false", was "true"'])
+        self.assertEqual(result.stdout.splitlines()[3:], ['▲ stonith-enabled set to "false" (was "true")'])
 
     def test_settings_are_told_as_in_events(self):
         """With what was there before. What came with a resource is not told besides."""
@@ -100,12 +100,12 @@ class Diff(test_replay.Past):
                            ("</resources>", added[1] + "</resources>"), ("</constraints>", added[0] + "</constraints>"))
         self.assertEqual(result.stdout.splitlines()[3:], [
             '▲ standby of node3 set to "on"',
-            '◆ ip of web-ip set to "10.77.0.101", was "10.77.0.100"',
-            '◆ interval of monitor of mail set to "30s", was "10s"',
+            '◆ ip of web-ip set to "10.77.0.101" (was "10.77.0.100")',
+            '◆ interval of monitor of mail set to "30s" (was "10s")',
             "◆ primitive extra added (agent ocf:pacemaker:Dummy)",
-            '◆ score of constraint web-with-haproxy set to "100", was "INFINITY"',
+            '◆ score of constraint web-with-haproxy set to "100" (was "INFINITY")',
             "▲ constraint off-node3 added (resource mail, node node3, score -INFINITY)",
-            '◆ room of node3 deleted, was "1"'], result.stderr)
+            '◆ room of node3 deleted (was "1")'], result.stderr)
 
     def test_the_heartbeat_of_an_agent_is_no_difference(self):
         """HANA's writes the time of each monitor down: by node, or in a scale-out cluster by site."""

@@ -20,7 +20,7 @@ class Words(Do):
     def test_what_is_not_understood_is_refused(self):
         self.refused("which command?", "--yes")
         self.refused("did you mean standby?", "stadnby", "n1", "--yes")
-        self.refused("NODE is missing; usage: standby NODE", "standby", "--yes")
+        self.refused("missing NODE; usage: standby NODE", "standby", "--yes")
         self.refused("unexpected argument 'n2'", "standby", "n1", "n2", "--yes")
         self.refused("node n9 not found; did you mean n1?", "standby", "n9", "--yes")
         self.refused("expected a weight", "server-weight", "app/n1", "257", "--yes")
@@ -45,7 +45,7 @@ class Words(Do):
         self.refused("no terminal to prompt on and no --yes", "standby", "n1")
         self.refused("--yes specifies n2, but the target is n1", "standby", "n1", "--yes=n2")
         self.refused("--yes specifies N1, but the target is n1", "standby", "n1", "--yes=N1")
-        self.refused("needs --yes=n1", "fence", "n1", "--yes")
+        self.refused("requires --yes=n1", "fence", "n1", "--yes")
 
     def test_read_only_refuses_every_command_and_previews(self):
         commands = {"standby": ["n1"], "stop": ["vip"], "restart": ["vip"], "move": ["vip", "n2"], "ban": ["vip"],
@@ -74,7 +74,7 @@ class Words(Do):
 
     def test_who_may_not_read_is_told_who_may(self):
         self.put("bin/crm_mon", TOOL + "echo 'crm_mon: Connection to cluster failed: Permission denied' >&2; exit 4\n", 0o755)
-        result = self.refused("Pacemaker's status is unavailable: crm_mon", "standby", "n1", "--yes=n1")
+        result = self.refused("Pacemaker status is unavailable: crm_mon", "standby", "n1", "--yes=n1")
         self.assertIn("Permission denied (Pacemaker allows only root and the haclient group", result.stderr)
 
     def test_a_source_that_cannot_be_acted_on_is_named(self):
@@ -83,7 +83,7 @@ class Words(Do):
         result = subprocess.run([HOLTER, "do", f"--pacemaker=file:{self.lab}/status.xml", "standby", "n1", "--yes=n1"],
                                 capture_output=True, text=True, env=self.environment, timeout=60, check=False)
         self.assertEqual(result.returncode, 1, result.stdout)
-        self.assertIn("no action is possible there", result.stderr)
+        self.assertIn("does not support actions", result.stderr)
 
 
 class Pacemaker(Do):
@@ -104,10 +104,10 @@ class Pacemaker(Do):
                          ["crm_attribute", "--node=n1", "--name=standby", "--delete", "--lifetime=forever"])
 
     def test_how_long_it_took_is_told_the_next_time(self):
-        self.assertNotIn("most recently", self.do("standby", "n1", "--yes").stdout)
+        self.assertNotIn("last run took", self.do("standby", "n1", "--yes").stdout)
         os.unlink(f"{self.lab}/standby")
-        self.assertRegex(self.do("standby", "n1", "--preview").stdout, r"  last run took [0-9]+ m?s\n")
-        self.assertNotIn("most recently", self.do("standby", "n2", "--preview").stdout)
+        self.assertRegex(self.do("standby", "n1", "--preview").stdout, r"  last run took [0-9]+m?s\n")
+        self.assertNotIn("last run took", self.do("standby", "n2", "--preview").stdout)
 
     def test_a_preview_does_nothing(self):
         result = self.do("standby", "n1", "--preview")
@@ -135,14 +135,14 @@ class Pacemaker(Do):
     def test_a_newer_cib_is_named_and_more_is_asked(self):
         self.put("feature_set", "3.20.5\n")
         self.refused("the CIB has feature set 3.20.5, but the tools on this host support only 3.16.1", "standby", "n1", "--preview")
-        self.refused("without a preview, this command needs --yes=n1", "standby", "n1", "--yes")
+        self.refused("without a preview, this command requires --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
 
     def test_a_scheduler_without_xml_is_named_and_more_is_asked(self):
         self.put("bin/crm_simulate", TOOL + "echo \"crm_simulate: unrecognized option '--output-as=xml'\" >&2; exit 64\n", 0o755)
         why = "no preview: this crm_simulate is too old: it does not support --output-as=xml"
         self.refused(why, "standby", "n1", "--preview")
-        self.refused(why + "; without a preview, this command needs --yes=n1", "standby", "n1", "--yes")
+        self.refused(why + "; without a preview, this command requires --yes=n1", "standby", "n1", "--yes")
         self.assertEqual(self.do("standby", "n1", "--yes=n1").returncode, 0)
 
     def test_a_tool_that_fails_is_2_with_its_words(self):
@@ -160,8 +160,8 @@ class Pacemaker(Do):
                             'task="start"/></failures>')
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("done, but verification failed: expected that vip is on n2, but vip is on n1", result.stderr)
-        self.assertIn("start of vip failed on n2: Timed Out, no carrier", result.stderr)
+        self.assertIn("done, but verification failed: expected that vip is running on n2, but vip is running on n1", result.stderr)
+        self.assertIn("vip start failed on n2: Timed Out, no carrier", result.stderr)
 
     def test_why_it_failed_is_told_after_further_steps(self):
         """Where a start fails, the resource can be seen there for a moment: the constraint of the move goes then, and tells nothing of it."""
@@ -174,7 +174,7 @@ END
         self.put("bin/crm_simulate", CRM_SIMULATE.replace("before= cib=", '[ ! -e "$LAB/failure" ] || { : >"$LAB/stuck"; sleep 1; }\nbefore= cib=', 1), 0o755)
         result = self.do("move", "vip", "n2", "--yes=vip")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("start of vip failed on n2: error, no carrier", result.stderr)
+        self.assertIn("vip start failed on n2: error, no carrier", result.stderr)
 
     def test_what_was_expected_is_told_once(self):
         """The plan says where it is to be, and so does the scheduler."""
@@ -182,7 +182,7 @@ END
         self.put("stuck")
         result = self.do("move", "vip", "n2", "--yes=vip")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertEqual(result.stderr.count("expected that vip is on n2, but vip is on n1"), 1, result.stderr)
+        self.assertEqual(result.stderr.count("expected that vip is running on n2, but vip is running on n1"), 1, result.stderr)
 
     def test_an_outcome_is_judged_by_a_reading_that_began_behind_it(self):
         """What the scheduler has done is in no status that was begun before: of a large cluster one takes seconds."""
@@ -212,7 +212,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
         # crm_mon is asked again and again here, and each change came between two readings. On a busy machine it takes longer than foretold.
-        measured = re.search(r"\ndone and verified; (vip was interrupted for [0-9.]+( to [0-9.]+)?s, (4\.0s|longer than) expected.*)\n$",
+        measured = re.search(r"\ndone and verified; (vip was down for [0-9.]+s( to [0-9.]+s)?( \(expected 4\.0s\)|, longer than expected.*))\n$",
                              result.stdout)[1]
         self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
         self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
@@ -223,7 +223,7 @@ exec "$LAB/bin/crm_mon.quick" "$@"
         self.put("stuck")
         result = self.do("standby", "n1", "--yes", "--wait=1s")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertRegex(result.stderr, "verification timed out: .*expected that vip is on n2")
+        self.assertRegex(result.stderr, "verification timed out: .*expected that vip is running on n2")
 
 
 class Interruption(Do):
@@ -231,16 +231,16 @@ class Interruption(Do):
 
     def test_a_preview_says_for_how_long(self):
         result = self.do("standby", "n1", "--preview")
-        self.assertIn("\nShort outage: vip is interrupted for about 4s (1 to 8s)\n", result.stdout)
+        self.assertIn("\nShort outage: vip is down for about 4s (1s to 8s)\n", result.stdout)
         self.assertIn("\nIn this order\n  vip moves from n1 to n2\n", result.stdout)
 
     def test_too_long_is_refused(self):
-        self.refused("refused by --at-most=5s: vip is interrupted for about 4s (1 to 8s)", "standby", "n1", "--yes=n1", "--at-most=5s")
+        self.refused("refused by --at-most=5s: vip is down for about 4s (1s to 8s)", "standby", "n1", "--yes=n1", "--at-most=5s")
         self.assertEqual(self.do("standby", "n1", "--yes", "--at-most=8s").returncode, 0)
 
     def test_what_is_not_known_is_too_long(self):
         self.put("status", "<status/>")
-        self.refused("vip is interrupted for an unknown time, at most 40s", "standby", "n1", "--yes", "--at-most=1h")
+        self.refused("vip is down for up to 40s (no timings yet)", "standby", "n1", "--yes", "--at-most=1h")
         os.unlink(f"{self.lab}/graph")
         self.refused("refused by --at-most=1h: downtime is unknown", "standby", "n1", "--yes", "--at-most=1h")
         self.assertIn("\nShort outage: 1 resource moves\n", self.do("standby", "n1", "--preview").stdout)
@@ -249,7 +249,7 @@ class Interruption(Do):
         self.put("graph", GRAPH.replace('<primitive id="vip"/>', '<primitive id="vip"/><attributes CRM_meta_timeout="20000"/>'))
         self.assertNotIn("its timeout is", self.do("standby", "n1", "--preview").stdout)
         self.put("status", STATUS.replace("3000", "17000"))
-        self.assertIn("\n  start vip takes about 17s, and its timeout is 20s\n", self.do("standby", "n1", "--preview").stdout)
+        self.assertIn("\n  vip start takes about 17s, and its timeout is 20s\n", self.do("standby", "n1", "--preview").stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
     def test_another_way_that_interrupts_less_is_named(self):
@@ -286,18 +286,18 @@ class Interruption(Do):
         stay = '<rsc_defaults><meta_attributes id="d"><nvpair id="d-s" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
         self.put("cib.xml", cib.replace("</constraints>", apart + stay))
         options = ("--preview", f"--pacemaker=cib:{self.lab}/cib.xml", "--corosync=off")
-        self.assertIn("\nRecommended: move web to node1\n  batch is then not interrupted\n",
+        self.assertIn("\nRecommended: move web to node1\n  batch then stays up\n",
                       run("do", "move", "web", "node3", *options).stdout)
         self.assertEqual(json.loads(run("do", "move", "web", "node3", "--format=json", *options).stdout)["better"],
-                         "move web to node1: batch is then not interrupted")
+                         "move web to node1: batch then stays up")
         alone = run("do", "move", "web", "node1", *options).stdout
         self.assertNotIn("Recommended", alone)
         # Who moves it back interrupts it once more.
-        self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  then web is interrupted for an unknown time, at most 41s\n", alone)
+        self.assertIn("--xml-text=<rsc_location id=\"cli-prefer-web\"/>'\n  during the undo, web is down for up to 41s (no timings yet)\n", alone)
         # The scheduler chooses a node by its scores, whatever has to leave it.
         prefers = '<rsc_location id="prefers" rsc="web" node="node3" score="5000"/>'
         self.put("cib.xml", cib.replace("</constraints>", prefers + apart + stay))
-        self.assertIn("\nRecommended: move web to node1\n  batch is then not interrupted\n", run("do", "move", "web", *options).stdout)
+        self.assertIn("\nRecommended: move web to node1\n  batch then stays up\n", run("do", "move", "web", *options).stdout)
 
     def test_json_has_it_all(self):
         told = json.loads(self.do("standby", "n1", "--preview", "--format=json").stdout)
@@ -394,7 +394,7 @@ class Haproxy(Do):
         self.balancer.sessions = 0
         result = self.do("evacuate", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 is drained in lb, but app/n1 is UP", result.stderr)
+        self.assertIn("expected that app/n1 is draining in HAProxy lb, but app/n1 is UP", result.stderr)
         self.assertEqual(self.acts(), [])
 
     def test_a_share_of_the_weight_is_looked_at_again(self):
@@ -416,7 +416,7 @@ class Haproxy(Do):
         self.balancer.stubborn = True
         result = self.do("server-maint", "app/n1", "--yes", "--wait=1s")
         self.assertEqual(result.returncode, 3, result.stdout)
-        self.assertIn("expected that app/n1 is in maintenance in lb, but app/n1 is UP", result.stderr)
+        self.assertIn("expected that app/n1 is in maintenance in HAProxy lb, but app/n1 is UP", result.stderr)
 
 
 class Unread(Do):
@@ -426,7 +426,7 @@ class Unread(Do):
     def test_a_haproxy_that_is_not_there_is_told_and_the_target_named(self):
         preview = self.do("server-drain", "n1", "--preview")
         self.assertIn("haproxy:other is unavailable, so this command may fail there: ", preview.stdout)
-        self.refused("this command needs --yes=n1", "server-drain", "n1", "--yes")
+        self.refused("this command requires --yes=n1", "server-drain", "n1", "--yes")
         result = self.do("server-drain", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 

@@ -64,15 +64,15 @@ class Console(Screen):
         terminal = self.open()
         self.press(terminal, b"a", b"standby", b"fence")
         self.press(terminal, b"\r", b"stonith_admin --reboot=n1")
-        self.press(terminal, b"\x1b", b"fence n1: not done")
+        self.press(terminal, b"\x1b", b"fence n1: canceled")
 
     def test_cancel_is_in_focus_and_the_name_is_wanted(self):
         terminal = self.open()
         self.press(terminal, b"a", b"standby")
         self.press(terminal, b"s", b"Type the name")
         self.press(terminal, b"n2\t\t\r", b"type the confirmation text first")
-        self.press(terminal, b"\t\r", b'"n2" is not n1')
-        self.press(terminal, b"\x1b", b"put n1 in standby: not done")
+        self.press(terminal, b"\t\r", b'"n2" does not match n1')
+        self.press(terminal, b"\x1b", b"put n1 in standby: canceled")
         self.assertEqual(self.acts(), [])
 
     def test_what_differs_from_what_was_confirmed_is_named_and_asked_about(self):
@@ -80,7 +80,7 @@ class Console(Screen):
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
         self.put("actions", '<rsc_action action="stop" resource="vip" node="n1" reason="why not"/>')
         self.press(terminal, b"n1\t\t\r", b"Resource state has changed since the preview", b"new: vip stops on n1 (why not)",
-                   b"no more: vip moves from n1 to n2 (standby)", b"Type the name")
+                   b"gone: vip moves from n1 to n2 (standby)", b"Type the name")
         self.assertEqual(self.acts(), [])
 
     def test_what_differs_is_confirmed_once_more_also_where_something_is_taken_back(self):
@@ -141,7 +141,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         self.addCleanup(terminal.close)
         terminal.wait_for(b"n1")
         self.press(terminal, b"2", b"member")
-        self.press(terminal, b":ban vip\r", b"constraint cli-ban-vip-on-n1 stays", b"Type the name")
+        self.press(terminal, b":ban vip\r", b"constraint cli-ban-vip-on-n1 remains", b"Type the name")
         self.press(terminal, b"vip\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"0", b"there")
@@ -200,7 +200,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         # Also while the question is open.
         change(terminal, 5)
         terminal.wait_for(changed + b", most recently:", b"ann (cibadmin on n2)")
-        self.press(terminal, b"\x1b", b"not done")
+        self.press(terminal, b"\x1b", b"canceled")
         # Who opens the view again sees the cluster as it is.
         self.press(terminal, b"3", b"RESOURCE")
         self.press(terminal, b"2", b"member")
@@ -215,7 +215,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
 
     def test_what_if_acts_on_nothing(self):
         terminal = self.open("--read-only")
-        self.press(terminal, b"w", b"what if n1 is lost", b"computed by Pacemaker's scheduler", b"Close")
+        self.press(terminal, b"w", b"what if n1 fails", b"computed by Pacemaker's scheduler", b"Close")
         self.assertEqual(self.acts(), [])
 
     def test_what_was_interrupted_is_offered_at_the_next_start(self):
@@ -223,7 +223,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
                  "tool\tt\tcrm_attribute\t--node=n1\t--name=standby\t--delete\n")
         terminal = test_console.Terminal("console", "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"An action was interrupted", b"evacuate n1, after 1 of 3 steps", b"Forget")
+        terminal.wait_for(b"An action was interrupted", b"evacuate n1: 1 of 3 steps completed", b"Discard")
         terminal.type(b"\t\t\t\r")
         terminal.read_until(lambda _: not self.journal())
         self.assertEqual(self.acts(), [])
@@ -251,7 +251,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         terminal = self.open()
         self.assertNotIn(b"An action was interrupted", terminal.seen)
         self.put("go")
-        terminal.wait_for(b"An action was interrupted", b"evacuate n1, after 1 of 3 steps")
+        terminal.wait_for(b"An action was interrupted", b"evacuate n1: 1 of 3 steps completed")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 

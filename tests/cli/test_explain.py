@@ -55,7 +55,7 @@ class Explain(Case):
 
     def test_a_line_can_be_pasted_without_its_program(self):
         result = run("explain", "Node venus is unclean but cannot be fenced")
-        self.assertIn("venus is UNCLEAN and no fence device can fence it", words(result))
+        self.assertIn("venus is UNCLEAN and no device can fence it", words(result))
 
     def test_a_line_with_the_unit_of_its_daemon(self):
         said = run("explain", "Mon 2026-03-02 10:00:01 UTC mars pacemaker.service[812]:  notice: Node venus state is now lost").stdout
@@ -64,7 +64,7 @@ class Explain(Case):
     def test_the_reason_of_an_agent_is_found_within_a_message(self):
         result = run("explain", "Dec 23 02:14:08 mars pacemaker-controld[812]: notice: Result of start operation for ip on mars: "
                                 "not configured (No nic found or specified)")
-        self.assertIn("Means:", result.stdout)
+        self.assertIn("Meaning:", result.stdout)
 
     def test_an_ordinary_line_has_no_trouble(self):
         result = run("explain", ORDINARY)
@@ -76,7 +76,7 @@ class Explain(Case):
                      "Could not connect to cib_ro IPC: Connection refused",
                      "Connection to CIB manager for attrd failed: Transport endpoint is not connected"):
             with self.subTest(line):
-                self.assertIn("Helps: no action is needed", words(run("explain", line)))
+                self.assertIn("Next: no action is needed", words(run("explain", line)))
 
     def test_what_only_looks_like_trouble_is_told_of_one_line_alone(self):
         line = "Dec 23 02:14:08 mars corosync[99]:   [WD    ] Watchdog not enabled by configuration"

@@ -216,13 +216,13 @@ class Acting(unittest.TestCase):
         self.assertEqual(result.returncode, 1)
         self.assertIn("50% of its configured weight 1 is 0", result.stderr)
         self.assertEqual(self.cell("shop", "shop1", "weight"), "1")
-        self.assertIn("service images in lb loses 1 of 1 servers", self.do("server-weight", "images1", "0", "--preview").stdout)
+        self.assertIn("backend images loses 1 of 1 servers (HAProxy on balancer2)", self.do("server-weight", "images1", "0", "--preview").stdout)
 
     def test_who_follows_a_server_is_named_and_comes_back_with_it(self):
         for command in ("server-drain", "server-maint"):
             shown = self.done(command, "shop/shop1")
             for backend in ("cart", "pay"):
-                self.assertIn(f"service {backend} in lb loses 1 of 1 servers", shown)
+                self.assertIn(f"backend {backend} loses 1 of 1 servers (HAProxy on balancer2)", shown)
                 self.assertEqual(self.status(backend, "BACKEND"), "DOWN")
             refused = self.do("server-ready", "pay/pay1", "--yes")
             self.assertIn("run server-ready shop/shop1 to clear this", refused.stderr)
@@ -253,7 +253,7 @@ class Acting(unittest.TestCase):
                                capture_output=True, text=True, timeout=DEADLINE, check=False).stdout
         self.assertRegex(shown, r"reserve +UP +3/3")
         shown = self.do("server-drain", "reserve/one", "--preview").stdout
-        self.assertIn("service reserve in lb loses 1 of 2 servers; its backup servers take over", shown)
+        self.assertIn("backend reserve loses 1 of 2 servers (HAProxy on balancer2); its backup servers take over", shown)
 
     def test_links_that_hide_servers_hide_none(self):
         for link in (";up", ";no-maint;csv", "?scope=shop", ";json"):
@@ -261,7 +261,7 @@ class Acting(unittest.TestCase):
                                      f"--haproxy=http://127.0.0.1:{self.port}/stats{link}"],
                                     capture_output=True, text=True, timeout=DEADLINE, check=False)
             self.assertEqual(result.returncode, 2, link)
-            self.assertIn("service dead is down", result.stdout, link)
+            self.assertIn("backend dead is down", result.stdout, link)
 
     @unittest.skipUnless(shutil.which("crm_mon", path=os.environ["PATH"] + ":/usr/sbin"), "crm_mon is not installed")
     def test_a_drain_where_the_address_is_not_says_so(self):

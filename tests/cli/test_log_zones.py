@@ -42,7 +42,7 @@ class LogZones(Case):
         self.save("messages", lost("Dec 20 12:50:30"))
         config = self.write("settings", 'cluster "a" { tz = "Asia/Tokyo" }')
         self.assertEqual(self.losses(f"--config={config}"), (["12-20T03:50"], {"name": "Asia/Tokyo", "of": "cluster"}))
-        self.assertIn("read as Asia/Tokyo (the cluster's tz)", self.holter("incident", f"--config={config}").stdout)
+        self.assertIn("read as Asia/Tokyo (the cluster's tz setting)", self.holter("incident", f"--config={config}").stdout)
 
     def test_nothing_is_assumed_if_another_log_shows_the_zone(self):
         self.save("pacemaker.log", lost("Dec 20 12:50:30"))
