@@ -171,7 +171,7 @@ class Places(OnCib):
         """What the plan names as its undo, typed."""
         lines = said.split("Undo\n", 1)[1].splitlines()
         for line in lines[:next(i for i, line in enumerate(lines) if not line.startswith("  "))]:
-            if not line.startswith("  then "):  # a sentence: who is interrupted once more
+            if not line.startswith("  during the undo, "):  # a sentence: who is interrupted once more
                 self.tool("sh", "-c", line)
 
     def test_a_ban_takes_the_place_of_one_of_another_form(self):
@@ -220,7 +220,7 @@ class Places(OnCib):
         self.tool("crm_attribute", "--node=node2", "--name=standby", "--update=on")
         said = self.previewed("move", "address")
         self.assertIn("OUTAGE: 1 resource stops\n", said)
-        self.assertIn("constraint cli-ban-address-on-node1 stays: without it, address starts on node1\n", said)
+        self.assertIn("constraint cli-ban-address-on-node1 is kept: without it, address starts on node1\n", said)
 
 
 class Nodes(OnCib):
@@ -270,7 +270,7 @@ class Nodes(OnCib):
         lost = '<node_state id="1" uname="node1" in_ccm="false" crmd="offline" join="member" expected="member"'
         with open(self.path, "w", encoding="utf-8") as file:
             file.write(text[:start] + lost + text[end:])
-        self.assertIn("\nEffects, computed by Pacemaker's scheduler\n  address starts on node2\nBased on data", self.previewed("confirm-fenced", "node1"))
+        self.assertIn("\nEffects (computed by Pacemaker's scheduler)\n  address starts on node2\nBased on data", self.previewed("confirm-fenced", "node1"))
 
     def test_corosync_notices_no_remote_node_that_is_fenced(self):
         shutil.copy(f"{SOURCE}/tests/fixtures/cib/remote-nodes.xml", self.path)

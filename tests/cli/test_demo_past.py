@@ -51,12 +51,12 @@ class DemoPast(Service):
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "✗.*monitor of galera failed")
-        self.assertRegex(run("incident", past).stdout, r"was lost; people could not use up to 13 HAProxy services for (about )?\d+s, ")
+        self.assertRegex(run("incident", past).stdout, r"was lost; up to 13 HAProxy services down for (about )?\d+s, ")
 
     def test_the_page_tells_of_it(self):
         self.serve(sources=["--demo"])
         # It is made with what the processor has left.
-        self.wait_for(lambda: re.search("(?s)What happened.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]), seconds=DEADLINE)
+        self.wait_for(lambda: re.search("(?s)Recent events.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]), seconds=DEADLINE)
 
     def test_it_goes_on_while_the_demo_runs(self):
         begun = datetime.datetime.now(datetime.timezone.utc).isoformat()
@@ -73,7 +73,7 @@ class DemoPast(Service):
         begun = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
         terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         terminal.press(b"7", b"was lost")
         past = glob.glob(f"{self.folder.name}/*/*.rec")[0].rpartition("/")[0]
 
@@ -86,10 +86,10 @@ class DemoPast(Service):
     def test_the_key_for_the_past_opens_it(self):
         terminal = Terminal("demo", "--event-every=0", env={"XDG_RUNTIME_DIR": self.folder.name})
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"3 of 3 online")
+        terminal.wait_for(b"3/3 online")
         # The events have the past once the recording is whole.
         terminal.press(b"7", b"was lost")
-        terminal.press(b"@1h\r", b"PAST", b"What went wrong before", b"users were hit at", b"ended after")
+        terminal.press(b"@1h\r", b"HISTORY", b"Earlier incidents", b"users were affected at", b"ended after")
         terminal.press(b"\x1b", b"DEMO")
         self.assertEqual(terminal.quit(), 0)
 

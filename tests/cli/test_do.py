@@ -232,7 +232,7 @@ class Interruption(Do):
     def test_a_preview_says_for_how_long(self):
         result = self.do("standby", "n1", "--preview")
         self.assertIn("\nShort outage: vip is down for about 4s (1s to 8s)\n", result.stdout)
-        self.assertIn("\nIn this order\n  vip moves from n1 to n2\n", result.stdout)
+        self.assertIn("\nSequence\n  vip moves from n1 to n2\n", result.stdout)
 
     def test_too_long_is_refused(self):
         self.refused("refused by --at-most=5s: vip is down for about 4s (1s to 8s)", "standby", "n1", "--yes=n1", "--at-most=5s")

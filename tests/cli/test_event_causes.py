@@ -202,10 +202,10 @@ class Causes(Told):
         self.tell(mars=raw("mars", (60, down), (60, "haproxy: backend web has no server available!")))
         self.assertIn("server web/a down (Layer4 timeout); backend web down", self.text())
         self.tell(mars=raw("mars", *((60 + i, down.replace("web/a", f"web/{i}")) for i in range(3)), (62, "haproxy: backend web has no server available!")))
-        self.assertIn("3 servers of web down (Layer4 timeout); backend web down", self.text())
+        self.assertIn("3 servers in web down (Layer4 timeout); backend web down", self.text())
         # They were down for so long when the last of them is up.
         back = [(90 + 10 * i, f"haproxy: Server web/{i} is UP, reason: Layer4 check passed") for i in range(2)]
-        for count, told in (1, "2 servers of web down (Layer4 timeout)"), (2, "2 servers of web down for 40s (Layer4 timeout)"):
+        for count, told in (1, "2 servers in web down (Layer4 timeout)"), (2, "2 servers in web down for 40s (Layer4 timeout)"):
             self.tell(mars=raw("mars", *((60, down.replace("web/a", f"web/{i}")) for i in range(2)), *back[:count]))
             self.assertIn(told, self.text())
 
@@ -428,8 +428,8 @@ class Causes(Told):
                  "pacemaker-based was killed by signal 11 (Segmentation fault)"),
                 ("kernel: XFS (dm-3): log I/O error -5", "disk", "file system errors on dm-3"),
                 ("kernel: EXT4-fs error (device dm-3): ext4_find_entry:1436: inode #2", "disk", "file system errors on dm-3"),
-                ("kernel: Buffer I/O error on dev dm-3, logical block 0, lost async page write", "disk", "disk dm-3 had errors"),
-                ("kernel: critical medium error, dev sdb, sector 8", "disk", "disk sdb had errors"),
+                ("kernel: Buffer I/O error on dev dm-3, logical block 0, lost async page write", "disk", "I/O errors on disk dm-3"),
+                ("kernel: critical medium error, dev sdb, sector 8", "disk", "I/O errors on disk sdb"),
                 ("kernel: INFO: task postgres:812 blocked for more than 120 seconds.", "disk", "postgres was blocked for more than 120s"),
                 ("kernel: nfs: server files.example not responding, still trying", "disk", "NFS server files.example was not responding"),
                 ("multipathd: mpatha: remaining active paths: 0", "disk", "disk mpatha had no active paths")):

@@ -85,7 +85,7 @@ class Incident(Told):
         self.assertRegex(parts["Impact"], r"10:01:00  shop down for about 5s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
         self.assertRegex(parts["Cluster actions"], r"10:01:04  venus was fenced")
-        self.assertIn("venus/journal.txt:2\n", parts["Seen"])
+        self.assertIn("venus/journal.txt:2\n", parts["Evidence"])
 
     def test_who_did_it(self):
         sudo = "sudo:      ada : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/systemctl stop corosync"
@@ -646,7 +646,7 @@ class Incident(Told):
                    *sorted(starts))
         venus = log("venus", *((30, f"Result of start operation for {name} on venus: ok") for name in agents))
         ties = "".join(f'<rsc_colocation id="{name}-c" rsc="{name}" with-rsc="shop" score="INFINITY"/>' for name in ("vip1", "vip2", "vip3"))
-        for constraints, whose in ("", ""), (ties, "shop's "):
+        for constraints, whose in ("", ""), (ties, "shop "):
             self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace("<constraints/>", "").replace(
                 "<resources/>", f"<resources>{primitives}</resources><constraints>{constraints}</constraints>"))
             self.assertRegex(self.tell(mars=mars, venus=venus),

@@ -145,7 +145,7 @@ class OfTheConfiguration(Do):
             while self.get("calls").count("crm_mon") < before + 3:  # the first may have begun before
                 time.sleep(0.05)
 
-        status, shown = self.talk(["release", "--yes"], ("Go on?", "y", stand_by))
+        status, shown = self.talk(["release", "--yes"], ("Continue?", "y", stand_by))
         self.assertEqual(status, 0, shown)
         self.assertIn("nothing to do: ", shown)
         self.assertEqual([call for call in self.acts() if "standby" in call], [])
@@ -220,12 +220,12 @@ class FromTheConsole(Screen):
         terminal = self.open()
         self.press(terminal, b":jobs\r", b"Available jobs", b"Last tested")
         self.press(terminal, b"a", b"Test agents and fence devices")
-        self.press(terminal, b"c", b"2 tests passed, 0 failed", b"Enter goes back to the console")
+        self.press(terminal, b"c", b"2 tests passed, 0 failed", b"Press Enter to return to the console")
         self.press(terminal, b"\r", b"Available jobs")
 
     def test_a_complaint_can_be_read(self):
         terminal = self.open()
-        self.press(terminal, b":job check nosuch\r", b"holter: ", b"nosuch", b"Enter goes back to the console")
+        self.press(terminal, b":job check nosuch\r", b"holter: ", b"nosuch", b"Press Enter to return to the console")
         self.press(terminal, b"\r", b"member")
 
     def test_a_console_that_only_reads_begins_none(self):

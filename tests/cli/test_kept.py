@@ -61,7 +61,7 @@ class Kept(Screen):
             terminal = test_console.Terminal("console", *self.sources, env=self.environment)
             self.addCleanup(terminal.close)
             terminal.wait_for(b"member")  # the view that was shown
-            self.press(terminal, b"u", b'undo "put n1 in standby"')
+            self.press(terminal, b"u", b'undo "put n1 into standby"')
             terminal.close()
             self.assertIn('command="standby n1" outcome="done"', self.get("state/holter/audit.log"))
             self.assertFalse([name for name in os.listdir(f"{self.lab}/state/holter") if "damaged" in name])
@@ -204,7 +204,7 @@ class Kept(Screen):
                 self.begin_round()
                 done = stored.run_job(self, "resume")
                 self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
-                self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nThe job firmware is done")
+                self.assertRegex(done.stdout, r"at stage 2 of 2: run on n1: update-firmware\non n1: update-firmware\nJob firmware is done")
 
 
 if __name__ == "__main__":

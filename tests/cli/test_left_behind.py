@@ -37,7 +37,7 @@ class LeftBehind(Recovery):
 
     def test_the_primary_of_hana(self):
         self.hana()
-        self.assertIn("this is not a planned takeover of SAP HANA QAS: its primary is stopped, forcing the other site to take over; first: "
+        self.assertIn("this is not a planned takeover of SAP HANA QAS: its primary is stopped, forcing the other site to take over; first run "
                       "holter do move db-clone", self.preview("n1"))
 
     def test_a_planned_takeover_of_hana_stops_its_primary(self):

@@ -82,7 +82,7 @@ class Live(test_serve.Service):
         self.wait_for(lambda: "is in standby" in browser.value("document.body.innerText"))
         self.assertEqual(browser.said, [])
         self.end(process)
-        self.wait_for(lambda: "does not answer" in browser.value("document.body.innerText"))
+        self.wait_for(lambda: "No response from holter" in browser.value("document.body.innerText"))
 
 
 if __name__ == "__main__":
