@@ -16,10 +16,22 @@ static void add_comment(struct bytes *out, const char *words, const char *text)
 	bytes_printf(out, "# %s%s\n", words, text_clean(text, clean, sizeof(clean)));
 }
 
+/* Unlike in running text, the value of an argument NAME=VALUE does not end at a blank. */
+static void script_mask_argument(struct bytes *out, const char *word)
+{
+	const char *name = word + strspn(word, "-");
+	const size_t len = strcspn(name, "= ");
+	if (name[len] == '=' && secret_is_name(name, len) &&
+	    secret_is_pair(name, len, name + len + 1, strlen(name + len + 1)))
+		bytes_printf(out, "%.*s=" SECRET_MASK, (int)(name + len - word), word);
+	else
+		secret_mask(out, word, strlen(word), NULL);
+}
+
 static void add_word(struct bytes *line, const char *word)
 {
 	struct bytes masked = { 0 };
-	secret_mask(&masked, word, strlen(word), NULL);
+	script_mask_argument(&masked, word);
 	if (line->len > 0)
 		bytes_append_string(line, " ");
 	bytes_append_quoted(line, masked.data);
