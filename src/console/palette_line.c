@@ -180,12 +180,22 @@ static bool palette_run_search(UNUSED void *user, struct screen *screen,
 	return true;
 }
 
-/* Finds a column by its name, or by the beginning of its title. */
+static bool palette_title_begins(const char *title, const char *name)
+{
+	return strncasecmp(title, name, strlen(name)) == 0;
+}
+
+/* Finds a column by its name, or by the beginning of its title. Released titles come first, so that an abbreviation keeps its meaning. */
 static const struct column *palette_find_column(const struct table *table, const char *name)
 {
 	const struct column *column = table_column(table, name);
 	for (size_t i = 0; i < table->column_count && column == NULL; i++) {
-		if (strncasecmp(table->columns[i].title, name, strlen(name)) == 0)
+		const struct column *candidate = &table->columns[i];
+		if (palette_title_begins(text_or(candidate->old_title, candidate->title), name))
+			column = candidate;
+	}
+	for (size_t i = 0; i < table->column_count && column == NULL; i++) {
+		if (palette_title_begins(table->columns[i].title, name))
 			column = &table->columns[i];
 	}
 	return column;

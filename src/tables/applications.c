@@ -136,13 +136,13 @@ CELL(applications_get_since)
 }
 
 static const struct column columns[] = {
-	{ "name", "APPLICATION, NODE", 14, 40, 2, 1, ALIGN_LEFT, applications_get_name },
-	{ "role", "STATE, ROLE", 9, 14, 0, 1, ALIGN_LEFT, applications_get_role },
-	{ "site", "SITE", 6, 32, 1, 3, ALIGN_LEFT, applications_get_site },
-	{ "sync", "SYNC", 6, 20, 1, 2, ALIGN_LEFT, applications_get_sync },
-	{ "takeover", "TAKEOVER", 8, 8, 0, 2, ALIGN_LEFT, applications_get_takeover },
-	{ "since", "SINCE", 8, 14, 0, 4, ALIGN_RIGHT, applications_get_since },
-	{ "text", "SUMMARY", 20, 0, 4, 1, ALIGN_PROSE, applications_get_text },
+	{ "name", "APPLICATION, NODE", 14, 40, 2, 1, ALIGN_LEFT, applications_get_name, NULL },
+	{ "role", "STATE, ROLE", 9, 14, 0, 1, ALIGN_LEFT, applications_get_role, NULL },
+	{ "site", "SITE", 6, 32, 1, 3, ALIGN_LEFT, applications_get_site, NULL },
+	{ "sync", "SYNC", 6, 20, 1, 2, ALIGN_LEFT, applications_get_sync, NULL },
+	{ "takeover", "TAKEOVER", 8, 8, 0, 2, ALIGN_LEFT, applications_get_takeover, NULL },
+	{ "since", "SINCE", 8, 14, 0, 4, ALIGN_RIGHT, applications_get_since, NULL },
+	{ "text", "SUMMARY", 20, 0, 4, 1, ALIGN_PROSE, applications_get_text, "IN WORDS" },
 };
 
 const struct table applications_table = {

@@ -36,11 +36,11 @@ CELL_IS(get_role, cell_truth(ban_at(wc, row)->promoted_only, "Promoted only", "a
 CELL_IS(get_id, cell_text(ban_at(wc, row)->id))
 
 static const struct column columns[] = {
-	{ "resource", "RESOURCE", 12, 40, 3, 1, ALIGN_LEFT, get_resource },
-	{ "node", "BANNED FROM", 11, 30, 2, 1, ALIGN_LEFT, get_node },
-	{ "score", "SCORE", 9, 10, 0, 2, ALIGN_RIGHT, get_score },
-	{ "role", "ROLE", 4, 13, 0, 3, ALIGN_LEFT, get_role },
-	{ "id", "CONSTRAINT", 12, 60, 3, 2, ALIGN_LEFT, get_id },
+	{ "resource", "RESOURCE", 12, 40, 3, 1, ALIGN_LEFT, get_resource, NULL },
+	{ "node", "BANNED FROM", 11, 30, 2, 1, ALIGN_LEFT, get_node, "NOT ON" },
+	{ "score", "SCORE", 9, 10, 0, 2, ALIGN_RIGHT, get_score, NULL },
+	{ "role", "ROLE", 4, 13, 0, 3, ALIGN_LEFT, get_role, NULL },
+	{ "id", "CONSTRAINT", 12, 60, 3, 2, ALIGN_LEFT, get_id, NULL },
 };
 
 const struct table bans_table = {

@@ -53,16 +53,16 @@ CELL_IS(get_exec, cell_number(FIELD_DURATION, failure_at(wc, row)->exec_ms))
 CELL_IS(get_call, cell_count(failure_at(wc, row)->call))
 
 static const struct column columns[] = {
-	{ "resource", "RESOURCE", 12, 40, 3, 1, ALIGN_LEFT, get_resource },
-	{ "operation", "OPERATION", 9, 20, 1, 2, ALIGN_LEFT, get_operation },
-	{ "node", "NODE", 6, 30, 2, 1, ALIGN_LEFT, get_node },
-	{ "result", "RESULT", 9, 24, 1, 1, ALIGN_LEFT, get_result },
-	{ "when", "WHEN", 19, 25, 0, 4, ALIGN_LEFT, get_when },
-	{ "age", "AGO", 9, 14, 0, 3, ALIGN_RIGHT, get_age },
-	{ "reason", "REASON", 12, 0, 4, 2, ALIGN_PROSE, get_reason },
-	{ "rc", "RC", 3, 4, 0, 6, ALIGN_RIGHT, get_rc },
-	{ "exec", "TOOK", 8, 12, 0, 7, ALIGN_RIGHT, get_exec },
-	{ "call", "CALL", 4, 8, 0, 8, ALIGN_RIGHT, get_call },
+	{ "resource", "RESOURCE", 12, 40, 3, 1, ALIGN_LEFT, get_resource, NULL },
+	{ "operation", "OPERATION", 9, 20, 1, 2, ALIGN_LEFT, get_operation, NULL },
+	{ "node", "NODE", 6, 30, 2, 1, ALIGN_LEFT, get_node, NULL },
+	{ "result", "RESULT", 9, 24, 1, 1, ALIGN_LEFT, get_result, NULL },
+	{ "when", "WHEN", 19, 25, 0, 4, ALIGN_LEFT, get_when, NULL },
+	{ "age", "AGO", 9, 14, 0, 3, ALIGN_RIGHT, get_age, NULL },
+	{ "reason", "REASON", 12, 0, 4, 2, ALIGN_PROSE, get_reason, NULL },
+	{ "rc", "RC", 3, 4, 0, 6, ALIGN_RIGHT, get_rc, NULL },
+	{ "exec", "TOOK", 8, 12, 0, 7, ALIGN_RIGHT, get_exec, NULL },
+	{ "call", "CALL", 4, 8, 0, 8, ALIGN_RIGHT, get_call, NULL },
 };
 
 /* An age says it sooner. A time of an unknown zone has none. */

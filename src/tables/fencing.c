@@ -47,15 +47,15 @@ CELL_IS(get_age, cell_age(&event_at(wc, row)->completed, now_ms))
 CELL_IS(get_reason, cell_text(event_at(wc, row)->exit_reason))
 
 static const struct column columns[] = {
-	{ "target", "TARGET", 8, 40, 2, 1, ALIGN_LEFT, get_target },
-	{ "action", "ACTION", 6, 8, 0, 2, ALIGN_LEFT, get_action },
-	{ "status", "STATUS", 7, 10, 0, 1, ALIGN_LEFT, get_status },
-	{ "when", "WHEN", 19, 25, 0, 2, ALIGN_LEFT, get_when },
-	{ "age", "AGO", 9, 14, 0, 5, ALIGN_RIGHT, get_age },
-	{ "delegate", "BY", 6, 30, 1, 3, ALIGN_LEFT, get_delegate },
-	{ "client", "CLIENT", 8, 40, 2, 4, ALIGN_LEFT, get_client },
-	{ "origin", "ORIGIN", 6, 30, 1, 6, ALIGN_LEFT, get_origin },
-	{ "reason", "REASON", 12, 0, 4, 3, ALIGN_PROSE, get_reason },
+	{ "target", "TARGET", 8, 40, 2, 1, ALIGN_LEFT, get_target, NULL },
+	{ "action", "ACTION", 6, 8, 0, 2, ALIGN_LEFT, get_action, NULL },
+	{ "status", "STATUS", 7, 10, 0, 1, ALIGN_LEFT, get_status, NULL },
+	{ "when", "WHEN", 19, 25, 0, 2, ALIGN_LEFT, get_when, NULL },
+	{ "age", "AGO", 9, 14, 0, 5, ALIGN_RIGHT, get_age, NULL },
+	{ "delegate", "BY", 6, 30, 1, 3, ALIGN_LEFT, get_delegate, NULL },
+	{ "client", "CLIENT", 8, 40, 2, 4, ALIGN_LEFT, get_client, "ASKED BY" },
+	{ "origin", "ORIGIN", 6, 30, 1, 6, ALIGN_LEFT, get_origin, "FROM" },
+	{ "reason", "REASON", 12, 0, 4, 3, ALIGN_PROSE, get_reason, NULL },
 };
 
 /* An age says it sooner. A time of an unknown zone has none. */

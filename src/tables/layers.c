@@ -76,7 +76,7 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 
 CELL_IS(get_name, cell_text(node_at(wc, row)->name))
 
-/* "member", "1 of 2 links" of one that is, "no quorum", "absent" */
+/* "member", "1/2 links" of one that is, "no quorum", "absent" */
 CELL(get_corosync)
 {
 	const struct cluster_node *node = node_at(wc, row);
@@ -89,8 +89,11 @@ CELL(get_corosync)
 		corosync_links_of(wc->cluster, node->coro, &total, &up);
 	if (up == total)
 		return cell_text(word);
-	snprintf(scratch, SCRATCH_SIZE, "%zu/%zu links", up, total);
-	return cell_text(scratch);
+	/* CSV and filters keep the released form. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(scratch, SCRATCH_SIZE / 2, "%zu/%zu links", up, total);
+	snprintf(plain, SCRATCH_SIZE / 2, "%zu of %zu links", up, total);
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
 }
 
 /* "online, DC" */
@@ -121,7 +124,7 @@ CELL(get_resources)
 }
 
 /* Of the servers that live here those that take requests, and the worst that is wrong with the others: "4/4", "1/4, 3 DOWN",
- * "0/4, 4 maint", "4/4, 2 checks fail". All that is wrong would not fit, and a cell that is cut says nothing. Of a HAProxy that does
+ * "0/4, 4 maint", "4/4, 2 failing". All that is wrong would not fit, and a cell that is cut says nothing. Of a HAProxy that does
  * not answer it is what was. */
 CELL(get_servers)
 {
@@ -154,20 +157,27 @@ CELL(get_servers)
 		if (count > 0 && worst[0] == '\0')
 			snprintf(worst, sizeof(worst), ", %zu %s", count, worst_first[i].word);
 	}
-	if (failing > 0 && counts[HAP_STATE_DOWN] == 0)
+	char worst_plain[sizeof(worst)];
+	memcpy(worst_plain, worst, sizeof(worst));
+	if (failing > 0 && counts[HAP_STATE_DOWN] == 0) {
 		snprintf(worst, sizeof(worst), ", %zu failing", failing);
+		snprintf(worst_plain, sizeof(worst_plain), ", %zu %s", failing,
+			 words_failing_plain(failing));
+	}
 	bool was = late || (up == total && failing == 0 &&
 			    node_has_just_gone(wc->cluster, wc->history, node));
 	/* The blank parts it from the cell before: "4 unknown 0/4" would read as one. */
-	int len = snprintf(scratch, SCRATCH_SIZE, " %zu/%zu%s%s", up, total, worst,
-			   was ? " (stale)" : "");
-	if (was || up == 0 || up == total || up != counts[HAP_STATE_NO_CHECK] ||
-	    up + counts[HAP_STATE_DOWN] != total)
-		return cell_text(scratch);
+	snprintf(scratch, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst,
+		 was ? " (stale)" : "");
 	/* People would read "1/4" as a server that is up, although nobody checks it. */
-	char *text = scratch + len + 1;
-	snprintf(text, SCRATCH_SIZE - (size_t)len - 1, " %zu of %zu DOWN", total - up, total);
-	return (struct field){ .type = FIELD_TEXT, .text = text, .plain = scratch };
+	if (!was && up > 0 && up < total && up == counts[HAP_STATE_NO_CHECK] &&
+	    up + counts[HAP_STATE_DOWN] == total)
+		snprintf(scratch, SCRATCH_SIZE / 2, " %zu of %zu DOWN", total - up, total);
+	/* CSV and filters keep the released form. */
+	char *plain = scratch + SCRATCH_SIZE / 2;
+	snprintf(plain, SCRATCH_SIZE / 2, " %zu/%zu%s%s", up, total, worst_plain,
+		 was ? " before" : "");
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = plain };
 }
 
 static bool is_cut(const struct coro_node *node, const char *address)
@@ -199,12 +209,12 @@ CELL(get_addresses)
 }
 
 static const struct column columns[] = {
-	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name },
-	{ "corosync", "COROSYNC", 8, 24, 0, 1, ALIGN_LEFT, get_corosync },
-	{ "pacemaker", "PACEMAKER", 14, 36, 2, 1, ALIGN_LEFT, get_pacemaker },
-	{ "resources", "RESOURCES", 9, 24, 1, 1, ALIGN_LEFT, get_resources },
-	{ "servers", "SERVERS", 8, 28, 1, 1, ALIGN_LEFT, get_servers },
-	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses },
+	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "corosync", "COROSYNC", 8, 24, 0, 1, ALIGN_LEFT, get_corosync, NULL },
+	{ "pacemaker", "PACEMAKER", 14, 36, 2, 1, ALIGN_LEFT, get_pacemaker, NULL },
+	{ "resources", "RESOURCES", 9, 24, 1, 1, ALIGN_LEFT, get_resources, NULL },
+	{ "servers", "SERVERS", 8, 28, 1, 1, ALIGN_LEFT, get_servers, NULL },
+	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses, NULL },
 };
 
 static enum layer column_layer(size_t column)

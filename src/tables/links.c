@@ -150,12 +150,12 @@ CELL(get_address)
 }
 
 static const struct column columns[] = {
-	{ "peer", "TO", 8, 40, 3, 1, ALIGN_LEFT, get_peer },
-	{ "link", "LINK", 4, 4, 0, 1, ALIGN_RIGHT, get_link },
-	{ "state", "STATE", 9, 30, 2, 1, ALIGN_LEFT, get_state },
-	{ "latency", "LATENCY", 9, 12, 0, 3, ALIGN_RIGHT, get_latency },
-	{ "down_count", "DOWNS", 5, 8, 0, 4, ALIGN_RIGHT, get_down_count },
-	{ "address", "ADDRESS", 12, 45, 1, 2, ALIGN_LEFT, get_address },
+	{ "peer", "TO", 8, 40, 3, 1, ALIGN_LEFT, get_peer, NULL },
+	{ "link", "LINK", 4, 4, 0, 1, ALIGN_RIGHT, get_link, NULL },
+	{ "state", "STATE", 9, 30, 2, 1, ALIGN_LEFT, get_state, NULL },
+	{ "latency", "LATENCY", 9, 12, 0, 3, ALIGN_RIGHT, get_latency, NULL },
+	{ "down_count", "DOWNS", 5, 8, 0, 4, ALIGN_RIGHT, get_down_count, NULL },
+	{ "address", "ADDRESS", 12, 45, 1, 2, ALIGN_LEFT, get_address, NULL },
 };
 
 const struct table links_table = {

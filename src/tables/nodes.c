@@ -169,23 +169,23 @@ ATTRIBUTE_GETTER(5)
 #define ATTRIBUTE_COLUMN(n_) \
 	{ \
 		attributes[n_].name, attributes[n_].name, 4, 40, 2, 4, ALIGN_LEFT, \
-			get_attribute_##n_ \
+			get_attribute_##n_, NULL \
 	}
 
 static const struct column columns[] = {
-	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name },
-	{ "state", "PACEMAKER", 17, 32, 2, 1, ALIGN_LEFT, get_state },
-	{ "flags", "FLAGS", 6, 24, 1, 3, ALIGN_PROSE, get_flags },
-	{ "corosync", "COROSYNC", 8, 8, 0, 2, ALIGN_LEFT, get_corosync },
-	{ "links", "LINKS", 5, 7, 0, 5, ALIGN_RIGHT, get_links },
-	{ "votes", "VOTES", 5, 6, 0, 8, ALIGN_RIGHT, get_votes },
-	{ "resources", "RES", 4, 6, 0, 2, ALIGN_RIGHT, get_resources },
-	{ "failed", "FAILED", 6, 6, 0, 2, ALIGN_RIGHT, get_failed },
-	{ "servers", "SERVERS", 7, 12, 0, 2, ALIGN_RIGHT, get_servers },
-	{ "type", "TYPE", 6, 7, 0, 7, ALIGN_LEFT, get_type },
-	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses },
-	{ "health", "HEALTH", 6, 6, 0, 9, ALIGN_LEFT, get_health },
-	{ "id", "ID", 4, 12, 0, 9, ALIGN_LEFT, get_id },
+	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "state", "PACEMAKER", 17, 32, 2, 1, ALIGN_LEFT, get_state, NULL },
+	{ "flags", "FLAGS", 6, 24, 1, 3, ALIGN_PROSE, get_flags, NULL },
+	{ "corosync", "COROSYNC", 8, 8, 0, 2, ALIGN_LEFT, get_corosync, NULL },
+	{ "links", "LINKS", 5, 7, 0, 5, ALIGN_RIGHT, get_links, NULL },
+	{ "votes", "VOTES", 5, 6, 0, 8, ALIGN_RIGHT, get_votes, NULL },
+	{ "resources", "RES", 4, 6, 0, 2, ALIGN_RIGHT, get_resources, NULL },
+	{ "failed", "FAILED", 6, 6, 0, 2, ALIGN_RIGHT, get_failed, NULL },
+	{ "servers", "SERVERS", 7, 12, 0, 2, ALIGN_RIGHT, get_servers, NULL },
+	{ "type", "TYPE", 6, 7, 0, 7, ALIGN_LEFT, get_type, NULL },
+	{ "addresses", "ADDRESSES", 12, 60, 3, 6, ALIGN_LIST, get_addresses, NULL },
+	{ "health", "HEALTH", 6, 6, 0, 9, ALIGN_LEFT, get_health, NULL },
+	{ "id", "ID", 4, 12, 0, 9, ALIGN_LEFT, get_id, NULL },
 	ATTRIBUTE_COLUMN(0),
 	ATTRIBUTE_COLUMN(1),
 	ATTRIBUTE_COLUMN(2),

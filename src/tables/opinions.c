@@ -130,13 +130,13 @@ CELL(get_reason)
 }
 
 static const struct column columns[] = {
-	{ "name", "REPORTED BY", 11, 30, 1, 1, ALIGN_LEFT, get_name },
-	{ "quorum", "QUORUM", 9, 9, 0, 1, ALIGN_LEFT, get_quorum },
-	{ "dc", "DC", 5, 30, 1, 1, ALIGN_LEFT, get_dc },
-	{ "version", "CIB", 5, 12, 0, 3, ALIGN_LEFT, get_version },
-	{ "members", "MEMBERS", 12, 60, 2, 2, ALIGN_LIST, get_members },
-	{ "age", "AGE", 4, 10, 0, 4, ALIGN_RIGHT, get_age },
-	{ "reason", "REASON", 12, 0, 3, 2, ALIGN_PROSE, get_reason },
+	{ "name", "REPORTED BY", 11, 30, 1, 1, ALIGN_LEFT, get_name, "NODE SAYS" },
+	{ "quorum", "QUORUM", 9, 9, 0, 1, ALIGN_LEFT, get_quorum, NULL },
+	{ "dc", "DC", 5, 30, 1, 1, ALIGN_LEFT, get_dc, NULL },
+	{ "version", "CIB", 5, 12, 0, 3, ALIGN_LEFT, get_version, NULL },
+	{ "members", "MEMBERS", 12, 60, 2, 2, ALIGN_LIST, get_members, NULL },
+	{ "age", "AGE", 4, 10, 0, 4, ALIGN_RIGHT, get_age, NULL },
+	{ "reason", "REASON", 12, 0, 3, 2, ALIGN_PROSE, get_reason, NULL },
 };
 
 const struct table opinions_table = {

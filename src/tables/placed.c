@@ -158,14 +158,14 @@ CELL_IS(get_since, cell_of(wc, row, now_ms, scratch, "since", NULL))
 CELL_IS(get_agent, cell_of(wc, row, now_ms, scratch, "agent", NULL))
 
 static const struct column columns[] = {
-	{ "name", "NODE, RESOURCE", 14, 60, 3, 1, ALIGN_LEFT, get_name },
-	{ "state", "STATE", 17, 40, 2, 1, ALIGN_PROSE, get_state },
-	{ "resources", "RES", 4, 6, 0, 2, ALIGN_RIGHT, get_count },
-	{ "within", "PART OF", 12, 40, 2, 3, ALIGN_LEFT, get_within },
-	{ "flags", "FLAGS", 10, 40, 2, 2, ALIGN_PROSE, get_flags },
-	{ "fail_count", "FAILS", 8, 8, 0, 3, ALIGN_RIGHT, get_fail_count },
-	{ "since", "SINCE", 8, 12, 0, 4, ALIGN_RIGHT, get_since },
-	{ "agent", "AGENT", 16, 60, 2, 5, ALIGN_LEFT, get_agent },
+	{ "name", "NODE, RESOURCE", 14, 60, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "state", "STATE", 17, 40, 2, 1, ALIGN_PROSE, get_state, NULL },
+	{ "resources", "RES", 4, 6, 0, 2, ALIGN_RIGHT, get_count, NULL },
+	{ "within", "PART OF", 12, 40, 2, 3, ALIGN_LEFT, get_within, NULL },
+	{ "flags", "FLAGS", 10, 40, 2, 2, ALIGN_PROSE, get_flags, NULL },
+	{ "fail_count", "FAILS", 8, 8, 0, 3, ALIGN_RIGHT, get_fail_count, NULL },
+	{ "since", "SINCE", 8, 12, 0, 4, ALIGN_RIGHT, get_since, NULL },
+	{ "agent", "AGENT", 16, 60, 2, 5, ALIGN_LEFT, get_agent, NULL },
 };
 
 static const char *also(const struct world_cluster *wc, size_t row, size_t which)

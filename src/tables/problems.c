@@ -66,13 +66,13 @@ CELL_IS(get_evidence, cell_text(problem_at(wc, row)->evidence))
 CELL_IS(get_command, cell_text(problem_at(wc, row)->command))
 
 static const struct column columns[] = {
-	{ "subject", "SUBJECT", 12, 40, 1, 1, ALIGN_LEFT, get_subject },
-	{ "severity", "SEVERITY", 8, 8, 0, 3, ALIGN_LEFT, get_severity },
-	{ "text", "PROBLEM", 24, 0, 4, 1, ALIGN_PROSE, get_text },
-	{ "since", "FOR", 8, 12, 0, 2, ALIGN_RIGHT, get_since },
-	{ "code", "CODE", 12, 24, 0, 6, ALIGN_LEFT, get_code },
-	{ "command", "NEXT", 16, 60, 2, 4, ALIGN_PROSE, get_command },
-	{ "evidence", "EVIDENCE", 16, 60, 2, 5, ALIGN_PROSE, get_evidence },
+	{ "subject", "SUBJECT", 12, 40, 1, 1, ALIGN_LEFT, get_subject, NULL },
+	{ "severity", "SEVERITY", 8, 8, 0, 3, ALIGN_LEFT, get_severity, NULL },
+	{ "text", "PROBLEM", 24, 0, 4, 1, ALIGN_PROSE, get_text, NULL },
+	{ "since", "FOR", 8, 12, 0, 2, ALIGN_RIGHT, get_since, NULL },
+	{ "code", "CODE", 12, 24, 0, 6, ALIGN_LEFT, get_code, NULL },
+	{ "command", "NEXT", 16, 60, 2, 4, ALIGN_PROSE, get_command, NULL },
+	{ "evidence", "EVIDENCE", 16, 60, 2, 5, ALIGN_PROSE, get_evidence, NULL },
 };
 
 const struct table problems_table = {

@@ -144,19 +144,19 @@ CELL_IS(get_managed, cell_truth(resource_at(wc, row)->pcmk->managed, "yes", "no"
 CELL_IS(get_description, cell_text(resource_at(wc, row)->pcmk->description))
 
 static const struct column columns[] = {
-	{ "name", "RESOURCE", 12, 60, 3, 1, ALIGN_LEFT, get_name },
-	{ "state", "STATE", 13, 40, 2, 1, ALIGN_PROSE, get_state },
-	{ "nodes", "NODE", 12, 60, 3, 2, ALIGN_LIST, get_nodes },
-	{ "flags", "FLAGS", 10, 40, 2, 2, ALIGN_PROSE, get_flags },
-	{ "fail_count", "FAILS", 8, 8, 0, 3, ALIGN_RIGHT, get_fail_count },
-	{ "since", "SINCE", 8, 12, 0, 4, ALIGN_RIGHT, get_since },
-	{ "threshold", "LIMIT", 5, 8, 0, 5, ALIGN_RIGHT, get_threshold },
-	{ "agent", "AGENT", 16, 60, 2, 5, ALIGN_LEFT, get_agent },
-	{ "kind", "KIND", 9, 16, 0, 6, ALIGN_LEFT, get_kind },
-	{ "target_role", "TARGET", 7, 10, 0, 8, ALIGN_LEFT, get_target_role },
-	{ "managed", "MANAGED", 7, 7, 0, 9, ALIGN_LEFT, get_managed },
-	{ "last_failure", "LAST FAILURE", 16, 25, 0, 7, ALIGN_RIGHT, get_last_failure },
-	{ "description", "DESCRIPTION", 12, 60, 1, 9, ALIGN_PROSE, get_description },
+	{ "name", "RESOURCE", 12, 60, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "state", "STATE", 13, 40, 2, 1, ALIGN_PROSE, get_state, NULL },
+	{ "nodes", "NODE", 12, 60, 3, 2, ALIGN_LIST, get_nodes, NULL },
+	{ "flags", "FLAGS", 10, 40, 2, 2, ALIGN_PROSE, get_flags, NULL },
+	{ "fail_count", "FAILS", 8, 8, 0, 3, ALIGN_RIGHT, get_fail_count, NULL },
+	{ "since", "SINCE", 8, 12, 0, 4, ALIGN_RIGHT, get_since, NULL },
+	{ "threshold", "LIMIT", 5, 8, 0, 5, ALIGN_RIGHT, get_threshold, NULL },
+	{ "agent", "AGENT", 16, 60, 2, 5, ALIGN_LEFT, get_agent, NULL },
+	{ "kind", "KIND", 9, 16, 0, 6, ALIGN_LEFT, get_kind, NULL },
+	{ "target_role", "TARGET", 7, 10, 0, 8, ALIGN_LEFT, get_target_role, NULL },
+	{ "managed", "MANAGED", 7, 7, 0, 9, ALIGN_LEFT, get_managed, NULL },
+	{ "last_failure", "LAST FAILURE", 16, 25, 0, 7, ALIGN_RIGHT, get_last_failure, NULL },
+	{ "description", "DESCRIPTION", 12, 60, 1, 9, ALIGN_PROSE, get_description, NULL },
 };
 
 static enum layer column_layer(size_t column)

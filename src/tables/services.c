@@ -75,11 +75,16 @@ CELL(service_status)
 		return field;
 	}
 	if (failing > 0 && status != NULL) {
-		snprintf(scratch, SCRATCH_SIZE, "%s, %zu failing", status, failing);
-		status = scratch;
+		char *plain = scratch + SCRATCH_SIZE / 2;
+		snprintf(scratch, SCRATCH_SIZE / 2, "%s, %zu failing", status, failing);
+		snprintf(plain, SCRATCH_SIZE / 2, "%s, %zu %s", status, failing,
+			 words_failing_plain(failing));
+		struct field field = cell_text_as(scratch, mark_severity(mark(wc, row)));
+		field.plain = plain;
+		return field;
 	}
 	/* What is wrong then is the number of its servers. */
-	if (status == own && backend_of(wc, row)->state == HAP_STATE_UP)
+	if (backend_of(wc, row)->state == HAP_STATE_UP)
 		return cell_text(status);
 	return cell_text_as(status, mark_severity(mark(wc, row)));
 }
@@ -190,20 +195,20 @@ CELL(service_answered)
 
 CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))
 
-/* The columns of both tables: COLUMN(name, and what it has before its getter). */
+/* The columns of both tables: COLUMN(name, old title, and what it has before its getter). */
 #define COLUMNS(COLUMN) \
-	COLUMN(name, "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
-	COLUMN(instance, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
-	COLUMN(status, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
-	COLUMN(servers, "SERVERS UP", 10, 12, 0, 1, ALIGN_RIGHT) \
-	COLUMN(sessions, "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT) \
-	COLUMN(queue, "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT) \
-	COLUMN(rate, "RATE", 7, 10, 0, 5, ALIGN_RIGHT) \
-	COLUMN(resource, "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT) \
-	COLUMN(nodes, "NODES", 8, 60, 3, 2, ALIGN_PROSE) \
-	COLUMN(answered, "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT)
+	COLUMN(name, "SERVICE", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
+	COLUMN(instance, NULL, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
+	COLUMN(status, NULL, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
+	COLUMN(servers, NULL, "SERVERS UP", 10, 12, 0, 1, ALIGN_RIGHT) \
+	COLUMN(sessions, NULL, "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT) \
+	COLUMN(queue, NULL, "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT) \
+	COLUMN(rate, NULL, "RATE", 7, 10, 0, 5, ALIGN_RIGHT) \
+	COLUMN(resource, NULL, "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT) \
+	COLUMN(nodes, NULL, "NODES", 8, 60, 3, 2, ALIGN_PROSE) \
+	COLUMN(answered, NULL, "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT)
 
-#define OF_SERVICE(name, ...) { #name, __VA_ARGS__, service_##name },
+#define OF_SERVICE(name, old_title, ...) { #name, __VA_ARGS__, service_##name, old_title },
 static const struct column service_columns[] = { COLUMNS(OF_SERVICE) };
 
 /* Of one instance everything is. */
@@ -379,7 +384,7 @@ NUMBER_GETTER(sessions, HAP_SCUR, FIELD_COUNT)
 NUMBER_GETTER(queue, HAP_QCUR, FIELD_COUNT)
 NUMBER_GETTER(rate, HAP_RATE, FIELD_RATE)
 
-#define OF_ROW(name, ...) { #name, __VA_ARGS__, served_##name },
+#define OF_ROW(name, old_title, ...) { #name, __VA_ARGS__, served_##name, old_title },
 static const struct column served_columns[] = { COLUMNS(OF_ROW) };
 
 static const char *row_instance(const struct world_cluster *wc, size_t row)

@@ -87,14 +87,14 @@ CELL(get_notes)
 }
 
 static const struct column columns[] = {
-	{ "name", "SOURCE", 9, 40, 2, 1, ALIGN_LEFT, get_name },
-	{ "state", "STATE", 6, 8, 0, 1, ALIGN_LEFT, get_state },
-	{ "age", "AGE", 10, 14, 0, 1, ALIGN_RIGHT, get_age },
-	{ "took", "TOOK", 8, 12, 0, 3, ALIGN_RIGHT, get_took },
-	{ "kind", "VIA", 5, 30, 0, 4, ALIGN_LEFT, get_kind },
-	{ "interval", "INTERVAL", 8, 12, 0, 5, ALIGN_RIGHT, get_interval },
-	{ "reason", "REASON", 12, 0, 5, 2, ALIGN_LEFT, get_reason },
-	{ "notes", "NOTES", 8, 40, 1, 4, ALIGN_LIST, get_notes },
+	{ "name", "SOURCE", 9, 40, 2, 1, ALIGN_LEFT, get_name, NULL },
+	{ "state", "STATE", 6, 8, 0, 1, ALIGN_LEFT, get_state, NULL },
+	{ "age", "AGE", 10, 14, 0, 1, ALIGN_RIGHT, get_age, NULL },
+	{ "took", "TOOK", 8, 12, 0, 3, ALIGN_RIGHT, get_took, NULL },
+	{ "kind", "VIA", 5, 30, 0, 4, ALIGN_LEFT, get_kind, "BY" },
+	{ "interval", "INTERVAL", 8, 12, 0, 5, ALIGN_RIGHT, get_interval, "EVERY" },
+	{ "reason", "REASON", 12, 0, 5, 2, ALIGN_LEFT, get_reason, NULL },
+	{ "notes", "NOTES", 8, 40, 1, 4, ALIGN_LIST, get_notes, NULL },
 };
 
 const struct table sources_table = {

@@ -32,10 +32,10 @@ CELL_IS(get_standby, cell_truth(ticket_at(wc, row)->standby, "standby", "no"))
 CELL_IS(get_granted, cell_age_or_stamp(&ticket_at(wc, row)->last_granted, now_ms, scratch))
 
 static const struct column columns[] = {
-	{ "id", "TICKET", 8, 40, 3, 1, ALIGN_LEFT, get_id },
-	{ "status", "STATUS", 8, 12, 0, 1, ALIGN_LEFT, get_status },
-	{ "standby", "STANDBY", 7, 7, 0, 2, ALIGN_LEFT, get_standby },
-	{ "last_granted", "LAST GRANTED", 12, 25, 0, 3, ALIGN_RIGHT, get_granted },
+	{ "id", "TICKET", 8, 40, 3, 1, ALIGN_LEFT, get_id, NULL },
+	{ "status", "STATUS", 8, 12, 0, 1, ALIGN_LEFT, get_status, NULL },
+	{ "standby", "STANDBY", 7, 7, 0, 2, ALIGN_LEFT, get_standby, NULL },
+	{ "last_granted", "LAST GRANTED", 12, 25, 0, 3, ALIGN_RIGHT, get_granted, NULL },
 };
 
 const struct table tickets_table = {

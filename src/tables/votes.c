@@ -143,13 +143,13 @@ CELL(get_addresses)
 }
 
 static const struct column columns[] = {
-	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name },
-	{ "id", "ID", 4, 10, 0, 3, ALIGN_RIGHT, get_id },
-	{ "member", "MEMBER", 9, 9, 0, 1, ALIGN_LEFT, get_member },
-	{ "votes", "VOTES", 5, 6, 0, 2, ALIGN_RIGHT, get_votes },
-	{ "local", "LOCAL", 5, 5, 0, 5, ALIGN_LEFT, get_local },
-	{ "qdevice", "QDEVICE", 8, 14, 0, 4, ALIGN_LEFT, get_qdevice },
-	{ "addresses", "ADDRESSES", 12, 60, 2, 4, ALIGN_LIST, get_addresses },
+	{ "name", "NODE", 8, 40, 3, 1, ALIGN_LEFT, get_name, NULL },
+	{ "id", "ID", 4, 10, 0, 3, ALIGN_RIGHT, get_id, NULL },
+	{ "member", "MEMBER", 9, 9, 0, 1, ALIGN_LEFT, get_member, NULL },
+	{ "votes", "VOTES", 5, 6, 0, 2, ALIGN_RIGHT, get_votes, NULL },
+	{ "local", "LOCAL", 5, 5, 0, 5, ALIGN_LEFT, get_local, NULL },
+	{ "qdevice", "QDEVICE", 8, 14, 0, 4, ALIGN_LEFT, get_qdevice, NULL },
+	{ "addresses", "ADDRESSES", 12, 60, 2, 4, ALIGN_LIST, get_addresses, NULL },
 };
 
 const struct table votes_table = {

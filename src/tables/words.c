@@ -449,6 +449,11 @@ const char *words_service_plain(const struct world_cluster *wc,
 	return service_reach(wc, service) == REACH_UNSEEN ? "NOT KNOWN" : NULL;
 }
 
+const char *words_failing_plain(size_t failing)
+{
+	return failing == 1 ? "check fails" : "checks fail";
+}
+
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service)
 {
 	const struct hap_row *backend = wc->cluster->proxies[service->backend_row].row;

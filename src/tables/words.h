@@ -212,6 +212,9 @@ bool words_service_is_unchecked(const struct world_cluster *wc,
 /* The state of a service in a word: "UP", "DOWN", "UNREACHABLE", "not checked", "UP, errors"; may be NULL. */
 const char *service_word(const struct world_cluster *wc, const struct cluster_service *service);
 
+/* What follows a count of failing health checks in CSV, as released: "checks fail". */
+const char *words_failing_plain(size_t failing);
+
 /* What scripts get for an unreachable service where that differs from service_word(); else NULL. */
 const char *words_service_plain(const struct world_cluster *wc,
 				const struct cluster_service *service);

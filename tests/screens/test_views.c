@@ -43,13 +43,13 @@ static void columns_go_where_there_is_no_room(void **state)
 		{ "resources", 80, "RESOURCE|STATE|NODE|FLAGS|FAILS" },
 		{ "resources", 120, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT" },
 		{ "resources", 200, "RESOURCE|STATE|NODE|FLAGS|FAILS|LIMIT|AGENT|KIND|TARGET" },
-		{ "haproxy", 80, "SERVICE|STATUS|SERVERS UP|SESSIONS|QUEUE|RATE|NODES" },
+		{ "haproxy", 80, "BACKEND|STATUS|SERVERS UP|SESSIONS|QUEUE|RATE|NODES" },
 		{ "corosync", 80, "NODE|ID|MEMBER|VOTES|LOCAL|ADDRESSES" },
 		{ "failures", 80, "RESOURCE|OPERATION|NODE|RESULT|AGO|REASON" },
 		{ "failures", 120, "RESOURCE|OPERATION|NODE|RESULT|AGO|REASON|RC|CALL" },
-		{ "events", 80, "AGO|TIME|WHAT" },
-		{ "events", 200, "AGO|TIME|SEVERITY|SUBJECT|WHAT" },
-		{ "applications", 80, "APPLICATION, NODE|STATE, ROLE|SYNC|TAKEOVER|IN WORDS" },
+		{ "events", 80, "AGO|TIME|EVENT" },
+		{ "events", 200, "AGO|TIME|SEVERITY|SUBJECT|EVENT" },
+		{ "applications", 80, "APPLICATION, NODE|STATE, ROLE|SYNC|TAKEOVER|SUMMARY" },
 	};
 	struct shown *f = *state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -57,6 +57,35 @@ static void columns_go_where_there_is_no_room(void **state)
 		screen_show(f->screen, cases[i].view);
 		assert_string_equal(shown_columns(f), cases[i].columns);
 	}
+}
+
+/* :sort and :columns accept the headings of earlier releases, abbreviated as before. */
+static void released_headings_still_name_their_columns(void **state)
+{
+	static const struct {
+		const char *view;
+		const char *line;
+		const char *sorted;
+	} cases[] = {
+		{ "haproxy", "sort service down", "BACKEND↓" },
+		{ "haproxy", "sort backend down", "BACKEND↓" },
+		{ "haproxy", "sort s down", "BACKEND↓" },
+		{ "events", "sort WHAT down", "EVENT↓" },
+		{ "applications", "sort in down", "SUMMARY↓" },
+		{ "failures", "sort what down", "OVERRIDE↓" },
+	};
+	struct shown *f = *state;
+	screen_resize(f->screen, 200, 60);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		screen_show(f->screen, cases[i].view);
+		shown_run(f, cases[i].line);
+		if (!shown_has(f, LINE_ANY, cases[i].sorted))
+			fail_msg("\"%s\" does not show %s", cases[i].line, cases[i].sorted);
+		shown_run(f, "sort");
+	}
+	screen_show(f->screen, "haproxy");
+	shown_run(f, "columns service queue");
+	assert_string_equal(shown_columns(f), "BACKEND|SERVERS UP|QUEUE");
 }
 
 static void cells_say_and_show_how_things_are(void **state)
@@ -152,7 +181,8 @@ static void names_and_commands_are_never_cut(void **state)
 	screen_show(f->screen, "overview");
 	for (int width = 80; width < 200; width += 9) {
 		screen_resize(f->screen, width, 40);
-		assert_true(shown_has(f, LINE_ANY, "next  stonith_admin --history ctl3 --verbose"));
+		assert_true(
+			shown_has(f, LINE_ANY, "next     stonith_admin --history ctl3 --verbose"));
 	}
 }
 
@@ -191,22 +221,26 @@ static void old_data_is_dim_and_has_its_age(void **state)
 	stage(f, scene_stale, 120, 40);
 	screen_show(f->screen, "nodes");
 	assert_int_equal(shown_role(f, "ctl1", "PACEMAKER"), ROLE_DIM);
-	assert_true(shown_has(f, 5, " stale 42 s"));
+	assert_true(shown_has(f, 5, " stale 42s"));
 	assert_true(
-		shown_has(f, 38, "▲ pacemaker stale 42 s  ● corosync live  ✗ haproxy:ctl1 failed"));
+		shown_has(f, 38, "▲ pacemaker stale 42s  ● corosync live  ✗ haproxy:ctl1 failed"));
 	stage(f, scene_lost, 80, 24);
 	assert_true(shown_has(f, 2, "✗ CRITICAL  the cluster cannot be reached"));
-	assert_true(shown_has(f, LINE_ANY, "NOTHING ANSWERS: all data shown may be stale"));
+	assert_true(shown_has(f, LINE_ANY, "NO SOURCE IS RESPONDING: all data shown may be stale"));
 }
 
 /* No action is possible in a past, and no age is counted from now. */
 static void a_past_is_in_the_past_tense(void **state)
 {
-	static const char *const said[] = { "PAST ", "WAS CRITICAL", "at that time", "recorded" };
-	static const char *const unsaid[] = {
-		" ago)",  " next  ",        "read now",           "just now",
-		" s old", "(if a mistake)", "(would have helped)"
-	};
+	static const char *const said[] = { "HISTORY ", "WAS CRITICAL", "at that time",
+					    "recorded" };
+	static const char *const unsaid[] = { " ago)",
+					      " next  ",
+					      "refresh",
+					      "just now",
+					      "s old",
+					      "(if unintended)",
+					      "(suggested at the time)" };
 	struct shown *f = *state;
 	const struct world_past past = { .from_ms = f->w.world.now_ms - 1000,
 					 .to_ms = f->w.world.now_ms };
@@ -247,9 +281,8 @@ static void lines_in_special_cases(void **state)
 		{ scene_empty, "haproxy", 80, 24, LINE_ANY, "haproxy:lb1 failed: cannot open" },
 		{ scene_nothing, "overview", 80, 24, LINE_ANY,
 		  "No Pacemaker, corosync or HAProxy found on this host." },
-		{ scene_nothing, "haproxy", 80, 24, LINE_ANY, "HAProxy is not among the sources." },
-		{ scene_single, "corosync", 80, 24, LINE_ANY,
-		  "corosync is not among the sources." },
+		{ scene_nothing, "haproxy", 80, 24, LINE_ANY, "HAProxy is not monitored." },
+		{ scene_single, "corosync", 80, 24, LINE_ANY, "corosync is not monitored." },
 		{ scene_healthy, "failures", 80, 24, LINE_ANY, "Failed actions: none" },
 		{ scene_demo, "overview", 80, 24, 0, "openstack   DEMO seed 1   READ-ONLY" },
 		{ scene_big, "nodes", 80, 24, 3, " 42/64" },
@@ -257,14 +290,14 @@ static void lines_in_special_cases(void **state)
 		  "… and 57 more, none worse; press 2 for all" },
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
-		  "? nodes       1 of 3 online, 2 not visible from here" },
+		  "? nodes       1/3 online, 2 not visible from here" },
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2 absent    not seen" },
-		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api      NOT KNOWN" },
+		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api      UNKNOWN" },
 		/* A link is as grave as its problem: ctl2 has another one, ctl3 has none. */
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "▲ DISCONNECTED" },
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "✗ DISCONNECTED" },
 		{ scene_failing, "overview", 39, 10, LINE_ANY, "needs 40x10, has 39x10" },
-		{ scene_failing, "overview", 40, 10, 2, "✗ CRITICAL  ctl3 is lost" },
+		{ scene_failing, "overview", 40, 10, 2, "✗ CRITICAL  ctl3 is UNCLEAN" },
 	};
 	struct shown *f = *state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -273,9 +306,9 @@ static void lines_in_special_cases(void **state)
 		if (!shown_has(f, cases[i].line, cases[i].text))
 			fail_msg("%s lacks \"%s\"", cases[i].view, cases[i].text);
 	}
-	f->w.world.clock_trouble = "clock set back 3 min";
+	f->w.world.clock_trouble = "clock set back 3m";
 	screen_resize(f->screen, 80, 24);
-	assert_true(shown_has(f, 0, "clock set back 3 min"));
+	assert_true(shown_has(f, 0, "clock set back 3m"));
 }
 
 static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state)
@@ -296,7 +329,7 @@ static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state
 	assert_false(shown_has(f, LINE_ANY, "Sessions since"));
 	for (size_t i = 0; i < DAY_POINTS / 2; i++)
 		sessions.counts[i] = i == 0 ? -1 : minutes * 20;
-	assert_true(shown_has(f, LINE_ANY, ": 20 to 100 a minute"));
+	assert_true(shown_has(f, LINE_ANY, ": 20 to 100 per minute"));
 	assert_true(shown_has(f, LINE_ANY, "▅▅▅███"));
 	assert_true(shown_has(f, LINE_ANY, "06:00"));
 }
@@ -329,12 +362,12 @@ static void the_overview_lists_what_is_wrong_only_where_something_is(void **stat
 	struct built failed = clones_with_a_node_in_standby(true);
 	f->w.wc = well.wc;
 	assert_true(shown_has(f, LINE_ANY, "c0"));
-	assert_false(shown_has(f, LINE_ANY, "only what is wrong"));
+	assert_false(shown_has(f, LINE_ANY, "problems only"));
 	f->w.wc = failed.wc;
 	assert_true(shown_has(f, LINE_ANY, "c0"));
-	assert_true(shown_has(f, LINE_ANY, "only what is wrong"));
+	assert_true(shown_has(f, LINE_ANY, "problems only"));
 	f->w.wc = well.wc;
-	assert_false(shown_has(f, LINE_ANY, "only what is wrong"));
+	assert_false(shown_has(f, LINE_ANY, "problems only"));
 	built_done(&well);
 	built_done(&failed);
 }
@@ -347,6 +380,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 #define CASE(name) cmocka_unit_test_setup_teardown(name, shown_set_up, shown_tear_down)
 		CASE(columns_go_where_there_is_no_room),
+		CASE(released_headings_still_name_their_columns),
 		CASE(cells_say_and_show_how_things_are),
 		CASE(in_maintenance_the_flags_are_coloured),
 		cmocka_unit_test(a_note_stands_behind_a_command),

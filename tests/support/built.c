@@ -51,6 +51,17 @@ const char *built_cell(const struct built *built, const struct table *table, siz
 	return field.type == FIELD_NONE ? "" : field_text(&field, buffer);
 }
 
+const char *built_plain(const struct built *built, const struct table *table, size_t row,
+			const char *name)
+{
+	static char scratch[SCRATCH_SIZE];
+	const struct column *column = table_column(table, name);
+	assert_non_null(column);
+	struct field field = column->get(&built->wc, row, BUILDER_NOW_MS, scratch);
+	assert_int_equal(field.type, FIELD_TEXT);
+	return field.plain != NULL ? field.plain : field.text;
+}
+
 struct built built_hana(bool failed)
 {
 	struct builder *b = builder_new();

@@ -31,3 +31,7 @@ void built_done(struct built *built);
 /* A cell as a person reads it, "" for an empty one. Good until the next call. */
 const char *built_cell(const struct built *built, const struct table *table, size_t row,
 		       const char *column);
+
+/* A text cell as CSV has it. Good until the next call. */
+const char *built_plain(const struct built *built, const struct table *table, size_t row,
+			const char *column);

@@ -66,8 +66,8 @@ static struct field get_size(const struct world_cluster *wc, size_t row, int64_t
 }
 
 static const struct column columns[] = {
-	{ "name", "NAME", 6, 30, 1, 1, ALIGN_LEFT, get_name },
-	{ "size", "SIZE", 5, 8, 0, 2, ALIGN_RIGHT, get_size },
+	{ "name", "NAME", 6, 30, 1, 1, ALIGN_LEFT, get_name, NULL },
+	{ "size", "SIZE", 5, 8, 0, 2, ALIGN_RIGHT, get_size, NULL },
 };
 
 const struct table things_table = {

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/text.h"
 #include "model/problem.h"
 #include "support/builder.h"
 #include "support/built.h"
@@ -232,14 +233,18 @@ static void a_cell_of_servers_has_the_worst_only(void **state)
 		const char *status[4];
 		bool late;
 		const char *cell;
+		const char *plain; /* NULL: the same */
 	} cases[] = {
-		{ { "UP", "UP", "no check", "UP" }, false, " 4/4" },
-		{ { "DOWN", "MAINT", "UP 1/2", "UP" }, false, " 2/4, 1 DOWN" },
-		{ { "DOWN", "DOWN", "DOWN", "DOWN" }, false, " 0/4, 4 DOWN" },
-		{ { "UP 1/2", "MAINT", "UP", "UP 1/2" }, false, " 3/4, 2 checks fail" },
-		{ { "UP", "MAINT", "DRAIN", "UP" }, false, " 2/4, 1 maint" },
-		{ { "DRAIN", "DRAIN", "UP", "UP" }, false, " 2/4, 2 drain" },
-		{ { "UP 1/2", "UP 1/2", "UP", "UP" }, true, " 4/4 before" },
+		{ { "UP", "UP", "no check", "UP" }, false, " 4/4", NULL },
+		{ { "DOWN", "MAINT", "UP 1/2", "UP" }, false, " 2/4, 1 DOWN", NULL },
+		{ { "DOWN", "DOWN", "DOWN", "DOWN" }, false, " 0/4, 4 DOWN", NULL },
+		{ { "UP 1/2", "MAINT", "UP", "UP 1/2" },
+		  false,
+		  " 3/4, 2 failing",
+		  " 3/4, 2 checks fail" },
+		{ { "UP", "MAINT", "DRAIN", "UP" }, false, " 2/4, 1 maint", NULL },
+		{ { "DRAIN", "DRAIN", "UP", "UP" }, false, " 2/4, 2 drain", NULL },
+		{ { "UP 1/2", "UP 1/2", "UP", "UP" }, true, " 4/4 (stale)", " 4/4 before" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct builder *b = builder_members("ctl1", NULL);
@@ -253,8 +258,22 @@ static void a_cell_of_servers_has_the_worst_only(void **state)
 		for (size_t k = 0; cases[i].late && k < built.snapshot->source_count; k++)
 			built.snapshot->sources[k].status.state = FETCH_FAILED;
 		assert_string_equal(built_cell(&built, &layers_table, 0, "servers"), cases[i].cell);
+		assert_string_equal(built_plain(&built, &layers_table, 0, "servers"),
+				    text_or(cases[i].plain, cases[i].cell));
 		built_done(&built);
 	}
+}
+
+static void csv_keeps_the_released_status_of_a_backend(void **state)
+{
+	struct builder *b = builder_members("ctl1", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "web", "ctl1", "UP 1/2");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct built built = built_new(b);
+	assert_string_equal(built_cell(&built, &services_table, 0, "status"), "UP, 1 failing");
+	assert_string_equal(built_plain(&built, &services_table, 0, "status"), "UP, 1 check fails");
+	built_done(&built);
 }
 
 static void failures_that_are_ignored_are_no_emergency(void **state)
@@ -295,15 +314,15 @@ static void links_that_nobody_wants_or_knows_are_not_down(void **state)
 {
 	static const struct {
 		int8_t enabled, connected;
-		const char *links, *corosync;
+		const char *links, *corosync, *plain;
 		enum mark mark;
 	} cases[] = {
-		{ TRI_TRUE, TRI_TRUE, "2/2", "member", MARK_OK },
-		{ TRI_TRUE, TRI_FALSE, "1/2", "1 of 2 links", MARK_WARNING },
-		{ TRI_UNKNOWN, TRI_FALSE, "1/2", "1 of 2 links", MARK_WARNING },
-		{ TRI_FALSE, TRI_FALSE, "1/1", "member", MARK_OK },
-		{ TRI_FALSE, TRI_TRUE, "1/1", "member", MARK_OK },
-		{ TRI_TRUE, TRI_UNKNOWN, "1/1", "member", MARK_OK },
+		{ TRI_TRUE, TRI_TRUE, "2/2", "member", "member", MARK_OK },
+		{ TRI_TRUE, TRI_FALSE, "1/2", "1/2 links", "1 of 2 links", MARK_WARNING },
+		{ TRI_UNKNOWN, TRI_FALSE, "1/2", "1/2 links", "1 of 2 links", MARK_WARNING },
+		{ TRI_FALSE, TRI_FALSE, "1/1", "member", "member", MARK_OK },
+		{ TRI_FALSE, TRI_TRUE, "1/1", "member", "member", MARK_OK },
+		{ TRI_TRUE, TRI_UNKNOWN, "1/1", "member", "member", MARK_OK },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct builder *b = builder_members("n", NULL);
@@ -316,6 +335,8 @@ static void links_that_nobody_wants_or_knows_are_not_down(void **state)
 		assert_string_equal(built_cell(&built, &nodes_table, 0, "links"), cases[i].links);
 		assert_string_equal(built_cell(&built, &layers_table, 0, "corosync"),
 				    cases[i].corosync);
+		assert_string_equal(built_plain(&built, &layers_table, 0, "corosync"),
+				    cases[i].plain);
 		assert_int_equal(layers_table.mark(&built.wc, 0), cases[i].mark);
 		built_done(&built);
 	}
@@ -350,6 +371,7 @@ int main(void)
 		cmocka_unit_test(node_cells_join_the_three_layers),
 		cmocka_unit_test(the_address_that_no_link_reaches_comes_first),
 		cmocka_unit_test(a_cell_of_servers_has_the_worst_only),
+		cmocka_unit_test(csv_keeps_the_released_status_of_a_backend),
 		cmocka_unit_test(failures_that_are_ignored_are_no_emergency),
 		cmocka_unit_test(links_that_nobody_wants_or_knows_are_not_down),
 		cmocka_unit_test(unknown_cells_are_empty),
