@@ -89,7 +89,7 @@ static void what_was_let_happen_is_no_command(void **state)
 	const char *const argv[] = { "true", NULL };
 	struct step step = tool_step(argv);
 	step.trial = TRIAL_FENCE;
-	check(&step, &here, "# let happen: it is done\n");
+	check(&step, &here, "# simulated: it is done\n");
 }
 
 static void secrets_are_hidden(void **state)

@@ -36,12 +36,13 @@ static void each_part_has_its_place(void **state)
 {
 	struct arena *arena = *state;
 	assert_string_equal(sentence_whole(&lost, arena),
-			    "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip "
-			    "10.0.0.9, mail and db; galera takes no writes");
+			    "ctl2 is unclean: waiting for Pacemaker to fence it; vip "
+			    "10.0.0.9, mail and db are down; galera takes no writes");
 	assert_string_equal(sentence_head(&lost, arena), "ctl2 is unclean");
-	assert_string_equal(sentence_rest(&lost, arena),
-			    "waiting for Pacemaker to fence it; down: vip 10.0.0.9, mail and db; "
-			    "galera takes no writes");
+	assert_string_equal(
+		sentence_rest(&lost, arena),
+		"waiting for Pacemaker to fence it; vip 10.0.0.9, mail and db are down; "
+		"galera takes no writes");
 	assert_string_equal(sentence_whole(&failed, arena),
 			    "db cannot start on n1 (/srv has no room, and is read-only: see (8))");
 	assert_string_equal(sentence_rest(&failed, arena),
@@ -62,11 +63,11 @@ static void a_part_without_room_is_left_out_as_a_whole(void **state)
 		int columns;
 		const char *words;
 	} cases[] = {
-		{ 200, "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip 10.0.0.9, "
-		       "mail and db; galera takes no writes" },
-		{ 75, "ctl2 is unclean: waiting for Pacemaker to fence it; down: vip 10.0.0.9, "
-		      "mail and db" },
-		{ 60, "ctl2 is unclean; down: vip 10.0.0.9, mail and db" },
+		{ 200, "ctl2 is unclean: waiting for Pacemaker to fence it; vip 10.0.0.9, "
+		       "mail and db are down; galera takes no writes" },
+		{ 90, "ctl2 is unclean: waiting for Pacemaker to fence it; vip 10.0.0.9, "
+		      "mail and db are down" },
+		{ 60, "ctl2 is unclean; vip 10.0.0.9, mail and db are down" },
 		{ 45, "ctl2 is unclean" },
 		{ 20, "ctl2 is unclean" },
 		{ 5, "ctl2 is unclean" },
@@ -184,8 +185,8 @@ static void merged_statements_are_in_the_plural(void **state)
 	const struct statement *all[] = { &lost, &other };
 	const struct statement said = sentence_merge(all, 2, ALIKE_BUT_FOR_NAME, arena);
 	assert_string_equal(sentence_whole(&said, arena),
-			    "ctl2 and ctl3 are unclean: waiting for Pacemaker to fence them; down: "
-			    "vip 10.0.0.9, mail, db and web; galera takes no writes");
+			    "ctl2 and ctl3 are unclean: waiting for Pacemaker to fence them; "
+			    "vip 10.0.0.9, mail, db and web are down; galera takes no writes");
 }
 
 static void reasons_of_one_kind_are_one_thought(void **state)

@@ -115,9 +115,9 @@ static void what_is_no_whole_answer_is_refused(UNUSED void **state)
 		{ HEAD "2 web 1 s1 127.0.0.1 0 1 1 1\n", "truncated" },
 		{ HEAD "2 web 1 s1 127.0.0.1 0 1 1 1", "truncated" },
 		{ "1\n# be_id srv_name srv_admin_state\n\n", "no column be_name" },
-		{ "Can't find backend.\n\n", "the answer is \"Can't find backend.\"" },
-		{ "<html>\n\n", "the answer is" },
-		{ "a\x1b[31mb\n\n", "the answer is \"a\xEF\xBF\xBD[31mb\"" },
+		{ "Can't find backend.\n\n", "the response was \"Can't find backend.\"" },
+		{ "<html>\n\n", "the response was" },
+		{ "a\x1b[31mb\n\n", "the response was \"a\xEF\xBF\xBD[31mb\"" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		struct error err = { "" };
@@ -283,7 +283,7 @@ static void problems_and_left_overs_say_why(UNUSED void **state)
 	assert_string_equal(problem_text(problems, "server-maint", "base/one"),
 			    "server base/one is in maintenance");
 	assert_string_equal(problem_text(problems, "server-maint", "follow/one"),
-			    "server follow/one is in maintenance (with base/one)");
+			    "server follow/one is in maintenance (tracks base/one)");
 	assert_string_equal(problem_text(problems, "server-maint", "follow/named"),
 			    "server follow/named is in maintenance (its name does not resolve)");
 	problems_free(problems);

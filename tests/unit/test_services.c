@@ -180,20 +180,21 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 	} rows[] = {
 		{ "10.0.0.2:8774",
 		  "server api/ctl2 is down in HAProxy (no connection to the database): container "
-		  "nova_api on ctl2 has exited 3 min ago",
+		  "nova_api on ctl2 exited 3m ago",
 		  "holter do service-restart api/ctl2", false },
 		{ "10.0.0.2:9292",
 		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (guessed from its "
-		  "name) was stopped 16 min ago",
+		  "name) was stopped 16m ago",
 		  "nc -zv 10.0.0.2 9292", false },
 		{ "10.0.0.2:5000",
-		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 runs but failing its "
+		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 is running but failing "
+		  "its "
 		  "health check",
 		  "holter do service-restart api/ctl2", false },
 		/* A unit that Pacemaker starts, as its resources of the class systemd. */
 		{ "10.0.0.2:8774",
 		  "server api/ctl2 is down in HAProxy (no connection to the database): container "
-		  "nova_api on ctl2 has exited 3 min ago",
+		  "nova_api on ctl2 exited 3m ago",
 		  "nc -zv 10.0.0.2 8774", true },
 		/* The first is a resource of Pacemaker, whose own problems explain more; the service of the second is
 		 * unknown. */
@@ -308,9 +309,10 @@ static void a_restart_is_proved_by_checks(UNUSED void **state)
 		{ "10.0.0.2:8774", "api/ctl2", NULL, NULL },
 		{ "10.0.0.2:5000", "ctl2", NULL, NULL },
 		{ "10.0.0.2:9292", "api/ctl2", NULL, NULL },
-		{ "10.0.0.2:3306", "api/ctl2", "Pacemaker manages what serves api/ctl2", NULL },
-		{ "10.0.0.2:7777", "api/ctl2", "the service behind  is unknownapi/ctl2", NULL },
-		{ "10.0.0.2:8774", "api/ctl1", "holter does not ask ctl1", NULL },
+		{ "10.0.0.2:3306", "api/ctl2", "Pacemaker manages the service behind api/ctl2",
+		  NULL },
+		{ "10.0.0.2:7777", "api/ctl2", "the service behind api/ctl2 is unknown", NULL },
+		{ "10.0.0.2:8774", "api/ctl1", "holter is not monitoring ctl1", NULL },
 	};
 	struct bytes text = { 0 };
 	struct bytes allowed = { 0 };

@@ -159,8 +159,7 @@ static void wrong_words_are_named(void **state)
 	expect_error(FOR_SNAPSHOT, WORDS("extra"), "unexpected argument 'extra'");
 	expect_error(FOR_SNAPSHOT, WORDS("--pacemaker=fiel:x"), "fiel");
 	expect_error(FOR_SNAPSHOT, WORDS("--haproxy=http://u:p@host/"), "password");
-	expect_error(FOR_SNAPSHOT, WORDS("--cluster=x", "--pacemaker=local"),
-		     "cannot be used together");
+	expect_error(FOR_SNAPSHOT, WORDS("--cluster=x", "--pacemaker=local"), "cannot be combined");
 	expect_error(FOR_SNAPSHOT, WORDS("--cluster=x"),
 		     "cluster 'x' not found in the configuration");
 	expect_error(FOR_SNAPSHOT, WORDS("--config=/nonexistent"), "/nonexistent");
@@ -211,7 +210,7 @@ static void wrong_lines_are_named_with_file_and_number(void **state)
 		{ "\n\ncluster x {\n  pacemaker = local\n  nodes = 3\n}\n", "bad.conf:5:" },
 		{ "cluster x {\n", "bad.conf:1: the { opened here is never closed" },
 		{ "ascii = no\ntheme = '\\ \\", "bad.conf:2: the ' opened here is never closed" },
-		{ "theme = \"mono\n", "bad.conf:1: the \" that opens here is never closed" },
+		{ "theme = \"mono\n", "bad.conf:1: the \" opened here is never closed" },
 		{ "cluster x {\n pacemaker = nowhere\n}\n", "cluster x: pacemaker" },
 		{ "cluster x {\n alias = {\"nonsense\"}\n}\n", "expected backend/server=node" },
 		{ "cluster x {\n alias = {\"/=db\"}\n}\n", "expected backend/server=node" },
@@ -223,12 +222,12 @@ static void wrong_lines_are_named_with_file_and_number(void **state)
 		/* Each line has its own number, also in lists and behind the line that is wrong. */
 		{ "cluster x {\n haproxy = {\"unix:/a\",\n  \"nowhere\",\n  \"unix:/b\"}\n tz = "
 		  "UTC\n}\n",
-		  "bad.conf:3: cluster x: haproxy: 'nowhere' is not a source" },
+		  "bad.conf:3: cluster x: haproxy: 'nowhere' is not a valid haproxy source" },
 		{ "cluster x {\n tz = Nowhere/Else\n read-only = no\n}\n",
 		  "bad.conf:2: cluster x: tz" },
 		{ "application a {\n sync = x\n}\n", "application \"a\": agent: expected" },
 		{ "application a {\n agent = \"ocf:x:y\"\n good = {\"1\"}\n}\n",
-		  "good and bad need sync" },
+		  "good and bad require sync" },
 		{ "application a {\n agent = \"ocf:x:y\"\n sync = s\n good = {\"1\"}\n bad = "
 		  "{\"1\"}\n}\n",
 		  "a value is listed as both good and bad" },
@@ -385,7 +384,7 @@ static void exec_is_never_allowed_again(void **state)
 	snprintf(option, sizeof(option), "--config=%s",
 		 write_file("later.conf", 0644, "allow-exec = yes\n"));
 	expect_error(FOR_SNAPSHOT, WORDS(option, "--pacemaker=exec:cat /x.xml"),
-		     "switched off by allow-exec in ");
+		     "disabled by allow-exec in ");
 	expect_error(FOR_SNAPSHOT, WORDS(option, "--haproxy=exec:cat /x.csv"),
 		     "/holter/holter.conf");
 	snprintf(own, sizeof(own), "%s/holter/holter.conf", folder);
@@ -411,7 +410,7 @@ static void a_password_that_others_can_read_is_refused(void **state)
 	config_settings_done(&settings);
 
 	write_file("secret", 0640, "p\n");
-	expect_error(FOR_SNAPSHOT, WORDS(option), "other users can read it");
+	expect_error(FOR_SNAPSHOT, WORDS(option), "readable by other users");
 }
 
 static void hosts_of_a_cluster_are_read_and_checked(void **state)
@@ -477,7 +476,7 @@ static void a_key_that_others_can_read_is_refused(void **state)
 	assert_true(load(&settings, FOR_SNAPSHOT, &err, WORDS(option)));
 	config_settings_done(&settings);
 	write_file("key.pem", 0644, "-----BEGIN PRIVATE KEY-----\n");
-	expect_error(FOR_SNAPSHOT, WORDS(option), "other users can read it");
+	expect_error(FOR_SNAPSHOT, WORDS(option), "readable by other users");
 }
 
 static void a_read_only_cluster_stays_so_in_a_later_file(void **state)
@@ -543,7 +542,8 @@ static void a_folder_is_read_file_by_file(void **state)
 	assert_int_equal(settings.cluster_count, 3);
 	config_settings_done(&settings);
 	write_file("conf.d/30-c.conf", 0644, "\ninclude = \"/elsewhere\"\n");
-	expect_error(FOR_WALL, WORDS(option), "30-c.conf:2: include: a file of a folder cannot");
+	expect_error(FOR_WALL, WORDS(option),
+		     "30-c.conf:2: include: not allowed in an included file");
 	write_file("conf.d/30-c.conf", 0644, "\ncluster c {\n labels = {berlin}\n}\n");
 	expect_error(FOR_WALL, WORDS(option),
 		     "30-c.conf:3: cluster c: labels: expected NAME:VALUE");
@@ -551,7 +551,7 @@ static void a_folder_is_read_file_by_file(void **state)
 		   "cluster c {\n labels = {\"site:x\", \"site:y\"}\n}\n");
 	expect_error(FOR_WALL, WORDS(option), "site has two values: ");
 	assert_int_equal(unlink(path), 0);
-	expect_error(FOR_WALL, WORDS("--include=/nowhere"), "--include: cannot read the folder");
+	expect_error(FOR_WALL, WORDS("--include=/nowhere"), "--include: cannot read directory");
 }
 
 static void a_filter_chooses_clusters(void **state)
@@ -577,9 +577,10 @@ static void a_filter_chooses_clusters(void **state)
 		assert_string_equal(found, cases[i].found);
 		config_settings_done(&settings);
 	}
-	expect_error(FOR_CHECK, WORDS(option, "--filter=site:rome"), "no cluster has a name or a");
+	expect_error(FOR_CHECK, WORDS(option, "--filter=site:rome"),
+		     "no cluster name or label matches");
 	expect_error(FOR_CHECK, WORDS(option, "--filter=("), "is not a regular expression");
-	expect_error(FOR_CHECK, WORDS("--filter=x"), "--filter needs clusters");
+	expect_error(FOR_CHECK, WORDS("--filter=x"), "--filter requires clusters");
 }
 
 int main(void)

@@ -128,10 +128,10 @@ static void actions_give_places(void **state)
 	preview_expect(&preview, &placement);
 	placement_copy(&placement, &preview.ended);
 	static const char *const expected[] = {
-		"ip is on n2",   "db is running on n2, promoted on n2",
-		"web is on n3",  "q is running on n3, promoted on n3",
-		"old is on n2",  "mail is on n2",
-		"stuck is on n2"
+		"ip is running on n2",   "db is running on n2, promoted on n2",
+		"web is running on n3",  "q is running on n3, promoted on n3",
+		"old is running on n2",  "mail is running on n2",
+		"stuck is running on n2"
 	};
 	assert_int_equal(preview.expected.count, sizeof(expected) / sizeof(expected[0]));
 	for (size_t i = 0; i < preview.expected.count; i++) {

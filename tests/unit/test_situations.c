@@ -184,9 +184,10 @@ static void all_backends_that_people_miss_are_named(void **state)
 {
 	struct cluster *cluster = read_situation("http-all-down", "crm_mon.xml", 0, NULL);
 	struct problems *problems = problems_judge(cluster, NULL, RECORDED_NOW_MS, NULL);
-	assert_string_equal(problems->users,
-			    "web, api and database probably unavailable: the servers fail their "
-			    "health checks; 2 other HAProxy instances were not monitored");
+	assert_string_equal(
+		problems->users,
+		"web, api and database are probably unavailable: the servers are failing their "
+		"health checks; 2 other HAProxy instances not monitored");
 	problems_free(problems);
 	cluster_free(cluster);
 }

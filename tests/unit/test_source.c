@@ -117,9 +117,9 @@ static void an_instance_is_named_by_its_target(void **state)
 
 static void a_name_is_only_for_what_is_one_instance(void **state)
 {
-	assert_refused("lb1=auto", SECTION_HAPROXY, "takes no name");
-	assert_refused("lb1=off", SECTION_HAPROXY, "takes no name");
-	assert_refused("x=file:/y", SECTION_PACEMAKER, "is not a source of pacemaker");
+	assert_refused("lb1=auto", SECTION_HAPROXY, "does not take a name");
+	assert_refused("lb1=off", SECTION_HAPROXY, "does not take a name");
+	assert_refused("x=file:/y", SECTION_PACEMAKER, "is not a valid pacemaker source");
 	/* An "=" in a path, a URL or a command is none. */
 	assert_string_equal(parsed("unix:/a=b", SECTION_HAPROXY).target, "/a=b");
 	assert_string_equal(parsed("exec:env A=b c", SECTION_HAPROXY).instance, "env");
@@ -198,9 +198,9 @@ static void addresses_are_checked(void **state)
 	assert_refused("tcp:::1:9999", SECTION_HAPROXY, "the host is missing");
 	assert_refused("tcp:fe80::1:9999", SECTION_HAPROXY, "in brackets");
 	assert_refused("tcp:[::1:99", SECTION_HAPROXY, "']'");
-	assert_refused("tcp:a b:1", SECTION_HAPROXY, "cannot have spaces");
-	assert_refused("http://h/a b", SECTION_HAPROXY, "cannot have spaces");
-	assert_refused("http://h/\n", SECTION_HAPROXY, "cannot have spaces");
+	assert_refused("tcp:a b:1", SECTION_HAPROXY, "cannot contain spaces");
+	assert_refused("http://h/a b", SECTION_HAPROXY, "cannot contain spaces");
+	assert_refused("http://h/\n", SECTION_HAPROXY, "cannot contain spaces");
 	assert_refused("http://", SECTION_HAPROXY, "the host is missing");
 	assert_refused("http:///stats", SECTION_HAPROXY, "the host is missing");
 }
@@ -214,9 +214,9 @@ static void kinds_that_do_not_fit_are_refused_by_name(void **state)
 	assert_refused("local", SECTION_HAPROXY,
 		       "'local' is not a valid haproxy source: auto, off, ssh:HOST[,HOST], "
 		       "unix:PATH, tcp:HOST:PORT");
-	assert_refused("/var/lib/x.xml", SECTION_PACEMAKER, "is not a source of pacemaker");
-	assert_refused("", SECTION_PACEMAKER, "'' is not a source of pacemaker");
-	assert_refused("\x1B[2J", SECTION_PACEMAKER, "is not a source of pacemaker");
+	assert_refused("/var/lib/x.xml", SECTION_PACEMAKER, "is not a valid pacemaker source");
+	assert_refused("", SECTION_PACEMAKER, "'' is not a valid pacemaker source");
+	assert_refused("\x1B[2J", SECTION_PACEMAKER, "is not a valid pacemaker source");
 	struct error err;
 	struct source source;
 	assert_false(source_parse("\x1B[2J", SECTION_PACEMAKER, arena, &source, &err));
@@ -247,8 +247,8 @@ static void ssh_names_hosts_that_are_tried_in_turn(void **state)
 	assert_refused("ssh:-oProxyCommand=x", SECTION_PACEMAKER, "cannot begin with '-'");
 	assert_refused("ssh:node1,-x", SECTION_PACEMAKER, "cannot begin with '-'");
 	assert_refused("ssh:-x@node1", SECTION_PACEMAKER, "cannot begin with '-'");
-	assert_refused("ssh:node1;id", SECTION_PACEMAKER, "special to a shell");
-	assert_refused("ssh:node 1", SECTION_PACEMAKER, "cannot have spaces");
+	assert_refused("ssh:node1;id", SECTION_PACEMAKER, "shell metacharacters");
+	assert_refused("ssh:node 1", SECTION_PACEMAKER, "cannot contain spaces");
 }
 
 static void each_host_of_a_haproxy_is_an_instance(void **state)
@@ -273,8 +273,8 @@ static void each_host_of_a_haproxy_is_an_instance(void **state)
 	both = parsed("edge=ssh:lb1,lb2:/run/h.sock", SECTION_HAPROXY);
 	assert_string_equal(source_of_host(&both, 1, arena).name, "haproxy:edge-lb2");
 
-	assert_refused("ssh:lb1", SECTION_HAPROXY, "the path of HAProxy's socket is missing");
-	assert_refused("ssh:lb1:run/h.sock", SECTION_HAPROXY, "socket is missing");
+	assert_refused("ssh:lb1", SECTION_HAPROXY, "the HAProxy socket path is missing");
+	assert_refused("ssh:lb1:run/h.sock", SECTION_HAPROXY, "socket path is missing");
 	assert_refused("ssh::/run/h.sock", SECTION_HAPROXY, "the host is missing");
 	assert_refused("ssh:lb1:/run/${HOME}", SECTION_HAPROXY, "variable");
 }
@@ -319,7 +319,7 @@ static void broken_commands_are_refused(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(open); i++) {
 		struct error err = { "" };
 		assert_null(source_split_words(open[i], arena, &err));
-		assert_non_null(strstr(err.text, "does not end"));
+		assert_non_null(strstr(err.text, "unterminated quote or trailing backslash"));
 	}
 	static const char *const empty[] = { "", " \t\n", "''", "'' a", "\\\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(empty); i++) {
@@ -328,7 +328,8 @@ static void broken_commands_are_refused(void **state)
 		assert_non_null(strstr(err.text, "the command is missing"));
 	}
 	assert_refused("exec:", SECTION_PACEMAKER, "the command is missing");
-	assert_refused("exec:cat 'x", SECTION_PACEMAKER, "does not end");
+	assert_refused("exec:cat 'x", SECTION_PACEMAKER,
+		       "unterminated quote or trailing backslash");
 }
 
 static void a_command_is_its_words(void **state)
@@ -372,11 +373,11 @@ static void outcomes_are_told_in_words(void **state)
 	o = (struct outcome){ .transport = TRANSPORT_FAILED };
 	assert_outcome(&o, 0, "failed");
 	o = (struct outcome){ .transport = TRANSPORT_TIMEOUT, .took_ms = 10003 };
-	assert_outcome(&o, 0, "timed out after 10 s");
+	assert_outcome(&o, 0, "timed out after 10s");
 	o = (struct outcome){ .transport = TRANSPORT_TOO_LARGE,
 			      .reason = "more than 4096 bytes",
 			      .bytes = 4000 };
-	assert_outcome(&o, 0, "output reached the limit of more than 4096 bytes");
+	assert_outcome(&o, 0, "output is too large: more than 4096 bytes");
 }
 
 static void a_tools_words_fit(void **state)

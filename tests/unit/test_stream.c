@@ -377,22 +377,22 @@ static void test_hostile_records_are_refused(UNUSED void **state)
 	feed_record(record, "abc", "too long");
 	record = document;
 	record.raw = 4;
-	feed_record(record, "abc", "length is wrong");
+	feed_record(record, "abc", "invalid length");
 	record = document;
 	record.source = 9;
-	feed_record(record, "abc", "source is not known");
+	feed_record(record, "abc", "unknown source");
 	record = document;
 	record.codec = CODEC_ZSTD_AFTER;
 	record.base = 2;
-	feed_record(record, "abc", "needs record 2");
+	feed_record(record, "abc", "depends on record 2");
 	record.codec = (enum record_codec)7;
-	feed_record(record, "abc", "does not know");
+	feed_record(record, "abc", "compression is not supported");
 	record = document;
 	record.wall_ms = -5;
-	feed_record(record, "abc", "time is wrong");
+	feed_record(record, "abc", "invalid timestamp");
 	record = document;
 	record.kind = RECORD_SOURCE;
-	feed_record(record, "abc", "names no source");
+	feed_record(record, "abc", "missing source name");
 }
 
 static void test_other_answers_are_refused(UNUSED void **state)

@@ -71,7 +71,7 @@ static void a_pane_draws_the_rows_that_are_seen(void **state)
 		     "  NAME↓       SIZE\n"
 		     "> db             7\n"
 		     "▲ └ db-1        10\n"
-		     "  problems only · 6 hidd…\n"
+		     "  problems only · 6 hidden\n"
 		     "\n");
 	table_pane_done(&pane);
 	surface_done(&s);
@@ -88,12 +88,12 @@ static void an_empty_table_says_why_and_how_to_see_all(void **state)
 	surface_init(&s, 60, 3, false);
 	press(&pane, '!');
 	assert_drawn(&pane, &s,
-		     "  NAME SIZE                    problems only · 2 hidden\n"
+		     "  NAME SIZE                         problems only · 2 hidden\n"
 		     "  No problems here; ! shows all 2.\n"
 		     "\n");
 	assert_true(table_rows_filter(&pane.rows, "x", NULL));
 	assert_drawn(&pane, &s,
-		     "  NAME SIZE               problems only · /x · 2 hidden\n"
+		     "  NAME SIZE                    problems only · /x · 2 hidden\n"
 		     "  No problems match /x; Esc shows all 2.\n"
 		     "\n");
 	press(&pane, '!');

@@ -183,7 +183,7 @@ static void proxy_cells(void **state)
 	assert_string_equal(built_cell(&built, &proxies_table, 0, "check"), "");
 	assert_string_equal(built_cell(&built, &proxies_table, 2, "check"),
 			    "L7STS/503 Service Unavailable");
-	assert_string_equal(built_cell(&built, &proxies_table, 2, "since"), "3 min 20 s");
+	assert_string_equal(built_cell(&built, &proxies_table, 2, "since"), "3m 20s");
 	assert_string_equal(built_cell(&built, &proxies_table, 2, "errors"), "7");
 	assert_string_equal(built_cell(&built, &proxies_table, 2, "queue"), "");
 	assert_int_equal(proxies_table.mark(&built.wc, 1), MARK_CRITICAL);
@@ -381,7 +381,7 @@ static void an_address_that_is_down_leaves_the_services_of_others(void **state)
 	built_judge(&built);
 	assert_string_equal(built_cell(&built, &services_table, 0, "status"), "UNREACHABLE");
 	assert_string_equal(built_cell(&built, &services_table, 1, "status"), "UP");
-	assert_string_equal(built.problems->users, "web is unreachable: address 192.0.2.5 is down");
+	assert_string_equal(built.problems->users, "web is unreachable: VIP 192.0.2.5 is down");
 	built_done(&built);
 }
 
@@ -403,7 +403,7 @@ static void services_with_long_names_are_counted(void **state)
 	struct built built = built_new(b);
 	built_judge(&built);
 	assert_string_equal(built.problems->users,
-			    "all 3 services are unreachable: address 192.0.2.5 is down");
+			    "all 3 services are unreachable: VIP 192.0.2.5 is down");
 	assert_string_equal(built.problems->users_short, "all 3 services are unreachable");
 	built_done(&built);
 }
@@ -518,7 +518,7 @@ static void failures_say_what_came_of_them(void **state)
 	struct built built = built_new(b);
 	assert_string_equal(built_cell(&built, &failures_table, 0, "operation"), "monitor 10s");
 	assert_string_equal(built_cell(&built, &failures_table, 0, "result"), "not running");
-	assert_string_equal(built_cell(&built, &failures_table, 0, "age"), "5 s");
+	assert_string_equal(built_cell(&built, &failures_table, 0, "age"), "5s");
 	assert_string_equal(built_cell(&built, &failures_table, 1, "resource"), "literal id");
 	assert_string_equal(built_cell(&built, &failures_table, 1, "operation"), "start");
 	assert_string_equal(built_cell(&built, &failures_table, 1, "result"), "Timed Out");
@@ -583,7 +583,7 @@ static void sources_say_their_age_and_why_they_failed(void **state)
 	builder_failed_source(b, "corosync", "ssh", SECTION_COROSYNC, "connection refused");
 	struct built built = built_new(b);
 	assert_string_equal(built_cell(&built, &sources_table, 0, "state"), "ok");
-	assert_string_equal(built_cell(&built, &sources_table, 0, "took"), "20 ms");
+	assert_string_equal(built_cell(&built, &sources_table, 0, "took"), "20ms");
 	assert_string_equal(built_cell(&built, &sources_table, 0, "reason"), "");
 	assert_int_equal(sources_table.mark(&built.wc, 0), MARK_OK);
 	assert_string_equal(built_cell(&built, &sources_table, 1, "state"), "failed");
@@ -641,7 +641,7 @@ static void consequences_stand_below_their_cause(void **state)
 	static const int depths[] = { 0, 1, 2, 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(items); i++)
 		assert_int_equal(problems_table.depth(&built.wc, i), depths[i]);
-	assert_string_equal(built_cell(&built, &problems_table, 0, "since"), "1 min");
+	assert_string_equal(built_cell(&built, &problems_table, 0, "since"), "1m");
 	assert_string_equal(built_cell(&built, &problems_table, 1, "since"), "");
 	assert_string_equal(built_cell(&built, &problems_table, 3, "subject"), "cluster");
 	assert_int_equal(problems_table.mark(&built.wc, 3), MARK_INFO);

@@ -109,15 +109,15 @@ static void an_error_names_its_line(void **state)
 	} cases[] = {
 		{ "", "list.json:1: expected a list" },
 		{ "{}", "list.json:1: expected a list" },
-		{ "[\n\n", "list.json:3: expected a group" },
+		{ "[\n\n", "list.json:3: expected a target group" },
 		{ "[\n{\"targets\": []}\n{}]", "list.json:3: expected , or ]" },
-		{ "[\n{\"targets\": []},\n]", "list.json:3: expected a group" },
-		{ "[]\nx", "list.json:2: expected nothing behind" },
+		{ "[\n{\"targets\": []},\n]", "list.json:3: expected a target group" },
+		{ "[]\nx", "list.json:2: unexpected text after the list" },
 		{ "[\n{\"targets\": \"a:1\"}]", "list.json:2: expected { \"targets\"" },
 		{ "[{},\n{\"targets\": [1]}]", "list.json:1: expected { \"targets\"" },
 		{ "[{\"targets\": []},\n{\"targets\": [1]}]", "list.json:2: expected HOST:PORT" },
 		{ "[{\"targets\": [\"\"]}]", "expected HOST:PORT" },
-		{ "[{\"targets\": [], \"labels\": {\"a\": 1}}]", "expected a text for each" },
+		{ "[{\"targets\": [], \"labels\": {\"a\": 1}}]", "expected a string for each" },
 		{ "[\n{\"targets\": [],\n\"labels\": {\"a\": }}]", "list.json:3: " },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

@@ -517,8 +517,8 @@ static void assert_refused(const char *type, const char *says)
 static void terminals_that_cannot_do_it_are_refused(void **state)
 {
 	struct fixture *f = *state;
-	assert_refused("dumb", "cannot place its cursor");
-	assert_refused("no-such-terminal", "\"no-such-terminal\" (TERM) is not known");
+	assert_refused("dumb", "does not support cursor positioning");
+	assert_refused("no-such-terminal", "unknown terminal type \"no-such-terminal\" (TERM)");
 	assert_refused(NULL, "TERM is not set");
 	assert_settings(f, false);
 	restore_stdout(f);

@@ -45,7 +45,7 @@ static void words_that_are_no_style(void **state)
 		{ "-1", "found \"-1\"" },
 		{ "#12345", "found \"#12345\"" },
 		{ "#12345g", "found \"#12345g\"" },
-		{ "red on", "expected a colour after \"on\"" },
+		{ "red on", "expected a color after \"on\"" },
 		{ "on bold", "found \"bold\"" },
 		{ "red blue", "second: \"blue\"" },
 		{ "on red on 3", "second: \"3\"" },
@@ -306,7 +306,7 @@ static void a_broken_file_is_named_with_its_line(void **state)
 		{ "base = dark\n", "my.theme:1: base: expected default or mono, found \"dark\"" },
 		{ "text = \"red\n", "my.theme:" },
 		{ "text = {\n", "my.theme:" },
-		{ "ground = \"on\"\n", "my.theme:1: ground: expected a colour" },
+		{ "ground = \"on\"\n", "my.theme:1: ground: expected a color" },
 		{ "text\n", "my.theme:" },
 		{ "}}}}\n", "my.theme:1:" },
 		{ "text = \"a\001\033[2J\"\n", "my.theme:1: text: expected" },
@@ -336,7 +336,7 @@ static void what_is_no_text_is_refused(void **state)
 	assert_non_null(strstr(err.text, "cannot open"));
 
 	assert_false(theme_file_read(write_file(path, "text = red\0\n", 12), &theme, &err));
-	assert_non_null(strstr(err.text, "found something else"));
+	assert_non_null(strstr(err.text, "not a text file"));
 	char *large = malloc(1 << 20);
 	assert_non_null(large);
 	memset(large, '#', 1 << 20);

@@ -318,7 +318,7 @@ static void the_command_gets_all_texts_of_a_message(void **state)
 		"HOLTER_AGAIN=no",
 		"HOLTER_SINCE=",
 		"HOLTER_TIME=2026-09-21T14:13:20Z",
-		"HOLTER_TITLE=CRITICAL: lab: n1 is offline (now worse)",
+		"HOLTER_TITLE=CRITICAL: lab: n1 is offline (worsened)",
 	};
 	struct arena *arena = arena_new();
 	const char *const *environment = message_environment(&message, arena);

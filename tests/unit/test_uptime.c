@@ -402,7 +402,8 @@ static void test_moved_back(void **state)
 		end(own, 400);
 		scan(own, 1, 400, &account);
 		assert_interruption(account_find(&account, ACCOUNT_RESOURCE, "vip"), 0, 310, 312,
-				    i == 1, "the cluster stopped or moved it after node2 was back");
+				    i == 1,
+				    "the cluster stopped or moved it after node2 came back");
 		account_done(&account);
 		assert_int_equal(tear_down(&own), 0);
 	}
@@ -526,7 +527,7 @@ static void test_a_silent_haproxy(void **state)
 		.to_ms = BEGIN_MS + 101 * SECOND,
 		.account = &account,
 	};
-	assert_written(&report, "text", NULL, "1 min 21 s");
+	assert_written(&report, "text", NULL, "1m 21s");
 	assert_written(&report, "text", NULL, "haproxy:lb1 did not respond: No route to host");
 	assert_written(&report, "csv", NULL,
 		       "service,web,100.000,19.000,0.000,0,0.000,0,0,0,81.000\r\n");
@@ -679,8 +680,8 @@ static void test_written(void **state)
 	};
 	assert_written(
 		&report, "text", NULL,
-		"2026-12-20 08:01:40  41 s         unplanned  service web: no server was left");
-	assert_written(&report, "text", NULL, "95.900 %");
+		"2026-12-20 08:01:40  41s          unplanned  service web: no server was left");
+	assert_written(&report, "text", NULL, "95.900%");
 	assert_written(&report, "csv", NULL,
 		       "service,web,95.900,1000.000,41.000,1,0.000,0,0,0,0.000\r\n");
 	assert_written(&report, "csv", "interruptions",

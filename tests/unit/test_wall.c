@@ -268,27 +268,27 @@ static void the_wall_lists_clusters_with_problems_first(void **state)
 		const char *last; /* the name of the last cluster */
 		const char *rows[3];
 	} cases[] = {
-		{ 80, 24, 2, "c11", { "✗ c4 CRITICAL\n", "1 min: ctl3 is lost", "  c0 OK" } },
+		{ 80, 24, 2, "c11", { "✗ c4 CRITICAL\n", "1m: ctl3 is UNCLEAN", "  c0 OK" } },
 		{ 60,
 		  18,
 		  2,
 		  "c11",
-		  { "✗ c4 CRITICAL\n   1 min: ctl3 is lost; all 6 services may be unreachable\n",
-		    "✗ c5 CRITICAL\n   1 min: ctl3 is lost; all 6 services may be unreachable\n\n",
+		  { "✗ c4 CRITICAL\n   1m: ctl3 is UNCLEAN; all 6 services may be unreachable\n",
+		    "✗ c5 CRITICAL\n   1m: ctl3 is UNCLEAN; all 6 services may be unreachable\n\n",
 		    "  c10 OK     c11 OK" } },
 		/* Healthy clusters are the first that are only counted. */
 		{ 60,
 		  16,
 		  7,
 		  "one-with-a-long-name",
-		  { "✗ c4 CRITICAL  1 min: ctl3 is lost; all 6 services may b…\n",
+		  { "✗ c4 CRITICAL  1m: ctl3 is UNCLEAN; all 6 services may b…\n",
 		    "✗ c9 CRITICAL                ✗ c10 CRITICAL\n\n",
 		    "  c2 OK                        +2 more" } },
 		{ 60,
 		  16,
 		  12,
 		  "c11",
-		  { "✗ c1 CRITICAL  1 min", "✗ c2 CRITICAL                ✗ c3 CRITICAL\n" } },
+		  { "✗ c1 CRITICAL  1m", "✗ c2 CRITICAL                ✗ c3 CRITICAL\n" } },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct wall_clusters f;
@@ -325,7 +325,7 @@ static void a_long_headline_is_read_from_afar(void **state)
 	assert_non_null(strstr(dump.data, "\n"
 					  "   haproxy:lb is not accepting new connections"));
 	assert_non_null(
-		strstr(dump.data, "\n   users  new connections to web and api wait or fail\n"));
+		strstr(dump.data, "\n   impact new connections to web and api wait or fail\n"));
 	assert_non_null(strstr(dump.data, "✗ all 2 FULL"));
 	board_free(board);
 	/* HAPROXY FULL, CLIENTS WAIT/FAIL: a small wall has both rows, too, and lines below them in which no name is cut. */
@@ -338,8 +338,7 @@ static void a_long_headline_is_read_from_afar(void **state)
 	assert_non_null(strstr(
 		dump.data,
 		"\n   ▄▀▀ █   ▀█▀ █▀▀ █▄ █ ▀█▀ ▄▀▀   █   █ ▄▀▄ ▀█▀ ▀█▀     █ █▀▀ ▄▀▄ ▀█▀ █\n"));
-	assert_non_null(
-		strstr(dump.data, "haproxy:lb is not accepting new connections: 100 are open"));
+	assert_non_null(strstr(dump.data, "haproxy:lb is not accepting new connections: 100 open"));
 	bytes_done(&dump);
 	board_free(board);
 	built_done(&built);
@@ -384,14 +383,14 @@ static void the_wall_clock_may_step(void **state)
 	wall_clusters_fail(&f, 0);
 	struct board *board = board_new(&options, 120, 40);
 	assert_true(shows(board, &f, 0, "2 clusters"));
-	assert_true(shows(board, &f, PAGE_MS, " 1 min  "));
+	assert_true(shows(board, &f, PAGE_MS, " 1m  "));
 	/* Back by a day: turns go on, ages that would lie ahead are not told. */
 	f.world.now_ms -= 86400000;
 	assert_true(shows(board, &f, PAGE_MS, "c0  2 critical"));
-	assert_false(shows(board, &f, PAGE_MS, " 1 min  "));
+	assert_false(shows(board, &f, PAGE_MS, " 1m  "));
 	/* Forward: what was read before is old until it is read again, and that is said. */
 	f.world.now_ms += 2 * (int64_t)86400000;
-	assert_true(shows(board, &f, PAGE_MS, "stale 1 d"));
+	assert_true(shows(board, &f, PAGE_MS, "stale 1d"));
 	assert_true(shows(board, &f, 2 * PAGE_MS, "Applications"));
 	assert_true(shows(board, &f, 3 * PAGE_MS, "Resources  page 3/4"));
 	assert_true(shows(board, &f, 4 * PAGE_MS, "page 4/4"));

@@ -100,12 +100,12 @@ static void each_situation_has_its_problem_and_its_cost(void **state)
 		const char *large[4];
 		const char *plain;
 	} cases[] = {
-		{ "node-unclean", 80, { "NODE3 IS LOST", "ALL SERVICES DOWN?" }, NULL },
+		{ "node-unclean", 80, { "NODE3 LOST", "ALL SERVICES DOWN?" }, NULL },
 		{ "node-unclean",
 		  120,
-		  { "NODE3 IS LOST", "ALL 4 SERVICES MAY BE DOWN" },
+		  { "NODE3 IS UNCLEAN", "ALL 4 SERVICES MAY BE DOWN" },
 		  "--verbose\n          wait until node3 is fenced" },
-		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? ASK NODE2" }, NULL },
+		{ "no-quorum", 80, { "NODE1: NO QUORUM", "OUTAGE? SEE NODE2" }, NULL },
 		{ "no-quorum",
 		  120,
 		  { "NODE1 HAS NO QUORUM", "SERVICES UNKNOWN: SEE NODE2" },
@@ -141,12 +141,12 @@ static void a_forgotten_maintenance_has_its_age(void **state)
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &now_ms));
 	set_now(&scene, now_ms);
 	assert_wall(&scene.world, 80,
-		    (const char *[]){ "CLUSTER MAINT 31 D", "UP, FAILOVER OFF", NULL },
+		    (const char *[]){ "CLUSTER MAINT 31D", "UP, FAILOVER OFF", NULL },
 		    "undo?  crm_attribute");
 	assert_wall(
 		&scene.world, 120,
 		(const char *[]){ "IN MAINTENANCE 31 DAYS", "NO OUTAGE SEEN, FAILOVER OFF", NULL },
-		"--delete  (if a mistake)");
+		"--delete  (if unintended)");
 	scene_done(&scene);
 }
 
@@ -199,7 +199,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
 	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "UP, NO REDUNDANCY", NULL },
-		    "does not answer, switch it on");
+		    "does not respond, power it on");
 	built_done(&built);
 }
 
@@ -211,7 +211,7 @@ static void a_copy_that_is_out_of_sync_is_named(void **state)
 	assert_wall(&world, 80,
 		    (const char *[]){ "QAS", "CRITICAL", "SUED1 OUT OF SYNC",
 				      "SAP HANA UP, NO SPARE", NULL },
-		    "\n   users  not affected so far");
+		    "\n   impact not affected so far");
 	assert_wall(&world, 120,
 		    (const char *[]){ "SUED1 OUT OF SYNC", "SAP HANA UP, NO FAILOVER", NULL },
 		    NULL);
@@ -278,7 +278,7 @@ static void the_tile_of_a_service_says_why_it_has_a_notice(void **state)
 	struct arena *arena = arena_new();
 	const struct tile tile = tile_services(&built.wc, BUILDER_NOW_MS, arena).items[0];
 	assert_int_equal(tile.mark, MARK_INFO);
-	assert_string_equal(tile.word, "UP 2/2, 1 check fails");
+	assert_string_equal(tile.word, "UP 2/2, 1 failing");
 	arena_free(arena);
 	built_done(&built);
 }

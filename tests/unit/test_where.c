@@ -94,7 +94,7 @@ static void what_speaks_against_a_node_is_told(void **state)
 	built.wc.asked = &asked;
 	built.wc.asked_count = 1;
 	page_of(&built.wc, "big", &page);
-	expect(&page, "node1           ▲ has no room for it (700 of memory needed, 300 left)");
+	expect(&page, "node1           ▲ has insufficient memory (700 needed, 300 free)");
 	expect(&page, "node2           ▲ ruled out by the scheduler (score -INFINITY)");
 	expect(&page, "node3           ● eligible");
 	section_unref(section);

@@ -370,7 +370,7 @@ static void who_cannot_be_asked(UNUSED void **state)
 		const struct source source = source_of(kinds[i % ARRAY_SIZE(kinds)], 0);
 		assert_int_equal(
 			all[i / ARRAY_SIZE(kinds)]->request(&source, arena, requests, &err), 0);
-		assert_non_null(strstr(err.text, "holter cannot run"));
+		assert_non_null(strstr(err.text, "cannot run"));
 		arena_free(arena);
 	}
 }

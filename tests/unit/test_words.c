@@ -216,7 +216,7 @@ static void fail_counts_are_seen_beside_their_threshold(void **state)
 	struct built built = built_new(b);
 	assert_string_equal(built_cell(&built, &resources_table, 0, "fail_count"), "INFINITY");
 	assert_string_equal(built_cell(&built, &resources_table, 0, "threshold"), "3");
-	assert_string_equal(built_cell(&built, &resources_table, 0, "last_failure"), "1 min 30 s");
+	assert_string_equal(built_cell(&built, &resources_table, 0, "last_failure"), "1m 30s");
 	assert_string_equal(built_cell(&built, &resources_table, 1, "fail_count"), "");
 	built_done(&built);
 }

@@ -213,8 +213,7 @@ static void a_document_cut_anywhere_ends_early(void **state)
 		struct error err = { "" };
 		struct log log;
 		assert_false(read_pieces(&log, whole, len, 64, &err));
-		assert_non_null(
-			strstr(err.text, len <= root + 17 ? "" : "the document ends early"));
+		assert_non_null(strstr(err.text, len <= root + 17 ? "" : "the XML is truncated"));
 		assert_true(strlen(err.text) > 0);
 		log_done(&log);
 	}
