@@ -157,7 +157,7 @@ def corosync_event(folder):
         measure.drain(1.3, [ours])
         began = time.perf_counter()
         subprocess.run(["corosync-quorumtool", "-e", str(votes)], check=False, stdout=subprocess.DEVNULL)
-        at, = measure.when(10, (ours, rf"\b{votes} votes are expected"))
+        at, = measure.when(10, (ours, rf"expected votes changed to {votes}\b"))
         took.append((at - began) * 1000)
     limit("event to screen, corosync with its helper", statistics.median(took), 300, "ms", f", the longest {max(took):.0f}")
     ours.close()

@@ -220,7 +220,7 @@ def over_ssh_a_copy_of_the_live_cib_is_rehearsed_on(lab):
     """Of the first host that answers."""
     done = lab.run("jump", lab.holter, "rehearse", "--pacemaker=ssh:hub,node2")
     assert done.returncode == 0, done.stderr
-    for words in ("REHEARSAL on a copy", "3 of 3 online", "database-clone"):
+    for words in ("REHEARSAL on a copy", "3/3 online", "database-clone"):
         assert words in done.stdout, done.stdout
 
 

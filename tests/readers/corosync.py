@@ -168,7 +168,7 @@ def expected(path):
     return {
         **nothing, "nodes": [node(number, said, names) for number, said in facts.nodes.items()],
         "quorum": {**facts.quorum, "members": members}, "unjoined": {"servers": 0, "services": 0, "vips": 0, "instances": 0},
-        "configuration": {**NO_CONFIGURATION, "error": None}, "summary": None, "counts": None,
+        "configuration": {**NO_CONFIGURATION, "error": None}, "summary": None, "counts": None, "not_checked": ["pacemaker"],
     }
 
 

@@ -252,7 +252,7 @@ def expected(path):
                                      "stonith_enabled", "symmetric", "stop_all_resources", "no_quorum_policy")),
                     "last_change": dict.fromkeys(("time", "time_text", "user", "client", "origin"))},
         "counts": counts(table, rows), "nodes": [node(name, found, rows) for name, found in hosts.nodes.items()],
-        **{key: [] for key in ("resources", "failures", "fencing", "bans", "tickets", "vips")}, "quorum": None,
+        **{key: [] for key in ("resources", "failures", "fencing", "bans", "tickets", "vips", "not_checked")}, "quorum": None,
         "proxies": rows, "services": services, "instances": [instance],
         "unjoined": {"servers": sum(row["type"] == "server" and row["node"] is None for row in rows),
                      "services": len(services), "vips": 0, "instances": int(instance["node"] is None)},

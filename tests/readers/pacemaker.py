@@ -327,6 +327,10 @@ def unjudged(path):
     return {"fencing-failed", "fencing-pending"} if fencing_unknown(status_of(path)) else set()
 
 
+def names_haproxy(element):
+    return any("haproxy" in element.get(name, "").lower() for name in ("resource_agent", "image"))
+
+
 def expected(path):
     """The facts of the cluster, or None where the document is none, or none of a status."""
     root = status_of(path)
@@ -347,6 +351,7 @@ def expected(path):
         "quorum": None, "proxies": [], "services": [], "vips": [], "instances": [],
         "unjoined": {"servers": 0, "services": 0, "vips": 0, "instances": 0},
         "configuration": NO_CONFIGURATION, "haproxy_processes": [], "malformed_rows": [],
+        "not_checked": ["corosync", *(["haproxy"] if any(names_haproxy(element) for element, _, _ in tree) else [])],
         "histories": histories(root, {element.get("id") for element, _, _ in tree}),
     }
 
