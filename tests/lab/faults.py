@@ -17,7 +17,7 @@ TESTS = test = Tests()
 
 # How it misbehaves: a script in its place, and what is to be said of it.
 BAD = {
-    "hanging": ("exec sleep 1000", r"timed out"),
+    "hanging": ("exec sleep 1000", r"timed out|no response within"),
     "dying": ("echo 'no such luck' >&2; kill -SEGV $$", r"signal 11.*no such luck"),
     "flooding with nonsense": ("exec yes '<resource id=\"flood\"/>'", r"<resource>"),
     "flooding with nodes": ("echo '<crm_mon version=\"2\"><nodes>'; exec yes '<node name=\"flood\"/>'", r"more than|larger|limit|too "),

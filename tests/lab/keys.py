@@ -24,6 +24,7 @@ TMUX = {
 MOUSE = {"Click": 0, "Wheel-Up": 64, "Wheel-Down": 65}  # and its buttons
 UNKNOWN = "does nothing here"
 APPLICATIONS = r"APPLICATION, NODE"
+HELP = r"^ +Common +Views"  # the first line of the help
 
 # How a terminal without more than ASCII shows what the patterns have of signs.
 ASCII = str.maketrans({"↑": r"\^", "↓": "v", "▸": ">", "├": r"\|", "│": r"\|", "─": "-", "·": "-"})
@@ -116,15 +117,15 @@ def applied():
     """The view of databases and storages, which is only where there are some; and back to the one before it."""
     return [
         step("8", APPLICATIONS, r"No changes since|newest first"),
-        step("Tab", r"Global keys", APPLICATIONS),
-        step("Shift-Tab", APPLICATIONS, r"Global keys"),
+        step("Tab", HELP, APPLICATIONS),
+        step("Shift-Tab", APPLICATIONS, HELP),
         step("7", r"No changes since|newest first", APPLICATIONS),
     ]
 
 
 def places(applications):
     """The other views, and the ways between them."""
-    behind = APPLICATIONS if applications else r"Global keys"
+    behind = APPLICATIONS if applications else HELP
     return [
         step("4", r"BACKEND +STATUS"),
         step("+", r"├ \S+ +UP"),
@@ -160,21 +161,22 @@ def places(applications):
 def texts():
     """What a text can be asked for, in the help."""
     return [
-        step("?", r"Global keys"),
-        step("PgDn", r"^ Views|Tables|Marks or unmarks the selected row", r"Global keys"),
-        step("PgUp", r"Global keys"),
-        step("j", r"^ +q F10 +Quits holter", r"Global keys"),
-        step("k", r"Global keys"),
+        step("?", HELP),
+        step("PgDn", r"Quits holter|Marks or unmarks the selected row", HELP),
+        step("PgUp", HELP),
+        step("j", r"^ +Enter +show details", HELP),
+        step("k", HELP),
         step("/", r"Enter searches"),
         *typed("theme", filtered),
-        step("Enter", r"Switches to the next theme", r"Enter searches"),
+        step("Enter", r"t +next theme", r"Enter searches"),
+        step("n", r"Switches to the next theme"),
         step("n", r"Color roles, set by the theme", r"Switches to the next theme"),
         step("N", r"Switches to the next theme", r"Color roles, set by the theme"),
         step("/", r"Enter searches"),
         step("Enter", r"Switches to the next theme", r"Enter searches"),  # for nothing any more
         step("G", r"search and filter matches", r"Switches to the next theme"),
-        step("g", r"Global keys"),
-        step("?", r"No changes since|newest first", r"Global keys"),
+        step("g", HELP),
+        step("?", r"No changes since|newest first", HELP),
     ]
 
 
@@ -242,7 +244,7 @@ def acts(nodes, other):
     node = nodes[1]
     back = r'─ undo "unmanage'
     done = r"│ done and verified"
-    said = r"Effects,? computed by Pacemaker's scheduler"
+    said = r"Effects \(?computed by Pacemaker's scheduler"
     return [
         step("2", r"NODE. +PACEMAKER"),
         step("g", selected(nodes[0])),
@@ -273,7 +275,7 @@ def acts(nodes, other):
         step("Left", said),
         step("Tab", said),
         step("Enter", done),
-        step("Enter", rf"{other}.* is not managed", done),
+        step("Enter", rf"{other}.* is unmanaged", done),
         step("u", back),
         step("Esc", selected(node), back),
         step("u", said),
@@ -298,10 +300,10 @@ def mouse(nodes):
         step("Wheel-Down", last, first, at=middle),
         step("Click", r"NODE↓", r"NODE↑", at=r"NODE↑ "),
         step("Click", r"NODE↑", r"NODE↓", at=r"NODE↓ "),
-        step("Click", r"Global keys", at=r"help"),
-        step("Wheel-Down", r"Switches to the next theme", r"Global keys", at=r"Quits holter"),
-        step("Wheel-Up", r"Global keys", at=r"Switches to the next theme"),
-        step("Esc", last, r"Global keys"),
+        step("Click", HELP, at=r"help"),
+        step("Wheel-Down", r"next theme", HELP, at=r"next theme"),
+        step("Wheel-Up", HELP, at=r"next theme"),
+        step("Esc", last, HELP),
     ]
 
 

@@ -390,7 +390,7 @@ def walk_a_monitor_fails_and_fails_again(walk, lab, cause):
     walk.problem("warning", "fail-count-near", subject)
     walk.problem("warning", "failed-action-old", subject)
     cause.close()
-    walk.event("info", rf"batch has no failures after a cleanup on {node}")
+    walk.event("info", rf"batch has no remaining failures on {node}")
     walk.ended("fail-count-near", subject)
     walk.ended("failed-action-old", subject)
 
