@@ -322,10 +322,12 @@ static bool task_plan_again(struct task *task, struct error *err)
 static void task_check(struct task *task)
 {
 	struct error err;
-	if (task_plan_again(task, &err))
-		task_start_preview(task);
-	else
+	if (!task_plan_again(task, &err)) {
 		task_start_run(task, err.text);
+		return;
+	}
+	task_set_stage(task, TASK_CHECKING); /* the owner may still show texts of the old plan */
+	task_start_preview(task);
 }
 
 static void task_await_reading(void *user)

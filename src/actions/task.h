@@ -46,7 +46,8 @@ struct task_options {
 	/* asks again if a service would be interrupted for longer; -1: no limit */
 	int64_t at_most_ms;
 	int64_t wait_ms; /* for the expected outcome; -1: the default */
-	void (*changed)(void *user); /* called when a stage begins, except TASK_OVER */
+	void (*changed)(
+		void *user); /* a stage other than TASK_OVER began, or the plan was replaced */
 	/* As in struct action_options: */
 	void (*progress)(void *user, const char *text);
 	void (*stepped)(void *user, const struct step *step);
