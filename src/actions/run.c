@@ -702,7 +702,7 @@ struct action_run *action_run_new(const struct action_options *options)
 	run->acted_ms = run->id;
 	run->acted_mono_ms = run->begun_ms;
 	run->held = -1;
-	if (options->simulation != NULL)
+	if (options->simulation != NULL || options->refusal != NULL)
 		run_set_timer(run, 0, run_start);
 	else
 		run->preflight = preflight_new(&(struct preflight_options){
