@@ -276,7 +276,11 @@ static void lease_on_queried(struct lease *lease, UNUSED bool no_match, const st
 {
 	struct error parse_error;
 	if (err != NULL) {
-		lease_report(lease, LOCK_UNAVAILABLE, err->text);
+		/* A holder that was seen may still be acting, and may be why the CIB does not respond. */
+		if (lease->seen[0] != '\0')
+			lease_report(lease, LOCK_BUSY, NULL);
+		else
+			lease_report(lease, LOCK_UNAVAILABLE, err->text);
 		return;
 	}
 	struct xml_edit *status =
