@@ -105,7 +105,8 @@ static void stage_do_task_progress(void *user, const char *text)
 {
 	struct job_run *run = user;
 	const struct plan *plan = run->task->plan;
-	size_t step = run->task->run == NULL ? 0 : action_run_steps_done(run->task->run);
+	/* Before the steps, the text is about the action lock. */
+	size_t step = run->task->run == NULL ? SIZE_MAX : action_run_steps_done(run->task->run);
 	/* Short steps are not reported: the summary of the command covers them. */
 	if (step >= plan->steps.count || plan_step(plan, step)->kind == STEP_WAIT)
 		stage_report(run, "  %s", text);
