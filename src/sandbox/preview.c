@@ -92,6 +92,7 @@ void preview_free(struct preview *preview)
 	vec_done(&preview->addresses);
 	vec_done(&preview->warnings);
 	vec_done(&preview->stopped);
+	vec_done(&preview->prevented);
 	vec_done(&preview->transitions);
 	vec_done(&preview->again);
 	vec_done(&preview->others);
@@ -181,6 +182,24 @@ void preview_cancel(struct preview_job *job)
 	preview_free(preview);
 }
 
+/* A resource that an earlier action is moving runs nowhere for a moment. If the plan takes its new place away, the scheduler has no
+ * action for it at all. */
+static void preview_find_prevented(const struct preview_job *job)
+{
+	struct preview *preview = job->preview;
+	const struct simulated *pending = baseline_before(job->baseline);
+	for (size_t i = 0; pending != NULL && i < pending->action_count; i++) {
+		const struct simulated_action *action = &pending->actions[i];
+		if (action->blocked || strcmp(action->action, "start") != 0 ||
+		    is_expected(preview, action->resource))
+			continue;
+		const struct condition end = placement_condition(&job->placement, action->resource);
+		if (end.nodes.count == 0 &&
+		    !text_is_among(preview->prevented.items, preview->prevented.count, end.name))
+			VEC_PUSH(&preview->prevented, const char *, end.name);
+	}
+}
+
 /* Ends the job; `err` NULL: there is a preview. */
 static void finish(struct preview_job *job, const struct error *err)
 {
@@ -190,10 +209,12 @@ static void finish(struct preview_job *job, const struct error *err)
 	if (job->ended)
 		return;
 	preview->ok = err == NULL;
-	if (err != NULL)
+	if (err != NULL) {
 		preview->error = *err;
-	else if (preview->asked)
+	} else if (preview->asked) {
 		preview_expect(preview, &job->placement);
+		preview_find_prevented(job);
+	}
 	placement_copy(&job->placement, &preview->ended);
 	preview->took_ms = clock_mono_ms() - job->begun_ms;
 	preview_done_fn done = job->done;

@@ -48,7 +48,7 @@ struct preview_balancer {
 	const char *node;
 };
 
-/* What runs, and nowhere afterwards. */
+/* What runs or is about to start, and runs nowhere afterwards. */
 struct preview_stop {
 	const char *resource;
 	bool meant; /* the plan is to stop it */
@@ -77,6 +77,8 @@ struct preview {
 	struct vec addresses; /* of struct preview_address */
 	struct vec warnings; /* of const char * */
 	struct vec stopped; /* of struct preview_stop */
+	struct vec
+		prevented; /* of const char *: resources that start without the plan, and run nowhere with it */
 	struct vec
 		transitions; /* of const struct transition *: what follows, one after the other */
 	const struct transition *

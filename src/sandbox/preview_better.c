@@ -132,12 +132,26 @@ static bool preview_better_fences_more(const struct preview *confirmed,
 	return false;
 }
 
+/* Whether `preview` keeps a resource from starting that ends up running in `confirmed`. */
+static bool preview_better_prevents_more(const struct preview *confirmed,
+					 const struct preview *preview)
+{
+	VEC_FOREACH (const char *, resource, &preview->prevented) {
+		if (preview_better_count_places(&confirmed->ended, *resource, NULL) > 0)
+			return true;
+	}
+	return false;
+}
+
 bool preview_is_same(const struct preview *a, const struct preview *b)
 {
+	if ((b->ends_quorum && !a->ends_quorum) || (b->data_at_risk && !a->data_at_risk))
+		return false;
 	/* A confirmed change that no longer happens is a difference, too. */
 	return a->ok == b->ok && !preview_better_empties_more(a, b) &&
-	       !preview_better_fences_more(a, b) && !preview_better_interrupts_more(a, b) &&
-	       !preview_better_ends_elsewhere(a, b) && !preview_better_ends_elsewhere(b, a);
+	       !preview_better_prevents_more(a, b) && !preview_better_fences_more(a, b) &&
+	       !preview_better_interrupts_more(a, b) && !preview_better_ends_elsewhere(a, b) &&
+	       !preview_better_ends_elsewhere(b, a);
 }
 
 /* A smaller gain is not worth a suggestion. */

@@ -350,6 +350,17 @@ static void judge_places(struct preview *preview, const struct plan *plan,
 	}
 }
 
+static void preview_judge_prevented(struct preview *preview, const struct plan *plan,
+				    const struct cluster *cluster)
+{
+	VEC_FOREACH (const char *, resource, &preview->prevented) {
+		if (is_meant_to_stop(plan, cluster, *resource))
+			continue;
+		VEC_ADD(&preview->stopped, struct preview_stop, .resource = *resource);
+		warn(preview, "%s is about to start, but would remain stopped", *resource);
+	}
+}
+
 /* Whether some leaf of it is on this node afterwards. */
 static bool gets_to(const struct preview *preview, const struct cluster *cluster,
 		    const struct condition *wanted)
@@ -555,6 +566,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_services(preview, plan, cluster);
 	judge_addresses(preview, cluster);
 	judge_places(preview, plan, cluster);
+	preview_judge_prevented(preview, plan, cluster);
 	/* Warns if the scheduler does not move what the plan is to move. */
 	for (size_t i = 0; preview->asked && preview->ok && i < plan->expected.count; i++) {
 		const struct condition *c = plan_expected(plan, i);
