@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "report/text_sections.h"
 #include "report/text_table.h"
+#include "tables/author.h"
 #include "tables/problem_card.h"
 #include "tables/recovery.h"
 #include "tables/words.h"
@@ -59,11 +60,17 @@ static void text_put_command(struct sheet *sheet, const char *label, const char 
 	sheet_command(sheet, command);
 }
 
+static void text_put_author(struct sheet *sheet, struct author author, struct arena *arena)
+{
+	put_labelled(sheet, TEXT_MARGIN + 11, "by",
+		     author.command == NULL ? author.words
+					    : arena_printf(arena, "%s:", author.words));
+	text_put_command(sheet, "", author.command);
+}
+
 static void text_put_next(struct sheet *sheet, const struct problem *problem,
 			  const struct problem_card *card, struct arena *arena)
 {
-	if (card->by != NULL)
-		put_labelled(sheet, TEXT_MARGIN + 11, "by", card->by);
 	text_put_command(sheet, card->step, card->command);
 	if (card->otherwise == NULL)
 		return;
@@ -93,6 +100,8 @@ static void put_whole(struct sheet *sheet, const struct world_cluster *wc, size_
 		     arena_printf(arena, "%s [%s]",
 				  problem->evidence == NULL ? "" : problem->evidence,
 				  problem->code));
+	if (card.by != NULL)
+		text_put_author(sheet, author_find(wc, cause, arena), arena);
 	text_put_next(sheet, problem, &card, arena);
 }
 

@@ -48,16 +48,23 @@ static bool author_is_configured(const struct problem *problem)
 	return problem->id != PROBLEM_NODE_OFFLINE && problem->haproxy == NULL;
 }
 
-static const char *author_of_change(const struct event *change, struct arena *arena)
+/* Adds the command that shows who was logged in on a host. */
+static struct author author_with_logins(const char *words, const char *host, struct arena *arena)
+{
+	return (struct author){ words, arena_printf(arena, "ssh %s last", host) };
+}
+
+static struct author author_of_change(const struct event *change, struct arena *arena)
 {
 	const struct statement said = event_statement(change);
 	const char *tool = said.reason == NULL ? "" : arena_printf(arena, " via %s", said.reason);
 	if (said.place == NULL)
-		return arena_printf(arena, "%s%s", said.name, tool);
+		return (struct author){ .words = arena_printf(arena, "%s%s", said.name, tool) };
 	const char *words = arena_printf(arena, "%s%s on %s", said.name, tool, said.place);
 	if (strcmp(said.name, "root") != 0 || !host_check(said.place, strlen(said.place), NULL))
-		return words;
-	return arena_printf(arena, "%s; to see who was logged in: ssh %s last", words, said.place);
+		return (struct author){ .words = words };
+	return author_with_logins(arena_printf(arena, "%s; to see who was logged in", words),
+				  said.place, arena);
 }
 
 /* The name of the changed item in events; NULL: no person can have changed it. */
@@ -88,8 +95,8 @@ static const char *author_of_last_change(const struct world_cluster *wc, struct 
 }
 
 /* Only people who were logged in on HAProxy's host can have sent it a command. */
-static const char *author_of_balancer(const struct world_cluster *wc, const struct problem *p,
-				      struct arena *arena)
+static struct author author_of_balancer(const struct world_cluster *wc, const struct problem *p,
+					struct arena *arena)
 {
 	for (size_t i = 0; wc->cluster != NULL && i < wc->cluster->instance_count; i++) {
 		const struct cluster_instance *instance = &wc->cluster->instances[i];
@@ -98,10 +105,11 @@ static const char *author_of_balancer(const struct world_cluster *wc, const stru
 			continue;
 		const char *node = wc->cluster->nodes[instance->node].name;
 		if (host_check(node, strlen(node), NULL))
-			return arena_printf(arena, "unknown; to see who was logged in: ssh %s last",
-					    node);
+			return author_with_logins("unknown; to see who was logged in", node, arena);
 	}
-	return "unknown; to see who was logged in, run \"last\" on the HAProxy host";
+	return (struct author){
+		.words = "unknown; to see who was logged in, run \"last\" on the HAProxy host"
+	};
 }
 
 /* The change of the configuration that was seen together with the problem, or NULL. */
@@ -140,20 +148,28 @@ static const char *author_from_events(const struct world_cluster *wc, const stru
 	return author_of_last_change(wc, arena);
 }
 
-const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena)
+struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena)
 {
 	const struct problem *p = &wc->problems->items[problem];
 	if (!author_is_intended(wc, problem))
-		return NULL;
+		return (struct author){ .words = NULL };
 	const struct event *change = author_find_change(wc, p);
 	if (change != NULL)
 		return author_of_change(change, arena);
 	if (author_is_configured(p))
-		return author_from_events(wc, p, arena);
+		return (struct author){ .words = author_from_events(wc, p, arena) };
 	if (p->id != PROBLEM_NODE_OFFLINE)
 		return author_of_balancer(wc, p, arena);
 	const char *node = p->about.name;
-	return host_check(node, strlen(node), NULL)
-		       ? arena_printf(arena, "unknown; if the host is up, check: ssh %s last", node)
-		       : "unknown";
+	if (!host_check(node, strlen(node), NULL))
+		return (struct author){ .words = "unknown" };
+	return author_with_logins("unknown; if the host is up, check", node, arena);
+}
+
+const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena)
+{
+	const struct author author = author_find(wc, problem, arena);
+	if (author.command == NULL)
+		return author.words;
+	return arena_printf(arena, "%s: %s", author.words, author.command);
 }

@@ -9,5 +9,13 @@
 #include "model/world.h"
 
 /* The person who caused a problem on purpose, and must be asked before it is undone; and where to find out more, since everybody is root,
- * and HAProxy keeps no names: "root with crm_resource on ctl1; who it was: ssh ctl1 last". NULL: no person has caused it. */
+ * and HAProxy keeps no names. */
+struct author {
+	const char *words; /* NULL: no person has caused it */
+	const char *command; /* follows the words, or NULL */
+};
+
+struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena);
+
+/* Both as one sentence: "root via crm_resource on ctl1; to see who was logged in: ssh ctl1 last". Or NULL. */
 const char *author_words(const struct world_cluster *wc, size_t problem, struct arena *arena);
