@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "commands/plan.h"
 #include "engine/engine.h"
@@ -32,6 +33,7 @@ static bool stage_run_has_rebooted(const struct job_run *run, const char *node)
 static void stage_run_begin_program(struct job_run *run, const char *node)
 {
 	struct error err;
+	char command[1024];
 	char shown[1024];
 	const char *const *argv = job_words(stage_now(run), &run->state.values, run->arena, &err);
 	const struct step step = { .kind = STEP_TOOL, .argv = argv };
@@ -39,10 +41,11 @@ static void stage_run_begin_program(struct job_run *run, const char *node)
 		stage_stop(run, "%s", err.text);
 		return;
 	}
+	step_command_text(&step, command, sizeof(command));
 	const struct audit_record record = {
 		.cluster = run->options.cluster,
 		.command = arena_printf(run->arena, "job %s: on %s", run->job->name, node),
-		.step = step_command_text(&step, shown, sizeof(shown)),
+		.step = secret_mask_line(command, strlen(command), shown, sizeof(shown)),
 		.outcome = "begun",
 	};
 	if (!audit_write(&record, clock_wall_ms(), &err) ||

@@ -3,9 +3,13 @@
 
 #include "jobs/text.h"
 
+#include <string.h>
+
 #include "base/arena.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
+#include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "commands/condition.h"
@@ -56,6 +60,14 @@ static const char *job_text_program(const struct job_stage *stage, const struct 
 	return words == NULL ? NULL : shell_command(arena, words, job_count_words(words));
 }
 
+/* A site's command line can have a password as a short option, which the check of all output does not recognize. */
+static const char *job_text_mask(const char *command, struct arena *arena)
+{
+	struct bytes masked = { 0 };
+	secret_mask(&masked, command, strlen(command), NULL);
+	return arena_take(arena, &masked);
+}
+
 /* Joins the descriptions of conditions. */
 static const char *job_text_conditions(const char *conditions, struct arena *arena)
 {
@@ -84,8 +96,10 @@ const char *job_stage_text(const struct job *job, size_t at, const struct job_st
 		return arena_printf(arena, "wait until %s",
 				    job_text_conditions(stage->words, arena));
 	case JOB_RUN:
-		return arena_printf(arena, "run on %s: %s", job_text_fill(stage->on, state, arena),
-				    text_or(job_text_program(stage, state, arena), words));
+		return arena_printf(
+			arena, "run on %s: %s", job_text_fill(stage->on, state, arena),
+			job_text_mask(text_or(job_text_program(stage, state, arena), words),
+				      arena));
 	case JOB_ASK: return arena_printf(arena, "manual step: %s", words);
 	default: return words;
 	}
