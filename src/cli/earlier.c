@@ -18,6 +18,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/same.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cib_status/cib_status.h"
@@ -122,8 +123,11 @@ static void earlier_add_document(struct earlier *earlier, const char *cluster, s
 		};
 		if (earlier->writer == NULL)
 			earlier_begin(earlier, cluster, time.wall_ms);
-		writer_document(earlier->writer, time, earlier->source, text.data, text.len,
+		struct bytes masked = { 0 };
+		secret_mask(&masked, text.data, text.len, NULL);
+		writer_document(earlier->writer, time, earlier->source, masked.data, masked.len,
 				&earlier->out);
+		bytes_done(&masked);
 		earlier->last_ms = time.wall_ms;
 		bytes_reset(&earlier->steady);
 		bytes_append(&earlier->steady, steady.data, steady.len);

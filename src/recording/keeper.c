@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/vec.h"
 #include "recording/cib.h"
 #include "recording/fencings.h"
@@ -303,6 +304,12 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 	    memcmp(source->steady.data, steady.data, steady.len) == 0) {
 		keeper_note_back(keeper, now, source);
 	} else if (keeper_prepare_source(keeper, now, source)) {
+		/* Exit reasons and node attributes can hold secrets. */
+		if (form == RECORDING_STATUS) {
+			secret_mask(&kept, answer, answer_len, NULL);
+			text = kept.data;
+			len = kept.len;
+		}
 		writer_document(keeper->writer, keeper_recorded_time(keeper, now), source->number,
 				text, len, &keeper->out);
 		source->lost = false;
