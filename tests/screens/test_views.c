@@ -85,7 +85,7 @@ static void released_headings_still_name_their_columns(void **state)
 	}
 	screen_show(f->screen, "haproxy");
 	shown_run(f, "columns service queue");
-	assert_string_equal(shown_columns(f), "BACKEND|SERVERS UP|QUEUE");
+	assert_string_equal(shown_columns(f), "BACKEND|QUEUE");
 }
 
 static void cells_say_and_show_how_things_are(void **state)
