@@ -42,14 +42,14 @@ class Quick(Screen):
 
     def test_what_is_left_out_is_still_told_and_asked_for_again(self):
         terminal = self.open()
-        self.press(terminal, b"3", b"2 of 3")
+        self.press(terminal, b"3", b"vip: 2/3")
         self.assertFalse(self.readings()[0])
         # The node is in standby by a quick reading, and the fail count is that of before.
         asked = len(self.readings())
         self.put("standby")
         self.press(terminal, b"2", b"standby")
         self.assertIn(True, self.readings()[asked:])
-        self.press(terminal, b"3", b"2 of 3")
+        self.press(terminal, b"3", b"vip: 2/3")
         self.press(terminal, b"\r", b"older than the status")
         quick = len(self.readings())
         self.wait_for_readings(terminal, lambda readings: False in readings[quick:])
@@ -61,7 +61,7 @@ class Quick(Screen):
         self.wait_for_readings(terminal, lambda readings: readings[-1])
         quick = len(self.readings())
         # Keys are taken in their order: where that of the view is, that of the reading was.
-        self.press(terminal, b"r3", b"2 of 3")
+        self.press(terminal, b"r3", b"vip: 2/3")
         self.assertEqual(len(self.readings()), quick)
         os.remove(os.path.join(self.lab, "hold"))
         self.wait_for_readings(terminal, lambda readings: len(readings) > quick)

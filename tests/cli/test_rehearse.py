@@ -77,7 +77,7 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b":move web node3\r", b"Type the name")
         self.press(terminal, b"web\ry", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
-        self.press(terminal, b"u", b"wait until web is on node2", b"moves from node3 to node2", b"Type the name")
+        self.press(terminal, b"u", b"wait until web is running on node2", b"moves from node3 to node2", b"Type the name")
 
     def test_a_parameter_is_set_and_taken_back(self):
         terminal = self.open(self.CIB)
@@ -167,9 +167,9 @@ class Rehearsal(Rehearsing):
 
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail stays", b"Type the name")
+        self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail remains until you clear it", b"Type the name")
         self.press(terminal, b"mail\r\r", b"done and verified", b"Clear this constraint")
-        self.press(terminal, b"\t\r", b"remove constraint cli-prefer-mail", b"no resource starts, stops or moves")
+        self.press(terminal, b"\t\r", b"removes constraint cli-prefer-mail", b"no resource starts, stops or moves")
         self.press(terminal, b"\t\r", b"remove the move and ban constraints of mail", b"Close")
         self.press(terminal, b"\r", b"ctions")
         self.assertEqual(terminal.quit(), 0)
@@ -179,13 +179,13 @@ class Rehearsal(Rehearsing):
 
     def test_what_is_left_behind_is_listed_at_the_end(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b":ban mail\r", b"constraint cli-ban-mail-on-node1 stays", b"Type the name")
+        self.press(terminal, b":ban mail\r", b"constraint cli-ban-mail-on-node1 remains until you clear it", b"Type the name")
         self.press(terminal, b"mail\r\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"q", b"Quit?", b"cli-ban-mail-on-node1", b"Your actions left this constraint behind")
         self.press(terminal, b"\r", b"ctions")
         self.assertIsNone(terminal.child.poll())
-        self.press(terminal, b":clear mail\r", b"remove constraint cli-ban-mail-on-node1", b"computed by Pacemaker's scheduler")
+        self.press(terminal, b":clear mail\r", b"removes constraint cli-ban-mail-on-node1", b"computed by Pacemaker's scheduler")
         terminal.press(b"\t\r", b"Close")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)

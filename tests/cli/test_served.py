@@ -45,45 +45,45 @@ WEB = "listen web\n    bind 127.0.0.1:{0}\n    "
 SITUATIONS = {
     "queue-timeout": Situation(
         WEB + "timeout queue 300ms\n    server a 127.0.0.1:{1} maxconn 1", ["slow"], 30, 30,
-        r"CRITICAL: web: \d+ of 30 requests refused in the last (second|\d+s): they timed out in the queue \(queue-timeout\)"),
+        r"CRITICAL: web: \d+ of 30 requests refused in the last (second|\d+s); they timed out in the queue \(queue-timeout\)"),
     "queue-full": Situation(
         WEB + "balance source\n    hash-type consistent\n    server a 127.0.0.1:{1} maxconn 1 maxqueue 1", ["slow"], 30, 30,
-        r"[:;] web: \d+ of 30 requests refused .*: the queue is full"),
+        r"[:;] web: \d+ of 30 requests refused .*; the queue is full"),
     "application-errors": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["half", "half"], 60, 5,
-        r"CRITICAL: web: 30 of 60 requests failed .*: the application is returning 5xx"),
+        r"CRITICAL: web: 30 of 60 requests failed .*; the application is returning 5xx"),
     "answers-missing": Situation(
         WEB + "server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["hangs", "works"], 20, 20,
-        r"[:;] web: 10 of 20 requests failed .*: a server timed out"),
+        r"[:;] web: 10 of 20 requests failed .*; a server timed out"),
     "answers-cut": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["cuts"], 20, 5, r"[:;] web: 20 of 20 requests truncated"),
     "servers-refuse": Situation(
         WEB + "retries 0\n    server a 127.0.0.1:{1}\n    server b 127.0.0.1:1", ["works"], 30, 10,
-        r"[:;] web: 15 of 30 requests failed .*: a server is not accepting connections"),
+        r"[:;] web: 15 of 30 requests failed .*; a server is not accepting connections"),
     "connections-closed": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check\n    server b 127.0.0.1:{2} check", ["closes", "works"], 30, 5,
         r"[:;] web: 15 of 30 connections closed without a response"),
     "connections-unanswered": Situation(
         WEB + "mode tcp\n    server a 127.0.0.1:{1} check", ["hangs"], 20, 20,
-        r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*: a server accepts them but sends nothing"),
+        r"CRITICAL: web: 20 of 20 connections closed without a response in the last .*; a server accepts them but sends nothing"),
     "backend-without-servers": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    default_backend app\nbackend app", [], 20, 5,
-        r"[:;] app: 20 of 20 requests refused .*: the backend has no servers"),
+        r"[:;] app: 20 of 20 requests refused .*; the backend has no servers"),
     "no-backend": Situation(
         "frontend web\n    bind 127.0.0.1:{0}\n    use_backend app if {{ path /app }}\nbackend app\n    server a 127.0.0.1:{1}",
-        ["works"], 20, 5, r"[:;] web: 20 of 20 requests refused .*: no rule routes them to a backend"),
+        ["works"], 20, 5, r"[:;] web: 20 of 20 requests refused .*; no rule routes them to a backend"),
     "frontend-errors": Situation(
         WEB + "".join(f"http-request set-header x-{n} {'y' * 1900}\n    " for n in range(9)) + "server a 127.0.0.1:{1}", ["works"], 20, 5,
-        r"CRITICAL: web: 20 of 20 requests failed .*: internal HAProxy error"),
+        r"CRITICAL: web: 20 of 20 requests failed .*; internal HAProxy error"),
     "rate-limited": Situation(
         WEB + "rate-limit sessions 10\n    server a 127.0.0.1:{1} check", ["works"], 40, 20,
         r"WARNING: web: only 1\d new sessions per second are accepted"),
     "frontend-full-briefly": Situation(
         WEB + "maxconn 2\n    server a 127.0.0.1:{1}", ["slow"], 20, 20,
-        r"WARNING: web: new clients had to wait in the last .*: all 2 sessions were in use"),
+        r"WARNING: web: new clients had to wait in the last .*; all 2 sessions were in use"),
     "haproxy-limited": Situation(
         WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 20,
-        r"WARNING: haproxy:\w+: new clients are waiting: limit of 10 new connections per second", "maxconnrate 10"),
+        r"WARNING: haproxy:\w+: new clients are waiting; limit of 10 new connections per second", "maxconnrate 10"),
     "ordinary-requests": Situation(WEB + "server a 127.0.0.1:{1} check", ["works"], 40, 10, None),
     "ordinary-deny": Situation(
         WEB + "http-request deny deny_status 503\n    server a 127.0.0.1:{1}", ["works"], 30, 5, None),
@@ -226,7 +226,7 @@ class Live(Case):
         self.assertRegex(self.check(source), "^CLUSTER OK")
         other = self.start_haproxy()
         until("the other process to listen", DEADLINE, lambda: "Pid: %d" % other.pid in self.ask("show info"))
-        self.assertRegex(self.check(source), r"some clients reach another HAProxy: process \d+ is also listening on port \d+")
+        self.assertRegex(self.check(source), r"some clients reach another HAProxy; process \d+ is also listening on port \d+")
         other.kill()
         other.wait()
 
@@ -241,7 +241,7 @@ class Live(Case):
             client = socket.create_connection(("127.0.0.1", port))
             self.addCleanup(client.close)
             client.sendall(b"GET / HTTP/1.1\r\nhost: shop\r\nconnection: close\r\n\r\n")
-            return re.search(r"CRITICAL: web: \d+ of \d+ requests not served in the last \d+s: server b accepts them but has stopped responding",
+            return re.search(r"CRITICAL: web: \d+ of \d+ requests unanswered in the last \d+s; server b accepts them but has stopped responding",
                              self.check(source))
 
         until("the check to tell", DEADLINE, ask_and_check)

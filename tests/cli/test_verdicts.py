@@ -286,7 +286,8 @@ class Roots(Verdicts):
         status = "".join(state(n, (CUT if n == 1 else "") + ran("ping", n, kind=kind)).replace(
             "<lrm id", f'<transient_attributes id="{n}"><instance_attributes id="t{n}"><nvpair id="t{n}1" name="gateway" value="0"/>'
             "</instance_attributes></transient_attributes><lrm id") for n in (1, 2))
-        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; web is down (connectivity-lost)")
+        self.assertEqual(self.tell(status, ping + WEB, rule), "CLUSTER CRITICAL: Ping: n1 cannot reach any ping target; n2 cannot reach any ping target; "
+                                                              "web is down (connectivity-lost)")
 
     def test_nobody_leads_where_the_agent_lets_nobody(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'
