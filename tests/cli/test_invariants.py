@@ -117,7 +117,7 @@ class Invariants(cli_case.Case):
         problem = cluster.random.choice(ending)
         try:
             # Some need two steps.
-            second = [problem["otherwise_command"]] if problem["otherwise"] == "after that" else []
+            second = [problem["otherwise_command"]] if problem["otherwise"] == "then" else []
             after = cluster.after(" && ".join([problem["command"], *second]))
         except clusters.Unsettled:
             return  # the simulation gave up, which says nothing of the command

@@ -230,7 +230,7 @@ class FromTheConsole(Screen):
 
     def test_a_console_that_only_reads_begins_none(self):
         terminal = self.open("--read-only")
-        self.press(terminal, b":job patch\r", b"holter is read-only")
+        self.press(terminal, b":job patch\r", b"holter is in read-only mode")
         self.assertEqual(self.acts(), [])
 
 

@@ -84,13 +84,11 @@ class Keys(unittest.TestCase):
         console = self.file_console(lines=340)
         console.see("node1")
         console.keys("?")
-        console.see("^ Roles")
+        console.see("^ Symbols")
         groups = {}
-        for line in console.screen().splitlines():
-            if title := re.match(r" (Keys .*|Views)$", line):
+        for line in re.search(r"(?ms)^ Global keys$.*^ Symbols$", console.screen())[0].splitlines()[:-1]:
+            if title := re.match(r" (\S.*)", line):
                 told = groups.setdefault(title[1], {})
-            elif re.match(r" \S", line):
-                told = {}
             elif pair := re.match(r"  (\S+) +(\S.*)", line):
                 told[pair[1]] = pair[2]
         self.quit(console)
@@ -155,7 +153,7 @@ class Keys(unittest.TestCase):
             with open(path, "w", encoding="utf-8") as out:
                 out.write("holter-console 9\nview nodes\nsort nodes nodes name up\nsort nodes nodes trunk down\nfold trunks\n")
             console = self.again(path)
-            console.see("NODE↑", lost="is ignored")
+            console.see("NODE↑", lost="ignoring")
             self.quit(console)
 
     def clusters(self, *args):
@@ -178,7 +176,7 @@ class Keys(unittest.TestCase):
         console.see(r"✗ south +CRITICAL")
         console.keys("g", "Enter")
         console.see(r"holter +south.* \d\d:\d\d:\d\d E[SD]T")
-        console.see(r"^ ✗ south: CRITICAL +node3 is lost")
+        console.see(r"^ ✗ south: CRITICAL +node3 is UNCLEAN")
         console.keys("0")
         console.see(r"▲ north +WARNING")
         console.keys("G", "Enter")
