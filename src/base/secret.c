@@ -108,6 +108,8 @@ static bool secret_begins(const char *at, const char *end, const char *prefix)
 /* Where `part` begins, or the end. */
 static const char *secret_search(struct span span, const char *part)
 {
+	if (span.from >= span.to)
+		return span.to;
 	const char *at = memmem(span.from, secret_len(span), part, strlen(part));
 	return at == NULL ? span.to : at;
 }
