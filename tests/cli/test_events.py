@@ -769,7 +769,8 @@ class Live(Told):
     def test_a_page_tells_the_last_day(self):
         """So does the table of events; what is asked each minute does not wait for it."""
         page = self.snapshot("--format=html")
-        self.assertRegex(page, "(?s)Recent events.*desk started on mars.*shop started on mars.*Events since .* \\(source: .*mars; \\d+ sources? (is|are) missing\\)")
+        self.assertRegex(page, "(?s)Recent events.*desk started on mars.*shop started on mars.*"
+                               "Events since .* \\(source: .*mars; \\d+ sources? (is|are) missing\\)")
         self.assertIn("shop started on mars", self.snapshot("--format=csv", "--table=events"))
         self.tool("cibadmin", f"touch {self.folder.name}/asked")
         self.assertNotIn("shop started", self.snapshot("--format=json"))
