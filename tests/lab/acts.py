@@ -411,7 +411,7 @@ def a_killed_evacuation_is_offered_and_taken_back(lab):
         with offered(lab, actor, entry) as console:
             console.keys("Tab", "Tab", "Enter")
             console.see('undo "evacuate node3"')
-            console.see("computed by Pacemaker|What it does|Based on data")
+            console.see("computed by Pacemaker|Steps|Based on data")
             until("the preview", 30, lambda: "is computing" not in console.screen())
             console.keys("Tab", "Enter")
             console.see(TOLD, 90)

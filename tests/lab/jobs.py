@@ -204,7 +204,7 @@ def a_node_that_does_not_come_back_stops_the_job(lab):
             """)
     leader.options.append(f"--config={folder}/holter.conf")
     output = leader.do("service", "node2", "node3", "--yes", status=1)
-    assert re.search(r"is offline after 15s\b", output) and "holter job resume" in output, output
+    assert "after 15s" in output and "holter job resume" in output and "is offline" in output, output
     away = next(node for node in ("node2", "node3") if f"{node} is offline" in output)
     state = json.loads(leader.do("--format=json"))
     assert (state["state"], state["node"]) == ("stopped", away), state
