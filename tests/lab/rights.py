@@ -237,7 +237,7 @@ def the_package_lets_no_member_of_haclient_bypass_an_acl(lab):
         lab.out("node1", "cibadmin", "--modify", "--allow-create", "--scope=acls", "--xml-text",
                 '<acls><acl_role id="reader"><acl_permission id="reader-3" kind="write" xpath="/cib/configuration/nodes"/></acl_role></acls>')
         with restored(lab, "crm_attribute --node=node2 --name=standby --delete"):
-            done = games.run("do", "standby", "node2", "--yes")
+            done = games.run("do", "standby", "node2", "--yes=node2")  # the scheduler rejects a CIB that lacks what an ACL refers to
             assert done.returncode == 0 and "cannot lock out actions from other hosts" in done.stdout + done.stderr, done.stdout + done.stderr
 
 
