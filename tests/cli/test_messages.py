@@ -50,7 +50,7 @@ WARNINGS = [
     ([*GOOD, 'look: grep "a b /etc/backup'], "a double quote is not closed"),
     ([*GOOD, "change: claenup {vault}"], "cleanup"),
     ([*GOOD, "change: holter do cleanup {vault}"], 'without "holter do"'),
-    ([*GOOD, "change: standby"], "NODE is missing"),
+    ([*GOOD, "change: standby"], "missing NODE"),
     ([*GOOD, "change: standby a b c d e"], "unexpected argument"),
     ([*GOOD, *["advice: wait"] * 33], "only the first 32 steps"),
 ]

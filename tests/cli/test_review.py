@@ -308,7 +308,7 @@ class Review(Case):
         path = self.write("cib.xml", CIB)
         done = run("review", path, f"--corosync-conf={self.write('bad.conf', CONF.replace('nodelist {', 'nodelist'))}")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("bad.conf: line 7 is not a setting", done.stderr)
+        self.assertIn("bad.conf: line 7 is not a corosync.conf setting", done.stderr)
         done = run("review", self.write("log.txt", "hello"))
         self.assertEqual((done.returncode, done.stdout), (2, ""))
 
