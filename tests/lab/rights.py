@@ -233,11 +233,13 @@ def the_package_lets_no_member_of_haclient_bypass_an_acl(lab):
                 file.write('cluster "lab" { sudo = yes }\n')
             sources = json.loads(games.run("snapshot", "--format=json", f"--config={games.folder}/conf").stdout)["clusters"][0]["sources"]
             assert {source["state"] for source in sources} == {"ok"}, (program, sources)
+        # A preview needs the whole configuration.
+        lab.out("node1", "cibadmin", "--delete", "--xpath=//acl_permission[@id='reader-1']")
         # A member who can write nodes but not the status section acts without the cluster-wide lock.
         lab.out("node1", "cibadmin", "--modify", "--allow-create", "--scope=acls", "--xml-text",
                 '<acls><acl_role id="reader"><acl_permission id="reader-3" kind="write" xpath="/cib/configuration/nodes"/></acl_role></acls>')
         with restored(lab, "crm_attribute --node=node2 --name=standby --delete"):
-            done = games.run("do", "standby", "node2", "--yes=node2")  # the scheduler rejects a CIB that lacks what an ACL refers to
+            done = games.run("do", "standby", "node2", "--yes")
             assert done.returncode == 0 and "cannot lock out actions from other hosts" in done.stdout + done.stderr, done.stdout + done.stderr
 
 
