@@ -262,7 +262,7 @@ def the_read_role_gets_no_secret_and_the_same_preview(lab):
         # The scheduler must not take the mask for a changed parameter.
         shown = reader.run("do", "stop", "web", "--preview")
         assert shown.returncode == 0 and "computed by Pacemaker's scheduler" in shown.stdout, shown.stdout + shown.stderr
-        assert "vault" not in shown.stdout, shown.stdout
+        assert not re.search("vault.*(restart|definition change)", shown.stdout), shown.stdout  # it can move, when web makes room
         # Root without a password is not limited to a role.
         admin = Sudo(lab, program, "news", "nogroup", "news ALL = (root) NOPASSWD: ALL")
         assert SECRET in admin.tool("sudo", "-n", "cibadmin", "--query").stdout
