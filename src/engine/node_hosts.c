@@ -341,7 +341,7 @@ static void node_hosts_refuse_node(const struct node_search *search)
 {
 	struct error err;
 	const char *node = search->wait->request->node;
-	if (search->rival != NULL) {
+	if (search->trusted != NULL && search->rival != NULL) {
 		error_set(&err,
 			  "both %s and %s claim to be %s; remove the wrong one from the "
 			  "configuration",
@@ -469,11 +469,12 @@ static const struct node_host *node_hosts_at_once(struct node_hosts *all,
 		return holds && request->effect == EFFECT_READ ? known : NULL;
 	}
 	struct node_host *host = node_hosts_get(all, request->host);
-	if (host == current)
+	if (current != NULL && host == current) {
 		node_hosts_watch_late(all, current);
-	if (host == current && node_hosts_defines(host)) {
-		node_hosts_watch(host);
-		return host;
+		if (node_hosts_defines(current)) {
+			node_hosts_watch(current);
+			return current;
+		}
 	}
 	return host->admitted && node_hosts_is_connected(host) ? host : NULL;
 }

@@ -76,10 +76,10 @@ static const char *holter_root_refusal(enum rights role, const char *const *word
 
 static void holter_root_drop_arguments(char **words)
 {
-	char **kept = words;
-	for (; *words != NULL; words++) {
-		if (!rights_drops(*words))
-			*kept++ = *words;
+	char **kept = words + 1;
+	for (char **argument = kept; *argument != NULL; argument++) {
+		if (!rights_drops(*argument))
+			*kept++ = *argument;
 	}
 	*kept = NULL;
 }

@@ -86,6 +86,7 @@ struct restartable_names {
 	const char *server; /* BACKEND/SERVER */
 	const char *node;
 	const char *owner; /* the unit, container or holder */
+	const char *intruder; /* or "" */
 };
 
 static bool restartable_refuse_unreported(const struct cluster *cluster,
@@ -158,7 +159,7 @@ static bool restartable_refuse(const struct cluster *cluster, const struct resta
 			err,
 			"another program is using the port of %s: %s is listening on %s instead of "
 			"%s. Stop it first, or disable the old one if it was replaced",
-			names->server, r->service->intruder, names->node, names->owner);
+			names->server, names->intruder, names->node, names->owner);
 	case RESTARTABLE_MANAGED:
 		return restartable_refuse_managed(cluster, r->resource, names, err);
 	case RESTARTABLE_HELD: return restartable_refuse_held(r->holder, names, err);
@@ -192,12 +193,13 @@ bool restartable_check(const struct cluster *cluster, const struct cluster_proxy
 	if (server->node == CLUSTER_NONE)
 		return error_set(err, "no node matches the name or address of %s/%s", row->proxy,
 				 row->name);
+	const struct node_service *service = restartable->service;
 	struct arena *arena = arena_new();
 	const struct restartable_names names = {
 		.server = arena_printf(arena, "%s/%s", row->proxy, row->name),
 		.node = cluster->nodes[server->node].name,
-		.owner = restartable->service == NULL ? ""
-						      : service_owner_name(restartable->service),
+		.owner = service == NULL ? "" : service_owner_name(service),
+		.intruder = service == NULL ? "" : text_or(service->intruder, ""),
 	};
 	bool ok = restartable_refuse(cluster, restartable, &names, err);
 	arena_free(arena);
