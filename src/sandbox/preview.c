@@ -211,6 +211,9 @@ static void finish(struct preview_job *job, const struct error *err)
 	preview->ok = err == NULL;
 	if (err != NULL) {
 		preview->error = *err;
+		/* Tools run side by side, so it is chance how much of this was known when one failed. */
+		preview->changes.count = 0;
+		preview->fencing.count = 0;
 	} else if (preview->asked) {
 		preview_expect(preview, &job->placement);
 		preview_find_prevented(job);
