@@ -481,6 +481,7 @@ void app_set(struct app_node *n, enum application_role role, enum application_co
 	n->out.copy = copy;
 	n->out.note = note;
 	n->out.out_of_sync = false;
+	n->out.current = copy == COPY_SERVES || copy == COPY_READY;
 }
 
 void app_set_out_of_sync(const struct app *a, struct app_node *n, enum application_role role,
@@ -604,6 +605,7 @@ bool app_judge_barred(const struct app *a, struct app_node *n, enum application_
 			name);
 		break;
 	}
+	n->out.current = n->leads != BAR_STORAGE;
 	return true;
 }
 

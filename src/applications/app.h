@@ -194,7 +194,8 @@ size_t app_count_leaders(const struct app *a);
 /* Counts the nodes with this state of their copy. */
 size_t app_count(const struct app *a, enum application_copy copy);
 
-/* Sets the copy of a node that is kept from being promoted by a constraint, or by a missing score. False: nothing keeps it. */
+/* Sets the copy of a node that is kept from being promoted by a constraint, or by a missing score. False: nothing keeps it.
+ * A node that only an operator's constraint keeps back counts as `current`, unless the kind then finds otherwise. */
 bool app_judge_barred(const struct app *a, struct app_node *n, enum application_role role);
 
 /* Sets the copy of a node that is promoted, or being promoted. False: it is neither, and the kind judges it. */

@@ -371,7 +371,8 @@ static bool conclude_is_same(const struct application_node *x, const struct appl
 	return x->node == y->node && x->site == y->site && x->sync == y->sync &&
 	       x->note == y->note && x->role == y->role && x->copy == y->copy &&
 	       x->needs_person == y->needs_person && x->successor == y->successor &&
-	       x->rejoin == y->rejoin;
+	       x->rejoin == y->rejoin && x->current == y->current &&
+	       x->out_of_sync == y->out_of_sync;
 }
 
 /* The nodes with their roles. Thousands of applications on the same nodes share one list, which is as long as the cluster's. */

@@ -1,22 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* DRBD: judged by the promotion scores of its agent, by the constraint with which a primary keeps outdated data from being promoted, and by
- * DRBD's own tools if they are read. Source: LINBIT/drbd-utils, scripts/drbd.ocf, scripts/crm-fence-peer.9.sh. */
+/* DRBD: judged by its own state (drbd_replica.h). Where that is unknown, by the promotion scores of its agent, which lag by a monitor
+ * interval, and by the constraint with which a primary keeps outdated data from being promoted.
+ * Source: LINBIT/drbd-utils, scripts/drbd.ocf, scripts/crm-fence-peer.9.sh. */
 
 #include <string.h>
-#include <strings.h>
 
 #include "applications/app.h"
+#include "applications/drbd_replica.h"
 #include "base/clock.h"
-#include "base/find_text.h"
 #include "base/num.h"
 #include "base/text.h"
-#include "model/node_tools.h"
 #include "model/pacemaker.h"
+#include "model/snapshot.h"
 
 /* After a start, the agent's monitor reports the score within this time. */
 #define TOLD_MS INT64_C(60000)
+
+/* A report of drbdsetup that is at most this much older than the status counts as read with it. */
+#define FRESH_MS INT64_C(10000)
 
 /* The scores that the agent reports, lowest first, as in its parameter adjust_master_score: "0 10 1000 10000". */
 struct drbd {
@@ -45,6 +48,13 @@ static void drbd_read_scores(struct drbd *d)
 	d->removes = value_true(app_parameter(d->a, "remove_master_score_if_peer_primary"));
 }
 
+/* Sets a secondary that lacks, or may lack, writes of the primary. */
+static void drbd_set_stale(struct app_node *n, const char *note)
+{
+	app_set(n, APPLICATION_SECONDARY, COPY_BAD, note);
+	n->out.out_of_sync = true;
+}
+
 /* The peer that a secondary has no connection to. */
 enum missed {
 	MISSES_PRIMARY = 0,
@@ -70,19 +80,17 @@ static enum missed drbd_find_missed(const struct drbd *d, const struct app_node 
 	return missed;
 }
 
-/* Judges a secondary with good data that does not know the state of a peer. */
-static void drbd_judge_unconnected(const struct drbd *d, struct app_node *n)
+/* Judges a secondary with good data that does not know the state of a peer. False: it still follows the primary. */
+static bool drbd_judge_unconnected(const struct drbd *d, struct app_node *n)
 {
 	const char *name = n->node->name;
 	enum missed missed = drbd_find_missed(d, n);
-	if (missed == MISSES_ANOTHER)
-		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
-	else
-		app_say(d->a, n, APPLICATION_SECONDARY,
-			missed == MISSES_PRIMARY ? COPY_BAD : COPY_UNKNOWN,
-			missed == MISSES_PRIMARY ? "%s is disconnected from the primary"
-						 : "unknown whether %s is connected to the primary",
-			name);
+	if (missed == MISSES_PRIMARY)
+		drbd_set_stale(n, app_text(d->a, "%s is disconnected from the primary", name));
+	else if (missed == MISSES_SOMEBODY)
+		app_say(d->a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
+			"unknown whether %s is connected to the primary", name);
+	return missed != MISSES_ANOTHER;
 }
 
 /* Judges a secondary without a score: its data is bad, it has no quorum, or the agent is configured so. */
@@ -91,8 +99,7 @@ static void drbd_judge_unscored(const struct drbd *d, struct app_node *n)
 	const char *name = n->node->name;
 	struct app *a = d->a;
 	if (n->leads == BAR_STORAGE)
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is disconnected and its data is outdated", name);
+		drbd_set_stale(n, app_text(a, "%s is disconnected and its data is outdated", name));
 	else if (d->removes && app_leader(a) != NULL)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE,
 			"the agent reports no promotion score although there is a primary");
@@ -111,137 +118,214 @@ static void drbd_judge_unscored(const struct drbd *d, struct app_node *n)
 			app_leader(a) == NULL ? "" : ", and DRBD fencing is not configured");
 }
 
-static void drbd_judge_secondary(const struct drbd *d, struct app_node *n, int64_t score)
+static bool drbd_is_client(const struct drbd *d, int64_t score)
+{
+	return score == d->good - 1 || score == d->alone - 1;
+}
+
+static void drbd_judge_scored(const struct drbd *d, struct app_node *n, int64_t score)
 {
 	const char *name = n->node->name;
 	struct app *a = d->a;
-	bool client = score == d->good - 1 || score == d->alone - 1;
-	if (score < d->resync && app_leader(a) != NULL)
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"%s is disconnected and its data may be outdated", name);
-	else if (score == d->resync)
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing", name);
-	else if (client)
+	bool has_primary = app_leader(a) != NULL;
+	if (score < d->resync && has_primary) {
+		drbd_set_stale(
+			n, app_text(a, "%s is disconnected and its data may be outdated", name));
+	} else if (score == d->resync) {
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY,
+			"%s is resyncing or has lost its disk", name);
+	} else if (drbd_is_client(d, score)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_SPARE, "%s is diskless", name);
-	else if (n->leads == BAR_STORAGE)
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			score < d->good ? "%s is disconnected and its data is outdated"
-					: "%s reports up-to-date data, but a possibly stale DRBD "
-					  "fencing constraint prevents it from taking over",
-			name);
-	else if (app_judge_barred(a, n, APPLICATION_SECONDARY))
+		n->out.current = true;
+	} else if (n->leads == BAR_STORAGE && score < d->good) {
+		drbd_set_stale(n, app_text(a, "%s is disconnected and its data is outdated", name));
+	} else if (n->leads == BAR_STORAGE) {
+		/* The score stays high until the next monitor, and after a split brain. */
+		drbd_set_stale(
+			n, app_text(a, "DRBD has fenced %s, so its data may be outdated", name));
+	} else if (has_primary && score < d->good && drbd_judge_unconnected(d, n)) {
 		return;
-	else if (app_leader(a) == NULL)
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_is_promoted_soon(a, n, TOLD_MS) ? COPY_BUSY : COPY_BAD,
-			"%s is not promoted", name);
-	else if (score < d->good)
-		drbd_judge_unconnected(d, n);
-	else
-		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
+	} else if (!app_judge_barred(a, n, APPLICATION_SECONDARY)) {
+		if (has_primary)
+			app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
+		else
+			app_say(a, n, APPLICATION_SECONDARY,
+				app_is_promoted_soon(a, n, TOLD_MS) ? COPY_BUSY : COPY_BAD,
+				"%s is not promoted", name);
+	}
 }
 
-/* A primary without good data of its own uses that of another node. */
-static void drbd_judge_primary(const struct drbd *d, struct app_node *n, bool scored, int64_t score)
+static const char *drbd_progress(const struct app *a, const char *name,
+				 const struct drbd_replica *replica)
+{
+	if (replica->done < 0)
+		return app_text(a, "%s is resyncing", name);
+	if (replica->left_s < 0)
+		return app_text(a, "%s is resyncing, %d%% done", name, (int)replica->done);
+	return app_text(a, "%s is resyncing, %d%% done, %s left", name, (int)replica->done,
+			CLOCK_DURATION(clock_span_ms(replica->left_s)));
+}
+
+/* What DRBD reports to be wrong with a replica; NULL: nothing. */
+static const char *drbd_fault(const struct app *a, const struct app_node *n,
+			      const struct drbd_replica *replica)
 {
 	const char *name = n->node->name;
-	if (n->leads == BAR_STORAGE && app_has_other_leader(d->a, n)) {
-		app_say(d->a, n, APPLICATION_PRIMARY, COPY_BAD,
-			"%s is disconnected and its data is outdated", name);
-		return;
-	}
-	app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
-	if (!scored)
-		d->a->doubt =
-			app_text(d->a, "%s is not reporting whether its data is up to date", name);
-	else if (score <= d->resync)
-		d->a->trouble = app_text(d->a, "%s is serving data from a peer's disk", name);
-}
-
-/* The resource as the tools of a node report it, or NULL. */
-static const struct drbd_resource *drbd_tools_resource(const struct app *a,
-						       const struct node_tools *tools)
-{
-	return tools == NULL ? NULL : FIND_BY(tools->drbd, tools->drbd_count, name, a->name);
-}
-
-/* The copy of a node as the leader sees it, or NULL. DRBD 8.4 calls its only peer "peer". */
-static const struct drbd_peer *drbd_leader_peer(const struct app *a, const struct app_node *n)
-{
-	const struct app_node *leader = app_leader(a);
-	const struct drbd_resource *r =
-		leader == NULL ? NULL
-			       : drbd_tools_resource(a, node_tools_find(a->cluster->snapshot,
-									leader->node->name));
-	for (size_t i = 0; r != NULL && i < r->peer_count; i++) {
-		const struct drbd_peer *peer = &r->peers[i];
-		size_t len = strcspn(n->node->name, ".");
-		if (strcmp(peer->name, "peer") == 0 ||
-		    (strcspn(peer->name, ".") == len &&
-		     strncasecmp(peer->name, n->node->name, len) == 0))
-			return peer;
+	switch (replica->state) {
+	case REPLICA_UNKNOWN:
+	case REPLICA_IN_SYNC: break;
+	case REPLICA_RESYNCING: return drbd_progress(a, name, replica);
+	case REPLICA_OUTDATED:
+		return app_text(a, "the data on %s is not up to date (%s)", name, replica->disk);
+	case REPLICA_DISCONNECTED:
+		return app_text(a,
+				"the replication link to %s is down (%s), so its data is outdated",
+				name, replica->connection);
+	case REPLICA_DISKLESS:
+		return app_text(a, "the disk on %s has failed or is detached (%s)", name,
+				replica->disk);
+	case REPLICA_STANDALONE:
+		return app_text(a,
+				"DRBD has stopped replicating to %s (StandAlone), possibly after a "
+				"split brain",
+				name);
 	}
 	return NULL;
 }
 
-static const char *drbd_progress(const struct app *a, const char *name,
-				 const struct drbd_peer *peer)
+/* drbdsetup runs only once a minute: a report that a replica is in sync must not hide a later sign of a fault. */
+static bool drbd_is_overtaken(const struct drbd *d, const struct app_node *n,
+			      const struct drbd_replica *replica)
 {
-	if (peer->done < 0)
-		return app_text(a, "%s is resyncing", name);
-	if (peer->left_s < 0)
-		return app_text(a, "%s is resyncing, %d%% done", name, (int)peer->done);
-	return app_text(a, "%s is resyncing, %d%% done, %s left", name, (int)peer->done,
-			CLOCK_DURATION(clock_span_ms(peer->left_s)));
+	int64_t score;
+	const struct section *cib = d->a->cluster->snapshot->cib;
+	bool is_old = replica->read_ms < d->a->now_ms - FRESH_MS;
+	if (is_old && (!app_score(d->a, n, &score) || score < d->good))
+		return true;
+	/* The constraint may be as new as the CIB, which is read again at each change. */
+	return n->leads == BAR_STORAGE && (cib == NULL || replica->read_ms < cib->taken_wall_ms);
 }
 
-/* The tools are read once a minute, while the scores arrive at once: so the tools can only make the verdict worse. */
-static void drbd_judge_by_tools(const struct app *a, struct app_node *n)
+/* Whether DRBD's fencing constraint protects nothing: each replica is Connected and UpToDate. */
+static bool drbd_is_fence_left_over(const struct app *a)
+{
+	for (size_t i = 0; i < a->count; i++) {
+		const struct app_node *n = &a->nodes[i];
+		if (n->out.role == APPLICATION_NONE && n->role <= PCMK_ROLE_STOPPED)
+			continue;
+		if (n->offline || n->role <= PCMK_ROLE_STOPPED)
+			return false;
+		enum drbd_replica_state state = drbd_replica_find(a, n).state;
+		/* A primary has no state unless something is wrong with it. */
+		if (state != REPLICA_IN_SYNC &&
+		    (state != REPLICA_UNKNOWN || n->role != PCMK_ROLE_PROMOTED))
+			return false;
+	}
+	return true;
+}
+
+static void drbd_judge_in_sync(const struct drbd *d, struct app_node *n)
 {
 	const char *name = n->node->name;
-	const struct drbd_peer *peer = drbd_leader_peer(a, n);
-	const struct drbd_resource *own =
-		drbd_tools_resource(a, node_tools_find(a->cluster->snapshot, name));
-	if (n->out.copy == COPY_SERVES && own != NULL && own->suspended != NULL)
-		app_say(a, n, APPLICATION_PRIMARY, COPY_BAD,
-			"I/O is blocked on %s: DRBD is suspended (%s)", name, own->suspended);
-	if (peer == NULL || n->out.role != APPLICATION_SECONDARY || peer->connection == NULL ||
-	    n->out.copy == COPY_SPARE)
-		return;
-	const char *disk = text_or(peer->disk, "DUnknown");
-	bool copies = peer->replication != NULL && strstr(peer->replication, "Sync") != NULL;
-	if (strcmp(peer->connection, "StandAlone") == 0)
+	struct app *a = d->a;
+	if (n->leads == BAR_STORAGE && drbd_is_fence_left_over(a))
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"DRBD has stopped connecting to %s (StandAlone), possibly after a split "
-			"brain",
+			"%s is Connected and UpToDate, but a leftover DRBD fencing constraint "
+			"prevents it from taking over",
 			name);
-	else if (copies && strcmp(disk, "UpToDate") != 0)
-		app_set(n, APPLICATION_SECONDARY, COPY_BUSY, drbd_progress(a, name, peer));
-	else if (n->out.copy == COPY_READY && text_is_choice("Outdated|Failed|Diskless", disk))
+	else if (n->leads == BAR_STORAGE)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
-			"the data on %s is not up to date (%s)", name, disk);
-	n->out.sync = app_text(a, "%s", disk);
+			"DRBD's fencing constraint prevents %s from taking over", name);
+	else if (!app_judge_barred(a, n, APPLICATION_SECONDARY))
+		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
+	n->out.current = true;
+}
+
+static void drbd_judge_secondary(const struct drbd *d, struct app_node *n)
+{
+	struct app *a = d->a;
+	int64_t score = 0;
+	bool scored = app_score(a, n, &score);
+	struct drbd_replica replica = drbd_replica_find(a, n);
+	if (replica.state == REPLICA_IN_SYNC && drbd_is_overtaken(d, n, &replica))
+		replica.state = REPLICA_UNKNOWN;
+	if (replica.state != REPLICA_UNKNOWN)
+		n->out.sync = app_text(a, "%s", replica.disk);
+	/* Only the score shows that a node is not meant to take over. */
+	bool is_client = scored && drbd_is_client(d, score);
+	bool is_spare = is_client || (!scored && d->removes && n->leads != BAR_STORAGE);
+	bool is_connecting =
+		replica.state == REPLICA_DISCONNECTED && !app_has_run_for(a, n, TOLD_MS);
+	if (replica.state == REPLICA_UNKNOWN || is_client ||
+	    (replica.state == REPLICA_IN_SYNC && is_spare)) {
+		if (scored)
+			drbd_judge_scored(d, n, score);
+		else
+			drbd_judge_unscored(d, n);
+	} else if (replica.state == REPLICA_IN_SYNC) {
+		drbd_judge_in_sync(d, n);
+	} else if (replica.state == REPLICA_RESYNCING) {
+		app_set(n, APPLICATION_SECONDARY, COPY_BUSY, drbd_fault(a, n, &replica));
+	} else if (is_connecting) {
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is connecting to the primary",
+			n->node->name);
+	} else {
+		drbd_set_stale(n, drbd_fault(a, n, &replica));
+	}
+}
+
+/* Whether a primary is one of several that are meant to share their data, and not the one that is taken for the good side. */
+static bool drbd_is_second_primary(const struct app *a, const struct app_node *n)
+{
+	for (const struct app_node *other = a->nodes; a->leaders_max > 1 && other < n; other++) {
+		if (other->out.copy == COPY_SERVES)
+			return true;
+	}
+	return false;
+}
+
+/* A primary without good data of its own uses that of another node. */
+static void drbd_judge_primary(const struct drbd *d, struct app_node *n)
+{
+	const char *name = n->node->name;
+	struct app *a = d->a;
+	int64_t score = 0;
+	bool scored = app_score(a, n, &score);
+	const struct drbd_replica replica = drbd_replica_find(a, n);
+	const char *fault = drbd_fault(a, n, &replica);
+	bool is_cut = replica.state == REPLICA_DISCONNECTED || replica.state == REPLICA_STANDALONE;
+	app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
+	if (n->leads == BAR_STORAGE && app_has_other_leader(a, n))
+		app_say(a, n, APPLICATION_PRIMARY, COPY_BAD,
+			"%s is disconnected and its data is outdated", name);
+	else if (replica.suspended != NULL)
+		app_say(a, n, APPLICATION_PRIMARY, COPY_BAD,
+			"I/O is blocked on %s: DRBD is suspended (%s)", name, replica.suspended);
+	else if (is_cut && drbd_is_second_primary(a, n))
+		app_set(n, APPLICATION_PRIMARY, COPY_BAD, fault);
+	else if (fault != NULL && !is_cut)
+		a->trouble = app_text(a, "%s, so it is serving data from a peer's disk", fault);
+	else if (!scored)
+		a->doubt = app_text(a, "%s is not reporting whether its data is up to date", name);
+	else if (score <= d->resync)
+		a->trouble = app_text(a, "%s is serving data from a peer's disk", name);
 }
 
 static void drbd_judge_node(const struct drbd *d, struct app_node *n, bool down)
 {
 	int64_t score = 0;
-	bool scored = app_score(d->a, n, &score);
 	if (n->out.role == APPLICATION_NONE && down)
 		return;
-	n->out.sync = scored                    ? app_attribute(n, "master-%s", d->a->id)
-		      : n->leads == BAR_STORAGE ? "fenced"
-						: NULL;
+	if (app_score(d->a, n, &score))
+		n->out.sync = app_attribute(n, "master-%s", d->a->id);
+	else if (n->leads == BAR_STORAGE)
+		n->out.sync = "fenced";
 	if (down)
 		return;
 	if (n->role == PCMK_ROLE_PROMOTED)
-		drbd_judge_primary(d, n, scored, score);
-	else if (app_judge_leader(d->a, n))
-		return;
-	else if (scored)
-		drbd_judge_secondary(d, n, score);
-	else
-		drbd_judge_unscored(d, n);
+		drbd_judge_primary(d, n);
+	else if (!app_judge_leader(d->a, n))
+		drbd_judge_secondary(d, n);
 }
 
 static void drbd_judge(struct app *a)
@@ -255,8 +339,6 @@ static void drbd_judge(struct app *a)
 		app_judge_down(a, &a->nodes[i]);
 	for (size_t i = 0; i < a->count; i++)
 		drbd_judge_node(&d, &a->nodes[i], app_judge_down(a, &a->nodes[i]));
-	for (size_t i = 0; i < a->count; i++)
-		drbd_judge_by_tools(a, &a->nodes[i]);
 }
 
 const struct application_kind drbd_application = {

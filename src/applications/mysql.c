@@ -60,6 +60,8 @@ static void mysql_judge(struct app *a)
 		n->out.sync = readable;
 		if (n->out.copy == COPY_READY)
 			mysql_judge_standby(a, n, readable);
+		else if (n->out.role == APPLICATION_SECONDARY)
+			n->out.current = n->out.current && same_text(readable, "1");
 	}
 }
 

@@ -89,7 +89,7 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 	} else if (!text_has_prefix(data, "STREAMING|")) {
 		pgsql_judge_catching_up(a, n, data);
 	} else if (app_judge_barred(a, n, APPLICATION_SECONDARY)) {
-		return;
+		n->out.current = n->out.current && pgsql_may_lead(p, n, data);
 	} else if (!pgsql_may_lead(p, n, data) && !p->sync && !p->async) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
 			"%s is an asynchronous replica; unknown whether it can take over", name);

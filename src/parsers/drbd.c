@@ -198,8 +198,10 @@ static bool drbd_read_event(struct build *b, char *line)
 		return true; /* "-", which ends the list, and events of later versions */
 	char *words = line + strlen(kinds[kind]);
 	bool of_peer = kind == 1 || kind == 3;
-	if (!drbd_add_resource(b, drbd_find_value(b, words, "name")) ||
-	    (of_peer && !drbd_add_peer(b, drbd_find_value(b, words, "conn-name"))))
+	if (!drbd_add_resource(b, drbd_find_value(b, words, "name")))
+		return false;
+	/* DRBD 8.4 calls its only peer "peer", and omits the name while it is StandAlone. */
+	if (of_peer && !drbd_add_peer(b, text_or(drbd_find_value(b, words, "conn-name"), "peer")))
 		return false;
 	drbd_set_words(b, words);
 	return true;

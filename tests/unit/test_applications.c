@@ -994,7 +994,8 @@ static void only_a_state_that_began_with_a_start_has_its_time(void **state)
 		.agent = "linbit:drbd", .seats = { "a promoted master-app=10000", "b starting" }
 	};
 	started_ago_ms = 3600000;
-	check_change(&resync, -1, "DRBD app: b is resyncing (duration unknown)");
+	check_change(&resync, -1,
+		     "DRBD app: b is resyncing or has lost its disk (duration unknown)");
 	check_change(&start, BUILDER_NOW_MS - started_ago_ms,
 		     "DRBD app: starting on b for more than 5m");
 	/* The CIB was saved shortly after the start, an unknown time ago. */
@@ -1142,7 +1143,7 @@ static void a_missing_registration_is_the_cause_of_a_failure(void **state)
 	arena_free(texts);
 }
 
-static void a_constraint_on_good_data_is_reported_as_a_leftover(void **state)
+static void a_score_does_not_make_drbds_constraint_a_leftover(void **state)
 {
 	static const struct scene scene = {
 		.agent = "linbit:drbd",
@@ -1152,8 +1153,8 @@ static void a_constraint_on_good_data_is_reported_as_a_leftover(void **state)
 			       "<expression id='e' attribute='#uname' operation='ne' value='a'/>"
 			       "</rule></rsc_location>",
 	};
-	check_text(&scene, "no other node can take over: b reports up-to-date data, but a possibly "
-			   "stale DRBD fencing constraint prevents it from taking over");
+	check_text(&scene,
+		   "no other node can take over: DRBD has fenced b, so its data may be outdated");
 }
 
 static void databases_of_equals_count_their_members(void **state)
@@ -1702,7 +1703,7 @@ int main(void)
 		cmocka_unit_test(only_a_state_that_began_with_a_start_has_its_time),
 		cmocka_unit_test(a_waiting_application_names_the_node_it_waits_for),
 		cmocka_unit_test(a_standby_of_redis_needs_notifications),
-		cmocka_unit_test(a_constraint_on_good_data_is_reported_as_a_leftover),
+		cmocka_unit_test(a_score_does_not_make_drbds_constraint_a_leftover),
 		cmocka_unit_test(databases_of_equals_count_their_members),
 		cmocka_unit_test(databases_with_one_master_need_a_standby_that_follows),
 		cmocka_unit_test(a_standby_of_mysql_is_judged_if_a_monitor_checks_it),
