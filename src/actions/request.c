@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/host.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -261,6 +262,14 @@ static bool request_awaits_cib(const struct snapshot *snapshot, int64_t since_mo
 	       !(cib->state == FETCH_FAILED && cib->tried_mono_ms >= since_mono_ms);
 }
 
+/* Only DRBD's own state shows at once that a promotion would lose data. */
+static bool request_awaits_drbd(const struct engine *engine, const struct cluster *cluster,
+				int64_t since_mono_ms)
+{
+	return FIND_BY(cluster->applications, cluster->application_count, kind, "drbd") != NULL &&
+	       !engine_has_tools(engine, since_mono_ms);
+}
+
 bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 {
 	const struct world_cluster wc = engine_world(engine);
@@ -276,5 +285,6 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&
 	       engine_has_server_states(engine) && engine_has_services(engine) &&
-	       wc.cluster != NULL && wc.cluster->snapshot->seq == wc.snapshot->seq;
+	       wc.cluster != NULL && wc.cluster->snapshot->seq == wc.snapshot->seq &&
+	       !request_awaits_drbd(engine, wc.cluster, since_mono_ms);
 }

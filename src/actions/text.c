@@ -512,6 +512,8 @@ static size_t text_set_part(struct vec *lines, size_t from, enum action_part par
 void action_lines(const struct plan *plan, const struct preview *preview, struct vec *lines)
 {
 	size_t at = lines->count;
+	if (preview != NULL && preview->data_loss != NULL)
+		text_add(plan, lines, SEVERITY_CRITICAL, "DATA LOSS: %s", preview->data_loss);
 	if (plan->lasting != NULL)
 		text_add(plan, lines, SEVERITY_WARNING, "%s", plan->lasting);
 	if (preview != NULL) {

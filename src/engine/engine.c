@@ -60,6 +60,7 @@ struct engine {
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
 	struct services_asked *services; /* NULL: not needed */
+	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	bool asks_loss; /* there is a node_loss_follow_up */
 
 	uint64_t seq;
@@ -346,10 +347,11 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 		engine_add_follow_up(engine, &opinions_follow_up,
 				     opinions_new(engine->settings, SECTION_OPINION, here,
 						  &engine->poller_options));
-	if (!engine_is_tapped(engine))
-		engine_add_follow_up(engine, &opinions_follow_up,
-				     opinions_new(engine->settings, SECTION_TOOLS, here,
-						  &engine->poller_options));
+	if (!engine_is_tapped(engine)) {
+		engine->tools = opinions_new(engine->settings, SECTION_TOOLS, here,
+					     &engine->poller_options);
+		engine_add_follow_up(engine, &opinions_follow_up, engine->tools);
+	}
 	engine_add_services(engine, discovery);
 }
 
@@ -714,6 +716,11 @@ void engine_want_service(struct engine *engine, const char *word)
 bool engine_has_services(const struct engine *engine)
 {
 	return !services_are_wanted(engine->services);
+}
+
+bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)
+{
+	return opinions_are_read_since(engine->tools, since_mono_ms);
 }
 
 void engine_give_up(struct engine *engine, const char *reason)

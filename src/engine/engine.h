@@ -104,6 +104,9 @@ void engine_want_service(struct engine *engine, const char *word);
 /* True where each node that a command on a service needs to know of has said what serves there, or failed to. */
 bool engine_has_services(const struct engine *engine);
 
+/* True once a node's tools (model/node_tools.h) have responded since then, or are no longer worth waiting for. */
+bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms);
+
 /* Gives up what has not answered yet, with this reason: batch use, at its deadline. */
 void engine_give_up(struct engine *engine, const char *reason);
 

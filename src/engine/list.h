@@ -91,6 +91,9 @@ struct opinions;
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
 			      bool here, const struct poller_options *options);
 
+/* Whether one node has responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
+bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);
+
 /* Questions that are asked only while their answer is displayed: a poller for each (collector, subject), made when it
  * is wanted and dropped when it is not. At most two run at a time. The answers are not part of a snapshot, so the
  * ordinary readings neither wait for them nor begin again. */

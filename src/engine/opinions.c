@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -13,7 +14,7 @@
 #include "base/mem.h"
 #include "model/node_tools.h"
 
-/* How long a single reading waits for tools. Their answers are not essential. */
+/* How long a single reading or an action waits for tools. Their answers are not essential. */
 #define ONCE_TIMEOUT_MS 3000
 
 struct opinions {
@@ -26,6 +27,8 @@ struct opinions {
 	size_t host_cap;
 	bool wanted; /* false: not asked yet */
 	bool given_up;
+	int64_t wanted_ms; /* monotonic: since when they are wanted */
+	int64_t late_ms; /* monotonic: when the wait for the last refresh ends; 0: it has */
 };
 
 /* Adds each host once, even if it is listed with several users. */
@@ -105,7 +108,9 @@ static void opinions_free(void *asked)
 
 static void opinions_refresh(void *asked)
 {
-	const struct opinions *opinions = asked;
+	struct opinions *opinions = asked;
+	if (opinions->wanted && opinions->section == SECTION_TOOLS)
+		opinions->late_ms = clock_mono_ms() + ONCE_TIMEOUT_MS;
 	for (size_t i = 0; opinions->wanted && i < opinions->count; i++)
 		poller_read(opinions->pollers[i]);
 }
@@ -116,6 +121,7 @@ static void opinions_follow(void *asked, const struct snapshot *snapshot)
 	if (opinions->wanted || opinions->given_up || !node_tools_are_wanted(snapshot))
 		return;
 	opinions->wanted = true;
+	opinions->wanted_ms = clock_mono_ms();
 	opinions_refresh(opinions);
 }
 
@@ -128,11 +134,31 @@ static void opinions_clock_set(void *asked)
 
 static bool opinions_tick(void *asked, UNUSED const struct cluster *cluster)
 {
-	const struct opinions *opinions = asked;
+	struct opinions *opinions = asked;
 	int64_t now_ms = clock_wall_ms();
 	for (size_t i = 0; i < opinions->count; i++)
 		poller_tick(opinions->pollers[i], now_ms);
-	return false;
+	if (opinions->late_ms == 0 || clock_mono_ms() < opinions->late_ms)
+		return false;
+	/* Wakes an action that is still waiting. */
+	opinions->late_ms = 0;
+	return true;
+}
+
+bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms)
+{
+	if (opinions == NULL || !opinions->wanted ||
+	    clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >= ONCE_TIMEOUT_MS)
+		return true;
+	size_t failed = 0;
+	for (size_t i = 0; i < opinions->count; i++) {
+		const struct snapshot_source source = poller_source(opinions->pollers[i]);
+		if (source.section != NULL && source.section->begun_mono_ms >= since_mono_ms)
+			return true;
+		failed += source.status.state == FETCH_FAILED &&
+			  source.status.tried_mono_ms >= since_mono_ms;
+	}
+	return failed == opinions->count;
 }
 
 /* A single reading waits for the first answer of tools, but not for opinions. */

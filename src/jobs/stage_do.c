@@ -86,7 +86,9 @@ static void stage_do_task_changed(void *user)
 		return;
 	}
 	const struct action_line *lines = run->task->lines.items;
-	const char *why = stage_do_find_warning(run);
+	/* No earlier confirmation covers a loss of data. */
+	const char *loss = run->task->preview->data_loss;
+	const char *why = loss != NULL ? loss : stage_do_find_warning(run);
 	stage_report(run, "%s: %s", run->task->plan->summary,
 		     run->task->lines.count == 0 ? "" : lines[0].text);
 	if (why == NULL) {
@@ -96,6 +98,7 @@ static void stage_do_task_changed(void *user)
 	const struct job_question question = {
 		.text = arena_printf(run->arena, "%s: %s. Continue?", run->task->plan->summary,
 				     why),
+		.sentence = loss == NULL ? NULL : action_sentence(run->task->plan),
 	};
 	run->at = AT_QUESTION;
 	run->options.asked(run->options.user, &question);

@@ -302,6 +302,23 @@ static const char *configuration_place_words(struct rule_context *j, struct prob
 	return "it is not running";
 }
 
+/* A ban may be all that keeps a stale replica from being promoted: the next step is then to fix the replica. */
+static void configuration_keep_stale_banned(struct rule_context *j, struct problem *p,
+					    const struct pcmk_ban *ban)
+{
+	size_t unit = cluster_resource_first(j->cluster, ban->resource);
+	for (size_t i = 0; unit != CLUSTER_NONE && i < j->cluster->application_count; i++) {
+		const struct application *a = &j->cluster->applications[i];
+		const struct application_node *part =
+			a->unit == unit ? application_on(a, ban->node) : NULL;
+		if (part == NULL || !part->out_of_sync)
+			continue;
+		p->said.then = rules_words(j, "keep it until ", ban->node, " is in sync");
+		p->command = a->command;
+		p->command_looks = a->command_looks;
+	}
+}
+
 static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban *ban,
 				  const struct cib_constraint *constraint)
 {
@@ -320,6 +337,7 @@ static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban 
 	p->evidence = rules_text(j, "pacemaker: ban %s resource=%s node=%s weight=%d", ban->id,
 				 ban->resource, ban->node, ban->score);
 	p->command = configuration_clear_command(j, ban->id, ban->resource, ban->node);
+	configuration_keep_stale_banned(j, p, ban);
 	configuration_describe_expiry(j, p, constraint);
 }
 

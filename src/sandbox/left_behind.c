@@ -102,6 +102,8 @@ static void left_behind_judge_rabbitmq(const struct leaving *l)
 			 "member to restart comes up empty",
 			 l->a->title, l->node);
 	l->preview->data_at_risk = true;
+	l->preview->data_loss =
+		arena_printf(l->preview->arena, "%s loses all its queues", l->a->title);
 }
 
 void left_behind_judge(struct preview *preview, const struct plan *plan,

@@ -102,7 +102,9 @@ struct preview {
 	bool is_last; /* the loss of one more node would end it */
 	size_t unrecovered; /* what runs on a node that is lost, and is not managed; by preview_judge(), too */
 	size_t leaderless; /* what runs on with nobody to lead it; by preview_judge(), too */
-	bool data_at_risk; /* a node stops that may have the only good data; by preview_judge(), too */
+	bool data_at_risk; /* the only good data may stop, or stale data be promoted; by preview_judge(), too */
+	const char *
+		data_loss; /* the worst case of that: how data is lost, for the headline; or NULL */
 	int64_t admin_epoch; /* of the CIB that was copied, or -1 */
 	int64_t epoch;
 	int64_t took_ms;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "commands/command.h"
@@ -148,10 +149,11 @@ bool preview_is_same(const struct preview *a, const struct preview *b)
 	if ((b->ends_quorum && !a->ends_quorum) || (b->data_at_risk && !a->data_at_risk))
 		return false;
 	/* A confirmed change that no longer happens is a difference, too. */
-	return a->ok == b->ok && !preview_better_empties_more(a, b) &&
-	       !preview_better_prevents_more(a, b) && !preview_better_fences_more(a, b) &&
-	       !preview_better_interrupts_more(a, b) && !preview_better_ends_elsewhere(a, b) &&
-	       !preview_better_ends_elsewhere(b, a);
+	return a->ok == b->ok && (a->data_at_risk || !b->data_at_risk) &&
+	       (a->data_loss != NULL || b->data_loss == NULL) &&
+	       !preview_better_empties_more(a, b) && !preview_better_prevents_more(a, b) &&
+	       !preview_better_fences_more(a, b) && !preview_better_interrupts_more(a, b) &&
+	       !preview_better_ends_elsewhere(a, b) && !preview_better_ends_elsewhere(b, a);
 }
 
 /* A smaller gain is not worth a suggestion. */
@@ -255,6 +257,25 @@ static bool preview_better_reaches_node(const struct cluster *cluster, const cha
 	return false;
 }
 
+/* Whether a transition promotes a replica that is not known to be current. */
+static bool preview_better_promotes_stale(const struct cluster *cluster,
+					  const struct transition *transition)
+{
+	for (size_t i = 0; i < transition->count; i++) {
+		const struct transition_action *action = &transition->actions[i];
+		if (action->work != WORK_PROMOTE || action->node == NULL)
+			continue;
+		const struct application *a =
+			FIND_BY(cluster->applications, cluster->application_count, resource,
+				action->resource);
+		const struct application_node *part =
+			a == NULL ? NULL : application_on(a, action->node);
+		if (part != NULL && !part->current)
+			return true;
+	}
+	return false;
+}
+
 /* A permanent interruption counts as the longest. */
 static int64_t preview_better_length_ms(const struct interruption *item)
 {
@@ -300,7 +321,8 @@ static void preview_better_other_node(struct preview *preview, const struct plan
 		struct forecast forecast = { 0 };
 		there.transitions = &other->transition;
 		there.transition_count = 1;
-		if (!preview_better_reaches_node(input->cluster, plan->target, other))
+		if (!preview_better_reaches_node(input->cluster, plan->target, other) ||
+		    preview_better_promotes_stale(input->cluster, other->transition))
 			continue;
 		forecast_compute(&there, preview->arena, &forecast);
 		const struct interruption *gain =
@@ -331,6 +353,9 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 	bool leaves = works && text_is_choice("standby|evacuate|fence", name);
 	preview->better = NULL;
 	preview->better_command = NULL;
+	/* A shorter outage on the way to the same loss is no better. */
+	if (preview->data_loss != NULL)
+		return;
 	/* One advice, and that which has a button comes first: the preview of the evacuation gives the next. */
 	if (leaves)
 		preview_better_evacuate_first(preview, name, node->name);

@@ -525,7 +525,7 @@ static void judge_leader(struct preview *preview, const struct application *a,
 	if (now->count == 0 || (next == NULL && then->count >= now->count))
 		return;
 	/* That nobody leads is said of all that can be promoted. */
-	if (part != NULL && part->copy != COPY_READY && part->copy != COPY_SERVES)
+	if (part != NULL && !part->current)
 		warn(preview, "%s is expected to take over %s, but may fail: %s", next, a->title,
 		     part->note == NULL ? "it is not in sync" : part->note);
 	else if (then->count > 0)
@@ -538,9 +538,49 @@ static void judge_leader(struct preview *preview, const struct application *a,
 	}
 }
 
+/* `replaces`: the present primary is demoted or lost. Without that, only a replica that is known to lack data counts: after a
+ * crash, none can prove that it is current. */
+static void preview_judge_promotion(struct preview *preview, const struct application *a,
+				    const char *node, bool replaces)
+{
+	const struct application_node *part = application_on(a, node);
+	if (part == NULL || part->current || (!part->out_of_sync && !replaces) ||
+	    preview->data_loss != NULL)
+		return;
+	preview->data_at_risk = true;
+	preview->data_loss = arena_printf(
+		preview->arena,
+		"%s is promoted on %s, whose data may be stale; writes that it missed are lost",
+		a->title, node);
+	if (!replaces)
+		warn(preview, "%s would serve stale data: %s", a->title,
+		     text_or(part->note, "it is not in sync"));
+}
+
+/* A promotion counts even if a later step of the plan reverts it. */
+static void preview_judge_promotions(struct preview *preview, const struct application *a,
+				     const struct place_set *now, const struct condition *end)
+{
+	bool replaces = false;
+	for (size_t i = 0; i < now->count; i++)
+		replaces = replaces || !place_set_has(&end->promoted, now->names[i]);
+	for (size_t i = 0; i < end->promoted.count; i++) {
+		if (!place_set_has(now, end->promoted.names[i]))
+			preview_judge_promotion(preview, a, end->promoted.names[i], replaces);
+	}
+	VEC_FOREACH (const struct preview_change, change, &preview->changes) {
+		const struct simulated_action *action = &change->action;
+		if (!action->blocked && action->to != NULL &&
+		    strcmp(action->action, "promote") == 0 &&
+		    name_is_of(action->resource, a->resource) && !place_set_has(now, action->to))
+			preview_judge_promotion(preview, a, action->to, replaces);
+	}
+}
+
 void preview_judge_applications(struct preview *preview, const struct cluster *cluster)
 {
 	preview->data_at_risk = false;
+	preview->data_loss = NULL;
 	for (size_t i = 0; i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
 		const struct condition *c = expected_of(preview, a->resource);
@@ -554,8 +594,10 @@ void preview_judge_applications(struct preview *preview, const struct cluster *c
 				      promoted.count > 0 ? &c->promoted : &c->nodes);
 		else
 			judge_leader(preview, a, &promoted, &c->promoted);
-		if (!a->equals)
-			judge_spare(preview, a, c);
+		if (a->equals)
+			continue;
+		preview_judge_promotions(preview, a, &promoted, c);
+		judge_spare(preview, a, c);
 	}
 }
 
