@@ -300,7 +300,7 @@ def mouse(nodes):
         step("Wheel-Down", last, first, at=middle),
         step("Click", r"NODE↓", r"NODE↑", at=r"NODE↑ "),
         step("Click", r"NODE↑", r"NODE↓", at=r"NODE↓ "),
-        step("Click", HELP, at=r"help"),
+        step("Click", r"Scroll down for details", at=r"help"),
         step("Wheel-Down", r"next theme", HELP, at=r"next theme"),
         step("Wheel-Up", HELP, at=r"next theme"),
         step("Esc", last, HELP),
