@@ -49,9 +49,9 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
             console.see("haproxy:lb3 failed")
             console.see("node3 is in standby")  # Pacemaker has answered: before that nothing is taken back
             take_back(console, "evacuate node3")
+            console.see("haproxy:lb3 is unavailable")  # as for restore
             console.keys("+")
             console.see("wait for HAProxy lb3 to respond")
-            console.see("haproxy:lb3 is unavailable")  # as for restore
             console.keys("node3", "Enter", "y")
             console.see("done and verified", 120)
         lab.wait("stable")
