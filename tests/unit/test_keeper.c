@@ -307,12 +307,15 @@ static void test_one_writer(void **state)
 	assert_int_equal(st.st_mode & 0777, 0700);
 }
 
-/* Text that cannot be compressed. */
+/* Text that cannot be compressed, without the punctuation by which a secret is recognized. */
 static void fill_noise(char *text, size_t len, unsigned seed)
 {
+	static const char alphabet[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+		"!#$%()*+,;>?[]^`{|}~";
 	for (size_t i = 0; i + 1 < len; i++) {
 		seed = seed * 1103515245U + 12345U;
-		text[i] = (char)('!' + (seed >> 16) % 90);
+		text[i] = alphabet[(seed >> 16) % (sizeof(alphabet) - 1)];
 	}
 	text[len - 1] = '\0';
 }
