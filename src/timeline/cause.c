@@ -413,6 +413,19 @@ static size_t cause_find_unstopped(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
+/* Finds a loss of the node for which it has not been fenced yet, although it is back: SBD reports success only after msgwait, and a node
+ * can boot in less. */
+static size_t cause_find_unfenced_loss(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	if ((event->traits & TIMELINE_WANTED) != 0)
+		return TIMELINE_NO_CAUSE;
+	size_t last =
+		cause_find_before(f, at, KIND(NODE_LOST) | KIND(FENCED), event->node, FENCING_MS);
+	bool is_lost = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_NODE_LOST;
+	return is_lost ? last : TIMELINE_NO_CAUSE;
+}
+
 /* A node is fenced because it was lost, because a resource could not be stopped there, or for a failure just before if the cluster is
  * configured to fence for that. */
 static size_t cause_find_fencing(const struct finder *f, size_t at)
@@ -423,8 +436,9 @@ static size_t cause_find_fencing(const struct finder *f, size_t at)
 	    f->events[at].at_ms - f->events[last].at_ms <= LOST_MS)
 		return last;
 	size_t cause = cause_find_unstopped(f, at);
-	return cause != TIMELINE_NO_CAUSE ? cause
-					  : cause_find_before(f, at, KIND(FAILURE), node, PAUSE_MS);
+	if (cause == TIMELINE_NO_CAUSE)
+		cause = cause_find_before(f, at, KIND(FAILURE), node, PAUSE_MS);
+	return cause != TIMELINE_NO_CAUSE ? cause : cause_find_unfenced_loss(f, at);
 }
 
 /* The other nodes see a fenced node go a moment before they learn that the fencing succeeded. */

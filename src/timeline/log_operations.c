@@ -192,7 +192,8 @@ static void log_read_request(struct log_reader *r, const struct log_piece *p)
 	    task == OPERATION_MONITOR)
 		return;
 	log_read_add_operation(r, task, 0, (struct log_piece){ key.s, split.resource_len },
-			       log_read_name(r, log_before(p[1], " ")), RESULT_UNKNOWN, none);
+			       log_read_name(r, log_before(p[1], " ")), RESULT_UNKNOWN, none)
+		->initiated = true;
 }
 
 /* "Requesting local execution of start operation for RSC on NODE | transition_key=KEY op_key=…", from 3.0.1 on "| transition KEY": only

@@ -109,6 +109,20 @@ static struct operation_done *operations_find_same(struct vec *done,
 	return NULL;
 }
 
+static unsigned operations_request_bit(const struct reported_operation *request)
+{
+	return request->initiated ? 1U : 2U;
+}
+
+/* Whether a request can be for an operation. Each is requested twice: by the DC, and by its node, which may be much later if it is busy. */
+static bool operations_takes_request(const struct operation_done *done,
+				     const struct reported_operation *request)
+{
+	bool is_other_kind = (done->requests & operations_request_bit(request)) == 0;
+	return done->asked_ms == 0 ||
+	       llabs(done->asked_ms - request->ended_ms) <= (is_other_kind ? LATE_MS : SLACK_MS);
+}
+
 /* Finds the result of a request among those of the same thing, which end at `end`. Several logs have the same request. */
 static bool operations_is_answered(struct operation_done *items, size_t end,
 				   const struct reported_operation *request)
@@ -116,16 +130,19 @@ static bool operations_is_answered(struct operation_done *items, size_t end,
 	struct operation_done *answer = NULL;
 	for (size_t i = end; i > 0 && operations_is_same_thing(&items[i - 1].best, request); i--) {
 		int64_t after = items[i - 1].best.ended_ms - request->ended_ms;
-		int64_t asked_ms = items[i - 1].asked_ms;
 		if (after < -SLACK_MS)
 			break;
-		if (after <= ANSWER_MS &&
-		    (asked_ms == 0 || llabs(asked_ms - request->ended_ms) <= SLACK_MS))
+		if (after <= ANSWER_MS && operations_takes_request(&items[i - 1], request))
 			answer = &items[i - 1];
 	}
 	if (answer == NULL)
 		return false;
+	/* The wait for a busy node is part of the operation: it is no pause of the cluster. */
+	if (answer->asked_ms - request->ended_ms > SLACK_MS &&
+	    answer->best.took_ms == answer->best.ended_ms - answer->asked_ms)
+		answer->best.took_ms = -1;
 	answer->asked_ms = request->ended_ms;
+	answer->requests |= operations_request_bit(request);
 	answer->best.logged = true;
 	if (answer->best.took_ms < 0 && answer->best.ended_ms > request->ended_ms)
 		answer->best.took_ms = (int32_t)(answer->best.ended_ms - request->ended_ms);
@@ -171,7 +188,8 @@ static bool operations_is_same_request(const struct reported_operation *a,
 				       const struct reported_operation *b)
 {
 	return a->result == RESULT_UNKNOWN && operations_is_same_thing(a, b) &&
-	       llabs(a->ended_ms - b->ended_ms) <= SLACK_MS;
+	       llabs(a->ended_ms - b->ended_ms) <=
+		       (a->initiated != b->initiated ? LATE_MS : SLACK_MS);
 }
 
 /* Whether a request has no result because its node was gone before: a node that logs requests logs results, too. Other nodes log the same
@@ -266,6 +284,8 @@ void operations_merge(struct reported *said, struct vec *done)
 			same = vec_add(done, sizeof(*same));
 			same->best = *o;
 			same->asked_ms = o->result == RESULT_UNKNOWN ? o->ended_ms : 0;
+			same->requests =
+				o->result == RESULT_UNKNOWN ? operations_request_bit(o) : 0;
 		}
 		reported_seen_add(&same->heard, o->source, o->ended_ms);
 	}

@@ -64,6 +64,7 @@ struct reported_operation {
 	const char *digest; /* of its parameters, or NULL */
 	const char *restart_digest; /* of those that a reload cannot change */
 	const char *decision; /* transition and controller, or NULL */
+	bool initiated; /* the request is the DC's, which the node then passes to its executor */
 	bool logged; /* from a log, which would have the operations before it, too */
 	uint32_t source; /* of the document */
 	struct log_quote raw; /* with its secrets */
@@ -267,6 +268,7 @@ struct operation_done {
 	struct reported_operation best; /* the most exact one, completed from the others */
 	struct seen_by heard;
 	int64_t asked_ms; /* when it was requested; 0: no request was found */
+	unsigned requests; /* the kinds of requests that were found, as bits */
 };
 
 /* Orders operations by node and resource. */

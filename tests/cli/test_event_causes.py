@@ -40,6 +40,26 @@ class Causes(Told):
         self.assertEqual(len(found), 1, [(e["kind"], e["text"]) for e in events])
         return found[0]
 
+    def test_a_start_that_a_busy_node_begins_late_counts_once(self):
+        ordered = log("mars", (10, "Initiating start operation shop_start_0 on venus"))
+        begun = (31, "Requesting local execution of start operation for shop on venus")
+        events = self.tell(mars=ordered, venus=log("venus", begun, (95, "Result of start operation for shop on venus: ok")))
+        self.assertEqual(self.find(events, "start")["time"][11:19], "10:01:35")
+        events = self.tell(mars=ordered, venus=log("venus", begun))
+        self.assertNotIn("start", [event["kind"] for event in events], "it never completed")
+
+    def test_a_node_that_is_back_before_sbd_reports_its_fencing(self):
+        fenced = "Peer venus was terminated (reboot) by mars on behalf of pacemaker-controld.8: OK"
+        lines = [(60, "Node venus state is now lost"), (125, "Node venus state is now member"), (185, fenced),
+                 (188, "Result of start operation for shop on mars: ok")]
+        events = self.tell(mars=log("mars", *lines))
+        for kind in "fenced", "start":
+            self.assertEqual(self.find(events, kind)["root"]["kind"], "node-lost")
+        done = cli_case.run("incident", self.folder.name, "--format=json")
+        self.assertEqual(len(json.loads(done.stdout)["incidents"]), 1)
+        again = [event for event in self.tell(mars=log("mars", *lines, (400, fenced))) if event["kind"] == "fenced"][1]
+        self.assertEqual(again["root"]["kind"], "fenced", "one loss explains one fencing")
+
     def test_a_node_that_is_told_of_its_own_fencing(self):
         """It stops its Pacemaker, and the others start what ran there for the fencing, and not for that."""
         for said in ("We were allegedly just fenced by mars for mars!", "We were alegedly just fenced by mars for mars with ilo!"):
