@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "actions/progress.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -34,6 +35,8 @@ struct verification {
 	struct verify_options options;
 	struct timer timer;
 	int64_t begun_ms; /* monotonic */
+	int64_t advanced_ms; /* when the cluster last made progress; the time limit counts from there */
+	struct progress progress;
 	int64_t asked_ms;
 	bool of_pacemaker; /* a condition is about Pacemaker */
 
@@ -216,13 +219,9 @@ static const struct pcmk_resource *verify_find_under_way(const struct cluster *c
 {
 	const struct pacemaker *p = cluster->pacemaker;
 	for (size_t i = 0; p != NULL && i < p->resource_count; i++) {
-		const struct pcmk_resource *r = &p->resources[i];
-		for (size_t n = 0; pcmk_is_under_way(r) && n < r->node_count; n++) {
-			const struct cluster_node *on = cluster_node_find(cluster, r->nodes[n]);
-			*node = r->nodes[n];
-			if (on != NULL && on->pcmk != NULL && on->pcmk->online == TRI_TRUE)
-				return r;
-		}
+		*node = progress_busy_node(cluster, &p->resources[i]);
+		if (*node != NULL)
+			return &p->resources[i];
 	}
 	return NULL;
 }
@@ -244,13 +243,17 @@ static bool verify_is_at_rest(const struct verification *verification,
 	return true;
 }
 
-/* Whether the time limit has passed. With `waits`, an operation that is under way extends it. */
+/* Whether the time limit has passed. With `waits`, progress and an operation that is under way extend it. */
 static bool verify_is_late(struct verification *verification, const struct cluster *cluster)
 {
 	const struct verify_options *o = &verification->options;
 	char text[512];
 	const char *node;
-	if (clock_mono_ms() - verification->begun_ms < o->limit_ms)
+	int64_t now_ms = clock_mono_ms();
+	if (o->waits != NULL && cluster != NULL && verification->of_pacemaker &&
+	    progress_look(&verification->progress, cluster))
+		verification->advanced_ms = now_ms;
+	if (now_ms - verification->begun_ms < o->limit_ms)
 		return false;
 	const struct pcmk_resource *r =
 		o->waits == NULL || cluster == NULL ? NULL : verify_find_under_way(cluster, &node);
@@ -260,7 +263,7 @@ static bool verify_is_late(struct verification *verification, const struct clust
 		verification->wait_reported = true;
 		o->waits(o->user, text);
 	}
-	return r == NULL;
+	return r == NULL && now_ms - verification->advanced_ms >= o->limit_ms;
 }
 
 static void verify_tick(void *data);
@@ -308,6 +311,7 @@ struct verification *verify_new(const struct verify_options *options)
 	verification->options = *options;
 	verification->arena = arena_new();
 	verification->begun_ms = clock_mono_ms();
+	verification->advanced_ms = verification->begun_ms;
 	/* Pacemaker's scheduler knows nothing of HAProxy's sessions and servers. */
 	for (size_t i = 0; i < options->count; i++)
 		verification->of_pacemaker = verification->of_pacemaker ||
@@ -340,6 +344,7 @@ void verify_free(struct verification *verification)
 	timer_stop(&verification->timer);
 	io_cancel(verification->job);
 	bytes_done(&verification->answer);
+	progress_done(&verification->progress);
 	arena_free(verification->arena);
 	free(verification);
 }

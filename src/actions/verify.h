@@ -36,7 +36,7 @@ struct verify_options {
 	int64_t acted_ms; /* wall clock; earlier failures are not the reason */
 	int64_t limit_ms;
 	/* If not NULL, an operation that is under way at the time limit is waited for, and reported here. Pacemaker
-	 * ends each operation by its timeout. */
+	 * ends each operation by its timeout. The limit then also begins anew with any progress (actions/progress.h). */
 	void (*waits)(void *user, const char *what);
 	/* Returns further conditions that must hold, in words, or NULL. May be NULL: only `conditions` count. */
 	const char *(*owed)(void *user);

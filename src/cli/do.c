@@ -302,12 +302,14 @@ static void do_stage_changed(void *user)
 static void do_begin_task(struct doing *d)
 {
 	struct error err;
+	/* Only a limit that the operator has set ends the wait for a cluster that is still working. */
+	bool is_limited = settings_is_given(d->settings, OPT_WAIT);
 	const struct task_options options = {
 		.io = d->loop.io,
 		.engine = fleet_engine(d->fleet, 0),
 		.baseline = d->baseline,
 		.at_most_ms = settings_ms(d->settings, OPT_AT_MOST, -1),
-		.wait_ms = settings_ms(d->settings, OPT_WAIT, -1),
+		.wait_ms = is_limited ? settings_ms(d->settings, OPT_WAIT, -1) : -1,
 		.changed = do_stage_changed,
 		.progress = do_print_message,
 		.done = do_run_done,

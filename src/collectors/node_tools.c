@@ -22,9 +22,6 @@
 #define TIMEOUT_MS  ((int64_t)30000)
 #define MAX_BYTES   ((size_t)1024 * 1024)
 
-/* The most that SBD uses. */
-#define DEVICES_MAX 3
-
 /* Begins the line before the output of a tool, and the one after it with the exit status. */
 #define MARK "@holter "
 
@@ -47,6 +44,7 @@ static const char script[] =
 	"fi; done; "
 	"d=$(cat /etc/sysconfig/sbd /etc/default/sbd 2>/dev/null | "
 	"sed -n \"s/^[[:space:]]*SBD_DEVICE=//p\" | tail -n 1 | tr -d \"\\042\\047 \"); "
+	"printf \"" MARK "sbd-devices %s\\n\" \"$d\"; "
 	"set -f; IFS=\";\"; for i in $d; do if [ -b \"$i\" ]; then "
 	"if [ -n \"$s\" ] || { [ -r \"$i\" ] && [ -w \"$i\" ]; }; then "
 	"run \"sbd-list $i\" 5 sbd -d \"$i\" list; run \"sbd-dump $i\" 5 sbd -d \"$i\" dump; fi; "
@@ -64,7 +62,7 @@ static const char *const by_sudo[] = { "sh", "-c", script, "holter", "sudo", NUL
 struct build {
 	struct arena *arena;
 	struct node_tools *tools;
-	struct sbd_device devices[DEVICES_MAX];
+	struct sbd_device devices[SBD_DEVICES_MAX];
 	struct qdevice_state qdevice;
 	const char *offset;
 	size_t error_cap;
@@ -95,11 +93,13 @@ static void node_tools_add_error(struct build *b, const char *tool, const char *
 static struct sbd_device *node_tools_get_device(struct build *b, const char *path)
 {
 	struct sbd_device *device = FIND_BY(b->devices, b->tools->sbd_count, path, path);
-	if (device != NULL || b->tools->sbd_count == DEVICES_MAX)
+	if (device != NULL || b->tools->sbd_count == SBD_DEVICES_MAX)
 		return device;
 	device = &b->devices[b->tools->sbd_count++];
 	*device = (struct sbd_device){
 		.path = arena_strdup(b->arena, path),
+		.readable = TRI_UNKNOWN,
+		.error = "not queried",
 		.watched = TRI_UNKNOWN,
 		.watchdog_s = -1,
 		.msgwait_s = -1,
@@ -119,18 +119,32 @@ static void node_tools_read_processes(struct build *b, const char *text)
 	}
 }
 
+/* sbd exits with 1 if it cannot read a device, but so does sudo if it refuses to run it. */
+static bool node_tools_blames_device(const char *status, const char *words)
+{
+	return strcmp(status, "1") == 0 && !text_has_prefix_of("sudo: |sudo-rs: |Sorry, ", words);
+}
+
 static void node_tools_read_device(struct build *b, bool list, const char *path, char *text,
-				   bool failed, const char *words)
+				   const char *status, const char *words)
 {
 	struct error err;
 	struct sbd_device *device = node_tools_get_device(b, path);
-	if (device == NULL || device->error != NULL)
+	if (device == NULL || device->readable == TRI_FALSE)
 		return;
-	if (failed)
-		device->error = arena_strdup(b->arena, words);
-	else if (!(list ? node_tools_sbd_read_list(text, b->arena, device, &err)
-			: node_tools_sbd_read_dump(text, device, &err)))
+	if (strcmp(status, "0") != 0) {
+		if (node_tools_blames_device(status, words))
+			device->readable = TRI_FALSE;
+		if (list || device->readable == TRI_FALSE)
+			device->error = arena_strdup(b->arena, words);
+	} else if (!(list ? node_tools_sbd_read_list(text, b->arena, device, &err)
+			  : node_tools_sbd_read_dump(text, device, &err))) {
+		device->readable = TRI_FALSE;
 		device->error = arena_strdup(b->arena, err.text);
+	} else if (list) {
+		device->readable = TRI_TRUE;
+		device->error = NULL;
+	}
 }
 
 static void node_tools_read_answer(struct build *b, const char *what, char *text,
@@ -141,14 +155,14 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 	bool ok = true;
 	bool failed = strcmp(status, "0") != 0;
 	text_one_line(text, strlen(text), words, sizeof(words));
-	if (text_is_choice("124|137", status))
+	if (status[0] == '\0' || text_is_choice("124|137", status))
 		strcpy(words, "timed out");
 	else if (failed && words[0] == '\0')
 		strcpy(words, "no response");
 	if (text_has_prefix(what, "sbd-list ") || text_has_prefix(what, "sbd-dump "))
-		node_tools_read_device(b, what[4] == 'l', what + strlen("sbd-list "), text, failed,
+		node_tools_read_device(b, what[4] == 'l', what + strlen("sbd-list "), text, status,
 				       words);
-	else if (strcmp(what, "sbd-processes") == 0)
+	else if (strcmp(what, "sbd-processes") == 0 && !failed)
 		node_tools_read_processes(b, text);
 	else if (failed)
 		node_tools_add_error(b, what, words);
@@ -166,6 +180,16 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 		node_tools_add_error(b, what, err.text);
 }
 
+/* Notes all devices before any is read: a majority is one of all, also if the time is up after the first. */
+static void node_tools_read_devices(struct build *b, const char *list)
+{
+	char *rest = arena_strdup(b->arena, list);
+	for (const char *path; (path = strsep(&rest, ";")) != NULL;) {
+		if (path[0] != '\0')
+			node_tools_get_device(b, path);
+	}
+}
+
 /* Reads a fact that is on one line; false for another line. */
 static bool node_tools_read_fact(struct build *b, const char *line)
 {
@@ -173,6 +197,8 @@ static bool node_tools_read_fact(struct build *b, const char *line)
 		b->tools->node = arena_strdup(b->arena, line + strlen("node "));
 	else if (text_has_prefix(line, "offset "))
 		b->offset = arena_strdup(b->arena, line + strlen("offset "));
+	else if (text_has_prefix(line, "sbd-devices "))
+		node_tools_read_devices(b, line + strlen("sbd-devices "));
 	else if (text_has_prefix(line, "watchdog "))
 		b->tools->watchdog = arena_strdup(b->arena, line + strlen("watchdog "));
 	else
@@ -188,7 +214,7 @@ static void node_tools_read_all(struct build *b, char *text)
 		char *what = text + strlen(MARK);
 		text = what;
 		strsep(&text, "\n");
-		if (node_tools_read_fact(b, what) || text == NULL)
+		if (text == NULL || node_tools_read_fact(b, what))
 			continue;
 		/* If a tool prints nothing, its end mark follows at once. */
 		char *answer = text;

@@ -479,6 +479,11 @@ int64_t settings_number(const struct settings *settings, enum option_id id)
 	return number;
 }
 
+bool settings_is_given(const struct settings *settings, enum option_id id)
+{
+	return strcmp(settings->origins[id], DEFAULT_ORIGIN) != 0;
+}
+
 bool settings_check_one_cluster(const struct settings *settings, struct error *err)
 {
 	return settings->cluster_count == 1 ||

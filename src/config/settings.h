@@ -63,6 +63,9 @@ int64_t settings_ms(const struct settings *settings, enum option_id id, int64_t 
 int64_t settings_number(const struct settings *settings, enum option_id id);
 const char *settings_text(const struct settings *settings, enum option_id id);
 
+/* Whether the command line or a file sets an option, even to its default. */
+bool settings_is_given(const struct settings *settings, enum option_id id);
+
 /* For commands that work on a single cluster. False with `err` if there are several. */
 bool settings_check_one_cluster(const struct settings *settings, struct error *err);
 

@@ -22,15 +22,16 @@ static const struct node_tools *metrics_tools_output(const struct world_cluster 
 
 /* SBD. */
 
-/* Whether all nodes that were asked can read a device; unknown if none was. */
+/* Whether all nodes that were asked can read a device; unknown if none could find out. */
 static int8_t metrics_tools_is_readable(const struct world_cluster *wc, const char *device)
 {
 	int8_t read = TRI_UNKNOWN;
 	for (size_t i = 0; i < wc->snapshot->tool_count; i++) {
 		const struct node_tools *t = metrics_tools_output(wc, i);
 		for (size_t k = 0; t != NULL && k < t->sbd_count; k++) {
-			if (strcmp(t->sbd[k].path, device) == 0)
-				read = tri_of(read != TRI_FALSE && t->sbd[k].error == NULL);
+			if (strcmp(t->sbd[k].path, device) == 0 && read != TRI_FALSE &&
+			    t->sbd[k].readable != TRI_UNKNOWN)
+				read = t->sbd[k].readable;
 		}
 	}
 	return read;
@@ -84,10 +85,11 @@ static void metrics_tools_put_sbd(struct metrics *m, const struct world_cluster 
 	const struct cib *cib = wc->cluster->cib;
 	for (size_t i = 0; i < wc->snapshot->tool_count; i++) {
 		const struct node_tools *t = metrics_tools_output(wc, i);
-		for (size_t k = 0; t != NULL && k < t->sbd_count; k++)
-			metrics_tools_put_device(m, t->sbd[k].path,
-						 metrics_tools_is_readable(wc, t->sbd[k].path) ==
-							 TRI_TRUE);
+		for (size_t k = 0; t != NULL && k < t->sbd_count; k++) {
+			int8_t readable = metrics_tools_is_readable(wc, t->sbd[k].path);
+			if (readable != TRI_UNKNOWN)
+				metrics_tools_put_device(m, t->sbd[k].path, readable == TRI_TRUE);
+		}
 	}
 	for (size_t i = 0; cib != NULL && i < cib->resource_count; i++)
 		metrics_tools_put_devices(m, wc, &cib->resources[i]);

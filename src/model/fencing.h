@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "model/cluster.h"
+#include "model/node_tools.h"
 
 struct arena;
 
@@ -32,6 +33,34 @@ struct fencing_facts {
 
 void fencing_fact(struct fencing_facts *facts, const char *what, int8_t good, int64_t at_ms,
 		  const char *format, ...) PRINTF_LIKE(5, 6);
+
+/* SBD's devices, from the tools of all nodes that were queried. All nodes see the same slots, but each has its own path to a device. */
+
+/* A device that a node cannot read. */
+struct sbd_loss {
+	const struct sbd_device *device; /* NULL: no loss is known */
+	const char *node;
+};
+
+/* The tools of the first node that has SBD's devices, or NULL. */
+const struct node_tools *fencing_sbd_find_tools(const struct snapshot *snapshot);
+
+/* The device as the first node that could list its slots reports it, or NULL. */
+const struct sbd_device *fencing_sbd_find_listed(const struct snapshot *snapshot, const char *path);
+
+/* The slot of a node, or NULL. `device` may be NULL. */
+const struct sbd_slot *fencing_sbd_find_slot(const struct sbd_device *device, const char *node);
+
+/* Whether a slot, which may be NULL, has a fencing message. With SBD_STARTMODE=clean, sbd then refuses to start. */
+bool fencing_sbd_has_message(const struct sbd_slot *slot);
+
+/* The loss of a device on this node. */
+struct sbd_loss fencing_sbd_find_own_loss(const struct snapshot *snapshot, const char *path,
+					  const char *node);
+
+/* The loss that keeps a message on a device from reaching a node: the node cannot read it, or no other online node can write it. */
+struct sbd_loss fencing_sbd_find_loss(const struct cluster *cluster, const char *path,
+				      const char *node);
 
 /* Adds SBD's devices with the node's slots. Returns why SBD could not fence it; NULL: it could, or nothing is known. */
 const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster *cluster,

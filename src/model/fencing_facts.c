@@ -10,10 +10,14 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
+#include "base/host.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/node_tools.h"
+#include "model/pacemaker.h"
+#include "model/snapshot.h"
 #include "model/tri.h"
 
 /* A booth site sends at least every half term, which is some minutes. */
@@ -34,46 +38,113 @@ void fencing_fact(struct fencing_facts *facts, const char *what, int8_t good, in
 	};
 }
 
-static const struct sbd_slot *fencing_facts_slot(const struct sbd_device *device, const char *node)
+/* NULL if the last query failed: what a node reported before it was fenced is no longer true. */
+static const struct node_tools *fencing_sbd_current_tools(const struct snapshot *snapshot, size_t i)
 {
-	for (size_t i = 0; i < device->slot_count; i++) {
+	const struct snapshot_source *source = &snapshot->tools[i];
+	if (source->section == NULL || source->status.state == FETCH_FAILED)
+		return NULL;
+	return source->section->data.tools;
+}
+
+static const struct sbd_device *fencing_sbd_find_device(const struct node_tools *tools,
+							const char *path)
+{
+	return tools == NULL ? NULL : FIND_BY(tools->sbd, tools->sbd_count, path, path);
+}
+
+const struct node_tools *fencing_sbd_find_tools(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->tool_count; i++) {
+		const struct node_tools *tools = fencing_sbd_current_tools(snapshot, i);
+		if (tools != NULL && tools->sbd_count > 0)
+			return tools;
+	}
+	return NULL;
+}
+
+const struct sbd_device *fencing_sbd_find_listed(const struct snapshot *snapshot, const char *path)
+{
+	for (size_t i = 0; i < snapshot->tool_count; i++) {
+		const struct sbd_device *device =
+			fencing_sbd_find_device(fencing_sbd_current_tools(snapshot, i), path);
+		if (device != NULL && device->readable == TRI_TRUE)
+			return device;
+	}
+	return NULL;
+}
+
+const struct sbd_slot *fencing_sbd_find_slot(const struct sbd_device *device, const char *node)
+{
+	for (size_t i = 0; device != NULL && i < device->slot_count; i++) {
 		if (strcasecmp(device->slots[i].node, node) == 0)
 			return &device->slots[i];
 	}
 	return NULL;
 }
 
-/* Adds a device. Returns whether the node's sbd would read a message there. */
-static bool fencing_facts_add_device(struct fencing_facts *facts, const struct sbd_device *device,
-				     const char *node)
+bool fencing_sbd_has_message(const struct sbd_slot *slot)
 {
-	const struct sbd_slot *slot = fencing_facts_slot(device, node);
+	return slot != NULL && !text_is_choice("clear|test|exit", slot->message);
+}
+
+struct sbd_loss fencing_sbd_find_own_loss(const struct snapshot *snapshot, const char *path,
+					  const char *node)
+{
+	for (size_t i = 0; i < snapshot->tool_count; i++) {
+		const struct node_tools *tools = fencing_sbd_current_tools(snapshot, i);
+		const struct sbd_device *device = fencing_sbd_find_device(tools, path);
+		if (device != NULL && device->readable == TRI_FALSE && tools->node != NULL &&
+		    host_is_same(tools->node, node))
+			return (struct sbd_loss){ .device = device, .node = node };
+	}
+	return (struct sbd_loss){ .device = NULL };
+}
+
+struct sbd_loss fencing_sbd_find_loss(const struct cluster *cluster, const char *path,
+				      const char *node)
+{
+	struct sbd_loss loss = fencing_sbd_find_own_loss(cluster->snapshot, path, node);
+	if (loss.device != NULL)
+		return loss;
+	for (size_t i = 0; i < cluster->node_count; i++) {
+		const struct cluster_node *other = &cluster->nodes[i];
+		if (other->pcmk == NULL || other->pcmk->type != PCMK_NODE_MEMBER ||
+		    other->pcmk->online != TRI_TRUE || other->pcmk->pending == TRI_TRUE ||
+		    strcasecmp(other->name, node) == 0)
+			continue;
+		loss = fencing_sbd_find_own_loss(cluster->snapshot, path, other->name);
+		if (loss.device == NULL)
+			break;
+	}
+	return loss;
+}
+
+/* Adds a device. Returns whether the node's sbd would read a message there. */
+static int8_t fencing_facts_add_device(struct fencing_facts *facts, const struct cluster *cluster,
+				       const struct sbd_device *device, const char *node)
+{
 	const char *path = device->path;
-	if (device->error != NULL)
-		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s is not responding: %s", path,
+	const struct sbd_loss loss = fencing_sbd_find_loss(cluster, path, node);
+	const struct sbd_device *listed = fencing_sbd_find_listed(cluster->snapshot, path);
+	const struct sbd_slot *slot = fencing_sbd_find_slot(listed, node);
+	if (loss.device != NULL)
+		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s cannot be read on %s (%s)", path,
+			     loss.node, loss.device->error);
+	else if (listed == NULL)
+		fencing_fact(facts, "SBD", TRI_UNKNOWN, -1, "%s: slot is unknown (%s)", path,
 			     device->error);
 	else if (slot == NULL)
 		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s has no slot for this node", path);
-	else if (text_is_choice("clear|test", slot->message))
-		fencing_fact(facts, "SBD", TRI_TRUE, -1, "%s: slot is clear", path);
-	else if (strcmp(slot->message, "exit") == 0)
-		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s: sbd was stopped on this node", path);
-	else
+	else if (fencing_sbd_has_message(slot))
 		fencing_fact(facts, "SBD", TRI_FALSE, -1,
 			     "%s: \"%s\" from %s; sbd has not started on this node since", path,
 			     slot->message, text_or(slot->sender, "?"));
-	return facts->items[facts->count - 1].good == TRI_TRUE;
-}
-
-/* The tools of the first node that has SBD's devices: all nodes see the same. */
-static const struct node_tools *fencing_facts_find_sbd(const struct snapshot *snapshot)
-{
-	for (size_t i = 0; i < snapshot->tool_count; i++) {
-		const struct section *s = snapshot->tools[i].section;
-		if (s != NULL && s->data.tools->sbd_count > 0)
-			return s->data.tools;
-	}
-	return NULL;
+	else if (strcmp(slot->message, "exit") == 0)
+		fencing_fact(facts, "SBD", TRI_FALSE, -1, "%s: sbd was stopped on this node", path);
+	else
+		fencing_fact(facts, "SBD", TRI_TRUE, -1, "%s: slot is clear", path);
+	return facts->items[facts->count - 1].good;
 }
 
 /* SBD's fencing takes msgwait. Returns a warning if Pacemaker's timeout is shorter, or NULL. */
@@ -94,24 +165,25 @@ static const char *fencing_facts_check_limit(const struct fencing_facts *facts,
 const char *fencing_facts_sbd(struct fencing_facts *facts, const struct cluster *cluster,
 			      const char *node)
 {
-	const struct node_tools *tools = fencing_facts_find_sbd(cluster->snapshot);
+	const struct node_tools *tools = fencing_sbd_find_tools(cluster->snapshot);
 	const char *why = NULL;
-	size_t good = 0;
+	size_t usable = 0; /* or unknown */
 	if (tools == NULL)
 		return NULL;
 	for (size_t i = 0; i < tools->sbd_count; i++) {
-		good += fencing_facts_add_device(facts, &tools->sbd[i], node);
+		usable +=
+			fencing_facts_add_device(facts, cluster, &tools->sbd[i], node) != TRI_FALSE;
 		if (why == NULL)
 			why = fencing_facts_check_limit(facts, cluster, &tools->sbd[i]);
 	}
 	/* A majority of devices must get the message; of two that is both. */
-	if (good * 2 > tools->sbd_count)
+	if (usable * 2 > tools->sbd_count)
 		return why;
 	return tools->sbd_count == 1 ? facts->items[facts->count - 1].text
 				     : arena_printf(facts->arena,
 						    "SBD can reach this node through only %zu of "
 						    "%zu devices (no majority)",
-						    good, tools->sbd_count);
+						    usable, tools->sbd_count);
 }
 
 static const char *fencing_facts_vote(int8_t votes)

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/corosync.h"
+#include "model/daemon.h"
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 
@@ -26,6 +27,9 @@ static bool node_tools_has_storage(const struct cib *cib)
 
 bool node_tools_are_wanted(const struct snapshot *snapshot)
 {
+	/* SBD may be what keeps it from starting, and without it there is no CIB to show whether SBD is used. */
+	if (daemon_lacks_local_pacemaker(snapshot))
+		return true;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct section *s = snapshot->sources[i].section;
 		if (s == NULL)

@@ -67,6 +67,9 @@ struct drbd_volume {
 	int64_t counts[DRBD_COUNT_COUNT];
 };
 
+/* The most that SBD uses. */
+#define SBD_DEVICES_MAX 3
+
 struct sbd_slot {
 	const char *node;
 	const char *message; /* "clear", "reset", "exit" … */
@@ -75,7 +78,8 @@ struct sbd_slot {
 
 struct sbd_device {
 	const char *path;
-	const char *error; /* why it did not answer; NULL: it did */
+	int8_t readable; /* unknown if sbd timed out or could not be run: that says nothing about the device */
+	const char *error; /* why its slots were not read; NULL: they were */
 	int8_t watched; /* the node has a process that reads it */
 	int32_t watchdog_s; /* timeouts of its header */
 	int32_t msgwait_s;

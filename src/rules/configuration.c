@@ -114,24 +114,6 @@ static bool configuration_is_fencing_configured(const struct cib *cib)
 	return false;
 }
 
-/* Reports an online node that SBD cannot fence because something is missing. A node that is off needs nothing. */
-static void configuration_check_sbd(struct rule_context *j, const struct fencing *fencing,
-				    const char *node)
-{
-	const struct cluster_node *known = cluster_node_find(j->cluster, node);
-	const char *why = fencing_sbd_trouble(fencing, node);
-	struct problem *p = why == NULL || known->pcmk->online != TRI_TRUE
-				    ? NULL
-				    : rules_add(j, THING_NODE, node);
-	if (p == NULL)
-		return;
-	p->said = (struct statement){
-		.name = node, .verb = VERB_CANNOT, .state = "be fenced", .why = why
-	};
-	p->evidence = rules_text(j, "sbd: %s", why);
-	p->command = rules_command(j, "stonith_admin", "--list", node);
-}
-
 static struct statement configuration_describe_cover(struct rule_context *j,
 						     const struct fencing_cover *cover,
 						     const char *node)
@@ -161,7 +143,7 @@ static void configuration_check_node(struct rule_context *j, const struct fencin
 {
 	const struct fencing_cover cover = fencing_cover(fencing, node);
 	if (cover.fenceable != TRI_FALSE && !cover.doubtful) {
-		configuration_check_sbd(j, fencing, node);
+		rules_check_sbd(j, fencing, node);
 		return;
 	}
 	struct problem *p = rules_add(j, THING_NODE, node);

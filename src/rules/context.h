@@ -20,6 +20,7 @@
 #include "served/lost_requests.h"
 
 struct arena;
+struct fencing;
 struct node_servers;
 
 /* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
@@ -291,6 +292,13 @@ void rules_set_guest_causes(struct rule_context *j);
  * person. `cause`: the problem of the device, or PROBLEM_NO_CAUSE. */
 void rules_mark_unfenceable(struct rule_context *j, const char *node, const char *why,
 			    size_t cause);
+
+/* sbd.c: reports an online node that SBD cannot fence, or that has lost a device. A node that is off needs nothing. */
+void rules_check_sbd(struct rule_context *j, const struct fencing *fencing, const char *node);
+
+/* sbd.c: adds a fencing message in a node's slot, and the command that clears it, to the problem that Pacemaker is not running there. Runs
+ * after all rules. */
+void rules_explain_sbd_slots(struct rule_context *j);
 
 /* kept_stopped.c: adds resources that are down, and that Pacemaker does not start because it does not manage them. */
 void rules_find_left_down(struct rule_context *j);

@@ -220,7 +220,8 @@
 	  "run only on the node itself, needs SBD while SBD is not running, or has failed on " \
 	  "every other node. Pacemaker still uses a failed device. Devices that look up their " \
 	  "targets at run time are not checked. Without the CIB, this is reported only if no " \
-	  "device works at all.") \
+	  "device works at all. With SBD, this also reports a node that cannot read a device, or " \
+	  "whose slot is missing or not clear.") \
 	X(rule_leftover_constraint, PROBLEM_LEFTOVER_CONSTRAINT, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "PIN OR BAN", \
 	  "A move or ban left a location constraint behind. This is only informational if the " \

@@ -8,6 +8,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "model/cib_option.h"
+#include "model/daemon.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
@@ -119,34 +120,6 @@ void rule_cluster_unreachable(struct rule_context *j)
 	j->unreachable = rules_last(j);
 }
 
-static bool sources_has_any(const char *text, const char *const *words)
-{
-	for (; *words != NULL; words++) {
-		if (strcasestr(text, *words) != NULL)
-			return true;
-	}
-	return false;
-}
-
-/* Whether the source reports that nothing of the cluster runs on the host. Only a live reading does. */
-static bool sources_is_not_running(const struct snapshot_source *source)
-{
-	/* crm_mon's exit status 102 and its messages in several versions; those of corosync's tools and libraries. */
-	static const char *const pacemaker[] = { "not connected", "status 102", "status 107",
-						 "cluster is not available", NULL };
-	static const char *const corosync[] = { "CS_ERR_LIBRARY",
-						"Cannot initialize CMAP service",
-						"Cannot initialize QUORUM service",
-						"configuration API error 2",
-						"not running",
-						NULL };
-	if (!sources_has_failed(source) || snapshot_was_denied(&source->status) ||
-	    strcmp(source->kind, "file") == 0)
-		return false;
-	return sources_has_any(source->status.reason,
-			       source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
-}
-
 static const char *sources_host_words(const struct snapshot_source *source)
 {
 	if (source->host != NULL)
@@ -161,7 +134,7 @@ static bool sources_add_not_running(struct rule_context *j, enum section_kind ki
 	const struct snapshot *snapshot = j->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind != kind || !sources_is_not_running(source))
+		if (source->section_kind != kind || !daemon_is_not_running(source))
 			continue;
 		struct problem *p = rules_add(j, THING_CLUSTER, "");
 		if (p == NULL)
@@ -212,9 +185,9 @@ void rule_source_failed(struct rule_context *j)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		bool pacemaker = source->section_kind == SECTION_PACEMAKER;
 		bool corosync = source->section_kind == SECTION_COROSYNC;
-		if (!sources_has_failed(source) || (pacemaker && sources_is_not_running(source)) ||
+		if (!sources_has_failed(source) || (pacemaker && daemon_is_not_running(source)) ||
 		    (corosync && j->corosync_down != PROBLEM_NO_CAUSE &&
-		     sources_is_not_running(source)))
+		     daemon_is_not_running(source)))
 			continue;
 		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)

@@ -110,6 +110,11 @@ class Explain(Case):
         self.assertIn("cannot be read", said)
         self.assertNotIn("create", said)
 
+    def test_a_slot_of_sbd_is_cleared_on_its_disk(self):
+        found = "warning: servant_md: Found fencing message - aborting start-up. Manual intervention required!"
+        for line, disk in (f"sbd[9]: /dev/mapper/quorum:  {found}", "/dev/mapper/quorum"), (f"sbd[9]: {found}", "/dev/DISK"):
+            self.assertIn(f"sbd -d {disk} message LOCAL clear", words(run("explain", line)))
+
     def test_text_from_a_log_stays_text(self):
         result = run("explain", stdin=NO_DEVICE.replace("venus", "ve\x1b]0;x\x07nus") + "\n")
         self.assertNotIn("\x1b", result.stdout)

@@ -90,6 +90,33 @@ class Tools(Case):
         self.assertNotIn("unreadable", done.stdout)
         self.assertIn("quorum device: witness.example:5403", done.stdout)
 
+    def with_sbd(self, sbd):
+        """Makes the node's script find one SBD device, and this stand-in for sbd."""
+        self.write("sbd.conf", "SBD_DEVICE=/dev/null\n")
+        self.stand_in("sbd", sbd)
+        self.stand_in("ps", "true")
+        self.stand_in("sh", f"""script=$(printf %s "$2" | sed 's|/etc/sysconfig/sbd /etc/default/sbd|{self.folder.name}/sbd.conf|; s|\\[ -b |[ -c |')
+            shift 2; exec /bin/sh -c "$script" "$@" """)
+
+    def test_an_sbd_that_is_too_slow_is_no_lost_disk(self):
+        self.with_sbd("exec sleep 4")
+        self.assertIn("/dev/null: slot is unknown", self.evidence("true", "true", words="slot is unknown"))
+
+    def test_a_slot_is_named_where_it_keeps_pacemaker_from_starting(self):
+        node = os.uname().nodename
+        self.with_sbd(f"""[ "$3" = list ] && printf '0\\t%s\\treset\\tother\\n' {node} || printf 'Timeout (%s) : 5\\n' watchdog msgwait""")
+        for tool in "crm_mon", "cibadmin":
+            self.stand_in(tool, "echo 'crm_mon: Error: cluster is not available on this node' >&2; exit 102")
+        end = time.monotonic() + 30
+        while True:
+            done = run("snapshot", "--format=json", "--pacemaker=local", "--corosync=off", "--haproxy=off",
+                       env={"PATH": f"{self.folder.name}:{os.environ['PATH']}"})
+            if "SBD" in done.stdout or time.monotonic() > end:
+                break
+        problems = json.loads(done.stdout)["clusters"][0]["problems"]
+        self.assertIn("Pacemaker is not running on this host: its SBD slot is not clear", [problem["text"] for problem in problems])
+        self.assertEqual(problems[0]["command"], f"sbd -d /dev/null message {node} clear")
+
     def test_nobody_is_asked_without_need(self):
         self.evidence("false", "true")
         self.assertFalse(os.path.exists(f"{self.folder.name}/calls"))
