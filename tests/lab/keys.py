@@ -194,7 +194,7 @@ def frame(function):
         step("Esc", r"holter", r"select a problem|:ack "),
         step("m", r"now selects text|has no mouse"),
         step("m", r"now selects rows|has no mouse"),
-        step("t", r"theme \w+"),
+        step("t", r"theme \w+|keeping the mono theme"),
         *[step(key, f"{re.escape(key)} {UNKNOWN}") for key in "<>,.{}"],  # they are of the past
         step("@", r"or 10min \(ago\)"),
         step("Esc", r"holter", r"or 10min \(ago\)"),
