@@ -190,8 +190,10 @@ static void follower_update_status(const struct follower *follower, struct shown
 	struct fetch_status *status = &shown->status;
 	size_t index;
 	const struct stream *stream = follower_find_stream(follower, shown, &index);
-	const struct stream_source source =
-		stream != NULL ? stream_source(stream, index) : (struct stream_source){ 0 };
+	struct stream_source source;
+	memset(&source, 0, sizeof(source));
+	if (stream != NULL)
+		source = stream_source(stream, index);
 	const char *ended = stream_end_reason(follower->stream);
 	if (stream != follower->stream && stream != NULL)
 		ended = silence = NULL;
