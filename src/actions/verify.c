@@ -250,6 +250,12 @@ static bool verify_is_late(struct verification *verification, const struct clust
 	char text[512];
 	const char *node;
 	int64_t now_ms = clock_mono_ms();
+	/* The last status of a cluster that has stopped responding would show its operations as under way forever. */
+	const struct condition status = { .kind = CONDITION_ON_NODE };
+	if (cluster != NULL &&
+	    !action_has_data_since(cluster->snapshot, &status, now_ms - o->limit_ms,
+				   clock_wall_ms() - o->limit_ms))
+		cluster = NULL;
 	if (o->waits != NULL && cluster != NULL && verification->of_pacemaker &&
 	    progress_look(&verification->progress, cluster))
 		verification->advanced_ms = now_ms;
