@@ -335,10 +335,10 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 	const struct cluster_node *node = cluster_node_find(input->cluster, input->values[0]);
 	warn_cut_off(input->cluster, node->name, "its resources may run twice", plan);
 	if (input->cluster->corosync == NULL)
-		plan_note_add(
-			plan,
-			"corosync is unavailable, so it is unknown whether %s is still a member",
-			node->name);
+		plan_note_add(plan,
+			      "corosync status is unavailable, so it is unknown whether %s is "
+			      "still a member",
+			      node->name);
 	const char *name = arena_strdup(plan->arena, node->name);
 	plan->summary = arena_printf(plan->arena, "confirm that %s is off", name);
 	ask_whether_alive(input->cluster, node, name, plan);

@@ -425,7 +425,7 @@ static bool can_fail_count(const struct command_input *input, struct error *err)
 	const char *id = cluster->resources[named].pcmk->id;
 	return strcmp(input->values[0], "reset") != 0 ||
 	       next_counted(cluster, id, node, &at) != NULL ||
-	       error_set(err, "%s: fail count 0 on all nodes%s", id,
+	       error_set(err, "%s: fail count 0 on %s%s", id, text_or(node, "all nodes"),
 			 pcmk_history_lag(cluster->pacemaker, lag, sizeof(lag)));
 }
 
@@ -453,7 +453,8 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 	if (reset)
 		note_whole(cluster, plan, named);
 	if (plan->notes.count == 0)
-		plan_note_add(plan, "%s: fail count 0 on all nodes%s", id, lag);
+		plan_note_add(plan, "%s: fail count 0 on %s%s", id,
+			      text_or(input->values[2], "all nodes"), lag);
 	plan->summary =
 		arena_printf(plan->arena, "%s the fail count of %s", reset ? "reset" : "show", id);
 	return true;

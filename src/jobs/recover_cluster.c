@@ -18,8 +18,10 @@
 #define UNBLOCK \
 	"if ! command -v ping >/dev/null; then echo \"ping is not installed here\"; exit 1; fi; " \
 	"for node in $1; do ping -c 1 -W 2 \"$node\" >/dev/null 2>&1; case $? in 0) echo \"$node " \
-	"responds to ping: it is not powered off\"; exit 1 ;; 1) ;; *) echo \"cannot ping " \
-	"$node\"; exit 1 ;; esac; done; for node in $1; do stonith_admin --confirm=\"$node\" || " \
+	"responds to ping: it is not powered off\"; exit 1 ;; 1) ;; *) echo \"ping failed, so " \
+	"the state of " \
+	"$node is unknown\"; exit 1 ;; esac; done; for node in $1; do stonith_admin " \
+	"--confirm=\"$node\" || " \
 	"exit; done; corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
 
 static const struct job_stage quorum_stages[] = {

@@ -120,7 +120,7 @@ static const struct released_job {
 	  4 }, /* drill, without the wait for the other nodes */
 	{ "6ce00def8746e07a", "fa029be726e24520", LACKS_NONE }, /* patch */
 	{ "60486ab0c340276f", "aa4802c1dca87aa0", LACKS_NONE }, /* drill */
-	{ "110fe52ca1f1b3be", "d119359cff7d5f17", LACKS_NONE }, /* recover-quorum */
+	{ "110fe52ca1f1b3be", "6639d7b013897dfe", LACKS_NONE }, /* recover-quorum */
 	{ "5ef4d3dce54e3afa", "b33cabd4b6bb2d9f", LACKS_NONE }, /* recover-fencing */
 	{ "5eec3f9e2dd90179", "b71a9129f7b32252", LACKS_NONE }, /* recover-node */
 	{ "39909d5f8d1e6631", "3b26003882ab1844", LACKS_NONE }, /* recover-stop */
