@@ -273,7 +273,7 @@ const char *interruption_verb(const struct interruption *interruption)
 
 char *interruption_words(const struct interruption *interruption, char *out, size_t size)
 {
-	char time[96];
+	char time[136];
 	snprintf(out, size, "%s %s %s", interruption->title, interruption_verb(interruption),
 		 interruption->lasts ? "afterward"
 				     : interruption_time(interruption, time, sizeof(time)));

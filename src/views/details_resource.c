@@ -22,13 +22,13 @@ static void add_target_role(struct details *d, const struct cluster_resource *r)
 	const struct cib_pair *pair =
 		r->cib == NULL ? NULL : cib_pair_find(&r->cib->meta, "target-role");
 	const char *role = r->pcmk->target_role;
-	if (role == NULL && pair == NULL)
-		return;
-	role = role == NULL ? pair->value : role;
 	if (pair == NULL) {
-		details_row(d, "target role", ROLE_TEXT, role);
+		if (role != NULL)
+			details_row(d, "target role", ROLE_TEXT, role);
 		return;
 	}
+	if (role == NULL)
+		role = pair->value;
 	const struct cib_resource *from = cib_meta_set_on(d->cluster->cib, r->cib, "target-role");
 	details_rowf(d, "target role", ROLE_TEXT, "%s, set %s%s %s%s", role,
 		     from != NULL ? "on " : "", from != NULL ? cib_kind_name(from->kind) : "in",
