@@ -168,7 +168,10 @@ static void who_did_it_and_what_was_changed_since_is_told(void **state)
 		{ .kind = STEP_TOOL,
 		  .text = "standby",
 		  .argv = standby,
-		  .change = { CHANGE_NODE_ATTRIBUTE, "node1", "standby", "on" } },
+		  .change = { .kind = CHANGE_NODE_ATTRIBUTE,
+			      .thing = "node1",
+			      .name = "standby",
+			      .value = "on" } },
 	};
 	static const struct condition left[] = {
 		{ .kind = CONDITION_STANDBY, .name = "node1" },
@@ -208,11 +211,14 @@ static void a_move_is_taken_back_by_another(void **state)
 		{ .kind = STEP_TOOL,
 		  .text = "move mail back to node2",
 		  .argv = move,
-		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node2" } },
+		  .change = { .kind = CHANGE_PREFER,
+			      .thing = "mail",
+			      .name = "cli-prefer-mail",
+			      .value = "node2" } },
 		{ .kind = STEP_TOOL,
 		  .text = "remove constraint cli-prefer-mail",
 		  .argv = clear,
-		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
+		  .change = { .kind = CHANGE_UNCONSTRAIN, .name = "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node1", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));
@@ -235,11 +241,14 @@ static void a_resource_that_is_back_already_is_not_moved(void **state)
 		{ .kind = STEP_TOOL,
 		  .text = "move mail back to node1",
 		  .argv = move,
-		  .change = { CHANGE_PREFER, "mail", "cli-prefer-mail", "node1" } },
+		  .change = { .kind = CHANGE_PREFER,
+			      .thing = "mail",
+			      .name = "cli-prefer-mail",
+			      .value = "node1" } },
 		{ .kind = STEP_TOOL,
 		  .text = "remove constraint cli-prefer-mail",
 		  .argv = clear,
-		  .change = { CHANGE_UNCONSTRAIN, NULL, "cli-prefer-mail" } },
+		  .change = { .kind = CHANGE_UNCONSTRAIN, .name = "cli-prefer-mail" } },
 	};
 	const struct back back = { .summary = "move mail to node2", .undo = undo, .undo_count = 2 };
 	struct built built = built_new(one_resource(""));

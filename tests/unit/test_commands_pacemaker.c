@@ -525,8 +525,8 @@ static void an_interrupted_move_is_ended(void **state)
 	static const struct step earlier = { .kind = STEP_TOOL,
 					     .text = "remove constraint cli-prefer-web",
 					     .argv = argv,
-					     .change = { CHANGE_UNCONSTRAIN, NULL,
-							 "cli-prefer-web" } };
+					     .change = { .kind = CHANGE_UNCONSTRAIN,
+							 .name = "cli-prefer-web" } };
 	static const char *const words[] = { "web", "node1" };
 	struct pcmk_resource *mail;
 	struct error err;
