@@ -153,7 +153,10 @@ bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono
 	size_t failed = 0;
 	for (size_t i = 0; i < opinions->count; i++) {
 		const struct snapshot_source source = poller_source(opinions->pollers[i]);
-		if (source.section != NULL && source.section->begun_mono_ms >= since_mono_ms)
+		bool is_read =
+			source.section != NULL && source.section->begun_mono_ms >= since_mono_ms;
+		section_unref(source.section);
+		if (is_read)
 			return true;
 		failed += source.status.state == FETCH_FAILED &&
 			  source.status.tried_mono_ms >= since_mono_ms;
