@@ -309,6 +309,12 @@ def a_drill_does_not_wait_for_what_no_other_node_can_take(lab):
         lab.wait("settled")
 
 
+def return_to_console(console, last_words):
+    """What is typed before the prompt is discarded, and the prompts of earlier jobs are still on the screen."""
+    until(f"the prompt after /{last_words}/", 30, lambda: re.search(rf"(?s){last_words}.*Press Enter to return", console.screen()))
+    console.keys("Enter")
+
+
 @test
 def the_console_lends_its_terminal_to_a_job(lab):
     lab.wait("settled")
@@ -327,15 +333,13 @@ def the_console_lends_its_terminal_to_a_job(lab):
         console.see(r"node1: failover .*; check \d+m?s ago")
         # The error is shown until a key is pressed.
         console.keys(":job drill nosuch", "Enter")
-        console.see("holter: .*nosuch")
-        console.keys("Enter")
+        return_to_console(console, "holter: .*nosuch")
         console.see("Available jobs")
         # Nothing happens without a confirmation.
         console.keys(":job drill batch", "Enter")
         console.see(r"Start\? \[y/N\]", 60)
         console.keys("n", "Enter")
-        console.see("nothing was done")
-        console.keys("Enter")
+        return_to_console(console, "nothing was done")
         console.see("Available jobs")
         assert recorded(lab) == "", recorded(lab)
     finally:

@@ -119,7 +119,7 @@ def nothing_runs_in_a_twin_cluster(lab):
                 jump.run("do", "pacemaker-stop", "node2", "--yes=node2", OWN)
                 console.keys("1")
                 console.see(r"pacemaker prod2 failed", 60)
-                assert "host node1" in console.screen(), console.screen()
+                console.see(r"pacemaker prod2 failed.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
 
             # The first host is stopped from the start, and the next one is the twin's.
