@@ -18,6 +18,7 @@
 #include "base/clock.h"
 #include "base/error.h"
 #include "base/fields.h"
+#include "base/intern.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -39,6 +40,7 @@
 #include "jobs/user_jobs.h"
 #include "join/join.h"
 #include "model/cib.h"
+#include "model/cluster_log.h"
 #include "model/world.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
@@ -611,8 +613,29 @@ static void feed_recorded_cib(const char *data, size_t len)
 		cib_restore(kept.data, kept.len, &told, &err);
 	bytes_reset(&told);
 	cib_restore(data, len, &told, &err);
+	bytes_reset(&told);
+	cib_redact(data, len, &told, &err);
 	bytes_done(&kept);
 	bytes_done(&told);
+}
+
+/* As a log, as a journal, as an exit reason to mask, and as the log's path, which comes from a file on the node. */
+static void feed_logs(const char *data, size_t len)
+{
+	const struct collector *const readers[] = { &log_collector, &journal_collector };
+	struct arena *arena = arena_new();
+	struct intern *intern = intern_new(arena);
+	const struct source source = { .kind = SOURCE_LOCAL,
+				       .log = arena_strndup(arena, data, len) };
+	for (size_t i = 0; i < ARRAY_SIZE(readers); i++) {
+		struct request requests[COLLECTOR_REQUESTS_MAX] = { 0 };
+		struct error err;
+		readers[i]->request(&source, arena, requests, &err);
+		feed_source(readers[i], SOURCE_FILE, data, len);
+	}
+	log_plain(data, len, intern);
+	intern_free(intern);
+	arena_free(arena);
 }
 
 static const struct {
@@ -634,6 +657,7 @@ static const struct {
 	{ "messages", feed_messages },
 	{ "events", feed_events },
 	{ "recorded-cib", feed_recorded_cib },
+	{ "logs", feed_logs },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },
 	{ "transition", feed_transition },

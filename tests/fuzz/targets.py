@@ -48,7 +48,7 @@ TARGETS = [
     Target("why", "why", ["lab/why/why-*"], ["collectors/why.c"], 54),
     Target("constraints", "constraints", ["lab/why/constraints-*"], ["collectors/why.c"], 44),
     Target("scores", "scores", ["lab/why/scores*"], ["collectors/scores.c"], 85),
-    Target("log", "log", ["lab/why/journal*", "lab/why/pacemaker.log"], ["collectors/log.c", "model/cluster_log.c"], 79),
+    Target("log", "logs", ["lab/why/journal*", "lab/why/pacemaker.log"], ["collectors/log.c", "model/cluster_log.c"], 79),
     Target("config", "config", ["../../examples/*.conf", "conf/*"], ["config/config_file.c", "config/conf_text.c"], 87),
     Target("targets", "targets", ["targets/*"], ["config/targets.c", "base/labels.c"], 50),
     Target("theme", "theme", ["../../themes/*.theme"], ["config/theme_file.c", "config/conf_text.c", "ui/theme.c"], 40),
