@@ -354,7 +354,7 @@ static void node_hosts_refuse_node(const struct node_search *search)
 		bool rejected = search->rejected.text[0] != '\0';
 		error_set(&err,
 			  "no verified host for %s: %.120s; add its host to "
-			  "--pacemaker=ssh:HOST,... or to the cluster's \"hosts\"",
+			  "--pacemaker=ssh:HOST,... or to the cluster's 'hosts'",
 			  node,
 			  rejected ? search->rejected.text
 				   : text_or(search->failure, "none is responding"));
