@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The cluster-wide part of the action lock: a lease in the attribute holter-lock of the CIB's <status> element. Every node applies CIB
- * updates in the same order, so an update whose XPath names the old value is a compare-and-swap. Pacemaker ignores the attribute: it
+ * updates in the same order, so an update whose XPath names the old value is a compare-and-swap. Up to 2.1.5, Pacemaker ignores it: it
  * starts no transition, does not raise the epoch, and is not written to disk.
  *
  * The holder renews the lease every few seconds. Whoever watches it stay unchanged takes it over, so no two clocks are compared. */

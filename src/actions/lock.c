@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@
 #include "commands/plan.h"
 #include "engine/engine.h"
 #include "io/timer.h"
+#include "model/cluster.h"
 #include "model/snapshot.h"
 #include "stored/state.h"
 
@@ -79,6 +81,29 @@ static bool lock_has_cluster(const struct engine *engine)
 	return false;
 }
 
+/* Returns the DC if it must be locked instead of taking the lease, else NULL. Later versions of Pacemaker start a DC election whenever
+ * cibadmin changes the status section. */
+static const char *lock_find_dc(const struct engine *engine)
+{
+	const struct cluster *cluster = engine_cluster(engine);
+	const struct pacemaker *pacemaker = cluster == NULL ? NULL : cluster->pacemaker;
+	if (pacemaker == NULL || (pacemaker->summary.dc_version != NULL &&
+				  strverscmp(pacemaker->summary.dc_version, "2.1.6") < 0))
+		return NULL;
+	return pacemaker->summary.dc;
+}
+
+/* Moves on to the part that follows the file, or a lease that is unavailable. */
+static void lock_advance(struct action_lock *lock)
+{
+	const struct engine *engine = lock->options.engine;
+	bool of_cluster = lock->part == PART_FILE && lock_has_cluster(engine);
+	const char *dc = of_cluster ? lock_find_dc(engine) : NULL;
+	if (dc != NULL)
+		socket_locks_add_node(lock->sockets, dc, engine_gate(engine));
+	lock->part = of_cluster && dc == NULL ? PART_LEASE : PART_SOCKETS;
+}
+
 /* Returns a word for the lock file that this process holds. Without such a file the word is unique to the process. */
 static const char *lock_origin(const struct action_lock *lock)
 {
@@ -133,16 +158,15 @@ static void lock_on_attempt(void *user, enum lock_attempt attempt, const char *d
 		lock_wait(lock, attempt == LOCK_BUSY, detail);
 		return;
 	}
+	if (detail != NULL)
+		lock_report(lock,
+			    arena_printf(lock->arena,
+					 "cannot lock out actions from other hosts: %s", detail));
 	if (attempt == LOCK_TAKEN && lock->part != PART_FILE) {
 		lock->options.done(lock->options.user, NULL);
 		return;
 	}
-	if (attempt == LOCK_UNAVAILABLE)
-		lock_report(lock,
-			    arena_printf(lock->arena,
-					 "cannot lock out actions from other hosts: %s", detail));
-	bool lease_next = lock->part == PART_FILE && lock_has_cluster(lock->options.engine);
-	lock->part = lease_next ? PART_LEASE : PART_SOCKETS;
+	lock_advance(lock);
 	timer_start(lock->options.io, &lock->timer, 0, lock_try, lock);
 }
 

@@ -5,8 +5,8 @@
  * before that preview until the last step is done, and has three parts, none of which outlives a killed holter for long:
  *
  *   - a file lock in the user's state directory, which needs no rights in the cluster;
- *   - a lease in the CIB, for all users and hosts (actions/lease.h);
- *   - where there is no lease, a lock beside each HAProxy's socket (actions/socket_locks.h). */
+ *   - a lease in the CIB, for all users and hosts, where Pacemaker ignores it (actions/lease.h);
+ *   - where there is no lease, a lock on the DC and beside each HAProxy's socket (actions/socket_locks.h). */
 
 #pragma once
 

@@ -13,5 +13,5 @@ enum lock_attempt {
 };
 
 /* Called from the loop. `detail` lasts for the call: for LOCK_BUSY and LOCK_UNDECIDED the holder, or NULL if that is unknown; for
- * LOCK_UNAVAILABLE the reason. */
+ * LOCK_UNAVAILABLE the reason; for LOCK_TAKEN why a part is missing, or NULL. */
 typedef void (*lock_attempt_fn)(void *user, enum lock_attempt attempt, const char *detail);

@@ -12,13 +12,14 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "collectors/collector.h"
 #include "collectors/source.h"
 #include "commands/plan.h"
 #include "io/io.h"
 #include "io/timer.h"
 
 #define EXIT_BUSY     75
-#define START_WAIT_MS ((int64_t)5000)
+#define START_WAIT_MS ((int64_t)10000)
 
 /* Prints a frame that identifies the directory, and an empty one once it is locked. The timeout frees the lock of a host that lost its
  * network while it held it. One line, as csh needs it. */
@@ -41,10 +42,30 @@ struct socket_locks {
 	struct arena *arena;
 	struct vec items; /* of struct socket_lock *, in the arena */
 	size_t next; /* the one that is being taken */
+	struct error node_failure; /* why the node could not be locked, or "" */
 	struct timer timer;
 	lock_attempt_fn attempted;
 	void *user;
 };
+
+static struct socket_lock *socket_locks_push(struct socket_locks *locks, const char *directory)
+{
+	struct socket_lock *lock = arena_alloc(locks->arena, sizeof(*lock));
+	*lock = (struct socket_lock){
+		.all = locks,
+		.argv = { "sh", "-c", SCRIPT, "sh", directory, NULL },
+		.request = { .kind = REQUEST_STREAM, .argv = lock->argv, .max_bytes = 1024 },
+	};
+	VEC_PUSH(&locks->items, struct socket_lock *, lock);
+	return lock;
+}
+
+void socket_locks_add_node(struct socket_locks *locks, const char *node, struct io_gate *gate)
+{
+	struct socket_lock *lock = socket_locks_push(locks, "/var/lib/pacemaker");
+	lock->request.node = arena_strdup(locks->arena, node);
+	lock->request.gate = gate;
+}
 
 static void socket_locks_add(struct socket_locks *locks, const struct source *source)
 {
@@ -56,16 +77,8 @@ static void socket_locks_add(struct socket_locks *locks, const struct source *so
 		    strcmp((*known)->argv[4], directory) == 0)
 			return;
 	}
-	struct socket_lock *lock = arena_alloc(locks->arena, sizeof(*lock));
-	*lock = (struct socket_lock){
-		.all = locks,
-		.argv = { "sh", "-c", SCRIPT, "sh", directory, NULL },
-		.request = { .kind = REQUEST_STREAM,
-			     .argv = lock->argv,
-			     .host = arena_strdup(locks->arena, source->host),
-			     .max_bytes = 1024 },
-	};
-	VEC_PUSH(&locks->items, struct socket_lock *, lock);
+	socket_locks_push(locks, directory)->request.host =
+		arena_strdup(locks->arena, source->host);
 }
 
 struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
@@ -147,6 +160,8 @@ static void socket_lock_on_exit(void *user, const struct outcome *outcome)
 	lock->job = NULL;
 	if (lock->held)
 		return;
+	if (outcome->exit_status != EXIT_BUSY && lock->request.node != NULL)
+		collector_outcome_check(outcome, 0, &locks->node_failure);
 	if (outcome->exit_status != EXIT_BUSY || socket_locks_hold(locks, lock->directory)) {
 		socket_locks_advance(locks);
 		return;
@@ -164,7 +179,10 @@ static struct socket_lock *socket_locks_current(const struct socket_locks *locks
 static void socket_locks_skip_current(void *user)
 {
 	struct socket_locks *locks = user;
-	socket_lock_release(socket_locks_current(locks));
+	struct socket_lock *lock = socket_locks_current(locks);
+	if (lock->request.node != NULL)
+		error_set(&locks->node_failure, "%s is not responding", lock->request.node);
+	socket_lock_release(lock);
 	socket_locks_advance(locks);
 }
 
@@ -175,7 +193,8 @@ static void socket_locks_take_next(void *user)
 	struct socket_locks *locks = user;
 	struct error err;
 	if (locks->next == locks->items.count) {
-		locks->attempted(locks->user, LOCK_TAKEN, NULL);
+		const char *failure = locks->node_failure.text;
+		locks->attempted(locks->user, LOCK_TAKEN, failure[0] == '\0' ? NULL : failure);
 		return;
 	}
 	struct socket_lock *lock = socket_locks_current(locks);
@@ -187,5 +206,6 @@ static void socket_locks_take_next(void *user)
 void socket_locks_try(struct socket_locks *locks)
 {
 	locks->next = 0;
+	locks->node_failure.text[0] = '\0';
 	timer_start(locks->io, &locks->timer, 0, socket_locks_take_next, locks);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The part of the action lock for HAProxys without Pacemaker: flock(1) on the directory of each runtime socket, on that socket's host.
- * The lock lasts as long as a small process there, which exits when holter or its connection does. */
+/* The part of the action lock that needs no lease: flock(1) on a directory of the DC, and on that of each HAProxy's runtime socket.
+ * A lock lasts as long as a small process there, which exits when holter or its connection does. */
 
 #pragma once
 
@@ -10,6 +10,7 @@
 
 struct engine;
 struct io;
+struct io_gate;
 struct plan;
 struct socket_locks;
 
@@ -17,6 +18,10 @@ struct socket_locks;
 struct socket_locks *socket_locks_new(struct io *io, const struct engine *engine,
 				      const struct plan *plan, lock_attempt_fn attempted,
 				      void *user);
+
+/* Adds Pacemaker's state directory on this node, which only root and haclient can open. If it cannot be locked, `attempted` gets the
+ * reason along with LOCK_TAKEN. */
+void socket_locks_add_node(struct socket_locks *locks, const char *node, struct io_gate *gate);
 
 /* Tries to take the locks that are missing, and calls `attempted` from the loop. A HAProxy that is reached by TCP, or whose host cannot
  * lock, is skipped. If one is busy, all are released, so that two processes never wait for each other. */

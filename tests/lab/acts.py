@@ -11,7 +11,7 @@ import signal
 import subprocess
 import xml.etree.ElementTree as ET
 
-from cases import Tests
+from cases import Skip, Tests
 from console import WELL, until
 
 TESTS = test = Tests()
@@ -176,6 +176,24 @@ def of_two_standbys_at_once_the_second_is_refused_and_a_dead_holder_blocks_neith
         assert "nothing was done" in shown[refused], shown[refused]
         assert list(placement(lab)["web-ip"]) == [refused], placement(lab)
         assert 'holter-lock=""' in lab.out("node3", "cibadmin", "--query", "--xpath=/cib/status", "--no-children")
+
+
+def an_action_waits_for_the_lock_on_the_dc_and_starts_no_election(lab):
+    """With Pacemaker 2.1.6 and later; run chooses it for Debian 13."""
+    root = ET.fromstring(lab.out("node1", "crm_mon", "-1", "--output-as=xml"))
+    dc = root.find("summary/current_dc")
+    if dc.get("version") < "2.1.6":
+        raise Skip("this Pacemaker keeps the lock in the CIB")
+    holder = subprocess.Popen([*lab.tool, "exec", dc.get("name"), "flock", "/var/lib/pacemaker", "sh", "-c", "echo; exec cat"],
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    actor = Actor(lab, "jump")
+    actor.options = ["--pacemaker=ssh:node1"]
+    with restored(lab, "crm_attribute --node=node3 --name=standby --delete"):
+        with holder:
+            holder.stdout.readline()
+            assert "another action is in progress" in actor.do("standby", "node3", "--yes=node3", "--wait=1s", status=1)
+        assert "cannot lock out" not in actor.do("standby", "node3", "--yes=node3")
+        assert "holter-lock" not in lab.out("node1", "cibadmin", "--query")
 
 
 @test
