@@ -293,6 +293,8 @@ static void do_stage_changed(void *user)
 		return;
 	if (settings_text(d->settings, OPT_YES) == NULL)
 		do_ask(d);
+	else if (!d->task->effects_differ)
+		do_confirm(d);
 	else
 		do_refuse(
 			d,
