@@ -112,6 +112,10 @@ def services(lab, node, engine=None, sudo=None, container=("--name=web", "--netw
                 until(f"{engine} on {node}", 60, lambda: lab.run("jump", *on(node, engine, "info")).returncode == 0)
                 lab.out("jump", *on(node, "sh", f"{PLACE}/container", engine, *container))
             lab.wait(*(f"server web/{node} UP on {each}" for each in NODES))
+            if not engine:
+                # A server that is still going up or down ("UP 1/3") would change a plan after its preview.
+                until(f"the checks of {node} to settle", 60,
+                      lambda: not any("/" in lab.stats(each).row(proxy, node)["status"] for each in NODES for proxy in ("web", "api", "database")))
             yield files
     finally:
         lab.do("service", node, "sshd", "start")
