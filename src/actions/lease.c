@@ -23,7 +23,7 @@
 #include "model/snapshot.h"
 #include "xml/edit.h"
 
-/* The value is "ORIGIN.PID/RENEWALS/USER@HOST/COMMAND", or empty when the lease is free. helpers/rights.c has the same form. */
+/* The value is "ORIGIN.PID/RENEWALS/USER@HOST/COMMAND", or empty when the lease is free. rights/rights.c has the same form. */
 #define ATTRIBUTE  "holter-lock"
 #define WORD_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 
