@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""Holds the judge of places (src/places) against Pacemaker's scheduler.
+"""Holds the judge of places (src/placement) against Pacemaker's scheduler.
 
 usage: judge_places.py [--seed=N] [--count=N] [--keep=FOLDER] [--verbose] [FILE...]
 

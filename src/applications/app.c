@@ -18,7 +18,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 /* No attribute has a longer name. */
 #define NAME_SIZE 512
@@ -346,7 +346,7 @@ static void app_apply_location(const struct cluster *cluster, struct app_node *n
 		app_apply_score(n, c->score, c->role, app_bar_kind(c->id));
 	for (size_t r = 0; r < c->rule_count; r++) {
 		const struct cib_rule *rule = &c->rules[r];
-		if (place_rule_holds(cluster, rule, n->node, true) == TRI_TRUE)
+		if (placement_rule_holds(cluster, rule, n->node, true) == TRI_TRUE)
 			app_apply_score(n, rule->score, text_or(rule->role, c->role),
 					app_bar_kind(c->id));
 	}
@@ -363,7 +363,7 @@ static void app_apply_ban(struct app *a, const struct pcmk_ban *ban)
 	const struct cib_rule *rule =
 		by == BAR_DESIGN ? cib_rule_find(a->cluster->cib, ban->id, &constraint) : NULL;
 	/* A rule that does not always hold depends on values that change: an agent's attribute, the time. */
-	if (rule != NULL && place_rule_holds(a->cluster, rule, n->node, true) != TRI_TRUE)
+	if (rule != NULL && placement_rule_holds(a->cluster, rule, n->node, true) != TRI_TRUE)
 		by = BAR_NOW;
 	app_bar(n, ban->promoted_only == TRI_TRUE, by);
 }

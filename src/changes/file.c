@@ -441,7 +441,7 @@ static bool file_read_served(struct reading *r)
 		if (!fields_numbers(&r->line, 5 + k * half, &kept[k]->ms, 1) ||
 		    !fields_numbers(&r->line, 6 + k * half, kept[k]->of, count))
 			return false;
-		served_bound(kept[k]);
+		requests_bound(kept[k]);
 	}
 	served->last = served->next;
 	return true;

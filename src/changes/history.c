@@ -284,7 +284,7 @@ struct served_readings *history_row_served(struct history_row *row)
 {
 	if (row->served == NULL) {
 		row->served = xcalloc(1, sizeof(*row->served));
-		*row->served = served_readings_none();
+		*row->served = requests_readings_none();
 	}
 	return row->served;
 }
@@ -458,17 +458,17 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 				size_t in_front, const struct seen_instance *seen)
 {
 	struct served_readings *served = history_row_served(*rows);
-	const struct served_counts counts = served_count(proxy, in_front, seen->read_ms);
+	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
-	served_add(served, &counts, seen->comparable && !again);
-	if (seen->saved_uptime_ms >= 0 && served_span_ms(served) < 0)
-		served_count_from_start(served, seen->saved_uptime_ms);
-	for (size_t i = served_count_servers(proxy, in_front); i > 0; i--)
-		served_add_server(served, &rows[-(ptrdiff_t)i]->silence, proxy[-(ptrdiff_t)i].row,
-				  seen->comparable);
+	requests_add(served, &counts, seen->comparable && !again);
+	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
+		requests_count_from_start(served, seen->saved_uptime_ms);
+	for (size_t i = requests_count_servers(proxy, in_front); i > 0; i--)
+		requests_add_server(served, &rows[-(ptrdiff_t)i]->silence, proxy[-(ptrdiff_t)i].row,
+				    seen->comparable);
 }
 
 static void history_rows_read(struct observation *o)
@@ -525,7 +525,7 @@ struct served_side history_side(const struct history *history, const struct clus
 		history == NULL ? NULL : history_proxy(history, cluster, index);
 	return (struct served_side){
 		.proxy = &cluster->proxies[index],
-		.servers = served_count_servers(&cluster->proxies[index], index),
+		.servers = requests_count_servers(&cluster->proxies[index], index),
 		.readings = row == NULL ? NULL : row->served,
 	};
 }

@@ -19,8 +19,8 @@
 #include "changes/nodes.h"
 #include "model/haproxy.h"
 #include "model/series.h"
-#include "served/counts.h"
-#include "served/lost_requests.h"
+#include "requests/counts.h"
+#include "requests/lost_requests.h"
 
 struct cluster;
 struct problems;

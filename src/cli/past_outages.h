@@ -7,8 +7,8 @@
 
 #include <stdint.h>
 
-#include "account/account.h"
 #include "incident/incidents.h"
+#include "outages/account.h"
 #include "timeline/timeline.h"
 
 struct cluster_settings;

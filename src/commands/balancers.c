@@ -9,7 +9,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 /* The processes of one HAProxy start within this many seconds. */
 #define START_SLACK_S 5
@@ -172,7 +172,7 @@ static bool balancers_find_addresses(const struct cluster *cluster, struct plan 
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		const struct cluster_vip *vip = &cluster->vips[i];
 		if (vip->node == CLUSTER_NONE || vip->again ||
-		    !(sure ? place_leads_to_haproxy(cluster, vip)
+		    !(sure ? placement_leads_to_haproxy(cluster, vip)
 			   : balancers_has_haproxy(cluster, vip->node)))
 			continue;
 		const char *node = cluster->nodes[vip->node].name;

@@ -18,8 +18,8 @@
 #include "commands/lookup.h"
 #include "commands/servers.h"
 #include "model/tri.h"
-#include "services/restartable.h"
-#include "services/services.h"
+#include "units/restartable.h"
+#include "units/services.h"
 
 /* Time for sessions to end. */
 #define SERVICE_SESSIONS_MS ((int64_t)60000)

@@ -17,7 +17,7 @@
 #include "io/io.h"
 #include "model/pacemaker.h"
 #include "sandbox/sandbox.h"
-#include "services/service_wire.h"
+#include "units/service_wire.h"
 
 /* The containers behind the servers of the demo's HAProxy, as TripleO names them. What Pacemaker runs is not among them. */
 

@@ -55,7 +55,7 @@ static bool read_once_lacks_counts(const struct history *history, const struct c
 		    (row->numbers[HAP_RATE] <= 0 && row->numbers[HAP_REQ_RATE] <= 0))
 			continue;
 		const struct history_row *kept = history_proxy(history, cluster, i);
-		if (kept != NULL && kept->served != NULL && served_span_ms(kept->served) < 0)
+		if (kept != NULL && kept->served != NULL && requests_span_ms(kept->served) < 0)
 			return true;
 	}
 	return false;

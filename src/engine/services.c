@@ -22,8 +22,8 @@
 #include "engine/node_hosts.h"
 #include "io/timer.h"
 #include "model/cluster.h"
-#include "services/services.h"
 #include "stored/service_notes.h"
+#include "units/services.h"
 
 /* Questions that run at a time. */
 #define RUNNING_MAX 4
@@ -197,7 +197,7 @@ static bool services_has_wanted(const struct services_asked *asked, const struct
 	return false;
 }
 
-/* Appends one line of a question (services/service_wire.h). */
+/* Appends one line of a question (units/service_wire.h). */
 static void services_append_server(const struct services_asked *asked, const char *node,
 				   const struct hap_row *row, struct bytes *out)
 {

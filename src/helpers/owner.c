@@ -21,7 +21,7 @@
 #include "helpers/published_ports.h"
 #include "helpers/unit_processes.h"
 #include "model/names.h"
-#include "services/services.h"
+#include "units/services.h"
 
 #define OWNER_ANCESTORS    16
 #define OWNER_CONTAINER_ID 64

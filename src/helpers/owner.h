@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/vec.h"
-#include "services/holders.h"
+#include "units/holders.h"
 
 struct arena;
 

@@ -29,8 +29,8 @@
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
 #include "model/names.h"
-#include "services/service_wire.h"
-#include "services/services.h"
+#include "units/service_wire.h"
+#include "units/services.h"
 
 /* Limits for the printed end of a log. */
 
@@ -160,7 +160,7 @@ static void service_log_print(const char *const *paths, size_t count, const stru
 
 #define SERVICE_LOGS_MAX 8
 
-/* One argument of holter-service-ask (services/service_wire.h). */
+/* One argument of holter-service-ask (units/service_wire.h). */
 struct service_asked {
 	const char *address;
 	bool down;
@@ -488,7 +488,7 @@ static void service_failures_find_exit(const struct service_asked *asked, const 
 		service_failures_print(asked, owner, state.since_ms, state.since_ms, arena);
 }
 
-/* "failures @SECONDS ARGUMENT…": prints each failure since then of the services behind these servers (services/service_wire.h).
+/* "failures @SECONDS ARGUMENT…": prints each failure since then of the services behind these servers (units/service_wire.h).
  * Skips servers on other nodes. False if an argument is invalid. */
 static bool service_failures(int argc, char **argv)
 {

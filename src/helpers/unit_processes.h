@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "services/holders.h"
+#include "units/holders.h"
 
 struct arena;
 

@@ -10,9 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "account/account.h"
 #include "base/vec.h"
 #include "model/severity.h"
+#include "outages/account.h"
 #include "timeline/clue.h"
 #include "timeline/story.h"
 

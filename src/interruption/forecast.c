@@ -15,7 +15,7 @@
 #include "interruption/predicted.h"
 #include "interruption/services.h"
 #include "model/cluster.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "wording/sentence.h"
 
 enum which { LEAST = 0, LIKELY, MOST, WHICH_COUNT };
@@ -106,7 +106,7 @@ static const char *forecast_title(const struct cluster *c, struct interruption *
 	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, id, id);
 	if (vip == NULL)
 		return id;
-	item->is_entry = vip->proxy_count > 0 || place_leads_to_haproxy(c, vip);
+	item->is_entry = vip->proxy_count > 0 || placement_leads_to_haproxy(c, vip);
 	item->is_vague = item->is_entry && vip->proxy_count == 0;
 	if (vip->proxy_count == 0)
 		return arena_printf(arena, "%s (%s)", id, item->is_entry ? "to HAProxy" : "VIP");

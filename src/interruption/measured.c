@@ -8,7 +8,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "account/account.h"
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/mem.h"
@@ -20,6 +19,7 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/snapshot.h"
+#include "outages/account.h"
 
 /* The most services in a text. */
 #define NAMED 3

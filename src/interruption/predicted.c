@@ -3,7 +3,6 @@
 
 #include "interruption/predicted.h"
 
-#include "account/account.h"
 #include "base/arena.h"
 #include "base/map.h"
 #include "base/num.h"
@@ -11,6 +10,7 @@
 #include "interruption/services.h"
 #include "model/cluster.h"
 #include "model/names.h"
+#include "outages/account.h"
 
 /* Changes of a resource on a node. */
 enum turn {

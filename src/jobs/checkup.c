@@ -18,7 +18,7 @@
 #include "io/io.h"
 #include "model/cluster.h"
 #include "model/tri.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 #define TIMEOUT_MS ((int64_t)60000)
 #define ANSWER_MAX ((size_t)64 << 10)

@@ -20,7 +20,7 @@
 #include "model/fencing.h"
 #include "model/loss.h"
 #include "model/tri.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 /* A condition has a name and at most one more word. */
 #define CONDITION_SIZE 512
@@ -211,7 +211,7 @@ JUDGE(conditions_judge_served)
 	for (size_t i = 0; i < c->resource_count; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
 		bool cloned = c->resources[lookup_outermost(c, i)].pcmk->kind > PCMK_GROUP;
-		bool down = cloned ? r->parent < 0 && !place_serves(c, i)
+		bool down = cloned ? r->parent < 0 && !placement_serves(c, i)
 				   : pcmk_is_leaf(r) && !pcmk_is_running(r);
 		if (down && conditions_is_taken_elsewhere(c, i, node)) {
 			deny(out, "%s is not running yet", r->id);
@@ -304,9 +304,9 @@ JUDGE(conditions_judge_instances_run)
 		if (!whole || r->disabled == TRI_TRUE || r->managed == TRI_FALSE)
 			continue;
 		for (size_t n = 0; n < c->node_count; n++)
-			running += place_role(c, i, c->nodes[n].name) != PCMK_ROLE_STOPPED;
-		if (running < place_wanted(c, i) &&
-		    place_role(c, i, subject) == PCMK_ROLE_STOPPED) {
+			running += placement_role(c, i, c->nodes[n].name) != PCMK_ROLE_STOPPED;
+		if (running < placement_wanted(c, i) &&
+		    placement_role(c, i, subject) == PCMK_ROLE_STOPPED) {
 			deny(out, "%s is not running on %s yet", r->id, subject);
 			return;
 		}

@@ -17,7 +17,7 @@
 #include "jobs/order_next.h"
 #include "jobs/takeover.h"
 #include "model/cluster.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 #define STEADY_MS ((int64_t)5000)
 
@@ -114,7 +114,7 @@ static bool drill_can_take(const struct cluster *cluster, size_t resource, const
 	const struct place place =
 		place_judge(cluster, resource, index, led ? PLACE_PROMOTED : PLACE_RUNNING);
 	return place.reason == PLACE_OPEN ||
-	       error_set(err, "%s %s", node, place_describe(&place, why, sizeof(why)));
+	       error_set(err, "%s %s", node, placement_describe(&place, why, sizeof(why)));
 }
 
 /* Returns the node to move to: the named one, else the first that can take the resource. NULL with `err`. */

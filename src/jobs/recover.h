@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Guided recoveries: jobs for problems that places/recovery.h finds in a cluster. Each is a table of stages in a file of its own; shared
+/* Guided recoveries: jobs for problems that placement/recovery.h finds in a cluster. Each is a table of stages in a file of its own; shared
  * here are the choice of the recovery and the values of its stages. Decisions that can lose data are an ASK with a `sentence`, which --yes
  * does not answer. */
 
@@ -14,7 +14,7 @@
 #include "base/vec.h"
 #include "jobs/job.h"
 #include "jobs/values.h"
-#include "places/recovery.h"
+#include "placement/recovery.h"
 
 /* A parameter of the resource, which stages have as a value of the same name. */
 struct recover_parameter {

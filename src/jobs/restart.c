@@ -12,7 +12,7 @@
 #include "jobs/job.h"
 #include "jobs/list.h"
 #include "model/cluster.h"
-#include "services/restartable.h"
+#include "units/restartable.h"
 
 #define RESTART_STEADY_MS ((int64_t)5000)
 #define RESTART_LIMIT_MS  ((int64_t)300000)

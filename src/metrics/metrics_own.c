@@ -212,7 +212,7 @@ static void metrics_own_put_served_proxy(struct metrics *m, const struct world_c
 					 size_t proxy)
 {
 	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
-	const struct served_account account = served_account(&side);
+	const struct requests_account account = requests_account(&side);
 	const struct hap_row *row = side.proxy->row;
 	/* HAProxy counts some requests twice: as failed and as cut. */
 	const int64_t answered = account.all - account.refused - account.failed - account.cut;

@@ -54,7 +54,7 @@ enum section_kind {
 	SECTION_TOOLS,
 	/* Stick tables and name servers of a HAProxy. */
 	SECTION_HAPROXY_TABLES,
-	/* The units and containers behind the servers of HAProxy on a node: services/services.h. */
+	/* The units and containers behind the servers of HAProxy on a node: units/services.h. */
 	SECTION_SERVICES,
 	SECTION_KIND_COUNT
 };

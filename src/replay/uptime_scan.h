@@ -7,7 +7,7 @@
 
 #include <stdint.h>
 
-#include "account/account.h"
+#include "outages/account.h"
 #include "timeline/state_read.h"
 
 struct cluster_settings;

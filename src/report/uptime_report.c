@@ -8,7 +8,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "account/account.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -16,6 +15,7 @@
 #include "base/text.h"
 #include "incident/incidents.h"
 #include "model/day.h"
+#include "outages/account.h"
 #include "report/grid.h"
 #include "report/json.h"
 #include "report/paper.h"

@@ -11,7 +11,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
@@ -30,7 +30,7 @@ static const char *actions_past_reason(struct rule_context *j, const struct pcmk
 static bool actions_is_running(const struct rule_context *j, const char *resource)
 {
 	size_t i = cluster_resource_first(j->cluster, resource);
-	return i == CLUSTER_NONE || place_role(j->cluster, i, NULL) != PCMK_ROLE_STOPPED;
+	return i == CLUSTER_NONE || placement_role(j->cluster, i, NULL) != PCMK_ROLE_STOPPED;
 }
 
 /* The number of failures of the resource on the node since its last cleanup; 1 if that is not known. */

@@ -9,8 +9,8 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "places/dlm.h"
-#include "places/place.h"
+#include "placement/dlm.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/no_node.h"
@@ -203,7 +203,7 @@ static bool applications_is_kept_off_by(const struct rule_context *j, size_t res
 {
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct pcmk_ban *ban =
-			place_ban(j->cluster, resource, j->cluster->nodes[n].name, false);
+			placement_ban(j->cluster, resource, j->cluster->nodes[n].name, false);
 		if (ban != NULL && rules_is_ban_by(j, ban, attribute))
 			return true;
 	}

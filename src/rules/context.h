@@ -15,9 +15,9 @@
 #include "base/slices.h"
 #include "model/cluster.h"
 #include "model/problem.h"
-#include "places/recovery.h"
+#include "placement/recovery.h"
+#include "requests/lost_requests.h"
 #include "rules/rule.h"
-#include "served/lost_requests.h"
 
 struct arena;
 struct fencing;

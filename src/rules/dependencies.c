@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "changes/history.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/resource_facts.h"
 
 /* Resources that need a ticket stop within this time after its loss. */

@@ -8,7 +8,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "model/cib.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/no_node.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
@@ -109,7 +109,7 @@ static bool down_addresses_is_promoted_elsewhere(const struct rule_context *j, s
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct cluster_node *other = &j->cluster->nodes[n];
 		if (other != node &&
-		    place_role(j->cluster, unit, other->name) == PCMK_ROLE_PROMOTED)
+		    placement_role(j->cluster, unit, other->name) == PCMK_ROLE_PROMOTED)
 			return true;
 	}
 	return false;
@@ -144,7 +144,7 @@ const char *rules_unwritable(struct rule_context *j, const struct names *names)
 static bool down_addresses_is_moving(const struct rule_context *j, size_t i, size_t unit)
 {
 	const struct pcmk_resource *r = &j->pacemaker->resources[i];
-	return rules_is_wanted(j, i) && !place_serves(j->cluster, unit) &&
+	return rules_is_wanted(j, i) && !placement_serves(j->cluster, unit) &&
 	       rules_failure(j, r->id, NULL) == NULL &&
 	       !rules_was_down(j, rules_id(&j->pacemaker->resources[unit]));
 }
@@ -183,7 +183,8 @@ bool rules_is_unled(const struct rule_context *j, size_t resource)
 		return false;
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		if (j->node_lost[n] == PROBLEM_NO_CAUSE &&
-		    place_role(j->cluster, unit, j->cluster->nodes[n].name) == PCMK_ROLE_PROMOTED)
+		    placement_role(j->cluster, unit, j->cluster->nodes[n].name) ==
+			    PCMK_ROLE_PROMOTED)
 			return false;
 	}
 	return true;
@@ -199,13 +200,13 @@ bool rules_all_run(const struct rule_context *j)
 			return false;
 		if (!pcmk_is_running(&j->pacemaker->resources[i]) &&
 		    !pcmk_is_kept_stopped(j->pacemaker, i) &&
-		    !place_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
+		    !placement_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
 			return false;
 	}
 	for (size_t k = 0; k < j->unit_count; k++) {
 		size_t unit = j->units[k];
 		if (j->pacemaker->resources[unit].promotable == TRI_TRUE &&
-		    place_role(j->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
+		    placement_role(j->cluster, unit, NULL) == PCMK_ROLE_UNPROMOTED)
 			return false;
 	}
 	return true;

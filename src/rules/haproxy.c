@@ -13,7 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/list.h"
@@ -298,7 +298,7 @@ static size_t haproxy_resource_cause(const struct rule_context *j, size_t backen
 	if (resource == CLUSTER_NONE || !j->pacemaker_now)
 		return PROBLEM_NO_CAUSE;
 	const char *id = rules_id(&j->pacemaker->resources[resource]);
-	if (place_role(c, resource, NULL) != PCMK_ROLE_STOPPED)
+	if (placement_role(c, resource, NULL) != PCMK_ROLE_STOPPED)
 		return rules_find(&j->not_promoted, id);
 	size_t kept = rules_find(&j->disabled, id);
 	return kept == PROBLEM_NO_CAUSE ? rules_find(&j->resource_problems, id) : kept;
@@ -820,7 +820,7 @@ void rule_server_started(struct rule_context *j)
 		    rules_down_by_design(j, service, s->row))
 			continue;
 		size_t resource = c->services[service].resource;
-		enum pcmk_role role = place_role(j->cluster, resource, c->nodes[node].name);
+		enum pcmk_role role = placement_role(j->cluster, resource, c->nodes[node].name);
 		if (role != PCMK_ROLE_STARTED && role != PCMK_ROLE_PROMOTED &&
 		    role != PCMK_ROLE_UNPROMOTED)
 			continue;

@@ -356,7 +356,7 @@ static bool haproxy_process_nearly_all_failed(const struct tried *tried)
 static bool haproxy_process_is_failing_server(const struct rule_context *j, size_t at)
 {
 	const struct hap_row *row = j->cluster->proxies[at].row;
-	if (row->type != HAP_SERVER || !hap_gets_clients(row) || served_queue_was_full(row))
+	if (row->type != HAP_SERVER || !hap_gets_clients(row) || requests_queue_was_full(row))
 		return false;
 	const struct tried tried = haproxy_process_count_tried(j, at);
 	return tried.all >= TRIED_LEAST && haproxy_process_nearly_all_failed(&tried);
@@ -401,7 +401,7 @@ static const char *haproxy_process_unnoticed(const struct rule_context *j, size_
 		if (!hap_gets_clients(server))
 			continue;
 		const struct tried tried = haproxy_process_count_tried(j, i);
-		if (served_queue_was_full(server) ||
+		if (requests_queue_was_full(server) ||
 		    (tried.all > 0 && !haproxy_process_nearly_all_failed(&tried)))
 			return NULL;
 		all += tried.all > 0 ? tried.all : 0;

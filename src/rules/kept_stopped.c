@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/down_addresses.h"
@@ -29,7 +29,7 @@ static size_t kept_stopped_disabled_whole(const struct rule_context *j, size_t l
 	size_t whole = rules_whole(j->pacemaker, leaf, kept_stopped_is_disabled_leaf);
 	for (int32_t up = all[whole].parent; up >= 0; up = all[up].parent) {
 		if (all[up].disabled == TRI_TRUE &&
-		    place_role(j->cluster, (size_t)up, NULL) == PCMK_ROLE_STOPPED)
+		    placement_role(j->cluster, (size_t)up, NULL) == PCMK_ROLE_STOPPED)
 			whole = (size_t)up;
 	}
 	return whole;
@@ -120,7 +120,7 @@ void rule_target_role_stopped(struct rule_context *j)
 		if (p == NULL)
 			continue;
 		const char *address = kept_stopped_missed_address(j, whole, done);
-		if (place_role(j->cluster, whole, NULL) != PCMK_ROLE_STOPPED)
+		if (placement_role(j->cluster, whole, NULL) != PCMK_ROLE_STOPPED)
 			p->said = kept_stopped_describe_running(j, whole, done);
 		else if (address != NULL)
 			p->said = (struct statement){
@@ -165,7 +165,7 @@ void rule_target_role_unpromoted(struct rule_context *j)
 		struct problem *p = rules_add(j, THING_RESOURCE, rules_id(r));
 		if (p == NULL)
 			continue;
-		bool leads = place_role(j->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
+		bool leads = placement_role(j->cluster, whole, NULL) == PCMK_ROLE_PROMOTED;
 		p->said = (struct statement){
 			.name = rules_id(r),
 			.verb = VERB_IS,
@@ -274,7 +274,7 @@ void rules_find_left_down(struct rule_context *j)
 		size_t i = j->abnormal[k];
 		if (i < done || !kept_stopped_is_left_down(&j->pacemaker->resources[i]) ||
 		    pcmk_is_kept_stopped(j->pacemaker, i) ||
-		    place_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
+		    placement_serves(j->cluster, pcmk_unit(j->pacemaker, i)))
 			continue;
 		size_t whole = rules_whole(j->pacemaker, i, kept_stopped_is_left_down);
 		done = pcmk_subtree_end(j->pacemaker, whole);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on requests that clients of HAProxy lose: one for each way in which that happens (served/lost_requests.h). */
+/* Rules on requests that clients of HAProxy lose: one for each way in which that happens (requests/lost_requests.h). */
 
 #include <inttypes.h>
 
@@ -10,11 +10,11 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "changes/history.h"
+#include "requests/lost_requests.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
 #include "rules/server_units.h"
-#include "served/lost_requests.h"
 
 /* Counts the requests that go astray, which takes all sides of a HAProxy. */
 static void lost_requests_count_astray(struct rule_context *j)
@@ -23,7 +23,7 @@ static void lost_requests_count_astray(struct rule_context *j)
 		while (end < j->side_count &&
 		       j->sides[end].proxy->instance == j->sides[first].proxy->instance)
 			end++;
-		int64_t astray = served_astray(&j->sides[first], end - first);
+		int64_t astray = requests_astray(&j->sides[first], end - first);
 		for (size_t i = first; i < end; i++)
 			j->sides[i].astray = astray;
 	}
@@ -143,7 +143,7 @@ static void lost_requests_add_silent(struct rule_context *j, const struct served
 static void lost_requests_add_loss(struct rule_context *j, const struct served_way *way,
 				   const struct served_side *side, const struct served_loss *loss)
 {
-	enum severity severity = served_loss_severity(loss);
+	enum severity severity = requests_loss_severity(loss);
 	if (severity > j->rule->severity)
 		severity = j->rule->severity;
 	if (severity == SEVERITY_OK)
@@ -152,7 +152,7 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	struct problem *p = lost_requests_add_problem(
 		j, way, side,
 		rules_text(j, "%s %s in the last %s", tcp ? "connections" : "requests",
-			   served_fate_words(way->fate),
+			   requests_fate_words(way->fate),
 			   lost_requests_span_words(j, loss->span_ms)));
 	if (p == NULL)
 		return;
@@ -182,9 +182,9 @@ void rule_frontend_was_full(struct rule_context *j)
 		const int64_t *numbers = side->proxy->row->numbers;
 		int64_t limit = numbers[HAP_SLIM];
 		if (side->proxy->row->type != HAP_FRONTEND || side->readings == NULL ||
-		    served_span_ms(side->readings) > SERVED_OLD_MS || limit <= 0 ||
+		    requests_span_ms(side->readings) > SERVED_OLD_MS || limit <= 0 ||
 		    numbers[HAP_SMAX] < limit || numbers[HAP_SCUR] >= limit ||
-		    served_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
+		    requests_more(side->readings, SERVED_SESSIONS_PEAK) == 0)
 			continue;
 		struct problem *p = rules_add_proxy(j, side->proxy);
 		if (p == NULL)
@@ -196,7 +196,7 @@ void rule_frontend_was_full(struct rule_context *j)
 			.verb = VERB_COLON,
 			.state = rules_words(
 				j, "new clients had to wait in the last ",
-				lost_requests_span_words(j, served_span_ms(side->readings))),
+				lost_requests_span_words(j, requests_span_ms(side->readings))),
 			.why = rules_text(j, "all %" PRId64 " sessions were in use", limit),
 		};
 		p->evidence =
@@ -220,12 +220,12 @@ static bool lost_requests_tls_fails_anew(const struct rule_context *j,
 		side->readings == NULL || j->acks == NULL
 			? NULL
 			: history_instance(j->acks, side->proxy->instance);
-	int64_t span_ms = kept == NULL ? -1 : served_span_ms(side->readings);
+	int64_t span_ms = kept == NULL ? -1 : requests_span_ms(side->readings);
 	int64_t before_ms = span_ms < 0 ? -1 : kept->uptime_s * 1000 - span_ms;
 	if (before_ms < TLS_BEFORE_MS)
 		return false;
-	int64_t failed = served_more(side->readings, SERVED_TLS_FAILED);
-	int64_t good = served_more(side->readings, SERVED_TLS);
+	int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
+	int64_t good = requests_more(side->readings, SERVED_TLS);
 	double usual = (double)side->readings->first.of[SERVED_TLS_FAILED] * (double)span_ms /
 		       (double)before_ms;
 	return failed >= TLS_FAILED_LEAST && failed * 5 >= failed + good &&
@@ -242,8 +242,8 @@ void rule_tls_refused(struct rule_context *j)
 		struct problem *p = rules_add_proxy(j, side->proxy);
 		if (p == NULL)
 			continue;
-		int64_t failed = served_more(side->readings, SERVED_TLS_FAILED);
-		int64_t good = served_more(side->readings, SERVED_TLS);
+		int64_t failed = requests_more(side->readings, SERVED_TLS_FAILED);
+		int64_t good = requests_more(side->readings, SERVED_TLS);
 		j->clients_lose = true;
 		p->severity = good == 0 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 		p->of_clients = true;
@@ -255,7 +255,7 @@ void rule_tls_refused(struct rule_context *j)
 				j,
 				"%" PRId64 " of %" PRId64 " TLS handshakes failed in the last %s",
 				failed, failed + good,
-				lost_requests_span_words(j, served_span_ms(side->readings))),
+				lost_requests_span_words(j, requests_span_ms(side->readings))),
 			.why = "certificate rejected, or no common TLS version",
 		};
 		p->evidence = rules_text(j, "haproxy:%s: %s/FRONTEND ssl_failed_handshake=%" PRId64,
@@ -271,7 +271,7 @@ static bool lost_requests_is_uncounted(const struct rule_context *j)
 {
 	bool any = false;
 	for (size_t i = 0; i < j->side_count; i++) {
-		if (j->sides[i].readings != NULL && served_span_ms(j->sides[i].readings) >= 0)
+		if (j->sides[i].readings != NULL && requests_span_ms(j->sides[i].readings) >= 0)
 			return false;
 		any = any || j->sides[i].proxy->row->numbers[HAP_STOT] != 0;
 	}
@@ -281,7 +281,7 @@ static bool lost_requests_is_uncounted(const struct rule_context *j)
 /* Adds up the losses of a name in all HAProxys that serve it. */
 void rule_requests_lost(struct rule_context *j)
 {
-	const struct served_way *way = served_way_find(j->rule->id);
+	const struct served_way *way = requests_way_find(j->rule->id);
 	if (lost_requests_is_uncounted(j)) {
 		j->uncounted_first = j->uncounted++ == 0 ? j->skipped_count : j->uncounted_first;
 		rules_skip(j);
@@ -292,11 +292,11 @@ void rule_requests_lost(struct rule_context *j)
 		const struct served_side *side = &j->sides[i];
 		if (side->proxy->row->type != way->type)
 			continue;
-		const struct served_loss loss = served_count_loss(way, side);
+		const struct served_loss loss = requests_count_loss(way, side);
 		size_t first = loss.all == 0 ? i
 					     : map_add_or_get(&j->rule_servers,
 							      side->proxy->row->proxy, i);
-		served_loss_add(&losses[first], &loss);
+		requests_loss_add(&losses[first], &loss);
 	}
 	for (size_t i = 0; i < j->side_count; i++)
 		lost_requests_add_loss(j, way, &j->sides[i], &losses[i]);
@@ -304,10 +304,10 @@ void rule_requests_lost(struct rule_context *j)
 
 void rule_clients_wait(struct rule_context *j)
 {
-	const struct served_way *way = served_way_find(j->rule->id);
+	const struct served_way *way = requests_way_find(j->rule->id);
 	for (size_t i = 0; i < j->side_count; i++) {
 		const struct hap_row *row = j->sides[i].proxy->row;
-		int64_t level = served_level(way, &j->sides[i]);
+		int64_t level = requests_level(way, &j->sides[i]);
 		if (level < 0)
 			continue;
 		const char *value =

@@ -32,7 +32,7 @@ static bool no_node_is_lonely(const struct rule_context *j, size_t i, size_t n,
 		return false;
 	return all[i].parent >= 0 && all[needed].parent == all[i].parent
 		       ? pcmk_is_running(&all[needed])
-		       : place_follows_elsewhere(j->cluster, i, j->cluster->nodes[n].name) !=
+		       : placement_follows_elsewhere(j->cluster, i, j->cluster->nodes[n].name) !=
 				 CLUSTER_NONE;
 }
 
@@ -41,7 +41,7 @@ static bool no_node_has_its_share(const struct rule_context *j, size_t n, const 
 {
 	size_t clone = cluster_resource_first(j->cluster, place->what);
 	return place->reason == PLACE_TOO_FEW && clone != CLUSTER_NONE &&
-	       place_role(j->cluster, clone, j->cluster->nodes[n].name) != PCMK_ROLE_STOPPED;
+	       placement_role(j->cluster, clone, j->cluster->nodes[n].name) != PCMK_ROLE_STOPPED;
 }
 
 /* The reason why a node does not take a resource, whether or not Pacemaker manages it. */
@@ -69,7 +69,7 @@ static bool no_node_has_one_cause(const struct rule_context *j, size_t i, size_t
 	const struct place own = no_node_find_refusal(j, i, n);
 	if ((own.reason != PLACE_OPEN && own.reason <= PLACE_FAILED) ||
 	    no_node_is_lonely(j, i, n, &own) ||
-	    place_is_kept_apart(j->cluster, i, j->cluster->nodes[n].name) ||
+	    placement_is_kept_apart(j->cluster, i, j->cluster->nodes[n].name) ||
 	    no_node_has_its_share(j, n, &own) || no_node_is_held_up(j, i, n) ||
 	    place_judge_after(j->cluster, i, n, PLACE_RUNNING, PLACE_UNHEALTHY).reason ==
 		    PLACE_NO_ROOM)
@@ -90,7 +90,7 @@ static bool no_node_is_away_on_purpose(const struct pcmk_node *node)
 static bool no_node_is_no_candidate(const struct rule_context *j, size_t i, size_t n)
 {
 	const struct pcmk_node *node = j->cluster->nodes[n].pcmk;
-	return node == NULL || !place_hosts(j->cluster, node, i) || rules_is_trace(j, n);
+	return node == NULL || !placement_hosts(j->cluster, node, i) || rules_is_trace(j, n);
 }
 
 /* Whether constraints allow a resource only on guests that are down. */
@@ -99,7 +99,7 @@ static bool no_node_needs_guest(const struct rule_context *j, size_t i)
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		if (!no_node_is_no_candidate(j, i, n) && !no_node_is_away_on_purpose(node->pcmk) &&
-		    place_ban(j->cluster, i, node->name, false) == NULL)
+		    placement_ban(j->cluster, i, node->name, false) == NULL)
 			return false;
 	}
 	return true;
@@ -113,7 +113,7 @@ static size_t no_node_guest_cause(const struct rule_context *j, size_t i, size_t
 	size_t container = j->node_container[n];
 	if (node->pcmk == NULL || !no_node_is_away_on_purpose(node->pcmk) ||
 	    container == CLUSTER_NONE ||
-	    (!needed && !place_is_preferred(j->cluster, i, node->name)))
+	    (!needed && !placement_is_preferred(j->cluster, i, node->name)))
 		return PROBLEM_NO_CAUSE;
 	return rules_find(&j->kept_down, rules_base(j, j->pacemaker->resources[container].id));
 }
@@ -139,7 +139,7 @@ static struct blocker no_node_find_blocker(const struct rule_context *j, size_t 
 {
 	struct blocker blocker = { .place = no_node_find_refusal(j, i, n),
 				   .cause = PROBLEM_NO_CAUSE };
-	bool takes = place_is_open(j->cluster, j->cluster->nodes[n].pcmk, i);
+	bool takes = placement_is_open(j->cluster, j->cluster->nodes[n].pcmk, i);
 	blocker.lonely = takes && no_node_is_lonely(j, i, n, &blocker.place);
 	if (blocker.place.reason == PLACE_BANNED || blocker.place.reason == PLACE_NOT_LET)
 		return blocker;
@@ -148,7 +148,7 @@ static struct blocker no_node_find_blocker(const struct rule_context *j, size_t 
 		enum place_reason reason = blocker.place.reason;
 		if (!blocker.lonely && !no_node_is_held(reason) && reason != PLACE_APART &&
 		    reason != PLACE_FAILED &&
-		    place_refusal(j->cluster, i, j->cluster->nodes[n].name) == NULL)
+		    placement_refusal(j->cluster, i, j->cluster->nodes[n].name) == NULL)
 			blocker.place.reason = PLACE_OPEN;
 		return blocker;
 	}
@@ -171,7 +171,7 @@ static void no_node_note_cause(const struct rule_context *j, size_t i, size_t n,
 		why->cause = cause;
 	if (!no_node_has_one_cause(j, i, n))
 		return;
-	if (by_person && place_has_rival(j->cluster, i, j->cluster->nodes[n].name))
+	if (by_person && placement_has_rival(j->cluster, i, j->cluster->nodes[n].name))
 		why->both[why->both[0] != PROBLEM_NO_CAUSE] = cause;
 	else if (why->easiest == PROBLEM_NO_CAUSE || cause == j->node_standby[n]) {
 		why->easiest = cause;
@@ -208,14 +208,14 @@ static bool no_node_has_no_leader(const struct rule_context *j, size_t i, struct
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		if (no_node_is_no_candidate(j, i, n))
 			continue;
-		const struct pcmk_ban *ban = place_ban(j->cluster, i, node->name, true);
+		const struct pcmk_ban *ban = placement_ban(j->cluster, i, node->name, true);
 		if (ban != NULL) {
 			why->ban = why->ban == NULL ? ban : why->ban;
 			continue;
 		}
 		size_t cause = no_node_cause(j, n);
-		if (place_is_open(j->cluster, node->pcmk, i)
-			    ? place_role(j->cluster, unit, node->name) != PCMK_ROLE_STOPPED
+		if (placement_is_open(j->cluster, node->pcmk, i)
+			    ? placement_role(j->cluster, unit, node->name) != PCMK_ROLE_STOPPED
 			    : cause == PROBLEM_NO_CAUSE && !no_node_is_away_on_purpose(node->pcmk))
 			return false;
 		if (cause != PROBLEM_NO_CAUSE)
@@ -257,7 +257,7 @@ static const char *no_node_general_words(struct rule_context *j, size_t i)
 		const struct place place = no_node_find_refusal(j, i, n);
 		if (place.reason == PLACE_NO_FENCING || place.reason == PLACE_MISCONFIGURED)
 			return rules_words(j, "Pacemaker ",
-					   place_describe(&place, words, sizeof(words)));
+					   placement_describe(&place, words, sizeof(words)));
 		let = let || place.reason != PLACE_NOT_LET;
 	}
 	return let ? NULL : "symmetric-cluster=false, and no constraint allows it on any node";
@@ -279,9 +279,9 @@ static struct statement no_node_describe(struct rule_context *j, size_t n,
 	if (!no_node_is_held(place->reason) && place->reason != PLACE_APART && !blocker->lonely)
 		return (struct statement){ .state = NULL };
 	return (struct statement){ .name = j->cluster->nodes[n].name,
-				   .verb = place_verb(place),
-				   .state = rules_words(j,
-							place_state(place, state, sizeof(state))) };
+				   .verb = placement_verb(place),
+				   .state = rules_words(
+					   j, placement_state(place, state, sizeof(state))) };
 }
 
 /* Reasons that are written out before the rest is counted. */
@@ -331,15 +331,15 @@ const char *rules_no_place_command(struct rule_context *j, const struct no_place
 /* A constraint whose hours and days only the scheduler evaluates, in the time zone of its host; NULL: none. */
 static const char *no_node_timed_constraint(const struct rule_context *j, size_t i)
 {
-	return rules_cib(j) == NULL ? NULL : place_timed_constraint(j->cluster, i);
+	return rules_cib(j) == NULL ? NULL : placement_timed_constraint(j->cluster, i);
 }
 
 void rules_explain_no_place(struct rule_context *j, struct problem *p, size_t i,
 			    const struct no_place *why, bool failed)
 {
 	/* Constraints name a bundle, not the resources that Pacemaker creates for it. */
-	size_t asked =
-		place_carries(j->cluster, i) ? pcmk_unit(j->pacemaker, i) : rules_configured(j, i);
+	size_t asked = placement_carries(j->cluster, i) ? pcmk_unit(j->pacemaker, i)
+							: rules_configured(j, i);
 	const char *timed = why->ban == NULL ? NULL : no_node_timed_constraint(j, i);
 	p->said.why = rules_no_place_words(j, p, i, why, "it");
 	p->said.whys = rules_no_place_words(j, NULL, i, why, "each");
@@ -367,7 +367,7 @@ const char *rules_explain_held(struct rule_context *j, struct problem *p, size_t
 	rules_concern(j, p, THING_NODE, j->cluster->nodes[n].name);
 	p->command = text_or(rules_no_place_command(j, &why, p->subject), p->command);
 	return rules_words(j, j->cluster->nodes[n].name, " ",
-			   place_describe(&place, words, sizeof(words)));
+			   placement_describe(&place, words, sizeof(words)));
 }
 
 /* The resource that leaf `i` lacks on some node; CLUSTER_NONE: none. `there`: it must be on that node. */
@@ -395,7 +395,7 @@ static bool no_node_is_coming(const struct rule_context *j, size_t needed, size_
 		return false;
 	for (uint32_t n = 0; n < r->node_count; n++) {
 		if (follower == CLUSTER_NONE ||
-		    place_ban(j->cluster, follower, r->nodes[n], false) == NULL)
+		    placement_ban(j->cluster, follower, r->nodes[n], false) == NULL)
 			return true;
 	}
 	return r->node_count == 0;
@@ -445,7 +445,7 @@ static const char *no_node_circle_words(struct rule_context *j, struct problem *
 {
 	struct place_circle circle;
 	const char *names[PLACE_CIRCLE_MOST + 1] = { "it" };
-	if (!place_find_circle(j->cluster, i, &circle))
+	if (!placement_find_circle(j->cluster, i, &circle))
 		return NULL;
 	for (size_t k = 0; k < circle.count; k++) {
 		names[k + 1] = rules_unit_id(j, circle.others[k]);

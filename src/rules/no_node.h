@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 
 struct no_place {

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "model/cib.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/nodes.h"
@@ -158,7 +158,7 @@ void rule_node_health(struct rule_context *j)
 		p->evidence =
 			rules_text(j, "pacemaker: %s health=%s", node->name, node->pcmk->health);
 		p->command = rules_command(j, "crm_mon", "-1", "-A");
-		if (place_is_unhealthy(j->cluster, node->pcmk, CLUSTER_NONE))
+		if (placement_is_unhealthy(j->cluster, node->pcmk, CLUSTER_NONE))
 			j->node_health[i] = rules_last(j);
 	}
 }

@@ -12,7 +12,7 @@
 #include "model/cib.h"
 #include "model/names.h"
 #include "model/opinion.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/list.h"
@@ -657,11 +657,11 @@ static size_t nodes_no_host_cause(const struct rule_context *j, size_t container
 	for (size_t n = 0; n < j->cluster->node_count; n++) {
 		const struct cluster_node *node = &j->cluster->nodes[n];
 		if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER ||
-		    place_is_barred(j->cluster, container, node->name, &needed) ||
+		    placement_is_barred(j->cluster, container, node->name, &needed) ||
 		    place_judge_after(j->cluster, container, n, PLACE_RUNNING, PLACE_NOT_LEADING)
 				    .reason == PLACE_NOT_LET)
 			continue;
-		if (place_role(j->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
+		if (placement_role(j->cluster, unit, node->name) != PCMK_ROLE_STOPPED) {
 			*too_many = gravest == PROBLEM_NO_CAUSE;
 			continue;
 		}

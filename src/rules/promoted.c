@@ -9,7 +9,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/list.h"
@@ -35,8 +35,8 @@ static bool promoted_may_lead(const struct rule_context *j, size_t leaf)
 		if (node == NULL)
 			return false;
 		bool inner = node->pcmk != NULL && node->pcmk->type == PCMK_NODE_BUNDLE;
-		if ((!inner && !place_is_open(j->cluster, node->pcmk, leaf)) ||
-		    place_ban(j->cluster, leaf, r->nodes[n], true) != NULL)
+		if ((!inner && !placement_is_open(j->cluster, node->pcmk, leaf)) ||
+		    placement_ban(j->cluster, leaf, r->nodes[n], true) != NULL)
 			return false;
 	}
 	return r->node_count > 0;

@@ -10,7 +10,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "wording/unchecked.h"
 
 /* The backends for two roles of a database are at most this far apart. */
@@ -272,7 +272,7 @@ static size_t proxy_views_stopped_cause(const struct rule_context *j, size_t row
 		return PROBLEM_NO_CAUSE;
 	size_t cause = rules_find(&j->resource_problems, c->resources[resource].pcmk->id);
 	const char *node = c->nodes[c->proxies[row].node].name;
-	return cause != PROBLEM_NO_CAUSE && place_role(c, resource, node) == PCMK_ROLE_STOPPED
+	return cause != PROBLEM_NO_CAUSE && placement_role(c, resource, node) == PCMK_ROLE_STOPPED
 		       ? cause
 		       : PROBLEM_NO_CAUSE;
 }
@@ -316,8 +316,9 @@ static bool proxy_views_is_up_where_it_serves(const struct rule_context *j, size
 		const struct cluster_proxy *server = &c->proxies[i];
 		if (server->row->state != HAP_STATE_UP || server->node == CLUSTER_NONE)
 			continue;
-		*answer = place_role(c, s->resource, c->nodes[server->node].name) == serving ? YES
-											     : NO;
+		*answer = placement_role(c, s->resource, c->nodes[server->node].name) == serving
+				  ? YES
+				  : NO;
 		if (*answer == NO)
 			break;
 	}
@@ -334,10 +335,10 @@ static bool proxy_views_is_down_by_design(const struct rule_context *j, size_t s
 	const struct cluster_service *s = &c->services[service];
 	if (s->resource == CLUSTER_NONE)
 		return false;
-	enum pcmk_role here = place_role(c, s->resource, c->nodes[node].name);
+	enum pcmk_role here = placement_role(c, s->resource, c->nodes[node].name);
 	if (here != PCMK_ROLE_UNPROMOTED && here != PCMK_ROLE_STOPPED)
 		return false;
-	enum pcmk_role serving = place_role(c, s->resource, NULL);
+	enum pcmk_role serving = placement_role(c, s->resource, NULL);
 	bool follows = serving == PCMK_ROLE_PROMOTED && here == PCMK_ROLE_UNPROMOTED;
 	bool elsewhere =
 		here == PCMK_ROLE_STOPPED && proxy_views_is_whole(j->pacemaker, s->resource);

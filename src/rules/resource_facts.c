@@ -12,7 +12,7 @@
 #include "changes/history.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 size_t rules_whole(const struct pacemaker *pacemaker, size_t i,
 		   bool (*has)(const struct pcmk_resource *leaf))
@@ -374,7 +374,7 @@ static bool resource_facts_is_old(const struct rule_context *j, const struct pcm
 	bool once = unit == resource;
 	/* After a failed promotion the agent starts again, but still no instance is promoted. */
 	if (f->task != NULL && strcmp(f->task, "promote") == 0 &&
-	    place_role(j->cluster, unit, NULL) != PCMK_ROLE_PROMOTED)
+	    placement_role(j->cluster, unit, NULL) != PCMK_ROLE_PROMOTED)
 		return false;
 	for (size_t i = cluster_history_first(j->cluster, resource); i != CLUSTER_NONE;
 	     i = cluster_history_next(j->cluster, i)) {

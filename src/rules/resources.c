@@ -9,7 +9,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/list.h"
@@ -109,7 +109,7 @@ static size_t resources_frozen_by(const struct rule_context *j, size_t i)
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
 	while (rules_cib(j) != NULL && j->tickets.used > 0 &&
-	       (claim = place_next_claim(j->cluster, &up, &next)) != NULL) {
+	       (claim = placement_next_claim(j->cluster, &up, &next)) != NULL) {
 		size_t ticket = rules_find(&j->tickets, claim->constraint->ticket);
 		if (ticket != PROBLEM_NO_CAUSE &&
 		    same_text(claim->constraint->loss_policy, "freeze"))
@@ -317,7 +317,7 @@ static void resources_add_unmanaged_count(struct rule_context *j, size_t count, 
 static void resources_note_unattended(struct rule_context *j, struct problem *p, size_t whole)
 {
 	const struct pcmk_resource *all = j->pacemaker->resources;
-	enum pcmk_role role = place_role(j->cluster, whole, NULL);
+	enum pcmk_role role = placement_role(j->cluster, whole, NULL);
 	bool leads_none = role == PCMK_ROLE_UNPROMOTED &&
 			  all[pcmk_unit(j->pacemaker, whole)].promotable == TRI_TRUE;
 	if (role == PCMK_ROLE_STOPPED || leads_none)

@@ -7,8 +7,8 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "rules/proxy_views.h"
-#include "services/restartable.h"
-#include "services/services.h"
+#include "units/restartable.h"
+#include "units/services.h"
 
 /* "container nova_api on ctl2 exited 3m ago" */
 static const char *server_units_service_words(struct rule_context *j,

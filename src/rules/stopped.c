@@ -13,7 +13,7 @@
 #include "changes/history.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/down_addresses.h"
@@ -59,7 +59,7 @@ static struct partial stopped_inspect_unit(const struct rule_context *j, size_t 
 		if (r->kind == PCMK_GROUP || r->kind == PCMK_REPLICA)
 			partial.torn = partial.torn || stopped_is_torn(j, i);
 		partial.running +=
-			pcmk_is_leaf(r) && stopped_runs(j, r) && !place_carries(j->cluster, i);
+			pcmk_is_leaf(r) && stopped_runs(j, r) && !placement_carries(j->cluster, i);
 	}
 	return partial;
 }
@@ -71,7 +71,7 @@ static bool stopped_has_failed_on(const struct rule_context *j, size_t resource,
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &j->pacemaker->resources[i];
 		if (pcmk_is_leaf(r) && rules_failure(j, r->id, node) != NULL)
-			return place_ban(j->cluster, i, node, false) == NULL;
+			return placement_ban(j->cluster, i, node, false) == NULL;
 	}
 	return false;
 }
@@ -81,13 +81,13 @@ static size_t stopped_missing_on(const struct rule_context *j, const struct part
 {
 	const struct cluster *cluster = j->cluster;
 	bool *homes = arena_array(j->scratch, cluster->node_count, sizeof(*homes));
-	place_find_homes(cluster, partial->unit, homes);
+	placement_find_homes(cluster, partial->unit, homes);
 	for (size_t n = 0; partial->running > 0 && n < cluster->node_count; n++) {
 		const struct cluster_node *node = &cluster->nodes[n];
 		size_t needed;
-		if (homes[n] && place_is_open(cluster, node->pcmk, partial->leaf) &&
-		    !place_is_full(cluster, partial->leaf, node) &&
-		    (!place_is_barred(cluster, partial->leaf, node->name, &needed) ||
+		if (homes[n] && placement_is_open(cluster, node->pcmk, partial->leaf) &&
+		    !placement_is_full(cluster, partial->leaf, node) &&
+		    (!placement_is_barred(cluster, partial->leaf, node->name, &needed) ||
 		     (needed != CLUSTER_NONE && stopped_has_failed_on(j, needed, node->name))))
 			return n;
 	}
@@ -107,7 +107,7 @@ static const char *stopped_find_reason(struct rule_context *j, struct problem *p
 				       const struct pcmk_failure *failure, const char *node)
 {
 	const struct cluster_bar *probe =
-		failure == NULL ? place_refusal(j->cluster, i, node) : NULL;
+		failure == NULL ? placement_refusal(j->cluster, i, node) : NULL;
 	const char *id = rules_base(j, j->pacemaker->resources[i].id);
 	p->command = rules_next_command(j, id, failure != NULL);
 	if (failure != NULL)
@@ -126,7 +126,7 @@ static void stopped_offer_step(struct rule_context *j, struct problem *p, size_t
 			       const struct pcmk_failure *failure, const char *node)
 {
 	const struct cluster_bar *probe =
-		failure == NULL ? place_refusal(j->cluster, i, node) : NULL;
+		failure == NULL ? placement_refusal(j->cluster, i, node) : NULL;
 	struct pcmk_failure refusal = { .task = "probe" };
 	if (probe != NULL) {
 		refusal.resource = probe->history->resource;

@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/snapshot.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/proxy_views.h"
@@ -99,7 +99,7 @@ static void user_impact_find_unled(struct rule_context *j)
 	for (size_t k = 0; k < j->unit_count; k++) {
 		const struct pcmk_resource *r = &j->pacemaker->resources[j->units[k]];
 		if (r->promotable == TRI_TRUE &&
-		    place_role(j->cluster, j->units[k], NULL) == PCMK_ROLE_UNPROMOTED)
+		    placement_role(j->cluster, j->units[k], NULL) == PCMK_ROLE_UNPROMOTED)
 			user_impact_add_loss(j, rules_id(r),
 					     rules_find(&j->not_promoted, rules_id(r)));
 	}
@@ -132,7 +132,8 @@ static void user_impact_find_stopped(struct rule_context *j)
 		size_t unit = pcmk_unit(j->pacemaker, j->abnormal[k]);
 		const char *id = rules_id(&j->pacemaker->resources[unit]);
 		if (pacemaker_is_fence_device(r) || rules_is_connection(j, id) ||
-		    pcmk_is_running(r) || r->orphaned == TRI_TRUE || place_serves(j->cluster, unit))
+		    pcmk_is_running(r) || r->orphaned == TRI_TRUE ||
+		    placement_serves(j->cluster, unit))
 			continue;
 		size_t problem = rules_find(&j->resource_problems, id);
 		user_impact_add_loss(j, id,
@@ -543,7 +544,7 @@ static const char *user_impact_rest_words(struct rule_context *j, const char *id
 	for (size_t n = 0; unit != CLUSTER_NONE && n < j->cluster->node_count; n++) {
 		const char *node = j->cluster->nodes[n].name;
 		if (same_text(node, down) ||
-		    place_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
+		    placement_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
 		j->users_brief = j->users_short = "primary is up";
 		if (rules_has_code(j, rules_find(&j->application_problems, id),

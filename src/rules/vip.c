@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/names.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/resource_facts.h"
@@ -249,7 +249,8 @@ static struct vip_ways *vip_find_ways(struct rule_context *j)
 			size_t service = vip_service(c, vip->proxies[p]);
 			vip_add_way(service == CLUSTER_NONE ? any : &ways[service], up, kept);
 		}
-		if (vip->proxy_count == 0 && ((up && any->up) || !place_leads_to_haproxy(c, vip)))
+		if (vip->proxy_count == 0 &&
+		    ((up && any->up) || !placement_leads_to_haproxy(c, vip)))
 			continue;
 		if (vip->proxy_count == 0)
 			vip_add_way(any, up, kept);

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "services/services.h"
+#include "units/services.h"
 
 struct service_notes;
 

@@ -397,11 +397,11 @@ const char *facts_lost(const struct cluster *cluster, const struct history *hist
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct served_side side =
 			history_side(history, cluster, cluster->services[i].backend_row);
-		const struct served_account account = served_account(&side);
+		const struct requests_account account = requests_account(&side);
 		loss.lost += account.refused + account.failed + account.cut;
 		loss.all += account.all;
 	}
-	*mark = mark_of_severity(served_loss_severity(&loss));
+	*mark = mark_of_severity(requests_loss_severity(&loss));
 	return *mark < MARK_WARNING ? NULL
 				    : arena_printf(arena, "%" PRId64 "/%" PRId64 " requests lost",
 						   loss.lost, loss.all);

@@ -197,17 +197,17 @@ CELL(get_errors)
 }
 
 /* What became of the requests that came to a frontend or backend lately. */
-static struct served_account proxies_account(const struct world_cluster *wc, size_t row)
+static struct requests_account proxies_account(const struct world_cluster *wc, size_t row)
 {
 	size_t proxy = proxies_row_index(wc, row);
 	enum hap_type type = wc->cluster->proxies[proxy].row->type;
 	if (type != HAP_FRONTEND && type != HAP_BACKEND)
-		return (struct served_account){ .span_ms = -1 };
+		return (struct requests_account){ .span_ms = -1 };
 	const struct served_side side = history_side(wc->history, wc->cluster, proxy);
-	return served_account(&side);
+	return requests_account(&side);
 }
 
-static struct field proxies_cell_lost(const struct served_account *account, int64_t lost)
+static struct field proxies_cell_lost(const struct requests_account *account, int64_t lost)
 {
 	return account->span_ms < 0 ? cell_none() : cell_count(lost);
 }
@@ -224,19 +224,19 @@ CELL(proxies_answered)
 
 CELL(proxies_refused)
 {
-	const struct served_account account = proxies_account(wc, row);
+	const struct requests_account account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.refused);
 }
 
 CELL(proxies_failed)
 {
-	const struct served_account account = proxies_account(wc, row);
+	const struct requests_account account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.failed);
 }
 
 CELL(proxies_cut)
 {
-	const struct served_account account = proxies_account(wc, row);
+	const struct requests_account account = proxies_account(wc, row);
 	return proxies_cell_lost(&account, account.cut);
 }
 

@@ -10,7 +10,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "model/problem.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "tables/cell.h"
 #include "tables/list.h"
 #include "tables/verdict.h"
@@ -135,7 +135,7 @@ struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, st
 static bool tile_must_stop(const struct cluster *cluster, size_t index)
 {
 	return words_resources_must_stop(cluster) &&
-	       place_role(cluster, index, NULL) > PCMK_ROLE_STOPPED;
+	       placement_role(cluster, index, NULL) > PCMK_ROLE_STOPPED;
 }
 
 /* The state of a resource. A tile has no flags, so that the words must include "unmanaged" and "must stop". */

@@ -500,14 +500,14 @@ const char *problem_otherwise_words(const struct problem *problem, struct arena 
 
 struct field words_answered(const struct served_side *side)
 {
-	const struct served_account account = served_account(side);
-	int64_t answered = served_account_answered(&account);
+	const struct requests_account account = requests_account(side);
+	int64_t answered = requests_account_answered(&account);
 	if (answered < 0)
 		return cell_none();
 	struct field field = cell_number(FIELD_PERCENT, answered / 10);
 	const struct served_loss loss = { .lost = account.refused + account.failed + account.cut,
 					  .all = account.all };
-	field.severity = served_loss_severity(&loss);
+	field.severity = requests_loss_severity(&loss);
 	return field;
 }
 

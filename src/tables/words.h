@@ -14,8 +14,8 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "model/cluster.h"
+#include "requests/lost_requests.h"
 #include "rules/problems.h"
-#include "served/lost_requests.h"
 #include "tables/table.h"
 
 #define JUDGED_MOST 64 /* problems that a row is looked for in */

@@ -12,7 +12,7 @@
 #include "model/cib.h"
 #include "model/pacemaker.h"
 #include "model/problem.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "tables/cell.h"
 
 size_t resource_end(const struct cluster *cluster, size_t index)
@@ -184,7 +184,8 @@ const char *resource_state_brief(const struct world_cluster *wc, size_t index, c
 static bool lacks_instance(const struct cluster *cluster, size_t index,
 			   const struct resource_sum *sum)
 {
-	return sum->units_running < sum->units && sum->units_running < place_wanted(cluster, index);
+	return sum->units_running < sum->units &&
+	       sum->units_running < placement_wanted(cluster, index);
 }
 
 static bool is_wanted(const struct pcmk_resource *r)

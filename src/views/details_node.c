@@ -16,7 +16,7 @@
 #include "model/corosync.h"
 #include "model/fencing.h"
 #include "model/tri.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "tables/list.h"
 #include "tables/words.h"
 #include "views/details_page.h"
@@ -243,7 +243,7 @@ static void add_configuration(struct details *d, const struct cluster_node *node
 			int64_t all = 0;
 			num_i64(pair->value, INT_MIN, INT_MAX, &all);
 			details_rowf(d, pair->name, ROLE_TEXT, "%" PRId64 " used of %s",
-				     all - place_free_capacity(d->cluster, node, pair->name),
+				     all - placement_free_capacity(d->cluster, node, pair->name),
 				     pair->value);
 			shown++;
 		}

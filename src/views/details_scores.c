@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "tables/words.h"
 #include "views/details_page.h"
 
@@ -204,7 +204,7 @@ static enum mark append_places(struct bytes *text, const struct details *d, size
 	char words[SCRATCH_SIZE];
 	struct place place = place_judge(d->cluster, index, n, PLACE_PROMOTED);
 	while (place.reason != PLACE_OPEN) {
-		append_reason(text, "%s", place_describe(&place, words, sizeof(words)));
+		append_reason(text, "%s", placement_describe(&place, words, sizeof(words)));
 		if (mark == MARK_OK || mark == MARK_OFF)
 			mark = is_meant(d->cluster->resources[index].pcmk, place.reason)
 				       ? MARK_OFF

@@ -13,11 +13,11 @@
 #include "model/cluster.h"
 #include "model/snapshot.h"
 #include "model/world.h"
-#include "services/services.h"
 #include "tables/about.h"
 #include "tables/list.h"
 #include "tables/table.h"
 #include "ui/page.h"
+#include "units/services.h"
 
 bool logs_service_find(const struct world_cluster *wc, const struct subject *subject,
 		       struct logs_service *out)

@@ -19,7 +19,7 @@
 #include "model/cluster.h"
 #include "model/snapshot.h"
 #include "model/tri.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 #define X(reason, ...) #reason,
 static const char *const names[] = { "PLACE_OPEN", PLACE_REASONS(X) };
@@ -76,7 +76,7 @@ static void print_places(const struct cluster *cluster, size_t i)
 			place = behind;
 		printf("%s\t%s\t%s\t%s\t%s\t%s\n", r->key, pcmk_role_name(r->pcmk->role), node,
 		       pcmk_is_on(r->pcmk, node) ? "here" : "", names[place.reason],
-		       place_describe(&place, words, sizeof(words)));
+		       placement_describe(&place, words, sizeof(words)));
 	}
 }
 

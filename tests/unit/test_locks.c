@@ -5,7 +5,7 @@
 
 #include "base/attr.h"
 #include "model/cluster.h"
-#include "places/dlm.h"
+#include "placement/dlm.h"
 #include "support/plane.h"
 #include "support/test.h"
 

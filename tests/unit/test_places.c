@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "places/place.h"
+#include "placement/place.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -270,10 +270,10 @@ static void a_reason_is_a_phrase_about_the_node(void **state)
 	};
 	const struct place standby = { .reason = PLACE_STANDBY };
 	char words[128];
-	assert_string_equal(place_describe(&standby, words, sizeof(words)), "is in standby");
-	assert_string_equal(place_describe(&room, words, sizeof(words)),
+	assert_string_equal(placement_describe(&standby, words, sizeof(words)), "is in standby");
+	assert_string_equal(placement_describe(&room, words, sizeof(words)),
 			    "has insufficient memory (700 needed, 300 free)");
-	assert_string_equal(place_describe(&room, words, 20), "has insufficient me");
+	assert_string_equal(placement_describe(&room, words, 20), "has insufficient me");
 }
 
 /* A constraint on the promoted role does not affect other roles. */

@@ -12,7 +12,7 @@
 #include "jobs/recover.h"
 #include "jobs/state.h"
 #include "model/tri.h"
-#include "places/recovery.h"
+#include "placement/recovery.h"
 #include "support/builder.h"
 #include "support/built.h"
 #include "support/test.h"

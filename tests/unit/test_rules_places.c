@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "places/place.h"
+#include "placement/place.h"
 #include "support/plane.h"
 #include "support/test.h"
 
@@ -938,7 +938,7 @@ static bool is_missed(const char *constraint, const char *interleave, int missin
 	assert_true(judged_index(&judged, "resource-stopped", "disk") == PROBLEM_NO_CAUSE);
 	/* The table of resources marks a missing instance only if it is a problem. */
 	size_t web = cluster_resource_first(judged.cluster, "web");
-	assert_int_equal(place_wanted(judged.cluster, web), told ? 3 : 2);
+	assert_int_equal(placement_wanted(judged.cluster, web), told ? 3 : 2);
 	judged_done(&judged);
 	return told;
 }

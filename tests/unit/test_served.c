@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "served/lost_requests.h"
+#include "requests/lost_requests.h"
 #include "support/test.h"
 
 #define SERVERS 2
@@ -23,7 +23,7 @@ struct shop {
 static void shop_open(struct shop *shop)
 {
 	memset(shop, 0, sizeof(*shop));
-	shop->readings = served_readings_none();
+	shop->readings = requests_readings_none();
 	for (size_t i = 0; i <= SERVERS; i++) {
 		if (i < SERVERS)
 			shop->silences[i].ms = -1;
@@ -39,18 +39,19 @@ static void shop_open(struct shop *shop)
 
 static void shop_read(struct shop *shop, int64_t ms, bool comparable)
 {
-	const struct served_counts counts = served_count(&shop->proxies[SERVERS], SERVERS, ms);
-	served_add(&shop->readings, &counts, comparable);
+	const struct served_counts counts = requests_count(&shop->proxies[SERVERS], SERVERS, ms);
+	requests_add(&shop->readings, &counts, comparable);
 	for (size_t i = 0; i < SERVERS; i++)
-		served_add_server(&shop->readings, &shop->silences[i], &shop->rows[i], comparable);
+		requests_add_server(&shop->readings, &shop->silences[i], &shop->rows[i],
+				    comparable);
 }
 
-static struct served_account shop_account(struct shop *shop)
+static struct requests_account shop_account(struct shop *shop)
 {
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .servers = SERVERS,
 					  .readings = &shop->readings };
-	return served_account(&side);
+	return requests_account(&side);
 }
 
 static void count(struct shop *shop, size_t row, enum hap_number number, int64_t more)
@@ -77,12 +78,12 @@ static void test_a_long_wait_in_the_queue_is_a_refusal(UNUSED void **state)
 	count(&shop, SERVERS, HAP_ECON, 31);
 	count(&shop, SERVERS, HAP_HRSP_5XX, 31);
 	shop_read(&shop, 31000, true);
-	const struct served_account account = shop_account(&shop);
+	const struct requests_account account = shop_account(&shop);
 	assert_int_equal(account.all, 40);
 	assert_int_equal(account.refused, 31);
 	assert_int_equal(account.failed, 0);
 	assert_int_equal(account.span_ms, 30000);
-	assert_int_equal(served_account_answered(&account), 225);
+	assert_int_equal(requests_account_answered(&account), 225);
 	assert_non_null(strstr(account.why, "queue"));
 }
 
@@ -95,7 +96,7 @@ static void test_a_server_that_refuses_is_no_queue(UNUSED void **state)
 	count(&shop, SERVERS, HAP_ECON, 20);
 	count(&shop, 0, HAP_ECON, 20);
 	shop_read(&shop, 31000, true);
-	const struct served_account account = shop_account(&shop);
+	const struct requests_account account = shop_account(&shop);
 	assert_int_equal(account.refused, 0);
 	assert_int_equal(account.failed, 20);
 }
@@ -135,19 +136,19 @@ static void test_the_usual_errors_are_no_problem(UNUSED void **state)
 	const struct served_loss few = { .lost = 9, .all = 20 };
 	const struct served_loss most_of_few = { .lost = 3, .all = 6 };
 	const struct served_loss single = { .lost = 2, .all = 2 };
-	assert_int_equal(served_loss_severity(&usual), SEVERITY_OK);
-	assert_int_equal(served_loss_severity(&new), SEVERITY_WARNING);
-	assert_int_equal(served_loss_severity(&many), SEVERITY_CRITICAL);
-	assert_int_equal(served_loss_severity(&few), SEVERITY_OK);
-	assert_int_equal(served_loss_severity(&most_of_few), SEVERITY_WARNING);
-	assert_int_equal(served_loss_severity(&single), SEVERITY_OK);
+	assert_int_equal(requests_loss_severity(&usual), SEVERITY_OK);
+	assert_int_equal(requests_loss_severity(&new), SEVERITY_WARNING);
+	assert_int_equal(requests_loss_severity(&many), SEVERITY_CRITICAL);
+	assert_int_equal(requests_loss_severity(&few), SEVERITY_OK);
+	assert_int_equal(requests_loss_severity(&most_of_few), SEVERITY_WARNING);
+	assert_int_equal(requests_loss_severity(&single), SEVERITY_OK);
 }
 
 static int64_t shop_slow(struct shop *shop)
 {
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .readings = &shop->readings };
-	return served_level(served_way_find(PROBLEM_ANSWERS_SLOW), &side);
+	return requests_level(requests_way_find(PROBLEM_ANSWERS_SLOW), &side);
 }
 
 /* A slow report may always have been slow. */
@@ -192,7 +193,7 @@ static void test_long_polling_is_no_problem_on_its_first_day(UNUSED void **state
 	shop_read(&shop, 34000, true);
 	assert_int_equal(shop_slow(&shop), -1);
 	/* People do leave. */
-	shop.readings = served_readings_none();
+	shop.readings = requests_readings_none();
 	count(&shop, SERVERS, HAP_CLI_ABRT, 5);
 	shop_read(&shop, 35000, true);
 	assert_int_equal(shop_slow(&shop), 30000);
@@ -212,7 +213,7 @@ static int64_t shop_lost(struct shop *shop, enum problem_code code)
 	const struct served_side side = { .proxy = &shop->proxies[SERVERS],
 					  .servers = SERVERS,
 					  .readings = &shop->readings };
-	return served_count_loss(served_way_find(code), &side).lost;
+	return requests_count_loss(requests_way_find(code), &side).lost;
 }
 
 static void test_a_missing_page_is_a_problem_and_a_robot_is_none(UNUSED void **state)
@@ -431,8 +432,8 @@ static void test_random_counters_never_give_impossible_numbers(UNUSED void **sta
 				shop.rows[row].numbers[rand() % HAP_NUMBER_COUNT] =
 					rand() % 100 - 1;
 			shop_read(&shop, ms * 30000, rand() % 4 != 0);
-			const struct served_account account = shop_account(&shop);
-			int64_t answered = served_account_answered(&account);
+			const struct requests_account account = shop_account(&shop);
+			int64_t answered = requests_account_answered(&account);
 			assert_true(answered >= -1 && answered <= 1000);
 			assert_true(account.refused >= 0 && account.failed >= 0 &&
 				    account.cut >= 0);

@@ -19,7 +19,6 @@
 #include "model/tri.h"
 #include "rules/problems.h"
 #include "sandbox/preview.h"
-#include "services/services.h"
 #include "stored/service_notes.h"
 #include "stored/state.h"
 #include "support/builder.h"
@@ -29,6 +28,7 @@
 #include "support/state_folder.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
+#include "units/services.h"
 #include "views/list.h"
 #include "views/view.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "served/counts.h"
+#include "requests/counts.h"
 
 #include "base/clock.h"
 
@@ -27,7 +27,7 @@ static int64_t counts_bounded(int64_t count)
 }
 
 /* Bytes are only compared. */
-void served_bound(struct served_counts *counts)
+void requests_bound(struct served_counts *counts)
 {
 	for (size_t i = 0; i < SERVED_COUNT; i++) {
 		if (i != SERVED_BYTES_IN && i != SERVED_BYTES_OUT)
@@ -39,7 +39,7 @@ static bool counts_includes(const struct hap_row *server, enum whose whose)
 {
 	const int64_t *numbers = server->numbers;
 	if (whose == FULL_SERVERS)
-		return served_queue_was_full(server);
+		return requests_queue_was_full(server);
 	/* Only for TCP: with HTTP a missing answer counts as an error. */
 	if (whose == SILENT_SERVERS)
 		return numbers[HAP_HRSP_5XX] < 0 && numbers[HAP_BOUT] == 0 &&
@@ -62,7 +62,7 @@ static int64_t counts_sum_servers(const struct cluster_proxy *servers, size_t co
 	return sum;
 }
 
-size_t served_count_servers(const struct cluster_proxy *proxy, size_t in_front)
+size_t requests_count_servers(const struct cluster_proxy *proxy, size_t in_front)
 {
 	size_t servers = 0;
 	while (proxy->row->type == HAP_BACKEND && servers < in_front &&
@@ -71,10 +71,10 @@ size_t served_count_servers(const struct cluster_proxy *proxy, size_t in_front)
 	return servers;
 }
 
-struct served_counts served_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
+struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms)
 {
 	struct served_counts counts = { .ms = ms };
-	size_t servers = served_count_servers(proxy, in_front);
+	size_t servers = requests_count_servers(proxy, in_front);
 	for (size_t i = 0; i < SERVED_COUNT; i++) {
 		enum hap_number column = (enum hap_number)counted[i].column;
 		enum whose whose = (enum whose)counted[i].whose;
@@ -82,15 +82,16 @@ struct served_counts served_count(const struct cluster_proxy *proxy, size_t in_f
 			whose == OWN ? hap_number(proxy->row, column)
 				     : counts_sum_servers(proxy - servers, servers, whose, column);
 	}
-	served_bound(&counts);
+	requests_bound(&counts);
 	if (proxy->row->numbers[HAP_HRSP_5XX] < 0) {
 		counts.of[SERVED_REQUESTS] = counts.of[SERVED_BEGUN];
-		counts.of[SERVED_GOOD] = served_count_answered(&counts) - counts.of[SERVED_DENIED];
+		counts.of[SERVED_GOOD] =
+			requests_count_answered(&counts) - counts.of[SERVED_DENIED];
 	}
 	return counts;
 }
 
-struct served_readings served_readings_none(void)
+struct served_readings requests_readings_none(void)
 {
 	return (struct served_readings){ .first = { .ms = -1 },
 					 .next = { .ms = -1 },
@@ -109,7 +110,7 @@ static int64_t counts_answer_ms(const struct served_counts *counts)
 /* Long polling takes this long by design. If a fault causes such times, some answers never come, and clients leave. */
 #define PATIENT_MS 15000
 
-int64_t served_first_usual(const struct served_counts *counts)
+int64_t requests_first_usual(const struct served_counts *counts)
 {
 	int64_t requests = counts->of[SERVED_REQUESTS];
 	int64_t lost = counts->of[SERVED_LEFT] + counts->of[SERVED_UNANSWERED];
@@ -134,7 +135,7 @@ static int64_t counts_update_usual(const struct served_counts *before,
 /* More good answers per 1000 s than any HAProxy gives: a bound for a file that somebody has changed. */
 #define GOOD_MOST ((int64_t)1000000000000)
 
-int64_t served_good_rate(const struct served_counts *before, const struct served_counts *now)
+int64_t requests_good_rate(const struct served_counts *before, const struct served_counts *now)
 {
 	int64_t span_ms = now->ms - before->ms;
 	int64_t good = now->of[SERVED_GOOD] - before->of[SERVED_GOOD];
@@ -149,7 +150,7 @@ static int64_t counts_update_good(const struct served_counts *before,
 				  const struct served_counts *now)
 {
 	int64_t usual = before->of[SERVED_USUAL_GOOD];
-	int64_t rate = served_good_rate(before, now);
+	int64_t rate = requests_good_rate(before, now);
 	int64_t span_ms = now->ms - before->ms;
 	if (before->ms < 0 || usual < 0 || usual > GOOD_MOST)
 		return rate;
@@ -157,17 +158,18 @@ static int64_t counts_update_good(const struct served_counts *before,
 			: usual + (rate - usual) * MIN(span_ms, CLOCK_HOUR_MS) / CLOCK_HOUR_MS;
 }
 
-int64_t served_count_answered(const struct served_counts *counts)
+int64_t requests_count_answered(const struct served_counts *counts)
 {
 	return counts->of[SERVED_ERRORS] >= 0 ? counts->of[SERVED_ANSWERED]
 					      : counts->of[SERVED_BEGUN] - counts->of[SERVED_OPEN];
 }
 
-void served_add(struct served_readings *readings, const struct served_counts *now, bool comparable)
+void requests_add(struct served_readings *readings, const struct served_counts *now,
+		  bool comparable)
 {
 	struct served_counts read = *now;
 	read.of[SERVED_USUAL_MS] = readings->next.ms < 0 || readings->next.of[SERVED_USUAL_MS] == -1
-					   ? served_first_usual(now)
+					   ? requests_first_usual(now)
 					   : counts_update_usual(&readings->next, now);
 	bool anew = !comparable || readings->last.ms < 0 || now->ms < readings->last.ms ||
 		    now->ms - readings->last.ms > SERVED_OLD_MS ||
@@ -184,8 +186,8 @@ void served_add(struct served_readings *readings, const struct served_counts *no
 	readings->silent = (struct served_loss){ 0 };
 }
 
-void served_add_server(struct served_readings *backend, struct served_silence *silence,
-		       const struct hap_row *server, bool comparable)
+void requests_add_server(struct served_readings *backend, struct served_silence *silence,
+			 const struct hap_row *server, bool comparable)
 {
 	const int64_t *numbers = server->numbers;
 	int64_t begun = counts_bounded(numbers[HAP_STOT]);
@@ -221,18 +223,18 @@ void served_add_server(struct served_readings *backend, struct served_silence *s
 	}
 }
 
-void served_count_from_start(struct served_readings *readings, int64_t uptime_ms)
+void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms)
 {
 	readings->first = (struct served_counts){ .ms = readings->last.ms - uptime_ms };
 }
 
-int64_t served_span_ms(const struct served_readings *readings)
+int64_t requests_span_ms(const struct served_readings *readings)
 {
 	int64_t span_ms = readings->last.ms - readings->first.ms;
 	return readings->first.ms < 0 || span_ms <= 0 ? -1 : span_ms;
 }
 
-int64_t served_more(const struct served_readings *readings, enum served_count count)
+int64_t requests_more(const struct served_readings *readings, enum requests_count count)
 {
 	int64_t before = readings->first.of[count];
 	int64_t now = readings->last.of[count];

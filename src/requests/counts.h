@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The counters of a HAProxy frontend or backend since its process began, with the sums of its servers. Two readings of one
- * process show what clients got in between (served/lost_requests.h). */
+ * process show what clients got in between (requests/lost_requests.h). */
 
 #pragma once
 
@@ -34,14 +34,14 @@
 	X(SERVED_TLS, OWN, HAP_TLS_SESSIONS) \
 	X(SERVED_TLS_FAILED, OWN, HAP_TLS_FAILURES) \
 	X(SERVED_USUAL_MS, OWN, \
-	  HAP_RTIME) /* served_add() makes it the mean of a day; -1: not known */ \
+	  HAP_RTIME) /* requests_add() makes it the mean of a day; -1: not known */ \
 	X(SERVED_BEGUN, OWN, HAP_STOT) /* also those that have no answer yet */ \
 	X(SERVED_OPEN, OWN, HAP_SCUR) \
 	X(SERVED_BYTES_IN, OWN, HAP_BIN) /* of those that have ended */ \
 	X(SERVED_BYTES_OUT, OWN, HAP_BOUT) \
 	X(SERVED_GOOD, OWN, HAP_HRSP_2XX) \
 	X(SERVED_USUAL_GOOD, OWN, \
-	  HAP_HRSP_2XX) /* served_add() makes it the mean of an hour, per 1000 s */ \
+	  HAP_HRSP_2XX) /* requests_add() makes it the mean of an hour, per 1000 s */ \
 	X(SERVED_BLAMED, OWN, HAP_HRSP_4XX) \
 	X(SERVED_BROKEN, OWN, HAP_EREQ) \
 	X(SERVED_RETRIED, OWN, HAP_WRETR) \
@@ -54,12 +54,12 @@
 	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS)
 
 #define X(id, whose, column) id,
-enum served_count { SERVED_COUNTS(X) SERVED_COUNT };
+enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };
 #undef X
 
 /* Whether as many requests have waited for a server as its maxqueue allows: HAProxy itself refuses the others, not the
  * server. */
-static inline bool served_queue_was_full(const struct hap_row *server)
+static inline bool requests_queue_was_full(const struct hap_row *server)
 {
 	return server->numbers[HAP_QLIMIT] > 0 &&
 	       server->numbers[HAP_QMAX] >= server->numbers[HAP_QLIMIT];
@@ -72,15 +72,15 @@ struct served_counts {
 
 /* The number of a backend's servers: their rows come directly before its own. `in_front`: the rows of the same HAProxy
  * before this one. */
-size_t served_count_servers(const struct cluster_proxy *proxy, size_t in_front);
+size_t requests_count_servers(const struct cluster_proxy *proxy, size_t in_front);
 
-struct served_counts served_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms);
+struct served_counts requests_count(const struct cluster_proxy *proxy, size_t in_front, int64_t ms);
 
 /* More requests than a HAProxy can have had. */
 #define SERVED_MOST ((int64_t)100000000000000)
 
 /* Bounds counts that somebody may have made up, so that sums and shares of them do not overflow. */
-void served_bound(struct served_counts *counts);
+void requests_bound(struct served_counts *counts);
 
 /* A shorter pause can have its reasons, such as a collection of garbage. */
 #define SERVED_PAUSE_MS 5000
@@ -111,29 +111,30 @@ struct served_silence {
 	int64_t all; /* requests to its backend until then */
 };
 
-struct served_readings served_readings_none(void);
+struct served_readings requests_readings_none(void);
 
 /* The usual time of an answer, by a first reading; -1: there were too few. */
-int64_t served_first_usual(const struct served_counts *counts);
+int64_t requests_first_usual(const struct served_counts *counts);
 
 /* Adds a reading. `comparable`: it is of the same process as the last one. */
-void served_add(struct served_readings *readings, const struct served_counts *now, bool comparable);
+void requests_add(struct served_readings *readings, const struct served_counts *now,
+		  bool comparable);
 
 /* Makes HAProxy's start the first reading, for a saved answer that nothing follows. */
-void served_count_from_start(struct served_readings *readings, int64_t uptime_ms);
+void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms);
 
 /* The time between the first and the last reading; -1: there are no two. */
-int64_t served_span_ms(const struct served_readings *readings);
+int64_t requests_span_ms(const struct served_readings *readings);
 
 /* The growth of a counter in that time; 0 if it is not counted, or has restarted. */
-int64_t served_more(const struct served_readings *readings, enum served_count count);
+int64_t requests_more(const struct served_readings *readings, enum requests_count count);
 
 /* How many requests had got the begin of an answer; for TCP, how many sessions had ended. */
-int64_t served_count_answered(const struct served_counts *counts);
+int64_t requests_count_answered(const struct served_counts *counts);
 
 /* Adds a reading of a server to the last one of its backend. */
-void served_add_server(struct served_readings *backend, struct served_silence *silence,
-		       const struct hap_row *server, bool comparable);
+void requests_add_server(struct served_readings *backend, struct served_silence *silence,
+			 const struct hap_row *server, bool comparable);
 
 /* The good answers (2xx; for TCP, ended sessions) between two readings, per 1000 s; -1: not known. */
-int64_t served_good_rate(const struct served_counts *before, const struct served_counts *now);
+int64_t requests_good_rate(const struct served_counts *before, const struct served_counts *now);

@@ -11,8 +11,8 @@
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 /* Whether the rules of location constraints hold for a node. Source: "Rules" in Pacemaker Explained. */
 
@@ -66,8 +66,8 @@ static int8_t locations_node_holds(const void *user, const struct cib_expression
 	return tri_of(pacemaker_expression_holds(is, e->operation, e->value, e->type));
 }
 
-int8_t place_rule_holds(const struct cluster *cluster, const struct cib_rule *rule,
-			const struct cluster_node *node, bool lasting)
+int8_t placement_rule_holds(const struct cluster *cluster, const struct cib_rule *rule,
+			    const struct cluster_node *node, bool lasting)
 {
 	const struct candidate candidate = { cluster, node, lasting };
 	int64_t now_ms = cluster->pacemaker->summary.last_update.ms;
@@ -79,10 +79,10 @@ int8_t place_rule_holds(const struct cluster *cluster, const struct cib_rule *ru
 	return cib_rule_holds(rule, &subject);
 }
 
-const struct cluster_claim *place_next_claim(const struct cluster *cluster, int32_t *up,
-					     uint32_t *next)
+const struct cluster_claim *placement_next_claim(const struct cluster *cluster, int32_t *up,
+						 uint32_t *next)
 {
-	if (!place_find_list(cluster, &cluster->claims_of, up, next))
+	if (!placement_find_list(cluster, &cluster->claims_of, up, next))
 		return NULL;
 	const struct cluster_claim *claim = &cluster->claims[*next - 1];
 	*next = claim->next;
@@ -100,7 +100,7 @@ static int8_t locations_apply_to(const struct cluster *cluster, const struct clu
 		return tri_of(value_same(c->node, node->name));
 	}
 	for (size_t i = 0; i < c->rule_count; i++) {
-		int8_t holds = place_rule_holds(cluster, &c->rules[i], node, false);
+		int8_t holds = placement_rule_holds(cluster, &c->rules[i], node, false);
 		*score += holds == TRI_TRUE ? value_score(c->rules[i].score) : 0;
 		any = any == TRI_TRUE || holds == TRI_FALSE ? any : holds;
 	}
@@ -117,7 +117,7 @@ static int64_t locations_preference(const struct cluster *cluster, size_t resour
 	int64_t sum = 0;
 	const struct cluster_claim *claim;
 	while (node != NULL && node->pcmk != NULL &&
-	       (claim = place_next_claim(cluster, &up, &next)) != NULL) {
+	       (claim = placement_next_claim(cluster, &up, &next)) != NULL) {
 		int64_t score = 0;
 		if (claim->constraint->kind == CIB_LOCATION && !value_is_promoted(claim->role) &&
 		    locations_apply_to(cluster, claim, node, &score) == TRI_TRUE && score > 0)
@@ -126,7 +126,7 @@ static int64_t locations_preference(const struct cluster *cluster, size_t resour
 	return sum;
 }
 
-bool place_is_preferred(const struct cluster *cluster, size_t resource, const char *node)
+bool placement_is_preferred(const struct cluster *cluster, size_t resource, const char *node)
 {
 	return locations_preference(cluster, resource, node) > 0;
 }
@@ -144,12 +144,12 @@ static bool locations_has_date(const struct cib_rule *rules, size_t count)
 	return false;
 }
 
-const char *place_timed_constraint(const struct cluster *cluster, size_t resource)
+const char *placement_timed_constraint(const struct cluster *cluster, size_t resource)
 {
 	int32_t up = (int32_t)resource;
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
-	while ((claim = place_next_claim(cluster, &up, &next)) != NULL) {
+	while ((claim = placement_next_claim(cluster, &up, &next)) != NULL) {
 		if (claim->constraint->kind == CIB_LOCATION &&
 		    locations_has_date(claim->constraint->rules, claim->constraint->rule_count))
 			return claim->constraint->id;
@@ -182,8 +182,8 @@ static const struct pcmk_ban *locations_add_bans(const struct cluster *cluster,
 	return strong;
 }
 
-const struct pcmk_ban *place_ban(const struct cluster *cluster, size_t resource, const char *node,
-				 bool promoted)
+const struct pcmk_ban *placement_ban(const struct cluster *cluster, size_t resource,
+				     const char *node, bool promoted)
 {
 	const struct pcmk_resource *all = cluster->pacemaker->resources;
 	const struct pcmk_ban *strong = NULL;
@@ -203,7 +203,7 @@ const struct pcmk_ban *place_ban(const struct cluster *cluster, size_t resource,
 
 static bool locations_is_banned(const struct question *q, struct place *place, bool promoted)
 {
-	place->ban = place_ban(q->cluster, q->leaf, q->node->name, promoted);
+	place->ban = placement_ban(q->cluster, q->leaf, q->node->name, promoted);
 	place->what = place->ban == NULL ? NULL : place->ban->id;
 	return place->ban != NULL;
 }
@@ -233,7 +233,7 @@ bool find_not_let(const struct question *q, struct place *place)
 	const struct cluster_claim *claim;
 	if (cluster->cib == NULL || (opt_in && cluster->has_patterns))
 		return false;
-	while ((claim = place_next_claim(cluster, &up, &next)) != NULL) {
+	while ((claim = placement_next_claim(cluster, &up, &next)) != NULL) {
 		int64_t score = 0;
 		if (claim->constraint->kind != CIB_LOCATION || value_is_promoted(claim->role))
 			continue;
@@ -254,7 +254,7 @@ bool find_ticket(const struct question *q, struct place *place)
 	int32_t up = (int32_t)q->leaf;
 	uint32_t next = 0;
 	const struct cluster_claim *claim;
-	while ((claim = place_next_claim(q->cluster, &up, &next)) != NULL) {
+	while ((claim = placement_next_claim(q->cluster, &up, &next)) != NULL) {
 		const struct cib_constraint *c = claim->constraint;
 		bool stops = value_same(c->loss_policy, "stop");
 		if (c->kind != CIB_TICKET || c->ticket == NULL ||

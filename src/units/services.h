@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "services/holders.h"
+#include "units/holders.h"
 
 struct arena;
 struct bytes;

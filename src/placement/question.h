@@ -10,7 +10,7 @@
 
 #include "model/cluster.h"
 #include "model/names.h"
-#include "places/list.h"
+#include "placement/list.h"
 
 struct place;
 
@@ -24,8 +24,8 @@ struct question {
 
 /* Walks the lists that a map has for a resource and its parents: if `*next` is 0, moves `*up` to the next resource that has one, and sets
  * `*next` to its first item, plus 1. False: there are no more items. */
-static inline bool place_find_list(const struct cluster *cluster, const struct map *lists,
-				   int32_t *up, uint32_t *next)
+static inline bool placement_find_list(const struct cluster *cluster, const struct map *lists,
+				       int32_t *up, uint32_t *next)
 {
 	const struct pcmk_resource *all = cluster->pacemaker->resources;
 	while (*next == 0 && *up >= 0 && lists->used > 0) {
@@ -36,9 +36,9 @@ static inline bool place_find_list(const struct cluster *cluster, const struct m
 	return *next != 0;
 }
 
-/* The next tie of a resource or its parents, as place_next_claim(). */
-const struct cluster_tie *place_next_tie(const struct cluster *cluster, int32_t *up,
-					 uint32_t *next);
+/* The next tie of a resource or its parents, as placement_next_claim(). */
+const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
+					     uint32_t *next);
 
 /* Each sets only the details of its reason in `place`, and may rely on what the reasons before it have ruled out. */
 #define X(reason, find, ...) bool find(const struct question *q, struct place *place);

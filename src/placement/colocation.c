@@ -6,12 +6,13 @@
 #include "base/num.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
-const struct cluster_tie *place_next_tie(const struct cluster *cluster, int32_t *up, uint32_t *next)
+const struct cluster_tie *placement_next_tie(const struct cluster *cluster, int32_t *up,
+					     uint32_t *next)
 {
-	if (!place_find_list(cluster, &cluster->ties_of, up, next))
+	if (!placement_find_list(cluster, &cluster->ties_of, up, next))
 		return NULL;
 	const struct cluster_tie *tie = &cluster->ties[*next - 1];
 	*next = tie->next;
@@ -21,7 +22,7 @@ const struct cluster_tie *place_next_tie(const struct cluster *cluster, int32_t 
 static bool colocation_is_in_role(const struct cluster *cluster, size_t i, const char *node,
 				  enum pcmk_role role)
 {
-	enum pcmk_role here = place_role(cluster, i, node);
+	enum pcmk_role here = placement_role(cluster, i, node);
 	return role == PCMK_ROLE_STARTED ? here != PCMK_ROLE_STOPPED : here == role;
 }
 
@@ -69,7 +70,8 @@ static bool colocation_can_still_start(const struct cluster *cluster, size_t i, 
 		waits = pcmk_is_leaf(&pacemaker->resources[k]) &&
 			pacemaker->resources[k].role == PCMK_ROLE_STOPPED;
 	return waits && !colocation_is_in_role(cluster, unit, node, PCMK_ROLE_STARTED) &&
-	       !pcmk_is_kept_stopped(pacemaker, i) && place_ban(cluster, i, node, false) == NULL;
+	       !pcmk_is_kept_stopped(pacemaker, i) &&
+	       placement_ban(cluster, i, node, false) == NULL;
 }
 
 static bool colocation_has_started(enum pcmk_role role)
@@ -111,7 +113,7 @@ static bool colocation_conflicts(const struct cluster *cluster, const struct clu
 	case CONFLICT_ALONE: return !colocation_is_in_role(cluster, with, node, tie->role);
 	case CONFLICT_TOO_EARLY:
 		return !colocation_is_in_role(cluster, with, NULL, tie->role) ||
-		       !colocation_has_started(place_role(cluster, with, NULL));
+		       !colocation_has_started(placement_role(cluster, with, NULL));
 	case CONFLICT_TOO_FEW: return !tie->of_set && colocation_has_too_few(cluster, with);
 	case CONFLICT_RIVAL: return colocation_can_still_start(cluster, with, node);
 	}
@@ -139,7 +141,7 @@ static size_t colocation_find_keeper(const struct cluster *cluster, size_t i, co
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
 	const struct cluster_tie *tie;
-	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
 		for (size_t k = 0; k < tie->with_count; k++) {
 			size_t with = cluster_resource_first(cluster, tie->with[k]);
 			if (with == CLUSTER_NONE || pcmk_unit(cluster->pacemaker, with) == unit)
@@ -153,17 +155,17 @@ static size_t colocation_find_keeper(const struct cluster *cluster, size_t i, co
 	return CLUSTER_NONE;
 }
 
-bool place_is_kept_apart(const struct cluster *cluster, size_t resource, const char *node)
+bool placement_is_kept_apart(const struct cluster *cluster, size_t resource, const char *node)
 {
 	return colocation_find_keeper(cluster, resource, node, CONFLICT_APART) != CLUSTER_NONE;
 }
 
-bool place_has_rival(const struct cluster *cluster, size_t resource, const char *node)
+bool placement_has_rival(const struct cluster *cluster, size_t resource, const char *node)
 {
 	return colocation_find_keeper(cluster, resource, node, CONFLICT_RIVAL) != CLUSTER_NONE;
 }
 
-size_t place_follows_elsewhere(const struct cluster *cluster, size_t resource, const char *node)
+size_t placement_follows_elsewhere(const struct cluster *cluster, size_t resource, const char *node)
 {
 	return colocation_find_keeper(cluster, resource, node, CONFLICT_ELSEWHERE);
 }
@@ -181,7 +183,7 @@ static bool colocation_is_tied_to(const struct cluster *cluster, size_t i, size_
 	int32_t up = (int32_t)i;
 	uint32_t next = 0;
 	const struct cluster_tie *tie;
-	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
 		for (size_t k = 0; !tie->apart && !tie->order && k < tie->with_count; k++) {
 			size_t with = cluster_resource_first(cluster, tie->with[k]);
 			if (with != CLUSTER_NONE && colocation_outermost(cluster, with) == whole)
@@ -200,7 +202,7 @@ static bool colocation_is_kept_with(const struct cluster *cluster, size_t resour
 	       colocation_is_tied_to(cluster, other, whole);
 }
 
-bool place_leads_to_haproxy(const struct cluster *cluster, const struct cluster_vip *vip)
+bool placement_leads_to_haproxy(const struct cluster *cluster, const struct cluster_vip *vip)
 {
 	bool leads = vip->proxy_count > 0;
 	for (size_t i = 0; !leads && vip->resource != CLUSTER_NONE && i < cluster->balancer_count;

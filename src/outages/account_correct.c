@@ -7,7 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "account/account.h"
+#include "outages/account.h"
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000

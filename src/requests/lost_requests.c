@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "served/lost_requests.h"
+#include "requests/lost_requests.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -254,7 +254,7 @@ static const struct served_way ways[] = {
 	},
 };
 
-const struct served_way *served_way_find(enum problem_code code)
+const struct served_way *requests_way_find(enum problem_code code)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(ways); i++) {
 		if (ways[i].code == code)
@@ -272,7 +272,7 @@ static bool lost_requests_applies(const struct served_way *way, const struct ser
 	int64_t changed_s = row->numbers[HAP_LASTCHG];
 	bool was_down =
 		row->state == HAP_STATE_DOWN ||
-		(changed_s >= 0 && (changed_s + 1) * 1000 <= served_span_ms(side->readings));
+		(changed_s >= 0 && (changed_s + 1) * 1000 <= requests_span_ms(side->readings));
 	switch (way->of) {
 	case SERVED_ANY: return true;
 	case SERVED_OF_HTTP: return row->numbers[HAP_HRSP_5XX] >= 0;
@@ -308,7 +308,7 @@ static bool lost_requests_should_answer(const struct served_side *side, int64_t 
 		if (lost_requests_answers_by_protocol(side->proxy[-(ptrdiff_t)i].row))
 			return true;
 	}
-	return served_more(side->readings, SERVED_CUT) * 10 >= ended * 9;
+	return requests_more(side->readings, SERVED_CUT) * 10 >= ended * 9;
 }
 
 /* Other balancers knock once or twice a second, and send nothing. */
@@ -319,14 +319,14 @@ static bool lost_requests_should_answer(const struct served_side *side, int64_t 
 static int64_t lost_requests_count_mute(const struct served_side *side, int64_t silent)
 {
 	const struct served_readings *readings = side->readings;
-	int64_t ended =
-		served_count_answered(&readings->last) - served_count_answered(&readings->first);
-	int64_t got = served_more(readings, SERVED_BYTES_IN);
+	int64_t ended = requests_count_answered(&readings->last) -
+			requests_count_answered(&readings->first);
+	int64_t got = requests_more(readings, SERVED_BYTES_IN);
 	if (readings->first.of[SERVED_BEGUN] < 0)
 		return 0; /* a file of an older version */
 	if (got == 0)
-		return silent * 1000 > KNOCKS_A_SECOND * served_span_ms(readings) ? silent : 0;
-	if (served_more(readings, SERVED_BYTES_OUT) > 0)
+		return silent * 1000 > KNOCKS_A_SECOND * requests_span_ms(readings) ? silent : 0;
+	if (requests_more(readings, SERVED_BYTES_OUT) > 0)
 		return silent;
 	if (readings->last.of[SERVED_BYTES_OUT] > 0)
 		return got >= QUESTION_BYTES * ended ? ended : silent;
@@ -349,7 +349,7 @@ static struct served_loss lost_requests_count_hanging(const struct served_side *
 	int64_t ended_least = LOST_LEAST * 1000000 * (int64_t)side->servers / silent.span_ms;
 	int64_t usual_ms = last->of[SERVED_USUAL_MS];
 	int64_t mean_ms = numbers[tcp ? HAP_TTIME : HAP_RTIME];
-	if (served_count_answered(last) >= LOST_LEAST && mean_ms > usual_ms)
+	if (requests_count_answered(last) >= LOST_LEAST && mean_ms > usual_ms)
 		usual_ms = mean_ms;
 	bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
 				  : silent.lost >= LOST_LEAST && usual_ms <= silent.span_ms / 10;
@@ -358,7 +358,7 @@ static struct served_loss lost_requests_count_hanging(const struct served_side *
 		       : (struct served_loss){ 0 };
 }
 
-static int64_t lost_requests_add_up(const enum served_count terms[SERVED_TERMS],
+static int64_t lost_requests_add_up(const enum requests_count terms[SERVED_TERMS],
 				    const struct served_counts *of)
 {
 	int64_t sum = 0;
@@ -382,7 +382,7 @@ static bool lost_requests_is_ordinary(const struct served_way *way,
 				      const struct served_loss *loss)
 {
 	int64_t usual_rate = readings->first.of[SERVED_USUAL_GOOD];
-	int64_t rate = served_good_rate(&readings->first, &readings->last);
+	int64_t rate = requests_good_rate(&readings->first, &readings->last);
 	if (loss->lost < way->least || loss->lost * 100 < way->percent * loss->all)
 		return true;
 	return way->times > 0 && (readings->first.of[SERVED_REQUESTS] < USUAL_LEAST ||
@@ -390,11 +390,11 @@ static bool lost_requests_is_ordinary(const struct served_way *way,
 				  (usual_rate >= 0 && rate >= usual_rate / 2));
 }
 
-struct served_loss served_count_loss(const struct served_way *way, const struct served_side *side)
+struct served_loss requests_count_loss(const struct served_way *way, const struct served_side *side)
 {
 	struct served_loss loss = { 0 };
 	const struct served_readings *readings = side->readings;
-	if (readings == NULL || served_span_ms(readings) < 0 || way->level != 0 ||
+	if (readings == NULL || requests_span_ms(readings) < 0 || way->level != 0 ||
 	    !lost_requests_applies(way, side))
 		return loss;
 	if (way->of == SERVED_HANGING)
@@ -402,11 +402,12 @@ struct served_loss served_count_loss(const struct served_way *way, const struct 
 	int64_t before = lost_requests_total(way, &readings->first);
 	int64_t requests = readings->first.of[SERVED_REQUESTS];
 	int64_t lost = lost_requests_total(way, &readings->last) - before;
-	loss.span_ms = served_span_ms(readings);
-	loss.all = served_more(readings, SERVED_REQUESTS);
+	loss.span_ms = requests_span_ms(readings);
+	loss.all = requests_more(readings, SERVED_REQUESTS);
 	for (size_t i = 0; i < SERVED_TERMS; i++)
-		loss.all += way->lost[i] >= SERVED_TURNED_AWAY ? served_more(readings, way->lost[i])
-							       : 0;
+		loss.all += way->lost[i] >= SERVED_TURNED_AWAY
+				    ? requests_more(readings, way->lost[i])
+				    : 0;
 	if (way->of == SERVED_ASTRAY)
 		lost = MIN(lost, side->astray);
 	if (way->of == SERVED_MUTE)
@@ -419,7 +420,7 @@ struct served_loss served_count_loss(const struct served_way *way, const struct 
 	return loss;
 }
 
-void served_loss_add(struct served_loss *loss, const struct served_loss *other)
+void requests_loss_add(struct served_loss *loss, const struct served_loss *other)
 {
 	loss->lost += other->lost;
 	loss->all += other->all;
@@ -430,7 +431,7 @@ void served_loss_add(struct served_loss *loss, const struct served_loss *other)
 /* For a service with few users this many are enough, if they are half of all. */
 #define LOST_LEAST_OF_FEW 3
 
-enum severity served_loss_severity(const struct served_loss *loss)
+enum severity requests_loss_severity(const struct served_loss *loss)
 {
 	if (loss->lost < LOST_LEAST)
 		return loss->lost >= LOST_LEAST_OF_FEW && loss->lost * 2 >= loss->all
@@ -465,7 +466,7 @@ static bool lost_requests_had_queue(const struct served_side *side)
 	return i <= side->servers;
 }
 
-int64_t served_level(const struct served_way *way, const struct served_side *side)
+int64_t requests_level(const struct served_way *way, const struct served_side *side)
 {
 	const struct hap_row *row = side->proxy->row;
 	bool is_mean = way->limit == 0;
@@ -478,13 +479,13 @@ int64_t served_level(const struct served_way *way, const struct served_side *sid
 	if (way->usual != 0 && side->readings != NULL && side->readings->last.ms >= 0) {
 		usual = side->readings->last.of[way->usual];
 	} else if (way->usual != 0) {
-		const struct served_counts counts = served_count(side->proxy, 0, 0);
-		usual = served_first_usual(&counts);
+		const struct served_counts counts = requests_count(side->proxy, 0, 0);
+		usual = requests_first_usual(&counts);
 	}
 	return most > 0 && level >= most && usual >= 0 && level / 2 >= usual ? level : -1;
 }
 
-const char *served_fate_words(enum served_fate fate)
+const char *requests_fate_words(enum served_fate fate)
 {
 	static const char *const words[] = {
 		[SERVED_REFUSED] = "refused",
@@ -503,17 +504,18 @@ const char *served_fate_words(enum served_fate fate)
 /* The errors that a frontend or backend has answered with, except those of its own rules and pages. */
 static int64_t lost_requests_errors(const struct served_readings *readings)
 {
-	int64_t errors =
-		served_more(readings, SERVED_ERRORS) - served_more(readings, SERVED_DENIED) -
-		served_more(readings, SERVED_WITHHELD) - served_more(readings, SERVED_OWN_PAGES);
+	int64_t errors = requests_more(readings, SERVED_ERRORS) -
+			 requests_more(readings, SERVED_DENIED) -
+			 requests_more(readings, SERVED_WITHHELD) -
+			 requests_more(readings, SERVED_OWN_PAGES);
 	return errors > 0 ? errors : 0;
 }
 
-int64_t served_astray(const struct served_side *sides, size_t count)
+int64_t requests_astray(const struct served_side *sides, size_t count)
 {
 	int64_t errors = 0;
 	for (size_t i = 0; i < count; i++) {
-		if (sides[i].readings == NULL || served_span_ms(sides[i].readings) < 0)
+		if (sides[i].readings == NULL || requests_span_ms(sides[i].readings) < 0)
 			continue;
 		bool frontend = sides[i].proxy->row->type == HAP_FRONTEND;
 		errors += frontend ? lost_requests_errors(sides[i].readings)
@@ -522,14 +524,14 @@ int64_t served_astray(const struct served_side *sides, size_t count)
 	return errors > 0 ? errors : 0;
 }
 
-struct served_account served_account(const struct served_side *side)
+struct requests_account requests_account(const struct served_side *side)
 {
-	struct served_account account = { .span_ms = -1 };
+	struct requests_account account = { .span_ms = -1 };
 	int64_t most = 0;
-	if (side->readings == NULL || served_span_ms(side->readings) < 0)
+	if (side->readings == NULL || requests_span_ms(side->readings) < 0)
 		return account;
-	account.span_ms = served_span_ms(side->readings);
-	account.all = served_more(side->readings, SERVED_REQUESTS);
+	account.span_ms = requests_span_ms(side->readings);
+	account.all = requests_more(side->readings, SERVED_REQUESTS);
 	bool is_http = side->proxy->row->numbers[HAP_HRSP_5XX] >= 0;
 	/* A frontend does not count which backend has lost a request. */
 	if (side->proxy->row->type == HAP_FRONTEND) {
@@ -540,7 +542,7 @@ struct served_account served_account(const struct served_side *side)
 		const struct served_way *way = &ways[i];
 		if (way->type != HAP_BACKEND || way->least > 0)
 			continue;
-		const struct served_loss loss = served_count_loss(way, side);
+		const struct served_loss loss = requests_count_loss(way, side);
 		int64_t lost = loss.lost;
 		account.usual += loss.usual;
 		account.refused += way->fate == SERVED_REFUSED ? lost : 0;
@@ -557,7 +559,7 @@ struct served_account served_account(const struct served_side *side)
 	return account;
 }
 
-int64_t served_account_answered(const struct served_account *account)
+int64_t requests_account_answered(const struct requests_account *account)
 {
 	int64_t lost = account->refused + account->failed + account->cut;
 	if (account->span_ms < 0 || account->all == 0)

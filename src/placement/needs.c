@@ -7,8 +7,8 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 static bool needs_ignores_quorum(const struct pcmk_summary *summary)
 {

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "services/restartable.h"
+#include "units/restartable.h"
 
 #include "base/arena.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
-#include "services/managed.h"
-#include "services/services.h"
+#include "units/managed.h"
+#include "units/services.h"
 
 static bool restartable_stops_pacemaker(const struct node_service *service)
 {

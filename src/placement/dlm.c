@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "places/dlm.h"
+#include "placement/dlm.h"
 
 #include <string.h>
 

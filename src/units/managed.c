@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "services/managed.h"
+#include "units/managed.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
-#include "services/services.h"
+#include "units/services.h"
 
 /* Agents whose program also comes with a unit under another name. */
 static const struct {

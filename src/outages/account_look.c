@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "account/account.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
+#include "outages/account.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 60000

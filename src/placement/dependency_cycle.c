@@ -10,8 +10,8 @@
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 /* Limits of the search, which runs for each stopped resource: thousands may wait for one another. So only short circles are found. */
 #define FOLLOWED_MOST 100
@@ -57,7 +57,7 @@ static void dependency_follow_orders(struct search *s, size_t leaf, size_t step)
 	int32_t up = (int32_t)leaf;
 	uint32_t next = 0;
 	const struct cluster_tie *tie;
-	while ((tie = place_next_tie(cluster, &up, &next)) != NULL) {
+	while ((tie = placement_next_tie(cluster, &up, &next)) != NULL) {
 		for (size_t k = 0; tie->order && k < tie->with_count && !dependency_is_full(s);
 		     k++) {
 			size_t with = cluster_resource_first(cluster, tie->with[k]);
@@ -77,7 +77,7 @@ static bool dependency_prefers_other_node(const struct cluster *cluster, size_t 
 {
 	for (size_t n = 0; n < cluster->node_count; n++) {
 		const char *name = cluster->nodes[n].name;
-		if (strcmp(name, guest) != 0 && place_is_preferred(cluster, leaf, name))
+		if (strcmp(name, guest) != 0 && placement_is_preferred(cluster, leaf, name))
 			return true;
 	}
 	return false;
@@ -95,8 +95,8 @@ static void dependency_follow_guests(struct search *s, size_t leaf, size_t step)
 					 : cluster_resource_first(cluster, node->container);
 		if (machine != CLUSTER_NONE && machine != leaf &&
 		    !pcmk_is_kept_stopped(cluster->pacemaker, machine) &&
-		    place_hosts(cluster, node, leaf) &&
-		    place_ban(cluster, leaf, node->name, false) == NULL)
+		    placement_hosts(cluster, node, leaf) &&
+		    placement_ban(cluster, leaf, node->name, false) == NULL)
 			dependency_add(s, machine, step, node->name);
 	}
 }
@@ -137,7 +137,7 @@ static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bo
 	return s.found;
 }
 
-bool place_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle)
+bool placement_find_circle(const struct cluster *cluster, size_t leaf, struct place_circle *circle)
 {
 	return cluster->ties_of.used > 0 && (dependency_find_cycle(cluster, leaf, false, circle) ||
 					     dependency_find_cycle(cluster, leaf, true, circle));

@@ -10,8 +10,8 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 static int roles_rank(enum pcmk_role role)
 {
@@ -69,7 +69,7 @@ static enum pcmk_role roles_highest(const struct cluster *cluster, size_t begin,
 	return role;
 }
 
-enum pcmk_role place_role(const struct cluster *cluster, size_t i, const char *node)
+enum pcmk_role placement_role(const struct cluster *cluster, size_t i, const char *node)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	size_t end = pcmk_subtree_end(pacemaker, i);
@@ -95,7 +95,7 @@ static bool roles_is_made_by_bundle(const struct pacemaker *pacemaker, size_t re
 	return id != NULL && name != NULL && name_is_of_bundle(id, strlen(id), name);
 }
 
-bool place_carries(const struct cluster *cluster, size_t leaf)
+bool placement_carries(const struct cluster *cluster, size_t leaf)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	int32_t up = pacemaker->resources[leaf].parent;
@@ -110,18 +110,18 @@ bool place_carries(const struct cluster *cluster, size_t leaf)
 	return false;
 }
 
-bool place_serves(const struct cluster *cluster, size_t resource)
+bool placement_serves(const struct cluster *cluster, size_t resource)
 {
 	size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) && !place_carries(cluster, i))
+		if (pcmk_is_leaf(r) && pcmk_is_running(r) && !placement_carries(cluster, i))
 			return true;
 	}
 	return false;
 }
 
-size_t place_max_on_node(const struct cluster *cluster, size_t unit)
+size_t placement_max_on_node(const struct cluster *cluster, size_t unit)
 {
 	const struct cib_resource *r = cluster->resources[unit].cib;
 	int64_t most;
@@ -133,7 +133,7 @@ size_t place_max_on_node(const struct cluster *cluster, size_t unit)
 										   : 1;
 }
 
-bool place_is_full(const struct cluster *cluster, size_t leaf, const struct cluster_node *node)
+bool placement_is_full(const struct cluster *cluster, size_t leaf, const struct cluster_node *node)
 {
 	size_t unit = pcmk_unit(cluster->pacemaker, leaf);
 	size_t last = node->first_placed + node->instances;
@@ -142,7 +142,7 @@ bool place_is_full(const struct cluster *cluster, size_t leaf, const struct clus
 	     k < last && pcmk_unit(cluster->pacemaker, cluster->placed[k]) == unit; k++)
 		there += cluster->pacemaker->resources[unit].kind == PCMK_BUNDLE ||
 			 cluster->resources[cluster->placed[k]].cib == cluster->resources[leaf].cib;
-	return there >= place_max_on_node(cluster, unit);
+	return there >= placement_max_on_node(cluster, unit);
 }
 
 bool find_taken(const struct question *q, UNUSED struct place *place)
@@ -150,5 +150,5 @@ bool find_taken(const struct question *q, UNUSED struct place *place)
 	size_t unit = pcmk_unit(q->cluster->pacemaker, q->leaf);
 	return q->cluster->pacemaker->resources[unit].kind == PCMK_CLONE && q->whole == q->leaf &&
 	       !pcmk_is_on(q->cluster->resources[q->leaf].pcmk, q->node->name) &&
-	       place_is_full(q->cluster, q->leaf, q->node);
+	       placement_is_full(q->cluster, q->leaf, q->node);
 }

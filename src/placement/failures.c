@@ -8,8 +8,8 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "model/cluster.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 enum bar_kind { BAR_EVERYWHERE, BAR_HERE, BAR_COUNT };
 
@@ -32,11 +32,11 @@ static bool failures_has_expired(const struct question *q, const struct cluster_
 	       now_ms - at_ms >= timeout_ms;
 }
 
-/* The next bar of a resource or its parents, as place_next_claim(). */
+/* The next bar of a resource or its parents, as placement_next_claim(). */
 static const struct cluster_bar *failures_next_bar(const struct cluster *cluster, int32_t *up,
 						   uint32_t *next)
 {
-	if (!place_find_list(cluster, &cluster->bars_of, up, next))
+	if (!placement_find_list(cluster, &cluster->bars_of, up, next))
 		return NULL;
 	const struct cluster_bar *bar = &cluster->bars[*next - 1];
 	*next = bar->next;
@@ -55,8 +55,8 @@ static const struct cluster_bar *failures_find_bar(const struct question *q, enu
 	return NULL;
 }
 
-const struct cluster_bar *place_refusal(const struct cluster *cluster, size_t resource,
-					const char *node)
+const struct cluster_bar *placement_refusal(const struct cluster *cluster, size_t resource,
+					    const char *node)
 {
 	int32_t up = (int32_t)resource;
 	uint32_t next = 0;

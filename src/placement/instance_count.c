@@ -11,8 +11,8 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "model/cluster.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 bool find_target_role(const struct question *q, UNUSED struct place *place)
 {
@@ -65,7 +65,7 @@ static bool instance_is_remote(const struct cluster_node *node)
 	       (node->pcmk->type == PCMK_NODE_REMOTE || node->pcmk->type == PCMK_NODE_GUEST);
 }
 
-void place_find_homes(const struct cluster *cluster, size_t unit, bool *homes)
+void placement_find_homes(const struct cluster *cluster, size_t unit, bool *homes)
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	/* A history from an earlier document may lack the resource, which does not mean that it never ran. */
@@ -87,25 +87,25 @@ void place_find_homes(const struct cluster *cluster, size_t unit, bool *homes)
 	}
 	for (size_t n = 0; n < cluster->node_count; n++)
 		on_remote = on_remote || (instance_is_remote(&cluster->nodes[n]) &&
-					  place_role(cluster, unit, cluster->nodes[n].name) !=
+					  placement_role(cluster, unit, cluster->nodes[n].name) !=
 						  PCMK_ROLE_STOPPED);
 	for (size_t n = 0; n < cluster->node_count; n++)
 		homes[n] = (homes[n] || (!is_known && pacemaker->summary.symmetric != TRI_FALSE)) &&
 			   (on_remote || !instance_is_remote(&cluster->nodes[n]));
 }
 
-bool place_is_barred(const struct cluster *cluster, size_t resource, const char *node,
-		     size_t *needed)
+bool placement_is_barred(const struct cluster *cluster, size_t resource, const char *node,
+			 size_t *needed)
 {
 	*needed = CLUSTER_NONE;
-	if (place_ban(cluster, resource, node, false) != NULL ||
-	    place_is_kept_apart(cluster, resource, node))
+	if (placement_ban(cluster, resource, node, false) != NULL ||
+	    placement_is_kept_apart(cluster, resource, node))
 		return true;
-	*needed = place_follows_elsewhere(cluster, resource, node);
+	*needed = placement_follows_elsewhere(cluster, resource, node);
 	return *needed != CLUSTER_NONE;
 }
 
-size_t place_wanted(const struct cluster *cluster, size_t unit)
+size_t placement_wanted(const struct cluster *cluster, size_t unit)
 {
 	const struct cib_resource *cib = cluster->resources[unit].cib;
 	size_t leaf = instance_first_leaf(cluster->pacemaker, unit);
@@ -116,13 +116,13 @@ size_t place_wanted(const struct cluster *cluster, size_t unit)
 	if (leaf == cluster->pacemaker->resource_count)
 		return 0;
 	bool *homes = xcalloc(cluster->node_count + 1, sizeof(*homes));
-	place_find_homes(cluster, unit, homes);
+	placement_find_homes(cluster, unit, homes);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (homes[i] && place_is_open(cluster, node->pcmk, unit) &&
-		    (place_role(cluster, unit, node->name) != PCMK_ROLE_STOPPED ||
-		     !place_is_barred(cluster, leaf, node->name, &needed)))
-			wanted += max == NULL ? 1 : place_max_on_node(cluster, unit);
+		if (homes[i] && placement_is_open(cluster, node->pcmk, unit) &&
+		    (placement_role(cluster, unit, node->name) != PCMK_ROLE_STOPPED ||
+		     !placement_is_barred(cluster, leaf, node->name, &needed)))
+			wanted += max == NULL ? 1 : placement_max_on_node(cluster, unit);
 	}
 	free(homes);
 	return num_i64(max, 0, INT32_MAX, &most) ? MIN((size_t)most, wanted) : wanted;

@@ -13,13 +13,13 @@
 #include "base/same.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
-#include "places/place.h"
-#include "places/question.h"
+#include "placement/place.h"
+#include "placement/question.h"
 
 /* Free capacity by utilization: cluster.room. */
 
-int64_t place_free_capacity(const struct cluster *cluster, const struct cluster_node *node,
-			    const char *kind)
+int64_t placement_free_capacity(const struct cluster *cluster, const struct cluster_node *node,
+				const char *kind)
 {
 	size_t at = map_get(&cluster->room_kinds, kind);
 	size_t n = (size_t)(node - cluster->nodes);
@@ -42,7 +42,7 @@ bool find_no_room(const struct question *q, struct place *place)
 	for (size_t i = 0; i < r->cib->utilization.count; i++) {
 		const struct cib_pair *pair = &r->cib->utilization.items[i];
 		int64_t needed;
-		int64_t left = place_free_capacity(q->cluster, q->node, pair->name);
+		int64_t left = placement_free_capacity(q->cluster, q->node, pair->name);
 		if (pair->conditional || !num_i64(pair->value, INT_MIN, INT_MAX, &needed) ||
 		    needed <= left)
 			continue;
@@ -54,8 +54,8 @@ bool find_no_room(const struct question *q, struct place *place)
 	return false;
 }
 
-bool place_is_unhealthy(const struct cluster *cluster, const struct pcmk_node *node,
-			size_t resource)
+bool placement_is_unhealthy(const struct cluster *cluster, const struct pcmk_node *node,
+			    size_t resource)
 {
 	bool red = same_text(node->health, "red");
 	if (!red && !same_text(node->health, "yellow"))
@@ -77,13 +77,13 @@ bool place_is_unhealthy(const struct cluster *cluster, const struct pcmk_node *n
 	return score == NULL || strcasecmp(score, "red") == 0 ? red : score[0] == '-';
 }
 
-bool place_is_open(const struct cluster *cluster, const struct pcmk_node *node, size_t resource)
+bool placement_is_open(const struct cluster *cluster, const struct pcmk_node *node, size_t resource)
 {
 	return node != NULL && node->online == TRI_TRUE && node->standby != TRI_TRUE &&
 	       node->standby_onfail != TRI_TRUE && node->pending != TRI_TRUE &&
 	       node->unclean != TRI_TRUE && node->maintenance != TRI_TRUE &&
 	       node->shutdown != TRI_TRUE && node->type != PCMK_NODE_BUNDLE &&
-	       node->type != PCMK_NODE_PING && !place_is_unhealthy(cluster, node, resource);
+	       node->type != PCMK_NODE_PING && !placement_is_unhealthy(cluster, node, resource);
 }
 
 /* Whether a resource runs only on members: fencing devices, connections of remote nodes, and machines of guests. A bundle does not. Source:
@@ -95,7 +95,7 @@ static bool nodes_needs_member(const struct cluster_resource *r)
 	       (r->cib != NULL && cib_connected_node(r->cib) != NULL);
 }
 
-bool place_hosts(const struct cluster *cluster, const struct pcmk_node *node, size_t resource)
+bool placement_hosts(const struct cluster *cluster, const struct pcmk_node *node, size_t resource)
 {
 	if (node->type == PCMK_NODE_REMOTE || node->type == PCMK_NODE_GUEST)
 		return !nodes_needs_member(&cluster->resources[resource]);
@@ -104,7 +104,7 @@ bool place_hosts(const struct cluster *cluster, const struct pcmk_node *node, si
 
 bool find_no_host(const struct question *q, UNUSED struct place *place)
 {
-	return !place_hosts(q->cluster, q->node->pcmk, q->leaf);
+	return !placement_hosts(q->cluster, q->node->pcmk, q->leaf);
 }
 
 bool find_unclean(const struct question *q, UNUSED struct place *place)
@@ -150,5 +150,5 @@ bool find_standby_on_fail(const struct question *q, UNUSED struct place *place)
 bool find_unhealthy(const struct question *q, struct place *place)
 {
 	place->what = q->node->pcmk->health;
-	return place_is_unhealthy(q->cluster, q->node->pcmk, q->leaf);
+	return placement_is_unhealthy(q->cluster, q->node->pcmk, q->leaf);
 }

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "places/place.h"
+#include "placement/place.h"
 
 #define X(reason, find, verb, words) [reason] = { verb, words },
 static const struct {
@@ -40,12 +40,12 @@ static const char *words_fill_placeholder(const struct place *place, const char 
 	return number;
 }
 
-enum verb place_verb(const struct place *place)
+enum verb placement_verb(const struct place *place)
 {
 	return phrases[place->reason].verb;
 }
 
-char *place_state(const struct place *place, char *out, size_t size)
+char *placement_state(const struct place *place, char *out, size_t size)
 {
 	const char *phrase = phrases[place->reason].state;
 	size_t at = 0;
@@ -62,10 +62,10 @@ char *place_state(const struct place *place, char *out, size_t size)
 	return out;
 }
 
-char *place_describe(const struct place *place, char *out, size_t size)
+char *placement_describe(const struct place *place, char *out, size_t size)
 {
-	int written = snprintf(out, size, "%s ", verbs[place_verb(place)]);
+	int written = snprintf(out, size, "%s ", verbs[placement_verb(place)]);
 	if (written > 0 && (size_t)written < size)
-		place_state(place, out + written, size - (size_t)written);
+		placement_state(place, out + written, size - (size_t)written);
 	return out;
 }

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/error.h"
-#include "services/holders.h"
+#include "units/holders.h"
 
 struct cluster;
 struct cluster_proxy;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "services/services.h"
+#include "units/services.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "services/holders.h"
+#include "units/holders.h"
 
 #include <stdio.h>
 #include <string.h>

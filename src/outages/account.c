@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "account/account.h"
+#include "outages/account.h"
 
 #include <stdio.h>
 #include <stdlib.h>

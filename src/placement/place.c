@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-#include "places/place.h"
+#include "placement/place.h"
 
-#include "places/question.h"
+#include "placement/question.h"
 
 #define X(reason, find, ...) [reason] = find,
 static bool (*const finders[PLACE_REASON_COUNT])(const struct question *q,

@@ -12,7 +12,7 @@
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/severity.h"
-#include "served/counts.h"
+#include "requests/counts.h"
 
 /* The longest list of counters. SERVED_REQUESTS ends a shorter one. */
 #define SERVED_TERMS 4
@@ -42,18 +42,18 @@ enum served_fate {
 };
 
 /* "refused" */
-const char *served_fate_words(enum served_fate fate);
+const char *requests_fate_words(enum served_fate fate);
 
 struct served_way {
 	enum problem_code code;
 	enum hap_type type; /* frontend or backend */
 	enum served_of of;
 	/* Counted between two readings: the sum of the first counters, less the sum of the others. */
-	enum served_count lost[SERVED_TERMS];
-	enum served_count but[SERVED_TERMS];
+	enum requests_count lost[SERVED_TERMS];
+	enum requests_count but[SERVED_TERMS];
 	enum served_fate fate; /* of these requests */
 	/* Or ordinary up to a point: fewer, a smaller share, or a share that is not so many times the usual one. None of these
-	 * is among the requests of served_account() that got no answer. */
+	 * is among the requests of requests_account() that got no answer. */
 	int64_t least;
 	int64_t percent;
 	int64_t times;
@@ -61,36 +61,37 @@ struct served_way {
 	enum hap_number level;
 	enum hap_number limit; /* 0: the limit is `most` */
 	int64_t most;
-	enum served_count usual; /* a level below twice this is no problem; 0: any is */
+	enum requests_count usual; /* a level below twice this is no problem; 0: any is */
 	const char *around[2]; /* the text before and after the number */
 	const char *why; /* why clients get no answer */
 	const char *step; /* what a person can do, if the log does not show it */
 };
 
-const struct served_way *served_way_find(enum problem_code code); /* or NULL */
+const struct served_way *requests_way_find(enum problem_code code); /* or NULL */
 
 /* A frontend or backend with its readings. */
 struct served_side {
 	const struct cluster_proxy *proxy;
 	size_t servers; /* of a backend: their rows come before it */
 	const struct served_readings *readings; /* NULL: there are none */
-	int64_t astray; /* served_astray() of its HAProxy */
+	int64_t astray; /* requests_astray() of its HAProxy */
 };
 
 /* The loss in a way that is counted. */
-struct served_loss served_count_loss(const struct served_way *way, const struct served_side *side);
+struct served_loss requests_count_loss(const struct served_way *way,
+				       const struct served_side *side);
 
 /* Adds the loss of clients of the same name in another HAProxy. */
-void served_loss_add(struct served_loss *loss, const struct served_loss *other);
+void requests_loss_add(struct served_loss *loss, const struct served_loss *other);
 
 /* SEVERITY_OK if the loss is small, or little more than usual. */
-enum severity served_loss_severity(const struct served_loss *loss);
+enum severity requests_loss_severity(const struct served_loss *loss);
 
 /* For a way that one reading shows: the number that has reached its limit, or -1. */
-int64_t served_level(const struct served_way *way, const struct served_side *side);
+int64_t requests_level(const struct served_way *way, const struct served_side *side);
 
 /* The recent results of the requests to a frontend or backend. */
-struct served_account {
+struct requests_account {
 	int64_t span_ms; /* -1: there are no two readings yet */
 	int64_t all; /* requests; for TCP, sessions */
 	int64_t refused; /* HAProxy gave them to no server */
@@ -100,11 +101,11 @@ struct served_account {
 	const char *why; /* for most of the lost ones; NULL: none was lost */
 };
 
-struct served_account served_account(const struct served_side *side);
+struct requests_account requests_account(const struct served_side *side);
 
 /* How many of 1000 requests were answered completely; -1: there were none, or that is not known. */
-int64_t served_account_answered(const struct served_account *account);
+int64_t requests_account_answered(const struct requests_account *account);
 
 /* Requests that no rule gave to a backend, in all frontends of one HAProxy: their errors, less those of their backends and
  * of their own pages and rules. */
-int64_t served_astray(const struct served_side *sides, size_t count);
+int64_t requests_astray(const struct served_side *sides, size_t count);
