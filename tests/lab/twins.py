@@ -59,7 +59,8 @@ class Jump:
         assert "step 1" not in shown, shown
 
     def console(self, *words):
-        return contextlib.closing(Console(self.lab.empty_folder(), self.lab.tool + ["exec", "jump", *self.words(*words)], columns=200))
+        # A failed source has one line for the errors of all its hosts, and crm_mon's alone can take 200 columns.
+        return contextlib.closing(Console(self.lab.empty_folder(), self.lab.tool + ["exec", "jump", *self.words(*words)], columns=480))
 
 
 def runs_pacemaker(lab):
