@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What the files that build the path share. Each function returns the hop of a thing, and adds it first if it is new.
+ *
+ * They read where resources run from Pacemaker's status, and not from what the join derived from it: a scan of a recording
+ * updates the status in place. */
+
+#pragma once
+
+#include "model/cluster.h"
+#include "path/graph.h"
+
+/* A VIP through which clients reach HAProxy. */
+struct path_entry {
+	uint32_t vip; /* its hop */
+	bool inferred; /* nothing says that it leads there */
+};
+
+/* What a node has of HAProxy. */
+struct path_balancer {
+	size_t source; /* index into snapshot.sources, or CLUSTER_NONE */
+	size_t instance; /* index into cluster.instances, or CLUSTER_NONE */
+	size_t leaf; /* the resource that runs it here, or CLUSTER_NONE */
+};
+
+/* A backend in one HAProxy. */
+struct path_copy {
+	size_t instance; /* index into cluster.instances */
+	size_t frontend; /* the row of the frontend with its name, or CLUSTER_NONE */
+	size_t next; /* the same backend in the next HAProxy: index into cluster.services, or CLUSTER_NONE */
+	bool follows; /* it is not the first */
+	bool is_bound; /* its frontend reports addresses, and none is a wildcard */
+};
+
+struct path_builder {
+	struct path *path;
+	const struct cluster *cluster;
+	struct arena *scratch;
+	const struct pacemaker *pacemaker; /* NULL unless its status is current */
+
+	/* Hops that exist already, plus 1. */
+	uint32_t *node_hops;
+	uint32_t *resource_hops;
+	uint32_t *backend_hops; /* per cluster.services */
+	uint32_t *vip_hops;
+	uint32_t *holder_hops; /* per node: its HAProxy, as the holder of a VIP */
+	uint32_t *instance_hops;
+
+	struct vec entries; /* struct path_entry */
+	struct map entry_keys; /* to their index, by address_key() */
+	bool *is_entry; /* per cluster.vips */
+	struct path_copy *copies; /* per cluster.services */
+	struct path_balancer *balancers; /* per node */
+	size_t *instance_sources; /* per instance: index into snapshot.sources */
+	struct vec
+		unexplained; /* uint32_t: resources that are down, whose constraints are not followed yet */
+};
+
+/* resources.c */
+uint32_t path_add_node(struct path_builder *b, size_t node);
+uint32_t path_add_resource(struct path_builder *b, size_t resource);
+uint32_t path_add_vip(struct path_builder *b, size_t vip);
+
+/* A VIP that is only known as a resource. */
+uint32_t path_add_vip_resource(struct path_builder *b, size_t resource);
+
+/* Adds the service behind a VIP that does not lead to HAProxy. */
+void path_add_direct_service(struct path_builder *b, size_t vip);
+
+/* Links resources that are down to those that they cannot run without. Call it last. */
+void path_follow_constraints(struct path_builder *b);
+
+/* haproxy.c. Call the first one before the others. */
+void path_find_balancers(struct path_builder *b);
+
+/* The HAProxy that gets the clients of a VIP on this node, whether it is monitored or not. */
+uint32_t path_add_holder(struct path_builder *b, size_t node);
+
+/* A monitored HAProxy that clients reach in a way that is not known. */
+uint32_t path_add_instance(struct path_builder *b, size_t instance);
+
+/* Whether a HAProxy responds, so that its rows are current. */
+bool path_is_readable(const struct path_builder *b, size_t instance);
+
+/* `row`: index into cluster.proxies. */
+uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node);
+uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node);

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The service path: everything that a request needs on its way from a client to what serves it, as a graph. Pure.
+ *
+ *	service ─ route ─┬─ VIP ─ resource ─ node
+ *	   │             ├─ HAProxy ─ resource
+ *	   │             ├─ frontend
+ *	   │             └─ backend ─┬─ server ─ unit, node
+ *	   │                         └─ resource ─ what it is ordered after or colocated with
+ *	   └─ the services that it needs
+ *
+ * A hop has a fault, which is what was observed there. path_solve() derives the rest: the state of each hop, and its root
+ * cause. To add a fact or to ask "what if", set a fault or add a link, and solve again. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/map.h"
+#include "base/vec.h"
+#include "model/saying.h"
+
+struct cluster;
+
+/* Hops and links are referred to by their index. */
+#define PATH_NONE UINT32_MAX
+
+/* X(enumerator, word in JSON). The comment says what hop.at is an index of. */
+#define HOP_KINDS(X) \
+	X(HOP_SERVICE, "service") /* cluster.services; PATH_NONE without HAProxy */ \
+	X(HOP_ROUTE, "route") /* one way to a service; cluster.services */ \
+	X(HOP_VIP, "vip") /* cluster.vips; PATH_NONE if the CIB was not read */ \
+	X(HOP_HAPROXY, "haproxy") /* snapshot.sources; PATH_NONE if it is not monitored */ \
+	X(HOP_FRONTEND, "frontend") /* cluster.proxies */ \
+	X(HOP_BACKEND, "backend") /* cluster.services; PATH_NONE if it is missing */ \
+	X(HOP_SERVER, "server") /* cluster.proxies */ \
+	X(HOP_UNIT, "unit") /* or container; cluster.proxies, for its server */ \
+	X(HOP_RESOURCE, "resource") /* cluster.resources */ \
+	X(HOP_NODE, "node") /* cluster.nodes */
+
+/* X(enumerator, word in JSON), from good to bad. */
+#define HOP_STATES(X) \
+	X(HOP_OK, "ok") \
+	X(HOP_UNKNOWN, "unknown") \
+	X(HOP_DEGRADED, "degraded") \
+	X(HOP_DOWN, "down")
+
+/* X(enumerator, word in JSON, state, whether it is intended, what follows the hop's name in a sentence). */
+#define HOP_FAULTS(X) \
+	X(FAULT_NONE, NULL, HOP_OK, false, VERB_IS, "up") \
+	X(FAULT_NOT_MONITORED, "not-monitored", HOP_UNKNOWN, false, VERB_IS_NOT, "monitored") \
+	X(FAULT_UNREADABLE, "unreadable", HOP_UNKNOWN, false, VERB_IS, "unreadable") \
+	X(FAULT_UNMANAGED, "unmanaged", HOP_UNKNOWN, false, VERB_IS, "unmanaged") \
+	X(FAULT_SOME_ERRORS, "some-errors", HOP_DEGRADED, false, VERB_IS, "losing requests") \
+	X(FAULT_ERRORS, "errors", HOP_DOWN, false, VERB_IS, "failing") \
+	X(FAULT_NOT_RESPONDING, "not-responding", HOP_DOWN, false, VERB_IS_NOT, "responding") \
+	X(FAULT_MISSING, "missing", HOP_DOWN, false, VERB_IS_NOT, "configured") \
+	X(FAULT_CLOSED, "closed", HOP_DOWN, true, VERB_IS_NOT, "accepting connections") \
+	X(FAULT_DOWN, "down", HOP_DOWN, false, VERB_IS, "down") \
+	X(FAULT_OUT_OF_ROTATION, "out-of-rotation", HOP_DOWN, true, VERB_IS, "out of rotation") \
+	X(FAULT_OTHER_ROLE, "other-role", HOP_DOWN, true, VERB_IS, "in another role") \
+	X(FAULT_STOPPED, "stopped", HOP_DOWN, false, VERB_IS, "stopped") \
+	X(FAULT_FAILED, "failed", HOP_DOWN, false, VERB_HAS, "failed") \
+	X(FAULT_DISABLED, "disabled", HOP_DOWN, true, VERB_IS, "disabled") \
+	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
+	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
+	X(FAULT_LOST, "lost", HOP_DOWN, false, VERB_IS, "lost") \
+	X(FAULT_OFFLINE, "offline", HOP_DOWN, false, VERB_IS, "offline") \
+	X(FAULT_STANDBY, "standby", HOP_DOWN, true, VERB_IS, "in standby")
+
+/* How a hop depends on another one. X(enumerator, word in JSON) */
+#define LINK_KINDS(X) \
+	/* It is in the worst state of these. */ \
+	X(LINK_ALL, "all") \
+	/* It is down if all of these are, and degraded if some are unintentionally. */ \
+	X(LINK_ANY, "any") \
+	/* Its own state is observed, as by a health check. If it fails, and so does this one, this one is the cause. */ \
+	X(LINK_CAUSE, "cause")
+
+#define X(id, ...) id,
+enum hop_kind { HOP_KINDS(X) HOP_KIND_COUNT };
+enum hop_state { HOP_STATES(X) HOP_STATE_COUNT };
+enum hop_fault { HOP_FAULTS(X) FAULT_COUNT };
+enum link_kind { LINK_KINDS(X) LINK_KIND_COUNT };
+#undef X
+
+struct hop {
+	const char *name;
+	uint32_t at; /* see HOP_KINDS */
+	uint32_t node; /* where it is: index into cluster.nodes, or PATH_NONE */
+	uint32_t first_link; /* what it needs, in the order of a request; or PATH_NONE */
+	uint32_t last_link;
+	enum hop_kind kind : 8;
+	enum hop_fault fault : 8;
+	bool suspected : 1; /* the fault is inferred, not observed */
+
+	/* Set by path_solve(). */
+	bool probable : 1; /* the state or its cause rests on an inference */
+	enum hop_state state : 8;
+	uint32_t
+		via; /* the hop that it needs and that explains its state; PATH_NONE: it is the root cause, or OK */
+};
+
+struct path_link {
+	uint32_t to;
+	uint32_t next; /* of the same hop, or PATH_NONE */
+	enum link_kind kind : 8;
+	bool inferred; /* neither configured nor observed */
+};
+
+/* Borrows the cluster and its strings. */
+struct path {
+	const struct cluster *cluster;
+	struct vec hops; /* struct hop; they move when one is added */
+	struct vec links; /* struct path_link */
+	struct vec services; /* uint32_t: their hops, HAProxy's first */
+	struct map service_names; /* to their hops */
+};
+
+struct path *path_new(const struct cluster *cluster);
+void path_free(struct path *path); /* NULL is fine */
+
+/* Adds a hop without a fault. `at` and `node` may be CLUSTER_NONE. */
+uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_t at, size_t node);
+
+/* Notes that hop `from` needs hop `to`; nothing if that is PATH_NONE. Cycles are allowed. */
+void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to);
+
+/* The same for a dependency that is only inferred: what follows from it is probable. */
+void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, uint32_t to);
+
+/* Derives states and causes from faults and links, in linear time. */
+void path_solve(struct path *path);
+
+static inline struct hop *path_hop(const struct path *path, uint32_t hop)
+{
+	return (struct hop *)path->hops.items + hop;
+}
+
+/* NULL for PATH_NONE. */
+static inline const struct path_link *path_link_at(const struct path *path, uint32_t link)
+{
+	return link == PATH_NONE ? NULL : (const struct path_link *)path->links.items + link;
+}
+
+/* Loops over what a hop needs. The body must not add links. */
+#define PATH_FOREACH_LINK(link, path, hop) \
+	for (const struct path_link *link = path_link_at(path, path_hop(path, hop)->first_link); \
+	     link != NULL; link = path_link_at(path, link->next))
+
+/* The hop of a service, or PATH_NONE. `path` and `name` may be NULL. */
+uint32_t path_service(const struct path *path, const char *name);
+
+/* The first hop of a kind that a hop needs directly, or PATH_NONE. `hop` may be PATH_NONE. */
+uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind);
+
+/* The first hop of a kind from `hop` to its root cause, or PATH_NONE. */
+uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind kind);
+
+/* The hop at the end of the chain of `via`: the hop itself if nothing else explains its state. */
+uint32_t path_root_cause(const struct path *path, uint32_t hop);
+
+/* Whether an operator has caused the state of a hop, or it is so by design. */
+bool path_is_intended(const struct path *path, uint32_t hop);
+
+/* The name of a hop's node, or NULL. */
+const char *path_node_name(const struct path *path, uint32_t hop);
+
+/* The fault of a hop as a statement: "HAProxy is not responding on node3". */
+struct statement path_statement(const struct path *path, uint32_t hop);
+
+/* The words in JSON; that of FAULT_NONE is NULL. */
+const char *path_kind_word(enum hop_kind kind);
+const char *path_state_word(enum hop_state state);
+const char *path_fault_word(enum hop_fault fault);
+const char *path_link_word(enum link_kind kind);
