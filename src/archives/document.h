@@ -19,6 +19,7 @@ enum past_form {
 	PAST_COROSYNC, /* input of the corosync collector */
 	PAST_HAPROXY, /* input of the HAProxy collector */
 	PAST_FENCING, /* XML of `stonith_admin --history` */
+	PAST_MOUNTS, /* the file systems of the cluster (mounts/mounts.h) */
 	/* Logs: lines up to that moment. */
 	PAST_LOG, /* Pacemaker's own log */
 	PAST_JOURNAL, /* the journal or syslog, of any program */

@@ -129,10 +129,9 @@ static void recording_free(void *user)
 
 /* The forms that are recorded. Others are from a later version of holter. */
 static const enum past_form past_forms[] = {
-	[RECORDING_STATUS] = PAST_STATUS,
-	[RECORDING_COROSYNC] = PAST_COROSYNC,
-	[RECORDING_HAPROXY] = PAST_HAPROXY,
-	[RECORDING_CIB] = PAST_CONFIGURATION,
+	[RECORDING_STATUS] = PAST_STATUS,   [RECORDING_COROSYNC] = PAST_COROSYNC,
+	[RECORDING_HAPROXY] = PAST_HAPROXY, [RECORDING_CIB] = PAST_CONFIGURATION,
+	[RECORDING_MOUNTS] = PAST_MOUNTS,
 };
 
 /* The instance of a HAProxy source, or NULL. */
@@ -381,10 +380,11 @@ static void recording_add_record(struct recording *recording, struct past_list *
 {
 	const struct reader_source source = reader_source(reader, record->source);
 	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
-	/* A CIB belongs to the status before it, and does not prove that the source answered. */
-	struct voice *voice = is_named && source.form != RECORDING_CIB
-				      ? recording_get_voice(recording, source.name)
-				      : NULL;
+	/* A CIB and the file systems belong to the status before them, and do not prove that the source answered. */
+	struct voice *voice =
+		is_named && source.form != RECORDING_CIB && source.form != RECORDING_MOUNTS
+			? recording_get_voice(recording, source.name)
+			: NULL;
 	if (record->kind != RECORD_DOCUMENT) {
 		recording_add_note(recording, list, reader, index, record, voice);
 		return;
@@ -396,6 +396,8 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	if (voice != NULL) {
 		recording_advance(recording, list, record->wall_ms);
 		recording_mark_answering(recording, list, voice, record->wall_ms);
+	} else if (source.form == RECORDING_MOUNTS && record->wall_ms > recording->seen_ms) {
+		recording_advance(recording, list, record->wall_ms);
 	}
 	const struct past_document document = {
 		.at_ms = record->wall_ms,

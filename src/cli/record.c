@@ -75,6 +75,7 @@ static bool record_form(enum section_kind kind, enum recording_form *form)
 	case SECTION_PACEMAKER: *form = RECORDING_STATUS; return true;
 	case SECTION_COROSYNC: *form = RECORDING_COROSYNC; return true;
 	case SECTION_HAPROXY: *form = RECORDING_HAPROXY; return true;
+	case SECTION_MOUNTS: *form = RECORDING_MOUNTS; return true;
 	default: return false;
 	}
 }

@@ -24,6 +24,7 @@
 	X(addresses_collector) \
 	X(tools_collector) \
 	X(haproxy_tables_collector) \
+	X(mounts_collector) \
 	X(services_collector)
 
 struct collector;

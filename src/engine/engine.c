@@ -61,6 +61,7 @@ struct engine {
 	struct questions *questions; /* NULL: no source to ask */
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
+	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
 	bool asks_loss; /* there is a node_loss_follow_up */
 
 	uint64_t seq;
@@ -235,6 +236,17 @@ static void engine_add_questions(struct engine *engine, const struct poller *pac
 	}
 }
 
+static void engine_add_mounts(struct engine *engine, const struct source *pacemaker)
+{
+	const struct engine_options *options = &engine->options;
+	if (engine->mounts != NULL || (options->brief && options->acts) ||
+	    (engine_is_tapped(engine) && !options->notes))
+		return;
+	engine->mounts = mounts_new(pacemaker, engine->settings->mounts, &engine->poller_options);
+	if (engine->mounts != NULL)
+		engine_add_follow_up(engine, &mounts_follow_up, engine->mounts);
+}
+
 static struct poller *engine_add_poller(struct engine *engine, const struct discovered *found)
 {
 	struct discovered gated = *found;
@@ -262,6 +274,8 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 		engine->beside = source_for_tools(&item->source);
 	if (item->source.section == SECTION_PACEMAKER && asked_more)
 		engine_add_questions(engine, poller);
+	if (item->source.section == SECTION_PACEMAKER && !item->expected)
+		engine_add_mounts(engine, &item->source);
 	/* The machines of Pacemaker and corosync can resolve the names of nodes. */
 	if (engine->addresses == NULL && item->source.section != SECTION_HAPROXY && asked_more &&
 	    source_is_live(&item->source)) {

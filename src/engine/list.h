@@ -94,6 +94,15 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 /* Whether one node has responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);
 
+/* Queries the file systems that the cluster has mounted, on this host and on the configured ones: at intervals, and at once after a
+ * move. A tap gets them as one document. */
+extern const struct follow_up_kind mounts_follow_up;
+struct mounts_asked;
+
+/* `recorded`: the file to read instead, or NULL. Returns NULL if there is none and the source is not live. */
+struct mounts_asked *mounts_new(const struct source *pacemaker, const char *recorded,
+				const struct poller_options *options);
+
 /* Questions that are asked only while their answer is displayed: a poller for each (collector, subject), made when it
  * is wanted and dropped when it is not. At most two run at a time. The answers are not part of a snapshot, so the
  * ordinary readings neither wait for them nor begin again. */

@@ -375,7 +375,7 @@ static bool node_hosts_decide_node(struct node_hosts *all, const struct node_wai
 	}
 	/* holter logs in to a host that nobody has configured only as the last resort. */
 	if (search.proven == NULL && search.trusted == NULL && !search.pending &&
-	    !search.was_known && !named->configured)
+	    !search.was_known && !named->configured && !wait->request->configured_only)
 		node_hosts_consider(&search, named);
 	if (search.proven != NULL)
 		io_gate_pass(wait->job, search.proven->name);

@@ -67,7 +67,7 @@ struct follower {
 	 * If the other host's holter does not send them, the state stays as it is recorded. */
 	struct stream *answers;
 	struct link *counts;
-	/* struct shown_source: Pacemaker, corosync, the CIB, then each HAProxy */
+	/* struct shown_source: Pacemaker, corosync, the CIB, the file systems, then each HAProxy */
 	struct vec sources;
 	struct parsing parsing;
 	struct work *work; /* NULL: nothing is to be parsed */
@@ -80,7 +80,7 @@ struct follower {
 	char given_up_why[256];
 };
 
-enum { PACEMAKER = 0, COROSYNC, CIB, FIRST_HAPROXY };
+enum { PACEMAKER = 0, COROSYNC, CIB, MOUNTS, FIRST_HAPROXY };
 
 static struct shown_source *follower_source_at(const struct follower *follower, size_t index)
 {
@@ -122,6 +122,7 @@ static struct shown_source *follower_find(struct follower *follower,
 	case RECORDING_STATUS: return follower_source_at(follower, PACEMAKER);
 	case RECORDING_COROSYNC: return follower_source_at(follower, COROSYNC);
 	case RECORDING_CIB: return follower_source_at(follower, CIB);
+	case RECORDING_MOUNTS: return follower_source_at(follower, MOUNTS);
 	case RECORDING_ANSWER:
 	case RECORDING_FORM_COUNT: return NULL;
 	case RECORDING_HAPROXY: break;
@@ -277,16 +278,19 @@ static struct snapshot_source follower_snapshot_source(const struct follower *fo
 struct snapshot *follower_snapshot(const struct follower *follower)
 {
 	const struct shown_source *cib = follower_source_at(follower, CIB);
+	const struct shown_source *mounts = follower_source_at(follower, MOUNTS);
 	struct snapshot *snapshot = snapshot_new(follower->sources.count);
 	snapshot->source_count = 0;
 	for (size_t i = 0; i < follower->sources.count; i++) {
 		const struct shown_source *shown = follower_source_at(follower, i);
 		/* A HAProxy that was removed is not missing. */
 		bool gone = i >= FIRST_HAPROXY && shown->status.state == FETCH_OFF;
-		if (i != CIB && !gone)
+		if (i != CIB && i != MOUNTS && !gone)
 			snapshot->sources[snapshot->source_count++] =
 				follower_snapshot_source(follower, shown);
 	}
+	if (mounts->status.state == FETCH_OK)
+		snapshot->mounts = section_ref(mounts->section);
 	snapshot->cib = cib->section == NULL ? NULL : section_ref(cib->section);
 	snapshot->cib_status = cib->status;
 	/* The CIB is no source that can fail: the others show that nothing comes. */
@@ -459,6 +463,7 @@ struct follower *follower_new(const struct follower_options *options)
 	follower_add(follower, SECTION_PACEMAKER, "pacemaker");
 	follower_add(follower, SECTION_COROSYNC, "corosync");
 	follower_add(follower, SECTION_CIB, "cib");
+	follower_add(follower, SECTION_MOUNTS, "mounts");
 	vec_trim(&follower->sources, sizeof(struct shown_source));
 	follower_name_host(follower);
 	return follower;

@@ -5,6 +5,7 @@
  * of this program, so a sudo rule only has to name that. */
 
 #include <errno.h>
+#include <mntent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -42,6 +43,20 @@ static bool holter_root_is_sbd_device(const char *device)
 	return listed;
 }
 
+/* For any other path, stat would reveal whether it exists. */
+static bool holter_root_is_mount_point(const char *path)
+{
+	FILE *table = setmntent("/proc/self/mounts", "re");
+	if (table == NULL)
+		return false;
+	const struct mntent *entry = getmntent(table);
+	while (entry != NULL && strcmp(entry->mnt_dir, path) != 0)
+		entry = getmntent(table);
+	bool found = entry != NULL;
+	endmntent(table);
+	return found;
+}
+
 /* A name like "db" or "cafe" can also be the prefix of a container ID, so the engine has to resolve it. */
 static bool holter_root_is_open_container(const char *engine, const char *name)
 {
@@ -68,6 +83,8 @@ static const char *holter_root_refusal(enum rights role, const char *const *word
 		return not_in_role;
 	if (strcmp(words[0], "sbd") == 0 && (count != 4 || !holter_root_is_sbd_device(words[2])))
 		return "the device is not in SBD_DEVICE";
+	if (strcmp(words[0], "stat") == 0 && (count != 5 || !holter_root_is_mount_point(words[4])))
+		return "the directory is not a mount point";
 	if (text_is_choice("docker|podman", words[0]) &&
 	    !holter_root_is_open_container(words[0], words[count - 1]))
 		return "the container does not exist or belongs to a Pacemaker bundle";

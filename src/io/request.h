@@ -50,6 +50,7 @@ struct request {
 
 	/* COMMAND, STREAM: the node to run on, instead of `host`. Only the gate knows its host. */
 	const char *node;
+	bool configured_only; /* never log in to the name of `node`, only to configured hosts */
 	/* Finds the host of `node`, or checks that `host` is in the cluster (io/gate.h). NULL: `host` is taken as it is. */
 	struct io_gate *gate;
 

@@ -147,6 +147,7 @@ void snapshot_unref(struct snapshot *snapshot)
 	if (--snapshot->refs > 0)
 		return;
 	section_unref(snapshot->cib);
+	section_unref(snapshot->mounts);
 	losses_done(&snapshot->losses);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		section_unref(snapshot->sources[i].section);
@@ -269,7 +270,8 @@ size_t snapshot_instances(const struct snapshot *snapshot)
 
 static bool same(const struct snapshot *a, const struct snapshot *b, bool counts)
 {
-	return a->cib == b->cib && stands_alike(&a->cib_status, &b->cib_status) &&
+	return a->cib == b->cib && a->mounts == b->mounts &&
+	       stands_alike(&a->cib_status, &b->cib_status) &&
 	       same_losses(&a->losses, &b->losses) && same_addresses(a, b) &&
 	       same_sources(a->sources, a->source_count, b->sources, b->source_count, counts) &&
 	       same_sources(a->opinions, a->opinion_count, b->opinions, b->opinion_count, false) &&

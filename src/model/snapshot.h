@@ -21,6 +21,7 @@ struct corosync;
 struct haproxy;
 struct haproxy_tables;
 struct log;
+struct mounts;
 struct node_services;
 struct node_tools;
 struct opinion;
@@ -56,6 +57,8 @@ enum section_kind {
 	SECTION_HAPROXY_TABLES,
 	/* The units and containers behind the servers of HAProxy on a node: units/services.h. */
 	SECTION_SERVICES,
+	/* The file systems that the cluster has mounted: mounts/mounts.h. */
+	SECTION_MOUNTS,
 	SECTION_KIND_COUNT
 };
 
@@ -84,6 +87,7 @@ struct section {
 		const struct node_tools *tools;
 		const struct haproxy_tables *haproxy_tables;
 		const struct node_services *services;
+		const struct mounts *mounts;
 	} data;
 	struct section *
 		whole; /* a reference: of what this one took over what was not asked for; else NULL */
@@ -230,6 +234,7 @@ struct snapshot {
 	/* What serves the servers of HAProxy on each node; `name` is the node's. */
 	struct snapshot_source *services;
 	size_t service_count;
+	struct section *mounts; /* of all nodes: a reference, or NULL if none is queried */
 	/* What the names of nodes resolve to, where the join needs it: references. */
 	struct section **addresses;
 	size_t address_count;

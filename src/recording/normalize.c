@@ -111,6 +111,7 @@ void normalize_text(enum recording_form form, const char *text, size_t len, stru
 		break;
 	case RECORDING_CIB: normalize_leave_out(of_cib, ARRAY_SIZE(of_cib), text, len, out); break;
 	case RECORDING_HAPROXY:
+	case RECORDING_MOUNTS:
 	case RECORDING_ANSWER:
 	case RECORDING_FORM_COUNT: bytes_append(out, text, len); break;
 	}

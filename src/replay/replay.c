@@ -138,6 +138,15 @@ static const char *replay_write_logs(struct replay *replay)
 	return ok ? arena_printf(replay->arena, "%s/logs", folder_path(replay->folder)) : NULL;
 }
 
+static const char *replay_write_mounts(struct replay *replay)
+{
+	struct error err;
+	const size_t document = replay->scene->mounts.document;
+	if (document == SCENE_NONE)
+		return NULL;
+	return replay_write_document(replay, document, replay->at_ms, "mounts", &err);
+}
+
 static void replay_make_cluster(struct replay *replay)
 {
 	scene_go_to(replay->scene, replay->at_ms);
@@ -162,6 +171,7 @@ static void replay_make_cluster(struct replay *replay)
 	replay->cluster.corosync = replay_make_source(replay, 1);
 	replay->cluster.haproxy = haproxy;
 	replay->cluster.haproxy_count = haproxies;
+	replay->cluster.mounts = replay_write_mounts(replay);
 	replay->cluster.hosts = NULL;
 	replay->cluster.host_count = 0;
 	replay->cluster.read_only = true;

@@ -244,6 +244,12 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 	scene->silences = past_silences_new(past);
 	scene->arena = arena_new();
 	scene->cib_read = SCENE_NONE;
+	scene->mounts = (struct scene_source){
+		.source = { .kind = SOURCE_FILE, .section = SECTION_MOUNTS, .name = "mounts" },
+		.document = SCENE_NONE,
+		.read = SCENE_NONE,
+		.given = SCENE_NONE,
+	};
 	scene->reading = xcalloc(1, sizeof(*scene->reading));
 	scene->reading->texts.past = past;
 	for (size_t i = 0; i < KEPT; i++)
@@ -274,6 +280,7 @@ void scene_free(struct scene *scene)
 		section_unref(scene->sources[i].given_section);
 	}
 	section_unref(scene->cib);
+	section_unref(scene->mounts.section);
 	document_drop(scene->reading->parser);
 	for (size_t i = 0; i < KEPT; i++)
 		scene_text_drop(&scene->reading->texts.kept[i]);
@@ -291,6 +298,8 @@ static void scene_add_document(struct scene *scene, size_t index)
 		past_is_state(document) ? scene_find_source(scene, document) : NULL;
 	if (document->form == PAST_CONFIGURATION && !scene->states_only)
 		scene->sources[0].cib = index;
+	if (document->form == PAST_MOUNTS)
+		scene->mounts.document = index;
 	if (from == NULL)
 		return;
 	from->document = index;
@@ -303,6 +312,7 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 {
 	if (at_ms < scene->at_ms) {
 		scene->next = 0;
+		scene->mounts.document = SCENE_NONE;
 		for (size_t i = 0; i < scene->source_count; i++) {
 			scene->sources[i].document = SCENE_NONE;
 			scene->sources[i].cib = SCENE_NONE;
@@ -456,7 +466,10 @@ static bool scene_read_next(struct scene *scene)
 			return true;
 		}
 	}
-	return false;
+	if (scene->mounts.read == scene->mounts.document)
+		return false;
+	scene_read_source(scene, &scene->mounts);
+	return true;
 }
 
 bool scene_read_step(struct scene *scene, int64_t budget_us)
@@ -544,6 +557,7 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq)
 			.status = scene_source_status(scene, from),
 		};
 	}
+	snapshot->mounts = scene_section_ref(scene->mounts.section);
 	snapshot->cib = scene_section_ref(scene->cib);
 	snapshot->cib_status = scene_status(
 		scene->cib, scene->cib == NULL ? CLOCK_UNKNOWN : scene->cib->taken_wall_ms,

@@ -53,6 +53,7 @@ struct scene {
 	struct section *cib; /* Pacemaker's configuration, with the status */
 	struct error cib_error; /* why there is none, if known; else "" */
 	size_t cib_read;
+	struct scene_source mounts; /* the file systems, which are no source of a snapshot */
 	struct scene_reading *reading; /* of the current document */
 };
 

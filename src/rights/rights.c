@@ -43,6 +43,7 @@ static const struct {
 	{ RIGHTS_STATUS, "drbdsetup", "status --json" },
 	{ RIGHTS_STATUS, "drbdsetup", "events2 --now all" },
 	{ RIGHTS_STATUS, "sbd", "-d /dev/[^ ]+ (list|dump)" },
+	{ RIGHTS_STATUS, "stat", "--file-system --format=%S,%b,%f,%a,%c,%d,%T -- /.*" },
 	{ RIGHTS_READ, "booth", "list" },
 	{ RIGHTS_READ, "booth", "peers" },
 	{ RIGHTS_READ, "journalctl",

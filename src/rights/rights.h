@@ -18,7 +18,7 @@ enum rights {
 	RIGHTS_NONE, /* no role allows the command */
 };
 
-/* The smallest role that allows a command. holter-root also checks devices and containers against the host. */
+/* The smallest role that allows a command. holter-root also checks devices, mount points and containers against the host. */
 enum rights rights_for(const char *const *words);
 
 /* Whether `role` allows a command that needs the role `needed`. */

@@ -160,6 +160,19 @@
 	  "I/O BLOCKED", \
 	  "A shared file system (GFS2, OCFS2) is mounted but blocked on all nodes: its locks are " \
 	  "waiting for quorum or for a lost node to be fenced.") \
+	X(rule_filesystem_full, PROBLEM_FILESYSTEM_FULL, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
+	  "DISK FULL", "A file system that the cluster mounts is out of space or inodes.") \
+	X(rule_filesystem_read_only, PROBLEM_FILESYSTEM_READ_ONLY, SEVERITY_CRITICAL, \
+	  PROBLEM_DOUBT, "DISK READ-ONLY", \
+	  "A file system that the cluster mounts is read-only, but is not configured that way.") \
+	X(rule_filesystem_unresponsive, PROBLEM_FILESYSTEM_UNRESPONSIVE, SEVERITY_WARNING, \
+	  PROBLEM_DOUBT, "DISK UNKNOWN", \
+	  "A file system that the cluster mounts returned an error or did not respond within " \
+	  "three seconds, so its state is unknown.") \
+	X(rule_filesystem_nearly_full, PROBLEM_FILESYSTEM_NEARLY_FULL, SEVERITY_WARNING, \
+	  PROBLEM_RISK, "LOW DISK SPACE", \
+	  "A file system that the cluster mounts has used 90% of its inodes, or 90% of its space " \
+	  "with less than 100 GiB free.") \
 	X(rule_data_unprotected, PROBLEM_DATA_UNPROTECTED, SEVERITY_CRITICAL, PROBLEM_RISK, \
 	  "NO FAILOVER", \
 	  "A database or storage is running, but no other node could take over without data " \

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/tri.h"
+#include "mounts/mounts.h"
 #include "tables/words.h"
 #include "views/details_page.h"
 
@@ -58,6 +59,25 @@ static void add_members(struct details *d, size_t index)
 		details_say(d, ROLE_DIM, "… and %zu more.", end - index - 1 - shown);
 }
 
+static void details_resource_add_mounts(struct details *d, const struct pcmk_resource *r)
+{
+	const struct section *section = d->cluster->snapshot->mounts;
+	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
+		char left[FIELD_TEXT_SIZE];
+		const struct mount *mount = &section->data.mounts->items[i];
+		const struct mount_facts *facts = &mount->facts;
+		const struct field bytes = { .type = FIELD_BYTES, .number = facts->bytes.free };
+		if (!same_text(mount->resource, r->id) || !pcmk_is_on(r, mount->node))
+			continue;
+		if (facts->state != MOUNT_MEASURED)
+			details_rowf(d, "usage", ROLE_DIM, "unknown (%s)", facts->reason);
+		else if (mounts_percent(facts->bytes) >= 0)
+			details_rowf(d, "usage", ROLE_TEXT, "%d%%, %s free%s",
+				     mounts_percent(facts->bytes), field_text(&bytes, left),
+				     facts->read_only ? ", read-only" : "");
+	}
+}
+
 static void add_state(struct details *d, size_t index)
 {
 	const struct cluster_resource *r = &d->cluster->resources[index];
@@ -72,6 +92,7 @@ static void add_state(struct details *d, size_t index)
 	details_row(d, "image", ROLE_TEXT, r->pcmk->image);
 	details_row(d, "flags", ROLE_WARNING,
 		    resource_flags(d->cluster, index, flags, sizeof(flags)));
+	details_resource_add_mounts(d, r->pcmk);
 	add_target_role(d, r);
 	if (r->pcmk->parent >= 0) {
 		const char *parent = d->cluster->resources[r->pcmk->parent].key;

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The file systems of the cluster. A live source is one node, and its subject has the directories, one on each line. A file is the
+ * document of a recording, with those of all nodes. */
+
+#include "mounts/mounts.h"
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "collectors/collector.h"
+#include "collectors/list.h"
+#include "mounts/probe.h"
+
+#define INTERVAL_MS ((int64_t)30000)
+#define TIMEOUT_MS  ((int64_t)20000)
+#define MAX_BYTES   ((size_t)8 * 1024 * 1024)
+
+static size_t mounts_request(const struct source *source, struct arena *arena,
+			     struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
+{
+	if (source->kind == SOURCE_FILE) {
+		requests[0].kind = REQUEST_FILE;
+		requests[0].target = source->target;
+		return 1;
+	}
+	if (!source_is_live(source))
+		return error_set(err, "cannot query file systems on '%s'",
+				 source_kind_name(source->kind));
+	requests[0].kind = REQUEST_COMMAND;
+	requests[0].argv = probe_command(source->subject, source->sudo, arena);
+	requests[0].configured_only = true;
+	return 1;
+}
+
+static struct section *mounts_parse(struct whole_answer *answer, struct error *err)
+{
+	struct arena *arena = arena_new();
+	struct mounts *mounts = arena_alloc(arena, sizeof(*mounts));
+	const struct source *source = answer->source;
+	bytes_append(&answer->text, "", 0);
+	bytes_replace_nul(&answer->text);
+	bool ok = source_is_live(source)
+			  ? probe_read(answer->text.data, source->subject, arena, mounts, err)
+			  : mounts_read(answer->text.data, arena, mounts, err);
+	if (!ok) {
+		arena_free(arena);
+		return NULL;
+	}
+	struct section *section = section_new(SECTION_MOUNTS, arena);
+	section->taken_wall_ms = -1;
+	section->data.mounts = mounts;
+	return section;
+}
+
+static struct section *mounts_end(void *user, const struct outcome *outcomes, size_t count,
+				  struct error *err)
+{
+	struct section *section = NULL;
+	if (outcomes != NULL && count > 0 && collector_outcome_check(&outcomes[0], 0, err))
+		section = mounts_parse(user, err);
+	whole_answer_free(user);
+	return section;
+}
+
+const struct collector mounts_collector = {
+	.name = "mounts",
+	.section = SECTION_MOUNTS,
+	.interval_ms = INTERVAL_MS,
+	.timeout_ms = TIMEOUT_MS,
+	.max_bytes = MAX_BYTES,
+	.request = mounts_request,
+	.parse_begin = whole_answer_begin,
+	.parse_feed = whole_answer_feed,
+	.parse_end = mounts_end,
+};

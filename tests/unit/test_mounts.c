@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The file systems of the cluster: from the output of a node to the problems, and through a recording. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/error.h"
+#include "mounts/probe.h"
+#include "rules/problems.h"
+#include "support/builder.h"
+#include "support/recorded.h"
+#include "support/test.h"
+
+#define SIZE(numbers) "path 0 /srv/www\nsize 0 " numbers "\n"
+#define TABLE(mount, superblock) \
+	"25 1 254:0 / / rw,relatime shared:1 - ext4 /dev/vda rw\n" \
+	"97 25 147:1 / /srv/www " mount ",relatime shared:50 - ext4 /dev/drbd1 " superblock \
+	"\nend\n"
+#define WRITABLE TABLE("rw", "rw,errors=remount-ro")
+#define HEALTHY  SIZE("1024,100000,60000,55000,25000,24000,ext2/ext3")
+#define FULL     SIZE("1024,100000,5000,0,25000,24000,ext2/ext3")
+
+/* The problems of a cluster whose one file system has these options and this output; "skipped" follows if it was not checked. */
+static void assert_judged(const char *options, const char *output, const char *expected)
+{
+	struct arena *arena = arena_new();
+	struct builder *b = builder_members("oslo1", NULL);
+	struct bytes text = { 0 };
+	struct mounts probed;
+	struct error err;
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "www", "ocf:heartbeat:Filesystem"),
+		    PCMK_ROLE_STARTED, "oslo1");
+	builder_cib(b, arena_printf(arena,
+				    "<resources><primitive id='www' class='ocf' "
+				    "provider='heartbeat' type='Filesystem'>"
+				    "<instance_attributes id='p'><nvpair id='d' name='directory' "
+				    "value='/www/'/>"
+				    "<nvpair id='o' name='options' "
+				    "value='%s'/></instance_attributes></primitive></resources>",
+				    options));
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct mounts list = mounts_list(snapshot->sources[0].section->data.pacemaker,
+					 snapshot->cib->data.cib, arena);
+	assert_int_equal(list.count, 1);
+	assert_true(probe_read(arena_strdup(arena, output), "/www/", arena, &probed, &err));
+	list.items[0].facts = probed.items[0].facts;
+	snapshot->mounts = section_new(SECTION_MOUNTS, arena);
+	snapshot->mounts->data.mounts = &list;
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
+	bytes_append_string(&text, "");
+	for (size_t i = 0; i < problems->count; i++) {
+		if (strcmp(problems->items[i].subject, "www@oslo1") == 0)
+			bytes_append_string(&text, problems->items[i].text);
+	}
+	for (size_t i = 0; i < problems->skipped_count; i++) {
+		if (strcmp(problems->skipped[i], "filesystem-full") == 0)
+			bytes_append_string(&text, "skipped");
+	}
+	assert_string_equal(text.data, expected);
+	bytes_done(&text);
+	problems_free(problems);
+	cluster_free(cluster);
+}
+
+static void usage_is_judged_as_df_shows_it(UNUSED void **state)
+{
+	assert_judged("", HEALTHY WRITABLE, "");
+	assert_judged("", FULL WRITABLE, "file system /www/ is full on oslo1: 100% used, 0 B free");
+	assert_judged("", SIZE("1024,100000,7048,2048,25000,24000,xfs") WRITABLE,
+		      "file system /www/ is nearly full on oslo1: 98% used, 2.0 MiB free");
+	assert_judged("", SIZE("1024,100000,60000,55000,25000,0,xfs") WRITABLE,
+		      "file system /www/ is full on oslo1: 100% of its inodes are used, 0 free");
+	/* 95% of 40 TiB leaves plenty, and btrfs counts no inodes. */
+	assert_judged("", SIZE("4096,10000000000,500000000,500000000,0,0,btrfs") WRITABLE, "");
+	assert_judged("", SIZE("4096,0,0,0,0,0,ramfs") WRITABLE, "");
+}
+
+static void read_only_is_a_problem_unless_it_is_configured(UNUSED void **state)
+{
+	static const char problem[] = "file system /www/ is read-only on oslo1";
+	assert_judged("errors=remount-ro", HEALTHY TABLE("rw", "ro"), problem);
+	assert_judged("", HEALTHY TABLE("rw", "rw,emergency_ro"), problem);
+	assert_judged("ro,rw", FULL TABLE("ro", "rw"), problem);
+	assert_judged("noatime,ro", FULL TABLE("ro", "ro"), "");
+	assert_judged("", HEALTHY "sandbox\n" TABLE("ro", "rw"), "");
+}
+
+static void what_was_not_measured_is_unknown(UNUSED void **state)
+{
+#define FAILED(reason) SIZE("stat: cannot read file system information for '/srv/www': " reason)
+	assert_judged("", FAILED("Permission denied") WRITABLE, "skipped");
+	assert_judged("", "exit 0 127\n" WRITABLE, "skipped");
+	assert_judged("", FULL "25 1 254:0 / / rw - ext4 /dev/vda rw\nend\n", "skipped");
+	assert_judged("", SIZE("4096,100,0,0,10,5,tmpfs") WRITABLE, "skipped");
+	assert_judged("", "exit 0 124\n" WRITABLE, "file system /www/ is not responding on oslo1");
+	assert_judged("", FAILED("Stale file handle") WRITABLE,
+		      "file system /www/ is returning errors on oslo1 (Stale file handle)");
+}
+
+/* Whatever a node prints is refused or has valid amounts, and then a recording returns the same. */
+static void damaged_output_is_refused_or_recorded_faithfully(UNUSED void **state)
+{
+	static const char whole[] = FULL "size 1 stat: cannot read file system x: a\tb%\n" WRITABLE;
+	static const char alphabet[] = "0199-, \n\\:/%\t";
+	unsigned seed = 63;
+	size_t read = 0;
+	for (int round = 0; round < 3000; round++) {
+		struct arena *arena = arena_new();
+		struct bytes document = { 0 };
+		struct mounts probed;
+		struct mounts again;
+		struct error err = { "" };
+		char *text = arena_strdup(arena, whole);
+		for (int i = rand_r(&seed) % 6; i > 0; i--)
+			text[(size_t)rand_r(&seed) % strlen(whole)] =
+				alphabet[(size_t)rand_r(&seed) % sizeof(alphabet)];
+		if (probe_read(text, "/srv/www\n/a b", arena, &probed, &err)) {
+			assert_in_range(mounts_percent(probed.items[0].facts.bytes) + 1, 0, 101);
+			mounts_write(&probed, &document);
+			assert_true(mounts_read(document.data, arena, &again, &err));
+			assert_true(mounts_are_alike(&probed, &again));
+			read++;
+		} else {
+			assert_string_equal(err.text, "the list of mounts is incomplete");
+		}
+		bytes_done(&document);
+		arena_free(arena);
+	}
+	assert_in_range(read, 1000, 2999);
+}
+
+static void a_damaged_record_names_its_line(UNUSED void **state)
+{
+	char text[] = "mounts\nlater\tkey\nmount\tn\tr\t/d\trw\trw\tmeasured\t\t1\t-2\t3\t4\n";
+	struct arena *arena = arena_new();
+	struct mounts mounts;
+	struct error err;
+	assert_false(mounts_read(text, arena, &mounts, &err));
+	assert_string_equal(err.text, "line 3: invalid file system record");
+	arena_free(arena);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(usage_is_judged_as_df_shows_it),
+		cmocka_unit_test(read_only_is_a_problem_unless_it_is_configured),
+		cmocka_unit_test(what_was_not_measured_is_unknown),
+		cmocka_unit_test(damaged_output_is_refused_or_recorded_faithfully),
+		cmocka_unit_test(a_damaged_record_names_its_line),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
