@@ -27,15 +27,27 @@ struct agent_query {
 	void *user;
 };
 
-const char *const *agent_query_parse(const char *metadata, struct arena *arena, struct error *err)
+static void agent_query_read_actions(const struct xml_element *root, struct agent_parameters *out, struct arena *arena)
+{
+	struct vec actions = { 0 };
+	for (const struct xml_element *at = NULL; (at = xml_edit_walk(root, at, "action")) != NULL;) {
+		const char *name = xml_edit_get(at, "name");
+		if (name != NULL)
+			VEC_ADD(&actions, struct agent_action, .name = arena_strdup(arena, name), .timeout_ms = value_ms(xml_edit_get(at, "timeout"), -1));
+	}
+	out->action_count = actions.count;
+	out->actions = vec_give(&actions, sizeof(struct agent_action), arena);
+}
+
+bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena, struct error *err)
 {
 	/* Agents print a DOCTYPE first, which the XML reader refuses. */
 	const char *start = strstr(metadata, "<resource-agent");
 	if (start == NULL)
-		return error_null(err, "the agent returned no metadata");
+		return error_set(err, "the agent returned no metadata");
 	struct xml_edit *xml = xml_edit_parse(start, strlen(start), err);
 	if (xml == NULL)
-		return NULL;
+		return false;
 	struct vec names = { 0 };
 	const struct xml_element *root = xml_edit_root(xml);
 	for (const struct xml_element *at = NULL;
@@ -45,8 +57,10 @@ const char *const *agent_query_parse(const char *metadata, struct arena *arena, 
 			VEC_PUSH(&names, const char *, arena_strdup(arena, name));
 	}
 	VEC_PUSH(&names, const char *, NULL);
+	out->names = vec_give(&names, sizeof(const char *), arena);
+	agent_query_read_actions(root, out, arena);
 	xml_edit_free(xml);
-	return vec_give(&names, sizeof(const char *), arena);
+	return true;
 }
 
 static void agent_query_ended(void *user, const struct outcome *outcome)
@@ -54,10 +68,7 @@ static void agent_query_ended(void *user, const struct outcome *outcome)
 	struct agent_query *query = user;
 	struct error err;
 	query->job = NULL;
-	if (collector_outcome_check(outcome, 0, &err))
-		query->out->names =
-			agent_query_parse(text_or(query->answer.data, ""), query->arena, &err);
-	if (query->out->names == NULL)
+	if (!collector_outcome_check(outcome, 0, &err) || !agent_query_parse(text_or(query->answer.data, ""), query->out, query->arena, &err))
 		query->out->trouble = arena_strdup(query->arena, err.text);
 	query->done(query->user);
 }

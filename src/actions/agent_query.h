@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads the parameter names from a resource agent's metadata, on the host where Pacemaker is read. */
+/* Reads the parameter names and actions from a resource agent's metadata, on the host where Pacemaker is read. */
 
 #pragma once
 
@@ -22,5 +22,5 @@ struct agent_query *agent_query_start(struct io *io, const struct source *source
 /* Cancels the query if it is still running. NULL is fine. */
 void agent_query_free(struct agent_query *query);
 
-/* Returns the parameter names in OCF metadata, ending with NULL, in `arena`. NULL with `err`. */
-const char *const *agent_query_parse(const char *metadata, struct arena *arena, struct error *err);
+/* Sets the names and actions of `out` from OCF metadata, in `arena`. False with `err`. */
+bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena, struct error *err);

@@ -10,7 +10,7 @@
  *   socket TEXT INSTANCE LINE
  *   on INSTANCE ADDRESS HOSTS
  *   command measured TEXT 0              for how long services were interrupted
- * command parameter SETTING 0           how a parameter was left; also "meta-attribute"
+ *   command parameter SETTING 0          how a parameter was left; also the other words of `settings`
  *   command keep  0                      the command has --keep; also "keep"
  *   command NAME LIFETIME OFF ARGUMENT…
  *   target NAME                          one for each of several
@@ -89,14 +89,33 @@ static void put_left(struct bytes *out, const struct condition *c)
 		   number);
 }
 
-/* "web-ip nic=eth0", and without a value "web-ip nic": neither name has a blank or "=". */
-static void journal_put_parameter(struct bytes *out, const struct condition *c)
+/* The settings that are left, which look like commands. */
+static const struct {
+	enum condition_kind kind;
+	const char *word;
+} settings[] = {
+	{ CONDITION_PARAMETER, "parameter" },
+	{ CONDITION_META, "meta-attribute" },
+	{ CONDITION_PROPERTY, "cluster-property" },
+	{ CONDITION_NODE_ATTRIBUTE, "node-attribute" },
+	{ CONDITION_OPERATION, "operation-attribute" },
+};
+
+/* "web-ip nic=eth0", and without a value "web-ip nic": no name has a blank or "=". An operation's id follows the resource, and a property
+ * has an empty owner. */
+static void journal_put_setting(struct bytes *out, const struct condition *c)
 {
-	bytes_printf(out, "command\t%s\t",
-		     c->kind == CONDITION_META ? "meta-attribute" : "parameter");
-	fields_append(out, c->name);
+	size_t i = 0;
+	while (i < ARRAY_SIZE(settings) && settings[i].kind != c->kind)
+		i++;
+	if (i == ARRAY_SIZE(settings))
+		return;
+	bytes_printf(out, "command\t%s\t", settings[i].word);
+	fields_append(out, text_or(c->name, ""));
+	if (c->operation != NULL)
+		bytes_printf(out, " %s", c->operation);
 	bytes_printf(out, " %s%s", c->place, c->value == NULL ? "" : "=");
-	fields_append(out, c->value == NULL ? "" : c->value);
+	fields_append(out, text_or(c->value, ""));
 	bytes_append_string(out, "\t0\n");
 }
 
@@ -134,11 +153,8 @@ static void put_entry(struct bytes *out, const struct journal_entry *entry)
 	}
 	if (entry->measured != NULL)
 		FIELDS_PUT(out, NULL, "command", "measured", entry->measured, "0");
-	for (size_t i = 0; i < entry->left_count; i++) {
-		if (entry->left[i].kind == CONDITION_PARAMETER ||
-		    entry->left[i].kind == CONDITION_META)
-			journal_put_parameter(out, &entry->left[i]);
-	}
+	for (size_t i = 0; i < entry->left_count; i++)
+		journal_put_setting(out, &entry->left[i]);
 	put_input(out, &entry->input);
 	if (entry->user != NULL)
 		FIELDS_PUT(out, NULL, "by", entry->user, entry->target);
@@ -260,6 +276,18 @@ static bool read_left(struct journal *journal, struct journal_entry *entry, char
 	return true;
 }
 
+static bool journal_read_setting(struct journal *journal, struct journal_entry *entry, enum condition_kind kind, char *rest)
+{
+	struct condition c = { .kind = kind, .name = strsep(&rest, " ") };
+	if (kind == CONDITION_OPERATION)
+		c.operation = strsep(&rest, " ");
+	c.place = strsep(&rest, "=");
+	c.value = rest;
+	if (c.place != NULL)
+		journal_add_left(journal, entry, &c);
+	return c.place != NULL;
+}
+
 /* A command, or what only looks like one. A command that this version does not know cannot be gone on with, and all else is as good as
  * ever. */
 static bool read_command(struct journal *journal, struct journal_entry *entry, char **fields,
@@ -268,16 +296,9 @@ static bool read_command(struct journal *journal, struct journal_entry *entry, c
 	struct command_input *input = &entry->input;
 	struct error err;
 	int64_t off;
-	bool meta = strcmp(fields[1], "meta-attribute") == 0;
-	if (count == 4 && (meta || strcmp(fields[1], "parameter") == 0)) {
-		char *rest = fields[2];
-		struct condition c = { .kind = meta ? CONDITION_META : CONDITION_PARAMETER,
-				       .name = strsep(&rest, " ") };
-		c.place = strsep(&rest, "=");
-		c.value = rest;
-		if (c.place != NULL)
-			journal_add_left(journal, entry, &c);
-		return c.place != NULL;
+	for (size_t i = 0; count == 4 && i < ARRAY_SIZE(settings); i++) {
+		if (strcmp(fields[1], settings[i].word) == 0)
+			return journal_read_setting(journal, entry, settings[i].kind, fields[2]);
 	}
 	if (count == 4 && strcmp(fields[1], "keep") == 0)
 		return input->keep = true;

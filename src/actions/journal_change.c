@@ -9,6 +9,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "commands/constraints.h"
 #include "model/pacemaker.h"
 #include "xml/edit.h"
@@ -84,22 +85,66 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 	return change.thing == NULL || change.value == NULL ? unknown : change;
 }
 
-static struct step_change journal_change_of_constraint(const char *const *argv, struct arena *arena)
+static struct step_change journal_change_of_constraint(const char *const *argv, const struct xml_element *root)
+{
+	struct step_change change = { .kind = CHANGE_CONSTRAIN, .name = xml_edit_get(root, "id") };
+	if (change.name == NULL)
+		return unknown;
+	if (journal_change_has(argv, "--delete")) {
+		change.kind = CHANGE_UNCONSTRAIN;
+		return change;
+	}
+	const struct step_change placing = journal_change_of_location(root);
+	return placing.kind != CHANGE_OTHER && constraint_is_override(change.name) ? placing : change;
+}
+
+/* The change that writes an <op>, which may be NULL, of a resource. */
+static struct step_change journal_change_of_op(const char *resource, const struct xml_element *op, bool creates, struct arena *arena)
+{
+	struct vec pairs = { 0 };
+	const char *name;
+	if (resource == NULL || op == NULL || xml_edit_get(op, "id") == NULL)
+		return unknown;
+	for (size_t i = 0; (name = xml_edit_attribute_name(op, i)) != NULL; i++) {
+		if (strcmp(name, "id") != 0)
+			VEC_ADD(&pairs, struct cib_pair, .name = name, .value = text_or(xml_edit_get(op, name), ""));
+	}
+	struct step_change change = { .kind = CHANGE_OPERATION, .thing = resource, .name = xml_edit_get(op, "id"), .on = creates,
+				      .attributes.count = pairs.count, .nested = xml_edit_child(op, NULL) != NULL };
+	change.attributes.items = vec_give(&pairs, sizeof(struct cib_pair), arena);
+	return change;
+}
+
+/* The deletion of the operation that this selects: //primitive[@id="RESOURCE"]/operations/op[@id="ID"] */
+static struct step_change journal_change_of_xpath(const char *xpath, struct arena *arena)
+{
+	char *rest = arena_strdup(arena, xpath);
+	const char *parts[5];
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
+		parts[i] = strsep(&rest, "\"");
+	if (!same_text(parts[0], "//primitive[@id=") || !same_text(parts[2], "]/operations/op[@id=") || !same_text(parts[4], "]"))
+		return unknown;
+	return (struct step_change){ .kind = CHANGE_OPERATION, .thing = parts[1], .name = parts[3] };
+}
+
+static struct step_change journal_change_of_cibadmin(const char *const *argv, struct arena *arena)
 {
 	struct error err;
-	struct step_change change = unknown;
+	struct step_change change = journal_change_of_xpath(journal_change_option(argv, "--xpath="), arena);
 	const char *text = journal_change_option(argv, "--xml-text=");
-	struct xml_edit *xml = text == NULL ? NULL : xml_edit_parse(text, strlen(text), &err);
+	if (text == NULL)
+		return journal_change_has(argv, "--delete") ? change : unknown;
+	struct xml_edit *xml = xml_edit_parse(text, strlen(text), &err);
 	if (xml == NULL)
 		return unknown;
 	const struct xml_element *root = xml_edit_root(xml);
-	const char *id = xml_edit_get(root, "id");
-	if (id != NULL && strcmp(xml_edit_name(root), "rsc_location") == 0) {
-		if (journal_change_has(argv, "--delete"))
-			change = (struct step_change){ .kind = CHANGE_UNCONSTRAIN, .name = id };
-		else
-			change = journal_change_of_location(root);
-	}
+	const char *element = xml_edit_name(root);
+	if (text_is_choice("rsc_location|rsc_colocation|rsc_order|rsc_ticket", element))
+		change = journal_change_of_constraint(argv, root);
+	else if (strcmp(element, "primitive") == 0)
+		change = journal_change_of_op(xml_edit_get(root, "id"), xml_edit_walk(root, NULL, "op"), true, arena);
+	else
+		change = journal_change_of_op(change.thing, strcmp(element, "op") == 0 ? root : NULL, false, arena);
 	change = step_change_copy(&change, arena);
 	xml_edit_free(xml);
 	return change;
@@ -183,7 +228,7 @@ struct step_change journal_change_parse(const struct step *step, struct arena *a
 	if (strcmp(program, "crm_resource") == 0)
 		return journal_change_of_resource(step->argv, arena);
 	if (strcmp(program, "cibadmin") == 0)
-		return journal_change_of_constraint(step->argv, arena);
+		return journal_change_of_cibadmin(step->argv, arena);
 	if (strcmp(program, "crm_ticket") == 0)
 		return journal_change_of_ticket(step->argv);
 	if (strcmp(program, "ssh") == 0)

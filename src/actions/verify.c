@@ -61,8 +61,7 @@ bool action_has_data_since(const struct snapshot *snapshot, const struct conditi
 {
 	enum section_kind wanted = condition_is_of_haproxy(c) ? SECTION_HAPROXY : SECTION_PACEMAKER;
 	bool found = false;
-	if (c->kind == CONDITION_CONSTRAINT || c->kind == CONDITION_PARAMETER ||
-	    c->kind == CONDITION_META)
+	if (c->kind == CONDITION_CONSTRAINT || condition_is_setting(c))
 		return section_is_since(snapshot->cib, since_mono_ms, since_ms);
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];

@@ -317,7 +317,7 @@ static size_t app_list_ids(const struct app *a, const char *ids[static NESTED_MA
 /* Recognises the constraints of tools by their ids. */
 static enum app_bar app_bar_kind(const char *id)
 {
-	if (id != NULL && text_has_prefix(id, "drbd-fence-by-handler"))
+	if (cib_is_drbd_fence(id))
 		return BAR_STORAGE;
 	return id != NULL && text_has_prefix(id, "cli-") ? BAR_LEFT : BAR_DESIGN;
 }

@@ -172,6 +172,8 @@ static const struct cib_rule *cib_resolve_rule_at(const struct element *element,
 		const struct element *e = element_follow(child);
 		struct cib_expression *expression = vec_push(&expressions, sizeof(*expression));
 		*expression = cib_resolve_expression(e);
+		if (e != NULL && e->word == SW_DATE_EXPRESSION && e->child != NULL)
+			expression->calendar = element_summary(e->child, arena);
 		size++;
 		if (e != NULL && e->word == SW_RULE) {
 			expression->rule = cib_resolve_rule_at(e, level + 1, arena);

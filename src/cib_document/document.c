@@ -42,6 +42,7 @@ struct document_reader {
 	int path[DEPTH_COUNT]; /* words of the outermost open elements */
 	struct element *tree; /* innermost open element that is kept as a tree, or NULL */
 	size_t skipped; /* depth of the open element that is skipped with all in it; 0: none */
+	size_t verbatim; /* the same for the element that is kept with all its names */
 	struct vec states; /* struct status_node_state */
 	struct vec entries; /* struct status_entry, of the open state */
 	struct vec operations; /* struct status_operation, of the open entry */
@@ -134,10 +135,25 @@ static const char *document_pair_value(const struct document_reader *reader,
 				       value.s, value.len);
 }
 
-/* A model needs no ids of pairs. A follower gets everything, also names that have no word. */
+/* Whether names that have no word are kept, too. */
+static bool document_keeps_all(const struct document_reader *reader)
+{
+	return reader->follower != NULL || reader->verbatim > 0;
+}
+
+/* Whether a model needs all of an element: to show it, or to restore it after a change. */
+static bool document_is_verbatim(const struct document_reader *reader, int word)
+{
+	if (reader->model == NULL || reader->tree == NULL)
+		return false;
+	return word == SW_CONSTRAINTS || word == SW_OP || word == SW_DATE_EXPRESSION ||
+	       (reader->tree->word == SW_BUNDLE && word != SW_PRIMITIVE);
+}
+
+/* A model needs no ids of pairs. */
 static bool document_is_needed(const struct document_reader *reader, int element, int attribute)
 {
-	return reader->follower != NULL ||
+	return document_keeps_all(reader) ||
 	       (attribute != XML_WORD_UNKNOWN &&
 		!(reader->model != NULL && element == SW_NVPAIR && attribute == SW_ID));
 }
@@ -253,12 +269,14 @@ static bool document_on_start(void *user, int word, const char *name, struct err
 		reader->depth++;
 		return true;
 	}
+	if (reader->verbatim == 0 && document_is_verbatim(reader, word))
+		reader->verbatim = reader->depth;
 	if (reader->depth == DEPTH_PART && word == SW_CONFIGURATION) {
 		document_tree_start(reader, word);
 		reader->document->configuration = reader->tree;
 	} else if (reader->tree != NULL) {
 		document_tree_start(reader, word);
-		if (word == XML_WORD_UNKNOWN && reader->follower != NULL)
+		if (word == XML_WORD_UNKNOWN && document_keeps_all(reader))
 			reader->tree->name = intern_string(reader->source.intern, name);
 	} else if (reader->depth > DEPTH_PART && reader->path[DEPTH_PART] == SW_STATUS) {
 		document_status_start(reader, word);
@@ -273,6 +291,8 @@ static bool document_on_end(void *user, int word, UNUSED struct error *err)
 {
 	struct document_reader *reader = user;
 	reader->depth--;
+	if (reader->verbatim == reader->depth)
+		reader->verbatim = 0;
 	if (reader->skipped > 0) {
 		if (reader->skipped == reader->depth)
 			reader->skipped = 0;
@@ -335,6 +355,7 @@ void document_reader_restart(struct document_reader *reader, struct arena *arena
 	xml_reader_restart(reader->xml);
 	reader->depth = 0;
 	reader->skipped = 0;
+	reader->verbatim = 0;
 	reader->tree = NULL;
 	reader->states.count = 0;
 	reader->references.count = 0;

@@ -4,6 +4,9 @@
 #include "cib_document/element.h"
 
 #include "base/arena.h"
+#include "base/bytes.h"
+#include "model/cib.h"
+#include "xml/reader.h"
 
 const char *element_word(int word)
 {
@@ -127,4 +130,43 @@ void element_add_children(struct element *element, const struct element *from, s
 		element_append(element, copy);
 		copy->parent = child->parent;
 	}
+}
+
+const char *element_name(const struct element *element)
+{
+	return element->word == XML_WORD_UNKNOWN ? element->name : element_word(element->word);
+}
+
+const char *element_attribute_name(const struct element_attribute *attribute)
+{
+	return attribute->word == XML_WORD_UNKNOWN ? attribute->name : element_word(attribute->word);
+}
+
+void element_write(const struct element *element, struct bytes *out)
+{
+	const char *name = element_name(element);
+	if (name == NULL)
+		return;
+	bytes_append_string(out, "<");
+	bytes_append_string(out, name);
+	for (size_t i = 0; i < element->attribute_count; i++) {
+		const struct element_attribute *a = &element->attributes[i];
+		cib_xml_attribute(out, element_attribute_name(a), a->value);
+	}
+	bytes_append_string(out, element->child == NULL ? "/>" : ">");
+	for (const struct element *e = element->child; e != NULL; e = e->next)
+		element_write(e, out);
+	if (element->child != NULL)
+		bytes_printf(out, "</%s>", name);
+}
+
+const char *element_summary(const struct element *element, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < element->attribute_count; i++) {
+		const struct element_attribute *a = &element->attributes[i];
+		if (a->word != SW_ID && a->value != NULL)
+			bytes_printf(&text, "%s%s=%s", text.len == 0 ? "" : " ", element_attribute_name(a), a->value);
+	}
+	return arena_take(arena, &text);
 }

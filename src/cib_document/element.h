@@ -11,6 +11,7 @@
 #include "cib_document/words.h"
 
 struct arena;
+struct bytes;
 struct cib_rule;
 
 struct element_attribute {
@@ -21,7 +22,7 @@ struct element_attribute {
 
 struct element {
 	int word; /* XML_WORD_UNKNOWN: words.h does not have its name */
-	const char *name; /* the unknown name, if there is a follower; else NULL */
+	const char *name; /* the unknown name, if the reader keeps it; else NULL */
 	size_t attribute_count;
 	struct element_attribute *attributes;
 	struct element *parent; /* of a copy, that of the original */
@@ -71,3 +72,13 @@ struct element *element_copy(const struct element *element, int word, struct are
 
 /* Adds copies of the children of another element. */
 void element_add_children(struct element *element, const struct element *from, struct arena *arena);
+
+/* The name in the document; NULL if it has no word, and the reader has not kept it. */
+const char *element_name(const struct element *element);
+const char *element_attribute_name(const struct element_attribute *attribute);
+
+/* Appends an element with all that is in it as XML, on one line. */
+void element_write(const struct element *element, struct bytes *out);
+
+/* Its attributes but the id, for a reader: "hours=9-16 weekdays=1-5". */
+const char *element_summary(const struct element *element, struct arena *arena);

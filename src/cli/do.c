@@ -359,7 +359,9 @@ static const char *do_ask_value(struct doing *d)
 	char line[1024];
 	if (!typed_answer_is_possible())
 		return NULL;
-	printf("%s of %s: ", d->settings->words[2], d->settings->words[1]);
+	if (d->settings->word_count > 2)
+		printf("%s of ", d->settings->words[2]);
+	printf("%s: ", d->settings->words[1]);
 	fflush(stdout);
 	if (fgets(line, sizeof(line), stdin) == NULL)
 		return NULL;

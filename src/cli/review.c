@@ -149,8 +149,6 @@ static int review_simulate_losses(struct review *review, const struct cluster *c
 }
 
 #define TRIAL_MS ((int64_t)60000)
-/* A finding has one command, or one that sets a value and one that removes another. */
-#define STEPS_MOST 4
 
 static const struct command mend = { .name = "fix", .risk = RISK_LOW };
 
@@ -167,26 +165,49 @@ static const struct finding *review_find(const char *which, const struct finding
 	return NULL;
 }
 
+/* Adds the steps of one command, which may be one of `holter do`. False with `err`. */
+static bool review_add_steps(struct plan *plan, const char *text, const char *const *argv, size_t count, const struct cluster *cluster,
+			     struct error *err)
+{
+	if (count < 3 || strcmp(argv[0], "holter") != 0) {
+		plan_add_steps(plan, &(struct step){ .kind = STEP_TOOL, .text = text, .argv = argv }, 1);
+		return true;
+	}
+	struct command_input input = { .cluster = cluster, .now_ms = plan->planned_ms };
+	const struct command *command = command_find(argv[2], err);
+	if (command == NULL || !command_read(command, argv + 3, count - 3, &input, err))
+		return false;
+	struct plan *part = command_plan(&input, err);
+	if (part == NULL)
+		return false;
+	plan_add_steps(plan, part->steps.items, part->steps.count);
+	for (size_t i = 0; i < part->warnings.count; i++)
+		plan_warn(plan, "%s", plan_warning(part, i));
+	plan_free(part);
+	return true;
+}
+
 /* Makes steps of a finding's commands, which have "&&" between them. NULL with `err`. */
-static struct plan *review_make_plan(const struct finding *finding, struct arena *arena,
+static struct plan *review_make_plan(const struct finding *finding, const struct cluster *cluster, struct arena *arena,
 				     struct error *err)
 {
-	struct step steps[STEPS_MOST];
-	size_t count = 0;
 	const char *const *words = source_split_words(finding->command, arena, err);
 	if (words == NULL)
 		return NULL;
-	while (*words != NULL && count < STEPS_MOST) {
+	struct plan *plan = plan_of_steps(&mend, finding->text, NULL, 0, clock_wall_ms());
+	while (*words != NULL) {
 		size_t len = 0;
 		while (words[len] != NULL && strcmp(words[len], "&&") != 0)
 			len++;
 		const char **argv = arena_copy(arena, words, len + 1, sizeof(*argv));
 		argv[len] = NULL;
-		steps[count++] =
-			(struct step){ .kind = STEP_TOOL, .text = finding->code, .argv = argv };
+		if (!review_add_steps(plan, finding->code, argv, len, cluster, err)) {
+			plan_free(plan);
+			return NULL;
+		}
 		words += len + (words[len] != NULL);
 	}
-	return plan_of_steps(&mend, finding->text, steps, count, clock_wall_ms());
+	return plan;
 }
 
 /* Appends the last CIB of a past, which may be NULL. False with `err` if there is none. */
@@ -227,7 +248,7 @@ static bool review_write_effects(const char *which, const struct findings *findi
 				 text_or(finding->remedy, "see its source"));
 	struct arena *arena = arena_new();
 	struct trials *trials = trials_new(cib->data, cib->len, TRIAL_MS, err);
-	struct plan *plan = trials == NULL ? NULL : review_make_plan(finding, arena, err);
+	struct plan *plan = trials == NULL ? NULL : review_make_plan(finding, cluster, arena, err);
 	bool ok = plan != NULL && review_write_preview(plan, trials, cluster, err);
 	plan_free(plan);
 	trials_free(trials);

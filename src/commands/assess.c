@@ -7,6 +7,7 @@
 
 #include "base/same.h"
 #include "base/text.h"
+#include "commands/hazard.h"
 #include "commands/lookup.h"
 #include "commands/resource_meta.h"
 #include "model/cib_option.h"
@@ -15,6 +16,10 @@
 
 /* Pacemaker stops every resource of the node first, and a database may take minutes for that. */
 #define STOP_SLACK_MS ((int64_t)120000)
+
+#define UNMONITORED \
+	"Pacemaker has not monitored these resources during maintenance; it will now restart any " \
+	"that failed, which the preview cannot show"
 
 static bool assess_is_running(const struct cluster *cluster, const char *id)
 {
@@ -28,14 +33,21 @@ static bool assess_is_fencing(const struct step_change *change)
 	       text_is_choice("fencing-enabled|stonith-enabled", change->name);
 }
 
-/* Whether fencing is enabled after the change. Without the property's new name its old name applies, and then the default. */
+/* The value that a cluster property has after a change. */
+static const char *assess_property(const struct cluster *cluster, const struct step_change *change, const char *name)
+{
+	if (strcmp(change->name, name) == 0)
+		return change->value;
+	return cluster->cib == NULL ? NULL : cib_value(&cluster->cib->properties, name);
+}
+
+/* Whether fencing is enabled after the change. The property's new name applies if Pacemaker knows it, then its old name, then the default. */
 static bool assess_enables_fencing(const struct cluster *cluster, const struct step_change *change)
 {
-	const char *value = change->value;
-	const char *old_name = cib_option_earlier(change->name);
-	if (value == NULL && old_name != NULL && cluster->cib != NULL)
-		value = cib_value(&cluster->cib->properties, old_name);
-	return value_tri(value) != TRI_FALSE;
+	const char *value = NULL;
+	if (cluster->cib == NULL || cib_options_are_renamed(cib_features(cluster->cib->feature_set)))
+		value = assess_property(cluster, change, "fencing-enabled");
+	return value_tri(text_or(value, assess_property(cluster, change, "stonith-enabled"))) != TRI_FALSE;
 }
 
 /* Where the resource of a PREFER or BAN is meant to be. */
@@ -89,6 +101,8 @@ static enum risk assess_constraint_risk(const struct plan *plan, const struct cl
 static enum risk assess_risk(const struct plan *plan, const struct cluster *cluster,
 			     const struct step_change *change)
 {
+	if (hazard_risks_data(cluster, change))
+		return RISK_DATA;
 	switch (change->kind) {
 	case CHANGE_OTHER:
 	case CHANGE_SERVICE: return plan->risk;
@@ -109,6 +123,8 @@ static enum risk assess_risk(const struct plan *plan, const struct cluster *clus
 	case CHANGE_TICKET_STANDBY: return assess_stops_if(change->on);
 	case CHANGE_PACEMAKER:
 	case CHANGE_FRONTEND: return assess_stops_if(!change->on);
+	case CHANGE_OPERATION:
+	case CHANGE_CONSTRAIN:
 	case CHANGE_UNCONSTRAIN:
 	case CHANGE_SERVER_STATE:
 	case CHANGE_SERVER_HEALTH:
@@ -143,8 +159,7 @@ static void assess_maintenance_end(struct plan *plan, const struct cluster *clus
 			well.since_ms = pacemaker->failures[i].last_change.ms;
 	}
 	plan->unseen = true;
-	plan_note_add(plan, "Pacemaker has not monitored these resources during maintenance; it "
-			    "will now restart any that failed, which the preview cannot show");
+	plan_note_add(plan, UNMONITORED);
 	assess_expect(plan, &well);
 }
 
@@ -169,11 +184,23 @@ static void assess_maintenance_mode(struct plan *plan, const struct cluster *clu
 		assess_maintenance_end(plan, cluster, NULL);
 }
 
+/* Expects that the configuration has the value of a change. */
+static void assess_expect_stored(struct plan *plan, const struct cluster *cluster, enum condition_kind kind, const struct step_change *change)
+{
+	const struct condition stored = { .kind = kind, .name = change->thing, .place = change->name, .value = change->value };
+	if (cluster->cib != NULL)
+		assess_expect(plan, &stored);
+}
+
 static void assess_node_attribute(struct plan *plan, const struct cluster *cluster,
 				  const struct step_change *change)
 {
 	const char *node = change->thing;
 	bool on = false;
+	if (!text_is_choice("standby|maintenance", change->name)) {
+		assess_expect_stored(plan, cluster, CONDITION_NODE_ATTRIBUTE, change);
+		return;
+	}
 	/* A plan may set both the permanent and the transient attribute; either one is enough. */
 	VEC_FOREACH (const struct step, step, &plan->steps) {
 		if (step_change_overlaps(change, &step->change))
@@ -227,19 +254,55 @@ static void assess_target_role(struct plan *plan, const struct cluster *cluster,
 		assess_expect(plan, &expected);
 }
 
+static void assess_resource_maintenance(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
+{
+	const struct cib_resource *r = lookup_cib(cluster, change->thing);
+	if (value_true(change->value)) {
+		plan->lasting = arena_printf(plan->arena, "%s will not be monitored or recovered: if it fails, it stays down until you end maintenance",
+					     lookup_is_within(cluster, change->thing, plan->target) ? plan->target : change->thing);
+	} else if (r != NULL && value_true(cib_value(&r->meta, "maintenance"))) {
+		plan->unseen = true;
+		plan_note_add(plan, UNMONITORED);
+	}
+}
+
 static void assess_setting(struct plan *plan, const struct cluster *cluster,
 			   const struct step_change *change)
 {
-	const struct condition stored = {
-		.kind = change->kind == CHANGE_META ? CONDITION_META : CONDITION_PARAMETER,
-		.name = change->thing,
-		.place = change->name,
-		.value = change->value,
-	};
+	if (step_change_is(change, CHANGE_META, NULL, "maintenance"))
+		assess_resource_maintenance(plan, cluster, change);
 	if (step_change_is(change, CHANGE_META, NULL, "target-role"))
 		assess_target_role(plan, cluster, change);
-	else if (cluster->cib != NULL)
-		assess_expect(plan, &stored);
+	else
+		assess_expect_stored(plan, cluster, change->kind == CHANGE_META ? CONDITION_META : CONDITION_PARAMETER, change);
+}
+
+/* Expects each of these attributes of an operation whose value the change alters. */
+static void assess_expect_altered(struct plan *plan, const struct cib_pairs *names, const struct cib_pairs *before, const struct step_change *change)
+{
+	for (size_t i = 0; i < names->count; i++) {
+		const char *name = names->items[i].name;
+		const struct condition stored = { .kind = CONDITION_OPERATION, .name = change->thing, .operation = change->name,
+						  .place = arena_strdup(plan->arena, name), .value = cib_value(&change->attributes, name) };
+		if (!same_or_none(cib_value(before, name), stored.value))
+			assess_expect(plan, &stored);
+	}
+}
+
+static void assess_operation(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
+{
+	const struct cib_operation *op = cib_operation_find(lookup_cib(cluster, change->thing), change->name);
+	size_t known = plan->expected.count;
+	if (op != NULL && change->attributes.count > 0) {
+		assess_expect_altered(plan, &change->attributes, &op->attributes, change);
+		assess_expect_altered(plan, &op->attributes, &op->attributes, change);
+	}
+	/* A command changes one attribute, and so does its undo unless the operation has changed since. */
+	if (plan->expected.count > known + 1)
+		plan_warn(plan, "operation %s has been changed since; this overwrites %zu of its attributes", change->name, plan->expected.count - known);
+	if (plan->expected.count == known)
+		assess_expect(plan, &(struct condition){ .kind = CONDITION_OPERATION, .name = change->thing, .operation = change->name,
+							 .place = "name", .value = cib_value(&change->attributes, "name") });
 }
 
 static void assess_constraint(struct plan *plan, const struct cluster *cluster,
@@ -256,13 +319,18 @@ static void assess_outcome(struct plan *plan, const struct cluster *cluster,
 			   const struct step *step)
 {
 	const struct step_change *change = &step->change;
+	hazard_warn(plan, cluster, change);
 	switch (change->kind) {
 	case CHANGE_PROPERTY:
 		if (assess_is_fencing(change))
 			assess_fencing(plan, cluster, assess_enables_fencing(cluster, change));
 		else if (strcmp(change->name, "maintenance-mode") == 0)
 			assess_maintenance_mode(plan, cluster, value_true(change->value));
+		else
+			assess_expect_stored(plan, cluster, CONDITION_PROPERTY, change);
 		break;
+	case CHANGE_OPERATION: assess_operation(plan, cluster, change); break;
+	case CHANGE_CONSTRAIN: assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, true); break;
 	case CHANGE_NODE_ATTRIBUTE: assess_node_attribute(plan, cluster, change); break;
 	case CHANGE_META:
 	case CHANGE_PARAMETER: assess_setting(plan, cluster, change); break;

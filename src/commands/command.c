@@ -92,6 +92,13 @@ static const char *argument_name(const struct argument *argument)
 		[ARGUMENT_CHOICE] = "",
 		[ARGUMENT_WEIGHT] = "WEIGHT[%]",
 		[ARGUMENT_PARAMETER] = "PARAMETER",
+		[ARGUMENT_META] = "META",
+		[ARGUMENT_PROPERTY] = "PROPERTY",
+		[ARGUMENT_ATTRIBUTE] = "ATTRIBUTE",
+		[ARGUMENT_OPERATION] = "OPERATION",
+		[ARGUMENT_OPERATION_ATTRIBUTE] = "NAME",
+		[ARGUMENT_ASSIGNMENT] = "NAME=VALUE",
+		[ARGUMENT_CONSTRAINT] = "CONSTRAINT",
 		[ARGUMENT_VALUE] = "VALUE",
 	};
 	_Static_assert(ARRAY_SIZE(names) == ARGUMENT_KIND_COUNT, "one name for each kind");

@@ -29,6 +29,13 @@ enum argument_kind {
 	ARGUMENT_CHOICE, /* one of `choices` */
 	ARGUMENT_WEIGHT,
 	ARGUMENT_PARAMETER, /* of the resource before it */
+	ARGUMENT_META, /* the name of a meta attribute */
+	ARGUMENT_PROPERTY,
+	ARGUMENT_ATTRIBUTE, /* of the node before it */
+	ARGUMENT_OPERATION, /* of the resource before it: an id, or "NAME[:ROLE][:INTERVAL]" */
+	ARGUMENT_OPERATION_ATTRIBUTE,
+	ARGUMENT_ASSIGNMENT, /* "NAME=VALUE" for an operation */
+	ARGUMENT_CONSTRAINT,
 	ARGUMENT_VALUE, /* any text */
 	ARGUMENT_KIND_COUNT
 };
@@ -47,10 +54,17 @@ enum {
 	COMMAND_FORCE = 1 << 3, /* --force: a setting's name and value are not checked */
 };
 
-/* The parameters that a resource agent's metadata lists. */
+struct agent_action {
+	const char *name;
+	int64_t timeout_ms; /* the shortest that is advised for it; -1: none */
+};
+
+/* The parameters and actions that a resource agent's metadata lists. */
 struct agent_parameters {
 	const char *agent; /* "ocf:heartbeat:IPaddr2" */
 	const char *const *names; /* ends with NULL; NULL: the metadata is unavailable */
+	const struct agent_action *actions;
+	size_t action_count;
 	const char *trouble; /* why it is unavailable */
 	const struct agent_parameters *next;
 };

@@ -264,25 +264,49 @@ static int8_t judge_constraint(const struct cluster *cluster, const struct condi
 	return tri_of(is_there == condition->wanted);
 }
 
-/* The resource's own value of the setting that a PARAMETER or META is about. */
-static const char *condition_setting(const struct cib_resource *r, const struct condition *c)
+bool condition_is_setting(const struct condition *c)
 {
-	return cib_own_value(c->kind == CONDITION_META ? &r->meta : cib_settings(r), c->place);
+	return c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META || c->kind == CONDITION_PROPERTY ||
+	       c->kind == CONDITION_NODE_ATTRIBUTE || c->kind == CONDITION_OPERATION;
 }
 
-static int8_t condition_judge_parameter(const struct cluster *cluster,
-					const struct condition *condition)
+/* The pairs among which a setting is. NULL: unknown. */
+static const struct cib_pairs *condition_pairs(const struct cluster *cluster, const struct condition *c)
 {
-	const struct cib_resource *r = lookup_cib(cluster, condition->name);
+	static const struct cib_pairs none;
+	if (cluster->cib == NULL)
+		return NULL;
+	if (c->kind == CONDITION_PROPERTY)
+		return &cluster->cib->properties;
+	if (c->kind == CONDITION_NODE_ATTRIBUTE) {
+		/* A remote node has no entry before it gets its first attribute. */
+		const struct cib_node *node = cib_node_find(cluster->cib, c->name);
+		return node == NULL ? &none : &node->attributes;
+	}
+	const struct cib_resource *r = lookup_cib(cluster, c->name);
 	if (r == NULL)
+		return NULL;
+	if (c->kind == CONDITION_OPERATION) {
+		const struct cib_operation *op = cib_operation_find(r, c->operation);
+		return op == NULL ? &none : &op->attributes;
+	}
+	return c->kind == CONDITION_META ? &r->meta : cib_settings(r);
+}
+
+static int8_t condition_judge_setting(const struct cluster *cluster, const struct condition *c)
+{
+	const struct cib_pairs *pairs = condition_pairs(cluster, c);
+	if (pairs == NULL)
 		return TRI_UNKNOWN;
-	return tri_of(same_or_none(condition_setting(r, condition), condition->value));
+	return tri_of(same_or_none(cib_own_value(pairs, c->place), c->value));
 }
 
 static int8_t judge_pacemaker(const struct cluster *cluster, const struct condition *condition)
 {
 	if (cluster->pacemaker == NULL)
 		return TRI_UNKNOWN;
+	if (condition_is_setting(condition))
+		return condition_judge_setting(cluster, condition);
 	switch (condition->kind) {
 	case CONDITION_PLACED: return judge_placed(cluster, condition);
 	case CONDITION_ON_NODE: return judge_on_node(cluster, condition);
@@ -297,8 +321,6 @@ static int8_t judge_pacemaker(const struct cluster *cluster, const struct condit
 	case CONDITION_NO_FAILURE: return judge_failures(cluster, condition);
 	case CONDITION_WELL: return judge_well(cluster, condition);
 	case CONDITION_CONSTRAINT: return judge_constraint(cluster, condition);
-	case CONDITION_META:
-	case CONDITION_PARAMETER: return condition_judge_parameter(cluster, condition);
 	case CONDITION_TICKET:
 	case CONDITION_TICKET_STANDBY: return judge_ticket(cluster, condition);
 	default: return judge_node(cluster, condition);
@@ -459,7 +481,15 @@ static char *haproxy_text(const struct condition *c, char *out, size_t size)
 static char *condition_parameter_text(const struct condition *c, const char *value, char *out,
 				      size_t size)
 {
-	snprintf(out, size, "%s of %s is %s", c->place, c->name, value == NULL ? "not set" : value);
+	const char *shown = value == NULL ? "not set" : value;
+	if (c->kind == CONDITION_PROPERTY)
+		snprintf(out, size, "%s is %s", c->place, shown);
+	else if (c->kind != CONDITION_OPERATION)
+		snprintf(out, size, "%s of %s is %s", c->place, c->name, shown);
+	else if (strcmp(c->place, "name") == 0)
+		snprintf(out, size, "operation %s is %s", c->operation, value == NULL ? "removed" : "present");
+	else
+		snprintf(out, size, "%s of operation %s is %s", c->place, c->operation, shown);
 	return out;
 }
 
@@ -495,6 +525,8 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 {
 	if (is_of_row(c->kind))
 		return haproxy_text(c, out, size);
+	if (condition_is_setting(c))
+		return condition_parameter_text(c, c->value, out, size);
 	switch (c->kind) {
 	case CONDITION_PLACED: return placed_text(c->name, &c->nodes, &c->promoted, out, size);
 	case CONDITION_ON_NODE:
@@ -528,8 +560,6 @@ char *condition_text(const struct condition *c, char *out, size_t size)
 	case CONDITION_CONSTRAINT:
 		snprintf(out, size, "%s is %s", c->name, c->wanted ? "present" : "removed");
 		break;
-	case CONDITION_META:
-	case CONDITION_PARAMETER: return condition_parameter_text(c, c->value, out, size);
 	case CONDITION_TICKET:
 		snprintf(out, size, "ticket %s is %sgranted", c->name, not_if(c->wanted));
 		break;
@@ -641,10 +671,9 @@ char *condition_found(const struct cluster *cluster, const struct condition *c, 
 		arena_free(arena);
 		return out;
 	}
-	bool is_setting = c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META;
-	const struct cib_resource *r = is_setting ? lookup_cib(cluster, c->name) : NULL;
-	if (r != NULL)
-		return condition_parameter_text(c, condition_setting(r, c), out, size);
+	const struct cib_pairs *pairs = condition_is_setting(c) ? condition_pairs(cluster, c) : NULL;
+	if (pairs != NULL)
+		return condition_parameter_text(c, cib_own_value(pairs, c->place), out, size);
 	if (condition_judge(cluster, c) == TRI_FALSE)
 		return opposite_text(c, out, size);
 	snprintf(out, size, "the actual state is unknown");

@@ -37,6 +37,10 @@ enum condition_kind {
 	CONDITION_CONSTRAINT, /* one has the id `name`: `wanted` */
 	CONDITION_PARAMETER, /* parameter `place` of resource `name` is `value`; NULL: it has none of its own */
 	CONDITION_META, /* the same for a meta attribute */
+	CONDITION_PROPERTY, /* cluster property `place` is `value`; NULL: it is not set */
+	CONDITION_NODE_ATTRIBUTE, /* the same for a permanent attribute of node `name` */
+	CONDITION_OPERATION, /* the same for an attribute of the operation with id `operation` of resource `name`; one that
+			      * does not exist has no "name" */
 	CONDITION_TICKET, /* `name` is granted: `wanted` */
 	CONDITION_TICKET_STANDBY,
 	CONDITION_FENCED, /* node `name` was fenced after `since_ms`, when it was last before; -1: it never was */
@@ -55,6 +59,7 @@ struct condition {
 	const char *name;
 	const char *place;
 	const char *instance;
+	const char *operation;
 	const char *value;
 	bool wanted;
 	bool as_promoted;
@@ -68,6 +73,9 @@ struct condition {
 /* TRI_TRUE, TRI_FALSE, or TRI_UNKNOWN where the source that would tell was not read or does not know the
  * thing. */
 int8_t condition_judge(const struct cluster *cluster, const struct condition *condition);
+
+/* Whether it is about a value in the configuration: `place` is `value`. */
+bool condition_is_setting(const struct condition *condition);
 
 /* Whether HAProxy tells of it, and not Pacemaker. */
 bool condition_is_of_haproxy(const struct condition *condition);

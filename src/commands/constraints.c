@@ -8,7 +8,9 @@
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/text.h"
+#include "commands/list.h"
 #include "commands/lookup.h"
+#include "commands/setting_check.h"
 #include "commands/settings.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
@@ -19,20 +21,6 @@ const struct cib_constraint *constraint_find(const struct cluster *cluster, cons
 {
 	const struct cib *cib = cluster->cib;
 	return cib == NULL ? NULL : FIND_BY(cib->constraints, cib->constraint_count, id, id);
-}
-
-static void constraint_append_attribute(struct bytes *out, const char *name, const char *value)
-{
-	if (value == NULL)
-		return;
-	bytes_printf(out, " %s=\"", name);
-	for (const char *c = value; *c != '\0'; c++) {
-		if (strchr("&<>\"\n\t\r", *c) != NULL)
-			bytes_printf(out, "&#%d;", *c);
-		else
-			bytes_append(out, c, 1);
-	}
-	bytes_append_string(out, "\"");
 }
 
 /* The id of a part as crm_resource writes it, which recognises its own constraint by that. */
@@ -48,18 +36,18 @@ static void constraint_append_rule(struct plan *plan, struct bytes *xml,
 				   const struct cib_constraint *c)
 {
 	bytes_append_string(xml, "><rule boolean-op=\"and\"");
-	constraint_append_attribute(xml, "id", constraint_part_id(plan, c, "rule", "rule"));
-	constraint_append_attribute(xml, "score", c->score);
+	cib_xml_attribute(xml, "id", constraint_part_id(plan, c, "rule", "rule"));
+	cib_xml_attribute(xml, "score", c->score);
 	bytes_append_string(xml, "><expression attribute=\"#uname\" operation=\"eq\" "
 				 "type=\"string\"");
-	constraint_append_attribute(xml, "id", constraint_part_id(plan, c, "expr", "expr"));
-	constraint_append_attribute(xml, "value", c->node);
+	cib_xml_attribute(xml, "id", constraint_part_id(plan, c, "expr", "expr"));
+	cib_xml_attribute(xml, "value", c->node);
 	bytes_append_string(xml, "/>");
 	if (c->expires.text != NULL) {
 		bytes_append_string(xml, "<date_expression operation=\"lt\"");
-		constraint_append_attribute(
+		cib_xml_attribute(
 			xml, "id", constraint_part_id(plan, c, "lifetime", "lifetime-end"));
-		constraint_append_attribute(xml, "end", c->expires.text);
+		cib_xml_attribute(xml, "end", c->expires.text);
 		bytes_append_string(xml, "/>");
 	}
 	bytes_append_string(xml, "</rule></rsc_location>");
@@ -73,24 +61,24 @@ static const char *constraint_xml(struct plan *plan, const struct cib_constraint
 	    c->score == NULL || c->rule_count > 1)
 		return NULL;
 	bytes_append_string(&xml, "<rsc_location");
-	constraint_append_attribute(&xml, "id", c->id);
-	constraint_append_attribute(&xml, "rsc", c->resource);
-	constraint_append_attribute(&xml, "role", c->role);
+	cib_xml_attribute(&xml, "id", c->id);
+	cib_xml_attribute(&xml, "rsc", c->resource);
+	cib_xml_attribute(&xml, "role", c->role);
 	if (c->rule_count > 0) {
 		constraint_append_rule(plan, &xml, c);
 	} else {
-		constraint_append_attribute(&xml, "node", c->node);
-		constraint_append_attribute(&xml, "score", c->score);
+		cib_xml_attribute(&xml, "node", c->node);
+		cib_xml_attribute(&xml, "score", c->score);
 		bytes_append_string(&xml, "/>");
 	}
 	return arena_take(plan->arena, &xml);
 }
 
-static const char *constraint_only_id(struct plan *plan, const char *id)
+static const char *constraint_only_id(struct plan *plan, enum cib_constraint_kind kind, const char *id)
 {
 	struct bytes xml = { 0 };
-	bytes_append_string(&xml, "<rsc_location");
-	constraint_append_attribute(&xml, "id", id);
+	bytes_printf(&xml, "<rsc_%s", cib_constraint_kind_name(kind));
+	cib_xml_attribute(&xml, "id", id);
 	bytes_append_string(&xml, "/>");
 	return option_word(plan, "xml-text", arena_take(plan->arena, &xml));
 }
@@ -130,7 +118,7 @@ void constraint_undo(struct plan *plan, struct step *step, const char *id,
 	else
 		plan_undo_tool(plan, step, arena_printf(plan->arena, "remove constraint %s", id),
 			       &removal, "cibadmin", "--delete", "--scope=constraints",
-			       constraint_only_id(plan, id), NULL);
+			       constraint_only_id(plan, CIB_LOCATION, id), NULL);
 }
 
 void constraint_undo_clear(struct plan *plan, struct step *step, const struct cib_constraint *c)
@@ -153,19 +141,19 @@ struct step *constraint_write(struct plan *plan, const char *text, const struct 
 }
 
 /* Adds a step that removes the constraint `id`, whatever that contains by then. It has no undo yet. */
-static struct step *constraint_clear(struct plan *plan, const char *id)
+static struct step *constraint_clear(struct plan *plan, enum cib_constraint_kind kind, const char *id)
 {
 	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
 	struct step *step =
 		plan_tool(plan, arena_printf(plan->arena, "remove constraint %s", id), "cibadmin",
-			  "--delete", "--scope=constraints", constraint_only_id(plan, id), NULL);
+			  "--delete", "--scope=constraints", constraint_only_id(plan, kind, id), NULL);
 	plan_set_change(step, &removal, plan->arena);
 	return step;
 }
 
 struct step *constraint_delete(struct plan *plan, const struct cib_constraint *c)
 {
-	struct step *step = constraint_clear(plan, c->id);
+	struct step *step = constraint_clear(plan, c->kind, c->id);
 	constraint_undo_clear(plan, step, c);
 	return step;
 }
@@ -198,7 +186,7 @@ struct step *constraint_clear_when(struct plan *plan, const struct cluster *clus
 		  arena_printf(plan->arena, "wait until %s",
 			       condition_text(there, text, sizeof(text))),
 		  there, 0);
-	struct step *step = constraint_clear(plan, id);
+	struct step *step = constraint_clear(plan, CIB_LOCATION, id);
 	step->stay = constraint_leaves_of(cluster, there->name, plan->arena);
 	step->may_start = there->as_promoted;
 	step->kept = arena_printf(plan->arena, "constraint %s is kept", id);
@@ -206,3 +194,57 @@ struct step *constraint_clear_when(struct plan *plan, const struct cluster *clus
 					  .name = arena_strdup(plan->arena, id) };
 	return step;
 }
+
+bool constraint_is_override(const char *id)
+{
+	return text_has_prefix_of(PREFER "|" BAN, id);
+}
+
+static bool constraint_can_delete(const struct command_input *input, struct error *err)
+{
+	const struct cib *cib = input->cluster->cib;
+	const char *id = input->values[0];
+	if (!setting_check_cib(input->cluster, err))
+		return false;
+	if (constraint_find(input->cluster, id) != NULL)
+		return true;
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		const char *const other[] = { cib->constraints[i].id, NULL };
+		if (text_nearest(id, other) != NULL)
+			return error_set(err, "constraint %s not found; did you mean %s?", id, other[0]);
+	}
+	return error_set(err, "constraint %s not found; holter config constraints lists them", id);
+}
+
+/* Its undo restores the constraint as the CIB has it, with its sets and rules. */
+static bool constraint_plan_delete(const struct command_input *input, struct plan *plan, UNUSED struct error *err)
+{
+	const struct cib_constraint *c = constraint_find(input->cluster, input->values[0]);
+	struct step_change undo = { .kind = CHANGE_CONSTRAIN, .name = c->id };
+	plan->summary = arena_printf(plan->arena, "delete %s constraint %s", cib_constraint_kind_name(c->kind), c->id);
+	struct step *step = constraint_clear(plan, c->kind, c->id);
+	if (strstr(c->xml, CIB_MASK) != NULL) {
+		step->undo_reason = "the constraint has a secret, which holter does not store";
+		return true;
+	}
+	if (constraint_is_override(c->id) && c->resource != NULL && c->node != NULL)
+		undo = constraint_change(c);
+	plan_undo_tool(plan, step, arena_printf(plan->arena, "restore constraint %s", c->id), &undo, "cibadmin", "--create",
+		       "--scope=constraints", option_word(plan, "xml-text", c->xml), NULL);
+	return true;
+}
+
+static const struct command commands[] = {
+	{
+		.name = "delete-constraint",
+		.letters = "d",
+		.help = "Delete a location, colocation, order or ticket constraint",
+		.arguments = { { .kind = ARGUMENT_CONSTRAINT } },
+		.risk = RISK_DATA,
+		.killable = true,
+		.applies = constraint_can_delete,
+		.plan = constraint_plan_delete,
+	},
+};
+
+const struct command_family constraint_commands = { commands, ARRAY_SIZE(commands) };

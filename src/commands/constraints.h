@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Writes constraints like those of crm_resource (cli-prefer-RESOURCE, cli-ban-RESOURCE-on-NODE) by cibadmin: for an
- * undo, and if crm_resource itself fails.  */
+ * undo, and if crm_resource itself fails. Also has the command that deletes any constraint. */
 
 #pragma once
 
@@ -11,6 +11,9 @@
 
 #define PREFER "cli-prefer-"
 #define BAN    "cli-ban-"
+
+/* Whether an id is that of a move or a ban. */
+bool constraint_is_override(const char *id);
 
 const struct cib_constraint *constraint_find(const struct cluster *cluster, const char *id);
 

@@ -9,9 +9,12 @@
 	X(placement_commands) \
 	X(resource_commands) \
 	X(parameter_commands) \
+	X(operation_commands) \
+	X(constraint_commands) \
 	X(node_commands) \
 	X(pacemaker_commands) \
 	X(cluster_commands) \
+	X(attribute_commands) \
 	X(haproxy_commands) \
 	X(service_commands) \
 	X(evacuate_commands)

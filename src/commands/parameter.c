@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "base/attr.h"
-#include "base/same.h"
-#include "base/secret.h"
 #include "base/text.h"
 #include "commands/command.h"
 #include "commands/list.h"
 #include "commands/lookup.h"
+#include "commands/resource_meta.h"
+#include "commands/setting_check.h"
 #include "commands/settings.h"
 #include "model/cib_option.h"
 
@@ -23,14 +23,10 @@ struct parameter {
 	const struct cib_pair *pair; /* its value, which may be inherited; NULL: it has none */
 };
 
-/* NULL: the agent has not been queried. */
-static const struct agent_parameters *parameter_agent(const struct command_input *input,
-						      const struct cib_resource *r)
+/* Whether the command is one of those for meta attributes only. */
+static bool parameter_is_meta_command(const struct command_input *input)
 {
-	const struct agent_parameters *agent = input->agents;
-	while (agent != NULL && !same_text(agent->agent, r->agent))
-		agent = agent->next;
-	return agent;
+	return input->command->arguments[1].kind == ARGUMENT_META;
 }
 
 static bool parameter_is_listed(const struct agent_parameters *agent, const char *name)
@@ -44,9 +40,9 @@ static bool parameter_is_listed(const struct agent_parameters *agent, const char
 
 /* Whether only the agent's metadata can tell a meta attribute's name from that of a parameter. Parameters reach an agent as
  * environment variables, so their names have no hyphen. */
-static bool parameter_is_ambiguous(const struct cib_resource *r, const char *name)
+static bool parameter_is_ambiguous(const struct command_input *input, const struct cib_resource *r, const char *name)
 {
-	return r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_option_is_meta(name) &&
+	return !parameter_is_meta_command(input) && r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_option_is_meta(name) &&
 	       strchr(name, '-') == NULL;
 }
 
@@ -54,9 +50,9 @@ static bool parameter_is_ambiguous(const struct cib_resource *r, const char *nam
 static bool parameter_sets_meta(const struct command_input *input, const struct cib_resource *r,
 				const char *name)
 {
-	if (!parameter_is_ambiguous(r, name))
+	if (!parameter_is_ambiguous(input, r, name))
 		return cib_option_is_meta(name);
-	const struct agent_parameters *agent = parameter_agent(input, r);
+	const struct agent_parameters *agent = setting_check_agent(input, r);
 	if (agent == NULL)
 		return false;
 	if (agent->names == NULL)
@@ -88,36 +84,48 @@ static const struct cib_resource *parameter_meta_owner(const struct cib *cib,
 	return r;
 }
 
-/* False with `err` if there is no such resource, the name cannot be that of a parameter, or a rule decides its value. */
+/* The configuration of the resource that the command names. NULL with `err`. */
+static const struct cib_resource *parameter_named(const struct command_input *input, struct error *err)
+{
+	const struct cluster *cluster = input->cluster;
+	const struct cib_resource *named = lookup_cib(cluster, input->values[0]);
+	if (named != NULL && named->kind == CIB_TEMPLATE)
+		return error_null(err, "%s is a template, which crm_resource cannot change", named->id);
+	if (named != NULL)
+		return named;
+	size_t index = lookup_resource(cluster, input->values[0], err);
+	if (index == CLUSTER_NONE)
+		return NULL;
+	if (cluster->resources[index].cib == NULL)
+		return error_null(err, "the configuration of %s is unknown%s", cluster->resources[index].pcmk->id,
+				  cluster->cib == NULL ? ": the CIB is unavailable" : "");
+	return cluster->resources[index].cib;
+}
+
+/* False with `err` if there is no such resource, the name is not valid, or the tools cannot change the value. */
 static bool parameter_find(const struct command_input *input, struct parameter *out,
 			   struct error *err)
 {
-	const struct cib_resource *named = lookup_cib(input->cluster, input->values[0]);
+	const struct cib_resource *named = parameter_named(input, err);
 	bool deletes = input->values[2] == NULL;
-	*out = (struct parameter){ .name = input->values[1] };
-	if (named != NULL)
+	*out = (struct parameter){ .name = input->values[1], .is_meta = true };
+	if (named == NULL)
+		return false;
+	if (!parameter_is_meta_command(input))
 		out->is_meta = deletes ? parameter_deletes_meta(named, out->name)
 				       : parameter_sets_meta(input, named, out->name);
 	out->owner = out->is_meta ? parameter_meta_owner(input->cluster->cib, named, out->name, err)
 				  : lookup_primitive(input->cluster, input->values[0], err);
-	if (out->owner == NULL)
+	if (out->owner == NULL || !setting_check_name(out->is_meta ? "meta attribute" : "parameter", out->name, err))
 		return false;
-	/* Pacemaker's tools look for the name with an XPath expression. */
-	if (!out->is_meta && !cib_is_setting(out->owner, out->name))
-		return error_set(err, "'%s' is not a valid parameter name", out->name);
 	const struct cib_pairs *pairs = out->is_meta ? &out->owner->meta : &out->owner->parameters;
-	for (size_t i = 0; i < pairs->count; i++) {
-		const struct cib_pair *pair = &pairs->items[i];
-		/* A resource's own meta attribute overrides any inherited one. */
-		if (strcmp(pair->name, out->name) != 0 ||
-		    (out->is_meta && !deletes && pair->from != NULL))
-			continue;
-		if (pair->conditional)
-			return error_set(err, "%s of %s is set by a rule in the CIB", out->name,
-					 out->owner->id);
-		out->pair = pair;
-	}
-	return true;
+	if (!setting_check_own(pairs, out->owner->id, out->name, &out->pair, err))
+		return false;
+	/* A resource's own meta attribute overrides any inherited one. */
+	if (out->pair == NULL && (deletes || !out->is_meta))
+		out->pair = cib_pair_find(pairs, out->name);
+	return out->pair == NULL || !out->pair->conditional ||
+	       error_set(err, "%s of %s is set by a rule in the CIB", out->name, out->owner->id);
 }
 
 /* Whether Pacemaker or the agents' shell library reads this parameter, which no agent lists. */
@@ -140,23 +148,16 @@ static bool parameter_check_effect(const struct command_input *input, const stru
 				   struct error *err)
 {
 	const char *value = input->values[2];
-	if (p->is_meta) {
-		const char *expected = cib_option_check_meta(p->name, value);
-		return expected == NULL ||
-		       error_set(err, "%s must be %s, not '%s'", p->name, expected, value);
-	}
-	const struct agent_parameters *agent = parameter_agent(input, p->owner);
+	if (p->is_meta)
+		return setting_check_option(input, CIB_OPTION_META, p->name, value, err);
+	const struct agent_parameters *agent = setting_check_agent(input, p->owner);
 	if (agent == NULL || agent->names == NULL || parameter_is_listed(agent, p->name) ||
 	    parameter_is_builtin(p->owner, p->name))
 		return true;
 	const char *nearest = text_nearest(p->name, agent->names);
 	if (nearest == NULL)
 		nearest = text_nearest(p->name, cib_option_metas);
-	if (nearest == NULL)
-		return error_set(err, "%s has no parameter %s (--force sets it anyway)",
-				 agent->agent, p->name);
-	return error_set(err, "%s has no parameter %s; did you mean %s? (--force sets it anyway)",
-			 agent->agent, p->name, nearest);
+	return setting_check_refuse(nearest, err, "%s has no parameter %s", agent->agent, p->name);
 }
 
 static bool parameter_can_set(const struct command_input *input, struct error *err)
@@ -165,17 +166,12 @@ static bool parameter_can_set(const struct command_input *input, struct error *e
 	const char *value = input->values[2];
 	if (!parameter_find(input, &p, err))
 		return false;
-	/* Every user sees the arguments of a running program, and the journal keeps them. */
-	if ((p.pair != NULL && p.pair->masked) ||
-	    secret_is_pair(p.name, strlen(p.name), value, strlen(value)))
-		return error_set(err,
-				 "%s of %s is a secret, which holter does not show or store; set "
-				 "it with another tool",
-				 p.name, p.owner->id);
+	if (!setting_check_value(p.owner->id, p.name, p.pair, value, err))
+		return false;
 	if (!input->force && !parameter_check_effect(input, &p, err))
 		return false;
 	bool undecided =
-		parameter_is_ambiguous(p.owner, p.name) && parameter_agent(input, p.owner) == NULL;
+		parameter_is_ambiguous(input, p.owner, p.name) && setting_check_agent(input, p.owner) == NULL;
 	return undecided || p.pair == NULL || strcmp(p.pair->value, value) != 0 ||
 	       error_set(err, "%s of %s is already %s", p.name, p.owner->id, value);
 }
@@ -186,21 +182,38 @@ static bool parameter_can_delete(const struct command_input *input, struct error
 	if (!parameter_find(input, &p, err))
 		return false;
 	if (p.pair == NULL)
-		return error_set(err, "%s has no parameter %s", p.owner->id, p.name);
+		return setting_check_missing(p.is_meta ? &p.owner->meta : &p.owner->parameters, p.owner->id, parameter_is_meta_command(input) ? "meta attribute" : "parameter", p.name, err);
 	return p.pair->from == NULL ||
 	       error_set(err, "%s inherits %s from %s; override it with another value instead",
 			 p.owner->id, p.name, p.pair->from);
 }
 
+/* Says which value applies after a meta attribute is deleted, and which members do not inherit it. */
+static void parameter_note_inheritance(const struct cib *cib, struct plan *plan, const struct parameter *p, const char *value)
+{
+	const char *inherited = cib_meta_around(cib, p->owner, p->name);
+	if (value == NULL && inherited != NULL)
+		plan_note_add(plan, "%s will inherit %s=%s", p->owner->id, p->name, inherited);
+	for (const struct cib_resource *r = p->owner; (r = resource_meta_next_member(cib, p->owner, r)) != NULL;) {
+		const char *own = resource_meta_own(cib, r, p->name);
+		if (own != NULL)
+			plan_note_add(plan, "%s keeps its own %s=%s", r->id, p->name, own);
+	}
+}
+
 /* Adds the step to a plan. `value` NULL: the setting is deleted. */
-static struct step *parameter_change(const struct command_input *input, struct plan *plan,
+static void parameter_change(const struct command_input *input, struct plan *plan,
 				     const struct parameter *p, const char *value, const char *text)
 {
 	const char *id = plan->target = arena_strdup(plan->arena, p->owner->id);
-	if (p->is_meta)
-		return set_meta(input, plan, arena_printf(plan->arena, "%s (meta attribute)", text),
-				id, p->name, value);
-	return settings_set_parameter(input, plan, text, id, p->name, value);
+	if (!p->is_meta) {
+		settings_set_parameter(input, plan, text, id, p->name, value);
+		return;
+	}
+	parameter_note_inheritance(input->cluster->cib, plan, p, value);
+	if (!parameter_is_meta_command(input))
+		text = arena_printf(plan->arena, "%s (meta attribute)", text);
+	set_meta(input, plan, text, id, p->name, value);
 }
 
 /* Requests the agent's metadata if the name depends on it, and says what could not be checked. */
@@ -208,8 +221,8 @@ static void parameter_add_notes(const struct command_input *input, struct plan *
 				const struct parameter *p)
 {
 	const struct cib_resource *r = p->owner;
-	const struct agent_parameters *agent = parameter_agent(input, r);
-	bool ambiguous = parameter_is_ambiguous(r, p->name);
+	const struct agent_parameters *agent = setting_check_agent(input, r);
+	bool ambiguous = parameter_is_ambiguous(input, r, p->name);
 	if (p->is_meta && cib_own_value(&r->parameters, p->name) != NULL)
 		plan_note_add(plan,
 			      "%s also has an instance attribute %s, which has no effect; "
@@ -230,7 +243,7 @@ static void parameter_add_notes(const struct command_input *input, struct plan *
 	else if (ambiguous && !p->is_meta)
 		plan_note_add(plan,
 			      "this sets the agent's parameter %s; for the meta attribute of the "
-			      "same name, use crm_resource --meta",
+			      "same name, use set-meta",
 			      p->name);
 }
 
@@ -259,13 +272,7 @@ static bool parameter_plan_delete(const struct command_input *input, struct plan
 	if (!parameter_find(input, &p, err) || p.pair == NULL)
 		return false;
 	plan->summary = arena_printf(plan->arena, "delete %s of %s", p.name, p.owner->id);
-	struct step *step = parameter_change(input, plan, &p, NULL,
-					     arena_printf(plan->arena, "delete %s of %s (was %s)",
-							  p.name, p.owner->id, p.pair->value));
-	if (p.pair->masked) {
-		step->undo_count = 0;
-		step->undo_reason = "the previous value is a secret, which holter does not store";
-	}
+	parameter_change(input, plan, &p, NULL, arena_printf(plan->arena, "delete %s of %s (was %s)", p.name, p.owner->id, p.pair->value));
 	return true;
 }
 
@@ -288,6 +295,27 @@ static const struct command commands[] = {
 		.letters = "d",
 		.help = "Delete a resource parameter or meta attribute, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_PARAMETER } },
+		.risk = RISK_STOPS,
+		.killable = true,
+		.applies = parameter_can_delete,
+		.plan = parameter_plan_delete,
+	},
+	{
+		.name = "set-meta",
+		.letters = "a",
+		.help = "Set a resource's meta attribute, such as resource-stickiness",
+		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_META }, { .kind = ARGUMENT_VALUE } },
+		.options = COMMAND_FORCE,
+		.risk = RISK_STOPS,
+		.killable = true,
+		.applies = parameter_can_set,
+		.plan = parameter_plan_set,
+	},
+	{
+		.name = "delete-meta",
+		.letters = "v",
+		.help = "Delete a resource's meta attribute, reverting to its default",
+		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_META } },
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = parameter_can_delete,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Commands on a resource where it is: start, stop, restart, manage, unmanage, cleanup, refresh, fail counts. */
+/* Commands on a resource where it is: start, stop, restart, manage, unmanage, maintenance, cleanup, refresh, fail counts. */
 
 #include <string.h>
 
@@ -11,6 +11,7 @@
 #include "commands/list.h"
 #include "commands/lookup.h"
 #include "commands/resource_meta.h"
+#include "commands/setting_check.h"
 #include "commands/settings.h"
 #include "commands/top_level.h"
 #include "model/pacemaker.h"
@@ -19,6 +20,7 @@
 #define STOP_LIMIT_MS ((int64_t)120000)
 
 #define TARGET_ROLE "target-role"
+#define MAINTENANCE "maintenance"
 
 /* What of the named resource Pacemaker's settings are of: the clone, for one of its instances. CLUSTER_NONE with `err`. */
 static size_t find_whole(const struct command_input *input, const char **id, struct error *err)
@@ -257,6 +259,39 @@ static bool plan_unmanage(const struct command_input *input, struct plan *plan,
 			  UNUSED struct error *err)
 {
 	return plan_managed(input, plan, false);
+}
+
+static bool resource_can_maintenance(const struct command_input *input, struct error *err)
+{
+	const struct cluster *cluster = input->cluster;
+	bool on = strcmp(input->values[0], "on") == 0;
+	size_t named = lookup_resource(cluster, input->values[1], err);
+	if (named == CLUSTER_NONE || !setting_check_cib(cluster, err))
+		return false;
+	const char *id = cluster->resources[lookup_whole(cluster, named)].pcmk->id;
+	const struct cib_resource *whole = lookup_cib(cluster, id);
+	if (whole == NULL)
+		return error_set(err, "the configuration of %s is unknown", id);
+	bool differs = false;
+	for (const struct cib_resource *r = whole; r != NULL; r = resource_meta_next_member(cluster->cib, whole, r)) {
+		const struct cib_pair *own;
+		if (!setting_check_own(&r->meta, r->id, MAINTENANCE, &own, err))
+			return false;
+		differs = differs || value_true(cib_value(&r->meta, MAINTENANCE)) != on;
+	}
+	return differs || error_set(err, "%s is %s in maintenance", id, on ? "already" : "not");
+}
+
+static bool resource_plan_maintenance(const struct command_input *input, struct plan *plan, UNUSED struct error *err)
+{
+	struct command_input named = *input;
+	size_t whole;
+	bool on = strcmp(input->values[0], "on") == 0;
+	named.values[0] = input->values[1];
+	const char *id = aim_at_whole(&named, plan, &whole);
+	plan->summary = arena_printf(plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", id);
+	top_level_maintain(input, plan, id, on);
+	return true;
 }
 
 /* More are counted, and not named. */
@@ -513,6 +548,17 @@ static const struct command commands[] = {
 		.killable = true,
 		.applies = can_unmanage,
 		.plan = plan_unmanage,
+	},
+	{
+		.name = "resource-maintenance",
+		.letters = "ix",
+		.help = "Put a resource in maintenance, where it is not monitored, or take it out",
+		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" }, { .kind = ARGUMENT_RESOURCE } },
+		.ways = "Put it in maintenance|Take it out of maintenance",
+		.risk = RISK_LOW,
+		.killable = true,
+		.applies = resource_can_maintenance,
+		.plan = resource_plan_maintenance,
 	},
 	{
 		.name = "cleanup",

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "base/same.h"
 #include "model/pacemaker.h"
 
 #define NOT_KNOWN "the previous value is unknown: the CIB is unavailable"
@@ -83,6 +84,10 @@ static const char *const *settings_words(const struct cluster *cluster, struct p
 
 static const char *settings_undo_text(struct plan *plan, const struct step_change *undo)
 {
+	if (undo->kind == CHANGE_PROPERTY && undo->value == NULL)
+		return arena_printf(plan->arena, "delete %s", undo->name);
+	if (undo->kind == CHANGE_PROPERTY)
+		return arena_printf(plan->arena, "reset %s to %s", undo->name, undo->value);
 	if (undo->value == NULL)
 		return arena_printf(plan->arena, "remove %s from %s", undo->name, undo->thing);
 	return arena_printf(plan->arena, "reset %s of %s to %s", undo->name, undo->thing,
@@ -100,6 +105,10 @@ static struct step *settings_apply(const struct cluster *cluster, struct plan *p
 	plan_set_change(step, change, plan->arena);
 	if (cluster->cib == NULL) {
 		step->undo_reason = NOT_KNOWN;
+		return step;
+	}
+	if (same_text(earlier, CIB_MASK)) {
+		step->undo_reason = SETTINGS_SECRET_UNDO;
 		return step;
 	}
 	struct step_change undo = *change;
@@ -150,7 +159,7 @@ struct step *settings_set_property(const struct command_input *input, struct pla
 	const struct cib *cib = input->cluster->cib;
 	const struct step_change change = { .kind = CHANGE_PROPERTY, .name = name, .value = value };
 	return settings_apply(input->cluster, plan, text, undo_text, &change,
-			      cib == NULL ? NULL : cib_value(&cib->properties, name));
+			      cib == NULL ? NULL : cib_own_value(&cib->properties, name));
 }
 
 void settings_delete_transient(struct plan *plan, const char *text, const char *node,

@@ -8,6 +8,8 @@
 #include "commands/command.h"
 #include "commands/plan.h"
 
+#define SETTINGS_SECRET_UNDO "the previous value is a secret, which holter does not store"
+
 /* Sets (NULL: takes away) a meta attribute of resource `id`. */
 struct step *set_meta(const struct command_input *input, struct plan *plan, const char *text,
 		      const char *id, const char *name, const char *value);

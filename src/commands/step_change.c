@@ -27,6 +27,12 @@ struct step_change step_change_copy(const struct step_change *change, struct are
 	copy.thing = arena_strdup(arena, change->thing);
 	copy.name = arena_strdup(arena, change->name);
 	copy.value = arena_strdup(arena, change->value);
+	struct cib_pair *pairs = arena_array(arena, change->attributes.count, sizeof(*pairs));
+	for (size_t i = 0; i < change->attributes.count; i++) {
+		pairs[i].name = arena_strdup(arena, change->attributes.items[i].name);
+		pairs[i].value = arena_strdup(arena, change->attributes.items[i].value);
+	}
+	copy.attributes.items = pairs;
 	return copy;
 }
 
@@ -44,7 +50,7 @@ bool step_change_constrains(const struct step_change *change)
 
 static bool step_change_is_of_constraint(const struct step_change *change)
 {
-	return step_change_constrains(change) || change->kind == CHANGE_UNCONSTRAIN;
+	return step_change_constrains(change) || change->kind == CHANGE_CONSTRAIN || change->kind == CHANGE_UNCONSTRAIN;
 }
 
 bool step_change_overlaps(const struct step_change *a, const struct step_change *b)

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "commands/condition.h"
+#include "model/cib.h"
 
 enum step_change_kind {
 	CHANGE_OTHER =
@@ -17,8 +18,11 @@ enum step_change_kind {
 	CHANGE_NODE_ATTRIBUTE, /* attribute `name` of node `thing` becomes `value` */
 	CHANGE_META, /* meta attribute `name` of resource `thing` becomes `value` */
 	CHANGE_PARAMETER, /* instance attribute `name` of resource `thing` becomes `value` */
+	CHANGE_OPERATION, /* the operation with id `name` of resource `thing` gets exactly `attributes`, and is
+			   * created if `on`; without attributes it is deleted */
 	CHANGE_PREFER, /* constraint `name` pins resource `thing` to node `value` */
 	CHANGE_BAN, /* constraint `name` bans resource `thing` from node `value` */
+	CHANGE_CONSTRAIN, /* any other constraint `name` is restored */
 	CHANGE_UNCONSTRAIN, /* constraint `name` is deleted */
 	CHANGE_TICKET, /* ticket `thing` is granted (`on`) or revoked */
 	CHANGE_TICKET_STANDBY, /* ticket `thing` enters (`on`) or leaves standby */
@@ -40,6 +44,8 @@ struct step_change {
 	bool expires; /* PREFER, BAN: has a lifetime, which may be over */
 	enum hap_state state;
 	int64_t weight;
+	struct cib_pairs attributes; /* OPERATION: name, interval, timeout … */
+	bool nested; /* OPERATION: it also has sets of attributes, such as OCF_CHECK_LEVEL, which stay */
 };
 
 /* A copy whose strings live in `arena`. */

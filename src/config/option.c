@@ -4,9 +4,11 @@
 #include "config/option.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <getopt.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <strings.h>
 
 #include "base/attr.h"
@@ -112,6 +114,21 @@ static bool is_optional(const struct option_row *row)
 	       row->argument[strlen(row->argument) - 1] == ']';
 }
 
+/* Whether a word is a value such as -1 or -INFINITY, which getopt_long() would take for options. */
+static bool option_is_negative(const char *word)
+{
+	return word[0] == '-' && (isdigit((unsigned char)word[1]) || strcasecmp(word + 1, "INFINITY") == 0);
+}
+
+/* Adds a word that is no option. `*extra` gets the first one for which there is no room. */
+static void option_add_word(struct option_words *words, const char *word, const char **extra)
+{
+	if (words->count < words->room)
+		words->items[words->count++] = word;
+	else if (*extra == NULL)
+		*extra = word;
+}
+
 bool options_parse(unsigned command, int argc, char **argv,
 		   bool (*set)(void *user, enum option_id id, const char *value, struct error *err),
 		   void *user, struct option_words *words, struct error *err)
@@ -134,13 +151,20 @@ bool options_parse(unsigned command, int argc, char **argv,
 			longs[count++] = option;
 	}
 
+	const char *extra = NULL;
 	opterr = 0;
 	optind = 1;
 	for (;;) {
+		while (command == FOR_DO && optind < argc && option_is_negative(argv[optind]))
+			option_add_word(words, argv[optind++], &extra);
 		int at = optind;
-		int c = getopt_long(argc, argv, ":h", longs, NULL);
+		int c = getopt_long(argc, argv, "-:h", longs, NULL); /* "-": a word is returned as 1 */
 		if (c == -1)
 			break;
+		if (c == 1) {
+			option_add_word(words, optarg, &extra);
+			continue;
+		}
 		if (c == 'h')
 			c = OPT_HELP + 256;
 		if (c < 256)
@@ -156,11 +180,9 @@ bool options_parse(unsigned command, int argc, char **argv,
 		if (!set(user, id, value, err))
 			return false;
 	}
-	while (optind < argc && words->count < words->room)
-		words->items[words->count++] = argv[optind++];
-	if (optind < argc)
-		return error_set(err, "unexpected argument '%s'; see --help", argv[optind]);
-	return true;
+	while (optind < argc)
+		option_add_word(words, argv[optind++], &extra);
+	return extra == NULL || error_set(err, "unexpected argument '%s'; see --help", extra);
 }
 
 /* What a `cluster NAME { … }` section of a configuration file may hold: one table feeds the reading of it,

@@ -189,7 +189,7 @@ enum option_type {
 	X(OPT_OFF, "off", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
 	  "for fence: leave the node powered off") \
 	X(OPT_FORCE, "force", OPTION_SWITCH, NULL, FOR_DO, false, "no", \
-	  "for set-parameter: allow a parameter that the agent does not list") \
+	  "for the set- commands: allow a name or value that the metadata does not list") \
 	X(OPT_AT, "at", OPTION_TEXT, "TIME", FOR_REPLAY, false, NULL, \
 	  "time to start at: 03:12, 2026-12-20T03:12:00Z, or 10min for ten minutes before the " \
 	  "end (default: the end)") \

@@ -40,6 +40,23 @@ static bool set_option(void *user, enum option_id id, const char *value, struct 
 	return true;
 }
 
+static enum palette_argument argument_of(enum argument_kind kind)
+{
+	switch (kind) {
+	case ARGUMENT_NONE: return PALETTE_NOTHING;
+	case ARGUMENT_NODE: return PALETTE_NODE;
+	case ARGUMENT_RESOURCE: return PALETTE_RESOURCE;
+	case ARGUMENT_SERVER: return PALETTE_SERVER;
+	case ARGUMENT_PARAMETER: return PALETTE_PARAMETER;
+	case ARGUMENT_META: return PALETTE_META;
+	case ARGUMENT_PROPERTY: return PALETTE_PROPERTY;
+	case ARGUMENT_ATTRIBUTE: return PALETTE_ATTRIBUTE;
+	case ARGUMENT_OPERATION: return PALETTE_OPERATION;
+	case ARGUMENT_CONSTRAINT: return PALETTE_CONSTRAINT;
+	default: return PALETTE_TEXT;
+	}
+}
+
 /* A VALUE is the rest of the line, so it includes a --force at the end. Removes that, and returns whether it was there. */
 static bool action_words_cut_force(char *value)
 {
@@ -65,7 +82,7 @@ static bool read_words(const struct command *command, size_t count, const char *
 		while (argc <= PALETTE_TYPED_MAX && (argv[argc] = strsep(&rest, " ")) != NULL)
 			argc++;
 	}
-	if ((command->options & COMMAND_FORCE) != 0 && count == COMMAND_ARGUMENTS_MAX)
+	if ((command->options & COMMAND_FORCE) != 0 && count > 0 && count <= COMMAND_ARGUMENTS_MAX && argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT)
 		input->force = action_words_cut_force(argv[argc - 1]);
 	return options_parse(FOR_DO, argc, argv, set_option, input, &words, err) &&
 	       command_read(command, words.items, words.count, input, err);
@@ -90,18 +107,6 @@ static bool run_verb(void *user, UNUSED struct screen *screen, const struct worl
 {
 	const struct act_verb *verb = user;
 	return run_command(verb->act, verb->command, world, count, arguments, err);
-}
-
-static enum palette_argument argument_of(enum argument_kind kind)
-{
-	switch (kind) {
-	case ARGUMENT_NONE: return PALETTE_NOTHING;
-	case ARGUMENT_NODE: return PALETTE_NODE;
-	case ARGUMENT_RESOURCE: return PALETTE_RESOURCE;
-	case ARGUMENT_SERVER: return PALETTE_SERVER;
-	case ARGUMENT_PARAMETER: return PALETTE_PARAMETER;
-	default: return PALETTE_TEXT;
-	}
 }
 
 void act_verbs_new(struct console_actions *act)

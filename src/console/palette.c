@@ -21,6 +21,7 @@
 #include "console/filters.h"
 #include "console/palette_line.h"
 #include "console/screen_state.h"
+#include "model/cib_option.h"
 #include "model/problem.h"
 #include "tables/list.h"
 #include "ui/fuzzy.h"
@@ -117,7 +118,7 @@ static void palette_offer_things(struct choice *choice, const struct world_clust
 
 /* Offers the parameters of the resource whose name ends a line. */
 static void palette_offer_parameters(struct choice *choice, const struct world_cluster *wc,
-				     const char *line, size_t len)
+				     enum palette_argument argument, const char *line, size_t len)
 {
 	char name[SCRATCH_SIZE];
 	struct error err;
@@ -130,7 +131,12 @@ static void palette_offer_parameters(struct choice *choice, const struct world_c
 	const struct cib_resource *r = wc == NULL || wc->cluster == NULL
 					       ? NULL
 					       : lookup_primitive(wc->cluster, name, &err);
-	for (size_t i = 0; r != NULL && i < r->parameters.count; i++)
+	for (size_t i = 0; r != NULL && argument == PALETTE_OPERATION && i < r->operation_count; i++) {
+		const struct cib_operation *op = &r->operations[i];
+		snprintf(name, sizeof(name), "%s%s%s", text_or(op->name, ""), op->interval_ms > 0 ? ":" : "", op->interval_ms > 0 ? op->interval : "");
+		palette_offer(choice, name, text_or(op->role, "operation"));
+	}
+	for (size_t i = 0; r != NULL && argument == PALETTE_PARAMETER && i < r->parameters.count; i++)
 		palette_offer(choice, r->parameters.items[i].name, r->parameters.items[i].value);
 }
 
@@ -218,6 +224,45 @@ static void palette_offer_files(struct choice *choice, const char *path)
 	arena_free(arena);
 }
 
+static const struct cib *palette_cib(const struct world_cluster *wc)
+{
+	return wc == NULL || wc->cluster == NULL ? NULL : wc->cluster->cib;
+}
+
+static void palette_offer_options(struct choice *choice, const struct world_cluster *wc, enum cib_option_scope scope)
+{
+	const struct cib *cib = palette_cib(wc);
+	const struct cib_option *o = NULL;
+	while (cib != NULL && (o = cib_option_next(scope, cib_features(cib->feature_set), o)) != NULL) {
+		const char *value = scope == CIB_OPTION_PROPERTY ? text_or(cib_option_value(cib, o->name), o->fallback) : NULL;
+		if (!o->generated)
+			palette_offer(choice, cib_option_name_in(cib, o->name), text_or(value, ""));
+	}
+}
+
+static void palette_offer_attributes(struct choice *choice, const struct world_cluster *wc)
+{
+	const struct cib *cib = palette_cib(wc);
+	struct map offered = { 0 };
+	for (size_t i = 0; cib != NULL && i < cib->node_count; i++) {
+		const struct cib_pairs *pairs = &cib->nodes[i].attributes;
+		for (size_t k = 0; k < pairs->count; k++) {
+			if (map_add(&offered, pairs->items[k].name, 0))
+				palette_offer(choice, pairs->items[k].name, "node attribute");
+		}
+	}
+	map_done(&offered);
+}
+
+static void palette_offer_constraints(struct choice *choice, const struct world_cluster *wc)
+{
+	const struct cib *cib = palette_cib(wc);
+	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
+		if (cib->constraints[i].id != NULL)
+			palette_offer(choice, cib->constraints[i].id, cib_constraint_kind_name(cib->constraints[i].kind));
+	}
+}
+
 static void palette_offer_argument(struct choice *choice, const struct screen *screen,
 				   const struct world *world, enum palette_argument argument)
 {
@@ -238,6 +283,11 @@ static void palette_offer_argument(struct choice *choice, const struct screen *s
 	case PALETTE_COLUMN: palette_offer_columns(choice, screen_pane(screen)); break;
 	case PALETTE_THEME: palette_offer_themes(choice); break;
 	case PALETTE_FILTER: palette_offer_filters(choice, &screen->named_filters); break;
+	case PALETTE_META: palette_offer_options(choice, wc, CIB_OPTION_META); break;
+	case PALETTE_PROPERTY: palette_offer_options(choice, wc, CIB_OPTION_PROPERTY); break;
+	case PALETTE_ATTRIBUTE: palette_offer_attributes(choice, wc); break;
+	case PALETTE_CONSTRAINT: palette_offer_constraints(choice, wc); break;
+	case PALETTE_OPERATION:
 	case PALETTE_PARAMETER:
 	case PALETTE_TEXT:
 	case PALETTE_FILE:
@@ -327,8 +377,8 @@ static void palette_refresh(struct palette *palette, const struct world *world)
 	palette->is_file = typed.argument == PALETTE_FILE;
 	if (typed.first)
 		palette_offer_first_words(&choice, palette->screen, world);
-	else if (typed.argument == PALETTE_PARAMETER)
-		palette_offer_parameters(&choice, wc, palette->typed, typed.at);
+	else if (typed.argument == PALETTE_PARAMETER || typed.argument == PALETTE_OPERATION)
+		palette_offer_parameters(&choice, wc, typed.argument, palette->typed, typed.at);
 	else if (!palette->is_file)
 		palette_offer_argument(&choice, palette->screen, world, typed.argument);
 	else if (palette->files)

@@ -25,6 +25,11 @@ enum palette_argument {
 	PALETTE_RESOURCE,
 	PALETTE_SERVER,
 	PALETTE_PARAMETER, /* of the resource in the argument before */
+	PALETTE_META, /* the name of a meta attribute */
+	PALETTE_PROPERTY,
+	PALETTE_ATTRIBUTE, /* of nodes */
+	PALETTE_OPERATION, /* of the resource in the argument before */
+	PALETTE_CONSTRAINT,
 	PALETTE_THING, /* a node, resource or server */
 	PALETTE_PROBLEM, /* "CODE:SUBJECT" */
 	PALETTE_DURATION,

@@ -77,6 +77,51 @@ bool cib_is_setting(const struct cib_resource *r, const char *name)
 		       : name[0] != '\0' && name[strspn(name, plain)] == '\0';
 }
 
+const struct cib_operation *cib_operation_find(const struct cib_resource *r, const char *id)
+{
+	for (size_t i = 0; r != NULL && i < r->operation_count; i++) {
+		if (same_text(r->operations[i].id, id))
+			return &r->operations[i];
+	}
+	return NULL;
+}
+
+void cib_xml_attribute(struct bytes *out, const char *name, const char *value)
+{
+	if (value == NULL)
+		return;
+	bytes_append_string(out, " ");
+	bytes_append_string(out, name);
+	bytes_append_string(out, "=\"");
+	while (*value != '\0') {
+		size_t plain = strcspn(value, "&<>\"\n\t\r");
+		bytes_append(out, value, plain);
+		value += plain;
+		if (*value != '\0')
+			bytes_printf(out, "&#%d;", *value++);
+	}
+	bytes_append_string(out, "\"");
+}
+
+bool cib_has_new_roles(const struct cib *cib)
+{
+	static const char prefix[] = "pacemaker-";
+	int64_t major = 0;
+	int64_t minor = 0;
+	if (cib->schema == NULL || !text_has_prefix(cib->schema, prefix))
+		return true;
+	const char *version = cib->schema + strlen(prefix);
+	const char *dot = strchr(version, '.');
+	if (dot == NULL || !num_i64_bytes(version, (size_t)(dot - version), 0, 99, &major) || !num_i64(dot + 1, 0, 99, &minor))
+		return true;
+	return major > 3 || (major == 3 && minor >= 7);
+}
+
+bool cib_is_drbd_fence(const char *id)
+{
+	return id != NULL && text_has_prefix(id, "drbd-fence-by-handler");
+}
+
 bool cib_is_mandatory(const char *kind)
 {
 	return kind == NULL || value_same(kind, "Mandatory") || value_score(kind) != 0;

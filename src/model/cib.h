@@ -23,6 +23,8 @@
 
 /* Stands for a value that must not be shown. */
 struct arena;
+struct bytes;
+struct cib_rule;
 
 #define CIB_MASK SECRET_MASK
 
@@ -39,8 +41,11 @@ struct cib_pair {
 	const char *value; /* CIB_MASK where masked */
 	const char *
 		from; /* inherited: the id of the resource that it is of, "rsc_defaults"; NULL: own */
+	const struct cib_rule *rule; /* of its set, where `conditional` */
 	bool masked;
 	bool conditional; /* a rule decides whether it holds, which is not known here */
+	bool repeated; /* its owner sets the name again with a lower priority, which is in no list */
+	bool shared; /* it or its set is a reference to one that is defined elsewhere */
 };
 
 /* Pairs in the order in which Pacemaker looks: of two with one name the first holds. */
@@ -60,6 +65,10 @@ struct cib_operation {
 	int64_t interval_ms; /* -1: not said, or not understood */
 	int64_t timeout_ms;
 	int8_t enabled; /* TRI_UNKNOWN: not said, which is enabled */
+	const char *from; /* the id of the template or shared <operations> that has it; NULL: own */
+	struct cib_pairs attributes; /* all of its <op> but the id, in document order */
+	struct cib_pairs nested; /* of the sets in it, which the attributes override */
+	const char *inner_xml; /* those sets; NULL: it has none */
 };
 
 enum cib_kind {
@@ -92,6 +101,7 @@ struct cib_resource {
 	struct cib_pairs parameters;
 	struct cib_pairs meta; /* own, its template's, what is around it, rsc_defaults */
 	struct cib_pairs utilization;
+	struct cib_pairs container; /* BUNDLE: a pair for each element, "network" and "control-port=3123" */
 	const struct cib_operation *operations;
 	size_t operation_count;
 };
@@ -134,6 +144,7 @@ struct cib_expression {
 	const char *agent[3]; /* class, provider and type; NULL: any */
 	const char *name;
 	const char *interval;
+	const char *calendar; /* the <date_spec> or <duration> of a date: "hours=9-16 weekdays=1-5"; or NULL */
 };
 
 struct cib_rule {
@@ -187,6 +198,8 @@ struct cib_constraint {
 	size_t rule_count;
 	/* When its only rule ends by itself, as `crm_resource --lifetime` has it. text NULL: never. */
 	struct stamp expires;
+	struct cib_pairs others; /* attributes without a member here: node-attribute, influence … */
+	const char *xml; /* all of it on one line; has CIB_MASK in place of a secret */
 };
 
 struct cib_level {
@@ -269,6 +282,18 @@ const char *cib_value(const struct cib_pairs *pairs, const char *name);
 
 /* The value that is written where the pairs are, and is neither inherited nor under a rule; CIB_MASK where masked. Or NULL. */
 const char *cib_own_value(const struct cib_pairs *pairs, const char *name);
+
+/* The resource's operation with this id, or NULL. Both may be NULL. */
+const struct cib_operation *cib_operation_find(const struct cib_resource *r, const char *id);
+
+/* Appends ` NAME="VALUE"` to the XML of an element; nothing if `value` is NULL. */
+void cib_xml_attribute(struct bytes *out, const char *name, const char *value);
+
+/* Whether its schema has the roles Promoted and Unpromoted, and not only Master and Slave. */
+bool cib_has_new_roles(const struct cib *cib);
+
+/* Whether DRBD's fence-peer handler has created the constraint of this id, which may be NULL. */
+bool cib_is_drbd_fence(const char *id);
 
 /* What `holter do set-parameter` sets: the parameters of an agent, or the options of a clone. */
 static inline const struct cib_pairs *cib_settings(const struct cib_resource *r)

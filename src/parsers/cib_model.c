@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/map.h"
@@ -32,7 +33,8 @@ struct build {
 	struct vec resources; /* struct cib_resource */
 	struct vec elements; /* const struct element *: of `resources`, with their templates */
 	struct vec pairs; /* struct cib_pair: those of the present owner */
-	struct map seen; /* their names that have an unconditional value */
+	struct map seen; /* their names that have an unconditional value, to its index */
+	struct bytes xml; /* of the present element */
 	bool is_written; /* agents write into the configuration: cib_is_agents() */
 	struct memo agents; /* type to the last resource with an agent of this type */
 };
@@ -58,29 +60,65 @@ static struct stamp cib_model_stamp(const char *text)
 
 /* Pairs */
 
+/* The value of a pair, or of the one that it refers to, whose name may not tell that it is a secret. */
+static const char *cib_model_pair_value(const struct element *pair, const char *name)
+{
+	const struct element *real = element_follow(pair);
+	const char *value = text_or(element_get(real, SW_VALUE), "");
+	if (real != pair && secret_is_pair(name, strlen(name), value, strlen(value)))
+		return CIB_MASK;
+	return value;
+}
+
 /* Adds the pairs of a set, but for names that already have an unconditional value. */
 static void cib_model_add_set(struct build *b, const struct element *set, const char *from)
 {
 	const struct element *real = element_follow(set);
-	bool conditional = element_child(real, SW_RULE) != NULL;
+	const struct element *rule = element_child(real, SW_RULE);
 	for (const struct element *e = cib_resolve_first_pair(real); e != NULL;
 	     e = element_next(e)) {
-		const char *name = element_get(e, SW_NAME);
-		const char *value = element_get(e, SW_VALUE);
-		if (name == NULL || map_get(&b->seen, name) != MAP_NONE)
+		const char *name = text_or(element_get(e, SW_NAME), element_get(element_follow(e), SW_NAME));
+		if (name == NULL)
 			continue;
+		size_t holder = map_get(&b->seen, name);
+		if (holder < b->pairs.count) {
+			struct cib_pair *held = &((struct cib_pair *)b->pairs.items)[holder];
+			held->repeated = held->repeated || same_or_none(held->from, from);
+			continue;
+		}
 		b->is_written = b->is_written || cib_is_agents(name);
-		struct cib_pair *pair = vec_push(&b->pairs, sizeof(*pair));
-		*pair = (struct cib_pair){
-			.name = name,
-			.value = text_or(value, ""),
-			.from = from,
-			.masked = same_text(value, CIB_MASK),
-			.conditional = conditional,
-		};
-		if (!conditional)
-			map_add(&b->seen, name, 0);
+		const char *value = cib_model_pair_value(e, name);
+		if (rule == NULL)
+			map_add(&b->seen, name, b->pairs.count);
+		VEC_ADD(&b->pairs, struct cib_pair, .name = name, .value = value, .from = from,
+			.rule = rule == NULL ? NULL : cib_resolve_rule(rule, b->arena),
+			.masked = strcmp(value, CIB_MASK) == 0, .conditional = rule != NULL,
+			.shared = real != set || element_follow(e) != e);
 	}
+}
+
+/* The attributes of an element: all but the id, or only those that have no word. */
+static struct cib_pairs cib_model_attributes(struct build *b, const struct element *element, bool all)
+{
+	for (size_t i = 0; i < element->attribute_count; i++) {
+		const struct element_attribute *a = &element->attributes[i];
+		if (a->value != NULL && a->word != SW_ID && (all || a->word == XML_WORD_UNKNOWN))
+			VEC_ADD(&b->pairs, struct cib_pair, .name = element_attribute_name(a), .value = a->value);
+	}
+	struct cib_pairs pairs = { .count = b->pairs.count };
+	pairs.items = vec_move(&b->pairs, sizeof(struct cib_pair), b->arena);
+	return pairs;
+}
+
+/* The XML of an element, or of what is in it; NULL if that is nothing. */
+static const char *cib_model_xml(struct build *b, const struct element *element, bool inner)
+{
+	bytes_reset(&b->xml);
+	if (!inner)
+		element_write(element, &b->xml);
+	for (const struct element *e = element->child; inner && e != NULL; e = e->next)
+		element_write(e, &b->xml);
+	return b->xml.len == 0 ? NULL : arena_strndup(b->arena, b->xml.data, b->xml.len);
 }
 
 /* Adds the sets of an owner, which may be NULL. */
@@ -196,21 +234,46 @@ static struct cib_operation cib_model_operation(struct build *b, const struct el
 		.timeout = element_get(op, SW_TIMEOUT),
 		.on_fail = element_get(op, SW_ON_FAIL),
 		.enabled = value_tri(element_get(op, SW_ENABLED)),
+		.attributes = cib_model_attributes(b, op, true),
+		.inner_xml = cib_model_xml(b, op, true),
 	};
 	cib_model_add_sets(b, op, SW_META_ATTRIBUTES, NULL);
 	cib_model_add_sets(b, op, SW_INSTANCE_ATTRIBUTES, NULL);
-	const struct cib_pairs pairs = { b->pairs.items, b->pairs.count };
+	const struct cib_pairs pairs = o.nested = cib_model_take_pairs(b);
 	if (pairs.count > 0) {
 		o.interval = text_or(o.interval, cib_value(&pairs, "interval"));
 		o.timeout = text_or(o.timeout, cib_value(&pairs, "timeout"));
 		o.on_fail = text_or(o.on_fail, cib_value(&pairs, "on-fail"));
 		o.check_level = cib_value(&pairs, "OCF_CHECK_LEVEL");
 	}
-	b->pairs.count = 0;
-	map_done(&b->seen);
 	o.interval_ms = value_ms(o.interval, -1);
 	o.timeout_ms = value_ms(o.timeout, -1);
 	return o;
+}
+
+/* The template or the shared list that defines an operation of a resource; NULL: the resource itself. */
+static const char *cib_model_operation_owner(const struct cib_resource *r, const struct element *op)
+{
+	const struct element *list = op->parent;
+	if (same_text(element_get(list->parent, SW_ID), r->id))
+		return NULL;
+	return element_get(list->parent->word == SW_TEMPLATE ? list->parent : list, SW_ID);
+}
+
+/* Adds a pair for each element of a bundle that describes its containers. */
+static void cib_model_add_container(struct build *b, const struct element *parent)
+{
+	for (const struct element *e = parent->child; e != NULL; e = e->next) {
+		if (e->word == SW_PRIMITIVE || e->word == SW_META_ATTRIBUTES || e->word == SW_INSTANCE_ATTRIBUTES ||
+		    element_name(e) == NULL)
+			continue;
+		const char *summary = element_summary(e, b->scratch);
+		bytes_reset(&b->xml);
+		secret_mask(&b->xml, summary, strlen(summary), NULL);
+		if (b->xml.len > 0)
+			VEC_ADD(&b->pairs, struct cib_pair, .name = element_name(e), .value = arena_strdup(b->arena, b->xml.data));
+		cib_model_add_container(b, e);
+	}
 }
 
 /* Adds the sets of a resource, and of those around it. */
@@ -231,8 +294,15 @@ static void cib_model_complete(struct build *b, int32_t at)
 	cib_model_set_agent(b, r);
 	for (const struct element *op =
 		     element_child(element_follow(element_child(element, SW_OPERATIONS)), SW_OP);
-	     op != NULL; op = element_next(op))
-		VEC_PUSH(&operations, struct cib_operation, cib_model_operation(b, op));
+	     op != NULL; op = element_next(op)) {
+		struct cib_operation operation = cib_model_operation(b, op);
+		operation.from = cib_model_operation_owner(r, op);
+		VEC_PUSH(&operations, struct cib_operation, operation);
+	}
+	if (r->kind == CIB_BUNDLE) {
+		cib_model_add_container(b, element);
+		r->container = cib_model_take_pairs(b);
+	}
 	r->operation_count = operations.count;
 	r->operations = vec_give(&operations, sizeof(*r->operations), b->arena);
 	r->utilization = cib_model_read_pairs(b, element, SW_UTILIZATION);
@@ -450,6 +520,8 @@ static struct cib_constraint cib_model_constraint(struct build *b, const struct 
 		.discovery = element_get(e, SW_RESOURCE_DISCOVERY),
 		.symmetrical = value_tri(element_get(e, SW_SYMMETRICAL)),
 		.expires.ms = CLOCK_UNKNOWN,
+		.others = cib_model_attributes(b, e, false),
+		.xml = cib_model_xml(b, e, false),
 	};
 	cib_model_add_resource_sets(b, e, &sets);
 	cib_model_add_rules(b, e, &rules);
@@ -657,5 +729,6 @@ const struct cib *cib_model_make(const struct cib_document *document, struct are
 	arena_free(b.scratch);
 	vec_done(&b.elements);
 	vec_done(&b.pairs);
+	bytes_done(&b.xml);
 	return b.model;
 }

@@ -175,8 +175,8 @@ const char *const *review_active_nodes(const struct review *review,
 /* Notes the actions in a current or earlier status that came near their present time limit. */
 void operations_note_slow(struct review *review, const struct pacemaker *pacemaker);
 
-/* The commands that mend a finding. They are Pacemaker's own tools, so that they work beside pcs and crmsh. NULL where a name must not
- * reach a terminal. */
+/* The commands that mend a finding. They are those of `holter do`, which previews, verifies and can undo them, and Pacemaker's own tools
+ * where it has none. NULL where a name must not reach a terminal. */
 
 /* In place of a resource: the defaults of all resources. */
 #define MEND_DEFAULTS "rsc_defaults"
@@ -208,6 +208,9 @@ const char *mend_both(struct review *review, const char *first, const char *then
 /* Sets an attribute of any element that has an id: an operation, a constraint. */
 const char *mend_attribute(struct review *review, const char *element, const char *id,
 			   const char *name, const char *value);
+
+const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource, const struct cib_operation *op,
+ const char *name, const char *value);
 
 const char *mend_delete(struct review *review, const char *element, const char *id);
 

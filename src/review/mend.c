@@ -11,16 +11,38 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
-#include "base/num.h"
 #include "base/same.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 
+/* "holter do set-WHAT [OWNER] NAME VALUE", or "holter do delete-WHAT [OWNER] NAME" if `value` is NULL. NULL if holter would refuse that,
+ * because of how the pairs have the name. */
+static const char *mend_by_holter(struct review *review, const char *what, const char *owner, const struct cib_pairs *pairs, const char *name,
+				  const char *value)
+{
+	const struct cib_pair *pair = cib_pair_find(pairs, name);
+	if (pair != NULL && (pair->conditional || pair->repeated || pair->shared))
+		return NULL;
+	if (value == NULL ? pair == NULL || pair->from != NULL : value[0] == '\0' || (value[0] == '-' && value_score(value) == 0))
+		return NULL;
+	const char *words[6] = { "holter", "do", arena_printf(review->arena, "%s-%s", value == NULL ? "delete" : "set", what) };
+	size_t count = 3;
+	if (owner != NULL)
+		words[count++] = owner;
+	words[count++] = name;
+	if (value != NULL)
+		words[count++] = value;
+	return shell_command(review->arena, words, count);
+}
+
 const char *mend_option(struct review *review, const char *name, const char *value)
 {
 	const char *known = cib_option_name(review->cluster, name);
-	const char *named = arena_printf(review->arena, "--name=%s", known == NULL ? name : known);
+	const char *own = review->cib == NULL ? NULL : mend_by_holter(review, "property", NULL, &review->cib->properties, known, value);
+	if (own != NULL)
+		return own;
+	const char *named = arena_printf(review->arena, "--name=%s", known);
 	return SHELL_COMMAND(review->arena, "crm_attribute", named,
 			     value == NULL ? "--delete"
 					   : arena_printf(review->arena, "--update=%s", value));
@@ -89,6 +111,13 @@ static const char *mend_set(struct review *review, const char *resource, const c
 		return mend_set_template(review, resource,
 					 kind == NULL ? "instance_attributes" : "meta_attributes",
 					 name, value);
+	const char *own = NULL;
+	if (known != NULL && kind != NULL)
+		own = mend_by_holter(review, "meta", resource, &known->meta, name, value);
+	else if (known != NULL && known->kind == CIB_PRIMITIVE)
+		own = mend_by_holter(review, "parameter", resource, &known->parameters, name, value);
+	if (own != NULL)
+		return own;
 	const char *of = arena_printf(review->arena, "--resource=%s", resource);
 	const char *which = arena_printf(review->arena, "--%s-parameter=%s",
 					 value == NULL ? "delete" : "set", name);
@@ -158,6 +187,8 @@ const char *mend_attribute(struct review *review, const char *element, const cha
 
 const char *mend_delete(struct review *review, const char *element, const char *id)
 {
+	if (text_has_prefix(element, "rsc_"))
+		return SHELL_COMMAND(review->arena, "holter", "do", "delete-constraint", id);
 	const char *xml = arena_printf(review->arena, "--xml-text=<%s id=\"%s\"/>", element,
 				       mend_escape(review, id));
 	return id == NULL ? NULL : SHELL_COMMAND(review->arena, "cibadmin", "--delete", xml);
@@ -167,6 +198,18 @@ const char *mend_add_constraint(struct review *review, const char *xml)
 {
 	return SHELL_COMMAND(review->arena, "cibadmin", "--create", "--scope=constraints",
 			     arena_printf(review->arena, "--xml-text=%s", xml));
+}
+
+const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource, const struct cib_operation *op,
+				     const char *name, const char *value)
+{
+	size_t namesakes = 0;
+	if (op->from != NULL || resource->kind != CIB_PRIMITIVE)
+		return mend_attribute(review, "op", op->id, name, value);
+	for (size_t i = 0; i < resource->operation_count; i++)
+		namesakes += same_text(resource->operations[i].name, op->name);
+	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id, namesakes == 1 ? op->name : op->id,
+			     arena_printf(review->arena, "%s=%s", name, value));
 }
 
 /* "10s", or "500ms". */
@@ -185,33 +228,20 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 	for (size_t i = 0; i < resource->operation_count; i++) {
 		const struct cib_operation *op = &resource->operations[i];
 		if (same_text(op->name, name) && MAX(op->interval_ms, 0) == interval_ms)
-			return mend_attribute(review, "op", op->id, "timeout", timeout);
+			return mend_operation_attribute(review, resource, op, "timeout", timeout);
 	}
-	const char *id = mend_escape(review, resource->id);
-	const char *xml = arena_printf(
-		review->arena,
-		"--xml-text=<primitive id=\"%s\"><operations><op id=\"%s-%s-%s\" name=\"%s\" "
-		"interval=\"%s\" timeout=\"%s\"%s%s%s/></operations></primitive>",
-		id, id, name, interval, name, interval, timeout, role == NULL ? "" : " role=\"",
-		text_or(role, ""), role == NULL ? "" : "\"");
-	return SHELL_COMMAND(review->arena, "cibadmin", "--modify", "--allow-create",
-			     "--scope=resources", xml);
+	const char *operation = name;
+	if (role != NULL)
+		operation = arena_printf(review->arena, "%s:%s", operation, role);
+	if (interval_ms > 0)
+		operation = arena_printf(review->arena, "%s:%s", operation, interval);
+	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id, operation,
+			     arena_printf(review->arena, "timeout=%s", timeout));
 }
 
 const char *mend_promoted(const struct review *review)
 {
-	static const char prefix[] = "pacemaker-";
-	const char *schema = review->cib->schema;
-	int64_t major = 0;
-	int64_t minor = 0;
-	if (schema == NULL || !text_has_prefix(schema, prefix))
-		return "Promoted";
-	const char *dot = strchr(schema, '.');
-	schema += sizeof(prefix) - 1;
-	if (dot == NULL || !num_i64_bytes(schema, (size_t)(dot - schema), 0, 99, &major) ||
-	    !num_i64(dot + 1, 0, 99, &minor))
-		return "Promoted";
-	return major > 3 || (major == 3 && minor >= 7) ? "Promoted" : "Master";
+	return cib_has_new_roles(review->cib) ? "Promoted" : "Master";
 }
 
 void mend_manually(struct review *review, struct finding *finding, const char *words,

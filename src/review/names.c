@@ -14,71 +14,18 @@
 #include "model/cib_option.h"
 #include "review/list.h"
 
-static const char *const options[] = { "batch-limit",
-				       "cancel-removed-actions",
-				       "cluster-delay",
-				       "cluster-infrastructure",
-				       "cluster-ipc-limit",
-				       "cluster-name",
-				       "cluster-recheck-interval",
-				       "concurrent-fencing",
-				       "crmd-finalization-timeout",
-				       "crmd-integration-timeout",
-				       "crmd-transition-delay",
-				       "dc-deadtime",
-				       "dc-version",
-				       "default-action-timeout",
-				       "default-resource-stickiness",
-				       "election-timeout",
-				       "enable-acl",
-				       "enable-startup-probes",
-				       "fence-reaction",
-				       "fence-remote-without-quorum",
-				       "fencing-action",
-				       "fencing-enabled",
-				       "fencing-max-attempts",
-				       "fencing-reaction",
-				       "fencing-timeout",
-				       "fencing-watchdog-timeout",
-				       "have-watchdog",
-				       "is-managed-default",
-				       "join-finalization-timeout",
-				       "join-integration-timeout",
-				       "last-lrm-refresh",
-				       "load-threshold",
-				       "maintenance-mode",
-				       "migration-limit",
-				       "no-quorum-policy",
-				       "node-action-limit",
-				       "node-health-base",
-				       "node-health-green",
-				       "node-health-red",
-				       "node-health-strategy",
-				       "node-health-yellow",
-				       "node-pending-timeout",
-				       "pe-error-series-max",
-				       "pe-input-series-max",
-				       "pe-warn-series-max",
-				       "placement-strategy",
-				       "priority-fencing-delay",
-				       "remove-after-stop",
-				       "shutdown-escalation",
-				       "shutdown-lock",
-				       "shutdown-lock-limit",
-				       "start-failure-is-fatal",
-				       "startup-fencing",
-				       "stonith-action",
-				       "stonith-enabled",
-				       "stonith-max-attempts",
-				       "stonith-timeout",
-				       "stonith-watchdog-timeout",
-				       "stop-all-resources",
-				       "stop-orphan-actions",
-				       "stop-orphan-resources",
-				       "stop-removed-resources",
-				       "symmetric-cluster",
-				       "transition-delay",
-				       NULL };
+/* The names of cluster options in any version of Pacemaker. Ends with NULL. */
+static const char *const *names_of_options(struct review *review)
+{
+	static const char *const obsolete[] = { "crmd-finalization-timeout", "crmd-integration-timeout", "crmd-transition-delay",
+		"default-action-timeout", "default-resource-stickiness", "is-managed-default", NULL };
+	struct vec names = { 0 };
+	for (const char *const *name = cib_option_names(CIB_OPTION_PROPERTY, 0, review->arena); *name != NULL; name++)
+		VEC_PUSH(&names, const char *, *name);
+	for (size_t i = 0; i < ARRAY_SIZE(obsolete); i++)
+		VEC_PUSH(&names, const char *, obsolete[i]);
+	return vec_give(&names, sizeof(const char *), review->arena);
+}
 
 static bool names_is_among(const char *name, const char *const *known)
 {
@@ -127,6 +74,7 @@ static void names_move_value(struct review *review, struct finding *finding,
 
 void check_option_misspelt(struct review *review)
 {
+	const char *const *options = names_of_options(review);
 	const struct cib_pairs *pairs = &review->cib->properties;
 	for (size_t i = 0; i < pairs->count; i++) {
 		const struct cib_pair *pair = &pairs->items[i];
@@ -152,7 +100,7 @@ void check_option_misspelt(struct review *review)
 }
 
 /* Checks the names that a resource, a template or the resource defaults set themselves. */
-static void names_check_metas(struct review *review, const char *id, const struct cib_pairs *pairs)
+static void names_check_metas(struct review *review, const char *const *options, const char *id, const struct cib_pairs *pairs)
 {
 	for (size_t n = 0; n < pairs->count; n++) {
 		const struct cib_pair *pair = &pairs->items[n];
@@ -177,11 +125,12 @@ static void names_check_metas(struct review *review, const char *id, const struc
 
 void check_meta_misspelt(struct review *review)
 {
+	const char *const *options = names_of_options(review);
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
-		names_check_metas(review, r->id, &r->meta);
+		names_check_metas(review, options, r->id, &r->meta);
 	}
-	names_check_metas(review, MEND_DEFAULTS, &review->cib->resource_defaults);
+	names_check_metas(review, options, MEND_DEFAULTS, &review->cib->resource_defaults);
 }
 
 /* The parameters of an agent, as a node reports them: each between blanks, required ones after "*"; NULL: not known. New versions of an

@@ -68,10 +68,10 @@ static const struct {
 	{ RIGHTS_ACT, "crm_resource", "--clear --resource=[^ ]+( --node=[^ ]+)?" },
 	{ RIGHTS_ACT, "crm_resource", "--(cleanup|refresh)( --resource=[^ ]+)?( --node=[^ ]+)?" },
 	{ RIGHTS_ACT, "crm_resource",
-	  "--meta --resource=[^ ]+ --set-parameter=(target-role|is-managed) "
+	  "--meta --resource=[^ ]+ --set-parameter=(target-role|is-managed|maintenance) "
 	  "--parameter-value=[A-Za-z0-9]+( --force)?" },
 	{ RIGHTS_ACT, "crm_resource",
-	  "--meta --resource=[^ ]+ --delete-parameter=(target-role|is-managed)( --force)?" },
+	  "--meta --resource=[^ ]+ --delete-parameter=(target-role|is-managed|maintenance)( --force)?" },
 	{ RIGHTS_ACT, "crm_attribute",
 	  "--node=[^ ]+ --name=(standby|maintenance) (--delete|--update=[a-z0-9]+) "
 	  "--lifetime=(forever|reboot)" },

@@ -236,6 +236,14 @@ const char *xml_edit_get(const struct xml_element *element, const char *attribut
 	return NULL;
 }
 
+const char *xml_edit_attribute_name(const struct xml_element *element, size_t index)
+{
+	const xmlAttr *a = const_node_of(element)->properties;
+	for (; a != NULL && index > 0; index--)
+		a = a->next;
+	return a == NULL ? NULL : c_text(a->name);
+}
+
 void xml_edit_set(struct xml_element *element, const char *attribute, const char *value)
 {
 	if (value == NULL) {

@@ -47,6 +47,9 @@ struct xml_element *xml_edit_by_id(const struct xml_element *root, const char *n
 /* The value of an attribute, borrowed until it is set again; NULL where there is none. */
 const char *xml_edit_get(const struct xml_element *element, const char *attribute);
 
+/* The name of the attribute at an index, in document order; NULL behind the last one. */
+const char *xml_edit_attribute_name(const struct xml_element *element, size_t index);
+
 /* Sets an attribute; NULL takes it away. `value` is valid UTF-8. */
 void xml_edit_set(struct xml_element *element, const char *attribute, const char *value);
 

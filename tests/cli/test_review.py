@@ -58,7 +58,7 @@ class Review(Case):
         right = '<nvpair id="shop-database-m1" name="migration-threshold" value="3"/>'
         cib = CIB.replace(right, right + '<nvpair id="x" name="migration-treshold" value="9"/>')
         self.assertEqual([f["command"] for f in self.review(cib, CONF)["findings"]], [
-            "crm_resource --resource=shop-database --meta --delete-parameter=migration-treshold"])
+            "holter do delete-meta shop-database migration-treshold"])
         disk = ('<resources><primitive id="safe" class="ocf" provider="heartbeat" type="crypt"><instance_attributes id="p">'
                 '<nvpair id="p1" name="encrypted_dev" value="/dev/sdb"/><nvpair id="p2" name="crypted_dev" value="data"/></instance_attributes>'
                 '<operations><op id="o" name="monitor" interval="10s"/></operations></primitive>')
@@ -69,7 +69,7 @@ class Review(Case):
         """It is removed, and not moved to where it would count."""
         for name, value in ("maintenance", "true"), ("target-role", "Stopped"), ("maintenence-mode", "true"):
             cib = CIB.replace('<nvpair id="o-fencing"', f'<nvpair id="x" name="{name}" value="{value}"/><nvpair id="o-fencing"')
-            self.assertEqual([f["command"] for f in self.review(cib, CONF)["findings"]], [f"crm_attribute --name={name} --delete"])
+            self.assertEqual([f["command"] for f in self.review(cib, CONF)["findings"]], [f"holter do delete-property {name}"])
 
     def test_each_check_has_its_mistake_and_its_words(self):
         with open(os.path.join(SOURCE, "src/review/list.h"), encoding="utf-8") as file:
@@ -150,7 +150,7 @@ class Review(Case):
         ban = '<rsc_location id="b" rsc="office-address" node="alpha" score="-INFINITY"/></constraints>'
         done = run("review", self.write("cib.xml", CIB.replace("</constraints>", ban)), "--format=json", "--timeout=60s")
         self.assertEqual([(f["code"], f["subject"], f["command"]) for f in json.loads(done.stdout)["findings"]], [
-            ("nowhere-without-node", "office-address", "cibadmin --delete '--xml-text=<rsc_location id=\"b\"/>'")], done.stderr)
+            ("nowhere-without-node", "office-address", "holter do delete-constraint b")], done.stderr)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_return_of_a_replica(self):
@@ -196,7 +196,7 @@ class Review(Case):
         findings = self.review(cib, CONF, "--for=3.0")["findings"]
         self.assertEqual([(f["code"], f["subject"]) for f in findings], [
             ("lost-in-3.0", "web"), ("agent-removed", "shop-address"), ("changed-in-3.0", "crmd-transition-delay")])
-        self.assertIn("--name=transition-delay --update=5s", findings[2]["command"])
+        self.assertIn("holter do set-property transition-delay 5s", findings[2]["command"])
 
         shared = CIB.replace('name="fstype" value="xfs"', 'name="fstype" value="ocfs2"')
         self.assertEqual([f["text"] for f in self.review(shared, CONF, "--for=3.0")["findings"]],
@@ -220,7 +220,7 @@ class Review(Case):
     def test_names_that_are_mended(self):
         """A command keeps what is right beside the wrong name."""
         for old, new, words in (
-                ('name="pcmk_host_list" value="alpha"', 'name="pcmk_host_list" value="gamma alpa,beta"', "'--parameter-value=gamma alpha,beta'"),
+                ('name="pcmk_host_list" value="alpha"', 'name="pcmk_host_list" value="gamma alpa,beta"', "pcmk_host_list 'gamma alpha,beta'"),
                 ('node="beta" score="100"', 'node="betta" score="100"', 'id="office-prefers-beta" node="beta"'),
                 ("</constraints>", '</constraints><fencing-topology><fencing-level id="l" index="1" target="alpha" devices="fence-alpha,gone"/>'
                  "</fencing-topology>", 'id="l" devices="fence-alpha"')):

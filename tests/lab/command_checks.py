@@ -63,11 +63,11 @@ def another_node(lab, resource):
 # --- doing and taking back --------------------------------------------------------------------------------------------
 
 
-def there_and_back(lab, words, check, back=None, node="node1"):
+def there_and_back(lab, words, check, back=None, node="node1", yes="--yes"):
     """Does an undoable command, looks at it, takes it back by the journal, and finds what was before."""
     actor = Actor(lab, node)
     before = configuration(lab)
-    actor.do(*words, "--yes")
+    actor.do(*words, yes)
     check()
     same(actor.journal()[-1]["state"], "done")
     actor.take_back()

@@ -6,6 +6,7 @@ are."""
 
 import glob
 import re
+import xml.etree.ElementTree as ET
 
 import commands_haproxy  # noqa: F401  (has tests of its own to register)
 from acts import Actor, configuration, dead_and_not_fenced, empty_sets_gone, placement, restored, same, sticky
@@ -153,6 +154,63 @@ def command_set_parameter(lab):
     assert "did you mean nic?" in Actor(lab).do("set-parameter", "web-ip", "nci", "eth1", "--yes", status=1)
     same(parameter(lab, "web-ip", "nci"), "")
     there_and_back(lab, ["set-parameter", "mail", "note", "x", "--force"], lambda: same(parameter(lab, "mail", "note"), "x"))
+
+
+@command("set-meta", "delete-meta")
+def command_meta(lab):
+    there_and_back(lab, ["set-meta", "web", "failure-timeout", "10min"], lambda: same(meta(lab, "web-ip", "failure-timeout"), "10min"))
+    with restored(lab, "crm_resource --meta --resource=mail --delete-parameter=priority"):
+        lab.out("node1", "crm_resource", "--meta", "--resource=mail", "--set-parameter=priority", "--parameter-value=-1")
+        lab.wait("stable")
+        there_and_back(lab, ["delete-meta", "mail", "priority"], lambda: same(meta(lab, "mail", "priority"), ""))
+
+
+def operations(lab, resource):
+    """{name: timeout}"""
+    return {op.get("name"): op.get("timeout") for op in ET.fromstring(configuration(lab)).findall(f".//primitive[@id='{resource}']//op")}
+
+
+@command("set-operation", "delete-operation")
+def command_operation(lab):
+    there_and_back(lab, ["set-operation", "mail", "monitor", "timeout=77s"], lambda: same(operations(lab, "mail")["monitor"], "77s"))
+    assert "only monitor" in Actor(lab).do("delete-operation", "mail", "monitor", "--yes", status=1)
+    there_and_back(lab, ["delete-operation", "mail", "monitor"], lambda: same("monitor" in operations(lab, "mail"), False), yes="--yes=mail")
+
+
+@command("set-property", "delete-property")
+def command_property(lab):
+    there_and_back(lab, ["set-property", "migration-limit", "-1"], lambda: same(option(lab, "migration-limit"), "-1"))
+    with restored(lab, "crm_attribute --type=crm_config --name=batch-limit --delete"):
+        lab.out("node1", "crm_attribute", "--type=crm_config", "--name=batch-limit", "--update=30")
+        lab.wait("stable")
+        there_and_back(lab, ["delete-property", "batch-limit"], lambda: same(option(lab, "batch-limit"), ""))
+
+
+@command("set-attribute", "delete-attribute")
+def command_attribute(lab):
+    with restored(lab, "crm_attribute --node=node2 --name=room --delete"):
+        Actor(lab).do("set-attribute", "node2", "room", "hall 2", "--yes")
+        same(node_attribute(lab, "node2", "room"), "hall 2")
+        there_and_back(lab, ["delete-attribute", "node2", "room"], lambda: same(node_attribute(lab, "node2", "room"), ""))
+
+
+@command("delete-constraint")
+def command_delete_constraint(lab):
+    with restored(lab, """cibadmin --delete --xml-text='<rsc_order id="in-turn"/>'"""):
+        lab.out("node1", "cibadmin", "--create", "--scope=constraints",
+                '--xml-text=<rsc_order id="in-turn" kind="Optional"><resource_set id="in-turn-set"><resource_ref id="mail"/>'
+                '<resource_ref id="batch"/></resource_set></rsc_order>')
+        lab.wait("stable")
+        there_and_back(lab, ["delete-constraint", "in-turn"], lambda: same("in-turn" in configuration(lab), False))
+
+
+@command("resource-maintenance on", "resource-maintenance off")
+def command_resource_maintenance(lab):
+    with restored(lab, "crm_resource --meta --resource=web --delete-parameter=maintenance"):
+        assert "will not be monitored" in Actor(lab).do("resource-maintenance", "on", "web", "--yes")
+        same(managed(lab, "web-ip"), "false")
+        there_and_back(lab, ["resource-maintenance", "off", "web"], lambda: same(managed(lab, "web-ip"), "true"),
+                       lambda: same(managed(lab, "web-ip"), "false"))
 
 
 @command("delete-parameter")

@@ -90,6 +90,14 @@ static const char *candidate(const struct cluster *c, const struct argument *arg
 	case ARGUMENT_CHOICE: return choice(argument->choices, index, out, size);
 	case ARGUMENT_WEIGHT: return index == 0 ? "10" : NULL;
 	case ARGUMENT_PARAMETER: return index == 0 ? "nic" : NULL;
+	case ARGUMENT_META: return index == 0 ? "description" : NULL;
+	case ARGUMENT_PROPERTY: return choice("cluster-name|stonith-enabled", index, out, size);
+	case ARGUMENT_ATTRIBUTE: return choice("site|standby", index, out, size);
+	case ARGUMENT_OPERATION: return choice("monitor|start", index, out, size);
+	case ARGUMENT_OPERATION_ATTRIBUTE: return index == 0 ? "timeout" : NULL;
+	case ARGUMENT_ASSIGNMENT: return index == 0 ? "timeout=77s" : NULL;
+	case ARGUMENT_CONSTRAINT:
+		return c->cib != NULL && index < c->cib->constraint_count ? c->cib->constraints[index].id : NULL;
 	case ARGUMENT_VALUE: return index == 0 ? "eth1" : NULL;
 	case ARGUMENT_NONE:
 	case ARGUMENT_KIND_COUNT: break;

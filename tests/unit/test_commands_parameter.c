@@ -101,7 +101,7 @@ static void the_metadata_decides_what_a_name_means(void **state)
 	} rows[] = {
 		{ &listed, "port", false, CHANGE_PARAMETER, 0, "" },
 		{ &listed, "trace_ra", false, CHANGE_PARAMETER, 0, "" },
-		{ &listed, "priority", false, CHANGE_PARAMETER, 0, "crm_resource --meta" },
+		{ &listed, "priority", false, CHANGE_PARAMETER, 0, "use set-meta" },
 		{ &listed, "critical", false, CHANGE_META, 0, "" },
 		{ &listed, "prot", false, CHANGE_OTHER, 0, "did you mean port?" },
 		{ &listed, "resource_stickiness", false, CHANGE_OTHER, 0,
@@ -144,7 +144,9 @@ static void damaged_metadata_is_no_harm(void **state)
 	struct arena *arena = arena_new();
 	struct error err;
 	uint32_t seed = 61;
-	const char *const *names = agent_query_parse(metadata, arena, &err);
+	struct agent_parameters agent = { 0 };
+	assert_true(agent_query_parse(metadata, &agent, arena, &err));
+	const char *const *names = agent.names;
 	assert_string_equal(names[0], "ip");
 	assert_string_equal(names[1], "nic");
 	assert_null(names[2]);
@@ -153,7 +155,7 @@ static void damaged_metadata_is_no_harm(void **state)
 		seed = seed * 1103515245U + 12345U;
 		text[(seed >> 16) % strlen(metadata)] = round % 4 == 0 ? '\0' : (char)(seed >> 8);
 		err.text[0] = '\0';
-		names = agent_query_parse(text, arena, &err);
+		names = agent_query_parse(text, &agent, arena, &err) ? agent.names : NULL;
 		if (names == NULL)
 			assert_true(err.text[0] != '\0');
 		else
