@@ -16,7 +16,7 @@ from cli_case import Case, have_scheduler, main, run
 CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="o1" name="stonith-enabled" value="false"/>
 </cluster_property_set></crm_config>
-<nodes><node id="1" uname="n1"><instance_attributes id="nodes-1"><nvpair id="n1-site" name="site" value="east"/></instance_attributes></node></nodes>
+<nodes><node id="1" uname="n1"><instance_attributes id="nodes-1"><nvpair id="nodes-1-site" name="site" value="east"/></instance_attributes></node></nodes>
 <resources><primitive id="mail" class="ocf" provider="pacemaker" type="Dummy"><operations id="mail-operations">
 <op id="mail-deep" name="monitor" interval="60s" start-delay="5s" description="a &quot;deep&quot; &amp; slow check">
 <instance_attributes id="mail-deep-set"><nvpair id="mail-deep-level" name="OCF_CHECK_LEVEL" value="10"/></instance_attributes></op>

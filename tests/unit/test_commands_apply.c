@@ -90,9 +90,9 @@ static const char *candidate(const struct cluster *c, const struct argument *arg
 	case ARGUMENT_CHOICE: return choice(argument->choices, index, out, size);
 	case ARGUMENT_WEIGHT: return index == 0 ? "10" : NULL;
 	case ARGUMENT_PARAMETER: return index == 0 ? "nic" : NULL;
-	case ARGUMENT_META: return index == 0 ? "description" : NULL;
+	case ARGUMENT_META: return choice("description|target-role", index, out, size);
 	case ARGUMENT_PROPERTY: return choice("cluster-name|stonith-enabled", index, out, size);
-	case ARGUMENT_ATTRIBUTE: return choice("site|standby", index, out, size);
+	case ARGUMENT_ATTRIBUTE: return choice("room|standby", index, out, size);
 	case ARGUMENT_OPERATION: return choice("monitor|start", index, out, size);
 	case ARGUMENT_OPERATION_ATTRIBUTE: return index == 0 ? "timeout" : NULL;
 	case ARGUMENT_ASSIGNMENT: return index == 0 ? "timeout=77s" : NULL;

@@ -47,24 +47,24 @@ static void changes_are_planned(void **state)
 	static const struct planned rows[] = {
 		{ "set-meta web priority 5", "ip keeps its own priority=2" },
 		{ "set-meta sql clone-max 2", "set clone-max of sql-clone to 2" },
-		{ "set-meta ip requires NOTHING", "before a lost node is fenced" },
-		{ "delete-meta ip priority", "(was 2)" },
+		{ "set-meta ip requires NOTHING", "with requires=NOTHING, the resource can start without quorum, and before a lost node is fenced" },
+		{ "delete-meta ip priority", "delete priority of ip (was 2)" },
 		{ "resource-maintenance on web", "put ip in maintenance" },
-		{ "set-operation sql-clone monitor:Promoted timeout=1min", "from 30s to 1min" },
-		{ "set-operation sql stop on-fail=Ignore", "while it is still running" },
-		{ "set-operation sql monitor:11s enabled=off", "its only monitor" },
-		{ "delete-operation sql sql-1 timeout", "(was 30s)" },
-		{ "delete-operation sql start", "a secret, which holter does not store" },
-		{ "set-property stonith-enabled 0", "without fencing" },
-		{ "set-property fencing-enabled N", "without fencing" },
-		{ "set-property startup-fencing off", "will not be fenced" },
-		{ "delete-property dc-deadtime", "(was 9s)" },
+		{ "set-operation sql-clone monitor:Promoted timeout=1min", "change timeout of operation sql-1 from 30s to 1min" },
+		{ "set-operation sql stop on-fail=Ignore", "after a failed stop, sql can start on another node while it is still running" },
+		{ "set-operation sql monitor:11s enabled=off", "Pacemaker will not detect failures of sql: this is its only monitor" },
+		{ "delete-operation sql sql-1 timeout", "delete timeout of operation sql-1 (was 30s)" },
+		{ "delete-operation sql start", "the previous value is a secret, which holter does not store" },
+		{ "set-property stonith-enabled 0", "without fencing, a lost node can keep writing while other nodes take over its resources" },
+		{ "set-property fencing-enabled N", "without fencing, a lost node can keep writing while other nodes take over its resources" },
+		{ "set-property startup-fencing off", "with startup-fencing=off, a node that is unseen at startup will not be fenced, and may still be running resources" },
+		{ "delete-property dc-deadtime", "dc-deadtime is not set" },
 		{ "set-attribute n1 standby yes", "n1 is in standby" },
-		{ "set-attribute n1 master-sql 100", "can promote stale data" },
-		{ "delete-attribute n1 db_password", "a secret, which holter does not store" },
-		{ "delete-constraint sql-then-web", "in any order" },
-		{ "delete-constraint apart", "on the same node" },
-		{ "delete-constraint needs-site", "DATA LOSS" },
+		{ "set-attribute n1 master-sql 100", "a resource agent maintains master-sql to decide which node may be promoted; a wrong value can promote stale data" },
+		{ "delete-attribute n1 db_password", "the previous value is a secret, which holter does not store" },
+		{ "delete-constraint sql-then-web", "without sql-then-web, its resources can start and stop in any order, which the preview cannot show" },
+		{ "delete-constraint apart", "without apart, its resources can end up on the same node at the next failover" },
+		{ "delete-constraint needs-site", "DATA LOSS: without needs-site, its resources can run at this site while another site holds ticket site" },
 	};
 	plan_check(configured(), "commands/configure.txt", rows, ARRAY_SIZE(rows));
 }
@@ -128,5 +128,5 @@ int main(void)
 		cmocka_unit_test(mistakes_are_refused),
 		cmocka_unit_test(options_depend_on_the_version),
 	};
-	return TEST_RUN(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -126,7 +126,7 @@ static void a_secret_is_in_no_command(void **state)
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "parameter-unknown");
 	assert_string_equal(f->command,
-			    "crm_resource --resource=db --delete-parameter=replication_psswd");
+			    "holter do delete-parameter db replication_psswd");
 	assert_string_equal(f->remedy,
 			    "first set replication_passwd manually, then remove replication_psswd");
 	assert_null(strstr(f->evidence, "opensesame"));
@@ -141,8 +141,7 @@ static void one_command_mends_a_list(void **state)
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "fence-target-unknown");
 	assert_string_equal(f->text, "f targets nodes alhpa and brvao, which do not exist");
-	assert_string_equal(f->command, "crm_resource --resource=f --set-parameter=pcmk_host_list "
-					"'--parameter-value=alpha bravo'");
+	assert_string_equal(f->command, "holter do set-parameter f pcmk_host_list 'alpha bravo'");
 	review_findings_free(findings);
 	cluster_free(c);
 }
@@ -169,8 +168,7 @@ static void a_disabled_device_is_to_be_enabled(void **state)
 	assert_string_equal(f->subject, "bravo");
 	assert_string_equal(f->text, "the fence device for bravo (fb) is disabled");
 	assert_string_equal(f->command,
-			    "crm_resource --resource=fb --meta --set-parameter=target-role "
-			    "--parameter-value=Started");
+			    "holter do set-meta fb target-role Started");
 	review_findings_free(findings);
 	cluster_free(c);
 }
