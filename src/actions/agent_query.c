@@ -27,19 +27,23 @@ struct agent_query {
 	void *user;
 };
 
-static void agent_query_read_actions(const struct xml_element *root, struct agent_parameters *out, struct arena *arena)
+static void agent_query_read_actions(const struct xml_element *root, struct agent_parameters *out,
+				     struct arena *arena)
 {
 	struct vec actions = { 0 };
-	for (const struct xml_element *at = NULL; (at = xml_edit_walk(root, at, "action")) != NULL;) {
+	for (const struct xml_element *at = NULL;
+	     (at = xml_edit_walk(root, at, "action")) != NULL;) {
 		const char *name = xml_edit_get(at, "name");
 		if (name != NULL)
-			VEC_ADD(&actions, struct agent_action, .name = arena_strdup(arena, name), .timeout_ms = value_ms(xml_edit_get(at, "timeout"), -1));
+			VEC_ADD(&actions, struct agent_action, .name = arena_strdup(arena, name),
+				.timeout_ms = value_ms(xml_edit_get(at, "timeout"), -1));
 	}
 	out->action_count = actions.count;
 	out->actions = vec_give(&actions, sizeof(struct agent_action), arena);
 }
 
-bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena, struct error *err)
+bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena,
+		       struct error *err)
 {
 	/* Agents print a DOCTYPE first, which the XML reader refuses. */
 	const char *start = strstr(metadata, "<resource-agent");
@@ -68,7 +72,8 @@ static void agent_query_ended(void *user, const struct outcome *outcome)
 	struct agent_query *query = user;
 	struct error err;
 	query->job = NULL;
-	if (!collector_outcome_check(outcome, 0, &err) || !agent_query_parse(text_or(query->answer.data, ""), query->out, query->arena, &err))
+	if (!collector_outcome_check(outcome, 0, &err) ||
+	    !agent_query_parse(text_or(query->answer.data, ""), query->out, query->arena, &err))
 		query->out->trouble = arena_strdup(query->arena, err.text);
 	query->done(query->user);
 }

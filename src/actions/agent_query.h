@@ -23,4 +23,5 @@ struct agent_query *agent_query_start(struct io *io, const struct source *source
 void agent_query_free(struct agent_query *query);
 
 /* Sets the names and actions of `out` from OCF metadata, in `arena`. False with `err`. */
-bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena, struct error *err);
+bool agent_query_parse(const char *metadata, struct agent_parameters *out, struct arena *arena,
+		       struct error *err);

@@ -276,7 +276,8 @@ static bool read_left(struct journal *journal, struct journal_entry *entry, char
 	return true;
 }
 
-static bool journal_read_setting(struct journal *journal, struct journal_entry *entry, enum condition_kind kind, char *rest)
+static bool journal_read_setting(struct journal *journal, struct journal_entry *entry,
+				 enum condition_kind kind, char *rest)
 {
 	struct condition c = { .kind = kind, .name = strsep(&rest, " ") };
 	if (kind == CONDITION_OPERATION)

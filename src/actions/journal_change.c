@@ -85,7 +85,8 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 	return change.thing == NULL || change.value == NULL ? unknown : change;
 }
 
-static struct step_change journal_change_of_constraint(const char *const *argv, const struct xml_element *root)
+static struct step_change journal_change_of_constraint(const char *const *argv,
+						       const struct xml_element *root)
 {
 	struct step_change change = { .kind = CHANGE_CONSTRAIN, .name = xml_edit_get(root, "id") };
 	if (change.name == NULL)
@@ -95,11 +96,13 @@ static struct step_change journal_change_of_constraint(const char *const *argv, 
 		return change;
 	}
 	const struct step_change placing = journal_change_of_location(root);
-	return placing.kind != CHANGE_OTHER && constraint_is_override(change.name) ? placing : change;
+	return placing.kind != CHANGE_OTHER && constraint_is_override(change.name) ? placing
+										   : change;
 }
 
 /* The change that writes an <op>, which may be NULL, of a resource. */
-static struct step_change journal_change_of_op(const char *resource, const struct xml_element *op, bool creates, struct arena *arena)
+static struct step_change journal_change_of_op(const char *resource, const struct xml_element *op,
+					       bool creates, struct arena *arena)
 {
 	struct vec pairs = { 0 };
 	const char *name;
@@ -107,10 +110,15 @@ static struct step_change journal_change_of_op(const char *resource, const struc
 		return unknown;
 	for (size_t i = 0; (name = xml_edit_attribute_name(op, i)) != NULL; i++) {
 		if (strcmp(name, "id") != 0)
-			VEC_ADD(&pairs, struct cib_pair, .name = name, .value = text_or(xml_edit_get(op, name), ""));
+			VEC_ADD(&pairs, struct cib_pair, .name = name,
+				.value = text_or(xml_edit_get(op, name), ""));
 	}
-	struct step_change change = { .kind = CHANGE_OPERATION, .thing = resource, .name = xml_edit_get(op, "id"), .on = creates,
-				      .attributes.count = pairs.count, .nested = xml_edit_child(op, NULL) != NULL };
+	struct step_change change = { .kind = CHANGE_OPERATION,
+				      .thing = resource,
+				      .name = xml_edit_get(op, "id"),
+				      .on = creates,
+				      .attributes.count = pairs.count,
+				      .nested = xml_edit_child(op, NULL) != NULL };
 	change.attributes.items = vec_give(&pairs, sizeof(struct cib_pair), arena);
 	return change;
 }
@@ -122,15 +130,19 @@ static struct step_change journal_change_of_xpath(const char *xpath, struct aren
 	const char *parts[5];
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
 		parts[i] = strsep(&rest, "\"");
-	if (!same_text(parts[0], "//primitive[@id=") || !same_text(parts[2], "]/operations/op[@id=") || !same_text(parts[4], "]"))
+	if (!same_text(parts[0], "//primitive[@id=") ||
+	    !same_text(parts[2], "]/operations/op[@id=") || !same_text(parts[4], "]"))
 		return unknown;
-	return (struct step_change){ .kind = CHANGE_OPERATION, .thing = parts[1], .name = parts[3] };
+	return (struct step_change){ .kind = CHANGE_OPERATION,
+				     .thing = parts[1],
+				     .name = parts[3] };
 }
 
 static struct step_change journal_change_of_cibadmin(const char *const *argv, struct arena *arena)
 {
 	struct error err;
-	struct step_change change = journal_change_of_xpath(journal_change_option(argv, "--xpath="), arena);
+	struct step_change change =
+		journal_change_of_xpath(journal_change_option(argv, "--xpath="), arena);
 	const char *text = journal_change_option(argv, "--xml-text=");
 	if (text == NULL)
 		return journal_change_has(argv, "--delete") ? change : unknown;
@@ -142,9 +154,11 @@ static struct step_change journal_change_of_cibadmin(const char *const *argv, st
 	if (text_is_choice("rsc_location|rsc_colocation|rsc_order|rsc_ticket", element))
 		change = journal_change_of_constraint(argv, root);
 	else if (strcmp(element, "primitive") == 0)
-		change = journal_change_of_op(xml_edit_get(root, "id"), xml_edit_walk(root, NULL, "op"), true, arena);
+		change = journal_change_of_op(xml_edit_get(root, "id"),
+					      xml_edit_walk(root, NULL, "op"), true, arena);
 	else
-		change = journal_change_of_op(change.thing, strcmp(element, "op") == 0 ? root : NULL, false, arena);
+		change = journal_change_of_op(
+			change.thing, strcmp(element, "op") == 0 ? root : NULL, false, arena);
 	change = step_change_copy(&change, arena);
 	xml_edit_free(xml);
 	return change;

@@ -139,7 +139,8 @@ const char *element_name(const struct element *element)
 
 const char *element_attribute_name(const struct element_attribute *attribute)
 {
-	return attribute->word == XML_WORD_UNKNOWN ? attribute->name : element_word(attribute->word);
+	return attribute->word == XML_WORD_UNKNOWN ? attribute->name
+						   : element_word(attribute->word);
 }
 
 void element_write(const struct element *element, struct bytes *out)
@@ -166,7 +167,8 @@ const char *element_summary(const struct element *element, struct arena *arena)
 	for (size_t i = 0; i < element->attribute_count; i++) {
 		const struct element_attribute *a = &element->attributes[i];
 		if (a->word != SW_ID && a->value != NULL)
-			bytes_printf(&text, "%s%s=%s", text.len == 0 ? "" : " ", element_attribute_name(a), a->value);
+			bytes_printf(&text, "%s%s=%s", text.len == 0 ? "" : " ",
+				     element_attribute_name(a), a->value);
 	}
 	return arena_take(arena, &text);
 }

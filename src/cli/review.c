@@ -166,11 +166,12 @@ static const struct finding *review_find(const char *which, const struct finding
 }
 
 /* Adds the steps of one command, which may be one of `holter do`. False with `err`. */
-static bool review_add_steps(struct plan *plan, const char *text, const char *const *argv, size_t count, const struct cluster *cluster,
-			     struct error *err)
+static bool review_add_steps(struct plan *plan, const char *text, const char *const *argv,
+			     size_t count, const struct cluster *cluster, struct error *err)
 {
 	if (count < 3 || strcmp(argv[0], "holter") != 0) {
-		plan_add_steps(plan, &(struct step){ .kind = STEP_TOOL, .text = text, .argv = argv }, 1);
+		plan_add_steps(plan,
+			       &(struct step){ .kind = STEP_TOOL, .text = text, .argv = argv }, 1);
 		return true;
 	}
 	struct command_input input = { .cluster = cluster, .now_ms = plan->planned_ms };
@@ -188,8 +189,8 @@ static bool review_add_steps(struct plan *plan, const char *text, const char *co
 }
 
 /* Makes steps of a finding's commands, which have "&&" between them. NULL with `err`. */
-static struct plan *review_make_plan(const struct finding *finding, const struct cluster *cluster, struct arena *arena,
-				     struct error *err)
+static struct plan *review_make_plan(const struct finding *finding, const struct cluster *cluster,
+				     struct arena *arena, struct error *err)
 {
 	const char *const *words = source_split_words(finding->command, arena, err);
 	if (words == NULL)

@@ -34,7 +34,8 @@ static bool assess_is_fencing(const struct step_change *change)
 }
 
 /* The value that a cluster property has after a change. */
-static const char *assess_property(const struct cluster *cluster, const struct step_change *change, const char *name)
+static const char *assess_property(const struct cluster *cluster, const struct step_change *change,
+				   const char *name)
 {
 	if (strcmp(change->name, name) == 0)
 		return change->value;
@@ -45,9 +46,11 @@ static const char *assess_property(const struct cluster *cluster, const struct s
 static bool assess_enables_fencing(const struct cluster *cluster, const struct step_change *change)
 {
 	const char *value = NULL;
-	if (cluster->cib == NULL || cib_options_are_renamed(cib_features(cluster->cib->feature_set)))
+	if (cluster->cib == NULL ||
+	    cib_options_are_renamed(cib_features(cluster->cib->feature_set)))
 		value = assess_property(cluster, change, "fencing-enabled");
-	return value_tri(text_or(value, assess_property(cluster, change, "stonith-enabled"))) != TRI_FALSE;
+	return value_tri(text_or(value, assess_property(cluster, change, "stonith-enabled"))) !=
+	       TRI_FALSE;
 }
 
 /* Where the resource of a PREFER or BAN is meant to be. */
@@ -185,9 +188,12 @@ static void assess_maintenance_mode(struct plan *plan, const struct cluster *clu
 }
 
 /* Expects that the configuration has the value of a change. */
-static void assess_expect_stored(struct plan *plan, const struct cluster *cluster, enum condition_kind kind, const struct step_change *change)
+static void assess_expect_stored(struct plan *plan, const struct cluster *cluster,
+				 enum condition_kind kind, const struct step_change *change)
 {
-	const struct condition stored = { .kind = kind, .name = change->thing, .place = change->name, .value = change->value };
+	const struct condition stored = {
+		.kind = kind, .name = change->thing, .place = change->name, .value = change->value
+	};
 	if (cluster->cib != NULL)
 		assess_expect(plan, &stored);
 }
@@ -254,12 +260,17 @@ static void assess_target_role(struct plan *plan, const struct cluster *cluster,
 		assess_expect(plan, &expected);
 }
 
-static void assess_resource_maintenance(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
+static void assess_resource_maintenance(struct plan *plan, const struct cluster *cluster,
+					const struct step_change *change)
 {
 	const struct cib_resource *r = lookup_cib(cluster, change->thing);
 	if (value_true(change->value)) {
-		plan->lasting = arena_printf(plan->arena, "%s will not be monitored or recovered: if it fails, it stays down until you end maintenance",
-					     lookup_is_within(cluster, change->thing, plan->target) ? plan->target : change->thing);
+		plan->lasting = arena_printf(plan->arena,
+					     "%s will not be monitored or recovered: if it fails, "
+					     "it stays down until you end maintenance",
+					     lookup_is_within(cluster, change->thing, plan->target)
+						     ? plan->target
+						     : change->thing);
 	} else if (r != NULL && value_true(cib_value(&r->meta, "maintenance"))) {
 		plan->unseen = true;
 		plan_note_add(plan, UNMONITORED);
@@ -274,24 +285,32 @@ static void assess_setting(struct plan *plan, const struct cluster *cluster,
 	if (step_change_is(change, CHANGE_META, NULL, "target-role"))
 		assess_target_role(plan, cluster, change);
 	else
-		assess_expect_stored(plan, cluster, change->kind == CHANGE_META ? CONDITION_META : CONDITION_PARAMETER, change);
+		assess_expect_stored(
+			plan, cluster,
+			change->kind == CHANGE_META ? CONDITION_META : CONDITION_PARAMETER, change);
 }
 
 /* Expects each of these attributes of an operation whose value the change alters. */
-static void assess_expect_altered(struct plan *plan, const struct cib_pairs *names, const struct cib_pairs *before, const struct step_change *change)
+static void assess_expect_altered(struct plan *plan, const struct cib_pairs *names,
+				  const struct cib_pairs *before, const struct step_change *change)
 {
 	for (size_t i = 0; i < names->count; i++) {
 		const char *name = names->items[i].name;
-		const struct condition stored = { .kind = CONDITION_OPERATION, .name = change->thing, .operation = change->name,
-						  .place = arena_strdup(plan->arena, name), .value = cib_value(&change->attributes, name) };
+		const struct condition stored = { .kind = CONDITION_OPERATION,
+						  .name = change->thing,
+						  .operation = change->name,
+						  .place = arena_strdup(plan->arena, name),
+						  .value = cib_value(&change->attributes, name) };
 		if (!same_or_none(cib_value(before, name), stored.value))
 			assess_expect(plan, &stored);
 	}
 }
 
-static void assess_operation(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
+static void assess_operation(struct plan *plan, const struct cluster *cluster,
+			     const struct step_change *change)
 {
-	const struct cib_operation *op = cib_operation_find(lookup_cib(cluster, change->thing), change->name);
+	const struct cib_operation *op =
+		cib_operation_find(lookup_cib(cluster, change->thing), change->name);
 	size_t known = plan->expected.count;
 	if (op != NULL && change->attributes.count > 0) {
 		assess_expect_altered(plan, &change->attributes, &op->attributes, change);
@@ -299,10 +318,17 @@ static void assess_operation(struct plan *plan, const struct cluster *cluster, c
 	}
 	/* A command changes one attribute, and so does its undo unless the operation has changed since. */
 	if (plan->expected.count > known + 1)
-		plan_warn(plan, "operation %s has been changed since; this overwrites %zu of its attributes", change->name, plan->expected.count - known);
+		plan_warn(plan,
+			  "operation %s has been changed since; this overwrites %zu of its "
+			  "attributes",
+			  change->name, plan->expected.count - known);
 	if (plan->expected.count == known)
-		assess_expect(plan, &(struct condition){ .kind = CONDITION_OPERATION, .name = change->thing, .operation = change->name,
-							 .place = "name", .value = cib_value(&change->attributes, "name") });
+		assess_expect(plan, &(struct condition){
+					    .kind = CONDITION_OPERATION,
+					    .name = change->thing,
+					    .operation = change->name,
+					    .place = "name",
+					    .value = cib_value(&change->attributes, "name") });
 }
 
 static void assess_constraint(struct plan *plan, const struct cluster *cluster,
@@ -330,7 +356,9 @@ static void assess_outcome(struct plan *plan, const struct cluster *cluster,
 			assess_expect_stored(plan, cluster, CONDITION_PROPERTY, change);
 		break;
 	case CHANGE_OPERATION: assess_operation(plan, cluster, change); break;
-	case CHANGE_CONSTRAIN: assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, true); break;
+	case CHANGE_CONSTRAIN:
+		assess_expect_flag(plan, CONDITION_CONSTRAINT, change->name, true);
+		break;
 	case CHANGE_NODE_ATTRIBUTE: assess_node_attribute(plan, cluster, change); break;
 	case CHANGE_META:
 	case CHANGE_PARAMETER: assess_setting(plan, cluster, change); break;

@@ -266,12 +266,14 @@ static int8_t judge_constraint(const struct cluster *cluster, const struct condi
 
 bool condition_is_setting(const struct condition *c)
 {
-	return c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META || c->kind == CONDITION_PROPERTY ||
-	       c->kind == CONDITION_NODE_ATTRIBUTE || c->kind == CONDITION_OPERATION;
+	return c->kind == CONDITION_PARAMETER || c->kind == CONDITION_META ||
+	       c->kind == CONDITION_PROPERTY || c->kind == CONDITION_NODE_ATTRIBUTE ||
+	       c->kind == CONDITION_OPERATION;
 }
 
 /* The pairs among which a setting is. NULL: unknown. */
-static const struct cib_pairs *condition_pairs(const struct cluster *cluster, const struct condition *c)
+static const struct cib_pairs *condition_pairs(const struct cluster *cluster,
+					       const struct condition *c)
 {
 	static const struct cib_pairs none;
 	if (cluster->cib == NULL)
@@ -487,7 +489,8 @@ static char *condition_parameter_text(const struct condition *c, const char *val
 	else if (c->kind != CONDITION_OPERATION)
 		snprintf(out, size, "%s of %s is %s", c->place, c->name, shown);
 	else if (strcmp(c->place, "name") == 0)
-		snprintf(out, size, "operation %s is %s", c->operation, value == NULL ? "removed" : "present");
+		snprintf(out, size, "operation %s is %s", c->operation,
+			 value == NULL ? "removed" : "present");
 	else
 		snprintf(out, size, "%s of operation %s is %s", c->place, c->operation, shown);
 	return out;
@@ -671,7 +674,8 @@ char *condition_found(const struct cluster *cluster, const struct condition *c, 
 		arena_free(arena);
 		return out;
 	}
-	const struct cib_pairs *pairs = condition_is_setting(c) ? condition_pairs(cluster, c) : NULL;
+	const struct cib_pairs *pairs =
+		condition_is_setting(c) ? condition_pairs(cluster, c) : NULL;
 	if (pairs != NULL)
 		return condition_parameter_text(c, cib_own_value(pairs, c->place), out, size);
 	if (condition_judge(cluster, c) == TRI_FALSE)

@@ -45,8 +45,8 @@ static void constraint_append_rule(struct plan *plan, struct bytes *xml,
 	bytes_append_string(xml, "/>");
 	if (c->expires.text != NULL) {
 		bytes_append_string(xml, "<date_expression operation=\"lt\"");
-		cib_xml_attribute(
-			xml, "id", constraint_part_id(plan, c, "lifetime", "lifetime-end"));
+		cib_xml_attribute(xml, "id",
+				  constraint_part_id(plan, c, "lifetime", "lifetime-end"));
 		cib_xml_attribute(xml, "end", c->expires.text);
 		bytes_append_string(xml, "/>");
 	}
@@ -74,7 +74,8 @@ static const char *constraint_xml(struct plan *plan, const struct cib_constraint
 	return arena_take(plan->arena, &xml);
 }
 
-static const char *constraint_only_id(struct plan *plan, enum cib_constraint_kind kind, const char *id)
+static const char *constraint_only_id(struct plan *plan, enum cib_constraint_kind kind,
+				      const char *id)
 {
 	struct bytes xml = { 0 };
 	bytes_printf(&xml, "<rsc_%s", cib_constraint_kind_name(kind));
@@ -141,12 +142,13 @@ struct step *constraint_write(struct plan *plan, const char *text, const struct 
 }
 
 /* Adds a step that removes the constraint `id`, whatever that contains by then. It has no undo yet. */
-static struct step *constraint_clear(struct plan *plan, enum cib_constraint_kind kind, const char *id)
+static struct step *constraint_clear(struct plan *plan, enum cib_constraint_kind kind,
+				     const char *id)
 {
 	const struct step_change removal = { .kind = CHANGE_UNCONSTRAIN, .name = id };
-	struct step *step =
-		plan_tool(plan, arena_printf(plan->arena, "remove constraint %s", id), "cibadmin",
-			  "--delete", "--scope=constraints", constraint_only_id(plan, kind, id), NULL);
+	struct step *step = plan_tool(plan, arena_printf(plan->arena, "remove constraint %s", id),
+				      "cibadmin", "--delete", "--scope=constraints",
+				      constraint_only_id(plan, kind, id), NULL);
 	plan_set_change(step, &removal, plan->arena);
 	return step;
 }
@@ -211,17 +213,20 @@ static bool constraint_can_delete(const struct command_input *input, struct erro
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		const char *const other[] = { cib->constraints[i].id, NULL };
 		if (text_nearest(id, other) != NULL)
-			return error_set(err, "constraint %s not found; did you mean %s?", id, other[0]);
+			return error_set(err, "constraint %s not found; did you mean %s?", id,
+					 other[0]);
 	}
 	return error_set(err, "constraint %s not found; holter config constraints lists them", id);
 }
 
 /* Its undo restores the constraint as the CIB has it, with its sets and rules. */
-static bool constraint_plan_delete(const struct command_input *input, struct plan *plan, UNUSED struct error *err)
+static bool constraint_plan_delete(const struct command_input *input, struct plan *plan,
+				   UNUSED struct error *err)
 {
 	const struct cib_constraint *c = constraint_find(input->cluster, input->values[0]);
 	struct step_change undo = { .kind = CHANGE_CONSTRAIN, .name = c->id };
-	plan->summary = arena_printf(plan->arena, "delete %s constraint %s", cib_constraint_kind_name(c->kind), c->id);
+	plan->summary = arena_printf(plan->arena, "delete %s constraint %s",
+				     cib_constraint_kind_name(c->kind), c->id);
 	struct step *step = constraint_clear(plan, c->kind, c->id);
 	if (strstr(c->xml, CIB_MASK) != NULL) {
 		step->undo_reason = "the constraint has a secret, which holter does not store";
@@ -229,8 +234,9 @@ static bool constraint_plan_delete(const struct command_input *input, struct pla
 	}
 	if (constraint_is_override(c->id) && c->resource != NULL && c->node != NULL)
 		undo = constraint_change(c);
-	plan_undo_tool(plan, step, arena_printf(plan->arena, "restore constraint %s", c->id), &undo, "cibadmin", "--create",
-		       "--scope=constraints", option_word(plan, "xml-text", c->xml), NULL);
+	plan_undo_tool(plan, step, arena_printf(plan->arena, "restore constraint %s", c->id), &undo,
+		       "cibadmin", "--create", "--scope=constraints",
+		       option_word(plan, "xml-text", c->xml), NULL);
 	return true;
 }
 

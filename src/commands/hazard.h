@@ -14,4 +14,5 @@
 bool hazard_risks_data(const struct cluster *cluster, const struct step_change *change);
 
 /* Adds the warnings and notes for a change. */
-void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct step_change *change);
+void hazard_warn(struct plan *plan, const struct cluster *cluster,
+		 const struct step_change *change);

@@ -40,10 +40,11 @@ static bool parameter_is_listed(const struct agent_parameters *agent, const char
 
 /* Whether only the agent's metadata can tell a meta attribute's name from that of a parameter. Parameters reach an agent as
  * environment variables, so their names have no hyphen. */
-static bool parameter_is_ambiguous(const struct command_input *input, const struct cib_resource *r, const char *name)
+static bool parameter_is_ambiguous(const struct command_input *input, const struct cib_resource *r,
+				   const char *name)
 {
-	return !parameter_is_meta_command(input) && r->kind == CIB_PRIMITIVE && r->agent != NULL && cib_option_is_meta(name) &&
-	       strchr(name, '-') == NULL;
+	return !parameter_is_meta_command(input) && r->kind == CIB_PRIMITIVE && r->agent != NULL &&
+	       cib_option_is_meta(name) && strchr(name, '-') == NULL;
 }
 
 /* Whether set-parameter means a meta attribute. If the agent has a parameter of the same name ("priority"), that wins. */
@@ -85,19 +86,22 @@ static const struct cib_resource *parameter_meta_owner(const struct cib *cib,
 }
 
 /* The configuration of the resource that the command names. NULL with `err`. */
-static const struct cib_resource *parameter_named(const struct command_input *input, struct error *err)
+static const struct cib_resource *parameter_named(const struct command_input *input,
+						  struct error *err)
 {
 	const struct cluster *cluster = input->cluster;
 	const struct cib_resource *named = lookup_cib(cluster, input->values[0]);
 	if (named != NULL && named->kind == CIB_TEMPLATE)
-		return error_null(err, "%s is a template, which crm_resource cannot change", named->id);
+		return error_null(err, "%s is a template, which crm_resource cannot change",
+				  named->id);
 	if (named != NULL)
 		return named;
 	size_t index = lookup_resource(cluster, input->values[0], err);
 	if (index == CLUSTER_NONE)
 		return NULL;
 	if (cluster->resources[index].cib == NULL)
-		return error_null(err, "the configuration of %s is unknown%s", cluster->resources[index].pcmk->id,
+		return error_null(err, "the configuration of %s is unknown%s",
+				  cluster->resources[index].pcmk->id,
 				  cluster->cib == NULL ? ": the CIB is unavailable" : "");
 	return cluster->resources[index].cib;
 }
@@ -116,7 +120,8 @@ static bool parameter_find(const struct command_input *input, struct parameter *
 				       : parameter_sets_meta(input, named, out->name);
 	out->owner = out->is_meta ? parameter_meta_owner(input->cluster->cib, named, out->name, err)
 				  : lookup_primitive(input->cluster, input->values[0], err);
-	if (out->owner == NULL || !setting_check_name(out->is_meta ? "meta attribute" : "parameter", out->name, err))
+	if (out->owner == NULL ||
+	    !setting_check_name(out->is_meta ? "meta attribute" : "parameter", out->name, err))
 		return false;
 	const struct cib_pairs *pairs = out->is_meta ? &out->owner->meta : &out->owner->parameters;
 	if (!setting_check_own(pairs, out->owner->id, out->name, &out->pair, err))
@@ -170,8 +175,8 @@ static bool parameter_can_set(const struct command_input *input, struct error *e
 		return false;
 	if (!input->force && !parameter_check_effect(input, &p, err))
 		return false;
-	bool undecided =
-		parameter_is_ambiguous(input, p.owner, p.name) && setting_check_agent(input, p.owner) == NULL;
+	bool undecided = parameter_is_ambiguous(input, p.owner, p.name) &&
+			 setting_check_agent(input, p.owner) == NULL;
 	return undecided || p.pair == NULL || strcmp(p.pair->value, value) != 0 ||
 	       error_set(err, "%s of %s is already %s", p.name, p.owner->id, value);
 }
@@ -182,19 +187,24 @@ static bool parameter_can_delete(const struct command_input *input, struct error
 	if (!parameter_find(input, &p, err))
 		return false;
 	if (p.pair == NULL)
-		return setting_check_missing(p.is_meta ? &p.owner->meta : &p.owner->parameters, p.owner->id, parameter_is_meta_command(input) ? "meta attribute" : "parameter", p.name, err);
+		return setting_check_missing(
+			p.is_meta ? &p.owner->meta : &p.owner->parameters, p.owner->id,
+			parameter_is_meta_command(input) ? "meta attribute" : "parameter", p.name,
+			err);
 	return p.pair->from == NULL ||
 	       error_set(err, "%s inherits %s from %s; override it with another value instead",
 			 p.owner->id, p.name, p.pair->from);
 }
 
 /* Says which value applies after a meta attribute is deleted, and which members do not inherit it. */
-static void parameter_note_inheritance(const struct cib *cib, struct plan *plan, const struct parameter *p, const char *value)
+static void parameter_note_inheritance(const struct cib *cib, struct plan *plan,
+				       const struct parameter *p, const char *value)
 {
 	const char *inherited = cib_meta_around(cib, p->owner, p->name);
 	if (value == NULL && inherited != NULL)
 		plan_note_add(plan, "%s will inherit %s=%s", p->owner->id, p->name, inherited);
-	for (const struct cib_resource *r = p->owner; (r = resource_meta_next_member(cib, p->owner, r)) != NULL;) {
+	for (const struct cib_resource *r = p->owner;
+	     (r = resource_meta_next_member(cib, p->owner, r)) != NULL;) {
 		const char *own = resource_meta_own(cib, r, p->name);
 		if (own != NULL)
 			plan_note_add(plan, "%s keeps its own %s=%s", r->id, p->name, own);
@@ -203,7 +213,7 @@ static void parameter_note_inheritance(const struct cib *cib, struct plan *plan,
 
 /* Adds the step to a plan. `value` NULL: the setting is deleted. */
 static void parameter_change(const struct command_input *input, struct plan *plan,
-				     const struct parameter *p, const char *value, const char *text)
+			     const struct parameter *p, const char *value, const char *text)
 {
 	const char *id = plan->target = arena_strdup(plan->arena, p->owner->id);
 	if (!p->is_meta) {
@@ -272,7 +282,9 @@ static bool parameter_plan_delete(const struct command_input *input, struct plan
 	if (!parameter_find(input, &p, err) || p.pair == NULL)
 		return false;
 	plan->summary = arena_printf(plan->arena, "delete %s of %s", p.name, p.owner->id);
-	parameter_change(input, plan, &p, NULL, arena_printf(plan->arena, "delete %s of %s (was %s)", p.name, p.owner->id, p.pair->value));
+	parameter_change(input, plan, &p, NULL,
+			 arena_printf(plan->arena, "delete %s of %s (was %s)", p.name, p.owner->id,
+				      p.pair->value));
 	return true;
 }
 
@@ -304,7 +316,9 @@ static const struct command commands[] = {
 		.name = "set-meta",
 		.letters = "a",
 		.help = "Set a resource's meta attribute, such as resource-stickiness",
-		.arguments = { { .kind = ARGUMENT_RESOURCE }, { .kind = ARGUMENT_META }, { .kind = ARGUMENT_VALUE } },
+		.arguments = { { .kind = ARGUMENT_RESOURCE },
+			       { .kind = ARGUMENT_META },
+			       { .kind = ARGUMENT_VALUE } },
 		.options = COMMAND_FORCE,
 		.risk = RISK_STOPS,
 		.killable = true,

@@ -132,7 +132,8 @@ struct condition *plan_find_expected(const struct plan *plan, const struct condi
 	VEC_FOREACH (struct condition, known, &plan->expected) {
 		if (known->kind == condition->kind && same_or_none(known->name, condition->name) &&
 		    same_or_none(known->place, condition->place) &&
-		    same_or_none(known->instance, condition->instance) && same_or_none(known->operation, condition->operation))
+		    same_or_none(known->instance, condition->instance) &&
+		    same_or_none(known->operation, condition->operation))
 			return known;
 	}
 	return NULL;

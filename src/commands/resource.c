@@ -273,7 +273,8 @@ static bool resource_can_maintenance(const struct command_input *input, struct e
 	if (whole == NULL)
 		return error_set(err, "the configuration of %s is unknown", id);
 	bool differs = false;
-	for (const struct cib_resource *r = whole; r != NULL; r = resource_meta_next_member(cluster->cib, whole, r)) {
+	for (const struct cib_resource *r = whole; r != NULL;
+	     r = resource_meta_next_member(cluster->cib, whole, r)) {
 		const struct cib_pair *own;
 		if (!setting_check_own(&r->meta, r->id, MAINTENANCE, &own, err))
 			return false;
@@ -282,14 +283,16 @@ static bool resource_can_maintenance(const struct command_input *input, struct e
 	return differs || error_set(err, "%s is %s in maintenance", id, on ? "already" : "not");
 }
 
-static bool resource_plan_maintenance(const struct command_input *input, struct plan *plan, UNUSED struct error *err)
+static bool resource_plan_maintenance(const struct command_input *input, struct plan *plan,
+				      UNUSED struct error *err)
 {
 	struct command_input named = *input;
 	size_t whole;
 	bool on = strcmp(input->values[0], "on") == 0;
 	named.values[0] = input->values[1];
 	const char *id = aim_at_whole(&named, plan, &whole);
-	plan->summary = arena_printf(plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", id);
+	plan->summary = arena_printf(
+		plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", id);
 	top_level_maintain(input, plan, id, on);
 	return true;
 }
@@ -553,7 +556,8 @@ static const struct command commands[] = {
 		.name = "resource-maintenance",
 		.letters = "ix",
 		.help = "Put a resource in maintenance, where it is not monitored, or take it out",
-		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" }, { .kind = ARGUMENT_RESOURCE } },
+		.arguments = { { .kind = ARGUMENT_CHOICE, .choices = "on|off" },
+			       { .kind = ARGUMENT_RESOURCE } },
 		.ways = "Put it in maintenance|Take it out of maintenance",
 		.risk = RISK_LOW,
 		.killable = true,

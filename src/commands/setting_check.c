@@ -11,19 +11,24 @@
 
 bool setting_check_cib(const struct cluster *cluster, struct error *err)
 {
-	return cluster->cib != NULL || error_set(err, "the configuration is unknown: the CIB is unavailable");
+	return cluster->cib != NULL ||
+	       error_set(err, "the configuration is unknown: the CIB is unavailable");
 }
 
 bool setting_check_name(const char *what, const char *name, struct error *err)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-#:";
+	static const char plain[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-#:";
 	if (strchr(name, '=') != NULL)
-		return error_set(err, "'%.*s=' is not a valid %s name; put a space between name and value", (int)strcspn(name, "="), name, what);
-	return (name[0] != '\0' && name[strspn(name, plain)] == '\0') || error_set(err, "'%s' is not a valid %s name", name, what);
+		return error_set(
+			err, "'%.*s=' is not a valid %s name; put a space between name and value",
+			(int)strcspn(name, "="), name, what);
+	return (name[0] != '\0' && name[strspn(name, plain)] == '\0') ||
+	       error_set(err, "'%s' is not a valid %s name", name, what);
 }
 
-bool setting_check_own(const struct cib_pairs *pairs, const char *owner, const char *name, const struct cib_pair **own,
-		       struct error *err)
+bool setting_check_own(const struct cib_pairs *pairs, const char *owner, const char *name,
+		       const struct cib_pair **own, struct error *err)
 {
 	*own = NULL;
 	for (size_t i = 0; i < pairs->count; i++) {
@@ -33,21 +38,34 @@ bool setting_check_own(const struct cib_pairs *pairs, const char *owner, const c
 		if (pair->conditional)
 			return error_set(err, "%s of %s is set by a rule in the CIB", name, owner);
 		if (pair->repeated)
-			return error_set(err, "%s of %s is set in several attribute sets; remove all but one with cibadmin first", name, owner);
+			return error_set(err,
+					 "%s of %s is set in several attribute sets; remove all "
+					 "but one with cibadmin first",
+					 name, owner);
 		if (pair->shared)
-			return error_set(err, "%s of %s is a reference (id-ref); change it where it is defined", name, owner);
+			return error_set(
+				err,
+				"%s of %s is a reference (id-ref); change it where it is defined",
+				name, owner);
 		*own = pair;
 	}
 	return true;
 }
 
-bool setting_check_value(const char *owner, const char *name, const struct cib_pair *pair, const char *value, struct error *err)
+bool setting_check_value(const char *owner, const char *name, const struct cib_pair *pair,
+			 const char *value, struct error *err)
 {
 	/* Every user sees the arguments of a running program, and the journal keeps them. */
-	if ((pair != NULL && pair->masked) || secret_is_pair(name, strlen(name), value, strlen(value)))
-		return error_set(err, "%s of %s is a secret, which holter does not show or store; set it with another tool", name, owner);
+	if ((pair != NULL && pair->masked) ||
+	    secret_is_pair(name, strlen(name), value, strlen(value)))
+		return error_set(err,
+				 "%s of %s is a secret, which holter does not show or store; set "
+				 "it with another tool",
+				 name, owner);
 	return !text_has_prefix_of("value++|value+=", value) ||
-	       error_set(err, "Pacemaker would compute '%s' from the present value; specify the result", value);
+	       error_set(err,
+			 "Pacemaker would compute '%s' from the present value; specify the result",
+			 value);
 }
 
 bool setting_check_refuse(const char *nearest, struct error *err, const char *fmt, ...)
@@ -60,7 +78,8 @@ bool setting_check_refuse(const char *nearest, struct error *err, const char *fm
 }
 
 /* Says what is wrong with a name that the cluster's Pacemaker does not read in this scope. */
-static bool setting_check_unknown(enum cib_option_scope scope, int32_t features, const char *name, struct error *err)
+static bool setting_check_unknown(enum cib_option_scope scope, int32_t features, const char *name,
+				  struct error *err)
 {
 	static const struct {
 		const char *what;
@@ -71,10 +90,12 @@ static bool setting_check_unknown(enum cib_option_scope scope, int32_t features,
 		[CIB_OPTION_OPERATION] = { "operation attribute", "set-operation" },
 	};
 	if (cib_option_find(scope, 0, name) != NULL)
-		return setting_check_refuse(NULL, err, "this version of Pacemaker has no %s %s", scopes[scope].what, name);
+		return setting_check_refuse(NULL, err, "this version of Pacemaker has no %s %s",
+					    scopes[scope].what, name);
 	for (size_t other = 0; other < ARRAY_SIZE(scopes); other++) {
 		if (cib_option_find((enum cib_option_scope)other, features, name) != NULL)
-			return error_set(err, "%s is no %s; use %s", name, scopes[scope].what, scopes[other].command);
+			return error_set(err, "%s is no %s; use %s", name, scopes[scope].what,
+					 scopes[other].command);
 	}
 	struct arena *arena = arena_new();
 	const char *nearest = text_nearest(name, cib_option_names(scope, features, arena));
@@ -84,8 +105,8 @@ static bool setting_check_unknown(enum cib_option_scope scope, int32_t features,
 	return setting_check_refuse(nearest, err, "unknown %s %s", scopes[scope].what, name);
 }
 
-bool setting_check_option(const struct command_input *input, enum cib_option_scope scope, const char *name, const char *value,
-			  struct error *err)
+bool setting_check_option(const struct command_input *input, enum cib_option_scope scope,
+			  const char *name, const char *value, struct error *err)
 {
 	if (input->force)
 		return true;
@@ -98,17 +119,20 @@ bool setting_check_option(const struct command_input *input, enum cib_option_sco
 	return cib_option_check(option, name, value, err);
 }
 
-bool setting_check_missing(const struct cib_pairs *pairs, const char *owner, const char *what, const char *name, struct error *err)
+bool setting_check_missing(const struct cib_pairs *pairs, const char *owner, const char *what,
+			   const char *name, struct error *err)
 {
 	for (size_t i = 0; i < pairs->count; i++) {
 		const char *const other[] = { pairs->items[i].name, NULL };
 		if (text_nearest(name, other) != NULL)
-			return error_set(err, "%s has no %s %s; did you mean %s?", owner, what, name, other[0]);
+			return error_set(err, "%s has no %s %s; did you mean %s?", owner, what,
+					 name, other[0]);
 	}
 	return error_set(err, "%s has no %s %s", owner, what, name);
 }
 
-const struct agent_parameters *setting_check_agent(const struct command_input *input, const struct cib_resource *r)
+const struct agent_parameters *setting_check_agent(const struct command_input *input,
+						   const struct cib_resource *r)
 {
 	const struct agent_parameters *agent = input->agents;
 	while (agent != NULL && !same_text(agent->agent, r->agent))

@@ -50,7 +50,8 @@ bool step_change_constrains(const struct step_change *change)
 
 static bool step_change_is_of_constraint(const struct step_change *change)
 {
-	return step_change_constrains(change) || change->kind == CHANGE_CONSTRAIN || change->kind == CHANGE_UNCONSTRAIN;
+	return step_change_constrains(change) || change->kind == CHANGE_CONSTRAIN ||
+	       change->kind == CHANGE_UNCONSTRAIN;
 }
 
 bool step_change_overlaps(const struct step_change *a, const struct step_change *b)

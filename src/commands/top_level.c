@@ -190,18 +190,25 @@ void top_level_manage(const struct command_input *input, struct plan *plan, cons
 			 "true");
 }
 
-void top_level_maintain(const struct command_input *input, struct plan *plan, const char *id, bool on)
+void top_level_maintain(const struct command_input *input, struct plan *plan, const char *id,
+			bool on)
 {
 	const struct cib *cib = input->cluster->cib;
 	const struct cib_resource *whole = lookup_cib(input->cluster, id);
-	for (const struct cib_resource *r = whole; r != NULL; r = resource_meta_next_member(cib, whole, r)) {
-		const char *now = r == whole ? cib_value(&r->meta, MAINTENANCE) : resource_meta_own(cib, r, MAINTENANCE);
+	for (const struct cib_resource *r = whole; r != NULL;
+	     r = resource_meta_next_member(cib, whole, r)) {
+		const char *now = r == whole ? cib_value(&r->meta, MAINTENANCE)
+					     : resource_meta_own(cib, r, MAINTENANCE);
 		if (value_true(now) == on || (r != whole && now == NULL))
 			continue;
 		/* The value that applies when its own is deleted. */
-		const char *rest = r == whole ? cib_meta_around(cib, r, MAINTENANCE) : resource_meta_of_template(cib, r, MAINTENANCE);
+		const char *rest = r == whole ? cib_meta_around(cib, r, MAINTENANCE)
+					      : resource_meta_of_template(cib, r, MAINTENANCE);
 		const char *off = value_true(rest) ? "false" : NULL;
-		set_meta(input, plan, arena_printf(plan->arena, on ? "put %s in maintenance" : "take %s out of maintenance", r->id),
+		set_meta(input, plan,
+			 arena_printf(plan->arena,
+				      on ? "put %s in maintenance" : "take %s out of maintenance",
+				      r->id),
 			 r->id, MAINTENANCE, on ? "true" : off);
 	}
 }

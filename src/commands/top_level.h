@@ -32,4 +32,5 @@ bool top_level_is_set_unmanaged(const struct cluster *cluster, const char *id);
 void top_level_undo_settings(struct plan *plan, size_t first, size_t count, const char *id);
 
 /* Puts a configured resource in maintenance or takes it out, also the members that have a value of their own. */
-void top_level_maintain(const struct command_input *input, struct plan *plan, const char *id, bool on);
+void top_level_maintain(const struct command_input *input, struct plan *plan, const char *id,
+			bool on);

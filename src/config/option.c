@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <strings.h>
 
 #include "base/attr.h"
 #include "base/num.h"
@@ -117,7 +116,8 @@ static bool is_optional(const struct option_row *row)
 /* Whether a word is a value such as -1 or -INFINITY, which getopt_long() would take for options. */
 static bool option_is_negative(const char *word)
 {
-	return word[0] == '-' && (isdigit((unsigned char)word[1]) || strcasecmp(word + 1, "INFINITY") == 0);
+	return word[0] == '-' &&
+	       (isdigit((unsigned char)word[1]) || strcasecmp(word + 1, "INFINITY") == 0);
 }
 
 /* Adds a word that is no option. `*extra` gets the first one for which there is no room. */
@@ -158,7 +158,8 @@ bool options_parse(unsigned command, int argc, char **argv,
 		while (command == FOR_DO && optind < argc && option_is_negative(argv[optind]))
 			option_add_word(words, argv[optind++], &extra);
 		int at = optind;
-		int c = getopt_long(argc, argv, "-:h", longs, NULL); /* "-": a word is returned as 1 */
+		int c = getopt_long(argc, argv, "-:h", longs,
+				    NULL); /* "-": a word is returned as 1 */
 		if (c == -1)
 			break;
 		if (c == 1) {

@@ -82,7 +82,9 @@ static bool read_words(const struct command *command, size_t count, const char *
 		while (argc <= PALETTE_TYPED_MAX && (argv[argc] = strsep(&rest, " ")) != NULL)
 			argc++;
 	}
-	if ((command->options & COMMAND_FORCE) != 0 && count > 0 && count <= COMMAND_ARGUMENTS_MAX && argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT)
+	if ((command->options & COMMAND_FORCE) != 0 && count > 0 &&
+	    count <= COMMAND_ARGUMENTS_MAX &&
+	    argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT)
 		input->force = action_words_cut_force(argv[argc - 1]);
 	return options_parse(FOR_DO, argc, argv, set_option, input, &words, err) &&
 	       command_read(command, words.items, words.count, input, err);

@@ -131,12 +131,15 @@ static void palette_offer_parameters(struct choice *choice, const struct world_c
 	const struct cib_resource *r = wc == NULL || wc->cluster == NULL
 					       ? NULL
 					       : lookup_primitive(wc->cluster, name, &err);
-	for (size_t i = 0; r != NULL && argument == PALETTE_OPERATION && i < r->operation_count; i++) {
+	for (size_t i = 0; r != NULL && argument == PALETTE_OPERATION && i < r->operation_count;
+	     i++) {
 		const struct cib_operation *op = &r->operations[i];
-		snprintf(name, sizeof(name), "%s%s%s", text_or(op->name, ""), op->interval_ms > 0 ? ":" : "", op->interval_ms > 0 ? op->interval : "");
+		snprintf(name, sizeof(name), "%s%s%s", text_or(op->name, ""),
+			 op->interval_ms > 0 ? ":" : "", op->interval_ms > 0 ? op->interval : "");
 		palette_offer(choice, name, text_or(op->role, "operation"));
 	}
-	for (size_t i = 0; r != NULL && argument == PALETTE_PARAMETER && i < r->parameters.count; i++)
+	for (size_t i = 0; r != NULL && argument == PALETTE_PARAMETER && i < r->parameters.count;
+	     i++)
 		palette_offer(choice, r->parameters.items[i].name, r->parameters.items[i].value);
 }
 
@@ -229,12 +232,16 @@ static const struct cib *palette_cib(const struct world_cluster *wc)
 	return wc == NULL || wc->cluster == NULL ? NULL : wc->cluster->cib;
 }
 
-static void palette_offer_options(struct choice *choice, const struct world_cluster *wc, enum cib_option_scope scope)
+static void palette_offer_options(struct choice *choice, const struct world_cluster *wc,
+				  enum cib_option_scope scope)
 {
 	const struct cib *cib = palette_cib(wc);
 	const struct cib_option *o = NULL;
-	while (cib != NULL && (o = cib_option_next(scope, cib_features(cib->feature_set), o)) != NULL) {
-		const char *value = scope == CIB_OPTION_PROPERTY ? text_or(cib_option_value(cib, o->name), o->fallback) : NULL;
+	while (cib != NULL &&
+	       (o = cib_option_next(scope, cib_features(cib->feature_set), o)) != NULL) {
+		const char *value = scope == CIB_OPTION_PROPERTY
+					    ? text_or(cib_option_value(cib, o->name), o->fallback)
+					    : NULL;
 		if (!o->generated)
 			palette_offer(choice, cib_option_name_in(cib, o->name), text_or(value, ""));
 	}
@@ -259,7 +266,8 @@ static void palette_offer_constraints(struct choice *choice, const struct world_
 	const struct cib *cib = palette_cib(wc);
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
 		if (cib->constraints[i].id != NULL)
-			palette_offer(choice, cib->constraints[i].id, cib_constraint_kind_name(cib->constraints[i].kind));
+			palette_offer(choice, cib->constraints[i].id,
+				      cib_constraint_kind_name(cib->constraints[i].kind));
 	}
 }
 

@@ -112,7 +112,8 @@ bool cib_has_new_roles(const struct cib *cib)
 		return true;
 	const char *version = cib->schema + strlen(prefix);
 	const char *dot = strchr(version, '.');
-	if (dot == NULL || !num_i64_bytes(version, (size_t)(dot - version), 0, 99, &major) || !num_i64(dot + 1, 0, 99, &minor))
+	if (dot == NULL || !num_i64_bytes(version, (size_t)(dot - version), 0, 99, &major) ||
+	    !num_i64(dot + 1, 0, 99, &minor))
 		return true;
 	return major > 3 || (major == 3 && minor >= 7);
 }

@@ -101,7 +101,8 @@ struct cib_resource {
 	struct cib_pairs parameters;
 	struct cib_pairs meta; /* own, its template's, what is around it, rsc_defaults */
 	struct cib_pairs utilization;
-	struct cib_pairs container; /* BUNDLE: a pair for each element, "network" and "control-port=3123" */
+	struct cib_pairs
+		container; /* BUNDLE: a pair for each element, "network" and "control-port=3123" */
 	const struct cib_operation *operations;
 	size_t operation_count;
 };
@@ -144,7 +145,8 @@ struct cib_expression {
 	const char *agent[3]; /* class, provider and type; NULL: any */
 	const char *name;
 	const char *interval;
-	const char *calendar; /* the <date_spec> or <duration> of a date: "hours=9-16 weekdays=1-5"; or NULL */
+	const char *
+		calendar; /* the <date_spec> or <duration> of a date: "hours=9-16 weekdays=1-5"; or NULL */
 };
 
 struct cib_rule {

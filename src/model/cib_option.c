@@ -29,19 +29,19 @@ int32_t cib_features(const char *feature_set)
 	return CIB_FEATURES((int32_t)parts[0], (int32_t)parts[1], (int32_t)parts[2]);
 }
 
-	static const struct {
-		const char *name;
-		const char *earlier;
-	} renamed[] = {
-		{ "cancel-removed-actions", "stop-orphan-actions" },
-		{ "fencing-action", "stonith-action" },
-		{ "fencing-enabled", "stonith-enabled" },
-		{ "fencing-max-attempts", "stonith-max-attempts" },
-		{ "fencing-reaction", "fence-reaction" },
-		{ "fencing-timeout", "stonith-timeout" },
-		{ "fencing-watchdog-timeout", "stonith-watchdog-timeout" },
-		{ "stop-removed-resources", "stop-orphan-resources" },
-	};
+static const struct {
+	const char *name;
+	const char *earlier;
+} renamed[] = {
+	{ "cancel-removed-actions", "stop-orphan-actions" },
+	{ "fencing-action", "stonith-action" },
+	{ "fencing-enabled", "stonith-enabled" },
+	{ "fencing-max-attempts", "stonith-max-attempts" },
+	{ "fencing-reaction", "fence-reaction" },
+	{ "fencing-timeout", "stonith-timeout" },
+	{ "fencing-watchdog-timeout", "stonith-watchdog-timeout" },
+	{ "stop-removed-resources", "stop-orphan-resources" },
+};
 
 const char *cib_option_current(const char *name)
 {
@@ -159,36 +159,74 @@ static const struct cib_option properties[] = {
 	{ .name = "election-timeout", .type = CIB_OPTION_DURATION, .fallback = "2min" },
 	{ .name = "enable-acl", .type = CIB_OPTION_BOOLEAN, .fallback = "false" },
 	{ .name = "enable-startup-probes", .type = CIB_OPTION_BOOLEAN, .fallback = "true" },
-	{ .name = "fence-remote-without-quorum", .type = CIB_OPTION_BOOLEAN, .since = RELEASE_2_1_9 },
-	{ .name = "fencing-action", .type = CIB_OPTION_CHOICE, .fallback = "reboot", .choices = "reboot|off", .since = RELEASE_3_0_0 },
-	{ .name = "fencing-action", .type = CIB_OPTION_CHOICE, .fallback = "reboot", .choices = "reboot|off", .old_choices = "poweroff", .until = RELEASE_3_0_0 },
+	{ .name = "fence-remote-without-quorum",
+	  .type = CIB_OPTION_BOOLEAN,
+	  .since = RELEASE_2_1_9 },
+	{ .name = "fencing-action",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "reboot",
+	  .choices = "reboot|off",
+	  .since = RELEASE_3_0_0 },
+	{ .name = "fencing-action",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "reboot",
+	  .choices = "reboot|off",
+	  .old_choices = "poweroff",
+	  .until = RELEASE_3_0_0 },
 	{ .name = "fencing-enabled", .type = CIB_OPTION_BOOLEAN, .fallback = "true" },
 	{ .name = "fencing-max-attempts", .type = CIB_OPTION_SCORE, .fallback = "10" },
-	{ .name = "fencing-reaction", .type = CIB_OPTION_CHOICE, .fallback = "stop", .choices = "stop|panic" },
+	{ .name = "fencing-reaction",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "stop",
+	  .choices = "stop|panic" },
 	{ .name = "fencing-timeout", .type = CIB_OPTION_DURATION, .fallback = "60s" },
 	{ .name = "fencing-watchdog-timeout", .type = CIB_OPTION_SIGNED_DURATION, .fallback = "0" },
-	{ .name = "have-watchdog", .type = CIB_OPTION_BOOLEAN, .fallback = "false", .generated = true },
+	{ .name = "have-watchdog",
+	  .type = CIB_OPTION_BOOLEAN,
+	  .fallback = "false",
+	  .generated = true },
 	{ .name = "join-finalization-timeout", .type = CIB_OPTION_DURATION, .fallback = "30min" },
 	{ .name = "join-integration-timeout", .type = CIB_OPTION_DURATION, .fallback = "3min" },
 	{ .name = "last-lrm-refresh", .type = CIB_OPTION_TEXT, .generated = true },
 	{ .name = "load-threshold", .type = CIB_OPTION_PERCENTAGE, .fallback = "80%" },
 	{ .name = "maintenance-mode", .type = CIB_OPTION_BOOLEAN, .fallback = "false" },
 	{ .name = "migration-limit", .type = CIB_OPTION_INTEGER, .fallback = "-1" },
-	{ .name = "no-quorum-policy", .type = CIB_OPTION_CHOICE, .fallback = "stop", .choices = "stop|freeze|ignore|demote|fence", .old_choices = "suicide", .since = RELEASE_2_1_9 },
-	{ .name = "no-quorum-policy", .type = CIB_OPTION_CHOICE, .fallback = "stop", .choices = "stop|freeze|ignore|demote|suicide", .until = RELEASE_2_1_9 },
+	{ .name = "no-quorum-policy",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "stop",
+	  .choices = "stop|freeze|ignore|demote|fence",
+	  .old_choices = "suicide",
+	  .since = RELEASE_2_1_9 },
+	{ .name = "no-quorum-policy",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "stop",
+	  .choices = "stop|freeze|ignore|demote|suicide",
+	  .until = RELEASE_2_1_9 },
 	{ .name = "node-action-limit", .type = CIB_OPTION_INTEGER, .fallback = "0" },
 	{ .name = "node-health-base", .type = CIB_OPTION_SCORE, .fallback = "0" },
 	{ .name = "node-health-green", .type = CIB_OPTION_SCORE, .fallback = "0" },
 	{ .name = "node-health-red", .type = CIB_OPTION_SCORE, .fallback = "-INFINITY" },
-	{ .name = "node-health-strategy", .type = CIB_OPTION_CHOICE, .fallback = "none", .choices = "none|migrate-on-red|only-green|progressive|custom" },
+	{ .name = "node-health-strategy",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "none",
+	  .choices = "none|migrate-on-red|only-green|progressive|custom" },
 	{ .name = "node-health-yellow", .type = CIB_OPTION_SCORE, .fallback = "0" },
-	{ .name = "node-pending-timeout", .type = CIB_OPTION_DURATION, .fallback = "0", .since = RELEASE_2_1_7 },
+	{ .name = "node-pending-timeout",
+	  .type = CIB_OPTION_DURATION,
+	  .fallback = "0",
+	  .since = RELEASE_2_1_7 },
 	{ .name = "pe-error-series-max", .type = CIB_OPTION_INTEGER, .fallback = "-1" },
 	{ .name = "pe-input-series-max", .type = CIB_OPTION_INTEGER, .fallback = "4000" },
 	{ .name = "pe-warn-series-max", .type = CIB_OPTION_INTEGER, .fallback = "5000" },
-	{ .name = "placement-strategy", .type = CIB_OPTION_CHOICE, .fallback = "default", .choices = "default|utilization|minimal|balanced" },
+	{ .name = "placement-strategy",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "default",
+	  .choices = "default|utilization|minimal|balanced" },
 	{ .name = "priority-fencing-delay", .type = CIB_OPTION_DURATION, .fallback = "0" },
-	{ .name = "remove-after-stop", .type = CIB_OPTION_BOOLEAN, .fallback = "false", .until = RELEASE_3_0_0 },
+	{ .name = "remove-after-stop",
+	  .type = CIB_OPTION_BOOLEAN,
+	  .fallback = "false",
+	  .until = RELEASE_3_0_0 },
 	{ .name = "shutdown-escalation", .type = CIB_OPTION_DURATION, .fallback = "20min" },
 	{ .name = "shutdown-lock", .type = CIB_OPTION_BOOLEAN, .fallback = "false" },
 	{ .name = "shutdown-lock-limit", .type = CIB_OPTION_DURATION, .fallback = "0" },
@@ -203,7 +241,10 @@ static const struct cib_option properties[] = {
 
 static const struct cib_option metas[] = {
 	{ .name = "allow-migrate", .type = CIB_OPTION_BOOLEAN },
-	{ .name = "allow-unhealthy-nodes", .type = CIB_OPTION_BOOLEAN, .fallback = "false", .since = RELEASE_2_1_3 },
+	{ .name = "allow-unhealthy-nodes",
+	  .type = CIB_OPTION_BOOLEAN,
+	  .fallback = "false",
+	  .since = RELEASE_2_1_3 },
 	{ .name = "clone-max", .type = CIB_OPTION_COUNT },
 	{ .name = "clone-min", .type = CIB_OPTION_COUNT, .fallback = "0" },
 	{ .name = "clone-node-max", .type = CIB_OPTION_COUNT, .fallback = "1" },
@@ -220,8 +261,16 @@ static const struct cib_option metas[] = {
 	{ .name = "master-max", .type = CIB_OPTION_COUNT },
 	{ .name = "master-node-max", .type = CIB_OPTION_COUNT },
 	{ .name = "migration-threshold", .type = CIB_OPTION_SCORE, .fallback = "INFINITY" },
-	{ .name = "multiple-active", .type = CIB_OPTION_CHOICE, .fallback = "stop_start", .choices = "block|stop_only|stop_start|stop_unexpected", .since = RELEASE_2_1_3 },
-	{ .name = "multiple-active", .type = CIB_OPTION_CHOICE, .fallback = "stop_start", .choices = "block|stop_only|stop_start", .until = RELEASE_2_1_3 },
+	{ .name = "multiple-active",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "stop_start",
+	  .choices = "block|stop_only|stop_start|stop_unexpected",
+	  .since = RELEASE_2_1_3 },
+	{ .name = "multiple-active",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "stop_start",
+	  .choices = "block|stop_only|stop_start",
+	  .until = RELEASE_2_1_3 },
 	{ .name = "notify", .type = CIB_OPTION_BOOLEAN, .fallback = "false" },
 	{ .name = "ordered", .type = CIB_OPTION_BOOLEAN },
 	{ .name = "priority", .type = CIB_OPTION_SCORE, .fallback = "0" },
@@ -234,10 +283,19 @@ static const struct cib_option metas[] = {
 	{ .name = "remote-connect-timeout", .type = CIB_OPTION_DURATION, .fallback = "60s" },
 	{ .name = "remote-node", .type = CIB_OPTION_TEXT },
 	{ .name = "remote-port", .type = CIB_OPTION_COUNT, .fallback = "3121" },
-	{ .name = "requires", .type = CIB_OPTION_CHOICE, .choices = "nothing|quorum|fencing|unfencing" },
+	{ .name = "requires",
+	  .type = CIB_OPTION_CHOICE,
+	  .choices = "nothing|quorum|fencing|unfencing" },
 	{ .name = "resource-stickiness", .type = CIB_OPTION_SCORE },
-	{ .name = "restart-type", .type = CIB_OPTION_CHOICE, .choices = "restart|ignore", .until = RELEASE_3_0_0 },
-	{ .name = "target-role", .type = CIB_OPTION_CHOICE, .fallback = "Started", .choices = "Started|Stopped|Promoted|Unpromoted", .old_choices = "Master|Slave" },
+	{ .name = "restart-type",
+	  .type = CIB_OPTION_CHOICE,
+	  .choices = "restart|ignore",
+	  .until = RELEASE_3_0_0 },
+	{ .name = "target-role",
+	  .type = CIB_OPTION_CHOICE,
+	  .fallback = "Started",
+	  .choices = "Started|Stopped|Promoted|Unpromoted",
+	  .old_choices = "Master|Slave" },
 	{ 0 },
 };
 
@@ -246,22 +304,29 @@ static const struct cib_option operations[] = {
 	{ .name = "enabled", .type = CIB_OPTION_BOOLEAN, .fallback = "true" },
 	{ .name = "interval", .type = CIB_OPTION_DURATION },
 	{ .name = "interval-origin", .type = CIB_OPTION_TEXT },
-	{ .name = "on-fail", .type = CIB_OPTION_CHOICE, .choices = "ignore|block|demote|stop|restart|standby|fence|restart-container" },
+	{ .name = "on-fail",
+	  .type = CIB_OPTION_CHOICE,
+	  .choices = "ignore|block|demote|stop|restart|standby|fence|restart-container" },
 	{ .name = "record-pending", .type = CIB_OPTION_BOOLEAN, .fallback = "true" },
-	{ .name = "role", .type = CIB_OPTION_CHOICE, .choices = "Started|Stopped|Promoted|Unpromoted", .old_choices = "Master|Slave" },
+	{ .name = "role",
+	  .type = CIB_OPTION_CHOICE,
+	  .choices = "Started|Stopped|Promoted|Unpromoted",
+	  .old_choices = "Master|Slave" },
 	{ .name = "start-delay", .type = CIB_OPTION_DURATION },
 	{ .name = "timeout", .type = CIB_OPTION_DURATION, .fallback = "20s" },
 	{ 0 },
 };
 
-const struct cib_option *cib_option_next(enum cib_option_scope scope, int32_t features, const struct cib_option *at)
+const struct cib_option *cib_option_next(enum cib_option_scope scope, int32_t features,
+					 const struct cib_option *at)
 {
 	static const struct cib_option *const tables[] = {
 		[CIB_OPTION_PROPERTY] = properties,
 		[CIB_OPTION_META] = metas,
 		[CIB_OPTION_OPERATION] = operations,
 	};
-	for (const struct cib_option *o = at == NULL ? tables[scope] : at + 1; o->name != NULL; o++) {
+	for (const struct cib_option *o = at == NULL ? tables[scope] : at + 1; o->name != NULL;
+	     o++) {
 		if (features == 0 && (at == NULL || strcmp(o->name, at->name) != 0))
 			return o;
 		if (features != 0 && features >= o->since && (o->until == 0 || features < o->until))
@@ -270,7 +335,8 @@ const struct cib_option *cib_option_next(enum cib_option_scope scope, int32_t fe
 	return NULL;
 }
 
-const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t features, const char *name)
+const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t features,
+					 const char *name)
 {
 	const char *current = scope == CIB_OPTION_PROPERTY ? cib_option_current(name) : name;
 	const struct cib_option *option = cib_option_next(scope, features, NULL);
@@ -279,10 +345,12 @@ const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t fe
 	return option;
 }
 
-const char *const *cib_option_names(enum cib_option_scope scope, int32_t features, struct arena *arena)
+const char *const *cib_option_names(enum cib_option_scope scope, int32_t features,
+				    struct arena *arena)
 {
 	struct vec names = { 0 };
-	for (const struct cib_option *o = NULL; (o = cib_option_next(scope, features, o)) != NULL;) {
+	for (const struct cib_option *o = NULL;
+	     (o = cib_option_next(scope, features, o)) != NULL;) {
 		VEC_PUSH(&names, const char *, o->name);
 		if (cib_option_earlier(o->name) != NULL)
 			VEC_PUSH(&names, const char *, cib_option_earlier(o->name));
@@ -301,7 +369,8 @@ static bool cib_option_is_number(const char *value, const char *units)
 
 static bool cib_option_is_duration(const char *value)
 {
-	return value[0] == 'P' ? value_ms(value, -1) >= 0 : cib_option_is_number(value, "ms|msec|us|usec|s|sec|m|min|h|hr");
+	return value[0] == 'P' ? value_ms(value, -1) >= 0
+			       : cib_option_is_number(value, "ms|msec|us|usec|s|sec|m|min|h|hr");
 }
 
 /* Returns what Pacemaker expects instead of this value; NULL if it is valid. */
@@ -311,12 +380,18 @@ static const char *cib_option_expected(enum cib_option_type type, const char *va
 	switch (type) {
 	case CIB_OPTION_BOOLEAN: return value_tri(value) != TRI_UNKNOWN ? NULL : "true or false";
 	case CIB_OPTION_INTEGER: return cib_option_is_number(magnitude, "") ? NULL : "an integer";
-	case CIB_OPTION_COUNT: return cib_option_is_number(value, "") ? NULL : "an integer of 0 or more";
+	case CIB_OPTION_COUNT:
+		return cib_option_is_number(value, "") ? NULL : "an integer of 0 or more";
 	case CIB_OPTION_SCORE:
-		return value_same(magnitude, "INFINITY") || cib_option_is_number(magnitude, "") ? NULL : "an integer or INFINITY";
-	case CIB_OPTION_DURATION: return cib_option_is_duration(value) ? NULL : "a duration such as 60s";
-	case CIB_OPTION_SIGNED_DURATION: return cib_option_is_duration(magnitude) ? NULL : "a duration such as 60s";
-	case CIB_OPTION_PERCENTAGE: return cib_option_is_number(value, "%") ? NULL : "a percentage such as 80%";
+		return value_same(magnitude, "INFINITY") || cib_option_is_number(magnitude, "")
+			       ? NULL
+			       : "an integer or INFINITY";
+	case CIB_OPTION_DURATION:
+		return cib_option_is_duration(value) ? NULL : "a duration such as 60s";
+	case CIB_OPTION_SIGNED_DURATION:
+		return cib_option_is_duration(magnitude) ? NULL : "a duration such as 60s";
+	case CIB_OPTION_PERCENTAGE:
+		return cib_option_is_number(value, "%") ? NULL : "a percentage such as 80%";
 	case CIB_OPTION_TEXT:
 	case CIB_OPTION_CHOICE: break;
 	}
@@ -353,17 +428,20 @@ static const char *cib_option_join(const char *const *words, struct arena *arena
 	return arena_take(arena, &text);
 }
 
-bool cib_option_check(const struct cib_option *option, const char *name, const char *value, struct error *err)
+bool cib_option_check(const struct cib_option *option, const char *name, const char *value,
+		      struct error *err)
 {
 	struct arena *arena = arena_new();
 	const char *expected = cib_option_expected(option->type, value);
-	const char *const *choices = cib_option_split(option->type == CIB_OPTION_BOOLEAN ? "true|false" : option->choices, arena);
+	const char *const *choices = cib_option_split(
+		option->type == CIB_OPTION_BOOLEAN ? "true|false" : option->choices, arena);
 	if (option->type == CIB_OPTION_CHOICE && !cib_option_is_listed(choices, value) &&
 	    !cib_option_is_listed(cib_option_split(option->old_choices, arena), value))
 		expected = cib_option_join(choices, arena);
 	const char *nearest = text_nearest(value, choices);
 	if (expected != NULL && nearest != NULL)
-		error_set(err, "%s must be %s, not '%s'; did you mean %s?", name, expected, value, nearest);
+		error_set(err, "%s must be %s, not '%s'; did you mean %s?", name, expected, value,
+			  nearest);
 	else if (expected != NULL)
 		error_set(err, "%s must be %s, not '%s'", name, expected, value);
 	arena_free(arena);

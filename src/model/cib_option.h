@@ -65,7 +65,8 @@ enum cib_option_type {
 struct cib_option {
 	const char *name; /* the current one */
 	enum cib_option_type type;
-	const char *fallback; /* the default; NULL: none, or it depends on the resource or on how Pacemaker was built */
+	const char *
+		fallback; /* the default; NULL: none, or it depends on the resource or on how Pacemaker was built */
 	const char *choices; /* CHOICE: "stop|freeze" */
 	const char *old_choices; /* deprecated ones that are still read, or NULL */
 	int32_t since; /* the first feature set that has it in this form */
@@ -74,13 +75,17 @@ struct cib_option {
 };
 
 /* The next option that a Pacemaker with these features (0: unknown) reads, after `at` (NULL: the first); NULL at the end. */
-const struct cib_option *cib_option_next(enum cib_option_scope scope, int32_t features, const struct cib_option *at);
+const struct cib_option *cib_option_next(enum cib_option_scope scope, int32_t features,
+					 const struct cib_option *at);
 
 /* The option of a current or earlier name, or NULL. */
-const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t features, const char *name);
+const struct cib_option *cib_option_find(enum cib_option_scope scope, int32_t features,
+					 const char *name);
 
 /* The names of those options, earlier ones included, ending with NULL. */
-const char *const *cib_option_names(enum cib_option_scope scope, int32_t features, struct arena *arena);
+const char *const *cib_option_names(enum cib_option_scope scope, int32_t features,
+				    struct arena *arena);
 
 /* False with `err`, which calls the option `name`, if Pacemaker would ignore or misread the value. */
-bool cib_option_check(const struct cib_option *option, const char *name, const char *value, struct error *err);
+bool cib_option_check(const struct cib_option *option, const char *name, const char *value,
+		      struct error *err);

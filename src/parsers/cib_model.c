@@ -77,7 +77,8 @@ static void cib_model_add_set(struct build *b, const struct element *set, const 
 	const struct element *rule = element_child(real, SW_RULE);
 	for (const struct element *e = cib_resolve_first_pair(real); e != NULL;
 	     e = element_next(e)) {
-		const char *name = text_or(element_get(e, SW_NAME), element_get(element_follow(e), SW_NAME));
+		const char *name =
+			text_or(element_get(e, SW_NAME), element_get(element_follow(e), SW_NAME));
 		if (name == NULL)
 			continue;
 		size_t holder = map_get(&b->seen, name);
@@ -98,12 +99,14 @@ static void cib_model_add_set(struct build *b, const struct element *set, const 
 }
 
 /* The attributes of an element: all but the id, or only those that have no word. */
-static struct cib_pairs cib_model_attributes(struct build *b, const struct element *element, bool all)
+static struct cib_pairs cib_model_attributes(struct build *b, const struct element *element,
+					     bool all)
 {
 	for (size_t i = 0; i < element->attribute_count; i++) {
 		const struct element_attribute *a = &element->attributes[i];
 		if (a->value != NULL && a->word != SW_ID && (all || a->word == XML_WORD_UNKNOWN))
-			VEC_ADD(&b->pairs, struct cib_pair, .name = element_attribute_name(a), .value = a->value);
+			VEC_ADD(&b->pairs, struct cib_pair, .name = element_attribute_name(a),
+				.value = a->value);
 	}
 	struct cib_pairs pairs = { .count = b->pairs.count };
 	pairs.items = vec_move(&b->pairs, sizeof(struct cib_pair), b->arena);
@@ -264,14 +267,15 @@ static const char *cib_model_operation_owner(const struct cib_resource *r, const
 static void cib_model_add_container(struct build *b, const struct element *parent)
 {
 	for (const struct element *e = parent->child; e != NULL; e = e->next) {
-		if (e->word == SW_PRIMITIVE || e->word == SW_META_ATTRIBUTES || e->word == SW_INSTANCE_ATTRIBUTES ||
-		    element_name(e) == NULL)
+		if (e->word == SW_PRIMITIVE || e->word == SW_META_ATTRIBUTES ||
+		    e->word == SW_INSTANCE_ATTRIBUTES || element_name(e) == NULL)
 			continue;
 		const char *summary = element_summary(e, b->scratch);
 		bytes_reset(&b->xml);
 		secret_mask(&b->xml, summary, strlen(summary), NULL);
 		if (b->xml.len > 0)
-			VEC_ADD(&b->pairs, struct cib_pair, .name = element_name(e), .value = arena_strdup(b->arena, b->xml.data));
+			VEC_ADD(&b->pairs, struct cib_pair, .name = element_name(e),
+				.value = arena_strdup(b->arena, b->xml.data));
 		cib_model_add_container(b, e);
 	}
 }

@@ -209,8 +209,9 @@ const char *mend_both(struct review *review, const char *first, const char *then
 const char *mend_attribute(struct review *review, const char *element, const char *id,
 			   const char *name, const char *value);
 
-const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource, const struct cib_operation *op,
- const char *name, const char *value);
+const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource,
+				     const struct cib_operation *op, const char *name,
+				     const char *value);
 
 const char *mend_delete(struct review *review, const char *element, const char *id);
 

@@ -18,15 +18,19 @@
 
 /* "holter do set-WHAT [OWNER] NAME VALUE", or "holter do delete-WHAT [OWNER] NAME" if `value` is NULL. NULL if holter would refuse that,
  * because of how the pairs have the name. */
-static const char *mend_by_holter(struct review *review, const char *what, const char *owner, const struct cib_pairs *pairs, const char *name,
+static const char *mend_by_holter(struct review *review, const char *what, const char *owner,
+				  const struct cib_pairs *pairs, const char *name,
 				  const char *value)
 {
 	const struct cib_pair *pair = cib_pair_find(pairs, name);
 	if (pair != NULL && (pair->conditional || pair->repeated || pair->shared))
 		return NULL;
-	if (value == NULL ? pair == NULL || pair->from != NULL : value[0] == '\0' || (value[0] == '-' && value_score(value) == 0))
+	if (value == NULL ? pair == NULL || pair->from != NULL
+			  : value[0] == '\0' || (value[0] == '-' && value_score(value) == 0))
 		return NULL;
-	const char *words[6] = { "holter", "do", arena_printf(review->arena, "%s-%s", value == NULL ? "delete" : "set", what) };
+	const char *words[6] = { "holter", "do",
+				 arena_printf(review->arena, "%s-%s",
+					      value == NULL ? "delete" : "set", what) };
 	size_t count = 3;
 	if (owner != NULL)
 		words[count++] = owner;
@@ -39,7 +43,10 @@ static const char *mend_by_holter(struct review *review, const char *what, const
 const char *mend_option(struct review *review, const char *name, const char *value)
 {
 	const char *known = cib_option_name(review->cluster, name);
-	const char *own = review->cib == NULL ? NULL : mend_by_holter(review, "property", NULL, &review->cib->properties, known, value);
+	const char *own = review->cib == NULL
+				  ? NULL
+				  : mend_by_holter(review, "property", NULL,
+						   &review->cib->properties, known, value);
 	if (own != NULL)
 		return own;
 	const char *named = arena_printf(review->arena, "--name=%s", known);
@@ -115,7 +122,8 @@ static const char *mend_set(struct review *review, const char *resource, const c
 	if (known != NULL && kind != NULL)
 		own = mend_by_holter(review, "meta", resource, &known->meta, name, value);
 	else if (known != NULL && known->kind == CIB_PRIMITIVE)
-		own = mend_by_holter(review, "parameter", resource, &known->parameters, name, value);
+		own = mend_by_holter(review, "parameter", resource, &known->parameters, name,
+				     value);
 	if (own != NULL)
 		return own;
 	const char *of = arena_printf(review->arena, "--resource=%s", resource);
@@ -200,15 +208,17 @@ const char *mend_add_constraint(struct review *review, const char *xml)
 			     arena_printf(review->arena, "--xml-text=%s", xml));
 }
 
-const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource, const struct cib_operation *op,
-				     const char *name, const char *value)
+const char *mend_operation_attribute(struct review *review, const struct cib_resource *resource,
+				     const struct cib_operation *op, const char *name,
+				     const char *value)
 {
 	size_t namesakes = 0;
 	if (op->from != NULL || resource->kind != CIB_PRIMITIVE)
 		return mend_attribute(review, "op", op->id, name, value);
 	for (size_t i = 0; i < resource->operation_count; i++)
 		namesakes += same_text(resource->operations[i].name, op->name);
-	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id, namesakes == 1 ? op->name : op->id,
+	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id,
+			     namesakes == 1 ? op->name : op->id,
 			     arena_printf(review->arena, "%s=%s", name, value));
 }
 
@@ -235,8 +245,8 @@ const char *mend_operation(struct review *review, const struct cib_resource *res
 		operation = arena_printf(review->arena, "%s:%s", operation, role);
 	if (interval_ms > 0)
 		operation = arena_printf(review->arena, "%s:%s", operation, interval);
-	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id, operation,
-			     arena_printf(review->arena, "timeout=%s", timeout));
+	return SHELL_COMMAND(review->arena, "holter", "do", "set-operation", resource->id,
+			     operation, arena_printf(review->arena, "timeout=%s", timeout));
 }
 
 const char *mend_promoted(const struct review *review)

@@ -17,10 +17,16 @@
 /* The names of cluster options in any version of Pacemaker. Ends with NULL. */
 static const char *const *names_of_options(struct review *review)
 {
-	static const char *const obsolete[] = { "crmd-finalization-timeout", "crmd-integration-timeout", "crmd-transition-delay",
-		"default-action-timeout", "default-resource-stickiness", "is-managed-default", NULL };
+	static const char *const obsolete[] = { "crmd-finalization-timeout",
+						"crmd-integration-timeout",
+						"crmd-transition-delay",
+						"default-action-timeout",
+						"default-resource-stickiness",
+						"is-managed-default",
+						NULL };
 	struct vec names = { 0 };
-	for (const char *const *name = cib_option_names(CIB_OPTION_PROPERTY, 0, review->arena); *name != NULL; name++)
+	for (const char *const *name = cib_option_names(CIB_OPTION_PROPERTY, 0, review->arena);
+	     *name != NULL; name++)
 		VEC_PUSH(&names, const char *, *name);
 	for (size_t i = 0; i < ARRAY_SIZE(obsolete); i++)
 		VEC_PUSH(&names, const char *, obsolete[i]);
@@ -100,7 +106,8 @@ void check_option_misspelt(struct review *review)
 }
 
 /* Checks the names that a resource, a template or the resource defaults set themselves. */
-static void names_check_metas(struct review *review, const char *const *options, const char *id, const struct cib_pairs *pairs)
+static void names_check_metas(struct review *review, const char *const *options, const char *id,
+			      const struct cib_pairs *pairs)
 {
 	for (size_t n = 0; n < pairs->count; n++) {
 		const struct cib_pair *pair = &pairs->items[n];

@@ -156,7 +156,8 @@ void check_monitor_ignored(struct review *review)
 			finding->evidence = review_text(review, "cib: %s and %s run every %s",
 							review_id(first->id), review_id(op->id),
 							review_time(review, op->interval_ms));
-			finding->command = mend_operation_attribute(review, r, op, "interval",
+			finding->command = mend_operation_attribute(
+				review, r, op, "interval",
 				review_text(review, "%lldms", (long long)op->interval_ms + 1000));
 			break;
 		}
@@ -192,7 +193,7 @@ static void operations_find_ignored(struct review *review, bool stops)
 			finding->evidence = review_text(
 				review, "cib: operation %s has on-fail=ignore", review_id(op->id));
 			finding->command = mend_operation_attribute(review, r, op, "on-fail",
-							  stops ? "fence" : "restart");
+								    stops ? "fence" : "restart");
 			break;
 		}
 	}

@@ -71,7 +71,8 @@ static const struct {
 	  "--meta --resource=[^ ]+ --set-parameter=(target-role|is-managed|maintenance) "
 	  "--parameter-value=[A-Za-z0-9]+( --force)?" },
 	{ RIGHTS_ACT, "crm_resource",
-	  "--meta --resource=[^ ]+ --delete-parameter=(target-role|is-managed|maintenance)( --force)?" },
+	  "--meta --resource=[^ ]+ --delete-parameter=(target-role|is-managed|maintenance)( "
+	  "--force)?" },
 	{ RIGHTS_ACT, "crm_attribute",
 	  "--node=[^ ]+ --name=(standby|maintenance) (--delete|--update=[a-z0-9]+) "
 	  "--lifetime=(forever|reboot)" },

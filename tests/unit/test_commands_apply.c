@@ -97,7 +97,9 @@ static const char *candidate(const struct cluster *c, const struct argument *arg
 	case ARGUMENT_OPERATION_ATTRIBUTE: return index == 0 ? "timeout" : NULL;
 	case ARGUMENT_ASSIGNMENT: return index == 0 ? "timeout=77s" : NULL;
 	case ARGUMENT_CONSTRAINT:
-		return c->cib != NULL && index < c->cib->constraint_count ? c->cib->constraints[index].id : NULL;
+		return c->cib != NULL && index < c->cib->constraint_count
+			       ? c->cib->constraints[index].id
+			       : NULL;
 	case ARGUMENT_VALUE: return index == 0 ? "eth1" : NULL;
 	case ARGUMENT_NONE:
 	case ARGUMENT_KIND_COUNT: break;

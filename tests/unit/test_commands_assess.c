@@ -39,7 +39,8 @@ static const char *const cib_parts[][2] = {
 	{ "port", PAIR("port", "25") },
 	{ NULL, "</instance_attributes><operations>" },
 	{ "monitor", "<op id='mail-monitor-interval-5s' name='monitor' interval='5s'/>" },
-	{ "timeout", "<op id='mail-monitor-interval-5s' name='monitor' interval='5s' timeout='9s'/>" },
+	{ "timeout",
+	  "<op id='mail-monitor-interval-5s' name='monitor' interval='5s' timeout='9s'/>" },
 	{ NULL, "</operations></primitive><clone id='db-clone'><primitive "
 		"id='db'/></clone></resources><constraints>" },
 	{ "banned", LOCATION("cli-ban-mail-on-n1", "mail", "Started", "n1", "-INFINITY") },
@@ -151,16 +152,24 @@ static const struct pair {
 	{ "", "set-parameter mail is-managed false", "unmanaged", "manage mail", RISK_LOW, 0 },
 	{ "no-fencing", "set-property stonith-enabled yes", "", "fencing off", RISK_STOPS, 1 },
 	{ "no-fencing", "delete-property stonith-enabled", "", "fencing off", RISK_STOPS, 1 },
-	{ "", "set-property maintenance-mode on", "maintenance-mode", "maintenance-mode off", RISK_LOW, 0 },
-	{ "no-quorum", "delete-property no-quorum-policy", "", "set-property no-quorum-policy ignore", RISK_LOW, 1 },
+	{ "", "set-property maintenance-mode on", "maintenance-mode", "maintenance-mode off",
+	  RISK_LOW, 0 },
+	{ "no-quorum", "delete-property no-quorum-policy", "",
+	  "set-property no-quorum-policy ignore", RISK_LOW, 1 },
 	{ "standby", "delete-attribute n1 standby", "", "standby n1", RISK_STOPS, 0 },
 	{ "", "set-attribute n1 site east", "site", "delete-attribute n1 site", RISK_LOW, 0 },
-	{ "", "set-meta mail resource-stickiness 5", "sticky", "delete-meta mail resource-stickiness", RISK_STOPS, 0 },
-	{ "maintained", "delete-meta mail maintenance", "", "resource-maintenance on mail", RISK_LOW, 0 },
-	{ "", "resource-maintenance on mail", "maintained", "resource-maintenance off mail", RISK_LOW, 0 },
-	{ "", "set-operation mail monitor interval=5s", "monitor", "delete-operation mail monitor", RISK_LOW, 1 },
-	{ "monitor", "set-operation mail monitor timeout=9s", "timeout", "delete-operation mail monitor timeout", RISK_LOW, 0 },
-	{ "monitor", "delete-operation mail monitor", "", "set-operation mail monitor interval=5s", RISK_LOW, 0 },
+	{ "", "set-meta mail resource-stickiness 5", "sticky",
+	  "delete-meta mail resource-stickiness", RISK_STOPS, 0 },
+	{ "maintained", "delete-meta mail maintenance", "", "resource-maintenance on mail",
+	  RISK_LOW, 0 },
+	{ "", "resource-maintenance on mail", "maintained", "resource-maintenance off mail",
+	  RISK_LOW, 0 },
+	{ "", "set-operation mail monitor interval=5s", "monitor", "delete-operation mail monitor",
+	  RISK_LOW, 1 },
+	{ "monitor", "set-operation mail monitor timeout=9s", "timeout",
+	  "delete-operation mail monitor timeout", RISK_LOW, 0 },
+	{ "monitor", "delete-operation mail monitor", "", "set-operation mail monitor interval=5s",
+	  RISK_LOW, 0 },
 	{ "", "ticket grant site", "granted", "ticket revoke site", RISK_STOPS, 0 },
 	{ "granted", "ticket standby site", "granted ticket-standby", "ticket grant site", RISK_LOW,
 	  0 },
@@ -264,8 +273,9 @@ static void every_command_with_an_undo_has_a_pair(void **state)
 		const struct command *command = command_at(c);
 		size_t len = strlen(command->name);
 		/* A finished restart has no undo, and no command creates any constraint. */
-		bool covered = command->not_undoable != NULL ||
-			       text_is_choice("restart|service-restart|delete-constraint", command->name);
+		bool covered =
+			command->not_undoable != NULL ||
+			text_is_choice("restart|service-restart|delete-constraint", command->name);
 		for (size_t i = 0; i < ARRAY_SIZE(pairs); i++)
 			covered = covered || (text_has_prefix(pairs[i].command, command->name) &&
 					      pairs[i].command[len] == ' ');

@@ -125,8 +125,7 @@ static void a_secret_is_in_no_command(void **state)
 							   "</resources>");
 	struct findings *findings = review_of(c, false);
 	const struct finding *f = find(findings, "parameter-unknown");
-	assert_string_equal(f->command,
-			    "holter do delete-parameter db replication_psswd");
+	assert_string_equal(f->command, "holter do delete-parameter db replication_psswd");
 	assert_string_equal(f->remedy,
 			    "first set replication_passwd manually, then remove replication_psswd");
 	assert_null(strstr(f->evidence, "opensesame"));
@@ -167,8 +166,7 @@ static void a_disabled_device_is_to_be_enabled(void **state)
 	const struct finding *f = find(findings, "node-not-fenceable");
 	assert_string_equal(f->subject, "bravo");
 	assert_string_equal(f->text, "the fence device for bravo (fb) is disabled");
-	assert_string_equal(f->command,
-			    "holter do set-meta fb target-role Started");
+	assert_string_equal(f->command, "holter do set-meta fb target-role Started");
 	review_findings_free(findings);
 	cluster_free(c);
 }
