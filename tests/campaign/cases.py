@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# The cases of a campaign: each fault in each of its scenes, and pairs. A seed decides the pairs, the order and the nodes.
+
+import dataclasses
+import random
+
+from faults import BY_NAME, FAULTS
+from scenes import SCENES
+
+PAIRS_PER_SCENE = 4
+# A pair has one fault near the client and one behind it, which is injected first: neither then prevents the injection of the other.
+NEAR, BEHIND = ("vip", "haproxy", "frontend", "constraint"), ("unit", "container", "database", "link", "storage", "fencing")
+
+
+@dataclasses.dataclass
+class Case:
+    scene: str
+    faults: list
+
+    @property
+    def name(self):
+        return f"{self.scene}/{'+'.join(fault.name for fault in self.faults)}"
+
+    @property
+    def harmless(self):
+        return self.faults[0].row == "harmless"
+
+    @property
+    def reacts_s(self):
+        return max(fault.reacts_s for fault in self.faults)
+
+    def has(self, flag):
+        return any(getattr(fault, flag) for fault in self.faults)
+
+    def words(self, seed, nodes, front):
+        """What the placeholders of the fault table stand for."""
+        scene = SCENES[self.scene]
+        others = [node for node in scene.balancers or nodes if node != front]
+        return {**scene.words, "front": front, "other": random.Random(f"{seed} {self.name}").choice(others),
+                "rest": " ".join(node for node in nodes if node != front), "all": " ".join(nodes), "balancers": " ".join(scene.balancers)}
+
+
+def named(name):
+    """Raises KeyError if it has an unknown fault."""
+    scene, _, faults = name.partition("/")
+    return Case(SCENES[scene].name, [BY_NAME[fault] for fault in faults.split("+")])
+
+
+def of_scene(scene, seed):
+    """In the order of play: first the calm of a new scene, and at the end what uses a scene up."""
+    generator = random.Random(f"{seed} {scene}")
+    faults = [fault for fault in FAULTS if scene in fault.scenes]
+    pairs = [[behind, near] for behind in faults for near in faults if behind.row in BEHIND and near.row in NEAR and not (behind.last or near.last)]
+    cases = [Case(scene, each) for each in [[fault] for fault in faults] + generator.sample(pairs, PAIRS_PER_SCENE)]
+    generator.shuffle(cases)
+    return sorted(cases, key=lambda case: (case.faults[0].name != "harmless.nothing", case.has("last")))
+
+
+def campaign(seed):
+    return [case for scene in SCENES for case in of_scene(scene, seed)]

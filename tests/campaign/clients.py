@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# Clients that send real requests all the time. Their log is the truth that holter is scored against.
+
+import contextlib
+import dataclasses
+import http.client
+import json
+import socket
+import struct
+import threading
+import time
+from typing import Callable
+
+
+@dataclasses.dataclass
+class Service:
+    name: str
+    address: str
+    port: int
+    request: Callable  # takes the service, and raises an exception if it fails
+    resources: tuple = ()  # Pacemaker resources that it cannot work without
+    interval: float = 0.2
+    timeout: float = 2
+
+    @property
+    def probe(self):
+        return f"{'http' if self.request is http_request else 'tcp'}://{self.address}:{self.port}"
+
+
+def http_request(service, path="/", body=None, token=""):
+    with contextlib.closing(http.client.HTTPConnection(service.address, service.port, timeout=service.timeout)) as connection:
+        connection.request("POST" if body else "GET", path, body, {"Content-Type": "application/json", "X-Auth-Token": token})
+        response = connection.getresponse()
+        response.read()
+    if response.status >= 300:
+        raise OSError(f"HTTP {response.status}")
+    return response
+
+
+def issue_token(service):
+    admin = {"name": "admin", "domain": {"id": "default"}}
+    login = {"identity": {"methods": ["password"], "password": {"user": {**admin, "password": "lab"}}}, "scope": {"project": admin}}
+    return http_request(service, "/v3/auth/tokens?nocatalog", json.dumps({"auth": login})).headers["X-Subject-Token"]
+
+
+def keystone_request(service):
+    """Uses the token too, usually on another server than the one that issued it."""
+    http_request(service, "/v3/projects", token=issue_token(service))
+
+
+class PlacementRequest:
+    """Keeps its token, as OpenStack's clients do."""
+
+    def __init__(self, keystone):
+        self.keystone, self.token = keystone, None
+
+    def __call__(self, service):
+        self.token = self.token or issue_token(self.keystone)
+        http_request(service, "/resource_providers", token=self.token)
+
+
+def mysql_write(service):
+    import pymysql  # only the control tier needs it
+    timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
+    with pymysql.connect(host=service.address, user="openstack", password="lab", database="campaign", autocommit=True, **timeouts) as database:
+        database.query("insert into written values ()")
+
+
+def amqp_publish(service):
+    import amqp  # only the control tier needs it
+    timeouts = dict.fromkeys(("connect_timeout", "read_timeout", "write_timeout"), service.timeout)
+    connection = amqp.Connection(f"{service.address}:{service.port}", confirm_publish=True, **timeouts)
+    try:
+        connection.connect()
+        connection.channel().basic_publish(amqp.Message("x"), "amq.fanout", timeout=service.timeout, confirm_timeout=service.timeout)
+        connection.close()
+    finally:
+        connection.collect()
+
+
+def postgresql_write(service):
+    """Speaks the wire protocol, because libpq has no timeout for a server that hangs after the login."""
+    def exchange(kind, payload):
+        connection.sendall(kind + struct.pack("!i", len(payload) + 4) + payload)
+        while kind != b"Z":
+            kind, length = struct.unpack("!ci", replies.read(5))
+            body = replies.read(length - 4)
+            if kind == b"E":
+                raise OSError(body.partition(b"\0M")[2].partition(b"\0")[0].decode())
+
+    with socket.create_connection((service.address, service.port), service.timeout) as connection, connection.makefile("rb") as replies:
+        exchange(b"", b"\0\3\0\0user\0app\0database\0postgres\0\0")
+        exchange(b"Q", b"insert into written default values\0")
+        connection.sendall(b"X\0\0\0\4")
+
+
+class Clients:
+    """Each request has its own thread and connection, so one that hangs does not delay the next."""
+
+    def __init__(self, services):
+        self.services = services
+        self.log = []  # [service, start, end, error or None], in the order of their ends
+        for service in services:
+            threading.Thread(target=self.keep_sending, args=(service,), daemon=True).start()
+
+    def keep_sending(self, service):
+        while True:
+            threading.Thread(target=self.send, args=(service,), daemon=True).start()
+            time.sleep(service.interval)
+
+    def send(self, service):
+        start, failure = time.time(), None
+        try:
+            service.request(service)
+        except Exception as error:  # each library has its own
+            failure = f"{type(error).__name__}: {error}"[:100]
+        self.log.append([service.name, round(start, 2), round(time.time(), 2), failure])
+
+    def since(self, moment):
+        return [request for request in self.log if request[2] >= moment]
+
+    def failing(self):
+        """The services that have not served all of their last requests: enough of them to have reached each server, and recent ones."""
+        def serves(service):
+            last = [request for request in recent if request[0] == service.name][-6:]
+            return len(last) == 6 and not any(error for *_, error in last) and time.time() - last[-1][2] < service.timeout
+
+        recent = self.log[-300:]
+        return [service.name for service in self.services if not serves(service)]

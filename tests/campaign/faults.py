@@ -1,0 +1,296 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# The fault table. Rows are what lies between a client and its response, columns are the ways it fails.
+#
+# Placeholders: {front} is the node with the VIP (and PostgreSQL's primary), {other} another one that the seed picks, {rest} both others, {all}
+# all nodes, {balancers} those with HAProxy. scenes.py has the names of a scene's own things: {service}, {unit}, {vip} and so on.
+
+import dataclasses
+
+from inject import (cluster, cluster_property, constraint, during, edit, edit_haproxy, edit_keepalived, fence_device, firewall, flap, freeze, kill, meta,
+                    parameter, power_off, run, runtime, spoil, suspend, systemctl, unplug)
+
+ROWS = ("vip", "haproxy", "frontend", "backend", "network", "unit", "container", "database", "resource", "constraint", "node", "link", "quorum",
+        "fencing", "storage")
+COLUMNS = ("dead", "hung", "slow", "wrong", "flapping", "disabled", "misconfigured", "different")
+UNITS, CONTROL, KEEPALIVED, POSTGRESQL = "units", "control", "keepalived", "postgresql"
+
+
+@dataclasses.dataclass
+class Fault:
+    name: str  # ROW.COLUMN[.VARIANT], action.WHAT or harmless.WHAT
+    scenes: list
+    about: str  # the subjects that count as its cause, as in score.is_about
+    steps: list
+    reacts_s: int = 0  # how long the cluster itself takes to notice it
+    grave: bool = False  # critical is no false alarm, even if no client fails
+    latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone
+    probe: bool = False  # only a probe can see it
+    last: bool = False  # the scene cannot be reset afterwards
+
+    @property
+    def row(self):
+        return self.name.split(".")[0]
+
+
+VIP = "{vip} 10.77.0.100"
+VRRP = VIP + " keepalived"
+HAPROXY = "haproxy@{front} haproxy-clone"
+GALERA, PGSQL = "galera galera-clone", "pgsql pgsql-clone"
+BILLING_FS = "billing-fs /srv/billing"
+NO_QUORUM = "=no-quorum"
+FENCING = "fencing =fencing-failed =fencing-pending =node-not-fenceable"
+
+
+def server(node):
+    return f"{{service}}@{node} {{unit}}@{node}"
+
+
+def all_servers(command):
+    return runtime("{balancers}", *(command.replace("SERVER", f"{{service}}/node{number}") for number in (1, 2, 3)))
+
+
+def podman(place, command, undo="restart api"):
+    # Through systemd, because podman needs to be in the node's cgroups.
+    return run(place, f"systemd-run --quiet --wait podman {command}", f"systemd-run --quiet --wait podman {undo}")
+
+
+def mysql(place, statement, undo):
+    return run(place, f'mysql -e "{statement}"', f'mysql -e "{undo}"')
+
+
+def psql(place, statement, undo):
+    return run(place, *(f'psql -h /srv/pg -U postgres -c "{each}" -c "select pg_reload_conf()"' for each in (statement, undo)))
+
+
+def postgres_processes(place, signal, undo=None):
+    script = "pid=$(head -n 1 /srv/pg/data/postmaster.pid); kill -%s $pid $(cat /proc/$pid/task/$pid/children)"
+    return run(place, script % signal, undo and script % undo)
+
+
+def mariadb_process(place, signal, undo=None):
+    script = "kill -%s $(cat /run/mysql*/mysqld.pid)"
+    return run(place, script % signal, undo and script % undo)
+
+
+def throttle(place, device):
+    return run(place, f"tc qdisc add dev {device} root tbf rate 24kbit burst 1600 latency 4s", f"tc qdisc del dev {device} root", "cable")
+
+
+def ban(resource, place):
+    return cluster(f"for node in {place}; do crm_resource --ban --resource={resource} --node=$node; done")
+
+
+def standby(node):
+    return cluster(f"crm_attribute --node={node} --name=standby --update=on")
+
+
+def unloadable(place):
+    return edit(place, "/etc/haproxy/haproxy.cfg", "s/^  maxconn/  maxcon/")
+
+
+MOVING = "cibadmin --query --scope=constraints | grep -q cli-"
+RESTARTING = "journalctl --quiet --since=-5s --unit=web | grep -q Stopp"
+
+FAULTS = [
+    Fault("vip.dead", [UNITS, POSTGRESQL], VIP, [run("{front}", "ip address del 10.77.0.100/24 dev eth0")], reacts_s=4),
+    Fault("vip.dead.unmanaged", [UNITS], VIP,
+          [meta("{vip}", "maintenance", "true"), run("{front}", "crm_resource --wait; ip address del 10.77.0.100/24 dev eth0")]),
+    Fault("vip.dead.no-master", [KEEPALIVED], VRRP, [systemctl("node2 node1", "stop keepalived")]),
+    Fault("vip.dead.keepalived-killed", [KEEPALIVED], VRRP, [kill("node1", "keepalived")], reacts_s=3, grave=True),
+    Fault("vip.hung", [KEEPALIVED], VRRP, [suspend("node1", "keepalived")], reacts_s=3, grave=True),
+    Fault("vip.wrong.two-masters", [KEEPALIVED], VRRP, [firewall("node2", "INPUT -p 112 -j DROP")], reacts_s=3, grave=True),
+    Fault("vip.wrong.on-two-nodes", [UNITS], VIP, [run("{other}", "ip address add 10.77.0.100/24 dev eth0", "ip address del 10.77.0.100/24 dev eth0")],
+          grave=True),
+    Fault("vip.flapping", [KEEPALIVED], VRRP, [flap(run("node1", "systemctl stop keepalived", "systemctl start keepalived"), 1.5, 4)], latent=True),
+    Fault("vip.disabled", [UNITS, CONTROL, POSTGRESQL], VIP, [meta("{vip}", "target-role", "Stopped")]),
+    Fault("vip.disabled.backup", [KEEPALIVED], VRRP, [systemctl("node2", "stop keepalived")]),
+    Fault("vip.misconfigured.address", [UNITS, POSTGRESQL], VIP + " 10.77.0.10", [parameter("{vip}", "ip", "10.77.0.10")], probe=True),
+    Fault("vip.misconfigured.nic", [UNITS], VIP, [parameter("{vip}", "nic", "eth7")]),
+    Fault("vip.misconfigured.track-script", [KEEPALIVED], VRRP, [edit_keepalived("{balancers}", "s/haproxy.service/haprox.service/")], reacts_s=2),
+    Fault("vip.different.router-id", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/router_id 51/router_id 52/")], reacts_s=3, grave=True),
+    Fault("vip.different.password", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/auth_pass lab/auth_pass new/")], reacts_s=3, grave=True),
+    Fault("vip.different.backup-in-fault", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/haproxy.service/haprox.service/")], reacts_s=2, latent=True),
+
+    Fault("haproxy.dead", [UNITS, CONTROL], HAPROXY, [kill("{front}", "haproxy")], reacts_s=2),
+    Fault("haproxy.dead.cannot-start", [UNITS, KEEPALIVED], HAPROXY, [unloadable("{front}"), kill("{front}", "haproxy")], reacts_s=3),
+    Fault("haproxy.hung", [UNITS, CONTROL, KEEPALIVED], HAPROXY, [suspend("{front}", "haproxy")]),
+    Fault("haproxy.hung.idle", [KEEPALIVED], "haproxy@{other}", [suspend("{other}", "haproxy")]),
+    Fault("haproxy.slow", [KEEPALIVED], HAPROXY, [runtime("{front}", "set rate-limit connections global 2")]),
+    Fault("haproxy.wrong.reload-failed", [KEEPALIVED, CONTROL], HAPROXY, [edit_haproxy("{front}", "s/^  maxconn/  maxcon/")], latent=True),
+    Fault("haproxy.flapping", [KEEPALIVED], HAPROXY, [flap(run("{front}", "systemctl stop haproxy", "systemctl reset-failed; systemctl start haproxy"), 1, 1)],
+          latent=True),
+    Fault("haproxy.disabled", [UNITS], "haproxy haproxy-clone", [meta("haproxy-clone", "target-role", "Stopped")], reacts_s=2),
+    Fault("haproxy.disabled.everywhere", [KEEPALIVED], "haproxy", [systemctl("{balancers}", "stop haproxy")]),
+    Fault("haproxy.disabled.one", [KEEPALIVED], HAPROXY, [systemctl("{front}", "stop haproxy")], reacts_s=2),
+    Fault("haproxy.misconfigured", [KEEPALIVED], "haproxy", [edit_haproxy("{balancers}", "s/^defaults/&\\n  rate-limit sessions 1/")]),
+
+    Fault("frontend.dead", [KEEPALIVED], "{service}", [runtime("{front}", "shutdown frontend {service}")]),
+    Fault("frontend.hung", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  timeout tarpit 20s\\n  http-request tarpit/")]),
+    Fault("frontend.slow", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  rate-limit sessions 1/")]),
+    Fault("frontend.wrong", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  http-request deny/")]),
+    Fault("frontend.flapping", [KEEPALIVED], "{service}", [flap(firewall("{front}", "INPUT -p tcp --dport 80 -j REJECT"), 2, 1, "firewall")],
+          latent=True, probe=True),
+    Fault("frontend.disabled", [UNITS, KEEPALIVED], "{service}", [runtime("{front}", "disable frontend {service}")]),
+    Fault("frontend.misconfigured.port", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/100:80$/100:88/")], probe=True),
+    Fault("frontend.misconfigured.no-backend", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "/default_backend web/d")]),
+    Fault("frontend.different", [CONTROL], "placement haproxy@{front}", [edit_haproxy("{front}", "/^listen placement/,$d")]),
+
+    Fault("backend.dead", [UNITS, KEEPALIVED], "{service} {unit}", [kill("{all}", "{unit}")]),
+    Fault("backend.hung", [KEEPALIVED, CONTROL], "{service} {unit}", [suspend("{all}", "{unit}")], reacts_s=3),
+    Fault("backend.slow", [KEEPALIVED], "{service} {unit}", [spoil("{all}", "{unit}", "USR2")]),
+    Fault("backend.wrong", [KEEPALIVED], "{service} {unit}", [spoil("{all}", "{unit}", "USR1")]),
+    Fault("backend.disabled.maint", [UNITS, KEEPALIVED], "{service}", [all_servers("set server SERVER state maint")]),
+    Fault("backend.disabled.drain", [KEEPALIVED], "{service}", [all_servers("set server SERVER state drain")]),
+    Fault("backend.disabled.weight", [KEEPALIVED], "{service}", [all_servers("set server SERVER weight 0")]),
+    Fault("backend.misconfigured.port", [UNITS], "{service} haproxy", [edit_haproxy("{balancers}", "s/:8080 /:8088 /")]),
+    Fault("backend.misconfigured.check", [KEEPALIVED], "{service} haproxy", [edit_haproxy("{balancers}", "0,/GET .health/s//GET \\/status/")]),
+    Fault("backend.misconfigured.timeout", [CONTROL], "{service} haproxy", [edit_haproxy("{balancers}", "s/^listen {service}/&\\n  timeout server 5/")]),
+    Fault("backend.different", [KEEPALIVED], "haproxy@{front}", [edit_haproxy("{front}", "s/:8080 /:8088 /")]),
+
+    Fault("network.dead", [UNITS, KEEPALIVED], "haproxy@{front} {front}", [firewall("{front}", "OUTPUT -p tcp --dport {server_port} -j REJECT")]),
+    Fault("network.hung", [KEEPALIVED, POSTGRESQL], VIP + " haproxy@{front} {front}",
+          [firewall("{front}", "INPUT -s 10.77.0.254 -p tcp --dport {port} -j DROP")], probe=True),
+    Fault("network.slow", [KEEPALIVED], "node3 web@node3 api@node3", [throttle("node3", "eth0")], latent=True),
+    Fault("network.wrong", [KEEPALIVED], server("node3") + " node3",
+          [firewall("node3", "INPUT -p tcp --dport 8080 -m statistic --mode nth --every 7 --packet 0 -j REJECT --reject-with tcp-reset")], latent=True),
+    Fault("network.flapping", [KEEPALIVED], "node3", [flap(unplug("node3", 0), 3, 2, "cable")], latent=True),
+    Fault("network.disabled", [KEEPALIVED], "node3", [run("node3", "ip link set eth0 down", "ip link set eth0 up")], reacts_s=2),
+    Fault("network.misconfigured", [KEEPALIVED], "node3 haproxy@{front} {front}",
+          [run("{front}", "ip route add prohibit 10.77.0.3", "ip route del prohibit 10.77.0.3")]),
+    Fault("network.different", [UNITS], "haproxy@node3 node3", [firewall("node3", "OUTPUT -p tcp --dport 8080 -j REJECT")]),
+
+    Fault("unit.dead", [UNITS, CONTROL, KEEPALIVED], server("{other}"), [kill("{other}", "{unit}")]),
+    Fault("unit.dead.two", [KEEPALIVED], "{service} {unit}", [kill("{rest}", "{unit}")]),
+    Fault("unit.dead.port-taken", [UNITS], server("{other}") + " debug-proxy",
+          [run("{other}", "systemctl stop web; systemd-run --unit=debug-proxy --collect python3 -m http.server --directory=/srv/billing 8080; "
+               "until ss -ltn | grep -q :8080; do sleep 0.1; done; systemctl start web", "systemctl stop debug-proxy", "intruder")], reacts_s=2),
+    Fault("unit.dead.memcached", [CONTROL], "memcached", [kill("{other}", "memcached")]),
+    Fault("unit.dead.rabbitmq", [CONTROL], "rabbitmq", [kill("node3", "rabbitmq")], last=True),
+    Fault("unit.hung", [UNITS, CONTROL], server("{other}"), [suspend("{other}", "{unit}")], reacts_s=3),
+    Fault("unit.hung.memcached", [CONTROL], "memcached", [suspend("{all}", "memcached")]),
+    Fault("unit.hung.rabbitmq", [CONTROL], "rabbitmq", [suspend("node3", "rabbitmq")]),
+    Fault("unit.slow", [KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR2")]),
+    Fault("unit.wrong", [UNITS, KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR1")]),
+    Fault("unit.flapping", [KEEPALIVED], server("{other}"),
+          [flap(run("{other}", "systemctl stop web", "systemctl reset-failed; systemctl start web"), 2, 1.5)], latent=True),
+    Fault("unit.disabled", [KEEPALIVED], server("{other}"), [systemctl("{other}", "stop {unit}")]),
+    Fault("unit.disabled.placement", [CONTROL], "placement@{other}", [systemctl("{other}", "stop placement")]),
+    Fault("unit.misconfigured", [KEEPALIVED], "{service} {unit}", [edit("{all}", "/etc/web.conf", "s/8080/8O80/", "systemctl restart web")]),
+    Fault("unit.different.port", [KEEPALIVED], server("{other}"), [edit("{other}", "/etc/web.conf", "s/8080/8088/", "systemctl restart web")]),
+    Fault("unit.different.fernet-keys", [CONTROL], server("{other}"), [edit("{other}", "/etc/keystone/fernet-keys/1", "s/B/C/")]),
+
+    Fault("container.dead", [UNITS], "api@{other}", [podman("{other}", "kill api")]),
+    Fault("container.hung", [UNITS], "api@{other}", [podman("{other}", "pause api", "unpause api")], reacts_s=3),
+    Fault("container.slow", [UNITS], "api@{other}", [podman("{other}", "kill --signal=USR2 api")]),
+    Fault("container.wrong", [UNITS], "api@{other}", [podman("{other}", "kill --signal=USR1 api")]),
+    Fault("container.flapping", [UNITS], "api@{other}", [flap(podman("{other}", "stop api", "start api"), 2, 1.5)], latent=True),
+    Fault("container.disabled", [UNITS], "api", [podman("{all}", "stop api", "start api")]),
+    Fault("container.misconfigured", [UNITS], "api", [edit("{all}", "/etc/api/api.conf", "s/8081/8O81/", "systemd-run --quiet --wait podman restart api")]),
+    Fault("container.different", [UNITS], "api@{other}",
+          [edit("{other}", "/etc/api/api.conf", "s/8081/8089/", "systemd-run --quiet --wait podman restart api")]),
+
+    Fault("database.dead.galera-node", [CONTROL], "galera@{front} mysql@{front}", [mariadb_process("{front}", "KILL")], reacts_s=6),
+    Fault("database.dead.galera", [CONTROL], GALERA, [mariadb_process("{all}", "KILL")], reacts_s=6, last=True),
+    Fault("database.dead.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "KILL")], reacts_s=6, last=True),
+    Fault("database.dead.standby", [POSTGRESQL], PGSQL, [postgres_processes("{other}", "KILL")], reacts_s=6),
+    Fault("database.hung.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "STOP", "CONT")]),
+    Fault("database.hung.standbys", [POSTGRESQL], PGSQL, [postgres_processes("{rest}", "STOP", "CONT")], reacts_s=4),
+    Fault("database.hung.locked", [CONTROL], GALERA + " mysql",
+          [run("{front}", "systemd-run --unit=backup --collect mysql -e 'flush tables with read lock; do sleep(300)'",
+               "systemctl stop backup; mysql -e \"kill $(mysql -NBe \"select id from information_schema.processlist where info like 'do sleep%'\")\"")]),
+    Fault("database.slow", [POSTGRESQL], PGSQL, [psql("{front}", "alter system set pre_auth_delay = 3", "alter system reset pre_auth_delay")], probe=True),
+    Fault("database.wrong.galera-read-only", [CONTROL], GALERA + " mysql", [mysql("{all}", "set global read_only = 1", "set global read_only = 0")],
+          reacts_s=2),
+    Fault("database.wrong.read-only", [POSTGRESQL], PGSQL,
+          [psql("{front}", "alter system set default_transaction_read_only = on", "alter system reset default_transaction_read_only")]),
+    Fault("database.flapping", [CONTROL], "galera@{front} mysql@{front}",
+          [flap(mysql("{front}", "set global read_only = 1", "set global read_only = 0"), 3, 2)], latent=True),
+    Fault("database.disabled.galera", [CONTROL], GALERA, [meta("galera-clone", "target-role", "Stopped")], reacts_s=4, last=True),
+    Fault("database.disabled.unpromoted", [POSTGRESQL], PGSQL, [meta("pgsql-clone", "target-role", "Unpromoted")], reacts_s=3, last=True),
+    Fault("database.misconfigured.pg-hba", [POSTGRESQL], PGSQL,
+          [edit("{front}", "/srv/pg/data/pg_hba.conf", "1i host all app all reject", "kill -HUP $(head -n 1 /srv/pg/data/postmaster.pid)")]),
+    Fault("database.misconfigured.account", [CONTROL], GALERA + " mysql",
+          [mysql("{front}", "alter user openstack account lock; kill user openstack", "alter user openstack account unlock")]),
+    Fault("database.different.desynced", [CONTROL], "galera@{other} mysql@{other}",
+          [mysql("{other}", "set global wsrep_desync = 1", "set global wsrep_desync = 0")], reacts_s=2),
+    Fault("database.different.standby-cut-off", [POSTGRESQL], PGSQL, [firewall("{other}", "OUTPUT -d 10.77.0.100 -p tcp --dport 5432 -j DROP")], reacts_s=6),
+
+    Fault("resource.dead", [UNITS], "billing-app", [kill("{host}", "billing")], reacts_s=2),
+    Fault("resource.dead.in-maintenance", [UNITS], "billing-app",
+          [cluster_property("maintenance-mode", "true"), cluster("crm_resource --wait"), kill("{host}", "billing")]),
+    Fault("resource.hung", [UNITS], "billing-app billing", [suspend("{host}", "billing")], probe=True),
+    Fault("resource.slow", [UNITS], "billing-app billing", [run("{host}", "systemctl kill --signal=USR2 billing", "systemctl kill billing")], probe=True),
+    Fault("resource.wrong", [UNITS], "billing-app billing", [run("{host}", "systemctl kill --signal=USR1 billing", "systemctl kill billing")], probe=True),
+    Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2)], reacts_s=2, latent=True),
+    Fault("resource.disabled", [UNITS], "billing-app", [meta("billing-app", "target-role", "Stopped")]),
+    Fault("resource.disabled.all", [UNITS], "=stop-all-resources", [cluster_property("stop-all-resources", "true")], reacts_s=2),
+    Fault("resource.misconfigured", [UNITS], "billing-app", [edit("{all}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),
+    Fault("resource.different", [UNITS], "billing-app", [edit("{host}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),
+
+    Fault("constraint.wrong", [POSTGRESQL], VIP + " vip-with-primary", [cluster(
+        "cibadmin --modify --xml-text '<rsc_colocation id=\"vip-with-primary\" with-rsc-role=\"Unpromoted\"/>'")], reacts_s=2),
+    Fault("constraint.disabled", [UNITS], VIP + " =leftover-constraint", [ban("{vip}", "{rest} {front}")]),
+    Fault("constraint.misconfigured.rule", [UNITS], VIP + " room-one", [constraint(
+        '<rsc_location id="room-one" rsc="vip"><rule id="room-one-rule" score="-INFINITY">'
+        '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')]),
+    Fault("constraint.misconfigured.colocation", [UNITS], "billing billing-fs apart", [constraint(
+        '<rsc_colocation id="apart" rsc="billing" with-rsc="haproxy-clone" score="-INFINITY"/>')], reacts_s=2),
+    Fault("constraint.different", [POSTGRESQL], "pgsql@{other} pgsql-clone =leftover-constraint", [ban("pgsql-clone", "{other}")], reacts_s=2),
+
+    Fault("node.dead", [UNITS, KEEPALIVED], "{front}", [power_off("{front}")], reacts_s=5, grave=True),
+    Fault("node.dead.standby", [POSTGRESQL], "{other}", [power_off("{other}")], reacts_s=5, grave=True),
+    Fault("node.dead.primary", [POSTGRESQL], "{front}", [power_off("{front}")], reacts_s=5, grave=True, last=True),
+    Fault("node.hung", [UNITS, KEEPALIVED], "node3", [freeze("node3")], reacts_s=5, grave=True),
+    Fault("node.slow", [KEEPALIVED], "node3", [flap(freeze("node3"), 2.5, 0.2)], latent=True),
+    Fault("node.disabled.standby", [UNITS], "{host}", [standby("{host}")], reacts_s=2),
+    Fault("node.disabled.pacemaker", [UNITS], "node3", [systemctl("node3", "stop pacemaker")]),
+    Fault("node.different.maintenance", [POSTGRESQL], "{other}", [cluster("crm_attribute --node={other} --name=maintenance --update=true")]),
+
+    Fault("link.dead", [UNITS, POSTGRESQL], "link1", [unplug("{other}", 1)], reacts_s=3, latent=True),
+    Fault("link.dead.clients", [UNITS], "link0 node3", [unplug("node3", 0)], reacts_s=3),
+    Fault("link.hung", [POSTGRESQL], "link1", [firewall("{other}", "INPUT -i eth1 -j DROP")], reacts_s=3, latent=True),
+    Fault("link.flapping", [POSTGRESQL], "link1", [flap(unplug("{other}", 1), 3, 3, "cable")], reacts_s=3, latent=True),
+    Fault("link.disabled", [POSTGRESQL], "link1", [run("{other}", "ip link set eth1 down", "ip link set eth1 up")], reacts_s=3, latent=True),
+
+    Fault("quorum.dead", [UNITS], NO_QUORUM + " {rest}", [power_off("{rest}")], reacts_s=4, grave=True, last=True),
+    Fault("quorum.hung", [UNITS], "node3 corosync@node3", [suspend("node3", "corosync")], reacts_s=5, grave=True),
+    Fault("quorum.misconfigured", [POSTGRESQL], "=votes-missing =quorum-margin",
+          [cluster("corosync-quorumtool -e 5", "corosync-quorumtool -e 3")], latent=True),
+
+    Fault("fencing.dead", [UNITS], FENCING, [fence_device("fail"), power_off("{host}")], reacts_s=5, grave=True, last=True),
+    Fault("fencing.hung", [UNITS], FENCING, [fence_device("hold"), power_off("{host}")], reacts_s=5, grave=True, last=True),
+    Fault("fencing.disabled.device", [POSTGRESQL], FENCING, [meta("fencing", "target-role", "Stopped")], grave=True),
+    Fault("fencing.disabled.property", [POSTGRESQL], "=stonith-disabled", [cluster_property("stonith-enabled", "false")]),
+    Fault("fencing.misconfigured", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1.example.org")], grave=True, latent=True),
+    Fault("fencing.different", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1,node2")], grave=True, latent=True),
+
+    Fault("storage.dead", [UNITS], BILLING_FS, [run("{host}", "umount --lazy /srv/billing")], reacts_s=5),
+    Fault("storage.wrong.read-only", [UNITS], BILLING_FS,
+          [run("{host}", "until mount -o remount,ro /srv/billing; do :; done", "mount -o remount,rw /srv/billing", "disk")]),
+    Fault("storage.wrong.full", [UNITS], BILLING_FS, [run("{host}", "cat /dev/zero >/srv/billing/core || true", "rm /srv/billing/core", "disk")]),
+    Fault("storage.disabled", [UNITS], BILLING_FS, [meta("billing-fs", "target-role", "Stopped")], reacts_s=2),
+    Fault("storage.misconfigured", [UNITS], BILLING_FS, [parameter("billing-fs", "options", "size=64q")], reacts_s=4),
+
+    Fault("action.move-target-dies", [UNITS], "node3", [during("do move billing node3", MOVING), power_off("node3")], reacts_s=5, grave=True),
+    Fault("action.move-target-broken", [UNITS], "billing-app",
+          [edit("node3", "/etc/billing.conf", "s/8090/8O90/"), during("do move billing node3", MOVING)], reacts_s=5),
+    Fault("action.move-killed", [UNITS], "=leftover-constraint billing", [during("do move billing node3", MOVING, killed=True)], reacts_s=3),
+    Fault("action.job-killed", [UNITS], "=job", [during("job restart web", RESTARTING, killed=True)], last=True),
+    Fault("action.restart-breaks", [KEEPALIVED], server("node3"),
+          [edit("node3", "/etc/web.conf", "s/8080/8O80/"), during("do service-restart web/node3", RESTARTING)]),
+
+    Fault("harmless.nothing", [UNITS, CONTROL, KEEPALIVED, POSTGRESQL], "", []),
+    Fault("harmless.reload", [UNITS, CONTROL, KEEPALIVED], "", [systemctl("{balancers}", "reload haproxy")]),
+    Fault("harmless.keepalived-reload", [KEEPALIVED], "", [systemctl("{balancers}", "reload keepalived")]),
+    Fault("harmless.weight", [KEEPALIVED], "", [runtime("{balancers}", "set server web/node3 weight 2")]),
+    Fault("harmless.clear-counters", [KEEPALIVED], "", [runtime("{balancers}", "clear counters all")]),
+    Fault("harmless.attribute", [POSTGRESQL], "", [cluster("crm_attribute --node={other} --name=rack --update=7")]),
+    Fault("harmless.description", [UNITS], "", [meta("billing", "owner", "accounting")]),
+    Fault("harmless.reprobe", [UNITS], "", [cluster("crm_resource --refresh --resource=vip")]),
+    Fault("harmless.daemon-reload", [UNITS], "", [systemctl("{all}", "daemon-reload")]),
+    Fault("harmless.checkpoint", [POSTGRESQL], "", [psql("{front}", "checkpoint", "vacuum")]),
+    Fault("harmless.cache-restart", [CONTROL], "", [systemctl("{other}", "restart memcached")]),
+]
+BY_NAME = {fault.name: fault for fault in FAULTS}

@@ -1,0 +1,115 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# The holter under test, on the lab's jump host. It reads the nodes over ssh, with its default intervals and timeouts.
+
+import contextlib
+import glob
+import http.client
+import json
+import os
+import shutil
+import subprocess
+
+from nodes import ENVIRONMENT, NODES, LabError, execute, wait_for
+
+SERVE_PORT = 9664
+PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "command", "otherwise", "otherwise_command")
+
+
+def verdict_of(snapshot):
+    """The part of a snapshot that is scored, and the prose that explains a score to a reader."""
+    cluster = snapshot["clusters"][0]
+    return {"state": cluster["state"], "users": cluster["users"],
+            "services": {hop["name"]: hop["state"] for hop in cluster["path"] if hop["kind"] == "service"} if "path" in cluster else None,
+            "problems": [{key: problem[key] for key in PROBLEM_KEYS} for problem in cluster["problems"]]}
+
+
+class Holter:
+    def __init__(self, program, scene, lab):
+        self.scene, self.lab = scene, lab
+        self.home = f"{lab.directory}/holter"
+        self.state, self.learned, self.recordings = f"{self.home}/state", f"{self.home}/learned", f"{self.home}/recordings"
+        self.environment = {**ENVIRONMENT, "PATH": f"{self.home}/bin:{ENVIRONMENT['PATH']}", "XDG_CONFIG_HOME": self.home, "XDG_STATE_HOME": self.state}
+        self.processes = []
+        # A copy, so that a build during the campaign changes nothing.
+        os.makedirs(f"{self.home}/bin")
+        shutil.copy(program, f"{self.home}/bin/holter")
+        for helper in glob.glob(f"{os.path.dirname(program)}/holter-*"):
+            if os.path.isfile(helper) and os.access(helper, os.X_OK):
+                shutil.copy(helper, f"{self.home}/bin")
+        os.mkdir(f"{self.home}/holter")
+        self.can_probe = "# probe =" in self.run("holter", "--print-config").stdout
+
+    def configure(self, probe):
+        cluster = f"ssh:{','.join(NODES)}" if self.scene.pacemaker else "off"
+        haproxy = ", ".join(f'"{node}=ssh:{node}:{self.scene.socket}"' for node in self.scene.balancers) or '"off"'
+        hosts = ", ".join(f'"{node}"' for node in NODES)
+        settings = [f'pacemaker = "{cluster}"', f'corosync = "{cluster}"', f"haproxy = {{{haproxy}}}", f"hosts = {{{hosts}}}"]
+        if probe and self.can_probe:
+            probes = ", ".join(f'"{service.name}={service.probe}"' for service in self.scene.services)
+            settings.append(f"probe = {{{probes}}}")
+        with open(f"{self.home}/holter/holter.conf", "w") as file:
+            print(f'recordings = "{self.recordings}"', 'cluster "lab" {', *settings, "}", sep="\n", file=file)
+
+    def install(self, node):
+        directory = self.lab.path(node, "/usr/libexec/holter")
+        os.makedirs(directory)
+        for helper in glob.glob(f"{self.home}/bin/holter-*"):
+            os.link(helper, f"{directory}/{os.path.basename(helper)}")
+
+    def run(self, *argv, timeout=30):
+        """Runs any command on the jump host, where `holter` is this one."""
+        return execute(self.lab.on_jump(*argv), timeout, env=self.environment)
+
+    def spawn(self, *words):
+        self.processes.append(subprocess.Popen(self.lab.on_jump("holter", *words), env=self.environment, stdin=subprocess.DEVNULL,
+                                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        return self.processes[-1]
+
+    def json(self, *words):
+        """None: holter printed none."""
+        with contextlib.suppress(ValueError):
+            return json.loads(self.run("holter", *words, "--format=json").stdout)
+
+    def served(self):
+        """The running holter's snapshot, or None."""
+        with contextlib.suppress(OSError, ValueError, http.client.HTTPException), \
+                contextlib.closing(http.client.HTTPConnection("127.0.0.1", SERVE_PORT, timeout=5)) as connection:
+            connection.request("GET", "/snapshot.json")
+            return json.load(connection.getresponse())
+
+    def learn(self):
+        """Lets holter note which unit serves each server, as one that has been installed for a while has. Each case starts with these notes."""
+        def noted():
+            with contextlib.suppress(OSError), open(f"{self.state}/holter/services-lab") as file:
+                return file.read().count(f"{self.scene.words['unit']}.service") >= len(NODES)
+
+        os.mkdir(self.learned)
+        self.configure(probe=False)
+        if self.scene.balancers:
+            with self.running():
+                wait_for(noted, 15)
+            shutil.copytree(self.state, self.learned, dirs_exist_ok=True)
+
+    @contextlib.contextmanager
+    def running(self, probe=False):
+        """A new `holter serve` and a new `holter record`, which remember nothing of earlier cases."""
+        self.configure(probe)
+        for directory in self.state, self.recordings:
+            shutil.rmtree(directory, ignore_errors=True)
+        shutil.copytree(self.learned, self.state)
+        try:
+            self.spawn("record")
+            self.spawn("serve", f"--listen=127.0.0.1:{SERVE_PORT}")
+            if not wait_for(self.served, 30):
+                raise LabError("holter serve does not respond")
+            yield
+        finally:
+            for process in self.processes:
+                process.terminate()
+            while self.processes:
+                process = self.processes.pop()
+                if not wait_for(lambda: process.poll() is not None, 10, 0.05):
+                    process.kill()
+                    process.wait()

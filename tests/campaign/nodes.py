@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# A lab whose nodes boot a systemd: their files, their power and commands on them.
+
+import contextlib
+import ctypes
+import glob
+import os
+import shutil
+import subprocess
+import time
+
+HERE = os.path.dirname(os.path.realpath(__file__))
+NODES = ("node1", "node2", "node3")
+ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": "/root"}
+CLONE_NEWNET = 0x40000000
+# The default key exchange costs more CPU than all else that a login does.
+SSHD = "[Service]\nExecStart=/usr/sbin/sshd -D -f /run/lab-ssh/sshd_config -o KexAlgorithms=curve25519-sha256 -o MaxStartups=100 -o MaxSessions=100\n"
+
+
+class LabError(Exception):
+    """The lab did not do what a case needs. This says nothing about holter."""
+
+
+class Unavailable(LabError):
+    """This host cannot run the scene."""
+
+
+def wait_for(condition, seconds, interval=0.2):
+    """Returns whether the condition became true in time."""
+    end = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() >= end:
+            return False
+        time.sleep(interval)
+    return True
+
+
+def execute(argv, timeout, **options):
+    """A timeout is exit status 124, as with timeout(1)."""
+    try:
+        return subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", timeout=timeout, **options)
+    except subprocess.TimeoutExpired:
+        return subprocess.CompletedProcess(argv, 124, "", f"timed out after {timeout}s")
+
+
+def cgroup_of(pid):
+    with open(f"/proc/{pid}/cgroup") as file:
+        return next(line[3:].strip().rstrip("/") for line in file if line.startswith("0::"))
+
+
+def cgroup_mount():
+    with open("/proc/mounts") as mounts:
+        for _, directory, kind, *_ in map(str.split, mounts):
+            if kind == "cgroup2" and os.access(directory, os.W_OK):
+                return directory
+    raise Unavailable("systemd needs a writable cgroup2 hierarchy")
+
+
+def remove_cgroup(top):
+    for directory, _, _ in os.walk(top, topdown=False):
+        with contextlib.suppress(OSError):
+            os.rmdir(directory)
+    return not os.path.exists(top)
+
+
+class Lab:
+    """Entering it moves this thread, and those that it starts, to the lab's network for the rest of their lives: use one process per lab."""
+
+    def __init__(self, scene):
+        self.id = f"campaign-{scene}-{os.getpid()}"
+        self.directory = f"{os.environ.get('HOLTER_LAB_BASE', '/dev/shm/holter-lab')}/{self.id}"
+        self.cgroup = f"{cgroup_of('self')}/holter-{self.id}"
+        self.tool = [os.path.normpath(f"{HERE}/../lab/lab"), "--id", self.id]
+        self.jump = None
+
+    def __enter__(self):
+        cgroups = cgroup_mount()
+        for left in glob.glob(f"{cgroups}{cgroup_of('self')}/holter-campaign-*"):
+            if not os.path.exists(f"/proc/{left.rpartition('-')[2]}"):  # its campaign was killed
+                remove_cgroup(left)
+        self.do("up", "--off", "--owner", str(os.getpid()))
+        os.mkdir(cgroups + self.cgroup)
+        for node in NODES:
+            for program in glob.glob(f"{HERE}/node/*"):
+                shutil.copy(program, self.path(node, "/srv"))
+            self.write(node, "/srv/cgroup", self.cgroup)
+            self.write(node, "/etc/systemd/system/lab-sshd.service", SSHD)
+        # It holds the jump host's namespaces until its input is closed.
+        self.jump = subprocess.Popen([*self.tool, "exec", "jump", "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.jump.stdout.readline()
+        with open(f"/proc/{self.jump.pid}/ns/net") as network:
+            if ctypes.CDLL(None).setns(network.fileno(), CLONE_NEWNET) != 0:
+                raise LabError("cannot join the lab's network")
+        return self
+
+    def __exit__(self, *_):
+        self.jump.communicate()
+        self.do("down")
+        wait_for(lambda: remove_cgroup(cgroup_mount() + self.cgroup), 10)
+
+    def do(self, *words):
+        done = execute([*self.tool, *words], 120)
+        if done.returncode != 0:
+            raise (Unavailable if done.returncode == 77 else LabError)(done.stderr.strip())
+
+    def path(self, node, path):
+        """Where a node's file is kept. Below an overlay (see node/init), write there only while the node is off."""
+        for inside, kept in ("/etc/haproxy", "haproxy"), ("/etc/corosync", "corosync"), ("/var/lib/pacemaker", "pacemaker"), ("/srv", "srv"):
+            if path.startswith(inside):
+                return f"{self.directory}/nodes/{node}/{kept}{path.removeprefix(inside)}"
+        return f"{self.directory}/nodes/{node}/srv/root{path}"
+
+    def write(self, node, path, text):
+        os.makedirs(os.path.dirname(self.path(node, path)), exist_ok=True)
+        with open(self.path(node, path), "w") as file:
+            file.write(text)
+
+    def pid(self, node):
+        """None: the node is off."""
+        with contextlib.suppress(OSError, ValueError), open(f"{self.directory}/nodes/{node}/pid") as file:
+            return int(file.read())
+
+    def boot(self, node):
+        self.do("boot", node)
+        if not wait_for(lambda: os.path.exists(f"/proc/{self.pid(node)}/root/run/systemd/private"), 60):
+            with open(f"{self.directory}/nodes/{node}/log/node.log") as log:
+                raise LabError(f"{node} did not boot: {log.read()[-500:]}")
+
+    def freezer(self, node):
+        """The file that suspends all processes of the node's current boot."""
+        return f"{cgroup_mount()}{cgroup_of(self.pid(node)).removesuffix('/init.scope')}/cgroup.freeze"
+
+    def attempt(self, node, script, timeout=30):
+        enter = ["nsenter", f"--target={self.pid(node)}", "--mount", "--uts", "--ipc", "--net", "--pid"]
+        return execute([*enter, "sh", "-ec", script], timeout, env=ENVIRONMENT)
+
+    def run(self, node, script, timeout=30):
+        done = self.attempt(node, script, timeout)
+        if done.returncode != 0:
+            raise LabError(f"{node}: {script[:200]}: {(done.stdout + done.stderr).strip()[-500:]}")
+        return done.stdout
+
+    def on_jump(self, *argv):
+        return ["nsenter", f"--target={self.jump.pid}", "--mount", "--net", *argv]
+
+    def holders(self, address):
+        """The nodes whose kernel has this address."""
+        found = []
+        for node in NODES:
+            with contextlib.suppress(OSError), open(f"/proc/{self.pid(node)}/net/fib_trie") as routes:
+                if f"-- {address}\n" in routes.read():
+                    found.append(node)
+        return found

@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# Scores as files and tables.
+
+import csv
+import json
+import os
+import statistics
+
+import faults
+import score
+from scenes import SCENES
+
+CELLS = {True: "yes", False: "NO", None: "-"}
+TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "cause": "cause", "cause_cold": "cause, cold start", "impact": "impact",
+          "healed": "healed", "no_harm": "no harm", "report": "history: `report`", "incident": "history: `incident`",
+          "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
+
+
+def record_of(directory, case):
+    """None: the case has not been played."""
+    if not os.path.exists(f"{directory}/{case.name}/record.json"):
+        return None
+    with open(f"{directory}/{case.name}/record.json") as file:
+        return json.load(file)
+
+
+def scored(directory, cases):
+    """Name: scores, of the cases that have been played."""
+    return {case.name: score.of(case, record) for case in cases if (record := record_of(directory, case))}
+
+
+def write_scores(file, cases, scores):
+    table = csv.writer(file, delimiter="\t", lineterminator="\n")
+    table.writerow(["case", *score.VERDICTS, *score.TIMES])
+    for name in sorted(case.name for case in cases):
+        row = scores.get(name)
+        table.writerow([name, *(CELLS[row[key]] for key in score.VERDICTS), *("-" if row[key] is None else row[key] for key in score.TIMES)]
+                       if row else [name, "unplayed"])
+
+
+def read_expected(path):
+    """Name of a case: the scores that it must pass."""
+    with open(path) as file:
+        return {name: passes for name, *passes in (line.split() for line in file if line.strip() and not line.startswith("#"))}
+
+
+def regressions(scores, passes):
+    return [name for name in passes if scores[name] is False]
+
+
+def markdown(header, rows):
+    return "".join(f"| {' | '.join(row)} |\n" for row in (header, ["---"] * len(header), *rows))
+
+
+def cell(key, rows):
+    values = [row[key] for row in rows if row[key] is not None]
+    if not values:
+        return "-"
+    return f"{statistics.median(values):.1f}s" if key in score.TIMES else f"{sum(values)}/{len(values)}"
+
+
+def summary(cases, scores):
+    """A column for the single faults of each scene, then the totals."""
+    single = [case for case in cases if len(case.faults) == 1 and not case.harmless]
+    groups = {**{scene: [case for case in single if case.scene == scene] for scene in SCENES}, "all single faults": single,
+              "pairs": [case for case in cases if len(case.faults) > 1], "harmless": [case for case in cases if case.harmless]}
+    played = {title: [scores[case.name] for case in group if case.name in scores] for title, group in groups.items()}
+    rows = [["played", *(f"{len(played[title])}/{len(group)}" for title, group in groups.items())]]
+    rows += [[label, *(cell(key, each) for each in played.values())] for key, label in TITLES.items()]
+    return markdown(["", *groups], rows)
+
+
+def grid():
+    """How many kinds of fault each cell of the table has."""
+    cells = [tuple(fault.name.split(".")[:2]) for fault in faults.FAULTS]
+    return markdown(["", *faults.COLUMNS], [[row, *(str(cells.count((row, column)) or "") for column in faults.COLUMNS)] for row in faults.ROWS])
+
+
+def story(case, record):
+    """One record, for a reader."""
+    def verdict_lines(label, verdict):
+        return [f"{verdict['time'] - start:6.1f}s {label}: {verdict['state']}; {verdict['users']}",
+                *(f"{'':10}{'' if each['cause'] is None else '  effect: '}{each['severity']} {each['code']} [{each['subject']}] {each['text']}"
+                  f" -> {each['command']}" for each in verdict["problems"][:6])]
+
+    start = record["injected"]
+    lines = [f"{case.name}: seed {record['seed']}, front {record['words']['front']}, other {record['words']['other']}"]
+    for service in SCENES[case.scene].services:
+        errors = [error for name, _, _, error in record["requests"] if name == service.name and error]
+        least, most = score.downtime(record, service.name)
+        lines += [f"clients of {service.name}: {len(errors)} failed, down for {least:.1f}s to {most:.1f}s ({errors[0]})"] if errors else []
+    lines += verdict_lines("before", record["before"])
+    for label, verdicts in ("running", record["running"][-1:]), ("cold", record["cold"][-1:]):
+        lines += [line for verdict in verdicts for line in verdict_lines(label, verdict)]
+    lines.append(f"{record['judged'] - start:6.1f}s failing: {score.losses(record, record['judged'])}; defects: {record['defects']}")
+    lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
+    lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record['report'].items() if v} }")
+    lines += [f"incident: {each['what']}" for each in record["incidents"]]
+    return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

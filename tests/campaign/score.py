@@ -1,0 +1,206 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+#
+# The scores of one played case: a pure function of its record. doc/dev/campaign.md defines them.
+
+import datetime
+import re
+
+from scenes import SCENES
+
+# Each is True (right), False (wrong) or None (does not apply).
+VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "impact", "healed", "no_harm", "report", "incident")
+TIMES = ("diagnosis_s", "diagnosis_cold_s")
+WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
+# These name a backend to say that it still serves.
+STILL_SERVES = ("backend-degraded", "backend-margin", "backend-was-down")
+# These say that a resource is down, even as a warning.
+STOPPED = ("resource-stopped", "target-role-stopped", "target-role-unpromoted", "resource-not-promoted")
+
+
+def alarms(verdict, before):
+    """The problems that call for attention, without those that the previous case has left."""
+    old = {(problem["code"], problem["subject"], problem["severity"]) for problem in before["problems"]}
+    return [problem for problem in verdict["problems"]
+            if problem["severity"] != "info" and (problem["code"], problem["subject"], problem["severity"]) not in old]
+
+
+def parts_of(subject):
+    """The names and the nodes in a subject, such as web/node1.example.org, galera@node2 or haproxy:node3."""
+    parts = [part.removesuffix(".service") for part in re.split(r"[/@:, ]+", subject)]
+    nodes = {part.split(".")[0] for part in parts if re.match(r"node\d", part)}
+    return {subject, *parts}, nodes
+
+
+def is_about(thing, problem, effects):
+    """A thing is =CODE, a node, NAME or NAME@NODE. For the last, an effect of the problem may name the node."""
+    if thing.startswith("="):
+        return problem["code"] == thing[1:]
+    if re.fullmatch(r"node\d", thing):
+        return problem["subject"] == thing
+    name, _, node = thing.partition("@")
+    names, nodes = parts_of(problem["subject"])
+    if name not in names:
+        return False
+    return not node or node in (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})
+
+
+def effects_of(verdict, cause):
+    index = verdict["problems"].index(cause)
+    return [problem for problem in verdict["problems"] if problem["cause"] == index]
+
+
+def names_cause(case, record, verdict):
+    """The first problem must be about a single fault; each fault of a pair needs a problem that is nobody's effect."""
+    problems = alarms(verdict, record["before"])
+    candidates = problems[:1] if len(case.faults) == 1 else [problem for problem in problems if problem["cause"] is None]
+    return all(any(is_about(thing, problem, effects_of(verdict, problem))
+                   for thing in fault.about.format(**record["words"]).split() for problem in candidates) for fault in case.faults)
+
+
+def losses(record, moment):
+    """Service: "down" or "partial", for those that were failing throughout the window before this moment."""
+    found = {}
+    for service in {request[0] for request in record["requests"]}:
+        ended = [(end, error) for name, _, end, error in record["requests"] if name == service and moment - WINDOW_S <= end <= moment]
+        failed = [end for end, error in ended if error]
+        if failed and failed[0] < moment - WINDOW_S / 2 < failed[-1]:
+            found[service] = "down" if len(failed) == len(ended) else "partial"
+    return found
+
+
+def failed_starts(record, until, service=None):
+    return sorted(start for name, start, _, error in record["requests"] if error and start <= until and service in (None, name))
+
+
+def understates(record, verdict, moment):
+    lost = losses(record, moment)
+    severities = {problem["severity"] for problem in alarms(verdict, record["before"])}
+    return bool(lost) and (not severities or ("down" in lost.values() and "critical" not in severities))
+
+
+def false_alarm(case, record, verdicts):
+    """None: clients failed or the fault is grave, so no alarm can be false."""
+    if failed_starts(record, record["judged"]) or case.has("grave"):
+        return None
+    before = {"problems": []} if case.faults[0].name == "harmless.nothing" else record["before"]
+    return any(case.harmless or problem["severity"] == "critical" for verdict in verdicts for problem in alarms(verdict, before))
+
+
+def services_named(case, record, verdict):
+    """A service is named by a problem about itself, or by one that says that its VIP or one of its resources is down."""
+    named = set()
+    for problem in alarms(verdict, record["before"]):
+        names, nodes = parts_of(problem["subject"])
+        down = problem["severity"] == "critical" or problem["code"] in STOPPED
+        for service in SCENES[case.scene].services:
+            backend = service.name in names - set(service.resources) and problem["code"] not in STILL_SERVES and (down or not nodes)
+            if backend or (down and names & {service.address, *service.resources}):
+                named.add(service.name)
+    return named
+
+
+def services_in_graph(case, verdict, *states):
+    names = {name for name, state in verdict["services"].items() if state in states}
+    services = SCENES[case.scene].services
+    # The graph names a service without HAProxy after one of its resources.
+    others = names - {service.name for service in services}
+    return {service.name for service in services if service.name in names or others & {service.address, *service.resources}}
+
+
+def impact_agrees(case, record, verdict):
+    """Each failing service is named, and none whose clients never failed. In the service graph, a degraded one may be either."""
+    lost = losses(record, record["judged"])
+    failed = {name for name, start, _, error in record["requests"] if error and start <= record["judged"]}
+    if verdict.get("services") is None:
+        return set(lost) <= services_named(case, record, verdict) <= failed
+    down = {name for name, loss in lost.items() if loss == "down"}
+    return down <= services_in_graph(case, verdict, "down") <= failed and set(lost) <= services_in_graph(case, verdict, "down", "degraded")
+
+
+def downtime(record, service):
+    """Bounds in seconds: the time in which every request failed, and the time from the first failed request to the last."""
+    requests = sorted((start, bool(error)) for name, start, _, error in record["requests"] if name == service)
+    total, run = 0, []
+    for start, failed in [*requests, (record["ended"], False)]:
+        if failed:
+            run.append(start)
+            continue
+        total += start - run[0] if len(run) >= 3 else 0
+        run = []
+    ends = [end for name, _, end, error in record["requests"] if name == service and error]
+    return total, max(total, max(ends) - failed_starts(record, max(ends), service)[0]) if ends else 0
+
+
+def seconds_of(timestamp):
+    return datetime.datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp()
+
+
+def reported_downtime(report, since):
+    """Name: seconds. Outages that ended earlier are left out: Pacemaker's operation history also has those of previous cases."""
+    return {thing["name"]: sum(each["ms"] for each in thing["interruptions"] if not each["over"] or seconds_of(each["to"]) >= since) / 1000
+            for thing in report.get("things", []) if thing["kind"] != "node"}
+
+
+def report_agrees(case, record):
+    for service in SCENES[case.scene].services:
+        least, most = downtime(record, service.name)
+        reported = record["report"].get(service.name, max((record["report"].get(name, 0) for name in service.resources), default=0))
+        if not least - max(3, least / 20) <= reported <= most + max(3, most / 20):
+            return False
+    return True
+
+
+def incident_agrees(case, record):
+    def seconds(timestamp):
+        return seconds_of(timestamp) if timestamp else record["ended"]
+
+    failed = failed_starts(record, record["ended"])
+    if failed and failed[-1] - failed[0] >= WINDOW_S:
+        return any(seconds(each["from"]) <= failed[-1] and seconds(each["to"]) >= failed[0] for each in record["incidents"])
+    if case.harmless and not failed:
+        return not any(not each["planned"] and record["injected"] - 1 <= seconds(each["from"]) <= record["judged"] for each in record["incidents"])
+    return None
+
+
+def harmed(case, record):
+    """The steps left an override behind, or a service that had been serving is failing after them."""
+    if not record["steps"]:
+        return None
+    served = {service.name for service in SCENES[case.scene].services if not failed_starts(record, record["steps"][0]["time"], service.name)}
+    return bool(record["left"] or served & set(losses(record, record["advised"])))
+
+
+def diagnosis(case, record, verdicts):
+    """Whether the cause was named, and after how many seconds. A fault that still shows at the end must be named by the last verdict."""
+    right = [verdict for verdict in verdicts if names_cause(case, record, verdict)]
+    if not right or (right[-1] is not verdicts[-1] and (record["defects"] or losses(record, record["judged"]))):
+        return False, None
+    onset = (failed_starts(record, record["judged"]) or [record["injected"]])[0]
+    return True, round(max(0, right[0]["time"] - onset), 1)
+
+
+def negated(value):
+    return None if value is None else not value
+
+
+def of(case, record):
+    running, cold = [record["before"], *record["running"]], record["cold"]
+    lost = losses(record, record["judged"])
+    finals = [(running[-1], record["judged"]), *((verdict, verdict["started"]) for verdict in cold[-1:])]
+    scores = dict.fromkeys(VERDICTS + TIMES)
+    scores.update(no_false_alarm=negated(false_alarm(case, record, running + cold)), no_harm=negated(harmed(case, record)),
+                  report=report_agrees(case, record), incident=incident_agrees(case, record))
+    if lost:
+        scores["no_false_ok"] = not any(understates(record, verdict, moment) for verdict, moment in finals)
+        scores["impact"] = impact_agrees(case, record, running[-1])
+    if not case.harmless:
+        scores["cause"], scores["diagnosis_s"] = diagnosis(case, record, running)
+        scores["cause_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, cold)
+        # What recovers without a step is not holter's merit.
+        scores["healed"] = None if record["healed"] and not record["steps"] else record["healed"]
+    return scores
+
+
+def failures(scores):
+    return [name for name in VERDICTS if scores[name] is False]

@@ -1,0 +1,157 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The fault campaign without a lab: its table, its seeds, and how it scores a record."""
+
+import subprocess
+import sys
+import unittest
+
+import cli_case
+from cli_case import SOURCE
+
+sys.path.insert(0, f"{SOURCE}/tests/campaign")
+import advice  # noqa: E402
+import cases  # noqa: E402
+import faults  # noqa: E402
+import results  # noqa: E402
+import score  # noqa: E402
+from nodes import NODES  # noqa: E402
+
+UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
+
+
+def problem(severity, code, subject, cause=None):
+    return {"severity": severity, "code": code, "subject": subject, "cause": cause}
+
+
+def scores(name, problems, failing=(), every=1, **changes):
+    """The fault comes at 0s, holter shows the problems at 3s, and the case is judged at 8s. Of the `failing` services, every Nth request fails
+    from 1s to 11s."""
+    case, verdict = cases.named(name), {"problems": problems, "started": 6, "time": 3}
+    requests = [[service, tick / 5, tick / 5, "refused" if service in failing and 5 <= tick < 55 and tick % every == 0 else None]
+                for tick in range(70) for service in ("web", "api", "billing")]
+    record = {"words": {**case.words(1, NODES, "node1"), "other": "node2"}, "before": {"problems": [], "time": -1}, "running": [verdict], "cold": [verdict],
+              "injected": 0, "judged": 8, "advised": 11, "ended": 14, "requests": requests, "defects": ["something"], "steps": [], "healed": False,
+              "left": [], "report": {}, "incidents": []}
+    return score.of(case, {**record, **changes})
+
+
+class Table(unittest.TestCase):
+    def test_it_has_at_least_80_kinds_in_all_rows_and_columns(self):
+        cells = [fault.name.split(".")[:2] for fault in faults.FAULTS if fault.row not in ("action", "harmless")]
+        self.assertGreaterEqual(len(cells), 80)
+        self.assertEqual({row for row, _ in cells}, set(faults.ROWS))
+        self.assertEqual({column for _, column in cells}, set(faults.COLUMNS))
+        self.assertEqual(len(faults.BY_NAME), len(faults.FAULTS))
+
+    def test_each_fault_has_a_cause_in_the_words_of_its_scenes(self):
+        for case in cases.campaign(1):
+            for fault in case.faults:
+                self.assertEqual(bool(fault.about.format(**case.words(1, NODES, "node1"))), not case.harmless, case.name)
+
+    def test_a_seed_decides_the_pairs_the_order_and_the_nodes(self):
+        def plan(seed):
+            return [(case.name, case.words(seed, NODES, "node1")["other"]) for case in cases.campaign(seed)]
+
+        self.assertEqual(plan(5), plan(5))
+        self.assertNotEqual({name for name, _ in plan(5)}, {name for name, _ in plan(6)})
+
+    def test_the_parts_of_a_split_are_the_whole(self):
+        def listed(*options):
+            return subprocess.check_output([sys.executable, f"{SOURCE}/tests/campaign/run", "list", *options], text=True).split()
+
+        self.assertCountEqual([name for part in "123" for name in listed(f"--split={part}/3")], listed())
+
+    def test_the_sample_names_cases_and_scores_that_exist(self):
+        expected = results.read_expected(f"{SOURCE}/tests/campaign/sample")
+        self.assertTrue(expected)
+        self.assertLessEqual(set(expected), {case.name for case in cases.campaign(1)})
+        self.assertLessEqual({name for passes in expected.values() for name in passes}, set(score.VERDICTS))
+
+    def test_only_a_listed_score_that_is_wrong_is_a_regression(self):
+        self.assertEqual(results.regressions({"cause": False, "healed": False, "impact": None, "report": True}, ["cause", "impact", "report"]), ["cause"])
+
+
+class Scores(unittest.TestCase):
+    def test_an_outage_must_be_critical_and_a_partial_one_at_least_a_warning(self):
+        warning, critical = problem("warning", "source-failed", "haproxy:node1"), problem("critical", "backend-down", "web")
+        self.assertEqual([scores(HUNG, each, ["web"])["no_false_ok"] for each in ([], [warning], [critical])], [False, False, True])
+        self.assertEqual([scores(HUNG, each, ["web"], every=3)["no_false_ok"] for each in ([], [warning])], [False, True])
+        self.assertIsNone(scores(HUNG, [])["no_false_ok"])
+
+    def test_a_cold_start_can_be_a_false_ok_on_its_own(self):
+        silent = [{"problems": [], "started": 6, "time": 7}]
+        result = scores(HUNG, [problem("critical", "any", "haproxy:node1")], ["web"], cold=silent)
+        self.assertEqual((result["no_false_ok"], result["cause"], result["cause_cold"]), (False, True, False))
+
+    def test_false_alarms(self):
+        warning, critical = problem("warning", "server-down", "web/node2"), problem("critical", "backend-down", "web")
+        self.assertEqual([scores(RELOAD, each)["no_false_alarm"] for each in ([], [problem("info", "haproxy-reloaded", "")], [warning])], [True, True, False])
+        self.assertEqual([scores(UNIT_DEAD, each)["no_false_alarm"] for each in ([warning], [critical])], [True, False])
+
+    def test_the_cause_is_the_first_problem_on_the_right_node(self):
+        def cause(*problems):
+            return scores(UNIT_DEAD, list(problems))["cause"]
+
+        degraded = problem("warning", "backend-degraded", "web")
+        self.assertTrue(cause(problem("warning", "any", "web.service@node2")))
+        self.assertTrue(cause(degraded, problem("warning", "server-down", "web/node2.example.org", 0)))
+        self.assertFalse(cause(degraded, problem("warning", "server-down", "web/node3", 0)))
+        self.assertFalse(cause(degraded))
+        self.assertFalse(cause(problem("critical", "node-unclean", "node2"), problem("warning", "server-down", "web/node2")))
+
+    def test_a_problem_from_before_the_fault_earns_nothing(self):
+        old = [problem("warning", "server-down", "web/node2")]
+        self.assertFalse(scores(UNIT_DEAD, old, before={"problems": old, "time": -1})["cause"])
+
+    def test_both_faults_of_a_pair_must_be_causes(self):
+        def cause(index):
+            return scores("units/unit.dead+vip.disabled", [problem("critical", "any", "vip"), problem("warning", "any", "web/node2", index)])["cause"]
+
+        self.assertEqual((cause(None), cause(0)), (True, False))
+
+    def test_the_time_to_diagnosis_begins_with_the_first_failed_request(self):
+        self.assertEqual(scores(HUNG, [problem("critical", "any", "haproxy:node1")], ["web"])["diagnosis_s"], 2)
+
+    def test_the_impact_is_neither_more_nor_less(self):
+        vip, web = [problem("critical", "resource-stopped", "vip")], [problem("critical", "backend-down", "web")]
+        self.assertEqual([scores(HUNG, each, ["web", "api"])["impact"] for each in (vip, web)], [True, False])
+        self.assertEqual([scores(HUNG, each, ["web"])["impact"] for each in (vip, web)], [False, True])
+
+    def test_the_service_graph_has_the_impact_if_there_is_one(self):
+        def impact(states, every):
+            return scores(HUNG, [], ["web"], every, running=[{"problems": [], "services": states, "time": 3}])["impact"]
+
+        self.assertEqual([impact({"web": state, "api": "degraded"}, 1) for state in ("ok", "degraded", "down")], [False, False, True])
+        self.assertEqual([impact({"web": "degraded", "billing-ip": state}, 3) for state in ("ok", "down")], [True, False])
+
+    def test_healing_needs_a_step(self):
+        self.assertEqual([scores(UNIT_DEAD, [], healed=healed, steps=steps)["healed"] for healed, steps in
+                          ((True, []), (True, [{"time": 9}]), (False, []))], [None, True, False])
+
+    def test_harm_is_an_override_left_behind_or_a_new_outage(self):
+        self.assertTrue(scores(UNIT_DEAD, [], ["web"], steps=[{"time": 9}])["no_harm"])
+        self.assertFalse(scores(UNIT_DEAD, [], steps=[{"time": 9}], left=["override: web/node2 on node1 is MAINT"])["no_harm"])
+        self.assertFalse(scores(UNIT_DEAD, [], ["web"], steps=[{"time": 0.5}])["no_harm"])
+
+    def test_reported_downtime_is_within_3s(self):
+        self.assertEqual([scores(HUNG, [], ["web"], report={"web": seconds})["report"] for seconds in (6.5, 7.5, 12.5, 13.5)], [False, True, True, False])
+        self.assertFalse(scores(HUNG, [], report={"billing-app": 5})["report"])
+
+    def test_an_incident_must_overlap_the_outage(self):
+        def incident(begin):
+            listed = [{"from": f"1970-01-01T00:00:{begin:02}Z", "to": f"1970-01-01T00:00:{begin + 2:02}Z", "planned": False}]
+            return scores(HUNG, [], ["web"], incidents=listed)["incident"]
+
+        self.assertEqual((incident(2), incident(12)), (True, False))
+
+    def test_the_operator_runs_only_commands_that_change_something(self):
+        for command in "holter do clear vip", "crm_resource --meta -r vip -p target-role -v Started", "ssh node3 systemctl start pacemaker":
+            self.assertRegex(command, advice.CHANGES)
+        for command in "holter do move vip --preview", "holter job", "crm_resource --constraints -r vip", "ssh node3 systemctl status pacemaker":
+            self.assertNotRegex(command, advice.CHANGES)
+
+
+if __name__ == "__main__":
+    cli_case.main()
