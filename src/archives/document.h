@@ -36,6 +36,7 @@ enum past_form {
 	PAST_CERTIFICATES,
 	PAST_AGENTS,
 	/* holter's own. */
+	PAST_NETWORK, /* network/facts.h, by the name of its source */
 	PAST_ACTIONS, /* lines of its audit log */
 	PAST_FORM_COUNT
 };

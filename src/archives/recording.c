@@ -131,7 +131,7 @@ static void recording_free(void *user)
 static const enum past_form past_forms[] = {
 	[RECORDING_STATUS] = PAST_STATUS,   [RECORDING_COROSYNC] = PAST_COROSYNC,
 	[RECORDING_HAPROXY] = PAST_HAPROXY, [RECORDING_CIB] = PAST_CONFIGURATION,
-	[RECORDING_MOUNTS] = PAST_MOUNTS,
+	[RECORDING_MOUNTS] = PAST_MOUNTS,   [RECORDING_NETWORK] = PAST_NETWORK,
 };
 
 /* The instance of a HAProxy source, or NULL. */
@@ -380,11 +380,11 @@ static void recording_add_record(struct recording *recording, struct past_list *
 {
 	const struct reader_source source = reader_source(reader, record->source);
 	const bool is_named = source.name != NULL && source.form < ARRAY_SIZE(past_forms);
-	/* A CIB and the file systems belong to the status before them, and do not prove that the source answered. */
-	struct voice *voice =
-		is_named && source.form != RECORDING_CIB && source.form != RECORDING_MOUNTS
-			? recording_get_voice(recording, source.name)
-			: NULL;
+	/* These belong to the status before them, and do not prove that a source answered. */
+	const bool is_extra = source.form == RECORDING_MOUNTS || source.form == RECORDING_NETWORK;
+	struct voice *voice = is_named && source.form != RECORDING_CIB && !is_extra
+				      ? recording_get_voice(recording, source.name)
+				      : NULL;
 	if (record->kind != RECORD_DOCUMENT) {
 		recording_add_note(recording, list, reader, index, record, voice);
 		return;
@@ -396,7 +396,7 @@ static void recording_add_record(struct recording *recording, struct past_list *
 	if (voice != NULL) {
 		recording_advance(recording, list, record->wall_ms);
 		recording_mark_answering(recording, list, voice, record->wall_ms);
-	} else if (source.form == RECORDING_MOUNTS && record->wall_ms > recording->seen_ms) {
+	} else if (is_extra && record->wall_ms > recording->seen_ms) {
 		recording_advance(recording, list, record->wall_ms);
 	}
 	const struct past_document document = {

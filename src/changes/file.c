@@ -68,6 +68,13 @@ _Static_assert(ARRAY_SIZE(lefts) == HISTORY_LEFT_COUNT, "each way to leave has i
 #define ANSWERS(X)    ANSWER(X, answers[0]) ANSWER(X, answers[1])
 #define SILENCE(X)    X(silence.ms) X(silence.begun) X(silence.answered) X(silence.all)
 
+#define PEER_COUNTS(X, of) \
+	X(of.ms) X(of.requests) X(of.slow_ms) X(of.bad[0]) X(of.bad[1]) X(of.bad[2]) X(of.bad[3])
+#define PEER(X) \
+	PEER_COUNTS(X, base) \
+	PEER_COUNTS(X, next) PEER_COUNTS(X, last) X(mean_ms) X(recent_ms) X(bad_ms) X(bad_requests)
+#define PEER_NUMBERS 25
+
 #define PUT(member) file_put_number(w, item->member);
 #define SET(member) item->member = (__typeof__(item->member))*n++;
 
@@ -168,6 +175,15 @@ static void file_save_silence(struct writing *w, const struct history_row *item)
 	SILENCE(PUT)
 }
 
+static void file_save_peer(struct writing *w, const struct history_row *row)
+{
+	const struct peer_readings *item = row->peer;
+	if (item == NULL)
+		return;
+	file_begin_row(w, "peer", row);
+	PEER(PUT)
+}
+
 /* The last reading is not saved: it is `next`, or was less than a minute after that. */
 static void file_save_served(struct writing *w, const struct history_row *row)
 {
@@ -245,6 +261,8 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 		file_save_served(&w, rows->items[i]);
 	for (size_t i = 0; i < rows->count; i++)
 		file_save_silence(&w, rows->items[i]);
+	for (size_t i = 0; i < rows->count; i++)
+		file_save_peer(&w, rows->items[i]);
 	VEC_FOREACH (char *const, line, &history->kept)
 		file_begin_line(&w, *line);
 	fprintf(out, "\nend\t%zu\n", w.lines);
@@ -254,7 +272,7 @@ bool file_history_save(const struct history *history, const char *cluster, FILE 
 struct reading {
 	struct history *history;
 	struct fields line; /* the current one */
-	int64_t numbers[HISTORY_DOWNS]; /* numbers of the line: no line has more */
+	int64_t numbers[PEER_NUMBERS]; /* numbers of the line: no line has more */
 	struct history_row *row; /* the last one */
 	bool wanted; /* the lines belong to the cluster that is asked for */
 	size_t lines; /* read for it */
@@ -426,6 +444,19 @@ static bool file_read_silence(struct reading *r)
 	return true;
 }
 
+static bool file_read_peer(struct reading *r)
+{
+	const int64_t *n = file_read_numbers(r, 5, PEER_NUMBERS);
+	struct history_row *row = n == NULL ? NULL : file_row(r);
+	if (row == NULL)
+		return false;
+	for (size_t i = 0; i < PEER_NUMBERS; i++)
+		r->numbers[i] = MIN(r->numbers[i], SERVED_MOST);
+	struct peer_readings *item = history_row_peer(row);
+	PEER(SET)
+	return true;
+}
+
 /* Another version may save fewer counters, or more after them. */
 static bool file_read_served(struct reading *r)
 {
@@ -450,7 +481,8 @@ static bool file_read_served(struct reading *r)
 static bool file_read_downs(struct reading *r)
 {
 	size_t count = r->line.count - 1;
-	const int64_t *n = r->row == NULL ? NULL : file_read_numbers(r, 1, count);
+	const int64_t *n =
+		r->row == NULL || count > HISTORY_DOWNS ? NULL : file_read_numbers(r, 1, count);
 	if (n == NULL)
 		return false;
 	r->row->down_count = 0;
@@ -488,7 +520,7 @@ static void file_read_line(struct reading *r, const char *line, size_t len)
 		{ "end", file_read_end },           { "fails", file_read_fails },
 		{ "answers", file_read_answers },   { "served", file_read_served },
 		{ "tallies", file_read_tallies },   { "silence", file_read_silence },
-		{ "strain", file_read_strain },
+		{ "strain", file_read_strain },     { "peer", file_read_peer },
 	};
 	const char *tab = memchr(line, '\t', len);
 	size_t word = tab == NULL ? len : (size_t)(tab - line);

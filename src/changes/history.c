@@ -61,6 +61,7 @@ struct history *history_new(void)
 static void history_row_done(struct history_row *row)
 {
 	free(row->served);
+	free(row->peer);
 	free(row->sessions);
 	free(row->rates);
 }
@@ -82,6 +83,7 @@ static void history_row_copy(struct keyed *rows, const struct history_row *row)
 	copy->proxy = key + (row->proxy - row->key);
 	copy->name = key + (row->name - row->key);
 	copy->served = history_copy_bytes(row->served, sizeof(*row->served));
+	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
 	copy->rates = history_copy_bytes(row->rates, sizeof(*row->rates));
 }
@@ -289,6 +291,13 @@ struct served_readings *history_row_served(struct history_row *row)
 	return row->served;
 }
 
+struct peer_readings *history_row_peer(struct history_row *row)
+{
+	if (row->peer == NULL)
+		row->peer = xcalloc(1, sizeof(*row->peer));
+	return row->peer;
+}
+
 static void history_row_read(struct history_row *row, const struct hap_row *now,
 			     const struct seen_instance *seen, int64_t now_ms)
 {
@@ -453,6 +462,27 @@ static void history_begin_instance(struct observation *o, struct seen_instance *
 		kept->reloaded_ms = o->moment.now_ms;
 }
 
+static void history_read_peers(struct history_row *const *rows, const struct cluster_proxy *backend,
+			       size_t servers, const struct seen_instance *seen)
+{
+	struct peer_readings *readings[PEERS_MAX];
+	if (!peers_are_comparable(backend, servers))
+		return;
+	for (size_t i = 0; i < servers; i++)
+		readings[i] = history_row_peer((rows - servers)[i]);
+	peers_add(&(struct peer_group){ backend - servers, readings, servers }, seen->read_ms,
+		  seen->comparable);
+}
+
+/* Notes the rate of a row whose HAProxy was reloaded, if it had sessions until then. */
+static void history_note_rate(struct history_row *row, const struct served_readings *served)
+{
+	const int64_t span_ms = requests_span_ms(served);
+	const int64_t sessions = requests_more(served, SERVED_BEGUN);
+	row->rate_before_reload =
+		row->was_busy && span_ms > 0 ? history_rate(0, sessions, span_ms) : 0;
+}
+
 /* `rows` is the place of the history of this proxy, behind that of its servers. */
 static void history_read_served(struct history_row *const *rows, const struct cluster_proxy *proxy,
 				size_t in_front, const struct seen_instance *seen)
@@ -461,6 +491,10 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	const struct served_counts counts = requests_count(proxy, in_front, seen->read_ms);
 	bool again =
 		seen->is_same_moment && counts.of[SERVED_BEGUN] == served->last.of[SERVED_BEGUN];
+	if (seen->reloaded)
+		history_note_rate(*rows, served);
+	(*rows)->was_busy = proxy->row->numbers[HAP_RATE] > 0 || (*rows)->session_rate > 0;
+	history_read_peers(rows, proxy, requests_count_servers(proxy, in_front), seen);
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
 	requests_add(served, &counts, seen->comparable && !again);
@@ -528,6 +562,24 @@ struct served_side history_side(const struct history *history, const struct clus
 		.servers = requests_count_servers(&cluster->proxies[index], index),
 		.readings = row == NULL ? NULL : row->served,
 	};
+}
+
+struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
+				const struct cluster_service *service,
+				struct peer_readings *readings[static PEERS_MAX])
+{
+	struct peer_group group = { &cluster->proxies[service->first_server], readings, 0 };
+	if (!peers_are_comparable(&cluster->proxies[service->backend_row], service->servers_total))
+		return group;
+	for (size_t i = 0; i < service->servers_total; i++) {
+		const struct history_row *row =
+			history_proxy(history, cluster, service->first_server + i);
+		if (row == NULL || row->peer == NULL)
+			return group;
+		readings[i] = row->peer;
+	}
+	group.count = service->servers_total;
+	return group;
 }
 
 const struct history_instance *history_instance(const struct history *history, const char *name)
@@ -611,6 +663,8 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	for (size_t i = 0; i < ARRAY_SIZE(row->answers); i++)
 		history_shift(&row->answers[i].ms, by_ms);
 	history_shift(&row->silence.ms, by_ms);
+	if (row->peer != NULL)
+		peers_shift(row->peer, by_ms);
 	if (row->served == NULL)
 		return;
 	history_shift(&row->served->first.ms, by_ms);

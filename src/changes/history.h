@@ -21,6 +21,7 @@
 #include "model/series.h"
 #include "requests/counts.h"
 #include "requests/lost_requests.h"
+#include "requests/peers.h"
 
 struct cluster;
 struct problems;
@@ -58,6 +59,9 @@ struct history_row {
 	} answers[2];
 	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
 	struct served_silence silence; /* of a server */
+	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
+	bool was_busy; /* a backend had new sessions at the last reading */
+	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */
 	struct series *sessions; /* at each reading; NULL before the first */
 	struct series *rates; /* sessions per second; NULL before the first */
 };
@@ -202,6 +206,11 @@ const struct history_row *history_proxy(const struct history *history,
 struct served_side history_side(const struct history *history, const struct cluster *cluster,
 				size_t index);
 
+/* The servers of a backend with their readings, which are put into `readings`; none if they have not been compared. */
+struct peer_group history_peers(const struct history *history, const struct cluster *cluster,
+				const struct cluster_service *service,
+				struct peer_readings *readings[static PEERS_MAX]);
+
 /* Counts the answers of a row in the last minutes, and the errors among them (5xx, or no answer from a server). Returns
  * the length of that time, or -1 if it is not known yet. `now` is the row's newest reading. */
 int64_t history_answers(const struct history_row *row, const struct hap_row *now, int64_t *all,
@@ -238,6 +247,7 @@ struct history_row *history_row_add(struct history *history, const char *instanc
 				    const struct hap_row *as);
 void history_row_down(struct history_row *row, int64_t now_ms);
 struct served_readings *history_row_served(struct history_row *row);
+struct peer_readings *history_row_peer(struct history_row *row);
 /* Other findings on a HAProxy: a certificate that clients do not accept any more (NULL: it has none), and another HAProxy on
  * one of its ports. */
 void history_certificate_ended(struct history *history, const char *instance, const char *file,

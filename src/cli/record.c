@@ -72,6 +72,7 @@ static struct record_time record_now(void)
 static bool record_form(enum section_kind kind, enum recording_form *form)
 {
 	switch (kind) {
+	case SECTION_NETWORK: *form = RECORDING_NETWORK; return true;
 	case SECTION_PACEMAKER: *form = RECORDING_STATUS; return true;
 	case SECTION_COROSYNC: *form = RECORDING_COROSYNC; return true;
 	case SECTION_HAPROXY: *form = RECORDING_HAPROXY; return true;
@@ -103,6 +104,8 @@ static void record_on_document(void *user, size_t index, const struct source *so
 	struct error err;
 	if (source->section == SECTION_CIB)
 		record_save_cib(cluster, section, text, len);
+	if (source->section == SECTION_SERVER_STATES)
+		keeper_set_addresses(cluster->keeper, source->name, section->data.server_states);
 	if (!record_form(source->section, &form))
 		return;
 	bool saved = source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC;

@@ -126,6 +126,18 @@ const char *const *ask_helper_words(const char *helper, const char *const *words
 	return argv;
 }
 
+const char *const *ask_helper_lines(const char *helper, const char *lines, struct arena *arena)
+{
+	const char **words = NULL;
+	size_t count = 0;
+	size_t cap = 0;
+	for (char *rest = arena_strdup(arena, lines); rest != NULL; count++) {
+		words = arena_grow(arena, words, count, &cap, sizeof(*words));
+		words[count] = strsep(&rest, "\n");
+	}
+	return ask_helper_words(helper, words, count, arena);
+}
+
 const char *const *ask_helper(const struct source *source, struct arena *arena)
 {
 	return ask_helper_words(source->helper, NULL, 0, arena);

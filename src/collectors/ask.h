@@ -54,6 +54,9 @@ const char *const *ask_helper(const struct source *source, struct arena *arena);
 const char *const *ask_helper_words(const char *helper, const char *const *words, size_t count,
 				    struct arena *arena);
 
+/* The same with one word in each line of `lines`. */
+const char *const *ask_helper_lines(const char *helper, const char *lines, struct arena *arena);
+
 /* Whether the source is a HAProxy's socket: UNIX, TCP, or UNIX on a host over ssh. */
 bool ask_is_socket(const struct source *source);
 

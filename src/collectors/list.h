@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define COLLECTORS(X) \
@@ -21,6 +22,7 @@
 	X(loss_collector) \
 	X(opinion_collector) \
 	X(server_states_collector) \
+	X(network_collector) \
 	X(addresses_collector) \
 	X(tools_collector) \
 	X(haproxy_tables_collector) \
@@ -32,6 +34,14 @@ struct collector;
 #define COLLECTOR_DECLARE(symbol) extern const struct collector symbol;
 COLLECTORS(COLLECTOR_DECLARE)
 #undef COLLECTOR_DECLARE
+
+struct section;
+
+/* A socket of the level "user" leaves the servers' addresses out of its statistics, but not out of `show servers state`. */
+bool server_states_lack_addresses(const struct section *statistics);
+
+/* Returns a copy of the statistics with these addresses, which keeps a reference to them as `beside`. */
+struct section *server_states_complete(struct section *statistics, const struct section *states);
 
 /* For a tool that prints more after a CIB: the number of bytes of the last piece that follow it. `parser` is one of cib_collector. */
 size_t cib_take_rest(void *parser);

@@ -39,6 +39,8 @@ enum wanted {
 	CHECK_PORT,
 	AGENT,
 	FQDN,
+	ADDRESS,
+	PORT,
 	WANTED_COUNT
 };
 
@@ -52,6 +54,8 @@ static const char *const names[] = {
 	[CHECK_PORT] = "srv_check_port",
 	[AGENT] = "srv_agent_state",
 	[FQDN] = "srv_fqdn",
+	[ADDRESS] = "srv_addr",
+	[PORT] = "srv_port",
 };
 _Static_assert(ARRAY_SIZE(names) == WANTED_COUNT, "a name for each column");
 
@@ -164,6 +168,20 @@ static int8_t is_checked(const struct parser *p, const struct words *words)
 	return tri_of((check & CHECK_ENABLED) != 0 || (agent > 0 && (agent & CHECK_ENABLED) != 0));
 }
 
+/* Before 1.8 there is no port. */
+static const char *server_states_address(struct parser *p, const struct words *words)
+{
+	const struct csv_cell host = word_of(p, words, ADDRESS);
+	int64_t port = number_of(p, words, PORT);
+	char text[128];
+	if (host.len == 0 || host.len > sizeof(text) / 2 || port < 0 || is_word(host, "0.0.0.0"))
+		return NULL;
+	bool v6 = memchr(host.text, ':', host.len) != NULL;
+	int len = snprintf(text, sizeof(text), "%s%.*s%s:%d", v6 ? "[" : "", (int)host.len,
+			   host.text, v6 ? "]" : "", (int)port);
+	return intern_bytes(p->intern, text, (size_t)len);
+}
+
 static bool take_row(struct parser *p, const struct words *words, struct error *err)
 {
 	/* An address that is a path may hold blanks: such a row says nothing for sure. */
@@ -181,6 +199,7 @@ static bool take_row(struct parser *p, const struct words *words, struct error *
 	p->rows[p->row_count++] = (struct server_state){
 		.proxy = intern_bytes(p->intern, proxy.text, proxy.len),
 		.name = intern_bytes(p->intern, name.text, name.len),
+		.address = server_states_address(p, words),
 		.fqdn = fqdn.len == 0 ? NULL : intern_bytes(p->intern, fqdn.text, fqdn.len),
 		.admin = (uint32_t)admin,
 		.weight = number_of(p, words, WEIGHT),
@@ -274,6 +293,47 @@ static struct section *states_end(void *parser, const struct outcome *outcomes, 
 	csv_reader_done(&p->reader);
 	arena_free(p->arena);
 	free(p);
+	return section;
+}
+
+bool server_states_lack_addresses(const struct section *statistics)
+{
+	const struct haproxy *haproxy = statistics->data.haproxy;
+	bool has_servers = false;
+	for (size_t i = 0; i < haproxy->row_count; i++) {
+		if (haproxy->rows[i].texts[HAP_ADDR] != NULL)
+			return false;
+		has_servers = has_servers || haproxy->rows[i].type == HAP_SERVER;
+	}
+	return has_servers;
+}
+
+struct section *server_states_complete(struct section *statistics, const struct section *states)
+{
+	const struct server_states *known = states->data.server_states;
+	struct arena *arena = arena_new();
+	struct haproxy *haproxy = arena_copy(arena, statistics->data.haproxy, 1, sizeof(*haproxy));
+	struct hap_row *rows = arena_copy(arena, haproxy->rows, haproxy->row_count, sizeof(*rows));
+	struct hap_finder finder = { .rows = rows, .count = haproxy->row_count };
+	for (size_t i = 0; i < known->count; i++) {
+		const struct server_state *state = &known->rows[i];
+		const struct hap_row *found =
+			hap_find(&finder, &(struct hap_row){ .type = HAP_SERVER,
+							     .proxy = state->proxy,
+							     .name = state->name });
+		if (found != NULL)
+			rows[found - rows].texts[HAP_ADDR] = arena_strdup(arena, state->address);
+	}
+	hap_finder_done(&finder);
+	haproxy->rows = rows;
+
+	struct section *section = section_new(SECTION_HAPROXY, arena);
+	*section = *statistics;
+	section->refs = 1;
+	section->arena = arena;
+	section->data.haproxy = haproxy;
+	section->whole = NULL;
+	section->beside = section_ref(statistics);
 	return section;
 }
 

@@ -4,14 +4,12 @@
 /* The units and containers behind the servers of HAProxy on one node. holter-service-ask finds them there; without it, nothing is known.
  * The source's subject has its arguments, one on each line. */
 
-#include <string.h>
-
+#include "parsers/services.h"
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
-#include "parsers/services.h"
 
 /* Seldom, since a unit that serves a port keeps it for weeks. */
 #define INTERVAL_MS ((int64_t)600000)
@@ -28,15 +26,8 @@ static size_t services_request(const struct source *source, struct arena *arena,
 	}
 	if (!source_is_live(source) || source->helper == NULL)
 		return error_set(err, "holter-service-ask is not installed");
-	size_t count = 0;
-	const char **words = NULL;
-	size_t cap = 0;
-	for (char *rest = arena_strdup(arena, source->subject); rest != NULL; count++) {
-		words = arena_grow(arena, words, count, &cap, sizeof(*words));
-		words[count] = strsep(&rest, "\n");
-	}
 	requests[0].kind = REQUEST_COMMAND;
-	requests[0].argv = ask_helper_words(source->helper, words, count, arena);
+	requests[0].argv = ask_helper_lines(source->helper, source->subject, arena);
 	return 1;
 }
 

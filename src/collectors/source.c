@@ -276,6 +276,7 @@ static const char *section_name(enum section_kind section)
 		[SECTION_LOSS] = "loss",
 		[SECTION_OPINION] = "opinion",
 		[SECTION_SERVER_STATES] = "server-states",
+		[SECTION_NETWORK] = "network",
 		[SECTION_ADDRESSES] = "addresses",
 		[SECTION_TOOLS] = "tools",
 		[SECTION_HAPROXY_TABLES] = "haproxy-tables",

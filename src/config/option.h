@@ -312,6 +312,11 @@ enum cluster_option_type {
 	X(CLUSTER_ALIAS, "alias", CLUSTER_LIST, NULL, \
 	  "map a server to its node (backend/server=node or server=node) or a backend to its " \
 	  "resource (backend/=resource) when the names do not match") \
+	X(CLUSTER_PROBE, "probe", CLUSTER_LIST, NULL, \
+	  "request a service every 2s as a client does: [BACKEND=]http://…, https://… or " \
+	  "tcp://HOST:PORT") \
+	X(CLUSTER_NEEDS, "needs", CLUSTER_LIST, NULL, \
+	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \
 	X(CLUSTER_LABELS, "labels", CLUSTER_LIST, NULL, \
 	  "labels for filtering and grouping, such as site:berlin") \
 	X(CLUSTER_READ_ONLY, "read-only", CLUSTER_SWITCH, "no", \

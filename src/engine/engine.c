@@ -20,8 +20,10 @@
 #include "engine/joiner.h"
 #include "engine/list.h"
 #include "engine/logged_reasons.h"
+#include "engine/network_hosts.h"
 #include "engine/node_hosts.h"
 #include "engine/poller.h"
+#include "engine/probes.h"
 #include "following/follower.h"
 #include "io/timer.h"
 #include "model/day.h"
@@ -59,6 +61,7 @@ struct engine {
 	struct haproxy_asked *tables; /* NULL: no metrics are written */
 	struct addresses_asked *addresses; /* NULL: no live Pacemaker or corosync */
 	struct questions *questions; /* NULL: no source to ask */
+	struct network_hosts *network; /* NULL: a tap wants only the sources themselves */
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
@@ -261,10 +264,12 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	struct poller *poller = poller_new(item, &engine->poller_options);
 	const size_t index = engine->pollers.count;
 	node_hosts_follow(engine->poller_options.gate, poller_get_source(poller));
-	if (!engine_is_tapped(engine)) {
+	if (engine->network != NULL) {
 		haproxy_asked_add(engine->server_states, index, &item->source);
-		certificate_ends_add(engine->certificate_ends, index, &item->source);
+		network_hosts_add(engine->network, &item->source);
 	}
+	if (!engine_is_tapped(engine))
+		certificate_ends_add(engine->certificate_ends, index, &item->source);
 	if (engine->tables != NULL)
 		haproxy_asked_add(engine->tables, index, &item->source);
 	VEC_PUSH(&engine->pollers, struct poller *, poller);
@@ -339,6 +344,19 @@ static void engine_add_services(struct engine *engine, const struct discovery *d
 	engine_add_follow_up(engine, &services_follow_up, engine->services);
 }
 
+static void engine_add_network(struct engine *engine, const struct discovery *discovery)
+{
+	if (engine_is_tapped(engine) && !engine->options.notes)
+		return;
+	engine->network =
+		network_hosts_new(engine->settings, discovery->service_helper,
+				  engine_is_asked_here(discovery), &engine->poller_options);
+	engine_add_follow_up(engine, &network_hosts_follow_up, engine->network);
+	struct probes *probes = probes_new(engine->settings, &engine->poller_options);
+	if (probes != NULL)
+		engine_add_follow_up(engine, &probes_follow_up, probes);
+}
+
 static void engine_add_sources(struct engine *engine, const struct discovery *discovery)
 {
 	const struct engine_options *options = &engine->options;
@@ -348,6 +366,7 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	engine->certificate_ends = certificate_ends_new(engine->joiner, &engine->poller_options);
 	engine_add_follow_up(engine, &certificate_ends_follow_up, engine->certificate_ends);
 	engine_add_follow_up(engine, &rivals_follow_up, rivals_new(engine->joiner, options->once));
+	engine_add_network(engine, discovery);
 	if (options->acts)
 		haproxy_asked_want_weights(engine->server_states);
 	if (options->exports) {

@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "collectors/ask.h"
+#include "collectors/list.h"
 #include "model/haproxy.h"
 #include "model/server_state.h"
 
@@ -32,6 +33,9 @@ struct item {
 	bool again; /* ask repeatedly, also for the same key */
 	uint64_t asked_key; /* the key of the last question; 0: none */
 	int64_t asked_ms; /* monotonic */
+	/* References, or NULL: the last statistics with the addresses that they lacked, and the states that had these. */
+	struct section *completed;
+	struct section *completed_by;
 };
 
 struct haproxy_asked {
@@ -62,8 +66,11 @@ void haproxy_asked_want_weights(struct haproxy_asked *asked)
 static void haproxy_asked_free(void *user)
 {
 	struct haproxy_asked *asked = user;
-	for (size_t i = 0; i < asked->count; i++)
+	for (size_t i = 0; i < asked->count; i++) {
 		poller_free(asked->items[i].poller);
+		section_unref(asked->items[i].completed);
+		section_unref(asked->items[i].completed_by);
+	}
 	free(asked->items);
 	free(asked);
 }
@@ -87,11 +94,14 @@ static void haproxy_asked_set_key(const struct haproxy_asked *asked,
 	if (source->section == NULL || source->status.state != FETCH_OK)
 		return;
 	const struct haproxy *haproxy = source->section->data.haproxy;
-	item->again = asked->section == SECTION_HAPROXY_TABLES || haproxy->idle_key != 0;
+	/* A recording has only the addresses. */
+	uint64_t idle_key = asked->options.tap.document == NULL ? haproxy->idle_key : 0;
+	bool unaddressed = item->completed != NULL || server_states_lack_addresses(source->section);
+	item->again = asked->section == SECTION_HAPROXY_TABLES || idle_key != 0 || unaddressed;
 	if (asked->section == SECTION_HAPROXY_TABLES)
 		item->key = 1;
-	else if (haproxy->idle_key != 0 || !asked->weights)
-		item->key = haproxy->idle_key;
+	else if (idle_key != 0 || !(asked->weights || unaddressed))
+		item->key = idle_key;
 	else /* a new process may have another configuration */
 		item->key = hash_mix(1, haproxy->info == NULL ? 0 : (uint64_t)haproxy->info->pid);
 }
@@ -155,17 +165,39 @@ static struct section *haproxy_asked_answer(const struct item *item)
 	return failed ? NULL : poller_source(item->poller).section;
 }
 
+/* Gives the servers of a source the addresses that its socket's level hides. */
+static void haproxy_asked_add_addresses(struct item *item, struct snapshot_source *source)
+{
+	struct section *states = poller_section(item->poller);
+	if (item->completed != NULL &&
+	    (item->completed->beside != source->section || item->completed_by != states)) {
+		section_unref(item->completed);
+		section_unref(item->completed_by);
+		item->completed = item->completed_by = NULL;
+	}
+	if (item->completed == NULL) {
+		if (source->section == NULL || states == NULL ||
+		    !server_states_lack_addresses(source->section))
+			return;
+		item->completed = server_states_complete(source->section, states);
+		item->completed_by = section_ref(states);
+	}
+	section_unref(source->section);
+	source->section = section_ref(item->completed);
+}
+
 static void haproxy_asked_publish(void *user, struct snapshot *snapshot)
 {
 	const struct haproxy_asked *asked = user;
 	for (size_t i = 0; i < asked->count; i++) {
-		const struct item *item = &asked->items[i];
+		struct item *item = &asked->items[i];
 		struct snapshot_source *source = &snapshot->sources[item->index];
 		if (asked->section == SECTION_HAPROXY_TABLES) {
 			if (source->status.state == FETCH_OK)
 				source->tables = haproxy_asked_answer(item);
 			continue;
 		}
+		haproxy_asked_add_addresses(item, source);
 		/* If all servers are in use only their weights matter, and the rest may be out of date. */
 		if (source->section != NULL &&
 		    (asked->weights || source->section->data.haproxy->idle_key != 0))

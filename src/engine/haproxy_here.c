@@ -207,6 +207,93 @@ static bool haproxy_here_is_open(const struct instance *in, const char *spec)
 									   in->process, path)));
 }
 
+/* A line of /proc/PID/mountinfo. */
+struct here_mount {
+	char device[32];
+	char root[PATH_MAX]; /* the directory of the device that is mounted */
+	char point[PATH_MAX];
+};
+
+/* What follows a directory in a path, beginning with a slash; NULL: the path is not below it. */
+static const char *haproxy_here_below(const char *directory, const char *path)
+{
+	size_t len = strcmp(directory, "/") == 0 ? 0 : strlen(directory);
+	return strncmp(path, directory, len) == 0 && path[len] == '/' ? path + len : NULL;
+}
+
+static bool haproxy_here_next_mount(FILE *table, struct here_mount *mount)
+{
+	_Static_assert(PATH_MAX == 4096, "the format has the sizes");
+	return table != NULL && fscanf(table, "%*d %*d %31s %4095s %4095s%*[^\n]", mount->device,
+				       mount->root, mount->point) == 3;
+}
+
+/* Finds our path of a file that a device has at `on_device`; NULL: we have not mounted it. */
+static const char *haproxy_here_find_mounted(const struct instance *in, const char *device,
+					     const char *on_device, const char *same_as)
+{
+	struct here_mount ours;
+	const char *found = NULL;
+	FILE *table = fopen(arena_printf(in->arena, "%s/../self/mountinfo", in->process), "re");
+	while (found == NULL && haproxy_here_next_mount(table, &ours)) {
+		const char *rest = haproxy_here_below(ours.root, on_device);
+		if (rest == NULL || strcmp(ours.device, device) != 0)
+			continue;
+		const char *path = arena_printf(
+			in->arena, "%s%s", strcmp(ours.point, "/") == 0 ? "" : ours.point, rest);
+		if (haproxy_here_is_same_file(path, same_as))
+			found = path;
+	}
+	if (table != NULL)
+		fclose(table);
+	return found;
+}
+
+/* Returns our SPEC for a socket in a container: the path of its volume, which outlasts the process, else one through /proc. */
+static const char *haproxy_here_leave_container(const struct instance *in, const char *spec)
+{
+	const char *path = spec + strlen("unix:");
+	const char *inside = arena_printf(in->arena, "%s/root%s", in->process, path);
+	struct here_mount theirs;
+	const char *found = NULL;
+	FILE *table = fopen(arena_printf(in->arena, "%s/mountinfo", in->process), "re");
+	while (found == NULL && haproxy_here_next_mount(table, &theirs)) {
+		const char *rest = haproxy_here_below(theirs.point, path);
+		const char *root = strcmp(theirs.root, "/") == 0 ? "" : theirs.root;
+		if (rest != NULL)
+			found = haproxy_here_find_mounted(
+				in, theirs.device, arena_printf(in->arena, "%s%s", root, rest),
+				inside);
+	}
+	if (table != NULL)
+		fclose(table);
+	return arena_printf(in->arena, "unix:%s", text_or(found, inside));
+}
+
+/* Whether a socket has been found by another path: the processes of one container each have their own. */
+static bool haproxy_here_is_found(const struct instance *in, const char *spec)
+{
+	VEC_FOREACH (const struct haproxy_here, known, in->found) {
+		if (known->spec != NULL && text_has_prefix(known->spec, "unix:/") &&
+		    haproxy_here_is_same_file(known->spec + strlen("unix:"),
+					      spec + strlen("unix:")))
+			return true;
+	}
+	return false;
+}
+
+static void haproxy_here_open_in_container(const struct instance *in, struct candidate *candidate)
+{
+	const char *spec = candidate->socket.spec;
+	if (!in->apart || candidate->open || spec == NULL || !text_has_prefix(spec, "unix:/"))
+		return;
+	spec = haproxy_here_leave_container(in, spec);
+	candidate->socket.spec = spec;
+	/* A HAProxy with another network belongs to another host, as far as clients and clusters are concerned. */
+	candidate->open = in->same_network && access(spec + strlen("unix:"), R_OK | W_OK) == 0 &&
+			  !haproxy_here_is_found(in, spec);
+}
+
 static void haproxy_here_read_file(struct instance *in, const char *path)
 {
 	const char *words[HAPROXY_CONF_WORDS + 1];
@@ -233,6 +320,7 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 					       &candidate.socket))
 			continue;
 		candidate.open = haproxy_here_is_open(in, candidate.socket.spec);
+		haproxy_here_open_in_container(in, &candidate);
 		if (candidate.open || !in->apart)
 			VEC_PUSH(&in->candidates, struct candidate, candidate);
 	}

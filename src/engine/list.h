@@ -32,6 +32,7 @@ bool addresses_are_asked(const struct addresses_asked *asked);
  *
  * - Why servers are out of use: only while some are, when these change, and again now and then. That costs HAProxy some
  *   work (19 ms for 20,000 servers).
+ * - The addresses of its servers, if the level of its socket hides them in the statistics.
  * - Its stick tables and name servers, if metrics are written.
  *
  * Skips sources that were added after the newest snapshot. */

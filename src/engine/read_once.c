@@ -39,12 +39,31 @@ struct read_once {
 	enum state_found state;
 	const char *counts; /* file with HAProxy's counters of the last run, or NULL */
 	struct arena *arena;
-	bool counted; /* no second reading of the counters is needed */
+	unsigned recounts; /* how many more readings of the counters may follow */
 	struct error state_error; /* if `state` is not STATE_GOOD */
 };
 
 /* Pause before the second reading of the counters, which is needed if there was no earlier run. */
 #define COUNTED_MS 1000
+
+/* While a server stands out and there are too few requests to be sure, the counters are read up to this many times more. */
+#define RECOUNTS_MAX 5
+
+static bool read_once_has_suspect(const struct history *history, const struct cluster *cluster)
+{
+	for (size_t i = 0; history != NULL && cluster != NULL && i < cluster->service_count; i++) {
+		const struct cluster_service *service = &cluster->services[i];
+		struct peer_readings *readings[PEERS_MAX];
+		if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
+			continue;
+		const struct peer_group group = history_peers(history, cluster, service, readings);
+		for (size_t k = 0; k < group.count; k++) {
+			if (peers_judge(&group, k).verdict == PEER_UNDECIDED)
+				return true;
+		}
+	}
+	return false;
+}
 
 /* Whether a HAProxy is in use of which only the totals since its start are known. */
 static bool read_once_lacks_counts(const struct history *history, const struct cluster *cluster)
@@ -68,17 +87,23 @@ static void read_once_read_counts(void *user)
 		engine_read_counts(fleet_engine(reading->fleet, i));
 }
 
-/* Schedules a second reading of the counters if one is needed. Returns true then, and only once. */
+/* Schedules another reading of the counters if one is needed, and returns true until it has begun. */
 static bool read_once_wait_for_counts(struct read_once *reading)
 {
 	bool lacks = false;
-	for (size_t i = 0; !reading->counted && i < fleet_count(reading->fleet); i++) {
+	if (timer_runs(&reading->recount))
+		return true;
+	for (size_t i = 0; reading->recounts > 0 && i < fleet_count(reading->fleet); i++) {
 		const struct engine *engine = fleet_engine(reading->fleet, i);
-		lacks = lacks || (engine_counts(engine) &&
-				  read_once_lacks_counts(fleet_history(reading->fleet, i),
-							 engine_cluster(engine)));
+		const struct history *history = fleet_history(reading->fleet, i);
+		const struct cluster *cluster = engine_cluster(engine);
+		if (!engine_counts(engine))
+			continue;
+		lacks = lacks || read_once_has_suspect(history, cluster) ||
+			(reading->recounts == RECOUNTS_MAX &&
+			 read_once_lacks_counts(history, cluster));
 	}
-	reading->counted = true;
+	reading->recounts = lacks ? reading->recounts - 1 : 0;
 	if (lacks)
 		timer_start(reading->loop.io, &reading->recount, COUNTED_MS, read_once_read_counts,
 			    reading);
@@ -107,6 +132,7 @@ static void read_once_on_deadline(void *user)
 {
 	struct read_once *reading = user;
 	reading->ready = true;
+	reading->recounts = 0;
 	fleet_give_up(reading->fleet, "no response within --timeout");
 }
 
@@ -194,7 +220,7 @@ struct read_once *read_once_run(const struct settings *settings,
 	reading->simulation = simulation;
 	reading->ready = simulation == NULL || simulation->past != NULL;
 	reading->arena = arena_new();
-	reading->counted = !options->counts;
+	reading->recounts = options->counts ? RECOUNTS_MAX : 0;
 	const struct engine_options engine_options = {
 		.interval_ms = -1,
 		.timeout_ms = options->timeout_ms,

@@ -125,13 +125,16 @@ static struct shown_source *follower_find(struct follower *follower,
 	case RECORDING_MOUNTS: return follower_source_at(follower, MOUNTS);
 	case RECORDING_ANSWER:
 	case RECORDING_FORM_COUNT: return NULL;
+	case RECORDING_NETWORK:
 	case RECORDING_HAPROXY: break;
 	}
 	for (size_t i = FIRST_HAPROXY; i < follower->sources.count; i++) {
 		if (strcmp(follower_source_at(follower, i)->source.name, source->name) == 0)
 			return follower_source_at(follower, i);
 	}
-	return follower_add(follower, SECTION_HAPROXY, source->name);
+	return follower_add(follower,
+			    source->form == RECORDING_NETWORK ? SECTION_NETWORK : SECTION_HAPROXY,
+			    source->name);
 }
 
 /* Whether HAProxy's counters have come, or cannot come. */
@@ -283,6 +286,12 @@ struct snapshot *follower_snapshot(const struct follower *follower)
 	snapshot->source_count = 0;
 	for (size_t i = 0; i < follower->sources.count; i++) {
 		const struct shown_source *shown = follower_source_at(follower, i);
+		if (shown->source.section == SECTION_NETWORK) {
+			snapshot_add_network(snapshot, shown->source.name, NULL,
+					     shown->status.state == FETCH_OK ? shown->section
+									     : NULL);
+			continue;
+		}
 		/* A HAProxy that was removed is not missing. */
 		bool gone = i >= FIRST_HAPROXY && shown->status.state == FETCH_OFF;
 		if (i != CIB && i != MOUNTS && !gone)

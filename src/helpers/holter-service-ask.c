@@ -2,14 +2,17 @@
 /* Copyright The holter authors */
 
 /* Reports which units and containers of this node serve the given addresses, and why one does not run:
- * "holter-service-ask 10.0.0.2:8774". It changes nothing, and checks its arguments itself, so a sudoers rule can allow it with any. */
+ * "holter-service-ask 10.0.0.2:8774". It changes nothing, and checks its arguments itself, so a sudoers rule can allow it with any.
+ * With "network" it reports the node's VIPs, keepalived and haproxy.cfg instead (network_answer.h). */
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/program.h"
 #include "helpers/as_root.h"
+#include "helpers/network_answer.h"
 #include "helpers/service_answer.h"
 
 #define DEADLINE_S 30
@@ -20,11 +23,14 @@ int main(int argc, char **argv)
 	if (getenv("SUDO_UID") != NULL)
 		setenv("PATH", AS_ROOT_PATH, 1);
 	program_search_sbin();
+	if (argc > 1 && strcmp(argv[1], "network") == 0)
+		network_answer(argc, argv);
 	alarm(DEADLINE_S);
 	if (service_answer(argc, argv))
 		return EXIT_SUCCESS;
 	fprintf(stderr,
-		"usage: %s all | ADDRESS:PORT...\nholter starts this program to find the services "
+		"usage: %s all | network | ADDRESS:PORT...\nholter starts this program to find the "
+		"services "
 		"behind HAProxy's servers on this node.\n",
 		argv[0]);
 	return EXIT_FAILURE;

@@ -458,6 +458,10 @@ static bool set_transfer(struct transfer *transfer)
 	good &= curl->easy_setopt(easy, CURLOPT_USERAGENT, PACKAGE "/" VERSION) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_NOSIGNAL, 1L) == CURLE_OK;
+	if (request->is_probe) {
+		good &= curl->easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L) == CURLE_OK;
+		good &= curl->easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L) == CURLE_OK;
+	}
 	if (request->endless)
 		good &= curl->easy_setopt(easy, CURLOPT_BUFFERSIZE, (long)SMALL_BUFFER) == CURLE_OK;
 	/* The environment's proxies are for the outside world. */

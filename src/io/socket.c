@@ -181,6 +181,10 @@ static void socket_ready(void *user, int fd, uint32_t events)
 		timer_stop(&talk->timer);
 		talk->connected = true;
 	}
+	if (job->request->is_probe) {
+		io_job_end(job);
+		return;
+	}
 	if ((events & EPOLLOUT) != 0)
 		send_more(job, fd);
 	if ((events & ~(uint32_t)EPOLLOUT) != 0)

@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "join/steps.h"
+#include "network/facts.h"
 
 static void add_host(struct cluster_join *join, const char *key, const char *name,
 		     const char *address)
@@ -100,6 +101,28 @@ static void make_nodes(struct cluster_join *join)
 	map_done(&names);
 }
 
+/* With keepalived, the load balancers are nodes as well: a VIP is on one of them. */
+static void join_hosts_add_balancers(struct cluster_join *join)
+{
+	const struct snapshot *snapshot = join->cluster->snapshot;
+	bool has_keepalived = false;
+	for (size_t i = 0; i < snapshot->network_count; i++) {
+		const struct section *section = snapshot->network[i].section;
+		if (section == NULL || section->data.network->instance_count == 0 ||
+		    section->data.network->host == NULL)
+			continue;
+		add_named_host(join, section->data.network->host);
+		has_keepalived = true;
+	}
+	/* One that is lost has named itself earlier. */
+	const struct haproxy *haproxy;
+	for (size_t i = 0; has_keepalived && (haproxy = snapshot_haproxy(snapshot, &i)) != NULL;
+	     i++) {
+		if (haproxy->info != NULL && haproxy->info->node != NULL)
+			add_named_host(join, haproxy->info->node);
+	}
+}
+
 bool join_hosts(struct cluster_join *join)
 {
 	const struct cluster *cluster = join->cluster;
@@ -108,6 +131,7 @@ bool join_hosts(struct cluster_join *join)
 	const struct haproxy *haproxy = snapshot_haproxy(join->cluster->snapshot, &join->source);
 	if (haproxy == NULL) {
 		join->source = 0;
+		join_hosts_add_balancers(join);
 		make_nodes(join);
 		return false;
 	}

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "join/steps.h"
+#include "network/network.h"
 
 /* Copies the results of earlier steps into the cluster: later steps only read them. */
 static bool join_set_results(struct cluster_join *join)
@@ -35,6 +36,12 @@ static bool join_applications(struct cluster_join *join)
 	return applications_find(&join->applications);
 }
 
+static bool join_network(struct cluster_join *join)
+{
+	join->cluster->network = network_join(join->cluster);
+	return false;
+}
+
 /* Each step uses the results of those before it. */
 static bool (*const steps[])(struct cluster_join *join) = {
 	join_hosts,     join_nodes,         join_cib_nodes,   join_addresses,
@@ -43,6 +50,7 @@ static bool (*const steps[])(struct cluster_join *join) = {
 	join_services,  join_configuration, join_vips,        join_leaves,
 	join_instances, join_ports,         join_unjoined,    join_ties,
 	join_locations, join_room,          join_set_results, join_applications,
+	join_network,
 };
 
 /* Uses the first source of Pacemaker, and the first of corosync, that was ever read. */

@@ -20,6 +20,8 @@
 #include "model/server_state.h"
 #include "model/snapshot.h"
 
+struct network;
+
 #define CLUSTER_NONE ((size_t)-1)
 
 struct cluster_node {
@@ -259,6 +261,7 @@ struct cluster {
 	bool has_patterns; /* a location constraint names its resources by a pattern, which is not followed */
 	const struct application *applications; /* what it is for, in the CIB's order */
 	size_t application_count;
+	const struct network *network; /* NULL: no host or probe reports; see network_of() */
 	const struct cluster_tie *ties;
 	size_t tie_count;
 	const struct cluster_ban *bans;

@@ -37,6 +37,8 @@ enum server_admin {
 struct server_state {
 	const char *proxy;
 	const char *name;
+	const char *
+		address; /* as the statistics have it: "10.0.0.1:80", "[2001:db8::1]:80"; or NULL */
 	const char *fqdn; /* the name that its address is looked up by, or NULL */
 	uint32_t admin; /* bits of enum server_admin */
 	int64_t weight; /* that it was given, also while it starts slowly; -1 not told */

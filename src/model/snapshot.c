@@ -132,6 +132,20 @@ void snapshot_add_services(struct snapshot *snapshot, size_t count)
 		snapshot->services = xcalloc(count, sizeof(*snapshot->services));
 }
 
+void snapshot_add_network(struct snapshot *snapshot, const char *name, const char *host,
+			  struct section *section)
+{
+	snapshot->network = xreallocarray(snapshot->network, snapshot->network_count + 1,
+					  sizeof(*snapshot->network));
+	snapshot->network[snapshot->network_count++] = (struct snapshot_source){
+		.name = name,
+		.host = host,
+		.section_kind = SECTION_NETWORK,
+		.section = section == NULL ? NULL : section_ref(section),
+		.status.state = section == NULL ? FETCH_NEVER : FETCH_OK,
+	};
+}
+
 struct snapshot *snapshot_ref(struct snapshot *snapshot)
 {
 	assert(snapshot->refs > 0);
@@ -162,6 +176,9 @@ void snapshot_unref(struct snapshot *snapshot)
 		section_unref(snapshot->services[i].section);
 	for (size_t i = 0; i < snapshot->address_count; i++)
 		section_unref(snapshot->addresses[i]);
+	for (size_t i = 0; i < snapshot->network_count; i++)
+		section_unref(snapshot->network[i].section);
+	free(snapshot->network);
 	free(snapshot->addresses);
 	free(snapshot->opinions);
 	free(snapshot->tools);
@@ -276,6 +293,7 @@ static bool same(const struct snapshot *a, const struct snapshot *b, bool counts
 	       same_sources(a->sources, a->source_count, b->sources, b->source_count, counts) &&
 	       same_sources(a->opinions, a->opinion_count, b->opinions, b->opinion_count, false) &&
 	       same_sources(a->tools, a->tool_count, b->tools, b->tool_count, false) &&
+	       same_sources(a->network, a->network_count, b->network, b->network_count, false) &&
 	       same_sources(a->services, a->service_count, b->services, b->service_count, false);
 }
 

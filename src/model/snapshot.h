@@ -22,6 +22,7 @@ struct haproxy;
 struct haproxy_tables;
 struct log;
 struct mounts;
+struct network_facts;
 struct node_services;
 struct node_tools;
 struct opinion;
@@ -49,6 +50,8 @@ enum section_kind {
 	SECTION_OPINION,
 	/* Why servers of a HAProxy are out of use. */
 	SECTION_SERVER_STATES,
+	/* VIPs, keepalived and haproxy.cfg of a host, or the probes: network/facts.h. */
+	SECTION_NETWORK,
 	/* Of the name of a node. */
 	SECTION_ADDRESSES,
 	/* What tools on a node say of its storage, fencing and quorum device: model/node_tools.h. */
@@ -83,6 +86,7 @@ struct section {
 		const struct lost *lost;
 		const struct opinion *opinion;
 		const struct server_states *server_states;
+		const struct network_facts *network;
 		const struct addresses *addresses;
 		const struct node_tools *tools;
 		const struct haproxy_tables *haproxy_tables;
@@ -228,6 +232,9 @@ struct snapshot {
 	/* What other nodes say of the cluster: no sources either, since nothing is joined from them. */
 	struct snapshot_source *opinions;
 	size_t opinion_count;
+	/* What the hosts and the probes report. One without a section is unknown, and no failure. */
+	struct snapshot_source *network;
+	size_t network_count;
 	/* What tools say on the nodes that are asked; none where the cluster has nothing of which only they tell. */
 	struct snapshot_source *tools;
 	size_t tool_count;
@@ -274,6 +281,10 @@ struct snapshot *snapshot_new(size_t count);
 void snapshot_add_opinions(struct snapshot *snapshot, size_t count);
 void snapshot_add_tools(struct snapshot *snapshot, size_t count);
 void snapshot_add_services(struct snapshot *snapshot, size_t count);
+
+/* Appends a network document and takes a reference to it. `section` and `host` may be NULL; the strings are borrowed. */
+void snapshot_add_network(struct snapshot *snapshot, const char *name, const char *host,
+			  struct section *section);
 
 struct snapshot *snapshot_ref(struct snapshot *snapshot);
 void snapshot_unref(struct snapshot *snapshot); /* NULL is fine */

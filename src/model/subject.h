@@ -70,6 +70,7 @@ enum thing_kind {
 	THING_BACKEND,
 	THING_SERVER, /* "nova_api/ctl2" */
 	THING_LISTENER, /* "nova_api/sock-1" */
+	THING_VIP, /* by its address, if it is no resource */
 };
 
 /* Borrows its strings. */

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/slices.h"
 #include "model/names.h"
+#include "network/facts.h"
 #include "path/builder.h"
 #include "placement/place.h"
 
@@ -85,6 +86,8 @@ static bool path_is_bound(const struct cluster *c, size_t frontend)
 {
 	char key[ADDRESS_KEY_SIZE];
 	const size_t end = path_listeners_end(c, frontend);
+	if (path_find_binds(c, frontend) != NULL)
+		return true;
 	for (size_t i = frontend + 1; i < end; i++) {
 		if (!path_bound_key(c->proxies[i].row, key))
 			return false;
@@ -156,6 +159,7 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 	b->is_entry = arena_array(scratch, cluster->vip_count, sizeof(*b->is_entry));
 	path_find_balancers(b);
 	path_find_entries(b);
+	path_add_network_entries(b);
 	path_find_copies(b);
 	return b;
 }
@@ -232,9 +236,11 @@ static void path_add_bound_routes(struct path_builder *b, uint32_t service, size
 	const struct path_entry *entries = b->entries.items;
 	const size_t end = path_listeners_end(c, frontend);
 	size_t last = MAP_NONE; /* one address often has two ports */
-	for (size_t i = frontend; i < end; i++) {
+	const struct network_proxy *conf = path_find_binds(c, frontend);
+	for (size_t i = 0; i < (conf != NULL ? conf->bind_count : end - frontend); i++) {
 		char key[ADDRESS_KEY_SIZE];
-		if (!path_bound_key(c->proxies[i].row, key))
+		if (conf != NULL ? !address_key(conf->binds[i].address, key)
+				 : !path_bound_key(c->proxies[frontend + i].row, key))
 			continue;
 		const size_t entry = map_get(&b->entry_keys, key);
 		if (entry != MAP_NONE && entry != last)
@@ -297,6 +303,7 @@ void path_build_step(struct path_builder *b, struct slices *slices)
 struct path *path_build_end(struct path_builder *b)
 {
 	struct path *path = b->path;
+	path_link_network(b);
 	path_follow_constraints(b);
 	vec_done(&b->unexplained);
 	vec_done(&b->entries);

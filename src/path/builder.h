@@ -11,6 +11,8 @@
 #include "model/cluster.h"
 #include "path/graph.h"
 
+struct network_proxy;
+
 /* A VIP through which clients reach HAProxy. */
 struct path_entry {
 	uint32_t vip; /* its hop */
@@ -56,6 +58,20 @@ struct path_builder {
 	struct vec
 		unexplained; /* uint32_t: resources that are down, whose constraints are not followed yet */
 };
+
+/* network.c */
+
+/* Adds keepalived's VIPs to the entries, and corrects Pacemaker's by what the kernels report. */
+void path_add_network_entries(struct path_builder *b);
+
+/* The section of haproxy.cfg for a frontend's row, if it binds only specific addresses; else NULL. */
+const struct network_proxy *path_find_binds(const struct cluster *c, size_t frontend);
+
+/* Whether a host reports that its HAProxy does not serve; if so, sets the fault of its hop. */
+bool path_judge_process(const struct path_builder *b, struct hop *hop);
+
+/* Links the services to what they need, and to their probes. */
+void path_link_network(struct path_builder *b);
 
 /* resources.c */
 uint32_t path_add_node(struct path_builder *b, size_t node);

@@ -32,12 +32,13 @@ struct cluster;
 #define HOP_KINDS(X) \
 	X(HOP_SERVICE, "service") /* cluster.services; PATH_NONE without HAProxy */ \
 	X(HOP_ROUTE, "route") /* one way to a service; cluster.services */ \
-	X(HOP_VIP, "vip") /* cluster.vips; PATH_NONE if the CIB was not read */ \
+	X(HOP_VIP, "vip") /* cluster.vips; PATH_NONE if it is not known from the CIB */ \
 	X(HOP_HAPROXY, "haproxy") /* snapshot.sources; PATH_NONE if it is not monitored */ \
 	X(HOP_FRONTEND, "frontend") /* cluster.proxies */ \
 	X(HOP_BACKEND, "backend") /* cluster.services; PATH_NONE if it is missing */ \
 	X(HOP_SERVER, "server") /* cluster.proxies */ \
 	X(HOP_UNIT, "unit") /* or container; cluster.proxies, for its server */ \
+	X(HOP_PROBE, "probe") /* network.probes */ \
 	X(HOP_RESOURCE, "resource") /* cluster.resources */ \
 	X(HOP_NODE, "node") /* cluster.nodes */
 
@@ -67,6 +68,8 @@ struct cluster;
 	X(FAULT_DISABLED, "disabled", HOP_DOWN, true, VERB_IS, "disabled") \
 	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
 	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
+	X(FAULT_UNHELD, "unheld", HOP_DOWN, false, VERB_IS_NOT, "held by any host") \
+	X(FAULT_SHARED, "shared", HOP_DEGRADED, false, VERB_IS, "held by several hosts") \
 	X(FAULT_LOST, "lost", HOP_DOWN, false, VERB_IS, "lost") \
 	X(FAULT_OFFLINE, "offline", HOP_DOWN, false, VERB_IS, "offline") \
 	X(FAULT_STANDBY, "standby", HOP_DOWN, true, VERB_IS, "in standby")

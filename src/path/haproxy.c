@@ -117,7 +117,8 @@ static void path_judge_holder(struct path_builder *b, struct hop *hop,
 	const struct cluster *c = b->cluster;
 	const struct snapshot_source *source =
 		here->source == CLUSTER_NONE ? NULL : &c->snapshot->sources[here->source];
-	if (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance))
+	if (path_judge_process(b, hop) ||
+	    (here->instance != CLUSTER_NONE && path_is_readable(b, here->instance)))
 		return;
 	if (b->pacemaker != NULL && c->balancer_count > 0 && here->leaf == CLUSTER_NONE)
 		hop->fault = FAULT_STOPPED;

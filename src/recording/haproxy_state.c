@@ -3,12 +3,15 @@
 
 #include "recording/haproxy_state.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/hash.h"
 #include "base/num.h"
+#include "model/server_state.h"
 
 void haproxy_state_begin(struct statistics *answer, const char *text, size_t len)
 {
@@ -130,6 +133,7 @@ enum column {
 	COLUMN_CHECK_CODE,
 	COLUMN_LAST_CHECK,
 	COLUMN_FIRST_OTHER,
+	COLUMN_ADDRESS = 21,
 };
 
 static const char *const columns[] = { "pxname",       "svname",   "lastchg",      "check_status",
@@ -153,6 +157,38 @@ struct table_row {
 void haproxy_state_memory_done(struct haproxy_state_memory *memory)
 {
 	vec_done(&memory->rows);
+	map_done(&memory->addresses);
+	arena_free(memory->arena);
+}
+
+void haproxy_state_set_addresses(struct haproxy_state_memory *memory,
+				 const struct server_states *states)
+{
+	map_done(&memory->addresses);
+	arena_free(memory->arena);
+	memory->arena = arena_new();
+	memory->address_texts = arena_array(memory->arena, states->count, sizeof(const char *));
+	for (size_t i = 0; i < states->count; i++) {
+		const struct server_state *state = &states->rows[i];
+		memory->address_texts[i] = arena_strdup(memory->arena, state->address);
+		if (state->address != NULL)
+			map_add(&memory->addresses,
+				arena_printf(memory->arena, "%s/%s", state->proxy, state->name), i);
+	}
+}
+
+static void haproxy_state_fill_address(const struct haproxy_state_memory *memory,
+				       struct csv_cell *cells)
+{
+	char name[512];
+	if (memory->arena == NULL || cells[COLUMN_ADDRESS].len > 0)
+		return;
+	snprintf(name, sizeof(name), "%.*s/%.*s", (int)cells[COLUMN_PROXY].len,
+		 cells[COLUMN_PROXY].text, (int)cells[COLUMN_NAME].len, cells[COLUMN_NAME].text);
+	size_t known = map_get(&memory->addresses, name);
+	if (known != MAP_NONE)
+		cells[COLUMN_ADDRESS] = (struct csv_cell){ memory->address_texts[known],
+							   strlen(memory->address_texts[known]) };
 }
 
 /* Appends a cell, in quotes if it has special characters. */
@@ -252,6 +288,7 @@ bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, s
 	for (size_t number = 0; found && haproxy_state_next_row(&answer); number++) {
 		for (size_t i = 0; i < ARRAY_SIZE(columns); i++)
 			kept[i] = haproxy_state_cell(&answer, at[i]);
+		haproxy_state_fill_address(memory, kept);
 		haproxy_state_put_row(memory, number, kept, at_ms, out);
 	}
 	haproxy_state_done(&answer);

@@ -12,14 +12,24 @@
 
 #include "base/bytes.h"
 #include "base/csv.h"
+#include "base/map.h"
 #include "base/vec.h"
+
+struct server_states;
 
 /* The rows of the previous answer. Zero-initialise one for each HAProxy. */
 struct haproxy_state_memory {
 	struct vec rows;
+	struct arena *arena; /* of `addresses`; NULL: none was set */
+	struct map addresses; /* "backend/server" to an index into `address_texts` */
+	const char **address_texts;
 };
 
 void haproxy_state_memory_done(struct haproxy_state_memory *memory);
+
+/* Sets the addresses for servers that have none in later answers. */
+void haproxy_state_set_addresses(struct haproxy_state_memory *memory,
+				 const struct server_states *states);
 
 /* Appends the short form of the answer at `at_ms`. False if it has no table. */
 bool haproxy_state_keep(struct haproxy_state_memory *memory, const char *text, size_t len,

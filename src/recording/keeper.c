@@ -333,6 +333,13 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 	return is_new;
 }
 
+void keeper_set_addresses(struct keeper *keeper, const char *name,
+			  const struct server_states *states)
+{
+	haproxy_state_set_addresses(&keeper_find_source(keeper, RECORDING_HAPROXY, name)->table,
+				    states);
+}
+
 void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, const char *reason)
 {

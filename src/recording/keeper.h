@@ -14,6 +14,7 @@
 #include "recording/writer.h"
 
 struct keeper;
+struct server_states;
 
 struct keeper_options {
 	const char *folder; /* of the cluster */
@@ -52,3 +53,7 @@ void keeper_tick(struct keeper *keeper, struct record_time now);
 
 /* Why the last record could not be written; NULL: it was. */
 const char *keeper_trouble(const struct keeper *keeper);
+
+/* Sets the addresses of the servers of a HAProxy whose statistics lack them. */
+void keeper_set_addresses(struct keeper *keeper, const char *name,
+			  const struct server_states *states);

@@ -21,6 +21,7 @@ struct bytes;
 	  "haproxy") /* `show info` and `show stat`, as haproxy_state.h keeps them */ \
 	X(RECORDING_CIB, "cib") /* Pacemaker's CIB, as cib.h keeps it */ \
 	X(RECORDING_MOUNTS, "mounts") /* the file systems of the cluster: mounts/mounts.h */ \
+	X(RECORDING_NETWORK, "network") /* of a host, or the probes: network/facts.h */ \
 	X(RECORDING_ANSWER, "answer") /* HAProxy's whole answer: sent, but not recorded */
 
 #define X(id, word) id,

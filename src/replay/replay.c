@@ -147,6 +147,29 @@ static const char *replay_write_mounts(struct replay *replay)
 	return replay_write_document(replay, document, replay->at_ms, "mounts", &err);
 }
 
+/* The recorded documents replace the hosts and the probes. */
+static void replay_make_network(struct replay *replay)
+{
+	struct source *files =
+		arena_array(replay->arena, replay->scene->network.count, sizeof(*files));
+	struct error err;
+	size_t count = 0;
+	VEC_FOREACH (const struct scene_source, from, &replay->scene->network) {
+		if (from->document == SCENE_NONE)
+			continue;
+		files[count] = from->source;
+		files[count].made_ms = replay->at_ms;
+		files[count].target = replay_write_document(
+			replay, from->document, replay->at_ms,
+			arena_printf(replay->arena, "network-%zu", count), &err);
+		count += files[count].target != NULL;
+	}
+	replay->cluster.network = files;
+	replay->cluster.network_count = count;
+	replay->cluster.probe_count = 0;
+	replay->cluster.need_count = 0;
+}
+
 static void replay_make_cluster(struct replay *replay)
 {
 	scene_go_to(replay->scene, replay->at_ms);
@@ -175,6 +198,7 @@ static void replay_make_cluster(struct replay *replay)
 	replay->cluster.hosts = NULL;
 	replay->cluster.host_count = 0;
 	replay->cluster.read_only = true;
+	replay_make_network(replay);
 	clock_stand(replay->at_ms);
 }
 

@@ -24,7 +24,8 @@ struct vec scan_moments_find(const struct past *past, int64_t from_ms, int64_t t
 {
 	struct vec moments = { 0 };
 	for (size_t i = 0; i < past->document_count; i++) {
-		if (past_is_state(&past->documents[i]) || past->documents[i].form == PAST_MOUNTS)
+		if (past_is_state(&past->documents[i]) || past->documents[i].form == PAST_MOUNTS ||
+		    past->documents[i].form == PAST_NETWORK)
 			scan_add_moment(&moments, past->documents[i].at_ms, from_ms, to_ms);
 	}
 	for (size_t i = 0; i < past->silence_count; i++) {

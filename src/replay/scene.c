@@ -225,6 +225,21 @@ static void scene_add(struct scene *scene, size_t *cap, enum section_kind sectio
 	};
 }
 
+/* The source of a network document; adds it if it is new. */
+static struct scene_source *scene_get_network(struct scene *scene, const char *name)
+{
+	VEC_FOREACH (struct scene_source, from, &scene->network) {
+		if (strcmp(from->source.name, name) == 0)
+			return from;
+	}
+	struct scene_source *from = vec_add(&scene->network, sizeof(*from));
+	from->source = (struct source){
+		.kind = SOURCE_FILE, .section = SECTION_NETWORK, .name = name, .spec = name
+	};
+	from->document = from->read = from->given = SCENE_NONE;
+	return from;
+}
+
 /* Bytes that are parsed at once. */
 #define TEXT_PIECE ((size_t)65536)
 
@@ -279,6 +294,9 @@ void scene_free(struct scene *scene)
 		section_unref(scene->sources[i].section);
 		section_unref(scene->sources[i].given_section);
 	}
+	VEC_FOREACH (struct scene_source, from, &scene->network)
+		section_unref(from->section);
+	vec_done(&scene->network);
 	section_unref(scene->cib);
 	section_unref(scene->mounts.section);
 	document_drop(scene->reading->parser);
@@ -296,6 +314,8 @@ static void scene_add_document(struct scene *scene, size_t index)
 	const struct past_document *document = &scene->past->documents[index];
 	struct scene_source *from =
 		past_is_state(document) ? scene_find_source(scene, document) : NULL;
+	if (document->form == PAST_NETWORK)
+		scene_get_network(scene, document->source)->document = index;
 	if (document->form == PAST_CONFIGURATION && !scene->states_only)
 		scene->sources[0].cib = index;
 	if (document->form == PAST_MOUNTS)
@@ -318,6 +338,8 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 			scene->sources[i].cib = SCENE_NONE;
 			scene->sources[i].source.kind = SOURCE_OFF;
 		}
+		VEC_FOREACH (struct scene_source, from, &scene->network)
+			from->document = SCENE_NONE;
 	}
 	scene->at_ms = at_ms;
 	while (scene->next < scene->past->document_count &&
@@ -455,6 +477,12 @@ static void scene_read_cib(struct scene *scene)
 /* Reads a piece of the next document. False: everything is read. */
 static bool scene_read_next(struct scene *scene)
 {
+	VEC_FOREACH (struct scene_source, from, &scene->network) {
+		if (from->read != from->document) {
+			scene_read_source(scene, from);
+			return true;
+		}
+	}
 	for (size_t i = 0; i < scene->source_count; i++) {
 		if (scene->sources[i].read != scene->sources[i].document) {
 			scene_read_source(scene, &scene->sources[i]);
@@ -545,6 +573,8 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq)
 	snapshot->seq = seq;
 	snapshot->data_seq = seq;
 	snapshot->wall_ms = scene->at_ms;
+	VEC_FOREACH (const struct scene_source, from, &scene->network)
+		snapshot_add_network(snapshot, from->source.name, NULL, from->section);
 	for (size_t i = 0; i < scene->source_count; i++) {
 		const struct scene_source *from = &scene->sources[i];
 		struct snapshot_source *to = &snapshot->sources[i];

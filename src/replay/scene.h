@@ -11,6 +11,7 @@
 
 #include "archives/past.h"
 #include "base/error.h"
+#include "base/vec.h"
 #include "collectors/source.h"
 #include "model/snapshot.h"
 
@@ -48,6 +49,7 @@ struct scene {
 	size_t next; /* the first document that is later */
 	struct scene_source *sources; /* Pacemaker, corosync, then each HAProxy */
 	size_t source_count;
+	struct vec network; /* struct scene_source: the hosts and the probes */
 	/* Reads no CIB besides a status: in a scan of the whole past that would take longer than all the rest. */
 	bool states_only;
 	struct section *cib; /* Pacemaker's configuration, with the status */

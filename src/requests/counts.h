@@ -51,7 +51,8 @@
 	X(SERVED_TURNED_AWAY, OWN, HAP_DCON) /* connections, by a rule */ \
 	X(SERVED_TURNED_AWAY_LATER, OWN, HAP_DSES) /* the same after the handshake */ \
 	X(SERVED_HTTP2_CONNECTIONS, OWN, HAP_HTTP2_CONNECTIONS) \
-	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS)
+	X(SERVED_HTTP2_REQUESTS, OWN, HAP_HTTP2_REQUESTS) \
+	X(SERVED_MEAN_MS, OWN, HAP_RTIME) /* as HAProxy reports it */
 
 #define X(id, whose, column) id,
 enum requests_count { SERVED_COUNTS(X) SERVED_COUNT };

@@ -10,6 +10,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "requests/peers.h"
 
 /* HAProxy counts a request that got no server as a connection error of the backend alone, and one that a server refused as
  * an error of both. If the client left while it waited, that also counts as a client abort. */
@@ -466,12 +467,27 @@ static bool lost_requests_had_queue(const struct served_side *side)
 	return i <= side->servers;
 }
 
+/* HAProxy's average is of its last requests, however old they are. Whether those between two readings were quick. */
+static bool lost_requests_is_quick_again(const struct served_way *way,
+					 const struct served_side *side)
+{
+	const struct served_readings *r = side->readings;
+	if (way->level != HAP_RTIME || r == NULL || requests_span_ms(r) < 0 ||
+	    r->first.of[SERVED_MEAN_MS] < 0)
+		return false;
+	int64_t recent_ms =
+		peers_recent_mean(r->first.of[SERVED_MEAN_MS], r->first.of[SERVED_REQUESTS],
+				  r->last.of[SERVED_MEAN_MS], r->last.of[SERVED_REQUESTS]);
+	return recent_ms >= 0 && recent_ms < way->most / 2;
+}
+
 int64_t requests_level(const struct served_way *way, const struct served_side *side)
 {
 	const struct hap_row *row = side->proxy->row;
 	bool is_mean = way->limit == 0;
 	if (way->level == 0 || row->type != way->type || (is_mean && !lost_requests_is_used(row)) ||
-	    (way->level == HAP_QTIME && !lost_requests_had_queue(side)))
+	    (way->level == HAP_QTIME && !lost_requests_had_queue(side)) ||
+	    lost_requests_is_quick_again(way, side))
 		return -1;
 	int64_t most = is_mean ? way->most : hap_number(row, way->limit);
 	int64_t level = hap_number(row, way->level);

@@ -195,6 +195,12 @@
 	X(check_certificates_differ, "certificates-differ", SEVERITY_WARNING, \
 	  "when the VIP moves to the other load balancer, clients get a different certificate", \
 	  "HAProxy: management.txt, show ssl cert", .is_balancing = true) \
+	X(keepalived_check_differs, "keepalived-conf-differs", SEVERITY_WARNING, \
+	  "two hosts become master, or a VIP is missing after a failover", "keepalived.conf(5)", \
+	  .is_balancing = true) \
+	X(keepalived_check_tracking, "keepalived-no-failover", SEVERITY_WARNING, \
+	  "if HAProxy fails on the master, the VIP stays there and clients get no connection", \
+	  "keepalived.conf(5)", .is_balancing = true) \
 	X(check_timeout_missing, "timeout-missing", SEVERITY_WARNING, \
 	  "dead connections pile up until HAProxy cannot accept new ones", \
 	  "HAProxy: configuration.txt, timeout client", .is_balancing = true) \

@@ -161,6 +161,7 @@ struct rule_context {
 	size_t side_cap;
 	bool clients_lose; /* requests, or they wait: services that are up do not serve everybody */
 	struct map backend_problems; /* by backend: down, degraded or with one server in use */
+	struct map unreachable_servers; /* by "backend/server": it is down from one HAProxy only */
 	struct map server_problems; /* by "backend/server" */
 };
 

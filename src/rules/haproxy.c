@@ -13,6 +13,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
+#include "network/network.h"
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
@@ -63,15 +64,21 @@ static const char *haproxy_checked_port(struct rule_context *j, const struct clu
 
 /* The command that repeats a check which got an answer: by HTTP if its code is an HTTP status, with TLS if HAProxy uses it
  * for the server. A database counts each further attempt as an error of this host, and blocks it in the end. */
-static const char *haproxy_answer_command(struct rule_context *j, const struct hap_row *server,
+static const char *haproxy_answer_command(struct rule_context *j, const struct cluster_proxy *proxy,
 					  const char *host, const char *at_host)
 {
+	const struct hap_row *server = proxy->row;
+	const struct network_proxy *conf =
+		network_find_proxy(j->cluster, proxy->instance, server->proxy);
 	const char *words = server->texts[HAP_LAST_CHK];
 	bool secured = server->numbers[HAP_TLS_SESSIONS] > 0;
-	if (server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST)
-		return rules_command(
-			j, "curl", secured ? "-ik" : "-i",
-			rules_words(j, secured ? "https://" : "http://", at_host, "/"));
+	const char *url = rules_words(j, secured ? "https://" : "http://", at_host,
+				      conf == NULL ? "/" : text_or(conf->check_uri, "/"));
+	bool by_http = server->numbers[HAP_CHECK_CODE] <= HTTP_STATUS_MOST;
+	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
+		return rules_command(j, "curl", secured ? "-ik" : "-i", "--haproxy-protocol", url);
+	if (by_http)
+		return rules_command(j, "curl", secured ? "-ik" : "-i", url);
 	return words != NULL && strstr(words, "flush-hosts") != NULL
 		       ? rules_command(j, "ssh", host, "mysqladmin", "flush-hosts")
 		       : NULL;
@@ -94,7 +101,7 @@ static const char *haproxy_check_command(struct rule_context *j, size_t at)
 	if (status != NULL && strncmp(status, "L6", 2) == 0)
 		return rules_command(j, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
-		return haproxy_answer_command(j, server->row, host, at_host);
+		return haproxy_answer_command(j, server, host, at_host);
 	return rules_command(j, "nc", "-zv", host, port);
 }
 
@@ -207,6 +214,23 @@ static const char *haproxy_refusal_hint(const struct rule_context *j, const stru
 	return "; Pacemaker reports no failure, so check the application and the firewall";
 }
 
+/* What to do if MySQL rejects the login of "option mysql-check" rather than being down; else NULL. By its error numbers. */
+static const char *haproxy_login_advice(const struct hap_row *server)
+{
+	switch (server->numbers[HAP_CHECK_CODE]) {
+	case 1043: /* ER_HANDSHAKE_ERROR */
+	case 1251: /* ER_NOT_SUPPORTED_AUTH_MODE */
+		return "MySQL is up but rejects the check's login: add post-41 to option "
+		       "mysql-check, "
+		       "and give its user the plugin mysql_native_password";
+	case 1045: /* ER_ACCESS_DENIED_ERROR */
+	case 1130: /* ER_HOST_NOT_PRIVILEGED */
+		return "MySQL is up but rejects the check's login: create the user of option "
+		       "mysql-check for HAProxy's hosts, without a password";
+	default: return NULL;
+	}
+}
+
 /* Says which server the command is about. To repeat a check that was refused shows nothing new; its node can say what listens there. */
 static void haproxy_offer_check(struct rule_context *j, struct problem *p,
 				const struct reason *reason)
@@ -243,10 +267,14 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 			    (reason->refused || reason->rejected);
 	if (!haproxy_checks_agree(reason))
 		p->said.why = "no server is available";
-	if (reason->weightless == 0 && reason->row != CLUSTER_NONE)
+	if (reason->weightless == 0 && reason->row != CLUSTER_NONE) {
 		rules_add_service(j, p, reason->row);
+		rules_set_cause(j, p, rules_unreachable_cause(j, reason->row));
+	}
 	if (reason->weightless == 0 && same_text(p->command, reason->command))
 		haproxy_offer_check(j, p, reason);
+	if (reason->row != CLUSTER_NONE && p->command == NULL)
+		p->otherwise = haproxy_login_advice(all[reason->row].row);
 	if (reason->weightless > 0) {
 		p->by_person = true;
 		p->said.reason = NULL;
@@ -460,7 +488,8 @@ static void haproxy_note_down(struct rule_context *j, size_t at)
 	const struct cluster_proxy *all = j->cluster->proxies;
 	size_t node = all[at].node;
 	if (all[at].row->state != HAP_STATE_DOWN || node == CLUSTER_NONE ||
-	    rules_node_cause(j, at) != PROBLEM_NO_CAUSE || !haproxy_counts_for_node(j, at))
+	    rules_node_cause(j, at) != PROBLEM_NO_CAUSE || !haproxy_counts_for_node(j, at) ||
+	    rules_unreachable_cause(j, at) != PROBLEM_NO_CAUSE)
 		return;
 	struct node_servers *servers = &j->servers_of[node];
 	struct node_down *here = &servers->here;
@@ -655,6 +684,9 @@ static bool haproxy_shares_backups(const struct rule_context *j, const struct cl
 /* Which servers are left if only one takes requests; NULL: several do. A server of weight 0 gets none, and is no backup. */
 static const char *haproxy_left_words(struct rule_context *j, const struct cluster_service *s)
 {
+	/* If all are backups, as in TripleO, one at a time is in use by design. */
+	if (s->backups == s->servers_total)
+		return s->backups_ready == 1 ? "only one left" : NULL;
 	if (s->servers_serving == 0 && s->backups_ready > 0)
 		return haproxy_shares_backups(j, s)
 			       ? rules_text(j, "%zu backup servers are handling requests",
@@ -695,6 +727,9 @@ static const struct statement *haproxy_still_up(struct rule_context *j,
 	if (rules_is_unled(j, s->resource)) {
 		statement->state = "up, but none of its servers is promoted";
 		statement->each = false;
+	} else if (wanted == 0) {
+		statement->state =
+			rules_text(j, "still up, with %zu of %zu servers", backups_up, backups);
 	} else if (serving == 0) {
 		statement->state = backups_up == 1 ? "still up, on a backup server"
 						   : "still up, on backup servers";

@@ -248,6 +248,30 @@
 	  "DUPLICATE IP", \
 	  "Two resources have brought up the same IP address on two nodes. Clients reach either " \
 	  "one at random.") \
+	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
+	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
+	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
+	  "has.") \
+	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
+	  "Two hosts have the same VIP, as when keepalived is master on both. Clients reach " \
+	  "either one at random.") \
+	X(rule_vip_haproxy_down, PROBLEM_VIP_HAPROXY_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "NO HAPROXY", \
+	  "keepalived holds a VIP on a host whose HAProxy is stopped or not responding.") \
+	X(rule_vrrp_fault, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, PROBLEM_RISK, "NO FAILOVER", \
+	  "keepalived is stopped or in FAULT on a host, so the VIP cannot fail over to it.") \
+	X(rule_haproxy_conf_invalid, PROBLEM_HAPROXY_CONF_INVALID, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "BAD CONFIG", \
+	  "haproxy.cfg has changed and haproxy -c rejects it. Reloads fail, and HAProxy would " \
+	  "not start again.") \
+	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
+	  "NO ROUTE", \
+	  "A server is down from one HAProxy and up from the others, so the fault is in that " \
+	  "HAProxy's network or configuration. This is a warning if the backend has other " \
+	  "servers there.") \
+	X(rule_two_writers, PROBLEM_TWO_WRITERS, SEVERITY_CRITICAL, PROBLEM_LOSS, "TWO WRITERS", \
+	  "A database backend is sending writes to two servers. This is a warning if old " \
+	  "sessions have only stayed on a server that is no longer the active one.") \
 	X(rule_backend_down, PROBLEM_BACKEND_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SERVICE DOWN", "A backend has no available server.", .brief_state = "DOWN", \
 	  .brief_plural = "SERVICES DOWN") \
@@ -318,6 +342,10 @@
 	  "HAProxy is using servers that fail nearly every request: they have no health check, " \
 	  "or the check does not detect the failure. This is a warning if other servers in the " \
 	  "backend work.") \
+	X(rule_server_outlier, PROBLEM_SERVER_OUTLIER, SEVERITY_WARNING, PROBLEM_LESS, \
+	  "BAD SERVER", \
+	  "One server of a backend has far more errors, 4xx responses, client aborts or delay " \
+	  "than its peers under similar traffic.") \
 	X(rule_requests_lost, PROBLEM_NO_BACKEND, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO BACKEND", \
 	  "HAProxy is rejecting requests because no frontend rule routes them to a backend.") \
 	X(rule_requests_lost, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
@@ -395,6 +423,14 @@
 	X(rule_clients_wait, PROBLEM_ANSWERS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, "SLOW SERVERS", \
 	  "A backend's average response time is 5 seconds or longer. This is not reported if it " \
 	  "has been about that long for a day, as with long polling.") \
+	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "PROBE FAILED", \
+	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row.") \
+	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "NO TRAFFIC", \
+	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded.") \
+	X(rule_idle_timeout, PROBLEM_IDLE_TIMEOUT, SEVERITY_INFO, PROBLEM_SIGN, "IDLE TIMEOUT", \
+	  "HAProxy's timeouts are closing most connections of a TCP backend while they are idle.") \
 	X(rule_server_standby, PROBLEM_SERVER_UP_ON_STANDBY_NODE, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "NOT DRAINED", "HAProxy is sending requests to a node that is in standby.") \
 	X(rule_sessions_near, PROBLEM_SESSIONS_NEAR_LIMIT, SEVERITY_WARNING, PROBLEM_RISK, \

@@ -184,6 +184,7 @@ static void judgement_free(struct rule_context *j)
 	map_done(&j->named_down);
 	map_done(&j->free_slots_of);
 	map_done(&j->backend_problems);
+	map_done(&j->unreachable_servers);
 	map_done(&j->server_problems);
 	arena_free(j->scratch);
 	free(j);

@@ -277,10 +277,21 @@ static size_t proxy_views_stopped_cause(const struct rule_context *j, size_t row
 		       : PROBLEM_NO_CAUSE;
 }
 
+size_t rules_unreachable_cause(const struct rule_context *j, size_t row)
+{
+	const struct hap_row *server = j->cluster->proxies[row].row;
+	if (j->cluster->instance_count < 2)
+		return PROBLEM_NO_CAUSE;
+	return rules_find(&j->unreachable_servers,
+			  arena_printf(j->scratch, "%s/%s", server->proxy, server->name));
+}
+
 size_t rules_down_cause(const struct rule_context *j, size_t row)
 {
 	size_t node = j->cluster->proxies[row].node;
 	size_t cause = rules_node_cause(j, row);
+	if (cause == PROBLEM_NO_CAUSE)
+		cause = rules_unreachable_cause(j, row);
 	if (cause != PROBLEM_NO_CAUSE || node == CLUSTER_NONE)
 		return cause;
 	cause = proxy_views_stopped_cause(j, row);

@@ -66,6 +66,9 @@ size_t rules_free_slots(const struct rule_context *j, const char *backend);
 size_t rules_node_cause(const struct rule_context *j, size_t row);
 size_t rules_down_cause(const struct rule_context *j, size_t row);
 
+/* The problem that a server is down from one HAProxy only, or PROBLEM_NO_CAUSE. */
+size_t rules_unreachable_cause(const struct rule_context *j, size_t row);
+
 /* The service that a server's row belongs to, or CLUSTER_NONE. */
 size_t rules_service(const struct rule_context *j, size_t row);
 

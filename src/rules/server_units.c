@@ -54,7 +54,8 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 	const struct cluster_proxy *server = &j->cluster->proxies[row];
 	const struct restartable restartable = restartable_judge(j->cluster, server);
 	const struct node_service *service = restartable.service;
-	if (service == NULL)
+	/* A unit that serves other HAProxys is not at fault. */
+	if (service == NULL || rules_unreachable_cause(j, row) != PROBLEM_NO_CAUSE)
 		return;
 	const char *node = j->cluster->nodes[server->node].name;
 	if (service->intruder != NULL)

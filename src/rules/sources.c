@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "model/cib_option.h"
 #include "model/daemon.h"
+#include "network/network.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
@@ -100,11 +101,26 @@ void rule_permission_denied(struct rule_context *j)
 	j->unreachable = rules_last(j);
 }
 
+static bool sources_is_vip_known(const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding == HOLDING_ELSEWHERE || vip->holding == HOLDING_NONE ||
+		    (vip->holder != NULL && vip->frontends.count > 0 &&
+		     network_is_haproxy_down(vip->holder)))
+			return true;
+	}
+	return false;
+}
+
 void rule_cluster_unreachable(struct rule_context *j)
 {
 	size_t failed;
 	const struct snapshot_source *first = sources_all_failed(j->cluster->snapshot, &failed);
-	if (first == NULL || snapshot_was_denied(&first->status))
+	/* The hosts of a keepalived pair respond, although their HAProxys do not. */
+	if (first == NULL || snapshot_was_denied(&first->status) ||
+	    (first->section_kind == SECTION_HAPROXY && sources_is_vip_known(j->cluster)))
 		return;
 	struct problem *p = rules_add(j, THING_CLUSTER, "");
 	if (p == NULL)
@@ -178,6 +194,20 @@ static const char *sources_daemon_command(struct rule_context *j,
 		       : NULL;
 }
 
+/* ssh reports a stopped HAProxy like a socket that it may not forward to. Its host knows better. */
+static void sources_explain_stopped(struct rule_context *j, struct problem *p,
+				    const struct network_host *host)
+{
+	if (host == NULL || host->facts->haproxy != PROCESS_STOPPED)
+		return;
+	p->severity = j->rule->severity;
+	p->said.reason = NULL;
+	p->said.why = rules_words(j, "HAProxy is not running on ", host->name);
+	p->command = host->login == NULL ? rules_command(j, "systemctl", "status", "haproxy")
+					 : rules_command(j, "ssh", host->login, "systemctl",
+							 "status", "haproxy");
+}
+
 void rule_source_failed(struct rule_context *j)
 {
 	const struct snapshot *snapshot = j->cluster->snapshot;
@@ -206,6 +236,7 @@ void rule_source_failed(struct rule_context *j)
 		}
 		p->evidence = sources_state_evidence(j, source);
 		p->command = sources_daemon_command(j, source);
+		sources_explain_stopped(j, p, network_find_host(j->cluster, source->instance));
 		rules_set_cause(j, p, j->unreachable);
 	}
 }

@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "changes/history.h"
 #include "model/loss.h"
+#include "network/network.h"
 #include "tables/words.h"
 #include "wording/counted.h"
 
@@ -456,6 +457,32 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 	add(facts, LAYER_HAPROXY, "HAProxy", is_down ? MARK_CRITICAL : mark);
 }
 
+/* Who holds each of keepalived's VIPs. Pacemaker's are among its resources. */
+static void facts_add_vips(struct facts *facts, const struct cluster *cluster)
+{
+	const struct network *network = network_of(cluster);
+	enum mark mark = MARK_OK;
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (!vip->keepalived)
+			continue;
+		const size_t begin = next_part(facts, "; ");
+		const char *holder = network_holder_name(vip);
+		if (vip->holding == HOLDING_NONE || vip->holding == HOLDING_SEVERAL) {
+			bytes_printf(&facts->text, "%s is on %s", vip->address,
+				     vip->holding == HOLDING_NONE ? "no host" : "several hosts");
+			blame(facts, begin, MARK_CRITICAL);
+			mark = MARK_CRITICAL;
+		} else if (holder == NULL) {
+			bytes_printf(&facts->text, "%s is not on a monitored host", vip->address);
+		} else {
+			bytes_printf(&facts->text, "%s on %s", vip->address, holder);
+		}
+	}
+	if (facts->text.len > 0)
+		add(facts, LAYER_HAPROXY, "VIP", mark);
+}
+
 /* Servers of which nothing tells the node. Where only HAProxy is read its servers make the nodes. */
 static void add_unjoined(struct facts *facts, const struct cluster *cluster)
 {
@@ -766,6 +793,7 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 	struct facts facts = { .items = out, .arena = arena };
 	add_nodes(&facts, cluster, wc->history);
 	add_resources(&facts, cluster);
+	facts_add_vips(&facts, cluster);
 	add_haproxy(&facts, cluster, wc->history);
 	add_unjoined(&facts, cluster);
 	add_quorum(&facts, cluster);

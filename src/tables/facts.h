@@ -30,7 +30,7 @@ struct fact {
 
 /* Applications that have a line of their own, the gravest; the others are counted. */
 #define FACTS_APPLICATIONS 4
-#define FACTS_MAX          (10 + FACTS_APPLICATIONS)
+#define FACTS_MAX          (11 + FACTS_APPLICATIONS)
 
 /* Fills `out` with what is known, in an order that is always the same, and returns how many they are. The
  * texts live in the arena; parts of them are as the source wrote them. The cluster must have been read. */

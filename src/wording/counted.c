@@ -8,6 +8,8 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/text.h"
+#include "network/network.h"
 #include "wording/unchecked.h"
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
@@ -60,6 +62,24 @@ static void counted_proxies(struct bytes *out, const struct cluster *cluster, co
 			     type == HAP_BACKEND ? "backends up" : "frontends open");
 }
 
+/* Only keepalived's: Pacemaker's are among its resources. */
+static void counted_vips(struct bytes *out, const struct cluster *cluster, const char *sep)
+{
+	const struct network *network = network_of(cluster);
+	const struct network_vip *first = NULL;
+	size_t count = 0;
+	for (size_t i = 0; i < network->vip_count; i++) {
+		if (network->vips[i].keepalived && count++ == 0)
+			first = &network->vips[i];
+	}
+	if (first != NULL)
+		bytes_printf(out, "%sVIP %s %s%s", sep, first->address,
+			     network_holder_name(first) == NULL ? "not on a monitored host" : "on ",
+			     text_or(network_holder_name(first), ""));
+	if (count > 1)
+		bytes_printf(out, " and %zu more", count - 1);
+}
+
 void counted_cluster(struct bytes *out, const struct cluster *cluster)
 {
 	const struct cluster_counts *counts = &cluster->counts;
@@ -84,6 +104,7 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 	}
 	if (cluster->corosync != NULL && cluster->corosync->quorate == TRI_TRUE)
 		bytes_printf(out, "%squorate", sep);
+	counted_vips(out, cluster, out->len > before ? ", " : "");
 	if (out->len == before)
 		bytes_append_string(out, "no data for this cluster");
 }

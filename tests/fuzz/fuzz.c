@@ -42,6 +42,9 @@
 #include "model/cib.h"
 #include "model/cluster_log.h"
 #include "model/world.h"
+#include "network/facts.h"
+#include "network/keepalived.h"
+#include "network/listening.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
 #include "parsers/simulate.h"
@@ -365,6 +368,27 @@ static void feed_machine(const char *data, size_t len)
 	arena_free(arena);
 }
 
+/* A network document, and the files that one is made from. */
+static void feed_network(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct network_facts facts = { 0 };
+	struct bytes written = { 0 };
+	struct error err = { "" };
+	const char *text = arena_strndup(arena, data, len);
+	if (!facts_read(data, len, arena, &facts, &err)) {
+		facts = (struct network_facts){ .host = "fuzz" };
+		struct vrrp_instance *instances =
+			keepalived_read_conf(text, "fuzz", arena, &facts.instance_count);
+		keepalived_read_log(text, instances, facts.instance_count, arena);
+		facts.instances = instances;
+		facts.proxies = listening_read(data, len, arena, &facts.proxy_count);
+	}
+	facts_write(&facts, &written);
+	bytes_done(&written);
+	arena_free(arena);
+}
+
 static void feed_simulate(const char *data, size_t len)
 {
 	struct error err = { "" };
@@ -660,6 +684,7 @@ static const struct {
 	{ "logs", feed_logs },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },
+	{ "network", feed_network },
 	{ "transition", feed_transition },
 };
 

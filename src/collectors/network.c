@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The network document of a host (network/facts.h), which holter-service-ask sends at each change. The source's subject has the helper's
+ * arguments, one on each line. */
+
+#include "base/arena.h"
+#include "base/text.h"
+#include "collectors/ask.h"
+#include "collectors/collector.h"
+#include "collectors/list.h"
+#include "network/facts.h"
+
+static size_t network_request(const struct source *source, struct arena *arena,
+			      struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
+{
+	if (source->kind == SOURCE_FILE) {
+		requests[0].kind = REQUEST_FILE;
+		requests[0].target = source->target;
+		return 1;
+	}
+	if (!source_is_live(source) || source->helper == NULL)
+		return error_set(err, "holter-service-ask is not installed");
+	requests[0].kind = REQUEST_STREAM;
+	requests[0].argv = ask_helper_lines(source->helper, source->subject, arena);
+	return 1;
+}
+
+static struct section *network_end(void *user, const struct outcome *outcomes, size_t count,
+				   struct error *err)
+{
+	struct whole_answer *answer = user;
+	struct section *section = NULL;
+	if (outcomes != NULL && count > 0 && collector_outcome_check(&outcomes[0], 0, err)) {
+		struct arena *arena = arena_new();
+		struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+		if (facts_read(text_or(answer->text.data, ""), answer->text.len, arena, facts,
+			       err)) {
+			section = section_new(SECTION_NETWORK, arena);
+			section->data.network = facts;
+		} else {
+			arena_free(arena);
+		}
+	}
+	whole_answer_free(answer);
+	return section;
+}
+
+const struct collector network_collector = {
+	.name = "network",
+	.section = SECTION_NETWORK,
+	.interval_ms = 5000,
+	.timeout_ms = 10000,
+	.max_bytes = (size_t)4 * 1024 * 1024,
+	.request = network_request,
+	.parse_begin = whole_answer_begin,
+	.parse_feed = whole_answer_feed,
+	.parse_end = network_end,
+};

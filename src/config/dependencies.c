@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "config/dependencies.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/num.h"
+#include "base/text.h"
+
+#define BLANKS " \t"
+
+/* The characters of a name in HAProxy. */
+#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.:-"
+
+/* Takes a name and the blanks around it from the start of a text. NULL: there is none. */
+static const char *dependencies_take_name(const char **text, struct arena *arena)
+{
+	const char *name = *text + strspn(*text, BLANKS);
+	size_t len = strspn(name, NAME_CHARACTERS);
+	*text = name + len + strspn(name + len, BLANKS);
+	return len == 0 ? NULL : arena_strndup(arena, name, len);
+}
+
+/* An error never repeats the URL, which may hold a password. */
+static bool dependencies_check_url(const char *url, struct error *err)
+{
+	int64_t number;
+	if (!text_has_prefix_of("http://|https://|" PROBE_TCP, url))
+		return error_set(err, "expected [BACKEND=]http://…, https://… or tcp://HOST:PORT");
+	const char *host = strstr(url, "://") + strlen("://");
+	size_t len = strcspn(host, "/?#");
+	if (memchr(host, '@', len) != NULL)
+		return error_set(err, "a probe does not log in: remove the user and password");
+	if (len == 0 || host[0] == ':' || strpbrk(url, BLANKS) != NULL)
+		return error_set(err, "the URL has no host, or contains a space");
+
+	const char *colon = memrchr(host, ':', len);
+	bool has_port = colon != NULL && host[len - 1] != ']';
+	if (has_port &&
+	    !num_i64_bytes(colon + 1, (size_t)(host + len - colon - 1), 1, UINT16_MAX, &number))
+		return error_set(err, "the port must be a number from 1 to 65535");
+	if (text_has_prefix(url, PROBE_TCP) && (!has_port || host[len] != '\0'))
+		return error_set(err, "expected tcp://HOST:PORT");
+	return true;
+}
+
+bool dependencies_read_probe(const char *text, struct arena *arena, struct network_probe *out,
+			     struct error *err)
+{
+	const char *rest = text;
+	const char *name = dependencies_take_name(&rest, arena);
+	*out = (struct network_probe){ .url = text };
+	if (name != NULL && *rest == '=') {
+		out->service = name;
+		out->url = rest + 1 + strspn(rest + 1, BLANKS);
+	}
+	return dependencies_check_url(out->url, err);
+}
+
+bool dependencies_read_needs(const char *text, struct arena *arena, struct vec *needs,
+			     struct error *err)
+{
+	const char *rest = text;
+	const char *service = dependencies_take_name(&rest, arena);
+	for (char separator = '='; service != NULL && *rest == separator; separator = ',') {
+		rest++;
+		const char *needed = dependencies_take_name(&rest, arena);
+		if (needed == NULL)
+			break;
+		if (strcmp(needed, service) == 0)
+			return error_set(err, "%s cannot need itself", service);
+		VEC_ADD(needs, struct network_need, service, needed, true);
+		if (*rest == '\0')
+			return true;
+	}
+	return error_set(err, "expected BACKEND=BACKEND[,BACKEND]…, not '%s'", text);
+}

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/network_hosts.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/host.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "engine/list.h"
+#include "model/cluster.h"
+#include "network/network.h"
+#include "stored/state.h"
+
+/* Each host takes a connection and a process. */
+#define HOSTS_MAX 16
+
+/* How long a single reading waits for a host. The helper may listen for VRRP adverts for 3.5s. */
+#define FIRST_MS 5000
+
+/* A host with keepalived sends a heartbeat each second. Its partner takes over 3s after it died, and then both would seem to hold the
+ * VIP. */
+#define SILENT_MS 2500
+
+struct watched_host {
+	struct source source;
+	struct poller *poller; /* NULL: not started */
+	const char *arguments; /* those that are its own */
+	const char *notes_path; /* of its calls; NULL: they are not kept */
+	char *notes; /* what that file has */
+	struct section *shown; /* a reference; NULL: it has not reported, or is silent */
+	bool awaited; /* a single reading needs it */
+};
+
+struct network_hosts {
+	const struct cluster_settings *cluster;
+	const char *helper;
+	bool here;
+	struct poller_options polling;
+	struct poller_options outer;
+	struct arena *arena;
+	struct vec hosts; /* struct watched_host */
+	bool started;
+	bool has_nodes; /* the hosts without a HAProxy were added */
+	struct timer deadline;
+};
+
+/* The report of a host if it is current. */
+static struct section *network_hosts_current(const struct watched_host *host)
+{
+	struct section *section = host->poller == NULL ? NULL : poller_section(host->poller);
+	if (section == NULL || poller_status(host->poller)->state != FETCH_OK)
+		return NULL;
+	const struct fetch_status *status = poller_status(host->poller);
+	bool silent = status->pushed && section->data.network->instance_count > 0 &&
+		      fetch_age_ms(status, clock_wall_ms()) > SILENT_MS;
+	return silent ? NULL : section;
+}
+
+/* A unit that cannot connect any more shows no calls, so they are kept between runs. */
+static void network_hosts_save_calls(struct watched_host *host, const struct network_facts *facts)
+{
+	struct bytes text = { 0 };
+	struct error err;
+	if (host->notes_path == NULL || facts->call_count == 0)
+		return;
+	facts_write(
+		&(struct network_facts){ .calls = facts->calls, .call_count = facts->call_count },
+		&text);
+	if (!same_text(text.data, host->notes) &&
+	    !state_write_text(host->notes_path, text.data, text.len, &err))
+		log_debug("cannot save the connections between services: %s", err.text);
+	free(host->notes);
+	host->notes = text.data;
+}
+
+static void network_hosts_show(const struct network_hosts *all, struct watched_host *host,
+			       struct section *section)
+{
+	static const struct network_facts nothing;
+	const struct document_hook *tap = &all->outer.tap;
+	const struct network_facts *facts = section == NULL ? &nothing : section->data.network;
+	section_unref(host->shown);
+	host->shown = section == NULL ? NULL : section_ref(section);
+	network_hosts_save_calls(host, facts);
+	if (tap->document == NULL)
+		return;
+	struct bytes text = { 0 };
+	facts_write(facts, &text);
+	tap->document(tap->user, tap->cluster, &host->source, section, text.data, text.len);
+	bytes_done(&text);
+}
+
+/* True if there is something new to publish. Heartbeats are not. */
+static bool network_hosts_update(struct network_hosts *all)
+{
+	bool news = false;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		struct section *section = network_hosts_current(host);
+		bool answered = host->poller != NULL && poller_is_answered(host->poller);
+		news = news || section != host->shown || (host->awaited && answered);
+		host->awaited = host->awaited && !answered;
+		if (section != host->shown)
+			network_hosts_show(all, host, section);
+	}
+	return news;
+}
+
+static void network_hosts_changed(void *user)
+{
+	struct network_hosts *all = user;
+	if (network_hosts_update(all))
+		all->outer.changed(all->outer.user);
+}
+
+struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
+					bool here, const struct poller_options *options)
+{
+	struct network_hosts *all = xcalloc(1, sizeof(*all));
+	*all = (struct network_hosts){ .cluster = cluster,
+				       .helper = helper,
+				       .here = here,
+				       .polling = *options,
+				       .outer = *options,
+				       .arena = arena_new() };
+	all->polling.interval_ms = -1;
+	all->polling.tap.document = NULL;
+	all->polling.changed = network_hosts_changed;
+	all->polling.user = all;
+	for (size_t i = 0; i < cluster->network_count; i++)
+		VEC_ADD(&all->hosts, struct watched_host, .source = cluster->network[i],
+			.awaited = true);
+	return all;
+}
+
+static void network_hosts_free(void *user)
+{
+	struct network_hosts *all = user;
+	timer_stop(&all->deadline);
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		poller_free(host->poller);
+		section_unref(host->shown);
+		free(host->notes);
+	}
+	vec_done(&all->hosts);
+	arena_free(all->arena);
+	free(all);
+}
+
+static void network_hosts_append_calls(struct watched_host *host, struct arena *arena,
+				       struct bytes *out)
+{
+	struct bytes text = { 0 };
+	struct network_facts noted;
+	struct error err;
+	bool ok = host->notes_path != NULL && state_read_text(host->notes_path, &text, &err) &&
+		  text.len > 0 && facts_read(text.data, text.len, arena, &noted, &err);
+	for (size_t i = 0; ok && i < noted.call_count; i++) {
+		const struct network_call *call = &noted.calls[i];
+		bytes_printf(out, "\ncall=%s:%" PRId64 ",%s:%" PRId64 ",%" PRId64,
+			     call->from.address, call->from.port, call->to.address, call->to.port,
+			     call->day);
+	}
+	host->notes = text.data;
+}
+
+static void network_hosts_give_up(void *user, UNUSED const char *reason)
+{
+	struct network_hosts *all = user;
+	bool waited = false;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		waited = waited || host->awaited;
+		host->awaited = false;
+	}
+	if (waited)
+		all->outer.changed(all->outer.user);
+}
+
+static void network_hosts_on_deadline(void *user)
+{
+	network_hosts_give_up(user, NULL);
+}
+
+static void network_hosts_start(void *user)
+{
+	struct network_hosts *all = user;
+	all->started = true;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (host->poller != NULL)
+			continue;
+		struct bytes subject = { 0 };
+		bytes_printf(&subject, "network%s%s", text_or(host->arguments, ""),
+			     all->hosts.count == 1 ? "\nalone" : "");
+		network_hosts_append_calls(host, all->arena, &subject);
+		host->source.subject = arena_take(all->arena, &subject);
+		host->poller =
+			poller_new(&(struct discovered){ .source = host->source }, &all->polling);
+		timer_start(all->polling.io, &all->deadline, FIRST_MS, network_hosts_on_deadline,
+			    all);
+		poller_read(host->poller);
+	}
+}
+
+/* Adds a host unless it is watched already. `login` NULL: this host. */
+static struct watched_host *network_hosts_add_login(struct network_hosts *all, const char *name,
+						    const char *login)
+{
+	struct error err;
+	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+		const char *known = host->source.host;
+		if (known == NULL || login == NULL
+			    ? known == login
+			    : host_is_same(host_name(known), host_name(login)))
+			return NULL;
+	}
+	/* A demo or a past has no hosts. */
+	if (all->hosts.count >= HOSTS_MAX || all->cluster->services != NULL ||
+	    all->cluster->network_count > 0 || (login == NULL && all->helper == NULL))
+		return NULL;
+
+	const char **hosts = arena_array(all->arena, 1, sizeof(*hosts));
+	hosts[0] = arena_strdup(all->arena, login);
+	struct watched_host *host = vec_add(&all->hosts, sizeof(*host));
+	host->source = (struct source){
+		.kind = login == NULL ? SOURCE_LOCAL : SOURCE_SSH,
+		.section = SECTION_NETWORK,
+		.name = arena_printf(all->arena, NETWORK_PREFIX "%s", name),
+		.spec = text_or(hosts[0], "local"),
+		.hosts = login == NULL ? NULL : hosts,
+		.host_count = login != NULL,
+		.host = hosts[0],
+		.helper = login == NULL ? all->helper : SERVICES_HELPER,
+	};
+	host->notes_path = state_path(
+		"calls-",
+		arena_printf(all->arena, "%s@%s", cluster_settings_name(all->cluster), name),
+		all->arena, &err);
+	return host;
+}
+
+void network_hosts_add(struct network_hosts *all, const struct source *source)
+{
+	if (source->section != SECTION_HAPROXY ||
+	    (source->kind != SOURCE_UNIX && source->kind != SOURCE_SSH) ||
+	    strchr(source->target, '\n') != NULL)
+		return;
+	struct watched_host *host = network_hosts_add_login(all, source->instance, source->host);
+	if (host == NULL)
+		return;
+	host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
+	host->awaited = true;
+	if (all->started)
+		network_hosts_start(all);
+}
+
+static void network_hosts_add_list(struct network_hosts *all, const char *const *logins,
+				   size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		struct watched_host *host =
+			network_hosts_add_login(all, host_name(logins[i]), logins[i]);
+		if (host == NULL)
+			continue;
+		host->source.gate = all->polling.gate;
+		host->awaited = all->polling.once;
+	}
+}
+
+static void network_hosts_add_nodes(struct network_hosts *all)
+{
+	const struct cluster_settings *c = all->cluster;
+	struct utsname here;
+	all->has_nodes = true;
+	if (all->here && uname(&here) == 0) {
+		struct watched_host *host = network_hosts_add_login(all, here.nodename, NULL);
+		if (host != NULL)
+			host->awaited = all->polling.once;
+	}
+	network_hosts_add_list(all, c->pacemaker.hosts, c->pacemaker.host_count);
+	network_hosts_add_list(all, c->hosts, c->host_count);
+	network_hosts_start(all);
+}
+
+static void network_hosts_follow(void *user, const struct snapshot *snapshot)
+{
+	struct network_hosts *all = user;
+	if (!all->has_nodes && !all->polling.once && snapshot->cib != NULL &&
+	    snapshot->cib->data.cib->address_count > 0)
+		network_hosts_add_nodes(all);
+}
+
+/* A single reading leaves a VIP to Pacemaker's monitor, if that is running. */
+static void network_hosts_joined(void *user, const struct cluster *cluster)
+{
+	struct network_hosts *all = user;
+	for (size_t i = 0; !all->has_nodes && i < cluster->vip_count; i++) {
+		size_t resource = cluster->vips[i].resource;
+		if (resource != CLUSTER_NONE && cluster->resources[resource].unwatched)
+			network_hosts_add_nodes(all);
+	}
+}
+
+static bool network_hosts_tick(void *user, UNUSED const struct cluster *cluster)
+{
+	struct network_hosts *all = user;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (host->poller != NULL)
+			poller_tick(host->poller, clock_wall_ms());
+	}
+	return network_hosts_update(all);
+}
+
+static void network_hosts_clock_set(void *user)
+{
+	const struct network_hosts *all = user;
+	VEC_FOREACH (struct watched_host, host, &all->hosts) {
+		if (host->poller != NULL)
+			poller_clock_set(host->poller);
+	}
+}
+
+static bool network_hosts_is_awaited(const void *user, UNUSED const struct snapshot *snapshot)
+{
+	const struct network_hosts *all = user;
+	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+		if (host->awaited)
+			return true;
+	}
+	return false;
+}
+
+static void network_hosts_publish(void *user, struct snapshot *snapshot)
+{
+	const struct network_hosts *all = user;
+	VEC_FOREACH (const struct watched_host, host, &all->hosts)
+		snapshot_add_network(snapshot, host->source.name, host->source.host, host->shown);
+}
+
+const struct follow_up_kind network_hosts_follow_up = {
+	.start = network_hosts_start,
+	.publish = network_hosts_publish,
+	.follow = network_hosts_follow,
+	.joined = network_hosts_joined,
+	.tick = network_hosts_tick,
+	.clock_set = network_hosts_clock_set,
+	.is_awaited = network_hosts_is_awaited,
+	.give_up = network_hosts_give_up,
+	.free = network_hosts_free,
+};

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Watches the hosts of a cluster through holter-service-ask (network/facts.h): those of its HAProxy sources, and if Pacemaker has VIPs, its
+ * other configured hosts. A host that does not report is no failure: nothing is known of it. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "collectors/source.h"
+#include "config/cluster.h"
+#include "engine/follow_up.h"
+
+extern const struct follow_up_kind network_hosts_follow_up;
+
+struct network_hosts;
+
+/* `helper` is the path of holter-service-ask on this host, or NULL. `here`: this host is a node. All is borrowed. */
+struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, const char *helper,
+					bool here, const struct poller_options *options);
+
+/* Adds the host of a source, if that is a HAProxy's UNIX socket. */
+void network_hosts_add(struct network_hosts *hosts, const struct source *source);

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/probes.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "collectors/collector.h"
+#include "config/dependencies.h"
+#include "model/tri.h"
+#include "network/network.h"
+
+#define INTERVAL_MS 2000
+#define TIMEOUT_MS  2000
+
+/* One lost request is no outage: a failure counts if the next attempt, after this time, fails as well. */
+#define RETRY_MS 300
+
+#define BODY_MAX           ((size_t)256 * 1024)
+#define FIRST_ERROR_STATUS 500
+
+struct running_probe {
+	struct probes *probes;
+	struct request request;
+	struct io_job *job;
+	struct timer timer;
+	unsigned failures; /* in a row */
+	struct network_probe *result;
+	char reason[sizeof(((struct outcome *)NULL)->reason)];
+};
+
+struct probes {
+	struct poller_options options;
+	struct arena *arena;
+	struct running_probe *items;
+	struct network_facts facts;
+	char *text; /* of `section` */
+	struct section *section;
+	bool given_up;
+};
+
+static void probes_begin(void *user);
+
+static void probes_update(struct probes *probes)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL,
+					      .section = SECTION_NETWORK,
+					      .name = NETWORK_PROBES };
+	const struct document_hook *tap = &probes->options.tap;
+	struct bytes text = { 0 };
+	struct error err;
+	facts_write(&probes->facts, &text);
+	if (same_text(text.data, probes->text)) {
+		bytes_done(&text);
+		return;
+	}
+	free(probes->text);
+	probes->text = text.data;
+	section_unref(probes->section);
+	probes->section = collector_parse(collector_for(SECTION_NETWORK), &source, text.data,
+					  text.len, NULL, &err);
+	if (tap->document != NULL)
+		tap->document(tap->user, tap->cluster, &source, probes->section, text.data,
+			      text.len);
+	probes->options.changed(probes->options.user);
+}
+
+/* `reason` NULL: the service has responded. */
+static void probes_end(struct running_probe *probe, const char *reason)
+{
+	struct probes *probes = probe->probes;
+	probe->job = NULL;
+	probe->failures = reason == NULL ? 0 : probe->failures + 1;
+	if (probe->failures == 1) {
+		timer_start(probes->options.io, &probe->timer, RETRY_MS, probes_begin, probe);
+		return;
+	}
+	snprintf(probe->reason, sizeof(probe->reason), "%s", text_or(reason, ""));
+	probe->result->works = tri_of(reason == NULL);
+	if (!probes->options.once)
+		timer_start(probes->options.io, &probe->timer, INTERVAL_MS, probes_begin, probe);
+	probes_update(probes);
+}
+
+/* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
+static void probes_done(void *user, const struct outcome *outcome)
+{
+	char status[32];
+	const char *colon = strrchr(outcome->reason, ':');
+	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
+	if (outcome->http_status >= FIRST_ERROR_STATUS)
+		probes_end(user, status);
+	else if (outcome->transport == TRANSPORT_OK || outcome->http_status > 0)
+		probes_end(user, NULL);
+	else if (outcome->transport == TRANSPORT_TIMEOUT)
+		probes_end(user, "timed out");
+	else
+		probes_end(user, colon != NULL && colon[1] == ' ' ? colon + 2 : outcome->reason);
+}
+
+static void probes_begin(void *user)
+{
+	static const struct io_callbacks callbacks = { .done = probes_done };
+	struct running_probe *probe = user;
+	struct error err;
+	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);
+	if (probe->job != NULL)
+		return;
+	/* The request was not sent, as without libcurl: that says nothing about the service. */
+	snprintf(probe->reason, sizeof(probe->reason), "%.255s", err.text);
+	probes_update(probe->probes);
+}
+
+static struct request probes_make_request(const struct cluster_settings *cluster, const char *url,
+					  struct arena *arena)
+{
+	struct request request = { .kind = REQUEST_HTTP,
+				   .effect = EFFECT_READ,
+				   .target = url,
+				   .ca_file = cluster->probe_ca_file,
+				   .tls_insecure = cluster->probe_tls_insecure,
+				   .is_probe = true,
+				   .timeout_ms = TIMEOUT_MS,
+				   .max_bytes = BODY_MAX };
+	if (text_has_prefix(url, PROBE_TCP)) {
+		request.kind = REQUEST_SOCKET;
+		request.target = arena_printf(arena, "tcp:%s", url + strlen(PROBE_TCP));
+	}
+	return request;
+}
+
+struct probes *probes_new(const struct cluster_settings *cluster,
+			  const struct poller_options *options)
+{
+	if (cluster->probe_count + cluster->need_count == 0)
+		return NULL;
+	struct probes *probes = xcalloc(1, sizeof(*probes));
+	struct arena *arena = arena_new();
+	struct network_probe *results =
+		arena_copy(arena, cluster->probes, cluster->probe_count, sizeof(*results));
+	*probes = (struct probes){
+		.options = *options,
+		.arena = arena,
+		.items = arena_array(arena, cluster->probe_count, sizeof(*probes->items)),
+		.facts = { .probes = results,
+			   .probe_count = cluster->probe_count,
+			   .needs = cluster->needs,
+			   .need_count = cluster->need_count },
+	};
+	for (size_t i = 0; i < cluster->probe_count; i++) {
+		struct running_probe *probe = &probes->items[i];
+		const char *url = results[i].url;
+		probe->probes = probes;
+		probe->request = probes_make_request(cluster, url, arena);
+		probe->result = &results[i];
+		results[i].works = TRI_UNKNOWN;
+		results[i].reason = probe->reason;
+		/* A query may hold a token. */
+		results[i].url = arena_strndup(arena, url, strcspn(url, "?"));
+	}
+	return probes;
+}
+
+static void probes_start(void *user)
+{
+	struct probes *probes = user;
+	probes_update(probes);
+	for (size_t i = 0; i < probes->facts.probe_count; i++)
+		probes_begin(&probes->items[i]);
+}
+
+static void probes_free(void *user)
+{
+	struct probes *probes = user;
+	for (size_t i = 0; i < probes->facts.probe_count; i++) {
+		io_cancel(probes->items[i].job);
+		timer_stop(&probes->items[i].timer);
+	}
+	section_unref(probes->section);
+	free(probes->text);
+	arena_free(probes->arena);
+	free(probes);
+}
+
+static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *snapshot)
+{
+	const struct probes *probes = user;
+	for (size_t i = 0; !probes->given_up && i < probes->facts.probe_count; i++) {
+		const struct running_probe *probe = &probes->items[i];
+		if (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0')
+			return true;
+	}
+	return false;
+}
+
+static void probes_give_up(void *user, UNUSED const char *reason)
+{
+	struct probes *probes = user;
+	probes->given_up = true;
+	probes->options.changed(probes->options.user);
+}
+
+static void probes_publish(void *user, struct snapshot *snapshot)
+{
+	const struct probes *probes = user;
+	snapshot_add_network(snapshot, NETWORK_PROBES, NULL, probes->section);
+}
+
+const struct follow_up_kind probes_follow_up = {
+	.start = probes_start,
+	.publish = probes_publish,
+	.is_awaited = probes_is_awaited,
+	.give_up = probes_give_up,
+	.free = probes_free,
+};

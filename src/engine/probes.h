@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Runs the probes of a cluster's configuration, the only requests that holter sends to a service. Publishes their results and the
+ * declared needs as a network document (network/facts.h). */
+#pragma once
+
+#include "config/cluster.h"
+#include "engine/follow_up.h"
+
+extern const struct follow_up_kind probes_follow_up;
+
+struct probes;
+
+/* The settings are borrowed. NULL if they have neither probes nor needs. */
+struct probes *probes_new(const struct cluster_settings *cluster,
+			  const struct poller_options *options);

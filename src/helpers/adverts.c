@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/adverts.h"
+
+#include <arpa/inet.h>
+#include <net/if.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/text.h"
+#include "model/tri.h"
+
+#define VRRP_PROTOCOL 112
+#define VRRP_GROUP    "224.0.0.18"
+
+/* Offsets in an IPv4 header, and in an advert. */
+#define IP_SOURCE      12
+#define IP_HEADER_MIN  20
+#define VRRP_PRIORITY  2
+#define VRRP_COUNT     3
+#define VRRP_ADDRESSES 8
+
+/* A master is down after this many missing adverts. */
+#define ADVERTS_MISSED 3
+
+/* Limits for a flood of packets. */
+#define HEARD_MAX   4096
+#define PACKETS_MAX 1024
+
+/* The last advert for an address. */
+struct adverts_entry {
+	struct in_addr address;
+	struct in_addr source;
+	int64_t at_ms; /* monotonic; -1: its master has resigned */
+};
+
+void adverts_listen(struct adverts *adverts, const struct vrrp_instance *instance)
+{
+	if (adverts->fd == -1) {
+		adverts->fd =
+			socket(AF_INET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, VRRP_PROTOCOL);
+		adverts->since_ms = clock_mono_ms();
+	}
+	/* keepalived leaves the group when it stops. */
+	struct ip_mreqn group = { .imr_ifindex =
+					  (int)if_nametoindex(text_or(instance->interface, "")) };
+	inet_pton(AF_INET, VRRP_GROUP, &group.imr_multiaddr);
+	if (adverts->fd != -1 && group.imr_ifindex != 0)
+		setsockopt(adverts->fd, IPPROTO_IP, IP_ADD_MEMBERSHIP, &group, sizeof(group));
+}
+
+static struct adverts_entry *adverts_find(const struct adverts *adverts, struct in_addr address)
+{
+	VEC_FOREACH (struct adverts_entry, entry, &adverts->heard) {
+		if (entry->address.s_addr == address.s_addr)
+			return entry;
+	}
+	return NULL;
+}
+
+static void adverts_read_packet(struct adverts *adverts, const unsigned char *packet, size_t len,
+				const struct names *own)
+{
+	char source[INET_ADDRSTRLEN];
+	size_t header = (size_t)(packet[0] & 15) * 4;
+	if (header < IP_HEADER_MIN || len < header + VRRP_ADDRESSES ||
+	    facts_has_address(own, inet_ntop(AF_INET, packet + IP_SOURCE, source, sizeof(source))))
+		return;
+	const unsigned char *advert = packet + header;
+	struct adverts_entry now = { .at_ms = advert[VRRP_PRIORITY] == 0 ? -1 : clock_mono_ms() };
+	memcpy(&now.source, packet + IP_SOURCE, sizeof(now.source));
+	for (size_t i = 0; i < advert[VRRP_COUNT]; i++) {
+		size_t at = VRRP_ADDRESSES + i * sizeof(now.address);
+		if (header + at + sizeof(now.address) > len)
+			return;
+		memcpy(&now.address, advert + at, sizeof(now.address));
+		struct adverts_entry *known = adverts_find(adverts, now.address);
+		if (known != NULL)
+			*known = now;
+		else if (adverts->heard.count < HEARD_MAX)
+			VEC_PUSH(&adverts->heard, struct adverts_entry, now);
+	}
+}
+
+void adverts_receive(struct adverts *adverts, const struct names *own)
+{
+	unsigned char packet[2048];
+	for (int i = 0; adverts->fd != -1 && i < PACKETS_MAX; i++) {
+		ssize_t len = recv(adverts->fd, packet, sizeof(packet), 0);
+		if (len <= 0)
+			return;
+		adverts_read_packet(adverts, packet, (size_t)len, own);
+	}
+}
+
+void adverts_judge(const struct adverts *adverts, int64_t after_ms, struct vrrp_instance *instance,
+		   struct arena *arena)
+{
+	struct in_addr address;
+	instance->heard = TRI_UNKNOWN;
+	instance->advertiser = NULL;
+	if (adverts->fd == -1 || instance->addresses.count == 0 ||
+	    inet_pton(AF_INET, instance->addresses.items[0], &address) != 1)
+		return;
+
+	int64_t oldest_ms = clock_mono_ms() - ADVERTS_MISSED * instance->advert_ms;
+	const struct adverts_entry *last = adverts_find(adverts, address);
+	if (last != NULL && last->at_ms >= oldest_ms && last->at_ms >= after_ms) {
+		char source[INET_ADDRSTRLEN];
+		instance->heard = TRI_TRUE;
+		instance->advertiser = arena_strdup(
+			arena, inet_ntop(AF_INET, &last->source, source, sizeof(source)));
+	} else if (adverts->since_ms <= oldest_ms) {
+		instance->heard = TRI_FALSE;
+	}
+}

@@ -1,0 +1,325 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/daemons.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/secret.h"
+#include "base/text.h"
+#include "helpers/output_read.h"
+
+/* UID_MIN of login.defs(5). */
+#define FIRST_ORDINARY_UID 1000
+
+#define FILE_MAX          ((size_t)4 << 20)
+#define INCLUDE_DEPTH_MAX 4
+#define CHECK_DEADLINE_S  10
+#define ALERT_SIZE        300
+
+/* Between the words of a file in /proc, after output_read_text(). */
+#define WORD_END "\032"
+
+/* Reads the start of a small file of a process. False if the process is gone. */
+static bool daemons_read_proc(pid_t pid, const char *name, char *out, size_t size)
+{
+	char path[64];
+	snprintf(path, sizeof(path), "/proc/%d/%s", (int)pid, name);
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd == -1)
+		return false;
+	ssize_t len = read(fd, out, size - 1);
+	close(fd);
+	out[MAX(len, 0)] = '\0';
+	return len > 0;
+}
+
+/* Returns the text of /proc/PID/stat from its field `number` on, by the numbers of proc(5); NULL: the process is gone. */
+static const char *daemons_stat_field(pid_t pid, int number, char *buffer, size_t size)
+{
+	const char *at = daemons_read_proc(pid, "stat", buffer, size) ? strrchr(buffer, ')') : NULL;
+	for (int i = 2; at != NULL && i < number; i++)
+		at = strchr(at + 1, ' ');
+	return at == NULL ? NULL : at + 1;
+}
+
+char daemons_state(pid_t pid)
+{
+	char buffer[512];
+	const char *state = daemons_stat_field(pid, 3, buffer, sizeof(buffer));
+	if (state == NULL || *state == 'Z')
+		return 0;
+	return *state;
+}
+
+static int64_t daemons_started_ms(pid_t pid)
+{
+	char buffer[512];
+	struct timespec up;
+	int64_t ticks = 0;
+	const char *field = daemons_stat_field(pid, 22, buffer, sizeof(buffer));
+	if (field != NULL)
+		num_i64_bytes(field, strcspn(field, " "), 0, INT64_MAX / 1000, &ticks);
+	clock_gettime(CLOCK_BOOTTIME, &up);
+	int64_t booted_ms = clock_wall_ms() - up.tv_sec * 1000 - up.tv_nsec / 1000000;
+	return booted_ms + ticks * 1000 / sysconf(_SC_CLK_TCK);
+}
+
+/* Whether a file of a process in /proc is known to be another one than ours. */
+static bool daemons_differs(pid_t pid, const char *name, struct arena *arena)
+{
+	struct stat ours;
+	struct stat theirs;
+	return stat(arena_printf(arena, "/proc/self/%s", name), &ours) == 0 &&
+	       stat(arena_printf(arena, "/proc/%d/%s", (int)pid, name), &theirs) == 0 &&
+	       ours.st_ino != theirs.st_ino;
+}
+
+/* Both programs name a configuration by -f. */
+static struct names daemons_list_files(pid_t pid, struct arena *arena)
+{
+	char *rest = output_read_text(arena, arena_printf(arena, "/proc/%d/cmdline", (int)pid));
+	struct vec files = { 0 };
+	bool is_file = false;
+	bool all_are = false;
+	for (const char *word; (word = strsep(&rest, WORD_END)) != NULL && *word != '\0';) {
+		if (is_file || all_are)
+			VEC_PUSH(&files, const char *, word);
+		else if (text_has_prefix(word, "--use-file="))
+			VEC_PUSH(&files, const char *, strchr(word, '=') + 1);
+		is_file = text_is_choice("-f|--use-file", word);
+		all_are = all_are || strcmp(word, "--") == 0;
+	}
+	size_t count = files.count;
+	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
+}
+
+static void daemons_add(pid_t pid, struct arena *arena, struct vec *list)
+{
+	/* The owner of /proc/PID is root for any process that is not dumpable. */
+	const char *status =
+		output_read_text(arena, arena_printf(arena, "/proc/%d/status", (int)pid));
+	int64_t uid;
+	if (!num_i64(output_find_value(arena, status, "\nUid:"), 0, UINT32_MAX, &uid) ||
+	    (geteuid() == 0 && uid >= FIRST_ORDINARY_UID) || daemons_state(pid) == 0 ||
+	    daemons_differs(pid, "net/dev", arena))
+		return;
+	bool apart = daemons_differs(pid, "ns/mnt", arena);
+	VEC_ADD(list, struct daemon_process, .pid = pid, .uid = (uid_t)uid,
+		.started_ms = daemons_started_ms(pid),
+		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
+		.files = daemons_list_files(pid, arena));
+}
+
+static int daemons_by_start(const void *a, const void *b)
+{
+	const struct daemon_process *x = a;
+	const struct daemon_process *y = b;
+	/* Start times are exact to a tick. */
+	if (llabs(x->started_ms - y->started_ms) > 5)
+		return x->started_ms < y->started_ms ? -1 : 1;
+	return x->pid - y->pid;
+}
+
+bool daemons_find(struct arena *arena, struct daemons *out)
+{
+	char name[32];
+	int64_t pid;
+	DIR *proc = opendir("/proc");
+	if (proc == NULL)
+		return false;
+	for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+		if (!num_i64(entry->d_name, 1, INT32_MAX, &pid) ||
+		    !daemons_read_proc((pid_t)pid, "comm", name, sizeof(name)))
+			continue;
+		if (strcmp(name, "haproxy\n") == 0)
+			daemons_add((pid_t)pid, arena, &out->haproxy);
+		else if (strcmp(name, "keepalived\n") == 0)
+			daemons_add((pid_t)pid, arena, &out->keepalived);
+	}
+	closedir(proc);
+	vec_sort(&out->haproxy, sizeof(struct daemon_process), daemons_by_start);
+	vec_sort(&out->keepalived, sizeof(struct daemon_process), daemons_by_start);
+	return daemons_read_proc(1, "comm", name, sizeof(name));
+}
+
+void daemons_done(struct daemons *daemons)
+{
+	vec_done(&daemons->haproxy);
+	vec_done(&daemons->keepalived);
+}
+
+/* The path under which we find a file of a process. */
+static const char *daemons_path(const struct daemon_process *process, const char *path,
+				struct arena *arena)
+{
+	if (path[0] == '/')
+		return arena_printf(arena, "%s%s", process->root, path);
+	return arena_printf(arena, "/proc/%d/cwd/%s", (int)process->pid, path);
+}
+
+static void daemons_read_file(const char *path, struct bytes *text, struct daemons_text *out)
+{
+	struct stat info;
+	if (stat(path, &info) == -1 || access(path, R_OK) == -1) {
+		out->denied = out->denied || errno == EACCES;
+		return;
+	}
+	out->changed_ms =
+		MAX(out->changed_ms, info.st_ctim.tv_sec * 1000 + info.st_ctim.tv_nsec / 1000000);
+	if (text != NULL && S_ISREG(info.st_mode) && output_read_tail(path, FILE_MAX, text))
+		bytes_append_string(text, "\n");
+}
+
+void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
+			  struct daemons_text *out)
+{
+	for (size_t i = 0; i < process->files.count; i++) {
+		const char *path = daemons_path(process, process->files.items[i], arena);
+		glob_t found;
+		daemons_read_file(path, out->text, out);
+		if (glob(arena_printf(arena, "%s/*.cfg", path), 0, NULL, &found) != 0)
+			continue;
+		for (size_t k = 0; k < found.gl_pathc; k++)
+			daemons_read_file(found.gl_pathv[k], out->text, out);
+		globfree(&found);
+	}
+}
+
+static void daemons_include(const struct daemon_process *process, const char *pattern, int depth,
+			    struct arena *arena, struct daemons_text *out);
+
+/* Appends a file. An included file is relative to the one that includes it. */
+static void daemons_expand(const struct daemon_process *process, const char *path, int depth,
+			   struct arena *arena, struct daemons_text *out)
+{
+	struct bytes text = { 0 };
+	daemons_read_file(path, &text, out);
+	char *rest = text.data;
+	for (char *line; out->text->len < FILE_MAX && (line = output_next_line(&rest)) != NULL;) {
+		const char *word = line + strspn(line, " \t");
+		if (!text_has_prefix(word, "include") || depth == INCLUDE_DEPTH_MAX) {
+			bytes_printf(out->text, "%s\n", line);
+			continue;
+		}
+		word += strcspn(word, " \t");
+		word += strspn(word, " \t\"");
+		const char *name = arena_strndup(arena, word, strcspn(word, " \t\r\""));
+		int directory = (int)(strrchr(path, '/') - path);
+		daemons_include(process,
+				name[0] == '/'
+					? daemons_path(process, name, arena)
+					: arena_printf(arena, "%.*s/%s", directory, path, name),
+				depth + 1, arena, out);
+	}
+	bytes_done(&text);
+}
+
+static void daemons_include(const struct daemon_process *process, const char *pattern, int depth,
+			    struct arena *arena, struct daemons_text *out)
+{
+	glob_t found;
+	if (glob(pattern, GLOB_BRACE | GLOB_NOMAGIC, NULL, &found) != 0)
+		return;
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		daemons_expand(process, found.gl_pathv[i], depth, arena, out);
+	globfree(&found);
+}
+
+void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
+			     struct daemons_text *out)
+{
+	const char *path = process->files.count > 0 ? process->files.items[0]
+						    : "/etc/keepalived/keepalived.conf";
+	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
+}
+
+/* In the child. The configuration may use the variables and relative paths of its process. */
+static void daemons_exec_check(const struct daemon_process *process, int output,
+			       struct arena *arena)
+{
+	char **argv = arena_array(arena, 2 * process->files.count + 3, sizeof(*argv));
+	size_t count = 0;
+	argv[count++] = arena_strdup(arena, "haproxy");
+	argv[count++] = arena_strdup(arena, "-c");
+	for (size_t i = 0; i < process->files.count; i++) {
+		argv[count++] = arena_strdup(arena, "-f");
+		argv[count++] = arena_strdup(arena, process->files.items[i]);
+	}
+	if (process->pid != 0) {
+		const char *proc = arena_printf(arena, "/proc/%d", (int)process->pid);
+		char *rest = output_read_text(arena, arena_printf(arena, "%s/environ", proc));
+		for (char *variable; (variable = strsep(&rest, WORD_END)) != NULL;) {
+			if (strchr(variable, '=') != NULL &&
+			    !text_has_prefix_of("HAPROXY_|NOTIFY_SOCKET=|LD_|PATH=", variable))
+				putenv(variable);
+		}
+		if (chdir(arena_printf(arena, "%s/cwd", proc)) == -1)
+			_exit(127);
+	}
+	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+	dup2(output, STDOUT_FILENO);
+	dup2(output, STDERR_FILENO);
+	alarm(CHECK_DEADLINE_S);
+	execvp(argv[0], argv);
+	_exit(127);
+}
+
+/* "[ALERT]    (77) : config : [/etc/haproxy/haproxy.cfg:14] : 'server shop/web2' : unknown keyword 'chekc'." */
+static const char *daemons_find_alert(const char *output, struct arena *arena)
+{
+	const char *alert = strstr(output, "[ALERT]");
+	const char *colon = alert == NULL ? NULL : strstr(alert, " : ");
+	if (colon == NULL)
+		return NULL;
+	alert = colon + strlen(" : ");
+	if (text_has_prefix(alert, "config : "))
+		alert += strlen("config : ");
+
+	struct bytes masked = { 0 };
+	char line[ALERT_SIZE];
+	secret_mask(&masked, alert, strcspn(alert, "\n"), NULL);
+	text_one_line(text_or(masked.data, ""), masked.len, line, sizeof(line));
+	bytes_done(&masked);
+	return arena_strdup(arena, line);
+}
+
+const char *daemons_check_haproxy(const struct daemon_process *process, struct arena *arena)
+{
+	int ends[2];
+	if (pipe2(ends, O_CLOEXEC) == -1)
+		return NULL;
+	pid_t child = fork();
+	if (child == 0)
+		daemons_exec_check(process, ends[1], arena);
+	close(ends[1]);
+
+	struct bytes output = { 0 };
+	char piece[4096];
+	for (ssize_t len; (len = read(ends[0], piece, sizeof(piece))) > 0;) {
+		if (output.len < FILE_MAX)
+			bytes_append(&output, piece, (size_t)len);
+	}
+	close(ends[0]);
+	int status = 0;
+	bool rejected = child > 0 && waitpid(child, &status, 0) == child && WIFEXITED(status) &&
+			WEXITSTATUS(status) == 1;
+	const char *text = arena_take(arena, &output);
+	return rejected ? daemons_find_alert(text, arena) : NULL;
+}

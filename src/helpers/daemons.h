@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds the processes of HAProxy and keepalived in this network namespace, also in containers, and reads their configuration. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "base/vec.h"
+#include "model/saying.h"
+
+struct arena;
+struct bytes;
+
+struct daemon_process {
+	pid_t pid;
+	uid_t uid;
+	int64_t started_ms; /* wall clock */
+	const char *root; /* in front of its paths: "/proc/PID/root" in a container, else "" */
+	struct names files; /* its configuration files and directories, as it names them */
+};
+
+/* The processes of one program: struct daemon_process, the oldest first. */
+struct daemons {
+	struct vec haproxy;
+	struct vec keepalived;
+};
+
+/* False if /proc hides the processes of other users. Root skips those of ordinary users, who could make it read any file. */
+bool daemons_find(struct arena *arena, struct daemons *out);
+void daemons_done(struct daemons *daemons);
+
+/* The state of a process as ps prints it, such as 'T'; 0: it has exited. */
+char daemons_state(pid_t pid);
+
+/* The configuration of a HAProxy. */
+struct daemons_text {
+	struct bytes *text; /* gets the files; NULL: they are not read */
+	int64_t changed_ms; /* of the newest file */
+	bool denied; /* this user may not read one */
+};
+
+void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
+			  struct daemons_text *out);
+
+/* Reads keepalived.conf with the files that it includes. */
+void daemons_read_keepalived(const struct daemon_process *process, struct arena *arena,
+			     struct daemons_text *out);
+
+/* Runs `haproxy -c` with the files, directory and environment of a process; pid 0: with ours. Returns HAProxy's first alert, or NULL
+ * if it accepts the files or could not be run. */
+const char *daemons_check_haproxy(const struct daemon_process *process, struct arena *arena);

@@ -1,0 +1,524 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/network_answer.h"
+
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <netdb.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/num.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/adverts.h"
+#include "helpers/as_root.h"
+#include "helpers/calls.h"
+#include "helpers/daemons.h"
+#include "helpers/frame.h"
+#include "helpers/output_read.h"
+#include "model/names.h"
+#include "model/tri.h"
+#include "network/keepalived.h"
+#include "network/listening.h"
+#include "parsers/haproxy_conf.h"
+
+/* Addresses and the states of known processes are cheap to read. */
+#define TICK_MS 1000
+
+/* A search for processes reads a file of each, and the log takes a run of journalctl. */
+#define SEARCH_MS 5000
+#define LOG_MS    2000
+
+/* Connections are sampled often at first. */
+#define SAMPLE_FIRST_MS 2000
+#define SAMPLE_LAST_MS  120000
+
+/* The longest wait for adverts before the first document. */
+#define LISTEN_MAX_MS 3500
+
+#define LOG_TAIL ((size_t)256 * 1024)
+
+static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
+
+/* The second is where Kolla-Ansible keeps the file of a container that is not running. */
+static const char *const keepalived_defaults[] = { "/etc/keepalived/keepalived.conf",
+						   "/etc/kolla/keepalived/keepalived.conf" };
+
+/* What is known of HAProxy's configuration since it last changed. */
+struct watch_haproxy {
+	struct arena *arena;
+	const char *file; /* the first one, or NULL */
+	int64_t changed_ms;
+	bool checked; /* `haproxy -c` has run for it */
+	const char *error;
+	const struct network_proxy *proxies;
+	size_t proxy_count;
+	pid_t worker; /* the newest process; 0: none */
+};
+
+struct network_watch {
+	int argc;
+	char **argv;
+	const char *socket; /* or NULL */
+	bool alone;
+	struct arena *arena; /* of the calls */
+	struct vec calls;
+	int64_t sampled_ms; /* monotonic, as all times below */
+	int64_t sample_pause_ms;
+
+	struct arena *search_arena; /* of the next four */
+	struct daemons daemons;
+	bool sees_processes;
+	struct vrrp_instance *instances;
+	size_t instance_count;
+	int64_t searched_ms;
+	int64_t logged_ms;
+
+	struct watch_haproxy haproxy;
+	struct adverts adverts;
+	struct bytes addresses; /* of the last tick */
+	int64_t moved_ms; /* when they last changed */
+};
+
+static bool network_answer_read_call(struct network_watch *w, const char *text)
+{
+	char *rest = arena_strdup(w->arena, text);
+	const char *from = strsep(&rest, ",");
+	const char *to = strsep(&rest, ",");
+	struct network_call call;
+	if (to == NULL || !facts_read_endpoint(from, w->arena, &call.from) ||
+	    !facts_read_endpoint(to, w->arena, &call.to) || !num_i64(rest, 0, INT32_MAX, &call.day))
+		return false;
+	if (clock_wall_ms() / CLOCK_DAY_MS - call.day <= CALLS_KEPT_DAYS)
+		VEC_PUSH(&w->calls, struct network_call, call);
+	return true;
+}
+
+/* Skips the arguments of a later version. */
+static bool network_answer_read_arguments(struct network_watch *w)
+{
+	for (int i = 2; i < w->argc; i++) {
+		const char *word = w->argv[i];
+		if (text_has_prefix(word, "socket="))
+			w->socket = word + strlen("socket=");
+		else if (strcmp(word, "alone") == 0)
+			w->alone = true;
+		else if (text_has_prefix(word, "call=") &&
+			 !network_answer_read_call(w, word + strlen("call=")))
+			return false;
+	}
+	return true;
+}
+
+/* HAProxy. */
+
+static bool network_answer_is_socket(const char *asked, const char *root, const char *path,
+				     struct arena *arena)
+{
+	struct stat a;
+	struct stat b;
+	if (text_has_prefix(path, "unix@"))
+		path += strlen("unix@");
+	if (stat(asked, &a) == 0 && stat(arena_printf(arena, "%s%s", root, path), &b) == 0)
+		return a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+	return strcmp(asked, path) == 0;
+}
+
+static bool network_answer_has_socket(const struct network_watch *w,
+				      const struct daemon_process *process, struct arena *arena)
+{
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	struct haproxy_conf *conf = haproxy_conf_new(arena, NULL, 0);
+	bool has = false;
+	daemons_read_haproxy(process, arena, &files);
+	char *rest = text.data;
+	for (const char *line; !has && (line = output_next_line(&rest)) != NULL;) {
+		const char *words[HAPROXY_CONF_WORDS + 1];
+		has = haproxy_conf_line(conf, line, words) > 2 && strcmp(words[0], "stats") == 0 &&
+		      strcmp(words[1], "socket") == 0 &&
+		      network_answer_is_socket(w->socket, process->root, words[2], arena);
+	}
+	haproxy_conf_free(conf);
+	bytes_done(&text);
+	return has;
+}
+
+/* Finds the oldest process of our HAProxy, which is its master if it has one; without a process, the default file. False if neither
+ * has the socket. */
+static bool network_answer_find_haproxy(const struct network_watch *w, struct arena *arena,
+					struct daemon_process *out)
+{
+	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
+		*out = *process;
+		if (w->socket != NULL && process->files.count > 0 &&
+		    (same_text(process->files.items[0], w->haproxy.file) ||
+		     network_answer_has_socket(w, process, arena)))
+			return true;
+	}
+	const char *const *file = w->haproxy.file == NULL ? haproxy_default : &w->haproxy.file;
+	*out = (struct daemon_process){ .root = "", .files = { file, 1 } };
+	return w->socket == NULL || w->haproxy.file != NULL ||
+	       network_answer_has_socket(w, out, arena);
+}
+
+static void network_answer_load_haproxy(struct watch_haproxy *h,
+					const struct daemon_process *master, int64_t changed_ms)
+{
+	struct arena *arena = arena_new();
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	daemons_read_haproxy(master, arena, &files);
+	struct watch_haproxy now = { .arena = arena,
+				     .file = arena_strdup(arena, master->files.items[0]),
+				     .changed_ms = changed_ms };
+	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
+	bytes_done(&text);
+	arena_free(h->arena);
+	*h = now;
+}
+
+/* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
+ * that has our files is checked by our program. */
+static void network_answer_check_haproxy(struct network_watch *w,
+					 const struct daemon_process *master, struct arena *arena)
+{
+	struct watch_haproxy *h = &w->haproxy;
+	struct daemon_process checked = *master;
+	struct daemons_text here = { .text = NULL };
+	h->checked = true;
+	checked.root = "";
+	daemons_read_haproxy(&checked, arena, &here);
+	if (here.changed_ms != h->changed_ms)
+		return;
+	if (master->uid != geteuid())
+		as_root(w->argc, w->argv);
+	if (master->uid != geteuid()) {
+		if (geteuid() != 0 || master->files.count != 1 ||
+		    strcmp(master->files.items[0], haproxy_default[0]) != 0)
+			return;
+		checked.pid = 0;
+	}
+	h->error = arena_strdup(h->arena, daemons_check_haproxy(&checked, arena));
+}
+
+static void network_answer_search_haproxy(struct network_watch *w, struct arena *arena)
+{
+	struct watch_haproxy *h = &w->haproxy;
+	struct daemon_process master;
+	struct daemons_text files = { .text = NULL };
+	h->worker = 0;
+	if (!network_answer_find_haproxy(w, arena, &master))
+		return;
+	daemons_read_haproxy(&master, arena, &files);
+	if (files.changed_ms == 0)
+		return;
+	if (files.changed_ms != h->changed_ms) {
+		/* `master` may point to the name that the load frees. */
+		const char **names =
+			arena_copy(arena, master.files.items, master.files.count, sizeof(*names));
+		names[0] = arena_strdup(arena, names[0]);
+		master.files.items = names;
+		network_answer_load_haproxy(h, &master, files.changed_ms);
+	}
+
+	int64_t loaded_ms = 0;
+	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
+		if (process->files.count > 0 && strcmp(process->files.items[0], h->file) == 0) {
+			h->worker = process->pid;
+			loaded_ms = process->started_ms;
+		}
+	}
+	if (h->worker != 0 && loaded_ms > h->changed_ms)
+		h->error = NULL;
+	else if (!h->checked && w->socket != NULL)
+		network_answer_check_haproxy(w, &master, arena);
+}
+
+/* keepalived. */
+
+static void network_answer_search_keepalived(struct network_watch *w, const char *host)
+{
+	struct bytes text = { 0 };
+	struct daemons_text files = { .text = &text };
+	if (w->daemons.keepalived.count > 0)
+		daemons_read_keepalived(w->daemons.keepalived.items, w->search_arena, &files);
+	for (size_t i = 0; text.len == 0 && i < ARRAY_SIZE(keepalived_defaults); i++) {
+		const struct daemon_process none = { .root = "",
+						     .files = { &keepalived_defaults[i], 1 } };
+		daemons_read_keepalived(&none, w->search_arena, &files);
+	}
+	w->instances = keepalived_read_conf(text_or(text.data, ""), host, w->search_arena,
+					    &w->instance_count);
+	bytes_done(&text);
+	if (w->instance_count > 0 || w->daemons.keepalived.count > 0)
+		as_root(w->argc, w->argv);
+	for (size_t i = 0; i < w->instance_count; i++)
+		adverts_listen(&w->adverts, &w->instances[i]);
+}
+
+/* Reads the journal of keepalived's processes, or else the file that gets their console output. */
+static void network_answer_read_log(struct network_watch *w)
+{
+	const char *argv[16] = { "journalctl", "--quiet",      "--no-pager",
+				 "--boot",     "--output=cat", "--lines=2000" };
+	size_t count = 6;
+	struct bytes text = { 0 };
+	struct stat info;
+	VEC_FOREACH (const struct daemon_process, process, &w->daemons.keepalived) {
+		if (count + 1 < ARRAY_SIZE(argv))
+			argv[count++] = arena_printf(w->search_arena, "_PID=%d", (int)process->pid);
+	}
+	const struct daemon_process *first = w->daemons.keepalived.items;
+	const char *console = arena_printf(w->search_arena, "/proc/%d/fd/2", (int)first->pid);
+	if (stat(console, &info) == 0 && S_ISREG(info.st_mode) && info.st_size > 0)
+		output_read_tail(console, LOG_TAIL, &text);
+	else
+		output_run(argv, &text);
+	keepalived_read_log(text_or(text.data, ""), w->instances, w->instance_count,
+			    w->search_arena);
+	bytes_done(&text);
+	w->logged_ms = clock_mono_ms();
+}
+
+static void network_answer_search(struct network_watch *w, const char *host, struct arena *arena)
+{
+	daemons_done(&w->daemons);
+	arena_free(w->search_arena);
+	w->search_arena = arena_new();
+	w->sees_processes = daemons_find(w->search_arena, &w->daemons);
+	w->searched_ms = clock_mono_ms();
+	w->logged_ms = 0;
+	network_answer_search_haproxy(w, arena);
+	network_answer_search_keepalived(w, host);
+}
+
+static bool network_answer_has_exited(const struct vec *processes)
+{
+	VEC_FOREACH (const struct daemon_process, process, processes) {
+		if (daemons_state(process->pid) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Searches again at once if a process has exited, and at each tick while one is missing. */
+static bool network_answer_is_search_due(const struct network_watch *w)
+{
+	int64_t age_ms = clock_mono_ms() - w->searched_ms;
+	bool missing = (w->socket != NULL && w->haproxy.file != NULL && w->haproxy.worker == 0) ||
+		       (w->instance_count > 0 && w->daemons.keepalived.count == 0);
+	return w->search_arena == NULL || age_ms >= (missing ? TICK_MS : SEARCH_MS) ||
+	       network_answer_has_exited(&w->daemons.haproxy) ||
+	       network_answer_has_exited(&w->daemons.keepalived);
+}
+
+static enum network_process network_answer_process(const struct network_watch *w, pid_t pid)
+{
+	if (pid == 0)
+		return w->sees_processes ? PROCESS_STOPPED : PROCESS_UNKNOWN;
+	return daemons_state(pid) == 'T' ? PROCESS_SUSPENDED : PROCESS_RUNNING;
+}
+
+/* The host. */
+
+static int network_answer_by_text(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static struct names network_answer_list_addresses(const struct ifaddrs *all, struct arena *arena)
+{
+	struct vec list = { 0 };
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
+		char text[NAMES_MAX];
+		char key[ADDRESS_KEY_SIZE];
+		int family = i->ifa_addr == NULL ? AF_UNSPEC : i->ifa_addr->sa_family;
+		socklen_t len = family == AF_INET ? sizeof(struct sockaddr_in)
+						  : sizeof(struct sockaddr_in6);
+		if ((family == AF_INET || family == AF_INET6) &&
+		    (i->ifa_flags & IFF_LOOPBACK) == 0 &&
+		    getnameinfo(i->ifa_addr, len, text, sizeof(text), NULL, 0, NI_NUMERICHOST) ==
+			    0 &&
+		    address_key(text, key) && !address_key_is_local(key))
+			VEC_PUSH(&list, const char *, arena_strdup(arena, text));
+	}
+	vec_sort(&list, sizeof(const char *), network_answer_by_text);
+	size_t count = list.count;
+	return (struct names){ vec_give(&list, sizeof(const char *), arena), count };
+}
+
+static void network_answer_note_addresses(struct network_watch *w, const struct names *addresses)
+{
+	struct bytes now = { 0 };
+	bytes_append_string(&now, "");
+	for (size_t i = 0; i < addresses->count; i++)
+		bytes_printf(&now, "%s ", addresses->items[i]);
+	if (w->addresses.data != NULL && strcmp(w->addresses.data, now.data) != 0) {
+		w->moved_ms = clock_mono_ms();
+		w->logged_ms = 0;
+	}
+	bytes_done(&w->addresses);
+	w->addresses = now;
+}
+
+static bool network_answer_is_up(const struct ifaddrs *all, const char *interface)
+{
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
+		if (same_text(i->ifa_name, interface))
+			return (i->ifa_flags & IFF_RUNNING) != 0;
+	}
+	return interface == NULL;
+}
+
+static bool network_answer_holds(const struct network_facts *facts, const struct vrrp_instance *v)
+{
+	return v->addresses.count > 0 &&
+	       facts_has_address(&facts->addresses, v->addresses.items[0]);
+}
+
+static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddrs *interfaces,
+				    struct arena *arena, struct network_facts *facts)
+{
+	const struct vec *processes = &w->daemons.keepalived;
+	if (w->instance_count == 0)
+		return;
+	const struct daemon_process *newest =
+		processes->count == 0 ? NULL : vec_last(processes, sizeof(*newest));
+	if (newest != NULL && clock_mono_ms() - w->logged_ms >= LOG_MS)
+		network_answer_read_log(w);
+	adverts_receive(&w->adverts, &facts->addresses);
+
+	struct vrrp_instance *all =
+		arena_copy(arena, w->instances, w->instance_count, sizeof(*all));
+	for (struct vrrp_instance *v = all; v < all + w->instance_count; v++) {
+		/* The former master may have advertised until we took over. */
+		bool holds = network_answer_holds(facts, v);
+		adverts_judge(&w->adverts, holds ? w->moved_ms + v->advert_ms : 0, v, arena);
+		if (!network_answer_is_up(interfaces, v->interface)) {
+			v->state = VRRP_FAULT;
+			v->trouble = VRRP_INTERFACE_DOWN;
+			v->heard = TRI_UNKNOWN;
+		} else if (holds && v->heard == TRI_FALSE) {
+			v->heard = TRI_UNKNOWN;
+		}
+	}
+	facts->keepalived = network_answer_process(w, newest == NULL ? 0 : newest->pid);
+	facts->instances = all;
+	facts->instance_count = w->instance_count;
+}
+
+static void network_answer_add_haproxy(const struct network_watch *w, struct network_facts *facts)
+{
+	const struct watch_haproxy *h = &w->haproxy;
+	facts->proxies = h->proxies;
+	facts->proxy_count = h->proxy_count;
+	if (w->socket == NULL || h->file == NULL)
+		return;
+	facts->haproxy = network_answer_process(w, h->worker);
+	facts->haproxy_conf = h->file;
+	facts->haproxy_error = h->error;
+}
+
+static void network_answer_add_calls(struct network_watch *w, struct network_facts *facts)
+{
+	if (clock_mono_ms() - w->sampled_ms >= w->sample_pause_ms) {
+		calls_sample(facts, w->arena, &w->calls);
+		w->sampled_ms = clock_mono_ms();
+		w->sample_pause_ms = MIN(w->sample_pause_ms * 5 / 4, SAMPLE_LAST_MS);
+	}
+	facts->calls = w->calls.items;
+	facts->call_count = w->calls.count;
+}
+
+static struct network_facts network_answer_gather(struct network_watch *w, struct arena *arena)
+{
+	struct network_facts facts = { .host = NULL };
+	struct ifaddrs *interfaces = NULL;
+	struct utsname here;
+	if (uname(&here) == -1 || getifaddrs(&interfaces) == -1)
+		return facts;
+	facts.host = arena_strdup(arena, here.nodename);
+	facts.addresses = network_answer_list_addresses(interfaces, arena);
+	network_answer_note_addresses(w, &facts.addresses);
+	if (network_answer_is_search_due(w))
+		network_answer_search(w, facts.host, arena);
+	network_answer_add_vrrp(w, interfaces, arena, &facts);
+	network_answer_add_haproxy(w, &facts);
+	network_answer_add_calls(w, &facts);
+	freeifaddrs(interfaces);
+	return facts;
+}
+
+/* Whether an advert that may still come would change the result of a single check. */
+static bool network_answer_awaits_advert(const struct network_watch *w,
+					 const struct network_facts *facts)
+{
+	int64_t listened_ms = clock_mono_ms() - w->adverts.since_ms;
+	if (w->adverts.fd == -1 || listened_ms >= LISTEN_MAX_MS)
+		return false;
+	for (size_t i = 0; i < facts->instance_count; i++) {
+		const struct vrrp_instance *v = &facts->instances[i];
+		if (v->heard != TRI_UNKNOWN || v->trouble == VRRP_INTERFACE_DOWN)
+			continue;
+		if (network_answer_holds(facts, v)
+			    ? w->alone && listened_ms <= v->advert_ms * 11 / 10
+			    : w->alone || v->state != VRRP_BACKUP)
+			return true;
+	}
+	return false;
+}
+
+/* Exits when holter has gone. */
+static void network_answer_pause(int pause_ms)
+{
+	struct pollfd input = { .fd = STDIN_FILENO, .events = POLLIN };
+	if (poll(&input, 1, pause_ms) > 0)
+		frame_take_input();
+}
+
+void network_answer(int argc, char **argv)
+{
+	/* Lives until the process exits. */
+	static struct network_watch w;
+	static struct bytes sent;
+	w = (struct network_watch){ .argc = argc, .argv = argv, .arena = arena_new() };
+	w.adverts.fd = -1;
+	w.sample_pause_ms = SAMPLE_FIRST_MS;
+	if (!network_answer_read_arguments(&w))
+		return;
+	/* A single check does not wait for what is already known. */
+	w.sampled_ms = clock_mono_ms() - (w.calls.count == 0 ? SAMPLE_FIRST_MS : 0);
+
+	for (int64_t sent_ms = 0;;) {
+		struct arena *arena = arena_new();
+		struct bytes text = { 0 };
+		const struct network_facts facts = network_answer_gather(&w, arena);
+		bool waits = sent.data == NULL && network_answer_awaits_advert(&w, &facts);
+		/* A host that dies must be noticed before its partner takes over. */
+		int64_t heartbeat_ms = facts.instance_count > 0 ? 0 : 4 * TICK_MS;
+		facts_write(&facts, &text);
+		arena_free(arena);
+
+		bool differs = !same_text(text.data, sent.data);
+		if (!waits && (differs || clock_mono_ms() - sent_ms >= heartbeat_ms)) {
+			bytes_reset(&sent);
+			bytes_append(&sent, text.data, text.len);
+			sent_ms = clock_mono_ms();
+			frame_print(sent.data, differs ? sent.len : 0);
+		}
+		bytes_done(&text);
+		network_answer_pause(waits ? TICK_MS / 10 : TICK_MS);
+	}
+}

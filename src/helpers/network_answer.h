@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* "holter-service-ask network ARGUMENT…": sends this host's network document (network/facts.h) in a frame, and another one at each change,
+ * until its standard input is closed. The arguments:
+ *
+ *   socket=PATH                 the stats socket of the HAProxy that holter reads on this host
+ *   alone                       no other host is monitored, so the first document waits for their adverts
+ *   call=FROM,TO,DAY            a call that was seen earlier; FROM and TO are ADDRESS:PORT
+ */
+#pragma once
+
+#include <stdbool.h>
+
+/* Returns only if an argument is invalid. */
+void network_answer(int argc, char **argv);

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What one host reports about the way to its services, or what the probes found: a network document.
+ *
+ * The document is lines of fields (base/fields.h), between "holter-network 1" and "end". Unknown lines and further fields are skipped, so
+ * that old and new builds work together. It has no counters and no secrets: recordings keep it as it is (doc/holter-recording-1.md). */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "model/saying.h"
+
+struct arena;
+struct bytes;
+
+enum network_process {
+	PROCESS_UNKNOWN = 0, /* or not configured */
+	PROCESS_RUNNING,
+	PROCESS_SUSPENDED, /* by SIGSTOP or a debugger */
+	PROCESS_STOPPED,
+};
+
+enum vrrp_state { VRRP_UNKNOWN = 0, VRRP_BACKUP, VRRP_MASTER, VRRP_FAULT };
+
+/* The last trouble that keepalived logged about an instance. */
+enum vrrp_trouble {
+	VRRP_NO_TROUBLE = 0,
+	VRRP_SCRIPT_FAILED,
+	VRRP_INTERFACE_DOWN,
+	VRRP_WRONG_PASSWORD,
+	VRRP_NOT_HEARD, /* a peer with a lower priority keeps advertising, so it does not receive our adverts */
+};
+
+/* A vrrp_instance of keepalived.conf. */
+struct vrrp_instance {
+	const char *name;
+	const char *interface; /* or NULL, as all texts below */
+	int64_t router_id; /* -1: not set, as all numbers below */
+	int64_t priority;
+	int64_t advert_ms;
+	int64_t password_digest; /* one byte: enough to notice a difference, and too little to reveal the password */
+	int64_t tracked; /* number of tracked scripts, processes and files */
+	int64_t weight; /* how far the priority falls if all of them fail; 0: a failure means FAULT */
+	bool nopreempt;
+	struct names addresses; /* without prefix length */
+	struct names peers; /* unicast_peer */
+
+	enum vrrp_state state; /* from the log */
+	enum vrrp_trouble trouble;
+	const char *script; /* of VRRP_SCRIPT_FAILED */
+	/* Whether another host advertises this router ID (TRI_*), and its address. Only root can listen, and does so on a backup. */
+	int8_t heard;
+	const char *advertiser;
+};
+
+/* A TCP address. */
+struct network_endpoint {
+	const char *address; /* "*": all addresses of the host */
+	int64_t port;
+};
+
+/* What a backend's health check does. Documents have these numbers. */
+enum network_check {
+	CHECK_SENDS_PROXY = 1, /* begins with the PROXY protocol */
+	CHECK_WANTS_PRIMARY = 2, /* only the primary of a database passes it */
+	CHECK_BY_HTTP = 4,
+};
+
+/* A frontend, backend or listen section of haproxy.cfg. */
+struct network_proxy {
+	const char *name;
+	const char *backend; /* default_backend, or NULL */
+	const char *check_uri; /* of an HTTP check, without its query; or NULL */
+	int64_t check; /* bits of enum network_check */
+	int64_t idle_ms; /* the timeout that closes an idle TCP connection; -1: none */
+	const struct network_endpoint *binds;
+	size_t bind_count;
+};
+
+/* The unit that listens on `from` had a connection to `to`, where HAProxy listens. */
+struct network_call {
+	struct network_endpoint from;
+	struct network_endpoint to;
+	int64_t day; /* when that was last seen, in days since 1970 */
+};
+
+struct network_probe {
+	const char *service; /* a backend; NULL: not named in the configuration */
+	const char *url; /* without its query */
+	int8_t works; /* TRI_* */
+	const char *reason; /* why not: "HTTP 503", "Connection refused"; or NULL */
+};
+
+/* One backend depends on another. */
+struct network_need {
+	const char *service;
+	const char *needed;
+	bool declared; /* in holter's configuration; else observed */
+};
+
+struct network_facts {
+	const char *
+		host; /* its own name; NULL: the document is of no host, or the host did not respond */
+	struct names addresses; /* of its interfaces, except the loopback */
+
+	enum network_process keepalived;
+	const struct vrrp_instance *instances;
+	size_t instance_count;
+
+	/* The HAProxy that has the socket which holter reads. */
+	enum network_process haproxy;
+	const char *haproxy_conf; /* its first configuration file, or NULL */
+	const char *
+		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
+	const struct network_proxy *proxies;
+	size_t proxy_count;
+
+	const struct network_call *calls;
+	size_t call_count;
+
+	const struct network_probe *probes;
+	size_t probe_count;
+	const struct network_need *needs; /* declared ones */
+	size_t need_count;
+};
+
+void facts_write(const struct network_facts *facts, struct bytes *out);
+
+/* Parses a document into the arena. False with `err` if it is none, is damaged or was cut short. */
+bool facts_read(const char *text, size_t len, struct arena *arena, struct network_facts *out,
+		struct error *err);
+
+/* Parses "10.0.0.1:80", "[::1]:80", ":::80", "*:80" or ":80", with a prefix such as "ipv4@"; of a port range, its first port. False for
+ * anything else, such as a path or a host name. */
+bool facts_read_endpoint(const char *text, struct arena *arena, struct network_endpoint *out);
+
+/* Whether two texts are the same IP address. NULL is none. */
+bool facts_is_same_address(const char *a, const char *b);
+bool facts_has_address(const struct names *addresses, const char *address);
+
+/* Whether a connection to this address and port arrives at an endpoint. */
+bool facts_accepts(const struct network_endpoint *endpoint, const char *address, int64_t port);
+
+/* "MASTER", as keepalived writes it; "unknown". */
+const char *facts_state_name(enum vrrp_state state);

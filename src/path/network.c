@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The hops and links that come from the hosts' kernels, keepalived, haproxy.cfg, the probes and the needs. */
+
+#include "network/network.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "model/names.h"
+#include "path/builder.h"
+
+static enum hop_fault network_holding_fault(const struct network_vip *vip)
+{
+	switch (vip->holding) {
+	case HOLDING_NONE: return FAULT_UNHELD;
+	case HOLDING_SEVERAL: return FAULT_SHARED;
+	case HOLDING_ONE:
+		return vip->holder->node == CLUSTER_NONE ? FAULT_NOT_MONITORED : FAULT_NONE;
+	case HOLDING_UNKNOWN:
+	case HOLDING_ELSEWHERE: break;
+	}
+	return FAULT_NOT_MONITORED;
+}
+
+/* Whether a VIP that is not Pacemaker's leads to HAProxy. Without haproxy.cfg, that is what keepalived is there for. */
+static bool network_is_entry(const struct network_vip *vip)
+{
+	bool has_conf = false;
+	for (size_t i = 0; i < vip->member_count; i++)
+		has_conf = has_conf || vip->members[i].host->facts->proxy_count > 0;
+	return vip->frontends.count > 0 || (vip->keepalived && !has_conf);
+}
+
+void path_add_network_entries(struct path_builder *b)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		const enum hop_fault fault = network_holding_fault(vip);
+		char key[ADDRESS_KEY_SIZE];
+		if (vip->vip != CLUSTER_NONE) {
+			if (b->pacemaker == NULL ||
+			    (fault != FAULT_UNHELD && fault != FAULT_SHARED))
+				continue;
+			/* A VIP that Pacemaker has stopped has its own cause. */
+			struct hop *hop = path_hop(b->path, path_add_vip(b, vip->vip));
+			if (hop->node != PATH_NONE && hop->fault <= FAULT_UNMANAGED)
+				hop->fault = fault;
+		} else if (network_is_entry(vip) && address_key(vip->address, key) &&
+			   map_add(&b->entry_keys, arena_strdup(b->scratch, key),
+				   b->entries.count)) {
+			const uint32_t hop =
+				path_add(b->path, HOP_VIP, vip->address, CLUSTER_NONE,
+					 vip->holder == NULL ? CLUSTER_NONE : vip->holder->node);
+			path_hop(b->path, hop)->fault = fault;
+			VEC_ADD(&b->entries, struct path_entry, hop, vip->frontends.count == 0);
+		}
+	}
+}
+
+const struct network_proxy *path_find_binds(const struct cluster *c, size_t frontend)
+{
+	const struct cluster_proxy *row = &c->proxies[frontend];
+	const struct network_proxy *conf = network_find_proxy(c, row->instance, row->row->proxy);
+	for (size_t i = 0; conf != NULL && i < conf->bind_count; i++) {
+		if (strcmp(conf->binds[i].address, "*") == 0)
+			return NULL;
+	}
+	return conf != NULL && conf->bind_count > 0 ? conf : NULL;
+}
+
+bool path_judge_process(const struct path_builder *b, struct hop *hop)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		if (host->node != hop->node || !network_is_haproxy_down(host))
+			continue;
+		hop->fault = host->facts->haproxy == PROCESS_STOPPED ? FAULT_STOPPED
+								     : FAULT_NOT_RESPONDING;
+		return true;
+	}
+	return false;
+}
+
+/* A probe of something that HAProxy does not have is a service of its own. */
+static void network_add_probe_hop(struct path *path, const struct network_probe *probe,
+				  size_t index)
+{
+	uint32_t service = path_service(path, probe->service);
+	if (service == PATH_NONE)
+		service = path_add(path, HOP_SERVICE, probe->service, CLUSTER_NONE, CLUSTER_NONE);
+	const uint32_t hop = path_add(path, HOP_PROBE, probe->url, index, CLUSTER_NONE);
+	if (probe->works == TRI_FALSE)
+		path_hop(path, hop)->fault = FAULT_FAILED;
+	path_need(path, service, LINK_ALL, hop);
+}
+
+void path_link_network(struct path_builder *b)
+{
+	const struct network *network = network_of(b->cluster);
+	for (size_t i = 0; i < network->need_count; i++) {
+		const struct network_need *need = &network->needs[i];
+		const uint32_t service = path_service(b->path, need->service);
+		const uint32_t needed = path_service(b->path, need->needed);
+		/* A service may well work without another one that it calls. */
+		if (service != PATH_NONE && needed != PATH_NONE)
+			path_need(b->path, service, need->declared ? LINK_ALL : LINK_CAUSE, needed);
+	}
+	/* Last, so that any other broken hop is the cause. */
+	for (size_t i = 0; i < network->probe_count; i++) {
+		if (network->probes[i].works != TRI_UNKNOWN)
+			network_add_probe_hop(b->path, &network->probes[i], i);
+	}
+}

@@ -1,0 +1,535 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on faults that no single state shows: they compare the servers of a backend, one server in several HAProxys, or the traffic before
+ * and after a change. */
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/find_text.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "changes/history.h"
+#include "model/names.h"
+#include "network/network.h"
+#include "requests/peers.h"
+#include "rules/context.h"
+#include "rules/list.h"
+#include "rules/proxy_views.h"
+#include "wording/sentence.h"
+#include "wording/unchecked.h"
+
+#define NAMED_MAX 3
+
+/* One server against its peers. */
+
+static void comparisons_add_outlier(struct rule_context *j, size_t row,
+				    const struct peer_readings *readings,
+				    const struct peer_finding *f)
+{
+	static const char *const states[PEER_FAULT_COUNT] = {
+		[PEER_ERRORS] = "failing far more requests than its peers",
+		[PEER_SLOW] = "far slower than its peers",
+		[PEER_REJECTED] = "returning far more 4xx than its peers",
+		[PEER_ABORTED] = "losing far more clients than its peers",
+	};
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const char *subject = rules_server_subject(j, server->row);
+	struct problem *p = rules_find(&j->server_problems, subject) == PROBLEM_NO_CAUSE
+				    ? rules_add_row(j, row)
+				    : NULL;
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = states[f->fault]
+	};
+	p->said.why =
+		f->fault == PEER_SLOW
+			? rules_words(j, "its responses take ", CLOCK_DURATION(readings->recent_ms))
+			: rules_text(j,
+				     "%" PRId64 " of %" PRId64 " requests, against %" PRId64
+				     " of %" PRId64,
+				     f->bad, f->requests, f->peers_bad, f->peers_requests);
+	p->evidence =
+		rules_text(j, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
+			   rules_error_counters(j, server), server->row->numbers[HAP_HRSP_4XX],
+			   server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
+	p->command = rules_command(j, "holter", "do", "server-drain", p->subject);
+	p->command_does = "sends new requests to its peers";
+	p->otherwise = "then check the server's own log";
+	rules_set_cause(j, p, rules_node_cause(j, row));
+	map_add(&j->server_problems, p->subject, rules_last(j));
+}
+
+void rule_server_outlier(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	for (size_t i; slices_next(&j->slices, j->acks == NULL ? 0 : c->service_count, &i);) {
+		struct peer_readings *readings[PEERS_MAX];
+		const struct peer_group group =
+			history_peers(j->acks, c, &c->services[i], readings);
+		for (size_t k = 0; k < group.count; k++) {
+			const struct peer_finding finding = peers_judge(&group, k);
+			if (finding.verdict == PEER_OUTLIER)
+				comparisons_add_outlier(j, c->services[i].first_server + k,
+							readings[k], &finding);
+		}
+	}
+}
+
+/* One server in several HAProxys. */
+
+/* HAProxys run their checks at different moments: one may be this far ahead of the others. */
+#define CHECKS_APART_S 3
+
+static bool comparisons_is_current(const struct rule_context *j, const char *instance)
+{
+	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
+	return source != NULL && source->status.state == FETCH_OK;
+}
+
+/* What the other HAProxys report of the servers that are down in some. */
+struct other_view {
+	const char **up; /* instances in which it passes all checks */
+	size_t up_count;
+	size_t elsewhere; /* a row of those that has another address, plus 1; 0: none */
+};
+
+static struct other_view *comparisons_find_views(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	struct other_view *views = arena_array(j->scratch, j->down.count, sizeof(*views));
+	struct map backends = { 0 };
+	for (size_t i = 0; i < j->down.count; i++)
+		map_add(&backends, c->proxies[j->down.items[i].row].row->proxy, i);
+	for (const struct cluster_service *s = c->services; s < c->services + c->service_count;
+	     s++) {
+		if (map_get(&backends, s->backend) == MAP_NONE ||
+		    !comparisons_is_current(j, s->instance))
+			continue;
+		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
+		     row++) {
+			const struct cluster_proxy *server = &c->proxies[row];
+			if (server->row->state != HAP_STATE_UP || server->failing)
+				continue;
+			size_t down =
+				map_get(&j->down.subjects, rules_server_subject(j, server->row));
+			if (down == MAP_NONE)
+				continue;
+			struct other_view *view = &views[down];
+			if (view->up == NULL)
+				view->up = arena_array(j->arena, NAMED_MAX, sizeof(*view->up));
+			if (view->up_count < NAMED_MAX)
+				view->up[view->up_count++] = server->instance;
+			if (!same_or_none(server->row->texts[HAP_ADDR],
+					  c->proxies[j->down.items[down].row].row->texts[HAP_ADDR]))
+				view->elsewhere = row + 1;
+		}
+	}
+	map_done(&backends);
+	return views;
+}
+
+/* Whether a row is of a server that all HAProxys share, and has been down for long enough that the others would have noticed. */
+static bool comparisons_is_shared_and_down(const struct rule_context *j, size_t row)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const char *status = text_or(server->row->texts[HAP_CHECK_STATUS], "");
+	char host[NAMES_MAX];
+	char key[ADDRESS_KEY_SIZE];
+	return address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
+	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
+	       strstr(status, "OK") == NULL &&
+	       server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S &&
+	       comparisons_is_current(j, server->instance) &&
+	       rules_node_cause(j, row) == PROBLEM_NO_CAUSE;
+}
+
+/* The command that connects to a server from the node of its HAProxy. */
+static const char *comparisons_connect_command(struct rule_context *j, size_t row)
+{
+	const struct cluster *c = j->cluster;
+	const struct cluster_proxy *server = &c->proxies[row];
+	const struct cluster_instance *instance =
+		FIND_BY(c->instances, c->instance_count, name, server->instance);
+	const struct network_host *host = network_find_host(c, server->instance);
+	const char *login = host == NULL ? NULL : host->login;
+	struct network_endpoint to;
+	if (instance != NULL && instance->node != CLUSTER_NONE)
+		login = c->nodes[instance->node].name;
+	if (login == NULL || !facts_read_endpoint(server->row->texts[HAP_ADDR], j->scratch, &to))
+		return NULL;
+	if (server->state != NULL && server->state->check_port > 0)
+		to.port = server->state->check_port;
+	return rules_command(j, "ssh", login, "nc", "-zv", to.address,
+			     rules_text(j, "%" PRId64, to.port));
+}
+
+static void comparisons_add_unreachable(struct rule_context *j, const struct sighting *down,
+					const struct other_view *view)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[down->row];
+	struct problem *p = rules_add_row(j, down->row);
+	if (p == NULL)
+		return;
+	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
+						  NAMED_MAX, j->arena);
+	p->said = (struct statement){
+		.kind = "server",
+		.name = p->subject,
+		.verb = VERB_IS,
+		.state = rules_words(j, "down only from HAProxy ", server->instance),
+		.reason = rules_check_words(j, server->row),
+		.why = rules_words(j, "check ", server->instance, "'s firewall and routes"),
+		.then = rules_words(j, "up from ", others),
+	};
+	p->evidence =
+		rules_words(j, "haproxy:", server->instance, ": ", p->subject,
+			    " addr=", server->row->texts[HAP_ADDR], " is DOWN; ", others, ": UP");
+	p->command = comparisons_connect_command(j, down->row);
+	if (view->elsewhere > 0) {
+		const struct hap_row *other = j->cluster->proxies[view->elsewhere - 1].row;
+		p->said.why = rules_words(j, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
+					  " instead of ",
+					  text_or(other->texts[HAP_ADDR], "another address"));
+		p->command = rules_command(j, "holter", "review");
+	}
+	/* It is as grave as the backend that it takes down. */
+	size_t service = rules_service(j, down->row);
+	if (service == CLUSTER_NONE ||
+	    j->cluster->proxies[j->cluster->services[service].backend_row].row->state !=
+		    HAP_STATE_DOWN)
+		p->severity = SEVERITY_WARNING;
+	map_add(&j->unreachable_servers, p->subject, rules_last(j));
+}
+
+void rule_server_unreachable(struct rule_context *j)
+{
+	if (j->cluster->instance_count < 2 || j->down.count == 0)
+		return;
+	const struct other_view *views = comparisons_find_views(j);
+	for (size_t i = 0; i < j->down.count; i++) {
+		const struct sighting *down = &j->down.items[i];
+		if (down->count == 1 && views[i].up_count > 0 &&
+		    comparisons_is_shared_and_down(j, down->row))
+			comparisons_add_unreachable(j, down, &views[i]);
+	}
+}
+
+/* Two servers of a database that take writes. */
+
+/* Queries that began before a switch of servers end within this time. */
+#define SWITCH_S 3
+
+static bool comparisons_is_database(const struct cluster_service *s, const struct hap_row *server)
+{
+	const char *address = server->texts[HAP_ADDR];
+	const char *port = address == NULL ? NULL : strrchr(address, ':');
+	char name[NAMES_MAX];
+	if (server->numbers[HAP_HRSP_5XX] >= 0 ||
+	    !text_is_choice(":3306|:5432|:6432|:6379", port) || name_fold(s->backend, name) == 0)
+		return false;
+	for (char *rest = name, *word; (word = strsep(&rest, "_-.")) != NULL;) {
+		if (text_is_choice("ro|read|reads|reader|readers|readonly|replica|replicas|slave|"
+				   "slaves|standby|standbys",
+				   word))
+			return text_has_prefix(text_or(rest, ""), "write");
+	}
+	return true;
+}
+
+/* Whether only a primary passes a backend's check: by haproxy.cfg, or by the words in which it fails for a replica of Redis. */
+static bool comparisons_wants_primary(const struct rule_context *j, const struct cluster_service *s)
+{
+	const struct network_proxy *proxy = network_find_proxy(j->cluster, s->instance, s->backend);
+	if (proxy != NULL)
+		return (proxy->check & CHECK_WANTS_PRIMARY) != 0;
+	for (size_t i = 0; i < s->servers_total; i++) {
+		const char *check =
+			j->cluster->proxies[s->first_server + i].row->texts[HAP_LAST_CHK];
+		if (check != NULL && strstr(check, "role:master") != NULL)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a backend sends all clients to one server at a time. With "option allbackups" it has the weight of all its backups. */
+static bool comparisons_uses_one(const struct rule_context *j, const struct cluster_service *s)
+{
+	int64_t most = 0;
+	for (size_t i = 0; i < s->servers_total; i++)
+		most = MAX(most, j->cluster->proxies[s->first_server + i].row->numbers[HAP_WEIGHT]);
+	return s->backups > 0 && s->servers_total - s->backups <= 1 &&
+	       j->cluster->proxies[s->backend_row].row->numbers[HAP_WEIGHT] <= most;
+}
+
+static bool comparisons_is_primary(const struct cluster_proxy *server)
+{
+	return server->row->state == HAP_STATE_UP && !server->failing;
+}
+
+static bool comparisons_has_sessions(const struct cluster_proxy *server)
+{
+	return server->row->numbers[HAP_SCUR] > 0;
+}
+
+/* The names of the servers for which this is true, unless one has only just changed its state. */
+static struct names comparisons_select(struct rule_context *j, const struct cluster_service *s,
+				       bool (*is_wanted)(const struct cluster_proxy *server),
+				       int64_t settled_s)
+{
+	const char **names = arena_array(j->arena, s->servers_total, sizeof(*names));
+	size_t count = 0;
+	for (size_t i = 0; i < s->servers_total; i++) {
+		const struct cluster_proxy *server = &j->cluster->proxies[s->first_server + i];
+		if (is_wanted(server) && server->row->numbers[HAP_LASTCHG] >= settled_s)
+			names[count++] = server->row->name;
+	}
+	return (struct names){ names, count };
+}
+
+static void comparisons_add_writers(struct rule_context *j, const struct cluster_service *s,
+				    const struct names *writers, bool primaries)
+{
+	struct problem *p = writers->count < 2 ? NULL : rules_add_row(j, s->backend_row);
+	if (p == NULL)
+		return;
+	const char *names = sentence_names_words(writers, NAMED_MAX, j->arena);
+	p->said = (struct statement){
+		.kind = "backend",
+		.name = s->backend,
+		.verb = VERB_IS,
+		.state = rules_words(j, "sending writes to ", names),
+		.why = primaries ? "each passes the health check for the primary, so their data "
+				   "will diverge"
+				 : "sessions stayed open when HAProxy switched servers",
+	};
+	p->evidence = rules_words(j, "haproxy:", s->instance, ": ", s->backend, ": ", names,
+				  primaries ? " are UP" : " have scur>0");
+	p->otherwise = "decide which server has the right data, and make the other its replica";
+	if (!primaries) {
+		p->severity = SEVERITY_WARNING;
+		p->otherwise =
+			"close the old sessions (shutdown sessions server); to prevent this, add "
+			"on-marked-up shutdown-backup-sessions and on-marked-down "
+			"shutdown-sessions to the servers";
+	}
+}
+
+void rule_two_writers(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	for (size_t i; slices_next(&j->slices, c->service_count, &i);) {
+		const struct cluster_service *s = &c->services[i];
+		if (s->servers_total < 2 ||
+		    c->proxies[s->backend_row].row->numbers[HAP_HRSP_5XX] >= 0)
+			continue;
+		if (s->servers_up > 1 && comparisons_wants_primary(j, s)) {
+			const struct names up = comparisons_select(j, s, comparisons_is_primary, 1);
+			comparisons_add_writers(j, s, &up, true);
+		} else if (comparisons_uses_one(j, s) &&
+			   comparisons_is_database(s, c->proxies[s->first_server].row)) {
+			const struct names used =
+				comparisons_select(j, s, comparisons_has_sessions, SWITCH_S);
+			comparisons_add_writers(j, s, &used, false);
+		}
+	}
+}
+
+/* Traffic that stops at a change. */
+
+/* The last request came at most this long before or after the change, */
+#define COINCIDENT_MS 4000
+/* and at the earlier rate so many would have come since, in at least this time. */
+#define MISSED_LEAST    20
+#define SILENCE_LEAST_S 5
+
+/* The traffic of a backend in all HAProxys. */
+struct silence {
+	size_t service; /* of the HAProxy that had the last session */
+	int64_t idle_s; /* since then; -1: none had any */
+	double rate; /* sessions per second until then */
+	bool busy; /* or unknown */
+};
+
+static void comparisons_add_silence(const struct rule_context *j, size_t service,
+				    struct silence *all)
+{
+	const struct cluster_service *s = &j->cluster->services[service];
+	const int64_t *numbers = j->cluster->proxies[s->backend_row].row->numbers;
+	const struct snapshot_source *source =
+		FIND_BY(j->cluster->snapshot->sources, j->cluster->snapshot->source_count, instance,
+			s->instance);
+	const struct hap_info *info = source == NULL ? NULL : source->section->data.haproxy->info;
+	if (info == NULL || info->uptime_s < 0 || numbers[HAP_SCUR] != 0 ||
+	    (numbers[HAP_STOT] != 0 && numbers[HAP_LASTSESS] < SILENCE_LEAST_S) ||
+	    fetch_age_ms(&source->status, j->now_ms) > CLOCK_MINUTE_MS) {
+		all->busy = true;
+		return;
+	}
+	int64_t idle_s = numbers[HAP_STOT] == 0 ? -1 : numbers[HAP_LASTSESS];
+	if (idle_s < 0 || (all->idle_s >= 0 && idle_s >= all->idle_s))
+		return;
+	const struct history_row *kept =
+		j->acks == NULL ? NULL : history_proxy(j->acks, j->cluster, s->backend_row);
+	int64_t usual = kept == NULL || kept->served == NULL
+				? -1
+				: kept->served->last.of[SERVED_USUAL_GOOD];
+	all->service = service;
+	all->idle_s = idle_s;
+	all->rate = MAX((double)numbers[HAP_STOT] / (double)MAX(info->uptime_s - idle_s, 1),
+			(double)usual / 1000);
+}
+
+/* The VIP that was started at about this time, on a node whose HAProxy is monitored; else NULL. */
+static const struct cluster_vip *comparisons_find_restarted(const struct rule_context *j,
+							    int64_t at_ms)
+{
+	const struct cluster *c = j->cluster;
+	for (const struct cluster_vip *vip = c->vips; vip < c->vips + c->vip_count; vip++) {
+		int64_t since_ms =
+			vip->node == CLUSTER_NONE ? -1 : c->resources[vip->resource].since_ms;
+		if (since_ms < 0 || since_ms < at_ms - COINCIDENT_MS ||
+		    since_ms > at_ms + COINCIDENT_MS)
+			continue;
+		for (size_t i = 0; i < c->instance_count; i++) {
+			if (c->instances[i].node == vip->node)
+				return vip;
+		}
+	}
+	return NULL;
+}
+
+static struct problem *comparisons_add_stopped(struct rule_context *j,
+					       const struct silence *silence)
+{
+	const struct cluster_service *s = &j->cluster->services[silence->service];
+	if (silence->idle_s < SILENCE_LEAST_S ||
+	    silence->rate * (double)silence->idle_s < MISSED_LEAST ||
+	    rules_find(&j->backend_problems, s->backend) != PROBLEM_NO_CAUSE)
+		return NULL;
+	struct problem *p = rules_add_row(j, s->backend_row);
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){ .kind = "backend",
+				      .name = s->backend,
+				      .verb = VERB_IS_NO_LONGER,
+				      .state = "getting requests" };
+	p->evidence = rules_text(j, "haproxy:%s: %s had %.1f sessions per second, and none for %s",
+				 s->instance, s->backend, silence->rate,
+				 CLOCK_DURATION(clock_span_ms(silence->idle_s)));
+	p->since_ms = j->now_ms - clock_span_ms(silence->idle_s);
+	return p;
+}
+
+static void comparisons_check_vip(struct rule_context *j, const struct silence *silence)
+{
+	const struct cluster_vip *vip =
+		comparisons_find_restarted(j, j->now_ms - clock_span_ms(silence->idle_s));
+	struct problem *p = vip == NULL ? NULL : comparisons_add_stopped(j, silence);
+	if (p == NULL)
+		return;
+	p->said.why = rules_words(j, "traffic stopped when ", vip->id, " started on ",
+				  j->cluster->nodes[vip->node].name, " with address ",
+				  text_or(vip->address, "?"), ", which is probably the cause");
+	p->command = rules_command(j, "crm_resource", "--query-xml", "--resource", vip->id);
+	p->otherwise = "check that clients use this address and can reach that node";
+	rules_concern(j, p, THING_RESOURCE, vip->id);
+}
+
+/* A reload resets the counters, so only the history has the rate before it. */
+static void comparisons_check_reload(struct rule_context *j, size_t service,
+				     const struct silence *all)
+{
+	const struct cluster_service *s = &j->cluster->services[service];
+	const struct history_row *kept =
+		j->acks == NULL ? NULL : history_proxy(j->acks, j->cluster, s->backend_row);
+	const struct history_instance *process =
+		kept == NULL ? NULL : history_instance(j->acks, s->instance);
+	if (process == NULL || kept->sessions_total != 0 || kept->rate_before_reload <= 0 ||
+	    (all->idle_s >= 0 && all->idle_s < process->uptime_s))
+		return;
+	const struct silence own = { service, process->uptime_s,
+				     (double)kept->rate_before_reload / 1000, false };
+	struct problem *p = comparisons_add_stopped(j, &own);
+	if (p == NULL)
+		return;
+	p->said.why = rules_words(j, "traffic stopped when HAProxy ", s->instance,
+				  " was reloaded, which is probably the cause");
+	p->otherwise = "check the frontend's bind and use_backend lines in haproxy.cfg";
+}
+
+void rule_traffic_stopped(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	/* The clients may have moved to a HAProxy that is not monitored. */
+	if (!j->haproxy_now || snapshot_instances(c->snapshot) > c->instance_count ||
+	    unchecked_count_haproxies(c) > 0)
+		return;
+	struct silence *silences = arena_array(j->scratch, c->service_count, sizeof(*silences));
+	size_t *firsts = arena_array(j->scratch, c->service_count, sizeof(*firsts));
+	for (size_t i = 0; i < c->service_count; i++) {
+		silences[i].idle_s = -1;
+		firsts[i] = map_add_or_get(&j->rule_servers, c->services[i].backend, i);
+		comparisons_add_silence(j, i, &silences[firsts[i]]);
+	}
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct silence *all = &silences[firsts[i]];
+		if (all->busy)
+			continue;
+		comparisons_check_reload(j, i, all);
+		if (firsts[i] == i && all->idle_s >= 0 && j->pacemaker_now)
+			comparisons_check_vip(j, all);
+	}
+}
+
+/* Idle connections that a timeout closes. */
+
+#define CUT_LEAST 10
+
+void rule_idle_timeout(struct rule_context *j)
+{
+	for (size_t i = 0; network_of(j->cluster)->host_count > 0 && i < j->side_count; i++) {
+		const struct served_side *side = &j->sides[i];
+		const struct hap_row *row = side->proxy->row;
+		if (row->type != HAP_BACKEND || row->numbers[HAP_HRSP_5XX] >= 0 ||
+		    side->readings == NULL)
+			continue;
+		int64_t all = requests_more(side->readings, SERVED_BEGUN);
+		int64_t cut = requests_more(side->readings, SERVED_LEFT) +
+			      requests_more(side->readings, SERVED_CUT);
+		const struct network_proxy *proxy =
+			cut < CUT_LEAST || cut * 2 < all
+				? NULL
+				: network_find_proxy(j->cluster, side->proxy->instance, row->proxy);
+		/* Sessions that last as long as the timeout have probably ended by it. */
+		if (proxy == NULL || proxy->idle_ms <= 0 ||
+		    row->numbers[HAP_TTIME] < proxy->idle_ms - proxy->idle_ms / 10)
+			continue;
+		struct problem *p = rules_add_proxy(j, side->proxy);
+		if (p == NULL)
+			continue;
+		p->of_clients = true;
+		p->said = (struct statement){
+			.name = row->proxy,
+			.verb = VERB_COLON,
+			.state = rules_text(j, "%" PRId64 " idle connections were closed", cut),
+			.why = rules_words(j, "HAProxy's timeout is ",
+					   CLOCK_DURATION(proxy->idle_ms)),
+		};
+		p->evidence = rules_text(
+			j,
+			"haproxy:%s: %s cli_abrt=%" PRId64 " srv_abrt=%" PRId64 " ttime=%" PRId64,
+			side->proxy->instance, row->proxy, row->numbers[HAP_CLI_ABRT],
+			row->numbers[HAP_SRV_ABRT], row->numbers[HAP_TTIME]);
+		p->otherwise =
+			"if clients keep a connection pool, raise timeout client and timeout "
+			"server above its idle time";
+	}
+}

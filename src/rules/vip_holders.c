@@ -1,0 +1,412 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on what the hosts and the probes report (network/network.h): who holds a VIP, who could take it over, and what clients get. */
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/find_text.h"
+#include "base/text.h"
+#include "network/network.h"
+#include "rules/context.h"
+#include "rules/list.h"
+#include "rules/resource_facts.h"
+#include "wording/sentence.h"
+
+/* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
+#define MOVE_MS 2000
+
+/* Pacemaker's status may be older than the report of a node. */
+#define PACEMAKER_MOVE_MS 3000
+
+#define NAMED_MAX 3
+
+#define vip_holders_command(j, host, ...) \
+	vip_holders_run_on((j), (host), (const char *const[]){ __VA_ARGS__ }, \
+			   ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+static const char *vip_holders_run_on(struct rule_context *j, const struct network_host *host,
+				      const char *const *words, size_t count)
+{
+	if (host->login == NULL)
+		return shell_command(j->arena, words, count);
+	return shell_command_on(j->arena, host->login, words, count);
+}
+
+static const char *vip_holders_log_command(struct rule_context *j, const struct network_host *host)
+{
+	return vip_holders_command(j, host, "journalctl", "-u", "keepalived", "-n", "30");
+}
+
+/* "lb1: holds it, keepalived MASTER priority=101; lb2: keepalived FAULT priority=100" */
+static const char *vip_holders_evidence(struct rule_context *j, const struct network_vip *vip)
+{
+	const char *text = "";
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const struct network_member *m = &vip->members[i];
+		text = rules_words(j, text, i == 0 ? "" : "; ", m->host->name,
+				   m->holds ? ": has the address" : ": does not have the address");
+		if (m->vrrp != NULL && m->host->facts->keepalived == PROCESS_STOPPED)
+			text = rules_words(j, text, ", keepalived stopped");
+		else if (m->vrrp != NULL)
+			text = rules_text(j, "%s, %s state=%s priority=%" PRId64, text,
+					  m->vrrp->name, facts_state_name(m->vrrp->state),
+					  m->vrrp->priority);
+	}
+	if (vip->advertiser != NULL)
+		return rules_words(j, text, "; VRRP adverts from ", vip->advertiser);
+	return vip->member_count > 0 ? text : "ip address: not on any monitored node";
+}
+
+static struct problem *vip_holders_add(struct rule_context *j, const struct network_vip *vip,
+				       const char *subject)
+{
+	struct thing about = { .kind = THING_VIP, .name = vip->address };
+	if (vip->vip != CLUSTER_NONE)
+		about = (struct thing){ .kind = THING_RESOURCE,
+					.name = j->cluster->vips[vip->vip].id };
+	struct problem *p = rules_add_about(j, subject, about);
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){ .kind = "VIP", .name = vip->address, .verb = VERB_IS };
+	p->evidence = vip_holders_evidence(j, vip);
+	for (size_t i = 0; i < vip->frontends.count; i++)
+		rules_concern(j, p, THING_FRONTEND, vip->frontends.items[i]);
+	return p;
+}
+
+/* Why a host cannot take a VIP over; NULL: it can, as far as is known. */
+static const char *vip_holders_why_unable(struct rule_context *j, const struct network_member *m)
+{
+	const char *host = m->host->name;
+	if (m->vrrp == NULL)
+		return NULL;
+	if (m->host->facts->keepalived == PROCESS_STOPPED)
+		return rules_words(j, "keepalived is not running on ", host);
+	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
+		return rules_words(j, "keepalived is suspended on ", host);
+	if (m->vrrp->state != VRRP_FAULT)
+		return NULL;
+
+	const char *detail = "";
+	if (network_is_haproxy_down(m->host))
+		detail = " (HAProxy is down)";
+	else if (m->vrrp->trouble == VRRP_SCRIPT_FAILED)
+		detail = rules_words(j, " (script ", text_or(m->vrrp->script, "?"), " failed)");
+	else if (m->vrrp->trouble == VRRP_INTERFACE_DOWN)
+		detail = rules_words(j, " (", text_or(m->vrrp->interface, "its interface"),
+				     " is down)");
+	return rules_words(j, "keepalived is in FAULT on ", host, detail);
+}
+
+static const char *vip_holders_repair(struct rule_context *j, const struct network_host *host)
+{
+	if (host->facts->keepalived == PROCESS_STOPPED ||
+	    host->facts->keepalived == PROCESS_SUSPENDED)
+		return vip_holders_command(j, host, "systemctl", "restart", "keepalived");
+	if (network_is_haproxy_down(host))
+		return vip_holders_command(j, host, "systemctl", "restart", "haproxy");
+	return vip_holders_log_command(j, host);
+}
+
+/* The resource of a VIP that Pacemaker reports as started and is not working on; else NULL. */
+static const struct cluster_resource *vip_holders_started(const struct rule_context *j,
+							  const struct network_vip *vip)
+{
+	const struct cluster_vip *own = &j->cluster->vips[vip->vip];
+	if (!j->pacemaker_now || own->node == CLUSTER_NONE || j->cluster->under_way > 0)
+		return NULL;
+	const struct cluster_resource *resource = &j->cluster->resources[own->resource];
+	return resource->pcmk->failed == TRI_TRUE ? NULL : resource;
+}
+
+static void vip_holders_add_vanished(struct rule_context *j, const struct network_vip *vip)
+{
+	const struct cluster_resource *resource = vip_holders_started(j, vip);
+	if (resource == NULL || !rules_settles(j, vip->address, PACEMAKER_MOVE_MS))
+		return;
+	struct problem *p = vip_holders_add(j, vip, vip->address);
+	if (p == NULL)
+		return;
+	const struct cluster_vip *own = &j->cluster->vips[vip->vip];
+	p->said.state = "missing";
+	p->said.place = j->cluster->nodes[own->node].name;
+	p->said.why = rules_words(j, "Pacemaker reports ", own->id, " as started",
+				  resource->unwatched ? " but is not monitoring it" : "");
+	p->command = rules_command(j, "crm_resource", "--refresh", "--resource", own->id);
+	if (resource->unwatched)
+		p->otherwise = "Pacemaker restores it only after the maintenance has ended";
+}
+
+static void vip_holders_add_abandoned(struct rule_context *j, const struct network_vip *vip)
+{
+	struct problem *p = vip_holders_add(j, vip, vip->address);
+	if (p == NULL)
+		return;
+	p->said.state = "not on any host";
+	if (!vip->keepalived) {
+		p->said.why =
+			rules_words(j, "HAProxy listens on it for ",
+				    sentence_names_words(&vip->frontends, NAMED_MAX, j->arena),
+				    ", but no resource has this address");
+		p->otherwise = "compare the VIP resources' ip parameter with the bind lines in "
+			       "haproxy.cfg";
+		return;
+	}
+	for (size_t i = 0; i < vip->member_count; i++) {
+		const char *why = vip_holders_why_unable(j, &vip->members[i]);
+		if (why != NULL && p->command == NULL)
+			p->command = vip_holders_repair(j, vip->members[i].host);
+		if (why != NULL)
+			p->said.why =
+				p->said.why == NULL ? why : rules_words(j, p->said.why, ", ", why);
+	}
+	if (p->command == NULL)
+		p->command = vip_holders_log_command(j, vip->members[0].host);
+}
+
+void rule_vip_unheld(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding != HOLDING_NONE)
+			continue;
+		if (vip->vip != CLUSTER_NONE)
+			vip_holders_add_vanished(j, vip);
+		else if (rules_settles(j, vip->address, MOVE_MS))
+			vip_holders_add_abandoned(j, vip);
+	}
+}
+
+/* Why one holder does not give way to another; NULL: unknown. */
+static const char *vip_holders_why_both(struct rule_context *j, const struct network_member *m,
+					const struct network_member *other)
+{
+	if (m->vrrp == NULL)
+		return rules_words(j, "keepalived does not manage it on ", m->host->name);
+	if (m->host->facts->keepalived == PROCESS_STOPPED)
+		return rules_words(j, "keepalived exited on ", m->host->name,
+				   " without removing it");
+	if (m->host->facts->keepalived == PROCESS_SUSPENDED)
+		return rules_words(j, "keepalived is suspended on ", m->host->name);
+	if (other->vrrp == NULL || other->host->facts->keepalived != PROCESS_RUNNING)
+		return NULL;
+	if (m->vrrp->router_id != other->vrrp->router_id)
+		return rules_text(j, "virtual_router_id differs (%" PRId64 " and %" PRId64 ")",
+				  m->vrrp->router_id, other->vrrp->router_id);
+	if (m->vrrp->password_digest != other->vrrp->password_digest ||
+	    m->vrrp->trouble == VRRP_WRONG_PASSWORD)
+		return "their VRRP passwords differ";
+	if (m->vrrp->state == VRRP_BACKUP || m->vrrp->state == VRRP_FAULT)
+		return rules_words(j, "keepalived is not the master on ", m->host->name);
+	return NULL;
+}
+
+static void vip_holders_explain_shared(struct rule_context *j, const struct network_vip *vip,
+				       const struct network_member *const holders[2],
+				       struct problem *p)
+{
+	for (size_t i = 0; vip->keepalived && i < 2; i++) {
+		p->said.why = vip_holders_why_both(j, holders[i], holders[1 - i]);
+		p->command = vip_holders_repair(j, holders[i]->host);
+		if (p->said.why != NULL)
+			return;
+	}
+	if (vip->keepalived) {
+		p->said.why = "each is master, so VRRP adverts are probably not getting through";
+		p->otherwise = "check that the firewalls allow IP protocol 112 between them";
+		return;
+	}
+	size_t node = j->cluster->vips[vip->vip].node;
+	const struct network_host *stray = holders[holders[0]->host->node == node]->host;
+	p->said.why = rules_words(j, "Pacemaker does not run it on ", stray->name);
+	p->command = vip_holders_command(j, stray, "ip", "address", "show", "to", vip->address);
+	p->otherwise = "remove it there with ip address del";
+}
+
+static void vip_holders_add_shared(struct rule_context *j, const struct network_vip *vip)
+{
+	const struct network_member *holders[2] = { NULL };
+	const char **names = arena_array(j->arena, vip->member_count + 1, sizeof(*names));
+	size_t count = 0;
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (!vip->members[i].holds)
+			continue;
+		holders[count > 0] = &vip->members[i];
+		names[count++] = vip->members[i].host->name;
+	}
+	struct problem *p = holders[0] == NULL ? NULL : vip_holders_add(j, vip, vip->address);
+	if (p == NULL)
+		return;
+	if (holders[1] == NULL)
+		holders[1] = holders[0];
+	if (vip->advertiser != NULL)
+		names[count++] = vip->advertiser;
+	p->said.state = "active";
+	p->said.place = names[0];
+	p->said.also_on = (struct names){ names + 1, count - 1 };
+	vip_holders_explain_shared(j, vip, holders, p);
+}
+
+void rule_vip_shared(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding != HOLDING_SEVERAL ||
+		    (!vip->keepalived && vip_holders_started(j, vip) == NULL))
+			continue;
+		if (rules_settles(j, vip->address, vip->keepalived ? MOVE_MS : PACEMAKER_MOVE_MS))
+			vip_holders_add_shared(j, vip);
+	}
+}
+
+/* Makes the last problem the cause of the failures to read a host's HAProxy. */
+static void vip_holders_explain_source(struct rule_context *j, const struct network_host *host)
+{
+	for (size_t i = 0; host->haproxy != NULL && i + 1 < j->count; i++) {
+		const struct problem *p = &j->items[i];
+		if ((p->id == PROBLEM_SOURCE_FAILED || p->id == PROBLEM_SOURCE_STALE) &&
+		    strcmp(p->subject, host->haproxy->name) == 0)
+			rules_set_cause_to_last(j, i);
+	}
+}
+
+static const char *vip_holders_why_stays(const struct vrrp_instance *vrrp)
+{
+	if (vrrp == NULL)
+		return NULL;
+	if (vrrp->tracked == 0)
+		return "keepalived does not track HAProxy";
+	if (vrrp->weight > 0 && vrrp->nopreempt)
+		return "with nopreempt, a lower priority does not move the VIP";
+	return NULL;
+}
+
+void rule_vip_haproxy_down(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
+			const struct network_member *m = &vip->members[k];
+			if (!m->holds || vip->frontends.count == 0 ||
+			    !network_is_haproxy_down(m->host))
+				continue;
+			struct problem *p = vip_holders_add(j, vip, vip->address);
+			if (p == NULL)
+				continue;
+			p->said.place = m->host->name;
+			p->said.why = m->host->facts->haproxy == PROCESS_STOPPED
+					      ? "HAProxy is not running there"
+					      : "HAProxy is not responding there";
+			p->said.then = vip_holders_why_stays(m->vrrp);
+			p->command =
+				vip_holders_command(j, m->host, "systemctl", "restart", "haproxy");
+			p->otherwise = "or move the VIP away with";
+			p->otherwise_command =
+				vip_holders_command(j, m->host, "systemctl", "stop", "keepalived");
+			vip_holders_explain_source(j, m->host);
+		}
+	}
+}
+
+void rule_vrrp_fault(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->holding == HOLDING_NONE || vip->holding == HOLDING_SEVERAL)
+			continue;
+		for (size_t k = 0; k < vip->member_count; k++) {
+			const struct network_member *m = &vip->members[k];
+			const char *why = vip_holders_why_unable(j, m);
+			const char *subject = rules_words(j, vip->address, "@", m->host->name);
+			struct problem *p = why == NULL ? NULL : vip_holders_add(j, vip, subject);
+			if (p == NULL)
+				continue;
+			p->said.verb = VERB_CANNOT;
+			p->said.state = m->holds ? "be released" : "fail over";
+			p->said.place = m->host->name;
+			p->said.to_place = !m->holds;
+			p->said.why = why;
+			if (vip->holding == HOLDING_UNKNOWN)
+				p->said.then = "its holder is unknown";
+			p->command = vip_holders_repair(j, m->host);
+			vip_holders_explain_source(j, m->host);
+		}
+	}
+}
+
+void rule_haproxy_conf_invalid(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		const struct network_facts *facts = host->facts;
+		if (facts->haproxy_error == NULL || host->haproxy == NULL)
+			continue;
+		struct problem *p = rules_add_haproxy(j, host->haproxy->instance);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = "haproxy.cfg",
+			.verb = VERB_IS,
+			.state = "invalid",
+			.place = host->name,
+			.reason = facts->haproxy_error,
+			.why = facts->haproxy == PROCESS_STOPPED
+				       ? "HAProxy cannot start"
+				       : "HAProxy is using the previous configuration and would "
+					 "not restart",
+		};
+		p->evidence = rules_words(j, host->name, ": haproxy -c: ", facts->haproxy_error);
+		p->command = vip_holders_command(j, host, "haproxy", "-c", "-f",
+						 text_or(facts->haproxy_conf, "haproxy.cfg"));
+		p->command_looks = true;
+		vip_holders_explain_source(j, host);
+	}
+}
+
+static const char *vip_holders_probe_command(struct rule_context *j, const char *url)
+{
+	if (text_has_prefix(url, "http"))
+		return rules_command(j, "curl", "-i", url);
+	return rules_command(j, "curl", "-v", "--max-time", "2",
+			     rules_words(j, "telnet", url + strcspn(url, ":")));
+}
+
+void rule_probe_failed(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->probe_count; i++) {
+		const struct network_probe *probe = &network->probes[i];
+		if (probe->works == TRI_TRUE || probe->reason == NULL)
+			continue;
+		const struct thing about = { .kind = THING_BACKEND,
+					     .name = probe->service,
+					     .proxy = probe->service };
+		struct problem *p = rules_add_about(j, probe->service, about);
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){ .name = probe->service,
+					      .verb = VERB_IS,
+					      .state = "not responding to clients",
+					      .reason = probe->reason,
+					      .why = rules_words(j, "the probe of ", probe->url,
+								 " failed"),
+					      .whys = "their probes failed" };
+		if (probe->works == TRI_UNKNOWN) {
+			p->severity = SEVERITY_UNKNOWN;
+			p->said.verb = VERB_CANNOT;
+			p->said.state = "be probed";
+			p->said.why = p->said.whys = NULL;
+		}
+		p->evidence = rules_words(j, "probe: ", probe->url, ": ", probe->reason);
+		p->command = vip_holders_probe_command(j, probe->url);
+		rules_set_cause(j, p, rules_find(&j->backend_problems, probe->service));
+	}
+}

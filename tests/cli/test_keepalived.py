@@ -1,0 +1,171 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Two hosts with a real keepalived and a real HAProxy, each in its own namespaces, which end with the test."""
+
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import time
+import unittest
+
+import cli_case
+from cli_case import BUILD, HOLTER, SOURCE
+from test_haproxy import DEADLINE
+
+VIP = "192.0.2.100"
+PATH = f"{BUILD}:{os.environ['PATH']}:/usr/sbin:/sbin"
+APART = ["unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "--mount-proc"]
+
+HAPROXY = """global
+    stats socket {folder}/{name}.sock level user
+defaults
+    mode http
+    timeout connect 5s
+    timeout client 1m
+    timeout server 1m
+listen shop
+    bind {vip}:80
+    server web 127.0.0.1:8080
+frontend web
+    bind 127.0.0.1:8080
+    http-request return status 200
+"""
+
+KEEPALIVED = """global_defs {{
+    script_user root
+    vrrp_version 3
+}}
+vrrp_script alive {{
+    script "/bin/sh -c '! test -e /run/fail'"
+    interval 1
+}}
+vrrp_instance shop {{
+    interface eth0
+    virtual_router_id {router}
+    priority {priority}
+    advert_int 0.2
+    virtual_ipaddress {{
+        {vip}/24
+    }}
+    track_script {{
+        alive
+    }}
+}}
+"""
+
+# Enters the host that the stand-in for ssh is to log in to.
+SSH = """#!/bin/sh
+for word; do case $word in lb[12]) exec nsenter --all --target "$(cat {folder}/$word.pid)" {ssh} "$@" ;; esac; done
+exit 255
+"""
+
+
+@unittest.skipUnless(all(shutil.which(tool, path=PATH) for tool in ("keepalived", "haproxy", "ip", "nsenter")),
+                     "keepalived, haproxy or ip is not installed")
+class Pair(cli_case.Case):
+    def setUp(self):
+        super().setUp()
+        if os.geteuid() != 0 or subprocess.run([*APART, "true"], check=False).returncode != 0:
+            self.skipTest("no namespaces")
+        self.env = {"PATH": f"{self.folder.name}:{PATH}", "LC_ALL": "C.UTF-8", "HOME": self.folder.name}
+        ssh = os.path.join(os.path.abspath(SOURCE), "tests", "support", "bin", "ssh")
+        os.chmod(self.write("ssh", SSH.format(folder=self.folder.name, ssh=shlex.quote(ssh))), 0o755)
+        self.pids = {name: self.make_host(name) for name in ("lb1", "lb2")}
+        subprocess.run(["nsenter", "--net", "--target", self.pids["lb1"], "ip", "link", "add", "eth0", "type", "veth",
+                        "peer", "name", "eth0", "netns", self.pids["lb2"]], env=self.env, check=True)
+        for number, name in enumerate(self.pids, 1):
+            conf = self.write("conf", HAPROXY.format(folder=self.folder.name, name=name, vip=VIP))
+            self.on(name, f"ip address add 192.0.2.{number}/24 dev eth0; ip link set eth0 up; ip link set lo up;"
+                          f"echo 1 >/proc/sys/net/ipv4/ip_nonlocal_bind; cp {conf} /etc/haproxy/haproxy.cfg;"
+                          "haproxy -D -p /run/haproxy.pid -f /etc/haproxy/haproxy.cfg")
+
+    def make_host(self, name):
+        script = (f"for d in /run /etc/haproxy /etc/keepalived /usr/local; do mount -t tmpfs none $d; done; hostname {name};"
+                  f"mkdir /usr/local/libexec; ln -s {shlex.quote(os.path.abspath(BUILD))} /usr/local/libexec/holter;"
+                  "echo ready; cat; :")
+        host = subprocess.Popen([*APART, "bash", "-ec", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=self.env)
+        self.addCleanup(host.communicate)
+        self.assertEqual(host.stdout.readline(), b"ready\n")
+        with open(f"/proc/{host.pid}/task/{host.pid}/children", encoding="ascii") as children:
+            pid = children.read().strip()
+        self.write(f"{name}.pid", pid)
+        return pid
+
+    def on(self, name, script, check=True):
+        return subprocess.run(["nsenter", "--all", "--target", self.pids[name], "sh", "-ec", script], env=self.env,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=check).stdout
+
+    def until(self, look, wanted):
+        end = time.monotonic() + DEADLINE
+        while wanted not in (seen := look()):
+            self.assertLess(time.monotonic(), end, f"{wanted!r} is not in {seen!r}")
+            time.sleep(0.1)
+        return seen
+
+    def start(self, routers=(51, 51)):
+        for name, router, priority in zip(self.pids, routers, (101, 100)):
+            conf = self.write("conf", KEEPALIVED.format(router=router, priority=priority, vip=VIP))
+            self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf; keepalived -n -l -P >/run/log 2>&1 &")
+            self.until(lambda host=name: self.on(host, "cat /run/log", check=False),
+                       "Entering MASTER" if name == "lb1" else "Entering BACKUP")
+
+    def command(self, *args):
+        return [HOLTER, *args, "--pacemaker=off", "--corosync=off",
+                *(f"--haproxy={name}=ssh:{name}:{self.folder.name}/{name}.sock" for name in self.pids)]
+
+    def holter(self, *args):
+        done = subprocess.run(self.command(*args), env=self.env, capture_output=True, text=True, timeout=60, check=False)
+        return done.stdout + done.stderr
+
+    def test_the_vip_fails_over_until_no_host_is_left(self):
+        self.start()
+        self.assertRegex(self.holter("check"), f"OK: .*VIP {VIP} on lb1")
+        self.on("lb1", "touch /run/fail")
+        self.until(lambda: self.on("lb2", "ip address"), VIP)
+        self.assertRegex(self.holter("check"), f"WARNING: VIP {VIP} cannot fail over to lb1.*script alive failed")
+        self.on("lb2", "touch /run/fail")
+        self.until(lambda: self.on("lb2", "cat /run/log"), "Entering FAULT")
+        self.assertIn(f"CRITICAL: VIP {VIP} is not on any host", self.holter("check"))
+
+    def test_two_masters(self):
+        self.start(routers=(51, 52))
+        self.until(lambda: self.on("lb2", "ip address"), VIP)
+        self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is active on lb1 and lb2.*virtual_router_id differs")
+        self.assertIn("keepalived-conf-differs", self.holter("review", "--format=json"))
+
+    def test_the_holder_has_no_haproxy(self):
+        self.start()
+        self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
+        self.assertIn("CRITICAL", self.until(lambda: self.holter("check"), "HAProxy is not running there"))
+        self.assertIn("haproxy-conf-invalid", self.holter("snapshot", "--format=json"))
+
+    def test_a_host_on_its_own_hears_the_master(self):
+        self.start()
+        self.assertRegex(self.on("lb2", f"{HOLTER} check", check=False), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+
+    def test_a_probe_goes_through_the_vip(self):
+        self.start()
+        conf = self.write("holter.conf", f'cluster shop {{\nprobe = {{"http://{VIP}/", "mail=tcp://{VIP}:25"}}\n}}\n')
+        snapshot = json.loads(self.on("lb2", f"{HOLTER} snapshot --format=json --config={conf}", check=False))
+        self.assertEqual([(p["code"], p["subject"]) for p in snapshot["clusters"][0]["problems"] if p["severity"] == "critical"],
+                         [("probe-failed", "mail")])
+
+    def test_a_recording_has_the_holders(self):
+        self.start(routers=(51, 52))
+        self.until(lambda: self.on("lb2", "ip address"), VIP)
+        recording = os.path.join(self.folder.name, "recording")
+        recorder = subprocess.Popen(self.command("record", f"--recordings={recording}"), env=self.env, stderr=subprocess.DEVNULL)
+        self.addCleanup(recorder.wait)
+        self.addCleanup(recorder.terminate)
+
+        def replay():
+            done = cli_case.run("replay", recording)
+            return done.stdout + done.stderr
+        self.until(replay, f"{VIP} is on several hosts")
+
+
+if __name__ == "__main__":
+    cli_case.main()

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Servers against their peers, one server in several HAProxys, and databases with two writers. */
+
+#include <stdlib.h>
+
+#include "requests/peers.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define SERVERS 3
+
+struct bench {
+	struct hap_row rows[SERVERS + 1];
+	struct cluster_proxy proxies[SERVERS + 1];
+	struct peer_readings readings[SERVERS];
+	struct peer_readings *pointers[SERVERS];
+	struct peer_group group;
+	int64_t ms;
+};
+
+static void bench_init(struct bench *b)
+{
+	*b = (struct bench){ .group = { b->proxies, b->pointers, SERVERS }, .ms = BUILDER_NOW_MS };
+	for (size_t i = 0; i <= SERVERS; i++) {
+		b->rows[i] = (struct hap_row){ .type = HAP_SERVER,
+					       .state = HAP_STATE_UP,
+					       .status = "UP" };
+		b->rows[i].numbers[HAP_WEIGHT] = 1;
+		b->proxies[i].row = &b->rows[i];
+	}
+	for (size_t i = 0; i < SERVERS; i++)
+		b->pointers[i] = &b->readings[i];
+}
+
+static void bench_serve(struct bench *b, size_t server, enum hap_number status, int64_t count)
+{
+	b->rows[server].numbers[HAP_STOT] += count;
+	b->rows[server].numbers[status] += count;
+}
+
+/* Takes a reading, and returns the verdict on the first server. */
+static enum peer_verdict bench_read(struct bench *b)
+{
+	b->ms += 2000;
+	peers_add(&b->group, b->ms, true);
+	return peers_judge(&b->group, 0).verdict;
+}
+
+static enum peer_verdict bench_round(struct bench *b, enum hap_number status, int64_t count)
+{
+	bench_serve(b, 0, status, count);
+	for (size_t i = 1; i < SERVERS; i++)
+		bench_serve(b, i, HAP_HRSP_2XX, 10);
+	return bench_read(b);
+}
+
+static void a_server_that_rejects_everything_stands_out_until_it_recovers(void **state)
+{
+	struct bench b;
+	bench_init(&b);
+	for (int i = 0; i < 100; i++)
+		assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), PEER_ALIKE);
+	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_UNDECIDED);
+	assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_OUTLIER);
+	assert_int_equal(bench_round(&b, HAP_HRSP_2XX, 10), PEER_ALIKE);
+}
+
+static void a_client_that_sticks_to_one_server_is_not_its_fault(void **state)
+{
+	struct bench b;
+	bench_init(&b);
+	for (int i = 0; i < 10; i++)
+		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 100), PEER_ALIKE);
+	bench_init(&b);
+	b.rows[SERVERS].texts[HAP_ALGO] = "source";
+	for (int i = 0; i < 10; i++)
+		assert_int_equal(bench_round(&b, HAP_HRSP_4XX, 10), PEER_ALIKE);
+}
+
+static void uneven_healthy_traffic_is_no_alarm(void **state)
+{
+	for (unsigned seed = 1; seed <= 100; seed++) {
+		struct bench b;
+		unsigned random = seed;
+		bench_init(&b);
+		for (int reading = 0; reading < 300; reading++) {
+			for (int n = rand_r(&random) % 60; n > 0; n--) {
+				const int dice = rand_r(&random) % 100;
+				const int server = rand_r(&random) % 10;
+				bench_serve(&b, server < 7 ? 0 : (size_t)server % 2 + 1,
+					    dice < 2    ? HAP_HRSP_5XX
+					    : dice < 20 ? HAP_HRSP_4XX
+							: HAP_HRSP_2XX,
+					    1);
+			}
+			if (bench_read(&b) == PEER_OUTLIER)
+				fail_msg("seed %u, reading %d", seed, reading);
+		}
+	}
+}
+
+static struct judged judge_views(const char *address, int64_t down_s)
+{
+	struct builder *b = builder_new();
+	for (int i = 0; i < 2; i++) {
+		builder_haproxy(b, i == 0 ? "lb1" : "lb2");
+		struct hap_row *row =
+			builder_row(b, HAP_SERVER, "web", "a", i == 0 ? "DOWN" : "UP");
+		row->texts[HAP_ADDR] = address;
+		row->texts[HAP_CHECK_STATUS] = i == 0 ? "L4TOUT" : "L4OK";
+		row->numbers[HAP_LASTCHG] = down_s;
+		builder_row(b, HAP_SERVER, "web", "b", "UP");
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	}
+	return judged_build(b);
+}
+
+static void a_server_is_down_from_one_haproxy_only(void **state)
+{
+	struct judged judged = judge_views("192.0.2.1:80", 30);
+	assert_int_equal(judged_find(&judged, "server-unreachable", "web/a")->severity,
+			 SEVERITY_WARNING);
+	judged_done(&judged);
+
+	/* The other one has not checked it yet. */
+	judged = judge_views("192.0.2.1:80", 1);
+	assert_no_problem(&judged, "server-unreachable");
+	judged_done(&judged);
+
+	/* Each has its own. */
+	judged = judge_views("127.0.0.1:80", 30);
+	assert_no_problem(&judged, "server-unreachable");
+	judged_done(&judged);
+}
+
+static struct judged judge_redis(const char *second)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "redis", "a", "UP")->numbers[HAP_LASTCHG] = 30;
+	builder_row(b, HAP_SERVER, "redis", "b", second)->numbers[HAP_LASTCHG] = 30;
+	builder_row(b, HAP_SERVER, "redis", "c", "DOWN")->texts[HAP_LAST_CHK] =
+		"at step 5 of tcp-check (expect string 'role:master')";
+	builder_row(b, HAP_BACKEND, "redis", "BACKEND", "UP")->numbers[HAP_HRSP_5XX] = -1;
+	return judged_build(b);
+}
+
+static void two_primaries_take_writes(void **state)
+{
+	struct judged judged = judge_redis("UP");
+	assert_int_equal(judged_find(&judged, "two-writers", "redis")->severity, SEVERITY_CRITICAL);
+	judged_done(&judged);
+	judged = judge_redis("DOWN");
+	assert_no_problem(&judged, "two-writers");
+	judged_done(&judged);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_server_that_rejects_everything_stands_out_until_it_recovers),
+		cmocka_unit_test(a_client_that_sticks_to_one_server_is_not_its_fault),
+		cmocka_unit_test(uneven_healthy_traffic_is_no_alarm),
+		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
+		cmocka_unit_test(two_primaries_take_writes),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The network documents: what they are made from, their format, and what the join, the path and the rules make of them. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "config/dependencies.h"
+#include "join/join.h"
+#include "network/keepalived.h"
+#include "network/listening.h"
+#include "network/network.h"
+#include "path/build.h"
+#include "support/fixture.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+static const char *text_of(const char *name, struct arena *arena)
+{
+	struct bytes data = fixture_read(arena_printf(arena, "network/%s", name));
+	const char *text = arena_strndup(arena, data.data, data.len);
+	bytes_done(&data);
+	return text;
+}
+
+static void keepalived_is_read(void **state)
+{
+	struct arena *arena = arena_new();
+	size_t count;
+	const char *conf = text_of("keepalived.conf", arena);
+	assert_int_equal(keepalived_read_conf(conf, "lb2", arena, &count)->priority, 100);
+	struct vrrp_instance *v = keepalived_read_conf(conf, "lb1", arena, &count);
+	assert_int_equal(count, 1);
+	assert_int_equal(v->router_id, 51);
+	assert_int_equal(v->priority, 101);
+	assert_int_equal(v->tracked, 1);
+	assert_int_equal(v->weight, 2);
+	assert_true(v->nopreempt);
+	assert_int_equal(v->addresses.count, 1);
+	assert_string_equal(v->addresses.items[0], "192.0.2.100");
+	assert_string_equal(v->peers.items[0], "192.0.2.2");
+
+	keepalived_read_log(text_of("keepalived.log", arena), v, count, arena);
+	assert_int_equal(v->state, VRRP_FAULT);
+	assert_string_equal(v->script, "alive");
+
+	struct bytes out = { 0 };
+	facts_write(&(struct network_facts){ .instances = v, .instance_count = 1 }, &out);
+	assert_null(strstr(out.data, "sesame"));
+	bytes_done(&out);
+	arena_free(arena);
+}
+
+static void haproxy_cfg_is_read(void **state)
+{
+	struct arena *arena = arena_new();
+	size_t count;
+	const char *conf = text_of("haproxy.cfg", arena);
+	const struct network_proxy *p = listening_read(conf, strlen(conf), arena, &count);
+	assert_int_equal(count, 3);
+	assert_string_equal(p[0].backend, "shop");
+	assert_int_equal(p[0].bind_count, 2);
+	assert_string_equal(p[0].binds[1].address, "*");
+	assert_string_equal(p[1].binds[0].address, "2001:db8::1");
+	assert_int_equal(p[1].check, CHECK_WANTS_PRIMARY);
+	assert_int_equal(p[2].check, CHECK_SENDS_PROXY | CHECK_BY_HTTP);
+	assert_string_equal(p[2].check_uri, "/health");
+	arena_free(arena);
+}
+
+static void a_document_is_written_as_it_was_read_and_refused_if_cut(void **state)
+{
+	struct arena *arena = arena_new();
+	const char *text = text_of("document", arena);
+	struct network_facts facts;
+	struct bytes out = { 0 };
+	struct error err;
+	assert_true(facts_read(text, strlen(text), arena, &facts, &err));
+	facts_write(&facts, &out);
+	assert_string_equal(out.data, text);
+	for (size_t len = 0; len < strlen(text) - 1; len++)
+		assert_false(facts_read(text, len, arena, &facts, &err));
+	bytes_done(&out);
+	arena_free(arena);
+}
+
+/* Whatever is made of a damaged file can be sent. */
+static void damaged_files_make_valid_documents(void **state)
+{
+	static const char bytes[] = "{}\"#!@\t\n \\:,/-0";
+	for (unsigned seed = 1; seed <= 500; seed++) {
+		struct arena *arena = arena_new();
+		char *text = arena_printf(arena, "%s%s%s", text_of("keepalived.conf", arena),
+					  text_of("haproxy.cfg", arena),
+					  text_of("keepalived.log", arena));
+		unsigned random = seed;
+		for (int i = 0; i < 12; i++)
+			text[(size_t)rand_r(&random) % strlen(text)] =
+				bytes[(size_t)rand_r(&random) % strlen(bytes)];
+		struct network_facts made = { .host = "lb1" };
+		struct vrrp_instance *v =
+			keepalived_read_conf(text, "lb1", arena, &made.instance_count);
+		keepalived_read_log(text, v, made.instance_count, arena);
+		made.instances = v;
+		made.proxies = listening_read(text, strlen(text), arena, &made.proxy_count);
+		struct bytes out = { 0 };
+		struct network_facts read;
+		struct error err;
+		facts_write(&made, &out);
+		if (!facts_read(out.data, out.len, arena, &read, &err))
+			fail_msg("seed %u: %s", seed, err.text);
+		assert_int_equal(read.instance_count, made.instance_count);
+		assert_int_equal(read.proxy_count, made.proxy_count);
+		bytes_done(&out);
+		arena_free(arena);
+	}
+}
+
+static void probes_and_needs_are_checked(void **state)
+{
+	static const char *const wrong[] = { "ftp://a/", "http://me:pw@a/",
+					     "tcp://a",  "http://:80/",
+					     "web=",     "http://a:0/" };
+	struct arena *arena = arena_new();
+	struct network_probe probe;
+	struct vec needs = { 0 };
+	struct error err;
+	assert_true(dependencies_read_probe("web = https://[::1]/x?a=b", arena, &probe, &err));
+	assert_string_equal(probe.service, "web");
+	assert_string_equal(probe.url, "https://[::1]/x?a=b");
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
+		assert_false(dependencies_read_probe(wrong[i], arena, &probe, &err));
+	assert_true(dependencies_read_needs("nova=keystone, mysql", arena, &needs, &err));
+	assert_int_equal(needs.count, 2);
+	assert_false(dependencies_read_needs("nova=nova", arena, &needs, &err));
+	assert_false(dependencies_read_needs("nova=mysql,", arena, &needs, &err));
+	vec_done(&needs);
+	arena_free(arena);
+}
+
+#define HOST(name, address) "host\t" name "\trunning\trunning\t\t\naddress\t" address "\n"
+#define HOLDS               "address\t192.0.2.100\n"
+#define VRRP(state) \
+	"vrrp\tshop\teth0\t51\t100\t1000\t7\t1\t0\t0\nvip\t192.0.2.100\nstate\t" state \
+	"\tnone\t\t-1\t\nproxy\tshop\t\t\t0\t-1\nbind\t192.0.2.100\t80\n" \
+	"proxy\tmysql\t\t\t0\t-1\nbind\t192.0.2.100\t3306\n"
+#define LB1 HOST("lb1", "192.0.2.1")
+#define LB2 HOST("lb2", "192.0.2.2")
+
+static void add_document(struct snapshot *snapshot, const char *name, const char *lines)
+{
+	struct arena *arena = arena_new();
+	struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+	const char *text = arena_printf(arena, "holter-network\t1\n%send\n", lines);
+	struct error err;
+	assert_true(facts_read(text, strlen(text), arena, facts, &err));
+	struct section *section = section_new(SECTION_NETWORK, arena);
+	section->data.network = facts;
+	snapshot_add_network(snapshot, name, NULL, section);
+	section_unref(section);
+}
+
+/* Two hosts without Pacemaker, whose HAProxys have the healthy backends shop and mysql. */
+static struct judged judge_pair(const char *lb1, const char *lb2, const char *probes)
+{
+	static const char *const names[] = { "lb1", "lb2" };
+	static const char *const backends[] = { "shop", "mysql" };
+	struct builder *b = builder_new();
+	for (size_t i = 0; i < 2; i++) {
+		builder_haproxy(b, names[i]);
+		for (size_t k = 0; k < 2; k++) {
+			builder_row(b, HAP_FRONTEND, backends[k], "FRONTEND", "OPEN");
+			builder_row(b, HAP_SERVER, backends[k], "a", "UP")->texts[HAP_ADDR] =
+				k == 0 ? "192.0.2.1:5000" : "192.0.2.9:3306";
+			builder_row(b, HAP_BACKEND, backends[k], "BACKEND", "UP");
+		}
+	}
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:lb1", lb1);
+	add_document(snapshot, "network:lb2", lb2);
+	add_document(snapshot, NETWORK_PROBES, probes);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_well_formed(judged.problems);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+/* Asserts the state of shop, and the fault of its root cause. */
+static void assert_shop(const struct judged *judged, enum hop_state state, enum hop_fault fault)
+{
+	struct path *path = path_build(judged->cluster);
+	const uint32_t shop = path_service(path, "shop");
+	assert_int_equal(path_hop(path, shop)->state, state);
+	assert_int_equal(path_hop(path, path_root_cause(path, shop))->fault, fault);
+	path_free(path);
+}
+
+static void one_holder_is_healthy(void **state)
+{
+	struct judged judged = judge_pair(LB1 VRRP("BACKUP"), LB2 HOLDS VRRP("MASTER"), "");
+	assert_string_equal(network_holder_name(network_find_vip(judged.cluster, "192.0.2.100")),
+			    "lb2");
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 0);
+	assert_shop(&judged, HOP_OK, FAULT_NONE);
+	judged_done(&judged);
+}
+
+static void no_holder_and_two_holders_are_critical(void **state)
+{
+	struct judged judged = judge_pair(LB1 VRRP("FAULT"), LB2 VRRP("FAULT"), "");
+	assert_int_equal(judged_find(&judged, "vip-unheld", "192.0.2.100")->severity,
+			 SEVERITY_CRITICAL);
+	assert_shop(&judged, HOP_DOWN, FAULT_UNHELD);
+	judged_done(&judged);
+
+	judged = judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 HOLDS VRRP("MASTER"), "");
+	assert_int_equal(judged_find(&judged, "vip-shared", "192.0.2.100")->severity,
+			 SEVERITY_CRITICAL);
+	assert_shop(&judged, HOP_DEGRADED, FAULT_SHARED);
+	judged_done(&judged);
+}
+
+static void a_silent_host_may_hold_the_vip(void **state)
+{
+	struct judged judged = judge_pair(LB1 VRRP("FAULT"), "", "");
+	assert_no_problem(&judged, "vip-unheld");
+	assert_int_equal(judged_find(&judged, "vrrp-fault", "192.0.2.100@lb1")->severity,
+			 SEVERITY_WARNING);
+	judged_done(&judged);
+}
+
+static void a_service_fails_with_what_it_needs(void **state)
+{
+	struct judged judged =
+		judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"),
+			   "probe\ttcp://192.0.2.100:3306\t\t0\ttimed out\nneed\tshop\tmysql\n");
+	assert_int_equal(judged_find(&judged, "probe-failed", "mysql")->severity,
+			 SEVERITY_CRITICAL);
+	assert_shop(&judged, HOP_DOWN, FAULT_FAILED);
+	judged_done(&judged);
+}
+
+static void needs_are_learned_from_connections(void **state)
+{
+	struct judged judged =
+		judge_pair(LB1 HOLDS VRRP("MASTER") "call\t*\t5000\t192.0.2.100\t3306\t20000\n",
+			   LB2 VRRP("BACKUP") "call\t*\t5000\t192.0.2.100\t80\t20000\n", "");
+	const struct network *network = network_of(judged.cluster);
+	assert_int_equal(network->need_count, 1);
+	assert_string_equal(network->needs[0].service, "shop");
+	assert_string_equal(network->needs[0].needed, "mysql");
+	assert_false(network->needs[0].declared);
+	judged_done(&judged);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(keepalived_is_read),
+		cmocka_unit_test(haproxy_cfg_is_read),
+		cmocka_unit_test(a_document_is_written_as_it_was_read_and_refused_if_cut),
+		cmocka_unit_test(damaged_files_make_valid_documents),
+		cmocka_unit_test(probes_and_needs_are_checked),
+		cmocka_unit_test(one_holder_is_healthy),
+		cmocka_unit_test(no_holder_and_two_holders_are_critical),
+		cmocka_unit_test(a_silent_host_may_hold_the_vip),
+		cmocka_unit_test(a_service_fails_with_what_it_needs),
+		cmocka_unit_test(needs_are_learned_from_connections),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
