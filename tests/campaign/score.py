@@ -157,7 +157,8 @@ def incident_agrees(case, record):
 
     failed = failed_starts(record, record["ended"])
     if failed and failed[-1] - failed[0] >= WINDOW_S:
-        return any(seconds(each["from"]) <= failed[-1] and seconds(each["to"]) >= failed[0] for each in record["incidents"])
+        last = max(end for _, _, end, error in record["requests"] if error)
+        return any(seconds(each["from"]) <= last and seconds(each["to"]) >= failed[0] for each in record["incidents"])
     if case.harmless and not failed:
         return not any(not each["planned"] and record["injected"] - 1 <= seconds(each["from"]) <= record["judged"] for each in record["incidents"])
     return None
