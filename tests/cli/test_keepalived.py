@@ -51,7 +51,7 @@ vrrp_instance shop {{
         {vip}/24
     }}
     track_script {{
-        alive
+        alive weight {weight}
     }}
 }}
 """
@@ -105,9 +105,9 @@ class Pair(cli_case.Case):
             time.sleep(0.1)
         return seen
 
-    def start(self, routers=(51, 51)):
+    def start(self, routers=(51, 51), weight=0):
         for name, router, priority in zip(self.pids, routers, (101, 100)):
-            conf = self.write("conf", KEEPALIVED.format(router=router, priority=priority, vip=VIP))
+            conf = self.write("conf", KEEPALIVED.format(router=router, priority=priority, weight=weight, vip=VIP))
             self.on(name, f"cp {conf} /etc/keepalived/keepalived.conf; keepalived -n -l -P >/run/log 2>&1 &")
             self.until(lambda host=name: self.on(host, "cat /run/log", check=False),
                        "Entering MASTER" if name == "lb1" else "Entering BACKUP")
@@ -141,6 +141,10 @@ class Pair(cli_case.Case):
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
         self.assertIn("CRITICAL", self.until(lambda: self.holter("check"), "HAProxy is not running there"))
         self.assertIn("haproxy-conf-invalid", self.holter("snapshot", "--format=json"))
+
+    def test_a_weight_that_cannot_move_the_vip(self):
+        self.start(weight=-1)
+        self.assertIn("keepalived-no-failover", self.holter("review", "--format=json"))
 
     def test_a_host_on_its_own_hears_the_master(self):
         self.start()
