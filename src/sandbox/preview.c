@@ -26,6 +26,7 @@
 #include "sandbox/alternatives.h"
 #include "sandbox/baseline.h"
 #include "sandbox/durations_from_past.h"
+#include "sandbox/log_durations.h"
 #include "sandbox/placement.h"
 #include "sandbox/sandbox.h"
 #include "sandbox/tool.h"
@@ -55,6 +56,7 @@ struct preview_job {
 	struct sandbox *sandbox; /* of the ground; NULL: the copy is not there yet */
 	struct earlier *earlier; /* what it has learnt when the scheduler has answered counts */
 	struct recorded *recorded; /* the same */
+	struct log_durations *logged; /* read only if a duration is still missing then; or NULL */
 	struct placement placement;
 	enum stage stage;
 	bool waits; /* the stage has ended, and what happens without the plan is not known yet */
@@ -72,7 +74,7 @@ struct preview_job {
 	struct others *others; /* NULL: there is nothing to compare a step with */
 	struct beside *
 		check; /* whether the cluster would accept the copy; NULL: the tools compare it themselves */
-	bool ended; /* but for these two */
+	bool ended; /* but for these two, and the log */
 	bool settles; /* the scheduler also makes what the copy becomes */
 	bool judges; /* it also tells whether what is to stay does so */
 	bool hastens; /* a wait was taken for over when all had happened that the scheduler wanted at first */
@@ -166,6 +168,7 @@ static void job_free(struct preview_job *job)
 	baseline_beside_free(job->check);
 	durations_from_inputs_free(job->earlier);
 	durations_from_recording_free(job->recorded);
+	log_durations_free(job->logged);
 	baseline_free(job->baseline);
 	placement_done(&job->placement);
 	bytes_done(&job->kept);
@@ -200,12 +203,34 @@ static void preview_find_prevented(const struct preview_job *job)
 	}
 }
 
+static bool preview_lacks_durations(const struct preview *preview)
+{
+	VEC_FOREACH (const struct transition *const, each, &preview->transitions) {
+		const struct transition *t = *each;
+		struct span span;
+		for (size_t i = 0; t != NULL && i < t->count; i++) {
+			if (!durations_estimate(&preview->durations, &t->actions[i], -1, &span))
+				return true;
+		}
+	}
+	return false;
+}
+
+static void finish(struct preview_job *job, const struct error *err);
+
+static void preview_on_log(void *user)
+{
+	finish(user, NULL);
+}
+
 /* Ends the job; `err` NULL: there is a preview. */
 static void finish(struct preview_job *job, const struct error *err)
 {
 	struct preview *preview = job->preview;
 	job->ended = err == NULL && ((job->others != NULL && !alternatives_are_done(job->others)) ||
 				     !baseline_beside_is_done(job->check));
+	if (err == NULL && !job->ended && preview_lacks_durations(preview))
+		job->ended = log_durations_await(job->logged, preview_on_log, job);
 	if (job->ended)
 		return;
 	preview->ok = err == NULL;
@@ -774,6 +799,7 @@ static bool begin(struct preview_job *job, const struct source *source,
 	if (job->baseline == NULL)
 		job->baseline = baseline_new(job->io, source);
 	baseline_set_changed(job->baseline, ground_changed, job);
+	job->logged = log_durations_new(job->io, source, &job->preview->durations);
 	if (inputs != NULL)
 		job->earlier = durations_from_inputs_new(job->io, inputs, &job->preview->durations);
 	return !baseline_has_failed(job->baseline, err) &&
