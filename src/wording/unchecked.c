@@ -5,6 +5,7 @@
 
 #include "model/cluster.h"
 #include "model/pacemaker.h"
+#include "mounts/mounts.h"
 
 size_t unchecked_count_haproxies(const struct cluster *cluster)
 {
@@ -14,6 +15,16 @@ size_t unchecked_count_haproxies(const struct cluster *cluster)
 	return running > cluster->instance_count ? running - cluster->instance_count : 0;
 }
 
+static bool unchecked_has_mount(const struct section *section)
+{
+	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
+		enum mount_state state = section->data.mounts->items[i].facts.state;
+		if (state == MOUNT_UNKNOWN || state == MOUNT_DENIED)
+			return true;
+	}
+	return false;
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -21,6 +32,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 		return found;
 	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
 	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
+	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {
@@ -32,7 +44,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 
 size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
 {
-	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy" };
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy", "filesystems" };
 	const struct unchecked found = unchecked_find(cluster);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {

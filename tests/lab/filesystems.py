@@ -85,7 +85,7 @@ def a_full_or_read_only_file_system_is_a_problem(lab):
         assert f"{DIRECTORY}/big" in lab.out("jump", "sh", "-c", found["filesystem-full"]["command"])
         # node2 was given no host for node1.
         cluster = lab.snapshot("node2", "--haproxy=off")[1]
-        assert not of_files(cluster) and "filesystem-full" in cluster["rules_skipped"], cluster["problems"]
+        assert not of_files(cluster) and "filesystems" in cluster["not_checked"], cluster["problems"]
 
         for program in sudos(lab):
             games = Sudo(lab, program, "games", "haclient")
