@@ -701,7 +701,7 @@ static void job_run_loop(struct leading *l)
 {
 	const struct engine_options options = {
 		.interval_ms = INTERVAL_MS,
-		.timeout_ms = -1,
+		.timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, -1),
 		.acts = true,
 		.changed = job_changed,
 		.user = l,

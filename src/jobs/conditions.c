@@ -20,6 +20,7 @@
 #include "model/fencing.h"
 #include "model/loss.h"
 #include "model/tri.h"
+#include "placement/pending.h"
 #include "placement/place.h"
 
 /* A condition has a name and at most one more word. */
@@ -50,7 +51,7 @@ JUDGE(conditions_judge_idle)
 		return;
 	}
 	for (size_t i = 0; c->under_way > 0 && i < c->resource_count; i++) {
-		if (pcmk_is_under_way(c->resources[i].pcmk)) {
+		if (pcmk_is_under_way(c->resources[i].pcmk) && !pending_is_abandoned(c, i)) {
 			deny(out, "an operation on %s is still in progress", c->resources[i].key);
 			return;
 		}

@@ -13,6 +13,7 @@
 #include "base/zone.h"
 #include "changes/history.h"
 #include "model/names.h"
+#include "placement/pending.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
@@ -104,6 +105,11 @@ void rule_operation_pending_long(struct rule_context *j)
 		p->evidence = rules_text(j, "pacemaker: %s role=%s pending=%s", rules_id(r),
 					 pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->command = rules_command(j, "crm_resource", "--list-operations", "-r", r->id);
+		if (pending_is_abandoned(j->cluster, i)) {
+			p->said.why = "the monitor was removed while it ran, and only its record is left";
+			p->command = rules_command(j, "crm_resource", "--refresh", "--resource",
+						   rules_base(j, r->id));
+		}
 		p->since_ms = seen;
 		rules_set_cause(j, p, rules_find(&j->resource_problems, r->id));
 	}

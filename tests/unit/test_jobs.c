@@ -127,6 +127,30 @@ static void each_reason_against_leaving_is_named(void **state)
 	}
 }
 
+/* The monitor of vip with an interval of a minute is pending, and these operations are configured. */
+static void expect_idle_with(const char *operations, int8_t holds)
+{
+	char cib[512];
+	struct plane p = plane_new();
+	p.vip->pending = "Monitoring";
+	struct pcmk_history *history = builder_history(p.b, "vip", "node1", -1, PCMK_INFINITY);
+	builder_operation(p.b, history, "monitor", -1, 193)->interval_ms = 60000;
+	snprintf(cib, sizeof(cib),
+		 "<resources><primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		 "<operations>%s</operations></primitive></resources>",
+		 operations);
+	builder_cib(p.b, cib);
+	expect(&p, "idle", holds, "");
+}
+
+static void a_monitor_that_was_removed_while_it_ran_is_not_waited_for(void **state)
+{
+	expect_idle_with("<op id='m' name='monitor' interval='60s'/>", TRI_FALSE);
+	expect_idle_with("", TRI_TRUE);
+	expect_idle_with("<op id='m' name='monitor' interval='60s' enabled='false'/>", TRI_TRUE);
+	expect_idle_with("<op id='m' name='monitor' interval='10s'/>", TRI_TRUE);
+}
+
 static void a_service_that_no_other_node_can_take_is_not_waited_for(void **state)
 {
 	struct plane p = plane_new();
@@ -493,6 +517,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_may_leave_a_healthy_cluster),
 		cmocka_unit_test(each_reason_against_leaving_is_named),
+		cmocka_unit_test(a_monitor_that_was_removed_while_it_ran_is_not_waited_for),
 		cmocka_unit_test(a_service_that_no_other_node_can_take_is_not_waited_for),
 		cmocka_unit_test(the_next_server_waits_until_the_others_are_up),
 		cmocka_unit_test(a_reboot_is_proved_by_a_new_boot_id),
