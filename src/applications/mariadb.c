@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* MariaDB with one primary. Only the primary has a promotion score; a standby with broken replication fails its monitor. When the primary
- * is lost, the standbys compare their data, and elect one as soon as all instances but one have reported. The attribute for readers stays 0
- * on a healthy standby. Source: ClusterLabs/resource-agents, heartbeat/mariadb.in. */
+/* MariaDB with one primary. Only the primary has a promotion score. A standby that cannot connect fails its monitor, but one whose SQL
+ * thread has stopped passes it, and looks like a healthy one: the attribute for readers is 0 on both. When the primary is lost, the
+ * standbys compare their data, and elect one as soon as all instances but one have reported.
+ * Source: ClusterLabs/resource-agents, heartbeat/mariadb.in. */
 
 #include "applications/app.h"
 #include "base/num.h"
@@ -61,6 +62,7 @@ static void mariadb_judge(struct app *a)
 		    n->out.role == APPLICATION_NONE)
 			mariadb_judge_standby(a, n, voters >= mariadb_wanted_voters(a));
 	}
+	a->design = "the agent does not detect a replica whose SQL thread has stopped";
 	app_show_with(a, "mysql", "-e", "SHOW SLAVE STATUS\\G");
 }
 

@@ -1361,18 +1361,18 @@ static void mariadb_needs_all_but_one_to_elect_a_primary(void **state)
 #define MASTER  "promoted readable=1 master-app=100"
 #define REPLICA "unpromoted readable=0"
 	static const struct scene scenes[] = {
-		{ "all are well",
+		{ "all are healthy, or a replica has stopped on a duplicate key",
 		  "heartbeat:mariadb node_list=a~b~c !clone-max=3",
 		  { "a " MASTER, "b " REPLICA, "c " REPLICA },
 		  "a=primary/-/- b=secondary/-/- c=secondary/-/-",
 		  "yes",
-		  .class = APPLICATION_HEALTHY },
+		  .class = APPLICATION_BY_DESIGN },
 		{ "two",
 		  "heartbeat:mariadb node_list=a~b !clone-max=2",
 		  { "a " MASTER, "b " REPLICA },
 		  "a=primary/-/- b=secondary/-/-",
 		  "yes",
-		  .class = APPLICATION_HEALTHY },
+		  .class = APPLICATION_BY_DESIGN },
 		{ "one of three is lost, and the other could not be elected alone",
 		  "heartbeat:mariadb node_list=a~b~c !clone-max=3",
 		  { "a " MASTER, "b " REPLICA, "c offline" },
