@@ -68,7 +68,8 @@ static void logged_read_operation(struct logged *log, const char *line)
 	const char *key = magic == NULL ? NULL : strchr(magic, ';');
 	if (node == NULL || resource == NULL || key == NULL)
 		return;
-	struct begun *begun = logged_get_begun(log, arena_printf(log->arena, "%s %s", node, resource));
+	struct begun *begun =
+		logged_get_begun(log, arena_printf(log->arena, "%s %s", node, resource));
 	const char *operation = logged_find(log, line, "@operation=", ", ");
 	int64_t changed_s = logged_number(log, line, "@last-rc-change=");
 	if (operation != NULL) {

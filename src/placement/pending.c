@@ -30,7 +30,8 @@ bool pending_is_abandoned(const struct cluster *cluster, size_t leaf)
 	for (size_t h = cluster_history_first(cluster, leaf); h != CLUSTER_NONE;
 	     h = cluster_history_next(cluster, h)) {
 		const struct pcmk_history *history = &cluster->pacemaker->history[h];
-		for (size_t i = 0; pcmk_is_on(r->pcmk, history->node) && i < history->operation_count; i++) {
+		for (size_t i = 0;
+		     pcmk_is_on(r->pcmk, history->node) && i < history->operation_count; i++) {
 			const struct pcmk_operation *op = &history->operations[i];
 			if (op->call >= 0 || op->interval_ms <= 0)
 				continue;

@@ -301,6 +301,9 @@ void rules_check_sbd(struct rule_context *j, const struct fencing *fencing, cons
  * after all rules. */
 void rules_explain_sbd_slots(struct rule_context *j);
 
+/* booth.c: adds which site holds a ticket to the problem that it is not granted here. Runs after all rules. */
+void rules_explain_tickets(struct rule_context *j);
+
 /* kept_stopped.c: adds resources that are down, and that Pacemaker does not start because it does not manage them. */
 void rules_find_left_down(struct rule_context *j);
 

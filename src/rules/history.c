@@ -106,7 +106,8 @@ void rule_operation_pending_long(struct rule_context *j)
 					 pcmk_role_name(r->role), text_or(r->pending, ""));
 		p->command = rules_command(j, "crm_resource", "--list-operations", "-r", r->id);
 		if (pending_is_abandoned(j->cluster, i)) {
-			p->said.why = "the monitor was removed while it ran, and only its record is left";
+			p->said.why =
+				"the monitor was removed while it ran, and only its record is left";
 			p->command = rules_command(j, "crm_resource", "--refresh", "--resource",
 						   rules_base(j, r->id));
 		}

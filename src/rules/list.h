@@ -112,11 +112,16 @@
 	X(rule_membership_differs, PROBLEM_MEMBERSHIP_DIFFERS, SEVERITY_WARNING, PROBLEM_DOUBT, \
 	  "NODES DIFFER", "corosync and Pacemaker disagree on which nodes are members.") \
 	X(rule_ticket, PROBLEM_TICKET_NOT_GRANTED, SEVERITY_WARNING, PROBLEM_DOUBT, "NO TICKET", \
-	  "A ticket is not granted, or is in standby.") \
+	  "A ticket is not granted, or is in standby. This is only informational if booth " \
+	  "reports that another site holds it.") \
 	X(rule_ticket_expired, PROBLEM_TICKET_EXPIRED, SEVERITY_WARNING, PROBLEM_DOUBT, \
 	  "STALE TICKET", \
 	  "A ticket is still granted, but booth has not renewed it in time. Resources that " \
 	  "depend on it will stop soon.") \
+	X(rule_booth_peer_lost, PROBLEM_BOOTH_PEER_LOST, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "BOOTH PEER DOWN", \
+	  "A booth site or arbitrator has not responded to the renewal of a ticket. Only the " \
+	  "site that holds the ticket can detect this.") \
 	X(rule_resource_failed, PROBLEM_RESOURCE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "RSC FAILED", \
 	  "A resource has failed. This is a warning if its failures are ignored or if it is a " \

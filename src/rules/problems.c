@@ -333,17 +333,10 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_set_failure_causes,
-	rules_set_dependency_causes,
-	rules_set_guest_causes,
-	rules_set_source_causes,
-	rules_explain_sbd_slots,
-	rules_name_missed,
-	rules_find_losses,
-	rules_find_reaches,
-	nodes_protect_clients,
-	problems_concern_places,
-	remember,
+	rules_set_failure_causes, rules_set_dependency_causes, rules_set_guest_causes,
+	rules_set_source_causes,  rules_explain_sbd_slots,     rules_explain_tickets,
+	rules_name_missed,        rules_find_losses,           rules_find_reaches,
+	nodes_protect_clients,    problems_concern_places,     remember,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -21,7 +21,8 @@
 /* Its arguments are the log, the pattern, and "sudo -n" or nothing. Failovers are rare, so it also reads the last rotated logs that this
  * user may read, each for a second at most. rights/rights.c allows exactly this command of tail. */
 static const char script[] =
-	"{ ls -tr -- \"$1\"[.-]* | tail -n 3 | while read -r f; do timeout 1 gzip -cdf -- \"$f\"; done; "
+	"{ ls -tr -- \"$1\"[.-]* | tail -n 3 | while read -r f; do timeout 1 gzip -cdf -- \"$f\"; "
+	"done; "
 	"$3 tail -c 16777216 -- \"$1\"; } 2>/dev/null | LC_ALL=C grep -aE -- \"$2\" | tail -n 4000";
 
 struct log_durations {

@@ -109,7 +109,8 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 		bytes_append_string(out, "no data for this cluster");
 }
 
-static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy", "file systems" };
+static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy",
+							      "file systems" };
 
 const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
 {

@@ -44,7 +44,8 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 
 size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
 {
-	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy", "filesystems" };
+	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy",
+							       "filesystems" };
 	const struct unchecked found = unchecked_find(cluster);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {

@@ -21,7 +21,9 @@
 static int64_t likely_ms(const struct durations *durations, enum work work, const char *resource,
 			 const char *node)
 {
-	const struct transition_action action = { .work = work, .resource = resource, .node = node };
+	const struct transition_action action = { .work = work,
+						  .resource = resource,
+						  .node = node };
 	struct span span;
 	return durations_estimate(durations, &action, -1, &span) ? span.likely_ms - PASSING_MS : -1;
 }
