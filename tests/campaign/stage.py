@@ -186,7 +186,7 @@ class Stage:
             self.moved.clear()
         if script:
             self.lab.attempt(node, "\n".join(script))
-        return not script
+        return not script and not self.moved
 
     def forget(self):
         """Removes the scheduler inputs of earlier cases but the last, so that holter does not blame them."""
