@@ -25,12 +25,23 @@ static const char one_script[] =
 	"case $o in \"stat: \"*) ;; *) o=\"Permission denied\";; esac;; esac; "
 	"printf \"size %s %s\\n\" \"$1\" \"$o\"";
 
+/* Prints the device number of each ext4 that rejects writes after an error. Some kernels, such as Debian's 6.1.176, show nothing of that in
+ * the mount table. The record of an error outlasts the mount, so it counts only if it is newer than the journal's thread. Error code 8 is
+ * EROFS. Source: fs/ext4/super.c and sysfs.c. */
+#define EXT4_ABORTED \
+	"for e in /sys/fs/ext4/*; do b=${e##*/}; " \
+	"read t <$e/last_error_time && [ $t -gt 0 ] && read p <$e/journal_task && " \
+	"a=$(ps -o etimes= -p $p) && [ $((t + a + 1)) -ge $(date +%s) ] && " \
+	"grep -qx -e errors=remount-ro -e ext4_journal_check_start -e 8 /proc/fs/ext4/$b/options " \
+	"$e/first_error_func $e/last_error_func $e/last_error_errcode && " \
+	"echo \"aborted $(cat /sys/class/block/$b/dev)\"; done 2>/dev/null; "
+
 /* One line without "!", since a login shell may be csh. The mount table comes last: what is mounted then was not unmounted before stat
  * ran. It is that of init, because a systemd unit with ProtectSystem sees all its mounts as read-only. */
 static const char all_script[] =
 	"export LC_ALL=C; q=$1; s=$2; shift 2; n=0; for d; do "
 	"{ timeout -k 1 " PROBE_TIMEOUT_S " sh -c \"$q\" holter $n \"$d\" \"$s\" "
-	"</dev/null 2>/dev/null || echo \"exit $n $?\"; } & n=$((n + 1)); done; wait; "
+	"</dev/null 2>/dev/null || echo \"exit $n $?\"; } & n=$((n + 1)); done; wait; " EXT4_ABORTED
 	"cat /proc/1/mountinfo 2>/dev/null || { echo sandbox; cat /proc/self/mountinfo; }; "
 	"echo end";
 
@@ -65,6 +76,7 @@ struct probe {
 	struct probed *probed; /* for each of them */
 	struct vec table; /* struct table_row */
 	struct map mount_points; /* to the topmost row */
+	struct map aborted; /* device numbers, such as "253:0", of file systems that reject writes */
 	bool sandbox; /* the table is not that of init: only the flags of superblocks count */
 };
 
@@ -168,8 +180,10 @@ static bool probe_is_read_only(char *options)
 /* Reads "36 35 98:0 /root /srv rw,noatime shared:1 - ext4 /dev/sdb rw,errors=remount-ro"; see proc(5). */
 static void probe_read_table_row(struct probe *probe, char *line)
 {
-	for (int i = 0; i < 4; i++)
+	for (int i = 0; i < 2; i++)
 		strsep(&line, " ");
+	const char *device = strsep(&line, " ");
+	strsep(&line, " ");
 	char *path = strsep(&line, " ");
 	char *options = strsep(&line, " ");
 	while (line != NULL && strcmp(strsep(&line, " "), "-") != 0)
@@ -182,6 +196,7 @@ static void probe_read_table_row(struct probe *probe, char *line)
 	map_set(&probe->mount_points, path, probe->table.count);
 	VEC_ADD(&probe->table, struct table_row, .type = type,
 		.read_only = probe_is_read_only(line) ||
+			     map_get(&probe->aborted, device) != MAP_NONE ||
 			     (!probe->sandbox && probe_is_read_only(options)));
 }
 
@@ -210,6 +225,8 @@ bool probe_read(char *text, const char *directories, struct arena *arena, struct
 	for (char *line; !complete && (line = strsep(&text, "\n")) != NULL;) {
 		if (line[0] >= '0' && line[0] <= '9')
 			probe_read_table_row(&probe, line);
+		else if (text_has_prefix(line, "aborted "))
+			map_set(&probe.aborted, line + strlen("aborted "), 0);
 		else if (strcmp(line, "sandbox") == 0)
 			probe.sandbox = true;
 		else if (strcmp(line, "end") == 0)
@@ -221,5 +238,6 @@ bool probe_read(char *text, const char *directories, struct arena *arena, struct
 		probe_apply_table(&probe, &out->items[i], &probe.probed[i]);
 	vec_done(&probe.table);
 	map_done(&probe.mount_points);
+	map_done(&probe.aborted);
 	return complete || error_set(err, "the list of mounts is incomplete");
 }

@@ -86,6 +86,8 @@ static void read_only_is_a_problem_unless_it_is_configured(UNUSED void **state)
 	static const char problem[] = "file system /www/ is read-only on oslo1";
 	assert_judged("errors=remount-ro", HEALTHY TABLE("rw", "ro"), problem);
 	assert_judged("", HEALTHY TABLE("rw", "rw,emergency_ro"), problem);
+	assert_judged("", HEALTHY "aborted 147:1\n" WRITABLE, problem);
+	assert_judged("", HEALTHY "aborted 254:0\n" WRITABLE, "");
 	assert_judged("ro,rw", FULL TABLE("ro", "rw"), problem);
 	assert_judged("noatime,ro", FULL TABLE("ro", "ro"), "");
 	assert_judged("", HEALTHY "sandbox\n" TABLE("ro", "rw"), "");
