@@ -9,6 +9,7 @@
 #include "commands/list.h"
 #include "commands/lookup.h"
 #include "model/tri.h"
+#include "placement/recovery.h"
 
 #include <string.h>
 
@@ -74,7 +75,13 @@ static bool pacemaker_plan_stop(const struct command_input *input, struct plan *
 static bool pacemaker_plan_start(const struct command_input *input, struct plan *plan,
 				 UNUSED struct error *err)
 {
+	const char *node = input->values[0];
+	const struct application *crashed = recovery_blocks_rejoin(input->cluster, node);
 	pacemaker_change(input, plan, true);
+	if (crashed != NULL)
+		plan_warn(plan,
+			  "%s will be fenced again unless %s has been rebuilt there since it crashed",
+			  node, crashed->title);
 	return true;
 }
 

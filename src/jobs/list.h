@@ -18,6 +18,7 @@
 	X(job_recover_hana) \
 	X(job_recover_pgsql) \
 	X(job_recover_paf) \
+	X(job_recover_paf_crashed) \
 	X(job_recover_mysql)
 
 struct job;

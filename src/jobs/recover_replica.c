@@ -9,26 +9,44 @@
 #include "jobs/list.h"
 #include "jobs/recover.h"
 
-#define START_AGAIN \
-	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" }, \
+#define WAIT_FOR_REPLICATION \
 	{ \
 		.kind = JOB_WAIT, .text = "wait until {node} is replicating from {other}", \
 		.words = "copies-in-sync {node}", .limit_ms = 24 * JOB_HOUR_MS, \
 		.late = "see the database log on {node}" \
 	}
 
+#define START_AGAIN \
+	{ .kind = JOB_DO, .words = "cleanup {resource} {node}", .until = "online {node}" }, \
+		WAIT_FOR_REPLICATION
+
+#define REBUILD_PAF(situation) \
+	{ \
+		.kind = JOB_ASK, .text = "copy the data from {other} to {node}", \
+		.words = situation " With PostgreSQL stopped on {node}, back up its data and resync " \
+			"it from {other} (pg_basebackup or pg_rewind). Keep the node's own " \
+			"pg_hba.conf and recovery.conf.pcmk, and create standby.signal " \
+			"(PostgreSQL 12 and later). Do not start it. Done?", \
+		.sentence = "the data of {node} is copied" \
+	}
+
 static const struct job_stage paf_stages[] = {
 	{ .kind = JOB_REQUIRE,
 	  .text = "check that another node is primary",
 	  .words = "led {resource}; online {node}" },
-	{ .kind = JOB_ASK,
-	  .text = "copy the data from {other} to {node}",
-	  .words = "{title} on {node} cannot replicate from {other}. With PostgreSQL stopped on "
-		   "{node}, back up its data and resync it from {other} (pg_basebackup or "
-		   "pg_rewind). Keep the node's own pg_hba.conf and recovery.conf.pcmk, and create "
-		   "standby.signal (PostgreSQL 12 and later). Do not start it. Done?",
-	  .sentence = "the data of {node} is copied" },
+	REBUILD_PAF("{title} on {node} cannot replicate from {other}."),
 	START_AGAIN,
+};
+
+static const struct job_stage paf_crashed_stages[] = {
+	{ .kind = JOB_REQUIRE,
+	  .text = "check that another node is primary",
+	  .words = "led {resource}" },
+	REBUILD_PAF("{node} was fenced as the primary of {title}, and may have transactions that "
+		    "{other} lacks. Power it on without starting Pacemaker, or it will be fenced "
+		    "again."),
+	{ .kind = JOB_DO, .words = "pacemaker-start {node}", .until = "online {node}" },
+	WAIT_FOR_REPLICATION,
 };
 
 static const struct job_stage mysql_stages[] = {
@@ -51,6 +69,7 @@ static const struct job_stage mysql_stages[] = {
 };
 
 static const struct job_recovery paf = { .kind = RECOVERY_PAF };
+static const struct job_recovery paf_crashed = { .kind = RECOVERY_PAF_CRASHED };
 static const struct job_recovery mysql = { .kind = RECOVERY_MYSQL };
 
 const struct job job_recover_paf = {
@@ -59,6 +78,14 @@ const struct job job_recover_paf = {
 	.stages = paf_stages,
 	.stage_count = ARRAY_SIZE(paf_stages),
 	.recovery = &paf,
+};
+
+const struct job job_recover_paf_crashed = {
+	.name = "recover-paf-crashed",
+	.help = "Rebuild a fenced PostgreSQL primary before its node rejoins (PAF)",
+	.stages = paf_crashed_stages,
+	.stage_count = ARRAY_SIZE(paf_crashed_stages),
+	.recovery = &paf_crashed,
 };
 
 const struct job job_recover_mysql = {

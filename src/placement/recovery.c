@@ -127,6 +127,12 @@ static bool recovery_is_locked(const struct search *s, const struct application 
 	       strstr(f->exit_reason, "PGSQL.lock") != NULL;
 }
 
+static void recovery_find_paf(struct search *s, const struct application *a)
+{
+	recovery_find_copy(s, a, RECOVERY_PAF, recovery_has_failed);
+	recovery_find_copy(s, a, RECOVERY_PAF_CRASHED, recovery_is_refused);
+}
+
 /* DRBD: a node that has cut the connection is StandAlone. */
 
 static const struct drbd_peer *recovery_cut_peer(const struct cluster *cluster, const char *name,
@@ -212,7 +218,7 @@ static void recovery_find_applications(struct search *s)
 		else if (strcmp(a->kind, "pgsql") == 0)
 			recovery_find_copy(s, a, RECOVERY_PGSQL, recovery_is_locked);
 		else if (strcmp(a->kind, "paf") == 0)
-			recovery_find_copy(s, a, RECOVERY_PAF, recovery_has_failed);
+			recovery_find_paf(s, a);
 		else if (strcmp(a->kind, "mysql") == 0)
 			recovery_find_copy(s, a, RECOVERY_MYSQL, recovery_has_failed);
 		else if (strcmp(a->kind, "drbd") == 0)
@@ -228,6 +234,16 @@ static bool recovery_has_fencing_failed(const struct pacemaker *p, const char *n
 {
 	const struct pcmk_fencing *last = FIND_BY(p->fencing, p->fencing_count, target, node);
 	return last != NULL && last->outcome == PCMK_FENCING_FAILED;
+}
+
+const struct application *recovery_blocks_rejoin(const struct cluster *cluster, const char *node)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application_node *on = application_part(&cluster->applications[i], node);
+		if (on != NULL && on->role == APPLICATION_OFFLINE && on->needs_person)
+			return &cluster->applications[i];
+	}
+	return NULL;
 }
 
 static void recovery_find_nodes(struct search *s)
@@ -248,7 +264,8 @@ static void recovery_find_nodes(struct search *s)
 						  "%s is UNCLEAN and could not be fenced, so "
 						  "failover is blocked",
 						  n->name));
-		else if (!is_unclean && pcmk_last_fenced(p, n->name) != NULL)
+		else if (!is_unclean && pcmk_last_fenced(p, n->name) != NULL &&
+			 recovery_blocks_rejoin(s->cluster, n->name) == NULL)
 			recovery_add(s, node,
 				     arena_printf(s->arena, "%s was fenced and is still offline",
 						  n->name));

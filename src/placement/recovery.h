@@ -23,6 +23,7 @@ enum recovery_kind {
 	RECOVERY_HANA, /* an old primary waits to be registered */
 	RECOVERY_PGSQL, /* the lock of an old primary prevents its start */
 	RECOVERY_PAF, /* an old primary cannot follow */
+	RECOVERY_PAF_CRASHED, /* a fenced primary must be rebuilt before its node rejoins */
 	RECOVERY_MYSQL, /* a replica is broken */
 	RECOVERY_KIND_COUNT
 };
@@ -50,3 +51,6 @@ struct recoveries recovery_find(const struct cluster *cluster, struct arena *are
 /* The recovery for a resource on a node (NULL: on any), or NULL. */
 const struct recovery *recovery_for(const struct recoveries *found, const char *resource,
 				    const char *node);
+
+/* The application whose replica on an offline node must be rebuilt before Pacemaker starts there, or NULL. */
+const struct application *recovery_blocks_rejoin(const struct cluster *cluster, const char *node);

@@ -13,6 +13,7 @@
 #include "model/names.h"
 #include "model/opinion.h"
 #include "placement/place.h"
+#include "placement/recovery.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/list.h"
@@ -513,6 +514,23 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 	return rules_text(j, "%s may still be booting; if it stays off, power it on", node->name);
 }
 
+/* Replaces a step that would start Pacemaker, and the advice to power the node on, if a database there must be rebuilt first. */
+static void nodes_offer_rebuild(struct rule_context *j, struct problem *p, const char *node)
+{
+	const struct application *crashed = recovery_blocks_rejoin(j->cluster, node);
+	const char *job = crashed == NULL ? NULL : rules_recovery_command(j, crashed->resource, node);
+	if (job == NULL)
+		return;
+	if (p->starts_pacemaker) {
+		p->starts_pacemaker = false;
+		p->command = job;
+		p->otherwise = NULL;
+		return;
+	}
+	p->otherwise = "to rebuild its database and rejoin";
+	p->otherwise_command = job;
+}
+
 static void nodes_add_offline_member(struct rule_context *j, size_t i)
 {
 	const struct cluster_node *node = &j->cluster->nodes[i];
@@ -549,6 +567,7 @@ static void nodes_add_offline_member(struct rule_context *j, size_t i)
 	} else {
 		p->otherwise = nodes_way_back(j, node, p);
 	}
+	nodes_offer_rebuild(j, p, node->name);
 	nodes_explain_corosync(j, p, i);
 	rules_set_cause(j, p, j->loopback);
 	j->node_lost[i] = rules_last(j);

@@ -7,6 +7,7 @@ whole, so nothing is done twice, and nothing before it was asked."""
 import json
 import os
 import subprocess
+import time
 
 from cli_case import main
 from recover_case import Recovery, node
@@ -45,6 +46,25 @@ class Databases(Recovery):
         self.then(CLEANUP, leads, node("n2", "start", master__db=1000))
         shown, acts = self.recover(BEGIN, typed("the data of n2 is copied"))
         self.assertEqual(acts, ["n1: " + CLEANUP + "n2"], shown)
+
+    def fence_the_primary_of_paf(self, hours_ago):
+        """n1 was promoted an hour ago. The score of n2 is a permanent attribute, so it outlasts the node."""
+        self.cluster("heartbeat:pgsqlms", node("n1", "promote", master__db=1001), node("n2", state="off"), stonith="true")
+        score = '<instance_attributes id="s"><nvpair id="s1" name="master-db" value="1001"/></instance_attributes>'
+        self.put("cib.xml", self.get("cib.xml").replace('<node id="2" uname="n2"/>', f'<node id="2" uname="n2">{score}</node>'))
+        when = time.strftime("%F %TZ", time.gmtime(time.time() - hours_ago * 3600))
+        self.put("fencing", FENCED.format("n2", "success").replace("2026-11-25 00:23:17Z", when))
+
+    def test_a_crashed_primary_of_paf_is_rebuilt_before_its_node_rejoins(self):
+        self.fence_the_primary_of_paf(hours_ago=1)
+        shown, acts = self.recover(BEGIN, typed("no"), words=["n2"], status=1)
+        self.assertIn("Power it on without starting Pacemaker", shown)
+        self.assertEqual(acts, [], shown)
+
+    def test_a_fencing_long_before_the_promotion_is_no_crash_of_the_primary(self):
+        self.fence_the_primary_of_paf(hours_ago=5)
+        _, shown = self.talk(["recover", "n2"], ("Start?", "n", None))
+        self.assertIn("start its cluster services", " ".join(shown.split()))
 
     def test_a_replica_of_mysql(self):
         for agent in ("heartbeat:mysql", "heartbeat:mariadb"):

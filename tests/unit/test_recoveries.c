@@ -296,6 +296,7 @@ static void every_recovery_is_whole(void **state)
 		[RECOVERY_GALERA] = "recover-galera", [RECOVERY_DRBD] = "recover-drbd",
 		[RECOVERY_HANA] = "recover-hana",     [RECOVERY_PGSQL] = "recover-pgsql",
 		[RECOVERY_PAF] = "recover-paf",       [RECOVERY_MYSQL] = "recover-mysql",
+		[RECOVERY_PAF_CRASHED] = "recover-paf-crashed",
 	};
 	bool known[RECOVERY_KIND_COUNT] = { false };
 	for (size_t i = 0; i < job_count(); i++) {
