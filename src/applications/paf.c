@@ -61,8 +61,8 @@ static void paf_judge_excluded(const struct app *a, struct app_node *n)
 	const char *maxlag = app_parameter(a, "maxlag");
 	const struct app_node *primary = app_leader(a);
 	if (a->cib != NULL && (maxlag == NULL || strcmp(maxlag, "0") == 0)) {
-		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD, "%s is disconnected from the primary",
-			name);
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
+			"%s is disconnected from the primary", name);
 		if (primary != NULL)
 			paf_offer_look(a, n, n, paf_connection_test(a));
 		return;

@@ -79,9 +79,10 @@ static bool pacemaker_plan_start(const struct command_input *input, struct plan 
 	const struct application *crashed = recovery_blocks_rejoin(input->cluster, node);
 	pacemaker_change(input, plan, true);
 	if (crashed != NULL)
-		plan_warn(plan,
-			  "%s will be fenced again unless %s has been rebuilt there since it crashed",
-			  node, crashed->title);
+		plan_warn(
+			plan,
+			"%s will be fenced again unless %s has been rebuilt there since it crashed",
+			node, crashed->title);
 	return true;
 }
 

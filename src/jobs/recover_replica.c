@@ -23,7 +23,8 @@
 #define REBUILD_PAF(situation) \
 	{ \
 		.kind = JOB_ASK, .text = "copy the data from {other} to {node}", \
-		.words = situation " With PostgreSQL stopped on {node}, back up its data and resync " \
+		.words = situation \
+			" With PostgreSQL stopped on {node}, back up its data and resync " \
 			"it from {other} (pg_basebackup or pg_rewind). Keep the node's own " \
 			"pg_hba.conf and recovery.conf.pcmk, and create standby.signal " \
 			"(PostgreSQL 12 and later). Do not start it. Done?", \

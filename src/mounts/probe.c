@@ -76,7 +76,8 @@ struct probe {
 	struct probed *probed; /* for each of them */
 	struct vec table; /* struct table_row */
 	struct map mount_points; /* to the topmost row */
-	struct map aborted; /* device numbers, such as "253:0", of file systems that reject writes */
+	struct map
+		aborted; /* device numbers, such as "253:0", of file systems that reject writes */
 	bool sandbox; /* the table is not that of init: only the flags of superblocks count */
 };
 

@@ -239,7 +239,8 @@ static bool recovery_has_fencing_failed(const struct pacemaker *p, const char *n
 const struct application *recovery_blocks_rejoin(const struct cluster *cluster, const char *node)
 {
 	for (size_t i = 0; i < cluster->application_count; i++) {
-		const struct application_node *on = application_part(&cluster->applications[i], node);
+		const struct application_node *on =
+			application_part(&cluster->applications[i], node);
 		if (on != NULL && on->role == APPLICATION_OFFLINE && on->needs_person)
 			return &cluster->applications[i];
 	}

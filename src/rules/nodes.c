@@ -518,7 +518,8 @@ static const char *nodes_way_back(struct rule_context *j, const struct cluster_n
 static void nodes_offer_rebuild(struct rule_context *j, struct problem *p, const char *node)
 {
 	const struct application *crashed = recovery_blocks_rejoin(j->cluster, node);
-	const char *job = crashed == NULL ? NULL : rules_recovery_command(j, crashed->resource, node);
+	const char *job =
+		crashed == NULL ? NULL : rules_recovery_command(j, crashed->resource, node);
 	if (job == NULL)
 		return;
 	if (p->starts_pacemaker) {

@@ -291,11 +291,16 @@ static void a_cluster_that_is_well_calls_for_nothing(void **state)
 static void every_recovery_is_whole(void **state)
 {
 	static const char *const names[RECOVERY_KIND_COUNT] = {
-		[RECOVERY_QUORUM] = "recover-quorum", [RECOVERY_FENCING] = "recover-fencing",
-		[RECOVERY_NODE] = "recover-node",     [RECOVERY_STOP] = "recover-stop",
-		[RECOVERY_GALERA] = "recover-galera", [RECOVERY_DRBD] = "recover-drbd",
-		[RECOVERY_HANA] = "recover-hana",     [RECOVERY_PGSQL] = "recover-pgsql",
-		[RECOVERY_PAF] = "recover-paf",       [RECOVERY_MYSQL] = "recover-mysql",
+		[RECOVERY_QUORUM] = "recover-quorum",
+		[RECOVERY_FENCING] = "recover-fencing",
+		[RECOVERY_NODE] = "recover-node",
+		[RECOVERY_STOP] = "recover-stop",
+		[RECOVERY_GALERA] = "recover-galera",
+		[RECOVERY_DRBD] = "recover-drbd",
+		[RECOVERY_HANA] = "recover-hana",
+		[RECOVERY_PGSQL] = "recover-pgsql",
+		[RECOVERY_PAF] = "recover-paf",
+		[RECOVERY_MYSQL] = "recover-mysql",
 		[RECOVERY_PAF_CRASHED] = "recover-paf-crashed",
 	};
 	bool known[RECOVERY_KIND_COUNT] = { false };
