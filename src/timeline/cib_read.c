@@ -192,7 +192,8 @@ static void cib_read_operation(void *user, const struct status_entry *entry,
 	took = took < 0 || took > INT32_MAX ? -1 : took;
 	struct reported_operation *operation = vec_add(&r->said->operations, sizeof(*operation));
 	*operation = (struct reported_operation){
-		.ended_ms = reported_ended_ms(task, o->changed_s * 1000, took),
+		.ended_ms = reported_ended_ms(task, same_text(entry->class, "systemd"),
+					      o->changed_s * 1000, took),
 		.within_ms = 500,
 		.took_ms = (int32_t)took,
 		.task = task,

@@ -57,11 +57,15 @@ static int log_read_parse_result(struct log_piece words)
 	size_t digits = log_digits(words);
 	if (digits > 0 && num_i64_bytes(words.s, digits, 0, 255, &number))
 		return (int)number;
+	if (log_begins(words, "promoted (") || log_begins(words, "master ("))
+		return 9;
+	/* Any result may have a reason; that of a systemd unit is its state: "not running (inactive)". */
+	words = log_before(words, " (");
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		if (log_is(words, rows[i].word))
 			return rows[i].result;
 	}
-	return log_begins(words, "promoted (") || log_begins(words, "master (") ? 9 : RESULT_ERROR;
+	return RESULT_ERROR;
 }
 
 /* `words`: the result as it is logged. */

@@ -136,10 +136,13 @@ const char *reported_decision(struct reported *said, const char *key, size_t len
 		       : NULL;
 }
 
-int64_t reported_ended_ms(enum operation_task task, int64_t changed_ms, int64_t took_ms)
+int64_t reported_ended_ms(enum operation_task task, bool is_unit, int64_t changed_ms,
+			  int64_t took_ms)
 {
+	bool is_end = task == OPERATION_MONITOR ||
+		      (is_unit && (task == OPERATION_START || task == OPERATION_STOP));
 	/* The time is in whole seconds. */
-	return changed_ms + 500 + (task != OPERATION_MONITOR && took_ms > 0 ? took_ms : 0);
+	return changed_ms + 500 + (!is_end && took_ms > 0 ? took_ms : 0);
 }
 
 void reported_learn_node(struct reported *said, const char *id, const char *name)

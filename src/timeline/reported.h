@@ -162,8 +162,9 @@ const char *reported_decision(struct reported *said, const char *key, size_t len
 			      int32_t *expected);
 
 /* Returns the end of an operation. `changed_ms` is the second that Pacemaker records: the begin of the operation, but for a
- * recurring monitor the last change of its result. */
-int64_t reported_ended_ms(enum operation_task task, int64_t changed_ms, int64_t took_ms);
+ * recurring monitor the last change of its result. For a systemd unit, it is the poll that found the unit started or stopped. */
+int64_t reported_ended_ms(enum operation_task task, bool is_unit, int64_t changed_ms,
+			  int64_t took_ms);
 
 void reported_learn_node(struct reported *said, const char *id, const char *name);
 

@@ -104,8 +104,10 @@ static void state_read_operation(struct state_reader *r, const char *node, const
 	    !reported_recorded_task(from->task, from->interval_ms, &task))
 		return;
 	int64_t changed_ms = state_read_time(r, &from->last_change);
+	const char *agent = reported_thing(r->said, reported_text(r->said, resource))->agent;
+	bool is_unit = agent != NULL && text_has_prefix(agent, "systemd:");
 	struct reported_operation operation = {
-		.ended_ms = reported_ended_ms(task, changed_ms, from->exec_ms),
+		.ended_ms = reported_ended_ms(task, is_unit, changed_ms, from->exec_ms),
 		.within_ms = 500,
 		.took_ms = from->exec_ms > INT32_MAX ? -1 : (int32_t)from->exec_ms,
 		.task = task,
