@@ -711,6 +711,8 @@ static void job_run_loop(struct leading *l)
 	struct folder *folder = fleet_make_ssh_folder(l->loop.io);
 	l->fleet = fleet_new(l->loop.qb, l->loop.io, l->settings, NULL, &options);
 	l->engine = fleet_engine(l->fleet, 0);
+	if (job_is_recover(l->settings))
+		engine_allow_drbd_peers(l->engine);
 	main_loop_call_on_signals(&l->loop, job_interrupted, l);
 	int64_t timeout_ms = settings_ms(l->settings, OPT_TIMEOUT, READ_TIMEOUT_MS);
 	timer_start(l->loop.io, &l->timer, timeout_ms, job_read_timeout, l);

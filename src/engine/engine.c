@@ -751,6 +751,11 @@ bool engine_has_services(const struct engine *engine)
 	return !services_are_wanted(engine->services);
 }
 
+void engine_allow_drbd_peers(struct engine *engine)
+{
+	opinions_allow_peers(engine->tools);
+}
+
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)
 {
 	return opinions_are_read_since(engine->tools, since_mono_ms);

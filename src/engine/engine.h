@@ -107,6 +107,10 @@ bool engine_has_services(const struct engine *engine);
 /* True once a node's tools (model/node_tools.h) have responded since then, or are no longer worth waiting for. */
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms);
 
+/* If a DRBD link is not connected, the tools of all online nodes are run, also of those that are not configured as hosts. This is only for
+ * a command that would log in to them anyway. */
+void engine_allow_drbd_peers(struct engine *engine);
+
 /* Gives up what has not answered yet, with this reason: batch use, at its deadline. */
 void engine_give_up(struct engine *engine, const char *reason);
 

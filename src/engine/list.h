@@ -88,11 +88,14 @@ extern const struct follow_up_kind opinions_follow_up;
 struct opinions;
 
 /* Makes a poller for each host, for SECTION_OPINION or SECTION_TOOLS. Settings are borrowed. If sources are on this machine
- * (`here`), it is asked in addition to the hosts; for tools also if there are no hosts. A single reading asks one node only. */
+ * (`here`), it is asked in addition to the hosts; for tools also if there are no hosts. */
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
 			      bool here, const struct poller_options *options);
 
-/* Whether one node has responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
+/* See engine_allow_drbd_peers(). NULL is fine. */
+void opinions_allow_peers(struct opinions *opinions);
+
+/* Whether enough nodes have responded since then, all have failed, or the few seconds that they get are over. True for NULL. */
 bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono_ms);
 
 /* Queries the file systems that the cluster has mounted, on this host and on the configured ones: at intervals, and at once after a

@@ -12,7 +12,9 @@
 #include "base/clock.h"
 #include "base/host.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "model/node_tools.h"
+#include "model/pacemaker.h"
 
 /* How long a single reading or an action waits for tools. Their answers are not essential. */
 #define ONCE_TIMEOUT_MS 3000
@@ -20,6 +22,8 @@
 struct opinions {
 	enum section_kind section;
 	struct arena *arena;
+	struct poller_options polling;
+	bool sudo;
 	struct poller **pollers;
 	size_t count;
 	const char **hosts; /* each host once */
@@ -27,6 +31,7 @@ struct opinions {
 	size_t host_cap;
 	bool wanted; /* false: not asked yet */
 	bool given_up;
+	bool adds_peers; /* it may log in to nodes that are not configured, and has not yet */
 	int64_t wanted_ms; /* monotonic: since when they are wanted */
 	int64_t late_ms; /* monotonic: when the wait for the last refresh ends; 0: it has */
 };
@@ -47,28 +52,49 @@ static void opinions_add_hosts(struct opinions *opinions, const char *const *hos
 	}
 }
 
-static void opinions_add_poller(struct opinions *opinions, const struct source *source,
-				const struct poller_options *options)
+static void opinions_add_poller(struct opinions *opinions, const struct source *source)
 {
 	const struct discovered item = { .source = *source };
-	opinions->pollers[opinions->count++] = poller_new(&item, options);
+	opinions->pollers =
+		xreallocarray(opinions->pollers, opinions->count + 1, sizeof(struct poller *));
+	opinions->pollers[opinions->count++] = poller_new(&item, &opinions->polling);
+}
+
+/* `host` is borrowed. `node`: the node that it must be; NULL: any of the cluster. */
+static void opinions_add_remote(struct opinions *opinions, const char *const *host,
+				const char *node)
+{
+	const struct source source = {
+		.kind = SOURCE_SSH,
+		.section = opinions->section,
+		.name = host_name(*host),
+		.spec = *host,
+		.hosts = host,
+		.host_count = 1,
+		.host = *host,
+		.node = node,
+		.gate = opinions->polling.gate,
+		.sudo = opinions->sudo,
+	};
+	opinions_add_poller(opinions, &source);
 }
 
 struct opinions *opinions_new(const struct cluster_settings *cluster, enum section_kind section,
 			      bool here, const struct poller_options *options)
 {
-	struct poller_options own = *options;
 	struct opinions *opinions = xcalloc(1, sizeof(*opinions));
-	own.interval_ms = -1; /* the rule about differences relies on the collector's interval */
+	opinions->polling = *options;
+	/* The rule about differences relies on the collector's interval. */
+	opinions->polling.interval_ms = -1;
+	opinions->sudo = cluster->pacemaker.sudo;
 	opinions->arena = arena_new();
 	opinions->section = section;
 	opinions->wanted = section != SECTION_TOOLS;
-	if (own.once)
-		own.timeout_ms = ONCE_TIMEOUT_MS;
+	if (options->once)
+		opinions->polling.timeout_ms = ONCE_TIMEOUT_MS;
 	opinions_add_hosts(opinions, cluster->pacemaker.hosts, cluster->pacemaker.host_count);
 	opinions_add_hosts(opinions, cluster->corosync.hosts, cluster->corosync.host_count);
 	opinions_add_hosts(opinions, cluster->hosts, cluster->host_count);
-	opinions->pollers = xcalloc(opinions->host_count + 1, sizeof(struct poller *));
 	if (here && (opinions->host_count > 0 || section == SECTION_TOOLS)) {
 		const struct source source = {
 			.kind = SOURCE_LOCAL,
@@ -77,22 +103,10 @@ struct opinions *opinions_new(const struct cluster_settings *cluster, enum secti
 			.spec = "local",
 			.sudo = cluster->pacemaker.sudo,
 		};
-		opinions_add_poller(opinions, &source, &own);
+		opinions_add_poller(opinions, &source);
 	}
-	for (size_t i = 0; i < opinions->host_count && !(own.once && opinions->count > 0); i++) {
-		const struct source source = {
-			.kind = SOURCE_SSH,
-			.section = section,
-			.name = host_name(opinions->hosts[i]),
-			.spec = opinions->hosts[i],
-			.hosts = &opinions->hosts[i],
-			.host_count = 1,
-			.host = opinions->hosts[i],
-			.gate = options->gate,
-			.sudo = cluster->pacemaker.sudo,
-		};
-		opinions_add_poller(opinions, &source, &own);
-	}
+	for (size_t i = 0; i < opinions->host_count; i++)
+		opinions_add_remote(opinions, &opinions->hosts[i], NULL);
 	return opinions;
 }
 
@@ -113,6 +127,68 @@ static void opinions_refresh(void *asked)
 		opinions->late_ms = clock_mono_ms() + ONCE_TIMEOUT_MS;
 	for (size_t i = 0; opinions->wanted && i < opinions->count; i++)
 		poller_read(opinions->pollers[i]);
+}
+
+/* Only the other end of a broken DRBD link knows whether there is a split brain. */
+static bool opinions_needs_peer(const struct node_tools *tools)
+{
+	for (size_t i = 0; i < tools->drbd_count; i++) {
+		for (size_t k = 0; k < tools->drbd[i].peer_count; k++) {
+			if (!same_text(tools->drbd[i].peers[k].connection, "Connected"))
+				return true;
+		}
+	}
+	return false;
+}
+
+static bool opinions_has_host(const struct opinions *opinions, const char *node)
+{
+	for (size_t i = 0; i < opinions->count; i++) {
+		const char *host = poller_get_source(opinions->pollers[i])->host;
+		const struct section *section = poller_section(opinions->pollers[i]);
+		const char *name = section == NULL ? NULL : section->data.tools->node;
+		if ((name != NULL && host_is_same(name, node)) ||
+		    (host != NULL && host_is_same(host_name(host), node)))
+			return true;
+	}
+	return false;
+}
+
+/* Adds the online nodes that no host stands for. The gate checks that the host of that name is this node. */
+static void opinions_add_peers(struct opinions *opinions, const struct pacemaker *pacemaker)
+{
+	opinions->adds_peers = false;
+	for (size_t i = 0; i < pacemaker->node_count; i++) {
+		const struct pcmk_node *node = &pacemaker->nodes[i];
+		if (node->type != PCMK_NODE_MEMBER || node->online != TRI_TRUE ||
+		    node->name == NULL || !host_check(node->name, strlen(node->name), NULL) ||
+		    opinions_has_host(opinions, node->name))
+			continue;
+		const char **host = arena_alloc(opinions->arena, sizeof(*host));
+		*host = arena_strdup(opinions->arena, node->name);
+		opinions_add_remote(opinions, host, *host);
+		poller_read(opinions->pollers[opinions->count - 1]);
+	}
+}
+
+static void opinions_add_needed_peers(struct opinions *opinions, const struct snapshot *snapshot)
+{
+	bool needed = false;
+	for (size_t i = 0; !needed && i < opinions->count; i++) {
+		const struct section *section = poller_section(opinions->pollers[i]);
+		needed = section != NULL && opinions_needs_peer(section->data.tools);
+	}
+	for (size_t i = 0; needed && opinions->adds_peers && i < snapshot->source_count; i++) {
+		const struct section *section = snapshot->sources[i].section;
+		if (section != NULL && section->kind == SECTION_PACEMAKER)
+			opinions_add_peers(opinions, section->data.pacemaker);
+	}
+}
+
+void opinions_allow_peers(struct opinions *opinions)
+{
+	if (opinions != NULL)
+		opinions->adds_peers = true;
 }
 
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
@@ -150,18 +226,19 @@ bool opinions_are_read_since(const struct opinions *opinions, int64_t since_mono
 	if (opinions == NULL || !opinions->wanted ||
 	    clock_mono_ms() - MAX(since_mono_ms, opinions->wanted_ms) >= ONCE_TIMEOUT_MS)
 		return true;
-	size_t failed = 0;
+	size_t ended = 0;
 	for (size_t i = 0; i < opinions->count; i++) {
 		const struct snapshot_source source = poller_source(opinions->pollers[i]);
 		bool is_read =
 			source.section != NULL && source.section->begun_mono_ms >= since_mono_ms;
+		bool is_enough = is_read && !opinions_needs_peer(source.section->data.tools);
 		section_unref(source.section);
-		if (is_read)
+		if (is_enough)
 			return true;
-		failed += source.status.state == FETCH_FAILED &&
-			  source.status.tried_mono_ms >= since_mono_ms;
+		ended += is_read || (source.status.state == FETCH_FAILED &&
+				     source.status.tried_mono_ms >= since_mono_ms);
 	}
-	return failed == opinions->count;
+	return ended == opinions->count;
 }
 
 /* A single reading waits for the first answer of tools, but not for opinions. */
@@ -186,10 +263,13 @@ static void opinions_give_up(void *asked, const char *reason)
 
 static void opinions_publish(void *asked, struct snapshot *snapshot)
 {
-	const struct opinions *opinions = asked;
+	struct opinions *opinions = asked;
 	struct snapshot_source *sources;
 	if (!opinions->wanted)
 		return;
+	/* The snapshot that shows a broken link also shows that the peers have not responded yet. */
+	if (opinions->adds_peers)
+		opinions_add_needed_peers(opinions, snapshot);
 	if (opinions->section == SECTION_TOOLS) {
 		snapshot_add_tools(snapshot, opinions->count);
 		sources = snapshot->tools;

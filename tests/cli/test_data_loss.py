@@ -79,6 +79,16 @@ class DataLoss(Recovery):
         self.drbd("StandAlone", first="start", scores=(-1, 10000), constraints=BAN)
         self.assert_loss("clear", "db-clone")
 
+    def test_recover_finds_a_split_brain_from_the_side_that_is_still_connecting(self):
+        self.drbd("Connecting")
+
+        def recover():
+            return subprocess.run([HOLTER, "job", "recover", "db", "--pacemaker=ssh:n1", *SOURCES[1:]], capture_output=True, text=True,
+                                  env=self.environment, timeout=60, stdin=subprocess.DEVNULL, check=False).stderr
+        self.assertIn("nothing to recover", recover())
+        self.put("drbd-n2", events("Secondary", "StandAlone"))
+        self.assertIn("DRBD on n2 has stopped connecting to n1", recover())
+
     def test_a_job_needs_the_sentence(self):
         self.drbd("Connecting")
         self.put("conf", 'job "leave" { stages = {"do standby n1"} }\n')
