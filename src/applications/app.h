@@ -84,7 +84,10 @@ struct app {
 	const char *trouble; /* a fault outside of the nodes: a third site, a host; or NULL */
 	const char *doubt; /* a report that the serving node lacks; or NULL */
 	const char *frail; /* for equal members: how the loss of one affects the others; or NULL */
-	const char *command;
+	const char *command; /* for these four, see struct application */
+	bool command_looks;
+	const char *otherwise;
+	const char *otherwise_command;
 	/* the words of the command that shows a copy on its node; NULL: none */
 	const char *const *shows;
 	size_t shows_count;

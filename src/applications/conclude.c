@@ -350,7 +350,9 @@ static void conclude_set_details(const struct app *a, struct application *out)
 	}
 	if (out->command != NULL || application_severity(out) == SEVERITY_OK)
 		return;
-	out->command_looks = a->command == NULL;
+	out->otherwise = a->otherwise;
+	out->otherwise_command = a->otherwise_command;
+	out->command_looks = a->command == NULL || a->command_looks;
 	out->command = a->command == NULL ? conclude_show(a, shown) : a->command;
 }
 

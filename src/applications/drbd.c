@@ -193,6 +193,43 @@ static const char *drbd_fault(const struct app *a, const struct app_node *n,
 	return NULL;
 }
 
+/* The kernel logs why a disk has failed. DRBD never attaches it again by itself. */
+static void drbd_offer_attach(struct app *a, const char *node)
+{
+	a->command = app_command(a, "ssh", node, "journalctl", "--dmesg", "--priority=warning",
+				 "--lines=30");
+	a->otherwise = "once the disk works again, attach it";
+	a->otherwise_command = app_command(a, "ssh", node, "drbdadm", "attach", a->name);
+}
+
+/* A node that is Connecting cannot tell a cut link from a peer that has gone StandAlone: only that peer's state shows a split brain. */
+static void drbd_offer_other_end(struct app *a, const struct app_node *secondary)
+{
+	const struct app_node *other =
+		drbd_replica_has_report(a, secondary) ? app_leader(a) : secondary;
+	if (other == NULL || drbd_replica_has_report(a, other))
+		return;
+	const char *node = other->node->name;
+	a->command = app_command(a, "ssh", node, "drbdadm", "status", a->name);
+	a->otherwise = "if it is StandAlone there, resolve the split brain";
+	a->otherwise_command = app_command(a, "holter", "job", "recover", a->id);
+}
+
+/* Sets the next steps, which are those of the first replica that has some. */
+static void drbd_offer_steps(struct app *a, const struct app_node *n,
+			     const struct drbd_replica *replica)
+{
+	if (a->command != NULL)
+		return;
+	if (replica->state == REPLICA_DISKLESS)
+		drbd_offer_attach(a, n->node->name);
+	else if (replica->state == REPLICA_DISCONNECTED)
+		drbd_offer_other_end(a, n);
+	a->command_looks = true;
+	if (a->otherwise_command == NULL)
+		a->otherwise = NULL;
+}
+
 /* drbdsetup runs only once a minute: a report that a replica is in sync must not hide a later sign of a fault. */
 static bool drbd_is_overtaken(const struct drbd *d, const struct app_node *n,
 			      const struct drbd_replica *replica)
@@ -269,8 +306,10 @@ static void drbd_judge_secondary(const struct drbd *d, struct app_node *n)
 	} else if (is_connecting) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is connecting to the primary",
 			n->node->name);
+		drbd_offer_steps(a, n, &replica);
 	} else {
 		drbd_set_stale(n, drbd_fault(a, n, &replica));
+		drbd_offer_steps(a, n, &replica);
 	}
 }
 
@@ -295,6 +334,8 @@ static void drbd_judge_primary(const struct drbd *d, struct app_node *n)
 	const char *fault = drbd_fault(a, n, &replica);
 	bool is_cut = replica.state == REPLICA_DISCONNECTED || replica.state == REPLICA_STANDALONE;
 	app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
+	if (!is_cut && !(scored && drbd_is_client(d, score)))
+		drbd_offer_steps(a, n, &replica);
 	if (n->leads == BAR_STORAGE && app_has_other_leader(a, n))
 		app_say(a, n, APPLICATION_PRIMARY, COPY_BAD,
 			"%s is disconnected and its data is outdated", name);

@@ -47,6 +47,17 @@ static bool drbd_replica_read_report(const struct app *a, const struct snapshot_
 	return false;
 }
 
+bool drbd_replica_has_report(const struct app *a, const struct app_node *n)
+{
+	const struct snapshot *snapshot = a->cluster->snapshot;
+	for (size_t i = 0; i < snapshot->tool_count; i++) {
+		struct report report;
+		if (drbd_replica_read_report(a, &snapshot->tools[i], &report) && report.from == n)
+			return true;
+	}
+	return false;
+}
+
 /* A report from before the last start, promotion or demotion of an instance describes a state that is over. */
 static bool drbd_replica_is_obsolete(const struct report *report, const struct app_node *n)
 {

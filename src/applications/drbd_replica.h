@@ -34,5 +34,8 @@ struct drbd_replica {
 	int64_t read_ms; /* when `state` was reported, by the wall clock; -1: unknown */
 };
 
+/* Whether drbdsetup was run on this node itself. */
+bool drbd_replica_has_report(const struct app *a, const struct app_node *n);
+
 /* `n` must have a running instance. A primary is judged by its disk, and by its link to another primary if there is one. */
 struct drbd_replica drbd_replica_find(const struct app *a, const struct app_node *n);

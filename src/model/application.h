@@ -112,6 +112,9 @@ struct application {
 	bool command_looks; /* it is known to change nothing */
 	/* a further task for a person: "by hand, and then a cleanup"; or NULL */
 	const char *by_hand;
+	/* what may come after `command`, and its command; both or neither are NULL */
+	const char *otherwise;
+	const char *otherwise_command;
 	int64_t since_ms; /* wall clock; -1: not known */
 	int64_t after_ms; /* if since_ms is not known: the change came after this; -1: not known */
 	int64_t read_ms; /* when the status was read or written; -1: not known */

@@ -109,8 +109,12 @@ static struct problem *applications_add(struct rule_context *j, const struct app
 	p->command = job != NULL ? job : a->command;
 	p->command_looks = job == NULL && a->command_looks;
 	if (a->command != NULL && job != NULL) {
-		p->otherwise = text_or(a->by_hand, "or manually");
+		p->otherwise =
+			text_or(a->by_hand, a->command_looks ? "or look first" : "or manually");
 		p->otherwise_command = a->command;
+	} else {
+		p->otherwise = a->otherwise;
+		p->otherwise_command = a->otherwise_command;
 	}
 	p->since_ms = a->since_ms;
 	applications_explain(j, p, a);
