@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "base/text.h"
+
 static bool daemon_has_any(const char *text, const char *const *words)
 {
 	for (; *words != NULL; words++) {
@@ -32,13 +34,13 @@ bool daemon_is_not_running(const struct snapshot_source *source)
 			      source->section_kind == SECTION_PACEMAKER ? pacemaker : corosync);
 }
 
-bool daemon_lacks_local_pacemaker(const struct snapshot *snapshot)
+const struct snapshot_source *daemon_find_stopped_pacemaker(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->section_kind == SECTION_PACEMAKER && daemon_is_not_running(source) &&
-		    strcmp(source->kind, "local") == 0)
-			return true;
+		    text_is_choice("local|ssh", source->kind))
+			return source;
 	}
-	return false;
+	return NULL;
 }

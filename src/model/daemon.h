@@ -12,5 +12,5 @@
 /* Whether the source reports that Pacemaker, or corosync, is not running on its host. Only a live reading does. */
 bool daemon_is_not_running(const struct snapshot_source *source);
 
-/* Whether Pacemaker is read on this host, and is not running. */
-bool daemon_lacks_local_pacemaker(const struct snapshot *snapshot);
+/* The source, local or over ssh, on whose host Pacemaker is not running; NULL: there is none. */
+const struct snapshot_source *daemon_find_stopped_pacemaker(const struct snapshot *snapshot);

@@ -28,7 +28,7 @@ static bool node_tools_has_storage(const struct cib *cib)
 bool node_tools_are_wanted(const struct snapshot *snapshot)
 {
 	/* SBD may be what keeps it from starting, and without it there is no CIB to show whether SBD is used. */
-	if (daemon_lacks_local_pacemaker(snapshot))
+	if (daemon_find_stopped_pacemaker(snapshot) != NULL)
 		return true;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct section *s = snapshot->sources[i].section;

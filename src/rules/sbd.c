@@ -175,23 +175,27 @@ static void rules_sbd_explain_node(struct rule_context *j, struct problem *p)
 	p->otherwise_command = clear;
 }
 
-static const struct node_tools *rules_sbd_local_tools(const struct snapshot *snapshot)
+/* The tools of the host on which Pacemaker is read. */
+static const struct node_tools *rules_sbd_find_host_tools(const struct snapshot *snapshot,
+							  const struct snapshot_source *pacemaker)
 {
-	for (size_t i = 0; i < snapshot->tool_count; i++) {
+	for (size_t i = 0; pacemaker != NULL && i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section != NULL && strcmp(source->kind, "local") == 0)
+		if (source->section != NULL && same_or_none(source->host, pacemaker->host))
 			return source->section->data.tools;
 	}
 	return NULL;
 }
 
-/* Explains why Pacemaker is not running on this host. Its causes get the same steps: they are read first. */
+/* Explains why Pacemaker is not running on the host that is read. Its causes get the same steps: they are read first. */
 static void rules_sbd_explain_here(struct rule_context *j, struct problem *p)
 {
 	const struct snapshot *snapshot = j->cluster->snapshot;
-	const struct node_tools *tools = rules_sbd_local_tools(snapshot);
-	if (tools == NULL || tools->node == NULL || !daemon_lacks_local_pacemaker(snapshot))
+	const struct snapshot_source *pacemaker = daemon_find_stopped_pacemaker(snapshot);
+	const struct node_tools *tools = rules_sbd_find_host_tools(snapshot, pacemaker);
+	if (tools == NULL || tools->node == NULL)
 		return;
+	const bool here = pacemaker->host == NULL;
 	for (size_t i = 0; i < tools->sbd_count; i++) {
 		/* sbd is running, and is about to act on any message. */
 		if (tools->sbd[i].watched != TRI_UNKNOWN)
@@ -201,9 +205,9 @@ static void rules_sbd_explain_here(struct rule_context *j, struct problem *p)
 	if (found.slot == NULL)
 		return;
 	rules_sbd_name_message(j, p, &found);
-	rules_sbd_offer_clear(j, p, &found, true);
+	rules_sbd_offer_clear(j, p, &found, here);
 	if (p->cause != PROBLEM_NO_CAUSE)
-		rules_sbd_offer_clear(j, &j->items[rules_root(j, p->cause)], &found, true);
+		rules_sbd_offer_clear(j, &j->items[rules_root(j, p->cause)], &found, here);
 }
 
 void rules_explain_sbd_slots(struct rule_context *j)
