@@ -283,7 +283,8 @@ static void recovery_find_stops(struct search *s)
 			continue;
 		const char *id = arena_strndup(s->arena, r->id, name_base_len(r->id));
 		const struct pcmk_failure *f = recovery_failure(s, id, r->nodes[0], "stop");
-		if (f == NULL)
+		/* The recovery ends when the resource runs again, which a disabled one never does. */
+		if (f == NULL || pcmk_is_disabled(r))
 			continue;
 		const struct recovery stop = {
 			.kind = RECOVERY_STOP, .title = id, .resource = id, .node = r->nodes[0]
