@@ -3,7 +3,6 @@
 """What a scenario works with: the guests, pcs, holter on a node, and the record of what happened."""
 
 import gzip
-import json
 import os
 import re
 import select
@@ -12,7 +11,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from declare import EXPECTED, HEALTHY, Problem, describe
+from declare import EXPECTED, HEALTHY, Problem, describe, read_problems
 from guests import Failure, Guest, Guests
 from image import HERE, SOURCE, call, in_root, write
 
@@ -72,7 +71,7 @@ class Bed(Guests):
     def wait_until_online(self, guest: Guest | None = None) -> None:
         """Waits until both nodes have joined, and the cluster has settled."""
         joined = "cibadmin --query --node-path --xpath \"//node_state[@join='member'][@crmd='online']\" 2>/dev/null"
-        (guest or self.node1).wait(f"[ $({joined} | wc -l) = 2 ]", 180)
+        (guest or self.node1).wait(f"[ $({joined} | wc -l) = 2 ]", 90)
         self.note("both nodes are online")
         self.settle(guest)
 
@@ -90,7 +89,7 @@ class Bed(Guests):
         self.check(lacks is None or not re.search(lacks, output, re.M), f"`{script}` printed /{lacks}/")
         return output
 
-    def confirm(self, guest: Guest, command: str, seconds: float = 240) -> str:
+    def confirm(self, guest: Guest, command: str, seconds: float = 150) -> str:
         """Runs a command on a terminal and confirms whatever it asks. It must succeed."""
         shown, answered, end = "", 0, time.monotonic() + seconds
         with subprocess.Popen([*guest.ssh[:-1], "-tt", guest.ssh[-1], f"stty cols 200; TERM=dumb NO_COLOR=1 {command}"], bufsize=0,
@@ -114,8 +113,7 @@ class Bed(Guests):
         if done.returncode != 0:
             raise Failure(f"cannot capture {name} on {guest.name}")
         subprocess.run(["tar", "-xm", "-C", to], input=done.stdout, check=True)
-        problems: list[Problem] = json.loads((to / "snapshot.json").read_text(encoding="utf-8"))["clusters"][0]["problems"]
-        return problems
+        return read_problems((to / "snapshot.json").read_text(encoding="utf-8"))
 
     def observe(self, name: str, *guests: Guest) -> dict[str, list[Problem]]:
         """Captures what holter and its sources report on these nodes (default: both), and checks it against EXPECTED[name].

@@ -3,6 +3,7 @@
 """What a file in scenarios/ declares: states of the guests, scenarios that start from one, and what holter must report in them."""
 
 import importlib
+import json
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -10,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from bed import Bed
+    from bed import Bed  # noqa: F401
 
 Work = Callable[["Bed"], None]
 Problem = dict[str, Any]
@@ -27,6 +28,13 @@ def describe(problem: Problem) -> str:
     """The line that expectations match: "SEVERITY CODE: TEXT -> COMMAND", and " | OTHERWISE -> COMMAND" if there is one."""
     line = f"{problem['severity']} {problem['code']}: {problem['text']} -> {problem['command'] or ''}"
     return f"{line} | {problem['otherwise']} -> {problem['otherwise_command'] or ''}" if problem["otherwise"] else line
+
+
+def read_problems(snapshot: str) -> list[Problem]:
+    """The problems of a JSON snapshot. A change that is still within its normal duration, such as a resync, is added as "transitional"."""
+    cluster = json.loads(snapshot)["clusters"][0]
+    return [*cluster["problems"], *({**one, "severity": one["state"], "code": one["class"], "otherwise": None}
+                                    for one in cluster["applications"] or [] if one["class"] == "transitional")]
 
 
 class Expect:

@@ -145,7 +145,7 @@ class Guest:
     def put(self, path: str, content: str | bytes) -> None:
         self.run(f"cat >{shlex.quote(path)}", content)
 
-    def wait(self, script: str, seconds: float = 120) -> None:
+    def wait(self, script: str, seconds: float = 75) -> None:
         """Waits until the script succeeds."""
         wait(f"`{script}` on {self.name}", lambda: self.attempt(script, seconds=30)[0] == 0, seconds, interval=2)
 
@@ -153,7 +153,7 @@ class Guest:
         """How often the guest has booted since the state was loaded. It costs the guest nothing, and works while it hangs."""
         return (self.live / f"{self.name}.console").read_text(errors="replace").count(BOOT_MARK)
 
-    def wait_for_reset(self, boots: int = 1, seconds: float = 120) -> None:
+    def wait_for_reset(self, boots: int = 1, seconds: float = 75) -> None:
         wait(f"a reset of {self.name}", lambda: self.boots() >= boots, seconds, interval=0.5)
         self.disconnect()
 
