@@ -99,6 +99,14 @@ static const struct subcommand table[] = {
 		.run = explain_run,
 	},
 	{
+		.name = "config",
+		.bit = FOR_CONFIG,
+		.help = "Show the Pacemaker configuration with its effective values",
+		.words = "[NAME] [FILE]",
+		.usage_status = 1,
+		.run = cli_configuration_run,
+	},
+	{
 		.name = "review",
 		.bit = FOR_REVIEW,
 		.help = "Check the configuration for risks and mistakes",

@@ -3,8 +3,14 @@
 #
 # fish completion for holter. As bash's, it reads what there is from holter's own help.
 
+# Prints the values of KEY in the lists LIST of the JSON for `holter config NAME`.
+function __holter_configured --argument-names program name list key
+    $program config $name --format=json --timeout=2s 2>/dev/null |
+        sed -n '/"'$list'": \[$/,/^ *]/s/.*"'$key'": "\([A-Za-z0-9#_.-]*\)".*/\1/p' | sort -u
+end
+
 # Prints the words that may stand where the help says WHAT.
-function __holter_names --argument-names what
+function __holter_names --argument-names what program subject
     switch $what
         case '*NODE*'
             crm_node --list 2>/dev/null | awk '{ print $2 }'
@@ -12,6 +18,16 @@ function __holter_names --argument-names what
             crm_resource --list-raw 2>/dev/null
         case '*TICKET*'
             crm_ticket --info 2>/dev/null | awk '{ print $1 }'
+        case CONSTRAINT
+            __holter_configured $program constraints constraints id
+        case PROPERTY
+            __holter_configured $program properties properties name
+        case ATTRIBUTE
+            __holter_configured $program nodes attributes name
+        case META
+            __holter_configured $program $subject meta name
+        case OPERATION
+            printf '%s\n' start stop monitor promote demote
         case '*|*'
             string match --quiet --regex '[a-z]\|[a-z]' -- $what
             and string replace --all --regex '[][]' '' -- $what | string split '|'
@@ -31,9 +47,12 @@ function __holter_complete
         string match --regex '^ +--[a-z-]+=?' -- $help | string trim
     else if test (count $words) -eq 0 -o "$words" = do
         printf '%s\n' $help | sed -n '/^Commands/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p'
+    else if test "$words" = config
+        printf '%s\n' resources fencing nodes constraints tags properties defaults
+        __holter_names RESOURCE
     else if test $words[1] = do
         set --local line (string match --regex "^  $words[2] .*" -- $help | string trim | string split --no-empty ' ')
-        __holter_names $line[(count $words)]
+        __holter_names $line[(count $words)] $before[1] $words[3]
     end
 end
 

@@ -63,6 +63,9 @@ int handover_run(const struct settings *settings);
 /* Lists the incidents of the last days, or describes one. 0 done; 1 also: no incident at that time; 2 nothing could be read. */
 int incident_run(const struct settings *settings);
 
+/* Prints the configuration, or the part with a name. 0 done; 1 also: nothing has the name; 2 it could not be read. */
+int cli_configuration_run(const struct settings *settings);
+
 /* Finds settings and states that work today but will cause trouble later. */
 int review_run(const struct settings *settings);
 

@@ -19,6 +19,7 @@
 #include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/findings.h"
+#include "cli/saved_cluster.h"
 #include "cli/trials.h"
 #include "collectors/source.h"
 #include "commands/command.h"
@@ -28,7 +29,6 @@
 #include "engine/read_once.h"
 #include "files/decode.h"
 #include "files/whole_file.h"
-#include "join/join.h"
 #include "model/cluster.h"
 #include "model/loss.h"
 #include "replay/scene.h"
@@ -494,42 +494,15 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	return review_finish(review, settings, cluster, past, report);
 }
 
-/* Time of the last state or configuration. */
-static int64_t review_last_ms(const struct past *past)
-{
-	for (size_t i = past->document_count; i-- > 0;) {
-		if (scene_uses_document(&past->documents[i]))
-			return past->documents[i].at_ms;
-	}
-	return CLOCK_UNKNOWN;
-}
-
 static int review_path(const struct settings *settings, const char *path)
 {
 	struct error err;
-	struct past *past = past_open(path, &err);
-	if (past == NULL)
+	struct saved_cluster saved;
+	if (!saved_cluster_open(&saved, settings, path, &err))
 		return error_tell(&err, EXIT_NOT_READ);
-	struct scene *scene = scene_new(past, settings_zone(settings));
-	const int64_t at_ms = review_last_ms(past);
-	scene_go_to(scene, at_ms);
-	scene_read(scene);
-	struct snapshot *snapshot = scene_snapshot(scene, 1);
-	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
-	snapshot_unref(snapshot);
-	struct review_report report = { .cluster = path,
-					.name = settings->clusters[0].name,
-					.at_ms = at_ms };
-	int status = EXIT_NOT_READ;
-	if (cluster->cib != NULL)
-		status = review_cluster(settings, cluster, past, &report);
-	else if (scene->cib_error.text[0] != '\0')
-		error_tell(&scene->cib_error, status);
-	else
-		fprintf(stderr, "holter: %s contains no Pacemaker configuration\n", path);
-	cluster_free(cluster);
-	scene_free(scene);
-	past_free(past);
+	struct review_report report = { .cluster = path, .name = settings->clusters[0].name, .at_ms = saved.at_ms };
+	int status = review_cluster(settings, saved.cluster, saved.past, &report);
+	saved_cluster_close(&saved);
 	return status;
 }
 

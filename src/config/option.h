@@ -32,11 +32,12 @@ enum {
 	FOR_REPLAY = 1 << 14,
 	FOR_DIFF = 1 << 15,
 	FOR_EXPLAIN = 1 << 20,
+	FOR_CONFIG = 1 << 24,
 	FOR_SCREEN = FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_WALL | FOR_REPLAY,
 	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_DO | FOR_JOB | FOR_WALL |
 		   FOR_EVENTS | FOR_SERVE,
 	FOR_READING = FOR_LIVE | FOR_ACK | FOR_RECORD | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT |
-		      FOR_REVIEW,
+		      FOR_REVIEW | FOR_CONFIG,
 	FOR_FOLLOWING = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_WALL | FOR_EVENTS | FOR_SERVE |
 			FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT | FOR_REPLAY,
 	FOR_ALL = FOR_READING | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY | FOR_DIFF | FOR_EXPLAIN,
@@ -136,7 +137,7 @@ enum option_type {
 	  FOR_INCIDENT, false, "text", "output format") \
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
 	  FOR_SNAPSHOT, false, "text", "output format") \
-	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", FOR_CHECK | FOR_DO | FOR_JOB, \
+	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", FOR_CONFIG | FOR_CHECK | FOR_DO | FOR_JOB, \
 	  false, "text", "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
 	  "table to print in single-table formats: nodes, resources, problems, servers and " \

@@ -387,6 +387,7 @@ static size_t settings_max_words(unsigned command)
 	case FOR_REPORT:
 	case FOR_REVIEW:
 	case FOR_REPLAY: return 1;
+	case FOR_CONFIG:
 	case FOR_DIFF: return 2;
 	case FOR_INCIDENT: return 3;
 	case FOR_JOB:

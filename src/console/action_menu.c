@@ -311,6 +311,7 @@ static void offer_pages(struct act_choices *choices)
 		const char *note;
 		char letter;
 	} pages[] = {
+		{ "config", "Show the configuration", 'c' },
 		{ "review", "Check the configuration for risks", 'v' },
 		{ "jobs", "Run a multi-step procedure, such as a rolling patch or replica recovery",
 		  'j' },

@@ -17,24 +17,8 @@
 #include "model/problem.h"
 #include "parsers/corosync_conf.h"
 #include "parsers/machine.h"
+#include "placement/bond.h"
 #include "review/finding.h"
-
-struct cib_constraint;
-
-/* A colocation: `first` runs with `then`. An order: `first` comes before `then`. Both are indices into cib.resources. */
-struct bond {
-	const struct cib_constraint *constraint;
-	uint32_t first;
-	uint32_t then;
-	const char *first_role; /* action of an order; NULL: start, or any role */
-	const char *then_role;
-	int32_t score; /* of an order: 1 if it is mandatory, else 0 */
-};
-
-struct bonds {
-	const struct bond *items;
-	size_t count;
-};
 
 struct review;
 

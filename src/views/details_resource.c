@@ -12,6 +12,7 @@
 #include "model/tri.h"
 #include "mounts/mounts.h"
 #include "tables/words.h"
+#include "views/configuration.h"
 #include "views/details_page.h"
 
 /* Members of a large clone; the view of the resources has all. */
@@ -223,6 +224,19 @@ static void add_configured_constraints(struct details *d, const struct cluster_r
 		details_say(d, ROLE_DIM, "None.");
 }
 
+static void details_resource_dependencies(struct details *d, const struct cluster_resource *r)
+{
+	if (r->cib == NULL)
+		return;
+	const struct listing listing = listing_dependencies(d->cluster->cib, r->cib, d->arena);
+	for (size_t i = 0; i < listing.count; i++) {
+		if (listing.lines[i].kind == LISTING_HEADING)
+			details_section_cib(d, listing.lines[i].text);
+		else
+			view_configuration_add(d->page, d->cluster, &listing.lines[i]);
+	}
+}
+
 /* The application that this resource is, or that it is around or an instance of. */
 static void add_application(struct details *d, size_t index)
 {
@@ -273,6 +287,7 @@ void details_resource(struct details *d, size_t index)
 	if (name != NULL)
 		add_asked_constraints(d, name);
 	add_configured_constraints(d, r);
+	details_resource_dependencies(d, r);
 	details_history(d, index);
 	details_traffic(d, index);
 	details_configuration(d, index);

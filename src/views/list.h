@@ -15,6 +15,7 @@
 	X(clusters_view) \
 	X(details_view) \
 	X(logs_view) \
+	X(configuration_view) \
 	X(review_view) \
 	X(jobs_view) \
 	X(help_view)

@@ -47,6 +47,8 @@ complete --do-complete "$argv[2..-1]"
 TOOLS = {
     "crm_node": "printf '1 node1 member\\n2 node2 member\\n'",
     "crm_resource": "printf 'web\\nmail\\n'",
+    "crm_mon": f"cat '{SOURCE}/tests/fixtures/lab/why/crm_mon.xml'",
+    "cibadmin": f"cat '{SOURCE}/tests/fixtures/lab/why/cib.xml'",
 }
 
 
@@ -82,8 +84,18 @@ class Completion(Case):
         # A file's name is the shell's to complete.
         self.assertEqual(self.completed("--config", "=", "x"), [])
 
+    def check_configured(self, ask):
+        self.assertEqual(ask("config", "const"), ["constraints"])
+        self.assertEqual(ask("do", "set-property", "no-q"), ["no-quorum-policy"])
+        self.assertEqual(ask("do", "set-meta", "batch", "migration-"), ["migration-threshold"])
+        self.assertEqual(ask("do", "delete-attribute", "node1", "roo"), ["room"])
+
+    def test_names_come_from_the_configuration(self):
+        self.check_configured(self.completed)
+
     def check_others(self, ask):
         """What zsh and fish are asked in the same words; each is given whole options."""
+        self.check_configured(ask)
         self.assertIn("rehearse", ask(""))
         self.assertEqual(ask("sn"), ["snapshot"])
         self.assertEqual(ask("do", "unst"), ["unstandby"])

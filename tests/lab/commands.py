@@ -158,7 +158,11 @@ def command_set_parameter(lab):
 
 @command("set-meta", "delete-meta")
 def command_meta(lab):
-    there_and_back(lab, ["set-meta", "web", "failure-timeout", "10min"], lambda: same(meta(lab, "web-ip", "failure-timeout"), "10min"))
+    def inherited():
+        same(meta(lab, "web-ip", "failure-timeout"), "10min")
+        assert "failure-timeout=10min  (from web)" in lab.out("node1", lab.holter, "config", "web-ip")
+
+    there_and_back(lab, ["set-meta", "web", "failure-timeout", "10min"], inherited)
     with restored(lab, "crm_resource --meta --resource=mail --delete-parameter=priority"):
         lab.out("node1", "crm_resource", "--meta", "--resource=mail", "--set-parameter=priority", "--parameter-value=-1")
         lab.wait("stable")

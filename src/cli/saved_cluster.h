@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The last state of a cluster in a saved CIB, a support archive or a recording. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+
+struct settings;
+
+struct saved_cluster {
+	struct past *past;
+	struct scene *scene;
+	struct cluster *cluster; /* has a CIB */
+	int64_t at_ms; /* or CLOCK_UNKNOWN */
+};
+
+/* False with `err` if the path cannot be read or has no configuration; there is nothing to close then. */
+bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings, const char *path, struct error *err);
+void saved_cluster_close(struct saved_cluster *saved);
