@@ -23,19 +23,25 @@ static bool cli_configuration_is_path(const char *word)
 {
 	struct stat st;
 	const char *suffix = strrchr(word, '.');
-	return strchr(word, '/') != NULL || (suffix != NULL && (strcmp(suffix, ".xml") == 0 || stat(word, &st) == 0));
+	return strchr(word, '/') != NULL ||
+	       (suffix != NULL && (strcmp(suffix, ".xml") == 0 || stat(word, &st) == 0));
 }
 
-static int cli_configuration_print(const struct settings *settings, const struct cib *cib, const char *name, const char *cluster, int64_t at_ms)
+static int cli_configuration_print(const struct settings *settings, const struct cib *cib,
+				   const char *name, const char *cluster, int64_t at_ms)
 {
 	struct error err;
-	struct configuration_report report = { .cluster = cluster, .at_ms = at_ms, .arena = settings->arena };
+	struct configuration_report report = { .cluster = cluster,
+					       .at_ms = at_ms,
+					       .arena = settings->arena };
 	bool ok = selection_make(&report.selection, cib, name, report.arena, &err) &&
-		  configuration_write(&report, settings_text(settings, OPT_CHECK_FORMAT), stdout, &err);
+		  configuration_write(&report, settings_text(settings, OPT_CHECK_FORMAT), stdout,
+				      &err);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }
 
-static int cli_configuration_saved(const struct settings *settings, const char *name, const char *path)
+static int cli_configuration_saved(const struct settings *settings, const char *name,
+				   const char *path)
 {
 	struct error err;
 	struct saved_cluster saved;
@@ -46,12 +52,14 @@ static int cli_configuration_saved(const struct settings *settings, const char *
 	return status;
 }
 
-static int cli_configuration_read(const struct settings *settings, const struct world *world, const char *name)
+static int cli_configuration_read(const struct settings *settings, const struct world *world,
+				  const char *name)
 {
 	struct error err;
 	const struct world_cluster *wc = &world->clusters[0];
 	if (wc->cluster != NULL && wc->cluster->cib != NULL)
-		return cli_configuration_print(settings, wc->cluster->cib, name, wc->name, world->now_ms);
+		return cli_configuration_print(settings, wc->cluster->cib, name, wc->name,
+					       world->now_ms);
 	if (wc->cluster == NULL || lookup_pacemaker(wc->cluster, &err))
 		error_set(&err, "the CIB is unavailable");
 	error_prefix(&err, "could not read the Pacemaker configuration");
@@ -61,8 +69,11 @@ static int cli_configuration_read(const struct settings *settings, const struct 
 static int cli_configuration_live(const struct settings *settings, const char *name)
 {
 	struct error err;
-	const struct read_once_options options = { .timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS) };
-	struct read_once *reading = settings_check_one_cluster(settings, &err) ? read_once_run(settings, &options, &err) : NULL;
+	const struct read_once_options options = { .timeout_ms = settings_ms(settings, OPT_TIMEOUT,
+									     TIMEOUT_MS) };
+	struct read_once *reading = settings_check_one_cluster(settings, &err)
+					    ? read_once_run(settings, &options, &err)
+					    : NULL;
 	if (reading == NULL)
 		return error_tell(&err, EXIT_USAGE);
 	int status = 128 + read_once_signal(reading);
@@ -79,7 +90,8 @@ int cli_configuration_run(const struct settings *settings)
 	const char *first = settings->word_count > 0 ? settings->words[0] : NULL;
 	const char *second = settings->word_count > 1 ? settings->words[1] : NULL;
 	clock_show_zone(settings_zone(settings));
-	if (first != NULL && cli_configuration_is_path(first) && (second == NULL || !cli_configuration_is_path(second)))
+	if (first != NULL && cli_configuration_is_path(first) &&
+	    (second == NULL || !cli_configuration_is_path(second)))
 		return cli_configuration_saved(settings, second, first);
 	if (second != NULL)
 		return cli_configuration_saved(settings, first, second);

@@ -500,7 +500,9 @@ static int review_path(const struct settings *settings, const char *path)
 	struct saved_cluster saved;
 	if (!saved_cluster_open(&saved, settings, path, &err))
 		return error_tell(&err, EXIT_NOT_READ);
-	struct review_report report = { .cluster = path, .name = settings->clusters[0].name, .at_ms = saved.at_ms };
+	struct review_report report = { .cluster = path,
+					.name = settings->clusters[0].name,
+					.at_ms = saved.at_ms };
 	int status = review_cluster(settings, saved.cluster, saved.past, &report);
 	saved_cluster_close(&saved);
 	return status;

@@ -20,7 +20,8 @@ static int64_t saved_cluster_last_ms(const struct past *past)
 	return CLOCK_UNKNOWN;
 }
 
-bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings, const char *path, struct error *err)
+bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
+			const char *path, struct error *err)
 {
 	saved->past = past_open(path, err);
 	if (saved->past == NULL)

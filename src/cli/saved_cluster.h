@@ -20,5 +20,6 @@ struct saved_cluster {
 };
 
 /* False with `err` if the path cannot be read or has no configuration; there is nothing to close then. */
-bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings, const char *path, struct error *err);
+bool saved_cluster_open(struct saved_cluster *saved, const struct settings *settings,
+			const char *path, struct error *err);
 void saved_cluster_close(struct saved_cluster *saved);

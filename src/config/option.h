@@ -137,8 +137,8 @@ enum option_type {
 	  FOR_INCIDENT, false, "text", "output format") \
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
 	  FOR_SNAPSHOT, false, "text", "output format") \
-	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", FOR_CONFIG | FOR_CHECK | FOR_DO | FOR_JOB, \
-	  false, "text", "output format") \
+	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", \
+	  FOR_CONFIG | FOR_CHECK | FOR_DO | FOR_JOB, false, "text", "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
 	  "table to print in single-table formats: nodes, resources, problems, servers and " \
 	  "others for snapshot; availability or interruptions for report") \

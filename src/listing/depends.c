@@ -31,7 +31,8 @@ struct child {
 	bool is_new; /* it is nowhere else in the tree */
 };
 
-bool depends_is_within(const struct cib *cib, const struct cib_resource *r, const struct cib_resource *whole)
+bool depends_is_within(const struct cib *cib, const struct cib_resource *r,
+		       const struct cib_resource *whole)
 {
 	while (r != whole && r->parent >= 0)
 		r = &cib->resources[r->parent];
@@ -67,7 +68,8 @@ static void depends_index(struct walk *w, enum cib_constraint_kind kind)
 static struct child *depends_child(struct walk *w, struct vec *children, size_t resource)
 {
 	if (w->child_of[resource] == 0) {
-		VEC_ADD(children, struct child, .item.resource = &w->cib->resources[resource], .is_new = !w->is_listed[resource]);
+		VEC_ADD(children, struct child, .item.resource = &w->cib->resources[resource],
+			.is_new = !w->is_listed[resource]);
 		w->child_of[resource] = children->count;
 		w->is_listed[resource] = true;
 	}
@@ -80,11 +82,14 @@ static void depends_add_members(struct walk *w, const struct cib_resource *r, st
 	const struct cib *cib = w->cib;
 	const struct cib_resource *group = r->parent < 0 ? NULL : &cib->resources[r->parent];
 	if (group == NULL || group->kind != CIB_GROUP ||
-	    (value_tri(cib_own_value(&group->meta, "ordered")) == TRI_FALSE && value_tri(cib_value(&group->meta, "collocated")) == TRI_FALSE))
+	    (value_tri(cib_own_value(&group->meta, "ordered")) == TRI_FALSE &&
+	     value_tri(cib_value(&group->meta, "collocated")) == TRI_FALSE))
 		return;
 	ptrdiff_t step = w->direction == DEPENDS_ON ? -1 : 1;
 	for (ptrdiff_t at = r - cib->resources + step;
-	     at < (ptrdiff_t)cib->resource_count && cib->resources[at].parent == r->parent && !w->is_listed[at]; at += step)
+	     at < (ptrdiff_t)cib->resource_count && cib->resources[at].parent == r->parent &&
+	     !w->is_listed[at];
+	     at += step)
 		depends_child(w, children, (size_t)at)->item.group = group;
 }
 
@@ -92,10 +97,13 @@ static void depends_add_members(struct walk *w, const struct cib_resource *r, st
 static void depends_add_bonds(struct walk *w, const struct cib_resource *r, struct vec *children)
 {
 	const struct cib *cib = w->cib;
-	for (struct edge *edge = w->edges[depends_outermost(cib, (uint32_t)(r - cib->resources))]; edge != NULL; edge = edge->next) {
+	for (struct edge *edge = w->edges[depends_outermost(cib, (uint32_t)(r - cib->resources))];
+	     edge != NULL; edge = edge->next) {
 		const struct cib_resource *near = &cib->resources[edge->near];
-		bool is_related = depends_is_within(cib, r, near) || depends_is_within(cib, near, r);
-		if (edge->is_listed || !is_related || depends_is_within(cib, &cib->resources[edge->far], r))
+		bool is_related =
+			depends_is_within(cib, r, near) || depends_is_within(cib, near, r);
+		if (edge->is_listed || !is_related ||
+		    depends_is_within(cib, &cib->resources[edge->far], r))
 			continue;
 		edge->is_listed = true;
 		VEC_PUSH(&depends_child(w, children, edge->far)->bonds, struct bond, *edge->bond);
@@ -124,7 +132,8 @@ static void depends_walk(struct walk *w, const struct cib_resource *r, int depth
 	vec_done(&children);
 }
 
-struct dependencies depends_tree(const struct cib *cib, const struct cib_resource *root, enum depends_direction direction, struct arena *arena)
+struct dependencies depends_tree(const struct cib *cib, const struct cib_resource *root,
+				 enum depends_direction direction, struct arena *arena)
 {
 	struct walk w = {
 		.cib = cib,

@@ -44,10 +44,12 @@ struct effective_context {
 };
 
 /* Parameters, utilization or node attributes. `r` is their resource, or NULL. */
-struct effectives effective_pairs(const struct effective_context *c, const struct cib_resource *r, const struct cib_pairs *pairs);
+struct effectives effective_pairs(const struct effective_context *c, const struct cib_resource *r,
+				  const struct cib_pairs *pairs);
 
 /* Defaults, whose rules depend on the resource. */
-struct effectives effective_defaults(const struct effective_context *c, const struct cib_pairs *pairs);
+struct effectives effective_defaults(const struct effective_context *c,
+				     const struct cib_pairs *pairs);
 
 struct effectives effective_meta(const struct effective_context *c, const struct cib_resource *r);
 struct effectives effective_properties(const struct effective_context *c);
@@ -59,7 +61,8 @@ struct effective_operation {
 };
 
 /* The operations of a resource; with c->builtin also start and stop, which Pacemaker runs in any case. */
-const struct effective_operation *effective_operations(const struct effective_context *c, const struct cib_resource *r, size_t *count);
+const struct effective_operation *effective_operations(const struct effective_context *c,
+						       const struct cib_resource *r, size_t *count);
 
 /* "own", "parent" …, as in the JSON. */
 const char *effective_origin_name(enum effective_origin origin);

@@ -20,23 +20,31 @@
 struct writer {
 	struct effective_context c;
 	struct vec lines; /* struct listing_line */
-	const char *heading; /* that is written before the next line, so that an empty section has none */
+	const char *
+		heading; /* that is written before the next line, so that an empty section has none */
 };
 
 static void listing_add(struct writer *w, struct listing_line line)
 {
 	if (w->heading != NULL) {
-		VEC_ADD(&w->lines, struct listing_line, .kind = LISTING_HEADING, .has_gap = true, .label = "", .text = w->heading);
+		VEC_ADD(&w->lines, struct listing_line, .kind = LISTING_HEADING, .has_gap = true,
+			.label = "", .text = w->heading);
 		line.has_gap = false;
 	}
 	w->heading = NULL;
 	VEC_PUSH(&w->lines, struct listing_line, line);
 }
 
-static void listing_row(struct writer *w, int indent, const char *label, const char *text, const char *note)
+static void listing_row(struct writer *w, int indent, const char *label, const char *text,
+			const char *note)
 {
-	listing_add(w, (struct listing_line){ .kind = LISTING_ROW, .indent = indent, .text_indent = indent + (label == NULL ? 0 : LABEL_WIDTH),
-					      .label = text_or(label, ""), .text = text, .note = note });
+	listing_add(
+		w, (struct listing_line){ .kind = LISTING_ROW,
+					  .indent = indent,
+					  .text_indent = indent + (label == NULL ? 0 : LABEL_WIDTH),
+					  .label = text_or(label, ""),
+					  .text = text,
+					  .note = note });
 }
 
 static struct listing listing_end(struct writer *w)
@@ -65,26 +73,30 @@ static const char *listing_origin(const struct writer *w, const struct effective
 	else if (v->from != NULL)
 		bytes_printf(&text, "from %s", v->from);
 	if (v->rule != NULL)
-		bytes_printf(&text, "%sif %s", text.len == 0 ? "" : " ", phrase_rule(v->rule, w->c.arena));
+		bytes_printf(&text, "%sif %s", text.len == 0 ? "" : " ",
+			     phrase_rule(v->rule, w->c.arena));
 	if (v->applies == TRI_FALSE)
 		bytes_printf(&text, "%snot in effect", text.len == 0 ? "" : ", ");
 	return text.len == 0 ? NULL : arena_take(w->c.arena, &text);
 }
 
-static void listing_value(struct writer *w, int indent, const char *label, const struct effective *v)
+static void listing_value(struct writer *w, int indent, const char *label,
+			  const struct effective *v)
 {
 	struct bytes text = { 0 };
 	listing_append_value(&text, v);
 	listing_row(w, indent, label, arena_take(w->c.arena, &text), listing_origin(w, v));
 }
 
-static void listing_values(struct writer *w, int indent, const char *label, struct effectives values)
+static void listing_values(struct writer *w, int indent, const char *label,
+			   struct effectives values)
 {
 	for (size_t i = 0; i < values.count; i++)
 		listing_value(w, indent, i == 0 ? label : "", &values.items[i]);
 }
 
-static void listing_operation(struct writer *w, int indent, const char *label, const struct effective_operation *op)
+static void listing_operation(struct writer *w, int indent, const char *label,
+			      const struct effective_operation *op)
 {
 	struct bytes text = { 0 };
 	struct bytes note = { 0 };
@@ -104,12 +116,14 @@ static void listing_operation(struct writer *w, int indent, const char *label, c
 
 /* Resources. */
 
-static const char *listing_resource_kind(const struct writer *w, const struct cib_resource *r, bool names_parent)
+static const char *listing_resource_kind(const struct writer *w, const struct cib_resource *r,
+					 bool names_parent)
 {
 	struct bytes text = { 0 };
 	if (r->kind == CIB_CLONE && (r->is_master || value_true(cib_value(&r->meta, "promotable"))))
 		bytes_append_string(&text, "promotable ");
-	bytes_append_string(&text, r->kind == CIB_PRIMITIVE ? text_or(r->agent, "primitive") : cib_kind_name(r->kind));
+	bytes_append_string(&text, r->kind == CIB_PRIMITIVE ? text_or(r->agent, "primitive")
+							    : cib_kind_name(r->kind));
 	if (r->kind == CIB_TEMPLATE && r->agent != NULL)
 		bytes_printf(&text, " for %s", r->agent);
 	if (r->template_id != NULL)
@@ -126,14 +140,22 @@ static void listing_resource(struct writer *w, const struct cib_resource *r, int
 	const struct effective_context *c = &w->c;
 	int indent = STEP * (depth + 1);
 	size_t count;
-	listing_add(w, (struct listing_line){ .kind = LISTING_TITLE, .has_gap = depth == 0, .indent = indent, .text_indent = indent, .label = "",
-					      .text = r->id, .note = listing_resource_kind(w, r, depth == 0), .resource = r->id });
+	listing_add(w, (struct listing_line){ .kind = LISTING_TITLE,
+					      .has_gap = depth == 0,
+					      .indent = indent,
+					      .text_indent = indent,
+					      .label = "",
+					      .text = r->id,
+					      .note = listing_resource_kind(w, r, depth == 0),
+					      .resource = r->id });
 	indent += STEP;
 	if (r->description != NULL)
 		listing_row(w, indent, "description", r->description, NULL);
 	for (size_t i = 0; i < r->container.count; i++)
 		listing_row(w, indent, i == 0 ? "container" : "",
-			    arena_printf(c->arena, "%s %s", r->container.items[i].name, r->container.items[i].value), NULL);
+			    arena_printf(c->arena, "%s %s", r->container.items[i].name,
+					 r->container.items[i].value),
+			    NULL);
 	listing_values(w, indent, "parameters", effective_pairs(c, r, &r->parameters));
 	listing_values(w, indent, "meta", effective_meta(c, r));
 	listing_values(w, indent, "utilization", effective_pairs(c, r, &r->utilization));
@@ -155,7 +177,8 @@ static void listing_resources(struct writer *w, const struct selection *s, bool 
 		if (!s->resources[i] || is_fencing != fencing)
 			continue;
 		/* No schema allows a deeper one. */
-		for (int32_t up = r->parent; up >= 0 && s->resources[up] && depth < 4; up = cib->resources[up].parent)
+		for (int32_t up = r->parent; up >= 0 && s->resources[up] && depth < 4;
+		     up = cib->resources[up].parent)
 			depth++;
 		w->c.builtin = r == s->resource;
 		listing_resource(w, r, depth);
@@ -199,7 +222,8 @@ static const char *listing_ties(const struct dependency *d, struct arena *arena)
 	return arena_take(arena, &text);
 }
 
-static void listing_tree(struct writer *w, const struct cib_resource *root, enum depends_direction direction)
+static void listing_tree(struct writer *w, const struct cib_resource *root,
+			 enum depends_direction direction)
 {
 	const struct dependencies tree = depends_tree(w->c.cib, root, direction, w->c.arena);
 	bool is_open[DEPENDS_DEPTH_MAX] = { false };
@@ -211,13 +235,18 @@ static void listing_tree(struct writer *w, const struct cib_resource *root, enum
 			bytes_append_string(&branches, is_open[level] ? "│  " : "   ");
 		bytes_append_string(&branches, d->is_last ? "└─" : "├─");
 		is_open[d->depth] = !d->is_last;
-		listing_add(w, (struct listing_line){ .kind = LISTING_ROW, .indent = STEP, .text_indent = STEP + 3 * (d->depth + 1),
-						      .label = arena_take(w->c.arena, &branches), .text = d->resource->id,
-						      .note = listing_ties(d, w->c.arena), .resource = d->resource->id });
+		listing_add(w, (struct listing_line){ .kind = LISTING_ROW,
+						      .indent = STEP,
+						      .text_indent = STEP + 3 * (d->depth + 1),
+						      .label = arena_take(w->c.arena, &branches),
+						      .text = d->resource->id,
+						      .note = listing_ties(d, w->c.arena),
+						      .resource = d->resource->id });
 	}
 }
 
-struct listing listing_dependencies(const struct cib *cib, const struct cib_resource *r, struct arena *arena)
+struct listing listing_dependencies(const struct cib *cib, const struct cib_resource *r,
+				    struct arena *arena)
 {
 	struct writer w = { .c = { .cib = cib, .arena = arena } };
 	listing_tree(&w, r, DEPENDS_ON);
@@ -234,7 +263,9 @@ static void listing_constraints(struct writer *w, const struct selection *s)
 		for (size_t i = 0; i < s->cib->constraint_count; i++) {
 			const struct cib_constraint *c = &s->cib->constraints[i];
 			if (s->constraints[i] && (int)c->kind == kind)
-				listing_row(w, STEP, cib_constraint_kind_name(c->kind), phrase_constraint(c, w->c.arena), text_or(c->id, "no id"));
+				listing_row(w, STEP, cib_constraint_kind_name(c->kind),
+					    phrase_constraint(c, w->c.arena),
+					    text_or(c->id, "no id"));
 		}
 	}
 }
@@ -247,10 +278,15 @@ static void listing_levels(struct writer *w, const struct selection *s)
 		if (!s->levels[i])
 			continue;
 		listing_add(w, (struct listing_line){
-			.kind = LISTING_ROW, .has_gap = is_first, .indent = STEP, .text_indent = STEP + LABEL_WIDTH,
-			.label = arena_printf(w->c.arena, "level %d", level->index),
-			.text = arena_printf(w->c.arena, "%s by %s", phrase_level_target(level, w->c.arena), text_or(level->devices, "?")),
-			.note = level->id });
+				       .kind = LISTING_ROW,
+				       .has_gap = is_first,
+				       .indent = STEP,
+				       .text_indent = STEP + LABEL_WIDTH,
+				       .label = arena_printf(w->c.arena, "level %d", level->index),
+				       .text = arena_printf(w->c.arena, "%s by %s",
+							    phrase_level_target(level, w->c.arena),
+							    text_or(level->devices, "?")),
+				       .note = level->id });
 		is_first = false;
 	}
 }
@@ -263,10 +299,19 @@ static void listing_nodes(struct writer *w, const struct selection *s)
 		if (!s->nodes[i])
 			continue;
 		listing_add(w, (struct listing_line){
-			.kind = LISTING_TITLE, .indent = STEP, .text_indent = STEP, .label = "", .text = text_or(node->name, "?"),
-			.note = same_text(node->type, "remote") ? "remote" : arena_printf(w->c.arena, "id %s", text_or(node->id, "?")) });
-		listing_values(w, 2 * STEP, "attributes", effective_pairs(&w->c, NULL, &node->attributes));
-		listing_values(w, 2 * STEP, "utilization", effective_pairs(&w->c, NULL, &node->utilization));
+				       .kind = LISTING_TITLE,
+				       .indent = STEP,
+				       .text_indent = STEP,
+				       .label = "",
+				       .text = text_or(node->name, "?"),
+				       .note = same_text(node->type, "remote")
+						       ? "remote"
+						       : arena_printf(w->c.arena, "id %s",
+								      text_or(node->id, "?")) });
+		listing_values(w, 2 * STEP, "attributes",
+			       effective_pairs(&w->c, NULL, &node->attributes));
+		listing_values(w, 2 * STEP, "utilization",
+			       effective_pairs(&w->c, NULL, &node->utilization));
 	}
 }
 
@@ -298,12 +343,14 @@ static void listing_properties(struct writer *w, const struct selection *s)
 		return;
 	w->heading = "Defaults";
 	listing_values(w, STEP, "resources", effective_defaults(&w->c, &s->cib->resource_defaults));
-	listing_values(w, STEP, "operations", effective_defaults(&w->c, &s->cib->operation_defaults));
+	listing_values(w, STEP, "operations",
+		       effective_defaults(&w->c, &s->cib->operation_defaults));
 }
 
 struct listing listing_make(const struct selection *s, int64_t now_s, struct arena *arena)
 {
-	struct writer w = { .c = { .cib = s->cib, .now_s = now_s, .arena = arena }, .heading = "Resources" };
+	struct writer w = { .c = { .cib = s->cib, .now_s = now_s, .arena = arena },
+			    .heading = "Resources" };
 	listing_resources(&w, s, false);
 	w.heading = "Fencing";
 	listing_resources(&w, s, true);

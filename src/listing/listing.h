@@ -36,4 +36,5 @@ struct listing {
 struct listing listing_make(const struct selection *selection, int64_t now_s, struct arena *arena);
 
 /* Only the trees of what a resource depends on, and of what depends on it. */
-struct listing listing_dependencies(const struct cib *cib, const struct cib_resource *r, struct arena *arena);
+struct listing listing_dependencies(const struct cib *cib, const struct cib_resource *r,
+				    struct arena *arena);

@@ -35,13 +35,15 @@ static void phrase_add_expression(struct bytes *out, const struct cib_expression
 	case CIB_EXPRESSION_ATTRIBUTE:
 		bytes_append_string(out, text_or(e->attribute, "?"));
 		phrase_add(out, " ", e->operation);
-		phrase_add(out, " ", same_text(e->value_source, "literal") ? NULL : e->value_source);
+		phrase_add(out, " ",
+			   same_text(e->value_source, "literal") ? NULL : e->value_source);
 		phrase_add(out, " ", e->value);
 		phrase_add(out, " as ", same_text(e->type, "string") ? NULL : e->type);
 		break;
 	case CIB_EXPRESSION_DATE: phrase_add_date(out, e); break;
 	case CIB_EXPRESSION_RESOURCE:
-		bytes_printf(out, "agent is %s:%s:%s", text_or(e->agent[0], "*"), text_or(e->agent[1], "*"), text_or(e->agent[2], "*"));
+		bytes_printf(out, "agent is %s:%s:%s", text_or(e->agent[0], "*"),
+			     text_or(e->agent[1], "*"), text_or(e->agent[2], "*"));
 		break;
 	case CIB_EXPRESSION_OPERATION:
 		bytes_printf(out, "operation is %s", text_or(e->name, "?"));
@@ -111,7 +113,8 @@ static bool phrase_is_plain_location(const struct cib_constraint *c)
 		if (c->rules->expressions[i].start != NULL)
 			return false;
 	}
-	return c->node != NULL && c->rules->score_attribute == NULL && c->rules->expression_count == known;
+	return c->node != NULL && c->rules->score_attribute == NULL &&
+	       c->rules->expression_count == known;
 }
 
 static void phrase_add_location(struct bytes *out, const struct cib_constraint *c)
@@ -167,5 +170,6 @@ const char *phrase_level_target(const struct cib_level *level, struct arena *are
 		return level->target;
 	if (level->target_pattern != NULL)
 		return arena_printf(arena, "nodes matching %s", level->target_pattern);
-	return arena_printf(arena, "nodes with %s=%s", text_or(level->target_attribute, "?"), text_or(level->target_value, "?"));
+	return arena_printf(arena, "nodes with %s=%s", text_or(level->target_attribute, "?"),
+			    text_or(level->target_value, "?"));
 }

@@ -14,9 +14,11 @@
 #include "model/cib_option.h"
 #include "model/names.h"
 
-static const char *const sections[] = { "resources", "constraints", "properties", "defaults", "fencing", "nodes", "tags" };
+static const char *const sections[] = { "resources", "constraints", "properties", "defaults",
+					"fencing",   "nodes",       "tags" };
 
-static const struct cib_resource *selection_outermost(const struct cib *cib, const struct cib_resource *r)
+static const struct cib_resource *selection_outermost(const struct cib *cib,
+						      const struct cib_resource *r)
 {
 	while (r->parent >= 0)
 		r = &cib->resources[r->parent];
@@ -42,13 +44,15 @@ bool selection_has_property(const struct selection *s, const char *name)
 }
 
 /* Whether an id in a constraint, which may be NULL, names the resource, one around it or one within it. */
-static bool selection_is_related(const struct cib *cib, const char *id, const struct cib_resource *r)
+static bool selection_is_related(const struct cib *cib, const char *id,
+				 const struct cib_resource *r)
 {
 	size_t count = 0;
 	const char *const *ids = id == NULL ? NULL : cib_expand(&cib->tags, &id, &count);
 	for (size_t i = 0; i < count; i++) {
 		const struct cib_resource *named = cib_resource_find(cib, ids[i]);
-		if (named != NULL && (depends_is_within(cib, r, named) || depends_is_within(cib, named, r)))
+		if (named != NULL &&
+		    (depends_is_within(cib, r, named) || depends_is_within(cib, named, r)))
 			return true;
 	}
 	return same_text(id, r->id);
@@ -68,7 +72,8 @@ static bool selection_matches(const char *pattern, const char *id)
 	return matches != is_inverted;
 }
 
-static bool selection_constrains(const struct cib *cib, const struct cib_constraint *c, const struct cib_resource *r)
+static bool selection_constrains(const struct cib *cib, const struct cib_constraint *c,
+				 const struct cib_resource *r)
 {
 	for (size_t s = 0; s < c->set_count; s++) {
 		for (size_t i = 0; i < c->sets[s].resource_count; i++) {
@@ -77,7 +82,8 @@ static bool selection_constrains(const struct cib *cib, const struct cib_constra
 		}
 	}
 	return selection_is_related(cib, c->resource, r) || selection_is_related(cib, c->with, r) ||
-	       (c->pattern != NULL && selection_matches(c->pattern, selection_outermost(cib, r)->id));
+	       (c->pattern != NULL &&
+		selection_matches(c->pattern, selection_outermost(cib, r)->id));
 }
 
 static bool selection_is_section(const struct selection *s, const char *section)
@@ -105,28 +111,35 @@ static void selection_mark(struct selection *s)
 		const struct cib_resource *r = &cib->resources[i];
 		if (r->parent < 0)
 			is_fencing = selection_is_fencing(cib, r);
-		s->resources[i] = selection_is_section(s, is_fencing ? "fencing" : "resources") || (named != NULL && depends_is_within(cib, r, named));
+		s->resources[i] = selection_is_section(s, is_fencing ? "fencing" : "resources") ||
+				  (named != NULL && depends_is_within(cib, r, named));
 	}
 	for (size_t i = 0; i < cib->constraint_count; i++) {
 		const struct cib_constraint *c = &cib->constraints[i];
-		s->constraints[i] = selection_is_section(s, "constraints") || same_text(c->id, s->name) || same_text(c->node, s->name) ||
-				    same_text(c->ticket, s->name) || same_text(c->resource, s->name) || same_text(c->with, s->name) ||
-				    (named != NULL && selection_constrains(cib, c, named));
+		s->constraints[i] =
+			selection_is_section(s, "constraints") || same_text(c->id, s->name) ||
+			same_text(c->node, s->name) || same_text(c->ticket, s->name) ||
+			same_text(c->resource, s->name) || same_text(c->with, s->name) ||
+			(named != NULL && selection_constrains(cib, c, named));
 	}
 	for (size_t i = 0; i < cib->node_count; i++)
-		s->nodes[i] = selection_is_section(s, "nodes") || same_text(cib->nodes[i].name, s->name);
+		s->nodes[i] =
+			selection_is_section(s, "nodes") || same_text(cib->nodes[i].name, s->name);
 	for (size_t i = 0; i < cib->level_count; i++) {
 		const struct cib_level *level = &cib->levels[i];
-		s->levels[i] = selection_is_section(s, "fencing") || same_text(level->id, s->name) || same_text(level->target, s->name) ||
+		s->levels[i] = selection_is_section(s, "fencing") ||
+			       same_text(level->id, s->name) || same_text(level->target, s->name) ||
 			       (named != NULL && selection_has_device(level, named->id));
 	}
 	/* The CIB's list also has the templates. */
 	for (size_t i = 0; i < cib->tags.count; i++) {
 		const char *id = cib->tags.items[i].id;
-		s->tags[i] = cib_resource_find(cib, id) == NULL && (selection_is_section(s, "tags") || same_text(id, s->name));
+		s->tags[i] = cib_resource_find(cib, id) == NULL &&
+			     (selection_is_section(s, "tags") || same_text(id, s->name));
 	}
 	s->properties = selection_is_section(s, "properties");
-	s->defaults = selection_is_section(s, "defaults") || text_is_choice("rsc_defaults|op_defaults", s->name);
+	s->defaults = selection_is_section(s, "defaults") ||
+		      text_is_choice("rsc_defaults|op_defaults", s->name);
 }
 
 static void selection_add_name(struct vec *names, const char *name)
@@ -155,7 +168,9 @@ static const char *const *selection_names(const struct cib *cib, struct arena *a
 		selection_add_name(&names, cib->tags.items[i].id);
 	for (size_t i = 0; i < cib->properties.count; i++)
 		selection_add_name(&names, cib->properties.items[i].name);
-	for (const char *const *name = cib_option_names(CIB_OPTION_PROPERTY, cib_features(cib->feature_set), arena); *name != NULL; name++)
+	for (const char *const *name =
+		     cib_option_names(CIB_OPTION_PROPERTY, cib_features(cib->feature_set), arena);
+	     *name != NULL; name++)
 		selection_add_name(&names, *name);
 	selection_add_name(&names, "rsc_defaults");
 	selection_add_name(&names, "op_defaults");
@@ -163,7 +178,8 @@ static const char *const *selection_names(const struct cib *cib, struct arena *a
 	return vec_give(&names, sizeof(const char *), arena);
 }
 
-static bool selection_check_name(const struct cib *cib, const char *name, struct arena *arena, struct error *err)
+static bool selection_check_name(const struct cib *cib, const char *name, struct arena *arena,
+				 struct error *err)
 {
 	const char *const *names = selection_names(cib, arena);
 	for (size_t i = 0; names[i] != NULL; i++) {
@@ -172,11 +188,17 @@ static bool selection_check_name(const struct cib *cib, const char *name, struct
 	}
 	const char *nearest = text_nearest(name, names);
 	if (nearest != NULL)
-		return error_set(err, "%s is not in the configuration; did you mean %s?", name, nearest);
-	return error_set(err, "%s is not in the configuration; specify an id, a node, a property, or one of resources, constraints, properties, defaults, fencing, nodes and tags", name);
+		return error_set(err, "%s is not in the configuration; did you mean %s?", name,
+				 nearest);
+	return error_set(
+		err,
+		"%s is not in the configuration; specify an id, a node, a property, or one of "
+		"resources, constraints, properties, defaults, fencing, nodes and tags",
+		name);
 }
 
-bool selection_make(struct selection *out, const struct cib *cib, const char *name, struct arena *arena, struct error *err)
+bool selection_make(struct selection *out, const struct cib *cib, const char *name,
+		    struct arena *arena, struct error *err)
 {
 	size_t resource = name == NULL ? MAP_NONE : name_find_instance(&cib->resource_ids, name);
 	if (name != NULL && resource == MAP_NONE && !selection_check_name(cib, name, arena, err))

@@ -26,7 +26,8 @@ struct selection {
 
 /* Selects everything that has the name: a section ("constraints"), a resource with its members and constraints, a constraint, a node, a
  * tag or a property. False with `err`, which names the nearest, if nothing has it. */
-bool selection_make(struct selection *out, const struct cib *cib, const char *name, struct arena *arena, struct error *err);
+bool selection_make(struct selection *out, const struct cib *cib, const char *name,
+		    struct arena *arena, struct error *err);
 
 bool selection_has_property(const struct selection *selection, const char *name);
 

@@ -22,7 +22,7 @@ void bond_add_named(const struct cib *cib, const char *id, struct vec *resources
 
 /* Adds a bond for each pair of members of two lists. */
 static void bond_bind(struct vec *bonds, const struct vec *first, const struct vec *then,
-		       struct bond like)
+		      struct bond like)
 {
 	const uint32_t *a = first->items;
 	const uint32_t *b = then->items;
@@ -40,7 +40,7 @@ static void bond_bind(struct vec *bonds, const struct vec *first, const struct v
 }
 
 static void bond_bind_named(const struct cib *cib, struct vec *bonds, const char *first,
-			     const char *then, struct bond like)
+			    const char *then, struct bond like)
 {
 	struct vec a = { 0 };
 	struct vec b = { 0 };
@@ -58,7 +58,7 @@ static const char *bond_role(const char *role)
 }
 
 static struct bond bond_between_sets(const struct cib_constraint *c, const struct cib_set *first,
-				      const struct cib_set *then, int32_t score)
+				     const struct cib_set *then, int32_t score)
 {
 	bool order = c->kind == CIB_ORDER;
 	return (struct bond){ .constraint = c,
@@ -67,8 +67,8 @@ static struct bond bond_between_sets(const struct cib_constraint *c, const struc
 			      .score = score };
 }
 
-static void bond_bind_sets(const struct cib *cib, struct vec *bonds,
-			    const struct cib_constraint *c, int32_t constraint_score)
+static void bond_bind_sets(const struct cib *cib, struct vec *bonds, const struct cib_constraint *c,
+			   int32_t constraint_score)
 {
 	for (size_t s = 0; s < c->set_count; s++) {
 		const struct cib_set *set = &c->sets[s];
@@ -80,15 +80,15 @@ static void bond_bind_sets(const struct cib *cib, struct vec *bonds,
 		/* In a colocation, a member runs with the one before it. */
 		for (size_t i = 1; set->sequential != TRI_FALSE && i < set->resource_count; i++)
 			bond_bind_named(cib, bonds, set->resources[order ? i - 1 : i],
-					 set->resources[order ? i : i - 1],
-					 bond_between_sets(c, set, set, score));
+					set->resources[order ? i : i - 1],
+					bond_between_sets(c, set, set, score));
 		for (size_t i = 0; i < set->resource_count; i++)
 			bond_add_named(cib, set->resources[i], &members);
 		for (size_t i = 0; s + 1 < c->set_count && i < set[1].resource_count; i++)
 			bond_add_named(cib, set[1].resources[i], &next);
 		if (s + 1 < c->set_count)
 			bond_bind(bonds, &members, &next,
-				   bond_between_sets(c, set, &set[1], score));
+				  bond_between_sets(c, set, &set[1], score));
 		vec_done(&members);
 		vec_done(&next);
 	}

@@ -23,7 +23,8 @@ static int64_t configuration_now_s(const struct configuration_report *report)
 /* Lines are never broken or cut, so that grep finds a value with its name, and an id can be copied. */
 static void configuration_put_line(FILE *out, const struct listing_line *line)
 {
-	fprintf(out, "%*s%s%*s", line->indent, "", line->label, line->text_indent - line->indent - text_width(line->label), "");
+	fprintf(out, "%*s%s%*s", line->indent, "", line->label,
+		line->text_indent - line->indent - text_width(line->label), "");
 	report_put(out, "", line->text, "");
 	report_put(out, "  (", line->note, ")");
 	fputc('\n', out);
@@ -33,7 +34,8 @@ static void configuration_text(FILE *out, const void *data)
 {
 	const struct configuration_report *report = data;
 	const struct cib *cib = report->selection.cib;
-	const struct listing listing = listing_make(&report->selection, configuration_now_s(report), report->arena);
+	const struct listing listing =
+		listing_make(&report->selection, configuration_now_s(report), report->arena);
 	struct sheet sheet = { .out = out };
 	report_put(out, "", report->cluster, "");
 	if (cib->epoch >= 0)
@@ -55,7 +57,8 @@ static void configuration_text(FILE *out, const void *data)
 		fputs("\nNothing is configured for this.\n", out);
 }
 
-static void configuration_emit_value(struct emitter *e, const struct effective *v, struct arena *arena)
+static void configuration_emit_value(struct emitter *e, const struct effective *v,
+				     struct arena *arena)
 {
 	emit_open(e, NULL, '{', true);
 	emit_text(e, "name", v->name);
@@ -68,7 +71,8 @@ static void configuration_emit_value(struct emitter *e, const struct effective *
 	emit_close(e);
 }
 
-static void configuration_emit_values(struct emitter *e, const char *key, struct effectives values, struct arena *arena)
+static void configuration_emit_values(struct emitter *e, const char *key, struct effectives values,
+				      struct arena *arena)
 {
 	emit_open(e, key, '[', false);
 	for (size_t i = 0; i < values.count; i++)
@@ -76,7 +80,8 @@ static void configuration_emit_values(struct emitter *e, const char *key, struct
 	emit_close(e);
 }
 
-static void configuration_emit_resource(struct emitter *e, const struct effective_context *c, const struct cib_resource *r)
+static void configuration_emit_resource(struct emitter *e, const struct effective_context *c,
+					const struct cib_resource *r)
 {
 	size_t count;
 	const struct effective_operation *operations = effective_operations(c, r, &count);
@@ -94,7 +99,8 @@ static void configuration_emit_resource(struct emitter *e, const struct effectiv
 	}
 	configuration_emit_values(e, "parameters", effective_pairs(c, r, &r->parameters), c->arena);
 	configuration_emit_values(e, "meta", effective_meta(c, r), c->arena);
-	configuration_emit_values(e, "utilization", effective_pairs(c, r, &r->utilization), c->arena);
+	configuration_emit_values(e, "utilization", effective_pairs(c, r, &r->utilization),
+				  c->arena);
 	emit_open(e, "operations", '[', false);
 	for (size_t i = 0; i < count; i++) {
 		emit_open(e, NULL, '{', false);
@@ -107,7 +113,8 @@ static void configuration_emit_resource(struct emitter *e, const struct effectiv
 	emit_close(e);
 }
 
-static void configuration_emit_constraint(struct emitter *e, const struct cib_constraint *c, struct arena *arena)
+static void configuration_emit_constraint(struct emitter *e, const struct cib_constraint *c,
+					  struct arena *arena)
 {
 	emit_open(e, NULL, '{', false);
 	emit_text(e, "id", c->id);
@@ -129,14 +136,17 @@ static void configuration_emit_constraint(struct emitter *e, const struct cib_co
 	emit_close(e);
 }
 
-static void configuration_emit_tree(struct emitter *e, const char *key, const struct configuration_report *report, enum depends_direction direction)
+static void configuration_emit_tree(struct emitter *e, const char *key,
+				    const struct configuration_report *report,
+				    enum depends_direction direction)
 {
 	const struct selection *s = &report->selection;
 	if (s->resource == NULL) {
 		emit_null(e, key);
 		return;
 	}
-	const struct dependencies tree = depends_tree(s->cib, s->resource, direction, report->arena);
+	const struct dependencies tree =
+		depends_tree(s->cib, s->resource, direction, report->arena);
 	for (size_t i = json_list(e, key); json_next(e, &i, tree.count);) {
 		const struct dependency *d = &tree.items[i];
 		emit_text(e, "resource", d->resource->id);
@@ -150,7 +160,8 @@ static void configuration_emit_tree(struct emitter *e, const char *key, const st
 	}
 }
 
-static void configuration_emit_nodes(struct emitter *e, const struct effective_context *c, const struct selection *s)
+static void configuration_emit_nodes(struct emitter *e, const struct effective_context *c,
+				     const struct selection *s)
 {
 	emit_open(e, "nodes", '[', false);
 	for (size_t i = 0; i < s->cib->node_count; i++) {
@@ -160,8 +171,10 @@ static void configuration_emit_nodes(struct emitter *e, const struct effective_c
 		emit_open(e, NULL, '{', false);
 		emit_text(e, "name", node->name);
 		emit_text(e, "id", node->id);
-		configuration_emit_values(e, "attributes", effective_pairs(c, NULL, &node->attributes), c->arena);
-		configuration_emit_values(e, "utilization", effective_pairs(c, NULL, &node->utilization), c->arena);
+		configuration_emit_values(e, "attributes",
+					  effective_pairs(c, NULL, &node->attributes), c->arena);
+		configuration_emit_values(e, "utilization",
+					  effective_pairs(c, NULL, &node->utilization), c->arena);
 		emit_close(e);
 	}
 	emit_close(e);
@@ -202,7 +215,8 @@ static void configuration_emit_tags(struct emitter *e, const struct selection *s
 	emit_close(e);
 }
 
-static void configuration_emit_properties(struct emitter *e, const struct effective_context *c, const struct selection *s)
+static void configuration_emit_properties(struct emitter *e, const struct effective_context *c,
+					  const struct selection *s)
 {
 	static const struct cib_pairs none;
 	const struct effectives properties = effective_properties(c);
@@ -212,15 +226,22 @@ static void configuration_emit_properties(struct emitter *e, const struct effect
 			configuration_emit_value(e, &properties.items[i], c->arena);
 	}
 	emit_close(e);
-	configuration_emit_values(e, "resource_defaults", effective_defaults(c, s->defaults ? &s->cib->resource_defaults : &none), c->arena);
-	configuration_emit_values(e, "operation_defaults", effective_defaults(c, s->defaults ? &s->cib->operation_defaults : &none), c->arena);
+	configuration_emit_values(
+		e, "resource_defaults",
+		effective_defaults(c, s->defaults ? &s->cib->resource_defaults : &none), c->arena);
+	configuration_emit_values(
+		e, "operation_defaults",
+		effective_defaults(c, s->defaults ? &s->cib->operation_defaults : &none), c->arena);
 }
 
 static void configuration_json(struct emitter *e, const void *data)
 {
 	const struct configuration_report *report = data;
 	const struct selection *s = &report->selection;
-	const struct effective_context c = { .cib = s->cib, .now_s = configuration_now_s(report), .builtin = true, .arena = report->arena };
+	const struct effective_context c = { .cib = s->cib,
+					     .now_s = configuration_now_s(report),
+					     .builtin = true,
+					     .arena = report->arena };
 	emit_text(e, "cluster", report->cluster);
 	emit_time(e, "time", report->at_ms);
 	emit_number(e, "epoch", s->cib->epoch);
@@ -244,8 +265,12 @@ static void configuration_json(struct emitter *e, const void *data)
 	configuration_emit_properties(e, &c, s);
 }
 
-bool configuration_write(const struct configuration_report *report, const char *format, FILE *out, struct error *err)
+bool configuration_write(const struct configuration_report *report, const char *format, FILE *out,
+			 struct error *err)
 {
-	const struct report_content content = { .data = report, .schema = "holter-config/1", .json = configuration_json, .text = configuration_text };
+	const struct report_content content = { .data = report,
+						.schema = "holter-config/1",
+						.json = configuration_json,
+						.text = configuration_text };
 	return report_write(&content, format, out, err);
 }

@@ -19,4 +19,5 @@ struct configuration_report {
 };
 
 /* `format` is "text" or "json". False with `err` if writing fails. */
-bool configuration_write(const struct configuration_report *report, const char *format, FILE *out, struct error *err);
+bool configuration_write(const struct configuration_report *report, const char *format, FILE *out,
+			 struct error *err);

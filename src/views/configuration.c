@@ -21,12 +21,16 @@ struct configured {
 	int64_t made_ms;
 };
 
-void view_configuration_add(struct page *page, const struct cluster *cluster, const struct listing_line *line)
+void view_configuration_add(struct page *page, const struct cluster *cluster,
+			    const struct listing_line *line)
 {
-	size_t resource = line->resource == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, line->resource);
+	size_t resource = line->resource == NULL ? CLUSTER_NONE
+						 : cluster_resource_first(cluster, line->resource);
 	if (line->has_gap)
 		page_gap(page);
-	page_pair(page, ROLE_DIM, line->indent, line->label, line->kind == LISTING_TITLE ? ROLE_STRONG : ROLE_TEXT, line->text_indent, line->text);
+	page_pair(page, ROLE_DIM, line->indent, line->label,
+		  line->kind == LISTING_TITLE ? ROLE_STRONG : ROLE_TEXT, line->text_indent,
+		  line->text);
 	if (resource != CLUSTER_NONE) {
 		struct subject subject;
 		subject_set(&subject, SUBJECT_RESOURCE, cluster->resources[resource].key);
@@ -36,14 +40,17 @@ void view_configuration_add(struct page *page, const struct cluster *cluster, co
 		page_tail(page, ROLE_DIM, line->note);
 }
 
-static bool view_configuration_is_current(const struct configured *s, const struct world_cluster *wc, int width, int64_t now_ms)
+static bool view_configuration_is_current(const struct configured *s,
+					  const struct world_cluster *wc, int width, int64_t now_ms)
 {
 	const struct cib *cib = wc->cluster->cib;
-	return s->cluster == wc->name && s->version[0] == cib->admin_epoch && s->version[1] == cib->epoch && s->width == width &&
-	       now_ms >= s->made_ms && now_ms - s->made_ms < AGAIN_MS;
+	return s->cluster == wc->name && s->version[0] == cib->admin_epoch &&
+	       s->version[1] == cib->epoch && s->width == width && now_ms >= s->made_ms &&
+	       now_ms - s->made_ms < AGAIN_MS;
 }
 
-static void view_configuration_make(struct configured *s, const struct world_cluster *wc, int width, int64_t now_ms)
+static void view_configuration_make(struct configured *s, const struct world_cluster *wc, int width,
+				    int64_t now_ms)
 {
 	const struct cib *cib = wc->cluster->cib;
 	struct arena *arena = arena_new();
@@ -69,7 +76,8 @@ static void view_configuration_make(struct configured *s, const struct world_clu
 	s->made_ms = now_ms;
 }
 
-static void view_configuration_draw(const struct world *world, void *state, struct surface *surface, struct rect rect)
+static void view_configuration_draw(const struct world *world, void *state, struct surface *surface,
+				    struct rect rect)
 {
 	struct configured *s = state;
 	const struct world_cluster *wc = view_cluster(world);
@@ -83,7 +91,8 @@ static void view_configuration_draw(const struct world *world, void *state, stru
 	page_draw(&s->page, surface, rect);
 }
 
-static void view_configuration_selected(UNUSED const struct world *world, void *state, struct subject *out)
+static void view_configuration_selected(UNUSED const struct world *world, void *state,
+					struct subject *out)
 {
 	const struct configured *s = state;
 	if (!page_linked(&s->page, out))

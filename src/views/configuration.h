@@ -10,4 +10,5 @@
 #include "ui/page.h"
 
 /* Adds a line that is no heading. */
-void view_configuration_add(struct page *page, const struct cluster *cluster, const struct listing_line *line);
+void view_configuration_add(struct page *page, const struct cluster *cluster,
+			    const struct listing_line *line);

@@ -192,10 +192,10 @@ def command_property(lab):
 
 @command("set-attribute", "delete-attribute")
 def command_attribute(lab):
-    with restored(lab, "crm_attribute --node=node2 --name=room --delete"):
-        Actor(lab).do("set-attribute", "node2", "room", "hall 2", "--yes")
-        same(node_attribute(lab, "node2", "room"), "hall 2")
-        there_and_back(lab, ["delete-attribute", "node2", "room"], lambda: same(node_attribute(lab, "node2", "room"), ""))
+    with restored(lab, "crm_attribute --node=node2 --name=rack --delete"):
+        Actor(lab).do("set-attribute", "node2", "rack", "hall 2", "--yes")
+        same(node_attribute(lab, "node2", "rack"), "hall 2")
+        there_and_back(lab, ["delete-attribute", "node2", "rack"], lambda: same(node_attribute(lab, "node2", "rack"), ""))
 
 
 @command("delete-constraint")
