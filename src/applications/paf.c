@@ -114,7 +114,7 @@ static void paf_judge_standby(struct app *a, struct app_node *n, bool scored, in
 		paf_judge_excluded(a, n);
 	else if (score == PAF_PRIMARY_SCORE && app_leader(a) != NULL)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY,
-			"former primary %s is not known to be replicating yet", name);
+			"waiting for former primary %s to replicate", name);
 	else if (!app_judge_barred(a, n, APPLICATION_SECONDARY))
 		app_set(n, APPLICATION_SECONDARY, app_leader(a) == NULL ? COPY_BUSY : COPY_READY,
 			app_leader(a) == NULL ? app_text(a, "%s is a promotion candidate", name)

@@ -53,6 +53,6 @@ def nfs_disk(bed: Bed) -> None:
     """The active node loses the shared disk. At their default depth, all monitors still succeed, and the mount table still says rw."""
     bed.observe("nfs-healthy")
     bed.node1.set_disk("shared", "offline")
-    bed.show(bed.node1, "echo lost >/srv/export/file; sync /srv/export; echo lost >/srv/export/other; grep /srv /proc/mounts; grep . /sys/fs/ext4/dm-0/*_error_*")
+    bed.show(bed.node1, "echo lost >/srv/export/file; sync /srv/export; echo lost >/srv/export/other; grep /srv /proc/mounts")
     shown = bed.follow(bed.node1, bed.observe("nfs-disk-lost"), "/srv")
     bed.check("I/O error" in shown, "the next step does not show the cause")
