@@ -5,9 +5,9 @@
 
 #include <string.h>
 
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "commands/constraints.h"
 #include "commands/lookup.h"
 #include "model/cib_option.h"
 #include "model/tri.h"
@@ -43,11 +43,16 @@ static bool hazard_is_value(const char *value, const char *listed)
 						: value_tri(value) == value_tri(listed);
 }
 
+static const struct cib_constraint *hazard_constraint(const struct cib *cib, const char *id)
+{
+	return cib == NULL ? NULL : FIND_BY(cib->constraints, cib->constraint_count, id, id);
+}
+
 bool hazard_risks_data(const struct cluster *cluster, const struct step_change *change)
 {
 	if (change->kind != CHANGE_UNCONSTRAIN)
 		return false;
-	const struct cib_constraint *c = constraint_find(cluster, change->name);
+	const struct cib_constraint *c = hazard_constraint(cluster->cib, change->name);
 	return cib_is_drbd_fence(change->name) || (c != NULL && c->kind == CIB_TICKET);
 }
 
@@ -143,8 +148,9 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 			  "a resource agent maintains %s to decide which node may be promoted; a "
 			  "wrong value can promote stale data",
 			  change->name);
-	const struct cib_constraint *c =
-		change->kind == CHANGE_UNCONSTRAIN ? constraint_find(cluster, change->name) : NULL;
+	const struct cib_constraint *c = change->kind == CHANGE_UNCONSTRAIN
+						 ? hazard_constraint(cluster->cib, change->name)
+						 : NULL;
 	if (c != NULL)
 		hazard_warn_constraint(plan, c);
 	if (change->kind == CHANGE_OPERATION)
