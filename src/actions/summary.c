@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/map.h"
 #include "base/text.h"
 #include "commands/plan.h"
 #include "interruption/forecast.h"
@@ -72,10 +73,14 @@ static size_t summary_count_cut(const struct plan *plan)
 static void summary_find_outage(const struct plan *plan, const struct preview *preview,
 				struct parts *parts)
 {
+	struct map counted = { 0 }; /* several HAProxys have the same backend */
 	size_t services = 0;
 	size_t frontends = 0;
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends)
-		services += backend->left == 0;
+		services += backend->left == 0 && map_add(&counted, backend->backend, 0);
+	VEC_FOREACH (const struct preview_dependent, dependent, &preview->dependents)
+		services += !dependent->probable;
+	map_done(&counted);
 	VEC_FOREACH (const struct step, step, &plan->steps)
 		frontends += step->change.kind == CHANGE_FRONTEND && !step->change.on;
 	size_t addresses = summary_count_addresses(preview, true);

@@ -21,6 +21,7 @@
 #include "interruption/forecast.h"
 #include "model/cluster.h"
 #include "sandbox/preview.h"
+#include "wording/sentence.h"
 
 #define LINE_SIZE 1024
 
@@ -270,6 +271,29 @@ static void text_add_backend(const struct plan *plan, const struct preview *prev
 	bytes_done(&crowd.names);
 }
 
+/* Adds a line for the services that are known to need a backend that goes down, or for those that probably do. */
+static void text_add_dependents(const struct plan *plan, const struct preview *preview,
+				bool probable, struct vec *lines)
+{
+	const char **services = arena_array(plan->arena, preview->dependents.count, sizeof(char *));
+	struct names names = { services, 0 };
+	const char *needs = NULL;
+	VEC_FOREACH (const struct preview_dependent, dependent, &preview->dependents) {
+		if (dependent->probable != probable)
+			continue;
+		services[names.count++] = dependent->service;
+		needs = needs == NULL || strcmp(needs, dependent->needs) == 0 ? dependent->needs
+									      : "these backends";
+	}
+	if (needs == NULL)
+		return;
+	const char *who = sentence_names_words(&names, names.count, plan->arena);
+	if (probable)
+		text_add(plan, lines, SEVERITY_WARNING, "  may fail without %s: %s", needs, who);
+	else
+		text_add(plan, lines, SEVERITY_CRITICAL, "  will fail without %s: %s", needs, who);
+}
+
 static void text_add_traffic(const struct plan *plan, const struct preview *preview,
 			     struct vec *lines, struct vec *single)
 {
@@ -282,6 +306,8 @@ static void text_add_traffic(const struct plan *plan, const struct preview *prev
 			 "  HAProxy on %s stops, including all its frontends", balancer->node);
 	for (size_t i = 0; i < preview->backends.count; i++)
 		text_add_backend(plan, preview, i, lines, single);
+	text_add_dependents(plan, preview, false, lines);
+	text_add_dependents(plan, preview, true, lines);
 }
 
 /* Adds the services that the undo would interrupt once more. */

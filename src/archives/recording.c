@@ -187,7 +187,8 @@ static void recording_advance(struct recording *recording, struct past_list *lis
 	    (recording->skipped || at_ms - recording->seen_ms >= GAP_MS))
 		recording_add_gap(recording, list, recording->seen_ms, at_ms, true);
 	recording->skipped = false;
-	recording->seen_ms = at_ms;
+	/* A record can have the time of what it reports, which is no sign that the recorder paused since. */
+	recording->seen_ms = MAX(recording->seen_ms, at_ms);
 }
 
 /* The recorder knows better than its marks show when a gap began. */
@@ -359,6 +360,8 @@ static void recording_add_note(struct recording *recording, struct past_list *li
 	if (record->kind == RECORD_BEGIN)
 		recording_read_begin(recording, list, reader, index, at_ms);
 	recording_advance(recording, list, at_ms);
+	if (record->kind == RECORD_BEGIN || record->kind == RECORD_CLOCK)
+		recording->seen_ms = at_ms;
 	recording->ended = record->kind == RECORD_END;
 	if (record->kind == RECORD_GAP &&
 	    num_i64(recording_read_text(reader, index, list->arena), 0, at_ms, &by_ms))

@@ -106,6 +106,12 @@ static void do_json_write_traffic(struct emitter *e, const struct preview *previ
 		emit_number(e, "servers_lost", (int64_t)backends[i].lost);
 		emit_number(e, "servers_left", (int64_t)backends[i].left);
 	}
+	const struct preview_dependent *dependents = preview->dependents.items;
+	for (size_t i = json_list(e, "dependents"); json_next(e, &i, preview->dependents.count);) {
+		emit_text(e, "service", dependents[i].service);
+		emit_text(e, "needs", dependents[i].needs);
+		emit_truth(e, "probable", tri_of(dependents[i].probable));
+	}
 }
 
 void do_write_json(const struct task *task, FILE *out)

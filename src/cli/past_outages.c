@@ -41,6 +41,14 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.account);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
+	for (size_t i = 0; i < outages.timeline->count; i++) {
+		const struct timeline_event *event = &outages.timeline->events[i];
+		if (event->kind == TIMELINE_CLIENTS_FAILED &&
+		    outages.incidents.of[i] != INCIDENT_NONE)
+			account_add_failures(&outages.account, event->subject, event->at_ms,
+					     event->at_ms + event->failures.span_ms,
+					     event->failures.lost_ms, event->text);
+	}
 	return outages;
 }
 

@@ -24,6 +24,7 @@
 		.check = CHECK_HTTP, .check_interval_s = 2, .algorithm = "roundrobin", \
 		.port = port_, .per_100s = per_100s_, .duration_ms = (response_) + 20, \
 		.response_ms = response_, .bytes_in = in_, .bytes_out = out_, \
+		.needs_database = true, \
 	}
 
 /* TripleO's listeners. redis is checked by PING alone: the check for its promoted role that TripleO adds
@@ -67,6 +68,7 @@ static const struct balancer_spec specs[] = {
 	{
 		.service = { .name = "mysql",
 			     .resource = "galera",
+			     .is_database = true,
 			     .promoted_only = true,
 			     .http_check = true },
 		.backup = true,
@@ -162,6 +164,17 @@ static void count_session(const struct balancer *balancer, struct balancer_count
 	counts->last_session_s = balancer->uptime_s;
 }
 
+/* Whether no server of the database works. */
+static bool balancer_lacks_database(const struct balancer *balancer)
+{
+	for (size_t i = 0; i < balancer->proxy_count; i++) {
+		const struct balancer_proxy *proxy = &balancer->proxies[i];
+		if (proxy->spec->service.is_database)
+			return !proxy->up;
+	}
+	return false;
+}
+
 static int response_class(struct balancer *balancer, const struct balancer_server *server)
 {
 	if (server != NULL && server->fault == FAULT_UNAVAILABLE)
@@ -188,6 +201,8 @@ static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 	int64_t in = about(&balancer->random, spec->bytes_in);
 	int64_t out = about(&balancer->random, spec->bytes_out);
 	int class = spec->servers ? response_class(balancer, server) : 1;
+	if (spec->needs_database && balancer_lacks_database(balancer))
+		class = 4;
 	if (spec->servers && server == NULL) {
 		class = 4;
 		out = spec->http ? 212 : 0; /* HAProxy's own page for 503 */

@@ -36,6 +36,7 @@ struct balancer_service {
 	const char *name; /* of frontend and backend: "nova_api" */
 	/* id of the Pacemaker resource behind it; NULL: a unit outside of the cluster */
 	const char *resource;
+	bool is_database; /* without it, the APIs return errors while their checks pass */
 	bool promoted_only; /* only the promoted instances serve */
 	bool http_check; /* FAULT_UNAVAILABLE is possible */
 };
@@ -55,6 +56,7 @@ struct balancer_spec {
 	struct balancer_service service;
 	bool http; /* mode http */
 	bool backup; /* all servers are backups: the first one that is up gets all sessions */
+	bool needs_database;
 	bool servers; /* false: only HAProxy's own statistics page */
 	enum balancer_check check;
 	int check_interval_s;

@@ -87,6 +87,7 @@ static bool set_up(struct demo *demo, struct error *err)
 		demo->standby[i] = false;
 	}
 	memset(demo->server_failed, 0, sizeof(demo->server_failed));
+	demo->read_only = false;
 	for (size_t s = 0; s < DEMO_SERVICES_MAX; s++) {
 		for (size_t n = 0; n < DEMO_NODES; n++)
 			demo->service_since_ms[s][n] = demo->acted_ms;

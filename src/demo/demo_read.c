@@ -210,7 +210,7 @@ static enum balancer_fault fault_of(const struct demo *demo, size_t service, siz
 	const struct balancer_service *what = balancer_service(service);
 	if (!demo->nodes[node].member)
 		return FAULT_NO_ROUTE;
-	if (demo->server_failed[service][node])
+	if (demo->server_failed[service][node] || (demo->read_only && what->is_database))
 		return FAULT_UNAVAILABLE;
 	if (what->resource == NULL || demo->status == NULL)
 		return FAULT_NONE;

@@ -70,6 +70,12 @@ static const struct demo_step link_begins[] = {
 static const struct demo_step link_ends[] = {
 	{ 0, ACT_LINK_MEND, INFO, "{node}", "corosync link 1 to {node} is up" },
 };
+static const struct demo_step database_begins[] = {
+	{ 0, ACT_READ_ONLY, CRITICAL, "galera", "galera became read-only on all nodes" },
+};
+static const struct demo_step database_ends[] = {
+	{ 0, ACT_WRITABLE, INFO, "galera", "an operator made galera writable" },
+};
 
 #define SCRIPT(steps_) \
 	{ \
@@ -86,6 +92,7 @@ static const struct {
 	[STORY_STANDBY] = { SCRIPT(standby_begins), SCRIPT(standby_ends) },
 	[STORY_BAN] = { SCRIPT(ban_begins), SCRIPT(ban_ends) },
 	[STORY_LINK] = { SCRIPT(link_begins), SCRIPT(link_ends) },
+	[STORY_DATABASE] = { SCRIPT(database_begins), SCRIPT(database_ends) },
 };
 _Static_assert(ARRAY_SIZE(scripts) == STORY_KIND_COUNT, "a script for each kind");
 
@@ -191,6 +198,8 @@ bool demo_act(struct demo *demo, const struct demo_step *step, sandbox_done_fn e
 	case ACT_SERVER_MEND:
 		demo->server_failed[event->service][event->node] = false;
 		return false;
+	case ACT_READ_ONLY: demo->read_only = true; return false;
+	case ACT_WRITABLE: demo->read_only = false; return false;
 	case ACT_LINK_CUT: demo->nodes[event->node].link_down[1] = true; return false;
 	case ACT_LINK_MEND: demo->nodes[event->node].link_down[1] = false; return false;
 	}

@@ -44,6 +44,8 @@ enum demo_act {
 	ACT_CLEAR,
 	ACT_SERVER_FAIL,
 	ACT_SERVER_MEND,
+	ACT_READ_ONLY,
+	ACT_WRITABLE,
 	ACT_LINK_CUT,
 	ACT_LINK_MEND,
 };
@@ -87,6 +89,7 @@ struct demo {
 	struct membership_node nodes[DEMO_NODES];
 	bool standby[DEMO_NODES];
 	bool server_failed[DEMO_SERVICES_MAX][DEMO_NODES];
+	bool read_only; /* galera, on all nodes: clustercheck returns 503 */
 	int64_t service_since_ms[DEMO_SERVICES_MAX]
 				[DEMO_NODES]; /* its container was started then */
 	uint64_t ring_seq;

@@ -16,7 +16,7 @@ static const struct {
 	[STORY_MONITOR] = { 4, 1, 2 },   [STORY_PROMOTED] = { 2, 1, 2 },
 	[STORY_NODE_LOST] = { 3, 1, 2 }, [STORY_SERVER] = { 4, 1, 2 },
 	[STORY_STANDBY] = { 2, 1, 2 },   [STORY_BAN] = { 2, 1, 3 },
-	[STORY_LINK] = { 2, 1, 2 },
+	[STORY_LINK] = { 2, 1, 2 },      [STORY_DATABASE] = { 0, 1, 1 },
 };
 _Static_assert(ARRAY_SIZE(kinds) == STORY_KIND_COUNT, "a row for each kind");
 
@@ -136,6 +136,7 @@ static bool choose_target(struct story *story, const struct story_world *world,
 	case STORY_LINK:
 		event->node = choose_node(story, world);
 		return !away && event->node != STORY_NONE;
+	case STORY_DATABASE: event->node = 0; return !away;
 	case STORY_KIND_COUNT: break;
 	}
 	return false;
@@ -182,6 +183,21 @@ bool story_begin(struct story *story, const struct story_world *world, enum stor
 	return choose_target(story, world, event);
 }
 
+/* The outage across layers is too instructive to leave to chance: it is the fourth incident, and each tenth after that. */
+#define DATABASE_FIRST 3
+#define DATABASE_EVERY 10
+
+static bool story_begin_database(struct story *story, const struct story_world *world,
+				 struct story_event *event)
+{
+	if (story->begun % DATABASE_EVERY != DATABASE_FIRST || world->instance_count == 0 ||
+	    !story_begin(story, world, STORY_DATABASE, event))
+		return false;
+	story->open[story->open_count].event = *event;
+	story->open[story->open_count++].left = kinds[STORY_DATABASE].shortest;
+	return true;
+}
+
 static bool begin(struct story *story, const struct story_world *world, struct story_event *event)
 {
 	bool excluded[STORY_KIND_COUNT] = { false };
@@ -221,8 +237,11 @@ bool story_next(struct story *story, const struct story_world *world, struct sto
 	}
 	if (due == STORY_NONE && story->open_count == STORY_OPEN_MAX)
 		due = 0;
-	if (due == STORY_NONE && begin(story, world, event))
+	if (due == STORY_NONE &&
+	    (story_begin_database(story, world, event) || begin(story, world, event))) {
+		story->begun++;
 		return true;
+	}
 	if (due == STORY_NONE && story->open_count == 0)
 		return false;
 	end(story, due == STORY_NONE ? 0 : due, event);

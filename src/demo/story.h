@@ -23,6 +23,7 @@ enum story_kind {
 	STORY_STANDBY, /* a node is put in standby; ends with its return */
 	STORY_BAN, /* a resource is banned from its node and the ban left over; ends with its removal */
 	STORY_LINK, /* a corosync link to a node is cut; ends with its repair */
+	STORY_DATABASE, /* galera becomes read-only on all nodes, and the APIs fail; ends when it is writable */
 	STORY_KIND_COUNT
 };
 
@@ -62,6 +63,7 @@ struct story {
 		int64_t left; /* events until it ends */
 	} open[STORY_OPEN_MAX];
 	size_t open_count;
+	size_t begun; /* incidents so far */
 	enum story_kind last; /* kind that began last: the next one is another */
 };
 

@@ -87,6 +87,8 @@ static int incident_rank(const struct timeline_event *event)
 
 /* Lower ranks can be effects of planned work, which takes servers and links down. */
 #define RANK_OF_TROUBLE 3
+/* Requests that fail while every server is up. */
+#define RANK_OF_FAILURES 2
 
 static bool incident_is_work(const struct timeline_event *root)
 {
@@ -98,6 +100,28 @@ static bool incident_is_work(const struct timeline_event *root)
 	case TIMELINE_PACEMAKER_STOPPED: return root->detail == NULL;
 	default: return false;
 	}
+}
+
+/* Whether failed requests begin while a server or a node is away, or shortly before that is noticed. */
+static bool incident_are_failures_explained(const struct finder *f,
+					    const struct timeline_event *failed)
+{
+	const struct timeline *t = f->timeline;
+	const int64_t until_ms = failed->at_ms + failed->within_ms + TOGETHER_MS;
+	const size_t len = strlen(failed->subject);
+	for (size_t i = 0; i < t->count && t->events[i].at_ms <= until_ms; i++) {
+		const struct timeline_event *event = &t->events[i];
+		const int64_t back_ms = f->incidents->back[i];
+		const bool is_its = strncmp(event->subject, failed->subject, len) == 0 &&
+				    (event->subject[len] == '/' || event->subject[len] == '\0');
+		if (event->kind == TIMELINE_NODE_LOST &&
+		    event->at_ms >= failed->at_ms - TOGETHER_MS)
+			return true;
+		if (is_its && KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
+		    (back_ms == CLOCK_UNKNOWN || MAX(back_ms, event->at_ms) >= failed->at_ms))
+			return true;
+	}
+	return false;
 }
 
 static void incident_make_episodes(struct finder *f)
@@ -115,6 +139,11 @@ static void incident_make_episodes(struct finder *f)
 			event->kind == TIMELINE_QUORUM_LOST && incident_is_work(&t->events[root]);
 		int rank = is_wanted ? 0 : incident_rank(event);
 		int64_t end_ms = MAX(f->incidents->back[i], event->at_ms);
+		if (event->kind == TIMELINE_CLIENTS_FAILED &&
+		    !incident_are_failures_explained(f, event)) {
+			rank = RANK_OF_FAILURES;
+			end_ms = event->at_ms + event->failures.span_ms;
+		}
 		episode->root = root;
 		if (episode->from_ms == INT64_MAX)
 			episode->from_ms = event->at_ms;
@@ -126,6 +155,46 @@ static void incident_make_episodes(struct finder *f)
 			continue;
 		episode->severity = severity_worse(episode->severity, event->severity);
 		episode->shown = severity_worse(episode->shown, incident_event_severity(event));
+	}
+}
+
+/* The event with which an outage of a service began: the closest one within a few seconds that is about HAProxy, or any other
+ * trouble. TIMELINE_NO_CAUSE: there is none. */
+static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
+{
+	size_t found = TIMELINE_NO_CAUSE;
+	for (size_t i = 0; i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
+		const struct timeline_event *event = &t->events[i];
+		if (event->at_ms >= at_ms - TOGETHER_MS && incident_rank(event) > 0 &&
+		    (found == TIMELINE_NO_CAUSE ||
+		     incident_rank(event) > incident_rank(&t->events[found])))
+			found = i;
+	}
+	return found;
+}
+
+/* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows, but for those
+ * of a VIP, which stands for all its services. */
+static void incident_add_path_outages(struct finder *f, const struct account *states)
+{
+	VEC_FOREACH (const struct account_thing, service, &states->things) {
+		const struct account_thing *by_events =
+			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
+		if (service->kind != ACCOUNT_SERVICE)
+			continue;
+		VEC_FOREACH (const struct account_outage, o, &service->outages) {
+			const size_t event =
+				o->of_resource || account_has_outage(by_events, o)
+					? TIMELINE_NO_CAUSE
+					: incident_find_trigger(f->timeline, o->from_ms);
+			if (event != TIMELINE_NO_CAUSE)
+				VEC_ADD(&f->incidents->missed, struct outage,
+					.kind = ACCOUNT_SERVICE, .name = service->name,
+					.from_ms = o->from_ms,
+					.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
+					.lost_ms = o->to_ms - o->from_ms, .times = 1,
+					.cause = o->cause, .at_most = o->at_most, .event = event);
+		}
 	}
 }
 
@@ -206,6 +275,10 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 	bool wide_b = incident_is_of_node(b) || incident_is_of_proxy(b);
 	if (incident_is_work(a) != incident_is_work(b))
 		return false;
+	/* They are counted by the minute, and services fail together with the database that they need. */
+	if (a->kind == TIMELINE_CLIENTS_FAILED || b->kind == TIMELINE_CLIENTS_FAILED)
+		return a->kind == b->kind || a->kind == TIMELINE_BACKEND_DOWN ||
+		       b->kind == TIMELINE_BACKEND_DOWN;
 	/* A daemon that was restarted took nothing away. */
 	if (a->kind == TIMELINE_PACEMAKER_STARTED || b->kind == TIMELINE_PACEMAKER_STARTED)
 		return a->kind == b->kind;
@@ -238,6 +311,8 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 		    root->at_ms > f->incidents->back[found[i].main] + CLOCKS_MS &&
 		    f->incidents->back[found[i].main] != CLOCK_UNKNOWN)
 			continue;
+		again = again || main->kind == TIMELINE_CLIENTS_FAILED ||
+			root->kind == TIMELINE_CLIENTS_FAILED;
 		if (episode->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&
 		    incident_has_same_cause(main, root))
 			return &items[i];
@@ -595,6 +670,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	outages_find(timeline, incidents.back, now_ms, &incidents.account);
 	account_complete(&incidents.account, states == NULL ? &none : states);
 	incident_list_outages(&f);
+	incident_add_path_outages(&f, states == NULL ? &none : states);
 	incident_make_episodes(&f);
 	incident_add_outages(&f);
 	incident_group(&f);

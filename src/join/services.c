@@ -387,7 +387,9 @@ void join_listener(struct cluster_join *join, size_t resource, int port)
 	join->listener_heads[port] = (uint32_t)join->listener_count;
 }
 
-static size_t find_listener(const struct cluster_join *join, const struct cluster_service *service)
+/* `stopped`: looks among the resources that run nowhere, and not among those on the nodes of the servers. */
+static size_t find_listener(const struct cluster_join *join, const struct cluster_service *service,
+			    bool stopped)
 {
 	const struct pacemaker *pacemaker = join->cluster->pacemaker;
 	size_t found = CLUSTER_NONE;
@@ -396,7 +398,8 @@ static size_t find_listener(const struct cluster_join *join, const struct cluste
 	while (next != 0) {
 		const struct listener *l = &join->listeners[next - 1];
 		next = l->next;
-		if (!shares_node(service, join->resources[l->resource].pcmk))
+		const struct pcmk_resource *r = join->resources[l->resource].pcmk;
+		if (stopped ? r->node_count > 0 : !shares_node(service, r))
 			continue;
 		size_t unit = pcmk_unit(pacemaker, l->resource);
 		if (found != CLUSTER_NONE && found != unit)
@@ -415,7 +418,10 @@ bool join_ports(struct cluster_join *join)
 	for (size_t n = 0; n < 16 && join->cursor < join->service_count; n++) {
 		struct cluster_service *service = &join->services[join->cursor++];
 		if (service->resource == CLUSTER_NONE)
-			service->resource = find_listener(join, service);
+			service->resource = find_listener(join, service, false);
+		if (service->resource == CLUSTER_NONE && service->servers_up == 0 &&
+		    service->servers_no_check == 0 && service->node_count > 0)
+			service->resource = find_listener(join, service, true);
 	}
 	return join->cursor < join->service_count;
 }

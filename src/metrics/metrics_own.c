@@ -14,6 +14,7 @@
 #include "model/fencing.h"
 #include "model/loss.h"
 #include "model/problem.h"
+#include "path/graph.h"
 
 static const struct problems *metrics_own_problems(const struct world_cluster *wc)
 {
@@ -92,6 +93,20 @@ static void metrics_own_put_texts(struct metrics *m, const struct world_cluster 
 			metrics_put(m, 1,
 				    METRIC_LABELS({ "code", p->code }, { "subject", p->subject },
 						  { "text", p->text }));
+	}
+}
+
+static void metrics_own_put_services(struct metrics *m, const struct world_cluster *wc)
+{
+	const struct path *path = metrics_own_problems(wc)->path;
+	if (path == NULL)
+		return;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		for (enum hop_state state = HOP_OK; state < HOP_STATE_COUNT; state++)
+			metrics_put(m, state == hop->state,
+				    METRIC_LABELS({ "service", hop->name },
+						  { "state", path_state_word(state) }));
 	}
 }
 
@@ -312,6 +327,9 @@ void metrics_own(struct metrics *m)
 		  metrics_own_put_fenceable },
 		{ "holter_ticket_granted", "Whether a ticket is granted to this cluster",
 		  metrics_own_put_tickets },
+		{ "holter_service_state",
+		  "State of a service for its clients: 1 for the current one",
+		  metrics_own_put_services },
 		{ "holter_application_state", "Application state; always 1",
 		  metrics_own_put_applications },
 		{ "holter_application_takeover",

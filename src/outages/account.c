@@ -158,6 +158,15 @@ static void account_set_state(const struct account *account, struct account_thin
 	}
 }
 
+struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
+					      const char *name)
+{
+	const struct account_thing *thing = account_find(account, kind, name);
+	if (thing == NULL || !account_is_interrupted(thing->state) || thing->outages.count == 0)
+		return NULL;
+	return vec_last(&thing->outages, sizeof(struct account_outage));
+}
+
 void account_take_back(struct account *account, enum account_kind kind, const char *name)
 {
 	struct account_thing *thing = account_find_or_add(account, kind, name);

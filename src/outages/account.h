@@ -54,7 +54,8 @@ struct account_outage {
 	bool open; /* it was not over when its state was last known */
 	bool unexplained; /* the states show no cause */
 	bool guessed; /* the cause is the last thing that happened before */
-	bool at_most; /* the resource may have run on a node without logs */
+	bool at_most; /* the resource may have run on a node without logs; a service had other VIPs */
+	bool of_resource; /* a service was down because a VIP or another resource was */
 	size_t event; /* account.event when it began */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
@@ -135,6 +136,15 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place);
 
+/* The outage that a thing is in, to add details to it; NULL if it is in none. */
+struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
+					      const char *name);
+
+/* Adds the time for which all requests to a service would have failed, if as many had failed at once as did from `from_ms` to `to_ms`.
+ * Its outages in that time are subtracted. */
+void account_add_failures(struct account *account, const char *service, int64_t from_ms,
+			  int64_t to_ms, int64_t lost_ms, const char *cause);
+
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
 
@@ -152,6 +162,9 @@ void account_set_events_since(struct account *account, enum account_kind kind, c
 /* Completes the outages of events by what the states of the same time show. If these have no cause for one, it is `unexplained`. Drops
  * those of a service that another HAProxy served, and of a clone that another instance served. */
 void account_complete(struct account *events, const struct account *states);
+
+/* Whether an outage of the states is one that these events of a thing, which may be NULL, have as well. */
+bool account_has_outage(const struct account_thing *by_events, const struct account_outage *seen);
 
 /* Corrects the outages found in states by those of events, which know the exact times, and also outages that were too short
  * to be seen. A thing that was down at the first look had gone down earlier, but not before `from_ms`. An application gets the

@@ -3,6 +3,7 @@
 
 /* Merges the outages found in the states of a cluster with those by its events: see account.h. */
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -58,6 +59,17 @@ static bool account_overlaps(const struct account_outage *logged,
 {
 	return outage->to_ms + slack_ms >= logged->from_ms &&
 	       (logged->open || outage->from_ms - slack_ms <= logged->to_ms);
+}
+
+bool account_has_outage(const struct account_thing *by_events, const struct account_outage *seen)
+{
+	if (by_events == NULL)
+		return false;
+	VEC_FOREACH (const struct account_outage, logged, &by_events->outages) {
+		if (account_overlaps(logged, seen, SLACK_MS))
+			return true;
+	}
+	return false;
 }
 
 /* The sum of the outages in the states that overlap one of events. */
@@ -214,6 +226,24 @@ static void account_add_by_event(const struct account *account, struct account_t
 		VEC_PUSH(&thing->outages, struct account_outage, outage);
 }
 
+/* Events only show the backends of a service. Drops those that are a part of a longer outage of its path. */
+static void account_drop_parts(const struct account_thing *service, struct vec *logged)
+{
+	struct account_outage *items = logged->items;
+	size_t kept = 0;
+	for (size_t i = 0; i < logged->count; i++) {
+		bool is_part = false;
+		VEC_FOREACH (const struct account_outage, seen, &service->outages)
+			is_part = is_part ||
+				  (account_overlaps(&items[i], seen, 0) &&
+				   (seen->from_ms + SEEN_MS < items[i].from_ms ||
+				    (!items[i].open && seen->to_ms - SEEN_MS > items[i].to_ms)));
+		if (!is_part)
+			items[kept++] = items[i];
+	}
+	logged->count = kept;
+}
+
 static void account_thing_correct(const struct account *account, struct account_thing *thing,
 				  const struct account *events, int64_t from_ms)
 {
@@ -221,6 +251,8 @@ static void account_thing_correct(const struct account *account, struct account_
 	struct vec logged = thing->kind == ACCOUNT_APPLICATION
 				    ? account_list_shared(account, events, thing)
 				    : account_list_by_events(events, thing);
+	if (thing->kind == ACCOUNT_SERVICE)
+		account_drop_parts(thing, &logged);
 	struct vec seen = thing->outages;
 	int64_t lost_ms = account_seen_lost_ms(account, thing);
 	thing->outages = (struct vec){ 0 };
@@ -264,4 +296,35 @@ void account_correct(struct account *account, const struct account *events, int6
 		if (thing->kind != ACCOUNT_APPLICATION)
 			account_thing_correct(account, thing, events, from_ms);
 	}
+}
+
+void account_add_failures(struct account *account, const char *service, int64_t from_ms,
+			  int64_t to_ms, int64_t lost_ms, const char *cause)
+{
+	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
+	if (index == MAP_NONE)
+		return;
+	struct account_thing *thing = (struct account_thing *)account->things.items + index;
+	int64_t begin_ms = MAX(from_ms, account->begun_ms);
+	int64_t end_ms = MIN(to_ms, account->looked_ms);
+	/* It goes into the first gap between the outages, which are sorted. */
+	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
+		if (outage->to_ms < from_ms - SEEN_MS || outage->from_ms > to_ms + SEEN_MS)
+			continue;
+		lost_ms -= outage->to_ms - outage->from_ms;
+		if (outage->from_ms <= begin_ms)
+			begin_ms = MAX(begin_ms, outage->to_ms);
+		else
+			end_ms = MIN(end_ms, outage->from_ms);
+	}
+	lost_ms = MIN(lost_ms, end_ms - begin_ms);
+	if (lost_ms < SLACK_MS)
+		return;
+	struct account_outage *added = vec_add(&thing->outages, sizeof(*added));
+	*added = (struct account_outage){ .from_ms = begin_ms,
+					  .to_ms = begin_ms + lost_ms,
+					  .from_within_ms = SEEN_MS };
+	snprintf(added->cause, sizeof(added->cause), "%s", cause);
+	vec_sort(&thing->outages, sizeof(*added), account_outage_order);
+	thing->up_ms = MAX(thing->up_ms - lost_ms, 0);
 }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "outages/account.h"
+#include "outages/account_services.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
 #define PAUSE_MS 60000
@@ -34,15 +35,14 @@ char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *so
 	return out;
 }
 
-/* The source of a kind (for HAProxy: of this instance) if it does not answer; else NULL. */
-static const struct snapshot_source *
-account_find_silent(const struct look *look, enum section_kind kind, const char *instance)
+/* Pacemaker's source if it does not answer; else NULL. */
+static const struct snapshot_source *account_find_silent(const struct look *look)
 {
 	const struct snapshot *snapshot = look->cluster->snapshot;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
-		if (source->section_kind == kind && source->status.state == FETCH_FAILED &&
-		    (instance == NULL || same_text(source->instance, instance)))
+		if (source->section_kind == SECTION_PACEMAKER &&
+		    source->status.state == FETCH_FAILED)
 			return source;
 	}
 	return NULL;
@@ -403,88 +403,6 @@ static void account_read_application(struct look *look, const struct application
 	account_set_resource(look->account, name, application->resource);
 }
 
-/* Whether a person has taken a server out of use. If its name cannot be resolved, or its agent reports it, nobody has. */
-static bool account_is_taken_out(const struct hap_row *row)
-{
-	bool out = row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN ||
-		   row->state == HAP_STATE_NOLB;
-	return out && (row->status == NULL || (strstr(row->status, "(resolution)") == NULL &&
-					       strstr(row->status, "(agent)") == NULL));
-}
-
-/* Why a server is down, in the words of HAProxy. */
-static const char *account_why_down(const struct hap_row *row)
-{
-	const char *check = text_or(row->texts[HAP_LAST_CHK], row->texts[HAP_CHECK_STATUS]);
-	return row->state == HAP_STATE_DOWN && check != NULL ? check : text_or(row->status, "down");
-}
-
-/* A backend in all HAProxys that have it. */
-struct service {
-	const char *backend;
-	enum account_state state;
-	char cause[ACCOUNT_CAUSE_SIZE];
-};
-
-/* Whether a backend serves in one HAProxy; if not, `cause` gets the reason. */
-static enum account_state account_service_state(const struct look *look,
-						const struct cluster_service *service,
-						char cause[static ACCOUNT_CAUSE_SIZE])
-{
-	const struct cluster_proxy *proxies = look->cluster->proxies;
-	const struct cluster_proxy *down = NULL;
-	const struct snapshot_source *silent =
-		account_find_silent(look, SECTION_HAPROXY, service->instance);
-	if (silent != NULL) {
-		account_format_silence(cause, silent->name, silent->status.reason);
-		return ACCOUNT_UNKNOWN;
-	}
-	if (proxies[service->backend_row].row->state != HAP_STATE_DOWN &&
-	    service->servers_up + service->servers_no_check > 0)
-		return ACCOUNT_UP;
-	for (size_t i = 0; i < service->servers_total; i++) {
-		const struct cluster_proxy *server = &proxies[service->first_server + i];
-		if (!account_is_taken_out(server->row))
-			down = server;
-	}
-	if (down == NULL) {
-		snprintf(cause, ACCOUNT_CAUSE_SIZE, "all servers were in maintenance or draining");
-		return ACCOUNT_PLANNED;
-	}
-	snprintf(cause, ACCOUNT_CAUSE_SIZE, "no server was left; %s: %s", down->row->name,
-		 account_why_down(down->row));
-	return ACCOUNT_DOWN;
-}
-
-/* A backend serves if it does in one of the HAProxys. */
-static void account_read_services(struct look *look)
-{
-	const struct cluster *cluster = look->cluster;
-	struct map places = { 0 };
-	struct vec all = { 0 };
-	for (size_t i = 0; i < cluster->service_count; i++) {
-		const struct cluster_service *one = &cluster->services[i];
-		char cause[ACCOUNT_CAUSE_SIZE] = "";
-		if (one->servers_total == 0)
-			continue;
-		enum account_state state = account_service_state(look, one, cause);
-		size_t at = map_add_or_get(&places, one->backend, all.count);
-		struct service *service = at < all.count ? (struct service *)all.items + at
-							 : vec_add(&all, sizeof(*service));
-		service->backend = one->backend;
-		if (service->state != ACCOUNT_UNKNOWN &&
-		    (state == ACCOUNT_UNKNOWN || state >= service->state))
-			continue;
-		service->state = state;
-		memcpy(service->cause, cause, sizeof(cause));
-	}
-	VEC_FOREACH (const struct service, service, &all)
-		account_set(look->account, ACCOUNT_SERVICE, service->backend, service->state,
-			    service->cause, NULL);
-	map_done(&places);
-	vec_done(&all);
-}
-
 /* Things that are not in this state are unknown from now on: they were removed from the configuration, or Pacemaker did not report them.
  * The outage of a removed thing is over. */
 static void account_forget_others(struct look *look, const char *unheard)
@@ -540,7 +458,7 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 			: account_find(account, ACCOUNT_NODE, cluster->pacemaker->summary.dc);
 	if (dc != NULL && dc->state == ACCOUNT_DOWN)
 		return;
-	const struct snapshot_source *silent = account_find_silent(&look, SECTION_PACEMAKER, NULL);
+	const struct snapshot_source *silent = account_find_silent(&look);
 	const char *unheard = NULL;
 	if (account->is_blind)
 		account_end(account, at_ms);
@@ -555,6 +473,6 @@ void account_update(struct account *account, const struct cluster *cluster, int6
 		unheard = "the queried node had only just started";
 	else if (cluster->pacemaker != NULL)
 		account_read_pacemaker(&look);
-	account_read_services(&look);
+	account_services_read(account, cluster, at_ms);
 	account_forget_others(&look, unheard);
 }

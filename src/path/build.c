@@ -17,7 +17,7 @@
 #include "placement/place.h"
 
 /* Without Pacemaker's current view of the cluster, nobody knows where its VIPs are. */
-static const struct pacemaker *path_current_status(const struct cluster *c)
+static const struct pacemaker *build_current_status(const struct cluster *c)
 {
 	for (size_t i = 0; c->pacemaker != NULL && i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];
@@ -31,7 +31,7 @@ static const struct pacemaker *path_current_status(const struct cluster *c)
 }
 
 /* Without the CIB: if Pacemaker runs HAProxy and a single VIP, they belong together. */
-static void path_guess_entry(struct path_builder *b)
+static void build_guess_entry(struct path_builder *b)
 {
 	const struct pacemaker *pacemaker = b->pacemaker;
 	size_t only = CLUSTER_NONE;
@@ -46,11 +46,11 @@ static void path_guess_entry(struct path_builder *b)
 		VEC_ADD(&b->entries, struct path_entry, path_add_vip_resource(b, only), true);
 }
 
-static void path_find_entries(struct path_builder *b)
+static void build_find_entries(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	if (c->cib == NULL && b->pacemaker != NULL && c->balancer_count > 0)
-		path_guess_entry(b);
+		build_guess_entry(b);
 	for (size_t i = 0; i < c->vip_count; i++) {
 		const struct cluster_vip *vip = &c->vips[i];
 		char key[ADDRESS_KEY_SIZE];
@@ -66,7 +66,7 @@ static void path_find_entries(struct path_builder *b)
 }
 
 /* The key of the address that a frontend or listener is bound to. False: it reports none, or a wildcard. */
-static bool path_bound_key(const struct hap_row *row, char key[static ADDRESS_KEY_SIZE])
+static bool build_bound_key(const struct hap_row *row, char key[static ADDRESS_KEY_SIZE])
 {
 	char host[NAMES_MAX];
 	return address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
@@ -74,7 +74,7 @@ static bool path_bound_key(const struct hap_row *row, char key[static ADDRESS_KE
 }
 
 /* The row behind a frontend's listeners, which follow it. */
-static size_t path_listeners_end(const struct cluster *c, size_t frontend)
+static size_t build_listeners_end(const struct cluster *c, size_t frontend)
 {
 	size_t end = frontend + 1;
 	while (end < c->proxy_count && c->proxies[end].row->type == HAP_LISTENER)
@@ -82,22 +82,22 @@ static size_t path_listeners_end(const struct cluster *c, size_t frontend)
 	return end;
 }
 
-static bool path_is_bound(const struct cluster *c, size_t frontend)
+static bool build_is_bound(const struct cluster *c, size_t frontend)
 {
 	char key[ADDRESS_KEY_SIZE];
-	const size_t end = path_listeners_end(c, frontend);
+	const size_t end = build_listeners_end(c, frontend);
 	if (path_find_binds(c, frontend) != NULL)
 		return true;
 	for (size_t i = frontend + 1; i < end; i++) {
-		if (!path_bound_key(c->proxies[i].row, key))
+		if (!build_bound_key(c->proxies[i].row, key))
 			return false;
 	}
-	return end > frontend + 1 || path_bound_key(c->proxies[frontend].row, key);
+	return end > frontend + 1 || build_bound_key(c->proxies[frontend].row, key);
 }
 
 /* Finds the frontend of each backend of one HAProxy, whose services begin at `first`; returns where they end. The statistics do
  * not say which backends a frontend uses, so only the one with the same name counts, as in a section "listen". */
-static size_t path_match_frontends(struct path_builder *b, size_t instance, size_t first)
+static size_t build_match_frontends(struct path_builder *b, size_t instance, size_t first)
 {
 	const struct cluster *c = b->cluster;
 	const char *name = c->instances[instance].name;
@@ -114,18 +114,19 @@ static size_t path_match_frontends(struct path_builder *b, size_t instance, size
 		struct path_copy *copy = &b->copies[end];
 		copy->instance = instance;
 		copy->frontend = map_get(&frontends, c->services[end].backend);
-		copy->is_bound = copy->frontend != CLUSTER_NONE && path_is_bound(c, copy->frontend);
+		copy->is_bound =
+			copy->frontend != CLUSTER_NONE && build_is_bound(c, copy->frontend);
 	}
 	map_done(&frontends);
 	return end;
 }
 
-static void path_find_copies(struct path_builder *b)
+static void build_find_copies(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	struct map last = { 0 };
 	for (size_t i = 0, first = 0; i < c->instance_count; i++)
-		first = path_match_frontends(b, i, first);
+		first = build_match_frontends(b, i, first);
 	for (size_t i = 0; i < c->service_count; i++) {
 		b->copies[i].next = CLUSTER_NONE;
 		if (c->instance_count == 1)
@@ -147,7 +148,7 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 		.path = path_new(cluster),
 		.cluster = cluster,
 		.scratch = scratch,
-		.pacemaker = path_current_status(cluster),
+		.pacemaker = build_current_status(cluster),
 		.node_hops = arena_array(scratch, cluster->node_count, sizeof(uint32_t)),
 		.resource_hops = arena_array(scratch, cluster->resource_count, sizeof(uint32_t)),
 		.backend_hops = arena_array(scratch, cluster->service_count, sizeof(uint32_t)),
@@ -158,14 +159,14 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 	b->copies = arena_array(scratch, cluster->service_count, sizeof(*b->copies));
 	b->is_entry = arena_array(scratch, cluster->vip_count, sizeof(*b->is_entry));
 	path_find_balancers(b);
-	path_find_entries(b);
+	build_find_entries(b);
 	path_add_network_entries(b);
-	path_find_copies(b);
+	build_find_copies(b);
 	return b;
 }
 
 /* Links a route to the frontend and backend of one HAProxy, unless its data is outdated. */
-static void path_link_proxies(struct path_builder *b, uint32_t route, size_t service)
+static void build_link_proxies(struct path_builder *b, uint32_t route, size_t service)
 {
 	const struct path_copy *copy = &b->copies[service];
 	const size_t node = b->cluster->instances[copy->instance].node;
@@ -177,7 +178,7 @@ static void path_link_proxies(struct path_builder *b, uint32_t route, size_t ser
 }
 
 /* The HAProxys of a cluster check the same servers. So if the one in use is not read, another one stands in for it. */
-static void path_link_stand_in(struct path_builder *b, uint32_t route, size_t first)
+static void build_link_stand_in(struct path_builder *b, uint32_t route, size_t first)
 {
 	size_t best = CLUSTER_NONE;
 	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next) {
@@ -193,7 +194,7 @@ static void path_link_stand_in(struct path_builder *b, uint32_t route, size_t fi
 }
 
 /* The copy of a backend in a HAProxy on this node, or CLUSTER_NONE. */
-static size_t path_find_copy(const struct path_builder *b, size_t first, size_t node)
+static size_t build_find_copy(const struct path_builder *b, size_t first, size_t node)
 {
 	size_t i = first;
 	while (i != CLUSTER_NONE && b->cluster->instances[b->copies[i].instance].node != node)
@@ -201,27 +202,27 @@ static size_t path_find_copy(const struct path_builder *b, size_t first, size_t 
 	return i;
 }
 
-static void path_add_vip_route(struct path_builder *b, uint32_t service,
-			       const struct path_entry *entry, bool inferred)
+static void build_add_vip_route(struct path_builder *b, uint32_t service,
+				const struct path_entry *entry, bool inferred)
 {
 	const size_t first = path_hop(b->path, service)->at;
 	const char *name = b->cluster->services[first].backend;
 	const uint32_t holder = path_hop(b->path, entry->vip)->node;
 	const size_t node = holder == PATH_NONE ? CLUSTER_NONE : holder;
-	const size_t copy = node == CLUSTER_NONE ? CLUSTER_NONE : path_find_copy(b, first, node);
+	const size_t copy = node == CLUSTER_NONE ? CLUSTER_NONE : build_find_copy(b, first, node);
 	const uint32_t route = path_add(b->path, HOP_ROUTE, name, copy, node);
 	(inferred ? path_need_probably : path_need)(b->path, service, LINK_ANY, route);
 	path_need(b->path, route, LINK_ALL, entry->vip);
 	if (node == CLUSTER_NONE) {
-		path_link_stand_in(b, route, first);
+		build_link_stand_in(b, route, first);
 		return;
 	}
 	path_need(b->path, route, LINK_ALL, path_add_holder(b, node));
 	const size_t instance = b->balancers[node].instance;
 	if (instance == CLUSTER_NONE || !path_is_readable(b, instance)) {
-		path_link_stand_in(b, route, first);
+		build_link_stand_in(b, route, first);
 	} else if (copy != CLUSTER_NONE) {
-		path_link_proxies(b, route, copy);
+		build_link_proxies(b, route, copy);
 	} else {
 		const uint32_t missing = path_add(b->path, HOP_BACKEND, name, CLUSTER_NONE, node);
 		path_hop(b->path, missing)->fault = FAULT_MISSING;
@@ -230,27 +231,27 @@ static void path_add_vip_route(struct path_builder *b, uint32_t service,
 }
 
 /* Adds a route for each VIP that a frontend is bound to. */
-static void path_add_bound_routes(struct path_builder *b, uint32_t service, size_t frontend)
+static void build_add_bound_routes(struct path_builder *b, uint32_t service, size_t frontend)
 {
 	const struct cluster *c = b->cluster;
 	const struct path_entry *entries = b->entries.items;
-	const size_t end = path_listeners_end(c, frontend);
+	const size_t end = build_listeners_end(c, frontend);
 	size_t last = MAP_NONE; /* one address often has two ports */
 	const struct network_proxy *conf = path_find_binds(c, frontend);
 	for (size_t i = 0; i < (conf != NULL ? conf->bind_count : end - frontend); i++) {
 		char key[ADDRESS_KEY_SIZE];
 		if (conf != NULL ? !address_key(conf->binds[i].address, key)
-				 : !path_bound_key(c->proxies[frontend + i].row, key))
+				 : !build_bound_key(c->proxies[frontend + i].row, key))
 			continue;
 		const size_t entry = map_get(&b->entry_keys, key);
 		if (entry != MAP_NONE && entry != last)
-			path_add_vip_route(b, service, &entries[entry], false);
+			build_add_vip_route(b, service, &entries[entry], false);
 		last = entry;
 	}
 }
 
 /* Whether the VIPs of the cluster are meant to lead to a backend: at least half of the HAProxys on its nodes have it. */
-static bool path_is_shared(const struct path_builder *b, size_t first)
+static bool build_is_shared(const struct path_builder *b, size_t first)
 {
 	const struct cluster *c = b->cluster;
 	size_t copies = 0;
@@ -259,19 +260,19 @@ static bool path_is_shared(const struct path_builder *b, size_t first)
 	return copies > 0 && 2 * copies >= c->instance_count - c->unjoined.instances;
 }
 
-static void path_add_service(struct path_builder *b, size_t first)
+static void build_add_service(struct path_builder *b, size_t first)
 {
 	const struct cluster_service *s = &b->cluster->services[first];
 	const struct path_copy *copy = &b->copies[first];
 	if (copy->follows || s->servers_total == 0)
 		return;
 	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
-	const bool is_shared = b->entries.count > 0 && path_is_shared(b, first);
+	const bool is_shared = b->entries.count > 0 && build_is_shared(b, first);
 	if (is_shared && copy->is_bound) {
-		path_add_bound_routes(b, service, copy->frontend);
+		build_add_bound_routes(b, service, copy->frontend);
 	} else if (is_shared) {
 		VEC_FOREACH (const struct path_entry, entry, &b->entries)
-			path_add_vip_route(b, service, entry, entry->inferred);
+			build_add_vip_route(b, service, entry, entry->inferred);
 	}
 
 	/* Without a VIP, clients may use any HAProxy. One outside of the cluster has its own addresses in any case. */
@@ -284,7 +285,7 @@ static void path_add_service(struct path_builder *b, size_t first)
 		const uint32_t route = path_add(b->path, HOP_ROUTE, s->backend, i, node);
 		path_need(b->path, service, LINK_ANY, route);
 		path_need(b->path, route, LINK_ALL, path_add_instance(b, instance));
-		path_link_proxies(b, route, i);
+		build_link_proxies(b, route, i);
 	}
 }
 
@@ -294,7 +295,7 @@ void path_build_step(struct path_builder *b, struct slices *slices)
 	for (size_t i; slices_next(slices, c->service_count + c->vip_count, &i);) {
 		const size_t vip = i - c->service_count;
 		if (i < c->service_count)
-			path_add_service(b, i);
+			build_add_service(b, i);
 		else if (!b->is_entry[vip] && !c->vips[vip].again)
 			path_add_direct_service(b, vip);
 	}

@@ -52,7 +52,7 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 	return hop;
 }
 
-static void path_append_link(struct path *path, uint32_t from, struct path_link link)
+static void graph_append_link(struct path *path, uint32_t from, struct path_link link)
 {
 	if (link.to == PATH_NONE || link.to == from)
 		return;
@@ -69,13 +69,13 @@ static void path_append_link(struct path *path, uint32_t from, struct path_link 
 
 void path_need(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
-	path_append_link(path, from, (struct path_link){ .to = to, .kind = kind });
+	graph_append_link(path, from, (struct path_link){ .to = to, .kind = kind });
 }
 
 void path_need_probably(struct path *path, uint32_t from, enum link_kind kind, uint32_t to)
 {
-	path_append_link(path, from,
-			 (struct path_link){ .to = to, .kind = kind, .inferred = true });
+	graph_append_link(path, from,
+			  (struct path_link){ .to = to, .kind = kind, .inferred = true });
 }
 
 /* A state, and the link that leads to its cause. */
@@ -94,15 +94,15 @@ struct alternatives {
 	bool differ; /* those that are down unintentionally have different root causes */
 };
 
-static void path_keep_worse(struct finding *finding, enum hop_state state,
-			    const struct path_link *link)
+static void graph_keep_worse(struct finding *finding, enum hop_state state,
+			     const struct path_link *link)
 {
 	if (state > finding->state)
 		*finding = (struct finding){ state, link };
 }
 
-static void path_add_alternative(const struct path *path, struct alternatives *any,
-				 const struct path_link *link)
+static void graph_add_alternative(const struct path *path, struct alternatives *any,
+				  const struct path_link *link)
 {
 	const enum hop_state state = path_hop(path, link->to)->state;
 	any->works += state == HOP_OK || state == HOP_DEGRADED;
@@ -116,10 +116,10 @@ static void path_add_alternative(const struct path *path, struct alternatives *a
 	if (state == HOP_DOWN && any->worst.state == HOP_DOWN && any->worst.link != NULL &&
 	    path_root_cause(path, link->to) != path_root_cause(path, any->worst.link->to))
 		any->differ = true;
-	path_keep_worse(&any->worst, state, link);
+	graph_keep_worse(&any->worst, state, link);
 }
 
-static struct finding path_judge_alternatives(const struct alternatives *any)
+static struct finding graph_judge_alternatives(const struct alternatives *any)
 {
 	const struct finding worst = any->worst;
 	if (any->works + any->unknown == 0 && any->down > 0)
@@ -135,7 +135,7 @@ static struct finding path_judge_alternatives(const struct alternatives *any)
 enum progress { UNVISITED = 0, VISITING, SOLVED };
 
 /* Solves a hop after those that it needs. One that is not solved by now closes a cycle, and is left out. */
-static void path_solve_hop(const struct path *path, uint32_t index, const uint8_t *progress)
+static void graph_solve_hop(const struct path *path, uint32_t index, const uint8_t *progress)
 {
 	struct hop *hop = path_hop(path, index);
 	struct finding all = { HOP_OK, NULL };
@@ -146,14 +146,14 @@ static void path_solve_hop(const struct path *path, uint32_t index, const uint8_
 		if (progress[link->to] != SOLVED)
 			continue;
 		if (link->kind == LINK_ANY)
-			path_add_alternative(path, &any, link);
+			graph_add_alternative(path, &any, link);
 		else if (link->kind == LINK_ALL)
-			path_keep_worse(&all, state, link);
+			graph_keep_worse(&all, state, link);
 		else if (state == HOP_DOWN && cause == NULL)
 			cause = link;
 	}
-	struct finding found = path_judge_alternatives(&any);
-	path_keep_worse(&found, all.state, all.link);
+	struct finding found = graph_judge_alternatives(&any);
+	graph_keep_worse(&found, all.state, all.link);
 
 	/* A backend whose servers are down for different reasons is the cause itself. */
 	const enum hop_state own = faults[hop->fault].state;
@@ -190,7 +190,7 @@ void path_solve(struct path *path)
 			struct visit *visit = vec_last(&stack, sizeof(*visit));
 			const struct path_link *link = path_link_at(path, visit->link);
 			if (link == NULL) {
-				path_solve_hop(path, visit->hop, progress);
+				graph_solve_hop(path, visit->hop, progress);
 				progress[visit->hop] = SOLVED;
 				stack.count--;
 				continue;

@@ -12,7 +12,8 @@
 #include "units/services.h"
 
 /* The node of a HAProxy that has never responded: by its name or host, or the local node. */
-static size_t path_find_source_node(const struct cluster *c, const struct snapshot_source *source)
+static size_t path_haproxy_find_source_node(const struct cluster *c,
+					    const struct snapshot_source *source)
 {
 	size_t node = map_get(&c->names, source->instance);
 	if (node == MAP_NONE)
@@ -50,7 +51,7 @@ void path_find_balancers(struct path_builder *b)
 			b->instance_sources[instance] = i;
 			node = c->instances[instance].node;
 		} else if (source->status.state != FETCH_OFF) {
-			node = path_find_source_node(c, source);
+			node = path_haproxy_find_source_node(c, source);
 		}
 		if (node != CLUSTER_NONE && b->balancers[node].instance == CLUSTER_NONE)
 			b->balancers[node] = (struct path_balancer){ i, instance, CLUSTER_NONE };
@@ -72,8 +73,8 @@ bool path_is_readable(const struct path_builder *b, size_t instance)
 	return snapshot->sources[b->instance_sources[instance]].status.state != FETCH_FAILED;
 }
 
-static bool path_has_response(const struct snapshot_source *sources, size_t count,
-			      const struct snapshot_source *haproxy, const char *node)
+static bool path_haproxy_has_response(const struct snapshot_source *sources, size_t count,
+				      const struct snapshot_source *haproxy, const char *node)
 {
 	for (size_t i = 0; i < count; i++) {
 		if (sources[i].status.state == FETCH_OK &&
@@ -84,35 +85,35 @@ static bool path_has_response(const struct snapshot_source *sources, size_t coun
 }
 
 /* Whether holter reaches the host of a HAProxy, so that a failure to read it is not one of the network. */
-static bool path_is_host_reached(const struct snapshot *s, const struct snapshot_source *haproxy,
-				 const char *node)
+static bool path_haproxy_is_host_reached(const struct snapshot *s,
+					 const struct snapshot_source *haproxy, const char *node)
 {
 	return (haproxy->host == NULL && text_is_choice("unix|local|auto", haproxy->kind)) ||
-	       path_has_response(s->sources, s->source_count, haproxy, node) ||
-	       path_has_response(s->opinions, s->opinion_count, haproxy, node) ||
-	       path_has_response(s->services, s->service_count, haproxy, node);
+	       path_haproxy_has_response(s->sources, s->source_count, haproxy, node) ||
+	       path_haproxy_has_response(s->opinions, s->opinion_count, haproxy, node) ||
+	       path_haproxy_has_response(s->services, s->service_count, haproxy, node);
 }
 
 /* One event loop serves the socket and the clients. So a HAProxy that accepts a connection to its socket and does not respond serves
- * nobody, and neither does one that has left its socket behind. */
-static void path_judge_unreadable(struct path_builder *b, struct hop *hop,
-				  const struct snapshot_source *source)
+ * nobody, and neither does one that has left its socket behind, unless Pacemaker is just moving things. */
+static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *hop,
+					  const struct snapshot_source *source)
 {
-	const bool is_reached = path_is_host_reached(b->cluster->snapshot, source,
-						     b->cluster->nodes[hop->node].name);
+	const bool is_reached = path_haproxy_is_host_reached(b->cluster->snapshot, source,
+							     b->cluster->nodes[hop->node].name);
 	const bool is_late = source->status.failure == FAILURE_LATE;
 	hop->fault = FAULT_UNREADABLE;
 	if (is_late && (is_reached || source->section != NULL)) {
 		hop->fault = FAULT_NOT_RESPONDING;
 		hop->suspected = !is_reached;
-	} else if (is_reached && source->host == NULL &&
+	} else if (is_reached && source->host == NULL && b->cluster->under_way == 0 &&
 		   strstr(source->status.reason, "Connection refused") != NULL) {
 		hop->fault = FAULT_NOT_RESPONDING;
 	}
 }
 
-static void path_judge_holder(struct path_builder *b, struct hop *hop,
-			      const struct path_balancer *here)
+static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
+				      const struct path_balancer *here)
 {
 	const struct cluster *c = b->cluster;
 	const struct snapshot_source *source =
@@ -125,7 +126,7 @@ static void path_judge_holder(struct path_builder *b, struct hop *hop,
 	else if (here->leaf != CLUSTER_NONE && c->resources[here->leaf].pcmk->failed == TRI_TRUE)
 		hop->fault = FAULT_FAILED;
 	else if (source != NULL && source->status.state == FETCH_FAILED)
-		path_judge_unreadable(b, hop, source);
+		path_haproxy_judge_unreadable(b, hop, source);
 	else
 		hop->fault = FAULT_NOT_MONITORED;
 }
@@ -140,7 +141,7 @@ uint32_t path_add_holder(struct path_builder *b, size_t node)
 							  : c->instances[here->instance].name;
 	const uint32_t hop = path_add(b->path, HOP_HAPROXY, name, here->source, node);
 	b->holder_hops[node] = hop + 1;
-	path_judge_holder(b, path_hop(b->path, hop), here);
+	path_haproxy_judge_holder(b, path_hop(b->path, hop), here);
 	if (c->balancer_count > 0)
 		path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, c->balancers[0]));
 	return hop;
@@ -168,7 +169,7 @@ uint32_t path_add_frontend(struct path_builder *b, size_t row, size_t node)
 	return hop;
 }
 
-static enum hop_fault path_server_fault(const struct hap_row *row)
+static enum hop_fault path_haproxy_server_fault(const struct hap_row *row)
 {
 	if (hap_gets_clients(row))
 		return FAULT_NONE;
@@ -182,7 +183,7 @@ static enum hop_fault path_server_fault(const struct hap_row *row)
 }
 
 /* The unit or container behind a server, or PATH_NONE if its node has reported none. */
-static uint32_t path_add_unit(struct path_builder *b, size_t row)
+static uint32_t path_haproxy_add_unit(struct path_builder *b, size_t row)
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const struct node_service *unit = service_behind(b->cluster, server);
@@ -197,11 +198,11 @@ static uint32_t path_add_unit(struct path_builder *b, size_t row)
 	return hop;
 }
 
-static uint32_t path_add_server(struct path_builder *b, size_t row, size_t resource)
+static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size_t resource)
 {
 	const struct cluster_proxy *server = &b->cluster->proxies[row];
 	const uint32_t hop = path_add(b->path, HOP_SERVER, server->row->name, row, server->node);
-	const enum hop_fault fault = path_server_fault(server->row);
+	const enum hop_fault fault = path_haproxy_server_fault(server->row);
 	path_hop(b->path, hop)->fault = fault;
 	if (fault != FAULT_DOWN)
 		return hop;
@@ -210,7 +211,7 @@ static uint32_t path_add_server(struct path_builder *b, size_t row, size_t resou
 	if (node != PATH_NONE &&
 	    (resource != CLUSTER_NONE || path_hop(b->path, node)->fault != FAULT_STANDBY))
 		path_need(b->path, hop, LINK_CAUSE, node);
-	path_need(b->path, hop, LINK_CAUSE, path_add_unit(b, row));
+	path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_unit(b, row));
 	return hop;
 }
 
@@ -228,7 +229,8 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
 		/* A free slot of a server-template is no server. */
 		if (!has_servers_up || !hap_has_no_address(c->proxies[i].row))
-			path_need(b->path, hop, LINK_ANY, path_add_server(b, i, s->resource));
+			path_need(b->path, hop, LINK_ANY,
+				  path_haproxy_add_server(b, i, s->resource));
 	}
 	path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, s->resource));
 	return hop;

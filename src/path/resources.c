@@ -5,11 +5,12 @@
 
 #include <string.h>
 
+#include "base/same.h"
 #include "base/text.h"
 #include "path/builder.h"
 #include "placement/place.h"
 
-static enum hop_fault path_node_fault(const struct pcmk_node *node)
+static enum hop_fault resources_node_fault(const struct pcmk_node *node)
 {
 	if (node->unclean == TRI_TRUE && node->online != TRI_TRUE)
 		return FAULT_LOST;
@@ -25,25 +26,26 @@ uint32_t path_add_node(struct path_builder *b, size_t node)
 	if (b->node_hops[node] == 0) {
 		const struct cluster_node *n = &b->cluster->nodes[node];
 		const uint32_t hop = path_add(b->path, HOP_NODE, n->name, node, node);
-		path_hop(b->path, hop)->fault = path_node_fault(n->pcmk);
+		path_hop(b->path, hop)->fault = resources_node_fault(n->pcmk);
 		b->node_hops[node] = hop + 1;
 	}
 	return b->node_hops[node] - 1;
 }
 
 /* The node of a leaf, or CLUSTER_NONE. */
-static size_t path_leaf_node(const struct path_builder *b, const struct pcmk_resource *leaf)
+static size_t resources_leaf_node(const struct path_builder *b, const struct pcmk_resource *leaf)
 {
 	return leaf->node_count == 0 ? CLUSTER_NONE : map_get(&b->cluster->names, leaf->nodes[0]);
 }
 
 /* Whether a leaf ran last on a node that is gone. An unclean node that is online keeps its resources, and so does one on which
  * Pacemaker was stopped while they were unmanaged. */
-static bool path_is_on_lost_node(const struct path_builder *b, const struct pcmk_resource *leaf)
+static bool resources_is_on_lost_node(const struct path_builder *b,
+				      const struct pcmk_resource *leaf)
 {
-	const size_t node = path_leaf_node(b, leaf);
+	const size_t node = resources_leaf_node(b, leaf);
 	const struct pcmk_node *on = node == CLUSTER_NONE ? NULL : b->cluster->nodes[node].pcmk;
-	return on != NULL && leaf->node_count == 1 && path_node_fault(on) == FAULT_LOST;
+	return on != NULL && leaf->node_count == 1 && resources_node_fault(on) == FAULT_LOST;
 }
 
 /* The leaves of a primitive, clone or bundle. */
@@ -54,7 +56,7 @@ struct instances {
 	size_t node; /* of the one that serves, or else of one that is lost or has failed */
 };
 
-static struct instances path_count_instances(const struct path_builder *b, size_t resource)
+static struct instances resources_count_instances(const struct path_builder *b, size_t resource)
 {
 	struct instances all = { .node = CLUSTER_NONE };
 	const size_t end = pcmk_subtree_end(b->pacemaker, resource);
@@ -63,10 +65,10 @@ static struct instances path_count_instances(const struct path_builder *b, size_
 		if (!pcmk_is_running(r) || placement_carries(b->cluster, i))
 			continue;
 		const bool failed = r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE;
-		const bool works = !failed && !path_is_on_lost_node(b, r);
+		const bool works = !failed && !resources_is_on_lost_node(b, r);
 		const bool promoted = works && r->role == PCMK_ROLE_PROMOTED;
 		if (all.running == 0 || (promoted && all.promoted == 0))
-			all.node = path_leaf_node(b, r);
+			all.node = resources_leaf_node(b, r);
 		all.failed = all.failed || failed;
 		all.running += works;
 		all.promoted += promoted;
@@ -74,8 +76,8 @@ static struct instances path_count_instances(const struct path_builder *b, size_
 	return all;
 }
 
-static enum hop_fault path_resource_fault(const struct path_builder *b, size_t resource,
-					  const struct instances *all)
+static enum hop_fault resources_resource_fault(const struct path_builder *b, size_t resource,
+					       const struct instances *all)
 {
 	const struct pcmk_resource *r = &b->pacemaker->resources[resource];
 	if (all->running > 0)
@@ -83,22 +85,24 @@ static enum hop_fault path_resource_fault(const struct path_builder *b, size_t r
 								       : FAULT_NONE;
 	if (all->failed)
 		return FAULT_FAILED;
-	/* An operator may have started it, and Pacemaker does not look. */
-	if (r->managed == TRI_FALSE && all->node == CLUSTER_NONE)
+	/* It may run nevertheless: Pacemaker does not monitor it. */
+	if (r->managed == TRI_FALSE)
 		return FAULT_UNMANAGED;
-	if (pcmk_is_kept_stopped(b->pacemaker, resource) ||
+	/* The target-role of a clone may be on its primitive. */
+	const size_t last = pcmk_subtree_end(b->pacemaker, resource) - 1;
+	if (pcmk_is_kept_stopped(b->pacemaker, last) ||
 	    b->pacemaker->summary.stop_all_resources == TRI_TRUE)
 		return FAULT_DISABLED;
 	return FAULT_STOPPED;
 }
 
 /* Adds a primitive, or a clone or bundle as a whole. */
-static uint32_t path_add_instances(struct path_builder *b, size_t resource)
+static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 {
 	if (b->resource_hops[resource] != 0)
 		return b->resource_hops[resource] - 1;
-	const struct instances all = path_count_instances(b, resource);
-	const enum hop_fault fault = path_resource_fault(b, resource, &all);
+	const struct instances all = resources_count_instances(b, resource);
+	const enum hop_fault fault = resources_resource_fault(b, resource, &all);
 	const bool has_one_node = all.running <= 1 || all.promoted == 1;
 	const uint32_t hop = path_add(b->path, HOP_RESOURCE, b->pacemaker->resources[resource].id,
 				      resource, has_one_node ? all.node : CLUSTER_NONE);
@@ -114,7 +118,7 @@ static uint32_t path_add_instances(struct path_builder *b, size_t resource)
 	return hop;
 }
 
-static uint32_t path_add_group(struct path_builder *b, size_t group)
+static uint32_t resources_add_group(struct path_builder *b, size_t group)
 {
 	if (b->resource_hops[group] != 0)
 		return b->resource_hops[group] - 1;
@@ -123,7 +127,7 @@ static uint32_t path_add_group(struct path_builder *b, size_t group)
 	b->resource_hops[group] = hop + 1;
 	const size_t end = pcmk_subtree_end(b->pacemaker, group);
 	for (size_t i = group + 1; i < end; i++) {
-		const uint32_t member = path_add_instances(b, i);
+		const uint32_t member = resources_add_instances(b, i);
 		path_need(b->path, hop, LINK_ALL, member);
 		if (i == group + 1)
 			path_hop(b->path, hop)->node = path_hop(b->path, member)->node;
@@ -137,13 +141,13 @@ uint32_t path_add_resource(struct path_builder *b, size_t resource)
 		return PATH_NONE;
 	const size_t unit = pcmk_unit(b->pacemaker, resource);
 	if (b->pacemaker->resources[unit].kind == PCMK_GROUP)
-		return path_add_group(b, unit);
-	return path_add_instances(b, unit);
+		return resources_add_group(b, unit);
+	return resources_add_instances(b, unit);
 }
 
 /* The constraints of a resource by its own id, one after the other; NULL behind the last. `tie` NULL: the first. */
-static const struct cluster_tie *path_next_tie(const struct path_builder *b, size_t resource,
-					       const struct cluster_tie *tie)
+static const struct cluster_tie *resources_next_tie(const struct path_builder *b, size_t resource,
+						    const struct cluster_tie *tie)
 {
 	const struct cluster *c = b->cluster;
 	if (tie != NULL)
@@ -152,11 +156,11 @@ static const struct cluster_tie *path_next_tie(const struct path_builder *b, siz
 	return first == MAP_NONE ? NULL : &c->ties[first];
 }
 
-static void path_link_ties(struct path_builder *b, uint32_t hop, enum link_kind kind,
-			   size_t resource)
+static void resources_link_ties(struct path_builder *b, uint32_t hop, enum link_kind kind,
+				size_t resource)
 {
 	for (const struct cluster_tie *tie = NULL;
-	     (tie = path_next_tie(b, resource, tie)) != NULL;) {
+	     (tie = resources_next_tie(b, resource, tie)) != NULL;) {
 		for (size_t k = 0; !tie->apart && k < tie->with_count; k++) {
 			const size_t with = cluster_resource_first(b->cluster, tie->with[k]);
 			path_need(b->path, hop, kind, path_add_resource(b, with));
@@ -173,14 +177,14 @@ void path_follow_constraints(struct path_builder *b)
 		const int32_t group = b->pacemaker->resources[resource].parent;
 		if (group >= 0 && resource > (size_t)group + 1)
 			path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, resource - 1));
-		path_link_ties(b, hop, LINK_CAUSE, resource);
+		resources_link_ties(b, hop, LINK_CAUSE, resource);
 		if (group >= 0)
-			path_link_ties(b, hop, LINK_CAUSE, (size_t)group);
+			resources_link_ties(b, hop, LINK_CAUSE, (size_t)group);
 	}
 }
 
-static uint32_t path_add_vip_hop(struct path_builder *b, const char *name, size_t vip,
-				 size_t resource)
+static uint32_t resources_add_vip_hop(struct path_builder *b, const char *name, size_t vip,
+				      size_t resource)
 {
 	const uint32_t managed = path_add_resource(b, resource);
 	const uint32_t hop = path_add(b->path, HOP_VIP, name, vip, CLUSTER_NONE);
@@ -199,24 +203,37 @@ uint32_t path_add_vip(struct path_builder *b, size_t vip)
 	const struct cluster_vip *v = &b->cluster->vips[vip];
 	if (b->vip_hops[vip] == 0)
 		b->vip_hops[vip] =
-			path_add_vip_hop(b, text_or(v->address, v->id), vip, v->resource) + 1;
+			resources_add_vip_hop(b, text_or(v->address, v->id), vip, v->resource) + 1;
 	return b->vip_hops[vip] - 1;
 }
 
 uint32_t path_add_vip_resource(struct path_builder *b, size_t resource)
 {
-	return path_add_vip_hop(b, b->pacemaker->resources[resource].id, CLUSTER_NONE, resource);
+	return resources_add_vip_hop(b, b->pacemaker->resources[resource].id, CLUSTER_NONE,
+				     resource);
+}
+
+/* Whether a colocation of any score keeps a resource away from a primary, or with the replicas. */
+static bool resources_is_for_readers(const struct cib *cib, const char *id)
+{
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cib->constraints[i];
+		if (c->kind == CIB_COLOCATION && same_text(c->resource, id) &&
+		    (value_score(c->score) < 0 || !value_is_promoted(c->with_role)))
+			return true;
+	}
+	return false;
 }
 
 /* The promotable clone whose primary a VIP is meant for, or CLUSTER_NONE: it starts after the promotion, and no colocation
  * places it. In a group it may belong to an application that uses the database from any node. */
-static size_t path_find_primary(const struct path_builder *b, size_t vip_resource)
+static size_t resources_find_primary(const struct path_builder *b, size_t vip_resource)
 {
 	size_t clone = CLUSTER_NONE;
 	if (b->pacemaker->resources[vip_resource].parent >= 0)
 		return CLUSTER_NONE;
 	for (const struct cluster_tie *tie = NULL;
-	     (tie = path_next_tie(b, vip_resource, tie)) != NULL;) {
+	     (tie = resources_next_tie(b, vip_resource, tie)) != NULL;) {
 		if (!tie->order)
 			return CLUSTER_NONE;
 		if (tie->role == PCMK_ROLE_PROMOTED && tie->with_count == 1)
@@ -226,14 +243,17 @@ static size_t path_find_primary(const struct path_builder *b, size_t vip_resourc
 }
 
 /* A VIP on a replica accepts connections, and every write fails. */
-static void path_check_primary(struct path_builder *b, uint32_t vip, size_t vip_resource)
+static void resources_check_primary(struct path_builder *b, uint32_t vip, size_t vip_resource)
 {
-	const size_t clone = path_find_primary(b, vip_resource);
+	const size_t clone = resources_find_primary(b, vip_resource);
 	const char *node = path_node_name(b->path, vip);
 	if (clone != CLUSTER_NONE && node != NULL &&
 	    placement_role(b->cluster, clone, NULL) == PCMK_ROLE_PROMOTED &&
-	    placement_role(b->cluster, clone, node) == PCMK_ROLE_UNPROMOTED)
+	    placement_role(b->cluster, clone, node) == PCMK_ROLE_UNPROMOTED &&
+	    !resources_is_for_readers(b->cluster->cib, b->pacemaker->resources[vip_resource].id)) {
 		path_hop(b->path, vip)->fault = FAULT_WRONG_NODE;
+		path_need(b->path, vip, LINK_CAUSE, path_add_resource(b, clone));
+	}
 }
 
 void path_add_direct_service(struct path_builder *b, size_t vip)
@@ -253,6 +273,6 @@ void path_add_direct_service(struct path_builder *b, size_t vip)
 	path_need(b->path, service, LINK_ALL, address);
 	if (whole != resource)
 		path_need(b->path, service, LINK_ALL, path_add_resource(b, whole));
-	path_link_ties(b, service, LINK_ALL, whole);
-	path_check_primary(b, address, resource);
+	resources_link_ties(b, service, LINK_ALL, whole);
+	resources_check_primary(b, address, resource);
 }

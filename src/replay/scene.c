@@ -18,6 +18,7 @@
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "files/decode.h"
+#include "model/pacemaker.h"
 
 /* The texts of a past's documents, unpacked in pieces, because a large one takes longer than a key may wait. The last ones are kept,
  * because each scheduler input is needed more than once. */
@@ -283,6 +284,7 @@ struct scene *scene_new(const struct past *past, const struct zone *zone)
 		}
 		from->recorded_name = document->source;
 	}
+	scene->configuration = SCENE_NONE;
 	return scene;
 }
 
@@ -316,6 +318,8 @@ static void scene_add_document(struct scene *scene, size_t index)
 		past_is_state(document) ? scene_find_source(scene, document) : NULL;
 	if (document->form == PAST_NETWORK)
 		scene_get_network(scene, document->source)->document = index;
+	if (document->form == PAST_CONFIGURATION)
+		scene->configuration = index;
 	if (document->form == PAST_CONFIGURATION && !scene->states_only)
 		scene->sources[0].cib = index;
 	if (document->form == PAST_MOUNTS)
@@ -333,6 +337,7 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 	if (at_ms < scene->at_ms) {
 		scene->next = 0;
 		scene->mounts.document = SCENE_NONE;
+		scene->configuration = SCENE_NONE;
 		for (size_t i = 0; i < scene->source_count; i++) {
 			scene->sources[i].document = SCENE_NONE;
 			scene->sources[i].cib = SCENE_NONE;
@@ -351,6 +356,12 @@ void scene_go_to(struct scene *scene, int64_t at_ms)
 		if (from->recorded_name != NULL)
 			from->silence = past_silences_find(scene->silences, from->recorded_name);
 	}
+}
+
+void scene_use_configuration(struct scene *scene)
+{
+	if (scene->configuration != SCENE_NONE)
+		scene->sources[0].cib = scene->configuration;
 }
 
 int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source *source)
@@ -549,6 +560,25 @@ const char *scene_why_silent(const struct scene *scene, const struct scene_sourc
 	return "nothing was recorded at this time";
 }
 
+/* Longer timeouts are written in minutes. */
+#define TIMEOUT_MOST_S 59
+
+/* A recording stores only the words of a failure, so they are parsed here. After "timed out after 10s", the source was last known to
+ * respond that much earlier. */
+static void scene_classify_failure(struct fetch_status *status)
+{
+	static const char late[] = "timed out after ";
+	if (text_is_choice("its data is stale|its data is out of date", status->reason))
+		status->failure = FAILURE_LATE;
+	if (!text_has_prefix(status->reason, late))
+		return;
+	const int64_t seconds = value_int(status->reason + strlen(late), 0);
+	status->failure = FAILURE_LATE;
+	if (status->confirmed_ms != CLOCK_UNKNOWN && seconds <= TIMEOUT_MOST_S)
+		status->confirmed_ms =
+			MAX(status->confirmed_ms - seconds * 1000, status->changed_ms);
+}
+
 /* The status of a source at the moment, as far as the source was read. */
 static struct fetch_status scene_source_status(const struct scene *scene,
 					       const struct scene_source *from)
@@ -563,6 +593,7 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 	if (silent != NULL) {
 		status.state = FETCH_FAILED;
 		snprintf(status.reason, sizeof(status.reason), "%s", silent);
+		scene_classify_failure(&status);
 	}
 	return status;
 }

@@ -52,6 +52,7 @@ struct scene {
 	struct vec network; /* struct scene_source: the hosts and the probes */
 	/* Reads no CIB besides a status: in a scan of the whole past that would take longer than all the rest. */
 	bool states_only;
+	size_t configuration; /* the last CIB without a status, also if it is not read; SCENE_NONE */
 	struct section *cib; /* Pacemaker's configuration, with the status */
 	struct error cib_error; /* why there is none, if known; else "" */
 	size_t cib_read;
@@ -68,6 +69,9 @@ void scene_free(struct scene *scene); /* or NULL */
 
 /* Goes to a moment, forward or back; reads nothing yet. */
 void scene_go_to(struct scene *scene, int64_t at_ms);
+
+/* Uses the last CIB from now on, although the scene is `states_only`. */
+void scene_use_configuration(struct scene *scene);
 
 /* Until when the last data of a source is known to be right, at most until the moment of the scene. CLOCK_UNKNOWN: there is none. */
 int64_t scene_confirmed_ms(const struct scene *scene, const struct scene_source *source);

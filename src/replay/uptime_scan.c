@@ -31,13 +31,17 @@ struct uptime_scan {
 	size_t next; /* index of `moments` */
 	struct cluster *joined; /* the cluster at the last moment; NULL: there was none */
 	bool stale; /* a status has changed since then, so the cluster must be joined again */
+	char *configured; /* when the configuration had last changed that the scene uses; or NULL */
 	uint64_t seq;
 };
 
 /* Whether two snapshots have the same data of the same sources. */
 static bool uptime_scan_is_same(const struct snapshot *a, const struct snapshot *b)
 {
-	bool same = a->source_count == b->source_count && a->cib == b->cib;
+	bool same = a->source_count == b->source_count && a->cib == b->cib &&
+		    a->network_count == b->network_count;
+	for (size_t i = 0; same && i < a->network_count; i++)
+		same = a->network[i].section == b->network[i].section;
 	for (size_t i = 0; same && i < a->source_count; i++) {
 		const struct snapshot_source *x = &a->sources[i];
 		const struct snapshot_source *y = &b->sources[i];
@@ -64,6 +68,25 @@ static void uptime_scan_join(struct uptime_scan *scan)
 	snapshot_unref(snapshot);
 }
 
+/* Only the CIB says which VIPs lead to HAProxy. It is recorded with each status, so it is read only if its configuration has changed. */
+static void uptime_scan_read_configuration(struct uptime_scan *scan)
+{
+	struct scene *scene = scan->scene;
+	const struct section *status = scene->sources[0].section;
+	bool has_haproxy = false;
+	for (size_t i = 0; i < scene->source_count; i++)
+		has_haproxy = has_haproxy || scene->sources[i].source.section == SECTION_HAPROXY;
+	if (status == NULL || !has_haproxy)
+		return;
+	const char *changed = status->data.pacemaker->summary.last_change.text;
+	if (scene->cib != NULL && same_or_none(changed, scan->configured))
+		return;
+	free(scan->configured);
+	scan->configured = changed == NULL ? NULL : xstrdup(changed);
+	scene_use_configuration(scene);
+	scene_read(scene);
+}
+
 /* A state from the very moment at which a gap begins still counts. */
 static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 {
@@ -72,6 +95,7 @@ static void uptime_scan_read_moment(struct uptime_scan *scan, int64_t at_ms)
 	if (gap == NULL || gap->from_ms == at_ms) {
 		scene_go_to(scan->scene, at_ms);
 		scene_read(scan->scene);
+		uptime_scan_read_configuration(scan);
 		uptime_scan_join(scan);
 		account_update(scan->account, scan->joined, at_ms);
 	}
@@ -111,6 +135,7 @@ static bool uptime_scan_is_same_haproxy(const struct haproxy *a, const struct ha
 		const struct hap_row *x = &a->rows[i];
 		const struct hap_row *y = &b->rows[i];
 		same = x->type == y->type && x->state == y->state &&
+		       hap_gets_clients(x) == hap_gets_clients(y) &&
 		       same_or_none(x->proxy, y->proxy) && same_or_none(x->name, y->name) &&
 		       same_or_none(x->status, y->status) &&
 		       same_or_none(x->texts[HAP_LAST_CHK], y->texts[HAP_LAST_CHK]) &&
@@ -196,6 +221,7 @@ int64_t uptime_scan_end(struct uptime_scan *scan, int64_t to_ms)
 	uptime_scan_note_silences(scan->past, scan->from_ms, to_ms, scan->account);
 	int64_t from_ms = scan->from_ms;
 	vec_done(&scan->moments);
+	free(scan->configured);
 	cluster_free(scan->joined);
 	past_silences_free(scan->silences);
 	scene_free(scan->scene);

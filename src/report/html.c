@@ -55,6 +55,8 @@ static const char style[] =
 	"dl{display:grid;grid-template-columns:max-content 1fr;gap:.3rem 1.25rem;margin:.6rem 0 0}\n"
 	"dt{color:#59636e}\n"
 	"dd{margin:0;min-width:0}\n"
+	".hop{display:inline-block;margin:.1rem 0;padding:0 .5rem;border:1px solid #8c959f;border-radius:1rem}\n"
+	".hop.broken{border:2px solid #cf222e;font-weight:600}\n"
 	"ul{list-style:none;margin:0;padding:0}\n"
 	"li{padding:.4rem 0 .4rem 1.5rem;border-bottom:1px solid #d5dae0}\n"
 	"li>.mark{margin-left:-1.5rem;min-width:1.5rem}\n"

@@ -56,3 +56,7 @@ bool html_has_past(const struct world_cluster *wc);
 /* The events, newest first, as in `holter events`: a line for each story, with its events folded below. */
 void html_past(FILE *out, const struct world_cluster *wc, const struct html_links *links,
 	       int64_t now_ms, struct arena *arena);
+
+/* html_path.c: a term and its definition with the path of a service; nothing if that is NULL or has none. */
+void html_path(FILE *out, const struct problems *problems, const char *service,
+	       struct arena *arena);

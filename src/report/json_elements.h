@@ -37,6 +37,10 @@ void emit_problem(struct emitter *e, const struct problem *p);
 /* The key "applications". */
 void json_applications_emit(struct emitter *e, const struct cluster *cluster);
 
+/* The key "path"; `path` may be NULL. */
+struct path;
+void json_path_emit(struct emitter *e, const struct path *path);
+
 /* The key "configuration". */
 void emit_configuration(struct emitter *e, const struct snapshot *snapshot);
 

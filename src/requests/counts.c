@@ -3,6 +3,7 @@
 
 #include "requests/counts.h"
 
+#include "base/attr.h"
 #include "base/clock.h"
 
 #include <sys/param.h>
@@ -164,6 +165,45 @@ int64_t requests_count_answered(const struct served_counts *counts)
 					      : counts->of[SERVED_BEGUN] - counts->of[SERVED_OPEN];
 }
 
+static bool counts_has_new_failures(const struct served_counts *before,
+				    const struct served_counts *now)
+{
+	static const enum requests_count failures[] = {
+		SERVED_ERRORS, SERVED_WITHHELD, SERVED_UNCONNECTED, SERVED_UNANSWERED,
+		SERVED_CUT,    SERVED_INTERNAL, SERVED_SILENT,
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		if (now->of[failures[i]] != before->of[failures[i]])
+			return true;
+	}
+	/* TCP sessions that end without a response are not counted as errors. */
+	return now->of[SERVED_REQUESTS] > before->of[SERVED_REQUESTS] &&
+	       now->of[SERVED_BYTES_OUT] == before->of[SERVED_BYTES_OUT];
+}
+
+static void counts_note_calm(struct served_readings *readings, const struct served_counts *now,
+			     bool anew)
+{
+	const bool is_calm = !anew && !counts_has_new_failures(&readings->last, now);
+	if (is_calm && readings->calm_ms > 0)
+		return;
+	const struct served_counts *since = is_calm ? &readings->last : now;
+	readings->calm_ms = since->ms;
+	readings->calm_requests = since->of[SERVED_REQUESTS];
+}
+
+/* Of the requests since the last failure, so many would have failed if the loss went on. */
+#define RECOVERED_AFTER 5
+
+bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss)
+{
+	if (readings == NULL || readings->calm_ms <= 0 ||
+	    readings->last.ms - readings->calm_ms < SERVED_PAUSE_MS)
+		return false;
+	const int64_t since = readings->last.of[SERVED_REQUESTS] - readings->calm_requests;
+	return (double)since * (double)loss->lost >= RECOVERED_AFTER * (double)(loss->all - since);
+}
+
 void requests_add(struct served_readings *readings, const struct served_counts *now,
 		  bool comparable)
 {
@@ -182,6 +222,7 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		readings->first = anew ? read : readings->next;
 		readings->next = read;
 	}
+	counts_note_calm(readings, &read, anew);
 	readings->last = read;
 	readings->silent = (struct served_loss){ 0 };
 }

@@ -102,6 +102,8 @@ struct served_readings {
 	struct served_counts next; /* becomes the first when a minute has passed */
 	struct served_counts last;
 	struct served_loss silent; /* the requests that wait for servers which are silent */
+	int64_t calm_ms; /* no request has failed since this reading; 0: not known */
+	int64_t calm_requests; /* the number of requests at that time */
 };
 
 /* The last moment at which a server answered well, or had nothing to answer. */
@@ -120,6 +122,9 @@ int64_t requests_first_usual(const struct served_counts *counts);
 /* Adds a reading. `comparable`: it is of the same process as the last one. */
 void requests_add(struct served_readings *readings, const struct served_counts *now,
 		  bool comparable);
+
+/* Whether a loss has ended: so many requests have succeeded since that several would have failed at its rate. */
+bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss);
 
 /* Makes HAProxy's start the first reading, for a saved answer that nothing follows. */
 void requests_count_from_start(struct served_readings *readings, int64_t uptime_ms);

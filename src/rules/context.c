@@ -133,6 +133,13 @@ void rules_set_cause_to_last(struct rule_context *j, size_t effect)
 		rules_set_cause(j, &j->items[effect], rules_last(j));
 }
 
+void rules_set_hop_problem(struct rule_context *j, uint32_t hop)
+{
+	if (j->hop_problems == NULL)
+		j->hop_problems = arena_array(j->scratch, j->path->hops.count, sizeof(uint32_t));
+	j->hop_problems[hop] = (uint32_t)rules_last(j) + 1;
+}
+
 size_t rules_root(const struct rule_context *j, size_t problem)
 {
 	while (problem != PROBLEM_NO_CAUSE && j->items[problem].cause != PROBLEM_NO_CAUSE)

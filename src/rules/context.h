@@ -15,6 +15,7 @@
 #include "base/slices.h"
 #include "model/cluster.h"
 #include "model/problem.h"
+#include "path/graph.h"
 #include "placement/recovery.h"
 #include "requests/lost_requests.h"
 #include "rules/rule.h"
@@ -22,6 +23,7 @@
 struct arena;
 struct fencing;
 struct node_servers;
+struct path_builder;
 
 /* The most problems of one rule; the rest is only counted. A person reads the first ten, and a lost cluster of twenty
  * thousand resources must not take a second to check. */
@@ -79,6 +81,10 @@ struct rule_context {
 	size_t uncounted; /* the last ones that need two readings of HAProxy's counters … */
 	size_t uncounted_first; /* … and the index of the first */
 
+	struct path_builder *path_builder; /* until the path is complete */
+	struct path *path; /* solved before the rules run */
+	uint32_t *hop_problems; /* per hop: the problem that reports its fault, plus 1; or NULL */
+
 	bool starting;
 	bool pacemaker_now; /* its source answers: the data is current */
 	bool corosync_now;
@@ -91,12 +97,7 @@ struct rule_context {
 	size_t stop_all;
 	size_t loopback; /* corosync reaches no other node, by its own fault */
 	size_t no_quorum;
-	const char *users_brief; /* what users lose, in about 18 letters; or NULL */
-	const char *users_wide; /* the same for a wide wall, if that says more; or NULL */
-	bool users_brief_warns; /* see struct problems */
-	const char *cause_brief; /* the first headline, if these two name the services; or NULL */
-	const char *users_short; /* the same for a line without room for the sentence; or NULL */
-	const char *users_unknown; /* the effect on users, if only other nodes know it; or NULL */
+	struct impact partition; /* if only other nodes know the impact; else IMPACT_UNKNOWN */
 	bool may_run_unseen; /* resources of a node that this one does not see, or that nobody monitors */
 	size_t qdevice_lost;
 	size_t node_unclean; /* the first */
@@ -108,8 +109,6 @@ struct rule_context {
 	bool moving_named; /* a node's problem names the resources that are moving */
 	size_t addresses_down; /* services behind one may reach nobody */
 	size_t address; /* the resource of the last one */
-	struct names cut_off; /* addresses that are down, and are known to lead to HAProxy */
-	const uint8_t *reaches; /* per service: enum reach; NULL: no address is down */
 	size_t *node_lost; /* per node */
 	size_t *node_standby;
 	size_t *node_maintenance;
@@ -201,6 +200,9 @@ void rules_set_cause(struct rule_context *j, struct problem *problem, size_t cau
 
 /* Makes the last problem the cause of `effect`, which may be PROBLEM_NO_CAUSE. */
 void rules_set_cause_to_last(struct rule_context *j, size_t effect);
+
+/* Notes that the last problem reports the fault of a hop, so that the path can arrange it. */
+void rules_set_hop_problem(struct rule_context *j, uint32_t hop);
 
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
 size_t rules_root(const struct rule_context *j, size_t problem);
@@ -316,16 +318,5 @@ void rules_set_source_causes(struct rule_context *j);
 /* impact.c: adds the names of resources that are down to their root cause. */
 void rules_name_missed(struct rule_context *j);
 
-/* user_impact.c: finds the things that are down, after all rules; then describes the effect: "every service is up", "only batch is
- * affected"; NULL if that is not known. */
-void rules_find_losses(struct rule_context *j);
-const char *rules_users_words(struct rule_context *j, const struct problem *worst);
-
-/* See problems.request_losses. */
-const uint8_t *rules_request_losses(struct rule_context *j);
-
 /* lost_requests.c: finds frontends and backends, with their counters; before the rules. */
 void rules_prepare_served(struct rule_context *j);
-
-/* vip.c: finds whether users reach each service of HAProxy, given all addresses that are down. */
-void rules_find_reaches(struct rule_context *j);

@@ -314,37 +314,14 @@ static void haproxy_explain_backend(struct rule_context *j, size_t backend, stru
 			      : rules_text(j, "all %zu servers are in maintenance", reason->count);
 }
 
-/* The problem of the resource behind a backend's servers, if it runs nowhere or has no promoted instance; or
- * PROBLEM_NO_CAUSE. */
-static size_t haproxy_resource_cause(const struct rule_context *j, size_t backend)
+/* Whether the resource behind a backend's servers is down, so that the backend is down in every HAProxy. */
+static bool haproxy_is_resource_down(const struct rule_context *j, size_t backend)
 {
-	const struct cluster *c = j->cluster;
-	size_t i = 0;
-	while (i < c->service_count && c->services[i].backend_row != backend)
-		i++;
-	size_t resource = i == c->service_count ? CLUSTER_NONE : c->services[i].resource;
-	if (resource == CLUSTER_NONE || !j->pacemaker_now)
-		return PROBLEM_NO_CAUSE;
-	const char *id = rules_id(&j->pacemaker->resources[resource]);
-	if (placement_role(c, resource, NULL) != PCMK_ROLE_STOPPED)
-		return rules_find(&j->not_promoted, id);
-	size_t kept = rules_find(&j->disabled, id);
-	return kept == PROBLEM_NO_CAUSE ? rules_find(&j->resource_problems, id) : kept;
-}
-
-/* A service that is down is graver than a resource that is kept down on purpose: its problem comes first, with the reason
- * and the command of the other. */
-static void haproxy_explain_by_resource(struct rule_context *j, struct problem *p, size_t cause)
-{
-	rules_set_cause(j, p, cause);
-	if (cause == PROBLEM_NO_CAUSE || p->cause != PROBLEM_NO_CAUSE)
-		return;
-	const struct problem *kept = &j->items[cause];
-	rules_concern_subject_of(j, p, cause);
-	p->said.why =
-		kept->said.why == NULL ? sentence_head(&kept->said, j->arena) : kept->said.why;
-	p->command = kept->command;
-	p->otherwise = NULL;
+	const uint32_t service = path_service(j->path, j->cluster->proxies[backend].row->proxy);
+	const uint32_t hop =
+		path_needed(j->path, path_needed(j->path, service, HOP_ROUTE), HOP_BACKEND);
+	const uint32_t resource = path_needed(j->path, hop, HOP_RESOURCE);
+	return resource != PATH_NONE && path_hop(j->path, resource)->state == HOP_DOWN;
 }
 
 void rule_backend_down(struct rule_context *j)
@@ -363,10 +340,9 @@ void rule_backend_down(struct rule_context *j)
 		p->evidence = haproxy_row_evidence(j, s->row);
 		haproxy_explain_backend(j, s->row, p);
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
-		size_t cause = p->by_person ? PROBLEM_NO_CAUSE : haproxy_resource_cause(j, s->row);
-		if (cause == PROBLEM_NO_CAUSE && !rules_do_servers_refuse(j, p))
+		if ((p->by_person || !haproxy_is_resource_down(j, s->row)) &&
+		    !rules_do_servers_refuse(j, p))
 			p->said.state = rules_words(j, "down", rules_only_here(j));
-		haproxy_explain_by_resource(j, p, cause);
 		p->since_ms = haproxy_row_since(j, haproxy_row(j, s));
 		map_add(&j->backend_problems, s->subject, rules_last(j));
 	}

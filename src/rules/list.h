@@ -9,7 +9,8 @@
 #include "rules/rule.h"
 
 /* The rules in the order in which they run: a cause before its effects. X(function, code, severity, kind, brief, help,
- * further fields of struct problem_rule …); a single finding may get a lower severity, as the help of its rule says. */
+ * further fields of struct problem_rule …); a single finding may get a lower severity, as the help of its rule says. The root
+ * cause of an outage is critical in any case (rules/service_path.h). */
 #define PROBLEM_RULES(X) \
 	X(rule_permission_denied, PROBLEM_PERMISSION_DENIED, SEVERITY_UNKNOWN, PROBLEM_UNREAD, \
 	  "NO ACCESS", "This user lacks permission to read the cluster, so its state is unknown.") \
@@ -58,7 +59,7 @@
 	  .is_leftover = true, .option = "maintenance-mode") \
 	X(rule_job, PROBLEM_JOB, SEVERITY_WARNING, PROBLEM_RISK, "JOB STOPPED", \
 	  "A job (holter job) stopped before it finished. A running job is only informational.") \
-	X(rule_stop_all, PROBLEM_STOP_ALL_RESOURCES, SEVERITY_WARNING, PROBLEM_LOSS, \
+	X(rule_stop_all, PROBLEM_STOP_ALL_RESOURCES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "ALL STOPPED", "The cluster property stop-all-resources is set.", .is_leftover = true, \
 	  .option = "stop-all-resources") \
 	X(rule_stonith_disabled, PROBLEM_STONITH_DISABLED, SEVERITY_WARNING, PROBLEM_RISK, \
@@ -168,7 +169,7 @@
 	X(rule_filesystem_full, PROBLEM_FILESYSTEM_FULL, SEVERITY_CRITICAL, PROBLEM_DOUBT, \
 	  "DISK FULL", "A file system that the cluster mounts is out of space or inodes.") \
 	X(rule_filesystem_read_only, PROBLEM_FILESYSTEM_READ_ONLY, SEVERITY_CRITICAL, \
-	  PROBLEM_DOUBT, "DISK READ-ONLY", \
+	  PROBLEM_DOUBT, "READ-ONLY", \
 	  "A file system that the cluster mounts is read-only, but is not configured that way.") \
 	X(rule_filesystem_unresponsive, PROBLEM_FILESYSTEM_UNRESPONSIVE, SEVERITY_WARNING, \
 	  PROBLEM_DOUBT, "DISK UNKNOWN", \
@@ -249,6 +250,18 @@
 	  "NO HAPROXY", \
 	  "A VIP is on a node without HAProxy, although a constraint or group in the CIB ties it " \
 	  "to HAProxy.") \
+	X(rule_haproxy_not_responding, PROBLEM_HAPROXY_NOT_RESPONDING, SEVERITY_CRITICAL, \
+	  PROBLEM_LOSS, "HAPROXY HUNG", \
+	  "The HAProxy on the node that holds a VIP is not responding on its socket, so it is " \
+	  "not serving clients either.") \
+	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "NO BACKEND", \
+	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
+	  "warning if another VIP may lead to the backend.") \
+	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "VIP ON REPLICA", \
+	  "A VIP that starts after a database is promoted is on a replica, because no " \
+	  "colocation keeps it with the primary.") \
 	X(rule_address_twice, PROBLEM_ADDRESS_TWICE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "DUPLICATE IP", \
 	  "Two resources have brought up the same IP address on two nodes. Clients reach either " \

@@ -4,6 +4,7 @@
 /* Rules on requests that clients of HAProxy lose: one for each way in which that happens (requests/lost_requests.h). */
 
 #include <inttypes.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -140,9 +141,12 @@ static void lost_requests_add_silent(struct rule_context *j, const struct served
 	rules_add_service(j, p, last);
 }
 
+/* `ended_ms`: when the last request failed, if the service has recovered in every HAProxy; else CLOCK_UNKNOWN. */
 static void lost_requests_add_loss(struct rule_context *j, const struct served_way *way,
-				   const struct served_side *side, const struct served_loss *loss)
+				   const struct served_side *side, const struct served_loss *loss,
+				   int64_t ended_ms)
 {
+	const bool clients_lost = j->clients_lose;
 	enum severity severity = requests_loss_severity(loss);
 	if (severity > j->rule->severity)
 		severity = j->rule->severity;
@@ -159,6 +163,13 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	p->severity = severity;
+	if (ended_ms != CLOCK_UNKNOWN) {
+		p->over = true;
+		p->severity = MIN(severity, SEVERITY_WARNING);
+		p->since_ms = ended_ms;
+		p->said.then = "requests are succeeding again";
+		j->clients_lose = clients_lost;
+	}
 	/* A lost node is the cause if clients lose requests to its servers. */
 	size_t row = (size_t)(side->proxy - j->cluster->proxies);
 	for (size_t i = 1; i <= side->servers; i++)
@@ -288,6 +299,9 @@ void rule_requests_lost(struct rule_context *j)
 		return;
 	}
 	struct served_loss *losses = arena_array(j->scratch, j->side_count, sizeof(*losses));
+	int64_t *ended_ms = arena_array(j->scratch, j->side_count, sizeof(*ended_ms));
+	/* Only failures have an end that the counters show. */
+	const bool can_end = j->rule->kind == PROBLEM_LOSS && way->of != SERVED_HANGING;
 	for (size_t i = 0; i < j->side_count; i++) {
 		const struct served_side *side = &j->sides[i];
 		if (side->proxy->row->type != way->type)
@@ -297,9 +311,14 @@ void rule_requests_lost(struct rule_context *j)
 					     : map_add_or_get(&j->rule_servers,
 							      side->proxy->row->proxy, i);
 		requests_loss_add(&losses[first], &loss);
+		if (loss.lost == 0 || ended_ms[first] == CLOCK_UNKNOWN)
+			continue;
+		ended_ms[first] = can_end && requests_has_recovered(side->readings, &loss)
+					  ? MAX(ended_ms[first], side->readings->calm_ms)
+					  : CLOCK_UNKNOWN;
 	}
 	for (size_t i = 0; i < j->side_count; i++)
-		lost_requests_add_loss(j, way, &j->sides[i], &losses[i]);
+		lost_requests_add_loss(j, way, &j->sides[i], &losses[i], ended_ms[i]);
 }
 
 void rule_clients_wait(struct rule_context *j)

@@ -11,12 +11,16 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "changes/history.h"
+#include "path/build.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/list.h"
 #include "rules/nodes.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
+#include "rules/user_impact.h"
+#include "wording/impact.h"
 #include "wording/sentence.h"
 
 #define RULE(find_, code_, severity_, kind_, brief_, help_, ...) \
@@ -39,6 +43,7 @@ const struct problem_limits problem_limits_default = {
 	.node_pending_ms = 180000,
 	.operation_pending_ms = 180000,
 	.stopped_ms = 10000,
+	.reload_ms = 4000,
 	.unread_ms = 15000,
 	.flap_window_ms = 600000,
 	.flap_downs = 3,
@@ -192,6 +197,9 @@ static void judgement_free(struct rule_context *j)
 
 void problems_cancel(struct rule_context *context)
 {
+	if (context->path_builder != NULL)
+		context->path = path_build_end(context->path_builder);
+	path_free(context->path);
 	arena_free(context->arena);
 	judgement_free(context);
 }
@@ -255,6 +263,12 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 		write_down(forest, c, place);
 }
 
+/* Of two problems with the same severity, the one that is over ranks lower. */
+static unsigned problems_rank(const struct problem *problem)
+{
+	return 2 * problem->severity + !problem->over;
+}
+
 /* Puts grave problems first and keeps the order of the rules among equals, at each level. */
 static const struct problem *ordered(struct rule_context *j)
 {
@@ -266,9 +280,9 @@ static const struct problem *ordered(struct rule_context *j)
 		.arena = j->arena,
 	};
 	size_t root = j->count; /* the parent of all that nothing explains */
-	for (enum severity severity = SEVERITY_OK; severity < SEVERITY_COUNT; severity++) {
+	for (unsigned rank = 0; rank < 2 * SEVERITY_COUNT; rank++) {
 		for (size_t i = j->count; i-- > 0;) {
-			if (j->items[i].severity != severity)
+			if (problems_rank(&j->items[i]) != rank)
 				continue;
 			size_t cause = j->items[i].cause;
 			size_t parent = cause == PROBLEM_NO_CAUSE ? root : cause;
@@ -327,15 +341,15 @@ static void problems_concern_places(struct rule_context *j)
 
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *j) = {
-	rules_prepare_nodes,    rules_prepare_leaves,  rules_prepare_remotes,
-	rules_prepare_failures, rules_prepare_proxies, rules_prepare_served,
+	rules_prepare_nodes,   rules_prepare_leaves, rules_prepare_remotes, rules_prepare_failures,
+	rules_prepare_proxies, rules_prepare_served, service_path_prepare,
 };
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
 	rules_set_failure_causes, rules_set_dependency_causes, rules_set_guest_causes,
-	rules_set_source_causes,  rules_explain_sbd_slots,     rules_explain_tickets,
-	rules_name_missed,        rules_find_losses,           rules_find_reaches,
+	service_path_conclude,    rules_set_source_causes,     rules_explain_sbd_slots,
+	rules_explain_tickets,    rules_name_missed,           user_impact_find_losses,
 	nodes_protect_clients,    problems_concern_places,     remember,
 };
 
@@ -381,14 +395,12 @@ struct problems *problems_end(struct rule_context *j)
 	problems->items = ordered(j);
 	problems->count = j->count;
 	problems->verdict = verdict(j);
-	problems->users = j->count == 0 ? NULL : rules_users_words(j, &problems->items[0]);
-	problems->users_brief = problems->users == NULL ? NULL : j->users_brief;
-	problems->users_wide = problems->users == NULL ? NULL : j->users_wide;
-	problems->cause_brief = problems->users == NULL ? NULL : j->cause_brief;
-	problems->users_brief_warns = j->users_brief_warns;
-	problems->users_short = j->users_short;
-	problems->reaches = j->reaches;
-	problems->request_losses = rules_request_losses(j);
+	problems->path = j->path;
+	if (j->count > 0)
+		problems->impact = user_impact_find(j, &problems->items[0]);
+	problems->users = impact_sentence(&problems->impact, problems->arena);
+	problems->reaches = user_impact_reaches(j);
+	problems->request_losses = user_impact_request_losses(j);
 	problems_find_leftovers(problems, problems->arena);
 	group_similar_find(problems, problems->arena);
 	problems->held = j->held;
@@ -414,6 +426,7 @@ void problems_free(struct problems *problems)
 {
 	if (problems == NULL)
 		return;
+	path_free(problems->path);
 	arena_free(problems->arena);
 	free(problems);
 }

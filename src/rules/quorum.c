@@ -47,12 +47,14 @@ static bool quorum_is_cluster_node(const struct cluster_node *node)
 struct unseen {
 	const char *first; /* NULL: none */
 	const char *second;
+	struct names all;
 	const char *words; /* "node2", "node2 and node3", "node2 and 2 more" */
 	size_t seen; /* nodes on this side */
 };
 
 static struct unseen quorum_find_unseen(struct rule_context *j)
 {
+	const char **all = arena_array(j->arena, j->cluster->node_count, sizeof(*all));
 	struct unseen unseen = { .words = "" };
 	size_t count = 0;
 	for (size_t i = 0; i < j->cluster->node_count; i++) {
@@ -65,8 +67,9 @@ static struct unseen quorum_find_unseen(struct rule_context *j)
 		}
 		unseen.first = count == 0 ? node->name : unseen.first;
 		unseen.second = count == 1 ? node->name : unseen.second;
-		count++;
+		all[count++] = node->name;
 	}
+	unseen.all = (struct names){ all, count };
 	unseen.words = count == 0   ? ""
 		       : count == 1 ? unseen.first
 		       : count == 2 ? rules_words(j, unseen.first, " and ", unseen.second)
@@ -177,31 +180,19 @@ static bool quorum_stops_all(const struct rule_context *j, const char *policy)
 	return true;
 }
 
-/* The bytes of a name that fit behind "OUTAGE? ASK" on a wall of 80 columns. */
-#define ASKED_NAME_MOST 6
-
 /* Only the unseen nodes know whether they serve the users. The reader may be on the node that cannot reach them. */
-static const char *quorum_unknown_words(struct rule_context *j, const char *policy,
+static struct impact quorum_find_impact(struct rule_context *j, const char *policy,
 					const struct unseen *unseen)
 {
-	j->users_brief = "SERVICES UNKNOWN";
-	j->users_wide = rules_words(j, "SERVICES UNKNOWN: SEE ", unseen->first);
+	struct impact impact = { .kind = IMPACT_PARTITIONED,
+				 .node = rules_here(j),
+				 .others = unseen->all };
 	/* The others may have enough votes, but may also be down. */
 	if (unseen->second != NULL && quorum_stops_all(j, policy) &&
-	    quorum_may_others_continue(j->corosync)) {
-		bool runs = j->cluster->counts.resources.running > 0;
-		if (strlen(unseen->first) <= ASKED_NAME_MOST)
-			j->users_brief = rules_words(j, "OUTAGE? SEE ", unseen->first);
-		j->users_short =
-			runs ? "stopping services; outage unknown" : "not serving; outage unknown";
-		return rules_words(j, "outage unknown: ", rules_here(j),
-				   runs ? " is stopping its services" : " is not serving",
-				   "; check on ", unseen->words);
-	}
-	return rules_words(j, rules_here(j),
-			   " cannot determine whether services are up: log in to ", unseen->first,
-			   unseen->second == NULL ? "" : " or ", text_or(unseen->second, ""),
-			   " from another host");
+	    quorum_may_others_continue(j->corosync))
+		impact.kind = j->cluster->counts.resources.running > 0 ? IMPACT_PARTITION_STOPPING
+								       : IMPACT_PARTITION_STOPPED;
+	return impact;
 }
 
 /* A lone node that the others do not see either is fenced if they have quorum. */
@@ -371,7 +362,7 @@ void rule_no_quorum(struct rule_context *j)
 	quorum_explain_starting(j);
 	bool is_so_now = (corosync && j->corosync_now) || (pacemaker && j->pacemaker_now);
 	if (is_so_now && unseen.first != NULL && !corosync_waits_for_all(j->corosync))
-		j->users_unknown = quorum_unknown_words(j, policy, &unseen);
+		j->partition = quorum_find_impact(j, policy, &unseen);
 }
 
 /* Whether the quorum device is alive and votes on a node: "A,V,NMW"; "NR": it is not registered. */

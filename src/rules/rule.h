@@ -17,6 +17,7 @@ struct problem_limits {
 	int64_t node_pending_ms;
 	int64_t operation_pending_ms;
 	int64_t stopped_ms; /* a resource that moves is stopped for a moment */
+	int64_t reload_ms; /* the HAProxys of a cluster get a new configuration one by one */
 	int64_t unread_ms; /* nobody can read the configuration while a DC is elected */
 	int64_t flap_window_ms;
 	unsigned flap_downs; /* of a server in that window */

@@ -1,32 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Describes how the gravest problem affects users, if all sources that show this were read. */
+#include "rules/user_impact.h"
 
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/snapshot.h"
+#include "path/needs.h"
 #include "placement/place.h"
 #include "rules/context.h"
 #include "rules/down_addresses.h"
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
-#include "wording/sentence.h"
+#include "rules/service_path.h"
 #include "wording/unchecked.h"
-
-/* The bytes of names that fit into a line of 80 columns. */
-#define NAMES_MOST 42
-
-/* The bytes of a word in block letters on a wall of 80 columns. */
-#define WORD_MOST 12
-
-/* The bytes of a line of narrow block letters on a wall of 80 columns, and of 120. */
-#define BRIEF_MOST 18
-#define WIDE_MOST  30
 
 /* The problem that is listed first. */
 static size_t user_impact_worst(const struct rule_context *j)
@@ -34,7 +26,9 @@ static size_t user_impact_worst(const struct rule_context *j)
 	size_t worst = PROBLEM_NO_CAUSE;
 	for (size_t i = 0; i < j->count; i++) {
 		if (j->items[i].cause == PROBLEM_NO_CAUSE &&
-		    (worst == PROBLEM_NO_CAUSE || j->items[i].severity > j->items[worst].severity))
+		    (worst == PROBLEM_NO_CAUSE || j->items[i].severity > j->items[worst].severity ||
+		     (j->items[i].severity == j->items[worst].severity && j->items[worst].over &&
+		      !j->items[i].over)))
 			worst = i;
 	}
 	return worst;
@@ -46,13 +40,6 @@ static bool user_impact_is_read_first(const struct rule_context *j, size_t cause
 	size_t worst = user_impact_worst(j);
 	return cause == worst || (cause != PROBLEM_NO_CAUSE && worst != PROBLEM_NO_CAUSE &&
 				  j->items[cause].id == j->items[worst].id);
-}
-
-/* Whether a problem is about a part of the requests to a service that is up. */
-static bool user_impact_is_of_requests(const struct problem *problem)
-{
-	return problem->kind == PROBLEM_LOSS &&
-	       (problem->of_clients || problem->about.kind == THING_SERVER);
 }
 
 /* `problem`: the one that reports the loss, or PROBLEM_NO_CAUSE. */
@@ -142,7 +129,7 @@ static void user_impact_find_stopped(struct rule_context *j)
 	}
 }
 
-void rules_find_losses(struct rule_context *j)
+void user_impact_find_losses(struct rule_context *j)
 {
 	j->losses_named = true;
 	j->losses_known = j->pacemaker_now && j->haproxy_now && !j->starting &&
@@ -153,8 +140,8 @@ void rules_find_losses(struct rule_context *j)
 	for (size_t i = 0; i < j->count && j->losses_known; i++) {
 		const struct problem *p = &j->items[i];
 		j->losses_known = p->severity < SEVERITY_UNKNOWN || p->kind < PROBLEM_DOUBT;
-		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING &&
-		    !user_impact_is_of_requests(p) && p->about.kind != THING_CLUSTER &&
+		if (p->kind == PROBLEM_LOSS && p->severity >= SEVERITY_WARNING && !p->over &&
+		    !service_path_loses_requests(p) && p->about.kind != THING_CLUSTER &&
 		    !rules_is_connection(j, subject_resource(&p->about)) &&
 		    j->loss_count <= ARRAY_SIZE(j->losses))
 			user_impact_add_loss(j, user_impact_lost_name(j, i), i);
@@ -166,14 +153,109 @@ void rules_find_losses(struct rule_context *j)
 	user_impact_find_unled(j);
 }
 
-/* Names the losses; NULL: the gravest problem does not report them, or they do not fit into a line. */
-static const char *user_impact_loss_names(struct rule_context *j)
+/* Names in the arena of the problems. */
+struct name_list {
+	const char **items;
+	size_t count;
+	size_t cap;
+};
+
+static void user_impact_add_name(struct rule_context *j, struct name_list *list, const char *name)
 {
-	if (!j->losses_named || j->loss_count > ARRAY_SIZE(j->losses))
-		return NULL;
-	const struct names names = { j->losses, j->loss_count };
-	const char *words = sentence_names_words(&names, j->loss_count, j->arena);
-	return strlen(words) > NAMES_MOST ? NULL : words;
+	list->items = arena_grow(j->arena, list->items, list->count, &list->cap, sizeof(name));
+	list->items[list->count++] = name;
+}
+
+static struct names user_impact_names(const struct name_list *list)
+{
+	return (struct names){ list->items, list->count };
+}
+
+static struct names user_impact_losses(struct rule_context *j)
+{
+	const size_t count = MIN(j->loss_count, ARRAY_SIZE(j->losses));
+	return (struct names){ arena_copy(j->arena, j->losses, count, sizeof(char *)), count };
+}
+
+/* The backends of a kind; each HAProxy has the same ones. */
+static struct names user_impact_find_backends(struct rule_context *j,
+					      bool (*fits)(const struct cluster *,
+							   const struct cluster_service *))
+{
+	const struct cluster *c = j->cluster;
+	struct name_list names = { 0 };
+	const char *instance = NULL;
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		if ((instance != NULL && instance != s->instance) || !fits(c, s))
+			continue;
+		instance = s->instance;
+		user_impact_add_name(j, &names, s->name);
+	}
+	return user_impact_names(&names);
+}
+
+/* The hop in front of its backend at which the path of a service is broken, or PATH_NONE. */
+static uint32_t user_impact_find_break(const struct path *path, uint32_t service)
+{
+	const uint32_t route = path_hop(path, service)->via;
+	if (route == PATH_NONE || path_hop(path, route)->kind != HOP_ROUTE ||
+	    path_hop(path, route)->state != HOP_DOWN)
+		return PATH_NONE;
+	const uint32_t hop = path_hop(path, route)->via;
+	const struct hop *broken = path_hop(path, hop);
+	return broken->kind != HOP_BACKEND || broken->fault == FAULT_MISSING ? hop : PATH_NONE;
+}
+
+static enum reach user_impact_reach(const struct rule_context *j, uint32_t service)
+{
+	const struct path *path = j->path;
+	const struct hop *hop = path_hop(path, service);
+	const uint32_t route = path_needed(path, service, HOP_ROUTE);
+	/* Without quorum, other nodes may run what is stopped here. */
+	if (route == PATH_NONE || (j->pacemaker != NULL && !j->pacemaker_now) ||
+	    cluster_lacks_quorum(j->cluster))
+		return REACH_WELL;
+	if (user_impact_find_break(path, service) != PATH_NONE)
+		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
+	/* If no VIP is known to lead to a HAProxy on a node, any may. */
+	if (j->addresses_down > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
+	    path_hop(path, route)->node != PATH_NONE)
+		return REACH_UNSURE;
+	return REACH_WELL;
+}
+
+const uint8_t *user_impact_reaches(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	uint8_t *reaches = arena_array(j->arena, c->service_count, sizeof(*reaches));
+	for (size_t i = 0; i < c->service_count; i++) {
+		const uint32_t service = path_service(j->path, c->services[i].backend);
+		reaches[i] = service == PATH_NONE ? REACH_WELL : user_impact_reach(j, service);
+	}
+	return reaches;
+}
+
+/* The services that clients cannot reach, or else those that they may not reach; and where the path of the first one is broken. */
+static struct impact user_impact_find_unreachable(struct rule_context *j, uint32_t *broken)
+{
+	struct name_list sure = { 0 };
+	struct name_list unsure = { 0 };
+	size_t all = 0;
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		const struct hop *hop = path_hop(j->path, *service);
+		const enum reach reach = user_impact_reach(j, *service);
+		all += hop->at != PATH_NONE;
+		if (reach == REACH_WELL)
+			continue;
+		if (sure.count == 0 && (reach == REACH_NONE || unsure.count == 0))
+			*broken = user_impact_find_break(j->path, *service);
+		user_impact_add_name(j, reach == REACH_NONE ? &sure : &unsure, hop->name);
+	}
+	const struct names hit = user_impact_names(sure.count > 0 ? &sure : &unsure);
+	return (struct impact){ .hit = hit,
+				.hits_all = hit.count == all,
+				.certainty = sure.count > 0 ? IMPACT_CERTAIN : IMPACT_POSSIBLE };
 }
 
 /* Resources without a promoted instance, since it was on a lost node. An unclean node that is online still has its own. */
@@ -189,75 +271,87 @@ static struct names user_impact_find_unwritten(struct rule_context *j)
 	return names;
 }
 
-/* As many names as fit into a line, and the number of the others. */
-static const char *user_impact_fitting_names(struct rule_context *j, const struct names *names)
+/* The VIPs in front of HAProxy that are down; else the only one that a problem reports; else none. */
+static struct names user_impact_find_vips(struct rule_context *j)
 {
-	size_t named = MIN(names->count, NAMES_MOST / strlen("a, "));
-	const char *words = sentence_names_words(names, named, j->arena);
-	while (strlen(words) > NAMES_MOST && named > 1)
-		words = sentence_names_words(names, --named, j->arena);
-	return words;
-}
-
-/* The services that nobody reaches, or may reach, with the word that tables have for them. NULL: none. Each HAProxy has the same ones. */
-static const char *user_impact_unreached_words(struct rule_context *j)
-{
-	const struct cluster *c = j->cluster;
-	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
-	struct names names = { items, 0 };
-	const char *instance = NULL;
-	uint8_t worst = REACH_WELL;
-	for (size_t i = 0; j->reaches != NULL && i < c->service_count; i++)
-		worst = j->reaches[i] > worst ? j->reaches[i] : worst;
-	for (size_t i = 0; worst != REACH_WELL && i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		if (j->reaches[i] != worst || (instance != NULL && instance != s->instance))
-			continue;
-		instance = s->instance;
-		items[names.count++] = s->name;
+	struct name_list vips = { 0 };
+	struct map seen = { 0 };
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		PATH_FOREACH_LINK (route, j->path, *service) {
+			const uint32_t vip = path_needed(j->path, route->to, HOP_VIP);
+			if (vip != PATH_NONE && path_hop(j->path, vip)->state == HOP_DOWN &&
+			    map_add(&seen, path_hop(j->path, vip)->name, 0))
+				user_impact_add_name(j, &vips, path_hop(j->path, vip)->name);
+		}
 	}
-	if (names.count == 0)
-		return NULL;
-	const char *verb = worst == REACH_UNSURE ? " may be" : names.count == 1 ? " is" : " are";
-	const char *who = user_impact_fitting_names(j, &names);
-	size_t all = 0;
-	for (size_t i = 0; i < c->service_count; i++)
-		all += c->services[i].instance == instance;
-	const char *unsure = names.count == all && all > 1 ? "ALL SERVICES DOWN?" : "SERVICE DOWN?";
-	j->users_brief = worst == REACH_UNSURE ? unsure : "SERVICES DOWN";
-	const char *counted = rules_words(j, names.count == all ? "all " : "",
-					  rules_count(j, names.count), " services");
-	if (worst == REACH_UNSURE && names.count > 1)
-		j->users_wide = rules_words(j, counted, " may be down");
-	j->users_short = rules_words(j, names.count > 2 ? counted : who, verb, " unreachable");
-	/* "All" says more than some of the names. */
-	if (names.count == all && all > 1 &&
-	    strlen(sentence_names_words(&names, all, j->scratch)) > NAMES_MOST)
-		who = counted;
-	return rules_words(j, who, verb, " unreachable");
+	map_done(&seen);
+	if (vips.count == 0 && j->addresses_down == 1)
+		user_impact_add_name(j, &vips,
+				     text_or(rules_address(j, j->address),
+					     rules_id(&j->pacemaker->resources[j->address])));
+	return user_impact_names(&vips);
 }
 
-/* The service behind an address may be up, unless it is a database that takes no writes. */
-static const char *user_impact_address_words(struct rule_context *j)
+/* The impact of a break in front of the backends, or IMPACT_UNKNOWN. A VIP that is moving has no problem yet, and is left out. */
+static struct impact user_impact_of_routes(struct rule_context *j)
 {
-	const char *id = rules_id(&j->pacemaker->resources[j->address]);
-	const char *address =
-		j->addresses_down > 1 ? NULL : text_or(rules_address(j, j->address), id);
-	bool is_short = address != NULL && strlen(address) <= WORD_MOST;
-	j->users_brief = rules_words(j, is_short ? address : "VIP", " DOWN");
-	const char *unreached = user_impact_unreached_words(j);
-	const struct names unwritten = user_impact_find_unwritten(j);
-	const char *unwritable = rules_unwritable(j, &unwritten);
-	const char *also = unwritable == NULL ? "" : rules_words(j, "; ", unwritable);
-	const struct names down =
-		j->cut_off.count > 0 ? j->cut_off : (struct names){ &address, address != NULL };
-	const char *way = down.count == 0 ? "several VIPs" : user_impact_fitting_names(j, &down);
-	if (unreached != NULL)
-		return rules_words(j, unreached, down.count == 1 ? ": VIP " : ": ", way,
-				   down.count == 1 ? " is down" : " are down", also);
-	if (address == NULL)
-		return rules_words(j, "several VIPs are unreachable", also);
-	return rules_words(j, "clients cannot reach ", address, also);
+	uint32_t broken = PATH_NONE;
+	struct impact impact = user_impact_find_unreachable(j, &broken);
+	if (broken != PATH_NONE && service_path_problem_of(j, broken) != PROBLEM_NO_CAUSE) {
+		impact.kind = IMPACT_UNREACHABLE;
+		impact.cause = path_statement(j->path, broken);
+	} else if (j->addresses_down > 0 ||
+		   (broken != PATH_NONE && j->stop_all != PROBLEM_NO_CAUSE)) {
+		impact.kind = IMPACT_VIP_DOWN;
+		impact.others = user_impact_find_vips(j);
+		impact.unwritable = user_impact_find_unwritten(j);
+	}
+	return impact;
+}
+
+/* The services that fail because one that they need is down, or IMPACT_UNKNOWN. */
+static struct impact user_impact_of_needs(struct rule_context *j)
+{
+	const struct path *path = j->path;
+	struct impact impact = { .certainty = IMPACT_CERTAIN };
+	struct name_list hit = { 0 };
+	uint32_t first = PATH_NONE;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const uint32_t need = path_failed_need(path, *service);
+		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
+		    (first != PATH_NONE && need != first))
+			continue;
+		first = need;
+		user_impact_add_name(j, &hit, path_hop(path, *service)->name);
+		if (path_hop(path, *service)->probable)
+			impact.certainty = IMPACT_LIKELY;
+	}
+	if (first == PATH_NONE)
+		return impact;
+	const uint32_t root = path_root_cause(path, first);
+	impact.kind = IMPACT_DEPENDENTS;
+	impact.hit = user_impact_names(&hit);
+	impact.cause = (struct statement){ .name = path_hop(path, first)->name,
+					   .verb = VERB_IS,
+					   .state = "down" };
+	if (path_hop(path, root)->kind == HOP_RESOURCE)
+		impact.cause = path_statement(path, root);
+	return impact;
+}
+
+/* Whether a database is down that other services may need without holter knowing. */
+static bool user_impact_is_database_down(const struct path *path)
+{
+	bool is_down = false;
+	bool has_others = false;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->state != HOP_DOWN)
+			has_others = has_others || hop->at != PATH_NONE;
+		else if (!is_down)
+			is_down = path_is_database(path, *service);
+	}
+	return is_down && has_others;
 }
 
 static bool user_impact_has_problem(const struct rule_context *j, enum problem_code code)
@@ -267,20 +361,6 @@ static bool user_impact_has_problem(const struct rule_context *j, enum problem_c
 			return true;
 	}
 	return false;
-}
-
-/* Next to a critical problem "all is up" would be a contradiction: adds the event that the cluster would not survive. */
-static const char *user_impact_danger_words(const struct rule_context *j,
-					    const struct problem *worst)
-{
-	if (worst->severity < SEVERITY_CRITICAL)
-		return "";
-	if (user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN))
-		return ", but losing one more node may stop them all";
-	if (user_impact_has_problem(j, PROBLEM_FENCING_FAILED))
-		return ", but if a node is lost, its resources may not fail over";
-	return user_impact_has_problem(j, PROBLEM_NODE_OFFLINE) ? ", but on fewer nodes"
-								: " so far";
 }
 
 /* Whether a node or resource is in maintenance, where Pacemaker does not monitor. */
@@ -296,27 +376,37 @@ static bool user_impact_is_unwatched(const struct rule_context *j)
 	return false;
 }
 
-/* Resources that users may miss for a moment; NULL: none moves. Those that are being stopped on purpose do not count: users
- * miss them for longer. */
-static const char *user_impact_moving_words(struct rule_context *j)
+/* The event that the cluster would not survive. */
+static enum impact_risk user_impact_find_risk(const struct rule_context *j,
+					      const struct problem *worst)
 {
-	const char *moving[ARRAY_SIZE(j->losses)];
-	size_t count = 0;
-	for (size_t k = 0; k < j->abnormal_count && count < ARRAY_SIZE(moving); k++) {
+	if (worst->id == PROBLEM_MAINTENANCE_MODE)
+		return RISK_OF_NO_FAILOVER;
+	if (worst->severity < SEVERITY_CRITICAL)
+		return RISK_OF_NOTHING;
+	if (user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN))
+		return RISK_OF_QUORUM;
+	if (user_impact_has_problem(j, PROBLEM_FENCING_FAILED))
+		return RISK_OF_FENCING;
+	return user_impact_has_problem(j, PROBLEM_NODE_OFFLINE) ? RISK_OF_FEWER_NODES
+								: RISK_OF_UNKNOWN;
+}
+
+/* Resources that users may miss for a moment. Those that are being stopped on purpose do not count: users miss them for longer. */
+static struct impact user_impact_of_moves(struct rule_context *j)
+{
+	struct name_list moving = { 0 };
+	for (size_t k = 0; k < j->abnormal_count && moving.count < ARRAY_SIZE(j->losses); k++) {
 		size_t i = j->abnormal[k];
 		const char *id = rules_base(j, j->pacemaker->resources[i].id);
-		bool again = count > 0 && same_text(moving[count - 1], id);
+		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
 		if (id != NULL && !again && j->pacemaker->resources[i].role >= PCMK_ROLE_STARTING &&
 		    !pcmk_is_kept_stopped(j->pacemaker, i))
-			moving[count++] = id;
+			user_impact_add_name(j, &moving, id);
 	}
-	if (count == 0)
-		return NULL;
-	const struct names names = { moving, count };
-	const char *words = sentence_names_words(&names, count, j->arena);
-	return count == ARRAY_SIZE(moving) || strlen(words) > NAMES_MOST
-		       ? "services may be down while resources start or move"
-		       : rules_words(j, words, " may be down briefly");
+	return (struct impact){ .kind = moving.count > 0 ? IMPACT_MOVING : IMPACT_UNKNOWN,
+				.hit = user_impact_names(&moving),
+				.hits_more = moving.count == ARRAY_SIZE(j->losses) };
 }
 
 /* A database serves nobody until its takeover ends, though Pacemaker may call it promoted already. NULL: there is no such one. */
@@ -348,128 +438,68 @@ static const struct cluster_node *user_impact_unchecked_node(const struct cluste
 	return NULL;
 }
 
-static bool user_impact_has_unchecked(const struct cluster *c)
+static bool user_impact_has_unchecked_node(const struct cluster *c, const struct cluster_service *s)
 {
-	for (size_t i = 0; i < c->service_count; i++) {
-		if (user_impact_unchecked_node(c, &c->services[i]) != NULL)
-			return true;
-	}
-	return false;
+	return user_impact_unchecked_node(c, s) != NULL;
 }
 
-/* Describes the services of which some requests go to a node that has gone. NULL: there is none. Each HAProxy has the same ones. */
-static const char *user_impact_unchecked_words(struct rule_context *j)
+/* The services of which some requests go to a node that has gone, or IMPACT_UNKNOWN. */
+static struct impact user_impact_of_unchecked(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
-	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
-	struct names names = { items, 0 };
-	const char *instance = NULL;
-	const char *where = NULL;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		const struct cluster_node *node = user_impact_unchecked_node(c, s);
-		if (node == NULL || (instance != NULL && instance != s->instance))
+	struct impact impact = { .hit = user_impact_find_backends(j,
+								  user_impact_has_unchecked_node) };
+	for (size_t i = 0; impact.hit.count > 0 && i < c->service_count; i++) {
+		const struct cluster_node *node = user_impact_unchecked_node(c, &c->services[i]);
+		if (node == NULL)
 			continue;
-		instance = s->instance;
-		where = where == NULL || where == node->name ? node->name : "offline nodes";
-		items[names.count++] = s->name;
+		const bool is_same = impact.kind == IMPACT_UNKNOWN || impact.node == node->name;
+		impact.node = is_same ? node->name : NULL;
+		impact.kind = IMPACT_UNCHECKED;
 	}
-	if (names.count == 0)
-		return NULL;
-	const char *who = user_impact_fitting_names(j, &names);
-	const char *named = rules_words(j, who, " MAY FAIL");
-	j->users_brief = strlen(named) <= BRIEF_MOST ? named : "REQUESTS MAY FAIL";
-	j->users_wide = rules_words(j, who, " REQUESTS MAY FAIL");
-	j->users_short = rules_words(j, "requests to ", who, " may be failing");
-	return rules_words(j, j->users_short,
-			   names.count == 1 ? ": its server on " : ": their servers on ", where,
-			   names.count == 1 ? " has no health check" : " have no health checks");
+	return impact;
 }
 
-/* The services of the first HAProxy that has any: those with a server that passes its checks, or those that it calls up only because
- * it checks none. */
-static struct names user_impact_find_up(struct rule_context *j, bool is_checked)
+static bool user_impact_passes_checks(UNUSED const struct cluster *c,
+				      const struct cluster_service *s)
+{
+	return s->servers_up > 0;
+}
+
+static bool user_impact_lacks_checks(UNUSED const struct cluster *c,
+				     const struct cluster_service *s)
+{
+	return s->servers_up == 0 && s->servers_no_check > 0;
+}
+
+/* The impact if nothing is lost. */
+static struct impact user_impact_without_losses(struct rule_context *j, const struct problem *worst)
 {
 	const struct cluster *c = j->cluster;
-	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
-	struct names names = { items, 0 };
-	const char *instance = NULL;
-	for (size_t i = 0; i < c->service_count; i++) {
-		const struct cluster_service *s = &c->services[i];
-		const bool fits = is_checked ? s->servers_up > 0
-					     : s->servers_up == 0 && s->servers_no_check > 0;
-		if (!fits || (instance != NULL && instance != s->instance))
-			continue;
-		instance = s->instance;
-		items[names.count++] = s->name;
-	}
-	return names;
-}
-
-/* In maintenance only HAProxy's checks see a failure, so it matters which services have none. */
-static const char *user_impact_unwatched_words(struct rule_context *j,
-					       const struct names *unchecked)
-{
-	const struct names up = user_impact_find_up(j, true);
-	if (up.count == 0)
-		return "unknown: no service has a health check";
-	return rules_words(j, user_impact_fitting_names(j, &up),
-			   up.count == 1 ? " is up; " : " are up; ",
-			   unchecked->count == 1 ? "service " : "services ",
-			   user_impact_fitting_names(j, unchecked),
-			   unchecked->count == 1 ? " has" : " have", " no health check");
-}
-
-/* Describes the services if nothing is lost. */
-static const char *user_impact_all_up_words(struct rule_context *j, const struct problem *worst)
-{
-	const struct cluster *c = j->cluster;
-	const struct names unchecked = user_impact_find_up(j, false);
-	const bool is_checked = unchecked.count == 0;
-	const char *up = is_checked ? "every service is up" : "every checked service is up";
-	if (user_impact_is_unwatched(j) && !is_checked)
-		return user_impact_unwatched_words(j, &unchecked);
-	if (user_impact_is_unwatched(j))
-		return c->service_count > 0 ? rules_words(j, "HAProxy reports that ", up)
-					    : "every resource was running when last monitored";
-	if (is_checked && user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN) &&
-	    worst->id == PROBLEM_NODE_OFFLINE) {
-		j->users_brief = "UP, NO REDUNDANCY";
-		j->users_wide = "SERVICES UP, NO SPARE NODE";
-		j->users_brief_warns = true;
-	}
-	return rules_words(j, c->service_count > 0 ? up : "every resource is running",
-			   user_impact_danger_words(j, worst));
-}
-
-/* How sure it is that clients fail. */
-enum impact_certainty { IMPACT_POSSIBLE, IMPACT_LIKELY, IMPACT_CERTAIN };
-
-/* Users come through an address, to the HAProxy of the node that has it. NULL: that node is not known. Of several addresses
- * any may be the backend's. */
-static const char *user_impact_address_view_words(struct rule_context *j, const char *name,
-						  size_t read, enum impact_certainty *certainty)
-{
-	const struct cluster *c = j->cluster;
-	const struct cluster_vip *only = NULL;
-	size_t count = 0;
-	for (size_t i = 0; i < c->vip_count; i++) {
-		if (c->vips[i].node == CLUSTER_NONE || c->vips[i].again)
-			continue;
-		only = &c->vips[i];
-		count++;
-	}
-	if (count == 1 && only->node == read) {
-		*certainty = IMPACT_CERTAIN;
-		j->users_brief = "CLIENTS FAIL";
-		return rules_words(j, "clients connect through ", c->nodes[read].name, " (",
-				   only->address, ") and cannot use ", name);
-	}
-	return count != 1 || !rules_is_balancer_on(c, only->node)
-		       ? NULL
-		       : rules_words(j, "only ", c->nodes[only->node].name,
-				     " can show whether users reach ", name, ": ", only->address,
-				     " is there");
+	const struct application *a = user_impact_find_takeover(c);
+	if (a != NULL)
+		return (struct impact){ .kind = IMPACT_TAKEOVER, .application = a };
+	if (!rules_all_run(j))
+		return user_impact_of_moves(j);
+	const bool is_unwatched = user_impact_is_unwatched(j);
+	if (worst->about.kind == THING_APPLICATION && !is_unwatched)
+		a = FIND_BY(c->applications, c->application_count, resource, worst->about.name);
+	if (a != NULL && a->class == APPLICATION_UNPROTECTED)
+		return (struct impact){ .kind = IMPACT_UNPROTECTED, .application = a };
+	struct impact impact = user_impact_of_unchecked(j);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+	impact.kind = is_unwatched ? IMPACT_UNWATCHED : IMPACT_ALL_UP;
+	impact.others = user_impact_find_backends(j, user_impact_lacks_checks);
+	impact.has_backends = c->service_count > 0;
+	impact.risk = user_impact_find_risk(j, worst);
+	if (is_unwatched)
+		impact.hit = user_impact_find_backends(j, user_impact_passes_checks);
+	else
+		impact.lacks_spare_node = impact.others.count == 0 &&
+					  worst->id == PROBLEM_NODE_OFFLINE &&
+					  user_impact_has_problem(j, PROBLEM_QUORUM_MARGIN);
+	return impact;
 }
 
 static bool user_impact_do_servers_refuse(const struct rule_context *j)
@@ -482,129 +512,73 @@ static bool user_impact_do_servers_refuse(const struct rule_context *j)
 	return true;
 }
 
-/* Each HAProxy has its own view of the servers: a backend that is down in one may be up in others that were not read. NULL:
- * all were read. */
-static const char *user_impact_unread_words(struct rule_context *j, const struct problem *worst,
-					    const char *losses, enum impact_certainty *certainty)
+/* The only VIP that is up, or NULL. Of several, any may be that of a backend. */
+static const struct cluster_vip *user_impact_only_vip(const struct cluster *c)
 {
-	const struct cluster *c = j->cluster;
-	size_t others = unchecked_count_haproxies(j->cluster);
-	if (worst->id != PROBLEM_BACKEND_DOWN || others == 0)
-		return NULL;
-	size_t node = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
-	const char *down = j->loss_count == 1 ? worst->subject : losses;
-	j->users_brief = "CLIENTS FAIL?";
-	const char *way = node == CLUSTER_NONE
-				  ? NULL
-				  : user_impact_address_view_words(j, down, node, certainty);
-	if (way != NULL)
-		return way;
-	if (user_impact_do_servers_refuse(j)) {
-		*certainty = IMPACT_LIKELY;
-		j->users_brief = "CLIENTS FAIL";
-		j->users_short = "probably unavailable";
-		return rules_text(j,
-				  "%s %s probably unavailable: the servers are failing their "
-				  "health checks; %zu other HAProxy instance%s not monitored",
-				  down, j->loss_count == 1 ? "is" : "are", others,
-				  others == 1 ? "" : "s");
+	const struct cluster_vip *only = NULL;
+	for (size_t i = 0; i < c->vip_count; i++) {
+		if (c->vips[i].node == CLUSTER_NONE || c->vips[i].again)
+			continue;
+		if (only != NULL)
+			return NULL;
+		only = &c->vips[i];
 	}
-	return rules_text(j,
-			  "clients of %s cannot use %s; %zu other HAProxy instance%s not monitored",
-			  node == CLUSTER_NONE ? "a monitored HAProxy"
-					       : rules_text(j, "%s's HAProxy", c->nodes[node].name),
-			  down, others, others == 1 ? "" : "s");
+	return only;
 }
 
-/* New clients of a full HAProxy wait until their program gives up. NULL: it is another problem, or the HAProxy has no
- * backends. */
-static const char *user_impact_full_words(struct rule_context *j, const struct problem *worst)
+/* Each HAProxy has its own view of the servers: a backend that is down in one may be up in those that are not monitored. */
+static struct impact user_impact_of_backends(struct rule_context *j, struct impact impact)
 {
 	const struct cluster *c = j->cluster;
-	const char *instance = worst->haproxy;
-	if (worst->id != PROBLEM_HAPROXY_FULL || instance == NULL)
-		return NULL;
-	const char **items = arena_array(j->arena, c->service_count + 1, sizeof(*items));
-	struct names names = { items, 0 };
-	for (size_t i = 0; i < c->service_count; i++) {
-		if (strcmp(c->services[i].instance, instance) == 0)
-			items[names.count++] = c->services[i].name;
+	const size_t read = c->instance_count == 1 ? c->instances[0].node : CLUSTER_NONE;
+	const struct cluster_vip *vip = read == CLUSTER_NONE ? NULL : user_impact_only_vip(c);
+	impact.kind = IMPACT_BACKEND_DOWN;
+	impact.unread = unchecked_count_haproxies(c);
+	impact.servers_refuse = user_impact_do_servers_refuse(j);
+	if (vip != NULL && (vip->node == read || rules_is_balancer_on(c, vip->node))) {
+		impact.certainty = vip->node == read ? IMPACT_CERTAIN : IMPACT_POSSIBLE;
+		impact.node = c->nodes[vip->node].name;
+		impact.address = vip->address;
+		return impact;
 	}
-	if (names.count == 0)
-		return NULL;
-	j->users_short = j->users_wide = "new clients wait or fail";
-	return rules_words(j, "new connections to ", user_impact_fitting_names(j, &names),
-			   " wait or fail");
+	impact.certainty = impact.servers_refuse ? IMPACT_LIKELY : IMPACT_POSSIBLE;
+	impact.node = read == CLUSTER_NONE ? NULL : c->nodes[read].name;
+	return impact;
+}
+
+/* New clients of a full HAProxy wait until their program gives up. */
+static struct impact user_impact_of_limit(struct rule_context *j, const char *instance)
+{
+	const struct cluster *c = j->cluster;
+	struct name_list hit = { 0 };
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (same_text(c->services[i].instance, instance))
+			user_impact_add_name(j, &hit, c->services[i].name);
+	}
+	return (struct impact){ .kind = hit.count > 0 ? IMPACT_FULL : IMPACT_UNKNOWN,
+				.hit = user_impact_names(&hit) };
 }
 
 /* A clone has lost its instance on `down`. Whether that was the primary is the first question. */
-static const char *user_impact_rest_words(struct rule_context *j, const char *id, const char *down)
+static struct impact user_impact_of_instance(struct rule_context *j, struct impact impact,
+					     const char *down)
 {
-	size_t unit = cluster_resource_first(j->cluster, id);
+	const char *id = impact.hit.items[0];
+	const size_t unit = cluster_resource_first(j->cluster, id);
+	impact.kind = IMPACT_CLONE_UP;
 	for (size_t n = 0; unit != CLUSTER_NONE && n < j->cluster->node_count; n++) {
 		const char *node = j->cluster->nodes[n].name;
 		if (same_text(node, down) ||
 		    placement_role(j->cluster, unit, node) != PCMK_ROLE_PROMOTED)
 			continue;
-		j->users_brief = j->users_short = "primary is up";
+		impact.kind = IMPACT_PRIMARY_UP;
+		impact.node = node;
 		if (rules_has_code(j, rules_find(&j->application_problems, id),
 				   PROBLEM_DATA_UNPROTECTED))
-			j->users_wide = j->users_short = "primary up, no failover";
-		return rules_words(j, "still available: the primary is running on ", node);
+			impact.risk = RISK_OF_NO_FAILOVER;
+		break;
 	}
-	return rules_words(j, id, " is still running on another node");
-}
-
-/* The second headline of the wall. "All else" needs a first one that has the name of all that is lost. */
-static const char *user_impact_loss_brief(struct rule_context *j, const struct problem *worst,
-					  const char *names)
-{
-	if (j->loss_count > 1)
-		return rules_text(j, "%zu AFFECTED", j->loss_count);
-	if (same_text(worst->said.name, names))
-		return "ALL ELSE UP";
-	return strlen(names) + strlen(" HIT") <= WORD_MOST ? rules_words(j, names, " HIT")
-							   : "1 AFFECTED";
-}
-
-/* Several services are only counted in the first headline of the wall: the second one names as many as fit, "web, api +1". */
-static void user_impact_name_services(struct rule_context *j, bool is_sure)
-{
-	const char *list = j->losses[0];
-	/* The second headline has the names, so the first one can say which layer has failed. */
-	if (user_impact_do_servers_refuse(j))
-		j->cause_brief = "SERVERS REFUSE";
-	const char *state = is_sure ? " DOWN" : " LIKELY DOWN";
-	for (size_t named = 1; named <= j->loss_count; named++) {
-		size_t rest = j->loss_count - named;
-		const char *words = rest == 0 ? list : rules_text(j, "%s +%zu", list, rest);
-		if (strlen(words) <= BRIEF_MOST)
-			j->users_brief = words;
-		if (strlen(words) + strlen(state) <= WIDE_MOST)
-			j->users_wide = rules_words(j, words, state);
-		list = rest == 0 ? list : rules_words(j, list, ", ", j->losses[named]);
-	}
-}
-
-/* Describes losses that the gravest problem names. */
-static const char *user_impact_loss_words(struct rule_context *j, const struct problem *worst,
-					  const char *names)
-{
-	enum impact_certainty certainty = IMPACT_POSSIBLE;
-	const char *unread = user_impact_unread_words(j, worst, names, &certainty);
-	/* A doubt keeps its question mark. */
-	if (certainty != IMPACT_POSSIBLE && j->loss_count > 1)
-		user_impact_name_services(j, certainty == IMPACT_CERTAIN);
-	if (unread != NULL)
-		return unread;
-	/* This problem has a place only if its clone runs elsewhere. */
-	if (j->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
-	    worst->said.place != NULL && rules_all_run(j))
-		return user_impact_rest_words(j, names, worst->said.place);
-	j->users_brief = user_impact_loss_brief(j, worst, names);
-	if (j->loss_count > 1)
-		return rules_words(j, "only these are affected: ", names);
-	return rules_words(j, "only ", names, " is affected");
+	return impact;
 }
 
 /* The service of a problem about requests: "web" for the server "web/node1". */
@@ -621,7 +595,7 @@ static struct names user_impact_find_failing(struct rule_context *j)
 	struct map seen = { 0 };
 	for (size_t i = 0; i < j->count; i++) {
 		const struct problem *p = &j->items[i];
-		if (p->severity < SEVERITY_WARNING || !user_impact_is_of_requests(p))
+		if (p->severity < SEVERITY_WARNING || !service_path_loses_requests(p))
 			continue;
 		const char *service = user_impact_service_of(p);
 		if (!text_is_among(j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)), service) &&
@@ -632,14 +606,14 @@ static struct names user_impact_find_failing(struct rule_context *j)
 	return names;
 }
 
-const uint8_t *rules_request_losses(struct rule_context *j)
+const uint8_t *user_impact_request_losses(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
 	struct map gravest = { 0 }; /* severities by backend */
 	uint8_t *losses = NULL;
 	for (size_t i = 0; i < j->count; i++) {
 		const struct problem *p = &j->items[i];
-		if (!user_impact_is_of_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
+		if (!service_path_loses_requests(p) && p->id != PROBLEM_SERVER_FAILS_REQUESTS)
 			continue;
 		const char *service = user_impact_service_of(p);
 		if (map_add_or_get(&gravest, service, p->severity) < p->severity)
@@ -675,7 +649,7 @@ static bool user_impact_is_being_dropped(struct rule_context *j, const struct cl
 	const size_t lost = j->node_lost[node - j->cluster->nodes];
 	for (size_t i = 0; i < j->count; i++) {
 		const struct problem *p = &j->items[i];
-		if (p->severity >= SEVERITY_WARNING && user_impact_is_of_requests(p) &&
+		if (p->severity >= SEVERITY_WARNING && service_path_loses_requests(p) &&
 		    (rules_root(j, i) != lost ||
 		     !user_impact_is_failing_on(j->cluster, node, user_impact_service_of(p))))
 			return false;
@@ -683,96 +657,67 @@ static bool user_impact_is_being_dropped(struct rule_context *j, const struct cl
 	return true;
 }
 
-/* Describes services that lose requests. NULL: there is none, or the gravest problem says it. */
-static const char *user_impact_failing_words(struct rule_context *j, const struct problem *worst,
+/* Services lose requests, and nothing is down. IMPACT_UNKNOWN if the first problem says so already. */
+static struct impact user_impact_of_requests(struct rule_context *j, const struct problem *worst,
 					     const struct names *failing)
 {
 	if (failing->count == 0 || worst->of_clients)
-		return NULL;
-	const char *lose =
-		failing->count == 1 ? " is losing some requests" : " are losing some requests";
-	const char *counted = failing->count == 1 ? failing->items[0]
-						  : rules_text(j, "%zu services", failing->count);
-	const char *first = sentence_names_words(failing, 1, j->arena);
-	const char *who = user_impact_fitting_names(j, failing);
-	j->users_brief = "SOME REQUESTS FAIL";
-	j->users_wide = rules_words(j, counted, lose);
-	j->users_short = rules_words(j, first, lose);
+		return (struct impact){ .kind = IMPACT_UNKNOWN };
 	const struct cluster_node *node =
 		cluster_node_find(j->cluster, subject_node(&worst->about));
-	if (!user_impact_is_being_dropped(j, node))
-		return rules_words(j, who, lose);
-	j->users_short = rules_words(j, j->users_short, "; wait for HAProxy");
-	return rules_words(j, who, lose, "; wait for HAProxy to drop ", node->name);
+	return (struct impact){ .kind = IMPACT_REQUESTS_FAIL,
+				.hit = *failing,
+				.node = user_impact_is_being_dropped(j, node) ? node->name : NULL };
 }
 
-/* Describes the losses of all problems together, without "only": the gravest one does not explain all of them, or there may be more. */
-static const char *user_impact_at_least_words(struct rule_context *j, const struct names *failing)
+/* The impact of what is down. "Only" takes a first problem that explains all of it, and no reason to suspect more. */
+static struct impact user_impact_of_losses(struct rule_context *j, const struct problem *worst,
+					   const struct names *failing)
 {
 	/* The search for losses ends when `losses` is full. */
-	const bool has_more = j->loss_count > ARRAY_SIZE(j->losses);
-	const struct names known = { j->losses, MIN(j->loss_count, ARRAY_SIZE(j->losses)) };
-	const char *who = has_more ? rules_words(j, j->losses[0], " and many more")
-				   : user_impact_fitting_names(j, &known);
-	const char *hit = rules_words(j, j->losses[0], " HIT");
-	j->users_brief = has_more || failing->count > 0 ? "SEVERAL AFFECTED"
-			 : j->loss_count > 1         ? rules_text(j, "%zu AFFECTED", j->loss_count)
-			 : strlen(hit) <= BRIEF_MOST ? hit
-						     : "1 AFFECTED";
-	return rules_words(j, "at least ", who, j->loss_count == 1 ? " is" : " are", " affected",
-			   failing->count > 0 ? ", and some requests fail" : "");
+	struct impact impact = { .kind = IMPACT_AT_LEAST,
+				 .hit = user_impact_losses(j),
+				 .hits_more = j->loss_count > ARRAY_SIZE(j->losses),
+				 .others = *failing };
+	if (j->clients_lose || failing->count > 0 || !j->losses_named || impact.hits_more ||
+	    user_impact_is_unwatched(j) || user_impact_of_unchecked(j).kind != IMPACT_UNKNOWN)
+		return impact;
+	if (worst->id == PROBLEM_BACKEND_DOWN && unchecked_count_haproxies(j->cluster) > 0)
+		return user_impact_of_backends(j, impact);
+	/* This problem has a place only if its clone runs elsewhere. */
+	if (j->loss_count == 1 && worst->id == PROBLEM_RESOURCE_STOPPED &&
+	    worst->said.place != NULL && rules_all_run(j))
+		return user_impact_of_instance(j, impact, worst->said.place);
+	if (!user_impact_is_database_down(j->path))
+		impact.kind = IMPACT_ONLY;
+	impact.is_named = same_text(worst->said.name, impact.hit.items[0]);
+	return impact;
 }
 
-const char *rules_users_words(struct rule_context *j, const struct problem *worst)
+struct impact user_impact_find(struct rule_context *j, const struct problem *worst)
 {
-	if (j->users_unknown != NULL)
-		return j->users_unknown;
-	const char *full = user_impact_full_words(j, worst);
-	j->users_brief = full != NULL ? "CLIENTS WAIT/FAIL" : NULL;
-	if (full != NULL)
-		return full;
-	if (worst->severity < SEVERITY_WARNING || !j->pacemaker_now || j->may_run_unseen ||
-	    j->no_quorum != PROBLEM_NO_CAUSE)
-		return NULL;
-	if (j->addresses_down > 0)
-		return user_impact_address_words(j);
+	const struct impact unknown = { .kind = IMPACT_UNKNOWN };
+	struct impact impact = j->partition;
+	if (impact.kind == IMPACT_UNKNOWN && worst->id == PROBLEM_HAPROXY_FULL)
+		impact = user_impact_of_limit(j, worst->haproxy);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+	if (worst->severity < SEVERITY_WARNING || (j->pacemaker != NULL && !j->pacemaker_now) ||
+	    j->may_run_unseen || j->no_quorum != PROBLEM_NO_CAUSE)
+		return unknown;
+
+	impact = user_impact_of_routes(j);
+	if (impact.kind == IMPACT_UNKNOWN)
+		impact = user_impact_of_needs(j);
+	if (impact.kind != IMPACT_UNKNOWN)
+		return impact;
+
 	if (!j->losses_known)
-		return NULL;
+		return unknown;
 	const struct names failing = user_impact_find_failing(j);
-	const char *names = j->clients_lose || failing.count > 0 ? NULL : user_impact_loss_names(j);
-	if (names == NULL && j->loss_count == 0)
-		return user_impact_failing_words(j, worst, &failing);
-	if (names == NULL || (j->loss_count > 0 && (user_impact_is_unwatched(j) ||
-						    user_impact_has_unchecked(j->cluster))))
-		return user_impact_at_least_words(j, &failing);
 	if (j->loss_count > 0)
-		return user_impact_loss_words(j, worst, names);
-	const struct application *taken_over = user_impact_find_takeover(j->cluster);
-	bool all_run = taken_over == NULL && rules_all_run(j);
-	j->users_brief = all_run ? "ALL STILL UP" : "SHORT OUTAGE";
-	if (all_run && worst->id == PROBLEM_MAINTENANCE_MODE) {
-		j->users_brief = "UP, FAILOVER OFF";
-		j->users_wide = "NO OUTAGE SEEN, FAILOVER OFF";
-	}
-	const struct application *a =
-		worst->about.kind != THING_APPLICATION
-			? NULL
-			: FIND_BY(j->cluster->applications, j->cluster->application_count, resource,
-				  worst->about.name);
-	if (all_run && a != NULL && a->class == APPLICATION_UNPROTECTED &&
-	    !user_impact_is_unwatched(j)) {
-		/* The short form of its problem does not name the application. */
-		const bool is_short = strlen(a->label) <= strlen("SAP HANA");
-		j->users_brief =
-			is_short ? rules_words(j, a->label, " UP, NO SPARE") : "UP, NO FAILOVER";
-		j->users_wide = rules_words(j, a->label, " UP, NO FAILOVER");
-		j->users_short = "no outage so far";
-		return rules_words(j, "not affected so far: ", a->title, " is still available");
-	}
-	if (taken_over != NULL)
-		return rules_words(j, taken_over->title, " is down until the takeover completes");
-	if (!all_run)
-		return user_impact_moving_words(j);
-	const char *unchecked = user_impact_unchecked_words(j);
-	return unchecked != NULL ? unchecked : user_impact_all_up_words(j, worst);
+		return user_impact_of_losses(j, worst, &failing);
+	if (j->clients_lose || failing.count > 0)
+		return user_impact_of_requests(j, worst, &failing);
+	return user_impact_without_losses(j, worst);
 }

@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Virtual addresses: on a node without HAProxy, on two nodes at once, and whether users reach services through them. */
+/* Virtual addresses: on a node without HAProxy, or on two nodes at once. */
 
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/find_text.h"
 #include "base/text.h"
 #include "model/cib.h"
 #include "model/names.h"
-#include "placement/place.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/resource_facts.h"
@@ -91,6 +89,16 @@ static bool has_haproxy(const struct rule_context *j, size_t node)
 	return false;
 }
 
+/* The last problem reports the HAProxy that the path has on this node, if it has one. */
+static void vip_note_holder(struct rule_context *j, size_t node)
+{
+	for (uint32_t i = 0; i < j->path->hops.count; i++) {
+		const struct hop *hop = path_hop(j->path, i);
+		if (hop->kind == HOP_HAPROXY && hop->node == node)
+			rules_set_hop_problem(j, i);
+	}
+}
+
 void rule_vip_without_proxy(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
@@ -118,6 +126,7 @@ void rule_vip_without_proxy(struct rule_context *j)
 					 node, haproxy, why);
 		p->command = rules_command(j, "crm_resource", "--locate", "-r", haproxy);
 		rules_set_cause(j, p, rules_find(&j->resource_problems, haproxy));
+		vip_note_holder(j, vip->node);
 	}
 	map_done(&balancers);
 }
@@ -168,125 +177,4 @@ void rule_address_twice(struct rule_context *j)
 			vip_add_duplicate(j, &c->vips[first], vip);
 	}
 	map_done(&owners);
-}
-
-static bool vip_may_be_up(const struct cluster *cluster, const struct cluster_vip *vip)
-{
-	/* Pacemaker does not monitor an unmanaged address. */
-	if (vip->resource == CLUSTER_NONE ||
-	    cluster->resources[vip->resource].pcmk->managed == TRI_FALSE)
-		return true;
-	if (vip->node != CLUSTER_NONE) {
-		/* An unclean node that is online keeps its addresses. */
-		const struct pcmk_node *node = cluster->nodes[vip->node].pcmk;
-		return node == NULL || node->online != TRI_FALSE;
-	}
-	/* One running instance of a clone is enough. */
-	size_t unit = pcmk_unit(cluster->pacemaker, vip->resource);
-	size_t end = pcmk_subtree_end(cluster->pacemaker, unit);
-	for (size_t i = vip->resource; i < end; i++) {
-		if (cluster->resources[i].head == vip->resource &&
-		    pcmk_is_running(cluster->resources[i].pcmk))
-			return true;
-	}
-	return false;
-}
-
-/* Whether an address may be down, and Pacemaker's status is of the whole cluster: without quorum, other nodes may run the
- * resources that are stopped here. */
-static bool vip_may_have_address_down(const struct rule_context *j)
-{
-	const struct cluster *c = j->cluster;
-	return c->pacemaker != NULL && j->pacemaker_now &&
-	       c->pacemaker->summary.quorate == TRI_TRUE &&
-	       (c->unjoined.vips > 0 || c->counts.nodes.online < c->counts.nodes.total);
-}
-
-/* How the addresses stand that lead to a service, or to any. */
-struct vip_ways {
-	bool up;
-	bool down;
-	bool missed; /* one is down, and nobody has stopped it on purpose */
-};
-
-static void vip_add_way(struct vip_ways *ways, bool up, bool kept_stopped)
-{
-	ways->up = ways->up || up;
-	ways->down = ways->down || !up;
-	ways->missed = ways->missed || (!up && !kept_stopped);
-}
-
-/* The service of a frontend in a section "listen": the rows of its servers follow, with the same name. CLUSTER_NONE: the frontend
- * may lead to any service. */
-static size_t vip_service(const struct cluster *cluster, size_t frontend)
-{
-	const struct cluster_proxy *of = &cluster->proxies[frontend];
-	const struct cluster_proxy *end = cluster->proxies + cluster->proxy_count;
-	for (const struct cluster_proxy *row = of + 1; row < end && row->instance == of->instance &&
-						       strcmp(row->row->proxy, of->row->proxy) == 0;
-	     row++) {
-		if (row->service > 0)
-			return row->service - 1;
-	}
-	return CLUSTER_NONE;
-}
-
-/* Finds the ways to each service, and behind them those that may lead to any. Notes the addresses of those that are down. */
-static struct vip_ways *vip_find_ways(struct rule_context *j)
-{
-	const struct cluster *c = j->cluster;
-	const size_t count = vip_may_have_address_down(j) ? c->vip_count : 0;
-	struct vip_ways *ways = arena_array(j->scratch, c->service_count + 1, sizeof(*ways));
-	struct vip_ways *any = &ways[c->service_count];
-	const char **down = arena_array(j->arena, count + 1, sizeof(*down));
-	struct map seen = { 0 };
-	j->cut_off = (struct names){ down, 0 };
-	for (size_t i = 0; i < count; i++) {
-		const struct cluster_vip *vip = &c->vips[i];
-		bool up = vip_may_be_up(c, vip);
-		bool kept = !up && pcmk_is_kept_stopped(c->pacemaker, vip->resource);
-		for (size_t p = 0; p < vip->proxy_count; p++) {
-			size_t service = vip_service(c, vip->proxies[p]);
-			vip_add_way(service == CLUSTER_NONE ? any : &ways[service], up, kept);
-		}
-		if (vip->proxy_count == 0 &&
-		    ((up && any->up) || !placement_leads_to_haproxy(c, vip)))
-			continue;
-		if (vip->proxy_count == 0)
-			vip_add_way(any, up, kept);
-		if (!up && vip->address != NULL && map_add(&seen, vip->address, 0))
-			down[j->cut_off.count++] = vip->address;
-	}
-	map_done(&seen);
-	return ways;
-}
-
-/* Whether a HAProxy runs on another host than the nodes: it has other addresses. */
-static bool vip_is_elsewhere(const struct cluster *cluster, const char *instance)
-{
-	const struct cluster_instance *found =
-		FIND_BY(cluster->instances, cluster->instance_count, name, instance);
-	return found != NULL && found->node == CLUSTER_NONE;
-}
-
-void rules_find_reaches(struct rule_context *j)
-{
-	const struct cluster *c = j->cluster;
-	if (!vip_may_have_address_down(j) && j->addresses_down == 0)
-		return;
-	uint8_t *reaches = arena_array(j->arena, c->service_count, sizeof(*reaches));
-	const struct vip_ways *all = vip_find_ways(j);
-	for (size_t i = 0; i < c->service_count; i++) {
-		bool own = all[i].up || all[i].down;
-		const struct vip_ways *ways = &all[own ? i : c->service_count];
-		/* If no address is known to lead to HAProxy, any may. */
-		enum reach reach = ways->down                           ? (ways->up       ? REACH_UNSURE
-									   : ways->missed ? REACH_NONE
-											  : REACH_STOPPED)
-				   : !ways->up && j->addresses_down > 0 ? REACH_UNSURE
-									: REACH_WELL;
-		reaches[i] = (uint8_t)(vip_is_elsewhere(c, c->services[i].instance) ? REACH_WELL
-										    : reach);
-	}
-	j->reaches = reaches;
 }

@@ -90,6 +90,7 @@ void preview_free(struct preview *preview)
 	vec_done(&preview->began);
 	vec_done(&preview->ended);
 	vec_done(&preview->backends);
+	vec_done(&preview->dependents);
 	vec_done(&preview->balancers);
 	vec_done(&preview->addresses);
 	vec_done(&preview->warnings);

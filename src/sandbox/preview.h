@@ -43,6 +43,13 @@ struct preview_backend {
 	bool on_backup; /* only backup servers are, and were not needed before */
 };
 
+/* A service that fails afterwards because it needs a backend that has no server left. */
+struct preview_dependent {
+	const char *service;
+	const char *needs;
+	bool probable; /* what it needs is not known */
+};
+
 /* A HAProxy that Pacemaker runs and that is not on its node afterwards. */
 struct preview_balancer {
 	const char *node;
@@ -73,6 +80,7 @@ struct preview {
 	struct vec ended;
 	bool passing; /* that is a passing state, and nothing to wait for: a node that was fenced comes back */
 	struct vec backends; /* of struct preview_backend, by preview_judge() as the next three */
+	struct vec dependents; /* of struct preview_dependent */
 	struct vec balancers; /* of struct preview_balancer */
 	struct vec addresses; /* of struct preview_address */
 	struct vec warnings; /* of const char * */

@@ -15,6 +15,8 @@
 #include "model/cluster.h"
 #include "model/names.h"
 #include "model/tri.h"
+#include "path/build.h"
+#include "path/needs.h"
 #include "sandbox/preview.h"
 
 static void warn(struct preview *preview, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -261,6 +263,43 @@ static void judge_services(struct preview *preview, const struct plan *plan,
 			judge_service(preview, cluster, &cluster->services[i], fates);
 	}
 	arena_free(arena);
+}
+
+/* Takes the backends without a server down on the path. Returns whether there is one. */
+static bool preview_judge_break_path(const struct preview *preview, struct path *path)
+{
+	bool is_broken = false;
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		const uint32_t service = path_service(path, backend->backend);
+		if (backend->left > 0 || service == PATH_NONE ||
+		    path_hop(path, service)->fault == FAULT_DOWN)
+			continue;
+		path_hop(path, service)->fault = FAULT_DOWN;
+		if (path_is_database(path, service))
+			path_suppose_needs(path, service);
+		is_broken = true;
+	}
+	return is_broken;
+}
+
+static void preview_judge_dependents(struct preview *preview, const struct cluster *cluster)
+{
+	if (preview->backends.count == 0)
+		return;
+	struct path *path = path_build(cluster);
+	if (preview_judge_break_path(preview, path))
+		path_solve(path);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		const uint32_t need = path_failed_need(path, *service);
+		if (need != PATH_NONE && hop->fault != FAULT_DOWN &&
+		    path_hop(path, need)->fault == FAULT_DOWN)
+			VEC_ADD(&preview->dependents, struct preview_dependent,
+				arena_strdup(preview->arena, hop->name),
+				arena_strdup(preview->arena, path_hop(path, need)->name),
+				hop->probable);
+	}
+	path_free(path);
 }
 
 /* A HAProxy that stops takes all its frontends along. */
@@ -606,6 +645,7 @@ void preview_judge(struct preview *preview, const struct plan *plan, const struc
 	judge_leaders(preview, plan, cluster);
 	judge_balancers(preview, cluster);
 	judge_services(preview, plan, cluster);
+	preview_judge_dependents(preview, cluster);
 	judge_addresses(preview, cluster);
 	judge_places(preview, plan, cluster);
 	preview_judge_prevented(preview, plan, cluster);

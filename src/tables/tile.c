@@ -15,6 +15,7 @@
 #include "tables/list.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
+#include "wording/impact.h"
 #include "wording/sentence.h"
 
 static struct tile_set tile_make_set(size_t most, struct arena *arena)
@@ -239,10 +240,9 @@ struct tile tile_cluster(const struct world_cluster *wc, int64_t now_ms, struct 
 	tile.brief = rule == NULL ? NULL : rule->brief;
 	const char *users = wc->problems->users;
 	tile.text = tile_add_users(sentence_whole(said, arena), users, arena);
-	users = users == NULL ? NULL : text_or(wc->problems->users_short, users);
+	users = users == NULL ? NULL : text_or(impact_short(&wc->problems->impact, arena), users);
 	tile.thought = tile_add_users(sentence_head(said, arena), users, arena);
 	tile.since_ms = verdict.worst->since_ms;
-	tile.users_brief = wc->problems->users_brief;
-	tile.users_wide = wc->problems->users_wide;
+	tile.impact = &wc->problems->impact;
 	return tile;
 }

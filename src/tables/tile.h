@@ -22,8 +22,7 @@ struct tile {
 	const char *brief;
 	const char *text; /* details, if there is room; or "" */
 	const char *thought; /* short form of the text, if there is no room for all; or NULL */
-	const char *users_brief; /* of a cluster: what people lose, for block letters; or NULL */
-	const char *users_wide; /* … and for a wide tile, if that says more; or NULL */
+	const struct impact *impact; /* of a cluster with a problem; else NULL */
 	const char *step; /* of a cluster on the wall: "next" or "undo" … */
 	const char *next; /* … and what to do; or NULL */
 	bool next_is_command;

@@ -25,6 +25,7 @@
 struct failures {
 	int64_t failed;
 	int64_t all; /* requests, or sessions; -1: not counted */
+	int64_t lost_ms; /* see struct timeline_failures */
 	int64_t from_ms;
 	int64_t to_ms;
 };
@@ -64,8 +65,13 @@ static void client_failures_end_period(const struct counting *counting,
 		reported_add(counting->said, TIMELINE_CLIENTS_FAILED, period->from_ms,
 			     reported_text(counting->said, node), source);
 	event->later_ms = 60000;
+	event->failures =
+		(struct timeline_failures){ period->to_ms - period->from_ms, period->lost_ms };
 	event->subject = event->resource = service->name;
-	const char *of = period->all < 0 ? "" : arena_printf(arena, " of %" PRId64, period->all);
+	/* A reload resets the counters. */
+	const char *of = period->all < period->failed
+				 ? ""
+				 : arena_printf(arena, " of %" PRId64, period->all);
 	event->text = arena_printf(arena, "clients of %s: %" PRId64 "%s requests failed in %s",
 				   service->name, period->failed, of,
 				   CLOCK_DURATION(period->to_ms - period->from_ms));
@@ -78,7 +84,11 @@ static void client_failures_judge(const struct counting *counting, struct counte
 {
 	const struct failures last = service->last;
 	struct failures *period = &service->period;
-	bool many = last.failed >= FAILED_LEAST && last.failed * FAILED_SHARE >= all;
+	/* Their share is that of the minutes in which they failed, not of all five. */
+	const double meanwhile = service->rate * (double)(last.to_ms - last.from_ms);
+	const bool many =
+		last.failed >= FAILED_LEAST && (last.failed * FAILED_SHARE >= all ||
+						(double)(last.failed * FAILED_SHARE) >= meanwhile);
 	if (!many || last.from_ms - period->to_ms > APART_MS)
 		client_failures_end_period(counting, service);
 	if (many && period->failed == 0)
@@ -87,6 +97,9 @@ static void client_failures_judge(const struct counting *counting, struct counte
 		period->failed += last.failed;
 		period->all = all < 0 || period->all < 0 ? -1 : period->all + all;
 		period->to_ms = last.to_ms;
+		if (service->rate > 0)
+			period->lost_ms += (int64_t)MIN((double)last.failed / service->rate,
+							(double)(last.to_ms - last.from_ms));
 	}
 	service->last = (struct failures){ 0 };
 }

@@ -32,6 +32,12 @@ enum timeline_trait {
 	TIMELINE_PROBED = 1 << 13, /* FAILURE: of a probe, mostly where the resource never ran */
 };
 
+/* Requests to a service that failed within some time. */
+struct timeline_failures {
+	int64_t span_ms;
+	int64_t lost_ms; /* in which the service gets so many requests; 0: unknown */
+};
+
 struct timeline_event {
 	int64_t at_ms;
 	int64_t began_ms; /* for operations, which take time; else at_ms */
@@ -47,6 +53,7 @@ struct timeline_event {
 	const char *peer; /* LINK_DOWN, LINK_UP: the node at the other end, or NULL */
 	const char *attribute; /* ATTRIBUTE: its name */
 	const char *exit_reason; /* FAILURE: what Pacemaker gives after the result, or NULL */
+	struct timeline_failures failures; /* CLIENTS_FAILED */
 	struct clue_reasons reasons; /* from the logs */
 	const char *text; /* a sentence, made of the other members: only for output */
 	const char *headline; /* FAILURE: the sentence without its reasons … */

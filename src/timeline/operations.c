@@ -323,6 +323,16 @@ static void operations_note_failure(struct place *place, const struct reported_o
 	place->failed = o;
 }
 
+/* After a failed stop and a cleanup, a probe may find that the resource works. No start follows then. */
+static void operations_note_found(struct place *place, const struct reported_operation *o)
+{
+	operations_add_event(place, TIMELINE_START, o)->text = arena_printf(
+		place->said->arena, "%s was found running on %s", o->resource, o->node);
+	place->started = o;
+	place->failed = NULL;
+	place->ended = false;
+}
+
 static void operations_note(struct place *place, const struct reported_operation *o)
 {
 	if (!operations_is_well(o)) {
@@ -344,6 +354,9 @@ static void operations_note(struct place *place, const struct reported_operation
 	case OPERATION_PROBE:
 		if (o->result == RESULT_NOT_RUNNING)
 			place->started = NULL;
+		else if (o->result != RESULT_UNKNOWN && place->failed != NULL &&
+			 place->failed->task == OPERATION_STOP)
+			operations_note_found(place, o);
 		break;
 	default: break;
 	}

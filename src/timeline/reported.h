@@ -92,6 +92,7 @@ struct reported_event {
 	const char *tool; /* "crmsh on node1", or NULL */
 	enum configured_watch watch; /* CONFIGURATION: of node, resource or all */
 	const char *asked; /* FENCED: the tool with which a person wanted it, or NULL */
+	struct timeline_failures failures; /* CLIENTS_FAILED */
 	bool vague; /* the text of other sources is better */
 	bool several; /* CONFIGURATION: sums up several changes, with the last author */
 	/* not listed. NODE_JOINED: the node may have been there before; CONFIGURATION: the cluster or an agent wrote

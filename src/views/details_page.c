@@ -13,6 +13,7 @@
 #include "tables/problem_card.h"
 #include "tables/verdict.h"
 #include "tables/words.h"
+#include "views/path_row.h"
 
 #define LABEL_INDENT 2
 #define TEXT_INDENT  18
@@ -110,6 +111,15 @@ static void add_pair(struct details *d, const char *label, enum role role, const
 		shown[0] = '\0';
 	}
 	page_pair(d->page, ROLE_DIM, left, shown, role, indent, text);
+}
+
+void details_path(struct details *d, const char *service)
+{
+	path_row_add(d->page, d->wc->problems,
+		     &(struct path_row){ .service = service,
+					 .label_indent = d->in_card ? CARD_LABEL : LABEL_INDENT,
+					 .indent = CARD_TEXT,
+					 .ascii = d->ascii });
 }
 
 void details_card(struct details *d, enum mark mark, enum role role, const char *headline)

@@ -67,6 +67,9 @@ void details_row(struct details *d, const char *label, enum role role, const cha
 void details_rowf(struct details *d, const char *label, enum role role, const char *fmt, ...)
 	PRINTF_LIKE(4, 5);
 
+/* A row with the path of a service; nothing if that is NULL or has none. */
+void details_path(struct details *d, const char *service);
+
 /* A row with a mark in front of the text. The second takes the role of the text. */
 void details_marked(struct details *d, enum mark mark, const char *label, const char *text);
 void details_marked_as(struct details *d, enum mark mark, const char *label, enum role role,

@@ -20,6 +20,7 @@
 #include "tables/words.h"
 #include "ui/keymap.h"
 #include "views/parts.h"
+#include "views/path_row.h"
 #include "wording/sentence.h"
 
 #define TEXT_INDENT  2
@@ -295,6 +296,20 @@ static void add_users(struct page *page, const char *users)
 	page_cut(page, cut);
 }
 
+/* Adds the impact of the first problem, and the path of a service that it takes down. */
+static void overview_problems_add_impact(struct page *page, const struct problems *problems,
+					 bool ascii)
+{
+	if (problems->users != NULL)
+		add_users(page, problems->users);
+	path_row_add(page, problems,
+		     &(struct path_row){ .service = problems->items[0].service,
+					 .label_indent = LABEL_INDENT,
+					 .indent = WORDS_INDENT,
+					 .one_line = true,
+					 .ascii = ascii });
+}
+
 /* Many that are alike, in one line. */
 static void add_crowd(struct overview_problems *state, size_t cause, const char *words, bool open,
 		      int64_t now_ms, bool ascii)
@@ -307,8 +322,8 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 		  TEXT_INDENT, words);
 	if (!open)
 		return;
-	if (cause == 0 && state->wc->problems->users != NULL)
-		add_users(page, state->wc->problems->users);
+	if (cause == 0)
+		overview_problems_add_impact(page, state->wc->problems, ascii);
 	add_next(state, cause, now_ms);
 	page_pair(page, ROLE_KEY, LABEL_INDENT, key, ROLE_DIM, LABEL_INDENT + text_width(key) + 1,
 		  "lists them individually");
@@ -334,8 +349,8 @@ static void add_problem(struct overview_problems *state, const struct problems *
 	arena_free(arena);
 	if (words != NULL || (!open && !each))
 		return;
-	if (open && cause == 0 && problems->users != NULL)
-		add_users(page, problems->users);
+	if (open && cause == 0)
+		overview_problems_add_impact(page, problems, ascii);
 	/* What it costs, what to do, and only then who says so; all that follows is long. */
 	if (!each)
 		add_consequences(page, problems, cause, ascii);

@@ -5,10 +5,12 @@
 
 #include <stdio.h>
 
+#include "base/arena.h"
 #include "base/text.h"
 #include "tables/cell.h"
 #include "ui/bigtext.h"
 #include "ui/page.h"
+#include "wall/impact_letters.h"
 
 #define MARGIN     1 /* line above the letters, which would merge with the page */
 #define NEXT_WIDTH 6
@@ -31,10 +33,13 @@ static bool cluster_tile_fit(struct rows *rows, const char *first, const char *s
 
 /* The name never stands alone: without room for both, the problem gets the letters. `named`: "hamburg: NODE LOST". */
 static bool cluster_tile_choose(struct rows *rows, const struct tile *tile, const char *named,
-				struct rect rect, bool ascii)
+				struct rect rect, bool ascii, struct arena *arena)
 {
 	const int lines = rect.height - MARGIN - 1;
-	const char *const users[] = { tile->users_wide, tile->users_brief };
+	struct impact_letters letters = { .brief = NULL };
+	if (tile->impact != NULL)
+		letters = impact_letters_choose(tile->impact, arena);
+	const char *const users[] = { letters.wide, letters.brief };
 	/* The row on people must leave room for the next step. */
 	for (size_t i = 0; i < ARRAY_SIZE(users); i++) {
 		if (users[i] != NULL &&
@@ -74,14 +79,14 @@ static void cluster_tile_write(const struct tile *tile, enum role role, struct r
 		cluster_tile_write_step(tile, role, page);
 }
 
-bool cluster_tile_draw(const struct tile *tile, struct surface *surface, struct rect rect,
-		       enum role role)
+static bool cluster_tile_draw_with(const struct tile *tile, struct surface *surface,
+				   struct rect rect, enum role role, struct arena *arena)
 {
 	struct rows rows;
 	struct page page = { 0 };
 	char named[SCRATCH_SIZE];
 	snprintf(named, sizeof(named), "%s: %s", tile->name, tile->brief);
-	if (!cluster_tile_choose(&rows, tile, named, rect, surface->ascii))
+	if (!cluster_tile_choose(&rows, tile, named, rect, surface->ascii, arena))
 		return false;
 	int y = rect.y + MARGIN;
 	for (size_t i = 0; i < rows.count; i++) {
@@ -95,4 +100,13 @@ bool cluster_tile_draw(const struct tile *tile, struct surface *surface, struct 
 	page_draw(&page, surface, below);
 	page_done(&page);
 	return true;
+}
+
+bool cluster_tile_draw(const struct tile *tile, struct surface *surface, struct rect rect,
+		       enum role role)
+{
+	struct arena *arena = arena_new();
+	const bool fits = cluster_tile_draw_with(tile, surface, rect, role, arena);
+	arena_free(arena);
+	return fits;
 }

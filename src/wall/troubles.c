@@ -18,6 +18,8 @@
 #include "ui/bigtext.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
+#include "wall/impact_letters.h"
+#include "wording/impact.h"
 #include "wording/sentence.h"
 
 #define AGE_WIDTH  17 /* "at least 59m 59s" and a gap */
@@ -179,9 +181,11 @@ static const char *troubles_own_form(const struct trouble *trouble, const struct
 {
 	const struct problems *problems = problems_of(picture);
 	/* Only the second headline of a wide wall has room to say that the services are down. */
-	if (problems != NULL && trouble->problem == problems->items &&
-	    problems->cause_brief != NULL && width >= WIDE_ROOM)
-		return problems->cause_brief;
+	if (problems != NULL && trouble->problem == problems->items && width >= WIDE_ROOM) {
+		const char *cause = impact_letters_choose(&problems->impact, picture->arena).cause;
+		if (cause != NULL)
+			return cause;
+	}
 	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
 }
 
@@ -287,8 +291,9 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL || users == NULL || trouble->big.height == 0 || room < AIRY_LINES)
 		return spare;
-	const char *const forms[] = { problems->users_brief_warns ? NULL : users,
-				      problems->users_wide, problems->users_brief };
+	const struct impact_letters letters =
+		impact_letters_choose(&problems->impact, picture->arena);
+	const char *const forms[] = { letters.warns ? NULL : users, letters.wide, letters.brief };
 	int columns = width - SPACE_SIGN;
 	int most = MIN(room - 1, trouble->big.height);
 	/* More words are worth smaller letters, down to half the size. */
@@ -299,7 +304,7 @@ static int choose_users(const struct plan *plan, const struct picture *picture, 
 			continue;
 		trouble->rest = big;
 		trouble->users = forms[i];
-		trouble->users_whole = i == 0 || problems->users_brief_warns;
+		trouble->users_whole = i == 0 || letters.warns;
 	}
 	if (trouble->rest.height > 0)
 		return spare - trouble->rest.height - 1;
@@ -412,7 +417,8 @@ static int troubles_add_cost(const struct plan *plan, const struct picture *pict
 	/* The sentence above may need a second line, too. */
 	spare -= text_width(trouble->text) > troubles_text_width(trouble, picture, width);
 	const bool fits = lines == 1 || (lines == LINES_EACH && spare >= LINES_EACH);
-	trouble->cost = fits ? users : text_or(problems->users_short, users);
+	trouble->cost =
+		fits ? users : text_or(impact_short(&problems->impact, picture->arena), users);
 	trouble->cost_lines = fits ? lines : 1;
 	return trouble->cost_lines;
 }
@@ -429,7 +435,9 @@ static void troubles_append_cost(const struct plan *plan, const struct picture *
 	const char *dot = picture->ascii ? " - impact: " : " · impact: ";
 	int room = troubles_text_width(trouble, picture, width) - text_width(dot);
 	int left = room - text_width(sentence_head(trouble->said, arena));
-	users = text_width(users) > left ? text_or(problems->users_short, users) : users;
+	users = text_width(users) > left
+			? text_or(impact_short(&problems->impact, picture->arena), users)
+			: users;
 	if (text_width(users) > left && trouble->users != NULL)
 		return; /* block letters say it, and no name is cut for it */
 	const char *said = sentence_within(trouble->said, room - text_width(users), arena);

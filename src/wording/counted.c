@@ -120,7 +120,9 @@ const char *counted_unchecked(const struct cluster *cluster, struct arena *arena
 		const char *name = part_names[part];
 		if (!found.parts[part])
 			continue;
-		if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
+		if (part == UNCHECKED_HAPROXY && found.reads_idle)
+			name = "the active HAProxy";
+		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
 			name = arena_printf(arena, "%zu of %zu HAProxy instances",
 					    found.other_haproxies,
 					    found.other_haproxies + cluster->instance_count);

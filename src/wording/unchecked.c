@@ -25,6 +25,21 @@ static bool unchecked_has_mount(const struct section *section)
 	return false;
 }
 
+static bool unchecked_reads_idle(const struct cluster *cluster)
+{
+	bool has_vip = false;
+	for (size_t i = 0; i < cluster->vip_count; i++) {
+		const size_t node = cluster->vips[i].node;
+		has_vip = has_vip || node != CLUSTER_NONE;
+		for (size_t k = 0; node != CLUSTER_NONE && k < cluster->instance_count; k++) {
+			if (cluster->instances[k].node == node ||
+			    cluster->instances[k].node == CLUSTER_NONE)
+				return false;
+		}
+	}
+	return has_vip;
+}
+
 struct unchecked unchecked_find(const struct cluster *cluster)
 {
 	struct unchecked found = { .other_haproxies = 0 };
@@ -38,6 +53,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	} else {
 		found.other_haproxies = unchecked_count_haproxies(cluster);
 		found.parts[UNCHECKED_HAPROXY] = found.other_haproxies > 0;
+		found.reads_idle = found.other_haproxies > 0 && unchecked_reads_idle(cluster);
 	}
 	return found;
 }

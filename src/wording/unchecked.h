@@ -21,6 +21,7 @@ enum unchecked_part {
 struct unchecked {
 	bool parts[UNCHECKED_PART_COUNT];
 	size_t other_haproxies; /* if only some HAProxy instances are monitored: how many are not; else 0 */
+	bool reads_idle; /* the monitored ones get no clients: the VIPs are on other nodes */
 };
 
 /* `cluster` may be NULL. */

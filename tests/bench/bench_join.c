@@ -15,6 +15,7 @@
 #include "changes/diff.h"
 #include "changes/history.h"
 #include "join/join.h"
+#include "path/build.h"
 #include "rules/problems.h"
 
 #define ROUNDS         21
@@ -147,6 +148,21 @@ static bool run_changes(struct snapshot *snapshot)
 	       good;
 }
 
+/* The time to build and solve the service path alone. */
+static int64_t run_path(struct snapshot *snapshot)
+{
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	int64_t best_us = INT64_MAX;
+	for (int i = 0; i < ROUNDS; i++) {
+		const int64_t start = cpu_us();
+		path_free(path_build(cluster));
+		const int64_t took_us = cpu_us() - start;
+		best_us = took_us < best_us ? took_us : best_us;
+	}
+	cluster_free(cluster);
+	return best_us;
+}
+
 int main(void)
 {
 	struct snapshot *snapshot = big_snapshot();
@@ -155,11 +171,13 @@ int main(void)
 	for (int i = 0; i < ROUNDS; i++)
 		best = better(best, run(snapshot, &problems));
 	bool good = run_changes(snapshot);
+	const int64_t path_us = run_path(snapshot);
 	snapshot_unref(snapshot);
 	char what[128];
 	snprintf(what, sizeof(what), "join and judge 128x20000 with 20,000 servers, %zu problems",
 		 problems);
 	good = bench_limit(what, (double)best.whole_us / 1e3, WHOLE_MS) && good;
+	bench_cost("its service path", (double)path_us / 1e3);
 	good = bench_limit("its longest turn", (double)best.turn_us / 1e3, TURN_MS) && good;
 	return good ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -596,7 +596,7 @@ class Both(Verdicts):
         source = [f"--pacemaker=cib:{self.write('cib.xml', cib(state(1, CUT) + state(2), clone))}", f"--haproxy=lb=file:{self.write('stats.csv', rows)}"]
         first = json.loads(run("snapshot", "--format=json", "--corosync=off", *source).stdout)["clusters"][0]["problems"][0]
         self.assertEqual((first["severity"], first["text"], first["command"]),
-                         ("critical", "backend web is down (L4CON): webs is disabled (target-role=Stopped)",
+                         ("critical", "webs is disabled (target-role=Stopped); backend web is down",
                           "crm_resource --meta -r webs -p target-role -v Started"))
 
     def test_servers_are_down_with_what_is_behind_them(self):

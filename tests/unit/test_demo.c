@@ -168,6 +168,7 @@ static void assert_outcome(const struct stage *stage, const struct story_event *
 	case STORY_LINK:
 		assert_int_equal(stage->demo->nodes[event->node].link_down[1], !event->ends);
 		break;
+	case STORY_DATABASE: assert_int_equal(stage->demo->read_only, !event->ends); break;
 	case STORY_BAN: break; /* counted as left over, or not, by assert_consistent() */
 	case STORY_KIND_COUNT: fail();
 	}
@@ -180,16 +181,25 @@ static int64_t wanted_events(void)
 	return events;
 }
 
+static bool has_every_kind(const size_t counts[static STORY_KIND_COUNT])
+{
+	for (size_t kind = 0; kind < STORY_KIND_COUNT; kind++) {
+		if (counts[kind] == 0)
+			return false;
+	}
+	return true;
+}
+
 static void every_event_ends_as_it_should_and_everything_heals(void **state)
 {
 	struct stage *stage = *state;
 	size_t begun[STORY_KIND_COUNT] = { 0 }, ended[STORY_KIND_COUNT] = { 0 };
 	int64_t events = wanted_events();
 	demo_free(stage->demo);
-	stage_open(stage, 2); /* one whose first events are of all kinds */
+	stage_open(stage, 2);
 	stage_start(stage);
 	size_t kept = arena_size(stage->demo->reading.arena);
-	for (int64_t i = 0; i < events; i++) {
+	for (int64_t i = 0; i < events || (i < 200 && !has_every_kind(ended)); i++) {
 		stage_event(stage);
 		const struct story_event what = stage->demo->event;
 		(what.ends ? ended : begun)[what.kind]++;

@@ -13,6 +13,7 @@
 #include "console/screen.h"
 #include "rules/problems.h"
 #include "support/built.h"
+#include "support/letters.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
@@ -610,7 +611,8 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 31d)"));
 	world->now_ms -= 3600000;
 	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 30d)"));
-	assert_string_equal(((struct shown *)*state)->w.problems->users_brief, "UP, FAILOVER OFF");
+	assert_string_equal(letters_of(((struct shown *)*state)->w.problems).brief,
+			    "UP, FAILOVER OFF");
 	assert_true(shown_has(*state, LINE_ANY, "by       possibly root (last change Wed 25 Nov"));
 	assert_true(shown_has(*state, LINE_ANY, "--delete  (if unintended)"));
 	/* A condition below its command would be read too late. */
@@ -759,8 +761,7 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
 	assert_non_null(strstr(
-		verdict,
-		"at that time; 2 of 3 HAProxy instances not checked; users were affected at "));
+		verdict, "at that time; the active HAProxy not checked; users were affected at "));
 	assert_non_null(strstr(verdict, ", possibly also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
 	assert_non_null(strstr(users, "impact requests to web may have failed"));
@@ -836,17 +837,17 @@ static void the_short_form_of_a_loss_says_how_far_it_goes(void **state)
 {
 	struct shown *f = *state;
 	show_lab(f, "node-unclean", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "ALL SERVICES DOWN?");
-	assert_string_equal(f->w.problems->users_wide, "all 4 services may be down");
+	assert_string_equal(letters_of(f->w.problems).brief, "ALL SERVICES DOWN?");
+	assert_string_equal(letters_of(f->w.problems).wide, "all 4 services may be down");
 	show_lab(f, "no-quorum", 120, 40);
-	assert_string_equal(f->w.problems->users_wide, "SERVICES UNKNOWN: SEE node2");
-	assert_string_equal(f->w.problems->users_brief, "OUTAGE? SEE node2");
+	assert_string_equal(letters_of(f->w.problems).wide, "SERVICES UNKNOWN: SEE node2");
+	assert_string_equal(letters_of(f->w.problems).brief, "OUTAGE? SEE node2");
 	assert_string_equal(f->w.problems->items[0].brief, "node1: NO QUORUM");
 	show_lab(f, "http-all-down", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "web, api, database");
-	assert_string_equal(f->w.problems->users_wide, "web, api, database LIKELY DOWN");
+	assert_string_equal(letters_of(f->w.problems).brief, "web, api, database");
+	assert_string_equal(letters_of(f->w.problems).wide, "web, api, database LIKELY DOWN");
 	show_lab(f, "failed-blocked", 120, 40);
-	assert_string_equal(f->w.problems->users_brief, "ALL ELSE UP");
+	assert_string_equal(letters_of(f->w.problems).brief, "ALL ELSE UP");
 }
 
 static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **state)

@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "changes/history.h"
+#include "support/letters.h"
 #include "support/plane.h"
 #include "support/test.h"
 #include "tables/words.h"
@@ -76,7 +77,7 @@ static void users_get_the_losses_of_other_problems_too(void **state)
 	judged = refusals_look(h, 30, false);
 	assert_string_equal(judged.problems->items[0].code, "node-offline");
 	assert_string_equal(judged.problems->users, "galera is losing some requests");
-	assert_string_equal(judged.problems->users_brief, "SOME REQUESTS FAIL");
+	assert_string_equal(letters_of(judged.problems).brief, "SOME REQUESTS FAIL");
 	const struct world_cluster wc = { .cluster = judged.cluster,
 					  .problems = judged.problems,
 					  .snapshot = judged.cluster->snapshot };

@@ -16,6 +16,7 @@
 #include "tables/table.h"
 #include "tables/words.h"
 #include "views/table_rows.h"
+#include "wording/impact.h"
 
 /* Every table. */
 
@@ -321,7 +322,7 @@ static void a_service_may_have_several_addresses(void **state)
 		/* The address of a file server does not matter for the services. */
 		{ "nfs", { false, true }, { false }, "UNREACHABLE", MARK_CRITICAL },
 		{ "nfs", { true, false }, { false }, "UP", MARK_OK },
-		{ "lb", { false }, { true, true }, "UNREACHABLE", MARK_WARNING },
+		{ "lb", { false }, { true, true }, "UNREACHABLE", MARK_CRITICAL },
 		{ "lb", { false }, { true, false }, "UNREACHABLE", MARK_CRITICAL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
@@ -404,7 +405,8 @@ static void services_with_long_names_are_counted(void **state)
 	built_judge(&built);
 	assert_string_equal(built.problems->users,
 			    "all 3 services are unreachable: VIP 192.0.2.5 is down");
-	assert_string_equal(built.problems->users_short, "all 3 services are unreachable");
+	assert_string_equal(impact_short(&built.problems->impact, built.problems->arena),
+			    "all 3 services are unreachable");
 	built_done(&built);
 }
 
@@ -431,7 +433,7 @@ static void an_address_that_may_be_up_is_not_called_down(void **state)
 		vip->managed = cases[i].managed;
 		builder_run(b, vip, PCMK_ROLE_STARTED, "n2");
 		builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "lb", "systemd:haproxy"),
-			    PCMK_ROLE_STARTED, "n1");
+			    PCMK_ROLE_STARTED, "n2");
 		builder_cib(b, TIED_CIB("vip", "lb"));
 		struct built built = built_new(b);
 		built_judge(&built);

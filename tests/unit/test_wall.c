@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "rules/problems.h"
 #include "support/built.h"
+#include "support/letters.h"
 #include "support/surface_dump.h"
 #include "support/test.h"
 #include "support/wall_clusters.h"
@@ -474,7 +475,7 @@ static void an_application_without_takeover_is_named_and_marked(void **state)
 	struct built built = built_hana(false);
 	struct arena *arena = arena_new();
 	assert_string_equal(problem_rule_find(built.problems->items[0].code)->brief, "NO FAILOVER");
-	assert_string_equal(built.problems->users_brief, "SAP HANA UP, NO SPARE");
+	assert_string_equal(letters_of(built.problems).brief, "SAP HANA UP, NO SPARE");
 	const struct tile_set set = tile_resources(&built.wc, BUILDER_NOW_MS, arena);
 	assert_int_equal(set.items[0].mark, MARK_CRITICAL);
 	assert_string_equal(set.items[0].word, "unprotected");

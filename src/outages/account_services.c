@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "outages/account_services.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "model/cluster.h"
+#include "path/build.h"
+#include "path/needs.h"
+#include "wording/sentence.h"
+
+/* What the account notes of a service. */
+struct entry {
+	enum account_state state;
+	int64_t since_ms; /* if it began before this moment; else 0 */
+	bool at_most;
+	bool of_resource;
+	bool has_vip; /* in an unknown state: a VIP is up */
+	char cause[ACCOUNT_CAUSE_SIZE];
+};
+
+static const struct snapshot_source *account_services_source(const struct path *path, uint32_t hop)
+{
+	return &path->cluster->snapshot->sources[path_hop(path, hop)->at];
+}
+
+/* A HAProxy that is not monitored counts as up if the rest of its route is. */
+static struct entry account_services_unknown(const struct path *path, uint32_t service)
+{
+	struct entry entry = { .state = ACCOUNT_UP };
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind != HOP_ROUTE)
+			continue;
+		const uint32_t haproxy = path_needed(path, link->to, HOP_HAPROXY);
+		entry.has_vip =
+			haproxy != PATH_NONE && path_needed(path, link->to, HOP_VIP) != PATH_NONE;
+		if (haproxy != PATH_NONE && path_hop(path, haproxy)->fault == FAULT_UNREADABLE) {
+			const struct snapshot_source *source =
+				account_services_source(path, haproxy);
+			entry.state = ACCOUNT_UNKNOWN;
+			account_format_silence(entry.cause, source->name, source->status.reason);
+		} else if (path_needed(path, link->to, HOP_BACKEND) != PATH_NONE) {
+			return (struct entry){ .state = ACCOUNT_UP };
+		} else if (entry.state == ACCOUNT_UP) {
+			entry.state = ACCOUNT_UNKNOWN;
+			snprintf(entry.cause, sizeof(entry.cause), "no HAProxy responded");
+		}
+	}
+	return entry;
+}
+
+/* Why a server is down, in the words of HAProxy. */
+static const char *account_services_check_result(const struct hap_row *row)
+{
+	const char *check = text_or(row->texts[HAP_LAST_CHK], row->texts[HAP_CHECK_STATUS]);
+	return row->state == HAP_STATE_DOWN && check != NULL ? check : text_or(row->status, "down");
+}
+
+static void account_services_blame_servers(const struct path *path, uint32_t backend,
+					   struct entry *entry)
+{
+	const struct hap_row *down = NULL;
+	PATH_FOREACH_LINK (link, path, backend) {
+		const struct hop *server = path_hop(path, link->to);
+		if (server->kind == HOP_SERVER && server->fault == FAULT_DOWN)
+			down = path->cluster->proxies[server->at].row;
+	}
+	entry->state = down == NULL ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
+	if (down == NULL)
+		snprintf(entry->cause, sizeof(entry->cause),
+			 "all servers were in maintenance or draining");
+	else
+		snprintf(entry->cause, sizeof(entry->cause), "no server was left; %s: %s",
+			 down->name, account_services_check_result(down));
+}
+
+/* The outage of a VIP has the cause that the account has found for its resource. */
+static bool account_services_blame_vip(const struct account *account, const struct path *path,
+				       uint32_t vip, struct entry *entry)
+{
+	const uint32_t resource = path_needed(path, vip, HOP_RESOURCE);
+	const struct account_thing *thing =
+		resource == PATH_NONE
+			? NULL
+			: account_find(account, ACCOUNT_RESOURCE, path_hop(path, resource)->name);
+	if (thing == NULL || thing->state < ACCOUNT_PLANNED || thing->outages.count == 0)
+		return false;
+	const struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
+	entry->state = thing->state;
+	entry->of_resource = true;
+	snprintf(entry->cause, sizeof(entry->cause), "VIP %.50s was down: %.130s",
+		 path_hop(path, vip)->name, outage->cause);
+	return true;
+}
+
+/* `broken`: a service or one of its routes. */
+static struct entry account_services_down(const struct account *account, const struct path *path,
+					  uint32_t broken)
+{
+	struct entry entry = { .state = path_is_intended(path, broken) ? ACCOUNT_PLANNED
+								       : ACCOUNT_DOWN };
+	const uint32_t need = path_failed_need(path, broken);
+	const uint32_t vip = path_find_on_chain(path, broken, HOP_VIP);
+	const uint32_t backend = path_find_on_chain(path, broken, HOP_BACKEND);
+	const uint32_t root = path_root_cause(path, broken);
+	if (need != PATH_NONE) {
+		snprintf(entry.cause, sizeof(entry.cause), "%.100s, which it needs, was down",
+			 path_hop(path, need)->name);
+	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
+		account_services_blame_servers(path, backend, &entry);
+		if (path_is_intended(path, broken))
+			entry.state = ACCOUNT_PLANNED;
+	} else if (vip == PATH_NONE || !account_services_blame_vip(account, path, vip, &entry)) {
+		const struct statement said = path_statement(path, root);
+		sentence_print(&said, entry.cause, sizeof(entry.cause));
+	}
+	if (path_hop(path, root)->kind == HOP_HAPROXY &&
+	    path_hop(path, root)->fault == FAULT_NOT_RESPONDING) {
+		entry.since_ms = account_services_source(path, root)->status.confirmed_ms;
+		entry.at_most = path_hop(path, root)->suspected;
+	}
+	return entry;
+}
+
+/* A service with a route that is down has lost the clients of this VIP, who cannot use another one. Without VIPs, any HAProxy that
+ * works will do. */
+static struct entry account_services_degraded(const struct account *account,
+					      const struct path *path, uint32_t service)
+{
+	const uint32_t route = path_hop(path, service)->via;
+	bool works = false;
+	if (route == PATH_NONE || path_hop(path, route)->state != HOP_DOWN)
+		return (struct entry){ .state = ACCOUNT_UP };
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *other = path_hop(path, link->to);
+		works = works || (other->kind == HOP_ROUTE &&
+				  (other->state == HOP_OK || other->state == HOP_DEGRADED));
+	}
+	const bool has_vip = path_needed(path, route, HOP_VIP) != PATH_NONE;
+	if (works && !has_vip)
+		return (struct entry){ .state = ACCOUNT_UP };
+	struct entry entry = account_services_down(account, path, route);
+	entry.at_most = entry.at_most || has_vip;
+	return entry;
+}
+
+static struct entry account_services_judge(const struct account *account, const struct path *path,
+					   uint32_t service)
+{
+	switch (path_hop(path, service)->state) {
+	case HOP_UNKNOWN: return account_services_unknown(path, service);
+	case HOP_DEGRADED: return account_services_degraded(account, path, service);
+	case HOP_DOWN: return account_services_down(account, path, service);
+	default: return (struct entry){ .state = ACCOUNT_UP };
+	}
+}
+
+static void account_services_note(struct account *account, const char *name,
+				  const struct entry *entry, int64_t at_ms)
+{
+	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
+	const bool begins = outage == NULL;
+	/* The VIP is back, though the HAProxy on its node has not been read yet. */
+	if (!begins && outage->of_resource && entry->state == ACCOUNT_UNKNOWN && entry->has_vip)
+		account_set(account, ACCOUNT_SERVICE, name, ACCOUNT_UP, NULL, NULL);
+	if (begins && entry->since_ms > account->begun_ms && entry->since_ms < at_ms)
+		account_set_time(account, entry->since_ms, -1);
+	account_set(account, ACCOUNT_SERVICE, name, entry->state, entry->cause, NULL);
+	account_set_time(account, at_ms, -1);
+	outage = account_current_outage(account, ACCOUNT_SERVICE, name);
+	if (outage == NULL)
+		return;
+	outage->at_most = entry->at_most && (begins || outage->at_most);
+	outage->of_resource = outage->of_resource || entry->of_resource;
+}
+
+void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms)
+{
+	if (cluster->service_count == 0)
+		return;
+	struct path *path = path_build(cluster);
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		/* What Pacemaker runs behind a VIP is in the account as its resources. */
+		if (path_hop(path, *service)->at == PATH_NONE)
+			continue;
+		const struct entry entry = account_services_judge(account, path, *service);
+		account_services_note(account, path_hop(path, *service)->name, &entry, at_ms);
+	}
+	path_free(path);
+}

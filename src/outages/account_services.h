@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The availability of a service is the state of its path (path/graph.h) over time. */
+
+#pragma once
+
+#include "outages/account.h"
+
+/* Notes the state of each service of HAProxy at a moment. Nodes and resources must be noted first: they lend their causes. */
+void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms);

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "path/needs.h"
+
+#include <string.h>
+
+#include "base/same.h"
+#include "base/text.h"
+#include "model/cluster.h"
+
+uint32_t path_failed_need(const struct path *path, uint32_t service)
+{
+	uint32_t need = PATH_NONE;
+	for (uint32_t hop = path_hop(path, service)->via; hop != PATH_NONE;
+	     hop = path_hop(path, hop)->via) {
+		if (path_hop(path, hop)->kind == HOP_SERVICE)
+			need = hop;
+	}
+	return need;
+}
+
+static bool needs_is_http(const struct path *path, uint32_t service)
+{
+	const uint32_t at = path_hop(path, service)->at;
+	if (at == PATH_NONE)
+		return false;
+	const struct hap_row *row =
+		path->cluster->proxies[path->cluster->services[at].backend_row].row;
+	return row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
+}
+
+bool path_is_database(const struct path *path, uint32_t service)
+{
+	const struct cluster *c = path->cluster;
+	const struct hop *hop = path_hop(path, service);
+	if (hop->at == PATH_NONE || needs_is_http(path, service))
+		return false;
+	const struct cluster_service *s = &c->services[hop->at];
+	const struct hap_row *server = c->proxies[s->first_server].row;
+	for (size_t i = 0; s->resource != CLUSTER_NONE && i < c->application_count; i++) {
+		if (c->applications[i].unit == s->resource)
+			return true;
+	}
+	const char *port = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
+	return (port != NULL && text_is_choice(":3306|:5432|:6432|:1433|:1521|:27017", port)) ||
+	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
+	       same_text(s->backend, "db");
+}
+
+void path_suppose_needs(struct path *path, uint32_t database)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (needs_is_http(path, *service) &&
+		    path_needed(path, *service, HOP_SERVICE) == PATH_NONE)
+			path_need_probably(path, *service, LINK_ALL, database);
+	}
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Dependencies between services. */
+
+#pragma once
+
+#include "path/graph.h"
+
+/* The service that a service needs and fails because of, at the end of the chain; or PATH_NONE. */
+uint32_t path_failed_need(const struct path *path, uint32_t service);
+
+/* Whether a service stores data, so that others are likely to fail with it. */
+bool path_is_database(const struct path *path, uint32_t service);
+
+/* Links each HTTP service of which no dependency is known to a database, as one that it probably needs. For questions of "what if". */
+void path_suppose_needs(struct path *path, uint32_t database);

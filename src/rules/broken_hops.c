@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on faults that no component reports, because each one looks healthy by itself: they only show on the service path. */
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "path/graph.h"
+#include "rules/context.h"
+#include "rules/list.h"
+#include "rules/resource_facts.h"
+
+/* A route on which a hop has a fault. */
+struct broken_route {
+	uint32_t service;
+	uint32_t vip;
+	uint32_t hop;
+};
+
+/* Calls `report` for each route on which the hop of a kind has this fault. */
+static void broken_hops_find(struct rule_context *j, enum hop_kind kind, enum hop_fault fault,
+			     void (*report)(struct rule_context *, const struct broken_route *))
+{
+	if (j->pacemaker != NULL && !j->pacemaker_now)
+		return;
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		if (path_hop(j->path, *service)->state < HOP_DEGRADED)
+			continue;
+		PATH_FOREACH_LINK (link, j->path, *service) {
+			const struct broken_route route = {
+				.service = *service,
+				.vip = path_needed(j->path, link->to, HOP_VIP),
+				.hop = path_needed(j->path, link->to, kind),
+			};
+			if (route.vip != PATH_NONE && route.hop != PATH_NONE &&
+			    path_hop(j->path, route.hop)->fault == fault)
+				report(j, &route);
+		}
+	}
+}
+
+/* The command that moves a VIP away from its node; NULL if Pacemaker does not manage it. */
+static const char *broken_hops_move_command(struct rule_context *j, uint32_t vip)
+{
+	const uint32_t managed = path_needed(j->path, vip, HOP_RESOURCE);
+	if (managed == PATH_NONE)
+		return NULL;
+	const struct pcmk_resource *r = &j->pacemaker->resources[path_hop(j->path, managed)->at];
+	if (r->parent >= 0)
+		r = &j->pacemaker->resources[r->parent];
+	return rules_command(j, "holter", "do", "move", rules_id(r));
+}
+
+static void broken_hops_report_haproxy(struct rule_context *j, const struct broken_route *route)
+{
+	const struct hop *hop = path_hop(j->path, route->hop);
+	/* vip_holders.c reports the HAProxy behind a VIP of keepalived. */
+	if (hop->at == PATH_NONE || path_needed(j->path, route->vip, HOP_RESOURCE) == PATH_NONE)
+		return;
+	const struct snapshot_source *source = &j->cluster->snapshot->sources[hop->at];
+	const char *node = path_node_name(j->path, route->hop);
+	struct problem *p = rules_add_haproxy(j, text_or(source->instance, source->name));
+	if (p == NULL)
+		return;
+	p->said = path_statement(j->path, route->hop);
+	p->said.why = rules_words(j, "it holds VIP ", path_hop(j->path, route->vip)->name);
+	p->about.node = node;
+	p->evidence = rules_text(j, "%s: state=%s, %s", source->name,
+				 fetch_state_name(source->status.state), source->status.reason);
+	p->command = broken_hops_move_command(j, route->vip);
+	p->otherwise = rules_words(j, "then restart HAProxy on ", node);
+	rules_set_hop_problem(j, route->hop);
+	for (size_t i = 0; i < j->count; i++) {
+		if (j->items[i].id == PROBLEM_SOURCE_FAILED &&
+		    same_text(j->items[i].subject, source->name))
+			rules_set_cause_to_last(j, i);
+	}
+}
+
+void rule_haproxy_not_responding(struct rule_context *j)
+{
+	broken_hops_find(j, HOP_HAPROXY, FAULT_NOT_RESPONDING, broken_hops_report_haproxy);
+}
+
+static void broken_hops_report_missing(struct rule_context *j, const struct broken_route *route)
+{
+	const char *name = path_hop(j->path, route->hop)->name;
+	const char *vip = path_hop(j->path, route->vip)->name;
+	const char *node = path_node_name(j->path, route->hop);
+	const struct thing about = { THING_BACKEND, name, node, name };
+	/* HAProxys are reloaded one after the other. */
+	struct problem *p = rules_settles(j, name, j->limits->reload_ms)
+				    ? rules_add_about(j, name, about)
+				    : NULL;
+	if (p == NULL)
+		return;
+	if (path_hop(j->path, route->service)->state != HOP_DOWN)
+		p->severity = SEVERITY_WARNING;
+	p->said = path_statement(j->path, route->hop);
+	p->said.why = rules_words(j, "VIP ", vip, " is there, and its HAProxy lacks it");
+	p->said.whys = rules_words(j, "VIP ", vip, " is there, and its HAProxy lacks them");
+	p->evidence = rules_text(
+		j, "haproxy:%s has backend %s, the HAProxy on %s does not",
+		j->cluster->services[path_hop(j->path, route->service)->at].instance, name, node);
+	p->command = broken_hops_move_command(j, route->vip);
+	p->otherwise = rules_words(j, "then update haproxy.cfg on ", node, " and reload it");
+	rules_set_hop_problem(j, route->hop);
+}
+
+void rule_backend_missing(struct rule_context *j)
+{
+	broken_hops_find(j, HOP_BACKEND, FAULT_MISSING, broken_hops_report_missing);
+}
+
+void rule_vip_on_replica(struct rule_context *j)
+{
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		const uint32_t vip = path_needed(j->path, *service, HOP_VIP);
+		if (!j->pacemaker_now || vip == PATH_NONE ||
+		    path_hop(j->path, vip)->fault != FAULT_WRONG_NODE)
+			continue;
+		const char *id = j->cluster->vips[path_hop(j->path, vip)->at].id;
+		/* Its first link is to its own resource. */
+		const uint32_t primary =
+			path_link_at(j->path, path_hop(j->path, vip)->last_link)->to;
+		struct problem *p = rules_settles(j, id, j->limits->stopped_ms)
+					    ? rules_add(j, THING_RESOURCE, id)
+					    : NULL;
+		if (p == NULL)
+			continue;
+		const char *clone = path_hop(j->path, primary)->name;
+		const char *node = path_node_name(j->path, primary);
+		p->said = (struct statement){
+			.name = id,
+			.verb = VERB_IS,
+			.state = "on a replica",
+			.place = path_node_name(j->path, vip),
+			.why = rules_words(j, "writes to ", path_hop(j->path, vip)->name, " fail"),
+		};
+		p->evidence =
+			rules_text(j,
+				   "pacemaker: %s is promoted on %s; cib: %s starts after the "
+				   "promotion, and no colocation keeps it with the primary",
+				   clone, text_or(node, "other nodes"), id);
+		rules_concern(j, p, THING_RESOURCE, clone);
+		p->command = rules_command(j, "holter", "do", "move", id, text_or(node, "NODE"));
+		p->otherwise = rules_words(j, "then colocate ", id, " with the promoted ", clone);
+		rules_set_hop_problem(j, vip);
+	}
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Connects the problems with the service path (path/graph.h). The rules report what is wrong at one hop. The path decides which of
+ * these is the root cause, how severe it is, and which services it takes down. */
+
+#pragma once
+
+#include "rules/context.h"
+
+/* Builds the path, before the rules. */
+void service_path_prepare(struct rule_context *j);
+
+/* Adds what only the rules know to the path: lost requests, servers that are down by design, and dependencies that follow from timing.
+ * Then arranges the problems by it. Runs after all rules. */
+void service_path_conclude(struct rule_context *j);
+
+/* The problem that reports the fault of a hop, or PROBLEM_NO_CAUSE. */
+size_t service_path_problem_of(const struct rule_context *j, uint32_t hop);
+
+/* Whether a problem is about a part of the requests to a service that is up. */
+static inline bool service_path_loses_requests(const struct problem *problem)
+{
+	return problem->kind == PROBLEM_LOSS && !problem->over &&
+	       (problem->of_clients || problem->about.kind == THING_SERVER);
+}

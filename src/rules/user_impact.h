@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Finds what the problems mean for users (struct impact), if all sources that show it were read. */
+
+#pragma once
+
+#include "rules/context.h"
+
+/* Finds the things that are down; after all rules, and before the problems are sorted. */
+void user_impact_find_losses(struct rule_context *j);
+
+/* `worst`: the first problem. */
+struct impact user_impact_find(struct rule_context *j, const struct problem *worst);
+
+/* See problems.reaches and problems.request_losses. */
+const uint8_t *user_impact_reaches(struct rule_context *j);
+const uint8_t *user_impact_request_losses(struct rule_context *j);

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The path of a service as a line from its clients to where it breaks, the same for every output:
+ *
+ *	● 10.0.0.100 ─ ● HAProxy ctl3 ─ ▲ keystone 3/3 ─ ✗ mysql 0/3 ─ ✗ galera stopped */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "model/severity.h"
+
+struct arena;
+struct problems;
+
+struct path_stop {
+	enum mark mark;
+	const char *name; /* not cleaned */
+	const char *detail; /* its node, servers or fault; or "" */
+};
+
+/* Longer chains are cut in the middle. */
+#define PATH_LINE_MOST 8
+
+struct path_line {
+	struct path_stop stops[PATH_LINE_MOST];
+	size_t count; /* 0: there is no such service */
+};
+
+/* `problems` and `service` may be NULL. */
+struct path_line path_line_find(const struct problems *problems, const char *service,
+				struct arena *arena);
+
+/* What stands between two stops. */
+const char *path_line_joint(bool ascii);
+
+/* "✗ mysql 0/3", cleaned for a terminal. */
+const char *path_line_stop_text(const struct path_stop *stop, bool ascii, struct arena *arena);

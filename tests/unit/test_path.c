@@ -1,0 +1,472 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The service path, and what the rules, the account and the screens derive from it. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/same.h"
+#include "demo/random.h"
+#include "outages/account.h"
+#include "path/build.h"
+#include "path/needs.h"
+#include "requests/lost_requests.h"
+#include "support/built.h"
+#include "support/test.h"
+#include "tables/path_line.h"
+#include "wording/counted.h"
+
+#define NODES_MOST 5
+
+static const char *const nodes[NODES_MOST] = { "n1", "n2", "n3", "n4", "n5" };
+static const char *const services[] = { "mysql", "keystone", "placement", "glance", "cinder" };
+static const char *const clones[] = { "mysql-clone", "keystone-clone", "placement-clone",
+				      "glance-clone", "cinder-clone" };
+
+enum damage {
+	INTACT = 0,
+	VIP_STOPPED,
+	VIP_DISABLED,
+	HOLDER_LOST,
+	HAPROXY_STOPPED,
+	HAPROXY_HUNG,
+	FRONTEND_CLOSED,
+	BACKEND_MISSING,
+	BACKEND_CUT_OFF, /* the HAProxy on one node reaches no server */
+	RESOURCE_DISABLED,
+	SERVER_DOWN,
+	DAMAGE_COUNT
+};
+
+/* HAProxy on each node, a VIP in front of it, and a clone behind each backend. */
+struct topology {
+	size_t node_count;
+	size_t service_count;
+	size_t holder; /* the node with the VIP */
+	bool in_group; /* the VIP is */
+	bool reports_binds;
+	bool reads_one; /* only the HAProxy on the first node is monitored */
+	enum damage damage;
+	size_t node; /* that is damaged, or whose HAProxy is */
+	size_t service; /* that is damaged */
+	bool apis_fail_checks; /* with 503, as without their database */
+};
+
+static bool is_hit(const struct topology *t, enum damage damage, size_t node)
+{
+	return t->damage == damage && t->node == node;
+}
+
+static void add_clone(struct builder *b, const struct topology *t, const char *clone,
+		      const char *id, const char *agent, bool disabled)
+{
+	struct pcmk_resource *parent = builder_resource(b, NULL, PCMK_CLONE, clone, NULL);
+	for (size_t n = 0; n < t->node_count; n++) {
+		struct pcmk_resource *leaf = builder_resource(b, parent, PCMK_PRIMITIVE, id, agent);
+		if (disabled)
+			leaf->target_role = "Stopped";
+		else if (strcmp(id, "haproxy") != 0 || !is_hit(t, HAPROXY_STOPPED, n))
+			builder_run(b, leaf, PCMK_ROLE_STARTED, nodes[n]);
+	}
+}
+
+static void add_pacemaker(struct builder *b, const struct topology *t)
+{
+	struct bytes cib = { 0 };
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE; /* there is no device */
+	for (size_t n = 0; n < t->node_count; n++) {
+		struct pcmk_node *node = builder_node(b, nodes[n], nodes[n] + 1, PCMK_NODE_MEMBER);
+		if (is_hit(t, HOLDER_LOST, n)) {
+			node->online = TRI_FALSE;
+			node->unclean = TRI_TRUE;
+		}
+	}
+	struct pcmk_resource *group =
+		t->in_group ? builder_resource(b, NULL, PCMK_GROUP, "front", NULL) : NULL;
+	struct pcmk_resource *vip =
+		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	if (t->damage == VIP_DISABLED)
+		vip->target_role = "Stopped";
+	else if (t->damage != VIP_STOPPED)
+		builder_run(b, vip, PCMK_ROLE_STARTED, nodes[t->holder]);
+	add_clone(b, t, "haproxy-clone", "haproxy", "systemd:haproxy", false);
+	for (size_t s = 0; s < t->service_count; s++)
+		add_clone(b, t, clones[s], services[s], "ocf:pacemaker:Dummy",
+			  t->damage == RESOURCE_DISABLED && t->service == s);
+	bytes_printf(
+		&cib,
+		"<resources>%s<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		"<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.5'/>"
+		"</instance_attributes></primitive>%s<clone id='haproxy-clone'>"
+		"<primitive id='haproxy' class='systemd' type='haproxy'/></clone></resources>"
+		"<constraints><rsc_colocation id='c' rsc='%s' with-rsc='haproxy-clone' "
+		"score='INFINITY'/></constraints>",
+		t->in_group ? "<group id='front'>" : "", t->in_group ? "</group>" : "",
+		t->in_group ? "front" : "vip");
+	builder_cib(b, cib.data);
+	bytes_done(&cib);
+}
+
+static void add_backend(struct builder *b, const struct topology *t, size_t n, size_t s)
+{
+	const bool is_its = t->service == s;
+	const bool rejects = t->apis_fail_checks && s > 0;
+	const bool is_down =
+		rejects ||
+		(is_its && (t->damage == RESOURCE_DISABLED || is_hit(t, BACKEND_CUT_OFF, n)));
+	struct hap_row *frontend = builder_row(b, HAP_FRONTEND, services[s], "FRONTEND", "OPEN");
+	if (is_its && is_hit(t, FRONTEND_CLOSED, n))
+		frontend->state = HAP_STATE_PAUSED;
+	if (t->reports_binds)
+		builder_row(b, HAP_LISTENER, services[s], "sock-1", "OPEN")->texts[HAP_ADDR] =
+			"192.0.2.5:443";
+	for (size_t k = 0; k < t->node_count; k++) {
+		const bool fails = is_down || (is_its && is_hit(t, SERVER_DOWN, k));
+		builder_row(b, HAP_SERVER, services[s], nodes[k], fails ? "DOWN" : "UP")
+			->texts[HAP_CHECK_STATUS] = rejects ? "L7STS" : "L4CON";
+	}
+	struct hap_row *backend =
+		builder_row(b, HAP_BACKEND, services[s], "BACKEND", is_down ? "DOWN" : "UP");
+	backend->texts[HAP_MODE] = s == 0 ? "tcp" : "http";
+	backend->numbers[HAP_HRSP_5XX] = s == 0 ? -1 : 0;
+}
+
+static struct built build(const struct topology *t)
+{
+	struct builder *b = builder_new();
+	add_pacemaker(b, t);
+	for (size_t n = 0; n < (t->reads_one ? 1 : t->node_count); n++) {
+		builder_haproxy(b, nodes[n])->node = nodes[n];
+		for (size_t s = 0; s < t->service_count; s++) {
+			if (t->service != s || !is_hit(t, BACKEND_MISSING, n))
+				add_backend(b, t, n, s);
+		}
+	}
+	struct built built = built_new(b);
+	for (size_t i = 0; i < built.snapshot->source_count; i++) {
+		struct snapshot_source *source = &built.snapshot->sources[i];
+		if (!same_text(source->instance, nodes[t->node]) ||
+		    (t->damage != HAPROXY_HUNG && t->damage != HAPROXY_STOPPED))
+			continue;
+		source->status.state = FETCH_FAILED;
+		source->status.failure = t->damage == HAPROXY_HUNG ? FAILURE_LATE : FAILURE_OTHER;
+	}
+	built_judge(&built);
+	return built;
+}
+
+static size_t draw(struct random *random, size_t least, size_t most)
+{
+	return (size_t)random_between(random, (int64_t)least, (int64_t)most);
+}
+
+static struct topology random_topology(struct random *random)
+{
+	struct topology t = { .node_count = draw(random, 2, NODES_MOST) };
+	t.service_count = draw(random, 2, ARRAY_SIZE(services));
+	t.holder = draw(random, 0, t.node_count - 1);
+	t.in_group = draw(random, 0, 1);
+	t.reports_binds = draw(random, 0, 1);
+	t.damage = (enum damage)draw(random, 0, DAMAGE_COUNT - 1);
+	t.node = t.damage == HOLDER_LOST ? t.holder : draw(random, 0, t.node_count - 1);
+	t.service = draw(random, 0, t.service_count - 1);
+	return t;
+}
+
+static const struct {
+	enum hop_kind kind; /* of the root cause */
+	enum problem_code code; /* of the first problem */
+	bool hits_all; /* services */
+	bool needs_holder; /* it is harmless on a node without the VIP */
+} expected[DAMAGE_COUNT] = {
+	[VIP_STOPPED] = { HOP_RESOURCE, PROBLEM_RESOURCE_STOPPED, true, false },
+	[VIP_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, true, false },
+	[HOLDER_LOST] = { HOP_NODE, PROBLEM_NODE_UNCLEAN, true, true },
+	[HAPROXY_STOPPED] = { HOP_HAPROXY, PROBLEM_NONE, true, true },
+	[HAPROXY_HUNG] = { HOP_HAPROXY, PROBLEM_HAPROXY_NOT_RESPONDING, true, true },
+	[FRONTEND_CLOSED] = { HOP_FRONTEND, PROBLEM_FRONTEND_CLOSED, false, true },
+	[BACKEND_MISSING] = { HOP_BACKEND, PROBLEM_BACKEND_MISSING, false, true },
+	[BACKEND_CUT_OFF] = { HOP_BACKEND, PROBLEM_NONE, false, true },
+	[RESOURCE_DISABLED] = { HOP_RESOURCE, PROBLEM_TARGET_ROLE_STOPPED, false, false },
+	[SERVER_DOWN] = { HOP_SERVER, PROBLEM_NONE, false, false },
+};
+
+static void assert_root_cause(const struct topology *t, const struct path *path, uint32_t service)
+{
+	const uint32_t root = path_root_cause(path, service);
+	assert_int_equal(path_hop(path, root)->kind, expected[t->damage].kind);
+	if (expected[t->damage].kind != HOP_RESOURCE)
+		assert_string_equal(path_node_name(path, root), nodes[t->node]);
+	else
+		assert_string_equal(path_hop(path, root)->name,
+				    t->damage == RESOURCE_DISABLED ? clones[t->service] : "vip");
+}
+
+/* Each service but the first needs an earlier one, or none. */
+static void assert_needs_spread_failures(const struct topology *t, const struct cluster *cluster,
+					 struct random *random)
+{
+	struct path *path = path_build(cluster);
+	bool is_down[ARRAY_SIZE(services)] = { false };
+	for (size_t s = 0; s < t->service_count; s++) {
+		const uint32_t service = path_service(path, services[s]);
+		const size_t needed = draw(random, 0, s);
+		is_down[s] = path_hop(path, service)->state == HOP_DOWN || is_down[needed];
+		path_need(path, service, LINK_ALL, path_service(path, services[needed]));
+	}
+	path_solve(path);
+	for (size_t s = 0; s < t->service_count; s++) {
+		const uint32_t service = path_service(path, services[s]);
+		assert_int_equal(path_hop(path, service)->state == HOP_DOWN, is_down[s]);
+		if (is_down[s])
+			assert_root_cause(t, path, service);
+	}
+	path_free(path);
+}
+
+static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
+{
+	for (uint64_t seed = 1; seed <= 400; seed++) {
+		struct random random = { seed };
+		const struct topology t = random_topology(&random);
+		struct built built = build(&t);
+		const struct path *path = built.problems->path;
+		const bool matters = t.damage != INTACT &&
+				     (!expected[t.damage].needs_holder || t.node == t.holder);
+		const enum hop_state hit = t.damage == SERVER_DOWN ? HOP_DEGRADED : HOP_DOWN;
+		for (size_t s = 0; s < t.service_count; s++) {
+			const uint32_t service = path_service(path, services[s]);
+			const bool is_affected =
+				matters && (expected[t.damage].hits_all || s == t.service);
+			if (path_hop(path, service)->state != (is_affected ? hit : HOP_OK))
+				fail_msg("seed %d, damage %d: %s is %s", (int)seed, t.damage,
+					 services[s],
+					 path_state_word(path_hop(path, service)->state));
+			if (is_affected)
+				assert_root_cause(&t, path, service);
+		}
+		if (matters && hit == HOP_DOWN)
+			assert_int_equal(built.problems->verdict, SEVERITY_CRITICAL);
+		if (matters && expected[t.damage].code != PROBLEM_NONE)
+			assert_string_equal(built.problems->items[0].code,
+					    problem_code_name(expected[t.damage].code));
+		assert_needs_spread_failures(&t, built.cluster, &random);
+		built_done(&built);
+	}
+}
+
+static void a_long_cycle_of_needs_is_solved(void **state)
+{
+	enum { LENGTH = 50000 };
+	struct path *path = path_new(NULL);
+	for (uint32_t i = 0; i < LENGTH; i++)
+		path_add(path, HOP_RESOURCE, "r", i, CLUSTER_NONE);
+	for (uint32_t i = 0; i < LENGTH; i++)
+		path_need(path, i, LINK_ALL, (i + 1) % LENGTH);
+	path_hop(path, LENGTH - 1)->fault = FAULT_FAILED;
+	path_solve(path);
+	assert_int_equal(path_hop(path, 0)->state, HOP_DOWN);
+	assert_int_equal(path_root_cause(path, 0), LENGTH - 1);
+	path_free(path);
+}
+
+static void assert_drawn(const struct built *built, const char *service, const char *wanted)
+{
+	struct arena *arena = arena_new();
+	const struct path_line line = path_line_find(built->problems, service, arena);
+	const char *text = "";
+	for (size_t i = 0; i < line.count; i++)
+		text = arena_printf(arena, "%s%s%s", text, i == 0 ? "" : path_line_joint(false),
+				    path_line_stop_text(&line.stops[i], false, arena));
+	assert_string_equal(text, wanted);
+	arena_free(arena);
+}
+
+static void apis_that_fail_with_their_database_are_one_problem(void **state)
+{
+	struct built built = build(&(struct topology){ .node_count = 3,
+						       .service_count = 3,
+						       .damage = RESOURCE_DISABLED,
+						       .apis_fail_checks = true });
+	const struct problem *first = &built.problems->items[0];
+	assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], 1);
+	assert_string_equal(first->subject, "mysql-clone");
+	assert_non_null(
+		strstr(first->text, "keystone and placement are probably failing as a result"));
+	assert_string_equal(built.problems->users,
+			    "keystone and placement are probably failing: mysql-clone is disabled");
+	assert_drawn(&built, first->service,
+		     "● 192.0.2.5 ─ ● HAProxy n1 ─ ✗ keystone 0/3 ─ ✗ mysql 0/3 ─ ✗ mysql-clone "
+		     "disabled");
+	built_done(&built);
+}
+
+static void a_database_is_never_the_only_thing_affected(void **state)
+{
+	struct built built = build(&(struct topology){
+		.node_count = 3, .service_count = 3, .damage = BACKEND_CUT_OFF });
+	assert_string_equal(built.problems->users, "at least mysql is affected");
+	built_done(&built);
+}
+
+static void a_hung_haproxy_takes_the_services_of_its_vip_down(void **state)
+{
+	struct built built = build(&(struct topology){ .node_count = 3,
+						       .service_count = 2,
+						       .holder = 2,
+						       .damage = HAPROXY_HUNG,
+						       .node = 2 });
+	assert_string_equal(built.problems->items[0].text,
+			    "HAProxy is not responding on n3: it holds VIP 192.0.2.5");
+	assert_string_equal(built.problems->items[0].command, "holter do move vip");
+	assert_int_equal(built.problems->items[1].id, PROBLEM_SOURCE_FAILED);
+	assert_int_equal(built.problems->items[1].cause, 0);
+	assert_string_equal(built.problems->users,
+			    "mysql and keystone are unreachable: HAProxy is not responding on n3");
+	assert_drawn(&built, "keystone",
+		     "● 192.0.2.5 ─ ✗ HAProxy n3 not responding ─ ● keystone 3/3");
+	built_done(&built);
+}
+
+static void an_idle_haproxy_says_nothing_of_the_one_in_use(void **state)
+{
+	for (size_t holder = 0; holder < 2; holder++) {
+		struct built built = build(&(struct topology){
+			.node_count = 2, .service_count = 1, .holder = holder, .reads_one = true });
+		const struct path *path = built.problems->path;
+		assert_int_equal(path_hop(path, path_service(path, "mysql"))->state,
+				 holder == 0 ? HOP_OK : HOP_UNKNOWN);
+		const char *words = counted_unchecked(built.cluster, built.problems->arena);
+		assert_int_equal(strstr(words, "the active HAProxy not checked") != NULL,
+				 holder == 1);
+		built_done(&built);
+	}
+}
+
+static struct built build_database(const char *vip_node, const char *constraints)
+{
+	struct bytes cib = { 0 };
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "db-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	for (size_t n = 0; n < 2; n++)
+		builder_run(
+			b,
+			builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:pacemaker:Stateful"),
+			n == 0 ? PCMK_ROLE_PROMOTED : PCMK_ROLE_UNPROMOTED, nodes[n]);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, vip_node);
+	bytes_printf(
+		&cib,
+		"<resources><clone id='db-clone'><primitive id='db' class='ocf' "
+		"provider='pacemaker' type='Stateful'/></clone><primitive id='vip' class='ocf' "
+		"provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair id='b' "
+		"name='ip' value='192.0.2.5'/></instance_attributes></primitive></resources>"
+		"<constraints><rsc_order id='o' first='db-clone' first-action='promote' "
+		"then='vip' then-action='start'/>%s</constraints>",
+		constraints);
+	builder_cib(b, cib.data);
+	bytes_done(&cib);
+	struct built built = built_new(b);
+	built_judge(&built);
+	return built;
+}
+
+static void a_vip_on_a_replica_is_critical_unless_it_is_for_readers(void **state)
+{
+	static const struct {
+		const char *node;
+		const char *constraints;
+		bool is_wrong;
+	} rows[] = {
+		{ "n1", "", false },
+		{ "n2", "", true },
+		{ "n2",
+		  "<rsc_colocation id='c' rsc='vip' with-rsc='db-clone' with-rsc-role='Unpromoted' "
+		  "score='INFINITY'/>",
+		  false },
+		{ "n2",
+		  "<rsc_colocation id='c' rsc='vip' with-rsc='db-clone' with-rsc-role='Promoted' "
+		  "score='-1000'/>",
+		  false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct built built = build_database(rows[i].node, rows[i].constraints);
+		assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], rows[i].is_wrong);
+		if (rows[i].is_wrong)
+			assert_string_equal(built.problems->items[0].command,
+					    "holter do move vip n1");
+		built_done(&built);
+	}
+}
+
+static void the_downtime_of_a_service_is_that_of_its_path(void **state)
+{
+	static const struct {
+		enum damage damage;
+		size_t node;
+		int64_t lost_ms;
+		bool planned;
+	} rows[] = {
+		{ HOLDER_LOST, 0, 60000, false },     { VIP_DISABLED, 0, 60000, true },
+		{ HAPROXY_STOPPED, 0, 60000, false }, { HAPROXY_STOPPED, 1, 0, false },
+		{ BACKEND_CUT_OFF, 0, 60000, false }, { BACKEND_CUT_OFF, 1, 0, false },
+		{ FRONTEND_CLOSED, 0, 60000, true },  { SERVER_DOWN, 0, 0, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct topology t = { .node_count = 3, .service_count = 2, .node = rows[i].node };
+		struct account account = { 0 };
+		for (int64_t minute = 0; minute < 3; minute++) {
+			t.damage = minute == 1 ? rows[i].damage : INTACT;
+			struct built built = build(&t);
+			account_update(&account, built.cluster, BUILDER_NOW_MS + minute * 60000);
+			built_done(&built);
+		}
+		account_end(&account, BUILDER_NOW_MS + 180000);
+		const struct account_thing *mysql =
+			account_find(&account, ACCOUNT_SERVICE, "mysql");
+		assert_int_equal(account_lost_ms(mysql, rows[i].planned), rows[i].lost_ms);
+		assert_int_equal(mysql->up_ms, 180000 - rows[i].lost_ms);
+
+		/* Failed requests count as far as no outage explains them. */
+		account_add_failures(&account, "mysql", BUILDER_NOW_MS + 60000,
+				     BUILDER_NOW_MS + 180000, 80000, "errors");
+		assert_int_equal(mysql->up_ms, 100000);
+		account_done(&account);
+	}
+}
+
+static void a_loss_is_over_when_enough_requests_have_succeeded(void **state)
+{
+	struct served_readings readings = requests_readings_none();
+	struct served_counts now = { .ms = BUILDER_NOW_MS };
+	for (int second = 0; second <= 20; second++, now.ms += 1000) {
+		now.of[SERVED_REQUESTS] += 10;
+		now.of[SERVED_BYTES_OUT] += 1000;
+		now.of[SERVED_ERRORS] += second <= 10 ? 3 : 0;
+		requests_add(&readings, &now, true);
+		const struct served_loss loss = { requests_more(&readings, SERVED_ERRORS),
+						  requests_more(&readings, SERVED_REQUESTS), 0, 0 };
+		assert_int_equal(requests_has_recovered(&readings, &loss), second >= 15);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_broken_hop_of_a_random_topology_is_the_root_cause),
+		cmocka_unit_test(a_long_cycle_of_needs_is_solved),
+		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
+		cmocka_unit_test(a_database_is_never_the_only_thing_affected),
+		cmocka_unit_test(a_hung_haproxy_takes_the_services_of_its_vip_down),
+		cmocka_unit_test(an_idle_haproxy_says_nothing_of_the_one_in_use),
+		cmocka_unit_test(a_vip_on_a_replica_is_critical_unless_it_is_for_readers),
+		cmocka_unit_test(the_downtime_of_a_service_is_that_of_its_path),
+		cmocka_unit_test(a_loss_is_over_when_enough_requests_have_succeeded),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
