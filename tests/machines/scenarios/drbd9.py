@@ -27,7 +27,7 @@ NO_WAY_TO_STALE_DATA = r"leftover|--delete|--clear|do clear"
 
 EXPECTED.update({
     "drbd9-healthy": HEALTHY,
-    "drbd9-link-cut": Expect("replication link to node2 is down", lacks=f"job recover|{NO_WAY_TO_STALE_DATA}"),
+    "drbd9-link-cut": Expect("replication link to node2 is down.* -> ssh node. drbdadm status", lacks=f"^[^|]*job recover|{NO_WAY_TO_STALE_DATA}"),
     "drbd9-diskless": Expect("the disk on node2 has failed", lacks="resyncing|split brain"),
 })
 
