@@ -98,12 +98,28 @@ static const char *action_dialog_own_title(const struct act_dialog *d)
 				   d->task->plan->summary);
 }
 
+/* Whether the action has left a constraint, as planned or because removing it would have moved something. */
+static bool action_dialog_has_left_constraint(const struct task *task)
+{
+	for (size_t i = 0; i < task->plan->expected.count; i++) {
+		const struct condition *expected = plan_expected(task->plan, i);
+		if (expected->kind == CONDITION_CONSTRAINT && expected->wanted)
+			return true;
+	}
+	for (size_t i = 0; i < task->plan->steps.count; i++) {
+		if (action_run_has_kept(task->run, plan_step(task->plan, i)))
+			return true;
+	}
+	return false;
+}
+
 /* Whether a move has ended well, and its constraint has to be cleared some time. */
 static bool action_dialog_has_arrived(const struct act_dialog *d)
 {
 	return d->task->stage == TASK_OVER && d->good && d->task->input.command != NULL &&
 	       strcmp(d->task->input.command->name, "move") == 0 &&
-	       d->task->input.target_count < 2 && d->task->input.lifetime == NULL && !d->forbidden;
+	       d->task->input.target_count < 2 && d->task->input.lifetime == NULL && !d->forbidden &&
+	       action_dialog_has_left_constraint(d->task);
 }
 
 /* Whether the preview knows a command that does the same to this one thing and interrupts less. */
@@ -272,6 +288,8 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 	screen_message(act->screen, "%s: %s", action_dialog_own_title(d), d->outcome);
 	arena_free(arena);
 	act->running = NULL;
+	if (d->layer != NULL)
+		d->layer->dialog.repeat_ms = 0; /* Enter closes the result */
 	action_dialog_arrange(d);
 	display_redraw(act->display);
 	if (d->layer != NULL)

@@ -316,6 +316,18 @@ static void action_page_plan(const struct act_dialog *d, struct page *page, bool
 	page_pair(page, ROLE_KEY, 0, "+", ROLE_DIM, 2, "show all steps, effects and the undo");
 }
 
+/* Writes what still holds after the action: the forecast is history by then. */
+static void action_page_aftermath(const struct act_dialog *d, struct page *page)
+{
+	const struct plan *plan = d->task->plan;
+	char clean[1024];
+	d->layer->dialog.folds = false;
+	if (!d->good || plan->lasting == NULL)
+		return;
+	page_gap(page);
+	page_add(page, ROLE_WARNING, 0, text_clean(plan->lasting, clean, sizeof(clean)));
+}
+
 void action_page_write(void *user, struct page *page, bool ascii)
 {
 	const struct act_dialog *d = user;
@@ -335,7 +347,11 @@ void action_page_write(void *user, struct page *page, bool ascii)
 	/* While the action runs, its progress comes first: the rest was read before. */
 	if (d->task->stage == TASK_RUNNING || d->task->stage == TASK_OVER)
 		action_page_progress(d, page, ascii);
-	action_page_plan(d, page, ascii);
+	/* The preview of a supposed event is all that there is to see of it. */
+	if (d->task->stage == TASK_OVER && !d->task->plan->supposed)
+		action_page_aftermath(d, page);
+	else
+		action_page_plan(d, page, ascii);
 	if (d->task->stage == TASK_PREVIEWING || d->task->stage == TASK_CHECKING) {
 		page_gap(page);
 		page_add(page, ROLE_DIM, 0, "Pacemaker's scheduler is computing the effects");

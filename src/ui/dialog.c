@@ -6,11 +6,15 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/clock.h"
 #include "ui/surface.h"
 
 #define WIDTH      76 /* of a text that is read with ease … */
 #define WIDTH_MOST 96 /* … and of one that has commands, which should not break */
 #define BUTTON_GAP 2
+
+/* A second Enter this soon after the one that has confirmed is habit, and must not press what has the focus by then. */
+#define DOUBLE_ENTER_MS 1000
 
 void dialog_done(struct dialog *dialog)
 {
@@ -214,7 +218,7 @@ static enum dialog_result click(struct dialog *dialog, const struct key *key)
 	return DIALOG_IGNORED;
 }
 
-/* From a word that is typed on to the next that is not, and then to the button that waits for them. */
+/* From a word that is typed on to the next that is not. Behind the last one, presses the button that waits for them. */
 static enum dialog_result go_on(struct dialog *dialog, const struct dialog_word *word)
 {
 	if (!is_typed(word))
@@ -224,11 +228,14 @@ static enum dialog_result go_on(struct dialog *dialog, const struct dialog_word 
 		if (!is_typed(&dialog->words[i]))
 			return DIALOG_STAYS;
 	}
-	dialog->focus = 0;
 	for (size_t i = 0; i < dialog->button_count; i++) {
-		if (dialog->buttons[i].guarded && !dialog->buttons[i].off)
+		if (dialog->buttons[i].guarded && !dialog->buttons[i].off) {
 			dialog->focus = i;
+			dialog->repeat_ms = clock_mono_ms() + DOUBLE_ENTER_MS;
+			return DIALOG_PRESSED;
+		}
 	}
+	dialog->focus = 0;
 	return DIALOG_STAYS;
 }
 
@@ -262,7 +269,9 @@ static bool dialog_fold_key(struct dialog *dialog, const struct key *key)
 enum dialog_result dialog_key(struct dialog *dialog, const struct key *key)
 {
 	size_t count = dialog->button_count + dialog->word_count;
-	if (dialog_fold_key(dialog, key))
+	bool is_repeat = key->kind == KEY_RETURN && clock_mono_ms() < dialog->repeat_ms;
+	dialog->repeat_ms = 0;
+	if (is_repeat || dialog_fold_key(dialog, key))
 		return DIALOG_STAYS;
 	switch (key->kind) {
 	case KEY_TAB: move_focus(dialog, 1); return DIALOG_STAYS;

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "ui/key.h"
 #include "ui/page.h"
@@ -46,6 +47,7 @@ struct dialog {
 	bool folds; /* `write` has a second part, which it leaves out unless `whole`, and then says where + shows it */
 	bool whole; /* all finds room, or somebody wants to see it */
 	bool unfolded;
+	int64_t repeat_ms; /* monotonic: until then the next key is ignored if it is Enter */
 	size_t second; /* the line where the second part begins */
 	struct page page; /* dialog_done() gives it back */
 	struct rect button_seen[DIALOG_BUTTONS_MAX];
@@ -82,6 +84,6 @@ const struct dialog_word *dialog_word(const struct dialog *dialog);
 void dialog_draw(struct dialog *dialog, struct surface *surface, struct rect area);
 
 /* + shows and hides the second part of a text that folds, as long as nothing is typed. y says yes, unless a word has the focus. Tab, Shift-Tab and, on a button, arrows move the focus; Enter presses the button that has it, and behind a word that is
- * typed goes on to the next, or to the button that waits for them; the rest scrolls the text or is typed into the word that
+ * typed goes on to the next, or presses the button that waits for them; the rest scrolls the text or is typed into the word that
  * has the focus. */
 enum dialog_result dialog_key(struct dialog *dialog, const struct key *key);

@@ -19,7 +19,7 @@ class Console(Screen):
         self.press(terminal, b"a", b"standby", b"evacuate")
         self.press(terminal, b"s", b"vip moves from n1 to n2", b"Based on data up to", b"Type the name")
         self.assertRegex(terminal.screen(), r"vip +█+░* +(about|less|an unknown)")  # how long people miss it
-        self.press(terminal, b"n1\r\r", b"done and verified")
+        self.press(terminal, b"n1\r", b"done and verified")
         # All of it is drawn again: how old the data was is of no interest any more.
         self.press(terminal, b"\x0c", b"done and verified", b"Close")
         self.assertNotIn(b"Based on data", terminal.seen)
@@ -86,7 +86,7 @@ class Console(Screen):
     def test_what_differs_is_confirmed_once_more_also_where_something_is_taken_back(self):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
-        self.press(terminal, b"n1\r\r", b"done and verified")
+        self.press(terminal, b"n1\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
         self.put("actions", '<rsc_action action="move" resource="vip" source="n2" dest="n1" reason="why not"/>')
@@ -112,7 +112,7 @@ class Console(Screen):
         terminal = self.open()
         self.press(terminal, b"z", b"FROZEN")
         self.press(terminal, b":standby n1\r", b"vip moves from n1 to n2", b"Type the name")
-        self.press(terminal, b"n1\r\r", b"done and verified")
+        self.press(terminal, b"n1\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         # It is so by now, whatever is shown.
         self.press(terminal, b":standby n1\r", b"n1 is already in standby")
@@ -142,7 +142,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         terminal.wait_for(b"n1")
         self.press(terminal, b"2", b"member")
         self.press(terminal, b":ban vip\r", b"constraint cli-ban-vip-on-n1 remains", b"Type the name")
-        self.press(terminal, b"vip\r\r", b"done and verified")
+        self.press(terminal, b"vip\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"0", b"there")
         self.press(terminal, b"G\r", b"lb")
@@ -206,7 +206,7 @@ cluster there {{ pacemaker = "off" corosync = "off" haproxy = {{"lb=unix:{self.l
         self.press(terminal, b"2", b"member")
         standby(terminal)
         self.assertNotIn(changed, terminal.seen)
-        self.press(terminal, b"n1\r\r", b"done and verified")
+        self.press(terminal, b"n1\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "put n1 in standby"', b"computed by Pacemaker's scheduler")
         self.assertNotIn(changed, terminal.seen)

@@ -66,7 +66,7 @@ class Console(Screen):
         terminal = self.open()
         self.press(terminal, b":standby n1\r", b"Type the name")
         self.put("held")
-        terminal.type(b"n1\r\r")
+        terminal.type(b"n1\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/waits"))
         self.press(terminal, b"\x0c", b"n1 in standby?")
         os.remove(f"{self.lab}/held")

@@ -39,7 +39,7 @@ class Own(Screen):
         terminal.wait_for(b"lb live")
         self.press(terminal, b"4", b"SERVERS")
         self.press(terminal, b"K", b"own-tool --on=", b"Type the name to confirm")
-        self.press(terminal, b"look for service lb app\r\r", b"done", b"all is well")
+        self.press(terminal, b"look for service lb app\r", b"done", b"all is well")
         self.assertEqual(len(self.ran()), 1)
 
     def test_cancel_is_in_focus(self):

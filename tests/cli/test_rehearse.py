@@ -75,7 +75,11 @@ class Rehearsal(Rehearsing):
     def test_the_undo_of_a_move_is_previewed_as_a_move(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move web node3\r", b"Type the name")
-        self.press(terminal, b"web\ry", b"done and verified")
+        self.press(terminal, b"web\r", b"done and verified")
+        # The result is not followed by the forecast, or by a button for the constraint that is gone.
+        self.press(terminal, b"\x0c", b"done and verified", b"[ Close ]", b"Esc")
+        for gone in (b"Clear this constraint", b"show all steps", b"moves from"):
+            self.assertNotIn(gone, terminal.seen.rpartition(b"done and verified")[2])
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"wait until web is running on node2", b"moves from node3 to node2", b"Type the name")
 
@@ -83,10 +87,10 @@ class Rehearsal(Rehearsing):
         terminal = self.open(self.CIB)
         self.press(terminal, b":set-parameter web-ip ", b"cidr_netmask", b"eth0")  # its parameters with their values
         self.press(terminal, b"nic eth1\r", b"change nic of web-ip from eth0 to eth1", b"web restarts on node", b"Type the name")
-        self.press(terminal, b"web-ip\ry", b"done and verified")
+        self.press(terminal, b"web-ip\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"reset nic of web-ip to eth0", b"web restarts on node", b"Type the name")
-        self.press(terminal, b"web-ip\ry", b"done and verified")
+        self.press(terminal, b"web-ip\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         terminal.type(b"q")
         self.assertEqual(terminal.end(), 0)
@@ -124,7 +128,7 @@ class Rehearsal(Rehearsing):
         terminal.resize(80, 24)
         self.press(terminal, b":standby node1\r", b"Type the name")
         terminal.type(3 * b"\x1b[6~")
-        self.press(terminal, b"node1\r\r", "✓".encode())
+        self.press(terminal, b"node1\r", "✓".encode())
 
     def test_a_small_preview_gives_up_its_empty_lines_for_the_advice(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
@@ -159,7 +163,7 @@ class Rehearsal(Rehearsing):
         self.addCleanup(terminal.close)
         terminal.wait_for(b"controller-0", b"um-policy")
         self.press(terminal, b":evacuate controller-0\r", b"Type the name")
-        self.press(terminal, b"controller-0\r\r", b"Stop before the next")
+        self.press(terminal, b"controller-0\r", b"Stop before the next")
         self.press(terminal, b"\t\r", b"stopped before step")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b"restore the previous state of keystone_public/controller-0", b"Do it")
@@ -168,7 +172,7 @@ class Rehearsal(Rehearsing):
     def test_what_keeps_a_moved_resource_there_can_be_cleared_at_once(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":move mail node3 --keep\r", b"constraint cli-prefer-mail remains until you clear it", b"Type the name")
-        self.press(terminal, b"mail\r\r", b"done and verified", b"Clear this constraint")
+        self.press(terminal, b"mail\r", b"done and verified", b"Clear this constraint")
         self.press(terminal, b"\t\r", b"removes constraint cli-prefer-mail", b"no resource starts, stops or moves")
         self.press(terminal, b"\t\r", b"remove the move and ban constraints of mail", b"Close")
         self.press(terminal, b"\r", b"ctions")
@@ -180,7 +184,7 @@ class Rehearsal(Rehearsing):
     def test_what_is_left_behind_is_listed_at_the_end(self):
         terminal = self.open(self.CIB)
         self.press(terminal, b":ban mail\r", b"constraint cli-ban-mail-on-node1 remains until you clear it", b"Type the name")
-        self.press(terminal, b"mail\r\r", b"done and verified")
+        self.press(terminal, b"mail\r", b"done and verified")
         self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"q", b"Quit?", b"cli-ban-mail-on-node1", b"Your actions left this constraint behind")
         self.press(terminal, b"\r", b"ctions")

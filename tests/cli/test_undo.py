@@ -108,7 +108,7 @@ class Undo(Screen):
     def test_an_action_is_stopped_while_it_waits_and_what_was_done_is_taken_back(self):
         terminal = self.open()
         self.press(terminal, b":evacuate n1\r", b"Type the name")
-        self.press(terminal, b"n1\r\r", b"Stop before the next")
+        self.press(terminal, b"n1\r", b"Stop before the next")
         terminal.read_until(lambda _: self.balancer.lines and self.journal()[0][3] == "1")
         self.press(terminal, b"\t\r", b"before step 2 of 4")
         self.assertEqual(self.states(), ["stopped"])
@@ -125,7 +125,7 @@ class Undo(Screen):
 """, 0o755)
         terminal = self.open()
         self.press(terminal, b":evacuate n1\r", b"Type the name")
-        terminal.type(b"n1\r\r")
+        terminal.type(b"n1\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/at-work"))
         self.press(terminal, b"\t\r\x0c", b"stopping after this step")
         self.put("go")

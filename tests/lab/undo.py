@@ -52,7 +52,7 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
             console.see("haproxy:lb3 is unavailable")  # as for restore
             console.keys("+")
             console.see("wait for HAProxy lb3 to respond")
-            console.keys("node3", "Enter", "y")
+            console.keys("node3", "Enter")
             console.see("done and verified", 120)
         lab.wait("stable")
         assert not drained(lab)

@@ -321,7 +321,7 @@ static void y_presses_the_yes_button(void **state)
 	assert_int_equal(dialog.focus, 1);
 	dialog_add_word(&dialog, "Type the name:", "y");
 	assert_int_equal(give(&dialog, "y"), DIALOG_STAYS);
-	assert_int_equal(give(&dialog, "Enter"), DIALOG_STAYS);
+	give(&dialog, "Tab");
 	assert_int_equal(give(&dialog, "y"), DIALOG_PRESSED);
 	dialog_done(&dialog);
 }
@@ -362,10 +362,13 @@ static void a_dialog_is_left_confirmed_and_read(void **state)
 	assert_int_equal(give(&dialog, "Enter"), DIALOG_MISTYPED);
 	assert_string_equal(dialog_word(&dialog)->word, "web");
 	give(&dialog, "b");
-	assert_int_equal(give(&dialog, "Enter"), DIALOG_STAYS); /* on to what waited for it */
-	assert_null(dialog_word(&dialog));
-	assert_int_equal(give(&dialog, "Enter"), DIALOG_PRESSED);
+	assert_int_equal(give(&dialog, "Enter"), DIALOG_PRESSED); /* what waited for it */
 	assert_int_equal(dialog.focus, 1);
+	/* A second Enter right behind it presses nothing, but a third does. */
+	assert_true(dialog.repeat_ms > 0);
+	dialog.repeat_ms = INT64_MAX;
+	assert_int_equal(give(&dialog, "Enter"), DIALOG_STAYS);
+	assert_int_equal(give(&dialog, "Enter"), DIALOG_PRESSED);
 	dialog.buttons[1].off = true;
 	assert_int_equal(give(&dialog, "Enter"), DIALOG_IGNORED);
 	assert_int_equal(give(&dialog, "Esc"), DIALOG_LEFT);
@@ -394,7 +397,7 @@ static void enter_leads_through_all_words_to_their_button(void **state)
 	assert_string_equal(dialog_word(&dialog)->word, "a");
 	assert_int_equal(give(&dialog, "Enter"), DIALOG_MISTYPED);
 	give(&dialog, "a");
-	assert_int_equal(give(&dialog, "Enter"), DIALOG_STAYS);
+	assert_int_equal(give(&dialog, "Enter"), DIALOG_PRESSED);
 	assert_int_equal(dialog.focus, 1);
 	dialog_done(&dialog);
 }
