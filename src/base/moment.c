@@ -34,30 +34,60 @@ static bool moment_parse_date(const char *text, const struct zone *zone, int64_t
 	return false;
 }
 
+static bool moment_parse_clock(const char *text, struct tm *clock)
+{
+	static const char *const forms[] = { "%H:%M:%S", "%H:%M" };
+	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+		*clock = (struct tm){ .tm_mday = 1 };
+		const char *end = strptime(text, forms[i], clock);
+		if (end != NULL && *end == '\0')
+			return true;
+	}
+	return false;
+}
+
+/* When clocks showed this time, so many calendar days before the day of `now_ms`: a day need not have 24 hours. */
+static bool moment_on_day(const struct tm *clock, int days_ago, int64_t now_ms,
+			  const struct zone *zone, int64_t *out_ms)
+{
+	struct tm tm;
+	time_t seconds = (time_t)(now_ms / 1000);
+	if (zone != NULL)
+		seconds += zone_span_at(zone, now_ms)->offset_s;
+	if ((zone != NULL ? gmtime_r(&seconds, &tm) : localtime_r(&seconds, &tm)) == NULL)
+		return false;
+	tm.tm_mday -= days_ago;
+	tm.tm_hour = clock->tm_hour;
+	tm.tm_min = clock->tm_min;
+	tm.tm_sec = clock->tm_sec;
+	*out_ms = moment_instant(&tm, zone);
+	return true;
+}
+
+/* "yesterday" begins at midnight; "yesterday 14:00". */
+static bool moment_parse_day(const char *text, int64_t now_ms, const struct zone *zone,
+			     int64_t *out_ms)
+{
+	static const char *const days[] = { "today", "yesterday" };
+	for (int ago = 0; ago < (int)(sizeof(days) / sizeof(days[0])); ago++) {
+		struct tm clock = { 0 };
+		size_t len = strlen(days[ago]);
+		if (strncmp(text, days[ago], len) == 0 &&
+		    (text[len] == '\0' || (text[len] == ' ' && moment_parse_clock(text + len + 1, &clock))))
+			return moment_on_day(&clock, ago, now_ms, zone, out_ms);
+	}
+	return false;
+}
+
 /* Finds the last time when clocks showed this. */
 static bool moment_parse_time_of_day(const char *text, int64_t now_ms, const struct zone *zone,
 				     int64_t *out_ms)
 {
-	struct tm clock = { .tm_mday = 1 };
-	const char *end = strptime(text, "%H:%M:%S", &clock);
-	if (end == NULL || *end != '\0') {
-		clock = (struct tm){ .tm_mday = 1 };
-		end = strptime(text, "%H:%M", &clock);
-	}
-	if (end == NULL || *end != '\0')
+	struct tm clock;
+	if (!moment_parse_clock(text, &clock))
 		return false;
-	for (int64_t day = now_ms; day > now_ms - 3 * CLOCK_DAY_MS; day -= CLOCK_DAY_MS) {
-		struct tm tm;
-		time_t seconds = (time_t)(day / 1000);
-		if (zone != NULL)
-			seconds += zone_span_at(zone, day)->offset_s;
-		if ((zone != NULL ? gmtime_r(&seconds, &tm) : localtime_r(&seconds, &tm)) == NULL)
-			return false;
-		tm.tm_hour = clock.tm_hour;
-		tm.tm_min = clock.tm_min;
-		tm.tm_sec = clock.tm_sec;
-		*out_ms = moment_instant(&tm, zone);
-		if (*out_ms <= now_ms)
+	for (int ago = 0; ago < 3; ago++) {
+		if (moment_on_day(&clock, ago, now_ms, zone, out_ms) && *out_ms <= now_ms)
 			return true;
 	}
 	return false;
@@ -72,9 +102,10 @@ bool moment_parse(const char *text, int64_t now_ms, const struct zone *zone, int
 		return true;
 	}
 	if (clock_parse(text, NULL, out_ms) || moment_parse_date(text, zone, out_ms) ||
-	    moment_parse_time_of_day(text, now_ms, zone, out_ms))
+	    moment_parse_time_of_day(text, now_ms, zone, out_ms) ||
+	    moment_parse_day(text, now_ms, zone, out_ms))
 		return true;
 	return error_set(err,
-			 "'%s' is neither a duration (2h) nor a time (2026-12-20T08:00:00Z, 08:00)",
+			 "'%s' is neither a duration (2h) nor a time (2026-12-20T08:00:00Z, 08:00, yesterday)",
 			 text);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Parses a moment as the user types it: "2h" ago, "2026-12-20T08:00:00Z", "2026-12-20 08:00", "08:00". */
+/* Parses a moment as the user types it: "2h" ago, "2026-12-20T08:00:00Z", "2026-12-20 08:00", "08:00", "today", "yesterday 08:00". */
 
 #pragma once
 
