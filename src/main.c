@@ -38,6 +38,13 @@ static const struct subcommand table[] = {
 		.run = snapshot_batch,
 	},
 	{
+		.name = "status",
+		.bit = FOR_SNAPSHOT,
+		.help = "Print cluster status; the same as snapshot",
+		.usage_status = 1,
+		.run = snapshot_batch,
+	},
+	{
 		.name = "serve",
 		.bit = FOR_SERVE,
 		.help = "Serve metrics, a live status page and JSON over HTTP",
@@ -79,6 +86,7 @@ static const struct subcommand table[] = {
 		.name = "handover",
 		.bit = FOR_HANDOVER,
 		.help = "Write a shift handover for the next on-call",
+		.words = "[PATH]",
 		.usage_status = 1,
 		.run = handover_run,
 	},
@@ -132,6 +140,13 @@ static const struct subcommand table[] = {
 		.run = do_run,
 	},
 	{
+		.name = "undo",
+		.bit = FOR_UNDO,
+		.help = "Undo your last action: preview, confirm, run, verify",
+		.usage_status = 1,
+		.run = do_undo,
+	},
+	{
 		.name = "job",
 		.bit = FOR_JOB,
 		.help = "Run a multi-step procedure, such as a rolling patch",
@@ -171,6 +186,12 @@ static const struct subcommand table[] = {
 		.words = "[CIB]",
 		.usage_status = 1,
 		.run = rehearse_run,
+	},
+	{
+		.name = "help",
+		.help = "Show the help of holter, or of a command",
+		.words = "[COMMAND]",
+		.usage_status = 1,
 	},
 	{ .name = NULL },
 };

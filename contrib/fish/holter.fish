@@ -12,7 +12,7 @@ end
 # Prints the words that may stand where the help says WHAT.
 function __holter_names --argument-names what program subject
     switch $what
-        case '*NODE*'
+        case '*NODE*' 'HOST,*'
             crm_node --list 2>/dev/null | awk '{ print $2 }'
         case '*RESOURCE*'
             crm_resource --list-raw 2>/dev/null
@@ -45,14 +45,19 @@ function __holter_complete
         printf "$option=%s\n" (__holter_names $value)
     else if string match --quiet -- '-*' $current
         string match --regex '^ +--[a-z-]+=?' -- $help | string trim
-    else if test (count $words) -eq 0 -o "$words" = do
+    else if test (count $words) -eq 0 -o "$words" = do -o "$words" = help
         printf '%s\n' $help | sed -n '/^Commands/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p'
     else if test "$words" = config
         printf '%s\n' resources fencing nodes constraints tags properties defaults
         __holter_names RESOURCE
     else if test $words[1] = do
         set --local line (string match --regex "^  $words[2] .*" -- $help | string trim | string split --no-empty ' ')
-        __holter_names $line[(count $words)] $before[1] $words[3]
+        if contains -- RESOURCE... $line[1..(math (count $words) - 1)]
+            __holter_names RESOURCE
+            contains -- '[NODE]' $line; and __holter_names NODE
+        else
+            __holter_names $line[(count $words)] $before[1] $words[3]
+        end
     end
 end
 

@@ -38,7 +38,8 @@ static struct step_change journal_change_of_attribute(const char *const *argv)
 	struct step_change change = { .kind = CHANGE_NODE_ATTRIBUTE,
 				      .thing = journal_change_option(argv, "--node="),
 				      .name = journal_change_option(argv, "--name="),
-				      .value = journal_change_option(argv, "--update=") };
+				      .value = journal_change_option(argv, "--update="),
+				      .transient = journal_change_has(argv, "--lifetime=reboot") };
 	if (change.name == NULL || (change.value == NULL && !journal_change_has(argv, "--delete")))
 		return unknown;
 	if (change.thing == NULL)
@@ -81,6 +82,7 @@ static struct step_change journal_change_of_location(const struct xml_element *l
 			node == NULL ? xml_edit_get(location, "node") : xml_edit_get(node, "value"),
 		.promoted = value_is_promoted(xml_edit_get(location, "role")),
 		.expires = rule != NULL && xml_edit_child(rule, "date_expression") != NULL,
+		.as_xml = true,
 	};
 	return change.thing == NULL || change.value == NULL ? unknown : change;
 }

@@ -80,7 +80,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 		.effect = EFFECT_ACT,
 		.host = here ? NULL : source->host,
 		.node = action_node(step),
-		.gate = tool ? gate : NULL,
+		.gate = tool ? gate : source->gate,
 		.timeout_ms = killable ? RUN_DEADLINE_MS : FOREVER_MS,
 		.max_bytes = ANSWER_MAX,
 	};
@@ -285,6 +285,13 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 	}
 	return !(pacemaker && request_awaits_cib(wc.snapshot, since_mono_ms)) &&
 	       engine_has_server_states(engine) && engine_has_services(engine) &&
-	       wc.cluster != NULL && wc.cluster->snapshot->seq == wc.snapshot->seq &&
+	       engine_has_survey(engine) && wc.cluster != NULL &&
+	       wc.cluster->snapshot->seq == wc.snapshot->seq &&
 	       !request_awaits_drbd(engine, wc.cluster, since_mono_ms);
+}
+
+struct equivalents action_equivalents(const struct engine *engine)
+{
+	return (struct equivalents){ .dialect = engine_dialect(engine),
+				     .cluster = engine_cluster(engine) };
 }

@@ -11,6 +11,7 @@
 #include "base/error.h"
 #include "collectors/source.h"
 #include "commands/plan.h"
+#include "dialect/equivalent.h"
 #include "io/request.h"
 
 struct engine;
@@ -47,3 +48,6 @@ bool action_answer(const struct step *step, const struct outcome *outcome, const
 /* Whether each source was read, or failed, in a reading that began after `since_mono_ms`, and the cluster was built
  * from that. This includes the CIB and the server states, which undo steps need. Check it before planning an action. */
 bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms);
+
+/* How to show steps for this engine's cluster; valid until the loop runs again. */
+struct equivalents action_equivalents(const struct engine *engine);

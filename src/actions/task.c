@@ -180,7 +180,8 @@ static void task_refresh_lines(struct task *task)
 {
 	task->lines.count = 0;
 	task->difference.count = 0;
-	action_lines(task->plan, task->preview, &task->lines);
+	const struct equivalents in = action_equivalents(task->options.engine);
+	action_lines_in(task->plan, task->preview, &in, &task->lines);
 }
 
 static void task_start_run(struct task *task, const char *refusal);

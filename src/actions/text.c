@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "commands/back.h"
 #include "commands/command.h"
+#include "dialect/equivalent.h"
 #include "interruption/forecast.h"
 #include "model/cluster.h"
 #include "sandbox/preview.h"
@@ -38,7 +39,24 @@ static PRINTF_LIKE(4, 5) void text_add(const struct plan *plan, struct vec *line
 		.text = arena_strdup(plan->arena, text_clean(text, clean, sizeof(clean))));
 }
 
-static void text_add_step(const struct plan *plan, size_t i, struct vec *lines)
+static const char *text_step_command(const struct plan *plan, const struct equivalents *in,
+				     const struct step *step, char out[static LINE_SIZE])
+{
+	const struct step shown = equivalent_step(in, step, plan->arena);
+	return step_command_text(&shown, out, LINE_SIZE);
+}
+
+static bool text_has_equivalent(const struct plan *plan, const struct equivalents *in)
+{
+	for (size_t i = 0; i < plan->steps.count; i++) {
+		if (equivalent_argv(in, plan_step(plan, i), plan->arena) != NULL)
+			return true;
+	}
+	return false;
+}
+
+static void text_add_step(const struct plan *plan, const struct equivalents *in, size_t i,
+			  struct vec *lines)
 {
 	char command[LINE_SIZE];
 	char text[LINE_SIZE];
@@ -51,9 +69,8 @@ static void text_add_step(const struct plan *plan, size_t i, struct vec *lines)
 	else
 		text_add(plan, lines, SEVERITY_INFO, "  %zu. %s: %s", i + 1,
 			 plan_step_text(step, text, sizeof(text)),
-			 step->kind == STEP_SOCKET
-				 ? step->line
-				 : step_command_text(step, command, sizeof(command)));
+			 step->kind == STEP_SOCKET ? step->line
+						   : text_step_command(plan, in, step, command));
 }
 
 /* Returns how many steps from `first` on share a line: 1, or at least FOLD_FROM. */
@@ -66,15 +83,19 @@ static size_t text_count_alike(const struct plan *plan, size_t first)
 	return end - first < FOLD_FROM ? 1 : end - first;
 }
 
-static void text_add_steps(const struct plan *plan, struct vec *lines)
+static void text_add_steps(const struct plan *plan, const struct equivalents *in, struct vec *lines)
 {
 	size_t alike;
-	if (plan->steps.count > 0)
+	if (text_has_equivalent(plan, in))
+		text_add(plan, lines, SEVERITY_UNKNOWN,
+			 "Steps (%s equivalents; holter runs Pacemaker's own tools)",
+			 dialect_name(in->dialect));
+	else if (plan->steps.count > 0)
 		text_add(plan, lines, SEVERITY_UNKNOWN, "Steps");
 	for (size_t i = 0; i < plan->steps.count; i += alike) {
 		alike = text_count_alike(plan, i);
 		if (alike == 1)
-			text_add_step(plan, i, lines);
+			text_add_step(plan, in, i, lines);
 		else
 			text_add(plan, lines, SEVERITY_INFO, "  %zu-%zu. %s (%zu steps)", i + 1,
 				 i + alike, plan_step(plan, i)->many, alike);
@@ -82,7 +103,8 @@ static void text_add_steps(const struct plan *plan, struct vec *lines)
 }
 
 /* Lists the steps that share a line one by one. */
-static void text_add_folded(const struct plan *plan, struct vec *lines)
+static void text_add_folded(const struct plan *plan, const struct equivalents *in,
+			    struct vec *lines)
 {
 	size_t alike;
 	bool any = false;
@@ -92,7 +114,7 @@ static void text_add_folded(const struct plan *plan, struct vec *lines)
 			text_add(plan, lines, SEVERITY_UNKNOWN, "All steps");
 		any = any || alike > 1;
 		for (size_t k = 0; alike > 1 && k < alike; k++)
-			text_add_step(plan, i + k, lines);
+			text_add_step(plan, in, i + k, lines);
 	}
 }
 
@@ -324,7 +346,7 @@ static void text_add_again(const struct plan *plan, const struct preview *previe
 			 preview->again.count - NAMED);
 }
 
-static void text_add_undo(const struct plan *plan, struct vec *lines)
+static void text_add_undo(const struct plan *plan, const struct equivalents *in, struct vec *lines)
 {
 	char command[LINE_SIZE];
 	size_t count;
@@ -337,7 +359,7 @@ static void text_add_undo(const struct plan *plan, struct vec *lines)
 		text_add(plan, lines, SEVERITY_WARNING, "  not possible: %s", reason);
 	for (size_t i = 0; i < count; i++)
 		text_add(plan, lines, SEVERITY_OK, "  %s",
-			 step_command_text(&undo[i], command, sizeof(command)));
+			 text_step_command(plan, in, &undo[i], command));
 }
 
 char *action_age_text(const struct plan *plan, int64_t now_ms, char *out, size_t size)
@@ -497,15 +519,16 @@ void action_difference(const struct plan *plan, const struct vec *confirmed, con
 }
 
 /* Adds each step, its undo, and all effects. */
-static void text_add_rest(const struct plan *plan, const struct preview *preview, struct vec *lines)
+static void text_add_rest(const struct plan *plan, const struct preview *preview,
+			  const struct equivalents *in, struct vec *lines)
 {
 	struct vec single = { 0 };
 	if (preview != NULL)
 		text_add_order(plan, preview, lines);
 	if (!plan->supposed) {
-		text_add_steps(plan, lines);
+		text_add_steps(plan, in, lines);
 		if (plan->steps.count > 0)
-			text_add_undo(plan, lines);
+			text_add_undo(plan, in, lines);
 		if (preview != NULL)
 			text_add_again(plan, preview, lines);
 	}
@@ -523,7 +546,7 @@ static void text_add_rest(const struct plan *plan, const struct preview *preview
 		VEC_PUSH(lines, struct action_line, *line);
 	vec_done(&single);
 	if (!plan->supposed)
-		text_add_folded(plan, lines);
+		text_add_folded(plan, in, lines);
 }
 
 /* Sets the part of the lines from `from` on. Returns the index of the next line. */
@@ -535,7 +558,8 @@ static size_t text_set_part(struct vec *lines, size_t from, enum action_part par
 	return from;
 }
 
-void action_lines(const struct plan *plan, const struct preview *preview, struct vec *lines)
+void action_lines_in(const struct plan *plan, const struct preview *preview,
+		     const struct equivalents *in, struct vec *lines)
 {
 	size_t at = lines->count;
 	if (preview != NULL && preview->data_loss != NULL)
@@ -558,6 +582,12 @@ void action_lines(const struct plan *plan, const struct preview *preview, struct
 		text_add(plan, lines, SEVERITY_INFO, "  %s", preview->better_gain);
 	}
 	at = text_set_part(lines, at, ACTION_ADVICE);
-	text_add_rest(plan, preview, lines);
+	text_add_rest(plan, preview, in, lines);
 	text_set_part(lines, at, ACTION_REST);
+}
+
+void action_lines(const struct plan *plan, const struct preview *preview, struct vec *lines)
+{
+	action_lines_in(plan, preview, &(struct equivalents){ .dialect = DIALECT_PACEMAKER },
+			lines);
 }

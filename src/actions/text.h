@@ -17,6 +17,7 @@
 struct action_result;
 struct arena;
 struct cluster;
+struct equivalents;
 struct preview;
 
 /* The parts of the text, in order. */
@@ -38,6 +39,10 @@ struct action_line {
 /* Adds the lines of a plan and its preview (NULL: none yet) to `lines` (of struct action_line). Strings are in the
  * plan's arena. */
 void action_lines(const struct plan *plan, const struct preview *preview, struct vec *lines);
+
+/* The same with commands in a dialect. */
+void action_lines_in(const struct plan *plan, const struct preview *preview,
+		     const struct equivalents *in, struct vec *lines);
 
 /* Adds the differences between the confirmed lines and the current ones to `lines`. */
 void action_difference(const struct plan *plan, const struct vec *confirmed, const struct vec *now,

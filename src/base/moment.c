@@ -73,7 +73,8 @@ static bool moment_parse_day(const char *text, int64_t now_ms, const struct zone
 		struct tm clock = { 0 };
 		size_t len = strlen(days[ago]);
 		if (strncmp(text, days[ago], len) == 0 &&
-		    (text[len] == '\0' || (text[len] == ' ' && moment_parse_clock(text + len + 1, &clock))))
+		    (text[len] == '\0' ||
+		     (text[len] == ' ' && moment_parse_clock(text + len + 1, &clock))))
 			return moment_on_day(&clock, ago, now_ms, zone, out_ms);
 	}
 	return false;
@@ -106,6 +107,7 @@ bool moment_parse(const char *text, int64_t now_ms, const struct zone *zone, int
 	    moment_parse_day(text, now_ms, zone, out_ms))
 		return true;
 	return error_set(err,
-			 "'%s' is neither a duration (2h) nor a time (2026-12-20T08:00:00Z, 08:00, yesterday)",
+			 "'%s' is neither a duration (2h) nor a time (2026-12-20T08:00:00Z, 08:00, "
+			 "yesterday)",
 			 text);
 }

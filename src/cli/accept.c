@@ -30,18 +30,17 @@ bool accept_is_finding(const struct settings *settings)
 	return review_has_check(accept_code(settings));
 }
 
-static void accept_print(const struct accepted *item, int64_t now_ms)
+void accept_print(const struct accepted *item, int64_t now_ms)
 {
 	char text[512];
 	printf("%s%s%s", item->code, item->subject[0] == '\0' ? "" : ":",
 	       text_clean(item->subject, text, sizeof(text)));
 	if (item->until_ms != 0 && item->until_ms <= now_ms)
-		printf(" is no longer accepted\n");
+		printf(" is no longer accepted");
 	else if (item->until_ms == 0)
-		printf(" is accepted permanently by %s\n",
-		       text_clean(item->by, text, sizeof(text)));
+		printf(" is accepted permanently by %s", text_clean(item->by, text, sizeof(text)));
 	else
-		printf(" is accepted until %s by %s\n", CLOCK_RFC3339(item->until_ms),
+		printf(" is accepted until %s by %s", CLOCK_RFC3339(item->until_ms),
 		       text_clean(item->by, text, sizeof(text)));
 }
 
@@ -61,5 +60,6 @@ int accept_write(const struct settings *settings, const char *cluster)
 	if (!accepted_write(cluster, &item, now_ms, &err))
 		return error_tell(&err, EXIT_NOT_WRITABLE);
 	accept_print(&item, now_ms);
+	putchar('\n');
 	return EXIT_SUCCESS;
 }

@@ -8,14 +8,21 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "changes/history.h"
 #include "cli/check_rules.h"
 #include "config/settings.h"
 #include "engine/read_once.h"
+#include "model/cluster.h"
+#include "model/haproxy.h"
+#include "model/pacemaker.h"
+#include "stored/accepted.h"
 #include "stored/acks.h"
+#include "stored/state.h"
 
 #define TIMEOUT_MS 10000
 
@@ -32,6 +39,7 @@ struct request_words {
 	const char *reason; /* or NULL */
 	bool acknowledges; /* the problem */
 	bool accepts; /* the finding */
+	bool lists; /* neither: --list */
 };
 
 static bool read_words(const struct settings *settings, struct request_words *out,
@@ -39,6 +47,14 @@ static bool read_words(const struct settings *settings, struct request_words *ou
 {
 	const char *by = settings_text(settings, OPT_BY);
 	bool timed = settings_text(settings, OPT_FOR) != NULL;
+	if (settings_bool(settings, OPT_LIST)) {
+		*out = (struct request_words){ .lists = true };
+		if (settings->word_count > 0 || timed || by != NULL ||
+		    settings_is_given(settings, OPT_REASON))
+			return error_set(err, "--list takes no problem, --for, --by or --reason");
+		return settings_check_one_cluster(settings, err);
+	}
+	out->lists = false;
 	if (settings->word_count == 0)
 		return error_set(err, "which problem? holter ack CODE[:SUBJECT] --for=DURATION");
 	if (!settings_check_one_cluster(settings, err))
@@ -143,6 +159,81 @@ static const char *meant_subject(const struct world_cluster *wc, const struct ch
 	return found == NULL ? match->subject : found;
 }
 
+/* The subject that a mistaken one stands for: the nearest among the active problems of this code, else that of the only one. NULL if the
+ * subject is active itself, or nothing suggests another. */
+static const char *ack_suggest_subject(const struct world_cluster *wc,
+				       const struct check_match *match, struct arena *arena)
+{
+	const char **active = arena_array(arena, wc->problems->count + 1, sizeof(*active));
+	size_t count = 0;
+	if (match->subject == NULL)
+		return NULL;
+	for (size_t i = 0; i < wc->problems->count; i++) {
+		const struct problem *problem = &wc->problems->items[i];
+		if (strcmp(problem->code, match->code) == 0)
+			active[count++] = problem->subject;
+	}
+	if (text_is_among(active, count, match->subject))
+		return NULL;
+	const char *nearest = text_nearest(match->subject, active);
+	return nearest == NULL && count == 1 ? active[0] : nearest;
+}
+
+/* Whether the cluster has a node, resource or proxy of this name, whose problem can be acknowledged before it begins. */
+static bool ack_is_in_cluster(const struct cluster *cluster, const char *subject)
+{
+	const char *slash = strchr(subject, '/');
+	const size_t len = slash == NULL ? strlen(subject) : (size_t)(slash - subject);
+	if (cluster_node_find(cluster, subject) != NULL)
+		return true;
+	for (size_t i = 0; i < cluster->resource_count; i++) {
+		if (same_text(cluster->resources[i].pcmk->id, subject))
+			return true;
+	}
+	for (size_t i = 0; i < cluster->proxy_count; i++) {
+		const struct hap_row *row = cluster->proxies[i].row;
+		if (strncmp(row->proxy, subject, len) == 0 && row->proxy[len] == '\0' &&
+		    (slash == NULL || same_text(row->name, slash + 1)))
+			return true;
+	}
+	return false;
+}
+
+static int ack_list(const char *cluster, struct arena *arena)
+{
+	struct error err;
+	struct history *known = NULL;
+	char reason[512];
+	size_t count = 0;
+	size_t active = 0;
+	const int64_t now_ms = clock_wall_ms();
+	const char *path = state_path("acknowledged-", cluster, arena, &err);
+	bool ok = path != NULL && state_read(path, cluster, &known, &err);
+	for (size_t i = 0; known != NULL && i < known->ack_count; i++) {
+		const struct history_ack *ack = &known->acks[i];
+		if (ack->until_ms <= now_ms)
+			continue;
+		active++;
+		print_name(ack->code, ack->subject);
+		printf(" is acknowledged");
+		print_until(ack->until_ms, ack->by);
+		putchar('\n');
+	}
+	history_free(known);
+	const struct accepted *accepted =
+		ok ? accepted_read(cluster, now_ms, arena, &count, &err) : NULL;
+	if (accepted == NULL)
+		return error_tell(&err, EXIT_NOT_READ);
+	for (size_t i = 0; i < count; i++) {
+		accept_print(&accepted[i], now_ms);
+		printf(" (%s)\n", text_clean(accepted[i].reason, reason, sizeof(reason)));
+	}
+	if (active + count == 0)
+		printf("nothing is acknowledged in %s\n",
+		       text_clean(cluster, reason, sizeof(reason)));
+	return EXIT_SUCCESS;
+}
+
 static int acknowledge(struct request_words *words, const struct world_cluster *wc,
 		       struct arena *arena)
 {
@@ -150,6 +241,14 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 	struct history *known = NULL;
 	const char *notice;
 	words->match.subject = meant_subject(wc, &words->match);
+	const char *suggested = ack_suggest_subject(wc, &words->match, arena);
+	if (words->for_ms > 0 && suggested != NULL &&
+	    !ack_is_in_cluster(wc->cluster, words->match.subject)) {
+		error_set(&err, "%s:%s is not active, and %s has no %s; did you mean %s%s%s?",
+			  words->match.code, words->match.subject, wc->name, words->match.subject,
+			  words->match.code, suggested[0] == '\0' ? "" : ":", suggested);
+		return error_tell(&err, EXIT_USAGE);
+	}
 	const struct ack_request ack = {
 		.code = words->match.code,
 		.subject = words->match.subject,
@@ -194,6 +293,8 @@ int ack_run(const struct settings *settings)
 	const struct world world = read_once_world(reading);
 	int signal = read_once_signal(reading);
 	int status = signal != 0 ? 128 + signal : EXIT_SUCCESS;
+	if (status == EXIT_SUCCESS && words.lists)
+		status = ack_list(world.clusters[0].name, settings->arena);
 	if (status == EXIT_SUCCESS && words.acknowledges)
 		status = acknowledge(&words, &world.clusters[0], settings->arena);
 	if (status == EXIT_SUCCESS && words.accepts)

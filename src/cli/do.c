@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "cli/do_words.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
 #include "commands/command.h"
@@ -51,7 +52,7 @@ struct doing {
 	struct fleet *fleet;
 	struct baseline *baseline; /* prepares the preview, until a task takes it over; or NULL */
 	struct arena *arena;
-	struct command_input input;
+	struct do_words words; /* its command is NULL for an undo */
 
 	enum stage stage;
 	int64_t read_since_ms; /* monotonic: readings that began earlier are ignored */
@@ -122,7 +123,7 @@ static const char *do_failed_step_text(const struct doing *d, const struct actio
 	plan_undo(plan, result->steps_done, d->arena, &count, &reason);
 	return arena_printf(d->arena, "step %zu of %zu failed: %s%s", result->steps_done + 1,
 			    plan->steps.count, result->text,
-			    count == 0 ? "" : "; press u in the console to undo the earlier steps");
+			    count == 0 ? "" : "; holter undo reverts the earlier steps");
 }
 
 static void do_run_done(void *user, const struct action_result *result)
@@ -301,6 +302,33 @@ static void do_stage_changed(void *user)
 			"not confirmed: --yes applied only to the first preview; nothing was done");
 }
 
+static bool do_plan_undo(struct task *task, struct error *err)
+{
+	struct journal journal;
+	bool ok = journal_read(&journal, task->cluster, err);
+	const struct journal_entry *entry = ok ? journal_undoable(&journal, 0) : NULL;
+	if (journal.notice != NULL)
+		fprintf(stderr, "holter: %s\n", journal.notice);
+	if (ok && entry == NULL)
+		ok = error_set(
+			err, "nothing to undo: your journal of %s has no action that can be undone",
+			task->cluster);
+	else if (ok && !journal_is_of(entry, task->options.engine, err))
+		ok = error_prefix(err, "cannot undo \"%s\"", entry->summary);
+	else if (ok)
+		ok = task_undo(task, entry, err);
+	journal_done(&journal);
+	return ok;
+}
+
+static bool do_plan(struct doing *d, struct error *err)
+{
+	if (d->words.input.command == NULL)
+		return do_plan_undo(d->task, err);
+	return do_words_resolve(&d->words, engine_cluster(d->task->options.engine), err) &&
+	       task_command(d->task, &d->words.input, err);
+}
+
 static void do_begin_task(struct doing *d)
 {
 	struct error err;
@@ -319,7 +347,7 @@ static void do_begin_task(struct doing *d)
 	};
 	d->baseline = NULL;
 	d->task = task_new(&options, engine_world(options.engine).name);
-	if (task_command(d->task, &d->input, &err))
+	if (do_plan(d, &err))
 		task_preview(d->task);
 	else
 		do_refuse(d, "%s", err.text);
@@ -369,31 +397,34 @@ static const char *do_ask_value(struct doing *d)
 	return arena_strdup(d->arena, line);
 }
 
+static bool do_check_options(const struct settings *settings, struct error *err)
+{
+	if (do_is_json(settings) && !settings_bool(settings, OPT_PREVIEW))
+		return error_set(err, "--format=json requires --preview");
+	return settings_check_one_cluster(settings, err);
+}
+
 /* Parses the command and its options. */
 static bool do_parse_words(struct doing *d, struct error *err)
 {
 	const struct settings *s = d->settings;
 	if (s->word_count == 0)
 		return error_set(err, "which command? see holter do --help");
-	if (do_is_json(s) && !settings_bool(s, OPT_PREVIEW))
-		return error_set(err, "--format=json requires --preview");
-	if (!settings_check_one_cluster(s, err))
+	if (!do_check_options(s, err) || !do_words_find(s->words[0], &d->words, err))
 		return false;
-	const struct command *command = command_find(s->words[0], err);
-	if (command == NULL)
-		return false;
+	const struct command *command = d->words.input.command;
 	size_t count = s->word_count - 1;
 	const char **words = arena_array(d->arena, count + 1, sizeof(*words));
 	memcpy(words, s->words + 1, count * sizeof(*words));
 	if (command_lacks_value(command, count))
 		words[count] = do_ask_value(d);
 	count += words[count] != NULL;
-	if (!command_read(command, words, count, &d->input, err))
+	if (!do_words_read(&d->words, words, count, err))
 		return false;
-	d->input.lifetime = settings_text(s, OPT_LIFETIME);
-	d->input.force = settings_bool(s, OPT_FORCE);
-	d->input.off = settings_bool(s, OPT_OFF);
-	d->input.keep = settings_bool(s, OPT_KEEP_CONSTRAINT);
+	d->words.input.lifetime = settings_text(s, OPT_LIFETIME);
+	d->words.input.force = settings_bool(s, OPT_FORCE);
+	d->words.input.off = settings_bool(s, OPT_OFF);
+	d->words.input.keep = settings_bool(s, OPT_KEEP_CONSTRAINT);
 	return true;
 }
 
@@ -412,15 +443,16 @@ static void do_run_loop(struct doing *d, bool read_only)
 	d->answer = (struct typed_answer){ .loop = d->loop.qb, .given = do_on_line, .user = d };
 	struct folder *folder = fleet_make_ssh_folder(d->loop.io);
 	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
-	if (d->input.command->needs_service)
-		engine_want_service(fleet_engine(d->fleet, 0), d->input.values[0]);
+	const struct command *command = d->words.input.command;
+	if (command != NULL && command->needs_service)
+		engine_want_service(fleet_engine(d->fleet, 0), d->words.input.values[0]);
 	main_loop_call_on_signals(&d->loop, do_interrupted, d);
 	do_limit_reading(d);
 	fleet_start(d->fleet);
 	/* Prepares the preview while the cluster is read for the plan. */
 	const struct source *source =
 		engine_source(fleet_engine(d->fleet, 0), SECTION_PACEMAKER, NULL);
-	enum argument_kind of = d->input.command->arguments[0].kind;
+	enum argument_kind of = command == NULL ? ARGUMENT_NONE : command->arguments[0].kind;
 	/* With several hosts, it is not known yet which one answers. */
 	if (source != NULL && source->host_count <= 1 && of != ARGUMENT_SERVER &&
 	    of != ARGUMENT_FRONTEND)
@@ -435,12 +467,12 @@ static void do_run_loop(struct doing *d, bool read_only)
 	folder_free(folder);
 }
 
-int do_run(const struct settings *settings)
+static int do_main(const struct settings *settings, bool undoes)
 {
 	struct doing d = { .settings = settings, .arena = arena_new() };
 	struct error err;
 	bool read_only = settings_is_read_only(settings);
-	bool ok = do_parse_words(&d, &err);
+	bool ok = undoes ? do_check_options(settings, &err) : do_parse_words(&d, &err);
 	const struct follow *follow = settings->clusters[0].follow;
 	if (ok && follow != NULL)
 		ok = error_set(&err,
@@ -458,16 +490,24 @@ int do_run(const struct settings *settings)
 	return d.status;
 }
 
+int do_run(const struct settings *settings)
+{
+	return do_main(settings, false);
+}
+
+int do_undo(const struct settings *settings)
+{
+	return do_main(settings, true);
+}
+
+bool do_has_command(const char *word)
+{
+	struct do_words words;
+	struct error unused;
+	return do_words_find(word, &words, &unused);
+}
+
 void do_help(void)
 {
-	puts("\nCommands:");
-	for (size_t i = 0; i < command_count(); i++) {
-		const struct command *command = command_at(i);
-		char usage[128];
-		char left[192];
-		command_usage(command, usage, sizeof(usage));
-		snprintf(left, sizeof(left), "%s %s", command->name, usage);
-		printf("  %-28s%s%-*s%s\n", left, strlen(left) > 27 ? "\n" : "",
-		       strlen(left) > 27 ? 30 : 0, "", command->help);
-	}
+	do_words_help();
 }

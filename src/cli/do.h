@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 struct settings;
 
 /* holter do COMMAND [ARG]...: reads the cluster, then plans, previews, confirms, runs and verifies one operator command. Exit
@@ -21,3 +23,9 @@ int job_main(const struct settings *settings);
 
 /* Prints the jobs, for --help. */
 void job_help(void);
+
+/* `holter undo`: the same for the undo of the newest action in this user's journal that has one. */
+int do_undo(const struct settings *settings);
+
+/* Whether `holter do` takes this word as a command. */
+bool do_has_command(const char *word);

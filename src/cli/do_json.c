@@ -5,6 +5,7 @@
 
 #include "cli/json.h"
 
+#include "actions/request.h"
 #include "actions/task.h"
 #include "actions/text.h"
 #include "base/vec.h"
@@ -13,16 +14,22 @@
 #include "report/json.h"
 #include "sandbox/preview.h"
 
-static void do_json_write_steps(struct emitter *e, const char *key, const struct step *steps,
-				size_t count)
+static void do_json_write_steps(struct emitter *e, const char *key, const struct task *task,
+				const struct step *steps, size_t count)
 {
 	char command[1024];
+	const struct equivalents in = action_equivalents(task->options.engine);
 	for (size_t i = json_list(e, key); json_next(e, &i, count);) {
 		emit_text(e, "text", steps[i].text);
 		emit_text(e, "command",
 			  steps[i].kind == STEP_WAIT
 				  ? NULL
 				  : step_command_text(&steps[i], command, sizeof(command)));
+		const struct step shown = equivalent_step(&in, &steps[i], task->plan->arena);
+		emit_text(e, "equivalent",
+			  shown.argv == steps[i].argv
+				  ? NULL
+				  : step_command_text(&shown, command, sizeof(command)));
 	}
 }
 
@@ -137,14 +144,15 @@ void do_write_json(const struct task *task, FILE *out)
 	VEC_FOREACH (const char *const, warning, &preview->warnings)
 		emit_text(&e, NULL, *warning);
 	emit_close(&e);
-	do_json_write_steps(&e, "steps", plan->steps.items, plan->steps.count);
+	emit_text(&e, "dialect", dialect_name(action_equivalents(task->options.engine).dialect));
+	do_json_write_steps(&e, "steps", task, plan->steps.items, plan->steps.count);
 	size_t count;
 	const char *reason;
 	const struct step *undo = plan_undo(plan, plan->steps.count, plan->arena, &count, &reason);
 	if (undo == NULL)
 		emit_null(&e, "undo");
 	else
-		do_json_write_steps(&e, "undo", undo, count);
+		do_json_write_steps(&e, "undo", task, undo, count);
 	do_json_write_changes(&e, preview);
 	do_json_write_traffic(&e, preview);
 	emit_close(&e);

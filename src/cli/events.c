@@ -25,6 +25,8 @@ static int events_print(const struct settings *settings, struct past *past,
 	struct past_outages outages = past_outages_read(past, &settings->clusters[0], span, now_ms);
 	const struct timeline *timeline = outages.timeline;
 	const char *format = settings_text(settings, OPT_FORMAT);
+	const struct focus focus = past_outages_focus(&outages, settings);
+	outages.incidents.shown = focus_events(&focus, &outages.incidents, settings->arena);
 	const bool wire = getenv(EVENTS_WIRE_ASK) != NULL;
 	bool ok = wire ? timeline_write_wire(&outages.incidents, stdout, &err)
 		       : timeline_write(&outages.incidents, format, stdout, &err);

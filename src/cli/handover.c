@@ -22,6 +22,7 @@
 #include "engine/collect_logs.h"
 #include "engine/read_once.h"
 #include "model/problem.h"
+#include "replay/replay.h"
 #include "report/handover.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
@@ -35,11 +36,12 @@
 /* Adds the current problems and leftovers. Sets the cluster's own name, under which actions are logged. False
  * if nothing could be read. */
 static bool handover_add_problems(struct handover *handover, const struct settings *settings,
-				  struct error *err)
+				  const struct simulation *saved, struct error *err)
 {
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
-		.acks = true,
+		.acks = saved == NULL,
+		.simulation = saved,
 	};
 	struct read_once *reading = read_once_run(settings, &options, err);
 	if (reading == NULL)
@@ -292,28 +294,86 @@ static void handover_add_recorded(struct handover *handover, const struct settin
 	past_free(past);
 }
 
-int handover_run(const struct settings *settings)
+static void handover_note_unread(struct handover *handover, const char *reason)
+{
+	handover_note(handover, "current problems are unavailable: %s", reason);
+	handover->unknown[HANDOVER_WRONG] = true;
+	handover->unknown[HANDOVER_LEFT] = true;
+}
+
+/* Returns whether the cluster could be read. */
+static bool handover_add_live(struct handover *handover, const struct settings *settings)
 {
 	struct error err;
-	struct error unread;
-	struct handover handover = { .to_ms = clock_wall_ms() };
+	handover->cluster = cluster_settings_name(&settings->clusters[0]);
+	bool read = handover_add_problems(handover, settings, NULL, &err);
+	if (!read)
+		handover_note_unread(handover, err.text);
+	handover_add_actions(handover, settings);
+	handover_add_recorded(handover, settings);
+	return read;
+}
+
+/* The same as of the end of saved data. That may be from any cluster, so this user's journal says nothing about it. */
+static bool handover_add_saved(struct handover *handover, const struct settings *settings,
+			       struct past *past)
+{
+	struct error err = { "only logs were found" };
+	const struct cluster_settings like = { .name = past->cluster,
+					       .zone = settings_zone(settings) };
+	handover->cluster = CLUSTER_UNNAMED;
+	for (size_t i = 0; i < past->note_count; i++)
+		handover_note(handover, "%s", past->notes[i]);
+	handover_add_past(handover, settings, past);
+	struct replay *replay = replay_new(past, &like, false);
+	bool read = replay_to_ms(replay) != CLOCK_UNKNOWN &&
+		    handover_add_problems(handover, settings, replay_simulation(replay), &err);
+	replay_free(replay);
+	if (!read)
+		handover_note_unread(handover, err.text);
+	if (cluster_settings_is_unnamed(handover->cluster))
+		handover->cluster = settings->words[0];
+	handover->unknown[HANDOVER_DONE] = true;
+	handover_note(handover, "operator actions are not part of saved data");
+	return read;
+}
+
+static int64_t handover_end_ms(const struct past *past)
+{
+	int64_t end_ms = past->until_ms != CLOCK_UNKNOWN ? past->until_ms : chosen_end_ms(past);
+	return end_ms == CLOCK_UNKNOWN ? clock_wall_ms() : end_ms;
+}
+
+/* `past`: saved data; NULL: the live cluster. */
+static int handover_print(const struct settings *settings, struct past *past)
+{
+	struct error err;
+	struct handover handover = { .to_ms = past == NULL ? clock_wall_ms()
+							   : handover_end_ms(past) };
 	handover.from_ms = handover.to_ms - SHIFT_MS;
-	if (!settings_check_one_cluster(settings, &err) ||
-	    !chosen_moment(settings, OPT_SINCE, handover.to_ms, &handover.from_ms, &err))
+	if (!chosen_moment(settings, OPT_SINCE, handover.to_ms, &handover.from_ms, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
-	handover.cluster = cluster_settings_name(&settings->clusters[0]);
-	bool read = handover_add_problems(&handover, settings, &unread);
-	if (!read) {
-		handover_note(&handover, "current problems are unavailable: %s", unread.text);
-		handover.unknown[HANDOVER_WRONG] = true;
-		handover.unknown[HANDOVER_LEFT] = true;
-	}
-	handover_add_actions(&handover, settings);
-	handover_add_recorded(&handover, settings);
+	bool read = past == NULL ? handover_add_live(&handover, settings)
+				 : handover_add_saved(&handover, settings, past);
 	bool ok = handover_write(&handover, settings_text(settings, OPT_FORMAT), stdout, &err);
 	handover_done(&handover);
 	if (!ok)
 		return error_tell(&err, EXIT_USAGE);
 	return read ? EXIT_SUCCESS : EXIT_NOT_READ;
+}
+
+int handover_run(const struct settings *settings)
+{
+	struct error err;
+	if (settings->word_count == 0 && !settings_check_one_cluster(settings, &err))
+		return error_tell(&err, EXIT_USAGE);
+	if (settings->word_count == 0)
+		return handover_print(settings, NULL);
+	struct past *past = past_open(settings->words[0], &err);
+	if (past == NULL)
+		return error_tell(&err, EXIT_NOT_READ);
+	int status = handover_print(settings, past);
+	past_free(past);
+	return status;
 }

@@ -27,6 +27,7 @@
 #include "model/problem.h"
 #include "recording/numbers.h"
 #include "replay/replay.h"
+#include "replay/scene.h"
 #include "report/incident.h"
 
 /* Default span for a live cluster. */
@@ -61,6 +62,12 @@ static bool incident_read_words(const struct settings *settings, struct wish *wi
 			return error_set(err, "expected one path, got \"%s\" and \"%s\"",
 					 wish->path, word);
 	}
+	if (wish->time != NULL &&
+	    (settings_is_given(settings, OPT_RESOURCE) || settings_is_given(settings, OPT_NODE)))
+		return error_set(err,
+				 "--resource and --node narrow the list, and cannot be combined "
+				 "with a time (%s)",
+				 wish->time);
 	return true;
 }
 
@@ -155,10 +162,6 @@ static void incident_find_problems(const struct settings *settings, const struct
 	} else {
 		const struct world world = read_once_world(reading);
 		incident_add_open(report, &world.clusters[0], settings->arena);
-		/* A recording has the name of its cluster. JSON still has the path. */
-		if (wish->path != NULL && strcmp(world.clusters[0].name, "local") != 0 &&
-		    strcmp(settings_text(settings, OPT_INCIDENT_FORMAT), "json") != 0)
-			report->cluster = arena_strdup(settings->arena, world.clusters[0].name);
 	}
 	read_once_free(reading);
 	replay_free(replay);
@@ -215,6 +218,17 @@ static bool incident_choose(const struct settings *settings, const struct wish *
 	return true;
 }
 
+static const char *incident_name_cluster(const struct settings *settings, const struct wish *wish)
+{
+	const char *own = scene_cluster_name(wish->past, settings->arena);
+	if (wish->path == NULL)
+		return text_or(settings->clusters[0].name, text_or(own, CLUSTER_UNNAMED));
+	/* In JSON, the name of saved data is its path. */
+	if (strcmp(settings_text(settings, OPT_INCIDENT_FORMAT), "json") == 0)
+		return wish->path;
+	return text_or(own, wish->path);
+}
+
 static int incident_print_past(const struct settings *settings, const struct wish *wish)
 {
 	struct error err;
@@ -225,12 +239,10 @@ static int incident_print_past(const struct settings *settings, const struct wis
 	struct past_outages outages = past_outages_read(wish->past, &settings->clusters[0], &span,
 							wish->live ? wish->now_ms : CLOCK_UNKNOWN);
 	const struct timeline *timeline = outages.timeline;
-	/* In JSON, the name of saved data is its path. */
 	const char *format = settings_text(settings, OPT_INCIDENT_FORMAT);
-	const char *recorded = strcmp(format, "json") == 0 ? NULL : wish->past->cluster;
-	const char *given = text_or(wish->path, cluster_settings_name(&settings->clusters[0]));
 	struct incident_report report = {
-		.cluster = text_or(recorded, given),
+		.cluster = incident_name_cluster(settings, wish),
+		.focus = past_outages_focus(&outages, settings),
 		.path = path.data,
 		.live = wish->live,
 		.incidents = &outages.incidents,

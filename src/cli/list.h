@@ -8,7 +8,9 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
+struct accepted;
 struct cluster;
 struct findings;
 struct settings;
@@ -81,6 +83,9 @@ int ack_run(const struct settings *settings);
 /* Whether the word of holter ack names a finding of a review. */
 bool accept_is_finding(const struct settings *settings);
 
+/* Prints who has accepted a finding and for how long, without a newline. */
+void accept_print(const struct accepted *item, int64_t now_ms);
+
 /* Accepts this finding, for a time or for good; later reviews print the reason. 0 done, 2 it could not be written. */
 int accept_write(const struct settings *settings, const char *cluster);
 
@@ -123,7 +128,7 @@ struct subcommand {
 	int usage_status; /* the exit status for wrong usage or configuration … */
 	/* … and the text before the reason on standard output; NULL: "holter: " on standard error. */
 	const char *usage_words;
-	/* Runs it; returns the exit status. */
+	/* Runs it; returns the exit status. NULL for `help`, which has no options. */
 	int (*run)(const struct settings *settings);
 };
 

@@ -3,10 +3,13 @@
 
 #include "cli/past_outages.h"
 
+#include <stdio.h>
 #include <sys/param.h>
 
 #include "archives/past.h"
 #include "base/clock.h"
+#include "base/text.h"
+#include "config/settings.h"
 #include "replay/uptime_scan.h"
 
 struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
@@ -57,4 +60,16 @@ void past_outages_done(struct past_outages *outages)
 	incidents_done(&outages->incidents);
 	timeline_free(outages->timeline);
 	account_done(&outages->account);
+}
+
+struct focus past_outages_focus(const struct past_outages *outages, const struct settings *settings)
+{
+	char shown[256];
+	const struct focus focus = { .resource = settings_text(settings, OPT_RESOURCE),
+				     .node = settings_text(settings, OPT_NODE) };
+	const char *nearest = focus_suggest(&focus, &outages->incidents, settings->arena);
+	if (nearest != NULL)
+		fprintf(stderr, "holter: no event has that name; did you mean %s?\n",
+			text_clean(nearest, shown, sizeof(shown)));
+	return focus;
 }

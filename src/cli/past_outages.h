@@ -7,12 +7,14 @@
 
 #include <stdint.h>
 
+#include "incident/focus.h"
 #include "incident/incidents.h"
 #include "outages/account.h"
 #include "timeline/timeline.h"
 
 struct cluster_settings;
 struct past;
+struct settings;
 
 struct past_outages {
 	struct timeline *timeline;
@@ -28,3 +30,7 @@ struct past_outages {
 struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
 				      const struct timeline_span *span, int64_t now_ms);
 void past_outages_done(struct past_outages *outages);
+
+/* --resource and --node. Points out a likely typo on standard error. */
+struct focus past_outages_focus(const struct past_outages *outages,
+				const struct settings *settings);

@@ -16,6 +16,8 @@
 #include "base/clock.h"
 #include "base/clock_watch.h"
 #include "base/program.h"
+#include "base/text.h"
+#include "collectors/cluster_name.h"
 #include "collectors/source.h"
 #include "config.h"
 #include "config/settings.h"
@@ -43,6 +45,7 @@ enum { EXIT_NOT_WRITTEN = 2 };
 
 struct recorded_cluster {
 	struct keeper *keeper;
+	bool is_named; /* by the configuration, or its own name has been seen */
 	bool troubled; /* the failure to write was reported */
 	/* The last times when its status changed: the next CIB belongs to one of them. */
 	struct record_time last;
@@ -54,6 +57,7 @@ struct recorded_cluster {
 };
 
 struct recorder {
+	const struct settings *settings;
 	struct main_loop loop;
 	struct fleet *fleet;
 	struct recorded_cluster *clusters;
@@ -94,6 +98,21 @@ static void record_save_cib(struct recorded_cluster *cluster, const struct secti
 	keeper_document(cluster->keeper, time, RECORDING_CIB, CIB_NAME, text, len);
 }
 
+/* A recording begins before the cluster's name is known, which may take until the cluster is started. */
+static void record_learn_name(struct recorder *recorder, struct recorded_cluster *cluster,
+			      const struct section *section)
+{
+	char shown[256];
+	const char *name = cluster->is_named ? NULL : collector_cluster_name(section);
+	if (name == NULL)
+		return;
+	cluster->is_named = true;
+	const char *path = recordings_link(recorder->settings, name, recorder->arena);
+	if (path != NULL)
+		fprintf(stderr, "holter: recording %s to %s\n",
+			text_clean(name, shown, sizeof(shown)), path);
+}
+
 static void record_on_document(void *user, size_t index, const struct source *source,
 			       const struct section *section, const char *text, size_t len)
 {
@@ -102,6 +121,7 @@ static void record_on_document(void *user, size_t index, const struct source *so
 	enum recording_form form;
 	struct bytes plain = { 0 };
 	struct error err;
+	record_learn_name(recorder, cluster, section);
 	if (source->section == SECTION_CIB)
 		record_save_cib(cluster, section, text, len);
 	if (source->section == SECTION_SERVER_STATES)
@@ -231,7 +251,9 @@ static struct keeper *record_open_keeper(const struct settings *settings, const 
 	if (options.folder == NULL)
 		return NULL;
 	struct keeper *keeper = keeper_open(&options, record_now(), err);
-	if (keeper != NULL)
+	if (keeper != NULL && cluster_settings_is_unnamed(cluster))
+		fprintf(stderr, "holter: recording to %s\n", options.folder);
+	else if (keeper != NULL)
 		fprintf(stderr, "holter: recording %s to %s\n", cluster, options.folder);
 	return keeper;
 }
@@ -266,7 +288,7 @@ static void record_start_earlier(struct recorder *recorder, const struct setting
 int record_run(const struct settings *settings)
 {
 	struct error err;
-	struct recorder recorder = { 0 };
+	struct recorder recorder = { .settings = settings };
 	if (settings_bool(settings, OPT_EARLIER))
 		return earlier_run(settings);
 	if (!record_check_settings(settings, &err))
@@ -289,9 +311,12 @@ int record_run(const struct settings *settings)
 	for (size_t i = 0; ok && i < recorder.count; i++) {
 		struct keeper *keeper = record_open_keeper(settings, fleet_name(recorder.fleet, i),
 							   recorder.arena, &err);
-		recorder.clusters[i] =
-			(struct recorded_cluster){ .keeper = keeper, .has_cib = true };
 		ok = keeper != NULL;
+		recorder.clusters[i] = (struct recorded_cluster){
+			.keeper = keeper,
+			.is_named = settings->clusters[i].name != NULL,
+			.has_cib = true,
+		};
 	}
 	if (ok) {
 		record_start_earlier(&recorder, settings);

@@ -13,11 +13,13 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "recording/numbers.h"
+#include "replay/scene.h"
 #include "report/uptime_report.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
@@ -51,7 +53,8 @@ static bool report_find_span(const struct settings *settings, const struct past 
 }
 
 /* Adds the actions of this user with holter. The report is useful without them, too. */
-static void report_add_actions(const struct settings *settings, struct uptime_report *report)
+static void report_add_actions(const struct settings *settings, const char *cluster,
+			       struct uptime_report *report)
 {
 	struct vec all = { 0 };
 	struct bytes text = { 0 };
@@ -62,7 +65,8 @@ static void report_add_actions(const struct settings *settings, struct uptime_re
 	audit_read(text.data, text.len, settings->arena, &all);
 	VEC_FOREACH (const struct audit_action, action, &all) {
 		if (action->at_ms + 999 >= report->from_ms && action->at_ms < report->to_ms &&
-		    strcmp(action->cluster, report->cluster) == 0)
+		    (strcmp(action->cluster, cluster) == 0 ||
+		     strcmp(action->cluster, report->cluster) == 0))
 			VEC_PUSH(&report->actions, struct audit_action, *action);
 	}
 	vec_done(&all);
@@ -81,14 +85,16 @@ static void report_add_details(const struct settings *settings, const struct pas
 	if (path != NULL)
 		report->sessions = numbers_read_sessions(path, report->from_ms, report->to_ms,
 							 settings->arena);
-	/* In JSON, a cluster without a name stays "local", however its recording calls it. */
-	const char *recorded =
-		past->cluster != NULL && !is_json ? past->cluster : report->account->cluster;
+	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
+	const char *own = scene_cluster_name(past, settings->arena);
+	const char *recorded = is_json ? report->account->cluster : own;
 	if (settings->clusters[0].name == NULL && recorded != NULL)
 		report->cluster = recorded;
 	/* A folder or an archive may be from any cluster. */
 	if (settings->word_count == 0)
-		report_add_actions(settings, report);
+		report_add_actions(
+			settings,
+			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
 }
 
 static int report_print(const struct settings *settings, struct past *past)

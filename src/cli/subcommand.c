@@ -15,6 +15,7 @@
 #include "base/program.h"
 #include "base/text.h"
 #include "catalogue/catalogue.h"
+#include "cli/do.h"
 #include "config.h"
 #include "config/option.h"
 #include "config/settings.h"
@@ -54,15 +55,18 @@ static void print_option(const struct option_row *row)
 
 static void print_help(const struct subcommand *table, const struct subcommand *command)
 {
-	printf("Usage: holter %s%s%s%s%s [OPTION]...\n", command == table ? "[" : "", command->name,
+	printf("Usage: holter %s%s%s%s%s%s\n", command == table ? "[" : "", command->name,
 	       command == table ? "]" : "", command->words == NULL ? "" : " ",
-	       command->words == NULL ? "" : command->words);
+	       command->words == NULL ? "" : command->words,
+	       command->run == NULL ? "" : " [OPTION]...");
 	printf("%s.\n", command->help);
-	if (command == table) {
-		puts("\nCommands (see holter COMMAND --help for details):");
+	if (command == table || command->run == NULL) {
+		puts("\nCommands (see holter help COMMAND for details):");
 		for (const struct subcommand *c = table; c->name != NULL; c++)
 			printf("  %-28s%s\n", c->name, c->help);
 	}
+	if (command->run == NULL)
+		return;
 	if (command->more_help != NULL)
 		command->more_help();
 	puts("\nOptions:");
@@ -85,7 +89,10 @@ static int refuse_word(const struct subcommand *table, const char *word)
 	const char *nearest = text_nearest(word, names);
 	char shown[128];
 	text_clean(word, shown, sizeof(shown));
-	if (nearest != NULL)
+	if (do_has_command(word))
+		fprintf(stderr, "holter: unknown command '%s'; did you mean holter do %s?\n", shown,
+			shown);
+	else if (nearest != NULL)
 		fprintf(stderr, "holter: unknown command '%s'; did you mean %s?\n", shown, nearest);
 	else
 		fprintf(stderr, "holter: unknown command '%s'; see holter --help\n", shown);
@@ -148,6 +155,29 @@ static int run(const struct subcommand *table, const struct subcommand *command,
 	return command->run(settings);
 }
 
+static const struct subcommand *subcommand_find(const struct subcommand *table, const char *name)
+{
+	while (table->name != NULL && strcmp(table->name, name) != 0)
+		table++;
+	return table->name == NULL ? NULL : table;
+}
+
+/* `holter help [COMMAND]`. The help of an operator command is that of `do`. */
+static int subcommand_help(const struct subcommand *table, const struct subcommand *help,
+			   const char *word)
+{
+	struct error err;
+	const struct subcommand *command = table;
+	if (word != NULL)
+		command = text_is_choice("-h|--help", word) ? help : subcommand_find(table, word);
+	if (command == NULL && do_has_command(word))
+		command = subcommand_find(table, "do");
+	if (command == NULL)
+		return refuse_word(table, word);
+	print_help(table, command);
+	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
+}
+
 int subcommand_main(const struct subcommand *table, int argc, char **argv)
 {
 	setlocale(LC_CTYPE, "");
@@ -157,10 +187,11 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 
 	const struct subcommand *command = table;
 	if (argc > 1 && argv[1][0] != '-') {
-		while (command->name != NULL && strcmp(command->name, argv[1]) != 0)
-			command++;
-		if (command->name == NULL)
+		command = subcommand_find(table, argv[1]);
+		if (command == NULL)
 			return refuse_word(table, argv[1]);
+		if (command->run == NULL)
+			return subcommand_help(table, command, argv[2]);
 		argc--;
 		argv++;
 	}

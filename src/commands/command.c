@@ -105,7 +105,7 @@ static const char *argument_name(const struct argument *argument)
 	return argument->kind == ARGUMENT_CHOICE ? argument->choices : names[argument->kind];
 }
 
-char *command_usage(const struct command *command, char *out, size_t size)
+char *command_usage_of_several(const struct command *command, bool several, char *out, size_t size)
 {
 	size_t len = 0;
 	out[0] = '\0';
@@ -113,9 +113,10 @@ char *command_usage(const struct command *command, char *out, size_t size)
 		const struct argument *argument = &command->arguments[i];
 		if (argument->kind == ARGUMENT_NONE)
 			break;
-		snprintf(out + len, size - len, "%s%s%s%s", i == 0 ? "" : " ",
+		snprintf(out + len, size - len, "%s%s%s%s%s", i == 0 ? "" : " ",
 			 argument->optional ? "[" : "", argument_name(argument),
-			 argument->optional ? "]" : "");
+			 argument->optional ? "]" : "",
+			 several && (int)i == command_target(command) ? "..." : "");
 		len += strlen(out + len);
 	}
 	if (command->options != 0)
@@ -125,6 +126,11 @@ char *command_usage(const struct command *command, char *out, size_t size)
 			 command->options & COMMAND_OFF ? " [--off]" : "",
 			 command->options & COMMAND_FORCE ? " [--force]" : "");
 	return out;
+}
+
+char *command_usage(const struct command *command, char *out, size_t size)
+{
+	return command_usage_of_several(command, false, out, size);
 }
 
 int command_target(const struct command *command)

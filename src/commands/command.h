@@ -163,6 +163,9 @@ const char *command_text(const struct command_input *input, struct arena *arena)
 /* "RESOURCE [NODE]", "on|off NODE": the arguments in words. Returns `out`. */
 char *command_usage(const struct command *command, char *out, size_t size);
 
+/* The same; with `several`, the target may be repeated: "RESOURCE... [NODE]". */
+char *command_usage_of_several(const struct command *command, bool several, char *out, size_t size);
+
 /* The argument that says what the command acts on: its first that is no CHOICE. -1: the cluster. */
 int command_target(const struct command *command);
 

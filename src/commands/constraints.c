@@ -93,6 +93,7 @@ struct step_change constraint_change(const struct cib_constraint *c)
 		.value = c->node,
 		.promoted = value_is_promoted(c->role),
 		.expires = c->expires.text != NULL,
+		.as_xml = true,
 	};
 }
 

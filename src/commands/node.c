@@ -235,6 +235,9 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 	struct step *step =
 		plan_tool(plan, text, "stonith_admin",
 			  option_word(plan, input->off ? "fence" : "reboot", name), NULL);
+	step->call =
+		(struct step_call){ .kind = input->off ? STEP_CALL_POWER_OFF : STEP_CALL_REBOOT,
+				    .node = name };
 	step->trial = input->off ? TRIAL_FENCE : TRIAL_REBOOT;
 	step->trial_node = name;
 	step->trial_resource = lookup_loss(input->cluster, node, plan->arena);
@@ -346,6 +349,7 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 		plan,
 		arena_printf(plan->arena, "confirm to Pacemaker that %s is powered off", name),
 		"stonith_admin", option_word(plan, "confirm", name), NULL);
+	step->call = (struct step_call){ .kind = STEP_CALL_CONFIRM, .node = name };
 	step->trial = TRIAL_CONFIRM;
 	step->trial_node = name;
 	const struct condition clean = { .kind = CONDITION_NOT_UNCLEAN, .name = name };
@@ -375,6 +379,7 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	struct step *step =
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
 			  option_word(plan, "history", name == NULL ? "*" : name), NULL);
+	step->call = (struct step_call){ .kind = STEP_CALL_FENCING_CLEANUP, .node = name };
 	step->trial = TRIAL_NOTHING;
 	plan_expect(plan, &gone);
 	return true;

@@ -78,9 +78,9 @@ static bool lifetime_words(const struct command_input *input, struct plan *plan,
 	if (text == NULL)
 		return true;
 	if (text[0] == 'P' && text[strspn(text, iso)] == '\0')
-		*out = option_word(plan, "lifetime", text);
+		*out = text;
 	else if (num_duration_ms(text, &ms) && ms >= 1000)
-		*out = arena_printf(plan->arena, "--lifetime=PT%lldS", (long long)(ms / 1000));
+		*out = arena_printf(plan->arena, "PT%lldS", (long long)(ms / 1000));
 	return *out != NULL || error_set(err,
 					 "expected a duration such as 30min, 2h or PT1H for "
 					 "--lifetime, not '%s'",
@@ -123,7 +123,7 @@ static const char *const *place_words(struct plan *plan, const char *how,
 	if (target->promotable)
 		argv[n++] = "--master";
 	if (lifetime != NULL)
-		argv[n++] = lifetime;
+		argv[n++] = option_word(plan, "lifetime", lifetime);
 	return argv;
 }
 
@@ -135,6 +135,8 @@ static struct step *place_step(struct plan *plan, const char *text,
 	struct step_change change = constraint_change(left);
 	struct step *step = plan_tool(plan, text, "crm_resource", NULL);
 	change.expires = lifetime != NULL;
+	change.lifetime = lifetime;
+	change.as_xml = false;
 	plan_set_change(step, &change, plan->arena);
 	step->argv = place_words(plan, change.kind == CHANGE_BAN ? "--ban" : "--move", target,
 				 left->node, lifetime);
@@ -685,6 +687,8 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 		node == NULL ? plan_tool(plan, text, "crm_resource", "--clear", resource, NULL)
 			     : plan_tool(plan, text, "crm_resource", "--clear", resource,
 					 option_word(plan, "node", node), NULL);
+	step->call = (struct step_call){ STEP_CALL_CLEAR, arena_strdup(plan->arena, id),
+					 arena_strdup(plan->arena, node) };
 	if (clear_each(input, plan, id, node, step) == 0)
 		plan->steps.count--;
 	clear_each(input, plan, id, node, NULL);

@@ -56,6 +56,7 @@ struct other_way {
 struct step {
 	enum step_kind kind;
 	struct step_change change; /* set by plan_set_change() */
+	struct step_call call; /* its strings are the plan's */
 	const char *
 		text; /* an imperative: "put node1 in standby"; plan_step_text() adds the HAProxy */
 	const char *

@@ -333,9 +333,9 @@ static void note_probes(const struct cluster *cluster, struct plan *plan, const 
 }
 
 /* One run of crm_resource that forgets history: of a resource or all, on a node or every one. */
-static void forget(struct plan *plan, const char *how, const char *id, const char *node)
+static void forget(struct plan *plan, enum step_call_kind kind, const char *id, const char *node)
 {
-	const char *all = strcmp(how, "--cleanup") == 0 ? "failed resources" : "all resources";
+	const char *all = kind == STEP_CALL_CLEANUP ? "failed resources" : "all resources";
 	const char *what = id == NULL ? all : id;
 	const char *text =
 		node == NULL
@@ -346,7 +346,7 @@ static void forget(struct plan *plan, const char *how, const char *id, const cha
 	const char **argv = arena_array(plan->arena, 5, sizeof(*argv));
 	size_t n = 0;
 	argv[n++] = "crm_resource";
-	argv[n++] = how;
+	argv[n++] = kind == STEP_CALL_CLEANUP ? "--cleanup" : "--refresh";
 	if (id != NULL)
 		argv[n++] = option_word(plan, "resource", id);
 	if (node != NULL)
@@ -356,6 +356,7 @@ static void forget(struct plan *plan, const char *how, const char *id, const cha
 	step->trial = TRIAL_FORGET;
 	step->trial_resource = id;
 	step->trial_node = arena_strdup(plan->arena, node);
+	step->call = (struct step_call){ kind, id, step->trial_node };
 	const struct condition gone = { .kind = CONDITION_NO_FAILURE,
 					.name = id,
 					.place = step->trial_node };
@@ -380,7 +381,8 @@ static bool can_forget(const struct command_input *input, struct error *err)
 	       (node == NULL || lookup_node(input->cluster, node, err) != NULL);
 }
 
-static bool plan_forget(const struct command_input *input, struct plan *plan, const char *how)
+static bool plan_forget(const struct command_input *input, struct plan *plan,
+			enum step_call_kind kind)
 {
 	const char *id = NULL;
 	const char *whole = NULL;
@@ -395,19 +397,19 @@ static bool plan_forget(const struct command_input *input, struct plan *plan, co
 		whole = input->cluster->resources[index].pcmk->id;
 	}
 	plan->summary = arena_printf(plan->arena, "%s %s%s%s",
-				     strcmp(how, "--cleanup") == 0 ? "clean up" : "refresh",
+				     kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
 				     id == NULL ? "all resources" : id, node == NULL ? "" : " on ",
 				     node == NULL ? "" : node);
-	if (strcmp(how, "--cleanup") == 0)
+	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
-	forget(plan, how, id, node);
+	forget(plan, kind, id, node);
 	return true;
 }
 
 static bool plan_cleanup(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
-	return plan_forget(input, plan, "--cleanup");
+	return plan_forget(input, plan, STEP_CALL_CLEANUP);
 }
 
 static bool can_node_cleanup(const struct command_input *input, struct error *err)
@@ -426,14 +428,14 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
 	plan->summary = arena_printf(plan->arena, "clean up all failures on %s", node);
-	forget(plan, "--cleanup", NULL, node);
+	forget(plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
 }
 
 static bool plan_refresh(const struct command_input *input, struct plan *plan,
 			 UNUSED struct error *err)
 {
-	return plan_forget(input, plan, "--refresh");
+	return plan_forget(input, plan, STEP_CALL_REFRESH);
 }
 
 /* The next history, at `at` or after it, with failures of this resource that count, on a node (NULL: on any); NULL: no
@@ -486,7 +488,8 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 			plan_note_add(plan, "%s: fail count %d on %s%s", h->resource, h->fail_count,
 				      h->node, lag);
 		if (reset)
-			forget(plan, "--cleanup", arena_strdup(plan->arena, h->resource), h->node);
+			forget(plan, STEP_CALL_CLEANUP, arena_strdup(plan->arena, h->resource),
+			       h->node);
 	}
 	if (reset)
 		note_whole(cluster, plan, named);

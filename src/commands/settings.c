@@ -165,7 +165,9 @@ struct step *settings_set_property(const struct command_input *input, struct pla
 void settings_delete_transient(struct plan *plan, const char *text, const char *node,
 			       const char *name, const char *earlier)
 {
-	struct step_change change = { .kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name };
+	struct step_change change = {
+		.kind = CHANGE_NODE_ATTRIBUTE, .thing = node, .name = name, .transient = true
+	};
 	const char *node_word = option_word(plan, "node", node);
 	const char *name_word = option_word(plan, "name", name);
 	struct step *step = plan_tool(plan, text, "crm_attribute", node_word, name_word, "--delete",

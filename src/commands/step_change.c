@@ -27,6 +27,7 @@ struct step_change step_change_copy(const struct step_change *change, struct are
 	copy.thing = arena_strdup(arena, change->thing);
 	copy.name = arena_strdup(arena, change->name);
 	copy.value = arena_strdup(arena, change->value);
+	copy.lifetime = arena_strdup(arena, change->lifetime);
 	struct cib_pair *pairs = arena_array(arena, change->attributes.count, sizeof(*pairs));
 	for (size_t i = 0; i < change->attributes.count; i++) {
 		pairs[i].name = arena_strdup(arena, change->attributes.items[i].name);

@@ -42,10 +42,31 @@ struct step_change {
 	bool on;
 	bool promoted; /* PREFER, BAN: applies to the Promoted role only */
 	bool expires; /* PREFER, BAN: has a lifetime, which may be over */
+	const char *lifetime; /* … which begins now, in ISO 8601; or NULL */
+	bool as_xml; /* PREFER, BAN: written as XML, whose score and rules may not be those of a move or ban */
+	bool transient; /* NODE_ATTRIBUTE: it is in the status, until the node leaves */
 	enum hap_state state;
 	int64_t weight;
 	struct cib_pairs attributes; /* OPERATION: name, interval, timeout … */
 	bool nested; /* OPERATION: it also has sets of attributes, such as OCF_CHECK_LEVEL, which stay */
+};
+
+/* What a step with CHANGE_OTHER asks Pacemaker to do. */
+enum step_call_kind {
+	STEP_CALL_NONE = 0,
+	STEP_CALL_CLEANUP,
+	STEP_CALL_REFRESH,
+	STEP_CALL_CLEAR, /* remove the move and ban constraints */
+	STEP_CALL_REBOOT,
+	STEP_CALL_POWER_OFF,
+	STEP_CALL_CONFIRM, /* take the node as fenced */
+	STEP_CALL_FENCING_CLEANUP,
+};
+
+struct step_call {
+	enum step_call_kind kind;
+	const char *resource; /* NULL: all, or none */
+	const char *node; /* NULL: all */
 };
 
 /* A copy whose strings live in `arena`. */

@@ -23,6 +23,7 @@ enum {
 	FOR_WALL = 1 << 7,
 	FOR_EVENTS = 1 << 8,
 	FOR_SERVE = 1 << 9,
+	FOR_UNDO = 1 << 10,
 	FOR_RECORD = 1 << 12,
 	FOR_REPORT = 1 << 13,
 	FOR_HANDOVER = 1 << 16,
@@ -34,7 +35,8 @@ enum {
 	FOR_EXPLAIN = 1 << 20,
 	FOR_CONFIG = 1 << 24,
 	FOR_SCREEN = FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_WALL | FOR_REPLAY,
-	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_DO | FOR_JOB | FOR_WALL |
+	FOR_ACTION = FOR_DO | FOR_UNDO,
+	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_ACTION | FOR_JOB | FOR_WALL |
 		   FOR_EVENTS | FOR_SERVE,
 	FOR_READING = FOR_LIVE | FOR_ACK | FOR_RECORD | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT |
 		      FOR_REVIEW | FOR_CONFIG,
@@ -57,6 +59,10 @@ enum option_type {
  * another subcommand has a row for each, with the same name. The argument of a CHOICE lists its values; an argument in brackets
  * may be left out, and is then "". A default of NULL means that nothing is set. */
 #define OPTIONS(X) \
+	X(OPT_HOST, "host", OPTION_SOURCE, "HOST,…", FOR_READING | FOR_REHEARSE, false, NULL, \
+	  "read the cluster on these hosts over ssh: Pacemaker, corosync and every HAProxy, " \
+	  "found " \
+	  "as auto finds them locally") \
 	X(OPT_PACEMAKER, "pacemaker", OPTION_SOURCE, "SPEC", FOR_READING | FOR_REHEARSE, false, \
 	  "auto", \
 	  "Pacemaker status source: auto, off, local, ssh:HOST[,HOST]…, file:PATH, cib:PATH or " \
@@ -100,8 +106,12 @@ enum option_type {
 	  "and ack: 10s)") \
 	X(OPT_THEME, "theme", OPTION_TEXT, "NAME", FOR_SCREEN, true, "default", \
 	  "color theme: a theme name or the path to a theme file") \
-	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, FOR_SCREEN | FOR_DO | FOR_JOB, true, \
-	  "no", "never make changes to the cluster") \
+	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, FOR_SCREEN | FOR_ACTION | FOR_JOB, \
+	  true, "no", "never make changes to the cluster") \
+	X(OPT_DIALECT, "dialect", OPTION_CHOICE, "auto|pcs|crm|pacemaker", \
+	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_JOB, true, "auto", \
+	  "show commands as pcs, crmsh or Pacemaker's tools take them; auto uses the shell that " \
+	  "is installed on the nodes") \
 	X(OPT_ASCII, "ascii", OPTION_SWITCH, NULL, \
 	  FOR_LIVE | FOR_DEMO | FOR_REHEARSE | FOR_REPLAY, true, "no", \
 	  "draw with ASCII characters only") \
@@ -138,18 +148,23 @@ enum option_type {
 	X(OPT_SNAPSHOT_FORMAT, "format", OPTION_CHOICE, FORMAT_CHOICES(SNAPSHOT_FORMATS), \
 	  FOR_SNAPSHOT, false, "text", "output format") \
 	X(OPT_CHECK_FORMAT, "format", OPTION_CHOICE, "text|json", \
-	  FOR_CONFIG | FOR_CHECK | FOR_DO | FOR_JOB, false, "text", "output format") \
+	  FOR_CONFIG | FOR_CHECK | FOR_ACTION | FOR_JOB, false, "text", "output format") \
 	X(OPT_TABLE, "table", OPTION_TEXT, "NAME", FOR_SNAPSHOT | FOR_REPORT, false, NULL, \
 	  "table to print in single-table formats: nodes, resources, problems, servers and " \
 	  "others for snapshot; availability or interruptions for report") \
 	X(OPT_SINCE, "since", OPTION_TEXT, "TIME", \
 	  FOR_EVENTS | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT, false, NULL, \
-	  "start of the period: a duration (2h) or a time (2026-12-20T08:00:00Z, 08:00)") \
+	  "start of the period: a duration (2h) or a time (2026-12-20T08:00:00Z, 08:00, " \
+	  "yesterday)") \
 	X(OPT_HOSTS, "hosts", OPTION_TEXT, "HOST,…", FOR_EVENTS | FOR_INCIDENT | FOR_REVIEW, \
 	  false, NULL, \
 	  "additional nodes to query over ssh, besides those in the source and the configuration") \
 	X(OPT_UNTIL, "until", OPTION_TEXT, "TIME", FOR_EVENTS | FOR_REPORT, false, NULL, \
 	  "end of the period: a duration or a time") \
+	X(OPT_RESOURCE, "resource", OPTION_TEXT, "RESOURCE", FOR_EVENTS | FOR_INCIDENT, false, \
+	  NULL, "show only what involves this resource, group or clone") \
+	X(OPT_NODE, "node", OPTION_TEXT, "NODE", FOR_EVENTS | FOR_INCIDENT, false, NULL, \
+	  "show only what involves this node") \
 	X(OPT_OUTPUT, "output", OPTION_PATH, "FILE", FOR_SNAPSHOT, false, NULL, \
 	  "write the report to this file instead of standard output") \
 	X(OPT_ONLY, "only", OPTION_TEXT, "CODE,…", FOR_CHECK, false, NULL, \
@@ -166,11 +181,11 @@ enum option_type {
 	  "also warn if holter review has findings; intended for a daily check") \
 	X(OPT_STATE, "state", OPTION_PATH, "FILE", FOR_CHECK, false, NULL, \
 	  "file that keeps samples between runs; some problems cannot be detected without it") \
-	X(OPT_PREVIEW, "preview", OPTION_SWITCH, NULL, FOR_DO | FOR_JOB, false, "no", \
+	X(OPT_PREVIEW, "preview", OPTION_SWITCH, NULL, FOR_ACTION | FOR_JOB, false, "no", \
 	  "show the steps and their effects without running them") \
-	X(OPT_AT_MOST, "at-most", OPTION_DURATION, "DURATION", FOR_DO, false, NULL, \
+	X(OPT_AT_MOST, "at-most", OPTION_DURATION, "DURATION", FOR_ACTION, false, NULL, \
 	  "refuse if a service could be down for longer than this") \
-	X(OPT_YES, "yes", OPTION_TEXT, "[TARGET]", FOR_DO, false, NULL, \
+	X(OPT_YES, "yes", OPTION_TEXT, "[TARGET]", FOR_ACTION, false, NULL, \
 	  "do not prompt; a command that can destroy data requires the target's name") \
 	X(OPT_JOB_YES, "yes", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "start the job without prompting; it stops where an operator has to decide") \
@@ -181,7 +196,7 @@ enum option_type {
 	  "for patch: do not expect the nodes to reboot") \
 	X(OPT_SKIP, "skip", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "for resume: treat the stage where the job stopped as done and continue with the next") \
-	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_DO, false, "60s", \
+	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_ACTION, false, "60s", \
 	  "how long to wait for the expected outcome") \
 	X(OPT_LIFETIME, "lifetime", OPTION_TEXT, "DURATION", FOR_DO, false, NULL, \
 	  "for move and ban: let the constraint expire after this time") \
@@ -217,6 +232,8 @@ enum option_type {
 	  "who is acknowledging the problem (default: your user name)") \
 	X(OPT_REASON, "reason", OPTION_TEXT, "TEXT", FOR_ACK, false, NULL, \
 	  "a note, shown with the acknowledgement and in later reviews") \
+	X(OPT_LIST, "list", OPTION_SWITCH, NULL, FOR_ACK, false, "no", \
+	  "list the acknowledged problems and the accepted findings") \
 	X(OPT_SEED, "seed", OPTION_NUMBER, "N", FOR_DEMO, false, "1", \
 	  "random seed for the demo; the same seed produces the same events") \
 	X(OPT_EVENT_EVERY, "event-every", OPTION_DURATION, "DURATION", FOR_DEMO, false, "30s", \
@@ -298,6 +315,8 @@ enum cluster_option_type {
 
 /* X(enumerator, name, type, default, help). A default of NULL means that nothing is set. */
 #define CLUSTER_OPTIONS(X) \
+	X(CLUSTER_HOST, "host", CLUSTER_LIST, NULL, \
+	  "hosts on which to find the sources over ssh; same as --host") \
 	X(CLUSTER_PACEMAKER, "pacemaker", CLUSTER_TEXT, "auto", \
 	  "Pacemaker status source; same as --pacemaker") \
 	X(CLUSTER_COROSYNC, "corosync", CLUSTER_TEXT, "auto", \

@@ -56,8 +56,9 @@ static bool settings_on_option(void *user, enum option_id id, const char *value,
 {
 	struct command_line *line = user;
 	value = settings_expand(id, value, line->arena);
-	/* Repeated options with lists of problems are joined. */
-	bool list = id == OPT_ONLY || id == OPT_IGNORE || id == OPT_WARNING || id == OPT_CRITICAL;
+	/* Repeated options with lists are joined. */
+	bool list = id == OPT_ONLY || id == OPT_IGNORE || id == OPT_WARNING || id == OPT_CRITICAL ||
+		    id == OPT_HOST;
 	if (list && line->values[id] != NULL)
 		value = arena_printf(line->arena, "%s,%s", line->values[id], value);
 	line->values[id] = value;
@@ -174,9 +175,11 @@ static bool settings_unnamed_cluster(const struct settings *settings,
 				     struct error *err)
 {
 	struct cluster_config *config = arena_alloc(settings->arena, sizeof(*config));
-	const char **texts = arena_array(settings->arena, 2, sizeof(*texts));
+	const char **texts = arena_array(settings->arena, 3, sizeof(*texts));
 	texts[0] = line->values[OPT_PACEMAKER];
 	texts[1] = line->values[OPT_COROSYNC];
+	texts[2] = line->values[OPT_HOST];
+	config->values[CLUSTER_HOST] = settings_from_line(&texts[2], texts[2] != NULL);
 	config->values[CLUSTER_PACEMAKER] = settings_from_line(&texts[0], texts[0] != NULL);
 	config->values[CLUSTER_COROSYNC] = settings_from_line(&texts[1], texts[1] != NULL);
 	config->values[CLUSTER_HAPROXY] =
@@ -213,7 +216,8 @@ static bool settings_choose_clusters(struct settings *settings, unsigned command
 				     const struct files *files, const struct command_line *line,
 				     struct error *err)
 {
-	const bool sources = line->values[OPT_PACEMAKER] != NULL ||
+	const bool sources = line->values[OPT_HOST] != NULL ||
+			     line->values[OPT_PACEMAKER] != NULL ||
 			     line->values[OPT_COROSYNC] != NULL || line->haproxy.count > 0;
 	const bool lists = (option_row(OPT_TARGETS)->commands & command) != 0;
 	const struct choice choice = {
@@ -385,6 +389,7 @@ static size_t settings_max_words(unsigned command)
 	case FOR_REHEARSE:
 	case FOR_EVENTS:
 	case FOR_REPORT:
+	case FOR_HANDOVER:
 	case FOR_REVIEW:
 	case FOR_REPLAY: return 1;
 	case FOR_CONFIG:
@@ -395,6 +400,20 @@ static size_t settings_max_words(unsigned command)
 	case FOR_DO: return SETTINGS_WORDS_MAX;
 	default: return 0;
 	}
+}
+
+/* The dialect is also a matter of personal habit, like $EDITOR. */
+static bool settings_read_environment(struct settings *settings, struct error *err)
+{
+	static const char name[] = "HOLTER_DIALECT";
+	const char *value = getenv(name);
+	if (value == NULL || value[0] == '\0' ||
+	    (option_row(OPT_DIALECT)->commands & settings->command) == 0)
+		return true;
+	if (!option_check(OPT_DIALECT, value, err))
+		return error_prefix(err, "%s", name);
+	settings_set_value(settings, OPT_DIALECT, value, name);
+	return true;
 }
 
 bool settings_load(struct settings *settings, unsigned command, int argc, char **argv,
@@ -439,6 +458,8 @@ bool settings_load(struct settings *settings, unsigned command, int argc, char *
 		settings_add_commands(settings, file);
 		settings_add_jobs(settings, file);
 	}
+	if (!settings_read_environment(settings, err))
+		return false;
 	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
 		if (line.values[id] != NULL)
 			settings_set_value(settings, id, line.values[id], LINE_ORIGIN);
@@ -589,8 +610,9 @@ static const char *settings_unset_value(const struct cluster_settings *cluster,
 					enum cluster_option_id id)
 {
 	switch (id) {
-	case CLUSTER_PACEMAKER: return cluster->pacemaker.spec;
-	case CLUSTER_COROSYNC: return cluster->corosync.spec;
+	case CLUSTER_PACEMAKER:
+		return cluster->pacemaker.surveyed ? "auto" : cluster->pacemaker.spec;
+	case CLUSTER_COROSYNC: return cluster->corosync.surveyed ? "auto" : cluster->corosync.spec;
 	case CLUSTER_HAPROXY: return cluster->haproxy[0].spec;
 	default: return cluster_option_row(id)->fallback;
 	}

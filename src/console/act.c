@@ -417,6 +417,7 @@ struct console_actions *act_new(struct display *display, struct screen *screen,
 		.may = may,
 		.under_way = tell_under_way,
 		.press = press,
+		.translate = next_step_translate,
 		.user = act,
 	};
 	act_verbs_new(act);

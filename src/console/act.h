@@ -39,6 +39,10 @@ bool act_may_quit(struct console_actions *act, const struct world *world);
 bool next_step_exists(const struct console_actions *act, const struct world *world,
 		      const struct subject *selected);
 
+/* The next command of a problem in the site's dialect: actor.translate. */
+const char *next_step_translate(void *user, const struct world *world,
+				const struct problem *problem, struct arena *arena);
+
 /* Runs that step, or reports why it cannot. */
 void next_step_begin(struct console_actions *act, const struct world *world,
 		     const struct subject *selected);

@@ -118,8 +118,8 @@ static bool action_dialog_has_arrived(const struct act_dialog *d)
 {
 	return d->task->stage == TASK_OVER && d->good && d->task->input.command != NULL &&
 	       strcmp(d->task->input.command->name, "move") == 0 &&
-	       d->task->input.target_count < 2 && d->task->input.lifetime == NULL && !d->forbidden &&
-	       action_dialog_has_left_constraint(d->task);
+	       d->task->input.target_count < 2 && d->task->input.lifetime == NULL &&
+	       !d->forbidden && action_dialog_has_left_constraint(d->task);
 }
 
 /* Whether the preview knows a command that does the same to this one thing and interrupts less. */

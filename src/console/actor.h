@@ -14,7 +14,9 @@
 #include "ui/binding.h"
 #include "ui/key.h"
 
+struct arena;
 struct palette_verb;
+struct problem;
 struct screen;
 
 struct actor {
@@ -31,6 +33,9 @@ struct actor {
 	/* Called for a key that is no action's, with the same things. Returns false if it means nothing. May be NULL. */
 	bool (*press)(void *user, struct screen *screen, const struct world *world,
 		      const struct key *key, const struct subject *subjects, size_t count);
+	/* The next command of a problem in the site's dialect, in the arena; NULL: it has no equivalent. May be NULL. */
+	const char *(*translate)(void *user, const struct world *world,
+				 const struct problem *problem, struct arena *arena);
 	const struct palette_verb *verbs; /* added to those of the screen */
 	size_t verb_count;
 	void *user;

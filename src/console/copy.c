@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/mem.h"
+#include "console/actor.h"
 #include "console/screen_state.h"
 #include "model/problem.h"
 #include "tables/finding.h"
@@ -18,6 +19,16 @@ static void copy_request_text(struct screen *screen, const char *text)
 	free(screen->wanted_text);
 	screen->wanted_text = xstrdup(text);
 	screen->wanted = SCREEN_COPY;
+}
+
+static const char *copy_command_text(const struct screen *screen, const struct world *world,
+				     const struct problem *problem, struct arena *arena)
+{
+	const struct actor *actor = screen->actor;
+	const char *text = NULL;
+	if (actor != NULL && actor->translate != NULL)
+		text = actor->translate(actor->user, world, problem, arena);
+	return text != NULL ? text : finding_command(problem, arena);
 }
 
 void copy_screen(struct screen *screen, const struct world *world, bool command)
@@ -43,7 +54,7 @@ void copy_screen(struct screen *screen, const struct world *world, bool command)
 	}
 	struct arena *arena = arena_new();
 	if (command) {
-		const char *text = finding_command(problem, arena);
+		const char *text = copy_command_text(screen, world, problem, arena);
 		copy_request_text(screen, text);
 		screen_message(screen, "copied: %s", text);
 	} else {

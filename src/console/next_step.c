@@ -11,10 +11,12 @@
 #include <string.h>
 
 #include "actions/look.h"
+#include "actions/request.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "collectors/source.h"
@@ -282,10 +284,12 @@ static void next_step_run_tool(struct console_actions *act, const struct world *
 }
 
 /* Opens the preview of an operator command. */
-static void next_step_preview(struct console_actions *act, const struct world *world,
-			      const struct next_step *step, struct arena *arena, struct error *err)
+#define WORDS_MAX (COMMAND_ARGUMENTS_MAX + 2)
+
+/* Writes the operator command that does the same as a tool, and its arguments. Returns the number of words. */
+static size_t next_step_words(const struct next_step *step, const char *words[static WORDS_MAX],
+			      struct arena *arena)
 {
-	const char *words[COMMAND_ARGUMENTS_MAX + 2] = { "" };
 	size_t count = 0;
 	char *rest = arena_strdup(arena, step->command);
 	for (char *word; (word = strsep(&rest, " ")) != NULL;)
@@ -295,6 +299,54 @@ static void next_step_preview(struct console_actions *act, const struct world *w
 	/* A command on a node without other names is about that node. */
 	if (step->node != NULL && step->value_count == 0)
 		words[count++] = step->node;
+	return count;
+}
+
+/* Finds the operator command of a next step. False if it has none. */
+static bool next_step_input(const struct next_step *step, struct command_input *input,
+			    struct arena *arena)
+{
+	struct error err;
+	const char *known[WORDS_MAX] = { "" };
+	const char *const *words = known;
+	size_t count = 0;
+	if (step->command != NULL) {
+		count = next_step_words(step, known, arena);
+	} else if (same_text(step->argv[1], "do")) {
+		words = step->argv + 2;
+		while (words[count] != NULL)
+			count++;
+	}
+	const struct command *command = count == 0 ? NULL : command_find(words[0], &err);
+	return command != NULL && command_read(command, words + 1, count - 1, input, &err);
+}
+
+const char *next_step_translate(void *user, const struct world *world,
+				const struct problem *problem, struct arena *arena)
+{
+	const struct console_actions *act = user;
+	const struct equivalents in =
+		action_equivalents(display_engine(act->display, world->current));
+	struct command_input input = { .cluster = in.cluster, .now_ms = world->now_ms };
+	struct next_step step;
+	struct error err;
+	if (in.dialect == DIALECT_PACEMAKER || in.cluster == NULL ||
+	    !next_step_read(problem, &step, arena, &err) || !next_step_input(&step, &input, arena))
+		return NULL;
+	struct plan *plan = command_plan(&input, &err);
+	const char *line = NULL;
+	/* A pasted equivalent would skip the confirmation that guards against data loss. */
+	if (plan != NULL && plan->risk != RISK_DATA)
+		line = arena_strdup(arena, equivalent_line(&in, plan));
+	plan_free(plan);
+	return line;
+}
+
+static void next_step_preview(struct console_actions *act, const struct world *world,
+			      const struct next_step *step, struct arena *arena, struct error *err)
+{
+	const char *words[WORDS_MAX] = { "" };
+	size_t count = next_step_words(step, words, arena);
 	const struct command *command = command_find(words[0], err);
 	if (command != NULL)
 		action_dialog_begin(act, world, command, words + 1, count - 1, NULL, 0, err);

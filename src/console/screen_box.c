@@ -105,7 +105,8 @@ static size_t dialog_layer_keys(const void *state, struct chrome_key keys[static
 	const struct page *page = &dialog->page;
 	struct chrome_key *end = keys;
 	if (dialog_word(dialog) != NULL)
-		end = add_key(end, KEY_RETURN, dialog_is_confirmed(dialog) ? "confirm" : "continue");
+		end = add_key(end, KEY_RETURN,
+			      dialog_is_confirmed(dialog) ? "confirm" : "continue");
 	else if (dialog_can_press(dialog, dialog->focus))
 		end = add_key(end, KEY_RETURN, dialog->buttons[dialog->focus].label);
 	if (dialog->button_count + dialog->word_count > 1)

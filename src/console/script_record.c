@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "actions/request.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
@@ -48,7 +49,9 @@ void console_script_add(struct console_script *script, const struct engine *engi
 		target.socket =
 			arena_printf(arena, "%s:%s", source->kind == SOURCE_TCP ? "tcp" : "unix",
 				     source->target);
-	script_add(text_of(script), step, &target);
+	const struct equivalents in = action_equivalents(engine);
+	const struct step shown = equivalent_step(&in, step, arena);
+	script_add(text_of(script), &shown, &target);
 	arena_free(arena);
 }
 

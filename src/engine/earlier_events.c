@@ -364,8 +364,9 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 	const char **hosts = argv + 1;
 	for (size_t i = 0; i < cluster->haproxy_count; i++) {
 		const struct source *source = &cluster->haproxy[i];
-		if (source->kind == SOURCE_AUTO || source->kind == SOURCE_UNIX ||
-		    source->kind == SOURCE_TCP || source->kind == SOURCE_SSH)
+		if ((source->kind == SOURCE_AUTO && !source->surveyed) ||
+		    source->kind == SOURCE_UNIX || source->kind == SOURCE_TCP ||
+		    source->kind == SOURCE_SSH)
 			*hosts++ = arena_printf(arena, "--haproxy=%s", source->spec);
 	}
 	if (hosts == argv + 1)

@@ -24,6 +24,7 @@
 #include "engine/node_hosts.h"
 #include "engine/poller.h"
 #include "engine/probes.h"
+#include "engine/survey.h"
 #include "following/follower.h"
 #include "io/timer.h"
 #include "model/day.h"
@@ -65,6 +66,7 @@ struct engine {
 	struct services_asked *services; /* NULL: not needed */
 	struct opinions *tools; /* NULL: the nodes cannot be queried */
 	struct mounts_asked *mounts; /* NULL: not needed, or the nodes cannot be queried */
+	struct survey *survey; /* NULL: the cluster is followed */
 	bool asks_loss; /* there is a node_loss_follow_up */
 
 	uint64_t seq;
@@ -250,6 +252,28 @@ static void engine_add_mounts(struct engine *engine, const struct source *pacema
 		engine_add_follow_up(engine, &mounts_follow_up, engine->mounts);
 }
 
+/* The index for a new poller: that of the placeholder that a survey has put there under this name, or the end. */
+static size_t engine_find_slot(const struct engine *engine, const struct source *source)
+{
+	for (size_t i = 0; source->surveyed && i < engine->pollers.count; i++) {
+		const struct source *known = poller_get_source(engine_poller(engine, i));
+		if (known->surveyed && known->kind == SOURCE_OFF &&
+		    same_text(known->name, source->name))
+			return i;
+	}
+	return engine->pollers.count;
+}
+
+static void engine_set_poller(struct engine *engine, size_t index, struct poller *poller)
+{
+	if (index == engine->pollers.count) {
+		VEC_PUSH(&engine->pollers, struct poller *, poller);
+		return;
+	}
+	poller_free(engine_poller(engine, index));
+	((struct poller **)engine->pollers.items)[index] = poller;
+}
+
 static struct poller *engine_add_poller(struct engine *engine, const struct discovered *found)
 {
 	struct discovered gated = *found;
@@ -262,7 +286,7 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 	if (item->source.section == SECTION_PACEMAKER && !item->expected)
 		cib_poller_init(&engine->cib, &item->source, &engine->poller_options);
 	struct poller *poller = poller_new(item, &engine->poller_options);
-	const size_t index = engine->pollers.count;
+	const size_t index = engine_find_slot(engine, &item->source);
 	node_hosts_follow(engine->poller_options.gate, poller_get_source(poller));
 	if (engine->network != NULL) {
 		haproxy_asked_add(engine->server_states, index, &item->source);
@@ -272,7 +296,7 @@ static struct poller *engine_add_poller(struct engine *engine, const struct disc
 		certificate_ends_add(engine->certificate_ends, index, &item->source);
 	if (engine->tables != NULL)
 		haproxy_asked_add(engine->tables, index, &item->source);
-	VEC_PUSH(&engine->pollers, struct poller *, poller);
+	engine_set_poller(engine, index, poller);
 	if (item->source.section == SECTION_PACEMAKER)
 		cib_poller_set_status(&engine->cib, poller, &engine->poller_options);
 	if (item->source.cib != NULL)
@@ -357,6 +381,44 @@ static void engine_add_network(struct engine *engine, const struct discovery *di
 		engine_add_follow_up(engine, &probes_follow_up, probes);
 }
 
+static void engine_on_survey_found(void *user, const struct discovered *item)
+{
+	struct engine *engine = user;
+	poller_read(engine_add_poller(engine, item));
+	engine_poller_changed(engine);
+}
+
+static void engine_on_survey_absent(void *user, enum section_kind section, const char *reason)
+{
+	struct engine *engine = user;
+	if (section == SECTION_PACEMAKER) {
+		notifier_free(engine->notifier);
+		engine->notifier = NULL;
+		poller_turn_off(engine->cib.poller, reason);
+	}
+	for (size_t i = 0; i < engine->pollers.count; i++) {
+		if (poller_get_source(engine_poller(engine, i))->section == section)
+			poller_turn_off(engine_poller(engine, i), reason);
+	}
+}
+
+static void engine_add_survey(struct engine *engine)
+{
+	const struct survey_options options = {
+		.cluster = engine->settings,
+		.finds_dialect = engine->options.acts && engine->options.dialect == DIALECT_AUTO,
+		.found = engine_on_survey_found,
+		.absent = engine_on_survey_absent,
+		.user = engine,
+	};
+	size_t count;
+	engine->survey = survey_new(&options, &engine->poller_options);
+	engine_add_follow_up(engine, &survey_follow_up, engine->survey);
+	const struct discovered *placeholders = survey_placeholders(engine->survey, &count);
+	for (size_t i = 0; i < count; i++)
+		engine_add_poller(engine, &placeholders[i]);
+}
+
 static void engine_add_sources(struct engine *engine, const struct discovery *discovery)
 {
 	const struct engine_options *options = &engine->options;
@@ -375,6 +437,7 @@ static void engine_add_sources(struct engine *engine, const struct discovery *di
 	}
 	for (size_t i = 0; i < discovery->count; i++)
 		engine_add_poller(engine, &discovery->items[i]);
+	engine_add_survey(engine);
 	bool here = engine_is_asked_here(discovery);
 	if (!options->once && !engine_is_tapped(engine))
 		engine_add_follow_up(engine, &opinions_follow_up,
@@ -436,6 +499,7 @@ void engine_free(struct engine *engine)
 	notifier_free(engine->notifier);
 	for (size_t i = 0; i < engine->pollers.count; i++)
 		poller_free(engine_poller(engine, i));
+	survey_free(engine->survey);
 	node_hosts_free(engine->poller_options.gate);
 	timer_stop(&engine->publish_timer);
 	earlier_events_free(engine->earlier);
@@ -610,6 +674,8 @@ static void engine_find_again(struct engine *engine, const struct discovery *dis
 	for (size_t i = 0; i < engine->pollers.count; i++) {
 		const struct source *known = poller_get_source(engine_poller(engine, i));
 		const struct discovered *found = NULL;
+		if (known->surveyed)
+			continue;
 		for (size_t k = 0; k < discovery->count; k++) {
 			const struct source *source = &discovery->items[k].source;
 			if (source->section == known->section &&
@@ -754,6 +820,19 @@ bool engine_has_services(const struct engine *engine)
 void engine_allow_drbd_peers(struct engine *engine)
 {
 	opinions_allow_peers(engine->tools);
+}
+
+bool engine_has_survey(const struct engine *engine)
+{
+	return engine->survey == NULL ||
+	       !survey_follow_up.is_awaited(engine->survey, engine->snapshot);
+}
+
+enum dialect engine_dialect(const struct engine *engine)
+{
+	if (engine->options.dialect != DIALECT_AUTO)
+		return engine->options.dialect;
+	return engine->survey == NULL ? DIALECT_PACEMAKER : survey_dialect(engine->survey);
 }
 
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms)

@@ -13,6 +13,7 @@
 #include <qb/qbloop.h>
 
 #include "config/settings.h"
+#include "dialect/dialect.h"
 #include "engine/discover.h"
 #include "engine/document_hook.h"
 #include "io/io.h"
@@ -34,6 +35,7 @@ struct engine_options {
 	bool exports; /* metrics are written of it: what only these tell is asked besides */
 	bool acts; /* commands are planned by it: what they need is asked besides */
 	bool brief; /* only until one of them is done: what the loss of a node would do interests nobody */
+	enum dialect dialect; /* in which commands are shown; a fleet sets it */
 	bool notes; /* a tap takes what is read, and what listens on the nodes is noted nevertheless */
 	/* Called from the loop when the world of this engine is another: a source's state changed, or a join
 	 * is done. */
@@ -103,6 +105,12 @@ void engine_want_service(struct engine *engine, const char *word);
 
 /* True where each node that a command on a service needs to know of has said what serves there, or failed to. */
 bool engine_has_services(const struct engine *engine);
+
+/* True once the hosts have reported what they have installed (engine/survey.h), or failed to. */
+bool engine_has_survey(const struct engine *engine);
+
+/* The dialect in which to show commands: the chosen one, else that of the nodes. Never DIALECT_AUTO. */
+enum dialect engine_dialect(const struct engine *engine);
 
 /* True once a node's tools (model/node_tools.h) have responded since then, or are no longer worth waiting for. */
 bool engine_has_tools(const struct engine *engine, int64_t since_mono_ms);

@@ -151,6 +151,7 @@ struct fleet *fleet_new(qb_loop_t *loop, struct io *io, const struct settings *s
 	fleet->loop = loop;
 	fleet->io = io;
 	fleet->options = *options;
+	fleet->options.dialect = dialect_parse(settings_text(settings, OPT_DIALECT));
 	fleet->settings = settings;
 	fleet->simulation = simulation;
 	fleet->held_ms = -1;
@@ -282,8 +283,15 @@ size_t fleet_count(const struct fleet *fleet)
 
 const char *fleet_name(const struct fleet *fleet, size_t index)
 {
-	const char *name = fleet->members[index].settings->name;
-	return name == NULL ? "local" : name;
+	return cluster_settings_name(fleet->members[index].settings);
+}
+
+const char *fleet_stored_name(const struct fleet *fleet, const char *name)
+{
+	const struct member *only = &fleet->members[0];
+	if (fleet->count == 1 && strcmp(engine_world(only->engine).name, name) == 0)
+		return cluster_settings_name(only->settings);
+	return name;
 }
 
 const struct cluster_settings *fleet_settings(const struct fleet *fleet, size_t index)
@@ -547,7 +555,7 @@ static bool fleet_uses_ssh(const struct settings *settings)
 		    cluster->corosync.kind == SOURCE_SSH)
 			return true;
 		for (size_t k = 0; k < cluster->haproxy_count; k++) {
-			if (cluster->haproxy[k].kind == SOURCE_SSH)
+			if (cluster->haproxy[k].host_count > 0)
 				return true;
 		}
 	}

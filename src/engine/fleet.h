@@ -45,6 +45,8 @@ void fleet_open(struct fleet *fleet, size_t index, bool open);
  * under which it is kept ("local" where the settings name none). */
 size_t fleet_count(const struct fleet *fleet);
 const char *fleet_name(const struct fleet *fleet, size_t index);
+/* The same for a name that a user sees: a cluster that the settings do not name shows its own. Any other name is returned as it is. */
+const char *fleet_stored_name(const struct fleet *fleet, const char *name);
 /* The engine of a cluster, to act on what it reads. */
 struct engine *fleet_engine(struct fleet *fleet, size_t index);
 /* What was told of a cluster. */

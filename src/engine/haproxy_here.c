@@ -168,6 +168,7 @@ struct instance {
 	struct haproxy_conf *conf;
 	struct vec candidates; /* of struct candidate */
 	size_t files; /* number of files that were read */
+	bool remote; /* on another host: ssh forwards only to paths */
 	const char *unread; /* why a file in its working directory could not be read, or NULL */
 };
 
@@ -294,9 +295,18 @@ static void haproxy_here_open_in_container(const struct instance *in, struct can
 			  !haproxy_here_is_found(in, spec);
 }
 
-static void haproxy_here_read_file(struct instance *in, const char *path)
+/* Parses a line of the configuration file `path`. False if it configures no stats socket. */
+static bool haproxy_here_read_line(struct instance *in, const char *path, const char *line,
+				   struct candidate *out)
 {
 	const char *words[HAPROXY_CONF_WORDS + 1];
+	size_t count = haproxy_conf_line(in->conf, line, words);
+	*out = (struct candidate){ .path = path };
+	return haproxy_here_parse_socket(words, count, in->folder, in->arena, &out->socket);
+}
+
+static void haproxy_here_read_file(struct instance *in, const char *path)
+{
 	char *line = NULL;
 	size_t size = 0;
 	FILE *file = fopen(path, "re");
@@ -314,10 +324,8 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 	}
 	in->files++;
 	while (getline(&line, &size, file) != -1) {
-		struct candidate candidate = { .path = path };
-		size_t count = haproxy_conf_line(in->conf, line, words);
-		if (!haproxy_here_parse_socket(words, count, in->folder, in->arena,
-					       &candidate.socket))
+		struct candidate candidate;
+		if (!haproxy_here_read_line(in, path, line, &candidate))
 			continue;
 		candidate.open = haproxy_here_is_open(in, candidate.socket.spec);
 		haproxy_here_open_in_container(in, &candidate);
@@ -382,8 +390,10 @@ static void haproxy_here_add_best(struct instance *in, const char *process)
 	}
 	if (best == NULL)
 		return;
-	const char *why =
-		best->socket.spec != NULL ? "" : ": it is neither a path nor ADDRESS:PORT";
+	const char *why = "";
+	if (best->socket.spec == NULL)
+		why = in->remote ? ": over ssh it must be a path"
+				 : ": it is neither a path nor ADDRESS:PORT";
 	haproxy_here_add(in, best->socket.spec, best->socket.address,
 			 arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
 				      best->path, why));
@@ -574,4 +584,44 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 	size_t count = found.count;
 	*out = vec_give(&found, sizeof(**out), arena);
 	return count;
+}
+
+static void haproxy_here_read_reported_line(struct instance *in,
+					    const struct haproxy_report *report,
+					    const struct haproxy_report_line *line)
+{
+	struct candidate candidate;
+	if (!haproxy_here_read_line(in, line->file, line->text, &candidate))
+		return;
+	const char *spec = candidate.socket.spec;
+	if (spec != NULL && text_has_prefix(spec, "unix:/"))
+		candidate.open = text_is_among(report->open.items, report->open.count,
+					       spec + strlen("unix:"));
+	else
+		candidate.socket.spec = NULL;
+	if (candidate.open || !in->apart)
+		VEC_PUSH(&in->candidates, struct candidate, candidate);
+}
+
+void haproxy_here_find_reported(const struct haproxy_report *report, struct arena *arena,
+				struct vec *found)
+{
+	struct instance in = { .arena = arena,
+			       .found = found,
+			       .folder = report->folder,
+			       .apart = report->apart,
+			       .remote = true };
+	in.conf = haproxy_conf_new(arena, report->environment.data, report->environment.len);
+	VEC_FOREACH (const struct haproxy_report_line, line, &report->lines)
+		haproxy_here_read_reported_line(&in, report, line);
+	haproxy_here_add_sockets(&in);
+	const char *const *bound = report->bound.items;
+	if (!report->has_files && report->bound.count == 1)
+		haproxy_here_add(&in, arena_printf(arena, "unix:%s", bound[0]), NULL, NULL);
+	else if (report->denied != NULL && !report->apart)
+		VEC_ADD(found, struct haproxy_here, .what = report->denied, .denied = true,
+			.failure = arena_printf(arena, "cannot read %s: %s", report->denied,
+						strerror(EACCES)));
+	haproxy_conf_free(in.conf);
+	vec_done(&in.candidates);
 }

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the HAProxys of this host, and the stats socket of each. */
+/* Finds the HAProxys of a host, and the stats socket of each: of this host in /proc, of another in its report. */
 
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
+
+#include "base/bytes.h"
+#include "base/vec.h"
 
 struct arena;
 
@@ -22,3 +25,24 @@ struct haproxy_here {
  * processes (nbproc), takes one of each. Returns their number, with the array in `arena`. The same socket may occur twice. */
 size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena,
 			 struct haproxy_here **out);
+
+struct haproxy_report_line {
+	const char *file;
+	const char *text;
+};
+
+/* What another host reports of one HAProxy: a process, or the default configuration file. */
+struct haproxy_report {
+	const char *folder; /* where it was started, or NULL */
+	bool apart; /* the process has a mount namespace of its own */
+	bool has_files; /* a configuration file was read */
+	const char *denied; /* a configuration file that the user cannot read, or NULL */
+	struct bytes environment; /* as in /proc/PID/environ; empty: unknown */
+	struct vec lines; /* struct haproxy_report_line: those that can matter for stats sockets */
+	struct vec open; /* const char *: listening sockets that the user may connect to */
+	struct vec bound; /* const char *: those among them that this process has bound */
+};
+
+/* Chooses its sockets by the same rules, and appends a struct haproxy_here for each. Specs are "unix:PATH" on that host. */
+void haproxy_here_find_reported(const struct haproxy_report *report, struct arena *arena,
+				struct vec *found);

@@ -175,9 +175,11 @@ struct poller *poller_new(const struct discovered *item, const struct poller_opt
 	};
 	if (item->reason != NULL)
 		poller_set_reason(poller, item->reason);
+	if (item->denied)
+		poller->status.failure = FAILURE_DENIED;
 	if (item->expected)
 		poller->status.state = FETCH_FAILED;
-	else if (item->source.kind == SOURCE_OFF)
+	else if (item->source.kind == SOURCE_OFF && !item->pending)
 		poller->status.state = FETCH_OFF;
 	return poller;
 }
@@ -635,9 +637,19 @@ static void poller_drop_fetch(struct poller *poller)
 	poller->fetch = NULL;
 }
 
+void poller_turn_off(struct poller *poller, const char *reason)
+{
+	timer_stop(&poller->timer);
+	poller_drop_fetch(poller);
+	poller->source.kind = SOURCE_OFF;
+	poller->status.state = FETCH_OFF;
+	poller_set_reason(poller, reason);
+	poller->options.changed(poller->options.user);
+}
+
 void poller_give_up(struct poller *poller, const char *reason)
 {
-	if (poller->answered || poller->source.kind == SOURCE_OFF)
+	if (poller_is_answered(poller))
 		return;
 	poller_drop_fetch(poller);
 	poller_fail(poller, reason, FAILURE_LATE);
@@ -701,7 +713,8 @@ struct section *poller_beside(const struct poller *poller)
 
 bool poller_is_answered(const struct poller *poller)
 {
-	return poller->answered || poller->source.kind == SOURCE_OFF;
+	return poller->answered ||
+	       (poller->source.kind == SOURCE_OFF && poller->status.state != FETCH_NEVER);
 }
 
 bool poller_is_reading(const struct poller *poller)

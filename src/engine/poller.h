@@ -85,6 +85,9 @@ void poller_start_polling(struct poller *poller, const char *reason);
  * ignore this. */
 void poller_expect(struct poller *poller, const struct discovered *found);
 
+/* Stops reading a source that has turned out not to exist. */
+void poller_turn_off(struct poller *poller, const char *reason);
+
 /* Fails a first reading that is still under way. */
 void poller_give_up(struct poller *poller, const char *reason);
 

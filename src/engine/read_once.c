@@ -141,7 +141,7 @@ static void read_once_on_deadline(void *user)
 static const char *read_once_part_name(const struct read_once *reading, size_t i)
 {
 	static const enum cluster_option_id ids[] = { CLUSTER_PACEMAKER, CLUSTER_COROSYNC,
-						      CLUSTER_HAPROXY };
+						      CLUSTER_HAPROXY, CLUSTER_HOST };
 	const char *name = fleet_name(reading->fleet, i);
 	const struct cluster_config *config =
 		i < reading->settings->cluster_count ? reading->settings->clusters[i].config : NULL;

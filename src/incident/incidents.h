@@ -69,6 +69,7 @@ struct incidents {
 	size_t *of; /* by event: its incident, or INCIDENT_NONE */
 	size_t *next; /* by event: the next one of the same incident, or INCIDENT_NONE */
 	int64_t *back; /* by event: see still_missing_find() */
+	const bool *shown; /* by event: whether reports list it (incident/focus.h); NULL: all */
 	struct account account; /* of outages, by the events and the states */
 	struct vec missed; /* struct outage */
 	struct vec found;

@@ -14,6 +14,8 @@ static bool gate_check(const struct request *request, struct error *err)
 {
 	if (request->gate == NULL)
 		return error_set(err, "refused: no host is known for node %s", request->node);
+	if (request->kind == REQUEST_SOCKET && request->node == NULL)
+		return remote_kind.check(request, err);
 	if (request->kind != REQUEST_COMMAND && request->kind != REQUEST_STREAM)
 		return error_set(err, "only commands can be run on a node");
 	const char *name = request->node != NULL ? request->node : request->host;

@@ -95,6 +95,14 @@ static bool segments_has(const char *folder)
 	return has;
 }
 
+static bool segments_is_same_directory(const char *a, const char *b)
+{
+	struct stat first;
+	struct stat second;
+	return stat(a, &first) == 0 && stat(b, &second) == 0 && first.st_dev == second.st_dev &&
+	       first.st_ino == second.st_ino;
+}
+
 bool segments_find(const char *path, char out[static PATH_MAX])
 {
 	char below[PATH_MAX];
@@ -109,6 +117,9 @@ bool segments_find(const char *path, char out[static PATH_MAX])
 		    snprintf(below, sizeof(below), "%s/%s", path, entry->d_name) >=
 			    (int)sizeof(below) ||
 		    !segments_has(below))
+			continue;
+		/* A cluster's own name may be a link to its recording. */
+		if (found > 0 && segments_is_same_directory(out, below))
 			continue;
 		memcpy(out, below, sizeof(below));
 		found++;

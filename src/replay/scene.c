@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "collectors/cluster_name.h"
 #include "collectors/collector.h"
 #include "collectors/document.h"
 #include "files/decode.h"
@@ -624,4 +625,21 @@ struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq)
 		scene->cib, scene->cib == NULL ? CLOCK_UNKNOWN : scene->cib->taken_wall_ms,
 		scene->cib_error.text[0] != '\0' ? scene->cib_error.text : SCENE_SILENT);
 	return snapshot;
+}
+
+const char *scene_cluster_name(const struct past *past, struct arena *arena)
+{
+	if (past->cluster != NULL || past->until_ms == CLOCK_UNKNOWN)
+		return past->cluster;
+	struct scene *scene = scene_new(past, NULL);
+	scene_go_to(scene, past->until_ms);
+	scene_read(scene);
+	const char *name = NULL;
+	for (size_t i = 0; i < scene->source_count && name == NULL; i++)
+		name = collector_cluster_name(scene->sources[i].section);
+	if (name == NULL)
+		name = collector_cluster_name(scene->cib);
+	name = arena_strdup(arena, name);
+	scene_free(scene);
+	return name;
 }

@@ -97,3 +97,6 @@ void scene_read(struct scene *scene);
 /* Makes a snapshot of the sections that were read, as they were known at that moment. The caller has one reference.
  * `seq` is its number. */
 struct snapshot *scene_snapshot(const struct scene *scene, uint64_t seq);
+
+/* The name of the cluster in a past, in `arena`: the one in the recorder's configuration, else its own at the end. NULL: unknown. */
+const char *scene_cluster_name(const struct past *past, struct arena *arena);

@@ -48,18 +48,22 @@ static void incident_list(struct paper *paper, const struct incident_report *rep
 	const struct incidents *incidents = report->incidents;
 	char words[2 * WORDS_SIZE];
 	char lasted[64];
+	bool any = false;
 	bool unread = incidents->timeline->count == 0 && incidents->timeline->cover_count == 0;
 	paper->title = report->cluster;
 	paper_span(paper, report->from_ms, report->now_ms);
 	paper_part(paper, "Incidents", unread ? "Unknown; see below." : "No incidents found.");
 	for (size_t i = 0; i < incidents->count; i++) {
 		const struct incident *incident = &incidents->items[i];
+		if (!focus_has_incident(&report->focus, incidents, incident))
+			continue;
+		any = true;
 		incident_line(incidents, incident, words, sizeof(words));
 		paper_line(paper, incident->from_ms, "%s: %s",
 			   incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)), words)
 			->mark = severity_event_mark(incident->shown);
 	}
-	if (incidents->count > 0)
+	if (any)
 		paper_more(paper, "For details: holter incident TIME%s%s",
 			   report->path == NULL ? "" : " ", text_or(report->path, ""));
 }
@@ -554,8 +558,11 @@ static void incident_json(struct emitter *e, const void *data)
 	emit_time(e, "to", report->now_ms);
 	emit_open(e, "incidents", '[', false);
 	for (size_t i = 0; i < incidents->count; i++) {
-		if (report->incident == NULL || report->incident == &incidents->items[i])
-			incident_emit(e, report, &incidents->items[i]);
+		const struct incident *incident = &incidents->items[i];
+		if (report->incident == incident ||
+		    (report->incident == NULL &&
+		     focus_has_incident(&report->focus, incidents, incident)))
+			incident_emit(e, report, incident);
 	}
 	emit_close(e);
 	if (report->incident != NULL) {

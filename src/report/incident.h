@@ -12,6 +12,7 @@
 
 #include "base/error.h"
 #include "base/vec.h"
+#include "incident/focus.h"
 
 struct incident;
 struct incidents;
@@ -29,6 +30,7 @@ struct incident_report {
 	bool live; /* now_ms is the present, not the end of saved data */
 	const struct incidents *incidents;
 	const struct incident *incident; /* the one for the page; NULL: the list */
+	struct focus focus; /* of the list */
 	int64_t from_ms; /* start of the list */
 	int64_t now_ms; /* end of the data */
 	struct vec failed; /* struct client_errors of `incident`, if they are recorded */

@@ -59,16 +59,24 @@ static void timeline_put_event(struct paper *paper, const struct timeline *t, si
 	line->follows = follows;
 }
 
-/* Writes the root of a story with a summary of all of it, and below that its other events, in order. */
-static void timeline_put_story(struct paper *paper, const struct timeline *t,
-			       const struct stories *stories, size_t root)
+static bool timeline_is_shown(const struct incidents *incidents, size_t at)
 {
+	return incidents->shown == NULL || incidents->shown[at];
+}
+
+/* Writes the root of a story with a summary of all of it, and below that its other events, in order. */
+static void timeline_put_story(struct paper *paper, const struct incidents *incidents, size_t root)
+{
+	const struct timeline *t = incidents->timeline;
+	const struct stories *stories = &incidents->stories;
 	char words[LINE_SIZE];
 	timeline_put_event(paper, t, root, story_words(t, stories, root, words, sizeof(words)),
 			   false);
 	struct vec lines = story_lines(t, stories, root);
 	VEC_FOREACH (const struct story_line, line, &lines) {
 		const char *text = t->events[line->at].text;
+		if (!timeline_is_shown(incidents, line->at))
+			continue;
 		if (line->times > 1)
 			text = paper_text(paper, "%s, %zu times", text, line->times);
 		timeline_put_event(paper, t, line->at, text, true);
@@ -110,14 +118,14 @@ static void timeline_paper(struct paper *paper, const void *data)
 	char day[64] = "";
 	paper->title = paper->is_text ? NULL : "Events";
 	paper->has_days = true;
-	if (t->count == 0)
-		paper->lead = "No events found.";
+	paper->lead = "No events found.";
 	for (size_t i = 0; i < t->count; i++) {
-		if (stories->roots[i] != i)
+		if (stories->roots[i] != i || !timeline_is_shown(incidents, i))
 			continue;
+		paper->lead = NULL;
 		if (timeline_begins_day(t->events[i].at_ms, day, sizeof(day)))
 			paper_day(paper, day);
-		timeline_put_story(paper, t, stories, i);
+		timeline_put_story(paper, incidents, i);
 	}
 	timeline_put_sources(paper, t);
 }
@@ -209,6 +217,8 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 							  ? NULL
 							  : &incidents->items[incidents->of[i]];
 		char text[LINE_SIZE];
+		if (!timeline_is_shown(incidents, i))
+			continue;
 		grid_row(&grid, severity_event_mark(incident_event_severity(event)));
 		grid_put(&grid, clock_moment(event->at_ms, text));
 		grid_put(&grid, change_kind_name(event->kind));

@@ -19,6 +19,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "config/cluster.h"
 #include "report/html_report.h"
 #include "report/report.h"
 #include "serve/body.h"
@@ -409,6 +410,8 @@ static bool pages_find_cluster(struct pages *pages, const char *name, size_t *in
 		pages->listing = world.listing;
 	}
 	const struct world_cluster *wc = FIND_BY(world.clusters, world.count, name, name);
+	if (wc == NULL && world.count == 1 && cluster_settings_is_unnamed(name))
+		wc = world.clusters;
 	*index = wc == NULL ? world.count : (size_t)(wc - world.clusters);
 	return wc != NULL;
 }

@@ -133,7 +133,7 @@ static const char *streams_path_cluster(const struct streams *streams, const cha
 {
 	const char *name = path + strlen(prefix);
 	if (name[0] != '\0')
-		return name;
+		return fleet_stored_name(streams->fleet, name);
 	if (fleet_count(streams->fleet) != 1)
 		return error_null(why, "this server has several clusters: specify one, as in "
 				       "https://HOST:PORT/CLUSTER");

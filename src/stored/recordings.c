@@ -40,3 +40,17 @@ const char *recordings_find(const struct settings *settings, const char *cluster
 	return error_null(err, "no recording in %s: start one with holter record, or give a PATH",
 			  own);
 }
+
+const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena)
+{
+	struct error unused;
+	char target[sizeof(CLUSTER_UNNAMED) + 1] = "";
+	const char *path = recordings_path(settings, name, arena, &unused);
+	if (path == NULL)
+		return NULL;
+	if (symlink(CLUSTER_UNNAMED, path) == 0)
+		return path;
+	bool is_ours = readlink(path, target, sizeof(target) - 1) > 0 &&
+		       cluster_settings_is_unnamed(target);
+	return is_ours ? path : NULL;
+}

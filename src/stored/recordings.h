@@ -18,3 +18,7 @@ const char *recordings_path(const struct settings *settings, const char *cluster
 /* Returns the recording that exists: the one above, else that of the service. NULL with `err` if there is none. */
 const char *recordings_find(const struct settings *settings, const char *cluster,
 			    struct arena *arena, struct error *err);
+
+/* Makes the recording of the unnamed cluster available under the cluster's own name, by a symbolic link, so that it is also found once
+ * the configuration has that name. Returns the link; NULL if the name is taken by something else, or the link cannot be made. */
+const char *recordings_link(const struct settings *settings, const char *name, struct arena *arena);

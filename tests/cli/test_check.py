@@ -260,7 +260,7 @@ class Check(Case):
             self.assertEqual((result.returncode, result.stderr), (0, ""))
             return result.stdout.splitlines()[1:]
 
-        self.assertEqual(ack("node-unclean:nod3"), ["no such problem is active; active with this code: node-unclean:node3"])
+        self.assertEqual(ack("node-unclean:node2"), ["no such problem is active; active with this code: node-unclean:node3"])
         self.assertEqual(ack("maintenance-mode"), ["no such problem is active"])
         for there in ("node-unclean:node3", "node-unclean"):
             self.assertEqual(ack(there), [])

@@ -75,6 +75,10 @@ class Completion(Case):
         self.assertEqual(self.completed("do", "standby", ""), ["node1", "node2"])
         self.assertEqual(self.completed("do", "move", ""), ["web", "mail"])
         self.assertEqual(self.completed("do", "move", "web", "node2"), ["node2"])
+        self.assertEqual(self.completed("do", "disable", "web", ""), ["web", "mail"])
+        self.assertEqual(self.completed("help", "und"), ["undo"])
+        self.assertEqual(self.completed("events", "--resource", "=", "m"), ["mail"])
+        self.assertEqual(self.completed("--host", "="), ["node1", "node2"])
         self.assertEqual(self.completed("do", "node-maintenance", "o"), ["on", "off"])
 
     def test_an_option_s_value_is_one_that_its_help_names_and_no_word_of_the_command(self):
@@ -103,6 +107,8 @@ class Completion(Case):
         self.assertEqual(ask("do", "standby", "--prev"), ["--preview"])
         self.assertEqual(ask("do", "standby", "n"), ["node1", "node2"])
         self.assertEqual(ask("do", "--timeout=5s", "move", "web", "node2"), ["node2"])
+        self.assertEqual(ask("do", "disable", "web", "ma"), ["mail"])
+        self.assertEqual(ask("help", "und"), ["undo"])
         self.assertEqual(sorted(ask("do", "node-maintenance", "o")), ["off", "on"])
 
     def other_shell(self, name, script, file):

@@ -29,7 +29,7 @@ class Words(Do):
     def test_help_lists_the_commands(self):
         result = self.do("--help")
         self.assertEqual(result.returncode, 0)
-        for word in ("move RESOURCE [NODE]", "fence NODE [--off]", "evacuate NODE", "--yes[=TARGET]"):
+        for word in ("move RESOURCE... [NODE]", "fence NODE [--off]", "evacuate NODE", "--yes[=TARGET]"):
             self.assertIn(word, result.stdout)
 
     def test_a_name_is_known_in_other_letters_and_with_its_domain(self):

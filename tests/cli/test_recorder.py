@@ -69,7 +69,7 @@ class Recorder(Case):
         self.wait_for(lambda: self.records().count(HEAD) > before, "the second document")
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)
-        self.assertIn("recording local to ", child.stderr.read())
+        self.assertIn("recording to ", child.stderr.read())
         self.assertIn(b"Terminated", self.records()[-20:])
         for folder, _, names in os.walk(self.recordings):
             self.assertEqual(os.stat(folder).st_mode & 0o77, 0)
@@ -158,7 +158,7 @@ class Recorder(Case):
         self.wait_for(lambda: os.path.isdir(folder) and any(name.startswith("00000000-") for name in os.listdir(folder)), "what was before")
         # A head, a source and its documents: two of before, and what is true now.
         self.wait_for(lambda: self.records().count(HEAD) >= 7, "the status")
-        self.assertIn("recording local to ", child.stderr.readline())
+        self.assertIn("recording to ", child.stderr.readline())
         self.assertIn("imported the history of", child.stderr.readline())
         child.send_signal(signal.SIGTERM)
         self.assertEqual(child.wait(30), 0)

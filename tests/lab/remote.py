@@ -85,6 +85,19 @@ def over_ssh_one_connection_serves_all_and_nothing_stays(lab):
 
 
 @test
+def over_ssh_one_option_finds_every_source_and_acts_on_them(lab):
+    option = f"--host={','.join(NODES)}"
+    status, cluster = lab.snapshot("jump", option)
+    assert (status, cluster["name"]) == (0, "lab"), cluster["sources"]
+    assert [source["name"] for source in cluster["sources"]] == ["pacemaker", "corosync", *(f"haproxy:{node}" for node in NODES)]
+    holter = ["env", f"XDG_STATE_HOME={lab.empty_folder()}", lab.holter]
+    for words in (["do", "server-drain", "node2"], ["undo"]):
+        shown = lab.out("jump", *holter, *words, "--yes=node2", option)
+        assert "done and verified" in shown and all(f"HAProxy {node}" in shown for node in NODES), shown
+    nothing_left(lab)
+
+
+@test
 def over_ssh_a_change_is_told(lab):
     configuration = lab.empty_folder() + "/holter.conf"
     helper = os.path.dirname(lab.holter) + "/holter-corosync-watch"

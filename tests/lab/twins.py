@@ -104,6 +104,8 @@ def nothing_runs_in_a_twin_cluster(lab):
                 jump.refused("do", "pacemaker-stop", "node2", "--yes=node2", sources)
             check_job(lab, twin, jump)
             check_logs(jump)
+            shown = jump.run("status", "--host=prod1,node2", "--format=csv", "--table=sources", status=2)
+            assert "host node2 is running Pacemaker in another cluster" in shown, shown
 
             lab.run("node1", "crm_resource", "--move", "--resource=batch", "--node=node2")  # fails if it is there already
             lab.wait("resource batch node2", "stable")

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/do_words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/attr.h"
+#include "base/find_text.h"
+#include "commands/lookup.h"
+#include "model/pacemaker.h"
+
+static const struct do_alias aliases[] = {
+	{ "enable", "start", "RESOURCE...", "The same as start", false },
+	{ "disable", "stop", "RESOURCE...", "The same as stop", false },
+	{ "promote", "move", "RESOURCE NODE", "Move the Promoted role of a resource to a node",
+	  true },
+};
+
+bool do_words_find(const char *name, struct do_words *out, struct error *err)
+{
+	out->alias = FIND_BY(aliases, ARRAY_SIZE(aliases), name, name);
+	out->input.command = command_find(out->alias == NULL ? name : out->alias->command, err);
+	return out->input.command != NULL;
+}
+
+/* The argument behind the target, or NULL. */
+static const struct argument *do_words_after_target(const struct command *command)
+{
+	int next = command_target(command) + 1;
+	if (next == COMMAND_ARGUMENTS_MAX || command->arguments[next].kind == ARGUMENT_NONE)
+		return NULL;
+	return &command->arguments[next];
+}
+
+/* Whether the command's arguments end with "RESOURCE" or "RESOURCE [NODE]". */
+static bool do_words_takes_several(const struct command *command)
+{
+	int target = command_target(command);
+	if (target < 0 || command->arguments[target].kind != ARGUMENT_RESOURCE)
+		return false;
+	const struct argument *next = do_words_after_target(command);
+	return next == NULL || (next->kind == ARGUMENT_NODE && next->optional);
+}
+
+bool do_words_read(struct do_words *words, const char *const *arguments, size_t count,
+		   struct error *err)
+{
+	struct command_input *input = &words->input;
+	const struct command *command = input->command;
+	if (words->alias != NULL && words->alias->promotes && count != 2)
+		return error_set(err, "usage: %s %s", words->alias->name, words->alias->usage);
+	if (!do_words_takes_several(command) || count <= (size_t)command_target(command) + 1)
+		return command_read(command, arguments, count, input, err);
+
+	size_t target = (size_t)command_target(command);
+	size_t nodes = do_words_after_target(command) != NULL;
+	const char *single[COMMAND_ARGUMENTS_MAX];
+	memcpy(single, arguments, (target + 1) * sizeof(*single));
+	if (nodes > 0)
+		single[target + 1] = arguments[count - 1];
+	input->targets = arguments + target;
+	input->target_count = count - target - nodes;
+	return command_read(command, single, target + 1 + nodes, input, err);
+}
+
+static bool do_words_check_promotable(const struct cluster *cluster, const char *word,
+				      struct error *err)
+{
+	size_t index = lookup_resource(cluster, lookup_resource_name(cluster, word), err);
+	if (index == CLUSTER_NONE)
+		return false;
+	const struct pcmk_resource *r = cluster->resources[lookup_outermost(cluster, index)].pcmk;
+	return r->promotable == TRI_TRUE ||
+	       error_set(err, "%s is not promotable; use move to run it on another node", r->id);
+}
+
+static bool do_words_is_resource_only(const struct cluster *cluster, const char *word)
+{
+	struct error unused;
+	return lookup_node(cluster, lookup_node_name(cluster, word), &unused) == NULL &&
+	       lookup_resource(cluster, lookup_resource_name(cluster, word), &unused) !=
+		       CLUSTER_NONE;
+}
+
+bool do_words_resolve(struct do_words *words, const struct cluster *cluster, struct error *err)
+{
+	struct command_input *input = &words->input;
+	if (cluster == NULL || cluster->pacemaker == NULL)
+		return true;
+	if (words->alias != NULL && words->alias->promotes) {
+		input->target_count = 0;
+		return do_words_check_promotable(cluster, input->values[0], err);
+	}
+	if (input->target_count > 0 && do_words_after_target(input->command) != NULL) {
+		const char **node = &input->values[command_target(input->command) + 1];
+		/* The word is right behind the targets. */
+		if (do_words_is_resource_only(cluster, *node)) {
+			input->target_count++;
+			*node = NULL;
+		}
+	}
+	if (input->target_count == 1)
+		input->target_count = 0;
+	return true;
+}
+
+static void do_words_print(const char *name, const char *usage, const char *help)
+{
+	char left[192];
+	snprintf(left, sizeof(left), "%s %s", name, usage);
+	if (strlen(left) > 27)
+		printf("  %s\n%30s%s\n", left, "", help);
+	else
+		printf("  %-28s%s\n", left, help);
+}
+
+void do_words_help(void)
+{
+	puts("\nCommands:");
+	for (size_t i = 0; i < command_count(); i++) {
+		const struct command *command = command_at(i);
+		char usage[128];
+		command_usage_of_several(command, do_words_takes_several(command), usage,
+					 sizeof(usage));
+		do_words_print(command->name, usage, command->help);
+	}
+	puts("\nCommands by their names in pcs and crmsh:");
+	for (size_t i = 0; i < ARRAY_SIZE(aliases); i++)
+		do_words_print(aliases[i].name, aliases[i].usage, aliases[i].help);
+}

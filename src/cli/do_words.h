@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What `holter do` takes beyond the table of commands: the names that pcs and crmsh use, and several resources at once. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "commands/command.h"
+
+struct do_alias {
+	const char *name;
+	const char *command;
+	const char *usage;
+	const char *help;
+	bool promotes; /* it needs a promotable resource and a node */
+};
+
+struct do_words {
+	const struct do_alias *alias; /* NULL: the command has its own name */
+	struct command_input input;
+};
+
+/* Finds the command for a name or alias. False with `err`. */
+bool do_words_find(const char *name, struct do_words *out, struct error *err);
+
+/* Reads the command's arguments, which stay borrowed. False with `err`. */
+bool do_words_read(struct do_words *words, const char *const *arguments, size_t count,
+		   struct error *err);
+
+/* Decides what only the cluster shows: whether the last word of "cleanup web mail" is a node or one more resource, and whether a resource
+ * can be promoted. False with `err`. */
+bool do_words_resolve(struct do_words *words, const struct cluster *cluster, struct error *err);
+
+/* Prints the commands and aliases for --help. */
+void do_words_help(void);

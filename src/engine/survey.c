@@ -1,0 +1,405 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/survey.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/host.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "collectors/collector.h"
+#include "engine/haproxy_here.h"
+#include "engine/survey_report.h"
+
+#define TIMEOUT_MS ((int64_t)20000)
+#define ANSWER_MAX ((size_t)4 << 20)
+
+/* A host is queried again after this time, or sooner if it has failed or has no HAProxy yet. */
+#define AGAIN_MS      ((int64_t)60000)
+#define AGAIN_SOON_MS ((int64_t)10000)
+
+/* Sources are never removed, so sockets whose paths keep changing must not add them forever. */
+#define SOCKETS_MAX 64
+
+struct survey_host {
+	struct survey *survey;
+	const char *name; /* for ssh; NULL: this machine */
+	bool is_listed; /* in `host`; any other is queried only once, for its dialect */
+
+	struct request request;
+	struct io_job *job; /* NULL: no query is under way */
+	struct bytes answer;
+	int64_t due_ms; /* monotonic: the next query */
+	bool answered; /* the first query has ended, in whatever way */
+
+	/* Of the last report, if there was one: */
+	bool reported;
+	bool has_pacemaker;
+	bool has_corosync;
+	enum dialect dialect;
+
+	struct vec sockets; /* const char *: the paths that are read */
+	struct vec unreadable; /* const char *: what else was found beside them */
+	struct error trouble; /* why none is read, as last passed on */
+};
+
+struct survey {
+	struct survey_options options;
+	struct poller_options polling;
+	struct arena *arena;
+	struct vec hosts; /* struct survey_host * */
+	bool finds_haproxy;
+	struct discovered *placeholders;
+	size_t placeholder_count;
+	bool is_settled; /* every listed host has reported once */
+	bool given_up;
+	const struct survey_host *node; /* whose dialect counts, or NULL */
+};
+
+static const char *const tools_argv[] = { "sh", "-c", survey_report_script, "holter", NULL };
+static const char *const all_argv[] = { "sh", "-c", survey_report_script, "holter", "all", NULL };
+
+static struct survey_host *survey_get_host(struct survey *survey, const char *name)
+{
+	VEC_FOREACH (struct survey_host *, known, &survey->hosts) {
+		if (same_or_none((*known)->name, name))
+			return *known;
+	}
+	struct survey_host *host = arena_alloc(survey->arena, sizeof(*host));
+	*host = (struct survey_host){ .survey = survey, .name = arena_strdup(survey->arena, name) };
+	host->request = (struct request){ .argv = tools_argv,
+					  .host = host->name,
+					  .gate = survey->polling.gate,
+					  .timeout_ms = TIMEOUT_MS,
+					  .max_bytes = ANSWER_MAX,
+					  .answer = &host->answer };
+	VEC_PUSH(&survey->hosts, struct survey_host *, host);
+	return host;
+}
+
+/* The source that stands for a host's HAProxy while none is read. */
+static struct source survey_placeholder(const struct survey_host *host)
+{
+	const char *instance = host_name(host->name);
+	return (struct source){
+		.kind = SOURCE_OFF,
+		.section = SECTION_HAPROXY,
+		.name = arena_printf(host->survey->arena, "haproxy:%s", instance),
+		.instance = instance,
+		.spec = "auto",
+		.host = host->name,
+		.surveyed = true,
+	};
+}
+
+/* Passes on why no HAProxy is read on a host. Once one is, its own source reports its failures. */
+static void survey_note_trouble(struct survey_host *host, struct discovered item)
+{
+	const struct survey_options *options = &host->survey->options;
+	if (host->sockets.count > 0 || strcmp(host->trouble.text, item.reason) == 0)
+		return;
+	error_set(&host->trouble, "%s", item.reason);
+	item.source = survey_placeholder(host);
+	options->found(options->user, &item);
+}
+
+/* The first HAProxy of a host has the host's name, further ones also that of their socket. */
+static const char *survey_name_instance(const struct survey_host *host, const char *path)
+{
+	const char *file = strrchr(path, '/');
+	size_t same = 1;
+	if (host->sockets.count == 0)
+		return host_name(host->name);
+	for (size_t i = 1; i < host->sockets.count; i++)
+		same += strcmp(strrchr(((const char **)host->sockets.items)[i], '/'), file) == 0;
+	const char *name =
+		arena_printf(host->survey->arena, "%s-%s", host_name(host->name), file + 1);
+	return same == 1 ? name : arena_printf(host->survey->arena, "%s#%zu", name, same);
+}
+
+static void survey_add_socket(struct survey_host *host, const char *path)
+{
+	const struct survey *survey = host->survey;
+	if (text_is_among(host->sockets.items, host->sockets.count, path) ||
+	    host->sockets.count == SOCKETS_MAX || !text_is_clean(path))
+		return;
+	const char *instance = survey_name_instance(host, path);
+	const struct discovered item = {
+		.source = {
+			.kind = SOURCE_SSH,
+			.section = SECTION_HAPROXY,
+			.name = arena_printf(survey->arena, "haproxy:%s", instance),
+			.instance = instance,
+			.spec = arena_printf(survey->arena, "ssh:%s:%s", host->name, path),
+			.target = arena_strdup(survey->arena, path),
+			.hosts = &host->name,
+			.host_count = 1,
+			.host = host->name,
+			.surveyed = true,
+			.gate = survey->polling.gate,
+			.helper = HAPROXY_HELPER,
+		},
+	};
+	VEC_PUSH(&host->sockets, const char *, item.source.target);
+	survey->options.found(survey->options.user, &item);
+}
+
+/* A HAProxy that cannot be read beside one that can. */
+static void survey_add_unreadable(struct survey_host *host, const struct haproxy_here *haproxy)
+{
+	const struct survey *survey = host->survey;
+	if (text_is_among(host->unreadable.items, host->unreadable.count, haproxy->what) ||
+	    host->unreadable.count == SOCKETS_MAX)
+		return;
+	VEC_PUSH(&host->unreadable, const char *, arena_strdup(survey->arena, haproxy->what));
+	struct discovered item = { .source = survey_placeholder(host),
+				   .reason = haproxy->failure,
+				   .expected = true,
+				   .denied = haproxy->denied };
+	item.source.instance =
+		arena_printf(survey->arena, "%s:%s", item.source.instance, haproxy->what);
+	item.source.name = arena_printf(survey->arena, "haproxy:%s", item.source.instance);
+	survey->options.found(survey->options.user, &item);
+}
+
+static void survey_take_haproxy(struct survey_host *host, const struct survey_report *report)
+{
+	const struct haproxy_here *all = report->haproxy;
+	for (size_t i = 0; i < report->haproxy_count; i++) {
+		if (all[i].spec != NULL)
+			survey_add_socket(host, all[i].spec + strlen("unix:"));
+	}
+	if (report->haproxy_count == 0)
+		survey_note_trouble(
+			host, (struct discovered){
+				      .reason = "no stats socket is configured on that host" });
+	else if (all[0].spec == NULL)
+		survey_note_trouble(host, (struct discovered){ .reason = all[0].failure,
+							       .expected = true,
+							       .denied = all[0].denied });
+	for (size_t i = 0; host->sockets.count > 0 && i < report->haproxy_count; i++) {
+		if (all[i].spec == NULL)
+			survey_add_unreadable(host, &all[i]);
+	}
+}
+
+/* Readers of HAProxy alone turn the other sources off. */
+static bool survey_decides(const struct source *source)
+{
+	return source->surveyed && source->kind != SOURCE_OFF;
+}
+
+/* Once every listed host has reported, turns off what none of them has. */
+static void survey_settle(struct survey *survey)
+{
+	const struct survey_options *options = &survey->options;
+	bool pacemaker = false;
+	bool corosync = false;
+	if (survey->is_settled)
+		return;
+	VEC_FOREACH (struct survey_host *const, each, &survey->hosts) {
+		const struct survey_host *host = *each;
+		if (host->is_listed && !host->reported)
+			return;
+		pacemaker = pacemaker || host->has_pacemaker;
+		corosync = corosync || host->has_corosync;
+	}
+	survey->is_settled = true;
+	if (!pacemaker && survey_decides(&options->cluster->pacemaker))
+		options->absent(options->user, SECTION_PACEMAKER, "no host uses Pacemaker");
+	if (!corosync && survey_decides(&options->cluster->corosync))
+		options->absent(options->user, SECTION_COROSYNC, "no host uses corosync");
+}
+
+static void survey_take_report(struct survey_host *host, const struct survey_report *report)
+{
+	host->reported = true;
+	host->has_pacemaker = report->has_pacemaker;
+	host->has_corosync = report->has_corosync;
+	host->dialect = report->dialect;
+	if (!host->is_listed)
+		return;
+	if (host->survey->finds_haproxy)
+		survey_take_haproxy(host, report);
+	survey_settle(host->survey);
+}
+
+/* `failure` is NULL if the host has reported. */
+static void survey_end_query(struct survey_host *host, const char *failure)
+{
+	const struct survey *survey = host->survey;
+	host->job = NULL;
+	host->answered = true;
+	host->due_ms = clock_mono_ms() + (host->sockets.count > 0 ? AGAIN_MS : AGAIN_SOON_MS);
+	bytes_reset(&host->answer);
+	/* A host that is known to have no HAProxy does not get one by failing. */
+	if (failure != NULL && host->is_listed && survey->finds_haproxy && !host->reported)
+		survey_note_trouble(host,
+				    (struct discovered){ .reason = failure, .expected = true });
+	survey->polling.changed(survey->polling.user);
+}
+
+static void survey_on_answer(void *user, const struct outcome *outcome)
+{
+	struct survey_host *host = user;
+	struct survey_report report;
+	struct error err;
+	struct arena *arena = arena_new();
+	bool ok = collector_outcome_check(outcome, 0, &err) &&
+		  (survey_report_parse(text_or(host->answer.data, ""), host->answer.len, arena,
+				       &report) ||
+		   error_set(&err, "%s did not report what it runs",
+			     text_or(host->name, "this host")));
+	if (ok)
+		survey_take_report(host, &report);
+	survey_end_query(host, ok ? NULL : err.text);
+	arena_free(arena);
+}
+
+static void survey_query(struct survey_host *host)
+{
+	static const struct io_callbacks callbacks = { .done = survey_on_answer };
+	struct error err;
+	if (host->job != NULL || host->survey->given_up)
+		return;
+	host->job = io_start(host->survey->polling.io, &host->request, &callbacks, host, &err);
+	if (host->job == NULL)
+		survey_end_query(host, err.text);
+}
+
+static void survey_list_hosts(struct survey *survey, const struct source *source)
+{
+	for (size_t i = 0; survey_decides(source) && i < source->host_count; i++) {
+		struct survey_host *host = survey_get_host(survey, source->hosts[i]);
+		host->is_listed = true;
+		if (source->section != SECTION_HAPROXY)
+			continue;
+		survey->finds_haproxy = true;
+		host->request.argv = all_argv;
+	}
+}
+
+struct survey *survey_new(const struct survey_options *options,
+			  const struct poller_options *polling)
+{
+	const struct cluster_settings *cluster = options->cluster;
+	struct survey *survey = xcalloc(1, sizeof(*survey));
+	*survey = (struct survey){ .options = *options, .polling = *polling, .arena = arena_new() };
+	survey_list_hosts(survey, &cluster->pacemaker);
+	survey_list_hosts(survey, &cluster->corosync);
+	for (size_t i = 0; i < cluster->haproxy_count; i++)
+		survey_list_hosts(survey, &cluster->haproxy[i]);
+	if (!survey->finds_haproxy)
+		return survey;
+	survey->placeholders =
+		arena_array(survey->arena, survey->hosts.count, sizeof(*survey->placeholders));
+	VEC_FOREACH (struct survey_host *, host, &survey->hosts)
+		survey->placeholders[survey->placeholder_count++] =
+			(struct discovered){ .source = survey_placeholder(*host), .pending = true };
+	return survey;
+}
+
+const struct discovered *survey_placeholders(const struct survey *survey, size_t *count)
+{
+	*count = survey->placeholder_count;
+	return survey->placeholders;
+}
+
+enum dialect survey_dialect(const struct survey *survey)
+{
+	const struct survey_host *node = survey->node;
+	return node != NULL && node->reported ? node->dialect : DIALECT_PACEMAKER;
+}
+
+static void survey_start(void *asked)
+{
+	const struct survey *survey = asked;
+	VEC_FOREACH (struct survey_host *, host, &survey->hosts)
+		survey_query(*host);
+}
+
+/* The dialect is that of the first host from which Pacemaker is read. */
+static void survey_follow(void *asked, const struct snapshot *snapshot)
+{
+	struct survey *survey = asked;
+	const struct source *pacemaker = &survey->options.cluster->pacemaker;
+	if (!survey->options.finds_dialect || survey->node != NULL ||
+	    (pacemaker->kind != SOURCE_AUTO && !source_is_live(pacemaker)))
+		return;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_PACEMAKER || source->section == NULL)
+			continue;
+		struct survey_host *host = survey_get_host(survey, source->host);
+		survey->node = host;
+		if (!host->answered)
+			survey_query(host);
+		return;
+	}
+}
+
+static bool survey_tick(void *asked, UNUSED const struct cluster *cluster)
+{
+	const struct survey *survey = asked;
+	if (survey->polling.once)
+		return false;
+	VEC_FOREACH (struct survey_host *, each, &survey->hosts) {
+		struct survey_host *host = *each;
+		bool is_watched = !host->reported || (host->is_listed && survey->finds_haproxy);
+		if (is_watched && host->answered && clock_mono_ms() >= host->due_ms)
+			survey_query(host);
+	}
+	return false;
+}
+
+static bool survey_is_awaited(const void *asked, UNUSED const struct snapshot *snapshot)
+{
+	const struct survey *survey = asked;
+	VEC_FOREACH (struct survey_host *const, host, &survey->hosts) {
+		if (!(*host)->answered && !survey->given_up)
+			return true;
+	}
+	return false;
+}
+
+static void survey_give_up(void *asked, UNUSED const char *reason)
+{
+	struct survey *survey = asked;
+	survey->given_up = true;
+	VEC_FOREACH (struct survey_host *, host, &survey->hosts) {
+		io_cancel((*host)->job);
+		(*host)->job = NULL;
+	}
+}
+
+void survey_free(struct survey *survey)
+{
+	if (survey == NULL)
+		return;
+	VEC_FOREACH (struct survey_host *, each, &survey->hosts) {
+		struct survey_host *host = *each;
+		io_cancel(host->job);
+		bytes_done(&host->answer);
+		vec_done(&host->sockets);
+		vec_done(&host->unreadable);
+	}
+	vec_done(&survey->hosts);
+	arena_free(survey->arena);
+	free(survey);
+}
+
+const struct follow_up_kind survey_follow_up = {
+	.start = survey_start,
+	.follow = survey_follow,
+	.tick = survey_tick,
+	.is_awaited = survey_is_awaited,
+	.give_up = survey_give_up,
+};

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Asks hosts what they have (survey_report.h). For a cluster with `host` this is what `auto` means: it finds every HAProxy, now and when
+ * one is started later, and notices that no host has Pacemaker or corosync. For commands it finds the dialect of the nodes.
+ *
+ * Each query passes the cluster's gate, and so does every request to a HAProxy that it finds: a host of another cluster contributes
+ * nothing. */
+
+#pragma once
+
+#include "config/cluster.h"
+#include "dialect/dialect.h"
+#include "engine/discover.h"
+#include "engine/follow_up.h"
+
+extern const struct follow_up_kind survey_follow_up;
+struct survey;
+
+struct survey_options {
+	const struct cluster_settings *cluster;
+	bool finds_dialect;
+	/* A HAProxy, or why a host has none. It replaces an OFF source of the same name. Its strings live as long as the survey. */
+	void (*found)(void *user, const struct discovered *item);
+	/* No host has Pacemaker, or corosync. */
+	void (*absent)(void *user, enum section_kind section, const char *reason);
+	void *user;
+};
+
+/* Asks nothing yet. */
+struct survey *survey_new(const struct survey_options *options,
+			  const struct poller_options *polling);
+
+/* Not part of the follow-up: pollers borrow its strings, so it has to outlive them. NULL is fine. */
+void survey_free(struct survey *survey);
+
+/* A pending source for each host whose HAProxy is looked for. */
+const struct discovered *survey_placeholders(const struct survey *survey, size_t *count);
+
+/* The dialect of the host that Pacemaker is read from; Pacemaker's own while it is unknown. */
+enum dialect survey_dialect(const struct survey *survey);

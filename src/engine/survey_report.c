@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "engine/survey_report.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "engine/haproxy_here.h"
+
+/* One line without an exclamation mark, for csh. Each fact is a line "KEY VALUE".
+ *
+ * Beside keepalived, Pacemaker and corosync are merely installed unless corosync.conf names another node (as in discover.c).
+ * pcs and crmsh manage the cluster of the system's own tools: with another crm_mon ahead of them on PATH, only a shell beside it counts.
+ * Of HAProxy's configuration only the lines about stats sockets, variables and conditions leave the host, and its environment only if
+ * they use a variable. */
+/* clang-format off */
+const char survey_report_script[] =
+	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
+	"m=$(command -v crm_mon); k=/etc/corosync/corosync.conf; "
+	"if [ -e /etc/keepalived/keepalived.conf ] && { [ -r $k ] || [ -z \"$(ls $k)\" ]; } && "
+		"[ \"$(cat $k | grep -c '^[[:space:]]*ring0_addr')\" -le 1 ]; then :; else "
+		"[ -n \"$m\" ] && echo has pacemaker; "
+		"{ [ -e $k ] || command -v corosync-quorumtool >/dev/null; } && echo has corosync; fi; "
+	"case $m in /usr/sbin/*|/usr/bin/*|/sbin/*|/bin/*) m=;; *) m=${m%/*}/;; esac; "
+	"for t in pcs crm; do [ -z \"$CIB_file\" ] && [ -x \"$(command -v \"$m$t\")\" ] && echo has $t; done; "
+	"[ -n \"$1\" ] || { echo end yes; exit 0; }; "
+	"one() { if [ -f \"$r$1\" ] && [ -r \"$r$1\" ]; then printf 'file %s\\n' \"$1\"; "
+		"grep -aE '^[[:space:]]*(stats[[:space:]]+socket|(pre|re|un)?setenv|[.](if|elif|else|endif))' \"$r$1\" | "
+		"sed 's/^/line /'; "
+		"elif LC_ALL=C cat \"$r$1\" 2>&1 >/dev/null </dev/null | grep -q 'Permission denied'; then "
+		"printf 'denied %s\\n' \"$1\"; fi; }; "
+	"conf() { case $1 in /*) f=$1;; *) f=$d/$1;; esac; "
+		"if [ -d \"$r$f\" ] && [ -r \"$r$f\" ]; then for g in \"$r$f\"/*.cfg; do one \"${g#\"$r\"}\"; done; "
+		"else one \"$f\"; fi; }; "
+	"sockets() { awk '$4 == \"00010000\" && $8 ~ /^[/]/ { print $8 }' \"$p/net/unix\" | while read -r n; do "
+		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp};; *) s=$n;; esac; "
+		"[ -r \"$s\" ] && [ -w \"$s\" ] && [ \"$s\" -ef \"$r$s\" ] || continue; printf 'open %s\\n' \"$s\"; "
+		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
+	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg; sockets; "
+	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/comm}; r=; echo \"haproxy $p\"; "
+		"n=$(readlink \"$p/ns/mnt\") && { [ \"$n\" = \"$(readlink /proc/self/ns/mnt)\" ] || "
+			"{ r=$p/root; echo apart yes; }; }; "
+		"case $(readlink \"$p/root\") in /|'') d=$(readlink \"$p/cwd\");; "
+			"*) d=$(tr '\\000' '\\n' <\"$p/environ\" | sed -n 's/^PWD=//p');; esac; "
+		"l=$(tr '\\000' '\\n' <\"$p/cmdline\" | { o=; while read -r w; do case $o in "
+			"-C) case $w in /*) d=$w;; *) d=$d/$w;; esac; o=;; "
+			"-f) conf \"$w\"; o=;; --) conf \"$w\";; *) o=$w;; esac; done; printf 'directory %s\\n' \"$d\"; }); "
+		"printf '%s\\n' \"$l\"; "
+		"case $l in *'$'*|*defined*) tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /';; esac; "
+		"sockets; "
+	"done; echo end yes";
+/* clang-format on */
+
+struct survey_parser {
+	struct arena *arena;
+	struct survey_report *report;
+	bool has_pcs;
+	bool has_crm;
+	bool ended;
+	struct haproxy_report haproxy; /* the one that is being read */
+	const char *file; /* of its lines, or NULL */
+	struct vec found; /* struct haproxy_here */
+};
+
+static void survey_report_end_haproxy(struct survey_parser *p)
+{
+	haproxy_here_find_reported(&p->haproxy, p->arena, &p->found);
+	bytes_done(&p->haproxy.environment);
+	vec_done(&p->haproxy.lines);
+	vec_done(&p->haproxy.open);
+	vec_done(&p->haproxy.bound);
+	p->haproxy = (struct haproxy_report){ 0 };
+	p->file = NULL;
+}
+
+static void survey_report_read_tool(struct survey_parser *p, const char *name)
+{
+	p->report->has_pacemaker |= strcmp(name, "pacemaker") == 0;
+	p->report->has_corosync |= strcmp(name, "corosync") == 0;
+	p->has_pcs |= strcmp(name, "pcs") == 0;
+	p->has_crm |= strcmp(name, "crm") == 0;
+}
+
+static void survey_report_read_fact(struct survey_parser *p, const char *key, const char *value)
+{
+	struct haproxy_report *haproxy = &p->haproxy;
+	p->ended = strcmp(key, "end") == 0;
+	if (strcmp(key, "has") == 0) {
+		survey_report_read_tool(p, value);
+	} else if (strcmp(key, "haproxy") == 0) {
+		survey_report_end_haproxy(p);
+	} else if (strcmp(key, "apart") == 0) {
+		haproxy->apart = true;
+	} else if (strcmp(key, "directory") == 0 && value[0] == '/') {
+		haproxy->folder = value;
+	} else if (strcmp(key, "variable") == 0) {
+		bytes_append(&haproxy->environment, value, strlen(value) + 1);
+	} else if (strcmp(key, "file") == 0) {
+		p->file = value;
+		haproxy->has_files = true;
+	} else if (strcmp(key, "line") == 0 && p->file != NULL) {
+		VEC_ADD(&haproxy->lines, struct haproxy_report_line, p->file, value);
+	} else if (strcmp(key, "denied") == 0) {
+		haproxy->denied = value;
+	} else if (strcmp(key, "open") == 0) {
+		VEC_PUSH(&haproxy->open, const char *, value);
+	} else if (strcmp(key, "bound") == 0 && value[0] == '/') {
+		VEC_PUSH(&haproxy->bound, const char *, value);
+	}
+}
+
+bool survey_report_parse(const char *text, size_t len, struct arena *arena,
+			 struct survey_report *out)
+{
+	struct survey_parser p = { .arena = arena, .report = out };
+	*out = (struct survey_report){ .dialect = DIALECT_PACEMAKER };
+	char *rest = arena_strndup(arena, text, len);
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		const char *key = strsep(&line, " ");
+		if (line != NULL)
+			survey_report_read_fact(&p, key, line);
+	}
+	survey_report_end_haproxy(&p);
+	out->haproxy_count = p.found.count;
+	out->haproxy = vec_give(&p.found, sizeof(*out->haproxy), arena);
+	if (p.has_pcs != p.has_crm)
+		out->dialect = p.has_pcs ? DIALECT_PCS : DIALECT_CRM;
+	return p.ended;
+}

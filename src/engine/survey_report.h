@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What a host has installed and running, as a shell script reports it, so that the host needs nothing of holter's. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "dialect/dialect.h"
+
+struct arena;
+struct haproxy_here;
+
+/* For `sh -c`. It looks for HAProxy only if its first argument is not empty. */
+extern const char survey_report_script[];
+
+struct survey_report {
+	bool has_pacemaker;
+	bool has_corosync;
+	enum dialect dialect; /* Pacemaker's unless exactly one of pcs and crmsh is installed */
+	const struct haproxy_here *haproxy; /* the same socket may occur twice */
+	size_t haproxy_count;
+};
+
+/* Parses the script's output into `arena`. False if it is incomplete. */
+bool survey_report_parse(const char *text, size_t len, struct arena *arena,
+			 struct survey_report *out);

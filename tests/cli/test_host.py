@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""--host and the key `host`, over a stand-in for ssh. tests/unit/test_survey_report.c has what is found, and the lab real hosts."""
+
+import json
+import os
+
+import cli_case
+from cli_case import SOURCE, Case, run
+
+
+class Host(Case):
+    def holter(self, *words):
+        path = f"{os.path.join(SOURCE, 'tests', 'support', 'bin')}:{os.environ['PATH']}"
+        return run(*words, env={"PATH": path, "XDG_RUNTIME_DIR": self.folder.name})
+
+    def sources(self, *words):
+        result = self.holter("snapshot", "--format=json", *words)
+        self.assertEqual(result.returncode, 3, result.stderr)
+        return {source["name"]: source for source in json.loads(result.stdout)["clusters"][0]["sources"]}
+
+    def test_every_source_is_on_the_hosts_and_one_that_is_down_is_a_failure(self):
+        config = self.write("holter.conf", 'cluster shop {\n host = {down1, "down2,down1"}\n}\n')
+        for words in (["--host=down1,down2"], ["--host=down1", "--host=down2", "--haproxy=auto"], [f"--config={config}"]):
+            sources = self.sources(*words)
+            self.assertEqual(list(sources), ["pacemaker", "corosync", "haproxy:down1", "haproxy:down2"])
+            for source in sources.values():
+                self.assertEqual(source["state"], "failed")
+                self.assertIn("No route to host", source["error"])
+
+    def test_a_source_that_is_given_stays(self):
+        sources = self.sources("--host=down1", "--haproxy=off", "--corosync=off")
+        self.assertEqual({name: source["state"] for name, source in sources.items()},
+                         {"pacemaker": "failed", "corosync": "off", "haproxy": "off"})
+
+    def test_the_printed_configuration_means_the_same(self):
+        printed = self.holter("snapshot", "--host=down1,down2", "--print-config").stdout
+        self.assertIn('pacemaker = "auto"', printed)
+        self.assertEqual(list(self.sources(f"--config={self.write('holter.conf', printed)}")), list(self.sources("--host=down1,down2")))
+
+    def test_mistakes_are_named(self):
+        config = self.write("holter.conf", 'cluster shop {\n host = {"a b"}\n}\n')
+        for words, says in ((["--host=a,,b"], "host: "), (["--host=-oProxyCommand=x"], "host: "),
+                            ([f"--config={config}"], "holter.conf:2: cluster shop: host: "),
+                            (["--host=a", "--cluster=shop"], "--cluster cannot be combined"),
+                            (["--host=a", "--follow=https://b/c"], "--follow cannot be combined")):
+            result = self.holter("snapshot", *words)
+            self.assertEqual(result.returncode, 1, words)
+            self.assertIn(says, result.stderr)
+
+
+if __name__ == "__main__":
+    cli_case.main()

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What holter concludes from the report of another host. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "engine/haproxy_here.h"
+#include "engine/survey_report.h"
+#include "support/test.h"
+
+#define END     "end yes\n"
+#define DEFAULT "haproxy default\nfile /etc/haproxy/haproxy.cfg\n"
+#define PROCESS "haproxy /proc/7\n"
+
+/* Each HAProxy as its spec or failure, followed by "; ". */
+static void assert_found(const char *text, const char *wanted)
+{
+	struct survey_report report;
+	struct arena *arena = arena_new();
+	const char *found = "";
+	assert_true(survey_report_parse(text, strlen(text), arena, &report));
+	for (size_t i = 0; i < report.haproxy_count; i++)
+		found = arena_printf(arena, "%s%s; ", found,
+				     text_or(report.haproxy[i].spec, report.haproxy[i].failure));
+	assert_string_equal(found, wanted);
+	arena_free(arena);
+}
+
+static void the_open_socket_with_the_most_rights_is_taken(UNUSED void **state)
+{
+#define SOCKETS \
+	"line stats socket /run/a level user\nline\nline \tstats socket /run/b level admin\n" \
+	"line stats socket ipv4@127.0.0.1:9999 level admin\n"
+	assert_found(DEFAULT SOCKETS END, "unix:/run/b; ");
+	assert_found(DEFAULT SOCKETS "open /run/a\n" END, "unix:/run/a; ");
+	assert_found(DEFAULT SOCKETS "open /run/a\nopen /run/b\n" END, "unix:/run/b; ");
+	assert_found("haproxy default\n" END, "");
+}
+
+static void a_process_has_its_own_variables_and_directory(UNUSED void **state)
+{
+	assert_found(PROCESS "file /a.cfg\nline stats socket \"$RUN/s\"\nvariable RUN=/run/a\n"
+			     "haproxy /proc/8\nfile /b.cfg\nline stats socket unix@s\n"
+			     "directory /srv/b\n" END,
+		     "unix:/run/a/s; unix:/srv/b/s; ");
+}
+
+static void a_socket_inside_a_container_counts_only_if_the_host_has_it(UNUSED void **state)
+{
+#define CONTAINER PROCESS "apart yes\nfile /a.cfg\nline stats socket /run/s\n"
+	assert_found(CONTAINER END, "");
+	assert_found(CONTAINER "open /run/s\n" END, "unix:/run/s; ");
+}
+
+static void what_cannot_be_read_has_its_reason(UNUSED void **state)
+{
+	assert_found(DEFAULT "line stats socket :9999\n" END,
+		     "cannot connect to the stats socket of /etc/haproxy/haproxy.cfg: over ssh it "
+		     "must be a path; ");
+	assert_found(PROCESS "denied /a.cfg\n" END, "cannot read /a.cfg: Permission denied; ");
+	assert_found(PROCESS "denied /a.cfg\nopen /run/s\nbound /run/s\n" END, "unix:/run/s; ");
+}
+
+/* Whatever is cut off or overwritten, a socket is an absolute path. */
+static void a_damaged_report_is_refused_or_has_only_paths(UNUSED void **state)
+{
+	static const char whole[] = "has pcs\n" DEFAULT SOCKETS CONTAINER
+				    "variable A=b\ndirectory /d\nopen /run/s\nbound /run/s\n" END;
+	struct survey_report report;
+	uint64_t seed = 66;
+	for (size_t round = 0; round < 3000; round++) {
+		struct arena *arena = arena_new();
+		char text[sizeof(whole)];
+		if (round < sizeof(whole) - sizeof(END))
+			assert_false(survey_report_parse(whole, round, arena, &report));
+		memcpy(text, whole, sizeof(text));
+		for (int i = 0; i < 4; i++) {
+			seed = hash_mix(seed, round);
+			text[(seed >> 8) % sizeof(text)] = " \n$\0\xff\"@:"[(seed >> 40) % 8];
+		}
+		survey_report_parse(text, sizeof(text) - 1, arena, &report);
+		for (size_t i = 0; i < report.haproxy_count; i++) {
+			const struct haproxy_here *found = &report.haproxy[i];
+			if (found->spec != NULL)
+				assert_true(text_has_prefix(found->spec, "unix:/"));
+			else
+				assert_true(found->what != NULL && found->failure != NULL);
+		}
+		arena_free(arena);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_open_socket_with_the_most_rights_is_taken),
+		cmocka_unit_test(a_process_has_its_own_variables_and_directory),
+		cmocka_unit_test(a_socket_inside_a_container_counts_only_if_the_host_has_it),
+		cmocka_unit_test(what_cannot_be_read_has_its_reason),
+		cmocka_unit_test(a_damaged_report_is_refused_or_has_only_paths),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
