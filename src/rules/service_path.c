@@ -331,7 +331,9 @@ static void service_path_arrange_all(struct rule_context *j)
 			continue;
 		map_add(&roots, hop->name, root);
 		struct problem *cause = &j->items[rules_root(j, root)];
-		cause->service = text_or(cause->service, hop->name);
+		/* A drawing would make a guessed route look certain. */
+		if (cause->service == NULL && !hop->probable)
+			cause->service = hop->name;
 		if (path_failed_need(path, *service) == PATH_NONE)
 			continue;
 		if (dependents == NULL)
