@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -89,6 +90,19 @@ static bool daemons_differs(pid_t pid, const char *name, struct arena *arena)
 	return stat(arena_printf(arena, "/proc/self/%s", name), &ours) == 0 &&
 	       stat(arena_printf(arena, "/proc/%d/%s", (int)pid, name), &theirs) == 0 &&
 	       ours.st_ino != theirs.st_ino;
+}
+
+bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena)
+{
+	char path[PATH_MAX];
+	struct stat ours;
+	struct stat theirs;
+	const char *exe = arena_printf(arena, "/proc/%d/exe", (int)pid);
+	ssize_t len = readlink(exe, path, sizeof(path) - 1);
+	path[MAX(len, 0)] = '\0';
+	return text_has_prefix(text_or(strrchr(path, '/'), ""), "/haproxy") &&
+	       stat(exe, &theirs) == 0 && stat(path, &ours) == 0 && ours.st_ino == theirs.st_ino &&
+	       ours.st_uid == 0 && (theirs.st_mode & S_ISUID) == 0;
 }
 
 /* Both programs name a configuration by -f. */

@@ -35,6 +35,10 @@ void daemons_done(struct daemons *daemons);
 /* The state of a process as ps prints it, such as 'T'; 0: it has exited. */
 char daemons_state(pid_t pid);
 
+/* Whether a process runs a HAProxy program that root has installed on this host. Its name and its user prove nothing: anybody can start
+ * a setuid program through a link with that name. */
+bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena);
+
 /* The configuration of a HAProxy. */
 struct daemons_text {
 	struct bytes *text; /* gets the files; NULL: they are not read */

@@ -190,7 +190,8 @@ static void network_answer_load_haproxy(struct watch_haproxy *h,
 }
 
 /* Checks a configuration that the running HAProxy has not loaded. Only its own user can read all that it needs, and only a HAProxy
- * that has our files is checked by our program. */
+ * that has our files is checked by our program. The check runs the configuration's Lua, so root takes other files than the default only
+ * from a HAProxy that is running as root. */
 static void network_answer_check_haproxy(struct network_watch *w,
 					 const struct daemon_process *master, struct arena *arena)
 {
@@ -204,7 +205,8 @@ static void network_answer_check_haproxy(struct network_watch *w,
 		return;
 	if (master->uid != geteuid())
 		as_root(w->argc, w->argv);
-	if (master->uid != geteuid()) {
+	if (master->uid != geteuid() ||
+	    (geteuid() == 0 && !daemons_runs_our_haproxy(master->pid, arena))) {
 		if (geteuid() != 0 || master->files.count != 1 ||
 		    strcmp(master->files.items[0], haproxy_default[0]) != 0)
 			return;
