@@ -68,7 +68,8 @@ static void listening_read_line(struct listening_settings *s, const char *line, 
 		s->tunnel_ms = listening_timeout_ms(last);
 	else if (text_has_prefix_of("option httpchk|http-check send ", line))
 		listening_read_uri(&s->proxy, line, arena);
-	else if (text_has_prefix(line, "tcp-check expect ") && strstr(line, "role:master") != NULL)
+	else if (text_has_prefix(line, "tcp-check expect ") && !text_has_word(line, "!") &&
+		 strstr(line, "role:master") != NULL)
 		s->proxy.check |= CHECK_WANTS_PRIMARY;
 	else if (text_has_prefix_of("server |default-server ", line) &&
 		 listening_checks_with_proxy(line))

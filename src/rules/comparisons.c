@@ -253,7 +253,8 @@ static bool comparisons_wants_primary(const struct rule_context *j, const struct
 	for (size_t i = 0; i < s->servers_total; i++) {
 		const char *check =
 			j->cluster->proxies[s->first_server + i].row->texts[HAP_LAST_CHK];
-		if (check != NULL && strstr(check, "role:master") != NULL)
+		if (check != NULL && strstr(check, "role:master") != NULL &&
+		    strstr(check, "unwanted") == NULL)
 			return true;
 	}
 	return false;
