@@ -350,6 +350,8 @@ void rule_two_writers(struct rule_context *j)
 /* and at the earlier rate so many would have come since, in at least this time. */
 #define MISSED_LEAST    20
 #define SILENCE_LEAST_S 5
+/* Only this much of the silence counts: in a long one, even a backend that is hardly used misses that many. */
+#define SILENCE_MOST_S 60
 
 /* The traffic of a backend in all HAProxys. */
 struct silence {
@@ -384,7 +386,9 @@ static void comparisons_add_silence(const struct rule_context *j, size_t service
 				: kept->served->last.of[SERVED_USUAL_GOOD];
 	all->service = service;
 	all->idle_s = idle_s;
-	all->rate = MAX((double)numbers[HAP_STOT] / (double)MAX(info->uptime_s - idle_s, 1),
+	/* A few requests just after a start are no rate. */
+	int64_t sessions = numbers[HAP_STOT] < MISSED_LEAST ? 0 : numbers[HAP_STOT];
+	all->rate = MAX((double)sessions / (double)MAX(info->uptime_s - idle_s, 1),
 			(double)usual / 1000);
 }
 
@@ -412,7 +416,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *j,
 {
 	const struct cluster_service *s = &j->cluster->services[silence->service];
 	if (silence->idle_s < SILENCE_LEAST_S ||
-	    silence->rate * (double)silence->idle_s < MISSED_LEAST ||
+	    silence->rate * (double)MIN(silence->idle_s, SILENCE_MOST_S) < MISSED_LEAST ||
 	    rules_find(&j->backend_problems, s->backend) != PROBLEM_NO_CAUSE)
 		return NULL;
 	struct problem *p = rules_add_row(j, s->backend_row);
