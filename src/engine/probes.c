@@ -116,6 +116,10 @@ static void probes_begin(void *user)
 		return;
 	/* The request was not sent, as without libcurl: that says nothing about the service. */
 	snprintf(probe->reason, sizeof(probe->reason), "%.255s", err.text);
+	probe->result->works = TRI_UNKNOWN;
+	if (!probe->probes->options.once)
+		timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS, probes_begin,
+			    probe);
 	probes_update(probe->probes);
 }
 
