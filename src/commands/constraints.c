@@ -222,9 +222,11 @@ static bool constraint_can_delete(const struct command_input *input, struct erro
 
 /* Its undo restores the constraint as the CIB has it, with its sets and rules. */
 static bool constraint_plan_delete(const struct command_input *input, struct plan *plan,
-				   UNUSED struct error *err)
+				   struct error *err)
 {
 	const struct cib_constraint *c = constraint_find(input->cluster, input->values[0]);
+	if (c == NULL)
+		return error_set(err, "constraint %s not found", input->values[0]);
 	struct step_change undo = { .kind = CHANGE_CONSTRAIN, .name = c->id };
 	plan->summary = arena_printf(plan->arena, "delete %s constraint %s",
 				     cib_constraint_kind_name(c->kind), c->id);
