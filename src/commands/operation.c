@@ -308,6 +308,18 @@ static bool operation_check_set(const struct command_input *input, const struct 
 	       operation_check_interval(edit, err) && operation_check_on_fail(edit, err);
 }
 
+/* Whether the model has a mask in place of some of the operation's text. NULL is fine. */
+static bool operation_has_secret(const struct cib_operation *op)
+{
+	if (op == NULL)
+		return false;
+	for (size_t i = 0; i < op->attributes.count; i++) {
+		if (strstr(op->attributes.items[i].value, CIB_MASK) != NULL)
+			return true;
+	}
+	return op->inner_xml != NULL && strstr(op->inner_xml, CIB_MASK) != NULL;
+}
+
 static bool operation_check(const struct command_input *input, const struct edit *edit,
 			    struct error *err)
 {
@@ -320,7 +332,7 @@ static bool operation_check(const struct command_input *input, const struct edit
 	if (op == NULL || edit->name == NULL)
 		return true;
 	/* Writing it would replace the secret with its mask. */
-	if (op->inner_xml != NULL && strstr(op->inner_xml, CIB_MASK) != NULL)
+	if (operation_has_secret(op))
 		return error_set(err,
 				 "operation %s has a secret, which holter does not show or store; "
 				 "change it with another tool",
@@ -458,7 +470,7 @@ static bool operation_plan(const struct command_input *input, struct plan *plan,
 	struct step *step = plan_tool(plan, operation_describe(plan, &edit), "cibadmin", NULL);
 	step->argv = operation_words(plan, &change, inner_xml);
 	plan_set_change(step, &change, plan->arena);
-	if (inner_xml != NULL && strstr(inner_xml, CIB_MASK) != NULL) {
+	if (operation_has_secret(op)) {
 		step->undo_reason = SETTINGS_SECRET_UNDO;
 		return true;
 	}
