@@ -127,6 +127,21 @@ static void hazard_warn_operation(struct plan *plan, const struct cib_resource *
 		plan_note_add(plan, "a single failure of this operation will get the node fenced");
 }
 
+static void hazard_warn_watchdog(struct plan *plan, const struct cib *cib,
+				 const struct step_change *change)
+{
+	const char *old = cib == NULL ? NULL : cib_value(&cib->properties, change->name);
+	if (value_ms(text_or(change->value, "0"), -1) != 0)
+		plan_warn(plan,
+			  "%s must exceed SBD_WATCHDOG_TIMEOUT on every node, or Pacemaker exits "
+			  "there",
+			  change->name);
+	else if (value_ms(text_or(old, "0"), -1) != 0)
+		plan_warn(plan,
+			  "this turns off watchdog fencing: if no fence device can fence a lost "
+			  "node, its resources will not be recovered");
+}
+
 void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
@@ -136,12 +151,8 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 				  values[i].warning);
 	}
 	if (change->kind == CHANGE_PROPERTY &&
-	    strcmp(cib_option_current(change->name), "fencing-watchdog-timeout") == 0 &&
-	    value_ms(text_or(change->value, "0"), -1) != 0)
-		plan_warn(plan,
-			  "%s must exceed SBD_WATCHDOG_TIMEOUT on every node, or Pacemaker exits "
-			  "there",
-			  change->name);
+	    strcmp(cib_option_current(change->name), "fencing-watchdog-timeout") == 0)
+		hazard_warn_watchdog(plan, cluster->cib, change);
 	if (change->kind == CHANGE_NODE_ATTRIBUTE &&
 	    (cib_is_agents(change->name) || text_has_prefix(change->name, "master-")))
 		plan_warn(plan,
