@@ -58,6 +58,8 @@ struct doing {
 	int64_t read_since_ms; /* monotonic: readings that began earlier are ignored */
 	struct task *task; /* NULL: the cluster has not been read yet */
 
+	bool skips; /* an undo passes over a later action */
+
 	struct typed_answer answer;
 	bool name_typed; /* RISK_DATA: the name was typed, the sentence not yet */
 	struct timer timer;
@@ -236,6 +238,11 @@ static void do_check_yes(struct doing *d)
 	else if (d->task->plan->warnings.count > 0 && !named)
 		do_refuse(d, "not confirmed: %s; this command requires --yes=%s",
 			  plan_warning(d->task->plan, 0), target);
+	else if (d->skips && !named)
+		do_refuse(
+			d,
+			"not confirmed: this is not your last action; undoing it requires --yes=%s",
+			target);
 	else
 		task_run(d->task);
 }
@@ -302,8 +309,29 @@ static void do_stage_changed(void *user)
 			"not confirmed: --yes applied only to the first preview; nothing was done");
 }
 
-static bool do_plan_undo(struct task *task, struct error *err)
+/* Warns if a later action than `entry` stays, because it cannot be undone or is still running. */
+static void do_warn_skipped(struct doing *d, const struct journal *journal,
+			    const struct journal_entry *entry)
 {
+	char shown[512];
+	for (const struct journal_entry *later =
+		     journal_entry_at(journal, journal->entries.count - 1);
+	     later != entry; later--) {
+		/* Undos have entries, too. */
+		if (later->state == JOURNAL_UNDONE || same_text(later->command, d->task->command))
+			continue;
+		d->skips = true;
+		fprintf(stderr,
+			"holter: your last action, \"%s\", cannot be undone; this undoes an "
+			"earlier one\n",
+			text_clean(later->summary, shown, sizeof(shown)));
+		return;
+	}
+}
+
+static bool do_plan_undo(struct doing *d, struct error *err)
+{
+	struct task *task = d->task;
 	struct journal journal;
 	bool ok = journal_read(&journal, task->cluster, err);
 	const struct journal_entry *entry = ok ? journal_undoable(&journal, 0) : NULL;
@@ -317,6 +345,8 @@ static bool do_plan_undo(struct task *task, struct error *err)
 		ok = error_prefix(err, "cannot undo \"%s\"", entry->summary);
 	else if (ok)
 		ok = task_undo(task, entry, err);
+	if (ok && entry != NULL)
+		do_warn_skipped(d, &journal, entry);
 	journal_done(&journal);
 	return ok;
 }
@@ -324,7 +354,7 @@ static bool do_plan_undo(struct task *task, struct error *err)
 static bool do_plan(struct doing *d, struct error *err)
 {
 	if (d->words.input.command == NULL)
-		return do_plan_undo(d->task, err);
+		return do_plan_undo(d, err);
 	return do_words_resolve(&d->words, engine_cluster(d->task->options.engine), err) &&
 	       task_command(d->task, &d->words.input, err);
 }

@@ -89,6 +89,30 @@ class Settings(Case):
         self.assertIn("advises at least 20s for stop", self.do("set-operation", "web", "stop", "timeout=5s", "--yes").stderr)
         self.assertIn("has no action promote", self.do("set-operation", "web", "promote", "timeout=5s", "--yes").stderr)
 
+    def test_an_operation_is_never_written_back_with_a_mask(self):
+        self.write("cib.xml", CIB.replace('id="mail-quick"', 'id="mail-quick" description="logs in with password=hunter2"'))
+        self.assertIn("has a secret", self.do("set-operation", "mail", "mail-quick", "timeout=90s", "--yes=mail").stderr)
+        self.assertIn("not possible: the previous value is a secret", self.do("delete-operation", "mail", "mail-quick", "--preview").stdout)
+
+    def test_turning_off_watchdog_fencing_is_warned_of(self):
+        self.write("cib.xml", CIB.replace('<nvpair id="o1"', '<nvpair id="o2" name="stonith-watchdog-timeout" value="10s"/><nvpair id="o1"'))
+        for words in (["set-property", "stonith-watchdog-timeout", "0"], ["delete-property", "stonith-watchdog-timeout"]):
+            self.assertIn("not confirmed: this turns off watchdog fencing", self.do(*words, "--yes").stderr)
+
+    def test_an_undo_that_passes_over_the_last_action_must_name_its_target(self):
+        def undo(yes):
+            return run("undo", yes, "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.env)
+
+        self.write("cib.xml", CIB.replace('<nvpair id="nodes-1-site"', '<nvpair id="p" name="password" value="x"/><nvpair id="nodes-1-site"'))
+        for line in ("set-meta web priority 1 --yes=web", "delete-attribute n1 password --yes=n1", "set-meta mail priority 1 --yes=mail"):
+            self.assertEqual(self.do(*line.split()).returncode, 0, line)
+        self.assertEqual(undo("--yes").returncode, 0)
+        refused = undo("--yes")
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn('your last action, "delete password of n1", cannot be undone', refused.stderr)
+        self.assertEqual(undo("--yes=web").returncode, 0)
+        self.assertEqual(self.configuration().findall(".//nvpair[@name='priority']"), [])
+
     def test_read_only_changes_nothing(self):
         for line, target in (("set-meta web priority 1", "web"), ("set-operation mail stop timeout=2min", "mail"),
                              ("set-property batch-limit 1", ""), ("set-attribute n1 site west", "n1"),
