@@ -485,14 +485,14 @@ def a_standby_by_keys_is_done_and_taken_back(lab):
         assert lab.out("node1", *standby).strip() == "on"
         assert not any("node1" in nodes for nodes in placement(lab).values())
         console.keys("Enter")
-        console.lose("Undo")
+        console.lose(r"\[ Close \]")
         console.keys("u")
         console.see('undo "put node1 in standby"')
         console.see("computed by Pacemaker's scheduler")
         console.keys("Tab", "Enter")
         console.see(TOLD, 90)
         console.keys("Enter")
-        console.lose("Undo")
+        console.lose(r"\[ Close \]")
         assert lab.run("node1", *standby).stdout.strip() != "on"
     lab.wait("stable")
 
@@ -524,7 +524,7 @@ def what_somebody_else_changed_meanwhile_is_told_before_one_acts(lab):
         console.keys("node3", "Tab", "Tab", "Enter")
         console.see("done and verified", 90)
         console.keys("Enter")
-        console.lose("Undo")
+        console.lose(r"\[ Close \]")
         console.keys("u")
         console.see('undo "put node3 in standby"')
         console.see("computed by Pacemaker's scheduler")
