@@ -129,7 +129,7 @@ static struct step_change journal_change_of_op(const char *resource, const struc
 static struct step_change journal_change_of_xpath(const char *xpath, struct arena *arena)
 {
 	char *rest = arena_strdup(arena, xpath);
-	const char *parts[5];
+	const char *parts[5] = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
 		parts[i] = strsep(&rest, "\"");
 	if (!same_text(parts[0], "//primitive[@id=") ||
