@@ -213,13 +213,32 @@ uint32_t path_add_vip_resource(struct path_builder *b, size_t resource)
 				     resource);
 }
 
-/* Whether a colocation of any score keeps a resource away from a primary, or with the replicas. */
-static bool resources_is_for_readers(const struct cib *cib, const char *id)
+/* Whether a constraint gives a VIP a reason to run on a replica of a clone. */
+static bool resources_allows_replica(const struct path_builder *b, const struct cib_constraint *c,
+				     const char *vip, size_t clone)
 {
+	/* A rule on node attributes, such as pgsql-status, may select the replicas. */
+	if (c->kind == CIB_LOCATION)
+		return same_text(c->resource, vip) && c->rule_count > 0 && c->node == NULL;
+	if (c->kind != CIB_COLOCATION || c->resource == NULL)
+		return false;
+	if (same_text(c->resource, vip))
+		return value_score(c->score) < 0 || !value_is_promoted(c->with_role);
+	if (!same_text(c->with, vip) || value_score(c->score) <= 0)
+		return false;
+	/* It is the address of an application that follows it, and that uses the database from any node. */
+	const size_t follower = cluster_resource_first(b->cluster, c->resource);
+	return follower != CLUSTER_NONE && pcmk_unit(b->pacemaker, follower) != clone &&
+	       !cib_is_address_agent(b->pacemaker->resources[follower].agent);
+}
+
+static bool resources_may_be_on_replica(const struct path_builder *b, size_t vip_resource,
+					size_t clone)
+{
+	const struct cib *cib = b->cluster->cib;
+	const char *vip = b->pacemaker->resources[vip_resource].id;
 	for (size_t i = 0; i < cib->constraint_count; i++) {
-		const struct cib_constraint *c = &cib->constraints[i];
-		if (c->kind == CIB_COLOCATION && same_text(c->resource, id) &&
-		    (value_score(c->score) < 0 || !value_is_promoted(c->with_role)))
+		if (resources_allows_replica(b, &cib->constraints[i], vip, clone))
 			return true;
 	}
 	return false;
@@ -250,7 +269,7 @@ static void resources_check_primary(struct path_builder *b, uint32_t vip, size_t
 	if (clone != CLUSTER_NONE && node != NULL &&
 	    placement_role(b->cluster, clone, NULL) == PCMK_ROLE_PROMOTED &&
 	    placement_role(b->cluster, clone, node) == PCMK_ROLE_UNPROMOTED &&
-	    !resources_is_for_readers(b->cluster->cib, b->pacemaker->resources[vip_resource].id)) {
+	    !resources_may_be_on_replica(b, vip_resource, clone)) {
 		path_hop(b->path, vip)->fault = FAULT_WRONG_NODE;
 		path_need(b->path, vip, LINK_CAUSE, path_add_resource(b, clone));
 	}

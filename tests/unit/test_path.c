@@ -393,6 +393,10 @@ static void a_vip_on_a_replica_is_critical_unless_it_is_for_readers(void **state
 		  "<rsc_colocation id='c' rsc='vip' with-rsc='db-clone' with-rsc-role='Promoted' "
 		  "score='-1000'/>",
 		  false },
+		{ "n2",
+		  "<rsc_location id='l' rsc='vip'><rule id='r' score='200'><expression id='e' "
+		  "attribute='db-status' operation='eq' value='HS:sync'/></rule></rsc_location>",
+		  false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct built built = build_database(rows[i].node, rows[i].constraints);
