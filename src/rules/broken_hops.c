@@ -68,8 +68,15 @@ static void broken_hops_report_haproxy(struct rule_context *j, const struct brok
 	p->about.node = node;
 	p->evidence = rules_text(j, "%s: state=%s, %s", source->name,
 				 fetch_state_name(source->status.state), source->status.reason);
-	p->command = broken_hops_move_command(j, route->vip);
-	p->otherwise = rules_words(j, "then restart HAProxy on ", node);
+	if (hop->suspected) {
+		/* It may be only holter's connection, and a move would interrupt working services. */
+		p->said.why = rules_words(j, p->said.why, ", and holter cannot reach the host");
+		p->otherwise = "try a service from a client; if it fails, move the VIP";
+		p->otherwise_command = broken_hops_move_command(j, route->vip);
+	} else {
+		p->command = broken_hops_move_command(j, route->vip);
+		p->otherwise = rules_words(j, "then restart HAProxy on ", node);
+	}
 	rules_set_hop_problem(j, route->hop);
 	for (size_t i = 0; i < j->count; i++) {
 		if (j->items[i].id == PROBLEM_SOURCE_FAILED &&

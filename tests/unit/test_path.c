@@ -53,6 +53,7 @@ struct topology {
 	enum damage damage;
 	size_t node; /* that is damaged, or whose HAProxy is */
 	size_t service; /* that is damaged */
+	bool only_over_ssh; /* nothing but HAProxy is read from the damaged node */
 	bool apis_fail_checks; /* with 503, as without their database */
 };
 
@@ -154,6 +155,8 @@ static struct built build(const struct topology *t)
 			continue;
 		source->status.state = FETCH_FAILED;
 		source->status.failure = t->damage == HAPROXY_HUNG ? FAILURE_LATE : FAILURE_OTHER;
+		if (t->only_over_ssh)
+			source->host = nodes[t->node];
 	}
 	built_judge(&built);
 	return built;
@@ -332,6 +335,24 @@ static void a_hung_haproxy_takes_the_services_of_its_vip_down(void **state)
 	built_done(&built);
 }
 
+static void a_host_that_does_not_answer_is_no_reason_to_move_its_vip(void **state)
+{
+	struct built built = build(&(struct topology){ .node_count = 3,
+						       .service_count = 2,
+						       .holder = 2,
+						       .damage = HAPROXY_HUNG,
+						       .node = 2,
+						       .only_over_ssh = true });
+	const struct problem *first = &built.problems->items[0];
+	assert_int_equal(first->id, PROBLEM_HAPROXY_NOT_RESPONDING);
+	assert_null(first->command);
+	assert_string_equal(first->otherwise_command, "holter do move vip");
+	assert_string_equal(
+		built.problems->users,
+		"mysql and keystone may be unreachable: HAProxy is not responding on n3");
+	built_done(&built);
+}
+
 static void an_idle_haproxy_says_nothing_of_the_one_in_use(void **state)
 {
 	for (size_t holder = 0; holder < 2; holder++) {
@@ -467,6 +488,7 @@ int main(void)
 		cmocka_unit_test(apis_that_fail_with_their_database_are_one_problem),
 		cmocka_unit_test(a_database_is_never_the_only_thing_affected),
 		cmocka_unit_test(a_hung_haproxy_takes_the_services_of_its_vip_down),
+		cmocka_unit_test(a_host_that_does_not_answer_is_no_reason_to_move_its_vip),
 		cmocka_unit_test(an_idle_haproxy_says_nothing_of_the_one_in_use),
 		cmocka_unit_test(a_vip_on_a_replica_is_critical_unless_it_is_for_readers),
 		cmocka_unit_test(the_downtime_of_a_service_is_that_of_its_path),
