@@ -100,6 +100,7 @@ struct booth_ticket {
 	const char *leader; /* the site that has it; NULL: none */
 	struct stamp expires; /* no text: never, or not known */
 	bool pending; /* granted, and not yet in the CIB */
+	bool manual; /* it is granted without a majority */
 	bool several; /* several sites have it */
 };
 

@@ -172,6 +172,7 @@ bool node_tools_booth_read_list(char *text, const char *offset, struct arena *ar
 			.expires = node_tools_time(same_text(expires, "INF") ? NULL : expires,
 						   offset, arena),
 			.pending = strstr(line, "commit pending") != NULL,
+			.manual = strstr(line, "[manual mode]") != NULL,
 		};
 	}
 	out->tickets = tickets;

@@ -108,6 +108,13 @@ static void booth_explain_ticket(struct rule_context *j, size_t problem,
 		p->said.why = "this site is passive";
 		p->command = "booth list";
 		booth_mark_passive(j, problem);
+	} else if (ticket->leader == NULL && ticket->manual) {
+		/* booth would grant it here even while a site that is cut off has it. */
+		p->command = "booth peers";
+		p->command_does = NULL;
+		p->command_looks = true;
+		p->otherwise = "this ticket is manual: grant it only after verifying at every other site that it is revoked there";
+		p->otherwise_command = NULL;
 	} else if (ticket->leader == NULL) {
 		p->command = rules_command(j, "booth", "grant", ticket->name);
 		p->command_does = "grants it to this site if a majority agrees";

@@ -77,6 +77,11 @@ static void a_ticket_without_a_holder_is_granted_with_booth(UNUSED void **state)
 	assert_site("none", "19:44:25", false, "ticket-not-granted shop: booth grant shop");
 }
 
+static void a_manual_ticket_may_be_held_at_a_site_that_is_cut_off(UNUSED void **state)
+{
+	assert_site("none-manual", "19:44:25", false, "ticket-not-granted shop: booth peers");
+}
+
 static void only_the_holder_can_miss_a_peer(UNUSED void **state)
 {
 	assert_site("arbitrator-lost", "19:45:01", true,
@@ -98,6 +103,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(both_sites_of_a_healthy_cluster_are_ok),
 		cmocka_unit_test(a_ticket_without_a_holder_is_granted_with_booth),
+		cmocka_unit_test(a_manual_ticket_may_be_held_at_a_site_that_is_cut_off),
 		cmocka_unit_test(only_the_holder_can_miss_a_peer),
 		cmocka_unit_test(a_ticket_that_was_revoked_behind_booth_is_a_problem),
 	};
