@@ -101,6 +101,27 @@ static void run_haproxy(const char *proc, const char *pid, const char *name)
 		    strlen("haproxy--Ws--f-") + strlen(at(name)) + 1);
 }
 
+static void a_remote_node_with_keepalived_has_pacemaker(void **state)
+{
+	struct discover_places here = places();
+	const struct cluster_settings cluster = everything_auto();
+	here.corosync_conf = at("no-corosync.conf");
+	here.keepalived_conf = at("keepalived.conf");
+	here.remote_key = at("authkey");
+	here.proc = at("remote-proc");
+	here.path = at("remote-bin");
+	mkdir(here.path, 0755);
+	write_text("remote-bin/crm_mon", 0755, "#!/bin/sh\n");
+	write_text("keepalived.conf", 0644, "\n");
+	assert_int_equal(discover(&cluster, &here, arena).items[0].source.kind, SOURCE_OFF);
+	write_text("authkey", 0600, "\n");
+	assert_int_equal(discover(&cluster, &here, arena).items[0].source.kind, SOURCE_LOCAL);
+	here.remote_key = NULL;
+	run_haproxy("remote-proc", "77", "none.cfg");
+	write_text("remote-proc/77/comm", 0644, "pacemaker-remot\n");
+	assert_int_equal(discover(&cluster, &here, arena).items[0].source.kind, SOURCE_LOCAL);
+}
+
 static void tools_and_sockets_are_found(void **state)
 {
 	struct discover_places here = places();
@@ -522,6 +543,7 @@ int main(void)
 		cmocka_unit_test(where_pacemaker_logs),
 		cmocka_unit_test(an_empty_machine_has_nothing_and_says_why),
 		cmocka_unit_test(tools_and_sockets_are_found),
+		cmocka_unit_test(a_remote_node_with_keepalived_has_pacemaker),
 		cmocka_unit_test(sockets_of_several_processes_are_all_read),
 		cmocka_unit_test(a_folder_is_read_in_the_order_of_its_names),
 		cmocka_unit_test(sockets_have_all_forms_of_haproxy),
