@@ -124,7 +124,31 @@ static struct names daemons_list_files(pid_t pid, struct arena *arena)
 	return (struct names){ vec_give(&files, sizeof(const char *), arena), count };
 }
 
-static void daemons_add(pid_t pid, struct arena *arena, struct vec *list)
+/* Root trusts only what root has started. A setuid program gets that user too, and any name through a link. */
+static bool daemons_is_trusted(pid_t pid, uid_t uid, const char *program, struct arena *arena)
+{
+	char path[PATH_MAX];
+	struct stat info;
+	if (geteuid() != 0)
+		return uid == 0 || uid == geteuid();
+	const char *exe = arena_printf(arena, "/proc/%d/exe", (int)pid);
+	ssize_t len = readlink(exe, path, sizeof(path) - 1);
+	path[MAX(len, 0)] = '\0';
+	const char *slash = strrchr(path, '/');
+	return uid == 0 && slash != NULL && text_has_prefix(slash + 1, program) &&
+	       stat(exe, &info) == 0 && (info.st_mode & S_ISUID) == 0;
+}
+
+const struct daemon_process *daemons_first_trusted(const struct vec *processes)
+{
+	VEC_FOREACH (const struct daemon_process, process, processes) {
+		if (!process->untrusted)
+			return process;
+	}
+	return NULL;
+}
+
+static void daemons_add(pid_t pid, const char *program, struct arena *arena, struct vec *list)
 {
 	/* The owner of /proc/PID is root for any process that is not dumpable. */
 	const char *status =
@@ -136,6 +160,7 @@ static void daemons_add(pid_t pid, struct arena *arena, struct vec *list)
 		return;
 	bool apart = daemons_differs(pid, "ns/mnt", arena);
 	VEC_ADD(list, struct daemon_process, .pid = pid, .uid = (uid_t)uid,
+		.untrusted = !daemons_is_trusted(pid, (uid_t)uid, program, arena),
 		.started_ms = daemons_started_ms(pid),
 		.root = apart ? arena_printf(arena, "/proc/%d/root", (int)pid) : "",
 		.files = daemons_list_files(pid, arena));
@@ -163,9 +188,9 @@ bool daemons_find(struct arena *arena, struct daemons *out)
 		    !daemons_read_proc((pid_t)pid, "comm", name, sizeof(name)))
 			continue;
 		if (strcmp(name, "haproxy\n") == 0)
-			daemons_add((pid_t)pid, arena, &out->haproxy);
+			daemons_add((pid_t)pid, "haproxy", arena, &out->haproxy);
 		else if (strcmp(name, "keepalived\n") == 0)
-			daemons_add((pid_t)pid, arena, &out->keepalived);
+			daemons_add((pid_t)pid, "keepalived", arena, &out->keepalived);
 	}
 	closedir(proc);
 	vec_sort(&out->haproxy, sizeof(struct daemon_process), daemons_by_start);
@@ -264,6 +289,52 @@ void daemons_read_keepalived(const struct daemon_process *process, struct arena 
 	daemons_expand(process, daemons_path(process, path, arena), 0, arena, out);
 }
 
+/* Whether only root can change an absolute path or a directory above it. */
+static bool daemons_is_root_owned(const char *path, struct arena *arena)
+{
+	char *part = arena_strdup(arena, path);
+	/* Others may add files to a sticky directory, but not replace root's. */
+	mode_t excuse = 0;
+	for (char *slash; (slash = strrchr(part, '/')) != NULL; excuse = S_ISVTX) {
+		struct stat info;
+		if (lstat(part, &info) == -1 || info.st_uid != 0)
+			return false;
+		if (!S_ISLNK(info.st_mode) && (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 &&
+		    (info.st_mode & excuse) == 0)
+			return false;
+		*slash = '\0';
+	}
+	return true;
+}
+
+/* The same of a path as it is named, and of where its links lead. */
+static bool daemons_is_protected(const char *path, struct arena *arena)
+{
+	char other[PATH_MAX];
+	if (path[0] != '/') {
+		if (getcwd(other, sizeof(other)) == NULL)
+			return false;
+		path = arena_printf(arena, "%s/%s", other, path);
+	}
+	return daemons_is_root_owned(path, arena) && realpath(path, other) != NULL &&
+	       daemons_is_root_owned(other, arena);
+}
+
+static bool daemons_are_protected(const struct names *files, struct arena *arena)
+{
+	bool all = true;
+	for (size_t i = 0; all && i < files->count; i++) {
+		glob_t found;
+		all = daemons_is_protected(files->items[i], arena);
+		if (glob(arena_printf(arena, "%s/*.cfg", files->items[i]), 0, NULL, &found) != 0)
+			continue;
+		for (size_t k = 0; all && k < found.gl_pathc; k++)
+			all = daemons_is_protected(found.gl_pathv[k], arena);
+		globfree(&found);
+	}
+	return all;
+}
+
 /* In the child. The configuration may use the variables and relative paths of its process. */
 static void daemons_exec_check(const struct daemon_process *process, int output,
 			       struct arena *arena)
@@ -287,6 +358,8 @@ static void daemons_exec_check(const struct daemon_process *process, int output,
 		if (chdir(arena_printf(arena, "%s/cwd", proc)) == -1)
 			_exit(127);
 	}
+	if (geteuid() == 0 && !daemons_are_protected(&process->files, arena))
+		_exit(127);
 	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
 	dup2(output, STDOUT_FILENO);
 	dup2(output, STDERR_FILENO);

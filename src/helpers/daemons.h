@@ -17,6 +17,8 @@ struct bytes;
 struct daemon_process {
 	pid_t pid;
 	uid_t uid;
+	/* Any user may have started it, with any name and arguments. It shows that a daemon is running, but nothing that it names is opened. */
+	bool untrusted;
 	int64_t started_ms; /* wall clock */
 	const char *root; /* in front of its paths: "/proc/PID/root" in a container, else "" */
 	struct names files; /* its configuration files and directories, as it names them */
@@ -28,9 +30,12 @@ struct daemons {
 	struct vec keepalived;
 };
 
-/* False if /proc hides the processes of other users. Root skips those of ordinary users, who could make it read any file. */
+/* False if /proc hides the processes of other users. Root skips those of ordinary users. */
 bool daemons_find(struct arena *arena, struct daemons *out);
 void daemons_done(struct daemons *daemons);
+
+/* The oldest process that is trusted, or NULL. */
+const struct daemon_process *daemons_first_trusted(const struct vec *processes);
 
 /* The state of a process as ps prints it, such as 'T'; 0: it has exited. */
 char daemons_state(pid_t pid);
@@ -54,5 +59,5 @@ void daemons_read_keepalived(const struct daemon_process *process, struct arena 
 			     struct daemons_text *out);
 
 /* Runs `haproxy -c` with the files, directory and environment of a process; pid 0: with ours. Returns HAProxy's first alert, or NULL
- * if it accepts the files or could not be run. */
+ * if it accepts the files or could not be run. The check runs their Lua, so root refuses files that another user can change. */
 const char *daemons_check_haproxy(const struct daemon_process *process, struct arena *arena);

@@ -49,6 +49,8 @@
 
 #define LOG_TAIL ((size_t)256 * 1024)
 
+#define KEEPALIVED_ENABLED "/etc/systemd/system/multi-user.target.wants/keepalived.service"
+
 static const char *const haproxy_default[] = { "/etc/haproxy/haproxy.cfg" };
 
 /* The second is where Kolla-Ansible keeps the file of a container that is not running. */
@@ -85,6 +87,7 @@ struct network_watch {
 	int64_t searched_ms;
 	int64_t logged_ms;
 
+	bool expects_keepalived;
 	struct watch_haproxy haproxy;
 	struct adverts adverts;
 	struct bytes addresses; /* of the last tick */
@@ -162,7 +165,7 @@ static bool network_answer_find_haproxy(const struct network_watch *w, struct ar
 {
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.haproxy) {
 		*out = *process;
-		if (w->socket != NULL && process->files.count > 0 &&
+		if (w->socket != NULL && !process->untrusted && process->files.count > 0 &&
 		    (same_text(process->files.items[0], w->haproxy.file) ||
 		     network_answer_has_socket(w, process, arena)))
 			return true;
@@ -254,8 +257,11 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 {
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
-	if (w->daemons.keepalived.count > 0)
-		daemons_read_keepalived(w->daemons.keepalived.items, w->search_arena, &files);
+	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
+	if (first != NULL)
+		daemons_read_keepalived(first, w->search_arena, &files);
+	w->expects_keepalived =
+		w->expects_keepalived || first != NULL || access(KEEPALIVED_ENABLED, F_OK) == 0;
 	for (size_t i = 0; text.len == 0 && i < ARRAY_SIZE(keepalived_defaults); i++) {
 		const struct daemon_process none = { .root = "",
 						     .files = { &keepalived_defaults[i], 1 } };
@@ -278,11 +284,13 @@ static void network_answer_read_log(struct network_watch *w)
 	size_t count = 6;
 	struct bytes text = { 0 };
 	struct stat info;
+	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
+	if (first == NULL)
+		return;
 	VEC_FOREACH (const struct daemon_process, process, &w->daemons.keepalived) {
-		if (count + 1 < ARRAY_SIZE(argv))
+		if (!process->untrusted && count + 1 < ARRAY_SIZE(argv))
 			argv[count++] = arena_printf(w->search_arena, "_PID=%d", (int)process->pid);
 	}
-	const struct daemon_process *first = w->daemons.keepalived.items;
 	const char *console = arena_printf(w->search_arena, "/proc/%d/fd/2", (int)first->pid);
 	if (stat(console, &info) == 0 && S_ISREG(info.st_mode) && info.st_size > 0)
 		output_read_tail(console, LOG_TAIL, &text);
@@ -340,7 +348,8 @@ static int network_answer_by_text(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static struct names network_answer_list_addresses(const struct ifaddrs *all, struct arena *arena)
+static struct names network_answer_list_addresses(const struct ifaddrs *all, bool loopback,
+						  struct arena *arena)
 {
 	struct vec list = { 0 };
 	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next) {
@@ -350,7 +359,7 @@ static struct names network_answer_list_addresses(const struct ifaddrs *all, str
 		socklen_t len = family == AF_INET ? sizeof(struct sockaddr_in)
 						  : sizeof(struct sockaddr_in6);
 		if ((family == AF_INET || family == AF_INET6) &&
-		    (i->ifa_flags & IFF_LOOPBACK) == 0 &&
+		    ((i->ifa_flags & IFF_LOOPBACK) != 0) == loopback &&
 		    getnameinfo(i->ifa_addr, len, text, sizeof(text), NULL, 0, NI_NUMERICHOST) ==
 			    0 &&
 		    address_key(text, key) && !address_key_is_local(key))
@@ -417,6 +426,7 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 		}
 	}
 	facts->keepalived = network_answer_process(w, newest == NULL ? 0 : newest->pid);
+	facts->expects_keepalived = w->expects_keepalived;
 	facts->instances = all;
 	facts->instance_count = w->instance_count;
 }
@@ -452,7 +462,8 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	if (uname(&here) == -1 || getifaddrs(&interfaces) == -1)
 		return facts;
 	facts.host = arena_strdup(arena, here.nodename);
-	facts.addresses = network_answer_list_addresses(interfaces, arena);
+	facts.addresses = network_answer_list_addresses(interfaces, false, arena);
+	facts.loopback = network_answer_list_addresses(interfaces, true, arena);
 	network_answer_note_addresses(w, &facts.addresses);
 	if (network_answer_is_search_due(w))
 		network_answer_search(w, facts.host, arena);

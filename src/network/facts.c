@@ -121,6 +121,9 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   process_words[facts->haproxy], facts->haproxy_conf,
 			   facts->haproxy_error);
 	facts_write_each(out, "address", &facts->addresses);
+	facts_write_each(out, "loopback", &facts->loopback);
+	if (facts->expects_keepalived)
+		FIELDS_PUT(out, NULL, "expects-keepalived");
 	for (size_t i = 0; i < facts->instance_count; i++)
 		facts_write_instance(&facts->instances[i], out);
 	for (size_t i = 0; i < facts->proxy_count; i++)
@@ -150,6 +153,7 @@ struct facts_reader {
 	struct network_facts *out;
 	struct fields line;
 	struct vec addresses; /* const char * */
+	struct vec loopback;
 	struct vec instances;
 	struct vec vips; /* const char *, of the last instance */
 	struct vec peers;
@@ -244,6 +248,16 @@ static void facts_read_address(struct facts_reader *r)
 	facts_push_name(r, &r->addresses);
 }
 
+static void facts_read_loopback(struct facts_reader *r)
+{
+	facts_push_name(r, &r->loopback);
+}
+
+static void facts_read_expects(struct facts_reader *r)
+{
+	r->out->expects_keepalived = true;
+}
+
 static void facts_read_vip(struct facts_reader *r)
 {
 	facts_push_name(r, &r->vips);
@@ -317,12 +331,19 @@ static bool facts_read_line(struct facts_reader *r)
 		size_t fields; /* after the word */
 		void (*read)(struct facts_reader *r);
 	} kinds[] = {
-		{ "host", 5, facts_read_host },     { "address", 1, facts_read_address },
-		{ "vrrp", 9, facts_read_instance }, { "vip", 1, facts_read_vip },
-		{ "peer", 1, facts_read_peer },     { "state", 5, facts_read_state },
-		{ "proxy", 5, facts_read_proxy },   { "bind", 2, facts_read_bind },
-		{ "call", 5, facts_read_call },     { "probe", 4, facts_read_probe },
+		{ "host", 5, facts_read_host },
+		{ "address", 1, facts_read_address },
+		{ "vrrp", 9, facts_read_instance },
+		{ "vip", 1, facts_read_vip },
+		{ "peer", 1, facts_read_peer },
+		{ "state", 5, facts_read_state },
+		{ "proxy", 5, facts_read_proxy },
+		{ "bind", 2, facts_read_bind },
+		{ "call", 5, facts_read_call },
+		{ "probe", 4, facts_read_probe },
 		{ "need", 2, facts_read_need },
+		{ "loopback", 1, facts_read_loopback },
+		{ "expects-keepalived", 0, facts_read_expects },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
 		if (strcmp(kinds[i].word, r->line.items[0]) != 0)
@@ -358,6 +379,7 @@ static void facts_finish(struct facts_reader *r)
 	facts_end_instance(r);
 	facts_end_proxy(r);
 	out->addresses = facts_move_names(&r->addresses, r->arena);
+	out->loopback = facts_move_names(&r->loopback, r->arena);
 	out->instance_count = r->instances.count;
 	out->instances = vec_give(&r->instances, sizeof(*out->instances), r->arena);
 	out->proxy_count = r->proxies.count;
@@ -369,6 +391,7 @@ static void facts_finish(struct facts_reader *r)
 	out->need_count = r->needs.count;
 	out->needs = vec_give(&r->needs, sizeof(*out->needs), r->arena);
 	vec_done(&r->addresses);
+	vec_done(&r->loopback);
 	vec_done(&r->vips);
 	vec_done(&r->peers);
 	vec_done(&r->binds);

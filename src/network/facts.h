@@ -106,8 +106,11 @@ struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
 	struct names addresses; /* of its interfaces, except the loopback */
+	struct names
+		loopback; /* those added to the loopback, which several hosts may share (anycast, direct routing) */
 
 	enum network_process keepalived;
+	bool expects_keepalived; /* it starts at boot, or was seen running */
 	const struct vrrp_instance *instances;
 	size_t instance_count;
 

@@ -23,6 +23,7 @@ struct network_join {
 	struct vec vips;
 	struct map vip_keys; /* address_key() of each */
 	struct map holders; /* address_key() of each address that a host has */
+	struct map loopbacks; /* the same of the loopback interfaces */
 	struct vec needs;
 	struct map need_keys;
 };
@@ -72,21 +73,37 @@ static bool network_has_host(const struct network *network, const struct network
 	return false;
 }
 
+static void network_add_keys(struct map *keys, const struct names *addresses, struct arena *arena)
+{
+	for (size_t i = 0; i < addresses->count; i++) {
+		char key[ADDRESS_KEY_SIZE];
+		if (address_key(addresses->items[i], key))
+			map_add(keys, arena_strdup(arena, key), 0);
+	}
+}
+
 static void network_add_hosts(struct network_join *join)
 {
 	const struct cluster *cluster = join->cluster;
 	const struct snapshot *snapshot = cluster->snapshot;
 	struct network_host *hosts =
 		arena_array(join->arena, snapshot->network_count, sizeof(*hosts));
+	const char **unreported =
+		arena_array(join->arena, snapshot->network_count, sizeof(*unreported));
 	join->network->hosts = hosts;
+	join->network->unreported.items = unreported;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
 		const struct network_facts *facts = network_current_facts(source);
-		if (facts == NULL || facts->host == NULL ||
-		    network_has_host(join->network, facts) ||
-		    !text_has_prefix(source->name, NETWORK_PREFIX))
+		if (!text_has_prefix(source->name, NETWORK_PREFIX))
 			continue;
 		const char *instance = source->name + strlen(NETWORK_PREFIX);
+		if (facts == NULL || facts->host == NULL) {
+			unreported[join->network->unreported.count++] = instance;
+			continue;
+		}
+		if (network_has_host(join->network, facts))
+			continue;
 		size_t node = network_find_node(cluster, instance, facts->host);
 		if (network_is_lost(cluster, node))
 			continue;
@@ -99,11 +116,8 @@ static void network_add_hosts(struct network_join *join)
 					   instance),
 			.facts = facts,
 		};
-		for (size_t k = 0; k < facts->addresses.count; k++) {
-			char key[ADDRESS_KEY_SIZE];
-			if (address_key(facts->addresses.items[k], key))
-				map_add(&join->holders, arena_strdup(join->arena, key), 0);
-		}
+		network_add_keys(&join->holders, &facts->addresses, join->arena);
+		network_add_keys(&join->loopbacks, &facts->loopback, join->arena);
 	}
 }
 
@@ -200,6 +214,11 @@ static bool network_have_all_nodes_reported(const struct network_join *join)
 static bool network_is_abandoned(const struct network_join *join, const struct network_vip *vip)
 {
 	size_t unable = 0;
+	/* keepalived may put it on the loopback interface. */
+	for (size_t i = 0; i < vip->member_count; i++) {
+		if (facts_has_address(&vip->members[i].host->facts->loopback, vip->address))
+			return false;
+	}
 	for (size_t i = 0; i < vip->member_count; i++) {
 		const struct network_member *member = &vip->members[i];
 		if (member->vrrp->heard == TRI_FALSE)
@@ -285,7 +304,7 @@ static void network_add_pacemaker_vips(struct network_join *join)
 		network_is_new(join, cluster->vips[i].address);
 }
 
-/* A keepalived.conf may be left over. It is in use if keepalived runs with it, or if its address is in use. */
+/* A keepalived.conf may be left over. It is in use if keepalived runs or should run, or if its address is in use. */
 static void network_add_keepalived_vips(struct network_join *join,
 					const struct network_facts *facts)
 {
@@ -296,7 +315,9 @@ static void network_add_keepalived_vips(struct network_join *join,
 			bool in_use = facts->keepalived != PROCESS_STOPPED ||
 				      facts->instances[i].heard == TRI_TRUE ||
 				      network_is_held(join, address) ||
-				      (join->cluster->pacemaker == NULL && facts->proxy_count > 0);
+				      (join->cluster->pacemaker == NULL &&
+				       (facts->expects_keepalived ||
+					network_find_frontends(join, address, false).count > 0));
 			if (in_use && network_is_new(join, address))
 				network_add_vip(join, (struct network_vip){ .address = address,
 									    .vip = CLUSTER_NONE,
@@ -315,7 +336,8 @@ static void network_add_unowned(struct network_join *join, const struct network_
 			char key[ADDRESS_KEY_SIZE];
 			lacking += address_key(proxy->binds[k].address, key) &&
 				   !address_key_is_local(key) &&
-				   map_get(&join->holders, key) == MAP_NONE;
+				   map_get(&join->holders, key) == MAP_NONE &&
+				   map_get(&join->loopbacks, key) == MAP_NONE;
 		}
 		if (lacking == 0 || lacking < proxy->bind_count ||
 		    !network_is_new(join, proxy->binds[0].address))
@@ -471,6 +493,7 @@ const struct network *network_join(const struct cluster *cluster)
 	join.network->needs = vec_give(&join.needs, sizeof(struct network_need), join.arena);
 	map_done(&join.vip_keys);
 	map_done(&join.holders);
+	map_done(&join.loopbacks);
 	map_done(&join.need_keys);
 	return join.network;
 }

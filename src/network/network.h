@@ -61,6 +61,8 @@ struct network_vip {
 struct network {
 	const struct network_host *hosts;
 	size_t host_count;
+	struct names
+		unreported; /* hosts that were queried and have not, such as for lack of the helper */
 	const struct network_vip *vips;
 	size_t vip_count;
 	/* Each has a service: the configured one, else the backend behind its address, else its HOST:PORT. */

@@ -113,7 +113,8 @@ static void booth_explain_ticket(struct rule_context *j, size_t problem,
 		p->command = "booth peers";
 		p->command_does = NULL;
 		p->command_looks = true;
-		p->otherwise = "this ticket is manual: grant it only after verifying at every other site that it is revoked there";
+		p->otherwise = "this ticket is manual: grant it only after verifying at every "
+			       "other site that it is revoked there";
 		p->otherwise_command = NULL;
 	} else if (ticket->leader == NULL) {
 		p->command = rules_command(j, "booth", "grant", ticket->name);

@@ -353,12 +353,17 @@ void rule_two_writers(struct rule_context *j)
 /* Only this much of the silence counts: in a long one, even a backend that is hardly used misses that many. */
 #define SILENCE_MOST_S 60
 
+/* A failover takes at most this long from the last session on one node to the first on another. */
+#define FAILOVER_S 30
+
 /* The traffic of a backend in all HAProxys. */
 struct silence {
 	size_t service; /* of the HAProxy that had the last session */
 	int64_t idle_s; /* since then; -1: none had any */
 	double rate; /* sessions per second until then */
 	bool busy; /* or unknown */
+	int64_t others_idle_s; /* the shortest of the other HAProxys; -1: none had any */
+	int64_t uptime_s; /* of the HAProxy that had the last session */
 };
 
 static void comparisons_add_silence(const struct rule_context *j, size_t service,
@@ -377,15 +382,22 @@ static void comparisons_add_silence(const struct rule_context *j, size_t service
 		return;
 	}
 	int64_t idle_s = numbers[HAP_STOT] == 0 ? -1 : numbers[HAP_LASTSESS];
-	if (idle_s < 0 || (all->idle_s >= 0 && idle_s >= all->idle_s))
+	if (idle_s < 0)
 		return;
+	if (all->idle_s >= 0 && idle_s >= all->idle_s) {
+		if (all->others_idle_s < 0 || idle_s < all->others_idle_s)
+			all->others_idle_s = idle_s;
+		return;
+	}
 	const struct history_row *kept =
 		j->acks == NULL ? NULL : history_proxy(j->acks, j->cluster, s->backend_row);
 	int64_t usual = kept == NULL || kept->served == NULL
 				? -1
 				: kept->served->last.of[SERVED_USUAL_GOOD];
 	all->service = service;
+	all->others_idle_s = all->idle_s;
 	all->idle_s = idle_s;
+	all->uptime_s = info->uptime_s;
 	/* A few requests just after a start are no rate. */
 	int64_t sessions = numbers[HAP_STOT] < MISSED_LEAST ? 0 : numbers[HAP_STOT];
 	all->rate = MAX((double)sessions / (double)MAX(info->uptime_s - idle_s, 1),
@@ -433,13 +445,32 @@ static struct problem *comparisons_add_stopped(struct rule_context *j,
 	return p;
 }
 
+/* Whether the last sessions came after a failover: their HAProxy had just started, or just taken over from another. */
+static bool comparisons_has_followed(const struct silence *silence)
+{
+	return silence->uptime_s - silence->idle_s <= COINCIDENT_MS / 1000 ||
+	       (silence->others_idle_s >= 0 &&
+		silence->others_idle_s - silence->idle_s <= FAILOVER_S);
+}
+
 static void comparisons_check_vip(struct rule_context *j, const struct silence *silence)
 {
 	const struct cluster_vip *vip =
 		comparisons_find_restarted(j, j->now_ms - clock_span_ms(silence->idle_s));
-	struct problem *p = vip == NULL ? NULL : comparisons_add_stopped(j, silence);
+	if (vip == NULL)
+		return;
+	const struct cluster *c = j->cluster;
+	const struct cluster_instance *last = FIND_BY(c->instances, c->instance_count, name,
+						      c->services[silence->service].instance);
+	const bool is_same_node = last != NULL && last->node == vip->node;
+	if (is_same_node && comparisons_has_followed(silence))
+		return;
+	struct problem *p = comparisons_add_stopped(j, silence);
 	if (p == NULL)
 		return;
+	/* Clients that give up at a failover look like those that cannot reach the new node. */
+	if (!is_same_node)
+		p->severity = SEVERITY_WARNING;
 	p->said.why = rules_words(j, "traffic stopped when ", vip->id, " started on ",
 				  j->cluster->nodes[vip->node].name, " with address ",
 				  text_or(vip->address, "?"), ", which is probably the cause");
@@ -460,8 +491,9 @@ static void comparisons_check_reload(struct rule_context *j, size_t service,
 	if (process == NULL || kept->sessions_total != 0 || kept->rate_before_reload <= 0 ||
 	    (all->idle_s >= 0 && all->idle_s < process->uptime_s))
 		return;
-	const struct silence own = { service, process->uptime_s,
-				     (double)kept->rate_before_reload / 1000, false };
+	const struct silence own = { .service = service,
+				     .idle_s = process->uptime_s,
+				     .rate = (double)kept->rate_before_reload / 1000 };
 	struct problem *p = comparisons_add_stopped(j, &own);
 	if (p == NULL)
 		return;
@@ -480,7 +512,7 @@ void rule_traffic_stopped(struct rule_context *j)
 	struct silence *silences = arena_array(j->scratch, c->service_count, sizeof(*silences));
 	size_t *firsts = arena_array(j->scratch, c->service_count, sizeof(*firsts));
 	for (size_t i = 0; i < c->service_count; i++) {
-		silences[i].idle_s = -1;
+		silences[i].idle_s = silences[i].others_idle_s = -1;
 		firsts[i] = map_add_or_get(&j->rule_servers, c->services[i].backend, i);
 		comparisons_add_silence(j, i, &silences[firsts[i]]);
 	}

@@ -446,7 +446,8 @@
 	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row.") \
 	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
-	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded.") \
+	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded. " \
+	  "This is a warning if the VIP has moved, since the load may have ended then.") \
 	X(rule_idle_timeout, PROBLEM_IDLE_TIMEOUT, SEVERITY_INFO, PROBLEM_SIGN, "IDLE TIMEOUT", \
 	  "HAProxy's timeouts are closing most connections of a TCP backend while they are idle.") \
 	X(rule_server_standby, PROBLEM_SERVER_UP_ON_STANDBY_NODE, SEVERITY_WARNING, PROBLEM_SIGN, \

@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "network/network.h"
 #include "path/build.h"
 #include "path/needs.h"
 #include "rules/proxy_views.h"
@@ -73,6 +74,18 @@ static size_t service_path_vip_problem(const struct rule_context *j, const struc
 	return PROBLEM_NO_CAUSE;
 }
 
+/* The HAProxy of a host on which keepalived holds a VIP. */
+static size_t service_path_haproxy_problem(const struct rule_context *j, const struct hop *hop)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i];
+		if (vip->keepalived && vip->holder != NULL && vip->holder->node == hop->node)
+			return service_path_find(j, PROBLEM_VIP_HAPROXY_DOWN, vip->address);
+	}
+	return PROBLEM_NO_CAUSE;
+}
+
 size_t service_path_problem_of(const struct rule_context *j, uint32_t index)
 {
 	const struct hop *hop = path_hop(j->path, index);
@@ -82,6 +95,10 @@ size_t service_path_problem_of(const struct rule_context *j, uint32_t index)
 		return j->hop_problems[index] - 1;
 	switch (hop->kind) {
 	case HOP_VIP: return service_path_vip_problem(j, hop);
+	case HOP_HAPROXY: return service_path_haproxy_problem(j, hop);
+	case HOP_PROBE:
+		return service_path_find(j, PROBLEM_PROBE_FAILED,
+					 network_of(j->cluster)->probes[hop->at].service);
 	case HOP_FRONTEND: return service_path_find(j, PROBLEM_FRONTEND_CLOSED, hop->name);
 	case HOP_BACKEND:
 		return hop->fault == FAULT_DOWN ? rules_find(&j->backend_problems, hop->name)
@@ -345,8 +362,9 @@ static void service_path_arrange_all(struct rule_context *j)
 	}
 	for (size_t i = 0; roots.used > 0 && i < j->count; i++) {
 		struct problem *p = &j->items[i];
-		if (p->kind == PROBLEM_LOSS && (p->of_clients || p->id == PROBLEM_BACKEND_DOWN ||
-						p->id == PROBLEM_SERVER_FAILS_REQUESTS))
+		if (p->kind == PROBLEM_LOSS &&
+		    (p->of_clients || p->id == PROBLEM_BACKEND_DOWN ||
+		     p->id == PROBLEM_PROBE_FAILED || p->id == PROBLEM_SERVER_FAILS_REQUESTS))
 			rules_set_cause(j, p, rules_find(&roots, p->about.proxy));
 		if (dependents != NULL && dependents[i].count > 0)
 			service_path_name_dependents(j, p, &dependents[i]);

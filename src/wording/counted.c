@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/text.h"
 #include "network/network.h"
+#include "wording/sentence.h"
 #include "wording/unchecked.h"
 
 void counted_running(struct bytes *out, const struct cluster_counts *counts)
@@ -109,8 +110,10 @@ void counted_cluster(struct bytes *out, const struct cluster *cluster)
 		bytes_append_string(out, "no data for this cluster");
 }
 
+#define HOSTS_NAMED 3
+
 static const char *const part_names[UNCHECKED_PART_COUNT] = { "Pacemaker", "corosync", "HAProxy",
-							      "file systems" };
+							      "file systems", "keepalived" };
 
 const char *counted_unchecked(const struct cluster *cluster, struct arena *arena)
 {
@@ -120,7 +123,11 @@ const char *counted_unchecked(const struct cluster *cluster, struct arena *arena
 		const char *name = part_names[part];
 		if (!found.parts[part])
 			continue;
-		if (part == UNCHECKED_HAPROXY && found.reads_idle)
+		if (part == UNCHECKED_KEEPALIVED)
+			name = arena_printf(arena, "keepalived on %s",
+					    sentence_names_words(&network_of(cluster)->unreported,
+								 HOSTS_NAMED, arena));
+		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
 			name = "the active HAProxy";
 		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
 			name = arena_printf(arena, "%zu of %zu HAProxy instances",

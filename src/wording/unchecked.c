@@ -6,6 +6,7 @@
 #include "model/cluster.h"
 #include "model/pacemaker.h"
 #include "mounts/mounts.h"
+#include "network/network.h"
 
 size_t unchecked_count_haproxies(const struct cluster *cluster)
 {
@@ -20,6 +21,16 @@ static bool unchecked_has_mount(const struct section *section)
 	for (size_t i = 0; section != NULL && i < section->data.mounts->count; i++) {
 		enum mount_state state = section->data.mounts->items[i].facts.state;
 		if (state == MOUNT_UNKNOWN || state == MOUNT_DENIED)
+			return true;
+	}
+	return false;
+}
+
+/* A host that has not reported may be a second master. */
+static bool unchecked_has_vrrp_host(const struct network *network)
+{
+	for (size_t i = 0; network->unreported.count > 0 && i < network->vip_count; i++) {
+		if (network->vips[i].keepalived)
 			return true;
 	}
 	return false;
@@ -48,6 +59,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
 	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
 	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
+	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(network_of(cluster));
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {
@@ -61,7 +73,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 size_t unchecked_keys(const struct cluster *cluster, const char *keys[static UNCHECKED_PART_COUNT])
 {
 	static const char *const all[UNCHECKED_PART_COUNT] = { "pacemaker", "corosync", "haproxy",
-							       "filesystems" };
+							       "filesystems", "keepalived" };
 	const struct unchecked found = unchecked_find(cluster);
 	size_t count = 0;
 	for (size_t part = 0; part < UNCHECKED_PART_COUNT; part++) {

@@ -5,6 +5,7 @@
 
 import json
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -46,7 +47,7 @@ vrrp_instance shop {{
     interface eth0
     virtual_router_id {router}
     priority {priority}
-    advert_int 0.2
+    advert_int 0.5
     virtual_ipaddress {{
         {vip}/24
     }}
@@ -84,6 +85,7 @@ class Pair(cli_case.Case):
 
     def make_host(self, name):
         script = (f"for d in /run /etc/haproxy /etc/keepalived /usr/local; do mount -t tmpfs none $d; done; hostname {name};"
+                  "if [ -d /etc/pacemaker ]; then mount -t tmpfs none /etc/pacemaker; fi;"
                   f"mkdir /usr/local/libexec; ln -s {shlex.quote(os.path.abspath(BUILD))} /usr/local/libexec/holter;"
                   "echo ready; cat; :")
         host = subprocess.Popen([*APART, "bash", "-ec", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=self.env)
@@ -99,8 +101,9 @@ class Pair(cli_case.Case):
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=check).stdout
 
     def until(self, look, wanted):
+        """Waits for a pattern. On a busy machine keepalived misses adverts, and a host may report too late for one check."""
         end = time.monotonic() + DEADLINE
-        while wanted not in (seen := look()):
+        while not re.search(wanted, seen := look()):
             self.assertLess(time.monotonic(), end, f"{wanted!r} is not in {seen!r}")
             time.sleep(0.1)
         return seen
@@ -120,42 +123,75 @@ class Pair(cli_case.Case):
         done = subprocess.run(self.command(*args), env=self.env, capture_output=True, text=True, timeout=60, check=False)
         return done.stdout + done.stderr
 
+    def until_check(self, wanted):
+        self.until(lambda: self.holter("check"), wanted)
+
+    def report(self, name):
+        """The first document of a host's helper."""
+        return self.on(name, f"holter-service-ask network socket={self.folder.name}/{name}.sock", check=False)
+
+    def test_root_reads_no_file_that_an_unprivileged_process_names(self):
+        conf = self.write("conf", KEEPALIVED.format(router=51, priority=100, weight=0, vip=VIP))
+        self.on("lb1", f"install -m 600 {conf} /run/private.conf; ln -s /bin/sh /run/keepalived;"
+                       "setpriv --reuid=1 /run/keepalived -c 'sleep 600; :' -f /run/private.conf >/dev/null 2>&1 &")
+        self.until(lambda: self.on("lb1", "cat /proc/[0-9]*/comm", check=False), "keepalived")
+        report = self.report("lb1")
+        self.assertIn("host\tlb1", report)
+        self.assertNotIn("vrrp\t", report)
+
+    def test_root_checks_only_a_haproxy_cfg_that_no_other_user_can_change(self):
+        self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg")
+        for owner, mode, checked in ((0, 644, True), (1, 644, False), (0, 666, False)):
+            self.on("lb1", f"chown {owner} /etc/haproxy/haproxy.cfg; chmod {mode} /etc/haproxy/haproxy.cfg")
+            report = self.report("lb1")
+            self.assertIn("proxy\tshop", report)
+            self.assertEqual("nonsense" in report, checked, report)
+
+    def test_a_host_without_the_helper_is_not_checked(self):
+        self.start()
+        ssh = os.path.join(self.folder.name, "ssh")
+        with open(ssh, encoding="utf-8") as script:
+            self.write("ssh", script.read().replace("\n", '\ncase "$*" in *lb2*holter-service-ask*) exit 127 ;; esac\n', 1))
+        self.until_check(f"VIP {VIP} on lb1.*keepalived on lb2 not checked")
+
     def test_the_vip_fails_over_until_no_host_is_left(self):
         self.start()
-        self.assertRegex(self.holter("check"), f"OK: .*VIP {VIP} on lb1")
+        self.until_check(f"OK: .*VIP {VIP} on lb1")
         self.on("lb1", "touch /run/fail")
         self.until(lambda: self.on("lb2", "ip address"), VIP)
-        self.assertRegex(self.holter("check"), f"WARNING: VIP {VIP} cannot fail over to lb1.*script alive failed")
+        self.until_check(f"WARNING: VIP {VIP} cannot fail over to lb1.*script alive failed")
         self.on("lb2", "touch /run/fail")
         self.until(lambda: self.on("lb2", "cat /run/log"), "Entering FAULT")
-        self.assertIn(f"CRITICAL: VIP {VIP} is not on any host", self.holter("check"))
+        self.until_check(f"CRITICAL: VIP {VIP} is not on any host")
 
     def test_two_masters(self):
         self.start(routers=(51, 52))
         self.until(lambda: self.on("lb2", "ip address"), VIP)
-        self.assertRegex(self.holter("check"), f"CRITICAL: VIP {VIP} is active on lb1 and lb2.*virtual_router_id differs")
-        self.assertIn("keepalived-conf-differs", self.holter("review", "--format=json"))
+        self.until_check(f"CRITICAL: VIP {VIP} is active on lb1 and lb2.*virtual_router_id differs")
+        self.until(lambda: self.holter("review", "--format=json"), "keepalived-conf-differs")
 
     def test_the_holder_has_no_haproxy(self):
         self.start()
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
-        self.assertIn("CRITICAL", self.until(lambda: self.holter("check"), "HAProxy is not running there"))
-        self.assertIn("haproxy-conf-invalid", self.holter("snapshot", "--format=json"))
+        self.until_check("CRITICAL.*HAProxy is not running there")
+        self.until(lambda: self.holter("snapshot", "--format=json"), "haproxy-conf-invalid")
 
     def test_a_weight_that_cannot_move_the_vip(self):
         self.start(weight=-1)
-        self.assertIn("keepalived-no-failover", self.holter("review", "--format=json"))
+        self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")
 
     def test_a_host_on_its_own_hears_the_master(self):
         self.start()
-        self.assertRegex(self.on("lb2", f"{HOLTER} check", check=False), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
+        self.until(lambda: self.on("lb2", f"{HOLTER} check", check=False), f"OK: .*VIP {VIP} on 192.0.2.1\\b")
 
     def test_a_probe_goes_through_the_vip(self):
         self.start()
         conf = self.write("holter.conf", f'cluster shop {{\nprobe = {{"http://{VIP}/", "mail=tcp://{VIP}:25"}}\n}}\n')
-        snapshot = json.loads(self.on("lb2", f"{HOLTER} snapshot --format=json --config={conf}", check=False))
-        self.assertEqual([(p["code"], p["subject"]) for p in snapshot["clusters"][0]["problems"] if p["severity"] == "critical"],
-                         [("probe-failed", "mail")])
+
+        def critical():
+            snapshot = json.loads(self.on("lb2", f"{HOLTER} snapshot --format=json --config={conf}", check=False))
+            return ", ".join(f"{p['code']} {p['subject']}" for p in snapshot["clusters"][0]["problems"] if p["severity"] == "critical")
+        self.until(critical, "^probe-failed mail$")
 
     def test_a_recording_has_the_holders(self):
         self.start(routers=(51, 52))

@@ -157,6 +157,54 @@ static void two_primaries_take_writes(void **state)
 	judged_done(&judged);
 }
 
+/* A VIP was started on node2 20s ago. The HAProxy of each node has been idle for so long; -1: always. */
+static struct judged judge_silence(int64_t idle1_s, int64_t idle2_s)
+{
+	struct builder *b = builder_members("node1", "node2", NULL);
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "node2");
+	builder_operation(b, builder_history(b, "vip", "node2", 0, 3), "start", 1, 0)
+		->last_change.ms = BUILDER_NOW_MS - 20000;
+	builder_cib(
+		b, "<resources><primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>"
+		   "<instance_attributes id='a'><nvpair id='ip' name='ip' value='192.0.2.100'/>"
+		   "</instance_attributes></primitive></resources>");
+	for (int i = 0; i < 2; i++) {
+		const int64_t idle_s = i == 0 ? idle1_s : idle2_s;
+		builder_haproxy(b, i == 0 ? "node1" : "node2");
+		builder_row(b, HAP_SERVER, "web", "a", "UP");
+		struct hap_row *row = builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+		row->numbers[HAP_SCUR] = 0;
+		row->numbers[HAP_STOT] = idle_s < 0 ? 0 : 6000;
+		row->numbers[HAP_LASTSESS] = idle_s;
+	}
+	return judged_build(b);
+}
+
+static void traffic_stops_with_a_vip_unless_it_has_followed(void **state)
+{
+	struct judged judged = judge_silence(-1, 21);
+	assert_int_equal(judged_find(&judged, "traffic-stopped", "web")->severity,
+			 SEVERITY_CRITICAL);
+	judged_done(&judged);
+
+	/* Nothing has arrived at the new node. */
+	judged = judge_silence(21, -1);
+	assert_int_equal(judged_find(&judged, "traffic-stopped", "web")->severity,
+			 SEVERITY_WARNING);
+	judged_done(&judged);
+
+	/* The load ended just after the failover. */
+	judged = judge_silence(21, 18);
+	assert_no_problem(&judged, "traffic-stopped");
+	judged_done(&judged);
+
+	/* It had ended before. */
+	judged = judge_silence(60, -1);
+	assert_no_problem(&judged, "traffic-stopped");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -165,6 +213,7 @@ int main(void)
 		cmocka_unit_test(uneven_healthy_traffic_is_no_alarm),
 		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
 		cmocka_unit_test(two_primaries_take_writes),
+		cmocka_unit_test(traffic_stops_with_a_vip_unless_it_has_followed),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

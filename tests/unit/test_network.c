@@ -18,6 +18,7 @@
 #include "support/fixture.h"
 #include "support/plane.h"
 #include "support/test.h"
+#include "wording/counted.h"
 
 static const char *text_of(const char *name, struct arena *arena)
 {
@@ -234,6 +235,75 @@ static void a_silent_host_may_hold_the_vip(void **state)
 	judged_done(&judged);
 }
 
+static void a_silent_host_is_named_where_keepalived_is_in_use(void **state)
+{
+	struct arena *arena = arena_new();
+	struct judged judged = judge_pair(LB1 HOLDS VRRP("MASTER"), "", "");
+	assert_string_equal(counted_unchecked(judged.cluster, arena),
+			    "keepalived on lb2 not checked");
+	judged_done(&judged);
+	judged = judge_pair(LB1, "", "");
+	assert_null(counted_unchecked(judged.cluster, arena));
+	judged_done(&judged);
+	arena_free(arena);
+}
+
+/* keepalived is stopped, and no other host advertises. */
+#define STOPPED(bind) \
+	"host\tlb1\tstopped\trunning\t\t\nvrrp\tshop\teth0\t51\t100\t1000\t7\t1\t0\t0\n" \
+	"vip\t192.0.2.100\nstate\tunknown\tnone\t\t0\t\nproxy\tshop\t\t\t0\t-1\nbind\t" bind \
+	"\t80\n"
+
+static void a_leftover_keepalived_conf_is_no_outage(void **state)
+{
+	struct judged judged = judge_pair(STOPPED("*"), LB2, "");
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 0);
+	judged_done(&judged);
+	judged = judge_pair(STOPPED("*") "expects-keepalived\n", LB2, "");
+	judged_find(&judged, "vip-unheld", "192.0.2.100");
+	judged_done(&judged);
+	judged = judge_pair(STOPPED("192.0.2.100"), LB2, "");
+	judged_find(&judged, "vip-unheld", "192.0.2.100");
+	judged_done(&judged);
+}
+
+static struct judged judge_node(const char *lines)
+{
+	struct builder *b = builder_members("lb1", NULL);
+	builder_cib(b, "<resources/>");
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:lb1", lines);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+#define BINDS "proxy\tshop\t\t\t0\t-1\nbind\t192.0.2.100\t80\n"
+
+static void an_address_on_the_loopback_is_there(void **state)
+{
+	struct judged judged = judge_node(LB1 BINDS);
+	judged_find(&judged, "vip-unheld", "192.0.2.100");
+	judged_done(&judged);
+	judged = judge_node(LB1 "loopback\t192.0.2.100\n" BINDS);
+	assert_no_problem(&judged, "vip-unheld");
+	judged_done(&judged);
+}
+
+static void a_dead_haproxy_is_one_problem(void **state)
+{
+	struct judged judged =
+		judge_pair("host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"),
+			   LB2 VRRP("BACKUP"), "probe\thttp://192.0.2.100/\t\t0\ttimed out\n");
+	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "vip-haproxy-down",
+		     "192.0.2.100");
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+	judged_done(&judged);
+}
+
 static void a_service_fails_with_what_it_needs(void **state)
 {
 	struct judged judged =
@@ -269,6 +339,10 @@ int main(void)
 		cmocka_unit_test(one_holder_is_healthy),
 		cmocka_unit_test(no_holder_and_two_holders_are_critical),
 		cmocka_unit_test(a_silent_host_may_hold_the_vip),
+		cmocka_unit_test(a_silent_host_is_named_where_keepalived_is_in_use),
+		cmocka_unit_test(a_leftover_keepalived_conf_is_no_outage),
+		cmocka_unit_test(an_address_on_the_loopback_is_there),
+		cmocka_unit_test(a_dead_haproxy_is_one_problem),
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
 	};
