@@ -225,6 +225,22 @@ static const struct pcmk_resource *verify_find_under_way(const struct cluster *c
 	return NULL;
 }
 
+/* Whether a node that the action has fenced is still listed as online. The CIB keeps it so until corosync's token has timed out and,
+ * if it was the DC, another is elected; until then the scheduler has nothing to do. */
+static bool verify_awaits_node_loss(const struct verification *verification,
+				    const struct cluster *cluster)
+{
+	for (size_t i = 0; i < verification->options.count; i++) {
+		const struct condition *c = verification->options.conditions[i];
+		if (c->kind != CONDITION_FENCED)
+			continue;
+		const struct cluster_node *node = cluster_node_find(cluster, c->name);
+		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE)
+			return true;
+	}
+	return false;
+}
+
 /* Whether the scheduler is idle and the status was read since then: an older status may lack the last changes. */
 static bool verify_is_at_rest(const struct verification *verification,
 			      const struct cluster *cluster)
@@ -293,7 +309,8 @@ static void verify_tick(void *data)
 		return;
 	}
 	/* The scheduler counts operations that have begun as done, so its answer is only valid after they end. */
-	if (cluster != NULL && verify_find_under_way(cluster, &node) != NULL)
+	if (cluster != NULL && (verify_find_under_way(cluster, &node) != NULL ||
+				verify_awaits_node_loss(verification, cluster)))
 		verification->rests = 0;
 	if (cluster != NULL && verify_is_at_rest(verification, cluster)) {
 		verify_end(verification, VERIFY_DIFFERENT);
