@@ -160,10 +160,12 @@ static const char *meant_subject(const struct world_cluster *wc, const struct ch
 }
 
 /* The subject that a mistaken one stands for: the nearest among the active problems of this code, else that of the only one. NULL if the
- * subject is active itself, or nothing suggests another. */
+ * subject is active itself, or nothing suggests another. `is_typo`: the two differ by little. */
 static const char *ack_suggest_subject(const struct world_cluster *wc,
-				       const struct check_match *match, struct arena *arena)
+				       const struct check_match *match, struct arena *arena,
+				       bool *is_typo)
 {
+	*is_typo = false;
 	const char **active = arena_array(arena, wc->problems->count + 1, sizeof(*active));
 	size_t count = 0;
 	if (match->subject == NULL)
@@ -176,6 +178,7 @@ static const char *ack_suggest_subject(const struct world_cluster *wc,
 	if (text_is_among(active, count, match->subject))
 		return NULL;
 	const char *nearest = text_nearest(match->subject, active);
+	*is_typo = nearest != NULL;
 	return nearest == NULL && count == 1 ? active[0] : nearest;
 }
 
@@ -241,13 +244,17 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 	struct history *known = NULL;
 	const char *notice;
 	words->match.subject = meant_subject(wc, &words->match);
-	const char *suggested = ack_suggest_subject(wc, &words->match, arena);
+	bool is_typo;
+	const char *suggested = ack_suggest_subject(wc, &words->match, arena, &is_typo);
 	if (words->for_ms > 0 && suggested != NULL &&
 	    !ack_is_in_cluster(wc->cluster, words->match.subject)) {
 		error_set(&err, "%s:%s is not active, and %s has no %s; did you mean %s%s%s?",
 			  words->match.code, words->match.subject, wc->name, words->match.subject,
 			  words->match.code, suggested[0] == '\0' ? "" : ":", suggested);
-		return error_tell(&err, EXIT_USAGE);
+		if (is_typo)
+			return error_tell(&err, EXIT_USAGE);
+		/* It may be something that is about to be created. */
+		error_tell(&err, EXIT_SUCCESS);
 	}
 	const struct ack_request ack = {
 		.code = words->match.code,

@@ -50,6 +50,12 @@ class Names(Case):
                                                     r"no-monitor:mail is accepted permanently by ann \(on purpose\)\n$")
         self.assertEqual(self.ack("--list", "node-unclean").returncode, 1)
 
+    def test_ack_accepts_an_unknown_subject_that_is_no_typo_and_suggests_the_active_one(self):
+        future = self.ack("node-unclean:backup-site", "--for=1h")
+        self.assertEqual(future.returncode, 0)
+        self.assertIn("did you mean node-unclean:node3?", future.stderr)
+        self.assertIn("node-unclean:backup-site is acknowledged", self.ack("--list").stdout)
+
 
 @needs_scheduler
 class Commands(Case):
