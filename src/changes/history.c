@@ -468,8 +468,14 @@ static void history_read_peers(struct history_row *const *rows, const struct clu
 	struct peer_readings *readings[PEERS_MAX];
 	if (!peers_are_comparable(backend, servers))
 		return;
-	for (size_t i = 0; i < servers; i++)
-		readings[i] = history_row_peer((rows - servers)[i]);
+	/* An idle backend keeps no readings: all its counters were zero at the last one. */
+	const struct served_counts *last = &history_row_served(*rows)->last;
+	const bool was_idle = last->ms > 0 && last->of[SERVED_BEGUN] == 0;
+	for (size_t i = 0; i < servers; i++) {
+		struct peer_readings *r = readings[i] = history_row_peer((rows - servers)[i]);
+		if (was_idle && r->last.ms == 0)
+			r->base.ms = r->next.ms = r->last.ms = last->ms;
+	}
 	peers_add(&(struct peer_group){ backend - servers, readings, servers }, seen->read_ms,
 		  seen->comparable);
 }
