@@ -55,6 +55,14 @@ static bool attribute_check_watchdog(const struct command_input *input, const ch
 				    name);
 }
 
+static bool attribute_check_deletable(const struct command_input *input, const char *name,
+				      struct error *err)
+{
+	const struct cib_option *option = cib_option_find(CIB_OPTION_PROPERTY, cib_features(input->cluster->cib->feature_set), name);
+	return input->force || option == NULL || !option->generated ||
+	       error_set(err, "Pacemaker maintains %s itself (--force deletes it anyway)", name);
+}
+
 static bool attribute_can_change_property(const struct command_input *input, struct error *err)
 {
 	const char *value = input->values[1];
@@ -68,9 +76,10 @@ static bool attribute_can_change_property(const struct command_input *input, str
 		return error_set(err, "%s belongs to holter job", name);
 	if (!setting_check_own(properties, THE_CLUSTER, name, &pair, err))
 		return false;
+	if (value == NULL && pair == NULL)
+		return setting_check_missing(properties, THE_CLUSTER, "property", name, err);
 	if (value == NULL)
-		return pair != NULL ||
-		       setting_check_missing(properties, THE_CLUSTER, "property", name, err);
+		return attribute_check_deletable(input, name, err);
 	if (!setting_check_value(THE_CLUSTER, name, pair, value, err) ||
 	    !setting_check_option(input, CIB_OPTION_PROPERTY, name, value, err) ||
 	    !attribute_check_watchdog(input, name, value, err))
@@ -222,6 +231,7 @@ static const struct command commands[] = {
 		.letters = "d",
 		.help = "Delete a cluster property, reverting to its default",
 		.arguments = { { .kind = ARGUMENT_PROPERTY } },
+		.options = COMMAND_FORCE,
 		.risk = RISK_STOPS,
 		.killable = true,
 		.applies = attribute_can_change_property,

@@ -142,6 +142,21 @@ static void hazard_warn_watchdog(struct plan *plan, const struct cib *cib,
 			  "node, its resources will not be recovered");
 }
 
+/* Warns of losing a value that describes the cluster, rather than configuring it. */
+static void hazard_warn_description(struct plan *plan, const struct cib *cib,
+				    const struct step_change *change)
+{
+	const char *old = cib == NULL ? NULL : cib_value(&cib->properties, change->name);
+	if (old == NULL || same_text(old, change->value))
+		return;
+	if (strcmp(change->name, "cluster-name") == 0)
+		plan_warn(plan,
+			  "rules, agents and tools that read cluster-name will no longer find %s; "
+			  "corosync.conf is not changed", old);
+	else if (strcmp(change->name, "have-watchdog") == 0 && value_true(old) && !value_true(change->value))
+		plan_warn(plan, "unless have-watchdog is true, the scheduler does not count on watchdog fencing by SBD");
+}
+
 void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct step_change *change)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
@@ -153,6 +168,8 @@ void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct 
 	if (change->kind == CHANGE_PROPERTY &&
 	    strcmp(cib_option_current(change->name), "fencing-watchdog-timeout") == 0)
 		hazard_warn_watchdog(plan, cluster->cib, change);
+	if (change->kind == CHANGE_PROPERTY)
+		hazard_warn_description(plan, cluster->cib, change);
 	if (change->kind == CHANGE_NODE_ATTRIBUTE &&
 	    (cib_is_agents(change->name) || text_has_prefix(change->name, "master-")))
 		plan_warn(plan,

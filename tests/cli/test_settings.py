@@ -99,6 +99,16 @@ class Settings(Case):
         for words in (["set-property", "stonith-watchdog-timeout", "0"], ["delete-property", "stonith-watchdog-timeout"]):
             self.assertIn("not confirmed: this turns off watchdog fencing", self.do(*words, "--yes").stderr)
 
+    def test_what_describes_the_cluster_is_not_deleted_in_passing(self):
+        pairs = '<nvpair id="o2" name="cluster-name" value="shop"/><nvpair id="o3" name="have-watchdog" value="true"/>'
+        self.write("cib.xml", CIB.replace('<nvpair id="o1"', pairs + '<nvpair id="o1"'))
+        for line, says in (("delete-property have-watchdog", "Pacemaker maintains have-watchdog itself"),
+                           ("delete-property have-watchdog --force", "not confirmed: unless have-watchdog is true"),
+                           ("delete-property cluster-name", "will no longer find shop"),
+                           ("set-property cluster-name mall", "will no longer find shop")):
+            self.assertIn(says, self.do(*line.split(), "--yes").stderr)
+        self.assertEqual(len(self.configuration().findall("crm_config//nvpair")), 3)
+
     def test_an_undo_that_passes_over_the_last_action_must_name_its_target(self):
         def undo(yes):
             return run("undo", yes, "--pacemaker=local", "--corosync=off", "--haproxy=off", env=self.env)
