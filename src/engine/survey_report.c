@@ -8,12 +8,30 @@
 #include "base/arena.h"
 #include "engine/haproxy_here.h"
 
+/* Variables may hold secrets. A line can only use those before it, so one pass from the end finds what sockets and conditions need: the
+ * value (v), or merely that it is defined (d). The nameless variable says that the environment was readable. */
+/* clang-format off */
+#define FILTER \
+	"{ t[NR] = $0 } END { for (i = NR; i > 0; i--) { $0 = t[i]; " \
+		"if ($1 == \"variable\") { e = 1; n = $2; sub(/=.*/, \"\", n); " \
+			"if (n in v) k[i] = $0; else if (n in d) k[i] = \"variable \" n \"=\"; continue } " \
+		"if ($1 == \"line\" && $2 ~ /^(pre)?setenv$/) { n = $3; gsub(/[^A-Za-z0-9_]/, \"\", n); " \
+			"if (n in v) s = $0; else if (n in d) s = \"line \" $2 \" \" n \" x\"; else continue } " \
+		"else s = $0; " \
+		"k[i] = s; " \
+		"while ($1 == \"line\" && match(s, /([$]|defined)[^A-Za-z0-9_]*[A-Za-z0-9_]+/)) { " \
+			"n = substr(s, RSTART, RLENGTH); s = substr(s, RSTART + RLENGTH); " \
+			"b = n ~ /^[$]/; sub(/.*[^A-Za-z0-9_]/, \"\", n); if (b) v[n] = 1; else d[n] = 1 } } " \
+	"if (e) print \"variable =\"; for (i = 1; i <= NR; i++) if (i in k) print k[i] }"
+/* clang-format on */
+
+const char survey_report_filter[] = FILTER;
+
 /* One line without an exclamation mark, for csh. Each fact is a line "KEY VALUE".
  *
  * Beside keepalived, Pacemaker and corosync are merely installed unless corosync.conf names another node (as in discover.c).
  * pcs and crmsh manage the cluster of the system's own tools: with another crm_mon ahead of them on PATH, only a shell beside it counts.
- * Of HAProxy's configuration only the lines about stats sockets, variables and conditions leave the host, and its environment only if
- * they use a variable. */
+ * Of HAProxy's configuration only the lines about stats sockets and conditions leave the host, with the variables that they use. */
 /* clang-format off */
 const char survey_report_script[] =
 	"exec 2>/dev/null; PATH=$PATH:/usr/sbin:/sbin; "
@@ -37,7 +55,8 @@ const char survey_report_script[] =
 		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp};; *) s=$n;; esac; "
 		"[ -r \"$s\" ] && [ -w \"$s\" ] && [ \"$s\" -ef \"$r$s\" ] || continue; printf 'open %s\\n' \"$s\"; "
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
-	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg; sockets; "
+	"needed() { LC_ALL=C awk '" FILTER "'; }; "
+	"p=/proc/self; r=; echo haproxy default; one /etc/haproxy/haproxy.cfg | needed; sockets; "
 	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/comm}; r=; echo \"haproxy $p\"; "
 		"n=$(readlink \"$p/ns/mnt\") && { [ \"$n\" = \"$(readlink /proc/self/ns/mnt)\" ] || "
 			"{ r=$p/root; echo apart yes; }; }; "
@@ -46,8 +65,7 @@ const char survey_report_script[] =
 		"l=$(tr '\\000' '\\n' <\"$p/cmdline\" | { o=; while read -r w; do case $o in "
 			"-C) case $w in /*) d=$w;; *) d=$d/$w;; esac; o=;; "
 			"-f) conf \"$w\"; o=;; --) conf \"$w\";; *) o=$w;; esac; done; printf 'directory %s\\n' \"$d\"; }); "
-		"printf '%s\\n' \"$l\"; "
-		"case $l in *'$'*|*defined*) tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /';; esac; "
+		"{ tr '\\000' '\\n' <\"$p/environ\" | sed 's/^/variable /'; printf '%s\\n' \"$l\"; } | needed; "
 		"sockets; "
 	"done; echo end yes";
 /* clang-format on */

@@ -16,6 +16,9 @@ struct haproxy_here;
 /* For `sh -c`. It looks for HAProxy only if its first argument is not empty. */
 extern const char survey_report_script[];
 
+/* The part of the script that withholds variables: an awk program for the facts of one HAProxy, with its environment first. */
+extern const char survey_report_filter[];
+
 struct survey_report {
 	bool has_pacemaker;
 	bool has_corosync;

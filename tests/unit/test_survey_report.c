@@ -3,6 +3,8 @@
 
 /* What holter concludes from the report of another host. */
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -47,6 +49,24 @@ static void a_process_has_its_own_variables_and_directory(UNUSED void **state)
 			     "haproxy /proc/8\nfile /b.cfg\nline stats socket unix@s\n"
 			     "directory /srv/b\n" END,
 		     "unix:/run/a/s; unix:/srv/b/s; ");
+}
+
+static void only_the_variables_that_are_needed_leave_the_host(UNUSED void **state)
+{
+#define USES \
+	"line presetenv DIR \"${RUN-/run}/lb\"\nline .if defined(TOKEN) && !defined(OFF)\n" \
+	"line stats socket \"$DIR/s${NONE}\"\nline .endif\n" END
+	char sent[512] = "";
+	setenv("FILTER", survey_report_filter, 1);
+	setenv("FACTS",
+	       "variable PASSWORD=secret\nvariable RUN=/a\nvariable RUN_KEY=secret\nvariable TOKEN=secret\n"
+	       "file /a.cfg\nline setenv AUTH \"secret:$PASSWORD\"\n" USES, 1);
+	FILE *awk = popen("printf %s \"$FACTS\" | awk \"$FILTER\"", "r"); /* NOLINT(cert-env33-c) */
+	assert_non_null(awk);
+	assert_true(fread(sent, 1, sizeof(sent) - 1, awk) > 0);
+	assert_int_equal(pclose(awk), 0);
+	assert_string_equal(sent, "variable =\nvariable RUN=/a\nvariable TOKEN=\nfile /a.cfg\n" USES);
+	assert_found(sent, "unix:/a/lb/s; ");
 }
 
 static void a_socket_inside_a_container_counts_only_if_the_host_has_it(UNUSED void **state)
@@ -99,6 +119,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_open_socket_with_the_most_rights_is_taken),
 		cmocka_unit_test(a_process_has_its_own_variables_and_directory),
+		cmocka_unit_test(only_the_variables_that_are_needed_leave_the_host),
 		cmocka_unit_test(a_socket_inside_a_container_counts_only_if_the_host_has_it),
 		cmocka_unit_test(what_cannot_be_read_has_its_reason),
 		cmocka_unit_test(a_damaged_report_is_refused_or_has_only_paths),
