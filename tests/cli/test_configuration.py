@@ -98,6 +98,18 @@ class Configuration(Case):
             self.assertIn("******", text)
             self.assertNotIn("hunter2", text)
 
+    def test_each_json_key_is_documented(self):
+        def keys(value):
+            if isinstance(value, dict):
+                return set(value) | keys(list(value.values()))
+            return set().union(*map(keys, value)) if isinstance(value, list) else set()
+
+        with open(os.path.join(SOURCE, "doc", "holter-config-1.md"), encoding="utf-8") as file:
+            documented = set(re.findall(r"\w+", file.read()))
+        found = keys([json.loads(self.config(*name, "--format=json")) for name in ([], ["web"])])
+        self.assertLessEqual({"depth", "origin", "devices"}, found)
+        self.assertEqual(found - documented, set())
+
     def test_mistakes(self):
         done = run("config", "ngnix", self.path)
         self.assertEqual((done.returncode, done.stderr), (1, "holter: ngnix is not in the configuration; did you mean nginx?\n"))

@@ -181,6 +181,17 @@ class ReadOnly(do_case.Do):
         self.assertEqual(terminal.quit(), 0)
         self.assert_only_read()
 
+    def test_the_wall_has_no_command_line_for_a_change(self):
+        wall = test_console.Terminal("wall", *self.sources(), env=self.environment)
+        self.addCleanup(wall.close)
+        wall.wait_for(b"Started")
+        for line in (b"set-meta vip target-role Stopped", b"set-operation vip stop timeout=90s", b"set-property batch-limit 1",
+                     b"set-attribute n1 site west", b"delete-property stonith-enabled", b"disable vip"):
+            wall.type(b":" + line + b"\r\r")
+        wall.type(b"q")  # none of the lines has this key, so all have been read when it ends
+        self.assertEqual(wall.end(), 0)
+        self.assertEqual([line for line in self.get("calls").splitlines() if not reads(line)], [])
+
     def test_the_wall_a_snapshot_and_a_check(self):
         for command in ("snapshot", "check"):
             subprocess.run([HOLTER, command, *self.sources()], env=self.environment, capture_output=True, timeout=60, check=False)
