@@ -6,21 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/attr.h"
-#include "base/find_text.h"
 #include "commands/lookup.h"
-#include "model/pacemaker.h"
-
-static const struct do_alias aliases[] = {
-	{ "enable", "start", "RESOURCE...", "The same as start", false },
-	{ "disable", "stop", "RESOURCE...", "The same as stop", false },
-	{ "promote", "move", "RESOURCE NODE", "Move the Promoted role of a resource to a node",
-	  true },
-};
 
 bool do_words_find(const char *name, struct do_words *out, struct error *err)
 {
-	out->alias = FIND_BY(aliases, ARRAY_SIZE(aliases), name, name);
+	out->alias = alias_find(name);
 	out->input.command = command_find(out->alias == NULL ? name : out->alias->command, err);
 	return out->input.command != NULL;
 }
@@ -49,8 +39,8 @@ bool do_words_read(struct do_words *words, const char *const *arguments, size_t 
 {
 	struct command_input *input = &words->input;
 	const struct command *command = input->command;
-	if (words->alias != NULL && words->alias->promotes && count != 2)
-		return error_set(err, "usage: %s %s", words->alias->name, words->alias->usage);
+	if (!alias_check_count(words->alias, count, err))
+		return false;
 	if (!do_words_takes_several(command) || count <= (size_t)command_target(command) + 1)
 		return command_read(command, arguments, count, input, err);
 
@@ -63,17 +53,6 @@ bool do_words_read(struct do_words *words, const char *const *arguments, size_t 
 	input->targets = arguments + target;
 	input->target_count = count - target - nodes;
 	return command_read(command, single, target + 1 + nodes, input, err);
-}
-
-static bool do_words_check_promotable(const struct cluster *cluster, const char *word,
-				      struct error *err)
-{
-	size_t index = lookup_resource(cluster, lookup_resource_name(cluster, word), err);
-	if (index == CLUSTER_NONE)
-		return false;
-	const struct pcmk_resource *r = cluster->resources[lookup_outermost(cluster, index)].pcmk;
-	return r->promotable == TRI_TRUE ||
-	       error_set(err, "%s is not promotable; use move to run it on another node", r->id);
 }
 
 static bool do_words_is_resource_only(const struct cluster *cluster, const char *word)
@@ -91,7 +70,7 @@ bool do_words_resolve(struct do_words *words, const struct cluster *cluster, str
 		return true;
 	if (words->alias != NULL && words->alias->promotes) {
 		input->target_count = 0;
-		return do_words_check_promotable(cluster, input->values[0], err);
+		return alias_check_resource(words->alias, cluster, input->values[0], err);
 	}
 	if (input->target_count > 0 && do_words_after_target(input->command) != NULL) {
 		const char **node = &input->values[command_target(input->command) + 1];
@@ -127,6 +106,8 @@ void do_words_help(void)
 		do_words_print(command->name, usage, command->help);
 	}
 	puts("\nCommands by their names in pcs and crmsh:");
-	for (size_t i = 0; i < ARRAY_SIZE(aliases); i++)
+	size_t count;
+	const struct alias *aliases = alias_list(&count);
+	for (size_t i = 0; i < count; i++)
 		do_words_print(aliases[i].name, aliases[i].usage, aliases[i].help);
 }

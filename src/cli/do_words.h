@@ -8,18 +8,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "commands/alias.h"
 #include "commands/command.h"
 
-struct do_alias {
-	const char *name;
-	const char *command;
-	const char *usage;
-	const char *help;
-	bool promotes; /* it needs a promotable resource and a node */
-};
-
 struct do_words {
-	const struct do_alias *alias; /* NULL: the command has its own name */
+	const struct alias *alias; /* NULL: the command has its own name */
 	struct command_input input;
 };
 

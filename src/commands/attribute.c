@@ -58,7 +58,8 @@ static bool attribute_check_watchdog(const struct command_input *input, const ch
 static bool attribute_check_deletable(const struct command_input *input, const char *name,
 				      struct error *err)
 {
-	const struct cib_option *option = cib_option_find(CIB_OPTION_PROPERTY, cib_features(input->cluster->cib->feature_set), name);
+	const struct cib_option *option = cib_option_find(
+		CIB_OPTION_PROPERTY, cib_features(input->cluster->cib->feature_set), name);
 	return input->force || option == NULL || !option->generated ||
 	       error_set(err, "Pacemaker maintains %s itself (--force deletes it anyway)", name);
 }

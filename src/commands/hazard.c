@@ -152,9 +152,12 @@ static void hazard_warn_description(struct plan *plan, const struct cib *cib,
 	if (strcmp(change->name, "cluster-name") == 0)
 		plan_warn(plan,
 			  "rules, agents and tools that read cluster-name will no longer find %s; "
-			  "corosync.conf is not changed", old);
-	else if (strcmp(change->name, "have-watchdog") == 0 && value_true(old) && !value_true(change->value))
-		plan_warn(plan, "unless have-watchdog is true, the scheduler does not count on watchdog fencing by SBD");
+			  "corosync.conf is not changed",
+			  old);
+	else if (strcmp(change->name, "have-watchdog") == 0 && value_true(old) &&
+		 !value_true(change->value))
+		plan_warn(plan, "unless have-watchdog is true, the scheduler does not count on "
+				"watchdog fencing by SBD");
 }
 
 void hazard_warn(struct plan *plan, const struct cluster *cluster, const struct step_change *change)

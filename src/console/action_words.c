@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
+#include "commands/alias.h"
 #include "config/option.h"
 #include "console/action_dialog.h"
 #include "console/palette_line.h"
@@ -18,6 +19,7 @@
 struct act_verb {
 	struct console_actions *act;
 	const struct command *command;
+	const struct alias *alias; /* NULL: the command has its own name */
 };
 
 _Static_assert(PALETTE_ARGUMENTS_MAX == COMMAND_ARGUMENTS_MAX,
@@ -68,9 +70,10 @@ static bool action_words_cut_force(char *value)
 }
 
 /* Options and arguments as `holter do` takes them; a choice in front ("on NODE") is told with all that follows. */
-static bool read_words(const struct command *command, size_t count, const char *const *typed,
+static bool read_words(const struct act_verb *verb, size_t count, const char *const *typed,
 		       struct arena *arena, struct command_input *input, struct error *err)
 {
+	const struct command *command = verb->command;
 	char *argv[PALETTE_TYPED_MAX + 2] = { arena_strdup(arena, command->name) };
 	const char *items[PALETTE_TYPED_MAX + 1];
 	struct option_words words = { .items = items, .room = ARRAY_SIZE(items) };
@@ -87,42 +90,45 @@ static bool read_words(const struct command *command, size_t count, const char *
 	    argument_of(command->arguments[count - 1].kind) == PALETTE_TEXT)
 		input->force = action_words_cut_force(argv[argc - 1]);
 	return options_parse(FOR_DO, argc, argv, set_option, input, &words, err) &&
+	       alias_check_count(verb->alias, words.count, err) &&
 	       command_read(command, words.items, words.count, input, err);
-}
-
-static bool run_command(struct console_actions *act, const struct command *command,
-			const struct world *world, size_t count, const char *const *arguments,
-			struct error *err)
-{
-	if (action_dialog_is_forbidden(act, world))
-		return error_set(err, "%s", action_dialog_refusal(world));
-	struct command_input input = { 0 };
-	struct arena *arena = arena_new();
-	bool ok = read_words(command, count, arguments, arena, &input, err) &&
-		  action_dialog_begin_input(act, world, &input, err);
-	arena_free(arena);
-	return ok;
 }
 
 static bool run_verb(void *user, UNUSED struct screen *screen, const struct world *world,
 		     size_t count, const char *const *arguments, struct error *err)
 {
 	const struct act_verb *verb = user;
-	return run_command(verb->act, verb->command, world, count, arguments, err);
+	if (action_dialog_is_forbidden(verb->act, world))
+		return error_set(err, "%s", action_dialog_refusal(world));
+	const struct world_cluster *wc = view_cluster(world);
+	struct command_input input = { 0 };
+	struct arena *arena = arena_new();
+	bool ok = read_words(verb, count, arguments, arena, &input, err) &&
+		  alias_check_resource(verb->alias, wc == NULL ? NULL : wc->cluster,
+				       input.values[0], err) &&
+		  action_dialog_begin_input(verb->act, world, &input, err);
+	arena_free(arena);
+	return ok;
 }
 
 void act_verbs_new(struct console_actions *act)
 {
-	size_t count = command_count();
+	struct error unused;
+	size_t alias_count;
+	const struct alias *aliases = alias_list(&alias_count);
+	size_t own = command_count();
+	size_t count = own + alias_count;
 	size_t more;
 	const struct palette_verb *others = console_script_verbs(&more);
 	struct palette_verb *verbs = xcalloc(count + more + 2, sizeof(*verbs));
 	struct act_verb *users = xcalloc(count, sizeof(*users));
 	for (size_t i = 0; i < count; i++) {
-		const struct command *command = command_at(i);
-		users[i] = (struct act_verb){ .act = act, .command = command };
-		verbs[i].name = command->name;
-		verbs[i].help = command->help;
+		const struct alias *alias = i < own ? NULL : &aliases[i - own];
+		const struct command *command =
+			alias == NULL ? command_at(i) : command_find(alias->command, &unused);
+		users[i] = (struct act_verb){ .act = act, .command = command, .alias = alias };
+		verbs[i].name = alias == NULL ? command->name : alias->name;
+		verbs[i].help = alias == NULL ? command->help : alias->help;
 		verbs[i].run = run_verb;
 		verbs[i].user = &users[i];
 		verbs[i].repeats = command->options != 0; /* they stand anywhere */

@@ -13,7 +13,7 @@ import unittest
 
 import cli_case
 from cli_case import SOURCE, Case, have_scheduler, remove, run
-from do_case import CRM_ATTRIBUTE, Do
+from do_case import CRM_ATTRIBUTE, Do, Rehearsing
 from test_serve import Service
 
 LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
@@ -86,6 +86,15 @@ class Commands(Case):
                          [f"crm_resource --cleanup --resource={name} --node=node2" for name in ("mail", "batch")])
         self.refused("did you mean batch", "stop", "mail", "bacth")
         self.refused("did you mean node2", "cleanup", "mail", "batch", "nod2")
+
+
+@needs_scheduler
+class Console(Rehearsing):
+    def test_the_command_line_takes_enable_disable_and_promote(self):
+        for line, shown in ((b":disable mail\r", b"Type the name"), (b":enable mail\r", b"mail is not disabled"),
+                            (b":promote mail node3\r", b"mail is not promotable"), (b":promote database node1\r", b"Type the name")):
+            with self.subTest(line):
+                self.press(self.open(self.CIB), line, shown)
 
 
 class Undo(Do):

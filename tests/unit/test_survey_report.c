@@ -59,13 +59,16 @@ static void only_the_variables_that_are_needed_leave_the_host(UNUSED void **stat
 	char sent[512] = "";
 	setenv("FILTER", survey_report_filter, 1);
 	setenv("FACTS",
-	       "variable PASSWORD=secret\nvariable RUN=/a\nvariable RUN_KEY=secret\nvariable TOKEN=secret\n"
-	       "file /a.cfg\nline setenv AUTH \"secret:$PASSWORD\"\n" USES, 1);
+	       "variable PASSWORD=secret\nvariable RUN=/a\nvariable RUN_KEY=secret\nvariable "
+	       "TOKEN=secret\n"
+	       "file /a.cfg\nline setenv AUTH \"secret:$PASSWORD\"\n" USES,
+	       1);
 	FILE *awk = popen("printf %s \"$FACTS\" | awk \"$FILTER\"", "r"); /* NOLINT(cert-env33-c) */
 	assert_non_null(awk);
 	assert_true(fread(sent, 1, sizeof(sent) - 1, awk) > 0);
 	assert_int_equal(pclose(awk), 0);
-	assert_string_equal(sent, "variable =\nvariable RUN=/a\nvariable TOKEN=\nfile /a.cfg\n" USES);
+	assert_string_equal(sent,
+			    "variable =\nvariable RUN=/a\nvariable TOKEN=\nfile /a.cfg\n" USES);
 	assert_found(sent, "unix:/a/lb/s; ");
 }
 
