@@ -292,6 +292,8 @@ bool action_is_read_since(const struct engine *engine, int64_t since_mono_ms)
 
 struct equivalents action_equivalents(const struct engine *engine)
 {
+	if (engine == NULL)
+		return (struct equivalents){ .dialect = DIALECT_PACEMAKER };
 	return (struct equivalents){ .dialect = engine_dialect(engine),
 				     .cluster = engine_cluster(engine) };
 }
