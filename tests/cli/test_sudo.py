@@ -139,7 +139,11 @@ class Sudo(Do):
 
     def test_the_rules_for_acting_allow_what_commands_run_and_no_more(self):
         # A parameter of a resource can name a program, which root would run: who sets one needs the rights of Pacemaker itself.
-        parameter = re.compile(r"crm_resource (--meta )?--resource=[^ ]+ --(set|delete)-parameter=(?!target-role|is-managed)")
+        # So does who edits the rest of the configuration: operations, other properties and node attributes, constraints on more than location.
+        parameter = re.compile(r"crm_resource (--meta )?--resource=[^ ]+ --(set|delete)-parameter=(?!target-role|is-managed|maintenance)"
+                               r"|cibadmin .*(<rsc_(colocation|order|ticket) |/operations/op\[|<operations>)"
+                               r"|crm_attribute --node=[^ ]+ --name=(db_password|master-sql) "
+                               r"|crm_attribute --type=crm_config --name=(dc-deadtime |startup-fencing |stonith-enabled --update=N)")
         given = planned() | {"cibadmin --query --xpath=/cib/status --no-children",
                              'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock=""/>'}
         calls = {call for call in given if not parameter.match(call)}
