@@ -121,11 +121,11 @@ static void record_on_document(void *user, size_t index, const struct source *so
 	enum recording_form form;
 	struct bytes plain = { 0 };
 	struct error err;
-	record_learn_name(recorder, cluster, section);
 	if (source->section == SECTION_CIB)
 		record_save_cib(cluster, section, text, len);
 	if (source->section == SECTION_SERVER_STATES)
 		keeper_set_addresses(cluster->keeper, source->name, section->data.server_states);
+	record_learn_name(recorder, cluster, section);
 	if (!record_form(source->section, &form))
 		return;
 	bool saved = source->kind == SOURCE_FILE || source->kind == SOURCE_EXEC;
