@@ -282,3 +282,11 @@ struct account_range account_lost_range(const struct account_thing *thing)
 	}
 	return sum;
 }
+
+char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *source,
+			     const char *reason)
+{
+	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not respond%s%.160s", source,
+		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
+	return out;
+}

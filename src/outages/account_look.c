@@ -27,14 +27,6 @@ struct look {
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
 
-char *account_format_silence(char out[static ACCOUNT_CAUSE_SIZE], const char *source,
-			     const char *reason)
-{
-	snprintf(out, ACCOUNT_CAUSE_SIZE, "%s did not respond%s%.160s", source,
-		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
-	return out;
-}
-
 /* Pacemaker's source if it does not answer; else NULL. */
 static const struct snapshot_source *account_find_silent(const struct look *look)
 {

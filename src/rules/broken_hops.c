@@ -129,8 +129,11 @@ void rule_vip_on_replica(struct rule_context *j)
 			continue;
 		const char *id = j->cluster->vips[path_hop(j->path, vip)->at].id;
 		/* Its first link is to its own resource. */
-		const uint32_t primary =
-			path_link_at(j->path, path_hop(j->path, vip)->last_link)->to;
+		const struct path_link *last =
+			path_link_at(j->path, path_hop(j->path, vip)->last_link);
+		if (last == NULL)
+			continue;
+		const uint32_t primary = last->to;
 		struct problem *p = rules_settles(j, id, j->limits->stopped_ms)
 					    ? rules_add(j, THING_RESOURCE, id)
 					    : NULL;

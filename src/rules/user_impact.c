@@ -252,7 +252,8 @@ static struct impact user_impact_find_unreachable(struct rule_context *j, uint32
 			*broken = user_impact_find_break(j->path, *service);
 		user_impact_add_name(j, reach == REACH_NONE ? &sure : &unsure, hop->name);
 	}
-	const struct names hit = user_impact_names(sure.count > 0 ? &sure : &unsure);
+	const struct names hit =
+		sure.count > 0 ? user_impact_names(&sure) : user_impact_names(&unsure);
 	return (struct impact){ .hit = hit,
 				.hits_all = hit.count == all,
 				.certainty = sure.count > 0 ? IMPACT_CERTAIN : IMPACT_POSSIBLE };
