@@ -120,7 +120,7 @@
 	  "A ticket is still granted, but booth has not renewed it in time. Resources that " \
 	  "depend on it will stop soon.") \
 	X(rule_booth_peer_lost, PROBLEM_BOOTH_PEER_LOST, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "BOOTH PEER DOWN", \
+	  "BOOTH DOWN", \
 	  "A booth site or arbitrator has not responded to the renewal of a ticket. Only the " \
 	  "site that holds the ticket can detect this.") \
 	X(rule_resource_failed, PROBLEM_RESOURCE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
@@ -176,7 +176,7 @@
 	  "A file system that the cluster mounts returned an error or did not respond within " \
 	  "three seconds, so its state is unknown.") \
 	X(rule_filesystem_nearly_full, PROBLEM_FILESYSTEM_NEARLY_FULL, SEVERITY_WARNING, \
-	  PROBLEM_RISK, "LOW DISK SPACE", \
+	  PROBLEM_RISK, "LOW SPACE", \
 	  "A file system that the cluster mounts has used 90% of its inodes, or 90% of its space " \
 	  "with less than 100 GiB free.") \
 	X(rule_data_unprotected, PROBLEM_DATA_UNPROTECTED, SEVERITY_CRITICAL, PROBLEM_RISK, \

@@ -128,7 +128,7 @@ const char *counted_unchecked(const struct cluster *cluster, struct arena *arena
 					    sentence_names_words(&network_of(cluster)->unreported,
 								 HOSTS_NAMED, arena));
 		else if (part == UNCHECKED_HAPROXY && found.reads_idle)
-			name = "the active HAProxy";
+			name = "active HAProxy";
 		else if (part == UNCHECKED_HAPROXY && found.other_haproxies > 0)
 			name = arena_printf(arena, "%zu of %zu HAProxy instances",
 					    found.other_haproxies,

@@ -54,7 +54,7 @@ static bool unchecked_reads_idle(const struct cluster *cluster)
 struct unchecked unchecked_find(const struct cluster *cluster)
 {
 	struct unchecked found = { .other_haproxies = 0 };
-	if (cluster == NULL)
+	if (cluster == NULL || cluster->snapshot == NULL)
 		return found;
 	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
 	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;

@@ -761,7 +761,7 @@ static void what_went_wrong_before_is_not_cut(void **state)
 	const char *verdict = verdict_of(&wc, f->w.arena).text;
 	clock_stand(CLOCK_UNKNOWN);
 	assert_non_null(strstr(
-		verdict, "at that time; the active HAProxy not checked; users were affected at "));
+		verdict, "at that time; active HAProxy not checked; users were affected at "));
 	assert_non_null(strstr(verdict, ", possibly also at "));
 	assert_non_null(strstr(users, "\nOther incidents\n"));
 	assert_non_null(strstr(users, "impact requests to web may have failed"));
