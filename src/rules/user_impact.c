@@ -286,7 +286,7 @@ static struct names user_impact_find_vips(struct rule_context *j)
 		}
 	}
 	map_done(&seen);
-	if (vips.count == 0 && j->addresses_down == 1)
+	if (vips.count == 0 && j->addresses_down == 1 && j->pacemaker != NULL)
 		user_impact_add_name(j, &vips,
 				     text_or(rules_address(j, j->address),
 					     rules_id(&j->pacemaker->resources[j->address])));
@@ -370,7 +370,7 @@ static bool user_impact_is_unwatched(const struct rule_context *j)
 	if (j->maintenance_mode != PROBLEM_NO_CAUSE ||
 	    user_impact_has_problem(j, PROBLEM_NODE_MAINTENANCE))
 		return true;
-	for (size_t k = 0; k < j->abnormal_count; k++) {
+	for (size_t k = 0; j->pacemaker != NULL && k < j->abnormal_count; k++) {
 		if (j->pacemaker->resources[j->abnormal[k]].maintenance == TRI_TRUE)
 			return true;
 	}
@@ -397,7 +397,9 @@ static enum impact_risk user_impact_find_risk(const struct rule_context *j,
 static struct impact user_impact_of_moves(struct rule_context *j)
 {
 	struct name_list moving = { 0 };
-	for (size_t k = 0; k < j->abnormal_count && moving.count < ARRAY_SIZE(j->losses); k++) {
+	for (size_t k = 0;
+	     j->pacemaker != NULL && k < j->abnormal_count && moving.count < ARRAY_SIZE(j->losses);
+	     k++) {
 		size_t i = j->abnormal[k];
 		const char *id = rules_base(j, j->pacemaker->resources[i].id);
 		bool again = moving.count > 0 && same_text(moving.items[moving.count - 1], id);
