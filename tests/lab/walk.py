@@ -500,6 +500,12 @@ def walk_a_node_is_killed(walk, lab, cause):
         walk.ended(code, subject)
 
 
+def last_fencing_client(lab, node):
+    events = readings.CrmMon(lab.out("node1", "crm_mon", "-1", "--output-as=xml", "--fence-history=3")).root.findall("fence_history/fence_event")
+    done = [event for event in events if event.get("target") == node and event.get("status") == "success"]
+    return max(done, key=lambda event: event.get("completed")).get("client")
+
+
 @situation(critical=["node-unclean", "node-offline", "link-all-down"], accident=True)
 def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     """Which is no clean stop; only who has seen it go can tell the two apart."""
@@ -520,8 +526,14 @@ def walk_a_node_is_fenced_and_stays_away(walk, lab, cause):
     walk.event("warning", r"node3 was fenced \(off by node\d\)", "node3")
     walk.event("critical", r"node3 was lost|node node3 UNCLEAN", "node3")
     lab.wait("node node3 offline")
-    text = walk.problem("warning", "node-offline", "node3")["text"]
-    assert text.startswith("node3 is offline: it was fenced or stopped"), text
+    lab.wait("stable")
+    # If the DC has fenced it once more, the fencing history proves a loss even to a snapshot.
+    if last_fencing_client(lab, "node3").startswith("pacemaker-controld"):
+        text = walk.problem("critical", "node-offline", "node3")["text"]
+        assert text.startswith("node3 was fenced and has not rejoined yet"), text
+    else:
+        text = walk.problem("warning", "node-offline", "node3")["text"]
+        assert text.startswith("node3 is offline: it was fenced or stopped"), text
     status, line = walk.check("--only=node-offline")
     assert status == 2 and "node3 was fenced and has not rejoined yet" in line, line
     walk.console.see("CRITICAL.*node3 was fenced and has not rejoined yet")
