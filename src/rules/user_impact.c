@@ -231,7 +231,8 @@ const uint8_t *user_impact_reaches(struct rule_context *j)
 	uint8_t *reaches = arena_array(j->arena, c->service_count, sizeof(*reaches));
 	for (size_t i = 0; i < c->service_count; i++) {
 		const uint32_t service = path_service(j->path, c->services[i].backend);
-		reaches[i] = service == PATH_NONE ? REACH_WELL : user_impact_reach(j, service);
+		reaches[i] = (uint8_t)(service == PATH_NONE ? REACH_WELL
+							    : user_impact_reach(j, service));
 	}
 	return reaches;
 }
