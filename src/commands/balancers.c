@@ -40,9 +40,9 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 {
 	if (source->section_kind != SECTION_HAPROXY || source->status.state != FETCH_FAILED)
 		return;
+	/* The error is left out: it varies from poll to poll, and a warning that changes must be confirmed again. */
 	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
-		plan_warn(plan, "%s is unavailable, so this command may fail there: %s",
-			  source->name, source->status.reason);
+		plan_warn(plan, "%s is unavailable, so this command may fail there", source->name);
 }
 
 void balancers_warn_unread(const struct cluster *cluster, const struct cluster_node *returns,
