@@ -89,7 +89,9 @@ class DemoPast(Service):
         terminal.wait_for(b"3/3 online")
         # The events have the past once the recording is whole.
         terminal.press(b"7", b"was lost")
-        terminal.press(b"@1h\r", b"HISTORY", b"Earlier incidents", b"users were affected at", b"ended after")
+        terminal.press(b"@1h\r", b"HISTORY", b"Earlier incidents", b"ended after")
+        # Whether an incident with failed requests counts, too, depends on the time of day and the seed.
+        terminal.read_until(lambda seen: re.search(rb"users were affected (\d times, last )?at \d\d:\d\d", seen))
         terminal.press(b"\x1b", b"DEMO")
         self.assertEqual(terminal.quit(), 0)
 
