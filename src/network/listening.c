@@ -55,9 +55,10 @@ static bool listening_checks_with_proxy(const char *server)
 
 static void listening_read_line(struct listening_settings *s, const char *line, struct arena *arena)
 {
-	const char *last = strrchr(line, ' ');
-	if (last++ == NULL)
+	const char *blank = strrchr(line, ' ');
+	if (blank == NULL)
 		return;
+	const char *last = blank + 1;
 	if (text_has_prefix(line, "default_backend "))
 		s->proxy.backend = last;
 	else if (text_has_prefix(line, "timeout client "))

@@ -108,8 +108,8 @@ static struct other_view *comparisons_find_views(struct rule_context *j)
 	struct map backends = { 0 };
 	for (size_t i = 0; i < j->down.count; i++)
 		map_add(&backends, c->proxies[j->down.items[i].row].row->proxy, i);
-	for (const struct cluster_service *s = c->services; s < c->services + c->service_count;
-	     s++) {
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
 		if (map_get(&backends, s->backend) == MAP_NONE ||
 		    !comparisons_is_current(j, s->instance))
 			continue;
@@ -409,7 +409,8 @@ static const struct cluster_vip *comparisons_find_restarted(const struct rule_co
 							    int64_t at_ms)
 {
 	const struct cluster *c = j->cluster;
-	for (const struct cluster_vip *vip = c->vips; vip < c->vips + c->vip_count; vip++) {
+	for (size_t v = 0; v < c->vip_count; v++) {
+		const struct cluster_vip *vip = &c->vips[v];
 		int64_t since_ms =
 			vip->node == CLUSTER_NONE ? -1 : c->resources[vip->resource].since_ms;
 		if (since_ms < 0 || since_ms < at_ms - COINCIDENT_MS ||
