@@ -413,7 +413,8 @@ static void network_answer_add_vrrp(struct network_watch *w, const struct ifaddr
 
 	struct vrrp_instance *all =
 		arena_copy(arena, w->instances, w->instance_count, sizeof(*all));
-	for (struct vrrp_instance *v = all; v < all + w->instance_count; v++) {
+	for (size_t n = 0; n < w->instance_count; n++) {
+		struct vrrp_instance *v = &all[n];
 		/* The former master may have advertised until we took over. */
 		bool holds = network_answer_holds(facts, v);
 		adverts_judge(&w->adverts, holds ? w->moved_ms + v->advert_ms : 0, v, arena);

@@ -78,8 +78,8 @@ static int64_t keepalived_best_other(const struct network_vip *vip,
 				     const struct network_member *own)
 {
 	int64_t best = -1;
-	for (const struct network_member *m = vip->members; m < vip->members + vip->member_count;
-	     m++) {
+	for (size_t n = 0; n < vip->member_count; n++) {
+		const struct network_member *m = &vip->members[n];
 		if (m != own && m->vrrp != NULL && m->vrrp->priority > best)
 			best = m->vrrp->priority;
 	}
