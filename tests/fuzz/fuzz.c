@@ -684,7 +684,7 @@ static const struct {
 	{ "logs", feed_logs },
 	{ "corosync-conf", feed_corosync_conf },
 	{ "machine", feed_machine },
-	{ "network", feed_network },
+	{ "network-files", feed_network },
 	{ "transition", feed_transition },
 };
 

@@ -43,7 +43,7 @@ TARGETS = [
            ["parsers/corosync_record.c", "parsers/corosync_build.c"], 91),
     Target("corosync-conf", "corosync-conf", ["corosync-conf/*"], ["parsers/corosync_conf.c"], 93),
     Target("machine", "machine", ["machine/*"], ["parsers/machine.c", "parsers/haproxy_proxies.c", "parsers/haproxy_conf.c"], 70),
-    Target("network", "network", ["network/*"], ["network/facts.c", "network/keepalived.c", "network/listening.c"], 50),
+    Target("network", "network-files", ["network/*"], ["network/facts.c", "network/keepalived.c", "network/listening.c"], 50),
     Target("simulate", "simulate", ["simulate/*"], ["parsers/simulate.c"], 90),
     Target("transition", "transition", ["transition/*"], ["interruption/transition.c", "interruption/course.c"], 95),
     Target("why", "why", ["lab/why/why-*"], ["collectors/why.c"], 54),
