@@ -38,10 +38,10 @@ COLLECTORS(COLLECTOR_DECLARE)
 struct section;
 
 /* A socket of the level "user" leaves the servers' addresses out of its statistics, but not out of `show servers state`. */
-bool server_states_lack_addresses(const struct section *statistics);
+bool server_addresses_are_missing(const struct section *statistics);
 
 /* Returns a copy of the statistics with these addresses, which keeps a reference to them as `beside`. */
-struct section *server_states_complete(struct section *statistics, const struct section *states);
+struct section *server_addresses_add(struct section *statistics, const struct section *states);
 
 /* For a tool that prints more after a CIB: the number of bytes of the last piece that follow it. `parser` is one of cib_collector. */
 size_t cib_take_rest(void *parser);

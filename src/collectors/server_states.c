@@ -296,47 +296,6 @@ static struct section *states_end(void *parser, const struct outcome *outcomes, 
 	return section;
 }
 
-bool server_states_lack_addresses(const struct section *statistics)
-{
-	const struct haproxy *haproxy = statistics->data.haproxy;
-	bool has_servers = false;
-	for (size_t i = 0; i < haproxy->row_count; i++) {
-		if (haproxy->rows[i].texts[HAP_ADDR] != NULL)
-			return false;
-		has_servers = has_servers || haproxy->rows[i].type == HAP_SERVER;
-	}
-	return has_servers;
-}
-
-struct section *server_states_complete(struct section *statistics, const struct section *states)
-{
-	const struct server_states *known = states->data.server_states;
-	struct arena *arena = arena_new();
-	struct haproxy *haproxy = arena_copy(arena, statistics->data.haproxy, 1, sizeof(*haproxy));
-	struct hap_row *rows = arena_copy(arena, haproxy->rows, haproxy->row_count, sizeof(*rows));
-	struct hap_finder finder = { .rows = rows, .count = haproxy->row_count };
-	for (size_t i = 0; i < known->count; i++) {
-		const struct server_state *state = &known->rows[i];
-		const struct hap_row *found =
-			hap_find(&finder, &(struct hap_row){ .type = HAP_SERVER,
-							     .proxy = state->proxy,
-							     .name = state->name });
-		if (found != NULL)
-			rows[found - rows].texts[HAP_ADDR] = arena_strdup(arena, state->address);
-	}
-	hap_finder_done(&finder);
-	haproxy->rows = rows;
-
-	struct section *section = section_new(SECTION_HAPROXY, arena);
-	*section = *statistics;
-	section->refs = 1;
-	section->arena = arena;
-	section->data.haproxy = haproxy;
-	section->whole = NULL;
-	section->beside = section_ref(statistics);
-	return section;
-}
-
 const struct collector server_states_collector = {
 	.name = "server-states",
 	.section = SECTION_SERVER_STATES,

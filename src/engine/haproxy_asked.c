@@ -96,7 +96,7 @@ static void haproxy_asked_set_key(const struct haproxy_asked *asked,
 	const struct haproxy *haproxy = source->section->data.haproxy;
 	/* A recording has only the addresses. */
 	uint64_t idle_key = asked->options.tap.document == NULL ? haproxy->idle_key : 0;
-	bool unaddressed = item->completed != NULL || server_states_lack_addresses(source->section);
+	bool unaddressed = item->completed != NULL || server_addresses_are_missing(source->section);
 	item->again = asked->section == SECTION_HAPROXY_TABLES || idle_key != 0 || unaddressed;
 	if (asked->section == SECTION_HAPROXY_TABLES)
 		item->key = 1;
@@ -177,9 +177,9 @@ static void haproxy_asked_add_addresses(struct item *item, struct snapshot_sourc
 	}
 	if (item->completed == NULL) {
 		if (source->section == NULL || states == NULL ||
-		    !server_states_lack_addresses(source->section))
+		    !server_addresses_are_missing(source->section))
 			return;
-		item->completed = server_states_complete(source->section, states);
+		item->completed = server_addresses_add(source->section, states);
 		item->completed_by = section_ref(states);
 	}
 	section_unref(source->section);
