@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "remedy/step.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/shell.h"
+
+static struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count)
+{
+	const char **copy = arena_array(arena, count + 1, sizeof(*copy));
+	for (size_t i = 0; i < count; i++)
+		copy[i] = arena_strdup(arena, words[i]);
+	return (struct names){ copy, count };
+}
+
+struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const char *text,
+			      const char *const *words, size_t count)
+{
+	const char **line = arena_array(arena, count + 1, sizeof(*line));
+	line[0] = "holter";
+	memcpy(line + 1, words, count * sizeof(*line));
+	return (struct remedy_step){
+		.kind = REMEDY_ACT,
+		.text = text,
+		.command = shell_command(arena, line, count + 1),
+		.words = remedy_copy_words(arena, words, count),
+		.risk = risk,
+		.goal = GOAL_PROBLEM_GONE,
+	};
+}
+
+struct remedy_step remedy_inspect(struct arena *arena, const char *node, const char *text,
+				  const char *const *words, size_t count)
+{
+	return (struct remedy_step){
+		.kind = REMEDY_INSPECT,
+		.text = text,
+		.node = node,
+		.command = node == NULL ? shell_command(arena, words, count)
+					: shell_command_on(arena, node, words, count),
+		.words = remedy_copy_words(arena, words, count),
+	};
+}
+
+struct remedy_step remedy_manual(enum remedy_task task, const char *subject, const char *node,
+				 const char *text)
+{
+	return (struct remedy_step){
+		.kind = REMEDY_MANUAL,
+		.text = text,
+		.node = node,
+		.task = task,
+		.subject = subject,
+		.risk = REMEDY_RISK_LOW,
+	};
+}
+
+struct remedy_step remedy_wait(enum remedy_goal goal, const char *subject, const char *text)
+{
+	return (struct remedy_step){
+		.kind = REMEDY_WAIT,
+		.text = text,
+		.goal = goal,
+		.goal_subject = subject,
+	};
+}
+
+void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step step)
+{
+	if ((step.kind == REMEDY_ACT || step.kind == REMEDY_INSPECT) && step.command == NULL)
+		return;
+	remedy->items = arena_grow(arena, remedy->items, remedy->count, &remedy->cap, sizeof(step));
+	remedy->items[remedy->count++] = step;
+}
+
+#define X(id, word) [id] = (word),
+
+const char *remedy_kind_word(enum remedy_kind kind)
+{
+	static const char *const words[] = { REMEDY_KINDS(X) };
+	return words[kind];
+}
+
+const char *remedy_task_word(enum remedy_task task)
+{
+	static const char *const words[] = { REMEDY_TASKS(X) };
+	return words[task];
+}
+
+const char *remedy_risk_word(enum remedy_risk risk)
+{
+	static const char *const words[] = { REMEDY_RISKS(X) };
+	return words[risk];
+}
+
+const char *remedy_goal_word(enum remedy_goal goal)
+{
+	static const char *const words[] = { REMEDY_GOALS(X) };
+	return words[goal];
+}
