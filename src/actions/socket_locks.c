@@ -69,7 +69,7 @@ void socket_locks_add_node(struct socket_locks *locks, const char *node, struct 
 
 static void socket_locks_add(struct socket_locks *locks, const struct source *source)
 {
-	if (source == NULL || (source->kind != SOURCE_UNIX && source->kind != SOURCE_SSH))
+	if (source == NULL || !source_has_socket_file(source))
 		return;
 	const char *directory = dirname(arena_strdup(locks->arena, source->target));
 	VEC_FOREACH (struct socket_lock *, known, &locks->items) {

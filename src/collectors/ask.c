@@ -152,7 +152,7 @@ bool ask_is_socket(const struct source *source)
 void ask_socket(const struct source *source, const char *line, struct arena *arena,
 		struct request *request)
 {
-	if (source->sudo && source->helper != NULL) {
+	if (source->sudo && source->helper != NULL && source_has_socket_file(source)) {
 		request->kind = REQUEST_COMMAND;
 		request->effect = EFFECT_READ;
 		/* The helper goes on as root where sudo allows that; what it is to ask is one word. */
@@ -163,8 +163,7 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 	}
 	request->kind = REQUEST_SOCKET;
 	request->effect = EFFECT_READ;
-	request->target = arena_printf(arena, "%s:%s", source->kind == SOURCE_TCP ? "tcp" : "unix",
-				       source->target);
+	request->target = source_socket_address(source, arena);
 	request->payload = line;
 	request->payload_len = strlen(line);
 }

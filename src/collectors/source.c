@@ -228,15 +228,30 @@ static bool read_hosts(const char *list, size_t len, struct arena *arena, struct
 	return true;
 }
 
-/* HAProxy's has the path of its socket behind the hosts. */
+/* "HOSTS:tcp:ADDRESS:PORT", where `mark` points to ":tcp:". */
+static bool source_read_ssh_tcp(const char *hosts, const char *mark, struct arena *arena,
+				struct source *out, struct error *err)
+{
+	if (!read_tcp(NULL, mark + strlen(":tcp:"), arena, out, err) ||
+	    !read_hosts(hosts, (size_t)(mark - hosts), arena, out, err))
+		return false;
+	out->instance = host_name(out->host);
+	return true;
+}
+
+/* HAProxy's has its socket behind the hosts. */
 static bool read_ssh(UNUSED const char *spec, const char *rest, struct arena *arena,
 		     struct source *out, struct error *err)
 {
 	if (out->section != SECTION_HAPROXY)
 		return read_hosts(rest, strlen(rest), arena, out, err);
 	const char *path = strstr(rest, ":/");
+	const char *tcp = strstr(rest, ":tcp:");
+	if (tcp != NULL && (path == NULL || tcp < path))
+		return source_read_ssh_tcp(rest, tcp, arena, out, err);
 	if (path == NULL)
-		return error_set(err, "the HAProxy socket path is missing: ssh:HOST:/PATH");
+		return error_set(err, "the HAProxy socket path is missing: ssh:HOST:/PATH or "
+				      "ssh:HOST:tcp:ADDRESS:PORT");
 	if (strstr(path, "${") != NULL)
 		return error_set(err, "ssh would expand '${' in the path as a variable");
 	if (!read_hosts(rest, (size_t)(path - rest), arena, out, err))
@@ -422,8 +437,26 @@ struct source source_of_host(const struct source *source, size_t number, struct 
 	const char *name = host_name(one.host);
 	one.instance = source->named ? arena_printf(arena, "%s-%s", source->instance, name) : name;
 	one.name = arena_printf(arena, "haproxy:%s", one.instance);
-	one.spec = arena_printf(arena, "ssh:%s:%s", one.host, one.target);
+	one.spec = source_ssh_spec(&one, arena);
 	return one;
+}
+
+bool source_has_socket_file(const struct source *source)
+{
+	return source->kind == SOURCE_UNIX ||
+	       (source->kind == SOURCE_SSH && source->target != NULL && source->target[0] == '/');
+}
+
+const char *source_socket_address(const struct source *source, struct arena *arena)
+{
+	return arena_printf(arena, "%s:%s", source_has_socket_file(source) ? "unix" : "tcp",
+			    source->target);
+}
+
+const char *source_ssh_spec(const struct source *source, struct arena *arena)
+{
+	return arena_printf(arena, "ssh:%s:%s%s", source->host,
+			    source_has_socket_file(source) ? "" : "tcp:", source->target);
 }
 
 const char *source_kind_name(enum source_kind kind)

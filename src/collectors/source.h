@@ -38,7 +38,7 @@ struct source {
 	bool named; /* by the person: NAME= */
 	const char *spec; /* as the person wrote it, without NAME= */
 	const char *target; /* FILE, CIB, UNIX: the path. TCP: HOST:PORT. HTTP: the URL, with ;csv.
-			       * SSH of HAProxy: the socket's path there. Otherwise NULL */
+			       * SSH of HAProxy: the socket's path there, or ADDRESS:PORT. Otherwise NULL */
 	const char *const
 		*hosts; /* SSH: "[USER@]HOST" each, in the order in which they are tried */
 	size_t host_count;
@@ -116,6 +116,15 @@ struct source source_for_tools(const struct source *source);
 /* Of HAProxy's ssh:HOST,HOST:PATH each host is an instance: the source of the one with this number, named by
  * its host, or by NAME and host where there is a NAME. */
 struct source source_of_host(const struct source *source, size_t number, struct arena *arena);
+
+/* Whether it is a stats socket with a path, here or on its host. */
+bool source_has_socket_file(const struct source *source);
+
+/* Of a stats socket: "unix:PATH" or "tcp:ADDRESS:PORT", as seen from its host. */
+const char *source_socket_address(const struct source *source, struct arena *arena);
+
+/* The SPEC of a stats socket on the source's current host. */
+const char *source_ssh_spec(const struct source *source, struct arena *arena);
 
 /* Splits a command line into words as a POSIX shell does (blanks, '…', "…", \), without expansions.
  * Returns a NULL-terminated array in `arena`, or NULL with `err` (unbalanced quote, no word). */

@@ -46,9 +46,7 @@ void console_script_add(struct console_script *script, const struct engine *engi
 	if (source != NULL && socket &&
 	    (source->kind == SOURCE_UNIX || source->kind == SOURCE_TCP ||
 	     source->kind == SOURCE_SSH))
-		target.socket =
-			arena_printf(arena, "%s:%s", source->kind == SOURCE_TCP ? "tcp" : "unix",
-				     source->target);
+		target.socket = source_socket_address(source, arena);
 	const struct equivalents in = action_equivalents(engine);
 	const struct step shown = equivalent_step(&in, step, arena);
 	script_add(text_of(script), &shown, &target);

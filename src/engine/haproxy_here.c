@@ -155,6 +155,7 @@ struct candidate {
 	struct stats_socket socket;
 	const char *path;
 	bool open; /* we may connect to it */
+	bool is_enclosed; /* in a container of another host, which has no lasting path to it */
 };
 
 /* One HAProxy: a process, or a configuration file without a known process. */
@@ -168,7 +169,7 @@ struct instance {
 	struct haproxy_conf *conf;
 	struct vec candidates; /* of struct candidate */
 	size_t files; /* number of files that were read */
-	bool remote; /* on another host: ssh forwards only to paths */
+	bool remote; /* on another host */
 	const char *unread; /* why a file in its working directory could not be read, or NULL */
 };
 
@@ -373,10 +374,16 @@ static void haproxy_here_read_configuration(struct instance *in, const char *pat
 }
 
 /* Ranks sockets that we may open first, then those that can be connected to at all, then those with more rights. */
-static int haproxy_here_rank(const struct candidate *candidate)
+static int haproxy_here_rank(const struct instance *in, const struct candidate *candidate)
 {
-	return (candidate->open ? 16 : 0) + (candidate->socket.spec != NULL ? 8 : 0) +
-	       (int)candidate->socket.rights;
+	const char *spec = candidate->socket.spec;
+	int rank = (int)candidate->socket.rights;
+	if (spec == NULL)
+		return rank;
+	/* Whether a remote port is open is unknown, and sudo can open a path. */
+	if (!in->remote || text_has_prefix(spec, "unix:"))
+		rank += 8;
+	return rank + (candidate->open ? 16 : 4);
 }
 
 /* Adds the best socket of a process; `process` NULL: of all. */
@@ -385,15 +392,16 @@ static void haproxy_here_add_best(struct instance *in, const char *process)
 	const struct candidate *best = NULL;
 	VEC_FOREACH (const struct candidate, one, &in->candidates) {
 		if ((process == NULL || strcmp(one->socket.process, process) == 0) &&
-		    (best == NULL || haproxy_here_rank(one) > haproxy_here_rank(best)))
+		    (best == NULL || haproxy_here_rank(in, one) > haproxy_here_rank(in, best)))
 			best = one;
 	}
 	if (best == NULL)
 		return;
 	const char *why = "";
-	if (best->socket.spec == NULL)
-		why = in->remote ? ": over ssh it must be a path"
-				 : ": it is neither a path nor ADDRESS:PORT";
+	if (best->is_enclosed)
+		why = ": it is inside a container; put it on a volume of the host";
+	else if (best->socket.spec == NULL)
+		why = ": it is neither a path nor ADDRESS:PORT";
 	haproxy_here_add(in, best->socket.spec, best->socket.address,
 			 arena_printf(in->arena, "cannot connect to the stats socket of %s%s",
 				      best->path, why));
@@ -586,6 +594,28 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 	return count;
 }
 
+/* Gives a socket the path that the host has for it. False if it is in a container that is not a part of the host. */
+static bool haproxy_here_locate_reported(const struct instance *in,
+					 const struct haproxy_report *report,
+					 struct candidate *candidate)
+{
+	const char *path = candidate->socket.spec + strlen("unix:");
+	candidate->open = text_is_among(report->open.items, report->open.count, path);
+	if (candidate->open || !in->apart)
+		return true;
+	VEC_FOREACH (const struct haproxy_report_socket, socket, &report->contained) {
+		if (strcmp(socket->inside, path) != 0)
+			continue;
+		candidate->is_enclosed = socket->outside == NULL;
+		candidate->socket.spec = NULL;
+		if (socket->outside != NULL)
+			candidate->socket.spec =
+				arena_printf(in->arena, "unix:%s", socket->outside);
+		return report->same_network;
+	}
+	return false;
+}
+
 static void haproxy_here_read_reported_line(struct instance *in,
 					    const struct haproxy_report *report,
 					    const struct haproxy_report_line *line)
@@ -593,13 +623,15 @@ static void haproxy_here_read_reported_line(struct instance *in,
 	struct candidate candidate;
 	if (!haproxy_here_read_line(in, line->file, line->text, &candidate))
 		return;
-	const char *spec = candidate.socket.spec;
-	if (spec != NULL && text_has_prefix(spec, "unix:/"))
-		candidate.open = text_is_among(report->open.items, report->open.count,
-					       spec + strlen("unix:"));
+	const char *spec = text_or(candidate.socket.spec, "");
+	bool counts = !in->apart;
+	if (text_has_prefix(spec, "unix:/"))
+		counts = haproxy_here_locate_reported(in, report, &candidate);
+	else if (text_has_prefix(spec, "tcp:"))
+		counts = counts || report->same_network;
 	else
 		candidate.socket.spec = NULL;
-	if (candidate.open || !in->apart)
+	if (counts)
 		VEC_PUSH(&in->candidates, struct candidate, candidate);
 }
 

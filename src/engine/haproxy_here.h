@@ -31,18 +31,27 @@ struct haproxy_report_line {
 	const char *text;
 };
 
+/* A listening socket in a container that the host does not have at the same path. */
+struct haproxy_report_socket {
+	const char *inside;
+	const char *outside; /* the path of its volume on the host, or NULL */
+};
+
 /* What another host reports of one HAProxy: a process, or the default configuration file. */
 struct haproxy_report {
 	const char *folder; /* where it was started, or NULL */
 	bool apart; /* the process has a mount namespace of its own */
+	bool same_network; /* it has the network namespace of the host */
 	bool has_files; /* a configuration file was read */
 	const char *denied; /* a configuration file that the user cannot read, or NULL */
 	struct bytes environment; /* as in /proc/PID/environ; empty: unknown */
 	struct vec lines; /* struct haproxy_report_line: those that can matter for stats sockets */
 	struct vec open; /* const char *: listening sockets that the user may connect to */
 	struct vec bound; /* const char *: those among them that this process has bound */
+	struct vec contained; /* struct haproxy_report_socket */
 };
 
-/* Chooses its sockets by the same rules, and appends a struct haproxy_here for each. Specs are "unix:PATH" on that host. */
+/* Chooses its sockets by the same rules, and appends a struct haproxy_here for each. Specs are "unix:PATH" or "tcp:ADDRESS:PORT", as seen
+ * from that host. */
 void haproxy_here_find_reported(const struct haproxy_report *report, struct arena *arena,
 				struct vec *found);

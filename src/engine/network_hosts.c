@@ -258,7 +258,8 @@ void network_hosts_add(struct network_hosts *all, const struct source *source)
 	struct watched_host *host = network_hosts_add_login(all, source->instance, source->host);
 	if (host == NULL)
 		return;
-	host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
+	if (source_has_socket_file(source))
+		host->arguments = arena_printf(all->arena, "\nsocket=%s", source->target);
 	host->awaited = true;
 	if (all->started)
 		network_hosts_start(all);

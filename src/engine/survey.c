@@ -46,7 +46,7 @@ struct survey_host {
 	bool has_corosync;
 	enum dialect dialect;
 
-	struct vec sockets; /* const char *: the paths that are read */
+	struct vec sockets; /* const char *: the paths and addresses that are read */
 	struct vec unreadable; /* const char *: what else was found beside them */
 	struct error trouble; /* why none is read, as last passed on */
 };
@@ -111,35 +111,42 @@ static void survey_note_trouble(struct survey_host *host, struct discovered item
 	options->found(options->user, &item);
 }
 
-/* The first HAProxy of a host has the host's name, further ones also that of their socket. */
-static const char *survey_name_instance(const struct survey_host *host, const char *path)
+/* The file name of a path, or a whole ADDRESS:PORT. */
+static const char *survey_socket_name(const char *socket)
 {
-	const char *file = strrchr(path, '/');
+	const char *slash = strrchr(socket, '/');
+	return slash == NULL ? socket : slash + 1;
+}
+
+/* The first HAProxy of a host has the host's name, further ones also that of their socket. */
+static const char *survey_name_instance(const struct survey_host *host, const char *socket)
+{
+	const char *const *known = host->sockets.items;
+	const char *own = survey_socket_name(socket);
 	size_t same = 1;
 	if (host->sockets.count == 0)
 		return host_name(host->name);
 	for (size_t i = 1; i < host->sockets.count; i++)
-		same += strcmp(strrchr(((const char **)host->sockets.items)[i], '/'), file) == 0;
-	const char *name =
-		arena_printf(host->survey->arena, "%s-%s", host_name(host->name), file + 1);
+		same += strcmp(survey_socket_name(known[i]), own) == 0;
+	const char *name = arena_printf(host->survey->arena, "%s-%s", host_name(host->name), own);
 	return same == 1 ? name : arena_printf(host->survey->arena, "%s#%zu", name, same);
 }
 
-static void survey_add_socket(struct survey_host *host, const char *path)
+/* `socket` is a path or ADDRESS:PORT. */
+static void survey_add_socket(struct survey_host *host, const char *socket)
 {
 	const struct survey *survey = host->survey;
-	if (text_is_among(host->sockets.items, host->sockets.count, path) ||
-	    host->sockets.count == SOCKETS_MAX || !text_is_clean(path))
+	if (text_is_among(host->sockets.items, host->sockets.count, socket) ||
+	    host->sockets.count == SOCKETS_MAX || !text_is_clean(socket))
 		return;
-	const char *instance = survey_name_instance(host, path);
-	const struct discovered item = {
+	const char *instance = survey_name_instance(host, socket);
+	struct discovered item = {
 		.source = {
 			.kind = SOURCE_SSH,
 			.section = SECTION_HAPROXY,
 			.name = arena_printf(survey->arena, "haproxy:%s", instance),
 			.instance = instance,
-			.spec = arena_printf(survey->arena, "ssh:%s:%s", host->name, path),
-			.target = arena_strdup(survey->arena, path),
+			.target = arena_strdup(survey->arena, socket),
 			.hosts = &host->name,
 			.host_count = 1,
 			.host = host->name,
@@ -148,6 +155,7 @@ static void survey_add_socket(struct survey_host *host, const char *path)
 			.helper = HAPROXY_HELPER,
 		},
 	};
+	item.source.spec = source_ssh_spec(&item.source, survey->arena);
 	VEC_PUSH(&host->sockets, const char *, item.source.target);
 	survey->options.found(survey->options.user, &item);
 }
@@ -175,7 +183,7 @@ static void survey_take_haproxy(struct survey_host *host, const struct survey_re
 	const struct haproxy_here *all = report->haproxy;
 	for (size_t i = 0; i < report->haproxy_count; i++) {
 		if (all[i].spec != NULL)
-			survey_add_socket(host, all[i].spec + strlen("unix:"));
+			survey_add_socket(host, strchr(all[i].spec, ':') + 1);
 	}
 	if (report->haproxy_count == 0)
 		survey_note_trouble(

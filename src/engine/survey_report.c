@@ -51,8 +51,15 @@ const char survey_report_script[] =
 	"conf() { case $1 in /*) f=$1;; *) f=$d/$1;; esac; "
 		"if [ -d \"$r$f\" ] && [ -r \"$r$f\" ]; then for g in \"$r$f\"/*.cfg; do one \"${g#\"$r\"}\"; done; "
 		"else one \"$f\"; fi; }; "
+	"outside() { awk -v s=\"$1\" '{ r = $4 == \"/\" ? \"\" : $4; m = $5 == \"/\" ? \"\" : $5 } "
+		"NR == FNR { if (index(s, m \"/\") == 1) { d = $3; f = r substr(s, length(m) + 1) } next } "
+		"$3 == d && index(f, r \"/\") == 1 { print m substr(f, length(r) + 1) }' "
+		"\"$p/mountinfo\" /proc/self/mountinfo; }; "
+	"contained() { for o in $(outside \"$1\"); do [ \"$o\" -ef \"$r$1\" ] && break; o=; done; "
+		"printf 'contained %s %s\\n' \"$1\" \"$o\"; }; "
 	"sockets() { awk '$4 == \"00010000\" && $8 ~ /^[/]/ { print $8 }' \"$p/net/unix\" | while read -r n; do "
 		"case $n in *.[0-9]*.tmp) s=${n%.*.tmp};; *) s=$n;; esac; "
+		"[ -S \"$r$s\" ] && { [ \"$s\" -ef \"$r$s\" ] || { o=; contained \"$s\"; }; }; "
 		"[ -r \"$s\" ] && [ -w \"$s\" ] && [ \"$s\" -ef \"$r$s\" ] || continue; printf 'open %s\\n' \"$s\"; "
 		"[ \"$n\" = \"$s.${p##*/}.tmp\" ] && printf 'bound %s\\n' \"$s\"; done; }; "
 	"needed() { LC_ALL=C awk '" FILTER "'; }; "
@@ -60,6 +67,7 @@ const char survey_report_script[] =
 	"for c in $(grep -lx haproxy /proc/[0-9]*/comm); do p=${c%/comm}; r=; echo \"haproxy $p\"; "
 		"n=$(readlink \"$p/ns/mnt\") && { [ \"$n\" = \"$(readlink /proc/self/ns/mnt)\" ] || "
 			"{ r=$p/root; echo apart yes; }; }; "
+		"[ \"$(readlink \"$p/ns/net\")\" = \"$(readlink /proc/self/ns/net)\" ] && echo network same; "
 		"case $(readlink \"$p/root\") in /|'') d=$(readlink \"$p/cwd\");; "
 			"*) d=$(tr '\\000' '\\n' <\"$p/environ\" | sed -n 's/^PWD=//p');; esac; "
 		"l=$(tr '\\000' '\\n' <\"$p/cmdline\" | { o=; while read -r w; do case $o in "
@@ -88,6 +96,7 @@ static void survey_report_end_haproxy(struct survey_parser *p)
 	vec_done(&p->haproxy.lines);
 	vec_done(&p->haproxy.open);
 	vec_done(&p->haproxy.bound);
+	vec_done(&p->haproxy.contained);
 	p->haproxy = (struct haproxy_report){ 0 };
 	p->file = NULL;
 }
@@ -100,6 +109,16 @@ static void survey_report_read_tool(struct survey_parser *p, const char *name)
 	p->has_crm |= strcmp(name, "crm") == 0;
 }
 
+/* "INSIDE OUTSIDE", where the path on the host is empty if no volume has the socket. */
+static void survey_report_read_contained(struct survey_parser *p, const char *value)
+{
+	char *outside = arena_strdup(p->arena, value);
+	const char *inside = strsep(&outside, " ");
+	if (outside != NULL && outside[0] != '/')
+		outside = NULL;
+	VEC_ADD(&p->haproxy.contained, struct haproxy_report_socket, inside, outside);
+}
+
 static void survey_report_read_fact(struct survey_parser *p, const char *key, const char *value)
 {
 	struct haproxy_report *haproxy = &p->haproxy;
@@ -110,6 +129,10 @@ static void survey_report_read_fact(struct survey_parser *p, const char *key, co
 		survey_report_end_haproxy(p);
 	} else if (strcmp(key, "apart") == 0) {
 		haproxy->apart = true;
+	} else if (strcmp(key, "network") == 0) {
+		haproxy->same_network = true;
+	} else if (strcmp(key, "contained") == 0) {
+		survey_report_read_contained(p, value);
 	} else if (strcmp(key, "directory") == 0 && value[0] == '/') {
 		haproxy->folder = value;
 	} else if (strcmp(key, "variable") == 0) {

@@ -44,8 +44,7 @@ struct request {
 	bool ends_with_output; /* COMMAND: who has answered and closes its output has ended well: its exit takes
 				* time that somebody waits for */
 
-	const char *
-		host; /* COMMAND, STREAM, SOCKET of "unix:": "[USER@]HOST" on which all this is, asked
+	const char *host; /* COMMAND, STREAM, SOCKET: "[USER@]HOST" on which all this is, asked
 			   * over ssh; NULL: this one */
 
 	/* COMMAND, STREAM: the node to run on, instead of `host`. Only the gate knows its host. */

@@ -35,11 +35,11 @@ enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
 
 enum forward_state { FORWARD_ABSENT = 0, FORWARD_ASKED, FORWARD_THERE, FORWARD_PROBED };
 
-/* A UNIX socket of a host that is carried to a local one. */
+/* A socket of a host that is forwarded to a local UNIX socket. */
 struct forward {
 	struct forward *next;
 	struct link *link;
-	const char *remote;
+	const char *remote; /* a path, or "ADDRESS:PORT" as the host resolves it */
 	const char *local;
 	const char *target; /* "unix:LOCAL" */
 	enum forward_state state;
@@ -353,15 +353,15 @@ static void forward_ask(struct forward *forward)
 /* The forward of a socket of the host; made where it is the first one's that asks. */
 static struct forward *forward_for(struct link *link, const char *target)
 {
-	const char *path = target + strlen("unix:");
+	const char *remote = strchr(target, ':') + 1;
 	struct forward *forward;
 	for (forward = link->forwards; forward != NULL; forward = forward->next) {
-		if (strcmp(forward->remote, path) == 0)
+		if (strcmp(forward->remote, remote) == 0)
 			return forward;
 	}
 	forward = arena_alloc(link->arena, sizeof(*forward));
 	forward->link = link;
-	forward->remote = arena_strdup(link->arena, path);
+	forward->remote = arena_strdup(link->arena, remote);
 	forward->local =
 		arena_printf(link->arena, "%s/%zu", link->io->folder, ++link->io->folder_files);
 	forward->target = arena_printf(link->arena, "unix:%s", forward->local);
@@ -430,9 +430,10 @@ static bool remote_check(const struct request *request, struct error *err)
 	case REQUEST_COMMAND:
 	case REQUEST_STREAM: return command_check(request, err);
 	case REQUEST_SOCKET:
-		if (request->target != NULL && text_has_prefix(request->target, "unix:/"))
+		if (request->target != NULL && (text_has_prefix(request->target, "unix:/") ||
+						text_has_prefix(request->target, "tcp:")))
 			return socket_kind.check(request, err);
-		return error_set(err, "only UNIX sockets can be read over ssh");
+		return error_set(err, "over ssh, a UNIX socket needs an absolute path");
 	default: return error_set(err, "only commands and sockets are supported over ssh");
 	}
 }
@@ -544,6 +545,14 @@ static void probe_done(void *user, const struct outcome *outcome)
 	char reason[sizeof(outcome->reason)];
 	forward->job = NULL;
 	forward->state = FORWARD_ABSENT;
+	if (forward->remote[0] != '/') {
+		snprintf(reason, sizeof(reason),
+			 "cannot connect to %.80s: no process is listening, or sshd forbids "
+			 "forwarding (AllowTcpForwarding)",
+			 forward->remote);
+		fail_waiting(forward->link, forward, reason, false);
+		return;
+	}
 	bool exists = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
 	if (exists)
 		snprintf(reason, sizeof(reason),

@@ -161,7 +161,7 @@ const char *const *ssh_forward_argv(const char *host, const char *control, const
 		"forward",
 		"-L",
 		arena_printf(arena, "%s:%s", escape(local, ":\\", arena),
-			     escape(remote, ":\\", arena)),
+			     remote[0] == '/' ? escape(remote, ":\\", arena) : remote),
 		"--",
 		host,
 		NULL,

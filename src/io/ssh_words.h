@@ -41,7 +41,7 @@ const char *const *ssh_probe_argv(const char *path, struct arena *arena);
 const char *const *ssh_client_argv(const char *host, const char *control,
 				   const struct request *request, struct arena *arena);
 
-/* Asks the master to carry a UNIX socket of the host to the local path. */
+/* Asks the master to forward the local path to a socket of the host: a path, or "ADDRESS:PORT". */
 const char *const *ssh_forward_argv(const char *host, const char *control, const char *local,
 				    const char *remote, struct arena *arena);
 

@@ -97,6 +97,41 @@ def over_ssh_one_option_finds_every_source_and_acts_on_them(lab):
     nothing_left(lab)
 
 
+LONE_HAPROXY = """global
+ stats socket {socket} level admin
+ pidfile {directory}/{name}.pid
+defaults
+ mode tcp
+ timeout connect 1s
+ timeout client 1s
+ timeout server 1s
+listen {name}
+ bind 127.0.0.1:{port}
+ server {name}1 127.0.0.1:1
+"""
+
+
+@test
+def over_ssh_a_haproxy_on_a_port_or_in_a_container_is_found(lab):
+    directory = lab.empty_folder()
+    for name, socket, port in (("port", "ipv4@127.0.0.1:9981", 9982), ("boxed", "/mnt/boxed.sock", 9983)):
+        with open(f"{directory}/{name}.cfg", "w", encoding="utf-8") as file:
+            file.write(LONE_HAPROXY.format(socket=socket, directory=directory, name=name, port=port))
+    try:
+        lab.out("node1", "haproxy", "-D", "-f", f"{directory}/port.cfg")
+        lab.out("node1", "unshare", "--mount", "sh", "-c", 'mount --bind "$0" /mnt && haproxy -D -f "$0/boxed.cfg"', directory)
+        options = ["--host=node1", "--pacemaker=off", "--corosync=off"]
+        _, cluster = lab.snapshot("jump", *options)
+        states = [source["state"] for source in cluster["sources"] if source["name"].startswith("haproxy")]
+        assert states == ["ok"] * 3, cluster["sources"]
+        for server in ("port1", "boxed1"):
+            shown = lab.out("jump", "env", f"XDG_STATE_HOME={lab.empty_folder()}", lab.holter, "do", "server-maint", server, f"--yes={server}", *options)
+            assert "done and verified" in shown, shown
+    finally:
+        lab.run("node1", "sh", "-c", 'kill $(cat "$0"/*.pid)', directory)
+    nothing_left(lab)
+
+
 @test
 def over_ssh_a_change_is_told(lab):
     configuration = lab.empty_folder() + "/holter.conf"

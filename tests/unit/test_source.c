@@ -273,6 +273,13 @@ static void each_host_of_a_haproxy_is_an_instance(void **state)
 	both = parsed("edge=ssh:lb1,lb2:/run/h.sock", SECTION_HAPROXY);
 	assert_string_equal(source_of_host(&both, 1, arena).name, "haproxy:edge-lb2");
 
+	both = parsed("ssh:lb1,lb2:tcp:[::1]:9999", SECTION_HAPROXY);
+	second = source_of_host(&both, 1, arena);
+	assert_string_equal(second.spec, "ssh:lb2:tcp:[::1]:9999");
+	assert_string_equal(source_socket_address(&second, arena), "tcp:[::1]:9999");
+	assert_string_equal(parsed("ssh:lb1:/a:tcp:b:1", SECTION_HAPROXY).target, "/a:tcp:b:1");
+
+	assert_refused("ssh:lb1:tcp:localhost", SECTION_HAPROXY, "the port is missing");
 	assert_refused("ssh:lb1", SECTION_HAPROXY, "the HAProxy socket path is missing");
 	assert_refused("ssh:lb1:run/h.sock", SECTION_HAPROXY, "socket path is missing");
 	assert_refused("ssh::/run/h.sock", SECTION_HAPROXY, "the host is missing");

@@ -43,6 +43,15 @@ static void the_open_socket_with_the_most_rights_is_taken(UNUSED void **state)
 	assert_found("haproxy default\n" END, "");
 }
 
+static void a_port_is_used_if_there_is_no_path(UNUSED void **state)
+{
+#define PORT "file /a.cfg\nline stats socket :9999 level admin\n"
+	assert_found(PROCESS PORT END, "tcp:127.0.0.1:9999; ");
+	assert_found(PROCESS PORT "line stats socket /run/s level user\n" END, "unix:/run/s; ");
+	assert_found(PROCESS "apart yes\n" PORT END, "");
+	assert_found(PROCESS "apart yes\nnetwork same\n" PORT END, "tcp:127.0.0.1:9999; ");
+}
+
 static void a_process_has_its_own_variables_and_directory(UNUSED void **state)
 {
 	assert_found(PROCESS "file /a.cfg\nline stats socket \"$RUN/s\"\nvariable RUN=/run/a\n"
@@ -77,22 +86,30 @@ static void a_socket_inside_a_container_counts_only_if_the_host_has_it(UNUSED vo
 #define CONTAINER PROCESS "apart yes\nfile /a.cfg\nline stats socket /run/s\n"
 	assert_found(CONTAINER END, "");
 	assert_found(CONTAINER "open /run/s\n" END, "unix:/run/s; ");
+	assert_found(CONTAINER "contained /run/s /srv/lb/s\n" END, "");
+	assert_found(CONTAINER "network same\ncontained /run/s /srv/lb/s\n" END,
+		     "unix:/srv/lb/s; ");
+	assert_found(CONTAINER "network same\ncontained /run/s \n" END,
+		     "cannot connect to the stats socket of /a.cfg: it is inside a container; put "
+		     "it on a volume of the host; ");
 }
 
 static void what_cannot_be_read_has_its_reason(UNUSED void **state)
 {
-	assert_found(DEFAULT "line stats socket :9999\n" END,
-		     "cannot connect to the stats socket of /etc/haproxy/haproxy.cfg: over ssh it "
-		     "must be a path; ");
+	assert_found(
+		DEFAULT "line stats socket abns@lb\n" END,
+		"cannot connect to the stats socket of /etc/haproxy/haproxy.cfg: it is neither "
+		"a path nor ADDRESS:PORT; ");
 	assert_found(PROCESS "denied /a.cfg\n" END, "cannot read /a.cfg: Permission denied; ");
 	assert_found(PROCESS "denied /a.cfg\nopen /run/s\nbound /run/s\n" END, "unix:/run/s; ");
 }
 
-/* Whatever is cut off or overwritten, a socket is an absolute path. */
-static void a_damaged_report_is_refused_or_has_only_paths(UNUSED void **state)
+/* Whatever is cut off or overwritten, a socket is an absolute path or a port. */
+static void a_damaged_report_is_refused_or_has_only_sockets(UNUSED void **state)
 {
 	static const char whole[] = "has pcs\n" DEFAULT SOCKETS CONTAINER
-				    "variable A=b\ndirectory /d\nopen /run/s\nbound /run/s\n" END;
+				    "variable A=b\ndirectory /d\nopen /run/s\nbound /run/s\n"
+				    "network same\ncontained /run/s /srv/s\n" END;
 	struct survey_report report;
 	uint64_t seed = 66;
 	for (size_t round = 0; round < 3000; round++) {
@@ -109,7 +126,8 @@ static void a_damaged_report_is_refused_or_has_only_paths(UNUSED void **state)
 		for (size_t i = 0; i < report.haproxy_count; i++) {
 			const struct haproxy_here *found = &report.haproxy[i];
 			if (found->spec != NULL)
-				assert_true(text_has_prefix(found->spec, "unix:/"));
+				assert_true(text_has_prefix(found->spec, "unix:/") ||
+					    text_has_prefix(found->spec, "tcp:"));
 			else
 				assert_true(found->what != NULL && found->failure != NULL);
 		}
@@ -121,11 +139,12 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_open_socket_with_the_most_rights_is_taken),
+		cmocka_unit_test(a_port_is_used_if_there_is_no_path),
 		cmocka_unit_test(a_process_has_its_own_variables_and_directory),
 		cmocka_unit_test(only_the_variables_that_are_needed_leave_the_host),
 		cmocka_unit_test(a_socket_inside_a_container_counts_only_if_the_host_has_it),
 		cmocka_unit_test(what_cannot_be_read_has_its_reason),
-		cmocka_unit_test(a_damaged_report_is_refused_or_has_only_paths),
+		cmocka_unit_test(a_damaged_report_is_refused_or_has_only_sockets),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
