@@ -26,6 +26,7 @@ TOOLS = ("cibadmin", "crm_attribute", "crm_diff", "crm_mon", "crm_node", "crm_re
 # What needs a running cluster is only noted. Everything else is the real tool, on the file.
 STAND_IN = """#!/bin/sh
 case "${0##*/} $*" in
+*--help-all) ;;
 stonith_admin*|crm_resource*--cleanup*|crm_resource*--refresh*) echo "${0##*/} $*" >>"${0%/*}/calls"; exit ;;
 "crm_node -l") printf '%s node%s member\\n' 1 1 2 2 3 3; exit ;;
 esac
@@ -217,6 +218,12 @@ class Shell:
                         self.shell(step["equivalent"], theirs)
                     self.assertEqual(meaning(theirs), meaning(ours), step)
 
+    def check_call(self, step, cib):
+        calls = self.write("bin/calls", "")
+        self.shell(step["equivalent"], cib, is_call=True)
+        with open(calls, encoding="utf-8") as made:
+            self.assertEqual([options(line) for line in made], [options(step["command"])])
+
     def test_what_needs_a_cluster_makes_the_same_call(self):
         for words, is_lost, *beginnings in CALLS:
             with self.subTest(words):
@@ -226,12 +233,8 @@ class Shell:
                     cib += ".lost"
                 steps, _ = self.preview(words, cib)
                 self.check_beginnings(steps, [beginnings[self.COLUMN]])
-                if steps[0]["equivalent"] is None:
-                    continue
-                calls = self.write("bin/calls", "")
-                self.shell(steps[0]["equivalent"], cib, is_call=True)
-                with open(calls, encoding="utf-8") as made:
-                    self.assertEqual([options(line) for line in made], [options(steps[0]["command"])])
+                if steps[0]["equivalent"] is not None:
+                    self.check_call(steps[0], cib)
 
 
 class Pcs(Shell, Case):
@@ -251,6 +254,13 @@ class Pcs(Shell, Case):
         settings.pacemaker_binaries = settings.pacemaker_execs = self.bin
         # It takes a confirmation only from a terminal.
         return [*words, "--force"] if "confirm" in words else words
+
+    def test_the_fencing_history_is_cleaned_up_by_the_same_call(self):
+        # A CIB has no fencing history. A status gets no forecast, but it gets the steps.
+        status = os.path.join(LAB, "fencing-failed", "crm_mon.xml")
+        for node in ([], ["node3"]):
+            result = run("do", "fencing-cleanup", *node, "--preview", "--format=json", "--dialect=pcs", f"--pacemaker=file:{status}")
+            self.check_call(json.loads(result.stdout)["steps"][0], os.path.join(LAB, "healthy", "cib.xml"))
 
 
 class Crm(Shell, Case):
