@@ -33,7 +33,15 @@ static bool join_set_results(struct cluster_join *join)
 
 static bool join_applications(struct cluster_join *join)
 {
-	return applications_find(&join->applications);
+	const struct cluster *cluster = join->applications.cluster;
+	if (applications_find(&join->applications))
+		return true;
+	for (size_t i = cluster->application_count; i-- > 0;) {
+		if (cluster->applications[i].unit != CLUSTER_NONE)
+			join->resources[cluster->applications[i].unit].application =
+				(uint32_t)i + 1;
+	}
+	return false;
 }
 
 static bool join_network(struct cluster_join *join)

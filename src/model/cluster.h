@@ -66,6 +66,8 @@ struct cluster_resource {
 	int64_t since_ms;
 	uint32_t head; /* the first resource of this id, index into cluster.resources */
 	uint32_t history; /* of a head: the first history of its id, plus 1; 0: none */
+	uint32_t
+		application; /* of a unit: its first application, plus 1; 0: none. The others follow it. */
 };
 
 /* A row of one HAProxy, with the node that it was placed on: by alias, by the server's name, by that name

@@ -263,8 +263,14 @@ bool words_resource_has_problem(const struct cluster *cluster, size_t index,
 
 const struct application *words_resource_find_critical(const struct world_cluster *wc, size_t index)
 {
-	for (size_t i = 0; i < wc->cluster->application_count; i++) {
-		const struct application *a = &wc->cluster->applications[i];
+	const struct cluster *cluster = wc->cluster;
+	const size_t first = cluster->resources[index].application;
+	if (first == 0)
+		return NULL;
+	for (size_t i = first - 1; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		if (a->unit != index && a->unit != CLUSTER_NONE)
+			break;
 		if (a->unit == index && words_application_mark(wc, a) == MARK_CRITICAL)
 			return a;
 	}
