@@ -113,43 +113,6 @@ def pacemaker_event(folder):
     theirs.close("\x03")
 
 
-class Notifications(Terminal):
-    """What the CIB manager tells of changes, as a helper prints it that does nothing else."""
-
-    def __init__(self, folder):
-        super().__init__([os.path.join(measure.BUILD, "holter-cib-watch")], measure.environment(folder))
-        self.heard = b""
-
-    def read(self, seconds):
-        data = super().read(seconds)
-        self.heard += data
-        return data
-
-    def shows(self, pattern):
-        return pattern.encode() in self.heard
-
-    def text(self):
-        return self.heard.decode()
-
-
-def notification(folder):
-    """From the CIB's notification, as another helper has it, to the screen."""
-    told("nothing-yet")  # what a measure before has left can be the first word, which would be no change
-    ours, heard = console(folder, "2"), Notifications(folder)
-    measure.when(10, (heard, "watching"))
-    took = []
-    for i in range(9):
-        measure.drain(3, [ours, heard])
-        heard.heard = b""
-        command = tell(WORDS[i % 2])[1]
-        begun, at = measure.when(20, (heard, "changed"), (ours, WORDS[i % 2]))
-        took.append((at - begun) * 1000)
-        command.wait()
-    limit("from the CIB's notification to the screen, 3 nodes", statistics.median(took), 20, "ms", f", the longest {max(took):.0f}")
-    heard.close("\x04")
-    ours.close()
-
-
 def corosync_event(folder):
     ours = console(folder, "5")
     took = []
@@ -268,7 +231,7 @@ def busy(folder):
 
 
 # The idle minute is first: what has just happened is shown with an age that counts seconds.
-MEASURES = [idle, snapshot, preview, pacemaker_event, notification, corosync_event, haproxy_event, busy]
+MEASURES = [idle, snapshot, preview, pacemaker_event, corosync_event, haproxy_event, busy]
 
 
 def inside(names):

@@ -162,9 +162,9 @@ def databases(folder):
 
 def beyond_limits(folder):
     """A log and a status that are too large are refused at once, with the limit."""
-    os.mkdir(f"{folder}/logs")
+    os.mkdir(f"{folder}/large-logs")
     for what, path, size, words in (
-            ("a log of 1 GB", f"{folder}/logs/messages", 10 ** 9, ["events", f"{folder}/logs"]),
+            ("a log of 1 GB", f"{folder}/large-logs/messages", 10 ** 9, ["events", f"{folder}/large-logs"]),
             ("a status of 100 MB", f"{folder}/large.xml", 10 ** 8, ["check", f"--pacemaker=file:{folder}/large.xml"])):
         with open(path, "wb") as file:
             file.truncate(size)

@@ -33,11 +33,11 @@ def limit(what, ours, most, unit, note=""):
         # It holds for the machine of doc/performance.md.
         pace = subprocess.run([os.path.join(BUILD, "tests", "bench", "bench_pace")], capture_output=True, text=True, check=True)
         most *= float(pace.stdout)
-    row(what, f"limit {most:.3g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", ours <= most)
+    row(what, f"limit {most:.3g} {unit}", f"{ours:.1f} {unit}{note}", f"{ours / most:.2f}", 0 <= ours <= most)
 
 
 def skip(what, why):
-    row(what, why, "not measured")
+    print(f"| {what} | {why} | not measured | | skipped |", flush=True)
 
 
 def share(values, percent):
