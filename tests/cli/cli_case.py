@@ -4,6 +4,7 @@
 
 import os
 import shutil
+import signal
 import subprocess
 import tempfile
 import time
@@ -41,11 +42,19 @@ def main():
     raise SystemExit(bad > 0)
 
 
+def note_crash(status, words):
+    """Writes the line that keeps scripts/test from retrying a failure."""
+    if status is not None and -status in (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL):
+        print(f"\nCRASH: {signal.Signals(-status).name}: {words}", flush=True)
+
+
 def run(*args, stdin="", env=None, timeout=60):
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"}
     environment.update(env or {})
-    return subprocess.run([HOLTER, *args], input=stdin, capture_output=True, text=True, env=environment,
-                          timeout=timeout, check=False)
+    result = subprocess.run([HOLTER, *args], input=stdin, capture_output=True, text=True, env=environment,
+                            timeout=timeout, check=False)
+    note_crash(result.returncode, args)
+    return result
 
 
 def need_open_tree(test):

@@ -3,6 +3,18 @@
 #
 # Which functions of a module are tests, and how one says that it cannot be run here.
 
+import signal
+
+# The crashes of holter during the current test, which is then not retried.
+CRASHES = []
+
+
+def note_crash(status, what):
+    """`status` is that of a process, or what a shell makes of it."""
+    number = status - 128 if status > 0 else -status
+    if number in (signal.SIGSEGV, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL):
+        CRASHES.append(f"CRASH: {signal.Signals(number).name}: {what}")
+
 
 class Tests(list):
     """As a decorator it keeps the function that it is given; `run` calls each with a Lab, in the order of the list."""

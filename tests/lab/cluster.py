@@ -13,7 +13,7 @@ import tempfile
 
 import readings
 import walk
-from cases import Skip
+from cases import Skip, note_crash
 from console import Console, until
 
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -50,7 +50,10 @@ class Lab:
 
     def run(self, node, *command, **more):
         """A command in a node, with all that came of it."""
-        return subprocess.run([*self.inside(node), *command], capture_output=True, text=True, stdin=subprocess.DEVNULL, **more)
+        done = subprocess.run([*self.inside(node), *command], capture_output=True, text=True, stdin=subprocess.DEVNULL, **more)
+        if self.holter in command:
+            note_crash(done.returncode, command)
+        return done
 
     def out(self, node, *command):
         done = self.run(node, *command)

@@ -3,6 +3,7 @@
 #
 # A console in a terminal that tests can read and type in: tmux 3.2 or later, with a server of its own.
 
+import contextlib
 import os
 import pty
 import re
@@ -10,6 +11,7 @@ import select
 import subprocess
 import time
 
+from cases import note_crash
 
 WELL = "[●+] OK"  # the verdict on a cluster without a problem
 # Who gives a busy machine more time for the lab gives it to all that is waited for.
@@ -192,5 +194,7 @@ class Console:
         self.client.close()
 
     def close(self):
+        with contextlib.suppress(OSError, ValueError), open(f"{self.folder}/status") as file:
+            note_crash(int(file.read()), "the console")
         self._tmux("kill-server")
         self.kill()

@@ -28,7 +28,11 @@ static void run(const char *name)
 		exit(EXIT_FAILURE);
 	}
 	dup2(STDERR_FILENO, STDOUT_FILENO);
-	exit(test());
+	int status = test();
+	/* valgrind replaces the exit status, so this is what distinguishes its reports. */
+	if (status != 0 && status != SKIPPED)
+		fprintf(stderr, "%s: assertions have failed\n", name);
+	exit(status);
 }
 
 static bool begin(struct running *jobs, const char *name)
