@@ -189,6 +189,8 @@ static const char *drbd_fault(const struct app *a, const struct app_node *n,
 				"DRBD has stopped replicating to %s (StandAlone), possibly after a "
 				"split brain",
 				name);
+	case REPLICA_SPLIT_BRAIN:
+		return app_text(a, "DRBD has stopped replicating to %s after a split brain", name);
 	}
 	return NULL;
 }
@@ -202,7 +204,7 @@ static void drbd_offer_attach(struct app *a, const char *node)
 	a->otherwise_command = app_command(a, "ssh", node, "drbdadm", "attach", a->name);
 }
 
-/* A node that is Connecting cannot tell a cut link from a peer that has gone StandAlone: only that peer's state shows a split brain. */
+/* A node that is Connecting cannot tell a cut link from a peer that has gone StandAlone, unless its kernel has logged a split brain. */
 static void drbd_offer_other_end(struct app *a, const struct app_node *secondary)
 {
 	const struct app_node *other =
@@ -332,7 +334,7 @@ static void drbd_judge_primary(const struct drbd *d, struct app_node *n)
 	bool scored = app_score(a, n, &score);
 	const struct drbd_replica replica = drbd_replica_find(a, n);
 	const char *fault = drbd_fault(a, n, &replica);
-	bool is_cut = replica.state == REPLICA_DISCONNECTED || replica.state == REPLICA_STANDALONE;
+	bool is_cut = replica.state == REPLICA_DISCONNECTED || replica.state >= REPLICA_STANDALONE;
 	app_set(n, APPLICATION_PRIMARY, COPY_SERVES, NULL);
 	if (!is_cut && !(scored && drbd_is_client(d, score)))
 		drbd_offer_steps(a, n, &replica);

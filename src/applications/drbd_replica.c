@@ -152,6 +152,8 @@ static void drbd_replica_add(const struct app *a, const struct report *report,
 	}
 	if (matters && same_text(link->connection, "StandAlone"))
 		state = REPLICA_STANDALONE;
+	if (matters && link->split_brain)
+		state = REPLICA_SPLIT_BRAIN;
 	if (state == REPLICA_RESYNCING && drbd_replica_is_resyncing(link)) {
 		replica->has_source = true;
 		replica->done = link->done;

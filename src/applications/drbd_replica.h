@@ -20,6 +20,7 @@ enum drbd_replica_state {
 	REPLICA_DISCONNECTED, /* from the primary; DRBD keeps trying to connect */
 	REPLICA_DISKLESS, /* its backing disk has failed or was detached */
 	REPLICA_STANDALONE, /* DRBD has stopped connecting: a split brain, or drbdadm disconnect */
+	REPLICA_SPLIT_BRAIN, /* it is not connected, and a kernel has logged why */
 };
 
 struct drbd_replica {

@@ -26,7 +26,7 @@
 #define MARK "@holter "
 
 /* The script is one line without "!", since a login shell may be csh. It skips a disk that this user may not open: sbd would report it as
- * unreadable, like a broken one. */
+ * unreadable, like a broken one. The kernel's log is read without sudo: it has more than a role of the sudoers file should see. */
 static const char script[] =
 	"PATH=$PATH:/usr/sbin:/sbin; s=$1; "
 	"run() { k=$1; t=$2; shift 2; command -v \"$1\" >/dev/null 2>&1 || return 0; "
@@ -37,7 +37,10 @@ static const char script[] =
 	"printf \"" MARK "offset %s\\n\" \"$(env -u TZ date +%:z)\"; "
 	"if [ -r /proc/drbd ]; then case $(head -n 1 /proc/drbd) in "
 	"\"version: 8\"*) run drbd 5 drbdsetup events2 --now all;; "
-	"*) run drbd 5 drbdsetup status --json;; esac; fi; "
+	"*) run drbd 5 drbdsetup status --json;; esac; "
+	"printf \"" MARK "drbd-log\\n\"; dmesg 2>/dev/null | "
+	"grep -e drbd_sync_handshake: -e \"Split-Brain detected\" | tail -n 200; "
+	"printf \"\\n" MARK "end 0\\n\"; fi; "
 	"run qdevice 5 corosync-qdevice-tool -sv; "
 	"for w in /sys/class/watchdog/*; do if [ -r \"$w/state\" ]; then "
 	"printf \"" MARK "watchdog %s, %s\\n\" \"$(cat \"$w/identity\")\" \"$(cat \"$w/state\")\"; "
@@ -164,6 +167,8 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 				       words);
 	else if (strcmp(what, "sbd-processes") == 0 && !failed)
 		node_tools_read_processes(b, text);
+	else if (strcmp(what, "drbd-log") == 0 && !failed)
+		drbd_read_log(text, b->arena, b->tools);
 	else if (failed)
 		node_tools_add_error(b, what, words);
 	else if (strcmp(what, "drbd") == 0)

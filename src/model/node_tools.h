@@ -25,6 +25,7 @@ struct drbd_peer {
 	const char *replication; /* "Established", "SyncSource" … */
 	int32_t done; /* percent of a resync */
 	int64_t left_s; /* how long it will still take */
+	bool split_brain; /* the kernel logged one at the last handshake; false: also if that is unknown */
 };
 
 struct drbd_resource {
@@ -61,6 +62,7 @@ struct drbd_volume {
 	size_t resource; /* index into node_tools.drbd */
 	int32_t peer; /* index of the other node in the resource's peers; -1: this node */
 	int64_t number;
+	int64_t minor; /* of its device; only of a volume on this node */
 	const char *disk;
 	int8_t quorum;
 	double in_sync; /* percent; only of a volume on another node */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads the output of drbdsetup in all of its forms (node_tools.h). */
+/* Reads the output of drbdsetup in all of its forms, and DRBD's lines in the kernel's log (node_tools.h). */
 
 #include "parsers/node_tools.h"
 
@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 
 /* DRBD's value if the duration of a resync is not known. */
@@ -27,6 +28,7 @@ struct build {
 	struct drbd_resource *resource; /* the one of the last line */
 	struct drbd_peer *peer;
 	int64_t number; /* volume of the present line; 0 if it names none */
+	int64_t minor; /* of that volume; -1 if the line names none */
 	struct drbd_volume *volumes;
 	size_t volume_count;
 	size_t volume_cap;
@@ -68,6 +70,7 @@ static struct drbd_volume *drbd_add_volume(struct build *b, const char *disk)
 		.resource = (size_t)(b->resource - b->resources),
 		.peer = b->peer == NULL ? -1 : (int32_t)(b->peer - b->resource->peers),
 		.number = b->number,
+		.minor = b->minor,
 		.disk = arena_strdup(b->arena, disk),
 		.quorum = TRI_UNKNOWN,
 		.in_sync = -1,
@@ -161,6 +164,7 @@ static void drbd_set_word(struct build *b, const char *key, const char *value)
 static void drbd_set_words(struct build *b, char *words)
 {
 	b->number = 0;
+	b->minor = -1;
 	for (char *word; (word = strsep(&words, " ")) != NULL;) {
 		char *value = strchr(word, ':');
 		if (value == NULL)
@@ -169,6 +173,8 @@ static void drbd_set_words(struct build *b, char *words)
 		drbd_set_word(b, word, value + 1);
 		if (strcmp(word, "volume") == 0)
 			num_i64(value + 1, 0, INT32_MAX, &b->number);
+		else if (strcmp(word, "minor") == 0)
+			num_i64(value + 1, 0, INT32_MAX, &b->minor);
 		else if (text_is_choice("disk|peer-disk", word))
 			drbd_add_volume(b, value + 1);
 	}
@@ -256,6 +262,7 @@ static void drbd_read_json_volume(struct build *b, const json_t *v, const char *
 	const json_t *quorum = json_object_get(v, "quorum");
 	const json_t *in_sync = json_object_get(v, "percent-in-sync");
 	b->number = drbd_json_number(v, "volume");
+	b->minor = drbd_json_number(v, "minor");
 	struct drbd_volume *volume = drbd_add_volume(b, disk);
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		volume->counts[i] = drbd_json_number(v, words[i]);
@@ -367,4 +374,51 @@ bool drbd_read(char *text, struct arena *arena, struct node_tools *out, struct e
 	out->volumes = b.volumes;
 	out->volume_count = b.volume_count;
 	return true;
+}
+
+/* The minor in "block drbd1: …" (DRBD 8.4) or "drbd r0/0 drbd1 node2: …" (DRBD 9); -1: none. */
+static int64_t drbd_logged_minor(const char *line)
+{
+	int64_t minor = -1;
+	for (const char *s = line; (s = strstr(s, " drbd")) != NULL;) {
+		s += strlen(" drbd");
+		size_t len = strspn(s, "0123456789");
+		if ((s[len] == ':' || s[len] == ' ') && num_i64_bytes(s, len, 0, INT32_MAX, &minor))
+			break;
+	}
+	return minor;
+}
+
+/* Not every version logs the peer, so a split brain counts only if a single one is unconnected. */
+static void drbd_mark_split_brain(const struct drbd_resource *resource)
+{
+	struct drbd_peer *unconnected = NULL;
+	for (size_t i = 0; i < resource->peer_count; i++) {
+		if (same_text(resource->peers[i].connection, "Connected"))
+			continue;
+		if (unconnected != NULL)
+			return;
+		unconnected = &resource->peers[i];
+	}
+	if (unconnected != NULL)
+		unconnected->split_brain = true;
+}
+
+void drbd_read_log(char *text, struct arena *arena, struct node_tools *tools)
+{
+	bool *is_split = arena_array(arena, tools->volume_count, sizeof(*is_split));
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
+		bool is_unresolved = strstr(line, ": Split-Brain detected but unresolved") != NULL;
+		if (!is_unresolved && strstr(line, ": drbd_sync_handshake:") == NULL)
+			continue;
+		int64_t minor = drbd_logged_minor(line);
+		for (size_t i = 0; minor >= 0 && i < tools->volume_count; i++) {
+			if (tools->volumes[i].minor == minor)
+				is_split[i] = is_unresolved;
+		}
+	}
+	for (size_t i = 0; i < tools->volume_count; i++) {
+		if (is_split[i])
+			drbd_mark_split_brain(&tools->drbd[tools->volumes[i].resource]);
+	}
 }

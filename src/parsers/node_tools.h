@@ -31,6 +31,10 @@ bool node_tools_booth_read_peers(char *text, const char *offset, struct arena *a
  * no resource. Unknown keys are skipped. Source: LINBIT/drbd-utils, user/v9/drbdsetup.c. */
 bool drbd_read(char *text, struct arena *arena, struct node_tools *out, struct error *err);
 
+/* Lines of the kernel's log, oldest first. Sets `split_brain` of the peers that drbd_read() has found. DRBD compares the data of two nodes
+ * in a handshake each time they connect, and logs a split brain after it. Other lines are skipped. */
+void drbd_read_log(char *text, struct arena *arena, struct node_tools *tools);
+
 /* `corosync-qdevice-tool -s`, with -v or without. It exits with 0 even if the server cannot be reached. Source: corosync/corosync-qdevice,
  * qdevices/qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c. */
 bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena,

@@ -133,7 +133,7 @@ static void recovery_find_paf(struct search *s, const struct application *a)
 	recovery_find_copy(s, a, RECOVERY_PAF_CRASHED, recovery_is_refused);
 }
 
-/* DRBD: a node that has cut the connection is StandAlone. */
+/* DRBD: a node that has cut the connection is StandAlone. Its peer may still be Connecting, and have logged the split brain. */
 
 static const struct drbd_peer *recovery_cut_peer(const struct cluster *cluster, const char *name,
 						 const char *node)
@@ -142,7 +142,8 @@ static const struct drbd_peer *recovery_cut_peer(const struct cluster *cluster, 
 	for (size_t i = 0; tools != NULL && name != NULL && i < tools->drbd_count; i++) {
 		const struct drbd_resource *r = &tools->drbd[i];
 		for (size_t p = 0; strcmp(r->name, name) == 0 && p < r->peer_count; p++) {
-			if (same_text(r->peers[p].connection, "StandAlone"))
+			if (r->peers[p].split_brain ||
+			    same_text(r->peers[p].connection, "StandAlone"))
 				return &r->peers[p];
 		}
 	}
@@ -163,10 +164,15 @@ static void recovery_find_split(struct search *s, const struct application *a)
 		}
 		if (other == NULL)
 			continue;
-		recovery_add(s, recovery_of_copy(RECOVERY_DRBD, a, node->node, other->name),
-			     arena_printf(s->arena,
-					  "DRBD on %s has stopped connecting to %s (StandAlone)",
-					  node->node, other->name));
+		const char *why;
+		if (peer->split_brain)
+			why = arena_printf(s->arena, "DRBD on %s has detected a split brain with %s",
+					   node->node, other->name);
+		else
+			why = arena_printf(s->arena,
+					   "DRBD on %s has stopped connecting to %s (StandAlone)",
+					   node->node, other->name);
+		recovery_add(s, recovery_of_copy(RECOVERY_DRBD, a, node->node, other->name), why);
 		return;
 	}
 }
