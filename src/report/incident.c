@@ -194,6 +194,7 @@ static void incident_put_persons(struct paper *paper, const struct incident_repo
 	for (size_t i = 0; i < t->count && count < PERSONS_MAX; i++) {
 		const struct timeline_event *event = &t->events[i];
 		if (event->kind != TIMELINE_CONFIGURATION ||
+		    (event->traits & TIMELINE_BY_DRBD) != 0 ||
 		    event->at_ms < incident->from_ms - EARLIER_MS || event->at_ms > to_ms)
 			continue;
 		paper_line(paper, event->at_ms, "%s", event->text);

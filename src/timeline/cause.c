@@ -102,7 +102,7 @@ static size_t cause_find_before(const struct finder *f, size_t at, unsigned kind
 
 /* The cluster acts after these, whatever their cause is. */
 #define KINDS_OF_TRIGGERS \
-	(KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE) | KIND(CONFIGURATION))
+	(KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE))
 
 /* Finds the last event of the same resource on the same node within a time before `at` began. */
 static size_t cause_find_last_there(const struct finder *f, size_t at, int64_t within_ms)
@@ -476,6 +476,20 @@ static size_t cause_find_absence(const struct finder *f, size_t at)
 	return is_gone ? last : TIMELINE_NO_CAUSE;
 }
 
+/* DRBD adds its fencing constraint in the course of a failover from a lost node. Any other change is a trigger itself. */
+static size_t cause_find_configuration(struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	for (size_t i = 0; (event->traits & TIMELINE_BY_DRBD) != 0 && i < f->trigger_count; i++) {
+		const struct trigger *trigger = &f->triggers[i];
+		if (KIND_IN(f->events[trigger->at].kind, KINDS_GONE) &&
+		    event->at_ms - trigger->acted_ms <= PAUSE_MS)
+			return trigger->at;
+	}
+	cause_add_trigger(f, at, at);
+	return TIMELINE_NO_CAUSE;
+}
+
 static size_t cause_find_of_event(struct finder *f, size_t at)
 {
 	struct timeline_event *event = &f->events[at];
@@ -508,6 +522,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		if (cause == TIMELINE_NO_CAUSE)
 			cause_add_trigger(f, at, at);
 		return cause;
+	case TIMELINE_CONFIGURATION: return cause_find_configuration(f, at);
 	case TIMELINE_NEW_DC: return cause_find_node_change(f, at);
 	case TIMELINE_QUORUM_LOST:
 	case TIMELINE_QUORUM_GAINED:

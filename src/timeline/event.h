@@ -30,6 +30,7 @@ enum timeline_trait {
 	TIMELINE_SERVES_ON = 1 << 11, /* NODE_LOST: its resources work until it is fenced */
 	TIMELINE_DID_NOT_STOP = 1 << 12, /* FAILURE: of a stop */
 	TIMELINE_PROBED = 1 << 13, /* FAILURE: of a probe, mostly where the resource never ran */
+	TIMELINE_BY_DRBD = 1 << 14, /* CONFIGURATION: DRBD has added its fencing constraint */
 };
 
 /* Requests to a service that failed within some time. */

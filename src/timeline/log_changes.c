@@ -220,8 +220,13 @@ bool log_changes_read(struct log_changes *changes, struct reported *said, struct
 	snprintf(now, sizeof(now), "%.*s", (int)version.len - 2, version.s);
 	bool known = strcmp(now, changes->version) == 0;
 	memcpy(changes->version, now, sizeof(now));
-	if (known || changes->change.count == 0 || pcmk_is_daemon(log_changes_keep(said, client)))
+	if (known || changes->change.count == 0)
 		return false;
+	/* Pacemaker's own changes must not become a part of the next person's. */
+	if (pcmk_is_daemon(log_changes_keep(said, client))) {
+		changes->change = (struct configured_change){ .count = 0 };
+		return false;
+	}
 	struct log_piece node = { origin.s, (size_t)(client.s - origin.s - 1) };
 	*by = arena_printf(said->arena, "%.*s on %.*s", (int)client.len, client.s, (int)node.len,
 			   node.s);

@@ -102,6 +102,7 @@ static void merge_keep_own(struct arena *arena, struct group *group, const struc
 				   ? arena_printf(arena, "%s%s", own->change, all->author)
 				   : own->text;
 	group->best.changed = own->changed;
+	group->best.by_drbd = own->by_drbd;
 	group->best.node = own->node;
 	group->best.resource = own->resource;
 }
@@ -294,7 +295,8 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.severity = e.severity != SEVERITY_OK ? e.severity : change_kind_severity(kind),
 		.node = e.node,
 		.resource = e.resource,
-		.traits = e.asked != NULL ? TIMELINE_WANTED : 0,
+		.traits = (e.asked != NULL ? TIMELINE_WANTED : 0) |
+			  (e.by_drbd ? TIMELINE_BY_DRBD : 0),
 		.subject = merge_subject(&e),
 		.peer = e.peer,
 		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,

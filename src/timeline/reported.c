@@ -205,6 +205,7 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 	event->changed = reported_keep(said, change->names);
 	event->settings = reported_keep(said, change->settings);
 	event->watch = change->watch;
+	event->by_drbd = change->by_drbd;
 }
 
 bool reported_is_secret(const char *name, const char *before, const char *after)

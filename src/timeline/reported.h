@@ -91,6 +91,7 @@ struct reported_event {
 	const char *author; /* … and this: " (root, crmsh on node1)" */
 	const char *tool; /* "crmsh on node1", or NULL */
 	enum configured_watch watch; /* CONFIGURATION: of node, resource or all */
+	bool by_drbd; /* CONFIGURATION: as in struct configured_change */
 	const char *asked; /* FENCED: the tool with which a person wanted it, or NULL */
 	struct timeline_failures failures; /* CLIENTS_FAILED */
 	bool vague; /* the text of other sources is better */

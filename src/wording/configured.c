@@ -302,6 +302,8 @@ void configured_add(struct configured_change *change, const struct configured_it
 	configured_narrow(&change->node, item->owned_by == OWNED_BY_NODE ? item->owner : NULL,
 			  change->count);
 	configured_narrow(&change->resource, resource, change->count);
+	change->by_drbd = (change->count == 0 || change->by_drbd) && what == CONFIGURED_ADDED &&
+			  cib_is_drbd_fence(item->id);
 	configured_add_name(change, item);
 	configured_add_setting(change, item, what, before);
 	if (same_text(item->name, "maintenance-mode") || same_text(item->name, "maintenance"))

@@ -112,6 +112,7 @@ struct configured_change {
 	size_t count;
 	enum severity severity; /* of the worst */
 	enum configured_watch watch;
+	bool by_drbd; /* it only adds DRBD's fencing constraints, which a handler does, not a person */
 	char names[CONFIGURED_WORDS]; /* "standby@node2 maintenance-mode", as far as they fit */
 	/* The parameters of resources among them: for each "nic@vip", its value and the one before, as in timeline/events_wire.h. */
 	char settings[2 * CONFIGURED_WORDS];

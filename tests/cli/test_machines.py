@@ -111,9 +111,9 @@ class Machines(Case):
     def events(self, scenario, *views):
         """Of the journals of a scenario, and of the CIBs in these views of captures."""
         past = Path(self.folder.name, "past")
-        for journal in (LOGS / scenario).glob("*/messages"):
-            (past / journal.parent.name).mkdir(parents=True)
-            shutil.copyfile(journal, past / journal.parent.name / "messages")
+        for log in (LOGS / scenario).glob("*/*"):
+            (past / log.parent.name).mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(log, past / log.parent.name / log.name)
         for view in views:
             shutil.copyfile(CAPTURES / view / "cib.xml", past / Path(view).name / "cib.xml")
         done = run("events", past, "--format=json")
@@ -123,6 +123,25 @@ class Machines(Case):
     def test_a_unit_starts_and_stops_once_and_its_probe_is_no_failure(self):
         events = [event for event in self.events("failover", "drbd-standby/node1") if event["resource"] == "app"]
         self.assertEqual([(event["kind"], event["node"]) for event in events], [("start", "node1"), ("stop", "node1"), ("start", "node2")])
+
+    def test_a_node_that_is_back_before_sbd_confirms_its_fencing_is_one_incident(self):
+        events = self.events("fence-race")
+        lost, fenced = ([event for event in events if event["kind"] == kind] for kind in ("node-lost", "fenced"))
+        self.assertEqual([(event["node"], event["incident"]) for event in lost + fenced], [("node2", lost[0]["id"])] * 2)
+
+    def test_drbd_adds_its_constraint_as_a_part_of_the_failover(self):
+        events = self.events("hung-node")
+        lost = next(event for event in events if event["kind"] == "node-lost")
+        later = [event for event in events if event["time"] > lost["time"]]
+        self.assertEqual({event["story"] for event in later}, {lost["id"]})
+        page = run("incident", LOGS / "hung-node", lost["time"]).stdout
+        cluster, operator = page.split("Cluster actions")[1].split("Operator actions")
+        self.assertIn("drbd-fence-by-handler", cluster)
+        self.assertNotIn("drbd-fence-by-handler", operator)
+
+    def test_what_pacemaker_configures_itself_is_no_part_of_the_next_change(self):
+        first = next(event for event in self.events("hung-node") if event["kind"] == "configuration")
+        self.assertEqual(first["changed"].split()[:2], ["data-clone", "web"])
 
 
 if __name__ == "__main__":
