@@ -20,11 +20,17 @@ static bool shell_is_clean(const char *const *words, size_t count)
 	return true;
 }
 
+/* A node without a known name goes by its corosync id, and ssh would take "1" for the address 0.0.0.1. */
+static bool shell_is_host(const char *host)
+{
+	return shell_is_clean(&host, 1) && host_check(host, strlen(host), NULL) &&
+	       host[strspn(host, "0123456789")] != '\0';
+}
+
 const char *shell_command_on(struct arena *arena, const char *host, const char *const *words,
 			     size_t count)
 {
-	if (!shell_is_clean(&host, 1) || !host_check(host, strlen(host), NULL) ||
-	    !shell_is_clean(words, count))
+	if (!shell_is_host(host) || !shell_is_clean(words, count))
 		return NULL;
 	struct bytes line = { 0 };
 	bytes_append_string(&line, "ssh ");

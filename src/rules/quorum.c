@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/loss.h"
@@ -52,6 +53,13 @@ struct unseen {
 	size_t seen; /* nodes on this side */
 };
 
+/* A node without a known name goes by its corosync id: "node 2". */
+static const char *quorum_label(struct rule_context *j, const char *name)
+{
+	int64_t id;
+	return num_i64(name, 0, UINT32_MAX, &id) ? rules_words(j, "node ", name) : name;
+}
+
 static struct unseen quorum_find_unseen(struct rule_context *j)
 {
 	const char **all = arena_array(j->arena, j->cluster->node_count, sizeof(*all));
@@ -70,10 +78,12 @@ static struct unseen quorum_find_unseen(struct rule_context *j)
 		all[count++] = node->name;
 	}
 	unseen.all = (struct names){ all, count };
-	unseen.words = count == 0   ? ""
-		       : count == 1 ? unseen.first
-		       : count == 2 ? rules_words(j, unseen.first, " and ", unseen.second)
-				    : rules_text(j, "%s and %zu more", unseen.first, count - 1);
+	if (count > 0)
+		unseen.words = quorum_label(j, unseen.first);
+	if (count == 2)
+		unseen.words = rules_words(j, unseen.words, " and ", quorum_label(j, unseen.second));
+	else if (count > 2)
+		unseen.words = rules_text(j, "%s and %zu more", unseen.words, count - 1);
 	return unseen;
 }
 
@@ -291,9 +301,11 @@ static void quorum_suggest_steps(struct rule_context *j, struct problem *p,
 		p->command = rules_command(j, "corosync-qdevice-tool", "-s");
 		return;
 	}
-	p->command = address != NULL ? rules_command(j, "ping", "-c", "3", address)
-		     : other == NULL ? rules_command(j, "corosync-cfgtool", "-s")
-				     : rules_command(j, "ssh", other, "corosync-quorumtool", "-s");
+	if (address != NULL)
+		p->command = rules_command(j, "ping", "-c", "3", address);
+	else
+		p->command = text_or(rules_command(j, "ssh", other, "corosync-quorumtool", "-s"),
+				     "corosync-cfgtool -s");
 	if (corosync_waits_for_all(j->corosync) && quorum_answering_node(j, unseen) != NULL) {
 		p->otherwise = "repair the network between the nodes";
 		return;
