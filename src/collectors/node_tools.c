@@ -1,17 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Runs the tools of DRBD, SBD, the quorum device and booth on a node. One command runs those that the node has, each with its own time
- * limit, since a lost disk or site would delay it. None of them changes anything: `sbd query-watchdog` would arm a watchdog and is never
+/* Runs the tools of DRBD, SBD, the quorum device, booth and MariaDB on a node. One command runs those that the node has, each with its own
+ * time limit, since a lost disk or site would delay it. None of them changes anything: `sbd query-watchdog` would arm a watchdog and is never
  * run, and drbdsetup, which would load DRBD's module, only runs if that is loaded. The answers can make the state of an application or of
  * fencing more precise, but never better than Pacemaker reports. */
 
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
@@ -26,7 +28,8 @@
 #define MARK "@holter "
 
 /* The script is one line without "!", since a login shell may be csh. It skips a disk that this user may not open: sbd would report it as
- * unreadable, like a broken one. The kernel's log is read without sudo: it has more than a role of the sudoers file should see. */
+ * unreadable, like a broken one. The kernel's log is read without sudo: it has more than a role of the sudoers file should see. Only
+ * root queries MariaDB, which admits it without a password; the text of an error is left out, because it quotes the user's data. */
 static const char script[] =
 	"PATH=$PATH:/usr/sbin:/sbin; s=$1; "
 	"run() { k=$1; t=$2; shift 2; command -v \"$1\" >/dev/null 2>&1 || return 0; "
@@ -55,12 +58,13 @@ static const char script[] =
 	"done; unset IFS; "
 	"if [ -n \"$d\" ]; then printf \"" MARK "sbd-processes\\n\"; "
 	"ps -eo args | grep \"^sbd: \"; printf \"\\n" MARK "end 0\\n\"; fi; "
+	"if [ $# -gt 1 ] && [ \"$(id -u)\" = 0 ]; then shift; for m; do "
+	"printf \"" MARK "mariadb %s\\n\" \"$m\"; timeout -k 1 5 mariadb ${m:+\"--socket=$m\"} "
+	"--host=localhost --protocol=socket --vertical --execute=\"SHOW SLAVE STATUS\" </dev/null 2>/dev/null | "
+	"grep -x -E \" *(Slave_SQL_Running|Last_Errno): [A-Za-z0-9]+\" | head -n 2; "
+	"printf \"\\n" MARK "end 0\\n\"; done; fi; "
 	"if [ -e /etc/booth/booth.conf ]; then run booth-list 5 booth list; "
 	"run booth-peers 5 booth peers; fi; :";
-
-/* sudo should allow no shell, so the script runs each tool by sudo. */
-static const char *const argv[] = { "sh", "-c", script, "holter", NULL };
-static const char *const by_sudo[] = { "sh", "-c", script, "holter", "sudo", NULL };
 
 struct build {
 	struct arena *arena;
@@ -70,7 +74,22 @@ struct build {
 	const char *offset;
 	size_t error_cap;
 	const char **errors;
+	size_t replica_cap;
+	struct mariadb_replica *replicas;
 };
+
+/* sudo should allow no shell, so the script runs each tool by sudo. Its other arguments are MariaDB's sockets, from the subject. */
+static const char *const *node_tools_command(const struct source *source, struct arena *arena)
+{
+	const char *const first[] = { "sh", "-c", script, "holter", source->sudo ? "sudo" : "" };
+	struct vec words = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(first); i++)
+		VEC_PUSH(&words, const char *, first[i]);
+	for (char *rest = arena_strdup(arena, source->subject); rest != NULL && *rest != '\0';)
+		VEC_PUSH(&words, const char *, strsep(&rest, "\n"));
+	VEC_PUSH(&words, const char *, NULL);
+	return vec_give(&words, sizeof(const char *), arena);
+}
 
 static size_t node_tools_request(const struct source *source, struct arena *arena,
 				 struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
@@ -78,9 +97,10 @@ static size_t node_tools_request(const struct source *source, struct arena *aren
 	if (!source_is_live(source))
 		return error_set(err, "cannot run node tools on '%s'",
 				 source_kind_name(source->kind));
+	const char *const *argv = node_tools_command(source, arena);
 	if (!ask_tool(source, argv, arena, &requests[0], err))
 		return 0;
-	requests[0].argv = source->sudo ? by_sudo : argv;
+	requests[0].argv = argv;
 	return 1;
 }
 
@@ -150,6 +170,17 @@ static void node_tools_read_device(struct build *b, bool list, const char *path,
 	}
 }
 
+static void node_tools_read_replica(struct build *b, const char *socket, char *text)
+{
+	struct mariadb_replica replica = { .socket = arena_strdup(b->arena, socket) };
+	if (!node_tools_mariadb_read(text, &replica))
+		return;
+	b->replicas = arena_grow(b->arena, b->replicas, b->tools->replica_count, &b->replica_cap,
+				 sizeof(*b->replicas));
+	b->replicas[b->tools->replica_count++] = replica;
+	b->tools->replicas = b->replicas;
+}
+
 static void node_tools_read_answer(struct build *b, const char *what, char *text,
 				   const char *status)
 {
@@ -169,6 +200,8 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 		node_tools_read_processes(b, text);
 	else if (strcmp(what, "drbd-log") == 0 && !failed)
 		drbd_read_log(text, b->arena, b->tools);
+	else if (text_has_prefix(what, "mariadb ") && !failed)
+		node_tools_read_replica(b, what + strlen("mariadb "), text);
 	else if (failed)
 		node_tools_add_error(b, what, words);
 	else if (strcmp(what, "drbd") == 0)

@@ -19,11 +19,14 @@
 /* How long a single reading or an action waits for tools. Their answers are not essential. */
 #define ONCE_TIMEOUT_MS 3000
 
+#define SOCKETS_SIZE 2048
+
 struct opinions {
 	enum section_kind section;
 	struct arena *arena;
 	struct poller_options polling;
 	bool sudo;
+	char sockets[SOCKETS_SIZE]; /* the subject of all pollers: see node_tools_list_sockets() */
 	struct poller **pollers;
 	size_t count;
 	const char **hosts; /* each host once */
@@ -54,7 +57,9 @@ static void opinions_add_hosts(struct opinions *opinions, const char *const *hos
 
 static void opinions_add_poller(struct opinions *opinions, const struct source *source)
 {
-	const struct discovered item = { .source = *source };
+	struct discovered item = { .source = *source };
+	if (opinions->section == SECTION_TOOLS)
+		item.source.subject = opinions->sockets;
 	opinions->pollers =
 		xreallocarray(opinions->pollers, opinions->count + 1, sizeof(struct poller *));
 	opinions->pollers[opinions->count++] = poller_new(&item, &opinions->polling);
@@ -194,6 +199,8 @@ void opinions_allow_peers(struct opinions *opinions)
 static void opinions_follow(void *asked, const struct snapshot *snapshot)
 {
 	struct opinions *opinions = asked;
+	if (opinions->section == SECTION_TOOLS)
+		node_tools_list_sockets(snapshot, opinions->sockets, sizeof(opinions->sockets));
 	if (opinions->wanted || opinions->given_up || !node_tools_are_wanted(snapshot))
 		return;
 	opinions->wanted = true;

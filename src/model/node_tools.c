@@ -3,6 +3,9 @@
 
 #include "model/node_tools.h"
 
+#include <stdio.h>
+#include <string.h>
+
 #include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -12,7 +15,13 @@
 #include "model/pacemaker.h"
 #include "model/snapshot.h"
 
-static bool node_tools_has_storage(const struct cib *cib)
+/* Only an OCF agent has a provider: the systemd unit of this name replicates nothing that Pacemaker knows of. */
+static bool node_tools_is_mariadb(const struct cib_resource *resource)
+{
+	return resource->provider != NULL && same_text(resource->type, "mariadb");
+}
+
+static bool node_tools_are_configured(const struct cib *cib)
 {
 	const char *watchdog = cib_value(&cib->properties, "have-watchdog");
 	if (same_text(watchdog, "true"))
@@ -20,6 +29,8 @@ static bool node_tools_has_storage(const struct cib *cib)
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const char *type = cib->resources[i].type;
 		if (type != NULL && text_is_choice("drbd|external/sbd|fence_sbd", type))
+			return true;
+		if (node_tools_is_mariadb(&cib->resources[i]))
 			return true;
 	}
 	return false;
@@ -38,7 +49,21 @@ bool node_tools_are_wanted(const struct snapshot *snapshot)
 		    (s->kind == SECTION_COROSYNC && s->data.corosync->qdevice != NULL))
 			return true;
 	}
-	return snapshot->cib != NULL && node_tools_has_storage(snapshot->cib->data.cib);
+	return snapshot->cib != NULL && node_tools_are_configured(snapshot->cib->data.cib);
+}
+
+void node_tools_list_sockets(const struct snapshot *snapshot, char *out, size_t size)
+{
+	const struct cib *cib = snapshot->cib == NULL ? NULL : snapshot->cib->data.cib;
+	size_t len = 0;
+	out[0] = '\0';
+	for (size_t i = 0; cib != NULL && i < cib->resource_count; i++) {
+		if (!node_tools_is_mariadb(&cib->resources[i]))
+			continue;
+		const char *socket = text_or(cib_value(&cib->resources[i].parameters, "socket"), "");
+		if (strchr(socket, '\n') == NULL && len + strlen(socket) + 1 < size)
+			len += (size_t)snprintf(out + len, size - len, "%s\n", socket);
+	}
 }
 
 const struct node_tools *node_tools_find(const struct snapshot *snapshot, const char *node)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The state of DRBD, SBD, the quorum device and booth, from the tools of one node: neither Pacemaker nor corosync has
- * it. Words are as the tools print them; NULL, -1 and TRI_UNKNOWN: not reported. */
+/* The state of DRBD, SBD, the quorum device, booth and MariaDB, from the tools of one node: neither Pacemaker nor corosync
+ * has it. Words are as the tools print them; NULL, -1 and TRI_UNKNOWN: not reported. */
 
 #pragma once
 
@@ -112,6 +112,13 @@ struct booth_peer {
 	struct stamp heard;
 };
 
+/* A MariaDB server that is configured as a replica. */
+struct mariadb_replica {
+	const char *socket; /* the resource's parameter; "": the client's default */
+	bool applies; /* its SQL thread is running */
+	int64_t error; /* the number of the error that stopped the thread; 0: none */
+};
+
 struct node_tools {
 	const char *node; /* its own name */
 	const struct drbd_resource *drbd;
@@ -126,12 +133,17 @@ struct node_tools {
 	size_t ticket_count;
 	const struct booth_peer *sites;
 	size_t site_count;
+	const struct mariadb_replica *replicas;
+	size_t replica_count;
 	const char *const *errors; /* "sbd: Permission denied" */
 	size_t error_count;
 };
 
 /* Whether the cluster has anything that only these tools report. If not, they are not asked. */
 bool node_tools_are_wanted(const struct snapshot *snapshot);
+
+/* Writes the socket of each MariaDB resource and a line break after it, as many as fit. An empty line stands for the default. */
+void node_tools_list_sockets(const struct snapshot *snapshot, char *out, size_t size);
 
 /* The tools' data from the node of this name, or NULL. */
 const struct node_tools *node_tools_find(const struct snapshot *snapshot, const char *node);

@@ -89,6 +89,23 @@ bool node_tools_sbd_read_dump(char *text, struct sbd_device *out, struct error *
 	return true;
 }
 
+bool node_tools_mariadb_read(char *text, struct mariadb_replica *out)
+{
+	const char *running = NULL;
+	const char *error = NULL;
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
+		line += strspn(line, " ");
+		const char *key = strsep(&line, " ");
+		if (strcmp(key, "Slave_SQL_Running:") == 0)
+			running = line;
+		else if (strcmp(key, "Last_Errno:") == 0)
+			error = line;
+	}
+	out->applies = same_text(running, "Yes");
+	return (out->applies || same_text(running, "No")) &&
+	       num_i64(error, 0, INT32_MAX, &out->error);
+}
+
 bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena,
 			     struct qdevice_state *out, struct error *err)
 {

@@ -35,6 +35,10 @@ bool drbd_read(char *text, struct arena *arena, struct node_tools *out, struct e
  * in a handshake each time they connect, and logs a split brain after it. Other lines are skipped. */
 void drbd_read_log(char *text, struct arena *arena, struct node_tools *tools);
 
+/* Slave_SQL_Running and Last_Errno of `SHOW SLAVE STATUS`, in the vertical format. False: one is missing, so the server is no replica, or
+ * could not be queried. */
+bool node_tools_mariadb_read(char *text, struct mariadb_replica *out);
+
 /* `corosync-qdevice-tool -s`, with -v or without. It exits with 0 even if the server cannot be reached. Source: corosync/corosync-qdevice,
  * qdevices/qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c. */
 bool node_tools_qdevice_read(char *text, const char *offset, struct arena *arena,
