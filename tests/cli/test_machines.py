@@ -57,6 +57,8 @@ def move_times(text, taken_s, by_s):
 
 
 class Machines(Case):
+    may_run_dmesg = True
+
     def setUp(self):
         super().setUp()
         os.chmod(self.write("stand-in", STAND_IN), 0o755)
@@ -70,6 +72,8 @@ class Machines(Case):
         files = {path.relative_to(CAPTURES / capture): path.read_text(encoding="utf-8") for path in (CAPTURES / capture).glob("*/*")}
         taken_s = max(read_ctime(found) for text in files.values() for found in re.findall(CTIME, text))
         for name, text in files.items():
+            if not self.may_run_dmesg:
+                text = re.sub(r"(?s)(?<=@holter drbd-log\n).*?(?=\n@holter end)", "", text)
             (copy / name).parent.mkdir(parents=True, exist_ok=True)
             (copy / name).write_text(move_times(text, taken_s, int(time.time()) - taken_s), encoding="utf-8")
         return copy
@@ -100,13 +104,21 @@ class Machines(Case):
         self.check(capture, hosts[0], "ssh:" + ",".join(hosts), declare.Expect(pattern))
 
     def test_a_split_brain_in_which_only_the_second_host_is_standalone(self):
+        self.may_run_dmesg = False
         self.check_over_ssh("drbd-split-brain-connecting", ["node1", "node2"], "StandAlone.*split brain -> holter job recover data")
+
+    def test_without_the_kernel_log_a_connecting_node_points_to_its_peer(self):
+        self.may_run_dmesg = False
+        self.check("drbd-split-brain-connecting", "node1", "local", declare.Expect("-> ssh node2 drbdadm status", lacks="after a split brain"))
 
     def test_an_sbd_disk_that_only_the_second_host_has_lost(self):
         self.check_over_ssh("sbd-disk-lost", ["node2", "node1"], "sbd cannot be read on node1")
 
     def test_a_slot_on_the_only_host_where_sbd_refuses_to_start(self):
         self.check_over_ssh("sbd-slot", ["node2"], "slot is not clear.* -> ssh node2 sbd -d /dev/disk/lab/sbd message node2 clear")
+
+    def test_a_node_that_is_known_only_by_its_id_is_no_host(self):
+        self.check("fence-race", "node2", "off", declare.Expect("if node 1 is definitely off.* -> corosync-cfgtool -s", lacks="ssh 1"))
 
     def events(self, scenario, *views):
         """Of the journals of a scenario, and of the CIBs in these views of captures."""

@@ -137,6 +137,39 @@ static void damaged_output_is_refused_or_recorded_faithfully(UNUSED void **state
 	assert_in_range(read, 1000, 2999);
 }
 
+/* A damaged record is refused with its line, or is written and read again unchanged. */
+static void a_damaged_record_is_refused_or_stable(UNUSED void **state)
+{
+	static const char whole[] =
+		"mounts\nmount\tn\tr\t/d\trw\tro\tmeasured\t\t4096000\t512\t30\t4\n"
+		"mount\tn\ts\t/a b\tro\trw\tblocked\tno response\t0\t0\t0\t0\n";
+	static const char alphabet[] = "0199- \n\\%\t";
+	unsigned seed = 63;
+	size_t read = 0;
+	for (int round = 0; round < 3000; round++) {
+		struct arena *arena = arena_new();
+		struct bytes document = { 0 };
+		struct mounts mounts;
+		struct mounts again;
+		struct error err = { "" };
+		char *text = arena_strdup(arena, whole);
+		for (int i = rand_r(&seed) % 4; i > 0; i--)
+			text[(size_t)rand_r(&seed) % strlen(whole)] =
+				alphabet[(size_t)rand_r(&seed) % sizeof(alphabet)];
+		if (mounts_read(text, arena, &mounts, &err)) {
+			mounts_write(&mounts, &document);
+			assert_true(mounts_read(document.data, arena, &again, &err));
+			assert_true(mounts_are_alike(&mounts, &again));
+			read++;
+		} else {
+			assert_memory_equal(err.text, "line ", strlen("line "));
+		}
+		bytes_done(&document);
+		arena_free(arena);
+	}
+	assert_in_range(read, 1000, 2999);
+}
+
 static void a_damaged_record_names_its_line(UNUSED void **state)
 {
 	char text[] = "mounts\nlater\tkey\nmount\tn\tr\t/d\trw\trw\tmeasured\t\t1\t-2\t3\t4\n";
@@ -155,6 +188,7 @@ int main(void)
 		cmocka_unit_test(read_only_is_a_problem_unless_it_is_configured),
 		cmocka_unit_test(what_was_not_measured_is_unknown),
 		cmocka_unit_test(damaged_output_is_refused_or_recorded_faithfully),
+		cmocka_unit_test(a_damaged_record_is_refused_or_stable),
 		cmocka_unit_test(a_damaged_record_names_its_line),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -117,6 +117,44 @@ static void all_forms_of_drbdsetup_are_read(UNUSED void **state)
 	section_unref(plain);
 }
 
+#define LINK(name, state) "exists connection name:r0 conn-name:" name " connection:" state "\n"
+#define HANDSHAKE(device) "[  165.2] " device ": drbd_sync_handshake:\n"
+#define SPLIT(device) \
+	HANDSHAKE(device) \
+	"[  165.4] " device ": Split-Brain detected but unresolved, dropping connection!\n"
+
+static void only_the_last_handshake_of_a_device_shows_a_split_brain(UNUSED void **state)
+{
+	static const struct {
+		const char *links;
+		const char *log;
+		bool split_brain;
+	} rows[] = {
+		{ LINK("peer", "Connecting"), SPLIT("block drbd1"), true },
+		{ LINK("peer", "StandAlone"), SPLIT("block drbd1") HANDSHAKE("block drbd12"), true },
+		{ LINK("peer", "Connecting"), SPLIT("block drbd1") HANDSHAKE("block drbd1"), false },
+		{ LINK("peer", "Connecting"), SPLIT("block drbd12"), false },
+		{ LINK("peer", "Connecting"), SPLIT("block drbd"), false },
+		{ LINK("peer", "Connecting"), "", false },
+		{ LINK("peer", "Connected"), SPLIT("block drbd1"), false },
+		{ LINK("b", "Connecting") LINK("c", "Connected"), SPLIT("drbd r0/0 drbd1 b"), true },
+		{ LINK("b", "Connecting") LINK("c", "Connecting"), SPLIT("drbd r0/0 drbd1"), false },
+		{ LINK("b", "Connecting"), SPLIT("drbd drbd1/0 drbd7 b"), false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct bytes text = { 0 };
+		bytes_printf(&text,
+			     "@holter drbd\n%sexists device name:r0 volume:0 minor:1 disk:UpToDate\n"
+			     "\n@holter end 0\n@holter drbd-log\n%s\n@holter end 0\n",
+			     rows[i].links, rows[i].log);
+		struct section *section = read_text(text.data, text.len);
+		assert_int_equal(section->data.tools->drbd[0].peers[0].split_brain,
+				 rows[i].split_brain);
+		section_unref(section);
+		bytes_done(&text);
+	}
+}
+
 static void failures_of_tools_are_reported(UNUSED void **state)
 {
 	struct section *section = read_file("tools/refused.txt");
@@ -155,7 +193,8 @@ static void failures_of_tools_are_reported(UNUSED void **state)
 static void damaged_answers_are_read_as_far_as_possible(UNUSED void **state)
 {
 	static const char *const names[] = { "tools/storage.txt", "tools/site.txt",
-					     "tools/refused.txt", "tools/plain.txt" };
+					     "tools/refused.txt", "tools/plain.txt",
+					     "machines/drbd-split-brain-connecting/node1/tools.txt" };
 	uint32_t seed = 15;
 	for (size_t i = 0; i < ARRAY_SIZE(names) * 60; i++) {
 		struct bytes text = fixture_read(names[i % ARRAY_SIZE(names)]);
@@ -331,6 +370,7 @@ int main(void)
 		cmocka_unit_test(storage_and_sbd_are_read),
 		cmocka_unit_test(a_quorum_device_and_tickets_are_read),
 		cmocka_unit_test(all_forms_of_drbdsetup_are_read),
+		cmocka_unit_test(only_the_last_handshake_of_a_device_shows_a_split_brain),
 		cmocka_unit_test(failures_of_tools_are_reported),
 		cmocka_unit_test(damaged_answers_are_read_as_far_as_possible),
 		cmocka_unit_test(sbd_fences_only_nodes_that_read_their_slots),

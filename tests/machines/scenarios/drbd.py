@@ -28,20 +28,20 @@ MemoryMax=24M
 ExecStart=/bin/sh -c 'mkfifo /run/app/leak; read line </run/app/leak; exec tail /dev/zero'
 """
 FENCED = "cibadmin --query --scope=constraints | grep -q drbd-fence-by-handler"
-SPLIT_BRAIN = "StandAlone[)], possibly after a split brain -> holter job recover data"
+SPLIT_BRAIN = "stopped replicating to node1 after a split brain -> holter job recover data"
 NO_WAY_TO_STALE_DATA = r"leftover|--delete|--clear|do clear"
 
 EXPECTED.update({
     "drbd-healthy": HEALTHY,
     "drbd-standby": Expect("standby", lacks="disk|split brain|link"),
-    "drbd-link-cut": Expect("replication link to node2 is down.*StandAlone there.*job recover", lacks=f"{SPLIT_BRAIN}|{NO_WAY_TO_STALE_DATA}",
+    "drbd-link-cut": Expect("replication link to node2 is down.*StandAlone there.*job recover", lacks=f"after a split brain|{NO_WAY_TO_STALE_DATA}",
                             node1="-> ssh node2 drbdadm status", node2="-> ssh node1 drbdadm status"),
-    "drbd-outdated": Expect("node2.*outdated", lacks=f"{SPLIT_BRAIN}|{NO_WAY_TO_STALE_DATA}"),
+    "drbd-outdated": Expect("node2.*outdated", lacks=f"after a split brain|{NO_WAY_TO_STALE_DATA}"),
     "drbd-resync": Expect("node2 is resyncing", lacks=f"split brain|link|{NO_WAY_TO_STALE_DATA}"),
     "drbd-diskless-secondary": Expect("the disk on node2 has failed.*ssh node2 drbdadm attach r0", lacks="resyncing|split brain"),
     "drbd-diskless-primary": Expect("the disk on node1 has failed.*ssh node1 drbdadm attach r0", lacks="resyncing|split brain"),
     "drbd-split-brain": Expect(SPLIT_BRAIN, lacks=NO_WAY_TO_STALE_DATA),
-    "drbd-split-brain-connecting": Expect(node1="-> ssh node2 drbdadm status", node2=SPLIT_BRAIN, lacks=NO_WAY_TO_STALE_DATA),
+    "drbd-split-brain-connecting": Expect(SPLIT_BRAIN, lacks=NO_WAY_TO_STALE_DATA),
 })
 
 
@@ -98,7 +98,7 @@ def cut_link(bed: Bed) -> None:
 def failover(bed: Bed) -> None:
     """A clean stop is no disk failure, a start counts once, and the next preview knows how long a failover takes."""
     bed.observe("drbd-healthy")
-    bed.expect(bed.node2, "holter do standby node1 --yes", lacks="DATA LOSS")
+    bed.expect(bed.node2, "holter do standby node1 --yes", has="done and verified", lacks="DATA LOSS")
     bed.observe("drbd-standby")
     bed.node1.run("crm_standby --node node1 --delete")
     wait_until_in_sync(bed)
@@ -162,8 +162,7 @@ def drbd_split_brain(bed: Bed) -> None:
     bed.both("grep -q cs:StandAlone /proc/drbd || drbdadm disconnect r0")
     bed.observe("drbd-split-brain")
     bed.node1.run("drbdadm connect r0")
-    seen = bed.observe("drbd-split-brain-connecting")
-    bed.check("StandAlone" in bed.follow(bed.node1, seen), "the next step does not show that node2 is StandAlone")
+    bed.observe("drbd-split-brain-connecting")
     bed.expect(bed.node1, "holter job recover data", has="which node's changes should be discarded", status=1)
     bed.confirm(bed.node1, "holter job recover data node1")
     wait_until_in_sync(bed)

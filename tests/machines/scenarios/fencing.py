@@ -44,6 +44,7 @@ def sbd_slot(bed: Bed) -> None:
     bed.expect(bed.node1, "holter do fence node2 --yes=node2 --wait=90s")
     bed.node2.wait_for_reset()
     bed.node2.wait("systemctl is-failed sbd")
+    bed.node1.wait("crm_mon -1 | grep -q 'node2: pending'")
     seen = bed.observe("sbd-slot")
     bed.follow(bed.node2, seen, "slot")
     bed.follow(bed.node2, seen, "slot", "otherwise_command")

@@ -8,6 +8,7 @@ from declare import EXPECTED, HEALTHY, Expect, scenario, state
 EXPECTED.update({
     "gfs2-healthy": HEALTHY,
     "gfs2-withdrawn": Expect(node2="/srv is read-only on node2"),
+    "gfs2-blocked": Expect("/srv is blocked on all nodes.*node2 to be fenced", "node2 is UNCLEAN"),
 })
 
 
@@ -36,3 +37,20 @@ def gfs2_withdrawn(bed: Bed) -> None:
     bed.node2.wait("dmesg | grep -q withdraw", 20)
     bed.show(bed.node2, "dmesg | grep gfs2; grep /srv /proc/mounts; cat /sys/fs/gfs2/*/withdraw; stat -f /srv; ls /srv", 10)
     bed.follow(bed.node2, bed.observe("gfs2-withdrawn"), "/srv")
+
+
+@scenario("gfs2")
+def gfs2_blocked(bed: Bed) -> None:
+    """A node is lost while the fence device is disabled. DLM grants no locks until the node is fenced, so the survivor cannot write."""
+    bed.node1.run("crm_resource --resource sbd --meta --set-parameter target-role --parameter-value Stopped")
+    bed.node2.run("echo node2 >>/srv/file")
+    bed.settle()
+    bed.node2.power_off()
+    bed.node1.wait("grep -q 'Fence operation .* for node2 failed' /var/log/pacemaker/pacemaker.log", 45)
+    bed.node1.run("systemd-run --quiet --unit=writer sh -c 'echo node1 >>/srv/file'")
+    seen = bed.observe("gfs2-blocked", bed.node1)
+    bed.expect(bed.node1, "systemctl is-active writer")
+    bed.follow(bed.node1, seen, "/srv is blocked")
+    bed.follow(bed.node1, seen, "UNCLEAN")
+    bed.follow(bed.node1, seen, "UNCLEAN", "otherwise_command")
+    bed.node1.wait("! systemctl is-active writer", 30)

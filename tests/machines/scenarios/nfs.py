@@ -10,6 +10,7 @@ EXPORTED = "showmount --exports 10.77.0.100 | grep -q /srv/export"
 EXPECTED.update({
     "nfs-healthy": HEALTHY,
     "nfs-no-rpcbind": Expect("server.*locking daemons.*--identifier=rpc.statd.*rpcbind is running"),
+    "nfs-standby": Expect("node1 is in standby", lacks="critical|/srv"),
     "nfs-disk-lost": Expect(node1="/srv is read-only on node1"),
 })
 
@@ -56,3 +57,12 @@ def nfs_disk(bed: Bed) -> None:
     bed.show(bed.node1, "echo lost >/srv/export/file; sync /srv/export; echo lost >/srv/export/other; grep /srv /proc/mounts")
     shown = bed.follow(bed.node1, bed.observe("nfs-disk-lost"), "/srv")
     bed.check("I/O error" in shown, "the next step does not show the cause")
+
+
+@scenario("nfs")
+def nfs_failover(bed: Bed) -> None:
+    """The volume group and the export move to the other node, and `do` waits for it."""
+    bed.node1.run("echo kept >/srv/export/file")
+    bed.expect(bed.node2, "holter do standby node1 --yes", has="done and verified", lacks="DATA LOSS")
+    bed.expect(bed.node2, f"{EXPORTED} && cat /srv/export/file", has="kept")
+    bed.observe("nfs-standby")

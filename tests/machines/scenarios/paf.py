@@ -60,6 +60,16 @@ def paf_replication(bed: Bed) -> None:
     bed.expect(bed.node2, seen["node2"][0]["command"], has="pg_hba.conf rejects", status=2)
 
 
+@scenario("paf")
+def paf_switchover(bed: Bed) -> None:
+    """The nodes swap their roles, and no row is lost."""
+    query(bed.node2, "insert into t values (1)")
+    bed.expect(bed.node1, "holter do move db-clone node1 --yes", has="done and verified", lacks="DATA LOSS")
+    bed.check(query(bed.node1, "select count(*), pg_is_in_recovery() from t") == "1|f", "node1 is not a primary with the row that node2 wrote")
+    wait_for_score(bed.node1, "node2", 1000)
+    bed.observe("after-switchover")
+
+
 @state("paf")
 def paf_failed_over(bed: Bed) -> None:
     """The primary's node has crashed. It was fenced and has booted, and node1 is the primary."""

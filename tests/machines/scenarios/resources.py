@@ -7,6 +7,7 @@ from declare import EXPECTED, Expect, scenario
 
 EXPECTED.update({
     "busy-mount": Expect("fs has failed on node1.*busy.* -> ssh node1 fuser --verbose --mount /srv.*cleanup", lacks="job recover"),
+    "busy-mount-recovered": Expect("data failed on node1 .demote", lacks="critical|fs"),
     "oom-kill": Expect("app failed on node1.* -> ssh node1 journalctl --unit=app"),
     "file-system-nearly-full": Expect(node1="filesystem-nearly-full: .*/srv"),
     "file-system-full": Expect(node1="filesystem-full: .*/srv"),
@@ -24,10 +25,11 @@ def busy_mount(bed: Bed) -> None:
     bed.check("sleep" in bed.follow(bed.node2, seen, "fs"), "the next step does not show the process")
     bed.node1.run("systemctl stop squatter")
     bed.follow(bed.node2, seen, "fs", "otherwise_command")
-    bed.node1.wait("! mountpoint -q /srv")
+    # Pacemaker has meanwhile begun to demote DRBD below the blocked mount, and does nothing else until that times out.
+    bed.node1.wait("! mountpoint -q /srv", 150)
     bed.node1.run("crm_resource --resource fs --meta --delete-parameter target-role")
     bed.settle()
-    bed.observe("after-busy-mount")
+    bed.observe("busy-mount-recovered")
 
 
 @scenario("drbd")
