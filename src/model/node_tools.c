@@ -60,7 +60,8 @@ void node_tools_list_sockets(const struct snapshot *snapshot, char *out, size_t 
 	for (size_t i = 0; cib != NULL && i < cib->resource_count; i++) {
 		if (!node_tools_is_mariadb(&cib->resources[i]))
 			continue;
-		const char *socket = text_or(cib_value(&cib->resources[i].parameters, "socket"), "");
+		const char *socket =
+			text_or(cib_value(&cib->resources[i].parameters, "socket"), "");
 		if (strchr(socket, '\n') == NULL && len + strlen(socket) + 1 < size)
 			len += (size_t)snprintf(out + len, size - len, "%s\n", socket);
 	}

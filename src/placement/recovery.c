@@ -166,7 +166,8 @@ static void recovery_find_split(struct search *s, const struct application *a)
 			continue;
 		const char *why;
 		if (peer->split_brain)
-			why = arena_printf(s->arena, "DRBD on %s has detected a split brain with %s",
+			why = arena_printf(s->arena,
+					   "DRBD on %s has detected a split brain with %s",
 					   node->node, other->name);
 		else
 			why = arena_printf(s->arena,

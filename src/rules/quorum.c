@@ -81,7 +81,8 @@ static struct unseen quorum_find_unseen(struct rule_context *j)
 	if (count > 0)
 		unseen.words = quorum_label(j, unseen.first);
 	if (count == 2)
-		unseen.words = rules_words(j, unseen.words, " and ", quorum_label(j, unseen.second));
+		unseen.words =
+			rules_words(j, unseen.words, " and ", quorum_label(j, unseen.second));
 	else if (count > 2)
 		unseen.words = rules_text(j, "%s and %zu more", unseen.words, count - 1);
 	return unseen;

@@ -101,8 +101,7 @@ static size_t cause_find_before(const struct finder *f, size_t at, unsigned kind
 }
 
 /* The cluster acts after these, whatever their cause is. */
-#define KINDS_OF_TRIGGERS \
-	(KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE))
+#define KINDS_OF_TRIGGERS (KINDS_LOSS | KIND(NODE_JOINED) | KIND(FAILURE) | KIND(RAN_TWICE))
 
 /* Finds the last event of the same resource on the same node within a time before `at` began. */
 static size_t cause_find_last_there(const struct finder *f, size_t at, int64_t within_ms)

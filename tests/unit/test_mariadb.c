@@ -47,8 +47,8 @@ static void check(const char *node, const char *socket, const char *status,
 	struct bytes text = { 0 };
 	struct error err;
 	struct snapshot *snapshot = build();
-	bytes_printf(&text, "@holter node %s\n@holter mariadb %s\n%s\n@holter end 0\n", node, socket,
-		     status);
+	bytes_printf(&text, "@holter node %s\n@holter mariadb %s\n%s\n@holter end 0\n", node,
+		     socket, status);
 	snapshot_add_tools(snapshot, 1);
 	snapshot->tools[0] = (struct snapshot_source){
 		.name = "this node",

@@ -131,22 +131,27 @@ static void only_the_last_handshake_of_a_device_shows_a_split_brain(UNUSED void 
 		bool split_brain;
 	} rows[] = {
 		{ LINK("peer", "Connecting"), SPLIT("block drbd1"), true },
-		{ LINK("peer", "StandAlone"), SPLIT("block drbd1") HANDSHAKE("block drbd12"), true },
-		{ LINK("peer", "Connecting"), SPLIT("block drbd1") HANDSHAKE("block drbd1"), false },
+		{ LINK("peer", "StandAlone"), SPLIT("block drbd1") HANDSHAKE("block drbd12"),
+		  true },
+		{ LINK("peer", "Connecting"), SPLIT("block drbd1") HANDSHAKE("block drbd1"),
+		  false },
 		{ LINK("peer", "Connecting"), SPLIT("block drbd12"), false },
 		{ LINK("peer", "Connecting"), SPLIT("block drbd"), false },
 		{ LINK("peer", "Connecting"), "", false },
 		{ LINK("peer", "Connected"), SPLIT("block drbd1"), false },
-		{ LINK("b", "Connecting") LINK("c", "Connected"), SPLIT("drbd r0/0 drbd1 b"), true },
-		{ LINK("b", "Connecting") LINK("c", "Connecting"), SPLIT("drbd r0/0 drbd1"), false },
+		{ LINK("b", "Connecting") LINK("c", "Connected"), SPLIT("drbd r0/0 drbd1 b"),
+		  true },
+		{ LINK("b", "Connecting") LINK("c", "Connecting"), SPLIT("drbd r0/0 drbd1"),
+		  false },
 		{ LINK("b", "Connecting"), SPLIT("drbd drbd1/0 drbd7 b"), false },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		struct bytes text = { 0 };
-		bytes_printf(&text,
-			     "@holter drbd\n%sexists device name:r0 volume:0 minor:1 disk:UpToDate\n"
-			     "\n@holter end 0\n@holter drbd-log\n%s\n@holter end 0\n",
-			     rows[i].links, rows[i].log);
+		bytes_printf(
+			&text,
+			"@holter drbd\n%sexists device name:r0 volume:0 minor:1 disk:UpToDate\n"
+			"\n@holter end 0\n@holter drbd-log\n%s\n@holter end 0\n",
+			rows[i].links, rows[i].log);
 		struct section *section = read_text(text.data, text.len);
 		assert_int_equal(section->data.tools->drbd[0].peers[0].split_brain,
 				 rows[i].split_brain);
@@ -192,9 +197,10 @@ static void failures_of_tools_are_reported(UNUSED void **state)
 /* An answer that is cut off or has random bytes in it is read as far as possible. The seed is fixed. */
 static void damaged_answers_are_read_as_far_as_possible(UNUSED void **state)
 {
-	static const char *const names[] = { "tools/storage.txt", "tools/site.txt",
-					     "tools/refused.txt", "tools/plain.txt",
-					     "machines/drbd-split-brain-connecting/node1/tools.txt" };
+	static const char *const names[] = {
+		"tools/storage.txt", "tools/site.txt", "tools/refused.txt", "tools/plain.txt",
+		"machines/drbd-split-brain-connecting/node1/tools.txt"
+	};
 	uint32_t seed = 15;
 	for (size_t i = 0; i < ARRAY_SIZE(names) * 60; i++) {
 		struct bytes text = fixture_read(names[i % ARRAY_SIZE(names)]);
