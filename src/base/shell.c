@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/error.h"
 #include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -54,4 +55,54 @@ const char *shell_command(struct arena *arena, const char *const *words, size_t 
 		bytes_append_quoted(&line, words[i]);
 	}
 	return arena_take(arena, &line);
+}
+
+/* Reads one word into `word`; returns what follows it, or NULL where a quote does not end. `*any` says
+ * whether there was one: '' is a word, a continued line is none. */
+static const char *shell_take_word(const char *s, struct bytes *word, bool *any)
+{
+	char quote = '\0';
+	bytes_reset(word);
+	*any = false;
+	for (; *s != '\0' && (quote != '\0' || strchr(" \t\n", *s) == NULL); s++) {
+		bool escape = *s == '\\' && (quote == '\0' || (quote == '"' && s[1] != '\0' &&
+							       strchr("\"\\$`\n", s[1]) != NULL));
+		if (escape && *++s == '\0')
+			return NULL;
+		if (escape && *s == '\n')
+			continue;
+		*any = true;
+		if (escape || (quote == '\0' ? *s != '\'' && *s != '"' : *s != quote))
+			bytes_append(word, s, 1);
+		else
+			quote = quote == '\0' ? *s : '\0';
+	}
+	return quote == '\0' ? s : NULL;
+}
+
+const char *const *shell_split(const char *line, struct arena *arena, struct error *err)
+{
+	const char **words = NULL;
+	size_t count = 0;
+	size_t cap = 0;
+	struct bytes word = { 0 };
+	bool any;
+
+	for (line += strspn(line, " \t\n"); *line != '\0'; line += strspn(line, " \t\n")) {
+		line = shell_take_word(line, &word, &any);
+		if (line == NULL)
+			break;
+		if (!any)
+			continue;
+		words = arena_grow(arena, words, count, &cap, sizeof(*words));
+		words[count++] = arena_strndup(arena, word.data == NULL ? "" : word.data, word.len);
+	}
+	bytes_done(&word);
+	if (line == NULL)
+		return error_null(err, "unterminated quote or trailing backslash in the command");
+	if (count == 0 || words[0][0] == '\0')
+		return error_null(err, "the command is missing");
+	words = arena_grow(arena, words, count, &cap, sizeof(*words));
+	words[count] = NULL;
+	return words;
 }

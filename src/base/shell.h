@@ -10,6 +10,7 @@
 #include "base/attr.h"
 
 struct arena;
+struct error;
 
 /* Joins words, each quoted where it must be; "ssh", HOST and more words are as shell_command_on() writes them. NULL if a word is NULL or
  * must not reach a terminal. */
@@ -21,3 +22,7 @@ const char *shell_command(struct arena *arena, const char *const *words, size_t 
 /* The same behind "ssh HOST", where two shells read the words. NULL also if ssh would take the host for something else. */
 const char *shell_command_on(struct arena *arena, const char *host, const char *const *words,
 			     size_t count);
+
+/* Splits a command line into words as a POSIX shell does (blanks, '…', "…", \), without expansions.
+ * Returns a NULL-terminated array in `arena`, or NULL with `err` (unbalanced quote, no word). */
+const char *const *shell_split(const char *line, struct arena *arena, struct error *err);

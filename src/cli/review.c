@@ -15,6 +15,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_past.h"
@@ -192,7 +193,7 @@ static bool review_add_steps(struct plan *plan, const char *text, const char *co
 static struct plan *review_make_plan(const struct finding *finding, const struct cluster *cluster,
 				     struct arena *arena, struct error *err)
 {
-	const char *const *words = source_split_words(finding->command, arena, err);
+	const char *const *words = shell_split(finding->command, arena, err);
 	if (words == NULL)
 		return NULL;
 	struct plan *plan = plan_of_steps(&mend, finding->text, NULL, 0, clock_wall_ms());

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/log.h"
+#include "base/shell.h"
 #include "collectors/source.h"
 #include "config/secret.h"
 #include "config/settings.h"
@@ -87,7 +88,7 @@ static bool serve_read_command(const struct settings *settings, struct arena *ar
 	if (settings->exec_refused_by != NULL)
 		return error_set(err, "on-problem is disabled by allow-exec in %s",
 				 settings->exec_refused_by);
-	*argv = source_split_words(command, arena, err);
+	*argv = shell_split(command, arena, err);
 	return *argv != NULL || error_prefix(err, "%s", option_row(OPT_ON_PROBLEM)->name);
 }
 

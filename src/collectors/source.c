@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/host.h"
 #include "base/num.h"
+#include "base/shell.h"
 #include "base/text.h"
 
 #define PACEMAKER (1u << SECTION_PACEMAKER)
@@ -197,7 +198,7 @@ static bool read_url(const char *spec, const char *rest, struct arena *arena, st
 static bool read_exec(UNUSED const char *spec, const char *rest, struct arena *arena,
 		      struct source *out, struct error *err)
 {
-	out->argv = source_split_words(rest, arena, err);
+	out->argv = shell_split(rest, arena, err);
 	if (out->argv == NULL)
 		return false;
 	out->instance = base_name(out->argv[0]);
@@ -470,54 +471,4 @@ const char *source_kind_name(enum source_kind kind)
 	_Static_assert(ARRAY_SIZE(names) == SOURCE_KIND_COUNT, "each kind has a name");
 	assert(kind < SOURCE_KIND_COUNT);
 	return names[kind];
-}
-
-/* Reads one word into `word`; returns what follows it, or NULL where a quote does not end. `*any` says
- * whether there was one: '' is a word, a continued line is none. */
-static const char *take_word(const char *s, struct bytes *word, bool *any)
-{
-	char quote = '\0';
-	bytes_reset(word);
-	*any = false;
-	for (; *s != '\0' && (quote != '\0' || strchr(" \t\n", *s) == NULL); s++) {
-		bool escape = *s == '\\' && (quote == '\0' || (quote == '"' && s[1] != '\0' &&
-							       strchr("\"\\$`\n", s[1]) != NULL));
-		if (escape && *++s == '\0')
-			return NULL;
-		if (escape && *s == '\n')
-			continue;
-		*any = true;
-		if (escape || (quote == '\0' ? *s != '\'' && *s != '"' : *s != quote))
-			bytes_append(word, s, 1);
-		else
-			quote = quote == '\0' ? *s : '\0';
-	}
-	return quote == '\0' ? s : NULL;
-}
-
-const char *const *source_split_words(const char *line, struct arena *arena, struct error *err)
-{
-	const char **words = NULL;
-	size_t count = 0;
-	size_t cap = 0;
-	struct bytes word = { 0 };
-	bool any;
-
-	for (line += strspn(line, " \t\n"); *line != '\0'; line += strspn(line, " \t\n")) {
-		line = take_word(line, &word, &any);
-		if (line == NULL)
-			break;
-		if (!any)
-			continue;
-		words = arena_grow(arena, words, count, &cap, sizeof(*words));
-		words[count++] = arena_strndup(arena, word.data == NULL ? "" : word.data, word.len);
-	}
-	bytes_done(&word);
-	if (line == NULL)
-		return error_null(err, "unterminated quote or trailing backslash in the command");
-	if (count == 0 || words[0][0] == '\0')
-		return error_null(err, "the command is missing");
-	words = arena_grow(arena, words, count, &cap, sizeof(*words));
-	words[count] = NULL;
-	return words;
 }

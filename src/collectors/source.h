@@ -125,7 +125,3 @@ const char *source_socket_address(const struct source *source, struct arena *are
 
 /* The SPEC of a stats socket on the source's current host. */
 const char *source_ssh_spec(const struct source *source, struct arena *arena);
-
-/* Splits a command line into words as a POSIX shell does (blanks, '…', "…", \), without expansions.
- * Returns a NULL-terminated array in `arena`, or NULL with `err` (unbalanced quote, no word). */
-const char *const *source_split_words(const char *line, struct arena *arena, struct error *err);

@@ -33,11 +33,12 @@ enum {
 	FOR_REPLAY = 1 << 14,
 	FOR_DIFF = 1 << 15,
 	FOR_EXPLAIN = 1 << 20,
+	FOR_FIX = 1 << 21,
 	FOR_CONFIG = 1 << 24,
 	FOR_SCREEN = FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_WALL | FOR_REPLAY,
 	FOR_ACTION = FOR_DO | FOR_UNDO,
-	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_ACTION | FOR_JOB | FOR_WALL |
-		   FOR_EVENTS | FOR_SERVE,
+	FOR_LIVE = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_ACTION | FOR_FIX | FOR_JOB |
+		   FOR_WALL | FOR_EVENTS | FOR_SERVE,
 	FOR_READING = FOR_LIVE | FOR_ACK | FOR_RECORD | FOR_REPORT | FOR_HANDOVER | FOR_INCIDENT |
 		      FOR_REVIEW | FOR_CONFIG,
 	FOR_FOLLOWING = FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_WALL | FOR_EVENTS | FOR_SERVE |
@@ -106,10 +107,11 @@ enum option_type {
 	  "and ack: 10s)") \
 	X(OPT_THEME, "theme", OPTION_TEXT, "NAME", FOR_SCREEN, true, "default", \
 	  "color theme: a theme name or the path to a theme file") \
-	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, FOR_SCREEN | FOR_ACTION | FOR_JOB, \
-	  true, "no", "never make changes to the cluster") \
+	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, \
+	  FOR_SCREEN | FOR_ACTION | FOR_FIX | FOR_JOB, true, "no", \
+	  "never make changes to the cluster") \
 	X(OPT_DIALECT, "dialect", OPTION_CHOICE, "auto|pcs|crm|pacemaker", \
-	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_JOB, true, "auto", \
+	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_FIX | FOR_JOB, true, "auto", \
 	  "show commands as pcs, crmsh or Pacemaker's tools take them; auto uses the shell that " \
 	  "is installed on the nodes") \
 	X(OPT_ASCII, "ascii", OPTION_SWITCH, NULL, \
@@ -181,12 +183,16 @@ enum option_type {
 	  "also warn if holter review has findings; intended for a daily check") \
 	X(OPT_STATE, "state", OPTION_PATH, "FILE", FOR_CHECK, false, NULL, \
 	  "file that keeps samples between runs; some problems cannot be detected without it") \
-	X(OPT_PREVIEW, "preview", OPTION_SWITCH, NULL, FOR_ACTION | FOR_JOB, false, "no", \
-	  "show the steps and their effects without running them") \
+	X(OPT_PREVIEW, "preview", OPTION_SWITCH, NULL, FOR_ACTION | FOR_FIX | FOR_JOB, false, \
+	  "no", "show the steps and their effects without running them") \
 	X(OPT_AT_MOST, "at-most", OPTION_DURATION, "DURATION", FOR_ACTION, false, NULL, \
 	  "refuse if a service could be down for longer than this") \
 	X(OPT_YES, "yes", OPTION_TEXT, "[TARGET]", FOR_ACTION, false, NULL, \
 	  "do not prompt; a command that can destroy data requires the target's name") \
+	X(OPT_FIX_YES, "yes", OPTION_SWITCH, NULL, FOR_FIX, false, "no", \
+	  "do not ask, and take only steps that interrupt nothing") \
+	X(OPT_RETRY, "retry", OPTION_SWITCH, NULL, FOR_FIX, false, "no", \
+	  "also take steps that have failed recently") \
 	X(OPT_JOB_YES, "yes", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "start the job without prompting; it stops where an operator has to decide") \
 	X(OPT_RUN, "run", OPTION_TEXT, "COMMAND", FOR_JOB, false, NULL, \
@@ -196,7 +202,7 @@ enum option_type {
 	  "for patch: do not expect the nodes to reboot") \
 	X(OPT_SKIP, "skip", OPTION_SWITCH, NULL, FOR_JOB, false, "no", \
 	  "for resume: treat the stage where the job stopped as done and continue with the next") \
-	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_ACTION, false, "60s", \
+	X(OPT_WAIT, "wait", OPTION_DURATION, "DURATION", FOR_ACTION | FOR_FIX, false, "60s", \
 	  "how long to wait for the expected outcome") \
 	X(OPT_LIFETIME, "lifetime", OPTION_TEXT, "DURATION", FOR_DO, false, NULL, \
 	  "for move and ban: let the constraint expire after this time") \

@@ -4,6 +4,7 @@
 #include "config/own_command.h"
 
 #include "base/arena.h"
+#include "base/shell.h"
 #include "collectors/source.h"
 #include "model/placeholder.h"
 #include "ui/keymap.h"
@@ -25,7 +26,7 @@ bool own_command_read(const char *name, const char *key, const char *run, struct
 		.key_text = arena_strdup(arena, key),
 		.key = keymap.keys[BINDING_QUIT],
 		.run = arena_strdup(arena, run),
-		.argv = source_split_words(run, arena, err),
+		.argv = shell_split(run, arena, err),
 	};
 	if (out->argv == NULL)
 		return error_prefix(err, "run");

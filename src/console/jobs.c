@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/mem.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "config/settings.h"
@@ -72,7 +73,7 @@ static bool jobs_run_line(struct console_actions *act, const struct world *world
 			  struct error *err)
 {
 	struct arena *arena = arena_new();
-	const char *const *words = source_split_words(line, arena, err);
+	const char *const *words = shell_split(line, arena, err);
 	bool ok = words != NULL && jobs_run(act, world, words, err);
 	arena_free(arena);
 	return ok;

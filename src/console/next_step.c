@@ -18,6 +18,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "commands/command.h"
@@ -142,7 +143,7 @@ static bool next_step_read_remote(struct next_step *step, struct arena *arena, s
 	struct bytes line = { 0 };
 	for (const char *const *word = step->argv + 2; *word != NULL; word++)
 		bytes_printf(&line, "%s ", *word);
-	step->argv = source_split_words(arena_take(arena, &line), arena, err);
+	step->argv = shell_split(arena_take(arena, &line), arena, err);
 	return step->argv != NULL;
 }
 
@@ -150,7 +151,7 @@ static bool next_step_read_remote(struct next_step *step, struct arena *arena, s
 static bool next_step_read(const struct problem *problem, struct next_step *step,
 			   struct arena *arena, struct error *err)
 {
-	*step = (struct next_step){ .argv = source_split_words(problem->command, arena, err) };
+	*step = (struct next_step){ .argv = shell_split(problem->command, arena, err) };
 	if (step->argv == NULL || !next_step_read_remote(step, arena, err))
 		return false;
 	if (problem->command_looks)

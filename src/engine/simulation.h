@@ -16,6 +16,7 @@
 struct bytes;
 struct events;
 struct history;
+struct remedy_step;
 struct step;
 struct world_past;
 
@@ -61,6 +62,8 @@ struct simulation {
 	/* Whether `act` can do such a step, before anybody is asked to confirm it; else false with `err`. May be NULL
 	 * if that is not known before. */
 	bool (*can)(const struct step *step, struct error *err);
+	/* Carries out a manual step of a remedy, as an operator would; NULL if there are none to carry out. */
+	void (*repair)(void *user, const struct remedy_step *step);
 	struct bytes *script; /* gets a record of all steps; NULL: not wanted */
 	const char *mark; /* "DEMO seed 1": shows that this is no real cluster */
 	const struct simulation_past *past; /* NULL: it shows the present */

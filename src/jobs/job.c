@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/hash.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "commands/command.h"
@@ -68,7 +69,7 @@ static bool job_check_stage(const struct job_stage *stage, struct error *err)
 	case JOB_REQUIRE:
 	case JOB_WAIT: ok = job_conditions_check(stage->words, err); break;
 	case JOB_DO: ok = job_command(stage, NULL, arena, &input, err); break;
-	case JOB_RUN: ok = source_split_words(stage->words, arena, err) != NULL; break;
+	case JOB_RUN: ok = shell_split(stage->words, arena, err) != NULL; break;
 	default: ok = stage->words[0] != '\0' || error_set(err, "ask: expected a sentence");
 	}
 	arena_free(arena);
@@ -120,7 +121,7 @@ size_t job_count_words(const char *const *words)
 const char *const *job_words(const struct job_stage *stage, const struct job_values *values,
 			     struct arena *arena, struct error *err)
 {
-	const char *const *words = source_split_words(stage->words, arena, err);
+	const char *const *words = shell_split(stage->words, arena, err);
 	if (words == NULL || values == NULL)
 		return words;
 	size_t count = job_count_words(words);

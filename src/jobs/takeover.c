@@ -7,14 +7,14 @@
 
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/shell.h"
 #include "collectors/source.h"
 #include "jobs/values.h"
 #include "model/cluster.h"
 
 const char *takeover_registration(const char *command, const char *node, struct arena *arena)
 {
-	const char *const *words =
-		command == NULL ? NULL : source_split_words(command, arena, NULL);
+	const char *const *words = command == NULL ? NULL : shell_split(command, arena, NULL);
 	bool is_ssh = words != NULL && strcmp(words[0], "ssh") == 0 && same_text(words[1], node);
 	return is_ssh ? words[2] : NULL;
 }

@@ -288,6 +288,7 @@ size_t snapshot_instances(const struct snapshot *snapshot)
 static bool same(const struct snapshot *a, const struct snapshot *b, bool counts)
 {
 	return a->cib == b->cib && a->mounts == b->mounts &&
+	       a->is_job_orphaned == b->is_job_orphaned &&
 	       stands_alike(&a->cib_status, &b->cib_status) &&
 	       same_losses(&a->losses, &b->losses) && same_addresses(a, b) &&
 	       same_sources(a->sources, a->source_count, b->sources, b->source_count, counts) &&

@@ -245,6 +245,7 @@ struct snapshot {
 	/* What the names of nodes resolve to, where the join needs it: references. */
 	struct section **addresses;
 	size_t address_count;
+	bool is_job_orphaned; /* the process that ran the cluster's job was on this host, and is gone */
 };
 
 /* A question that is asked only while somebody looks at its answer; or, where it is of a source's kind, that

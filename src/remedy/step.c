@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/shell.h"
 
 static struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count)
@@ -74,6 +75,18 @@ void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step s
 		return;
 	remedy->items = arena_grow(arena, remedy->items, remedy->count, &remedy->cap, sizeof(step));
 	remedy->items[remedy->count++] = step;
+}
+
+bool remedy_is_same(const struct remedy_step *a, const struct remedy_step *b)
+{
+	if (a->kind != b->kind || a->task != b->task || a->words.count != b->words.count)
+		return false;
+	for (size_t i = 0; i < a->words.count; i++) {
+		if (!same_text(a->words.items[i], b->words.items[i]))
+			return false;
+	}
+	return a->kind == REMEDY_ACT ||
+	       (same_or_none(a->node, b->node) && same_text(a->text, b->text));
 }
 
 #define X(id, word) [id] = (word),

@@ -77,7 +77,7 @@ struct remedy_step {
 	enum remedy_task task; /* MANUAL */
 	const char *subject; /* of the task, or NULL */
 	enum remedy_risk risk;
-	const char *confirm; /* ACT: the name that must be typed, or follow --yes=; NULL: none */
+	const char *confirm; /* ACT: the name that confirms it, as in --yes=NAME; NULL for a job */
 	enum remedy_goal goal;
 	const char *goal_subject;
 	bool overrules; /* ACT: it reverts what an operator has set, perhaps on purpose */
@@ -85,7 +85,7 @@ struct remedy_step {
 	bool unattended;
 };
 
-/* A step that runs holter with these arguments, and is to end the problem. From REMEDY_RISK_STOPS on, set `confirm`. */
+/* A step that runs holter with these arguments, and is to end the problem. */
 struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const char *text,
 			      const char *const *words, size_t count);
 #define REMEDY_DO(arena, risk, text, ...) \
@@ -105,6 +105,9 @@ struct remedy_step remedy_wait(enum remedy_goal goal, const char *subject, const
 
 /* Appends a step, except an ACT or INSPECT without a command: one of its words was unknown, or unfit for a terminal. */
 void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step step);
+
+/* Whether two steps do the same, however their commands are spelled. */
+bool remedy_is_same(const struct remedy_step *a, const struct remedy_step *b);
 
 /* The words in JSON; those of MANUAL_NONE and GOAL_NONE are NULL. */
 const char *remedy_kind_word(enum remedy_kind kind);

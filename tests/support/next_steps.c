@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "commands/command.h"
@@ -80,7 +81,7 @@ static const char *const *next_steps_split(const char *line, struct arena *arena
 {
 	struct error err;
 	struct bytes again = { 0 };
-	const char *const *words = source_split_words(line, arena, &err);
+	const char *const *words = shell_split(line, arena, &err);
 	if (words == NULL)
 		fail_msg("%s: %s", line, err.text);
 	for (size_t i = 0; words[i] != NULL; i++) {

@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "collectors/collector.h"
 #include "collectors/source.h"
@@ -289,7 +290,7 @@ static void each_host_of_a_haproxy_is_an_instance(void **state)
 static void assert_words(const char *line, const char *const *expected)
 {
 	struct error err = { "" };
-	const char *const *words = source_split_words(line, arena, &err);
+	const char *const *words = shell_split(line, arena, &err);
 	if (words == NULL)
 		fail_msg("%s: %s", line, err.text);
 	size_t i = 0;
@@ -325,13 +326,13 @@ static void broken_commands_are_refused(void **state)
 	static const char *const open[] = { "a 'b", "a \"b", "a \"b\\", "a \\", "'" };
 	for (size_t i = 0; i < ARRAY_SIZE(open); i++) {
 		struct error err = { "" };
-		assert_null(source_split_words(open[i], arena, &err));
+		assert_null(shell_split(open[i], arena, &err));
 		assert_non_null(strstr(err.text, "unterminated quote or trailing backslash"));
 	}
 	static const char *const empty[] = { "", " \t\n", "''", "'' a", "\\\n" };
 	for (size_t i = 0; i < ARRAY_SIZE(empty); i++) {
 		struct error err = { "" };
-		assert_null(source_split_words(empty[i], arena, &err));
+		assert_null(shell_split(empty[i], arena, &err));
 		assert_non_null(strstr(err.text, "the command is missing"));
 	}
 	assert_refused("exec:", SECTION_PACEMAKER, "the command is missing");
