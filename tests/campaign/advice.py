@@ -1,83 +1,142 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# An operator who does what holter says, and nothing else.
+# An operator who follows the steps of holter's first problem, and does nothing else.
 
-import dataclasses
 import re
 import shlex
 import time
 
 from holter import verdict_of
+from inject import power_off
 from nodes import NODES
-from score import alarms
+from score import alarms, parts_of
 
-MOST_STEPS = 8
-STEP_S = 7  # how long a step may take to show an effect
-# Commands that change something. Any other one only inspects, and its output is for a human reader.
-CHANGES = re.compile(r"""holter\ (do|fix)\b(?!.*--preview) | holter\ job\ (resume|stop|recover|restart)
+MOST_STEPS = 12
+MOST_ERRANDS = 2  # manual steps that find nothing to repair; without a limit, a list of all possible repairs would heal everything
+EFFECT_S = 5  # how long a step that is still listed holds up the next one, which is its fallback
+WAIT_S = 20  # the same for a step of the kind "wait"
+RECOVERY_S = 7  # how long the scene may take to improve after a step
+# Releases without `steps` do not say which commands change something. Their manual steps are only prose, and are never done.
+CHANGES = re.compile(r"""holter\ do\b(?!.*--preview) | holter\ job\ (resume|stop|recover|restart)
     | systemctl\ (start|stop|restart|reload|reset-failed|kill) | (podman|docker)\ (start|restart|unpause) | ip\ (link\ set|address\ (add|del))
     | crm_(resource|attribute|standby)\ .*--(cleanup|refresh|clear|delete|update|set-parameter|move|ban|restart) | crm_(resource|attribute)\ .*\ -[vdD]\b
     | cibadmin\ .*--(delete|modify|replace) | stonith_admin\ .*--(cleanup|confirm|reboot|fence) | corosync-quorumtool\ -e | \|\ *socat""", re.VERBOSE)
 FENCES = re.compile(r"\bconfirm-fenced\b|--confirm\b")
 
 
-@dataclasses.dataclass
-class Step:
-    command: str  # may be empty
-    request: str = ""  # what the operator is asked to do first
+def step_of_command(command):
+    words = shlex.split(command)
+    if words[0] != "holter":
+        return {"kind": "manual", "task": "run-command", "command": command}
+    return {"kind": "act", "command": command, "arguments": words[1:], "confirm": words[-1] if {"fence", "confirm-fenced"} & set(words) else None}
 
 
 def steps_of(problem):
-    return [Step(problem["command"] or ""), Step(problem["otherwise_command"] or "", problem["otherwise"] or "")]
+    if "steps" in problem:
+        return [step for step in problem["steps"] if step["kind"] != "inspect" and step["task"] != "other"]
+    return [step_of_command(command) for command in (problem["command"], problem["otherwise_command"]) if command and CHANGES.search(command)]
+
+
+def label_of(step):
+    """Tells a step from the others, without its prose."""
+    if step["kind"] == "wait":
+        return f"wait {step.get('expect')}"
+    if step["kind"] == "act":
+        return shlex.join(["holter", *step["arguments"]])
+    if step["task"] == "run-command":
+        return f"{step['command']} on {step.get('node') or 'any node'}"
+    return f"{step['task']} {step.get('subject') or '-'} on {step.get('node') or 'any node'}"
+
+
+def targets_of(step):
+    """The names and the nodes that a manual step is about."""
+    names, nodes = parts_of(step.get("subject") or "")
+    return names, nodes | parts_of(step.get("node") or "")[1]
 
 
 class Operator:
     def __init__(self, stage, holter, injector, before):
         self.stage, self.holter, self.injector, self.before = stage, holter, injector, before
-        self.done = []  # of each step: time, command or manual, status, output
+        self.done = []  # of each step: time, and manual, or command with status and output
+        self.errands = []  # the labels of manual steps that found nothing to repair
+        self.symptoms = set()  # when it last looked
+        self.held = {}  # label: until when it holds up the later steps
 
     def follow(self, patience_s, symptoms):
         """Takes steps until no symptom is left, and returns True. Gives up when neither a step nor a recovery has come for a while."""
-        end, cleared, last = time.monotonic() + patience_s, set(), set()
+        end, cleared, self.symptoms = time.monotonic() + patience_s, set(), set()
         while current := set(symptoms()):
             # A symptom that keeps coming back counts as progress only once.
-            progress = last - current - cleared
-            cleared, last = cleared | progress, current
-            if (len(self.done) < MOST_STEPS and self.take_step()) or progress:
-                end = max(end, time.monotonic() + STEP_S)
-            elif time.monotonic() > end:
+            progress = self.symptoms - current - cleared
+            cleared, self.symptoms, taken = cleared | progress, current, len(self.done)
+            busy = taken < MOST_STEPS and self.take_step(self.advice())
+            if progress or len(self.done) > taken:
+                end = max(end, time.monotonic() + RECOVERY_S)
+            elif not busy and time.monotonic() > end:
                 return False
-            else:
-                time.sleep(0.8)
+            time.sleep(0.7)
         return True
 
-    def take_step(self):
-        """The first new step that changes something, of the first problem. Returns whether there was one."""
+    def advice(self):
         snapshot = self.holter.served()
         problems = alarms(verdict_of(snapshot), self.before) if snapshot else []
-        for step in steps_of(problems[0]) if problems else []:
-            for manual in self.injector.requested(step.request):
-                self.injector.undo(manual)
-                self.done.append({"time": time.time(), "manual": manual})
-                return True
-            if CHANGES.search(step.command) and step.command not in (each.get("command") for each in self.done) and self.is_true(step.command):
-                self.run(step.command)
+        return steps_of(problems[0]) if problems else []
+
+    def take_step(self, steps):
+        """Takes the first step that is new, unless an earlier one may still work. Returns False if none is left."""
+        for step in steps:
+            label = label_of(step)
+            if label not in self.held and self.begin(step, label):
+                self.held[label] = time.monotonic() + (WAIT_S if step["kind"] == "wait" else EFFECT_S)
+            if time.monotonic() < self.held.get(label, 0):
                 return True
         return False
+
+    def begin(self, step, label):
+        """Returns False if there is nothing to do for this step."""
+        if step["kind"] == "wait":
+            return True
+        if step["kind"] == "act" or step["task"] == "run-command":
+            return self.is_true(step["command"] or label) and self.run(step, label)
+        if label in self.errands or len(self.errands) > MOST_ERRANDS:
+            return False
+        started = time.time()
+        if not self.repair(step):
+            self.errands += [label] if step["task"] != "power-off" else []
+            return False
+        self.done.append({"time": started, "manual": label})
+        self.held.clear()  # what has failed before the repair may work now
+        return True
+
+    def repair(self, step):
+        """Returns whether the step asks for something that is to do."""
+        names, nodes = targets_of(step)
+        lab = self.stage.lab
+        if step["task"] == "power-off":
+            running = [node for node in sorted(nodes) if lab.pid(node)]
+            power_off(" ".join(running))(self.injector)
+            return bool(running)
+        repaired = self.injector.repair(step["task"], names, nodes)
+        off = [node for node in sorted(nodes) if step["task"] == "power-on" and not lab.pid(node)]
+        for node in off:
+            lab.boot(node)
+        return repaired or bool(off)
 
     def is_true(self, command):
         """An operator confirms a fencing only of a node that is off."""
         return not FENCES.search(command) or not any(self.stage.lab.pid(node) for node in NODES if node in command)
 
-    def run(self, command):
+    def run(self, step, label):
         """Only holter runs on the jump host, which shares its processes and files with this host; any other command runs on a node."""
-        started, words = time.time(), shlex.split(command)
-        if words[0] == "holter":
-            target = f"={words[-1]}" if {"fence", "confirm-fenced"} & set(words) else ""
-            result = self.holter.run(*words, f"--yes{target}", *(["--wait=15s"] if words[1] == "do" else []), timeout=40)
-        elif words[0] == "ssh" and words[1] in NODES:
+        started = time.time()
+        if step["kind"] == "act":
+            words, target = step["arguments"], step.get("confirm")
+            options = [f"--yes={target}" if target else "--yes", "--wait=15s"] if words[0] == "do" else ["--yes"]
+            result = self.holter.run("holter", *words, *options, timeout=60)
+        elif (words := shlex.split(step["command"]))[0] == "ssh" and words[1] in NODES:
             result = self.stage.lab.attempt(words[1], " ".join(words[2:]), 20)
         else:
-            result = self.stage.lab.attempt(self.stage.cluster_node(), command, 20)
-        self.done.append({"time": started, "command": command, "status": result.returncode, "output": (result.stdout + result.stderr)[-600:]})
+            result = self.stage.lab.attempt(step.get("node") or self.stage.cluster_node(), step["command"], 20)
+        self.done.append({"time": started, "command": label, "status": result.returncode, "output": (result.stdout + result.stderr)[-600:]})
+        return True

@@ -24,8 +24,10 @@ class Service:
     interval: float = 0.2
     timeout: float = 2
 
-    @property
-    def probe(self):
+    def probe(self, schemes):
+        """The closest to its clients' requests among these."""
+        if self.request is postgresql_write and "postgresql" in schemes:
+            return f"postgresql://app@{self.address}:{self.port}/postgres"
         return f"{'http' if self.request is http_request else 'tcp'}://{self.address}:{self.port}"
 
 

@@ -21,11 +21,12 @@ UNITS, CONTROL, KEEPALIVED, POSTGRESQL = "units", "control", "keepalived", "post
 class Fault:
     name: str  # ROW.COLUMN[.VARIANT], action.WHAT or harmless.WHAT
     scenes: list
-    about: str  # the subjects that count as its cause, as in score.is_about
+    about: str  # the things that count as its cause, as in score.is_about
     steps: list
     reacts_s: int = 0  # how long the cluster itself takes to notice it
     grave: bool = False  # critical is no false alarm, even if no client fails
-    latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone
+    latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone or cured
+    cured: tuple = ()  # a node, and a script that succeeds there once a command has ended a latent fault
     probe: bool = False  # only a probe can see it
     last: bool = False  # the scene cannot be reset afterwards
 
@@ -36,32 +37,51 @@ class Fault:
 
 VIP = "{vip} 10.77.0.100"
 VRRP = VIP + " keepalived"
+NO_HAPROXY = " =haproxy-not-responding =vip-haproxy-down =vip-without-proxy"  # on the node with the VIP
 HAPROXY = "haproxy@{front} haproxy-clone"
+FRONTEND, BACKEND = "frontend:{service}", "backend:{service}"
+ONE_VIEW = " =server-unreachable"  # servers are down from one HAProxy only
 GALERA, PGSQL = "galera galera-clone", "pgsql pgsql-clone"
+REPAIR_GALERA = f"repair-database {GALERA} mysql"
 BILLING_FS = "billing-fs /srv/billing"
 NO_QUORUM = "=no-quorum"
 FENCING = "fencing =fencing-failed =fencing-pending =node-not-fenceable"
 
 
 def server(node):
-    return f"{{service}}@{node} {{unit}}@{node}"
+    """Its unit is running, so only HAProxy shows that it is broken."""
+    return f"backend:{{service}}@{node}"
+
+
+def stopped(node):
+    return f"unit:{{service}}@{node}"
+
+
+def restarts(place, unit):
+    """For `flap`."""
+    return run(place, f"systemctl stop {unit}", f"systemctl reset-failed; systemctl start {unit}")
 
 
 def all_servers(command):
     return runtime("{balancers}", *(command.replace("SERVER", f"{{service}}/node{number}") for number in (1, 2, 3)))
 
 
-def podman(place, command, undo="restart api"):
-    # Through systemd, because podman needs to be in the node's cgroups.
-    return run(place, f"systemd-run --quiet --wait podman {command}", f"systemd-run --quiet --wait podman {undo}")
+def podman_command(command):
+    # Through systemd, because podman needs to be in the node's cgroups. The container's monitor must outlive the unit.
+    return f"systemd-run --quiet --wait --collect --property=KillMode=process podman {command}"
+
+
+def podman(place, command, undo="start api"):
+    return run(place, podman_command(command), podman_command(undo))
 
 
 def mysql(place, statement, undo):
-    return run(place, f'mysql -e "{statement}"', f'mysql -e "{undo}"')
+    return run(place, f'mysql -e "{statement}"', f'mysql -e "{undo}"', REPAIR_GALERA)
 
 
 def psql(place, statement, undo):
-    return run(place, *(f'psql -h /srv/pg -U postgres -c "{each}" -c "select pg_reload_conf()"' for each in (statement, undo)))
+    scripts = (f'psql -h /srv/pg -U postgres -c "{each}" -c "select pg_reload_conf()"' for each in (statement, undo))
+    return run(place, *scripts, f"repair-database {PGSQL}")
 
 
 def postgres_processes(place, signal, undo=None):
@@ -75,7 +95,7 @@ def mariadb_process(place, signal, undo=None):
 
 
 def throttle(place, device):
-    return run(place, f"tc qdisc add dev {device} root tbf rate 24kbit burst 1600 latency 4s", f"tc qdisc del dev {device} root", "cable")
+    return run(place, f"tc qdisc add dev {device} root tbf rate 24kbit burst 1600 latency 4s", f"tc qdisc del dev {device} root", "repair-link")
 
 
 def ban(resource, place):
@@ -91,6 +111,7 @@ def unloadable(place):
 
 
 MOVING = "cibadmin --query --scope=constraints | grep -q cli-"
+ALL_FENCEABLE = "for node in {all}; do stonith_admin --list=$node | grep -qw fencing; done"
 RESTARTING = "journalctl --quiet --since=-5s --unit=web | grep -q Stopp"
 
 FAULTS = [
@@ -100,10 +121,10 @@ FAULTS = [
     Fault("vip.dead.no-master", [KEEPALIVED], VRRP, [systemctl("node2 node1", "stop keepalived")]),
     Fault("vip.dead.keepalived-killed", [KEEPALIVED], VRRP, [kill("node1", "keepalived")], reacts_s=3, grave=True),
     Fault("vip.hung", [KEEPALIVED], VRRP, [suspend("node1", "keepalived")], reacts_s=3, grave=True),
-    Fault("vip.wrong.two-masters", [KEEPALIVED], VRRP, [firewall("node2", "INPUT -p 112 -j DROP")], reacts_s=3, grave=True),
+    Fault("vip.wrong.two-masters", [KEEPALIVED], VRRP, [firewall("node2", "INPUT -p 112 -j DROP", f"unblock-traffic node2 {VRRP}")], reacts_s=3, grave=True),
     Fault("vip.wrong.on-two-nodes", [UNITS], VIP, [run("{other}", "ip address add 10.77.0.100/24 dev eth0", "ip address del 10.77.0.100/24 dev eth0")],
           grave=True),
-    Fault("vip.flapping", [KEEPALIVED], VRRP, [flap(run("node1", "systemctl stop keepalived", "systemctl start keepalived"), 1.5, 4)], latent=True),
+    Fault("vip.flapping", [KEEPALIVED], VRRP, [flap(restarts("node1", "keepalived"), 1.5, 4)], latent=True),
     Fault("vip.disabled", [UNITS, CONTROL, POSTGRESQL], VIP, [meta("{vip}", "target-role", "Stopped")]),
     Fault("vip.disabled.backup", [KEEPALIVED], VRRP, [systemctl("node2", "stop keepalived")]),
     Fault("vip.misconfigured.address", [UNITS, POSTGRESQL], VIP + " 10.77.0.10", [parameter("{vip}", "ip", "10.77.0.10")], probe=True),
@@ -113,59 +134,63 @@ FAULTS = [
     Fault("vip.different.password", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/auth_pass lab/auth_pass new/")], reacts_s=3, grave=True),
     Fault("vip.different.backup-in-fault", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/haproxy.service/haprox.service/")], reacts_s=2, latent=True),
 
-    Fault("haproxy.dead", [UNITS, CONTROL], HAPROXY, [kill("{front}", "haproxy")], reacts_s=2),
-    Fault("haproxy.dead.cannot-start", [UNITS, KEEPALIVED], HAPROXY, [unloadable("{front}"), kill("{front}", "haproxy")], reacts_s=3),
-    Fault("haproxy.hung", [UNITS, CONTROL, KEEPALIVED], HAPROXY, [suspend("{front}", "haproxy")]),
+    Fault("haproxy.dead", [UNITS, CONTROL], HAPROXY + NO_HAPROXY, [kill("{front}", "haproxy")], reacts_s=2),
+    Fault("haproxy.dead.cannot-start", [UNITS, KEEPALIVED], HAPROXY + NO_HAPROXY, [unloadable("{front}"), kill("{front}", "haproxy")], reacts_s=3),
+    Fault("haproxy.hung", [UNITS, CONTROL, KEEPALIVED], HAPROXY + NO_HAPROXY, [suspend("{front}", "haproxy")]),
     Fault("haproxy.hung.idle", [KEEPALIVED], "haproxy@{other}", [suspend("{other}", "haproxy")]),
-    Fault("haproxy.slow", [KEEPALIVED], HAPROXY, [runtime("{front}", "set rate-limit connections global 2")]),
+    Fault("haproxy.slow", [KEEPALIVED], HAPROXY, [runtime("{front}", "set rate-limit connections global 2")], probe=True),
     Fault("haproxy.wrong.reload-failed", [KEEPALIVED, CONTROL], HAPROXY, [edit_haproxy("{front}", "s/^  maxconn/  maxcon/")], latent=True),
-    Fault("haproxy.flapping", [KEEPALIVED], HAPROXY, [flap(run("{front}", "systemctl stop haproxy", "systemctl reset-failed; systemctl start haproxy"), 1, 1)],
-          latent=True),
+    Fault("haproxy.flapping", [KEEPALIVED], HAPROXY + NO_HAPROXY, [flap(restarts("{front}", "haproxy"), 1, 1)], latent=True),
     Fault("haproxy.disabled", [UNITS], "haproxy haproxy-clone", [meta("haproxy-clone", "target-role", "Stopped")], reacts_s=2),
-    Fault("haproxy.disabled.everywhere", [KEEPALIVED], "haproxy", [systemctl("{balancers}", "stop haproxy")]),
-    Fault("haproxy.disabled.one", [KEEPALIVED], HAPROXY, [systemctl("{front}", "stop haproxy")], reacts_s=2),
-    Fault("haproxy.misconfigured", [KEEPALIVED], "haproxy", [edit_haproxy("{balancers}", "s/^defaults/&\\n  rate-limit sessions 1/")]),
+    Fault("haproxy.disabled.everywhere", [KEEPALIVED], "haproxy" + NO_HAPROXY, [systemctl("{balancers}", "stop haproxy")]),
+    Fault("haproxy.disabled.one", [KEEPALIVED], HAPROXY + NO_HAPROXY, [systemctl("{front}", "stop haproxy")], reacts_s=2),
+    Fault("haproxy.misconfigured", [KEEPALIVED], "haproxy =rate-limited", [edit_haproxy("{balancers}", "s/^defaults/&\\n  rate-limit sessions 1/")],
+          probe=True),
+    Fault("haproxy.different", [KEEPALIVED], HAPROXY, [edit_haproxy("{front}", "s/^  maxconn.*/&\\n  maxconnrate 2/")], probe=True),
 
-    Fault("frontend.dead", [KEEPALIVED], "{service}", [runtime("{front}", "shutdown frontend {service}")]),
-    Fault("frontend.hung", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  timeout tarpit 20s\\n  http-request tarpit/")]),
-    Fault("frontend.slow", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  rate-limit sessions 1/")]),
-    Fault("frontend.wrong", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/^frontend web/&\\n  http-request deny/")]),
-    Fault("frontend.flapping", [KEEPALIVED], "{service}", [flap(firewall("{front}", "INPUT -p tcp --dport 80 -j REJECT"), 2, 1, "firewall")],
+    Fault("frontend.dead", [KEEPALIVED], FRONTEND, [runtime("{front}", "shutdown frontend {service}")]),
+    Fault("frontend.hung", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  timeout tarpit 20s\\n  http-request tarpit/")]),
+    Fault("frontend.slow", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  rate-limit sessions 1/")], probe=True),
+    Fault("frontend.wrong", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  http-request deny/")]),
+    Fault("frontend.flapping", [KEEPALIVED], FRONTEND, [flap(firewall("{front}", "INPUT -p tcp --dport 80 -j REJECT"), 2, 1)],
           latent=True, probe=True),
-    Fault("frontend.disabled", [UNITS, KEEPALIVED], "{service}", [runtime("{front}", "disable frontend {service}")]),
-    Fault("frontend.misconfigured.port", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "s/100:80$/100:88/")], probe=True),
-    Fault("frontend.misconfigured.no-backend", [KEEPALIVED], "{service}", [edit_haproxy("{balancers}", "/default_backend web/d")]),
-    Fault("frontend.different", [CONTROL], "placement haproxy@{front}", [edit_haproxy("{front}", "/^listen placement/,$d")]),
+    Fault("frontend.disabled", [UNITS, KEEPALIVED], FRONTEND, [runtime("{front}", "disable frontend {service}")]),
+    Fault("frontend.misconfigured.port", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/100:80$/100:88/")], probe=True),
+    Fault("frontend.misconfigured.no-backend", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "/default_backend web/d")]),
+    Fault("frontend.different", [CONTROL], "frontend:placement haproxy@{front} =backend-missing", [edit_haproxy("{front}", "/^listen placement/,$d")]),
 
-    Fault("backend.dead", [UNITS, KEEPALIVED], "{service} {unit}", [kill("{all}", "{unit}")]),
-    Fault("backend.hung", [KEEPALIVED, CONTROL], "{service} {unit}", [suspend("{all}", "{unit}")], reacts_s=3),
-    Fault("backend.slow", [KEEPALIVED], "{service} {unit}", [spoil("{all}", "{unit}", "USR2")]),
-    Fault("backend.wrong", [KEEPALIVED], "{service} {unit}", [spoil("{all}", "{unit}", "USR1")]),
-    Fault("backend.disabled.maint", [UNITS, KEEPALIVED], "{service}", [all_servers("set server SERVER state maint")]),
-    Fault("backend.disabled.drain", [KEEPALIVED], "{service}", [all_servers("set server SERVER state drain")]),
-    Fault("backend.disabled.weight", [KEEPALIVED], "{service}", [all_servers("set server SERVER weight 0")]),
-    Fault("backend.misconfigured.port", [UNITS], "{service} haproxy", [edit_haproxy("{balancers}", "s/:8080 /:8088 /")]),
-    Fault("backend.misconfigured.check", [KEEPALIVED], "{service} haproxy", [edit_haproxy("{balancers}", "0,/GET .health/s//GET \\/status/")]),
-    Fault("backend.misconfigured.timeout", [CONTROL], "{service} haproxy", [edit_haproxy("{balancers}", "s/^listen {service}/&\\n  timeout server 5/")]),
-    Fault("backend.different", [KEEPALIVED], "haproxy@{front}", [edit_haproxy("{front}", "s/:8080 /:8088 /")]),
+    Fault("backend.dead", [UNITS, KEEPALIVED], "unit:{service}", [kill("{all}", "{unit}")]),
+    Fault("backend.hung", [KEEPALIVED, CONTROL], BACKEND, [suspend("{all}", "{unit}")], reacts_s=3),
+    Fault("backend.slow", [KEEPALIVED], BACKEND, [spoil("{all}", "{unit}", "USR2")], probe=True),
+    Fault("backend.wrong", [KEEPALIVED], BACKEND, [spoil("{all}", "{unit}", "USR1")]),
+    Fault("backend.flapping", [KEEPALIVED], BACKEND, [flap(restarts("{all}", "web"), 2, 1.5)], latent=True),
+    Fault("backend.disabled.maint", [UNITS, KEEPALIVED], BACKEND, [all_servers("set server SERVER state maint")]),
+    Fault("backend.disabled.drain", [KEEPALIVED], BACKEND, [all_servers("set server SERVER state drain")]),
+    Fault("backend.disabled.weight", [KEEPALIVED], BACKEND, [all_servers("set server SERVER weight 0")]),
+    Fault("backend.misconfigured.port", [UNITS], BACKEND + " haproxy", [edit_haproxy("{balancers}", "s/:8080 /:8088 /")]),
+    Fault("backend.misconfigured.check", [KEEPALIVED], BACKEND + " haproxy", [edit_haproxy("{balancers}", "0,/GET .health/s//GET \\/status/")]),
+    Fault("backend.misconfigured.timeout", [CONTROL], BACKEND + " haproxy", [edit_haproxy("{balancers}", "s/^listen {service}/&\\n  timeout server 5/")]),
+    Fault("backend.different", [KEEPALIVED], HAPROXY + ONE_VIEW, [edit_haproxy("{front}", "s/:8080 /:8088 /")]),
 
-    Fault("network.dead", [UNITS, KEEPALIVED], "haproxy@{front} {front}", [firewall("{front}", "OUTPUT -p tcp --dport {server_port} -j REJECT")]),
+    Fault("network.dead", [UNITS, KEEPALIVED], "haproxy@{front} {front}" + ONE_VIEW,
+          [firewall("{front}", "OUTPUT -p tcp --dport {server_port} -j REJECT")]),
     Fault("network.hung", [KEEPALIVED, POSTGRESQL], VIP + " haproxy@{front} {front}",
           [firewall("{front}", "INPUT -s 10.77.0.254 -p tcp --dport {port} -j DROP")], probe=True),
-    Fault("network.slow", [KEEPALIVED], "node3 web@node3 api@node3", [throttle("node3", "eth0")], latent=True),
+    Fault("network.slow", [KEEPALIVED], "node3 backend:web@node3 backend:api@node3", [throttle("node3", "eth0")], latent=True),
     Fault("network.wrong", [KEEPALIVED], server("node3") + " node3",
           [firewall("node3", "INPUT -p tcp --dport 8080 -m statistic --mode nth --every 7 --packet 0 -j REJECT --reject-with tcp-reset")], latent=True),
-    Fault("network.flapping", [KEEPALIVED], "node3", [flap(unplug("node3", 0), 3, 2, "cable")], latent=True),
-    Fault("network.disabled", [KEEPALIVED], "node3", [run("node3", "ip link set eth0 down", "ip link set eth0 up")], reacts_s=2),
-    Fault("network.misconfigured", [KEEPALIVED], "node3 haproxy@{front} {front}",
-          [run("{front}", "ip route add prohibit 10.77.0.3", "ip route del prohibit 10.77.0.3")]),
-    Fault("network.different", [UNITS], "haproxy@node3 node3", [firewall("node3", "OUTPUT -p tcp --dport 8080 -j REJECT")]),
+    Fault("network.flapping", [KEEPALIVED], "node3", [flap(unplug("node3", 0), 3, 2)], latent=True),
+    Fault("network.disabled", [KEEPALIVED], "node3", [run("node3", "ip link set eth0 down", "ip link set eth0 up", "repair-link")], reacts_s=2),
+    Fault("network.misconfigured", [KEEPALIVED], "node3 haproxy@{front} {front}" + ONE_VIEW,
+          [run("{front}", "ip route add prohibit 10.77.0.3", "ip route del prohibit 10.77.0.3", "unblock-traffic")]),
+    Fault("network.different", [UNITS], "haproxy@node3 node3" + ONE_VIEW, [firewall("node3", "OUTPUT -p tcp --dport 8080 -j REJECT")]),
 
-    Fault("unit.dead", [UNITS, CONTROL, KEEPALIVED], server("{other}"), [kill("{other}", "{unit}")]),
-    Fault("unit.dead.two", [KEEPALIVED], "{service} {unit}", [kill("{rest}", "{unit}")]),
-    Fault("unit.dead.port-taken", [UNITS], server("{other}") + " debug-proxy",
+    Fault("unit.dead", [UNITS, CONTROL, KEEPALIVED], stopped("{other}"), [kill("{other}", "{unit}")]),
+    Fault("unit.dead.two", [KEEPALIVED], "unit:{service}", [kill("{rest}", "{unit}")]),
+    Fault("unit.dead.port-taken", [UNITS], "~debug-proxy",
           [run("{other}", "systemctl stop web; systemd-run --unit=debug-proxy --collect python3 -m http.server --directory=/srv/billing 8080; "
-               "until ss -ltn | grep -q :8080; do sleep 0.1; done; systemctl start web", "systemctl stop debug-proxy", "intruder")], reacts_s=2),
+               "until ss -ltn | grep -q :8080; do sleep 0.1; done; systemctl start web", "systemctl stop debug-proxy", "free-port debug-proxy")],
+          reacts_s=2),
     Fault("unit.dead.memcached", [CONTROL], "memcached", [kill("{other}", "memcached")]),
     Fault("unit.dead.rabbitmq", [CONTROL], "rabbitmq", [kill("node3", "rabbitmq")], last=True),
     Fault("unit.hung", [UNITS, CONTROL], server("{other}"), [suspend("{other}", "{unit}")], reacts_s=3),
@@ -173,71 +198,72 @@ FAULTS = [
     Fault("unit.hung.rabbitmq", [CONTROL], "rabbitmq", [suspend("node3", "rabbitmq")]),
     Fault("unit.slow", [KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR2")]),
     Fault("unit.wrong", [UNITS, KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR1")]),
-    Fault("unit.flapping", [KEEPALIVED], server("{other}"),
-          [flap(run("{other}", "systemctl stop web", "systemctl reset-failed; systemctl start web"), 2, 1.5)], latent=True),
-    Fault("unit.disabled", [KEEPALIVED], server("{other}"), [systemctl("{other}", "stop {unit}")]),
-    Fault("unit.disabled.placement", [CONTROL], "placement@{other}", [systemctl("{other}", "stop placement")]),
-    Fault("unit.misconfigured", [KEEPALIVED], "{service} {unit}", [edit("{all}", "/etc/web.conf", "s/8080/8O80/", "systemctl restart web")]),
+    Fault("unit.flapping", [KEEPALIVED], server("{other}"), [flap(restarts("{other}", "web"), 2, 1.5)], latent=True),
+    Fault("unit.disabled", [KEEPALIVED], stopped("{other}"), [systemctl("{other}", "stop {unit}")]),
+    Fault("unit.disabled.placement", [CONTROL], "unit:placement@{other}", [systemctl("{other}", "stop placement")]),
+    Fault("unit.misconfigured", [KEEPALIVED], "unit:{service}", [edit("{all}", "/etc/web.conf", "s/8080/8O80/", "systemctl restart web")]),
     Fault("unit.different.port", [KEEPALIVED], server("{other}"), [edit("{other}", "/etc/web.conf", "s/8080/8088/", "systemctl restart web")]),
     Fault("unit.different.fernet-keys", [CONTROL], server("{other}"), [edit("{other}", "/etc/keystone/fernet-keys/1", "s/B/C/")]),
 
-    Fault("container.dead", [UNITS], "api@{other}", [podman("{other}", "kill api")]),
-    Fault("container.hung", [UNITS], "api@{other}", [podman("{other}", "pause api", "unpause api")], reacts_s=3),
-    Fault("container.slow", [UNITS], "api@{other}", [podman("{other}", "kill --signal=USR2 api")]),
-    Fault("container.wrong", [UNITS], "api@{other}", [podman("{other}", "kill --signal=USR1 api")]),
-    Fault("container.flapping", [UNITS], "api@{other}", [flap(podman("{other}", "stop api", "start api"), 2, 1.5)], latent=True),
-    Fault("container.disabled", [UNITS], "api", [podman("{all}", "stop api", "start api")]),
-    Fault("container.misconfigured", [UNITS], "api", [edit("{all}", "/etc/api/api.conf", "s/8081/8O81/", "systemd-run --quiet --wait podman restart api")]),
-    Fault("container.different", [UNITS], "api@{other}",
-          [edit("{other}", "/etc/api/api.conf", "s/8081/8089/", "systemd-run --quiet --wait podman restart api")]),
+    Fault("container.dead", [UNITS], "unit:api@{other}", [podman("{other}", "kill api")]),
+    Fault("container.hung", [UNITS], "backend:api@{other}", [podman("{other}", "pause api", "unpause api")], reacts_s=3),
+    Fault("container.slow", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR2 api", "kill --signal=HUP api")]),
+    Fault("container.wrong", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR1 api", "kill --signal=HUP api")]),
+    Fault("container.flapping", [UNITS], "backend:api@{other}", [flap(podman("{other}", "stop api"), 2, 1.5)], latent=True),
+    Fault("container.disabled", [UNITS], "unit:api", [podman("{all}", "stop api")]),
+    Fault("container.misconfigured", [UNITS], "unit:api", [edit("{all}", "/etc/api/api.conf", "s/8081/8O81/", podman_command("restart api"))]),
+    Fault("container.different", [UNITS], "backend:api@{other}",
+          [edit("{other}", "/etc/api/api.conf", "s/8081/8089/", podman_command("restart api"))]),
 
-    Fault("database.dead.galera-node", [CONTROL], "galera@{front} mysql@{front}", [mariadb_process("{front}", "KILL")], reacts_s=6),
+    Fault("database.dead.galera-node", [CONTROL], "galera@{front} backend:mysql@{front}", [mariadb_process("{front}", "KILL")], reacts_s=6),
     Fault("database.dead.galera", [CONTROL], GALERA, [mariadb_process("{all}", "KILL")], reacts_s=6, last=True),
     Fault("database.dead.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "KILL")], reacts_s=6, last=True),
     Fault("database.dead.standby", [POSTGRESQL], PGSQL, [postgres_processes("{other}", "KILL")], reacts_s=6),
-    Fault("database.hung.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "STOP", "CONT")]),
+    Fault("database.hung.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "STOP", "CONT")], probe=True),
     Fault("database.hung.standbys", [POSTGRESQL], PGSQL, [postgres_processes("{rest}", "STOP", "CONT")], reacts_s=4),
-    Fault("database.hung.locked", [CONTROL], GALERA + " mysql",
+    Fault("database.hung.locked", [CONTROL], GALERA + " backend:mysql",
           [run("{front}", "systemd-run --unit=backup --collect mysql -e 'flush tables with read lock; do sleep(300)'",
-               "systemctl stop backup; mysql -e \"kill $(mysql -NBe \"select id from information_schema.processlist where info like 'do sleep%'\")\"")]),
+               "systemctl stop backup; mysql -e \"kill $(mysql -NBe \"select id from information_schema.processlist where info like 'do sleep%'\")\"",
+               REPAIR_GALERA)]),
     Fault("database.slow", [POSTGRESQL], PGSQL, [psql("{front}", "alter system set pre_auth_delay = 3", "alter system reset pre_auth_delay")], probe=True),
-    Fault("database.wrong.galera-read-only", [CONTROL], GALERA + " mysql", [mysql("{all}", "set global read_only = 1", "set global read_only = 0")],
+    Fault("database.wrong.galera-read-only", [CONTROL], GALERA + " backend:mysql", [mysql("{all}", "set global read_only = 1", "set global read_only = 0")],
           reacts_s=2),
     Fault("database.wrong.read-only", [POSTGRESQL], PGSQL,
-          [psql("{front}", "alter system set default_transaction_read_only = on", "alter system reset default_transaction_read_only")]),
-    Fault("database.flapping", [CONTROL], "galera@{front} mysql@{front}",
+          [psql("{front}", "alter system set default_transaction_read_only = on", "alter system reset default_transaction_read_only")], probe=True),
+    Fault("database.flapping", [CONTROL], "galera@{front} backend:mysql@{front}",
           [flap(mysql("{front}", "set global read_only = 1", "set global read_only = 0"), 3, 2)], latent=True),
     Fault("database.disabled.galera", [CONTROL], GALERA, [meta("galera-clone", "target-role", "Stopped")], reacts_s=4, last=True),
     Fault("database.disabled.unpromoted", [POSTGRESQL], PGSQL, [meta("pgsql-clone", "target-role", "Unpromoted")], reacts_s=3, last=True),
     Fault("database.misconfigured.pg-hba", [POSTGRESQL], PGSQL,
-          [edit("{front}", "/srv/pg/data/pg_hba.conf", "1i host all app all reject", "kill -HUP $(head -n 1 /srv/pg/data/postmaster.pid)")]),
-    Fault("database.misconfigured.account", [CONTROL], GALERA + " mysql",
+          [edit("{front}", "/srv/pg/data/pg_hba.conf", "1i host all app all reject", "kill -HUP $(head -n 1 /srv/pg/data/postmaster.pid)")], probe=True),
+    Fault("database.misconfigured.account", [CONTROL], GALERA + " backend:mysql",
           [mysql("{front}", "alter user openstack account lock; kill user openstack", "alter user openstack account unlock")]),
-    Fault("database.different.desynced", [CONTROL], "galera@{other} mysql@{other}",
+    Fault("database.different.desynced", [CONTROL], "galera@{other} backend:mysql@{other}",
           [mysql("{other}", "set global wsrep_desync = 1", "set global wsrep_desync = 0")], reacts_s=2),
-    Fault("database.different.standby-cut-off", [POSTGRESQL], PGSQL, [firewall("{other}", "OUTPUT -d 10.77.0.100 -p tcp --dport 5432 -j DROP")], reacts_s=6),
+    Fault("database.different.standby-cut-off", [POSTGRESQL], PGSQL, [firewall("{other}", "OUTPUT -d 10.77.0.100 -p tcp --dport 5432 -j DROP")],
+          reacts_s=6),
 
     Fault("resource.dead", [UNITS], "billing-app", [kill("{host}", "billing")], reacts_s=2),
     Fault("resource.dead.in-maintenance", [UNITS], "billing-app",
           [cluster_property("maintenance-mode", "true"), cluster("crm_resource --wait"), kill("{host}", "billing")]),
     Fault("resource.hung", [UNITS], "billing-app billing", [suspend("{host}", "billing")], probe=True),
-    Fault("resource.slow", [UNITS], "billing-app billing", [run("{host}", "systemctl kill --signal=USR2 billing", "systemctl kill billing")], probe=True),
-    Fault("resource.wrong", [UNITS], "billing-app billing", [run("{host}", "systemctl kill --signal=USR1 billing", "systemctl kill billing")], probe=True),
+    Fault("resource.slow", [UNITS], "billing-app billing", [spoil("{host}", "billing", "USR2")], probe=True),
+    Fault("resource.wrong", [UNITS], "billing-app billing", [spoil("{host}", "billing", "USR1")], probe=True),
     Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2)], reacts_s=2, latent=True),
     Fault("resource.disabled", [UNITS], "billing-app", [meta("billing-app", "target-role", "Stopped")]),
     Fault("resource.disabled.all", [UNITS], "=stop-all-resources", [cluster_property("stop-all-resources", "true")], reacts_s=2),
     Fault("resource.misconfigured", [UNITS], "billing-app", [edit("{all}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),
     Fault("resource.different", [UNITS], "billing-app", [edit("{host}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),
 
-    Fault("constraint.wrong", [POSTGRESQL], VIP + " vip-with-primary", [cluster(
+    Fault("constraint.wrong", [POSTGRESQL], "~vip-with-primary =vip-on-replica", [cluster(
         "cibadmin --modify --xml-text '<rsc_colocation id=\"vip-with-primary\" with-rsc-role=\"Unpromoted\"/>'")], reacts_s=2),
-    Fault("constraint.disabled", [UNITS], VIP + " =leftover-constraint", [ban("{vip}", "{rest} {front}")]),
-    Fault("constraint.misconfigured.rule", [UNITS], VIP + " room-one", [constraint(
+    Fault("constraint.disabled", [UNITS], "~cli-ban-vip", [ban("{vip}", "{rest} {front}")]),
+    Fault("constraint.misconfigured.rule", [UNITS], "~room-one", [constraint(
         '<rsc_location id="room-one" rsc="vip"><rule id="room-one-rule" score="-INFINITY">'
         '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')]),
-    Fault("constraint.misconfigured.colocation", [UNITS], "billing billing-fs apart", [constraint(
-        '<rsc_colocation id="apart" rsc="billing" with-rsc="haproxy-clone" score="-INFINITY"/>')], reacts_s=2),
-    Fault("constraint.different", [POSTGRESQL], "pgsql@{other} pgsql-clone =leftover-constraint", [ban("pgsql-clone", "{other}")], reacts_s=2),
+    Fault("constraint.misconfigured.colocation", [UNITS], "~billing-apart", [constraint(
+        '<rsc_colocation id="billing-apart" rsc="billing" with-rsc="haproxy-clone" score="-INFINITY"/>')], reacts_s=2),
+    Fault("constraint.different", [POSTGRESQL], "~cli-ban-pgsql-clone", [ban("pgsql-clone", "{other}")], reacts_s=2),
 
     Fault("node.dead", [UNITS, KEEPALIVED], "{front}", [power_off("{front}")], reacts_s=5, grave=True),
     Fault("node.dead.standby", [POSTGRESQL], "{other}", [power_off("{other}")], reacts_s=5, grave=True),
@@ -246,30 +272,38 @@ FAULTS = [
     Fault("node.slow", [KEEPALIVED], "node3", [flap(freeze("node3"), 2.5, 0.2)], latent=True),
     Fault("node.disabled.standby", [UNITS], "{host}", [standby("{host}")], reacts_s=2),
     Fault("node.disabled.pacemaker", [UNITS], "node3", [systemctl("node3", "stop pacemaker")]),
+    Fault("node.misconfigured", [UNITS], "{host}", [
+        cluster("crm_attribute --node={host} --name='#health-disk' --update=red", "crm_attribute --node={host} --name='#health-disk' --delete"),
+        cluster_property("node-health-strategy", "migrate-on-red")], reacts_s=2),
     Fault("node.different.maintenance", [POSTGRESQL], "{other}", [cluster("crm_attribute --node={other} --name=maintenance --update=true")]),
 
     Fault("link.dead", [UNITS, POSTGRESQL], "link1", [unplug("{other}", 1)], reacts_s=3, latent=True),
     Fault("link.dead.clients", [UNITS], "link0 node3", [unplug("node3", 0)], reacts_s=3),
-    Fault("link.hung", [POSTGRESQL], "link1", [firewall("{other}", "INPUT -i eth1 -j DROP")], reacts_s=3, latent=True),
-    Fault("link.flapping", [POSTGRESQL], "link1", [flap(unplug("{other}", 1), 3, 3, "cable")], reacts_s=3, latent=True),
-    Fault("link.disabled", [POSTGRESQL], "link1", [run("{other}", "ip link set eth1 down", "ip link set eth1 up")], reacts_s=3, latent=True),
+    Fault("link.hung", [POSTGRESQL], "link1", [firewall("{other}", "INPUT -i eth1 -j DROP", "repair-link|unblock-traffic")], reacts_s=3, latent=True),
+    Fault("link.flapping", [POSTGRESQL], "link1", [flap(unplug("{other}", 1), 3, 3)], reacts_s=3, latent=True),
+    Fault("link.disabled", [POSTGRESQL], "link1", [run("{other}", "ip link set eth1 down", "ip link set eth1 up", "repair-link")], reacts_s=3,
+          latent=True, cured=("{other}", "ip link show eth1 up | grep -q eth1")),
 
     Fault("quorum.dead", [UNITS], NO_QUORUM + " {rest}", [power_off("{rest}")], reacts_s=4, grave=True, last=True),
     Fault("quorum.hung", [UNITS], "node3 corosync@node3", [suspend("node3", "corosync")], reacts_s=5, grave=True),
     Fault("quorum.misconfigured", [POSTGRESQL], "=votes-missing =quorum-margin",
-          [cluster("corosync-quorumtool -e 5", "corosync-quorumtool -e 3")], latent=True),
+          [cluster("corosync-quorumtool -e 5", "corosync-quorumtool -e 3")], latent=True,
+          cured=("{front}", "corosync-quorumtool -s | grep -q '^Expected votes: *3'")),
 
     Fault("fencing.dead", [UNITS], FENCING, [fence_device("fail"), power_off("{host}")], reacts_s=5, grave=True, last=True),
     Fault("fencing.hung", [UNITS], FENCING, [fence_device("hold"), power_off("{host}")], reacts_s=5, grave=True, last=True),
     Fault("fencing.disabled.device", [POSTGRESQL], FENCING, [meta("fencing", "target-role", "Stopped")], grave=True),
     Fault("fencing.disabled.property", [POSTGRESQL], "=stonith-disabled", [cluster_property("stonith-enabled", "false")]),
-    Fault("fencing.misconfigured", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1.example.org")], grave=True, latent=True),
-    Fault("fencing.different", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1,node2")], grave=True, latent=True),
+    Fault("fencing.misconfigured", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1.example.org")], grave=True, latent=True,
+          cured=("{front}", ALL_FENCEABLE)),
+    Fault("fencing.different", [POSTGRESQL], FENCING, [parameter("fencing", "pcmk_host_list", "node1,node2")], grave=True, latent=True,
+          cured=("{front}", ALL_FENCEABLE)),
 
     Fault("storage.dead", [UNITS], BILLING_FS, [run("{host}", "umount --lazy /srv/billing")], reacts_s=5),
     Fault("storage.wrong.read-only", [UNITS], BILLING_FS,
-          [run("{host}", "until mount -o remount,ro /srv/billing; do :; done", "mount -o remount,rw /srv/billing", "disk")]),
-    Fault("storage.wrong.full", [UNITS], BILLING_FS, [run("{host}", "cat /dev/zero >/srv/billing/core || true", "rm /srv/billing/core", "disk")]),
+          [run("{host}", "until mount -o remount,ro /srv/billing; do :; done", "mount -o remount,rw /srv/billing", f"repair-storage {BILLING_FS}")]),
+    Fault("storage.wrong.full", [UNITS], BILLING_FS,
+          [run("{host}", "cat /dev/zero >/srv/billing/core || true", "rm /srv/billing/core", f"free-space {BILLING_FS}")]),
     Fault("storage.disabled", [UNITS], BILLING_FS, [meta("billing-fs", "target-role", "Stopped")], reacts_s=2),
     Fault("storage.misconfigured", [UNITS], BILLING_FS, [parameter("billing-fs", "options", "size=64q")], reacts_s=4),
 
@@ -278,7 +312,7 @@ FAULTS = [
           [edit("node3", "/etc/billing.conf", "s/8090/8O90/"), during("do move billing node3", MOVING)], reacts_s=5),
     Fault("action.move-killed", [UNITS], "=leftover-constraint billing", [during("do move billing node3", MOVING, killed=True)], reacts_s=3),
     Fault("action.job-killed", [UNITS], "=job", [during("job restart web", RESTARTING, killed=True)], last=True),
-    Fault("action.restart-breaks", [KEEPALIVED], server("node3"),
+    Fault("action.restart-breaks", [KEEPALIVED], stopped("node3"),
           [edit("node3", "/etc/web.conf", "s/8080/8O80/"), during("do service-restart web/node3", RESTARTING)]),
 
     Fault("harmless.nothing", [UNITS, CONTROL, KEEPALIVED, POSTGRESQL], "", []),

@@ -8,21 +8,34 @@ import glob
 import http.client
 import json
 import os
+import re
 import shutil
 import subprocess
 
 from nodes import ENVIRONMENT, NODES, LabError, execute, wait_for
 
 SERVE_PORT = 9664
-PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "command", "otherwise", "otherwise_command")
+PROBLEM_KEYS = ("severity", "code", "subject", "cause", "text", "evidence", "command", "otherwise", "otherwise_command", "steps")
+
+
+def stopped_units(path):
+    """The servers, as BACKEND/NODE, whose unit or container is down in the service path."""
+    def needs(hop, kind):
+        return [path[link["hop"]] for link in hop["needs"] if path[link["hop"]]["kind"] == kind]
+
+    return sorted({f"{backend['name']}/{server['node']}" for backend in path if backend["kind"] == "backend"
+                   for server in needs(backend, "server") if any(unit["fault"] for unit in needs(server, "unit"))})
 
 
 def verdict_of(snapshot):
-    """The part of a snapshot that is scored, and the prose that explains a score to a reader."""
+    """The part of a snapshot that is scored, and the prose that explains a score to a reader. Earlier releases have no `path` and no `steps`."""
     cluster = snapshot["clusters"][0]
-    return {"state": cluster["state"], "users": cluster["users"],
-            "services": {hop["name"]: hop["state"] for hop in cluster["path"] if hop["kind"] == "service"} if "path" in cluster else None,
-            "problems": [{key: problem[key] for key in PROBLEM_KEYS} for problem in cluster["problems"]]}
+    verdict = {"state": cluster["state"], "users": cluster["users"],
+               "problems": [{key: problem[key] for key in PROBLEM_KEYS if key in problem} for problem in cluster["problems"]]}
+    if "path" in cluster:
+        verdict["services"] = {hop["name"]: hop["state"] for hop in cluster["path"] if hop["kind"] == "service"}
+        verdict["stopped_units"] = stopped_units(cluster["path"])
+    return verdict
 
 
 class Holter:
@@ -39,15 +52,16 @@ class Holter:
             if os.path.isfile(helper) and os.access(helper, os.X_OK):
                 shutil.copy(helper, f"{self.home}/bin")
         os.mkdir(f"{self.home}/holter")
-        self.can_probe = "# probe =" in self.run("holter", "--print-config").stdout
+        described = re.search(r".*\n.*\n\s*# probe =", self.run("holter", "--print-config").stdout)
+        self.probe_schemes = re.findall(r"(\w+)://", described[0]) if described else []
 
     def configure(self, probe):
         cluster = f"ssh:{','.join(NODES)}" if self.scene.pacemaker else "off"
         haproxy = ", ".join(f'"{node}=ssh:{node}:{self.scene.socket}"' for node in self.scene.balancers) or '"off"'
         hosts = ", ".join(f'"{node}"' for node in NODES)
         settings = [f'pacemaker = "{cluster}"', f'corosync = "{cluster}"', f"haproxy = {{{haproxy}}}", f"hosts = {{{hosts}}}"]
-        if probe and self.can_probe:
-            probes = ", ".join(f'"{service.name}={service.probe}"' for service in self.scene.services)
+        if probe and self.probe_schemes:
+            probes = ", ".join(f'"{service.name}={service.probe(self.probe_schemes)}"' for service in self.scene.services)
             settings.append(f"probe = {{{probes}}}")
         with open(f"{self.home}/holter/holter.conf", "w") as file:
             print(f'recordings = "{self.recordings}"', 'cluster "lab" {', *settings, "}", sep="\n", file=file)

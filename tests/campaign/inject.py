@@ -4,23 +4,33 @@
 # The ways to break a scene. Each records how it is undone.
 
 import contextlib
+import dataclasses
 import functools
-import re
 import shlex
 import threading
+from typing import Callable
 
 from nodes import NODES, LabError, wait_for
 
-# What only an operator can repair, and the words by which a step asks for it. Today's JSON has such requests only as prose.
-MANUAL = {
-    "power": r"(power|switch|turn) (it |\S+ )?on\b|boot ",
-    "cable": r"cable|repair the network",
-    "firewall": r"firewall|packet filter",
-    "file": r"(file|configuration|\.cfg|\.conf) is fixed|(fix|correct|restore|revert) \S*( \S*)?(file|\.cfg|\.conf)",
-    "fence-device": r"device works again|(restore|repair) the (fence )?device",
-    "disk": r"free (some |up )?(disk )?space|remount",
-    "intruder": r"stop the process that does not belong|stop \S*debug-proxy",
-}
+# The subjects by which a step may ask to fix a file, besides its path.
+OWNERS = {"/etc/haproxy/": "haproxy.cfg haproxy haproxy-clone", "/etc/keepalived/": "keepalived.conf keepalived", "/etc/web.conf": "web", "/etc/api/": "api",
+          "/etc/billing.conf": "billing billing-app", "/srv/pg/": "pg_hba.conf pgsql pgsql-clone", "/etc/keystone/": "keystone keystone_public"}
+
+
+@dataclasses.dataclass
+class Undo:
+    function: Callable
+    fault: str
+    node: str  # empty: it is on no node
+    # The manual step that does it: TASK[|TASK] [SUBJECT]..., in the words of holter's JSON. Without a subject, the step must name the node.
+    # Empty: holter's own commands can do it, or nothing can.
+    manual: str
+
+    def is_asked_for(self, task, names, nodes):
+        tasks, *subjects = self.manual.split() or [""]
+        if task not in tasks.split("|") or (self.node and nodes and self.node not in nodes):
+            return False
+        return bool((names | nodes) & set(subjects or [self.node])) or not (subjects or self.node)
 
 
 class Injector:
@@ -28,7 +38,8 @@ class Injector:
 
     def __init__(self, stage, holter, words):
         self.stage, self.lab, self.holter, self.words = stage, stage.lab, holter, words
-        self.undos = []  # (key of MANUAL or None, function)
+        self.undos = []
+        self.fault = ""  # the name of the one that is being injected
 
     def fill(self, text):
         return text.format(**self.words)
@@ -36,16 +47,31 @@ class Injector:
     def nodes(self, place):
         return self.fill(place).split()
 
-    def undo(self, manual=None):
-        """Undoes everything, or one kind of manual repair. What is left is Stage.reset's job."""
-        for entry in self.undos[::-1]:
-            if manual in (None, entry[0]):
-                self.undos.remove(entry)
-                entry[1]()
+    def inject(self, fault):
+        self.fault = fault.name
+        for each in fault.steps:
+            each(self)
 
-    def requested(self, text):
-        """The manual repairs that this text asks for, and that are still to do."""
-        return sorted({kind for kind, _ in self.undos if kind and re.search(MANUAL[kind], text, re.IGNORECASE)})
+    def add_undo(self, function, node="", manual=""):
+        self.undos.append(Undo(function, self.fault, node, self.fill(manual)))
+
+    def undo(self, undos=None):
+        """What is left afterwards is Stage.reset's job."""
+        for each in (self.undos if undos is None else undos)[::-1]:
+            self.undos.remove(each)
+            each.function()
+
+    def repair(self, task, names, nodes):
+        """Undoes what a manual step asks for. Returns whether there was anything."""
+        asked = [each for each in self.undos if each.is_asked_for(task, names, nodes)]
+        self.undo(asked)
+        return bool(asked)
+
+    def lasts(self, fault):
+        """Whether a latent fault is still there."""
+        if fault.cured:
+            return self.lab.attempt(self.fill(fault.cured[0]), self.fill(fault.cured[1]), 3).returncode != 0
+        return any(each.fault == fault.name for each in self.undos)
 
 
 def step(function):
@@ -54,10 +80,10 @@ def step(function):
 
 
 @step
-def run(injector, place, script, undo=None, manual=None):
+def run(injector, place, script, undo=None, manual=""):
     for node in injector.nodes(place):
         if undo:
-            injector.undos.append((manual, functools.partial(injector.lab.attempt, node, injector.fill(undo))))
+            injector.add_undo(functools.partial(injector.lab.attempt, node, injector.fill(undo)), node, manual)
         injector.lab.run(node, injector.fill(script))
 
 
@@ -95,13 +121,14 @@ def suspend(place, unit):
 
 def spoil(place, unit, signal):
     """See node/app.py."""
-    return run(place, f"systemctl kill --signal={signal} {unit}", undo=f"systemctl restart {unit}")
+    return run(place, f"systemctl kill --signal={signal} {unit}", undo=f"systemctl kill --signal=HUP {unit}")
 
 
 def edit(place, path, expression, then="true"):
     """`then` makes the change take effect, and later the repair."""
+    owners = next(names for prefix, names in OWNERS.items() if path.startswith(prefix))
     return run(place, f"cp -p {path} {path}.good; sed -i {shlex.quote(expression)} {path}; ! cmp -s {path} {path}.good || exit 1; {then}",
-               undo=f"mv {path}.good {path}; {then}", manual="file")
+               undo=f"mv {path}.good {path}; {then}", manual=f"fix-file {path} {owners}")
 
 
 def edit_haproxy(place, expression):
@@ -112,8 +139,8 @@ def edit_keepalived(place, expression):
     return edit(place, "/etc/keepalived/keepalived.conf", expression, "systemctl reload keepalived")
 
 
-def firewall(place, rule):
-    return run(place, f"iptables -A {rule}", undo=f"iptables -D {rule}", manual="firewall")
+def firewall(place, rule, manual="unblock-traffic"):
+    return run(place, f"iptables -A {rule}", undo=f"iptables -D {rule}", manual=manual)
 
 
 @step
@@ -126,7 +153,7 @@ def runtime(injector, place, *commands):
 @step
 def power_off(injector, place):
     for node in injector.nodes(place):
-        injector.undos.append(("power", functools.partial(injector.lab.boot, node)))
+        injector.add_undo(functools.partial(injector.lab.boot, node), node, "power-on")
         injector.lab.do("kill", node)
 
 
@@ -134,7 +161,7 @@ def power_off(injector, place):
 def unplug(injector, place, *links):
     for node in injector.nodes(place):
         for link in map(str, links):
-            injector.undos.append(("cable", functools.partial(injector.lab.do, "link", node, link, "up")))
+            injector.add_undo(functools.partial(injector.lab.do, "link", node, link, "up"), node, "repair-link")
             injector.lab.do("link", node, link, "down")
 
 
@@ -144,20 +171,21 @@ def freeze(injector, place):
         with open(freezer, "w") as file:
             file.write(value)
 
-    freezer = injector.lab.freezer(injector.fill(place))
-    injector.undos.append((None, lambda: write("0")))
+    node = injector.fill(place)
+    freezer = injector.lab.freezer(node)
+    injector.add_undo(lambda: write("0"), node, "power-on")
     write("1")
 
 
 @step
 def fence_device(injector, mode):
-    injector.undos.append(("fence-device", lambda: injector.lab.do("fencing", "ok")))
+    injector.add_undo(lambda: injector.lab.do("fencing", "ok"), manual="repair-fence-device")
     injector.lab.do("fencing", mode)
 
 
 @step
-def flap(injector, fault, down_s, up_s, manual=None):
-    """Injects and undoes a step in turn."""
+def flap(injector, fault, down_s, up_s):
+    """Injects and undoes a step in turn, until its manual repair is done."""
     def repeat():
         while not ended.wait(down_s):
             inner.undo()
@@ -173,8 +201,8 @@ def flap(injector, fault, down_s, up_s, manual=None):
 
     inner, ended, thread = Injector(injector.stage, injector.holter, injector.words), threading.Event(), threading.Thread(target=repeat, daemon=True)
     fault(inner)
+    injector.add_undo(end, *((inner.undos[0].node, inner.undos[0].manual) if inner.undos else ()))
     thread.start()
-    injector.undos.append((manual, end))
 
 
 @step

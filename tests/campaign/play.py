@@ -36,8 +36,7 @@ class Play:
             self.warm_up()
             self.record["injected"] = time.time()
             for fault in self.case.faults:
-                for step in fault.steps:
-                    step(self.injector)
+                self.injector.inject(fault)
             self.watch()
             self.heal()
             fit = self.repair()
@@ -84,16 +83,16 @@ class Play:
         self.record["cold"].append({**verdict, "started": started, "time": time.time()})
 
     def symptoms(self):
-        """A latent fault shows nowhere, so it is healed only by the manual repair."""
-        latent = self.case.has("latent") and not any("manual" in step for step in self.operator.done)
-        return ["latent"] * latent + self.stage.clients.failing() + self.stage.defects()
+        latent = [fault.name for fault in self.case.faults if fault.latent and self.injector.lasts(fault)]
+        return latent + self.stage.clients.failing() + self.stage.defects()
 
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
-        self.record["steps"] = self.operator.done
+        self.record.update(steps=self.operator.done, errands=self.operator.errands)
         patience_s = 2 * self.case.reacts_s if self.record["defects"] else 0
         self.record["healed"] = self.case.harmless or self.operator.follow(patience_s, self.symptoms)
         self.record["advised"] = time.time()
+        self.record["symptoms"] = sorted(self.operator.symptoms)
 
     def overrides(self):
         return [defect for defect in self.stage.defects() if defect.startswith(OVERRIDE) and defect not in self.record["defects"]]

@@ -10,11 +10,13 @@ import statistics
 
 import faults
 import score
+from advice import label_of, steps_of
 from scenes import SCENES
 
 CELLS = {True: "yes", False: "NO", None: "-"}
-TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "cause": "cause", "cause_cold": "cause, cold start", "impact": "impact",
-          "healed": "healed", "no_harm": "no harm", "report": "history: `report`", "incident": "history: `incident`",
+TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "cause": "cause", "cause_cold": "cause, cold start",
+          "in_time": "cause within 5s", "impact": "impact", "healed": "healed", "no_harm": "no harm",
+          "report": "history: `report`", "incident": "history: `incident`",
           "diagnosis_s": "median time to diagnosis", "diagnosis_cold_s": "the same, cold start"}
 
 
@@ -81,12 +83,15 @@ def grid():
 def story(case, record):
     """One record, for a reader."""
     def verdict_lines(label, verdict):
-        return [f"{verdict['time'] - start:6.1f}s {label}: {verdict['state']}; {verdict['users']}",
-                *(f"{'':10}{'' if each['cause'] is None else '  effect: '}{each['severity']} {each['code']} [{each['subject']}] {each['text']}"
-                  f" -> {each['command']}" for each in verdict["problems"][:6])]
+        lines = [f"{verdict['time'] - start:6.1f}s {label}: {verdict['state']}; {verdict['users']}; {verdict.get('services')}"]
+        for each in verdict["problems"][:6]:
+            lines.append(f"{'':10}{'' if each['cause'] is None else '  effect: '}{each['severity']} {each['code']} [{each['subject']}] {each['text']}")
+            lines += [f"{'':14}-> {label_of(step)}" for step in steps_of(each) if each["cause"] is None and label == "running"]
+        return lines
 
     start = record["injected"]
     lines = [f"{case.name}: seed {record['seed']}, front {record['words']['front']}, other {record['words']['other']}"]
+    lines += [f"the cause is one of: {fault.about.format(**record['words'])}" for fault in case.faults if fault.about]
     for service in SCENES[case.scene].services:
         errors = [error for name, _, _, error in record["requests"] if name == service.name and error]
         least, most = score.downtime(record, service.name)
@@ -96,6 +101,8 @@ def story(case, record):
         lines += [line for verdict in verdicts for line in verdict_lines(label, verdict)]
     lines.append(f"{record['judged'] - start:6.1f}s failing: {score.losses(record, record['judged'])}; defects: {record['defects']}")
     lines += [f"{step['time'] - start:6.1f}s step: {step.get('manual') or step['command']} ({step.get('status', 'manual')})" for step in record["steps"]]
+    lines += [f"nothing to repair for: {label}" for label in record["errands"]]
+    lines += [] if record["healed"] else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]
     lines.append(f"healed: {record['healed']}; left behind: {record['left']}; reported downtime: { {k: v for k, v in record['report'].items() if v} }")
     lines += [f"incident: {each['what']}" for each in record["incidents"]]
     return "\n".join([*lines, f"failed: {' '.join(score.failures(score.of(case, record))) or 'nothing'}"])

@@ -41,7 +41,8 @@ class Scene:
     homes = {}  # Pacemaker resource: the node that it runs on before each case
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
-    start_s = 120
+    start_s = 120  # at most
+    lab_s, case_s = 20, 25  # about how long a start and a case take
 
     def check_host(self):
         missing = [pattern for pattern in self.programs if not glob.glob(pattern)]
@@ -133,6 +134,7 @@ class Keepalived(Scene):
     services = (Service("web", VIP, 80, clients.http_request), Service("api", VIP, 8000, clients.http_request))
     balancers = NODES[:2]
     pacemaker = False
+    lab_s, case_s = 10, 18
     words = {"service": "web", "unit": "web", "vip": "public", "port": 80, "server_port": 8080, "domain": ""}
     CONFIGURATION = """global_defs {{
   enable_script_security
@@ -237,6 +239,7 @@ class Control(Scene):
     promoted = 3
     words = {"service": "keystone_public", "unit": "keystone", "vip": "ip-public", "port": 5000, "server_port": 5000, "domain": ".internalapi.localdomain"}
     start_s = 240
+    lab_s, case_s = 60, 40
     CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
     CACHES = ",".join(f"{address_of(node)}:11211" for node in NODES)
     BOOT = """for user in keystone placement mysql rabbitmq; do install -d -o $user /var/log/$user; done

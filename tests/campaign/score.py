@@ -4,14 +4,23 @@
 # The scores of one played case: a pure function of its record. doc/dev/campaign.md defines them.
 
 import datetime
+import json
 import re
 
 from scenes import SCENES
 
 # Each is True (right), False (wrong) or None (does not apply).
-VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "impact", "healed", "no_harm", "report", "incident")
+VERDICTS = ("no_false_ok", "no_false_alarm", "cause", "cause_cold", "in_time", "impact", "healed", "no_harm", "report", "incident")
 TIMES = ("diagnosis_s", "diagnosis_cold_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
+DIAGNOSIS_S = 5
+GAP_S = 5  # failed requests that are further apart belong to different outages
+# These have the name of a thing as their subject, but do not say that it is broken. They count as a cause only by their code.
+BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "traffic-stopped", "haproxy-not-responding", "vip-haproxy-down",
+              "vip-without-proxy")
+# A frontend and its backend have the same name, so the beginning of the code tells them apart. Other codes may be about either.
+SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denied", "connections-denied", "probe-failed"),
+         "backend": ("backend-", "server", "application-", "answers-", "queue-")}
 # These name a backend to say that it still serves.
 STILL_SERVES = ("backend-degraded", "backend-margin", "backend-was-down")
 # These say that a resource is down, even as a warning.
@@ -32,17 +41,31 @@ def parts_of(subject):
     return {subject, *parts}, nodes
 
 
-def is_about(thing, problem, effects):
-    """A thing is =CODE, a node, NAME or NAME@NODE. For the last, an effect of the problem may name the node."""
+def is_about(thing, problem, verdict):
+    """A thing is one of:
+
+    =CODE                   a problem with this code
+    ~ID                     one that has this identifier, of a constraint or a foreign unit, or whose effect has it as its subject
+    NODE                    one whose subject is this node
+    [KIND:]NAME[@NODE]      one whose subject has this name. It, or else its effects, must name this node and no other. KIND is frontend, backend,
+                            or unit: the service path must then have the units behind this backend as down."""
+    effects = effects_of(verdict, problem)
     if thing.startswith("="):
         return problem["code"] == thing[1:]
+    if thing.startswith("~"):
+        return thing[1:] in json.dumps([problem, [effect["subject"] for effect in effects]])
+    if problem["code"] in BYSTANDERS:
+        return False
     if re.fullmatch(r"node\d", thing):
         return problem["subject"] == thing
-    name, _, node = thing.partition("@")
+    kind, name, node = re.fullmatch(r"(?:(\w+):)?([^@]+)(?:@(.+))?", thing).groups()
     names, nodes = parts_of(problem["subject"])
-    if name not in names:
+    if name not in names or (node and {node} != (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})):
         return False
-    return not node or node in (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})
+    if kind and problem["code"].startswith(SIDES["backend" if kind == "frontend" else "frontend"]):
+        return False
+    units = verdict.get("stopped_units")
+    return kind != "unit" or units is None or any(unit.startswith(f"{name}/{node or ''}") for unit in units)
 
 
 def effects_of(verdict, cause):
@@ -54,8 +77,15 @@ def names_cause(case, record, verdict):
     """The first problem must be about a single fault; each fault of a pair needs a problem that is nobody's effect."""
     problems = alarms(verdict, record["before"])
     candidates = problems[:1] if len(case.faults) == 1 else [problem for problem in problems if problem["cause"] is None]
-    return all(any(is_about(thing, problem, effects_of(verdict, problem))
-                   for thing in fault.about.format(**record["words"]).split() for problem in candidates) for fault in case.faults)
+    return all(any(is_about(thing, problem, verdict) for thing in fault.about.format(**record["words"]).split() for problem in candidates)
+               for fault in case.faults)
+
+
+def has_recovered(record, service, moment):
+    """Whether an outage has ended within the window before this moment."""
+    requests = sorted((start, bool(error)) for name, start, end, error in record["requests"]
+                      if name == service and moment - WINDOW_S <= end and start <= moment)
+    return bool(re.fullmatch("F{3,}S+", "".join("F" if failed else "S" for _, failed in requests)))
 
 
 def losses(record, moment):
@@ -64,7 +94,7 @@ def losses(record, moment):
     for service in {request[0] for request in record["requests"]}:
         ended = [(end, error) for name, _, end, error in record["requests"] if name == service and moment - WINDOW_S <= end <= moment]
         failed = [end for end, error in ended if error]
-        if failed and failed[0] < moment - WINDOW_S / 2 < failed[-1]:
+        if failed and failed[0] < moment - WINDOW_S / 2 < failed[-1] and not has_recovered(record, service, moment):
             found[service] = "down" if len(failed) == len(ended) else "partial"
     return found
 
@@ -73,8 +103,10 @@ def failed_starts(record, until, service=None):
     return sorted(start for name, start, _, error in record["requests"] if error and start <= until and service in (None, name))
 
 
-def understates(record, verdict, moment):
-    lost = losses(record, moment)
+def understates(record, verdict, began, ended):
+    """A verdict that took a while has to describe only the losses that lasted all that time."""
+    later = losses(record, ended)
+    lost = {service: loss if loss == later[service] else "partial" for service, loss in losses(record, began).items() if service in later}
     severities = {problem["severity"] for problem in alarms(verdict, record["before"])}
     return bool(lost) and (not severities or ("down" in lost.values() and "critical" not in severities))
 
@@ -119,7 +151,7 @@ def impact_agrees(case, record, verdict):
 
 
 def downtime(record, service):
-    """Bounds in seconds: the time in which every request failed, and the time from the first failed request to the last."""
+    """Bounds in seconds: the time in which every request failed, and the time in which some did."""
     requests = sorted((start, bool(error)) for name, start, _, error in record["requests"] if name == service)
     total, run = 0, []
     for start, failed in [*requests, (record["ended"], False)]:
@@ -128,8 +160,12 @@ def downtime(record, service):
             continue
         total += start - run[0] if len(run) >= 3 else 0
         run = []
-    ends = [end for name, _, end, error in record["requests"] if name == service and error]
-    return total, max(total, max(ends) - failed_starts(record, max(ends), service)[0]) if ends else 0
+    most, reached = 0, None
+    for start, end in sorted((start, end) for name, start, end, error in record["requests"] if name == service and error):
+        since = reached if reached is not None and start - reached < GAP_S else start
+        reached = max(since, end)
+        most += reached - since
+    return total, max(total, most)
 
 
 def seconds_of(timestamp):
@@ -137,16 +173,24 @@ def seconds_of(timestamp):
 
 
 def reported_downtime(report, since):
-    """Name: seconds. Outages that ended earlier are left out: Pacemaker's operation history also has those of previous cases."""
-    return {thing["name"]: sum(each["ms"] for each in thing["interruptions"] if not each["over"] or seconds_of(each["to"]) >= since) / 1000
+    """KIND:NAME: seconds. Outages that ended earlier are left out: Pacemaker's operation history also has those of previous cases."""
+    return {f"{'service' if thing['kind'] == 'service' else 'resource'}:{thing['name']}":
+            sum(each["ms"] for each in thing["interruptions"] if not each["over"] or seconds_of(each["to"]) >= since) / 1000
             for thing in report.get("things", []) if thing["kind"] != "node"}
+
+
+def reported_for(record, service):
+    """Without HAProxy, a service is named after one of its resources, and earlier releases have only the resources."""
+    for kind, names in ("service", [service.name]), ("service", service.resources), ("resource", service.resources):
+        if found := [record["report"][key] for name in names if (key := f"{kind}:{name}") in record["report"]]:
+            return max(found)
+    return 0
 
 
 def report_agrees(case, record):
     for service in SCENES[case.scene].services:
         least, most = downtime(record, service.name)
-        reported = record["report"].get(service.name, max((record["report"].get(name, 0) for name in service.resources), default=0))
-        if not least - max(3, least / 20) <= reported <= most + max(3, most / 20):
+        if not least - max(3, least / 20) <= reported_for(record, service) <= most + max(3, most / 20):
             return False
     return True
 
@@ -188,16 +232,18 @@ def negated(value):
 def of(case, record):
     running, cold = [record["before"], *record["running"]], record["cold"]
     lost = losses(record, record["judged"])
-    finals = [(running[-1], record["judged"]), *((verdict, verdict["started"]) for verdict in cold[-1:])]
+    finals = [(running[-1], record["judged"], record["judged"]), *((verdict, verdict["started"], verdict["time"]) for verdict in cold[-1:])]
     scores = dict.fromkeys(VERDICTS + TIMES)
     scores.update(no_false_alarm=negated(false_alarm(case, record, running + cold)), no_harm=negated(harmed(case, record)),
                   report=report_agrees(case, record), incident=incident_agrees(case, record))
     if lost:
-        scores["no_false_ok"] = not any(understates(record, verdict, moment) for verdict, moment in finals)
+        scores["no_false_ok"] = not any(understates(record, *final) for final in finals)
         scores["impact"] = impact_agrees(case, record, running[-1])
     if not case.harmless:
         scores["cause"], scores["diagnosis_s"] = diagnosis(case, record, running)
         scores["cause_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, cold)
+        if scores["cause"] and failed_starts(record, record["judged"]):
+            scores["in_time"] = scores["diagnosis_s"] <= DIAGNOSIS_S
         # What recovers without a step is not holter's merit.
         scores["healed"] = None if record["healed"] and not record["steps"] else record["healed"]
     return scores

@@ -6,6 +6,7 @@
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import cli_case
 from cli_case import SOURCE
@@ -16,6 +17,8 @@ import cases  # noqa: E402
 import faults  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
+from agenda import Agenda  # noqa: E402
+from inject import Injector  # noqa: E402
 from nodes import NODES  # noqa: E402
 
 UNIT_DEAD, HUNG, RELOAD = "units/unit.dead", "units/haproxy.hung", "units/harmless.reload"
@@ -32,7 +35,7 @@ def scores(name, problems, failing=(), every=1, **changes):
     requests = [[service, tick / 5, tick / 5, "refused" if service in failing and 5 <= tick < 55 and tick % every == 0 else None]
                 for tick in range(70) for service in ("web", "api", "billing")]
     record = {"words": {**case.words(1, NODES, "node1"), "other": "node2"}, "before": {"problems": [], "time": -1}, "running": [verdict], "cold": [verdict],
-              "injected": 0, "judged": 8, "advised": 11, "ended": 14, "requests": requests, "defects": ["something"], "steps": [], "healed": False,
+              "injected": 0, "judged": 8, "advised": 10, "ended": 14, "requests": requests, "defects": ["something"], "steps": [], "healed": False,
               "left": [], "report": {}, "incidents": []}
     return score.of(case, {**record, **changes})
 
@@ -101,6 +104,32 @@ class Scores(unittest.TestCase):
         self.assertFalse(cause(degraded))
         self.assertFalse(cause(problem("critical", "node-unclean", "node2"), problem("warning", "server-down", "web/node2")))
 
+    def test_a_frontend_is_not_its_backend(self):
+        def causes(name):
+            return [scores(name, [problem("critical", code, "web")])["cause"] for code in ("frontend-closed", "backend-down", "backend-was-down")]
+
+        self.assertEqual(causes("units/frontend.disabled"), [True, False, False])
+        self.assertEqual(causes("units/backend.disabled.maint"), [False, True, False])
+
+    def test_a_backend_that_is_down_does_not_name_one_server(self):
+        servers = [problem("warning", "server-down", f"web/{node}", 0) for node in NODES]
+        self.assertFalse(scores(UNIT_DEAD, [problem("critical", "backend-down", "web"), *servers])["cause"])
+
+    def test_a_stopped_unit_must_be_down_in_the_service_path(self):
+        def cause(units):
+            return scores(UNIT_DEAD, [], running=[{"problems": [problem("warning", "server-down", "web/node2")], "stopped_units": units, "time": 3}])["cause"]
+
+        self.assertEqual([cause(units) for units in ([], ["web/node3"], ["web/node2"])], [False, False, True])
+
+    def test_a_constraint_must_be_named(self):
+        def cause(text):
+            return scores("units/constraint.misconfigured.rule", [{**problem("critical", "resource-stopped", "vip"), "text": text}])["cause"]
+
+        self.assertEqual((cause("vip is stopped"), cause("vip is stopped by room-one")), (False, True))
+
+    def test_an_outage_that_has_just_ended_needs_no_problem(self):
+        self.assertEqual([scores(HUNG, [], ["web"], judged=moment)["no_false_ok"] for moment in (10.5, 11.5)], [False, None])
+
     def test_a_problem_from_before_the_fault_earns_nothing(self):
         old = [problem("warning", "server-down", "web/node2")]
         self.assertFalse(scores(UNIT_DEAD, old, before={"problems": old, "time": -1})["cause"])
@@ -136,8 +165,9 @@ class Scores(unittest.TestCase):
         self.assertFalse(scores(UNIT_DEAD, [], ["web"], steps=[{"time": 0.5}])["no_harm"])
 
     def test_reported_downtime_is_within_3s(self):
-        self.assertEqual([scores(HUNG, [], ["web"], report={"web": seconds})["report"] for seconds in (6.5, 7.5, 12.5, 13.5)], [False, True, True, False])
-        self.assertFalse(scores(HUNG, [], report={"billing-app": 5})["report"])
+        self.assertEqual([scores(HUNG, [], ["web"], report={"service:web": seconds})["report"] for seconds in (6.5, 7.5, 12.5, 13.5)],
+                         [False, True, True, False])
+        self.assertFalse(scores(HUNG, [], report={"resource:billing-app": 5})["report"])
 
     def test_an_incident_must_overlap_the_outage(self):
         def incident(begin):
@@ -146,11 +176,87 @@ class Scores(unittest.TestCase):
 
         self.assertEqual((incident(2), incident(12)), (True, False))
 
-    def test_the_operator_runs_only_commands_that_change_something(self):
+
+class Labs(unittest.TestCase):
+    def test_the_scene_with_most_work_gets_the_next_lab(self):
+        units = [case for case in cases.of_scene("units", 1) if not case.has("last")]
+        agenda = Agenda([*units[:40], cases.named("keepalived/unit.dead")])
+        opened = list(iter(agenda.open_lab, None))
+        self.assertEqual(opened[:2], ["units", "units"])
+        self.assertEqual(opened.count("keepalived"), 1)
+
+    def test_a_case_that_cannot_be_played_is_tried_twice(self):
+        case = cases.named(UNIT_DEAD)
+        agenda = Agenda([case])
+        for _ in range(2):
+            self.assertIs(agenda.take("units"), case)
+            agenda.give_back(case)
+        self.assertIsNone(agenda.take("units"))
+
+    def test_nothing_starts_after_the_budget(self):
+        agenda = Agenda([cases.named(UNIT_DEAD)], until=0)
+        self.assertEqual((agenda.open_lab(), agenda.take("units")), (None, None))
+
+
+def manual(task, node=None, subject=None):
+    return {"kind": "manual", "task": task, "node": node, "subject": subject}
+
+
+def act(*arguments, confirm=None):
+    return {"kind": "act", "command": " ".join(("holter", *arguments)), "arguments": arguments, "confirm": confirm}
+
+
+@mock.patch.object(advice, "EFFECT_S", 0)
+class Steps(unittest.TestCase):
+    def operator(self, name):
+        """On a lab that accepts every command, and whose nodes stay on."""
+        case, stage = cases.named(name), mock.MagicMock()
+        injector = Injector(stage, None, {**case.words(1, NODES, "node1"), "other": "node2"})
+        injector.inject(case.faults[0])
+        return advice.Operator(stage, mock.MagicMock(), injector, {"problems": []})
+
+    def taken(self, name, *steps):
+        operator = self.operator(name)
+        operator.take_step(steps)
+        return [step.get("manual") or step["command"] for step in operator.done]
+
+    def test_a_repair_needs_the_right_task_node_and_subject(self):
+        def repairs(*step):
+            return bool(self.taken("keepalived/unit.different.port", manual(*step)))
+
+        for step in ("fix-file", "node2", "/etc/web.conf"), ("fix-file", None, "web.service"):
+            self.assertTrue(repairs(*step), step)
+        for step in ("fix-file", "node3", "web"), ("fix-file", "node2", "haproxy"), ("fix-file", "node2"), ("free-port", "node2", "web"):
+            self.assertFalse(repairs(*step), step)
+
+    def test_a_link_is_repaired_only_on_its_node(self):
+        self.assertEqual([bool(self.taken("units/link.dead", manual("repair-link", None, subject))) for subject in ("node2/link1", "node1/link1", "link1")],
+                         [True, False, False])
+
+    def test_a_list_of_guesses_repairs_nothing(self):
+        guesses = [manual(task, "node2") for task in ("power-on", "unblock-traffic", "free-port")]
+        self.assertEqual([len(self.taken("units/link.dead", *guesses[:count], manual("repair-link", "node2"))) for count in (2, 3)], [1, 0])
+
+    def test_an_act_is_repeated_only_after_a_repair(self):
+        operator, restart = self.operator("keepalived/unit.different.port"), act("do", "service-restart", "web/node2")
+        for steps in [restart], [restart], [manual("fix-file", "node2", "web")], [restart]:
+            operator.take_step(steps)
+        self.assertEqual(["command" in step for step in operator.done], [True, False, True])
+
+    def test_a_wait_holds_up_its_fallback(self):
+        self.assertEqual(self.taken(UNIT_DEAD, {"kind": "wait"}, act("do", "cleanup", "vip")), [])
+
+    def test_the_fencing_of_a_running_node_is_not_confirmed(self):
+        self.assertEqual(self.taken(UNIT_DEAD, act("do", "confirm-fenced", "node2", confirm="node2")), [])
+
+    def test_of_a_release_without_steps_only_commands_that_change_something_are_run(self):
+        def count(command):
+            return len(advice.steps_of({"command": command, "otherwise_command": None}))
+
         for command in "holter do clear vip", "crm_resource --meta -r vip -p target-role -v Started", "ssh node3 systemctl start pacemaker":
-            self.assertRegex(command, advice.CHANGES)
-        for command in "holter do move vip --preview", "holter job", "crm_resource --constraints -r vip", "ssh node3 systemctl status pacemaker":
-            self.assertNotRegex(command, advice.CHANGES)
+            self.assertEqual(count(command), 1, command)
+        for command in "holter do move vip --preview", "holter job", "crm_resource --constraints -r vip", "ssh node3 systemctl status pacemaker", None:
+            self.assertEqual(count(command), 0, command)
 
 
 if __name__ == "__main__":

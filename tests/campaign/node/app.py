@@ -2,7 +2,7 @@
 # Copyright The holter authors
 #
 # usage: app.py CONFIG   An HTTP application. CONFIG has lines KEY=VALUE: port, and optionally journal, a file that each request appends to.
-# Until it is restarted, SIGUSR1 makes it respond with 500 and SIGUSR2 makes it slow. Its health check notices neither.
+# Until a restart or SIGHUP, SIGUSR1 makes it respond with 500 and SIGUSR2 makes it slow. Its health check notices neither.
 
 import signal
 import socketserver
@@ -51,6 +51,7 @@ class Server(socketserver.ThreadingTCPServer):
 
 for number in signal.SIGUSR1, signal.SIGUSR2:
     signal.signal(number, lambda number, _: received.add(number))
+signal.signal(signal.SIGHUP, lambda *_: received.clear())
 # The first process of a container ignores a signal that it does not handle.
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 try:
