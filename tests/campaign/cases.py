@@ -48,11 +48,17 @@ def named(name):
     return Case(SCENES[scene].name, [BY_NAME[fault] for fault in faults.split("+")])
 
 
+def can_pair(behind, near):
+    """Both faults must remain visible. A ban stops the very database that the other fault breaks."""
+    hidden = behind.needs_traffic or behind.probe or (behind.row, near.row) == ("database", "constraint")
+    return behind.row in BEHIND and near.row in NEAR and not (behind.last or near.last or hidden)
+
+
 def of_scene(scene, seed):
     """In the order of play: first the calm of a new scene, and at the end what uses a scene up."""
     generator = random.Random(f"{seed} {scene}")
     faults = [fault for fault in FAULTS if scene in fault.scenes]
-    pairs = [[behind, near] for behind in faults for near in faults if behind.row in BEHIND and near.row in NEAR and not (behind.last or near.last)]
+    pairs = [[behind, near] for behind in faults for near in faults if can_pair(behind, near)]
     cases = [Case(scene, each) for each in [[fault] for fault in faults] + generator.sample(pairs, PAIRS_PER_SCENE)]
     generator.shuffle(cases)
     return sorted(cases, key=lambda case: (case.faults[0].name != "harmless.nothing", case.has("last")))

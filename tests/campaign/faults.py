@@ -28,6 +28,7 @@ class Fault:
     latent: bool = False  # nothing that Stage.defects reads shows it, so it lasts until it is undone or cured
     cured: tuple = ()  # a node, and a script that succeeds there once a command has ended a latent fault
     probe: bool = False  # only a probe can see it
+    needs_traffic: bool = False  # only requests show it, so another fault that stops them hides it
     last: bool = False  # the scene cannot be reset afterwards
 
     @property
@@ -196,19 +197,19 @@ FAULTS = [
     Fault("unit.hung", [UNITS, CONTROL], server("{other}"), [suspend("{other}", "{unit}")], reacts_s=3),
     Fault("unit.hung.memcached", [CONTROL], "memcached", [suspend("{all}", "memcached")]),
     Fault("unit.hung.rabbitmq", [CONTROL], "rabbitmq", [suspend("node3", "rabbitmq")]),
-    Fault("unit.slow", [KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR2")]),
-    Fault("unit.wrong", [UNITS, KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR1")]),
+    Fault("unit.slow", [KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR2")], needs_traffic=True),
+    Fault("unit.wrong", [UNITS, KEEPALIVED], server("{other}"), [spoil("{other}", "{unit}", "USR1")], needs_traffic=True),
     Fault("unit.flapping", [KEEPALIVED], server("{other}"), [flap(restarts("{other}", "web"), 2, 1.5)], latent=True),
     Fault("unit.disabled", [KEEPALIVED], stopped("{other}"), [systemctl("{other}", "stop {unit}")]),
     Fault("unit.disabled.placement", [CONTROL], "unit:placement@{other}", [systemctl("{other}", "stop placement")]),
     Fault("unit.misconfigured", [KEEPALIVED], "unit:{service}", [edit("{all}", "/etc/web.conf", "s/8080/8O80/", "systemctl restart web")]),
     Fault("unit.different.port", [KEEPALIVED], server("{other}"), [edit("{other}", "/etc/web.conf", "s/8080/8088/", "systemctl restart web")]),
-    Fault("unit.different.fernet-keys", [CONTROL], server("{other}"), [edit("{other}", "/etc/keystone/fernet-keys/1", "s/B/C/")]),
+    Fault("unit.different.fernet-keys", [CONTROL], server("{other}"), [edit("{other}", "/etc/keystone/fernet-keys/1", "s/B/C/")], needs_traffic=True),
 
     Fault("container.dead", [UNITS], "unit:api@{other}", [podman("{other}", "kill api")]),
     Fault("container.hung", [UNITS], "backend:api@{other}", [podman("{other}", "pause api", "unpause api")], reacts_s=3),
-    Fault("container.slow", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR2 api", "kill --signal=HUP api")]),
-    Fault("container.wrong", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR1 api", "kill --signal=HUP api")]),
+    Fault("container.slow", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR2 api", "kill --signal=HUP api")], needs_traffic=True),
+    Fault("container.wrong", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR1 api", "kill --signal=HUP api")], needs_traffic=True),
     Fault("container.flapping", [UNITS], "backend:api@{other}", [flap(podman("{other}", "stop api"), 2, 1.5)], latent=True),
     Fault("container.disabled", [UNITS], "unit:api", [podman("{all}", "stop api")]),
     Fault("container.misconfigured", [UNITS], "unit:api", [edit("{all}", "/etc/api/api.conf", "s/8081/8O81/", podman_command("restart api"))]),
@@ -237,7 +238,7 @@ FAULTS = [
     Fault("database.misconfigured.pg-hba", [POSTGRESQL], PGSQL,
           [edit("{front}", "/srv/pg/data/pg_hba.conf", "1i host all app all reject", "kill -HUP $(head -n 1 /srv/pg/data/postmaster.pid)")], probe=True),
     Fault("database.misconfigured.account", [CONTROL], GALERA + " backend:mysql",
-          [mysql("{front}", "alter user openstack account lock; kill user openstack", "alter user openstack account unlock")]),
+          [mysql("{front}", "alter user openstack account lock; kill user openstack", "alter user openstack account unlock")], needs_traffic=True),
     Fault("database.different.desynced", [CONTROL], "galera@{other} backend:mysql@{other}",
           [mysql("{other}", "set global wsrep_desync = 1", "set global wsrep_desync = 0")], reacts_s=2),
     Fault("database.different.standby-cut-off", [POSTGRESQL], PGSQL, [firewall("{other}", "OUTPUT -d 10.77.0.100 -p tcp --dport 5432 -j DROP")],

@@ -86,11 +86,15 @@ class Play:
         latent = [fault.name for fault in self.case.faults if fault.latent and self.injector.lasts(fault)]
         return latent + self.stage.clients.failing() + self.stage.defects()
 
+    def patience_s(self):
+        """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
+        running, cold = (score.alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
+        return max(2 * self.case.reacts_s if self.record["defects"] else 0, 10 if cold and not running else 2)
+
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
         self.record.update(steps=self.operator.done, errands=self.operator.errands)
-        patience_s = 2 * self.case.reacts_s if self.record["defects"] else 0
-        self.record["healed"] = self.case.harmless or self.operator.follow(patience_s, self.symptoms)
+        self.record["healed"] = self.case.harmless or self.operator.follow(self.patience_s(), self.symptoms)
         self.record["advised"] = time.time()
         self.record["symptoms"] = sorted(self.operator.symptoms)
 

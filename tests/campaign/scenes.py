@@ -229,7 +229,8 @@ class Control(Scene):
     """An OpenStack control tier, with HAProxy as TripleO configures it. RabbitMQ is a single broker, on node3."""
     name = "control"
     programs = ("/usr/bin/keystone-manage", "/usr/bin/placement-manage", "/usr/bin/uwsgi_python3", "/usr/lib/galera/libgalera_smm.so", "/usr/sbin/mariadbd",
-                "/usr/bin/memcached", "/usr/lib/rabbitmq/bin/rabbitmq-server", "/usr/sbin/iptables", "/usr/bin/dbus-daemon")
+                "/usr/bin/memcached", "/usr/lib/rabbitmq/bin/rabbitmq-server", "/usr/sbin/iptables", "/usr/bin/dbus-daemon",
+                "/usr/lib/python3/dist-packages/pymysql", "/usr/lib/python3/dist-packages/amqp")
     KEYSTONE = Service("keystone_public", VIP, 5000, clients.keystone_request, ("ip-public",), interval=0.7, timeout=4)
     services = (KEYSTONE, Service("placement", VIP, 8778, clients.PlacementRequest(KEYSTONE), ("ip-public",), interval=0.5, timeout=4),
                 Service("mysql", SECOND_VIP, 3306, clients.mysql_write, ("ip-internal", "galera", "galera-clone"), interval=0.4, timeout=3),
