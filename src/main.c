@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "cli/do.h"
+#include "cli/fix.h"
 #include "cli/list.h"
 #include "cli/wall.h"
 #include "config/option.h"
@@ -138,6 +139,14 @@ static const struct subcommand table[] = {
 		.words = "COMMAND [ARG]...",
 		.usage_status = 1,
 		.run = do_run,
+	},
+	{
+		.name = "fix",
+		.bit = FOR_FIX,
+		.help = "Take the steps that fix the current problems",
+		.words = "[CODE[:SUBJECT]]",
+		.usage_status = 1,
+		.run = fix_main,
 	},
 	{
 		.name = "undo",

@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -29,6 +30,7 @@
 #include "files/private_folder.h"
 #include "io/main_loop.h"
 #include "io/timer.h"
+#include "network/network.h"
 #include "sandbox/baseline.h"
 #include "sandbox/preview.h"
 
@@ -55,9 +57,11 @@ struct doing {
 	struct do_words words; /* its command is NULL for an undo */
 
 	enum stage stage;
+	int64_t began_ms; /* monotonic */
 	int64_t read_since_ms; /* monotonic: readings that began earlier are ignored */
 	struct task *task; /* NULL: the cluster has not been read yet */
 
+	do_guard_fn guard; /* or NULL */
 	bool skips; /* an undo passes over a later action */
 
 	struct typed_answer answer;
@@ -67,6 +71,7 @@ struct doing {
 };
 
 #define READ_TIMEOUT_MS ((int64_t)30000)
+#define HOST_WAIT_MS    ((int64_t)5000)
 #define INTERVAL_MS     ((int64_t)1000)
 
 static void do_end(struct doing *d, int status)
@@ -226,7 +231,10 @@ static void do_check_yes(struct doing *d)
 	for (size_t i = 1; i < d->settings->word_count; i++)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
 	bool named = strcmp(yes, target) == 0 || (typed && lookup_is_meant(yes, target));
-	if (yes[0] != '\0' && !named)
+	struct error err;
+	if (d->guard != NULL && !d->guard(d->task, &err))
+		do_refuse(d, "not run unattended: %s", err.text);
+	else if (yes[0] != '\0' && !named)
 		do_refuse(d, "not confirmed: --yes specifies %s, but the target is %s", yes,
 			  target);
 	else if (action_risk(d->task->plan, d->task->preview) == RISK_DATA && !named)
@@ -383,11 +391,26 @@ static void do_begin_task(struct doing *d)
 		do_refuse(d, "%s", err.text);
 }
 
+/* Whether the command needs the report of a host, which may still come. */
+static bool do_awaits_host(const struct doing *d)
+{
+	const struct command_input *input = &d->words.input;
+	const struct engine *engine = fleet_engine(d->fleet, 0);
+	if (input->command == NULL || !input->command->needs_host ||
+	    settings_bool(d->settings, OPT_PREVIEW) || clock_mono_ms() - d->began_ms > HOST_WAIT_MS)
+		return false;
+	const struct cluster *cluster = engine_cluster(engine);
+	const struct network *network = network_of(cluster);
+	return FIND_BY(network->hosts, network->host_count, name,
+		       lookup_node_name(cluster, input->values[0])) == NULL;
+}
+
 static void do_changed(void *user)
 {
 	struct doing *d = user;
 	if ((d->stage == STAGE_READING || d->stage == STAGE_AGAIN) &&
-	    action_is_read_since(fleet_engine(d->fleet, 0), d->read_since_ms)) {
+	    action_is_read_since(fleet_engine(d->fleet, 0), d->read_since_ms) &&
+	    !do_awaits_host(d)) {
 		struct error err;
 		timer_stop(&d->timer);
 		d->stage = STAGE_WORKING;
@@ -497,9 +520,14 @@ static void do_run_loop(struct doing *d, bool read_only)
 	folder_free(folder);
 }
 
-static int do_main(const struct settings *settings, bool undoes)
+static int do_main(const struct settings *settings, bool undoes, do_guard_fn guard)
 {
-	struct doing d = { .settings = settings, .arena = arena_new() };
+	struct doing d = {
+		.settings = settings,
+		.arena = arena_new(),
+		.guard = guard,
+		.began_ms = clock_mono_ms(),
+	};
 	struct error err;
 	bool read_only = settings_is_read_only(settings);
 	bool ok = undoes ? do_check_options(settings, &err) : do_parse_words(&d, &err);
@@ -522,12 +550,17 @@ static int do_main(const struct settings *settings, bool undoes)
 
 int do_run(const struct settings *settings)
 {
-	return do_main(settings, false);
+	return do_main(settings, false, NULL);
+}
+
+int do_run_guarded(const struct settings *settings, do_guard_fn guard)
+{
+	return do_main(settings, false, guard);
 }
 
 int do_undo(const struct settings *settings)
 {
-	return do_main(settings, true);
+	return do_main(settings, true, NULL);
 }
 
 bool do_has_command(const char *word)

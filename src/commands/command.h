@@ -23,7 +23,7 @@ enum argument_kind {
 	ARGUMENT_NODE,
 	ARGUMENT_RESOURCE,
 	ARGUMENT_SERVER, /* "BACKEND/SERVER" in every HAProxy, "INSTANCE BACKEND/SERVER" in one, "SERVER"
-			   * everywhere */
+			   * everywhere; a star as SERVER is each one of the backend */
 	ARGUMENT_FRONTEND, /* "FRONTEND", "INSTANCE FRONTEND" */
 	ARGUMENT_TICKET,
 	ARGUMENT_CHOICE, /* one of `choices` */
@@ -113,6 +113,7 @@ struct command {
 	bool mends; /* it can be planned only where something is not as it should be, and ends that: such come first */
 	bool unread; /* it can be planned where Pacemaker cannot be read: its `applies` looks itself */
 	bool needs_service; /* what serves its server is asked before it is planned */
+	bool needs_host; /* its node must have reported its load balancer's state (network/network.h) */
 	bool killable; /* a tool of it that is past its deadline may be killed without harm */
 	const char *
 		not_undoable; /* why it cannot be taken back; NULL: it can, or its steps say why not */

@@ -98,12 +98,13 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 	}
 	const char *name = row_name(proxy->row);
 	const char *verb = input->command->name;
-	plan->target = arena_strdup(plan->arena, name);
+	const char *whole = strstr(input->values[0], "/*") == NULL ? name : proxy->row->proxy;
+	plan->target = arena_strdup(plan->arena, whole);
 	plan->summary =
 		count < 2 ? arena_printf(plan->arena, "%s %s%s%s (HAProxy %s)", verb,
 					 proxy->row->proxy, how->type == HAP_SERVER ? "/" : "",
 					 how->type == HAP_SERVER ? name : "", proxy->instance)
-			  : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, name, count,
+			  : arena_printf(plan->arena, "%s %s (%zu %ss)", verb, whole, count,
 					 how->type == HAP_SERVER ? "server" : "frontend");
 }
 

@@ -17,6 +17,7 @@
 	X(attribute_commands) \
 	X(haproxy_commands) \
 	X(service_commands) \
+	X(daemon_commands) \
 	X(evacuate_commands)
 
 struct command_family;

@@ -280,6 +280,9 @@ static bool is_named(const struct cluster_proxy *p, const char *word, comparison
 		 server ? p->row->name : "");
 	if (compare(name, word) == 0)
 		return true;
+	snprintf(name, sizeof(name), "%s/*", p->row->proxy);
+	if (server && strcmp(name, word) == 0)
+		return true;
 	snprintf(name, sizeof(name), "%s %s%s%s", p->instance, p->row->proxy, server ? "/" : "",
 		 server ? p->row->name : "");
 	if (compare(name, word) == 0)

@@ -66,6 +66,9 @@ static bool service_find(const struct command_input *input, struct service_targe
 		else if (out->service != NULL && !service_is_same(service, out->service))
 			ok = error_set(err, "%s is served by several units; specify BACKEND/SERVER",
 				       input->values[0]);
+		else if (out->service != NULL && out->node != &c->nodes[server->node])
+			ok = error_set(err, "%s is on several nodes; specify BACKEND/SERVER",
+				       input->values[0]);
 		else if (out->service == NULL)
 			*out = (struct service_target){
 				.service = service,
@@ -288,9 +291,11 @@ static void service_add_notes(struct plan *plan, const struct service_target *ta
 {
 	const struct node_service *s = target->service;
 	const char *name = service_unit_name(s);
+	/* If the guess is wrong, only a unit that runs has something to lose. */
 	if (s->found == SERVICE_GUESSED)
-		plan_warn(plan, "%s was guessed by name: nothing is listening on the port of %s/%s",
-			  name, target->server->row->proxy, target->server->row->name);
+		(service_is_down(s) ? plan_note_add : plan_warn)(
+			plan, "%s was guessed by name: nothing is listening on the port of %s/%s",
+			name, target->server->row->proxy, target->server->row->name);
 	for (size_t i = 0; i < s->shares.count; i++)
 		plan_note_add(plan, "%s also stops, because it is served by %s too",
 			      s->shares.items[i], name);

@@ -385,6 +385,7 @@ static size_t settings_max_words(unsigned command)
 {
 	switch (command) {
 	case FOR_ACK:
+	case FOR_FIX:
 	case FOR_DEMO:
 	case FOR_REHEARSE:
 	case FOR_EVENTS:

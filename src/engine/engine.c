@@ -26,7 +26,9 @@
 #include "engine/probes.h"
 #include "engine/survey.h"
 #include "following/follower.h"
+#include "io/process_tag.h"
 #include "io/timer.h"
+#include "model/cib.h"
 #include "model/day.h"
 
 /* Time limits for earlier events: in general, for three days, and for a single reading, because a person waits for
@@ -157,6 +159,13 @@ static bool engine_is_news(const struct engine *engine, const struct snapshot *s
 	return !snapshot_same_but_counts(engine->snapshot, snapshot);
 }
 
+static bool engine_is_job_orphaned(const struct snapshot *snapshot)
+{
+	const struct cib *cib = snapshot->cib == NULL ? NULL : snapshot->cib->data.cib;
+	return cib != NULL && cib_value(&cib->job, "holter-job-stopped") == NULL &&
+	       process_tag_is_dead(cib_value(&cib->job, "holter-job-owner"));
+}
+
 static void engine_publish(struct engine *engine)
 {
 	struct snapshot *snapshot = engine->follower != NULL ? follower_snapshot(engine->follower)
@@ -169,6 +178,7 @@ static void engine_publish(struct engine *engine)
 	snapshot->rules = engine->settings->applications;
 	snapshot->rule_count = engine->settings->application_count;
 	FOLLOW_UPS_CALL(engine, publish, f->asked, snapshot);
+	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	bool same = engine->snapshot != NULL && snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;
 	engine->has_news = engine->has_news || (!same && engine_is_news(engine, snapshot));

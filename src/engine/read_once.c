@@ -191,7 +191,7 @@ static void read_once_load_histories(struct read_once *reading,
 	const bool counts = options->state == NULL && options->counts;
 	if (options->state != NULL)
 		read_once_load_state(reading, options->state);
-	if (counts)
+	if (counts && !options->counts_anew)
 		reading->counts = state_path("counted", NULL, reading->arena, &err);
 	/* If the counters of the last run cannot be loaded, counting begins anew. */
 	if (reading->counts != NULL) {

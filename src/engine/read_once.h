@@ -21,6 +21,7 @@ struct read_once_options {
 	const char *state; /* file with the histories of earlier runs, or NULL */
 	bool acks; /* read the acknowledgements */
 	bool counts; /* get HAProxy's counts since this user's last such run, or within a second */
+	bool counts_anew; /* with `counts`: always within a second */
 	bool exports; /* also ask for data that only metrics need */
 	bool recalls; /* wait some seconds for the events of the last day */
 	bool tells_day; /* and for the summary of that day, if there is a recording */

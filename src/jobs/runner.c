@@ -15,11 +15,11 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "engine/engine.h"
+#include "io/process_tag.h"
 #include "jobs/order_next.h"
 #include "jobs/proof.h"
 #include "jobs/stage.h"
@@ -364,9 +364,7 @@ struct job_run *job_run_new(const struct job_run_options *options, const struct 
 	struct job_state *own = &run->state;
 	struct utsname here = { 0 };
 	uname(&here);
-	own->owner = arena_printf(own->arena, "%lld.%lld.%08llx", (long long)clock_wall_ms(),
-				  (long long)getpid(),
-				  (unsigned long long)hash_text(0, here.nodename) & 0xffffffff);
+	own->owner = process_tag_make(own->arena);
 	own->by = arena_printf(own->arena, "%s on %s (process %lld)", user_name(), here.nodename,
 			       (long long)getpid());
 	own->stopped = NULL;

@@ -22,7 +22,8 @@ struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const 
 {
 	const char **line = arena_array(arena, count + 1, sizeof(*line));
 	line[0] = "holter";
-	memcpy(line + 1, words, count * sizeof(*line));
+	for (size_t i = 0; i < count; i++)
+		line[i + 1] = words[i];
 	return (struct remedy_step){
 		.kind = REMEDY_ACT,
 		.text = text,

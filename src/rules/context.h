@@ -63,6 +63,7 @@ struct rule_context {
 	int64_t status_ms; /* the time of Pacemaker's status, if a saved document has it; or CLOCK_UNKNOWN */
 	struct arena *arena; /* of the problems */
 	struct arena *scratch;
+	struct remedy_finder *remedies; /* in `scratch`; NULL until all problems are found */
 	struct slices slices; /* of problems_step() */
 	const struct problem_rule *rule; /* the current one */
 

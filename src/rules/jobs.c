@@ -8,6 +8,14 @@
 #include "rules/context.h"
 #include "rules/list.h"
 
+/* Why the job has stopped, or NULL. */
+static const char *jobs_find_stop(const struct rule_context *j)
+{
+	if (j->cluster->snapshot->is_job_orphaned)
+		return "its process is gone";
+	return cib_value(&rules_cib(j)->job, "holter-job-stopped");
+}
+
 void rule_job(struct rule_context *j)
 {
 	const struct cib *cib = rules_cib(j);
@@ -16,7 +24,7 @@ void rule_job(struct rule_context *j)
 	if (p == NULL)
 		return;
 	const char *by = cib_value(&cib->job, "holter-job-by");
-	const char *stopped = cib_value(&cib->job, "holter-job-stopped");
+	const char *stopped = jobs_find_stop(j);
 	const char *node = cib_value(&cib->job, "holter-job-value-node");
 	if (stopped == NULL)
 		p->severity = SEVERITY_INFO;
@@ -39,5 +47,5 @@ bool rule_job_is_on(const struct rule_context *j, const char *node)
 	const struct cib *cib = rules_cib(j);
 	const char *at = cib == NULL ? NULL : cib_value(&cib->job, "holter-job-value-node");
 	return same_text(at, node) && cib_value(&cib->job, "holter-job-name") != NULL &&
-	       cib_value(&cib->job, "holter-job-stopped") == NULL;
+	       jobs_find_stop(j) == NULL;
 }

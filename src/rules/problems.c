@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "changes/history.h"
 #include "path/build.h"
+#include "remedy/find.h"
 #include "rules/context.h"
 #include "rules/dependencies.h"
 #include "rules/list.h"
@@ -339,6 +340,14 @@ static void problems_concern_places(struct rule_context *j)
 	}
 }
 
+static void problems_find_steps(struct rule_context *j)
+{
+	if (j->remedies == NULL)
+		j->remedies = remedy_find_begin(j->items, j->count, j->path, j->arena, j->scratch);
+	for (size_t i; slices_next(&j->slices, j->count, &i);)
+		remedy_find_steps(j->remedies, i);
+}
+
 /* What comes before the rules; each is a step, as a rule is. */
 static void (*const preparations[])(struct rule_context *j) = {
 	rules_prepare_nodes,   rules_prepare_leaves, rules_prepare_remotes, rules_prepare_failures,
@@ -351,6 +360,7 @@ static void (*const conclusions[])(struct rule_context *j) = {
 	service_path_conclude,    rules_set_source_causes,     rules_explain_sbd_slots,
 	rules_explain_tickets,    rules_name_missed,           user_impact_find_losses,
 	nodes_protect_clients,    problems_concern_places,     remember,
+	problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -1,0 +1,514 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/fix.h"
+
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/vec.h"
+#include "cli/do.h"
+#include "cli/fix_guard.h"
+#include "cli/typed_answer.h"
+#include "config/follow.h"
+#include "config/settings.h"
+#include "engine/read_once.h"
+#include "model/cluster.h"
+#include "model/problem.h"
+#include "model/tri.h"
+#include "remedy/sequence.h"
+#include "remedy/step.h"
+
+enum fix_status {
+	FIX_HEALED = 0,
+	FIX_REFUSED = 1,
+	FIX_FAILED = 2,
+	FIX_PERSISTS = 3,
+	FIX_NEEDS_OPERATOR = 4,
+	FIX_SIGNALED = 128,
+};
+
+/* Health checks and monitors take this long to notice a repair. */
+#define SETTLE_MS INT64_C(10000)
+
+/* Ends a run in which new problems keep appearing. */
+#define TURNS_MAX 100
+
+/* A problem for which no further step is taken. */
+struct fix_left {
+	uint64_t key;
+	enum fix_status status;
+};
+
+struct fixing {
+	const struct settings *settings;
+	struct arena *arena;
+	bool is_unattended;
+
+	/* The problem that was named, or NULL for all. */
+	const char *code;
+	const char *subject; /* NULL: any */
+	/* Of const char *: what that problem and its root cause were about. On the way they may turn into other problems. */
+	struct vec followed;
+
+	struct read_once *reading; /* or NULL */
+	const struct world_cluster *now; /* of that reading */
+	const char *cluster_name;
+
+	struct remedy_sequence sequence;
+	struct vec left; /* of struct fix_left */
+	uint64_t announced; /* the key of the problem whose text was printed last */
+	bool has_acted;
+	bool has_failed;
+	bool was_repaired; /* an operator has done a manual step, so an action that failed may work now */
+	int signal_status; /* 0: no signal has come */
+};
+
+static PRINTF_LIKE(1, 2) void fix_say(const char *fmt, ...)
+{
+	char text[2048];
+	char shown[4096];
+	TEXT_FORMAT(text, fmt);
+	printf("%s\n", text_clean(text, shown, sizeof(shown)));
+	fflush(stdout);
+}
+
+static uint64_t fix_key(const struct problem *p)
+{
+	return hash_text(hash_text(0, p->code), p->subject);
+}
+
+static void fix_release(struct fixing *f)
+{
+	read_once_free(f->reading);
+	f->reading = NULL;
+	f->now = NULL;
+	/* libqb leaves its handlers in place when a loop is destroyed. */
+	signal(SIGINT, SIG_DFL);
+	signal(SIGTERM, SIG_DFL);
+	signal(SIGHUP, SIG_DFL);
+}
+
+/* Reads the cluster. Requests that failed before a step must not count after it. False if a signal came. */
+static bool fix_read(struct fixing *f)
+{
+	const struct read_once_options options = {
+		.timeout_ms = settings_ms(f->settings, OPT_TIMEOUT, -1),
+		.acks = true,
+		.counts = true,
+		.counts_anew = f->has_acted,
+	};
+	fix_release(f);
+	if (f->signal_status != 0)
+		return false;
+	f->reading = read_once_run(f->settings, &options, NULL);
+	if (read_once_signal(f->reading) != 0) {
+		f->signal_status = FIX_SIGNALED + read_once_signal(f->reading);
+		return false;
+	}
+	f->now = read_once_world(f->reading).clusters;
+	f->cluster_name = arena_strdup(f->arena, f->now->name);
+	return true;
+}
+
+static const struct problem *fix_root(const struct problems *problems, const struct problem *p)
+{
+	while (p->cause != PROBLEM_NO_CAUSE)
+		p = &problems->items[p->cause];
+	return p;
+}
+
+static bool fix_is_named(const struct fixing *f, const struct problem *p)
+{
+	return same_text(p->code, f->code) &&
+	       (f->subject == NULL || same_text(p->subject, f->subject));
+}
+
+static bool fix_is_followed(const struct fixing *f, const char *name)
+{
+	VEC_FOREACH (const char *const, followed, &f->followed) {
+		if (same_text(*followed, name))
+			return true;
+	}
+	return false;
+}
+
+static void fix_follow(struct fixing *f, const struct problem *p)
+{
+	const char *name = p->about.name;
+	if (name == NULL || name[0] == '\0' || fix_is_followed(f, name))
+		return;
+	const char **slot = vec_add(&f->followed, sizeof(*slot));
+	*slot = arena_strdup(f->arena, name);
+}
+
+static void fix_follow_named(struct fixing *f)
+{
+	const struct problems *problems = f->now->problems;
+	for (size_t i = 0; i < problems->count; i++) {
+		if (!fix_is_named(f, &problems->items[i]))
+			continue;
+		fix_follow(f, &problems->items[i]);
+		fix_follow(f, fix_root(problems, &problems->items[i]));
+	}
+}
+
+/* Whether a problem is to be fixed. A notice is only if it was named. */
+static bool fix_is_wanted(const struct fixing *f, const struct problem *p)
+{
+	if (fix_is_named(f, p))
+		return true;
+	if (p->severity <= SEVERITY_INFO)
+		return false;
+	if (f->code == NULL)
+		return p->cause == PROBLEM_NO_CAUSE;
+	return f->has_acted &&
+	       (fix_is_followed(f, p->about.name) || fix_is_followed(f, p->about.proxy));
+}
+
+static const struct fix_left *fix_find_left(const struct fixing *f, const struct problem *p)
+{
+	VEC_FOREACH (const struct fix_left, left, &f->left) {
+		if (left->key == fix_key(p))
+			return left;
+	}
+	return NULL;
+}
+
+static void fix_leave(struct fixing *f, uint64_t key, enum fix_status status)
+{
+	VEC_ADD(&f->left, struct fix_left, key, status);
+}
+
+/* The root cause of the worst wanted problem that has not been left, or NULL. */
+static const struct problem *fix_choose(const struct fixing *f)
+{
+	const struct problems *problems = f->now->problems;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *root = fix_root(problems, &problems->items[i]);
+		if (fix_is_wanted(f, &problems->items[i]) && fix_find_left(f, root) == NULL)
+			return root;
+	}
+	return NULL;
+}
+
+static const struct problem *fix_find(const struct fixing *f, uint64_t key)
+{
+	const struct problems *problems = f->now->problems;
+	for (size_t i = 0; i < problems->count; i++) {
+		if (fix_key(&problems->items[i]) == key)
+			return &problems->items[i];
+	}
+	return NULL;
+}
+
+static void fix_print_problem(const struct problem *p)
+{
+	fix_say("%s: %s [%s%s%s]", severity_name(p->severity), p->text, p->code,
+		p->subject[0] == '\0' ? "" : ":", p->subject);
+}
+
+static void fix_print_step(const struct remedy *steps, size_t index)
+{
+	const struct remedy_step *step = &steps->items[index];
+	fix_say("Step %zu of %zu%s: %s", index + 1, steps->count,
+		step->kind == REMEDY_MANUAL ? " (manual)" : "", step->text);
+	if (step->command != NULL)
+		fix_say("  %s", step->command);
+}
+
+/* Reads the cluster until a goal holds or is unknown, for at most this long. */
+static bool fix_await_goal(struct fixing *f, uint64_t problem, const struct remedy_step *step,
+			   int64_t limit_ms)
+{
+	const int64_t end_ms = clock_mono_ms() + limit_ms;
+	f->has_acted = true;
+	while (fix_read(f)) {
+		if (sequence_judge_goal(f->now->cluster, fix_find(f, problem), step->goal,
+					step->goal_subject) != TRI_FALSE)
+			return true;
+		if (clock_mono_ms() >= end_ms)
+			break;
+		fix_release(f);
+		sleep(1);
+	}
+	return false;
+}
+
+/* A copy that outlives the reading. */
+static struct remedy_step fix_copy_step(struct fixing *f, const struct remedy_step *step)
+{
+	struct remedy_step copy =
+		remedy_act(f->arena, step->risk, arena_strdup(f->arena, step->text),
+			   step->words.items, step->words.count);
+	copy.goal = step->goal;
+	copy.goal_subject = arena_strdup(f->arena, step->goal_subject);
+	return copy;
+}
+
+static void fix_wait(struct fixing *f, uint64_t problem, const struct remedy_step *listed)
+{
+	const struct remedy_step step = fix_copy_step(f, listed);
+	if (!fix_await_goal(f, problem, &step, settings_ms(f->settings, OPT_WAIT, -1)))
+		fix_say("%s", sequence_goal_text(step.goal, step.goal_subject, f->arena));
+}
+
+/* The first letter of the answer; 'n' at the end of input. */
+static char fix_ask(const char *question)
+{
+	char line[64];
+	printf("%s", question);
+	fflush(stdout);
+	if (fgets(line, sizeof(line), stdin) == NULL)
+		return 'n';
+	return line[0];
+}
+
+static void fix_ask_operator(struct fixing *f, uint64_t problem, const struct remedy_step *listed)
+{
+	/* What follows a power-off is safe only if the node is off. */
+	const bool may_skip = listed->task != MANUAL_POWER_OFF;
+	const struct remedy_step step = fix_copy_step(f, listed);
+	if (f->is_unattended) {
+		fix_leave(f, problem, FIX_NEEDS_OPERATOR);
+		return;
+	}
+	fix_release(f);
+	for (;;) {
+		const char answer = fix_ask(may_skip ? "Done? [y/N, s to skip] " : "Done? [y/N] ");
+		if (answer == 's' && may_skip)
+			return;
+		if (answer != 'y') {
+			fix_leave(f, problem, FIX_NEEDS_OPERATOR);
+			return;
+		}
+		f->was_repaired = true;
+		if (fix_await_goal(f, problem, &step, SETTLE_MS) || f->signal_status != 0)
+			return;
+		fix_say("%s", sequence_goal_text(step.goal, step.goal_subject, f->arena));
+		if (step.goal == GOAL_PROBLEM_GONE)
+			return;
+		fix_release(f);
+	}
+}
+
+/* Runs `holter do` or `holter job` with the arguments of a step, and returns its exit status. */
+static int fix_run(struct fixing *f, const struct remedy_step *step)
+{
+	struct settings settings = *f->settings;
+	if (step->words.count > SETTINGS_WORDS_MAX)
+		return FIX_REFUSED;
+	memset(settings.words, 0, sizeof(settings.words));
+	settings.word_count = step->words.count - 1;
+	memcpy(settings.words, step->words.items + 1,
+	       settings.word_count * sizeof(*settings.words));
+	fix_release(f);
+	if (same_text(step->words.items[0], "job"))
+		return job_main(&settings);
+	if (!f->is_unattended)
+		return do_run(&settings);
+	settings.values[OPT_YES] = "";
+	return do_run_guarded(&settings, fix_guard_is_harmless);
+}
+
+static const char *fix_explain_attended(const struct problem *p, const struct remedy_step *step)
+{
+	if (step->risk == REMEDY_RISK_DATA)
+		return "it can fence a node or destroy data";
+	if (step->risk == REMEDY_RISK_STOPS)
+		return "it may interrupt something that works";
+	if (p->acked_until_ms != 0)
+		return "the problem is acknowledged";
+	return step->overrules ? "it reverts what an operator may have done on purpose"
+			       : "a job is running";
+}
+
+static void fix_act(struct fixing *f, const struct problem *p, const struct remedy_step *listed)
+{
+	const uint64_t problem = fix_key(p);
+	const struct remedy_step step = fix_copy_step(f, listed);
+	struct error err;
+	if (f->is_unattended && !listed->unattended) {
+		fix_say("Not run unattended: %s", fix_explain_attended(p, listed));
+		fix_leave(f, problem, FIX_NEEDS_OPERATOR);
+		return;
+	}
+	if (!f->was_repaired && !settings_bool(f->settings, OPT_RETRY) &&
+	    !fix_guard_may_repeat(f->cluster_name, &step, &err)) {
+		fix_say("Skipped: %s; --retry runs it again", err.text);
+		return;
+	}
+	const int status = fix_run(f, &step);
+	if (status > FIX_SIGNALED) {
+		f->signal_status = status;
+	} else if (status == FIX_REFUSED) {
+		fix_leave(f, problem, f->is_unattended ? FIX_NEEDS_OPERATOR : FIX_REFUSED);
+	} else {
+		f->has_failed = f->has_failed || status == FIX_FAILED;
+		fix_await_goal(f, problem, &step, status == EXIT_SUCCESS ? SETTLE_MS : 0);
+	}
+}
+
+static bool fix_has_action(const struct problem *p)
+{
+	for (size_t i = 0; i < p->steps.count; i++) {
+		if (p->steps.items[i].kind == REMEDY_ACT)
+			return true;
+	}
+	return false;
+}
+
+/* Takes the next step of a problem. An inspection is only shown. */
+static void fix_take_turn(struct fixing *f, const struct problem *p)
+{
+	const size_t next = sequence_next(&f->sequence, p);
+	if (f->announced != fix_key(p))
+		fix_print_problem(p);
+	f->announced = fix_key(p);
+	if (next == p->steps.count) {
+		fix_say("holter has no further step for this problem");
+		fix_leave(f, fix_key(p), fix_has_action(p) ? FIX_PERSISTS : FIX_NEEDS_OPERATOR);
+		return;
+	}
+	const struct remedy_step *step = &p->steps.items[next];
+	fix_print_step(&p->steps, next);
+	sequence_take(&f->sequence, sequence_key(step), 0);
+	if (step->kind == REMEDY_ACT)
+		fix_act(f, p, step);
+	else if (step->kind == REMEDY_MANUAL)
+		fix_ask_operator(f, fix_key(p), step);
+	else if (step->kind == REMEDY_WAIT)
+		fix_wait(f, fix_key(p), step);
+}
+
+/* Prints what remains, and returns the exit status. */
+static int fix_conclude(const struct fixing *f)
+{
+	const struct problems *problems = f->now->problems;
+	enum fix_status status = FIX_HEALED;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (!fix_is_wanted(f, p))
+			continue;
+		const struct fix_left *left = fix_find_left(f, fix_root(problems, p));
+		const enum fix_status own = left == NULL ? FIX_PERSISTS : left->status;
+		status = own > status ? own : status;
+		fix_say("Not fixed: %s", p->text);
+	}
+	if (status == FIX_HEALED)
+		fix_say("%s", f->announced == 0 ? "Nothing to fix" : "Fixed");
+	return status != FIX_HEALED && f->has_failed ? FIX_FAILED : (int)status;
+}
+
+static int fix_walk(struct fixing *f)
+{
+	for (size_t turn = 0; turn < TURNS_MAX; turn++) {
+		const struct problem *p = fix_choose(f);
+		if (p == NULL)
+			break;
+		fix_take_turn(f, p);
+		if (f->signal_status != 0 || (f->now == NULL && !fix_read(f)))
+			return f->signal_status;
+	}
+	return fix_conclude(f);
+}
+
+/* Lists all steps, and previews the action that would come first. Later ones depend on its outcome. */
+static int fix_preview(struct fixing *f)
+{
+	struct remedy_step first = { .kind = REMEDY_INSPECT };
+	for (const struct problem *p; (p = fix_choose(f)) != NULL;) {
+		fix_print_problem(p);
+		for (size_t i = 0; i < p->steps.count; i++) {
+			const struct remedy_step *step = &p->steps.items[i];
+			fix_print_step(&p->steps, i);
+			if (step->kind == REMEDY_ACT && !step->unattended)
+				fix_say("  not with --yes: %s", fix_explain_attended(p, step));
+			if (first.kind == REMEDY_INSPECT && step->kind == REMEDY_ACT)
+				first = fix_copy_step(f, step);
+			else if (first.kind == REMEDY_INSPECT)
+				first.kind = step->kind;
+		}
+		fix_leave(f, fix_key(p), FIX_PERSISTS);
+	}
+	if (f->left.count == 0)
+		fix_say("Nothing to fix");
+	if (first.kind != REMEDY_ACT)
+		return EXIT_SUCCESS;
+	putchar('\n');
+	return fix_run(f, &first);
+}
+
+static bool fix_parse_name(struct fixing *f, struct error *err)
+{
+	if (f->settings->word_count == 0)
+		return true;
+	char *code = arena_strdup(f->arena, f->settings->words[0]);
+	char *colon = strchr(code, ':');
+	if (colon != NULL) {
+		*colon = '\0';
+		f->subject = colon + 1;
+	}
+	f->code = code;
+	for (enum problem_code id = PROBLEM_NONE + 1; id < PROBLEM_CODE_COUNT; id++) {
+		if (same_text(problem_code_name(id), code))
+			return true;
+	}
+	return error_set(err,
+			 "unknown problem code '%s'; holter fix --preview shows the current ones",
+			 code);
+}
+
+static bool fix_check_settings(const struct fixing *f, struct error *err)
+{
+	const struct settings *settings = f->settings;
+	const struct follow *follow = settings->clusters[0].follow;
+	if (!settings_check_one_cluster(settings, err))
+		return false;
+	if (follow != NULL)
+		return error_set(err, "refused: this host only follows the cluster; log in to %s",
+				 follow->host);
+	if (settings_bool(settings, OPT_PREVIEW))
+		return true;
+	if (settings_is_read_only(settings))
+		return error_set(err, "refused: holter is read-only; --preview shows the steps");
+	if (!f->is_unattended && !typed_answer_is_possible())
+		return error_set(err, "not confirmed: no terminal to prompt on and no --yes");
+	return true;
+}
+
+static int fix_begin(struct fixing *f)
+{
+	struct error err;
+	if (!fix_parse_name(f, &err) || !fix_check_settings(f, &err))
+		return error_tell(&err, FIX_REFUSED);
+	if (!fix_read(f))
+		return f->signal_status;
+	fix_follow_named(f);
+	return settings_bool(f->settings, OPT_PREVIEW) ? fix_preview(f) : fix_walk(f);
+}
+
+int fix_main(const struct settings *settings)
+{
+	struct fixing f = {
+		.settings = settings,
+		.arena = arena_new(),
+		.is_unattended = settings_bool(settings, OPT_FIX_YES),
+	};
+	const int status = fix_begin(&f);
+	fix_release(&f);
+	sequence_done(&f.sequence);
+	vec_done(&f.followed);
+	vec_done(&f.left);
+	arena_free(f.arena);
+	return status;
+}

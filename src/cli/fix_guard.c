@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/fix_guard.h"
+
+#include "actions/journal.h"
+#include "actions/task.h"
+#include "base/bytes.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "engine/engine.h"
+#include "model/cluster.h"
+#include "model/pacemaker.h"
+#include "model/tri.h"
+#include "placement/place.h"
+#include "remedy/step.h"
+#include "sandbox/preview.h"
+
+/* How long a failed step is not taken again. */
+#define FAILED_MS INT64_C(3600000)
+
+/* A step that was needed this often within this time only hides the fault. */
+#define REPEATS_MAX 3
+#define REPEATS_MS  INT64_C(600000)
+
+/* Whether a resource serves no client where it is: it has failed, or it is a VIP that is being moved away from a broken HAProxy. */
+static bool fix_guard_is_useless(const struct task *task, const struct simulated_action *action)
+{
+	const struct cluster *c = engine_cluster(task->options.engine);
+	for (size_t i = 0; i < c->resource_count; i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		if (r->failed == TRI_TRUE && r->node_count > 0 &&
+		    same_text(r->nodes[0], action->from) &&
+		    cluster_resource_first(c, r->id) == cluster_resource_first(c, action->resource))
+			return true;
+	}
+	for (size_t i = 0; same_text(task->plan->command->name, "move") && i < c->vip_count; i++) {
+		if (same_text(c->vips[i].id, action->resource))
+			return action->to != NULL && placement_leads_to_haproxy(c, &c->vips[i]);
+	}
+	return false;
+}
+
+static bool fix_guard_check_changes(const struct task *task, struct error *err)
+{
+	char text[256];
+	VEC_FOREACH (const struct preview_change, change, &task->preview->changes) {
+		const struct simulated_action *action = &change->action;
+		const bool promotes_in_place =
+			same_text(action->action, "promote") && same_text(action->from, action->to);
+		if (change->anyway || action->from == NULL || promotes_in_place ||
+		    same_text(action->action, "start") || fix_guard_is_useless(task, action))
+			continue;
+		return error_set(err, "%s", preview_change_text(change, text, sizeof(text)));
+	}
+	return true;
+}
+
+bool fix_guard_is_harmless(const struct task *task, struct error *err)
+{
+	const struct plan *plan = task->plan;
+	const struct preview *preview = task->preview;
+	if (!preview->ok)
+		return error_set(err, "there is no preview: %s", preview->error.text);
+	if (plan->unseen || preview->unsettled)
+		return error_set(err, "its effects cannot be predicted now");
+	if (preview->fencing.count > 0)
+		return error_set(err, "a node may be fenced");
+	if (plan->risk == RISK_DATA || preview->data_at_risk)
+		return error_set(err, "it can destroy data");
+	if (plan->warnings.count > 0)
+		return error_set(err, "%s", plan_warning(plan, 0));
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step->cuts > 0)
+			return error_set(err, "it ends open sessions");
+	}
+	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
+		if (backend->left == 0)
+			return error_set(err, "backend %s loses its last server", backend->backend);
+	}
+	return fix_guard_check_changes(task, err);
+}
+
+static bool fix_guard_check_journal(const struct journal *journal, const char *command,
+				    struct error *err)
+{
+	const int64_t now_ms = clock_wall_ms();
+	const struct journal_entry *last = NULL;
+	size_t repeats = 0;
+	VEC_FOREACH (const struct journal_entry, entry, &journal->entries) {
+		if (!same_text(entry->command, command))
+			continue;
+		last = entry;
+		repeats += now_ms - entry->id < REPEATS_MS;
+	}
+	if (last != NULL && last->state == JOURNAL_STOPPED && now_ms - last->id < FAILED_MS)
+		return error_set(err, "it failed within the last hour");
+	if (last != NULL && last->state == JOURNAL_UNDONE && now_ms - last->id < FAILED_MS)
+		return error_set(err, "it was undone within the last hour");
+	if (repeats >= REPEATS_MAX)
+		return error_set(err, "it ran %zu times within 10 minutes", repeats);
+	return true;
+}
+
+bool fix_guard_may_repeat(const char *cluster, const struct remedy_step *step, struct error *err)
+{
+	struct bytes command = { 0 };
+	struct journal journal;
+	for (size_t i = 1; i < step->words.count; i++)
+		bytes_printf(&command, "%s%s", i == 1 ? "" : " ", step->words.items[i]);
+	const bool ok = journal_read(&journal, cluster, err) &&
+			fix_guard_check_journal(&journal, command.data, err);
+	journal_done(&journal);
+	bytes_done(&command);
+	return ok;
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Completes the steps of each problem: the remedy for its root cause, and what its rule has advised. Pure.
+ *
+ * A step is unattended if it is an action that interrupts nothing that works, nobody has acknowledged its problem, and no job is
+ * running. One that overrules an operator also needs clients to be failing because of that problem. */
+
+#pragma once
+
+#include <stddef.h>
+
+struct arena;
+struct path;
+struct problem;
+struct remedy_finder;
+
+/* `problems` have their causes and severities; their steps go into `arena`. The finder lives in `scratch`. */
+struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
+					const struct path *path, struct arena *arena,
+					struct arena *scratch);
+
+/* Sets the steps of one problem, and from them its `command` and `otherwise`. */
+void remedy_find_steps(struct remedy_finder *finder, size_t problem);
