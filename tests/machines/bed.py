@@ -15,7 +15,7 @@ from declare import EXPECTED, HEALTHY, Problem, describe, read_problems
 from guests import Failure, Guest, Guests
 from image import HERE, SOURCE, call, in_root, write
 
-PROMPT = re.compile(r"To confirm, type(?:: | the name )(.+?)(?:\n|: )|\[y/N\]")
+PROMPT = re.compile(r"(?:To confirm,|then) type(?:: | the name )(.+?)(?:\n|: )|\[y/N\]")
 
 
 class Bed(Guests):

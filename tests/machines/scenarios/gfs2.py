@@ -52,5 +52,5 @@ def gfs2_blocked(bed: Bed) -> None:
     bed.expect(bed.node1, "systemctl is-active writer")
     bed.follow(bed.node1, seen, "/srv is blocked")
     bed.follow(bed.node1, seen, "UNCLEAN")
-    bed.follow(bed.node1, seen, "UNCLEAN", "otherwise_command")
+    bed.node1.run("stonith_admin --confirm node2")
     bed.node1.wait("! systemctl is-active writer", 30)
