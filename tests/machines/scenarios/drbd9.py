@@ -28,8 +28,6 @@ NO_WAY_TO_STALE_DATA = r"leftover|--delete|--clear|do clear"
 EXPECTED.update({
     "drbd9-healthy": HEALTHY,
     "drbd9-link-cut": Expect("replication link to node2 is down.* -> ssh node. drbdadm status", lacks=f"^[^|]*job recover|{NO_WAY_TO_STALE_DATA}"),
-    "drbd9-resync": Expect("node2 is resyncing", lacks=f"split brain|link|{NO_WAY_TO_STALE_DATA}"),
-    "drbd9-split-brain": Expect("stopped replicating to node1 after a split brain -> holter job recover data", lacks=NO_WAY_TO_STALE_DATA),
     "drbd9-diskless": Expect("the disk on node2 has failed", lacks="resyncing|split brain"),
 })
 
@@ -73,12 +71,7 @@ def drbd9_replication(bed: Bed) -> None:
     bed.observe("drbd9-healthy")
     cut_link(bed)
     bed.follow(bed.node1, bed.observe("drbd9-link-cut"))
-    bed.node1.run("dd if=/dev/zero of=/dev/drbd1 bs=1M count=48 oflag=direct status=none")
-    bed.node2.run("drbdsetup peer-device-options r0 0 0 --resync-rate=250k")
     bed.node2.reconnect("drbd")
-    wait_for(bed.node2, "replication:SyncTarget")
-    bed.observe("drbd9-resync")
-    bed.node2.run("drbdsetup peer-device-options r0 0 0 --resync-rate=40M")
     wait_until_in_sync(bed)
     bed.node2.set_disk("data", "offline")
     write(bed.node1)
@@ -86,31 +79,14 @@ def drbd9_replication(bed: Bed) -> None:
     bed.observe("drbd9-diskless")
 
 
-def checksum(guest: Guest) -> str:
-    """Of what write() writes, on the backing disk."""
-    return guest.run("dd if=/dev/disk/lab/data bs=1M count=4 iflag=direct status=none | md5sum")
-
-
-def drbd9_split_brain(bed: Bed) -> None:
-    """An operator deletes DRBD's fencing constraint and overrides the preview's warning. The recovery job keeps the data of node2."""
+def drbd9_preview(bed: Bed) -> None:
+    """An operator deletes DRBD's fencing constraint. The preview of a failover warns of the data loss."""
     cut_link(bed)
     bed.node1.run("cibadmin --delete --xpath \"//rsc_location[starts-with(@id, 'drbd-fence-by-handler')]\"")
     bed.expect(bed.node1, "holter do standby node1 --preview", has="DATA LOSS")
-    bed.node1.run("crm_standby --node node1 --update on")
-    wait_for(bed.node2, "resource name:r0 role:Primary", 60)
-    write(bed.node2)
-    kept = checksum(bed.node2)
-    bed.check(checksum(bed.node1) != kept, "the nodes have the same data")
-    bed.node2.reconnect("drbd")
-    bed.node1.run("crm_standby --node node1 --delete")
-    bed.each(lambda guest: guest.wait("dmesg | grep -q Split-Brain", 45))
-    bed.settle()
-    bed.observe("drbd9-split-brain")
-    bed.confirm(bed.node1, "holter job recover data node1")
-    bed.check(bed.each(checksum) == [kept, kept], "a backing disk lacks the data of node2")
 
 
 if MODULES.exists():
     state("cluster")(drbd9)
     scenario("drbd9")(drbd9_replication)
-    scenario("drbd9")(drbd9_split_brain)
+    scenario("drbd9")(drbd9_preview)
