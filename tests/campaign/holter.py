@@ -120,10 +120,14 @@ class Holter:
                 raise LabError("holter serve does not respond")
             yield
         finally:
-            for process in self.processes:
-                process.terminate()
-            while self.processes:
-                process = self.processes.pop()
-                if not wait_for(lambda: process.poll() is not None, 10, 0.05):
-                    process.kill()
-                    process.wait()
+            self.stop()
+
+    def stop(self, keep=0):
+        """Ends all processes but the first `keep`. The first one is the recorder."""
+        for process in self.processes[keep:]:
+            process.terminate()
+        while len(self.processes) > keep:
+            process = self.processes.pop()
+            if not wait_for(lambda: process.poll() is not None, 10, 0.05):
+                process.kill()
+                process.wait()

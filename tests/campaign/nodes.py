@@ -145,6 +145,11 @@ class Lab:
     def on_jump(self, *argv):
         return ["nsenter", f"--target={self.jump.pid}", "--mount", "--net", *argv]
 
+    def cpu_s(self):
+        """What the nodes, this process and its children that have ended have used so far."""
+        with open(f"{cgroup_mount()}{self.cgroup}/cpu.stat") as file:
+            return int(file.readline().split()[1]) / 1e6 + sum(os.times()[:4])
+
     def holders(self, address):
         """The nodes whose kernel has this address."""
         found = []

@@ -106,6 +106,7 @@ class Play:
         self.injector.undo()
         cleared = not self.operator.done or self.operator.follow(3, self.overrides)
         self.record["left"] = [] if cleared else self.overrides()
+        self.holter.stop(keep=1)
         return not self.case.has("last") and self.stage.reset(RESET_S)
 
     def read_history(self):

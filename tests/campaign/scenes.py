@@ -64,6 +64,10 @@ class Scene:
         """What is wrong beyond what stage.py checks in every scene."""
         return []
 
+    def is_lost(self, lab):
+        """Whether only a new lab can be healthy again."""
+        return False
+
 
 class Units(Scene):
     """The lab's cluster with real units: web is a unit and api a container behind HAProxy, and billing is a group on a file system."""
@@ -223,6 +227,11 @@ class Postgresql(Scene):
         standbys = f"{self.binaries}/psql -h /srv/pg -U postgres -Atc \"select sync_state from pg_stat_replication where state = 'streaming'\""
         states = [state for node in lab.holders(VIP) for state in lab.attempt(node, standbys, 3).stdout.split()]
         return [] if len(states) == 2 and "sync" in states else ["replication is incomplete"]
+
+    def is_lost(self, lab):
+        """The agent leaves its lock on a former primary, which must be rebuilt from a backup."""
+        return any(os.path.exists(lab.path(node, "/srv/pg/tmp/PGSQL.lock")) and not os.path.exists(lab.path(node, "/srv/pg/data/postmaster.pid"))
+                   for node in NODES)
 
 
 class Control(Scene):

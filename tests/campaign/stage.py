@@ -163,7 +163,7 @@ class Stage:
             self.lab.attempt(node, "exec systemctl kill --kill-whom=main --signal=USR2 haproxy")
 
     def settle(self, seconds):
-        return wait_for(lambda: self.tidy() and self.healthy(), seconds, 1)
+        return wait_for(lambda: self.scene.is_lost(self.lab) or (self.tidy() and self.healthy()), seconds, 0.7) and not self.scene.is_lost(self.lab)
 
     def tidy(self):
         """Takes one step to clear failures and to bring resources home. Returns whether none was left to take."""
