@@ -16,7 +16,6 @@ MOST_STEPS = 12
 MOST_ERRANDS = 2  # manual steps that find nothing to repair; without a limit, a list of all possible repairs would heal everything
 EFFECT_S = 5  # how long a step that is still listed holds up the next one, which is its fallback
 WAIT_S = 20  # the same for a step of the kind "wait"
-RECOVERY_S = 7  # how long the scene may take to improve after a step
 # Releases without `steps` do not say which commands change something. Their manual steps are only prose, and are never done.
 CHANGES = re.compile(r"""holter\ do\b(?!.*--preview) | holter\ job\ (resume|stop|recover|restart)
     | systemctl\ (start|stop|restart|reload|reset-failed|kill) | (podman|docker)\ (start|restart|unpause) | ip\ (link\ set|address\ (add|del))
@@ -72,7 +71,7 @@ class Operator:
             cleared, self.symptoms, taken = cleared | progress, current, len(self.done)
             busy = taken < MOST_STEPS and self.take_step(self.advice())
             if progress or len(self.done) > taken:
-                end = max(end, time.monotonic() + RECOVERY_S)
+                end = max(end, time.monotonic() + self.stage.scene.recovery_s)
             elif not busy and time.monotonic() > end:
                 return False
             time.sleep(0.7)

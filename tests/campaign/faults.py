@@ -38,7 +38,7 @@ class Fault:
 
 VIP = "{vip} 10.77.0.100"
 VRRP = VIP + " keepalived"
-NO_HAPROXY = " =haproxy-not-responding =vip-haproxy-down =vip-without-proxy"  # on the node with the VIP
+NO_HAPROXY = " =vip-haproxy-down =vip-without-proxy"  # on the node with the VIP
 HAPROXY = "haproxy@{front} haproxy-clone"
 FRONTEND, BACKEND = "frontend:{service}", "backend:{service}"
 ONE_VIEW = " =server-unreachable"  # servers are down from one HAProxy only

@@ -89,7 +89,8 @@ class Play:
     def patience_s(self):
         """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
         running, cold = (score.alarms(self.record[key][-1], self.record["before"]) if self.record[key] else [] for key in ("running", "cold"))
-        return max(2 * self.case.reacts_s if self.record["defects"] else 0, 10 if cold and not running else 2)
+        recovers = self.record["defects"] and self.case.reacts_s
+        return max(self.stage.scene.recovery_s if recovers else 2, 10 if cold and not running else 0)
 
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])

@@ -42,6 +42,7 @@ class Scene:
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
     start_s = 120  # at most
+    recovery_s = 7  # how long it may take to improve after a step
     lab_s, case_s = 20, 25  # about how long a start and a case take
 
     def check_host(self):
@@ -138,6 +139,7 @@ class Keepalived(Scene):
     services = (Service("web", VIP, 80, clients.http_request), Service("api", VIP, 8000, clients.http_request))
     balancers = NODES[:2]
     pacemaker = False
+    recovery_s = 5
     lab_s, case_s = 10, 18
     words = {"service": "web", "unit": "web", "vip": "public", "port": 80, "server_port": 8080, "domain": ""}
     CONFIGURATION = """global_defs {{
@@ -188,6 +190,8 @@ class Postgresql(Scene):
     services = (Service("pgsql", VIP, 5432, clients.postgresql_write, ("vip", "pgsql", "pgsql-clone"), interval=0.3),)
     balancers = ()
     promoted = 1
+    recovery_s = 18  # the agent makes a standby synchronous in its next monitor but one
+    lab_s, case_s = 35, 28
     words = {"service": "pgsql", "vip": "vip", "port": 5432}
     # Pacemaker 2.1.5 takes the word after a bare -p for its value, and so misreads the call that Debian 12's agent makes.
     CRM_ATTRIBUTE = '#!/bin/sh\n[ "$1" != -p ] || { shift; set -- -p -l reboot "$@"; }\nexec /run/crm_attribute "$@"\n'
@@ -202,7 +206,7 @@ class Postgresql(Scene):
     def files(self, node):
         database = cib.primitive("pgsql", "ocf:heartbeat:pgsql", {
             "pgctl": f"{self.binaries}/pg_ctl", "psql": f"{self.binaries}/psql", "pgdata": "/srv/pg/data", "socketdir": "/srv/pg", "tmpdir": "/srv/pg/tmp",
-            "logfile": "/srv/pg/log", "rep_mode": "sync", "node_list": " ".join(NODES), "master_ip": VIP, "xlog_check_count": 1}, 8, 30, promotable=True)
+            "logfile": "/srv/pg/log", "rep_mode": "sync", "node_list": " ".join(NODES), "master_ip": VIP, "xlog_check_count": 1}, 8, 60, promotable=True)
         constraints = ['<rsc_colocation id="vip-with-primary" rsc="vip" with-rsc="pgsql-clone" with-rsc-role="Promoted" score="INFINITY"/>',
                        '<rsc_order id="promote-then-vip" first="pgsql-clone" first-action="promote" then="vip" then-action="start" symmetrical="false"/>']
         resources = [cib.clone("pgsql-clone", database, {"promotable": "true", "notify": "true"}), cib.vip("vip", VIP)]
@@ -249,6 +253,7 @@ class Control(Scene):
     promoted = 3
     words = {"service": "keystone_public", "unit": "keystone", "vip": "ip-public", "port": 5000, "server_port": 5000, "domain": ".internalapi.localdomain"}
     start_s = 240
+    recovery_s = 12
     lab_s, case_s = 60, 40
     CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
     CACHES = ",".join(f"{address_of(node)}:11211" for node in NODES)

@@ -16,8 +16,7 @@ WINDOW_S = 3  # what clients got in this long before a verdict is what it must d
 DIAGNOSIS_S = 5
 GAP_S = 5  # failed requests that are further apart belong to different outages
 # These have the name of a thing as their subject, but do not say that it is broken. They count as a cause only by their code.
-BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "traffic-stopped", "haproxy-not-responding", "vip-haproxy-down",
-              "vip-without-proxy")
+BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "traffic-stopped", "vip-haproxy-down", "vip-without-proxy")
 # A frontend and its backend have the same name, so the beginning of the code tells them apart. Other codes may be about either.
 SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denied", "connections-denied", "probe-failed"),
          "backend": ("backend-", "server", "application-", "answers-", "queue-")}
@@ -56,10 +55,13 @@ def is_about(thing, problem, verdict):
         return thing[1:] in json.dumps([problem, [effect["subject"] for effect in effects]])
     if problem["code"] in BYSTANDERS:
         return False
+    subject = problem["subject"]
+    if problem["code"].startswith("haproxy-") and re.fullmatch(r"node\d", subject):  # the name of an instance
+        subject = f"haproxy:{subject}"
     if re.fullmatch(r"node\d", thing):
-        return problem["subject"] == thing
+        return subject == thing
     kind, name, node = re.fullmatch(r"(?:(\w+):)?([^@]+)(?:@(.+))?", thing).groups()
-    names, nodes = parts_of(problem["subject"])
+    names, nodes = parts_of(subject)
     if name not in names or (node and {node} != (nodes or {each for effect in effects for each in parts_of(effect["subject"])[1]})):
         return False
     if kind and problem["code"].startswith(SIDES["backend" if kind == "frontend" else "frontend"]):
@@ -92,10 +94,11 @@ def losses(record, moment):
     """Service: "down" or "partial", for those that were failing throughout the window before this moment."""
     found = {}
     for service in {request[0] for request in record["requests"]}:
-        ended = [(end, error) for name, _, end, error in record["requests"] if name == service and moment - WINDOW_S <= end <= moment]
-        failed = [end for end, error in ended if error]
-        if failed and failed[0] < moment - WINDOW_S / 2 < failed[-1] and not has_recovered(record, service, moment):
-            found[service] = "down" if len(failed) == len(ended) else "partial"
+        # A request that is still waiting counts, too: when refusals turn into timeouts, none ends for a while.
+        recent = [(end, error) for name, start, end, error in record["requests"] if name == service and moment - WINDOW_S <= end and start <= moment]
+        failed = [end for end, error in recent if error]
+        if failed and min(failed) < moment - WINDOW_S / 2 < max(failed) and not has_recovered(record, service, moment):
+            found[service] = "down" if all(error for end, error in recent if end <= moment) else "partial"
     return found
 
 

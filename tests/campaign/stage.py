@@ -96,7 +96,7 @@ class Stage:
             if row["status"] in ("MAINT", "DRAIN", "STOP", "PAUSED"):
                 found.append(f"{OVERRIDE}{name} is {row['status']}")
             elif row["status"] not in ("UP", "OPEN"):
-                found.append(f"{name} is {row['status']}")
+                found.append(f"{name} is not steadily up")
             elif row["type"] == "2" and row["weight"] == "0":
                 found.append(f"{OVERRIDE}{name} has weight 0")
         return found
