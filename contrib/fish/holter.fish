@@ -50,6 +50,8 @@ function __holter_complete
     else if test "$words" = config
         printf '%s\n' resources fencing nodes constraints tags properties defaults
         __holter_names RESOURCE
+    else if test "$words" = fix
+        $before[1] fix --preview --timeout=2s 2>/dev/null | string replace --filter --regex '^[a-z]+: .* \[([a-z-]+)(:.*)?]$' '$1' | sort -u
     else if test $words[1] = do
         set --local line (string match --regex "^  $words[2] .*" -- $help | string trim | string split --no-empty ' ')
         if contains -- RESOURCE... $line[1..(math (count $words) - 1)]

@@ -21,6 +21,7 @@
 #include "engine/simulation.h"
 #include "files/private_folder.h"
 #include "io/io.h"
+#include "remedy/step.h"
 
 /* `holter demo`: shows a simulated cluster. Meanwhile a separate process (cli/demo_past.c) records its last days. */
 
@@ -192,6 +193,17 @@ static bool demo_make_cluster(struct demo_simulation *simulation, struct error *
 	return true;
 }
 
+static void demo_do_manual_step(void *user, const struct remedy_step *step)
+{
+	const struct demo_simulation *simulation = user;
+	if (step->task == MANUAL_POWER_ON)
+		demo_repair(simulation->demo, STORY_NODE_LOST, step->node);
+	else if (step->task == MANUAL_REPAIR_LINK)
+		demo_repair(simulation->demo, STORY_LINK, NULL);
+	else if (step->task == MANUAL_REPAIR_DATABASE)
+		demo_repair(simulation->demo, STORY_DATABASE, NULL);
+}
+
 static bool demo_begin(void *user, qb_loop_t *loop, struct io *io, void (*news)(void *news_user),
 		       void *news_user, struct error *err)
 {
@@ -250,6 +262,7 @@ int demo_show(const struct settings *settings, demo_display display)
 		.stop = demo_stop,
 		.act = demo_run_step,
 		.can = demo_can,
+		.repair = demo_do_manual_step,
 		.mark = arena_printf(demo.arena, "DEMO seed %" PRId64,
 				     settings_number(settings, OPT_SEED)),
 		.user = &demo,

@@ -232,6 +232,7 @@ void act_update(struct console_actions *act, const struct world *world)
 				acting ? d->task->options.engine : NULL);
 	if (d != NULL)
 		task_update(d->task);
+	next_step_update(act, world);
 	if (display_simulation(act->display) == NULL && wc != NULL && wc->cluster != NULL &&
 	    world_awaited(wc) == NULL && !was_looked_into(act, wc->name))
 		offer_unfinished(act, world, wc->name);
@@ -441,6 +442,7 @@ void act_free(struct console_actions *act)
 	for (size_t i = 0; i < act->looked.count; i++)
 		free(items[i]);
 	vec_done(&act->looked);
+	sequence_done(&act->sequence);
 	vec_done(&act->others.clusters);
 	bytes_done(&act->script.text);
 	act_verbs_free(act);

@@ -43,6 +43,9 @@ bool next_step_exists(const struct console_actions *act, const struct world *wor
 const char *next_step_translate(void *user, const struct world *world,
 				const struct problem *problem, struct arena *arena);
 
-/* Runs that step, or reports why it cannot. */
+/* Forgets the steps of problems that are over. Call it for each frame. */
+void next_step_update(struct console_actions *act, const struct world *world);
+
+/* Opens the first step that has not been taken, or reports why it cannot. */
 void next_step_begin(struct console_actions *act, const struct world *world,
 		     const struct subject *selected);

@@ -53,6 +53,27 @@ struct world action_dialog_world(const struct world *world, size_t cluster)
 	return other;
 }
 
+struct step_position action_dialog_claim_step(struct console_actions *act)
+{
+	const struct step_position position = act->opening;
+	act->opening.count = 0;
+	return position;
+}
+
+void action_dialog_take_step(struct console_actions *act, const struct step_position *position)
+{
+	if (position->count > 0)
+		sequence_take(&act->sequence, position->key, clock_mono_ms());
+}
+
+const char *action_dialog_step_title(const struct step_position *position, const char *text,
+				     struct arena *arena)
+{
+	if (position->count < 2)
+		return text;
+	return arena_printf(arena, "Step %zu of %zu: %s", position->number, position->count, text);
+}
+
 enum { BUTTON_CANCEL = 0, BUTTON_GO, BUTTON_BETTER };
 
 void action_dialog_free(struct act_dialog *d)
@@ -146,6 +167,14 @@ static void action_dialog_update_stop(struct act_dialog *d)
 		d->layer->dialog.buttons[BUTTON_GO].off = !action_run_can_stop(d->task->run);
 }
 
+/* Leaves the dialog for the problem's next step. An action that has not run is skipped. */
+static void action_dialog_leave_step(void *user)
+{
+	const struct act_dialog *d = user;
+	if (d->task->stage != TASK_OVER)
+		action_dialog_take_step(d->act, &d->position);
+}
+
 /* Sets the buttons and the words to type for the current stage. */
 static void action_dialog_arrange(struct act_dialog *d)
 {
@@ -153,7 +182,12 @@ static void action_dialog_arrange(struct act_dialog *d)
 		return;
 	struct dialog *dialog = &d->layer->dialog;
 	enum risk risk = action_risk(d->task->plan, d->task->preview);
-	dialog->title = action_dialog_own_title(d);
+	const bool has_next = d->task->stage == TASK_OVER ? d->position.count > 0
+							  : d->position.number < d->position.count;
+	d->layer->next_step =
+		has_next && d->task->stage != TASK_RUNNING ? action_dialog_leave_step : NULL;
+	dialog->title = action_dialog_step_title(&d->position, action_dialog_own_title(d),
+						 d->task->plan->arena);
 	dialog->button_count = 0;
 	dialog->word_count = 0;
 	dialog->focus = 0;
@@ -175,8 +209,7 @@ static void action_dialog_arrange(struct act_dialog *d)
 		return;
 	/* Nothing has happened yet, so the title is a question. */
 	if (!d->task->plan->supposed)
-		dialog->title =
-			arena_printf(d->task->plan->arena, "%s?", action_dialog_own_title(d));
+		dialog->title = arena_printf(d->task->plan->arena, "%s?", dialog->title);
 	dialog_add_yes(dialog, d->task->plan->supposed ? "Simulate it" : "Do it", risk != RISK_LOW);
 	dialog->buttons[BUTTON_GO].off = d->task->stage != TASK_ASKING;
 	if (d->task->stage != TASK_ASKING)
@@ -281,6 +314,7 @@ static void action_dialog_on_done(void *user, const struct action_result *result
 	else if (act->undo_tried == d->task->undo_of)
 		act->undo_failed = d->task->undo_of;
 	act->undo_tried = blocked ? d->task->undo_of : 0;
+	action_dialog_take_step(act, &d->position);
 	if (result->outcome != RUN_REFUSED) {
 		action_dialog_note_left_overs(d);
 		action_dialog_keep_simulation_undo(d, result);
@@ -384,6 +418,7 @@ static struct act_dialog *action_dialog_new(struct console_actions *act, const s
 		.user = d,
 	};
 	d->act = act;
+	d->position = action_dialog_claim_step(act);
 	d->task = task_new(&options,
 			   cluster == NULL ? world->clusters[world->current].name : cluster);
 	d->forbidden = action_dialog_is_forbidden(act, world);

@@ -16,6 +16,7 @@
 #include "commands/command.h"
 #include "console/actor.h"
 #include "console/changes_by_others.h"
+#include "remedy/sequence.h"
 
 struct act_verb;
 struct arena;
@@ -46,6 +47,13 @@ struct left_over {
 	char *constraint;
 };
 
+/* Which step of a problem a dialog shows. */
+struct step_position {
+	uint64_t key; /* sequence_key() */
+	size_t number; /* from 1 */
+	size_t count; /* 0: the dialog was not opened for a step */
+};
+
 struct console_actions {
 	struct display *display;
 	struct screen *screen;
@@ -74,12 +82,16 @@ struct console_actions {
 	/* struct left_over: constraints that this session's actions left behind, each once */
 	struct vec left;
 	struct changes_by_others others; /* changes by others while a view is shown */
+	struct remedy_sequence sequence; /* the steps that were taken in the cluster of `sequence_engine` */
+	const struct engine *sequence_engine;
+	struct step_position opening; /* the step whose dialog is being opened, until that claims it */
 };
 
 /* An action. It is freed when it is neither shown nor running. */
 struct act_dialog {
 	struct console_actions *act;
 	struct task *task;
+	struct step_position position;
 	bool several; /* there are several clusters */
 	bool forbidden; /* the cluster is read-only */
 	struct bytes progress; /* a line for each message */
@@ -118,6 +130,18 @@ void action_dialog_begin_plan(struct console_actions *act, const struct world *w
 /* Shows the dialog, unless it is open. */
 void action_dialog_show(struct act_dialog *dialog);
 void action_dialog_free(struct act_dialog *dialog);
+
+/* Returns `opening`, and leaves it to the caller to report that step as taken. */
+struct step_position action_dialog_claim_step(struct console_actions *act);
+void action_dialog_take_step(struct console_actions *act, const struct step_position *position);
+
+/* "Step 2 of 3: TEXT", or only the text if there is no other step. */
+const char *action_dialog_step_title(const struct step_position *position, const char *text,
+				     struct arena *arena);
+
+/* manual_step.c: shows a step that is manual or a wait. */
+void manual_step_open(struct console_actions *act, const struct world *world,
+		      const struct problem *problem, size_t index);
 
 /* action_page.c: writes the page of an action's dialog (`user`), from the preview to the end. */
 void action_page_write(void *user, struct page *page, bool ascii);

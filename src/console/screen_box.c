@@ -5,6 +5,7 @@
 
 #include "base/attr.h"
 #include "console/screen_state.h"
+#include "ui/keymap.h"
 
 static struct chrome_key *add_key(struct chrome_key *key, enum key_code kind, const char *label)
 {
@@ -84,6 +85,18 @@ static void say_mistyped(struct screen *screen, const struct dialog_word *word)
 		screen_message(screen, "\"%s\" does not match %s", word->prompt.text, word->word);
 }
 
+static void dialog_layer_pass_key(struct screen *screen, struct dialog_layer *layer,
+				  const struct key *key)
+{
+	if (layer->next_step == NULL || key_binding(key) != BINDING_NEXT_STEP) {
+		screen_unknown_key(screen, key);
+		return;
+	}
+	layer->next_step(layer->user);
+	screen_close(screen, layer);
+	screen->named = BINDING_NEXT_STEP;
+}
+
 static void dialog_layer_key(struct screen *screen, const struct world *world, void *state,
 			     const struct key *key)
 {
@@ -93,7 +106,7 @@ static void dialog_layer_key(struct screen *screen, const struct world *world, v
 	case DIALOG_LEFT: screen_close(screen, layer); break;
 	case DIALOG_GUARDED: screen_message(screen, "type the confirmation text first"); break;
 	case DIALOG_MISTYPED: say_mistyped(screen, dialog_word(&layer->dialog)); break;
-	case DIALOG_IGNORED: screen_unknown_key(screen, key); break;
+	case DIALOG_IGNORED: dialog_layer_pass_key(screen, layer, key); break;
 	case DIALOG_STAYS: break;
 	}
 }
@@ -112,6 +125,8 @@ static size_t dialog_layer_keys(const void *state, struct chrome_key keys[static
 	if (dialog->button_count + dialog->word_count > 1)
 		end = add_key(end, KEY_TAB, "next");
 	end = add_key(end, KEY_ESCAPE, "close");
+	if (layer->next_step != NULL && dialog_word(dialog) == NULL)
+		*end++ = (struct chrome_key){ .key = binding_key(BINDING_NEXT_STEP), .label = "next step" };
 	if (page->top + (size_t)page->height < page->count)
 		end = add_key(end, KEY_PAGE_DOWN, "page down");
 	if (page->top > 0)

@@ -44,6 +44,8 @@ struct dialog_layer {
 	/* Called with the index of a button. The dialog stays. */
 	void (*pressed)(void *user, struct screen *screen, const struct world *world,
 			size_t button);
+	/* Called for the next-step key, which then closes the dialog and takes effect. NULL: the key is not the dialog's. */
+	void (*next_step)(void *user);
 	/* Called once when it goes. May be NULL. */
 	void (*closed)(void *user);
 	void *user;

@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "commands/plan.h"
 #include "demo/demo_cib.h"
 #include "demo/demo_state.h"
@@ -204,11 +205,27 @@ static void run_script(struct demo *demo, struct demo_script script)
 
 static void advance(struct demo *demo);
 
+void demo_repair(struct demo *demo, enum story_kind kind, const char *node)
+{
+	size_t index = STORY_NONE;
+	for (size_t i = 0; i < DEMO_NODES; i++) {
+		if (same_text(demo->nodes[i].name, node))
+			index = i;
+	}
+	if (story_repair(&demo->story, kind, index))
+		demo->waiting = !demo->broken;
+}
+
 /* A person's step is done, and what came of it is known. */
 static void end_order(struct demo *demo, const char *why)
 {
 	demo->working = false;
 	demo->order_over = true;
+	/* The agents set their promotion scores again as the story has it. */
+	const struct step_change *change = &demo->order->change;
+	if (why[0] == '\0' && step_change_is(change, CHANGE_NODE_ATTRIBUTE, NULL, "standby") &&
+	    !same_text(change->value, "on"))
+		demo_repair(demo, STORY_STANDBY, change->thing);
 	snprintf(demo->order_error.text, sizeof(demo->order_error.text), "%s", why);
 	demo_place_faults(demo);
 	refresh_files(demo);

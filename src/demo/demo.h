@@ -77,3 +77,6 @@ bool demo_is_acting(const struct demo *demo);
 void demo_set_load(struct demo *demo, int load);
 /* What Pacemaker says, from the end of demo_start() on; valid until the loop runs again. */
 const struct pacemaker *demo_status(const struct demo *demo);
+
+/* Ends an incident of this kind with the next tick, as if the user had repaired it. `node` may be NULL. */
+void demo_repair(struct demo *demo, enum story_kind kind, const char *node);

@@ -164,6 +164,7 @@ static void forget(struct story *story, size_t index)
 	story->open_count--;
 	memmove(&story->open[index], &story->open[index + 1],
 		(story->open_count - index) * sizeof(story->open[0]));
+	story->open[story->open_count].is_repaired = false;
 }
 
 void story_forget_failures(struct story *story, size_t node)
@@ -228,8 +229,26 @@ static void end(struct story *story, size_t index, struct story_event *event)
 	forget(story, index);
 }
 
+bool story_repair(struct story *story, enum story_kind kind, size_t node)
+{
+	for (size_t i = 0; i < story->open_count; i++) {
+		const struct story_event *event = &story->open[i].event;
+		if (event->kind == kind && (node == STORY_NONE || event->node == node)) {
+			story->open[i].is_repaired = true;
+			return true;
+		}
+	}
+	return false;
+}
+
 bool story_next(struct story *story, const struct story_world *world, struct story_event *event)
 {
+	for (size_t i = 0; i < story->open_count; i++) {
+		if (story->open[i].is_repaired) {
+			end(story, i, event);
+			return true;
+		}
+	}
 	size_t due = STORY_NONE;
 	for (size_t i = story->open_count; i-- > 0;) {
 		if (--story->open[i].left <= 0)

@@ -61,6 +61,7 @@ struct story {
 	struct {
 		struct story_event event;
 		int64_t left; /* events until it ends */
+		bool is_repaired; /* by the user: its end is the next event */
 	} open[STORY_OPEN_MAX];
 	size_t open_count;
 	size_t begun; /* incidents so far */
@@ -75,6 +76,9 @@ bool story_begin(struct story *story, const struct story_world *world, enum stor
 
 /* The next event. False where nothing can happen in this world: no instance runs, say. */
 bool story_next(struct story *story, const struct story_world *world, struct story_event *event);
+
+/* Makes the end of an open incident the next event. `node` STORY_NONE: on any. False if there is no such incident. */
+bool story_repair(struct story *story, enum story_kind kind, size_t node);
 
 /* A node that is fenced forgets what failed on it, so there is nothing left to clean up. */
 void story_forget_failures(struct story *story, size_t node);

@@ -154,13 +154,10 @@ static int8_t sequence_judge_pacemaker(const struct cluster *c, enum remedy_goal
 	return tri_of(node->pcmk->online == TRI_TRUE && node->pcmk->pending != TRI_TRUE);
 }
 
-int8_t sequence_judge_goal(const struct cluster *cluster, const struct problem *problem,
-			   enum remedy_goal goal, const char *subject)
+int8_t sequence_judge_state(const struct cluster *cluster, enum remedy_goal goal,
+			    const char *subject)
 {
-	if (problem == NULL)
-		return TRI_TRUE;
 	switch (goal) {
-	case GOAL_PROBLEM_GONE: return tri_of(problem->over);
 	case GOAL_NODE_UP: return remedy_host_responds(cluster, subject);
 	case GOAL_NODE_ONLINE:
 	case GOAL_NODE_FENCED:
@@ -168,10 +165,21 @@ int8_t sequence_judge_goal(const struct cluster *cluster, const struct problem *
 	case GOAL_SERVER_UP:
 	case GOAL_PORT_FREE: return sequence_judge_server(cluster, goal, subject);
 	case GOAL_CONFIG_VALID: return sequence_judge_config(cluster, subject);
+	case GOAL_PROBLEM_GONE:
 	case GOAL_NONE:
 	case REMEDY_GOAL_COUNT: break;
 	}
 	return TRI_UNKNOWN;
+}
+
+int8_t sequence_judge_goal(const struct cluster *cluster, const struct problem *problem,
+			   enum remedy_goal goal, const char *subject)
+{
+	if (problem == NULL)
+		return TRI_TRUE;
+	if (goal == GOAL_PROBLEM_GONE)
+		return tri_of(problem->over);
+	return sequence_judge_state(cluster, goal, subject);
 }
 
 const char *sequence_goal_text(enum remedy_goal goal, const char *subject, struct arena *arena)

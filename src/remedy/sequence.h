@@ -38,7 +38,11 @@ void sequence_restart(struct remedy_sequence *sequence, const struct problem *pr
 void sequence_expire(struct remedy_sequence *sequence, const struct problems *problems,
 		     int64_t now_ms);
 
-/* Whether a goal holds (TRI_*). `problem` is the one that had the step, or NULL if that is gone. */
+/* Whether a goal about a node, resource, server or file holds (TRI_*). */
+int8_t sequence_judge_state(const struct cluster *cluster, enum remedy_goal goal,
+			    const char *subject);
+
+/* The same for any goal. `problem` is the one that had the step, or NULL if that is gone. */
 int8_t sequence_judge_goal(const struct cluster *cluster, const struct problem *problem,
 			   enum remedy_goal goal, const char *subject);
 

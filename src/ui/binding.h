@@ -46,7 +46,8 @@ enum binding_group {
 	  "Opens the action menu for the selected row or the marked rows.") \
 	X(BINDING_NEXT_STEP, "next-step", "x", BINDING_ON_CLUSTER, "next step", "run next step", \
 	  "Runs the next step for the selected problem. A read-only command runs on the right " \
-	  "node and shows its output; a command that changes something shows a preview first.") \
+	  "node and shows its output; a command that changes something shows a preview first. " \
+	  "Press it again for the step after that.") \
 	X(BINDING_UNDO, "undo", "u", BINDING_ON_CLUSTER, "undo", "undo action", \
 	  "Previews undoing the last action, and undoes it if you confirm.") \
 	X(BINDING_WHAT_IF, "what-if", "w", BINDING_ON_CLUSTER, "what if", "what if", \

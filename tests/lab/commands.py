@@ -33,10 +33,12 @@ def ways_of_the_table(lab):
 
 # services.py has a test of each: they need nodes with a real systemd.
 IN_SERVICES = {"service-restart"}
+# tests/campaign runs these as remedies: they need load balancers with keepalived.
+IN_CAMPAIGN = {"haproxy-restart", "haproxy-reload", "keepalived-restart"}
 
 
 def every_command_of_the_table_has_a_test(lab):
-    table, tested = ways_of_the_table(lab), set(CHECKS) | IN_SERVICES
+    table, tested = ways_of_the_table(lab), set(CHECKS) | IN_SERVICES | IN_CAMPAIGN
     assert len(table) > 30, table
     assert table == tested, f"without a test: {sorted(table - tested)}; in no table: {sorted(tested - table)}"
 

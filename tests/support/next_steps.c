@@ -14,6 +14,7 @@
 #include "commands/command.h"
 #include "model/cib.h"
 #include "model/pacemaker.h"
+#include "remedy/step.h"
 #include "rules/problems.h"
 #include "support/test.h"
 
@@ -56,7 +57,7 @@ static bool next_steps_has_ticket(const struct cluster *cluster, const char *nam
 static bool next_steps_has_unit(const struct cluster *cluster, const char *name)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	bool has = text_is_choice("corosync|corosync-qdevice|pacemaker|pacemaker_remote", name);
+	bool has = text_is_choice("corosync|corosync-qdevice|pacemaker|pacemaker_remote|haproxy|keepalived", name);
 	for (size_t i = 0; i < p->resource_count; i++) {
 		const char *agent = p->resources[i].agent;
 		has = has || (agent != NULL && text_has_prefix(agent, "systemd:") &&
@@ -131,11 +132,13 @@ static void next_steps_check_change(const struct cluster *cluster, const char *l
 	plan_free(plan);
 }
 
-static void next_steps_check(const struct cluster *cluster, const char *line, struct arena *arena)
+static void next_steps_check(const struct cluster *cluster, const char *line, bool is_first,
+			     struct arena *arena)
 {
 	const char *const *words = next_steps_split(line, arena);
 	next_steps_check_words(cluster, line, words);
-	if (strcmp(words[0], "holter") == 0 && strcmp(words[1], "do") == 0)
+	/* A later step may become possible only through an earlier one. */
+	if (is_first && strcmp(words[0], "holter") == 0 && strcmp(words[1], "do") == 0)
 		next_steps_check_change(cluster, line, words + 2);
 }
 
@@ -144,10 +147,16 @@ void assert_next_steps(const struct cluster *cluster, const struct problems *pro
 	struct arena *arena = arena_new();
 	for (size_t i = 0; cluster->pacemaker != NULL && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
+		bool is_first = true;
 		if (p->command != NULL)
-			next_steps_check(cluster, p->command, arena);
-		if (p->otherwise_command != NULL)
-			next_steps_check(cluster, p->otherwise_command, arena);
+			assert_string_equal(p->command, p->steps.items[0].command);
+		for (size_t k = 0; k < p->steps.count; k++) {
+			const struct remedy_step *step = &p->steps.items[k];
+			if (step->command != NULL)
+				next_steps_check(cluster, step->command, is_first, arena);
+			is_first = is_first && step->kind == REMEDY_INSPECT;
+			assert_true(!step->unattended || step->risk == REMEDY_RISK_LOW);
+		}
 	}
 	arena_free(arena);
 }

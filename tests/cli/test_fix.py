@@ -1,0 +1,119 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""holter fix, against tools and a HAProxy that are not there: which steps it takes, and where it stops."""
+
+import json
+import subprocess
+
+from cli_case import HOLTER, main
+from do_case import MOVE, TOOL, Do
+
+FAILURE = ('<failures><failure op_key="vip_monitor_10000" node="n1" exitstatus="not running" exitcode="7" call="9" exitreason="" '
+           'status="complete" last-rc-change="NOW" queued="0" exec="1" interval="10000" task="monitor"/></failures>')
+CLEANUP = TOOL + r"""
+[ "$1" = --cleanup ] || exit 0
+[ ! -e "$LAB/fails" ] || { echo 'crm_resource: Error performing operation' >&2; exit 1; }
+rm "$LAB/failure"
+"""
+
+
+class Fix(Do):
+    subcommand = "fix"
+
+    def command(self, *words):
+        return [HOLTER, self.subcommand, *super().command(*words)[2:]]
+
+    def fix(self, status, *words):
+        result = self.do(*words)
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return result.stdout + result.stderr
+
+    def fail_monitor(self):
+        self.put("failure", FAILURE)
+        self.put("actions", "")
+        self.put("bin/crm_resource", CLEANUP, 0o755)
+
+    def cleanups(self):
+        return [line for line in self.acts() if "--cleanup" in line]
+
+    def test_a_healthy_cluster_needs_nothing(self):
+        self.assertIn("Nothing to fix", self.fix(0, "--yes"))
+        self.assertEqual((self.acts(), self.balancer.lines), ([], []))
+
+    def test_it_does_nothing_unasked(self):
+        self.fail_monitor()
+        self.refused("no terminal to prompt on and no --yes")
+        self.refused("read-only", "--yes", "--read-only")
+        self.refused("unknown problem code 'stadnby'", "stadnby", "--yes")
+        self.assertIn("Step 2 of 2: clean up vip on n1", self.fix(0, "--preview", "--read-only"))
+        self.assertEqual(self.acts(), [])
+
+    def test_a_harmless_step_is_taken(self):
+        self.fail_monitor()
+        self.assertIn("Fixed", self.fix(0, "--yes"))
+        self.assertEqual(len(self.cleanups()), 1)
+
+    def test_only_the_named_problem_is_fixed(self):
+        self.fail_monitor()
+        self.assertIn("Nothing to fix", self.fix(0, "node-standby:n1", "--yes"))
+        self.assertEqual(self.acts(), [])
+
+    def test_a_failed_step_is_not_repeated(self):
+        self.fail_monitor()
+        self.put("fails")
+        self.fix(2, "--yes")
+        self.assertIn("it failed within the last hour", self.fix(3, "--yes"))
+        self.assertEqual(len(self.cleanups()), 1)
+        self.fix(2, "--yes", "--retry")
+        self.assertEqual(len(self.cleanups()), 2)
+
+    def test_a_step_that_would_move_a_working_resource_is_left(self):
+        self.fail_monitor()
+        self.put("actions", MOVE)
+        self.assertIn("not run unattended: vip moves from n1 to n2", self.fix(4, "--yes"))
+        self.assertEqual(self.acts(), [])
+
+    def test_maintenance_stays_while_clients_are_served(self):
+        self.put("standby")
+        self.assertIn("may have done on purpose", self.fix(4, "--yes"))
+        self.assertEqual(self.acts(), [])
+
+    def test_servers_are_put_back_if_clients_fail(self):
+        self.balancer.state = "MAINT"
+        self.fix(0, "--yes")
+        self.assertEqual(self.balancer.lines, ["set server app/n1 state ready"])
+
+    def test_an_acknowledged_problem_is_left(self):
+        self.fail_monitor()
+        self.subcommand = "ack"
+        self.fix(0, "failed-action-old:vip@n1", "--for=1h")
+        self.subcommand = "fix"
+        self.assertIn("the problem is acknowledged", self.fix(4, "--yes"))
+        self.assertEqual(self.acts(), [])
+
+    def test_it_never_fences_unattended(self):
+        self.put("unclean")
+        self.fix(4, "--yes", "--wait=1s")
+        self.assertEqual([line for line in self.acts() if line.startswith("stonith_admin")], [])
+
+    def test_it_asks_on_a_terminal(self):
+        self.fail_monitor()
+        status, shown = self.talk([], ("[y/N] ", "n", None))
+        self.assertEqual((status, self.cleanups()), (1, []), shown)
+        status, shown = self.talk([], ("[y/N] ", "y", None))
+        self.assertEqual((status, len(self.cleanups())), (0, 1), shown)
+
+    def test_steps_are_in_the_snapshot(self):
+        self.put("standby")
+        self.subcommand = "snapshot"
+        done = subprocess.run(self.command("--format=json"), capture_output=True, env=self.environment, timeout=60, check=False)
+        problem = next(p for p in json.loads(done.stdout)["clusters"][0]["problems"] if p["code"] == "node-standby")
+        self.assertEqual(problem["steps"], [{
+            "kind": "act", "text": "take n1 out of standby", "node": "n1", "command": problem["command"],
+            "arguments": ["do", "unstandby", "n1"], "task": None, "subject": None, "risk": "low", "confirm": "n1",
+            "unattended": False, "expect": {"kind": "problem-gone", "subject": None}}])
+
+
+if __name__ == "__main__":
+    main()
