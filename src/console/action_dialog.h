@@ -82,9 +82,11 @@ struct console_actions {
 	/* struct left_over: constraints that this session's actions left behind, each once */
 	struct vec left;
 	struct changes_by_others others; /* changes by others while a view is shown */
-	struct remedy_sequence sequence; /* the steps that were taken in the cluster of `sequence_engine` */
+	struct remedy_sequence
+		sequence; /* the steps that were taken in the cluster of `sequence_engine` */
 	const struct engine *sequence_engine;
-	struct step_position opening; /* the step whose dialog is being opened, until that claims it */
+	struct step_position
+		opening; /* the step whose dialog is being opened, until that claims it */
 };
 
 /* An action. It is freed when it is neither shown nor running. */

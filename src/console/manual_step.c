@@ -50,7 +50,8 @@ static void manual_step_write(void *user, struct page *page, UNUSED bool ascii)
 		const enum role role = is_current ? ROLE_STRONG : ROLE_DIM;
 		char number[32];
 		snprintf(number, sizeof(number), "%s %zu.", is_current ? ">" : " ", i + 1);
-		page_pair(page, role, 0, number, role, 6, text_clean(step->text, clean, sizeof(clean)));
+		page_pair(page, role, 0, number, role, 6,
+			  text_clean(step->text, clean, sizeof(clean)));
 		if (is_current && step->command != NULL)
 			page_add(page, ROLE_COMMAND, 6, step->command);
 	}

@@ -182,7 +182,8 @@ static bool next_step_input(const struct remedy_step *step, struct command_input
 	if (step->kind != REMEDY_ACT || !same_text(words->items[0], "do"))
 		return false;
 	const struct command *command = command_find(words->items[1], &err);
-	return command != NULL && command_read(command, words->items + 2, words->count - 2, input, &err);
+	return command != NULL &&
+	       command_read(command, words->items + 2, words->count - 2, input, &err);
 }
 
 const char *next_step_translate(void *user, const struct world *world,
@@ -253,7 +254,8 @@ static bool next_step_open(struct console_actions *act, const struct world *worl
 		return next_step_run_holter(act, world, words->items + 1, words->count - 1, err);
 	struct arena *arena = arena_new();
 	const bool ok = next_step_run_tool(
-		act, world, step, action_dialog_step_title(&act->opening, step->command, arena), err);
+		act, world, step, action_dialog_step_title(&act->opening, step->command, arena),
+		err);
 	arena_free(arena);
 	return ok;
 }
@@ -262,8 +264,8 @@ static bool next_step_open(struct console_actions *act, const struct world *worl
 static bool next_step_try(struct console_actions *act, const struct world *world,
 			  const struct problem *problem, size_t index, struct error *err)
 {
-	act->opening = (struct step_position){ sequence_key(&problem->steps.items[index]), index + 1,
-					       problem->steps.count };
+	act->opening = (struct step_position){ sequence_key(&problem->steps.items[index]),
+					       index + 1, problem->steps.count };
 	const struct step_position position = act->opening;
 	const bool ok = next_step_open(act, world, problem, index, err);
 	if (!ok || act->opening.count > 0)

@@ -126,7 +126,8 @@ static size_t dialog_layer_keys(const void *state, struct chrome_key keys[static
 		end = add_key(end, KEY_TAB, "next");
 	end = add_key(end, KEY_ESCAPE, "close");
 	if (layer->next_step != NULL && dialog_word(dialog) == NULL)
-		*end++ = (struct chrome_key){ .key = binding_key(BINDING_NEXT_STEP), .label = "next step" };
+		*end++ = (struct chrome_key){ .key = binding_key(BINDING_NEXT_STEP),
+					      .label = "next step" };
 	if (page->top + (size_t)page->height < page->count)
 		end = add_key(end, KEY_PAGE_DOWN, "page down");
 	if (page->top > 0)

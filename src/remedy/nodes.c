@@ -58,10 +58,22 @@ static bool nodes_has_fencing_failed(const struct pacemaker *pacemaker, const ch
 	return false;
 }
 
+/* Whether the configuration of each fence device is known. */
+static bool nodes_knows_devices(const struct cluster *c)
+{
+	for (size_t i = 0; i < c->fencing_count; i++) {
+		if (c->resources[c->fencing[i]].cib == NULL)
+			return false;
+	}
+	return c->cib != NULL;
+}
+
 /* Enables the disabled fence devices of a node that has no usable one. */
 static bool nodes_put_device_start(struct remedy_finder *f, const char *node)
 {
 	const struct cluster *c = f->cluster;
+	if (!nodes_knows_devices(c))
+		return false;
 	const struct fencing fencing = fencing_find(c, c->cib, f->scratch);
 	const struct fencing_cover cover = fencing_cover(&fencing, node);
 	const size_t device = cluster_resource_first(c, cover.device);
@@ -236,7 +248,7 @@ void remedy_for_unfenceable_node(struct remedy_finder *f)
 	if (f->problem->cause != PROBLEM_NO_CAUSE || remedy_advises_change(f))
 		return;
 	remedy_put_advice(f);
-	if (node != NULL && f->cluster->cib != NULL)
+	if (node != NULL && nodes_knows_devices(f->cluster))
 		nodes_put_host_list(f, node);
 	remedy_ask(f, MANUAL_REPAIR_FENCING, node, NULL,
 		   remedy_text(f, "configure or repair a fence device for %s",

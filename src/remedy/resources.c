@@ -128,7 +128,7 @@ static bool resources_is_application(const struct cluster *c, size_t resource)
 static void resources_put_ban_removal(struct remedy_finder *f, size_t resource)
 {
 	const struct cluster *c = f->cluster;
-	if (resources_is_application(c, resource))
+	if (c->cib == NULL || resources_is_application(c, resource))
 		return;
 	for (size_t n = 0; n < c->node_count; n++) {
 		const struct pcmk_ban *ban = placement_ban(c, resource, c->nodes[n].name, false);
@@ -220,6 +220,16 @@ bool remedy_put_maintenance_end(struct remedy_finder *f, size_t resource)
 	return true;
 }
 
+static bool resources_runs_only_on(const struct cluster *c, size_t top, const char *node)
+{
+	for (size_t i = top; i < pcmk_subtree_end(c->pacemaker, top); i++) {
+		const struct pcmk_resource *r = c->resources[i].pcmk;
+		if (pcmk_is_leaf(r) && r->node_count > 0 && !pcmk_is_on(r, node))
+			return false;
+	}
+	return true;
+}
+
 void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk risk)
 {
 	const struct cluster *c = f->cluster;
@@ -228,9 +238,12 @@ void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk
 		if (vip->node != node || vip->resource == CLUSTER_NONE ||
 		    !placement_leads_to_haproxy(c, vip))
 			continue;
-		const struct pcmk_resource *r = c->resources[vip->resource].pcmk;
-		while (r->parent >= 0)
-			r = c->resources[r->parent].pcmk;
+		size_t top = vip->resource;
+		while (c->resources[top].pcmk->parent >= 0)
+			top = (size_t)c->resources[top].pcmk->parent;
+		if (!resources_runs_only_on(c, top, c->nodes[node].name))
+			continue;
+		const struct pcmk_resource *r = c->resources[top].pcmk;
 		struct remedy_step *step = remedy_do(f, "move", r->id);
 		step->text = remedy_text(f, "move %s away from %s", r->id, c->nodes[node].name);
 		step->risk = risk;

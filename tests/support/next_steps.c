@@ -57,7 +57,8 @@ static bool next_steps_has_ticket(const struct cluster *cluster, const char *nam
 static bool next_steps_has_unit(const struct cluster *cluster, const char *name)
 {
 	const struct pacemaker *p = cluster->pacemaker;
-	bool has = text_is_choice("corosync|corosync-qdevice|pacemaker|pacemaker_remote|haproxy|keepalived", name);
+	bool has = text_is_choice(
+		"corosync|corosync-qdevice|pacemaker|pacemaker_remote|haproxy|keepalived", name);
 	for (size_t i = 0; i < p->resource_count; i++) {
 		const char *agent = p->resources[i].agent;
 		has = has || (agent != NULL && text_has_prefix(agent, "systemd:") &&
