@@ -254,7 +254,7 @@ static const struct command commands[] = {
 	},
 	{
 		.name = "haproxy-reload",
-		.letters = "l",
+		.letters = "b",
 		.help = "Reload HAProxy on a node, if its configuration is valid",
 		.arguments = { { .kind = ARGUMENT_NODE } },
 		.risk = RISK_LOW,

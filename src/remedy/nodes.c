@@ -123,11 +123,18 @@ static bool nodes_has_obstacle(const struct remedy_finder *f)
 	return remedy_advises_change(f) && !f->problem->starts_pacemaker && !nodes_is_start(first);
 }
 
+static bool nodes_is_being_fenced(const struct cluster *c, const char *node)
+{
+	const struct pcmk_fencing *pending =
+		c->pacemaker == NULL ? NULL : pcmk_fencing_of(c->pacemaker, node, PCMK_FENCING_PENDING);
+	return pending != NULL && !pacemaker_is_unfencing(pending);
+}
+
 void remedy_for_offline_node(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct cluster_node *node = nodes_find_member(f, p->about.name);
-	if (node == NULL || p->cause != PROBLEM_NO_CAUSE)
+	if (node == NULL || p->cause != PROBLEM_NO_CAUSE || nodes_is_being_fenced(f->cluster, node->name))
 		return;
 	const int8_t responds = remedy_host_responds(f->cluster, node->name);
 	if (nodes_has_obstacle(f)) {

@@ -185,7 +185,7 @@ static void a_down_server_is_explained_by_its_unit_or_container(UNUSED void **st
 		{ "10.0.0.2:9292",
 		  "server api/ctl2 is down in HAProxy: unit glance-api on ctl2 (guessed from its "
 		  "name) was stopped 16m ago",
-		  "nc -zv 10.0.0.2 9292", false },
+		  "holter do service-restart api/ctl2", false },
 		{ "10.0.0.2:5000",
 		  "server api/ctl2 is down in HAProxy: unit apache2 on ctl2 is running but failing "
 		  "its "
