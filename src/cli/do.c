@@ -19,6 +19,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/do_words.h"
+#include "cli/fix_guard.h"
 #include "cli/json.h"
 #include "cli/typed_answer.h"
 #include "commands/command.h"
@@ -61,7 +62,7 @@ struct doing {
 	int64_t read_since_ms; /* monotonic: readings that began earlier are ignored */
 	struct task *task; /* NULL: the cluster has not been read yet */
 
-	do_guard_fn guard; /* or NULL */
+	const struct remedy_step *unattended; /* the step that `holter fix --yes` takes, or NULL */
 	bool skips; /* an undo passes over a later action */
 
 	struct typed_answer answer;
@@ -232,7 +233,7 @@ static void do_check_yes(struct doing *d)
 		typed = typed || strcmp(d->settings->words[i], yes) == 0;
 	bool named = strcmp(yes, target) == 0 || (typed && lookup_is_meant(yes, target));
 	struct error err;
-	if (d->guard != NULL && !d->guard(d->task, &err))
+	if (d->unattended != NULL && !fix_guard_is_harmless(d->task, d->unattended, &err))
 		do_refuse(d, "not run unattended: %s", err.text);
 	else if (yes[0] != '\0' && !named)
 		do_refuse(d, "not confirmed: --yes specifies %s, but the target is %s", yes,
@@ -520,12 +521,13 @@ static void do_run_loop(struct doing *d, bool read_only)
 	folder_free(folder);
 }
 
-static int do_main(const struct settings *settings, bool undoes, do_guard_fn guard)
+static int do_main(const struct settings *settings, bool undoes,
+		   const struct remedy_step *unattended)
 {
 	struct doing d = {
 		.settings = settings,
 		.arena = arena_new(),
-		.guard = guard,
+		.unattended = unattended,
 		.began_ms = clock_mono_ms(),
 	};
 	struct error err;
@@ -553,9 +555,9 @@ int do_run(const struct settings *settings)
 	return do_main(settings, false, NULL);
 }
 
-int do_run_guarded(const struct settings *settings, do_guard_fn guard)
+int do_run_unattended(const struct settings *settings, const struct remedy_step *step)
 {
-	return do_main(settings, false, guard);
+	return do_main(settings, false, step);
 }
 
 int do_undo(const struct settings *settings)

@@ -7,18 +7,16 @@
 
 #include <stdbool.h>
 
-struct error;
+struct remedy_step;
 struct settings;
-struct task;
 
 /* holter do COMMAND [ARG]...: reads the cluster, then plans, previews, confirms, runs and verifies one operator command. Exit
  * status: 0 done and verified, or previewed; 1 wrong usage, or refused; 2 the tool failed; 3 done, but with another outcome
  * than expected; 128 + the signal that ended it. */
 int do_run(const struct settings *settings);
 
-/* The same, but --yes applies only if `guard` accepts the previewed task. */
-typedef bool (*do_guard_fn)(const struct task *task, struct error *err);
-int do_run_guarded(const struct settings *settings, do_guard_fn guard);
+/* The same for a step of a remedy, to which --yes applies only if its preview is harmless (cli/fix_guard.h). */
+int do_run_unattended(const struct settings *settings, const struct remedy_step *step);
 
 /* Prints the commands, for --help. */
 void do_help(void);

@@ -27,6 +27,7 @@
 #include "model/tri.h"
 #include "remedy/sequence.h"
 #include "remedy/step.h"
+#include "stored/state.h"
 
 enum fix_status {
 	FIX_HEALED = 0,
@@ -39,6 +40,9 @@ enum fix_status {
 
 /* Health checks and monitors take this long to notice a repair. */
 #define SETTLE_MS INT64_C(10000)
+
+/* How long an unattended run waits for another one. */
+#define TURN_MS INT64_C(900000)
 
 /* Ends a run in which new problems keep appearing. */
 #define TURNS_MAX 100
@@ -53,6 +57,7 @@ struct fixing {
 	const struct settings *settings;
 	struct arena *arena;
 	bool is_unattended;
+	int lock; /* held by an unattended run; else -1 */
 
 	/* The problem that was named, or NULL for all. */
 	const char *code;
@@ -250,6 +255,7 @@ static struct remedy_step fix_copy_step(struct fixing *f, const struct remedy_st
 	struct remedy_step copy =
 		remedy_act(f->arena, step->risk, arena_strdup(f->arena, step->text),
 			   step->words.items, step->words.count);
+	copy.overrules = step->overrules;
 	copy.goal = step->goal;
 	copy.goal_subject = arena_strdup(f->arena, step->goal_subject);
 	return copy;
@@ -317,7 +323,7 @@ static int fix_run(struct fixing *f, const struct remedy_step *step)
 	if (!f->is_unattended)
 		return do_run(&settings);
 	settings.values[OPT_YES] = "";
-	return do_run_guarded(&settings, fix_guard_is_harmless);
+	return do_run_unattended(&settings, step);
 }
 
 static const char *fix_explain_attended(const struct problem *p, const struct remedy_step *step)
@@ -486,10 +492,22 @@ static bool fix_check_settings(const struct fixing *f, struct error *err)
 	return true;
 }
 
+/* on-problem starts a run for each problem at once. They take turns, so that each sees what the others have done. */
+static bool fix_await_turn(struct fixing *f, struct error *err)
+{
+	const char *cluster = text_or(f->settings->clusters[0].name, "");
+	const char *path = state_path("fixing-", cluster, f->arena, err);
+	f->lock = path == NULL ? -1 : state_lock_within(path, TURN_MS, err);
+	return f->lock != -1;
+}
+
 static int fix_begin(struct fixing *f)
 {
 	struct error err;
 	if (!fix_parse_name(f, &err) || !fix_check_settings(f, &err))
+		return error_tell(&err, FIX_REFUSED);
+	if (f->is_unattended && !settings_bool(f->settings, OPT_PREVIEW) &&
+	    !fix_await_turn(f, &err))
 		return error_tell(&err, FIX_REFUSED);
 	if (!fix_read(f))
 		return f->signal_status;
@@ -502,10 +520,13 @@ int fix_main(const struct settings *settings)
 	struct fixing f = {
 		.settings = settings,
 		.arena = arena_new(),
+		.lock = -1,
 		.is_unattended = settings_bool(settings, OPT_FIX_YES),
 	};
 	const int status = fix_begin(&f);
 	fix_release(&f);
+	if (f.lock != -1)
+		close(f.lock);
 	sequence_done(&f.sequence);
 	vec_done(&f.followed);
 	vec_done(&f.left);

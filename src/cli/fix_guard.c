@@ -3,6 +3,8 @@
 
 #include "cli/fix_guard.h"
 
+#include <string.h>
+
 #include "actions/journal.h"
 #include "actions/task.h"
 #include "base/bytes.h"
@@ -42,25 +44,54 @@ static bool fix_guard_is_useless(const struct task *task, const struct simulated
 	return false;
 }
 
-static bool fix_guard_check_changes(const struct task *task, struct error *err)
+/* Whether a resource is a database or storage, which an operator may have stopped to upgrade, check or restore it. */
+static bool fix_guard_holds_data(const struct cluster *c, const char *id)
+{
+	static const char *const agents[] = { "filesystem", "lvm",    "drbd",         "raid",
+					      "zfs",        "sql",    "maria",        "galera",
+					      "postgres",   "oracle", "db2",          "sap",
+					      "redis",      "mongo",  "virtualdomain" };
+	const size_t resource = cluster_resource_first(c, id);
+	const char *agent = resource == CLUSTER_NONE ? NULL : c->resources[resource].pcmk->agent;
+	for (size_t i = 0; agent != NULL && i < ARRAY_SIZE(agents); i++) {
+		if (strcasestr(agent, agents[i]) != NULL)
+			return true;
+	}
+	return agent == NULL;
+}
+
+static bool fix_guard_allows_change(const struct task *task, const struct remedy_step *step,
+				    const struct simulated_action *action)
+{
+	if (same_text(action->action, "promote") || same_text(action->next_role, "Promoted") ||
+	    same_text(action->next_role, "Master"))
+		return false;
+	if (!same_text(action->action, "start"))
+		return fix_guard_is_useless(task, action);
+	return !step->overrules ||
+	       !fix_guard_holds_data(engine_cluster(task->options.engine), action->resource);
+}
+
+static bool fix_guard_check_changes(const struct task *task, const struct remedy_step *step,
+				    struct error *err)
 {
 	char text[256];
 	VEC_FOREACH (const struct preview_change, change, &task->preview->changes) {
-		const struct simulated_action *action = &change->action;
-		const bool promotes_in_place =
-			same_text(action->action, "promote") && same_text(action->from, action->to);
-		if (change->anyway || action->from == NULL || promotes_in_place ||
-		    same_text(action->action, "start") || fix_guard_is_useless(task, action))
-			continue;
-		return error_set(err, "%s", preview_change_text(change, text, sizeof(text)));
+		if (!change->anyway && !fix_guard_allows_change(task, step, &change->action))
+			return error_set(err, "%s",
+					 preview_change_text(change, text, sizeof(text)));
 	}
 	return true;
 }
 
-bool fix_guard_is_harmless(const struct task *task, struct error *err)
+bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *step,
+			   struct error *err)
 {
 	const struct plan *plan = task->plan;
 	const struct preview *preview = task->preview;
+	/* Somebody else may have repaired it while this action waited for the lock. */
+	if (task->differs)
+		return error_set(err, "the cluster has changed since the preview");
 	if (!preview->ok)
 		return error_set(err, "there is no preview: %s", preview->error.text);
 	if (plan->unseen || preview->unsettled)
@@ -71,15 +102,17 @@ bool fix_guard_is_harmless(const struct task *task, struct error *err)
 		return error_set(err, "it can destroy data");
 	if (plan->warnings.count > 0)
 		return error_set(err, "%s", plan_warning(plan, 0));
-	VEC_FOREACH (const struct step, step, &plan->steps) {
-		if (step->cuts > 0)
+	VEC_FOREACH (const struct step, planned, &plan->steps) {
+		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");
+		if (planned->idles != NULL && step->goal == GOAL_SERVER_UP)
+			return error_set(err, "%s is up", planned->idles);
 	}
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {
 		if (backend->left == 0)
 			return error_set(err, "backend %s loses its last server", backend->backend);
 	}
-	return fix_guard_check_changes(task, err);
+	return fix_guard_check_changes(task, step, err);
 }
 
 static bool fix_guard_check_journal(const struct journal *journal, const char *command,

@@ -123,12 +123,22 @@ static bool find_fails_clients(const struct problem *p)
 	       (p->kind == PROBLEM_LOSS || p->service != NULL);
 }
 
+/* Whether a node that starts behind a broken link cannot fence the others, since it has no quorum there. */
+static bool find_is_start_safe(const struct cluster *c)
+{
+	const char *policy = c->pacemaker == NULL ? NULL : c->pacemaker->summary.no_quorum_policy;
+	return c->corosync != NULL && c->corosync->expected_votes > 2 && policy != NULL &&
+	       !same_text(policy, "ignore");
+}
+
 static void find_assess_act(struct remedy_finder *f, const struct problem *root,
 			    struct remedy_step *step)
 {
 	const struct problem *p = f->problem;
 	if (step->risk < REMEDY_RISK_STOPS &&
 	    (find_is_uncertain(p->id) || find_is_uncertain(root->id)))
+		step->risk = REMEDY_RISK_STOPS;
+	if (step->goal == GOAL_NODE_ONLINE && !find_is_start_safe(f->cluster))
 		step->risk = REMEDY_RISK_STOPS;
 	/* Whatever lets Pacemaker go on may let it fence the node. */
 	if (root->id == PROBLEM_NODE_UNCLEAN && step->goal != GOAL_SERVER_UP)

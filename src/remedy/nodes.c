@@ -126,7 +126,8 @@ static bool nodes_has_obstacle(const struct remedy_finder *f)
 static bool nodes_is_being_fenced(const struct cluster *c, const char *node)
 {
 	const struct pcmk_fencing *pending =
-		c->pacemaker == NULL ? NULL : pcmk_fencing_of(c->pacemaker, node, PCMK_FENCING_PENDING);
+		c->pacemaker == NULL ? NULL
+				     : pcmk_fencing_of(c->pacemaker, node, PCMK_FENCING_PENDING);
 	return pending != NULL && !pacemaker_is_unfencing(pending);
 }
 
@@ -134,7 +135,8 @@ void remedy_for_offline_node(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct cluster_node *node = nodes_find_member(f, p->about.name);
-	if (node == NULL || p->cause != PROBLEM_NO_CAUSE || nodes_is_being_fenced(f->cluster, node->name))
+	if (node == NULL || p->cause != PROBLEM_NO_CAUSE ||
+	    nodes_is_being_fenced(f->cluster, node->name))
 		return;
 	const int8_t responds = remedy_host_responds(f->cluster, node->name);
 	if (nodes_has_obstacle(f)) {
@@ -145,7 +147,8 @@ void remedy_for_offline_node(struct remedy_finder *f)
 		return;
 	}
 	/* Servers without a health check are taken out of rotation first. */
-	if (p->starts_pacemaker && (responds != TRI_FALSE || !nodes_is_start(f->advice.items)))
+	if (p->starts_pacemaker && f->advice.count > 0 &&
+	    (responds != TRI_FALSE || !nodes_is_start(f->advice.items)))
 		remedy_put(f, f->advice.items[0]);
 	else if (responds == TRI_UNKNOWN)
 		remedy_put_inspections(f);
@@ -187,7 +190,7 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	remedy_set_goal(remedy_ask(f, MANUAL_REPAIR_LINK, NULL, NULL,
 				   "repair the network between the nodes"),
 			GOAL_PROBLEM_GONE, NULL);
-	/* A node that starts on the other side of a partition may fence this one. */
+	/* A node that starts on the other side of a partition may get quorum there. */
 	for (size_t i = 0; i < count; i++)
 		remedy_do(f, "pacemaker-start", unseen[i])->risk = REMEDY_RISK_STOPS;
 	if (remedy_advises_change(f))

@@ -42,10 +42,23 @@ static bool resources_has_failed_stop(const struct cluster *c, const char *resou
 	return false;
 }
 
+static bool resources_is_application(const struct cluster *c, size_t resource)
+{
+	for (size_t i = 0; resource != CLUSTER_NONE && i < c->application_count; i++) {
+		if (c->applications[i].unit == pcmk_unit(c->pacemaker, resource))
+			return true;
+	}
+	return false;
+}
+
 static void resources_put_retry(struct remedy_finder *f, const struct remedy_step *retry)
 {
+	const struct cluster *c = f->cluster;
+	const char *resource = retry->words.items[2];
 	struct remedy_step *step = remedy_put(f, *retry);
-	if (resources_has_failed_stop(f->cluster, retry->words.items[2]))
+	/* A former primary that starts again may have diverged from the new one. */
+	if (resources_has_failed_stop(c, resource) ||
+	    resources_is_application(c, cluster_resource_first(c, resource)))
 		step->risk = REMEDY_RISK_STOPS;
 }
 
@@ -113,15 +126,6 @@ void remedy_for_old_failure(struct remedy_finder *f)
 		remedy_put(f, *retry);
 	else if (p->id == PROBLEM_FAIL_COUNT_NEAR)
 		remedy_do(f, "cleanup", p->about.name, p->about.node);
-}
-
-static bool resources_is_application(const struct cluster *c, size_t resource)
-{
-	for (size_t i = 0; i < c->application_count; i++) {
-		if (c->applications[i].unit == pcmk_unit(c->pacemaker, resource))
-			return true;
-	}
-	return false;
 }
 
 /* Clears all bans that moves have left on a resource. A ban may be all that keeps a stale replica from being promoted. */

@@ -36,9 +36,13 @@ uint64_t sequence_key(const struct remedy_step *step)
 	uint64_t key = hash_mix(step->kind, step->task);
 	for (size_t i = 0; i < step->words.count; i++)
 		key = hash_text(key, step->words.items[i]);
-	if (step->kind != REMEDY_ACT)
-		key = hash_text(hash_text(key, text_or(step->node, "")), step->text);
-	return key;
+	if (step->kind == REMEDY_ACT)
+		return key;
+	/* A text may have a number that changes, so it counts only if the step has nothing else. */
+	const char *subject = text_or(text_or(step->subject, step->goal_subject), step->command);
+	if (subject == NULL && step->task == MANUAL_OTHER)
+		subject = step->text;
+	return hash_text(hash_text(key, text_or(step->node, "")), text_or(subject, ""));
 }
 
 static struct taken_step *sequence_find(const struct remedy_sequence *sequence, uint64_t key)
@@ -64,9 +68,10 @@ void sequence_take(struct remedy_sequence *sequence, uint64_t key, int64_t now_m
 /* How often a step has occurred up to and including this index. */
 static size_t sequence_count_occurrences(const struct remedy *steps, size_t index)
 {
+	const uint64_t key = sequence_key(&steps->items[index]);
 	size_t count = 0;
 	for (size_t i = 0; i <= index; i++)
-		count += remedy_is_same(&steps->items[i], &steps->items[index]);
+		count += sequence_key(&steps->items[i]) == key;
 	return count;
 }
 

@@ -83,7 +83,8 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 		is_stopped || services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
-	if (server->is_serving ||
+	/* A database may have been stopped for an upgrade or a restore. */
+	if (server->is_serving || (is_stopped && server->is_database) ||
 	    (!service_is_down(unit) &&
 	     (unit->found == SERVICE_GUESSED || unit->shares.count + unit->stops.count > 0)))
 		step->risk = REMEDY_RISK_STOPS;
@@ -173,12 +174,11 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 	}
 	if (server->node == NULL || !services_is_unreached(row))
 		return false;
-	if (remedy_host_responds(f->cluster, server->node) == TRI_TRUE) {
-		services_put_network_checks(f, server->name, server->node);
-		return true;
-	}
 	remedy_put_inspections(f);
-	remedy_put_silent_host(f, server->node);
+	if (remedy_host_responds(f->cluster, server->node) == TRI_TRUE)
+		services_put_network_checks(f, server->name, server->node);
+	else
+		remedy_put_silent_host(f, server->node);
 	return true;
 }
 

@@ -120,11 +120,11 @@ static bool state_is_current(int fd, const char *path)
 	       mine.st_ino == named.st_ino;
 }
 
-int state_lock(const char *path, struct error *err)
+int state_lock_within(const char *path, int64_t limit_ms, struct error *err)
 {
 	if (!owned_make_folders(path, err))
 		return -1;
-	for (int64_t until_ms = clock_mono_ms() + LOCK_MS; clock_mono_ms() < until_ms;) {
+	for (int64_t until_ms = clock_mono_ms() + limit_ms; clock_mono_ms() < until_ms;) {
 		int fd = owned_open(AT_FDCWD, path, O_RDONLY);
 		if (fd == -1) {
 			error_set(err, "cannot write %s: %s", path, strerror(errno));
@@ -141,6 +141,11 @@ int state_lock(const char *path, struct error *err)
 	}
 	error_set(err, "another holter is still writing %s", path);
 	return -1;
+}
+
+int state_lock(const char *path, struct error *err)
+{
+	return state_lock_within(path, LOCK_MS, err);
 }
 
 void state_unlock(int lock)

@@ -30,6 +30,7 @@ const char *state_file_name(const char *cluster, struct arena *arena);
  * of two writers neither loses what the other wrote. It is waited for some seconds, in place: for commands that end. The file
  * is made where there is none. -1 with `err`. */
 int state_lock(const char *path, struct error *err);
+int state_lock_within(const char *path, int64_t limit_ms, struct error *err);
 void state_unlock(int lock); /* -1 is fine */
 
 /* Has what a kept file stands for to oneself, for as long as this process lives or until state_unlock(): a lock on

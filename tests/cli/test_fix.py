@@ -11,6 +11,9 @@ from do_case import MOVE, TOOL, Do
 
 FAILURE = ('<failures><failure op_key="vip_monitor_10000" node="n1" exitstatus="not running" exitcode="7" call="9" exitreason="" '
            'status="complete" last-rc-change="NOW" queued="0" exec="1" interval="10000" task="monitor"/></failures>')
+FENCE_STATUS = ('<resource id="ipmi" resource_agent="stonith:fence_ipmilan" role="Started" active="true" managed="true" failed="false" '
+                'nodes_running_on="1"><node name="n2" id="2" cached="true"/></resource>')
+FENCE_CONFIG = '<primitive id="ipmi" class="stonith" type="fence_ipmilan"/>'
 CLEANUP = TOOL + r"""
 [ "$1" = --cleanup ] || exit 0
 [ ! -e "$LAB/fails" ] || { echo 'crm_resource: Error performing operation' >&2; exit 1; }
@@ -20,6 +23,11 @@ rm "$LAB/failure"
 
 class Fix(Do):
     subcommand = "fix"
+
+    def setUp(self):
+        super().setUp()
+        for tool, resource in (("crm_mon", FENCE_STATUS), ("cibadmin", FENCE_CONFIG)):
+            self.put(f"bin/{tool}", self.get(f"bin/{tool}").replace("<resources>", "<resources>" + resource), 0o755)
 
     def command(self, *words):
         return [HOLTER, self.subcommand, *super().command(*words)[2:]]
@@ -46,12 +54,18 @@ class Fix(Do):
         self.refused("no terminal to prompt on and no --yes")
         self.refused("read-only", "--yes", "--read-only")
         self.refused("unknown problem code 'stadnby'", "stadnby", "--yes")
-        self.assertIn("Step 2 of 2: clean up vip on n1", self.fix(0, "--preview", "--read-only"))
+        self.assertIn("Step 2 of 4: clean up vip on n1", self.fix(0, "--preview", "--read-only"))
         self.assertEqual(self.acts(), [])
 
     def test_a_harmless_step_is_taken(self):
         self.fail_monitor()
         self.assertIn("Fixed", self.fix(0, "--yes"))
+        self.assertEqual(len(self.cleanups()), 1)
+
+    def test_runs_that_start_together_take_turns(self):
+        self.fail_monitor()
+        runs = [subprocess.Popen(self.command("--yes"), stdout=subprocess.DEVNULL, env=self.environment) for _ in range(2)]
+        self.assertEqual([run.wait(60) for run in runs], [0, 0])
         self.assertEqual(len(self.cleanups()), 1)
 
     def test_only_the_named_problem_is_fixed(self):
@@ -63,7 +77,7 @@ class Fix(Do):
         self.fail_monitor()
         self.put("fails")
         self.fix(2, "--yes")
-        self.assertIn("it failed within the last hour", self.fix(3, "--yes"))
+        self.assertIn("it failed within the last hour", self.fix(4, "--yes"))
         self.assertEqual(len(self.cleanups()), 1)
         self.fix(2, "--yes", "--retry")
         self.assertEqual(len(self.cleanups()), 2)
@@ -87,7 +101,7 @@ class Fix(Do):
     def test_an_acknowledged_problem_is_left(self):
         self.fail_monitor()
         self.subcommand = "ack"
-        self.fix(0, "failed-action-old:vip@n1", "--for=1h")
+        self.fix(0, "failed-action:vip@n1", "--for=1h")
         self.subcommand = "fix"
         self.assertIn("the problem is acknowledged", self.fix(4, "--yes"))
         self.assertEqual(self.acts(), [])

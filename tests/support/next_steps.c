@@ -161,3 +161,23 @@ void assert_next_steps(const struct cluster *cluster, const struct problems *pro
 	}
 	arena_free(arena);
 }
+
+void assert_steps(const struct problem *problem, const char *expected)
+{
+	struct bytes text = { 0 };
+	for (size_t i = 0; i < problem->steps.count; i++) {
+		const struct remedy_step *step = &problem->steps.items[i];
+		bytes_append_string(&text, i == 0 ? "" : "; ");
+		if (step->kind != REMEDY_ACT) {
+			bytes_append_string(&text, text_or(remedy_task_word(step->task),
+							   remedy_kind_word(step->kind)));
+			continue;
+		}
+		for (size_t k = 0; k < step->words.count; k++)
+			bytes_printf(&text, "%s ", step->words.items[k]);
+		bytes_printf(&text, "(%s)",
+			     step->unattended ? "unattended" : remedy_risk_word(step->risk));
+	}
+	assert_string_equal(text_or(text.data, ""), expected);
+	bytes_done(&text);
+}

@@ -10,3 +10,8 @@ struct cluster;
 struct problems;
 
 void assert_next_steps(const struct cluster *cluster, const struct problems *problems);
+
+struct problem;
+
+/* Compares the steps of a problem with a short form: "inspect; fix-file; do cleanup web (unattended); do fence node1 (data)". */
+void assert_steps(const struct problem *problem, const char *expected);

@@ -182,7 +182,7 @@ static void each_offered_command_can_be_planned(void **state)
 			compare_all(cluster, cluster, command, words, 0, &tally);
 			cluster_free(cluster);
 		}
-		/* No situation has a report of a host; test_remedy.c plans those. */
+		/* No situation has a report of a host; test_network.c plans those. */
 		if (tally.planned == 0 && !command->needs_host)
 			fail_msg("%s was never planned", command->name);
 	}

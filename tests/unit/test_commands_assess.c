@@ -275,7 +275,8 @@ static void every_command_with_an_undo_has_a_pair(void **state)
 		/* A finished restart has no undo, and no command creates any constraint. */
 		bool covered =
 			command->not_undoable != NULL ||
-			text_is_choice("restart|service-restart|haproxy-restart|delete-constraint", command->name);
+			text_is_choice("restart|service-restart|haproxy-restart|delete-constraint",
+				       command->name);
 		for (size_t i = 0; i < ARRAY_SIZE(pairs); i++)
 			covered = covered || (text_has_prefix(pairs[i].command, command->name) &&
 					      pairs[i].command[len] == ' ');

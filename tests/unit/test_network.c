@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "commands/command.h"
 #include "config/dependencies.h"
 #include "join/join.h"
 #include "network/keepalived.h"
@@ -16,6 +17,7 @@
 #include "network/network.h"
 #include "path/build.h"
 #include "support/fixture.h"
+#include "support/next_steps.h"
 #include "support/plane.h"
 #include "support/test.h"
 #include "wording/counted.h"
@@ -328,6 +330,37 @@ static void needs_are_learned_from_connections(void **state)
 	judged_done(&judged);
 }
 
+/* Plans a command for a host, and returns its first step or its refusal. */
+static void assert_planned(const struct judged *judged, const char *name, const char *host,
+			   const char *expected)
+{
+	struct error err;
+	const struct command_input input = { .cluster = judged->cluster,
+					     .command = command_find(name, &err),
+					     .values = { host } };
+	struct plan *plan = command_plan(&input, &err);
+	if (plan != NULL)
+		step_command_text(plan_step(plan, 0), err.text, sizeof(err.text));
+	assert_string_equal(err.text, expected);
+	plan_free(plan);
+}
+
+static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **state)
+{
+	struct judged judged = judge_pair(
+		"host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"), "");
+	assert_steps(&judged.problems->items[0], "do haproxy-restart lb1 (unattended)");
+	assert_planned(&judged, "haproxy-restart", "lb1", "systemctl restart haproxy");
+	assert_planned(&judged, "haproxy-reload", "lb2", "systemctl reload haproxy");
+	assert_planned(&judged, "keepalived-restart", "lb2", "systemctl restart keepalived");
+	judged_done(&judged);
+
+	judged = judge_pair("host\tlb1\trunning\tsuspended\t\tline 3\n" HOLDS VRRP("MASTER"),
+			    LB2 VRRP("BACKUP"), "");
+	assert_planned(&judged, "haproxy-restart", "lb1", "fix haproxy.cfg on lb1 first: line 3");
+	judged_done(&judged);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -345,6 +378,7 @@ int main(void)
 		cmocka_unit_test(a_dead_haproxy_is_one_problem),
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
+		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The steps of problems: their order, which of them may run unattended, and how they are walked through. */
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "model/tri.h"
+#include "remedy/advice.h"
+#include "remedy/sequence.h"
+#include "remedy/step.h"
+#include "support/next_steps.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+static void a_fencing_is_confirmed_only_after_a_power_off(void **state)
+{
+	struct plane p = plane_new();
+	plane_lose(&p, 2);
+	p.nodes[2]->unclean = TRI_TRUE;
+	builder_fencing(p.b, "node3", "failed");
+	struct judged judged = judged_build(p.b);
+	assert_steps(judged_find(&judged, "node-unclean", "node3"),
+		     "inspect; repair-fence-device; do fence node3 (data); power-off; "
+		     "do confirm-fenced node3 (data)");
+	judged_done(&judged);
+}
+
+static void a_standby_is_not_ended_unattended_while_clients_are_served(void **state)
+{
+	struct plane p = plane_new();
+	p.nodes[2]->standby = TRI_TRUE;
+	plane_stop(p.galera[2]);
+	struct judged judged = judged_build(p.b);
+	assert_steps(judged_find(&judged, "node-standby", "node3"), "do unstandby node3 (low)");
+	judged_done(&judged);
+}
+
+static void all_servers_of_a_backend_are_put_back_at_once(void **state)
+{
+	struct plane p = plane_new();
+	for (size_t i = 0; i < ARRAY_SIZE(p.servers); i++)
+		plane_server(p.servers[i], HAP_STATE_MAINT, "MAINT");
+	plane_server(p.backend, HAP_STATE_DOWN, "DOWN");
+	struct judged judged = judged_build(p.b);
+	const struct remedy_step *step = &judged.problems->items[0].steps.items[0];
+	assert_string_equal(step->words.items[1], "server-ready");
+	assert_string_equal(step->confirm, p.backend->proxy);
+	assert_true(step->unattended);
+	judged_done(&judged);
+}
+
+static void an_unknown_command_may_destroy_data(void **state)
+{
+	struct arena *arena = arena_new();
+	const struct problem problem = { .command = "ssh node1 drbdadm invalidate r0" };
+	const struct remedy steps = advice_steps(&problem, arena);
+	assert_int_equal(steps.count, 1);
+	assert_int_equal(steps.items[0].task, MANUAL_RUN_COMMAND);
+	assert_int_equal(steps.items[0].risk, REMEDY_RISK_DATA);
+	assert_string_equal(steps.items[0].node, "node1");
+	arena_free(arena);
+}
+
+static void an_action_is_taken_again_after_a_manual_step(void **state)
+{
+	struct arena *arena = arena_new();
+	struct remedy_sequence sequence = { 0 };
+	struct problem problem = { .code = "x" };
+	const struct remedy_step cleanup =
+		REMEDY_DO(arena, REMEDY_RISK_LOW, "clean up", "cleanup", "web");
+	remedy_add(&problem.steps, arena, cleanup);
+	remedy_add(&problem.steps, arena, remedy_manual(MANUAL_FIX_FILE, "web", NULL, "fix it"));
+	remedy_add(&problem.steps, arena, cleanup);
+	for (size_t i = 0; i < problem.steps.count; i++) {
+		assert_int_equal(sequence_next(&sequence, &problem), i);
+		sequence_take(&sequence, sequence_key(&problem.steps.items[i]), 0);
+	}
+	sequence_expire(&sequence, &(struct problems){ .items = &problem, .count = 1 }, 60000);
+	assert_int_equal(sequence_next(&sequence, &problem), 3);
+	sequence_expire(&sequence, &(struct problems){ .count = 0 }, 120000);
+	assert_int_equal(sequence_next(&sequence, &problem), 0);
+	sequence_done(&sequence);
+	arena_free(arena);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_fencing_is_confirmed_only_after_a_power_off),
+		cmocka_unit_test(a_standby_is_not_ended_unattended_while_clients_are_served),
+		cmocka_unit_test(all_servers_of_a_backend_are_put_back_at_once),
+		cmocka_unit_test(an_unknown_command_may_destroy_data),
+		cmocka_unit_test(an_action_is_taken_again_after_a_manual_step),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
