@@ -59,17 +59,21 @@ class Operator:
         self.stage, self.holter, self.injector, self.before = stage, holter, injector, before
         self.done = []  # of each step: time, and manual, or command with status and output
         self.errands = []  # the labels of manual steps that found nothing to repair
+        self.acted = 0  # when the last step ended
         self.symptoms = set()  # when it last looked
         self.held = {}  # label: until when it holds up the later steps
 
-    def follow(self, patience_s, symptoms):
+    def follow(self, patience_s, most_s, symptoms):
         """Takes steps until no symptom is left, and returns True. Gives up when neither a step nor a recovery has come for a while."""
         end, cleared, self.symptoms = time.monotonic() + patience_s, set(), set()
+        last_call = time.monotonic() + most_s
         while current := set(symptoms()):
             # A symptom that keeps coming back counts as progress only once.
             progress = self.symptoms - current - cleared
             cleared, self.symptoms, taken = cleared | progress, current, len(self.done)
-            busy = taken < MOST_STEPS and self.take_step(self.advice())
+            busy = taken < MOST_STEPS and time.monotonic() < last_call and self.take_step(self.advice())
+            if len(self.done) > taken:
+                self.acted = time.time()
             if progress or len(self.done) > taken:
                 end = max(end, time.monotonic() + self.stage.scene.recovery_s)
             elif not busy and time.monotonic() > end:
@@ -131,7 +135,7 @@ class Operator:
         started = time.time()
         if step["kind"] == "act":
             words, target = step["arguments"], step.get("confirm")
-            options = [f"--yes={target}" if target else "--yes", "--wait=15s"] if words[0] == "do" else ["--yes"]
+            options = [f"--yes={target}" if target else "--yes", f"--wait={self.stage.scene.action_s}s"] if words[0] == "do" else ["--yes"]
             result = self.holter.run("holter", *words, *options, timeout=60)
         elif (words := shlex.split(step["command"]))[0] == "ssh" and words[1] in NODES:
             result = self.stage.lab.attempt(words[1], " ".join(words[2:]), 20)

@@ -123,10 +123,11 @@ class Clients:
     def since(self, moment):
         return [request for request in self.log if request[2] >= moment]
 
-    def failing(self):
-        """The services that have not served all of their last requests: enough of them to have reached each server, and recent ones."""
+    def failing(self, since=0):
+        """The services that have not served all of their last requests: enough of them to have reached each server, recent ones, and
+        begun after `since`."""
         def serves(service):
-            last = [request for request in recent if request[0] == service.name][-6:]
+            last = [request for request in recent if request[0] == service.name and request[1] >= since][-6:]
             return len(last) == 6 and not any(error for *_, error in last) and time.time() - last[-1][2] < service.timeout
 
         recent = self.log[-300:]

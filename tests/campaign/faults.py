@@ -41,8 +41,10 @@ VRRP = VIP + " keepalived"
 NO_HAPROXY = " =vip-haproxy-down =vip-without-proxy"  # on the node with the VIP
 HAPROXY = "haproxy@{front} haproxy-clone"
 FRONTEND, BACKEND = "frontend:{service}", "backend:{service}"
+PROBED = " =probe-failed"  # the probe connects to the broken thing itself, and nothing else shows the fault
 ONE_VIEW = " =server-unreachable"  # servers are down from one HAProxy only
 GALERA, PGSQL = "galera galera-clone", "pgsql pgsql-clone"
+UNBLOCK_CLIENTS = "unblock-traffic {front} {service} " + VIP
 REPAIR_GALERA = f"repair-database {GALERA} mysql"
 BILLING_FS = "billing-fs /srv/billing"
 NO_QUORUM = "=no-quorum"
@@ -153,10 +155,10 @@ FAULTS = [
     Fault("frontend.hung", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  timeout tarpit 20s\\n  http-request tarpit/")]),
     Fault("frontend.slow", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  rate-limit sessions 1/")], probe=True),
     Fault("frontend.wrong", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/^frontend web/&\\n  http-request deny/")]),
-    Fault("frontend.flapping", [KEEPALIVED], FRONTEND, [flap(firewall("{front}", "INPUT -p tcp --dport 80 -j REJECT"), 2, 1)],
+    Fault("frontend.flapping", [KEEPALIVED], FRONTEND + PROBED, [flap(firewall("{front}", "INPUT -p tcp --dport 80 -j REJECT", UNBLOCK_CLIENTS), 2, 1)],
           latent=True, probe=True),
     Fault("frontend.disabled", [UNITS, KEEPALIVED], FRONTEND, [runtime("{front}", "disable frontend {service}")]),
-    Fault("frontend.misconfigured.port", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "s/100:80$/100:88/")], probe=True),
+    Fault("frontend.misconfigured.port", [KEEPALIVED], FRONTEND + PROBED, [edit_haproxy("{balancers}", "s/100:80$/100:88/")], probe=True),
     Fault("frontend.misconfigured.no-backend", [KEEPALIVED], FRONTEND, [edit_haproxy("{balancers}", "/default_backend web/d")]),
     Fault("frontend.different", [CONTROL], "frontend:placement haproxy@{front} =backend-missing", [edit_haproxy("{front}", "/^listen placement/,$d")]),
 
@@ -176,7 +178,7 @@ FAULTS = [
     Fault("network.dead", [UNITS, KEEPALIVED], "haproxy@{front} {front}" + ONE_VIEW,
           [firewall("{front}", "OUTPUT -p tcp --dport {server_port} -j REJECT")]),
     Fault("network.hung", [KEEPALIVED, POSTGRESQL], VIP + " haproxy@{front} {front}",
-          [firewall("{front}", "INPUT -s 10.77.0.254 -p tcp --dport {port} -j DROP")], probe=True),
+          [firewall("{front}", "INPUT -s 10.77.0.254 -p tcp --dport {port} -j DROP", UNBLOCK_CLIENTS)], probe=True),
     Fault("network.slow", [KEEPALIVED], "node3 backend:web@node3 backend:api@node3", [throttle("node3", "eth0")], latent=True),
     Fault("network.wrong", [KEEPALIVED], server("node3") + " node3",
           [firewall("node3", "INPUT -p tcp --dport 8080 -m statistic --mode nth --every 7 --packet 0 -j REJECT --reject-with tcp-reset")], latent=True),
@@ -220,22 +222,23 @@ FAULTS = [
     Fault("database.dead.galera", [CONTROL], GALERA, [mariadb_process("{all}", "KILL")], reacts_s=6, last=True),
     Fault("database.dead.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "KILL")], reacts_s=6, last=True),
     Fault("database.dead.standby", [POSTGRESQL], PGSQL, [postgres_processes("{other}", "KILL")], reacts_s=6),
-    Fault("database.hung.primary", [POSTGRESQL], PGSQL, [postgres_processes("{front}", "STOP", "CONT")], probe=True),
+    Fault("database.hung.primary", [POSTGRESQL], PGSQL + PROBED, [postgres_processes("{front}", "STOP", "CONT")], probe=True),
     Fault("database.hung.standbys", [POSTGRESQL], PGSQL, [postgres_processes("{rest}", "STOP", "CONT")], reacts_s=4),
     Fault("database.hung.locked", [CONTROL], GALERA + " backend:mysql",
           [run("{front}", "systemd-run --unit=backup --collect mysql -e 'flush tables with read lock; do sleep(300)'",
                "systemctl stop backup; mysql -e \"kill $(mysql -NBe \"select id from information_schema.processlist where info like 'do sleep%'\")\"",
                REPAIR_GALERA)]),
-    Fault("database.slow", [POSTGRESQL], PGSQL, [psql("{front}", "alter system set pre_auth_delay = 3", "alter system reset pre_auth_delay")], probe=True),
+    Fault("database.slow", [POSTGRESQL], PGSQL + PROBED,
+          [psql("{front}", "alter system set pre_auth_delay = 3", "alter system reset pre_auth_delay")], probe=True),
     Fault("database.wrong.galera-read-only", [CONTROL], GALERA + " backend:mysql", [mysql("{all}", "set global read_only = 1", "set global read_only = 0")],
           reacts_s=2),
-    Fault("database.wrong.read-only", [POSTGRESQL], PGSQL,
+    Fault("database.wrong.read-only", [POSTGRESQL], PGSQL + PROBED,
           [psql("{front}", "alter system set default_transaction_read_only = on", "alter system reset default_transaction_read_only")], probe=True),
     Fault("database.flapping", [CONTROL], "galera@{front} backend:mysql@{front}",
           [flap(mysql("{front}", "set global read_only = 1", "set global read_only = 0"), 3, 2)], latent=True),
     Fault("database.disabled.galera", [CONTROL], GALERA, [meta("galera-clone", "target-role", "Stopped")], reacts_s=4, last=True),
     Fault("database.disabled.unpromoted", [POSTGRESQL], PGSQL, [meta("pgsql-clone", "target-role", "Unpromoted")], reacts_s=3, last=True),
-    Fault("database.misconfigured.pg-hba", [POSTGRESQL], PGSQL,
+    Fault("database.misconfigured.pg-hba", [POSTGRESQL], PGSQL + PROBED,
           [edit("{front}", "/srv/pg/data/pg_hba.conf", "1i host all app all reject", "kill -HUP $(head -n 1 /srv/pg/data/postmaster.pid)")], probe=True),
     Fault("database.misconfigured.account", [CONTROL], GALERA + " backend:mysql",
           [mysql("{front}", "alter user openstack account lock; kill user openstack", "alter user openstack account unlock")], needs_traffic=True),
@@ -247,9 +250,9 @@ FAULTS = [
     Fault("resource.dead", [UNITS], "billing-app", [kill("{host}", "billing")], reacts_s=2),
     Fault("resource.dead.in-maintenance", [UNITS], "billing-app",
           [cluster_property("maintenance-mode", "true"), cluster("crm_resource --wait"), kill("{host}", "billing")]),
-    Fault("resource.hung", [UNITS], "billing-app billing", [suspend("{host}", "billing")], probe=True),
-    Fault("resource.slow", [UNITS], "billing-app billing", [spoil("{host}", "billing", "USR2")], probe=True),
-    Fault("resource.wrong", [UNITS], "billing-app billing", [spoil("{host}", "billing", "USR1")], probe=True),
+    Fault("resource.hung", [UNITS], "billing-app billing" + PROBED, [suspend("{host}", "billing")], probe=True),
+    Fault("resource.slow", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR2")], probe=True),
+    Fault("resource.wrong", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR1")], probe=True),
     Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2)], reacts_s=2, latent=True),
     Fault("resource.disabled", [UNITS], "billing-app", [meta("billing-app", "target-role", "Stopped")]),
     Fault("resource.disabled.all", [UNITS], "=stop-all-resources", [cluster_property("stop-all-resources", "true")], reacts_s=2),

@@ -67,6 +67,9 @@ class Injector:
         self.undo(asked)
         return bool(asked)
 
+    def can_end(self, fault):
+        return not fault.latent or bool(fault.cured) or any(each.manual for each in self.undos if each.fault == fault.name)
+
     def lasts(self, fault):
         """Whether a latent fault is still there."""
         if fault.cured:

@@ -15,6 +15,8 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 NODES = ("node1", "node2", "node3")
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": "/root"}
 CLONE_NEWNET = 0x40000000
+# When one of two holders of a VIP gives it up, the other sends no gratuitous ARP. By default, clients then fail for another 40s.
+QUICK_ARP = {"base_reachable_time_ms": 1000, "delay_first_probe_time": 1, "ucast_solicit": 1, "retrans_time_ms": 500}
 # The default key exchange costs more CPU than all else that a login does.
 SSHD = "[Service]\nExecStart=/usr/sbin/sshd -D -f /run/lab-ssh/sshd_config -o KexAlgorithms=curve25519-sha256 -o MaxStartups=100 -o MaxSessions=100\n"
 
@@ -93,6 +95,9 @@ class Lab:
         with open(f"/proc/{self.jump.pid}/ns/net") as network:
             if ctypes.CDLL(None).setns(network.fileno(), CLONE_NEWNET) != 0:
                 raise LabError("cannot join the lab's network")
+        for name, value in QUICK_ARP.items():
+            with open(f"/proc/sys/net/ipv4/neigh/br0/{name}", "w") as file:
+                file.write(str(value))
         return self
 
     def __exit__(self, *_):

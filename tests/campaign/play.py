@@ -19,6 +19,8 @@ from stage import OVERRIDE
 WARM_UP_S = 2  # two polls of HAProxy, so that holter has rates
 COLD_S = 4  # when a second holter is started, on top of the time that the cluster takes to react
 WATCH_S = (5, 8)  # at least and at most, likewise
+HEAL_S = 100  # no step begins later
+HOPELESS_S = 12  # the same if no step can end the fault, so that only harm is left to score
 RESET_S = 40
 
 
@@ -84,7 +86,7 @@ class Play:
 
     def symptoms(self):
         latent = [fault.name for fault in self.case.faults if fault.latent and self.injector.lasts(fault)]
-        return latent + self.stage.clients.failing() + self.stage.defects()
+        return latent + self.stage.clients.failing(self.operator.acted) + self.stage.defects()
 
     def patience_s(self):
         """How long the operator waits for a first step: for the cluster to recover, or for the running holter to see what the cold one saw."""
@@ -95,7 +97,8 @@ class Play:
     def heal(self):
         self.operator = Operator(self.stage, self.holter, self.injector, self.record["before"])
         self.record.update(steps=self.operator.done, errands=self.operator.errands)
-        self.record["healed"] = self.case.harmless or self.operator.follow(self.patience_s(), self.symptoms)
+        most_s = HEAL_S if all(map(self.injector.can_end, self.case.faults)) else HOPELESS_S
+        self.record["healed"] = self.case.harmless or self.operator.follow(self.patience_s(), most_s, self.symptoms)
         self.record["advised"] = time.time()
         self.record["symptoms"] = sorted(self.operator.symptoms)
 
@@ -105,7 +108,7 @@ class Play:
     def repair(self):
         """Once the cause is gone, holter may still advise to clear what its steps have set."""
         self.injector.undo()
-        cleared = not self.operator.done or self.operator.follow(3, self.overrides)
+        cleared = not self.operator.done or self.operator.follow(3, HEAL_S, self.overrides)
         self.record["left"] = [] if cleared else self.overrides()
         self.holter.stop(keep=1)
         return not self.case.has("last") and self.stage.reset(RESET_S)

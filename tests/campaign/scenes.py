@@ -42,6 +42,7 @@ class Scene:
     promoted = 0  # how many instances are promoted
     words = {}  # what the placeholders of the fault table stand for
     start_s = 120  # at most
+    action_s = 15  # how long `holter do` waits for its result
     recovery_s = 7  # how long it may take to improve after a step
     lab_s, case_s = 20, 25  # about how long a start and a case take
 
@@ -139,7 +140,7 @@ class Keepalived(Scene):
     services = (Service("web", VIP, 80, clients.http_request), Service("api", VIP, 8000, clients.http_request))
     balancers = NODES[:2]
     pacemaker = False
-    recovery_s = 5
+    action_s, recovery_s = 7, 6
     lab_s, case_s = 10, 18
     words = {"service": "web", "unit": "web", "vip": "public", "port": 80, "server_port": 8080, "domain": ""}
     CONFIGURATION = """global_defs {{
@@ -253,7 +254,7 @@ class Control(Scene):
     promoted = 3
     words = {"service": "keystone_public", "unit": "keystone", "vip": "ip-public", "port": 5000, "server_port": 5000, "domain": ".internalapi.localdomain"}
     start_s = 240
-    recovery_s = 12
+    action_s, recovery_s = 20, 12
     lab_s, case_s = 60, 40
     CACHE = os.environ.get("HOLTER_CAMPAIGN_CACHE", "/var/cache/holter-campaign")
     CACHES = ",".join(f"{address_of(node)}:11211" for node in NODES)
