@@ -108,8 +108,9 @@ static void console_screen_save(const struct screen *screen, const char *base, s
 	while (at > 0 && !console_is_kept(screen->trail.items[at].view))
 		at--;
 	size_t view = screen->trail.items[at].view;
-	/* The user has not chosen a list that the console itself has opened. */
-	if (at == 0 && screen->led_to_list && views[view]->several)
+	/* The user has not chosen a view that the console itself has opened. */
+	const bool is_led = views[view]->several ? screen->led_to_list : screen->led_to_overview && view == view_find("overview");
+	if (at == 0 && is_led)
 		view = screen->first_view;
 	if (console_is_kept(view))
 		bytes_printf(&all, "view %s\n", views[view]->name);

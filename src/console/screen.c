@@ -19,9 +19,9 @@
 #include "model/world.h"
 #include "tables/about.h"
 #include "tables/finding.h"
-#include "tables/verdict.h"
 #include "ui/chrome.h"
 #include "ui/keymap.h"
+#include "tables/verdict.h"
 #include "ui/timestrip.h"
 
 #define MESSAGE_MS 5000
@@ -277,7 +277,7 @@ static void screen_draw_keys(struct screen *screen, const struct world *world, c
 }
 
 /* Until the first key, the console shows the list of clusters as long as one is worse than that on the screen. Another view than the
- * overview was somebody's choice, and gives way only to a critical cluster. */
+ * overview was somebody's choice, and gives way only to a critical cluster, or to the overview if its own cluster has a problem. */
 static void screen_lead_to_worst(struct screen *screen, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
@@ -288,12 +288,16 @@ static void screen_lead_to_worst(struct screen *screen, const struct world *worl
 	/* Many warnings come from the CIB: a cluster is not better because its CIB comes later. */
 	const bool has_cib = wc->cluster->snapshot->cib_status.state != FETCH_NEVER;
 	struct trail_place *place = trail_here(&screen->trail);
-	if (!screen->led_to_list)
+	const size_t overview = view_find("overview");
+	if (!screen->led_to_list && !screen->led_to_overview)
 		screen->first_view = place->view;
-	const bool minds_warnings = has_cib && screen->first_view == view_find("overview");
+	if (mark_severity(verdict_mark(wc)) > SEVERITY_INFO && !views[screen->first_view]->several)
+		screen->led_to_overview = true;
+	const size_t own = screen->led_to_overview ? overview : screen->first_view;
+	const bool minds_warnings = has_cib && own == overview;
 	screen->led_to_list = worst >= (minds_warnings ? SEVERITY_WARNING : SEVERITY_CRITICAL) &&
 			      wc->problems->verdict < worst;
-	place->view = screen->led_to_list ? view_find("clusters") : screen->first_view;
+	place->view = screen->led_to_list ? view_find("clusters") : own;
 }
 
 /* Updates which views have a tab. */
@@ -325,7 +329,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 		    actor->under_way(actor->user, under_way, sizeof(under_way));
 	struct chrome chrome = { .under_way = busy ? under_way : NULL };
 	screen_collect_tabs(screen, world, arena, &chrome);
-	screen_frame(world, screen_view(screen)->several, arena, screen->surface.width, &chrome);
+	screen_frame(world, screen_view(screen), arena, screen->surface.width, &chrome);
 	struct timestrip news = { 0 };
 	news.news = last_activity_words(world, screen->looked_ms, arena, &news.news_mark);
 	if (news.news != NULL)

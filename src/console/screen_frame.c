@@ -52,14 +52,16 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 	return "";
 }
 
-/* Writes the verdict on a cluster, and the critical problems of others unless the view lists all clusters (`of_all`). */
+/* Writes the verdict on a cluster, and the critical problems of others unless the view lists all clusters. */
 static void screen_frame_verdict(const struct world *world, const struct world_cluster *wc,
-				 bool of_all, int width, struct arena *arena, struct chrome *chrome)
+				 const struct view *view, int width, struct arena *arena, struct chrome *chrome)
 {
+	const bool of_all = view->several;
 	struct verdict verdict = verdict_of(wc, arena);
 	const bool is_sum = of_all && verdict.worst == NULL;
 	if (is_sum)
 		verdict = verdict_of_all(world, arena);
+	verdict.is_explained = view == views[view_find("overview")];
 	chrome->verdict_more = of_all ? NULL : screen_frame_others(world, width, arena);
 	if (chrome->verdict_more != NULL)
 		width -= text_width(chrome->verdict_more) + 2;
@@ -76,9 +78,10 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 					    verdict_line(&verdict, problems, width, arena), age);
 }
 
-void screen_frame(const struct world *world, bool of_all, struct arena *arena, int width,
+void screen_frame(const struct world *world, const struct view *view, struct arena *arena, int width,
 		  struct chrome *chrome)
 {
+	const bool of_all = view->several;
 	/* The frame of a view of all clusters is about the worst one. */
 	const struct world_cluster *wc =
 		of_all ? &world->clusters[world_worst(world)] : view_cluster(world);
@@ -99,7 +102,7 @@ void screen_frame(const struct world *world, bool of_all, struct arena *arena, i
 	chrome->cluster = of_all       ? arena_printf(arena, "%zu clusters", world->count)
 			  : wc != NULL ? text_or(wc->name, "")
 				       : "";
-	screen_frame_verdict(world, wc, of_all, width, arena, chrome);
+	screen_frame_verdict(world, wc, view, width, arena, chrome);
 	if (wc == NULL)
 		return;
 	if (wc->demo)

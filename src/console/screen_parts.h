@@ -11,6 +11,7 @@
 #include "ui/binding.h"
 
 struct arena;
+struct view;
 struct chrome;
 struct key;
 struct screen;
@@ -43,5 +44,5 @@ void moment_frame(const struct world *world, int width, struct arena *arena, str
 
 /* screen_frame.c: fills the parts of `chrome` that come from the world. Texts live in the arena. `width` is that of the screen; `of_all`:
  * the view shows all clusters. */
-void screen_frame(const struct world *world, bool of_all, struct arena *arena, int width,
+void screen_frame(const struct world *world, const struct view *view, struct arena *arena, int width,
 		  struct chrome *chrome);

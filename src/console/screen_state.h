@@ -58,7 +58,8 @@ struct screen {
 	int64_t wanted_ms;
 	bool several; /* there are several clusters */
 	bool led_to_list; /* the console itself has opened the list of clusters */
-	size_t first_view; /* the view that this list has replaced */
+	bool led_to_overview; /* … or the overview, because of a problem */
+	size_t first_view; /* the view that these have replaced */
 	bool has_applications; /* the current cluster has a known database or storage */
 	int64_t looked_ms; /* time of the last key; CLOCK_UNKNOWN: none */
 	char message[160];

@@ -161,6 +161,11 @@ static void html_details_put(FILE *out, const struct html_links *links,
 		html_details_put_resources(out, links, wc, thing->name);
 	if (thing->kind == HTML_SERVICE)
 		html_details_put_servers(out, links, wc->cluster, thing->row);
+	if (thing->kind == HTML_SERVICE && mark_is_wrong(mark)) {
+		struct arena *arena = arena_new();
+		html_path(out, wc->problems, thing->name, arena);
+		arena_free(arena);
+	}
 	fputs("</dl>", out);
 	html_month_list(out, wc->month, links, thing->word, thing->name);
 	fputs("</article>\n", out);

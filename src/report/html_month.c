@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The last 30 days of a service on the page: a bar, its availability and its longest outage. */
+/* The recorded part of the last 30 days of a service on the page: a bar, its availability and its longest outage. */
 
 #include "report/html_parts.h"
 
@@ -22,11 +22,22 @@
 
 #define LISTED_MOST 10
 
-/* A day of the bar, in UTC. */
-struct html_month_day {
+#define PIECES_MOST DAY_MONTH
+
+/* A piece of the bar. */
+struct html_month_piece {
 	int64_t ms[DAY_STATE_COUNT];
-	int64_t length_ms; /* less for today */
+	int64_t length_ms; /* less for the first and the last one */
 	const struct day_span *worst; /* interruption, or NULL */
+};
+
+/* The recorded period, in pieces that begin at round times of UTC. */
+struct html_month_bar {
+	int64_t from_ms;
+	int64_t first_ms; /* the round time at or before it */
+	int64_t step_ms;
+	int count;
+	struct html_month_piece pieces[PIECES_MOST];
 };
 
 /* Outages and planned interruptions also differ in height, not only in colour. */
@@ -65,78 +76,100 @@ static bool html_month_is_worse(const struct day_span *span, const struct day_sp
 	return html_month_length(span) > html_month_length(other);
 }
 
-/* Adds each span to the days that it overlaps. `first_ms` is the beginning of the first day. */
-static void html_month_add(struct html_month_day days[static DAY_MONTH],
-			   const struct day_spans *spans, int64_t first_ms)
+/* Makes an empty bar with the shortest pieces of which it has room for all. */
+static struct html_month_bar html_month_make_bar(const struct day *month)
+{
+	static const int minutes[] = { 1, 2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720, 1440 };
+	const int64_t oldest_ms = (month->to_ms / DAY_LENGTH_MS - (DAY_MONTH - 1)) * DAY_LENGTH_MS;
+	struct html_month_bar bar = { .from_ms = MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
+	for (size_t i = 0; i < ARRAY_SIZE(minutes); i++) {
+		bar.step_ms = minutes[i] * CLOCK_MINUTE_MS;
+		bar.count = (int)(month->to_ms / bar.step_ms - bar.from_ms / bar.step_ms) + 1;
+		if (bar.count <= PIECES_MOST)
+			break;
+	}
+	bar.first_ms = bar.from_ms / bar.step_ms * bar.step_ms;
+	for (int i = 0; i < bar.count; i++) {
+		const int64_t begin_ms = bar.first_ms + i * bar.step_ms;
+		bar.pieces[i].length_ms =
+			MIN(begin_ms + bar.step_ms, month->to_ms) - MAX(begin_ms, bar.from_ms);
+	}
+	return bar;
+}
+
+/* Adds each span to the pieces that it overlaps. */
+static void html_month_add(struct html_month_bar *bar, const struct day_spans *spans)
 {
 	for (size_t i = 0; i < spans->count; i++) {
 		const struct day_span *span = &spans->items[i];
-		for (int d = 0; d < DAY_MONTH; d++) {
-			const int64_t day_ms = first_ms + d * DAY_LENGTH_MS;
-			const int64_t end_ms = day_ms + DAY_LENGTH_MS;
-			const int64_t from_ms = MAX(span->from_ms, day_ms);
+		for (int k = 0; k < bar->count; k++) {
+			struct html_month_piece *piece = &bar->pieces[k];
+			const int64_t begin_ms = bar->first_ms + k * bar->step_ms;
+			const int64_t end_ms = begin_ms + bar->step_ms;
+			const int64_t from_ms = MAX(span->from_ms, MAX(begin_ms, bar->from_ms));
 			const int64_t to_ms = MIN(span->to_ms, end_ms);
 			if (to_ms < from_ms || span->from_ms >= end_ms)
 				continue;
-			days[d].ms[span->state] += to_ms - from_ms;
-			if (span->state != DAY_UNKNOWN && html_month_is_worse(span, days[d].worst))
-				days[d].worst = span;
+			piece->ms[span->state] += to_ms - from_ms;
+			if (span->state != DAY_UNKNOWN && html_month_is_worse(span, piece->worst))
+				piece->worst = span;
 		}
 	}
 }
 
-/* A thing may be newer than the month: counts all but its last `known_ms` as unknown. */
-static void html_month_add_before(struct html_month_day days[static DAY_MONTH], int64_t known_ms)
+/* A thing may be newer than the recording: counts all but its last `known_ms` as unknown. */
+static void html_month_add_before(struct html_month_bar *bar, int64_t known_ms)
 {
-	for (int d = DAY_MONTH; d-- > 0;) {
-		int64_t day_ms = days[d].length_ms - days[d].ms[DAY_UNKNOWN];
-		day_ms = day_ms < 0 ? 0 : day_ms > known_ms ? known_ms : day_ms;
-		days[d].ms[DAY_UNKNOWN] = days[d].length_ms - day_ms;
-		known_ms -= day_ms;
+	for (int i = bar->count; i-- > 0;) {
+		struct html_month_piece *piece = &bar->pieces[i];
+		const int64_t seen_ms = MAX(piece->length_ms - piece->ms[DAY_UNKNOWN], 0);
+		const int64_t own_ms = MIN(seen_ms, known_ms);
+		piece->ms[DAY_UNKNOWN] = piece->length_ms - own_ms;
+		known_ms -= own_ms;
 	}
 }
 
-/* Returns the state of the day's worst interruption, DAY_UNKNOWN if most of the day is unknown, or DAY_STATE_COUNT for a good day. */
-static enum day_state html_month_state(const struct html_month_day *day)
+/* Returns the state of the worst interruption, DAY_UNKNOWN if most of the piece is unknown, or DAY_STATE_COUNT for a good one. */
+static enum day_state html_month_state(const struct html_month_piece *piece)
 {
-	if (day->worst != NULL)
-		return day->worst->state;
-	return day->ms[DAY_UNKNOWN] > day->length_ms / 2 ? DAY_UNKNOWN : DAY_STATE_COUNT;
+	if (piece->worst != NULL)
+		return piece->worst->state;
+	return piece->ms[DAY_UNKNOWN] > piece->length_ms / 2 ? DAY_UNKNOWN : DAY_STATE_COUNT;
 }
 
-/* "Tue 24 Nov" */
-static const char *html_month_date(int64_t day_ms, char out[static 64])
+/* When a piece begins: "Tue 24 Nov", with the time if it is shorter than a day. */
+static const char *html_month_date(const struct html_month_bar *bar, int piece, char out[static 64])
 {
-	clock_local(day_ms, CLOCK_DATE_MINUTES, out, 64);
-	*strrchr(out, ' ') = '\0';
+	clock_local(bar->first_ms + piece * bar->step_ms, CLOCK_DATE_MINUTES, out, 64);
+	char *time = strrchr(out, ' ');
+	if (time != NULL && bar->step_ms == DAY_LENGTH_MS)
+		*time = '\0';
 	return out;
 }
 
-/* Writes the piece of a day, or one piece for several unknown days in a row. Returns the next day. */
-static int html_month_put_day(FILE *out, const struct html_links *links,
-			      const struct html_month_day days[static DAY_MONTH], int first,
-			      int64_t day_ms)
+/* Writes a piece, or several unknown ones in a row as one. Returns the next piece. */
+static int html_month_put_piece(FILE *out, const struct html_links *links,
+				const struct html_month_bar *bar, int first)
 {
-	const struct html_month_day *day = &days[first];
-	const enum day_state state = html_month_state(day);
+	const struct html_month_piece *piece = &bar->pieces[first];
+	const enum day_state state = html_month_state(piece);
 	int end = first + 1;
 	char date[64];
 	if (state == DAY_STATE_COUNT)
 		return end;
-	while (state == DAY_UNKNOWN && end < DAY_MONTH &&
-	       html_month_state(&days[end]) == DAY_UNKNOWN)
+	while (state == DAY_UNKNOWN && end < bar->count &&
+	       html_month_state(&bar->pieces[end]) == DAY_UNKNOWN)
 		end++;
-	const bool leads = day->worst != NULL && html_incident(out, links, day->worst->from_ms);
+	const bool leads = piece->worst != NULL && html_incident(out, links, piece->worst->from_ms);
 	fprintf(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\">",
 		shapes[state].class, first * PIECE, HEIGHT - shapes[state].height,
 		(end - first) * PIECE - GAP, shapes[state].height);
-	fprintf(out, "<title>%s", html_month_date(day_ms, date));
+	fprintf(out, "<title>%s", html_month_date(bar, first, date));
 	if (end > first + 1)
-		fprintf(out, " to %s",
-			html_month_date(day_ms + (end - first - 1) * DAY_LENGTH_MS, date));
+		fprintf(out, " to %s", html_month_date(bar, end - 1, date));
 	fprintf(out, ": %s", shapes[state].word);
 	if (state != DAY_UNKNOWN)
-		fprintf(out, " for %s", CLOCK_DURATION(day->ms[state]));
+		fprintf(out, " for %s", CLOCK_DURATION(piece->ms[state]));
 	fprintf(out, "</title></rect>%s", leads ? "</a>" : "");
 	return end;
 }
@@ -186,23 +219,19 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 		const char *kind, const char *name)
 {
 	const struct day_thing *thing = html_month_find(month, kind, name);
-	struct html_month_day days[DAY_MONTH] = { 0 };
 	if (thing == NULL)
 		return;
-	const int64_t last_ms = month->to_ms / DAY_LENGTH_MS * DAY_LENGTH_MS;
-	const int64_t first_ms = last_ms - (DAY_MONTH - 1) * DAY_LENGTH_MS;
-	for (int d = 0; d < DAY_MONTH; d++)
-		days[d].length_ms = d + 1 < DAY_MONTH ? DAY_LENGTH_MS : month->to_ms - last_ms;
-	html_month_add(days, &month->not_recorded, first_ms);
-	html_month_add(days, &thing->spans, first_ms);
-	html_month_add_before(days, thing->known_ms);
-	/* One dashed line draws all good days. */
+	struct html_month_bar bar = html_month_make_bar(month);
+	html_month_add(&bar, &month->not_recorded);
+	html_month_add(&bar, &thing->spans);
+	html_month_add_before(&bar, thing->known_ms);
+	/* One dashed line draws all good pieces. */
 	fprintf(out,
 		"<svg class=\"month\" viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" "
-		"role=\"img\" aria-label=\"the last 30 days\"><path d=\"M0 8h%d\"></path>",
-		DAY_MONTH * PIECE, HEIGHT, DAY_MONTH * PIECE);
-	for (int d = 0; d < DAY_MONTH;)
-		d = html_month_put_day(out, links, days, d, first_ms + d * DAY_LENGTH_MS);
+		"role=\"img\" aria-label=\"the recorded period\"><path d=\"M0 8h%d\"></path>",
+		bar.count * PIECE, HEIGHT, bar.count * PIECE);
+	for (int i = 0; i < bar.count;)
+		i = html_month_put_piece(out, links, &bar, i);
 	fputs("</svg>", out);
 	html_month_put_numbers(out, thing);
 }
@@ -215,10 +244,13 @@ int64_t html_month_ppm(const struct day *month, const char *kind, const char *na
 
 void html_month_legend(FILE *out, const struct day *month)
 {
-	if (month != NULL)
-		fputs("<p class=\"legend dim\">One bar per day, ending today. Tall red: outage. "
-		      "Medium blue: planned downtime. Empty: no data.</p>\n",
-		      out);
+	if (month == NULL)
+		return;
+	const struct html_month_bar bar = html_month_make_bar(month);
+	fprintf(out,
+		"<p class=\"legend dim\">Since %s, in steps of %s. Tall red: outage. "
+		"Medium blue: planned downtime. Empty: no data.</p>\n",
+		CLOCK_LOCAL(bar.from_ms, CLOCK_DAY), CLOCK_DURATION(bar.step_ms));
 }
 
 void html_month_list(FILE *out, const struct day *month, const struct html_links *links,

@@ -31,7 +31,7 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 void html_cluster_tiles(FILE *out, const struct world *world, const size_t *order,
 			const char *const *places, struct arena *arena);
 
-/* The last 30 days of a thing: a bar (SVG) with a piece for each day, its availability and the longest outage. A day with an
+/* The recorded part of a thing's last 30 days: a bar (SVG), its availability and the longest outage. A piece with an
  * interruption links to its incident. Writes nothing if `month` or `kind` is NULL, or the recording does not know the thing. */
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
 		const char *kind, const char *name);
@@ -60,3 +60,6 @@ void html_past(FILE *out, const struct world_cluster *wc, const struct html_link
 /* html_path.c: a term and its definition with the path of a service; nothing if that is NULL or has none. */
 void html_path(FILE *out, const struct problems *problems, const char *service,
 	       struct arena *arena);
+
+/* The same with the path of each service that is down, beginning with that of the first problem. */
+void html_path_of_outages(FILE *out, const struct problems *problems, struct arena *arena);

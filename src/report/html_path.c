@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The path of a service on a web page. */
+/* The paths of services on a web page. */
 
 #include "base/arena.h"
+#include "base/same.h"
+#include "model/problem.h"
+#include "path/graph.h"
 #include "report/html.h"
 #include "report/html_parts.h"
 #include "tables/path_line.h"
 
-void html_path(FILE *out, const struct problems *problems, const char *service, struct arena *arena)
+/* Further paths are folded, so that the next step stays on the first screen. */
+#define UNFOLDED_MOST 3
+
+static void html_path_put(FILE *out, const struct problems *problems, const char *service,
+			  struct arena *arena)
 {
-	struct path_line *line = arena_array(arena, 1, sizeof(*line));
-	*line = path_line_find(problems, service, arena);
-	if (line->count == 0)
-		return;
-	fputs("<dt>Path</dt><dd class=\"path\">", out);
-	for (size_t i = 0; i < line->count; i++) {
-		const struct path_stop *stop = &line->stops[i];
+	const struct path_line line = path_line_find(problems, service, arena);
+	fputs("<div>", out);
+	for (size_t i = 0; i < line.count; i++) {
+		const struct path_stop *stop = &line.stops[i];
 		fprintf(out, "%s<span class=\"hop%s\">", i == 0 ? "" : " → ",
 			stop->mark == MARK_CRITICAL ? " broken" : "");
 		html_mark(out, stop->mark);
@@ -25,5 +29,52 @@ void html_path(FILE *out, const struct problems *problems, const char *service, 
 			html_between(out, " <span class=\"dim\">", stop->detail, "</span>");
 		fputs("</span>", out);
 	}
-	fputs("</dd>\n", out);
+	fputs("</div>", out);
+}
+
+static void html_path_put_all(FILE *out, const struct problems *problems, struct names services,
+			      struct arena *arena)
+{
+	const bool folds = services.count > UNFOLDED_MOST + 1;
+	if (services.count == 0)
+		return;
+	fprintf(out, "<dt>Path%s</dt><dd class=\"path\">", services.count > 1 ? "s" : "");
+	for (size_t i = 0; i < services.count; i++) {
+		if (folds && i == UNFOLDED_MOST)
+			fprintf(out, "<details><summary>%zu more services are down</summary>",
+				services.count - i);
+		html_path_put(out, problems, services.items[i], arena);
+	}
+	fputs(folds ? "</details></dd>\n" : "</dd>\n", out);
+}
+
+static bool html_path_exists(const struct problems *problems, const char *service,
+			     struct arena *arena)
+{
+	return path_line_find(problems, service, arena).count > 0;
+}
+
+void html_path(FILE *out, const struct problems *problems, const char *service, struct arena *arena)
+{
+	if (html_path_exists(problems, service, arena))
+		html_path_put_all(out, problems, (struct names){ &service, 1 }, arena);
+}
+
+void html_path_of_outages(FILE *out, const struct problems *problems, struct arena *arena)
+{
+	const struct path *path = problems->path;
+	if (path == NULL)
+		return;
+	const char *first = problems->items[0].service;
+	const char **names = arena_array(arena, path->services.count + 1, sizeof(*names));
+	size_t count = 0;
+	if (html_path_exists(problems, first, arena))
+		names[count++] = first;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if (hop->state == HOP_DOWN && !same_text(hop->name, first) &&
+		    html_path_exists(problems, hop->name, arena))
+			names[count++] = hop->name;
+	}
+	html_path_put_all(out, problems, (struct names){ names, count }, arena);
 }

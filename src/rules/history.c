@@ -174,6 +174,16 @@ static size_t history_flapping_downs(const struct rule_context *j, const struct 
 	return flaps ? downs : 0;
 }
 
+/* A server that flapped is no longer a warning once it has been up for this long. */
+#define STABLE_MS (2 * CLOCK_MINUTE_MS)
+
+static bool history_is_stable(const struct rule_context *j, const struct history_row *row)
+{
+	return row->state == HAP_STATE_UP &&
+	       j->now_ms - row->downs[row->down_count - 1] >= STABLE_MS &&
+	       (row->state_s < 0 || row->state_s >= STABLE_MS / CLOCK_SECOND_MS);
+}
+
 static void history_add_flapping(struct rule_context *j, size_t i, const char *subject,
 				 size_t downs)
 {
@@ -197,6 +207,10 @@ static void history_add_flapping(struct rule_context *j, size_t i, const char *s
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
 				 proxy->row->numbers[HAP_CHKDOWN]);
 	p->since_ms = row->downs[row->down_count - downs];
+	if (history_is_stable(j, row)) {
+		p->severity = SEVERITY_INFO;
+		p->said.reason = "now stable";
+	}
 	rules_set_cause(j, p, rules_down_cause(j, i));
 	map_add(&j->rule_servers, subject, i);
 }

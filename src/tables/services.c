@@ -111,7 +111,7 @@ static enum severity services_servers_severity(const struct world_cluster *wc, s
 	return unseen ? SEVERITY_UNKNOWN : mark_severity(mark(wc, row));
 }
 
-/* Servers that are up, backups too: "2/3". If no check shows that, "2?/3", and "?/3" for all. */
+/* Servers that are up, backups too: "2/3". If no check shows that, "at most 2/3", and "3 unchecked" for all. */
 CELL(service_servers)
 {
 	const struct cluster_service *service = service_at(wc, row);
@@ -126,9 +126,9 @@ CELL(service_servers)
 	if (serving > 0 && service->servers_up == 0) {
 		char *text = scratch + SCRATCH_SIZE / 2;
 		if (serving == service->servers_total)
-			snprintf(text, SCRATCH_SIZE / 2, "?/%zu", serving);
+			snprintf(text, SCRATCH_SIZE / 2, "%zu unchecked", serving);
 		else
-			snprintf(text, SCRATCH_SIZE / 2, "%zu?/%zu", serving,
+			snprintf(text, SCRATCH_SIZE / 2, "at most %zu/%zu", serving,
 				 service->servers_total);
 		field.text = text;
 		field.plain = scratch;
@@ -200,7 +200,7 @@ CELL_IS(service_instance, cell_text(service_at(wc, row)->instance))
 	COLUMN(name, "SERVICE", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT) \
 	COLUMN(instance, NULL, "INSTANCE", 8, 24, 1, 3, ALIGN_LEFT) \
 	COLUMN(status, NULL, "STATUS", 6, 20, 1, 3, ALIGN_LEFT) \
-	COLUMN(servers, NULL, "SERVERS UP", 10, 12, 0, 1, ALIGN_RIGHT) \
+	COLUMN(servers, NULL, "SERVERS UP", 10, 16, 0, 1, ALIGN_RIGHT) \
 	COLUMN(sessions, NULL, "SESSIONS", 8, 9, 0, 3, ALIGN_RIGHT) \
 	COLUMN(queue, NULL, "QUEUE", 5, 8, 0, 4, ALIGN_RIGHT) \
 	COLUMN(rate, NULL, "RATE", 7, 10, 0, 5, ALIGN_RIGHT) \

@@ -66,7 +66,7 @@ static const char *tile_node_fault(const struct cluster *cluster, const struct c
 	size_t unused = node->server_count - tile_count_in_use(cluster, node);
 	if (unused == 0 || node->servers_mark < MARK_WARNING)
 		return NULL;
-	return arena_printf(arena, "%zu server%s out", unused, unused == 1 ? "" : "s");
+	return arena_printf(arena, "%zu server%s down", unused, unused == 1 ? "" : "s");
 }
 
 struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)

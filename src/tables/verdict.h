@@ -29,6 +29,7 @@ struct verdict {
 	const struct problem *worst; /* that is wrong; NULL: nothing, or not known yet */
 	const char *
 		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
+	bool is_explained; /* the reason and the impact of `worst` are right below, so verdict_line() leaves them out */
 };
 
 /* The verdict on a cluster. Not to know is not to be well: while a source has not answered yet it is no OK.

@@ -92,7 +92,6 @@ static void draw_title(const struct chrome *chrome, struct surface *surface, int
 struct tabs {
 	int margin; /* before the first */
 	int gap; /* between two */
-	int blank; /* between a key and its title */
 	bool brief; /* those that have another title for that */
 	bool fewer; /* without those that may be left out */
 	int active; /* columns that a title has at most: of the shown one */
@@ -105,11 +104,11 @@ struct tabs {
 
 /* The first that fits is taken. */
 static const struct tabs tabs_forms[] = {
-	{ 1, 2, 1, false, false, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 1, 1, false, false, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 1, 1, true, false, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 1, 0, true, false, TITLE_WHOLE, TITLE_WHOLE },
-	{ 0, 1, 0, true, true, TITLE_WHOLE, TITLE_WHOLE },
+	{ 1, 2, false, false, TITLE_WHOLE, TITLE_WHOLE },
+	{ 1, 2, false, true, TITLE_WHOLE, TITLE_WHOLE },
+	{ 1, 1, false, true, TITLE_WHOLE, TITLE_WHOLE },
+	{ 1, 1, true, true, TITLE_WHOLE, TITLE_WHOLE },
+	{ 0, 1, true, true, TITLE_WHOLE, TITLE_WHOLE },
 };
 
 static const char *tab_title(const struct chrome_tab *tab, const struct tabs *tabs)
@@ -121,7 +120,8 @@ static bool is_left_out(const struct chrome *chrome, size_t i, const struct tabs
 {
 	if (i == chrome->active)
 		return tabs->active == 0 && chrome->tabs[i].digit == '\0';
-	return tabs->fewer && tab_title(&chrome->tabs[i], tabs)[0] == '\0';
+	const char *brief = chrome->tabs[i].brief;
+	return tabs->fewer && brief != NULL && brief[0] == '\0';
 }
 
 static int title_width(const struct chrome *chrome, size_t i, const struct tabs *tabs)
@@ -134,7 +134,7 @@ static int title_width(const struct chrome *chrome, size_t i, const struct tabs 
 static int tab_width(const struct chrome *chrome, size_t i, const struct tabs *tabs)
 {
 	int title = title_width(chrome, i, tabs);
-	return title + (chrome->tabs[i].digit == '\0' ? 0 : 1 + (title > 0 ? tabs->blank : 0));
+	return title + (chrome->tabs[i].digit == '\0' ? 0 : 1 + (title > 0));
 }
 
 static int tabs_width(const struct chrome *chrome, const struct tabs *tabs)

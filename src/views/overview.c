@@ -29,6 +29,8 @@
 #define SERVICES_MIN   6 /* the same for services, where something has changed */
 #define SERVICES_LEAST 2 /* lines with which its worst row is seen */
 #define EVENTS_MIN     3 /* the same for what has changed */
+#define FACTS_LEAST 2 /* that are kept below a long problem */
+#define PANE_LEAST 2 /* lines of a table with one row */
 #define PANE_MIN       6 /* lines from which one more pane is worth its place */
 
 /* What is older is in the view of the events. */
@@ -342,6 +344,15 @@ static void quieten(const struct overview *o, const struct world_cluster *wc,
 		surface_repaint(surface, words, ROLE_WARNING, ROLE_TEXT);
 }
 
+/* Takes the line above a pane of the stacked layout: a rule with its title below problems, and else an empty one. */
+static void overview_begin_pane(const struct overview *o, struct surface *surface,
+				struct rect *rect, const char *title)
+{
+	if (o->problems.framed && rect->height > PANE_LEAST)
+		parts_section(surface, *rect, title);
+	take(rect, 1, 0);
+}
+
 static void draw_stacked(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
 			 struct surface *surface, struct rect rect)
 {
@@ -349,25 +360,36 @@ static void draw_stacked(struct overview *o, const struct world_cluster *wc, int
 	int nodes = table_pane_height(&o->nodes, wc, now_ms);
 	int kept = facts + 1 + least(nodes, NODES_MIN);
 	struct rect problems = rect;
-	problems.height = most(rect.height - kept, rect.height / 2 + 1);
-	int gap = rect.height >= ALL_FACTS ? 1 : 0;
+	problems.height = most(rect.height - kept, rect.height / 2 + 2);
+	const bool is_tall = rect.height >= ALL_FACTS;
 	int services = table_pane_height(&o->services, wc, now_ms);
 	bool has_services = services > 1;
 	/* Whether services are still up is asked first of all where something is lost. */
-	int wanted = gap + facts + 1 + nodes - (rect.height - problems.height);
+	int wanted = is_tall + facts + 1 + nodes - (rect.height - problems.height);
 	o->problems.below_least = most(wanted, 0);
 	o->problems.below = most(wanted + 1 + (has_services ? SERVICES_LEAST : 0), 0);
-	take(&rect, overview_problems_draw(&o->problems, wc, now_ms, surface, problems), gap);
+	take(&rect, overview_problems_draw(&o->problems, wc, now_ms, surface, problems), 0);
 	const struct rect others = rect;
-	if (facts > 0)
-		take(&rect, draw_facts(wc, now_ms, surface, rect, (size_t)facts), 1);
+	/* On a small screen, the bottom of the frame is rule enough. */
+	if (is_tall || (o->problems.framed && o->problems.count > 1))
+		overview_begin_pane(o, surface, &rect, "Cluster");
+	/* The table of nodes says more than the last facts. */
+	if (o->problems.framed)
+		facts = least(facts, most(rect.height - 1 - least(nodes, NODES_MIN), FACTS_LEAST));
+	if (facts > 0) {
+		take(&rect, draw_facts(wc, now_ms, surface, rect, (size_t)facts), 0);
+		overview_begin_pane(o, surface, &rect, "Nodes");
+	}
 
 	int room = has_services ? most(rect.height * 3 / 5, NODES_MIN) : rect.height;
-	draw_part(o, PART_NODES, wc, now_ms, surface, take(&rect, least(nodes, room), 1));
-	int below = keep_below(wc, now_ms, surface->ascii, rect.height);
-	if (has_services)
-		draw_part(o, PART_SERVICES, wc, now_ms, surface,
-			  take(&rect, least(services, rect.height - below), 1));
+	draw_part(o, PART_NODES, wc, now_ms, surface, take(&rect, least(nodes, room), 0));
+	const int left = most(rect.height - 1, 0);
+	const int lines = least(services, left - keep_below(wc, now_ms, surface->ascii, left));
+	if (has_services) {
+		overview_begin_pane(o, surface, &rect, "Backends");
+		draw_part(o, PART_SERVICES, wc, now_ms, surface, take(&rect, lines, 0));
+	}
+	take(&rect, 1, 0);
 	draw_changes(wc, now_ms, surface, &rect);
 	quieten(o, wc, surface, others);
 	draw_selected(o, wc, now_ms, surface, rect);
@@ -406,7 +428,8 @@ static struct rect draw_left(struct overview *o, const struct world_cluster *wc,
 	struct rect problems = rect;
 	problems.height = most(rect.height - nodes - 1, rect.height / 2);
 	o->problems.below = o->problems.below_least = 0; /* services stand beside it */
-	take(&rect, overview_problems_draw(&o->problems, wc, now_ms, surface, problems), 1);
+	const int taken = overview_problems_draw(&o->problems, wc, now_ms, surface, problems);
+	take(&rect, taken, o->problems.framed && o->problems.count == 1 ? 0 : 1);
 	const struct rect others = rect;
 	draw_part(o, PART_NODES, wc, now_ms, surface,
 		  parts_section(surface, take(&rect, least(nodes, rect.height), 1), "Nodes"));

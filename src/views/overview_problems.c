@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "tables/first_problem.h"
 #include "tables/followed.h"
 #include "tables/list.h"
 #include "tables/problem_card.h"
@@ -27,6 +29,7 @@
 #define LABEL_INDENT 2
 #define WORDS_INDENT 11 /* after the longest label, "evidence" */
 #define KINDS        4 /* of consequences that have a line each */
+#define FRAME_LEAST 6 /* lines from which the frame is worth the one that it takes */
 #define MORE_WIDTH   22 /* of "; press + for 123 more" */
 
 void overview_problems_done(struct overview_problems *state)
@@ -85,12 +88,22 @@ static void find_causes(struct overview_problems *state, const struct world_clus
 	list_follow(&state->list, &rows);
 }
 
-/* What is wrong is told by its sign; a headline stands out besides. */
-static enum role headline_role(const struct problem *problem)
+/* Whether a problem is only about a further failure, while the first one is about something that has happened. */
+static bool overview_problems_is_hypothetical(const struct problems *problems, size_t index)
 {
-	return problem->acked_until_ms > 0          ? ROLE_DIM
-	       : problem->severity == SEVERITY_INFO ? ROLE_TEXT
-						    : ROLE_STRONG;
+	const enum problem_code id = problems->items[index].id;
+	return (id == PROBLEM_NODE_LOSS_NOT_SURVIVED || id == PROBLEM_QUORUM_MARGIN) &&
+	       problems->items[0].id != id;
+}
+
+/* Only the first problem and those that are as severe stand out. */
+static enum role headline_role(const struct problems *problems, size_t index)
+{
+	const struct problem *problem = &problems->items[index];
+	if (problem->acked_until_ms > 0 || overview_problems_is_hypothetical(problems, index))
+		return ROLE_DIM;
+	const bool is_lesser = problem->severity < problems->items[0].severity;
+	return is_lesser || problem->severity == SEVERITY_INFO ? ROLE_TEXT : ROLE_STRONG;
 }
 
 static enum role sign_role(enum severity severity)
@@ -122,15 +135,19 @@ static void add_notes(struct bytes *text, const struct problem *problem, size_t 
 }
 
 /* "✗ ctl3 is unclean (for 3 min)", and where it is `open` all else that the sentence says below it. */
-static void add_line(struct page *page, const struct problem *problem, int indent, size_t folded,
+static void add_line(struct page *page, const struct problems *problems, size_t index, int indent, size_t folded,
 		     const struct statement *recovery, bool open, int64_t now_ms, bool ascii)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
-	const char *rest = sentence_rest(&problem->said, arena);
-	bytes_append_string(&text, sentence_head(&problem->said, arena));
+	const struct problem *problem = &problems->items[index];
+	const bool has_impact = open && index == 0 && problem_crowd_size(problems, 0) == 1;
+	const struct statement said =
+		has_impact ? first_problem_statement(problems, arena) : problem->said;
+	const char *rest = sentence_rest(&said, arena);
+	bytes_append_string(&text, sentence_head(&said, arena));
 	/* What fits is not taken apart; of what is critical the headline stands out alone, with its reason in brackets. */
-	const char *sentence = problem->text;
+	const char *sentence = sentence_whole(&said, arena);
 	int mended = recovery == NULL ? 0 : text_width(sentence_whole(recovery, arena)) + 3;
 	bool fits = text_width(sentence) + mended <= page->width - indent;
 	if (fits && (problem->severity < SEVERITY_CRITICAL || rest[0] == '\0' || rest[0] == '(')) {
@@ -141,7 +158,7 @@ static void add_line(struct page *page, const struct problem *problem, int inden
 	add_notes(&text, problem, folded, recovery, page->width - indent - text_width(text.data),
 		  now_ms, arena);
 	page_pair(page, sign_role(problem->severity), indent - 2,
-		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(problem),
+		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(problems, index),
 		  indent, text.data);
 	/* It names what is down: no page cuts that. */
 	bool cut = page->cut;
@@ -300,8 +317,11 @@ static void add_users(struct page *page, const char *users)
 static void overview_problems_add_impact(struct page *page, const struct problems *problems,
 					 bool ascii)
 {
-	if (problems->users != NULL)
-		add_users(page, problems->users);
+	struct arena *arena = arena_new();
+	const char *impact = first_problem_impact(problems, arena);
+	if (impact != NULL)
+		add_users(page, impact);
+	arena_free(arena);
 	path_row_add(page, problems,
 		     &(struct path_row){ .service = problems->items[0].service,
 					 .label_indent = LABEL_INDENT,
@@ -318,7 +338,7 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 	const struct problem *problem = &state->wc->problems->items[cause];
 	const char *key = binding_key_label(BINDING_UNFOLD, (char[KEY_NAME_SIZE]){ 0 });
 	page_pair(page, sign_role(problem->severity), 0,
-		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(problem),
+		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(state->wc->problems, cause),
 		  TEXT_INDENT, words);
 	if (!open)
 		return;
@@ -341,7 +361,7 @@ static void add_problem(struct overview_problems *state, const struct problems *
 	if (words != NULL)
 		add_crowd(state, cause, words, open, now_ms, ascii);
 	else
-		add_line(page, problem, TEXT_INDENT,
+		add_line(page, problems, cause, TEXT_INDENT,
 			 open || each ? 0 : followed_count(problems, cause),
 			 state->recovering ? recovery_statement(state->wc, cause, now_ms, arena)
 					   : NULL,
@@ -351,18 +371,27 @@ static void add_problem(struct overview_problems *state, const struct problems *
 		return;
 	if (open && cause == 0)
 		overview_problems_add_impact(page, problems, ascii);
-	/* What it costs, what to do, and only then who says so; all that follows is long. */
-	if (!each)
-		add_consequences(page, problems, cause, ascii);
 	if (open)
 		add_next(state, cause, now_ms);
+	if (!each)
+		add_consequences(page, problems, cause, ascii);
 	size_t lines = page->count;
 	if (open && !state->unproved && problem->evidence != NULL && problem->evidence[0] != '\0')
 		page_pair(page, ROLE_DIM, LABEL_INDENT, "evidence", ROLE_DIM, WORDS_INDENT,
 			  problem->evidence);
 	state->proofs += page->count - lines;
 	for (size_t i = cause + 1; each && i < end; i++)
-		add_line(page, &problems->items[i], TEXT_INDENT + 4, 0, NULL, false, now_ms, ascii);
+		add_line(page, problems, i, TEXT_INDENT + 4, 0, NULL, false, now_ms, ascii);
+}
+
+/* Adds the problem in a row of the list. */
+static void overview_problems_add_row(struct overview_problems *state, size_t row, bool open,
+				      int64_t now_ms, bool ascii)
+{
+	state->lines[row] = state->page.count;
+	add_problem(state, state->wc->problems, state->causes[row], open, now_ms, ascii);
+	if (row == 0 && state->framed)
+		page_gap(&state->page);
 }
 
 /* Every problem, each with what belongs to it. False where that is more than `room` lines, even without what proves them. */
@@ -372,8 +401,8 @@ static bool make_open_page(struct overview_problems *state, const struct problem
 	page_begin(&state->page, width);
 	state->proofs = 0;
 	for (size_t i = 0; i < state->count; i++) {
-		state->lines[i] = state->page.count;
-		add_problem(state, problems, state->causes[i], true, now_ms, ascii);
+		const bool is_quiet = overview_problems_is_hypothetical(problems, state->causes[i]);
+		overview_problems_add_row(state, i, !is_quiet || i == state->list.cursor, now_ms, ascii);
 		if (state->page.count - state->proofs > (size_t)(room < 0 ? 0 : room))
 			return false;
 	}
@@ -401,28 +430,24 @@ static bool make_fitting_page(struct overview_problems *state, const struct prob
 }
 
 /* Every problem in a line; with what belongs to it only the selected one. */
-static void make_page(struct overview_problems *state, const struct problems *problems, int width,
+static void make_page(struct overview_problems *state, int width,
 		      int64_t now_ms, bool ascii)
 {
 	page_begin(&state->page, width);
 	page_cut(&state->page, true);
-	for (size_t i = 0; i < state->count; i++) {
-		state->lines[i] = state->page.count;
-		add_problem(state, problems, state->causes[i], i == state->list.cursor, now_ms,
-			    ascii);
-	}
+	for (size_t i = 0; i < state->count; i++)
+		overview_problems_add_row(state, i, i == state->list.cursor, now_ms, ascii);
 	state->lines[state->count] = state->page.count;
 }
 
 /* The same in so much room: what proves the selected one gives its place to the others. */
-static void make_short_page(struct overview_problems *state, const struct problems *problems,
-			    int width, int room, int64_t now_ms, bool ascii)
+static void make_short_page(struct overview_problems *state, int width, int room, int64_t now_ms, bool ascii)
 {
-	make_page(state, problems, width, now_ms, ascii);
+	make_page(state, width, now_ms, ascii);
 	if (state->page.count <= (size_t)room)
 		return;
 	state->unproved = true;
-	make_page(state, problems, width, now_ms, ascii);
+	make_page(state, width, now_ms, ascii);
 	state->unproved = false;
 }
 
@@ -483,19 +508,48 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	arena_free(arena);
 }
 
+/* Draws the frame around what is visible of the first problem. Its top is the rule of the heading, in the first line of `rect`. */
+static void overview_problems_draw_frame(const struct overview_problems *state,
+					 struct surface *surface, struct rect rect)
+{
+	const enum role role = role_of_severity(state->wc->problems->items[0].severity);
+	const struct rect clip = { rect.x - 1, rect.y, rect.width + 2, state->seen.height + 1 };
+	const int right = clip.x + clip.width - 1;
+	if (state->page.top >= state->lines[1])
+		return;
+	/* If the problem is cut off, its last visible line gives way. */
+	const int bottom = rect.y + MIN((int)(state->lines[1] - state->page.top), state->seen.height);
+	surface_repaint(surface, (struct rect){ rect.x, rect.y, rect.width, 1 }, ROLE_BORDER, role);
+	surface_text(surface, clip, clip.x, rect.y, 1, role, "┌");
+	surface_text(surface, clip, right, rect.y, 1, role, "┐");
+	surface_text(surface, clip, right - 1, rect.y, 1, role, "─");
+	surface_vline(surface, clip, clip.x, rect.y + 1, bottom - rect.y, role);
+	surface_vline(surface, clip, right, rect.y + 1, bottom - rect.y, role);
+	surface_hline(surface, clip, rect.x, bottom, rect.width, role);
+	surface_text(surface, clip, clip.x, bottom, 1, role, "└");
+	surface_text(surface, clip, right, bottom, 1, role, "┘");
+}
+
 int overview_problems_draw(struct overview_problems *state, const struct world_cluster *wc,
 			   int64_t now_ms, struct surface *surface, struct rect rect)
 {
 	state->wc = wc;
 	state->recovering = recovery_is_active(wc);
 	find_causes(state, wc);
+	const struct rect outside = rect;
+	state->framed = state->count > 0 && rect.height >= FRAME_LEAST &&
+			wc->problems->items[0].severity > SEVERITY_INFO;
+	if (state->framed) {
+		rect.x++;
+		rect.width -= 2;
+	}
 	draw_heading(state, wc, surface, rect);
 	if (state->count == 0 || rect.height < 2)
 		return 1;
 	int room = rect.height - 1;
 	int width = rect.width;
 	if (!make_fitting_page(state, wc->problems, width, room, now_ms, surface->ascii))
-		make_short_page(state, wc->problems, width, room, now_ms, surface->ascii);
+		make_short_page(state, width, room, now_ms, surface->ascii);
 	int height = state->page.count < (size_t)room ? (int)state->page.count : room;
 	scroll(state, height);
 	struct rect below = { rect.x, rect.y + 1, rect.width, height };
@@ -512,6 +566,8 @@ int overview_problems_draw(struct overview_problems *state, const struct world_c
 		else
 			surface_point_at(surface, row);
 	}
+	if (state->framed)
+		overview_problems_draw_frame(state, surface, outside);
 	if (state->page.count > (size_t)height) {
 		char place[48];
 		snprintf(place, sizeof(place), " %zu/%zu", state->list.cursor + 1, state->count);

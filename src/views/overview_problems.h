@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The overview's list of problems: causes, with what follows from each folded under it. The selected one
- * shows what says so and the next command; all do where there is room. */
+/* The overview's list of problems: causes, with what follows from each folded under it. The first one is in a frame. The selected one
+ * shows its evidence and the next command; all do where there is room, except mere risks. */
 
 #pragma once
 
@@ -22,6 +22,7 @@ struct overview_problems {
 	 * nodes. */
 	int below;
 	int below_least;
+	bool framed; /* the first problem has a frame, whose bottom is an empty line of the page */
 	bool unproved; /* drawn without evidence */
 	size_t proofs; /* lines of evidence that the page has */
 	struct keyset
@@ -35,7 +36,7 @@ struct overview_problems {
 
 void overview_problems_done(struct overview_problems *state);
 
-/* Draws into the top of the rectangle and returns the lines that it took. */
+/* Draws into the top of the rectangle and returns the lines that it took. The frame is in the columns beside the rectangle. */
 int overview_problems_draw(struct overview_problems *state, const struct world_cluster *wc,
 			   int64_t now_ms, struct surface *surface, struct rect rect);
 

@@ -59,7 +59,8 @@ void path_row_add(struct page *page, const struct problems *problems, const stru
 			     .room = page->width - row->indent };
 	for (size_t i = 0; i < d.line.count; i++)
 		d.texts[i] = path_line_stop_text(&d.line.stops[i], row->ascii, arena);
-	size_t first = 0;
+	/* A lone hop would only repeat the headline above it. */
+	size_t first = row->one_line && d.line.count == 1 ? 1 : 0;
 	while (row->one_line && first + 1 < d.line.count &&
 	       d.line.stops[first].mark != MARK_CRITICAL &&
 	       path_row_line_end(&d, first) < d.line.count)

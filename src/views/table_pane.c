@@ -139,6 +139,30 @@ static struct column_content table_pane_wanted_width(const struct table_pane *pa
 	return content;
 }
 
+/* Columns up to this priority are worth more than the second blank between them. */
+#define PRIORITY_KEPT 3
+
+/* Sets the widths of the columns. They are SPACE_COLUMNS apart, or one blank if that saves an important column from being cut. */
+static void table_pane_fit(struct table_pane *pane, const struct column_content *content, int width)
+{
+	const struct table *table = pane->rows.table;
+	int apart[TABLE_COLUMNS_MAX];
+	int gaps = -1;
+	table_fit(table, width, content, pane->shown);
+	for (size_t i = 0; i < table->column_count; i++)
+		gaps += pane->shown[i] > 0;
+	table_fit(table, width - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
+	pane->gap = 1;
+	for (size_t i = 0; i < table->column_count; i++) {
+		const bool was_whole = pane->shown[i] >= content[i].brief;
+		const bool is_cut = apart[i] < content[i].brief && (was_whole || apart[i] == 0);
+		if (pane->shown[i] > 0 && is_cut && table->columns[i].priority <= PRIORITY_KEPT)
+			return;
+	}
+	memcpy(pane->shown, apart, table->column_count * sizeof(*apart));
+	pane->gap = SPACE_COLUMNS;
+}
+
 /* Sets the width of each column, for a pane of this width. */
 static void table_pane_lay_out(struct table_pane *pane, const struct world_cluster *wc,
 			       int64_t now_ms, int width)
@@ -156,10 +180,11 @@ static void table_pane_lay_out(struct table_pane *pane, const struct world_clust
 	table_pane_measure_seen(pane, wc, now_ms);
 	for (size_t i = 0; i < table->column_count; i++)
 		content[i] = table_pane_wanted_width(pane, wc, i);
+	pane->gap = 1;
 	if (pane->rows.total == 0)
 		table_layout(table, width - SPACE_SIGN, pane->shown);
 	else
-		table_fit(table, width - SPACE_SIGN, content, pane->shown);
+		table_pane_fit(pane, content, width - SPACE_SIGN);
 	pane->cramped = false;
 	for (size_t i = 0; i < table->column_count; i++) {
 		int most = table->columns[i].max_width;
@@ -172,7 +197,7 @@ static void table_pane_lay_out(struct table_pane *pane, const struct world_clust
 static int table_pane_column_step(const struct table_pane *pane, size_t column)
 {
 	bool before = pane->beside.width > 0 && column == pane->beside_after;
-	return pane->shown[column] + 1 + (before ? pane->beside.width + 1 : 0);
+	return pane->shown[column] + pane->gap + (before ? pane->beside.width + 1 : 0);
 }
 
 /* Finds the place for what is drawn beside the rows, after the columns have their widths. */
@@ -187,14 +212,14 @@ static void table_pane_place_beside(struct table_pane *pane, struct rect rect)
 			continue;
 		before = last;
 		last = i;
-		x += pane->shown[i] + 1;
+		x += pane->shown[i] + pane->gap;
 	}
 	bool inside = pane->wants.before_last && before < table->column_count;
 	int most = inside ? pane->wants.kept : pane->wants.most;
-	int width = MIN(rect.width - x, most);
+	int width = MIN(rect.width - x + (inside ? pane->gap - 1 : 0), most);
 	pane->beside_after = inside ? before : last;
 	if (inside)
-		x -= pane->shown[last] + 1;
+		x -= pane->shown[last] + pane->gap;
 	pane->beside = (struct rect){ rect.x + x, rect.y, width < pane->wants.least ? 0 : width,
 				      rect.height };
 }

@@ -38,6 +38,7 @@ struct table_pane {
 	bool measured; /* the rows that are seen, from this one on */
 	size_t measured_from;
 	int shown[TABLE_COLUMNS_MAX];
+	int gap; /* between two columns */
 	struct rect seen; /* where the rows were drawn last */
 	struct table_beside wants; /* set by who draws beside the rows; `most` 0: nobody */
 	struct rect beside; /* where that is, with the line of titles; of width 0: nowhere */

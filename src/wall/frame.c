@@ -15,6 +15,7 @@
 #include "ui/spacing.h"
 #include "views/parts.h"
 #include "wall/list.h"
+#include "wall/service_letters.h"
 #include "wording/counted.h"
 #include "wording/sentence.h"
 
@@ -36,6 +37,7 @@ struct header {
 	enum mark lost_mark;
 	/* In the place of the clock, while something is wrong: the cluster, its gravest problem, or "1 OF 9"; else NULL. */
 	const char *aside;
+	const struct problems *problems; /* if `aside` is the short form of the first of these; else NULL */
 	const char *plain; /* replaces `text` where that has no block letters; or NULL */
 	bool is_of_all;
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
@@ -103,6 +105,8 @@ static struct header header_of_cluster(const struct picture *picture, const stru
 	/* The first page has the problem in block letters itself. */
 	if (wc != NULL && rule != NULL && !header.is_known)
 		header.aside = page == &front_page ? frame_header_name(wc) : rule->brief;
+	if (wc != NULL && header.aside != NULL && page != &front_page)
+		header.problems = wc->problems;
 	bytes_done(&text);
 	return header;
 }
@@ -284,7 +288,8 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 	/* The title has the time, too: what failed is worth more. */
 	clock_local(picture->world->now_ms, CLOCK_MINUTES, time, sizeof(time));
 	const int room = inside - taken - SPACE_MARGIN;
-	if (bigtext_squeeze(&aside, text_or(header->aside, time), room, rect.height,
+	const char *named = header->problems == NULL ? NULL : service_letters_choose(header->problems, 0, room, surface->ascii, picture->arena);
+	if (bigtext_squeeze(&aside, text_or(named, text_or(header->aside, time)), room, rect.height,
 			    surface->ascii)) {
 		int width = aside.width + 2 * SPACE_MARGIN;
 		struct rect panel = { swapped ? 0 : rect.width - width, rect.y, width,

@@ -20,7 +20,7 @@
 #define LEFT_PERCENT  58
 #define TROUBLE_SHARE 2 /* of the height, for problems where there are many */
 #define EVENTS_LEAST  3
-#define NAMED_HEIGHT  6 /* lines of a node's tile with its name in block letters */
+#define NAMED_HEIGHT  6 /* lines of a node's tile with block letters */
 #define USERS_ROOM \
 	12 /* more lines for the first problem: itself and what people lose in block letters, and its next step */
 #define SECOND_ROOM \
@@ -92,7 +92,7 @@ static void share_tiles(struct front *front, int width, int height)
 		lines += least[i];
 		shown++;
 	}
-	/* A node is looked for from afar, by its name. */
+	/* The state of a node is read from afar. */
 	int names = least[FRONT_NODES] * (NAMED_HEIGHT - 1);
 	if (names > 0 && names <= height && !front->tiles[FRONT_NODES].quiet) {
 		front->heights[FRONT_NODES] += names;

@@ -21,10 +21,17 @@
 #define MAX_WIDTH   100
 #define MAX_HEIGHT  12
 #define BOX_HEIGHT  3
-#define WORD_HEIGHT 9 /* a state in block letters, too */
 #define TEXT_LEAST  4 /* columns in which a text says something */
 #define WORD_WIDTH  10 /* of "CRITICAL" and its kin */
 #define FLAT        8 /* a tile of one line is worth as many columns */
+
+/* What a tile has in block letters. A name never has them without its state. */
+enum letters {
+	LETTERS_STACKED = 0, /* the name, and below it the state */
+	LETTERS_BESIDE, /* both in one line */
+	LETTERS_STATE, /* the state, below a plain name */
+	LETTERS_COUNT
+};
 
 struct grid {
 	int columns;
@@ -33,7 +40,9 @@ struct grid {
 	int height;
 	int gap; /* lines between tiles */
 	int name; /* columns of the names where the text stands beside them, else 0 */
-	int big; /* lines of the names' block letters; 0: they are plain */
+	int big; /* lines of one row of block letters; 0: all is plain */
+	enum letters letters;
+	bool only_wrong; /* healthy tiles are plain all the same */
 	bool told; /* the block letters say what is wrong, behind the name where both fit */
 };
 
@@ -142,18 +151,6 @@ static void draw_line(const struct tile *tile, int name_width, struct surface *s
 			    text_within(tile, rect.width - text));
 }
 
-/* The state in block letters, where they leave a line for the text. Returns the lines that it took. */
-static int draw_big_word(const struct tile *tile, struct surface *surface, struct rect rect,
-			 enum role role)
-{
-	struct bigtext big;
-	const char *word = tile->brief != NULL ? tile->brief : tile->word;
-	if (!bigtext_fit(&big, word, rect.width, rect.height - 2, 1, surface->ascii))
-		return 0;
-	bigtext_draw(&big, surface, rect, rect.x, rect.y + 1, role);
-	return big.height + 1;
-}
-
 /* Whether name and state stand in one line. */
 static bool is_beside(const struct tile *tile, int width)
 {
@@ -209,20 +206,47 @@ static void draw_plain(const struct tile *tile, struct surface *surface, struct 
 	page_done(&page);
 }
 
-/* Name and state in block letters, as far as they fit, and then what more there is to say. */
+/* The texts of a tile's rows of block letters; the second may be NULL. */
+struct rows {
+	const char *texts[2];
+	char both[128];
+};
+
+static void tiles_make_rows(struct rows *rows, const struct tile *tile, enum letters letters)
+{
+	const char *state = text_or(tile->brief, tile->word);
+	snprintf(rows->both, sizeof(rows->both), "%s %s", tile->name, state);
+	rows->texts[0] = letters == LETTERS_BESIDE ? rows->both : state;
+	rows->texts[1] = NULL;
+	if (letters == LETTERS_STACKED) {
+		rows->texts[0] = tile->name;
+		rows->texts[1] = state;
+	}
+}
+
+static bool tiles_has_letters(const struct tile *tile, const struct grid *grid)
+{
+	const bool is_told = grid->told && tile->brief != NULL;
+	return !is_told && (!grid->only_wrong || mark_severity(tile->mark) > SEVERITY_INFO);
+}
+
+/* Draws the block letters, and then the details. */
 static void draw_big(const struct tile *tile, const struct grid *grid, struct surface *surface,
 		     struct rect rect, enum role role)
 {
-	struct bigtext big;
-	int y = rect.y + grid->big;
-	if (bigtext_fit(&big, tile->name, rect.width, grid->big, 1, surface->ascii))
-		bigtext_draw(&big, surface, rect, rect.x, rect.y, role);
-	struct rect rest = { rect.x, y, rect.width, rect.y + rect.height - y };
-	int word = draw_big_word(tile, surface, rest, role);
-	if (word == 0)
-		surface_cut(surface, rect, rect.x, y++, rect.width, role, tile->word);
-	surface_cut(surface, rect, rect.x, y + word, rect.width, role,
-		    text_within(tile, rect.width));
+	struct rows rows;
+	int y = rect.y;
+	tiles_make_rows(&rows, tile, grid->letters);
+	if (grid->letters == LETTERS_STATE)
+		surface_fit(surface, rect, rect.x, y++, rect.width, role, tile->name);
+	for (size_t i = 0; i < ARRAY_SIZE(rows.texts) && rows.texts[i] != NULL; i++) {
+		struct bigtext big;
+		y += (int)i;
+		if (bigtext_squeeze(&big, rows.texts[i], rect.width, grid->big, surface->ascii))
+			bigtext_draw(&big, surface, rect, rect.x, y, role);
+		y += grid->big;
+	}
+	surface_cut(surface, rect, rect.x, y, rect.width, role, text_within(tile, rect.width));
 }
 
 static void draw_tile(const struct tile *tile, const struct grid *grid, struct surface *surface,
@@ -240,25 +264,50 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 		return;
 	if (rect.height == 1)
 		draw_line(tile, grid->name, surface, inside, role);
-	else if (grid->big > 0 && !is_told)
+	else if (grid->big > 0 && tiles_has_letters(tile, grid))
 		draw_big(tile, grid, surface, inside, role);
 	else
 		draw_plain(tile, surface, inside, role);
 }
 
-/* Lines for block letters in which each name fits into its tile above its state; 0 where one does not. */
+/* The lines of a row of block letters with which all tiles fit; 0: one does not, or none has any. */
 static int big_height(const struct tile_list *list, const struct grid *grid, bool ascii)
 {
-	int height = grid->height - (list->told ? 2 : 1);
-	if (grid->height >= WORD_HEIGHT)
-		height = grid->height / 2;
-	for (size_t i = 0; i < list->count && height > 0; i++) {
-		struct bigtext big;
-		if (!bigtext_fit(&big, list->items[i].name, grid->width - 2, height, 1, ascii))
-			return 0;
-		height = big.height;
+	int height = grid->letters == LETTERS_STACKED ? (grid->height - 1) / 2 : grid->height - 1;
+	bool any = false;
+	for (size_t i = 0; i < list->count; i++) {
+		struct rows rows;
+		if (!tiles_has_letters(&list->items[i], grid))
+			continue;
+		any = true;
+		tiles_make_rows(&rows, &list->items[i], grid->letters);
+		for (size_t k = 0; k < ARRAY_SIZE(rows.texts) && rows.texts[k] != NULL; k++) {
+			struct bigtext big;
+			if (!bigtext_squeeze(&big, rows.texts[k], grid->width - 2, height, ascii))
+				return 0;
+			height = big.height;
+		}
 	}
-	return height;
+	return any ? height : 0;
+}
+
+/* Chooses the first arrangement of block letters that fits. */
+static void tiles_choose_letters(const struct tile_list *list, struct grid *grid, bool ascii)
+{
+	for (int letters = 0; letters < LETTERS_COUNT && grid->big == 0; letters++) {
+		grid->letters = (enum letters)letters;
+		grid->big = big_height(list, grid, ascii);
+	}
+}
+
+/* Whether a cluster's problem gets block letters (wall/cluster_tile.h). */
+static bool tiles_has_problem_letters(const struct tile_list *list, const struct grid *grid)
+{
+	for (size_t i = 0; list->told && i < list->count; i++) {
+		if (list->items[i].brief != NULL)
+			return grid->height >= CLUSTER_TILE_LEAST;
+	}
+	return false;
 }
 
 /* Lines that tiles with plain names fill. */
@@ -330,10 +379,11 @@ int tiles_draw(const struct tile_list *list, struct surface *surface, struct rec
 	if (list->count == 0 || rect.width <= 0 || rect.height <= 0)
 		return 0;
 	struct grid grid = best_grid(list, rect.width, rect.height);
-	grid.big = list->quiet ? 0 : big_height(list, &grid, surface->ascii);
+	const bool has_letters = tiles_has_problem_letters(list, &grid);
 	grid.told = list->told;
-	bool has_letters =
-		list->told && list->items[0].brief != NULL && grid.height >= CLUSTER_TILE_LEAST;
+	grid.only_wrong = list->only_wrong || has_letters;
+	if (!list->quiet)
+		tiles_choose_letters(list, &grid, surface->ascii);
 	if (grid.big == 0 && !has_letters)
 		grid.height = plain_height(list, &grid);
 	if (grid.height == 1 && list->width >= TILE_TOLD)
@@ -458,6 +508,7 @@ int tiles_draw_titled(const struct picture *picture, const struct tile_list *lis
 void tiles_draw_page(const struct wall_page *page, const struct picture *picture,
 		     struct surface *surface, struct rect rect)
 {
-	const struct tile_list list = page->things(picture);
+	struct tile_list list = page->things(picture);
+	list.only_wrong = mark_severity(verdict_mark(picture_cluster(picture))) > SEVERITY_INFO;
 	tiles_draw_titled(picture, &list, page->layer, page->title, surface, rect);
 }

@@ -19,6 +19,7 @@ struct tile_list {
 	/* Tiles are at least so wide: TILE_NAMED for a name and a state, TILE_TOLD for its text beside them. */
 	int width;
 	bool quiet; /* nothing in block letters: they say what is wrong, and that stands above */
+	bool only_wrong; /* healthy tiles have no block letters: they would outshine the problem in the header */
 	bool told; /* the text of each matters more than a large name */
 };
 

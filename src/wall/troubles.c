@@ -19,6 +19,7 @@
 #include "ui/page.h"
 #include "ui/spacing.h"
 #include "wall/impact_letters.h"
+#include "wall/service_letters.h"
 #include "wording/impact.h"
 #include "wording/sentence.h"
 
@@ -189,6 +190,16 @@ static const char *troubles_own_form(const struct trouble *trouble, const struct
 	return trouble->said->also.count == 0 ? trouble->problem->brief : NULL;
 }
 
+/* The short form with the affected service; or NULL. */
+static const char *troubles_service_form(const struct trouble *trouble, const struct picture *picture, int width)
+{
+	const struct problems *problems = problems_of(picture);
+	if (problems == NULL)
+		return NULL;
+	return service_letters_choose(problems, (size_t)(trouble->problem - problems->items), width,
+				      picture->ascii, picture->arena);
+}
+
 /* Tries narrow letters for a name that is too long for the short form: "CONTROLLER-1 LOST". */
 static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_rule *rule,
 				  const struct picture *picture, int width, int lines)
@@ -199,7 +210,7 @@ static bool troubles_squeeze_name(struct trouble *trouble, const struct problem_
 		return false;
 	/* "CONTROLLER-2 OFFLINE" is too long for 80 columns. */
 	const char *const states[] = { rule->brief_state,
-				       rule->id == PROBLEM_NODE_OFFLINE ? "OUT" : NULL };
+				       rule->id == PROBLEM_NODE_OFFLINE ? "DOWN" : NULL };
 	for (size_t i = 0; i < ARRAY_SIZE(states) && states[i] != NULL; i++) {
 		const char *form = arena_printf(picture->arena, "%s %s", name, states[i]);
 		if (bigtext_squeeze(&trouble->big, form, width, lines, picture->ascii))
@@ -224,6 +235,8 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 		return trouble->whole;
 	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture, room), room, lines,
 			    picture->ascii))
+		return true;
+	if (bigtext_squeeze(&trouble->big, troubles_service_form(trouble, picture, room), room, lines, picture->ascii))
 		return true;
 	const char *plain = troubles_short_form(trouble, rule, room, picture->arena);
 	if (plain == rule->brief && troubles_squeeze_name(trouble, rule, picture, room, lines))

@@ -86,11 +86,15 @@ static const char *impact_add_unwritable(const struct impact *impact, const char
 	return arena_printf(arena, "%s; %s", words, sentence_head(&unwritable, arena));
 }
 
-static const char *impact_with_cause(const struct impact *impact, const char *state,
-				     struct arena *arena)
+const char *impact_without_cause(const struct impact *impact, struct arena *arena)
 {
-	return arena_printf(arena, "%s: %s",
-			    impact_state(impact, impact_services(impact, arena), state, arena),
+	return impact_state(impact, impact_services(impact, arena),
+			    impact->kind == IMPACT_DEPENDENTS ? "failing" : "unreachable", arena);
+}
+
+static const char *impact_with_cause(const struct impact *impact, struct arena *arena)
+{
+	return arena_printf(arena, "%s: %s", impact_without_cause(impact, arena),
 			    sentence_head(&impact->cause, arena));
 }
 
@@ -110,7 +114,7 @@ static const char *impact_partition(const struct impact *impact, struct arena *a
 }
 
 /* A backend is down in the HAProxys that were read, and others were not. */
-static const char *impact_backend_down(const struct impact *impact, const char *who,
+const char *impact_backend_down(const struct impact *impact, const char *who,
 				       struct arena *arena)
 {
 	const char *unread = arena_printf(arena, "%zu other HAProxy instance%s not monitored",
@@ -198,8 +202,8 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena)
 	case IMPACT_FULL: return arena_printf(arena, "new connections to %s wait or fail", who);
 	case IMPACT_VIP_DOWN:
 		return impact_add_unwritable(impact, impact_vips_down(impact, arena), arena);
-	case IMPACT_UNREACHABLE: return impact_with_cause(impact, "unreachable", arena);
-	case IMPACT_DEPENDENTS: return impact_with_cause(impact, "failing", arena);
+	case IMPACT_UNREACHABLE:
+	case IMPACT_DEPENDENTS: return impact_with_cause(impact, arena);
 	case IMPACT_BACKEND_DOWN: return impact_backend_down(impact, who, arena);
 	case IMPACT_REQUESTS_FAIL:
 		return impact_losing(impact, who,

@@ -15,6 +15,12 @@ const char *impact_sentence(const struct impact *impact, struct arena *arena);
 /* The same for a line without room for the sentence; NULL: there is no shorter form. */
 const char *impact_short(const struct impact *impact, struct arena *arena);
 
+/* IMPACT_UNREACHABLE and IMPACT_DEPENDENTS without their cause: "web and api are failing". */
+const char *impact_without_cause(const struct impact *impact, struct arena *arena);
+
+/* IMPACT_BACKEND_DOWN, with `who` for the services that are hit. */
+const char *impact_backend_down(const struct impact *impact, const char *who, struct arena *arena);
+
 /* As many names as fit into a line of 80 columns, and the number of the others. */
 const char *impact_names(const struct names *names, struct arena *arena);
 

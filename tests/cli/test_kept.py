@@ -95,6 +95,16 @@ class Kept(Screen):
         terminal.end()
         self.assertIn("\ncluster healthy\nview resources\n", self.get("state/holter/console"))
 
+    def test_a_problem_comes_before_the_saved_view_which_is_not_lost(self):
+        self.put("state/holter/console", "holter-console 2 more\nview resources\n")
+        terminal = test_console.Terminal("console", f"--pacemaker=exec:cat {SOURCE}/tests/fixtures/lab/node-standby/crm_mon.xml", "--corosync=off",
+                                         "--haproxy=off", env=self.environment)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(b"Problems: 1", b"impact")
+        terminal.type(b"q")
+        terminal.end()
+        self.assertIn("\ncluster local\nview resources\n", self.get("state/holter/console"))
+
     def test_each_cluster_opens_as_it_was_left(self):
         sources = "".join(f'cluster {name} {{ pacemaker = "local" corosync = "off" haproxy = "off" }}\n' for name in "ab")
         self.put("two.conf", sources)

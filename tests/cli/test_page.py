@@ -160,6 +160,13 @@ class Page(Written):
                          "^✗ CRITICAL .*node3 is UNCLEAN : fencing in progress; .* are down "
                          "Impact web, api, database and static may be unreachable: VIP web-ip is down Next stonith_admin ")
 
+    def test_each_service_that_is_down_has_its_path(self):
+        rows = "".join(f"{name},a,{state},1,2,\n{name},BACKEND,{state},1,1,\n" for name, state in (("web", "DOWN"), ("api", "UP"), ("shop", "DOWN")))
+        stats = self.write("stats.csv", f"# pxname,svname,status,weight,type,\n{rows}")
+        page = run("snapshot", "--format=html", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=exec:cat {stats}").stdout
+        paths = re.findall("<div>.*?</div>", re.search('<dt>Paths</dt>.*?</dd>', page)[0])
+        self.assertCountEqual([re.search(r'</span>(\w+) <span class="dim">0/1', path)[1] for path in paths], ["web", "shop"])
+
     def test_a_colleague_s_work_is_no_next_step(self):
         self.assertRegex(self.first_screen("node-standby"),
                          r"node2 is in standby .* By possibly root \(last change Wed 25 Nov [^,]*, crm_attribute on node1\) "

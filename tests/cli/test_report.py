@@ -237,7 +237,7 @@ class Report(Case):
         page = run("snapshot", "--format=html", *self.options).stdout
         lines = re.findall(r'<a href="#node-[^>]*>([^<]*)</a>(?:(?!</li>).)*<rect class="planned"[^>]*><title>([^<]*)</title>.*?<p>([0-9.]+)% over', page)
         self.assertEqual([name for name, *_ in lines], ["n1"])
-        self.assertRegex(lines[0][1], "^[A-Z][a-z]+ [0-9]+ [A-Z][a-z]+: planned downtime for [0-9.]+m?s$")
+        self.assertRegex(lines[0][1], "^[A-Z][a-z]+ [0-9]+ [A-Z][a-z]+ [0-9:]+: planned downtime for [0-9.]+m?s$")
         self.assertTrue(0 < float(lines[0][2]) < 100)
         self.assertNotIn("<svg", run("snapshot", "--format=html", *self.options[1:], f"--recordings={self.folder.name}/none").stdout)
 

@@ -105,7 +105,7 @@ static struct rect column_of(const struct table_pane *pane, size_t column, int y
 {
 	int x = pane->seen.x + 2;
 	for (size_t i = 0; i < column; i++) {
-		x += pane->shown[i] == 0 ? 0 : pane->shown[i] + 1;
+		x += pane->shown[i] == 0 ? 0 : pane->shown[i] + pane->gap;
 		if (pane->beside.width > 0 && i == pane->beside_after)
 			x += pane->beside.width + 1;
 	}

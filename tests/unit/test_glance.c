@@ -568,6 +568,25 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_true(shown_has(*state, LINE_ANY, "next     ssh node1 ss -ltnp sport = :8080"));
 }
 
+static void the_overview_names_what_is_down_once(void **state)
+{
+	struct shown *f = *state;
+	struct bytes dump = { 0 };
+	show_lab(f, "node-unclean", 120, 40);
+	assert_true(shown_has(f, LINE_ANY, "┌ Problems: 1"));
+	assert_true(shown_has(f, LINE_ANY, "│>✗ node3 is UNCLEAN"));
+	assert_true(shown_has(f, LINE_ANY, " Nodes ──"));
+	assert_true(shown_has(f, LINE_ANY, "SERVERS UP  SESSIONS  QUEUE"));
+	surface_dump(screen_draw(f->screen, &f->w.world), &dump);
+	static const char *const names[] = { "web-ip", "web-cache", "be unreachable" };
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		const char *first = strstr(dump.data, names[i]);
+		assert_non_null(first);
+		assert_null(strstr(first + 1, names[i]));
+	}
+	bytes_done(&dump);
+}
+
 /* HAProxy calls it UP whatever its servers do. Filters still find it by that word. */
 static void a_service_without_checks_is_not_called_up(void **state)
 {
@@ -575,7 +594,7 @@ static void a_service_without_checks_is_not_called_up(void **state)
 	show_lab(f, "http-all-down", 120, 40);
 	shown_press(f, "4");
 	assert_string_equal(shown_cell(f, "static", "STATUS"), "not checked");
-	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "?/3");
+	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "3 unchecked");
 	shown_type(f, "/UP");
 	assert_non_null(strstr(shown_rows(f), "static"));
 }
@@ -598,7 +617,7 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 			      "systemctl start pacemaker"));
 	assert_false(shown_has(f, LINE_ANY, "(if unintended)"));
 	shown_press(f, "4");
-	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "2?/3");
+	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "at most 2/3");
 }
 
 /* Nobody has seen it begin, and it may be weeks old. */
@@ -886,6 +905,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_when_a_view_opens,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_only_problem_has_the_mark_and_no_bar),
+		cmocka_unit_test_setup_teardown(the_overview_names_what_is_down_once, shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(a_widened_screen_shows_the_same_as_a_wide_one,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_in_both_tables,

@@ -28,7 +28,7 @@ static struct day_span span(const char *from, int64_t length_ms, enum day_state 
 }
 
 /* The bar of a thing that was recorded for `known_ms`, up to 10:00 on 31 March. The caller frees it. */
-static char *bar_of(struct day_span *spans, size_t count, int64_t known_ms, int64_t ppm)
+static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, int64_t known_ms, int64_t ppm)
 {
 	struct day_thing thing = {
 		.kind = "service",
@@ -40,6 +40,7 @@ static char *bar_of(struct day_span *spans, size_t count, int64_t known_ms, int6
 	const struct day month = {
 		.to_ms = moment("2026-03-31T10:00:00Z"),
 		.length_ms = DAY_MONTH_MS,
+		.from_ms = from_ms,
 		.things = &thing,
 		.thing_count = 1,
 	};
@@ -52,6 +53,22 @@ static char *bar_of(struct day_span *spans, size_t count, int64_t known_ms, int6
 	clock_show_zone(shown);
 	fclose(out);
 	return text;
+}
+
+static char *bar_of(struct day_span *spans, size_t count, int64_t known_ms, int64_t ppm)
+{
+	return bar_since(moment("2026-03-01T10:00:00Z"), spans, count, known_ms, ppm);
+}
+
+static void a_short_recording_fills_the_bar(void **state)
+{
+	struct day_span down = span("2026-03-30T13:00:00Z", 60000, DAY_DOWN);
+	char *bar = bar_since(moment("2026-03-28T10:00:00Z"), &down, 1, 3 * DAY_LENGTH_MS, 999768);
+	assert_non_null(strstr(bar, "viewBox=\"0 0 250 12\""));
+	assert_non_null(strstr(bar, "<rect class=\"down\" x=\"170\""));
+	assert_non_null(strstr(bar, "<title>Mon 30 Mar 12:00: down for 1m</title>"));
+	assert_null(strstr(bar, "no data"));
+	free(bar);
 }
 
 static void a_day_shows_an_outage_before_planned_interruptions(void **state)
@@ -88,6 +105,7 @@ static void a_mostly_unknown_day_is_not_good(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_short_recording_fills_the_bar),
 		cmocka_unit_test(a_day_shows_an_outage_before_planned_interruptions),
 		cmocka_unit_test(days_before_the_first_record_of_a_thing_are_unknown),
 		cmocka_unit_test(a_mostly_unknown_day_is_not_good),

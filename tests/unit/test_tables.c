@@ -477,7 +477,7 @@ static void an_unchecked_server_on_a_lost_node_is_not_in_use(void **state)
 		assert_string_equal(built_cell(&built, &nodes_table, 1, "servers"),
 				    lost ? "0/1" : "1/1");
 		assert_string_equal(built_cell(&built, &services_table, 0, "servers"),
-				    lost ? "1?/2" : "?/2");
+				    lost ? "at most 1/2" : "2 unchecked");
 		assert_string_equal(built_cell(&built, &services_table, 0, "nodes"),
 				    lost ? "without n2" : "all 2");
 		assert_int_equal(services_table.mark(&built.wc, 0), lost ? MARK_WARNING : MARK_OK);
@@ -496,7 +496,7 @@ static void a_service_is_in_use_without_checks_and_off_is_no_warning(void **stat
 	builder_row(b, HAP_SERVER, "api", "c", "DRAIN");
 	builder_row(b, HAP_BACKEND, "api", "BACKEND", "UP");
 	struct built built = built_new(b);
-	assert_string_equal(built_cell(&built, &services_table, 0, "servers"), "1?/3");
+	assert_string_equal(built_cell(&built, &services_table, 0, "servers"), "at most 1/3");
 	assert_int_equal(services_table.mark(&built.wc, 0), MARK_OK);
 	built_done(&built);
 }

@@ -18,6 +18,7 @@
 #include "tables/tile.h"
 #include "ui/bigtext.h"
 #include "wall/board.h"
+#include "wall/tiles.h"
 
 #define LETTERS_MOST 7 /* lines of the largest block letters at 120x40 */
 
@@ -198,7 +199,7 @@ static void the_last_spare_node_is_missed_in_block_letters(void **state)
 	built.wc.problems = &renamed;
 	built.wc.name = "qas";
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
-	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 OUT", "UP, NO REDUNDANCY", NULL },
+	assert_wall(&world, 80, (const char *[]){ "CONTROLLER-2 DOWN", "UP, NO REDUNDANCY", NULL },
 		    "does not respond, power it on");
 	built_done(&built);
 }
@@ -266,6 +267,39 @@ static void one_of_nine_clusters_has_its_cost_and_its_step(void **state)
 	wall_clusters_end(&f);
 }
 
+static void a_problem_of_a_backend_names_the_service(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "swift_proxy", "a", "UP");
+	builder_row(b, HAP_SERVER, "swift_proxy", "b", "DOWN");
+	builder_row(b, HAP_BACKEND, "swift_proxy", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
+	assert_wall(&world, 120, (const char *[]){ "SWIFT_PROXY: FEWER SERVERS", NULL }, NULL);
+	assert_wall(&world, 80, (const char *[]){ "SWIFT DEGRADED", NULL }, "swift_proxy has lost");
+	built_done(&built);
+}
+
+static void a_tile_has_no_large_name_without_its_state(void **state)
+{
+	struct tile tiles[] = { { .mark = MARK_OK, .name = "Galera", .word = "OK", .text = "" },
+				{ .mark = MARK_CRITICAL, .name = "Redis", .word = "DOWN", .text = "" } };
+	struct tile_list list = { .items = tiles, .count = 2, .width = TILE_TOLD };
+	struct surface wall;
+	surface_init(&wall, 120, 15, false);
+	tiles_draw(&list, &wall, surface_rect(&wall));
+	assert_true(letters_are_shown(&wall, "GALERA OK"));
+	assert_true(letters_are_shown(&wall, "REDIS DOWN"));
+	list.only_wrong = true;
+	surface_clear(&wall);
+	tiles_draw(&list, &wall, surface_rect(&wall));
+	assert_false(letters_are_shown(&wall, "GALERA"));
+	assert_true(letters_are_shown(&wall, "REDIS DOWN"));
+	surface_done(&wall);
+}
+
 static void the_tile_of_a_service_says_why_it_has_a_notice(void **state)
 {
 	struct builder *b = builder_members("n1", "n2", NULL);
@@ -296,6 +330,8 @@ int main(void)
 		cmocka_unit_test(an_old_failure_has_its_age),
 		cmocka_unit_test(a_second_problem_has_block_letters_before_the_tiles_get_room),
 		cmocka_unit_test(one_of_nine_clusters_has_its_cost_and_its_step),
+		cmocka_unit_test(a_problem_of_a_backend_names_the_service),
+		cmocka_unit_test(a_tile_has_no_large_name_without_its_state),
 		cmocka_unit_test(the_tile_of_a_service_says_why_it_has_a_notice),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "tables/first_problem.h"
+
+#include "base/arena.h"
+#include "base/map.h"
+#include "model/problem.h"
+#include "wording/impact.h"
+
+static void first_problem_add_names(struct map *set, const struct names *names)
+{
+	for (size_t i = 0; i < names->count; i++)
+		map_set(set, names->items[i], i);
+}
+
+static struct names first_problem_subtract(const struct names *names, const struct map *set,
+					   struct arena *arena)
+{
+	const char **rest = arena_array(arena, names->count, sizeof(*rest));
+	size_t count = 0;
+	for (size_t i = 0; i < names->count; i++) {
+		if (map_get(set, names->items[i]) == MAP_NONE)
+			rest[count++] = names->items[i];
+	}
+	return (struct names){ rest, count };
+}
+
+struct statement first_problem_statement(const struct problems *problems, struct arena *arena)
+{
+	const struct impact *impact = &problems->impact;
+	struct statement said = *problem_statement(problems, 0);
+	struct map named = { 0 };
+	if (problems->users == NULL)
+		return said;
+	first_problem_add_names(&named, &impact->hit);
+	first_problem_add_names(&named, &impact->unwritable);
+	if (impact->kind == IMPACT_VIP_DOWN)
+		first_problem_add_names(&named, &impact->others);
+	said.missed = first_problem_subtract(&said.missed, &named, arena);
+	map_done(&named);
+	/* It lists the dependents, too. */
+	if (impact->kind == IMPACT_DEPENDENTS && problems->items[0].service != NULL)
+		said.then = NULL;
+	return said;
+}
+
+/* Whether the headline is about several services, and these are all that are hit. */
+static bool first_problem_names_all(const struct problems *problems, struct arena *arena)
+{
+	const struct statement *said = problem_statement(problems, 0);
+	const struct names *hit = &problems->impact.hit;
+	struct map named = { 0 };
+	if (said->name == NULL || hit->count < 2 || hit->count != said->also.count + 1)
+		return false;
+	map_set(&named, said->name, 0);
+	first_problem_add_names(&named, &said->also);
+	const size_t others = first_problem_subtract(hit, &named, arena).count;
+	map_done(&named);
+	return others == 0;
+}
+
+const char *first_problem_impact(const struct problems *problems, struct arena *arena)
+{
+	const struct impact *impact = &problems->impact;
+	const bool has_cause =
+		impact->kind == IMPACT_DEPENDENTS || impact->kind == IMPACT_UNREACHABLE;
+	if (problems->users == NULL)
+		return NULL;
+	if (has_cause && problems->items[0].service != NULL)
+		return impact_without_cause(impact, arena);
+	if (impact->kind == IMPACT_BACKEND_DOWN && first_problem_names_all(problems, arena))
+		return impact_backend_down(impact, "these services", arena);
+	return problems->users;
+}
