@@ -8,11 +8,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/past.h"
+#include "availability/uptime_report.h"
+#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/moment.h"
+#include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_past.h"
@@ -20,30 +25,80 @@
 #include "config/settings.h"
 #include "recording/numbers.h"
 #include "replay/scene.h"
-#include "report/uptime_report.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
 
 #define MONTH_MS ((int64_t)30 * 24 * 3600 * 1000)
 
-static struct past *report_open_past(const struct settings *settings, struct error *err)
+/* --month and --target; 0 where they are not given. */
+struct request {
+	int64_t month_from_ms;
+	int64_t month_to_ms;
+	int64_t target_ppm;
+};
+
+static bool report_find_month_start(const struct settings *settings, int year, int month,
+				    int64_t *out_ms, struct error *err)
+{
+	const char *date = arena_printf(settings->arena, "%04d-%02d-01", year, month);
+	return moment_parse(date, 0, settings_zone(settings), out_ms, err);
+}
+
+static bool report_read_month(const struct settings *settings, struct request *request, struct error *err)
+{
+	const char *text = settings_text(settings, OPT_MONTH);
+	if (text == NULL)
+		return true;
+	if (settings_text(settings, OPT_SINCE) != NULL || settings_text(settings, OPT_UNTIL) != NULL)
+		return error_set(err, "--month cannot be combined with --since or --until");
+	const bool has_form = strlen(text) == strlen("2026-11") && text[4] == '-';
+	const int year = has_form ? num_digits(text, 4) : -1;
+	const int month = has_form ? num_digits(text + 5, 2) : -1;
+	if (year <= 1970 || year >= 9999 || month < 1 || month > 12)
+		return error_set(err, "--month: expected a month like 2026-11, not '%s'", text);
+	return report_find_month_start(settings, year, month, &request->month_from_ms, err) &&
+	       report_find_month_start(settings, year + month / 12, month % 12 + 1, &request->month_to_ms, err);
+}
+
+static bool report_read_target(const struct settings *settings, struct request *request, struct error *err)
+{
+	const char *text = settings_text(settings, OPT_TARGET);
+	double percent = 0;
+	if (text == NULL)
+		return true;
+	const size_t len = strlen(text);
+	const char *number = arena_strndup(settings->arena, text, len - (len > 0 && text[len - 1] == '%'));
+	/* Below 1, it is most likely a fraction: 0.999 would always be met. */
+	if (!num_double(number, &percent) || percent < 1 || percent > 100)
+		return error_set(err, "--target: expected a percentage from 1 to 100, like 99.9, not '%s'", text);
+	request->target_ppm = (int64_t)(percent * UPTIME_ALL_PPM / 100 + 0.5);
+	return true;
+}
+
+static struct past *report_open_past(const struct settings *settings, const struct request *request, struct error *err)
 {
 	const char *path = settings->words[0]; /* or NULL */
 	int64_t now_ms = clock_wall_ms();
-	int64_t since_ms = now_ms - MONTH_MS;
+	int64_t since_ms = request->month_to_ms != 0 ? request->month_from_ms : now_ms - MONTH_MS;
 	return chosen_moment(settings, OPT_SINCE, now_ms, &since_ms, err) || path != NULL
 		       ? chosen_recording(settings, path, since_ms, err)
 		       : NULL;
 }
 
 /* The default span ends now for a recording of the cluster, and at the last state for a given path. */
-static bool report_find_span(const struct settings *settings, const struct past *past,
+static bool report_find_span(const struct settings *settings, const struct request *request, const struct past *past,
 			     int64_t *from_ms, int64_t *to_ms, struct error *err)
 {
 	int64_t now_ms = settings->word_count > 0 ? past->until_ms : clock_wall_ms();
 	/* Logs do not show how long something was available. */
 	if (now_ms == CLOCK_UNKNOWN)
 		return error_set(err, "only logs were found: use \"holter incident\" to read them");
+	if (request->month_to_ms != 0) {
+		*from_ms = request->month_from_ms;
+		*to_ms = MIN(request->month_to_ms, now_ms);
+		return (*from_ms < *to_ms && past->from_ms < *to_ms) ||
+		       error_set(err, "--month: nothing was recorded in %s", settings_text(settings, OPT_MONTH));
+	}
 	*from_ms = now_ms - MONTH_MS;
 	*to_ms = now_ms;
 	if (!chosen_moment(settings, OPT_SINCE, now_ms, from_ms, err) ||
@@ -97,17 +152,18 @@ static void report_add_details(const struct settings *settings, const struct pas
 			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
 }
 
-static int report_print(const struct settings *settings, struct past *past)
+static int report_print(const struct settings *settings, const struct request *request, struct past *past)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error err;
 	struct bytes path = { 0 };
-	int64_t from_ms, to_ms;
-	if (!report_find_span(settings, past, &from_ms, &to_ms, &err))
+	int64_t from_ms = 0;
+	int64_t to_ms = 0;
+	if (!report_find_span(settings, request, past, &from_ms, &to_ms, &err))
 		return error_tell(&err, EXIT_USAGE);
 	if (settings->word_count > 0)
 		bytes_append_quoted(&path, settings->words[0]);
-	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL;
+	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL && request->month_to_ms == 0;
 	const struct timeline_span span = { from_ms, all ? CLOCK_UNKNOWN : to_ms };
 	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
 	struct uptime_report report = {
@@ -115,6 +171,9 @@ static int report_print(const struct settings *settings, struct past *past)
 		.path = path.data,
 		.from_ms = outages.from_ms,
 		.to_ms = outages.to_ms,
+		.month_from_ms = request->month_from_ms,
+		.month_to_ms = request->month_to_ms,
+		.target_ppm = request->target_ppm,
 		.account = &outages.account,
 		.incidents = &outages.incidents,
 		.timeline = outages.timeline,
@@ -134,13 +193,14 @@ static int report_print(const struct settings *settings, struct past *past)
 int report_run(const struct settings *settings)
 {
 	struct error err;
-	if (!settings_check_one_cluster(settings, &err))
+	struct request request = { 0 };
+	if (!settings_check_one_cluster(settings, &err) || !report_read_month(settings, &request, &err) || !report_read_target(settings, &request, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
-	struct past *past = report_open_past(settings, &err);
+	struct past *past = report_open_past(settings, &request, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = report_print(settings, past);
+	int status = report_print(settings, &request, past);
 	past_free(past);
 	return status;
 }

@@ -163,6 +163,10 @@ enum option_type {
 	  "additional nodes to query over ssh, besides those in the source and the configuration") \
 	X(OPT_UNTIL, "until", OPTION_TEXT, "TIME", FOR_EVENTS | FOR_REPORT, false, NULL, \
 	  "end of the period: a duration or a time") \
+	X(OPT_MONTH, "month", OPTION_TEXT, "YYYY-MM", FOR_REPORT, false, NULL, \
+	  "report on this calendar month") \
+	X(OPT_TARGET, "target", OPTION_TEXT, "PERCENT", FOR_REPORT, false, NULL, \
+	  "availability objective (99.9): show whether each service met it, and its error budget") \
 	X(OPT_RESOURCE, "resource", OPTION_TEXT, "RESOURCE", FOR_EVENTS | FOR_INCIDENT, false, \
 	  NULL, "show only what involves this resource, group or clone") \
 	X(OPT_NODE, "node", OPTION_TEXT, "NODE", FOR_EVENTS | FOR_INCIDENT, false, NULL, \

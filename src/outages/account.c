@@ -133,8 +133,12 @@ static void account_set_state(const struct account *account, struct account_thin
 	bool begins = is && !was &&
 		      !(last != NULL && now_ms - last->to_ms < account->works_ms &&
 			(state == ACCOUNT_DOWN || !last->planned));
-	if (thing->state != ACCOUNT_UNKNOWN)
+	if (thing->state != ACCOUNT_UNKNOWN) {
+		if (thing->seen_to_ms == 0)
+			thing->seen_from_ms = thing->since_ms;
+		thing->seen_to_ms = now_ms;
 		thing->known_ms += now_ms - thing->since_ms;
+	}
 	if (thing->state == ACCOUNT_UP)
 		thing->up_ms += now_ms - thing->since_ms;
 	thing->since_ms = now_ms;

@@ -71,6 +71,8 @@ struct account_thing {
 	uint64_t turn;
 	int64_t known_ms; /* for how long its state was known … */
 	int64_t up_ms; /* … and up */
+	int64_t seen_from_ms; /* the first and the last time at which it was known; 0: never */
+	int64_t seen_to_ms;
 	struct vec outages; /* struct account_outage */
 	struct vec unknown; /* struct account_unknown, without the times in which nobody looked */
 	bool in_unknown; /* the last of these is not over */

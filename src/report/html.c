@@ -191,7 +191,7 @@ static const char style[] =
 	"}\n";
 /* clang-format on */
 
-void html_head(FILE *out, const char *title)
+void html_head_styled(FILE *out, const char *title, const char *css)
 {
 	fputs("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
 	      "<meta http-equiv=\"Content-Security-Policy\" "
@@ -200,7 +200,12 @@ void html_head(FILE *out, const char *title)
 	      "<meta name=\"color-scheme\" content=\"light dark\">\n<title>",
 	      out);
 	html_text(out, title);
-	fprintf(out, "</title>\n<style>\n%s</style>\n</head>\n<body>\n", style);
+	fprintf(out, "</title>\n<style>\n%s</style>\n</head>\n<body>\n", css);
+}
+
+void html_head(FILE *out, const char *title)
+{
+	html_head_styled(out, title, style);
 }
 
 void html_begin(FILE *out, const char *title)

@@ -18,6 +18,9 @@ void html_begin(FILE *out, const char *title);
 void html_head(FILE *out, const char *title);
 void html_end(FILE *out);
 
+/* html_head() for a page with a style sheet of its own. */
+void html_head_styled(FILE *out, const char *title, const char *css);
+
 /* Writes text, cleaned and escaped, between tags or between the double quotes of an attribute. NULL writes nothing. */
 void html_text(FILE *out, const char *text);
 /* Writes escaped text between two pieces of HTML, which are written unchanged. */

@@ -50,7 +50,7 @@ class DemoPast(Service):
                          r"Unknown state\. No service is known to have been down, but \d+ requests failed\.")
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
-        self.assertRegex(run("report", past, "--format=html").stdout, "✗.*monitor of galera failed")
+        self.assertRegex(run("report", past, "--format=html").stdout, "(?s)<h2>Incidents.*monitor of galera failed")
         self.assertRegex(run("incident", past).stdout, r"was lost; up to 13 HAProxy services down for (about )?\d+s, ")
 
     def test_the_page_tells_of_it(self):

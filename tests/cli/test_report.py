@@ -99,6 +99,48 @@ class Inputs(Told):
         self.assertEqual((web["recorded_ms"], web["up_ms"]), (90000, 50000))
 
 
+class Customer(Case):
+    """--month and --target, on a backend that is down for the last and the first ten minutes around the turn of the year in Berlin."""
+
+    def setUp(self):
+        super().setUp()
+        begin = 1780000000  # of a segment
+        self.midnight = 1798758000  # 2026-12-31T23:00:00Z
+
+        def servers(state):
+            return f"Name: HAProxy\nnode: a\n\n# pxname,svname,status,weight,type,\nweb,a,{state},1,2,\nweb,BACKEND,{state},1,1,\n".encode()
+        at = self.midnight - begin
+        states = [(3, at + after, 1, servers("DOWN" if -600 <= after < 600 else "UP")) for after in range(-6000, 3001, 30)]
+        with open(os.path.join(self.folder.name, "00000001-20261231T212000Z.rec"), "wb") as file:
+            file.write(segment((1, at - 6000, 0, b"host a\n"), (2, at - 6000, 1, b"haproxy haproxy:lb"), *states, (9, at + 3000, 0, b"terminated")))
+
+    def report(self, *words):
+        return run("report", self.folder.name, *words, env={"TZ": "Europe/Berlin"})
+
+    def test_a_month_ends_at_local_midnight(self):
+        for month, key, recorded, met in ("2026-12", "to", 6000000, True), ("2027-01", "from", 3000000, False):
+            report = json.loads(self.report(f"--month={month}", "--target=85", "--format=json").stdout)
+            web, = report["things"]
+            self.assertEqual((report[key], report["target_ppm"]), ("2026-12-31T23:00:00Z", 850000))
+            self.assertEqual([web[name] for name in ("recorded_ms", "budget_ms", "budget_used_ms", "target_met")],
+                             [recorded, recorded * 15 // 100, 600000, met])
+
+    def test_text_and_page_have_one_order_and_say_what_was_recorded(self):
+        for form in "text", "html":
+            out = " ".join(self.report("--month=2026-12", "--target=99.95%", f"--format={form}").stdout.split())
+            self.assertRegex(out, r"December 2026.*web was available 90.000% .*99.95% target was missed by web.*"
+                                  r"the 1h 40m that were recorded, out of 31d.*Services.*9m 57s over.*Incidents")
+            self.assertNotIn("<script", out)
+
+    def test_bad_options(self):
+        for words, error in ((["--month=2026-13"], "expected a month"), (["--month=11"], "expected a month"), (["--month=2026-11"], "nothing was recorded"),
+                             (["--month=2027-02"], "nothing was recorded"), (["--month=2026-12", "--since=1h"], "cannot be combined"),
+                             (["--target=0.999"], "expected a percentage"), (["--target=101"], "expected a percentage"), (["--target=%"], "expected a percentage")):
+            done = self.report(*words)
+            self.assertEqual((done.returncode, done.stdout), (1, ""), words)
+            self.assertIn(error, done.stderr)
+
+
 class Agreement(Case):
     """What an incident and the report tell of one outage is the same, also where only one node has told."""
 

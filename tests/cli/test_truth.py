@@ -47,10 +47,10 @@ class Truth(cli_case.Case):
         score = self.score(ARCHIVE)
         self.assertEqual((score.missing, score.extra), ([], []), str(score))
 
-    def test_the_page_of_a_report_begins_with_what_was_worst(self):
+    def test_the_page_of_a_report_has_each_incident_with_its_impact(self):
         page = cli_case.run("report", ARCHIVE, "--format=html").stdout
-        self.assertRegex(page, r'(?s)</h1>\n<section class="now critical">.*<strong>node3 was lost.*<dt>Impact</dt><dd>web-cache down for '
-                         r'.*</section>\n.*<h2>Availability')
+        self.assertRegex(page, r'(?s)class="summary">.*<h2>Services.*<h2>Incidents.*>node3 was lost[^\n]*>web-cache down for '
+                         r'.*<h2>Planned maintenance.*<details><summary>Components')
 
     def test_a_report_and_its_incidents_tell_the_same_outages(self):
         """A node that was lost, and not the two that were stopped after it, took web-cache away, for as long as it truly was away."""

@@ -17,7 +17,7 @@
 #include "config/cluster.h"
 #include "recording/keeper.h"
 #include "replay/uptime_scan.h"
-#include "report/uptime_report.h"
+#include "availability/uptime_report.h"
 #include "support/fixture.h"
 #include "support/test.h"
 #include "timeline/timeline.h"
@@ -689,6 +689,18 @@ static void test_written(void **state)
 	assert_written(&report, "json", NULL, "\"available_ppm\": 959000");
 	assert_written(&report, "html", NULL, "<!DOCTYPE html>");
 	assert_false(uptime_report_write(&report, "csv", "nodes", stdout, &err));
+	assert_written(&report, "html", NULL, "<rect class=\"down\" x=\"16\" y=\"0\" width=\"7\"");
+	/* A budget that is used up exactly is still met. */
+	struct uptime_report judged = report;
+	judged.target_ppm = 959000;
+	assert_written(&judged, "text", NULL, "95.900%        41s      41s        -  met      none left\n");
+	judged.target_ppm = 900000;
+	assert_written(&judged, "text", NULL, "met      59s left (59%)\n");
+	judged.target_ppm = 999000;
+	assert_written(&judged, "html", NULL, "The 99.9% target was missed by web.");
+	assert_written(&judged, "html", NULL, ">missed</td><td class=\"number\">40s over<");
+	assert_written(&judged, "csv", NULL, ",0,0,0,0.000,no,1.000,41.000\r\n");
+	assert_written(&judged, "json", NULL, "\"budget_used_ms\": 41000");
 	account_done(&account);
 }
 

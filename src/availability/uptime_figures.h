@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What an availability report is made from, and the figures and lists that all of its formats share. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/vec.h"
+#include "model/tri.h"
+
+#define UPTIME_ALL_PPM 1000000
+
+struct account;
+struct account_thing;
+struct arena;
+struct incident;
+struct incidents;
+struct timeline;
+struct timeline_event;
+
+struct uptime_report {
+	const char *cluster;
+	/* the path of the data, quoted for a shell; NULL: the cluster's recording */
+	const char *path;
+	int64_t from_ms;
+	int64_t to_ms;
+	/* The calendar month that was asked for, of which the data may cover only a part; both 0: none. */
+	int64_t month_from_ms;
+	int64_t month_to_ms;
+	int64_t target_ppm; /* the availability objective; 0: none */
+	const struct account *account; /* after account_end() */
+	const struct incidents *incidents; /* of this time; NULL: not searched for */
+	const struct timeline *timeline; /* tells when many requests failed; or NULL */
+	struct vec actions; /* struct audit_action: the actions with holter in this time */
+	struct vec sessions; /* struct day_sessions, for JSON */
+	const char *const *notes; /* sentences on data that could not be read */
+	size_t note_count;
+};
+
+/* A time in which a thing was interrupted, or its state is unknown. */
+struct uptime_period {
+	const struct account_thing *thing; /* NULL: all things */
+	int64_t from_ms;
+	int64_t to_ms;
+	enum { UPTIME_UNPLANNED = 0, UPTIME_PLANNED, UPTIME_UNKNOWN } how;
+	bool open;
+	const char *exactness;
+	const char *cause;
+};
+
+enum {
+	PERIOD_OUTAGE = 1 << 0,
+	PERIOD_UNKNOWN = 1 << 1, /* the state of one thing */
+	PERIOD_NOT_RECORDED = 1 << 2,
+	PERIOD_NO_ANSWER = 1 << 3, /* from a source */
+};
+
+/* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
+struct vec uptime_list_periods(const struct account *account, unsigned kinds);
+
+/* Returns the things in the order of a report, without those that never existed. The caller frees. */
+const struct account_thing **uptime_list_things(const struct account *account, size_t *count);
+
+/* The same for what clients use, the least available first: HAProxy's backends, or without any, applications and resources. */
+const struct account_thing **uptime_list_services(const struct account *account, size_t *count);
+
+/* Returns the availability in millionths of the time in which the thing's state is known; -1: there is no such time. With an
+ * interruption, it is never all of it. */
+int64_t uptime_available_ppm(const struct account_thing *thing);
+
+/* The same as a percentage; "" if unknown. */
+char *uptime_available(const struct account_thing *thing, char out[static 48]);
+
+size_t uptime_count_planned(const struct account_thing *thing, bool planned);
+
+/* The longest unplanned outage; 0: there was none. */
+int64_t uptime_longest_ms(const struct account_thing *thing);
+
+/* The downtime that a target allows in the time in which a thing's state is known. Planned downtime counts, as it does for the
+ * availability. */
+struct uptime_budget {
+	int8_t met; /* TRI_UNKNOWN without a target or without data; the times are then -1 */
+	int64_t allowed_ms;
+	int64_t used_ms;
+	bool missed_by_plan; /* it would be met without the planned downtime */
+};
+
+struct uptime_budget uptime_find_budget(const struct account_thing *thing, int64_t target_ppm);
+
+/* Returns the next planned or unplanned incident from index `at` on, or NULL. */
+const struct incident *uptime_next_incident(const struct uptime_report *report, bool planned,
+					    size_t *at);
+
+/* The next time at which many requests failed; NULL: there is none. */
+const struct timeline_event *uptime_next_failure(const struct uptime_report *report, size_t *at);
