@@ -151,20 +151,16 @@ static void uptime_words_add_incidents(struct bytes *text, const struct uptime_r
 
 static void uptime_words_add_downtime(struct bytes *text, const struct services *services)
 {
-	const struct account_thing *longest = services->items[0];
 	int64_t longest_ms = 0;
 	int64_t planned_ms = 0;
 	for (size_t i = 0; i < services->count; i++) {
 		const int64_t own_ms = uptime_longest_ms(services->items[i]);
 		const int64_t own_planned_ms = account_lost_ms(services->items[i], true);
-		if (own_ms > longest_ms)
-			longest = services->items[i];
 		longest_ms = MAX(longest_ms, own_ms);
 		planned_ms = MAX(planned_ms, own_planned_ms);
 	}
 	if (longest_ms > 0)
-		bytes_printf(text, " The longest unplanned outage of a service lasted %s (%s).",
-			     CLOCK_DURATION(longest_ms), longest->name);
+		bytes_printf(text, " The longest unplanned outage lasted %s.", CLOCK_DURATION(longest_ms));
 	if (planned_ms > 0)
 		bytes_printf(text, " Planned downtime was at most %s per service.",
 			     CLOCK_DURATION(planned_ms));

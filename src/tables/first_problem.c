@@ -60,6 +60,14 @@ static bool first_problem_names_all(const struct problems *problems, struct aren
 	return others == 0;
 }
 
+const char *first_problem_service(const struct problems *problems)
+{
+	const struct impact *impact = &problems->impact;
+	if (problems->items[0].service == NULL && impact->kind == IMPACT_VIP_DOWN && impact->hit.count > 0)
+		return impact->hit.items[0];
+	return problems->items[0].service;
+}
+
 const char *first_problem_impact(const struct problems *problems, struct arena *arena)
 {
 	const struct impact *impact = &problems->impact;

@@ -94,21 +94,17 @@ struct tabs {
 	int gap; /* between two */
 	bool brief; /* those that have another title for that */
 	bool fewer; /* without those that may be left out */
-	int active; /* columns that a title has at most: of the shown one */
-	int others;
+	bool unnamed; /* without the tab of an opened page */
+	size_t bare; /* so many of the last ones have only their key, unless they are shown */
 };
-
-#define TITLE_WHOLE  1000
-#define TITLE_LEAST  3 /* with less only the shown one has a title */
-#define ACTIVE_LEAST 8
 
 /* The first that fits is taken. */
 static const struct tabs tabs_forms[] = {
-	{ 1, 2, false, false, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 2, false, true, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 1, false, true, TITLE_WHOLE, TITLE_WHOLE },
-	{ 1, 1, true, true, TITLE_WHOLE, TITLE_WHOLE },
-	{ 0, 1, true, true, TITLE_WHOLE, TITLE_WHOLE },
+	{ 1, 2, false, false, false, 0 },
+	{ 1, 2, false, true, false, 0 },
+	{ 1, 1, false, true, false, 0 },
+	{ 1, 1, true, true, false, 0 },
+	{ 0, 1, true, true, false, 0 },
 };
 
 static const char *tab_title(const struct chrome_tab *tab, const struct tabs *tabs)
@@ -119,16 +115,15 @@ static const char *tab_title(const struct chrome_tab *tab, const struct tabs *ta
 static bool is_left_out(const struct chrome *chrome, size_t i, const struct tabs *tabs)
 {
 	if (i == chrome->active)
-		return tabs->active == 0 && chrome->tabs[i].digit == '\0';
+		return tabs->unnamed && chrome->tabs[i].digit == '\0';
 	const char *brief = chrome->tabs[i].brief;
 	return tabs->fewer && brief != NULL && brief[0] == '\0';
 }
 
 static int title_width(const struct chrome *chrome, size_t i, const struct tabs *tabs)
 {
-	int width = text_width(tab_title(&chrome->tabs[i], tabs));
-	int most = i == chrome->active ? tabs->active : tabs->others;
-	return width < most ? width : most;
+	const bool is_bare = i != chrome->active && i + tabs->bare >= chrome->tab_count;
+	return is_bare ? 0 : text_width(tab_title(&chrome->tabs[i], tabs));
 }
 
 static int tab_width(const struct chrome *chrome, size_t i, const struct tabs *tabs)
@@ -147,33 +142,19 @@ static int tabs_width(const struct chrome *chrome, const struct tabs *tabs)
 	return width;
 }
 
-/* Gives the shown one what the others leave. False where that is too little. */
-static bool leave_rest(const struct chrome *chrome, int width, int least, struct tabs *tabs)
-{
-	tabs->active = 1;
-	tabs->active = width - tabs_width(chrome, tabs) + 1;
-	return tabs->active >= least;
-}
-
-/* Where titles are cut. The others stay whole as long as that is possible. The title of a page that was opened is a name, which is
- * left out rather than cut: it is in the page's first line, too. */
+/* Titles are left out rather than cut: first that of an opened page, which is in its first line, too, and then the last ones. */
 static struct tabs tabs_cut(const struct chrome *chrome, int width)
 {
-	const bool opened = chrome->tabs[chrome->active].digit == '\0';
 	struct tabs tabs;
 	for (size_t i = 0; i < ARRAY_SIZE(tabs_forms); i++) {
 		tabs = tabs_forms[i];
-		tabs.active = 0;
-		if (opened ? tabs_width(chrome, &tabs) <= width
-			   : leave_rest(chrome, width, ACTIVE_LEAST, &tabs))
+		tabs.unnamed = true;
+		if (tabs_width(chrome, &tabs) <= width)
 			return tabs;
 	}
-	for (tabs.others = width; tabs.others >= TITLE_LEAST; tabs.others--) {
-		if (leave_rest(chrome, width, ACTIVE_LEAST, &tabs))
-			return tabs;
-	}
-	tabs.active = TITLE_WHOLE;
-	tabs.others = 0;
+	tabs.margin = 1;
+	while (tabs.bare < chrome->tab_count && tabs_width(chrome, &tabs) > width)
+		tabs.bare++;
 	return tabs;
 }
 
@@ -211,10 +192,7 @@ static void draw_tabs(const struct chrome *chrome, struct surface *surface, int 
 				     rect_cut((struct rect){ x - 1, y, width + 2, 1 }, line), role);
 		if (tab->digit != '\0')
 			surface_text(surface, line, x, y, 1, active ? role : ROLE_KEY, digit);
-		if (active)
-			surface_fit(surface, line, at, y, columns, role, title);
-		else
-			surface_cut(surface, line, at, y, columns, role, title);
+		surface_text(surface, line, at, y, columns, role, title);
 		hits->tabs[i] = (struct rect){ x, y, width + tabs.gap, 1 };
 		x += width + tabs.gap;
 	}

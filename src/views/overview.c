@@ -426,6 +426,7 @@ static struct rect draw_left(struct overview *o, const struct world_cluster *wc,
 {
 	int nodes = table_pane_height(&o->nodes, wc, now_ms) + 1;
 	struct rect problems = rect;
+	problems.width -= o->problems.count > 0; /* the frame stays clear of the line between the halves */
 	problems.height = most(rect.height - nodes - 1, rect.height / 2);
 	o->problems.below = o->problems.below_least = 0; /* services stand beside it */
 	const int taken = overview_problems_draw(&o->problems, wc, now_ms, surface, problems);

@@ -323,7 +323,7 @@ static void overview_problems_add_impact(struct page *page, const struct problem
 		add_users(page, impact);
 	arena_free(arena);
 	path_row_add(page, problems,
-		     &(struct path_row){ .service = problems->items[0].service,
+		     &(struct path_row){ .service = first_problem_service(problems),
 					 .label_indent = LABEL_INDENT,
 					 .indent = WORDS_INDENT,
 					 .one_line = true,

@@ -142,6 +142,8 @@ static struct column_content table_pane_wanted_width(const struct table_pane *pa
 /* Columns up to this priority are worth more than the second blank between them. */
 #define PRIORITY_KEPT 3
 
+#define POSITION_WIDTH 6 /* of " 42/64" beside the titles */
+
 /* Sets the widths of the columns. They are SPACE_COLUMNS apart, or one blank if that saves an important column from being cut. */
 static void table_pane_fit(struct table_pane *pane, const struct column_content *content, int width)
 {
@@ -151,7 +153,8 @@ static void table_pane_fit(struct table_pane *pane, const struct column_content 
 	table_fit(table, width, content, pane->shown);
 	for (size_t i = 0; i < table->column_count; i++)
 		gaps += pane->shown[i] > 0;
-	table_fit(table, width - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
+	const int note = pane->rows.count > (size_t)pane->seen.height ? POSITION_WIDTH : 0;
+	table_fit(table, width - note - MAX(gaps, 0) * (SPACE_COLUMNS - 1), content, apart);
 	pane->gap = 1;
 	for (size_t i = 0; i < table->column_count; i++) {
 		const bool was_whole = pane->shown[i] >= content[i].brief;

@@ -21,6 +21,9 @@ class Kept(Screen):
     def setUp(self):
         super().setUp()
         self.sources = ["--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock"]
+        # Without the CIB, which lacks a fence device: only a healthy cluster opens in its last view.
+        self.calm = f"exec:{self.lab}/bin/crm_mon"
+        self.healthy = [f"--pacemaker={self.calm}", *self.sources[1:]]
 
     def versions(self):
         """Gives this user what each release has stored, one after the other."""
@@ -55,12 +58,16 @@ class Kept(Screen):
 
     def test_the_journal_and_the_console(self):
         for _ in self.versions():
+            terminal = test_console.Terminal("console", *self.healthy, env=self.environment)
+            self.addCleanup(terminal.close)
+            terminal.wait_for(b"member")  # the view that was shown
+            terminal.close()
             self.put("standby")
             self.put("epoch", "3\n")
             self.balancer.state = "DRAIN"
             terminal = test_console.Terminal("console", *self.sources, env=self.environment)
             self.addCleanup(terminal.close)
-            terminal.wait_for(b"member")  # the view that was shown
+            terminal.wait_for(b"n1 is in standby")
             self.press(terminal, b"u", b'undo "put n1 into standby"')
             terminal.close()
             self.assertIn('command="standby n1" outcome="done"', self.get("state/holter/audit.log"))
@@ -70,7 +77,7 @@ class Kept(Screen):
         """What is known of it is taken up."""
         self.put("state/holter/console", "holter-console 2 more\nview nodes\nmood good\nsort nodes nodes charm up\n"
                  "columns nodes nodes state charm\nview charm\n")
-        terminal = test_console.Terminal("console", *self.sources, env=self.environment)
+        terminal = test_console.Terminal("console", *self.healthy, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"member")
         terminal.type(b"q")
@@ -106,7 +113,7 @@ class Kept(Screen):
         self.assertIn("\ncluster local\nview resources\n", self.get("state/holter/console"))
 
     def test_each_cluster_opens_as_it_was_left(self):
-        sources = "".join(f'cluster {name} {{ pacemaker = "local" corosync = "off" haproxy = "off" }}\n' for name in "ab")
+        sources = "".join(f'cluster {name} {{ pacemaker = "{self.calm}" corosync = "off" haproxy = "off" }}\n' for name in "ab")
         self.put("two.conf", sources)
 
         def open_cluster(name, seen):
@@ -135,7 +142,7 @@ class Kept(Screen):
 
     def test_a_filter_is_saved_under_a_name(self):
         def open_console(word):
-            terminal = test_console.Terminal("console", *self.sources, env=self.environment)
+            terminal = test_console.Terminal("console", *self.healthy, env=self.environment)
             self.addCleanup(terminal.close)
             terminal.wait_for(word)
             return terminal
@@ -154,7 +161,7 @@ class Kept(Screen):
     def test_a_console_is_arranged_by_its_configuration(self):
         self.environment["XDG_CONFIG_HOME"] = f"{self.lab}/config"
         self.put("config/holter/console", "# ours\nview nodes\nsort nodes nodes type down\noffer n[2]$\n")
-        terminal = test_console.Terminal("console", *self.sources, env=self.environment)
+        terminal = test_console.Terminal("console", *self.healthy, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for("TYPE↓".encode(), b"member")
         terminal.press(b"/\x1b[A", b"n[2]$")
@@ -165,7 +172,7 @@ class Kept(Screen):
         # What a person has not changed is not kept: it follows the configuration.
         self.assertNotIn("sort nodes", self.get("state/holter/console"))
         self.put("config/holter/console", "view nodes\nsort nodes nodes charm up\n")
-        terminal = test_console.Terminal("console", *self.sources, env=self.environment)
+        terminal = test_console.Terminal("console", *self.healthy, env=self.environment)
         self.addCleanup(terminal.close)
         terminal.wait_for(b"console:2: unrecognized line")
 

@@ -130,7 +130,7 @@ class Keys(unittest.TestCase):
             os.makedirs(state)
             shutil.copy(kept, state)
         console = Console(folder.name, ["env", "TERM=screen-256color", f"XDG_STATE_HOME={os.path.dirname(state)}", HOLTER,
-                                        f"--pacemaker=file:{LAB}/healthy/crm_mon.xml", "--corosync=off",
+                                        f"--pacemaker=exec:cat {LAB}/healthy/crm_mon.xml", "--corosync=off",
                                         "--haproxy=off"])
         self.addCleanup(console.close)
         return console

@@ -107,10 +107,12 @@ class Customer(Case):
         begin = 1780000000  # of a segment
         self.midnight = 1798758000  # 2026-12-31T23:00:00Z
 
-        def servers(state):
-            return f"Name: HAProxy\nnode: a\n\n# pxname,svname,status,weight,type,\nweb,a,{state},1,2,\nweb,BACKEND,{state},1,1,\n".encode()
+        def servers(after):
+            state, since = ("UP", -9000) if after < -600 else ("DOWN", -600) if after < 600 else ("UP", 600)
+            rows = "".join(f"web,{name},{self.midnight + since},{state},1,{kind},\n" for name, kind in (("a", 2), ("BACKEND", 1)))
+            return f"Name: HAProxy\nnode: a\n\n# pxname,svname,since,status,weight,type,\n{rows}".encode()
         at = self.midnight - begin
-        states = [(3, at + after, 1, servers("DOWN" if -600 <= after < 600 else "UP")) for after in range(-6000, 3001, 30)]
+        states = [(3, at + after, 1, servers(after)) for after in range(-6000, 3001, 30)]
         with open(os.path.join(self.folder.name, "00000001-20261231T212000Z.rec"), "wb") as file:
             file.write(segment((1, at - 6000, 0, b"host a\n"), (2, at - 6000, 1, b"haproxy haproxy:lb"), *states, (9, at + 3000, 0, b"terminated")))
 

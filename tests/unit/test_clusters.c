@@ -74,7 +74,7 @@ static void a_list_shows_the_worst_first(void **state)
 	assert_string_equal(shown_rows(&s->shown), "gone|trouble|calm");
 	assert_string_equal(shown_cell(&s->shown, "trouble", "NODES"), "2/3");
 	assert_string_equal(shown_cell(&s->shown, "gone", "AGE"), "3m 5s");
-	assert_true(shown_has(&s->shown, LINE_ANY, "live  no problems"));
+	assert_true(shown_has(&s->shown, LINE_ANY, "live   no problems"));
 	assert_int_equal(shown_role(&s->shown, "trouble", "STATE"), ROLE_CRITICAL_TEXT);
 	assert_true(shown_is_selected(&s->shown, "gone"));
 	screen_resize(s->shown.screen, 80, 24);

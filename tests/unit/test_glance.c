@@ -561,7 +561,7 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	assert_true(shown_has(*state, 2, "web, api and database are down"));
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
 	assert_true(shown_has(*state, LINE_ANY,
-			      "impact   web, api and database are probably unavailable"));
+			      "impact   these services are probably unavailable"));
 	assert_true(shown_has(
 		*state, LINE_ANY,
 		"this shows what is listening for server web/node1; Pacemaker reports no failure"));
@@ -575,10 +575,12 @@ static void the_overview_names_what_is_down_once(void **state)
 	show_lab(f, "node-unclean", 120, 40);
 	assert_true(shown_has(f, LINE_ANY, "┌ Problems: 1"));
 	assert_true(shown_has(f, LINE_ANY, "│>✗ node3 is UNCLEAN"));
+	assert_true(shown_has(f, LINE_ANY, "fencing in progress; web-cache is down"));
+	assert_true(shown_has(f, LINE_ANY, "path     ✗ web-ip down"));
 	assert_true(shown_has(f, LINE_ANY, " Nodes ──"));
 	assert_true(shown_has(f, LINE_ANY, "SERVERS UP  SESSIONS  QUEUE"));
 	surface_dump(screen_draw(f->screen, &f->w.world), &dump);
-	static const char *const names[] = { "web-ip", "web-cache", "be unreachable" };
+	static const char *const names[] = { "VIP web-ip", "web-cache", "be unreachable" };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *first = strstr(dump.data, names[i]);
 		assert_non_null(first);
@@ -604,7 +606,6 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 {
 	struct shown *f = *state;
 	show_lab(f, "node-offline", 120, 40);
-	assert_true(shown_has(f, 2, "; requests to static may be failing"));
 	assert_true(shown_has(f, LINE_ANY,
 			      "impact   requests to static may be failing: its server on node3 has "
 			      "no health check"));
@@ -617,6 +618,7 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 			      "systemctl start pacemaker"));
 	assert_false(shown_has(f, LINE_ANY, "(if unintended)"));
 	shown_press(f, "4");
+	assert_true(shown_has(f, 2, "; requests to static may be failing"));
 	assert_string_equal(shown_cell(f, "static", "SERVERS UP"), "at most 2/3");
 }
 
@@ -624,6 +626,7 @@ static void an_unchecked_server_on_a_stopped_node_is_taken_out_first(void **stat
 static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(void **state)
 {
 	show_lab(*state, "maintenance-mode", 130, 40);
+	shown_press(*state, "2");
 	struct world *world = &((struct shown *)*state)->w.world;
 	/* The time of the last change has no zone, so it may be 12 hours later than it reads. */
 	assert_true(clock_parse("2026-12-26T12:30:00Z", NULL, &world->now_ms));
@@ -632,6 +635,7 @@ static void the_verdict_on_a_maintenance_mode_has_its_risk_and_its_least_age(voi
 	assert_true(shown_has(*state, 2, "not be detected or recovered (for at least 30d)"));
 	assert_string_equal(letters_of(((struct shown *)*state)->w.problems).brief,
 			    "UP, FAILOVER OFF");
+	shown_press(*state, "1");
 	assert_true(shown_has(*state, LINE_ANY, "by       possibly root (last change Wed 25 Nov"));
 	assert_true(shown_has(*state, LINE_ANY, "--delete  (if unintended)"));
 	/* A condition below its command would be read too late. */
@@ -667,8 +671,9 @@ static void a_failure_has_one_age_and_one_mark(void **state)
 static void what_still_runs_without_quorum_is_said_to_stop(void **state)
 {
 	show_lab(*state, "no-quorum", 80, 24);
-	assert_true(shown_has(*state, 2, "node1 has no quorum; stopping services"));
 	assert_true(shown_has(*state, LINE_ANY, "4 of 11 instances running but due to stop"));
+	shown_press(*state, "2");
+	assert_true(shown_has(*state, 2, "node1 has no quorum; stopping services"));
 }
 
 /* The resource of a database without a replica runs, and its page begins with that sign. */
@@ -878,7 +883,7 @@ static void the_tile_of_a_node_has_the_mark_of_its_row_and_the_reason(void **sta
 	} cases[] = {
 		{ "link-down", 1, "online, 1/2 links" },
 		{ "failed-blocked", 2, "online, 1 failed" },
-		{ "http-all-down", 0, "online, 3 servers out" },
+		{ "http-all-down", 0, "online, 3 servers down" },
 	};
 	struct shown *f = *state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

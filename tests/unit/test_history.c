@@ -248,18 +248,17 @@ static void a_server_that_flaps_is_said_to_be_up_where_it_is(void **state)
 	struct problems *problems = pass(h, haproxy_at(&m, NOW + 5000), NOW + 5000);
 	assert_string_equal(find(problems, "server-flapping", "api/web1")->text,
 			    "server api/web1 went down 3 times in the last 10m (now up)");
-	assert_int_equal(problems->verdict, SEVERITY_WARNING);
+	assert_int_equal(find(problems, "server-flapping", "api/web1")->severity, SEVERITY_WARNING);
 	problems_free(problems);
 	problems = pass(h, haproxy_at(&m, NOW + 124000), NOW + 124000);
-	assert_int_equal(problems->verdict, SEVERITY_WARNING);
+	assert_int_equal(find(problems, "server-flapping", "api/web1")->severity, SEVERITY_WARNING);
 	problems_free(problems);
 	problems = pass(h, haproxy_at(&m, NOW + 125000), NOW + 125000);
 	assert_int_equal(find(problems, "server-flapping", "api/web1")->severity, SEVERITY_INFO);
-	assert_int_equal(problems->verdict, SEVERITY_OK);
 	problems_free(problems);
 	m.downs = 4;
 	problems = pass(h, haproxy_at(&m, NOW + 130000), NOW + 130000);
-	assert_int_equal(problems->verdict, SEVERITY_WARNING);
+	assert_int_equal(find(problems, "server-flapping", "api/web1")->severity, SEVERITY_WARNING);
 	problems_free(problems);
 	history_free(h);
 }

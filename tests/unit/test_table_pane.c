@@ -44,33 +44,33 @@ static void a_pane_draws_the_rows_that_are_seen(void **state)
 	table_pane_init(&pane, &things_table);
 	surface_init(&s, 30, 5, false);
 	assert_drawn(&pane, &s,
-		     "  NAME        SIZE         1/8\n"
-		     "> web            3\n"
-		     "  ├ web-b        2\n"
-		     "✗ └ web-a        9\n"
-		     "    └ web-a-x    1\n");
+		     "  NAME         SIZE        1/8\n"
+		     "> web             3\n"
+		     "  ├ web-b         2\n"
+		     "✗ └ web-a         9\n"
+		     "    └ web-a-x     1\n");
 	press(&pane, 'G');
 	assert_drawn(&pane, &s,
-		     "  NAME        SIZE         8/8\n"
-		     "  db             7\n"
+		     "  NAME         SIZE        8/8\n"
+		     "  db              7\n"
 		     "  ├ db-2\n"
-		     "▲ └ db-1        10\n"
-		     "○ alone          5\n");
+		     "▲ └ db-1         10\n"
+		     "○ alone           5\n");
 	press(&pane, 'g');
 	press(&pane, 's');
 	press(&pane, 'S');
 	assert_drawn(&pane, &s,
-		     "  NAME↓       SIZE         1/8\n"
-		     "> web            3\n"
-		     "  ├ web-b        2\n"
-		     "✗ └ web-a        9\n"
-		     "    └ web-a-x    1\n");
+		     "  NAME↓        SIZE        1/8\n"
+		     "> web             3\n"
+		     "  ├ web-b         2\n"
+		     "✗ └ web-a         9\n"
+		     "    └ web-a-x     1\n");
 	press(&pane, '-');
 	press(&pane, '!');
 	assert_drawn(&pane, &s,
-		     "  NAME↓       SIZE\n"
-		     "> db             7\n"
-		     "▲ └ db-1        10\n"
+		     "  NAME↓        SIZE\n"
+		     "> db              7\n"
+		     "▲ └ db-1         10\n"
 		     "  problems only · 6 hidden\n"
 		     "\n");
 	table_pane_done(&pane);
@@ -88,17 +88,17 @@ static void an_empty_table_says_why_and_how_to_see_all(void **state)
 	surface_init(&s, 60, 3, false);
 	press(&pane, '!');
 	assert_drawn(&pane, &s,
-		     "  NAME SIZE                         problems only · 2 hidden\n"
+		     "  NAME  SIZE                        problems only · 2 hidden\n"
 		     "  No problems here; ! shows all 2.\n"
 		     "\n");
 	assert_true(table_rows_filter(&pane.rows, "x", NULL));
 	assert_drawn(&pane, &s,
-		     "  NAME SIZE                    problems only · /x · 2 hidden\n"
+		     "  NAME  SIZE                   problems only · /x · 2 hidden\n"
 		     "  No problems match /x; Esc shows all 2.\n"
 		     "\n");
 	press(&pane, '!');
 	assert_drawn(&pane, &s,
-		     "  NAME SIZE                                      /x · 0 of 2\n"
+		     "  NAME  SIZE                                     /x · 0 of 2\n"
 		     "  Nothing matches /x; Esc shows all 2.\n\n");
 	assert_true(table_rows_filter(&pane.rows, "", NULL));
 	thing_count = 0;
@@ -116,15 +116,15 @@ static void a_folded_row_keeps_its_whole_name(void **state)
 	things = clone;
 	thing_count = ARRAY_SIZE(clone);
 	table_pane_init(&pane, &things_table);
-	surface_init(&s, 30, 3, false);
+	surface_init(&s, 31, 3, false);
 	assert_drawn(&pane, &s,
-		     "  NAME           SIZE\n"
-		     "> database-clone    3\n"
-		     "  └ database        1\n");
+		     "  NAME            SIZE\n"
+		     "> database-clone     3\n"
+		     "  └ database         1\n");
 	press(&pane, '-');
 	assert_drawn(&pane, &s,
-		     "  NAME             SIZE 1 of 2\n"
-		     "> ▸ database-clone    3\n\n");
+		     "  NAME              SIZE 1 of 2\n"
+		     "> ▸ database-clone     3\n\n");
 	table_pane_done(&pane);
 	surface_done(&s);
 }
@@ -160,11 +160,11 @@ static void room_is_left_beside_the_rows(void **state)
 		const char *titles;
 		int x, columns; /* of the room */
 	} cases[] = {
-		{ { .most = 0 }, 40, "  NAME        SIZE", 0, 0 },
-		{ { .least = 5, .most = 12 }, 40, "  NAME        SIZE", 19, 12 },
-		{ { .least = 5, .most = 60 }, 40, "  NAME        SIZE", 19, 21 },
-		{ { .least = 30, .most = 60 }, 40, "  NAME        SIZE", 0, 0 },
-		{ { true, 8, 5, 60 }, 40, "  NAME                 SIZE", 14, 8 },
+		{ { .most = 0 }, 40, "  NAME         SIZE", 0, 0 },
+		{ { .least = 5, .most = 12 }, 40, "  NAME         SIZE", 20, 12 },
+		{ { .least = 5, .most = 60 }, 40, "  NAME         SIZE", 20, 20 },
+		{ { .least = 30, .most = 60 }, 40, "  NAME         SIZE", 0, 0 },
+		{ { true, 8, 5, 60 }, 40, "  NAME                  SIZE", 15, 8 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct table_pane pane;
@@ -295,7 +295,7 @@ static void clicks_select_rows_and_sort_columns(void **state)
 	click.y = 11; /* below the last row */
 	assert_true(table_pane_key(&pane, &things_cluster, 0, &click));
 	assert_int_equal(table_pane_selected(&pane), 3);
-	click = (struct key){ .kind = KEY_MOUSE_CLICK, .x = 14, .y = 0 };
+	click = (struct key){ .kind = KEY_MOUSE_CLICK, .x = 15, .y = 0 };
 	assert_true(table_pane_key(&pane, &things_cluster, 0, &click));
 	assert_int_equal(pane.rows.sort, 1);
 	assert_false(pane.rows.descending);
