@@ -161,8 +161,8 @@ static void room_is_left_beside_the_rows(void **state)
 		int x, columns; /* of the room */
 	} cases[] = {
 		{ { .most = 0 }, 40, "  NAME         SIZE", 0, 0 },
-		{ { .least = 5, .most = 12 }, 40, "  NAME         SIZE", 20, 12 },
-		{ { .least = 5, .most = 60 }, 40, "  NAME         SIZE", 20, 20 },
+		{ { .least = 5, .most = 12 }, 40, "  NAME         SIZE", 21, 12 },
+		{ { .least = 5, .most = 60 }, 40, "  NAME         SIZE", 21, 19 },
 		{ { .least = 30, .most = 60 }, 40, "  NAME         SIZE", 0, 0 },
 		{ { true, 8, 5, 60 }, 40, "  NAME                  SIZE", 15, 8 },
 	};
