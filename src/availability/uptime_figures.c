@@ -37,7 +37,8 @@ static void uptime_add_outages(struct vec *list, const struct account_thing *thi
 {
 	VEC_FOREACH (const struct account_outage, outage, &thing->outages)
 		VEC_ADD(list, struct uptime_period, .thing = thing, .from_ms = outage->from_ms,
-			.to_ms = outage->to_ms, .how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
+			.to_ms = outage->to_ms,
+			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
 			.open = outage->open,
 			/* The begin of a node's outage, or of the first state, is often unknown. */
 			.exactness =
@@ -173,8 +174,7 @@ const struct incident *uptime_next_incident(const struct uptime_report *report, 
 	return NULL;
 }
 
-const struct timeline_event *uptime_next_failure(const struct uptime_report *report,
-							size_t *at)
+const struct timeline_event *uptime_next_failure(const struct uptime_report *report, size_t *at)
 {
 	const struct timeline *timeline = report->timeline;
 	while (timeline != NULL && *at < timeline->count) {

@@ -110,13 +110,15 @@ static void uptime_page_time(const struct uptime_page *page, int64_t at_ms)
 
 static void uptime_page_duration(const struct uptime_page *page, int64_t ms)
 {
-	uptime_page_cell(page, ms > 0 ? "number" : "number dim", uptime_words_duration(ms, page->arena));
+	uptime_page_cell(page, ms > 0 ? "number" : "number dim",
+			 uptime_words_duration(ms, page->arena));
 }
 
 /* `titles` is HTML. */
 static void uptime_page_begin_table(const struct uptime_page *page, const char *titles)
 {
-	fprintf(page->out, "<div class=\"rows\"><table>\n<thead><tr>%s</tr></thead>\n<tbody>\n", titles);
+	fprintf(page->out, "<div class=\"rows\"><table>\n<thead><tr>%s</tr></thead>\n<tbody>\n",
+		titles);
 }
 
 static void uptime_page_end_table(const struct uptime_page *page)
@@ -199,7 +201,8 @@ static void uptime_page_legend(const struct uptime_page *page)
 /* Services and components. */
 
 /* `last` is the HTML of further titles. */
-static void uptime_page_begin_things(const struct uptime_page *page, const char *first, const char *last)
+static void uptime_page_begin_things(const struct uptime_page *page, const char *first,
+				     const char *last)
 {
 	const struct uptime_report *report = page->report;
 	uptime_page_begin_table(
@@ -207,7 +210,8 @@ static void uptime_page_begin_things(const struct uptime_page *page, const char 
 		arena_printf(page->arena,
 			     "<th>%s</th><th class=\"number\">Available</th>"
 			     "<th><div class=\"axis\"><span>%s</span> <span>%s</span></div></th>"
-			     "<th class=\"number\">Unplanned</th><th class=\"number\">Longest outage</th>"
+			     "<th class=\"number\">Unplanned</th><th class=\"number\">Longest "
+			     "outage</th>"
 			     "<th class=\"number\">Planned</th>%s",
 			     first, CLOCK_LOCAL(report->from_ms, CLOCK_DAY),
 			     CLOCK_LOCAL(report->to_ms, CLOCK_DAY), last));
@@ -227,8 +231,9 @@ static void uptime_page_service_table(const struct uptime_page *page,
 				      const struct account_thing *const *services, size_t count)
 {
 	const int64_t target_ppm = page->report->target_ppm;
-	uptime_page_begin_things(page, "Service",
-				 target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "");
+	uptime_page_begin_things(
+		page, "Service",
+		target_ppm > 0 ? "<th>Target</th><th class=\"number\">Error budget</th>" : "");
 	for (size_t i = 0; i < count; i++) {
 		const struct uptime_budget budget = uptime_find_budget(services[i], target_ppm);
 		fputs("<tr>", page->out);
@@ -254,7 +259,8 @@ static void uptime_page_services(const struct uptime_page *page)
 		uptime_page_legend(page);
 	}
 	if (count > SERVICES_MOST) {
-		uptime_page_begin_fold(page, "Other services, none less available", count - SERVICES_MOST);
+		uptime_page_begin_fold(page, "Other services, none less available",
+				       count - SERVICES_MOST);
 		uptime_page_service_table(page, services + SERVICES_MOST, count - SERVICES_MOST);
 		uptime_page_end_fold(page);
 	}
@@ -270,14 +276,17 @@ static void uptime_page_components(const struct uptime_page *page)
 		first++;
 	if (first < count) {
 		uptime_page_begin_fold(page, "Components", count - first);
-		uptime_page_begin_things(page, "Component",
-					 "<th class=\"number\">Failovers</th><th class=\"number\">Moves</th>");
+		uptime_page_begin_things(
+			page, "Component",
+			"<th class=\"number\">Failovers</th><th class=\"number\">Moves</th>");
 	}
 	for (size_t i = first; i < count; i++) {
-		fprintf(page->out, "<tr><td><span class=\"dim\">%s</span> ", account_kind_word(things[i]->kind));
+		fprintf(page->out, "<tr><td><span class=\"dim\">%s</span> ",
+			account_kind_word(things[i]->kind));
 		html_between(page->out, "", things[i]->name, "</td>");
 		uptime_page_figures(page, things[i]);
-		fprintf(page->out, "<td class=\"number\">%zu</td><td class=\"number\">%zu</td></tr>\n",
+		fprintf(page->out,
+			"<td class=\"number\">%zu</td><td class=\"number\">%zu</td></tr>\n",
 			things[i]->failovers, things[i]->moves);
 	}
 	if (first < count)
@@ -317,7 +326,8 @@ static void uptime_page_incident(const struct uptime_page *page, const struct in
 	char words[WORDS_SIZE];
 	fputs("<tr>", page->out);
 	uptime_page_time(page, incident->from_ms);
-	uptime_page_cell(page, "number", incident_lasted(incident, page->report->to_ms, words, sizeof(words)));
+	uptime_page_cell(page, "number",
+			 incident_lasted(incident, page->report->to_ms, words, sizeof(words)));
 	html_between(page->out, "<td class=\"prose\"><span class=\"name\">",
 		     incident_headline(incidents, incident, words, sizeof(words)), "</span>");
 	if (incident_explanation(incidents, incident, words, sizeof(words))[0] != '\0')
@@ -330,10 +340,13 @@ static void uptime_page_incident(const struct uptime_page *page, const struct in
 	fputs("</tr>\n", page->out);
 }
 
-static void uptime_page_incident_table(const struct uptime_page *page, const struct incident **list, size_t count)
+static void uptime_page_incident_table(const struct uptime_page *page, const struct incident **list,
+				       size_t count)
 {
 	qsort(list, count, sizeof(*list), uptime_page_by_time);
-	uptime_page_begin_table(page, "<th>Start</th><th class=\"number\">Duration</th><th>Cause</th><th>Impact</th>");
+	uptime_page_begin_table(
+		page,
+		"<th>Start</th><th class=\"number\">Duration</th><th>Cause</th><th>Impact</th>");
 	for (size_t i = 0; i < count; i++)
 		uptime_page_incident(page, list[i]);
 }
@@ -372,7 +385,9 @@ static void uptime_page_periods(const struct uptime_page *page, const char *titl
 	if (list.count == 0)
 		return;
 	uptime_page_begin_fold(page, title, list.count);
-	uptime_page_begin_table(page, "<th>Start</th><th class=\"number\">Duration</th><th>Affected</th><th>Cause</th>");
+	uptime_page_begin_table(
+		page,
+		"<th>Start</th><th class=\"number\">Duration</th><th>Affected</th><th>Cause</th>");
 	VEC_FOREACH (const struct uptime_period, period, &list) {
 		fputs("<tr>", page->out);
 		uptime_page_cell(page, NULL, CLOCK_LOCAL(period->from_ms, CLOCK_STAMP));
@@ -382,7 +397,8 @@ static void uptime_page_periods(const struct uptime_page *page, const char *titl
 					      period->open ? ", ongoing" : ""));
 		uptime_page_cell(page, NULL, period->thing == NULL ? "-" : period->thing->name);
 		uptime_page_cell(page, "prose",
-				 arena_printf(page->arena, "%s%s", period->how == UPTIME_PLANNED ? "planned: " : "",
+				 arena_printf(page->arena, "%s%s",
+					      period->how == UPTIME_PLANNED ? "planned: " : "",
 					      period->cause));
 		fputs("</tr>\n", page->out);
 	}
@@ -412,25 +428,32 @@ static void uptime_page_header(const struct uptime_page *page)
 {
 	const struct uptime_report *report = page->report;
 	const char *period = uptime_words_period(report, page->arena);
-	html_head_styled(page->out,
-			 arena_printf(page->arena, "Availability report: %s, %s", report->cluster, period),
-			 style);
-	html_between(page->out, "<header><h1>Availability report</h1>\n<p>Cluster <b>", report->cluster, "</b> · ");
+	html_head_styled(
+		page->out,
+		arena_printf(page->arena, "Availability report: %s, %s", report->cluster, period),
+		style);
+	html_between(page->out, "<header><h1>Availability report</h1>\n<p>Cluster <b>",
+		     report->cluster, "</b> · ");
 	html_text(page->out, period);
 	if (report->target_ppm > 0)
-		html_between(page->out, " · target ", uptime_words_target(report->target_ppm, page->arena), "");
+		html_between(page->out, " · target ",
+			     uptime_words_target(report->target_ppm, page->arena), "");
 	fputs("</p></header>\n", page->out);
-	html_between(page->out, "<p class=\"summary\">", uptime_words_summary(report, page->arena), "</p>\n");
+	html_between(page->out, "<p class=\"summary\">", uptime_words_summary(report, page->arena),
+		     "</p>\n");
 }
 
 static void uptime_page_footer(const struct uptime_page *page)
 {
 	const struct uptime_report *report = page->report;
-	const char *assumed = report->timeline == NULL ? NULL : time_zones_describe(&report->timeline->assumed);
+	const char *assumed =
+		report->timeline == NULL ? NULL : time_zones_describe(&report->timeline->assumed);
 	const char *end = CLOCK_LOCAL(report->to_ms, CLOCK_SECONDS);
 	const char *zone = strchr(end, ' ');
-	fputs("<footer><p>Availability is the share of the recorded time in which a service worked; "
-	      "planned downtime counts against it. An incident lasts until everything has recovered.",
+	fputs("<footer><p>Availability is the share of the recorded time in which a service "
+	      "worked; "
+	      "planned downtime counts against it. An incident lasts until everything has "
+	      "recovered.",
 	      page->out);
 	if (zone != NULL)
 		html_between(page->out, " Times are in ",

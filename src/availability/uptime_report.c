@@ -112,9 +112,9 @@ static struct grid uptime_interruption_grid(const void *data)
 	static const char *const planned[] = {
 		[UPTIME_UNPLANNED] = "no", [UPTIME_PLANNED] = "yes", [UPTIME_UNKNOWN] = "unknown"
 	};
-	static const enum mark marks[] = {
-		[UPTIME_UNPLANNED] = MARK_WARNING, [UPTIME_PLANNED] = MARK_NONE, [UPTIME_UNKNOWN] = MARK_UNKNOWN
-	};
+	static const enum mark marks[] = { [UPTIME_UNPLANNED] = MARK_WARNING,
+					   [UPTIME_PLANNED] = MARK_NONE,
+					   [UPTIME_UNKNOWN] = MARK_UNKNOWN };
 	const struct uptime_report *report = data;
 	struct grid grid = GRID("interruptions", "Downtime", interruption_columns);
 	struct vec list = uptime_list_periods(report->account,

@@ -184,14 +184,16 @@ static void uptime_put_services(struct paper *paper, const struct uptime_report 
 	free(services);
 }
 
-static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report, bool planned)
+static void uptime_put_incidents(struct paper *paper, const struct uptime_report *report,
+				 bool planned)
 {
 	char lasted[64];
 	char words[WORDS_SIZE];
 	bool any = false;
 	const struct incident *incident;
 	paper_part(paper, planned ? "Planned maintenance" : "Incidents", NULL);
-	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL; any = true)
+	for (size_t i = 0; (incident = uptime_next_incident(report, planned, &i)) != NULL;
+	     any = true)
 		paper_line(paper, incident->from_ms, "%-12s %s",
 			   incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
 			   incident_line(report->incidents, incident, words, sizeof(words)));

@@ -99,12 +99,14 @@ static void uptime_words_add_range(struct bytes *text, const struct services *se
 	const struct account_thing *worst = services->items[0];
 	const char *least = uptime_words_available(worst, arena);
 	if (services->known == 1)
-		bytes_printf(text, "The service %s was available %s of the time.", worst->name, least);
+		bytes_printf(text, "The service %s was available %s of the time.", worst->name,
+			     least);
 	else if (uptime_available_ppm(worst) == UPTIME_ALL_PPM)
 		bytes_printf(text, "All %zu services were available 100%% of the time.",
 			     services->known);
 	else
-		bytes_printf(text, "Each of the %zu services was available at least %s of the time.",
+		bytes_printf(text,
+			     "Each of the %zu services was available at least %s of the time.",
 			     services->known, least);
 }
 
@@ -116,13 +118,15 @@ static void uptime_words_add_target(struct bytes *text, const struct services *s
 	struct names missed = { .items = names };
 	size_t by_plan = 0;
 	for (size_t i = 0; i < services->known; i++) {
-		const struct uptime_budget budget = uptime_find_budget(services->items[i], target_ppm);
+		const struct uptime_budget budget =
+			uptime_find_budget(services->items[i], target_ppm);
 		if (budget.met == TRI_FALSE)
 			names[missed.count++] = services->items[i]->name;
 		by_plan += budget.missed_by_plan;
 	}
 	if (missed.count == 0) {
-		bytes_printf(text, " %s met the %s target.", services->known == 1 ? "It" : "All", target);
+		bytes_printf(text, " %s met the %s target.", services->known == 1 ? "It" : "All",
+			     target);
 		return;
 	}
 	bytes_printf(text, " The %s target was missed by %s", target,
@@ -160,7 +164,8 @@ static void uptime_words_add_downtime(struct bytes *text, const struct services 
 		planned_ms = MAX(planned_ms, own_planned_ms);
 	}
 	if (longest_ms > 0)
-		bytes_printf(text, " The longest unplanned outage lasted %s.", CLOCK_DURATION(longest_ms));
+		bytes_printf(text, " The longest unplanned outage lasted %s.",
+			     CLOCK_DURATION(longest_ms));
 	if (planned_ms > 0)
 		bytes_printf(text, " Planned downtime was at most %s per service.",
 			     CLOCK_DURATION(planned_ms));
@@ -185,10 +190,13 @@ static void uptime_words_add_coverage(struct bytes *text, const struct uptime_re
 		bytes_printf(text, " The figures cover the %s that were recorded, out of %s.",
 			     CLOCK_DURATION(recorded_ms), CLOCK_DURATION(asked_ms));
 	if (unknown_ms >= CLOCK_SECOND_MS)
-		bytes_printf(text, " Up to %s per service are not counted, because its state was unknown.",
-			     CLOCK_DURATION(unknown_ms));
+		bytes_printf(
+			text,
+			" Up to %s per service are not counted, because its state was unknown.",
+			CLOCK_DURATION(unknown_ms));
 	if (services->known < services->count)
-		bytes_printf(text, " There is no data for %zu more.", services->count - services->known);
+		bytes_printf(text, " There is no data for %zu more.",
+			     services->count - services->known);
 }
 
 const char *uptime_words_summary(const struct uptime_report *report, struct arena *arena)

@@ -44,12 +44,14 @@ static bool report_find_month_start(const struct settings *settings, int year, i
 	return moment_parse(date, 0, settings_zone(settings), out_ms, err);
 }
 
-static bool report_read_month(const struct settings *settings, struct request *request, struct error *err)
+static bool report_read_month(const struct settings *settings, struct request *request,
+			      struct error *err)
 {
 	const char *text = settings_text(settings, OPT_MONTH);
 	if (text == NULL)
 		return true;
-	if (settings_text(settings, OPT_SINCE) != NULL || settings_text(settings, OPT_UNTIL) != NULL)
+	if (settings_text(settings, OPT_SINCE) != NULL ||
+	    settings_text(settings, OPT_UNTIL) != NULL)
 		return error_set(err, "--month cannot be combined with --since or --until");
 	const bool has_form = strlen(text) == strlen("2026-11") && text[4] == '-';
 	const int year = has_form ? num_digits(text, 4) : -1;
@@ -57,25 +59,31 @@ static bool report_read_month(const struct settings *settings, struct request *r
 	if (year <= 1970 || year >= 9999 || month < 1 || month > 12)
 		return error_set(err, "--month: expected a month like 2026-11, not '%s'", text);
 	return report_find_month_start(settings, year, month, &request->month_from_ms, err) &&
-	       report_find_month_start(settings, year + month / 12, month % 12 + 1, &request->month_to_ms, err);
+	       report_find_month_start(settings, year + month / 12, month % 12 + 1,
+				       &request->month_to_ms, err);
 }
 
-static bool report_read_target(const struct settings *settings, struct request *request, struct error *err)
+static bool report_read_target(const struct settings *settings, struct request *request,
+			       struct error *err)
 {
 	const char *text = settings_text(settings, OPT_TARGET);
 	double percent = 0;
 	if (text == NULL)
 		return true;
 	const size_t len = strlen(text);
-	const char *number = arena_strndup(settings->arena, text, len - (len > 0 && text[len - 1] == '%'));
+	const char *number =
+		arena_strndup(settings->arena, text, len - (len > 0 && text[len - 1] == '%'));
 	/* Below 1, it is most likely a fraction: 0.999 would always be met. */
 	if (!num_double(number, &percent) || percent < 1 || percent > 100)
-		return error_set(err, "--target: expected a percentage from 1 to 100, like 99.9, not '%s'", text);
+		return error_set(
+			err, "--target: expected a percentage from 1 to 100, like 99.9, not '%s'",
+			text);
 	request->target_ppm = (int64_t)(percent * UPTIME_ALL_PPM / 100 + 0.5);
 	return true;
 }
 
-static struct past *report_open_past(const struct settings *settings, const struct request *request, struct error *err)
+static struct past *report_open_past(const struct settings *settings, const struct request *request,
+				     struct error *err)
 {
 	const char *path = settings->words[0]; /* or NULL */
 	int64_t now_ms = clock_wall_ms();
@@ -86,8 +94,9 @@ static struct past *report_open_past(const struct settings *settings, const stru
 }
 
 /* The default span ends now for a recording of the cluster, and at the last state for a given path. */
-static bool report_find_span(const struct settings *settings, const struct request *request, const struct past *past,
-			     int64_t *from_ms, int64_t *to_ms, struct error *err)
+static bool report_find_span(const struct settings *settings, const struct request *request,
+			     const struct past *past, int64_t *from_ms, int64_t *to_ms,
+			     struct error *err)
 {
 	int64_t now_ms = settings->word_count > 0 ? past->until_ms : clock_wall_ms();
 	/* Logs do not show how long something was available. */
@@ -97,7 +106,8 @@ static bool report_find_span(const struct settings *settings, const struct reque
 		*from_ms = request->month_from_ms;
 		*to_ms = MIN(request->month_to_ms, now_ms);
 		return (*from_ms < *to_ms && past->from_ms < *to_ms) ||
-		       error_set(err, "--month: nothing was recorded in %s", settings_text(settings, OPT_MONTH));
+		       error_set(err, "--month: nothing was recorded in %s",
+				 settings_text(settings, OPT_MONTH));
 	}
 	*from_ms = now_ms - MONTH_MS;
 	*to_ms = now_ms;
@@ -152,7 +162,8 @@ static void report_add_details(const struct settings *settings, const struct pas
 			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
 }
 
-static int report_print(const struct settings *settings, const struct request *request, struct past *past)
+static int report_print(const struct settings *settings, const struct request *request,
+			struct past *past)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
 	struct error err;
@@ -163,7 +174,8 @@ static int report_print(const struct settings *settings, const struct request *r
 		return error_tell(&err, EXIT_USAGE);
 	if (settings->word_count > 0)
 		bytes_append_quoted(&path, settings->words[0]);
-	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL && request->month_to_ms == 0;
+	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL &&
+			 request->month_to_ms == 0;
 	const struct timeline_span span = { from_ms, all ? CLOCK_UNKNOWN : to_ms };
 	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
 	struct uptime_report report = {
@@ -194,7 +206,9 @@ int report_run(const struct settings *settings)
 {
 	struct error err;
 	struct request request = { 0 };
-	if (!settings_check_one_cluster(settings, &err) || !report_read_month(settings, &request, &err) || !report_read_target(settings, &request, &err))
+	if (!settings_check_one_cluster(settings, &err) ||
+	    !report_read_month(settings, &request, &err) ||
+	    !report_read_target(settings, &request, &err))
 		return error_tell(&err, EXIT_USAGE);
 	clock_show_zone(settings_zone(settings));
 	struct past *past = report_open_past(settings, &request, &err);

@@ -109,7 +109,9 @@ static void console_screen_save(const struct screen *screen, const char *base, s
 		at--;
 	size_t view = screen->trail.items[at].view;
 	/* The user has not chosen a view that the console itself has opened. */
-	const bool is_led = views[view]->several ? screen->led_to_list : screen->led_to_overview && view == view_find("overview");
+	const bool is_led = views[view]->several
+				    ? screen->led_to_list
+				    : screen->led_to_overview && view == view_find("overview");
 	if (at == 0 && is_led)
 		view = screen->first_view;
 	if (console_is_kept(view))

@@ -21,7 +21,6 @@
 #include "tables/finding.h"
 #include "ui/chrome.h"
 #include "ui/keymap.h"
-#include "tables/verdict.h"
 #include "ui/timestrip.h"
 
 #define MESSAGE_MS 5000
@@ -291,7 +290,9 @@ static void screen_lead_to_worst(struct screen *screen, const struct world *worl
 	const size_t overview = view_find("overview");
 	if (!screen->led_to_list && !screen->led_to_overview)
 		screen->first_view = place->view;
-	if (mark_severity(verdict_mark(wc)) > SEVERITY_INFO && !views[screen->first_view]->several)
+	/* Before the first responses, every cluster is unknown. */
+	const enum severity least = world_awaited(wc) != NULL ? SEVERITY_WARNING : SEVERITY_UNKNOWN;
+	if (wc->problems->verdict >= least && !views[screen->first_view]->several)
 		screen->led_to_overview = true;
 	const size_t own = screen->led_to_overview ? overview : screen->first_view;
 	const bool minds_warnings = has_cib && own == overview;

@@ -54,7 +54,8 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 
 /* Writes the verdict on a cluster, and the critical problems of others unless the view lists all clusters. */
 static void screen_frame_verdict(const struct world *world, const struct world_cluster *wc,
-				 const struct view *view, int width, struct arena *arena, struct chrome *chrome)
+				 const struct view *view, int width, struct arena *arena,
+				 struct chrome *chrome)
 {
 	const bool of_all = view->several;
 	struct verdict verdict = verdict_of(wc, arena);
@@ -78,8 +79,8 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 					    verdict_line(&verdict, problems, width, arena), age);
 }
 
-void screen_frame(const struct world *world, const struct view *view, struct arena *arena, int width,
-		  struct chrome *chrome)
+void screen_frame(const struct world *world, const struct view *view, struct arena *arena,
+		  int width, struct chrome *chrome)
 {
 	const bool of_all = view->several;
 	/* The frame of a view of all clusters is about the worst one. */

@@ -44,5 +44,5 @@ void moment_frame(const struct world *world, int width, struct arena *arena, str
 
 /* screen_frame.c: fills the parts of `chrome` that come from the world. Texts live in the arena. `width` is that of the screen; `of_all`:
  * the view shows all clusters. */
-void screen_frame(const struct world *world, const struct view *view, struct arena *arena, int width,
-		  struct chrome *chrome);
+void screen_frame(const struct world *world, const struct view *view, struct arena *arena,
+		  int width, struct chrome *chrome);

@@ -81,7 +81,8 @@ static struct html_month_bar html_month_make_bar(const struct day *month)
 {
 	static const int minutes[] = { 1, 2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720, 1440 };
 	const int64_t oldest_ms = (month->to_ms / DAY_LENGTH_MS - (DAY_MONTH - 1)) * DAY_LENGTH_MS;
-	struct html_month_bar bar = { .from_ms = MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
+	struct html_month_bar bar = { .from_ms =
+					      MIN(MAX(month->from_ms, oldest_ms), month->to_ms) };
 	for (size_t i = 0; i < ARRAY_SIZE(minutes); i++) {
 		bar.step_ms = minutes[i] * CLOCK_MINUTE_MS;
 		bar.count = (int)(month->to_ms / bar.step_ms - bar.from_ms / bar.step_ms) + 1;

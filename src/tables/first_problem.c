@@ -63,7 +63,8 @@ static bool first_problem_names_all(const struct problems *problems, struct aren
 const char *first_problem_service(const struct problems *problems)
 {
 	const struct impact *impact = &problems->impact;
-	if (problems->items[0].service == NULL && impact->kind == IMPACT_VIP_DOWN && impact->hit.count > 0)
+	if (problems->items[0].service == NULL && impact->kind == IMPACT_VIP_DOWN &&
+	    impact->hit.count > 0)
 		return impact->hit.items[0];
 	return problems->items[0].service;
 }

@@ -100,10 +100,8 @@ struct tabs {
 
 /* The first that fits is taken. */
 static const struct tabs tabs_forms[] = {
-	{ 1, 2, false, false, false, 0 },
-	{ 1, 2, false, true, false, 0 },
-	{ 1, 1, false, true, false, 0 },
-	{ 1, 1, true, true, false, 0 },
+	{ 1, 2, false, false, false, 0 }, { 1, 2, false, true, false, 0 },
+	{ 1, 1, false, true, false, 0 },  { 1, 1, true, true, false, 0 },
 	{ 0, 1, true, true, false, 0 },
 };
 

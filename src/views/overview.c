@@ -29,8 +29,8 @@
 #define SERVICES_MIN   6 /* the same for services, where something has changed */
 #define SERVICES_LEAST 2 /* lines with which its worst row is seen */
 #define EVENTS_MIN     3 /* the same for what has changed */
-#define FACTS_LEAST 2 /* that are kept below a long problem */
-#define PANE_LEAST 2 /* lines of a table with one row */
+#define FACTS_LEAST    2 /* that are kept below a long problem */
+#define PANE_LEAST     2 /* lines of a table with one row */
 #define PANE_MIN       6 /* lines from which one more pane is worth its place */
 
 /* What is older is in the view of the events. */
@@ -426,7 +426,8 @@ static struct rect draw_left(struct overview *o, const struct world_cluster *wc,
 {
 	int nodes = table_pane_height(&o->nodes, wc, now_ms) + 1;
 	struct rect problems = rect;
-	problems.width -= o->problems.count > 0; /* the frame stays clear of the line between the halves */
+	problems.width -=
+		o->problems.count > 0; /* the frame stays clear of the line between the halves */
 	problems.height = most(rect.height - nodes - 1, rect.height / 2);
 	o->problems.below = o->problems.below_least = 0; /* services stand beside it */
 	const int taken = overview_problems_draw(&o->problems, wc, now_ms, surface, problems);

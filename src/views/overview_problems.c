@@ -29,7 +29,7 @@
 #define LABEL_INDENT 2
 #define WORDS_INDENT 11 /* after the longest label, "evidence" */
 #define KINDS        4 /* of consequences that have a line each */
-#define FRAME_LEAST 6 /* lines from which the frame is worth the one that it takes */
+#define FRAME_LEAST  6 /* lines from which the frame is worth the one that it takes */
 #define MORE_WIDTH   22 /* of "; press + for 123 more" */
 
 void overview_problems_done(struct overview_problems *state)
@@ -135,8 +135,9 @@ static void add_notes(struct bytes *text, const struct problem *problem, size_t 
 }
 
 /* "✗ ctl3 is unclean (for 3 min)", and where it is `open` all else that the sentence says below it. */
-static void add_line(struct page *page, const struct problems *problems, size_t index, int indent, size_t folded,
-		     const struct statement *recovery, bool open, int64_t now_ms, bool ascii)
+static void add_line(struct page *page, const struct problems *problems, size_t index, int indent,
+		     size_t folded, const struct statement *recovery, bool open, int64_t now_ms,
+		     bool ascii)
 {
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
@@ -158,8 +159,8 @@ static void add_line(struct page *page, const struct problems *problems, size_t 
 	add_notes(&text, problem, folded, recovery, page->width - indent - text_width(text.data),
 		  now_ms, arena);
 	page_pair(page, sign_role(problem->severity), indent - 2,
-		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(problems, index),
-		  indent, text.data);
+		  mark_glyph(mark_of_severity(problem->severity), ascii),
+		  headline_role(problems, index), indent, text.data);
 	/* It names what is down: no page cuts that. */
 	bool cut = page->cut;
 	page_cut(page, false);
@@ -338,8 +339,8 @@ static void add_crowd(struct overview_problems *state, size_t cause, const char 
 	const struct problem *problem = &state->wc->problems->items[cause];
 	const char *key = binding_key_label(BINDING_UNFOLD, (char[KEY_NAME_SIZE]){ 0 });
 	page_pair(page, sign_role(problem->severity), 0,
-		  mark_glyph(mark_of_severity(problem->severity), ascii), headline_role(state->wc->problems, cause),
-		  TEXT_INDENT, words);
+		  mark_glyph(mark_of_severity(problem->severity), ascii),
+		  headline_role(state->wc->problems, cause), TEXT_INDENT, words);
 	if (!open)
 		return;
 	if (cause == 0)
@@ -402,7 +403,8 @@ static bool make_open_page(struct overview_problems *state, const struct problem
 	state->proofs = 0;
 	for (size_t i = 0; i < state->count; i++) {
 		const bool is_quiet = overview_problems_is_hypothetical(problems, state->causes[i]);
-		overview_problems_add_row(state, i, !is_quiet || i == state->list.cursor, now_ms, ascii);
+		overview_problems_add_row(state, i, !is_quiet || i == state->list.cursor, now_ms,
+					  ascii);
 		if (state->page.count - state->proofs > (size_t)(room < 0 ? 0 : room))
 			return false;
 	}
@@ -430,8 +432,7 @@ static bool make_fitting_page(struct overview_problems *state, const struct prob
 }
 
 /* Every problem in a line; with what belongs to it only the selected one. */
-static void make_page(struct overview_problems *state, int width,
-		      int64_t now_ms, bool ascii)
+static void make_page(struct overview_problems *state, int width, int64_t now_ms, bool ascii)
 {
 	page_begin(&state->page, width);
 	page_cut(&state->page, true);
@@ -441,7 +442,8 @@ static void make_page(struct overview_problems *state, int width,
 }
 
 /* The same in so much room: what proves the selected one gives its place to the others. */
-static void make_short_page(struct overview_problems *state, int width, int room, int64_t now_ms, bool ascii)
+static void make_short_page(struct overview_problems *state, int width, int room, int64_t now_ms,
+			    bool ascii)
 {
 	make_page(state, width, now_ms, ascii);
 	if (state->page.count <= (size_t)room)
@@ -518,7 +520,8 @@ static void overview_problems_draw_frame(const struct overview_problems *state,
 	if (state->page.top >= state->lines[1])
 		return;
 	/* If the problem is cut off, its last visible line gives way. */
-	const int bottom = rect.y + MIN((int)(state->lines[1] - state->page.top), state->seen.height);
+	const int bottom =
+		rect.y + MIN((int)(state->lines[1] - state->page.top), state->seen.height);
 	surface_repaint(surface, (struct rect){ rect.x, rect.y, rect.width, 1 }, ROLE_BORDER, role);
 	surface_text(surface, clip, clip.x, rect.y, 1, role, "┌");
 	surface_text(surface, clip, right, rect.y, 1, role, "┐");

@@ -37,7 +37,8 @@ struct header {
 	enum mark lost_mark;
 	/* In the place of the clock, while something is wrong: the cluster, its gravest problem, or "1 OF 9"; else NULL. */
 	const char *aside;
-	const struct problems *problems; /* if `aside` is the short form of the first of these; else NULL */
+	const struct problems
+		*problems; /* if `aside` is the short form of the first of these; else NULL */
 	const char *plain; /* replaces `text` where that has no block letters; or NULL */
 	bool is_of_all;
 	bool is_known; /* somebody has acknowledged all that is as grave as the verdict */
@@ -288,7 +289,10 @@ static void draw_verdict(const struct header *header, const struct picture *pict
 	/* The title has the time, too: what failed is worth more. */
 	clock_local(picture->world->now_ms, CLOCK_MINUTES, time, sizeof(time));
 	const int room = inside - taken - SPACE_MARGIN;
-	const char *named = header->problems == NULL ? NULL : service_letters_choose(header->problems, 0, room, surface->ascii, picture->arena);
+	const char *named = header->problems == NULL
+				    ? NULL
+				    : service_letters_choose(header->problems, 0, room,
+							     surface->ascii, picture->arena);
 	if (bigtext_squeeze(&aside, text_or(named, text_or(header->aside, time)), room, rect.height,
 			    surface->ascii)) {
 		int width = aside.width + 2 * SPACE_MARGIN;

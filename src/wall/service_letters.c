@@ -41,10 +41,13 @@ const char *service_letters_choose(const struct problems *problems, size_t index
 	const char *more = others > 0 && is_backend ? arena_printf(arena, " +%zu", others) : "";
 	const char *state = service_letters_state(problem, rule);
 	const char *const forms[] = {
-		rule->brief_state != NULL ? NULL : arena_printf(arena, "%s%s: %s", name, more, rule->brief),
+		rule->brief_state != NULL
+			? NULL
+			: arena_printf(arena, "%s%s: %s", name, more, rule->brief),
 		arena_printf(arena, "%s%s %s", name, more, state),
 		/* The sentence below has the whole name. */
-		arena_printf(arena, "%.*s%s %s", (int)strcspn(name + (name[0] != '\0'), "_-.") + 1, name, more, state),
+		arena_printf(arena, "%.*s%s %s", (int)strcspn(name + (name[0] != '\0'), "_-.") + 1,
+			     name, more, state),
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		struct bigtext big;

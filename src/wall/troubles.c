@@ -191,7 +191,8 @@ static const char *troubles_own_form(const struct trouble *trouble, const struct
 }
 
 /* The short form with the affected service; or NULL. */
-static const char *troubles_service_form(const struct trouble *trouble, const struct picture *picture, int width)
+static const char *troubles_service_form(const struct trouble *trouble,
+					 const struct picture *picture, int width)
 {
 	const struct problems *problems = problems_of(picture);
 	if (problems == NULL)
@@ -236,7 +237,8 @@ static bool make_big(struct trouble *trouble, const struct picture *picture, int
 	if (bigtext_squeeze(&trouble->big, troubles_own_form(trouble, picture, room), room, lines,
 			    picture->ascii))
 		return true;
-	if (bigtext_squeeze(&trouble->big, troubles_service_form(trouble, picture, room), room, lines, picture->ascii))
+	if (bigtext_squeeze(&trouble->big, troubles_service_form(trouble, picture, room), room,
+			    lines, picture->ascii))
 		return true;
 	const char *plain = troubles_short_form(trouble, rule, room, picture->arena);
 	if (plain == rule->brief && troubles_squeeze_name(trouble, rule, picture, room, lines))

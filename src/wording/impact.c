@@ -114,8 +114,7 @@ static const char *impact_partition(const struct impact *impact, struct arena *a
 }
 
 /* A backend is down in the HAProxys that were read, and others were not. */
-const char *impact_backend_down(const struct impact *impact, const char *who,
-				       struct arena *arena)
+const char *impact_backend_down(const struct impact *impact, const char *who, struct arena *arena)
 {
 	const char *unread = arena_printf(arena, "%zu other HAProxy instance%s not monitored",
 					  impact->unread, impact->unread == 1 ? "" : "s");

@@ -286,8 +286,7 @@ static void lines_in_special_cases(void **state)
 		{ scene_healthy, "failures", 80, 24, LINE_ANY, "Failed actions: none" },
 		{ scene_demo, "overview", 80, 24, 0, "openstack   DEMO seed 1   READ-ONLY" },
 		{ scene_big, "nodes", 80, 24, 3, " 42/64" },
-		{ scene_big, "overview", 80, 40, LINE_ANY,
-		  " more, none worse; press 2 for all" },
+		{ scene_big, "overview", 80, 40, LINE_ANY, " more, none worse; press 2 for all" },
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
 		  "? nodes       1/3 online, 2 not visible from here" },

@@ -560,8 +560,8 @@ static void a_line_for_several_services_says_what_users_lose(void **state)
 	show_lab(*state, "http-all-down", 120, 40);
 	assert_true(shown_has(*state, 2, "web, api and database are down"));
 	assert_false(shown_has(*state, 2, "in node1's HAProxy"));
-	assert_true(shown_has(*state, LINE_ANY,
-			      "impact   these services are probably unavailable"));
+	assert_true(
+		shown_has(*state, LINE_ANY, "impact   these services are probably unavailable"));
 	assert_true(shown_has(
 		*state, LINE_ANY,
 		"this shows what is listening for server web/node1; Pacemaker reports no failure"));
@@ -910,7 +910,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_when_a_view_opens,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test(the_only_problem_has_the_mark_and_no_bar),
-		cmocka_unit_test_setup_teardown(the_overview_names_what_is_down_once, shown_set_up, shown_tear_down),
+		cmocka_unit_test_setup_teardown(the_overview_names_what_is_down_once, shown_set_up,
+						shown_tear_down),
 		cmocka_unit_test_setup_teardown(a_widened_screen_shows_the_same_as_a_wide_one,
 						shown_set_up, shown_tear_down),
 		cmocka_unit_test_setup_teardown(the_worst_row_is_selected_in_both_tables,

@@ -28,7 +28,8 @@ static struct day_span span(const char *from, int64_t length_ms, enum day_state 
 }
 
 /* The bar of a thing that was recorded for `known_ms`, up to 10:00 on 31 March. The caller frees it. */
-static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, int64_t known_ms, int64_t ppm)
+static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, int64_t known_ms,
+		       int64_t ppm)
 {
 	struct day_thing thing = {
 		.kind = "service",

@@ -11,13 +11,13 @@
 #include <sys/stat.h>
 
 #include "archives/past.h"
+#include "availability/uptime_report.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "config/cluster.h"
 #include "recording/keeper.h"
 #include "replay/uptime_scan.h"
-#include "availability/uptime_report.h"
 #include "support/fixture.h"
 #include "support/test.h"
 #include "timeline/timeline.h"
@@ -693,7 +693,8 @@ static void test_written(void **state)
 	/* A budget that is used up exactly is still met. */
 	struct uptime_report judged = report;
 	judged.target_ppm = 959000;
-	assert_written(&judged, "text", NULL, "95.900%        41s      41s        -  met      none left\n");
+	assert_written(&judged, "text", NULL,
+		       "95.900%        41s      41s        -  met      none left\n");
 	judged.target_ppm = 900000;
 	assert_written(&judged, "text", NULL, "met      59s left (59%)\n");
 	judged.target_ppm = 999000;

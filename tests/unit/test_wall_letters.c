@@ -284,8 +284,10 @@ static void a_problem_of_a_backend_names_the_service(void **state)
 
 static void a_tile_has_no_large_name_without_its_state(void **state)
 {
-	struct tile tiles[] = { { .mark = MARK_OK, .name = "Galera", .word = "OK", .text = "" },
-				{ .mark = MARK_CRITICAL, .name = "Redis", .word = "DOWN", .text = "" } };
+	struct tile tiles[] = {
+		{ .mark = MARK_OK, .name = "Galera", .word = "OK", .text = "" },
+		{ .mark = MARK_CRITICAL, .name = "Redis", .word = "DOWN", .text = "" }
+	};
 	struct tile_list list = { .items = tiles, .count = 2, .width = TILE_TOLD };
 	struct surface wall;
 	surface_init(&wall, 120, 15, false);
