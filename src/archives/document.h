@@ -60,4 +60,6 @@ struct past_silence {
 	int64_t to_ms; /* INT64_MAX: it has not ended */
 	const char *source; /* as in documents; NULL: all sources */
 	const char *reason; /* why it did not answer, or NULL */
+	bool is_late; /* it did not respond in time, and did not refuse */
+	int64_t late_ms; /* then: for how long before `from_ms`, if that is known; else 0 */
 };

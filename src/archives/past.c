@@ -352,10 +352,12 @@ bool past_read_packed(const struct past *past, size_t index, struct bytes *out, 
 void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
 		       void (*take)(void *user, const char *haproxy, const struct traffic *items,
 				    size_t count),
+		       void (*take_failed)(void *user, const char *haproxy,
+					   const struct failed_requests *failed),
 		       void *user)
 {
 	const struct opened *opened = (const struct opened *)past;
-	const struct numbers_taker taker = { .traffic = take, .user = user };
+	const struct numbers_taker taker = { .traffic = take, .failed = take_failed, .user = user };
 	if (opened->store->read_numbers != NULL)
 		opened->store->read_numbers(opened->state, from_ms, to_ms, &taker);
 }

@@ -15,6 +15,7 @@
 
 struct bytes;
 struct gathered;
+struct failed_requests;
 struct traffic;
 struct silences;
 
@@ -67,11 +68,13 @@ bool past_read_packed(const struct past *past, size_t index, struct bytes *out, 
 /* Whether a document is a state of the cluster, not a log or only a configuration. */
 bool past_is_state(const struct past_document *document);
 
-/* Calls `take` with HAProxy's counters from `from_ms` to `to_ms`, in the order of time; nothing if the past has no counters. `haproxy` is the
+/* Calls `take` with HAProxy's counters from `from_ms` to `to_ms`, and `take_failed` with its bursts of failures, in the order of time; nothing if the past has no counters. `haproxy` is the
  * name of its source. */
 void past_read_traffic(const struct past *past, int64_t from_ms, int64_t to_ms,
 		       void (*take)(void *user, const char *haproxy, const struct traffic *items,
 				    size_t count),
+		       void (*take_failed)(void *user, const char *haproxy,
+					   const struct failed_requests *failed),
 		       void *user);
 
 void past_free(struct past *past); /* NULL is fine */

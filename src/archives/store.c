@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "recording/record.h"
 
 void store_add_kept(struct past_list *list, const struct past_document *document)
 {
@@ -26,8 +27,12 @@ void store_add_document(struct past_list *list, const struct past_document *docu
 void store_add_silence(struct past_list *list, int64_t from_ms, int64_t to_ms, const char *source,
 		       const char *reason)
 {
-	VEC_ADD(&list->silences, struct past_silence, from_ms, to_ms,
-		arena_strdup(list->arena, source), arena_strdup(list->arena, reason));
+	struct past_silence *silence = vec_push(&list->silences, sizeof(*silence));
+	*silence = (struct past_silence){ .from_ms = from_ms,
+					  .to_ms = to_ms,
+					  .source = arena_strdup(list->arena, source),
+					  .reason = arena_strdup(list->arena, reason) };
+	silence->is_late = reason != NULL && record_is_late(reason, &silence->late_ms);
 }
 
 void store_note(struct past_list *list, const char *fmt, ...)

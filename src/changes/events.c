@@ -86,6 +86,7 @@ static const enum event_kind kinds[TIMELINE_KIND_COUNT + 1] = {
 	[TIMELINE_SERVER_ADDED] = EVENT_PROXY,
 	[TIMELINE_RAN_TWICE] = EVENT_RESOURCE,
 	[TIMELINE_CLIENTS_FAILED] = EVENT_PROXY,
+	[TIMELINE_SERVICE_DOWN] = EVENT_PROXY,
 };
 
 enum event_kind event_kind_for(enum timeline_kind change)

@@ -503,7 +503,10 @@ static void history_read_served(struct history_row *const *rows, const struct cl
 	history_read_peers(rows, proxy, requests_count_servers(proxy, in_front), seen);
 	if (seen->saved_uptime_ms >= 0)
 		served->first = served->next;
+	requests_note_delay(served, &counts, seen->comparable && !again);
 	requests_add(served, &counts, seen->comparable && !again);
+	if (requests_span_ms(served) < 0)
+		requests_note_start(served, clock_span_ms(seen->signs.is.uptime_s));
 	if (seen->saved_uptime_ms >= 0 && requests_span_ms(served) < 0)
 		requests_count_from_start(served, seen->saved_uptime_ms);
 	for (size_t i = requests_count_servers(proxy, in_front); i > 0; i--)
@@ -676,6 +679,7 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 	history_shift(&row->served->first.ms, by_ms);
 	history_shift(&row->served->next.ms, by_ms);
 	history_shift(&row->served->last.ms, by_ms);
+	history_shift(&row->served->success.ms, by_ms);
 }
 
 /* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */

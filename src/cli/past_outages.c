@@ -40,6 +40,7 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 		end_ms = MIN(past->until_ms, outages.to_ms);
 	if (scan != NULL)
 		outages.from_ms = uptime_scan_end(scan, outages.to_ms);
+	incidents_add_service_events(outages.timeline, &outages.account);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
 			       &outages.account);
@@ -47,7 +48,7 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 	for (size_t i = 0; i < outages.timeline->count; i++) {
 		const struct timeline_event *event = &outages.timeline->events[i];
 		if (event->kind == TIMELINE_CLIENTS_FAILED &&
-		    outages.incidents.of[i] != INCIDENT_NONE)
+		    (event->failures.is_exact || outages.incidents.of[i] != INCIDENT_NONE))
 			account_add_failures(&outages.account, event->subject, event->at_ms,
 					     event->at_ms + event->failures.span_ms,
 					     event->failures.lost_ms, event->text);

@@ -162,7 +162,11 @@ static void record_on_changed(void *user)
 			enum recording_form form;
 			if (!record_form(source->section_kind, &form))
 				continue;
-			if (source->status.state == FETCH_FAILED)
+			if (form == RECORDING_HAPROXY && snapshot_is_silent(source) &&
+			    source->status.confirmed_ms != CLOCK_UNKNOWN)
+				keeper_late(keeper, record_now(), form, source->name,
+					    fetch_age_ms(&source->status, clock_wall_ms()));
+			else if (source->status.state == FETCH_FAILED)
 				keeper_lost(keeper, record_now(), form, source->name,
 					    source->status.reason);
 			else if (source->status.state == FETCH_STALE)

@@ -167,3 +167,18 @@ void ask_socket(const struct source *source, const char *line, struct arena *are
 	request->payload = line;
 	request->payload_len = strlen(line);
 }
+
+size_t ask_service_helper(const struct source *source, enum request_kind kind, struct arena *arena,
+			  struct request *request, struct error *err)
+{
+	if (source->kind == SOURCE_FILE) {
+		request->kind = REQUEST_FILE;
+		request->target = source->target;
+		return 1;
+	}
+	if (!source_is_live(source) || source->helper == NULL)
+		return error_set(err, "holter-service-ask is not installed");
+	request->kind = kind;
+	request->argv = ask_helper_lines(source->helper, source->subject, arena);
+	return 1;
+}

@@ -57,6 +57,11 @@ const char *const *ask_helper_words(const char *helper, const char *const *words
 /* The same with one word in each line of `lines`. */
 const char *const *ask_helper_lines(const char *helper, const char *lines, struct arena *arena);
 
+/* Fills in how to run holter-service-ask as a command or stream, with the lines of the source's subject; or how to read its saved output.
+ * Returns the number of requests, as a collector does. */
+size_t ask_service_helper(const struct source *source, enum request_kind kind, struct arena *arena,
+			  struct request *request, struct error *err);
+
 /* Whether the source is a HAProxy's socket: UNIX, TCP, or UNIX on a host over ssh. */
 bool ask_is_socket(const struct source *source);
 

@@ -63,6 +63,8 @@ enum fetch_failure collector_classify(const struct source *source, const struct 
 		return FAILURE_LATE;
 	if (o->transport == TRANSPORT_TOO_LARGE)
 		return FAILURE_TOO_LARGE;
+	if (o->no_listener)
+		return FAILURE_NO_LISTENER;
 	/* ssh does not report why it could not open a remote socket. */
 	if (request->kind == REQUEST_SOCKET && o->refused)
 		return request->host == NULL ? FAILURE_DENIED : FAILURE_MAYBE_DENIED;

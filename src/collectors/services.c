@@ -19,16 +19,7 @@
 static size_t services_request(const struct source *source, struct arena *arena,
 			       struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
-	if (source->kind == SOURCE_FILE) {
-		requests[0].kind = REQUEST_FILE;
-		requests[0].target = source->target;
-		return 1;
-	}
-	if (!source_is_live(source) || source->helper == NULL)
-		return error_set(err, "holter-service-ask is not installed");
-	requests[0].kind = REQUEST_COMMAND;
-	requests[0].argv = ask_helper_lines(source->helper, source->subject, arena);
-	return 1;
+	return ask_service_helper(source, REQUEST_COMMAND, arena, &requests[0], err);
 }
 
 static struct section *services_end(void *user, const struct outcome *outcomes, size_t count,

@@ -27,9 +27,17 @@ static const char *dependencies_take_name(const char **text, struct arena *arena
 static bool dependencies_check_url(const char *url, struct error *err)
 {
 	int64_t number;
-	if (!text_has_prefix_of("http://|https://|" PROBE_TCP, url))
-		return error_set(err, "expected [BACKEND=]http://…, https://… or tcp://HOST:PORT");
+	if (!text_has_prefix_of("http://|https://|" PROBE_TCP "|" PROBE_POSTGRESQL, url))
+		return error_set(err, "expected [BACKEND=]http://…, https://…, tcp://HOST:PORT or "
+				      "postgresql://USER@HOST");
 	const char *host = strstr(url, "://") + strlen("://");
+	if (text_has_prefix(url, PROBE_POSTGRESQL)) {
+		const size_t user = strcspn(host, "@:/");
+		if (user == 0 || host[user] != '@' || strpbrk(url, "?#") != NULL)
+			return error_set(err, "expected postgresql://USER@HOST[:PORT][/DATABASE], "
+					      "without a password");
+		host += user + 1;
+	}
 	size_t len = strcspn(host, "/?#");
 	if (memchr(host, '@', len) != NULL)
 		return error_set(err, "a probe does not log in: remove the user and password");
@@ -57,6 +65,20 @@ bool dependencies_read_probe(const char *text, struct arena *arena, struct netwo
 		out->url = rest + 1 + strspn(rest + 1, BLANKS);
 	}
 	return dependencies_check_url(out->url, err);
+}
+
+struct probe_login dependencies_split_login(const char *url, struct arena *arena)
+{
+	const char *user = url + strlen(PROBE_POSTGRESQL);
+	const char *host = user + strcspn(user, "@") + 1;
+	const char *end = host + strcspn(host, "/");
+	const bool has_port = end[-1] != ']' && memchr(host, ':', (size_t)(end - host)) != NULL;
+	return (struct probe_login){
+		.user = arena_strndup(arena, user, (size_t)(host - 1 - user)),
+		.address = arena_printf(arena, "%.*s%s", (int)(end - host), host,
+					has_port ? "" : ":5432"),
+		.database = end[0] == '\0' || end[1] == '\0' ? "postgres" : end + 1,
+	};
 }
 
 bool dependencies_read_needs(const char *text, struct arena *arena, struct vec *needs,

@@ -12,11 +12,22 @@
 
 struct arena;
 
-#define PROBE_TCP "tcp://"
+#define PROBE_TCP        "tcp://"
+#define PROBE_POSTGRESQL "postgresql://"
 
 /* Parses "[BACKEND=]URL". */
 bool dependencies_read_probe(const char *text, struct arena *arena, struct network_probe *out,
 			     struct error *err);
+
+/* The parts of "postgresql://USER@HOST[:PORT][/DATABASE]". */
+struct probe_login {
+	const char *user;
+	const char *address; /* HOST:PORT */
+	const char *database;
+};
+
+/* `url` was accepted by dependencies_read_probe(). */
+struct probe_login dependencies_split_login(const char *url, struct arena *arena);
 
 /* Parses "BACKEND=BACKEND[,BACKEND]…", and appends a struct network_need for each. */
 bool dependencies_read_needs(const char *text, struct arena *arena, struct vec *needs,

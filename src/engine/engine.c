@@ -139,7 +139,8 @@ static void engine_notify(struct engine *engine, bool news)
 static void engine_joined(void *user, const struct cluster *cluster, bool differs)
 {
 	struct engine *engine = user;
-	for (size_t i = 0; differs && i < engine->pollers.count; i++)
+	const bool is_changing = network_hosts_take_change(engine->network) || differs;
+	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
 	engine_notify(engine, differs || engine->has_news);

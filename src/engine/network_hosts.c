@@ -52,6 +52,7 @@ struct network_hosts {
 	struct arena *arena;
 	struct vec hosts; /* struct watched_host */
 	bool started;
+	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
 	struct timer deadline;
 };
@@ -111,10 +112,19 @@ static bool network_hosts_update(struct network_hosts *all)
 		bool answered = host->poller != NULL && poller_is_answered(host->poller);
 		news = news || section != host->shown || (host->awaited && answered);
 		host->awaited = host->awaited && !answered;
+		all->has_changed = all->has_changed || (section != host->shown && host->shown != NULL);
 		if (section != host->shown)
 			network_hosts_show(all, host, section);
 	}
 	return news;
+}
+
+bool network_hosts_take_change(struct network_hosts *all)
+{
+	const bool has_changed = all != NULL && all->has_changed;
+	if (has_changed)
+		all->has_changed = false;
+	return has_changed;
 }
 
 static void network_hosts_changed(void *user)

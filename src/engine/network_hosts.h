@@ -21,3 +21,6 @@ struct network_hosts *network_hosts_new(const struct cluster_settings *cluster, 
 
 /* Adds the host of a source, if that is a HAProxy's UNIX socket. */
 void network_hosts_add(struct network_hosts *hosts, const struct source *source);
+
+/* Whether a host has reported a change since the last call, such as a HAProxy that has started. `hosts` may be NULL. */
+bool network_hosts_take_change(struct network_hosts *hosts);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -17,12 +18,16 @@
 #include "config/dependencies.h"
 #include "model/tri.h"
 #include "network/network.h"
+#include "network/postgresql.h"
 
 #define INTERVAL_MS 2000
 #define TIMEOUT_MS  2000
 
 /* One lost request is no outage: a failure counts if the next attempt, after this time, fails as well. */
 #define RETRY_MS 300
+
+/* While a service fails, it is probed more often: the end of the outage is then known to a second. */
+#define FAILING_MS 1000
 
 #define BODY_MAX           ((size_t)256 * 1024)
 #define FIRST_ERROR_STATUS 500
@@ -33,6 +38,8 @@ struct running_probe {
 	struct io_job *job;
 	struct timer timer;
 	unsigned failures; /* in a row */
+	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
+	struct bytes response; /* of PostgreSQL */
 	struct network_probe *result;
 	char reason[sizeof(((struct outcome *)NULL)->reason)];
 };
@@ -85,19 +92,27 @@ static void probes_end(struct running_probe *probe, const char *reason)
 	}
 	snprintf(probe->reason, sizeof(probe->reason), "%s", text_or(reason, ""));
 	probe->result->works = tri_of(reason == NULL);
+	if (reason == NULL)
+		probe->result->failing_ms = 0;
+	else if (probe->failures == 2)
+		probe->result->failing_ms = clock_mono_ms() - probe->begun_ms;
 	if (!probes->options.once)
-		timer_start(probes->options.io, &probe->timer, INTERVAL_MS, probes_begin, probe);
+		timer_start(probes->options.io, &probe->timer,
+			    reason == NULL ? INTERVAL_MS : FAILING_MS, probes_begin, probe);
 	probes_update(probes);
 }
 
 /* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
 static void probes_done(void *user, const struct outcome *outcome)
 {
+	const struct running_probe *probe = user;
 	char status[32];
 	const char *colon = strrchr(outcome->reason, ':');
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
 	if (outcome->http_status >= FIRST_ERROR_STATUS)
 		probes_end(user, status);
+	else if (outcome->transport == TRANSPORT_OK && probe->request.payload != NULL)
+		probes_end(user, "the connection was closed without a response");
 	else if (outcome->transport == TRANSPORT_OK || outcome->http_status > 0)
 		probes_end(user, NULL);
 	else if (outcome->transport == TRANSPORT_TIMEOUT)
@@ -106,11 +121,30 @@ static void probes_done(void *user, const struct outcome *outcome)
 		probes_end(user, colon != NULL && colon[1] == ' ' ? colon + 2 : outcome->reason);
 }
 
+/* Closes the connection as soon as the outcome is clear. PostgreSQL does not log a client that leaves instead of sending a password. */
+static bool probes_read_postgresql(void *user, const char *data, size_t len)
+{
+	struct running_probe *probe = user;
+	char reason[sizeof(probe->reason)];
+	if (probe->request.payload == NULL)
+		return true;
+	bytes_append(&probe->response, data, len);
+	const enum postgresql_verdict verdict =
+		postgresql_judge(probe->response.data, probe->response.len, reason, sizeof(reason));
+	if (verdict != POSTGRESQL_UNDECIDED)
+		probes_end(probe, verdict == POSTGRESQL_FAILS ? reason : NULL);
+	return verdict == POSTGRESQL_UNDECIDED;
+}
+
 static void probes_begin(void *user)
 {
-	static const struct io_callbacks callbacks = { .done = probes_done };
+	static const struct io_callbacks callbacks = { .data = probes_read_postgresql,
+						       .done = probes_done };
 	struct running_probe *probe = user;
 	struct error err;
+	bytes_reset(&probe->response);
+	if (probe->failures == 0)
+		probe->begun_ms = clock_mono_ms();
 	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);
 	if (probe->job != NULL)
 		return;
@@ -137,6 +171,16 @@ static struct request probes_make_request(const struct cluster_settings *cluster
 	if (text_has_prefix(url, PROBE_TCP)) {
 		request.kind = REQUEST_SOCKET;
 		request.target = arena_printf(arena, "tcp:%s", url + strlen(PROBE_TCP));
+	} else if (text_has_prefix(url, PROBE_POSTGRESQL)) {
+		const struct probe_login login = dependencies_split_login(url, arena);
+		struct bytes startup = { 0 };
+		postgresql_write_startup(login.user, login.database, &startup);
+		request.kind = REQUEST_SOCKET;
+		request.target = arena_printf(arena, "tcp:%s", login.address);
+		request.is_probe = false;
+		request.payload_len = startup.len;
+		request.payload = arena_copy(arena, startup.data, startup.len, 1);
+		bytes_done(&startup);
 	}
 	return request;
 }
@@ -187,6 +231,7 @@ static void probes_free(void *user)
 	for (size_t i = 0; i < probes->facts.probe_count; i++) {
 		io_cancel(probes->items[i].job);
 		timer_stop(&probes->items[i].timer);
+		bytes_done(&probes->items[i].response);
 	}
 	section_unref(probes->section);
 	free(probes->text);

@@ -46,8 +46,8 @@ struct read_once {
 /* Pause before the second reading of the counters, which is needed if there was no earlier run. */
 #define COUNTED_MS 1000
 
-/* While a server stands out and there are too few requests to be sure, the counters are read up to this many times more. */
-#define RECOUNTS_MAX 5
+/* While requests fail or a server stands out, and there are too few requests to be sure, the counters are read up to this many times more. */
+#define RECOUNTS_MAX 7
 
 static bool read_once_has_suspect(const struct history *history, const struct cluster *cluster)
 {
@@ -56,6 +56,9 @@ static bool read_once_has_suspect(const struct history *history, const struct cl
 		struct peer_readings *readings[PEERS_MAX];
 		if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 			continue;
+		const struct served_side side = history_side(history, cluster, service->backend_row);
+		if (requests_are_undecided(&side))
+			return true;
 		const struct peer_group group = history_peers(history, cluster, service, readings);
 		for (size_t k = 0; k < group.count; k++) {
 			if (peers_judge(&group, k).verdict == PEER_UNDECIDED)

@@ -73,6 +73,7 @@ static int incident_rank(const struct timeline_event *event)
 	case TIMELINE_QUORUM_LOST: return 8;
 	case TIMELINE_FENCED:
 	case TIMELINE_FENCING_FAILED: return 7;
+	case TIMELINE_SERVICE_DOWN:
 	case TIMELINE_BACKEND_DOWN: return 6;
 	case TIMELINE_FAILURE: return 5;
 	case TIMELINE_STOP: return event->severity >= SEVERITY_WARNING ? 4 : 0;
@@ -171,6 +172,51 @@ static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 			found = i;
 	}
 	return found;
+}
+
+/* The change of the configuration just before a time, or TIMELINE_NO_CAUSE. */
+static size_t incident_find_change(const struct timeline *t, int64_t at_ms)
+{
+	size_t found = TIMELINE_NO_CAUSE;
+	for (size_t i = 0; i < t->count && t->events[i].at_ms <= at_ms; i++) {
+		if (t->events[i].kind == TIMELINE_CONFIGURATION &&
+		    t->events[i].at_ms >= at_ms - TOGETHER_MS)
+			found = i;
+	}
+	return found;
+}
+
+/* Whether an outage has no event that explains it. Failed requests are only its symptom. */
+static bool incident_lacks_event(const struct timeline *t, const struct account *states,
+				 const struct account_outage *outage)
+{
+	if (!outage->is_unlogged || outage->of_resource || outage->from_ms <= states->begun_ms ||
+	    outage->to_ms - outage->from_ms < CLOCKS_MS)
+		return false;
+	const size_t trigger = incident_find_trigger(t, outage->from_ms);
+	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_TROUBLE;
+}
+
+void incidents_add_service_events(struct timeline *timeline, const struct account *states)
+{
+	VEC_FOREACH (const struct account_thing, service, &states->things) {
+		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
+			if (!incident_lacks_event(timeline, states, outage))
+				continue;
+			timeline_insert(timeline,
+					&(struct timeline_event){
+						.at_ms = outage->from_ms,
+						.began_ms = outage->from_ms,
+						.within_ms = CLOCKS_MS / 2,
+						.kind = TIMELINE_SERVICE_DOWN,
+						.severity = SEVERITY_CRITICAL,
+						.subject = service->name,
+						.text = outage->cause,
+						.source_count = 1,
+						.cause = incident_find_change(timeline, outage->from_ms),
+					});
+		}
+	}
 }
 
 /* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows, but for those
@@ -277,8 +323,11 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 		return false;
 	/* They are counted by the minute, and services fail together with the database that they need. */
 	if (a->kind == TIMELINE_CLIENTS_FAILED || b->kind == TIMELINE_CLIENTS_FAILED)
-		return a->kind == b->kind || a->kind == TIMELINE_BACKEND_DOWN ||
-		       b->kind == TIMELINE_BACKEND_DOWN;
+		return a->kind == b->kind ||
+		       KIND_IN(a->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN)) ||
+		       KIND_IN(b->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN));
+	if (a->kind == TIMELINE_SERVICE_DOWN && b->kind == a->kind)
+		return true;
 	/* A daemon that was restarted took nothing away. */
 	if (a->kind == TIMELINE_PACEMAKER_STARTED || b->kind == TIMELINE_PACEMAKER_STARTED)
 		return a->kind == b->kind;
@@ -441,7 +490,7 @@ static size_t incident_count_services(const struct account *states)
 {
 	size_t count = 0;
 	VEC_FOREACH (const struct account_thing, thing, &states->things)
-		count += thing->kind == ACCOUNT_SERVICE;
+		count += thing->kind == ACCOUNT_SERVICE && !thing->is_direct;
 	return count;
 }
 

@@ -77,6 +77,9 @@ struct incidents {
 
 #define INCIDENT_NONE ((size_t)-1)
 
+/* Adds an event for each outage that only the states show, such as that of a hung HAProxy, so that it becomes an incident. */
+void incidents_add_service_events(struct timeline *timeline, const struct account *states);
+
 /* Finds the incidents. `now_ms` is when the time line ends. `states`: the outages that the states of the same time show, or
  * NULL. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,

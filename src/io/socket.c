@@ -157,6 +157,7 @@ static void try_failed(struct io_job *job, int error)
 		return;
 	}
 	job->outcome.refused = error == EACCES;
+	job->outcome.no_listener = error == ECONNREFUSED;
 	io_job_fail_soon(job, "cannot connect to %s: %s", job->request->target, strerror(error));
 }
 

@@ -73,6 +73,15 @@ struct day {
 enum traffic_count { TRAFFIC_COUNTS(X) TRAFFIC_COUNT };
 #undef X
 
+/* A time in which many requests to a frontend or backend failed, exact to a poll. */
+struct failed_requests {
+	const char *proxy;
+	int64_t from_ms;
+	int64_t to_ms;
+	int64_t requests;
+	int64_t failed; /* of these; at least 1 */
+};
+
 /* HAProxy's counts for a proxy or server in a span of time. */
 struct traffic {
 	const char *proxy;

@@ -344,3 +344,11 @@ const struct snapshot_source *snapshot_awaited(const struct snapshot *snapshot)
 	}
 	return NULL;
 }
+
+bool snapshot_is_silent(const struct snapshot_source *source)
+{
+	if (source->status.state == FETCH_FAILED)
+		return source->status.failure == FAILURE_LATE;
+	return source->status.state == FETCH_STALE &&
+	       text_is_choice("unix|tcp|ssh|local|auto", source->kind);
+}

@@ -128,6 +128,7 @@ bool section_is_since(const struct section *section, int64_t mono_ms, int64_t wa
 enum fetch_failure {
 	FAILURE_OTHER = 0,
 	FAILURE_LATE, /* no response in time */
+	FAILURE_NO_LISTENER, /* nothing listens on its socket */
 	FAILURE_TOO_LARGE, /* the response exceeded its limit */
 	FAILURE_DENIED, /* the source refused this user */
 	FAILURE_SUDO_DENIED, /* sudo refused this user */
@@ -170,6 +171,9 @@ struct snapshot_source {
 	struct section *server_states;
 	struct section *tables; /* the same, where metrics are written */
 };
+
+/* Whether a live source has stopped responding: its last request has timed out, or is overdue. */
+bool snapshot_is_silent(const struct snapshot_source *source);
 
 /* What stops if a node is lost. */
 struct lost {

@@ -137,6 +137,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		const struct network_probe *probe = &facts->probes[i];
 		FIELDS_PUT(out, NULL, "probe", probe->url, probe->service, NUMBER(probe->works),
 			   probe->reason);
+		if (probe->failing_ms > 0)
+			FIELDS_PUT(out, NULL, "failing", NUMBER(probe->failing_ms));
 	}
 	for (size_t i = 0; i < facts->need_count; i++)
 		FIELDS_PUT(out, NULL, "need", facts->needs[i].service, facts->needs[i].needed);
@@ -318,6 +320,15 @@ static void facts_read_probe(struct facts_reader *r)
 		.service = facts_text(r, 2), .works = facts_tri(r, 3), .reason = facts_text(r, 4));
 }
 
+static void facts_read_failing(struct facts_reader *r)
+{
+	int64_t ms;
+	if (r->probes.count == 0 || !num_i64(r->line.items[1], 0, INT32_MAX, &ms))
+		return;
+	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
+	probe->failing_ms = ms;
+}
+
 static void facts_read_need(struct facts_reader *r)
 {
 	VEC_ADD(&r->needs, struct network_need, facts_name(r, 1), facts_name(r, 2), true);
@@ -341,6 +352,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "bind", 2, facts_read_bind },
 		{ "call", 5, facts_read_call },
 		{ "probe", 4, facts_read_probe },
+		{ "failing", 1, facts_read_failing },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
 		{ "expects-keepalived", 0, facts_read_expects },

@@ -93,6 +93,7 @@ struct network_probe {
 	const char *url; /* without its query */
 	int8_t works; /* TRI_* */
 	const char *reason; /* why not: "HTTP 503", "Connection refused"; or NULL */
+	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
 };
 
 /* One backend depends on another. */

@@ -390,16 +390,25 @@ static const char *network_find_backend(const struct network *network, const cha
 	return found;
 }
 
+static int network_default_port(const char *url)
+{
+	if (text_has_prefix(url, "postgresql:"))
+		return 5432;
+	return text_has_prefix(url, "https:") ? 443 : 80;
+}
+
 static const char *network_name_probe(const struct network_join *join, const char *url)
 {
 	const char *slashes = strstr(url, "://");
 	const char *start = slashes == NULL ? url : slashes + strlen("://");
+	if (start[strcspn(start, "@/")] == '@')
+		start += strcspn(start, "@") + 1;
 	const char *authority = arena_strndup(join->arena, start, strcspn(start, "/"));
 	const char *colon = strrchr(authority, ':');
 	const char *with_port = authority;
 	if (colon == NULL || strchr(colon, ']') != NULL)
 		with_port = arena_printf(join->arena, "%s:%d", authority,
-					 text_has_prefix(url, "https:") ? 443 : 80);
+					 network_default_port(url));
 	struct network_endpoint endpoint = { .port = -1 };
 	bool numeric = facts_read_endpoint(with_port, join->arena, &endpoint);
 	return text_or(network_find_backend(join->network, numeric ? endpoint.address : NULL,
@@ -543,10 +552,10 @@ bool network_is_haproxy_down(const struct network_host *host)
 {
 	if (host->facts->haproxy == PROCESS_SUSPENDED)
 		return true;
-	if (host->haproxy == NULL || host->haproxy->status.state != FETCH_FAILED)
+	if (host->haproxy == NULL)
 		return false;
+	if (host->facts->haproxy == PROCESS_STOPPED)
+		return host->haproxy->status.state == FETCH_FAILED;
 	/* A running process whose socket refuses holter may still serve. */
-	return host->facts->haproxy == PROCESS_STOPPED ||
-	       (host->facts->haproxy == PROCESS_RUNNING &&
-		host->haproxy->status.failure == FAILURE_LATE);
+	return host->facts->haproxy == PROCESS_RUNNING && snapshot_is_silent(host->haproxy);
 }

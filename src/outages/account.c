@@ -223,6 +223,11 @@ void account_set_resource(struct account *account, const char *application, cons
 		things[index].resource = xstrdup(resource);
 }
 
+void account_set_direct(struct account *account, const char *service)
+{
+	account_find_or_add(account, ACCOUNT_SERVICE, service)->is_direct = true;
+}
+
 void account_end(struct account *account, int64_t at_ms)
 {
 	account_set_time(account, at_ms, 0);

@@ -18,7 +18,7 @@ struct cluster;
 
 /* X(enumerator, word), in the order of a report. */
 #define ACCOUNT_KINDS(X) \
-	X(ACCOUNT_SERVICE, "service") /* a backend of HAProxy */ \
+	X(ACCOUNT_SERVICE, "service") /* of the service path */ \
 	X(ACCOUNT_APPLICATION, "application") \
 	X(ACCOUNT_NODE, "node") \
 	X(ACCOUNT_RESOURCE, "resource") \
@@ -56,6 +56,7 @@ struct account_outage {
 	bool guessed; /* the cause is the last thing that happened before */
 	bool at_most; /* the resource may have run on a node without logs; a service had other VIPs */
 	bool of_resource; /* a service was down because a VIP or another resource was */
+	bool is_unlogged; /* … because of a fault that no event reports, such as a hung HAProxy */
 	size_t event; /* account.event when it began */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
@@ -79,6 +80,7 @@ struct account_thing {
 	size_t failovers; /* how often it went to another node because something was wrong */
 	size_t moves; /* … and without that */
 	int64_t events_since_ms; /* events contain all its outages since then; INT64_MAX: never */
+	bool is_direct; /* a service without HAProxy */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
 
@@ -149,6 +151,9 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 
 /* Notes which resource runs an application: it has no events of its own. */
 void account_set_resource(struct account *account, const char *application, const char *resource);
+
+/* Notes that a service has no HAProxy in front of it. */
+void account_set_direct(struct account *account, const char *service);
 
 /* Takes back that a thing is down: nothing came of the failure. */
 void account_take_back(struct account *account, enum account_kind kind, const char *name);

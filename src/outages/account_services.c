@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "model/cluster.h"
+#include "network/network.h"
 #include "path/build.h"
 #include "path/needs.h"
 #include "wording/sentence.h"
@@ -16,8 +17,10 @@
 struct entry {
 	enum account_state state;
 	int64_t since_ms; /* if it began before this moment; else 0 */
+	int64_t lasted_ms; /* the same as a duration */
 	bool at_most;
 	bool of_resource;
+	bool is_unlogged;
 	bool has_vip; /* in an unknown state: a VIP is up */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
@@ -77,23 +80,59 @@ static void account_services_blame_servers(const struct path *path, uint32_t bac
 			 down->name, account_services_check_result(down));
 }
 
-/* The outage of a VIP has the cause that the account has found for its resource. */
-static bool account_services_blame_vip(const struct account *account, const struct path *path,
-				       uint32_t vip, struct entry *entry)
+/* The account's entry for the resource of a hop, if it is down; else NULL. That of a clone is its primitive's. */
+static const struct account_thing *account_services_resource(const struct account *account,
+							     const struct path *path, uint32_t hop)
 {
-	const uint32_t resource = path_needed(path, vip, HOP_RESOURCE);
+	if (hop == PATH_NONE || path_hop(path, hop)->kind != HOP_RESOURCE)
+		return NULL;
+	const struct pacemaker *pacemaker = path->cluster->pacemaker;
+	const size_t last = pcmk_subtree_end(pacemaker, path_hop(path, hop)->at) - 1;
 	const struct account_thing *thing =
-		resource == PATH_NONE
-			? NULL
-			: account_find(account, ACCOUNT_RESOURCE, path_hop(path, resource)->name);
-	if (thing == NULL || thing->state < ACCOUNT_PLANNED || thing->outages.count == 0)
-		return false;
-	const struct account_outage *outage = vec_last(&thing->outages, sizeof(*outage));
-	entry->state = thing->state;
+		account_find(account, ACCOUNT_RESOURCE, pacemaker->resources[last].id);
+	return thing != NULL && thing->state >= ACCOUNT_PLANNED && thing->outages.count > 0 ? thing
+											    : NULL;
+}
+
+/* The outage of a resource has the cause that the account has found for it. `name`: of the resource, or of its VIP. */
+static void account_services_blame_resource(const struct account_thing *resource, const char *kind,
+					    const char *name, struct entry *entry)
+{
+	const struct account_outage *outage = vec_last(&resource->outages, sizeof(*outage));
+	entry->state = resource->state;
 	entry->of_resource = true;
-	snprintf(entry->cause, sizeof(entry->cause), "VIP %.50s was down: %.130s",
-		 path_hop(path, vip)->name, outage->cause);
-	return true;
+	snprintf(entry->cause, sizeof(entry->cause), "%s%.50s was down: %.130s", kind, name,
+		 outage->cause);
+}
+
+/* Neither Pacemaker nor HAProxy reports these faults as an event. */
+static bool account_services_is_unlogged(const struct path *path, const struct hop *root)
+{
+	switch (root->kind) {
+	case HOP_VIP:
+	case HOP_FRONTEND:
+	case HOP_PROBE: return true;
+	case HOP_HAPROXY:
+		return root->fault == FAULT_NOT_RESPONDING || path->cluster->balancer_count == 0;
+	default: return root->fault == FAULT_MISSING;
+	}
+}
+
+static void account_services_blame_hop(const struct path *path, uint32_t index, struct entry *entry)
+{
+	const struct hop *root = path_hop(path, index);
+	const struct statement said = path_statement(path, index);
+	sentence_print(&said, entry->cause, sizeof(entry->cause));
+	entry->is_unlogged = account_services_is_unlogged(path, root);
+	entry->at_most = root->suspected;
+	if (root->kind == HOP_HAPROXY && root->fault == FAULT_NOT_RESPONDING)
+		entry->since_ms = account_services_source(path, index)->status.confirmed_ms;
+	if (root->kind != HOP_PROBE)
+		return;
+	const struct network_probe *probe = &network_of(path->cluster)->probes[root->at];
+	snprintf(entry->cause, sizeof(entry->cause), "the probe of %.90s failed: %.80s", probe->url,
+		 text_or(probe->reason, "no reason given"));
+	entry->lasted_ms = probe->failing_ms;
 }
 
 /* `broken`: a service or one of its routes. */
@@ -106,21 +145,26 @@ static struct entry account_services_down(const struct account *account, const s
 	const uint32_t vip = path_find_on_chain(path, broken, HOP_VIP);
 	const uint32_t backend = path_find_on_chain(path, broken, HOP_BACKEND);
 	const uint32_t root = path_root_cause(path, broken);
+	const bool is_direct =
+		path_hop(path, broken)->kind == HOP_SERVICE && path_hop(path, broken)->at == PATH_NONE;
+	const struct account_thing *address =
+		account_services_resource(account, path, path_needed(path, vip, HOP_RESOURCE));
+	const struct account_thing *resource = account_services_resource(account, path, root);
 	if (need != PATH_NONE) {
 		snprintf(entry.cause, sizeof(entry.cause), "%.100s, which it needs, was down",
 			 path_hop(path, need)->name);
+		entry.at_most = path_hop(path, broken)->probable;
 	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
 		account_services_blame_servers(path, backend, &entry);
 		if (path_is_intended(path, broken))
 			entry.state = ACCOUNT_PLANNED;
-	} else if (vip == PATH_NONE || !account_services_blame_vip(account, path, vip, &entry)) {
-		const struct statement said = path_statement(path, root);
-		sentence_print(&said, entry.cause, sizeof(entry.cause));
-	}
-	if (path_hop(path, root)->kind == HOP_HAPROXY &&
-	    path_hop(path, root)->fault == FAULT_NOT_RESPONDING) {
-		entry.since_ms = account_services_source(path, root)->status.confirmed_ms;
-		entry.at_most = path_hop(path, root)->suspected;
+	} else if (is_direct && resource != NULL) {
+		account_services_blame_resource(resource, "", resource->name, &entry);
+	} else if (address != NULL) {
+		account_services_blame_resource(address, "VIP ", path_hop(path, vip)->name, &entry);
+	} else {
+		account_services_blame_hop(path, root, &entry);
+		entry.of_resource = is_direct && !entry.is_unlogged;
 	}
 	return entry;
 }
@@ -166,28 +210,33 @@ static void account_services_note(struct account *account, const char *name,
 	/* The VIP is back, though the HAProxy on its node has not been read yet. */
 	if (!begins && outage->of_resource && entry->state == ACCOUNT_UNKNOWN && entry->has_vip)
 		account_set(account, ACCOUNT_SERVICE, name, ACCOUNT_UP, NULL, NULL);
-	if (begins && entry->since_ms > account->begun_ms && entry->since_ms < at_ms)
-		account_set_time(account, entry->since_ms, -1);
+	const int64_t since_ms = entry->lasted_ms > 0 ? at_ms - entry->lasted_ms : entry->since_ms;
+	if (begins && since_ms > account->begun_ms && since_ms < at_ms)
+		account_set_time(account, since_ms, -1);
 	account_set(account, ACCOUNT_SERVICE, name, entry->state, entry->cause, NULL);
 	account_set_time(account, at_ms, -1);
 	outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	if (outage == NULL)
 		return;
 	outage->at_most = entry->at_most && (begins || outage->at_most);
+	outage->is_unlogged = begins ? entry->is_unlogged : outage->is_unlogged;
 	outage->of_resource = outage->of_resource || entry->of_resource;
 }
 
 void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms)
 {
-	if (cluster->service_count == 0)
+	if (cluster->service_count == 0 && !account->recorded)
 		return;
 	struct path *path = path_build(cluster);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		/* What Pacemaker runs behind a VIP is in the account as its resources. */
-		if (path_hop(path, *service)->at == PATH_NONE)
+		const struct hop *hop = path_hop(path, *service);
+		/* Saved states are too far apart. Their outages come from events, which are of resources. */
+		if (hop->at == PATH_NONE && !account->recorded)
 			continue;
 		const struct entry entry = account_services_judge(account, path, *service);
-		account_services_note(account, path_hop(path, *service)->name, &entry, at_ms);
+		account_services_note(account, hop->name, &entry, at_ms);
+		if (hop->at == PATH_NONE)
+			account_set_direct(account, hop->name);
 	}
 	path_free(path);
 }

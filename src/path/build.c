@@ -11,8 +11,9 @@
 #include "base/arena.h"
 #include "base/mem.h"
 #include "base/slices.h"
+#include "base/text.h"
 #include "model/names.h"
-#include "network/facts.h"
+#include "network/network.h"
 #include "path/builder.h"
 #include "placement/place.h"
 
@@ -43,7 +44,7 @@ static void build_guess_entry(struct path_builder *b)
 		only = i;
 	}
 	if (only != CLUSTER_NONE)
-		VEC_ADD(&b->entries, struct path_entry, path_add_vip_resource(b, only), true);
+		path_add_entry(b, path_add_vip_resource(b, only), true);
 }
 
 static void build_find_entries(struct path_builder *b)
@@ -59,9 +60,9 @@ static void build_find_entries(struct path_builder *b)
 			continue;
 		b->is_entry[i] = true;
 		if (address_key(vip->address, key) &&
-		    !map_add(&b->entry_keys, arena_strdup(b->scratch, key), b->entries.count))
+		    !map_add(&b->entry_keys, arena_strdup(b->scratch, key), b->path->entries.count))
 			continue;
-		VEC_ADD(&b->entries, struct path_entry, path_add_vip(b, i), false);
+		path_add_entry(b, path_add_vip(b, i), false);
 	}
 }
 
@@ -95,38 +96,75 @@ static bool build_is_bound(const struct cluster *c, size_t frontend)
 	return end > frontend + 1 || build_bound_key(c->proxies[frontend].row, key);
 }
 
-/* Finds the frontend of each backend of one HAProxy, whose services begin at `first`; returns where they end. The statistics do
- * not say which backends a frontend uses, so only the one with the same name counts, as in a section "listen". */
-static size_t build_match_frontends(struct path_builder *b, size_t instance, size_t first)
+/* The frontends of one HAProxy. The statistics do not say which backends they use. */
+struct frontends {
+	struct map named; /* rows by their own name, as in a section "listen" */
+	struct map defaults; /* rows by their default_backend; SEVERAL if it has more than one */
+	size_t sole; /* the only one without a backend of its name, or CLUSTER_NONE, or SEVERAL */
+};
+
+#define SEVERAL (CLUSTER_NONE - 1)
+
+/* `backends`: the names of those that this HAProxy has. */
+static void build_note_frontend(struct frontends *all, const struct cluster *c, size_t row,
+				const struct map *backends)
+{
+	const struct hap_row *frontend = c->proxies[row].row;
+	const bool is_named = map_get(backends, frontend->proxy) != MAP_NONE;
+	map_add(&all->named, frontend->proxy, row);
+	if (is_named)
+		return;
+	const struct network_proxy *conf =
+		network_find_proxy(c, c->proxies[row].instance, frontend->proxy);
+	if (conf != NULL && conf->backend != NULL && !map_add(&all->defaults, conf->backend, row))
+		map_set(&all->defaults, conf->backend, SEVERAL);
+	if (!text_has_prefix_of("stat|prometheus|metrics|health|monitor", frontend->proxy))
+		all->sole = all->sole == CLUSTER_NONE ? row : SEVERAL;
+}
+
+static size_t build_find_frontend(const struct frontends *all, const char *backend)
+{
+	size_t row = map_get(&all->named, backend);
+	if (row == MAP_NONE)
+		row = map_get(&all->defaults, backend);
+	if (row == MAP_NONE)
+		row = all->sole;
+	return row == SEVERAL ? CLUSTER_NONE : row;
+}
+
+/* Finds the frontend of each backend of one HAProxy. `service` and `row` are its first ones, and advance to those of the next. */
+static void build_match_frontends(struct path_builder *b, size_t instance, size_t *service,
+				  size_t *row)
 {
 	const struct cluster *c = b->cluster;
 	const char *name = c->instances[instance].name;
-	struct map frontends = { 0 };
-	size_t end = first;
-	size_t row = first == 0 ? 0 : c->services[first - 1].backend_row + 1;
-	for (; end < c->service_count && c->services[end].instance == name; end++) {
-		for (; row < c->services[end].first_server; row++) {
-			if (c->proxies[row].row->type == HAP_FRONTEND &&
-			    c->proxies[row].instance == name)
-				map_add(&frontends, c->proxies[row].row->proxy, row);
-		}
-		row = c->services[end].backend_row + 1;
-		struct path_copy *copy = &b->copies[end];
+	struct frontends frontends = { .sole = CLUSTER_NONE };
+	struct map backends = { 0 };
+	size_t end = *service;
+	for (; end < c->service_count && c->services[end].instance == name; end++)
+		map_add(&backends, c->services[end].backend, end);
+	for (; *row < c->proxy_count && c->proxies[*row].instance == name; ++*row) {
+		if (c->proxies[*row].row->type == HAP_FRONTEND)
+			build_note_frontend(&frontends, c, *row, &backends);
+	}
+	for (; *service < end; ++*service) {
+		struct path_copy *copy = &b->copies[*service];
 		copy->instance = instance;
-		copy->frontend = map_get(&frontends, c->services[end].backend);
+		copy->frontend = build_find_frontend(&frontends, c->services[*service].backend);
 		copy->is_bound =
 			copy->frontend != CLUSTER_NONE && build_is_bound(c, copy->frontend);
 	}
-	map_done(&frontends);
-	return end;
+	map_done(&backends);
+	map_done(&frontends.named);
+	map_done(&frontends.defaults);
 }
 
 static void build_find_copies(struct path_builder *b)
 {
 	const struct cluster *c = b->cluster;
 	struct map last = { 0 };
-	for (size_t i = 0, first = 0; i < c->instance_count; i++)
-		first = build_match_frontends(b, i, first);
+	for (size_t i = 0, service = 0, row = 0; i < c->instance_count; i++)
+		build_match_frontends(b, i, &service, &row);
 	for (size_t i = 0; i < c->service_count; i++) {
 		b->copies[i].next = CLUSTER_NONE;
 		if (c->instance_count == 1)
@@ -161,6 +199,11 @@ struct path_builder *path_build_begin(const struct cluster *cluster)
 	path_find_balancers(b);
 	build_find_entries(b);
 	path_add_network_entries(b);
+	VEC_FOREACH (struct path_entry, entry, &b->path->entries) {
+		const uint32_t node = path_hop(b->path, entry->vip)->node;
+		if (node != PATH_NONE)
+			entry->haproxy = path_add_holder(b, node);
+	}
 	build_find_copies(b);
 	return b;
 }
@@ -202,8 +245,23 @@ static size_t build_find_copy(const struct path_builder *b, size_t first, size_t
 	return i;
 }
 
-static void build_add_vip_route(struct path_builder *b, uint32_t service,
-				const struct path_entry *entry, bool inferred)
+static size_t build_count_copies(const struct path_builder *b, size_t first)
+{
+	size_t copies = 0;
+	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next)
+		copies += b->cluster->instances[b->copies[i].instance].node != CLUSTER_NONE;
+	return copies;
+}
+
+/* Whether a backend may be meant for the clients of its own node only: one HAProxy has it, and nothing binds it to a VIP. */
+static bool build_may_be_local(const struct path_builder *b, size_t first)
+{
+	return !b->copies[first].is_bound && build_count_copies(b, first) == 1;
+}
+
+/* Returns the route; the caller links the service to it. */
+static uint32_t build_add_vip_route(struct path_builder *b, uint32_t service,
+				    const struct path_entry *entry)
 {
 	const size_t first = path_hop(b->path, service)->at;
 	const char *name = b->cluster->services[first].backend;
@@ -211,13 +269,12 @@ static void build_add_vip_route(struct path_builder *b, uint32_t service,
 	const size_t node = holder == PATH_NONE ? CLUSTER_NONE : holder;
 	const size_t copy = node == CLUSTER_NONE ? CLUSTER_NONE : build_find_copy(b, first, node);
 	const uint32_t route = path_add(b->path, HOP_ROUTE, name, copy, node);
-	(inferred ? path_need_probably : path_need)(b->path, service, LINK_ANY, route);
 	path_need(b->path, route, LINK_ALL, entry->vip);
 	if (node == CLUSTER_NONE) {
 		build_link_stand_in(b, route, first);
-		return;
+		return route;
 	}
-	path_need(b->path, route, LINK_ALL, path_add_holder(b, node));
+	path_need(b->path, route, LINK_ALL, entry->haproxy);
 	const size_t instance = b->balancers[node].instance;
 	if (instance == CLUSTER_NONE || !path_is_readable(b, instance)) {
 		build_link_stand_in(b, route, first);
@@ -226,15 +283,17 @@ static void build_add_vip_route(struct path_builder *b, uint32_t service,
 	} else {
 		const uint32_t missing = path_add(b->path, HOP_BACKEND, name, CLUSTER_NONE, node);
 		path_hop(b->path, missing)->fault = FAULT_MISSING;
+		path_hop(b->path, missing)->suspected = build_may_be_local(b, first);
 		path_need(b->path, route, LINK_ALL, missing);
 	}
+	return route;
 }
 
-/* Adds a route for each VIP that a frontend is bound to. */
+/* Adds a route for each VIP that a frontend is bound to. Each one is needed: its clients do not know the others. */
 static void build_add_bound_routes(struct path_builder *b, uint32_t service, size_t frontend)
 {
 	const struct cluster *c = b->cluster;
-	const struct path_entry *entries = b->entries.items;
+	const struct path_entry *entries = b->path->entries.items;
 	const size_t end = build_listeners_end(c, frontend);
 	size_t last = MAP_NONE; /* one address often has two ports */
 	const struct network_proxy *conf = path_find_binds(c, frontend);
@@ -245,19 +304,31 @@ static void build_add_bound_routes(struct path_builder *b, uint32_t service, siz
 			continue;
 		const size_t entry = map_get(&b->entry_keys, key);
 		if (entry != MAP_NONE && entry != last)
-			build_add_vip_route(b, service, &entries[entry], false);
+			path_need(b->path, service, LINK_ALL,
+				  build_add_vip_route(b, service, &entries[entry]));
 		last = entry;
 	}
+}
+
+/* Whether clients are using a backend on a node without a VIP. */
+static bool build_is_used_directly(const struct path_builder *b, size_t service)
+{
+	const struct cluster *c = b->cluster;
+	const int64_t *numbers = c->proxies[c->services[service].backend_row].row->numbers;
+	const size_t node = c->instances[b->copies[service].instance].node;
+	return node != CLUSTER_NONE && b->holder_hops[node] == 0 &&
+	       (numbers[HAP_RATE] > 0 || numbers[HAP_SCUR] > 0);
 }
 
 /* Whether the VIPs of the cluster are meant to lead to a backend: at least half of the HAProxys on its nodes have it. */
 static bool build_is_shared(const struct path_builder *b, size_t first)
 {
 	const struct cluster *c = b->cluster;
-	size_t copies = 0;
-	for (size_t i = first; i != CLUSTER_NONE; i = b->copies[i].next)
-		copies += c->instances[b->copies[i].instance].node != CLUSTER_NONE;
-	return copies > 0 && 2 * copies >= c->instance_count - c->unjoined.instances;
+	const size_t copies = build_count_copies(b, first);
+	const size_t all = c->instance_count - c->unjoined.instances;
+	if (copies < all && build_may_be_local(b, first) && build_is_used_directly(b, first))
+		return false;
+	return copies > 0 && 2 * copies >= all;
 }
 
 static void build_add_service(struct path_builder *b, size_t first)
@@ -267,12 +338,17 @@ static void build_add_service(struct path_builder *b, size_t first)
 	if (copy->follows || s->servers_total == 0)
 		return;
 	const uint32_t service = path_add(b->path, HOP_SERVICE, s->backend, first, CLUSTER_NONE);
-	const bool is_shared = b->entries.count > 0 && build_is_shared(b, first);
+	const bool is_shared = b->path->entries.count > 0 && build_is_shared(b, first);
 	if (is_shared && copy->is_bound) {
 		build_add_bound_routes(b, service, copy->frontend);
 	} else if (is_shared) {
-		VEC_FOREACH (const struct path_entry, entry, &b->entries)
-			build_add_vip_route(b, service, entry, entry->inferred);
+		VEC_FOREACH (const struct path_entry, entry, &b->path->entries) {
+			const uint32_t route = build_add_vip_route(b, service, entry);
+			if (entry->inferred)
+				path_need_probably(b->path, service, LINK_ANY, route);
+			else
+				path_need(b->path, service, LINK_ANY, route);
+		}
 	}
 
 	/* Without a VIP, clients may use any HAProxy. One outside of the cluster has its own addresses in any case. */
@@ -307,7 +383,6 @@ struct path *path_build_end(struct path_builder *b)
 	path_link_network(b);
 	path_follow_constraints(b);
 	vec_done(&b->unexplained);
-	vec_done(&b->entries);
 	map_done(&b->entry_keys);
 	arena_free(b->scratch);
 	free(b);

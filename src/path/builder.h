@@ -13,12 +13,6 @@
 
 struct network_proxy;
 
-/* A VIP through which clients reach HAProxy. */
-struct path_entry {
-	uint32_t vip; /* its hop */
-	bool inferred; /* nothing says that it leads there */
-};
-
 /* What a node has of HAProxy. */
 struct path_balancer {
 	size_t source; /* index into snapshot.sources, or CLUSTER_NONE */
@@ -29,7 +23,7 @@ struct path_balancer {
 /* A backend in one HAProxy. */
 struct path_copy {
 	size_t instance; /* index into cluster.instances */
-	size_t frontend; /* the row of the frontend with its name, or CLUSTER_NONE */
+	size_t frontend; /* the row of the frontend that leads to it, or CLUSTER_NONE */
 	size_t next; /* the same backend in the next HAProxy: index into cluster.services, or CLUSTER_NONE */
 	bool follows; /* it is not the first */
 	bool is_bound; /* its frontend reports addresses, and none is a wildcard */
@@ -49,8 +43,7 @@ struct path_builder {
 	uint32_t *holder_hops; /* per node: its HAProxy, as the holder of a VIP */
 	uint32_t *instance_hops;
 
-	struct vec entries; /* struct path_entry */
-	struct map entry_keys; /* to their index, by address_key() */
+	struct map entry_keys; /* to an index into path.entries, by address_key() */
 	bool *is_entry; /* per cluster.vips */
 	struct path_copy *copies; /* per cluster.services */
 	struct path_balancer *balancers; /* per node */
@@ -58,6 +51,11 @@ struct path_builder {
 	struct vec
 		unexplained; /* uint32_t: resources that are down, whose constraints are not followed yet */
 };
+
+static inline void path_add_entry(struct path_builder *b, uint32_t vip, bool inferred)
+{
+	VEC_ADD(&b->path->entries, struct path_entry, vip, PATH_NONE, inferred);
+}
 
 /* network.c */
 

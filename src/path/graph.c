@@ -34,6 +34,7 @@ void path_free(struct path *path)
 	vec_done(&path->hops);
 	vec_done(&path->links);
 	vec_done(&path->services);
+	vec_done(&path->entries);
 	map_done(&path->service_names);
 	free(path);
 }
@@ -44,7 +45,7 @@ uint32_t path_add(struct path *path, enum hop_kind kind, const char *name, size_
 	/* The casts turn CLUSTER_NONE into PATH_NONE. */
 	VEC_ADD(&path->hops, struct hop, .name = name, .kind = kind, .at = (uint32_t)at,
 		.node = (uint32_t)node, .first_link = PATH_NONE, .last_link = PATH_NONE,
-		.via = PATH_NONE);
+		.via = PATH_NONE, .root = hop);
 	if (kind == HOP_SERVICE) {
 		VEC_PUSH(&path->services, uint32_t, hop);
 		map_add(&path->service_names, name, hop);
@@ -132,6 +133,16 @@ static struct finding graph_judge_alternatives(const struct alternatives *any)
 	return worst;
 }
 
+/* Whether a finding only says that something fails, and not why. */
+static bool graph_is_unexplained(const struct path *path, const struct hop *hop,
+				 const struct finding *found)
+{
+	const struct hop *root =
+		found->link == NULL ? hop : path_hop(path, path_root_cause(path, found->link->to));
+	return root->kind == HOP_PROBE || root->fault == FAULT_DOWN ||
+	       root->fault == FAULT_ERRORS || root->fault == FAULT_SOME_ERRORS;
+}
+
 enum progress { UNVISITED = 0, VISITING, SOLVED };
 
 /* Solves a hop after those that it needs. One that is not solved by now closes a cycle, and is left out. */
@@ -143,7 +154,8 @@ static void graph_solve_hop(const struct path *path, uint32_t index, const uint8
 	const struct path_link *cause = NULL;
 	PATH_FOREACH_LINK (link, path, index) {
 		const enum hop_state state = path_hop(path, link->to)->state;
-		if (progress[link->to] != SOLVED)
+		if (progress[link->to] != SOLVED ||
+		    (path_hop(path, link->to)->kind == HOP_SERVICE && state != HOP_DOWN))
 			continue;
 		if (link->kind == LINK_ANY)
 			graph_add_alternative(path, &any, link);
@@ -159,11 +171,13 @@ static void graph_solve_hop(const struct path *path, uint32_t index, const uint8
 	const enum hop_state own = faults[hop->fault].state;
 	if (own > found.state || (own == found.state && any.differ))
 		found = (struct finding){ own, NULL };
-	if (found.state >= HOP_DEGRADED && cause != NULL && !faults[hop->fault].intended)
+	if (found.state >= HOP_DEGRADED && cause != NULL && !faults[hop->fault].intended &&
+	    (!cause->inferred || graph_is_unexplained(path, hop, &found)))
 		found.link = cause;
 
 	hop->state = found.state;
 	hop->via = found.link == NULL ? PATH_NONE : found.link->to;
+	hop->root = found.link == NULL ? index : path_root_cause(path, hop->via);
 	if (found.link == NULL || (own == found.state && !found.link->inferred))
 		hop->probable = hop->suspected;
 	else
@@ -226,13 +240,6 @@ uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind)
 uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind kind)
 {
 	while (hop != PATH_NONE && path_hop(path, hop)->kind != kind)
-		hop = path_hop(path, hop)->via;
-	return hop;
-}
-
-uint32_t path_root_cause(const struct path *path, uint32_t hop)
-{
-	while (path_hop(path, hop)->via != PATH_NONE)
 		hop = path_hop(path, hop)->via;
 	return hop;
 }

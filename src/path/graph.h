@@ -67,6 +67,7 @@ struct cluster;
 	X(FAULT_FAILED, "failed", HOP_DOWN, false, VERB_HAS, "failed") \
 	X(FAULT_DISABLED, "disabled", HOP_DOWN, true, VERB_IS, "disabled") \
 	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
+	X(FAULT_READ_ONLY, "read-only", HOP_DOWN, false, VERB_IS, "read-only or not synced") \
 	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
 	X(FAULT_UNHELD, "unheld", HOP_DOWN, false, VERB_IS_NOT, "held by any host") \
 	X(FAULT_SHARED, "shared", HOP_DEGRADED, false, VERB_IS, "held by several hosts") \
@@ -76,7 +77,7 @@ struct cluster;
 
 /* How a hop depends on another one. X(enumerator, word in JSON) */
 #define LINK_KINDS(X) \
-	/* It is in the worst state of these. */ \
+	/* It is in the worst state of these. A service that is not down is good enough for those that need it. */ \
 	X(LINK_ALL, "all") \
 	/* It is down if all of these are, and degraded if some are unintentionally. */ \
 	X(LINK_ANY, "any") \
@@ -103,8 +104,9 @@ struct hop {
 	/* Set by path_solve(). */
 	bool probable : 1; /* the state or its cause rests on an inference */
 	enum hop_state state : 8;
-	uint32_t
-		via; /* the hop that it needs and that explains its state; PATH_NONE: it is the root cause, or OK */
+	/* The hop that it needs and that explains its state; PATH_NONE: it is the root cause, or OK. */
+	uint32_t via;
+	uint32_t root; /* at the end of the chain of `via` */
 };
 
 struct path_link {
@@ -114,12 +116,20 @@ struct path_link {
 	bool inferred; /* neither configured nor observed */
 };
 
+/* A VIP through which clients reach HAProxy. */
+struct path_entry {
+	uint32_t vip; /* its hop */
+	uint32_t haproxy; /* the hop of the HAProxy on its node; PATH_NONE: it is on none */
+	bool inferred; /* nothing says that it leads there */
+};
+
 /* Borrows the cluster and its strings. */
 struct path {
 	const struct cluster *cluster;
 	struct vec hops; /* struct hop; they move when one is added */
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
+	struct vec entries; /* struct path_entry */
 	struct map service_names; /* to their hops */
 };
 
@@ -164,7 +174,10 @@ uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind);
 uint32_t path_find_on_chain(const struct path *path, uint32_t hop, enum hop_kind kind);
 
 /* The hop at the end of the chain of `via`: the hop itself if nothing else explains its state. */
-uint32_t path_root_cause(const struct path *path, uint32_t hop);
+static inline uint32_t path_root_cause(const struct path *path, uint32_t hop)
+{
+	return path_hop(path, hop)->root;
+}
 
 /* Whether an operator has caused the state of a hop, or it is so by design. */
 bool path_is_intended(const struct path *path, uint32_t hop);

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/application.h"
 #include "path/builder.h"
 #include "units/services.h"
 
@@ -70,7 +71,8 @@ void path_find_balancers(struct path_builder *b)
 bool path_is_readable(const struct path_builder *b, size_t instance)
 {
 	const struct snapshot *snapshot = b->cluster->snapshot;
-	return snapshot->sources[b->instance_sources[instance]].status.state != FETCH_FAILED;
+	const struct snapshot_source *source = &snapshot->sources[b->instance_sources[instance]];
+	return source->status.state != FETCH_FAILED && !snapshot_is_silent(source);
 }
 
 static bool path_haproxy_has_response(const struct snapshot_source *sources, size_t count,
@@ -101,13 +103,13 @@ static void path_haproxy_judge_unreadable(struct path_builder *b, struct hop *ho
 {
 	const bool is_reached = path_haproxy_is_host_reached(b->cluster->snapshot, source,
 							     b->cluster->nodes[hop->node].name);
-	const bool is_late = source->status.failure == FAILURE_LATE;
+	const bool is_late = snapshot_is_silent(source);
 	hop->fault = FAULT_UNREADABLE;
 	if (is_late && (is_reached || source->section != NULL)) {
 		hop->fault = FAULT_NOT_RESPONDING;
 		hop->suspected = !is_reached;
 	} else if (is_reached && source->host == NULL && b->cluster->under_way == 0 &&
-		   strstr(source->status.reason, "Connection refused") != NULL) {
+		   source->status.failure == FAILURE_NO_LISTENER) {
 		hop->fault = FAULT_NOT_RESPONDING;
 	}
 }
@@ -125,7 +127,8 @@ static void path_haproxy_judge_holder(struct path_builder *b, struct hop *hop,
 		hop->fault = FAULT_STOPPED;
 	else if (here->leaf != CLUSTER_NONE && c->resources[here->leaf].pcmk->failed == TRI_TRUE)
 		hop->fault = FAULT_FAILED;
-	else if (source != NULL && source->status.state == FETCH_FAILED)
+	else if (source != NULL &&
+		 (source->status.state == FETCH_FAILED || snapshot_is_silent(source)))
 		path_haproxy_judge_unreadable(b, hop, source);
 	else
 		hop->fault = FAULT_NOT_MONITORED;
@@ -215,6 +218,31 @@ static uint32_t path_haproxy_add_server(struct path_builder *b, size_t row, size
 	return hop;
 }
 
+/* Pacemaker's monitor accepts a Galera node that is read-only, and the health check of HAProxy does not. Returns a hop for that, or
+ * PATH_NONE. */
+static uint32_t path_haproxy_add_read_only(struct path_builder *b, const struct cluster_service *s)
+{
+	const struct cluster *c = b->cluster;
+	const struct application *galera = NULL;
+	for (size_t i = 0; s->resource != CLUSTER_NONE && i < c->application_count; i++) {
+		if (c->applications[i].unit == s->resource && c->applications[i].equals &&
+		    c->applications[i].class == APPLICATION_HEALTHY)
+			galera = &c->applications[i];
+	}
+	if (galera == NULL || b->pacemaker == NULL || !same_text(galera->kind, "galera"))
+		return PATH_NONE;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *row = c->proxies[i].row;
+		if (row->state != HAP_STATE_DOWN || row->numbers[HAP_CHECK_CODE] != 503)
+			return PATH_NONE;
+	}
+	const uint32_t hop =
+		path_add(b->path, HOP_RESOURCE, galera->label, s->resource, CLUSTER_NONE);
+	path_hop(b->path, hop)->fault = FAULT_READ_ONLY;
+	path_hop(b->path, hop)->suspected = true;
+	return hop;
+}
+
 uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 {
 	if (b->backend_hops[service] != 0)
@@ -233,5 +261,7 @@ uint32_t path_add_backend(struct path_builder *b, size_t service, size_t node)
 				  path_haproxy_add_server(b, i, s->resource));
 	}
 	path_need(b->path, hop, LINK_CAUSE, path_add_resource(b, s->resource));
+	if (path_hop(b->path, hop)->fault == FAULT_DOWN)
+		path_need(b->path, hop, LINK_CAUSE, path_haproxy_add_read_only(b, s));
 	return hop;
 }

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "model/names.h"
 #include "path/builder.h"
+#include "path/needs.h"
 
 static enum hop_fault network_holding_fault(const struct network_vip *vip)
 {
@@ -50,12 +51,12 @@ void path_add_network_entries(struct path_builder *b)
 				hop->fault = fault;
 		} else if (network_is_entry(vip) && address_key(vip->address, key) &&
 			   map_add(&b->entry_keys, arena_strdup(b->scratch, key),
-				   b->entries.count)) {
+				   b->path->entries.count)) {
 			const uint32_t hop =
 				path_add(b->path, HOP_VIP, vip->address, CLUSTER_NONE,
 					 vip->holder == NULL ? CLUSTER_NONE : vip->holder->node);
 			path_hop(b->path, hop)->fault = fault;
-			VEC_ADD(&b->entries, struct path_entry, hop, vip->frontends.count == 0);
+			path_add_entry(b, hop, vip->frontends.count == 0);
 		}
 	}
 }
@@ -85,11 +86,31 @@ bool path_judge_process(const struct path_builder *b, struct hop *hop)
 	return false;
 }
 
-/* A probe of something that HAProxy does not have is a service of its own. */
-static void network_add_probe_hop(struct path *path, const struct network_probe *probe,
+/* The service without HAProxy that needs a resource, or PATH_NONE. */
+static uint32_t network_find_direct_service(const struct path_builder *b, const char *name)
+{
+	const size_t resource =
+		b->pacemaker == NULL ? CLUSTER_NONE : cluster_resource_first(b->cluster, name);
+	if (resource == CLUSTER_NONE)
+		return PATH_NONE;
+	const size_t unit = pcmk_unit(b->pacemaker, resource);
+	VEC_FOREACH (const uint32_t, service, &b->path->services) {
+		PATH_FOREACH_LINK (link, b->path, *service) {
+			if (link->to + 1 == b->resource_hops[unit])
+				return *service;
+		}
+	}
+	return PATH_NONE;
+}
+
+/* A probe of something that neither HAProxy nor Pacemaker has is a service of its own. */
+static void network_add_probe_hop(struct path_builder *b, const struct network_probe *probe,
 				  size_t index)
 {
+	struct path *path = b->path;
 	uint32_t service = path_service(path, probe->service);
+	if (service == PATH_NONE)
+		service = network_find_direct_service(b, probe->service);
 	if (service == PATH_NONE)
 		service = path_add(path, HOP_SERVICE, probe->service, CLUSTER_NONE, CLUSTER_NONE);
 	const uint32_t hop = path_add(path, HOP_PROBE, probe->url, index, CLUSTER_NONE);
@@ -98,20 +119,28 @@ static void network_add_probe_hop(struct path *path, const struct network_probe 
 	path_need(path, service, LINK_ALL, hop);
 }
 
+/* A connection does not prove a dependency. A service hardly works without its database, but it may without anything else that it calls. */
+static void network_link_need(struct path *path, const struct network_need *need)
+{
+	const uint32_t service = path_service(path, need->service);
+	const uint32_t needed = path_service(path, need->needed);
+	if (service == PATH_NONE || needed == PATH_NONE)
+		return;
+	if (need->declared)
+		path_need(path, service, LINK_ALL, needed);
+	else
+		path_need_probably(path, service,
+				   path_is_database(path, needed) ? LINK_ALL : LINK_CAUSE, needed);
+}
+
 void path_link_network(struct path_builder *b)
 {
 	const struct network *network = network_of(b->cluster);
-	for (size_t i = 0; i < network->need_count; i++) {
-		const struct network_need *need = &network->needs[i];
-		const uint32_t service = path_service(b->path, need->service);
-		const uint32_t needed = path_service(b->path, need->needed);
-		/* A service may well work without another one that it calls. */
-		if (service != PATH_NONE && needed != PATH_NONE)
-			path_need(b->path, service, need->declared ? LINK_ALL : LINK_CAUSE, needed);
-	}
+	for (size_t i = 0; i < network->need_count; i++)
+		network_link_need(b->path, &network->needs[i]);
 	/* Last, so that any other broken hop is the cause. */
 	for (size_t i = 0; i < network->probe_count; i++) {
 		if (network->probes[i].works != TRI_UNKNOWN)
-			network_add_probe_hop(b->path, &network->probes[i], i);
+			network_add_probe_hop(b, &network->probes[i], i);
 	}
 }

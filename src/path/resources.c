@@ -261,15 +261,30 @@ static size_t resources_find_primary(const struct path_builder *b, size_t vip_re
 	return clone == CLUSTER_NONE ? clone : pcmk_unit(b->pacemaker, clone);
 }
 
+/* The promotable clone whose replicas follow the primary at this address, as PostgreSQL's do; or CLUSTER_NONE. */
+static size_t resources_find_replicated(const struct path_builder *b, const char *address)
+{
+	const struct cluster *c = b->cluster;
+	for (size_t i = 0; i < c->application_count; i++) {
+		const struct cib_resource *r =
+			cib_resource_find(c->cib, c->applications[i].resource);
+		if (r != NULL && same_text(cib_value(&r->parameters, "master_ip"), address))
+			return c->applications[i].unit;
+	}
+	return CLUSTER_NONE;
+}
+
 /* A VIP on a replica accepts connections, and every write fails. */
 static void resources_check_primary(struct path_builder *b, uint32_t vip, size_t vip_resource)
 {
-	const size_t clone = resources_find_primary(b, vip_resource);
+	const size_t replicated = resources_find_replicated(b, path_hop(b->path, vip)->name);
+	const size_t clone =
+		replicated != CLUSTER_NONE ? replicated : resources_find_primary(b, vip_resource);
 	const char *node = path_node_name(b->path, vip);
 	if (clone != CLUSTER_NONE && node != NULL &&
 	    placement_role(b->cluster, clone, NULL) == PCMK_ROLE_PROMOTED &&
 	    placement_role(b->cluster, clone, node) == PCMK_ROLE_UNPROMOTED &&
-	    !resources_may_be_on_replica(b, vip_resource, clone)) {
+	    (clone == replicated || !resources_may_be_on_replica(b, vip_resource, clone))) {
 		path_hop(b->path, vip)->fault = FAULT_WRONG_NODE;
 		path_need(b->path, vip, LINK_CAUSE, path_add_resource(b, clone));
 	}

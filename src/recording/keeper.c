@@ -15,6 +15,7 @@
 #include "base/secret.h"
 #include "base/vec.h"
 #include "recording/cib.h"
+#include "recording/failed_requests.h"
 #include "recording/fencings.h"
 #include "recording/haproxy_state.h"
 #include "recording/operations.h"
@@ -32,6 +33,7 @@ struct kept_source {
 	struct bytes steady; /* its last document, normalised */
 	struct haproxy_state_memory table;
 	struct traffic_memory traffic[TRAFFIC_PART_COUNT];
+	struct failed_requests_memory failed;
 	struct operations_memory operations;
 	struct fencings_memory fencings;
 	bool lost;
@@ -155,6 +157,13 @@ static void keeper_note(struct keeper *keeper, struct record_time now, enum reco
 	keeper_flush(keeper);
 }
 
+static void keeper_put_numbers(struct keeper *keeper, struct record_time now,
+			       const struct kept_source *source, const struct bytes *text)
+{
+	if (text->len > 0)
+		keeper_note(keeper, now, RECORD_NUMBERS, source->number, text->data, text->len);
+}
+
 struct keeper *keeper_open(const struct keeper_options *options, struct record_time now,
 			   struct error *err)
 {
@@ -183,6 +192,12 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 		return;
 	/* A last attempt, however recent the one before. */
 	keeper->gap.tried_ms -= RETRY_MS;
+	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
+		struct bytes text = { 0 };
+		failed_requests_flush(&source->failed, now.mono_ms, &text);
+		keeper_put_numbers(keeper, now, source, &text);
+		bytes_done(&text);
+	}
 	if (reason != NULL)
 		keeper_note(keeper, now, RECORD_END, 0, reason, strlen(reason));
 	VEC_FOREACH (struct kept_source, source, &keeper->sources) {
@@ -191,6 +206,7 @@ void keeper_close(struct keeper *keeper, struct record_time now, const char *rea
 		haproxy_state_memory_done(&source->table);
 		for (size_t part = 0; part < TRAFFIC_PART_COUNT; part++)
 			traffic_memory_done(&source->traffic[part]);
+		failed_requests_done(&source->failed);
 		operations_memory_done(&source->operations);
 		fencings_memory_done(&source->fencings);
 	}
@@ -261,19 +277,16 @@ static bool keeper_shorten(struct kept_source *source, struct record_time now, c
 	return true;
 }
 
-static void keeper_put_numbers(struct keeper *keeper, struct record_time now,
-			       const struct kept_source *source, const struct bytes *text)
-{
-	if (text->len > 0)
-		keeper_note(keeper, now, RECORD_NUMBERS, source->number, text->data, text->len);
-}
-
 /* Writes HAProxy's counters if that is due. */
 static void keeper_put_traffic(struct keeper *keeper, struct record_time now,
 			       struct kept_source *source, const char *answer, size_t len)
 {
 	struct bytes text = { 0 };
-	for (int part = 0; source->number != 0 && part < TRAFFIC_PART_COUNT; part++) {
+	if (source->number == 0)
+		return;
+	failed_requests_keep(&source->failed, answer, len, now.mono_ms, &text);
+	keeper_put_numbers(keeper, now, source, &text);
+	for (int part = 0; part < TRAFFIC_PART_COUNT; part++) {
 		bytes_reset(&text);
 		if (traffic_keep(&source->traffic[part], (enum traffic_part)part, answer, len,
 				 now.mono_ms, &text))
@@ -352,6 +365,14 @@ void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_f
 	source->lost = true;
 	keeper_flush(keeper);
 	keeper->unsynced = true;
+}
+
+void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name, int64_t silent_ms)
+{
+	char reason[64];
+	snprintf(reason, sizeof(reason), RECORD_LOST_LATE "%" PRId64 "s", silent_ms / 1000);
+	keeper_lost(keeper, now, form, name, reason);
 }
 
 void keeper_back(struct keeper *keeper, struct record_time now, enum recording_form form,

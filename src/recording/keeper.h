@@ -38,6 +38,10 @@ bool keeper_document(struct keeper *keeper, struct record_time now, enum recordi
 void keeper_lost(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name, const char *reason);
 
+/* The same for a source that has not responded for this long. */
+void keeper_late(struct keeper *keeper, struct record_time now, enum recording_form form,
+		 const char *name, int64_t silent_ms);
+
 /* A lost source answers again, with the same document. */
 void keeper_back(struct keeper *keeper, struct record_time now, enum recording_form form,
 		 const char *name);

@@ -16,6 +16,7 @@
 #include "base/map.h"
 #include "base/vec.h"
 #include "model/day.h"
+#include "recording/failed_requests.h"
 #include "recording/normalize.h"
 #include "recording/operations.h"
 #include "recording/reader.h"
@@ -75,9 +76,18 @@ static void numbers_read_traffic(struct walk *walk, size_t index, struct counted
 				 const char *haproxy, int64_t to_ms)
 {
 	struct vec items = { 0 };
-	if (numbers_load_rows(walk, source) && numbers_read_text(walk, index) &&
-	    traffic_read(walk->text.data, walk->text.len, &source->rows, to_ms, &items))
+	struct vec bursts = { 0 };
+	if (!numbers_load_rows(walk, source) || !numbers_read_text(walk, index))
+		return;
+	if (traffic_read(walk->text.data, walk->text.len, &source->rows, to_ms, &items)) {
 		walk->taker->traffic(walk->taker->user, haproxy, items.items, items.count);
+	} else if (walk->taker->failed != NULL &&
+		   failed_requests_read(walk->text.data, walk->text.len, to_ms, source->arena,
+					&bursts)) {
+		VEC_FOREACH (const struct failed_requests, burst, &bursts)
+			walk->taker->failed(walk->taker->user, haproxy, burst);
+	}
+	vec_done(&bursts);
 	vec_done(&items);
 }
 

@@ -13,6 +13,7 @@
 #include "base/vec.h"
 
 struct arena;
+struct failed_requests;
 struct reader;
 struct recorded_operation;
 struct traffic;
@@ -21,6 +22,8 @@ struct traffic;
 struct numbers_taker {
 	/* The counts of a HAProxy in one span of time; `haproxy` is the name of its source. May be NULL. */
 	void (*traffic)(void *user, const char *haproxy, const struct traffic *items, size_t count);
+	/* Only with `traffic`. May be NULL. */
+	void (*failed)(void *user, const char *haproxy, const struct failed_requests *failed);
 	/* May be NULL. */
 	void (*operation)(void *user, const struct recorded_operation *operation);
 	void *user;

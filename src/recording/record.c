@@ -11,6 +11,8 @@
 #include <zlib.h>
 
 #include "base/clock.h"
+#include "base/num.h"
+#include "base/text.h"
 
 /* A packed text can be longer than the text by this. */
 #define PACKED_MORE 8192
@@ -152,4 +154,21 @@ size_t record_search(const unsigned char *data, size_t len, size_t from)
 		return len;
 	const unsigned char *found = memmem(data + from, len - from, magic, MAGIC_LEN);
 	return found == NULL ? len : (size_t)(found - data);
+}
+
+bool record_is_late(const char *text, int64_t *late_ms)
+{
+	int64_t seconds;
+	*late_ms = 0;
+	/* Earlier releases wrote these. */
+	if (text_is_choice("its data is stale|its data is out of date", text))
+		return true;
+	if (!text_has_prefix(text, RECORD_LOST_LATE))
+		return false;
+	const char *number = text + strlen(RECORD_LOST_LATE);
+	const size_t len = strspn(number, "0123456789");
+	if (number[len + strspn(number + len, " ")] == 's' &&
+	    num_i64_bytes(number, len, 0, INT32_MAX, &seconds))
+		*late_ms = seconds * 1000;
+	return true;
 }

@@ -27,6 +27,9 @@
 /* The server has found the recording idle. */
 #define RECORD_NOW_IDLE " idle"
 
+/* A record of kind RECORD_LOST begins with this and a number of seconds if the source has not responded for that long. */
+#define RECORD_LOST_LATE "timed out after "
+
 /* Bytes before a record's payload. */
 #define RECORD_HEAD_SIZE 48
 
@@ -110,3 +113,6 @@ const char *record_find_value(const char *about, const char *name);
 
 /* The first offset from `from` on at which a record may begin; `len` if there is none. */
 size_t record_search(const unsigned char *data, size_t len, size_t from);
+
+/* Whether the text of a RECORD_LOST says that the source did not respond in time. Sets for how long, or 0 if it does not say. */
+bool record_is_late(const char *text, int64_t *late_ms);

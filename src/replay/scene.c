@@ -561,25 +561,6 @@ const char *scene_why_silent(const struct scene *scene, const struct scene_sourc
 	return "nothing was recorded at this time";
 }
 
-/* Longer timeouts are written in minutes. */
-#define TIMEOUT_MOST_S 59
-
-/* A recording stores only the words of a failure, so they are parsed here. After "timed out after 10s", the source was last known to
- * respond that much earlier. */
-static void scene_classify_failure(struct fetch_status *status)
-{
-	static const char late[] = "timed out after ";
-	if (text_is_choice("its data is stale|its data is out of date", status->reason))
-		status->failure = FAILURE_LATE;
-	if (!text_has_prefix(status->reason, late))
-		return;
-	const int64_t seconds = value_int(status->reason + strlen(late), 0);
-	status->failure = FAILURE_LATE;
-	if (status->confirmed_ms != CLOCK_UNKNOWN && seconds <= TIMEOUT_MOST_S)
-		status->confirmed_ms =
-			MAX(status->confirmed_ms - seconds * 1000, status->changed_ms);
-}
-
 /* The status of a source at the moment, as far as the source was read. */
 static struct fetch_status scene_source_status(const struct scene *scene,
 					       const struct scene_source *from)
@@ -594,7 +575,12 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 	if (silent != NULL) {
 		status.state = FETCH_FAILED;
 		snprintf(status.reason, sizeof(status.reason), "%s", silent);
-		scene_classify_failure(&status);
+	}
+	if (from->silence != NULL && from->silence->is_late) {
+		status.failure = FAILURE_LATE;
+		if (status.confirmed_ms != CLOCK_UNKNOWN)
+			status.confirmed_ms =
+				MAX(status.confirmed_ms - from->silence->late_ms, status.changed_ms);
 	}
 	return status;
 }

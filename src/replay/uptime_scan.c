@@ -68,7 +68,7 @@ static void uptime_scan_join(struct uptime_scan *scan)
 	snapshot_unref(snapshot);
 }
 
-/* Only the CIB says which VIPs lead to HAProxy. It is recorded with each status, so it is read only if its configuration has changed. */
+/* Only the CIB says which VIPs lead to which services. It is recorded with each status, so it is read only if its configuration has changed. */
 static void uptime_scan_read_configuration(struct uptime_scan *scan)
 {
 	struct scene *scene = scan->scene;
@@ -76,7 +76,7 @@ static void uptime_scan_read_configuration(struct uptime_scan *scan)
 	bool has_haproxy = false;
 	for (size_t i = 0; i < scene->source_count; i++)
 		has_haproxy = has_haproxy || scene->sources[i].source.section == SECTION_HAPROXY;
-	if (status == NULL || !has_haproxy)
+	if (status == NULL || !(has_haproxy || scan->past->watched))
 		return;
 	const char *changed = status->data.pacemaker->summary.last_change.text;
 	if (scene->cib != NULL && same_or_none(changed, scan->configured))

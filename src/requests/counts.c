@@ -96,7 +96,9 @@ struct served_readings requests_readings_none(void)
 {
 	return (struct served_readings){ .first = { .ms = -1 },
 					 .next = { .ms = -1 },
-					 .last = { .ms = -1 } };
+					 .last = { .ms = -1 },
+					 .success = { .ms = -1 },
+					 .success_rate = -1 };
 }
 
 /* The time of an answer, limited to a day, since somebody may have changed the file. */
@@ -192,6 +194,45 @@ static void counts_note_calm(struct served_readings *readings, const struct serv
 	readings->calm_requests = since->of[SERVED_REQUESTS];
 }
 
+/* For TCP only the bytes of the responses show a success. */
+static int64_t counts_successes(const struct served_counts *counts)
+{
+	if (counts->of[SERVED_ERRORS] < 0)
+		return counts->of[SERVED_BYTES_OUT];
+	return counts->of[SERVED_GOOD] + MAX(counts->of[SERVED_REDIRECTED], 0);
+}
+
+/* A reload resets the counters, but the rate before it still counts if it is no older than this. */
+#define RELOAD_MS 10000
+
+static void counts_note_success(struct served_readings *readings, const struct served_counts *now,
+				bool anew)
+{
+	const int64_t age_ms = now->ms - readings->success.ms;
+	if (anew) {
+		readings->success = *now;
+		if (age_ms > RELOAD_MS)
+			readings->success_rate = -1;
+	} else if (counts_successes(now) != counts_successes(&readings->last)) {
+		readings->success = *now;
+		readings->success_rate = requests_good_rate(&readings->first, now);
+	} else if (readings->success.ms < 0 || age_ms > 2 * WINDOW_MS) {
+		readings->success = readings->first;
+		return;
+	} else {
+		return;
+	}
+	readings->never_succeeded = false;
+}
+
+void requests_note_start(struct served_readings *readings, int64_t uptime_ms)
+{
+	if (uptime_ms < 0 || uptime_ms > 2 * WINDOW_MS || counts_successes(&readings->last) != 0)
+		return;
+	readings->success = (struct served_counts){ .ms = readings->last.ms - uptime_ms };
+	readings->never_succeeded = true;
+}
+
 /* Of the requests since the last failure, so many would have failed if the loss went on. */
 #define RECOVERED_AFTER 5
 
@@ -223,6 +264,7 @@ void requests_add(struct served_readings *readings, const struct served_counts *
 		readings->next = read;
 	}
 	counts_note_calm(readings, &read, anew);
+	counts_note_success(readings, &read, anew);
 	readings->last = read;
 	readings->silent = (struct served_loss){ 0 };
 }

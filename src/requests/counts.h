@@ -94,6 +94,14 @@ struct served_loss {
 	int64_t all; /* requests; for TCP, sessions */
 	int64_t span_ms;
 	int64_t usual; /* the loss per 1000 requests before that */
+	bool is_total; /* no request has succeeded in this time */
+};
+
+/* The responses since they became far slower than before. */
+struct served_delay {
+	int64_t requests; /* 0: they are not */
+	int64_t ms; /* the mean of the last ones */
+	int64_t before_ms;
 };
 
 /* Readings of one row: the difference of the last and the first is what has happened recently. */
@@ -104,6 +112,11 @@ struct served_readings {
 	struct served_loss silent; /* the requests that wait for servers which are silent */
 	int64_t calm_ms; /* no request has failed since this reading; 0: not known */
 	int64_t calm_requests; /* the number of requests at that time */
+	/* The last reading with new successful responses: an outage is counted from it, so that the time before does not dilute it. */
+	struct served_counts success;
+	int64_t success_rate; /* until then, per 1000 s; -1: not known */
+	bool never_succeeded; /* `success` is the start of the process */
+	struct served_delay delay;
 };
 
 /* The last moment at which a server answered well, or had nothing to answer. */
@@ -122,6 +135,9 @@ int64_t requests_first_usual(const struct served_counts *counts);
 /* Adds a reading. `comparable`: it is of the same process as the last one. */
 void requests_add(struct served_readings *readings, const struct served_counts *now,
 		  bool comparable);
+
+/* Call it after the first reading of a process. If that is young and has had no success yet, its outage is counted from its start. */
+void requests_note_start(struct served_readings *readings, int64_t uptime_ms);
 
 /* Whether a loss has ended: so many requests have succeeded since that several would have failed at its rate. */
 bool requests_has_recovered(const struct served_readings *readings, const struct served_loss *loss);

@@ -337,24 +337,47 @@ static int64_t lost_requests_count_mute(const struct served_side *side, int64_t 
 /* While the usual time of an answer is not known, a shorter wait may be long polling. */
 #define POLLING_MS 60000
 
+/* So many requests in a row, in at least this time, are an outage. */
+#define TOTAL_LEAST    6
+#define TOTAL_LEAST_MS 2000
+
+/* Whether so many TCP sessions usually end that each server in use would have ended some in this time. Those of a pool do not. */
+static bool lost_requests_should_end(const struct served_side *side, int64_t span_ms)
+{
+	const struct served_readings *readings = side->readings;
+	const int64_t up_s = side->proxy->row->numbers[HAP_LASTCHG];
+	int64_t rate = MAX(readings->last.of[SERVED_USUAL_GOOD], readings->success_rate);
+	if (rate < 0 && up_s > 0)
+		rate = readings->last.of[SERVED_GOOD] / up_s * 1000 +
+		       readings->last.of[SERVED_GOOD] % up_s * 1000 / up_s;
+	int64_t used = 0;
+	for (size_t i = 1; i <= side->servers; i++)
+		used += side->proxy[-(ptrdiff_t)i].row->numbers[HAP_SCUR] > 0;
+	return rate >= LOST_LEAST * 1000000 * MAX(used, 1) / span_ms;
+}
+
 /* The requests that wait for silent servers, if an answer takes much less time usually. */
 static struct served_loss lost_requests_count_hanging(const struct served_side *side)
 {
 	const int64_t *numbers = side->proxy->row->numbers;
 	const struct served_counts *last = &side->readings->last;
-	const struct served_loss silent = side->readings->silent;
+	struct served_loss silent = side->readings->silent;
 	bool tcp = numbers[HAP_HRSP_5XX] < 0;
 	if (silent.lost == 0)
 		return silent;
-	/* The connections of a pool do not end, either: so many must end usually that each server would have ended some. */
-	int64_t ended_least = LOST_LEAST * 1000000 * (int64_t)side->servers / silent.span_ms;
+	silent.is_total = silent.lost >= TOTAL_LEAST &&
+			  last->ms - side->readings->success.ms >= SERVED_PAUSE_MS;
+	/* The requests of the last second are not counted as lost yet. */
+	if (silent.is_total)
+		silent.all = silent.lost;
 	int64_t usual_ms = last->of[SERVED_USUAL_MS];
 	int64_t mean_ms = numbers[tcp ? HAP_TTIME : HAP_RTIME];
 	if (requests_count_answered(last) >= LOST_LEAST && mean_ms > usual_ms)
 		usual_ms = mean_ms;
-	bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
-				  : silent.lost >= LOST_LEAST && usual_ms <= silent.span_ms / 10;
-	return hangs && (!tcp || last->of[SERVED_USUAL_GOOD] >= ended_least)
+	const bool are_many = silent.is_total || silent.lost >= LOST_LEAST;
+	const bool hangs = usual_ms < 0 ? silent.span_ms >= POLLING_MS
+					: are_many && usual_ms <= silent.span_ms / 10;
+	return hangs && (!tcp || lost_requests_should_end(side, silent.span_ms))
 		       ? silent
 		       : (struct served_loss){ 0 };
 }
@@ -391,15 +414,12 @@ static bool lost_requests_is_ordinary(const struct served_way *way,
 				  (usual_rate >= 0 && rate >= usual_rate / 2));
 }
 
-struct served_loss requests_count_loss(const struct served_way *way, const struct served_side *side)
+/* The loss between the first and the last reading. */
+static struct served_loss lost_requests_count(const struct served_way *way,
+					      const struct served_side *side)
 {
 	struct served_loss loss = { 0 };
 	const struct served_readings *readings = side->readings;
-	if (readings == NULL || requests_span_ms(readings) < 0 || way->level != 0 ||
-	    !lost_requests_applies(way, side))
-		return loss;
-	if (way->of == SERVED_HANGING)
-		return lost_requests_count_hanging(side);
 	int64_t before = lost_requests_total(way, &readings->first);
 	int64_t requests = readings->first.of[SERVED_REQUESTS];
 	int64_t lost = lost_requests_total(way, &readings->last) - before;
@@ -416,13 +436,129 @@ struct served_loss requests_count_loss(const struct served_way *way, const struc
 	loss.lost = lost < 0 ? 0 : MIN(lost, loss.all);
 	if (before > 0 && requests >= USUAL_LEAST)
 		loss.usual = MIN(before, requests) * 1000 / requests;
-	if (way->least > 0 && lost_requests_is_ordinary(way, readings, &loss))
+	return loss;
+}
+
+static int64_t lost_requests_since_success(const struct served_readings *readings,
+					   enum requests_count count)
+{
+	return MAX(readings->last.of[count] - MAX(readings->success.of[count], 0), 0);
+}
+
+/* A rule that has denied so many requests since HAProxy's start, and let none pass, is wrong. */
+#define DENIED_LEAST 15
+
+/* Whether requests that any robot could cause, such as those with a 4xx, have taken the place of the successful ones. */
+static bool lost_requests_replace_successes(const struct served_way *way,
+					    const struct served_readings *readings,
+					    const struct served_loss *loss)
+{
+	const double missing = (double)readings->success_rate * (double)loss->span_ms / 1000000;
+	if (way->fate == SERVED_DELAYED || way->fate == SERVED_SENT_ELSEWHERE)
+		return false;
+	if (missing >= LOST_LEAST && (double)loss->lost * 2 >= missing)
+		return true;
+	/* A rule that responds with a 5xx is a maintenance page. */
+	return way->code == PROBLEM_REQUESTS_DENIED && readings->never_succeeded &&
+	       loss->lost >= DENIED_LEAST && readings->last.of[SERVED_ERRORS] * 2 < loss->lost;
+}
+
+/* The loss since the last success, if it is total; else none. */
+static struct served_loss lost_requests_count_total(const struct served_way *way,
+						    const struct served_side *side)
+{
+	const struct served_loss none = { 0 };
+	const struct served_readings *readings = side->readings;
+	if (readings->success.ms < 0 || readings->last.ms - readings->success.ms < TOTAL_LEAST_MS ||
+	    lost_requests_total(way, &readings->last) -
+			    lost_requests_total(way, &readings->success) <
+		    TOTAL_LEAST)
+		return none;
+	struct served_readings since = *readings;
+	since.first = readings->success;
+	struct served_loss loss = lost_requests_count(
+		way, &(struct served_side){ side->proxy, side->servers, &since, SERVED_MOST });
+	loss.is_total = loss.lost >= TOTAL_LEAST && loss.lost * 10 >= loss.all * 9 &&
+			(way->least == 0 || lost_requests_replace_successes(way, readings, &loss));
+	return loss.is_total ? loss : none;
+}
+
+static bool lost_requests_is_counted(const struct served_way *way, const struct served_side *side)
+{
+	return side->readings != NULL && requests_span_ms(side->readings) >= 0 && way->level == 0 &&
+	       lost_requests_applies(way, side);
+}
+
+/* The loss in the last minute or two. */
+static struct served_loss lost_requests_count_window(const struct served_way *way,
+						     const struct served_side *side)
+{
+	if (!lost_requests_is_counted(way, side))
+		return (struct served_loss){ 0 };
+	if (way->of == SERVED_HANGING)
+		return lost_requests_count_hanging(side);
+	struct served_loss loss = lost_requests_count(way, side);
+	if (way->least > 0 && lost_requests_is_ordinary(way, side->readings, &loss))
 		loss.lost = 0;
 	return loss;
 }
 
+struct served_loss requests_count_loss(const struct served_way *way, const struct served_side *side)
+{
+	if (!lost_requests_is_counted(way, side))
+		return (struct served_loss){ 0 };
+	const struct served_loss total = lost_requests_count_total(way, side);
+	return total.is_total ? total : lost_requests_count_window(way, side);
+}
+
+/* Responses are delayed if so many in a row take this long, and so many times as long as before. */
+#define DELAY_LEAST 8
+#define DELAY_MS    2000
+#define DELAY_TIMES 10
+
+void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
+			 bool comparable)
+{
+	const struct served_counts *last = &readings->last;
+	struct served_delay *delay = &readings->delay;
+	if (!comparable || last->ms < 0 || now->of[SERVED_ERRORS] < 0) {
+		*delay = (struct served_delay){ 0 };
+		return;
+	}
+	const int64_t ms = peers_recent_mean(last->of[SERVED_MEAN_MS], last->of[SERVED_REQUESTS],
+					     now->of[SERVED_MEAN_MS], now->of[SERVED_REQUESTS]);
+	if (ms < 0)
+		return;
+	if (delay->requests == 0)
+		delay->before_ms = last->of[SERVED_MEAN_MS];
+	if (ms < DELAY_MS || ms / DELAY_TIMES < delay->before_ms ||
+	    last->of[SERVED_REQUESTS] < LOST_LEAST) {
+		*delay = (struct served_delay){ 0 };
+		return;
+	}
+	delay->requests += now->of[SERVED_REQUESTS] - last->of[SERVED_REQUESTS];
+	delay->ms = ms;
+}
+
+bool requests_are_undecided(const struct served_side *side)
+{
+	const struct served_readings *r = side->readings;
+	if (r == NULL || requests_span_ms(r) < 0 || side->proxy->row->numbers[HAP_RATE] <= 0)
+		return false;
+	if (r->delay.requests > 0 && r->delay.requests < DELAY_LEAST)
+		return true;
+	const int64_t failed = MAX(lost_requests_since_success(r, SERVED_ERRORS),
+				   lost_requests_since_success(r, SERVED_UNCONNECTED));
+	const bool are_waiting = side->servers > 0 &&
+				 lost_requests_since_success(r, SERVED_OPEN) > 0 &&
+				 !lost_requests_count_hanging(side).is_total;
+	return r->success.ms >= 0 && (are_waiting || (failed > 0 && failed < LOST_LEAST));
+}
+
 void requests_loss_add(struct served_loss *loss, const struct served_loss *other)
 {
+	if (other->all > 0)
+		loss->is_total = other->is_total && (loss->all == 0 || loss->is_total);
 	loss->lost += other->lost;
 	loss->all += other->all;
 	loss->span_ms = MAX(other->span_ms, loss->span_ms);
@@ -434,6 +570,8 @@ void requests_loss_add(struct served_loss *loss, const struct served_loss *other
 
 enum severity requests_loss_severity(const struct served_loss *loss)
 {
+	if (loss->is_total)
+		return SEVERITY_CRITICAL;
 	if (loss->lost < LOST_LEAST)
 		return loss->lost >= LOST_LEAST_OF_FEW && loss->lost * 2 >= loss->all
 			       ? SEVERITY_WARNING
@@ -485,6 +623,9 @@ int64_t requests_level(const struct served_way *way, const struct served_side *s
 {
 	const struct hap_row *row = side->proxy->row;
 	bool is_mean = way->limit == 0;
+	if (way->level == HAP_RTIME && row->type == way->type && side->readings != NULL &&
+	    side->readings->delay.requests >= DELAY_LEAST && lost_requests_is_used(row))
+		return side->readings->delay.ms;
 	if (way->level == 0 || row->type != way->type || (is_mean && !lost_requests_is_used(row)) ||
 	    (way->level == HAP_QTIME && !lost_requests_had_queue(side)) ||
 	    lost_requests_is_quick_again(way, side))
@@ -558,7 +699,7 @@ struct requests_account requests_account(const struct served_side *side)
 		const struct served_way *way = &ways[i];
 		if (way->type != HAP_BACKEND || way->least > 0)
 			continue;
-		const struct served_loss loss = requests_count_loss(way, side);
+		const struct served_loss loss = lost_requests_count_window(way, side);
 		int64_t lost = loss.lost;
 		account.usual += loss.usual;
 		account.refused += way->fate == SERVED_REFUSED ? lost : 0;

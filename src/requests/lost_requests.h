@@ -77,9 +77,16 @@ struct served_side {
 	int64_t astray; /* requests_astray() of its HAProxy */
 };
 
-/* The loss in a way that is counted. */
+/* The loss in a way that is counted: since the last success if that is all requests, else in the last minute or two. */
 struct served_loss requests_count_loss(const struct served_way *way,
 				       const struct served_side *side);
+
+/* Whether requests are failing, waiting or slow, but too few so far to be sure: another reading will decide. */
+bool requests_are_undecided(const struct served_side *side);
+
+/* Notes whether the responses since the last reading were far slower than before. Call it before requests_add(). */
+void requests_note_delay(struct served_readings *readings, const struct served_counts *now,
+			 bool comparable);
 
 /* Adds the loss of clients of the same name in another HAProxy. */
 void requests_loss_add(struct served_loss *loss, const struct served_loss *other);

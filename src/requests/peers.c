@@ -20,13 +20,16 @@
 #define SLOW_TIMES 5
 
 /* One long request makes the mean of a reading slow, but not that of several seconds. */
-#define SLOW_LASTS_MS 5000
+#define SLOW_LASTS_MS 3000
 
 /* A healthy peer has at most a tenth of an outlier's share of bad responses. */
 #define SHARE_TIMES 10
 
 /* Fewer requests prove neither that the peers are healthy, nor that a server is again. */
 #define REQUESTS_LEAST 10
+
+/* So many errors or slow responses are enough if the server has had no others, and its peers have had none. */
+#define IN_A_ROW_LEAST 5
 
 /* From how many bad responses, and which share, a server stands out. Clients can cause 4xx and aborts, so these need more. */
 static const struct {
@@ -233,7 +236,9 @@ static struct peer_finding peers_compare(const struct peer_group *group, size_t 
 	if (fault != PEER_ERRORS &&
 	    (peers_has_own_clients(group, server) || (double)f.requests > 1.5 * part + 1))
 		return f;
-	bool sure = own->bad_ms != 0 && f.bad >= limits[fault].least &&
+	const bool is_clear = fault <= PEER_SLOW && f.bad >= IN_A_ROW_LEAST &&
+			      f.bad == f.requests && f.peers_bad == 0;
+	bool sure = own->bad_ms != 0 && (is_clear || f.bad >= limits[fault].least) &&
 		    f.peers_requests >= REQUESTS_LEAST &&
 		    (fault != PEER_SLOW || own->last.slow_ms - own->base.slow_ms >= SLOW_LASTS_MS);
 	f.verdict = sure ? PEER_OUTLIER : PEER_UNDECIDED;

@@ -60,14 +60,17 @@ static void broken_hops_report_haproxy(struct rule_context *j, const struct brok
 		return;
 	const struct snapshot_source *source = &j->cluster->snapshot->sources[hop->at];
 	const char *node = path_node_name(j->path, route->hop);
-	struct problem *p = rules_add_haproxy(j, text_or(source->instance, source->name));
+	struct problem *p = rules_add_balancer(j, text_or(source->instance, source->name));
 	if (p == NULL)
 		return;
 	p->said = path_statement(j->path, route->hop);
 	p->said.why = rules_words(j, "it holds VIP ", path_hop(j->path, route->vip)->name);
 	p->about.node = node;
-	p->evidence = rules_text(j, "%s: state=%s, %s", source->name,
-				 fetch_state_name(source->status.state), source->status.reason);
+	p->evidence = rules_words(j, source->name, ": state=",
+				  fetch_state_name(source->status.state),
+				  source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
+	if (source->status.state == FETCH_OK)
+		p->evidence = rules_words(j, node, ": the haproxy process is suspended");
 	if (hop->suspected) {
 		/* It may be only holter's connection, and a move would interrupt working services. */
 		p->said.why = rules_words(j, p->said.why, ", and holter cannot reach the host");
@@ -79,7 +82,8 @@ static void broken_hops_report_haproxy(struct rule_context *j, const struct brok
 	}
 	rules_set_hop_problem(j, route->hop);
 	for (size_t i = 0; i < j->count; i++) {
-		if (j->items[i].id == PROBLEM_SOURCE_FAILED &&
+		if ((j->items[i].id == PROBLEM_SOURCE_FAILED ||
+		     j->items[i].id == PROBLEM_SOURCE_STALE) &&
 		    same_text(j->items[i].subject, source->name))
 			rules_set_cause_to_last(j, i);
 	}
@@ -102,7 +106,8 @@ static void broken_hops_report_missing(struct rule_context *j, const struct brok
 				    : NULL;
 	if (p == NULL)
 		return;
-	if (path_hop(j->path, route->service)->state != HOP_DOWN)
+	if (path_hop(j->path, route->service)->state != HOP_DOWN ||
+	    path_hop(j->path, route->hop)->suspected)
 		p->severity = SEVERITY_WARNING;
 	p->said = path_statement(j->path, route->hop);
 	p->said.why = rules_words(j, "VIP ", vip, " is there, and its HAProxy lacks it");
@@ -134,7 +139,7 @@ void rule_vip_on_replica(struct rule_context *j)
 		if (last == NULL)
 			continue;
 		const uint32_t primary = last->to;
-		struct problem *p = rules_settles(j, id, j->limits->stopped_ms)
+		struct problem *p = rules_settles(j, id, j->limits->reload_ms)
 					    ? rules_add(j, THING_RESOURCE, id)
 					    : NULL;
 		if (p == NULL)
@@ -150,8 +155,8 @@ void rule_vip_on_replica(struct rule_context *j)
 		};
 		p->evidence =
 			rules_text(j,
-				   "pacemaker: %s is promoted on %s; cib: %s starts after the "
-				   "promotion, and no colocation keeps it with the primary",
+				   "pacemaker: %s is promoted on %s; cib: %s is meant for the "
+				   "primary, and no colocation keeps it there",
 				   clone, text_or(node, "other nodes"), id);
 		rules_concern(j, p, THING_RESOURCE, clone);
 		p->command = rules_command(j, "holter", "do", "move", id, text_or(node, "NODE"));

@@ -20,6 +20,7 @@
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/proxy_views.h"
+#include "rules/service_path.h"
 #include "wording/sentence.h"
 #include "wording/unchecked.h"
 
@@ -171,28 +172,49 @@ static const char *comparisons_connect_command(struct rule_context *j, size_t ro
 			     rules_text(j, "%" PRId64, to.port));
 }
 
-static void comparisons_add_unreachable(struct rule_context *j, const struct sighting *down,
+/* The servers that are down from one HAProxy only. */
+struct unreachable {
+	const char **names;
+	size_t count;
+	size_t first; /* index into rule_context.down */
+	bool is_outage; /* it has lost a whole backend that its clients need */
+};
+
+static bool comparisons_is_outage(const struct rule_context *j, size_t row)
+{
+	const size_t service = rules_service(j, row);
+	const struct cluster *c = j->cluster;
+	return service != CLUSTER_NONE &&
+	       c->proxies[c->services[service].backend_row].row->state == HAP_STATE_DOWN &&
+	       !service_path_is_served(j, c->services[service].backend);
+}
+
+static void comparisons_add_unreachable(struct rule_context *j, const struct unreachable *all,
 					const struct other_view *view)
 {
-	const struct cluster_proxy *server = &j->cluster->proxies[down->row];
-	struct problem *p = rules_add_row(j, down->row);
+	const size_t row = j->down.items[all->first].row;
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	struct problem *p = rules_add_balancer(j, server->instance);
 	if (p == NULL)
 		return;
+	const char *servers = sentence_names_words(&(struct names){ all->names, all->count },
+						   NAMED_MAX, j->arena);
 	const char *others = sentence_names_words(&(struct names){ view->up, view->up_count },
 						  NAMED_MAX, j->arena);
+	p->severity = all->is_outage ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 	p->said = (struct statement){
-		.kind = "server",
-		.name = p->subject,
-		.verb = VERB_IS,
-		.state = rules_words(j, "down only from HAProxy ", server->instance),
+		.kind = "HAProxy",
+		.name = server->instance,
+		.verb = VERB_CANNOT,
+		.state = rules_words(j, "reach ", servers),
 		.reason = rules_check_words(j, server->row),
 		.why = rules_words(j, "check ", server->instance, "'s firewall and routes"),
 		.then = rules_words(j, "up from ", others),
 	};
 	p->evidence =
-		rules_words(j, "haproxy:", server->instance, ": ", p->subject,
+		rules_words(j, "haproxy:", server->instance, ": ", all->names[0],
 			    " addr=", server->row->texts[HAP_ADDR], " is DOWN; ", others, ": UP");
-	p->command = comparisons_connect_command(j, down->row);
+	p->command = comparisons_connect_command(j, row);
 	if (view->elsewhere > 0) {
 		const struct hap_row *other = j->cluster->proxies[view->elsewhere - 1].row;
 		p->said.why = rules_words(j, "its haproxy.cfg has ", server->row->texts[HAP_ADDR],
@@ -200,25 +222,32 @@ static void comparisons_add_unreachable(struct rule_context *j, const struct sig
 					  text_or(other->texts[HAP_ADDR], "another address"));
 		p->command = rules_command(j, "holter", "review");
 	}
-	/* It is as grave as the backend that it takes down. */
-	size_t service = rules_service(j, down->row);
-	if (service == CLUSTER_NONE ||
-	    j->cluster->proxies[j->cluster->services[service].backend_row].row->state !=
-		    HAP_STATE_DOWN)
-		p->severity = SEVERITY_WARNING;
-	map_add(&j->unreachable_servers, p->subject, rules_last(j));
+	rules_concern_server(j, p, row);
+	for (size_t i = 0; i < all->count; i++)
+		map_add(&j->unreachable_servers, all->names[i], rules_last(j));
 }
 
+/* The sightings of one HAProxy follow each other. */
 void rule_server_unreachable(struct rule_context *j)
 {
+	const struct cluster_proxy *rows = j->cluster->proxies;
 	if (j->cluster->instance_count < 2 || j->down.count == 0)
 		return;
 	const struct other_view *views = comparisons_find_views(j);
+	struct unreachable all = { .names = arena_array(j->scratch, j->down.count, sizeof(char *)) };
 	for (size_t i = 0; i < j->down.count; i++) {
 		const struct sighting *down = &j->down.items[i];
 		if (down->count == 1 && views[i].up_count > 0 &&
-		    comparisons_is_shared_and_down(j, down->row))
-			comparisons_add_unreachable(j, down, &views[i]);
+		    comparisons_is_shared_and_down(j, down->row)) {
+			all.first = all.count == 0 ? i : all.first;
+			all.names[all.count++] = down->subject;
+			all.is_outage = all.is_outage || comparisons_is_outage(j, down->row);
+		}
+		if (all.count == 0 || (i + 1 < j->down.count &&
+				       rows[down[1].row].instance == rows[down->row].instance))
+			continue;
+		comparisons_add_unreachable(j, &all, &views[all.first]);
+		all = (struct unreachable){ .names = all.names };
 	}
 }
 
@@ -454,6 +483,24 @@ static bool comparisons_has_followed(const struct silence *silence)
 		silence->others_idle_s - silence->idle_s <= FAILOVER_S);
 }
 
+/* Whether a probe of the backend succeeds, or the clients of another one have reached the only VIP since the traffic stopped. */
+static bool comparisons_is_reached(const struct rule_context *j, const struct silence *silence)
+{
+	const struct cluster *c = j->cluster;
+	const uint32_t service = path_service(j->path, c->services[silence->service].backend);
+	const uint32_t probe = path_needed(j->path, service, HOP_PROBE);
+	if (probe != PATH_NONE)
+		return path_hop(j->path, probe)->state == HOP_OK;
+	for (size_t i = 0; j->path->entries.count == 1 && i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		const int64_t last_s = c->proxies[s->backend_row].row->numbers[HAP_LASTSESS];
+		if (s->servers_total > 0 && last_s >= 0 &&
+		    last_s + COINCIDENT_MS / 1000 < silence->idle_s)
+			return true;
+	}
+	return false;
+}
+
 static void comparisons_check_vip(struct rule_context *j, const struct silence *silence)
 {
 	const struct cluster_vip *vip =
@@ -464,7 +511,7 @@ static void comparisons_check_vip(struct rule_context *j, const struct silence *
 	const struct cluster_instance *last = FIND_BY(c->instances, c->instance_count, name,
 						      c->services[silence->service].instance);
 	const bool is_same_node = last != NULL && last->node == vip->node;
-	if (is_same_node && comparisons_has_followed(silence))
+	if (is_same_node ? comparisons_has_followed(silence) : comparisons_is_reached(j, silence))
 		return;
 	struct problem *p = comparisons_add_stopped(j, silence);
 	if (p == NULL)

@@ -83,6 +83,17 @@ struct problem *rules_add_haproxy(struct rule_context *j, const char *instance)
 	return rule_context_add_of_haproxy(j, THING_HAPROXY, instance, instance);
 }
 
+struct problem *rules_add_balancer(struct rule_context *j, const char *instance)
+{
+	const struct thing about = { .kind = THING_HAPROXY,
+				     .name = instance,
+				     .node = rule_context_haproxy_node(j->cluster, instance) };
+	struct problem *p = rules_add_about(j, rules_words(j, "haproxy:", instance), about);
+	if (p != NULL)
+		p->haproxy = instance;
+	return p;
+}
+
 void rules_concern(struct rule_context *j, struct problem *p, enum thing_kind kind,
 		   const char *name)
 {

@@ -179,6 +179,9 @@ struct problem *rules_add_on_node(struct rule_context *j, const char *resource, 
 struct problem *rules_add_source(struct rule_context *j, const struct snapshot_source *source);
 struct problem *rules_add_haproxy(struct rule_context *j, const char *instance);
 
+/* The same with the subject "haproxy:node1", which cannot be mistaken for the node. */
+struct problem *rules_add_balancer(struct rule_context *j, const char *instance);
+
 /* Notes another thing that a problem concerns: the thing's page lists the problem, and the web page links its name. A NULL name
  * is ignored. */
 void rules_concern(struct rule_context *j, struct problem *p, enum thing_kind kind,

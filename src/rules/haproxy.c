@@ -21,6 +21,7 @@
 #include "rules/proxy_views.h"
 #include "rules/resource_facts.h"
 #include "rules/server_units.h"
+#include "rules/service_path.h"
 #include "wording/sentence.h"
 
 static const struct hap_row *haproxy_row(const struct rule_context *j, const struct sighting *s)
@@ -324,6 +325,18 @@ static bool haproxy_is_resource_down(const struct rule_context *j, size_t backen
 	return resource != PATH_NONE && path_hop(j->path, resource)->state == HOP_DOWN;
 }
 
+static void haproxy_blame_read_only(struct rule_context *j, struct problem *p)
+{
+	const uint32_t service = path_service(j->path, p->subject);
+	const uint32_t root = service == PATH_NONE ? PATH_NONE : path_root_cause(j->path, service);
+	if (root == PATH_NONE || path_hop(j->path, root)->fault != FAULT_READ_ONLY)
+		return;
+	const struct statement said = path_statement(j->path, root);
+	p->said.why = sentence_head(&said, j->arena);
+	rules_concern(j, p, THING_RESOURCE,
+		      rules_id(&j->pacemaker->resources[path_hop(j->path, root)->at]));
+}
+
 void rule_backend_down(struct rule_context *j)
 {
 	for (size_t i = 0; i < j->backends_down.count; i++) {
@@ -338,11 +351,19 @@ void rule_backend_down(struct rule_context *j)
 					      .is_down = true,
 					      .then = rules_seen_in(j, s) };
 		p->evidence = haproxy_row_evidence(j, s->row);
+		const bool is_idle = service_path_is_served(j, s->subject);
+		if (is_idle) {
+			p->severity = SEVERITY_WARNING;
+			p->kind = PROBLEM_RISK;
+		}
 		haproxy_explain_backend(j, s->row, p);
+		haproxy_blame_read_only(j, p);
 		/* It is down in the HAProxys that were not read, too, only if its resource is, or its servers refuse. */
 		if ((p->by_person || !haproxy_is_resource_down(j, s->row)) &&
 		    !rules_do_servers_refuse(j, p))
 			p->said.state = rules_words(j, "down", rules_only_here(j));
+		if (is_idle)
+			p->said.state = "down in an idle HAProxy";
 		p->since_ms = haproxy_row_since(j, haproxy_row(j, s));
 		map_add(&j->backend_problems, s->subject, rules_last(j));
 	}

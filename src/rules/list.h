@@ -257,7 +257,7 @@
 	X(rule_backend_missing, PROBLEM_BACKEND_MISSING, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO BACKEND", \
 	  "A VIP is on a node whose HAProxy lacks a backend that the others have. This is a " \
-	  "warning if another VIP may lead to the backend.") \
+	  "warning if another VIP may lead to the backend, or only one HAProxy has it.") \
 	X(rule_vip_on_replica, PROBLEM_VIP_ON_REPLICA, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "VIP ON REPLICA", \
 	  "A VIP that starts after a database is promoted is on a replica, because no " \
@@ -266,6 +266,13 @@
 	  "DUPLICATE IP", \
 	  "Two resources have brought up the same IP address on two nodes. Clients reach either " \
 	  "one at random.") \
+	X(rule_haproxy_conf_invalid, PROBLEM_HAPROXY_CONF_INVALID, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "BAD CONFIG", \
+	  "haproxy.cfg has changed and haproxy -c rejects it. Reloads fail, and HAProxy would " \
+	  "not start again.") \
+	X(rule_haproxy_down, PROBLEM_HAPROXY_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO HAPROXY", \
+	  "HAProxy is stopped or not responding on a host with keepalived. This is a warning if " \
+	  "another host holds the VIP.") \
 	X(rule_vip_unheld, PROBLEM_VIP_UNHELD, SEVERITY_CRITICAL, PROBLEM_LOSS, "VIP DOWN", \
 	  "No host has a VIP: keepalived is stopped or in FAULT everywhere, the address was " \
 	  "removed behind Pacemaker's back, or HAProxy listens on an address that no resource " \
@@ -273,20 +280,12 @@
 	X(rule_vip_shared, PROBLEM_VIP_SHARED, SEVERITY_CRITICAL, PROBLEM_LOSS, "DUPLICATE IP", \
 	  "Two hosts have the same VIP, as when keepalived is master on both. Clients reach " \
 	  "either one at random.") \
-	X(rule_vip_haproxy_down, PROBLEM_VIP_HAPROXY_DOWN, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "NO HAPROXY", \
-	  "keepalived holds a VIP on a host whose HAProxy is stopped or not responding.") \
 	X(rule_vrrp_fault, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, PROBLEM_RISK, "NO FAILOVER", \
 	  "keepalived is stopped or in FAULT on a host, so the VIP cannot fail over to it.") \
-	X(rule_haproxy_conf_invalid, PROBLEM_HAPROXY_CONF_INVALID, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "BAD CONFIG", \
-	  "haproxy.cfg has changed and haproxy -c rejects it. Reloads fail, and HAProxy would " \
-	  "not start again.") \
 	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
 	  "NO ROUTE", \
-	  "A server is down from one HAProxy and up from the others, so the fault is in that " \
-	  "HAProxy's network or configuration. This is a warning if the backend has other " \
-	  "servers there.") \
+	  "Servers are down from one HAProxy and up from the others, so the fault is in that " \
+	  "HAProxy's network or configuration. This is a warning if no service is down.") \
 	X(rule_two_writers, PROBLEM_TWO_WRITERS, SEVERITY_CRITICAL, PROBLEM_LOSS, "TWO WRITERS", \
 	  "A database backend is sending writes to two servers. This is a warning if old " \
 	  "sessions have only stayed on a server that is no longer the active one.") \
@@ -439,8 +438,9 @@
 	X(rule_clients_wait, PROBLEM_CONNECTIONS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "SLOW CONNECT", "A backend's average connect time is a second or longer.") \
 	X(rule_clients_wait, PROBLEM_ANSWERS_SLOW, SEVERITY_WARNING, PROBLEM_LESS, "SLOW SERVERS", \
-	  "A backend's average response time is 5 seconds or longer. This is not reported if it " \
-	  "has been about that long for a day, as with long polling.") \
+	  "A backend's average response time is 5 seconds or longer, or has risen tenfold to 2 " \
+	  "seconds. This is not reported if it has been about that long for a day, as with long " \
+	  "polling.") \
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
 	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row.") \

@@ -148,7 +148,7 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 {
 	const bool clients_lost = j->clients_lose;
 	enum severity severity = requests_loss_severity(loss);
-	if (severity > j->rule->severity)
+	if (severity > j->rule->severity && !loss->is_total)
 		severity = j->rule->severity;
 	if (severity == SEVERITY_OK)
 		return;
@@ -163,7 +163,10 @@ static void lost_requests_add_loss(struct rule_context *j, const struct served_w
 	p->said.some = loss->lost;
 	p->said.all = loss->all;
 	p->severity = severity;
-	if (ended_ms != CLOCK_UNKNOWN) {
+	if (loss->is_total) {
+		p->kind = PROBLEM_LOSS;
+		j->clients_lose = true;
+	} else if (ended_ms != CLOCK_UNKNOWN) {
 		p->over = true;
 		p->severity = MIN(severity, SEVERITY_WARNING);
 		p->since_ms = ended_ms;

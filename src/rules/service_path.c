@@ -28,8 +28,7 @@ void service_path_prepare(struct rule_context *j)
 	path_solve(j->path);
 }
 
-/* The first problem with this code about a thing, or PROBLEM_NO_CAUSE. */
-static size_t service_path_find(const struct rule_context *j, enum problem_code code,
+size_t service_path_find(const struct rule_context *j, enum problem_code code,
 				const char *name)
 {
 	for (size_t i = 0; i < j->count; i++) {
@@ -37,6 +36,21 @@ static size_t service_path_find(const struct rule_context *j, enum problem_code 
 			return i;
 	}
 	return PROBLEM_NO_CAUSE;
+}
+
+bool service_path_is_served(const struct rule_context *j, const char *name)
+{
+	const uint32_t service = path_service(j->path, name);
+	if (path_needed(j->path, service, HOP_ROUTE) == PATH_NONE)
+		return false;
+	PATH_FOREACH_LINK (link, j->path, service) {
+		const struct hop *route = path_hop(j->path, link->to);
+		if (route->kind == HOP_ROUTE &&
+		    (link->inferred || route->state == HOP_DOWN || route->state == HOP_UNKNOWN ||
+		     path_needed(j->path, link->to, HOP_VIP) == PATH_NONE))
+			return false;
+	}
+	return true;
 }
 
 /* The problem of a resource or of one that contains it, in one of the maps of the context. */
@@ -57,6 +71,8 @@ static size_t service_path_resource_problem(const struct rule_context *j, const 
 		return j->stop_all != PROBLEM_NO_CAUSE
 			       ? j->stop_all
 			       : service_path_find_around(j, &j->disabled, hop->at);
+	if (hop->fault == FAULT_READ_ONLY)
+		return PROBLEM_NO_CAUSE;
 	if (hop->fault != FAULT_NOT_PROMOTED)
 		return service_path_find_around(j, &j->resource_problems, hop->at);
 	const size_t problem = rules_find(&j->not_promoted, hop->name);
@@ -74,18 +90,6 @@ static size_t service_path_vip_problem(const struct rule_context *j, const struc
 	return PROBLEM_NO_CAUSE;
 }
 
-/* The HAProxy of a host on which keepalived holds a VIP. */
-static size_t service_path_haproxy_problem(const struct rule_context *j, const struct hop *hop)
-{
-	const struct network *network = network_of(j->cluster);
-	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
-		if (vip->keepalived && vip->holder != NULL && vip->holder->node == hop->node)
-			return service_path_find(j, PROBLEM_VIP_HAPROXY_DOWN, vip->address);
-	}
-	return PROBLEM_NO_CAUSE;
-}
-
 size_t service_path_problem_of(const struct rule_context *j, uint32_t index)
 {
 	const struct hop *hop = path_hop(j->path, index);
@@ -95,7 +99,7 @@ size_t service_path_problem_of(const struct rule_context *j, uint32_t index)
 		return j->hop_problems[index] - 1;
 	switch (hop->kind) {
 	case HOP_VIP: return service_path_vip_problem(j, hop);
-	case HOP_HAPROXY: return service_path_haproxy_problem(j, hop);
+	case HOP_HAPROXY: return service_path_find(j, PROBLEM_HAPROXY_DOWN, hop->name);
 	case HOP_PROBE:
 		return service_path_find(j, PROBLEM_PROBE_FAILED,
 					 network_of(j->cluster)->probes[hop->at].service);
@@ -112,7 +116,8 @@ size_t service_path_problem_of(const struct rule_context *j, uint32_t index)
 }
 
 /* Marks the server of a problem in each HAProxy that clients use. */
-static bool service_path_mark_server(struct path *path, uint32_t service, const char *name)
+static bool service_path_mark_server(struct path *path, uint32_t service, const char *name,
+				     enum hop_fault fault)
 {
 	bool found = false;
 	PATH_FOREACH_LINK (route, path, service) {
@@ -124,7 +129,7 @@ static bool service_path_mark_server(struct path *path, uint32_t service, const 
 			if (server->kind != HOP_SERVER || server->fault != FAULT_NONE ||
 			    !hap_is_called(path->cluster->proxies[server->at].row, name))
 				continue;
-			server->fault = FAULT_ERRORS;
+			server->fault = fault;
 			found = true;
 		}
 	}
@@ -139,13 +144,16 @@ static bool service_path_mark_errors(struct rule_context *j, const struct proble
 {
 	const bool fails_all =
 		p->id == PROBLEM_SERVER_FAILS_REQUESTS && p->about.kind != THING_SERVER;
-	if (p->severity < SEVERITY_WARNING || (!service_path_loses_requests(p) && !fails_all))
+	const bool is_outlier = p->id == PROBLEM_SERVER_OUTLIER;
+	if (p->severity < SEVERITY_WARNING ||
+	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;
 	const uint32_t service = path_service(j->path, p->about.proxy);
 	if (service == PATH_NONE)
 		return false;
 	if (p->about.kind == THING_SERVER)
-		return service_path_mark_server(j->path, service, p->about.name);
+		return service_path_mark_server(j->path, service, p->about.name,
+						is_outlier ? FAULT_SOME_ERRORS : FAULT_ERRORS);
 	struct hop *hop = path_hop(j->path, service);
 	if (fails_all || (p->said.all > 0 && p->said.some * 100 >= p->said.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
@@ -219,17 +227,6 @@ static int64_t *service_path_find_onsets(struct rule_context *j)
 /* Clients of a database notice its failure before the health checks do, by up to this much. */
 #define CHECK_LAG_MS 30000
 
-/* A dependency of a service that is known and down, or PATH_NONE. */
-static uint32_t service_path_known_need(const struct path *path, uint32_t service)
-{
-	PATH_FOREACH_LINK (link, path, service) {
-		const struct hop *needed = path_hop(path, link->to);
-		if (needed->kind == HOP_SERVICE && needed->state == HOP_DOWN)
-			return link->to;
-	}
-	return PATH_NONE;
-}
-
 /* Links the services that return errors to a database that is down. Returns whether the path has changed. */
 static bool service_path_blame_database(struct rule_context *j)
 {
@@ -241,17 +238,12 @@ static bool service_path_blame_database(struct rule_context *j)
 		    path_is_database(path, *service))
 			database = *service;
 	}
-	const int64_t *onsets = database == PATH_NONE ? NULL : service_path_find_onsets(j);
+	if (database == PATH_NONE)
+		return false;
+	const int64_t *onsets = service_path_find_onsets(j);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (!service_path_fails_inside(path, *service))
-			continue;
-		const uint32_t known = service_path_known_need(path, *service);
-		if (known != PATH_NONE) {
-			path_need(path, *service, LINK_CAUSE, known);
-			changed = true;
-		} else if (onsets != NULL && !path_is_database(path, *service) &&
-			   (onsets[*service] == 0 ||
-			    onsets[*service] + CHECK_LAG_MS >= onsets[database])) {
+		if (service_path_fails_inside(path, *service) && !path_is_database(path, *service) &&
+		    (onsets[*service] == 0 || onsets[*service] + CHECK_LAG_MS >= onsets[database])) {
 			path_need_probably(path, *service, LINK_CAUSE, database);
 			changed = true;
 		}
@@ -266,9 +258,9 @@ static void service_path_raise(struct rule_context *j, size_t problem, enum seve
 		j->items[problem].severity = severity_worse(j->items[problem].severity, severity);
 }
 
-static void service_path_set_cause(struct rule_context *j, size_t effect, size_t cause)
+void service_path_set_cause(struct rule_context *j, size_t effect, size_t cause)
 {
-	if (effect == cause || j->items[effect].cause != PROBLEM_NO_CAUSE)
+	if (effect == cause || cause == PROBLEM_NO_CAUSE || j->items[effect].cause != PROBLEM_NO_CAUSE)
 		return;
 	service_path_raise(j, cause, j->items[effect].severity);
 	rules_set_cause(j, &j->items[effect], cause);
@@ -290,27 +282,90 @@ static size_t service_path_chain_problems(struct rule_context *j, uint32_t servi
 	return last;
 }
 
-/* Whether a service is down although clients are still sent to it. Pacemaker's own services are off, and not down, if an operator
- * has disabled them; and what waits for a ticket runs at another site. */
-static bool service_path_is_outage(const struct rule_context *j, uint32_t service)
+/* Whether an operator has turned off the whole of a service without HAProxy: its group, or a VIP with nothing running behind it. */
+static bool service_path_is_off(const struct rule_context *j, uint32_t service)
+{
+	const size_t whole = cluster_resource_first(j->cluster, path_hop(j->path, service)->name);
+	if (whole == CLUSTER_NONE)
+		return false;
+	const struct pcmk_resource *r = &j->pacemaker->resources[whole];
+	/* The status has the target-role of a group on its members. */
+	for (size_t i = whole; i < pcmk_subtree_end(j->pacemaker, whole); i++) {
+		if (pcmk_is_leaf(&j->pacemaker->resources[i]) &&
+		    !pcmk_is_kept_stopped(j->pacemaker, i))
+			return false;
+	}
+	PATH_FOREACH_LINK (link, j->path, service) {
+		const struct hop *behind = path_hop(j->path, link->to);
+		if (pcmk_is_leaf(r) && behind->kind == HOP_RESOURCE && behind->state == HOP_OK &&
+		    j->pacemaker->resources[behind->at].promotable == TRI_TRUE)
+			return false;
+	}
+	return true;
+}
+
+/* Whether a service is down although clients are still sent to it. Unless an operator has stopped a resource, its own problem has the
+ * right severity: it may be moving, or run at another site. */
+static bool service_path_is_outage(const struct rule_context *j, uint32_t service, size_t problem)
 {
 	const struct hop *hop = path_hop(j->path, service);
 	const struct hop *root = path_hop(j->path, path_root_cause(j->path, service));
-	return hop->state == HOP_DOWN && hop->at != PATH_NONE && !hop->probable &&
-	       (root->kind != HOP_RESOURCE || root->fault == FAULT_DISABLED);
+	if (hop->state != HOP_DOWN || hop->probable)
+		return false;
+	if (root->kind != HOP_RESOURCE)
+		return hop->at != PATH_NONE;
+	if (root->fault != FAULT_DISABLED &&
+	    !rules_has_code(j, rules_root(j, problem), PROBLEM_TARGET_ROLE_UNPROMOTED))
+		return false;
+	return hop->at != PATH_NONE || !service_path_is_off(j, service);
 }
 
 /* Arranges the problems on the path of a service. Returns the one that explains its lost requests, or PROBLEM_NO_CAUSE. */
 static size_t service_path_arrange(struct rule_context *j, uint32_t service)
 {
-	if (path_hop(j->path, service)->at == PATH_NONE ||
-	    (path_hop(j->path, service)->state != HOP_DOWN &&
-	     path_failed_need(j->path, service) == PATH_NONE))
+	if (path_hop(j->path, service)->state != HOP_DOWN &&
+	    path_failed_need(j->path, service) == PATH_NONE)
 		return PROBLEM_NO_CAUSE;
 	const size_t root = service_path_chain_problems(j, service);
-	if (service_path_is_outage(j, service))
+	if (service_path_is_outage(j, service, root))
 		service_path_raise(j, root, SEVERITY_CRITICAL);
-	return root;
+	PATH_FOREACH_LINK (link, j->path, service) {
+		const size_t probe = path_hop(j->path, link->to)->kind == HOP_PROBE
+					     ? service_path_problem_of(j, link->to)
+					     : PROBLEM_NO_CAUSE;
+		if (probe != PROBLEM_NO_CAUSE)
+			service_path_set_cause(j, probe, root);
+	}
+	return path_hop(j->path, service)->at == PATH_NONE ? PROBLEM_NO_CAUSE : root;
+}
+
+/* Whether a problem says what happens to the requests to a service: they fail or wait there, or in a HAProxy on the way. */
+static bool service_path_hits_requests(const struct rule_context *j, const struct problem *p,
+				       uint32_t service)
+{
+	if (!p->of_clients || p->over || p->severity < SEVERITY_WARNING)
+		return false;
+	if (p->about.proxy != NULL)
+		return path_service(j->path, p->about.proxy) == service;
+	PATH_FOREACH_LINK (route, j->path, service) {
+		const uint32_t haproxy = path_needed(j->path, route->to, HOP_HAPROXY);
+		if (haproxy != PATH_NONE && same_text(path_hop(j->path, haproxy)->name, p->haproxy))
+			return true;
+	}
+	return false;
+}
+
+/* A probe only says that a service fails. If no hop is broken, HAProxy's counters may say why. */
+static void service_path_explain_probe(struct rule_context *j, uint32_t service)
+{
+	const uint32_t root = path_root_cause(j->path, service);
+	const size_t probe = path_hop(j->path, root)->kind == HOP_PROBE
+				     ? service_path_problem_of(j, root)
+				     : PROBLEM_NO_CAUSE;
+	for (size_t i = 0; probe != PROBLEM_NO_CAUSE && i < j->count; i++) {
+		if (service_path_hits_requests(j, &j->items[i], service))
+			service_path_set_cause(j, probe, i);
+	}
 }
 
 /* The services that fail because they need another one, for the problem that explains them. */
@@ -343,6 +398,7 @@ static void service_path_arrange_all(struct rule_context *j)
 	struct dependents *dependents = NULL; /* per problem */
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
+		service_path_explain_probe(j, *service);
 		const size_t root = service_path_arrange(j, *service);
 		if (root == PROBLEM_NO_CAUSE)
 			continue;
@@ -364,7 +420,7 @@ static void service_path_arrange_all(struct rule_context *j)
 		struct problem *p = &j->items[i];
 		if (p->kind == PROBLEM_LOSS &&
 		    (p->of_clients || p->id == PROBLEM_BACKEND_DOWN ||
-		     p->id == PROBLEM_PROBE_FAILED || p->id == PROBLEM_SERVER_FAILS_REQUESTS))
+		     p->id == PROBLEM_TRAFFIC_STOPPED || p->id == PROBLEM_SERVER_FAILS_REQUESTS))
 			rules_set_cause(j, p, rules_find(&roots, p->about.proxy));
 		if (dependents != NULL && dependents[i].count > 0)
 			service_path_name_dependents(j, p, &dependents[i]);

@@ -18,6 +18,15 @@ void service_path_conclude(struct rule_context *j);
 /* The problem that reports the fault of a hop, or PROBLEM_NO_CAUSE. */
 size_t service_path_problem_of(const struct rule_context *j, uint32_t hop);
 
+/* The first problem with this code about a thing, or PROBLEM_NO_CAUSE. */
+size_t service_path_find(const struct rule_context *j, enum problem_code code, const char *name);
+
+/* Makes one problem the cause of another that has none yet, and at least as severe. `cause` may be PROBLEM_NO_CAUSE. */
+void service_path_set_cause(struct rule_context *j, size_t effect, size_t cause);
+
+/* Whether each route that clients take to a service is known, and works. A fault in another HAProxy does not affect them. */
+bool service_path_is_served(const struct rule_context *j, const char *service);
+
 /* Whether a problem is about a part of the requests to a service that is up. */
 static inline bool service_path_loses_requests(const struct problem *problem)
 {

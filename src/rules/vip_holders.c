@@ -13,6 +13,7 @@
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
 #include "wording/sentence.h"
 
 /* Hosts report each second, so that a VIP that moves seems to be on two hosts or none for that long. */
@@ -111,6 +112,15 @@ static const char *vip_holders_repair(struct rule_context *j, const struct netwo
 	return vip_holders_log_command(j, host);
 }
 
+/* The problem that makes keepalived on a host give up a VIP: that its HAProxy is down. Or PROBLEM_NO_CAUSE. */
+static size_t vip_holders_fault_cause(const struct rule_context *j, const struct network_member *m)
+{
+	if (m->vrrp == NULL || m->vrrp->state != VRRP_FAULT || m->host->haproxy == NULL ||
+	    m->host->facts->keepalived != PROCESS_RUNNING)
+		return PROBLEM_NO_CAUSE;
+	return service_path_find(j, PROBLEM_HAPROXY_DOWN, m->host->haproxy->instance);
+}
+
 /* The resource of a VIP that Pacemaker reports as started and is not working on; else NULL. */
 static const struct cluster_resource *vip_holders_started(const struct rule_context *j,
 							  const struct network_vip *vip)
@@ -165,6 +175,9 @@ static void vip_holders_add_abandoned(struct rule_context *j, const struct netwo
 	}
 	if (p->command == NULL)
 		p->command = vip_holders_log_command(j, vip->members[0].host);
+	for (size_t i = 0; i < vip->member_count; i++)
+		service_path_set_cause(j, rules_last(j),
+				       vip_holders_fault_cause(j, &vip->members[i]));
 }
 
 void rule_vip_unheld(struct rule_context *j)
@@ -286,30 +299,48 @@ static const char *vip_holders_why_stays(const struct vrrp_instance *vrrp)
 	return NULL;
 }
 
-void rule_vip_haproxy_down(struct rule_context *j)
+static void vip_holders_add_haproxy_down(struct rule_context *j, const struct network_vip *vip,
+					 const struct network_member *m)
+{
+	const struct network_host *host = m->host;
+	const char *instance = host->haproxy == NULL ? host->name : host->haproxy->instance;
+	const bool is_stopped = host->facts->haproxy == PROCESS_STOPPED;
+	struct problem *p = rules_add_balancer(j, instance);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .name = "HAProxy",
+				      .verb = VERB_IS_NOT,
+				      .state = is_stopped ? "running" : "responding",
+				      .place = host->name };
+	p->evidence = vip_holders_evidence(j, vip);
+	p->command = vip_holders_command(j, host, "systemctl", "restart", "haproxy");
+	rules_concern(j, p, THING_VIP, vip->address);
+	if (m->holds) {
+		p->said.why = rules_words(j, "it holds VIP ", vip->address);
+		p->said.then = vip_holders_why_stays(m->vrrp);
+		p->otherwise = "or move the VIP away with";
+		p->otherwise_command = vip_holders_command(j, host, "systemctl", "stop", "keepalived");
+	} else {
+		p->severity = SEVERITY_WARNING;
+		p->kind = PROBLEM_RISK;
+	}
+	vip_holders_explain_source(j, host);
+	if (is_stopped)
+		service_path_set_cause(j, rules_last(j),
+				       service_path_find(j, PROBLEM_HAPROXY_CONF_INVALID, instance));
+}
+
+/* A host has one problem. The first pass is for those that hold a VIP. */
+void rule_haproxy_down(struct rule_context *j)
 {
 	const struct network *network = network_of(j->cluster);
-	for (size_t i = 0; i < network->vip_count; i++) {
-		const struct network_vip *vip = &network->vips[i];
+	for (size_t i = 0; i < 2 * network->vip_count; i++) {
+		const struct network_vip *vip = &network->vips[i % network->vip_count];
 		for (size_t k = 0; vip->keepalived && k < vip->member_count; k++) {
 			const struct network_member *m = &vip->members[k];
-			if (!m->holds || vip->frontends.count == 0 ||
-			    !network_is_haproxy_down(m->host))
-				continue;
-			struct problem *p = vip_holders_add(j, vip, vip->address);
-			if (p == NULL)
-				continue;
-			p->said.place = m->host->name;
-			p->said.why = m->host->facts->haproxy == PROCESS_STOPPED
-					      ? "HAProxy is not running there"
-					      : "HAProxy is not responding there";
-			p->said.then = vip_holders_why_stays(m->vrrp);
-			p->command =
-				vip_holders_command(j, m->host, "systemctl", "restart", "haproxy");
-			p->otherwise = "or move the VIP away with";
-			p->otherwise_command =
-				vip_holders_command(j, m->host, "systemctl", "stop", "keepalived");
-			vip_holders_explain_source(j, m->host);
+			if (m->holds == (i < network->vip_count) && vip->frontends.count > 0 &&
+			    network_is_haproxy_down(m->host))
+				vip_holders_add_haproxy_down(j, vip, m);
 		}
 	}
 }
@@ -336,7 +367,7 @@ void rule_vrrp_fault(struct rule_context *j)
 			if (vip->holding == HOLDING_UNKNOWN)
 				p->said.then = "its holder is unknown";
 			p->command = vip_holders_repair(j, m->host);
-			vip_holders_explain_source(j, m->host);
+			rules_set_cause(j, p, vip_holders_fault_cause(j, m));
 		}
 	}
 }
@@ -349,7 +380,7 @@ void rule_haproxy_conf_invalid(struct rule_context *j)
 		const struct network_facts *facts = host->facts;
 		if (facts->haproxy_error == NULL || host->haproxy == NULL)
 			continue;
-		struct problem *p = rules_add_haproxy(j, host->haproxy->instance);
+		struct problem *p = rules_add_balancer(j, host->haproxy->instance);
 		if (p == NULL)
 			continue;
 		p->said = (struct statement){
@@ -373,6 +404,8 @@ void rule_haproxy_conf_invalid(struct rule_context *j)
 
 static const char *vip_holders_probe_command(struct rule_context *j, const char *url)
 {
+	if (text_has_prefix(url, "postgresql:"))
+		return rules_command(j, "pg_isready", "--dbname", url);
 	if (text_has_prefix(url, "http"))
 		return rules_command(j, "curl", "-i", url);
 	return rules_command(j, "curl", "-v", "--max-time", "2",

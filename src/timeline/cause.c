@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "timeline/event.h"
 
 /* The cluster acts for one reason until it pauses for longer than this. */
@@ -167,7 +168,27 @@ static bool cause_is_server_on(const char *server, const char *node)
 	return false;
 }
 
-/* The event by which the server's node was lost or left, near in time. If the server was up since then, it has another cause. */
+/* Whether a resource serves a server of HAProxy, by their names: "redis" and "redis/node1", "galera" and "mysql/node1". */
+static bool cause_is_behind(const char *resource, const char *server)
+{
+	if (strstr(resource, "galera") != NULL && text_has_prefix_of("mysql|mariadb", server))
+		return true;
+	return text_has_prefix(server, resource) && server[strlen(resource)] == '/';
+}
+
+/* Whether an event takes a server away: its node goes, or its resource there. */
+static bool cause_takes_server(const struct timeline_event *event,
+			       const struct timeline_event *server)
+{
+	if (event->node == NULL || !cause_is_server_on(server->subject, event->node))
+		return false;
+	return KIND_IN(event->kind, KINDS_LOSS) ||
+	       (KIND_IN(event->kind, KIND(STOP) | KIND(DEMOTE) | KIND(FAILURE)) &&
+		event->at_ms <= server->at_ms && event->resource != NULL &&
+		cause_is_behind(event->resource, server->subject));
+}
+
+/* The event that took the server away, near in time. If the server was up since then, it has another cause. */
 static size_t cause_find_server(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
@@ -176,9 +197,7 @@ static size_t cause_find_server(const struct finder *f, size_t at)
 				? f->events[last].at_ms
 				: INT64_MIN;
 	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		if (KIND_IN(f->events[i].kind, KINDS_LOSS) && f->events[i].node != NULL &&
-		    f->events[i].at_ms >= up_ms &&
-		    cause_is_server_on(event->subject, f->events[i].node))
+		if (f->events[i].at_ms >= up_ms && cause_takes_server(&f->events[i], event))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;

@@ -21,6 +21,9 @@
 #define FAILED_SHARE 10
 /* Requests are counted every five minutes. */
 #define APART_MS ((int64_t)330000)
+/* Bursts are exact to a poll, and one event if they are this close. */
+#define POLL_MS         2000
+#define BURSTS_APART_MS 30000
 
 struct failures {
 	int64_t failed;
@@ -38,6 +41,8 @@ struct counted_service {
 	int64_t counted_ms;
 	struct failures last; /* since its requests were counted */
 	struct failures period; /* in which many failed; 0 of them: there is none */
+	struct failures burst; /* the same by exact records, which replace the period */
+	int64_t burst_end_ms; /* of the last one that is an event */
 };
 
 struct counting {
@@ -48,15 +53,13 @@ struct counting {
 	struct vec services; /* struct counted_service */
 };
 
-static void client_failures_end_period(const struct counting *counting,
-				       struct counted_service *service)
+static void client_failures_add_event(const struct counting *counting,
+				      const struct counted_service *service,
+				      const struct failures *period, bool is_exact)
 {
-	const struct failures *period = &service->period;
 	const char *colon = strchr(service->haproxy, ':');
 	const char *node = colon == NULL ? service->haproxy : colon + 1;
 	struct arena *arena = counting->said->arena;
-	if (period->failed == 0)
-		return;
 	uint32_t source = 0;
 	while (source + 1 < counting->past->document_count &&
 	       strcmp(counting->past->documents[source].source, service->haproxy) != 0)
@@ -64,9 +67,9 @@ static void client_failures_end_period(const struct counting *counting,
 	struct reported_event *event =
 		reported_add(counting->said, TIMELINE_CLIENTS_FAILED, period->from_ms,
 			     reported_text(counting->said, node), source);
-	event->later_ms = 60000;
+	event->later_ms = is_exact ? POLL_MS : 60000;
 	event->failures =
-		(struct timeline_failures){ period->to_ms - period->from_ms, period->lost_ms };
+		(struct timeline_failures){ period->to_ms - period->from_ms, period->lost_ms, is_exact };
 	event->subject = event->resource = service->name;
 	/* A reload resets the counters. */
 	const char *of = period->all < period->failed
@@ -75,6 +78,25 @@ static void client_failures_end_period(const struct counting *counting,
 	event->text = arena_printf(arena, "clients of %s: %" PRId64 "%s requests failed in %s",
 				   service->name, period->failed, of,
 				   CLOCK_DURATION(period->to_ms - period->from_ms));
+}
+
+static void client_failures_end_burst(const struct counting *counting,
+				      struct counted_service *service)
+{
+	if (service->burst.failed >= FAILED_LEAST) {
+		client_failures_add_event(counting, service, &service->burst, true);
+		service->burst_end_ms = service->burst.to_ms;
+	}
+	service->burst = (struct failures){ 0 };
+}
+
+static void client_failures_end_period(const struct counting *counting,
+				       struct counted_service *service)
+{
+	const int64_t exact_ms =
+		service->burst.failed >= FAILED_LEAST ? service->burst.to_ms : service->burst_end_ms;
+	if (service->period.failed > 0 && exact_ms < service->period.from_ms)
+		client_failures_add_event(counting, service, &service->period, false);
 	service->period = (struct failures){ 0 };
 }
 
@@ -168,6 +190,23 @@ static void client_failures_take(void *user, const char *haproxy, const struct t
 	}
 }
 
+static void client_failures_take_burst(void *user, const char *haproxy,
+				       const struct failed_requests *failed)
+{
+	struct counting *counting = user;
+	struct counted_service *service = client_failures_service(counting, haproxy, failed->proxy);
+	struct failures *burst = &service->burst;
+	if (failed->from_ms - burst->to_ms > BURSTS_APART_MS)
+		client_failures_end_burst(counting, service);
+	if (burst->failed == 0)
+		burst->from_ms = failed->from_ms;
+	burst->to_ms = MAX(failed->to_ms, burst->to_ms);
+	burst->failed += failed->failed;
+	burst->all += failed->requests;
+	burst->lost_ms += (int64_t)((double)(failed->to_ms - failed->from_ms) *
+				    (double)failed->failed / (double)failed->requests);
+}
+
 /* The requests of the last minutes were not counted. Those before show whether so many failures are ordinary. */
 static bool client_failures_is_ordinary(const struct counted_service *service)
 {
@@ -181,11 +220,12 @@ void client_failures_add(struct reported *said, const struct past *past, int64_t
 			 int64_t to_ms)
 {
 	struct counting counting = { .past = past, .said = said };
-	past_read_traffic(past, from_ms, to_ms, client_failures_take, &counting);
+	past_read_traffic(past, from_ms, to_ms, client_failures_take, client_failures_take_burst, &counting);
 	VEC_FOREACH (struct counted_service, service, &counting.services) {
 		if (service->last.failed > 0 && service->period.failed == 0 &&
 		    !client_failures_is_ordinary(service))
 			client_failures_judge(&counting, service, -1);
+		client_failures_end_burst(&counting, service);
 		client_failures_end_period(&counting, service);
 	}
 	vec_done(&counting.services);

@@ -37,6 +37,7 @@ enum timeline_trait {
 struct timeline_failures {
 	int64_t span_ms;
 	int64_t lost_ms; /* in which the service gets so many requests; 0: unknown */
+	bool is_exact; /* to a poll, and not to a minute */
 };
 
 struct timeline_event {

@@ -473,6 +473,29 @@ int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
 	return end_ms == 0 || end_ms > now_ms ? now_ms : end_ms;
 }
 
+void timeline_insert(struct timeline *timeline, const struct timeline_event *event)
+{
+	struct made *made = (struct made *)timeline;
+	struct arena *arena = made->said.arena;
+	/* Events after the span are not needed any more. */
+	made->events.count = timeline->earlier_count + timeline->count;
+	vec_add(&made->events, sizeof(*event));
+	struct timeline_event *all = made->events.items;
+	struct timeline_event *events = all + timeline->earlier_count;
+	size_t at = timeline->count;
+	for (; at > 0 && events[at - 1].at_ms > event->at_ms; at--)
+		events[at] = events[at - 1];
+	timeline->earlier = all;
+	timeline->events = events;
+	timeline->count++;
+	for (size_t i = 0; i < timeline->count; i++)
+		events[i].cause += events[i].cause != TIMELINE_NO_CAUSE && events[i].cause >= at;
+	events[at] = *event;
+	events[at].subject = arena_strdup(arena, event->subject);
+	events[at].text = arena_strdup(arena, event->text);
+	timeline_name_events(&events[at], 1);
+}
+
 void timeline_free(struct timeline *timeline)
 {
 	struct made *made = (struct made *)timeline;

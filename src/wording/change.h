@@ -62,7 +62,9 @@ struct hap_row;
 	X(RAN_TWICE, "ran-twice", SEVERITY_CRITICAL, NULL, VERB_NONE, \
 	  "ran on several nodes at once") \
 	X(CLIENTS_FAILED, "clients-failed", SEVERITY_CRITICAL, "clients of", VERB_NONE, \
-	  "got errors")
+	  "got errors") \
+	/* for a reason that only the service path shows */ \
+	X(SERVICE_DOWN, "service-down", SEVERITY_CRITICAL, "service", VERB_IS, "down")
 
 #define X(id, ...) TIMELINE_##id,
 enum timeline_kind { TIMELINE_KINDS(X) TIMELINE_KIND_COUNT };

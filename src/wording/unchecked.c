@@ -26,9 +26,12 @@ static bool unchecked_has_mount(const struct section *section)
 	return false;
 }
 
-/* A host that has not reported may be a second master. */
-static bool unchecked_has_vrrp_host(const struct network *network)
+/* A host that has not reported may be a second master. If none has, HAProxys without Pacemaker probably share a VIP by keepalived. */
+static bool unchecked_has_vrrp_host(const struct cluster *cluster)
 {
+	const struct network *network = network_of(cluster);
+	if (network->host_count == 0)
+		return network->unreported.count > 1 && cluster->pacemaker == NULL;
 	for (size_t i = 0; network->unreported.count > 0 && i < network->vip_count; i++) {
 		if (network->vips[i].keepalived)
 			return true;
@@ -59,7 +62,7 @@ struct unchecked unchecked_find(const struct cluster *cluster)
 	found.parts[UNCHECKED_PACEMAKER] = cluster->pacemaker == NULL && cluster->corosync != NULL;
 	found.parts[UNCHECKED_COROSYNC] = cluster->corosync == NULL && cluster->pacemaker != NULL;
 	found.parts[UNCHECKED_FILESYSTEMS] = unchecked_has_mount(cluster->snapshot->mounts);
-	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(network_of(cluster));
+	found.parts[UNCHECKED_KEEPALIVED] = unchecked_has_vrrp_host(cluster);
 	if (cluster->instance_count == 0) {
 		found.parts[UNCHECKED_HAPROXY] = cluster->mentions_haproxy;
 	} else {

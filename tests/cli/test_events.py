@@ -596,6 +596,22 @@ class Recorded(Told):
         self.assertRegex(cli_case.run("report", self.folder.name).stdout,
                          r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5m\n")
 
+    def test_exact_records_of_failures_replace_the_minutes(self):
+        rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,OPEN,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"
+        self.assertEqual(self.record((2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows), (8, 45, 3, b"failures\nshop 25000 5000 100 80\n"),
+                                     (8, 60, 3, b"errors 60000 hrsp_5xx econ\n2 80\n3 80\n"), (4, 120, 0, b"")),
+                         [("27:00", "clients-failed", "lb", "clients of shop: 80 of 100 requests failed in 20s")])
+        things = json.loads(cli_case.run("report", self.folder.name, "--format=json").stdout)["things"]
+        self.assertEqual([outage["ms"] for thing in things for outage in thing["interruptions"]], [16000])
+
+    def test_an_outage_that_only_the_path_shows_is_an_incident(self):
+        rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,%s,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"
+        self.assertEqual(self.record((2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows % b"OPEN"), (3, 20, 3, rows % b"STOP"),
+                                     (3, 35, 3, rows % b"OPEN"), (4, 60, 0, b"")),
+                         [("27:00", "service-down", None, "frontend shop is not accepting connections")])
+        incident, = json.loads(cli_case.run("incident", self.folder.name, "--format=json").stdout)["incidents"]
+        self.assertEqual([(each["name"], each["ms"]) for each in incident["missed"]], [("shop", 15000)])
+
     def test_the_last_failures_are_held_against_the_requests_before(self):
         """A recording ends between two counts of the requests."""
         rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,OPEN,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"

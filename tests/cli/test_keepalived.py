@@ -173,8 +173,8 @@ class Pair(cli_case.Case):
     def test_the_holder_has_no_haproxy(self):
         self.start()
         self.on("lb1", "echo nonsense >>/etc/haproxy/haproxy.cfg; kill $(cat /run/haproxy.pid)")
-        self.until_check("CRITICAL.*HAProxy is not running there")
-        self.until(lambda: self.holter("snapshot", "--format=json"), "haproxy-conf-invalid")
+        self.until_check("CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
+        self.until(lambda: self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
 
     def test_a_weight_that_cannot_move_the_vip(self):
         self.start(weight=-1)

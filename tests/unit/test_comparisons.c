@@ -120,7 +120,7 @@ static struct judged judge_views(const char *address, int64_t down_s)
 static void a_server_is_down_from_one_haproxy_only(void **state)
 {
 	struct judged judged = judge_views("192.0.2.1:80", 30);
-	assert_int_equal(judged_find(&judged, "server-unreachable", "web/a")->severity,
+	assert_int_equal(judged_find(&judged, "server-unreachable", "haproxy:lb1")->severity,
 			 SEVERITY_WARNING);
 	judged_done(&judged);
 

@@ -15,6 +15,7 @@
 #include "network/keepalived.h"
 #include "network/listening.h"
 #include "network/network.h"
+#include "network/postgresql.h"
 #include "path/build.h"
 #include "support/fixture.h"
 #include "support/next_steps.h"
@@ -127,7 +128,9 @@ static void probes_and_needs_are_checked(void **state)
 {
 	static const char *const wrong[] = { "ftp://a/", "http://me:pw@a/",
 					     "tcp://a",  "http://:80/",
-					     "web=",     "http://a:0/" };
+					     "web=",     "http://a:0/",
+					     "postgresql://db", "postgresql://me:pw@db",
+					     "postgresql://me@" };
 	struct arena *arena = arena_new();
 	struct network_probe probe;
 	struct vec needs = { 0 };
@@ -137,12 +140,56 @@ static void probes_and_needs_are_checked(void **state)
 	assert_string_equal(probe.url, "https://[::1]/x?a=b");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
 		assert_false(dependencies_read_probe(wrong[i], arena, &probe, &err));
+	assert_true(dependencies_read_probe("postgresql://app@[::1]/shop", arena, &probe, &err));
+	const struct probe_login login = dependencies_split_login(probe.url, arena);
+	assert_string_equal(login.user, "app");
+	assert_string_equal(login.address, "[::1]:5432");
+	assert_string_equal(login.database, "shop");
 	assert_true(dependencies_read_needs("nova=keystone, mysql", arena, &needs, &err));
 	assert_int_equal(needs.count, 2);
 	assert_false(dependencies_read_needs("nova=nova", arena, &needs, &err));
 	assert_false(dependencies_read_needs("nova=mysql,", arena, &needs, &err));
 	vec_done(&needs);
 	arena_free(arena);
+}
+
+#define RESPONSE(text) text, sizeof(text) - 1
+#define TRUSTED        "R\0\0\0\10\0\0\0\0"
+
+/* Each response is undecided until it is complete, and no damage makes the parser read beyond it. */
+static void postgresql_is_judged_by_its_first_messages(void **state)
+{
+	static const struct {
+		const char *response;
+		size_t len;
+		const char *reason; /* NULL: it accepts */
+	} rows[] = {
+		{ RESPONSE("R\0\0\0\14\0\0\0\5salt"), NULL },
+		{ RESPONSE(TRUSTED "S\0\0\0\46default_transaction_read_only\0off\0Z\0\0\0\5I"), NULL },
+		{ RESPONSE(TRUSTED "S\0\0\0\45default_transaction_read_only\0on\0"),
+		  "default_transaction_read_only is on" },
+		{ RESPONSE("E\0\0\0\26SFATAL\0Mrejected\0\0"), "rejected" },
+		{ RESPONSE("HTTP/"), "the response is not PostgreSQL's" },
+	};
+	for (unsigned seed = 0; seed < 500; seed++) {
+		const size_t i = seed % ARRAY_SIZE(rows);
+		const size_t len = rows[i].len;
+		struct arena *arena = arena_new();
+		char *response = arena_copy(arena, rows[i].response, len, 1);
+		char reason[64] = "";
+		unsigned random = seed;
+		assert_int_equal(postgresql_judge(response, (size_t)rand_r(&random) % len, reason,
+						  sizeof(reason)),
+				 POSTGRESQL_UNDECIDED);
+		assert_int_equal(postgresql_judge(response, len, reason, sizeof(reason)),
+				 rows[i].reason == NULL ? POSTGRESQL_ACCEPTS : POSTGRESQL_FAILS);
+		assert_string_equal(reason, rows[i].reason == NULL ? "" : rows[i].reason);
+		response[(size_t)rand_r(&random) % len] = (char)(rand_r(&random) % 128);
+		reason[0] = '\0';
+		if (postgresql_judge(response, len, reason, sizeof(reason)) != POSTGRESQL_FAILS)
+			assert_string_equal(reason, "");
+		arena_free(arena);
+	}
 }
 
 #define HOST(name, address) "host\t" name "\trunning\trunning\t\t\naddress\t" address "\n"
@@ -247,6 +294,10 @@ static void a_silent_host_is_named_where_keepalived_is_in_use(void **state)
 	judged = judge_pair(LB1, "", "");
 	assert_null(counted_unchecked(judged.cluster, arena));
 	judged_done(&judged);
+	judged = judge_pair("", "", "");
+	assert_string_equal(counted_unchecked(judged.cluster, arena),
+			    "keepalived on lb1 and lb2 not checked");
+	judged_done(&judged);
 	arena_free(arena);
 }
 
@@ -300,9 +351,37 @@ static void a_dead_haproxy_is_one_problem(void **state)
 	struct judged judged =
 		judge_pair("host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"),
 			   LB2 VRRP("BACKUP"), "probe\thttp://192.0.2.100/\t\t0\ttimed out\n");
-	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "vip-haproxy-down",
-		     "192.0.2.100");
+	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "haproxy-down",
+		     "haproxy:lb1");
 	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+	judged_done(&judged);
+}
+
+#define WITHOUT_HAPROXY(name) "host\t" name "\trunning\tsuspended\t\t\n"
+
+static void a_haproxy_that_is_down_explains_keepalived(void **state)
+{
+	struct judged judged =
+		judge_pair(WITHOUT_HAPROXY("lb1") VRRP("FAULT"), LB2 HOLDS VRRP("MASTER"), "");
+	assert_cause(&judged, judged_find(&judged, "vrrp-fault", "192.0.2.100@lb1"), "haproxy-down",
+		     "haproxy:lb1");
+	assert_int_equal(judged.problems->verdict, SEVERITY_WARNING);
+	judged_done(&judged);
+
+	judged = judge_pair(WITHOUT_HAPROXY("lb1") VRRP("FAULT"),
+			    WITHOUT_HAPROXY("lb2") VRRP("FAULT"), "");
+	assert_cause(&judged, judged_find(&judged, "vip-unheld", "192.0.2.100"), "haproxy-down",
+		     "haproxy:lb1");
+	assert_int_equal(judged.problems->items[0].severity, SEVERITY_CRITICAL);
+	judged_done(&judged);
+}
+
+static void a_learned_need_is_only_a_probable_cause(void **state)
+{
+	struct judged judged =
+		judge_pair(LB1 HOLDS VRRP("MASTER") "call\t*\t5000\t192.0.2.100\t3306\t20000\n",
+			   LB2 VRRP("BACKUP"), "probe\ttcp://192.0.2.100:3306\t\t0\ttimed out\n");
+	assert_string_equal(judged.problems->users, "shop is probably failing: mysql is down");
 	judged_done(&judged);
 }
 
@@ -369,7 +448,10 @@ int main(void)
 		cmocka_unit_test(a_document_is_written_as_it_was_read_and_refused_if_cut),
 		cmocka_unit_test(damaged_files_make_valid_documents),
 		cmocka_unit_test(probes_and_needs_are_checked),
+		cmocka_unit_test(postgresql_is_judged_by_its_first_messages),
 		cmocka_unit_test(one_holder_is_healthy),
+		cmocka_unit_test(a_haproxy_that_is_down_explains_keepalived),
+		cmocka_unit_test(a_learned_need_is_only_a_probable_cause),
 		cmocka_unit_test(no_holder_and_two_holders_are_critical),
 		cmocka_unit_test(a_silent_host_may_hold_the_vip),
 		cmocka_unit_test(a_silent_host_is_named_where_keepalived_is_in_use),

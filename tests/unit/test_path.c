@@ -49,6 +49,7 @@ struct topology {
 	size_t holder; /* the node with the VIP */
 	bool in_group; /* the VIP is */
 	bool reports_binds;
+	bool renames_frontend; /* that of the damaged service is called otherwise */
 	bool reads_one; /* only the HAProxy on the first node is monitored */
 	enum damage damage;
 	size_t node; /* that is damaged, or whose HAProxy is */
@@ -119,11 +120,12 @@ static void add_backend(struct builder *b, const struct topology *t, size_t n, s
 	const bool is_down =
 		rejects ||
 		(is_its && (t->damage == RESOURCE_DISABLED || is_hit(t, BACKEND_CUT_OFF, n)));
-	struct hap_row *frontend = builder_row(b, HAP_FRONTEND, services[s], "FRONTEND", "OPEN");
+	const char *name = is_its && t->renames_frontend ? "www" : services[s];
+	struct hap_row *frontend = builder_row(b, HAP_FRONTEND, name, "FRONTEND", "OPEN");
 	if (is_its && is_hit(t, FRONTEND_CLOSED, n))
 		frontend->state = HAP_STATE_PAUSED;
 	if (t->reports_binds)
-		builder_row(b, HAP_LISTENER, services[s], "sock-1", "OPEN")->texts[HAP_ADDR] =
+		builder_row(b, HAP_LISTENER, name, "sock-1", "OPEN")->texts[HAP_ADDR] =
 			"192.0.2.5:443";
 	for (size_t k = 0; k < t->node_count; k++) {
 		const bool fails = is_down || (is_its && is_hit(t, SERVER_DOWN, k));
@@ -177,6 +179,7 @@ static struct topology random_topology(struct random *random)
 	t.damage = (enum damage)draw(random, 0, DAMAGE_COUNT - 1);
 	t.node = t.damage == HOLDER_LOST ? t.holder : draw(random, 0, t.node_count - 1);
 	t.service = draw(random, 0, t.service_count - 1);
+	t.renames_frontend = draw(random, 0, 1);
 	return t;
 }
 
@@ -252,10 +255,17 @@ static void a_broken_hop_of_a_random_topology_is_the_root_cause(void **state)
 			if (is_affected)
 				assert_root_cause(&t, path, service);
 		}
+		/* A backend that one of two HAProxys has may be meant for its own node. */
+		const bool may_be_local =
+			t.damage == BACKEND_MISSING && t.node_count == 2 && !t.reports_binds;
 		if (matters && hit == HOP_DOWN)
-			assert_int_equal(built.problems->verdict, SEVERITY_CRITICAL);
+			assert_int_equal(built.problems->verdict,
+					 may_be_local ? SEVERITY_WARNING : SEVERITY_CRITICAL);
+		if (!matters && t.damage != HAPROXY_STOPPED)
+			assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], 0);
+		/* The warning that fencing is disabled comes before other warnings. */
 		if (matters && expected[t.damage].code != PROBLEM_NONE)
-			assert_string_equal(built.problems->items[0].code,
+			assert_string_equal(built.problems->items[may_be_local].code,
 					    problem_code_name(expected[t.damage].code));
 		assert_needs_spread_failures(&t, built.cluster, &random);
 		built_done(&built);
@@ -474,8 +484,76 @@ static void a_loss_is_over_when_enough_requests_have_succeeded(void **state)
 		now.of[SERVED_ERRORS] += second <= 10 ? 3 : 0;
 		requests_add(&readings, &now, true);
 		const struct served_loss loss = { requests_more(&readings, SERVED_ERRORS),
-						  requests_more(&readings, SERVED_REQUESTS), 0, 0 };
+						  .all = requests_more(&readings, SERVED_REQUESTS) };
 		assert_int_equal(requests_has_recovered(&readings, &loss), second >= 15);
+	}
+}
+
+/* The loss of a backend that has had ten good responses a second for 90 seconds, and then only these. */
+static struct served_loss lose(enum problem_code code, enum requests_count counter, int seconds,
+			       int rate)
+{
+	struct hap_row row = { .type = HAP_BACKEND };
+	struct served_readings readings = requests_readings_none();
+	struct served_counts now = { .ms = BUILDER_NOW_MS };
+	for (int second = -90; second < seconds; second++, now.ms += 1000) {
+		now.of[SERVED_REQUESTS] += second < 0 ? 10 : rate;
+		now.of[second < 0 ? SERVED_GOOD : counter] += second < 0 ? 10 : rate;
+		requests_add(&readings, &now, true);
+	}
+	return requests_count_loss(requests_way_find(code),
+				   &(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
+							  .readings = &readings });
+}
+
+static void an_outage_is_not_diluted_by_the_time_before_it(void **state)
+{
+	struct served_loss loss = lose(PROBLEM_APPLICATION_ERRORS, SERVED_SERVERS_ERRORS, 2, 10);
+	assert_int_equal(requests_loss_severity(&loss), SEVERITY_CRITICAL);
+	assert_int_equal(loss.all, 20);
+	loss = lose(PROBLEM_APPLICATION_ERRORS, SERVED_SERVERS_ERRORS, 1, 10);
+	assert_false(loss.is_total);
+
+	/* A 4xx counts only in place of a success, and not if a robot is all that is left. */
+	loss = lose(PROBLEM_CLIENT_ERRORS, SERVED_BLAMED, 3, 10);
+	assert_int_equal(requests_loss_severity(&loss), SEVERITY_CRITICAL);
+	loss = lose(PROBLEM_CLIENT_ERRORS, SERVED_BLAMED, 20, 1);
+	assert_int_equal(requests_loss_severity(&loss), SEVERITY_OK);
+}
+
+static struct built build_group(bool disables_vip)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "billing", NULL);
+	struct pcmk_resource *vip =
+		builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	if (disables_vip)
+		vip->target_role = "Stopped";
+	else
+		builder_run(b, vip, PCMK_ROLE_STARTED, "n1");
+	builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:app")->target_role = "Stopped";
+	builder_cib(b, "<resources><group id='billing'><primitive id='vip' class='ocf' "
+		       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+		       "id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+		       "<primitive id='app' class='systemd' type='app'/></group></resources>");
+	struct built built = built_new(b);
+	built_judge(&built);
+	return built;
+}
+
+static void a_service_without_haproxy_is_down_if_a_part_is_disabled(void **state)
+{
+	for (int is_off = 0; is_off < 2; is_off++) {
+		struct built built = build_group(is_off);
+		struct account account = { .recorded = true };
+		assert_int_equal(built.problems->lines[SEVERITY_CRITICAL], !is_off);
+		account_update(&account, built.cluster, BUILDER_NOW_MS);
+		account_end(&account, BUILDER_NOW_MS + 60000);
+		assert_int_equal(
+			account_lost_ms(account_find(&account, ACCOUNT_SERVICE, "billing"), true),
+			60000);
+		account_done(&account);
+		built_done(&built);
 	}
 }
 
@@ -491,6 +569,8 @@ int main(void)
 		cmocka_unit_test(an_idle_haproxy_says_nothing_of_the_one_in_use),
 		cmocka_unit_test(a_vip_on_a_replica_is_critical_unless_it_is_for_readers),
 		cmocka_unit_test(the_downtime_of_a_service_is_that_of_its_path),
+		cmocka_unit_test(an_outage_is_not_diluted_by_the_time_before_it),
+		cmocka_unit_test(a_service_without_haproxy_is_down_if_a_part_is_disabled),
 		cmocka_unit_test(a_loss_is_over_when_enough_requests_have_succeeded),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

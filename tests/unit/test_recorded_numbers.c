@@ -13,6 +13,7 @@
 #include "base/vec.h"
 #include "model/day.h"
 #include "recording/cib.h"
+#include "recording/failed_requests.h"
 #include "recording/fencings.h"
 #include "recording/operations.h"
 #include "recording/traffic.h"
@@ -302,6 +303,122 @@ static void test_how_long_a_fencing_took(UNUSED void **state)
 	fencings_memory_done(&memory);
 }
 
+/* What each poll adds to the counters of a frontend, and of the backend behind it. */
+struct poll {
+	int good;
+	int errors; /* of the server */
+	int astray; /* for lack of a backend */
+	int denied;
+};
+
+/* Records polls that are two seconds apart, and returns the bursts. */
+static struct vec record_polls(const struct poll *polls, size_t count, struct arena *arena)
+{
+	struct failed_requests_memory memory = { 0 };
+	struct bytes text = { 0 };
+	struct vec bursts = { 0 };
+	struct poll sum = { 0 };
+	for (size_t i = 0; i <= count; i++) {
+		const int64_t now_ms = 2000 * (int64_t)i;
+		bytes_reset(&text);
+		if (i == count) {
+			failed_requests_flush(&memory, now_ms, &text);
+		} else {
+			sum = (struct poll){ sum.good + polls[i].good, sum.errors + polls[i].errors,
+					     sum.astray + polls[i].astray,
+					     sum.denied + polls[i].denied };
+			const int passed = sum.good + sum.errors;
+			const char *answer = arena_printf(
+				arena,
+				"# pxname,svname,stot,hrsp_2xx,hrsp_5xx,dreq\n"
+				"www,FRONTEND,%d,%d,%d,%d\nshop,a,%d,%d,%d,\nshop,BACKEND,%d,%d,%d,0\n",
+				passed + sum.astray + sum.denied, sum.good, sum.errors + sum.astray,
+				sum.denied, passed, sum.good, sum.errors, passed, sum.good, sum.errors);
+			failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
+		}
+		assert_true(text.len == 0 ||
+			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
+	}
+	failed_requests_done(&memory);
+	bytes_done(&text);
+	return bursts;
+}
+
+static void test_bursts_of_failures_are_exact_to_a_poll(UNUSED void **state)
+{
+	static const struct {
+		struct poll during;
+		const char *proxy; /* NULL: it is ordinary */
+	} rows[] = {
+		{ { .errors = 10 }, "shop" },          { { .good = 20, .errors = 10 }, "shop" },
+		{ { .astray = 10 }, "www" },           { { .denied = 10 }, "www" },
+		{ { .good = 1, .denied = 10 }, NULL }, { { .good = 200, .errors = 10 }, NULL },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct arena *arena = arena_new();
+		struct poll polls[12];
+		for (size_t k = 0; k < ARRAY_SIZE(polls); k++)
+			polls[k] = k >= 3 && k < 7 ? rows[i].during : (struct poll){ .good = 10 };
+		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
+		assert_int_equal(bursts.count, rows[i].proxy != NULL);
+		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
+			assert_string_equal(burst->proxy, rows[i].proxy);
+			assert_int_equal(burst->from_ms, 4000);
+			assert_int_equal(burst->to_ms, 12000);
+			assert_int_equal(burst->failed, 40);
+			assert_int_equal(burst->requests, 40 + 4 * rows[i].during.good);
+		}
+		vec_done(&bursts);
+		arena_free(arena);
+	}
+}
+
+/* Bursts do not overlap, have each failure once, and are written also if the recorder stops in one. */
+static void test_no_failure_of_a_burst_is_lost(UNUSED void **state)
+{
+	for (unsigned seed = 1; seed <= 30; seed++) {
+		struct arena *arena = arena_new();
+		struct poll polls[100] = { { .good = 1 } };
+		unsigned random = seed;
+		int64_t failed = 0;
+		int64_t end_ms = 0;
+		for (size_t k = 1; k < ARRAY_SIZE(polls); k++) {
+			polls[k].good = (int)(next_random(&random) % 20);
+			polls[k].errors = next_random(&random) % (seed % 5 + 1) == 0 ? 5 : 0;
+			failed += polls[k].errors;
+		}
+		struct vec bursts = record_polls(polls, ARRAY_SIZE(polls), arena);
+		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
+			assert_true(burst->from_ms >= end_ms);
+			end_ms = burst->to_ms;
+			failed -= burst->failed;
+		}
+		assert_int_equal(failed, 0);
+		vec_done(&bursts);
+		arena_free(arena);
+	}
+}
+
+static void test_damaged_bursts(UNUSED void **state)
+{
+	for (unsigned seed = 1; seed <= 500; seed++) {
+		char text[] = "failures\nweb 19800 5400 72 70 later\napi 9000 0 5 5\n";
+		struct arena *arena = arena_new();
+		struct vec bursts = { 0 };
+		unsigned random = seed;
+		for (unsigned i = 0; i < seed % 4; i++)
+			text[next_random(&random) % strlen(text)] = " \n09-x"[next_random(&random) % 6];
+		const bool is_read = failed_requests_read(text, strlen(text), 60000, arena, &bursts);
+		assert_true(seed % 4 != 0 || (is_read && bursts.count == 2));
+		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
+			assert_true(burst->from_ms >= 0 && burst->from_ms <= burst->to_ms);
+			assert_true(burst->failed > 0 && burst->failed <= burst->requests);
+		}
+		vec_done(&bursts);
+		arena_free(arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -313,6 +430,9 @@ int main(void)
 		cmocka_unit_test(test_operations_are_recorded_once),
 		cmocka_unit_test(test_operations_of_a_state_without_a_name),
 		cmocka_unit_test(test_how_long_a_fencing_took),
+		cmocka_unit_test(test_bursts_of_failures_are_exact_to_a_poll),
+		cmocka_unit_test(test_no_failure_of_a_burst_is_lost),
+		cmocka_unit_test(test_damaged_bursts),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

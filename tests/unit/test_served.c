@@ -395,7 +395,7 @@ static void test_a_server_hangs_from_its_first_request(UNUSED void **state)
 			shop_ask(&shop, 0, 1, 0);
 			shop_read(&shop, 1000 + second * 1000, second > 0);
 			assert_int_equal(shop_lost(&shop, PROBLEM_ANSWERS_STOPPED),
-					 second < (known ? 10 : 60) ? 0 : second);
+					 second < (known ? 6 : 60) ? 0 : second);
 		}
 	}
 }
