@@ -151,6 +151,15 @@ void rules_set_hop_problem(struct rule_context *j, uint32_t hop)
 	j->hop_problems[hop] = (uint32_t)rules_last(j) + 1;
 }
 
+unsigned rules_rank(const struct problem *problem)
+{
+	const bool lacks_data = problem->id == PROBLEM_SOURCE_STALE ||
+				(problem->id == PROBLEM_SOURCE_FAILED && problem->haproxy != NULL);
+	if (problem->over)
+		return 3 * problem->severity;
+	return 3 * problem->severity + (lacks_data ? 1 : 2);
+}
+
 size_t rules_root(const struct rule_context *j, size_t problem)
 {
 	while (problem != PROBLEM_NO_CAUSE && j->items[problem].cause != PROBLEM_NO_CAUSE)

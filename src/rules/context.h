@@ -208,6 +208,10 @@ void rules_set_cause_to_last(struct rule_context *j, size_t effect);
 /* Notes that the last problem reports the fault of a hop, so that the path can arrange it. */
 void rules_set_hop_problem(struct rule_context *j, uint32_t hop);
 
+/* Problems of a higher rank are listed first. With the same severity, a fault ranks above a lack of data, and that above what is over. */
+unsigned rules_rank(const struct problem *problem);
+#define RULES_RANK_COUNT (3 * SEVERITY_COUNT)
+
 /* The problem at the end of a chain of causes; PROBLEM_NO_CAUSE has none. */
 size_t rules_root(const struct rule_context *j, size_t problem);
 

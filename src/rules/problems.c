@@ -264,12 +264,6 @@ static void write_down(struct forest *forest, size_t i, size_t cause)
 		write_down(forest, c, place);
 }
 
-/* Of two problems with the same severity, the one that is over ranks lower. */
-static unsigned problems_rank(const struct problem *problem)
-{
-	return 2 * problem->severity + !problem->over;
-}
-
 /* Puts grave problems first and keeps the order of the rules among equals, at each level. */
 static const struct problem *ordered(struct rule_context *j)
 {
@@ -281,9 +275,9 @@ static const struct problem *ordered(struct rule_context *j)
 		.arena = j->arena,
 	};
 	size_t root = j->count; /* the parent of all that nothing explains */
-	for (unsigned rank = 0; rank < 2 * SEVERITY_COUNT; rank++) {
+	for (unsigned rank = 0; rank < RULES_RANK_COUNT; rank++) {
 		for (size_t i = j->count; i-- > 0;) {
-			if (problems_rank(&j->items[i]) != rank)
+			if (rules_rank(&j->items[i]) != rank)
 				continue;
 			size_t cause = j->items[i].cause;
 			size_t parent = cause == PROBLEM_NO_CAUSE ? root : cause;

@@ -597,7 +597,7 @@ class Recorded(Told):
                          r"Failed requests\n.*:31:40  clients of shop: 644 of 2000 requests failed in 5m\n")
 
     def test_exact_records_of_failures_replace_the_minutes(self):
-        rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,OPEN,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"
+        rows = b"# pxname,svname,since,status,weight,act,type\nshop,FRONTEND,,OPEN,,,0\nshop,a,1,UP,1,1,2\nshop,BACKEND,1,UP,1,1,1\n"
         self.assertEqual(self.record((2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows), (8, 45, 3, b"failures\nshop 25000 5000 100 80\n"),
                                      (8, 60, 3, b"errors 60000 hrsp_5xx econ\n2 80\n3 80\n"), (4, 120, 0, b"")),
                          [("27:00", "clients-failed", "lb", "clients of shop: 80 of 100 requests failed in 20s")])
@@ -605,7 +605,7 @@ class Recorded(Told):
         self.assertEqual([outage["ms"] for thing in things for outage in thing["interruptions"]], [16000])
 
     def test_an_outage_that_only_the_path_shows_is_an_incident(self):
-        rows = b"pxname,svname,status,weight,act,type,since\nshop,FRONTEND,%s,,,0,\nshop,a,UP,1,1,2,1\nshop,BACKEND,UP,1,1,1,1\n"
+        rows = b"# pxname,svname,since,status,weight,act,type\nshop,FRONTEND,,%s,,,0\nshop,a,1,UP,1,1,2\nshop,BACKEND,1,UP,1,1,1\n"
         self.assertEqual(self.record((2, 0, 3, b"haproxy haproxy:lb"), (3, 0, 3, rows % b"OPEN"), (3, 20, 3, rows % b"STOP"),
                                      (3, 35, 3, rows % b"OPEN"), (4, 60, 0, b"")),
                          [("27:00", "service-down", None, "frontend shop is not accepting connections")])
