@@ -236,7 +236,10 @@ static void recording_mark_silent(struct voice *voice, int64_t at_ms, const char
 static void recording_mark_answering(struct recording *recording, struct past_list *list,
 				     struct voice *voice, int64_t at_ms)
 {
-	if (voice->silent_ms != CLOCK_UNKNOWN && at_ms - voice->silent_ms >= RECORDING_START_MS)
+	/* A brief silence of HAProxy may be an outage, while one of Pacemaker is mostly an election. */
+	const bool is_haproxy = !voice->awaited && text_has_prefix(voice->name, "haproxy");
+	if (voice->silent_ms != CLOCK_UNKNOWN &&
+	    at_ms - voice->silent_ms >= (is_haproxy ? 1 : RECORDING_START_MS))
 		store_add_silence(list, voice->silent_ms, at_ms, voice->name, voice->reason);
 	else if (voice->awaited)
 		recording_add_gap(recording, list, voice->silent_ms, at_ms, false);

@@ -554,10 +554,8 @@ bool network_is_haproxy_down(const struct network_host *host)
 		return true;
 	if (host->haproxy == NULL)
 		return false;
-	/* A recording leaves out brief failures to read a source. */
 	if (host->facts->haproxy == PROCESS_STOPPED)
-		return host->haproxy->status.state == FETCH_FAILED ||
-		       same_text(host->haproxy->kind, "file");
+		return host->haproxy->status.state == FETCH_FAILED;
 	/* A running process whose socket refuses holter may still serve. */
 	return host->facts->haproxy == PROCESS_RUNNING && snapshot_is_silent(host->haproxy);
 }

@@ -118,6 +118,13 @@ void remedy_for_unreachable_cluster(struct remedy_finder *f)
 	}
 }
 
+void remedy_for_down_haproxy(struct remedy_finder *f)
+{
+	const struct network_host *host = network_find_host(f->cluster, f->problem->about.name);
+	if (host != NULL)
+		balancers_put_haproxy_restart(f, host);
+}
+
 void remedy_for_hung_haproxy(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;

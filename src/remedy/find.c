@@ -41,7 +41,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 
 	[PROBLEM_VIP_UNHELD] = remedy_for_vip,
 	[PROBLEM_VIP_SHARED] = remedy_for_vip,
-	[PROBLEM_VIP_HAPROXY_DOWN] = remedy_for_vip,
+	[PROBLEM_HAPROXY_DOWN] = remedy_for_down_haproxy,
 	[PROBLEM_VRRP_FAULT] = remedy_for_vip,
 	[PROBLEM_VIP_WITHOUT_PROXY] = remedy_for_vip_without_haproxy,
 	[PROBLEM_CLUSTER_UNREACHABLE] = remedy_for_unreachable_cluster,

@@ -413,10 +413,9 @@ void remedy_for_service(struct remedy_finder *f)
 
 /* The first row of the server that the problem is about in this state, or NULL. */
 static const struct cluster_proxy *services_find_row(const struct remedy_finder *f,
-						     enum hap_state state)
+						     const struct thing *about, enum hap_state state)
 {
 	const struct cluster *c = f->cluster;
-	const struct thing *about = &f->problem->about;
 	const struct cluster_node *node = cluster_node_find(c, about->node);
 	const uint32_t *rows = node == NULL ? c->odd_proxies : node->servers;
 	const size_t count = node == NULL ? c->odd_proxy_count : node->server_count;
@@ -432,7 +431,7 @@ void remedy_for_idle_server(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct cluster_proxy *proxy = services_find_row(
-		f, p->id == PROBLEM_SERVER_MAINT ? HAP_STATE_MAINT : HAP_STATE_DRAIN);
+		f, &p->about, p->id == PROBLEM_SERVER_MAINT ? HAP_STATE_MAINT : HAP_STATE_DRAIN);
 	/* HAProxy adds the reason to the state if no operator has set it: "MAINT (resolution)". */
 	if (proxy == NULL || strchr(text_or(proxy->row->status, ""), '(') != NULL ||
 	    (proxy->state != NULL && (proxy->state->admin & SERVER_CONFIGURED_MAINT) != 0))
@@ -448,8 +447,12 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 {
 	const struct cluster *c = f->cluster;
 	const struct problem *p = f->problem;
-	const struct cluster_proxy *down = services_find_row(f, HAP_STATE_DOWN);
-	const struct cluster_proxy *up = services_find_row(f, HAP_STATE_UP);
+	/* The problem is about a HAProxy, and concerns the first of the servers. */
+	const struct thing *server = problem_thing(p, 1);
+	if (server == NULL)
+		return;
+	const struct cluster_proxy *down = services_find_row(f, server, HAP_STATE_DOWN);
+	const struct cluster_proxy *up = services_find_row(f, server, HAP_STATE_UP);
 	const struct cluster_instance *instance =
 		down == NULL ? NULL
 			     : FIND_BY(c->instances, c->instance_count, name, down->instance);
@@ -461,13 +464,13 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 		remedy_put_vip_moves(f, instance->node, REMEDY_RISK_STOPS);
 	remedy_put_inspections(f);
 	if (up == NULL || same_or_none(up->row->texts[HAP_ADDR], down->row->texts[HAP_ADDR]))
-		remedy_ask(f, MANUAL_UNBLOCK, p->about.name, host,
+		remedy_ask(f, MANUAL_UNBLOCK, server->name, host,
 			   remedy_text(f, "check the firewall and routes of %s", host))
 			->goal = GOAL_PROBLEM_GONE;
 	remedy_put_config_fix(
 		f, instance->name,
 		remedy_text(f, "make %s in haproxy.cfg on %s match the others, and reload it",
-			    p->about.name, host));
+			    server->name, host));
 }
 
 void remedy_for_flapping_server(struct remedy_finder *f)

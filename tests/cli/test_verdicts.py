@@ -135,7 +135,7 @@ class Frontends(Verdicts):
         for word in ("PAUSED", "STOP"):
             with self.subTest(word):
                 self.assertEqual(self.judge("haproxy", "closed.csv", well.replace("OPEN", word)),
-                                 "CLUSTER WARNING: frontend web is not accepting connections (frontend-closed)")
+                                 "CLUSTER CRITICAL: frontend web is not accepting connections (frontend-closed)")
 
 
 class Levels(Verdicts):
