@@ -38,7 +38,7 @@ class Fault:
 
 VIP = "{vip} 10.77.0.100"
 VRRP = VIP + " keepalived"
-NO_HAPROXY = " =vip-haproxy-down =vip-without-proxy"  # on the node with the VIP
+NO_HAPROXY = " =vip-without-proxy"  # on the node with the VIP
 HAPROXY = "haproxy@{front} haproxy-clone"
 FRONTEND, BACKEND = "frontend:{service}", "backend:{service}"
 PROBED = " =probe-failed"  # the probe connects to the broken thing itself, and nothing else shows the fault

@@ -16,7 +16,7 @@ WINDOW_S = 3  # what clients got in this long before a verdict is what it must d
 DIAGNOSIS_S = 5
 GAP_S = 5  # failed requests that are further apart belong to different outages
 # These have the name of a thing as their subject, but do not say that it is broken. They count as a cause only by their code.
-BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "probe-failed", "traffic-stopped", "vip-haproxy-down", "vip-without-proxy")
+BYSTANDERS = ("backend-margin", "backend-was-down", "node-loss-not-survived", "probe-failed", "traffic-stopped", "vip-without-proxy")
 # A frontend and its backend have the same name, so the beginning of the code tells them apart. Other codes may be about either.
 SIDES = {"frontend": ("frontend-", "no-backend", "rate-limited", "requests-denied", "connections-denied"),
          "backend": ("backend-", "server", "application-", "answers-", "queue-")}
