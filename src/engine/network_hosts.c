@@ -112,7 +112,8 @@ static bool network_hosts_update(struct network_hosts *all)
 		bool answered = host->poller != NULL && poller_is_answered(host->poller);
 		news = news || section != host->shown || (host->awaited && answered);
 		host->awaited = host->awaited && !answered;
-		all->has_changed = all->has_changed || (section != host->shown && host->shown != NULL);
+		all->has_changed =
+			all->has_changed || (section != host->shown && host->shown != NULL);
 		if (section != host->shown)
 			network_hosts_show(all, host, section);
 	}

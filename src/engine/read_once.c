@@ -56,7 +56,8 @@ static bool read_once_has_suspect(const struct history *history, const struct cl
 		struct peer_readings *readings[PEERS_MAX];
 		if (cluster->proxies[service->backend_row].row->numbers[HAP_RATE] <= 0)
 			continue;
-		const struct served_side side = history_side(history, cluster, service->backend_row);
+		const struct served_side side =
+			history_side(history, cluster, service->backend_row);
 		if (requests_are_undecided(&side))
 			return true;
 		const struct peer_group group = history_peers(history, cluster, service, readings);

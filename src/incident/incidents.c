@@ -203,18 +203,18 @@ void incidents_add_service_events(struct timeline *timeline, const struct accoun
 		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
 			if (!incident_lacks_event(timeline, states, outage))
 				continue;
-			timeline_insert(timeline,
-					&(struct timeline_event){
-						.at_ms = outage->from_ms,
-						.began_ms = outage->from_ms,
-						.within_ms = CLOCKS_MS / 2,
-						.kind = TIMELINE_SERVICE_DOWN,
-						.severity = SEVERITY_CRITICAL,
-						.subject = service->name,
-						.text = outage->cause,
-						.source_count = 1,
-						.cause = incident_find_change(timeline, outage->from_ms),
-					});
+			timeline_insert(timeline, &(struct timeline_event){
+							  .at_ms = outage->from_ms,
+							  .began_ms = outage->from_ms,
+							  .within_ms = CLOCKS_MS / 2,
+							  .kind = TIMELINE_SERVICE_DOWN,
+							  .severity = SEVERITY_CRITICAL,
+							  .subject = service->name,
+							  .text = outage->cause,
+							  .source_count = 1,
+							  .cause = incident_find_change(
+								  timeline, outage->from_ms),
+						  });
 		}
 	}
 }

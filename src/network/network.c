@@ -407,8 +407,8 @@ static const char *network_name_probe(const struct network_join *join, const cha
 	const char *colon = strrchr(authority, ':');
 	const char *with_port = authority;
 	if (colon == NULL || strchr(colon, ']') != NULL)
-		with_port = arena_printf(join->arena, "%s:%d", authority,
-					 network_default_port(url));
+		with_port =
+			arena_printf(join->arena, "%s:%d", authority, network_default_port(url));
 	struct network_endpoint endpoint = { .port = -1 };
 	bool numeric = facts_read_endpoint(with_port, join->arena, &endpoint);
 	return text_or(network_find_backend(join->network, numeric ? endpoint.address : NULL,

@@ -21,7 +21,8 @@
 
 void postgresql_write_startup(const char *user, const char *database, struct bytes *out)
 {
-	const char *const words[] = { "user", user, "database", database, "application_name", "holter", "" };
+	const char *const words[] = { "user",   user, "database", database, "application_name",
+				      "holter", "" };
 	size_t len = 2 * sizeof(uint32_t);
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		len += strlen(words[i]) + 1;

@@ -183,6 +183,11 @@ static bool account_was_served(const struct account *states, const struct accoun
 {
 	if (thing == NULL)
 		return partial;
+	/* A cleanup has erased the start that ended it: the thing was up when the recording began. */
+	const struct account_outage *first = thing->outages.items;
+	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&
+	    thing->up_ms > 0 && (thing->outages.count == 0 || first->from_ms > states->begun_ms))
+		return true;
 	VEC_FOREACH (const struct account_outage, seen, &thing->outages) {
 		if (account_overlaps(logged, seen, SLACK_MS))
 			return false;

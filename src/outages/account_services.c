@@ -145,8 +145,8 @@ static struct entry account_services_down(const struct account *account, const s
 	const uint32_t vip = path_find_on_chain(path, broken, HOP_VIP);
 	const uint32_t backend = path_find_on_chain(path, broken, HOP_BACKEND);
 	const uint32_t root = path_root_cause(path, broken);
-	const bool is_direct =
-		path_hop(path, broken)->kind == HOP_SERVICE && path_hop(path, broken)->at == PATH_NONE;
+	const bool is_direct = path_hop(path, broken)->kind == HOP_SERVICE &&
+			       path_hop(path, broken)->at == PATH_NONE;
 	const struct account_thing *address =
 		account_services_resource(account, path, path_needed(path, vip, HOP_RESOURCE));
 	const struct account_thing *resource = account_services_resource(account, path, root);

@@ -160,7 +160,8 @@ static int64_t failed_requests_count(const struct proxy_row *row, int64_t astray
 {
 	const int64_t *more = row->more;
 	if (!row->is_frontend)
-		return more[SERVER_ERRORS] + more[UNCONNECTED] + MAX(more[UNANSWERED] - more[CUT], 0);
+		return more[SERVER_ERRORS] + more[UNCONNECTED] +
+		       MAX(more[UNANSWERED] - more[CUT], 0);
 	/* Denied requests are ordinary unless they take the place of the successful ones. */
 	const bool denies_all = !row->succeeded && (row->had_succeeded || is_failing);
 	return MIN(more[ERRORS], astray) + (denies_all ? more[DENIED] : 0);
@@ -210,7 +211,8 @@ static void failed_requests_write(struct failed_requests_memory *memory, int64_t
 			bursts[kept++] = b;
 			continue;
 		}
-		if (b.failed >= FAILED_LEAST && b.proxy[0] != '\0' && strpbrk(b.proxy, " \n") == NULL)
+		if (b.failed >= FAILED_LEAST && b.proxy[0] != '\0' &&
+		    strpbrk(b.proxy, " \n") == NULL)
 			bytes_printf(out, "%s%s %" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
 				     out->len == begin ? HEAD : "", b.proxy, now_ms - b.from_ms,
 				     now_ms - b.to_ms, MAX(b.requests, b.failed), b.failed);
@@ -279,7 +281,8 @@ bool failed_requests_read(const char *text, size_t len, int64_t at_ms, struct ar
 	const char *end = text + len;
 	for (const char *line = text + strlen(HEAD); line < end;) {
 		const char *line_end = memchr(line, '\n', (size_t)(end - line));
-		if (line_end == NULL || !failed_requests_read_line(line, line_end, at_ms, arena, out))
+		if (line_end == NULL ||
+		    !failed_requests_read_line(line, line_end, at_ms, arena, out))
 			return false;
 		line = line_end + 1;
 	}

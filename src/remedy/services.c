@@ -412,8 +412,8 @@ void remedy_for_service(struct remedy_finder *f)
 }
 
 /* The first row of the server that the problem is about in this state, or NULL. */
-static const struct cluster_proxy *services_find_row(const struct remedy_finder *f,
-						     const struct thing *about, enum hap_state state)
+static const struct cluster_proxy *
+services_find_row(const struct remedy_finder *f, const struct thing *about, enum hap_state state)
 {
 	const struct cluster *c = f->cluster;
 	const struct cluster_node *node = cluster_node_find(c, about->node);

@@ -579,8 +579,8 @@ static struct fetch_status scene_source_status(const struct scene *scene,
 	if (from->silence != NULL && from->silence->is_late) {
 		status.failure = FAILURE_LATE;
 		if (status.confirmed_ms != CLOCK_UNKNOWN)
-			status.confirmed_ms =
-				MAX(status.confirmed_ms - from->silence->late_ms, status.changed_ms);
+			status.confirmed_ms = MAX(status.confirmed_ms - from->silence->late_ms,
+						  status.changed_ms);
 	}
 	return status;
 }

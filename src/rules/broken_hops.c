@@ -66,9 +66,9 @@ static void broken_hops_report_haproxy(struct rule_context *j, const struct brok
 	p->said = path_statement(j->path, route->hop);
 	p->said.why = rules_words(j, "it holds VIP ", path_hop(j->path, route->vip)->name);
 	p->about.node = node;
-	p->evidence = rules_words(j, source->name, ": state=",
-				  fetch_state_name(source->status.state),
-				  source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
+	p->evidence =
+		rules_words(j, source->name, ": state=", fetch_state_name(source->status.state),
+			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
 	if (source->status.state == FETCH_OK)
 		p->evidence = rules_words(j, node, ": the haproxy process is suspended");
 	if (hop->suspected) {

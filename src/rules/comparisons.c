@@ -234,7 +234,8 @@ void rule_server_unreachable(struct rule_context *j)
 	if (j->cluster->instance_count < 2 || j->down.count == 0)
 		return;
 	const struct other_view *views = comparisons_find_views(j);
-	struct unreachable all = { .names = arena_array(j->scratch, j->down.count, sizeof(char *)) };
+	struct unreachable all = { .names =
+					   arena_array(j->scratch, j->down.count, sizeof(char *)) };
 	for (size_t i = 0; i < j->down.count; i++) {
 		const struct sighting *down = &j->down.items[i];
 		if (down->count == 1 && views[i].up_count > 0 &&

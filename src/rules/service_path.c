@@ -28,8 +28,7 @@ void service_path_prepare(struct rule_context *j)
 	path_solve(j->path);
 }
 
-size_t service_path_find(const struct rule_context *j, enum problem_code code,
-				const char *name)
+size_t service_path_find(const struct rule_context *j, enum problem_code code, const char *name)
 {
 	for (size_t i = 0; i < j->count; i++) {
 		if (j->items[i].id == code && same_text(j->items[i].about.name, name))
@@ -242,8 +241,10 @@ static bool service_path_blame_database(struct rule_context *j)
 		return false;
 	const int64_t *onsets = service_path_find_onsets(j);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
-		if (service_path_fails_inside(path, *service) && !path_is_database(path, *service) &&
-		    (onsets[*service] == 0 || onsets[*service] + CHECK_LAG_MS >= onsets[database])) {
+		if (service_path_fails_inside(path, *service) &&
+		    !path_is_database(path, *service) &&
+		    (onsets[*service] == 0 ||
+		     onsets[*service] + CHECK_LAG_MS >= onsets[database])) {
 			path_need_probably(path, *service, LINK_CAUSE, database);
 			changed = true;
 		}
@@ -260,7 +261,8 @@ static void service_path_raise(struct rule_context *j, size_t problem, enum seve
 
 void service_path_set_cause(struct rule_context *j, size_t effect, size_t cause)
 {
-	if (effect == cause || cause == PROBLEM_NO_CAUSE || j->items[effect].cause != PROBLEM_NO_CAUSE)
+	if (effect == cause || cause == PROBLEM_NO_CAUSE ||
+	    j->items[effect].cause != PROBLEM_NO_CAUSE)
 		return;
 	service_path_raise(j, cause, j->items[effect].severity);
 	rules_set_cause(j, &j->items[effect], cause);

@@ -26,7 +26,8 @@ static size_t user_impact_worst(const struct rule_context *j)
 	size_t worst = PROBLEM_NO_CAUSE;
 	for (size_t i = 0; i < j->count; i++) {
 		if (j->items[i].cause == PROBLEM_NO_CAUSE &&
-		    (worst == PROBLEM_NO_CAUSE || rules_rank(&j->items[i]) > rules_rank(&j->items[worst])))
+		    (worst == PROBLEM_NO_CAUSE ||
+		     rules_rank(&j->items[i]) > rules_rank(&j->items[worst])))
 			worst = i;
 	}
 	return worst;

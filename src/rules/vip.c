@@ -92,10 +92,9 @@ static bool has_haproxy(const struct rule_context *j, size_t node)
 /* The last problem reports the HAProxy that the path has on this node, if it has one. */
 static void vip_note_holder(struct rule_context *j, size_t node)
 {
-	for (uint32_t i = 0; i < j->path->hops.count; i++) {
-		const struct hop *hop = path_hop(j->path, i);
-		if (hop->kind == HOP_HAPROXY && hop->node == node)
-			rules_set_hop_problem(j, i);
+	VEC_FOREACH (const struct path_entry, entry, &j->path->entries) {
+		if (entry->haproxy != PATH_NONE && path_hop(j->path, entry->haproxy)->node == node)
+			rules_set_hop_problem(j, entry->haproxy);
 	}
 }
 

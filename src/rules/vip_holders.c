@@ -319,15 +319,17 @@ static void vip_holders_add_haproxy_down(struct rule_context *j, const struct ne
 		p->said.why = rules_words(j, "it holds VIP ", vip->address);
 		p->said.then = vip_holders_why_stays(m->vrrp);
 		p->otherwise = "or move the VIP away with";
-		p->otherwise_command = vip_holders_command(j, host, "systemctl", "stop", "keepalived");
+		p->otherwise_command =
+			vip_holders_command(j, host, "systemctl", "stop", "keepalived");
 	} else {
 		p->severity = SEVERITY_WARNING;
 		p->kind = PROBLEM_RISK;
 	}
 	vip_holders_explain_source(j, host);
 	if (is_stopped)
-		service_path_set_cause(j, rules_last(j),
-				       service_path_find(j, PROBLEM_HAPROXY_CONF_INVALID, instance));
+		service_path_set_cause(
+			j, rules_last(j),
+			service_path_find(j, PROBLEM_HAPROXY_CONF_INVALID, instance));
 }
 
 /* A host has one problem. The first pass is for those that hold a VIP. */

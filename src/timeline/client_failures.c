@@ -68,8 +68,8 @@ static void client_failures_add_event(const struct counting *counting,
 		reported_add(counting->said, TIMELINE_CLIENTS_FAILED, period->from_ms,
 			     reported_text(counting->said, node), source);
 	event->later_ms = is_exact ? POLL_MS : 60000;
-	event->failures =
-		(struct timeline_failures){ period->to_ms - period->from_ms, period->lost_ms, is_exact };
+	event->failures = (struct timeline_failures){ period->to_ms - period->from_ms,
+						      period->lost_ms, is_exact };
 	event->subject = event->resource = service->name;
 	/* A reload resets the counters. */
 	const char *of = period->all < period->failed
@@ -93,8 +93,8 @@ static void client_failures_end_burst(const struct counting *counting,
 static void client_failures_end_period(const struct counting *counting,
 				       struct counted_service *service)
 {
-	const int64_t exact_ms =
-		service->burst.failed >= FAILED_LEAST ? service->burst.to_ms : service->burst_end_ms;
+	const int64_t exact_ms = service->burst.failed >= FAILED_LEAST ? service->burst.to_ms
+								       : service->burst_end_ms;
 	if (service->period.failed > 0 && exact_ms < service->period.from_ms)
 		client_failures_add_event(counting, service, &service->period, false);
 	service->period = (struct failures){ 0 };
@@ -220,7 +220,8 @@ void client_failures_add(struct reported *said, const struct past *past, int64_t
 			 int64_t to_ms)
 {
 	struct counting counting = { .past = past, .said = said };
-	past_read_traffic(past, from_ms, to_ms, client_failures_take, client_failures_take_burst, &counting);
+	past_read_traffic(past, from_ms, to_ms, client_failures_take, client_failures_take_burst,
+			  &counting);
 	VEC_FOREACH (struct counted_service, service, &counting.services) {
 		if (service->last.failed > 0 && service->period.failed == 0 &&
 		    !client_failures_is_ordinary(service))

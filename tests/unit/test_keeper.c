@@ -496,7 +496,9 @@ static void test_numbers(void **state)
 	keeper_close(keeper, after(2881 * 60000), "done");
 	struct sums all = { 0 };
 	struct sums some = { 0 };
-	struct numbers_taker taker = { .traffic = add_traffic, .operation = add_operation, .user = &all };
+	struct numbers_taker taker = { .traffic = add_traffic,
+				       .operation = add_operation,
+				       .user = &all };
 	assert_true(numbers_read(*state, 0, INT64_MAX, &taker, &err));
 	assert_int_equal(all.sessions, 28800);
 	assert_int_equal(all.errors, 2);

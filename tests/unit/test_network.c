@@ -126,10 +126,14 @@ static void damaged_files_make_valid_documents(void **state)
 
 static void probes_and_needs_are_checked(void **state)
 {
-	static const char *const wrong[] = { "ftp://a/", "http://me:pw@a/",
-					     "tcp://a",  "http://:80/",
-					     "web=",     "http://a:0/",
-					     "postgresql://db", "postgresql://me:pw@db",
+	static const char *const wrong[] = { "ftp://a/",
+					     "http://me:pw@a/",
+					     "tcp://a",
+					     "http://:80/",
+					     "web=",
+					     "http://a:0/",
+					     "postgresql://db",
+					     "postgresql://me:pw@db",
 					     "postgresql://me@" };
 	struct arena *arena = arena_new();
 	struct network_probe probe;
@@ -165,7 +169,8 @@ static void postgresql_is_judged_by_its_first_messages(void **state)
 		const char *reason; /* NULL: it accepts */
 	} rows[] = {
 		{ RESPONSE("R\0\0\0\14\0\0\0\5salt"), NULL },
-		{ RESPONSE(TRUSTED "S\0\0\0\46default_transaction_read_only\0off\0Z\0\0\0\5I"), NULL },
+		{ RESPONSE(TRUSTED "S\0\0\0\46default_transaction_read_only\0off\0Z\0\0\0\5I"),
+		  NULL },
 		{ RESPONSE(TRUSTED "S\0\0\0\45default_transaction_read_only\0on\0"),
 		  "default_transaction_read_only is on" },
 		{ RESPONSE("E\0\0\0\26SFATAL\0Mrejected\0\0"), "rejected" },

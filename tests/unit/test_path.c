@@ -484,7 +484,8 @@ static void a_loss_is_over_when_enough_requests_have_succeeded(void **state)
 		now.of[SERVED_ERRORS] += second <= 10 ? 3 : 0;
 		requests_add(&readings, &now, true);
 		const struct served_loss loss = { requests_more(&readings, SERVED_ERRORS),
-						  .all = requests_more(&readings, SERVED_REQUESTS) };
+						  .all = requests_more(&readings,
+								       SERVED_REQUESTS) };
 		assert_int_equal(requests_has_recovered(&readings, &loss), second >= 15);
 	}
 }
@@ -501,9 +502,10 @@ static struct served_loss lose(enum problem_code code, enum requests_count count
 		now.of[second < 0 ? SERVED_GOOD : counter] += second < 0 ? 10 : rate;
 		requests_add(&readings, &now, true);
 	}
-	return requests_count_loss(requests_way_find(code),
-				   &(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
-							  .readings = &readings });
+	return requests_count_loss(
+		requests_way_find(code),
+		&(struct served_side){ .proxy = &(struct cluster_proxy){ .row = &row },
+				       .readings = &readings });
 }
 
 static void an_outage_is_not_diluted_by_the_time_before_it(void **state)

@@ -328,12 +328,14 @@ static struct vec record_polls(const struct poll *polls, size_t count, struct ar
 					     sum.astray + polls[i].astray,
 					     sum.denied + polls[i].denied };
 			const int passed = sum.good + sum.errors;
-			const char *answer = arena_printf(
-				arena,
-				"# pxname,svname,stot,hrsp_2xx,hrsp_5xx,dreq\n"
-				"www,FRONTEND,%d,%d,%d,%d\nshop,a,%d,%d,%d,\nshop,BACKEND,%d,%d,%d,0\n",
-				passed + sum.astray + sum.denied, sum.good, sum.errors + sum.astray,
-				sum.denied, passed, sum.good, sum.errors, passed, sum.good, sum.errors);
+			const char *answer =
+				arena_printf(arena,
+					     "# pxname,svname,stot,hrsp_2xx,hrsp_5xx,dreq\n"
+					     "www,FRONTEND,%d,%d,%d,%d\nshop,a,%d,%d,%d,\nshop,"
+					     "BACKEND,%d,%d,%d,0\n",
+					     passed + sum.astray + sum.denied, sum.good,
+					     sum.errors + sum.astray, sum.denied, passed, sum.good,
+					     sum.errors, passed, sum.good, sum.errors);
 			failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
 		}
 		assert_true(text.len == 0 ||
@@ -407,8 +409,10 @@ static void test_damaged_bursts(UNUSED void **state)
 		struct vec bursts = { 0 };
 		unsigned random = seed;
 		for (unsigned i = 0; i < seed % 4; i++)
-			text[next_random(&random) % strlen(text)] = " \n09-x"[next_random(&random) % 6];
-		const bool is_read = failed_requests_read(text, strlen(text), 60000, arena, &bursts);
+			text[next_random(&random) % strlen(text)] =
+				" \n09-x"[next_random(&random) % 6];
+		const bool is_read =
+			failed_requests_read(text, strlen(text), 60000, arena, &bursts);
 		assert_true(seed % 4 != 0 || (is_read && bursts.count == 2));
 		VEC_FOREACH (const struct failed_requests, burst, &bursts) {
 			assert_true(burst->from_ms >= 0 && burst->from_ms <= burst->to_ms);
