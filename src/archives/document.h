@@ -14,7 +14,7 @@
 
 enum past_form {
 	/* States at that moment. */
-	PAST_STATUS = 0, /* crm_mon's XML; text may stand in front of it */
+	PAST_STATUS = 0, /* crm_mon's XML, before which text may stand; or its text */
 	PAST_CIB, /* a CIB with its status: a scheduler input, `cibadmin -Q` */
 	PAST_COROSYNC, /* input of the corosync collector */
 	PAST_HAPROXY, /* input of the HAProxy collector */
@@ -49,6 +49,7 @@ struct past_document {
 	const char *source; /* its origin, for display: "pe-input-7.bz2" */
 	size_t number; /* index in its store */
 	int64_t dc; /* CIB: id of the DC at that time; 0: unknown */
+	bool is_text; /* STATUS: it has no XML */
 	bool inquorate; /* CIB of a partition without quorum */
 	bool aside; /* … while another partition had quorum: not a state of the cluster */
 	int64_t settled_ms; /* computed by past_settle() from the CIB before it, with the operations that ended until then; 0: a document of the store */

@@ -6,8 +6,10 @@
 #include <ctype.h>
 #include <fnmatch.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "archives/exported.h"
+#include "archives/pasted.h"
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
@@ -53,35 +55,46 @@ static bool intake_unnamed_has_time(const char *line, size_t len)
 }
 
 /* Whether a text is a log: one of its first lines has a time. */
-static bool intake_unnamed_begins_as_log(const char *data, size_t len)
+static bool intake_unnamed_begins_as_log(const struct bytes *text)
 {
-	struct bytes text = { 0 };
-	decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
-	const char *line = text.data;
-	const char *end = text.data + text.len;
-	bool found = text.len > 0 && exported_detect(text.data, text.len);
-	size_t most = text.len > 0 && strchr("<{[", *line) != NULL ? DOCUMENT_LINES : LOG_LINES;
+	const char *line = text->data;
+	const char *end = text->data + text->len;
+	bool found = exported_detect(text->data, text->len);
+	size_t most = strchr("<{[", *line) != NULL ? DOCUMENT_LINES : LOG_LINES;
 	for (size_t i = 0; !found && i < most && line < end; i++) {
 		const char *newline = memchr(line, '\n', (size_t)(end - line));
 		size_t line_len = (size_t)((newline == NULL ? end : newline) - line);
 		found = intake_unnamed_has_time(line, line_len);
 		line += line_len + (newline != NULL);
 	}
-	bytes_done(&text);
 	return found;
 }
 
-bool intake_detect_form(const char *data, size_t len, enum past_form *form)
+/* A status must begin within this many bytes of a file with an unknown name. */
+#define STATUS_FRONT ((size_t)256 * 1024)
+
+/* `wants_status`: a log with a status in it counts as a status. It is listed as both. */
+static bool intake_detect(const char *data, size_t len, bool wants_status, enum past_form *form)
 {
 	struct part_head head;
+	struct bytes text = { 0 };
 	if (len == 0)
 		return false;
 	if (part_read_head(data, len, &head, NULL)) {
 		*form = head.is_cib ? PAST_CIB : PAST_STATUS;
 		return head.is_cib || head.is_status;
 	}
-	*form = PAST_JOURNAL;
-	return intake_unnamed_begins_as_log(data, len);
+	decode_whole(data, len, PAST_DOCUMENT_MAX, &text, NULL);
+	const struct pasted pasted = pasted_find(text.data, MIN(text.len, STATUS_FRONT), 0);
+	*form = pasted.has_status && (wants_status || !pasted.has_log) ? PAST_STATUS : PAST_JOURNAL;
+	bool known = pasted.has_status || (text.len > 0 && intake_unnamed_begins_as_log(&text));
+	bytes_done(&text);
+	return known;
+}
+
+bool intake_detect_form(const char *data, size_t len, enum past_form *form)
+{
+	return intake_detect(data, len, true, form);
 }
 
 static bool intake_unnamed_is_log(enum past_form form)
@@ -111,7 +124,7 @@ struct unnamed_known intake_find_known(const struct past_list *list)
 	VEC_FOREACH (const struct past_document, document, &list->documents) {
 		known.has_log = known.has_log || intake_unnamed_is_log(document->form);
 		known.has_state = known.has_state || document->form == PAST_CIB ||
-				  document->form == PAST_STATUS;
+				  (document->form == PAST_STATUS && !document->is_text);
 	}
 	return known;
 }
@@ -119,7 +132,7 @@ struct unnamed_known intake_find_known(const struct past_list *list)
 bool intake_is_useful(const struct unnamed_known *known, const char *path, const char *data,
 		      size_t len, enum past_form *form)
 {
-	return intake_detect_form(data, len, form) &&
+	return intake_detect(data, len, !known->has_state, form) &&
 	       (intake_unnamed_is_log(*form)
 			? !known->has_log || intake_unnamed_is_daemon_log(path, data, len)
 			: !known->has_state);
@@ -133,6 +146,7 @@ static const struct {
 	enum past_form form;
 } sections[] = {
 	{ "cibadmin -Q", PAST_CIB },
+	{ "crm_mon -r -1", PAST_STATUS },
 	{ "/cib.xml", PAST_CONFIGURATION },
 	{ "/corosync.conf", PAST_COROSYNC_CONF },
 	{ "/haproxy.cfg", PAST_HAPROXY_CONF },
@@ -196,7 +210,21 @@ static void intake_add_cib(struct intake *intake, const struct intake_file *file
 	added->inquorate = !head.quorate;
 }
 
-/* Adds the XML of crm_mon, which may follow other text. A report without it has nothing to add. */
+/* Adds the status in a part of a text, if there is one. `len` as in struct intake_piece. */
+static struct pasted intake_add_status_text(struct intake *intake, const struct intake_file *file,
+					    const struct bytes *text, size_t begin, size_t len)
+{
+	const struct pasted pasted =
+		pasted_find(text->data + begin, MIN(len, text->len), file->modified_ms);
+	if (!pasted.has_status)
+		return pasted;
+	intake_add(intake, file, PAST_STATUS, pasted.status_ms, begin, len);
+	struct past_document *added = vec_last(&intake->list->documents, sizeof(*added));
+	added->is_text = true;
+	return pasted;
+}
+
+/* Adds the XML of crm_mon, which may follow other text. Without it, adds the text of a status and a log that is pasted with it. */
 static void intake_add_status(struct intake *intake, const struct intake_file *file,
 			      struct bytes *text)
 {
@@ -211,11 +239,15 @@ static void intake_add_status(struct intake *intake, const struct intake_file *f
 	for (size_t i = 0; i < ARRAY_SIZE(roots); i++) {
 		size_t end = strlen(roots[i][1]);
 		if (text_has_prefix(text->data, roots[i][0]) && len > end &&
-		    memcmp(text->data + len - end, roots[i][1], end) == 0)
+		    memcmp(text->data + len - end, roots[i][1], end) == 0) {
 			intake_add(intake, file, PAST_STATUS,
 				   part_status_ms(text->data, text->len, file->modified_ms), 0,
 				   SIZE_MAX);
+			return;
+		}
 	}
+	if (intake_add_status_text(intake, file, text, 0, SIZE_MAX).has_log)
+		intake_add(intake, file, PAST_JOURNAL, file->modified_ms, 0, SIZE_MAX);
 }
 
 static void intake_add_section(struct intake *intake, const struct intake_file *file,
@@ -226,10 +258,12 @@ static void intake_add_section(struct intake *intake, const struct intake_file *
 		if (memmem(what, (size_t)(line_end - what), sections[i].what,
 			   strlen(sections[i].what)) == NULL)
 			continue;
-		if (end > line_end + 1)
-			intake_add(intake, file, sections[i].form, file->modified_ms,
-				   (size_t)(line_end + 1 - text->data),
-				   (size_t)(end - line_end - 1));
+		size_t begin = (size_t)(line_end + 1 - text->data);
+		size_t len = (size_t)(end - line_end - 1);
+		if (sections[i].form == PAST_STATUS)
+			intake_add_status_text(intake, file, text, begin, len);
+		else if (len > 0)
+			intake_add(intake, file, sections[i].form, file->modified_ms, begin, len);
 		return;
 	}
 }

@@ -63,7 +63,7 @@ bool intake_read_piece(const struct intake_piece *piece, bool packed, const char
 /* Whether a file may be text, packed or not, by its first bytes: this avoids reading a whole disk image. */
 bool intake_is_text(const char *head, size_t len);
 
-/* Determines the type of a single file: a CIB, crm_mon's status or a log. False if it is none of these. */
+/* Determines the type of a single file: a CIB, a status as XML or text, or a log. False if it is none of these. */
 bool intake_detect_form(const char *data, size_t len, enum past_form *form);
 
 /* The kinds of files with known names that exist. */

@@ -32,6 +32,10 @@ static const struct row {
 	{ "haproxy.txt", PAST_JOURNAL, true },
 	{ "crm_mon.xml", PAST_STATUS, false },
 	{ "crm_mon.txt", PAST_STATUS, false },
+	{ "crm_mon_-1*", PAST_STATUS, false },
+	{ "crm_status", PAST_STATUS, false },
+	{ "pcs_status", PAST_STATUS, false },
+	{ "pcs_status_--full", PAST_STATUS, false },
 	{ "fencing.xml", PAST_FENCING, false },
 	{ "pacemaker.log*", PAST_LOG, false },
 	{ "ha-log*", PAST_LOG, false },
@@ -288,10 +292,13 @@ static bool part_find_time(const char *text, size_t len, char out[static TIME_SI
 int64_t part_status_ms(const char *text, size_t len, int64_t modified_ms)
 {
 	char time[TIME_SIZE];
+	return part_find_time(text, len, time) ? part_time_ms(time, modified_ms) : modified_ms;
+}
+
+int64_t part_time_ms(const char *time, int64_t modified_ms)
+{
 	int64_t local_ms;
 	int64_t at_ms;
-	if (!part_find_time(text, len, time))
-		return modified_ms;
 	if (clock_parse(time, NULL, &at_ms))
 		return at_ms;
 	if (!clock_parse(time, &zone_utc, &local_ms))

@@ -41,5 +41,8 @@ bool part_read_head(const char *data, size_t len, struct part_head *head, struct
  * `modified_ms` shows the zone; for a copy, this machine's zone is used. Without a time in the text: `modified_ms`. */
 int64_t part_status_ms(const char *text, size_t len, int64_t modified_ms);
 
+/* The same for the time itself, which may be NULL. */
+int64_t part_time_ms(const char *time, int64_t modified_ms);
+
 /* Whether a CIB, packed or not, contains the state of a node. */
 bool part_has_status(const char *data, size_t len);

@@ -67,6 +67,23 @@ static bool past_read_head(const char *path, struct stat *st, char *head, size_t
 	return true;
 }
 
+/* A status as text says less than XML or a CIB, so it counts only if there is no other state. */
+static void past_drop_texts(struct vec *documents)
+{
+	struct past_document *all = documents->items;
+	bool has_better = false;
+	for (size_t i = 0; i < documents->count && !has_better; i++)
+		has_better = all[i].form == PAST_CIB || (all[i].form == PAST_STATUS && !all[i].is_text);
+	if (!has_better)
+		return;
+	size_t kept = 0;
+	for (size_t i = 0; i < documents->count; i++) {
+		if (!all[i].is_text)
+			all[kept++] = all[i];
+	}
+	documents->count = kept;
+}
+
 /* Skips the sort if the documents are in order, as those of a long recording mostly are. */
 static void past_sort_documents(struct past_document *documents, size_t count)
 {
@@ -161,6 +178,7 @@ static int past_compare_beginnings(const void *a, const void *b)
 struct past *past_make(const struct past_store *store, void *state, struct past_list *list)
 {
 	struct opened *opened = xcalloc(1, sizeof(*opened));
+	past_drop_texts(&list->documents);
 	past_sort_documents(list->documents.items, list->documents.count);
 	past_mark_aside(list);
 	if (!store->watched)

@@ -213,9 +213,15 @@ static void tell_ticket(struct diff *d, const struct pcmk_ticket *now)
 			       id);
 }
 
+static bool diff_is_omitted(const struct diff *d, unsigned part)
+{
+	return pacemaker_omits(d->before->pacemaker, part) ||
+	       pacemaker_omits(d->now->pacemaker, part);
+}
+
 static void diff_tickets(struct diff *d)
 {
-	if (!diff_pacemaker(d))
+	if (!diff_pacemaker(d) || diff_is_omitted(d, PCMK_OMITS_TICKETS))
 		return;
 	const struct pacemaker *before = d->before->pacemaker;
 	for (size_t i = 0; i < d->now->pacemaker->ticket_count; i++)
@@ -232,7 +238,7 @@ static void diff_bans(struct diff *d)
 {
 	const struct pacemaker *before = d->before->pacemaker;
 	const struct pacemaker *now = d->now->pacemaker;
-	if (!diff_pacemaker(d) || d->configured)
+	if (!diff_pacemaker(d) || d->configured || diff_is_omitted(d, PCMK_OMITS_BANS))
 		return;
 	tell_bans(d, now, before, VERB_IS, SEVERITY_WARNING);
 	tell_bans(d, before, now, VERB_IS_NO_LONGER, SEVERITY_INFO);

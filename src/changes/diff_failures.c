@@ -27,8 +27,10 @@ static const char *place_key(struct diff *d, const char *resource, const char *n
 /* One failure, as it may be told in two documents. */
 static const char *failure_key(struct diff *d, const struct pcmk_failure *f)
 {
+	/* Text may not have the number of the call. */
+	bool has_call = !d->before->pacemaker->is_text && !d->now->pacemaker->is_text;
 	return arena_printf(d->arena, "%s@%s %s %d %s", resource_of(f), diff_name(f->node),
-			    diff_name(f->task), f->call, diff_name(f->last_change.text));
+			    diff_name(f->task), has_call ? f->call : 0, diff_name(f->last_change.text));
 }
 
 /* Failures of this comparison by the resource and node; made once, when first asked for. */
@@ -117,7 +119,8 @@ static void tell_cleaned(struct diff *d)
 /* In maintenance mode crm_mon lists no failures: they are neither cleaned up, nor new when it lists them again. */
 static bool is_listed(const struct cluster *cluster)
 {
-	return cluster->pacemaker->summary.maintenance_mode != TRI_TRUE;
+	return cluster->pacemaker->summary.maintenance_mode != TRI_TRUE &&
+	       !pacemaker_omits(cluster->pacemaker, PCMK_OMITS_FAILURES);
 }
 
 void diff_failures(struct diff *d)

@@ -142,7 +142,8 @@ static void diff_nodes_compare_node(struct diff *d, const struct cluster_node *b
 /* Whether a node that the other cluster lacks is new or gone: Pacemaker has listed the nodes of both. */
 static bool diff_nodes_is_comparable(const struct cluster_node *node, const struct cluster *other)
 {
-	return node->pcmk != NULL && other->pacemaker != NULL;
+	return node->pcmk != NULL && other->pacemaker != NULL &&
+	       !pacemaker_omits(other->pacemaker, PCMK_OMITS_NODES);
 }
 
 static void diff_nodes_add_configured(struct diff *d, const struct cluster_node *node,

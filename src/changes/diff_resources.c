@@ -227,10 +227,25 @@ static void tell_flags(struct diff *d, const struct cluster_resource *before,
 }
 
 /* A leaf that has no counterpart before: an instance that was not on this node, or a new resource. */
+/* Whether a status would list a resource of another one under the same name, if it had it. */
+static bool diff_resources_would_list(const struct pacemaker *status, const struct pacemaker *other,
+				      const struct pcmk_resource *r)
+{
+	size_t at = (size_t)(r - other->resources);
+	bool may_be_abridged = status->is_text != other->is_text && pcmk_unit(other, at) != at;
+	return !may_be_abridged && !pacemaker_omits(status, PCMK_OMITS_RESOURCES) &&
+	       (change_is_running(r) || !pacemaker_omits(status, PCMK_OMITS_INACTIVE));
+}
+
 static void tell_new(struct diff *d, const struct cluster_resource *now)
 {
+	const struct pacemaker *before = d->before->pacemaker;
 	if (map_get(&d->leaf_ids[0], id_of(now->pcmk)) == MAP_NONE) {
-		if (!d->configured)
+		if (!diff_resources_would_list(before, d->now->pacemaker, now->pcmk))
+			return;
+		if (pacemaker_omits(before, PCMK_OMITS_INACTIVE))
+			tell_started(d, now);
+		else if (!d->configured)
 			tell_unit(d, now->pcmk, VERB_IS, "new", SEVERITY_INFO);
 	} else if (change_is_running(now->pcmk)) {
 		tell_started(d, now);
@@ -250,13 +265,18 @@ static void tell_gone(struct diff *d, const struct cluster_resource *before)
 	if (left != MAP_NONE) {
 		if (change_is_running(before->pcmk))
 			tell_stopped(d, before, d->now->resources[left].pcmk);
-	} else if (!d->configured && map_add(&d->told, arena_printf(d->arena, "gone %s", id), 0) &&
-		   diff_room(d)) {
-		event_add_statement(d->out, EVENT_RESOURCE, SEVERITY_INFO, id,
-				    &(struct statement){ .name = id,
-							 .verb = VERB_IS_NO_LONGER,
-							 .state = "configured" });
+		return;
 	}
+	if (d->configured ||
+	    !diff_resources_would_list(d->now->pacemaker, d->before->pacemaker, before->pcmk) ||
+	    !map_add(&d->told, arena_printf(d->arena, "gone %s", id), 0) || !diff_room(d))
+		return;
+	bool may_be_stopped = pacemaker_omits(d->now->pacemaker, PCMK_OMITS_INACTIVE);
+	event_add_statement(d->out, EVENT_RESOURCE,
+			    may_be_stopped ? SEVERITY_WARNING : SEVERITY_INFO, id,
+			    &(struct statement){ .name = id,
+						 .verb = VERB_IS_NO_LONGER,
+						 .state = may_be_stopped ? "active" : "configured" });
 }
 
 static bool is_compared(const struct diff *d)

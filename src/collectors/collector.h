@@ -62,6 +62,12 @@ struct collector {
 	/* It reads XML: of a text that somebody has saved it gets only the documents (xml/found.h). */
 	bool reads_xml;
 
+	/* For a saved text without XML: parses each answer that is in it, and gives its section to `take`, with one reference. False if
+	 * `take` returns that. NULL: the collector reads only XML. */
+	bool (*parse_text)(const struct source *source, const struct bytes *text,
+			   bool (*take)(void *user, struct section *section, struct error *err),
+			   void *user, struct error *err);
+
 	/* Called once, always, and frees the parser. `outcomes` has one outcome for each request, or is
 	 * NULL where the reading was given up; the result is then NULL. Returns a section with one
 	 * reference, or NULL with `err`; taken_wall_ms or zoneless_ms is set only where the document says it, else -1. */

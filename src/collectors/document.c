@@ -28,6 +28,7 @@ struct document {
 	void *parser; /* NULL: it has ended */
 	struct decode *decode; /* NULL: the text is not decoded */
 	struct bytes head; /* the first GUESS_HEAD bytes of the decoded text */
+	struct bytes text; /* all of it, while it may be one for parse_text of the collector */
 	struct bytes *kept; /* of document_keep(), or NULL */
 
 	struct xml_found *found; /* finds the XML documents in the text; NULL: it is not XML */
@@ -167,7 +168,8 @@ static void document_explain(const struct document *document, struct error *err)
 	size_t len = document->head.len;
 	enum readable wanted =
 		document_wanted(document->collector->section, document->source->kind);
-	if (wanted == READ_NOWHERE || len == 0)
+	/* With two samples that do not fit together, the text is of the right kind. */
+	if (wanted == READ_NOWHERE || len == 0 || (document->text.len > 0 && document->count > 0))
 		return;
 	const struct guess *guess = guess_text(head, len);
 	/* The right document can have an error in it. */
@@ -228,6 +230,7 @@ void document_drop(struct document *document)
 	section_unref(document->newest);
 	decode_free(document->decode);
 	bytes_done(&document->head);
+	bytes_done(&document->text);
 	xml_found_free(document->found);
 	bytes_done(&document->newest_text);
 	free(document);
@@ -266,6 +269,7 @@ static bool document_begin_xml(void *user, struct error *err)
 {
 	const struct outcome good = { .transport = TRANSPORT_OK };
 	struct document *document = user;
+	bytes_done(&document->text);
 	if (document->count++ == 0)
 		return true;
 	struct section *section = document->collector->parse_end(document->parser, &good, 1, err);
@@ -286,6 +290,9 @@ static bool document_feed_text(void *user, const char *data, size_t len, struct 
 	size_t room = GUESS_HEAD - document->head.len;
 	if (room > 0)
 		bytes_append(&document->head, data, MIN(len, room));
+	if (document->count == 0 && document->collector->parse_text != NULL &&
+	    document->source->kind != SOURCE_CIB)
+		bytes_append(&document->text, data, len);
 	return document->found == NULL
 		       ? document->collector->parse_feed(document->parser, data, len, err)
 		       : xml_found_feed(document->found, data, len, err);
@@ -301,12 +308,40 @@ bool document_feed(struct document *document, const char *data, size_t len, stru
 	return false;
 }
 
+/* Returns the newest section, with a note if there were several. */
+static struct section *document_take_newest(struct document *document)
+{
+	struct section *section = document->newest;
+	document->newest = NULL;
+	if (document->count > 1 && section->taken_wall_ms >= 0)
+		section_note(section, "%zu samples found; using the newest, from %s",
+			     document->count, CLOCK_RFC3339(section->taken_wall_ms));
+	else if (document->count > 1)
+		section_note(section, "%zu samples found; using the newest", document->count);
+	return section;
+}
+
+static bool document_take_sample(void *user, struct section *section, struct error *err)
+{
+	struct document *document = user;
+	document->count++;
+	return document_keep_newer(document, section, err);
+}
+
 /* Ends the parser of the last document, or of the only one. */
 static struct section *document_end_parser(struct document *document,
 					   const struct outcome *outcomes, size_t count,
 					   struct error *err)
 {
 	const struct collector *collector = document->collector;
+	if (document->text.len > 0 && outcomes != NULL && count > 0 &&
+	    collector_outcome_check(&outcomes[0], 0, err)) {
+		if (!collector->parse_text(document->source, &document->text, document_take_sample,
+					   document, err))
+			return NULL;
+		if (document->newest != NULL)
+			return document_take_newest(document);
+	}
 	/* If there is no XML, the parser reports an error about the text in its place. */
 	if (document->found != NULL && document->count == 0 && document->head.len > 0 &&
 	    !collector->parse_feed(document->parser, document->head.data, document->head.len, err))
@@ -318,18 +353,11 @@ static struct section *document_end_parser(struct document *document,
 		return section;
 	if (!document_keep_newer(document, section, err))
 		return NULL;
-	section = document->newest;
-	document->newest = NULL;
 	if (document->kept != NULL) {
 		bytes_reset(document->kept);
 		bytes_append(document->kept, document->newest_text.data, document->newest_text.len);
 	}
-	if (section->taken_wall_ms >= 0)
-		section_note(section, "%zu samples found; using the newest, from %s",
-			     document->count, CLOCK_RFC3339(section->taken_wall_ms));
-	else
-		section_note(section, "%zu samples found; using the newest", document->count);
-	return section;
+	return document_take_newest(document);
 }
 
 struct section *document_parse_beside(struct document *document)

@@ -3,7 +3,8 @@
 
 /* Passes the answer of a source to the parser of its collector. Answers of live sources are passed unchanged. A saved
  * document (files, and commands that print one) is decoded first (files/decode.h). Text before and after an XML
- * document is skipped, and of several documents the newest one counts. If a document cannot be read, the error names
+ * document is skipped, and of several documents the newest one counts. Without XML, the collector may read
+ * the text itself. If a document cannot be read, the error names
  * its likely kind. */
 
 #pragma once

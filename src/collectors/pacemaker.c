@@ -22,6 +22,7 @@
 #include "collectors/collector.h"
 #include "collectors/list.h"
 #include "collectors/pacemaker_cib.h"
+#include "collectors/pacemaker_text.h"
 #include "collectors/source.h"
 #include "model/cib_wire.h"
 #include "model/pacemaker.h"
@@ -584,6 +585,7 @@ const struct collector pacemaker_collector = {
 	.parse_begin = pacemaker_begin,
 	.parse_feed = pacemaker_feed,
 	.reads_xml = true,
+	.parse_text = pacemaker_text_parse,
 	.parse_beside = pacemaker_beside,
 	.parse_end = pacemaker_end,
 	.next_dialect = pacemaker_next_dialect,

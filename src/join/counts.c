@@ -24,17 +24,23 @@ static void count_node(struct cluster_counts *counts, const struct pcmk_node *no
 	counts->nodes.pending += node->pending == TRI_TRUE;
 }
 
+static int64_t counts_listed(const struct pacemaker *pacemaker, unsigned part, size_t count)
+{
+	return count == 0 && pacemaker_omits(pacemaker, part) ? -1 : (int64_t)count;
+}
+
 void counts_pacemaker(struct cluster_counts *counts, const struct pacemaker *pacemaker)
 {
 	memset(&counts->nodes, 0, sizeof(counts->nodes));
 	memset(&counts->resources, 0, sizeof(counts->resources));
 	for (size_t i = 0; i < pacemaker->node_count; i++)
 		count_node(counts, &pacemaker->nodes[i]);
-	counts->failed_actions = (int64_t)pacemaker->failure_count;
+	counts->failed_actions =
+		counts_listed(pacemaker, PCMK_OMITS_FAILURES, pacemaker->failure_count);
 	counts->fencing_events =
 		pacemaker->fencing_unavailable == TRI_TRUE ? -1 : (int64_t)pacemaker->fencing_count;
-	counts->bans = (int64_t)pacemaker->ban_count;
-	counts->tickets = (int64_t)pacemaker->ticket_count;
+	counts->bans = counts_listed(pacemaker, PCMK_OMITS_BANS, pacemaker->ban_count);
+	counts->tickets = counts_listed(pacemaker, PCMK_OMITS_TICKETS, pacemaker->ticket_count);
 }
 
 void counts_resource(struct cluster_counts *counts, const struct pcmk_resource *resource)

@@ -73,6 +73,25 @@ bool pcmk_is_on(const struct pcmk_resource *r, const char *node)
 	return false;
 }
 
+struct pcmk_summary pacemaker_unknown_summary(void)
+{
+	return (struct pcmk_summary){
+		.dc_present = TRI_UNKNOWN,
+		.quorate = TRI_UNKNOWN,
+		.mixed_version = TRI_UNKNOWN,
+		.stonith_enabled = TRI_UNKNOWN,
+		.symmetric = TRI_UNKNOWN,
+		.maintenance_mode = TRI_UNKNOWN,
+		.stop_all_resources = TRI_UNKNOWN,
+		.last_update.ms = CLOCK_UNKNOWN,
+		.last_change.ms = CLOCK_UNKNOWN,
+		.nodes_configured = -1,
+		.resources_configured = -1,
+		.resources_disabled = -1,
+		.resources_blocked = -1,
+	};
+}
+
 bool pcmk_is_without_pacemaker(const struct pcmk_node *node)
 {
 	return node->type == PCMK_NODE_MEMBER && node->pending == TRI_TRUE &&

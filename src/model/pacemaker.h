@@ -222,6 +222,18 @@ struct pcmk_summary {
 	int32_t resources_blocked;
 };
 
+/* What a status that was read from text does not list, or not completely. An empty list does not mean "none" then. */
+enum pcmk_omitted {
+	PCMK_OMITS_QUORUM = 1 << 0, /* and the DC */
+	PCMK_OMITS_NODES = 1 << 1,
+	PCMK_OMITS_RESOURCES = 1 << 2,
+	PCMK_OMITS_INACTIVE = 1 << 3, /* stopped resources; the others are all listed */
+	PCMK_OMITS_FAILURES = 1 << 4,
+	PCMK_OMITS_ATTRIBUTES = 1 << 5,
+	PCMK_OMITS_TICKETS = 1 << 6,
+	PCMK_OMITS_BANS = 1 << 7,
+};
+
 struct pacemaker {
 	const char *version; /* crm_mon@version of the older document, or NULL */
 	const char *api_version; /* pacemaker-result@api-version, or NULL */
@@ -246,7 +258,18 @@ struct pacemaker {
 	int8_t has_history; /* the document had a <node_history> */
 	int8_t fencing_unavailable; /* fence_history@status is not 0: it could not be fetched */
 	int8_t grouped_by_node; /* written by crm_mon -n */
+	bool is_text; /* read from text, which abridges clones and bundles (status_text/status_text.h) */
+	unsigned omitted; /* enum pcmk_omitted */
 };
+
+/* A summary of which nothing is known yet. */
+struct pcmk_summary pacemaker_unknown_summary(void);
+
+/* Whether a status may lack some of these: any of `parts`, which are of enum pcmk_omitted. */
+static inline bool pacemaker_omits(const struct pacemaker *pacemaker, unsigned parts)
+{
+	return (pacemaker->omitted & parts) != 0;
+}
 
 /* Words for the enumerations above; never NULL. */
 const char *pcmk_role_name(enum pcmk_role role);

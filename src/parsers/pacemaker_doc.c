@@ -466,21 +466,7 @@ struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *
 	doc->daemon_time.ms = CLOCK_UNKNOWN;
 	doc->verdict.code = -1;
 	doc->model = arena_alloc(arena, sizeof(*doc->model));
-	doc->model->summary = (struct pcmk_summary){
-		.dc_present = TRI_UNKNOWN,
-		.quorate = TRI_UNKNOWN,
-		.mixed_version = TRI_UNKNOWN,
-		.stonith_enabled = TRI_UNKNOWN,
-		.symmetric = TRI_UNKNOWN,
-		.maintenance_mode = TRI_UNKNOWN,
-		.stop_all_resources = TRI_UNKNOWN,
-		.last_update.ms = CLOCK_UNKNOWN,
-		.last_change.ms = CLOCK_UNKNOWN,
-		.nodes_configured = -1,
-		.resources_configured = -1,
-		.resources_disabled = -1,
-		.resources_blocked = -1,
-	};
+	doc->model->summary = pacemaker_unknown_summary();
 	return doc;
 }
 

@@ -333,7 +333,8 @@ bool rules_is_trace(const struct rule_context *j, size_t i)
 {
 	const struct pcmk_node *node = j->cluster->nodes[i].pcmk;
 	return node != NULL && node->type == PCMK_NODE_REMOTE && node->online == TRI_FALSE &&
-	       j->node_connection[i] == CLUSTER_NONE && j->pacemaker->resource_count > 0;
+	       j->node_connection[i] == CLUSTER_NONE && j->pacemaker->resource_count > 0 &&
+	       !pacemaker_omits(j->pacemaker, PCMK_OMITS_RESOURCES | PCMK_OMITS_INACTIVE);
 }
 
 /* The time at which Pacemaker last started, stopped or probed a resource on a node; -1: not known. */

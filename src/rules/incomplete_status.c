@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/num.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -99,9 +100,49 @@ static bool incomplete_status_check_nodes_only(struct rule_context *j, const str
 	return true;
 }
 
+/* Reports the parts of a status that its text lacks, if they could show a problem. */
+static void incomplete_status_check_text(struct rule_context *j, const struct pacemaker *p)
+{
+	static const struct {
+		unsigned part;
+		const char *words;
+	} parts[] = {
+		{ PCMK_OMITS_QUORUM, "quorum" },
+		{ PCMK_OMITS_NODES, "all nodes" },
+		{ PCMK_OMITS_RESOURCES, "all resources" },
+		{ PCMK_OMITS_INACTIVE, "stopped resources" },
+		{ PCMK_OMITS_FAILURES, "all failed actions" },
+	};
+	const char *missing = NULL;
+	unsigned left = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++)
+		left += pacemaker_omits(p, parts[i].part);
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
+		if (!pacemaker_omits(p, parts[i].part))
+			continue;
+		const char *between = --left == 0 ? " or " : ", ";
+		missing = missing == NULL ? parts[i].words
+					  : rules_words(j, missing, between, parts[i].words);
+	}
+	struct problem *problem = missing == NULL ? NULL : rules_add(j, THING_CLUSTER, "");
+	if (problem == NULL)
+		return;
+	problem->said = (struct statement){
+		.state = rules_words(j, "the status does not show ", missing),
+		.why = "there may be other problems",
+	};
+	problem->evidence = rules_text(j, "pacemaker: text with %zu nodes and %zu resources",
+				       p->node_count, (size_t)j->leaf_count);
+	problem->command = rules_command(j, "crm_mon", "--one-shot", "--inactive");
+}
+
 void rule_status_partial(struct rule_context *j)
 {
 	const struct pacemaker *p = j->pacemaker;
+	if (p != NULL && p->is_text) {
+		incomplete_status_check_text(j, p);
+		return;
+	}
 	if (p == NULL || p->node_count == 0 || incomplete_status_check_nodes_only(j, p))
 		return;
 	const int64_t nodes = (int64_t)p->node_count;

@@ -328,7 +328,8 @@ static bool sources_has_node_state(const struct pacemaker *pacemaker)
 static bool sources_is_empty(const struct section *section)
 {
 	if (section->kind == SECTION_PACEMAKER)
-		return !sources_has_node_state(section->data.pacemaker);
+		return !section->data.pacemaker->is_text && /* rule_status_partial() reports that */
+		       !sources_has_node_state(section->data.pacemaker);
 	if (section->kind == SECTION_COROSYNC)
 		return section->data.corosync->node_count == 0 &&
 		       section->data.corosync->quorate == TRI_UNKNOWN;

@@ -39,6 +39,10 @@ static const char *empty_words(const struct world_cluster *wc, const struct tabl
 		return "unknown (no data from Pacemaker)";
 	if (table == &fencing_table && pacemaker->fencing_unavailable == TRI_TRUE)
 		return "unavailable";
+	if ((table == &failures_table && pacemaker_omits(pacemaker, PCMK_OMITS_FAILURES)) ||
+	    (table == &bans_table && pacemaker_omits(pacemaker, PCMK_OMITS_BANS)) ||
+	    (table == &tickets_table && pacemaker_omits(pacemaker, PCMK_OMITS_TICKETS)))
+		return "unknown (not in the status text)";
 	return "none";
 }
 

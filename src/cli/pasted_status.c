@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "cli/pasted_status.h"
+
+#include "archives/pasted.h"
+#include "base/clock.h"
+#include "collectors/collector.h"
+#include "collectors/list.h"
+#include "join/join.h"
+#include "model/cluster.h"
+#include "model/world.h"
+#include "report/sheet.h"
+#include "report/text_sections.h"
+#include "rules/problems.h"
+
+/* The status of 20,000 resources is shorter. */
+#define TEXT_MAX ((size_t)16 * 1024 * 1024)
+
+bool pasted_status_line(struct pasted_status *status, const char *line, size_t len)
+{
+	bool was_inside = status->entries.is_inside;
+	bool belongs = status_entries_line(&status->entries, line, len) != ENTRY_NONE;
+	/* The line after a status shows where it ends. */
+	if ((belongs || was_inside) && status->text.len < TEXT_MAX) {
+		bytes_append(&status->text, line, len);
+		bytes_append(&status->text, "\n", 1);
+	}
+	return belongs;
+}
+
+/* Takes over the reference to `section`. */
+static void pasted_status_judge(struct section *section, struct sheet *sheet)
+{
+	const int64_t now_ms = clock_wall_ms();
+	struct snapshot *snapshot = snapshot_new(1);
+	snapshot->wall_ms = now_ms;
+	snapshot->cib_status.state = FETCH_OFF;
+	snapshot->sources[0] = (struct snapshot_source){
+		.name = "pacemaker",
+		.kind = "file",
+		.section_kind = SECTION_PACEMAKER,
+		.section = section,
+		.status = { .state = FETCH_OK, .confirmed_ms = now_ms },
+	};
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	struct problems *problems = problems_judge(cluster, NULL, now_ms, NULL);
+	const struct world_cluster wc = {
+		.name = "status", .snapshot = snapshot, .cluster = cluster, .problems = problems
+	};
+	text_problems(sheet, &wc, now_ms);
+	for (size_t i = 0; i < section->note_count; i++)
+		sheet_line(sheet, 2, "status: %s", section->notes[i]);
+	problems_free(problems);
+	cluster_free(cluster);
+	snapshot_unref(snapshot);
+}
+
+bool pasted_status_print(const struct pasted_status *status, struct sheet *sheet)
+{
+	static const struct source source = { .kind = SOURCE_FILE,
+					      .section = SECTION_PACEMAKER,
+					      .name = "pacemaker" };
+	const struct bytes *text = &status->text;
+	struct error err;
+	if (!pasted_find(text->data, text->len, 0).has_status)
+		return false;
+	struct section *section =
+		collector_parse(&pacemaker_collector, &source, text->data, text->len, NULL, &err);
+	if (section == NULL)
+		sheet_line(sheet, 0, "The status was not checked: %s.", err.text);
+	else
+		pasted_status_judge(section, sheet);
+	return true;
+}
+
+void pasted_status_done(struct pasted_status *status)
+{
+	status_entries_end(&status->entries);
+	bytes_done(&status->text);
+}

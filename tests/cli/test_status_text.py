@@ -1,0 +1,230 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Pacemaker's status as text. crm_mon is the oracle: its text and its XML of one CIB must give the same state.
+
+HOLTER_CORPUS names a directory with more CIBs, of which HOLTER_CORPUS_SAMPLE are compared (default: 8).
+"""
+
+import glob
+import json
+import os
+import random
+import re
+import subprocess
+import sys
+import tarfile
+import unittest
+from collections import Counter
+
+sys.dont_write_bytecode = True
+from cli_case import SOURCE, Case, have_scheduler, main, run  # noqa: E402
+
+CORPUS = os.environ.get("HOLTER_CORPUS") or os.path.join(SOURCE, "../shared/corpus")
+TEXTS = os.path.join(SOURCE, "tests/fixtures/status-text")
+ALONE = ("--corosync=off", "--haproxy=off")
+
+HEALTHY = """Cluster Summary:
+  * Stack: corosync
+  * Current DC: oak (version 2.1.5) - partition with quorum
+  * 2 nodes configured
+  * 2 resource instances configured
+
+Node List:
+  * Online: [ oak pine ]
+
+Full List of Resources:
+  * vip\t(ocf:heartbeat:IPaddr2):\t Started oak
+  * web\t(systemd:nginx):\t Started oak
+"""
+WEB_STOPPED = HEALTHY.replace("nginx):\t Started oak", "nginx):\t Stopped")
+ACTIVE_ONLY = HEALTHY.replace("Full List of", "Active").replace("  * web\t(systemd:nginx):\t Started oak\n", "")
+
+
+def snapshot(path):
+    done = run("snapshot", "--format=json", f"--pacemaker=file:{path}", *ALONE, env={"TZ": "UTC"})
+    return json.loads(done.stdout)["clusters"][0]
+
+
+def fixture(name):
+    with open(os.path.join(TEXTS, name), encoding="utf-8") as file:
+        return file.read()
+
+
+def codes(cluster):
+    return {problem["code"] for problem in cluster["problems"]} - {"source-stale"}
+
+
+def leaves(cluster):
+    return [(r["id"], r["role"], " ".join(r["nodes"])) for r in cluster["resources"] if r["kind"] == "primitive"]
+
+
+def failures(cluster):
+    return [(f["resource"], f["operation"], f["node"], f["rc"], f["status"], f["exit_reason"]) for f in cluster["failures"]]
+
+
+def outermost(cluster):
+    """The resources, each with the outermost one around it."""
+    by_key = {r["key"]: r for r in cluster["resources"]}
+    for resource in cluster["resources"]:
+        top = resource
+        while top["parent"] is not None:
+            top = by_key[top["parent"]]
+        yield resource, top
+
+
+def places(cluster, abridged):
+    """Where each primitive runs. An abridged clone shows only roles and nodes, and a bundle only that it exists."""
+    found = Counter()
+    for r, top in outermost(cluster):
+        if abridged and top["kind"] == "bundle":
+            found[top["id"]] = 1
+        elif r["kind"] == "primitive" and abridged and top["kind"] == "clone":
+            for node in r["nodes"]:
+                found[top["id"], node] = 1
+        elif r["kind"] == "primitive" and (r["nodes"] or not r["orphaned"]):
+            role = "Promoted" if r["role"] == "Promoted" else "failed" if r["failed"] else r["role"]
+            found[top["id"].split(":")[0], r["id"].split(":")[0], r["agent"], role, r["failed"], tuple(sorted(r["nodes"]))] += 1
+    return found
+
+
+class Oracle(Case):
+    maxDiff = None
+
+    def crm_mon(self, cib, name, *options):
+        path = f"{os.environ['PATH']}:/usr/sbin"
+        done = subprocess.run(["crm_mon", "--one-shot", "--inactive", *options], env={"CIB_file": cib, "TZ": "UTC", "PATH": path},
+                              capture_output=True, text=True, errors="replace", check=False)
+        return self.write(name, done.stdout) if done.returncode == 0 and "configured" in done.stdout else None
+
+    def assert_no_other_fact(self, text, xml, keys):
+        """The text may leave a fact unknown, but must not contradict the XML."""
+        known = [key for key in keys if text[key] is not None and xml[key] is not None]
+        self.assertEqual({key: text[key] for key in known}, {key: xml[key] for key in known}, xml)
+
+    def assert_same(self, text, xml, abridged):
+        nodes = {node["name"]: node for node in text["nodes"]}
+        for node in xml["nodes"]:
+            if node["name"] in nodes or node["container"] is None or node["online"]:
+                self.assert_no_other_fact(nodes.pop(node["name"]), node, ("online", "unclean", "pending", "standby", "maintenance", "dc"))
+        self.assertEqual(nodes, {})
+        self.assert_no_other_fact(text["summary"], xml["summary"], ("dc", "quorate", "maintenance_mode", "stonith_enabled"))
+        self.assertEqual(places(text, abridged), places(xml, abridged))
+        self.assertEqual(len(text["failures"]), len(xml["failures"]))
+        for ours, theirs in zip(text["failures"], xml["failures"]):
+            self.assertEqual(ours["node"], theirs["node"])
+            self.assertEqual(ours["exit_reason"], theirs["exit_reason"] and " ".join(theirs["exit_reason"].split()))
+            self.assert_no_other_fact(ours, theirs, ("resource", "operation", "rc", "status", "call", "exec_ms"))
+        self.assertEqual(codes(text) - codes(xml) - {"status-partial"}, set())
+
+    def compare(self, cib):
+        xml = self.crm_mon(cib, "status.xml", "--output-as=xml")
+        if xml is None:
+            return 0
+        truth = snapshot(xml)
+        # A name with a blank makes a list of nodes ambiguous.
+        if not truth["nodes"] or any(" " in node["name"] for node in truth["nodes"]):
+            return 0
+        for options in (), ("--show-detail", "--show-node-attributes", "--failcounts", "--operations", "--tickets", "--neg-locations"):
+            with self.subTest(cib=cib, options=options):
+                self.assert_same(snapshot(self.crm_mon(cib, "status.txt", *options)), truth, abridged=not options)
+        return 1
+
+    @unittest.skipUnless(have_scheduler(), "crm_mon is not installed")
+    def test_fixtures(self):
+        cibs = [path for name in ("cib", "status") for path in sorted(glob.glob(f"{SOURCE}/tests/fixtures/{name}/*.xml"))]
+        self.assertGreater(sum(map(self.compare, cibs)), 8)
+
+    @unittest.skipUnless(have_scheduler() and os.path.isdir(f"{CORPUS}/cib"), "there is no corpus")
+    def test_corpus(self):
+        cibs = sorted(glob.glob(f"{CORPUS}/cib/*/*.xml") + glob.glob(f"{CORPUS}/applications/*.xml"))
+        count = min(len(cibs), int(os.environ.get("HOLTER_CORPUS_SAMPLE", "8")))
+        self.assertGreater(sum(map(self.compare, random.Random(1).sample(cibs, count))), 0)
+
+
+class Versions(Case):
+    def test_oldest(self):
+        cluster = snapshot(f"{TEXTS}/1.1.7.txt")
+        self.assertEqual((cluster["summary"]["dc"], cluster["summary"]["pacemaker_version"]), ("oak", "1.1.7-ee0730e"))
+        self.assertEqual(leaves(cluster), [("disk", "Promoted", "oak"), ("disk", "Stopped", ""), ("files", "Started", "oak"), ("web", "Started", "oak")])
+        self.assertEqual([(r["failed"], r["managed"]) for r in cluster["resources"] if r["id"] == "web"], [(True, False)])
+        self.assertEqual(failures(cluster), [("web", "stop", "oak", None, "Timed Out", None)])
+
+    def test_pcs_of_1_1(self):
+        cluster = snapshot(f"{TEXTS}/pcs-1.1.13.txt")
+        self.assertEqual([(n["name"], n["online"], n["standby"]) for n in cluster["nodes"]], [("oak", True, False), ("pine", True, True)])
+        self.assertEqual([(r["id"], r["parent"]) for r in cluster["resources"]], [("shop", None), ("vip", "shop"), ("web", "shop"), ("fence", None)])
+        self.assertEqual(failures(cluster), [("web", "start", "oak", 1, "complete", "can't bind, port 80 is in use")])
+        self.assertEqual(cluster["failures"][0]["last_change_text"], "Tue Nov  3 04:02:00 2026")
+        self.assertEqual(cluster["summary"]["last_change"]["client"], "cibadmin")
+        self.assertNotIn("status-partial", codes(cluster))
+
+    def test_newest(self):
+        cluster = snapshot(f"{TEXTS}/3.0.txt")
+        self.assertEqual(failures(cluster), [("db", "monitor", "pine", 7, "complete", "pid (12) is gone at last"),
+                                             ("vip", "start", "oak", None, "Timed out", "Resource agent did not complete within 20s")])
+        self.assertEqual([(f["interval_ms"], f["exec_ms"]) for f in cluster["failures"]], [(90000, None), (0, 20003)])
+        self.assertEqual([(f["target"], f["status"], f["delegate"]) for f in cluster["fencing"]], [("yew", "failed", "oak"), ("yew", "pending", None)])
+        self.assertLessEqual({"node-unclean", "fencing-failed"}, codes(cluster))
+
+
+class Commands(Case):
+    def check(self, text):
+        return run("check", f"--pacemaker=file:{self.write('status.txt', text)}", *ALONE)
+
+    def test_only_a_whole_status_is_ok(self):
+        self.assertRegex(self.check(HEALTHY).stdout, "^CLUSTER OK: 2 of 2 nodes online")
+        lines = HEALTHY.splitlines(keepends=True)
+        for part in [lines[:end] for end in range(3, len(lines))] + [lines[6:], lines[9:], [ACTIVE_ONLY]]:
+            with self.subTest(part=part):
+                done = self.check("".join(part))
+                self.assertEqual(done.returncode, 1, done.stdout)
+                self.assertIn("the status does not show", done.stdout)
+
+    def test_what_is_not_said_is_unknown(self):
+        cluster = snapshot(self.write("part.txt", "  * vip\t(ocf:heartbeat:IPaddr2):\t Started oak\n"))
+        self.assertEqual([cluster["summary"][key] for key in ("quorate", "stonith_enabled", "dc")], [None] * 3)
+        self.assertEqual([cluster["counts"][key] for key in ("failed_actions", "fencing_events", "bans", "tickets")], [None] * 4)
+        self.assertEqual(codes(cluster), {"status-partial"})
+
+    def test_the_newest_of_two_counts(self):
+        cluster = snapshot(self.write("mail.txt", f"Before:\n\n{HEALTHY}\nAnd now:\n\n{WEB_STOPPED}\nAny idea?\n"))
+        self.assertEqual(leaves(cluster)[1], ("web", "Stopped", ""))
+        self.assertIn("2 samples found; using the newest", cluster["sources"][0]["notes"])
+
+    def test_a_simulated_state_does_not_count(self):
+        resources = WEB_STOPPED[WEB_STOPPED.index("Node List"):]
+        text = f"{HEALTHY}\nTransition Summary:\n  * Stop web ( oak )\n\nRevised Cluster Status:\n{resources}"
+        self.assertEqual(leaves(snapshot(self.write("simulate.txt", text)))[1], ("web", "Started", "oak"))
+
+    def diff(self, before, after):
+        done = run("diff", "--format=json", self.write("a.txt", before), self.write("b.txt", after))
+        self.assertEqual(done.stderr, "")
+        return [difference["text"] for difference in json.loads(done.stdout)["differences"]]
+
+    def test_diff(self):
+        self.assertEqual(self.diff(HEALTHY, HEALTHY), [])
+        self.assertRegex(" ".join(self.diff(HEALTHY, WEB_STOPPED)), "^web .*stopped")
+        self.assertEqual(self.diff(HEALTHY, ACTIVE_ONLY), ["web is no longer active"])
+        self.assertEqual(self.diff(HEALTHY, HEALTHY[:HEALTHY.index("Node List")]), [])
+
+    def test_a_support_archive(self):
+        path = os.path.join(self.folder.name, "sosreport.tar")
+        with tarfile.open(path, "w") as out:
+            out.add(self.write("status", WEB_STOPPED), "sosreport-oak/sos_commands/pacemaker/pcs_status_--full")
+        self.assertRegex(run("diff", self.write("now.txt", HEALTHY), path).stdout, "web .*stopped")
+
+    def test_a_log_beside_a_status_stays_a_log(self):
+        log = "2026-11-03T04:03:00+00:00 oak pacemaker-controld[7]:  notice: Node pine state is now lost\n"
+        self.assertIn("pine was lost", run("events", self.write("mail.txt", f"{HEALTHY}\n{log}")).stdout)
+
+    def test_a_mail(self):
+        text = fixture("pcs-1.1.13.txt")
+        wrapped = "".join(re.sub(r"(?m)^(.{40,70}) (?=\S)", r"\1\n", line) if len(line) > 72 else line for line in text.splitlines(keepends=True))
+        mail = "Subject: web does not start\n\nHello,\n\n" + re.sub("(?m)^", "> ", wrapped) + "\nThanks\n"
+        ours, theirs = snapshot(self.write("mail.txt", mail)), snapshot(f"{TEXTS}/pcs-1.1.13.txt")
+        self.assertEqual([ours[key] for key in ("nodes", "resources", "failures")], [theirs[key] for key in ("nodes", "resources", "failures")])
+
+
+if __name__ == "__main__":
+    main()
