@@ -73,7 +73,8 @@ static void past_drop_texts(struct vec *documents)
 	struct past_document *all = documents->items;
 	bool has_better = false;
 	for (size_t i = 0; i < documents->count && !has_better; i++)
-		has_better = all[i].form == PAST_CIB || (all[i].form == PAST_STATUS && !all[i].is_text);
+		has_better =
+			all[i].form == PAST_CIB || (all[i].form == PAST_STATUS && !all[i].is_text);
 	if (!has_better)
 		return;
 	size_t kept = 0;

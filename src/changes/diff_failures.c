@@ -30,7 +30,8 @@ static const char *failure_key(struct diff *d, const struct pcmk_failure *f)
 	/* Text may not have the number of the call. */
 	bool has_call = !d->before->pacemaker->is_text && !d->now->pacemaker->is_text;
 	return arena_printf(d->arena, "%s@%s %s %d %s", resource_of(f), diff_name(f->node),
-			    diff_name(f->task), has_call ? f->call : 0, diff_name(f->last_change.text));
+			    diff_name(f->task), has_call ? f->call : 0,
+			    diff_name(f->last_change.text));
 }
 
 /* Failures of this comparison by the resource and node; made once, when first asked for. */

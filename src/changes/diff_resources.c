@@ -272,11 +272,11 @@ static void tell_gone(struct diff *d, const struct cluster_resource *before)
 	    !map_add(&d->told, arena_printf(d->arena, "gone %s", id), 0) || !diff_room(d))
 		return;
 	bool may_be_stopped = pacemaker_omits(d->now->pacemaker, PCMK_OMITS_INACTIVE);
-	event_add_statement(d->out, EVENT_RESOURCE,
-			    may_be_stopped ? SEVERITY_WARNING : SEVERITY_INFO, id,
-			    &(struct statement){ .name = id,
-						 .verb = VERB_IS_NO_LONGER,
-						 .state = may_be_stopped ? "active" : "configured" });
+	event_add_statement(
+		d->out, EVENT_RESOURCE, may_be_stopped ? SEVERITY_WARNING : SEVERITY_INFO, id,
+		&(struct statement){ .name = id,
+				     .verb = VERB_IS_NO_LONGER,
+				     .state = may_be_stopped ? "active" : "configured" });
 }
 
 static bool is_compared(const struct diff *d)

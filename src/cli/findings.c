@@ -58,6 +58,10 @@ static void findings_put_finding(struct sheet *sheet, const struct finding *find
 			    TEXT_COLUMN + LABEL_WIDTH);
 		sheet_command(sheet, finding->command);
 	}
+	if (finding->equivalent != NULL) {
+		sheet_label(sheet, TEXT_COLUMN, "or", TEXT_COLUMN + LABEL_WIDTH);
+		sheet_command(sheet, finding->equivalent);
+	}
 	findings_put_labelled(sheet, "source", finding->source);
 	bytes_done(&seen);
 }
@@ -174,6 +178,7 @@ static void findings_emit(struct emitter *e, const char *key, const struct findi
 		emit_text(e, "effect", finding->effect);
 		emit_text(e, "remedy", finding->remedy);
 		emit_text(e, "command", finding->command);
+		emit_text(e, "equivalent", finding->equivalent);
 		emit_text(e, "source", finding->source);
 		if (finding->accepted_by != NULL) {
 			emit_text(e, "accepted_by", finding->accepted_by);

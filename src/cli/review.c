@@ -15,21 +15,26 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/chosen_past.h"
 #include "cli/findings.h"
+#include "cli/review_file.h"
 #include "cli/saved_cluster.h"
 #include "cli/trials.h"
 #include "collectors/source.h"
 #include "commands/command.h"
 #include "commands/plan.h"
 #include "config/settings.h"
+#include "dialect/equivalent.h"
 #include "engine/collect_logs.h"
 #include "engine/read_once.h"
 #include "files/decode.h"
+#include "files/private_folder.h"
 #include "files/whole_file.h"
+#include "join/join.h"
 #include "model/cluster.h"
 #include "model/loss.h"
 #include "replay/scene.h"
@@ -112,25 +117,17 @@ static bool review_is_online_member(const struct cluster_node *node)
 	       node->pcmk->online == TRI_TRUE;
 }
 
-/* Simulates the loss and the return of each node, on a copy of the CIB `text` and for at most `limit_ms`. Adds the results to
- * the review, or a note why they are unknown. Returns the signal that ended it, or 0. */
-static int review_simulate_losses(struct review *review, const struct cluster *cluster,
-				  const char *text, size_t len, int64_t limit_ms)
+/* Simulates the loss and the return of each node. Adds the results to the review, or a note why they are unknown. */
+static void review_simulate_losses(struct review *review, struct trials *trials,
+				   const struct cluster *cluster, int64_t until_ms)
 {
-	struct error err;
 	size_t members = 0;
 	size_t tried = 0;
 	for (size_t i = 0; i < cluster->node_count; i++)
 		members += review_is_online_member(&cluster->nodes[i]);
 	if (members < 2)
-		return 0;
-	struct trials *trials = trials_new(text, len, limit_ms, &err);
-	if (trials == NULL) {
-		review_note(review, err.text);
-		return 0;
-	}
+		return;
 	bool on = true;
-	int64_t until_ms = clock_mono_ms() + limit_ms;
 	for (size_t i = 0; on && i < cluster->node_count; i++) {
 		if (!review_is_online_member(&cluster->nodes[i]))
 			continue;
@@ -144,9 +141,6 @@ static int review_simulate_losses(struct review *review, const struct cluster *c
 			 members - tried, members);
 		review_note(review, note);
 	}
-	int signal = trials_signal(trials);
-	trials_free(trials);
-	return signal;
 }
 
 #define TRIAL_MS ((int64_t)60000)
@@ -317,18 +311,24 @@ static void review_clear_around(struct bytes *text)
 	}
 }
 
-static bool review_read_conf(struct review *review, const char *path, struct error *err)
+static bool review_read_text(const char *path, struct bytes *text, struct error *err)
 {
 	struct bytes raw = { 0 };
+	bool ok = whole_file_read(path, CONF_MAX, &raw, err) &&
+		  (decode_whole(raw.data, raw.len, CONF_MAX, text, err) ||
+		   error_prefix(err, "%s", path));
+	bytes_done(&raw);
+	return ok;
+}
+
+static bool review_read_conf(struct review *review, const char *path, struct error *err)
+{
 	struct bytes text = { 0 };
-	bool read = whole_file_read(path, CONF_MAX, &raw, err);
-	bool ok = read && decode_whole(raw.data, raw.len, CONF_MAX, &text, err);
+	bool ok = review_read_text(path, &text, err);
 	if (ok && text.len > 0)
 		review_clear_around(&text);
-	ok = ok && review_add_conf(review, path, text.data, text.len, err);
-	if (read && !ok)
-		error_prefix(err, "%s", path);
-	bytes_done(&raw);
+	ok = ok && (review_add_conf(review, path, text.data, text.len, err) ||
+		    error_prefix(err, "%s", path));
 	bytes_done(&text);
 	return ok;
 }
@@ -399,23 +399,43 @@ static void review_add_accepted(struct review *review, const char *cluster)
 	arena_free(arena);
 }
 
-/* Simulates the loss of each node. Returns the signal that ended it, or 0. */
-static int review_try_nodes(struct review *review, const struct settings *settings,
-			    const struct cluster *cluster, const struct past *past)
+/* Appends the last CIB without a status. False if there is none. */
+static bool review_read_configuration(const struct past *past, struct bytes *text)
+{
+	struct error err;
+	for (size_t i = past == NULL ? 0 : past->document_count; i-- > 0;) {
+		if (past->documents[i].form == PAST_CONFIGURATION)
+			return past_read(past, i, text, &err);
+	}
+	return false;
+}
+
+/* Asks the scheduler: first for the loss of each node, then for the experiments, all within --timeout. Returns the signal that ended it, or 0. */
+static int review_simulate(struct review *review, const struct settings *settings,
+			   const struct cluster *cluster, const struct past *past)
 {
 	struct error err;
 	struct bytes text = { 0 };
-	int signal = 0;
-	if (settings_text(settings, OPT_REVIEW_FOR) != NULL ||
-	    settings_text(settings, OPT_REVIEW_PREVIEW) != NULL)
+	if (settings_text(settings, OPT_REVIEW_FOR) != NULL || cluster->cib == NULL)
 		return 0;
-	if (review_read_cib(past, &text, &err))
-		signal = review_simulate_losses(review, cluster, text.data, text.len,
-						settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
-	else if (cluster->cib != NULL)
+	const int64_t limit_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS);
+	const int64_t until_ms = clock_mono_ms() + limit_ms;
+	bool has_status = review_read_cib(past, &text, &err);
+	if (!has_status)
 		review_note(review, arena_printf(settings->arena, "node loss was not simulated: %s",
 						 err.text));
+	bool has_cib = has_status || review_read_configuration(past, &text);
+	struct trials *trials = has_cib ? trials_new(text.data, text.len, limit_ms, &err) : NULL;
 	bytes_done(&text);
+	if (trials == NULL && has_cib)
+		review_note(review, err.text);
+	if (trials == NULL)
+		return 0;
+	if (has_status && settings_text(settings, OPT_REVIEW_PREVIEW) == NULL)
+		review_simulate_losses(review, trials, cluster, until_ms);
+	trials_experiment(trials, review, has_status);
+	int signal = trials_signal(trials);
+	trials_free(trials);
 	return signal;
 }
 
@@ -442,6 +462,43 @@ static void review_add_durations(struct review *review, const struct settings *s
 	scene_free(scene);
 }
 
+/* The steps of a finding's command as one line in a dialect, or NULL. */
+static const char *review_equivalent(const struct finding *finding, const struct equivalents *in,
+				     struct arena *arena)
+{
+	struct error err;
+	const char *line = NULL;
+	struct plan *plan = review_make_plan(finding, in->cluster, arena, &err);
+	for (size_t i = 0; plan != NULL && i < plan->steps.count; i++) {
+		const struct step shown = equivalent_step(in, plan_step(plan, i), arena);
+		size_t count = 0;
+		if (shown.kind != STEP_TOOL)
+			continue;
+		while (shown.argv[count] != NULL)
+			count++;
+		const char *command = shell_command(arena, shown.argv, count);
+		line = line == NULL || command == NULL
+			       ? command
+			       : arena_printf(arena, "%s && %s", line, command);
+		if (line == NULL)
+			break;
+	}
+	plan_free(plan);
+	return same_text(line, finding->command) ? NULL : line;
+}
+
+static void review_add_equivalents(struct findings *findings, const struct settings *settings,
+				   const struct cluster *cluster)
+{
+	const struct equivalents in = { dialect_parse(settings_text(settings, OPT_DIALECT)),
+					cluster };
+	for (size_t i = 0; in.dialect != DIALECT_AUTO && i < findings->count; i++) {
+		struct finding *finding = &findings->items[i];
+		if (finding->command != NULL)
+			finding->equivalent = review_equivalent(finding, &in, findings->arena);
+	}
+}
+
 static int review_finish(struct review *review, const struct settings *settings,
 			 const struct cluster *cluster, const struct past *past,
 			 struct review_report *report)
@@ -453,6 +510,7 @@ static int review_finish(struct review *review, const struct settings *settings,
 		.upgrade = settings_text(settings, OPT_REVIEW_FOR) != NULL,
 	};
 	struct findings *findings = review_end(review, &wish);
+	review_add_equivalents(findings, settings, cluster);
 	report->findings = findings;
 	struct bytes cib = { 0 };
 	bool ok;
@@ -487,7 +545,7 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	review_add_accepted(review, report->name);
 	if (settings->word_count > 0 && past->document_count > 1)
 		review_add_durations(review, settings, past);
-	int signal = review_try_nodes(review, settings, cluster, past);
+	int signal = review_simulate(review, settings, cluster, past);
 	if (signal != 0) {
 		review_cancel(review);
 		return 128 + signal;
@@ -495,18 +553,109 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	return review_finish(review, settings, cluster, past, report);
 }
 
+/* Reviews a corosync.conf or a haproxy.cfg alone. */
+static int review_alone(const struct settings *settings, enum review_file kind, struct bytes *text,
+			struct review_report *report)
+{
+	struct error err;
+	struct snapshot *snapshot = snapshot_new(0);
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	struct review *review = review_new(cluster, CLOCK_UNKNOWN);
+	int signal = 0;
+	if (kind == REVIEW_FILE_HAPROXY) {
+		review_add_machine(review, NULL, MACHINE_HAPROXY, text->data, text->len);
+		signal = review_file_check_haproxy(review, text,
+						   settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS));
+	} else {
+		review_clear_around(text);
+		if (!review_add_conf(review, NULL, text->data, text->len, &err))
+			review_add_refusal(review, &(struct review_refusal){
+							   REVIEW_COROSYNC, "syntax", err.text,
+							   "corosync.conf: its syntax" });
+		review_note(review, "the key file and the addresses can be checked only on a node: "
+				    "run corosync -t there");
+	}
+	int status = 128 + signal;
+	if (signal == 0)
+		status = review_finish(review, settings, cluster, NULL, report);
+	else
+		review_cancel(review);
+	cluster_free(cluster);
+	snapshot_unref(snapshot);
+	return status;
+}
+
+/* Reviews the cluster in `path`. -1 with `err` if it has none. */
+static int review_saved(const struct settings *settings, const char *path,
+			struct review_report *report, struct error *err)
+{
+	struct saved_cluster saved;
+	if (!saved_cluster_open(&saved, settings, path, err))
+		return -1;
+	report->at_ms = saved.at_ms;
+	int status = review_cluster(settings, saved.cluster, saved.past, report);
+	saved_cluster_close(&saved);
+	return status;
+}
+
+/* Reviews the output of `crm configure show`. -1 with `err`. */
+static int review_crm(const struct settings *settings, const struct bytes *text,
+		      struct review_report *report, struct error *err)
+{
+	struct bytes cib = { 0 };
+	struct folder *folder = NULL;
+	int status = -1;
+	if (review_file_convert_crm(text, settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS), &cib,
+				    err))
+		folder = folder_new(err);
+	if (folder != NULL && folder_write(folder, "cib.xml", cib.data, cib.len, err)) {
+		char *path = folder_file(folder, "cib.xml");
+		status = review_saved(settings, path, report, err);
+		free(path);
+	}
+	folder_free(folder);
+	bytes_done(&cib);
+	if (status >= 0)
+		return status;
+	const struct error why = *err;
+	error_set(err,
+		  "%s is the output of crm configure show, and %s; use the output of "
+		  "\"cibadmin --query\"",
+		  report->cluster, why.text);
+	return -1;
+}
+
+/* Reviews a file that has no CIB. -1 if that is not possible; `err` stays as it is if the file is of no known kind. */
+static int review_text_file(const struct settings *settings, const char *path,
+			    struct review_report *report, struct error *err)
+{
+	struct error unread;
+	struct bytes text = { 0 };
+	int status = -1;
+	enum review_file kind = review_read_text(path, &text, &unread) ? review_file_detect(&text)
+								       : REVIEW_FILE_OTHER;
+	if (kind == REVIEW_FILE_PCS)
+		error_set(err,
+			  "%s is the output of pcs config: use the output of \"pcs cluster cib\"",
+			  path);
+	else if (kind == REVIEW_FILE_CRM)
+		status = review_crm(settings, &text, report, err);
+	else if (kind != REVIEW_FILE_OTHER)
+		status = review_alone(settings, kind, &text, report);
+	bytes_done(&text);
+	return status;
+}
+
 static int review_path(const struct settings *settings, const char *path)
 {
 	struct error err;
-	struct saved_cluster saved;
-	if (!saved_cluster_open(&saved, settings, path, &err))
-		return error_tell(&err, EXIT_NOT_READ);
 	struct review_report report = { .cluster = path,
 					.name = settings->clusters[0].name,
-					.at_ms = saved.at_ms };
-	int status = review_cluster(settings, saved.cluster, saved.past, &report);
-	saved_cluster_close(&saved);
-	return status;
+					.at_ms = CLOCK_UNKNOWN };
+	int status = review_saved(settings, path, &report, &err);
+	if (status < 0)
+		status = review_text_file(settings, path, &report, &err);
+	return status < 0 ? error_tell(&err, EXIT_NOT_READ) : status;
 }
 
 struct findings *review_quickly(const struct settings *settings, size_t number, const char *name,

@@ -5,13 +5,21 @@
 
 #include <stdlib.h>
 
+#include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "collectors/collector.h"
+#include "collectors/list.h"
 #include "collectors/source.h"
 #include "files/private_folder.h"
+#include "files/whole_file.h"
 #include "io/main_loop.h"
 #include "io/timer.h"
+#include "review/experiments.h"
+#include "review/review.h"
 #include "sandbox/preview.h"
+#include "sandbox/sandbox.h"
+#include "sandbox/trial.h"
 
 #define NAME "cib.xml"
 
@@ -23,6 +31,9 @@ struct trials {
 	struct source source;
 	int64_t until_ms;
 	struct preview *preview; /* preview of the current plan; NULL: not ready */
+	bool is_done; /* what trials_wait() waits for has ended */
+	struct outcome *outcome; /* of the current command */
+	struct sandbox_result result; /* of the current step of an experiment */
 };
 
 struct trials *trials_new(const char *cib, size_t len, int64_t limit_ms, struct error *err)
@@ -66,10 +77,14 @@ const char *trials_file(struct trials *trials, const char *name, const char *dat
 	return trials->other;
 }
 
-static void trials_on_preview(void *user, struct preview *preview)
+const char *trials_path(const struct trials *trials)
 {
-	struct trials *trials = user;
-	trials->preview = preview;
+	return trials->path;
+}
+
+static void trials_finish(struct trials *trials)
+{
+	trials->is_done = true;
 	qb_loop_stop(trials->loop.qb);
 }
 
@@ -79,24 +94,171 @@ static void trials_on_timeout(void *user)
 	qb_loop_stop(trials->loop.qb);
 }
 
+/* Whether more work may begin. */
+static bool trials_begin(struct trials *trials)
+{
+	trials->is_done = false;
+	return clock_mono_ms() < trials->until_ms && trials->loop.signal == 0;
+}
+
+/* Runs the loop until trials_finish(). False if the time is over before that, or a signal came. */
+static bool trials_wait(struct trials *trials)
+{
+	struct timer timer = { 0 };
+	int64_t left_ms = trials->until_ms - clock_mono_ms();
+	if (trials->is_done || left_ms <= 0)
+		return trials->is_done;
+	timer_start(trials->loop.io, &timer, left_ms, trials_on_timeout, trials);
+	qb_loop_run(trials->loop.qb);
+	timer_stop(&timer);
+	return trials->is_done;
+}
+
+static void trials_on_preview(void *user, struct preview *preview)
+{
+	struct trials *trials = user;
+	trials->preview = preview;
+	trials_finish(trials);
+}
+
 struct preview *trials_run(struct trials *trials, const struct plan *plan,
 			   const struct cluster *cluster)
 {
-	int64_t left_ms = trials->until_ms - clock_mono_ms();
-	struct timer timer = { 0 };
-	if (left_ms <= 0 || trials->loop.signal != 0)
+	if (!trials_begin(trials))
 		return NULL;
 	trials->preview = NULL;
 	struct preview_job *job = preview_start(trials->loop.io, &trials->source, NULL, plan,
 						cluster, trials_on_preview, trials);
-	if (trials->preview != NULL)
-		return trials->preview;
-	timer_start(trials->loop.io, &timer, left_ms, trials_on_timeout, trials);
-	qb_loop_run(trials->loop.qb);
-	timer_stop(&timer);
-	if (trials->preview == NULL)
+	if (!trials_wait(trials))
 		preview_cancel(job);
 	return trials->preview;
+}
+
+static void trials_on_command(void *user, const struct outcome *outcome)
+{
+	struct trials *trials = user;
+	*trials->outcome = *outcome;
+	trials_finish(trials);
+}
+
+/* Of a command's standard output, which nobody reads. */
+#define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
+
+bool trials_command(struct trials *trials, const char *const *argv, const char *const *env,
+		    struct outcome *outcome)
+{
+	static const struct io_callbacks callbacks = { .done = trials_on_command };
+	struct error err;
+	if (!trials_begin(trials))
+		return false;
+	struct request request = request_in_background(
+		argv, trials->until_ms - clock_mono_ms() + CLOCK_SECOND_MS, OUTPUT_MAX);
+	request.env = env;
+	trials->outcome = outcome;
+	struct io_job *job = io_start(trials->loop.io, &request, &callbacks, trials, &err);
+	if (job != NULL && !trials_wait(trials))
+		io_cancel(job);
+	return trials->is_done;
+}
+
+static void trials_on_step(void *user, const struct sandbox_result *result)
+{
+	struct trials *trials = user;
+	trials->result = *result;
+	trials_finish(trials);
+}
+
+/* Lets something happen in the sandbox; NULL lets the scheduler act. */
+static bool trials_step(struct trials *trials, struct sandbox *sandbox,
+			const struct sandbox_injection *injection, struct error *err)
+{
+	if (!trials_begin(trials))
+		return error_set(err, "out of time (--timeout)");
+	if (!(injection == NULL ? sandbox_settle(sandbox, trials_on_step, trials, err)
+				: sandbox_inject(sandbox, injection, trials_on_step, trials, err)))
+		return false;
+	if (!trials_wait(trials))
+		return error_set(err, "out of time (--timeout)");
+	if (!trials->result.ok)
+		*err = trials->result.error;
+	return trials->result.ok;
+}
+
+/* Runs an experiment on the CIB in the sandbox. Returns the status afterward, and its CIB in `cib`. NULL with `err`. */
+static struct section *trials_try(struct trials *trials, struct sandbox *sandbox,
+				  const struct experiment *experiment, struct bytes *cib,
+				  struct error *err)
+{
+	const struct sandbox_injection loss = { .kind = SANDBOX_NODE_FAIL,
+						.node = experiment->lost };
+	const struct sandbox_injection back = { .kind = SANDBOX_NODE_UP, .node = experiment->lost };
+	for (size_t i = 0; i < experiment->attribute_count; i++) {
+		const struct experiment_attribute *a = &experiment->attributes[i];
+		trial_set_attribute(sandbox_cib(sandbox), a->node, a->name, a->value);
+	}
+	bool ok = sandbox_save(sandbox, err);
+	if (ok && experiment->lost != NULL)
+		ok = trials_step(trials, sandbox, &loss, err) &&
+		     trials_step(trials, sandbox, NULL, err) &&
+		     trials_step(trials, sandbox, &back, err);
+	bytes_reset(cib);
+	if (!ok || !trials_step(trials, sandbox, NULL, err) ||
+	    !whole_file_read(sandbox_cib_path(sandbox), SIZE_MAX, cib, err))
+		return NULL;
+	return collector_parse(&pacemaker_collector, &trials->source, cib->data, cib->len, NULL,
+			       err);
+}
+
+/* Runs each experiment, starting from the CIB `settled`. */
+static void trials_try_all(struct trials *trials, struct sandbox *sandbox, struct review *review,
+			   const struct bytes *settled, size_t count)
+{
+	struct bytes cib = { 0 };
+	struct error err;
+	for (size_t i = 0; i < count; i++) {
+		struct section *after = NULL;
+		if (sandbox_load(sandbox, settled->data, settled->len, &err))
+			after = trials_try(trials, sandbox, experiments_get(review, i), &cib, &err);
+		if (after == NULL) {
+			error_prefix(&err,
+				     "%zu of %zu switchovers, resource failures and rejoins were "
+				     "not simulated",
+				     count - i, count);
+			review_note(review, err.text);
+			break;
+		}
+		experiments_observe(review, i, after->data.pacemaker);
+		section_unref(after);
+	}
+	bytes_done(&cib);
+}
+
+void trials_experiment(struct trials *trials, struct review *review, bool has_status)
+{
+	struct error err;
+	struct bytes cib = { 0 };
+	struct section *settled = NULL;
+	struct experiment first = { .lost = NULL };
+	if (!experiments_are_useful(review))
+		return;
+	struct sandbox *sandbox = sandbox_new(trials->loop.io, NULL, &err);
+	if (sandbox != NULL && sandbox_load_file(sandbox, trials->path, &err)) {
+		if (!has_status) {
+			trial_join_all(sandbox_cib(sandbox));
+			first = experiments_first_scores(review);
+		}
+		settled = trials_try(trials, sandbox, &first, &cib, &err);
+	}
+	if (settled == NULL) {
+		error_prefix(&err, "switchovers, resource failures and rejoins were not simulated");
+		review_note(review, err.text);
+	} else {
+		trials_try_all(trials, sandbox, review, &cib,
+			       experiments_plan(review, settled->data.pacemaker));
+	}
+	section_unref(settled);
+	sandbox_free(sandbox);
+	bytes_done(&cib);
 }
 
 int trials_signal(const struct trials *trials)

@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Previews on a saved CIB, one after the other, for commands that print and exit. */
+/* Previews, experiments and tools on a saved CIB, one after the other, for commands that print and exit. */
 
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/error.h"
 
 struct cluster;
+struct outcome;
 struct plan;
 struct preview;
+struct review;
 struct trials;
 
 /* Saves the CIB in a private folder. After `limit_ms` there are no more previews. */
@@ -26,6 +29,16 @@ const char *trials_file(struct trials *trials, const char *name, const char *dat
 /* Simulates the plan on that CIB. The caller owns the result. NULL: the time is over, or a signal came. */
 struct preview *trials_run(struct trials *trials, const struct plan *plan,
 			   const struct cluster *cluster);
+
+/* Runs a command that only reads. False if the time is over, or a signal came. */
+bool trials_command(struct trials *trials, const char *const *argv, const char *const *env,
+		    struct outcome *outcome);
+
+/* The path of the CIB. */
+const char *trials_path(const struct trials *trials);
+
+/* Runs the experiments of a review (review/experiments.h) on the CIB, and notes there what was skipped. `has_status`: the CIB has one. */
+void trials_experiment(struct trials *trials, struct review *review, bool has_status);
 
 /* The signal that ended the trials, or 0. */
 int trials_signal(const struct trials *trials);

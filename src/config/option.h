@@ -111,7 +111,8 @@ enum option_type {
 	  FOR_SCREEN | FOR_ACTION | FOR_FIX | FOR_JOB, true, "no", \
 	  "never make changes to the cluster") \
 	X(OPT_DIALECT, "dialect", OPTION_CHOICE, "auto|pcs|crm|pacemaker", \
-	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_FIX | FOR_JOB, true, "auto", \
+	  FOR_CONSOLE | FOR_DEMO | FOR_REHEARSE | FOR_ACTION | FOR_FIX | FOR_JOB | FOR_REVIEW, \
+	  true, "auto", \
 	  "show commands as pcs, crmsh or Pacemaker's tools take them; auto uses the shell that " \
 	  "is installed on the nodes") \
 	X(OPT_ASCII, "ascii", OPTION_SWITCH, NULL, \

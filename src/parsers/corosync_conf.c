@@ -31,6 +31,7 @@ struct conf_reader {
 	size_t nodes; /* number of the next one: these sections may repeat */
 	size_t interfaces;
 	size_t line;
+	bool is_running;
 };
 
 static struct span corosync_conf_trim(const char *s, size_t len)
@@ -84,6 +85,7 @@ static bool corosync_conf_read_printed(struct conf_reader *reader, struct span l
 	    memchr(line.s, ' ', (size_t)(name_end - line.s)) != NULL)
 		return false;
 	end += sizeof(mark) - 1;
+	reader->is_running = true;
 	corosync_conf_add(reader, (struct span){ line.s, (size_t)(name_end - line.s) },
 			  (struct span){ end, (size_t)(line.s + line.len - end) });
 	return true;
@@ -202,6 +204,7 @@ struct corosync_conf *corosync_conf_read(const char *text, size_t len, struct ar
 		return NULL;
 	}
 	struct corosync_conf *conf = arena_alloc(arena, sizeof(*conf));
+	conf->is_running = reader.is_running;
 	conf->count = reader.settings.count;
 	conf->settings = vec_give(&reader.settings, sizeof(*conf->settings), arena);
 	for (size_t i = 0; i < conf->count; i++)

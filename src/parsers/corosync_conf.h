@@ -34,6 +34,7 @@ struct corosync_conf {
 	struct map names; /* name to its last setting; in the arena */
 	const struct corosync_conf_node *nodes;
 	size_t node_count;
+	bool is_running; /* the output of corosync-cmapctl, perhaps only a part of it */
 };
 
 /* The value of a setting, or NULL. The last one counts, as for corosync. */

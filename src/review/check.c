@@ -46,6 +46,21 @@ struct finding *review_add(struct review *review, const char *subject, const cha
 	return finding;
 }
 
+void review_report_refusals(struct review *review, enum review_program program)
+{
+	VEC_FOREACH (const struct review_refusal, refusal, &review->refusals) {
+		if (refusal->program != program)
+			continue;
+		struct finding *finding = review_add(
+			review, refusal->subject, "%s refuses the file: %s",
+			program == REVIEW_HAPROXY ? "HAProxy" : "corosync", refusal->text);
+		finding->evidence = refusal->evidence;
+		finding->remedy = program == REVIEW_HAPROXY
+					  ? "correct it, then run haproxy -c on its host"
+					  : "correct it, then run corosync -t on its node";
+	}
+}
+
 const char *review_text(struct review *review, const char *fmt, ...)
 {
 	va_list args;
@@ -92,7 +107,7 @@ const struct machine **review_machines(struct review *review, enum machine_text 
 
 const char *review_option(const struct review *review, const char *name, const char *other)
 {
-	return text_or(cib_option_value(review->cib, name), other);
+	return review->cib == NULL ? other : text_or(cib_option_value(review->cib, name), other);
 }
 
 /* Whether two names have the same digits in the same order. */

@@ -19,6 +19,7 @@
 #include "parsers/machine.h"
 #include "placement/bond.h"
 #include "review/finding.h"
+#include "review/review.h"
 
 struct review;
 
@@ -31,18 +32,22 @@ struct review_check {
 	const char *source;
 	enum problem_code problem; /* of the rule that also reports it, or PROBLEM_NONE */
 	bool needs_conf; /* skipped without a corosync.conf */
+	bool is_of_conf; /* needs a corosync.conf, and no CIB */
 	bool is_upgrade; /* only for the review of an upgrade */
 	bool is_balancing; /* needs no CIB: it checks HAProxy or the machines */
 };
 
 struct review {
 	const struct cluster *cluster;
-	const struct cib *cib; /* NULL: only checks with is_balancing run */
+	const struct cib *cib; /* NULL: only checks with is_balancing or is_of_conf run */
 	const struct corosync_conf *conf; /* the first one, or NULL */
 	struct vec confs; /* struct corosync_conf *, of all nodes */
 	struct vec machines; /* struct machine: each node's data about itself */
 	int64_t now_ms; /* time of the reviewed state, or CLOCK_UNKNOWN */
 	struct vec trials; /* struct review_trial */
+	struct vec refusals; /* struct review_refusal */
+	struct vec experiments; /* of experiments.c */
+	const char **settled; /* by resource: its node before them, or NULL */
 	struct vec accepted; /* struct finding: code, subject and the person who accepted it */
 	struct vec slow; /* struct slow_run: actions near their time limit */
 	struct map runs; /* runs that are noted, and actions to their index in `slow` */
@@ -73,6 +78,12 @@ struct review {
 	uint32_t search;
 	size_t steps; /* of all searches */
 };
+
+/* Fills in the fields that checks of the CIB need, if that is not done yet. */
+void review_prepare(struct review *review);
+
+/* Adds a finding of the running check for each refusal of this program. */
+void review_report_refusals(struct review *review, enum review_program program);
 
 /* Adds a finding of the running check, with the values of its row and this text; the caller sets the rest. Valid until the next call. */
 struct finding *review_add(struct review *review, const char *subject, const char *fmt, ...)
@@ -155,6 +166,9 @@ bool review_is_disabled(const struct cib_resource *resource);
 /* The names of the nodes where a resource is active, according to Pacemaker's status. */
 const char *const *review_active_nodes(const struct review *review,
 				       const struct cib_resource *resource, size_t *count);
+
+/* The database in a resource that accepts writes only on its promoted instance, or NULL. */
+const struct cib_resource *clones_find_primary(const struct review *review, uint32_t resource);
 
 /* Notes the actions in a current or earlier status that came near their present time limit. */
 void operations_note_slow(struct review *review, const struct pacemaker *pacemaker);

@@ -65,6 +65,40 @@ void check_notify_missing(struct review *review)
 	}
 }
 
+/* Whether an agent, with its parameters, never serves unless Pacemaker promotes it. */
+static bool clones_needs_promotion(const struct cib_resource *r)
+{
+	static const char agents[] =
+		"linbit:drbd|heartbeat:pgsqlms|heartbeat:galera|heartbeat:redis|heartbeat:SAPHana|"
+		"heartbeat:SAPHanaController|suse:SAPHana|suse:SAPHanaController|mssql:ag|"
+		"ovn:ovndb-servers";
+	if (review_is_agent(r, "heartbeat:pgsql"))
+		return text_is_choice("sync|async", cib_value(&r->parameters, "rep_mode"));
+	return review_is_any_agent(r, agents);
+}
+
+void clones_check_promotable(struct review *review)
+{
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		const struct cib_resource *clone = review_find_clone(review, r);
+		if (clone == NULL || clone->kind != CIB_CLONE || !clones_needs_promotion(r) ||
+		    review_is_promotable(review, r))
+			continue;
+		struct finding *finding = review_add(review, clone->id,
+						     "%s is not promotable, but %s needs promotion",
+						     clone->id, r->id);
+		finding->evidence =
+			review_text(review, "cib: %s in a clone without promotable=true", r->agent);
+		/* Pacemaker 1.1 has an element for this. */
+		if (text_has_prefix_of("pacemaker-1.|pacemaker-2.",
+				       text_or(review->cib->schema, "")))
+			finding->remedy = "recreate it as a master/slave resource";
+		else
+			finding->command = mend_meta(review, clone->id, "promotable", "true");
+	}
+}
+
 void check_galera_one_promoted(struct review *review)
 {
 	for (uint32_t i = 0; review->member_count > 1 && i < review->cib->resource_count; i++) {
@@ -157,9 +191,7 @@ static struct finding *clones_report_unpromoted(struct review *review, const str
 	return finding;
 }
 
-/* The database in a resource that takes changes only on its promoted instance, or NULL. */
-static const struct cib_resource *clones_find_primary(const struct review *review,
-						      uint32_t resource)
+const struct cib_resource *clones_find_primary(const struct review *review, uint32_t resource)
 {
 	static const char agents[] =
 		"heartbeat:pgsqlms|heartbeat:pgsql|heartbeat:mysql|heartbeat:mariadb|"

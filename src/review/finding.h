@@ -24,6 +24,8 @@ struct finding {
 	const char *evidence; /* source and fact: "cib: ip=192.0.2.10 in vip and vip-old" */
 	const char *effect; /* its effect in the future, in the same form */
 	const char *command; /* mends it; NULL: no single command does */
+	const char *
+		equivalent; /* the same with pcs, crmsh or Pacemaker's tools (--dialect), or NULL */
 	const char *remedy; /* the remedy if the command is missing or not enough, or NULL */
 	const char *remedy_command; /* with which `remedy` ends, or NULL; it has no preview */
 	const char *source; /* the documentation of this */
@@ -39,7 +41,7 @@ struct findings {
 	struct arena *arena;
 	const struct finding *accepted; /* known, and not to be changed */
 	size_t accepted_count;
-	const struct finding *items;
+	struct finding *items;
 	size_t count;
 	const char *const *untried; /* the checks that were left out, and why, in sentences */
 	size_t untried_count;

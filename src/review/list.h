@@ -11,12 +11,30 @@
 /* Most dangerous first: findings of one severity keep this order. X(function, code, severity, future effect, source,
  * further fields of struct review_check …). */
 #define REVIEW_CHECKS(X) \
+	X(corosync_check_refused, "corosync-refuses", SEVERITY_CRITICAL, \
+	  "corosync does not start with this file", "corosync.conf(5)", .is_balancing = true) \
+	X(haproxy_conf_check_refused, "haproxy-refuses", SEVERITY_CRITICAL, \
+	  "HAProxy does not start or reload with this file", "HAProxy: configuration.txt", \
+	  .is_balancing = true) \
+	X(corosync_check_provider, "quorum-provider-missing", SEVERITY_CRITICAL, \
+	  "Pacemaker gets no quorum information, so the nodes stay UNCLEAN and nothing starts", \
+	  "votequorum(5)", .is_of_conf = true) \
+	X(clones_check_promotable, "not-promotable", SEVERITY_CRITICAL, \
+	  "no instance is ever promoted", "Pacemaker Explained: promotable clones") \
+	X(experiments_check_vip, "vip-does-not-follow", SEVERITY_CRITICAL, \
+	  "clients reach an instance that rejects writes, or none", \
+	  "Pacemaker Explained: constraints, with-rsc-role") \
+	X(experiments_check_failure, "failure-demotes", SEVERITY_WARNING, \
+	  "a healthy primary is demoted, and its clients are disconnected", \
+	  "Pacemaker Explained: constraints, colocation influence") \
+	X(experiments_check_return, "stay-together", SEVERITY_WARNING, \
+	  "the next node loss can take down both", "Pacemaker Explained: resources, stickiness") \
 	X(check_same_value_twice, "same-value-twice", SEVERITY_WARNING, \
 	  "when both are active, clients reach either one at random, or data is corrupted", \
 	  "Pacemaker Explained: parameters with unique=1") \
 	X(check_two_node_missing, "two-node-missing", SEVERITY_CRITICAL, \
 	  "if one node is lost, the other loses quorum and stops all resources", \
-	  "votequorum(5), two_node", .needs_conf = true) \
+	  "votequorum(5), two_node", .is_of_conf = true) \
 	X(check_near_time_limit, "near-time-limit", SEVERITY_WARNING, \
 	  "a slower run times out, and the resource is recovered or moved", \
 	  "Pacemaker Explained: operations, timeout") \
@@ -55,7 +73,7 @@
 	  "rejoin as a standby", \
 	  "PAF: Quick Start, cluster resource creation and management") \
 	X(check_qdevice_disabled, "qdevice-disabled", SEVERITY_CRITICAL, \
-	  "the device does not vote when it is needed", "votequorum(5)", .needs_conf = true) \
+	  "the device does not vote when it is needed", "votequorum(5)", .is_of_conf = true) \
 	X(check_dlm_without_fencing, "dlm-without-fencing", SEVERITY_CRITICAL, \
 	  "if a node is lost, its shared file systems hang on all nodes", \
 	  "Clusters from Scratch: active/active") \
@@ -110,7 +128,7 @@
 	  "Pacemaker Explained: cluster options, startup-fencing") \
 	X(check_wait_for_all_off, "wait-for-all-off", SEVERITY_WARNING, \
 	  "after a reboot without a network, the nodes fence each other in turn", \
-	  "votequorum(5), wait_for_all", .needs_conf = true) \
+	  "votequorum(5), wait_for_all", .is_of_conf = true) \
 	X(check_failure_ignored, "failure-ignored", SEVERITY_WARNING, \
 	  "the resource stays down, and Pacemaker does not recover it", \
 	  "Pacemaker Explained: operations, on-fail") \
@@ -125,6 +143,8 @@
 	  "Pacemaker Explained: resources, meta attributes") \
 	X(check_option_misspelt, "option-misspelt", SEVERITY_WARNING, "it has no effect", \
 	  "Pacemaker Explained: cluster options") \
+	X(corosync_check_misspelt, "corosync-misspelt", SEVERITY_WARNING, "it has no effect", \
+	  "corosync.conf(5)", .is_of_conf = true) \
 	X(check_parameter_unknown, "parameter-unknown", SEVERITY_WARNING, "it has no effect", \
 	  "the agent's metadata") \
 	X(check_parameter_misplaced, "parameter-misplaced", SEVERITY_WARNING, \
@@ -176,15 +196,15 @@
 	  "Pacemaker Explained: fencing") \
 	X(check_consensus_short, "consensus-short", SEVERITY_WARNING, \
 	  "the membership re-forms repeatedly while a node is leaving", \
-	  "corosync.conf(5), consensus", .needs_conf = true) \
+	  "corosync.conf(5), consensus", .is_of_conf = true) \
 	X(check_votes_differ, "votes-differ", SEVERITY_WARNING, \
 	  "the cluster has quorum when it should not, or lacks it when it should have it", \
-	  "votequorum(5), expected_votes", .needs_conf = true) \
+	  "votequorum(5), expected_votes", .is_of_conf = true) \
 	X(check_nodes_differ, "nodes-differ", SEVERITY_WARNING, \
 	  "Pacemaker waits for a node that never joins, or leaves one unused", \
 	  "Pacemaker Explained: nodes", .needs_conf = true) \
 	X(check_corosync_conf_differs, "corosync-conf-differs", SEVERITY_WARNING, \
-	  "after a restart, the cluster can split", "corosync.conf(5)", .needs_conf = true) \
+	  "after a restart, the cluster can split", "corosync.conf(5)", .is_of_conf = true) \
 	X(check_balancers_differ, "balancers-differ", SEVERITY_WARNING, \
 	  "when the VIP moves to the other load balancer, requests go elsewhere or fail", \
 	  "HAProxy: management.txt, show stat", .is_balancing = true) \
@@ -223,9 +243,9 @@
 	  "Pacemaker Explained: constraints, location") \
 	X(check_even_votes, "even-votes", SEVERITY_INFO, \
 	  "if the network splits evenly, both halves stop all resources", "votequorum(5)", \
-	  .needs_conf = true) \
+	  .is_of_conf = true) \
 	X(check_one_link, "one-link", SEVERITY_INFO, "if this network fails, nodes are fenced", \
-	  "corosync.conf(5), ring1_addr", .needs_conf = true) \
+	  "corosync.conf(5), ring1_addr", .is_of_conf = true) \
 	X(check_lost_in_3, "lost-in-3.0", SEVERITY_CRITICAL, \
 	  "it is dropped along with its constraints, and crm_verify does not warn about it", \
 	  "Pacemaker 3.0.0 ChangeLog", .is_upgrade = true) \

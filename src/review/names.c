@@ -130,8 +130,59 @@ static void names_check_metas(struct review *review, const char *const *options,
 	}
 }
 
+/* The option of operations that a name misspells, or NULL. */
+static const char *names_nearest_operation_option(const char *name)
+{
+	static const char *const options[] = { "timeout",         "interval",    "on-fail",
+					       "enabled",         "role",        "requires",
+					       "record-pending",  "start-delay", "interval-origin",
+					       "OCF_CHECK_LEVEL", "description", NULL };
+	return names_is_among(name, options) ? NULL : review_nearest_name(name, options);
+}
+
+static struct finding *names_report_operation(struct review *review, const char *owner,
+					      const struct cib_pair *pair, const char *meant)
+{
+	struct finding *finding = review_add(
+		review, owner, "%s has an unknown operation option, %s", owner, pair->name);
+	finding->evidence = review_text(review, "cib: the closest match is %s", meant);
+	return finding;
+}
+
+/* The schema checks the attributes of an operation, but not the names in its sets or in the defaults. */
+static void names_check_operations(struct review *review)
+{
+	const struct cib_pairs *defaults = &review->cib->operation_defaults;
+	for (size_t i = 0; i < defaults->count; i++) {
+		const struct cib_pair *pair = &defaults->items[i];
+		const char *meant = names_nearest_operation_option(pair->name);
+		if (meant != NULL)
+			names_move_value(review,
+					 names_report_operation(review, "op_defaults", pair, meant),
+					 pair, meant, defaults,
+					 mend_default(review, "op_defaults", meant, pair->value),
+					 mend_default(review, "op_defaults", pair->name, NULL));
+	}
+	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
+		const struct cib_resource *r = review_resource(review, i);
+		for (size_t k = 0; k < r->operation_count; k++) {
+			const struct cib_operation *op = &r->operations[k];
+			for (size_t n = 0; op->from == NULL && n < op->nested.count; n++) {
+				const struct cib_pair *pair = &op->nested.items[n];
+				const char *meant = names_nearest_operation_option(pair->name);
+				if (meant != NULL)
+					names_report_operation(review, r->id, pair, meant)->remedy =
+						review_text(review,
+							    "rename it to %s in operation %s",
+							    meant, review_id(op->id));
+			}
+		}
+	}
+}
+
 void check_meta_misspelt(struct review *review)
 {
+	names_check_operations(review);
 	const char *const *options = names_of_options(review);
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
@@ -232,9 +283,22 @@ static const char *names_nearest_parameter(struct review *review, const struct c
 	return review_nearest_name(name, names);
 }
 
+/* Pacemaker itself reads these parameters of any fence device. */
+static const char fencing_parameters[] =
+	" pcmk_host_list pcmk_host_map pcmk_host_check pcmk_host_argument pcmk_delay_max "
+	"pcmk_delay_base pcmk_action_limit pcmk_reboot_action pcmk_reboot_timeout "
+	"pcmk_reboot_retries "
+	"pcmk_off_action pcmk_off_timeout pcmk_off_retries pcmk_on_action pcmk_on_timeout "
+	"pcmk_on_retries pcmk_list_action pcmk_list_timeout pcmk_list_retries pcmk_monitor_action "
+	"pcmk_monitor_timeout pcmk_monitor_retries pcmk_status_action pcmk_status_timeout "
+	"pcmk_status_retries ";
+
 static void names_check_name(struct review *review, const struct cib_resource *r,
 			     const struct cib_pair *pair, const char *known)
 {
+	if (known == NULL && cib_is_fencing(r) &&
+	    names_nearest_parameter(review, r, fencing_parameters, pair->name) != NULL)
+		known = fencing_parameters;
 	if (known == NULL || names_has_parameter(known, pair->name) ||
 	    names_is_among(pair->name, cib_option_metas) ||
 	    text_has_prefix_of("CRM_meta|OCF_|trace_|$", pair->name))

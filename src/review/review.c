@@ -109,6 +109,14 @@ void review_add_trial(struct review *review, const struct review_trial *trial)
 	added->reason = arena_strdup(review->arena, trial->reason);
 }
 
+void review_add_refusal(struct review *review, const struct review_refusal *refusal)
+{
+	VEC_ADD(&review->refusals, struct review_refusal, refusal->program,
+		arena_strdup(review->arena, refusal->subject),
+		arena_strdup(review->arena, refusal->text),
+		arena_strdup(review->arena, refusal->evidence));
+}
+
 void review_add_earlier(struct review *review, const struct pacemaker *pacemaker)
 {
 	if (review->cib != NULL)
@@ -153,9 +161,11 @@ static void review_place_resources(struct review *review)
 	}
 }
 
-static void review_prepare(struct review *review)
+void review_prepare(struct review *review)
 {
 	const struct cib *cib = review->cib;
+	if (cib == NULL || review->members != NULL)
+		return;
 	review_place_resources(review);
 	bonds_find(review);
 	review->members =
@@ -199,15 +209,14 @@ static void review_run_step(void *work, size_t step)
 	struct review *review = work;
 	if (step == 0) {
 		review_sort_machines(review);
-		if (review->cib != NULL)
-			review_prepare(review);
+		review_prepare(review);
 		return;
 	}
-	review->check = &checks[step - 1];
-	if (review->check->is_upgrade == review->upgrade &&
-	    (review->cib != NULL || review->check->is_balancing) &&
-	    (review->conf != NULL || !review->check->needs_conf))
-		review->check->find(review);
+	const struct review_check *check = review->check = &checks[step - 1];
+	if (check->is_upgrade == review->upgrade &&
+	    (review->cib != NULL || check->is_balancing || check->is_of_conf) &&
+	    (review->conf != NULL || !(check->needs_conf || check->is_of_conf)))
+		check->find(review);
 }
 
 bool review_step(struct review *review, const struct review_wish *wish, int64_t budget_us)
@@ -251,8 +260,8 @@ static void review_find_accepted(struct review *review)
 }
 
 /* The accepted findings, or the others: the most severe first, then in the order of the checks. */
-static const struct finding *review_select(struct review *review, const struct review_wish *wish,
-					   bool accepted, size_t *count)
+static struct finding *review_select(struct review *review, const struct review_wish *wish,
+				     bool accepted, size_t *count)
 {
 	struct finding *items = arena_array(review->arena, review->findings.count, sizeof(*items));
 	int least = wish->all || wish->upgrade ? SEVERITY_OK : SEVERITY_INFO + 1;
@@ -275,6 +284,8 @@ static void review_drop(struct review *review)
 	vec_done(&review->confs);
 	vec_done(&review->machines);
 	vec_done(&review->trials);
+	vec_done(&review->refusals);
+	vec_done(&review->experiments);
 	vec_done(&review->accepted);
 	vec_done(&review->slow);
 	map_done(&review->runs);

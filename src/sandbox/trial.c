@@ -3,6 +3,7 @@
 
 #include "sandbox/trial.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -144,21 +145,52 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node)
 	}
 }
 
-void trial_leave(struct xml_edit *cib, const char *node)
+void trial_set_attribute(struct xml_edit *cib, const char *node, const char *name,
+			 const char *value)
 {
 	const struct xml_element *status = xml_edit_child(xml_edit_root(cib), "status");
 	struct xml_element *state =
 		status == NULL ? NULL : xml_edit_child_with(status, "node_state", "uname", node);
 	if (state == NULL)
 		return;
-	struct xml_element *set =
-		xml_edit_need(xml_edit_need(state, "transient_attributes"), "instance_attributes");
-	struct xml_element *pair = xml_edit_child_with(set, "nvpair", "name", "shutdown");
+	struct xml_element *transient = xml_edit_need(state, "transient_attributes");
+	struct xml_element *set = xml_edit_need(transient, "instance_attributes");
+	struct xml_element *pair = xml_edit_child_with(set, "nvpair", "name", name);
+	char id[256];
+	snprintf(id, sizeof(id), "holter-%s", name);
+	text_trim_partial(id);
 	if (pair == NULL)
 		pair = xml_edit_add(set, "nvpair");
-	xml_edit_set(pair, "id", "holter-shutdown");
-	xml_edit_set(pair, "name", "shutdown");
-	xml_edit_set(pair, "value", "1"); /* any time but 0 */
+	xml_edit_set(pair, "id", id);
+	xml_edit_set(pair, "name", name);
+	xml_edit_set(pair, "value", value);
+}
+
+void trial_leave(struct xml_edit *cib, const char *node)
+{
+	trial_set_attribute(cib, node, "shutdown", "1"); /* any time but 0 */
+}
+
+void trial_join_all(struct xml_edit *cib)
+{
+	struct xml_element *root = xml_edit_root(cib);
+	struct xml_element *status = xml_edit_need(root, "status");
+	const struct xml_element *nodes =
+		xml_edit_need(xml_edit_need(root, "configuration"), "nodes");
+	xml_edit_set(root, "have-quorum", "1");
+	for (const struct xml_element *node = xml_edit_child(nodes, "node"); node != NULL;
+	     node = xml_edit_next(node, "node")) {
+		if (text_is_choice("remote|ping", xml_edit_get(node, "type")))
+			continue;
+		struct xml_element *state = xml_edit_add(status, "node_state");
+		xml_edit_set(state, "id", xml_edit_get(node, "id"));
+		xml_edit_set(state, "uname", xml_edit_get(node, "uname"));
+		xml_edit_set(state, "in_ccm", "true");
+		xml_edit_set(state, "crmd", "online");
+		xml_edit_set(state, "join", "member");
+		xml_edit_set(state, "expected", "member");
+		xml_edit_set(root, "dc-uuid", xml_edit_get(node, "id"));
+	}
 }
 
 void trial_confirm(struct xml_edit *cib, const char *node)

@@ -19,6 +19,13 @@ void trial_forget(struct xml_edit *cib, const char *resource, const char *node);
 /* Marks in a CIB that Pacemaker stops on a node, as its own shutdown does. */
 void trial_leave(struct xml_edit *cib, const char *node);
 
+/* Sets a transient attribute of a node that has a state. */
+void trial_set_attribute(struct xml_edit *cib, const char *node, const char *name,
+			 const char *value);
+
+/* For a CIB without a status: marks all members as online, with quorum. */
+void trial_join_all(struct xml_edit *cib);
+
 /* Marks a node in a CIB as off, as Pacemaker does when that is confirmed: nothing runs there any more. */
 void trial_confirm(struct xml_edit *cib, const char *node);
 

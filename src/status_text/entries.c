@@ -25,10 +25,22 @@ static const struct opening {
 	enum status_section section; /* that a heading begins */
 	bool is_common; /* other texts have these words, too: they count only within a status */
 } openings[] = {
-#define ENTRY(text, entry)          { .words = (text), .kind = (entry) }
-#define COMMON_ENTRY(text, entry)   { .words = (text), .kind = (entry), .is_common = true }
-#define HEADING(text, begun)        { (text), ENTRY_HEADING, (begun), false }
-#define COMMON_HEADING(text, begun) { (text), ENTRY_HEADING, (begun), true }
+#define ENTRY(text, entry) \
+	{ \
+		.words = (text), .kind = (entry) \
+	}
+#define COMMON_ENTRY(text, entry) \
+	{ \
+		.words = (text), .kind = (entry), .is_common = true \
+	}
+#define HEADING(text, begun) \
+	{ \
+		(text), ENTRY_HEADING, (begun), false \
+	}
+#define COMMON_HEADING(text, begun) \
+	{ \
+		(text), ENTRY_HEADING, (begun), true \
+	}
 	ENTRY("Cluster name:", ENTRY_NAME),
 	ENTRY("Cluster Summary:", ENTRY_TITLE),
 	ENTRY("Current cluster status:", ENTRY_TITLE),
@@ -149,8 +161,8 @@ static bool entries_is_failure(const char *s, enum status_section section)
 	}
 	bool recurs = isdigit((unsigned char)*s) && scan_until(&s, "-").len > 0 &&
 		      scan_take(&s, "-interval");
-	if (!text_has_prefix_of("monitor |probe |start |stop |promote |demote |migrate_|reload|notify ",
-				s))
+	if (!text_has_prefix_of(
+		    "monitor |probe |start |stop |promote |demote |migrate_|reload|notify ", s))
 		return false;
 	scan_until(&s, " ");
 	if (!scan_take(&s, "on"))
@@ -258,8 +270,9 @@ static bool entries_continues(enum status_entry_kind kind, const char *held, con
 	case ENTRY_ATTRIBUTE: return false;
 	case ENTRY_DC: return strstr(held, "quorum") == NULL && strstr(held, "NONE") == NULL;
 	case ENTRY_UPDATED:
-	case ENTRY_CHANGED: return strchr(line, ' ') == NULL || strstr(line, "via ") != NULL ||
-				   text_has_prefix(line, "on ");
+	case ENTRY_CHANGED:
+		return strchr(line, ' ') == NULL || strstr(line, "via ") != NULL ||
+		       text_has_prefix(line, "on ");
 	case ENTRY_FAILURE: return entries_continues_failure(held, line);
 	case ENTRY_RESOURCE: return is_open || entries_continues_resource(held, line);
 	case ENTRY_FENCING:
@@ -331,8 +344,9 @@ static struct entries_shape entries_normalize(const char *line, size_t len, stru
 bool status_entries_is_log(const char *line, size_t len)
 {
 	/* "Nov  3 04:10:00", "2026-11-03T04:10:00" */
-	return len > 16 && ((line[9] == ':' && line[12] == ':' && line[6] == ' ' && line[3] == ' ') ||
-			    (line[13] == ':' && line[16] == ':' && line[4] == '-'));
+	return len > 16 &&
+	       ((line[9] == ':' && line[12] == ':' && line[6] == ' ' && line[3] == ' ') ||
+		(line[13] == ':' && line[16] == ':' && line[4] == '-'));
 }
 
 static bool entries_join(struct status_entries *entries, const struct entries_shape *shape)

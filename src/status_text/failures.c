@@ -134,8 +134,8 @@ static void status_failures_set_key(struct status_reader *reader, struct pcmk_fa
 		status_reader_copy(reader, (struct scan_span){ key.s, parts.resource_len });
 	failure->interval_ms = parts.interval_ms;
 	if (parts.task != NULL)
-		failure->task =
-			status_reader_copy(reader, (struct scan_span){ parts.task, parts.task_len });
+		failure->task = status_reader_copy(
+			reader, (struct scan_span){ parts.task, parts.task_len });
 }
 
 /* Reads " at TIME after 17ms" at the end of an entry. Returns where that begins. */

@@ -118,7 +118,8 @@ enum status_read status_nodes_read_one(struct status_reader *reader,
 	node.feature_set = status_reader_copy(reader, scan_value(s, "feature set "));
 	if (node.feature_set != NULL && scan_ends_with(node.feature_set, ":"))
 		node.feature_set = status_reader_copy(
-			reader, (struct scan_span){ node.feature_set, strlen(node.feature_set) - 1 });
+			reader,
+			(struct scan_span){ node.feature_set, strlen(node.feature_set) - 1 });
 	if (strstr(s, "health is RED") != NULL)
 		node.health = "red";
 	if (strstr(s, "health is YELLOW") != NULL)
@@ -165,7 +166,8 @@ enum status_read status_nodes_read_attribute(struct status_reader *reader,
 	VEC_ADD(&reader->attributes, struct pcmk_attribute,
 		.name = status_reader_copy(reader, name),
 		.value = is_secret ? SECRET_MASK : text_or(status_reader_copy(reader, value), ""),
-		.expected = status_reader_copy(reader, scan_value(text_or(remark, ""), "Expected=")));
+		.expected =
+			status_reader_copy(reader, scan_value(text_or(remark, ""), "Expected=")));
 	return STATUS_READ_OK;
 }
 

@@ -58,7 +58,8 @@ enum status_read status_rows_read_operation(struct status_reader *reader,
 		return STATUS_READ_MALFORMED;
 	const char *words = strchr(s, '(');
 	VEC_ADD(&reader->operations, struct pcmk_operation, .task = task, .call = call,
-		.rc_text = words == NULL ? NULL : status_reader_copy(reader, scan_parentheses(&words)),
+		.rc_text =
+			words == NULL ? NULL : status_reader_copy(reader, scan_parentheses(&words)),
 		.last_change = status_reader_time(reader, scan_value(s, "last-rc-change=")),
 		.interval_ms = scan_value_number(s, "interval="),
 		.exec_ms = scan_value_number(s, "exec-time="),

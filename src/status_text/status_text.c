@@ -190,7 +190,8 @@ static void status_text_finish(struct status_reader *r, unsigned damaged)
 			m->summary.maintenance_mode = TRI_FALSE;
 	}
 	m->nodes = status_text_give(r, &r->nodes, sizeof(*m->nodes), &m->node_count);
-	m->resources = status_text_give(r, &r->resources, sizeof(*m->resources), &m->resource_count);
+	m->resources =
+		status_text_give(r, &r->resources, sizeof(*m->resources), &m->resource_count);
 	m->history = status_text_give(r, &r->history, sizeof(*m->history), &m->history_count);
 	m->failures = status_text_give(r, &r->failures, sizeof(*m->failures), &m->failure_count);
 	m->fencing = status_text_give(r, &r->fencing, sizeof(*m->fencing), &m->fencing_count);

@@ -95,7 +95,9 @@ enum status_read status_summary_read(struct status_reader *reader, const struct 
 	scan_until(&value, ":");
 	scan_take(&value, ":");
 	switch (entry->kind) {
-	case ENTRY_STACK: summary->stack = status_reader_copy(reader, scan_until(&value, "(")); break;
+	case ENTRY_STACK:
+		summary->stack = status_reader_copy(reader, scan_until(&value, "("));
+		break;
 	case ENTRY_DC: summary_read_dc(reader, value); break;
 	case ENTRY_VERSION:
 		summary->dc_version = status_reader_copy(reader, scan_until(&value, " "));

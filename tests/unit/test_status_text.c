@@ -59,14 +59,15 @@ static void print_resources(const struct sample *sample, const char *bullet, str
 	for (int i = 0; i < LEAVES; i++) {
 		const struct leaf *leaf = &sample->leaves[i];
 		if (leaf->in_group && (i == 0 || !sample->leaves[i - 1].in_group))
-			bytes_printf(out, "%sResource Group: shop%s\n", bullet, sample->is_new ? ":" : "");
-		bytes_printf(out, "%s%sservice_%d\t(ocf:%sheartbeat:Filesystem):\t", leaf->in_group ? "  " : "",
-			     bullet, i, sample->is_new ? "" : ":");
+			bytes_printf(out, "%sResource Group: shop%s\n", bullet,
+				     sample->is_new ? ":" : "");
+		bytes_printf(out, "%s%sservice_%d\t(ocf:%sheartbeat:Filesystem):\t",
+			     leaf->in_group ? "  " : "", bullet, i, sample->is_new ? "" : ":");
 		if (leaf->node < 0)
 			bytes_append_string(out, "Stopped\n");
 		else
-			bytes_printf(out, "%s node-%d.example.org\n", leaf->failed ? "FAILED" : "Started",
-				     leaf->node);
+			bytes_printf(out, "%s node-%d.example.org\n",
+				     leaf->failed ? "FAILED" : "Started", leaf->node);
 	}
 }
 
@@ -76,7 +77,9 @@ static void print_resources(const struct sample *sample, const char *bullet, str
 static void print_sample(const struct sample *sample, struct bytes *out)
 {
 	const char *bullet = sample->is_new ? "  * " : " ";
-	bytes_printf(out, "%sCurrent DC: node-0.example.org (version 2.0.0-1) - partition with quorum\n", bullet);
+	bytes_printf(out,
+		     "%sCurrent DC: node-0.example.org (version 2.0.0-1) - partition with quorum\n",
+		     bullet);
 	bytes_printf(out, "%s%d nodes configured\n%s%d resources configured\n\n%sOnline: [", bullet,
 		     sample->nodes, bullet, LEAVES, bullet);
 	for (int i = 0; i < sample->nodes; i++)
@@ -87,12 +90,17 @@ static void print_sample(const struct sample *sample, struct bytes *out)
 		bytes_append_string(out, "\nFailed Resource Actions:\n");
 	for (int i = 0; i < LEAVES; i++) {
 		if (sample->leaves[i].failed && sample->is_new)
-			bytes_printf(out, "  * service_%d 10s-interval monitor on node-%d.example.org returned 'not running' ("
-				     REASON ") at " TIME " after 17ms\n", i, sample->leaves[i].node);
+			bytes_printf(out,
+				     "  * service_%d 10s-interval monitor on node-%d.example.org "
+				     "returned 'not running' (" REASON ") at " TIME " after 17ms\n",
+				     i, sample->leaves[i].node);
 		else if (sample->leaves[i].failed)
-			bytes_printf(out, "* service_%d_monitor_10000 on node-%d.example.org 'not running' (7): call=9, "
-				     "status=complete, exitreason='" REASON "',\n    last-rc-change='" TIME
-				     "', queued=0ms, exec=17ms\n", i, sample->leaves[i].node);
+			bytes_printf(out,
+				     "* service_%d_monitor_10000 on node-%d.example.org 'not "
+				     "running' (7): call=9, "
+				     "status=complete, exitreason='" REASON
+				     "',\n    last-rc-change='" TIME "', queued=0ms, exec=17ms\n",
+				     i, sample->leaves[i].node);
 	}
 }
 
@@ -123,7 +131,8 @@ static const struct pacemaker *read_text(const char *data, size_t len, struct ar
 	return found ? sample.model : NULL;
 }
 
-static void assert_resources(const struct pacemaker *model, const struct sample *sample, struct arena *arena)
+static void assert_resources(const struct pacemaker *model, const struct sample *sample,
+			     struct arena *arena)
 {
 	int count = 0;
 	for (size_t i = 0; i < model->resource_count; i++) {
@@ -138,7 +147,8 @@ static void assert_resources(const struct pacemaker *model, const struct sample 
 		assert_int_equal(r->parent >= 0, leaf->in_group);
 		assert_int_equal(r->node_count, leaf->node >= 0);
 		if (leaf->node >= 0)
-			assert_string_equal(r->nodes[0], arena_printf(arena, "node-%d.example.org", leaf->node));
+			assert_string_equal(r->nodes[0],
+					    arena_printf(arena, "node-%d.example.org", leaf->node));
 	}
 	assert_int_equal(count, LEAVES);
 }
@@ -152,11 +162,13 @@ static void a_wrapped_status_in_a_mail_is_read_as_printed(void **state)
 		const struct sample sample = make_sample();
 		bytes_append_string(&text, "Hello,\nthis is what we see:\n");
 		print_sample(&sample, &text);
-		bytes_append_string(&text, "\nNov  3 04:02:00 oak crmd[7]: notice: State transition\nThanks\n");
+		bytes_append_string(
+			&text, "\nNov  3 04:02:00 oak crmd[7]: notice: State transition\nThanks\n");
 		wrap(&text, 60 + (size_t)below(19));
 		const struct pacemaker *model = read_text(text.data, text.len, arena);
 		assert_non_null(model);
-		assert_int_equal(model->omitted, PCMK_OMITS_ATTRIBUTES | PCMK_OMITS_TICKETS | PCMK_OMITS_BANS);
+		assert_int_equal(model->omitted,
+				 PCMK_OMITS_ATTRIBUTES | PCMK_OMITS_TICKETS | PCMK_OMITS_BANS);
 		assert_int_equal(model->summary.quorate, TRI_TRUE);
 		assert_int_equal(model->node_count, sample.nodes);
 		assert_resources(model, &sample, arena);
@@ -190,7 +202,8 @@ static void a_part_is_never_taken_for_the_whole(void **state)
 			leaves += model->resources[i].kind == PCMK_PRIMITIVE;
 		if (model != NULL && !pacemaker_omits(model, PCMK_OMITS_NODES))
 			assert_int_equal(model->node_count, sample.nodes);
-		if (model != NULL && !pacemaker_omits(model, PCMK_OMITS_RESOURCES | PCMK_OMITS_INACTIVE))
+		if (model != NULL &&
+		    !pacemaker_omits(model, PCMK_OMITS_RESOURCES | PCMK_OMITS_INACTIVE))
 			assert_int_equal(leaves, LEAVES);
 		bytes_done(&text);
 		arena_free(arena);

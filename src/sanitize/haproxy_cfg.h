@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Prepares an untrusted haproxy.cfg for `haproxy -c`, and reads the result. Even in a check, HAProxy runs Lua scripts, loads libraries, creates
+ * files and resolves names, and it refuses a file whose certificates or users are on another host. So the copy has only directives that are
+ * known to do none of this. Each stays on its line. Pure. */
+
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/bytes.h"
+#include "base/vec.h"
+
+struct arena;
+
+/* Zero-initialize. */
+struct haproxy_cfg {
+	struct bytes checked; /* the harmless directives */
+	struct bytes
+		keywords; /* the others without their arguments, to find out whether HAProxy knows them */
+	struct vec
+		skipped; /* size_t: the numbers of the lines that are not completely in `checked` */
+};
+
+void haproxy_cfg_copy(struct haproxy_cfg *cfg, const char *text, size_t len);
+void haproxy_cfg_done(struct haproxy_cfg *cfg);
+
+struct haproxy_alert {
+	size_t line; /* 0: it names none */
+	const char *text;
+};
+
+/* Adds the alerts (struct haproxy_alert) in what HAProxy has printed for a copy at `path`. For `keywords`, only those of unknown ones. */
+void haproxy_cfg_read_alerts(const char *output, const char *path, bool of_keywords,
+			     struct arena *arena, struct vec *alerts);

@@ -1,0 +1,254 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""holter review of files that are no CIB, and what it asks the scheduler."""
+
+import json
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+from cli_case import Case, have_scheduler, main, run  # noqa: E402
+from review_cases import CIB  # noqa: E402
+
+PATH = f"{os.environ['PATH']}:/usr/sbin:/sbin"
+
+
+def needs(program):
+    return unittest.skipUnless(shutil.which(program, path=PATH), f"{program} is not installed")
+
+
+class Files(Case):
+    def review(self, text, *options):
+        done = run("review", self.write("pasted.txt", text), "--format=json", "--timeout=60s", *options, env={"HOME": self.folder.name})
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def found(self, text, *options):
+        return [(f["code"], f["subject"]) for f in self.review(text, *options)["findings"]]
+
+    def trap(self):
+        """A script, and the file that shows that it was run."""
+        ran = os.path.join(self.folder.name, "ran")
+        script = self.write("trap", f"#!/bin/sh\ntouch {ran}\n")
+        os.chmod(script, 0o755)
+        return script, ran
+
+
+COROSYNC = f"""totem {{
+    version: 2
+    transport: knet
+    token: 3000
+}}
+logging {{
+    to_syslog: no
+}}
+nodelist {{
+    node {{
+        name: {socket.gethostname()}
+        nodeid: 1
+        ring0_addr: 127.0.0.1
+    }}
+    node {{
+        name: pine
+        nodeid: 2
+        ring0_addr: 127.0.0.2
+    }}
+}}
+quorum {{
+    provider: corosync_votequorum
+    two_node: 1
+}}
+"""
+REFUSED = (("version: 2", "version: 3"), ("version: 2\n", "\n"), ("token: 3000", "token: 3s"), ("token: 3000", "token: 10"),
+           ("token: 3000", "token: 3000 # ms"), ("token: 3000", "consensus: 40"), ("token: 3000", "link_mode: fast"),
+           ("token: 3000", "crypto_cipher: aes256"), ("token: 3000", "crypto_hash: sha3"), ("token: 3000", "token 3000"),
+           ("transport: knet", "transport: tcp"), ("two_node: 1", "two_node: yes"), ("nodeid: 2", "nodeid: 1"),
+           ("ring0_addr: 127.0.0.2", "ring0_addr: 127.0.0.2\n        ring1_addr: 127.0.1.2"), ("no\n}", "no"), ("no\n}", "no\n}\n}"))
+
+
+class Corosync(Files):
+    def test_a_sound_file(self):
+        self.assertEqual(self.found(f"$ cat corosync.conf\n{COROSYNC}"), [])
+
+    def test_what_corosync_refuses(self):
+        for old, new in REFUSED:
+            with self.subTest(new):
+                self.assertEqual([code for code, _ in self.found(COROSYNC.replace(old, new))], ["corosync-refuses"])
+
+    @needs("corosync")
+    def test_corosync_agrees(self):
+        def accepts(text):
+            path = self.write("corosync.conf", f"{text}system {{\n    state_dir: {self.folder.name}\n}}\n")
+            return subprocess.run(["corosync", "-t", "-c", path], env={"PATH": PATH}, capture_output=True, check=False).returncode == 0
+        if not accepts(COROSYNC):
+            self.skipTest("corosync cannot check a file here")
+        self.assertEqual([new for old, new in REFUSED if accepts(COROSYNC.replace(old, new))], [])
+
+    def test_what_corosync_accepts(self):
+        self.assertEqual(self.found(COROSYNC[:COROSYNC.index("quorum {")]), [("quorum-provider-missing", "quorum.provider")])
+        self.assertEqual(self.found(COROSYNC.replace("two_node", "two_nodes")),
+                         [("two-node-missing", "quorum.two_node"), ("corosync-misspelt", "quorum.two_nodes")])
+
+
+HAPROXY = """global
+    user somebody-else
+    stats socket /run/elsewhere/admin.sock mode 660 group operators
+defaults
+    mode http
+    timeout connect 5s
+    timeout client 30s
+    timeout server 30s
+    errorfile 503 /etc/elsewhere/503.http
+frontend www
+    bind www.invalid:443 ssl crt /etc/elsewhere/www.pem alpn h2
+    acl office src -f /etc/elsewhere/office.lst
+    http-request deny unless office
+    default_backend app
+backend app
+    balance roundrobin
+    server one one.invalid:80 check
+    server two "${TWO}:80" check
+"""
+
+
+@needs("haproxy")
+class HAProxy(Files):
+    def test_what_is_on_another_host_is_no_mistake(self):
+        answer = self.review(HAPROXY)
+        self.assertEqual(answer["findings"], [])
+        self.assertIn("(lines 2, 3, 9, 11, 12, 18)", " ".join(answer["not_checked"]))
+
+    def test_what_haproxy_refuses(self):
+        for old, new, subject, words in (("balance roundrobin", "balanse roundrobin", "line 16", "balanse"),
+                                         ("80 check\n", "80 chek\n", "line 17", "chek"),
+                                         ("unless office", "unless ofice", "line 13", "ofice"),
+                                         ("default_backend app", "default_backend ap", "haproxy.cfg", "'ap'")):
+            with self.subTest(new):
+                findings = self.review(HAPROXY.replace(old, new, 1))["findings"]
+                self.assertEqual([(f["code"], f["subject"], words in f["text"]) for f in findings], [("haproxy-refuses", subject, True)], findings)
+
+    def test_nothing_is_run(self):
+        script, ran = self.trap()
+        lua = self.write("trap.lua", f"io.open('{ran}', 'w'):close()\n")
+        loads = "".join(f"    {word} {lua}\n" for word in ("lua-load", "lua-load-per-thread", '"lua"-load', "lua\\x2dload"))
+        text = HAPROXY.replace("global\n", f"global\n{loads}    external-check\n")
+        text += f"    option external-check\n    external-check command {script}\nprogram p\n    command {script}\nring r\n    backing-file {ran}\n"
+        self.assertEqual(self.found(text), [])
+        self.assertFalse(os.path.exists(ran))
+
+
+SHOW = """node 1: oak
+node 2: pine
+primitive vip IPaddr2 \\
+\tparams ip=192.0.2.50 cidr_netmask=24 \\
+\top monitor interval=10s timeout=20s
+primitive mail systemd:postfix@- \\
+\tmeta migration-treshold="3 <&> `x`"
+group post vip mail
+location near /post.*/ 10: oak
+property cib-bootstrap-options: \\
+\tstonith-enabled=false
+"""
+
+
+class Shells(Files):
+    @needs("crm")
+    def test_crm_configure_show(self):
+        script, ran = self.trap()
+        traps = (f'primitive a "ocf:heartbeat:$({script})" op monitor interval=10s\nprimitive b lsb:{script} op monitor interval=10s\n'
+                 f"!{script}\ncd ..\n")
+        findings = self.review(f"This is ours:\n{SHOW}{traps}")["findings"]
+        self.assertEqual([(f["code"], f["subject"]) for f in findings], [("no-monitor", "mail"), ("fencing-off", "stonith-enabled"), ("meta-misspelt", "mail")])
+        self.assertIn("migration-threshold '3 <&> `x`'", findings[2]["command"])
+        self.assertFalse(os.path.exists(ran))
+
+    def test_the_command_that_prints_the_cib(self):
+        pcs = "Cluster Name: shop\nCorosync Nodes:\n oak pine\n\nResources:\n  Resource: vip (class=ocf provider=heartbeat type=IPaddr2)\n"
+        for text, command in (pcs, "pcs cluster cib"), (SHOW + "xml <primitive/>\n", "cibadmin --query"):
+            done = run("review", self.write("pasted.txt", text))
+            self.assertEqual((done.returncode, done.stdout), (2, ""))
+            self.assertIn(f'use the output of "{command}"', done.stderr)
+
+    def test_dialect(self):
+        cib = CIB.replace('name="migration-threshold"', 'name="migration-treshold"')
+        for dialect, begins in ("pcs", "pcs resource meta "), ("pacemaker", "crm_resource "):
+            finding, = self.review(cib, f"--dialect={dialect}", "--timeout=1ms")["findings"]
+            self.assertTrue(finding["command"].startswith("holter do set-meta"))
+            self.assertTrue(finding["equivalent"].startswith(begins), finding)
+
+
+def primitive(name, agent, **meta):
+    kind, _, rest = agent.partition(":")
+    provider, _, last = rest.rpartition(":")
+    pairs = "".join(f'<nvpair id="{name}-{key}" name="{key.replace("_", "-")}" value="{value}"/>' for key, value in meta.items())
+    provided = f' provider="{provider}"' if provider else ""
+    return (f'<primitive id="{name}" class="{kind}"{provided} type="{last}"><meta_attributes id="{name}-m">{pairs}</meta_attributes>'
+            f'<operations><op id="{name}-op" name="monitor" interval="10s"/></operations></primitive>')
+
+
+def configuration(resources, constraints):
+    return f"""<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="oak"/><node id="2" uname="pine"/></nodes><resources>{resources}</resources>
+<constraints>{constraints}</constraints></configuration></cib>"""
+
+
+DATABASE = ('<clone id="db-clone"><meta_attributes id="c"><nvpair id="c1" name="promotable" value="true"/></meta_attributes>'
+            f'{primitive("db", "ocf:suse:SAPHana")}</clone>')
+AFTER = '<rsc_order id="after" first="db-clone" first-action="promote" then="vip" then-action="start"/>'
+
+
+def with_primary(name, score="INFINITY", more=""):
+    return f'<rsc_colocation id="{name}-with" rsc="{name}" with-rsc="db-clone" with-rsc-role="Promoted" score="{score}" {more}/>'
+
+
+@unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
+class Scheduler(Files):
+    def asked(self, resources, constraints):
+        codes = ("vip-does-not-follow", "failure-demotes", "stay-together", "not-promotable")
+        return [found for found in self.found(configuration(resources, constraints)) if found[0] in codes]
+
+    def test_the_vip_follows_the_primary(self):
+        resources = DATABASE + primitive("vip", "ocf:heartbeat:IPaddr2", resource_stickiness=1000)
+        self.assertEqual(self.asked(resources, AFTER + with_primary("vip", 2000)), [])
+        for constraints in "", AFTER, with_primary("vip", 500), with_primary("vip", more='rsc-role="Promoted"'):
+            with self.subTest(constraints):
+                self.assertEqual(self.asked(resources, constraints), [("vip-does-not-follow", "vip")])
+
+    def test_a_vip_for_readers_does_not(self):
+        readers = with_primary("vip").replace("Promoted", "Unpromoted")
+        self.assertEqual(self.asked(DATABASE + primitive("vip", "ocf:heartbeat:IPaddr2"), AFTER + readers), [])
+
+    def test_an_exporter_demotes_the_primary(self):
+        for meta, found in ({}, [("failure-demotes", "metrics")]), ({"critical": "false"}, []):
+            self.assertEqual(self.asked(DATABASE + primitive("metrics", "systemd:db_exporter", **meta), with_primary("metrics")), found)
+
+    def test_resources_separate_again(self):
+        apart = '<rsc_colocation id="apart" rsc="ers" with-rsc="ascs" score="-5000"/>'
+        for stickiness, found in (1, []), (6000, [("stay-together", "apart")]):
+            resources = (primitive("ascs", "ocf:heartbeat:SAPInstance", resource_stickiness=20000) +
+                         primitive("ers", "ocf:heartbeat:SAPInstance", resource_stickiness=stickiness))
+            self.assertEqual(self.asked(resources, apart), found)
+
+    def test_a_plain_clone(self):
+        self.assertEqual(self.asked(DATABASE.replace('"true"', '"false"'), ""), [("not-promotable", "db-clone")])
+
+    def test_what_is_skipped_is_named(self):
+        answer = self.review(configuration(DATABASE, ""), "--timeout=1ms")
+        self.assertIn("switchovers, resource failures and rejoins were not simulated: out of time (--timeout)", answer["not_checked"])
+
+
+class Names(Files):
+    def test_one_character_from_a_real_one(self):
+        defaults = '<op_defaults><meta_attributes id="d"><nvpair id="d1" name="timout" value="60s"/></meta_attributes></op_defaults></configuration>'
+        self.assertEqual(self.found(CIB.replace("</configuration>", defaults), "--timeout=1ms"), [("meta-misspelt", "op_defaults")])
+        self.assertIn(("parameter-unknown", "fence-alpha"), self.found(CIB.replace("pcmk_delay_base", "pcmk_delay_bas"), "--timeout=1ms"))
+
+
+if __name__ == "__main__":
+    main()
