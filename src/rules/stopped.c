@@ -362,6 +362,12 @@ static void stopped_describe_missing(struct rule_context *j, struct problem *p,
 	if (starting != CLUSTER_NONE) {
 		p->said.whys = NULL;
 		stopped_describe_wait(j, p, starting);
+	} else if (reason == NULL && held == NULL &&
+		   pacemaker_omits(j->pacemaker, PCMK_OMITS_BANS)) {
+		p->severity = SEVERITY_WARNING;
+		p->said.state = "stopped";
+		p->said.is_down = false;
+		p->said.why = p->said.whys = "the status does not show whether this is intended";
 	}
 }
 

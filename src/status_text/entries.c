@@ -388,7 +388,9 @@ static void entries_read(struct status_entries *entries, const struct entries_sh
 	    (shape->has_bullet || text_has_prefix_of("...|[...|\u2026|[\u2026|<snip|[snip", s)))
 		kind = ENTRY_UNKNOWN;
 	entries_hold(entries, kind, shape->indent);
-	if (opening != NULL && kind <= ENTRY_HEADING)
+	/* The simulated state has headings, too. */
+	if (opening != NULL && (kind < ENTRY_HEADING ||
+				(kind == ENTRY_HEADING && entries->held.section != STATUS_SIMULATED)))
 		entries->held.section = opening->section;
 }
 

@@ -193,5 +193,7 @@ void status_nodes_end(struct status_reader *reader)
 			node->dc = tri_of(strcmp(summary->dc, node->name) == 0);
 		if (node->type == PCMK_NODE_GUEST && status_nodes_is_of_bundle(reader, node->name))
 			node->type = PCMK_NODE_BUNDLE;
+		/* crm_mon counts a guest's connection, but does not list it. */
+		reader->instances += node->type == PCMK_NODE_GUEST && reader->resources.count > 0;
 	}
 }

@@ -65,18 +65,20 @@ def failures(cluster):
 
 def outermost(cluster):
     """The resources, each with the outermost one around it."""
-    by_key = {r["key"]: r for r in cluster["resources"]}
+    top = None
     for resource in cluster["resources"]:
-        top = resource
-        while top["parent"] is not None:
-            top = by_key[top["parent"]]
+        top = resource if resource["parent"] is None else top
         yield resource, top
 
 
-def places(cluster, abridged):
+def places(cluster, xml, abridged):
     """Where each primitive runs. An abridged clone shows only roles and nodes, and a bundle only that it exists."""
     found = Counter()
+    guests = {node["name"]: node["online"] for node in xml["nodes"] if node["container"] is not None}
     for r, top in outermost(cluster):
+        # The text has neither the connection of a guest, nor a clone's instance on a lost one.
+        if (r is top and r["id"] in guests) or (top["kind"] == "clone" and not all(guests.get(node, True) for node in r["nodes"])):
+            continue
         if abridged and top["kind"] == "bundle":
             found[top["id"]] = 1
         elif r["kind"] == "primitive" and abridged and top["kind"] == "clone":
@@ -92,8 +94,9 @@ class Oracle(Case):
     maxDiff = None
 
     def crm_mon(self, cib, name, *options):
+        """XML always has the bans. For those crm_mon reads the constraints, which can make a node UNCLEAN."""
         path = f"{os.environ['PATH']}:/usr/sbin"
-        done = subprocess.run(["crm_mon", "--one-shot", "--inactive", *options], env={"CIB_file": cib, "TZ": "UTC", "PATH": path},
+        done = subprocess.run(["crm_mon", "--one-shot", "--inactive", "--neg-locations", *options], env={"CIB_file": cib, "TZ": "UTC", "PATH": path},
                               capture_output=True, text=True, errors="replace", check=False)
         return self.write(name, done.stdout) if done.returncode == 0 and "configured" in done.stdout else None
 
@@ -109,13 +112,15 @@ class Oracle(Case):
                 self.assert_no_other_fact(nodes.pop(node["name"]), node, ("online", "unclean", "pending", "standby", "maintenance", "dc"))
         self.assertEqual(nodes, {})
         self.assert_no_other_fact(text["summary"], xml["summary"], ("dc", "quorate", "maintenance_mode", "stonith_enabled"))
-        self.assertEqual(places(text, abridged), places(xml, abridged))
+        self.assertEqual(dict(places(text, xml, abridged)), dict(places(xml, xml, abridged)))
         self.assertEqual(len(text["failures"]), len(xml["failures"]))
         for ours, theirs in zip(text["failures"], xml["failures"]):
             self.assertEqual(ours["node"], theirs["node"])
             self.assertEqual(ours["exit_reason"], theirs["exit_reason"] and " ".join(theirs["exit_reason"].split()))
             self.assert_no_other_fact(ours, theirs, ("resource", "operation", "rc", "status", "call", "exec_ms"))
-        self.assertEqual(codes(text) - codes(xml) - {"status-partial"}, set())
+        # A problem that the XML does not have must admit what the text lacks.
+        self.assertEqual([p["text"] for p in text["problems"] if p["code"] not in codes(xml) | {"source-stale"}
+                          and "the status does not show" not in p["text"]], [])
 
     def compare(self, cib):
         xml = self.crm_mon(cib, "status.xml", "--output-as=xml")
@@ -125,7 +130,7 @@ class Oracle(Case):
         # A name with a blank makes a list of nodes ambiguous.
         if not truth["nodes"] or any(" " in node["name"] for node in truth["nodes"]):
             return 0
-        for options in (), ("--show-detail", "--show-node-attributes", "--failcounts", "--operations", "--tickets", "--neg-locations"):
+        for options in (), ("--show-detail", "--show-node-attributes", "--failcounts", "--operations", "--tickets"):
             with self.subTest(cib=cib, options=options):
                 self.assert_same(snapshot(self.crm_mon(cib, "status.txt", *options)), truth, abridged=not options)
         return 1
