@@ -189,17 +189,16 @@ static struct section *trials_try(struct trials *trials, struct sandbox *sandbox
 				  const struct experiment *experiment, struct bytes *cib,
 				  struct error *err)
 {
-	const struct sandbox_injection loss = { .kind = SANDBOX_NODE_FAIL,
-						.node = experiment->lost };
 	const struct sandbox_injection back = { .kind = SANDBOX_NODE_UP, .node = experiment->lost };
 	for (size_t i = 0; i < experiment->attribute_count; i++) {
 		const struct experiment_attribute *a = &experiment->attributes[i];
 		trial_set_attribute(sandbox_cib(sandbox), a->node, a->name, a->value);
 	}
+	if (experiment->lost != NULL)
+		trial_confirm(sandbox_cib(sandbox), experiment->lost);
 	bool ok = sandbox_save(sandbox, err);
 	if (ok && experiment->lost != NULL)
-		ok = trials_step(trials, sandbox, &loss, err) &&
-		     trials_step(trials, sandbox, NULL, err) &&
+		ok = trials_step(trials, sandbox, NULL, err) &&
 		     trials_step(trials, sandbox, &back, err);
 	bytes_reset(cib);
 	if (!ok || !trials_step(trials, sandbox, NULL, err) ||

@@ -8,6 +8,7 @@
 #include "base/attr.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "parsers/pacemaker_value.h"
 #include "status_text/reader.h"
 
 #define YES   TRI_TRUE
@@ -183,10 +184,24 @@ static bool status_nodes_is_of_bundle(struct status_reader *reader, const char *
 	return at != MAP_NONE && resources[at].kind == PCMK_BUNDLE;
 }
 
+/* The containers of bundles are listed only with --show-detail. */
+static void status_nodes_find_containers(struct status_reader *reader)
+{
+	const struct pcmk_resource *resources = reader->resources.items;
+	struct pcmk_node *nodes = reader->nodes.items;
+	/* A replica's connection has the name of its node, and follows its container. */
+	for (size_t i = 1; i < reader->resources.count; i++) {
+		size_t at = map_get(&reader->node_names, resources[i].id);
+		if (at != MAP_NONE && pcmk_is_bundle_guest(resources[i].id, resources[i - 1].id))
+			nodes[at].container = resources[i - 1].id;
+	}
+}
+
 void status_nodes_end(struct status_reader *reader)
 {
 	const struct pcmk_summary *summary = &reader->model->summary;
 	status_nodes_give_attributes(reader);
+	status_nodes_find_containers(reader);
 	VEC_FOREACH (struct pcmk_node, node, &reader->nodes) {
 		node->dc = summary->dc_present;
 		if (summary->dc != NULL)
