@@ -46,6 +46,14 @@ applications_find_cached_kind(struct application_search *search, const char *age
 }
 
 /* Adds a resource if it is an application. False: it is none. */
+/* Whether a status as text shows a replica of a bundle in place of the resource in it. Each would look like an application of its own. */
+static bool applications_find_is_abridged(const struct pacemaker *status, const struct pcmk_resource *r)
+{
+	if (!status->is_text || r->parent < 0 || status->resources[r->parent].kind != PCMK_REPLICA)
+		return false;
+	return text_has_prefix(r->id, status->resources[status->resources[r->parent].parent].id);
+}
+
 static bool applications_find_add(struct application_search *search, const char *agent,
 				  const struct cib_resource *cib, const char *id)
 {
@@ -101,6 +109,7 @@ bool applications_find(struct application_search *search)
 			size_t i = search->at++;
 			const struct pcmk_resource *r = cluster->resources[i].pcmk;
 			if (pcmk_is_leaf(r) && cluster->resources[i].head == i &&
+			    !applications_find_is_abridged(search->cluster->pacemaker, r) &&
 			    applications_find_add(search, r->agent, NULL, r->id))
 				break;
 		}

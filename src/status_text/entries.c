@@ -161,14 +161,14 @@ static bool entries_is_failure(const char *s, enum status_section section)
 	}
 	bool recurs = isdigit((unsigned char)*s) && scan_until(&s, "-").len > 0 &&
 		      scan_take(&s, "-interval");
-	if (!text_has_prefix_of(
-		    "monitor |probe |start |stop |promote |demote |migrate_|reload|notify ", s))
+	if (!islower((unsigned char)*s))
 		return false;
 	scan_until(&s, " ");
 	if (!scan_take(&s, "on"))
 		return false;
 	scan_until(&s, " ");
-	return recurs || section == STATUS_FAILURES || scan_take(&s, "returned '") ||
+	/* A mail may have broken the line after the node, or one word later. */
+	return recurs || (section == STATUS_FAILURES && (*s == '\0' || text_has_prefix_of("returned|could", s))) || scan_take(&s, "returned '") ||
 	       scan_take(&s, "could not be executed");
 }
 

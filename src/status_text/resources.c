@@ -240,7 +240,14 @@ enum status_read status_resources_read_set(struct status_reader *reader,
 		r.image = inner;
 	reader->node = NULL;
 	status_resources_leave(reader, &r, entry->indent);
-	return status_resources_open(reader, r, entry->indent, r.kind == PCMK_CLONE ? inner : NULL);
+	enum status_read read =
+		status_resources_open(reader, r, entry->indent, r.kind == PCMK_CLONE ? inner : NULL);
+	if (read != STATUS_READ_OK || r.kind != PCMK_BUNDLE || strstr(entry->text, " set:") != NULL)
+		return read;
+	/* A bundle's only replica has no line of its own. */
+	reader->is_abridged = true;
+	status_resources_set(reader)->member_indent = entry->indent + 1;
+	return status_resources_open(reader, status_resources_new(PCMK_REPLICA), entry->indent, NULL);
 }
 
 /* "Masters: [ ash ]", "Stopped (disabled): [ ash elm ]", "Unpromoted (target-role): [ elm ]" */

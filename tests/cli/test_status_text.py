@@ -118,9 +118,12 @@ class Oracle(Case):
             self.assertEqual(ours["node"], theirs["node"])
             self.assertEqual(ours["exit_reason"], theirs["exit_reason"] and " ".join(theirs["exit_reason"].split()))
             self.assert_no_other_fact(ours, theirs, ("resource", "operation", "rc", "status", "call", "exec_ms"))
-        # A problem that the XML does not have must admit what the text lacks.
-        self.assertEqual([p["text"] for p in text["problems"] if p["code"] not in codes(xml) | {"source-stale"}
-                          and "the status does not show" not in p["text"]], [])
+        # A problem that the XML does not have must admit what the text lacks. The text has no zone that would date a failure, and
+        # does not tell a guest's connection from that of a remote node.
+        known = codes(xml) | {"source-stale", "application-unknown"} | ({"failed-action"} if xml["failures"] else set())
+        guests = {node["name"] for node in xml["nodes"] if node["container"] is not None}
+        self.assertEqual([p["text"] for p in text["problems"]
+                          if p["code"] not in known and p["subject"] not in guests and "the status does not show" not in p["text"]], [])
 
     def compare(self, cib):
         xml = self.crm_mon(cib, "status.xml", "--output-as=xml")
