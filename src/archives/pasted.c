@@ -16,7 +16,7 @@ static bool pasted_has_log(const char *text, size_t len)
 	for (size_t at = 0; at < len;) {
 		const char *newline = memchr(text + at, '\n', len - at);
 		size_t line = newline == NULL ? len - at : (size_t)(newline - text) - at;
-		if (status_entries_is_log(text + at, line))
+		if (status_text_entries_is_log(text + at, line))
 			return true;
 		at += line + 1;
 	}

@@ -20,7 +20,7 @@
 bool pasted_status_line(struct pasted_status *status, const char *line, size_t len)
 {
 	bool was_inside = status->entries.is_inside;
-	bool belongs = status_entries_line(&status->entries, line, len) != ENTRY_NONE;
+	bool belongs = status_text_entries_line(&status->entries, line, len) != ENTRY_NONE;
 	/* The line after a status shows where it ends. */
 	if ((belongs || was_inside) && status->text.len < TEXT_MAX) {
 		bytes_append(&status->text, line, len);
@@ -76,6 +76,6 @@ bool pasted_status_print(const struct pasted_status *status, struct sheet *sheet
 
 void pasted_status_done(struct pasted_status *status)
 {
-	status_entries_end(&status->entries);
+	status_text_entries_end(&status->entries);
 	bytes_done(&status->text);
 }

@@ -19,7 +19,6 @@
 #include "parsers/machine.h"
 #include "placement/bond.h"
 #include "review/finding.h"
-#include "review/review.h"
 
 struct review;
 

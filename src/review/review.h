@@ -37,17 +37,7 @@ void review_add_certificate(struct review *review, const char *host,
 /* Adds a trial, with copies of its texts. Those of one node must follow one another. */
 void review_add_trial(struct review *review, const struct review_trial *trial);
 
-enum review_program { REVIEW_COROSYNC, REVIEW_HAPROXY };
-
-/* A mistake for which a program refuses its configuration file. */
-struct review_refusal {
-	enum review_program program;
-	const char *subject; /* "line 12" */
-	const char *text;
-	const char *evidence;
-};
-
-/* Copies the texts. */
+/* Adds a refusal, with copies of its texts. */
 void review_add_refusal(struct review *review, const struct review_refusal *refusal);
 
 /* Also checks how long actions took in an earlier status. */

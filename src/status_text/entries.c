@@ -168,8 +168,10 @@ static bool entries_is_failure(const char *s, enum status_section section)
 		return false;
 	scan_until(&s, " ");
 	/* A mail may have broken the line after the node, or one word later. */
-	return recurs || (section == STATUS_FAILURES && (*s == '\0' || text_has_prefix_of("returned|could", s))) || scan_take(&s, "returned '") ||
-	       scan_take(&s, "could not be executed");
+	return recurs ||
+	       (section == STATUS_FAILURES &&
+		(*s == '\0' || text_has_prefix_of("returned|could", s))) ||
+	       scan_take(&s, "returned '") || scan_take(&s, "could not be executed");
 }
 
 /* The entries that have no form of their own, and need their heading. */
@@ -341,7 +343,7 @@ static struct entries_shape entries_normalize(const char *line, size_t len, stru
 	return shape;
 }
 
-bool status_entries_is_log(const char *line, size_t len)
+bool status_text_entries_is_log(const char *line, size_t len)
 {
 	/* "Nov  3 04:10:00", "2026-11-03T04:10:00" */
 	return len > 16 &&
@@ -389,15 +391,16 @@ static void entries_read(struct status_entries *entries, const struct entries_sh
 		kind = ENTRY_UNKNOWN;
 	entries_hold(entries, kind, shape->indent);
 	/* The simulated state has headings, too. */
-	if (opening != NULL && (kind < ENTRY_HEADING ||
-				(kind == ENTRY_HEADING && entries->held.section != STATUS_SIMULATED)))
+	if (opening != NULL &&
+	    (kind < ENTRY_HEADING ||
+	     (kind == ENTRY_HEADING && entries->held.section != STATUS_SIMULATED)))
 		entries->held.section = opening->section;
 }
 
-enum status_entry_kind status_entries_line(struct status_entries *entries, const char *line,
-					   size_t len)
+enum status_entry_kind status_text_entries_line(struct status_entries *entries, const char *line,
+						size_t len)
 {
-	if (status_entries_is_log(line, len)) {
+	if (status_text_entries_is_log(line, len)) {
 		entries_flush(entries);
 		entries->is_inside = false;
 		return ENTRY_NONE;
@@ -412,7 +415,7 @@ enum status_entry_kind status_entries_line(struct status_entries *entries, const
 	return entries->held.kind;
 }
 
-void status_entries_end(struct status_entries *entries)
+void status_text_entries_end(struct status_entries *entries)
 {
 	entries_flush(entries);
 	bytes_done(&entries->text);

@@ -88,11 +88,11 @@ struct status_entries {
 };
 
 /* Takes a line without its newline. Returns the kind of entry that it belongs to. */
-enum status_entry_kind status_entries_line(struct status_entries *entries, const char *line,
-					   size_t len);
+enum status_entry_kind status_text_entries_line(struct status_entries *entries, const char *line,
+						size_t len);
 
 /* Passes on the last entry, and frees the memory. */
-void status_entries_end(struct status_entries *entries);
+void status_text_entries_end(struct status_entries *entries);
 
 /* Whether a line begins with the time stamp of syslog, the journal or Pacemaker's log. */
-bool status_entries_is_log(const char *line, size_t len);
+bool status_text_entries_is_log(const char *line, size_t len);

@@ -15,7 +15,7 @@
 #include "status_text/reader.h"
 
 /* The exit code for the words of any version; -1: unknown. */
-static int32_t status_failures_code(struct scan_span words)
+static int32_t status_text_failures_code(struct scan_span words)
 {
 	static const struct {
 		const char *words;
@@ -47,7 +47,7 @@ static int32_t status_failures_code(struct scan_span words)
 }
 
 /* "1m30s", "20.003s" or "17ms" in milliseconds; -1: it is none of these. */
-static int64_t status_failures_duration_ms(struct scan_span span)
+static int64_t status_text_failures_duration_ms(struct scan_span span)
 {
 	int64_t sum = span.len == 0 ? -1 : 0;
 	for (size_t at = 0; at < span.len;) {
@@ -65,8 +65,9 @@ static int64_t status_failures_duration_ms(struct scan_span span)
 	return sum;
 }
 
-static void status_failures_set_reason(struct status_reader *reader, struct pcmk_failure *failure,
-				       const char *from, const char *to)
+static void status_text_failures_set_reason(struct status_reader *reader,
+					    struct pcmk_failure *failure, const char *from,
+					    const char *to)
 {
 	const struct scan_span span = { from, to > from ? (size_t)(to - from) : 0 };
 	if (span.len > 0 && !scan_is(span, "none"))
@@ -74,13 +75,13 @@ static void status_failures_set_reason(struct status_reader *reader, struct pcmk
 }
 
 /* The fields that both technical forms have. A status may be unquoted and have blanks: "status=Timed Out,". */
-static void status_failures_read_fields(struct status_reader *reader, struct pcmk_failure *failure,
-					const char *s)
+static void status_text_failures_read_fields(struct status_reader *reader,
+					     struct pcmk_failure *failure, const char *s)
 {
 	struct scan_span status = scan_value(s, "status=");
 	if (status.s != NULL && status.s[-1] == '=')
 		status.len = strcspn(status.s, ",)");
-	failure->status = status_reader_copy(reader, status);
+	failure->status = status_text_reader_copy(reader, status);
 	failure->call = scan_value_number(s, "call=");
 	const char *reason = strstr(s, "exitreason='");
 	if (reason == NULL)
@@ -91,61 +92,61 @@ static void status_failures_read_fields(struct status_reader *reader, struct pcm
 		s = scan_find_last(reason, "', last-rc-change=");
 		if (s == NULL)
 			s = text_or(strrchr(reason, '\''), reason + strlen(reason));
-		status_failures_set_reason(reader, failure, reason, s);
+		status_text_failures_set_reason(reader, failure, reason, s);
 	}
 	struct scan_span time = scan_value(s, "last-rc-change=");
 	if (time.s != NULL && time.s[-1] == '=')
 		time.len = strcspn(time.s, ",");
-	failure->last_change = status_reader_time(reader, time);
+	failure->last_change = status_text_reader_time(reader, time);
 	failure->queue_ms = scan_value_number(s, "queued=");
 	failure->exec_ms = scan_value_number(s, "exec=");
 }
 
 /* Up to 1.1.9: "(node=ash, call=20, rc=1, status=complete): unknown error" */
-static void status_failures_read_oldest(struct status_reader *reader, struct pcmk_failure *failure,
-					const char *s)
+static void status_text_failures_read_oldest(struct status_reader *reader,
+					     struct pcmk_failure *failure, const char *s)
 {
 	const char *words = strstr(s, "): ");
-	failure->node = status_reader_copy(reader, scan_value(s, "node="));
+	failure->node = status_text_reader_copy(reader, scan_value(s, "node="));
 	failure->rc = scan_value_number(s, " rc=");
 	if (words != NULL && scan_take(&words, "):"))
-		failure->rc_text = status_reader_copy(reader, scan_until(&words, ""));
-	status_failures_read_fields(reader, failure, s);
+		failure->rc_text = status_text_reader_copy(reader, scan_until(&words, ""));
+	status_text_failures_read_fields(reader, failure, s);
 }
 
 /* Up to 2.1.1, and with --show-detail: "ash 'error' (1): call=20, status='complete', …" */
-static void status_failures_read_technical(struct status_reader *reader,
-					   struct pcmk_failure *failure, const char *s)
+static void status_text_failures_read_technical(struct status_reader *reader,
+						struct pcmk_failure *failure, const char *s)
 {
-	failure->node = status_reader_copy(reader, scan_until(&s, " "));
-	failure->rc_text = status_reader_copy(reader, scan_value(s, ""));
+	failure->node = status_text_reader_copy(reader, scan_until(&s, " "));
+	failure->rc_text = status_text_reader_copy(reader, scan_value(s, ""));
 	failure->rc = scan_value_number(s, "' (");
-	status_failures_read_fields(reader, failure, s);
+	status_text_failures_read_fields(reader, failure, s);
 }
 
-static void status_failures_set_key(struct status_reader *reader, struct pcmk_failure *failure,
-				    struct scan_span key)
+static void status_text_failures_set_key(struct status_reader *reader, struct pcmk_failure *failure,
+					 struct scan_span key)
 {
 	struct pcmk_key parts;
-	failure->key = status_reader_copy(reader, key);
+	failure->key = status_text_reader_copy(reader, key);
 	if (!operation_key_split(key.s, key.len, &parts))
 		return;
 	failure->resource =
-		status_reader_copy(reader, (struct scan_span){ key.s, parts.resource_len });
+		status_text_reader_copy(reader, (struct scan_span){ key.s, parts.resource_len });
 	failure->interval_ms = parts.interval_ms;
 	if (parts.task != NULL)
-		failure->task = status_reader_copy(
+		failure->task = status_text_reader_copy(
 			reader, (struct scan_span){ parts.task, parts.task_len });
 }
 
 /* Reads " at TIME after 17ms" at the end of an entry. Returns where that begins. */
-static const char *status_failures_read_times(struct status_reader *reader,
-					      struct pcmk_failure *failure, const char *s)
+static const char *status_text_failures_read_times(struct status_reader *reader,
+						   struct pcmk_failure *failure, const char *s)
 {
 	const char *end = s + strlen(s);
 	const char *after = scan_find_last(s, " after ");
 	if (after != NULL && strpbrk(after, ")'") == NULL) {
-		failure->exec_ms = status_failures_duration_ms(scan_value(after, " after "));
+		failure->exec_ms = status_text_failures_duration_ms(scan_value(after, " after "));
 		end = after;
 	}
 	const char *at = scan_find_last(s, " at ");
@@ -153,52 +154,52 @@ static const char *status_failures_read_times(struct status_reader *reader,
 		return end;
 	const char *time = at + strlen(" at ");
 	failure->last_change =
-		status_reader_time(reader, (struct scan_span){ time, (size_t)(end - time) });
+		status_text_reader_time(reader, (struct scan_span){ time, (size_t)(end - time) });
 	return at;
 }
 
 /* "returned 'error' (REASON)", "could not be executed (Timed Out: REASON)"; 2.1.2 has "because 'REASON'". */
-static void status_failures_read_result(struct status_reader *reader, struct pcmk_failure *failure,
-					const char *s)
+static void status_text_failures_read_result(struct status_reader *reader,
+					     struct pcmk_failure *failure, const char *s)
 {
-	const char *end = status_failures_read_times(reader, failure, s);
+	const char *end = status_text_failures_read_times(reader, failure, s);
 	if (scan_take(&s, "returned '")) {
 		struct scan_span words = scan_until(&s, "'");
-		failure->rc_text = status_reader_copy(reader, words);
-		failure->rc = status_failures_code(words);
+		failure->rc_text = status_text_reader_copy(reader, words);
+		failure->rc = status_text_failures_code(words);
 		failure->status = "complete";
 		scan_take(&s, "'");
 	} else if (scan_take(&s, "could not be executed (")) {
-		failure->status = status_reader_copy(reader, scan_until(&s, ":)"));
+		failure->status = status_text_reader_copy(reader, scan_until(&s, ":)"));
 		scan_take(&s, ")");
 	}
 	if (scan_take(&s, "(") || scan_take(&s, ":") || scan_take(&s, "because '"))
-		status_failures_set_reason(reader, failure, s,
-					   end - (end[-1] == ')' || end[-1] == '\''));
+		status_text_failures_set_reason(reader, failure, s,
+						end - (end[-1] == ')' || end[-1] == '\''));
 }
 
 /* From 2.1.2 on: "10s-interval monitor on ash returned …" */
-static void status_failures_read_friendly(struct status_reader *reader,
-					  struct pcmk_failure *failure, const char *s)
+static void status_text_failures_read_friendly(struct status_reader *reader,
+					       struct pcmk_failure *failure, const char *s)
 {
 	failure->interval_ms = 0;
 	if (*s >= '0' && *s <= '9') {
-		failure->interval_ms = status_failures_duration_ms(scan_until(&s, "-"));
+		failure->interval_ms = status_text_failures_duration_ms(scan_until(&s, "-"));
 		scan_take(&s, "-interval");
 	}
 	struct scan_span task = scan_until(&s, " ");
-	failure->task = scan_is(task, "probe") ? "monitor" : status_reader_copy(reader, task);
+	failure->task = scan_is(task, "probe") ? "monitor" : status_text_reader_copy(reader, task);
 	if (failure->task == NULL || !scan_take(&s, "on"))
 		return;
-	failure->node = status_reader_copy(reader, scan_until(&s, " "));
+	failure->node = status_text_reader_copy(reader, scan_until(&s, " "));
 	if (failure->interval_ms >= 0)
 		failure->key = arena_printf(reader->arena, "%s_%s_%lld", failure->resource,
 					    failure->task, (long long)failure->interval_ms);
-	status_failures_read_result(reader, failure, s);
+	status_text_failures_read_result(reader, failure, s);
 }
 
-enum status_read status_failures_read(struct status_reader *reader,
-				      const struct status_entry *entry)
+enum status_read status_text_failures_read(struct status_reader *reader,
+					   const struct status_entry *entry)
 {
 	struct pcmk_failure failure = {
 		.last_change.ms = CLOCK_UNKNOWN,
@@ -211,14 +212,14 @@ enum status_read status_failures_read(struct status_reader *reader,
 	const char *s = entry->text;
 	struct scan_span first = scan_until(&s, " ");
 	if (*s == '(') {
-		status_failures_set_key(reader, &failure, first);
-		status_failures_read_oldest(reader, &failure, s);
+		status_text_failures_set_key(reader, &failure, first);
+		status_text_failures_read_oldest(reader, &failure, s);
 	} else if (scan_take(&s, "on")) {
-		status_failures_set_key(reader, &failure, first);
-		status_failures_read_technical(reader, &failure, s);
+		status_text_failures_set_key(reader, &failure, first);
+		status_text_failures_read_technical(reader, &failure, s);
 	} else {
-		failure.resource = status_reader_copy(reader, first);
-		status_failures_read_friendly(reader, &failure, s);
+		failure.resource = status_text_reader_copy(reader, first);
+		status_text_failures_read_friendly(reader, &failure, s);
 	}
 	if (failure.node == NULL)
 		return STATUS_READ_MALFORMED;

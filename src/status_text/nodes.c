@@ -34,7 +34,7 @@ static const struct node_state {
 	{ "online", YES, NO, NO, NO, NO, NO },
 };
 
-static const struct node_state *status_nodes_find_state(const char *s)
+static const struct node_state *status_text_nodes_find_state(const char *s)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(states); i++) {
 		if (scan_take(&s, states[i].words))
@@ -44,7 +44,7 @@ static const struct node_state *status_nodes_find_state(const char *s)
 }
 
 /* By the first word of an entry: "RemoteOnline", "GuestNode". */
-static enum pcmk_node_type status_nodes_type(const char *s)
+static enum pcmk_node_type status_text_nodes_type(const char *s)
 {
 	if (scan_take(&s, "Remote"))
 		return PCMK_NODE_REMOTE;
@@ -53,20 +53,20 @@ static enum pcmk_node_type status_nodes_type(const char *s)
 }
 
 /* Takes "ash", "ash (1)", or a guest with its host or container: "vm1@ash". */
-static struct pcmk_node status_nodes_scan_name(struct status_reader *reader, const char **s)
+static struct pcmk_node status_text_nodes_scan_name(struct status_reader *reader, const char **s)
 {
-	struct pcmk_node node = { .name = status_reader_copy(reader, scan_until(s, " @:]")) };
+	struct pcmk_node node = { .name = status_text_reader_copy(reader, scan_until(s, " @:]")) };
 	if (**s == '@' || (**s == ':' && (*s)[1] != ' ' && (*s)[1] != '\0')) {
 		(*s)++;
 		scan_until(s, " :]");
 	}
-	node.id = status_reader_copy(reader, scan_parentheses(s));
+	node.id = status_text_reader_copy(reader, scan_parentheses(s));
 	return node;
 }
 
 /* NULL if the status has the node already. */
-static struct pcmk_node *status_nodes_add(struct status_reader *reader, struct pcmk_node node,
-					  const struct node_state *state)
+static struct pcmk_node *status_text_nodes_add(struct status_reader *reader, struct pcmk_node node,
+					       const struct node_state *state)
 {
 	if (!map_add(&reader->node_names, node.name, reader->nodes.count))
 		return NULL;
@@ -83,56 +83,58 @@ static struct pcmk_node *status_nodes_add(struct status_reader *reader, struct p
 	return vec_last(&reader->nodes, sizeof(node));
 }
 
-enum status_read status_nodes_read_list(struct status_reader *reader,
-					const struct status_entry *entry)
+enum status_read status_text_nodes_read_list(struct status_reader *reader,
+					     const struct status_entry *entry)
 {
 	const char *s = entry->text;
 	struct scan_span title = scan_until(&s, ":");
 	bool is_offline = scan_is(title, "OFFLINE") || scan_is(title, "RemoteOFFLINE");
-	const struct node_state *state = status_nodes_find_state(is_offline ? "OFFLINE" : "online");
+	const struct node_state *state =
+		status_text_nodes_find_state(is_offline ? "OFFLINE" : "online");
 	if (!scan_take(&s, ": [") || strchr(s, ']') == NULL)
 		return STATUS_READ_MALFORMED;
 	if (reader->resources.count > 0 && reader->model->grouped_by_node != TRI_TRUE)
 		return STATUS_READ_REPEATED;
 	reader->node = NULL;
 	for (bool is_first = true; *s != ']'; is_first = false) {
-		struct pcmk_node node = status_nodes_scan_name(reader, &s);
-		node.type = status_nodes_type(entry->text);
+		struct pcmk_node node = status_text_nodes_scan_name(reader, &s);
+		node.type = status_text_nodes_type(entry->text);
 		if (node.name == NULL)
 			return STATUS_READ_MALFORMED;
-		if (status_nodes_add(reader, node, state) == NULL && is_first)
+		if (status_text_nodes_add(reader, node, state) == NULL && is_first)
 			return STATUS_READ_REPEATED;
 	}
 	return STATUS_READ_OK;
 }
 
-enum status_read status_nodes_read_one(struct status_reader *reader,
-				       const struct status_entry *entry)
+enum status_read status_text_nodes_read_one(struct status_reader *reader,
+					    const struct status_entry *entry)
 {
 	const char *s = entry->text;
 	scan_until(&s, " ");
-	struct pcmk_node node = status_nodes_scan_name(reader, &s);
-	const struct node_state *state = scan_take(&s, ":") ? status_nodes_find_state(s) : NULL;
+	struct pcmk_node node = status_text_nodes_scan_name(reader, &s);
+	const struct node_state *state =
+		scan_take(&s, ":") ? status_text_nodes_find_state(s) : NULL;
 	if (node.name == NULL || state == NULL)
 		return STATUS_READ_MALFORMED;
-	node.type = status_nodes_type(entry->text);
-	node.feature_set = status_reader_copy(reader, scan_value(s, "feature set "));
+	node.type = status_text_nodes_type(entry->text);
+	node.feature_set = status_text_reader_copy(reader, scan_value(s, "feature set "));
 	if (node.feature_set != NULL && scan_ends_with(node.feature_set, ":"))
-		node.feature_set = status_reader_copy(
+		node.feature_set = status_text_reader_copy(
 			reader,
 			(struct scan_span){ node.feature_set, strlen(node.feature_set) - 1 });
 	if (strstr(s, "health is RED") != NULL)
 		node.health = "red";
 	if (strstr(s, "health is YELLOW") != NULL)
 		node.health = "yellow";
-	if (status_nodes_add(reader, node, state) == NULL)
+	if (status_text_nodes_add(reader, node, state) == NULL)
 		return STATUS_READ_REPEATED;
 	reader->node = node.name;
 	reader->node_indent = entry->indent;
 	return STATUS_READ_OK;
 }
 
-static void status_nodes_give_attributes(struct status_reader *reader)
+static void status_text_nodes_give_attributes(struct status_reader *reader)
 {
 	struct pcmk_node *nodes = reader->nodes.items;
 	size_t at = map_get(&reader->node_names, reader->node);
@@ -144,19 +146,19 @@ static void status_nodes_give_attributes(struct status_reader *reader)
 	reader->attributes.count = 0;
 }
 
-enum status_read status_nodes_read_title(struct status_reader *reader,
-					 const struct status_entry *entry)
+enum status_read status_text_nodes_read_title(struct status_reader *reader,
+					      const struct status_entry *entry)
 {
 	const char *s = entry->text;
-	status_nodes_give_attributes(reader);
+	status_text_nodes_give_attributes(reader);
 	scan_until(&s, " ");
-	reader->node = status_nodes_scan_name(reader, &s).name;
+	reader->node = status_text_nodes_scan_name(reader, &s).name;
 	return reader->node == NULL ? STATUS_READ_MALFORMED : STATUS_READ_OK;
 }
 
 /* "pingd : 500 : Connectivity is degraded (Expected=1000)" */
-enum status_read status_nodes_read_attribute(struct status_reader *reader,
-					     const struct status_entry *entry)
+enum status_read status_text_nodes_read_attribute(struct status_reader *reader,
+						  const struct status_entry *entry)
 {
 	const char *s = entry->text;
 	struct scan_span name = scan_until(&s, " ");
@@ -165,27 +167,28 @@ enum status_read status_nodes_read_attribute(struct status_reader *reader,
 	const struct scan_span value = { s, remark == NULL ? strlen(s) : (size_t)(remark - s) };
 	bool is_secret = value.len > 0 && secret_is_pair(name.s, name.len, value.s, value.len);
 	VEC_ADD(&reader->attributes, struct pcmk_attribute,
-		.name = status_reader_copy(reader, name),
-		.value = is_secret ? SECRET_MASK : text_or(status_reader_copy(reader, value), ""),
-		.expected =
-			status_reader_copy(reader, scan_value(text_or(remark, ""), "Expected=")));
+		.name = status_text_reader_copy(reader, name),
+		.value = is_secret ? SECRET_MASK
+				   : text_or(status_text_reader_copy(reader, value), ""),
+		.expected = status_text_reader_copy(reader,
+						    scan_value(text_or(remark, ""), "Expected=")));
 	return STATUS_READ_OK;
 }
 
 /* A bundle's node has the name of the bundle, and the number of its replica. */
-static bool status_nodes_is_of_bundle(struct status_reader *reader, const char *name)
+static bool status_text_nodes_is_of_bundle(struct status_reader *reader, const char *name)
 {
 	const struct pcmk_resource *resources = reader->resources.items;
 	const char *dash = strrchr(name, '-');
 	if (dash == NULL)
 		return false;
 	const struct scan_span bundle = { name, (size_t)(dash - name) };
-	size_t at = map_get(&reader->top_ids, status_reader_copy(reader, bundle));
+	size_t at = map_get(&reader->top_ids, status_text_reader_copy(reader, bundle));
 	return at != MAP_NONE && resources[at].kind == PCMK_BUNDLE;
 }
 
 /* The containers of bundles are listed only with --show-detail. */
-static void status_nodes_find_containers(struct status_reader *reader)
+static void status_text_nodes_find_containers(struct status_reader *reader)
 {
 	const struct pcmk_resource *resources = reader->resources.items;
 	struct pcmk_node *nodes = reader->nodes.items;
@@ -197,16 +200,17 @@ static void status_nodes_find_containers(struct status_reader *reader)
 	}
 }
 
-void status_nodes_end(struct status_reader *reader)
+void status_text_nodes_end(struct status_reader *reader)
 {
 	const struct pcmk_summary *summary = &reader->model->summary;
-	status_nodes_give_attributes(reader);
-	status_nodes_find_containers(reader);
+	status_text_nodes_give_attributes(reader);
+	status_text_nodes_find_containers(reader);
 	VEC_FOREACH (struct pcmk_node, node, &reader->nodes) {
 		node->dc = summary->dc_present;
 		if (summary->dc != NULL)
 			node->dc = tri_of(strcmp(summary->dc, node->name) == 0);
-		if (node->type == PCMK_NODE_GUEST && status_nodes_is_of_bundle(reader, node->name))
+		if (node->type == PCMK_NODE_GUEST &&
+		    status_text_nodes_is_of_bundle(reader, node->name))
 			node->type = PCMK_NODE_BUNDLE;
 		/* crm_mon counts a guest's connection, but does not list it. */
 		reader->instances += node->type == PCMK_NODE_GUEST && reader->resources.count > 0;

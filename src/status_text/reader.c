@@ -10,16 +10,16 @@
 #include "base/clock.h"
 #include "base/intern.h"
 
-const char *status_reader_copy(struct status_reader *reader, struct scan_span span)
+const char *status_text_reader_copy(struct status_reader *reader, struct scan_span span)
 {
 	while (span.len > 0 && span.s[span.len - 1] == ' ')
 		span.len--;
 	return span.len == 0 ? NULL : intern_bytes(reader->intern, span.s, span.len);
 }
 
-struct stamp status_reader_time(struct status_reader *reader, struct scan_span span)
+struct stamp status_text_reader_time(struct status_reader *reader, struct scan_span span)
 {
-	struct stamp stamp = { .text = status_reader_copy(reader, span) };
+	struct stamp stamp = { .text = status_text_reader_copy(reader, span) };
 	const size_t day = strlen("Tue Nov ");
 	/* Restores the padding of ctime(3), which the entry has lost. */
 	if (stamp.text != NULL && strlen(stamp.text) == strlen("Tue Nov 3 04:02:00 2026") &&

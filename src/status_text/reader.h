@@ -70,46 +70,46 @@ enum status_read {
 };
 
 /* reader.c. A copy in the arena; NULL for an empty span. */
-const char *status_reader_copy(struct status_reader *reader, struct scan_span span);
-struct stamp status_reader_time(struct status_reader *reader, struct scan_span span);
+const char *status_text_reader_copy(struct status_reader *reader, struct scan_span span);
+struct stamp status_text_reader_time(struct status_reader *reader, struct scan_span span);
 
 /* summary.c */
-enum status_read status_summary_read(struct status_reader *reader,
-				     const struct status_entry *entry);
+enum status_read status_text_summary_read(struct status_reader *reader,
+					  const struct status_entry *entry);
 
 /* nodes.c */
-enum status_read status_nodes_read_list(struct status_reader *reader,
-					const struct status_entry *entry);
-enum status_read status_nodes_read_one(struct status_reader *reader,
-				       const struct status_entry *entry);
-enum status_read status_nodes_read_title(struct status_reader *reader,
-					 const struct status_entry *entry);
-enum status_read status_nodes_read_attribute(struct status_reader *reader,
+enum status_read status_text_nodes_read_list(struct status_reader *reader,
 					     const struct status_entry *entry);
-void status_nodes_end(struct status_reader *reader);
+enum status_read status_text_nodes_read_one(struct status_reader *reader,
+					    const struct status_entry *entry);
+enum status_read status_text_nodes_read_title(struct status_reader *reader,
+					      const struct status_entry *entry);
+enum status_read status_text_nodes_read_attribute(struct status_reader *reader,
+						  const struct status_entry *entry);
+void status_text_nodes_end(struct status_reader *reader);
 
 /* resources.c */
-enum status_read status_resources_read_set(struct status_reader *reader,
-					   const struct status_entry *entry);
-enum status_read status_resources_read_instances(struct status_reader *reader,
-						 const struct status_entry *entry);
-enum status_read status_resources_read_primitive(struct status_reader *reader,
-						 const struct status_entry *entry);
-void status_resources_end(struct status_reader *reader);
+enum status_read status_text_resources_read_set(struct status_reader *reader,
+						const struct status_entry *entry);
+enum status_read status_text_resources_read_instances(struct status_reader *reader,
+						      const struct status_entry *entry);
+enum status_read status_text_resources_read_primitive(struct status_reader *reader,
+						      const struct status_entry *entry);
+void status_text_resources_end(struct status_reader *reader);
 
 /* failures.c */
-enum status_read status_failures_read(struct status_reader *reader,
-				      const struct status_entry *entry);
+enum status_read status_text_failures_read(struct status_reader *reader,
+					   const struct status_entry *entry);
 
 /* rows.c */
-enum status_read status_rows_read_fail_count(struct status_reader *reader,
-					     const struct status_entry *entry);
-enum status_read status_rows_read_operation(struct status_reader *reader,
-					    const struct status_entry *entry);
-enum status_read status_rows_read_fencing(struct status_reader *reader,
-					  const struct status_entry *entry);
-enum status_read status_rows_read_ticket(struct status_reader *reader,
-					 const struct status_entry *entry);
-enum status_read status_rows_read_ban(struct status_reader *reader,
-				      const struct status_entry *entry);
-void status_rows_end(struct status_reader *reader);
+enum status_read status_text_rows_read_fail_count(struct status_reader *reader,
+						  const struct status_entry *entry);
+enum status_read status_text_rows_read_operation(struct status_reader *reader,
+						 const struct status_entry *entry);
+enum status_read status_text_rows_read_fencing(struct status_reader *reader,
+					       const struct status_entry *entry);
+enum status_read status_text_rows_read_ticket(struct status_reader *reader,
+					      const struct status_entry *entry);
+enum status_read status_text_rows_read_ban(struct status_reader *reader,
+					   const struct status_entry *entry);
+void status_text_rows_end(struct status_reader *reader);

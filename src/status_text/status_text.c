@@ -37,10 +37,10 @@ struct status_text *status_text_new(const char *data, size_t len, const struct z
 	for (size_t at = 0; at < len;) {
 		const char *newline = memchr(data + at, '\n', len - at);
 		size_t line = newline == NULL ? len - at : (size_t)(newline - data) - at;
-		status_entries_line(&entries, data + at, line);
+		status_text_entries_line(&entries, data + at, line);
 		at += line + 1;
 	}
-	status_entries_end(&entries);
+	status_text_entries_end(&entries);
 	return text;
 }
 
@@ -56,26 +56,26 @@ static enum status_read status_text_read_entry(struct status_reader *reader,
 {
 	switch (entry->kind) {
 	case ENTRY_HEADING: reader->depth = 0; return STATUS_READ_OK;
-	case ENTRY_NODES: return status_nodes_read_list(reader, entry);
-	case ENTRY_NODE: return status_nodes_read_one(reader, entry);
-	case ENTRY_OF_NODE: return status_nodes_read_title(reader, entry);
-	case ENTRY_ATTRIBUTE: return status_nodes_read_attribute(reader, entry);
+	case ENTRY_NODES: return status_text_nodes_read_list(reader, entry);
+	case ENTRY_NODE: return status_text_nodes_read_one(reader, entry);
+	case ENTRY_OF_NODE: return status_text_nodes_read_title(reader, entry);
+	case ENTRY_ATTRIBUTE: return status_text_nodes_read_attribute(reader, entry);
 	case ENTRY_GROUP:
 	case ENTRY_CLONE:
 	case ENTRY_PROMOTABLE:
 	case ENTRY_BUNDLE:
-	case ENTRY_REPLICA: return status_resources_read_set(reader, entry);
-	case ENTRY_INSTANCES: return status_resources_read_instances(reader, entry);
-	case ENTRY_RESOURCE: return status_resources_read_primitive(reader, entry);
-	case ENTRY_FAILURE: return status_failures_read(reader, entry);
-	case ENTRY_FAIL_COUNT: return status_rows_read_fail_count(reader, entry);
-	case ENTRY_OPERATION: return status_rows_read_operation(reader, entry);
-	case ENTRY_FENCING: return status_rows_read_fencing(reader, entry);
-	case ENTRY_TICKET: return status_rows_read_ticket(reader, entry);
-	case ENTRY_BAN: return status_rows_read_ban(reader, entry);
+	case ENTRY_REPLICA: return status_text_resources_read_set(reader, entry);
+	case ENTRY_INSTANCES: return status_text_resources_read_instances(reader, entry);
+	case ENTRY_RESOURCE: return status_text_resources_read_primitive(reader, entry);
+	case ENTRY_FAILURE: return status_text_failures_read(reader, entry);
+	case ENTRY_FAIL_COUNT: return status_text_rows_read_fail_count(reader, entry);
+	case ENTRY_OPERATION: return status_text_rows_read_operation(reader, entry);
+	case ENTRY_FENCING: return status_text_rows_read_fencing(reader, entry);
+	case ENTRY_TICKET: return status_text_rows_read_ticket(reader, entry);
+	case ENTRY_BAN: return status_text_rows_read_ban(reader, entry);
 	case ENTRY_FILLER: return STATUS_READ_OK;
 	case ENTRY_UNKNOWN: return STATUS_READ_MALFORMED;
-	default: return status_summary_read(reader, entry);
+	default: return status_text_summary_read(reader, entry);
 	}
 }
 
@@ -178,9 +178,9 @@ static const void *status_text_give(struct status_reader *reader, struct vec *ve
 static void status_text_finish(struct status_reader *r, unsigned damaged)
 {
 	struct pacemaker *m = r->model;
-	status_nodes_end(r);
-	status_resources_end(r);
-	status_rows_end(r);
+	status_text_nodes_end(r);
+	status_text_resources_end(r);
+	status_text_rows_end(r);
 	m->omitted = status_text_omitted(r) | damaged;
 	m->has_history = tri_of(r->has_section[STATUS_HISTORY]);
 	m->fencing_unavailable = tri_of(r->fencing.count == 0);

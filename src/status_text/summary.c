@@ -19,10 +19,10 @@ static void summary_read_dc(struct status_reader *reader, const char *s)
 	summary->dc_present = tri_of(!scan_is(name, "NONE"));
 	if (summary->dc_present == TRI_FALSE)
 		return;
-	summary->dc = status_reader_copy(reader, name);
+	summary->dc = status_text_reader_copy(reader, name);
 	struct scan_span version = scan_value(s, "(version ");
 	if (!scan_is(version, "unknown"))
-		summary->dc_version = status_reader_copy(reader, version);
+		summary->dc_version = status_text_reader_copy(reader, version);
 	if (strstr(s, "with quorum") != NULL)
 		summary->quorate = TRI_TRUE;
 	if (strstr(s, "WITHOUT") != NULL)
@@ -48,19 +48,19 @@ static struct scan_span summary_time_span(const char *s)
 static void summary_read_change(struct status_reader *reader, const char *s)
 {
 	struct pcmk_summary *summary = &reader->model->summary;
-	summary->last_change = status_reader_time(reader, summary_time_span(s));
+	summary->last_change = status_text_reader_time(reader, summary_time_span(s));
 	/* It is in the zone of the node that wrote it. */
 	summary->last_change.ms = CLOCK_UNKNOWN;
-	summary->change_user = status_reader_copy(reader, scan_value(s, "by "));
+	summary->change_user = status_text_reader_copy(reader, scan_value(s, "by "));
 	summary->change_client = pcmk_change_client(
-		summary->change_user, status_reader_copy(reader, scan_value(s, "via ")));
-	summary->change_origin = status_reader_copy(reader, scan_value(s, " on "));
+		summary->change_user, status_text_reader_copy(reader, scan_value(s, "via ")));
+	summary->change_origin = status_text_reader_copy(reader, scan_value(s, " on "));
 }
 
 /* 1.1.13 to 1.1.15 print both times on one line. */
 static void summary_read_update(struct status_reader *reader, const char *s)
 {
-	reader->model->summary.last_update = status_reader_time(reader, summary_time_span(s));
+	reader->model->summary.last_update = status_text_reader_time(reader, summary_time_span(s));
 	const char *change = strstr(s, "Last change:");
 	if (change != NULL && scan_take(&change, "Last change:"))
 		summary_read_change(reader, change);
@@ -85,7 +85,8 @@ static void summary_read_counts(struct pcmk_summary *summary, const char *s)
 	}
 }
 
-enum status_read status_summary_read(struct status_reader *reader, const struct status_entry *entry)
+enum status_read status_text_summary_read(struct status_reader *reader,
+					  const struct status_entry *entry)
 {
 	struct pcmk_summary *summary = &reader->model->summary;
 	const char *value = entry->text;
@@ -96,11 +97,11 @@ enum status_read status_summary_read(struct status_reader *reader, const struct 
 	scan_take(&value, ":");
 	switch (entry->kind) {
 	case ENTRY_STACK:
-		summary->stack = status_reader_copy(reader, scan_until(&value, "("));
+		summary->stack = status_text_reader_copy(reader, scan_until(&value, "("));
 		break;
 	case ENTRY_DC: summary_read_dc(reader, value); break;
 	case ENTRY_VERSION:
-		summary->dc_version = status_reader_copy(reader, scan_until(&value, " "));
+		summary->dc_version = status_text_reader_copy(reader, scan_until(&value, " "));
 		break;
 	case ENTRY_UPDATED: summary_read_update(reader, value); break;
 	case ENTRY_CHANGED: summary_read_change(reader, value); break;

@@ -248,7 +248,7 @@ THIRD_NODE = (
     '<node id="2" uname="beta"/>', '<node id="2" uname="beta"/><node id="3" uname="gamma"/>',
     'name="pcmk_host_list" value="alpha"', 'name="pcmk_host_list" value="alpha gamma"',
     "    two_node: 1\n", "",
-    "quorum {\n", "nodelist {\n    node {\n        ring0_addr: 192.0.2.13\n        ring1_addr: 198.51.100.13\n        name: gamma\n    }\n}\nquorum {\n",
+    "quorum {\n", "nodelist {\n    node {\n        ring0_addr: 192.0.2.13\n        ring1_addr: 198.51.100.13\n        name: gamma\n        nodeid: 3\n    }\n}\nquorum {\n",
 )
 
 
@@ -336,7 +336,7 @@ MISTAKES = [
     mistake("address-stops-first", "data-address", "<resources>", POSTGRESQL, "<constraints>", FOLLOWED.replace(DEMOTED_FIRST, "")),
     mistake("address-stops-first", "data-address", "<resources>", POSTGRESQL, "<constraints>",
             FOLLOWED.replace(DEMOTED_FIRST, "").replace(' symmetrical="false"', "")),
-    mistake("qdevice-disabled", "quorum.last_man_standing", "quorum {\n", DEVICE + "    last_man_standing: 1\n"),
+    mistake("qdevice-disabled", "quorum.last_man_standing", "quorum {\n", DEVICE + "    last_man_standing: 1\n", "    two_node: 1\n", ""),
     mistake("dlm-without-freeze", "new", *THIRD_NODE, "<resources>", resource("ocf:pacemaker:controld")),
     mistake("dlm-without-fencing", "new", "<resources>", resource("ocf:pacemaker:controld"),
             'name="stonith-enabled" value="true"', 'name="stonith-enabled" value="false"'),
