@@ -47,7 +47,8 @@ applications_find_cached_kind(struct application_search *search, const char *age
 
 /* Adds a resource if it is an application. False: it is none. */
 /* Whether a status as text shows a replica of a bundle in place of the resource in it. Each would look like an application of its own. */
-static bool applications_find_is_abridged(const struct pacemaker *status, const struct pcmk_resource *r)
+static bool applications_find_is_abridged(const struct pacemaker *status,
+					  const struct pcmk_resource *r)
 {
 	if (!status->is_text || r->parent < 0 || status->resources[r->parent].kind != PCMK_REPLICA)
 		return false;

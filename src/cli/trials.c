@@ -238,6 +238,7 @@ void trials_experiment(struct trials *trials, struct review *review, bool has_st
 	struct bytes cib = { 0 };
 	struct section *settled = NULL;
 	struct experiment first = { .lost = NULL };
+	review_prepare(review);
 	if (!experiments_are_useful(review))
 		return;
 	struct sandbox *sandbox = sandbox_new(trials->loop.io, NULL, &err);

@@ -78,9 +78,6 @@ struct review {
 	size_t steps; /* of all searches */
 };
 
-/* Fills in the fields that checks of the CIB need, if that is not done yet. */
-void review_prepare(struct review *review);
-
 /* Adds a finding of the running check for each refusal of this program. */
 void review_report_refusals(struct review *review, enum review_program program);
 

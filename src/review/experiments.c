@@ -47,7 +47,6 @@ static bool experiments_is_apart(const struct review *review, const struct bond 
 
 bool experiments_are_useful(struct review *review)
 {
-	review_prepare(review);
 	if (review->cib == NULL || review->member_count < 2)
 		return false;
 	for (uint32_t i = 0; i < review->cib->resource_count; i++) {
@@ -254,6 +253,12 @@ static void experiments_plan_failures(struct review *review, uint32_t clone, boo
 	}
 }
 
+static void experiments_skip(struct review *review, const char *why, const char *clone)
+{
+	VEC_PUSH(&review->untried, const char *,
+		 review_text(review, "switchover of %s was not simulated: %s", clone, why));
+}
+
 size_t experiments_plan(struct review *review, const struct pacemaker *settled)
 {
 	struct vec clones = { 0 };
@@ -262,12 +267,8 @@ size_t experiments_plan(struct review *review, const struct pacemaker *settled)
 		if (experiments_has_primary(review, i) && review->settled[i] != NULL)
 			VEC_PUSH(&clones, uint32_t, i);
 		else if (experiments_has_primary(review, i))
-			review_note(
-				review,
-				review_text(
-					review,
-					"switchover of %s was not simulated: it is not promoted",
-					review_resource(review, i)->id));
+			experiments_skip(review, "it is not promoted",
+					 review_resource(review, i)->id);
 	}
 	VEC_FOREACH (const uint32_t, clone, &clones) {
 		experiments_plan_switchover(review, *clone);
@@ -372,10 +373,10 @@ void experiments_check_vip(struct review *review)
 		const uint32_t clone = planned->resource;
 		if (planned->after[clone] == NULL ||
 		    same_text(planned->after[clone], review->settled[clone])) {
-			review_note(review, review_text(review,
-							"switchover of %s was not simulated: no "
-							"other node can be promoted",
-							review_resource(review, clone)->id));
+			experiments_skip(review,
+					 "no "
+					 "other node can be promoted",
+					 review_resource(review, clone)->id);
 			continue;
 		}
 		struct vec vips = experiments_find_vips(review, clone);

@@ -51,6 +51,9 @@ bool review_has_check(const char *code);
 /* Adds a note, a sentence, on data that could not be read for the review. */
 void review_note(struct review *review, const char *text);
 
+/* Indexes the CIB, once. The first step does this, too; review/experiments.h needs it earlier. */
+void review_prepare(struct review *review);
+
 struct review_wish {
 	bool all; /* also findings of severity INFO */
 	bool upgrade; /* only the effects of an upgrade to Pacemaker 3.0 */
