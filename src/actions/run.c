@@ -5,12 +5,15 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "actions/audit.h"
 #include "actions/journal.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
+#include "actions/service_proof.h"
+#include "actions/stopgap_notes.h"
 #include "actions/verify.h"
 #include "base/arena.h"
 #include "base/attr.h"
@@ -48,6 +51,9 @@ struct action_run {
 	int64_t begun_wall_ms;
 	struct preflight *preflight; /* NULL: a simulation has no hosts */
 	struct verification *verification; /* of a wait or of the outcome, or NULL */
+	struct service_proof *proof; /* follows the verification of the outcome, or NULL */
+	bool service_down; /* the proof has failed */
+	struct stopgap_notes *stopgaps; /* NULL: none are kept */
 	struct would_move *would_move; /* tests whether the next step can be done, or NULL */
 	/* the things that omitted steps would have removed, and why they stay; or NULL */
 	const char *kept;
@@ -228,7 +234,8 @@ static void run_try_write(void *data)
 static void run_write_end(struct action_run *run, journal_written_fn written)
 {
 	bool refused = run->result.outcome == RUN_REFUSED;
-	run->state = run->result.outcome == RUN_DONE ? JOURNAL_DONE : JOURNAL_STOPPED;
+	bool is_done = run->result.outcome == RUN_DONE || run->service_down;
+	run->state = is_done ? JOURNAL_DONE : JOURNAL_STOPPED;
 	/* A run that was refused before its entry was written has none. */
 	if (refused && run->held == -1)
 		written(run, NULL);
@@ -292,7 +299,11 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 				    : run->options.measured(run->options.user),
 		.kept = run->kept,
 		.steps_done = run->step,
+		.service_down = run->service_down,
 	};
+	if (run->stopgaps != NULL)
+		stopgap_notes_save(run->stopgaps, run->options.cluster, run->step,
+				   outcome == RUN_DONE);
 	verify_free(run->verification);
 	run->verification = NULL;
 	const char *audit_text = text[0] == '\0'
@@ -551,6 +562,24 @@ static const char *run_find_unproven(const struct action_run *run, const struct 
 	return NULL;
 }
 
+static void run_proven(void *user, const char *why)
+{
+	struct action_run *run = user;
+	run->service_down = why != NULL && run->missed.count == 0;
+	run_finish(run, why == NULL ? RUN_DONE : RUN_DIFFERENT, text_or(why, ""));
+}
+
+static void run_prove(struct action_run *run)
+{
+	service_proof_start(run->proof, &(struct service_proof_options){
+						.io = run->options.io,
+						.engine = run->options.engine,
+						.limit_ms = MIN(run_limit_ms(run), RUN_WAIT_MS),
+						.done = run_proven,
+						.user = run,
+					});
+}
+
 static void run_verified(void *user, enum verify_verdict verdict, const char *why)
 {
 	struct action_run *run = user;
@@ -560,7 +589,10 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	run->verification = NULL;
 	if (run->step >= plan->steps.count) {
 		bool holds = verdict == VERIFY_HOLDS;
-		run_finish(run, holds ? RUN_DONE : outcome, holds ? "" : why);
+		if (holds && run->proof != NULL)
+			run_prove(run);
+		else
+			run_finish(run, holds ? RUN_DONE : outcome, holds ? "" : why);
 		return;
 	}
 	const struct step *step = plan_step(plan, run->step);
@@ -691,6 +723,19 @@ static void run_preflight_done(void *user, const struct error *err)
 		run_start(run);
 }
 
+/* Notes what the end of the run compares with. A simulation has no clients, and leaves nothing behind. */
+static void run_note_start(struct action_run *run)
+{
+	const struct action_options *o = &run->options;
+	const struct world_cluster world = engine_world(o->engine);
+	if (o->simulation != NULL || o->refusal != NULL || world.cluster == NULL)
+		return;
+	run->stopgaps = stopgap_notes_new(o->plan, &world);
+	if (!o->skips_proof)
+		run->proof =
+			service_proof_new(world.cluster, o->plan, o->expected, o->expected_count);
+}
+
 struct action_run *action_run_new(const struct action_options *options)
 {
 	struct action_run *run = xcalloc(1, sizeof(*run));
@@ -702,6 +747,7 @@ struct action_run *action_run_new(const struct action_options *options)
 	run->acted_ms = run->id;
 	run->acted_mono_ms = run->begun_ms;
 	run->held = -1;
+	run_note_start(run);
 	if (options->simulation != NULL || options->refusal != NULL)
 		run_set_timer(run, 0, run_start);
 	else
@@ -780,6 +826,8 @@ void action_run_free(struct action_run *run)
 		return;
 	timer_stop(&run->timer);
 	preflight_free(run->preflight);
+	service_proof_free(run->proof);
+	stopgap_notes_free(run->stopgaps);
 	verify_free(run->verification);
 	would_move_free(run->would_move);
 	io_cancel(run->job);

@@ -41,6 +41,8 @@ struct action_result {
 	const char *measured; /* how long services were interrupted, in a sentence, or NULL */
 	const char *kept; /* the things that were left in place, and why; or NULL */
 	size_t steps_done;
+	/* With RUN_DIFFERENT: the action itself has worked, but a service does not, for another reason. */
+	bool service_down;
 };
 
 struct action_options {
@@ -59,6 +61,7 @@ struct action_options {
 	const struct journal_entry *continues;
 	/* the journal entry that this undoes, and that keeps the steps that failed; 0: none */
 	int64_t undo_of;
+	bool skips_proof; /* services need not work afterwards (actions/service_proof.h) */
 	const char *refusal; /* the run only audits and reports this reason; NULL: it runs */
 
 	/* Called from the loop. `progress`: a line such as "step 2 of 5: …". `stepped`, which may be NULL: a step has worked.

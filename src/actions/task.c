@@ -498,6 +498,7 @@ static void task_start_run(struct task *task, const char *refusal)
 		.wait_ms = task->options.wait_ms,
 		.continues = task->continues,
 		.undo_of = task->undo_of,
+		.skips_proof = task->options.skips_proof,
 		.refusal = arena_strdup(task->arena, refusal),
 		.progress = task_run_progress,
 		.acted = task_run_acted,

@@ -189,7 +189,7 @@ const struct event *events_newest(const struct events *events, size_t index);
  * began. All other problems get their reason from the sources. */
 bool events_can_explain(const struct problem *problem, const char *word);
 
-/* Adds the changes of parameters from before the start: struct former_change, by time, with the events of that time. */
+/* Adds the changes of settings from before the start: struct former, by time, with the events of that time. */
 void recalled_formers(struct formers *formers, const struct event_list *past,
 		      const struct vec *settings);
 

@@ -3,59 +3,145 @@
 
 #include "changes/formers.h"
 
+#include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/find_text.h"
-#include "base/mem.h"
+#include "base/arena.h"
+#include "base/attr.h"
 #include "base/same.h"
+#include "base/text.h"
+#include "model/cib_option.h"
 #include "model/cluster.h"
 
-/* A person may try several values within this time: the value before the first of them is kept. */
+/* An operator may try several values within this time: the value before the first of them is kept. */
 #define TRIES_MS INT64_C(1800000)
 
-/* People change few parameters in the days that holter remembers. */
+/* Operators change few settings in the days that holter remembers. */
 #define FORMERS_MOST 200
 
-static void formers_drop(struct formers *formers, struct former *former)
+/* Comparing more rows of HAProxy would delay a key. */
+#define ROWS_MOST 5000
+
+struct kept_former {
+	struct arena *arena;
+	struct former *former;
+};
+
+#define X(id, word) word,
+static const char *const kind_words[] = { FORMER_KINDS(X) };
+#undef X
+
+const char *formers_kind_word(enum former_kind kind)
 {
-	free(former->name);
-	free(former->value);
-	struct former *end = formers->items + --formers->count;
-	memmove(former, former + 1, (size_t)(end - former) * sizeof(*former));
+	return kind_words[kind];
 }
 
-void formers_note(struct formers *formers, const struct former_change *change)
+enum former_kind formers_kind_find(const char *word)
 {
-	struct former *former = FIND_BY(formers->items, formers->count, name, change->name);
-	/* Changes from before the start are read after the first live ones. */
-	if (former != NULL && change->at_ms < former->until_ms)
+	size_t kind = 0;
+	while (kind < FORMER_KIND_COUNT && !same_text(kind_words[kind], word))
+		kind++;
+	return (enum former_kind)kind;
+}
+
+const struct former *formers_at(const struct formers *formers, size_t index)
+{
+	return ((const struct kept_former *)formers->kept.items)[index].former;
+}
+
+struct former *formers_copy(const struct former *former, struct arena *arena)
+{
+	struct former *copy = arena_copy(arena, former, 1, sizeof(*copy));
+	const char **texts[] = { &copy->owner, &copy->part, &copy->name,
+				 &copy->was,   &copy->is,   &copy->by };
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		*texts[i] = arena_strdup(arena, *texts[i]);
+	return copy;
+}
+
+/* Keeping changes. */
+
+static void formers_drop(struct formers *formers, struct kept_former *kept)
+{
+	const struct kept_former *last = vec_last(&formers->kept, sizeof(*last));
+	arena_free(kept->arena);
+	memmove(kept, kept + 1, (size_t)(last - kept) * sizeof(*kept));
+	formers->kept.count--;
+}
+
+static struct kept_former *formers_find(const struct formers *formers, const struct former *like)
+{
+	VEC_FOREACH (struct kept_former, kept, &formers->kept) {
+		const struct former *f = kept->former;
+		if (f->kind == like->kind && same_text(f->name, like->name) &&
+		    (f->kind == FORMER_CONSTRAINT ||
+		     (same_or_none(f->owner, like->owner) && same_or_none(f->part, like->part))))
+			return kept;
+	}
+	return NULL;
+}
+
+/* Continues the last change of a setting with the next one. False if no former value that has worked is left. */
+static bool formers_merge(const struct former *last, struct former *next)
+{
+	const bool is_another_try =
+		next->was_failing || (!last->is_return && next->at_ms - last->at_ms < TRIES_MS);
+	if (same_or_none(last->was, next->is)) {
+		next->is_return = true;
+		return !next->was_failing;
+	}
+	if (is_another_try)
+		next->was = last->was;
+	return true;
+}
+
+void formers_note(struct formers *formers, const struct former *change)
+{
+	struct kept_former *last = formers_find(formers, change);
+	struct former next = *change;
+	/* Recalled changes are read after the first observed ones, and from several sources. */
+	if (last != NULL && change->is_recalled &&
+	    (change->at_ms < last->former->at_ms || same_or_none(change->is, last->former->is)))
 		return;
 	formers->is_new = true;
-	if (former != NULL && same_or_none(former->value, change->is)) {
-		formers_drop(formers, former);
-		return;
+	struct kept_former kept = { .arena = NULL };
+	if (last == NULL ? !change->was_failing : formers_merge(last->former, &next)) {
+		kept.arena = arena_new();
+		kept.former = formers_copy(&next, kept.arena);
 	}
-	if (former != NULL && (change->is_failing || change->at_ms - former->until_ms < TRIES_MS)) {
-		former->until_ms = change->at_ms;
+	if (last != NULL)
+		formers_drop(formers, last);
+	if (kept.arena == NULL)
 		return;
-	}
-	if (former != NULL)
-		formers_drop(formers, former);
-	if (change->is_failing)
-		return;
-	if (formers->count == FORMERS_MOST)
-		formers_drop(formers, formers->items);
-	formers->items = xreallocarray(formers->items, formers->count + 1, sizeof(*formers->items));
-	formers->items[formers->count++] =
-		(struct former){ xstrdup(change->name), xstrdup(change->was), change->at_ms };
+	if (formers->kept.count == FORMERS_MOST)
+		formers_drop(formers, formers->kept.items);
+	VEC_PUSH(&formers->kept, struct kept_former, kept);
 }
+
+void formers_done(struct formers *formers)
+{
+	VEC_FOREACH (struct kept_former, kept, &formers->kept)
+		arena_free(kept->arena);
+	vec_done(&formers->kept);
+	formers->is_new = false;
+}
+
+/* Comparing configurations. */
+
+struct comparison {
+	struct formers *formers;
+	const struct cib *older;
+	const struct cib *newer;
+	const struct cluster *before; /* NULL: the status is unknown */
+	struct former common; /* what all changes share */
+	struct arena *scratch;
+};
 
 /* Whether a resource is down after a failure. */
 static bool formers_is_failing(const struct cluster *cluster, const char *id)
 {
-	const struct pacemaker *pacemaker = cluster->pacemaker;
+	const struct pacemaker *pacemaker = cluster == NULL ? NULL : cluster->pacemaker;
 	size_t i = pacemaker == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, id);
 	if (i == CLUSTER_NONE || pcmk_is_running(&pacemaker->resources[i]))
 		return false;
@@ -66,85 +152,367 @@ static bool formers_is_failing(const struct cluster *cluster, const char *id)
 	return false;
 }
 
-/* Notes a changed parameter, by its name alone, of the resource `id`. */
-static void formers_add(struct formers *formers, const struct cluster *before, const char *id,
-			struct former_change change)
+/* Agents keep their state in properties and node attributes, and sites their notes in meta attributes. */
+static bool formers_is_setting(const struct cib *cib, const struct former *f)
 {
-	char name[256];
-	int len = snprintf(name, sizeof(name), "%s@%s", change.name, id);
-	if (len <= 0 || (size_t)len >= sizeof(name))
-		return;
-	change.name = name;
-	change.is_failing = formers_is_failing(before, id);
-	formers_note(formers, &change);
+	const struct cib_option *option;
+	switch (f->kind) {
+	case FORMER_META: return cib_option_is_meta(f->name);
+	case FORMER_PROPERTY:
+		option = cib_option_find(CIB_OPTION_PROPERTY, 0, f->name);
+		return option != NULL && !option->generated;
+	case FORMER_NODE_ATTRIBUTE:
+		return text_is_choice("standby|maintenance", f->name) ||
+		       cib_asks_for_attribute(cib, f->name);
+	default: return true;
+	}
 }
 
-/* Whether the value of a parameter is known. */
+static void formers_add(const struct comparison *c, struct former change)
+{
+	if (same_or_none(change.was, change.is) || !formers_is_setting(c->newer, &change))
+		return;
+	change.by = c->common.by;
+	change.at_ms = c->common.at_ms;
+	change.is_recalled = c->common.is_recalled;
+	change.was_failing = (change.kind == FORMER_PARAMETER || change.kind == FORMER_OPERATION) &&
+			     formers_is_failing(c->before, change.owner);
+	formers_note(c->formers, &change);
+}
+
+/* Whether the value of a pair is known. NULL, which is no pair, is. */
 static bool formers_is_open(const struct cib_pair *pair)
 {
 	return pair == NULL || (!pair->masked && !pair->conditional);
 }
 
-static void formers_compare_one(struct formers *formers, const struct cluster *before,
-				const struct cib_resource *old, const struct cib_resource *now,
-				int64_t now_ms)
+static const char *formers_own_value(const struct cib_pair *pair)
 {
-	for (size_t i = 0; i < old->parameters.count; i++) {
-		const struct cib_pair *pair = &old->parameters.items[i];
-		const struct cib_pair *with = cib_pair_find(&now->parameters, pair->name);
-		const struct former_change change = { pair->name, pair->value,
-						      with == NULL ? NULL : with->value, now_ms,
-						      false };
-		if (formers_is_open(pair) && formers_is_open(with) &&
-		    !same_text(change.was, change.is))
-			formers_add(formers, before, now->id, change);
+	return pair == NULL || pair->from != NULL ? NULL : pair->value;
+}
+
+static void formers_compare_pair(const struct comparison *c, struct former change,
+				 const struct cib_pairs *older, const struct cib_pairs *newer)
+{
+	const struct cib_pair *was = cib_pair_find(older, change.name);
+	const struct cib_pair *is = cib_pair_find(newer, change.name);
+	change.was = formers_own_value(was);
+	change.is = formers_own_value(is);
+	if (formers_is_open(was) && formers_is_open(is))
+		formers_add(c, change);
+}
+
+/* `of` names the settings but for their own names. */
+static void formers_compare_pairs(const struct comparison *c, struct former of,
+				  const struct cib_pairs *older, const struct cib_pairs *newer)
+{
+	for (size_t i = 0; i < older->count; i++) {
+		of.name = older->items[i].name;
+		if (cib_pair_find(older, of.name) == &older->items[i])
+			formers_compare_pair(c, of, older, newer);
 	}
-	for (size_t i = 0; i < now->parameters.count; i++) {
-		const struct cib_pair *pair = &now->parameters.items[i];
-		const struct former_change change = { pair->name, NULL, pair->value, now_ms,
-						      false };
-		if (formers_is_open(pair) && cib_pair_find(&old->parameters, pair->name) == NULL)
-			formers_add(formers, before, now->id, change);
+	for (size_t i = 0; i < newer->count; i++) {
+		of.name = newer->items[i].name;
+		if (cib_pair_find(older, of.name) == NULL &&
+		    cib_pair_find(newer, of.name) == &newer->items[i])
+			formers_compare_pair(c, of, older, newer);
+	}
+}
+
+/* Whether an operation is the one that `holter do` calls "start" or "monitor:10s". */
+static bool formers_is_operation(const struct cib_operation *op, const char *selector)
+{
+	const size_t len = strcspn(selector, ":");
+	const int64_t interval_ms = selector[len] == ':' ? value_ms(selector + len + 1, 0) : 0;
+	return op->name != NULL && strlen(op->name) == len &&
+	       memcmp(op->name, selector, len) == 0 && value_ms(op->interval, 0) == interval_ms;
+}
+
+static const struct cib_pairs *formers_operation_pairs(const struct cib_resource *r,
+						       const char *selector)
+{
+	static const struct cib_pairs none;
+	for (size_t i = 0; i < r->operation_count; i++) {
+		if (r->operations[i].from == NULL &&
+		    formers_is_operation(&r->operations[i], selector))
+			return &r->operations[i].attributes;
+	}
+	return &none;
+}
+
+static void formers_compare_operation(const struct comparison *c, const struct cib_resource *older,
+				      const struct cib_resource *newer,
+				      const struct cib_operation *op)
+{
+	static const char *const names[] = { "timeout", "on-fail", "enabled", "start-delay" };
+	struct former change = { .kind = FORMER_OPERATION, .owner = newer->id, .part = op->name };
+	if (value_ms(op->interval, 0) > 0)
+		change.part = arena_printf(c->scratch, "%s:%s", op->name, op->interval);
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		change.name = names[i];
+		formers_compare_pair(c, change, formers_operation_pairs(older, change.part),
+				     formers_operation_pairs(newer, change.part));
+	}
+}
+
+static bool formers_is_same_operation(const struct cib_operation *a, const struct cib_operation *b)
+{
+	return same_text(a->name, b->name) && value_ms(a->interval, 0) == value_ms(b->interval, 0);
+}
+
+static void formers_compare_operations(const struct comparison *c, const struct cib_resource *older,
+				       const struct cib_resource *newer)
+{
+	for (size_t i = 0; i < newer->operation_count; i++) {
+		if (newer->operations[i].name != NULL)
+			formers_compare_operation(c, older, newer, &newer->operations[i]);
+	}
+	for (size_t i = 0; i < older->operation_count; i++) {
+		const struct cib_operation *op = &older->operations[i];
+		/* Without a recurring operation, nothing can time out. */
+		bool is_gone = op->name != NULL && value_ms(op->interval, 0) == 0;
+		for (size_t k = 0; is_gone && k < newer->operation_count; k++)
+			is_gone = !formers_is_same_operation(op, &newer->operations[k]);
+		if (is_gone)
+			formers_compare_operation(c, older, newer, op);
+	}
+}
+
+static void formers_compare_resources(const struct comparison *c)
+{
+	for (size_t i = 0; i < c->newer->resource_count; i++) {
+		const struct cib_resource *is = &c->newer->resources[i];
+		/* Most resources have the same index in both. */
+		const bool is_there = i < c->older->resource_count &&
+				      same_text(c->older->resources[i].id, is->id);
+		const struct cib_resource *was =
+			is_there ? &c->older->resources[i] : cib_resource_find(c->older, is->id);
+		if (was == NULL || is->id == NULL)
+			continue;
+		formers_compare_pairs(c,
+				      (struct former){ .kind = FORMER_PARAMETER, .owner = is->id },
+				      &was->parameters, &is->parameters);
+		formers_compare_pairs(c, (struct former){ .kind = FORMER_META, .owner = is->id },
+				      &was->meta, &is->meta);
+		formers_compare_operations(c, was, is);
+	}
+}
+
+/* One of the two may be NULL. */
+static void formers_add_constraint(const struct comparison *c, const struct cib_constraint *was,
+				   const struct cib_constraint *is)
+{
+	const struct cib_constraint *named = is == NULL ? was : is;
+	if (named->id != NULL)
+		formers_add(c, (struct former){ .kind = FORMER_CONSTRAINT,
+						.owner = named->resource,
+						.part = named->with,
+						.name = named->id,
+						.was = was == NULL ? NULL : was->xml,
+						.is = is == NULL ? NULL : is->xml });
+}
+
+static void formers_compare_constraints(const struct comparison *c)
+{
+	const struct cib *older = c->older;
+	bool *is_kept = arena_array(c->scratch, older->constraint_count, sizeof(*is_kept));
+	struct map places = { 0 };
+	for (size_t i = 0; i < older->constraint_count; i++)
+		map_add(&places, text_or(older->constraints[i].id, ""), i);
+	for (size_t i = 0; i < c->newer->constraint_count; i++) {
+		const struct cib_constraint *is = &c->newer->constraints[i];
+		const size_t place = map_get(&places, is->id);
+		if (place != MAP_NONE)
+			is_kept[place] = true;
+		formers_add_constraint(c, place == MAP_NONE ? NULL : &older->constraints[place],
+				       is);
+	}
+	for (size_t i = 0; i < older->constraint_count; i++) {
+		if (!is_kept[i])
+			formers_add_constraint(c, &older->constraints[i], NULL);
+	}
+	map_done(&places);
+}
+
+static void formers_compare_nodes(const struct comparison *c)
+{
+	for (size_t i = 0; i < c->newer->node_count; i++) {
+		const struct cib_node *is = &c->newer->nodes[i];
+		const struct cib_node *was = cib_node_find(c->older, is->name);
+		const struct former of = { .kind = FORMER_NODE_ATTRIBUTE, .owner = is->name };
+		if (was != NULL)
+			formers_compare_pairs(c, of, &was->attributes, &is->attributes);
+	}
+}
+
+/* A CIB has only the author of its last change. */
+static const char *formers_author(const struct cib *older, const struct cib *newer,
+				  struct arena *arena)
+{
+	const char *tool = newer->update_client;
+	const char *node = newer->update_origin;
+	if (newer->update_user == NULL || pcmk_is_own_change(newer->update_user, tool))
+		return NULL;
+	return arena_printf(arena, "%s%s%s%s%s%s",
+			    newer->epoch - older->epoch > 1 ? "possibly " : "", newer->update_user,
+			    tool == NULL ? "" : " via ", text_or(tool, ""),
+			    node == NULL ? "" : " on ", text_or(node, ""));
+}
+
+static void formers_compare_cibs(struct comparison c)
+{
+	const struct cib *older = c.older;
+	const struct cib *newer = c.newer;
+	if (older == NULL || newer == NULL || older == newer)
+		return;
+	c.scratch = arena_new();
+	c.common.by = formers_author(older, newer, c.scratch);
+	formers_compare_pairs(&c, (struct former){ .kind = FORMER_PROPERTY }, &older->properties,
+			      &newer->properties);
+	formers_compare_pairs(&c, (struct former){ .kind = FORMER_DEFAULT, .part = "rsc_defaults" },
+			      &older->resource_defaults, &newer->resource_defaults);
+	formers_compare_pairs(&c, (struct former){ .kind = FORMER_DEFAULT, .part = "op_defaults" },
+			      &older->operation_defaults, &newer->operation_defaults);
+	formers_compare_nodes(&c);
+	formers_compare_resources(&c);
+	formers_compare_constraints(&c);
+	arena_free(c.scratch);
+}
+
+void formers_recall(struct formers *formers, const struct cib *older, const struct cib *newer,
+		    int64_t at_ms)
+{
+	formers_compare_cibs((struct comparison){
+		.formers = formers,
+		.older = older,
+		.newer = newer,
+		.common = { .at_ms = at_ms, .is_recalled = true },
+	});
+}
+
+static bool formers_has_constraint(const struct former *f, const struct cib *cib)
+{
+	for (size_t i = 0; i < cib->constraint_count; i++) {
+		if (same_text(cib->constraints[i].id, f->name))
+			return true;
+	}
+	return false;
+}
+
+/* The pairs among which a setting is, or NULL. */
+static const struct cib_pairs *formers_pairs(const struct former *f, const struct cib *cib)
+{
+	const struct cib_resource *r = cib_resource_find(cib, f->owner);
+	const struct cib_node *node;
+	switch (f->kind) {
+	case FORMER_PARAMETER: return r == NULL ? NULL : &r->parameters;
+	case FORMER_META: return r == NULL ? NULL : &r->meta;
+	case FORMER_OPERATION:
+		return r == NULL || f->part == NULL ? NULL : formers_operation_pairs(r, f->part);
+	case FORMER_PROPERTY: return &cib->properties;
+	case FORMER_NODE_ATTRIBUTE:
+		node = cib_node_find(cib, f->owner);
+		return node == NULL ? NULL : &node->attributes;
+	case FORMER_DEFAULT:
+		return same_text(f->part, "op_defaults") ? &cib->operation_defaults
+							 : &cib->resource_defaults;
+	default: return NULL;
+	}
+}
+
+bool formers_is_in_effect(const struct former *former, const struct cib *cib)
+{
+	if (former->kind == FORMER_CONSTRAINT)
+		return formers_has_constraint(former, cib) == (former->is != NULL);
+	const struct cib_pairs *pairs = formers_pairs(former, cib);
+	const struct cib_pair *pair = pairs == NULL ? NULL : cib_pair_find(pairs, former->name);
+	return pairs != NULL && formers_is_open(pair) && formers_is_setting(cib, former) &&
+	       same_or_none(formers_own_value(pair), former->is);
+}
+
+/* Comparing HAProxy's rows. */
+
+/* Whether each HAProxy is the same process in both, so that only a runtime command can have changed it. */
+static bool formers_has_same_processes(const struct snapshot *before, const struct snapshot *now)
+{
+	if (before->source_count != now->source_count)
+		return false;
+	for (size_t i = 0; i < now->source_count; i++) {
+		const struct section *was = before->sources[i].section;
+		const struct section *is = now->sources[i].section;
+		if (now->sources[i].section_kind != SECTION_HAPROXY || was == is)
+			continue;
+		if (was == NULL || is == NULL || was->kind != SECTION_HAPROXY)
+			return false;
+		const struct hap_info *older = was->data.haproxy->info;
+		const struct hap_info *newer = is->data.haproxy->info;
+		if (older == NULL || newer == NULL || older->pid != newer->pid ||
+		    older->uptime_s > newer->uptime_s)
+			return false;
+	}
+	return true;
+}
+
+static void formers_add_number(struct formers *formers, struct former change, int64_t was,
+			       int64_t is)
+{
+	char texts[2][24];
+	snprintf(texts[0], sizeof(texts[0]), "%" PRId64, was);
+	snprintf(texts[1], sizeof(texts[1]), "%" PRId64, is);
+	change.was = texts[0];
+	change.is = texts[1];
+	formers_note(formers, &change);
+}
+
+static void formers_compare_row(struct formers *formers, const struct hap_row *was,
+				const struct hap_row *is, int64_t now_ms)
+{
+	const int64_t weights[] = { was->numbers[HAP_WEIGHT], is->numbers[HAP_WEIGHT] };
+	const int64_t limits[] = { was->numbers[HAP_SLIM], is->numbers[HAP_SLIM] };
+	const bool is_server = is->type == HAP_SERVER;
+	struct former change = { .kind = FORMER_RUNTIME,
+				 .owner = is->proxy,
+				 .part = is_server ? is->name : NULL,
+				 .at_ms = now_ms };
+	/* Agent checks change weights all the time, but only a weight of 0 takes a server out. */
+	change.name = "weight";
+	if (is_server && weights[0] > 0 && weights[1] == 0)
+		formers_add_number(formers, change, weights[0], weights[1]);
+	change.name = "maxconn";
+	if (is->type != HAP_BACKEND && limits[0] > 0 && limits[1] > 0 && limits[0] != limits[1])
+		formers_add_number(formers, change, limits[0], limits[1]);
+	change.name = "address";
+	change.was = was->texts[HAP_ADDR];
+	change.is = is->texts[HAP_ADDR];
+	if (is_server && change.was != NULL && change.is != NULL &&
+	    strcmp(change.was, change.is) != 0)
+		formers_note(formers, &change);
+}
+
+static void formers_compare_rows(struct formers *formers, const struct cluster *before,
+				 const struct cluster *now, int64_t now_ms)
+{
+	if (now->proxy_count != before->proxy_count || now->proxy_count > ROWS_MOST ||
+	    !formers_has_same_processes(before->snapshot, now->snapshot))
+		return;
+	for (size_t i = 0; i < now->proxy_count; i++) {
+		const struct hap_row *was = before->proxies[i].row;
+		const struct hap_row *is = now->proxies[i].row;
+		if (was != is && was->type == is->type && same_text(was->name, is->name) &&
+		    same_text(was->proxy, is->proxy))
+			formers_compare_row(formers, was, is, now_ms);
 	}
 }
 
 void formers_compare(struct formers *formers, const struct cluster *before,
 		     const struct cluster *now, int64_t now_ms)
 {
-	const struct cib *older = before->cib;
-	if (older == NULL || now->cib == NULL || older == now->cib)
-		return;
-	for (size_t i = 0; i < now->cib->resource_count; i++) {
-		const struct cib_resource *resource = &now->cib->resources[i];
-		/* Most resources have the same index in both. */
-		bool is_there = i < older->resource_count &&
-				same_text(older->resources[i].id, resource->id);
-		const struct cib_resource *old =
-			is_there ? &older->resources[i] : cib_resource_find(older, resource->id);
-		if (old != NULL && resource->id != NULL)
-			formers_compare_one(formers, before, old, resource, now_ms);
-	}
-}
-
-const struct former *formers_find(const struct formers *formers, const char *resource,
-				  const char *parameter)
-{
-	for (size_t i = formers->count; i-- > 0;) {
-		const struct former *former = &formers->items[i];
-		const char *at = strchr(former->name, '@');
-		size_t len = (size_t)(at - former->name);
-		if (strcmp(at + 1, resource) == 0 &&
-		    (parameter == NULL ||
-		     (strlen(parameter) == len && memcmp(parameter, former->name, len) == 0)))
-			return former;
-	}
-	return NULL;
-}
-
-void formers_done(struct formers *formers)
-{
-	while (formers->count > 0)
-		formers_drop(formers, &formers->items[formers->count - 1]);
-	free(formers->items);
-	*formers = (struct formers){ .count = 0 };
+	formers_compare_cibs((struct comparison){
+		.formers = formers,
+		.older = before->cib,
+		.newer = now->cib,
+		.before = before,
+		.common = { .at_ms = now_ms },
+	});
+	formers_compare_rows(formers, before, now, now_ms);
 }

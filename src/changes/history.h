@@ -17,6 +17,7 @@
 #include "changes/formers.h"
 #include "changes/keyed.h"
 #include "changes/nodes.h"
+#include "changes/stopgap.h"
 #include "model/haproxy.h"
 #include "model/series.h"
 #include "requests/counts.h"
@@ -144,6 +145,7 @@ struct history {
 	size_t instance_count;
 	struct history_nodes nodes;
 	struct formers formers;
+	struct stopgaps stopgaps; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */
 	struct keyed since; /* struct history_since */
 	struct history_ack *acks;

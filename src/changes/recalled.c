@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Fills the history from the events before holter's start: former values of parameters, and logged reasons of failures. */
+/* Fills the history from the events before holter's start: former values of settings, and logged reasons of failures. */
 
 #include <string.h>
 
@@ -30,12 +30,13 @@ static bool recalled_is_failing(const struct event_list *past, const char *resou
 void recalled_formers(struct formers *formers, const struct event_list *past,
 		      const struct vec *settings)
 {
-	VEC_FOREACH (const struct former_change, setting, settings) {
-		struct former_change change = *setting;
-		const char *at = strchr(change.name, '@'); /* PARAMETER@RESOURCE */
-		if (at == NULL)
-			continue;
-		change.is_failing = recalled_is_failing(past, at + 1, change.at_ms);
+	VEC_FOREACH (const struct former, setting, settings) {
+		struct former change = *setting;
+		change.is_recalled = true;
+		change.was_failing =
+			(change.kind == FORMER_PARAMETER || change.kind == FORMER_OPERATION) &&
+			change.owner != NULL &&
+			recalled_is_failing(past, change.owner, change.at_ms);
 		formers_note(formers, &change);
 	}
 }

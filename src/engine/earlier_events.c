@@ -55,7 +55,7 @@ struct rows {
 	const char *covered_by; /* "Pacemaker's history, mars" */
 	const char *missing; /* the first missing source; NULL: none */
 	size_t missing_count;
-	struct vec settings; /* struct former_change */
+	struct vec settings; /* struct former */
 };
 
 struct earlier_events {
@@ -83,16 +83,33 @@ static bool earlier_events_has_columns(const struct csv_cells *cells)
 	return true;
 }
 
-/* Reads the change of a parameter, which follows its event. */
+/* A cell without its first `skip` bytes; NULL if it is empty. */
+static const char *earlier_events_cell(const struct row *row, enum events_wire_column column,
+				       size_t skip)
+{
+	return row->cells[column][0] == '\0' ? NULL : row->cells[column] + skip;
+}
+
+/* Reads the change of a setting, which follows its event. */
 static void earlier_events_read_setting(struct rows *rows, const struct row *row)
 {
-	const char *is = row->cells[EVENTS_WIRE_TEXT];
-	const char *was = row->cells[EVENTS_WIRE_REASON];
-	if (rows->items.count > 0)
-		VEC_ADD(&rows->settings, struct former_change,
-			.name = row->cells[EVENTS_WIRE_SUBJECT],
-			.is = is[0] == '\0' ? NULL : is + 1, .was = was[0] == '\0' ? NULL : was + 1,
-			.at_ms = ((struct row *)vec_last(&rows->items, sizeof(*row)))->at_ms);
+	/* " (root, crmsh on node1)" */
+	const char *author = row->cells[EVENTS_WIRE_SOURCE];
+	author += strspn(author, " (");
+	struct former change = {
+		.kind = formers_kind_find(row->cells[EVENTS_WIRE_CHANGED]),
+		.owner = earlier_events_cell(row, EVENTS_WIRE_RESOURCE, 0),
+		.part = earlier_events_cell(row, EVENTS_WIRE_ID, 0),
+		.name = row->cells[EVENTS_WIRE_SUBJECT],
+		.is = earlier_events_cell(row, EVENTS_WIRE_TEXT, 1),
+		.was = earlier_events_cell(row, EVENTS_WIRE_REASON, 1),
+		.by = author[0] == '\0' ? NULL
+					: arena_strndup(rows->arena, author, strcspn(author, ")")),
+	};
+	if (rows->items.count == 0 || change.kind > FORMER_NODE_ATTRIBUTE)
+		return;
+	change.at_ms = ((struct row *)vec_last(&rows->items, sizeof(*row)))->at_ms;
+	VEC_PUSH(&rows->settings, struct former, change);
 }
 
 /* Reads a row that adds to the event above it. */

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/same.h"
 #include "base/vec.h"
+#include "causes/causes.h"
 #include "changes/events.h"
 #include "changes/history.h"
 #include "engine/cib_poller.h"
@@ -36,6 +37,9 @@
 #define RECALL_MS      ((int64_t)60000)
 #define RECALL_DAYS_MS ((int64_t)180000)
 #define RECALL_ONCE_MS ((int64_t)15000)
+
+/* The same if a check needs them only for the last changes. */
+#define RECALL_CHANGES_MS ((int64_t)4000)
 
 struct follow_up {
 	const struct follow_up_kind *kind;
@@ -79,6 +83,7 @@ struct engine {
 	struct earlier_events *earlier; /* NULL: not read */
 	bool asked_early; /* `earlier` was started before Pacemaker was read */
 	struct logged_reasons *reasons; /* NULL: not read */
+	struct saved_cibs *saved_cibs; /* NULL: not needed so far */
 	struct events *past; /* earlier events of a single reading, or NULL */
 	bool is_open;
 	struct day_summary *day;
@@ -135,6 +140,8 @@ static void engine_notify(struct engine *engine, bool news)
 		options->renewed(options->user);
 }
 
+static void engine_ask_changes(struct engine *engine);
+
 /* Called for each newly joined cluster. If it differs, more changes are likely, so the sources are read more often. */
 static void engine_joined(void *user, const struct cluster *cluster, bool differs)
 {
@@ -142,7 +149,9 @@ static void engine_joined(void *user, const struct cluster *cluster, bool differ
 	const bool is_changing = network_hosts_take_change(engine->network) || differs;
 	for (size_t i = 0; is_changing && i < engine->pollers.count; i++)
 		poller_expect_changes(engine_poller(engine, i));
+	services_suspect(engine->services, joiner_problems(engine->joiner));
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
+	engine_ask_changes(engine);
 	engine_notify(engine, differs || engine->has_news);
 	if (joiner_seq(engine->joiner) == engine->snapshot->data_seq)
 		engine->has_news = false;
@@ -515,6 +524,7 @@ void engine_free(struct engine *engine)
 	timer_stop(&engine->publish_timer);
 	earlier_events_free(engine->earlier);
 	logged_reasons_free(engine->reasons);
+	saved_cibs_free(engine->saved_cibs);
 	day_summary_free(engine->day);
 	day_summary_free(engine->month);
 	events_free(engine->past);
@@ -567,6 +577,41 @@ static void engine_read_earlier_events(struct engine *engine, const char *record
 		earlier_events_new(engine->poller_options.io, pacemaker, engine->settings,
 				   recording, engine->options.patient ? "72h" : "24h",
 				   engine_recall_ms(engine), engine_on_earlier_events, engine);
+}
+
+/* Only root can read the saved versions of the CIB. Members of haclient have the scheduler inputs, among the earlier events. */
+static void engine_on_saved_cibs(void *user, bool is_denied)
+{
+	struct engine *engine = user;
+	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
+	if (is_denied && engine->earlier == NULL && engine->options.once)
+		engine->earlier = earlier_events_new(
+			engine->poller_options.io, pacemaker, engine->settings, NULL, "24h",
+			RECALL_CHANGES_MS, engine_on_earlier_events, engine);
+	joiner_judge_again(engine->joiner);
+	engine_notify(engine, true);
+}
+
+/* Reads the changes from before the first reading, as soon as a problem may be due to one. */
+static void engine_ask_changes(struct engine *engine)
+{
+	const struct problems *problems = joiner_problems(engine->joiner);
+	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
+	struct history *history = joiner_history(engine->joiner);
+	if (engine->saved_cibs != NULL || engine->options.brief || history == NULL ||
+	    problems == NULL || pacemaker == NULL ||
+	    !saved_cibs_may_help(pacemaker, joiner_cluster(engine->joiner)->cib))
+		return;
+	const struct saved_cibs_options options = {
+		.io = engine->poller_options.io,
+		.formers = &history->formers,
+		.done = engine_on_saved_cibs,
+		.user = engine,
+	};
+	for (size_t i = 0; i < problems->count && engine->saved_cibs == NULL; i++) {
+		if (causes_may_be_in_cib(&problems->items[i]))
+			engine->saved_cibs = saved_cibs_new(pacemaker, &options);
+	}
 }
 
 static struct day_summary *engine_start_summary(struct engine *engine, int64_t length_ms)
@@ -778,6 +823,7 @@ void engine_tick(struct engine *engine)
 		engine_notify(engine, true);
 	engine_read_past(engine);
 	engine_ask_reasons(engine);
+	engine_ask_changes(engine);
 }
 
 struct history *engine_history(struct engine *engine)
@@ -804,7 +850,8 @@ bool engine_is_settled(const struct engine *engine)
 {
 	return engine_is_answered(engine) && !timer_runs(&engine->publish_timer) &&
 	       (!engine->options.once ||
-		(earlier_events_is_done(engine->earlier) && day_summary_is_done(engine->day) &&
+		(earlier_events_is_done(engine->earlier) &&
+		 saved_cibs_are_read(engine->saved_cibs) && day_summary_is_done(engine->day) &&
 		 day_summary_is_done(engine->month))) &&
 	       !addresses_are_asked(engine->addresses) && !services_are_asked(engine->services) &&
 	       (engine_is_tapped(engine) ||
@@ -858,6 +905,7 @@ void engine_give_up(struct engine *engine, const char *reason)
 	FOLLOW_UPS_CALL(engine, give_up, f->asked, reason);
 	if (engine->follower != NULL)
 		follower_give_up(engine->follower, reason);
+	saved_cibs_give_up(engine->saved_cibs);
 	earlier_events_give_up(engine->earlier, reason);
 	day_summary_give_up(engine->day);
 	day_summary_give_up(engine->month);

@@ -35,7 +35,7 @@ void joiner_free(struct joiner *joiner); /* NULL is fine; ends what runs, withou
 void joiner_follow(struct joiner *joiner, struct snapshot *snapshot);
 
 /* Judges again where something is held back until it has lasted, which becomes a problem without a new reading, too, where the wall
- * clock was set, where somebody has acknowledged a problem, and where earlier values of parameters have become known. True where it
+ * clock was set, where somebody has acknowledged a problem, and where earlier changes or other stopgaps have become known. True where it
  * did. */
 bool joiner_judge_again(struct joiner *joiner);
 
@@ -44,6 +44,9 @@ uint64_t joiner_seq(const struct joiner *joiner);
 
 /* The newest cluster that is joined and judged, whatever is held; NULL: none yet. */
 const struct cluster *joiner_cluster(const struct joiner *joiner);
+
+/* Its problems; NULL: none yet. */
+const struct problems *joiner_problems(const struct joiner *joiner);
 
 /* The events, or NULL: none are kept. */
 struct events *joiner_events(struct joiner *joiner);

@@ -123,6 +123,30 @@ void questions_want(struct questions *questions, const struct need *needs, size_
 /* The answers, `*count` of them; valid until the loop runs again. */
 const struct asked *questions_answers(struct questions *questions, size_t *count);
 
+/* Reads the recent versions of the CIB from the node of `pacemaker`, once, and notes their differences. The engine starts this when a
+ * problem may be due to a change. */
+struct formers;
+struct saved_cibs;
+
+struct saved_cibs_options {
+	struct io *io;
+	struct formers *formers; /* borrowed */
+	/* Called at most once, from the loop. `is_denied`: this user may list the files, but not read them. */
+	void (*done)(void *user, bool is_denied);
+	void *user;
+};
+
+/* Whether the source has such files, and its CIB, which may be NULL, was changed recently. */
+bool saved_cibs_may_help(const struct source *pacemaker, const struct cib *cib);
+
+struct saved_cibs *saved_cibs_new(const struct source *pacemaker,
+				  const struct saved_cibs_options *options);
+
+/* NULL is fine for these three. */
+bool saved_cibs_are_read(const struct saved_cibs *saved);
+void saved_cibs_give_up(struct saved_cibs *saved);
+void saved_cibs_free(struct saved_cibs *saved);
+
 /* Finds out which unit or container serves each server of HAProxy. Asks the nodes that can be reached: rarely, and
  * again while a server is down there. Notes the listening services, because a stopped one cannot be found
  * (stored/service_notes.h). */
@@ -146,6 +170,11 @@ struct services_options {
 
 struct services_asked *services_new(const struct services_options *options,
 				    const struct poller_options *polling);
+
+/* Also asks for the last error of the servers that are up, but fail requests according to these problems. Call it before `joined`. NULL is
+ * fine for both. */
+struct problems;
+void services_suspect(struct services_asked *asked, const struct problems *problems);
 
 /* See engine_want_service(). */
 void services_want(struct services_asked *asked, const char *word);

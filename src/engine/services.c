@@ -5,6 +5,7 @@
 
 #include "engine/list.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
@@ -18,6 +19,7 @@
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "causes/causes.h"
 #include "collectors/collector.h"
 #include "engine/node_hosts.h"
 #include "io/timer.h"
@@ -38,6 +40,18 @@
 /* Limit for the servers of a node that are asked for. Those that are down come first. */
 #define SERVERS_MAX 200
 
+/* Limit for the servers and backends whose last error is asked for. */
+#define SUSPECTS_MAX 32
+
+/* A service logs its error up to this long before HAProxy's checks or counters show it. */
+#define NOTICED_S 60
+
+/* A backend, or one of its servers, that fails requests. */
+struct suspect {
+	const char *proxy;
+	const char *server; /* "web/node2"; NULL: all */
+};
+
 struct services_node {
 	const char *name; /* in the arena, as a snapshot may live longer than the list of nodes */
 	const char *const *hosts; /* the host for ssh, in the arena; NULL: this host */
@@ -46,7 +60,7 @@ struct services_node {
 	bool running;
 	struct section *section; /* the last good answer: a reference, or NULL */
 	struct fetch_status status; /* of the last question that has ended */
-	uint64_t down; /* hash of its servers that are down; 0: none */
+	uint64_t down; /* hash of its servers that are down or suspect; 0: none */
 	uint64_t asked_down; /* `down` at the last question */
 	int64_t asked_ms; /* monotonic; 0: never */
 	unsigned failures; /* in a row */
@@ -61,6 +75,9 @@ struct services_asked {
 	struct services_node *nodes;
 	size_t count;
 	uint64_t key; /* hash of the cluster's nodes when `nodes` was made */
+	struct arena *suspects_arena;
+	struct suspect suspects[SUSPECTS_MAX];
+	size_t suspect_count;
 	bool once; /* the cluster is read once; `asker` reads each answer once in any case */
 	bool joined; /* a cluster has been joined */
 	bool given_up;
@@ -87,6 +104,7 @@ static void services_free(void *user)
 	timer_stop(&asked->asker.timer);
 	services_drop_nodes(asked);
 	service_notes_free(asked->notes);
+	arena_free(asked->suspects_arena);
 	arena_free(asked->arena);
 	free(asked);
 }
@@ -197,6 +215,38 @@ static bool services_has_wanted(const struct services_asked *asked, const struct
 	return false;
 }
 
+void services_suspect(struct services_asked *asked, const struct problems *problems)
+{
+	if (asked == NULL || problems == NULL)
+		return;
+	arena_free(asked->suspects_arena);
+	asked->suspects_arena = NULL;
+	asked->suspect_count = 0;
+	for (size_t i = 0; i < problems->count && asked->suspect_count < SUSPECTS_MAX; i++) {
+		const struct problem *p = &problems->items[i];
+		if (!causes_wants_log(p) && p->id != PROBLEM_STOPGAP_LEFT)
+			continue;
+		if (asked->suspects_arena == NULL)
+			asked->suspects_arena = arena_new();
+		asked->suspects[asked->suspect_count++] = (struct suspect){
+			arena_strdup(asked->suspects_arena, p->about.proxy),
+			arena_strdup(asked->suspects_arena,
+				     p->about.kind == THING_SERVER ? p->about.name : NULL),
+		};
+	}
+}
+
+static bool services_is_suspect(const struct services_asked *asked, const struct hap_row *row)
+{
+	for (size_t i = 0; i < asked->suspect_count; i++) {
+		const struct suspect *suspect = &asked->suspects[i];
+		if (suspect->server == NULL ? same_text(suspect->proxy, row->proxy)
+					    : hap_is_called(row, suspect->server))
+			return true;
+	}
+	return false;
+}
+
 /* Appends one line of a question (units/service_wire.h). */
 static void services_append_server(const struct services_asked *asked, const char *node,
 				   const struct hap_row *row, struct bytes *out)
@@ -205,6 +255,10 @@ static void services_append_server(const struct services_asked *asked, const cha
 	const struct service_note *note = service_notes_find(asked->notes, node, address);
 	bytes_printf(out, "%s%s%s", out->len > 0 ? "\n" : "", address,
 		     row->state == HAP_STATE_DOWN ? " down=yes" : "");
+	if (row->state == HAP_STATE_DOWN && clock_span_ms(row->numbers[HAP_LASTCHG]) >= 0)
+		bytes_printf(out, " ago=%" PRId64, row->numbers[HAP_LASTCHG] + NOTICED_S);
+	else if (row->state != HAP_STATE_DOWN && services_is_suspect(asked, row))
+		bytes_printf(out, " ago=%d", NOTICED_S);
 	service_ask_word(out, "proxy", row->proxy);
 	if (note != NULL)
 		service_ask_words(out, note->unit, note->container, note->engine, &note->logs);
@@ -282,7 +336,8 @@ static bool services_is_due(const struct services_asked *asked, const struct ser
 	if (node->running || (asked->options.idle && asked->wanted == NULL))
 		return false;
 	if (asked->once)
-		return node->asked_ms == 0 && (node->down != 0 || asked->wanted != NULL);
+		return node->asked_ms == 0 ? node->down != 0 || asked->wanted != NULL
+					   : node->down != 0 && node->asked_down == 0;
 	if (node->asked_ms == 0 || node->down != node->asked_down)
 		return true;
 	int64_t most_ms = collector_for(SECTION_SERVICES)->interval_ms;
@@ -369,12 +424,25 @@ static void services_follow_nodes(struct services_asked *asked, const struct clu
 	}
 }
 
-/* Notes which servers of each node are down. */
+static void services_follow_suspects(const struct services_asked *asked,
+				     const struct cluster *cluster, struct services_node *node)
+{
+	const struct cluster_node *found = cluster_node_find(cluster, node->name);
+	for (size_t i = 0; found != NULL && i < found->server_count; i++) {
+		if (services_is_suspect(asked, cluster->proxies[found->servers[i]].row))
+			node->down = hash_mix(node->down, found->servers[i]) | 1;
+	}
+}
+
+/* Notes which servers of each node are down or suspect. */
 static void services_follow_servers(const struct services_asked *asked,
 				    const struct cluster *cluster)
 {
-	for (size_t i = 0; i < asked->count; i++)
+	for (size_t i = 0; i < asked->count; i++) {
 		asked->nodes[i].down = 0;
+		if (asked->suspect_count > 0)
+			services_follow_suspects(asked, cluster, &asked->nodes[i]);
+	}
 	for (size_t i = 0; i < cluster->odd_proxy_count; i++) {
 		const struct cluster_proxy *proxy = &cluster->proxies[cluster->odd_proxies[i]];
 		if (proxy->row->type != HAP_SERVER || proxy->row->state != HAP_STATE_DOWN ||

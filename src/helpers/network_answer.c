@@ -24,8 +24,10 @@
 #include "helpers/adverts.h"
 #include "helpers/as_root.h"
 #include "helpers/calls.h"
+#include "helpers/conf_watch.h"
 #include "helpers/daemons.h"
 #include "helpers/frame.h"
+#include "helpers/host_tools.h"
 #include "helpers/output_read.h"
 #include "model/names.h"
 #include "model/tri.h"
@@ -47,6 +49,9 @@
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
 
+/* The kernel has the start of a process in ticks. */
+#define START_TICK_MS 20
+
 #define LOG_TAIL ((size_t)256 * 1024)
 
 #define KEEPALIVED_ENABLED "/etc/systemd/system/multi-user.target.wants/keepalived.service"
@@ -66,6 +71,7 @@ struct watch_haproxy {
 	const char *error;
 	const struct network_proxy *proxies;
 	size_t proxy_count;
+	bool logs_requests;
 	pid_t worker; /* the newest process; 0: none */
 };
 
@@ -89,6 +95,8 @@ struct network_watch {
 
 	bool expects_keepalived;
 	struct watch_haproxy haproxy;
+	struct conf_watch confs[2]; /* by enum network_program */
+	struct names lacks;
 	struct adverts adverts;
 	struct bytes addresses; /* of the last tick */
 	int64_t moved_ms; /* when they last changed */
@@ -176,9 +184,10 @@ static bool network_answer_find_haproxy(const struct network_watch *w, struct ar
 	       network_answer_has_socket(w, out, arena);
 }
 
-static void network_answer_load_haproxy(struct watch_haproxy *h,
+static void network_answer_load_haproxy(struct network_watch *w,
 					const struct daemon_process *master, int64_t changed_ms)
 {
+	struct watch_haproxy *h = &w->haproxy;
 	struct arena *arena = arena_new();
 	struct bytes text = { 0 };
 	struct daemons_text files = { .text = &text };
@@ -187,6 +196,10 @@ static void network_answer_load_haproxy(struct watch_haproxy *h,
 				     .file = arena_strdup(arena, master->files.items[0]),
 				     .changed_ms = changed_ms };
 	now.proxies = listening_read(text_or(text.data, ""), text.len, arena, &now.proxy_count);
+	now.logs_requests = host_tools_logs_requests(text_or(text.data, ""));
+	conf_watch_read(&w->confs[EDIT_HAPROXY], text_or(text.data, ""),
+			&(struct network_edit){ .file = now.file, .at_ms = changed_ms },
+			master->started_ms);
 	bytes_done(&text);
 	arena_free(h->arena);
 	*h = now;
@@ -235,7 +248,7 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 			arena_copy(arena, master.files.items, master.files.count, sizeof(*names));
 		names[0] = arena_strdup(arena, names[0]);
 		master.files.items = names;
-		network_answer_load_haproxy(h, &master, files.changed_ms);
+		network_answer_load_haproxy(w, &master, files.changed_ms);
 	}
 
 	int64_t loaded_ms = 0;
@@ -245,6 +258,8 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 			loaded_ms = process->started_ms;
 		}
 	}
+	if (h->worker != 0 && loaded_ms + START_TICK_MS > h->changed_ms)
+		conf_watch_load(&w->confs[EDIT_HAPROXY], loaded_ms);
 	if (h->worker != 0 && loaded_ms > h->changed_ms)
 		h->error = NULL;
 	else if (!h->checked && w->socket != NULL)
@@ -253,6 +268,21 @@ static void network_answer_search_haproxy(struct network_watch *w, struct arena 
 
 /* keepalived. */
 
+/* keepalived keeps its processes when it reloads, so an edit counts as loaded at once. */
+static void network_answer_watch_keepalived(struct network_watch *w,
+					    const struct daemon_process *process,
+					    const struct daemons_text *files)
+{
+	struct conf_watch *watch = &w->confs[EDIT_KEEPALIVED];
+	const struct network_edit like = {
+		.program = EDIT_KEEPALIVED,
+		.file = process->files.count > 0 ? process->files.items[0] : keepalived_defaults[0],
+		.at_ms = files->changed_ms,
+	};
+	conf_watch_read(watch, files->text->data, &like, process->started_ms);
+	conf_watch_load(watch, files->changed_ms);
+}
+
 static void network_answer_search_keepalived(struct network_watch *w, const char *host)
 {
 	struct bytes text = { 0 };
@@ -260,6 +290,8 @@ static void network_answer_search_keepalived(struct network_watch *w, const char
 	const struct daemon_process *first = daemons_first_trusted(&w->daemons.keepalived);
 	if (first != NULL)
 		daemons_read_keepalived(first, w->search_arena, &files);
+	if (first != NULL && text.len > 0)
+		network_answer_watch_keepalived(w, first, &files);
 	w->expects_keepalived =
 		w->expects_keepalived || first != NULL || access(KEEPALIVED_ENABLED, F_OK) == 0;
 	for (size_t i = 0; text.len == 0 && i < ARRAY_SIZE(keepalived_defaults); i++) {
@@ -442,6 +474,19 @@ static void network_answer_add_haproxy(const struct network_watch *w, struct net
 	facts->haproxy = network_answer_process(w, h->worker);
 	facts->haproxy_conf = h->file;
 	facts->haproxy_error = h->error;
+	facts->logs_no_requests = !h->logs_requests;
+}
+
+static void network_answer_add_edits(const struct network_watch *w, struct arena *arena,
+				     struct network_facts *facts)
+{
+	struct vec edits = { 0 };
+	for (size_t i = 0; i < ARRAY_SIZE(w->confs); i++) {
+		for (size_t k = 0; k < w->confs[i].edit_count; k++)
+			VEC_PUSH(&edits, struct network_edit, w->confs[i].edits[k]);
+	}
+	facts->edit_count = edits.count;
+	facts->edits = vec_give(&edits, sizeof(*facts->edits), arena);
 }
 
 static void network_answer_add_calls(struct network_watch *w, struct network_facts *facts)
@@ -470,6 +515,8 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 		network_answer_search(w, facts.host, arena);
 	network_answer_add_vrrp(w, interfaces, arena, &facts);
 	network_answer_add_haproxy(w, &facts);
+	network_answer_add_edits(w, arena, &facts);
+	facts.lacks = w->lacks;
 	network_answer_add_calls(w, &facts);
 	freeifaddrs(interfaces);
 	return facts;
@@ -508,6 +555,7 @@ void network_answer(int argc, char **argv)
 	static struct network_watch w;
 	static struct bytes sent;
 	w = (struct network_watch){ .argc = argc, .argv = argv, .arena = arena_new() };
+	w.lacks = host_tools_find_missing(w.arena);
 	w.adverts.fd = -1;
 	w.sample_pause_ms = SAMPLE_FIRST_MS;
 	if (!network_answer_read_arguments(&w))

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -164,6 +165,7 @@ static void service_log_print(const char *const *paths, size_t count, const stru
 struct service_asked {
 	const char *address;
 	bool down;
+	int64_t failing_ms; /* wall clock: when it began to fail at the earliest; 0: not given */
 	bool lines; /* the end of its log must be printed */
 	const char *server; /* BACKEND/SERVER in HAProxy, or NULL, as all below */
 	const char *proxy;
@@ -186,6 +188,7 @@ static bool service_asked_is_name(const char *text)
 /* Parses an argument, which is cut into its words. False if it is invalid. */
 static bool service_asked_read(char *text, struct service_asked *out)
 {
+	int64_t ago_s;
 	*out = (struct service_asked){ .address = strsep(&text, " "), .noted.group = "" };
 	for (char *word; (word = strsep(&text, " ")) != NULL;) {
 		const char *value = strchr(word, '=');
@@ -194,6 +197,8 @@ static bool service_asked_read(char *text, struct service_asked *out)
 		value++;
 		if (text_has_prefix(word, "down="))
 			out->down = true;
+		else if (text_has_prefix(word, "ago=") && num_i64(value, 0, INT32_MAX, &ago_s))
+			out->failing_ms = MAX(clock_wall_ms() - ago_s * 1000, 1);
 		else if (text_has_prefix(word, "lines="))
 			out->lines = true;
 		else if (text_has_prefix(word, "server="))
@@ -244,8 +249,11 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 	if (words->until_ms != 0)
 		journal[count++] = arena_printf(arena, "--until=@%" PRId64, words->until_ms / 1000);
 	for (size_t i = 0; i < asked->log_count; i++) {
+		struct stat info;
 		bytes_reset(&text);
-		if (service_log_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
+		/* Not every log has a time in its lines. */
+		if (stat(asked->logs[i], &info) == 0 && info.st_mtim.tv_sec >= since_ms / 1000 &&
+		    service_log_read(asked->logs[i], SERVICE_ASKED_TAIL, &text))
 			failure_reason_read(words, text.data, since_ms);
 	}
 	if (owner->unit != NULL)
@@ -264,7 +272,8 @@ static void service_search_logs(const struct service_asked *asked, const struct 
 	bytes_done(&text);
 }
 
-/* Returns the line that explains a failure between two times; `until_ms` 0: until now. NULL: no readable log explains it. */
+/* Returns the line that explains a failure between two times; `until_ms` 0: until now. NULL: no readable log explains it. The last
+ * line of a service that has exited is telling in any case, but that of a running one only if it is an error. */
 static const char *service_find_reason(const struct service_asked *asked, const struct owner *owner,
 				       enum service_claim claim, int64_t since_ms, int64_t until_ms,
 				       struct arena *arena)
@@ -274,7 +283,7 @@ static const char *service_find_reason(const struct service_asked *asked, const 
 	char log_reason[LOG_REASON_SIZE];
 	const char *found = NULL;
 	service_search_logs(asked, &open, since_ms, arena, &words);
-	if (words.rank != LAST_WORDS_NONE)
+	if (words.rank >= (claim == CLAIM_LISTENS ? LAST_WORDS_WEAK : LAST_WORDS_ANY))
 		found = arena_strdup(arena, service_log_clean(words.text.data, words.text.len,
 							      log_reason, sizeof(log_reason)));
 	bytes_done(&words.text);
@@ -571,9 +580,11 @@ static void service_print_reason(const struct service_asked *asked, const struct
 				 const struct unit_state *state, enum service_claim claim,
 				 struct arena *arena)
 {
-	bool runs = same_text(state->active, "active");
+	bool runs = text_is_choice("active|running|paused", state->active);
 	int64_t since_ms =
 		state->begun_ms < 0 ? 0 : state->begun_ms - (runs ? 0 : BEFORE_LAST_TRY_MS);
+	if (runs)
+		since_ms = MAX(since_ms, asked->failing_ms);
 	const char *log_reason = service_find_reason(asked, owner, claim, since_ms, 0, arena);
 	if (log_reason != NULL)
 		printf("said %s\n", log_reason);
@@ -605,6 +616,18 @@ static bool service_print_listener(struct service_asked *asked, const struct own
 	return true;
 }
 
+/* Prints the addresses of an owner, except for that of `asked`, which may be NULL. */
+static void service_print_shares(const struct owner *owner, const struct vec *listeners,
+				 const struct listener *asked)
+{
+	VEC_FOREACH (const struct listener, other, listeners) {
+		if (other != asked &&
+		    service_is_same_owner(other->owner.unit, other->owner.container, owner->unit,
+					  owner->container))
+			printf("shares %s\n", other->address);
+	}
+}
+
 static void service_answer_up(struct service_asked *asked, const struct vec *listeners,
 			      const struct listener *listener, struct arena *arena)
 {
@@ -613,13 +636,8 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 		return;
 	const struct unit_state state = service_ask_state(owner, arena);
 	service_print_state(owner, &state, arena);
-	VEC_FOREACH (const struct listener, other, listeners) {
-		if (other != listener &&
-		    service_is_same_owner(other->owner.unit, other->owner.container, owner->unit,
-					  owner->container))
-			printf("shares %s\n", other->address);
-	}
-	if (asked->down)
+	service_print_shares(owner, listeners, listener);
+	if (asked->down || asked->failing_ms != 0)
 		service_print_reason(asked, owner, &state, CLAIM_LISTENS, arena);
 	if (asked->lines)
 		service_log_print(asked->logs, asked->log_count, owner, CLAIM_LISTENS, arena);
@@ -716,8 +734,11 @@ static void service_answer_one(struct service_asked *asked, const struct vec *li
 	struct owner expected;
 	printf("service %s\n", asked->address);
 	if (listener == NULL) {
-		if (service_find_expected(asked, arena, &expected))
-			service_answer_down(asked, &expected, arena);
+		if (!service_find_expected(asked, arena, &expected))
+			return;
+		service_answer_down(asked, &expected, arena);
+		if (!owner_is_pacemaker(&expected))
+			service_print_shares(&expected, listeners, NULL);
 		return;
 	}
 	const struct owner *owner = &listener->owner;
@@ -739,8 +760,8 @@ static void service_get_rights(int argc, char **argv, const struct vec *listener
 	bool needed = count == 0;
 	for (size_t i = 0; i < count && !needed; i++) {
 		const struct listener *listener = owner_find(listeners, asked[i].address, arena);
-		needed = asked[i].lines || listener == NULL || !owner_is_known(&listener->owner) ||
-			 listener->owner.holder != HOLDER_NONE;
+		needed = asked[i].lines || asked[i].failing_ms != 0 || listener == NULL ||
+			 !owner_is_known(&listener->owner) || listener->owner.holder != HOLDER_NONE;
 	}
 	if (needed)
 		as_root(argc, argv);

@@ -578,7 +578,8 @@ static bool incident_explains(const struct timeline_clue *clue, const struct tim
 		return clue->kind == CLUE_COMMAND;
 	if (clue->kind == CLUE_LOAD && (event->traits & TIMELINE_TIMED_OUT) == 0)
 		return false;
-	if (clue->kind == CLUE_KILLED && event->exit_reason != NULL)
+	if ((clue->kind == CLUE_KILLED && event->exit_reason != NULL) ||
+	    clue_is_other_backend(clue, event->subject))
 		return false;
 	const unsigned begins = TIMELINE_DID_NOT_START | TIMELINE_NOT_PROMOTED;
 	return clue_explains(clue, (event->traits & begins) != 0 ? TIMELINE_START : event->kind);
@@ -676,6 +677,9 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 	else if (main->kind != TIMELINE_NODE_LOST && main->detail != NULL)
 		incident_add_reason(incident, (struct incident_reason){ .text = main->detail,
 									.is_stated = true });
+	const struct timeline_event *change = incident_changed_find(f->incidents, incident);
+	if (change != NULL && main->kind != TIMELINE_CONFIGURATION)
+		incident_add_reason(incident, (struct incident_reason){ .text = change->text });
 	incident_find_clues(f, incident);
 	incident_find_later_reason(f, incident);
 	/* Nothing went wrong, and a person typed a command for it. */

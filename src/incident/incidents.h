@@ -94,6 +94,10 @@ enum severity incident_event_severity(const struct timeline_event *event);
  * missing; 0: the event made nothing unavailable. `back` has room for all events. */
 void still_missing_find(const struct timeline *timeline, int64_t *back);
 
+/* In changed.c: the change behind the first operation that failed in an incident, or NULL. */
+const struct timeline_event *incident_changed_find(const struct incidents *incidents,
+						   const struct incident *incident);
+
 /* In outages.c: fills the account from the events until `now_ms`. `back`: as in struct incidents. */
 void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
 		  struct account *account);

@@ -201,6 +201,7 @@ void stage_do(struct job_run *run)
 		.engine = run->options.engine,
 		.at_most_ms = -1,
 		.wait_ms = -1,
+		.skips_proof = true, /* a job has conditions of its own */
 		.changed = stage_do_task_changed,
 		.progress = stage_do_task_progress,
 		.done = stage_do_task_done,

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/clock.h"
 #include "base/fields.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -27,6 +28,7 @@ static const char *const process_words[] = { "unknown", "running", "suspended", 
 static const char *const state_words[] = { "unknown", "BACKUP", "MASTER", "FAULT", NULL };
 static const char *const trouble_words[] = { "none",     "script",    "interface",
 					     "password", "not-heard", NULL };
+static const char *const program_words[] = { "haproxy", "keepalived", NULL };
 
 const char *facts_state_name(enum vrrp_state state)
 {
@@ -128,6 +130,15 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		facts_write_instance(&facts->instances[i], out);
 	for (size_t i = 0; i < facts->proxy_count; i++)
 		facts_write_proxy(&facts->proxies[i], out);
+	if (facts->logs_no_requests)
+		FIELDS_PUT(out, NULL, "logs-no-requests");
+	for (size_t i = 0; i < facts->edit_count; i++) {
+		const struct network_edit *edit = &facts->edits[i];
+		FIELDS_PUT(out, NULL, "edit", program_words[edit->program], edit->file,
+			   NUMBER(edit->at_ms), NUMBER(edit->is_loaded), edit->section, edit->was,
+			   edit->is);
+	}
+	facts_write_each(out, "lacks", &facts->lacks);
 	for (size_t i = 0; i < facts->call_count; i++) {
 		const struct network_call *call = &facts->calls[i];
 		FIELDS_PUT(out, NULL, "call", call->from.address, NUMBER(call->from.port),
@@ -161,6 +172,8 @@ struct facts_reader {
 	struct vec peers;
 	struct vec proxies;
 	struct vec binds; /* of the last proxy */
+	struct vec edits;
+	struct vec lacks; /* const char * */
 	struct vec calls;
 	struct vec probes;
 	struct vec needs;
@@ -307,6 +320,27 @@ static void facts_read_bind(struct facts_reader *r)
 	VEC_PUSH(&r->binds, struct network_endpoint, facts_endpoint(r, 1));
 }
 
+static void facts_read_quiet(struct facts_reader *r)
+{
+	r->out->logs_no_requests = true;
+}
+
+static void facts_read_edit(struct facts_reader *r)
+{
+	int64_t at_ms;
+	if (r->edits.count < LIST_MAX && num_i64(r->line.items[3], 0, CLOCK_END_MS, &at_ms))
+		VEC_ADD(&r->edits, struct network_edit,
+			.program = (enum network_program)facts_word(r, 1, program_words),
+			.file = facts_name(r, 2), .at_ms = at_ms,
+			.is_loaded = facts_number(r, 4) > 0, .section = facts_text(r, 5),
+			.was = facts_text(r, 6), .is = facts_text(r, 7));
+}
+
+static void facts_read_lacks(struct facts_reader *r)
+{
+	facts_push_name(r, &r->lacks);
+}
+
 static void facts_read_call(struct facts_reader *r)
 {
 	if (r->calls.count < LIST_MAX)
@@ -356,6 +390,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
 		{ "expects-keepalived", 0, facts_read_expects },
+		{ "logs-no-requests", 0, facts_read_quiet },
+		{ "edit", 7, facts_read_edit },
+		{ "lacks", 1, facts_read_lacks },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
 		if (strcmp(kinds[i].word, r->line.items[0]) != 0)
@@ -396,6 +433,9 @@ static void facts_finish(struct facts_reader *r)
 	out->instances = vec_give(&r->instances, sizeof(*out->instances), r->arena);
 	out->proxy_count = r->proxies.count;
 	out->proxies = vec_give(&r->proxies, sizeof(*out->proxies), r->arena);
+	out->edit_count = r->edits.count;
+	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
+	out->lacks = facts_move_names(&r->lacks, r->arena);
 	out->call_count = r->calls.count;
 	out->calls = vec_give(&r->calls, sizeof(*out->calls), r->arena);
 	out->probe_count = r->probes.count;
@@ -404,6 +444,7 @@ static void facts_finish(struct facts_reader *r)
 	out->needs = vec_give(&r->needs, sizeof(*out->needs), r->arena);
 	vec_done(&r->addresses);
 	vec_done(&r->loopback);
+	vec_done(&r->lacks);
 	vec_done(&r->vips);
 	vec_done(&r->peers);
 	vec_done(&r->binds);

@@ -103,6 +103,19 @@ struct network_need {
 	bool declared; /* in holter's configuration; else observed */
 };
 
+enum network_program { EDIT_HAPROXY = 0, EDIT_KEEPALIVED };
+
+/* A line that the last edit of a configuration has changed. If neither version of it is given, only the time of the edit is known. */
+struct network_edit {
+	enum network_program program;
+	const char *file;
+	int64_t at_ms; /* when it was loaded, or else written */
+	bool is_loaded;
+	const char *section; /* "backend web", or NULL */
+	const char *was; /* NULL: it was added */
+	const char *is; /* NULL: it was removed */
+};
+
 struct network_facts {
 	const char *
 		host; /* its own name; NULL: the document is of no host, or the host did not respond */
@@ -122,6 +135,11 @@ struct network_facts {
 		haproxy_error; /* why `haproxy -c` rejects the configuration; NULL: it is not known to */
 	const struct network_proxy *proxies;
 	size_t proxy_count;
+	bool logs_no_requests;
+
+	const struct network_edit *edits;
+	size_t edit_count;
+	struct names lacks; /* common programs and logs that the host does not have */
 
 	const struct network_call *calls;
 	size_t call_count;

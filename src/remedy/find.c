@@ -12,6 +12,7 @@
 #include "path/needs.h"
 #include "remedy/advice.h"
 #include "remedy/finder.h"
+#include "remedy/inspection.h"
 
 /* The remedy for each kind of root cause. A problem that is not here keeps its rule's advice, unless it is about a service. */
 static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
@@ -239,6 +240,7 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 		f->advice = advice_steps(p, f->arena);
 		find_remedy(f);
 	}
+	inspection_drop_useless(f->cluster, p);
 	find_drop_repeated(&p->steps);
 	for (size_t i = 0; i < p->steps.count; i++) {
 		if (p->steps.items[i].kind == REMEDY_ACT)

@@ -165,12 +165,22 @@ static void timeline_put_wire(struct grid *grid, const char *kind, const char *t
 
 static void timeline_put_settings(struct grid *grid, const char *settings)
 {
+	static const enum events_wire_column order[] = { EVENTS_WIRE_CHANGED, EVENTS_WIRE_RESOURCE,
+							 EVENTS_WIRE_ID,      EVENTS_WIRE_SUBJECT,
+							 EVENTS_WIRE_TEXT,    EVENTS_WIRE_REASON };
 	char *text = xstrdup(settings);
 	char *rest = text;
-	for (char *was; (was = strsep(&rest, CONFIGURED_END)) != NULL && *was != '\0';) {
-		const char *name = strsep(&was, CONFIGURED_CELL);
-		const char *is = strsep(&was, CONFIGURED_CELL);
-		timeline_put_wire(grid, EVENTS_WIRE_SETTING, NULL, name, is, was);
+	const char *author = strsep(&rest, CONFIGURED_END);
+	for (char *setting;
+	     (setting = strsep(&rest, CONFIGURED_END)) != NULL && *setting != '\0';) {
+		const char *cells[EVENTS_WIRE_COUNT] = {
+			[EVENTS_WIRE_KIND] = EVENTS_WIRE_SETTING, [EVENTS_WIRE_SOURCE] = author
+		};
+		for (size_t i = 0; i < ARRAY_SIZE(order); i++)
+			cells[order[i]] = strsep(&setting, CONFIGURED_CELL);
+		grid_row(grid, MARK_NONE);
+		for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++)
+			grid_put(grid, cells[i]);
 	}
 	free(text);
 }

@@ -462,6 +462,9 @@
 	  "A server is in maintenance.", .is_leftover = true) \
 	X(rule_server_drain, PROBLEM_SERVER_DRAIN, SEVERITY_INFO, PROBLEM_SIGN, "DRAINING", \
 	  "A server is draining: it gets no new clients.", .is_leftover = true) \
+	X(rule_stopgap_left, PROBLEM_STOPGAP_LEFT, SEVERITY_WARNING, PROBLEM_RISK, "LEFT OUT", \
+	  "A server is still out of rotation after holter took it out because it was failing or " \
+	  "its node was down. Only the user and host that took it out know of this.") \
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
 	  "A node has been joining the cluster for several minutes. Before Pacemaker 2.1.7, " \

@@ -112,65 +112,6 @@ static const char *next_step_command(struct rule_context *j, const struct catalo
 	return shell_command(j->arena, line, count + before);
 }
 
-/* Clocks differ: a failure may be dated before the change that caused it. */
-#define NEXT_STEP_CLOCKS_MS INT64_C(60000)
-
-/* If the reason does not name the changed parameter, the change counts only shortly before the failure. */
-#define NEXT_STEP_SOON_MS INT64_C(600000)
-
-/* The value from before a change that can have caused the failure, or NULL. `parameter`: the one that the reason names, or NULL. */
-static const struct former *next_step_find_former(const struct step_names *names,
-						  const char *resource, const char *parameter)
-{
-	const struct history *history = names->j->acks;
-	if (history == NULL)
-		return NULL;
-	const int64_t failed_ms = names->failure->last_change.ms + NEXT_STEP_CLOCKS_MS;
-	const struct former *former =
-		parameter == NULL ? NULL : formers_find(&history->formers, resource, parameter);
-	if (former != NULL && failed_ms >= former->until_ms)
-		return former;
-	former = formers_find(&history->formers, resource, NULL);
-	return former != NULL && failed_ms >= former->until_ms &&
-			       failed_ms <= former->until_ms + NEXT_STEP_SOON_MS
-		       ? former
-		       : NULL;
-}
-
-/* Puts the command that undoes such a change first. False: there is no such change. */
-static bool next_step_undo_change(struct rule_context *j, struct problem *p,
-				  const struct step_names *names, const char *parameter)
-{
-	const struct cib_resource *r = next_step_cib(names);
-	const struct former *former =
-		r == NULL ? NULL : next_step_find_former(names, r->id, parameter);
-	if (former == NULL)
-		return false;
-	const char *was = former->value;
-	const char *name = arena_strndup(j->scratch, former->name, strcspn(former->name, "@"));
-	const struct cib_pair *pair = cib_pair_find(&r->parameters, name);
-	const char *is = cib_value(&r->parameters, name);
-	bool is_possible = was == NULL ? is != NULL && pair->from == NULL
-				       : (pair == NULL || is != NULL) && !same_text(is, was);
-	const char *command =
-		!is_possible  ? NULL
-		: was == NULL ? rules_command(j, "holter", "do", "delete-parameter", r->id, name)
-			      : rules_command(j, "holter", "do", "set-parameter", r->id, name, was);
-	if (command == NULL)
-		return false;
-	if (p->otherwise_command == NULL)
-		p->otherwise_command = p->command;
-	p->otherwise = "once it is reverted";
-	p->command = command;
-	p->command_looks = false;
-	if (p->said.then == NULL)
-		p->said.then =
-			was == NULL  ? rules_words(j, name, " was added: ", is)
-			: is == NULL ? rules_words(j, name, " was deleted; it was ", was)
-				     : rules_words(j, name, " was changed from ", was, " to ", is);
-	return true;
-}
-
 /* Finds the reason of a failure in the catalogue. */
 static bool next_step_find(struct rule_context *j, const struct pcmk_failure *failure,
 			   struct step_names *names)
@@ -264,14 +205,12 @@ static void next_step_offer_any(struct rule_context *j, struct problem *p, const
 		return;
 	p->lacks_reason = rules_exit_reason(failure) == NULL;
 	const struct catalogue_names names = { &known.found, next_step_find_name, &known };
-	const char *parameter = is_known ? catalogue_fill("{parameter}", &names, j->scratch) : NULL;
-	bool is_changed = recovery == NULL && next_step_undo_change(j, p, &known, parameter);
 	/* Explains the agent's message, which was written for its author. A sign is listed below a problem that has the
 	 * explanation already. */
 	if (is_known && p->said.why == NULL && p->kind != PROBLEM_SIGN &&
 	    known.found.row->means != NULL)
 		p->said.why = catalogue_fill(known.found.row->means, &names, j->arena);
-	if (recovery != NULL || is_changed)
+	if (recovery != NULL)
 		return;
 	if (is_known)
 		next_step_offer(j, p, &names, false);

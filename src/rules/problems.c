@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "causes/causes.h"
 #include "changes/history.h"
 #include "path/build.h"
 #include "remedy/find.h"
@@ -334,6 +335,21 @@ static void problems_concern_places(struct rule_context *j)
 	}
 }
 
+static void problems_add_causes(struct rule_context *j)
+{
+	const struct causes causes = {
+		.cluster = j->cluster,
+		.history = j->acks,
+		.problems = j->items,
+		.count = j->count,
+		.now_ms = j->now_ms,
+		.arena = j->arena,
+		.scratch = j->scratch,
+	};
+	causes_blame_changes(&causes);
+	causes_quote_logs(&causes);
+}
+
 static void problems_find_steps(struct rule_context *j)
 {
 	if (j->remedies == NULL)
@@ -354,7 +370,7 @@ static void (*const conclusions[])(struct rule_context *j) = {
 	service_path_conclude,    rules_set_source_causes,     rules_explain_sbd_slots,
 	rules_explain_tickets,    rules_name_missed,           user_impact_find_losses,
 	nodes_protect_clients,    problems_concern_places,     remember,
-	problems_find_steps,
+	problems_add_causes,      problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

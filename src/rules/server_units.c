@@ -66,6 +66,9 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 		return;
 	const char *why = service_reason(service, j->arena);
 	server_units_add_cause(j, problem, server_units_service_words(j, service, node));
+	if (service->found != SERVICE_LISTENS && service->shares.count > 0)
+		server_units_add_cause(j, problem,
+				       rules_words(j, "it listens on ", service->shares.items[0]));
 	if (why != NULL)
 		problem->said.reason = why;
 	problem->evidence =

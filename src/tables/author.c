@@ -12,6 +12,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "changes/events.h"
+#include "changes/formers.h"
 #include "model/problem.h"
 #include "rules/problems.h"
 #include "tables/cell.h"
@@ -145,6 +146,8 @@ static const char *author_from_events(const struct world_cluster *wc, const stru
 		    (p->since_ms < 0 || event->wall_ms <= p->since_ms + TOGETHER_MS))
 			return event_statement(event).state;
 	}
+	if (p->change != NULL && p->change->by != NULL)
+		return p->change->by;
 	return author_of_last_change(wc, arena);
 }
 

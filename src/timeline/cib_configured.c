@@ -291,6 +291,8 @@ static void cib_configured_add_pair(struct reading *r, const struct element *pai
 		.parent = frame->item,
 		.is_parameter = pair->parent->word == SW_INSTANCE_ATTRIBUTES &&
 				cib_configured_is_owner(pair->parent->parent->word),
+		.is_meta = pair->parent->word == SW_META_ATTRIBUTES &&
+			   cib_configured_is_owner(pair->parent->parent->word),
 	};
 	/* Any value can be a secret, because some agents have their own names for theirs: so there is no open hash. */
 	item.hash.all = (uint32_t)hash_text(0, item.value);

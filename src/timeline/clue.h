@@ -65,6 +65,7 @@ struct log_quote {
 	X(NAME, "name-not-resolved", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
 	X(CERTIFICATE, "certificate", EXPLAINS_CONNECTIONS, CLUE_MINUTE) \
 	X(SERVICE, "service-failed", KIND(SERVER_DOWN), 2 * CLUE_MINUTE) \
+	X(EDITED, "file-edited", KIND(SERVER_DOWN) | KIND(BACKEND_DOWN) | KIND(CLIENTS_FAILED), 0) \
 	X(MESSAGE, "message", 0, 0) \
 	X(LOAD, "overloaded", EXPLAINS_ATTEMPT, 2 * CLUE_MINUTE) \
 	X(BARRED, "kept-away", 0, 0) \
@@ -85,7 +86,7 @@ struct timeline_clue {
 	const char
 		*process; /* CRASH, PANIC, KILLED: the program or unit that has exited, or NULL */
 	const char *user; /* COMMAND: who ran it, or NULL */
-	/* BARRED: the resource that may not run on the node; SERVICE: BACKEND/SERVER; MESSAGE: its subject; or NULL. */
+	/* BARRED: the resource that may not run on the node; SERVICE: BACKEND/SERVER; EDITED: the backend; MESSAGE: its subject; or NULL. */
 	const char *resource;
 	const char *service; /* MESSAGE: the systemd unit that it is about, or NULL */
 	unsigned explains; /* MESSAGE: events, each as 1 << enum timeline_kind */
@@ -107,6 +108,9 @@ const char *clue_kind_name(enum clue_kind kind);
 
 /* Whether the clue can explain an event of a kind. A command can explain any. */
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event);
+
+/* Whether the clue is an edit of another backend than `subject`, a backend or server; NULL is none. */
+bool clue_is_other_backend(const struct timeline_clue *clue, const char *subject);
 
 /* Sets to NULL the clues that are only effects of the others. */
 void clues_drop_effects(const struct timeline_clue *of_kind[static CLUE_KIND_COUNT]);

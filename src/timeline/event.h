@@ -61,7 +61,8 @@ struct timeline_event {
 	const char *headline; /* FAILURE: the sentence without its reasons … */
 	const char *explanation; /* … and these, or NULL */
 	const char *changed; /* CONFIGURATION: the changed items, as in holter-events/1; or NULL */
-	const char *settings; /* CONFIGURATION: as in struct configured_change; or NULL */
+	/* CONFIGURATION: the author and CONFIGURED_END, then as in struct configured_change; or NULL */
+	const char *settings;
 	const char *detail; /* the part of the text that only this event has, or NULL */
 	const char *decision; /* the same for all events by one decision of the cluster; or NULL */
 	uint32_t source; /* the document with the most exact report */

@@ -203,7 +203,10 @@ void reported_set_change(struct reported *said, struct reported_event *event,
 	event->text = arena_printf(said->arena, "%s%s", event->change, author);
 	event->resource = reported_keep(said, change->resource);
 	event->changed = reported_keep(said, change->names);
-	event->settings = reported_keep(said, change->settings);
+	event->settings = change->settings[0] == '\0'
+				  ? NULL
+				  : arena_printf(said->arena, "%s" CONFIGURED_END "%s", author,
+						 change->settings);
 	event->watch = change->watch;
 	event->by_drbd = change->by_drbd;
 }

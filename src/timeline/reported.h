@@ -86,7 +86,8 @@ struct reported_event {
 	const char *peer_id; /* its corosync id, while the name is unknown; or NULL */
 	const char *text; /* details for people, which follow the subject, or NULL */
 	const char *changed; /* CONFIGURATION: the changed items, as in holter-events/1; or NULL */
-	const char *settings; /* CONFIGURATION: as in struct configured_change; or NULL */
+	/* CONFIGURATION: the author and CONFIGURED_END, then as in struct configured_change; or NULL */
+	const char *settings;
 	const char *change; /* CONFIGURATION: `text` without its author … */
 	const char *author; /* … and this: " (root, crmsh on node1)" */
 	const char *tool; /* "crmsh on node1", or NULL */

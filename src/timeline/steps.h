@@ -27,6 +27,9 @@ void nodelist_read(struct reported *said, const char *text, size_t len);
 bool fencing_read(struct reported *said, const char *text, size_t len, uint32_t source,
 		  struct error *err);
 
+/* Adds a clue for each new edit of a configuration file in a network document. */
+void file_edits_read(struct reported *said, const char *text, size_t len, uint32_t source);
+
 /* Adds an event for each time in which many requests to a service of HAProxy failed, if the past has counters of it. */
 void client_failures_add(struct reported *said, const struct past *past, int64_t from_ms,
 			 int64_t to_ms);

@@ -38,6 +38,7 @@ enum turn {
 	TURN_JOURNAL, /* mostly names its time zone */
 	TURN_LOG,
 	TURN_ACTIONS,
+	TURN_EDITS,
 	TURN_NONE,
 };
 
@@ -85,6 +86,7 @@ static enum turn timeline_turn(enum past_form form)
 	case PAST_LOG:
 	case PAST_COROSYNC_LOG: return TURN_LOG;
 	case PAST_ACTIONS: return TURN_ACTIONS;
+	case PAST_NETWORK: return TURN_EDITS;
 	default: return TURN_NONE;
 	}
 }
@@ -231,6 +233,10 @@ static bool timeline_read_configuration(struct maker *m, size_t at, struct error
 	struct configured_change change = { .count = 0 };
 	const struct past_document *documents = m->past->documents;
 	size_t before = m->configuration;
+	/* A further CIB with the same time was read ahead of the status that reports its change. */
+	if (before != 0 && state_reader_changed(m->states) == NULL &&
+	    documents[before - 1].at_ms == documents[at].at_ms)
+		return true;
 	m->configuration = at + 1;
 	if (before == 0 || state_reader_changed(m->states) == NULL ||
 	    strcmp(documents[before - 1].source, documents[at].source) != 0 ||
@@ -294,6 +300,7 @@ static bool timeline_read_document(struct maker *m, uint32_t at, struct error *e
 			break;
 		case TURN_FENCING: ok = fencing_read(&m->said, text.data, text.len, at, err); break;
 		case TURN_ACTIONS: timeline_read_actions(m, at, &text); break;
+		case TURN_EDITS: file_edits_read(&m->said, text.data, text.len, at); break;
 		case TURN_STATE: ok = timeline_read_state(m, at, &text, err); break;
 		default: timeline_read_log(m, document, at, &text); break;
 		}

@@ -7,6 +7,7 @@
  * count only if nothing listens there now, or an intruder does:
  *
  *   down=yes         HAProxy's check fails: the answer has the reason, also if something listens
+ *   ago=SECONDS      it has been failing for at most this long: the answer has its last error since then, also if it is running
  *   lines=yes        also print the last lines of its log
  *   proxy=NAME       its backend in HAProxy, whose name helps to guess the unit
  *   unit=NAME        the unit that served the address
@@ -40,7 +41,7 @@
  *   result WORD STATUS            why the unit ended, and the exit status of its program
  *   since MS                      when the state began; milliseconds since 1970
  *   restarts N                    by systemd, since somebody last started the unit
- *   shares ADDRESS:PORT           another address that stops with this unit; once for each
+ *   shares ADDRESS:PORT           another address on which this unit listens; once for each
  *   stops UNIT                    another unit that a restart of this one restarts; once for each
  *   log PATH                      once for each
  *   said TEXT                     the last line that says why it is down

@@ -257,26 +257,90 @@ static void configured_add_name(struct configured_change *change,
 		snprintf(change->names + len, sizeof(change->names) - len, "%s%s", blank, name);
 }
 
-/* Notes the values of a resource's parameter, if both are known: a person may want to restore the old one. */
+/* `names`: the kind, owner, part and name, as in timeline/events_wire.h. A fact without a value is not set. */
+static void configured_put_setting(struct configured_change *change, const char *const names[4],
+				   const struct fact *is, const struct fact *was)
+{
+	const size_t len = strlen(change->settings);
+	const size_t room = sizeof(change->settings) - len;
+	if (configured_is_secret(is) || configured_is_secret(was))
+		return;
+	int needed = snprintf(change->settings + len, room,
+			      "%s" CONFIGURED_CELL "%s" CONFIGURED_CELL "%s" CONFIGURED_CELL
+			      "%s" CONFIGURED_CELL "%s%.*s" CONFIGURED_CELL "%s%.*s" CONFIGURED_END,
+			      names[0], text_or(names[1], ""), text_or(names[2], ""), names[3],
+			      is->value == NULL ? "" : ":", is->len, text_or(is->value, ""),
+			      was->value == NULL ? "" : ":", was->len, text_or(was->value, ""));
+	if (needed < 0 || (size_t)needed >= room)
+		change->settings[len] = '\0';
+}
+
+bool configured_has_setting(const char *settings, const char *kind)
+{
+	char start[64];
+	snprintf(start, sizeof(start), CONFIGURED_END "%s" CONFIGURED_CELL, kind);
+	return settings != NULL && strstr(settings, start) != NULL;
+}
+
+static const char *configured_pair_kind(const struct configured_item *item)
+{
+	if (item->is_parameter)
+		return "parameter";
+	if (item->is_meta)
+		return "meta-attribute";
+	if (item->owned_by == OWNED_BY_CLUSTER)
+		return "property";
+	return item->owned_by == OWNED_BY_NODE ? "node-attribute" : NULL;
+}
+
+static struct fact configured_named_fact(const struct configured_item *item, const char *name)
+{
+	const struct fact like = { .name = name, .name_len = (int)strlen(name) };
+	return configured_find_fact(item == NULL ? NULL : item->says, &like);
+}
+
+static void configured_add_timeout(struct configured_change *change,
+				   const struct configured_item *item,
+				   const struct configured_item *now,
+				   const struct configured_item *before)
+{
+	const struct fact interval = configured_named_fact(item, "interval");
+	const struct fact is = configured_named_fact(now, "timeout");
+	const struct fact was = configured_named_fact(before, "timeout");
+	char selector[CONFIGURED_WORDS];
+	snprintf(selector, sizeof(selector), "%s:%.*s", item->name, interval.len,
+		 text_or(interval.value, ""));
+	const bool recurs = value_ms(strrchr(selector, ':') + 1, 0) > 0;
+	const char *const names[] = { "operation", item->owner, recurs ? selector : item->name,
+				      "timeout" };
+	if (is.len != was.len || (is.len > 0 && memcmp(is.value, was.value, (size_t)is.len) != 0))
+		configured_put_setting(change, names, &is, &was);
+}
+
+/* Notes the values of a setting, if both are known: an operator may want to restore the old one. */
 static void configured_add_setting(struct configured_change *change,
 				   const struct configured_item *item, enum configured_edit what,
 				   const struct configured_item *before)
 {
-	const struct fact is = configured_pair_fact(item);
-	const struct fact was = configured_pair_fact(before == NULL ? item : before);
-	bool is_gone = what == CONFIGURED_DELETED;
-	size_t len = strlen(change->settings);
-	size_t room = sizeof(change->settings) - len;
-	if (!item->is_parameter || (before == NULL && what != CONFIGURED_ADDED) ||
-	    item->is_private || configured_is_secret(&is) || configured_is_secret(&was))
+	const struct fact none = { .value = NULL };
+	const struct configured_item *now = what == CONFIGURED_DELETED ? NULL : item;
+	if ((before == NULL && what != CONFIGURED_ADDED) || item->is_private)
 		return;
-	int needed = snprintf(change->settings + len, room,
-			      "%s@%s" CONFIGURED_CELL "%s%s" CONFIGURED_CELL "%s%s" CONFIGURED_END,
-			      is.name, text_or(item->owner, ""), is_gone ? "" : ":",
-			      is_gone ? "" : is.value, before == NULL ? "" : ":",
-			      before == NULL ? "" : was.value);
-	if (needed < 0 || (size_t)needed >= room)
-		change->settings[len] = '\0';
+	if (configured_is_pair(item) && item->name != NULL && configured_pair_kind(item) != NULL) {
+		const char *const names[] = { configured_pair_kind(item), item->owner, NULL,
+					      item->name };
+		const struct fact is = now == NULL ? none : configured_pair_fact(now);
+		const struct fact was = before == NULL ? none : configured_pair_fact(before);
+		configured_put_setting(change, names, &is, &was);
+	} else if (strcmp(item->element, "op") == 0 && item->name != NULL) {
+		configured_add_timeout(change, item, now, before);
+	} else if (text_has_prefix(item->element, "rsc_") && what == CONFIGURED_ADDED &&
+		   item->id != NULL) {
+		/* Its XML is not known here. */
+		const char *const names[] = { "constraint", item->resource, NULL, item->id };
+		configured_put_setting(change, names, &(struct fact){ .name = "", .value = "" },
+				       &none);
+	}
 }
 
 /* The subject of a change, as long as all differences have the same; else NULL. */

@@ -40,6 +40,7 @@ struct configured_item {
 	const char *says; /* the attributes of an element that is no pair; or NULL */
 	const char *resource; /* CONSTRAINTS: the one that it restricts, rsc or then */
 	bool is_parameter; /* of a resource's agent */
+	bool is_meta; /* a meta attribute of a resource */
 	bool is_private; /* its agent declares the value a secret */
 	bool bans; /* it can keep a resource from running */
 	const char *owner; /* a node's or resource's name */
@@ -114,9 +115,12 @@ struct configured_change {
 	enum configured_watch watch;
 	bool by_drbd; /* it only adds DRBD's fencing constraints, which a handler does, not a person */
 	char names[CONFIGURED_WORDS]; /* "standby@node2 maintenance-mode", as far as they fit */
-	/* The parameters of resources among them: for each "nic@vip", its value and the one before, as in timeline/events_wire.h. */
+	/* The settings among them: for each its kind, owner, part, name, value and former value, as in timeline/events_wire.h. */
 	char settings[2 * CONFIGURED_WORDS];
 };
+
+/* Whether the settings of an event, which may be NULL, have one of this kind (changes/formers.h). */
+bool configured_has_setting(const char *settings, const char *kind);
 
 /* Adds an element to a change, as a taker gets it. */
 void configured_add(struct configured_change *change, const struct configured_item *item,

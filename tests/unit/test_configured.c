@@ -195,17 +195,20 @@ static void one_name_twice(void **state)
 	check_fixture("configuration/one-name-twice.xml", edits, ARRAY_SIZE(edits));
 }
 
-/* A change lists the parameters of agents with their values, without secrets. */
+/* A change lists its settings with their values, without secrets. */
 static void settings_have_their_values(void **state)
 {
-#define NIC "<nvpair id=\"n\" name=\"nic\" value=\"eth \"/>"
-#define TWO "<nvpair id=\"p\" name=\"passwd\" value=\"a\"/>" NIC
+#define NIC              "<nvpair id=\"n\" name=\"nic\" value=\"eth \"/>"
+#define OF_A(kind, name) kind CONFIGURED_CELL "a" CONFIGURED_CELL CONFIGURED_CELL name
+#define TWO              "<nvpair id=\"p\" name=\"passwd\" value=\"a\"/>" NIC
 	static const struct edit edits[] = {
-		{ "eth ", "eth7", "nic@a\x1f:eth7\x1f:eth \x1e" },
-		{ NIC, "", "nic@a\x1f\x1f:eth \x1e" },
+		{ "eth ", "eth7", OF_A("parameter", "nic") "\x1f:eth7\x1f:eth \x1e" },
+		{ NIC, "", OF_A("parameter", "nic") "\x1f\x1f:eth \x1e" },
 		{ TWO, NIC, "" },
-		{ NIC, NIC "<nvpair id=\"i\" name=\"ip\" value=\"\"/>", "ip@a\x1f:\x1f\x1e" },
-		{ "value=\"5\"", "value=\"6\"", "" },
+		{ NIC, NIC "<nvpair id=\"i\" name=\"ip\" value=\"\"/>",
+		  OF_A("parameter", "ip") "\x1f:\x1f\x1e" },
+		{ "value=\"5\"", "value=\"6\"",
+		  OF_A("meta-attribute", "priority") "\x1f:6\x1f:5\x1e" },
 	};
 	static char cib[] =
 		"<cib><configuration><resources><primitive id=\"a\"><instance_attributes "

@@ -13,17 +13,13 @@
 #include "changes/history.h"
 #include "join/join.h"
 #include "model/cluster.h"
+#include "remedy/step.h"
 #include "rules/problems.h"
 #include "support/builder.h"
 #include "support/test.h"
 
 #define NOW    BUILDER_NOW_MS
 #define MINUTE ((int64_t)60000)
-
-/* The command that is offered if no change can be taken back. */
-#define LOG \
-	"ssh node1 \"grep -e '(vip)' -e 'vip_start_10000[[@ ]' " \
-	"/var/log/pacemaker/pacemaker.log\""
 
 /* A cluster with an address on this network card; NULL: not set. The address fails to start if there is no such card. */
 static struct cluster *address_on(const char *nic, int64_t failed_ms)
@@ -51,6 +47,7 @@ static struct cluster *address_on(const char *nic, int64_t failed_ms)
 	return builder_join(b, NULL, 0);
 }
 
+/* `command` NULL: no change is blamed. */
 static void expect_step(struct history *h, const char *nic, int64_t failed_ms, const char *command)
 {
 	struct cluster *cluster = address_on(nic, failed_ms);
@@ -61,7 +58,9 @@ static void expect_step(struct history *h, const char *nic, int64_t failed_ms, c
 			found = &problems->items[i];
 	}
 	assert(found != NULL);
-	assert_string_equal(found->command, command);
+	assert_true((found->change == NULL) == (command == NULL));
+	if (command != NULL)
+		assert_string_equal(found->steps.items[0].command, command);
 	problems_free(problems);
 	cluster_free(cluster);
 }
@@ -85,16 +84,16 @@ static void change(struct history *h, const char *before, const char *after, int
 static void the_step_is_the_change_back(void **state)
 {
 	struct history *h = history_new();
-	expect_step(h, "eth7", NOW, LOG);
+	expect_step(h, "eth7", NOW, NULL);
 	change(h, "eth0", "eth7", NOW);
 	expect_step(h, "eth7", NOW + 1000, "holter do set-parameter vip nic eth0");
 	/* A second try with another value: the undo still restores the value that worked. */
 	change(h, "eth7", "eth8", NOW + MINUTE);
 	expect_step(h, "eth8", NOW + 2 * MINUTE, "holter do set-parameter vip nic eth0");
 	/* The change does not explain an earlier failure. */
-	expect_step(h, "eth8", NOW - 60 * MINUTE, LOG);
+	expect_step(h, "eth8", NOW - 60 * MINUTE, NULL);
 	change(h, "eth8", "eth0", NOW + 3 * MINUTE);
-	expect_step(h, "eth0", NOW + 4 * MINUTE, LOG);
+	expect_step(h, "eth0", NOW + 4 * MINUTE, NULL);
 	history_free(h);
 }
 
@@ -114,7 +113,7 @@ static void a_value_that_never_worked_is_not_offered(void **state)
 {
 	struct history *h = history_new();
 	change_of(h, "eth7", NOW - 1000, "eth8", NOW);
-	expect_step(h, "eth8", NOW + 1000, LOG);
+	expect_step(h, "eth8", NOW + 1000, NULL);
 	history_free(h);
 	/* Another value was set between the one that worked and the present one. */
 	h = history_new();
@@ -129,16 +128,18 @@ static void another_parameter_was_changed_shortly_before(void **state)
 {
 	struct history *h = history_new();
 	formers_note(&h->formers,
-		     &(struct former_change){ "ip@vip", "192.0.2.6", "192.0.2.7", NOW, false });
+		     &(struct former){ FORMER_PARAMETER, "vip", .name = "ip", .was = "192.0.2.6",
+				       .is = "192.0.2.7", .at_ms = NOW });
 	expect_step(h, "eth0", NOW + MINUTE, "holter do set-parameter vip ip 192.0.2.6");
-	expect_step(h, "eth0", NOW + 60 * MINUTE, LOG);
+	expect_step(h, "eth0", NOW + 60 * MINUTE, NULL);
 	history_free(h);
 }
 
 static void recall(struct history *h, const char *was, const char *is, int64_t at_ms)
 {
 	const struct event_list past = { 0 };
-	struct former_change change = { "nic@vip", was, is, at_ms, false };
+	struct former change = { FORMER_PARAMETER, "vip",    .name = "nic",
+				 .was = was,       .is = is, .at_ms = at_ms };
 	const struct vec settings = { .items = &change, .count = 1 };
 	recalled_formers(&h->formers, &past, &settings);
 }

@@ -36,8 +36,8 @@ static const char table[] = HEADER
 	"2026-03-02T10:00:03.000Z,start,ok,mars,desk,desk,desk started on mars,log,c,a,50,a,,,,,\n"
 	"2026-03-02T10:05:00.000Z,configuration,info,,,cluster,x set,cib,d,,50,d,x set by "
 	"ada,standby@mars x,,,\n"
-	",setting,,,,nic@vip,:eth7,,,,,,,,,,:eth0\n"
-	",setting,,,,ip@vip,,,,,,,,,,,:192.0.2.7\n"
+	",setting,,,vip,nic,:eth7,\" (ada, pcs on mars)\",,,,,,parameter,,,:eth0\n"
+	",setting,,,vip,ip,,,,,,,,parameter,,,:192.0.2.7\n"
 	"2026-03-02T09:30:00.000Z,covered,,,,,Pacemaker's history,,,,,,,,,,\n"
 	"2026-03-02T09:00:00.000Z,covered,,,,,mars,,,,,,,,,,\n"
 	",missing,,,,,journal of venus: timed out,,,,,,,,,,\n";
@@ -153,15 +153,17 @@ struct taken {
 static void take(void *user, const struct event_list *past, const struct vec *settings,
 		 const struct event_cover *cover)
 {
-	const struct former_change *change = settings->items;
+	const struct former *change = settings->items;
 	struct taken *taken = user;
 	assert_false(taken->done);
 	*taken = (struct taken){ .done = true, .count = past->count, .cover = *cover };
 	for (size_t i = 0; i < settings->count; i++)
 		snprintf(taken->settings + strlen(taken->settings),
-			 sizeof(taken->settings) - strlen(taken->settings), "%s %s, was %s; ",
-			 change[i].name, change[i].is == NULL ? "deleted" : change[i].is,
-			 change[i].was == NULL ? "not set" : change[i].was);
+			 sizeof(taken->settings) - strlen(taken->settings),
+			 "%s@%s %s, was %s by %s; ", change[i].name, change[i].owner,
+			 change[i].is == NULL ? "deleted" : change[i].is,
+			 change[i].was == NULL ? "not set" : change[i].was,
+			 change[i].by == NULL ? "nobody" : change[i].by);
 }
 
 static bool is_taken(void *user)
@@ -263,8 +265,8 @@ static void test_remarks_for_people_are_not_parsed(void **state)
 	assert_int_equal(taken.count, 4);
 	assert_int_equal(taken.cover.since_ms, INT64_C(1772442000000));
 	assert_string_equal(taken.cover.text, "Pacemaker's history, mars; 1 source is missing");
-	assert_string_equal(taken.settings,
-			    "nic@vip eth7, was eth0; ip@vip deleted, was 192.0.2.7; ");
+	assert_string_equal(taken.settings, "nic@vip eth7, was eth0 by ada, pcs on mars; ip@vip "
+					    "deleted, was 192.0.2.7 by nobody; ");
 }
 
 static void assert_not_known(const struct taken *taken, size_t count, const char *reason)

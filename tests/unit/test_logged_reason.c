@@ -49,9 +49,10 @@ static void a_logged_reason_chooses_the_step(void **state)
 	static const char *const others[] = {
 		"once you know the cause",
 		"create the missing path on every node, or fix state on stamp, then",
-		"once it is reverted",
+		"then",
 	};
-	struct former_change added = { "state@stamp", NULL, "/srv/own/state", NOW - 2000, false };
+	struct former added = { FORMER_PARAMETER, "stamp", .name = "state", .is = "/srv/own/state",
+				.at_ms = NOW - 2000 };
 	const struct vec settings = { .items = &added, .count = 1 };
 	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		if (i == 1)

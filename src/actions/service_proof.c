@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/service_proof.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "commands/plan.h"
+#include "engine/engine.h"
+#include "io/timer.h"
+#include "model/problem.h"
+#include "path/build.h"
+#include "path/needs.h"
+#include "wording/sentence.h"
+
+#define READ_EACH_MS 500
+
+/* All sources show the result of an action within this time. */
+#define SETTLE_MS 3000
+
+/* So many responses are enough to judge by, and they are waited for this long. */
+#define SAMPLE_LEAST 3
+#define SAMPLE_MS    4000
+
+/* HTTP responses of the servers that the action is about, in all HAProxys. */
+struct responses {
+	int64_t failed;
+	int64_t good;
+	bool is_http;
+};
+
+struct proven_service {
+	const char *name;
+	const char *server; /* that the action is about, or NULL: all */
+	bool is_target; /* the action is to make it work; otherwise it must only not break it */
+	struct responses base; /* when the sample began */
+	int64_t sampled_ms; /* monotonic; 0: it has not begun */
+};
+
+struct service_proof {
+	struct service_proof_options options;
+	struct arena *arena;
+	struct vec services; /* struct proven_service */
+	struct timer timer;
+	int64_t begun_ms; /* monotonic */
+};
+
+/* Choosing the services. */
+
+static void service_proof_add(struct service_proof *proof, const char *name, const char *server,
+			      bool is_target)
+{
+	VEC_FOREACH (struct proven_service, known, &proof->services) {
+		if (strcmp(known->name, name) != 0)
+			continue;
+		known->is_target = known->is_target || is_target;
+		if (!same_or_none(known->server, server))
+			known->server = NULL;
+		return;
+	}
+	VEC_ADD(&proof->services, struct proven_service, .name = arena_strdup(proof->arena, name),
+		.server = arena_strdup(proof->arena, server), .is_target = is_target);
+}
+
+/* Whether a hop is a resource with this id, or part of one. */
+static bool service_proof_is_resource(const struct path *path, const struct hop *hop,
+				      const char *id)
+{
+	const struct pcmk_resource *all = path->cluster->pacemaker->resources;
+	const size_t named = cluster_resource_first(path->cluster, id);
+	if (named == CLUSTER_NONE)
+		return false;
+	for (int32_t i = (int32_t)hop->at; i >= 0; i = all[i].parent) {
+		if (path->cluster->resources[i].head == named)
+			return true;
+	}
+	return pcmk_unit(path->cluster->pacemaker, named) == hop->at;
+}
+
+/* Whether the way from a service's clients to its servers has a resource. What a resource needs in turn is left out: VIPs and HAProxy
+ * serve many services, and none of those is the purpose of an action on them. */
+static bool service_proof_runs_on(const struct path *path, uint32_t hop, const char *id)
+{
+	const bool is_behind_haproxy = path_hop(path, hop)->at != PATH_NONE;
+	PATH_FOREACH_LINK (link, path, hop) {
+		const struct hop *next = path_hop(path, link->to);
+		if (next->kind == HOP_RESOURCE && service_proof_is_resource(path, next, id))
+			return true;
+		if ((next->kind == HOP_ROUTE || next->kind == HOP_BACKEND ||
+		     (next->kind == HOP_VIP && !is_behind_haproxy)) &&
+		    service_proof_runs_on(path, link->to, id))
+			return true;
+	}
+	return false;
+}
+
+/* A service that is down is only checked if the action starts its resource: a move cannot be blamed for another fault. */
+static void service_proof_add_resource(struct service_proof *proof, const struct path *path,
+				       const char *id, bool is_target)
+{
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct hop *hop = path_hop(path, *service);
+		if ((is_target || hop->state != HOP_DOWN) &&
+		    service_proof_runs_on(path, *service, id))
+			service_proof_add(proof, hop->name, NULL, is_target);
+	}
+}
+
+static void service_proof_add_expected(struct service_proof *proof, const struct path *path,
+				       const struct condition *c)
+{
+	const uint32_t backend = c->kind == CONDITION_SERVER && c->state == HAP_STATE_UP
+					 ? path_service(path, c->place)
+					 : PATH_NONE;
+	if (backend != PATH_NONE && (c->wanted || path_hop(path, backend)->state == HOP_DOWN))
+		service_proof_add(proof, c->place, c->name, true);
+	else if (c->kind == CONDITION_FRONTEND && c->wanted)
+		service_proof_add(proof, c->name, NULL, true);
+	else if (c->kind == CONDITION_RUNNING)
+		service_proof_add_resource(proof, path, c->name, true);
+	else if (c->kind == CONDITION_ON_NODE && c->wanted)
+		service_proof_add_resource(proof, path, c->name, false);
+}
+
+static bool service_proof_stops_any(const struct condition *previewed, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (previewed[i].kind == CONDITION_PLACED && previewed[i].nodes.count == 0)
+			return true;
+	}
+	return false;
+}
+
+struct service_proof *service_proof_new(const struct cluster *before, const struct plan *plan,
+					const struct condition *previewed, size_t count)
+{
+	struct service_proof *proof = xcalloc(1, sizeof(*proof));
+	struct path *path = path_build(before);
+	proof->arena = arena_new();
+	VEC_FOREACH (const struct condition, expected, &plan->expected)
+		service_proof_add_expected(proof, path, expected);
+	/* The operator has confirmed what an action stops, and with it the outages. */
+	if (service_proof_stops_any(previewed, count))
+		count = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct condition running = { .kind = CONDITION_RUNNING,
+						   .name = previewed[i].name };
+		if (previewed[i].kind == CONDITION_PLACED &&
+		    condition_judge(before, &running) == TRI_FALSE)
+			service_proof_add_resource(proof, path, previewed[i].name, true);
+	}
+	path_free(path);
+	if (proof->services.count > 0)
+		return proof;
+	service_proof_free(proof);
+	return NULL;
+}
+
+void service_proof_free(struct service_proof *proof)
+{
+	if (proof == NULL)
+		return;
+	timer_stop(&proof->timer);
+	vec_done(&proof->services);
+	arena_free(proof->arena);
+	free(proof);
+}
+
+/* Checking them. */
+
+enum proof_verdict { PROOF_WORKS, PROOF_PENDING, PROOF_FAILS };
+
+static struct responses service_proof_count(const struct cluster *c, const struct proven_service *s)
+{
+	struct responses sum = { 0 };
+	for (size_t i = 0; i < c->proxy_count; i++) {
+		const struct hap_row *row = c->proxies[i].row;
+		if (row->type != HAP_SERVER || row->numbers[HAP_HRSP_5XX] < 0 ||
+		    !same_text(row->proxy, s->name) ||
+		    (s->server != NULL && !same_text(row->name, s->server)))
+			continue;
+		const int64_t errors = row->numbers[HAP_HRSP_5XX];
+		sum.failed += errors + hap_unanswered(row);
+		sum.good += hap_answered(row) - errors;
+		sum.is_http = true;
+	}
+	return sum;
+}
+
+/* A service that is down and that this one needs, or PATH_NONE. Without a known dependency, a database is assumed. */
+static uint32_t service_proof_find_need(const struct path *path, uint32_t service, bool assume)
+{
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *needed = path_hop(path, link->to);
+		if (needed->kind == HOP_SERVICE && needed->state == HOP_DOWN && !link->inferred)
+			return link->to;
+	}
+	VEC_FOREACH (const uint32_t, other, &path->services) {
+		if (assume && *other != service && path_hop(path, *other)->state == HOP_DOWN &&
+		    path_is_database(path, *other))
+			return *other;
+	}
+	return PATH_NONE;
+}
+
+static const char *service_proof_cause(const struct path *path, uint32_t service,
+				       struct arena *arena)
+{
+	const struct statement cause = path_statement(path, path_root_cause(path, service));
+	return sentence_whole(&cause, arena);
+}
+
+/* Watches the responses, unless there is no reason for doubt. */
+static enum proof_verdict service_proof_sample(const struct service_proof *proof,
+					       const struct path *path, struct proven_service *s,
+					       const char **why)
+{
+	const struct responses now = service_proof_count(path->cluster, s);
+	const uint32_t need = service_proof_find_need(path, path_service(path, s->name), true);
+	if (s->sampled_ms == 0) {
+		s->sampled_ms = clock_mono_ms();
+		s->base = now;
+	}
+	const int64_t failed = now.failed - s->base.failed;
+	const int64_t good = now.good - s->base.good;
+	if (!now.is_http || (now.failed == 0 && need == PATH_NONE) ||
+	    (failed <= 0 && good >= SAMPLE_LEAST))
+		return PROOF_WORKS;
+	if (clock_mono_ms() - s->sampled_ms < SAMPLE_MS)
+		return PROOF_PENDING;
+	const char *name = s->server == NULL
+				   ? s->name
+				   : arena_printf(proof->arena, "%s/%s", s->name, s->server);
+	if (failed >= SAMPLE_LEAST && failed >= good)
+		*why = arena_printf(proof->arena,
+				    "%s has failed %" PRId64 " of %" PRId64 " requests", name,
+				    failed, failed + good);
+	else if (need != PATH_NONE && good <= 0)
+		*why = arena_printf(proof->arena, "%s has not served a request yet", name);
+	else
+		return PROOF_WORKS;
+	if (need != PATH_NONE)
+		*why = arena_printf(proof->arena, "%s; it probably needs %s, which is down: %s",
+				    *why, path_hop(path, need)->name,
+				    service_proof_cause(path, need, proof->arena));
+	return PROOF_FAILS;
+}
+
+static enum proof_verdict service_proof_judge(const struct service_proof *proof,
+					      const struct path *path, struct proven_service *s,
+					      const char **why)
+{
+	const int64_t waited_ms = clock_mono_ms() - proof->begun_ms;
+	const uint32_t service = path_service(path, s->name);
+	if (service == PATH_NONE)
+		return PROOF_WORKS;
+	const struct hop *hop = path_hop(path, service);
+	const uint32_t root = path_root_cause(path, service);
+	if (hop->state == HOP_DOWN && !hop->probable) {
+		const enum hop_kind kind = path_hop(path, root)->kind;
+		/* HAProxy's checks and the probes take a while to notice a service that has started. */
+		const bool may_come = !path_is_intended(path, root) &&
+				      path_failed_need(path, service) == PATH_NONE &&
+				      (kind == HOP_BACKEND || kind == HOP_SERVER ||
+				       kind == HOP_UNIT || kind == HOP_PROBE);
+		*why = arena_printf(proof->arena, "%s is %sdown: %s", s->name,
+				    s->is_target ? "still " : "",
+				    service_proof_cause(path, service, proof->arena));
+		return waited_ms < (may_come ? proof->options.limit_ms : SETTLE_MS) ? PROOF_PENDING
+										    : PROOF_FAILS;
+	}
+	const uint32_t need =
+		s->is_target ? service_proof_find_need(path, service, false) : PATH_NONE;
+	if (need == PATH_NONE || !path_is_database(path, need))
+		return s->is_target ? service_proof_sample(proof, path, s, why) : PROOF_WORKS;
+	*why = arena_printf(proof->arena, "%s needs %s, which is down: %s", s->name,
+			    path_hop(path, need)->name,
+			    service_proof_cause(path, need, proof->arena));
+	return waited_ms < SETTLE_MS ? PROOF_PENDING : PROOF_FAILS;
+}
+
+static void service_proof_tick(void *user)
+{
+	struct service_proof *proof = user;
+	const struct service_proof_options *o = &proof->options;
+	struct path *path = path_build(engine_cluster(o->engine));
+	enum proof_verdict worst = PROOF_WORKS;
+	const char *why = NULL;
+	VEC_FOREACH (struct proven_service, service, &proof->services) {
+		if (worst == PROOF_FAILS)
+			break;
+		const enum proof_verdict verdict = service_proof_judge(proof, path, service, &why);
+		worst = MAX(worst, verdict);
+	}
+	path_free(path);
+	if (worst != PROOF_PENDING) {
+		o->done(o->user, worst == PROOF_FAILS ? why : NULL);
+		return;
+	}
+	engine_read_again(o->engine);
+	timer_start(o->io, &proof->timer, READ_EACH_MS, service_proof_tick, proof);
+}
+
+void service_proof_start(struct service_proof *proof, const struct service_proof_options *options)
+{
+	proof->options = *options;
+	proof->begun_ms = clock_mono_ms();
+	timer_start(options->io, &proof->timer, 0, service_proof_tick, proof);
+}

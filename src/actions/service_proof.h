@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Checks after an action that the services which it was to bring back, or to keep up, really work: a unit that has restarted and passes
+ * its health check may still fail each request, or lack its database. */
+
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "commands/condition.h"
+
+struct engine;
+struct io;
+struct plan;
+struct service_proof;
+
+/* Finds those services in the cluster as it is before the action. `previewed` are the places that the scheduler expects. Returns NULL
+ * if there are none. */
+struct service_proof *service_proof_new(const struct cluster *before, const struct plan *plan,
+					const struct condition *previewed, size_t count);
+
+struct service_proof_options {
+	struct io *io;
+	struct engine *engine;
+	int64_t limit_ms; /* for health checks that are still to pass */
+	/* Called once from the loop. `why`: the service that does not work, and its cause; NULL: all work. */
+	void (*done)(void *user, const char *why);
+	void *user;
+};
+
+/* Call this once the action's own conditions hold. */
+void service_proof_start(struct service_proof *proof, const struct service_proof_options *options);
+
+void service_proof_free(struct service_proof *proof); /* NULL is fine */

@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "actions/stopgap_notes.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "base/user.h"
+#include "commands/command.h"
+#include "commands/plan.h"
+#include "model/problem.h"
+#include "model/tri.h"
+#include "model/world.h"
+#include "stored/stopgaps.h"
+#include "units/services.h"
+
+/* A server stands out if it has this many times the errors, delay or sessions of each of its peers. */
+#define STANDS_OUT 4
+
+enum note_kind {
+	NOTE_BEGINS,
+	NOTE_ENDS, /* the server is put back, or taken out on purpose */
+	NOTE_REPAIRS, /* its service is restarted */
+};
+
+struct note {
+	size_t step;
+	enum note_kind kind;
+	struct stopgap stopgap;
+};
+
+struct stopgap_notes {
+	struct arena *arena;
+	const struct plan *plan;
+	struct vec items; /* struct note */
+};
+
+static bool stopgap_notes_is_node_down(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct pcmk_node *node =
+		server->node == CLUSTER_NONE ? NULL : c->nodes[server->node].pcmk;
+	return node != NULL && (node->online == TRI_FALSE || node->unclean == TRI_TRUE);
+}
+
+static bool stopgap_notes_is_reported(const struct problems *problems, const char *server)
+{
+	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		const struct thing *thing;
+		for (size_t k = 0; p->severity >= SEVERITY_WARNING && !p->over &&
+				   (thing = problem_thing(p, k)) != NULL;
+		     k++) {
+			if (subject_thing_is(thing, THING_SERVER, server))
+				return true;
+		}
+	}
+	return false;
+}
+
+static int64_t stopgap_notes_errors(const struct hap_row *row)
+{
+	return MAX(row->numbers[HAP_HRSP_5XX], 0) + hap_unanswered(row);
+}
+
+/* `holter do` has had no time to compare the servers as the rules do, so this goes by their totals. */
+static bool stopgap_notes_stands_out(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct hap_row *row = server->row;
+	int64_t errors = 1;
+	int64_t delay_ms = 250;
+	int64_t sessions = 1;
+	if (server->service == 0)
+		return false;
+	const struct cluster_service *s = &c->services[server->service - 1];
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const struct hap_row *peer = c->proxies[i].row;
+		if (peer == row)
+			continue;
+		errors = MAX(errors, stopgap_notes_errors(peer));
+		delay_ms = MAX(delay_ms, peer->numbers[HAP_RTIME]);
+		sessions = MAX(sessions, peer->numbers[HAP_SCUR]);
+	}
+	/* An HTTP request is short, but a database has all its sessions on one server by design. */
+	const bool is_stuck =
+		row->numbers[HAP_HRSP_5XX] >= 0 && row->numbers[HAP_SCUR] / STANDS_OUT >= sessions;
+	return s->servers_serving > 1 &&
+	       (stopgap_notes_errors(row) / STANDS_OUT >= errors ||
+		row->numbers[HAP_RTIME] / STANDS_OUT >= delay_ms || is_stuck);
+}
+
+static bool stopgap_notes_is_faulty(const struct world_cluster *world,
+				    const struct cluster_proxy *server, const char *name)
+{
+	return server->row->state == HAP_STATE_DOWN || server->failing ||
+	       stopgap_notes_is_reported(world->problems, name) ||
+	       stopgap_notes_stands_out(world->cluster, server);
+}
+
+/* Whether the plan does nothing but change servers; an evacuation, for one, is planned work. */
+static bool stopgap_notes_is_server_command(const struct plan *plan)
+{
+	return plan->command != NULL && text_has_prefix(plan->command->name, "server-");
+}
+
+static enum stopgap_kind stopgap_notes_kind(const struct step_change *change)
+{
+	if (change->kind == CHANGE_SERVER_WEIGHT)
+		return change->weight == 0 ? STOPGAP_WEIGHT : STOPGAP_KIND_COUNT;
+	if (change->state == HAP_STATE_MAINT)
+		return STOPGAP_MAINT;
+	return change->state == HAP_STATE_DRAIN ? STOPGAP_DRAIN : STOPGAP_KIND_COUNT;
+}
+
+/* A restart takes servers out only for a moment, so they are left behind if it ends early. */
+static bool stopgap_notes_restarts(const struct plan *plan)
+{
+	VEC_FOREACH (const struct step, step, &plan->steps) {
+		if (step->change.kind == CHANGE_SERVICE)
+			return true;
+	}
+	return false;
+}
+
+static void stopgap_notes_add_server(struct stopgap_notes *notes, const struct world_cluster *world,
+				     size_t index)
+{
+	const struct step_change *change = &plan_step(notes->plan, index)->change;
+	const struct cluster *c = world->cluster;
+	const char *name = arena_printf(notes->arena, "%s/%s", change->thing, change->name);
+	struct note note = { index,
+			     NOTE_ENDS,
+			     { .server = name, .kind = stopgap_notes_kind(change) } };
+	const bool may_begin = note.stopgap.kind != STOPGAP_KIND_COUNT;
+	for (size_t i = 0; may_begin && i < c->proxy_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[i];
+		if (server->row->type != HAP_SERVER || !hap_is_called(server->row, name))
+			continue;
+		note.stopgap.weight = MAX(note.stopgap.weight, server->row->numbers[HAP_WEIGHT]);
+		note.stopgap.for_node = stopgap_notes_is_node_down(c, server);
+		if (stopgap_notes_restarts(notes->plan) ||
+		    (stopgap_notes_is_server_command(notes->plan) &&
+		     (note.stopgap.for_node || stopgap_notes_is_faulty(world, server, name))))
+			note.kind = NOTE_BEGINS;
+	}
+	VEC_PUSH(&notes->items, struct note, note);
+}
+
+static void stopgap_notes_add_restart(struct stopgap_notes *notes, const struct cluster *c,
+				      size_t index)
+{
+	const struct step_change *change = &plan_step(notes->plan, index)->change;
+	const struct cluster_node *node = cluster_node_find(c, change->thing);
+	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		const struct node_service *service = service_behind(c, server);
+		if (service != NULL &&
+		    same_text(text_or(service->unit, service->container), change->name))
+			VEC_ADD(&notes->items, struct note, index, NOTE_REPAIRS,
+				{ .server = arena_printf(notes->arena, "%s/%s", server->row->proxy,
+							 server->row->name) });
+	}
+}
+
+struct stopgap_notes *stopgap_notes_new(const struct plan *plan, const struct world_cluster *world)
+{
+	struct stopgap_notes *notes = xcalloc(1, sizeof(*notes));
+	*notes = (struct stopgap_notes){ .arena = arena_new(), .plan = plan };
+	for (size_t i = 0; i < plan->steps.count; i++) {
+		const enum step_change_kind kind = plan_step(plan, i)->change.kind;
+		if (kind == CHANGE_SERVER_STATE || kind == CHANGE_SERVER_WEIGHT)
+			stopgap_notes_add_server(notes, world, i);
+		else if (kind == CHANGE_SERVICE)
+			stopgap_notes_add_restart(notes, world->cluster, i);
+	}
+	return notes;
+}
+
+void stopgap_notes_free(struct stopgap_notes *notes)
+{
+	if (notes == NULL)
+		return;
+	vec_done(&notes->items);
+	arena_free(notes->arena);
+	free(notes);
+}
+
+/* Applies a note to the stopgaps, which have room for one more. Returns whether they have changed. */
+static bool stopgap_notes_apply(struct stopgaps *all, enum note_kind kind, struct stopgap noted)
+{
+	size_t at = 0;
+	while (at < all->count && strcmp(all->items[at].server, noted.server) != 0)
+		at++;
+	if (kind == NOTE_BEGINS) {
+		all->items[at] = noted;
+		all->count = MAX(all->count, at + 1);
+		return true;
+	}
+	if (at == all->count)
+		return false;
+	if (kind == NOTE_REPAIRS)
+		all->items[at].is_repaired = true;
+	else
+		all->items[at] = all->items[--all->count];
+	return true;
+}
+
+void stopgap_notes_save(const struct stopgap_notes *notes, const char *cluster, size_t steps_done,
+			bool is_verified)
+{
+	struct error err;
+	bool has_changed = false;
+	if (notes->items.count == 0)
+		return;
+	const struct stopgaps kept = stopgaps_read(cluster, notes->arena);
+	struct stopgaps all = {
+		arena_array(notes->arena, kept.count + notes->items.count, sizeof(*all.items)),
+		kept.count,
+	};
+	for (size_t i = 0; i < kept.count; i++)
+		all.items[i] = kept.items[i];
+	const bool is_back =
+		stopgap_notes_restarts(notes->plan) && steps_done == notes->plan->steps.count;
+	VEC_FOREACH (const struct note, note, &notes->items) {
+		struct stopgap noted = note->stopgap;
+		if (note->step >= steps_done || (note->kind == NOTE_REPAIRS && !is_verified))
+			continue;
+		noted.at_ms = clock_wall_ms();
+		noted.by = arena_strdup(notes->arena, user_name());
+		has_changed |= stopgap_notes_apply(
+			&all, is_back && note->kind == NOTE_BEGINS ? NOTE_ENDS : note->kind, noted);
+	}
+	if (has_changed && !stopgaps_write(cluster, &all, &err))
+		log_warning("cannot save which servers were taken out of rotation: %s", err.text);
+}

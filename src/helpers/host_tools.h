@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What a host lacks for the inspections that holter may suggest. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "model/saying.h"
+
+struct arena;
+
+/* The programs and log files that are not on this host, of those that not every host has. */
+struct names host_tools_find_missing(struct arena *arena);
+
+/* Whether a HAProxy with this configuration logs each request with its backend and status. */
+bool host_tools_logs_requests(const char *haproxy_conf);

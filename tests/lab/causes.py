@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""holter finds the change behind a failure and the service's own error, leaves no stopgap behind, and verifies that a service works."""
+
+import contextlib
+import json
+import shlex
+import threading
+
+from cases import Tests
+from console import until
+from services import NODES, holter, on, services
+from unit import write
+
+TESTS = test = Tests()
+
+RULE = ('<rsc_location id="room-one" rsc="mail"><rule id="room-one-rule" score="-INFINITY">'
+        '<expression id="room-one-room" attribute="room" operation="ne" value="one"/></rule></rsc_location>')
+# Passes its health checks, and fails the requests of clients.
+FAILING = """import http.server, sys
+class Page(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        if self.path == "/shop":
+            print("ERROR no connection to the database", file=sys.stderr, flush=True)
+        self.send_response(500 if self.path == "/shop" else 200)
+        self.send_header("Content-Length", "2")
+        self.end_headers()
+        self.wfile.write(b"ok")
+    do_OPTIONS = do_GET
+    def log_message(self, *_):
+        pass
+http.server.ThreadingHTTPServer(("", 8080), Page).serve_forever()
+"""
+REQUESTS = """import contextlib, urllib.request
+for _ in range(30):
+    with contextlib.suppress(OSError):
+        urllib.request.urlopen("http://10.77.0.100/shop", timeout=5)
+"""
+
+
+def problem(lab, what, wanted):
+    """The first problem of a new snapshot that `wanted` accepts."""
+    def find():
+        problems = json.loads(holter(lab, "snapshot", "--format=json").stdout)["clusters"][0]["problems"]
+        return next(filter(wanted, problems), None)
+
+    return until(what, 90, find, 0.5)
+
+
+def do(lab, *words, status=0):
+    done = holter(lab, "do", *words, "--yes")
+    assert done.returncode == status, done.stdout + done.stderr
+    return done.stdout + done.stderr
+
+
+@contextlib.contextmanager
+def clients(lab):
+    def ask():
+        while not ended.is_set():
+            lab.run("jump", "python3", "-c", REQUESTS)
+
+    ended = threading.Event()
+    thread = threading.Thread(target=ask)
+    thread.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        thread.join()
+
+
+@test
+def a_new_holter_names_the_change_behind_a_failure_and_reverts_it(lab):
+    lab.wait("settled")
+    lab.out("node2", "cibadmin", "--create", "--scope=constraints", f"--xml-text={RULE}")
+    try:
+        found = problem(lab, "the constraint as the cause", lambda each: each["subject"] == "mail" and each["change"])
+        assert (found["change"]["kind"], found["change"]["name"]) == ("constraint", "room-one"), found
+        assert found["change"]["by"].endswith("root via cibadmin on node2") and "room" in found["evidence"], found
+        assert "constraint room-one was added by" in holter(lab, "check").stdout
+        do(lab, *shlex.split(found["command"])[2:])
+        until("mail to run", 30, lambda: lab.running("mail"))
+    finally:
+        lab.run("node1", "cibadmin", "--delete", '--xml-text=<rsc_location id="room-one"/>')
+    lab.wait("settled")
+
+
+@test
+def a_failing_service_is_quoted_and_neither_verified_nor_forgotten(lab):
+    lab.wait("settled")
+    with services(lab, "node1") as files:
+        with open(f"{files}/http-server.py") as file:
+            working = file.read()
+        try:
+            write(f"{files}/http-server.py", working.split("threading.Thread(")[0] + "threading.Thread(target=Server(('', 8081), Greeting)"
+                  ".serve_forever, daemon=True).start()\n" + FAILING)
+            lab.out("jump", *on("node1", "systemctl", "restart", "web"))
+            with clients(lab):
+                problem(lab, "the service's error", lambda each: "no connection to the database" in each["text"])
+                assert "web/node1 has failed" in do(lab, "service-restart", "web/node1", status=3)
+                do(lab, "server-drain", "web/node1")
+            left = problem(lab, "the stopgap", lambda each: each["code"] == "stopgap-left" and each["subject"] == "web/node1")
+            assert "has not been restarted" in left["text"], left
+            write(f"{files}/http-server.py", working)
+            do(lab, "service-restart", "web/node1")
+            problem(lab, "the end of the stopgap", lambda each: each["code"] == "stopgap-left" and each["command"] == "holter do server-ready web/node1")
+            do(lab, "server-ready", "web/node1")
+            assert "stopgap-left" not in holter(lab, "snapshot", "--format=json").stdout
+        finally:
+            for node in NODES:
+                lab.haproxy(node, "set server web/node1 state ready")
+                lab.haproxy(node, "set server api/node1 state ready")

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The change behind a problem, the step that reverts it, and the stopgaps that are left. test_formers.c has more on parameters. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "changes/history.h"
+#include "join/join.h"
+#include "network/facts.h"
+#include "remedy/inspection.h"
+#include "rules/problems.h"
+#include "support/builder.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define NOW    BUILDER_NOW_MS
+#define MINUTE INT64_C(60000)
+
+/* The parts of a CIB that the tests change. */
+struct configuration {
+	const char *properties;
+	const char *inside; /* the resource "app" */
+	const char *constraints;
+};
+
+enum app_state { APP_RUNS, APP_STOPPED, APP_TIMED_OUT };
+
+#define START(timeout) \
+	"<operations><op id='o' name='start' interval='0' timeout='" timeout "'/></operations>"
+#define META(name, value) \
+	"<meta_attributes id='m'><nvpair id='v' name='" name "' value='" value \
+	"'/></meta_attributes>"
+#define RULE(resource, room) \
+	"<rsc_location id='rooms' rsc='" resource "'><rule id='r' score='-INFINITY'>" \
+	"<expression id='e' attribute='room' operation='ne' value='" room \
+	"'/></rule></rsc_location>"
+
+static const char *or_empty(const char *text)
+{
+	return text == NULL ? "" : text;
+}
+
+static struct cluster *cluster_with(struct configuration c, enum app_state state, int epoch)
+{
+	struct arena *arena = arena_new();
+	struct builder *b = builder_members("node1", "node2", NULL);
+	struct pcmk_resource *app =
+		builder_resource(b, NULL, PCMK_PRIMITIVE, "app", "ocf:heartbeat:Dummy");
+	builder_pacemaker(b)->stonith_enabled = TRI_FALSE;
+	builder_cib(b, arena_printf(arena,
+				    "<cib epoch='%d' update-user='ada' update-client='pcs' "
+				    "update-origin='node2'><configuration><crm_config>"
+				    "<cluster_property_set id='p'>%s</cluster_property_set>"
+				    "</crm_config><resources><primitive id='app' class='ocf' "
+				    "provider='heartbeat' type='Dummy'>%s</primitive></resources>"
+				    "<constraints>%s</constraints></configuration></cib>",
+				    epoch, or_empty(c.properties), or_empty(c.inside),
+				    or_empty(c.constraints)));
+	arena_free(arena);
+	if (state == APP_RUNS)
+		builder_run(b, app, PCMK_ROLE_STARTED, "node1");
+	else
+		plane_stop(app);
+	if (state == APP_TIMED_OUT) {
+		struct pcmk_failure *failure = builder_failure(b, "app", "start", "node1", 9, 1);
+		failure->status = "Timed Out";
+		failure->last_change.ms = NOW;
+	}
+	return builder_join(b, NULL, 0);
+}
+
+/* Judges app, which is down after a change `ago_ms` before. `words` and `step` are NULL if the change must not be blamed. */
+static void expect_blame(struct configuration before, struct configuration after,
+			 enum app_state state, int64_t ago_ms, const char *words, const char *step)
+{
+	struct history *history = history_new();
+	struct cluster *was = cluster_with(before, APP_RUNS, 1);
+	struct judged judged = { .cluster = cluster_with(after, state, 2) };
+	history->single = true;
+	formers_compare(&history->formers, was, judged.cluster, NOW - ago_ms);
+	judged.problems = problems_judge(judged.cluster, history, NOW + 1000, NULL);
+	history_free(history);
+	cluster_free(was);
+	const struct problem *p = judged_find(&judged, "resource-stopped", "app");
+	assert_true((p->change == NULL) == (words == NULL));
+	if (words != NULL) {
+		if (strstr(p->text, words) == NULL)
+			fail_msg("'%s' lacks '%s'", p->text, words);
+		assert_string_equal(p->change->by, "ada via pcs on node2");
+		assert_string_equal(p->steps.items[0].command, step);
+	}
+	judged_done(&judged);
+}
+
+static void a_shorter_timeout_is_blamed_whenever_it_strikes(void **state)
+{
+	const struct configuration none = { .inside = NULL };
+	const struct configuration brief = { .inside = START("2s") };
+	const struct configuration ample = { .inside = START("20s") };
+	expect_blame(ample, brief, APP_TIMED_OUT, 300 * MINUTE,
+		     "start timeout was changed from 20s to 2s by ada via pcs on node2, 5h before",
+		     "holter do set-operation app start timeout=20s");
+	expect_blame(none, brief, APP_TIMED_OUT, 0, "start timeout was set to 2s",
+		     "holter do delete-operation app start timeout");
+	expect_blame(ample, none, APP_TIMED_OUT, 0, "start timeout was deleted (it was 20s)",
+		     "holter do set-operation app start timeout=20s");
+	expect_blame(brief, ample, APP_TIMED_OUT, 0, NULL, NULL);
+}
+
+static void a_constraint_is_blamed_for_what_it_can_cause(void **state)
+{
+	const struct configuration none = { .inside = NULL };
+	const struct configuration one = { .constraints = RULE("app", "one") };
+	expect_blame(none, one, APP_STOPPED, 0, "constraint rooms was added",
+		     "holter do delete-constraint rooms");
+	expect_blame(
+		(struct configuration){ .constraints = RULE("app", "1") }, one, APP_STOPPED, 0,
+		"value of constraint rooms was changed from 1 to one",
+		"cibadmin --replace --scope=constraints --xml-text '<rsc_location id=\"rooms\" "
+		"rsc=\"app\"><rule id=\"r\" score=\"-INFINITY\"><expression id=\"e\" "
+		"attribute=\"room\" operation=\"ne\" value=\"1\"/></rule></rsc_location>'");
+	expect_blame(none, one, APP_STOPPED, 60 * MINUTE, NULL, NULL);
+	expect_blame(none, one, APP_TIMED_OUT, 0, NULL, NULL);
+	expect_blame(none, (struct configuration){ .constraints = RULE("other", "one") },
+		     APP_STOPPED, 0, NULL, NULL);
+}
+
+static void only_options_that_place_resources_are_blamed(void **state)
+{
+	const struct configuration none = { .inside = NULL };
+	expect_blame(none, (struct configuration){ .inside = META("requires", "unfencing") },
+		     APP_STOPPED, 0, "requires was set to unfencing",
+		     "holter do delete-meta app requires");
+	expect_blame(none, (struct configuration){ .inside = META("owner", "sales") }, APP_STOPPED,
+		     0, NULL, NULL);
+	expect_blame(
+		(struct configuration){
+			.properties = "<nvpair id='s' name='symmetric-cluster' value='true'/>" },
+		(struct configuration){
+			.properties = "<nvpair id='s' name='symmetric-cluster' value='no'/>" },
+		APP_STOPPED, 0, "symmetric-cluster was changed from true to no",
+		"holter do set-property symmetric-cluster true");
+}
+
+/* A HAProxy whose backend web has one server in this state, and the report of its host. */
+static struct judged judge_balancer(const char *status, const char *lines,
+				    const struct history *history)
+{
+	struct builder *b = builder_new();
+	struct arena *arena = arena_new();
+	struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+	struct error err;
+	const bool is_down = strcmp(status, "DOWN") == 0;
+	builder_haproxy(b, "lb1");
+	builder_row(b, HAP_SERVER, "web", "a", status)->numbers[HAP_LASTCHG] = 5;
+	if (!is_down)
+		builder_row(b, HAP_SERVER, "web", "b", "UP");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", is_down ? "DOWN" : "UP")
+		->numbers[HAP_LASTCHG] = 5;
+	const char *text = arena_printf(
+		arena, "holter-network\t1\nhost\tlb1\tunknown\trunning\t\t\n%send\n", lines);
+	assert_true(facts_read(text, strlen(text), arena, facts, &err));
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct section *section = section_new(SECTION_NETWORK, arena);
+	section->data.network = facts;
+	snapshot_add_network(snapshot, "network:lb1", NULL, section);
+	section_unref(section);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	snapshot_unref(snapshot);
+	judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
+	return judged;
+}
+
+#define EDIT(at, loaded, section) \
+	"edit\thaproxy\t/etc/haproxy/haproxy.cfg\t" at "\t" loaded "\t" section \
+	"\tserver a :8080\tserver a :8088\n"
+
+static void a_reload_is_blamed_for_the_section_that_it_has_changed(void **state)
+{
+	static const char *const innocent[] = {
+		EDIT("1763999990000", "1", "backend api"),
+		EDIT("1763999990000", "0", "backend web"),
+		EDIT("1763990000000", "1", "backend web"),
+	};
+	struct judged judged =
+		judge_balancer("DOWN", EDIT("1763999990000", "1", "backend web"), NULL);
+	const struct problem *p = judged_find(&judged, "backend-down", "web");
+	assert_non_null(strstr(p->text, "\"server a :8080\" was changed to \"server a :8088\" in "
+					"backend web in haproxy.cfg on lb1"));
+	assert_int_equal(p->steps.items[0].task, MANUAL_FIX_FILE);
+	assert_string_equal(p->steps.items[0].subject, "/etc/haproxy/haproxy.cfg");
+	judged_done(&judged);
+	for (size_t i = 0; i < ARRAY_SIZE(innocent); i++) {
+		judged = judge_balancer("DOWN", innocent[i], NULL);
+		assert_null(judged_find(&judged, "backend-down", "web")->change);
+		judged_done(&judged);
+	}
+}
+
+static void an_inspection_needs_its_program_and_its_log(void **state)
+{
+	struct judged judged = judge_balancer("UP", "lacks\tnc\nlogs-no-requests\n", NULL);
+	struct arena *arena = judged.problems->arena;
+	const struct remedy_step useless[] = {
+		REMEDY_LOOK(arena, "lb1", "test", "nc", "-zv", "192.0.2.1", "80"),
+		REMEDY_LOOK(arena, NULL, "read", "journalctl", "--identifier=haproxy"),
+	};
+	const struct remedy_step useful[] = {
+		REMEDY_LOOK(arena, "lb2", "test", "nc", "-zv", "192.0.2.1", "80"),
+		REMEDY_LOOK(arena, "lb1", "read", "journalctl", "--unit=web"),
+	};
+	for (size_t i = 0; i < 2; i++) {
+		assert_false(inspection_is_useful(judged.cluster, &useless[i]));
+		assert_true(inspection_is_useful(judged.cluster, &useful[i]));
+	}
+	judged_done(&judged);
+}
+
+/* `step`: the first command of the problem; NULL: there is no problem. */
+static void expect_stopgap(struct stopgap stopgap, const char *status, const char *step)
+{
+	struct history *history = history_new();
+	stopgap.server = "web/a";
+	stopgap.by = "ada";
+	history->stopgaps = (struct stopgaps){ &stopgap, 1 };
+	struct judged judged = judge_balancer(status, "", history);
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), step != NULL);
+	if (step != NULL)
+		assert_string_equal(or_empty(judged_find(&judged, "stopgap-left", "web/a")
+						     ->steps.items[0]
+						     .command),
+				    step);
+	judged_done(&judged);
+	history_free(history);
+}
+
+static void a_stopgap_is_a_problem_until_it_ends(void **state)
+{
+	const struct stopgap for_node = { .at_ms = NOW - 5000, .for_node = true };
+	expect_stopgap(for_node, "MAINT", "holter do server-ready web/a");
+	expect_stopgap(for_node, "UP", NULL);
+	/* Somebody has put it back, and taken it out again. */
+	expect_stopgap((struct stopgap){ .at_ms = NOW - 10 * MINUTE }, "MAINT", NULL);
+	/* A failing server must be fixed first. */
+	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN }, "DRAIN", "");
+	expect_stopgap((struct stopgap){ .kind = STOPGAP_DRAIN, .is_repaired = true }, "DRAIN",
+		       "holter do server-ready web/a");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_shorter_timeout_is_blamed_whenever_it_strikes),
+		cmocka_unit_test(a_constraint_is_blamed_for_what_it_can_cause),
+		cmocka_unit_test(only_options_that_place_resources_are_blamed),
+		cmocka_unit_test(a_reload_is_blamed_for_the_section_that_it_has_changed),
+		cmocka_unit_test(an_inspection_needs_its_program_and_its_log),
+		cmocka_unit_test(a_stopgap_is_a_problem_until_it_ends),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
