@@ -18,7 +18,6 @@ PATTERN = re.compile(rf"(?<![\w=./\"-])({'|'.join(RETIRED)})(?![\w=-])", re.IGNO
 
 # Other programs' messages, and released values.
 KEPT = {
-    ("src/timeline/log_clues.c", "Name or service not known"),  # glibc
     ("src/timeline/log_nodes.c", "A processor failed"),  # corosync
     ("src/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
     ("src/recording/cib.h", "not known"),  # stored in recordings

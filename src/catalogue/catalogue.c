@@ -17,6 +17,7 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/gap.h"
@@ -35,7 +36,8 @@ static const char *const field_names[ROW_FIELD_COUNT + 1] = {
 	[ROW_CODE] = "code",           [ROW_TEXT] = "text",       [ROW_KIND] = "kind",
 	[ROW_PARAMETER] = "parameter", [ROW_MEANS] = "means",     [ROW_EXPLAINS] = "explains",
 	[ROW_LASTS] = "lasts",         [ROW_LOOK] = "look",       [ROW_CHANGE] = "change",
-	[ROW_ADVICE] = "advice",       [ROW_EXAMPLE] = "example",
+	[ROW_ADVICE] = "advice",       [ROW_EXAMPLE] = "example", [ROW_BEGINS] = "begins",
+	[ROW_CLUE] = "clue",           [ROW_REASON] = "reason",
 };
 
 struct reader {
@@ -121,6 +123,9 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 	case ROW_PARAMETER: catalogue_set_once(r, field, &row->parameter, value); break;
 	case ROW_MEANS: catalogue_set_once(r, field, &row->means, value); break;
 	case ROW_EXPLAINS: catalogue_set_once(r, field, &row->explains, value); break;
+	case ROW_CLUE: catalogue_set_once(r, field, &row->clue, value); break;
+	case ROW_REASON: catalogue_set_once(r, field, &row->reason, value); break;
+	case ROW_BEGINS:
 	case ROW_TEXT: catalogue_add_text(r, value); break;
 	case ROW_EXAMPLE: VEC_PUSH(&r->examples, const char *, value); break;
 	case ROW_LOOK: catalogue_add_step(r, CATALOGUE_LOOK, value); break;
@@ -158,6 +163,22 @@ static struct catalogue_texts catalogue_move_texts(struct vec *texts, struct are
 	return (struct catalogue_texts){ vec_move(texts, sizeof(char *), arena), count };
 }
 
+static enum catalogue_role catalogue_role(const char *kind)
+{
+	static const char *const kinds[] = {
+		[CATALOGUE_HARMLESS] = "harmless",
+		[CATALOGUE_ROUTINE] = "routine",
+		[CATALOGUE_SUSPECT] = "suspect",
+		[CATALOGUE_FAILED_OPERATION] = "failed-operation",
+		[CATALOGUE_FAILED_FENCING] = "failed-fencing",
+	};
+	for (size_t role = 0; role < ARRAY_SIZE(kinds); role++) {
+		if (same_text(kind, kinds[role]))
+			return (enum catalogue_role)role;
+	}
+	return CATALOGUE_TROUBLE;
+}
+
 static void catalogue_keep_row(struct reader *r)
 {
 	struct catalogue_row *row = &r->row;
@@ -167,6 +188,7 @@ static void catalogue_keep_row(struct reader *r)
 	row->steps = vec_move(&r->steps, sizeof(*row->steps), r->arena);
 	row->line_count = r->lines.count;
 	row->lines = vec_move(&r->lines, sizeof(*row->lines), r->arena);
+	row->role = catalogue_role(row->kind);
 	row->path = r->path;
 	row->origin = arena_printf(r->arena, "%s:%u", r->path, r->row_line);
 	row->is_sites = r->is_sites;
@@ -261,6 +283,7 @@ struct catalogue_text {
 	const char *pattern;
 	size_t words; /* its length without the gaps */
 	const struct catalogue_row *row;
+	bool begins; /* it matches only where the message or a clause begins */
 };
 
 struct catalogue_index {
@@ -285,13 +308,16 @@ static const struct catalogue_index *catalogue_index(const struct catalogue_row 
 	struct vec texts = { 0 };
 	struct vec words = { 0 };
 	for (size_t i = 0; i < count; i++) {
-		for (size_t k = 0; !rows[i].is_left_out && k < rows[i].texts.count; k++) {
-			const char *pattern = rows[i].texts.items[k];
+		for (size_t k = 0; !rows[i].is_left_out && k < rows[i].line_count; k++) {
+			const enum catalogue_field field = rows[i].lines[k].field;
+			const char *pattern = rows[i].lines[k].value;
+			if (field != ROW_TEXT && field != ROW_BEGINS)
+				continue;
 			struct windows_word word = catalogue_longest_part(pattern);
 			word.owner = (uint32_t)texts.count;
 			VEC_PUSH(&words, struct windows_word, word);
 			VEC_ADD(&texts, struct catalogue_text, pattern,
-				catalogue_count_words(pattern), &rows[i]);
+				catalogue_count_words(pattern), &rows[i], field == ROW_BEGINS);
 		}
 	}
 	struct catalogue_index *index = arena_alloc(arena, sizeof(*index));
@@ -380,56 +406,99 @@ static bool catalogue_is_inside(char before, char behind)
 	return isalnum((unsigned char)before) && isalnum((unsigned char)behind);
 }
 
-/* Returns the position of a piece in a text from `at` on, whatever the case of letters; SIZE_MAX: not found. The first
- * piece must begin, and the last one end, where a word does. */
-static size_t catalogue_find_piece(const struct catalogue_said *said, size_t at, const char *piece,
-				   size_t len, bool is_first, bool is_last)
+/* Whether a message begins here, or goes on after a prefix: "[TOTEM ] ", "ERROR: ". */
+static bool catalogue_is_clause(const char *text, size_t at)
+{
+	while (at > 0 && text[at - 1] == ' ')
+		at--;
+	return at == 0 || text[at - 1] == ':' || text[at - 1] == ']';
+}
+
+/* Text between two gaps. */
+struct catalogue_piece {
+	const char *s;
+	size_t len;
+	bool is_first; /* it must begin where a word does … */
+	bool begins; /* … or a clause */
+	bool is_last; /* it must end where a word does */
+};
+
+/* Returns the position of a piece in a text from `at` on, whatever the case of letters; SIZE_MAX: not found. */
+static size_t catalogue_find_piece(const struct catalogue_said *said, size_t at,
+				   const struct catalogue_piece *piece)
 {
 	const char *text = said->text;
-	for (; at + len <= said->len; at++) {
-		size_t end = at + len;
-		if (tolower((unsigned char)text[at]) == tolower((unsigned char)*piece) &&
-		    strncasecmp(text + at, piece, len) == 0 &&
-		    !(is_first && at > 0 && catalogue_is_inside(text[at - 1], text[at])) &&
-		    !(is_last && end < said->len && catalogue_is_inside(text[end - 1], text[end])))
+	if (piece->len == 0)
+		return piece->is_last ? said->len : at;
+	const int first = *piece->s | 0x20;
+	for (; at + piece->len <= said->len; at++) {
+		size_t end = at + piece->len;
+		if ((text[at] | 0x20) == first &&
+		    strncasecmp(text + at, piece->s, piece->len) == 0 &&
+		    !(piece->is_first && at > 0 && catalogue_is_inside(text[at - 1], text[at])) &&
+		    !(piece->begins && !catalogue_is_clause(text, at)) &&
+		    !(piece->is_last && end < said->len &&
+		      catalogue_is_inside(text[end - 1], text[end])))
 			return at;
 	}
 	return SIZE_MAX;
 }
 
-/* The name of a parameter is one word, though the message may go on behind it. */
-static size_t catalogue_part_len(const struct catalogue_gap *gap, const char *text, size_t len)
+static bool catalogue_is_named(const struct catalogue_part *part, const char *name)
 {
-	static const char name[] = "parameter";
-	size_t word = 0;
-	if (gap->name_len != strlen(name) || memcmp(gap->name, name, strlen(name)) != 0)
-		return len;
-	while (word < len && (isalnum((unsigned char)text[word]) || strchr("_-.", text[word])))
-		word++;
-	return word;
+	return part->name_len == strlen(name) && memcmp(part->name, name, part->name_len) == 0;
 }
 
-static bool catalogue_match(const char *pattern, const struct catalogue_said *said,
+/* A name is one word, although the message may have others before or after it. */
+static void catalogue_trim_part(struct catalogue_part *part, bool is_first, bool is_last)
+{
+	size_t word = 0;
+	if (catalogue_is_named(part, "parameter")) {
+		while (word < part->len &&
+		       (isalnum((unsigned char)part->s[word]) || strchr("_-.", part->s[word])))
+			word++;
+		part->len = word;
+		return;
+	}
+	if (!catalogue_is_named(part, "node") && !catalogue_is_named(part, "resource") &&
+	    !catalogue_is_named(part, "key") && !catalogue_is_named(part, "user") &&
+	    !(is_first && catalogue_is_named(part, "unit")))
+		return;
+	const char *blank = is_first ? memrchr(part->s, ' ', part->len) : NULL;
+	if (blank != NULL) {
+		part->len -= (size_t)(blank + 1 - part->s);
+		part->s = blank + 1;
+	}
+	if (!is_last)
+		return;
+	while (word < part->len && part->s[word] != ' ')
+		word++;
+	while (word > 0 && strchr(":,.!", part->s[word - 1]) != NULL)
+		word--;
+	part->len = word;
+}
+
+static bool catalogue_match(const struct catalogue_text *text, const struct catalogue_said *said,
 			    struct catalogue_part *parts)
 {
-	struct catalogue_gap gap = { .behind = pattern };
+	struct catalogue_gap gap = { .behind = text->pattern };
 	size_t count = 0;
 	size_t at = 0; /* after the last piece that was found */
 	while (gap.behind != NULL) {
-		const char *piece = gap.behind;
-		struct catalogue_gap next = catalogue_find_gap(piece);
-		bool is_last = next.behind == NULL;
-		size_t found = next.before > 0 ? catalogue_find_piece(said, at, piece, next.before,
-								      piece == pattern, is_last)
-			       : is_last       ? said->len
-					       : at;
+		const struct catalogue_gap next = catalogue_find_gap(gap.behind);
+		const bool is_first = gap.behind == text->pattern;
+		const struct catalogue_piece piece = { gap.behind, next.before, is_first,
+						       is_first && text->begins,
+						       next.behind == NULL };
+		size_t found = catalogue_find_piece(said, at, &piece);
 		if (found == SIZE_MAX)
 			return false;
-		if (piece != pattern && count < CATALOGUE_PARTS_MAX)
-			parts[count++] =
-				(struct catalogue_part){ gap.name, gap.name_len, said->text + at,
-							 catalogue_part_len(&gap, said->text + at,
-									    found - at) };
+		if (!is_first && count < CATALOGUE_PARTS_MAX) {
+			parts[count] = (struct catalogue_part){ gap.name, gap.name_len,
+								said->text + at, found - at };
+			catalogue_trim_part(&parts[count++], at == 0,
+					    piece.is_last && piece.len == 0);
+		}
 		at = found + next.before;
 		gap = next;
 	}
@@ -454,22 +523,72 @@ static bool catalogue_has_name(const char *words, const char *name, size_t len)
 	return false;
 }
 
-static bool catalogue_is_from(const struct catalogue_row *row, const struct catalogue_said *said)
+#define PACEMAKER "pacemaker"
+
+static bool catalogue_is_pacemakers(const struct catalogue_row *row)
+{
+	return row->program != NULL && text_has_prefix(row->program, PACEMAKER);
+}
+
+static bool catalogue_has_program(const struct catalogue_row *row,
+				  const struct catalogue_said *said)
+{
+	if (said->program_len == strlen(PACEMAKER) && catalogue_is_pacemakers(row) &&
+	    memcmp(said->program, PACEMAKER, said->program_len) == 0)
+		return true;
+	return catalogue_has_name(row->program, said->program, said->program_len);
+}
+
+static bool catalogue_fits_failure(const struct catalogue_row *row,
+				   const struct catalogue_said *said)
 {
 	char code[16];
-	if (said->is_anyones)
-		return row->program == NULL || said->program == NULL ||
-		       !catalogue_has_name(row->program, said->program, said->program_len);
-	if (row->code != NULL)
-		snprintf(code, sizeof(code), "%" PRId32, said->code);
+	if (row->operation != NULL && said->operation != NULL &&
+	    !text_has_word(row->operation, said->operation))
+		return false;
+	if (row->code == NULL || said->code < 0)
+		return true;
+	snprintf(code, sizeof(code), "%" PRId32, said->code);
+	return text_has_word(row->code, code);
+}
+
+static bool catalogue_is_from(const struct catalogue_row *row, const struct catalogue_said *said)
+{
 	return (row->agent == NULL ||
 		catalogue_has_name(row->agent, said->agent,
 				   said->agent == NULL ? 0 : strlen(said->agent))) &&
-	       (row->program == NULL ||
-		catalogue_has_name(row->program, said->program, said->program_len)) &&
-	       (row->operation == NULL || said->operation == NULL ||
-		text_has_word(row->operation, said->operation)) &&
-	       (row->code == NULL || said->code < 0 || text_has_word(row->code, code));
+	       (row->program == NULL || catalogue_has_program(row, said));
+}
+
+static bool catalogue_is_for_any_agent(const struct catalogue_row *row)
+{
+	return same_text(row->agent, "*") || same_text(row->agent, "ocf:*");
+}
+
+/* Whether a text may claim a message if it matches. The less is known about the sender, the more the words have to prove. Only the
+ * author of a site's row knows how distinct it is. */
+static bool catalogue_may_claim(const struct catalogue_text *text,
+				const struct catalogue_said *said)
+{
+	const struct catalogue_row *row = text->row;
+	const bool is_named = said->sender <= CATALOGUE_LOGGED;
+	if ((said->only_clues && row->clue == NULL) || !catalogue_fits_failure(row, said))
+		return false;
+	if (said->sender == CATALOGUE_EXIT_REASON || row->is_sites)
+		return !is_named || catalogue_is_from(row, said);
+	if (catalogue_is_for_any_agent(row))
+		return (said->agent != NULL || said->sender == CATALOGUE_SOME_AGENT) &&
+		       text->words >= CATALOGUE_DISTINCT &&
+		       (row->operation == NULL || said->operation != NULL);
+	if (is_named || (row->agent == NULL && row->program == NULL))
+		return catalogue_is_from(row, said);
+	if (row->code != NULL && said->code < 0)
+		return false;
+	if (text->words >= CATALOGUE_UNIQUE)
+		return true;
+	/* A whole message: "Quorum lost", and "failed" as the state of a systemd unit. */
+	return text->words == said->len &&
+	       (said->sender == CATALOGUE_SOME_AGENT || strchr(text->pattern, ' ') != NULL);
 }
 
 /* A row with the name of the agent or program has priority over one with "NAME*", then comes "*", then a row without a name. */
@@ -489,43 +608,80 @@ static const struct catalogue_row *catalogue_find_code(const struct catalogue *c
 {
 	for (size_t i = 0; said->agent != NULL && said->code > 0 && i < catalogue->count; i++) {
 		const struct catalogue_row *row = &catalogue->rows[i];
-		if (row->texts.count == 0 && row->code != NULL && catalogue_is_from(row, said))
+		if (row->texts.count == 0 && row->code != NULL && catalogue_is_from(row, said) &&
+		    catalogue_fits_failure(row, said))
 			return row;
 	}
 	return NULL;
 }
 
-bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
-		    struct catalogue_found *found)
+/* Makes a text that matches the result, unless that is better. Returns false for a tie between two senders. */
+static bool catalogue_choose(struct catalogue_found *found, const struct catalogue_text *text,
+			     const struct catalogue_part *parts)
 {
-	const struct catalogue_text *best = NULL;
+	const struct catalogue_row *best = found->row;
+	const int order =
+		best == NULL ? 1 : (int)catalogue_rank(text->row) - (int)catalogue_rank(best);
+	const bool is_rival = order == 0 && text->row != best;
+	const bool is_tie = is_rival && text->words == found->words &&
+			    !(catalogue_is_pacemakers(best) && catalogue_is_pacemakers(text->row));
+	if (order < 0 || (order == 0 && text->words <= found->words)) {
+		if (is_rival)
+			found->rival = text->row;
+		return !is_tie;
+	}
+	if (order > 0 || is_rival)
+		found->rival = is_rival ? best : NULL;
+	found->row = text->row;
+	found->text = text->pattern;
+	found->words = text->words;
+	memcpy(found->parts, parts, sizeof(found->parts));
+	return true;
+}
+
+/* Returns false if the best text is that of several senders. */
+static bool catalogue_search(const struct catalogue *catalogue, const struct catalogue_said *said,
+			     struct catalogue_found *found)
+{
+	const char *tied = NULL;
 	struct windows_search search = { .index = catalogue->index->windows,
 					 .text = said->text,
 					 .len = said->len };
-	uint32_t at;
-	found->rival = NULL;
-	while (windows_next(&search, &at)) {
+	*found = (struct catalogue_found){ 0 };
+	for (uint32_t at; windows_next(&search, &at);) {
 		const struct catalogue_text *text = &catalogue->index->texts[at];
-		struct catalogue_part parts[CATALOGUE_PARTS_MAX] = { 0 };
-		unsigned rank = catalogue_rank(text->row);
-		if (text == best || (best != NULL && rank < catalogue_rank(best->row)) ||
-		    !catalogue_is_from(text->row, said) ||
-		    !catalogue_match(text->pattern, said, parts))
+		const bool is_suspect = text->row->role == CATALOGUE_SUSPECT;
+		if (text->pattern == found->text || (is_suspect && found->is_suspect) ||
+		    !catalogue_may_claim(text, said))
 			continue;
-		bool is_equal = best != NULL && rank == catalogue_rank(best->row);
-		bool is_better = !is_equal || text->words > best->words;
-		if (!is_equal)
-			found->rival = NULL;
-		else if (text->row != best->row)
-			found->rival = is_better ? best->row : text->row;
-		if (is_better) {
-			best = text;
-			memcpy(found->parts, parts, sizeof(parts));
-		}
+		struct catalogue_part parts[CATALOGUE_PARTS_MAX] = { 0 };
+		if (!catalogue_match(text, said, parts))
+			continue;
+		found->is_suspect |= is_suspect;
+		found->has_clue |= text->row->clue != NULL;
+		if (!is_suspect && !catalogue_choose(found, text, parts))
+			tied = found->text;
 	}
-	if (best == NULL)
-		memset(found->parts, 0, sizeof(found->parts));
-	found->row = best == NULL ? catalogue_find_code(catalogue, said) : best->row;
+	return tied == NULL || tied != found->text;
+}
+
+bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
+		    struct catalogue_found *found)
+{
+	/* Apache and nginx have the same words, but not the same steps: only a row for anyone is safe then. */
+	if (!catalogue_search(catalogue, said, found) && said->sender > CATALOGUE_LOGGED) {
+		const struct catalogue_said any = { .sender = CATALOGUE_LOGGED,
+						    .agent = said->sender == CATALOGUE_SOME_AGENT
+								     ? ""
+								     : NULL,
+						    .operation = said->operation,
+						    .code = -1,
+						    .text = said->text,
+						    .len = said->len };
+		catalogue_search(catalogue, &any, found);
+	}
+	if (found->row == NULL)
+		found->row = catalogue_find_code(catalogue, said);
 	return found->row != NULL;
 }
 
@@ -539,7 +695,7 @@ const char *catalogue_text_of(const struct catalogue *catalogue, const struct ca
 	for (uint32_t at; windows_next(&search, &at);) {
 		const struct catalogue_text *text = &catalogue->index->texts[at];
 		struct catalogue_part parts[CATALOGUE_PARTS_MAX];
-		if (text->row == row && catalogue_match(text->pattern, &said, parts))
+		if (text->row == row && catalogue_match(text, &said, parts))
 			return text->pattern;
 	}
 	return NULL;

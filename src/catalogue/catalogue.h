@@ -31,12 +31,26 @@ struct catalogue {
  * priority. A folder that does not exist is empty. The catalogue is in the arena. */
 const struct catalogue *catalogue_read(const char *const *folders, struct arena *arena);
 
+/* Fewer fixed characters do not identify a message of an agent for which the row was not written … */
+#define CATALOGUE_DISTINCT 16
+/* … and fewer than these do not identify its sender as well. */
+#define CATALOGUE_UNIQUE 22
+
+enum catalogue_sender {
+	CATALOGUE_EXIT_REASON = 0, /* `agent` gave it as the reason of a failure */
+	CATALOGUE_LOGGED, /* `agent` or `program` logged it */
+	CATALOGUE_SOME_AGENT, /* Pacemaker quotes an agent without naming it */
+	CATALOGUE_ANYONE,
+};
+
 struct catalogue_said {
-	bool is_anyones; /* the message can be from any agent or program but `program`, which only quotes it */
+	enum catalogue_sender sender;
+	bool only_clues; /* rows without the field `clue` are ignored */
 	const char *agent; /* "ocf:heartbeat:IPaddr2"; NULL: it is from no agent */
 	const char *operation; /* "start"; or NULL */
 	int32_t code; /* its exit code; -1: not known */
-	const char *program; /* the program that logs it; NULL: none */
+	const char *
+		program; /* the program that logs it, "pacemaker" for any of its daemons; NULL: none */
 	size_t program_len;
 	const char *text;
 	size_t len;
@@ -54,10 +68,14 @@ struct catalogue_found {
 	const struct catalogue_row *row;
 	const struct catalogue_row *rival; /* matches as well, so that one is too vague; or NULL */
 	struct catalogue_part parts[CATALOGUE_PARTS_MAX]; /* in order; unused ones are zero */
+	const char *text; /* of the row that matches; NULL: the exit code does */
+	size_t words; /* its length without the gaps */
+	bool is_suspect; /* with or without a row: the message has a word that suggests an error */
+	bool has_clue; /* a row with a clue matches, although it may not be the best */
 };
 
 /* Finds the row of a message. Rows that name the agent or program have priority, then those of the site, then the one with
- * the longest text. False if there is none. */
+ * the longest text. If the sender is unknown, the text must be one that only one sender has. False if there is no row. */
 bool catalogue_find(const struct catalogue *catalogue, const struct catalogue_said *said,
 		    struct catalogue_found *found);
 

@@ -241,11 +241,11 @@ static bool lint_is_cluster_name(const char *name)
 static void lint_name(struct lint *lint, const char *name)
 {
 	const struct catalogue_row *row = lint->row;
-	const bool is_meaning = lint->line->field == ROW_MEANS;
+	const bool is_meaning = lint->line->field == ROW_MEANS || lint->line->field == ROW_REASON;
 	/* An exit reason comes with its resource; a log line has only its own words. */
 	const bool has_resource = row->program == NULL;
 	const size_t texts = map_get(&lint->gaps, name);
-	if (has_resource && lint_is_cluster_name(name))
+	if ((has_resource && lint_is_cluster_name(name)) || strcmp(name, "sender") == 0)
 		return;
 	if (texts != MAP_NONE) {
 		if (is_meaning && row->agent == NULL && texts < row->texts.count)
@@ -346,6 +346,8 @@ static const char *lint_missing_companion(const struct lint *lint)
 			return "operation and code only apply to a row with an agent";
 		return NULL;
 	case ROW_LASTS: return row->explains == NULL ? "lasts needs the field explains" : NULL;
+	case ROW_REASON: return row->clue == NULL ? "reason needs the field clue" : NULL;
+	case ROW_CLUE: return row->reason == NULL ? "clue needs the field reason" : NULL;
 	case ROW_EXPLAINS:
 		if (row->means == NULL)
 			return "explains needs the field means, which is shown as the reason";
@@ -366,7 +368,8 @@ static void lint_line(struct lint *lint)
 		lint_warn(lint, "%s", missing);
 		return;
 	}
-	if (field != ROW_TEXT && field != ROW_EXAMPLE && lint_has_comment(value)) {
+	if (field != ROW_TEXT && field != ROW_BEGINS && field != ROW_EXAMPLE &&
+	    lint_has_comment(value)) {
 		lint_warn(lint, "a comment needs its own line; here it is part of the value");
 		return;
 	}
@@ -380,7 +383,14 @@ static void lint_line(struct lint *lint)
 	case ROW_OPERATION:
 	case ROW_CODE:
 	case ROW_EXPLAINS: lint_list(lint); break;
+	case ROW_BEGINS:
 	case ROW_TEXT: lint_text(lint, value); break;
+	case ROW_CLUE:
+		if (!lint->vocabulary->is_clue(value))
+			lint_warn(lint, "unknown kind of evidence \"%s\"; see holter-events-1.md",
+				  value);
+		break;
+	case ROW_REASON:
 	case ROW_MEANS: lint_names(lint, value); break;
 	case ROW_LOOK:
 	case ROW_CHANGE:

@@ -12,6 +12,7 @@
 /* Rows refer to events and operator commands, which only the caller knows. */
 struct lint_vocabulary {
 	bool (*is_event)(const char *name);
+	bool (*is_clue)(const char *name);
 	/* Validates an operator command of at least one word. Each "{NAME}" in it is LINT_ANY_VALUE. */
 	bool (*check_change)(const char *const *words, size_t count, struct error *err);
 };

@@ -32,11 +32,14 @@ enum catalogue_field {
 	ROW_OPERATION,
 	ROW_CODE,
 	ROW_TEXT,
+	ROW_BEGINS,
 	ROW_KIND,
 	ROW_PARAMETER,
 	ROW_MEANS,
 	ROW_EXPLAINS,
 	ROW_LASTS,
+	ROW_CLUE,
+	ROW_REASON,
 	ROW_LOOK,
 	ROW_CHANGE,
 	ROW_ADVICE,
@@ -49,6 +52,16 @@ struct catalogue_line {
 	enum catalogue_field field;
 	unsigned number;
 	const char *value;
+};
+
+/* The kinds that code treats specially. */
+enum catalogue_role {
+	CATALOGUE_TROUBLE = 0,
+	CATALOGUE_HARMLESS, /* it only looks like trouble */
+	CATALOGUE_ROUTINE, /* an exception from a wider row: nothing to report */
+	CATALOGUE_SUSPECT, /* words that suggest an error, but do not identify a message */
+	CATALOGUE_FAILED_OPERATION,
+	CATALOGUE_FAILED_FENCING,
 };
 
 /* Further steps are dropped: each row has a copy of its kind's steps. */
@@ -67,6 +80,9 @@ struct catalogue_row {
 	const char *means;
 	const char *explains; /* events that it can cause: "node-lost failure"; or NULL */
 	int64_t lasts_ms; /* for this time after the message; 0: not given */
+	const char *clue; /* the kind of evidence that it is: "out-of-memory"; or NULL */
+	const char *reason; /* with `clue`: the phrase that an event gives as its reason */
+	enum catalogue_role role;
 	const struct catalogue_step *steps;
 	size_t step_count;
 	struct catalogue_texts examples;

@@ -22,6 +22,11 @@ static bool catalogue_mistakes_is_event(const char *name)
 	return change_kind_find(name) != TIMELINE_KIND_COUNT;
 }
 
+static bool catalogue_mistakes_is_clue(const char *name)
+{
+	return clue_kind_find(name) != CLUE_KIND_COUNT;
+}
+
 static bool catalogue_mistakes_check_change(const char *const *words, size_t count,
 					    struct error *err)
 {
@@ -56,6 +61,7 @@ void catalogue_mistakes_print(const struct catalogue *catalogue, FILE *out)
 {
 	static const struct lint_vocabulary vocabulary = {
 		.is_event = catalogue_mistakes_is_event,
+		.is_clue = catalogue_mistakes_is_clue,
 		.check_change = catalogue_mistakes_check_change,
 	};
 	struct arena *arena = arena_new();

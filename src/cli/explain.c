@@ -14,21 +14,20 @@
 #include <unistd.h>
 
 #include "archives/intake.h"
-#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
-#include "base/map.h"
-#include "base/secret.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/row.h"
 #include "cli/catalogue_mistakes.h"
 #include "config/settings.h"
+#include "explain/digest.h"
+#include "explain/paste.h"
 #include "files/decode.h"
 #include "report/report.h"
 #include "report/sheet.h"
-#include "timeline/log_meaning.h"
 
 /* After this time without input, the explanations so far are printed: the log may still be growing. */
 #define IDLE_MS 500
@@ -39,91 +38,24 @@
 /* Where the text after a label begins. */
 #define TEXT_COLUMN 11
 
-/* Maximum scratch memory for lines before it is freed. */
-#define SCRATCH_MAX_BYTES (1 << 20)
-
-/* Maximum number and size of different items: a hostile log could contain any number. */
-#define ITEMS_MAX       1000
-#define ITEMS_MAX_BYTES (32 << 20)
-
-/* Lines with the same meaning. */
-struct item {
-	const char *line; /* the first of them, masked */
-	struct log_meaning meaning;
-	const struct catalogue_step *steps;
-	size_t step_count;
-	size_t count;
-	bool is_printed;
-};
-
 struct explain {
-	struct arena *arena; /* for the items */
-	struct arena *scratch; /* for the current line */
-	struct vec items;
-	struct map known; /* index of an item, by its row and meaning */
+	struct digest *digest;
+	struct paste paste;
 	struct bytes line; /* an incomplete line */
-	size_t lines;
-	size_t explained;
-	size_t harmless; /* lines that only look like trouble */
-	size_t left_out; /* lines beyond the limits for items */
+	bool has_begun; /* the current input has had text */
 	struct sheet sheet;
 };
 
-/* What distinguishes lines of the same row: the meaning, or else the first step. NULL if the line yields neither. */
-static const char *explain_gist(const struct log_meaning *meaning, struct arena *arena)
+static void explain_take(void *user, const struct paste_line *line)
 {
-	if (meaning->means != NULL)
-		return meaning->means;
-	size_t count;
-	const struct catalogue_step *steps = log_meaning_steps(meaning, arena, &count);
-	return count == 0 ? NULL : steps[0].words;
-}
-
-static void explain_add(struct explain *explain, const char *line, size_t len,
-			const struct log_meaning *meaning)
-{
-	const char *gist = explain_gist(meaning, explain->scratch);
-	if (gist == NULL)
-		return;
-	explain->explained += !meaning->is_harmless;
-	explain->harmless += meaning->is_harmless;
-	const char *key = arena_printf(explain->scratch, "%s %s", meaning->row->origin, gist);
-	struct item *items = explain->items.items;
-	size_t at = map_get(&explain->known, key);
-	if (items != NULL && at != MAP_NONE) {
-		items[at].count++;
-		return;
-	}
-	if (explain->items.count == ITEMS_MAX || arena_size(explain->arena) > ITEMS_MAX_BYTES) {
-		explain->left_out++;
-		return;
-	}
-	char masked[SHEET_TEXT_SIZE];
-	secret_mask_line(line, len, masked, sizeof(masked));
-	map_add(&explain->known, arena_strdup(explain->arena, key), explain->items.count);
-	struct item *item = vec_push(&explain->items, sizeof(*item));
-	*item = (struct item){ .line = arena_strdup(explain->arena, masked), .count = 1 };
-	log_meaning_find(catalogue_shared(), line, len, explain->arena, &item->meaning);
-	item->steps = log_meaning_steps(&item->meaning, explain->arena, &item->step_count);
-}
-
-static void explain_line(struct explain *explain, const char *line, size_t len)
-{
-	struct log_meaning meaning;
-	if (len == 0)
-		return;
-	explain->lines++;
-	if (log_meaning_find(catalogue_shared(), line, len, explain->scratch, &meaning))
-		explain_add(explain, line, len, &meaning);
-	if (arena_size(explain->scratch) < SCRATCH_MAX_BYTES)
-		return;
-	arena_free(explain->scratch);
-	explain->scratch = arena_new();
+	const struct explain *explain = user;
+	digest_add(explain->digest, line);
 }
 
 static void explain_end_line(struct explain *explain)
 {
-	explain_line(explain, text_or(explain->line.data, ""), explain->line.len);
+	paste_add(&explain->paste,
+		  (struct log_piece){ text_or(explain->line.data, ""), explain->line.len });
 	bytes_reset(&explain->line);
 }
 
@@ -131,15 +63,47 @@ static void explain_end_line(struct explain *explain)
 static bool explain_text(void *user, const char *data, size_t len, UNUSED struct error *err)
 {
 	struct explain *explain = user;
+	if (!explain->has_begun)
+		explain->paste.wrap = log_wrap_find(data, len);
+	explain->has_begun = true;
 	while (bytes_take_line(&explain->line, LINE_MAX_BYTES, &data, &len))
 		explain_end_line(explain);
 	return true;
 }
 
-static void explain_print_steps(struct sheet *sheet, const struct item *item)
+static void explain_end_input(struct explain *explain)
 {
-	for (size_t i = 0; i < item->step_count; i++) {
-		const struct catalogue_step *step = &item->steps[i];
+	explain_end_line(explain);
+	paste_flush(&explain->paste);
+	explain->has_begun = false;
+}
+
+static void explain_print_line(struct sheet *sheet, const char *line)
+{
+	sheet_wrap(sheet, 4, line);
+	sheet_end(sheet);
+}
+
+/* Prints the text if there is one, and the number of lines if there are several. */
+static void explain_print_field(struct sheet *sheet, const char *label, const char *text,
+				size_t count)
+{
+	if (text == NULL) {
+		if (count > 1)
+			sheet_line(sheet, 2, "(%zu similar lines)", count);
+		return;
+	}
+	sheet_label(sheet, 2, label, TEXT_COLUMN);
+	if (count > 1)
+		sheet_line(sheet, TEXT_COLUMN, "%s (%zu similar lines)", text, count);
+	else
+		sheet_line(sheet, TEXT_COLUMN, "%s", text);
+}
+
+static void explain_print_steps(struct sheet *sheet, const struct digest_help *help)
+{
+	for (size_t i = 0; i < help->step_count; i++) {
+		const struct catalogue_step *step = &help->steps[i];
 		sheet_label(sheet, 2, i == 0 ? "Next:" : "", TEXT_COLUMN);
 		if (step->kind == CATALOGUE_ADVICE)
 			sheet_line(sheet, TEXT_COLUMN, "%s", step->words);
@@ -148,39 +112,80 @@ static void explain_print_steps(struct sheet *sheet, const struct item *item)
 	}
 }
 
-static void explain_print_meaning(struct sheet *sheet, const struct item *item)
+/* Prints what the other lines of a story add to it. */
+static void explain_print_parts(struct explain *explain, const struct digest_entry *story)
 {
-	if (item->meaning.means == NULL) {
-		if (item->count > 1)
-			sheet_line(sheet, 2, "(%zu similar lines)", item->count);
-		return;
+	VEC_FOREACH (struct digest_entry *, at, &explain->digest->entries) {
+		struct digest_entry *part = *at;
+		if (part->story != story)
+			continue;
+		part->is_printed = true;
+		if (part->kind == DIGEST_UNKNOWN && part->line != story->reason_line)
+			explain_print_field(&explain->sheet, "Unknown:", part->line, part->count);
+		else if (!same_text(part->help.means, story->cause.means))
+			explain_print_field(&explain->sheet, "Also:", part->help.means, 1);
 	}
-	sheet_label(sheet, 2, "Meaning:", TEXT_COLUMN);
-	if (item->count > 1)
-		sheet_line(sheet, TEXT_COLUMN, "%s (%zu similar lines)", item->meaning.means,
-			   item->count);
-	else
-		sheet_line(sheet, TEXT_COLUMN, "%s", item->meaning.means);
 }
 
-static void explain_print_item(struct sheet *sheet, const struct item *item)
+static void explain_print_story(struct explain *explain, const struct digest_entry *story)
 {
-	sheet_wrap(sheet, 4, item->line);
-	sheet_end(sheet);
-	explain_print_meaning(sheet, item);
-	explain_print_steps(sheet, item);
-	sheet_end(sheet);
+	struct sheet *sheet = &explain->sheet;
+	if (story->reason_line != NULL)
+		explain_print_line(sheet, story->reason_line);
+	explain_print_line(sheet, story->line);
+	explain_print_field(sheet, "Meaning:", story->help.means, story->count);
+	explain_print_field(sheet, "Reason:", text_or(story->reason, "not in these lines"), 1);
+	if (story->reason != NULL)
+		explain_print_field(
+			sheet, "Cause:",
+			text_or(story->cause.means, "unknown: holter does not know this reason"),
+			1);
+	explain_print_parts(explain, story);
+	explain_print_steps(sheet, story->cause.step_count > 0 ? &story->cause : &story->help);
+}
+
+/* Prints the unknown lines together, after the others. */
+static void explain_print_unknown(struct explain *explain)
+{
+	bool has_heading = false;
+	VEC_FOREACH (struct digest_entry *, at, &explain->digest->entries) {
+		struct digest_entry *entry = *at;
+		if (entry->is_printed || entry->kind != DIGEST_UNKNOWN)
+			continue;
+		if (!has_heading)
+			sheet_line(&explain->sheet, 0, "Unknown warnings and errors:");
+		has_heading = entry->is_printed = true;
+		sheet_to(&explain->sheet, 2);
+		explain_print_line(&explain->sheet, entry->line);
+		if (entry->count > 1)
+			sheet_line(&explain->sheet, 4, "(%zu similar lines)", entry->count);
+	}
+	if (has_heading)
+		sheet_end(&explain->sheet);
 }
 
 static void explain_print(struct explain *explain)
 {
-	VEC_FOREACH (struct item, item, &explain->items) {
+	paste_flush(&explain->paste);
+	VEC_FOREACH (struct digest_entry *, at, &explain->digest->entries) {
+		struct digest_entry *entry = *at;
 		/* A single line is explained even if it is harmless. */
-		if (item->is_printed || (item->meaning.is_harmless && explain->lines > 1))
+		if (entry->is_printed || entry->kind == DIGEST_UNKNOWN ||
+		    (entry->story != NULL && !entry->story->is_printed) ||
+		    (entry->kind == DIGEST_HARMLESS && explain->digest->counts.lines > 1))
 			continue;
-		explain_print_item(&explain->sheet, item);
-		item->is_printed = true;
+		entry->is_printed = true;
+		if (entry->kind == DIGEST_STORY) {
+			explain_print_story(explain, entry);
+		} else {
+			explain_print_line(&explain->sheet, entry->line);
+			explain_print_field(&explain->sheet, "Meaning:", entry->help.means,
+					    entry->count);
+			explain_print_steps(&explain->sheet, &entry->help);
+		}
+		sheet_end(&explain->sheet);
 	}
+	explain_print_unknown(explain);
 	fflush(stdout);
 }
 
@@ -213,8 +218,7 @@ static bool explain_file(struct explain *explain, int fd, const char *name, stru
 		ok = error_set(err, "%s", strerror(errno));
 	ok = ok && decode_end(decode, err);
 	decode_free(decode);
-	if (explain->line.len > 0)
-		explain_end_line(explain);
+	explain_end_input(explain);
 	return ok || error_prefix(err, "%s", name);
 }
 
@@ -224,7 +228,8 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 	if (strcmp(word, "-") == 0)
 		return explain_file(explain, STDIN_FILENO, "standard input", err);
 	if (strpbrk(word, " \t") != NULL && access(word, F_OK) != 0) {
-		explain_line(explain, word, strlen(word));
+		explain_text(explain, word, strlen(word), err);
+		explain_end_input(explain);
 		return true;
 	}
 	int fd = open(word, O_RDONLY | O_CLOEXEC);
@@ -235,23 +240,47 @@ static bool explain_word(struct explain *explain, const char *word, struct error
 	return ok;
 }
 
+/* Says what the lack of findings is worth. */
+static void explain_print_nothing(struct sheet *sheet, const struct digest_counts *counts)
+{
+	if (counts->lines == 0)
+		sheet_line(sheet, 0, "No lines to explain.");
+	else if (counts->logged == 0 && counts->lines > 1)
+		sheet_line(sheet, 0,
+			   "This does not look like a log: no line has a time, a program or a "
+			   "level. Nothing was explained.");
+	else if (counts->unmarked > 0 && counts->lines == 1)
+		sheet_line(sheet, 0, "This message is unknown, and it has no log level.");
+	else if (counts->unmarked > 0)
+		sheet_line(sheet, 0,
+			   "No line was explained. %zu of %zu have no log level, so errors among "
+			   "them can go unnoticed.",
+			   counts->unmarked, counts->lines);
+	else if (counts->harmless == 0 || counts->lines > 1)
+		sheet_line(sheet, 0, "No known problem matches %s.",
+			   counts->lines == 1 ? "this line" : "these lines");
+}
+
 static void explain_print_sum(struct explain *explain)
 {
 	struct sheet *sheet = &explain->sheet;
-	if (explain->lines == 0)
-		sheet_line(sheet, 0, "No lines to explain.");
-	else if (explain->explained == 0 && (explain->harmless == 0 || explain->lines > 1))
-		sheet_line(sheet, 0, "No known problem matches %s.",
-			   explain->lines == 1 ? "this line" : "these lines");
-	else if (explain->lines > 1)
-		sheet_line(sheet, 0, "%zu of %zu lines explained.", explain->explained,
-			   explain->lines);
-	if (explain->harmless > 0 && explain->lines > 1)
-		sheet_line(sheet, 0, "%zu others look like errors but are harmless.",
-			   explain->harmless);
-	if (explain->left_out > 0)
+	const struct digest_counts *counts = &explain->digest->counts;
+	if (counts->explained == 0 &&
+	    (counts->unknown == 0 || (counts->logged == 0 && counts->lines > 1)))
+		explain_print_nothing(sheet, counts);
+	else if (counts->lines > 1)
+		sheet_line(sheet, 0, "%zu of %zu lines explained.", counts->explained,
+			   counts->lines);
+	if (counts->unknown > 0)
+		sheet_line(sheet, 0, "%zu %s unknown, and may matter.", counts->unknown,
+			   counts->unknown == 1 ? "warning or error is" : "warnings or errors are");
+	if (counts->harmless > 0 && counts->lines > 1)
+		sheet_line(sheet, 0, "%zu %s harmless.", counts->harmless,
+			   counts->harmless == 1 ? "other looks like an error but is"
+						 : "others look like errors but are");
+	if (counts->left_out > 0)
 		sheet_line(sheet, 0, "%zu of them are omitted: too many distinct messages.",
-			   explain->left_out);
+			   counts->left_out);
 }
 
 int explain_run(const struct settings *settings)
@@ -263,8 +292,8 @@ int explain_run(const struct settings *settings)
 		return error_tell(&err, EXIT_USAGE);
 	}
 	struct explain explain = {
-		.arena = arena_new(),
-		.scratch = arena_new(),
+		.digest = digest_new(catalogue_shared()),
+		.paste = { .take = explain_take, .user = &explain },
 		.sheet = { .out = stdout },
 	};
 	bool ok = settings->word_count > 0 || explain_word(&explain, "-", &err);
@@ -272,16 +301,13 @@ int explain_run(const struct settings *settings)
 		ok = explain_word(&explain, settings->words[i], &err);
 	explain_print(&explain);
 	/* A file that cannot be read has no lines, and only an error. */
-	if (ok || explain.lines > 0)
+	if (ok || explain.digest->counts.lines > 0)
 		explain_print_sum(&explain);
 	/* Authors of rows test them with this command. */
 	catalogue_mistakes_print(catalogue_shared(), stderr);
 	int status =
 		ok && report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, EXIT_NOT_READ);
-	vec_done(&explain.items);
-	map_done(&explain.known);
 	bytes_done(&explain.line);
-	arena_free(explain.scratch);
-	arena_free(explain.arena);
+	digest_free(explain.digest);
 	return status;
 }

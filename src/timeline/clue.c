@@ -3,13 +3,13 @@
 
 #include "timeline/clue.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "timeline/failure_words.h"
 #include "timeline/sorted.h"
 
 /* Clocks of nodes differ, and so do the moments at which nodes notice an event. */
@@ -29,6 +29,14 @@ static const struct {
 const char *clue_kind_name(enum clue_kind kind)
 {
 	return rows[kind].name;
+}
+
+enum clue_kind clue_kind_find(const char *name)
+{
+	enum clue_kind kind = 0;
+	while (kind < CLUE_KIND_COUNT && strcmp(rows[kind].name, name) != 0)
+		kind++;
+	return kind;
 }
 
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event)
@@ -100,23 +108,14 @@ bool clues_have_message(const struct timeline_clue *clues, size_t count, const c
 	return false;
 }
 
-/* Whether a systemd unit can be the service of a resource: one name contains the other. */
-static bool clue_is_service_of(const char *service, const struct clue_question *question)
-{
-	char name[256];
-	snprintf(name, sizeof(name), "%.*s", (int)strcspn(service, ".@"), service);
-	return strcasestr(question->resource, name) != NULL ||
-	       strcasestr(name, question->resource) != NULL ||
-	       (question->agent != NULL && strcasestr(question->agent, name) != NULL);
-}
-
 /* Whether a message is about the resource in question. If its agent gave a reason, only a message about the same resource adds to that. */
 static bool clue_is_about(const struct timeline_clue *clue, const struct clue_question *question)
 {
 	if (clue->resource != NULL && question->resource != NULL)
 		return strcmp(clue->resource, question->resource) == 0;
 	if (clue->service != NULL && question->resource != NULL)
-		return clue_is_service_of(clue->service, question);
+		return failure_words_is_service(log_piece_of(clue->service), question->resource,
+						question->agent);
 	return (question->known & CLUE_WAS_TOLD) == 0;
 }
 

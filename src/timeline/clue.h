@@ -89,6 +89,7 @@ struct timeline_clue {
 	/* BARRED: the resource that may not run on the node; SERVICE: BACKEND/SERVER; EDITED: the backend; MESSAGE: its subject; or NULL. */
 	const char *resource;
 	const char *service; /* MESSAGE: the systemd unit that it is about, or NULL */
+	const char *fences; /* the node whose fencing an operator requests in this line, or NULL */
 	unsigned explains; /* MESSAGE: events, each as 1 << enum timeline_kind */
 	const char *by; /* the node whose clock gave the time */
 	bool names_node; /* `text` has the node's name; other texts call it "it" */
@@ -105,6 +106,9 @@ enum clue_known {
 };
 
 const char *clue_kind_name(enum clue_kind kind);
+
+/* The first kind with this name; CLUE_KIND_COUNT: there is none. */
+enum clue_kind clue_kind_find(const char *name);
 
 /* Whether the clue can explain an event of a kind. A command can explain any. */
 bool clue_explains(const struct timeline_clue *clue, enum timeline_kind event);

@@ -16,7 +16,6 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "catalogue/catalogue.h"
-#include "catalogue/windows.h"
 #include "model/cluster_log.h"
 #include "model/pacemaker.h"
 #include "timeline/log_meaning.h"
@@ -79,6 +78,8 @@ static bool log_clues_check_fencing(struct finder *f, const struct log_piece *p)
 		why = log_after(why, "because ");
 	f->clue.node = log_clues_name(f, p[0]);
 	f->clue.text = log_clues_name(f, why);
+	if (log_ends(why, " was requested"))
+		f->clue.fences = f->clue.node;
 	return why.len > 0 && !log_has(why, "no longer part of") &&
 	       !log_has(why, "thought to be active there");
 }
@@ -182,31 +183,20 @@ static bool log_clues_is_first_end(struct finder *f, UNUSED const struct log_pie
 	return true;
 }
 
-/* "2026-01-12 02:10:04,123 ERROR: Failed: Unable to connect": agents also log harmless warnings. The line does not name the node that was
- * to be fenced. */
-static bool log_clues_check_agent(struct finder *f, const struct log_piece *p)
+/* Only the first error of a fence agent is a clue: the others sum it up. The line does not name the node that was to be fenced. */
+static bool log_clues_check_agent(struct finder *f, UNUSED const struct log_piece *p)
 {
-	static const char *const words[] = { "ERROR: ", "Failed: ", NULL };
-	static const char *const failures[] = { "rror",   "ailed",    "nable to", "imed out",
-						"efused", "nvalid",   "oes not",  "annot",
-						"enied",  "ot found", NULL };
-	struct log_piece text = p[2];
-	if (!log_has_one_of(text, failures))
+	struct failure_word word;
+	if (!failure_words_parse(f->line, &word) || word.voice != FAILURE_FENCE_AGENT ||
+	    !word.is_error)
 		return false;
-	for (size_t i = 0; words[i] != NULL; i++) {
-		const struct log_piece rest = log_after(text, words[i]);
-		text = rest.s == NULL ? text : rest;
-	}
 	f->clue.node = NULL;
-	f->clue.text = log_plain(text.s, text.len, f->said->intern);
-	return text.len > 0;
-}
-
-/* "Failed: Unable to connect", as the agent itself logs it. */
-static bool log_clues_check_own_agent(struct finder *f, const struct log_piece *p)
-{
-	const struct log_piece parts[] = { p[0], p[0], f->line->text };
-	return log_clues_check_agent(f, parts);
+	f->clue.text = log_plain(word.text.s, word.text.len, f->said->intern);
+	if (f->said->clues.count == 0)
+		return true;
+	const struct timeline_clue *last = vec_last(&f->said->clues, sizeof(*last));
+	return last->kind != CLUE_AGENT || last->by != f->place->host ||
+	       last->text == f->clue.text || f->place->at_ms - last->at_ms > DEATH_MS;
 }
 
 /* Most warnings of HAProxy are harmless. */
@@ -364,21 +354,22 @@ static bool log_clues_check_fence_request(struct finder *f, const struct log_pie
 	const struct log_piece client = log_before(p[0], ".");
 	f->clue.text = arena_printf(f->said->arena, "%.*s: %.*s %.*s", (int)client.len, client.s,
 				    (int)p[1].len, p[1].s, (int)p[2].len, p[2].s);
+	if (!log_is(p[1], "on") && reported_fencing_tool(p[0].s, p[0].len) != NULL)
+		f->clue.fences = log_clues_name(f, p[2]);
 	return !pcmk_is_daemon(log_clues_name(f, client));
 }
 
-/* False for requests: a proxy logs the text that its clients send. */
 static bool log_clues_check_not_http(struct finder *f, UNUSED const struct log_piece *p)
 {
-	return !log_has(f->line->text, " HTTP/") && !log_has(f->line->text, "<BADREQ>");
+	return !log_line_is_request(f->line);
 }
 
-/* The lines that are clues. In a pattern each "{}" stands for any text up to what follows it; in the words "{N}" is the Nth of these, and
- * "{0}" the program that wrote the line. The program of a row must be that of the line; with "*" at its end, that of the line only begins
+/* The clues that need code; all others are rows of the catalogue. In a pattern each "{}" stands for any text up to what follows it; in the
+ * words "{N}" is the Nth of these. The program of a row must be that of the line; with "*" at its end, that of the line only begins
  * so. The text before the first "{}" may be anywhere in the line. */
 static const struct row {
 	enum clue_kind kind;
-	const char *program; /* NULL: any */
+	const char *program;
 	const char *pattern;
 	const char *words; /* NULL: `check` makes them */
 	bool (*check)(struct finder *f, const struct log_piece *parts);
@@ -388,16 +379,8 @@ static const struct row {
 	{ CLUE_PAUSE, "corosync", "Process pause detected for {} ms", NULL, log_clues_check_pause },
 	{ CLUE_PAUSE, "kernel", "soft lockup - CPU#{} stuck for {}s",
 	  "soft lockup: CPU {1} was stuck for {2}s", log_clues_check_stuck },
-	{ CLUE_MEMORY, "kernel", "ut of memory: Kill{-} process {} ({})",
-	  "out of memory: the kernel killed {2}", NULL },
-	{ CLUE_MEMORY, "kernel", "oom-kill:{},task={},", "out of memory: the kernel killed {2}",
-	  NULL },
 	{ CLUE_MEMORY, "systemd", "{}: A process of this unit has been killed by the OOM killer",
 	  "out of memory: the kernel killed a process of {1}", log_clues_is_first_report },
-	{ CLUE_MEMORY, "systemd-oomd", "Killed {} due to", "out of memory: systemd killed {1}",
-	  NULL },
-	{ CLUE_MEMORY, NULL, "Cannot allocate memory", "{0} could not allocate memory", NULL },
-	{ CLUE_PANIC, "kernel", "Kernel panic - not syncing: {}", "kernel panic: {1}", NULL },
 	{ CLUE_CRASH, "kernel", "{}: segfault at ", NULL, log_clues_check_segfault },
 	{ CLUE_CRASH, "kernel", "traps: {}[{}] ", "{1} crashed", log_clues_set_process },
 	{ CLUE_CRASH, "systemd-coredump", "Process {} ({}) of user {} dumped core", "{2} crashed",
@@ -414,73 +397,16 @@ static const struct row {
 	  "{1} was killed by signal {3}", log_clues_set_process },
 	{ CLUE_KILLED, "pacemaker-controld", "Lost connection to cluster layer", "corosync exited",
 	  log_clues_is_first_end },
-	{ CLUE_DISK, NULL, "No space left on device", "{0} ran out of disk space", NULL },
-	{ CLUE_DISK, NULL, "Disk quota exceeded", "{0} exceeded its disk quota", NULL },
-	{ CLUE_DISK, "kernel", "Remounting filesystem read-only",
-	  "a file system was remounted read-only after errors", NULL },
-	{ CLUE_DISK, NULL, "ead-only file system", "{0} hit a read-only file system", NULL },
 	{ CLUE_DISK, "kernel", " error, dev {},", "I/O errors on disk {1}", log_clues_check_disk },
 	{ CLUE_DISK, "kernel", "Buffer I/O error on dev{-} {},", "I/O errors on disk {1}",
 	  log_clues_check_disk },
-	{ CLUE_DISK, "kernel", "rejecting I/O to offline device", "a disk was offline", NULL },
-	{ CLUE_DISK, "kernel", " error (device {})", "file system errors on {1}", NULL },
 	{ CLUE_DISK, "kernel", "XFS ({}): {}", "file system errors on {1}", log_clues_is_trouble },
-	{ CLUE_DISK, "kernel", "task {}:{} blocked for more than {} seconds",
-	  "{1} was blocked for more than {3}s", NULL },
-	{ CLUE_DISK, "kernel", "nfs: server {} not responding", "NFS server {1} was not responding",
-	  NULL },
-	{ CLUE_DISK, "kernel", "detected conn error", "an iSCSI disk lost its connection", NULL },
-	{ CLUE_DISK, "multipathd", "{}: remaining active paths: 0", "disk {1} had no active paths",
-	  NULL },
-	{ CLUE_WATCHDOG, "sbd", "No liveness for {} s ", "sbd detected no liveness for {1}s",
-	  NULL },
-	{ CLUE_WATCHDOG, "sbd", "No liveness for {}s ", "sbd detected no liveness for {1}s", NULL },
-	{ CLUE_WATCHDOG, "sbd", "Majority of devices lost", "sbd lost the majority of its devices",
-	  NULL },
-	{ CLUE_WATCHDOG, "sbd", "{} requested a shutoff", "{1} requested a shutoff through sbd",
-	  NULL },
-	{ CLUE_WATCHDOG, "sbd", "{} health check: UNHEALTHY", "sbd found {1} unhealthy", NULL },
-	{ CLUE_WATCHDOG, "sbd", "Servant {} is outdated", "sbd got no response from {1}", NULL },
-	{ CLUE_WATCHDOG, "sbd", "{} requested a crashdump",
-	  "{1} requested a crash dump through sbd", NULL },
-	{ CLUE_WATCHDOG, "sbd", "{} requested a reset", "{1} requested a reset through sbd", NULL },
-	{ CLUE_WATCHDOG, "kernel", "detected stall", "a CPU stalled", NULL },
-	{ CLUE_WATCHDOG, "kernel", "hard LOCKUP on cpu {}", "hard lockup on CPU {1}", NULL },
-	{ CLUE_WATCHDOG, "kernel", "softdog: Initiating ", "its watchdog reset it", NULL },
-	{ CLUE_WATCHDOG, "systemd", "{}: Watchdog timeout", "{1} hit its watchdog timeout", NULL },
-	{ CLUE_NETWORK, "kernel", "Link is Down", "its network link was down", NULL },
-	{ CLUE_NETWORK, "kernel", "ink is down", "its network link was down", NULL },
-	{ CLUE_NETWORK, "kernel", "Link down", "its network link was down", NULL },
-	{ CLUE_NETWORK, "kernel", "ink status definitely down", "its network link was down", NULL },
 	{ CLUE_NETWORK, "systemd-networkd", "{}: Lost carrier",
 	  "its network interface {1} lost carrier", log_clues_is_host_card },
 	{ CLUE_NETWORK, "NetworkManager", "(reason 'carrier-changed'", "its network link was down",
 	  log_clues_is_host_card },
-	{ CLUE_NETWORK, "kernel", "NETDEV WATCHDOG: {} ",
-	  "transmit timeout on its network interface {1}", NULL },
-	{ CLUE_NETWORK, "kernel", "table full, dropping packet",
-	  "it dropped packets: its conntrack table was full", NULL },
-	{ CLUE_NETWORK, "corosync", "The network interface is down",
-	  "its network interface was down", NULL },
-	{ CLUE_NETWORK, "corosync", "Marking seqid {} ringid {} interface {} FAULTY",
-	  "ring {2} was marked faulty on {3}", NULL },
-	{ CLUE_NETWORK, "corosync", "Marking ringid {} interface {} FAULTY",
-	  "ring {1} was marked faulty on {2}", NULL },
 	{ CLUE_TOLD, "pacemaker-controld", "ly just fenced by {} for {}", NULL,
 	  log_clues_check_told },
-	{ CLUE_VERSION, "pacemaker-controld",
-	  "Local feature set ({}) is incompatible with DC's ({})",
-	  "its Pacemaker is too old for the cluster: feature set {1}, but the DC has {2}", NULL },
-	{ CLUE_DAEMON, "pacemakerd", "Shutting cluster down because {}[{}] had fatal failure",
-	  "{1} had a fatal failure", NULL },
-	{ CLUE_DAEMON, "pacemakerd", "The {} process ({}) can no longer be respawned",
-	  "{1} had a fatal failure", NULL },
-	{ CLUE_DAEMON, "pacemakerd", "Pacemaker child process {} no longer wishes to be respawned",
-	  "{1} had a fatal failure", NULL },
-	{ CLUE_STAYS, "pacemakerd", "staying down after fatal error",
-	  "Pacemaker will stay down there until it is started manually", NULL },
-	{ CLUE_STAYS, "pacemakerd", "inhibit respawning after fatal error",
-	  "Pacemaker will stay down there until it is started manually", NULL },
 	{ CLUE_FENCING, "pacemaker-schedulerd", "ode {} will be fenced{}", NULL,
 	  log_clues_check_fencing },
 	{ CLUE_DEVICE, "pacemaker-controld", "No devices found in cluster to fence {},",
@@ -491,33 +417,11 @@ static const struct row {
 	  "the cluster gave up fencing it after {1} failures", log_clues_check_second_target },
 	{ CLUE_SETTINGS, "haproxy", "parsing [{}] : {}", "{1}: {2}", log_clues_is_alert },
 	{ CLUE_SETTINGS, "nginx", "[emerg] {}", "{1}", log_clues_check_not_http },
-	{ CLUE_SETTINGS, NULL, "yntax error on line {} of {}: ", "{2}: syntax error on line {1}",
-	  NULL },
-	{ CLUE_SETTINGS, NULL, "configuration file \"{}\" contains errors", "{1} had errors",
-	  NULL },
-	{ CLUE_SETTINGS, NULL, "unknown variable '{}'", "{0} does not recognize the setting {1}",
-	  NULL },
-	{ CLUE_SPLIT, "kernel", "Split-Brain detected but unresolved",
-	  "DRBD split brain: both replicas were modified, so they will not reconnect", NULL },
-	{ CLUE_NAME, NULL, "Name or service not known", "{0} could not resolve a host name", NULL },
-	{ CLUE_NAME, NULL, "emporary failure in name resolution",
-	  "{0} hit a temporary name resolution failure", NULL },
-	{ CLUE_NAME, NULL, "ould not resolve host{}", "{0} could not resolve a host name", NULL },
-	{ CLUE_CERTIFICATE, NULL, "ertificate has expired", "a certificate had expired", NULL },
-	{ CLUE_CERTIFICATE, NULL, "ertificate is expired", "a certificate had expired", NULL },
-	{ CLUE_CERTIFICATE, NULL, "ertificate expired", "a certificate had expired", NULL },
-	{ CLUE_CERTIFICATE, NULL, "unable to get local issuer certificate",
-	  "{0} could not find a certificate's issuer", NULL },
-	{ CLUE_CERTIFICATE, NULL, "ertificate is not yet valid", "a certificate was not yet valid",
-	  NULL },
-	{ CLUE_CERTIFICATE, NULL, "ertificate verify failed", "{0} could not verify a certificate",
-	  NULL },
 	{ CLUE_TRIED, "pacemaker-fenced", "Operation '{}' [{}] targeting {} using {} {}", NULL,
 	  log_clues_check_device },
 	{ CLUE_TRIED, "pacemaker-fenced",
 	  "Operation '{}' [{}] ({}) for host '{}' with device '{}' returned{}: {} (", NULL,
 	  log_clues_check_old_device },
-	{ CLUE_LOAD, "pacemaker-controld", "CPU load detected: ", "high CPU load", NULL },
 	{ CLUE_BARRED, "pacemaker-schedulerd",
 	  "{} cannot run on {} due to reaching migration threshold", NULL, log_clues_check_barred },
 	{ CLUE_BARRED, "pacemaker-schedulerd", "Forcing {} away from {} after ", NULL,
@@ -528,8 +432,8 @@ static const struct row {
 	  log_clues_check_barred },
 	{ CLUE_SERVICE, "holter-service-ask", "{} lost its service: {}", "{2}",
 	  log_clues_check_service },
-	{ CLUE_AGENT, "pacemaker-fenced", "{}[{}] stderr: [ {} ]", NULL, log_clues_check_agent },
-	{ CLUE_AGENT, "fence_*", "", NULL, log_clues_check_own_agent },
+	{ CLUE_AGENT, "pacemaker-fenced", " [ ", NULL, log_clues_check_agent },
+	{ CLUE_AGENT, "fence_*", "", NULL, log_clues_check_agent },
 	{ CLUE_COMMAND, "sudo", "{}: {}COMMAND={}", NULL, log_clues_check_sudo },
 	{ CLUE_COMMAND, "doas", "{} ran command {} as ", NULL, log_clues_check_doas },
 	{ CLUE_COMMAND, "ansible-*", "Invoked with {}_raw_params={}", NULL,
@@ -544,18 +448,6 @@ static const struct row {
 	  log_clues_check_fence_request },
 	{ CLUE_COMMAND, "pacemaker-fenced", "Client {} wants to fence ({}) '{}' with", NULL,
 	  log_clues_check_fence_request },
-	{ CLUE_COMMAND, "systemd-logind", "ystem is rebooting", "the host was rebooted", NULL },
-	{ CLUE_COMMAND, "systemd-logind", "ystem will reboot now", "the host was rebooted", NULL },
-	{ CLUE_COMMAND, "systemd-logind", "ystem is powering down", "the host was powered off",
-	  NULL },
-	{ CLUE_COMMAND, "systemd-logind", "ystem will power off now", "the host was powered off",
-	  NULL },
-	{ CLUE_COMMAND, "systemd-logind", "Power key pressed",
-	  "the host's power button was pressed", NULL },
-	{ CLUE_COMMAND, "shutdown", "shutting down for system reboot", "the host was rebooted",
-	  NULL },
-	{ CLUE_COMMAND, "shutdown", "shutting down for system halt", "the host was powered off",
-	  NULL },
 };
 
 /* Puts the parts of the line into the words of a row, and masks secrets. */
@@ -568,7 +460,7 @@ static const char *log_clues_fill(const struct finder *f, const char *words,
 	for (; *words != '\0' && len + 1 < sizeof(out); words++) {
 		struct log_piece part = { words, 1 };
 		if (words[0] == '{') {
-			part = words[1] == '0' ? f->line->program : parts[words[1] - '1'];
+			part = parts[words[1] - '1'];
 			words += 2;
 		}
 		if (part.len > sizeof(out) - 1 - len)
@@ -633,8 +525,7 @@ static bool log_clues_match_row(struct finder *f, const struct row *row)
 	if (s == NULL || !log_match(log_span(s, text.s + text.len), row->pattern, parts))
 		return false;
 	f->clue = log_clues_make(f->place, row->kind, lasts[row->kind]);
-	f->is_refused = (row->check != NULL && !row->check(f, parts)) ||
-			(row->program == NULL && !log_clues_check_not_http(f, parts));
+	f->is_refused = !row->check(f, parts);
 	if (f->is_refused)
 		return false;
 	if (row->words != NULL)
@@ -666,72 +557,43 @@ static unsigned log_clues_parse_events(const char *words)
 	return events;
 }
 
-/* Makes a clue of a message that the catalogue knows as a reason. */
-static bool log_clues_read_message(struct finder *f)
+/* Makes a clue of a row that has one. */
+static bool log_clues_read_row(struct finder *f, const struct log_meaning *meaning)
 {
-	struct log_meaning meaning;
-	struct log_piece program = f->line->program;
-	if (f->is_refused || program.len == 0 ||
-	    !log_meaning_find_split(catalogue_shared(), program, f->line->text, f->said->arena,
-				    &meaning) ||
-	    meaning.row->explains == NULL || meaning.means == NULL)
+	const char *reason;
+	if (!meaning->found.has_clue)
 		return false;
-	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning.row->lasts_ms);
-	f->clue.node = text_or(reported_text(f->said, meaning.node), f->place->host);
-	f->clue.text = meaning.means;
-	f->clue.resource = meaning.resource;
-	f->clue.service = meaning.unit;
-	f->clue.explains = log_clues_parse_events(meaning.row->explains);
+	const struct catalogue_row *row =
+		log_meaning_find_clue(catalogue_shared(), f->line, f->said->arena, &reason);
+	const enum clue_kind kind = row == NULL ? CLUE_KIND_COUNT : clue_kind_find(row->clue);
+	if (kind == CLUE_KIND_COUNT)
+		return false;
+	f->clue = log_clues_make(f->place, kind, lasts[kind]);
+	f->clue.text = reported_text(f->said, reason);
 	return true;
 }
 
-/* Shorter words would slow the search for all others. */
-#define INDEXED_LEAST 8
-
-/* An index of the rows, because to try each line with all of them takes longer than the rest. */
-struct row_index {
-	const struct windows *windows;
-	bool unindexed[ARRAY_SIZE(rows)]; /* their patterns begin with too few letters */
-};
-
-/* The index lives as long as the process. */
-static const struct row_index *log_clues_index(void)
+/* Makes a clue of a message that the catalogue knows as a reason. */
+static bool log_clues_read_message(struct finder *f, const struct log_meaning *meaning)
 {
-	static struct arena *volatile arena; /* so that leak checkers find it */
-	static struct row_index index;
-	if (index.windows != NULL)
-		return &index;
-	struct windows_word words[ARRAY_SIZE(rows)];
-	size_t count = 0;
-	for (uint32_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		const size_t len = strcspn(rows[i].pattern, "{");
-		index.unindexed[i] = len < INDEXED_LEAST;
-		if (!index.unindexed[i])
-			words[count++] = (struct windows_word){ rows[i].pattern, len, i };
-	}
-	arena = arena_new();
-	index.windows = windows_new(words, count, arena);
-	return &index;
+	if (f->is_refused || f->line->program.len == 0 || meaning->row == NULL ||
+	    meaning->row->explains == NULL || meaning->means == NULL)
+		return false;
+	f->clue = log_clues_make(f->place, CLUE_MESSAGE, meaning->row->lasts_ms);
+	f->clue.node = text_or(reported_text(f->said, meaning->node), f->place->host);
+	f->clue.text = meaning->means;
+	f->clue.resource = meaning->resource;
+	f->clue.service = meaning->unit;
+	f->clue.explains = log_clues_parse_events(meaning->row->explains);
+	return true;
 }
 
-/* Tries the rows that the line may match, in their order. */
 static bool log_clues_match_rows(struct finder *f)
 {
-	const struct row_index *index = log_clues_index();
 	const struct log_piece daemon = log_daemon(f->line->program);
-	struct windows_search search = { .index = index->windows,
-					 .text = f->line->text.s,
-					 .len = f->line->text.len };
-	bool marks[ARRAY_SIZE(rows)];
-	const bool *end = marks + ARRAY_SIZE(marks);
-	memcpy(marks, index->unindexed, sizeof(marks));
-	for (uint32_t i; windows_next(&search, &i);)
-		marks[i] = true;
-	for (const bool *mark = marks; (mark = memchr(mark, true, (size_t)(end - mark))) != NULL;
-	     mark++) {
-		const struct row *row = &rows[mark - marks];
-		if ((row->program == NULL || log_clues_is_program(daemon, row->program)) &&
-		    log_clues_match_row(f, row))
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		if (log_clues_is_program(daemon, rows[i].program) &&
+		    log_clues_match_row(f, &rows[i]))
 			return true;
 	}
 	return false;
@@ -741,7 +603,10 @@ void log_clues_read(struct reported *said, const struct log_place *place,
 		    const struct log_line *line)
 {
 	struct finder f = { .said = said, .place = place, .line = line };
-	if (!(log_clues_match_rows(&f) || log_clues_read_message(&f)) ||
+	struct log_meaning meaning;
+	log_meaning_find(catalogue_shared(), line, said->arena, &meaning);
+	if (!(log_clues_read_row(&f, &meaning) || log_clues_match_rows(&f) ||
+	      log_clues_read_message(&f, &meaning)) ||
 	    log_clues_is_repeated(said, &f.clue))
 		return;
 	if (f.clue.quote.line == NULL)

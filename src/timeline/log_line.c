@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -234,9 +235,13 @@ static struct log_piece log_line_read_word(struct rest *r, const char *ends)
 {
 	log_line_skip_blanks(r);
 	const char *begin = r->s;
-	while (r->s < r->end && *r->s != ' ' && *r->s != '\t' && !log_line_is_among(*r->s, ends))
-		r->s++;
-	return (struct log_piece){ begin, (size_t)(r->s - begin) };
+	const char *s = begin;
+	/* Most bytes are lowercase letters, which end no word. */
+	while (s < r->end &&
+	       (*s >= 'a' || (*s != ' ' && *s != '\t' && !log_line_is_among(*s, ends))))
+		s++;
+	r->s = s;
+	return log_span(begin, s);
 }
 
 /* "[110]", "(function@file.c:12)" */
@@ -249,16 +254,58 @@ static void log_line_skip_bracket(struct rest *r, char open, char close)
 		r->s = end + 1;
 }
 
-static bool log_line_is_level(const char *s, size_t len)
+enum log_level log_level_named(struct log_piece word)
 {
-	static const char *const levels[] = { "emerg", "alert",  "crit", "error", "warning",
-					      "warn",  "notice", "info", "debug", "trace" };
-	for (size_t i = 0; len > 0 && i < ARRAY_SIZE(levels); i++) {
-		if ((*s | 0x20) == *levels[i] && strlen(levels[i]) == len &&
-		    strncasecmp(s, levels[i], len) == 0)
-			return true;
+	static const struct {
+		char name[9];
+		enum log_level level;
+	} levels[] = {
+		{ "notice", LOG_ROUTINE }, { "info", LOG_ROUTINE },  { "warning", LOG_WARNS },
+		{ "error", LOG_FAILS },    { "debug", LOG_ROUTINE }, { "trace", LOG_ROUTINE },
+		{ "warn", LOG_WARNS },     { "err", LOG_FAILS },     { "crit", LOG_FAILS },
+		{ "critical", LOG_FAILS }, { "alert", LOG_FAILS },   { "emerg", LOG_FAILS },
+	};
+	if (word.len < 3 || word.len >= sizeof(levels->name))
+		return LOG_UNMARKED;
+	for (size_t i = 0; i < ARRAY_SIZE(levels); i++) {
+		if ((*word.s | 0x20) == *levels[i].name && levels[i].name[word.len] == '\0' &&
+		    strncasecmp(word.s, levels[i].name, word.len) == 0 &&
+		    word.s[word.len - 1] != '\0')
+			return levels[i].level;
 	}
-	return false;
+	return LOG_UNMARKED;
+}
+
+/* A level in a message comes after a time, a process or a component at most. */
+#define LEVEL_WITHIN 72
+
+/* The level that the word before `end` names, if it is marked as one. "info:" also occurs within sentences. */
+static enum log_level log_line_level_before(const char *begin, const char *end)
+{
+	static const char *const fatal[] = { "FATAL", "PANIC", NULL };
+	const char *s = end;
+	while (s > begin && (unsigned char)((s[-1] | 0x20) - 'a') < 26)
+		s--;
+	const struct log_piece word = log_span(s, end);
+	if (word.len < 3)
+		return LOG_UNMARKED;
+	const enum log_level level = log_level_named(word);
+	if (level == LOG_UNMARKED)
+		return log_is_one_of(word, fatal) ? LOG_FAILS : LOG_UNMARKED;
+	return level != LOG_ROUTINE || s == begin || *end != ':' ? level : LOG_UNMARKED;
+}
+
+/* The level of a line, also if its message begins with it: "ERROR: ", "nginx: [emerg] ", "2026-03-02 10:00:01 UTC [7] FATAL: ". */
+static enum log_level log_line_level(const struct log_line *line)
+{
+	enum log_level level = line->level;
+	const char *text = line->text.s;
+	const size_t len = MIN(line->text.len, LEVEL_WITHIN);
+	for (size_t i = 3; i < len && level == LOG_UNMARKED; i++) {
+		if (text[i] == ':' || text[i] == ']' || text[i] == '>')
+			level = log_line_level_before(text, text + i);
+	}
+	return level;
 }
 
 static bool log_line_is_function(struct log_piece word)
@@ -271,12 +318,14 @@ static bool log_line_is_function(struct log_piece word)
 }
 
 /* "notice: ", and in old versions the function: "notice: crm_update_peer_state:\t" */
-static void log_line_skip_level(struct rest *r)
+static void log_line_read_level(struct rest *r, struct log_line *out)
 {
 	struct rest at = *r;
 	struct log_piece word = log_line_read_word(&at, ":");
-	if (!log_line_is_level(word.s, word.len))
+	const enum log_level level = log_level_named(word);
+	if (level == LOG_UNMARKED)
 		return;
+	out->level = level;
 	log_line_read_char(&at, ':');
 	log_line_skip_blanks(&at);
 	*r = at;
@@ -290,12 +339,14 @@ static void log_line_skip_level(struct rest *r)
 }
 
 /* "[WARNING]  (206) : ", "[ALERT] 353/083747 (206) : ": HAProxy on its standard error. */
-static void log_line_skip_haproxy(struct rest *r)
+static void log_line_read_haproxy(struct rest *r, struct log_line *out)
 {
 	struct rest at = *r;
 	log_line_skip_bracket(&at, '[', ']');
 	if (at.s == r->s || log_line_left(&at) == 0)
 		return;
+	const struct log_piece level =
+		log_trim_right(log_trim_left(log_span(r->s, at.s), " \t["), "]");
 	log_line_skip_blanks(&at);
 	if (at.s < at.end && isdigit((unsigned char)*at.s))
 		log_line_read_word(&at, "(");
@@ -304,6 +355,7 @@ static void log_line_skip_haproxy(struct rest *r)
 	log_line_skip_blanks(&at);
 	if (at.s == before || !log_line_read_char(&at, ':'))
 		return;
+	out->level = log_level_named(level);
 	log_line_skip_blanks(&at);
 	*r = at;
 }
@@ -450,8 +502,11 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 {
 	out->program = log_line_read_word(r, "[:");
 	/* "daemon.notice crmd[1147]: " */
-	if (r->s < r->end && *r->s == ' ' && memchr(out->program.s, '.', out->program.len) != NULL)
+	if (r->s < r->end && *r->s == ' ' &&
+	    memchr(out->program.s, '.', out->program.len) != NULL) {
+		out->level = log_level_named(log_after(out->program, "."));
 		out->program = log_line_read_word(r, "[:");
+	}
 	out->program = log_line_unit_program(out->program);
 	if (out->program.len == 0)
 		return false;
@@ -524,6 +579,7 @@ static bool log_line_read_day(struct rest *r, struct log_line *out)
 					      clock / 100 % 100 * CLOCK_MINUTE_MS +
 					      clock % 100 * 1000 };
 	out->croatian_ms = out->local_ms;
+	out->level = log_level_named(log_before(log_span(r->s + 1, r->end), "]"));
 	*r = at;
 	return true;
 }
@@ -548,6 +604,42 @@ static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5
 	return log_line_read_program(r, out, rfc5424);
 }
 
+static bool log_line_read_message(struct rest *r, struct log_line *out)
+{
+	log_line_skip_blanks(r);
+	/* If an agent such as "apache(web)" writes a level, that is part of its message. */
+	if (memchr(out->program.s, '(', out->program.len) == NULL)
+		log_line_read_level(r, out);
+	log_line_read_haproxy(r, out);
+	const struct log_piece text = { r->s, log_line_left(r) };
+	out->text = log_before(text, " | ");
+	out->details = log_after(log_skip(text, out->text.len), " | ");
+	out->level = log_line_level(out);
+	return out->text.len > 0;
+}
+
+bool log_line_split_message(struct log_piece message, bool has_program, struct log_line *out)
+{
+	struct rest r = { message.s, message.s + message.len };
+	out->program = (struct log_piece){ r.s, 0 };
+	out->level = LOG_UNMARKED;
+	if (has_program && !log_line_read_program(&r, out, false))
+		return false;
+	return log_line_read_message(&r, out);
+}
+
+/* "<27>": the severity is in the lowest three bits. */
+static enum log_level log_line_priority_level(struct log_piece line)
+{
+	const size_t digits = log_begins(line, "<") ? log_digits(log_skip(line, 1)) : 0;
+	if (digits == 0 || digits > 3)
+		return LOG_UNMARKED;
+	const int32_t severity = num_digits(line.s + 1, digits) % 8;
+	if (severity > 4)
+		return LOG_ROUTINE;
+	return severity == 4 ? LOG_WARNS : LOG_FAILS;
+}
+
 bool log_line_split(const char *line, size_t len, struct log_line *out)
 {
 	/* Editors and Windows add blanks at the end. */
@@ -562,15 +654,9 @@ bool log_line_split(const char *line, size_t len, struct log_line *out)
 		out->host = out->program = (struct log_piece){ r.s, 0 };
 	else if (!log_line_read_writer(&r, out, rfc5424))
 		return false;
-	log_line_skip_blanks(&r);
-	/* If an agent such as "apache(web)" writes a level, that is part of its message. */
-	if (memchr(out->program.s, '(', out->program.len) == NULL)
-		log_line_skip_level(&r);
-	log_line_skip_haproxy(&r);
-	const struct log_piece text = { r.s, log_line_left(&r) };
-	out->text = log_before(text, " | ");
-	out->details = log_after(text, " | ");
-	return out->text.len > 0;
+	if (out->level == LOG_UNMARKED)
+		out->level = log_line_priority_level((struct log_piece){ line, len });
+	return log_line_read_message(&r, out);
 }
 
 /* Whether a word is "FILE.c:LINE", "FILE.c:FUNCTION:LINE" or "FUNCTION". "main" can be the first word of a message. */

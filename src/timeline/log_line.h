@@ -108,10 +108,21 @@ static inline size_t log_digits(struct log_piece piece)
 	return digits;
 }
 
+enum log_level {
+	LOG_UNMARKED = 0,
+	LOG_ROUTINE, /* debug to notice */
+	LOG_WARNS,
+	LOG_FAILS, /* error and worse */
+};
+
+/* The level with this name, whatever the case of its letters. */
+enum log_level log_level_named(struct log_piece word);
+
 struct log_line {
 	int64_t local_ms; /* as if it were UTC; in 1972 if the line has no year, and in 1970 if it has the day of the year */
 	int64_t croatian_ms; /* local_ms in Croatian, where "lip" is June and not July as in Polish; else the same */
 	int64_t offset_ms; /* if has_zone */
+	enum log_level level;
 	bool has_year;
 	bool has_fraction; /* the time has parts of a second */
 	bool has_zone;
@@ -135,6 +146,15 @@ extern const char *const log_results[];
 /* False if the line has no time, or no message. */
 bool log_line_split(const char *line, size_t len, struct log_line *out);
 
+/* The same for a line that begins with its program, or else with its level or message. Leaves the time and the host as they are. */
+bool log_line_split_message(struct log_piece message, bool has_program, struct log_line *out);
+
+/* Whether a line logs an HTTP request, whose words are the client's. */
+static inline bool log_line_is_request(const struct log_line *line)
+{
+	return log_has(line->text, " HTTP/") || log_has(line->text, "<BADREQ>");
+}
+
 /* Finds the year of a time without one: the last year in which it is not later than `until_ms`. Returns the time in that year. */
 int64_t log_line_with_year(int64_t local_ms, int64_t until_ms);
 
@@ -155,6 +175,10 @@ struct log_wrap {
 };
 
 struct log_wrap log_wrap_find(const char *text, size_t len);
+
+/* Whether `next` is the rest of a line that was wrapped after `last` bytes. `so_far` is what has been joined. */
+bool log_wrap_continues(const struct log_wrap *wrap, struct log_piece so_far, size_t last,
+			struct log_piece next);
 
 /* Returns the line that begins at `text`, with its wrapped rest; if it has one, the line is in the arena. `*lines` gets the
  * number of joined lines, and `*next` the begin of the next one. */

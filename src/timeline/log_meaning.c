@@ -4,60 +4,89 @@
 #include "timeline/log_meaning.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
-#include "base/same.h"
 #include "base/secret.h"
 #include "base/shell.h"
+#include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/fill.h"
 #include "catalogue/row.h"
 #include "model/operation_key.h"
+#include "timeline/failure_words.h"
 
-/* Whether a program quotes the words of another one in this message. */
-static bool log_meaning_is_quote(struct log_piece program, struct log_piece text)
+/* The exit code with which Pacemaker itself reports a missing agent. */
+#define NOT_INSTALLED 5
+
+/* Names for a meaning or step, besides the parts of the message. */
+struct log_names {
+	const struct log_meaning *meaning;
+	struct arena *arena;
+};
+
+static const char *log_meaning_copy(struct log_piece piece, struct arena *arena)
 {
-	static const struct {
-		const char *program;
-		const char *words;
-	} rows[] = {
-		{ "pacemaker-execd", " output [" },
-		{ "pacemaker-execd", ":stderr [" },
-		{ "pacemaker-controld", "Result of " },
-		{ "pacemaker-schedulerd", "Unexpected result (" },
-		{ "pacemaker-fenced", "] stderr: [" },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		if (log_is(log_daemon(program), rows[i].program) && log_has(text, rows[i].words))
-			return true;
-	}
-	/* crm_verify and others print the scheduler's messages. */
-	return program.len > 4 && log_begins(program, "crm_");
+	return piece.len == 0 ? NULL : arena_strndup(arena, piece.s, piece.len);
 }
 
-/* A log contains no names besides those in its lines. */
-static const char *log_meaning_no_name(UNUSED void *user, UNUSED const char *name)
+static const char *log_meaning_find_name(void *user, const char *name)
 {
+	const struct log_names *names = user;
+	const struct log_meaning *meaning = names->meaning;
+	if (strcmp(name, "resource") == 0)
+		return meaning->resource;
+	if (strcmp(name, "parameter") == 0)
+		return meaning->row->parameter;
+	if (strcmp(name, "sender") == 0)
+		return log_meaning_copy(meaning->sender, names->arena);
+	/* An agent speaks of its own node. */
+	if (strcmp(name, "node") == 0 && meaning->row->agent != NULL)
+		return text_or(meaning->node, log_meaning_copy(meaning->host, names->arena));
 	return NULL;
 }
 
-/* The resource that a message names, itself or in the key of an operation ("db_monitor_10000"); else that of the agent, which `own` begins
- * with, up to a ")". */
-static const char *log_meaning_resource(struct log_piece own, const struct catalogue_names *names,
-					struct arena *arena)
+static const char *log_meaning_fill(const struct log_meaning *meaning, const char *words,
+				    struct arena *arena)
 {
-	const char *resource = catalogue_fill("{resource}", names, arena);
-	const char *key = catalogue_fill("{key}", names, arena);
+	struct log_names own = { meaning, arena };
+	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
+	return words == NULL ? NULL : catalogue_fill(words, &names, arena);
+}
+
+/* The part of the message with this name, or NULL. */
+static const char *log_meaning_part(const struct log_meaning *meaning, const char *name,
+				    struct arena *arena)
+{
+	for (size_t i = 0; i < CATALOGUE_PARTS_MAX; i++) {
+		const struct catalogue_part *part = &meaning->found.parts[i];
+		if (part->len > 0 && log_is((struct log_piece){ part->name, part->name_len }, name))
+			return arena_strndup(arena, part->s, part->len);
+	}
+	return NULL;
+}
+
+/* Sets what the message names, itself or in the key of an operation ("db_monitor_10000"). */
+static void log_meaning_set_subjects(struct log_meaning *meaning, struct arena *arena)
+{
+	const char *key = log_meaning_part(meaning, "key", arena);
 	struct pcmk_key parts;
-	if (resource != NULL)
-		return resource;
-	if (key != NULL && operation_key_split(key, strlen(key), &parts))
-		return arena_strndup(arena, key, parts.resource_len);
-	return log_after(own, ")").s == NULL
-		       ? NULL
-		       : arena_strndup(arena, own.s, log_before(own, ")").len);
+	meaning->node = text_or(log_meaning_part(meaning, "node", arena), meaning->node);
+	meaning->unit = log_meaning_part(meaning, "unit", arena);
+	meaning->result = log_meaning_part(meaning, "result", arena);
+	meaning->operation = log_meaning_part(meaning, "operation", arena);
+	meaning->resource =
+		text_or(log_meaning_part(meaning, "resource", arena), meaning->resource);
+	if (key != NULL && operation_key_split(key, strlen(key), &parts)) {
+		meaning->resource = arena_strndup(arena, key, parts.resource_len);
+		if (parts.task != NULL)
+			meaning->operation = arena_strndup(arena, parts.task, parts.task_len);
+	}
+	/* "probe", "10s-interval monitor" */
+	if (meaning->operation != NULL && (strcmp(meaning->operation, "probe") == 0 ||
+					   strstr(meaning->operation, "monitor") != NULL))
+		meaning->operation = "monitor";
 }
 
 /* Masks the parts of a message, so that nothing that is made of them shows a secret. */
@@ -95,8 +124,8 @@ const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning
 					       struct arena *arena, size_t *count)
 {
 	const struct catalogue_row *row = meaning->row;
-	const struct catalogue_names names = { .found = &meaning->found,
-					       .find = log_meaning_no_name };
+	struct log_names own = { meaning, arena };
+	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
 	struct catalogue_step *steps = arena_array(arena, row->step_count, sizeof(*steps));
 	*count = 0;
 	for (size_t i = 0; i < row->step_count; i++) {
@@ -107,51 +136,123 @@ const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning
 	return steps;
 }
 
-bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece program,
-			    struct log_piece text, struct arena *arena, struct log_meaning *out)
+/* Completes a meaning by its row. */
+static bool log_meaning_complete(struct log_meaning *meaning, const struct catalogue_said *said,
+				 struct arena *arena)
 {
-	struct catalogue_found found;
-	/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
-	const struct log_piece resource = log_after(program, "(");
-	const struct log_piece agent = log_before(program, "(");
-	struct catalogue_said said = {
-		/* "pacemaker" is the unit of all its daemons, as journalctl -o with-unit names it. */
-		.is_anyones = program.len == 0 || log_is(program, "pacemaker") ||
-			      log_meaning_is_quote(program, text),
-		.agent = resource.s == NULL ? NULL : arena_strndup(arena, agent.s, agent.len),
-		.code = -1,
-		.program = program.s,
-		.program_len = program.len,
-		.text = text.s,
-		.len = text.len,
-	};
-	*out = (struct log_meaning){ 0 };
-	bool is_found = catalogue_find(catalogue, &said, &found);
-	/* If the catalogue does not have the quoted words, it may have the message of the daemon itself. */
-	if (!is_found && said.is_anyones && program.len > 0) {
-		said.is_anyones = false;
-		is_found = catalogue_find(catalogue, &said, &found);
-	}
-	if (!is_found)
+	const struct catalogue_row *row = meaning->found.row;
+	if (row->role == CATALOGUE_ROUTINE) {
+		meaning->found.is_suspect = false;
 		return false;
-	log_meaning_mask(&found, text, arena);
-	const struct catalogue_names names = { .found = &found, .find = log_meaning_no_name };
-	out->row = found.row;
-	out->is_harmless = same_text(found.row->kind, "harmless");
-	out->node = catalogue_fill("{node}", &names, arena);
-	out->resource = log_meaning_resource(resource, &names, arena);
-	out->unit = catalogue_fill("{unit}", &names, arena);
-	if (found.row->means != NULL)
-		out->means = catalogue_fill(found.row->means, &names, arena);
-	out->found = found;
+	}
+	meaning->row = row;
+	log_meaning_mask(&meaning->found, (struct log_piece){ said->text, said->len }, arena);
+	log_meaning_set_subjects(meaning, arena);
+	meaning->means = log_meaning_fill(meaning, row->means, arena);
 	return true;
 }
 
-bool log_meaning_find(const struct catalogue *catalogue, const char *line, size_t len,
+/* Who has logged a line. The scheduler's messages also come from crm_verify and other tools. */
+static struct catalogue_said log_meaning_said(const struct log_line *line, struct arena *arena)
+{
+	struct log_piece program = line->program;
+	if (log_begins(program, "crm_") || log_is(program, "cibadmin"))
+		program = log_piece_of("pacemaker");
+	else if (log_is(program, "stonithd"))
+		program = log_daemon(program);
+	return (struct catalogue_said){
+		.sender = program.len == 0 ? CATALOGUE_ANYONE : CATALOGUE_LOGGED,
+		/* Agents log as "Filesystem(shop)": their own name, and that of the resource. */
+		.agent = log_ends(program, ")") ? log_meaning_copy(log_before(program, "("), arena)
+						: NULL,
+		.code = -1,
+		.program = program.s,
+		.program_len = program.len,
+		.text = line->text.s,
+		.len = line->text.len,
+	};
+}
+
+/* Turns to the words that Pacemaker quotes in a line, if it does. Returns the resource whose they are, or an empty piece. */
+static struct log_piece log_meaning_unquote(const struct log_line *line,
+					    struct catalogue_said *said)
+{
+	struct failure_word word;
+	const struct log_piece none = { 0 };
+	if (said->agent != NULL)
+		return log_before(log_after(line->program, "("), ")");
+	if (!log_ends(line->text, " ]") || !failure_words_parse(line, &word) ||
+	    word.voice == FAILURE_SERVICE)
+		return none;
+	*said = (struct catalogue_said){ .sender = CATALOGUE_SOME_AGENT,
+					 .code = -1,
+					 .text = word.text.s,
+					 .len = word.text.len };
+	if (word.voice == FAILURE_AGENT || word.voice == FAILURE_OUTPUT)
+		return word.speaker;
+	said->sender = CATALOGUE_LOGGED;
+	said->program = word.voice == FAILURE_ALERT ? "haproxy" : "fence_agent";
+	said->program_len = strlen(said->program);
+	return word.voice == FAILURE_ALERT ? word.speaker : none;
+}
+
+/* Whether a row may claim the line, by what the catalogue does not see of it. */
+static bool log_meaning_fits(const struct catalogue_row *row, const struct log_line *line)
+{
+	/* Agents log the words of their failures as information during a probe. */
+	if (row->agent != NULL && row->kind != NULL && log_ends(line->program, ")"))
+		return line->level != LOG_ROUTINE;
+	/* A proxy logs the text that its clients send. */
+	return row->agent != NULL || row->program != NULL || !log_line_is_request(line);
+}
+
+bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *line,
 		      struct arena *arena, struct log_meaning *out)
 {
-	struct log_line parts;
-	if (!log_line_split(line, len, &parts))
-		parts = (struct log_line){ .text = { line, len } };
-	return log_meaning_find_split(catalogue, parts.program, parts.text, arena, out);
+	struct catalogue_said said = log_meaning_said(line, arena);
+	const struct log_piece resource = log_meaning_unquote(line, &said);
+	*out = (struct log_meaning){ .sender = line->program, .host = line->host };
+	if (!catalogue_find(catalogue, &said, &out->found) ||
+	    !log_meaning_fits(out->found.row, line))
+		return false;
+	out->resource = log_meaning_copy(resource, arena);
+	return log_meaning_complete(out, &said, arena);
+}
+
+bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
+				  const struct log_meaning *failure, const char *agent,
+				  struct arena *arena, struct log_meaning *out)
+{
+	const struct log_piece reason =
+		failure_words_exit_reason(log_piece_of(text_or(failure->result, "")));
+	struct catalogue_said said = {
+		.sender = agent == NULL ? CATALOGUE_SOME_AGENT : CATALOGUE_LOGGED,
+		.agent = agent,
+		.operation = failure->operation,
+		.code = strncasecmp(text_or(failure->result, ""), "not installed", 13) == 0
+				? NOT_INSTALLED
+				: -1,
+		.text = reason.s,
+		.len = reason.len,
+	};
+	*out = (struct log_meaning){ .node = failure->node, .resource = failure->resource };
+	return failure->row->role == CATALOGUE_FAILED_OPERATION && reason.len > 0 &&
+	       catalogue_find(catalogue, &said, &out->found) &&
+	       log_meaning_complete(out, &said, arena);
+}
+
+const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
+						  const struct log_line *line, struct arena *arena,
+						  const char **reason)
+{
+	struct catalogue_said said = log_meaning_said(line, arena);
+	struct log_meaning meaning = { .sender = line->program, .host = line->host };
+	said.sender = CATALOGUE_LOGGED;
+	said.only_clues = true;
+	if (!catalogue_find(catalogue, &said, &meaning.found) || meaning.found.row->clue == NULL ||
+	    !log_meaning_fits(meaning.found.row, line) ||
+	    !log_meaning_complete(&meaning, &said, arena))
+		return NULL;
+	*reason = log_meaning_fill(&meaning, meaning.row->reason, arena);
+	return *reason == NULL ? NULL : meaning.row;
 }

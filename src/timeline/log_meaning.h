@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Finds the meaning of a line of a log in the catalogue of messages. */
+/* Finds the meaning of a line of a log in the catalogue of messages. All texts are hostile, have no secrets, and live as long as the
+ * arena. */
 
 #pragma once
 
@@ -12,27 +13,36 @@
 #include "timeline/log_line.h"
 
 struct arena;
-struct catalogue_step;
 
 struct log_meaning {
-	const struct catalogue_row *row;
-	const char *node; /* that the message is about, if it names one; or NULL */
-	const char *resource;
-	const char *unit; /* systemd unit, or NULL */
-	bool is_harmless; /* it only looks like trouble */
+	const struct catalogue_row *row; /* NULL: the message is unknown, or routine */
 	const char *
 		means; /* a sentence without a period; NULL: the row has none, or the line lacks a name in it */
+	/* What the message is about; each can be NULL. */
+	const char *node;
+	const char *resource;
+	const char *unit; /* of systemd */
+	const char *operation; /* of a failure: "start"; a probe is a "monitor" */
+	const char *result; /* of a failure: "error (no answer)" */
+	struct log_piece sender;
+	struct log_piece host;
 	struct catalogue_found found; /* the parts of the message */
 };
 
-/* Finds the meaning of a line, with or without its time, host and program. False if the catalogue has none. The texts are hostile, have no secrets, and live
- * as long as the arena. */
-bool log_meaning_find(const struct catalogue *catalogue, const char *line, size_t len,
+/* Finds the meaning of a line; for an agent's output that Pacemaker quotes, that of the quote. An empty program is unknown. False if the
+ * catalogue has none. */
+bool log_meaning_find(const struct catalogue *catalogue, const struct log_line *line,
 		      struct arena *arena, struct log_meaning *out);
 
-/* The same for a line that is split already. An empty program is unknown. */
-bool log_meaning_find_split(const struct catalogue *catalogue, struct log_piece program,
-			    struct log_piece text, struct arena *arena, struct log_meaning *out);
+/* Finds the meaning of the exit reason in a line that reports a failed operation. `agent` is NULL if unknown. */
+bool log_meaning_find_exit_reason(const struct catalogue *catalogue,
+				  const struct log_meaning *failure, const char *agent,
+				  struct arena *arena, struct log_meaning *out);
+
+/* Returns the best row with a clue for a line, and its reason; NULL: there is none. */
+const struct catalogue_row *log_meaning_find_clue(const struct catalogue *catalogue,
+						  const struct log_line *line, struct arena *arena,
+						  const char **reason);
 
 /* Returns the steps that help, the best first, with names from the line, which must still exist. Commands are quoted for a shell. */
 const struct catalogue_step *log_meaning_steps(const struct log_meaning *meaning,

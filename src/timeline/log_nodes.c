@@ -15,6 +15,9 @@
 /* A node that starts sees all others for the first time, though they have been there. */
 #define FIRST_SIGHT_MS 60000
 
+/* The controller connects to corosync within this time after Pacemaker starts. */
+#define CONNECTED_MS 5000
+
 /* The time between the messages of corosync and Pacemaker about one node. */
 #define NAMED_MS 2000
 
@@ -50,22 +53,32 @@ static void log_read_remote_loss(struct log_reader *r, const struct log_piece *p
 /* The time between the loss of a connection and the end of the node's fencing. */
 #define REMOTE_MS ((int64_t)10 * 60 * 1000)
 
+/* The node in a line. Until Pacemaker has learned a name, it writes "(null)" and adds the id. NULL: the node is unknown. */
+static const char *log_nodes_name(struct log_reader *r, struct log_piece name)
+{
+	if (!log_is(name, "(null)"))
+		return log_read_name(r, name);
+	const struct log_piece id = log_before(log_after(r->line->details, "nodeid="), " ");
+	return id.len == 0 ? NULL : reported_node_by_id(r->said, log_read_name(r, id));
+}
+
 /* "Node NODE state is now lost", up to 1.1.14 "Node NODE[2] - state is now lost (was member)" */
 static void log_read_node_state(struct log_reader *r, const struct log_piece *p)
 {
 	const struct log_piece state = log_before(p[1], " ");
+	const char *node = log_nodes_name(r, p[0]);
+	if (node == NULL)
+		return;
 	if (log_is(state, "member")) {
-		if (r->at_ms - r->started_ms > FIRST_SIGHT_MS || log_is(p[0], r->host))
-			log_read_add_event(r, TIMELINE_NODE_JOINED, log_read_name(r, p[0]));
+		if (r->at_ms - r->started_ms > FIRST_SIGHT_MS || strcmp(node, r->host) == 0)
+			log_read_add_event(r, TIMELINE_NODE_JOINED, node);
 	} else if (log_is(state, "lost")) {
-		struct reported_event *event =
-			log_read_add_loss(r, TIMELINE_NODE_LOST, log_read_name(r, p[0]));
+		struct reported_event *event = log_read_add_loss(r, TIMELINE_NODE_LOST, node);
 		if (r->failed_ms != 0 && r->at_ms - r->failed_ms < FIRST_SIGHT_MS)
 			log_read_set_loss_time(event, r->failed_ms);
 		size_t second = map_get(&r->remotes, event->node);
 		if (second != MAP_NONE && r->at_ms - (int64_t)second * 1000 <= REMOTE_MS)
 			log_read_set_loss_time(event, (int64_t)second * 1000 + 500);
-		const char *node = event->node;
 		/* corosync logs the id of a node that is gone, and then Pacemaker its name. */
 		bool is_named = r->gone != NULL && r->at_ms - r->gone_ms <= NAMED_MS;
 		if (is_named)
@@ -121,6 +134,13 @@ static void log_read_own_event(struct log_reader *r, UNUSED const struct log_pie
 	log_read_add_event(r, r->kind, r->host);
 }
 
+/* A controller that starts without quorum logs that it has lost it. */
+static void log_nodes_read_quorum_loss(struct log_reader *r, const struct log_piece *p)
+{
+	if (r->started_ms == 0 || r->at_ms - r->started_ms > CONNECTED_MS)
+		log_read_own_event(r, p);
+}
+
 /* "Resource RSC is active on 2 nodes (attempting recovery)", in 1.1 "Resource RSC (ocf::Dummy) is …", from 2.1 on "ocf:heartbeat:Dummy resource RSC might be active on 2 nodes …" */
 static void log_read_ran_twice(struct log_reader *r, const struct log_piece *p)
 {
@@ -140,14 +160,18 @@ static void log_read_start(struct log_reader *r, UNUSED const struct log_piece *
 /* "Node NODE[2] - expected state is now down", "Scheduling Node NODE for shutdown": the node has asked to leave. */
 static void log_read_leaving(struct log_reader *r, const struct log_piece *p)
 {
-	log_read_add_event(r, TIMELINE_PACEMAKER_STOPPED, log_read_name(r, log_before(p[0], " ")));
+	const char *node = log_nodes_name(r, log_before(p[0], " "));
+	if (node != NULL)
+		log_read_add_event(r, TIMELINE_PACEMAKER_STOPPED, node);
 }
 
 /* "Node NODE[2] - expected state is now member (was down)": Pacemaker is back on a node whose corosync never stopped. A new DC logs that of
  * all nodes, so it is not listed as an event. */
 static void log_read_return(struct log_reader *r, const struct log_piece *p)
 {
-	log_read_add_event(r, TIMELINE_NODE_JOINED, log_read_name(r, p[0]))->own = true;
+	const char *node = log_nodes_name(r, p[0]);
+	if (node != NULL)
+		log_read_add_event(r, TIMELINE_NODE_JOINED, node)->own = true;
 }
 
 /* "(null)" before 1.1.18 */
@@ -313,10 +337,11 @@ const struct log_row log_rows_of_nodes[] = {
 	{ BY_CONTROLLER, "handle_request: Node {}[{}] - expected state is now down{}",
 	  log_read_leaving, ANY },
 	{ BY_CONTROLLER, "Quorum acquired", log_read_own_event, TIMELINE_QUORUM_GAINED },
-	{ BY_CONTROLLER, "Quorum lost", log_read_own_event, TIMELINE_QUORUM_LOST },
+	{ BY_CONTROLLER, "Quorum lost", log_nodes_read_quorum_loss, TIMELINE_QUORUM_LOST },
 	{ BY_CONTROLLER, "Membership {}: quorum acquired", log_read_own_event,
 	  TIMELINE_QUORUM_GAINED },
-	{ BY_CONTROLLER, "Membership {}: quorum lost", log_read_own_event, TIMELINE_QUORUM_LOST },
+	{ BY_CONTROLLER, "Membership {}: quorum lost", log_nodes_read_quorum_loss,
+	  TIMELINE_QUORUM_LOST },
 	{ BY_CONTROLLER, "State transition S_ELECTION -> S_INTEGRATION", log_read_own_event,
 	  TIMELINE_NEW_DC },
 	{ BY_CONTROLLER, "Creating shutdown request for {} (", log_read_leaving, ANY },

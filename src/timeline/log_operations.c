@@ -4,10 +4,12 @@
 /* Reads Pacemaker's lines about operations on resources. */
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/num.h"
+#include "model/cluster_log.h"
 #include "model/operation_key.h"
 #include "timeline/log_reader.h"
 
@@ -68,6 +70,31 @@ static int log_read_parse_result(struct log_piece words)
 	return RESULT_ERROR;
 }
 
+/* Gives a failed operation the words of its result, and those of the lines before it. */
+static void log_operations_add_reason(struct log_reader *r, struct reported_operation *operation,
+				      struct log_piece result)
+{
+	struct reported *said = r->said;
+	const struct failure_question question = {
+		.operation = reported_task_name(operation->task),
+		.resource = operation->resource,
+		.agent = reported_thing(said, operation->resource)->agent,
+		.node = operation->node,
+		.host = r->line->host,
+		.result = failure_words_plain(result),
+		.at_ms = r->at_ms,
+	};
+	const struct failure_answer answer = failure_words_find(&r->words, &question);
+	if (answer.reason == NULL)
+		operation->reason = log_read_name(r, question.result);
+	else
+		operation->reason =
+			log_read_join(said, question.result, log_piece_of(answer.reason->text));
+	if (answer.first != NULL)
+		operation->first_error =
+			log_plain(answer.first->text, strlen(answer.first->text), said->intern);
+}
+
 /* `words`: the result as it is logged. */
 static struct reported_operation *
 log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t interval_ms,
@@ -94,8 +121,7 @@ log_read_add_operation(struct log_reader *r, enum operation_task task, int64_t i
 		.raw = log_read_quote(r),
 	};
 	if (result > 0 && words.len > 0)
-		operation->reason = agent_words_reason(&r->agents, r->said, operation->resource,
-						       words, r->at_ms);
+		log_operations_add_reason(r, operation, words);
 	if (log_match(r->line->details, "{}key={} {}", key) &&
 	    operation_key_split(key[1].s, key[1].len, &split) && split.interval_ms > 0)
 		operation->interval_ms = split.interval_ms;

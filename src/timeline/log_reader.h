@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/map.h"
+#include "timeline/failure_words.h"
 #include "timeline/log_line.h"
 #include "timeline/reported.h"
 #include "timeline/steps.h"
@@ -32,34 +33,6 @@ void log_clues_read(struct reported *said, const struct log_place *place,
 /* A clue of this line about its host, without text and quote. It can explain events for `lasts_ms`. */
 struct timeline_clue log_clues_make(const struct log_place *place, enum clue_kind kind,
 				    int64_t lasts_ms);
-
-/* agent_words.c finds why an operation failed in its agent's own words: old versions of Pacemaker log only "unknown error" as the result, and
- * the agent's words are in another line, shortly before or after it. */
-
-/* At most this many resources fail at once. */
-#define AGENT_WORDS_MAX 8
-
-struct agent_word {
-	const char *resource;
-	const char *text;
-	int64_t at_ms;
-	bool is_printed; /* not meant as a reason: counts only for a result that follows at once */
-};
-
-/* The last reasons in one log. Zero-initialise. */
-struct agent_words {
-	struct agent_word last[AGENT_WORDS_MAX]; /* a ring */
-	size_t count; /* of all reasons so far */
-};
-
-/* Notes the reason if an agent logs one in this line, for the results that follow. `behind`: also for the result just before, as the
- * controller logs it. */
-void agent_words_read(struct agent_words *words, struct reported *said, const struct log_line *line,
-		      int64_t at_ms, bool behind);
-
-/* The reason of a failed operation: the words of its result, and those of the agent if the result has no reason. */
-const char *agent_words_reason(const struct agent_words *words, struct reported *said,
-			       const char *resource, struct log_piece result, int64_t at_ms);
 
 /* log_boots.c finds machines that booted without having shut down: a watchdog, a power cut or a hardware failure ends a machine before it can
  * log why. Zero-initialise. */
@@ -142,7 +115,7 @@ struct log_reader {
 	int64_t stopped_ms; /* when corosync last logged that an administrator stops a node */
 	struct map remotes; /* by remote node: the second in which its connection was lost */
 	struct log_changes changes; /* of the configuration */
-	struct agent_words agents;
+	struct failure_words words;
 	struct log_piece logged_host; /* `host` as the log writes it */
 	int64_t last_from_ms; /* of the lines of this host since those of another one … */
 	int64_t last_to_ms;
@@ -166,6 +139,9 @@ extern const struct log_row log_rows_of_haproxy[];
 const char *log_read_name(struct log_reader *r, struct log_piece piece);
 struct log_place log_read_place(const struct log_reader *r);
 struct log_quote log_read_quote(const struct log_reader *r);
+
+/* A result with its reason: "error: no such file". */
+const char *log_read_join(struct reported *said, struct log_piece result, struct log_piece reason);
 
 /* Adds an event at the time of the line. */
 struct reported_event *log_read_add_event(struct log_reader *r, enum timeline_kind kind,

@@ -103,6 +103,13 @@ struct log_wrap log_wrap_find(const char *text, size_t len)
 	return rests > 0 ? (struct log_wrap){ width, rests > 1 && shorter == 0 } : none;
 }
 
+bool log_wrap_continues(const struct log_wrap *wrap, struct log_piece so_far, size_t last,
+			struct log_piece next)
+{
+	return log_wrap_is_rest(next) && log_wrap_is_full(last, next, wrap->width) &&
+	       !log_wrap_is_whole(so_far, next);
+}
+
 struct log_piece log_wrap_join(const struct log_wrap *wrap, const char *text, const char *end,
 			       struct arena *arena, size_t *lines, const char **next)
 {
@@ -114,8 +121,7 @@ struct log_piece log_wrap_join(const struct log_wrap *wrap, const char *text, co
 	*next = text;
 	while (wrap->width > 0) {
 		struct log_piece more = log_wrap_next_line(&text, end);
-		if (!log_wrap_is_rest(more) || !log_wrap_is_full(last, more, wrap->width) ||
-		    log_wrap_is_whole(so_far, more))
+		if (!log_wrap_continues(wrap, so_far, last, more))
 			break;
 		if (joined.len == 0)
 			bytes_append(&joined, line.s, line.len);

@@ -21,6 +21,9 @@
 /* A node logs "Shutting down Pacemaker" at most this long before it is gone. */
 #define SHUTDOWN_MS 180000
 
+/* A fencing on request is done within this time, even with the delays of sbd. */
+#define REQUEST_MS 180000
+
 /* All reports of one event. */
 struct group {
 	struct reported_event best; /* the one with the most exact time */
@@ -228,6 +231,7 @@ static const char *merge_sentence(struct reported *said, const struct reported_e
 struct merge_past {
 	int64_t same_ms; /* when the same happened before, or the node was back; 0: never */
 	bool was_tried; /* an earlier fencing failed */
+	bool was_requested; /* an operator had the node fenced: that is why it is gone */
 };
 
 /* "reboot by node1: billing-app failed there" */
@@ -242,7 +246,7 @@ static struct clue_reasons merge_add_reasons(struct reported *said, struct repor
 		.after_ms = past->same_ms,
 		.known = past->was_tried ? CLUE_WAS_TRIED : 0,
 	};
-	const struct clue_reasons reasons = reported_reasons(said, &question);
+	const struct clue_reasons reasons = reported_reasons(said, &question, NULL);
 	const char *why = clue_reasons_format(&reasons, said->arena);
 	if (why == NULL || event->text == NULL)
 		event->text = text_or(why, event->text);
@@ -269,7 +273,9 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	e.kind = kind;
 	if (e.asked != NULL)
 		e.text = arena_printf(said->arena, "%s, requested by %s", e.text, e.asked);
-	if (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN)
+	/* What a node logs after the request is only its effect. */
+	const bool is_taken_down = kind == TIMELINE_NODE_LOST && past->was_requested;
+	if (!is_taken_down && (merge_is_of_node(kind) || kind == TIMELINE_SERVER_DOWN))
 		reasons = merge_add_reasons(said, &e, past);
 	/* The log gives a reason only if nobody wanted the stop. */
 	if (kind == TIMELINE_PACEMAKER_STOPPED && e.text != NULL)
@@ -286,6 +292,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 	}
 	if (kind == TIMELINE_NODE_LOST && e.noticed)
 		e.at_ms -= said->silence_ms;
+	const bool is_wanted = e.asked != NULL || (kind == TIMELINE_FENCED && past->was_requested);
 	struct timeline_event *event = vec_add(events, sizeof(*event));
 	*event = (struct timeline_event){
 		.at_ms = e.at_ms,
@@ -295,8 +302,7 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.severity = e.severity != SEVERITY_OK ? e.severity : change_kind_severity(kind),
 		.node = e.node,
 		.resource = e.resource,
-		.traits = (e.asked != NULL ? TIMELINE_WANTED : 0) |
-			  (e.by_drbd ? TIMELINE_BY_DRBD : 0),
+		.traits = (is_wanted ? TIMELINE_WANTED : 0) | (e.by_drbd ? TIMELINE_BY_DRBD : 0),
 		.subject = merge_subject(&e),
 		.peer = e.peer,
 		.attribute = kind == TIMELINE_ATTRIBUTE ? e.subject : NULL,
@@ -311,6 +317,9 @@ static void merge_add_event(struct reported *said, const struct group *group,
 		.raw = e.raw,
 		.cause = TIMELINE_NO_CAUSE,
 	};
+	if (is_taken_down)
+		event->text =
+			arena_printf(said->arena, "%s went down for a requested fencing", e.node);
 }
 
 /* Fencing is retried for one reason. `failed`: the times of failed attempts, by node. An event before the return of a node
@@ -338,6 +347,31 @@ static struct merge_past merge_find_past(const struct group *items, size_t at,
 	return past;
 }
 
+/* Lists when operators requested the fencing of nodes: struct node_time. */
+static struct vec merge_find_requests(const struct reported *said)
+{
+	struct vec requests = { 0 };
+	VEC_FOREACH (const struct timeline_clue, clue, &said->clues)
+		node_times_add(&requests, clue->fences, clue->at_ms, TIMELINE_FENCED);
+	node_times_sort(&requests);
+	return requests;
+}
+
+/* Whether the node's fencing was requested before it was gone, and has not failed. */
+static bool merge_was_requested(const struct vec *requests, const struct vec *failed,
+				const struct reported_event *event, int64_t since_ms)
+{
+	if (!KIND_IN(event->kind, KINDS_GONE) || event->node == NULL)
+		return false;
+	const struct node_time *request =
+		node_times_last(requests, event->node, event->at_ms + event->later_ms + 1);
+	if (request == NULL || request->at_ms <= since_ms ||
+	    event->at_ms - request->at_ms > REQUEST_MS)
+		return false;
+	const struct node_time *failure = node_times_next(failed, event->node, request->at_ms);
+	return failure == NULL || failure->at_ms > event->at_ms;
+}
+
 void merge_events(struct reported *said, struct vec *events)
 {
 	struct vec groups = { 0 };
@@ -346,6 +380,7 @@ void merge_events(struct reported *said, struct vec *events)
 	said->clues.count = clues_sort(said->clues.items, said->clues.count);
 	merge_group(said, &groups, &joined);
 	struct vec shutdowns = merge_find_shutdowns(&groups);
+	struct vec requests = merge_find_requests(said);
 	const struct group *items = groups.items;
 	for (size_t i = 0; i < groups.count; i++) {
 		if (items[i].best.kind == TIMELINE_FENCING_FAILED)
@@ -354,11 +389,14 @@ void merge_events(struct reported *said, struct vec *events)
 	}
 	node_times_sort(&failed);
 	for (size_t i = 0; i < groups.count; i++) {
-		const struct merge_past past = merge_find_past(items, i, &failed, &joined);
+		struct merge_past past = merge_find_past(items, i, &failed, &joined);
+		past.was_requested =
+			merge_was_requested(&requests, &failed, &items[i].best, past.same_ms);
 		if (!items[i].best.own)
 			merge_add_event(said, &items[i], merge_kind(&shutdowns, &items[i]), &past,
 					events);
 	}
+	vec_done(&requests);
 	vec_done(&failed);
 	vec_done(&joined);
 	vec_done(&shutdowns);

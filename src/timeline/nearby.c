@@ -63,8 +63,8 @@ void nearby_add(struct nearby *nearby, const char *text)
 	log_line_split(copy, strlen(copy), &line); /* its pieces are in the copy then */
 	size_t order = nearby->lines.count;
 	VEC_ADD(&nearby->lines, struct nearby_line, .at_ms = at_ms, .node = line.host,
-		.program = line.program, .text = line.text, .agent = nearby_is_by_agent(&line),
-		.order = order);
+		.program = line.program, .text = line.text, .level = line.level,
+		.agent = nearby_is_by_agent(&line), .order = order);
 }
 
 static int nearby_compare(const void *pa, const void *pb)
@@ -86,10 +86,15 @@ void nearby_explain(struct nearby *nearby, const struct catalogue *catalogue)
 	const char *last = NULL;
 	VEC_FOREACH (struct nearby_line, line, &nearby->lines) {
 		struct log_meaning meaning;
-		if (!log_meaning_find_split(catalogue, line->program, line->text, nearby->arena,
-					    &meaning) ||
-		    meaning.is_harmless)
+		struct log_meaning cause;
+		const struct log_line parts = { .program = line->program,
+						.text = line->text,
+						.level = line->level };
+		if (!log_meaning_find(catalogue, &parts, nearby->arena, &meaning) ||
+		    meaning.row->role == CATALOGUE_HARMLESS)
 			continue;
+		if (log_meaning_find_exit_reason(catalogue, &meaning, NULL, nearby->arena, &cause))
+			meaning = cause;
 		if (!same_text(meaning.means, last))
 			line->means = meaning.means;
 		last = meaning.means;

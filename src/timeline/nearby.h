@@ -21,6 +21,7 @@ struct nearby_line {
 	struct log_piece node;
 	struct log_piece program;
 	struct log_piece text;
+	enum log_level level;
 	const char *means; /* its meaning, unless the line before has the same; or NULL */
 	bool agent; /* it has an agent's own words */
 	size_t order; /* of adding: times may be the same */

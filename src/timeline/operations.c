@@ -304,7 +304,7 @@ static void operations_note_failure(struct place *place, const struct reported_o
 		.known = (late && operations_were_slow(place, o) ? CLUE_WAS_LATE : 0) |
 			 (operations_exit_reason(o->reason) != NULL ? CLUE_WAS_TOLD : 0),
 	};
-	struct clue_reasons reasons = reported_reasons(place->said, &question);
+	struct clue_reasons reasons = reported_reasons(place->said, &question, o->first_error);
 	if (not_running) {
 		operations_add_end(place, o, &reasons);
 		reasons = (struct clue_reasons){ { NULL } };

@@ -63,6 +63,7 @@ static void operations_complete(struct reported_operation *to,
 	if (to->call < 0)
 		to->call = from->call;
 	to->reason = text_or(to->reason, from->reason);
+	to->first_error = text_or(to->first_error, from->first_error);
 	if (to->digest == NULL) {
 		to->digest = from->digest;
 		to->restart_digest = from->restart_digest;

@@ -45,21 +45,31 @@ void reported_end(struct reported *said)
 	arena_free(said->arena);
 }
 
+static const struct {
+	const char *name;
+	enum operation_task task;
+} tasks[] = {
+	{ "start", OPERATION_START },           { "stop", OPERATION_STOP },
+	{ "promote", OPERATION_PROMOTE },       { "demote", OPERATION_DEMOTE },
+	{ "reload", OPERATION_RELOAD },         { "reload-agent", OPERATION_RELOAD },
+	{ "probe", OPERATION_PROBE },           { "monitor", OPERATION_MONITOR },
+	{ "migrate_to", OPERATION_MIGRATE_TO }, { "migrate_from", OPERATION_MIGRATE_FROM },
+};
+
+const char *reported_task_name(enum operation_task task)
+{
+	for (size_t i = 0; task != OPERATION_PROBE && i < ARRAY_SIZE(tasks); i++) {
+		if (tasks[i].task == task)
+			return tasks[i].name;
+	}
+	return "monitor";
+}
+
 bool reported_task(const char *name, size_t len, enum operation_task *task)
 {
-	static const struct {
-		const char *name;
-		enum operation_task task;
-	} rows[] = {
-		{ "start", OPERATION_START },           { "stop", OPERATION_STOP },
-		{ "promote", OPERATION_PROMOTE },       { "demote", OPERATION_DEMOTE },
-		{ "reload", OPERATION_RELOAD },         { "reload-agent", OPERATION_RELOAD },
-		{ "probe", OPERATION_PROBE },           { "monitor", OPERATION_MONITOR },
-		{ "migrate_to", OPERATION_MIGRATE_TO }, { "migrate_from", OPERATION_MIGRATE_FROM },
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		if (len == strlen(rows[i].name) && memcmp(name, rows[i].name, len) == 0) {
-			*task = rows[i].task;
+	for (size_t i = 0; i < ARRAY_SIZE(tasks); i++) {
+		if (len == strlen(tasks[i].name) && memcmp(name, tasks[i].name, len) == 0) {
+			*task = tasks[i].task;
 			return true;
 		}
 	}
@@ -278,13 +288,23 @@ void reported_correct(struct reported *said, struct vec *sentences)
 }
 
 struct clue_reasons reported_reasons(const struct reported *said,
-				     const struct clue_question *question)
+				     const struct clue_question *question, const char *first_error)
 {
 	const struct timeline_clue *clues[CLUES_TOLD];
 	struct clue_reasons reasons = { { NULL } };
-	size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
-	for (size_t i = 0; i < count; i++)
-		reasons.items[i] = clues[i]->text;
+	const size_t count = clues_find(said->clues.items, said->clues.count, question, clues);
+	size_t given = 0;
+	for (size_t i = 0; i < count; i++) {
+		const char *line = clues[i]->quote.line;
+		/* The clue is the same line in plainer words. */
+		if (first_error != NULL && line != NULL && strstr(line, first_error) != NULL)
+			first_error = NULL;
+		/* systemd only sums up what the service has logged. */
+		if (first_error == NULL || clues[i]->service == NULL)
+			reasons.items[given++] = clues[i]->text;
+	}
+	if (given < CLUES_TOLD)
+		reasons.items[given] = first_error;
 	return reasons;
 }
 

@@ -37,6 +37,9 @@ enum operation_task {
 /* Finds the task for Pacemaker's name of an operation. False if the time line does not need it. */
 bool reported_task(const char *name, size_t len, enum operation_task *task);
 
+/* A probe is a "monitor". */
+const char *reported_task_name(enum operation_task task);
+
 /* The same for an operation of a history, in which a probe is a monitor without an interval. */
 bool reported_recorded_task(const char *name, int64_t interval_ms, enum operation_task *task);
 
@@ -61,6 +64,7 @@ struct reported_operation {
 	const char *by; /* the node whose clock gave the time */
 	const char *resource;
 	const char *reason; /* of a failure, or NULL */
+	const char *first_error; /* the first specific line before it, if that differs; or NULL */
 	const char *digest; /* of its parameters, or NULL */
 	const char *restart_digest; /* of those that a reload cannot change */
 	const char *decision; /* transition and controller, or NULL */
@@ -209,9 +213,10 @@ void reported_correct(struct reported *said, struct vec *sentences);
 /* Notes that a source has data of a node for this time. */
 void reported_cover(struct reported *said, const char *node, int64_t from_ms, int64_t to_ms);
 
-/* The possible reasons of an event, from the clues in time: at most two. The clues are sorted. */
+/* The possible reasons of an event, from the clues in time: at most two. The clues are sorted. `first_error` is that of a failed
+ * operation, or NULL. */
 struct clue_reasons reported_reasons(const struct reported *said,
-				     const struct clue_question *question);
+				     const struct clue_question *question, const char *first_error);
 
 /* A resource, group or clone in configurations and states. */
 struct reported_thing {

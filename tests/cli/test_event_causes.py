@@ -60,6 +60,27 @@ class Causes(Told):
         again = [event for event in self.tell(mars=log("mars", *lines, (400, fenced))) if event["kind"] == "fenced"][1]
         self.assertEqual(again["root"]["kind"], "fenced", "one loss explains one fencing")
 
+    def test_a_fencing_on_request_is_no_loss(self):
+        gone = [(37, "Node venus state is now lost"), (38, "Peer venus was terminated (reboot) by mars on behalf of pacemaker-controld.8: OK")]
+        venus = raw("venus", (6, "sbd[9]:  warning: inquisitor_child: Servant pcmk is outdated (age: 892)"))
+        events = self.tell(mars=log("mars", (5, "pacemaker-schedulerd: Cluster node venus will be fenced: termination was requested"), *gone), venus=venus)
+        lost = self.find(events, "node-lost")
+        self.assertEqual((lost["text"], lost["root"]["kind"]), ("venus went down for a requested fencing", "fenced"))
+        self.assertIn("sbd got no response", self.find(self.tell(mars=log("mars", *gone), venus=venus), "node-lost")["text"])
+
+    def test_a_node_whose_name_is_not_known_yet(self):
+        events = self.tell(mars=log("mars", (5, "Node (null) state is now member | nodeid=2 previous=unknown"), (9, "Node venus state is now member")))
+        self.assertEqual([event["node"] for event in events], ["venus"])
+
+    def test_a_node_that_starts_alone_has_not_lost_quorum(self):
+        events = self.tell(mars=log("mars", (5, "pacemakerd: Starting Pacemaker 2.1.5"), (6, "Quorum lost"), (20, "Quorum acquired"), (200, "Quorum lost")))
+        self.assertEqual(self.find(events, "quorum-lost")["time"][11:19], "10:03:20")
+
+    def test_the_files_of_a_sosreport_are_as_old_as_the_report(self):
+        self.put("sos/var/log/syslog", "Feb  9 22:33:58 mars crmd[8]:  notice: Result of start operation for shop on mars: ok\n")
+        self.put("sos/sos_commands/date/date", "Thu Feb 10 16:19:17 UTC 2022\n")
+        self.assertEqual(self.find(self.events(), "start")["time"][:10], "2022-02-09")
+
     def test_a_node_that_is_told_of_its_own_fencing(self):
         """It stops its Pacemaker, and the others start what ran there for the fencing, and not for that."""
         for said in ("We were allegedly just fenced by mars for mars!", "We were alegedly just fenced by mars for mars with ilo!"):

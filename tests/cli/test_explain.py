@@ -4,8 +4,12 @@
 """holter explain says what the lines of a log mean, and what helps."""
 
 import gzip
+import json
 import os
+import random
+import re
 import subprocess
+import textwrap
 
 from cli_case import HOLTER, Case, main, run
 
@@ -83,7 +87,7 @@ class Explain(Case):
         self.assertIn("no action is needed", run("explain", line).stdout)
         result = run("explain", stdin="\n".join([line, NO_DEVICE, ""]))
         self.assertNotIn("Watchdog", result.stdout)
-        self.assertIn("1 of 2 lines explained.\n1 others look like errors but are harmless.", result.stdout)
+        self.assertIn("1 of 2 lines explained.\n1 other looks like an error but is harmless.", result.stdout)
 
     def test_everyday_lines_of_each_daemon(self):
         """The reason that a daemon quotes is explained before the message around it."""
@@ -132,6 +136,154 @@ class Explain(Case):
             self.assertIn("shop/web1", process.stdout.readline())
             process.stdin.close()
             process.stdout.read()
+
+
+def log(*lines, host="mars"):
+    """Lines of a syslog, one second apart."""
+    return "".join(f"Dec 23 02:14:{second:02} {host} {line}\n" for second, line in enumerate(lines))
+
+
+def explain(text):
+    return words(run("explain", stdin=text))
+
+
+class Honest(Case):
+    def test_a_warning_without_a_row_is_listed(self):
+        for line in ("pacemaker-based[9]: error: The flux is low", "pacemaker-attrd[9]: warning: The flux is low", "shop(db)[9]: ERROR: The flux is low",
+                     "haproxy[9]: [ALERT] (9) : The flux is low", "nginx[9]: nginx: [emerg] The flux is low", "sbd[9]: /dev/sdb1: error: The flux is low",
+                     "postgres[9]: [3-1] FATAL:  The flux is low", "corosync[9]:   [TOTEM ] The flux check failed"):
+            with self.subTest(line):
+                said = explain(log(line, line) + ORDINARY)
+                self.assertRegex(said, r"^Unknown warnings and errors: .*The flux.* \(2 similar lines\)")
+                self.assertIn("2 warnings or errors are unknown", said)
+                self.assertNotIn("No known problem", said)
+
+    def test_lines_without_a_level_get_no_all_clear(self):
+        self.assertIn("2 of 2 have no log level", explain(log("corosync[9]: [TOTEM ] The flux is low", "kernel: so is the tide")))
+
+    def test_other_text_is_no_log(self):
+        said = explain("totem {\n  version: 2\n}\n")
+        self.assertIn("does not look like a log", said)
+        self.assertNotIn("No known problem", said)
+
+    def test_a_row_stays_with_its_program(self):
+        for line in ("Error: Unable to start votequorum status tracking: CS_ERR_BAD_HANDLE", "Warning: Metadata query for ocf:own:shop failed",
+                     log("backup[9]: error: Node venus is unclean but cannot be fenced"), log("shop(db)[9]: ERROR: the till is not running"),
+                     "Configuration file /etc/shop.conf: failed"):
+            with self.subTest(line):
+                self.assertNotIn("Meaning", explain(line))
+
+    def test_the_words_of_a_request_mean_nothing(self):
+        self.assertNotRegex(explain(log('haproxy[9]: 192.0.2.7:1 www a/b 200 "GET /failed/No space left on device HTTP/1.1"')), "Meaning|Unknown")
+
+    def test_what_an_agent_notes_during_a_probe_is_no_trouble(self):
+        self.assertNotIn("Meaning", explain(log("nfsserver(nfs)[9]: INFO: rpcbind is not running")))
+        self.assertIn("Meaning", explain(log("nfsserver(nfs)[9]: ERROR: rpcbind is not running")))
+
+    def test_only_a_bad_result_is_a_failure(self):
+        for result, fails in (("start ok", False), ("probe not running", False), ("monitor promoted", False), ("monitor Cancelled", False),
+                              ("stop 7 (not running)", True), ("monitor promoted (failed)", True), ("start unimplemented feature", True)):
+            operation, result = result.split(" ", 1)
+            with self.subTest(operation=operation, result=result):
+                said = explain(log(f"crmd[9]: notice: Result of {operation} operation for shop on mars: {result}"))
+                self.assertEqual("Meaning" in said, fails, said)
+
+
+def failed(resource, result="error"):
+    return f"pacemaker-controld[9]: notice: Result of start operation for {resource} on mars: {result}"
+
+
+class Stories(Case):
+    def assert_reason(self, text, reason):
+        """explain and events give the same reason."""
+        said = explain(text)
+        self.assertEqual(said.count("Meaning:"), 1, said)
+        self.assertIn(f"Reason: {reason}", said)
+        events = json.loads(run("events", self.write_log(text), "--format=json").stdout)["events"]
+        self.assertIn(reason, next(event["text"] for event in events if event["kind"] in ("failure", "fencing-failed")))
+        return said
+
+    def write_log(self, text):
+        self.write("messages", text)
+        return os.path.join(self.folder.name, "messages")
+
+    def test_all_reports_of_a_failure_are_one_story(self):
+        said = self.assert_reason(log(
+            "IPaddr2(ip)[9]: ERROR: No nic found or specified",
+            "pacemaker-execd[9]: notice: ip_start_0[12] error output [ ocf-exit-reason:No nic found or specified ]",
+            failed("ip", "not configured (No nic found or specified)"),
+            "pacemaker-controld[9]: notice: Transition 3 action 4 (ip_start_0 on mars): expected 'ok' but got 'not configured'",
+            "pacemaker-schedulerd[9]: warning: Unexpected result (not configured: No nic found or specified) was recorded for start of ip on mars at x",
+            "pacemaker-schedulerd[9]: error: Preventing ip from restarting anywhere because of fatal failure (not configured)"),
+            "No nic found or specified")
+        self.assertIn("Cause: the node has no matching network interface Also: ip cannot run anywhere", said)
+        self.assertIn("6 of 6 lines explained", said)
+
+    def test_the_first_line_of_an_agent_is_the_reason(self):
+        self.assert_reason(log("LVM-activate(lv)[9]: ERROR:  VG vg0 lock skipped", "LVM-activate(lv)[9]: ERROR: vg0/data: failed to activate.", failed("lv")),
+                           "VG vg0 lock skipped")
+
+    def test_the_output_of_a_tool_is_more_specific_than_the_exit_reason(self):
+        self.assert_reason(log("lrmd[9]: notice: fs_start_0:12:stderr [ mount: unknown filesystem type 'xsf' ]",
+                               "lrmd[9]: notice: fs_start_0:12:stderr [ ocf-exit-reason:Couldn't mount device [/dev/sdb] as /srv ]",
+                               failed("fs", "1 (unknown error)")), "mount: unknown filesystem type 'xsf'")
+
+    def test_a_fence_agent_gives_the_reason_for_its_device(self):
+        lines = ["pacemaker-fenced[9]: warning: fence_ipmilan[12] stderr: [ 2026-12-23 02:14:00,100 ERROR: Failed: Unable to connect/login to fencing device ]",
+                 "pacemaker-fenced[9]: warning: fence_ipmilan[12] stderr: [  ]"]
+        for end in failed("fence-venus"), "pacemaker-fenced[9]: error: Operation 'reboot' targeting venus by mars for crmd.8@mars: Error occurred":
+            self.assertIn("could not connect or log in", self.assert_reason(log(*lines, end), "Unable to connect/login to fencing device"))
+        self.assertIn("Reason: not in these lines", explain(log(*lines, failed("shop"))))
+
+    def test_the_service_gives_the_reason_before_systemd_sums_up(self):
+        said = self.assert_reason(log("postgres[9]: FATAL: data directory has the wrong flux",
+                                      "systemd[1]: postgresql.service: Failed with result 'exit-code'.", failed("postgresql")),
+                                  "FATAL: data directory has the wrong flux")
+        self.assertIn("Cause: unknown", said)
+
+    def test_another_reason_is_another_story(self):
+        said = explain(log("shop(db)[9]: ERROR: low flux", failed("db"), "shop(db)[9]: ERROR: high tide", failed("db")))
+        self.assertRegex(said, "Reason: low flux .* Reason: high tide")
+
+
+class Pasted(Case):
+    MESSAGE = "warning: Forcing shop-ip away from venus after 1000000 failures (max=3)"
+
+    def assert_read(self, text):
+        self.assertIn("Meaning: shop-ip reached its migration-threshold on venus and", explain(text), text)
+
+    def test_whatever_is_in_front(self):
+        for front in ("", "pengine[9]: ", "pengine: ", "mars pacemaker-schedulerd[XXXX]: ", "[9] mars    pengine:  ", "02:14:07 mars pengine[9]: ",
+                      "> > Dec 23 02:14:07 mars pengine[9]: ", "WARN Dec 23 02:14:07 mars pengine[9]: ", "I see this: Dec 23 02:14:07 mars pengine[9]: ",
+                      "Dec 23 02:14:07 <my host> pengine[9]: ", "Dec 23 02:14:07 [9] mars    pengine:  ", "(check_migration_threshold) \t",
+                      "pacemaker-schedulerd[9] (check_migration_threshold) \t", "  * `"):
+            with self.subTest(front):
+                self.assert_read(front + self.MESSAGE)
+        self.assert_read(self.MESSAGE.replace("warning:", "warning: common_apply_stickiness:"))
+
+    def test_a_tag_shows_the_program(self):
+        for line, meaning in (("[TOTEM ] Retransmit List: 1a", "lost or delayed"), ("[ 812.400000] eth0: Link is Down", "a NIC has no link"),
+                              ("[ALERT] (9) : config : no flux", "objects to its configuration")):
+            self.assertIn(meaning, explain(line))
+
+    def test_a_mail_wraps_lines(self):
+        for front in "Dec 23 02:14:07 mars pengine[9]: ", "Dec 23 02:14:07.123 [1739] mars.department.example.org pacemaker-schedulerd: ":
+            for width, quote in (72, ""), (76, "> "), (78, ""), (80, ""):
+                lines = textwrap.wrap(front + self.MESSAGE, width, initial_indent=quote, subsequent_indent=quote, break_on_hyphens=False)
+                with self.subTest(lines):
+                    self.assert_read("Hello,\n\n" + "\n".join(lines) + "\n\nThanks\n")
+
+    def test_a_terminal_wraps_within_words(self):
+        line = "Dec 23 02:14:07 mars.example pengine[9]: " + self.MESSAGE
+        self.assert_read(2 * f"{line[:64]}\n{line[64:]}\n")
+
+    def test_any_pieces_of_lines_are_read(self):
+        pieces = [*re.split(r"(\W)", log(failed("db", "error (x)"), "shop(db)[9]: ERROR: a", "lrmd[9]: notice: db_start_0:1:stderr [ b ]")),
+                  "Dec 23 02:14:07 mars ", "\n", "\n> ", "[TOTEM ]", " [ ", " ]", "pengine: ", "fence_x[1] stderr:", failed("db", "")]
+        chance = random.Random(68)
+        result = run("explain", stdin="".join(chance.choices(pieces, k=40000)))
+        self.assertEqual((result.returncode, result.stderr), (0, ""))
+        self.assertRegex(result.stdout, r"\d+ of \d+ lines explained")
 
 
 if __name__ == "__main__":

@@ -42,6 +42,8 @@ WARNINGS = [
     ([*GOOD, "code: 5"], "only apply to a row with an agent"),
     ([*GOOD, "explains: failure node-gone"], 'unknown event "node-gone"'),
     ([TEXT, "advice: wait", "explains: failure"], "needs the field means"),
+    ([*GOOD, "reason: {sender} is down", "clue: disc"], 'unknown kind of evidence "disc"'),
+    ([*GOOD, "clue: disk"], "needs the field reason"),
     ([*GOOD, "lasts: 1min"], "needs the field explains"),
     (["kind: own", "program: backup"], "this row has no text"),
     ([*GOOD, "look: ps ax | grep backup"], "so | is passed on literally"),

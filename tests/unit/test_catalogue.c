@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "catalogue/fill.h"
@@ -32,12 +33,15 @@ static struct catalogue_said reported_by_row(const struct catalogue_row *row, co
 {
 	const char *program =
 		row->program == NULL ? NULL : strrchr(first_name(row->program, arena), ':') + 1;
+	/* "pacemaker" would stand for all of its daemons. */
+	if (same_text(program, "pacemaker"))
+		program = "pacemaker-other";
 	return (struct catalogue_said){
 		.agent = first_name(row->agent, arena),
 		.operation = row->operation == NULL ? NULL
 						    : arena_strndup(arena, row->operation,
 								    strcspn(row->operation, " ")),
-		.code = row->code == NULL ? -1 : atoi(row->code),
+		.code = row->code == NULL ? 1 : atoi(row->code),
 		.program = program,
 		.program_len = program == NULL ? 0 : strlen(program),
 		.text = text,
@@ -99,8 +103,16 @@ static bool has_meaning(const struct catalogue_found *found, struct arena *arena
 	       catalogue_fill(found->row->means, &names, arena) != NULL;
 }
 
-/* Each text needs an example, and only its own row may recognise each example. A harmless row is an exception from other
- * rows, so these may match, too. */
+/* Whether a row is meant to take messages from a wider one: it has no trouble to report, or is a special case of a result or clue. */
+static bool is_exception(const struct catalogue_row *row, const struct catalogue_row *wider)
+{
+	return row->role == CATALOGUE_HARMLESS || row->role == CATALOGUE_ROUTINE ||
+	       (wider != NULL &&
+		(wider->role == CATALOGUE_FAILED_OPERATION || wider->role == CATALOGUE_ROUTINE ||
+		 same_text(row->clue, wider->clue)));
+}
+
+/* Each text needs an example, and only its own row may recognise each example. */
 static size_t check_row(const struct catalogue *catalogue, const struct catalogue_row *row,
 			struct arena *arena)
 {
@@ -114,11 +126,12 @@ static size_t check_row(const struct catalogue *catalogue, const struct catalogu
 		const struct catalogue_said said = reported_by_row(row, text, arena);
 		struct catalogue_found found;
 		bool is_found = catalogue_find(catalogue, &said, &found);
-		const struct catalogue_row *other =
-			!is_found                                                 ? NULL
-			: found.row != row                                        ? found.row
-			: row->kind != NULL && strcmp(row->kind, "harmless") == 0 ? NULL
-										  : found.rival;
+		if (row->role == CATALOGUE_SUSPECT && found.is_suspect && !is_found)
+			continue;
+		const struct catalogue_row *other = !is_found                        ? NULL
+						    : found.row != row               ? found.row
+						    : is_exception(row, found.rival) ? NULL
+										     : found.rival;
 		if (is_found && other == NULL && has_meaning(&found, arena))
 			continue;
 		mistakes++;
@@ -371,6 +384,11 @@ static bool is_event(UNUSED const char *name)
 	return false;
 }
 
+static bool is_clue(UNUSED const char *name)
+{
+	return false;
+}
+
 static bool check_change(const char *const *words, size_t count, struct error *err)
 {
 	return error_set(err, "%s", words[count - 1]);
@@ -389,7 +407,7 @@ static void assert_places(struct catalogue_texts mistakes, const char *path, int
 /* Whatever a file contains, each mistake is clean text that names one of its lines. */
 static void test_random_files(void **state)
 {
-	static const struct lint_vocabulary vocabulary = { is_event, check_change };
+	static const struct lint_vocabulary vocabulary = { is_event, is_clue, check_change };
 	static const char *const starts[] = {
 		"",        "",          "text: own words ", "text: own words ", "means: ",
 		"look: ",  "change: ",  "advice: ",         "example: ",        "kind: ",
@@ -425,7 +443,7 @@ static void test_random_files(void **state)
 /* The warnings about single rows are in tests/cli/test_messages.py; these are for the site's directory only. */
 static void test_site_warnings(void **state)
 {
-	static const struct lint_vocabulary vocabulary = { is_event, check_change };
+	static const struct lint_vocabulary vocabulary = { is_event, is_clue, check_change };
 	static const char row[] = "text: one good row\nmeans: a\n\n";
 	struct arena *arena = arena_new();
 	struct folders f;
