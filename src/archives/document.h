@@ -50,6 +50,7 @@ struct past_document {
 	size_t number; /* index in its store */
 	int64_t dc; /* CIB: id of the DC at that time; 0: unknown */
 	bool is_text; /* STATUS: it has no XML */
+	bool has_sos_file_time; /* at_ms is the time of a file in a sosreport, which unpacking can change */
 	bool inquorate; /* CIB of a partition without quorum */
 	bool aside; /* … while another partition had quorum: not a state of the cluster */
 	int64_t settled_ms; /* computed by past_settle() from the CIB before it, with the operations that ended until then; 0: a document of the store */

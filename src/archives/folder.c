@@ -226,7 +226,8 @@ static bool folder_add_document(struct folder_state *state, const char *path, co
 	struct part part;
 	const char *slash = strrchr(path, '/');
 	const char *name = slash == NULL ? path : slash + 1;
-	if (part_recognise(name, &part) && part.form != PAST_CIB && part.form != PAST_STATUS) {
+	if (part_recognise(name, &part) && !part.is_date && part.form != PAST_CIB &&
+	    part.form != PAST_STATUS) {
 		folder_add_file(state, path, &part, st);
 		return true;
 	}

@@ -163,7 +163,8 @@ void intake_done(struct intake *intake)
 
 bool intake_needs_data(const struct part *part)
 {
-	return part->has_sections || part->form == PAST_CIB || part->form == PAST_STATUS;
+	return part->has_sections || part->is_date || part->form == PAST_CIB ||
+	       part->form == PAST_STATUS;
 }
 
 static void intake_add(struct intake *intake, const struct intake_file *file, enum past_form form,
@@ -177,6 +178,7 @@ static void intake_add(struct intake *intake, const struct intake_file *file, en
 		.node = part->node_len == 0 ? NULL
 					    : arena_strndup(arena, part->node, part->node_len),
 		.source = file->part.name,
+		.has_sos_file_time = part->is_in_sos && at_ms == file->modified_ms,
 		.number = intake->pieces.count,
 	};
 	bool is_xml = form == PAST_CIB || form == PAST_CONFIGURATION || form == PAST_STATUS ||
@@ -296,6 +298,13 @@ void intake_add_file(struct intake *intake, const struct intake_file *given)
 	struct error err;
 	struct intake_file dated = *given;
 	const struct intake_file *file = &dated;
+	if (file->part.is_date) {
+		int64_t at_ms;
+		if (file->len > 0 && part_read_date(file->data, file->len, &at_ms) &&
+		    at_ms > intake->list->collected_ms)
+			intake->list->collected_ms = at_ms;
+		return;
+	}
 	if (dated.modified_ms < FIRST_MS)
 		dated.modified_ms = clock_wall_ms();
 	if (!intake_needs_data(&file->part)) {

@@ -5,7 +5,9 @@
 
 #include <fnmatch.h>
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #include "base/attr.h"
@@ -157,6 +159,10 @@ bool part_recognise(const char *path, struct part *part)
 		if (part_ends_with(name, beside[i]))
 			return false;
 	}
+	if (fnmatch("*sos_commands/date/date*", path, 0) == 0) {
+		*part = (struct part){ .form = PAST_FORM_COUNT, .is_date = true, .name = name };
+		return true;
+	}
 	const struct row *row = part_find_row(name);
 	/* Names in an archive can be longer than in a file system, and each dot costs a search. */
 	bool is_tailed = part_ends_with(name, tailed) && strlen(name) <= NAME_MAX;
@@ -165,6 +171,8 @@ bool part_recognise(const char *path, struct part *part)
 	if (row == NULL)
 		return false;
 	*part = (struct part){ .form = row->form, .has_sections = row->has_sections, .name = name };
+	part->is_in_sos = strstr(path, "sos_commands/") != NULL ||
+			  strstr(path, "sos_strings/") != NULL || strstr(path, "var/l") != NULL;
 	part_find_node(path, whole, part);
 	return true;
 }
@@ -314,6 +322,19 @@ int64_t part_time_ms(const char *time, int64_t modified_ms)
 	gmtime_r(&seconds, &tm);
 	tm.tm_isdst = -1;
 	return (int64_t)mktime(&tm) * 1000;
+}
+
+bool part_read_date(const char *text, size_t len, int64_t *at_ms)
+{
+	char line[TIME_SIZE];
+	struct tm tm = { 0 };
+	snprintf(line, sizeof(line), "%.*s", (int)MIN(len, sizeof(line)), text);
+	const char *zone = strptime(line, "%a %b %d %T ", &tm);
+	if (zone == NULL || strptime(zone + strcspn(zone, " "), " %Y", &tm) == NULL ||
+	    tm.tm_year < 100)
+		return false;
+	*at_ms = (int64_t)timegm(&tm) * 1000;
+	return true;
 }
 
 bool part_has_status(const char *data, size_t len)

@@ -16,6 +16,8 @@
 struct part {
 	enum past_form form;
 	bool has_sections; /* a report of supportconfig: several documents */
+	bool is_date; /* no document: the time at which sos collected its report */
+	bool is_in_sos; /* the path is one that a sosreport has */
 	const char *node; /* part of the path, `node_len` bytes; NULL: unknown */
 	size_t node_len;
 	const char *name; /* part of the path: the file's own name */
@@ -43,6 +45,9 @@ int64_t part_status_ms(const char *text, size_t len, int64_t modified_ms);
 
 /* The same for the time itself, which may be NULL. */
 int64_t part_time_ms(const char *time, int64_t modified_ms);
+
+/* Reads the output of date(1) in the C locale, as if its zone were UTC. */
+bool part_read_date(const char *text, size_t len, int64_t *at_ms);
 
 /* Whether a CIB, packed or not, contains the state of a node. */
 bool part_has_status(const char *data, size_t len);

@@ -176,10 +176,21 @@ static int past_compare_beginnings(const void *a, const void *b)
 	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
 }
 
+/* No file of a sosreport is newer than the report. With the time of a copy, its logs would get another year than its scheduler inputs. */
+static void past_correct_file_times(struct past_list *list)
+{
+	VEC_FOREACH (struct past_document, document, &list->documents) {
+		if (list->collected_ms != 0 && document->has_sos_file_time &&
+		    document->at_ms > list->collected_ms + CLOCK_DAY_MS)
+			document->at_ms = list->collected_ms;
+	}
+}
+
 struct past *past_make(const struct past_store *store, void *state, struct past_list *list)
 {
 	struct opened *opened = xcalloc(1, sizeof(*opened));
 	past_drop_texts(&list->documents);
+	past_correct_file_times(list);
 	past_sort_documents(list->documents.items, list->documents.count);
 	past_mark_aside(list);
 	if (!store->watched)
