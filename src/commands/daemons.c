@@ -82,6 +82,25 @@ static struct step *daemons_add_systemctl(const struct command_input *input, str
 	return step;
 }
 
+/* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
+static void daemons_kill_suspended(const struct command_input *input, struct plan *plan)
+{
+	const struct network_host *host = daemons_find_host(input, NULL);
+	const size_t resource = daemons_find_resource(input);
+	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED ||
+	    (resource != CLUSTER_NONE &&
+	     !same_text(input->cluster->resources[resource].pcmk->agent, "systemd:haproxy")))
+		return;
+	struct step *step = daemons_add_systemctl(input, plan, "kill", "haproxy");
+	size_t count = 0;
+	while (step->argv[count] != NULL)
+		count++;
+	const char **argv = arena_array(plan->arena, count + 2, sizeof(*argv));
+	memcpy(argv, step->argv, count * sizeof(*argv));
+	argv[count] = "--signal=KILL";
+	step->argv = argv;
+}
+
 static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
 {
 	const struct condition answers = {
@@ -166,6 +185,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 	plan->slack_ms = DAEMON_STOP_MS;
 	if (host != NULL && !network_is_haproxy_down(host))
 		daemons_warn_of_runtime_states(input->cluster, plan, host);
+	daemons_kill_suspended(input, plan);
 	if (input->cluster->balancer_count > 0) {
 		daemons_plan_ban(input, plan);
 		return true;

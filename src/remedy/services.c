@@ -353,6 +353,8 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	if (p->id == PROBLEM_CONNECTIONS_RETRIED || p->id == PROBLEM_CONNECTIONS_SLOW ||
 	    p->id == PROBLEM_SERVERS_REFUSE || p->id == PROBLEM_ANSWERS_CUT)
 		services_put_network_checks(f, name, NULL);
+	/* The counted requests may have failed in an outage that is over. */
+	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues"));
 	services_put_restarts(f, working);
 	remedy_put_rest(f);
 }

@@ -104,6 +104,7 @@ static const struct {
 	  "(reset-failed|restart) -- (tripleo_[a-z0-9_]+|kolla-[a-z0-9_]+-container)\\.service" },
 	{ RIGHTS_ACT, "systemctl", "(start|stop) pacemaker" },
 	{ RIGHTS_ACT, "systemctl", "(restart|reload) haproxy" },
+	{ RIGHTS_ACT, "systemctl", "kill haproxy --signal=KILL" },
 	{ RIGHTS_ACT, "systemctl", "restart keepalived" },
 	{ RIGHTS_ACT, "podman", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
 	{ RIGHTS_ACT, "docker", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },

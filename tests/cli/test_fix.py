@@ -93,10 +93,10 @@ class Fix(Do):
         self.assertIn("may have done on purpose", self.fix(4, "--yes"))
         self.assertEqual(self.acts(), [])
 
-    def test_servers_are_put_back_if_clients_fail(self):
+    def test_a_server_stays_in_maintenance_while_its_backend_is_up(self):
         self.balancer.state = "MAINT"
-        self.fix(0, "--yes")
-        self.assertEqual(self.balancer.lines, ["set server app/n1 state ready"])
+        self.do("--yes")
+        self.assertEqual(self.balancer.lines, [])
 
     def test_an_acknowledged_problem_is_left(self):
         self.fail_monitor()

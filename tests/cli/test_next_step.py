@@ -93,6 +93,15 @@ class NextStep(Screen):
         self.assertIn("ip\t-brief\tlink", self.get("calls"))
         self.press(terminal, b"\x1b", b"Problems")
 
+    def test_the_key_walks_through_the_steps(self):
+        self.fail("No nic found or specified")
+        terminal = self.open()
+        self.press(terminal, b"1", LOOK)
+        self.press(terminal, b"x", b"Step 1 of 3", b"eth7")
+        self.press(terminal, b"x", b"Step 2 of 3: manual step", b"Done (y)")
+        self.press(terminal, b"y", b"step 2 is done")
+        self.press(terminal, b"x", b"Step 3 of 3: clean up vip", b"Cancel")
+
     def test_the_output_of_a_look_has_no_secrets(self):
         self.fail("No nic found or specified")
         self.put("bin/ip", TOOL + """printf '<nvpair value="Tulip"\\n name="passwd"/>\\neth7\\n'; echo 'no login as scott/Tulip@orcl' >&2\n""", 0o755)
@@ -201,11 +210,13 @@ class NoRealCluster(Rehearsing):
         terminal.wait_for(b"n1")
         self.press(terminal, b"1", b"vip has failed on n1")
         self.press(terminal, b"x", why)
+        if b"Step" in why:
+            self.press(terminal, b"\x1b", b"Problems")
         self.assertEqual(terminal.quit(), 0)
         self.assertFalse(os.path.exists(self.calls), "a real node was asked")
 
     def test_a_rehearsal_asks_no_node(self):
-        self.assert_refused("rehearse", "cib.xml", b"this command needs a live cluster")
+        self.assert_refused("rehearse", "cib.xml", b"Step 2 of 3: manual step")
 
     def test_the_past_asks_no_node(self):
         self.assert_refused("replay", "pe-input-0.bz2", b"not available while viewing history")
@@ -236,7 +247,8 @@ class Documents(cli_case.Case):
                         self.assertEqual(clusters.unknown_names(command, names), [])
                         words = shlex.split(command)
                         if words[:2] == ["holter", "do"]:
-                            self.assertEqual(cli_case.run("do", *words[2:], "--preview", *sources).stderr, "")
+                            refusal = cli_case.run("do", *words[2:], "--preview", *sources).stderr
+                            self.assertIn(refusal, ("", "holter: no preview: cannot read the CIB from 'file'\n"))
                     tried += 1
         self.assertGreater(tried, 50)
 

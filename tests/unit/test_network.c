@@ -434,7 +434,7 @@ static void a_hung_haproxy_is_restarted_once_its_configuration_is_valid(void **s
 	struct judged judged = judge_pair(
 		"host\tlb1\trunning\tsuspended\t\t\n" HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"), "");
 	assert_steps(&judged.problems->items[0], "do haproxy-restart lb1 (unattended)");
-	assert_planned(&judged, "haproxy-restart", "lb1", "systemctl restart haproxy");
+	assert_planned(&judged, "haproxy-restart", "lb1", "systemctl kill haproxy --signal=KILL");
 	assert_planned(&judged, "haproxy-reload", "lb2", "systemctl reload haproxy");
 	assert_planned(&judged, "keepalived-restart", "lb2", "systemctl restart keepalived");
 	judged_done(&judged);
