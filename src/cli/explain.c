@@ -22,6 +22,7 @@
 #include "catalogue/catalogue.h"
 #include "catalogue/row.h"
 #include "cli/catalogue_mistakes.h"
+#include "cli/pasted_status.h"
 #include "config/settings.h"
 #include "explain/digest.h"
 #include "explain/paste.h"
@@ -41,6 +42,7 @@
 struct explain {
 	struct digest *digest;
 	struct paste paste;
+	struct pasted_status status;
 	struct bytes line; /* an incomplete line */
 	bool has_begun; /* the current input has had text */
 	struct sheet sheet;
@@ -54,8 +56,12 @@ static void explain_take(void *user, const struct paste_line *line)
 
 static void explain_end_line(struct explain *explain)
 {
-	paste_add(&explain->paste,
-		  (struct log_piece){ text_or(explain->line.data, ""), explain->line.len });
+	const struct log_piece line = { text_or(explain->line.data, ""), explain->line.len };
+	if (pasted_status_line(&explain->status, text_or(explain->line.data, ""),
+			       explain->line.len))
+		paste_flush(&explain->paste);
+	else
+		paste_add(&explain->paste, line);
 	bytes_reset(&explain->line);
 }
 
@@ -300,14 +306,18 @@ int explain_run(const struct settings *settings)
 	for (size_t i = 0; ok && i < settings->word_count; i++)
 		ok = explain_word(&explain, settings->words[i], &err);
 	explain_print(&explain);
+	const struct digest_counts *counts = &explain.digest->counts;
+	bool is_only_status = pasted_status_print(&explain.status, &explain.sheet) &&
+			      counts->logged == 0 && counts->unknown == 0;
 	/* A file that cannot be read has no lines, and only an error. */
-	if (ok || explain.digest->counts.lines > 0)
+	if (!is_only_status && (ok || counts->lines > 0))
 		explain_print_sum(&explain);
 	/* Authors of rows test them with this command. */
 	catalogue_mistakes_print(catalogue_shared(), stderr);
 	int status =
 		ok && report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, EXIT_NOT_READ);
 	bytes_done(&explain.line);
+	pasted_status_done(&explain.status);
 	digest_free(explain.digest);
 	return status;
 }

@@ -20,13 +20,14 @@
 bool pasted_status_line(struct pasted_status *status, const char *line, size_t len)
 {
 	bool was_inside = status->entries.is_inside;
-	bool belongs = status_text_entries_line(&status->entries, line, len) != ENTRY_NONE;
+	enum status_entry_kind kind = status_text_entries_line(&status->entries, line, len);
+	bool belongs = kind != ENTRY_NONE;
 	/* The line after a status shows where it ends. */
 	if ((belongs || was_inside) && status->text.len < TEXT_MAX) {
 		bytes_append(&status->text, line, len);
 		bytes_append(&status->text, "\n", 1);
 	}
-	return belongs;
+	return was_inside && belongs && kind != ENTRY_UNKNOWN;
 }
 
 /* Takes over the reference to `section`. */

@@ -19,7 +19,7 @@ struct pasted_status {
 	struct bytes text; /* the lines that belong to a status */
 };
 
-/* Takes each line, also an empty one. True: it belongs to a status. */
+/* Takes each line, also an empty one. True: it continues a status, and is no line of a log. A single line could be either. */
 bool pasted_status_line(struct pasted_status *status, const char *line, size_t len);
 
 /* Prints the problems, or why the status cannot be judged. False if there is no status. */

@@ -373,9 +373,7 @@ void experiments_check_vip(struct review *review)
 		const uint32_t clone = planned->resource;
 		if (planned->after[clone] == NULL ||
 		    same_text(planned->after[clone], review->settled[clone])) {
-			experiments_skip(review,
-					 "no "
-					 "other node can be promoted",
+			experiments_skip(review, "no other node can be promoted",
 					 review_resource(review, clone)->id);
 			continue;
 		}

@@ -205,6 +205,14 @@ class Commands(Case):
         text = f"{HEALTHY}\nTransition Summary:\n  * Stop web ( oak )\n\nRevised Cluster Status:\n{resources}"
         self.assertEqual(leaves(snapshot(self.write("simulate.txt", text)))[1], ("web", "Started", "oak"))
 
+    def test_explain(self):
+        log = "Nov  3 04:03:00 oak pacemaker-based[7]:  error: Something that nobody knows\n"
+        alone, both = (" ".join(run("explain", stdin=fixture("pcs-1.1.13.txt") + more).stdout.split()) for more in ("", log))
+        for said in alone, both:
+            self.assertRegex(said, "web .*port 80 is in use")
+        self.assertNotIn("explained", alone)
+        self.assertIn("Something that nobody knows", both)
+
     def diff(self, before, after):
         done = run("diff", "--format=json", self.write("a.txt", before), self.write("b.txt", after))
         self.assertEqual(done.stderr, "")
