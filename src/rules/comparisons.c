@@ -28,8 +28,7 @@
 
 /* One server against its peers. */
 
-static void comparisons_add_outlier(struct rule_context *j, size_t row,
-				    const struct peer_readings *readings,
+static void comparisons_add_outlier(struct rule_context *j, size_t row, int64_t slow_ms,
 				    const struct peer_finding *f)
 {
 	static const char *const states[PEER_FAULT_COUNT] = {
@@ -48,13 +47,12 @@ static void comparisons_add_outlier(struct rule_context *j, size_t row,
 	p->said = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = states[f->fault]
 	};
-	p->said.why =
-		f->fault == PEER_SLOW
-			? rules_words(j, "its responses take ", CLOCK_DURATION(readings->recent_ms))
-			: rules_text(j,
-				     "%" PRId64 " of %" PRId64 " requests, against %" PRId64
-				     " of %" PRId64,
-				     f->bad, f->requests, f->peers_bad, f->peers_requests);
+	p->said.why = f->fault == PEER_SLOW
+			      ? rules_words(j, "its responses take ", CLOCK_DURATION(slow_ms))
+			      : rules_text(j,
+					   "%" PRId64 " of %" PRId64 " requests, against %" PRId64
+					   " of %" PRId64,
+					   f->bad, f->requests, f->peers_bad, f->peers_requests);
 	p->evidence =
 		rules_text(j, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
 			   rules_error_counters(j, server), server->row->numbers[HAP_HRSP_4XX],
@@ -66,6 +64,33 @@ static void comparisons_add_outlier(struct rule_context *j, size_t row,
 	map_add(&j->server_problems, p->subject, rules_last(j));
 }
 
+/* So many requests that wait for one server, and so many times as many as for any other, are no coincidence. */
+#define WAITING_LEAST 10
+#define WAITING_TIMES 10
+
+/* Whether a server leaves its share of the requests unanswered, while its peers have answered theirs. HAProxy counts a slow response only
+ * when it arrives. If so, sets for how long. */
+static bool comparisons_is_backed_up(const struct rule_context *j, const struct cluster_service *s,
+				     size_t row, int64_t *waited_ms)
+{
+	const struct cluster_proxy *all = j->cluster->proxies;
+	const int64_t *own = all[row].row->numbers;
+	if (own[HAP_SCUR] < WAITING_LEAST)
+		return false;
+	const struct history_row *kept = history_proxy(j->acks, j->cluster, row);
+	*waited_ms = kept == NULL || kept->silence.ms < 0 ? 0 : kept->read_ms - kept->silence.ms;
+	size_t peers = 0;
+	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
+		const int64_t *other = all[i].row->numbers;
+		if (i != row && other[HAP_SCUR] > own[HAP_SCUR] / WAITING_TIMES)
+			return false;
+		peers += i != row && other[HAP_STOT] >= own[HAP_STOT] / 2 &&
+			 other[HAP_LASTSESS] >= 0 && other[HAP_LASTSESS] <= *waited_ms / 1000;
+	}
+	/* While requests keep coming, the rule on unanswered requests reports them. */
+	return peers > 0 && *waited_ms >= SERVED_PAUSE_MS && own[HAP_LASTSESS] > *waited_ms / 4000;
+}
+
 void rule_server_outlier(struct rule_context *j)
 {
 	const struct cluster *c = j->cluster;
@@ -75,9 +100,14 @@ void rule_server_outlier(struct rule_context *j)
 			history_peers(j->acks, c, &c->services[i], readings);
 		for (size_t k = 0; k < group.count; k++) {
 			const struct peer_finding finding = peers_judge(&group, k);
+			const size_t row = c->services[i].first_server + k;
+			int64_t waited_ms;
 			if (finding.verdict == PEER_OUTLIER)
-				comparisons_add_outlier(j, c->services[i].first_server + k,
-							readings[k], &finding);
+				comparisons_add_outlier(j, row, readings[k]->recent_ms, &finding);
+			else if (comparisons_is_backed_up(j, &c->services[i], row, &waited_ms))
+				comparisons_add_outlier(
+					j, row, waited_ms,
+					&(struct peer_finding){ .fault = PEER_SLOW });
 		}
 	}
 }
@@ -117,7 +147,9 @@ static struct other_view *comparisons_find_views(struct rule_context *j)
 		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
 		     row++) {
 			const struct cluster_proxy *server = &c->proxies[row];
-			if (server->row->state != HAP_STATE_UP || server->failing)
+			const int64_t up_s = server->row->numbers[HAP_LASTCHG];
+			if (server->row->state != HAP_STATE_UP || server->failing ||
+			    (up_s >= 0 && up_s < CHECKS_APART_S))
 				continue;
 			size_t down =
 				map_get(&j->down.subjects, rules_server_subject(j, server->row));
