@@ -311,7 +311,7 @@ class Names(cli_case.Case):
         """An agent of another version may not give the reason, and have other parameters. Each clone can be promotable."""
         tried = 0
         for row in reasons():
-            said = max(re.split(r"\{\w*\}", row["text"]), key=len).strip()
+            said = max(re.split(r"\{\w*\}", row.get("text") or row["begins"]), key=len).strip()
             for agent in row["agent"].split():
                 if row.get("parameter", "promotable") == "promotable" or not os.path.exists(f"{AGENTS}/{agent}"):
                     continue
