@@ -443,8 +443,9 @@ void rule_cluster_starting(struct rule_context *j)
 				      .why = "no DC has been elected and no node has joined yet" };
 	p->evidence = rules_text(j,
 				 "pacemaker: current_dc present=false, %lld nodes unclean=true "
-				 "online=false expected_up=false",
-				 (long long)j->cluster->counts.nodes.unclean);
+				 "online=false expected_up=%s",
+				 (long long)j->cluster->counts.nodes.unclean,
+				 j->pacemaker->is_text ? "?" : "false");
 	p->command = rules_command(j, "crmadmin", "-D");
 }
 
