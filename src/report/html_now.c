@@ -12,6 +12,7 @@
 #include "model/problem.h"
 #include "report/html.h"
 #include "report/html_links.h"
+#include "tables/first_problem.h"
 #include "tables/problem_card.h"
 #include "tables/recovery.h"
 #include "tables/verdict.h"
@@ -124,12 +125,12 @@ static void html_now_put_worst(FILE *out, const struct world_cluster *wc,
 			       const struct html_links *links, int64_t now_ms, struct arena *arena)
 {
 	const struct problem_card card = problem_card(wc, 0, now_ms, arena);
-	const struct statement *statement = problem_statement(wc->problems, 0);
-	const char *head = sentence_head(statement, arena);
+	const struct statement statement = first_problem_statement(wc->problems, arena);
+	const char *head = sentence_head(&statement, arena);
 	const struct html_links *named = html_links_of_problem(links, wc->problems, 0, arena);
-	html_now_put_sentence(out, named, head, sentence_whole(statement, arena) + strlen(head));
+	html_now_put_sentence(out, named, head, sentence_whole(&statement, arena) + strlen(head));
 	fputs("<dl>\n", out);
-	html_now_put_row(out, named, "Impact", card.users);
+	html_now_put_row(out, named, "Impact", first_problem_impact(wc->problems, arena));
 	html_path_of_outages(out, wc->problems, arena);
 	html_now_put_row(out, NULL, "Now", recovery_words(wc, 0, now_ms, arena));
 	html_now_put_row(out, named, "Why", card.why);

@@ -5,7 +5,9 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "model/cluster.h"
 #include "model/problem.h"
+#include "path/graph.h"
 #include "wording/impact.h"
 
 static void first_problem_add_names(struct map *set, const struct names *names)
@@ -26,6 +28,17 @@ static struct names first_problem_subtract(const struct names *names, const stru
 	return (struct names){ rest, count };
 }
 
+/* The impact names a VIP by its resource or by its address. */
+static void first_problem_add_vips(struct map *set, const struct problems *problems)
+{
+	first_problem_add_names(set, &problems->impact.others);
+	for (size_t i = 0; problems->path != NULL && i < problems->path->cluster->vip_count; i++) {
+		const struct cluster_vip *vip = &problems->path->cluster->vips[i];
+		if (vip->id != NULL && map_get(set, vip->address) != MAP_NONE)
+			map_set(set, vip->id, i);
+	}
+}
+
 struct statement first_problem_statement(const struct problems *problems, struct arena *arena)
 {
 	const struct impact *impact = &problems->impact;
@@ -36,11 +49,14 @@ struct statement first_problem_statement(const struct problems *problems, struct
 	first_problem_add_names(&named, &impact->hit);
 	first_problem_add_names(&named, &impact->unwritable);
 	if (impact->kind == IMPACT_VIP_DOWN)
-		first_problem_add_names(&named, &impact->others);
+		first_problem_add_vips(&named, problems);
 	said.missed = first_problem_subtract(&said.missed, &named, arena);
 	map_done(&named);
 	/* It lists the dependents, too. */
 	if (impact->kind == IMPACT_DEPENDENTS && problems->items[0].service != NULL)
+		said.then = NULL;
+	/* The same for the databases that have lost their primary with a node. */
+	if (impact->unwritable.count > 0 && problems->items[0].id == PROBLEM_NODE_UNCLEAN)
 		said.then = NULL;
 	return said;
 }

@@ -403,8 +403,9 @@ static bool make_open_page(struct overview_problems *state, const struct problem
 	state->proofs = 0;
 	for (size_t i = 0; i < state->count; i++) {
 		const bool is_quiet = overview_problems_is_hypothetical(problems, state->causes[i]);
-		overview_problems_add_row(state, i, !is_quiet || i == state->list.cursor, now_ms,
-					  ascii);
+		const bool open = !is_quiet || i == state->list.cursor;
+		page_cut(&state->page, !open);
+		overview_problems_add_row(state, i, open, now_ms, ascii);
 		if (state->page.count - state->proofs > (size_t)(room < 0 ? 0 : room))
 			return false;
 	}

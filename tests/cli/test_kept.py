@@ -22,7 +22,8 @@ class Kept(Screen):
         super().setUp()
         self.sources = ["--pacemaker=local", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock"]
         # Without the CIB, which lacks a fence device: only a healthy cluster opens in its last view.
-        self.calm = f"exec:{self.lab}/bin/crm_mon"
+        self.put("calm.xml", subprocess.run([f"{self.lab}/bin/crm_mon"], env=self.environment, capture_output=True, text=True, check=True).stdout)
+        self.calm = f"exec:cat {self.lab}/calm.xml"
         self.healthy = [f"--pacemaker={self.calm}", *self.sources[1:]]
 
     def versions(self):
@@ -70,6 +71,7 @@ class Kept(Screen):
             terminal.wait_for(b"n1 is in standby")
             self.press(terminal, b"u", b'undo "put n1 into standby"')
             terminal.close()
+            self.balancer.state = "UP"
             self.assertIn('command="standby n1" outcome="done"', self.get("state/holter/audit.log"))
             self.assertFalse([name for name in os.listdir(f"{self.lab}/state/holter") if "damaged" in name])
 

@@ -157,7 +157,7 @@ class Page(Written):
 
     def test_the_first_screen_says_what_is_wrong_whom_it_hits_and_what_is_done(self):
         self.assertRegex(self.first_screen("node-unclean"),
-                         "^✗ CRITICAL .*node3 is UNCLEAN : fencing in progress; .* are down "
+                         "^✗ CRITICAL .*node3 is UNCLEAN : fencing in progress; web-cache is down "
                          "Impact web, api, database and static may be unreachable: VIP web-ip is down Paths ✗ web-ip .* Next stonith_admin ")
 
     def test_each_service_that_is_down_has_its_path(self):
