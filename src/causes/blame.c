@@ -148,9 +148,10 @@ static const struct pcmk_failure *blame_find_failure(const struct suspects *s)
 			latest = f;
 	}
 	/* A resource that has recovered from a failure can be stopped by something else. */
-	const bool is_past = latest != NULL && s->onset_ms != CLOCK_UNKNOWN &&
-			     latest->last_change.ms != CLOCK_UNKNOWN &&
-			     latest->last_change.ms + CIB_SOON_MS < s->onset_ms;
+	const bool is_past =
+		latest != NULL && s->onset_ms != CLOCK_UNKNOWN &&
+		latest->last_change.ms != CLOCK_UNKNOWN &&
+		s->onset_ms - latest->last_change.ms - CLOCKS_MS > MAX(latest->exec_ms, 0);
 	return is_past ? NULL : latest;
 }
 
@@ -229,9 +230,27 @@ static bool blame_constraint_names(const struct suspects *s, const struct former
 	"symmetric-cluster|placement-strategy|no-quorum-policy|node-health-strategy|" \
 	"node-health-red|node-health-yellow|stonith-enabled|fencing-enabled"
 
+/* Whether a problem can be the scheduler's decision, unlike a full disk. */
+static bool blame_is_of_placement(const struct problem *p)
+{
+	switch (p->id) {
+	case PROBLEM_RESOURCE_STOPPED:
+	case PROBLEM_RESOURCE_NOT_PROMOTED:
+	case PROBLEM_PROMOTED_TOO_FEW:
+	case PROBLEM_APPLICATION_DOWN:
+	case PROBLEM_DATA_UNPROTECTED:
+	case PROBLEM_REPLICATION_DEGRADED:
+	case PROBLEM_VIP_ON_REPLICA:
+	case PROBLEM_VIP_WITHOUT_PROXY: return true;
+	default: return false;
+	}
+}
+
 /* Whether a change can keep a resource from running, or from running in the right place. */
 static bool blame_can_misplace(const struct suspects *s, const struct former *f)
 {
+	if (f->kind != FORMER_PARAMETER && !blame_is_of_placement(s->problem))
+		return false;
 	switch (f->kind) {
 	case FORMER_CONSTRAINT: return blame_constraint_names(s, f);
 	case FORMER_META:

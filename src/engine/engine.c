@@ -86,6 +86,7 @@ struct engine {
 	struct saved_cibs *saved_cibs; /* NULL: not needed so far */
 	struct events *past; /* earlier events of a single reading, or NULL */
 	bool is_open;
+	bool has_given_up; /* the time for a single reading is over */
 	struct day_summary *day;
 	struct day_summary *month;
 };
@@ -598,8 +599,8 @@ static void engine_ask_changes(struct engine *engine)
 	const struct problems *problems = joiner_problems(engine->joiner);
 	const struct source *pacemaker = engine_source(engine, SECTION_PACEMAKER, NULL);
 	struct history *history = joiner_history(engine->joiner);
-	if (engine->saved_cibs != NULL || engine->options.brief || history == NULL ||
-	    problems == NULL || pacemaker == NULL ||
+	if (engine->saved_cibs != NULL || engine->options.brief || engine->has_given_up ||
+	    history == NULL || problems == NULL || pacemaker == NULL ||
 	    !saved_cibs_may_help(pacemaker, joiner_cluster(engine->joiner)->cib))
 		return;
 	const struct saved_cibs_options options = {
@@ -905,6 +906,7 @@ void engine_give_up(struct engine *engine, const char *reason)
 	FOLLOW_UPS_CALL(engine, give_up, f->asked, reason);
 	if (engine->follower != NULL)
 		follower_give_up(engine->follower, reason);
+	engine->has_given_up = true;
 	saved_cibs_give_up(engine->saved_cibs);
 	earlier_events_give_up(engine->earlier, reason);
 	day_summary_give_up(engine->day);
