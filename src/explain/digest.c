@@ -155,7 +155,9 @@ static const char *digest_shape(struct digest *digest, struct log_piece text)
 static const char *digest_gist(struct digest *digest, const struct log_meaning *meaning)
 {
 	size_t count;
-	if (meaning->row == NULL || meaning->means != NULL)
+	if (meaning->row == NULL)
+		return NULL;
+	if (meaning->means != NULL)
 		return meaning->means;
 	const struct catalogue_step *steps = log_meaning_steps(meaning, digest->scratch, &count);
 	return count == 0 ? NULL : steps[0].words;
