@@ -89,6 +89,7 @@ class Lab:
                 shutil.copy(program, self.path(node, "/srv"))
             self.write(node, "/srv/cgroup", self.cgroup)
             self.write(node, "/etc/systemd/system/lab-sshd.service", SSHD)
+            self.write(node, "/etc/systemd/system.conf.d/lab.conf", "[Manager]\nDefaultTimeoutStopSec=4s\n")  # a hung unit takes 90s otherwise
         # It holds the jump host's namespaces until its input is closed.
         self.jump = subprocess.Popen([*self.tool, "exec", "jump", "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.jump.stdout.readline()
