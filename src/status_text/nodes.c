@@ -91,7 +91,7 @@ enum status_read status_text_nodes_read_list(struct status_reader *reader,
 	bool is_offline = scan_is(title, "OFFLINE") || scan_is(title, "RemoteOFFLINE");
 	const struct node_state *state =
 		status_text_nodes_find_state(is_offline ? "OFFLINE" : "online");
-	if (!scan_take(&s, ": [") || strchr(s, ']') == NULL)
+	if (state == NULL || !scan_take(&s, ": [") || strchr(s, ']') == NULL)
 		return STATUS_READ_MALFORMED;
 	if (reader->resources.count > 0 && reader->model->grouped_by_node != TRI_TRUE)
 		return STATUS_READ_REPEATED;

@@ -251,7 +251,7 @@ enum status_read status_text_resources_read_set(struct status_reader *reader,
 		return read;
 	/* A bundle's only replica has no line of its own. */
 	reader->is_abridged = true;
-	status_text_resources_set(reader)->member_indent = entry->indent + 1;
+	reader->sets[0].member_indent = entry->indent + 1;
 	return status_text_resources_open(reader, status_text_resources_new(PCMK_REPLICA),
 					  entry->indent, NULL);
 }

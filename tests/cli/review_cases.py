@@ -248,7 +248,8 @@ THIRD_NODE = (
     '<node id="2" uname="beta"/>', '<node id="2" uname="beta"/><node id="3" uname="gamma"/>',
     'name="pcmk_host_list" value="alpha"', 'name="pcmk_host_list" value="alpha gamma"',
     "    two_node: 1\n", "",
-    "quorum {\n", "nodelist {\n    node {\n        ring0_addr: 192.0.2.13\n        ring1_addr: 198.51.100.13\n        name: gamma\n        nodeid: 3\n    }\n}\nquorum {\n",
+    "quorum {\n", "nodelist {\n    node {\n        ring0_addr: 192.0.2.13\n        ring1_addr: 198.51.100.13\n"
+    "        name: gamma\n        nodeid: 3\n    }\n}\nquorum {\n",
 )
 
 
