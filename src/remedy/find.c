@@ -94,7 +94,8 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 	for (size_t i = 0; i < count; i++) {
 		const struct problem *p = &problems[i];
 		if (p->about.kind != THING_SERVER || p->over ||
-		    (p->id != PROBLEM_SERVER_FAILS_REQUESTS && p->id != PROBLEM_SERVER_OUTLIER))
+		    (p->id != PROBLEM_SERVER_FAILS_REQUESTS && p->id != PROBLEM_SERVER_OUTLIER &&
+		     p->id != PROBLEM_SERVER_FLAPPING))
 			continue;
 		f->suspects = arena_grow(scratch, f->suspects, f->suspect_count, &f->suspect_cap,
 					 sizeof(*f->suspects));

@@ -19,7 +19,7 @@ struct network_host;
 /* What problems say of a server that passes its health checks. */
 enum remedy_suspicion {
 	SUSPICION_NONE = 0,
-	SUSPICION_OUTLIER, /* it does worse than its peers */
+	SUSPICION_OUTLIER, /* it flaps, or does worse than its peers */
 	SUSPICION_FAILING, /* it fails nearly every request */
 };
 

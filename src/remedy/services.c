@@ -98,6 +98,26 @@ static void services_put_restarts(struct remedy_finder *f, const struct faulty_s
 	}
 }
 
+static const char *services_log_reason(const struct faulty_server *server)
+{
+	const struct node_service *unit = server->restartable.service;
+	return unit == NULL ? NULL : unit->log_reason;
+}
+
+/* Of the units that have logged the same file as their reason, only one is tried. If it starts, the steps are found again. */
+static void services_put_trial_restarts(struct remedy_finder *f, const struct faulty_servers *all)
+{
+	const char *tried = NULL;
+	for (size_t i = 0; i < all->count; i++) {
+		const char *reason = services_log_reason(&all->items[i]);
+		if (!services_can_restart(&all->items[i]) || same_text(reason, tried))
+			continue;
+		services_put_restart(f, &all->items[i]);
+		if (reason != NULL && strstr(reason, "/etc/") != NULL)
+			tried = reason;
+	}
+}
+
 /* The node of the only server, or NULL. */
 static const char *services_only_node(const struct faulty_servers *all)
 {
@@ -172,10 +192,13 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 				GOAL_PORT_FREE, server->name);
 		return true;
 	}
-	if (server->node == NULL || !services_is_unreached(row))
+	if (server->node == NULL)
+		return false;
+	const int8_t responds = remedy_host_responds(f->cluster, server->node);
+	if (responds != TRI_FALSE && !services_is_unreached(row))
 		return false;
 	remedy_put_inspections(f);
-	if (remedy_host_responds(f->cluster, server->node) == TRI_TRUE)
+	if (responds == TRI_TRUE)
 		services_put_network_checks(f, server->name, server->node);
 	else
 		remedy_put_silent_host(f, server->node);
@@ -209,7 +232,7 @@ static void services_put_repairs(struct remedy_finder *f, const struct faulty_se
 				"fix the port or health check of %s in haproxy.cfg, and reload it",
 				backend));
 	} else {
-		services_put_restarts(f, &units);
+		services_put_trial_restarts(f, &units);
 	}
 	if (restartable == 0)
 		remedy_put_inspections(f);
@@ -226,7 +249,7 @@ static enum remedy_suspicion services_suspicion(const struct remedy_finder *f,
 {
 	for (size_t i = 0; i < f->suspect_count; i++) {
 		if (hap_is_called(row, f->suspects[i]->about.name))
-			return f->suspects[i]->id == PROBLEM_SERVER_OUTLIER ? SUSPICION_OUTLIER
+			return f->suspects[i]->id != PROBLEM_SERVER_FAILS_REQUESTS ? SUSPICION_OUTLIER
 									    : SUSPICION_FAILING;
 	}
 	for (size_t i = 0; i < f->problem->also.count; i++) {
@@ -339,6 +362,8 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 		remedy_put_inspections(f);
 		services_put_entry_checks(f, name);
 		remedy_put_config_fix(f, NULL, config);
+		if (p->id == PROBLEM_PROBE_FAILED)
+			services_put_restarts(f, working);
 		return;
 	}
 	if (working->count == 0 || !(p->of_clients || p->id == PROBLEM_SERVER_FAILS_REQUESTS))

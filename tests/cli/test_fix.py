@@ -7,10 +7,11 @@ import json
 import subprocess
 
 from cli_case import HOLTER, main
-from do_case import MOVE, TOOL, Do
+from do_case import MOVE, STATUS, TOOL, Do
 
 FAILURE = ('<failures><failure op_key="vip_monitor_10000" node="n1" exitstatus="not running" exitcode="7" call="9" exitreason="" '
            'status="complete" last-rc-change="NOW" queued="0" exec="1" interval="10000" task="monitor"/></failures>')
+FAILED_OPERATION = '<lrm_rsc_op id="vip_last_failure_0" operation="monitor" interval="10000" call-id="9" rc-code="7" op-status="0"/>'
 FENCE_STATUS = ('<resource id="ipmi" resource_agent="stonith:fence_ipmilan" role="Started" active="true" managed="true" failed="false" '
                 'nodes_running_on="1"><node name="n2" id="2" cached="true"/></resource>')
 FENCE_CONFIG = '<primitive id="ipmi" class="stonith" type="fence_ipmilan"/>'
@@ -84,7 +85,10 @@ class Fix(Do):
 
     def test_a_step_that_would_move_a_working_resource_is_left(self):
         self.fail_monitor()
+        # The scheduler moves it once its failure is out of the history.
         self.put("actions", MOVE)
+        self.put("status", STATUS.replace("<lrm_rsc_op ", FAILED_OPERATION + "<lrm_rsc_op ", 1))
+        self.put("bin/crm_simulate", self.get("bin/crm_simulate").replace('[ ! -e "$(mark_of "$cib")" ] || case', 'grep -q last_failure "$cib" || case'), 0o755)
         self.assertIn("not run unattended: vip moves from n1 to n2", self.fix(4, "--yes"))
         self.assertEqual(self.acts(), [])
 
