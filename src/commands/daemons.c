@@ -56,7 +56,7 @@ static bool daemons_check_config(const struct network_host *host, struct error *
 			 host->facts->haproxy_error);
 }
 
-static bool daemons_check_haproxy(const struct network_host *host, struct error *err)
+static bool daemons_check_balancer(const struct network_host *host, struct error *err)
 {
 	if (host->haproxy == NULL)
 		return error_set(err, "holter knows of no HAProxy on %s", host->name);
@@ -133,7 +133,7 @@ static bool daemons_can_restart_haproxy(const struct command_input *input, struc
 	const struct cluster *c = input->cluster;
 	if (c->balancer_count == 0) {
 		const struct network_host *host = daemons_find_host(input, err);
-		return host != NULL && daemons_check_haproxy(host, err);
+		return host != NULL && daemons_check_balancer(host, err);
 	}
 	const size_t resource = daemons_find_resource(input);
 	if (resource == CLUSTER_NONE)
@@ -204,7 +204,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 static bool daemons_can_reload_haproxy(const struct command_input *input, struct error *err)
 {
 	const struct network_host *host = daemons_find_host(input, err);
-	if (host == NULL || !daemons_check_haproxy(host, err))
+	if (host == NULL || !daemons_check_balancer(host, err))
 		return false;
 	if (network_is_haproxy_down(host))
 		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",

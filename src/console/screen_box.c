@@ -85,8 +85,8 @@ static void say_mistyped(struct screen *screen, const struct dialog_word *word)
 		screen_message(screen, "\"%s\" does not match %s", word->prompt.text, word->word);
 }
 
-static void dialog_layer_pass_key(struct screen *screen, struct dialog_layer *layer,
-				  const struct key *key)
+static void screen_box_pass_key(struct screen *screen, struct dialog_layer *layer,
+				const struct key *key)
 {
 	if (layer->next_step == NULL || key_binding(key) != BINDING_NEXT_STEP) {
 		screen_unknown_key(screen, key);
@@ -106,7 +106,7 @@ static void dialog_layer_key(struct screen *screen, const struct world *world, v
 	case DIALOG_LEFT: screen_close(screen, layer); break;
 	case DIALOG_GUARDED: screen_message(screen, "type the confirmation text first"); break;
 	case DIALOG_MISTYPED: say_mistyped(screen, dialog_word(&layer->dialog)); break;
-	case DIALOG_IGNORED: dialog_layer_pass_key(screen, layer, key); break;
+	case DIALOG_IGNORED: screen_box_pass_key(screen, layer, key); break;
 	case DIALOG_STAYS: break;
 	}
 }

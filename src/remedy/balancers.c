@@ -19,24 +19,7 @@
 #include "remedy/advice.h"
 #include "remedy/finder.h"
 
-#define HAPROXY_CONF    "/etc/haproxy/haproxy.cfg"
 #define KEEPALIVED_CONF "/etc/keepalived/keepalived.conf"
-
-void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text)
-{
-	const struct network *network = network_of(f->cluster);
-	const struct network_host *host = network_find_host(f->cluster, instance);
-	const struct network_host *any = network->host_count == 0 ? NULL : &network->hosts[0];
-	const struct network_host *known = host == NULL ? any : host;
-	const char *path =
-		known == NULL ? HAPROXY_CONF : text_or(known->facts->haproxy_conf, HAPROXY_CONF);
-	const char *node = host == NULL ? instance : host->name;
-	if (text == NULL)
-		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));
-	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, path, node, text);
-	if (host != NULL && host->facts->haproxy_error != NULL)
-		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
-}
 
 /* Reloads one HAProxy, or with NULL each one that responds. */
 static void balancers_put_reloads(struct remedy_finder *f, const char *instance)

@@ -9,6 +9,9 @@
 #include "base/host.h"
 #include "base/text.h"
 #include "model/tri.h"
+#include "network/network.h"
+
+#define HAPROXY_CONF "/etc/haproxy/haproxy.cfg"
 
 const char *remedy_text(struct remedy_finder *f, const char *fmt, ...)
 {
@@ -37,6 +40,22 @@ void remedy_set_goal(struct remedy_step *step, enum remedy_goal goal, const char
 {
 	step->goal = goal;
 	step->goal_subject = subject;
+}
+
+void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text)
+{
+	const struct network *network = network_of(f->cluster);
+	const struct network_host *host = network_find_host(f->cluster, instance);
+	const struct network_host *any = network->host_count == 0 ? NULL : &network->hosts[0];
+	const struct network_host *known = host == NULL ? any : host;
+	const char *path =
+		known == NULL ? HAPROXY_CONF : text_or(known->facts->haproxy_conf, HAPROXY_CONF);
+	const char *node = host == NULL ? instance : host->name;
+	if (text == NULL)
+		text = remedy_text(f, "fix %s on %s", path, text_or(node, "each load balancer"));
+	struct remedy_step *step = remedy_ask(f, MANUAL_FIX_FILE, path, node, text);
+	if (host != NULL && host->facts->haproxy_error != NULL)
+		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
 }
 
 static size_t finder_count_inspections(const struct remedy_finder *f)

@@ -59,6 +59,9 @@ void remedy_put_advice(struct remedy_finder *f);
 void remedy_put_inspections(struct remedy_finder *f);
 void remedy_put_rest(struct remedy_finder *f);
 
+/* Asks for a fix of haproxy.cfg: that of one instance, or with NULL of all. */
+void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text);
+
 /* Whether the advice has a step that changes something. */
 bool remedy_advises_change(const struct remedy_finder *f);
 
@@ -99,9 +102,6 @@ void remedy_for_closed_frontend(struct remedy_finder *f);
 void remedy_for_down_haproxy(struct remedy_finder *f);
 void remedy_for_vip(struct remedy_finder *f);
 void remedy_for_vip_without_haproxy(struct remedy_finder *f);
-
-/* Asks for a fix of haproxy.cfg: that of one instance, or with NULL of all. */
-void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text);
 
 /* services.c */
 void remedy_for_service(struct remedy_finder *f);

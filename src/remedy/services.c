@@ -249,8 +249,9 @@ static enum remedy_suspicion services_suspicion(const struct remedy_finder *f,
 {
 	for (size_t i = 0; i < f->suspect_count; i++) {
 		if (hap_is_called(row, f->suspects[i]->about.name))
-			return f->suspects[i]->id != PROBLEM_SERVER_FAILS_REQUESTS ? SUSPICION_OUTLIER
-									    : SUSPICION_FAILING;
+			return f->suspects[i]->id != PROBLEM_SERVER_FAILS_REQUESTS
+				       ? SUSPICION_OUTLIER
+				       : SUSPICION_FAILING;
 	}
 	for (size_t i = 0; i < f->problem->also.count; i++) {
 		const struct thing *thing = &f->problem->also.items[i];

@@ -9,7 +9,7 @@
 #include "base/same.h"
 #include "base/shell.h"
 
-static struct names remedy_copy_words(struct arena *arena, const char *const *words, size_t count)
+static struct names step_copy_words(struct arena *arena, const char *const *words, size_t count)
 {
 	const char **copy = arena_array(arena, count + 1, sizeof(*copy));
 	for (size_t i = 0; i < count; i++)
@@ -28,7 +28,7 @@ struct remedy_step remedy_act(struct arena *arena, enum remedy_risk risk, const 
 		.kind = REMEDY_ACT,
 		.text = text,
 		.command = shell_command(arena, line, count + 1),
-		.words = remedy_copy_words(arena, words, count),
+		.words = step_copy_words(arena, words, count),
 		.risk = risk,
 		.goal = GOAL_PROBLEM_GONE,
 	};
@@ -43,7 +43,7 @@ struct remedy_step remedy_inspect(struct arena *arena, const char *node, const c
 		.node = node,
 		.command = node == NULL ? shell_command(arena, words, count)
 					: shell_command_on(arena, node, words, count),
-		.words = remedy_copy_words(arena, words, count),
+		.words = step_copy_words(arena, words, count),
 	};
 }
 
