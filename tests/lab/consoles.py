@@ -187,7 +187,8 @@ def wall_shows_a_killed_node_in_big_words_and_recovers(lab):
         console.lose(critical, 90)
         console.lose(r"UNCLEAN")
         lab.wait("settled")
-        console.see(r"online {9,}online {9,}online")
+        online = "▄▀▀▀▄ █▄  █ █     ▀█▀ █▄  █ █▀▀▀▀"  # the uppermost dots of a node's state
+        console.see(" +".join([online] * 3))
         console.keys("a")
         console.see(r"a does nothing here")
         console.keys("q")
