@@ -24,19 +24,19 @@ for folder in $(echo "$PKG_CONFIG_PATH:$($PKG_CONFIG --variable=pc_path pkg-conf
 done
 AC_SUBST([CONFIG_STATUS_DEPENDENCIES])
 
-# Libraries that holter does not build without; the README says what each is for.
+# Libraries that holter does not build without; CONTRIBUTING.md says what each is for. RHEL 8 has these versions or later ones.
 AC_SEARCH_LIBS([pow], [m])
 PKG_CHECK_MODULES([NCURSES], [ncursesw >= 6.0])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
 # Its headers: it is loaded when it is needed (src/io/http.c).
-PKG_CHECK_MODULES([CURL], [libcurl >= 7.68])
+PKG_CHECK_MODULES([CURL], [libcurl >= 7.61])
 # The same (src/archives/archive.c).
 PKG_CHECK_MODULES([LIBARCHIVE], [libarchive >= 3.3])
 AC_SEARCH_LIBS([dlopen], [dl])
 # The same, of what `holter serve` needs (src/serve/server.c, src/serve/certificate.c).
-PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.71])
+PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.59])
 PKG_CHECK_MODULES([GNUTLS], [gnutls >= 3.6])
-PKG_CHECK_MODULES([QB], [libqb >= 2.0])
+PKG_CHECK_MODULES([QB], [libqb >= 1.0.3])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.12])
 PKG_CHECK_MODULES([CONFUSE], [libconfuse >= 3.2])
 PKG_CHECK_MODULES([ZLIB], [zlib])

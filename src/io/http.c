@@ -17,11 +17,11 @@
 #include "base/hash.h"
 #include "base/library.h"
 #include "base/mem.h"
-#include "base/num.h"
 #include "base/size.h"
 #include "io/io_job.h"
 #include "io/list.h"
 #include "io/resolve.h"
+#include "io/url.h"
 #include "io/wait.h"
 
 /* libcurl is loaded when the first URL is read: it brings thirty libraries, which are two thirds of the time in which
@@ -33,7 +33,6 @@
 	F(curl_, easy_init) \
 	F(curl_, easy_setopt) \
 	F(curl_, easy_strerror) \
-	F(curl_, free) \
 	F(curl_, global_cleanup) \
 	F(curl_, global_init) \
 	F(curl_, multi_add_handle) \
@@ -46,11 +45,7 @@
 	F(curl_, multi_socket_action) \
 	F(curl_, multi_strerror) \
 	F(curl_, slist_append) \
-	F(curl_, slist_free_all) \
-	F(curl_, url) \
-	F(curl_, url_cleanup) \
-	F(curl_, url_get) \
-	F(curl_, url_set)
+	F(curl_, slist_free_all)
 
 struct curl {
 	CURL_FUNCTIONS(LIBRARY_MEMBER)
@@ -87,8 +82,7 @@ struct transfer {
 	struct curl_slist *addresses;
 	struct curl_slist *connect_to;
 	struct resolve *resolve;
-	char *host;
-	uint16_t port;
+	struct url_target target;
 	struct bytes arrived;
 	size_t given; /* of them */
 	size_t total;
@@ -105,78 +99,13 @@ struct socket_watch {
 	struct watch watch;
 };
 
-/* A part of a URL, to be given to curl_free(); NULL where there is none. */
-static char *url_part(CURLU *url, CURLUPart part)
-{
-	char *text = NULL;
-	if (curl->url_get(url, part, &text, CURLU_DEFAULT_PORT) != CURLUE_OK)
-		return NULL;
-	return text;
-}
-
-/* Whether a URL of these parts is one that is read; then its port. */
-static bool check_parts(const char *scheme, const char *user, const char *name, const char *number,
-			int64_t *port, struct error *err)
-{
-	if (scheme == NULL || (strcmp(scheme, "http") != 0 && strcmp(scheme, "https") != 0))
-		return error_set(err, "only http and https URLs are supported");
-	if (user != NULL)
-		return error_set(
-			err, "put the user name and password in the configuration, not in the URL");
-	if (name == NULL || !num_i64(number, 1, UINT16_MAX, port))
-		return error_set(err, "the URL is missing a host or port");
-	/* libcurl would look for its own form of it among the addresses that we give it. */
-	for (const char *p = name; *p != '\0'; p++) {
-		if ((*p & 0x80) != 0)
-			return error_set(err, "the host in a URL must be ASCII (xn--…)");
-	}
-	return true;
-}
-
-/* Takes a URL apart. On true `host` is to be freed; it is NULL where it is an address, which needs no
- * look-up. */
-static bool read_url(const char *text, char **host, uint16_t *port, struct error *err)
-{
-	int64_t value = 0;
-	struct address address;
-	CURLU *url = curl->url();
-	if (url == NULL)
-		die("out of memory");
-	if (curl->url_set(url, CURLUPART_URL, text, 0) != CURLUE_OK) {
-		curl->url_cleanup(url);
-		return error_set(err, "not an http or https URL");
-	}
-	char *name = url_part(url, CURLUPART_HOST);
-	char *number = url_part(url, CURLUPART_PORT);
-	char *scheme = url_part(url, CURLUPART_SCHEME);
-	char *user = url_part(url, CURLUPART_USER);
-	bool good = check_parts(scheme, user, name, number, &value, err) && name != NULL;
-	bool numeric = good && (name[0] == '[' || address_parse(name, 0, &address));
-	good = good && (numeric || resolve_check(name, err));
-	if (good) {
-		*host = numeric ? NULL : xstrdup(name);
-		*port = (uint16_t)value;
-	}
-	curl->free(name);
-	curl->free(number);
-	curl->free(scheme);
-	curl->free(user);
-	curl->url_cleanup(url);
-	return good;
-}
-
 static bool http_check(const struct request *request, struct error *err)
 {
-	char *host = NULL;
-	uint16_t port = 0;
+	struct url_target target;
 	if (request->target == NULL)
 		return error_set(err, "the request has no URL");
 	curl = curl_load(err);
-	if (curl == NULL)
-		return false;
-	bool good = read_url(request->target, &host, &port, err);
-	free(host);
-	return good;
+	return curl != NULL && url_parse(request->target, &target, err);
 }
 
 static void fill_outcome(const struct transfer *transfer, struct outcome *outcome)
@@ -501,12 +430,12 @@ static void looked_up(void *owner, const struct address *addresses, size_t count
 	uint32_t set = 0;
 	for (size_t i = 0; i < count; i++)
 		set += hash_bytes(addresses[i].text, strlen(addresses[i].text));
-	size_t size = strlen(transfer->host);
-	int len = (int)(transfer->host[size - 1] == '.' ? size - 1 : size);
-	bytes_printf(&entry, "::%.*s.%08" PRIx32 ":%d", len, transfer->host, set, transfer->port);
+	size_t size = strlen(transfer->target.host);
+	int len = (int)(transfer->target.host[size - 1] == '.' ? size - 1 : size);
+	bytes_printf(&entry, "::%.*s.%08" PRIx32 ":%d", len, transfer->target.host, set, transfer->target.port);
 	transfer->connect_to = curl->slist_append(NULL, entry.data);
 	bytes_reset(&entry);
-	bytes_printf(&entry, "%.*s.%08" PRIx32 ":%d:", len, transfer->host, set, transfer->port);
+	bytes_printf(&entry, "%.*s.%08" PRIx32 ":%d:", len, transfer->target.host, set, transfer->target.port);
 	for (size_t i = 0; i < count; i++) {
 		bool v6 = strchr(addresses[i].text, ':') != NULL;
 		bytes_printf(&entry, v6 ? "%s[%s]" : "%s%s", i > 0 ? "," : "", addresses[i].text);
@@ -525,13 +454,13 @@ static void http_start(struct io_job *job)
 	job->state = transfer;
 	transfer->job = job;
 	http_of(job->io);
-	read_url(job->request->target, &transfer->host, &transfer->port, &err);
+	url_parse(job->request->target, &transfer->target, &err); /* http_check() has accepted it */
 	bool good;
-	if (transfer->host == NULL) {
+	if (transfer->target.is_address) {
 		good = begin(transfer, &err);
 	} else {
 		job->doing = "resolving the host name";
-		transfer->resolve = resolve_start(job->io, transfer->host, transfer->port,
+		transfer->resolve = resolve_start(job->io, transfer->target.host, transfer->target.port,
 						  looked_up, job, &err);
 		good = transfer->resolve != NULL;
 	}
@@ -551,7 +480,6 @@ static void http_stop(struct io_job *job)
 	curl->slist_free_all(transfer->addresses);
 	curl->slist_free_all(transfer->connect_to);
 	bytes_done(&transfer->arrived);
-	free(transfer->host);
 	free(transfer);
 	job->state = NULL;
 }

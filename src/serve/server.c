@@ -25,12 +25,25 @@
 #include "serve/access.h"
 #include "serve/body.h"
 
+/* RHEL 8 has libmicrohttpd 0.9.59. */
+#if MHD_VERSION >= 0x00097002
+typedef enum MHD_Result server_result;
+#else
+typedef int server_result;
+#endif
+#define SERVER_SHARES_BODIES (MHD_VERSION >= 0x00096100)
+#if SERVER_SHARES_BODIES
+#define MHD_FROM_BUFFER(F) F(MHD_, create_response_from_buffer_with_free_callback)
+#else
+#define MHD_FROM_BUFFER(F) F(MHD_, create_response_from_buffer)
+#endif
+
 /* libmicrohttpd is loaded only to serve: it brings GnuTLS, which would slow down the start of everything else. Its functions
  * are called as mhd->run() and so on. */
 #define MHD_FUNCTIONS(F) \
 	F(MHD_, add_response_header) \
 	F(MHD_, create_response_from_callback) \
-	F(MHD_, create_response_from_buffer_with_free_callback) \
+	MHD_FROM_BUFFER(F) \
 	F(MHD_, destroy_response) \
 	F(MHD_, get_connection_info) \
 	F(MHD_, get_connection_values) \
@@ -161,24 +174,37 @@ static void server_on_completed(void *user, struct MHD_Connection *connection,
 
 /* Answers. */
 
+#if SERVER_SHARES_BODIES
 static void server_drop_body(void *data)
 {
 	body_drop(body_of_data(data));
 }
 
+static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page, size_t len)
+{
+	struct MHD_Response *response = mhd->create_response_from_buffer_with_free_callback(
+		len, body_keep(page)->data, server_drop_body);
+	if (response == NULL)
+		body_drop(page);
+	return response;
+}
+#else
+static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page, size_t len)
+{
+	return mhd->create_response_from_buffer(len, page->data, MHD_RESPMEM_MUST_COPY);
+}
+#endif
+
 /* `more` and `value`: a header for this answer only, or NULL. */
-static enum MHD_Result server_send_page(const struct server *server,
+static server_result server_send_page(const struct server *server,
 					struct MHD_Connection *connection, unsigned status,
 					struct body *page, const char *more, const char *value)
 {
 	const struct mhd *mhd = server->mhd;
 	bool empty = status == MHD_HTTP_NOT_MODIFIED;
-	struct MHD_Response *response = mhd->create_response_from_buffer_with_free_callback(
-		empty ? 0 : page->len, body_keep(page)->data, server_drop_body);
-	if (response == NULL) {
-		body_drop(page);
+	struct MHD_Response *response = server_response_new(mhd, page, empty ? 0 : page->len);
+	if (response == NULL)
 		return MHD_NO;
-	}
 	const char *const headers[][2] = {
 		{ "Content-Type", page->type },
 		{ "Content-Security-Policy", page->policy },
@@ -194,18 +220,18 @@ static enum MHD_Result server_send_page(const struct server *server,
 		if (headers[i][0] != NULL)
 			mhd->add_response_header(response, headers[i][0], headers[i][1]);
 	}
-	enum MHD_Result result = mhd->queue_response(connection, status, response);
+	server_result result = mhd->queue_response(connection, status, response);
 	mhd->destroy_response(response);
 	return result;
 }
 
-static enum MHD_Result server_refuse(const struct server *server, struct MHD_Connection *connection,
+static server_result server_refuse(const struct server *server, struct MHD_Connection *connection,
 				     unsigned status, const char *words, const char *more,
 				     const char *value)
 {
 	struct body *page =
 		body_new("text/plain; charset=utf-8", "default-src 'none'", words, strlen(words));
-	enum MHD_Result result = server_send_page(server, connection, status, page, more, value);
+	server_result result = server_send_page(server, connection, status, page, more, value);
 	body_drop(page);
 	return result;
 }
@@ -232,7 +258,7 @@ struct arguments {
 	size_t count;
 };
 
-static enum MHD_Result server_on_argument(void *user, enum MHD_ValueKind kind UNUSED,
+static server_result server_on_argument(void *user, enum MHD_ValueKind kind UNUSED,
 					  const char *name, const char *value)
 {
 	struct arguments *arguments = user;
@@ -271,7 +297,7 @@ static ssize_t server_read_stream(void *user, uint64_t at UNUSED, char *out, siz
 	return (ssize_t)n;
 }
 
-static enum MHD_Result server_send_stream(struct server *server, struct MHD_Connection *connection,
+static server_result server_send_stream(struct server *server, struct MHD_Connection *connection,
 					  void *stream)
 {
 	const struct mhd *mhd = server->mhd;
@@ -295,7 +321,7 @@ static enum MHD_Result server_send_stream(struct server *server, struct MHD_Conn
 		server_client_unlink(server, client);
 		client->listens = true;
 	}
-	enum MHD_Result result = mhd->queue_response(connection, MHD_HTTP_OK, response);
+	server_result result = mhd->queue_response(connection, MHD_HTTP_OK, response);
 	mhd->destroy_response(response);
 	return result;
 }
@@ -328,7 +354,7 @@ static void server_drop_gone_listeners(struct server *server)
 
 /* Answers a request for a stream. Returns false if the path is not that of a stream. */
 static bool server_answer_stream(struct server *server, struct MHD_Connection *connection,
-				 const struct server_query *query, enum MHD_Result *result)
+				 const struct server_query *query, server_result *result)
 {
 	const struct server_streams *streams = &server->options.streams;
 	struct error why = { "" };
@@ -351,7 +377,7 @@ static bool server_answer_stream(struct server *server, struct MHD_Connection *c
 	return stream != NULL || status != 0;
 }
 
-static enum MHD_Result server_answer(struct server *server, struct MHD_Connection *connection,
+static server_result server_answer(struct server *server, struct MHD_Connection *connection,
 				     const char *path)
 {
 	const char *login = server->options.login;
@@ -379,7 +405,7 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 		.incident = server_argument(server, connection, "incident"),
 		.accept = text_or(server_header(server, connection, "Accept"), ""),
 	};
-	enum MHD_Result result;
+	server_result result;
 	if (server_answer_stream(server, connection, &query, &result))
 		return result;
 	unsigned status = MHD_HTTP_OK;
@@ -393,7 +419,7 @@ static enum MHD_Result server_answer(struct server *server, struct MHD_Connectio
 				"Accept, Accept-Encoding");
 }
 
-static enum MHD_Result server_on_request(void *user, struct MHD_Connection *connection,
+static server_result server_on_request(void *user, struct MHD_Connection *connection,
 					 const char *path, const char *method,
 					 const char *version UNUSED, const char *data UNUSED,
 					 size_t *len, void **context)
