@@ -274,7 +274,12 @@ int demo_show(const struct settings *settings, demo_display display)
 
 int demo_run(const struct settings *settings)
 {
-	if (settings->word_count > 0 && strcmp(settings->words[0], "hana") == 0)
+	bool is_hana = settings->word_count > 0 && strcmp(settings->words[0], "hana") == 0;
+	if (is_hana && settings_text(settings, OPT_DEMO_PAST) != NULL) {
+		fputs("holter: the hana demo has no history; use --past without hana\n", stderr);
+		return 1;
+	}
+	if (is_hana)
 		return demo_hana_run(settings);
 	if (settings->word_count > 0) {
 		char shown[100];

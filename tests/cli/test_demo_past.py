@@ -37,6 +37,11 @@ class DemoPast(Service):
         self.assertNotIn(None, sessions["nova_api"])
         self.assertGreater(max(sessions["nova_api"]), 2 * min(sessions["nova_api"]), "a night is no day")
 
+    def test_the_hana_demo_has_none(self):
+        result = run("demo", "hana", f"--past={self.folder.name}/past")
+        self.assertEqual((result.returncode, result.stdout), (1, ""))
+        self.assertIn("the hana demo has no history", result.stderr)
+
     def test_the_reports_agree(self):
         past = f"{self.folder.name}/local"
         run("demo", f"--past={past}")
