@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "commands/lookup.h"
+#include "help/operator.h"
 
 bool do_words_find(const char *name, struct do_words *out, struct error *err)
 {
@@ -110,4 +111,20 @@ void do_words_help(void)
 	const struct alias *aliases = alias_list(&count);
 	for (size_t i = 0; i < count; i++)
 		do_words_print(aliases[i].name, aliases[i].usage, aliases[i].help);
+}
+
+bool do_words_help_of(const char *name)
+{
+	struct do_words words;
+	struct error unused;
+	char usage[128];
+	if (!do_words_find(name, &words, &unused))
+		return false;
+	const struct command *command = words.input.command;
+	command_usage_of_several(command, do_words_takes_several(command), usage, sizeof(usage));
+	if (words.alias != NULL)
+		help_print_operator(command, name, words.alias->usage, words.alias->help);
+	else
+		help_print_operator(command, name, usage, command->help);
+	return true;
 }

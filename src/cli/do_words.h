@@ -29,3 +29,6 @@ bool do_words_resolve(struct do_words *words, const struct cluster *cluster, str
 
 /* Prints the commands and aliases for --help. */
 void do_words_help(void);
+
+/* Prints the help of one command or alias. False, with nothing printed, if there is none of this name. */
+bool do_words_help_of(const char *name);

@@ -16,67 +16,49 @@
 #include "base/text.h"
 #include "catalogue/catalogue.h"
 #include "cli/do.h"
+#include "cli/do_words.h"
 #include "config.h"
 #include "config/option.h"
 #include "config/settings.h"
+#include "help/examples.h"
+#include "help/options.h"
 #include "jobs/user_jobs.h"
 #include "report/report.h"
 
-static void print_option(const struct option_row *row)
+static void subcommand_print_list(const struct subcommand *table)
 {
-	char left[64];
-	if (row->argument == NULL)
-		snprintf(left, sizeof(left), "--%s", row->name);
-	else if (row->type == OPTION_TEXT && row->argument[0] == '[')
-		snprintf(left, sizeof(left), "--%s[=%s", row->name, row->argument + 1);
-	else
-		snprintf(left, sizeof(left), "--%s=%s", row->name, row->argument);
-	if (text_width(left) > 27)
-		printf("  %s\n  %28s", left, "");
-	else
-		printf("  %s%*s", left, 28 - text_width(left), "");
-
-	/* The help, folded at 50 columns. */
-	int column = 0;
-	const char *word = row->help;
-	while (*word != '\0') {
-		int len = (int)strcspn(word, " ");
-		if (column > 0 && column + 1 + len > 50) {
-			printf("\n  %-28s", "");
-			column = 0;
-		}
-		column += printf("%s%.*s", column > 0 ? " " : "", len, word);
-		word += len + (word[len] == ' ');
-	}
-	if (row->fallback != NULL && row->type != OPTION_SWITCH)
-		printf(" [%s]", row->fallback);
-	putchar('\n');
+	puts("\nCommands (see holter help COMMAND for details):");
+	for (const struct subcommand *c = table; c->name != NULL; c++)
+		printf("  %-28s%s\n", c->name, c->help);
 }
 
-static void print_help(const struct subcommand *table, const struct subcommand *command)
+static void subcommand_print_help(const struct subcommand *table, const struct subcommand *command)
 {
-	printf("Usage: holter %s%s%s%s%s%s\n", command == table ? "[" : "", command->name,
-	       command == table ? "]" : "", command->words == NULL ? "" : " ",
-	       command->words == NULL ? "" : command->words,
-	       command->run == NULL ? "" : " [OPTION]...");
-	printf("%s.\n", command->help);
-	if (command == table || command->run == NULL) {
-		puts("\nCommands (see holter help COMMAND for details):");
-		for (const struct subcommand *c = table; c->name != NULL; c++)
-			printf("  %-28s%s\n", c->name, c->help);
-	}
+	printf(command == table ? "Usage: holter [%s]" : "Usage: holter %s", command->name);
+	if (command->words != NULL)
+		printf(" %s", command->words);
+	printf("%s\n%s.\n", command->run == NULL ? "" : " [OPTION]...", command->help);
+	help_print_examples(command->name);
+	if (command == table || command->run == NULL)
+		subcommand_print_list(table);
 	if (command->run == NULL)
 		return;
+	help_print_options(command->bit, HELP_OWN);
 	if (command->more_help != NULL)
 		command->more_help();
-	puts("\nOptions:");
-	for (int i = 0; i < OPTION_COUNT; i++) {
-		const struct option_row *row = option_row((enum option_id)i);
-		if (row->commands & command->bit)
-			print_option(row);
-	}
+	help_print_options(command->bit, HELP_CLUSTER);
+	help_print_options(command->bit, HELP_GENERAL);
 	puts("\nFiles:\n  " HOLTER_SYSCONFDIR
 	     "/holter/holter.conf\n  ~/.config/holter/holter.conf");
+	printf("\nFor details, see man %s.\n", help_manual_of(command->name));
+}
+
+/* `word` is the first argument, or NULL. After `do`, it selects an operator command. */
+static void subcommand_print_help_for(const struct subcommand *table,
+				      const struct subcommand *command, const char *word)
+{
+	if (command->bit != FOR_DO || word == NULL || !do_words_help_of(word))
+		subcommand_print_help(table, command);
 }
 
 static int refuse_word(const struct subcommand *table, const char *word)
@@ -127,7 +109,7 @@ static bool answer(const struct subcommand *table, const struct subcommand *comm
 		   const struct settings *settings)
 {
 	if (settings_bool(settings, OPT_HELP))
-		print_help(table, command);
+		subcommand_print_help_for(table, command, settings->word_count > 0 ? settings->words[0] : NULL);
 	else if (settings_bool(settings, OPT_VERSION))
 		print_version();
 	else if (settings_bool(settings, OPT_PRINT_CONFIG))
@@ -162,19 +144,19 @@ static const struct subcommand *subcommand_find(const struct subcommand *table, 
 	return table->name == NULL ? NULL : table;
 }
 
-/* `holter help [COMMAND]`. The help of an operator command is that of `do`. */
+/* `holter help [COMMAND [OPERATOR-COMMAND]]`, or `holter help OPERATOR-COMMAND`. `words` ends with NULL. */
 static int subcommand_help(const struct subcommand *table, const struct subcommand *help,
-			   const char *word)
+			   char *const *words)
 {
 	struct error err;
+	const char *word = words[0];
 	const struct subcommand *command = table;
 	if (word != NULL)
 		command = text_is_choice("-h|--help", word) ? help : subcommand_find(table, word);
-	if (command == NULL && do_has_command(word))
-		command = subcommand_find(table, "do");
-	if (command == NULL)
+	if (command != NULL)
+		subcommand_print_help_for(table, command, word == NULL ? NULL : words[1]);
+	else if (!do_words_help_of(word))
 		return refuse_word(table, word);
-	print_help(table, command);
 	return report_flush(stdout, &err) ? EXIT_SUCCESS : error_tell(&err, help->usage_status);
 }
 
@@ -191,7 +173,7 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 		if (command == NULL)
 			return refuse_word(table, argv[1]);
 		if (command->run == NULL)
-			return subcommand_help(table, command, argv[2]);
+			return subcommand_help(table, command, argv + 2);
 		argc--;
 		argv++;
 	}

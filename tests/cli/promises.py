@@ -215,13 +215,18 @@ def use_settings(lines):
         return {("setting", line): value for line, value in zip(lines, pool.map(lambda line: use_setting(lab, line), lines))}
 
 
+def listed_commands(help_text):
+    """The names in a help's lists of commands and jobs."""
+    lists = re.findall(r"(?m)^(?:Commands|Jobs|Other commands).*:\n((?:.+\n)*)", help_text)
+    return re.findall(r"(?m)^  ([a-z-]+)(?: |$)", "".join(lists))
+
+
 def commands():
     """The commands, the operator commands and the jobs that the help names."""
     found = {}
     with user() as lab:
         for words in ([], ["do"], ["job"]):
-            text = run(lab, *words, "--help").stdout.partition("\nOptions:")[0]
-            found |= {("command", " ".join([*words, name])): "" for name in re.findall(r"(?m)^  ([a-z-]+)(?: |$)", text)}
+            found |= {("command", " ".join([*words, name])): "" for name in listed_commands(run(lab, *words, "--help").stdout)}
     return found
 
 

@@ -35,7 +35,7 @@ class Words(Case):
         self.assertNotIn("--theme", result.stdout)
 
     def test_each_command_of_the_help_is_there(self):
-        commands = re.findall(r"^  ([a-z]+)  ", run("--help").stdout.split("\nOptions:")[0], re.M)
+        commands = re.findall(r"^  ([a-z]+)  ", run("--help").stdout.split("\nCommands")[1].split("\n\n")[0], re.M)
         self.assertGreater(len(commands), 10)
         for command in commands:
             self.assertIn(f"Usage: holter {command}" if command != "console" else "Usage: holter [console]", run(command, "--help").stdout)
