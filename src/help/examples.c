@@ -81,7 +81,7 @@ static const struct help_topic topics[] = {
 { "Prepare an upgrade to Pacemaker 3", "holter review --for=3.0" },
 } },
 	{ "ack", "holter", {
-{ "Silence a problem; holter status shows its CODE:SUBJECT in brackets", "holter ack node-standby:node2 --for=2h --reason='new disk'" },
+{ "Silence a problem; holter fix --preview shows its CODE:SUBJECT", "holter ack node-standby:node2 --for=2h --reason='new disk'" },
 { "List the acknowledgements", "holter ack --list" },
 } },
 	{ "do", "holter-do", {

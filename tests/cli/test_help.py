@@ -71,7 +71,7 @@ class Help(Case):
                 self.assertEqual(words[:2], ["do", command])
                 # Arguments are checked before the cluster is looked for.
                 result = run(*words, "--pacemaker=off", "--corosync=off", "--haproxy=off")
-                self.assertRegex(result.stderr, "no source|nothing to")
+                self.assertRegex(result.stderr, "is unavailable|is not a load balancer")
 
 
 if __name__ == "__main__":

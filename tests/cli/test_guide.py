@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The commands in doc/guide.md print what the guide shows.
+
+A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `demo` for commands that name their own
+input. If the capture has a CIB, Pacemaker's real tools work on a copy of it. A line "..." stands for omitted lines, and for the rest of a line at its end.
+In "```screen SCENE", the console is compared, without the notes in the margin."""
+
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import time
+import unittest
+
+import cli_case
+from cli_case import HOLTER, SOURCE, Case
+from test_console import DEADLINE, LAB
+
+# What depends on when the test runs.
+CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?", r"\b\d+d( \d+h)?\b")
+
+
+def blocks(kind):
+    with open(os.path.join(SOURCE, "doc", "guide.md"), encoding="utf-8") as guide:
+        return re.findall(rf"(?ms)^```{kind} ?(\S*)\n(.*?)^```$", guide.read())
+
+
+def steady(line):
+    for pattern in CHANGING:
+        line = re.sub(pattern, "TIME", line)
+    return " ".join(re.sub("─+", "─", line).split())
+
+
+def matches(shown, printed):
+    pattern = ""
+    for line in map(steady, shown.splitlines()):
+        if line == "...":
+            pattern += r"(?:.*\n)*?"
+        else:
+            pattern += re.escape(line.removesuffix("...")) + (".*\n" if line.endswith("...") else "\n")
+    return re.fullmatch(pattern, "".join(steady(line) + "\n" for line in printed.splitlines())) is not None
+
+
+@unittest.skipUnless(cli_case.have_scheduler(), "crm_simulate is not installed (package pacemaker-cli-utils)")
+class Guide(Case):
+    def enter(self, scene):
+        """Returns the environment of a user whose cluster is in this situation."""
+        home = self.folder.name
+        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": home, "XDG_RUNTIME_DIR": home}
+        sources = "pacemaker = off\ncorosync = off\nhaproxy = {off}"
+        if scene != "demo":
+            shutil.copytree(f"{LAB}/{scene}", f"{home}/{scene}", dirs_exist_ok=True)
+            pacemaker = f"exec:cat {scene}/crm_mon.xml"
+            if os.path.exists(f"{home}/{scene}/cib.xml"):
+                pacemaker, environment["CIB_file"] = "local", f"{home}/{scene}/cib.xml"
+            sources = f'pacemaker = "{pacemaker}"\ncorosync = "exec:cat {scene}/corosync.txt"\nhaproxy = {{"node1=exec:cat {scene}/haproxy.txt"}}'
+        os.makedirs(f"{home}/.config/holter", exist_ok=True)
+        self.write(".config/holter/holter.conf", f'dialect = pacemaker\ncluster "lab" {{\n{sources}\n}}\n')
+        return environment
+
+    def test_commands(self):
+        found = blocks("console")
+        self.assertGreater(len(found), 5)
+        for scene, block in found:
+            environment = self.enter(scene)
+            for command, shown in re.findall(r"(?m)^\$ holter (.*)\n((?:(?!\$ ).*\n)*)", block):
+                with self.subTest(command):
+                    result = subprocess.run([os.path.abspath(HOLTER), *shlex.split(command)], env=environment, cwd=self.folder.name, text=True,
+                                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
+                    cli_case.note_crash(result.returncode, command)
+                    self.assertTrue(matches(shown, result.stdout), f"\nThe guide shows:\n{shown}\nholter prints:\n{result.stdout}")
+
+    @unittest.skipUnless(shutil.which("tmux"), "tmux is not installed")
+    def test_screen(self):
+        (scene, block), = blocks("screen")
+        shown = re.sub(r"(?m) *◂.*$", "", block)
+        tmux = ["tmux", "-u", "-f", "/dev/null", "-S", f"{self.folder.name}/tmux"]
+        subprocess.run([*tmux, "new-session", "-d", "-x", "80", "-y", "24", os.path.abspath(HOLTER), "console"], env=self.enter(scene),
+                       cwd=self.folder.name, check=True)
+        self.addCleanup(subprocess.run, [*tmux, "kill-server"], check=False)
+        end = time.monotonic() + DEADLINE
+        while not matches(shown, screen := subprocess.run([*tmux, "capture-pane", "-p"], capture_output=True, text=True, check=True).stdout):
+            self.assertLess(time.monotonic(), end, f"\nThe guide shows:\n{shown}\nThe console shows:\n{screen}")
+            time.sleep(0.1)
+
+    def test_a_difference_is_noticed(self):
+        self.assertTrue(matches("a  03:12\n...\nd ...\n", "a 14:00\nb\nc\nd e\n"))
+        for printed in ("a 14:00\n", "x\na 14:00\nd e\n", "a 14:00\nd e\nf\n", "b 14:00\nd e\n"):
+            self.assertFalse(matches("a  03:12\n...\nd ...\n", printed), printed)
+
+
+if __name__ == "__main__":
+    cli_case.main()
