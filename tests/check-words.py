@@ -46,7 +46,7 @@ def page_texts(source):
 
 def findings():
     for pattern, texts in (("src/**/*.[ch]", source_texts), ("messages/*.messages", catalog_texts), ("*.md", page_texts), ("doc/*.md", page_texts),
-                           ("doc/*.[15]", page_texts), ("examples/*.conf", page_texts)):
+                           ("doc/formats/*.md", page_texts), ("doc/*.[157]", page_texts), ("examples/*.conf", page_texts)):
         paths = sorted(TOP.glob(pattern))
         assert paths, f"no file matches {pattern}"
         for path in paths:

@@ -6,7 +6,7 @@
 usage: compare_json.py [FILE]...     FILEs are what crm_mon prints in XML, HAProxy's statistics, or corosync's words
 
 Without FILEs those of tests/fixtures are taken. For each document the readers (tests/readers) say what the cluster
-must look like, every key of it, by the words of doc/holter-snapshot-1.md; so a key that no reader knows is a
+must look like, every key of it, by the words of doc/formats/holter-snapshot-1.md; so a key that no reader knows is a
 difference, and so is one that the documentation does not name.
 """
 import glob
@@ -100,7 +100,7 @@ def check_documented(cluster, words, where=""):
     elif isinstance(cluster, dict):
         for key, value in cluster.items():
             if key not in words and not key.endswith("_text"):
-                yield f"{where}.{key} is not in doc/holter-snapshot-1.md"
+                yield f"{where}.{key} is not in doc/formats/holter-snapshot-1.md"
             if key != "attributes":
                 yield from check_documented(value, words, f"{where}.{key}")
 
@@ -164,7 +164,7 @@ def fixtures():
 
 def main():
     paths = sorted(sys.argv[1:] or fixtures())
-    with open(os.path.join(SRCDIR, "doc/holter-snapshot-1.md"), encoding="utf-8") as text:
+    with open(os.path.join(SRCDIR, "doc/formats/holter-snapshot-1.md"), encoding="utf-8") as text:
         words = set(re.findall(r"[a-z0-9_]+", text.read()))
     failed = sum(compare(reader, [path for path in paths if reader_of(path) is reader], words)
                  for reader in (pacemaker, haproxy, corosync))

@@ -15,9 +15,9 @@ import sys
 from collections import namedtuple
 
 SRCDIR = os.environ.get("HOLTER_SRCDIR") or os.path.join(os.path.dirname(os.path.abspath(__file__)), "..")
-MANUAL, CONF = "doc/holter.1", "doc/holter.conf.5"
+CONSOLE, DO, PROBLEMS, CONF = "doc/holter-console.1", "doc/holter-do.1", "doc/holter-problems.7", "doc/holter.conf.5"
 # Commands with more to say have a page of their own.
-PAGES = (MANUAL, "doc/holter-check.1", "doc/holter-serve.1", "doc/holter-past.1")
+PAGES = ("doc/holter.1", CONSOLE, DO, "doc/holter-job.1", "doc/holter-check.1", "doc/holter-serve.1", "doc/holter-past.1")
 
 # Sections of options that are not named after the commands that have them.
 SHARED = ("Sources", "Settings")
@@ -69,7 +69,7 @@ def formats(macro):
 
 
 def option_rows():
-    """Each option as the first manual has it, with the commands that know it, and as that of the configuration has it, or None."""
+    """Each option as the first manual has it, with the commands that know it, and its name in the configuration, or None."""
     sets = dict(re.findall(r"\b(FOR_[A-Z]+) =\s*([^,;}]+)", read("src/config/option.h")))
 
     def commands(words):
@@ -87,10 +87,10 @@ def option_rows():
         if name == "help":
             tag = r'.BR \-h ", " \-\-help'
         elif argument == "NULL":
-            tag, shown = rf".B \-\-{called}", "SWITCH"
+            tag = rf".B \-\-{called}"
         elif shown[0] + shown[-1] == "[]":
             tag = rf".BR \-\-{called} [ =\fI{shown[1:-1]}\fP ]"
-        conf = Row(f'.BI {called} " = {shown}"', text, None) if configurable == "true" else None
+        conf = called if configurable == "true" else None
         yield Row(tag, text, commands(which)), conf
 
 
@@ -143,7 +143,10 @@ def condition_rows():
     assert len(rows) == body.count("{ "), "a condition has another form"
     for name, text, subject in rows:
         called = name.replace("-", r"\-")
-        yield Row(f'.BI {called} "{subjects[subject]}"' if subjects[subject] else f".B {called}", sentence(text, "NULL"), None)
+        # A description may end with the form of its argument: "…: on RESOURCE@NODE".
+        text, _, form = text.partition(f": {name} ")
+        argument = f" {form}" if form else subjects[subject]
+        yield Row(f'.BI {called} "{argument}"' if argument else f".B {called}", sentence(text, "NULL"), None)
 
 
 def section(lines, title):
@@ -304,12 +307,13 @@ def main():
     general = [conf for _, conf in option_rows() if conf]
     views, applications = titles("src/views/", "VIEWS"), titles("src/applications/", "APPLICATION_KINDS")
     update_pages()
-    update(MANUAL, lambda lines: update_list(lines, ".SH OPERATOR COMMANDS", list(command_rows()), r"\.BI "),
-           lambda lines: update_list(lines, ".SH KEYS", list(key_rows())), update_problems,
+    update(DO, lambda lines: update_list(lines, ".SH OPERATOR COMMANDS", list(command_rows()), r"\.BI "))
+    update(PROBLEMS, update_problems)
+    update(CONSOLE, lambda lines: update_list(lines, ".SH KEYS", list(key_rows())),
            lambda lines: update_words(lines, "The views are ", " and ".join([", ".join(views[:-1]), views[-1]]), "."),
            lambda lines: update_words(lines, "runs a supported application: ", ", ".join(applications), "."))
-    update("README.md", lambda lines: update_words(lines, "| the views: ", ", ".join(views), " |"))
-    update(CONF, lambda lines: update_list(lines, ".SH GENERAL OPTIONS", general), update_clusters,
+    update("doc/guide.md", lambda lines: update_words(lines, "| the views: ", ", ".join(views), " |"))
+    update(CONF, lambda lines: update_words(lines, "The names are ", ", ".join(general), "."), update_clusters,
            lambda lines: update_list(lines, ".SH CONDITIONS", list(condition_rows()), r"\.BI? "))
     for complaint in complaints:
         print("updated:" if "--update" in sys.argv else "FAIL:", complaint)

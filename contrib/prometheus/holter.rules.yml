@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
 #
-# Alerts for holter's problems (PROBLEMS in holter(1)). They cover all codes, including new ones.
+# Alerts for holter's problems (see holter-problems(7)). They cover all codes, including new ones.
 # There is no alert for an effect of another problem, or for a problem that was acknowledged with "holter ack".
 #
 # If holter, its host or node_exporter dies, ClusterUnwatched fires, and all other alerts keep firing until holter responds again. To clear

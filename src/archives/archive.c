@@ -66,7 +66,7 @@ static const struct libarchive *archive_load_library(struct error *err)
 /* `sos collect` puts the archives of the nodes into one. */
 #define NESTED_MAX 2
 
-/* Limits, documented in doc/holter.1. A reporter's archive has some thousand files. */
+/* Limits, documented in doc/holter-past.1. A reporter's archive has some thousand files. */
 #define FILES_MAX    200000
 #define KEPT_MAX     ((size_t)512 * 1024 * 1024)
 #define UNPACKED_MAX ((int64_t)8 * 1024 * 1024 * 1024)

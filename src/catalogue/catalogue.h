@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* The catalogue of messages of resource agents and programs, with their meaning and helpful steps. Its rows are files
- * that a person can read and extend; doc/messages.md describes them. */
+ * that a person can read and extend; doc/formats/messages.md describes them. */
 
 #pragma once
 

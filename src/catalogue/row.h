@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* A row of the catalogue, as doc/messages.md describes it. */
+/* A row of the catalogue, as doc/formats/messages.md describes it. */
 
 #pragma once
 

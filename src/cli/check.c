@@ -407,7 +407,7 @@ static void check_emit_cluster(struct emitter *e, const struct world_cluster *wc
 	emit_close(e);
 }
 
-/* Schema holter-check/1, documented in doc/holter.1. `check` is NULL after an error. */
+/* Schema holter-check/1, documented in doc/holter-check.1. `check` is NULL after an error. */
 static void check_print_json(const struct check *check, enum check_status status, const char *words)
 {
 	struct emitter e = json_begin(stdout, "holter-check/1");

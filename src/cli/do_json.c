@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* `holter do --preview` as JSON (doc/holter-preview-1.md). */
+/* `holter do --preview` as JSON (doc/formats/holter-preview-1.md). */
 
 #include "cli/json.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Writes the findings of a review. The schema holter-review/1 is in doc/holter-review-1.md. */
+/* Writes the findings of a review. The schema holter-review/1 is in doc/formats/holter-review-1.md. */
 
 #pragma once
 

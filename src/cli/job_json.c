@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The plan and the progress of a job as JSON (doc/holter-job-1.md). */
+/* The plan and the progress of a job as JSON (doc/formats/holter-job-1.md). */
 
 #include "cli/json.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* JSON of previews and jobs: the schemas holter-preview/1 (doc/holter-preview-1.md) and holter-job/1. */
+/* JSON of previews and jobs: the schemas holter-preview/1 (doc/formats/holter-preview-1.md) and holter-job/1. */
 
 #pragma once
 

@@ -69,6 +69,6 @@ int mounts_percent(struct mount_usage usage);
 /* Whether two lists are the same but for small changes in usage. */
 bool mounts_are_alike(const struct mounts *a, const struct mounts *b);
 
-/* Writes and parses the document of a recording (doc/holter-recording-1.md). The parser cuts `text`. */
+/* Writes and parses the document of a recording (doc/formats/holter-recording-1.md). The parser cuts `text`. */
 void mounts_write(const struct mounts *mounts, struct bytes *out);
 bool mounts_read(char *text, struct arena *arena, struct mounts *out, struct error *err);

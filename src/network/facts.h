@@ -4,7 +4,7 @@
 /* What one host reports about the way to its services, or what the probes found: a network document.
  *
  * The document is lines of fields (base/fields.h), between "holter-network 1" and "end". Unknown lines and further fields are skipped, so
- * that old and new builds work together. It has no counters and no secrets: recordings keep it as it is (doc/holter-recording-1.md). */
+ * that old and new builds work together. It has no counters and no secrets: recordings keep it as it is (doc/formats/holter-recording-1.md). */
 #pragma once
 
 #include <stdbool.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The records of a recording (doc/holter-recording-1.md), and the rules that hold for them in a file and in a stream. Pure. */
+/* The records of a recording (doc/formats/holter-recording-1.md), and the rules that hold for them in a file and in a stream. Pure. */
 
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads a recording that comes in pieces over a network, as `holter serve` sends it (doc/holter-recording-1.md, "The stream"), and keeps the
+/* Reads a recording that comes in pieces over a network, as `holter serve` sends it (doc/formats/holter-recording-1.md, "The stream"), and keeps the
  * last document of each source. The bytes are not trusted: if they are damaged, or more than a cluster has, the error names the place. Pure. */
 
 #pragma once

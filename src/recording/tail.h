@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads the recording of a cluster while it grows, to send it as it is (doc/holter-recording-1.md, "The stream"). Any
+/* Reads the recording of a cluster while it grows, to send it as it is (doc/formats/holter-recording-1.md, "The stream"). Any
  * number of readers have their own places in the files. Nothing is unpacked, and only places are kept in memory. */
 
 #pragma once

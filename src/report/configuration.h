@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Writes the output of `holter config`. The schema holter-config/1 is in doc/holter-config-1.md. */
+/* Writes the output of `holter config`. The schema holter-config/1 is in doc/formats/holter-config-1.md. */
 
 #pragma once
 

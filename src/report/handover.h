@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The handover to the next shift, as text, JSON (schema holter-handover/1, doc/holter-report-1.md), CSV or HTML. */
+/* The handover to the next shift, as text, JSON (schema holter-handover/1, doc/formats/holter-report-1.md), CSV or HTML. */
 
 #pragma once
 

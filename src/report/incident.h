@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Incidents as a list, or one of them as a page for readers who were not there: as text, Markdown, HTML and JSON (schema
- * holter-incidents/1, doc/holter-incidents-1.md). */
+ * holter-incidents/1, doc/formats/holter-incidents-1.md). */
 
 #pragma once
 

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Writes a time line as text and HTML, in which the consequences of an event stand below it, and as JSON (schema
- * holter-events/1) and as a table, which fold nothing. doc/holter-events-1.md describes the format. */
+ * holter-events/1) and as a table, which fold nothing. doc/formats/holter-events-1.md describes the format. */
 
 #pragma once
 

@@ -35,7 +35,7 @@ void streams_begin(struct streams *streams, struct server *server, struct io *io
 void streams_clusters_changed(struct streams *streams);
 
 /* The current counters of a cluster's HAProxys for clients: their whole answers, which no recording keeps, in the format of a
- * recording (doc/holter-recording-1.md, "The counters"). They are read only while a client wants them. */
+ * recording (doc/formats/holter-recording-1.md, "The counters"). They are read only while a client wants them. */
 
 /* Borrows all arguments. `fleet` has all clusters. The caller frees the result with free(), after its readers. */
 struct counters *counters_new(qb_loop_t *loop, struct io *io, const struct settings *settings,

@@ -2,7 +2,7 @@
 /* Copyright The holter authors */
 
 /* Notes which unit or container listens on which port of a node, because the node no longer shows that when nothing listens.
- * The notes are kept for each cluster in the state folder, in the file "services-CLUSTER" (doc/holter-services-1.md). */
+ * The notes are kept for each cluster in the state folder, in the file "services-CLUSTER" (doc/formats/holter-services-1.md). */
 
 #pragma once
 

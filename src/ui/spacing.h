@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The empty columns between things on a screen, for views and the wall; doc/look.md says when to use which. Between
+/* The empty columns between things on a screen, for views and the wall; doc/dev/look.md says when to use which. Between
  * lines it is simpler: one empty line between panes. */
 
 #pragma once

@@ -104,7 +104,7 @@ class Configuration(Case):
                 return set(value) | keys(list(value.values()))
             return set().union(*map(keys, value)) if isinstance(value, list) else set()
 
-        with open(os.path.join(SOURCE, "doc", "holter-config-1.md"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "doc", "formats", "holter-config-1.md"), encoding="utf-8") as file:
             documented = set(re.findall(r"\w+", file.read()))
         found = keys([json.loads(self.config(*name, "--format=json")) for name in ([], ["web"])])
         self.assertLessEqual({"depth", "origin", "devices"}, found)

@@ -192,7 +192,7 @@ class Formats(Case):
     def test_our_dashboard_asks_for_what_there_is(self):
         with open(os.path.join(SOURCE, "contrib", "grafana", "holter.json"), encoding="utf-8") as file:
             queries = [target["expr"] for panel in json.load(file)["panels"] for target in panel["targets"]]
-        with open(os.path.join(SOURCE, "doc", "metrics.md"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "doc", "formats", "metrics.md"), encoding="utf-8") as file:
             known = set(re.findall(r"(?m)^\| `(holter_\w+)` ", file.read()))
         known |= set(re.findall(r"(?m)^# TYPE (\w+)", self.metrics("prometheus", *self.healthy())))
         asked = set(re.findall(r"\b(?:holter|ha_cluster|haproxy)_\w+", " ".join(queries)))
@@ -240,7 +240,7 @@ class Formats(Case):
             self.assertRegex(text, rf'(?m)^haproxy_backend_agg_server_status{{proxy="app",.*state="{state}"}} {count}$')
 
     def test_each_name_of_our_own_is_in_the_docs(self):
-        with open(os.path.join(SOURCE, "doc", "metrics.md"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "doc", "formats", "metrics.md"), encoding="utf-8") as file:
             known = set(re.findall(r"(?m)^\| `(holter_\w+)` ", file.read()))
         names = set(re.findall(r"(?m)^# TYPE (holter_\w+)", self.metrics("prometheus", *self.healthy())))
         self.assertEqual(names - known, set())

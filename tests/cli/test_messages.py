@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""holter explain with a site's own rows: what doc/messages.md allows works, and each mistake is reported with its line."""
+"""holter explain with a site's own rows: what doc/formats/messages.md allows works, and each mistake is reported with its line."""
 
 import os
 import shutil

@@ -80,7 +80,7 @@ class Review(Case):
                      "keepalived-conf-differs", "keepalived-no-failover", "corosync-refuses", "haproxy-refuses", "quorum-provider-missing",
                      "corosync-misspelt", "not-promotable", "vip-does-not-follow", "failure-demotes", "stay-together"}
         self.assertEqual({code for code, severity in checks if severity != "INFO"} - found - elsewhere, set())
-        with open(os.path.join(SOURCE, "doc/holter-review-1.md"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "doc/formats/holter-review-1.md"), encoding="utf-8") as file:
             told = {code for row in re.findall(r"^\| ([a-z0-9., -]+) \|", file.read(), re.M) for code in row.split(", ")}
         self.assertEqual({code for code, _ in checks} - told, set())
 
