@@ -109,7 +109,8 @@ static bool answer(const struct subcommand *table, const struct subcommand *comm
 		   const struct settings *settings)
 {
 	if (settings_bool(settings, OPT_HELP))
-		subcommand_print_help_for(table, command, settings->word_count > 0 ? settings->words[0] : NULL);
+		subcommand_print_help_for(table, command,
+					  settings->word_count > 0 ? settings->words[0] : NULL);
 	else if (settings_bool(settings, OPT_VERSION))
 		print_version();
 	else if (settings_bool(settings, OPT_PRINT_CONFIG))

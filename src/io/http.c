@@ -432,10 +432,12 @@ static void looked_up(void *owner, const struct address *addresses, size_t count
 		set += hash_bytes(addresses[i].text, strlen(addresses[i].text));
 	size_t size = strlen(transfer->target.host);
 	int len = (int)(transfer->target.host[size - 1] == '.' ? size - 1 : size);
-	bytes_printf(&entry, "::%.*s.%08" PRIx32 ":%d", len, transfer->target.host, set, transfer->target.port);
+	bytes_printf(&entry, "::%.*s.%08" PRIx32 ":%d", len, transfer->target.host, set,
+		     transfer->target.port);
 	transfer->connect_to = curl->slist_append(NULL, entry.data);
 	bytes_reset(&entry);
-	bytes_printf(&entry, "%.*s.%08" PRIx32 ":%d:", len, transfer->target.host, set, transfer->target.port);
+	bytes_printf(&entry, "%.*s.%08" PRIx32 ":%d:", len, transfer->target.host, set,
+		     transfer->target.port);
 	for (size_t i = 0; i < count; i++) {
 		bool v6 = strchr(addresses[i].text, ':') != NULL;
 		bytes_printf(&entry, v6 ? "%s[%s]" : "%s%s", i > 0 ? "," : "", addresses[i].text);
@@ -460,8 +462,8 @@ static void http_start(struct io_job *job)
 		good = begin(transfer, &err);
 	} else {
 		job->doing = "resolving the host name";
-		transfer->resolve = resolve_start(job->io, transfer->target.host, transfer->target.port,
-						  looked_up, job, &err);
+		transfer->resolve = resolve_start(job->io, transfer->target.host,
+						  transfer->target.port, looked_up, job, &err);
 		good = transfer->resolve != NULL;
 	}
 	if (!good)

@@ -180,7 +180,8 @@ static void server_drop_body(void *data)
 	body_drop(body_of_data(data));
 }
 
-static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page, size_t len)
+static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page,
+						size_t len)
 {
 	struct MHD_Response *response = mhd->create_response_from_buffer_with_free_callback(
 		len, body_keep(page)->data, server_drop_body);
@@ -189,7 +190,8 @@ static struct MHD_Response *server_response_new(const struct mhd *mhd, struct bo
 	return response;
 }
 #else
-static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page, size_t len)
+static struct MHD_Response *server_response_new(const struct mhd *mhd, struct body *page,
+						size_t len)
 {
 	return mhd->create_response_from_buffer(len, page->data, MHD_RESPMEM_MUST_COPY);
 }
@@ -197,8 +199,8 @@ static struct MHD_Response *server_response_new(const struct mhd *mhd, struct bo
 
 /* `more` and `value`: a header for this answer only, or NULL. */
 static server_result server_send_page(const struct server *server,
-					struct MHD_Connection *connection, unsigned status,
-					struct body *page, const char *more, const char *value)
+				      struct MHD_Connection *connection, unsigned status,
+				      struct body *page, const char *more, const char *value)
 {
 	const struct mhd *mhd = server->mhd;
 	bool empty = status == MHD_HTTP_NOT_MODIFIED;
@@ -226,8 +228,8 @@ static server_result server_send_page(const struct server *server,
 }
 
 static server_result server_refuse(const struct server *server, struct MHD_Connection *connection,
-				     unsigned status, const char *words, const char *more,
-				     const char *value)
+				   unsigned status, const char *words, const char *more,
+				   const char *value)
 {
 	struct body *page =
 		body_new("text/plain; charset=utf-8", "default-src 'none'", words, strlen(words));
@@ -259,7 +261,7 @@ struct arguments {
 };
 
 static server_result server_on_argument(void *user, enum MHD_ValueKind kind UNUSED,
-					  const char *name, const char *value)
+					const char *name, const char *value)
 {
 	struct arguments *arguments = user;
 	if (value != NULL && value[0] != '\0' && label_is_name(name) &&
@@ -298,7 +300,7 @@ static ssize_t server_read_stream(void *user, uint64_t at UNUSED, char *out, siz
 }
 
 static server_result server_send_stream(struct server *server, struct MHD_Connection *connection,
-					  void *stream)
+					void *stream)
 {
 	const struct mhd *mhd = server->mhd;
 	struct listener *listener = xcalloc(1, sizeof(*listener));
@@ -378,7 +380,7 @@ static bool server_answer_stream(struct server *server, struct MHD_Connection *c
 }
 
 static server_result server_answer(struct server *server, struct MHD_Connection *connection,
-				     const char *path)
+				   const char *path)
 {
 	const char *login = server->options.login;
 	if (server->options.listen->loopback &&
@@ -420,9 +422,9 @@ static server_result server_answer(struct server *server, struct MHD_Connection 
 }
 
 static server_result server_on_request(void *user, struct MHD_Connection *connection,
-					 const char *path, const char *method,
-					 const char *version UNUSED, const char *data UNUSED,
-					 size_t *len, void **context)
+				       const char *path, const char *method,
+				       const char *version UNUSED, const char *data UNUSED,
+				       size_t *len, void **context)
 {
 	static char seen;
 	struct server *server = user;

@@ -3,8 +3,8 @@
 # Copyright The holter authors
 """The commands in doc/guide.md print what the guide shows.
 
-A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `demo` for commands that name their own
-input. If the capture has a CIB, Pacemaker's real tools work on a copy of it. A line "..." stands for omitted lines, and for the rest of a line at its end.
+A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `archive` for the logs in
+tests/fixtures/past. If the capture has a CIB, Pacemaker's real tools work on a copy of it. A line "..." stands for omitted lines, and for the rest of a line at its end.
 In "```screen SCENE", the console is compared, without the notes in the margin."""
 
 import os
@@ -20,7 +20,7 @@ from cli_case import HOLTER, SOURCE, Case
 from test_console import DEADLINE, LAB
 
 # What depends on when the test runs.
-CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?", r"\b\d+d( \d+h)?\b")
+CHANGING = (r"\d{4}-\d\d-\d\d", r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)( \d+ [A-Z][a-z]{2})?\b", r"\d\d:\d\d(:\d\d)?")
 
 
 def blocks(kind):
@@ -51,8 +51,12 @@ class Guide(Case):
         home = self.folder.name
         environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TZ": "UTC", "HOME": home, "XDG_RUNTIME_DIR": home}
         sources = "pacemaker = off\ncorosync = off\nhaproxy = {off}"
-        if scene != "demo":
-            shutil.copytree(f"{LAB}/{scene}", f"{home}/{scene}", dirs_exist_ok=True)
+        if scene == "archive":
+            shutil.copyfile(f"{LAB}/../past/cluster.tar.xz", f"{home}/cluster.tar.xz")
+        else:
+            os.makedirs(f"{home}/{scene}", exist_ok=True)
+            for name in os.listdir(f"{LAB}/{scene}"):
+                shutil.copyfile(f"{LAB}/{scene}/{name}", f"{home}/{scene}/{name}")
             pacemaker = f"exec:cat {scene}/crm_mon.xml"
             if os.path.exists(f"{home}/{scene}/cib.xml"):
                 pacemaker, environment["CIB_file"] = "local", f"{home}/{scene}/cib.xml"

@@ -64,7 +64,7 @@ static void a_bad_url_is_refused_without_its_password(UNUSED void **state)
 /* Whatever is accepted means the same when it is written out in full. */
 static void random_urls_survive_a_round_trip(UNUSED void **state)
 {
-	static const char *const pieces[] = { "lb", "192.0.2.1", "[::1]", "[", "]", ":", "80", "/",
+	static const char *const pieces[] = { "lb", "192.0.2.1", "[::1]", "[", "]", ":", "80",  "/",
 					      "@",  "%",         ".",     "-", "?", "#", "\xc3" };
 	struct random random = { 1 };
 	int accepted = 0;
@@ -82,7 +82,8 @@ static void random_urls_survive_a_round_trip(UNUSED void **state)
 			continue;
 		accepted++;
 		assert_null(strpbrk(first.host, "@/?#[]%"));
-		snprintf(url, sizeof(url), strchr(first.host, ':') != NULL ? "https://[%s]:%d/" : "https://%s:%d/",
+		snprintf(url, sizeof(url),
+			 strchr(first.host, ':') != NULL ? "https://[%s]:%d/" : "https://%s:%d/",
 			 first.host, first.port);
 		assert_true(url_parse(url, &again, &err));
 		assert_string_equal(again.host, first.host);
