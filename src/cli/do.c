@@ -397,8 +397,11 @@ static bool do_awaits_host(const struct doing *d)
 {
 	const struct command_input *input = &d->words.input;
 	const struct engine *engine = fleet_engine(d->fleet, 0);
-	if (input->command == NULL || !input->command->needs_host ||
-	    settings_bool(d->settings, OPT_PREVIEW) || clock_mono_ms() - d->began_ms > HOST_WAIT_MS)
+	if (input->command == NULL || !input->command->needs_host)
+		return false;
+	/* A preview reads only once. */
+	if (settings_bool(d->settings, OPT_PREVIEW) ? fleet_is_settled(d->fleet)
+						    : clock_mono_ms() - d->began_ms > HOST_WAIT_MS)
 		return false;
 	const struct cluster *cluster = engine_cluster(engine);
 	const struct network *network = network_of(cluster);
@@ -498,7 +501,7 @@ static void do_run_loop(struct doing *d, bool read_only)
 	struct folder *folder = fleet_make_ssh_folder(d->loop.io);
 	d->fleet = fleet_new(d->loop.qb, d->loop.io, d->settings, NULL, &options);
 	const struct command *command = d->words.input.command;
-	if (command != NULL && command->needs_service)
+	if (command != NULL && (command->needs_service || command->needs_host))
 		engine_want_service(fleet_engine(d->fleet, 0), d->words.input.values[0]);
 	main_loop_call_on_signals(&d->loop, do_interrupted, d);
 	do_limit_reading(d);

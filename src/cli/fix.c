@@ -3,6 +3,7 @@
 
 #include "cli/fix.h"
 
+#include <ctype.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -276,7 +277,7 @@ static char fix_ask(const char *question)
 	fflush(stdout);
 	if (fgets(line, sizeof(line), stdin) == NULL)
 		return 'n';
-	return line[0];
+	return (char)tolower((unsigned char)line[0]);
 }
 
 static void fix_ask_operator(struct fixing *f, uint64_t problem, const struct remedy_step *listed)

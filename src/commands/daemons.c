@@ -3,6 +3,7 @@
 
 /* Restarts or reloads the daemons of a load balancer: HAProxy and keepalived. */
 
+#include <assert.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -48,6 +49,15 @@ static size_t daemons_find_resource(const struct command_input *input)
 	return CLUSTER_NONE;
 }
 
+/* False if Pacemaker runs HAProxy as something else than the unit "haproxy". */
+static bool daemons_is_haproxy_unit(const struct command_input *input)
+{
+	const size_t resource = daemons_find_resource(input);
+	return resource == CLUSTER_NONE ||
+	       text_is_choice("systemd:haproxy|service:haproxy",
+			      text_or(input->cluster->resources[resource].pcmk->agent, ""));
+}
+
 static bool daemons_check_config(const struct network_host *host, struct error *err)
 {
 	if (host == NULL || host->facts->haproxy_error == NULL)
@@ -63,14 +73,29 @@ static bool daemons_check_balancer(const struct network_host *host, struct error
 	return daemons_check_config(host, err);
 }
 
+/* The host of a command that applies, and needs one. */
+static const struct network_host *daemons_known_host(const struct command_input *input)
+{
+	const struct network_host *host = daemons_find_host(input, NULL);
+	assert(host != NULL);
+	return host;
+}
+
+static bool daemons_needs_sudo(const struct cluster *cluster, const struct network_host *host)
+{
+	const struct snapshot_source *units = services_source(cluster->snapshot, host->name);
+	if (units != NULL && units->section != NULL)
+		return units->section->data.services->root == TRI_FALSE;
+	const char *login = text_or(host->login, "");
+	return strchr(login, '@') != NULL && !text_has_prefix(login, "root@");
+}
+
 /* Adds a step that runs `systemctl VERB UNIT` on the host, as root or by sudo. */
 static struct step *daemons_add_systemctl(const struct command_input *input, struct plan *plan,
 					  const char *verb, const char *unit)
 {
-	const struct network_host *host = daemons_find_host(input, NULL);
-	const struct snapshot_source *units = services_source(input->cluster->snapshot, host->name);
-	const bool needs_sudo = units != NULL && units->section != NULL &&
-				units->section->data.services->root == TRI_FALSE;
+	const struct network_host *host = daemons_known_host(input);
+	const bool needs_sudo = daemons_needs_sudo(input->cluster, host);
 	const char *text = arena_printf(plan->arena, "%s %s on %s", verb, unit, host->name);
 	struct step *step =
 		needs_sudo ? plan_tool(plan, text, "sudo", "-n", "systemctl", verb, unit, NULL)
@@ -86,11 +111,13 @@ static struct step *daemons_add_systemctl(const struct command_input *input, str
 static void daemons_kill_suspended(const struct command_input *input, struct plan *plan)
 {
 	const struct network_host *host = daemons_find_host(input, NULL);
-	const size_t resource = daemons_find_resource(input);
-	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED ||
-	    (resource != CLUSTER_NONE &&
-	     !same_text(input->cluster->resources[resource].pcmk->agent, "systemd:haproxy")))
+	if (host == NULL || host->facts->haproxy != PROCESS_SUSPENDED)
 		return;
+	if (!daemons_is_haproxy_unit(input)) {
+		plan_warn(plan, "HAProxy is suspended; if its stop times out, Pacemaker fences %s",
+			  host->name);
+		return;
+	}
 	struct step *step = daemons_add_systemctl(input, plan, "kill", "haproxy");
 	size_t count = 0;
 	while (step->argv[count] != NULL)
@@ -190,6 +217,7 @@ static bool daemons_plan_haproxy_restart(const struct command_input *input, stru
 		daemons_plan_ban(input, plan);
 		return true;
 	}
+	host = daemons_known_host(input);
 	if (network_is_haproxy_down(host))
 		plan->risk = RISK_LOW;
 	else
@@ -209,11 +237,8 @@ static bool daemons_can_reload_haproxy(const struct command_input *input, struct
 	if (network_is_haproxy_down(host))
 		return error_set(err, "HAProxy on %s is not running; see haproxy-restart",
 				 host->name);
-	const size_t resource = daemons_find_resource(input);
-	const struct pcmk_resource *r =
-		resource == CLUSTER_NONE ? NULL : input->cluster->resources[resource].pcmk;
-	if (r != NULL && text_has_prefix(text_or(r->agent, ""), "ocf:"))
-		return error_set(err, "HAProxy on %s is not a systemd unit; see haproxy-restart",
+	if (!daemons_is_haproxy_unit(input))
+		return error_set(err, "HAProxy on %s is not the unit haproxy; see haproxy-restart",
 				 host->name);
 	return true;
 }
@@ -221,7 +246,7 @@ static bool daemons_can_reload_haproxy(const struct command_input *input, struct
 static bool daemons_plan_haproxy_reload(const struct command_input *input, struct plan *plan,
 					UNUSED struct error *err)
 {
-	const struct network_host *host = daemons_find_host(input, NULL);
+	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "reload HAProxy on %s", host->name);
 	daemons_add_systemctl(input, plan, "reload", "haproxy");
 	daemons_expect_answer(plan, host);
@@ -243,7 +268,7 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 					    UNUSED struct error *err)
 {
 	const struct network *network = network_of(input->cluster);
-	const struct network_host *host = daemons_find_host(input, NULL);
+	const struct network_host *host = daemons_known_host(input);
 	plan->summary = arena_printf(plan->arena, "restart keepalived on %s", host->name);
 	plan->risk = RISK_LOW;
 	for (size_t i = 0; i < network->vip_count; i++) {

@@ -242,7 +242,7 @@ static bool advice_translate(const char *const *words, const char *node, struct 
 			continue;
 		if (count == 0 && node != NULL)
 			values[count++] = node;
-		const char *all[2 * ADVICE_WORDS_MAX];
+		const char *all[2 * ADVICE_WORDS_MAX] = { "" };
 		size_t len = 0;
 		for (char *name = arena_strdup(arena, changing_tools[i].command); name != NULL;)
 			all[len++] = strsep(&name, " ");

@@ -75,6 +75,9 @@ static void stopgaps_add_steps(struct rule_context *j, struct problem *p,
 			   ? REMEDY_DO(j->arena, REMEDY_RISK_LOW, text, "server-weight", server,
 				       rules_text(j, "%" PRId64, stopgap->weight))
 			   : REMEDY_DO(j->arena, REMEDY_RISK_LOW, text, "server-ready", server));
+	/* Its operator may still be looking for the fault. */
+	for (size_t i = 0; i < p->steps.count; i++)
+		p->steps.items[i].overrules = p->steps.items[i].kind == REMEDY_ACT;
 }
 
 static const char *stopgaps_why(struct rule_context *j, const struct stopgap *stopgap,
