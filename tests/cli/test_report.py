@@ -137,7 +137,8 @@ class Customer(Case):
     def test_bad_options(self):
         for words, error in ((["--month=2026-13"], "expected a month"), (["--month=11"], "expected a month"), (["--month=2026-11"], "nothing was recorded"),
                              (["--month=2027-02"], "nothing was recorded"), (["--month=2026-12", "--since=1h"], "cannot be combined"),
-                             (["--target=0.999"], "expected a percentage"), (["--target=101"], "expected a percentage"), (["--target=%"], "expected a percentage")):
+                             (["--target=0.999"], "expected a percentage"), (["--target=101"], "expected a percentage"),
+                             (["--target=%"], "expected a percentage")):
             done = self.report(*words)
             self.assertEqual((done.returncode, done.stdout), (1, ""), words)
             self.assertIn(error, done.stderr)
