@@ -198,7 +198,8 @@ static void corosync_check_totem(struct review *review, const struct corosync_co
 				     : corosync_is_set(conf, "totem.crypto_hash");
 	int64_t consensus_ms = corosync_conf_number(conf, "totem.consensus", 0);
 	if (corosync_conf_get(conf, "totem.version") == NULL)
-		corosync_refuse(review, conf, "totem.version", "totem has no version",
+		corosync_refuse(review, conf, "totem.version",
+				"totem has no version, unless this is an excerpt",
 				"add version: 2 to the totem section");
 	if (corosync_is_set(conf, "totem.crypto_cipher") && !has_hash)
 		corosync_refuse(review, conf, "totem.crypto_hash",
@@ -268,7 +269,7 @@ static void corosync_check_file(struct review *review, const struct corosync_con
 	map_done(&ids);
 	if (conf->node_count == 0 && !corosync_has_prefix(conf, "totem.interface."))
 		corosync_refuse(
-			review, conf, "nodelist", "it has no nodelist",
+			review, conf, "nodelist", "it has no nodelist, unless this is an excerpt",
 			"add a nodelist section with each node's name, nodeid and ring0_addr");
 }
 
@@ -294,7 +295,8 @@ void corosync_check_provider(struct review *review)
 		review_add(review, "quorum.provider", "corosync has no quorum provider");
 	finding->evidence =
 		provider == NULL
-			? "corosync.conf: no provider is set in a quorum section"
+			? "corosync.conf: no provider is set in a quorum section; "
+			  "ignore this for an excerpt"
 			: review_text(review, "corosync.conf: there is no provider %s", provider);
 	finding->remedy =
 		"set provider: corosync_votequorum in the quorum section of corosync.conf on "
