@@ -433,9 +433,14 @@ void remedy_for_service(struct remedy_finder *f)
 		services_put_general_repairs(f, service, &survey.working);
 		return;
 	}
+	/* A stopgap, such as a drain, comes last, unless it is all that holter can do. */
+	const bool has_stopgap =
+		remedy_advises_change(f) && f->advice.items[0].goal != GOAL_SERVER_UP;
+	const bool can_restart = services_can_restart(&survey.faulty.items[0]);
+	if (has_stopgap && !can_restart)
+		remedy_put(f, f->advice.items[0]);
 	services_put_repairs(f, &survey.faulty);
-	/* A stopgap, such as a drain, comes last. */
-	if (remedy_advises_change(f) && f->advice.items[0].goal != GOAL_SERVER_UP)
+	if (has_stopgap && can_restart)
 		remedy_put(f, f->advice.items[0]);
 }
 

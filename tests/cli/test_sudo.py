@@ -144,7 +144,9 @@ class Sudo(Do):
                                r"|cibadmin .*(<rsc_(colocation|order|ticket) |/operations/op\[|<operations>)"
                                r"|crm_attribute --node=[^ ]+ --name=(db_password|master-sql) "
                                r"|crm_attribute --type=crm_config --name=(dc-deadtime |startup-fencing |stonith-enabled --update=N)")
-        given = planned() | {"cibadmin --query --xpath=/cib/status --no-children",
+        given = planned() | {"systemctl restart haproxy", "systemctl reload haproxy", "systemctl kill haproxy --signal=KILL",
+                             "systemctl restart keepalived",
+                             "cibadmin --query --xpath=/cib/status --no-children",
                              'cibadmin --modify --xpath=/cib/status --xml-text=<status holter-lock=""/>'}
         calls = {call for call in given if not parameter.match(call)}
         self.assertGreater(len(calls), 80)
