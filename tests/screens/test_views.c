@@ -290,8 +290,8 @@ static void lines_in_special_cases(void **state)
 		/* Without quorum, a node only knows that it does not see the others. */
 		{ scene_no_quorum, "overview", 120, 40, LINE_ANY,
 		  "? nodes       1/3 online, 2 not visible from here" },
-		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2 absent    not seen" },
-		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api      UNKNOWN" },
+		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "node2  absent     not seen" },
+		{ scene_no_quorum, "overview", 120, 40, LINE_ANY, "? api       UNKNOWN" },
 		/* A link is as grave as its problem: ctl2 has another one, ctl3 has none. */
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "▲ DISCONNECTED" },
 		{ scene_failing, "corosync", 120, 40, LINE_ANY, "✗ DISCONNECTED" },
