@@ -159,14 +159,30 @@ static void incident_make_episodes(struct finder *f)
 	}
 }
 
+/* The index of the first event from a time on. */
+static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
+{
+	size_t low = 0;
+	size_t high = t->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (t->events[middle].at_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
 /* The event with which an outage of a service began: the closest one within a few seconds that is about HAProxy, or any other
  * trouble. TIMELINE_NO_CAUSE: there is none. */
 static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 {
 	size_t found = TIMELINE_NO_CAUSE;
-	for (size_t i = 0; i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
+	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
 		const struct timeline_event *event = &t->events[i];
-		if (event->at_ms >= at_ms - TOGETHER_MS && incident_rank(event) > 0 &&
+		if (incident_rank(event) > 0 &&
 		    (found == TIMELINE_NO_CAUSE ||
 		     incident_rank(event) > incident_rank(&t->events[found])))
 			found = i;
@@ -178,9 +194,9 @@ static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 static size_t incident_find_change(const struct timeline *t, int64_t at_ms)
 {
 	size_t found = TIMELINE_NO_CAUSE;
-	for (size_t i = 0; i < t->count && t->events[i].at_ms <= at_ms; i++) {
-		if (t->events[i].kind == TIMELINE_CONFIGURATION &&
-		    t->events[i].at_ms >= at_ms - TOGETHER_MS)
+	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= at_ms; i++) {
+		if (t->events[i].kind == TIMELINE_CONFIGURATION)
 			found = i;
 	}
 	return found;

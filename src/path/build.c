@@ -118,7 +118,8 @@ static void build_note_frontend(struct frontends *all, const struct cluster *c, 
 		network_find_proxy(c, c->proxies[row].instance, frontend->proxy);
 	if (conf != NULL && conf->backend != NULL && !map_add(&all->defaults, conf->backend, row))
 		map_set(&all->defaults, conf->backend, SEVERAL);
-	if (!text_has_prefix_of("stat|prometheus|metrics|health|monitor", frontend->proxy))
+	if (!text_has_prefix_of("stats|prometheus", frontend->proxy) &&
+	    !text_is_choice("metrics|health|monitor", frontend->proxy))
 		all->sole = all->sole == CLUSTER_NONE ? row : SEVERAL;
 }
 

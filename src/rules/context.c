@@ -88,7 +88,8 @@ struct problem *rules_add_balancer(struct rule_context *j, const char *instance)
 	const struct thing about = { .kind = THING_HAPROXY,
 				     .name = instance,
 				     .node = rule_context_haproxy_node(j->cluster, instance) };
-	struct problem *p = rules_add_about(j, rules_words(j, "haproxy:", instance), about);
+	struct problem *p = rules_add_about(
+		j, arena_printf(j->arena, "haproxy:%s", text_or(instance, "?")), about);
 	if (p != NULL)
 		p->haproxy = instance;
 	return p;

@@ -231,6 +231,23 @@ static size_t cause_find_backend(const struct finder *f, size_t at)
 	return TIMELINE_NO_CAUSE;
 }
 
+/* Requests fail until HAProxy notices that a node is lost, or that a server of their backend is down. */
+static size_t cause_find_failed_requests(const struct finder *f, size_t at)
+{
+	const struct timeline_event *event = &f->events[at];
+	size_t server = TIMELINE_NO_CAUSE;
+	for (size_t i = cause_first_near(f, at);
+	     event->failures.is_exact && cause_is_near(f, at, i); i++) {
+		const struct timeline_event *near = &f->events[i];
+		if (near->kind == TIMELINE_NODE_LOST)
+			return i;
+		if (server == TIMELINE_NO_CAUSE && near->kind == TIMELINE_SERVER_DOWN &&
+		    cause_is_behind(event->subject, near->subject))
+			server = i;
+	}
+	return server;
+}
+
 /* Links go down a moment before the cluster notices the loss of a node: those to the node, and its own if it is cut off. */
 static size_t cause_find_link(const struct finder *f, size_t at)
 {
@@ -552,6 +569,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 	case TIMELINE_SERVER_DOWN: return cause_find_server(f, at);
 	case TIMELINE_SERVER_UP: return cause_find_server_down(f, at);
 	case TIMELINE_BACKEND_DOWN: return cause_find_backend(f, at);
+	case TIMELINE_CLIENTS_FAILED: return cause_find_failed_requests(f, at);
 	case TIMELINE_LINK_DOWN:
 		cause = cause_find_link(f, at);
 		/* A node that is gone has no links: that needs no warning. */
