@@ -188,14 +188,14 @@ static const struct help_topic topics[] = {
 	  } },
 };
 
-static const struct help_topic *help_find_topic(const char *name)
+static const struct help_topic *examples_find_topic(const char *name)
 {
 	return FIND_BY(topics, ARRAY_SIZE(topics), subcommand, name);
 }
 
 void help_print_examples(const char *subcommand)
 {
-	const struct help_topic *topic = help_find_topic(subcommand);
+	const struct help_topic *topic = examples_find_topic(subcommand);
 	if (topic == NULL)
 		return;
 	puts("\nExamples:");
@@ -205,6 +205,6 @@ void help_print_examples(const char *subcommand)
 
 const char *help_manual_of(const char *subcommand)
 {
-	const struct help_topic *topic = help_find_topic(subcommand);
+	const struct help_topic *topic = examples_find_topic(subcommand);
 	return topic == NULL ? "holter" : topic->manual;
 }

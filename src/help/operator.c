@@ -45,7 +45,7 @@ static const struct {
 };
 _Static_assert(ARRAY_SIZE(samples) == ARGUMENT_KIND_COUNT, "a sample for each kind");
 
-static void help_print_sample_arguments(const struct command *command)
+static void operator_print_sample_arguments(const struct command *command)
 {
 	const char *value = NULL;
 	for (size_t i = 0; i < COMMAND_ARGUMENTS_MAX; i++) {
@@ -63,17 +63,17 @@ static void help_print_sample_arguments(const struct command *command)
 }
 
 /* `option` may be NULL. */
-static void help_print_sample(const struct command *command, const char *name, const char *purpose,
+static void operator_print_sample(const struct command *command, const char *name, const char *purpose,
 			      const char *option)
 {
 	printf("  # %s\n  holter do %s", purpose, name);
-	help_print_sample_arguments(command);
+	operator_print_sample_arguments(command);
 	if (option != NULL)
 		printf(" %s", option);
 	putchar('\n');
 }
 
-static bool help_is_extra(enum option_id id)
+static bool operator_is_extra(enum option_id id)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(extras); i++) {
 		if (extras[i].id == id)
@@ -90,11 +90,11 @@ void help_print_operator(const struct command *command, const char *name, const 
 		printf("No undo: %s.\n", command->not_undoable);
 
 	puts("\nExamples:");
-	help_print_sample(command, name, "Show the effects, and change nothing", "--preview");
-	help_print_sample(command, name, "Preview, confirm, run, verify", NULL);
+	operator_print_sample(command, name, "Show the effects, and change nothing", "--preview");
+	operator_print_sample(command, name, "Preview, confirm, run, verify", NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(extras); i++) {
 		if (command->options & extras[i].flag) {
-			help_print_sample(command, name, extras[i].purpose, extras[i].example);
+			operator_print_sample(command, name, extras[i].purpose, extras[i].example);
 			break;
 		}
 	}
@@ -106,7 +106,7 @@ void help_print_operator(const struct command *command, const char *name, const 
 	}
 	for (enum option_id id = 0; id < OPTION_COUNT; id++) {
 		if ((option_row(id)->commands & FOR_DO) != 0 && help_group_of(id) == HELP_OWN &&
-		    !help_is_extra(id))
+		    !operator_is_extra(id))
 			help_print_option(id);
 	}
 	puts("\nFor the cluster options, see holter do --help. For details, see man holter-do.");

@@ -11,7 +11,7 @@
 #define NAME_COLUMNS 28
 #define TEXT_COLUMNS 50
 
-static void help_print_wrapped(const char *text)
+static void options_print_wrapped(const char *text)
 {
 	int column = 0;
 	while (*text != '\0') {
@@ -40,7 +40,7 @@ void help_print_option(enum option_id id)
 	else
 		printf("  %s%*s", left, NAME_COLUMNS - text_width(left), "");
 
-	help_print_wrapped(row->help);
+	options_print_wrapped(row->help);
 	if (row->fallback != NULL && row->type != OPTION_SWITCH)
 		printf(" [%s]", row->fallback);
 	putchar('\n');
