@@ -29,6 +29,7 @@ def blocks(kind):
 
 
 def steady(line):
+    line = line.replace("Error occurred", "error")  # Pacemaker 3's name for exit status 1
     for pattern in CHANGING:
         line = re.sub(pattern, "TIME", line)
     return " ".join(re.sub("─+", "─", line).split())
