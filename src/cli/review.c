@@ -431,7 +431,7 @@ static int review_simulate(struct review *review, const struct settings *setting
 		review_note(review, err.text);
 	if (trials == NULL)
 		return 0;
-	if (has_status && settings_text(settings, OPT_REVIEW_PREVIEW) == NULL)
+	if (has_status)
 		review_simulate_losses(review, trials, cluster, until_ms);
 	trials_experiment(trials, review, has_status);
 	int signal = trials_signal(trials);

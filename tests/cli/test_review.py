@@ -176,6 +176,9 @@ class Review(Case):
         self.assertIn("--set-parameter=migration-threshold --parameter-value=3", done.stdout)
         done = run("review", path, "--preview=meta-misspelt:web")
         self.assertEqual((done.returncode, done.stdout, done.stderr), (1, "", "holter: no such finding: meta-misspelt:web\n"))
+        done = run("review", os.path.join(SOURCE, "tests/fixtures/lab/healthy/cib.xml"), "--preview=return-interrupts", "--timeout=60s")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("--name=resource-stickiness", done.stdout)
 
     @unittest.skipUnless(have_scheduler(), "crm_simulate is not installed")
     def test_effects(self):
