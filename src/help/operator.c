@@ -63,8 +63,8 @@ static void operator_print_sample_arguments(const struct command *command)
 }
 
 /* `option` may be NULL. */
-static void operator_print_sample(const struct command *command, const char *name, const char *purpose,
-			      const char *option)
+static void operator_print_sample(const struct command *command, const char *name,
+				  const char *purpose, const char *option)
 {
 	printf("  # %s\n  holter do %s", purpose, name);
 	operator_print_sample_arguments(command);
