@@ -429,8 +429,8 @@ def a_killed_evacuation_is_offered_and_taken_back(lab):
         with offered(lab, actor, entry) as console:
             console.keys("Tab", "Tab", "Enter")
             console.see('undo "evacuate node3"')
-            console.see("computed by Pacemaker|Steps|Based on data")
-            until("the preview", 30, lambda: "is computing" not in console.screen())
+            # The buttons are drawn last. In half a frame, the line about the running preview is missing, too.
+            console.see(r"\[ Do it", lost="is computing")
             console.keys("Tab", "Enter")
             console.see(TOLD, 90)
         lab.wait("stable")
