@@ -32,6 +32,7 @@ static struct cluster *cluster_with(const char *configuration)
 static struct findings *review_of(const struct cluster *cluster, bool upgrade)
 {
 	static const char conf[] =
+		"totem {\nversion: 2\n}\nquorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n"
 		"nodelist {\nnode {\nname: alpha\n}\nnode {\nname: bravo\n}\n}\n";
 	static const char agents[] = "/usr/lib/ocf/resource.d/heartbeat/mysql:"
 				     "<parameter name=\"replication_passwd\" required=\"0\">\n";
