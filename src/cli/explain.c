@@ -139,7 +139,7 @@ static void explain_print_story(struct explain *explain, const struct digest_ent
 	if (story->reason_line != NULL)
 		explain_print_line(sheet, story->reason_line);
 	explain_print_line(sheet, story->line);
-	explain_print_field(sheet, "Meaning:", story->help.means, story->count);
+	explain_print_field(sheet, "Means:", story->help.means, story->count);
 	explain_print_field(sheet, "Reason:", text_or(story->reason, "not in these lines"), 1);
 	if (story->reason != NULL)
 		explain_print_field(
@@ -185,7 +185,7 @@ static void explain_print(struct explain *explain)
 			explain_print_story(explain, entry);
 		} else {
 			explain_print_line(&explain->sheet, entry->line);
-			explain_print_field(&explain->sheet, "Meaning:", entry->help.means,
+			explain_print_field(&explain->sheet, "Means:", entry->help.means,
 					    entry->count);
 			explain_print_steps(&explain->sheet, &entry->help);
 		}

@@ -68,7 +68,7 @@ class Explain(Case):
     def test_the_reason_of_an_agent_is_found_within_a_message(self):
         result = run("explain", "Dec 23 02:14:08 mars pacemaker-controld[812]: notice: Result of start operation for ip on mars: "
                                 "not configured (No nic found or specified)")
-        self.assertIn("Meaning:", result.stdout)
+        self.assertIn("Means:", result.stdout)
 
     def test_an_ordinary_line_has_no_trouble(self):
         result = run("explain", ORDINARY)
@@ -171,14 +171,14 @@ class Honest(Case):
                      log("backup[9]: error: Node venus is unclean but cannot be fenced"), log("shop(db)[9]: ERROR: the till is not running"),
                      "Configuration file /etc/shop.conf: failed"):
             with self.subTest(line):
-                self.assertNotIn("Meaning", explain(line))
+                self.assertNotIn("Means:", explain(line))
 
     def test_the_words_of_a_request_mean_nothing(self):
-        self.assertNotRegex(explain(log('haproxy[9]: 192.0.2.7:1 www a/b 200 "GET /failed/No space left on device HTTP/1.1"')), "Meaning|Unknown")
+        self.assertNotRegex(explain(log('haproxy[9]: 192.0.2.7:1 www a/b 200 "GET /failed/No space left on device HTTP/1.1"')), "Means:|Unknown")
 
     def test_what_an_agent_notes_during_a_probe_is_no_trouble(self):
-        self.assertNotIn("Meaning", explain(log("nfsserver(nfs)[9]: INFO: rpcbind is not running")))
-        self.assertIn("Meaning", explain(log("nfsserver(nfs)[9]: ERROR: rpcbind is not running")))
+        self.assertNotIn("Means:", explain(log("nfsserver(nfs)[9]: INFO: rpcbind is not running")))
+        self.assertIn("Means:", explain(log("nfsserver(nfs)[9]: ERROR: rpcbind is not running")))
 
     def test_only_a_bad_result_is_a_failure(self):
         for result, fails in (("start ok", False), ("probe not running", False), ("monitor promoted", False), ("monitor Cancelled", False),
@@ -186,7 +186,7 @@ class Honest(Case):
             operation, result = result.split(" ", 1)
             with self.subTest(operation=operation, result=result):
                 said = explain(log(f"crmd[9]: notice: Result of {operation} operation for shop on mars: {result}"))
-                self.assertEqual("Meaning" in said, fails, said)
+                self.assertEqual("Means:" in said, fails, said)
 
 
 def failed(resource, result="error"):
@@ -197,7 +197,7 @@ class Stories(Case):
     def assert_reason(self, text, reason):
         """explain and events give the same reason."""
         said = explain(text)
-        self.assertEqual(said.count("Meaning:"), 1, said)
+        self.assertEqual(said.count("Means:"), 1, said)
         self.assertIn(f"Reason: {reason}", said)
         events = json.loads(run("events", self.write_log(text), "--format=json").stdout)["events"]
         self.assertIn(reason, next(event["text"] for event in events if event["kind"] in ("failure", "fencing-failed")))
@@ -250,7 +250,7 @@ class Pasted(Case):
     MESSAGE = "warning: Forcing shop-ip away from venus after 1000000 failures (max=3)"
 
     def assert_read(self, text):
-        self.assertIn("Meaning: shop-ip reached its migration-threshold on venus and", explain(text), text)
+        self.assertIn("Means:   shop-ip reached its migration-threshold on venus and", explain(text), text)
 
     def test_whatever_is_in_front(self):
         for front in ("", "pengine[9]: ", "pengine: ", "mars pacemaker-schedulerd[XXXX]: ", "[9] mars    pengine:  ", "02:14:07 mars pengine[9]: ",

@@ -92,7 +92,7 @@ class Messages(Case):
             with self.subTest(step):
                 output, warnings = self.explain([[*GOOD[:2], step]], LINE)
                 self.assertIn(shown, output)
-                self.assertNotIn("Meaning", output)
+                self.assertNotIn("Means:", output)
                 self.assertEqual(warnings, [])
 
     def test_odd_but_valid_rows_get_no_warning(self):

@@ -169,7 +169,7 @@ class Pasted(Case):
 
     def test_words_of_a_log_are_no_options(self):
         shown = run("explain", "Dec 20 10:00:04 n1 mysql(db)[99]: ERROR: Directory --help is not writable by mysql").stdout
-        self.assertIn("Meaning:", shown)
+        self.assertIn("Means:", shown)
         self.assertNotRegex(shown, r"ls .*--help")
 
     def test_a_report_does_not_break_a_command(self):
