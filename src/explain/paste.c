@@ -207,7 +207,7 @@ static bool paste_is_rest(const struct paste *paste, const struct paste_line *li
 		return false;
 	/* A line can be wrapped before its level, or before its program. */
 	if (paste_is_entry(line)) {
-		struct log_line head;
+		struct log_line head = { .has_year = false };
 		if (log_line_split(held.s, held.len, &head) ||
 		    !(head.host.len > 0 || log_ends(held, ":")))
 			return false;
