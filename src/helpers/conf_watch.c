@@ -15,6 +15,9 @@
 /* Of a change before the first reading, only the time is known. An older one explains nothing. */
 #define UNSEEN_MS CLOCK_HOUR_MS
 
+/* The start of a process is not known exactly, so a file that was written just before it may seem newer. */
+#define START_MS CLOCK_SECOND_MS
+
 /* Moves on to a new version. Returns false if that is the former one again, which is a fix rather than an edit. */
 static bool conf_watch_advance(struct conf_watch *watch, const char *text)
 {
@@ -45,7 +48,7 @@ void conf_watch_read(struct conf_watch *watch, const char *text, const struct ne
 	if (watch->base != NULL) {
 		watch->edits =
 			edits_compare(watch->base, text, &edit, watch->arena, &watch->edit_count);
-	} else if (!is_first || (started_ms > 0 && started_ms < edit.at_ms &&
+	} else if (!is_first || (started_ms > 0 && started_ms + START_MS < edit.at_ms &&
 				 clock_wall_ms() - edit.at_ms < UNSEEN_MS)) {
 		watch->edits = arena_copy(watch->arena, &edit, 1, sizeof(edit));
 		watch->edit_count = 1;

@@ -128,6 +128,11 @@ static void of_an_earlier_edit_only_the_time_is_known(void **state)
 	assert_int_equal(watch.edit_count, 1);
 	assert_true(watch.edits[0].was == NULL && watch.edits[0].is == NULL);
 	watch_done(&watch);
+	/* The file with which the daemon was started is no edit. */
+	watch = (struct conf_watch){ .text = NULL };
+	conf_watch_read(&watch, GOOD, &recent, recent.at_ms - 10);
+	assert_int_equal(watch.edit_count, 0);
+	watch_done(&watch);
 }
 
 static void requests_are_logged_with_a_target_and_a_format(void **state)
