@@ -288,7 +288,7 @@ static size_t service_path_chain_problems(struct rule_context *j, uint32_t servi
 static bool service_path_is_off(const struct rule_context *j, uint32_t service)
 {
 	const size_t whole = cluster_resource_first(j->cluster, path_hop(j->path, service)->name);
-	if (whole == CLUSTER_NONE)
+	if (whole == CLUSTER_NONE || j->pacemaker == NULL)
 		return false;
 	const struct pcmk_resource *r = &j->pacemaker->resources[whole];
 	/* The status has the target-role of a group on its members. */
