@@ -4,7 +4,8 @@
 """The commands in doc/guide.md print what the guide shows.
 
 A block begins with "```console SCENE". SCENE is a situation of the lab, as captured in tests/fixtures/lab, or `archive` for the logs in
-tests/fixtures/past. If the capture has a CIB, Pacemaker's real tools work on a copy of it. A line "..." stands for omitted lines, and for the rest of a line at its end.
+tests/fixtures/past. If the capture has a CIB, Pacemaker's real tools work on a copy of it.
+A line "..." stands for omitted lines, and "..." at the end of a line for the rest of it.
 In "```screen SCENE", the console is compared, without the notes in the margin."""
 
 import os
