@@ -250,7 +250,7 @@ class Pasted(Case):
     MESSAGE = "warning: Forcing shop-ip away from venus after 1000000 failures (max=3)"
 
     def assert_read(self, text):
-        self.assertIn("Means:   shop-ip reached its migration-threshold on venus and", explain(text), text)
+        self.assertIn("Means: shop-ip reached its migration-threshold on venus and", explain(text), text)
 
     def test_whatever_is_in_front(self):
         for front in ("", "pengine[9]: ", "pengine: ", "mars pacemaker-schedulerd[XXXX]: ", "[9] mars    pengine:  ", "02:14:07 mars pengine[9]: ",
