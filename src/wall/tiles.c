@@ -273,7 +273,10 @@ static void draw_tile(const struct tile *tile, const struct grid *grid, struct s
 /* The lines of a row of block letters with which all tiles fit; 0: one does not, or none has any. */
 static int big_height(const struct tile_list *list, const struct grid *grid, bool ascii)
 {
-	int height = grid->letters == LETTERS_STACKED ? (grid->height - 1) / 2 : grid->height - 1;
+	/* One line is for the details. */
+	int height = grid->height - (grid->letters == LETTERS_BESIDE ? 1 : 2);
+	if (grid->letters == LETTERS_STACKED)
+		height /= 2;
 	bool any = false;
 	for (size_t i = 0; i < list->count; i++) {
 		struct rows rows;
