@@ -333,6 +333,12 @@ static void hana_judge_node(const struct hana *h, struct app_node *n, const stru
 		return;
 	} else if (!app_judge_down(h->a, n)) {
 		hana_judge_running(h, n, f);
+	} else if (f->srr == 'N' && f->is_master && n->out.copy == COPY_BAD) {
+		/* The agent starts only a primary or a registered secondary. */
+		app_say(h->a, n, n->out.role, COPY_BAD,
+			"system replication is not set up on %s (hdbnsutil -sr_enable or "
+			"-sr_register)",
+			n->node->name);
 	} else if (n->out.role == APPLICATION_NONE) {
 		app_say(h->a, n, APPLICATION_STOPPED, COPY_BAD, "stopped on %s", n->node->name);
 	}

@@ -1072,6 +1072,19 @@ static void a_standby_of_redis_needs_notifications(void **state)
 		   "no other node can take over: b is not replicating because notify is not true");
 }
 
+static void hana_without_system_replication_says_so(void **state)
+{
+	static const struct scene scene = {
+		"never enabled",
+		"suse:SAPHana " SID,
+		{ "a stopped !hana_t01_site=X hana_t01_roles=1:N:master1::worker:",
+		  "b stopped !hana_t01_site=Y hana_t01_roles=1:S:master1::worker:" },
+		.class = APPLICATION_NOT_SERVED,
+	};
+	check_text(&scene, "not available on any node: system replication is not set up on a "
+			   "(hdbnsutil -sr_enable or -sr_register); stopped on b");
+}
+
 static void check_command(const struct scene *scene, const char *expected)
 {
 	texts = arena_new();
@@ -1692,6 +1705,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_agent_that_writes_is_no_person),
 		cmocka_unit_test(hana_is_judged_by_the_reports_of_its_sites),
+		cmocka_unit_test(hana_without_system_replication_says_so),
 		cmocka_unit_test(postgresql_is_judged_by_its_data),
 		cmocka_unit_test(drbd_is_judged_by_scores_and_its_fence),
 		cmocka_unit_test(a_constraint_that_forbids_a_leader_is_the_cause),
