@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "listing/phrase.h"
 #include "rules/resource_facts.h"
 #include "wording/sentence.h"
 
@@ -284,6 +285,18 @@ static struct statement no_node_describe(struct rule_context *j, size_t n,
 					   j, placement_state(place, state, sizeof(state))) };
 }
 
+/* A constraint for one node explains itself, but a rule hides why it applies. */
+static const char *no_node_rule_words(struct rule_context *j, const struct pcmk_ban *ban)
+{
+	const struct cib_constraint *constraint;
+	const struct cib_rule *rule =
+		ban == NULL ? NULL : cib_rule_find(rules_cib(j), ban->id, &constraint);
+	if (rule == NULL || constraint->node != NULL)
+		return "";
+	return rules_text(j, " (constraint %s: %s)", rules_ban_name(j, ban),
+			  phrase_rule(rule, j->arena));
+}
+
 /* Reasons that are written out before the rest is counted. */
 #define REASONS_MOST 3
 
@@ -311,8 +324,10 @@ const char *rules_no_place_words(struct rule_context *j, struct problem *p, size
 		    blocker.place.reason == PLACE_TOO_FEW)
 			rules_concern(j, p, THING_RESOURCE, blocker.place.what);
 	}
-	return count == 0 ? "no node can run it now"
-			  : sentence_join(reasons, count, REASONS_MOST, j->arena);
+	if (count == 0)
+		return "no node can run it now";
+	return rules_words(j, sentence_join(reasons, count, REASONS_MOST, j->arena),
+			   no_node_rule_words(j, why->ban));
 }
 
 const char *rules_no_place_command(struct rule_context *j, const struct no_place *why,

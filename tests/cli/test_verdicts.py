@@ -340,6 +340,11 @@ class Roots(Verdicts):
             line = self.judge("pacemaker", "cib.xml", cib(state(1, CUT + first + last) + state(2), WEB), "--only=failed-action-old")
             self.assertEqual("recovered" in line, works, line)
 
+    def test_a_rule_that_bans_every_node_is_quoted(self):
+        rule = ('<rsc_location id="room-1" rsc="a"><rule id="r" score="-INFINITY"><expression id="e" attribute="room" operation="ne" value="one"/>'
+                "</rule></rsc_location>")
+        self.assertIn("a is down: it is banned on n1 and n2 (constraint room-1: room ne one)", self.tell(state(1, CUT) + state(2), dummy("a"), rule))
+
     def test_several_things_are_banned_each(self):
         bans = "".join(f'<rsc_location id="{name}{n}" rsc="{name}" node="n{n}" score="-INFINITY"/>' for name in ("a", "b") for n in (1, 2))
         self.assertEqual(self.tell(state(1, CUT) + state(2), dummy("a") + dummy("b"), bans),
