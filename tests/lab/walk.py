@@ -439,7 +439,8 @@ def walk_corosync_hangs(walk, lab, cause):
         pause.callback(lab.do, "service", "node1", "corosync", "continue")
         lab.do("service", "node1", "corosync", "pause")
         walk.event("warning", r"source corosync does not respond in time", "corosync", seconds=LATE_SECONDS)
-        walk.console.see("corosync has not responded in time")
+        # The status line has the disabled fencing, which ranks above a late source.
+        walk.console.see(r"corosync stale \d+s")
     walk.event("ok", r"source corosync is back", "corosync")
     lab.wait("settled")
     cause.close()
