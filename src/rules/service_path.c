@@ -316,6 +316,10 @@ static bool service_path_is_outage(const struct rule_context *j, uint32_t servic
 		return false;
 	if (root->kind != HOP_RESOURCE)
 		return hop->at != PATH_NONE;
+	/* What depends on a disabled resource stops first, so the break can be in front of it. */
+	if (hop->at != PATH_NONE &&
+	    rules_has_code(j, rules_root(j, problem), PROBLEM_TARGET_ROLE_STOPPED))
+		return true;
 	if (root->fault != FAULT_DISABLED &&
 	    !rules_has_code(j, rules_root(j, problem), PROBLEM_TARGET_ROLE_UNPROMOTED))
 		return false;
