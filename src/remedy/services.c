@@ -13,6 +13,7 @@
 #include "model/pacemaker.h"
 #include "model/server_state.h"
 #include "model/tri.h"
+#include "network/network.h"
 #include "path/needs.h"
 #include "remedy/advice.h"
 #include "remedy/finder.h"
@@ -185,11 +186,14 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 {
 	const struct hap_row *row = server->proxy->row;
 	if (server->restartable.answer == RESTARTABLE_TAKEN) {
-		const char *intruder = server->restartable.service->intruder;
+		const struct node_service *unit = server->restartable.service;
+		const char *intruder = unit->intruder;
 		remedy_set_goal(remedy_ask(f, MANUAL_FREE_PORT, intruder, server->node,
 					   remedy_text(f, "stop %s on %s, or give it another port",
 						       intruder, server->node)),
 				GOAL_PORT_FREE, server->name);
+		if (unit->unit != NULL && !unit->pacemaker && !unit->controlled)
+			services_put_restart(f, server);
 		return true;
 	}
 	if (server->node == NULL)
@@ -385,16 +389,42 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	remedy_put_rest(f);
 }
 
+/* The resource that a probe is named after, else the first one of its service; or CLUSTER_NONE. */
+static size_t services_find_probed_resource(const struct remedy_finder *f, uint32_t service)
+{
+	const struct cluster *c = f->cluster;
+	const size_t named = cluster_resource_first(c, f->problem->about.name);
+	const uint32_t hop = path_needed(f->path, service, HOP_RESOURCE);
+	if (named != CLUSTER_NONE &&
+	    (hop == PATH_NONE ||
+	     !same_text(f->problem->about.name, path_hop(f->path, service)->name)))
+		return pcmk_unit(c->pacemaker, named);
+	return hop == PATH_NONE ? CLUSTER_NONE : path_hop(f->path, hop)->at;
+}
+
+/* A probe may be named after a resource, while its service has the name of the VIP. */
+static uint32_t services_find_probed(const struct remedy_finder *f)
+{
+	const struct network *network = network_of(f->cluster);
+	VEC_FOREACH (const uint32_t, service, &f->path->services) {
+		PATH_FOREACH_LINK (link, f->path, *service) {
+			const struct hop *hop = path_hop(f->path, link->to);
+			if (hop->kind == HOP_PROBE &&
+			    same_text(network->probes[hop->at].service, f->problem->about.name))
+				return *service;
+		}
+	}
+	return PATH_NONE;
+}
+
 /* A service without HAProxy, whose probe fails although Pacemaker reports its resources as running. */
 static void services_put_direct_repairs(struct remedy_finder *f, uint32_t service)
 {
 	const struct cluster *c = f->cluster;
 	const char *name = path_hop(f->path, service)->name;
-	const uint32_t hop = path_needed(f->path, service, HOP_RESOURCE);
-	size_t resource =
-		hop == PATH_NONE ? cluster_resource_first(c, name) : path_hop(f->path, hop)->at;
 	if (f->problem->id != PROBLEM_PROBE_FAILED || f->problem->cause != PROBLEM_NO_CAUSE)
 		return;
+	size_t resource = services_find_probed_resource(f, service);
 	remedy_put_inspections(f);
 	if (resource != CLUSTER_NONE && c->resources[resource].pcmk->kind == PCMK_GROUP)
 		resource = pcmk_subtree_end(c->pacemaker, resource) - 1;
@@ -410,7 +440,9 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 void remedy_for_service(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
-	const uint32_t service = path_service(f->path, p->about.proxy);
+	uint32_t service = path_service(f->path, p->about.proxy);
+	if (service == PATH_NONE && p->id == PROBLEM_PROBE_FAILED)
+		service = services_find_probed(f);
 	if (service == PATH_NONE ||
 	    (p->kind != PROBLEM_LOSS && p->kind != PROBLEM_LESS && p->about.kind != THING_SERVER))
 		return;

@@ -17,6 +17,7 @@
 #include "network/network.h"
 #include "network/postgresql.h"
 #include "path/build.h"
+#include "remedy/step.h"
 #include "support/fixture.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
@@ -245,6 +246,34 @@ static struct judged judge_pair(const char *lb1, const char *lb2, const char *pr
 	return judged;
 }
 
+static void a_probe_that_is_named_after_a_database_asks_for_its_repair(void **state)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "db-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:pacemaker:Stateful"),
+		    PCMK_ROLE_PROMOTED, "n1");
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n1");
+	builder_cib(b, "<resources><clone id='db-clone'><primitive id='db' class='ocf' "
+		       "provider='pacemaker' type='Stateful'/></clone><primitive id='vip' "
+		       "class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes "
+		       "id='a'><nvpair id='b' name='ip' value='192.0.2.5'/></instance_attributes>"
+		       "</primitive></resources><constraints><rsc_colocation id='c' rsc='vip' "
+		       "with-rsc='db-clone' with-rsc-role='Promoted' score='INFINITY'/>"
+		       "</constraints>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, NETWORK_PROBES, "probe\ttcp://192.0.2.5:5432\tdb\t0\ttimed out\n");
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	snapshot_unref(snapshot);
+	const struct remedy *steps = &judged_find(&judged, "probe-failed", "db")->steps;
+	assert_int_equal(steps->count, 3);
+	assert_int_equal(steps->items[1].task, MANUAL_REPAIR_DATABASE);
+	assert_string_equal(steps->items[1].subject, "db-clone");
+	judged_done(&judged);
+}
+
 /* Asserts the state of shop, and the fault of its root cause. */
 static void assert_shop(const struct judged *judged, enum hop_state state, enum hop_fault fault)
 {
@@ -453,6 +482,7 @@ int main(void)
 		cmocka_unit_test(a_document_is_written_as_it_was_read_and_refused_if_cut),
 		cmocka_unit_test(damaged_files_make_valid_documents),
 		cmocka_unit_test(probes_and_needs_are_checked),
+		cmocka_unit_test(a_probe_that_is_named_after_a_database_asks_for_its_repair),
 		cmocka_unit_test(postgresql_is_judged_by_its_first_messages),
 		cmocka_unit_test(one_holder_is_healthy),
 		cmocka_unit_test(a_haproxy_that_is_down_explains_keepalived),
