@@ -130,7 +130,9 @@ FAULTS = [
     Fault("vip.flapping", [KEEPALIVED], VRRP, [flap(restarts("node1", "keepalived"), 1.5, 4)], latent=True),
     Fault("vip.disabled", [UNITS, CONTROL, POSTGRESQL], VIP, [meta("{vip}", "target-role", "Stopped")]),
     Fault("vip.disabled.backup", [KEEPALIVED], VRRP, [systemctl("node2", "stop keepalived")]),
-    Fault("vip.misconfigured.address", [UNITS, POSTGRESQL], VIP + " 10.77.0.10", [parameter("{vip}", "ip", "10.77.0.10")], probe=True),
+    Fault("vip.misconfigured.address", [UNITS, POSTGRESQL], VIP + " 10.77.0.10",
+          # After a cleanup, Pacemaker has forgotten the old address, and leaves it in place.
+          [parameter("{vip}", "ip", "10.77.0.10"), cluster("ip address del 10.77.0.100/24 dev eth0 || true")], probe=True),
     Fault("vip.misconfigured.nic", [UNITS], VIP, [parameter("{vip}", "nic", "eth7")]),
     Fault("vip.misconfigured.track-script", [KEEPALIVED], VRRP, [edit_keepalived("{balancers}", "s/haproxy.service/haprox.service/")], reacts_s=2),
     Fault("vip.different.router-id", [KEEPALIVED], VRRP, [edit_keepalived("node2", "s/router_id 51/router_id 52/")], reacts_s=3, grave=True),
