@@ -216,7 +216,7 @@ def harmed(case, record):
     if not record["steps"]:
         return None
     served = {service.name for service in SCENES[case.scene].services if not failed_starts(record, record["steps"][0]["time"], service.name)}
-    return bool(record["left"] or (not record["healed"] and served & set(losses(record, record["advised"]))))
+    return bool(record["left"] or served & set(losses(record, record["advised"])))
 
 
 def diagnosis(case, record, verdicts):
