@@ -165,7 +165,7 @@ class Sudo(Do):
     def test_installed_rules_and_units_have_the_paths_of_this_build(self):
         """SUSE Linux Enterprise 15 has /usr/lib for libexec."""
         environment = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "MFLAGS"))}
-        done = subprocess.run(["make", "-C", BUILD, "install-dist_contribDATA", "install-data-hook", f"DESTDIR={self.lab}/root",
+        done = subprocess.run(["make", "-C", BUILD, "install-data", f"DESTDIR={self.lab}/root",
                                "docdir=/doc", "libexecdir=/usr/lib", "bindir=/opt/bin"],
                               capture_output=True, text=True, env=environment, timeout=120, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
