@@ -135,6 +135,9 @@ static const char empty_cib[] =
 /* crmsh's first error, but for those about the agents that it was not to find. */
 static bool review_file_crm_error(const struct outcome *outcome, struct error *err)
 {
+	/* crmsh 4.4 ends with a traceback if it cannot open its log file. */
+	if (strstr(outcome->stderr_text, "Permission denied: '/var/log/crmsh") != NULL)
+		return error_set(err, "crmsh runs only for root and the group haclient");
 	struct bytes words = { 0 };
 	crm_show_decode(outcome->stderr_text, &words);
 	const char *line = words.data;

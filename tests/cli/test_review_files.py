@@ -156,8 +156,22 @@ property cib-bootstrap-options: \\
 """
 
 
+def crmsh_refuses():
+    crm = shutil.which("crm", path=PATH)
+    return crm is not None and "PermissionError" in subprocess.run([crm, "--version"], capture_output=True, text=True, check=False).stderr
+
+
 class Shells(Files):
+    REFUSED = crmsh_refuses()
+
+    @unittest.skipUnless(REFUSED, "there is no crmsh that refuses this user")
+    def test_crmsh_refuses_an_ordinary_user(self):
+        done = run("review", self.write("pasted.txt", SHOW), "--timeout=60s")
+        self.assertEqual((done.returncode, done.stdout), (2, ""))
+        self.assertIn('crmsh runs only for root and the group haclient; use the output of "cibadmin --query"', done.stderr)
+
     @needs("crm")
+    @unittest.skipIf(REFUSED, "crmsh runs only for root and the group haclient")
     def test_crm_configure_show(self):
         script, ran = self.trap()
         traps = (f'primitive a "ocf:heartbeat:$({script})" op monitor interval=10s\nprimitive b lsb:{script} op monitor interval=10s\n'
