@@ -69,8 +69,10 @@ class Rehearsal(Rehearsing):
         self.assertEqual(terminal.end(), 0)
 
     def test_a_parameter_that_the_agent_does_not_list_needs_force(self):
-        self.press(self.open(self.CIB), b":set-parameter mail stat x\r", b"has no parameter stat;")
-        self.press(self.open(self.CIB), b":set-parameter mail stat x --force\r", b"Type the name")
+        for option, answer in (b"", b"has no parameter stat;"), (b" --force", b"Type the name"):
+            terminal = self.open(self.CIB)
+            terminal.wait_for(b"can fence it")  # the CIB was read, too
+            self.press(terminal, b":set-parameter mail stat x%s\r" % option, answer)
 
     def test_the_undo_of_a_move_is_previewed_as_a_move(self):
         terminal = self.open(self.CIB)
