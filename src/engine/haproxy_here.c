@@ -596,10 +596,9 @@ size_t haproxy_find_here(const char *file, const char *proc, struct arena *arena
 
 /* Gives a socket the path that the host has for it. False if it is in a container that is not a part of the host. */
 static bool haproxy_here_locate_reported(const struct instance *in,
-					 const struct haproxy_report *report,
+					 const struct haproxy_report *report, const char *path,
 					 struct candidate *candidate)
 {
-	const char *path = candidate->socket.spec + strlen("unix:");
 	candidate->open = text_is_among(report->open.items, report->open.count, path);
 	if (candidate->open || !in->apart)
 		return true;
@@ -626,7 +625,8 @@ static void haproxy_here_read_reported_line(struct instance *in,
 	const char *spec = text_or(candidate.socket.spec, "");
 	bool counts = !in->apart;
 	if (text_has_prefix(spec, "unix:/"))
-		counts = haproxy_here_locate_reported(in, report, &candidate);
+		counts = haproxy_here_locate_reported(in, report, spec + strlen("unix:"),
+						      &candidate);
 	else if (text_has_prefix(spec, "tcp:"))
 		counts = counts || report->same_network;
 	else
