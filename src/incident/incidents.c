@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -255,7 +256,8 @@ static void incident_add_path_outages(struct finder *f, const struct account *st
 					.from_ms = o->from_ms,
 					.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
 					.lost_ms = o->to_ms - o->from_ms, .times = 1,
-					.cause = o->cause, .at_most = o->at_most, .event = event);
+					.cause = arena_strdup(f->incidents->arena, o->cause),
+					.at_most = o->at_most, .event = event);
 		}
 	}
 }
@@ -729,6 +731,7 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	const struct account none = { 0 };
 	struct incidents incidents = { .timeline = timeline,
 				       .stories = story_make_all(timeline),
+				       .arena = arena_new(),
 				       .back = xcalloc(timeline->count, sizeof(*incidents.back)) };
 	struct finder f = {
 		.timeline = timeline,
@@ -765,6 +768,7 @@ void incidents_done(struct incidents *incidents)
 	free(incidents->of);
 	free(incidents->next);
 	free(incidents->back);
+	arena_free(incidents->arena);
 }
 
 const struct incident *incidents_at(const struct incidents *incidents, int64_t at_ms)

@@ -16,6 +16,7 @@
 #include "timeline/clue.h"
 #include "timeline/story.h"
 
+struct arena;
 struct timeline;
 struct timeline_event;
 
@@ -73,6 +74,7 @@ struct incidents {
 	struct account account; /* of outages, by the events and the states */
 	struct vec missed; /* struct outage */
 	struct vec found;
+	struct arena *arena; /* for copies from the states, which the caller goes on to correct */
 };
 
 #define INCIDENT_NONE ((size_t)-1)
