@@ -2,7 +2,7 @@
 # Each link of a page leads to a file and a heading that exist, in the source and where the pages are installed. The installed manual pages
 # name real paths and real pages, and the pages for developers are not installed.
 set -eu
-: "${HOLTER_BUILDDIR:=$PWD}" "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_BUILDDIR:=$PWD}" "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 MAKEFLAGS='' make -s -C "$HOLTER_BUILDDIR" install-data DESTDIR="$folder" >/dev/null

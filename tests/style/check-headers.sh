@@ -1,7 +1,7 @@
 #!/bin/sh
 # Every header under src/ compiles alone. Where its own source includes it before all others, the build has shown that.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 cd "$HOLTER_SRCDIR/src"
 failed=0
 for header in */*.h; do

@@ -2,7 +2,7 @@
 # The manual pages know what the program has: their lists of options, operator commands, keys and problems are the tables'
 # (manual.py), holter.1 names every command, and holter-console.1 every word of the palette.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 export HOLTER_SRCDIR
 entries=$(sed -n '/^\.SH COMMANDS/,/^\.SH OPTIONS/{/^\.TP/{n;p}}' "$HOLTER_SRCDIR/doc/holter.1")
 manual=$(sed 's/\\-/-/g; s/\\f[BIR]//g' "$HOLTER_SRCDIR/doc/holter-console.1")

@@ -3,12 +3,12 @@
 # A function's name says where the function is: it is unique in the program, and begins with its module. For src/io/ssh_words.c, that is
 # ssh_words_…, ssh_… or io_ssh_…, and for src/actions/run.c also action_run_…; a function that is not static can also begin with its folder,
 # as io_… does.
-# tests/old-names has the functions that are older than this rule. Nobody adds to it: --update removes those that are gone or have a good
+# tests/style/old-names has the functions that are older than this rule. Nobody adds to it: --update removes those that are gone or have a good
 # name, and follows those that have moved.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 cd "$HOLTER_SRCDIR/src"
-old=../tests/old-names
+old=../tests/style/old-names
 
 # Prints "io/ssh.c static ssh_begin" for each function. As clang-format has it, a definition's first line is not indented, and nothing
 # but a brace is in the line after its parameters. Macros that define a function have its name as their parameter.
@@ -37,7 +37,7 @@ functions() {
         { head = "" }' ./*/*.[ch] | sed 's,^\./,,' | grep -v ' main$' | LC_ALL=C sort -u
 }
 
-# judge FILE: prints what is wrong with the functions, and writes those of tests/old-names that are still needed to the file.
+# judge FILE: prints what is wrong with the functions, and writes those of tests/style/old-names that are still needed to the file.
 judge() {
     awk -v kept="$1" '
         function begins(name, module) {
@@ -103,14 +103,14 @@ if [ -n "$wrong" ]; then
     status=1
 fi
 cmp -s "$kept" "$old" || {
-    echo 'FAIL: tests/old-names has functions that are gone, have moved, or have a good name now: run tests/check-names.sh --update'
+    echo 'FAIL: tests/style/old-names has functions that are gone, have moved, or have a good name now: run tests/style/check-names.sh --update'
     status=1
 }
 # The first of its versions, where git has it.
 first=$(git log --diff-filter=A --format=%h -- "$old" 2>/dev/null | tail -n 1)
 [ -z "$first" ] || added=$(comm -13 <(git show "$first:./$old" | cut -d ' ' -f 2 | LC_ALL=C sort) <(cut -d ' ' -f 2 "$old" | LC_ALL=C sort))
 [ -z "${added-}" ] || {
-    echo "FAIL: tests/old-names only gets shorter, and has new names: ${added//$'\n'/ }"
+    echo "FAIL: tests/style/old-names only gets shorter, and has new names: ${added//$'\n'/ }"
     status=1
 }
 exit $status

@@ -2,7 +2,7 @@
 # Who may include whom: a folder of src/ includes only what its row in doc/dev/architecture.md allows, and a library's headers stand
 # only in the files that its row in CONTRIBUTING.md names.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 cd "$HOLTER_SRCDIR/src"
 
 failed=0

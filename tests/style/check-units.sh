@@ -1,7 +1,7 @@
 #!/bin/sh
 # systemd understands the units of contrib, whole: a line that it does not know, it would pass over with a warning.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 command -v systemd-analyze >/dev/null || { echo 'SKIP: no systemd-analyze here'; exit 77; }
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

@@ -8,7 +8,7 @@ import pathlib
 import re
 import sys
 
-TOP = pathlib.Path(os.environ.get("HOLTER_SRCDIR", pathlib.Path(__file__).resolve().parents[1]))
+TOP = pathlib.Path(os.environ.get("HOLTER_SRCDIR", pathlib.Path(__file__).resolve().parents[2]))
 
 RETIRED = ("mend(s|ed|ing)?", "folders?", "persons?", "people", "somebody", "nobody", "(is|are) well", "well again", "time limits?", "not known", "by hand",
            "by (itself|themselves)", "for good", "time line", "telephone", "processors?", "switch(es|ed)? (on|off)", "go(es)? on with", "what helps",

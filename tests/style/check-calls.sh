@@ -2,7 +2,7 @@
 # Modules (NAME.c) do not call one another in circles, through whatever header: what goes in circles can be understood, and tested,
 # only as a whole. A table of functions, such as a folder's list, is no call.
 set -eu
-: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/.." && pwd)}"
+: "${HOLTER_SRCDIR:=$(cd "$(dirname "$0")/../.." && pwd)}"
 : "${HOLTER_BUILDDIR:=$(cd "$HOLTER_SRCDIR/build" && pwd)}"
 cd "$HOLTER_BUILDDIR/src"
 # The helpers are programs of their own; an object whose source has moved is still there.
