@@ -5,6 +5,7 @@
  * full stop, decides who may become primary. Source: ClusterLabs/resource-agents, heartbeat/pgsql. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "applications/app.h"
 #include "base/same.h"
@@ -14,10 +15,14 @@
 /* Time for the monitors of a start and an election: a report that is missing after it is a fault. */
 #define TOLD_MS INT64_C(60000)
 
+/* The standbys connect to master_ip. Once that is back, they retry after 5s, and the agent takes two monitors to make one synchronous. */
+#define RECONNECT_MS INT64_C(25000)
+
 struct pgsql {
 	struct app *a;
 	bool async;
 	bool sync; /* neither is set: the mode of replication is unknown */
+	int64_t reconnecting_ms; /* see pgsql_reconnecting_since_ms() */
 };
 
 /* Whether the agent lets a node become primary when there is none. It does not refuse a node without a data status. */
@@ -38,6 +43,27 @@ static const char *pgsql_log_command(const struct app *a, const struct app_node 
 					app_command(a, "tail", log));
 }
 
+static void pgsql_offer_log(const struct app *a, struct app_node *n)
+{
+	n->command = pgsql_log_command(a, n);
+	n->command_looks = true;
+}
+
+/* When the VIP with master_ip was started, if the standbys may still be reconnecting to it; else -1. */
+static int64_t pgsql_reconnecting_since_ms(const struct app *a)
+{
+	const struct cluster *c = a->cluster;
+	const char *address = app_parameter(a, "master_ip");
+	for (size_t i = 0; a->now_ms >= 0 && i < c->vip_count; i++) {
+		const struct cluster_vip *vip = &c->vips[i];
+		if (vip->node == CLUSTER_NONE || !same_text(vip->address, address))
+			continue;
+		const int64_t since_ms = c->resources[vip->resource].since_ms;
+		return since_ms >= 0 && a->now_ms - since_ms < RECONNECT_MS ? since_ms : -1;
+	}
+	return -1;
+}
+
 /* Judges a standby that is connected, but not up to date yet. */
 static void pgsql_judge_catching_up(const struct app *a, struct app_node *n, const char *data)
 {
@@ -49,7 +75,7 @@ static void pgsql_judge_catching_up(const struct app *a, struct app_node *n, con
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s cannot replicate from the primary (%s) and must be rebuilt", name,
 			data);
-		n->command = pgsql_log_command(a, n);
+		pgsql_offer_log(a, n);
 	} else if (known) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is resyncing (%s)", name, data);
 	} else {
@@ -65,14 +91,16 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 	const char *name = n->node->name;
 	struct app *a = p->a;
 	bool alone = same_text(status, "HS:alone") || same_text(data, "DISCONNECT");
-	if (alone && !app_has_followed_for(a, n, TOLD_MS)) {
+	if (alone && (!app_has_followed_for(a, n, TOLD_MS) || p->reconnecting_ms >= 0)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is connecting to the primary",
 			name);
+		n->since_ms = MAX(n->since_ms, p->reconnecting_ms);
 	} else if (alone) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s is disconnected from the primary (%s)", name,
 			data == NULL ? status : data);
-		n->command = pgsql_log_command(a, n);
+		n->out.out_of_sync = true;
+		pgsql_offer_log(a, n);
 	} else if (same_text(app_attribute(n, "%s-receiver-status", a->id), "ERROR")) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s is receiving nothing from the primary", name);
@@ -102,14 +130,17 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 }
 
 /* One synchronous standby is enough. If there is none, only the primary has the last changes. */
-static void pgsql_require_synchronous(const struct app *a)
+static void pgsql_require_synchronous(const struct pgsql *p)
 {
+	const struct app *a = p->a;
 	if (app_leader(a) == NULL || app_count(a, COPY_READY) > 0)
 		return;
 	for (size_t i = 0; i < a->count; i++) {
 		struct app_node *n = &a->nodes[i];
-		if (n->out.copy == COPY_SPARE && n->leads == BAR_NONE)
-			n->out.copy = app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY;
+		if (n->out.copy != COPY_SPARE || n->leads != BAR_NONE)
+			continue;
+		n->since_ms = MAX(n->since_ms, p->reconnecting_ms);
+		n->out.copy = app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY;
 	}
 }
 
@@ -196,7 +227,8 @@ static void pgsql_judge(struct app *a)
 	const char *mode = app_parameter(a, "rep_mode");
 	struct pgsql p = { .a = a,
 			   .async = same_text(mode, "async"),
-			   .sync = same_text(mode, "sync") };
+			   .sync = same_text(mode, "sync"),
+			   .reconnecting_ms = pgsql_reconnecting_since_ms(a) };
 	if (same_text(mode, "none"))
 		a->promotable = false;
 	if (app_judge_alone(a)) {
@@ -218,7 +250,7 @@ static void pgsql_judge(struct app *a)
 	a->command = app_command(a, "crm_mon", "-1", "-A");
 	for (size_t i = 0; i < a->count; i++)
 		pgsql_judge_node(&p, &a->nodes[i]);
-	pgsql_require_synchronous(a);
+	pgsql_require_synchronous(&p);
 }
 
 const struct application_kind pgsql_application = {

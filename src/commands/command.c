@@ -99,6 +99,7 @@ static const char *argument_name(const struct argument *argument)
 		[ARGUMENT_OPERATION_ATTRIBUTE] = "NAME",
 		[ARGUMENT_ASSIGNMENT] = "NAME=VALUE",
 		[ARGUMENT_CONSTRAINT] = "CONSTRAINT",
+		[ARGUMENT_UNIT] = "UNIT",
 		[ARGUMENT_VALUE] = "VALUE",
 	};
 	_Static_assert(ARRAY_SIZE(names) == ARGUMENT_KIND_COUNT, "one name for each kind");

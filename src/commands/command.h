@@ -36,6 +36,7 @@ enum argument_kind {
 	ARGUMENT_OPERATION_ATTRIBUTE,
 	ARGUMENT_ASSIGNMENT, /* "NAME=VALUE" for an operation */
 	ARGUMENT_CONSTRAINT,
+	ARGUMENT_UNIT, /* of the node before it */
 	ARGUMENT_VALUE, /* any text */
 	ARGUMENT_KIND_COUNT
 };

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Restarts or reloads the daemons of a load balancer: HAProxy and keepalived. */
+/* Acts on the daemons that a host reports: HAProxy, keepalived, and the units and resources that listen on it. */
 
 #include <assert.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/attr.h"
@@ -20,6 +21,8 @@
 #include "model/server_state.h"
 #include "model/tri.h"
 #include "network/network.h"
+#include "units/managed.h"
+#include "units/restartable.h"
 #include "units/services.h"
 
 /* A process that hangs is killed only after its stop timeout, which is 90 seconds by default. */
@@ -90,21 +93,38 @@ static bool daemons_needs_sudo(const struct cluster *cluster, const struct netwo
 	return strchr(login, '@') != NULL && !text_has_prefix(login, "root@");
 }
 
-/* Adds a step that runs `systemctl VERB UNIT` on the host, as root or by sudo. */
-static struct step *daemons_add_systemctl(const struct command_input *input, struct plan *plan,
-					  const char *verb, const char *unit)
+/* Adds a step that runs a program on the host, as root or by sudo. */
+static struct step *daemons_add_tool(const struct command_input *input, struct plan *plan,
+				     const char *text, const char *const *words, size_t count)
 {
 	const struct network_host *host = daemons_known_host(input);
-	const bool needs_sudo = daemons_needs_sudo(input->cluster, host);
-	const char *text = arena_printf(plan->arena, "%s %s on %s", verb, unit, host->name);
-	struct step *step =
-		needs_sudo ? plan_tool(plan, text, "sudo", "-n", "systemctl", verb, unit, NULL)
-			   : plan_tool(plan, text, "systemctl", verb, unit, NULL);
+	const char **argv = arena_array(plan->arena, count + 3, sizeof(*argv));
+	size_t len = 0;
+	if (daemons_needs_sudo(input->cluster, host)) {
+		argv[len++] = "sudo";
+		argv[len++] = "-n";
+	}
+	for (size_t i = 0; i < count; i++)
+		argv[len++] = arena_strdup(plan->arena, words[i]);
+	struct step *step = plan_tool(plan, arena_printf(plan->arena, "%s on %s", text, host->name),
+				      argv[0], NULL);
+	step->argv = argv;
 	step->trial = TRIAL_NOTHING;
 	step->trial_node = arena_strdup(plan->arena, host->name);
 	step->from_here = true;
 	step->host = arena_strdup(plan->arena, host->login);
 	return step;
+}
+
+#define DAEMONS_RUN(input, plan, text, ...) \
+	daemons_add_tool((input), (plan), (text), (const char *const[]){ __VA_ARGS__ }, \
+			 ARRAY_SIZE(((const char *const[]){ __VA_ARGS__ })))
+
+static struct step *daemons_add_systemctl(const struct command_input *input, struct plan *plan,
+					  const char *verb, const char *unit)
+{
+	return DAEMONS_RUN(input, plan, arena_printf(plan->arena, "%s %s", verb, unit), "systemctl",
+			   verb, unit);
 }
 
 /* A suspended HAProxy ignores systemd's stop until its timeout. Under Pacemaker that is a failed stop, for which the node is fenced. */
@@ -118,14 +138,7 @@ static void daemons_kill_suspended(const struct command_input *input, struct pla
 			  host->name);
 		return;
 	}
-	struct step *step = daemons_add_systemctl(input, plan, "kill", "haproxy");
-	size_t count = 0;
-	while (step->argv[count] != NULL)
-		count++;
-	const char **argv = arena_array(plan->arena, count + 2, sizeof(*argv));
-	memcpy(argv, step->argv, count * sizeof(*argv));
-	argv[count] = "--signal=KILL";
-	step->argv = argv;
+	DAEMONS_RUN(input, plan, "kill haproxy", "systemctl", "kill", "haproxy", "--signal=KILL");
 }
 
 static void daemons_expect_answer(struct plan *plan, const struct network_host *host)
@@ -284,6 +297,108 @@ static bool daemons_plan_keepalived_restart(const struct command_input *input, s
 	return true;
 }
 
+static bool daemons_is_named(const struct network_listener *listener, const char *name)
+{
+	return text_has_prefix(listener->name, name) &&
+	       (listener->name[strlen(name)] == '\0' ||
+		same_text(listener->name + strlen(name), ".service"));
+}
+
+/* The listener that is suspended, or else down: the one that was named, or the only one. */
+static const struct network_listener *daemons_find_listener(const struct command_input *input,
+							    bool is_suspended, struct error *err)
+{
+	const struct network *network = network_of(input->cluster);
+	const struct network_host *host =
+		FIND_BY(network->hosts, network->host_count, name, input->values[0]);
+	const char *name = input->values[1];
+	const char *state = is_suspended ? "suspended" : "down";
+	const struct network_listener *found = NULL;
+	if (host == NULL)
+		return error_null(err, "%s has not reported its units to holter", input->values[0]);
+	for (size_t i = 0; i < host->facts->listener_count; i++) {
+		const struct network_listener *one = &host->facts->listeners[i];
+		const bool is_down =
+			one->state == LISTENER_STOPPED || one->state == LISTENER_FAILED;
+		if ((is_suspended ? one->state != LISTENER_SUSPENDED : !is_down) ||
+		    (name != NULL && !daemons_is_named(one, name)))
+			continue;
+		if (found != NULL && !same_text(found->name, one->name))
+			return error_null(err, "both %s and %s are %s on %s; specify one",
+					  found->name, one->name, state, host->name);
+		found = one;
+	}
+	if (found == NULL && name == NULL)
+		return error_null(err, "%s has reported no unit as %s", host->name, state);
+	if (found == NULL)
+		return error_null(err, "%s has not reported %s as %s", host->name, name, state);
+	return found;
+}
+
+static bool daemons_can_resume(const struct command_input *input, struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, true, err);
+	if (listener != NULL && listener->is_resource && listener->pid == 0)
+		return error_set(err, "the process of %s is unknown", listener->name);
+	return listener != NULL;
+}
+
+static bool daemons_plan_resume(const struct command_input *input, struct plan *plan,
+				struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, true, err);
+	if (listener == NULL)
+		return false;
+	const char *text = arena_printf(plan->arena, "resume %s", listener->name);
+	const char *pid = arena_printf(plan->arena, "%" PRId64, listener->pid);
+	plan->summary = arena_printf(plan->arena, "%s on %s", text, plan->target);
+	if (listener->pid == 0) {
+		DAEMONS_RUN(input, plan, text, "systemctl", "kill", "--signal=CONT", "--",
+			    listener->name);
+		return true;
+	}
+	if (listener->has_children)
+		DAEMONS_RUN(input, plan,
+			    arena_printf(plan->arena, "resume the children of process %s", pid),
+			    "pkill", "-CONT", "-P", pid);
+	DAEMONS_RUN(input, plan, text, "kill", "-CONT", pid);
+	return true;
+}
+
+static bool daemons_can_start(const struct command_input *input, struct error *err)
+{
+	const struct cluster *c = input->cluster;
+	const struct network_listener *listener = daemons_find_listener(input, false, err);
+	if (listener == NULL)
+		return false;
+	const size_t resource =
+		managed_find(c, &(struct node_service){ .unit = listener->name }, input->values[0]);
+	if (resource != CLUSTER_NONE)
+		return error_set(err, "Pacemaker manages %s as resource %s", listener->name,
+				 c->resources[resource].pcmk->id);
+	return !restartable_lacks_status(c) ||
+	       error_set(err, "Pacemaker may manage %s, but its status is unavailable",
+			 listener->name);
+}
+
+static bool daemons_plan_start(const struct command_input *input, struct plan *plan,
+			       struct error *err)
+{
+	const struct network_listener *listener = daemons_find_listener(input, false, err);
+	if (listener == NULL)
+		return false;
+	const char *unit = listener->name;
+	plan->summary = arena_printf(plan->arena, "start %s on %s", unit, plan->target);
+	if (listener->state == LISTENER_FAILED)
+		DAEMONS_RUN(input, plan,
+			    arena_printf(plan->arena, "reset the start limit of %s", unit),
+			    "systemctl", "reset-failed", "--", unit);
+	/* The rules for sudo allow a restart. */
+	DAEMONS_RUN(input, plan, arena_printf(plan->arena, "start %s", unit), "systemctl",
+		    "restart", "--", unit);
+	return true;
+}
+
 static const struct command commands[] = {
 	{
 		.name = "haproxy-restart",
@@ -320,6 +435,34 @@ static const struct command commands[] = {
 		.not_undoable = "a restart cannot be undone",
 		.applies = daemons_can_restart_keepalived,
 		.plan = daemons_plan_keepalived_restart,
+	},
+	{
+		.name = "unit-resume",
+		.letters = "w",
+		.help = "Resume a suspended unit or resource on a node (SIGCONT)",
+		.arguments = { { .kind = ARGUMENT_NODE },
+			       { .kind = ARGUMENT_UNIT, .optional = true } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "holter does not suspend processes",
+		.applies = daemons_can_resume,
+		.plan = daemons_plan_resume,
+	},
+	{
+		.name = "unit-start",
+		.letters = "n",
+		.help = "Start a unit that was listening on a node, and has failed or was stopped",
+		.arguments = { { .kind = ARGUMENT_NODE },
+			       { .kind = ARGUMENT_UNIT, .optional = true } },
+		.risk = RISK_LOW,
+		.mends = true,
+		.unread = true,
+		.needs_host = true,
+		.not_undoable = "holter does not stop units",
+		.applies = daemons_can_start,
+		.plan = daemons_plan_start,
 	},
 };
 

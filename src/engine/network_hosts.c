@@ -69,16 +69,25 @@ static struct section *network_hosts_current(const struct watched_host *host)
 	return silent ? NULL : section;
 }
 
-/* A unit that cannot connect any more shows no calls, so they are kept between runs. */
+/* A unit that cannot connect any more shows no calls, and one that is down has no port, so both are kept between runs. */
 static void network_hosts_save_calls(struct watched_host *host, const struct network_facts *facts)
 {
 	struct bytes text = { 0 };
 	struct error err;
-	if (host->notes_path == NULL || facts->call_count == 0)
+	if (host->notes_path == NULL || facts->call_count + facts->listener_count == 0)
 		return;
-	facts_write(
-		&(struct network_facts){ .calls = facts->calls, .call_count = facts->call_count },
-		&text);
+	struct vec units = { 0 };
+	for (size_t i = 0; i < facts->listener_count; i++) {
+		if (!facts->listeners[i].is_resource)
+			VEC_ADD(&units, struct network_listener, .name = facts->listeners[i].name,
+				.at = facts->listeners[i].at);
+	}
+	facts_write(&(struct network_facts){ .listeners = units.items,
+					     .listener_count = units.count,
+					     .calls = facts->calls,
+					     .call_count = facts->call_count },
+		    &text);
+	vec_done(&units);
 	if (!same_text(text.data, host->notes) &&
 	    !state_write_text(host->notes_path, text.data, text.len, &err))
 		log_debug("cannot save the connections between services: %s", err.text);
@@ -182,6 +191,11 @@ static void network_hosts_append_calls(struct watched_host *host, struct arena *
 		bytes_printf(out, "\ncall=%s:%" PRId64 ",%s:%" PRId64 ",%" PRId64,
 			     call->from.address, call->from.port, call->to.address, call->to.port,
 			     call->day);
+	}
+	for (size_t i = 0; ok && i < noted.listener_count; i++) {
+		const struct network_listener *unit = &noted.listeners[i];
+		bytes_printf(out, "\nlistener=%s,%s:%" PRId64, unit->name, unit->at.address,
+			     unit->at.port);
 	}
 	host->notes = text.data;
 }
@@ -312,13 +326,14 @@ static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 		network_hosts_add_nodes(all);
 }
 
-/* A single reading leaves a VIP to Pacemaker's monitor, if that is running. */
+/* A single reading leaves a VIP to Pacemaker's monitor, if that is running. The monitor of a database hangs with it, for a minute or more. */
 static void network_hosts_joined(void *user, const struct cluster *cluster)
 {
 	struct network_hosts *all = user;
 	for (size_t i = 0; !all->has_nodes && i < cluster->vip_count; i++) {
 		size_t resource = cluster->vips[i].resource;
-		if (resource != CLUSTER_NONE && cluster->resources[resource].unwatched)
+		if (resource != CLUSTER_NONE &&
+		    (cluster->resources[resource].unwatched || cluster->application_count > 0))
 			network_hosts_add_nodes(all);
 	}
 }

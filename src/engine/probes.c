@@ -39,6 +39,7 @@ struct running_probe {
 	struct timer timer;
 	unsigned failures; /* in a row */
 	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
+	bool is_unreached; /* in the last attempt */
 	struct bytes response; /* of PostgreSQL */
 	struct network_probe *result;
 	char reason[sizeof(((struct outcome *)NULL)->reason)];
@@ -92,6 +93,7 @@ static void probes_end(struct running_probe *probe, const char *reason)
 	}
 	snprintf(probe->reason, sizeof(probe->reason), "%s", text_or(reason, ""));
 	probe->result->works = tri_of(reason == NULL);
+	probe->result->is_unreached = probe->is_unreached;
 	if (reason == NULL)
 		probe->result->failing_ms = 0;
 	else if (probe->failures == 2)
@@ -105,10 +107,11 @@ static void probes_end(struct running_probe *probe, const char *reason)
 /* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
 static void probes_done(void *user, const struct outcome *outcome)
 {
-	const struct running_probe *probe = user;
+	struct running_probe *probe = user;
 	char status[32];
 	const char *colon = strrchr(outcome->reason, ':');
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
+	probe->is_unreached = outcome->unreached;
 	if (outcome->http_status >= FIRST_ERROR_STATUS)
 		probes_end(user, status);
 	else if (outcome->transport == TRANSPORT_OK && probe->request.payload != NULL)
@@ -143,6 +146,7 @@ static void probes_begin(void *user)
 	struct running_probe *probe = user;
 	struct error err;
 	bytes_reset(&probe->response);
+	probe->is_unreached = false;
 	if (probe->failures == 0)
 		probe->begun_ms = clock_mono_ms();
 	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);

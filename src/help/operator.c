@@ -41,6 +41,7 @@ static const struct {
 	[ARGUMENT_OPERATION_ATTRIBUTE] = { "timeout", NULL },
 	[ARGUMENT_ASSIGNMENT] = { "timeout=30s", NULL },
 	[ARGUMENT_CONSTRAINT] = { "cli-prefer-web", NULL },
+	[ARGUMENT_UNIT] = { "memcached", NULL },
 	[ARGUMENT_VALUE] = { NULL, NULL },
 };
 _Static_assert(ARRAY_SIZE(samples) == ARGUMENT_KIND_COUNT, "a sample for each kind");

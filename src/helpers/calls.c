@@ -17,12 +17,21 @@
 #define CALLS_MAX 256
 #define PORTS_MAX 256
 
-/* The filter of ss for connections to the ports of HAProxy; NULL: it has none. */
-static const char *calls_filter(const struct network_facts *facts, struct arena *arena)
+/* Linux gives clients their ports from here on by default, so a lower one is a server's. */
+#define CLIENT_PORTS "32768"
+
+/* The filter of ss for the connections; NULL: there can be none. */
+static const char *calls_filter(const struct network_facts *facts, enum calls_scope scope,
+				struct arena *arena)
 {
 	struct bytes filter = { 0 };
 	struct map ports = { 0 };
 	size_t count = 0;
+	if (scope == CALLS_ALL) {
+		bytes_append_string(&filter,
+				    "( dport < :" CLIENT_PORTS " and sport >= :" CLIENT_PORTS " )");
+		count++;
+	}
 	for (size_t i = 0; i < facts->proxy_count; i++) {
 		for (size_t k = 0; k < facts->proxies[i].bind_count && count < PORTS_MAX; k++) {
 			const char *term = arena_printf(arena, "dport = :%" PRId64,
@@ -52,28 +61,26 @@ static bool calls_is_same(const struct network_endpoint *a, const struct network
 	return a->port == b->port && strcmp(a->address, b->address) == 0;
 }
 
-static void calls_note(struct network_call call, struct arena *arena, struct vec *calls)
+/* A unit may connect to any number of hosts, so these get one entry per port, and half of the room. */
+static void calls_note(const struct network_facts *facts, struct network_call call,
+		       struct arena *arena, struct vec *calls)
 {
+	const bool is_bound = calls_is_bound(facts, &call.to);
 	VEC_FOREACH (struct network_call, known, calls) {
-		if (calls_is_same(&known->from, &call.from) &&
-		    calls_is_same(&known->to, &call.to)) {
+		if (!calls_is_same(&known->from, &call.from) || known->to.port != call.to.port)
+			continue;
+		if (calls_is_same(&known->to, &call.to)) {
 			known->day = call.day;
 			return;
 		}
+		if (!is_bound && !calls_is_bound(facts, &known->to))
+			return;
 	}
+	if (calls->count >= (is_bound ? CALLS_MAX : CALLS_MAX / 2))
+		return;
 	call.from.address = arena_strdup(arena, call.from.address);
 	call.to.address = arena_strdup(arena, call.to.address);
-	if (calls->count < CALLS_MAX)
-		VEC_PUSH(calls, struct network_call, call);
-}
-
-/* Whether the sockets of a listener's control group are those of one service, and not of HAProxy, a login or Pacemaker. */
-static bool calls_is_service(const struct listener *listener)
-{
-	const struct owner *owner = &listener->owner;
-	return owner_is_known(owner) && owner->holder == HOLDER_NONE &&
-	       !owner_is_pacemaker(owner) &&
-	       strstr(text_or(owner->container, owner->unit), "haproxy") == NULL;
+	VEC_PUSH(calls, struct network_call, call);
 }
 
 /* A connection of a control group. */
@@ -82,36 +89,39 @@ struct calls_connection {
 	struct network_endpoint to;
 };
 
-/* Parses "0 0 10.0.0.1:41234 10.0.0.100:3306 cgroup:/system.slice/keystone.service". */
+/* Parses "0 0 10.0.0.1:41234 10.0.0.100:3306 cgroup:/system.slice/keystone.service", or the same with the socket's process. */
 static bool calls_read_line(char *line, struct arena *arena, struct calls_connection *out)
 {
-	const char *group = strstr(line, " cgroup:/");
 	char *rest = NULL;
-	if (group == NULL)
+	out->group = owner_read_socket_group(line, arena);
+	if (out->group == NULL)
 		return false;
-	group += strlen(" cgroup:");
-	out->group = arena_strndup(arena, group, strcspn(group, " "));
 	const char *peer = strtok_r(line, " ", &rest);
 	for (int i = 0; i < 3 && peer != NULL; i++)
 		peer = strtok_r(NULL, " ", &rest);
 	return peer != NULL && facts_read_endpoint(peer, arena, &out->to);
 }
 
-/* Returns each pair of a group and a frontend once. */
-static struct vec calls_list_connections(const struct network_facts *facts, struct arena *arena)
+/* Returns each pair of a group and a peer once. */
+static struct vec calls_list_connections(const struct network_facts *facts, enum calls_scope scope,
+					 struct arena *arena)
 {
 	struct vec connections = { 0 };
-	const char *filter = calls_filter(facts, arena);
+	const char *filter = calls_filter(facts, scope, arena);
 	if (filter == NULL)
 		return connections;
-	const char *const argv[] = {
+	const char *const quick[] = {
 		"ss", "-tnH", "--cgroup", "state", "established", filter, NULL
 	};
-	char *rest = output_run_text(arena, argv);
+	const char *const by_process[] = { "ss", "-tnpH", "state", "established", filter, NULL };
+	char *rest = output_run_text(arena, quick);
+	/* See owner_list(). */
+	if (scope == CALLS_ALL && strstr(rest, " cgroup:/") == NULL)
+		rest = output_run_text(arena, by_process);
 	struct map seen = { 0 };
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
 		struct calls_connection one;
-		if (calls_read_line(line, arena, &one) && calls_is_bound(facts, &one.to) &&
+		if (calls_read_line(line, arena, &one) &&
 		    map_add(&seen,
 			    arena_printf(arena, "%s %s %" PRId64, one.group, one.to.address,
 					 one.to.port),
@@ -122,22 +132,23 @@ static struct vec calls_list_connections(const struct network_facts *facts, stru
 	return connections;
 }
 
-void calls_sample(const struct network_facts *facts, struct arena *arena, struct vec *calls)
+void calls_sample(const struct network_facts *facts, enum calls_scope scope, struct arena *arena,
+		  struct vec *calls)
 {
 	struct arena *scratch = arena_new();
 	struct vec listeners = { 0 };
-	struct vec connections = calls_list_connections(facts, scratch);
+	struct vec connections = calls_list_connections(facts, scope, scratch);
 	if (connections.count > 0)
 		owner_list(scratch, &listeners);
 	VEC_FOREACH (const struct listener, listener, &listeners) {
 		struct network_call call = { .day = clock_wall_ms() / CLOCK_DAY_MS };
-		if (!calls_is_service(listener) ||
+		if (!owner_is_service(&listener->owner) ||
 		    !facts_read_endpoint(listener->address, scratch, &call.from))
 			continue;
 		VEC_FOREACH (const struct calls_connection, connection, &connections) {
 			call.to = connection->to;
 			if (strcmp(connection->group, listener->owner.group) == 0)
-				calls_note(call, arena, calls);
+				calls_note(facts, call, arena, calls);
 		}
 	}
 	vec_done(&listeners);

@@ -176,6 +176,20 @@ static int daemons_by_start(const void *a, const void *b)
 	return x->pid - y->pid;
 }
 
+bool daemons_is_any_suspended(void)
+{
+	bool is_found = false;
+	int64_t pid;
+	DIR *proc = opendir("/proc");
+	if (proc == NULL)
+		return false;
+	for (const struct dirent *entry; !is_found && (entry = readdir(proc)) != NULL;)
+		is_found = num_i64(entry->d_name, 1, INT32_MAX, &pid) &&
+			   daemons_state((pid_t)pid) == 'T';
+	closedir(proc);
+	return is_found;
+}
+
 bool daemons_find(struct arena *arena, struct daemons *out)
 {
 	char name[32];

@@ -40,6 +40,9 @@ const struct daemon_process *daemons_first_trusted(const struct vec *processes);
 /* The state of a process as ps prints it, such as 'T'; 0: it has exited. */
 char daemons_state(pid_t pid);
 
+/* Whether any process of this host is in the state 'T'. */
+bool daemons_is_any_suspended(void);
+
 /* Whether a process runs a HAProxy program that root has installed on this host. Its name and its user prove nothing: anybody can start
  * a setuid program through a link with that name. */
 bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena);

@@ -47,6 +47,16 @@ static bool failure_reason_is_exception(const char *line)
 				    (len > 9 && memcmp(line + len - 9, "Exception", 9) == 0));
 }
 
+/* The same behind a prefix: oslo.log begins each line of a traceback with the time, the level and the logger. */
+static bool failure_reason_has_exception(const char *line)
+{
+	for (const char *at = strchr(line, ' '); at != NULL; at = strchr(at + 1, ' ')) {
+		if (failure_reason_is_exception(at + 1))
+			return true;
+	}
+	return false;
+}
+
 /* Whether a line is from podman or Docker, about a container, and not from its program. */
 static bool failure_reason_is_event(const char *line)
 {
@@ -107,6 +117,7 @@ void failure_reason_read(struct failure_reason *words, char *log, int64_t since_
 {
 	bool follows = false; /* the last line was kept, and ends with a colon */
 	bool is_other = false;
+	int64_t raised_ms = -1; /* the time of the kept line, if it has an exception */
 	for (char *line; (line = output_next_line(&log)) != NULL;) {
 		int64_t at_ms = failure_reason_time(line);
 		if (at_ms >= 0)
@@ -116,7 +127,13 @@ void failure_reason_read(struct failure_reason *words, char *log, int64_t since_
 		enum failure_reason_rank rank =
 			is_other ? LAST_WORDS_NONE : failure_reason_rank_line(text);
 		size_t len = strlen(text);
+		const bool is_raised =
+			rank == LAST_WORDS_STRONG && failure_reason_has_exception(text);
+		/* The notes and empty lines that end a traceback. */
+		if (at_ms >= 0 && at_ms == raised_ms && !is_raised && !follows)
+			continue;
 		if (rank != LAST_WORDS_NONE && rank >= words->rank) {
+			raised_ms = is_raised ? at_ms : -1;
 			words->rank = rank;
 			bytes_reset(&words->text);
 			bytes_append(&words->text, text, len);

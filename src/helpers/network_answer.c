@@ -28,6 +28,7 @@
 #include "helpers/daemons.h"
 #include "helpers/frame.h"
 #include "helpers/host_tools.h"
+#include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
 #include "model/names.h"
 #include "model/tri.h"
@@ -42,7 +43,7 @@
 #define SEARCH_MS 5000
 #define LOG_MS    2000
 
-/* Connections are sampled often at first. */
+/* Listeners and connections are sampled often at first, and after a listener has exited. */
 #define SAMPLE_FIRST_MS 2000
 #define SAMPLE_LAST_MS  120000
 
@@ -82,7 +83,8 @@ struct network_watch {
 	bool alone;
 	struct arena *arena; /* of the calls */
 	struct vec calls;
-	int64_t sampled_ms; /* monotonic, as all times below */
+	struct listener_watch listeners;
+	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;
 
 	struct arena *search_arena; /* of the next four */
@@ -127,6 +129,9 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->alone = true;
 		else if (text_has_prefix(word, "call=") &&
 			 !network_answer_read_call(w, word + strlen("call=")))
+			return false;
+		if (text_has_prefix(word, "listener=") &&
+		    !listener_watch_recall(&w->listeners, word + strlen("listener=")))
 			return false;
 	}
 	return true;
@@ -489,13 +494,32 @@ static void network_answer_add_edits(const struct network_watch *w, struct arena
 	facts->edits = vec_give(&edits, sizeof(*facts->edits), arena);
 }
 
-static void network_answer_add_calls(struct network_watch *w, struct network_facts *facts)
+/* A single check waits for the first document, so that has only what is quick or urgent. The rest follows with the next tick. */
+static void network_answer_sample_first(struct network_watch *w, const struct network_facts *facts)
 {
-	if (clock_mono_ms() - w->sampled_ms >= w->sample_pause_ms) {
-		calls_sample(facts, w->arena, &w->calls);
+	const bool is_urgent = daemons_is_any_suspended();
+	if (is_urgent)
+		listener_watch_search(&w->listeners);
+	if (w->calls.count == 0)
+		calls_sample(facts, is_urgent ? CALLS_ALL : CALLS_TO_HAPROXY, w->arena, &w->calls);
+	w->sampled_ms = clock_mono_ms();
+	w->sample_pause_ms = TICK_MS;
+}
+
+static void network_answer_add_units(struct network_watch *w, struct arena *arena,
+				     struct network_facts *facts)
+{
+	if (w->sampled_ms == 0) {
+		network_answer_sample_first(w, facts);
+	} else if (clock_mono_ms() - w->sampled_ms >= w->sample_pause_ms) {
+		listener_watch_search(&w->listeners);
+		calls_sample(facts, CALLS_ALL, w->arena, &w->calls);
 		w->sampled_ms = clock_mono_ms();
-		w->sample_pause_ms = MIN(w->sample_pause_ms * 5 / 4, SAMPLE_LAST_MS);
+		w->sample_pause_ms =
+			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
 	}
+	if (listener_watch_report(&w->listeners, arena, facts))
+		w->sample_pause_ms = SAMPLE_FIRST_MS;
 	facts->calls = w->calls.items;
 	facts->call_count = w->calls.count;
 }
@@ -517,7 +541,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_add_haproxy(w, &facts);
 	network_answer_add_edits(w, arena, &facts);
 	facts.lacks = w->lacks;
-	network_answer_add_calls(w, &facts);
+	network_answer_add_units(w, arena, &facts);
 	freeifaddrs(interfaces);
 	return facts;
 }
@@ -557,11 +581,8 @@ void network_answer(int argc, char **argv)
 	w = (struct network_watch){ .argc = argc, .argv = argv, .arena = arena_new() };
 	w.lacks = host_tools_find_missing(w.arena);
 	w.adverts.fd = -1;
-	w.sample_pause_ms = SAMPLE_FIRST_MS;
 	if (!network_answer_read_arguments(&w))
 		return;
-	/* A single check does not wait for what is already known. */
-	w.sampled_ms = clock_mono_ms() - (w.calls.count == 0 ? SAMPLE_FIRST_MS : 0);
 
 	for (int64_t sent_ms = 0;;) {
 		struct arena *arena = arena_new();

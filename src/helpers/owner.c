@@ -287,26 +287,30 @@ static void owner_ask_engines(struct arena *arena, struct vec *listeners)
 		owner_add_published(arena, "podman", listeners);
 }
 
-/* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* users:((…,pid=7,…)) … cgroup:/system.slice/nginx.service". */
-static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
+const char *owner_read_socket_group(const char *line, struct arena *arena)
 {
 	const char *group = strstr(line, " cgroup:/");
 	const char *pid = output_find_value(arena, line, "pid=");
+	if (group == NULL)
+		return pid == NULL ? NULL : owner_read_group(arena, pid);
+	group += strlen(" cgroup:");
+	return arena_strndup(arena, group, strcspn(group, " \n"));
+}
+
+/* Parses a line of ss: "LISTEN 0 128 127.0.0.1:8774 0.0.0.0:* users:((…,pid=7,…)) … cgroup:/system.slice/nginx.service". */
+static void owner_add_line(struct arena *arena, const char *line, struct vec *out)
+{
 	const char *address = line + strspn(line, " ");
-	group = group == NULL ? NULL : arena_strdup(arena, group + strlen(" cgroup:"));
 	for (int i = 0; i < 3; i++) {
 		address += strcspn(address, " ");
 		address += strspn(address, " ");
 	}
 	if (*address == '\0')
 		return;
-	if (group == NULL && pid != NULL)
-		group = owner_read_group(arena, pid);
 	struct listener *listener = vec_add(out, sizeof(*listener));
 	listener->address = arena_strndup(arena, address, strcspn(address, " "));
 	listener->inode = output_find_value(arena, line, " ino:");
-	listener->owner.group =
-		group == NULL ? "" : arena_strndup(arena, group, strcspn(group, " \n"));
+	listener->owner.group = text_or(owner_read_socket_group(line, arena), "");
 }
 
 /* Whether a command line, whose words end with SUB, is "ENGINE run --name CONTAINER …" or "ENGINE start … CONTAINER". */
@@ -428,6 +432,35 @@ const struct listener *owner_find(const struct vec *listeners, const char *addre
 	if (listener != NULL)
 		owner_examine(listener, arena);
 	return listener;
+}
+
+int64_t owner_find_process(const struct listener *listener, struct arena *arena)
+{
+	const struct owner *owner = &listener->owner;
+	const int64_t pid = owner->group[0] == '\0'
+				    ? 0
+				    : unit_processes_find_pid(owner_processes(arena, owner->group),
+							      listener->inode, arena);
+	return pid != 0 || owner->unit == NULL ? pid : unit_processes_main(owner->unit, arena);
+}
+
+bool owner_is_service(const struct owner *owner)
+{
+	return owner_is_known(owner) && owner->holder == HOLDER_NONE &&
+	       !owner_is_pacemaker(owner) &&
+	       strstr(text_or(owner->container, owner->unit), "haproxy") == NULL;
+}
+
+bool owner_unit_runs(const char *unit, struct arena *arena)
+{
+	return *owner_processes(arena, arena_printf(arena, "/system.slice/%s", unit)) != '\0';
+}
+
+bool owner_is_name(const char *text)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "0123456789-_.:@\\";
+	return text == NULL || (text[0] != '-' && text[strspn(text, plain)] == '\0');
 }
 
 bool owner_is_clustered(struct arena *arena)

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/vec.h"
 #include "units/holders.h"
@@ -47,6 +48,21 @@ void owner_examine(struct listener *listener, struct arena *arena);
 /* The examined listener for ADDRESS:PORT; one on exactly that address is preferred to one on all. NULL: there is none. */
 const struct listener *owner_find(const struct vec *listeners, const char *address,
 				  struct arena *arena);
+
+/* The process with a listener's socket, or without root the main one of its unit; 0: unknown. */
+int64_t owner_find_process(const struct listener *listener, struct arena *arena);
+
+/* The control group of the socket in a line of ss, which has it or the socket's process; NULL: it has neither. */
+const char *owner_read_socket_group(const char *line, struct arena *arena);
+
+/* Whether the sockets of an owner are those of one service, and not of HAProxy, a login or Pacemaker. */
+bool owner_is_service(const struct owner *owner);
+
+/* Whether a unit has processes. False also for one outside of system.slice. */
+bool owner_unit_runs(const char *unit, struct arena *arena);
+
+/* Whether a text is NULL, or can name a unit or container. A rule of sudo may allow this program as root with any names. */
+bool owner_is_name(const char *text);
 
 /* The unit that starts a container, by its name in the usual deployments, or NULL. */
 const char *owner_guess_unit(const char *container, struct arena *arena);

@@ -177,14 +177,6 @@ struct service_asked {
 #define SERVICE_ASKED_TAIL ((size_t)64 * 1024)
 #define LOG_REASON_SIZE    400
 
-/* A rule of sudo may allow this program as root with any names, so they are checked. */
-static bool service_asked_is_name(const char *text)
-{
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789-_.:@\\";
-	return text == NULL || (text[0] != '-' && text[strspn(text, plain)] == '\0');
-}
-
 /* Parses an argument, which is cut into its words. False if it is invalid. */
 static bool service_asked_read(char *text, struct service_asked *out)
 {
@@ -221,7 +213,7 @@ static bool service_asked_read(char *text, struct service_asked *out)
 	}
 	const struct owner *noted = &out->noted;
 	return strrchr(out->address, ':') != NULL && out->address[0] != '-' &&
-	       service_asked_is_name(noted->unit) && service_asked_is_name(noted->container) &&
+	       owner_is_name(noted->unit) && owner_is_name(noted->container) &&
 	       (noted->engine == NULL || text_is_choice("podman|docker", noted->engine));
 }
 

@@ -227,6 +227,16 @@ const char *unit_processes_find_resource(char *pids, const char *inode, struct a
 	return resource;
 }
 
+int64_t unit_processes_find_pid(char *pids, const char *inode, struct arena *arena)
+{
+	struct vec all = { 0 };
+	unit_processes_read(pids, arena, &all);
+	const struct unit_process *listener = unit_processes_find_listener(&all, inode);
+	const int64_t pid = listener == NULL ? 0 : listener->pid;
+	vec_done(&all);
+	return pid;
+}
+
 int64_t unit_processes_main(const char *unit, struct arena *arena)
 {
 	const char *const argv[] = { "systemctl", "show", "--property=MainPID", "--", unit, NULL };

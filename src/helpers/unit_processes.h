@@ -20,5 +20,8 @@ enum holder unit_processes_judge(const char *unit, char *pids, const char *inode
 /* The Pacemaker resource whose agent started the process with this socket, from its environment. Needs root; NULL: unknown. */
 const char *unit_processes_find_resource(char *pids, const char *inode, struct arena *arena);
 
+/* The oldest process with this socket. Needs root; 0: unknown. */
+int64_t unit_processes_find_pid(char *pids, const char *inode, struct arena *arena);
+
 /* The main process of a unit; 0: it has none. */
 int64_t unit_processes_main(const char *unit, struct arena *arena);

@@ -158,6 +158,7 @@ static void try_failed(struct io_job *job, int error)
 	}
 	job->outcome.refused = error == EACCES;
 	job->outcome.no_listener = error == ECONNREFUSED;
+	job->outcome.unreached = error == ETIMEDOUT || error == EHOSTUNREACH;
 	io_job_fail_soon(job, "cannot connect to %s: %s", job->request->target, strerror(error));
 }
 
@@ -181,6 +182,7 @@ static void socket_ready(void *user, int fd, uint32_t events)
 		}
 		timer_stop(&talk->timer);
 		talk->connected = true;
+		job->outcome.unreached = false;
 	}
 	if (job->request->is_probe) {
 		io_job_end(job);
@@ -208,6 +210,7 @@ static void try_next(void *user)
 	}
 
 	job->doing = "connecting";
+	job->outcome.unreached = true;
 	int rc;
 	do {
 		rc = connect(fd, name, address->socket_len);

@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "model/application.h"
 #include "model/cib.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
@@ -115,6 +116,18 @@ static uint64_t add_given_up(uint64_t key, const struct cluster_resource *r)
 	return key;
 }
 
+/* An agent changes the promotion score of a replica with its state. */
+static uint64_t loss_add_replicas(uint64_t key, const struct application *application)
+{
+	for (size_t i = 0; !application->equals && i < application->part_count; i++) {
+		const struct application_node *node = &application->nodes[application->parts[i]];
+		key = hash_mix(key, node->copy);
+		if (application->writes)
+			key = hash_text(key, node->sync);
+	}
+	return key;
+}
+
 uint64_t loss_key(const struct cluster *cluster)
 {
 	const struct pacemaker *p = cluster->pacemaker;
@@ -128,6 +141,8 @@ uint64_t loss_key(const struct cluster *cluster)
 		for (uint32_t n = 0; n < p->resources[i].node_count; n++)
 			key = hash_text(key, p->resources[i].nodes[n]);
 	}
+	for (size_t i = 0; i < cluster->application_count; i++)
+		key = loss_add_replicas(key, &cluster->applications[i]);
 	for (size_t i = 0; i < cluster->fail_counted_count; i++)
 		key = add_given_up(key, &cluster->resources[cluster->fail_counted[i]]);
 	return key;

@@ -28,11 +28,18 @@ static const char *const process_words[] = { "unknown", "running", "suspended", 
 static const char *const state_words[] = { "unknown", "BACKUP", "MASTER", "FAULT", NULL };
 static const char *const trouble_words[] = { "none",     "script",    "interface",
 					     "password", "not-heard", NULL };
+static const char *const listener_words[] = { "unknown", "running", "suspended",
+					      "stopped", "failed",  NULL };
 static const char *const program_words[] = { "haproxy", "keepalived", NULL };
 
 const char *facts_state_name(enum vrrp_state state)
 {
 	return state_words[state];
+}
+
+const char *facts_listener_word(enum listener_state state)
+{
+	return listener_words[state];
 }
 
 bool facts_is_same_address(const char *a, const char *b)
@@ -115,6 +122,14 @@ static void facts_write_proxy(const struct network_proxy *proxy, struct bytes *o
 			   NUMBER(proxy->binds[i].port));
 }
 
+static void facts_write_listener(const struct network_listener *listener, struct bytes *out)
+{
+	FIELDS_PUT(out, NULL, "listener", listener->name, listener->at.address,
+		   NUMBER(listener->at.port), listener_words[listener->state],
+		   NUMBER(listener->is_resource), NUMBER(listener->pid),
+		   NUMBER(listener->has_children));
+}
+
 void facts_write(const struct network_facts *facts, struct bytes *out)
 {
 	FIELDS_PUT(out, NULL, MAGIC, VERSION);
@@ -139,6 +154,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   edit->is);
 	}
 	facts_write_each(out, "lacks", &facts->lacks);
+	for (size_t i = 0; i < facts->listener_count; i++)
+		facts_write_listener(&facts->listeners[i], out);
 	for (size_t i = 0; i < facts->call_count; i++) {
 		const struct network_call *call = &facts->calls[i];
 		FIELDS_PUT(out, NULL, "call", call->from.address, NUMBER(call->from.port),
@@ -150,6 +167,8 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   probe->reason);
 		if (probe->failing_ms > 0)
 			FIELDS_PUT(out, NULL, "failing", NUMBER(probe->failing_ms));
+		if (probe->is_unreached)
+			FIELDS_PUT(out, NULL, "unreached");
 	}
 	for (size_t i = 0; i < facts->need_count; i++)
 		FIELDS_PUT(out, NULL, "need", facts->needs[i].service, facts->needs[i].needed);
@@ -174,6 +193,7 @@ struct facts_reader {
 	struct vec binds; /* of the last proxy */
 	struct vec edits;
 	struct vec lacks; /* const char * */
+	struct vec listeners;
 	struct vec calls;
 	struct vec probes;
 	struct vec needs;
@@ -341,6 +361,18 @@ static void facts_read_lacks(struct facts_reader *r)
 	facts_push_name(r, &r->lacks);
 }
 
+static void facts_read_listener(struct facts_reader *r)
+{
+	/* As a process ID, 1 is init and -1 is every process. */
+	const int64_t pid = facts_number(r, 6);
+	if (r->listeners.count < LIST_MAX)
+		VEC_ADD(&r->listeners, struct network_listener, .name = facts_name(r, 1),
+			.at = facts_endpoint(r, 2),
+			.state = (enum listener_state)facts_word(r, 4, listener_words),
+			.is_resource = facts_number(r, 5) > 0, .pid = pid > 1 ? pid : 0,
+			.has_children = facts_number(r, 7) > 0);
+}
+
 static void facts_read_call(struct facts_reader *r)
 {
 	if (r->calls.count < LIST_MAX)
@@ -361,6 +393,14 @@ static void facts_read_failing(struct facts_reader *r)
 		return;
 	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
 	probe->failing_ms = ms;
+}
+
+static void facts_read_unreached(struct facts_reader *r)
+{
+	if (r->probes.count == 0)
+		return;
+	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
+	probe->is_unreached = true;
 }
 
 static void facts_read_need(struct facts_reader *r)
@@ -387,6 +427,8 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "call", 5, facts_read_call },
 		{ "probe", 4, facts_read_probe },
 		{ "failing", 1, facts_read_failing },
+		{ "unreached", 0, facts_read_unreached },
+		{ "listener", 7, facts_read_listener },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
 		{ "expects-keepalived", 0, facts_read_expects },
@@ -436,6 +478,8 @@ static void facts_finish(struct facts_reader *r)
 	out->edit_count = r->edits.count;
 	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
 	out->lacks = facts_move_names(&r->lacks, r->arena);
+	out->listener_count = r->listeners.count;
+	out->listeners = vec_give(&r->listeners, sizeof(*out->listeners), r->arena);
 	out->call_count = r->calls.count;
 	out->calls = vec_give(&r->calls, sizeof(*out->calls), r->arena);
 	out->probe_count = r->probes.count;

@@ -81,7 +81,25 @@ struct network_proxy {
 	size_t bind_count;
 };
 
-/* The unit that listens on `from` had a connection to `to`, where HAProxy listens. */
+enum listener_state {
+	LISTENER_UNKNOWN = 0, /* also while it starts or stops */
+	LISTENER_RUNNING,
+	LISTENER_SUSPENDED, /* by SIGSTOP */
+	LISTENER_STOPPED,
+	LISTENER_FAILED,
+};
+
+/* A unit or a Pacemaker resource that listens on a port, or a unit that did. */
+struct network_listener {
+	const char *name; /* "memcached.service", or the ID of the resource */
+	struct network_endpoint at;
+	enum listener_state state;
+	bool is_resource;
+	int64_t pid; /* of a suspended process that a signal to its unit would not reach; else 0 */
+	bool has_children; /* that process */
+};
+
+/* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
 struct network_call {
 	struct network_endpoint from;
 	struct network_endpoint to;
@@ -94,6 +112,7 @@ struct network_probe {
 	int8_t works; /* TRI_* */
 	const char *reason; /* why not: "HTTP 503", "Connection refused"; or NULL */
 	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
+	bool is_unreached; /* its connection was neither accepted nor refused */
 };
 
 /* One backend depends on another. */
@@ -141,6 +160,8 @@ struct network_facts {
 	size_t edit_count;
 	struct names lacks; /* common programs and logs that the host does not have */
 
+	const struct network_listener *listeners;
+	size_t listener_count;
 	const struct network_call *calls;
 	size_t call_count;
 
@@ -169,3 +190,6 @@ bool facts_accepts(const struct network_endpoint *endpoint, const char *address,
 
 /* "MASTER", as keepalived writes it; "unknown". */
 const char *facts_state_name(enum vrrp_state state);
+
+/* "suspended" */
+const char *facts_listener_word(enum listener_state state);

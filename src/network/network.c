@@ -397,23 +397,39 @@ static int network_default_port(const char *url)
 	return text_has_prefix(url, "https:") ? 443 : 80;
 }
 
-static const char *network_name_probe(const struct network_join *join, const char *url)
+/* HOST or HOST:PORT. */
+static const char *network_url_authority(const char *url, struct arena *arena)
 {
 	const char *slashes = strstr(url, "://");
 	const char *start = slashes == NULL ? url : slashes + strlen("://");
 	if (start[strcspn(start, "@/")] == '@')
 		start += strcspn(start, "@") + 1;
-	const char *authority = arena_strndup(join->arena, start, strcspn(start, "/"));
+	return arena_strndup(arena, start, strcspn(start, "/"));
+}
+
+/* The address is NULL for a host name. */
+static struct network_endpoint network_url_endpoint(const char *url, struct arena *arena)
+{
+	const char *authority = network_url_authority(url, arena);
 	const char *colon = strrchr(authority, ':');
-	const char *with_port = authority;
 	if (colon == NULL || strchr(colon, ']') != NULL)
-		with_port =
-			arena_printf(join->arena, "%s:%d", authority, network_default_port(url));
+		authority = arena_printf(arena, "%s:%d", authority, network_default_port(url));
 	struct network_endpoint endpoint = { .port = -1 };
-	bool numeric = facts_read_endpoint(with_port, join->arena, &endpoint);
-	return text_or(network_find_backend(join->network, numeric ? endpoint.address : NULL,
-					    endpoint.port),
-		       authority);
+	if (!facts_read_endpoint(authority, arena, &endpoint))
+		endpoint.address = NULL;
+	return endpoint;
+}
+
+const char *network_probe_address(const struct network_probe *probe, struct arena *arena)
+{
+	return network_url_endpoint(probe->url, arena).address;
+}
+
+static const char *network_name_probe(const struct network_join *join, const char *url)
+{
+	const struct network_endpoint to = network_url_endpoint(url, join->arena);
+	return text_or(network_find_backend(join->network, to.address, to.port),
+		       network_url_authority(url, join->arena));
 }
 
 static void network_add_need(struct network_join *join, struct network_need need)

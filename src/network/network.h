@@ -83,6 +83,9 @@ const struct network_vip *network_find_vip(const struct cluster *cluster, const 
 /* The name of its first holder, else the address of the host that advertises it; or NULL. */
 const char *network_holder_name(const struct network_vip *vip);
 
+/* The IP address that a probe connects to; NULL: it has a host name. */
+const char *network_probe_address(const struct network_probe *probe, struct arena *arena);
+
 /* The host of a HAProxy instance, or NULL. */
 const struct network_host *network_find_host(const struct cluster *cluster, const char *instance);
 

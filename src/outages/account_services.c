@@ -114,7 +114,7 @@ static bool account_services_is_unlogged(const struct path *path, const struct h
 	case HOP_PROBE: return true;
 	case HOP_HAPROXY:
 		return root->fault == FAULT_NOT_RESPONDING || path->cluster->balancer_count == 0;
-	default: return root->fault == FAULT_MISSING;
+	default: return root->fault == FAULT_MISSING || root->fault == FAULT_SUSPENDED;
 	}
 }
 

@@ -382,6 +382,7 @@ struct path *path_build_end(struct path_builder *b)
 {
 	struct path *path = b->path;
 	path_link_network(b);
+	path_link_listeners(b);
 	path_follow_constraints(b);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);

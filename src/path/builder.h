@@ -71,6 +71,9 @@ bool path_judge_process(const struct path_builder *b, struct hop *hop);
 /* Links the services to what they need, and to their probes. */
 void path_link_network(struct path_builder *b);
 
+/* listeners.c. Call it when the services have all their other links. */
+void path_link_listeners(struct path_builder *b);
+
 /* resources.c */
 uint32_t path_add_node(struct path_builder *b, size_t node);
 uint32_t path_add_resource(struct path_builder *b, size_t resource);

@@ -35,6 +35,7 @@ void path_free(struct path *path)
 	vec_done(&path->links);
 	vec_done(&path->services);
 	vec_done(&path->entries);
+	vec_done(&path->listeners);
 	map_done(&path->service_names);
 	free(path);
 }

@@ -24,6 +24,8 @@
 #include "model/saying.h"
 
 struct cluster;
+struct network_host;
+struct network_listener;
 
 /* Hops and links are referred to by their index. */
 #define PATH_NONE UINT32_MAX
@@ -37,7 +39,7 @@ struct cluster;
 	X(HOP_FRONTEND, "frontend") /* cluster.proxies */ \
 	X(HOP_BACKEND, "backend") /* cluster.services; PATH_NONE if it is missing */ \
 	X(HOP_SERVER, "server") /* cluster.proxies */ \
-	X(HOP_UNIT, "unit") /* or container; cluster.proxies, for its server */ \
+	X(HOP_UNIT, "unit") /* or container; cluster.proxies for its server, or PATH_NONE */ \
 	X(HOP_PROBE, "probe") /* network.probes */ \
 	X(HOP_RESOURCE, "resource") /* cluster.resources */ \
 	X(HOP_NODE, "node") /* cluster.nodes */
@@ -58,6 +60,7 @@ struct cluster;
 	X(FAULT_SOME_ERRORS, "some-errors", HOP_DEGRADED, false, VERB_IS, "losing requests") \
 	X(FAULT_ERRORS, "errors", HOP_DOWN, false, VERB_IS, "failing") \
 	X(FAULT_NOT_RESPONDING, "not-responding", HOP_DOWN, false, VERB_IS_NOT, "responding") \
+	X(FAULT_SUSPENDED, "suspended", HOP_DOWN, false, VERB_IS, "suspended") \
 	X(FAULT_MISSING, "missing", HOP_DOWN, false, VERB_IS_NOT, "configured") \
 	X(FAULT_CLOSED, "closed", HOP_DOWN, true, VERB_IS_NOT, "accepting connections") \
 	X(FAULT_DOWN, "down", HOP_DOWN, false, VERB_IS, "down") \
@@ -123,6 +126,15 @@ struct path_entry {
 	bool inferred; /* nothing says that it leads there */
 };
 
+/* A program that its host reports as suspended or down, and that serves a backend, is a resource, or is called by a service. */
+struct path_listener {
+	const struct network_host *host;
+	const struct network_listener *listener;
+	size_t server; /* index into cluster.proxies, or CLUSTER_NONE */
+	size_t resource; /* index into cluster.resources, or CLUSTER_NONE */
+	uint32_t hop; /* PATH_NONE: no service needs it, as with a replica */
+};
+
 /* Borrows the cluster and its strings. */
 struct path {
 	const struct cluster *cluster;
@@ -130,6 +142,7 @@ struct path {
 	struct vec links; /* struct path_link */
 	struct vec services; /* uint32_t: their hops, HAProxy's first */
 	struct vec entries; /* struct path_entry */
+	struct vec listeners; /* struct path_listener */
 	struct map service_names; /* to their hops */
 };
 

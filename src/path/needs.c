@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
@@ -30,6 +31,12 @@ static bool needs_is_http(const struct path *path, uint32_t service)
 	return row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
 }
 
+bool path_is_database_port(int64_t port)
+{
+	return port == 3306 || port == 5432 || port == 6432 || port == 1433 || port == 1521 ||
+	       port == 27017;
+}
+
 bool path_is_database(const struct path *path, uint32_t service)
 {
 	const struct cluster *c = path->cluster;
@@ -42,10 +49,22 @@ bool path_is_database(const struct path *path, uint32_t service)
 		if (c->applications[i].unit == s->resource)
 			return true;
 	}
-	const char *port = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
-	return (port != NULL && text_is_choice(":3306|:5432|:6432|:1433|:1521|:27017", port)) ||
+	const char *colon = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
+	int64_t port;
+	return (colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) &&
+		path_is_database_port(port)) ||
 	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
 	       same_text(s->backend, "db");
+}
+
+uint32_t path_needed_database(const struct path *path, uint32_t service)
+{
+	PATH_FOREACH_LINK (link, path, service) {
+		if (path_hop(path, link->to)->kind == HOP_SERVICE &&
+		    path_is_database(path, link->to))
+			return link->to;
+	}
+	return PATH_NONE;
 }
 
 void path_suppose_needs(struct path *path, uint32_t database)

@@ -115,6 +115,13 @@ void remedy_for_hung_haproxy(struct remedy_finder *f)
 	/* holter does not reach the host, and clients may. */
 	if (f->advice.count > 0 && f->advice.items[0].kind != REMEDY_ACT)
 		return;
+	/* A move breaks all connections, and a busy HAProxy is late on its socket too. */
+	if (host != NULL && host->facts->haproxy == PROCESS_RUNNING &&
+	    host->haproxy->status.state == FETCH_STALE) {
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  "wait until HAProxy responds or the query times out"));
+		return;
+	}
 	remedy_put_vip_moves(f, map_get(&f->cluster->names, p->about.node), REMEDY_RISK_LOW);
 	if (p->steps.count == 0)
 		remedy_put_advice(f);

@@ -417,6 +417,20 @@ static uint32_t services_find_probed(const struct remedy_finder *f)
 	return PATH_NONE;
 }
 
+/* PostgreSQL names the file if that is why it refuses a login. */
+static void services_put_access_fix(struct remedy_finder *f, uint32_t service)
+{
+	const char *reason = f->problem->said.reason;
+	const uint32_t vip = path_needed(f->path, service, HOP_VIP);
+	const char *node = vip == PATH_NONE ? NULL : path_node_name(f->path, vip);
+	if (reason == NULL || strstr(reason, "pg_hba.conf") == NULL)
+		return;
+	remedy_ask(f, MANUAL_FIX_FILE, "pg_hba.conf", node,
+		   remedy_text(f, "allow the login in pg_hba.conf on %s, and reload PostgreSQL",
+			       text_or(node, "the primary")))
+		->goal = GOAL_PROBLEM_GONE;
+}
+
 /* A service without HAProxy, whose probe fails although Pacemaker reports its resources as running. */
 static void services_put_direct_repairs(struct remedy_finder *f, uint32_t service)
 {
@@ -425,6 +439,7 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	if (f->problem->id != PROBLEM_PROBE_FAILED || f->problem->cause != PROBLEM_NO_CAUSE)
 		return;
 	size_t resource = services_find_probed_resource(f, service);
+	services_put_access_fix(f, service);
 	remedy_put_inspections(f);
 	if (resource != CLUSTER_NONE && c->resources[resource].pcmk->kind == PCMK_GROUP)
 		resource = pcmk_subtree_end(c->pacemaker, resource) - 1;

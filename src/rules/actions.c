@@ -12,10 +12,12 @@
 #include "base/text.h"
 #include "model/cib.h"
 #include "placement/place.h"
+#include "remedy/step.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
 
 /* The reason of a failure that is over: "monitor: not running" would contradict that. */
 static const char *actions_past_reason(struct rule_context *j, const struct pcmk_failure *f)
@@ -77,6 +79,31 @@ static void actions_explain_standby(struct rule_context *j, const struct pcmk_fa
 	rules_set_cause(j, standby, rules_last(j));
 }
 
+/* An instance that was restarted has not recovered while its clone still lacks its promotion, as when a Galera node rejoins. */
+static bool actions_explain_unpromoted(struct rule_context *j, struct problem *p,
+				       const struct pcmk_failure *f)
+{
+	const size_t first = cluster_resource_first(j->cluster, f->resource);
+	if (first == CLUSTER_NONE || f->node == NULL)
+		return false;
+	const size_t unit = pcmk_unit(j->pacemaker, first);
+	const struct pcmk_resource *clone = &j->pacemaker->resources[unit];
+	const size_t too_few =
+		clone->promotable == TRI_TRUE &&
+				placement_role(j->cluster, unit, f->node) == PCMK_ROLE_UNPROMOTED
+			? service_path_find(j, PROBLEM_PROMOTED_TOO_FEW, rules_id(clone))
+			: PROBLEM_NO_CAUSE;
+	if (too_few == PROBLEM_NO_CAUSE)
+		return false;
+	p->said.why = "restarted, but not promoted again yet";
+	remedy_add(&p->steps, j->arena,
+		   remedy_wait(GOAL_PROBLEM_GONE, NULL,
+			       rules_words(j, "wait for Pacemaker to promote ", f->resource, " on ",
+					   f->node)));
+	rules_set_cause_to_last(j, too_few);
+	return true;
+}
+
 /* One problem for a resource on a node: its latest failed action there. */
 static void actions_add_failed_action(struct rule_context *j, size_t i)
 {
@@ -110,7 +137,7 @@ static void actions_add_failed_action(struct rule_context *j, size_t i)
 	else if (p->command != NULL)
 		rules_offer_look(j, p, f);
 	p->since_ms = f->last_change.ms;
-	if (well)
+	if (well && !actions_explain_unpromoted(j, p, f))
 		actions_describe_recovery(j, p, f);
 	rules_set_cause(j, p, rules_find(&j->resource_problems, f->resource));
 	rules_set_cause(j, p, rules_find(&j->resource_problems, rules_base(j, f->resource)));

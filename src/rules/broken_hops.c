@@ -6,10 +6,13 @@
 #include "base/arena.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "network/network.h"
 #include "path/graph.h"
+#include "remedy/step.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/resource_facts.h"
+#include "rules/service_path.h"
 
 /* A route on which a hop has a fault. */
 struct broken_route {
@@ -125,6 +128,39 @@ void rule_backend_missing(struct rule_context *j)
 	broken_hops_find(j, HOP_BACKEND, FAULT_MISSING, broken_hops_report_missing);
 }
 
+/* The colocation that keeps a VIP with the replicas of a clone, or NULL. */
+static const struct cib_constraint *
+broken_hops_find_misplacement(const struct rule_context *j, const char *vip, const char *clone)
+{
+	const struct cib *cib = rules_cib(j);
+	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
+		const struct cib_constraint *c = &cib->constraints[i];
+		if (c->kind == CIB_COLOCATION && c->id != NULL && same_text(c->resource, vip) &&
+		    same_text(c->with, clone) && value_score(c->score) > 0 &&
+		    value_role_named(c->with_role) == PCMK_ROLE_UNPROMOTED)
+			return c;
+	}
+	return NULL;
+}
+
+/* No move overrides such a colocation. */
+static void broken_hops_blame_colocation(struct rule_context *j, struct problem *p,
+					 const struct cib_constraint *c)
+{
+	const char *role = same_text(c->with_role, "Slave") ? "Master" : "Promoted";
+	struct remedy_step step = remedy_manual(
+		MANUAL_RUN_COMMAND, NULL, NULL,
+		rules_words(j, "colocate ", c->resource, " with the promoted ", c->with));
+	step.command = rules_command(j, "cibadmin", "--modify", "--xml-text",
+				     rules_words(j, "<rsc_colocation id=\"", c->id,
+						 "\" with-rsc-role=\"", role, "\"/>"));
+	step.risk = REMEDY_RISK_STOPS;
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, j->arena, step);
+	p->said.then = rules_words(j, "colocation ", c->id, " keeps it there");
+	p->evidence = rules_words(j, "cib: ", c->id, " with-rsc-role=", c->with_role);
+}
+
 void rule_vip_on_replica(struct rule_context *j)
 {
 	VEC_FOREACH (const uint32_t, service, &j->path->services) {
@@ -159,8 +195,67 @@ void rule_vip_on_replica(struct rule_context *j)
 				   "primary, and no colocation keeps it there",
 				   clone, text_or(node, "other nodes"), id);
 		rules_concern(j, p, THING_RESOURCE, clone);
+		rules_set_hop_problem(j, vip);
+		const struct cib_constraint *wrong = broken_hops_find_misplacement(j, id, clone);
+		if (wrong != NULL) {
+			broken_hops_blame_colocation(j, p, wrong);
+			continue;
+		}
 		p->command = rules_command(j, "holter", "do", "move", id, text_or(node, "NODE"));
 		p->otherwise = rules_words(j, "then colocate ", id, " with the promoted ", clone);
-		rules_set_hop_problem(j, vip);
+	}
+}
+
+static void broken_hops_ask(struct rule_context *j, struct problem *p, enum remedy_task task,
+			    const char *text)
+{
+	struct remedy_step step = remedy_manual(task, p->subject, p->said.place, text);
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, j->arena, step);
+}
+
+static void broken_hops_report_unreached(struct rule_context *j, uint32_t vip, uint32_t probe)
+{
+	const struct network_probe *failed =
+		&network_of(j->cluster)->probes[path_hop(j->path, probe)->at];
+	const struct cluster_vip *own = &j->cluster->vips[path_hop(j->path, vip)->at];
+	const char *node = path_node_name(j->path, vip);
+	const char *probed = network_probe_address(failed, j->scratch);
+	struct problem *p = rules_add(j, THING_RESOURCE, own->id);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .kind = "VIP",
+				      .name = text_or(own->address, own->id),
+				      .verb = VERB_IS,
+				      .state = "unreachable",
+				      .place = node,
+				      .reason = failed->reason,
+				      .why = "connections are neither accepted nor refused" };
+	p->evidence = rules_words(j, "pacemaker: ", own->id, " is started on ", node,
+				  "; probe: ", failed->url, ": no TCP connection");
+	rules_set_cause_to_last(j, service_path_problem_of(j, probe));
+	if (probed != NULL && own->address != NULL &&
+	    !facts_is_same_address(probed, own->address)) {
+		p->said.name = arena_strdup(j->arena, probed);
+		p->said.place = NULL;
+		p->said.why = rules_words(j, own->id, " has the address ", own->address);
+		broken_hops_ask(j, p, MANUAL_OTHER,
+				rules_words(j, "check the ip parameter of ", own->id));
+	}
+	broken_hops_ask(
+		j, p, MANUAL_UNBLOCK,
+		rules_words(j, "check the firewalls, routes and ARP entries between clients and ",
+			    node));
+}
+
+void rule_vip_unreachable(struct rule_context *j)
+{
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		const uint32_t root = path_root_cause(j->path, *service);
+		const uint32_t vip = path_needed(j->path, *service, HOP_VIP);
+		if (j->pacemaker_now && vip != PATH_NONE && path_node_name(j->path, vip) != NULL &&
+		    path_hop(j->path, root)->kind == HOP_PROBE &&
+		    network_of(j->cluster)->probes[path_hop(j->path, root)->at].is_unreached)
+			broken_hops_report_unreached(j, vip, root);
 	}
 }

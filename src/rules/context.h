@@ -320,6 +320,9 @@ void rules_find_left_down(struct rule_context *j);
 /* resources.c: makes the problem that a resource is down the cause of its failure. */
 void rules_set_failure_causes(struct rule_context *j);
 
+/* listeners.c: makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
+void rules_set_listener_causes(struct rule_context *j);
+
 /* sources.c: if a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
 void rules_set_source_causes(struct rule_context *j);
 

@@ -282,6 +282,13 @@
 	  "either one at random.") \
 	X(rule_vrrp_fault, PROBLEM_VRRP_FAULT, SEVERITY_WARNING, PROBLEM_RISK, "NO FAILOVER", \
 	  "keepalived is stopped or in FAULT on a host, so the VIP cannot fail over to it.") \
+	X(rule_listener_broken, PROBLEM_PROCESS_SUSPENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "SUSPENDED", \
+	  "The process of a server, a resource or a unit that a service uses was suspended " \
+	  "(SIGSTOP). This is a warning if no service is down.") \
+	X(rule_listener_broken, PROBLEM_UNIT_DOWN, SEVERITY_WARNING, PROBLEM_LESS, "UNIT DOWN", \
+	  "A unit that services connect to directly, such as memcached, has failed or was " \
+	  "stopped. Disable the unit if it is no longer needed.") \
 	X(rule_server_unreachable, PROBLEM_SERVER_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_SIGN, \
 	  "NO ROUTE", \
 	  "Servers are down from one HAProxy and up from the others, so the fault is in that " \
@@ -444,6 +451,13 @@
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
 	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row.") \
+	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "NO ROUTE", \
+	  "Pacemaker runs the VIP of a service, but a probe's connections are neither accepted " \
+	  "nor refused.") \
+	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "LOGIN REFUSED", \
+	  "A service is failing, and has logged that its database refuses its login.") \
 	X(rule_traffic_stopped, PROBLEM_TRAFFIC_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO TRAFFIC", \
 	  "A busy backend has had no requests since a VIP was started or HAProxy was reloaded. " \

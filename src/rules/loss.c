@@ -5,6 +5,7 @@
 
 #include "model/loss.h"
 #include "changes/history.h"
+#include "model/application.h"
 #include "rules/context.h"
 #include "rules/list.h"
 
@@ -27,6 +28,19 @@ static bool loss_is_kept(const struct rule_context *j, const struct loss *loss)
 	       rules_was_reported(j, j->rule->id, loss->node);
 }
 
+/* Whether the node has a primary whose replicas are still catching up. That has a problem of its own if it lasts. */
+static bool loss_awaits_replica(const struct cluster *cluster, const char *node)
+{
+	for (size_t i = 0; i < cluster->application_count; i++) {
+		const struct application *a = &cluster->applications[i];
+		const struct application_node *part =
+			a->class == APPLICATION_TRANSITIONAL ? application_part(a, node) : NULL;
+		if (part != NULL && part->role == APPLICATION_PRIMARY)
+			return true;
+	}
+	return false;
+}
+
 void rule_node_loss(struct rule_context *j)
 {
 	const struct losses *losses = &j->cluster->snapshot->losses;
@@ -37,7 +51,9 @@ void rule_node_loss(struct rule_context *j)
 	for (size_t i = 0; i < losses->count; i++) {
 		const struct loss *loss = &losses->items[i];
 		struct problem *p = NULL;
-		if (loss->stops > 0 && loss_is_valid(j, loss) && (current || loss_is_kept(j, loss)))
+		if (loss->stops > 0 && loss_is_valid(j, loss) &&
+		    (current || loss_is_kept(j, loss)) &&
+		    (loss->ends_quorum || !loss_awaits_replica(j->cluster, loss->node)))
 			p = rules_add(j, THING_NODE, loss->node);
 		if (p == NULL)
 			continue;

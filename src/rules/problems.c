@@ -366,11 +366,21 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_set_failure_causes, rules_set_dependency_causes, rules_set_guest_causes,
-	service_path_conclude,    rules_set_source_causes,     rules_explain_sbd_slots,
-	rules_explain_tickets,    rules_name_missed,           user_impact_find_losses,
-	nodes_protect_clients,    problems_concern_places,     remember,
-	problems_add_causes,      problems_find_steps,
+	rules_set_failure_causes,
+	rules_set_dependency_causes,
+	rules_set_guest_causes,
+	service_path_conclude,
+	rules_set_listener_causes,
+	rules_set_source_causes,
+	rules_explain_sbd_slots,
+	rules_explain_tickets,
+	rules_name_missed,
+	user_impact_find_losses,
+	nodes_protect_clients,
+	problems_concern_places,
+	remember,
+	problems_add_causes,
+	problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -415,6 +415,10 @@ void rule_source_stale(struct rule_context *j)
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->status.state != FETCH_STALE)
 			continue;
+		/* On a busy node, crm_mon can take longer than three intervals. The status line shows the age meanwhile. */
+		if (source->section_kind == SECTION_PACEMAKER && snapshot_is_silent(source) &&
+		    !rules_settles(j, source->name, j->limits->unread_ms))
+			continue;
 		struct problem *p = rules_add_source(j, source);
 		if (p == NULL)
 			continue;

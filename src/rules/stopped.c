@@ -464,6 +464,17 @@ static bool stopped_add_lasting(struct rule_context *j, size_t i)
 	return true;
 }
 
+/* Whether a clone has an instance that is promoted and has not failed. */
+static bool stopped_has_primary(const struct rule_context *j, size_t unit)
+{
+	const struct pcmk_resource *all = j->pacemaker->resources;
+	for (size_t i = unit; i < pcmk_subtree_end(j->pacemaker, unit); i++) {
+		if (all[i].role == PCMK_ROLE_PROMOTED && all[i].failed != TRI_TRUE)
+			return true;
+	}
+	return false;
+}
+
 /* Reports the start of a resource that was reported down: it may fail again. */
 static void stopped_add_starting(struct rule_context *j, size_t i)
 {
@@ -479,6 +490,12 @@ static void stopped_add_starting(struct rule_context *j, size_t i)
 				      .states = "down and are starting" };
 	p->was_lost = true;
 	p->under_way = true;
+	const size_t unit = pcmk_unit(j->pacemaker, i);
+	if (unit != i && stopped_has_primary(j, unit)) {
+		p->severity = SEVERITY_WARNING;
+		p->said.place = rules_node_of(&j->pacemaker->resources[i]);
+		p->still_runs = true;
+	}
 	p->evidence =
 		rules_text(j, "pacemaker: %s role=Starting", rules_id(&j->pacemaker->resources[i]));
 	rules_set_cause(j, p, rules_find(&j->resource_problems, id));

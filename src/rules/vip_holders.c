@@ -442,6 +442,7 @@ void rule_probe_failed(struct rule_context *j)
 		}
 		p->evidence = rules_words(j, "probe: ", probe->url, ": ", probe->reason);
 		p->command = vip_holders_probe_command(j, probe->url);
+		p->command_looks = true;
 		rules_set_cause(j, p, rules_find(&j->backend_problems, probe->service));
 	}
 }

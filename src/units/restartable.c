@@ -29,6 +29,11 @@ static bool restartable_expects_status(const struct cluster *cluster)
 	return false;
 }
 
+bool restartable_lacks_status(const struct cluster *cluster)
+{
+	return cluster->pacemaker == NULL && restartable_expects_status(cluster);
+}
+
 /* The resource that manages the service, or else the one that the join has found behind the backend. */
 static size_t restartable_find_resource(const struct cluster *cluster,
 					const struct cluster_proxy *server,

@@ -40,3 +40,6 @@ struct restartable restartable_judge(const struct cluster *cluster,
 /* True for RESTARTABLE_YES. Otherwise `err` has the reason, and what to do instead. */
 bool restartable_check(const struct cluster *cluster, const struct cluster_proxy *server,
 		       const struct restartable *restartable, struct error *err);
+
+/* Whether Pacemaker is monitored but was not read, so that any unit may be a resource. */
+bool restartable_lacks_status(const struct cluster *cluster);

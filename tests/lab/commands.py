@@ -33,8 +33,8 @@ def ways_of_the_table(lab):
 
 # services.py has a test of each: they need nodes with a real systemd.
 IN_SERVICES = {"service-restart"}
-# tests/campaign runs these as remedies: they need load balancers with keepalived.
-IN_CAMPAIGN = {"haproxy-restart", "haproxy-reload", "keepalived-restart"}
+# tests/campaign runs these as remedies: they need hosts with systemd that report to holter.
+IN_CAMPAIGN = {"haproxy-restart", "haproxy-reload", "keepalived-restart", "unit-resume", "unit-start"}
 
 
 def every_command_of_the_table_has_a_test(lab):

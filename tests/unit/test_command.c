@@ -100,6 +100,7 @@ static const char *candidate(const struct cluster *c, const struct argument *arg
 		return c->cib != NULL && index < c->cib->constraint_count
 			       ? c->cib->constraints[index].id
 			       : NULL;
+	case ARGUMENT_UNIT: return index == 0 ? "memcached" : NULL;
 	case ARGUMENT_VALUE: return index == 0 ? "eth1" : NULL;
 	case ARGUMENT_NONE:
 	case ARGUMENT_KIND_COUNT: break;

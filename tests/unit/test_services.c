@@ -118,6 +118,10 @@ static void the_reason_of_a_failure_is_found_in_the_log(UNUSED void **state)
 		  "sqlalchemy.exc.OperationalError: (2003, 'no answer')" },
 		{ "2026-12-23T14:12:08.123+00:00 stderr F permission denied: /var/lib/x\n",
 		  "permission denied: /var/lib/x" },
+		{ "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')\n"
+		  "2026-12-23 14:12:08.123 7 ERROR api (Background on this error at: x)\n"
+		  "2026-12-23 14:12:08.123 7 ERROR api \n",
+		  "2026-12-23 14:12:08.123 7 ERROR api a.OperationalError: (4151, 'locked')" },
 		{ "conmon 0123 <ninfo>: container exited\nbye for now\n", "bye for now" },
 		{ "2001-01-01 00:00:00.000 7 ERROR old news\n", NULL },
 	};

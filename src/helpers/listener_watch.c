@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/listener_watch.h"
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "helpers/daemons.h"
+#include "helpers/output_read.h"
+#include "helpers/owner.h"
+
+#define LISTENERS_MAX 128
+
+/* How often systemd is queried about a unit that is down. */
+#define QUERY_MS 5000
+
+struct watched_listener {
+	struct network_listener report;
+	pid_t pid; /* 0: unknown, or it has exited */
+	bool is_container;
+	bool is_retired;
+	int64_t queried_ms; /* monotonic; 0: not since it was last running */
+};
+
+static void listener_watch_add(struct listener_watch *watch, struct watched_listener item)
+{
+	if (watch->arena == NULL)
+		watch->arena = arena_new();
+	item.report.name = arena_strdup(watch->arena, item.report.name);
+	item.report.at.address = arena_strdup(watch->arena, item.report.at.address);
+	if (watch->items.count < LISTENERS_MAX)
+		VEC_PUSH(&watch->items, struct watched_listener, item);
+}
+
+bool listener_watch_recall(struct listener_watch *watch, const char *text)
+{
+	struct arena *scratch = arena_new();
+	char *rest = arena_strdup(scratch, text);
+	struct watched_listener item = { .report.name = strsep(&rest, ",") };
+	const bool is_valid = rest != NULL && facts_read_endpoint(rest, scratch, &item.report.at);
+	if (is_valid && owner_is_name(item.report.name))
+		listener_watch_add(watch, item);
+	arena_free(scratch);
+	return is_valid;
+}
+
+static const struct watched_listener *listener_watch_find(const struct listener_watch *watch,
+							  const struct network_endpoint *at)
+{
+	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
+		if (item->report.at.port == at->port &&
+		    strcmp(item->report.at.address, at->address) == 0)
+			return item;
+	}
+	return NULL;
+}
+
+/* False if the listener is neither a unit's own server nor a resource. */
+static bool listener_watch_identify(struct listener *listener, struct arena *arena,
+				    struct watched_listener *out)
+{
+	const struct owner *owner = &listener->owner;
+	owner_examine(listener, arena);
+	if (owner->resource != NULL) {
+		out->report.name =
+			arena_strndup(arena, owner->resource, strcspn(owner->resource, ":"));
+		out->report.is_resource = true;
+	} else if (owner->unit != NULL && owner_is_service(owner)) {
+		out->report.name = owner->unit;
+		out->is_container = owner->container != NULL;
+	} else {
+		return false;
+	}
+	out->pid = (pid_t)owner_find_process(listener, arena);
+	return true;
+}
+
+void listener_watch_search(struct listener_watch *watch)
+{
+	struct listener_watch found = { .arena = NULL };
+	struct arena *scratch = arena_new();
+	struct vec listeners = { 0 };
+	owner_list(scratch, &listeners);
+	VEC_FOREACH (struct listener, listener, &listeners) {
+		struct watched_listener item = { .pid = 0 };
+		if (!facts_read_endpoint(listener->address, scratch, &item.report.at) ||
+		    listener_watch_find(&found, &item.report.at) != NULL)
+			continue;
+		const struct watched_listener *known = listener_watch_find(watch, &item.report.at);
+		if (known != NULL && known->pid != 0 && daemons_state(known->pid) != 0)
+			listener_watch_add(&found, *known);
+		else if (listener_watch_identify(listener, scratch, &item))
+			listener_watch_add(&found, item);
+	}
+	/* A unit may also be starting, and listen again soon. */
+	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
+		if (!item->report.is_resource && !item->is_retired &&
+		    listener_watch_find(&found, &item->report.at) == NULL)
+			listener_watch_add(&found, *item);
+	}
+	vec_done(&listeners);
+	arena_free(scratch);
+	vec_done(&watch->items);
+	arena_free(watch->arena);
+	*watch = found;
+}
+
+static void listener_watch_query(struct watched_listener *item, struct arena *arena)
+{
+	const char *const argv[] = { "systemctl",
+				     "show",
+				     "--property=ActiveState,SubState,LoadState,UnitFileState",
+				     "--",
+				     item->report.name,
+				     NULL };
+	const char *text = output_run_text(arena, argv);
+	const char *active = output_find_value(arena, text, "ActiveState=");
+	item->queried_ms = clock_mono_ms();
+	item->report.state = LISTENER_UNKNOWN;
+	if (same_text(active, "failed") || strstr(text, "SubState=auto-restart") != NULL)
+		item->report.state = LISTENER_FAILED;
+	else if (same_text(active, "inactive"))
+		item->report.state = LISTENER_STOPPED;
+	item->is_retired = item->report.state == LISTENER_STOPPED &&
+			   (strstr(text, "LoadState=loaded") == NULL ||
+			    strstr(text, "UnitFileState=disabled") != NULL);
+}
+
+static bool listener_watch_has_children(pid_t pid, struct arena *arena)
+{
+	const char *path = arena_printf(arena, "/proc/%d/task/%d/children", (int)pid, (int)pid);
+	return *output_read_text(arena, path) != '\0';
+}
+
+/* Returns whether its process has just exited. */
+static bool listener_watch_check(struct watched_listener *item, struct arena *arena)
+{
+	struct network_listener *report = &item->report;
+	const char state = item->pid == 0 ? '\0' : daemons_state(item->pid);
+	const bool has_exited = item->pid != 0 && state == '\0';
+	if (has_exited)
+		item->pid = 0;
+	report->pid = state == 'T' && (report->is_resource || item->is_container) ? item->pid : 0;
+	report->has_children = report->pid != 0 && listener_watch_has_children(item->pid, arena);
+	if (state == 'T') {
+		report->state = LISTENER_SUSPENDED;
+	} else if (state != '\0' || report->is_resource || owner_unit_runs(report->name, arena)) {
+		report->state = item->pid == 0 ? LISTENER_UNKNOWN : LISTENER_RUNNING;
+		item->queried_ms = 0;
+	} else if (item->queried_ms == 0 || clock_mono_ms() - item->queried_ms >= QUERY_MS) {
+		listener_watch_query(item, arena);
+	}
+	return has_exited;
+}
+
+bool listener_watch_report(struct listener_watch *watch, struct arena *arena,
+			   struct network_facts *facts)
+{
+	struct network_listener *reports = arena_array(arena, watch->items.count, sizeof(*reports));
+	bool has_exited = false;
+	facts->listeners = reports;
+	facts->listener_count = 0;
+	VEC_FOREACH (struct watched_listener, item, &watch->items) {
+		has_exited = listener_watch_check(item, arena) || has_exited;
+		if (!item->is_retired)
+			reports[facts->listener_count++] = item->report;
+	}
+	return has_exited;
+}

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Rules on the programs behind the services, as their hosts report them: a process is suspended, a unit that others need is down, or a
+ * database refuses them. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/same.h"
+#include "base/text.h"
+#include "causes/causes.h"
+#include "network/network.h"
+#include "path/needs.h"
+#include "remedy/step.h"
+#include "rules/context.h"
+#include "rules/list.h"
+#include "rules/proxy_views.h"
+#include "rules/resource_facts.h"
+#include "rules/service_path.h"
+#include "units/services.h"
+#include "wording/sentence.h"
+
+#define NAMED_MAX 3
+
+/* A unit is down for a moment while it restarts, and its host reports each second. */
+#define RESTART_MS 3000
+
+static const char *listeners_name(struct rule_context *j, const struct path_listener *broken)
+{
+	if (broken->resource != CLUSTER_NONE)
+		return rules_base(j, j->pacemaker->resources[broken->resource].id);
+	return service_name(&(struct node_service){ .unit = broken->listener->name }, j->arena);
+}
+
+static bool listeners_are_alike(const struct path_listener *a, const struct path_listener *b)
+{
+	return same_text(a->listener->name, b->listener->name) &&
+	       (a->listener->state == LISTENER_SUSPENDED) ==
+		       (b->listener->state == LISTENER_SUSPENDED);
+}
+
+/* The hosts on which the same is wrong. */
+static struct names listeners_find_hosts(struct rule_context *j, const struct path_listener *first)
+{
+	const char **hosts = arena_array(j->arena, j->path->listeners.count, sizeof(*hosts));
+	size_t count = 0;
+	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+		if (listeners_are_alike(broken, first))
+			hosts[count++] = broken->host->name;
+	}
+	return (struct names){ hosts, count };
+}
+
+/* The problem is about what an operator knows the program as: a server or its backend, a resource, or a unit. */
+static struct problem *listeners_add_problem(struct rule_context *j,
+					     const struct path_listener *first, bool is_alone)
+{
+	const char *name = listeners_name(j, first);
+	const char *host = first->host->name;
+	if (first->server != CLUSTER_NONE) {
+		const size_t backend =
+			j->cluster->services[rules_service(j, first->server)].backend_row;
+		return rules_add_row(j, is_alone ? first->server : backend);
+	}
+	if (first->resource != CLUSTER_NONE)
+		return is_alone ? rules_add_on_node(j, name, host)
+				: rules_add(j, THING_RESOURCE, name);
+	const char *subject = is_alone ? rules_words(j, name, "@", host) : name;
+	if (first->listener->state != LISTENER_SUSPENDED && !rules_settles(j, subject, RESTART_MS))
+		return NULL;
+	return rules_add_about(j, subject, (struct thing){ .kind = THING_NODE, .name = host });
+}
+
+/* The services that have connections to a listener. */
+static struct names listeners_find_callers(struct rule_context *j, uint32_t hop)
+{
+	const char **names = arena_array(j->arena, j->path->services.count, sizeof(*names));
+	size_t count = 0;
+	VEC_FOREACH (const uint32_t, service, &j->path->services) {
+		PATH_FOREACH_LINK (link, j->path, *service) {
+			if (link->to != hop)
+				continue;
+			names[count++] = path_hop(j->path, *service)->name;
+			break;
+		}
+	}
+	return (struct names){ names, count };
+}
+
+/* A suspended process is resumed: a restart would lose what it has in memory, and fail a database over. */
+static void listeners_add_step(struct rule_context *j, struct problem *p,
+			       const struct path_listener *broken)
+{
+	const struct network_listener *listener = broken->listener;
+	const char *host = broken->host->name;
+	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
+	/* A database that starts again may be a former primary. */
+	const bool is_risky = !is_suspended && path_is_database_port(listener->at.port);
+	struct remedy_step step =
+		REMEDY_DO(j->arena, is_risky ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
+			  rules_words(j, is_suspended ? "resume " : "start ",
+				      listeners_name(j, broken), " on ", host),
+			  is_suspended ? "unit-resume" : "unit-start", host, listener->name);
+	step.node = host;
+	step.overrules = listener->state != LISTENER_FAILED;
+	remedy_add(&p->steps, j->arena, step);
+}
+
+static void listeners_report(struct rule_context *j, const struct path_listener *first)
+{
+	const struct names hosts = listeners_find_hosts(j, first);
+	const enum listener_state state = first->listener->state;
+	struct problem *p = listeners_add_problem(j, first, hosts.count == 1);
+	if (p == NULL)
+		return;
+	const struct names callers = listeners_find_callers(j, first->hop);
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){
+		.kind = first->resource == CLUSTER_NONE ? "unit" : NULL,
+		.name = listeners_name(j, first),
+		.verb = state == LISTENER_FAILED ? VERB_HAS : VERB_IS,
+		.state = facts_listener_word(state),
+		.place = hosts.items[0],
+		.also_on = { hosts.items + 1, hosts.count - 1 },
+	};
+	if (callers.count > 0)
+		p->said.why = rules_words(j, "it is used by ",
+					  sentence_names_words(&callers, NAMED_MAX, j->arena));
+	else
+		p->said.why = "connections are accepted but get no response";
+	p->evidence =
+		rules_words(j, first->host->name, ": ", first->listener->name,
+			    state == LISTENER_SUSPENDED ? " process state=T" : " has no process");
+	for (size_t i = 0; i < callers.count; i++)
+		rules_concern(j, p, THING_BACKEND, callers.items[i]);
+	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+		if (!listeners_are_alike(broken, first))
+			continue;
+		listeners_add_step(j, p, broken);
+		if (broken->hop != PATH_NONE)
+			rules_set_hop_problem(j, broken->hop);
+	}
+	if (state == LISTENER_FAILED)
+		remedy_add(&p->steps, j->arena,
+			   remedy_manual(MANUAL_FIX_FILE, p->said.name,
+					 hosts.count == 1 ? hosts.items[0] : NULL,
+					 rules_words(j, "fix what makes ", p->said.name, " fail")));
+}
+
+void rule_listener_broken(struct rule_context *j)
+{
+	struct map seen = { 0 };
+	VEC_FOREACH (const struct path_listener, broken, &j->path->listeners) {
+		if ((broken->listener->state == LISTENER_SUSPENDED) ==
+			    (j->rule->id == PROBLEM_PROCESS_SUSPENDED) &&
+		    map_add(&seen, broken->listener->name, 0))
+			listeners_report(j, broken);
+	}
+	map_done(&seen);
+}
+
+static bool listeners_is_own(const struct rule_context *j, size_t problem)
+{
+	return rules_has_code(j, problem, PROBLEM_PROCESS_SUSPENDED) ||
+	       rules_has_code(j, problem, PROBLEM_UNIT_DOWN);
+}
+
+/* The problem of the listener at which a service breaks, or PROBLEM_NO_CAUSE. A backend that has lost all servers is its own root cause on
+ * the path, since each server has another one. */
+static size_t listeners_find_cause(const struct rule_context *j, uint32_t service)
+{
+	uint32_t root = path_root_cause(j->path, service);
+	if (path_hop(j->path, root)->kind == HOP_BACKEND &&
+	    path_needed(j->path, root, HOP_SERVER) != PATH_NONE)
+		root = path_root_cause(j->path, path_needed(j->path, root, HOP_SERVER));
+	const size_t problem = service_path_problem_of(j, root);
+	return listeners_is_own(j, problem) ? problem : PROBLEM_NO_CAUSE;
+}
+
+/* Whether a problem says that a service fails, and not why. */
+static bool listeners_is_symptom(const struct problem *p)
+{
+	switch (p->id) {
+	case PROBLEM_BACKEND_DEGRADED:
+	case PROBLEM_BACKEND_DOWN:
+	case PROBLEM_PROBE_FAILED:
+	case PROBLEM_SERVER_FAILS_REQUESTS:
+	case PROBLEM_SERVER_OUTLIER: return true;
+	default: return p->of_clients;
+	}
+}
+
+static void listeners_explain_service(struct rule_context *j, uint32_t service)
+{
+	const struct hop *hop = path_hop(j->path, service);
+	const size_t cause = listeners_find_cause(j, service);
+	if (cause == PROBLEM_NO_CAUSE)
+		return;
+	if (hop->state == HOP_DOWN && !hop->probable)
+		j->items[cause].severity = SEVERITY_CRITICAL;
+	for (size_t i = 0; i < j->count; i++) {
+		if (same_text(j->items[i].about.proxy, hop->name) &&
+		    listeners_is_symptom(&j->items[i]))
+			service_path_set_cause(j, i, cause);
+	}
+}
+
+/* Replication breaks off and the monitor fails while an instance is suspended. */
+static void listeners_explain_resource(struct rule_context *j, size_t cause)
+{
+	const struct thing *about = &j->items[cause].about;
+	for (size_t i = 0; about->kind == THING_RESOURCE && i < j->count; i++) {
+		const struct problem *p = &j->items[i];
+		if ((p->id == PROBLEM_DATA_UNPROTECTED || p->id == PROBLEM_REPLICATION_DEGRADED ||
+		     p->id == PROBLEM_RESOURCE_FAILED) &&
+		    same_text(p->about.name, about->name) &&
+		    (p->about.node == NULL || about->node == NULL ||
+		     same_text(p->about.node, about->node)))
+			service_path_set_cause(j, i, cause);
+	}
+}
+
+void rules_set_listener_causes(struct rule_context *j)
+{
+	if (j->path->listeners.count == 0)
+		return;
+	VEC_FOREACH (const uint32_t, service, &j->path->services)
+		listeners_explain_service(j, *service);
+	for (size_t i = 0; i < j->count; i++) {
+		if (listeners_is_own(j, i))
+			listeners_explain_resource(j, i);
+	}
+}
+
+/* A database that refuses logins passes health checks, which use another account. Only the logs of its clients show it. */
+
+/* As MariaDB, MySQL and PostgreSQL word them. */
+static const char *const refusals[] = {
+	"Access denied for user",
+	"this account is locked",
+	"Too many connections",
+	"has exceeded the 'max_user_connections' resource",
+	"is blocked because of many connection errors",
+	"is not allowed to connect to this M",
+	"password authentication failed for user",
+	"pg_hba.conf",
+	"is not permitted to log in",
+	"too many clients already",
+};
+
+static bool listeners_was_refused(const struct node_service *unit)
+{
+	for (size_t i = 0; unit != NULL && unit->log_reason != NULL && i < ARRAY_SIZE(refusals);
+	     i++) {
+		if (strstr(unit->log_reason, refusals[i]) != NULL)
+			return true;
+	}
+	return false;
+}
+
+/* A server of a service whose unit has logged a refusal, or NULL. */
+static const struct cluster_proxy *listeners_find_refused(const struct rule_context *j,
+							  uint32_t service)
+{
+	const struct cluster *c = j->cluster;
+	const uint32_t at = path_hop(j->path, service)->at;
+	for (size_t i = 0; at != PATH_NONE && i < c->services[at].servers_total; i++) {
+		const struct cluster_proxy *server = &c->proxies[c->services[at].first_server + i];
+		if (listeners_was_refused(service_behind(c, server)))
+			return server;
+	}
+	return NULL;
+}
+
+static struct problem *listeners_add_refusal(struct rule_context *j, uint32_t database,
+					     const struct cluster_proxy *server)
+{
+	const struct hop *hop = path_hop(j->path, database);
+	const struct node_service *unit = service_behind(j->cluster, server);
+	const char *client = text_or(service_name(unit, j->arena), server->row->proxy);
+	struct problem *p = rules_add_row(j, j->cluster->services[hop->at].backend_row);
+	if (p == NULL)
+		return NULL;
+	p->severity = SEVERITY_WARNING;
+	p->said = (struct statement){ .name = hop->name,
+				      .verb = VERB_IS,
+				      .state = "refusing logins",
+				      .reason = service_reason(unit, j->arena) };
+	p->evidence = rules_words(j, j->cluster->nodes[server->node].name, ": ",
+				  service_owner_name(unit), " logged \"", unit->log_reason, "\"");
+	struct remedy_step step =
+		remedy_manual(MANUAL_REPAIR_DATABASE, hop->name, NULL,
+			      rules_words(j, "check the account and connection limit of ", client,
+					  " in ", hop->name));
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, j->arena, step);
+	remedy_add(&p->steps, j->arena,
+		   remedy_manual(MANUAL_FIX_FILE, client, NULL,
+				 rules_words(j, "fix the database login in the configuration of ",
+					     client)));
+	rules_set_hop_problem(j, database);
+	return p;
+}
+
+/* One service may have a wrong password. If a second one is refused, the database is taken for down. */
+static void listeners_blame_database(struct rule_context *j, size_t effect)
+{
+	const uint32_t service = path_service(j->path, j->items[effect].about.proxy);
+	const uint32_t database =
+		service == PATH_NONE ? PATH_NONE : path_needed_database(j->path, service);
+	const struct cluster_proxy *server =
+		database == PATH_NONE ? NULL : listeners_find_refused(j, service);
+	if (server == NULL || path_hop(j->path, database)->state == HOP_DOWN)
+		return;
+	struct hop *hop = path_hop(j->path, database);
+	const struct problem *p = rules_added(j, hop->name);
+	if (p == NULL)
+		p = listeners_add_refusal(j, database, server);
+	if (p == NULL)
+		return;
+	if (map_add(&j->rule_servers, server->row->proxy, 0))
+		hop->fault = hop->fault == FAULT_NONE ? FAULT_SOME_ERRORS : FAULT_ERRORS;
+	service_path_set_cause(j, effect, (size_t)(p - j->items));
+}
+
+void rule_database_refuses(struct rule_context *j)
+{
+	const size_t count = j->count;
+	for (size_t i = 0; i < count; i++) {
+		if (causes_wants_log(&j->items[i]) || j->items[i].id == PROBLEM_BACKEND_DOWN)
+			listeners_blame_database(j, i);
+	}
+	if (j->count > count)
+		path_solve(j->path);
+}

@@ -1,0 +1,442 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Causes behind a service that neither HAProxy nor Pacemaker reports: suspended processes, units that others need, and databases that
+ * cannot be reached or refuse logins. */
+
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "changes/history.h"
+#include "collectors/collector.h"
+#include "commands/command.h"
+#include "join/join.h"
+#include "model/loss.h"
+#include "model/tri.h"
+#include "network/network.h"
+#include "path/graph.h"
+#include "remedy/step.h"
+#include "support/next_steps.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define N1 "host\tn1\tunknown\tunknown\t\t\naddress\t192.0.2.1\n"
+#define N2 "host\tn2\tunknown\tunknown\t\t\naddress\t192.0.2.2\n"
+
+#define UNIT(name, port, state) "listener\t" name ".service\t*\t" port "\t" state "\t0\t0\t0\n"
+#define CACHE(state)            UNIT("cache", "11211", state)
+#define CALLS_CACHE             "call\t*\t5000\t192.0.2.2\t11211\t20000\n"
+
+static void add_document(struct snapshot *snapshot, const char *name, const char *lines)
+{
+	struct arena *arena = arena_new();
+	struct network_facts *facts = arena_alloc(arena, sizeof(*facts));
+	const char *text = arena_printf(arena, "holter-network\t1\n%send\n", lines);
+	struct error err;
+	assert_true(facts_read(text, strlen(text), arena, facts, &err));
+	struct section *section = section_new(SECTION_NETWORK, arena);
+	section->data.network = facts;
+	snapshot_add_network(snapshot, name, NULL, section);
+	section_unref(section);
+}
+
+static struct judged judge(struct snapshot *snapshot, const char *n1, const char *n2,
+			   const char *probes)
+{
+	add_document(snapshot, "network:n1", n1);
+	add_document(snapshot, "network:n2", n2);
+	add_document(snapshot, NETWORK_PROBES, probes);
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_well_formed(judged.problems);
+	assert_next_steps(judged.cluster, judged.problems);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+static const struct problem *assert_first(const struct judged *judged, const char *code,
+					  const char *subject, enum severity severity)
+{
+	const struct problem *first = &judged->problems->items[0];
+	assert_true(judged->problems->count > 0);
+	assert_string_equal(first->code, code);
+	assert_string_equal(first->subject, subject);
+	assert_int_equal(first->severity, severity);
+	return first;
+}
+
+static enum hop_state state_of(const struct judged *judged, const char *service)
+{
+	const struct path *path = judged->problems->path;
+	return path_hop(path, path_service(path, service))->state;
+}
+
+/* The last step of a command, or its refusal. */
+static void assert_planned(const struct judged *judged, const char *name, const char *node,
+			   const char *unit, const char *expected)
+{
+	struct error err;
+	const struct command_input input = { .cluster = judged->cluster,
+					     .command = command_find(name, &err),
+					     .values = { node, unit } };
+	struct plan *plan = command_plan(&input, &err);
+	if (plan != NULL)
+		step_command_text(plan_step(plan, plan->steps.count - 1), err.text,
+				  sizeof(err.text));
+	assert_string_equal(err.text, expected);
+	plan_free(plan);
+}
+
+/* Units. */
+
+static void add_backend(struct builder *b, const char *name, const char *first, const char *second,
+			const char *status)
+{
+	builder_row(b, HAP_SERVER, name, "n1", status)->texts[HAP_ADDR] = first;
+	builder_row(b, HAP_SERVER, name, "n2", status)->texts[HAP_ADDR] = second;
+	builder_row(b, HAP_BACKEND, name, "BACKEND", status);
+}
+
+static struct builder *api_new(const char *status)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	builder_haproxy(b, "lb");
+	add_backend(b, "api", "192.0.2.1:5000", "192.0.2.2:5000", status);
+	return b;
+}
+
+static struct judged judge_api(const char *status, const char *n1, const char *n2)
+{
+	return judge(builder_snapshot(api_new(status)), n1, n2, "");
+}
+
+static void a_unit_that_no_service_uses_may_be_down(void **state)
+{
+	struct judged judged = judge_api("UP", N1 CACHE("suspended"), N2 CACHE("failed"));
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 0);
+	judged_done(&judged);
+	judged = judge_api("UP", N1 CACHE("unknown") CALLS_CACHE, N2 CACHE("running"));
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 0);
+	judged_done(&judged);
+}
+
+static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
+{
+	struct judged judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed"));
+	const struct problem *p = assert_first(&judged, "unit-down", "cache@n2", SEVERITY_WARNING);
+	assert_string_equal(p->text, "unit cache has failed on n2: it is used by api");
+	assert_steps(p, "do unit-start n2 cache.service (unattended); fix-file");
+	assert_int_equal(state_of(&judged, "api"), HOP_OK);
+	assert_planned(&judged, "unit-start", "n2", "cache", "systemctl restart -- cache.service");
+	assert_planned(&judged, "unit-start", "n2", "sshd", "n2 has not reported sshd as down");
+	assert_planned(&judged, "unit-resume", "n2", NULL, "n2 has reported no unit as suspended");
+	judged_done(&judged);
+
+	judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("stopped"));
+	assert_steps(&judged.problems->items[0], "do unit-start n2 cache.service (low)");
+	judged_done(&judged);
+}
+
+static void a_unit_of_pacemaker_is_not_started_behind_its_back(void **state)
+{
+	struct builder *b = api_new("UP");
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "mc", "systemd:cache"),
+		    PCMK_ROLE_STARTED, "n1");
+	struct judged judged = judge(builder_snapshot(b), N1 CALLS_CACHE, N2 CACHE("stopped"), "");
+	assert_no_problem(&judged, "unit-down");
+	assert_planned(&judged, "unit-start", "n2", "cache",
+		       "Pacemaker manages cache.service as resource mc");
+	judged_done(&judged);
+}
+
+static void a_suspended_cache_is_the_cause_of_its_users_outage(void **state)
+{
+	struct judged judged =
+		judge_api("DOWN", N1 CACHE("suspended") CALLS_CACHE, N2 CACHE("suspended"));
+	assert_steps(assert_first(&judged, "process-suspended", "cache", SEVERITY_CRITICAL),
+		     "do unit-resume n1 cache.service (unattended); "
+		     "do unit-resume n2 cache.service (unattended)");
+	assert_cause(&judged, judged_find(&judged, "backend-down", "api"), "process-suspended",
+		     "cache");
+	assert_planned(&judged, "unit-resume", "n1", NULL,
+		       "systemctl kill --signal=CONT -- cache.service");
+	judged_done(&judged);
+}
+
+static void a_suspended_server_is_down_whatever_its_check_says(void **state)
+{
+	struct judged judged = judge_api("UP", N1, N2 UNIT("app", "5000", "suspended"));
+	assert_first(&judged, "process-suspended", "api/n2", SEVERITY_WARNING);
+	assert_int_equal(state_of(&judged, "api"), HOP_DEGRADED);
+	judged_done(&judged);
+
+	static const char *const checks[] = { "UP", "DOWN" };
+	for (size_t i = 0; i < ARRAY_SIZE(checks); i++) {
+		judged = judge_api(checks[i], N1 UNIT("app", "5000", "suspended"),
+				   N2 UNIT("app", "5000", "suspended"));
+		assert_first(&judged, "process-suspended", "api", SEVERITY_CRITICAL);
+		assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+		assert_int_equal(state_of(&judged, "api"), HOP_DOWN);
+		judged_done(&judged);
+	}
+}
+
+/* api is down, and its unit has logged this line. */
+static struct judged judge_logged(const char *line)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL, .section = SECTION_SERVICES };
+	struct arena *arena = arena_new();
+	struct builder *b = api_new("DOWN");
+	struct error err;
+	add_backend(b, "mysql", "192.0.2.1:3306", "192.0.2.2:3306", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	const char *text =
+		arena_printf(arena,
+			     "holter-service 1\nroot yes\nservice 192.0.2.1:5000\nfound listens\n"
+			     "unit app.service\nstate active running\nsaid %s\nend\n",
+			     line);
+	snapshot_add_services(snapshot, 1);
+	snapshot->services[0] = (struct snapshot_source){
+		.name = "n1",
+		.section_kind = SECTION_SERVICES,
+		.section = collector_parse(collector_for(SECTION_SERVICES), &source, text,
+					   strlen(text), NULL, &err),
+		.status = { .state = FETCH_OK },
+	};
+	arena_free(arena);
+	return judge(snapshot, N1, N2, "need\tapi\tmysql\n");
+}
+
+static void a_database_that_refuses_a_login_is_the_cause(void **state)
+{
+	struct judged judged =
+		judge_logged("OperationalError: (1045, \"Access denied for user 'app'\")");
+	assert_steps(assert_first(&judged, "database-refuses", "mysql", SEVERITY_CRITICAL),
+		     "repair-database; fix-file");
+	assert_int_equal(state_of(&judged, "mysql"), HOP_DEGRADED);
+	judged_done(&judged);
+	judged = judge_logged("KeyError: 'name'");
+	assert_first(&judged, "backend-down", "api", SEVERITY_CRITICAL);
+	judged_done(&judged);
+}
+
+/* PostgreSQL. */
+
+#define DB(state)              "listener\tdb\t*\t5432\t" state "\t1\t42\t1\n"
+#define HOLDS                  "address\t192.0.2.5\n"
+#define PROBE(address, reason) "probe\tpostgresql://app@" address "/db\tdb\t0\t" reason "\n"
+
+struct replication {
+	const char *status; /* of the standby; NULL: it is synchronous */
+	const char *data;
+	const char *vip_role; /* NULL: Promoted */
+	int64_t vip_age_ms; /* 0: unknown */
+};
+
+/* The primary is on n1. */
+static struct snapshot *replication_new(struct replication r)
+{
+	struct arena *arena = arena_new();
+	struct builder *b = builder_new();
+	builder_attribute(b, builder_node(b, "n1", "1", PCMK_NODE_MEMBER), "db-status", "PRI");
+	builder_attribute(b, builder_node(b, "n2", "2", PCMK_NODE_MEMBER), "db-status",
+			  r.status == NULL ? "HS:sync" : r.status);
+	builder_pacemaker(b)->last_update.ms = BUILDER_NOW_MS;
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "db-clone", NULL);
+	clone->promotable = TRI_TRUE;
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql"),
+		    PCMK_ROLE_PROMOTED, "n1");
+	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql"),
+		    PCMK_ROLE_UNPROMOTED, "n2");
+	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, r.vip_role == NULL ? "n1" : "n2");
+	if (r.vip_age_ms > 0)
+		builder_operation(b, builder_history(b, "vip", "n1", 0, PCMK_INFINITY), "start", 5,
+				  0)
+			->last_change.ms = BUILDER_NOW_MS - r.vip_age_ms;
+	builder_cib(
+		b,
+		arena_printf(
+			arena,
+			"<nodes><node id='1' uname='n1'/><node id='2' "
+			"uname='n2'><instance_attributes id='n'>"
+			"<nvpair id='d' name='db-data-status' "
+			"value='%s'/></instance_attributes></node></nodes>"
+			"<resources><clone id='db-clone'><primitive id='db' class='ocf' "
+			"provider='heartbeat' type='pgsql'>"
+			"<instance_attributes id='i'><nvpair id='r' name='rep_mode' value='sync'/>"
+			"<nvpair id='m' name='master_ip' value='192.0.2.5'/><nvpair id='l' "
+			"name='logfile' value='/srv/log'/>"
+			"</instance_attributes></primitive></clone>"
+			"<primitive id='vip' class='ocf' provider='heartbeat' "
+			"type='IPaddr2'><instance_attributes id='a'>"
+			"<nvpair id='b' name='ip' "
+			"value='192.0.2.5'/></instance_attributes></primitive></resources>"
+			"<constraints><rsc_colocation id='c' rsc='vip' with-rsc='db-clone' "
+			"with-rsc-role='%s' score='INFINITY'/></constraints>",
+			r.data == NULL ? "STREAMING|SYNC" : r.data,
+			r.vip_role == NULL ? "Promoted" : r.vip_role));
+	struct snapshot *snapshot = builder_snapshot(b);
+	arena_free(arena);
+	return snapshot;
+}
+
+static struct judged judge_db(const char *n1, const char *n2, const char *probes)
+{
+	return judge(replication_new((struct replication){ .status = NULL }), n1, n2, probes);
+}
+
+static void a_suspended_primary_is_resumed_and_not_failed_over(void **state)
+{
+	struct judged judged =
+		judge_db(N1 HOLDS DB("suspended"), N2, PROBE("192.0.2.5", "timed out"));
+	assert_steps(assert_first(&judged, "process-suspended", "db@n1", SEVERITY_CRITICAL),
+		     "do unit-resume n1 db (unattended)");
+	assert_cause(&judged, judged_find(&judged, "probe-failed", "db"), "process-suspended",
+		     "db@n1");
+	assert_planned(&judged, "unit-resume", "n1", "db", "kill -CONT 42");
+	judged_done(&judged);
+}
+
+static void only_a_synchronous_standby_blocks_writes(void **state)
+{
+	struct judged judged = judge_db(N1 HOLDS, N2 DB("suspended"), "");
+	assert_first(&judged, "process-suspended", "db@n2", SEVERITY_CRITICAL);
+	assert_int_equal(state_of(&judged, "vip"), HOP_DOWN);
+	judged_done(&judged);
+	judged = judge(replication_new((struct replication){ .data = "DISCONNECT" }), N1 HOLDS,
+		       N2 DB("suspended"), "");
+	assert_cause(&judged, judged_find(&judged, "data-unprotected", "db"), "process-suspended",
+		     "db@n2");
+	assert_int_equal(state_of(&judged, "vip"), HOP_OK);
+	judged_done(&judged);
+}
+
+static void a_probe_without_a_connection_blames_the_vip(void **state)
+{
+	struct judged judged =
+		judge_db(N1 HOLDS, N2, PROBE("192.0.2.5", "timed out") "unreached\n");
+	assert_steps(assert_first(&judged, "vip-unreachable", "vip", SEVERITY_CRITICAL),
+		     "unblock-traffic");
+	judged_done(&judged);
+	judged = judge_db(N1 HOLDS, N2, PROBE("192.0.2.50", "timed out") "unreached\n");
+	assert_string_equal(
+		judged.problems->items[0].text,
+		"VIP 192.0.2.50 is unreachable (timed out): vip has the address 192.0.2.5");
+	judged_done(&judged);
+	judged = judge_db(N1 HOLDS, N2, PROBE("192.0.2.5", "timed out"));
+	assert_steps(assert_first(&judged, "probe-failed", "db", SEVERITY_CRITICAL),
+		     "inspect; repair-database; unblock-traffic");
+	judged_done(&judged);
+}
+
+static void a_login_that_pg_hba_rejects_asks_for_that_file(void **state)
+{
+	struct judged judged =
+		judge_db(N1 HOLDS, N2, PROBE("192.0.2.5", "no pg_hba.conf entry for host"));
+	const struct remedy_step *step = &judged.problems->items[0].steps.items[0];
+	assert_string_equal(step->subject, "pg_hba.conf");
+	assert_string_equal(step->node, "n1");
+	judged_done(&judged);
+}
+
+static void standbys_get_time_to_reconnect_to_a_restarted_vip(void **state)
+{
+	struct replication cut_off = { "HS:alone", "DISCONNECT", .vip_age_ms = 5000 };
+	struct judged judged = judge(replication_new(cut_off), N1 HOLDS, N2, "");
+	assert_int_equal(judged_count_top(&judged, SEVERITY_CRITICAL), 0);
+	judged_done(&judged);
+	cut_off.vip_age_ms = 60000;
+	judged = judge(replication_new(cut_off), N1 HOLDS, N2, "");
+	assert_steps(assert_first(&judged, "data-unprotected", "db", SEVERITY_CRITICAL),
+		     "inspect; unblock-traffic");
+	judged_done(&judged);
+}
+
+static void a_vip_is_not_moved_against_its_colocation(void **state)
+{
+	struct judged judged =
+		judge(replication_new((struct replication){ .vip_role = "Unpromoted" }), N1,
+		      N2 HOLDS, "");
+	const struct problem *p = assert_first(&judged, "vip-on-replica", "vip", SEVERITY_CRITICAL);
+	assert_steps(p, "run-command");
+	assert_string_equal(p->command, "cibadmin --modify --xml-text '<rsc_colocation id=\"c\" "
+					"with-rsc-role=\"Promoted\"/>'");
+	judged_done(&judged);
+}
+
+static void the_scheduler_is_asked_again_when_a_standby_becomes_synchronous(void **state)
+{
+	struct judged before = judge(replication_new((struct replication){ .status = "HS:async" }),
+				     N1 HOLDS, N2, "");
+	struct judged after = judge_db(N1 HOLDS, N2, "");
+	assert_true(loss_key(before.cluster) != loss_key(after.cluster));
+	judged_done(&before);
+	judged_done(&after);
+}
+
+/* Pacemaker. */
+
+static void an_instance_that_rejoins_is_waited_for(void **state)
+{
+	struct plane p = plane_new();
+	p.galera[1]->role = PCMK_ROLE_PROMOTED;
+	builder_cib(p.b, "<resources><clone id='galera-clone'><meta_attributes id='m'><nvpair "
+			 "id='p' name='promoted-max' value='3'/>"
+			 "</meta_attributes><primitive id='galera' class='ocf' "
+			 "provider='heartbeat' type='galera'/></clone></resources>");
+	builder_failure(p.b, "galera", "monitor", "node3", 4, 7);
+	builder_operation(p.b, builder_history(p.b, "galera", "node3", 1, PCMK_INFINITY), "start",
+			  9, 0);
+	struct judged judged = judged_build(p.b);
+	assert_cause(&judged, judged_find(&judged, "promoted-too-few", "galera-clone"),
+		     "failed-action-old", "galera@node3");
+	assert_int_equal(
+		judged_find(&judged, "failed-action-old", "galera@node3")->steps.items[0].kind,
+		REMEDY_WAIT);
+	judged_done(&judged);
+}
+
+static void one_slow_reading_of_pacemaker_is_no_problem(void **state)
+{
+	struct history *history = history_new();
+	struct snapshot *snapshot = builder_snapshot(plane_new().b);
+	snapshot->sources[0].status.state = FETCH_STALE;
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	history_note(history, &(struct problems){ .count = 0 }, BUILDER_NOW_MS - 1000);
+	for (int64_t s = 0; s <= 20; s += 10) {
+		const int64_t now_ms = BUILDER_NOW_MS + s * 1000;
+		struct judged judged = { cluster, problems_judge(cluster, history, now_ms, NULL) };
+		assert_int_equal(judged_index(&judged, "source-stale", "pacemaker") !=
+					 PROBLEM_NO_CAUSE,
+				 s == 20);
+		history_note(history, judged.problems, now_ms);
+		problems_free(judged.problems);
+	}
+	judged_done(&(struct judged){ .cluster = cluster });
+	snapshot_unref(snapshot);
+	history_free(history);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_unit_that_no_service_uses_may_be_down),
+		cmocka_unit_test(a_failed_cache_is_a_warning_while_its_users_work),
+		cmocka_unit_test(a_unit_of_pacemaker_is_not_started_behind_its_back),
+		cmocka_unit_test(a_suspended_cache_is_the_cause_of_its_users_outage),
+		cmocka_unit_test(a_suspended_server_is_down_whatever_its_check_says),
+		cmocka_unit_test(a_database_that_refuses_a_login_is_the_cause),
+		cmocka_unit_test(a_suspended_primary_is_resumed_and_not_failed_over),
+		cmocka_unit_test(only_a_synchronous_standby_blocks_writes),
+		cmocka_unit_test(a_probe_without_a_connection_blames_the_vip),
+		cmocka_unit_test(a_login_that_pg_hba_rejects_asks_for_that_file),
+		cmocka_unit_test(standbys_get_time_to_reconnect_to_a_restarted_vip),
+		cmocka_unit_test(a_vip_is_not_moved_against_its_colocation),
+		cmocka_unit_test(the_scheduler_is_asked_again_when_a_standby_becomes_synchronous),
+		cmocka_unit_test(an_instance_that_rejoins_is_waited_for),
+		cmocka_unit_test(one_slow_reading_of_pacemaker_is_no_problem),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
