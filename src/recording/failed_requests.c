@@ -27,6 +27,10 @@
 #define PART_MS  60000
 /* Polls that are further apart do not show when requests failed. */
 #define POLLS_APART_MS 15000
+/* A backend hangs if so many requests wait for this long without a response, after so many polls with prompt ones. */
+#define HUNG_LEAST   6
+#define HUNG_MS      5000
+#define PROMPT_POLLS 2
 /* A higher count is damage. The limit keeps sums from overflowing. */
 #define COUNT_MOST (INT64_C(1) << 40)
 
@@ -36,7 +40,10 @@
 	X(REQUESTS, "req_tot") \
 	X(SUCCESSES, "hrsp_2xx") \
 	X(REDIRECTS, "hrsp_3xx") \
+	X(REJECTED, "hrsp_4xx") \
 	X(ERRORS, "hrsp_5xx") \
+	X(OPEN, "scur") \
+	X(BYTES_OUT, "bout") \
 	X(UNCONNECTED, "econ") \
 	X(UNANSWERED, "eresp") \
 	X(CUT, "srv_abrt") \
@@ -51,6 +58,16 @@ enum counter { COUNTERS(X) SERVER_ERRORS, COUNTER_COUNT };
 /* The columns with the names of a row follow those of the counters. */
 enum { PROXY_COLUMN = SERVER_ERRORS, NAME_COLUMN, COLUMN_COUNT };
 
+/* The requests that a backend has not responded to. HAProxy counts no error for them until they time out. */
+struct silence {
+	int prompt_polls; /* in a row before it, in which sessions ended as fast as they began */
+	int64_t from_ms; /* 0: it is not silent */
+	int64_t asked_ms; /* the last poll with new requests */
+	int64_t waiting; /* not counted as failed yet */
+	bool is_hung;
+	int64_t advance; /* counted as failed before HAProxy counted their errors */
+};
+
 /* A frontend or backend. Rows are sorted by key. */
 struct proxy_row {
 	uint32_t key;
@@ -60,6 +77,15 @@ struct proxy_row {
 	size_t name; /* offset into the names of the response */
 	int64_t total[COUNTER_COUNT];
 	int64_t more[COUNTER_COUNT];
+	int64_t was_open; /* sessions at the poll before */
+	struct silence silence;
+};
+
+/* What happened to the requests of a row since a time. */
+struct poll {
+	int64_t from_ms;
+	int64_t requests;
+	int64_t failed;
 };
 
 struct burst {
@@ -141,6 +167,10 @@ static void failed_requests_subtract(struct proxy_row *row, const struct vec *be
 		row->more[i] = is_reset ? row->total[i] : MAX(row->total[i] - old->total[i], 0);
 	row->succeeded = row->more[SUCCESSES] + row->more[REDIRECTS] > 0;
 	row->had_succeeded = old != NULL && old->succeeded;
+	if (!is_reset) {
+		row->was_open = old->total[OPEN];
+		row->silence = old->silence;
+	}
 }
 
 /* The errors of all frontends that no backend accounts for, and that no rule has asked for. */
@@ -176,25 +206,85 @@ static struct burst *failed_requests_find_burst(const struct vec *bursts, uint32
 	return NULL;
 }
 
-static void failed_requests_note(struct failed_requests_memory *memory, const struct proxy_row *row,
+/* `errors`: those of this poll that are failures. Other 5xx are pages that it returns on purpose. */
+static bool failed_requests_has_responded(const struct proxy_row *row, int64_t errors)
+{
+	const int64_t *more = row->more;
+	if (row->total[SUCCESSES] + row->total[REDIRECTS] + row->total[REJECTED] + row->total[ERRORS] == 0)
+		return more[BYTES_OUT] > 0;
+	return row->succeeded || more[REJECTED] > 0 || more[ERRORS] > errors;
+}
+
+/* Sessions that stay open, as those of a pool or of long polling, prove nothing by their silence. */
+static void failed_requests_end_silence(struct proxy_row *row, const struct poll *poll)
+{
+	struct silence *silence = &row->silence;
+	const int64_t ended = poll->requests + row->was_open - row->total[OPEN];
+	const bool is_prompt = poll->requests > 0 && row->total[OPEN] <= 2 * ended;
+	int polls = MIN(silence->prompt_polls + 1, PROMPT_POLLS);
+	if (!is_prompt)
+		polls = silence->is_hung || poll->requests == 0 ? silence->prompt_polls : 0;
+	*silence = (struct silence){ .prompt_polls = polls, .advance = silence->advance };
+}
+
+/* Counts all requests to a backend as failed since its last response, once it is known to hang or to fail. */
+static void failed_requests_count_silence(struct proxy_row *row, struct poll *poll, int64_t now_ms)
+{
+	struct silence *silence = &row->silence;
+	const bool has_responded = failed_requests_has_responded(row, poll->failed);
+	const int64_t counted = MIN(silence->advance, poll->failed);
+	const bool has_failed = poll->failed > 0;
+	silence->advance = MIN(silence->advance - counted, row->total[OPEN]);
+	poll->failed -= counted;
+	if (has_responded || (silence->from_ms != 0 && now_ms - silence->asked_ms > POLLS_APART_MS)) {
+		failed_requests_end_silence(row, poll);
+		return;
+	}
+	if (silence->prompt_polls < PROMPT_POLLS || poll->requests == 0)
+		return;
+	if (silence->from_ms == 0)
+		silence->from_ms = poll->from_ms;
+	silence->asked_ms = now_ms;
+	silence->waiting += poll->requests;
+	if (!silence->is_hung && !has_failed &&
+	    (silence->waiting < HUNG_LEAST || now_ms - silence->from_ms < HUNG_MS))
+		return;
+	silence->advance += MAX(silence->waiting - poll->failed, 0);
+	if (!silence->is_hung)
+		poll->from_ms = silence->from_ms;
+	poll->requests = poll->failed = silence->waiting;
+	silence->waiting = 0;
+	silence->is_hung = true;
+}
+
+static void failed_requests_note(struct failed_requests_memory *memory, struct proxy_row *row,
 				 const char *name, int64_t astray, int64_t now_ms)
 {
-	const int64_t requests = MAX(row->more[REQUESTS], row->more[SESSIONS]);
-	struct burst *burst =
-		requests == 0 ? NULL : failed_requests_find_burst(&memory->bursts, row->key);
-	const int64_t failed = failed_requests_count(row, astray, burst != NULL);
-	if (failed == 0 || requests == 0 || failed * FAILED_SHARE < requests) {
+	/* A backend has a session for each request, and counts it at once. */
+	struct poll poll = { .from_ms = memory->read_ms, .requests = row->more[SESSIONS] };
+	if (row->is_frontend)
+		poll.requests = MAX(row->more[REQUESTS], poll.requests);
+	struct burst *burst = failed_requests_find_burst(&memory->bursts, row->key);
+	poll.failed = failed_requests_count(row, astray, burst != NULL);
+	if (!row->is_frontend)
+		failed_requests_count_silence(row, &poll, now_ms);
+	/* A request may fail in a later poll than it began in. */
+	if (poll.failed == 0 || poll.failed * FAILED_SHARE < poll.requests ||
+	    (poll.requests == 0 && burst == NULL)) {
 		if (burst != NULL)
-			burst->later += requests;
+			burst->later += poll.requests;
 		return;
 	}
 	if (burst == NULL) {
 		burst = vec_push(&memory->bursts, sizeof(*burst));
-		*burst = (struct burst){ row->key, xstrdup(name), .from_ms = memory->read_ms };
+		*burst = (struct burst){ row->key, xstrdup(name), .from_ms = poll.from_ms };
 	}
+	/* The requests that were waiting are in both. */
+	if (poll.from_ms < memory->read_ms)
+		burst->later = 0;
 	burst->to_ms = now_ms;
-	burst->failed += failed;
-	burst->requests += burst->later + requests;
+	burst->failed += poll.failed;
+	burst->requests += burst->later + poll.requests;
 	burst->later = 0;
 }
 
@@ -235,7 +325,7 @@ void failed_requests_keep(struct failed_requests_memory *memory, const char *ans
 		VEC_FOREACH (struct proxy_row, row, &rows)
 			failed_requests_subtract(row, &memory->rows);
 		const int64_t astray = failed_requests_astray(&rows);
-		VEC_FOREACH (const struct proxy_row, row, &rows)
+		VEC_FOREACH (struct proxy_row, row, &rows)
 			failed_requests_note(memory, row, names.data + row->name, astray, now_ms);
 	}
 	failed_requests_write(memory, now_ms, false, out);

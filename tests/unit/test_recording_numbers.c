@@ -401,6 +401,50 @@ static void test_no_failure_of_a_burst_is_lost(UNUSED void **state)
 	}
 }
 
+/* Polls a TCP backend each second for 30s. It gets two sessions a second, and ends none from 10s to 20s. `pool`: sessions that stay open. */
+static struct vec record_silence(int pool, struct arena *arena)
+{
+	struct failed_requests_memory memory = { 0 };
+	struct bytes text = { 0 };
+	struct vec bursts = { 0 };
+	int ended = 0;
+	for (int at_s = 1; at_s <= 30; at_s++) {
+		const int64_t now_ms = 1000 * (int64_t)at_s;
+		const int begun = pool + 2 * at_s;
+		if (at_s <= 10 || at_s > 20)
+			ended = 2 * at_s;
+		const char *answer =
+			arena_printf(arena, "# pxname,svname,stot,scur,bout\nmq,BACKEND,%d,%d,%d\n",
+				     begun, begun - ended, 100 * ended);
+		bytes_reset(&text);
+		failed_requests_keep(&memory, answer, strlen(answer), now_ms, &text);
+		assert_true(text.len == 0 ||
+			    failed_requests_read(text.data, text.len, now_ms, arena, &bursts));
+	}
+	failed_requests_done(&memory);
+	bytes_done(&text);
+	return bursts;
+}
+
+static void test_a_backend_that_hangs_fails_from_its_last_response(UNUSED void **state)
+{
+	struct arena *arena = arena_new();
+	struct vec bursts = record_silence(0, arena);
+	assert_int_equal(bursts.count, 1);
+	VEC_FOREACH (const struct failed_requests, burst, &bursts) {
+		assert_int_equal(burst->from_ms, 10000);
+		assert_int_equal(burst->to_ms, 20000);
+		assert_int_equal(burst->failed, 20);
+		assert_int_equal(burst->requests, 20);
+	}
+	vec_done(&bursts);
+	/* A pool that grows looks the same. */
+	bursts = record_silence(50, arena);
+	assert_int_equal(bursts.count, 0);
+	vec_done(&bursts);
+	arena_free(arena);
+}
+
 static void test_damaged_bursts(UNUSED void **state)
 {
 	for (unsigned seed = 1; seed <= 500; seed++) {
@@ -436,6 +480,7 @@ int main(void)
 		cmocka_unit_test(test_how_long_a_fencing_took),
 		cmocka_unit_test(test_bursts_of_failures_are_exact_to_a_poll),
 		cmocka_unit_test(test_no_failure_of_a_burst_is_lost),
+		cmocka_unit_test(test_a_backend_that_hangs_fails_from_its_last_response),
 		cmocka_unit_test(test_damaged_bursts),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
