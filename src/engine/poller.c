@@ -229,7 +229,12 @@ static void poller_arm_retry(struct poller *poller)
 {
 	int64_t now = clock_mono_ms();
 	int64_t last = MAX(poller->timing.ended_ms, poller->status.tried_mono_ms);
-	int64_t wait = timing_retry_ms(&poller->timing, poller->status.failures, now);
+	/* A service counts as down until its HAProxy responds again, so there is no backoff for one that has hung or stopped. */
+	const bool is_awaited = poller->source.section == SECTION_HAPROXY &&
+				poller->status.confirmed_ms != CLOCK_UNKNOWN &&
+				(poller->status.failure == FAILURE_LATE ||
+				 poller->status.failure == FAILURE_NO_LISTENER);
+	int64_t wait = timing_retry_ms(&poller->timing, is_awaited ? 1 : poller->status.failures, now);
 	poller_arm(poller, last + wait - now);
 }
 
