@@ -40,6 +40,7 @@ struct wish {
 	const char *path; /* NULL: the cluster is read */
 	const char *time; /* NULL: the incidents are listed */
 	struct past *past;
+	struct past *recording; /* of a live cluster, besides `past`; or NULL */
 	bool live; /* the data is from the live cluster, up to now */
 	int64_t now_ms;
 	int64_t since_ms;
@@ -88,7 +89,7 @@ static bool incident_read_times(const struct settings *settings, struct wish *wi
 	return true;
 }
 
-/* Reads the data that the nodes have kept, or the recording if they do not answer or have nothing. */
+/* Reads the data that the nodes have kept, and the recording, which takes its place if they have nothing. */
 static int incident_read_cluster(const struct settings *settings, struct wish *wish,
 				 struct error *err)
 {
@@ -100,11 +101,11 @@ static int incident_read_cluster(const struct settings *settings, struct wish *w
 	if (signal != 0)
 		return 128 + signal;
 	wish->live = wish->past != NULL && wish->past->document_count > 0;
-	if (wish->live)
-		return EXIT_SUCCESS;
 	const char *path = chosen_recording_path(settings, NULL, &none);
 	struct past *recorded = path == NULL ? NULL : past_open(path, &none);
-	if (recorded != NULL) {
+	if (wish->live) {
+		wish->recording = recorded;
+	} else if (recorded != NULL) {
 		past_free(wish->past);
 		wish->past = recorded;
 	}
@@ -236,8 +237,9 @@ static int incident_print_past(const struct settings *settings, const struct wis
 	struct bytes path = { 0 };
 	if (wish->path != NULL)
 		bytes_append_quoted(&path, wish->path);
-	struct past_outages outages = past_outages_read(wish->past, &settings->clusters[0], &span,
-							wish->live ? wish->now_ms : CLOCK_UNKNOWN);
+	struct past_outages outages =
+		past_outages_read_live(wish->past, wish->recording, &settings->clusters[0], &span,
+				       wish->live ? wish->now_ms : CLOCK_UNKNOWN);
 	const struct timeline *timeline = outages.timeline;
 	const char *format = settings_text(settings, OPT_INCIDENT_FORMAT);
 	struct incident_report report = {
@@ -275,5 +277,6 @@ int incident_run(const struct settings *settings)
 	if (status == EXIT_SUCCESS && wish.past->document_count == 0)
 		status = EXIT_NOT_READ;
 	past_free(wish.past);
+	past_free(wish.recording);
 	return status;
 }

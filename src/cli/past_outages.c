@@ -12,8 +12,10 @@
 #include "config/settings.h"
 #include "replay/uptime_scan.h"
 
-struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
-				      const struct timeline_span *span, int64_t now_ms)
+/* `recorded`: the outages of services, if a recording has them; else NULL. */
+static struct past_outages past_outages_make(struct past *past, const struct account *recorded,
+					     const struct cluster_settings *cluster,
+					     const struct timeline_span *span, int64_t now_ms)
 {
 	struct past_outages outages = { .from_ms = span->since_ms };
 	const bool is_open = span->until_ms == CLOCK_UNKNOWN;
@@ -40,10 +42,11 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 		end_ms = MIN(past->until_ms, outages.to_ms);
 	if (scan != NULL)
 		outages.from_ms = uptime_scan_end(scan, outages.to_ms);
-	incidents_add_service_events(outages.timeline, &outages.account);
+	const struct account *services = recorded == NULL ? &outages.account : recorded;
+	incidents_add_service_events(outages.timeline, services);
 	outages.incidents =
 		incidents_make(outages.timeline, now_ms == CLOCK_UNKNOWN ? end_ms : outages.to_ms,
-			       &outages.account);
+			       &outages.account, services);
 	account_correct(&outages.account, &outages.incidents.account, span->since_ms);
 	for (size_t i = 0; i < outages.timeline->count; i++) {
 		const struct timeline_event *event = &outages.timeline->events[i];
@@ -56,11 +59,33 @@ struct past_outages past_outages_read(struct past *past, const struct cluster_se
 	return outages;
 }
 
+struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
+				      const struct timeline_span *span, int64_t now_ms)
+{
+	return past_outages_make(past, NULL, cluster, span, now_ms);
+}
+
+struct past_outages past_outages_read_live(struct past *past, struct past *recording,
+					   const struct cluster_settings *cluster,
+					   const struct timeline_span *span, int64_t now_ms)
+{
+	if (recording == NULL || !recording->watched || recording->until_ms <= span->since_ms)
+		return past_outages_read(past, cluster, span, now_ms);
+	struct past_outages recorded = past_outages_read(recording, cluster, span, CLOCK_UNKNOWN);
+	incidents_done(&recorded.incidents);
+	timeline_free(recorded.timeline);
+	struct past_outages outages =
+		past_outages_make(past, &recorded.account, cluster, span, now_ms);
+	outages.recorded = recorded.account;
+	return outages;
+}
+
 void past_outages_done(struct past_outages *outages)
 {
 	incidents_done(&outages->incidents);
 	timeline_free(outages->timeline);
 	account_done(&outages->account);
+	account_done(&outages->recorded);
 }
 
 struct focus past_outages_focus(const struct past_outages *outages, const struct settings *settings)

@@ -21,6 +21,7 @@ struct past_outages {
 	struct incidents incidents;
 	struct account
 		account; /* of everything that the states show, with the outages of the incidents */
+	struct account recorded; /* see past_outages_read_live() */
 	int64_t from_ms; /* the begin and end of the account */
 	int64_t to_ms;
 };
@@ -29,6 +30,13 @@ struct past_outages {
  * data, or with the span. Ends with past_outages_done(). */
 struct past_outages past_outages_read(struct past *past, const struct cluster_settings *cluster,
 				      const struct timeline_span *span, int64_t now_ms);
+
+/* The same for the logs and scheduler inputs of a live cluster. They lack what only the service path shows, such as a hung HAProxy: the
+ * incidents take that from its `recording`, which may be NULL. */
+struct past_outages past_outages_read_live(struct past *past, struct past *recording,
+					   const struct cluster_settings *cluster,
+					   const struct timeline_span *span, int64_t now_ms);
+
 void past_outages_done(struct past_outages *outages);
 
 /* --resource and --node. Points out a likely typo on standard error. */

@@ -234,7 +234,8 @@ static void poller_arm_retry(struct poller *poller)
 				poller->status.confirmed_ms != CLOCK_UNKNOWN &&
 				(poller->status.failure == FAILURE_LATE ||
 				 poller->status.failure == FAILURE_NO_LISTENER);
-	int64_t wait = timing_retry_ms(&poller->timing, is_awaited ? 1 : poller->status.failures, now);
+	int64_t wait =
+		timing_retry_ms(&poller->timing, is_awaited ? 1 : poller->status.failures, now);
 	poller_arm(poller, last + wait - now);
 }
 

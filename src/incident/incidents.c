@@ -23,8 +23,9 @@
 #define CLOCKS_MS 2000
 /* An incident ends when nothing happens for longer than this, even if something stays away for hours. */
 #define PAUSE_MS 60000
-/* A person's work is an incident if something was unavailable for longer than this. */
+/* An operator's work is an incident if a resource was down for this long, or a service for that long. */
 #define PLANNED_MS 30000
+#define NOTICED_MS 500
 /* A clue for an incident is at most this much older than its first event … */
 #define EARLIER_MS ((int64_t)2 * 60 * 1000)
 /* … or logged this much later: a machine that went down has to boot first. */
@@ -55,6 +56,9 @@ struct grouped {
 struct finder {
 	const struct timeline *timeline;
 	struct incidents *incidents;
+	const struct account *services; /* the states of their paths */
+	/* By backend: of the events so far, the one that keeps it or a server down for longest. */
+	struct map weakened;
 	struct episode *episodes; /* one for each event; only those of roots are used */
 };
 
@@ -104,26 +108,77 @@ static bool incident_is_work(const struct timeline_event *root)
 	}
 }
 
+/* The index of the first event from a time on. */
+static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
+{
+	size_t low = 0;
+	size_t high = t->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (t->events[middle].at_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+/* The backend that an event takes down, or takes a server from; else NULL. */
+static const char *incident_weakened_backend(const struct finder *f,
+					     const struct timeline_event *event)
+{
+	if (!KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)))
+		return NULL;
+	return arena_strndup(f->incidents->arena, event->subject, strcspn(event->subject, "/"));
+}
+
+static int64_t incident_away_until_ms(const struct finder *f, size_t at)
+{
+	const int64_t back_ms = f->incidents->back[at];
+	return back_ms == CLOCK_UNKNOWN ? INT64_MAX : MAX(back_ms, f->timeline->events[at].at_ms);
+}
+
+static void incident_note_weakened(struct finder *f, size_t at)
+{
+	const char *backend = incident_weakened_backend(f, &f->timeline->events[at]);
+	const size_t last = map_get(&f->weakened, backend);
+	if (backend != NULL &&
+	    (last == MAP_NONE || incident_away_until_ms(f, at) > incident_away_until_ms(f, last)))
+		map_set(&f->weakened, backend, at);
+}
+
 /* Whether failed requests begin while a server or a node is away, or shortly before that is noticed. */
-static bool incident_are_failures_explained(const struct finder *f,
-					    const struct timeline_event *failed)
+static bool incident_are_failures_explained(const struct finder *f, size_t at)
 {
 	const struct timeline *t = f->timeline;
+	const struct timeline_event *failed = &t->events[at];
+	const size_t last = map_get(&f->weakened, failed->subject);
+	if (last != MAP_NONE && incident_away_until_ms(f, last) >= failed->at_ms)
+		return true;
 	const int64_t until_ms = failed->at_ms + failed->within_ms + TOGETHER_MS;
 	const size_t len = strlen(failed->subject);
-	for (size_t i = 0; i < t->count && t->events[i].at_ms <= until_ms; i++) {
+	for (size_t i = incident_first_since(t, failed->at_ms - TOGETHER_MS);
+	     i < t->count && t->events[i].at_ms <= until_ms; i++) {
 		const struct timeline_event *event = &t->events[i];
-		const int64_t back_ms = f->incidents->back[i];
-		const bool is_its = strncmp(event->subject, failed->subject, len) == 0 &&
-				    (event->subject[len] == '/' || event->subject[len] == '\0');
-		if (event->kind == TIMELINE_NODE_LOST &&
-		    event->at_ms >= failed->at_ms - TOGETHER_MS)
+		if (event->kind == TIMELINE_NODE_LOST)
 			return true;
-		if (is_its && KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
-		    (back_ms == CLOCK_UNKNOWN || MAX(back_ms, event->at_ms) >= failed->at_ms))
+		if (i > at && KIND_IN(event->kind, KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
+		    strcspn(event->subject, "/") == len &&
+		    strncmp(event->subject, failed->subject, len) == 0)
 			return true;
 	}
 	return false;
+}
+
+/* An operator who stops most of the nodes, or the last server, knows what happens to the quorum or the backend. */
+static int incident_rank_in_story(const struct timeline_event *event,
+				  const struct timeline_event *root)
+{
+	if (incident_is_work(root) && event->kind == TIMELINE_QUORUM_LOST)
+		return 0;
+	if (incident_is_work(root) && event->kind == TIMELINE_BACKEND_DOWN)
+		return RANK_OF_FAILURES;
+	return incident_rank(event);
 }
 
 static void incident_make_episodes(struct finder *f)
@@ -136,13 +191,11 @@ static void incident_make_episodes(struct finder *f)
 		const struct timeline_event *event = &t->events[i];
 		size_t root = f->incidents->stories.roots[i];
 		struct episode *episode = &f->episodes[root];
-		/* A person who stops most of the nodes knows what happens to the quorum. */
-		bool is_wanted =
-			event->kind == TIMELINE_QUORUM_LOST && incident_is_work(&t->events[root]);
-		int rank = is_wanted ? 0 : incident_rank(event);
+		int rank = incident_rank_in_story(event, &t->events[root]);
+		incident_note_weakened(f, i);
 		int64_t end_ms = MAX(f->incidents->back[i], event->at_ms);
 		if (event->kind == TIMELINE_CLIENTS_FAILED &&
-		    !incident_are_failures_explained(f, event)) {
+		    !incident_are_failures_explained(f, i)) {
 			rank = RANK_OF_FAILURES;
 			end_ms = event->at_ms + event->failures.span_ms;
 		}
@@ -158,21 +211,6 @@ static void incident_make_episodes(struct finder *f)
 		episode->severity = severity_worse(episode->severity, event->severity);
 		episode->shown = severity_worse(episode->shown, incident_event_severity(event));
 	}
-}
-
-/* The index of the first event from a time on. */
-static size_t incident_first_since(const struct timeline *t, int64_t at_ms)
-{
-	size_t low = 0;
-	size_t high = t->count;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		if (t->events[middle].at_ms < at_ms)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
 }
 
 /* The event with which an outage of a service began: the closest one within a few seconds that is about HAProxy, or any other
@@ -191,24 +229,34 @@ static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 	return found;
 }
 
-/* The change of the configuration just before a time, or TIMELINE_NO_CAUSE. */
-static size_t incident_find_change(const struct timeline *t, int64_t at_ms)
+/* The last event of these kinds, and with these traits, from a few seconds before a time until `later_ms` after it; or TIMELINE_NO_CAUSE. */
+static size_t incident_find_near(const struct timeline *t, int64_t at_ms, int64_t later_ms,
+				 unsigned kinds, unsigned traits)
 {
 	size_t found = TIMELINE_NO_CAUSE;
 	for (size_t i = incident_first_since(t, at_ms - TOGETHER_MS);
-	     i < t->count && t->events[i].at_ms <= at_ms; i++) {
-		if (t->events[i].kind == TIMELINE_CONFIGURATION)
+	     i < t->count && t->events[i].at_ms <= at_ms + later_ms; i++) {
+		if (KIND_IN(t->events[i].kind, kinds) && (t->events[i].traits & traits) == traits)
 			found = i;
 	}
 	return found;
+}
+
+/* Whether the outage of a service is that of a resource, which stands for all its services. */
+static bool incident_is_of_resource(const struct timeline *t, const struct account_outage *outage)
+{
+	if (outage->of_resource && !outage->is_unlogged)
+		return true;
+	return outage->of_vip && incident_find_near(t, outage->from_ms, CLOCKS_MS, KIND(STOP),
+						    TIMELINE_ADDRESS) != TIMELINE_NO_CAUSE;
 }
 
 /* Whether an outage has no event that explains it. Failed requests are only its symptom. */
 static bool incident_lacks_event(const struct timeline *t, const struct account *states,
 				 const struct account_outage *outage)
 {
-	if (!outage->is_unlogged || outage->of_resource || outage->from_ms <= states->begun_ms ||
-	    outage->to_ms - outage->from_ms < CLOCKS_MS)
+	if (!outage->is_unlogged || outage->from_ms <= states->begun_ms ||
+	    outage->to_ms - outage->from_ms < NOTICED_MS || incident_is_of_resource(t, outage))
 		return false;
 	const size_t trigger = incident_find_trigger(t, outage->from_ms);
 	return trigger == TIMELINE_NO_CAUSE || incident_rank(&t->events[trigger]) < RANK_OF_TROUBLE;
@@ -216,48 +264,83 @@ static bool incident_lacks_event(const struct timeline *t, const struct account 
 
 void incidents_add_service_events(struct timeline *timeline, const struct account *states)
 {
+	struct vec added = { 0 };
 	VEC_FOREACH (const struct account_thing, service, &states->things) {
 		VEC_FOREACH (const struct account_outage, outage, &service->outages) {
 			if (!incident_lacks_event(timeline, states, outage))
 				continue;
-			timeline_insert(timeline, &(struct timeline_event){
-							  .at_ms = outage->from_ms,
-							  .began_ms = outage->from_ms,
-							  .within_ms = CLOCKS_MS / 2,
-							  .kind = TIMELINE_SERVICE_DOWN,
-							  .severity = SEVERITY_CRITICAL,
-							  .subject = service->name,
-							  .text = outage->cause,
-							  .source_count = 1,
-							  .cause = incident_find_change(
-								  timeline, outage->from_ms),
-						  });
+			VEC_ADD(&added, struct timeline_event, .at_ms = outage->from_ms,
+				.began_ms = outage->from_ms, .within_ms = CLOCKS_MS / 2,
+				.kind = TIMELINE_SERVICE_DOWN, .severity = SEVERITY_CRITICAL,
+				.subject = service->name, .text = outage->cause, .source_count = 1,
+				.cause = incident_find_near(timeline, outage->from_ms, 0,
+							    KIND(CONFIGURATION), 0));
+		}
+	}
+	timeline_insert(timeline, added.items, added.count);
+	vec_done(&added);
+}
+
+/* The event that an outage of a service's path belongs to, or TIMELINE_NO_CAUSE. */
+static size_t incident_find_beginning(const struct timeline *t, const struct account_outage *outage)
+{
+	const size_t trigger = incident_find_trigger(t, outage->from_ms);
+	if (trigger != TIMELINE_NO_CAUSE || !outage->planned)
+		return trigger;
+	return incident_find_near(t, outage->from_ms, CLOCKS_MS,
+				  KIND(SERVER_MAINTENANCE) | KIND(SERVER_DRAIN), 0);
+}
+
+/* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows. */
+static void incident_add_path_outages(struct finder *f)
+{
+	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+		if (service->kind != ACCOUNT_SERVICE)
+			continue;
+		const struct account_thing *by_events =
+			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
+		VEC_FOREACH (const struct account_outage, o, &service->outages) {
+			if (incident_is_of_resource(f->timeline, o) ||
+			    account_has_outage(f->services, by_events, o))
+				continue;
+			const size_t event = incident_find_beginning(f->timeline, o);
+			if (event == TIMELINE_NO_CAUSE)
+				continue;
+			VEC_ADD(&f->incidents->missed, struct outage, .kind = ACCOUNT_SERVICE,
+				.name = service->name, .from_ms = o->from_ms,
+				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
+				.lost_ms = o->to_ms - o->from_ms, .times = 1,
+				.cause = arena_strdup(f->incidents->arena, o->cause),
+				.at_most = o->at_most, .event = event);
 		}
 	}
 }
 
-/* Events do not show which HAProxy the clients use, or what a service needs. Adds the outages that only its path shows, but for those
- * of a VIP, which stands for all its services. */
-static void incident_add_path_outages(struct finder *f, const struct account *states)
+/* Marks the episodes in which a resource was down during an outage of a service that needs it. `resource` may be NULL. */
+static void incident_mark_needed(struct finder *f, const struct account_thing *service,
+				 const struct account_thing *resource)
 {
-	VEC_FOREACH (const struct account_thing, service, &states->things) {
-		const struct account_thing *by_events =
-			account_find(&f->incidents->account, ACCOUNT_SERVICE, service->name);
-		if (service->kind != ACCOUNT_SERVICE)
-			continue;
-		VEC_FOREACH (const struct account_outage, o, &service->outages) {
-			const size_t event =
-				o->of_resource || account_has_outage(by_events, o)
-					? TIMELINE_NO_CAUSE
-					: incident_find_trigger(f->timeline, o->from_ms);
-			if (event != TIMELINE_NO_CAUSE)
-				VEC_ADD(&f->incidents->missed, struct outage,
-					.kind = ACCOUNT_SERVICE, .name = service->name,
-					.from_ms = o->from_ms,
-					.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
-					.lost_ms = o->to_ms - o->from_ms, .times = 1,
-					.cause = arena_strdup(f->incidents->arena, o->cause),
-					.at_most = o->at_most, .event = event);
+	if (resource == NULL)
+		return;
+	VEC_FOREACH (const struct account_outage, o, &service->outages) {
+		ACCOUNT_FOREACH_DURING (down, &resource->outages, o->from_ms - CLOCKS_MS,
+					o->to_ms + CLOCKS_MS) {
+			if (MAX(down->to_ms - down->from_ms, o->to_ms - o->from_ms) >= NOTICED_MS)
+				f->episodes[f->incidents->stories.roots[down->event]].missed = true;
+		}
+	}
+}
+
+static void incident_mark_services(struct finder *f)
+{
+	const struct account *events = &f->incidents->account;
+	VEC_FOREACH (const struct account_thing, service, &f->services->things) {
+		VEC_FOREACH (const struct account_need, need, &service->needs) {
+			const char *id = account_thing_at(f->services, need->resource)->name;
+			incident_mark_needed(f, service,
+					     account_find(events, ACCOUNT_RESOURCE, id));
+			incident_mark_needed(f, service,
+					     account_find(events, ACCOUNT_PROMOTED, id));
 		}
 	}
 }
@@ -287,7 +370,8 @@ static void incident_add_outages(struct finder *f)
 	VEC_FOREACH (const struct outage, outage, &f->incidents->missed) {
 		struct episode *episode = &f->episodes[f->incidents->stories.roots[outage->event]];
 		int64_t ms = outage->lost_ms;
-		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial);
+		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
+				  (ms >= NOTICED_MS && outage->kind == ACCOUNT_SERVICE);
 		/* An outage begins with a stop, whose event is at its end. */
 		episode->from_ms = MIN(episode->from_ms, outage->from_ms);
 		episode->to_ms = MAX(episode->to_ms, outage->from_ms + ms);
@@ -378,6 +462,8 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 		    root->at_ms > f->incidents->back[found[i].main] + CLOCKS_MS &&
 		    f->incidents->back[found[i].main] != CLOCK_UNKNOWN)
 			continue;
+		again = again || (main->kind == TIMELINE_SERVICE_DOWN && root->kind == main->kind &&
+				  same_text(main->subject, root->subject));
 		again = again || main->kind == TIMELINE_CLIENTS_FAILED ||
 			root->kind == TIMELINE_CLIENTS_FAILED;
 		if (episode->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&
@@ -726,9 +812,8 @@ static void incident_explain_outages(struct incidents *incidents)
 }
 
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states)
+				const struct account *states, const struct account *services)
 {
-	const struct account none = { 0 };
 	struct incidents incidents = { .timeline = timeline,
 				       .stories = story_make_all(timeline),
 				       .arena = arena_new(),
@@ -736,26 +821,28 @@ struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
 	struct finder f = {
 		.timeline = timeline,
 		.incidents = &incidents,
+		.services = services,
 		.episodes = xcalloc(timeline->count, sizeof(*f.episodes)),
 	};
 	still_missing_find(timeline, incidents.back);
 	outages_find(timeline, incidents.back, now_ms, &incidents.account);
-	account_complete(&incidents.account, states == NULL ? &none : states);
+	account_complete(&incidents.account, states, services);
 	incident_list_outages(&f);
-	incident_add_path_outages(&f, states == NULL ? &none : states);
+	incident_add_path_outages(&f);
 	incident_make_episodes(&f);
 	incident_add_outages(&f);
+	incident_mark_services(&f);
 	incident_group(&f);
 	incident_assign_events(&f);
 	incident_assign_outages(&f);
-	incident_mark_addresses(timeline, states == NULL ? 0 : incident_count_services(states),
-				&incidents.missed);
+	incident_mark_addresses(timeline, incident_count_services(services), &incidents.missed);
 	VEC_FOREACH (struct incident, incident, &incidents.found)
 		incident_explain(&f, incident);
 	incidents.items = incidents.found.items;
 	incidents.count = incidents.found.count;
 	incident_explain_outages(&incidents);
 	free(f.episodes);
+	map_done(&f.weakened);
 	return incidents;
 }
 

@@ -82,10 +82,10 @@ struct incidents {
 /* Adds an event for each outage that only the states show, such as that of a hung HAProxy, so that it becomes an incident. */
 void incidents_add_service_events(struct timeline *timeline, const struct account *states);
 
-/* Finds the incidents. `now_ms` is when the time line ends. `states`: the outages that the states of the same time show, or
- * NULL. Ends with incidents_done(). */
+/* Finds the incidents. `now_ms` is when the timeline ends. `states`: the outages that the states of the same time show. `services`: the
+ * same, or those of a recording of that time, which knows the services better. Both are borrowed. Ends with incidents_done(). */
 struct incidents incidents_make(const struct timeline *timeline, int64_t now_ms,
-				const struct account *states);
+				const struct account *states, const struct account *services);
 void incidents_done(struct incidents *incidents);
 
 /* The severity that people are shown for an event: a failure has that of its problem, see pacemaker_failure_severity(). Logs do not

@@ -22,6 +22,8 @@
 #define FENCING_MS ((int64_t)10 * 60 * 1000)
 /* A resource that fails this soon after its start has never worked. */
 #define WORKS_MS 3000
+/* Links and servers go down at most this long before their node is lost. */
+#define SIGN_MS 15000
 
 enum state { STATE_UNKNOWN = 0, STATE_OFF, STATE_FAILED, STATE_RUNS };
 
@@ -58,6 +60,8 @@ struct walk {
 	struct map thing_places; /* by name */
 	struct map place_places; /* by name and node */
 	struct map nodes; /* by node: its first place */
+	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
+	int64_t sign_ms;
 };
 
 static struct thing *outages_thing_at(struct walk *w, size_t at)
@@ -127,6 +131,24 @@ static bool outages_is_down(const struct walk *w, enum account_kind kind, const 
 	return known != NULL && known->state >= ACCOUNT_PLANNED;
 }
 
+/* When a lost node had stopped responding to corosync or to a health check; 0 for any other event. */
+static int64_t outages_sign_ms(struct walk *w, size_t event)
+{
+	const struct timeline_event *events = w->timeline->events;
+	if (events[event].kind != TIMELINE_NODE_LOST)
+		return 0;
+	if (w->loss == event)
+		return w->sign_ms;
+	w->loss = event;
+	w->sign_ms = events[event].at_ms;
+	for (size_t i = event; i-- > 0 && events[event].at_ms - events[i].at_ms <= SIGN_MS;) {
+		if (events[i].cause == event &&
+		    KIND_IN(events[i].kind, KIND(LINK_DOWN) | KIND(SERVER_DOWN)))
+			w->sign_ms = events[i].at_ms;
+	}
+	return w->sign_ms;
+}
+
 /* The first event of an outage is the one that counts. */
 static void outages_begin(struct walk *w, enum account_kind kind, const char *name, size_t event,
 			  int64_t at_ms)
@@ -143,6 +165,11 @@ static void outages_begin(struct walk *w, enum account_kind kind, const char *na
 	account_set(w->account, kind, name,
 		    why->severity < SEVERITY_WARNING ? ACCOUNT_PLANNED : ACCOUNT_DOWN, why->text,
 		    NULL);
+	struct account_outage *outage = account_current_outage(w->account, kind, name);
+	if (outage != NULL && outage->event == event) {
+		outage->is_assumed = (why->traits & TIMELINE_EARLIER) != 0;
+		outage->sign_ms = outages_sign_ms(w, event);
+	}
 }
 
 static void outages_end(struct walk *w, enum account_kind kind, const char *name, int64_t at_ms)
@@ -430,7 +457,10 @@ static void outages_conclude(struct walk *w, const struct thing *t)
 void outages_find(const struct timeline *timeline, const int64_t *back, int64_t now_ms,
 		  struct account *account)
 {
-	struct walk w = { .timeline = timeline, .account = account, .arena = arena_new() };
+	struct walk w = { .timeline = timeline,
+			  .account = account,
+			  .arena = arena_new(),
+			  .loss = TIMELINE_NO_CAUSE };
 	/* Notes for each node with a log the time from which on its events are complete. */
 	for (size_t i = 0; i < timeline->cover_count && !timeline->partial; i++) {
 		const struct timeline_cover *cover = &timeline->covers[i];

@@ -28,6 +28,7 @@ void account_done(struct account *account)
 		free(thing->place);
 		free(thing->resource);
 		vec_done(&thing->outages);
+		vec_done(&thing->needs);
 		vec_done(&thing->unknown);
 	}
 	vec_done(&account->things);
@@ -160,6 +161,21 @@ static void account_set_state(const struct account *account, struct account_thin
 		last->guessed = account->guesses;
 		snprintf(last->cause, sizeof(last->cause), "%s", text_or(cause, ""));
 	}
+}
+
+size_t account_first_until(const struct vec *outages, int64_t at_ms)
+{
+	const struct account_outage *items = outages->items;
+	size_t low = 0;
+	size_t high = outages->count;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (items[middle].to_ms < at_ms)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
 }
 
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,

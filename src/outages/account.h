@@ -57,8 +57,19 @@ struct account_outage {
 	bool at_most; /* the resource may have run on a node without logs; a service had other VIPs */
 	bool of_resource; /* a service was down because a VIP or another resource was */
 	bool is_unlogged; /* … because of a fault that no event reports, such as a hung HAProxy */
+	bool of_vip; /* … at first because no host had a VIP of Pacemaker */
+	bool ends_with_resource; /* in the end it waited only for a resource to start or move */
+	uint32_t haproxy; /* the source of the HAProxy that it began with, plus 1; else 0 */
+	bool is_assumed; /* an event's: no stop was recorded, only a second start */
+	int64_t sign_ms; /* the first sign of the loss of a node, before the cluster noticed it; else 0 */
 	size_t event; /* account.event when it began */
 	char cause[ACCOUNT_CAUSE_SIZE];
+};
+
+/* A resource that a service needed when it was down. */
+struct account_need {
+	size_t resource; /* index of account.things */
+	int64_t seen_ms; /* for the last time: the configuration may change */
 };
 
 struct account_thing {
@@ -75,6 +86,7 @@ struct account_thing {
 	int64_t seen_from_ms; /* the first and the last time at which it was known; 0: never */
 	int64_t seen_to_ms;
 	struct vec outages; /* struct account_outage */
+	struct vec needs; /* struct account_need */
 	struct vec unknown; /* struct account_unknown, without the times in which nobody looked */
 	bool in_unknown; /* the last of these is not over */
 	size_t failovers; /* how often it went to another node because something was wrong */
@@ -111,6 +123,7 @@ struct account {
 	/* a change that is seen by then happened at most this much earlier; or -1 */
 	int64_t within_ms;
 	int64_t works_ms; /* a thing that is up for less than this does not work yet; 0: it does */
+	int64_t hung_ms; /* the latest time since which a HAProxy was silent at the last look */
 	size_t event; /* the number of the event that is noted next, for its caller */
 	bool is_blind;
 	bool recorded; /* the states are from a recorder, which misses none for long */
@@ -140,12 +153,37 @@ void account_set_time(struct account *account, int64_t at_ms, int64_t within_ms)
 void account_set(struct account *account, enum account_kind kind, const char *name,
 		 enum account_state state, const char *cause, const char *place);
 
+/* The index of the first of these outages, which are in order, that lasts until a time. */
+size_t account_first_until(const struct vec *outages, int64_t at_ms);
+
+/* The outage at an index if it has begun by a time; else NULL. */
+static inline struct account_outage *account_begun_by(const struct vec *outages, size_t index,
+						      int64_t at_ms)
+{
+	struct account_outage *items = outages->items;
+	return index < outages->count && items[index].from_ms <= at_ms ? &items[index] : NULL;
+}
+
+/* Loops over the outages that touch a period. The body must not add or remove any. */
+#define ACCOUNT_FOREACH_DURING(outage, outages, from_ms, to_ms) \
+	for (struct account_outage *outage = \
+		     account_begun_by(outages, account_first_until(outages, from_ms), to_ms); \
+	     outage != NULL; \
+	     outage = account_begun_by( \
+		     outages, (size_t)(outage - (struct account_outage *)(outages)->items) + 1, \
+		     to_ms))
+
+static inline struct account_thing *account_thing_at(const struct account *account, size_t index)
+{
+	return (struct account_thing *)account->things.items + index;
+}
+
 /* The outage that a thing is in, to add details to it; NULL if it is in none. */
 struct account_outage *account_current_outage(struct account *account, enum account_kind kind,
 					      const char *name);
 
 /* Adds the time for which all requests to a service would have failed, if as many had failed at once as did from `from_ms` to `to_ms`.
- * Its outages in that time are subtracted. */
+ * Its outages in that time are subtracted, and begin earlier by the rest. */
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
 			  int64_t to_ms, int64_t lost_ms, const char *cause);
 
@@ -167,16 +205,21 @@ void account_set_events_since(struct account *account, enum account_kind kind, c
 			      int64_t since_ms);
 
 /* Completes the outages of events by what the states of the same time show. If these have no cause for one, it is `unexplained`. Drops
- * those of a service that another HAProxy served, and of a clone that another instance served. */
-void account_complete(struct account *events, const struct account *states);
+ * those of a service that another HAProxy served, and of a clone that another instance served. `services`: the states for these. */
+void account_complete(struct account *events, const struct account *others,
+		      const struct account *services);
 
 /* Whether an outage of the states is one that these events of a thing, which may be NULL, have as well. */
-bool account_has_outage(const struct account_thing *by_events, const struct account_outage *seen);
+bool account_has_outage(const struct account *states, const struct account_thing *by_events,
+			const struct account_outage *seen);
 
 /* Corrects the outages found in states by those of events, which know the exact times, and also outages that were too short
  * to be seen. A thing that was down at the first look had gone down earlier, but not before `from_ms`. An application gets the
  * outages of its resource, where the states show the same for both. */
 void account_correct(struct account *account, const struct account *events, int64_t from_ms);
+
+/* Gives the outages of a service the times and causes of the resources that it needed, which are corrected already. */
+void account_align(const struct account *account, struct account_thing *service);
 
 /* Returns NULL if there is none. */
 const struct account_thing *account_find(const struct account *account, enum account_kind kind,

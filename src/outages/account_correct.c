@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/attr.h"
 #include "outages/account.h"
 
 /* Clocks of nodes differ by this much. */
@@ -61,15 +62,33 @@ static bool account_overlaps(const struct account_outage *logged,
 	       (logged->open || outage->from_ms - slack_ms <= logged->to_ms);
 }
 
-bool account_has_outage(const struct account_thing *by_events, const struct account_outage *seen)
+/* Until when an outage of events overlaps others. */
+static int64_t account_reach_ms(const struct account_outage *logged, int64_t slack_ms)
 {
-	if (by_events == NULL)
-		return false;
-	VEC_FOREACH (const struct account_outage, logged, &by_events->outages) {
-		if (account_overlaps(logged, seen, SLACK_MS))
-			return true;
-	}
-	return false;
+	return logged->open ? INT64_MAX : logged->to_ms + slack_ms;
+}
+
+static bool account_is_logged(const struct vec *logged, const struct account_outage *seen,
+			      int64_t slack_ms)
+{
+	/* The last one may be open, and so outlast its end. */
+	const size_t first = account_first_until(logged, seen->from_ms - slack_ms);
+	const struct account_outage *items = logged->items;
+	return logged->count > 0 &&
+	       account_overlaps(&items[MIN(first, logged->count - 1)], seen, slack_ms);
+}
+
+/* A recorder sees a service and its events at once, so that they do not differ by clocks. */
+static int64_t account_slack_ms(const struct account *states, enum account_kind kind)
+{
+	return states->recorded && kind == ACCOUNT_SERVICE ? 0 : SLACK_MS;
+}
+
+bool account_has_outage(const struct account *states, const struct account_thing *by_events,
+			const struct account_outage *seen)
+{
+	return by_events != NULL && account_is_logged(&by_events->outages, seen,
+						      account_slack_ms(states, by_events->kind));
 }
 
 /* The sum of the outages in the states that overlap one of events. */
@@ -77,9 +96,9 @@ static int64_t account_seen_around_ms(const struct account_thing *thing,
 				      const struct account_outage *logged)
 {
 	int64_t sum = 0;
-	VEC_FOREACH (const struct account_outage, seen, &thing->outages) {
-		if (account_overlaps(logged, seen, SLACK_MS))
-			sum += seen->to_ms - seen->from_ms;
+	ACCOUNT_FOREACH_DURING (seen, &thing->outages, logged->from_ms - SLACK_MS,
+				account_reach_ms(logged, SLACK_MS)) {
+		sum += seen->to_ms - seen->from_ms;
 	}
 	return sum;
 }
@@ -154,18 +173,25 @@ static bool account_was_unseen(const struct account *events, const struct accoun
 static void account_complete_outage(const struct account_thing *thing,
 				    struct account_outage *logged)
 {
-	const struct account_outage *like = thing == NULL ? NULL : thing->outages.items;
-	const struct account_outage *end = like == NULL ? NULL : like + thing->outages.count;
 	logged->unexplained = true;
-	/* A state can show an outage for some seconds more, until the next one has begun. */
-	while (like != end && !account_overlaps(logged, like, 0) &&
-	       llabs(like->from_ms - logged->from_ms) > SLACK_MS)
-		like++;
-	if (like == end)
+	if (thing == NULL || thing->outages.count == 0)
 		return;
-	if (logged->from_within_ms == -1 && like->from_ms < logged->from_ms)
-		logged->from_ms = like->from_ms;
+	const struct account_outage *like = thing->outages.items;
+	const struct account_outage *end = like + thing->outages.count;
+	like += account_first_until(&thing->outages, logged->from_ms - SLACK_MS);
+	/* A state can show an outage for some seconds more, until the next one has begun. */
+	while (like != end && like->to_ms < logged->from_ms &&
+	       logged->from_ms - like->from_ms > SLACK_MS)
+		like++;
+	if (like == end || (!account_overlaps(logged, like, 0) &&
+			    llabs(like->from_ms - logged->from_ms) > SLACK_MS))
+		return;
 	logged->unexplained = like->unexplained || like->guessed;
+	/* A state that lacks a resource although nothing stopped or failed has only lost its history, until the next probe. */
+	const bool was_erased =
+		logged->is_assumed && (like->unexplained || (like->guessed && like->planned));
+	if (logged->from_within_ms == -1 && !was_erased)
+		logged->from_ms = MIN(logged->from_ms, like->from_ms);
 	if (!logged->unexplained) {
 		logged->planned = like->planned;
 		memcpy(logged->cause, like->cause, sizeof(logged->cause));
@@ -188,21 +214,40 @@ static bool account_was_served(const struct account *states, const struct accoun
 	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&
 	    thing->up_ms > 0 && (thing->outages.count == 0 || first->from_ms > states->begun_ms))
 		return true;
-	VEC_FOREACH (const struct account_outage, seen, &thing->outages) {
-		if (account_overlaps(logged, seen, SLACK_MS))
-			return false;
-	}
+	if (account_begun_by(&thing->outages,
+			     account_first_until(&thing->outages, logged->from_ms - SLACK_MS),
+			     account_reach_ms(logged, SLACK_MS)) != NULL)
+		return false;
 	if (partial || !states->recorded || thing->kind != ACCOUNT_SERVICE ||
-	    logged->to_ms - logged->from_ms < SEEN_MS || logged->from_ms < states->begun_ms)
+	    logged->to_ms - logged->from_ms < SLACK_MS || logged->from_ms < states->begun_ms)
 		return partial;
-	int64_t listed_ms = thing->known_ms + account_unknown_ms(states, thing);
-	return states->looked_ms - states->begun_ms - listed_ms < SEEN_MS &&
+	return thing->seen_from_ms <= logged->from_ms && logged->to_ms <= thing->seen_to_ms &&
 	       account_unseen_ms(states, thing, logged) == 0;
 }
 
-void account_complete(struct account *events, const struct account *states)
+/* Events only show the backends of a service, and cannot tell which HAProxy its clients use. Whether the outage of one is a part of a
+ * longer outage of the path. `service`: in the states, or NULL. */
+static bool account_is_part(const struct account *states, const struct account_thing *service,
+			    const struct account_outage *logged)
+{
+	if (service == NULL || service->kind != ACCOUNT_SERVICE)
+		return false;
+	const int64_t before_ms = states->recorded ? 0 : SEEN_MS;
+	const int64_t after_ms = states->recorded ? SLACK_MS : SEEN_MS;
+	ACCOUNT_FOREACH_DURING (seen, &service->outages, logged->from_ms,
+				account_reach_ms(logged, 0)) {
+		if (seen->from_ms + before_ms < logged->from_ms ||
+		    (!logged->open && seen->to_ms - after_ms > logged->to_ms))
+			return true;
+	}
+	return false;
+}
+
+void account_complete(struct account *events, const struct account *others,
+		      const struct account *services)
 {
 	VEC_FOREACH (struct account_thing, thing, &events->things) {
+		const struct account *states = thing->kind == ACCOUNT_SERVICE ? services : others;
 		/* A resource is down, too, while it has no promoted instance. */
 		enum account_kind kind =
 			thing->kind == ACCOUNT_PROMOTED ? ACCOUNT_RESOURCE : thing->kind;
@@ -210,7 +255,8 @@ void account_complete(struct account *events, const struct account *states)
 		struct account_outage *outages = thing->outages.items;
 		size_t kept = 0;
 		for (size_t k = 0; k < thing->outages.count; k++) {
-			if (account_was_served(states, like, &outages[k], thing->partial))
+			if (account_was_served(states, like, &outages[k], thing->partial) ||
+			    account_is_part(states, like, &outages[k]))
 				continue;
 			outages[kept] = outages[k];
 			account_complete_outage(like, &outages[kept++]);
@@ -231,24 +277,6 @@ static void account_add_by_event(const struct account *account, struct account_t
 		VEC_PUSH(&thing->outages, struct account_outage, outage);
 }
 
-/* Events only show the backends of a service. Drops those that are a part of a longer outage of its path. */
-static void account_drop_parts(const struct account_thing *service, struct vec *logged)
-{
-	struct account_outage *items = logged->items;
-	size_t kept = 0;
-	for (size_t i = 0; i < logged->count; i++) {
-		bool is_part = false;
-		VEC_FOREACH (const struct account_outage, seen, &service->outages)
-			is_part = is_part ||
-				  (account_overlaps(&items[i], seen, 0) &&
-				   (seen->from_ms + SEEN_MS < items[i].from_ms ||
-				    (!items[i].open && seen->to_ms - SEEN_MS > items[i].to_ms)));
-		if (!is_part)
-			items[kept++] = items[i];
-	}
-	logged->count = kept;
-}
-
 static void account_thing_correct(const struct account *account, struct account_thing *thing,
 				  const struct account *events, int64_t from_ms)
 {
@@ -256,8 +284,6 @@ static void account_thing_correct(const struct account *account, struct account_
 	struct vec logged = thing->kind == ACCOUNT_APPLICATION
 				    ? account_list_shared(account, events, thing)
 				    : account_list_by_events(events, thing);
-	if (thing->kind == ACCOUNT_SERVICE)
-		account_drop_parts(thing, &logged);
 	struct vec seen = thing->outages;
 	int64_t lost_ms = account_seen_lost_ms(account, thing);
 	thing->outages = (struct vec){ 0 };
@@ -269,12 +295,12 @@ static void account_thing_correct(const struct account *account, struct account_
 				  outage->from_ms + SLACK_MS >= known->events_since_ms &&
 				  (thing->kind != ACCOUNT_NODE || !outage->planned);
 		is_covered = is_covered || account_was_unseen(events, thing, known, outage);
-		VEC_FOREACH (const struct account_outage, exact, &logged)
-			is_covered = is_covered || account_overlaps(exact, outage, SLACK_MS);
-		if (!is_covered)
+		if (!is_covered &&
+		    !account_is_logged(&logged, outage, account_slack_ms(account, thing->kind)))
 			VEC_PUSH(&thing->outages, struct account_outage, *outage);
 	}
 	vec_sort(&thing->outages, sizeof(struct account_outage), account_outage_order);
+	account_align(account, thing);
 	lost_ms -= account_seen_lost_ms(account, thing);
 	const struct account_outage *first = thing->outages.items;
 	if (thing->outages.count > 0 && first->from_ms < account->begun_ms) {
@@ -293,14 +319,24 @@ void account_correct(struct account *account, const struct account *events, int6
 		if (by_events->kind == ACCOUNT_SERVICE)
 			account_add(account, ACCOUNT_SERVICE, by_events->name);
 	}
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		if (thing->kind == ACCOUNT_APPLICATION)
-			account_thing_correct(account, thing, events, from_ms);
+	/* An application needs its resource as it is in the states, and a service needs them corrected. */
+	static const enum account_kind order[] = { ACCOUNT_APPLICATION, ACCOUNT_NODE,
+						   ACCOUNT_RESOURCE, ACCOUNT_SERVICE };
+	for (size_t i = 0; i < ARRAY_SIZE(order); i++) {
+		VEC_FOREACH (struct account_thing, thing, &account->things) {
+			if (thing->kind == order[i])
+				account_thing_correct(account, thing, events, from_ms);
+		}
 	}
-	VEC_FOREACH (struct account_thing, thing, &account->things) {
-		if (thing->kind != ACCOUNT_APPLICATION)
-			account_thing_correct(account, thing, events, from_ms);
-	}
+}
+
+static void account_insert_outage(struct vec *outages, const struct account_outage *outage)
+{
+	const size_t at = account_first_until(outages, outage->from_ms + 1);
+	vec_push(outages, sizeof(*outage));
+	struct account_outage *items = outages->items;
+	memmove(&items[at + 1], &items[at], (outages->count - 1 - at) * sizeof(*items));
+	items[at] = *outage;
 }
 
 void account_add_failures(struct account *account, const char *service, int64_t from_ms,
@@ -309,27 +345,30 @@ void account_add_failures(struct account *account, const char *service, int64_t 
 	const size_t index = map_get(&account->names[ACCOUNT_SERVICE], service);
 	if (index == MAP_NONE)
 		return;
-	struct account_thing *thing = (struct account_thing *)account->things.items + index;
+	struct account_thing *thing = account_thing_at(account, index);
+	ACCOUNT_FOREACH_DURING (outage, &thing->outages, from_ms - SLACK_MS, to_ms + SLACK_MS) {
+		lost_ms -= MIN(outage->to_ms, to_ms + SLACK_MS) -
+			   MAX(outage->from_ms, from_ms - SLACK_MS);
+	}
 	int64_t begin_ms = MAX(from_ms, account->begun_ms);
-	int64_t end_ms = MIN(to_ms, account->looked_ms);
-	/* It goes into the first gap between the outages, which are sorted. */
-	VEC_FOREACH (const struct account_outage, outage, &thing->outages) {
-		if (outage->to_ms < from_ms - SEEN_MS || outage->from_ms > to_ms + SEEN_MS)
-			continue;
-		lost_ms -= outage->to_ms - outage->from_ms;
-		if (outage->from_ms <= begin_ms)
-			begin_ms = MAX(begin_ms, outage->to_ms);
-		else
-			end_ms = MIN(end_ms, outage->from_ms);
+	const int64_t end_ms = MIN(to_ms, account->looked_ms);
+	const int64_t first_ms = begin_ms;
+	/* Requests fail before a health check notices. */
+	ACCOUNT_FOREACH_DURING (outage, &thing->outages, first_ms, end_ms) {
+		const int64_t earlier_ms = MAX(MIN(lost_ms, outage->from_ms - begin_ms), 0);
+		outage->from_ms -= earlier_ms;
+		thing->up_ms = MAX(thing->up_ms - earlier_ms, 0);
+		lost_ms -= earlier_ms;
+		begin_ms = outage->to_ms;
 	}
 	lost_ms = MIN(lost_ms, end_ms - begin_ms);
 	if (lost_ms < SLACK_MS)
 		return;
-	struct account_outage *added = vec_add(&thing->outages, sizeof(*added));
-	*added = (struct account_outage){ .from_ms = begin_ms,
-					  .to_ms = begin_ms + lost_ms,
-					  .from_within_ms = SEEN_MS };
-	snprintf(added->cause, sizeof(added->cause), "%s", cause);
-	vec_sort(&thing->outages, sizeof(*added), account_outage_order);
+	struct account_outage added = { .from_ms = begin_ms,
+					.to_ms = begin_ms + lost_ms,
+					.from_within_ms = SEEN_MS,
+					.is_unlogged = true };
+	snprintf(added.cause, sizeof(added.cause), "%s", cause);
+	account_insert_outage(&thing->outages, &added);
 	thing->up_ms = MAX(thing->up_ms - lost_ms, 0);
 }

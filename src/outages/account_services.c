@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/text.h"
 #include "model/cluster.h"
@@ -12,6 +13,9 @@
 #include "path/build.h"
 #include "path/needs.h"
 #include "wording/sentence.h"
+
+/* A monitor finds a fault within this time. */
+#define FOUND_MS 60000
 
 /* What the account notes of a service. */
 struct entry {
@@ -21,6 +25,10 @@ struct entry {
 	bool at_most;
 	bool of_resource;
 	bool is_unlogged;
+	bool of_vip;
+	bool guessed;
+	uint32_t haproxy; /* as in struct account_outage */
+	uint32_t broken; /* if it is down: the service, or one of its routes */
 	bool has_vip; /* in an unknown state: a VIP is up */
 	char cause[ACCOUNT_CAUSE_SIZE];
 };
@@ -62,22 +70,32 @@ static const char *account_services_check_result(const struct hap_row *row)
 	return row->state == HAP_STATE_DOWN && check != NULL ? check : text_or(row->status, "down");
 }
 
-static void account_services_blame_servers(const struct path *path, uint32_t backend,
+/* False if a server is out of use for a reason that HAProxy does not know. */
+static bool account_services_blame_servers(const struct path *path, uint32_t backend,
 					   struct entry *entry)
 {
 	const struct hap_row *down = NULL;
+	bool is_known = true;
 	PATH_FOREACH_LINK (link, path, backend) {
 		const struct hop *server = path_hop(path, link->to);
-		if (server->kind == HOP_SERVER && server->fault == FAULT_DOWN)
-			down = path->cluster->proxies[server->at].row;
+		if (server->kind != HOP_SERVER)
+			continue;
+		const struct hap_row *row = path->cluster->proxies[server->at].row;
+		is_known = is_known && !hap_gets_clients(row);
+		if (server->fault == FAULT_DOWN)
+			down = row;
 	}
-	entry->state = down == NULL ? ACCOUNT_PLANNED : ACCOUNT_DOWN;
-	if (down == NULL)
+	if (!is_known)
+		return false;
+	if (down == NULL) {
+		entry->state = ACCOUNT_PLANNED;
 		snprintf(entry->cause, sizeof(entry->cause),
 			 "all servers were in maintenance or draining");
-	else
+	} else {
 		snprintf(entry->cause, sizeof(entry->cause), "no server was left; %s: %s",
 			 down->name, account_services_check_result(down));
+	}
+	return true;
 }
 
 /* The account's entry for the resource of a hop, if it is down; else NULL. That of a clone is its primitive's. */
@@ -101,6 +119,7 @@ static void account_services_blame_resource(const struct account_thing *resource
 	const struct account_outage *outage = vec_last(&resource->outages, sizeof(*outage));
 	entry->state = resource->state;
 	entry->of_resource = true;
+	entry->guessed = outage->guessed;
 	snprintf(entry->cause, sizeof(entry->cause), "%s%.50s was down: %.130s", kind, name,
 		 outage->cause);
 }
@@ -109,12 +128,13 @@ static void account_services_blame_resource(const struct account_thing *resource
 static bool account_services_is_unlogged(const struct path *path, const struct hop *root)
 {
 	switch (root->kind) {
-	case HOP_VIP:
-	case HOP_FRONTEND:
-	case HOP_PROBE: return true;
+	case HOP_NODE: return false;
+	case HOP_RESOURCE:
+		return root->fault != FAULT_STOPPED && root->fault != FAULT_FAILED &&
+		       root->fault != FAULT_DISABLED && root->fault != FAULT_NOT_PROMOTED;
 	case HOP_HAPROXY:
 		return root->fault == FAULT_NOT_RESPONDING || path->cluster->balancer_count == 0;
-	default: return root->fault == FAULT_MISSING || root->fault == FAULT_SUSPENDED;
+	default: return true;
 	}
 }
 
@@ -124,7 +144,10 @@ static void account_services_blame_hop(const struct path *path, uint32_t index, 
 	const struct statement said = path_statement(path, index);
 	sentence_print(&said, entry->cause, sizeof(entry->cause));
 	entry->is_unlogged = account_services_is_unlogged(path, root);
+	entry->of_vip = root->fault == FAULT_UNHELD && root->at != PATH_NONE;
 	entry->at_most = root->suspected;
+	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE)
+		entry->haproxy = root->at + 1;
 	if (root->kind == HOP_HAPROXY && root->fault == FAULT_NOT_RESPONDING)
 		entry->since_ms = account_services_source(path, index)->status.confirmed_ms;
 	if (root->kind != HOP_PROBE)
@@ -140,7 +163,8 @@ static struct entry account_services_down(const struct account *account, const s
 					  uint32_t broken)
 {
 	struct entry entry = { .state = path_is_intended(path, broken) ? ACCOUNT_PLANNED
-								       : ACCOUNT_DOWN };
+								       : ACCOUNT_DOWN,
+			       .broken = broken };
 	const uint32_t need = path_failed_need(path, broken);
 	const uint32_t vip = path_find_on_chain(path, broken, HOP_VIP);
 	const uint32_t backend = path_find_on_chain(path, broken, HOP_BACKEND);
@@ -155,9 +179,8 @@ static struct entry account_services_down(const struct account *account, const s
 			 path_hop(path, need)->name);
 		entry.at_most = path_hop(path, broken)->probable;
 	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
-		account_services_blame_servers(path, backend, &entry);
-		if (path_is_intended(path, broken))
-			entry.state = ACCOUNT_PLANNED;
+		if (!account_services_blame_servers(path, backend, &entry))
+			account_services_blame_hop(path, root, &entry);
 	} else if (is_direct && resource != NULL) {
 		account_services_blame_resource(resource, "", resource->name, &entry);
 	} else if (address != NULL) {
@@ -202,25 +225,91 @@ static struct entry account_services_judge(const struct account *account, const 
 	}
 }
 
+/* Notes the resources that a hop cannot work without. They are few, and close to it. */
+static void account_services_note_needs(const struct account *account, const struct path *path,
+					uint32_t hop, struct vec *needs)
+{
+	const struct hop *from = path_hop(path, hop);
+	PATH_FOREACH_LINK (link, path, hop) {
+		const enum hop_kind kind = path_hop(path, link->to)->kind;
+		if ((link->kind == LINK_ALL || link->to == from->via) &&
+		    (kind == HOP_ROUTE || kind == HOP_VIP ||
+		     (kind == HOP_RESOURCE && link->kind == LINK_ALL)))
+			account_services_note_needs(account, path, link->to, needs);
+	}
+	if (from->kind != HOP_RESOURCE)
+		return;
+	const struct pacemaker *pacemaker = path->cluster->pacemaker;
+	const char *id = pacemaker->resources[pcmk_subtree_end(pacemaker, from->at) - 1].id;
+	const size_t index = map_get(&account->names[ACCOUNT_RESOURCE], id);
+	VEC_FOREACH (struct account_need, known, needs) {
+		if (known->resource == index) {
+			known->seen_ms = account->looked_ms;
+			return;
+		}
+	}
+	if (index != MAP_NONE)
+		VEC_ADD(needs, struct account_need, index, account->looked_ms);
+}
+
+/* When an outage began that is seen now. A HAProxy that was known to hang takes a service down only when the VIP comes to it. */
+static int64_t account_services_began_ms(const struct account *account, const struct entry *entry,
+					 int64_t at_ms)
+{
+	int64_t since_ms = entry->since_ms > account->hung_ms ? entry->since_ms : at_ms;
+	if (entry->lasted_ms > 0)
+		since_ms = at_ms - entry->lasted_ms;
+	return since_ms > account->begun_ms ? MIN(since_ms, at_ms) : at_ms;
+}
+
+static void account_services_continue(struct account_outage *outage, const struct entry *entry,
+				      int64_t at_ms)
+{
+	outage->at_most = outage->at_most && entry->at_most;
+	/* Pacemaker has found the fault, too. A move away from it explains nothing. */
+	if (entry->of_resource && (outage->of_vip || (entry->state == ACCOUNT_DOWN &&
+						      at_ms - outage->from_ms <= FOUND_MS)))
+		outage->is_unlogged = false;
+	outage->of_resource = outage->of_resource || entry->of_resource;
+	outage->ends_with_resource = entry->of_resource || entry->of_vip ||
+				     (entry->haproxy != 0 && entry->haproxy == outage->haproxy);
+}
+
 static void account_services_note(struct account *account, const char *name,
 				  const struct entry *entry, int64_t at_ms)
 {
 	struct account_outage *outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	const bool begins = outage == NULL;
 	/* The VIP is back, though the HAProxy on its node has not been read yet. */
-	if (!begins && outage->of_resource && entry->state == ACCOUNT_UNKNOWN && entry->has_vip)
+	if (!begins && (outage->of_resource || outage->of_vip) && entry->state == ACCOUNT_UNKNOWN &&
+	    entry->has_vip)
 		account_set(account, ACCOUNT_SERVICE, name, ACCOUNT_UP, NULL, NULL);
-	const int64_t since_ms = entry->lasted_ms > 0 ? at_ms - entry->lasted_ms : entry->since_ms;
-	if (begins && since_ms > account->begun_ms && since_ms < at_ms)
-		account_set_time(account, since_ms, -1);
+	if (begins)
+		account_set_time(account, account_services_began_ms(account, entry, at_ms), -1);
+	account->guesses = entry->guessed;
 	account_set(account, ACCOUNT_SERVICE, name, entry->state, entry->cause, NULL);
+	account->guesses = false;
 	account_set_time(account, at_ms, -1);
 	outage = account_current_outage(account, ACCOUNT_SERVICE, name);
 	if (outage == NULL)
 		return;
-	outage->at_most = entry->at_most && (begins || outage->at_most);
-	outage->is_unlogged = begins ? entry->is_unlogged : outage->is_unlogged;
-	outage->of_resource = outage->of_resource || entry->of_resource;
+	if (begins) {
+		outage->at_most = entry->at_most;
+		outage->is_unlogged = entry->is_unlogged;
+		outage->of_vip = entry->of_vip;
+		outage->haproxy = entry->haproxy;
+	}
+	account_services_continue(outage, entry, at_ms);
+}
+
+static void account_services_note_hung(struct account *account, const struct snapshot *snapshot)
+{
+	account->hung_ms = 0;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind == SECTION_HAPROXY && snapshot_is_silent(source))
+			account->hung_ms = MAX(account->hung_ms, source->status.confirmed_ms);
+	}
 }
 
 void account_services_read(struct account *account, const struct cluster *cluster, int64_t at_ms)
@@ -237,6 +326,11 @@ void account_services_read(struct account *account, const struct cluster *cluste
 		account_services_note(account, hop->name, &entry, at_ms);
 		if (hop->at == PATH_NONE)
 			account_set_direct(account, hop->name);
+		const size_t index = map_get(&account->names[ACCOUNT_SERVICE], hop->name);
+		if (entry.state >= ACCOUNT_PLANNED && index != MAP_NONE)
+			account_services_note_needs(account, path, entry.broken,
+						    &account_thing_at(account, index)->needs);
 	}
+	account_services_note_hung(account, cluster->snapshot);
 	path_free(path);
 }

@@ -210,7 +210,9 @@ static struct burst *failed_requests_find_burst(const struct vec *bursts, uint32
 static bool failed_requests_has_responded(const struct proxy_row *row, int64_t errors)
 {
 	const int64_t *more = row->more;
-	if (row->total[SUCCESSES] + row->total[REDIRECTS] + row->total[REJECTED] + row->total[ERRORS] == 0)
+	if (row->total[SUCCESSES] + row->total[REDIRECTS] + row->total[REJECTED] +
+		    row->total[ERRORS] ==
+	    0)
 		return more[BYTES_OUT] > 0;
 	return row->succeeded || more[REJECTED] > 0 || more[ERRORS] > errors;
 }
@@ -236,7 +238,8 @@ static void failed_requests_count_silence(struct proxy_row *row, struct poll *po
 	const bool has_failed = poll->failed > 0;
 	silence->advance = MIN(silence->advance - counted, row->total[OPEN]);
 	poll->failed -= counted;
-	if (has_responded || (silence->from_ms != 0 && now_ms - silence->asked_ms > POLLS_APART_MS)) {
+	if (has_responded ||
+	    (silence->from_ms != 0 && now_ms - silence->asked_ms > POLLS_APART_MS)) {
 		failed_requests_end_silence(row, poll);
 		return;
 	}

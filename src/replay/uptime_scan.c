@@ -39,7 +39,7 @@ struct uptime_scan {
 static bool uptime_scan_is_same(const struct snapshot *a, const struct snapshot *b)
 {
 	bool same = a->source_count == b->source_count && a->cib == b->cib &&
-		    a->network_count == b->network_count;
+		    a->mounts == b->mounts && a->network_count == b->network_count;
 	for (size_t i = 0; same && i < a->network_count; i++)
 		same = a->network[i].section == b->network[i].section;
 	for (size_t i = 0; same && i < a->source_count; i++) {

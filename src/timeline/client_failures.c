@@ -31,6 +31,8 @@ struct failures {
 	int64_t lost_ms; /* see struct timeline_failures */
 	int64_t from_ms;
 	int64_t to_ms;
+	int64_t first_failed; /* in the first minute … */
+	int64_t first_to_ms; /* … which ends then */
 };
 
 /* A service in one HAProxy. */
@@ -90,13 +92,27 @@ static void client_failures_end_burst(const struct counting *counting,
 	service->burst = (struct failures){ 0 };
 }
 
+/* The failures began within their first minute: late in it, if it has fewer than the following ones. */
+static void client_failures_narrow(struct failures *period)
+{
+	const int64_t later = period->failed - period->first_failed;
+	if (later <= 0 || period->to_ms <= period->first_to_ms)
+		return;
+	const double took_ms = (double)period->first_failed / (double)later *
+			       (double)(period->to_ms - period->first_to_ms);
+	if (took_ms < (double)(period->first_to_ms - period->from_ms))
+		period->from_ms = period->first_to_ms - (int64_t)took_ms;
+}
+
 static void client_failures_end_period(const struct counting *counting,
 				       struct counted_service *service)
 {
 	const int64_t exact_ms = service->burst.failed >= FAILED_LEAST ? service->burst.to_ms
 								       : service->burst_end_ms;
-	if (service->period.failed > 0 && exact_ms < service->period.from_ms)
+	if (service->period.failed > 0 && exact_ms < service->period.from_ms) {
+		client_failures_narrow(&service->period);
 		client_failures_add_event(counting, service, &service->period, false);
+	}
 	service->period = (struct failures){ 0 };
 }
 
@@ -114,7 +130,9 @@ static void client_failures_judge(const struct counting *counting, struct counte
 	if (!many || last.from_ms - period->to_ms > APART_MS)
 		client_failures_end_period(counting, service);
 	if (many && period->failed == 0)
-		*period = (struct failures){ .from_ms = last.from_ms };
+		*period = (struct failures){ .from_ms = last.from_ms,
+					     .first_failed = last.first_failed,
+					     .first_to_ms = last.first_to_ms };
 	if (many) {
 		period->failed += last.failed;
 		period->all = all < 0 || period->all < 0 ? -1 : period->all + all;
@@ -176,8 +194,12 @@ static void client_failures_take(void *user, const char *haproxy, const struct t
 			continue;
 		struct counted_service *service =
 			client_failures_service(counting, haproxy, items[i].proxy);
-		if (failed > 0 && service->last.failed == 0)
+		if (failed > 0 && service->last.failed == 0) {
 			service->last.from_ms = items[i].from_ms;
+			service->last.first_to_ms = items[i].to_ms;
+		}
+		if (items[i].to_ms == service->last.first_to_ms)
+			service->last.first_failed += failed;
 		if (failed > 0)
 			service->last.to_ms = items[i].to_ms;
 		service->last.failed += failed;

@@ -480,27 +480,41 @@ int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms)
 	return end_ms == 0 || end_ms > now_ms ? now_ms : end_ms;
 }
 
-void timeline_insert(struct timeline *timeline, const struct timeline_event *event)
+void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count)
 {
 	struct made *made = (struct made *)timeline;
-	struct arena *arena = made->said.arena;
+	if (count == 0)
+		return;
+	qsort(added, count, sizeof(*added), timeline_by_time);
+	timeline_name_events(added, count);
 	/* Events after the span are not needed any more. */
 	made->events.count = timeline->earlier_count + timeline->count;
-	vec_add(&made->events, sizeof(*event));
+	for (size_t i = 0; i < count; i++) {
+		added[i].subject = arena_strdup(made->said.arena, added[i].subject);
+		added[i].text = arena_strdup(made->said.arena, added[i].text);
+		vec_push(&made->events, sizeof(*added));
+	}
 	struct timeline_event *all = made->events.items;
 	struct timeline_event *events = all + timeline->earlier_count;
-	size_t at = timeline->count;
-	for (; at > 0 && events[at - 1].at_ms > event->at_ms; at--)
-		events[at] = events[at - 1];
+	size_t *moved = xcalloc(timeline->count + 1, sizeof(*moved));
+	size_t old = timeline->count;
 	timeline->earlier = all;
 	timeline->events = events;
-	timeline->count++;
-	for (size_t i = 0; i < timeline->count; i++)
-		events[i].cause += events[i].cause != TIMELINE_NO_CAUSE && events[i].cause >= at;
-	events[at] = *event;
-	events[at].subject = arena_strdup(arena, event->subject);
-	events[at].text = arena_strdup(arena, event->text);
-	timeline_name_events(&events[at], 1);
+	timeline->count += count;
+	/* Merges from the end. */
+	for (size_t at = timeline->count; at-- > 0;) {
+		if (count > 0 && (old == 0 || events[old - 1].at_ms <= added[count - 1].at_ms)) {
+			events[at] = added[--count];
+		} else {
+			moved[--old] = at;
+			events[at] = events[old];
+		}
+	}
+	for (size_t i = 0; i < timeline->count; i++) {
+		if (events[i].cause != TIMELINE_NO_CAUSE)
+			events[i].cause = moved[events[i].cause];
+	}
+	free(moved);
 }
 
 void timeline_free(struct timeline *timeline)

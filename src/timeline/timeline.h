@@ -45,8 +45,8 @@ int64_t timeline_end_ms(const struct timeline *timeline, int64_t now_ms);
 struct timeline *timeline_make(const struct past *past, const struct timeline_span *span,
 			       const struct zone *zone,
 			       const struct state_watcher *watcher); /* or NULL */
-/* Adds an event of a kind that is concluded from the others, in the order of time; its texts are copied. Its cause must be an earlier
- * event. The indexes of later ones change. */
-void timeline_insert(struct timeline *timeline, const struct timeline_event *event);
+/* Adds events of a kind that is concluded from the others; their texts are copied. Their causes must be events of the timeline. The
+ * indexes of these change. */
+void timeline_insert(struct timeline *timeline, struct timeline_event *added, size_t count);
 
 void timeline_free(struct timeline *timeline); /* or NULL */

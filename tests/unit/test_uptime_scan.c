@@ -586,7 +586,7 @@ static void test_each_outage_has_its_own_cause(UNUSED void **state)
 	set(&events, 15000, ACCOUNT_DOWN, "node2 was lost");
 	set(&events, 19000, ACCOUNT_UP, NULL);
 	account_end(&events, 60000);
-	account_complete(&events, &states);
+	account_complete(&events, &states, &states);
 	account_correct(&states, &events, 0);
 	const struct account_thing *vip = account_find(&states, ACCOUNT_RESOURCE, "vip");
 	const struct account_outage *outages = vip->outages.items;

@@ -1,0 +1,155 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The outages of services in a recording: holter report and holter incident count what their clients lost."""
+
+import json
+import os
+import time
+
+import cli_case
+from test_replay import BEGIN, segment
+
+START, SOURCE, DOCUMENT, MARK, LOST, BACK, NUMBERS = 1, 2, 3, 4, 6, 7, 8
+PACEMAKER, CIB, HAPROXY, OTHER_HAPROXY = 1, 2, 3, 4
+SOURCES = {PACEMAKER: "status pacemaker", CIB: "cib cib", HAPROXY: "haproxy haproxy:n1", OTHER_HAPROXY: "haproxy haproxy:n2"}
+
+VIP = ('<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="a">'
+       '<nvpair id="b" name="ip" value="192.0.2.5"/></instance_attributes></primitive>')
+GROUP = f'<group id="shop">{VIP}<primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/></group>'
+BALANCED = (VIP + '<clone id="haproxy-clone"><primitive id="haproxy" class="systemd" type="haproxy"/></clone>',
+            '<rsc_colocation id="c" rsc="vip" with-rsc="haproxy-clone" score="INFINITY"/>')
+
+
+def stamp(second):
+    return time.strftime("%a %b %d %H:%M:%S %Y", time.gmtime(BEGIN + second))
+
+
+def cib(resources, constraints=""):
+    return (DOCUMENT, 0, CIB, '<cib admin_epoch="0" epoch="1" num_updates="1"><configuration><crm_config/><nodes><node id="1" uname="n1"/>'
+            f'<node id="2" uname="n2"/></nodes><resources>{resources}</resources><constraints>{constraints}</constraints></configuration><status/></cib>')
+
+
+def resource(name, node, agent="ocf:heartbeat:Dummy", more=""):
+    place = f'<node name="{node}" id="{node[1]}" cached="true"/>' if node else ""
+    return (f'<resource id="{name}" resource_agent="{agent}" role="{"Started" if node else "Stopped"}" active="{str(bool(node)).lower()}" orphaned="false" '
+            f'blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="{int(bool(node))}" {more}>{place}</resource>')
+
+
+def vip(node):
+    return resource("vip", node, "ocf:heartbeat:IPaddr2")
+
+
+def group(*members):
+    return f'<group id="shop" number_resources="2">{"".join(members)}</group>'
+
+
+def balanced(node):
+    instances = "".join(resource("haproxy", each, "systemd:haproxy") for each in ("n1", "n2"))
+    return f'{vip(node)}<clone id="haproxy-clone" multi_state="false" unique="false" managed="true" failed="false">{instances}</clone>'
+
+
+def status(second, resources, *operations, changed=-600):
+    """An operation is its node, resource, task, beginning and duration in seconds."""
+    nodes = "".join(f'<node name="n{number}" id="{number}" online="true" standby="false" unclean="false" pending="false" type="member"/>' for number in (1, 2))
+    history = "".join(f'<node name="{node}"><resource_history id="{name}" orphan="false"><operation_history call="{1000 + began}" task="{task}" rc="0" '
+                      f'last-rc-change="{stamp(began)}" exec-time="{took * 1000}ms"/></resource_history></node>' for node, name, task, began, took in operations)
+    return (DOCUMENT, second, PACEMAKER,
+            '<pacemaker-result api-version="2.25" request="crm_mon"><summary><stack type="corosync"/>'
+            f'<current_dc present="true" version="2.1.5" name="n1" id="1" with_quorum="true"/><last_update time="{stamp(second)}"/>'
+            f'<last_change time="{stamp(changed)}" user="ada" client="crm_resource" origin="n1"/></summary><nodes>{nodes}</nodes>'
+            f'<resources>{resources}</resources><node_history>{history}</node_history><status code="0" message="OK"/></pacemaker-result>')
+
+
+def haproxy(second, server="UP", frontend="OPEN", source=HAPROXY):
+    backend = "UP" if server == "UP" else "DOWN"
+    return (DOCUMENT, second, source, f"# pxname,svname,since,status,weight,act,type\nweb,FRONTEND,,{frontend},,,0\n"
+            f"web,a,{BEGIN + second},{server},1,1,2\nweb,BACKEND,{BEGIN + second},{backend},1,1,1\n")
+
+
+class ServiceOutages(cli_case.Case):
+    def record(self, *records):
+        self.recording = os.path.join(self.folder.name, "local")
+        os.mkdir(self.recording)
+        sources = [(SOURCE, 0, number, SOURCES[number]) for number in sorted({record[2] for record in records})]
+        marks = [(MARK, second, 0, "") for second in range(60, 301, 60)]
+        records = [(START, 0, 0, "host n1\n"), *sources, *sorted([*records, *marks], key=lambda record: record[1])]
+        with open(os.path.join(self.recording, time.strftime("00000001-%Y%m%dT%H%M%SZ.rec", time.gmtime(BEGIN))), "wb") as file:
+            file.write(segment(*((*record[:3], record[3].encode()) for record in records)))
+
+    def json(self, *words, **more):
+        done = cli_case.run(*words, "--format=json", **more)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def downtime(self):
+        """The seconds of each outage of the only service, and whether it was planned."""
+        service, = [thing for thing in self.json("report", self.recording)["things"] if thing["kind"] == "service"]
+        return [(outage["ms"] // 1000, outage["planned"]) for outage in service["interruptions"]]
+
+    def incidents(self):
+        return [(incident["planned"], {missed["name"]: missed["ms"] // 1000 for missed in incident["missed"]})
+                for incident in self.json("incident", self.recording)["incidents"]]
+
+    def test_a_short_planned_outage_begins_with_the_stop_and_is_one_planned_incident(self):
+        running, disabled = group(vip("n1"), resource("app", "n1")), group(vip("n1"), resource("app", None, more='target_role="Stopped"'))
+        self.record(status(0, running), cib(GROUP), status(106, disabled, ("n1", "app", "stop", 100, 5), changed=100),
+                    status(118, running, ("n1", "app", "start", 111, 1), changed=111))
+        self.assertEqual(self.downtime(), [(12, True)])
+        self.assertEqual(self.incidents(), [(True, {"app": 12})])
+
+    def test_a_refresh_is_no_outage(self):
+        self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0), status(100, balanced(None)), status(104, balanced("n1")))
+        self.assertEqual((self.downtime(), self.incidents()), ([], []))
+
+    def test_only_the_haproxy_with_the_vip_counts(self):
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY),
+                    haproxy(100, "DOWN", source=OTHER_HAPROXY), haproxy(107, source=OTHER_HAPROXY),
+                    haproxy(200, "DOWN"), haproxy(204, "DOWN", source=OTHER_HAPROXY), haproxy(212), haproxy(212, source=OTHER_HAPROXY))
+        self.assertEqual(self.downtime(), [(12, False)])
+        self.assertEqual([missed for _, missed in self.incidents() if missed], [{"web": 12}])
+
+    def test_a_hung_haproxy_counts_while_it_has_the_vip(self):
+        def moved(second, old, new, late):
+            return status(second + late, balanced(new), (old, "vip", "stop", second, 0), (new, "vip", "start", second, 1), changed=second)
+
+        self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), (LOST, 105, HAPROXY, "timed out after 5s"),
+                    moved(139, "n1", "n2", late=7), moved(200, "n2", "n1", late=1), (BACK, 210, HAPROXY, ""))
+        self.assertEqual([seconds for seconds, _ in self.downtime()], [40, 10])
+        first = self.json("incident", self.recording)["incidents"][0]
+        self.assertEqual((first["planned"], first["what"]), (False, "HAProxy is not responding on n1"))
+
+    def test_short_outages_in_a_row_are_one_incident(self):
+        self.record(haproxy(0), *(record for second in (100, 110, 120) for record in (haproxy(second, frontend="STOP"), haproxy(second + 1))))
+        self.assertEqual(self.incidents(), [(False, {"web": 3})])
+
+    def test_the_last_server_in_maintenance_is_a_planned_incident(self):
+        self.record(haproxy(0), haproxy(100, "MAINT"), haproxy(110), (NUMBERS, 115, HAPROXY, "failures\nweb 15000 5000 50 50\n"))
+        self.assertEqual(self.downtime(), [(10, True)])
+        self.assertEqual(self.incidents(), [(True, {"web": 10})])
+
+    def test_an_outage_begins_when_requests_fail_and_not_when_the_check_does(self):
+        self.record(haproxy(0), haproxy(106, "DOWN"), haproxy(120), (NUMBERS, 125, HAPROXY, "failures\nweb 25000 5000 100 100\n"))
+        self.assertEqual(self.downtime(), [(20, False)])
+
+    def test_failures_begin_late_in_a_minute_that_has_few(self):
+        self.record(haproxy(0), *((NUMBERS, second, HAPROXY, f"errors 60000 hrsp_5xx\n2 {count}\n") for second, count in ((120, 15), (180, 60), (240, 60))))
+        incident, = self.json("incident", self.recording)["incidents"]
+        self.assertEqual(incident["from"], time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(BEGIN + 105)))
+
+    def test_the_incidents_of_a_live_cluster_have_those_of_its_recording(self):
+        self.record(haproxy(0), haproxy(100, frontend="STOP"), haproxy(115))
+        journalctl = os.path.join(self.folder.name, "journalctl")
+        with open(journalctl, "w", encoding="utf-8") as file:
+            file.write(f"#!/bin/sh\necho '{time.strftime('%Y-%m-%dT%H:%M:%S+0000', time.gmtime(BEGIN + 10))} n1 pacemaker-controld[9]:  "
+                       "notice: Node n2 state is now lost'\n")
+        os.chmod(journalctl, 0o755)
+        found = self.json("incident", "--pacemaker=local", "--corosync=off", "--haproxy=off", f"--recordings={self.folder.name}",
+                          "--since=2026-05-28T00:00:00Z", env={"PATH": f"{self.folder.name}:{os.environ['PATH']}"})
+        missed = {incident["what"]: [each["ms"] for each in incident["missed"]] for incident in found["incidents"]}
+        self.assertIn("n2 was lost", missed)
+        self.assertEqual(missed["frontend web is not accepting connections"], [15000])
+
+
+if __name__ == "__main__":
+    cli_case.main()
