@@ -115,7 +115,8 @@ class ServiceOutages(cli_case.Case):
 
         self.record(status(0, balanced("n1")), cib(*BALANCED), haproxy(0), haproxy(0, source=OTHER_HAPROXY), (LOST, 105, HAPROXY, "timed out after 5s"),
                     moved(139, "n1", "n2", late=7), moved(200, "n2", "n1", late=1), (BACK, 210, HAPROXY, ""))
-        self.assertEqual([seconds for seconds, _ in self.downtime()], [40, 10])
+        # An operation is dated to the middle of its second, so the VIP left n2 at 200.5.
+        self.assertEqual([seconds for seconds, _ in self.downtime()], [40, 9])
         first = self.json("incident", self.recording)["incidents"][0]
         self.assertEqual((first["planned"], first["what"]), (False, "HAProxy is not responding on n1"))
 
