@@ -168,12 +168,12 @@ static void fix_follow_named(struct fixing *f)
 	}
 }
 
-/* Whether a problem is to be fixed. A notice is only if it was named. */
+/* Whether a problem is to be fixed. A notice or an acknowledged problem is only if it was named. */
 static bool fix_is_wanted(const struct fixing *f, const struct problem *p)
 {
 	if (fix_is_named(f, p))
 		return true;
-	if (p->severity <= SEVERITY_INFO)
+	if (p->severity <= SEVERITY_INFO || p->acked_until_ms != 0)
 		return false;
 	if (f->code == NULL)
 		return p->cause == PROBLEM_NO_CAUSE;

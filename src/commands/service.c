@@ -197,6 +197,18 @@ static void service_add_trial(struct plan *plan, const struct service_target *ta
 				 reset);
 }
 
+/* Docker restarts a paused container, but podman refuses to. */
+static void service_add_unpause(struct plan *plan, const struct service_target *target)
+{
+	const struct node_service *s = target->service;
+	const char *const unpause[] = { "podman", "unpause", "--", s->container, NULL };
+	if (s->unit == NULL && same_text(s->engine, "podman") && same_text(s->active, "paused"))
+		service_add_tool(plan, target,
+				 arena_printf(plan->arena, "unpause %s on %s", s->container,
+					      target->node->name),
+				 unpause);
+}
+
 static struct step *service_add_restart(struct plan *plan, const struct service_target *target)
 {
 	const struct node_service *s = target->service;
@@ -335,6 +347,7 @@ static bool service_plan_restart(const struct command_input *input, struct plan 
 	for (size_t i = 0; i < count; i++)
 		service_await_idle(plan, servers[i]);
 	service_add_notes(plan, &target);
+	service_add_unpause(plan, &target);
 	service_add_restart(plan, &target)->go_on = service_is_checked(input, servers, count);
 	for (size_t i = 0; i < count; i++)
 		service_expect_up(input, plan, &target, servers[i]);

@@ -120,6 +120,14 @@ static bool option_is_negative(const char *word)
 	       (isdigit((unsigned char)word[1]) || strcasecmp(word + 1, "INFINITY") == 0);
 }
 
+/* The value of a setting may be anything, such as "-p /run/pg". holter has no short option but -h. */
+static bool option_is_value(const struct option_words *words, const char *word)
+{
+	return option_is_negative(word) ||
+	       (words->count > 1 && text_has_prefix(words->items[0], "set-") && word[0] == '-' &&
+		word[1] != '-' && strcmp(word, "-h") != 0);
+}
+
 /* Adds a word that is no option. `*extra` gets the first one for which there is no room. */
 static void option_add_word(struct option_words *words, const char *word, const char **extra)
 {
@@ -155,7 +163,7 @@ bool options_parse(unsigned command, int argc, char **argv,
 	opterr = 0;
 	optind = 1;
 	for (;;) {
-		while (command == FOR_DO && optind < argc && option_is_negative(argv[optind]))
+		while (command == FOR_DO && optind < argc && option_is_value(words, argv[optind]))
 			option_add_word(words, argv[optind++], &extra);
 		int at = optind;
 		int c = getopt_long(argc, argv, "-:h", longs,

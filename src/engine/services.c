@@ -224,7 +224,8 @@ void services_suspect(struct services_asked *asked, const struct problems *probl
 	asked->suspect_count = 0;
 	for (size_t i = 0; i < problems->count && asked->suspect_count < SUSPECTS_MAX; i++) {
 		const struct problem *p = &problems->items[i];
-		if (!causes_wants_log(p) && p->id != PROBLEM_STOPGAP_LEFT)
+		if (!causes_wants_log(p) && p->id != PROBLEM_STOPGAP_LEFT &&
+		    (p->id != PROBLEM_SERVER_FLAPPING || p->severity < SEVERITY_WARNING))
 			continue;
 		if (asked->suspects_arena == NULL)
 			asked->suspects_arena = arena_new();

@@ -30,6 +30,7 @@
 #include "helpers/host_tools.h"
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
+#include "helpers/stop_requests.h"
 #include "model/names.h"
 #include "model/tri.h"
 #include "network/keepalived.h"
@@ -98,6 +99,11 @@ struct network_watch {
 	bool expects_keepalived;
 	struct watch_haproxy haproxy;
 	struct conf_watch confs[2]; /* by enum network_program */
+	struct watch_stops {
+		struct stops stops;
+		bool is_read;
+		pid_t pid; /* of the daemon at that time; 0: none */
+	} stops[2]; /* likewise */
 	struct names lacks;
 	struct adverts adverts;
 	struct bytes addresses; /* of the last tick */
@@ -494,6 +500,28 @@ static void network_answer_add_edits(const struct network_watch *w, struct arena
 	facts->edits = vec_give(&edits, sizeof(*facts->edits), arena);
 }
 
+/* Reads the journal only if a daemon has come or gone. */
+static struct stops network_answer_watch_stops(struct watch_stops *watch, const char *unit,
+					       pid_t pid, struct arena *arena)
+{
+	if (!watch->is_read || watch->pid != pid)
+		*watch = (struct watch_stops){ stop_requests_of_unit(unit, arena), true, pid };
+	return watch->stops;
+}
+
+static void network_answer_add_stops(struct network_watch *w, struct arena *arena,
+				     struct network_facts *facts)
+{
+	const struct daemon_process *keepalived = daemons_first_trusted(&w->daemons.keepalived);
+	if (w->instance_count == 0)
+		return;
+	facts->stops[EDIT_HAPROXY] = network_answer_watch_stops(
+		&w->stops[EDIT_HAPROXY], "haproxy.service", w->haproxy.worker, arena);
+	facts->stops[EDIT_KEEPALIVED] =
+		network_answer_watch_stops(&w->stops[EDIT_KEEPALIVED], "keepalived.service",
+					   keepalived == NULL ? 0 : keepalived->pid, arena);
+}
+
 /* A single check waits for the first document, so that has only what is quick or urgent. The rest follows with the next tick. */
 static void network_answer_sample_first(struct network_watch *w, const struct network_facts *facts)
 {
@@ -540,6 +568,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_add_vrrp(w, interfaces, arena, &facts);
 	network_answer_add_haproxy(w, &facts);
 	network_answer_add_edits(w, arena, &facts);
+	network_answer_add_stops(w, arena, &facts);
 	facts.lacks = w->lacks;
 	network_answer_add_units(w, arena, &facts);
 	freeifaddrs(interfaces);

@@ -29,6 +29,7 @@
 #include "helpers/failure_reason.h"
 #include "helpers/output_read.h"
 #include "helpers/owner.h"
+#include "helpers/stop_requests.h"
 #include "model/names.h"
 #include "units/service_wire.h"
 #include "units/services.h"
@@ -582,6 +583,17 @@ static void service_print_reason(const struct service_asked *asked, const struct
 		printf("said %s\n", log_reason);
 }
 
+static void service_print_stops(const struct owner *owner, struct arena *arena)
+{
+	struct stops stops = { .count = 0 };
+	if (owner->unit != NULL)
+		stops = stop_requests_of_unit(owner->unit, arena);
+	else if (owner->engine != NULL && owner->container != NULL)
+		stops = stop_requests_of_container(owner->engine, owner->container, arena);
+	for (size_t i = stops.count; i-- > 0;)
+		printf("stopped %" PRId64 "\n", stops.at_ms[i]);
+}
+
 static void service_print_logs(struct service_asked *asked, const struct owner *owner,
 			       struct arena *arena)
 {
@@ -629,8 +641,10 @@ static void service_answer_up(struct service_asked *asked, const struct vec *lis
 	const struct unit_state state = service_ask_state(owner, arena);
 	service_print_state(owner, &state, arena);
 	service_print_shares(owner, listeners, listener);
-	if (asked->down || asked->failing_ms != 0)
+	if (asked->down || asked->failing_ms != 0) {
 		service_print_reason(asked, owner, &state, CLAIM_LISTENS, arena);
+		service_print_stops(owner, arena);
+	}
 	if (asked->lines)
 		service_log_print(asked->logs, asked->log_count, owner, CLAIM_LISTENS, arena);
 }
@@ -662,6 +676,7 @@ static void service_answer_down(const struct service_asked *asked, const struct 
 	service_print_state(owner, &state, arena);
 	service_print_reason(asked, owner, &state,
 			     service_has_failed(&state) ? CLAIM_FAILED : CLAIM_NONE, arena);
+	service_print_stops(owner, arena);
 	if (asked->lines)
 		service_log_print(asked->logs, asked->log_count, owner, CLAIM_NONE, arena);
 }

@@ -130,6 +130,15 @@ static void facts_write_listener(const struct network_listener *listener, struct
 		   NUMBER(listener->has_children));
 }
 
+static void facts_write_stops(const struct network_facts *facts, struct bytes *out)
+{
+	for (size_t program = 0; program < ARRAY_SIZE(facts->stops); program++) {
+		for (size_t i = facts->stops[program].count; i-- > 0;)
+			FIELDS_PUT(out, NULL, "stopped", program_words[program],
+				   NUMBER(facts->stops[program].at_ms[i]));
+	}
+}
+
 void facts_write(const struct network_facts *facts, struct bytes *out)
 {
 	FIELDS_PUT(out, NULL, MAGIC, VERSION);
@@ -153,6 +162,7 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   NUMBER(edit->at_ms), NUMBER(edit->is_loaded), edit->section, edit->was,
 			   edit->is);
 	}
+	facts_write_stops(facts, out);
 	facts_write_each(out, "lacks", &facts->lacks);
 	for (size_t i = 0; i < facts->listener_count; i++)
 		facts_write_listener(&facts->listeners[i], out);
@@ -356,6 +366,15 @@ static void facts_read_edit(struct facts_reader *r)
 			.was = facts_text(r, 6), .is = facts_text(r, 7));
 }
 
+static void facts_read_stopped(struct facts_reader *r)
+{
+	const int program = facts_word(r, 1, program_words);
+	int64_t at_ms;
+	if (strcmp(program_words[program], r->line.items[1]) == 0 &&
+	    num_i64(r->line.items[2], 0, CLOCK_END_MS, &at_ms))
+		stops_add(&r->out->stops[program], at_ms);
+}
+
 static void facts_read_lacks(struct facts_reader *r)
 {
 	facts_push_name(r, &r->lacks);
@@ -434,6 +453,7 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "expects-keepalived", 0, facts_read_expects },
 		{ "logs-no-requests", 0, facts_read_quiet },
 		{ "edit", 7, facts_read_edit },
+		{ "stopped", 2, facts_read_stopped },
 		{ "lacks", 1, facts_read_lacks },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {

@@ -13,6 +13,7 @@
 
 #include "base/error.h"
 #include "model/saying.h"
+#include "units/stops.h"
 
 struct arena;
 struct bytes;
@@ -156,6 +157,7 @@ struct network_facts {
 	size_t proxy_count;
 	bool logs_no_requests;
 
+	struct stops stops[2]; /* by enum network_program; only of a host with keepalived */
 	const struct network_edit *edits;
 	size_t edit_count;
 	struct names lacks; /* common programs and logs that the host does not have */

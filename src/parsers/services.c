@@ -68,6 +68,10 @@ static void services_read_fact(struct services_build *b, struct node_service *it
 		item->log_reason = arena_strdup(b->arena, value);
 	} else if (strcmp(key, "since") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->since_ms);
+	} else if (strcmp(key, "stopped") == 0) {
+		int64_t at_ms;
+		if (num_i64(value, 0, CLOCK_END_MS, &at_ms))
+			stops_add(&item->stopped, at_ms);
 	} else if (strcmp(key, "restarts") == 0) {
 		num_i64(value, 0, CLOCK_END_MS, &item->restarts);
 	} else if (strcmp(key, "state") == 0) { /* "ACTIVE SUB" */

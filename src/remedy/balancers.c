@@ -60,11 +60,23 @@ static bool balancers_would_preempt(const struct cluster *c, const struct networ
 	return false;
 }
 
+/* Returns whether something keeps stopping a daemon of a host. */
+static bool balancers_put_interference(struct remedy_finder *f, const struct network_host *host,
+				       enum network_program program)
+{
+	if ((program == EDIT_HAPROXY && f->cluster->balancer_count > 0) ||
+	    !stops_recur(&host->facts->stops[program], f->now_ms))
+		return false;
+	remedy_put_interference(f, program == EDIT_HAPROXY ? "haproxy" : "keepalived", host->name);
+	return true;
+}
+
 /* Brings back the HAProxy of a host on which it is stopped or hangs. */
 static void balancers_put_haproxy_restart(struct remedy_finder *f, const struct network_host *host)
 {
 	const bool is_stopped = host->facts->haproxy == PROCESS_STOPPED;
 	const bool is_managed = f->cluster->balancer_count > 0;
+	balancers_put_interference(f, host, EDIT_HAPROXY);
 	if (host->facts->haproxy_error != NULL && host->haproxy != NULL)
 		remedy_put_config_fix(f, host->haproxy->instance, NULL);
 	/* Pacemaker has a reason, and a problem that names it. */
@@ -204,6 +216,8 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 	const enum network_process keepalived = host->facts->keepalived;
 	if (m->vrrp == NULL)
 		return;
+	const bool loses_haproxy = balancers_put_interference(f, host, EDIT_HAPROXY);
+	balancers_put_interference(f, host, EDIT_KEEPALIVED);
 	if (network_is_haproxy_down(host))
 		balancers_put_haproxy_restart(f, host);
 	if (keepalived == PROCESS_STOPPED || keepalived == PROCESS_SUSPENDED) {
@@ -218,7 +232,7 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 				       text_or(m->vrrp->interface, "the VRRP interface"),
 				       host->name))
 			->goal = GOAL_PROBLEM_GONE;
-	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host)) {
+	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) && !loses_haproxy) {
 		balancers_put_keepalived_fix(
 			f, host->name,
 			remedy_text(f, "fix track script %s or what it checks on %s",
@@ -317,6 +331,24 @@ static const struct network_vip *balancers_find_vip(const struct remedy_finder *
 						? FIND_BY(c->vips, c->vip_count, id, about->name)
 						: NULL;
 	return network_find_vip(c, own == NULL ? about->name : own->address);
+}
+
+void remedy_for_repeated_stops(struct remedy_finder *f)
+{
+	const struct problem *p = f->problem;
+	if (p->about.kind == THING_HAPROXY) {
+		const struct network_host *host = network_find_host(f->cluster, p->about.name);
+		if (host != NULL && network_is_haproxy_down(host))
+			balancers_put_haproxy_restart(f, host);
+		else if (host != NULL)
+			balancers_put_interference(f, host, EDIT_HAPROXY);
+		return;
+	}
+	const struct network_vip *vip = balancers_find_vip(f);
+	for (size_t i = 0; vip != NULL && i < vip->member_count; i++) {
+		if (same_text(vip->members[i].host->name, p->said.place))
+			balancers_put_member_repair(f, &vip->members[i]);
+	}
 }
 
 void remedy_for_vip(struct remedy_finder *f)

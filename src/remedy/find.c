@@ -44,6 +44,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_VIP_SHARED] = remedy_for_vip,
 	[PROBLEM_HAPROXY_DOWN] = remedy_for_down_haproxy,
 	[PROBLEM_VRRP_FAULT] = remedy_for_vip,
+	[PROBLEM_STOPPED_REPEATEDLY] = remedy_for_repeated_stops,
 	[PROBLEM_VIP_WITHOUT_PROXY] = remedy_for_vip_without_haproxy,
 	[PROBLEM_CLUSTER_UNREACHABLE] = remedy_for_unreachable_cluster,
 	[PROBLEM_SOURCE_FAILED] = remedy_for_source,
@@ -79,7 +80,7 @@ static bool find_is_uncertain(enum problem_code code)
 }
 
 struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
-					const struct path *path, struct arena *arena,
+					const struct path *path, int64_t now_ms, struct arena *arena,
 					struct arena *scratch)
 {
 	struct remedy_finder *f = arena_alloc(scratch, sizeof(*f));
@@ -88,6 +89,7 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 		.path = path,
 		.arena = arena,
 		.scratch = scratch,
+		.now_ms = now_ms,
 		.problems = problems,
 		.is_found = arena_array(scratch, count, sizeof(*f->is_found)),
 	};

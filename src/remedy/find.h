@@ -9,6 +9,7 @@
 #pragma once
 
 #include <stddef.h>
+#include <stdint.h>
 
 struct arena;
 struct path;
@@ -17,7 +18,7 @@ struct remedy_finder;
 
 /* `problems` have their causes and severities; their steps go into `arena`. The finder lives in `scratch`. */
 struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
-					const struct path *path, struct arena *arena,
+					const struct path *path, int64_t now_ms, struct arena *arena,
 					struct arena *scratch);
 
 /* Sets the steps of one problem, and from them its `command` and `otherwise`. */

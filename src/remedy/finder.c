@@ -58,6 +58,15 @@ void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const 
 		remedy_set_goal(step, GOAL_CONFIG_VALID, host->name);
 }
 
+void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node)
+{
+	remedy_ask(f, MANUAL_STOP_INTERFERENCE, name, node,
+		   remedy_text(f,
+			       "find and disable what keeps stopping %s%s%s (a timer, cron job, "
+			       "script or configuration management)",
+			       name, node == NULL ? "" : " on ", text_or(node, "")));
+}
+
 static size_t finder_count_inspections(const struct remedy_finder *f)
 {
 	size_t count = 0;

@@ -28,6 +28,7 @@ struct remedy_finder {
 	const struct path *path;
 	struct arena *arena;
 	struct arena *scratch;
+	int64_t now_ms;
 	struct problem *problems;
 	bool *is_found; /* per problem */
 	const struct problem **suspects; /* the problems of such servers */
@@ -61,6 +62,9 @@ void remedy_put_rest(struct remedy_finder *f);
 
 /* Asks for a fix of haproxy.cfg: that of one instance, or with NULL of all. */
 void remedy_put_config_fix(struct remedy_finder *f, const char *instance, const char *text);
+
+/* Asks to end whatever keeps stopping a unit, container or daemon. `node` NULL: on several. */
+void remedy_put_interference(struct remedy_finder *f, const char *name, const char *node);
 
 /* Whether the advice has a step that changes something. */
 bool remedy_advises_change(const struct remedy_finder *f);
@@ -100,6 +104,7 @@ void remedy_for_haproxy_setting(struct remedy_finder *f);
 void remedy_for_missing_backend(struct remedy_finder *f);
 void remedy_for_closed_frontend(struct remedy_finder *f);
 void remedy_for_down_haproxy(struct remedy_finder *f);
+void remedy_for_repeated_stops(struct remedy_finder *f);
 void remedy_for_vip(struct remedy_finder *f);
 void remedy_for_vip_without_haproxy(struct remedy_finder *f);
 

@@ -23,6 +23,9 @@
 /* More servers are not listed: the steps are found again once these are back. */
 #define SERVERS_LISTED 8
 
+/* The health checks of two HAProxys notice the same failure within this time. */
+#define CHECKS_APART_S 3
+
 struct faulty_server {
 	const struct cluster_proxy *proxy;
 	const char *name; /* BACKEND/SERVER */
@@ -81,7 +84,7 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
 	step->overrules =
-		is_stopped || services_is_node_in_maintenance(f->cluster, server->proxy->node);
+		is_stopped || same_text(unit->active, "paused") || services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
 	/* A database may have been stopped for an upgrade or a restore. */
@@ -181,6 +184,85 @@ static bool services_is_checked_wrongly(const struct faulty_server *server)
 	return same_text(row->texts[HAP_CHECK_STATUS], "L4CON") && unit->found != SERVICE_LISTENS;
 }
 
+/* The name of a server's unit or container if something keeps stopping it, else NULL. */
+static const char *services_find_stopped_name(struct remedy_finder *f,
+					      const struct cluster_proxy *proxy)
+{
+	const struct node_service *unit = service_behind(f->cluster, proxy);
+	if (unit == NULL || !service_keeps_being_stopped(unit, f->now_ms))
+		return NULL;
+	return service_name(unit, f->arena);
+}
+
+/* Whether another HAProxy still reaches a server that has been down in this one for a while. */
+static bool services_is_up_elsewhere(const struct cluster *c, const struct faulty_server *server)
+{
+	const struct hap_row *row = server->proxy->row;
+	const struct cluster_node *node = &c->nodes[server->proxy->node];
+	const struct node_service *unit = server->restartable.service;
+	if (row->state != HAP_STATE_DOWN || row->numbers[HAP_LASTCHG] < CHECKS_APART_S ||
+	    !text_is_choice("L4CON|L4TOUT", row->texts[HAP_CHECK_STATUS]) || unit == NULL ||
+	    unit->found != SERVICE_LISTENS || service_is_down(unit))
+		return false;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct hap_row *other = c->proxies[node->servers[i]].row;
+		if (other->state == HAP_STATE_UP && hap_is_called(other, server->name) &&
+		    same_text(other->texts[HAP_ADDR], row->texts[HAP_ADDR]))
+			return true;
+	}
+	return false;
+}
+
+static void services_put_firewall_check(struct remedy_finder *f, const char *server,
+					const struct cluster_instance *instance)
+{
+	const char *host = instance->node == CLUSTER_NONE ? instance->name
+							  : f->cluster->nodes[instance->node].name;
+	remedy_ask(f, MANUAL_UNBLOCK, server, host,
+		   remedy_text(f, "check the firewall and routes of %s", host))
+		->goal = GOAL_PROBLEM_GONE;
+}
+
+/* Whether a server's checks time out, if only now and then, while its backend has other servers. */
+static bool services_is_late(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const char *check = server->row->texts[HAP_CHECK_STATUS];
+	if (server->service == 0 || c->services[server->service - 1].servers_up == 0)
+		return false;
+	return text_is_choice("L4TOUT|L6TOUT|L7TOUT", check) ||
+	       (server->row->state == HAP_STATE_DOWN && text_is_choice("L6OK|L7OK", check));
+}
+
+/* Whether two unrelated services of a node are late at once, which a restart of either would not change. */
+static bool services_is_node_stalled(const struct cluster *c, size_t index)
+{
+	const struct cluster_node *node = &c->nodes[index];
+	const struct node_service *first = NULL;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &c->proxies[node->servers[i]];
+		const struct node_service *unit =
+			services_is_late(c, server) ? service_behind(c, server) : NULL;
+		if (unit == NULL || service_is_down(unit) || unit == first)
+			continue;
+		if (first == NULL)
+			first = unit;
+		else if (!service_is_same_owner(first->unit, first->container, unit->unit,
+						unit->container))
+			return true;
+	}
+	return false;
+}
+
+static void services_put_node_checks(struct remedy_finder *f, const char *node)
+{
+	remedy_ask(f, MANUAL_POWER_ON, node, node,
+		   remedy_text(f, "check the load and memory of %s, and reset it if it hangs", node))
+		->goal = GOAL_PROBLEM_GONE;
+	remedy_ask(f, MANUAL_REPAIR_LINK, node, node,
+		   remedy_text(f, "check the cables, switch ports and interfaces of %s", node))
+		->goal = GOAL_PROBLEM_GONE;
+}
+
 /* Puts the steps for a server whose fault is not in its unit. False: it may be. */
 static bool services_put_outer_repair(struct remedy_finder *f, const struct faulty_server *server)
 {
@@ -198,7 +280,25 @@ static bool services_put_outer_repair(struct remedy_finder *f, const struct faul
 	}
 	if (server->node == NULL)
 		return false;
+	const struct cluster *c = f->cluster;
+	const char *stopped = services_find_stopped_name(f, server->proxy);
+	if (stopped != NULL) {
+		remedy_put_interference(f, stopped, server->node);
+		if (services_can_restart(server) && service_is_down(server->restartable.service))
+			services_put_restart(f, server);
+		return true;
+	}
+	const struct cluster_instance *instance =
+		FIND_BY(c->instances, c->instance_count, name, server->proxy->instance);
+	if (instance != NULL && services_is_up_elsewhere(c, server)) {
+		services_put_firewall_check(f, server->name, instance);
+		services_put_network_checks(f, server->name, server->node);
+		return true;
+	}
 	const int8_t responds = remedy_host_responds(f->cluster, server->node);
+	if (responds != TRI_FALSE && services_is_late(c, server->proxy) &&
+	    services_is_node_stalled(c, server->proxy->node))
+		services_put_node_checks(f, server->node);
 	if (responds != TRI_FALSE && !services_is_unreached(row))
 		return false;
 	remedy_put_inspections(f);
@@ -355,6 +455,16 @@ static void services_put_entry_checks(struct remedy_finder *f, const char *servi
 		->goal = GOAL_PROBLEM_GONE;
 }
 
+static bool services_fails_probe(const struct path *path, uint32_t service)
+{
+	PATH_FOREACH_LINK (link, path, service) {
+		const struct hop *hop = path_hop(path, link->to);
+		if (hop->kind == HOP_PROBE && hop->state == HOP_DOWN)
+			return true;
+	}
+	return false;
+}
+
 /* Requests fail or are slow, and no server stands out. */
 static void services_put_general_repairs(struct remedy_finder *f, uint32_t service,
 					 const struct faulty_servers *working)
@@ -383,8 +493,9 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	if (p->id == PROBLEM_CONNECTIONS_RETRIED || p->id == PROBLEM_CONNECTIONS_SLOW ||
 	    p->id == PROBLEM_SERVERS_REFUSE || p->id == PROBLEM_ANSWERS_CUT)
 		services_put_network_checks(f, name, NULL);
-	/* The counted requests may have failed in an outage that is over. */
-	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues"));
+	/* The counted requests may have failed in an outage that is over, unless a probe still fails. */
+	if (!services_fails_probe(f->path, service))
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues"));
 	services_put_restarts(f, working);
 	remedy_put_rest(f);
 }
@@ -489,6 +600,9 @@ void remedy_for_service(struct remedy_finder *f)
 	services_put_repairs(f, &survey.faulty);
 	if (has_stopgap && can_restart)
 		remedy_put(f, f->advice.items[0]);
+	/* The other servers should have answered the probe, so there may be a second fault. */
+	if (p->id == PROBLEM_PROBE_FAILED && survey.working.count > 0)
+		services_put_general_repairs(f, service, &survey.working);
 }
 
 /* The first row of the server that the problem is about in this state, or NULL. */
@@ -544,9 +658,7 @@ void remedy_for_unreachable_server(struct remedy_finder *f)
 		remedy_put_vip_moves(f, instance->node, REMEDY_RISK_STOPS);
 	remedy_put_inspections(f);
 	if (up == NULL || same_or_none(up->row->texts[HAP_ADDR], down->row->texts[HAP_ADDR]))
-		remedy_ask(f, MANUAL_UNBLOCK, server->name, host,
-			   remedy_text(f, "check the firewall and routes of %s", host))
-			->goal = GOAL_PROBLEM_GONE;
+		services_put_firewall_check(f, server->name, instance);
 	remedy_put_config_fix(
 		f, instance->name,
 		remedy_text(f, "make %s in haproxy.cfg on %s match the others, and reload it",
@@ -558,6 +670,14 @@ void remedy_for_flapping_server(struct remedy_finder *f)
 	const struct problem *p = f->problem;
 	if (p->severity < SEVERITY_WARNING || p->cause != PROBLEM_NO_CAUSE || p->about.node == NULL)
 		return;
+	const struct cluster_proxy *proxy = services_find_row(f, &p->about, HAP_STATE_DOWN);
+	if (proxy == NULL)
+		proxy = services_find_row(f, &p->about, HAP_STATE_UP);
+	const char *stopped = proxy == NULL ? NULL : services_find_stopped_name(f, proxy);
+	if (stopped != NULL) {
+		remedy_put_interference(f, stopped, p->about.node);
+		return;
+	}
 	remedy_ask(f, MANUAL_REPAIR_LINK, p->about.node, p->about.node,
 		   remedy_text(f, "check the load and the network link of %s", p->about.node));
 	remedy_ask(f, MANUAL_FIX_FILE, p->about.proxy, p->about.node,

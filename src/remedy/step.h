@@ -30,6 +30,7 @@ struct arena;
 	X(MANUAL_UNBLOCK, \
 	  "unblock-traffic") /* a destination: remove a firewall rule or a route */ \
 	X(MANUAL_FREE_PORT, "free-port") /* the unit that has taken a port */ \
+	X(MANUAL_STOP_INTERFERENCE, "stop-interference") /* what something else keeps stopping */ \
 	X(MANUAL_FIX_FILE, "fix-file") /* a path, or the unit or resource that it configures */ \
 	X(MANUAL_FREE_SPACE, "free-space") /* a mount point */ \
 	X(MANUAL_REPAIR_STORAGE, "repair-storage") /* a mount point */ \

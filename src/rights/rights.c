@@ -106,7 +106,7 @@ static const struct {
 	{ RIGHTS_ACT, "systemctl", "(restart|reload) haproxy" },
 	{ RIGHTS_ACT, "systemctl", "kill haproxy --signal=KILL" },
 	{ RIGHTS_ACT, "systemctl", "restart keepalived" },
-	{ RIGHTS_ACT, "podman", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
+	{ RIGHTS_ACT, "podman", "(inspect --format=ok|restart|unpause) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
 	{ RIGHTS_ACT, "docker", "(inspect --format=ok|restart) -- [A-Za-z0-9][A-Za-z0-9_.-]*" },
 	{ RIGHTS_JOB, "crm_resource", "--validate --resource=[^ ]+" },
 	{ RIGHTS_JOB, "cibadmin",

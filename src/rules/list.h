@@ -476,6 +476,10 @@
 	  "A server is in maintenance.", .is_leftover = true) \
 	X(rule_server_drain, PROBLEM_SERVER_DRAIN, SEVERITY_INFO, PROBLEM_SIGN, "DRAINING", \
 	  "A server is draining: it gets no new clients.", .is_leftover = true) \
+	X(rule_stopped_repeatedly, PROBLEM_STOPPED_REPEATEDLY, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "KEEPS STOPPING", \
+	  "Something keeps stopping HAProxy or keepalived, such as a timer or configuration " \
+	  "management.") \
 	X(rule_stopgap_left, PROBLEM_STOPGAP_LEFT, SEVERITY_WARNING, PROBLEM_RISK, "LEFT OUT", \
 	  "A server is still out of rotation after holter took it out because it was failing or " \
 	  "its node was down. Only the user and host that took it out know of this.") \

@@ -66,6 +66,10 @@ void rules_add_service(struct rule_context *j, struct problem *problem, size_t r
 		return;
 	const char *why = service_reason(service, j->arena);
 	server_units_add_cause(j, problem, server_units_service_words(j, service, node));
+	if (service_keeps_being_stopped(service, j->now_ms))
+		server_units_add_cause(j, problem,
+				       rules_words(j, "something stops it ",
+						   stops_pace_text(&service->stopped, j->arena)));
 	if (service->found != SERVICE_LISTENS && service->shares.count > 0)
 		server_units_add_cause(j, problem,
 				       rules_words(j, "it listens on ", service->shares.items[0]));

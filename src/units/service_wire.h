@@ -41,6 +41,7 @@
  *   result WORD STATUS            why the unit ended, and the exit status of its program
  *   since MS                      when the state began; milliseconds since 1970
  *   restarts N                    by systemd, since somebody last started the unit
+ *   stopped MS                    when a failing one was stopped on request; once for each of the last stops, the newest last
  *   shares ADDRESS:PORT           another address on which this unit listens; once for each
  *   stops UNIT                    another unit that a restart of this one restarts; once for each
  *   log PATH                      once for each

@@ -125,6 +125,17 @@ bool service_is_down(const struct node_service *service)
 	       !text_is_choice("active|running|reloading", service->active);
 }
 
+/* A unit that does not exit cleanly on a stop fails at the time of that stop, which is known to the second. */
+#define SAME_STOP_MS 2000
+
+bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms)
+{
+	if (service->controlled || !stops_recur(&service->stopped, now_ms))
+		return false;
+	return !same_text(service->active, "failed") ||
+	       service->since_ms <= service->stopped.at_ms[0] + SAME_STOP_MS;
+}
+
 const char *service_state_words(const struct node_service *service)
 {
 	const char *active = text_or(service->active, "");
@@ -135,6 +146,8 @@ const char *service_state_words(const struct node_service *service)
 		return "was stopped";
 	if (text_is_choice("exited|stopped|created", active))
 		return "exited";
+	if (strcmp(active, "paused") == 0)
+		return "is paused";
 	if (strcmp(active, "activating") == 0)
 		return service->restarts > 0 ? "keeps failing" : "is starting";
 	if (service->found == SERVICE_LISTENS)

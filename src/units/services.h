@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "units/holders.h"
+#include "units/stops.h"
 
 struct arena;
 struct bytes;
@@ -51,6 +52,7 @@ struct node_service {
 	int64_t exit_status;
 	int64_t since_ms; /* wall clock: when this state began */
 	int64_t restarts; /* by systemd, since the last manual start */
+	struct stops stopped; /* on request; only reported while it is failing */
 	struct service_words aliases; /* other names under which the unit is started and stopped */
 	struct service_words shares; /* other addresses that stop with the unit */
 	struct service_words stops; /* other units that restart with it */
@@ -103,6 +105,9 @@ bool service_is_same_owner(const char *unit, const char *container, const char *
 
 /* Whether nothing runs that could serve: it has failed, was stopped, or starts again and again. */
 bool service_is_down(const struct node_service *service);
+
+/* Whether something keeps stopping it on request, and it has not failed on its own since. */
+bool service_keeps_being_stopped(const struct node_service *service, int64_t now_ms);
 
 /* Its state as a phrase, without its name: "has exited", "was stopped", "runs". */
 const char *service_state_words(const struct node_service *service);

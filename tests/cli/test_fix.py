@@ -107,7 +107,8 @@ class Fix(Do):
         self.subcommand = "ack"
         self.fix(0, "failed-action:vip@n1", "--for=1h")
         self.subcommand = "fix"
-        self.assertIn("the problem is acknowledged", self.fix(4, "--yes"))
+        self.assertIn("the problem is acknowledged", self.fix(4, "failed-action", "--yes"))
+        self.assertIn("Nothing to fix", self.fix(0, "--yes"))
         self.assertEqual(self.acts(), [])
 
     def test_it_never_fences_unattended(self):
@@ -121,6 +122,13 @@ class Fix(Do):
         self.assertEqual((status, self.cleanups()), (1, []), shown)
         status, shown = self.talk([], ("[y/N] ", "y", None))
         self.assertEqual((status, len(self.cleanups())), (0, 1), shown)
+
+    def test_a_reverted_value_may_begin_with_a_dash(self):
+        self.subcommand = "do"
+        for value in (["-p /run/db"], ["--", "--port=5432"]):
+            done = self.do("set-parameter", "missing", "--preview", "options", *value)
+            self.assertNotIn("unknown option", done.stderr)
+            self.assertIn("missing", done.stderr)
 
     def test_steps_are_in_the_snapshot(self):
         self.put("standby")

@@ -309,6 +309,19 @@ static void no_holder_and_two_holders_are_critical(void **state)
 	judged_done(&judged);
 }
 
+static void a_daemon_that_keeps_being_stopped_is_a_problem_while_it_runs(void **state)
+{
+	struct arena *arena = arena_new();
+	const char *lb1 = arena_printf(
+		arena, LB1 VRRP("BACKUP") "stopped\tkeepalived\t%lld\nstopped\tkeepalived\t%lld\n",
+		(long long)BUILDER_NOW_MS - 9000, (long long)BUILDER_NOW_MS - 3000);
+	struct judged judged = judge_pair(lb1, LB2 HOLDS VRRP("MASTER"), "");
+	assert_steps(judged_find(&judged, "stopped-repeatedly", "192.0.2.100@lb1"),
+		     "stop-interference");
+	judged_done(&judged);
+	arena_free(arena);
+}
+
 static void a_silent_host_may_hold_the_vip(void **state)
 {
 	struct judged judged = judge_pair(LB1 VRRP("FAULT"), "", "");
@@ -488,6 +501,7 @@ int main(void)
 		cmocka_unit_test(a_haproxy_that_is_down_explains_keepalived),
 		cmocka_unit_test(a_learned_need_is_only_a_probable_cause),
 		cmocka_unit_test(no_holder_and_two_holders_are_critical),
+		cmocka_unit_test(a_daemon_that_keeps_being_stopped_is_a_problem_while_it_runs),
 		cmocka_unit_test(a_silent_host_may_hold_the_vip),
 		cmocka_unit_test(a_silent_host_is_named_where_keepalived_is_in_use),
 		cmocka_unit_test(a_leftover_keepalived_conf_is_no_outage),

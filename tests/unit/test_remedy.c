@@ -3,14 +3,18 @@
 
 /* The steps of problems: their order, which of them may run unattended, and how they are walked through. */
 
+#include <string.h>
+
 #include "base/arena.h"
 #include "base/attr.h"
+#include "collectors/collector.h"
 #include "model/tri.h"
 #include "remedy/advice.h"
 #include "remedy/sequence.h"
 #include "remedy/step.h"
 #include "support/next_steps.h"
 #include "support/plane.h"
+#include "support/recorded.h"
 #include "support/test.h"
 
 static void a_fencing_is_confirmed_only_after_a_power_off(void **state)
@@ -84,12 +88,89 @@ static void an_action_is_taken_again_after_a_manual_step(void **state)
 	arena_free(arena);
 }
 
+#define WEB "service 192.0.2.1:80\nfound listens\nunit web.service\nstate active running\n"
+#define API "service 192.0.2.1:81\nfound listens\nunit api.service\nstate active running\n"
+
+/* Adds a backend on oak and elm to the last HAProxy. `check`: how the check of oak fails; NULL: it passes. */
+static void add_backend(struct builder *b, const char *name, const char *address, const char *check)
+{
+	struct hap_row *oak = builder_row(b, HAP_SERVER, name, "oak", check == NULL ? "UP" : "DOWN");
+	oak->texts[HAP_ADDR] = address;
+	oak->texts[HAP_CHECK_STATUS] = check;
+	builder_row(b, HAP_SERVER, name, "elm", "UP")->texts[HAP_ADDR] = "192.0.2.2:80";
+	builder_row(b, HAP_BACKEND, name, "BACKEND", "UP");
+}
+
+/* Asserts the steps of the first problem. `report`: what oak reports about its services. */
+static void assert_first_steps(const char *web_check, const char *api_check, const char *report,
+			       const char *expected)
+{
+	static const struct source source = { .kind = SOURCE_LOCAL, .section = SECTION_SERVICES };
+	struct arena *arena = arena_new();
+	struct builder *b = builder_members("oak", "elm", NULL);
+	struct error err;
+	builder_haproxy(b, "lb");
+	add_backend(b, "web", "192.0.2.1:80", web_check);
+	add_backend(b, "api", "192.0.2.1:81", api_check);
+	const char *text = arena_printf(arena, "holter-service 1\n%send\n", report);
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot_add_services(snapshot, 1);
+	snapshot->services[0] = (struct snapshot_source){
+		.name = "oak",
+		.section_kind = SECTION_SERVICES,
+		.section = collector_parse(collector_for(SECTION_SERVICES), &source, text,
+					   strlen(text), NULL, &err),
+		.status = { .state = FETCH_OK },
+	};
+	struct judged judged = { .cluster = recorded_cluster(snapshot) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	size_t first = 0;
+	while (judged.problems->items[first].haproxy == NULL)
+		assert_true(++first < judged.problems->count);
+	assert_steps(&judged.problems->items[first], expected);
+	judged_done(&judged);
+	arena_free(arena);
+}
+
+static void a_unit_that_keeps_being_stopped_is_not_just_started_again(void **state)
+{
+	struct arena *arena = arena_new();
+	const char *report = arena_printf(
+		arena,
+		"service 192.0.2.1:80\nfound noted\nunit web.service\nstate inactive dead\n"
+		"stopped %lld\nstopped %lld\n",
+		(long long)BUILDER_NOW_MS - 9000, (long long)BUILDER_NOW_MS - 3000);
+	assert_first_steps("L4CON", NULL, report,
+			   "stop-interference; do service-restart web/oak (low)");
+	arena_free(arena);
+}
+
+static void a_paused_container_is_not_restarted_unattended(void **state)
+{
+	assert_first_steps(
+		"L7TOUT", NULL,
+		"service 192.0.2.1:80\nfound listens\nengine podman\ncontainer web\nstate paused \n",
+		"do service-restart web/oak (low); fix-file; do service-restart web/oak (low)");
+}
+
+static void a_node_on_which_all_services_are_late_is_checked_before_them(void **state)
+{
+	assert_first_steps("L7TOUT", "L7TOUT", WEB API,
+			   "power-on; repair-link; do service-restart web/oak (unattended); "
+			   "do service-restart api/oak (unattended); fix-file; "
+			   "do service-restart web/oak (unattended); "
+			   "do service-restart api/oak (unattended)");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fencing_is_confirmed_only_after_a_power_off),
 		cmocka_unit_test(a_standby_is_not_ended_unattended_while_clients_are_served),
 		cmocka_unit_test(all_servers_of_a_backend_are_put_back_at_once),
+		cmocka_unit_test(a_unit_that_keeps_being_stopped_is_not_just_started_again),
+		cmocka_unit_test(a_paused_container_is_not_restarted_unattended),
+		cmocka_unit_test(a_node_on_which_all_services_are_late_is_checked_before_them),
 		cmocka_unit_test(an_unknown_command_may_destroy_data),
 		cmocka_unit_test(an_action_is_taken_again_after_a_manual_step),
 	};

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+#include "helpers/stop_requests.h"
+
+#include <inttypes.h>
+
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/same.h"
+#include "helpers/output_read.h"
+
+static int64_t stop_requests_since_s(void)
+{
+	return (clock_wall_ms() - STOPS_WINDOW_MS) / 1000;
+}
+
+/* The job of a restart, also of an automatic one, has another type. A crash has no job. */
+struct stops stop_requests_of_unit(const char *unit, struct arena *arena)
+{
+	const char *const argv[] = {
+		"journalctl",
+		"--quiet",
+		"--no-pager",
+		"--boot",
+		"--output=short-unix",
+		arena_printf(arena, "--since=@%" PRId64, stop_requests_since_s()),
+		"_UID=0",
+		arena_printf(arena, "UNIT=%s", unit),
+		"JOB_TYPE=stop",
+		"JOB_RESULT=done",
+		NULL,
+	};
+	return stops_read_journal(output_run_text(arena, argv));
+}
+
+struct stops stop_requests_of_container(const char *engine, const char *name, struct arena *arena)
+{
+	const char *const argv[] = {
+		engine,
+		"events",
+		arena_printf(arena, "--since=%" PRId64, stop_requests_since_s()),
+		same_text(engine, "podman") ? "--stream=false" : "--until=0s",
+		arena_printf(arena, "--filter=container=%s", name),
+		"--filter=event=start",
+		"--filter=event=stop",
+		"--filter=event=restart",
+		"--format={{json .}}",
+		NULL,
+	};
+	return stops_read_events(output_run_text(arena, argv));
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Stops on request: how they are read from the journal and from container engines, and when they recur. */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/arena.h"
+#include "base/attr.h"
+#include "support/test.h"
+#include "units/stops.h"
+
+#define JOURNAL \
+	"1798345200.104233 oak systemd[1]: Stopped web.service.\n" \
+	"-- No entries --\n" \
+	"1798345204.000001 oak systemd[1]: Stopped web.service.\n"
+#define PODMAN(status, second) \
+	"{\"Name\":\"api\",\"Status\":\"" status "\",\"Time\":\"2026-12-27T04:20:" second \
+	".000482913Z\",\"Type\":\"container\"}\n"
+#define DOCKER(action, second) \
+	"{\"status\":\"" action "\",\"Action\":\"" action "\",\"time\":17983452" second "}\n"
+
+static const char *const events[] = {
+	PODMAN("stop", "00") PODMAN("start", "01") PODMAN("restart", "02") PODMAN("stop", "02")
+		PODMAN("start", "03") PODMAN("stop", "04"),
+	DOCKER("stop", "00") DOCKER("start", "01") DOCKER("stop", "02") DOCKER("start", "03")
+		DOCKER("restart", "03") DOCKER("stop", "04"),
+};
+
+static void assert_two_stops(struct stops stops)
+{
+	assert_int_equal(stops.count, 2);
+	assert_int_equal(stops.at_ms[0], INT64_C(1798345204000));
+	assert_int_equal(stops.at_ms[1], INT64_C(1798345200000));
+}
+
+static void a_restart_is_no_stop(void **state)
+{
+	assert_two_stops(stops_read_journal(JOURNAL));
+	for (size_t i = 0; i < ARRAY_SIZE(events); i++)
+		assert_two_stops(stops_read_events(events[i]));
+}
+
+static void damaged_output_gives_valid_times(void **state)
+{
+	for (unsigned seed = 1; seed <= 1000; seed++) {
+		struct arena *arena = arena_new();
+		char *text = arena_printf(arena, "%s%s", JOURNAL, events[seed % ARRAY_SIZE(events)]);
+		unsigned random = seed;
+		for (int i = 0; i < 6; i++)
+			text[(size_t)rand_r(&random) % strlen(text)] = "\n\":9-0"[i];
+		text[(size_t)rand_r(&random) % strlen(text)] = '\0';
+		const struct stops stops =
+			seed % 2 == 0 ? stops_read_journal(text) : stops_read_events(text);
+		assert_true(stops.count <= STOPS_KEPT);
+		for (size_t i = 0; i < stops.count; i++)
+			assert_true(stops.at_ms[i] > 0);
+		arena_free(arena);
+	}
+}
+
+static void stops_recur_in_quick_succession_or_on_a_schedule(void **state)
+{
+	static const struct {
+		int64_t ago_s[STOPS_KEPT]; /* the oldest first; 0: none */
+		bool recurs;
+	} rows[] = {
+		{ { 0, 0, 1 }, false },          { { 0, 9, 3 }, true },
+		{ { 0, 69, 63 }, false },        { { 0, 300, 3 }, false },
+		{ { 3700, 1890, 100 }, true },   { { 3700, 400, 100 }, false },
+		{ { 6100, 4300, 2500 }, false },
+	};
+	const int64_t now_ms = INT64_C(1798345200000);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct stops stops = { .count = 0 };
+		for (size_t k = 0; k < STOPS_KEPT; k++) {
+			if (rows[i].ago_s[k] != 0)
+				stops_add(&stops, now_ms - rows[i].ago_s[k] * 1000);
+		}
+		assert_int_equal(stops_recur(&stops, now_ms), rows[i].recurs);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_restart_is_no_stop),
+		cmocka_unit_test(damaged_output_gives_valid_times),
+		cmocka_unit_test(stops_recur_in_quick_succession_or_on_a_schedule),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
