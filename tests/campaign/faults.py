@@ -62,7 +62,7 @@ def stopped(node):
 
 def restarts(place, unit):
     """For `flap`."""
-    return run(place, f"systemctl stop {unit}", f"systemctl reset-failed; systemctl start {unit}")
+    return run(place, f"systemctl stop {unit}", f"systemctl reset-failed; systemctl start {unit}", f"stop-interference {unit}")
 
 
 def all_servers(command):
@@ -214,7 +214,7 @@ FAULTS = [
     Fault("container.hung", [UNITS], "backend:api@{other}", [podman("{other}", "pause api", "unpause api")], reacts_s=3),
     Fault("container.slow", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR2 api", "kill --signal=HUP api")], needs_traffic=True),
     Fault("container.wrong", [UNITS], "backend:api@{other}", [podman("{other}", "kill --signal=USR1 api", "kill --signal=HUP api")], needs_traffic=True),
-    Fault("container.flapping", [UNITS], "backend:api@{other}", [flap(podman("{other}", "stop api"), 2, 1.5)], latent=True),
+    Fault("container.flapping", [UNITS], "backend:api@{other}", [flap(podman("{other}", "stop api"), 2, 1.5, "stop-interference api")], latent=True),
     Fault("container.disabled", [UNITS], "unit:api", [podman("{all}", "stop api")]),
     Fault("container.misconfigured", [UNITS], "unit:api", [edit("{all}", "/etc/api/api.conf", "s/8081/8O81/", podman_command("restart api"))]),
     Fault("container.different", [UNITS], "backend:api@{other}",
@@ -255,7 +255,7 @@ FAULTS = [
     Fault("resource.hung", [UNITS], "billing-app billing" + PROBED, [suspend("{host}", "billing")], probe=True),
     Fault("resource.slow", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR2")], probe=True),
     Fault("resource.wrong", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR1")], probe=True),
-    Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2)], reacts_s=2, latent=True),
+    Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2, "stop-interference billing-app")], reacts_s=2, latent=True),
     Fault("resource.disabled", [UNITS], "billing-app", [meta("billing-app", "target-role", "Stopped")]),
     Fault("resource.disabled.all", [UNITS], "=stop-all-resources", [cluster_property("stop-all-resources", "true")], reacts_s=2),
     Fault("resource.misconfigured", [UNITS], "billing-app", [edit("{all}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),

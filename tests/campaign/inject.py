@@ -187,7 +187,7 @@ def fence_device(injector, mode):
 
 
 @step
-def flap(injector, fault, down_s, up_s):
+def flap(injector, fault, down_s, up_s, manual=""):
     """Injects and undoes a step in turn, until its manual repair is done."""
     def repeat():
         while not ended.wait(down_s):
@@ -204,7 +204,7 @@ def flap(injector, fault, down_s, up_s):
 
     inner, ended, thread = Injector(injector.stage, injector.holter, injector.words), threading.Event(), threading.Thread(target=repeat, daemon=True)
     fault(inner)
-    injector.add_undo(end, *((inner.undos[0].node, inner.undos[0].manual) if inner.undos else ()))
+    injector.add_undo(end, *((inner.undos[0].node, manual or inner.undos[0].manual) if inner.undos else ("", manual)))
     thread.start()
 
 
