@@ -161,7 +161,9 @@ void revert_add_step(struct remedy *steps, const struct cluster *cluster,
 		return;
 	struct remedy_step step = revert_step(cluster, change, arena);
 	step.overrules = step.kind == REMEDY_ACT;
-	if (step.kind == REMEDY_ACT && step.risk >= REMEDY_RISK_STOPS)
+	/* A property is confirmed by the name of its cluster. */
+	if (step.kind == REMEDY_ACT && step.risk >= REMEDY_RISK_STOPS &&
+	    change->kind != FORMER_PROPERTY)
 		step.confirm = change->kind == FORMER_CONSTRAINT
 				       ? change->name
 				       : text_or(change->owner, change->name);

@@ -36,14 +36,15 @@ struct stops stop_requests_of_unit(const char *unit, struct arena *arena)
 
 struct stops stop_requests_of_container(const char *engine, const char *name, struct arena *arena)
 {
+	const bool is_podman = same_text(engine, "podman");
 	const char *const argv[] = {
 		engine,
 		"events",
 		arena_printf(arena, "--since=%" PRId64, stop_requests_since_s()),
-		same_text(engine, "podman") ? "--stream=false" : "--until=0s",
+		is_podman ? "--stream=false" : "--until=0s",
 		arena_printf(arena, "--filter=container=%s", name),
 		"--filter=event=start",
-		"--filter=event=stop",
+		is_podman ? "--filter=event=died" : "--filter=event=stop",
 		"--filter=event=restart",
 		"--format={{json .}}",
 		NULL,

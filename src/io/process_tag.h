@@ -12,5 +12,5 @@ struct arena;
 /* A new, unique tag of this process. */
 const char *process_tag_make(struct arena *arena);
 
-/* Whether a tag was made on this host, by a process that no longer exists. NULL is fine. */
+/* Whether a tag was made on this host, by a process that has exited. NULL is fine. */
 bool process_tag_is_dead(const char *tag);

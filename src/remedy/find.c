@@ -19,6 +19,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_JOB] = remedy_for_job,
 	[PROBLEM_NODE_UNCLEAN] = remedy_for_unclean_node,
 	[PROBLEM_NODE_OFFLINE] = remedy_for_offline_node,
+	[PROBLEM_NODE_HEALTH] = remedy_for_unhealthy_node,
 	[PROBLEM_NO_QUORUM] = remedy_for_lost_quorum,
 	[PROBLEM_VOTES_MISSING] = remedy_for_missing_votes,
 	[PROBLEM_QUORUM_MARGIN] = remedy_for_missing_votes,
@@ -95,6 +96,11 @@ struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
 	};
 	for (size_t i = 0; i < count; i++) {
 		const struct problem *p = &problems[i];
+		if (p->id == PROBLEM_SERVER_UNREACHABLE) {
+			f->cut_off = arena_grow(scratch, f->cut_off, f->cut_off_count,
+						&f->cut_off_cap, sizeof(*f->cut_off));
+			f->cut_off[f->cut_off_count++] = p;
+		}
 		if (p->about.kind != THING_SERVER || p->over ||
 		    (p->id != PROBLEM_SERVER_FAILS_REQUESTS && p->id != PROBLEM_SERVER_OUTLIER &&
 		     p->id != PROBLEM_SERVER_FLAPPING))

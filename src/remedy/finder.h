@@ -34,6 +34,9 @@ struct remedy_finder {
 	const struct problem **suspects; /* the problems of such servers */
 	size_t suspect_count;
 	size_t suspect_cap;
+	const struct problem **cut_off; /* those of HAProxys that cannot reach servers */
+	size_t cut_off_count;
+	size_t cut_off_cap;
 
 	struct problem *problem; /* the current one */
 	struct remedy advice; /* its rule's command, condition and second command, as steps */
@@ -75,6 +78,7 @@ int8_t remedy_host_responds(const struct cluster *cluster, const char *name);
 /* nodes.c */
 void remedy_for_unclean_node(struct remedy_finder *f);
 void remedy_for_offline_node(struct remedy_finder *f);
+void remedy_for_unhealthy_node(struct remedy_finder *f);
 void remedy_for_lost_quorum(struct remedy_finder *f);
 void remedy_for_missing_votes(struct remedy_finder *f);
 void remedy_for_link(struct remedy_finder *f);

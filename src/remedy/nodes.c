@@ -160,6 +160,25 @@ void remedy_for_offline_node(struct remedy_finder *f)
 	nodes_put_network_check(f, node->name);
 }
 
+/* A health agent sets a transient attribute, and resets it. A permanent one stays until it is deleted. */
+void remedy_for_unhealthy_node(struct remedy_finder *f)
+{
+	const struct cluster_node *node = cluster_node_find(f->cluster, f->problem->about.name);
+	if (node == NULL || node->cib == NULL)
+		return;
+	for (size_t i = 0; i < node->cib->attributes.count; i++) {
+		const struct cib_pair *pair = &node->cib->attributes.items[i];
+		if (!text_has_prefix(pair->name, "#health") ||
+		    !text_is_choice("red|yellow", pair->value))
+			continue;
+		struct remedy_step *step = remedy_do(f, "delete-attribute", node->name, pair->name);
+		step->text = remedy_text(f, "if %s is healthy again, delete its attribute %s",
+					 node->name, pair->name);
+		step->node = node->name;
+		step->overrules = true;
+	}
+}
+
 static bool nodes_is_unseen(const struct cluster_node *node)
 {
 	if (node->coro != NULL)

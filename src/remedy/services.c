@@ -496,7 +496,9 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	/* The counted requests may have failed in an outage that is over, unless a probe still fails. */
 	if (!services_fails_probe(f->path, service))
 		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues"));
-	services_put_restarts(f, working);
+	/* Servers that have come back are not at fault for the time without them. */
+	if (p->id != PROBLEM_BACKEND_WAS_DOWN)
+		services_put_restarts(f, working);
 	remedy_put_rest(f);
 }
 
@@ -563,6 +565,27 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	services_put_entry_checks(f, name);
 }
 
+/* Whether the requests of a problem were lost in a HAProxy that cannot reach the backend's servers. Clients may have left it since. */
+static bool services_put_cut_off_repair(struct remedy_finder *f)
+{
+	const struct cluster *c = f->cluster;
+	const struct problem *p = f->problem;
+	for (size_t i = 0; i < f->cut_off_count; i++) {
+		const struct thing *server = problem_thing(f->cut_off[i], 1);
+		if (server == NULL || !same_text(server->proxy, p->about.proxy) ||
+		    !same_text(f->cut_off[i]->haproxy, p->haproxy))
+			continue;
+		const struct cluster_instance *instance =
+			FIND_BY(c->instances, c->instance_count, name, p->haproxy);
+		if (instance == NULL)
+			continue;
+		services_put_firewall_check(f, server->name, instance);
+		remedy_put_config_fix(f, instance->name, NULL);
+		return true;
+	}
+	return false;
+}
+
 void remedy_for_service(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
@@ -588,7 +611,8 @@ void remedy_for_service(struct remedy_finder *f)
 	if (services_put_all_back(f, &survey))
 		return;
 	if (survey.faulty.count == 0) {
-		services_put_general_repairs(f, service, &survey.working);
+		if (!services_put_cut_off_repair(f))
+			services_put_general_repairs(f, service, &survey.working);
 		return;
 	}
 	/* A stopgap, such as a drain, comes last, unless it is all that holter can do. */
@@ -695,8 +719,12 @@ void remedy_for_node_servers(struct remedy_finder *f)
 		if (proxy->row->state == HAP_STATE_DOWN && same_text(proxy->instance, p->haproxy))
 			services_add_faulty(f, &faulty, proxy, false);
 	}
-	if (faulty.count > 0 && remedy_host_responds(c, p->about.name) == TRI_FALSE)
+	if (faulty.count > 0 && remedy_host_responds(c, p->about.name) == TRI_FALSE) {
 		remedy_put_silent_host(f, p->about.name);
-	else
-		services_put_repairs(f, &faulty);
+		return;
+	}
+	/* Its servers come and go together. */
+	if (p->id != PROBLEM_NODE_SERVERS_DOWN)
+		services_put_node_checks(f, p->about.name);
+	services_put_repairs(f, &faulty);
 }

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/text.h"
 
 /* Two stops this close together are no maintenance. */
 #define QUICK_MS INT64_C(20000)
@@ -70,6 +71,16 @@ static bool stops_read_event_time(const char *event, int64_t *at_ms)
 	return clock_parse(text, NULL, at_ms) && *at_ms > 0;
 }
 
+/* podman 4 does not always log a stop, so its exits count: those that are clean, or by SIGTERM. */
+static bool stops_is_stop(const char *event)
+{
+	static const char key[] = "\"ContainerExitCode\":";
+	if (strstr(event, "\"Status\":\"died\"") == NULL)
+		return strstr(event, "\"Action\":\"stop\"") != NULL;
+	const char *code = strstr(event, key);
+	return code == NULL || text_has_prefix_of("0,|0}|143", code + strlen(key));
+}
+
 /* A restart includes a stop. podman logs the restart before that stop, and Docker after the start that follows it. */
 struct stops stops_read_events(const char *text)
 {
@@ -84,8 +95,7 @@ struct stops stops_read_events(const char *text)
 			stops = before_last;
 		} else if (strstr(event, "\"Status\":\"restart\"") != NULL) {
 			is_restarting = true;
-		} else if (strstr(event, "\"Action\":\"stop\"") == NULL &&
-			   strstr(event, "\"Status\":\"stop\"") == NULL) {
+		} else if (!stops_is_stop(event)) {
 			is_restarting = false;
 		} else if (!is_restarting && stops_read_event_time(event, &at_ms)) {
 			before_last = stops;

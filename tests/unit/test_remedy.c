@@ -54,6 +54,27 @@ static void all_servers_of_a_backend_are_put_back_at_once(void **state)
 	judged_done(&judged);
 }
 
+static void a_property_is_confirmed_by_the_name_of_the_cluster(void **state)
+{
+	struct arena *arena = arena_new();
+	const struct remedy_step step =
+		REMEDY_DO(arena, REMEDY_RISK_LOW, "", "delete-property", "stop-all-resources");
+	assert_string_equal(advice_target(&step.words, "lab", arena), "lab");
+	arena_free(arena);
+}
+
+static void a_permanent_health_attribute_is_deleted_only_by_an_operator(void **state)
+{
+	struct builder *b = builder_new();
+	builder_node(b, "oak", "1")->health = "red";
+	builder_cib(b, "<nodes><node id='1' uname='oak'><instance_attributes id='a'><nvpair id='b' "
+		       "name='#health-disk' value='red'/></instance_attributes></node></nodes>");
+	struct judged judged = judged_build(b);
+	assert_steps(judged_find(&judged, "node-health", "oak"),
+		     "do delete-attribute oak #health-disk (stops)");
+	judged_done(&judged);
+}
+
 static void an_unknown_command_may_destroy_data(void **state)
 {
 	struct arena *arena = arena_new();
@@ -171,6 +192,8 @@ int main(void)
 		cmocka_unit_test(a_unit_that_keeps_being_stopped_is_not_just_started_again),
 		cmocka_unit_test(a_paused_container_is_not_restarted_unattended),
 		cmocka_unit_test(a_node_on_which_all_services_are_late_is_checked_before_them),
+		cmocka_unit_test(a_property_is_confirmed_by_the_name_of_the_cluster),
+		cmocka_unit_test(a_permanent_health_attribute_is_deleted_only_by_an_operator),
 		cmocka_unit_test(an_unknown_command_may_destroy_data),
 		cmocka_unit_test(an_action_is_taken_again_after_a_manual_step),
 	};

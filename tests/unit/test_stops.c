@@ -18,12 +18,14 @@
 #define PODMAN(status, second) \
 	"{\"Name\":\"api\",\"Status\":\"" status "\",\"Time\":\"2026-12-27T04:20:" second \
 	".000482913Z\",\"Type\":\"container\"}\n"
+#define CRASH \
+	"{\"ContainerExitCode\":1,\"Status\":\"died\",\"Time\":\"2026-12-27T04:20:09Z\"}\n"
 #define DOCKER(action, second) \
 	"{\"status\":\"" action "\",\"Action\":\"" action "\",\"time\":17983452" second "}\n"
 
 static const char *const events[] = {
-	PODMAN("stop", "00") PODMAN("start", "01") PODMAN("restart", "02") PODMAN("stop", "02")
-		PODMAN("start", "03") PODMAN("stop", "04"),
+	PODMAN("died", "00") PODMAN("start", "01") PODMAN("restart", "02") PODMAN("died", "02")
+		PODMAN("start", "03") PODMAN("died", "04") CRASH,
 	DOCKER("stop", "00") DOCKER("start", "01") DOCKER("stop", "02") DOCKER("start", "03")
 		DOCKER("restart", "03") DOCKER("stop", "04"),
 };
