@@ -53,10 +53,10 @@ static struct remedy_step revert_pair(const struct former *f, const char *noun,
 		remedy_act(arena, risk, revert_text(f, f->owner, arena), words, count);
 	/* On a command line, such a value would be an option. */
 	if (f->was != NULL && (text_has_prefix(f->was, "--") || same_text(f->was, "-h")))
-		step.command = f->owner == NULL ? SHELL_COMMAND(arena, "holter", "do", words[1], "--",
-								f->name, f->was)
-						: SHELL_COMMAND(arena, "holter", "do", words[1], "--",
-								f->owner, f->name, f->was);
+		step.command = f->owner == NULL ? SHELL_COMMAND(arena, "holter", "do", words[1],
+								"--", f->name, f->was)
+						: SHELL_COMMAND(arena, "holter", "do", words[1],
+								"--", f->owner, f->name, f->was);
 	return step;
 }
 

@@ -190,7 +190,8 @@ const char *advice_target(const struct names *words, const char *cluster, struct
 {
 	const struct advice_command *command = advice_find_command(words->items[1]);
 	const size_t first = 2 + (command == NULL ? 0 : command->choices);
-	if (first >= words->count || text_is_choice("set-property|delete-property", words->items[1]))
+	if (first >= words->count ||
+	    text_is_choice("set-property|delete-property", words->items[1]))
 		return cluster;
 	const char *name = words->items[first];
 	const char *slash = strchr(name, '/');

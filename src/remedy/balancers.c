@@ -232,7 +232,8 @@ static void balancers_put_member_repair(struct remedy_finder *f, const struct ne
 				       text_or(m->vrrp->interface, "the VRRP interface"),
 				       host->name))
 			->goal = GOAL_PROBLEM_GONE;
-	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) && !loses_haproxy) {
+	} else if (m->vrrp->state == VRRP_FAULT && !network_is_haproxy_down(host) &&
+		   !loses_haproxy) {
 		balancers_put_keepalived_fix(
 			f, host->name,
 			remedy_text(f, "fix track script %s or what it checks on %s",

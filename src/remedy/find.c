@@ -81,8 +81,8 @@ static bool find_is_uncertain(enum problem_code code)
 }
 
 struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
-					const struct path *path, int64_t now_ms, struct arena *arena,
-					struct arena *scratch)
+					const struct path *path, int64_t now_ms,
+					struct arena *arena, struct arena *scratch)
 {
 	struct remedy_finder *f = arena_alloc(scratch, sizeof(*f));
 	*f = (struct remedy_finder){

@@ -18,8 +18,8 @@ struct remedy_finder;
 
 /* `problems` have their causes and severities; their steps go into `arena`. The finder lives in `scratch`. */
 struct remedy_finder *remedy_find_begin(struct problem *problems, size_t count,
-					const struct path *path, int64_t now_ms, struct arena *arena,
-					struct arena *scratch);
+					const struct path *path, int64_t now_ms,
+					struct arena *arena, struct arena *scratch);
 
 /* Sets the steps of one problem, and from them its `command` and `otherwise`. */
 void remedy_find_steps(struct remedy_finder *finder, size_t problem);

@@ -83,8 +83,8 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
-	step->overrules =
-		is_stopped || same_text(unit->active, "paused") || services_is_node_in_maintenance(f->cluster, server->proxy->node);
+	step->overrules = is_stopped || same_text(unit->active, "paused") ||
+			  services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
 	/* A database may have been stopped for an upgrade or a restore. */
@@ -255,8 +255,9 @@ static bool services_is_node_stalled(const struct cluster *c, size_t index)
 
 static void services_put_node_checks(struct remedy_finder *f, const char *node)
 {
-	remedy_ask(f, MANUAL_POWER_ON, node, node,
-		   remedy_text(f, "check the load and memory of %s, and reset it if it hangs", node))
+	remedy_ask(
+		f, MANUAL_POWER_ON, node, node,
+		remedy_text(f, "check the load and memory of %s, and reset it if it hangs", node))
 		->goal = GOAL_PROBLEM_GONE;
 	remedy_ask(f, MANUAL_REPAIR_LINK, node, node,
 		   remedy_text(f, "check the cables, switch ports and interfaces of %s", node))
@@ -495,7 +496,8 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 		services_put_network_checks(f, name, NULL);
 	/* The counted requests may have failed in an outage that is over, unless a probe still fails. */
 	if (!services_fails_probe(f->path, service))
-		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait to see whether it continues"));
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  "wait to see whether it continues"));
 	/* Servers that have come back are not at fault for the time without them. */
 	if (p->id != PROBLEM_BACKEND_WAS_DOWN)
 		services_put_restarts(f, working);

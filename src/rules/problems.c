@@ -353,7 +353,8 @@ static void problems_add_causes(struct rule_context *j)
 static void problems_find_steps(struct rule_context *j)
 {
 	if (j->remedies == NULL)
-		j->remedies = remedy_find_begin(j->items, j->count, j->path, j->now_ms, j->arena, j->scratch);
+		j->remedies = remedy_find_begin(j->items, j->count, j->path, j->now_ms, j->arena,
+						j->scratch);
 	for (size_t i; slices_next(&j->slices, j->count, &i);)
 		remedy_find_steps(j->remedies, i);
 }

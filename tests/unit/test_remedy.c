@@ -66,7 +66,7 @@ static void a_property_is_confirmed_by_the_name_of_the_cluster(void **state)
 static void a_permanent_health_attribute_is_deleted_only_by_an_operator(void **state)
 {
 	struct builder *b = builder_new();
-	builder_node(b, "oak", "1")->health = "red";
+	builder_node(b, "oak", "1", PCMK_NODE_MEMBER)->health = "red";
 	builder_cib(b, "<nodes><node id='1' uname='oak'><instance_attributes id='a'><nvpair id='b' "
 		       "name='#health-disk' value='red'/></instance_attributes></node></nodes>");
 	struct judged judged = judged_build(b);
@@ -115,7 +115,8 @@ static void an_action_is_taken_again_after_a_manual_step(void **state)
 /* Adds a backend on oak and elm to the last HAProxy. `check`: how the check of oak fails; NULL: it passes. */
 static void add_backend(struct builder *b, const char *name, const char *address, const char *check)
 {
-	struct hap_row *oak = builder_row(b, HAP_SERVER, name, "oak", check == NULL ? "UP" : "DOWN");
+	struct hap_row *oak =
+		builder_row(b, HAP_SERVER, name, "oak", check == NULL ? "UP" : "DOWN");
 	oak->texts[HAP_ADDR] = address;
 	oak->texts[HAP_CHECK_STATUS] = check;
 	builder_row(b, HAP_SERVER, name, "elm", "UP")->texts[HAP_ADDR] = "192.0.2.2:80";
@@ -170,7 +171,8 @@ static void a_paused_container_is_not_restarted_unattended(void **state)
 {
 	assert_first_steps(
 		"L7TOUT", NULL,
-		"service 192.0.2.1:80\nfound listens\nengine podman\ncontainer web\nstate paused \n",
+		"service 192.0.2.1:80\nfound listens\nengine podman\ncontainer web\nstate paused "
+		"\n",
 		"do service-restart web/oak (low); fix-file; do service-restart web/oak (low)");
 }
 

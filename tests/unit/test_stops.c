@@ -18,8 +18,7 @@
 #define PODMAN(status, second) \
 	"{\"Name\":\"api\",\"Status\":\"" status "\",\"Time\":\"2026-12-27T04:20:" second \
 	".000482913Z\",\"Type\":\"container\"}\n"
-#define CRASH \
-	"{\"ContainerExitCode\":1,\"Status\":\"died\",\"Time\":\"2026-12-27T04:20:09Z\"}\n"
+#define CRASH "{\"ContainerExitCode\":1,\"Status\":\"died\",\"Time\":\"2026-12-27T04:20:09Z\"}\n"
 #define DOCKER(action, second) \
 	"{\"status\":\"" action "\",\"Action\":\"" action "\",\"time\":17983452" second "}\n"
 
@@ -48,7 +47,8 @@ static void damaged_output_gives_valid_times(void **state)
 {
 	for (unsigned seed = 1; seed <= 1000; seed++) {
 		struct arena *arena = arena_new();
-		char *text = arena_printf(arena, "%s%s", JOURNAL, events[seed % ARRAY_SIZE(events)]);
+		char *text =
+			arena_printf(arena, "%s%s", JOURNAL, events[seed % ARRAY_SIZE(events)]);
 		unsigned random = seed;
 		for (int i = 0; i < 6; i++)
 			text[(size_t)rand_r(&random) % strlen(text)] = "\n\":9-0"[i];
