@@ -43,17 +43,17 @@ static void diff_sources(struct diff *d)
 	}
 }
 
-static void diff_dc(struct diff *d, const struct pcmk_summary *before,
-		    const struct pcmk_summary *now)
+static void diff_dc(struct diff *d, const struct summary_change *change,
+		    const struct pcmk_summary *before, const struct pcmk_summary *now)
 {
 	bool moved = before->dc_present != TRI_FALSE;
 	struct statement said = change_statement(TIMELINE_NEW_DC, diff_name(now->dc));
-	if (now->dc_present == TRI_FALSE && before->dc_present == TRI_TRUE) {
+	if (change->has_lost_dc) {
 		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_CRITICAL, "",
 			       "%s is no longer the DC; the cluster has no DC",
 			       diff_name(before->dc))
 			->change = true;
-	} else if (change_is_new_dc(before, now)) {
+	} else if (change->has_new_dc) {
 		if (moved)
 			said.reason = arena_printf(d->arena, "previously %s", before->dc);
 		event_list_change(d->out, TIMELINE_NEW_DC, "", &said)->severity =
@@ -61,10 +61,9 @@ static void diff_dc(struct diff *d, const struct pcmk_summary *before,
 	}
 }
 
-static void diff_option(struct diff *d, int8_t before, int8_t now, int8_t bad, const char *on,
-			const char *off)
+static void diff_option(struct diff *d, int8_t now, int8_t bad, const char *on, const char *off)
 {
-	if (!d->configured && tri_changed(before, now))
+	if (!d->configured && now != TRI_UNKNOWN)
 		event_list_add(d->out, EVENT_CLUSTER, now == bad ? SEVERITY_WARNING : SEVERITY_OK,
 			       "", "%s", now == TRI_TRUE ? on : off);
 }
@@ -75,21 +74,20 @@ static void diff_summary(struct diff *d)
 		return;
 	const struct pcmk_summary *before = &d->before->pacemaker->summary;
 	const struct pcmk_summary *now = &d->now->pacemaker->summary;
-	diff_dc(d, before, now);
-	diff_option(d, before->maintenance_mode, now->maintenance_mode, TRI_TRUE,
-		    "maintenance mode enabled", "maintenance mode disabled");
-	diff_option(d, before->stop_all_resources, now->stop_all_resources, TRI_TRUE,
+	const struct summary_change change = compare_summary(before, now);
+	diff_dc(d, &change, before, now);
+	diff_option(d, change.maintenance_mode, TRI_TRUE, "maintenance mode enabled",
+		    "maintenance mode disabled");
+	diff_option(d, change.stop_all_resources, TRI_TRUE,
 		    "stop-all-resources is set: all resources will stop",
 		    "resources are allowed to run again");
-	diff_option(d, before->stonith_enabled, now->stonith_enabled, TRI_FALSE, "fencing enabled",
-		    "fencing disabled");
-	if (!d->configured && before->no_quorum_policy != NULL && now->no_quorum_policy != NULL &&
-	    strcmp(before->no_quorum_policy, now->no_quorum_policy) != 0)
+	diff_option(d, change.stonith_enabled, TRI_FALSE, "fencing enabled", "fencing disabled");
+	if (!d->configured && change.has_new_quorum_policy)
 		event_list_add(d->out, EVENT_CLUSTER, SEVERITY_INFO, "",
 			       "no-quorum-policy changed to %s (was %s)", now->no_quorum_policy,
 			       before->no_quorum_policy);
-	if (change_is_by_somebody(before, now) &&
-	    !cluster_is_agent(d->now, now->change_user, now->change_client) && !d->is_set_alike)
+	if (change.is_by_user && !cluster_is_agent(d->now, now->change_user, now->change_client) &&
+	    !d->is_set_alike)
 		event_add_statement(d->out, EVENT_CHANGE, SEVERITY_INFO, "",
 				    &(struct statement){ .name = now->change_user == NULL
 									 ? "an unknown user"
@@ -271,7 +269,7 @@ static void diff_qdevice(struct diff *d)
 static void diff_quorum(struct diff *d)
 {
 	enum timeline_kind kind =
-		change_quorum_kind(diff_corosync_quorum(d->before), diff_corosync_quorum(d->now));
+		compare_quorum(diff_corosync_quorum(d->before), diff_corosync_quorum(d->now));
 	if (kind != TIMELINE_KIND_COUNT) {
 		const struct statement said = change_statement(kind, NULL);
 		event_list_change(d->out, kind, "", &said);

@@ -14,7 +14,7 @@
 #include "changes/events.h"
 #include "model/cluster.h"
 #include "model/haproxy.h"
-#include "wording/change.h"
+#include "wording/compare.h"
 
 /* Events of resources, or of one HAProxy, that are told before the rest is counted. */
 #define DIFF_TOLD_MAX 200

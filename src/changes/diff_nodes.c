@@ -18,16 +18,11 @@ static struct node_seen diff_nodes_node_seen(const struct cluster *cluster,
 	return change_see_node(node->pcmk == NULL ? &member : node->pcmk, cluster->pacemaker);
 }
 
-static bool diff_nodes_in_standby(const struct pcmk_node *node)
-{
-	return node->standby == TRI_TRUE || node->standby_onfail == TRI_TRUE;
-}
-
 bool diff_node_serves(const struct cluster *cluster, const char *name)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, name);
 	return node != NULL && diff_nodes_node_seen(cluster, node).standing == NODE_HERE &&
-	       (node->pcmk == NULL || !diff_nodes_in_standby(node->pcmk));
+	       (node->pcmk == NULL || !change_is_in_standby(node->pcmk));
 }
 
 /* The resource that could not be stopped on a node, for which it is fenced. Pacemaker no longer knows it once the node is
@@ -76,17 +71,13 @@ static struct statement diff_nodes_describe_standing(const struct cluster_node *
 					 : change_statement(TIMELINE_NODE_JOINED, now->name);
 }
 
-static void diff_nodes_compare_standing(struct diff *d, const struct cluster_node *now,
-					const struct node_seen *was, const struct node_seen *is)
+static void diff_nodes_add_standing(struct diff *d, const struct cluster_node *now,
+				    const struct node_seen *was, const struct node_seen *is,
+				    enum timeline_kind kind)
 {
 	bool is_unclean = is->node.unclean == TRI_TRUE;
-	if (was->standing == is->standing || was->standing == NODE_UNKNOWN ||
-	    is->standing == NODE_UNKNOWN || (was->node.unclean == TRI_TRUE && is_unclean))
+	if (was->node.unclean == TRI_TRUE && is_unclean)
 		return;
-	/* The node may have been unclean for less than an interval. */
-	bool is_fenced = pcmk_fenced_ms(d->now->pacemaker, now->name, INT64_MAX) >
-			 cluster_outlived_ms(d->before, now->name);
-	enum timeline_kind kind = change_node_kind(was, is, is_fenced);
 	enum severity severity;
 	struct statement said = diff_nodes_describe_standing(now, was, is, kind, &severity);
 	if (is_unclean)
@@ -96,10 +87,10 @@ static void diff_nodes_compare_standing(struct diff *d, const struct cluster_nod
 		is->standing != NODE_BETWEEN;
 }
 
-static void diff_nodes_compare_flag(struct diff *d, const char *name, int8_t before, int8_t now,
-				    const char *on, const char *off)
+static void diff_nodes_add_flag(struct diff *d, const char *name, const char *attribute, int8_t now,
+				const char *on, const char *off)
 {
-	if (tri_changed(before, now))
+	if (now != TRI_UNKNOWN && !diff_is_set(d, name, attribute))
 		event_add_statement(
 			d->out, EVENT_NODE, now == TRI_TRUE ? SEVERITY_WARNING : SEVERITY_OK, name,
 			&(struct statement){ .name = name, .state = now == TRI_TRUE ? on : off })
@@ -114,29 +105,28 @@ static void diff_nodes_compare_node(struct diff *d, const struct cluster_node *b
 		return;
 	const struct node_seen older = diff_nodes_node_seen(d->before, before);
 	const struct node_seen newer = diff_nodes_node_seen(d->now, now);
-	diff_nodes_compare_standing(d, now, &older, &newer);
-	const struct pcmk_node *was = before->pcmk;
-	const struct pcmk_node *is = now->pcmk;
-	if (was == NULL || was == is)
-		return;
-	/* Pacemaker reports a joining node as in standby. */
-	if (older.standing != NODE_BETWEEN && newer.standing != NODE_BETWEEN &&
-	    !diff_is_set(d, now->name, "standby"))
-		diff_nodes_compare_flag(d, now->name, diff_nodes_in_standby(was),
-					diff_nodes_in_standby(is), "in standby", "out of standby");
-	if (!diff_is_set(d, now->name, "maintenance"))
-		diff_nodes_compare_flag(d, now->name, was->maintenance, is->maintenance,
-					"in maintenance", "out of maintenance");
-	if (is->shutdown == TRI_TRUE && was->shutdown == TRI_FALSE) {
+	/* The node may have been unclean for less than an interval. */
+	bool is_fenced = older.standing != newer.standing &&
+			 pcmk_fenced_ms(d->now->pacemaker, now->name, INT64_MAX) >
+				 cluster_outlived_ms(d->before, now->name);
+	const struct node_change change = compare_node(&older, &newer, is_fenced);
+	if (change.has_new_standing)
+		diff_nodes_add_standing(d, now, &older, &newer, change.kind);
+	diff_nodes_add_flag(d, now->name, "standby", change.any_standby, "in standby",
+			    "out of standby");
+	diff_nodes_add_flag(d, now->name, "maintenance", change.maintenance, "in maintenance",
+			    "out of maintenance");
+	if (change.begins_shutdown) {
 		const struct statement stops =
 			change_statement(TIMELINE_PACEMAKER_STOPPED, now->name);
 		event_add_statement(d->out, EVENT_NODE, SEVERITY_INFO, now->name, &stops);
 	}
-	if (is->health != NULL && was->health != NULL && strcmp(was->health, is->health) != 0)
+	const char *health = newer.node.health;
+	if (change.has_new_health)
 		event_list_add(d->out, EVENT_NODE,
-			       strcmp(is->health, "green") == 0 ? SEVERITY_OK : SEVERITY_WARNING,
-			       now->name, "%s health changed to %s (was %s)", now->name, is->health,
-			       was->health);
+			       strcmp(health, "green") == 0 ? SEVERITY_OK : SEVERITY_WARNING,
+			       now->name, "%s health changed to %s (was %s)", now->name, health,
+			       older.node.health);
 }
 
 /* Whether a node that the other cluster lacks is new or gone: Pacemaker has listed the nodes of both. */

@@ -83,7 +83,7 @@ static struct statement diff_proxies_describe_state(struct diff *d, const struct
 						    const struct hap_row *row,
 						    enum hap_state before, enum severity *severity)
 {
-	enum timeline_kind change = change_new_row_kind(NULL, row);
+	enum timeline_kind change = change_row_kind(row);
 	struct statement said = { .verb = VERB_IS, .state = diff_name(row->status) };
 	bool undone = in->reloaded && (before == HAP_STATE_DRAIN || before == HAP_STATE_MAINT);
 	*severity = SEVERITY_INFO;
@@ -143,15 +143,14 @@ static void diff_proxies_compare_row(struct diff *d, const struct diff_instance 
 {
 	const struct hap_row *row = &in->now->rows[i];
 	const struct hap_row *old = in->pairs[i];
-	enum hap_state was = old == NULL ? row->state : old->state;
+	const enum row_edit edit = compare_row(old, row).edit;
 	enum severity severity;
-	if (old == NULL && row->type != HAP_LISTENER && diff_room(d)) {
+	if (edit == ROW_ADDED && row->type != HAP_LISTENER && diff_room(d)) {
 		diff_proxies_add(d, in, row, SEVERITY_INFO,
 				 (struct statement){ .verb = VERB_IS, .state = "new" });
-	} else if (was != row->state && was != HAP_STATE_UNKNOWN &&
-		   row->state != HAP_STATE_UNKNOWN && diff_room(d)) {
+	} else if (edit == ROW_NEW_STATE && diff_room(d)) {
 		const struct statement said =
-			diff_proxies_describe_state(d, in, row, was, &severity);
+			diff_proxies_describe_state(d, in, row, old->state, &severity);
 		diff_proxies_add(d, in, row, severity, said)->change = true;
 	}
 }

@@ -20,6 +20,7 @@
 #include "model/pacemaker.h"
 #include "model/tri.h"
 #include "timeline/reported.h"
+#include "wording/compare.h"
 #include "wording/configured.h"
 
 struct member {
@@ -306,7 +307,7 @@ static void cib_read_compare_nodes(struct cib_reader *r)
 		const struct member *before = cib_read_find_node(r->older, name);
 		bool is_fenced =
 			before->seen.standing != NODE_UNKNOWN && now->fenced && !before->fenced;
-		enum timeline_kind kind = change_node_kind(&before->seen, &now->seen, is_fenced);
+		enum timeline_kind kind = compare_node(&before->seen, &now->seen, is_fenced).kind;
 		/* The next scheduler input is written as soon as the fencing is done. */
 		if (is_fenced)
 			cib_read_add_event(r, TIMELINE_FENCED, name);
@@ -400,7 +401,7 @@ static void cib_read_compare(struct cib_reader *r)
 	cib_read_compare_attributes(r);
 	if (r->older->dc != NULL && r->newer->dc != NULL && r->older->dc != r->newer->dc)
 		cib_read_add_event(r, TIMELINE_NEW_DC, reported_node_by_id(r->said, r->newer->dc));
-	enum timeline_kind quorum = change_quorum_kind(r->older->quorum, r->newer->quorum);
+	enum timeline_kind quorum = compare_quorum(r->older->quorum, r->newer->quorum);
 	if (quorum != TIMELINE_KIND_COUNT)
 		cib_read_add_event(r, quorum, NULL);
 	if (!r->wants_configuration)

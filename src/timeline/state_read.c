@@ -25,6 +25,7 @@
 #include "model/snapshot.h"
 #include "timeline/event.h"
 #include "timeline/reported.h"
+#include "wording/compare.h"
 #include "wording/configured.h"
 
 /* An operation that ended this long before the last reading was in that reading, too. */
@@ -176,8 +177,9 @@ static void state_read_compare_node(struct state_reader *r, const struct pacemak
 	const struct node_seen was = change_see_node(old, before);
 	const struct node_seen is = change_see_node(node, now);
 	int64_t fenced = state_read_fenced_ms(r, now, node->name);
-	enum timeline_kind kind = change_node_kind(&was, &is, fenced != CLOCK_UNKNOWN);
-	if (old->shutdown == TRI_FALSE && node->shutdown == TRI_TRUE)
+	const struct node_change change = compare_node(&was, &is, fenced != CLOCK_UNKNOWN);
+	const enum timeline_kind kind = change.kind;
+	if (change.begins_shutdown)
 		state_read_add_event(r, TIMELINE_PACEMAKER_STOPPED, node->name);
 	if (kind != TIMELINE_KIND_COUNT) {
 		struct reported_event *event = state_read_add_event(r, kind, node->name);
@@ -187,14 +189,13 @@ static void state_read_compare_node(struct state_reader *r, const struct pacemak
 			event->earlier_ms = (int32_t)MAX(fenced - (r->at_ms - r->unseen_ms), 0);
 		}
 	}
-	/* A status shows a node that is not ready yet as being in standby. */
-	if (was.standing != NODE_BETWEEN && is.standing != NODE_BETWEEN &&
-	    tri_changed(old->standby, node->standby))
+	/* These are changes of the configuration here, which on-fail=standby is not. */
+	if (change.standby != TRI_UNKNOWN)
 		state_read_note_option(r, node->name, "standby",
-				       node->standby == TRI_TRUE ? "on" : "off");
-	if (tri_changed(old->maintenance, node->maintenance))
+				       change.standby == TRI_TRUE ? "on" : "off");
+	if (change.maintenance != TRI_UNKNOWN)
 		state_read_note_option(r, node->name, "maintenance",
-				       node->maintenance == TRI_TRUE ? "true" : "false");
+				       change.maintenance == TRI_TRUE ? "true" : "false");
 }
 
 static void state_read_describe_change(const struct state_reader *r, struct reported_event *event,
@@ -206,12 +207,14 @@ static void state_read_describe_change(const struct state_reader *r, struct repo
 }
 
 /* crm_mon reports who changed the configuration last and when, but only a few options. */
-static void state_read_compare_configuration(struct state_reader *r, const struct pacemaker *before,
-					     const struct pacemaker *now)
+static void state_read_add_configuration(struct state_reader *r,
+					 const struct summary_change *change,
+					 const struct pacemaker *before,
+					 const struct pacemaker *now)
 {
 	const struct pcmk_summary *is = &now->summary;
 	const char *written = is->last_change.text;
-	bool is_changed = change_is_configured(&before->summary, is) && is->change_user != NULL;
+	bool is_changed = change->is_configured && is->change_user != NULL;
 	if (!is_changed && r->options.count == 0)
 		return;
 	struct reported_event *event = state_read_add_event(r, TIMELINE_CONFIGURATION, NULL);
@@ -219,7 +222,7 @@ static void state_read_compare_configuration(struct state_reader *r, const struc
 					     is->change_origin)
 			   : "";
 	state_read_describe_change(r, event, &r->options);
-	event->own = r->options.count == 0 && !change_is_by_somebody(&before->summary, is);
+	event->own = r->options.count == 0 && !change->is_by_user;
 	/* Unique for each change: an option that is set and reset within seconds makes two events. */
 	event->subject = is_changed ? arena_printf(r->said->arena, "%s%s", written, r->by)
 				    : arena_printf(r->said->arena, "%s %s", event->text,
@@ -229,32 +232,33 @@ static void state_read_compare_configuration(struct state_reader *r, const struc
 		r->changed = r->said->events.count;
 }
 
-static void state_read_compare_quorum(const struct state_reader *r, int8_t before, int8_t now)
+static void state_read_add_quorum(const struct state_reader *r, enum timeline_kind kind)
 {
-	enum timeline_kind kind = change_quorum_kind(before, now);
 	if (kind != TIMELINE_KIND_COUNT)
 		state_read_add_event(r, kind, NULL);
 }
 
-static void state_read_compare_summary(struct state_reader *r, const struct pcmk_summary *before,
-				       const struct pcmk_summary *now)
+static void state_read_compare_summary(struct state_reader *r, const struct pacemaker *before,
+				       const struct pacemaker *now)
 {
+	const struct summary_change change = compare_summary(&before->summary, &now->summary);
 	const struct {
 		const char *name;
-		int8_t was, is;
+		int8_t value;
 	} options[] = {
-		{ "maintenance-mode", before->maintenance_mode, now->maintenance_mode },
-		{ "stonith-enabled", before->stonith_enabled, now->stonith_enabled },
-		{ "stop-all-resources", before->stop_all_resources, now->stop_all_resources },
+		{ "maintenance-mode", change.maintenance_mode },
+		{ "stonith-enabled", change.stonith_enabled },
+		{ "stop-all-resources", change.stop_all_resources },
 	};
-	state_read_compare_quorum(r, before->quorate, now->quorate);
-	if (change_is_new_dc(before, now))
-		state_read_add_event(r, TIMELINE_NEW_DC, now->dc);
+	state_read_add_quorum(r, change.quorum);
+	if (change.has_new_dc)
+		state_read_add_event(r, TIMELINE_NEW_DC, now->summary.dc);
 	for (size_t i = 0; i < ARRAY_SIZE(options); i++) {
-		if (tri_changed(options[i].was, options[i].is))
+		if (options[i].value != TRI_UNKNOWN)
 			state_read_note_option(r, NULL, options[i].name,
-					       options[i].is == TRI_TRUE ? "true" : "false");
+					       options[i].value == TRI_TRUE ? "true" : "false");
 	}
+	state_read_add_configuration(r, &change, before, now);
 }
 
 bool state_reader_is_fenced(const struct state_reader *r)
@@ -416,8 +420,7 @@ static void state_read_pacemaker(struct state_reader *r, const struct pacemaker 
 			state_read_compare_node(r, before, now, node, &now->nodes[i]);
 	}
 	state_read_compare_resources(r, before, now);
-	state_read_compare_summary(r, &before->summary, &now->summary);
-	state_read_compare_configuration(r, before, now);
+	state_read_compare_summary(r, before, now);
 }
 
 /* Adds an event of a server or a backend. */
@@ -487,7 +490,7 @@ static void state_read_last_changes(struct state_reader *r, const struct haproxy
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		int64_t since_s = row->numbers[HAP_LASTCHG];
-		enum timeline_kind kind = change_new_row_kind(NULL, row);
+		enum timeline_kind kind = change_row_kind(row);
 		if (kind == TIMELINE_KIND_COUNT || since_s < 0 || since_s >= uptime_s - START_S)
 			continue;
 		state_read_add_row(r, row, kind, node);
@@ -498,15 +501,19 @@ static void state_read_last_changes(struct state_reader *r, const struct haproxy
 
 /* Adds the servers of one reading that the other does not have: a reload can remove some. */
 static void state_read_add_missing(struct state_reader *r, const struct haproxy *in,
-				   const struct haproxy *other, enum timeline_kind kind,
+				   const struct haproxy *other, enum row_edit edit,
 				   const char *node)
 {
 	struct hap_finder finder = { .rows = other->rows, .count = other->row_count };
 	for (size_t i = 0; i < in->row_count; i++) {
 		/* hap_find() is fast if it is asked for the rows in their order, so do not skip any. */
-		bool found = hap_find(&finder, &in->rows[i]) != NULL;
-		if (!found && in->rows[i].type == HAP_SERVER)
-			state_read_add_proxy(r, &in->rows[i], kind, node);
+		const struct hap_row *row = &in->rows[i];
+		if (hap_find(&finder, row) != NULL)
+			continue;
+		const struct row_change change =
+			edit == ROW_ADDED ? compare_row(NULL, row) : compare_row(row, NULL);
+		if (change.kind != TIMELINE_KIND_COUNT)
+			state_read_add_proxy(r, row, change.kind, node);
 	}
 	hap_finder_done(&finder);
 }
@@ -520,10 +527,9 @@ static size_t state_read_compare_rows(struct state_reader *r, const struct hapro
 	for (size_t i = 0; i < now->row_count; i++) {
 		const struct hap_row *row = &now->rows[i];
 		const struct hap_row *old = hap_find(&finder, row);
-		enum timeline_kind kind =
-			old == NULL ? TIMELINE_KIND_COUNT : change_new_row_kind(old, row);
-		if (kind != TIMELINE_KIND_COUNT)
-			state_read_add_row(r, row, kind, node);
+		const struct row_change change = compare_row(old, row);
+		if (change.edit == ROW_NEW_STATE && change.kind != TIMELINE_KIND_COUNT)
+			state_read_add_row(r, row, change.kind, node);
 		known += old != NULL;
 	}
 	hap_finder_done(&finder);
@@ -545,8 +551,8 @@ static void state_read_haproxy(struct state_reader *r, const struct haproxy *bef
 	if (before->row_count == 0 || now->row_count == 0 ||
 	    (known == before->row_count && known == now->row_count))
 		return;
-	state_read_add_missing(r, before, now, TIMELINE_SERVER_REMOVED, node);
-	state_read_add_missing(r, now, before, TIMELINE_SERVER_ADDED, node);
+	state_read_add_missing(r, before, now, ROW_REMOVED, node);
+	state_read_add_missing(r, now, before, ROW_ADDED, node);
 }
 
 static const char *state_read_node_name(const struct state_reader *r, const struct coro_node *node)
@@ -582,7 +588,7 @@ static void state_read_corosync(struct state_reader *r, const struct corosync *b
 					    reported_text(r->said, node->name));
 	}
 	if (before != NULL)
-		state_read_compare_quorum(r, before->quorate, now->quorate);
+		state_read_add_quorum(r, compare_quorum(before->quorate, now->quorate));
 	corosync_compare_links(before, now, state_read_add_link, r);
 }
 

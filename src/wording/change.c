@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "model/haproxy.h"
 #include "model/tri.h"
@@ -75,54 +74,9 @@ struct node_seen change_see_node(const struct pcmk_node *node, const struct pace
 	return (struct node_seen){ *node, change_node_standing(node, in) };
 }
 
-/* A working node joins again when the cluster has another DC: it has not left for that. */
-static bool change_is_there(const struct node_seen *seen)
+bool change_is_in_standby(const struct pcmk_node *node)
 {
-	return seen->standing >= NODE_DOOMED ||
-	       (seen->standing == NODE_BETWEEN && !pcmk_is_without_pacemaker(&seen->node));
-}
-
-enum timeline_kind change_node_kind(const struct node_seen *before, const struct node_seen *now,
-				    bool is_fenced)
-{
-	bool was_asked = before->node.shutdown == TRI_TRUE || now->node.expected_up == TRI_FALSE;
-	if (before->standing == NODE_UNKNOWN || now->standing == NODE_UNKNOWN ||
-	    change_is_there(before) == change_is_there(now))
-		return TIMELINE_KIND_COUNT;
-	if (change_is_there(now))
-		return TIMELINE_NODE_JOINED;
-	return was_asked && !is_fenced && now->standing != NODE_LOST ? TIMELINE_NODE_LEFT
-								     : TIMELINE_NODE_LOST;
-}
-
-enum timeline_kind change_quorum_kind(int8_t before, int8_t now)
-{
-	return !tri_changed(before, now) ? TIMELINE_KIND_COUNT
-	       : now == TRI_TRUE         ? TIMELINE_QUORUM_GAINED
-					 : TIMELINE_QUORUM_LOST;
-}
-
-bool change_is_new_dc(const struct pcmk_summary *before, const struct pcmk_summary *now)
-{
-	if (before->dc_present == TRI_FALSE)
-		return now->dc_present == TRI_TRUE;
-	return before->dc != NULL && now->dc != NULL && strcmp(before->dc, now->dc) != 0;
-}
-
-bool change_is_configured(const struct pcmk_summary *before, const struct pcmk_summary *now)
-{
-	/* Two changes can be of the same second, but then they are by others. */
-	return before->last_change.text != NULL && now->last_change.text != NULL &&
-	       (strcmp(before->last_change.text, now->last_change.text) != 0 ||
-		!same_text(before->change_user, now->change_user) ||
-		!same_text(before->change_client, now->change_client) ||
-		!same_text(before->change_origin, now->change_origin));
-}
-
-bool change_is_by_somebody(const struct pcmk_summary *before, const struct pcmk_summary *now)
-{
-	return change_is_configured(before, now) &&
-	       !pcmk_is_own_change(now->change_user, now->change_client);
+	return node->standby == TRI_TRUE || node->standby_onfail == TRI_TRUE;
 }
 
 bool change_is_running(const struct pcmk_resource *resource)
@@ -142,7 +96,7 @@ int8_t change_is_promoted(const struct pcmk_resource *resource)
 	}
 }
 
-static enum timeline_kind change_row_kind(const struct hap_row *row)
+enum timeline_kind change_row_kind(const struct hap_row *row)
 {
 	bool server = row->type == HAP_SERVER;
 	if (!server && row->type != HAP_BACKEND)
@@ -156,14 +110,6 @@ static enum timeline_kind change_row_kind(const struct hap_row *row)
 	case HAP_STATE_DRAIN: return server ? TIMELINE_SERVER_DRAIN : TIMELINE_KIND_COUNT;
 	default: return TIMELINE_KIND_COUNT;
 	}
-}
-
-enum timeline_kind change_new_row_kind(const struct hap_row *before, const struct hap_row *now)
-{
-	enum timeline_kind kind = change_row_kind(now);
-	bool is_same = before != NULL &&
-		       (before->state == HAP_STATE_UNKNOWN || change_row_kind(before) == kind);
-	return is_same ? TIMELINE_KIND_COUNT : kind;
 }
 
 const char *change_check_words(const struct hap_row *row, struct arena *arena)

@@ -80,7 +80,7 @@ enum timeline_kind change_kind_find(const char *name);
  * "quorum lost". */
 struct statement change_statement(enum timeline_kind kind, const char *thing);
 
-/* The functions below compare two states of a cluster. TIMELINE_KIND_COUNT: no change. */
+/* The functions below classify one state; wording/compare.h compares two. */
 
 /* The states of a node that matter to an operator. */
 enum node_standing {
@@ -101,27 +101,16 @@ struct node_seen {
 /* `in` has the resource that did not stop; NULL: that is not known. */
 struct node_seen change_see_node(const struct pcmk_node *node, const struct pacemaker *in);
 
-/* Whether a node joined, left as requested, or was lost. `is_fenced`: since the state before. */
-enum timeline_kind change_node_kind(const struct node_seen *before, const struct node_seen *now,
-				    bool is_fenced);
-
-enum timeline_kind change_quorum_kind(int8_t before, int8_t now);
-
-/* Whether the cluster has another DC, or has one again. */
-bool change_is_new_dc(const struct pcmk_summary *before, const struct pcmk_summary *now);
-
-/* Whether the configuration was changed, and whether a person or another program did it: the cluster's own changes show
- * in its actions. */
-bool change_is_configured(const struct pcmk_summary *before, const struct pcmk_summary *now);
-bool change_is_by_somebody(const struct pcmk_summary *before, const struct pcmk_summary *now);
+/* By its attribute, or by on-fail=standby. */
+bool change_is_in_standby(const struct pcmk_node *node);
 
 /* Whether a resource runs, and whether it is promoted (TRI_UNKNOWN: it does not run). During an operation the state before
  * it counts. */
 bool change_is_running(const struct pcmk_resource *resource);
 int8_t change_is_promoted(const struct pcmk_resource *resource);
 
-/* The new state of a server or backend of HAProxy, if it differs from that in `before`; NULL: there is no earlier row. */
-enum timeline_kind change_new_row_kind(const struct hap_row *before, const struct hap_row *now);
+/* The change that has led to the state of a server or backend of HAProxy; TIMELINE_KIND_COUNT: there is no such kind. */
+enum timeline_kind change_row_kind(const struct hap_row *row);
 
 /* The last result of a server's check, or of its agent; NULL: none. */
 const char *change_check_words(const struct hap_row *row, struct arena *arena);

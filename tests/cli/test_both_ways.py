@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Copyright The holter authors
-"""One change is told alike by the console, whose comparison `holter diff` prints, and by the time line of `holter events`."""
+"""What the console, whose comparison `holter diff` prints, and `holter events` report of one change. They differ on purpose: the console
+also has the states on the way, and joins a stop and a start to a move; the timeline has operations and changes of the configuration."""
 
 import json
 import os
