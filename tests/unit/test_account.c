@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* The outages of one thing, from a series of its states. */
+
+#include "outages/account.h"
+#include "support/test.h"
+
+static void set(struct account *account, int64_t at_s, enum account_state state, const char *cause)
+{
+	account_set_time(account, at_s * 1000, 0);
+	account_set(account, ACCOUNT_RESOURCE, "vip", state, cause, NULL);
+}
+
+static void a_planned_outage_that_turns_into_a_failure_is_unplanned(void **state)
+{
+	struct account account = { 0 };
+	set(&account, 100, ACCOUNT_UP, NULL);
+	set(&account, 110, ACCOUNT_PLANNED, "root moved vip");
+	assert_true(account_current_outage(&account, ACCOUNT_RESOURCE, "vip")->planned);
+	set(&account, 130, ACCOUNT_DOWN, "vip failed to start");
+	set(&account, 138, ACCOUNT_DOWN, "node2 was lost");
+	set(&account, 140, ACCOUNT_PLANNED, "root disabled vip");
+	assert_string_equal(account_current_outage(&account, ACCOUNT_RESOURCE, "vip")->cause,
+			    "vip failed to start");
+	set(&account, 170, ACCOUNT_UP, NULL);
+	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	assert_int_equal(vip->outages.count, 1);
+	assert_int_equal(account_lost_ms(vip, true), 0);
+	assert_int_equal(account_lost_ms(vip, false), 60000);
+	account_done(&account);
+}
+
+static void the_time_in_which_a_thing_was_seen_has_its_first_and_last_moment(void **state)
+{
+	struct account account = { 0 };
+	set(&account, 100, ACCOUNT_UP, NULL);
+	set(&account, 150, ACCOUNT_DOWN, "vip failed");
+	set(&account, 170, ACCOUNT_UP, NULL);
+	set(&account, 200, ACCOUNT_UNKNOWN, NULL);
+	const struct account_thing *vip = account_find(&account, ACCOUNT_RESOURCE, "vip");
+	assert_int_equal(vip->seen_from_ms, 100000);
+	assert_int_equal(vip->seen_to_ms, 200000);
+	assert_int_equal(vip->known_ms, 100000);
+	assert_int_equal(vip->up_ms, 80000);
+	account_done(&account);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_planned_outage_that_turns_into_a_failure_is_unplanned),
+		cmocka_unit_test(the_time_in_which_a_thing_was_seen_has_its_first_and_last_moment),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

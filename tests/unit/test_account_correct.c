@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Outages that states show, and outages that events show, as one account. */
+
+#include "base/attr.h"
+#include "outages/account.h"
+#include "support/test.h"
+
+#define BEGIN_S 100
+#define END_S   1000
+
+/* A time in seconds in which "web" is not up. One that begins at 0 is none, and one that ends at 0 is open. */
+struct span {
+	int64_t from_s;
+	int64_t to_s;
+	enum account_state state;
+};
+
+static void set(struct account *account, enum account_kind kind, int64_t at_s,
+		enum account_state state, const char *cause)
+{
+	account_set_time(account, at_s * 1000, 0);
+	account_set(account, kind, "web", state, state == ACCOUNT_UP ? NULL : cause, NULL);
+}
+
+static struct account account_of(enum account_kind kind, struct span span, const char *cause)
+{
+	struct account account = { .recorded = true, .begun_ms = BEGIN_S * INT64_C(1000) };
+	if (span.from_s == 0 || span.from_s > BEGIN_S)
+		set(&account, kind, BEGIN_S, ACCOUNT_UP, NULL);
+	if (span.from_s > 0)
+		set(&account, kind, span.from_s, span.state, cause);
+	if (span.to_s > 0)
+		set(&account, kind, span.to_s, ACCOUNT_UP, NULL);
+	account_end(&account, END_S * INT64_C(1000));
+	return account;
+}
+
+static const struct account_outage *only_outage(const struct account *account,
+						enum account_kind kind)
+{
+	const struct account_thing *web = account_find(account, kind, "web");
+	assert_in_range(web->outages.count, 0, 1);
+	return web->outages.count == 0 ? NULL : web->outages.items;
+}
+
+static void an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work(void **state)
+{
+	static const struct {
+		const char *what;
+		struct span logged, seen;
+		enum account_kind kind;
+		bool is_sparse, is_kept;
+	} cases[] = {
+		{ "another HAProxy served", .logged = { 200, 260, ACCOUNT_DOWN } },
+		{ "the states have another outage",
+		  { 200, 260, ACCOUNT_DOWN },
+		  .seen = { 600, 700, ACCOUNT_DOWN } },
+		{ "the states are unknown later",
+		  { 200, 260, ACCOUNT_DOWN },
+		  .seen = { 600, 700, ACCOUNT_UNKNOWN } },
+		{ "its end was erased", { 50, 0, ACCOUNT_DOWN }, .kind = ACCOUNT_RESOURCE },
+		{ "its end was erased, and another came",
+		  { 50, 0, ACCOUNT_DOWN },
+		  { 600, 700, ACCOUNT_DOWN },
+		  .kind = ACCOUNT_RESOURCE },
+		{ "it never ended",
+		  { 50, 0, ACCOUNT_DOWN },
+		  { BEGIN_S, 0, ACCOUNT_DOWN },
+		  .is_kept = true },
+		{ "it began before the recording", { 50, 160, ACCOUNT_DOWN }, .is_kept = true },
+		{ "it is too short to be seen", { 200, 205, ACCOUNT_DOWN }, .is_kept = true },
+		{ "the states show it",
+		  { 200, 260, ACCOUNT_DOWN },
+		  { 202, 262, ACCOUNT_DOWN },
+		  .is_kept = true },
+		{ "the states are unknown then",
+		  { 200, 260, ACCOUNT_DOWN },
+		  { 210, 250, ACCOUNT_UNKNOWN },
+		  .is_kept = true },
+		{ "the states are far apart",
+		  { 200, 260, ACCOUNT_DOWN },
+		  .is_sparse = true,
+		  .is_kept = true },
+		{ "events are of a whole resource",
+		  { 200, 260, ACCOUNT_DOWN },
+		  .kind = ACCOUNT_RESOURCE,
+		  .is_kept = true },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct account events = account_of(cases[i].kind, cases[i].logged, "logged");
+		struct account states = account_of(cases[i].kind, cases[i].seen, "seen");
+		states.recorded = !cases[i].is_sparse;
+		account_complete(&events, &states);
+		if ((only_outage(&events, cases[i].kind) != NULL) != cases[i].is_kept)
+			fail_msg("%s", cases[i].what);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+static void the_states_give_an_open_outage_its_end_and_its_cause(void **state)
+{
+	struct account events =
+		account_of(ACCOUNT_RESOURCE, (struct span){ 200, 0, ACCOUNT_DOWN }, "web stopped");
+	struct account states = account_of(
+		ACCOUNT_RESOURCE, (struct span){ 201, 300, ACCOUNT_PLANNED }, "root disabled web");
+	account_complete(&events, &states);
+	const struct account_outage *outage = only_outage(&events, ACCOUNT_RESOURCE);
+	assert_non_null(outage);
+	assert_int_equal(outage->from_ms, 200000);
+	assert_int_equal(outage->to_ms, 300000);
+	assert_false(outage->open);
+	assert_true(outage->planned);
+	assert_string_equal(outage->cause, "root disabled web");
+	account_done(&events);
+	account_done(&states);
+}
+
+static void events_give_the_exact_times_unless_they_show_only_a_part(void **state)
+{
+	static const struct {
+		enum account_kind kind;
+		struct span logged, seen;
+		int64_t from_s, to_s, known_s, up_s;
+	} cases[] = {
+		{ ACCOUNT_SERVICE,
+		  { 200, 260, ACCOUNT_DOWN },
+		  { 203, 266, ACCOUNT_DOWN },
+		  200,
+		  260,
+		  900,
+		  840 },
+		{ ACCOUNT_SERVICE, { 200, 204, ACCOUNT_DOWN }, { 0 }, 200, 204, 900, 896 },
+		{ ACCOUNT_SERVICE, { 0 }, { 200, 260, ACCOUNT_DOWN }, 200, 260, 900, 840 },
+		{ ACCOUNT_SERVICE,
+		  { 250, 300, ACCOUNT_DOWN },
+		  { 200, 300, ACCOUNT_DOWN },
+		  200,
+		  300,
+		  900,
+		  800 },
+		{ ACCOUNT_SERVICE,
+		  { 200, 250, ACCOUNT_DOWN },
+		  { 200, 300, ACCOUNT_DOWN },
+		  200,
+		  300,
+		  900,
+		  800 },
+		{ ACCOUNT_RESOURCE,
+		  { 200, 250, ACCOUNT_DOWN },
+		  { 200, 300, ACCOUNT_DOWN },
+		  200,
+		  250,
+		  900,
+		  850 },
+		{ ACCOUNT_RESOURCE,
+		  { 900, 0, ACCOUNT_DOWN },
+		  { 905, 0, ACCOUNT_DOWN },
+		  900,
+		  END_S,
+		  900,
+		  800 },
+		/* It was down at the first look, and the report begins at 60s. */
+		{ ACCOUNT_RESOURCE,
+		  { 50, 150, ACCOUNT_DOWN },
+		  { BEGIN_S, 150, ACCOUNT_DOWN },
+		  60,
+		  150,
+		  940,
+		  850 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct account events = account_of(cases[i].kind, cases[i].logged, "logged");
+		struct account states = account_of(cases[i].kind, cases[i].seen, "seen");
+		account_correct(&states, &events, 60000);
+		const struct account_outage *outage = only_outage(&states, cases[i].kind);
+		const struct account_thing *web = account_find(&states, cases[i].kind, "web");
+		assert_non_null(outage);
+		assert_int_equal(outage->from_ms, cases[i].from_s * 1000);
+		assert_int_equal(outage->to_ms, cases[i].to_s * 1000);
+		assert_int_equal(web->known_ms, cases[i].known_s * 1000);
+		assert_int_equal(web->up_ms, cases[i].up_s * 1000);
+		account_done(&events);
+		account_done(&states);
+	}
+}
+
+static void failed_requests_add_only_the_time_that_no_outage_covers(void **state)
+{
+	static const struct {
+		struct span seen;
+		int64_t lost_s;
+	} cases[] = {
+		{ { 0 }, 40 },
+		{ { 200, 220, ACCOUNT_DOWN }, 60 },
+		{ { 800, 820, ACCOUNT_DOWN }, 60 },
+		{ { 500, 510, ACCOUNT_DOWN }, 40 },
+		{ { 550, 560, ACCOUNT_DOWN }, 40 },
+		{ { 500, 550, ACCOUNT_DOWN }, 50 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct account states = account_of(ACCOUNT_SERVICE, cases[i].seen, "seen");
+		account_add_failures(&states, "web", 500000, 560000, 40000, "requests failed");
+		const struct account_thing *web = account_find(&states, ACCOUNT_SERVICE, "web");
+		assert_int_equal(account_lost_ms(web, false), cases[i].lost_s * 1000);
+		assert_int_equal(web->up_ms, (END_S - BEGIN_S - cases[i].lost_s) * 1000);
+		account_done(&states);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work),
+		cmocka_unit_test(the_states_give_an_open_outage_its_end_and_its_cause),
+		cmocka_unit_test(events_give_the_exact_times_unless_they_show_only_a_part),
+		cmocka_unit_test(failed_requests_add_only_the_time_that_no_outage_covers),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
