@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+# Read after the build's Makefile. The wrapped objects come before libholter.a, so the linker takes them instead of its own.
+
+wrapped = $(patsubst %.c,%.o,$(wildcard mutation/*.c))
+
+mutation/%.o: mutation/%.c
+	$(COMPILE) -O0 -w -DMUTANT_SWITCHES='"$(abs_builddir)/mutation/switches"' -c -o $@ $<
+
+mutation/holter: $(wrapped) holter
+	$(LINK) $(holter_OBJECTS) $(wrapped) $(holter_LDADD) $(LIBS)
+
+mutation/together: $(wrapped) tests/support/together
+	$(LINK) -rdynamic $(tests_support_together_OBJECTS) $(wrapped) $(tests_support_together_LDADD) $(LIBS)
