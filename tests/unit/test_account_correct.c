@@ -92,7 +92,7 @@ static void an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work(void
 		struct account events = account_of(cases[i].kind, cases[i].logged, "logged");
 		struct account states = account_of(cases[i].kind, cases[i].seen, "seen");
 		states.recorded = !cases[i].is_sparse;
-		account_complete(&events, &states);
+		account_complete(&events, &states, &states);
 		if ((only_outage(&events, cases[i].kind) != NULL) != cases[i].is_kept)
 			fail_msg("%s", cases[i].what);
 		account_done(&events);
@@ -106,7 +106,7 @@ static void the_states_give_an_open_outage_its_end_and_its_cause(void **state)
 		account_of(ACCOUNT_RESOURCE, (struct span){ 200, 0, ACCOUNT_DOWN }, "web stopped");
 	struct account states = account_of(
 		ACCOUNT_RESOURCE, (struct span){ 201, 300, ACCOUNT_PLANNED }, "root disabled web");
-	account_complete(&events, &states);
+	account_complete(&events, &states, &states);
 	const struct account_outage *outage = only_outage(&events, ACCOUNT_RESOURCE);
 	assert_non_null(outage);
 	assert_int_equal(outage->from_ms, 200000);
