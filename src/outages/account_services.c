@@ -125,25 +125,24 @@ static void account_services_blame_resource(const struct account_thing *resource
 }
 
 /* Neither Pacemaker nor HAProxy reports these faults as an event. */
-static bool account_services_is_unlogged(const struct path *path, const struct hop *root)
+static bool account_services_is_unlogged(const struct account *account, const struct path *path, uint32_t index)
 {
+	const struct hop *root = path_hop(path, index);
 	switch (root->kind) {
 	case HOP_NODE: return false;
-	case HOP_RESOURCE:
-		return root->fault != FAULT_STOPPED && root->fault != FAULT_FAILED &&
-		       root->fault != FAULT_DISABLED && root->fault != FAULT_NOT_PROMOTED;
+	case HOP_RESOURCE: return account_services_resource(account, path, index) == NULL;
 	case HOP_HAPROXY:
 		return root->fault == FAULT_NOT_RESPONDING || path->cluster->balancer_count == 0;
 	default: return true;
 	}
 }
 
-static void account_services_blame_hop(const struct path *path, uint32_t index, struct entry *entry)
+static void account_services_blame_hop(const struct account *account, const struct path *path, uint32_t index, struct entry *entry)
 {
 	const struct hop *root = path_hop(path, index);
 	const struct statement said = path_statement(path, index);
 	sentence_print(&said, entry->cause, sizeof(entry->cause));
-	entry->is_unlogged = account_services_is_unlogged(path, root);
+	entry->is_unlogged = account_services_is_unlogged(account, path, index);
 	entry->of_vip = root->fault == FAULT_UNHELD && root->at != PATH_NONE;
 	entry->at_most = root->suspected;
 	if (root->kind == HOP_HAPROXY && root->at != PATH_NONE)
@@ -180,13 +179,13 @@ static struct entry account_services_down(const struct account *account, const s
 		entry.at_most = path_hop(path, broken)->probable;
 	} else if (backend != PATH_NONE && path_hop(path, backend)->fault != FAULT_MISSING) {
 		if (!account_services_blame_servers(path, backend, &entry))
-			account_services_blame_hop(path, root, &entry);
+			account_services_blame_hop(account, path, root, &entry);
 	} else if (is_direct && resource != NULL) {
 		account_services_blame_resource(resource, "", resource->name, &entry);
 	} else if (address != NULL) {
 		account_services_blame_resource(address, "VIP ", path_hop(path, vip)->name, &entry);
 	} else {
-		account_services_blame_hop(path, root, &entry);
+		account_services_blame_hop(account, path, root, &entry);
 		entry.of_resource = is_direct && !entry.is_unlogged;
 	}
 	return entry;
