@@ -406,6 +406,16 @@ static bool incident_is_of_proxy(const struct timeline_event *event)
 	return event->kind >= TIMELINE_SERVER_DOWN && event->kind <= TIMELINE_BACKEND_UP;
 }
 
+/* Whether an event is about the service that is down, or about its backend or one of its servers: their checks fail later. */
+static bool incident_is_of_service(const struct timeline_event *down,
+				   const struct timeline_event *event)
+{
+	const size_t len = strcspn(event->subject, "/");
+	return down->kind == TIMELINE_SERVICE_DOWN &&
+	       KIND_IN(event->kind, KIND(SERVICE_DOWN) | KIND(SERVER_DOWN) | KIND(BACKEND_DOWN)) &&
+	       strlen(down->subject) == len && strncmp(down->subject, event->subject, len) == 0;
+}
+
 /* Whether the agents of two resources, or the logs, give the same reason: an NFS server that is not responding. */
 static bool incident_has_same_reason(const struct timeline_event *a, const struct timeline_event *b)
 {
@@ -428,7 +438,8 @@ static bool incident_has_same_cause(const struct timeline_event *a, const struct
 		return a->kind == b->kind ||
 		       KIND_IN(a->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN)) ||
 		       KIND_IN(b->kind, KIND(BACKEND_DOWN) | KIND(SERVICE_DOWN));
-	if (a->kind == TIMELINE_SERVICE_DOWN && b->kind == a->kind)
+	if ((a->kind == TIMELINE_SERVICE_DOWN && b->kind == a->kind) ||
+	    incident_is_of_service(a, b) || incident_is_of_service(b, a))
 		return true;
 	/* A daemon that was restarted took nothing away. */
 	if (a->kind == TIMELINE_PACEMAKER_STARTED || b->kind == TIMELINE_PACEMAKER_STARTED)
@@ -462,8 +473,7 @@ static struct grouped *incident_find_open(const struct finder *f, const struct v
 		    root->at_ms > f->incidents->back[found[i].main] + CLOCKS_MS &&
 		    f->incidents->back[found[i].main] != CLOCK_UNKNOWN)
 			continue;
-		again = again || (main->kind == TIMELINE_SERVICE_DOWN && root->kind == main->kind &&
-				  same_text(main->subject, root->subject));
+		again = again || incident_is_of_service(main, root);
 		again = again || main->kind == TIMELINE_CLIENTS_FAILED ||
 			root->kind == TIMELINE_CLIENTS_FAILED;
 		if (episode->from_ms <= items[i].end_ms + (again ? PAUSE_MS : TOGETHER_MS) &&

@@ -125,7 +125,8 @@ static void account_services_blame_resource(const struct account_thing *resource
 }
 
 /* Neither Pacemaker nor HAProxy reports these faults as an event. */
-static bool account_services_is_unlogged(const struct account *account, const struct path *path, uint32_t index)
+static bool account_services_is_unlogged(const struct account *account, const struct path *path,
+					 uint32_t index)
 {
 	const struct hop *root = path_hop(path, index);
 	switch (root->kind) {
@@ -137,7 +138,8 @@ static bool account_services_is_unlogged(const struct account *account, const st
 	}
 }
 
-static void account_services_blame_hop(const struct account *account, const struct path *path, uint32_t index, struct entry *entry)
+static void account_services_blame_hop(const struct account *account, const struct path *path,
+				       uint32_t index, struct entry *entry)
 {
 	const struct hop *root = path_hop(path, index);
 	const struct statement said = path_statement(path, index);

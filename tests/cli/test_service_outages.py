@@ -124,6 +124,10 @@ class ServiceOutages(cli_case.Case):
         self.record(haproxy(0), *(record for second in (100, 110, 120) for record in (haproxy(second, frontend="STOP"), haproxy(second + 1))))
         self.assertEqual(self.incidents(), [(False, {"web": 3})])
 
+    def test_checks_that_fail_later_belong_to_the_outage(self):
+        self.record(haproxy(0), haproxy(100, frontend="STOP"), haproxy(110, "DOWN", "STOP"), haproxy(120))
+        self.assertEqual(self.incidents(), [(False, {"web": 20})])
+
     def test_the_last_server_in_maintenance_is_a_planned_incident(self):
         self.record(haproxy(0), haproxy(100, "MAINT"), haproxy(110), (NUMBERS, 115, HAPROXY, "failures\nweb 15000 5000 50 50\n"))
         self.assertEqual(self.downtime(), [(10, True)])
