@@ -45,6 +45,8 @@ enum fix_status {
 /* How long an unattended run waits for another one. */
 #define TURN_MS INT64_C(900000)
 
+#define READ_TRIES 3
+
 /* Ends a run in which new problems keep appearing. */
 #define TURNS_MAX 100
 
@@ -105,7 +107,7 @@ static void fix_release(struct fixing *f)
 }
 
 /* Reads the cluster. Requests that failed before a step must not count after it. False if a signal came. */
-static bool fix_read(struct fixing *f)
+static bool fix_read_once(struct fixing *f)
 {
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(f->settings, OPT_TIMEOUT, -1),
@@ -124,6 +126,27 @@ static bool fix_read(struct fixing *f)
 	f->now = read_once_world(f->reading).clusters;
 	f->cluster_name = arena_strdup(f->arena, f->now->name);
 	return true;
+}
+
+static bool fix_lacks_units(const struct cluster *cluster)
+{
+	const struct snapshot *snapshot = cluster == NULL ? NULL : cluster->snapshot;
+	for (size_t i = 0; snapshot != NULL && i < snapshot->service_count; i++) {
+		const struct fetch_status *status = &snapshot->services[i].status;
+		if (status->state == FETCH_FAILED && status->failure == FAILURE_LATE)
+			return true;
+	}
+	return false;
+}
+
+/* A reading gives a node only seconds to report its units. Without them, a busy node would get no restart. */
+static bool fix_read(struct fixing *f)
+{
+	for (size_t tries = 1; fix_read_once(f); tries++) {
+		if (tries == READ_TRIES || !fix_lacks_units(f->now->cluster))
+			return true;
+	}
+	return false;
 }
 
 static const struct problem *fix_root(const struct problems *problems, const struct problem *p)

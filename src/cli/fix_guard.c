@@ -18,6 +18,7 @@
 #include "placement/place.h"
 #include "remedy/step.h"
 #include "sandbox/preview.h"
+#include "units/services.h"
 
 /* How long a failed step is not taken again. */
 #define FAILED_MS INT64_C(3600000)
@@ -84,6 +85,21 @@ static bool fix_guard_check_changes(const struct task *task, const struct remedy
 	return true;
 }
 
+/* Whether a server's unit is down. Without a health check, HAProxy still sends it clients. */
+static bool fix_guard_is_dead(const struct cluster *c, const char *server)
+{
+	for (size_t i = 0; i < c->proxy_count; i++) {
+		if (!hap_is_called(c->proxies[i].row, server))
+			continue;
+		const struct node_service *unit = service_behind(c, &c->proxies[i]);
+		if (unit == NULL || !service_is_down(unit) || unit->found == SERVICE_LISTENS)
+			return false;
+		if (c->proxies[i].row->state == HAP_STATE_NO_CHECK)
+			return true;
+	}
+	return false;
+}
+
 bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *step,
 			   struct error *err)
 {
@@ -105,7 +121,8 @@ bool fix_guard_is_harmless(const struct task *task, const struct remedy_step *st
 	VEC_FOREACH (const struct step, planned, &plan->steps) {
 		if (planned->cuts > 0)
 			return error_set(err, "it ends open sessions");
-		if (planned->idles != NULL && step->goal == GOAL_SERVER_UP)
+		if (planned->idles != NULL && step->goal == GOAL_SERVER_UP &&
+		    !fix_guard_is_dead(engine_cluster(task->options.engine), planned->idles))
 			return error_set(err, "%s is up", planned->idles);
 	}
 	VEC_FOREACH (const struct preview_backend, backend, &preview->backends) {

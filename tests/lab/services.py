@@ -182,16 +182,17 @@ def a_service_that_systemd_no_longer_starts_is_named_with_its_reason_and_restart
 @test
 def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
     def fix(status, *words):
-        done = holter(lab, "fix", "server-down:web/node3", "--yes", *words)
+        done = holter(lab, "fix", "server-down:web/node1", "--yes", *words)
         assert done.returncode == status, f"status {done.returncode}: {done.stdout}{done.stderr}"
         return done.stdout
 
     def crash():
-        lab.run("jump", *on("node3", "systemctl", "kill", "-s", "KILL", "web"))
-        lab.wait(*(f"server web/node3 DOWN on {each}" for each in NODES))
-        until("systemd to give up", 60, lambda: lab.run("jump", *on("node3", "systemctl", "is-failed", "web")).returncode == 0)
+        lab.run("jump", *on("node1", "systemctl", "kill", "-s", "KILL", "web"))
+        lab.wait(*(f"server web/node1 DOWN on {each}" for each in NODES))
+        until("systemd to give up", 60, lambda: lab.run("jump", *on("node1", "systemctl", "is-failed", "web")).returncode == 0)
 
-    with services(lab, "node3") as files:
+    with services(lab, "node1") as files:
+        note_owners(lab)
         write(f"{files}/broken", "the license has expired")
         crash()
         assert "(manual): fix the configuration of web" in fix(2, "--wait=2s")
@@ -199,7 +200,7 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
         assert "it failed within the last hour" in shown and "(manual)" in shown, shown
         os.unlink(f"{files}/broken")
         assert "Fixed" in fix(0, "--retry")
-        lab.wait("server web/node3 UP on node1")
+        lab.wait("server web/node1 UP on node1")
 
 
 @test
