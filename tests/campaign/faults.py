@@ -255,7 +255,7 @@ FAULTS = [
     Fault("resource.hung", [UNITS], "billing-app billing" + PROBED, [suspend("{host}", "billing")], probe=True),
     Fault("resource.slow", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR2")], probe=True),
     Fault("resource.wrong", [UNITS], "billing-app billing" + PROBED, [spoil("{host}", "billing", "USR1")], probe=True),
-    Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2, "stop-interference billing-app")], reacts_s=2, latent=True),
+    Fault("resource.flapping", [UNITS], "billing-app", [flap(kill("{host}", "billing"), 2, 2)], reacts_s=2, latent=True),
     Fault("resource.disabled", [UNITS], "billing-app", [meta("billing-app", "target-role", "Stopped")]),
     Fault("resource.disabled.all", [UNITS], "=stop-all-resources", [cluster_property("stop-all-resources", "true")], reacts_s=2),
     Fault("resource.misconfigured", [UNITS], "billing-app", [edit("{all}", "/etc/billing.conf", "s/8090/8O90/"), kill("{host}", "billing")], reacts_s=5),

@@ -204,7 +204,7 @@ def flap(injector, fault, down_s, up_s, manual=""):
 
     inner, ended, thread = Injector(injector.stage, injector.holter, injector.words), threading.Event(), threading.Thread(target=repeat, daemon=True)
     fault(inner)
-    injector.add_undo(end, *((inner.undos[0].node, manual or inner.undos[0].manual) if inner.undos else ("", manual)))
+    injector.add_undo(end, *((inner.undos[0].node, manual or inner.undos[0].manual) if inner.undos else ()))
     thread.start()
 
 
