@@ -10,6 +10,9 @@
 #include "base/same.h"
 #include "helpers/output_read.h"
 
+/* A large journal can take long to search, and holter takes a host that is silent for 2.5s for lost. */
+#define WITH_DEADLINE "timeout", "--signal=KILL", "1"
+
 static int64_t stop_requests_since_s(void)
 {
 	return (clock_wall_ms() - STOPS_WINDOW_MS) / 1000;
@@ -19,6 +22,7 @@ static int64_t stop_requests_since_s(void)
 struct stops stop_requests_of_unit(const char *unit, struct arena *arena)
 {
 	const char *const argv[] = {
+		WITH_DEADLINE,
 		"journalctl",
 		"--quiet",
 		"--no-pager",
@@ -38,6 +42,7 @@ struct stops stop_requests_of_container(const char *engine, const char *name, st
 {
 	const bool is_podman = same_text(engine, "podman");
 	const char *const argv[] = {
+		WITH_DEADLINE,
 		engine,
 		"events",
 		arena_printf(arena, "--since=%" PRId64, stop_requests_since_s()),

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Queries systemd's journal or a container engine for the last stops on request. None are found without the right to read them. */
+/* Queries systemd's journal or a container engine for the last stops on request. None are found without the right to read them, or if that takes over a second. */
 
 #pragma once
 

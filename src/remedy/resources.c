@@ -97,7 +97,6 @@ void remedy_for_failure(struct remedy_finder *f)
 		remedy_put_advice(f);
 		remedy_ask(f, MANUAL_FIX_FILE, p->about.name, p->about.node,
 			   remedy_text(f, "fix what makes %s fail", p->about.name));
-		remedy_put_interference(f, p->about.name, p->about.node);
 		remedy_do(f, "cleanup", p->about.name, p->about.node);
 	}
 	if (retry == NULL)

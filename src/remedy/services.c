@@ -78,26 +78,44 @@ static void services_put_restart(struct remedy_finder *f, const struct faulty_se
 {
 	const struct node_service *unit = server->restartable.service;
 	const bool is_stopped = same_text(unit->active, "inactive");
+	const bool is_intended = is_stopped || same_text(unit->active, "paused");
 	struct remedy_step *step = remedy_do(f, "service-restart", server->name);
 	step->text =
 		remedy_text(f, "%s %s on %s", is_stopped ? "start" : "restart",
 			    text_or(service_name(unit, f->scratch), server->name), server->node);
 	step->node = server->node;
-	step->overrules = is_stopped || same_text(unit->active, "paused") ||
-			  services_is_node_in_maintenance(f->cluster, server->proxy->node);
+	step->overrules =
+		is_intended || services_is_node_in_maintenance(f->cluster, server->proxy->node);
 	if (hap_gets_clients(server->proxy->row))
 		remedy_set_goal(step, GOAL_PROBLEM_GONE, NULL);
-	/* A database may have been stopped for an upgrade or a restore. */
-	if (server->is_serving || (is_stopped && server->is_database) ||
+	/* A database may have been stopped or paused for an upgrade, a snapshot or a restore. */
+	if (server->is_serving || (is_intended && server->is_database) ||
 	    (!service_is_down(unit) &&
 	     (unit->found == SERVICE_GUESSED || unit->shares.count + unit->stops.count > 0)))
 		step->risk = REMEDY_RISK_STOPS;
 }
 
+/* Whether a server can be restarted, and no earlier one is served by the same unit. */
+static bool services_needs_own_restart(const struct faulty_servers *all, size_t index)
+{
+	const struct faulty_server *server = &all->items[index];
+	if (!services_can_restart(server))
+		return false;
+	const struct node_service *unit = server->restartable.service;
+	for (const struct faulty_server *earlier = all->items; earlier < server; earlier++) {
+		const struct node_service *other = earlier->restartable.service;
+		if (services_can_restart(earlier) && same_text(earlier->node, server->node) &&
+		    service_is_same_owner(unit->unit, unit->container, other->unit,
+					  other->container))
+			return false;
+	}
+	return true;
+}
+
 static void services_put_restarts(struct remedy_finder *f, const struct faulty_servers *all)
 {
 	for (size_t i = 0; i < all->count; i++) {
-		if (services_can_restart(&all->items[i]))
+		if (services_needs_own_restart(all, i))
 			services_put_restart(f, &all->items[i]);
 	}
 }
@@ -114,7 +132,7 @@ static void services_put_trial_restarts(struct remedy_finder *f, const struct fa
 	const char *tried = NULL;
 	for (size_t i = 0; i < all->count; i++) {
 		const char *reason = services_log_reason(&all->items[i]);
-		if (!services_can_restart(&all->items[i]) || same_text(reason, tried))
+		if (!services_needs_own_restart(all, i) || same_text(reason, tried))
 			continue;
 		services_put_restart(f, &all->items[i]);
 		if (reason != NULL && strstr(reason, "/etc/") != NULL)
@@ -256,12 +274,14 @@ static bool services_is_node_stalled(const struct cluster *c, size_t index)
 static void services_put_node_checks(struct remedy_finder *f, const char *node)
 {
 	remedy_ask(
+		f, MANUAL_REPAIR_LINK, node, node,
+		remedy_text(f, "check the load, cables, switch ports and interfaces of %s", node))
+		->goal = GOAL_PROBLEM_GONE;
+	struct remedy_step *reset = remedy_ask(
 		f, MANUAL_POWER_ON, node, node,
-		remedy_text(f, "check the load and memory of %s, and reset it if it hangs", node))
-		->goal = GOAL_PROBLEM_GONE;
-	remedy_ask(f, MANUAL_REPAIR_LINK, node, node,
-		   remedy_text(f, "check the cables, switch ports and interfaces of %s", node))
-		->goal = GOAL_PROBLEM_GONE;
+		remedy_text(f, "if %s keeps hanging, move its services away and reset it", node));
+	reset->goal = GOAL_PROBLEM_GONE;
+	reset->risk = REMEDY_RISK_STOPS;
 }
 
 /* Puts the steps for a server whose fault is not in its unit. False: it may be. */

@@ -195,9 +195,10 @@ def fix_restarts_a_dead_service_once_and_then_leaves_it_to_an_operator(lab):
         note_owners(lab)
         write(f"{files}/broken", "the license has expired")
         crash()
-        assert "(manual): fix the configuration of web" in fix(2, "--wait=2s")
+        shown = fix(4, "--wait=2s")
+        assert shown.count("verifying the result") == 1 and "(manual): fix the configuration of web" in shown, shown
         shown = fix(4)
-        assert "it failed within the last hour" in shown and "(manual)" in shown, shown
+        assert "it failed within the last hour" in shown and "verifying the result" not in shown, shown
         os.unlink(f"{files}/broken")
         assert "Fixed" in fix(0, "--retry")
         lab.wait("server web/node1 UP on node1")
