@@ -53,7 +53,8 @@ def status(second, resources, *operations, changed=-600):
     """An operation is its node, resource, task, beginning and duration in seconds."""
     nodes = "".join(f'<node name="n{number}" id="{number}" online="true" standby="false" unclean="false" pending="false" type="member"/>' for number in (1, 2))
     history = "".join(f'<node name="{node}"><resource_history id="{name}" orphan="false"><operation_history call="{1000 + began}" task="{task}" rc="0" '
-                      f'last-rc-change="{stamp(began)}" exec-time="{took * 1000}ms"/></resource_history></node>' for node, name, task, began, took in operations)
+                      f'last-rc-change="{stamp(began)}" exec-time="{took * 1000}ms"/></resource_history></node>'
+                      for node, name, task, began, took in operations)
     return (DOCUMENT, second, PACEMAKER,
             '<pacemaker-result api-version="2.25" request="crm_mon"><summary><stack type="corosync"/>'
             f'<current_dc present="true" version="2.1.5" name="n1" id="1" with_quorum="true"/><last_update time="{stamp(second)}"/>'
@@ -99,7 +100,8 @@ class ServiceOutages(cli_case.Case):
         self.assertEqual(self.incidents(), [(True, {"app": 12})])
 
     def test_a_refresh_is_no_outage(self):
-        self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0), status(100, balanced(None)), status(104, balanced("n1")))
+        self.record(status(0, balanced("n1"), ("n1", "vip", "start", -500, 1)), cib(*BALANCED), haproxy(0),
+                    status(100, balanced(None)), status(104, balanced("n1")))
         self.assertEqual((self.downtime(), self.incidents()), ([], []))
 
     def test_only_the_haproxy_with_the_vip_counts(self):
