@@ -288,7 +288,7 @@ static enum fit blame_fit_fencing(const struct suspects *s, const struct former 
 static bool blame_is_unreached(const struct problem *p)
 {
 	return p->id == PROBLEM_PROBE_FAILED || p->id == PROBLEM_TRAFFIC_STOPPED ||
-	       p->id == PROBLEM_VIP_UNHELD;
+	       p->id == PROBLEM_VIP_UNREACHABLE || p->id == PROBLEM_VIP_UNHELD;
 }
 
 static bool blame_has_proxy(const struct suspects *s, const char *name)

@@ -305,6 +305,8 @@ static void history_row_read(struct history_row *row, const struct hap_row *now,
 	int64_t elapsed = comparable ? seen->read_ms - row->read_ms : -1;
 	row->session_rate = history_rate(row->sessions_total, now->numbers[HAP_STOT], elapsed);
 	history_count_answers(row, now, comparable, seen->read_ms);
+	if (now->type == HAP_SERVER)
+		stability_add(&row->stability, now, elapsed);
 
 	int64_t queue = now->numbers[HAP_QCUR];
 	if (queue <= 0 || queue < row->queue || row->queue < 0)

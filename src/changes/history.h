@@ -23,6 +23,7 @@
 #include "requests/counts.h"
 #include "requests/lost_requests.h"
 #include "requests/peers.h"
+#include "requests/stability.h"
 
 struct cluster;
 struct problems;
@@ -60,6 +61,7 @@ struct history_row {
 	} answers[2];
 	struct served_readings *served; /* of a frontend or backend; NULL: not read yet */
 	struct served_silence silence; /* of a server */
+	struct stability stability; /* of a server; it is not saved */
 	struct peer_readings *peer; /* of a server; NULL: it has not been compared with others */
 	bool was_busy; /* a backend had new sessions at the last reading */
 	int64_t rate_before_reload; /* of a backend: sessions per 1000s in the former process; 0: unknown */

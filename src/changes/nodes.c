@@ -144,6 +144,12 @@ bool nodes_left_soon(const struct history_nodes *nodes, const char *name)
 	return node != NULL && node->is_away && node->went_soon;
 }
 
+int64_t nodes_came_ms(const struct history_nodes *nodes, const char *name)
+{
+	const struct history_node *node = changes_nodes_find(nodes, name);
+	return node == NULL ? -1 : node->came_ms;
+}
+
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 {
 	int64_t last_ms = -1;

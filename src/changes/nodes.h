@@ -75,6 +75,9 @@ enum history_left nodes_left(const struct history_nodes *nodes, const char *name
 /* Whether a node left soon after it had come, and is still away, as if its Pacemaker ended by itself. */
 bool nodes_left_soon(const struct history_nodes *nodes, const char *name);
 
+/* When a node last came back; -1: not since it is watched. */
+int64_t nodes_came_ms(const struct history_nodes *nodes, const char *name);
+
 /* When a node (NULL: any) last came, left, or was put into or out of standby or maintenance; -1: not since it is watched. */
 int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name);
 

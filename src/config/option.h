@@ -344,7 +344,7 @@ enum cluster_option_type {
 	  "map a server to its node (backend/server=node or server=node) or a backend to its " \
 	  "resource (backend/=resource) when the names do not match") \
 	X(CLUSTER_PROBE, "probe", CLUSTER_LIST, NULL, \
-	  "request a service every 2s as a client does: [BACKEND=]http://…, https://…, " \
+	  "request a service each second as a client does: [BACKEND=]http://…, https://…, " \
 	  "tcp://HOST:PORT or postgresql://USER@HOST") \
 	X(CLUSTER_NEEDS, "needs", CLUSTER_LIST, NULL, \
 	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \

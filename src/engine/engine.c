@@ -198,9 +198,20 @@ static void engine_publish(struct engine *engine)
 	FOLLOW_UPS_CALL(engine, follow, f->asked, snapshot);
 }
 
+/* A single reading does not wait for a HAProxy that cannot respond. */
+static void engine_give_up_suspended(struct engine *engine)
+{
+	for (size_t i = 0; engine->options.once && i < engine->pollers.count; i++) {
+		struct poller *poller = engine_poller(engine, i);
+		if (network_hosts_is_suspended(engine->network, poller_get_source(poller)))
+			poller_give_up(poller, "no response: the process is suspended");
+	}
+}
+
 static void engine_publish_now(void *data)
 {
 	struct engine *engine = data;
+	engine_give_up_suspended(engine);
 	engine_publish(engine);
 	engine_notify(engine, engine->has_news);
 	if (!engine_is_tapped(engine) && (!engine->options.once || engine_is_answered(engine)))
@@ -689,8 +700,11 @@ bool engine_counts(const struct engine *engine)
 void engine_read_counts(struct engine *engine)
 {
 	for (size_t i = 0; i < engine->pollers.count; i++) {
-		if (engine_has_counters(poller_get_source(engine_poller(engine, i))))
-			poller_read_anew(engine_poller(engine, i));
+		struct poller *poller = engine_poller(engine, i);
+		const struct fetch_status *status = poller_status(poller);
+		const bool hangs = status->state == FETCH_FAILED && status->failure == FAILURE_LATE;
+		if (engine_has_counters(poller_get_source(poller)) && !hangs)
+			poller_read_anew(poller);
 	}
 }
 

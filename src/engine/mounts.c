@@ -45,7 +45,8 @@ struct mounts_asked {
 	struct asker asker;
 	struct source source; /* Pacemaker's, or the file of a past */
 	struct document_hook tap;
-	int64_t interval_ms;
+	int64_t interval_ms; /* the longest */
+	bool is_interval_set; /* by the user */
 	bool once;
 	bool given_up;
 	struct section *status; /* references: what `list` was made from */
@@ -212,6 +213,9 @@ static void mounts_take_answer(const struct mounts_asked *asked, struct mounts_n
 	node->troubles = troubled ? node->troubles + 1 : 0;
 	int64_t wait_ms = timer_backoff_ms(asked->interval_ms, MAX(asked->interval_ms, BACKOFF_MS),
 					   node->troubles);
+	/* sudo logs each query. */
+	if (!troubled && !node->sudo && !asked->is_interval_set)
+		wait_ms = mounts_interval_ms(&asked->list, wait_ms);
 	node->due_ms = asked->once ? INT64_MAX : now_ms + wait_ms;
 	if (!mounts_has_state(node->answer, MOUNT_DENIED))
 		return;
@@ -306,6 +310,7 @@ struct mounts_asked *mounts_new(const struct source *pacemaker, const char *reco
 	asked->source = *pacemaker;
 	asked->tap = options->tap;
 	asked->once = options->once;
+	asked->is_interval_set = options->interval_ms >= 0;
 	asked->interval_ms =
 		options->interval_ms >= 0 ? options->interval_ms : collector->interval_ms;
 	if (recorded == NULL)

@@ -326,16 +326,28 @@ static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 		network_hosts_add_nodes(all);
 }
 
-/* A single reading leaves a VIP to Pacemaker's monitor, if that is running. The monitor of a database hangs with it, for a minute or more. */
+/* A single reading leaves VIPs and units to Pacemaker's monitors, if these are running. The monitor of a database hangs with it, for a minute
+ * or more. */
 static void network_hosts_joined(void *user, const struct cluster *cluster)
 {
 	struct network_hosts *all = user;
-	for (size_t i = 0; !all->has_nodes && i < cluster->vip_count; i++) {
-		size_t resource = cluster->vips[i].resource;
-		if (resource != CLUSTER_NONE &&
-		    (cluster->resources[resource].unwatched || cluster->application_count > 0))
-			network_hosts_add_nodes(all);
+	if (!all->has_nodes && cluster->vip_count > 0 &&
+	    (cluster->counts.resources.unwatched > 0 || cluster->application_count > 0))
+		network_hosts_add_nodes(all);
+}
+
+bool network_hosts_is_suspended(const struct network_hosts *all, const struct source *haproxy)
+{
+	if (all == NULL || haproxy->section != SECTION_HAPROXY)
+		return false;
+	VEC_FOREACH (const struct watched_host, host, &all->hosts) {
+		if (host->shown != NULL &&
+		    host->shown->data.network->haproxy == PROCESS_SUSPENDED &&
+		    text_has_prefix(host->source.name, NETWORK_PREFIX) &&
+		    same_text(host->source.name + strlen(NETWORK_PREFIX), haproxy->instance))
+			return true;
 	}
+	return false;
 }
 
 static bool network_hosts_tick(void *user, UNUSED const struct cluster *cluster)

@@ -24,3 +24,6 @@ void network_hosts_add(struct network_hosts *hosts, const struct source *source)
 
 /* Whether a host has reported a change since the last call, such as a HAProxy that has started. `hosts` may be NULL. */
 bool network_hosts_take_change(struct network_hosts *hosts);
+
+/* Whether the host of a source reports that its HAProxy is suspended, so that no response will come. `hosts` may be NULL. */
+bool network_hosts_is_suspended(const struct network_hosts *hosts, const struct source *haproxy);

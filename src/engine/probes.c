@@ -20,14 +20,23 @@
 #include "network/network.h"
 #include "network/postgresql.h"
 
-#define INTERVAL_MS 2000
+#define INTERVAL_MS 1000
 #define TIMEOUT_MS  2000
 
-/* One lost request is no outage: a failure counts if the next attempt, after this time, fails as well. */
+/* One lost request is no outage: a failure counts if the next attempt fails as well. That follows after this time, or at once after a
+ * timeout. */
 #define RETRY_MS 300
 
-/* While a service fails, it is probed more often: the end of the outage is then known to a second. */
-#define FAILING_MS 1000
+/* A second timeout in a row comes sooner for a service that usually responds within QUICK_MS. It still allows for a lost SYN. */
+#define CONFIRM_MS 1500
+#define QUICK_MS   100
+
+/* A service is intermittent if it has recovered twice within this time. */
+#define INTERMITTENT_MS 15000
+
+/* A single reading makes one more attempt after a response as late as with a lost SYN, and up to so many after a single failure. */
+#define LOST_SYN_MS  1000
+#define RECHECKS_MAX 3
 
 #define BODY_MAX           ((size_t)256 * 1024)
 #define FIRST_ERROR_STATUS 500
@@ -40,9 +49,17 @@ struct running_probe {
 	unsigned failures; /* in a row */
 	int64_t begun_ms; /* monotonic: the first of these attempts, or else the last one */
 	bool is_unreached; /* in the last attempt */
+	int64_t attempt_ms; /* monotonic: the start of the current attempt */
+	int64_t lapsed_ms[2]; /* monotonic: its last two recoveries, newest first; 0: none */
+	bool is_quick; /* its last response was */
+	bool has_timed_out; /* the current attempt */
+	bool is_rechecking;
+	unsigned rechecks; /* that a single reading has made */
 	struct bytes response; /* of PostgreSQL */
 	struct network_probe *result;
-	char reason[sizeof(((struct outcome *)NULL)->reason)];
+	char reason[sizeof(((struct outcome *)NULL)->reason)]; /* of the result */
+	char failure[sizeof(
+		((struct outcome *)NULL)->reason)]; /* of the last attempt that failed */
 };
 
 struct probes {
@@ -81,27 +98,64 @@ static void probes_update(struct probes *probes)
 	probes->options.changed(probes->options.user);
 }
 
+static void probes_note_success(struct running_probe *probe)
+{
+	const int64_t now_ms = clock_mono_ms();
+	const int64_t took_ms = now_ms - probe->attempt_ms;
+	if (probe->failures > 0) {
+		probe->lapsed_ms[1] = probe->lapsed_ms[0];
+		probe->lapsed_ms[0] = now_ms;
+	}
+	const bool is_intermittent =
+		probe->lapsed_ms[1] != 0 && now_ms - probe->lapsed_ms[1] <= INTERMITTENT_MS;
+	const bool is_suspect =
+		probe->lapsed_ms[0] != 0 || (probe->rechecks == 0 && took_ms >= LOST_SYN_MS);
+	probe->is_rechecking = probe->probes->options.once && is_suspect && !is_intermittent &&
+			       probe->rechecks++ < RECHECKS_MAX;
+	probe->failures = 0;
+	probe->is_quick = took_ms <= QUICK_MS;
+	probe->result->works = TRI_TRUE;
+	probe->result->failing_ms = 0;
+	probe->result->has_timed_out = probe->result->is_unreached = false;
+	probe->result->is_intermittent = is_intermittent;
+	snprintf(probe->reason, sizeof(probe->reason), "%s", is_intermittent ? probe->failure : "");
+}
+
+/* Returns false if the next attempt has to confirm the failure. */
+static bool probes_note_failure(struct running_probe *probe, const char *reason)
+{
+	snprintf(probe->failure, sizeof(probe->failure), "%s", reason);
+	if (++probe->failures == 1)
+		return false;
+	snprintf(probe->reason, sizeof(probe->reason), "%s", reason);
+	probe->is_rechecking = false;
+	probe->result->works = TRI_FALSE;
+	probe->result->has_timed_out = probe->has_timed_out;
+	probe->result->is_unreached = probe->is_unreached;
+	probe->result->is_intermittent = false;
+	if (probe->failures == 2)
+		probe->result->failing_ms = clock_mono_ms() - probe->begun_ms;
+	return true;
+}
+
 /* `reason` NULL: the service has responded. */
 static void probes_end(struct running_probe *probe, const char *reason)
 {
 	struct probes *probes = probe->probes;
 	probe->job = NULL;
-	probe->failures = reason == NULL ? 0 : probe->failures + 1;
-	if (probe->failures == 1) {
-		timer_start(probes->options.io, &probe->timer, RETRY_MS, probes_begin, probe);
+	if (reason == NULL) {
+		probes_note_success(probe);
+	} else if (!probes_note_failure(probe, reason)) {
+		timer_start(probes->options.io, &probe->timer, probe->has_timed_out ? 0 : RETRY_MS,
+			    probes_begin, probe);
 		return;
 	}
-	snprintf(probe->reason, sizeof(probe->reason), "%s", text_or(reason, ""));
-	probe->result->works = tri_of(reason == NULL);
-	probe->result->is_unreached = probe->is_unreached;
-	if (reason == NULL)
-		probe->result->failing_ms = 0;
-	else if (probe->failures == 2)
-		probe->result->failing_ms = clock_mono_ms() - probe->begun_ms;
-	if (!probes->options.once)
-		timer_start(probes->options.io, &probe->timer,
-			    reason == NULL ? INTERVAL_MS : FAILING_MS, probes_begin, probe);
+	if (!probes->options.once || probe->is_rechecking)
+		timer_start(probes->options.io, &probe->timer, INTERVAL_MS, probes_begin, probe);
 	probes_update(probes);
+	/* The last recheck may change no result. */
+	if (probe->rechecks > 0)
+		probes->options.changed(probes->options.user);
 }
 
 /* Any response but a server error shows that the service works, also one that demands a login or is too long to read. */
@@ -112,6 +166,7 @@ static void probes_done(void *user, const struct outcome *outcome)
 	const char *colon = strrchr(outcome->reason, ':');
 	snprintf(status, sizeof(status), "HTTP %d", outcome->http_status);
 	probe->is_unreached = outcome->unreached;
+	probe->has_timed_out = outcome->transport == TRANSPORT_TIMEOUT;
 	if (outcome->http_status >= FIRST_ERROR_STATUS)
 		probes_end(user, status);
 	else if (outcome->transport == TRANSPORT_OK && probe->request.payload != NULL)
@@ -147,13 +202,18 @@ static void probes_begin(void *user)
 	struct error err;
 	bytes_reset(&probe->response);
 	probe->is_unreached = false;
+	const bool confirms = probe->failures == 1 && probe->has_timed_out && probe->is_quick;
+	probe->request.timeout_ms = confirms ? CONFIRM_MS : TIMEOUT_MS;
+	probe->has_timed_out = false;
+	probe->attempt_ms = clock_mono_ms();
 	if (probe->failures == 0)
-		probe->begun_ms = clock_mono_ms();
+		probe->begun_ms = probe->attempt_ms;
 	probe->job = io_start(probe->probes->options.io, &probe->request, &callbacks, probe, &err);
 	if (probe->job != NULL)
 		return;
 	/* The request was not sent, as without libcurl: that says nothing about the service. */
 	snprintf(probe->reason, sizeof(probe->reason), "%.255s", err.text);
+	probe->is_rechecking = false;
 	probe->result->works = TRI_UNKNOWN;
 	if (!probe->probes->options.once)
 		timer_start(probe->probes->options.io, &probe->timer, INTERVAL_MS, probes_begin,
@@ -248,7 +308,8 @@ static bool probes_is_awaited(const void *user, UNUSED const struct snapshot *sn
 	const struct probes *probes = user;
 	for (size_t i = 0; !probes->given_up && i < probes->facts.probe_count; i++) {
 		const struct running_probe *probe = &probes->items[i];
-		if (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0')
+		if (probe->is_rechecking ||
+		    (probe->result->works == TRI_UNKNOWN && probe->reason[0] == '\0'))
 			return true;
 	}
 	return false;

@@ -13,6 +13,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "changes/history.h"
+#include "changes/unstable.h"
 #include "config/settings.h"
 #include "engine/fleet.h"
 #include "engine/simulation.h"
@@ -63,6 +64,10 @@ static bool read_once_has_suspect(const struct history *history, const struct cl
 		const struct peer_group group = history_peers(history, cluster, service, readings);
 		for (size_t k = 0; k < group.count; k++) {
 			if (peers_judge(&group, k).verdict == PEER_UNDECIDED)
+				return true;
+		}
+		for (size_t k = 0; k < service->servers_total; k++) {
+			if (unstable_is_undecided(history, cluster, service->first_server + k))
 				return true;
 		}
 	}

@@ -15,3 +15,6 @@ struct names host_tools_find_missing(struct arena *arena);
 
 /* Whether a HAProxy with this configuration logs each request with its backend and status. */
 bool host_tools_logs_requests(const char *haproxy_conf);
+
+/* The units that Pacemaker has started and that are no longer active, sorted. `run` is systemd's directory, /run/systemd. */
+struct names host_tools_find_dead_units(const char *run, struct arena *arena);

@@ -569,6 +569,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_add_haproxy(w, &facts);
 	network_answer_add_edits(w, arena, &facts);
 	network_answer_add_stops(w, arena, &facts);
+	facts.dead_units = host_tools_find_dead_units("/run/systemd", arena);
 	facts.lacks = w->lacks;
 	network_answer_add_units(w, arena, &facts);
 	freeifaddrs(interfaces);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/same.h"
@@ -94,6 +95,35 @@ int mounts_percent(struct mount_usage usage)
 {
 	int64_t total = usage.used + usage.free;
 	return total == 0 ? -1 : (int)((usage.used * 100 + total - 1) / total);
+}
+
+/* Writes fail before the last block is gone: XFS and ext4 keep some for their metadata. */
+#define FULL_BYTES ((int64_t)4 << 20)
+
+bool mounts_is_out_of_space(const struct mount_facts *facts)
+{
+	return mounts_percent(facts->bytes) == 100 && facts->bytes.free < FULL_BYTES;
+}
+
+bool mounts_is_out_of_inodes(const struct mount_facts *facts)
+{
+	return facts->inodes.used > 0 && facts->inodes.free == 0;
+}
+
+bool mounts_is_unwritable(const struct mount *mount)
+{
+	if (mount->facts.read_only)
+		return !mount->may_be_read_only;
+	return mounts_is_out_of_space(&mount->facts) || mounts_is_out_of_inodes(&mount->facts);
+}
+
+/* Each mount takes a few processes on its node. */
+#define QUERY_PAUSE_MS    ((int64_t)500)
+#define INTERVAL_LEAST_MS ((int64_t)2000)
+
+int64_t mounts_interval_ms(const struct mounts *mounts, int64_t most_ms)
+{
+	return MIN(MAX((int64_t)mounts->count * QUERY_PAUSE_MS, INTERVAL_LEAST_MS), most_ms);
 }
 
 static bool mounts_is_usage_alike(struct mount_usage a, struct mount_usage b)

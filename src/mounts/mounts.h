@@ -66,6 +66,15 @@ struct mounts mounts_list(const struct pacemaker *pacemaker, const struct cib *c
 /* Rounded up, as df(1) does; -1 if there is no limit. */
 int mounts_percent(struct mount_usage usage);
 
+bool mounts_is_out_of_space(const struct mount_facts *facts);
+bool mounts_is_out_of_inodes(const struct mount_facts *facts);
+
+/* Whether it should take writes, and is full or read-only. */
+bool mounts_is_unwritable(const struct mount *mount);
+
+/* How often these can be queried at little cost: every few seconds, unless they are many. */
+int64_t mounts_interval_ms(const struct mounts *mounts, int64_t most_ms);
+
 /* Whether two lists are the same but for small changes in usage. */
 bool mounts_are_alike(const struct mounts *a, const struct mounts *b);
 

@@ -163,6 +163,7 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 			   edit->is);
 	}
 	facts_write_stops(facts, out);
+	facts_write_each(out, "dead-unit", &facts->dead_units);
 	facts_write_each(out, "lacks", &facts->lacks);
 	for (size_t i = 0; i < facts->listener_count; i++)
 		facts_write_listener(&facts->listeners[i], out);
@@ -175,6 +176,10 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 		const struct network_probe *probe = &facts->probes[i];
 		FIELDS_PUT(out, NULL, "probe", probe->url, probe->service, NUMBER(probe->works),
 			   probe->reason);
+		if (probe->has_timed_out)
+			FIELDS_PUT(out, NULL, "timed-out");
+		if (probe->is_intermittent)
+			FIELDS_PUT(out, NULL, "intermittent");
 		if (probe->failing_ms > 0)
 			FIELDS_PUT(out, NULL, "failing", NUMBER(probe->failing_ms));
 		if (probe->is_unreached)
@@ -202,6 +207,7 @@ struct facts_reader {
 	struct vec proxies;
 	struct vec binds; /* of the last proxy */
 	struct vec edits;
+	struct vec dead_units; /* const char * */
 	struct vec lacks; /* const char * */
 	struct vec listeners;
 	struct vec calls;
@@ -375,6 +381,11 @@ static void facts_read_stopped(struct facts_reader *r)
 		stops_add(&r->out->stops[program], at_ms);
 }
 
+static void facts_read_dead_unit(struct facts_reader *r)
+{
+	facts_push_name(r, &r->dead_units);
+}
+
 static void facts_read_lacks(struct facts_reader *r)
 {
 	facts_push_name(r, &r->lacks);
@@ -422,6 +433,22 @@ static void facts_read_unreached(struct facts_reader *r)
 	probe->is_unreached = true;
 }
 
+static void facts_read_timed_out(struct facts_reader *r)
+{
+	if (r->probes.count == 0)
+		return;
+	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
+	probe->has_timed_out = true;
+}
+
+static void facts_read_intermittent(struct facts_reader *r)
+{
+	if (r->probes.count == 0)
+		return;
+	struct network_probe *probe = vec_last(&r->probes, sizeof(*probe));
+	probe->is_intermittent = true;
+}
+
 static void facts_read_need(struct facts_reader *r)
 {
 	VEC_ADD(&r->needs, struct network_need, facts_name(r, 1), facts_name(r, 2), true);
@@ -454,6 +481,9 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "logs-no-requests", 0, facts_read_quiet },
 		{ "edit", 7, facts_read_edit },
 		{ "stopped", 2, facts_read_stopped },
+		{ "timed-out", 0, facts_read_timed_out },
+		{ "intermittent", 0, facts_read_intermittent },
+		{ "dead-unit", 1, facts_read_dead_unit },
 		{ "lacks", 1, facts_read_lacks },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
@@ -497,6 +527,7 @@ static void facts_finish(struct facts_reader *r)
 	out->proxies = vec_give(&r->proxies, sizeof(*out->proxies), r->arena);
 	out->edit_count = r->edits.count;
 	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
+	out->dead_units = facts_move_names(&r->dead_units, r->arena);
 	out->lacks = facts_move_names(&r->lacks, r->arena);
 	out->listener_count = r->listeners.count;
 	out->listeners = vec_give(&r->listeners, sizeof(*out->listeners), r->arena);
@@ -508,6 +539,7 @@ static void facts_finish(struct facts_reader *r)
 	out->needs = vec_give(&r->needs, sizeof(*out->needs), r->arena);
 	vec_done(&r->addresses);
 	vec_done(&r->loopback);
+	vec_done(&r->dead_units);
 	vec_done(&r->lacks);
 	vec_done(&r->vips);
 	vec_done(&r->peers);

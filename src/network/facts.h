@@ -112,6 +112,8 @@ struct network_probe {
 	const char *url; /* without its query */
 	int8_t works; /* TRI_* */
 	const char *reason; /* why not: "HTTP 503", "Connection refused"; or NULL */
+	bool has_timed_out; /* that is the reason */
+	bool is_intermittent; /* it works, but has failed repeatedly in the last seconds, for `reason` */
 	int64_t failing_ms; /* how long it had been failing when that was first reported; else 0 */
 	bool is_unreached; /* its connection was neither accepted nor refused */
 };
@@ -160,6 +162,7 @@ struct network_facts {
 	struct stops stops[2]; /* by enum network_program; only of a host with keepalived */
 	const struct network_edit *edits;
 	size_t edit_count;
+	struct names dead_units; /* that Pacemaker has started, and that are no longer active */
 	struct names lacks; /* common programs and logs that the host does not have */
 
 	const struct network_listener *listeners;

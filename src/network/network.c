@@ -575,3 +575,28 @@ bool network_is_haproxy_down(const struct network_host *host)
 	/* A running process whose socket refuses holter may still serve. */
 	return host->facts->haproxy == PROCESS_RUNNING && snapshot_is_silent(host->haproxy);
 }
+
+/* An agent may leave out the suffix of a service. */
+static bool network_is_agent_of(const char *agent, const char *unit)
+{
+	if (agent == NULL || !text_has_prefix_of("systemd:|service:", agent))
+		return false;
+	const char *name = strchr(agent, ':') + 1;
+	return text_has_prefix(unit, name) &&
+	       (unit[strlen(name)] == '\0' || strcmp(unit + strlen(name), ".service") == 0);
+}
+
+size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
+				  size_t unit)
+{
+	const struct cluster_node *node =
+		host->node == CLUSTER_NONE ? NULL : &cluster->nodes[host->node];
+	for (size_t i = 0; node != NULL && i < node->instances; i++) {
+		const size_t leaf = cluster->placed[node->first_placed + i];
+		const struct cluster_resource *r = &cluster->resources[leaf];
+		if (r->unwatched && r->pcmk->failed != TRI_TRUE &&
+		    network_is_agent_of(r->pcmk->agent, host->facts->dead_units.items[unit]))
+			return leaf;
+	}
+	return CLUSTER_NONE;
+}

@@ -96,3 +96,7 @@ const struct network_proxy *network_find_proxy(const struct cluster *cluster, co
 /* Whether the HAProxy of a host is known not to serve: its process is stopped or suspended, or its socket fails although the host
  * responds. */
 bool network_is_haproxy_down(const struct network_host *host);
+
+/* The resource of one of a host's dead units, if Pacemaker reports it as running and does not monitor it; else CLUSTER_NONE. */
+size_t network_find_dead_resource(const struct cluster *cluster, const struct network_host *host,
+				  size_t unit);

@@ -105,6 +105,21 @@ struct frontends {
 
 #define SEVERAL (CLUSTER_NONE - 1)
 
+/* Whether a frontend serves HAProxy's own pages, by a word of its name: "stats" and "haproxy.stats" do, "statsd" does not. */
+static bool build_is_for_operators(const char *frontend)
+{
+	char name[NAMES_MAX];
+	if (text_is_choice("metrics|health|monitor", frontend))
+		return true;
+	if (name_fold(frontend, name) == 0)
+		return false;
+	for (char *rest = name, *word; (word = strsep(&rest, "_-.")) != NULL;) {
+		if (text_is_choice("stats|statistics|prometheus", word))
+			return true;
+	}
+	return false;
+}
+
 /* `backends`: the names of those that this HAProxy has. */
 static void build_note_frontend(struct frontends *all, const struct cluster *c, size_t row,
 				const struct map *backends)
@@ -118,8 +133,7 @@ static void build_note_frontend(struct frontends *all, const struct cluster *c, 
 		network_find_proxy(c, c->proxies[row].instance, frontend->proxy);
 	if (conf != NULL && conf->backend != NULL && !map_add(&all->defaults, conf->backend, row))
 		map_set(&all->defaults, conf->backend, SEVERAL);
-	if (!text_has_prefix_of("stats|prometheus", frontend->proxy) &&
-	    !text_is_choice("metrics|health|monitor", frontend->proxy))
+	if (!build_is_for_operators(frontend->proxy))
 		all->sole = all->sole == CLUSTER_NONE ? row : SEVERAL;
 }
 
@@ -384,6 +398,7 @@ struct path *path_build_end(struct path_builder *b)
 	path_link_network(b);
 	path_link_listeners(b);
 	path_follow_constraints(b);
+	path_correct_resources(b);
 	vec_done(&b->unexplained);
 	map_done(&b->entry_keys);
 	arena_free(b->scratch);

@@ -85,7 +85,10 @@ uint32_t path_add_vip_resource(struct path_builder *b, size_t resource);
 /* Adds the service behind a VIP that does not lead to HAProxy. */
 void path_add_direct_service(struct path_builder *b, size_t vip);
 
-/* Links resources that are down to those that they cannot run without. Call it last. */
+/* Sets the faults of resources that Pacemaker reports as running, while their nodes know better. Call it when all have their hops. */
+void path_correct_resources(struct path_builder *b);
+
+/* Links resources that are down to those that they cannot run without. */
 void path_follow_constraints(struct path_builder *b);
 
 /* haproxy.c. Call the first one before the others. */

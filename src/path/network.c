@@ -116,6 +116,8 @@ static void network_add_probe_hop(struct path_builder *b, const struct network_p
 	const uint32_t hop = path_add(path, HOP_PROBE, probe->url, index, CLUSTER_NONE);
 	if (probe->works == TRI_FALSE)
 		path_hop(path, hop)->fault = FAULT_FAILED;
+	else if (probe->is_intermittent)
+		path_hop(path, hop)->fault = FAULT_SOME_ERRORS;
 	path_need(path, service, LINK_ALL, hop);
 }
 

@@ -7,6 +7,8 @@
 
 #include "base/same.h"
 #include "base/text.h"
+#include "mounts/mounts.h"
+#include "network/network.h"
 #include "path/builder.h"
 #include "placement/place.h"
 
@@ -181,6 +183,54 @@ void path_follow_constraints(struct path_builder *b)
 		if (group >= 0)
 			resources_link_ties(b, hop, LINK_CAUSE, (size_t)group);
 	}
+}
+
+/* The hop of a resource that works according to Pacemaker, and runs only on this node; else NULL. */
+static struct hop *resources_find_running(const struct path_builder *b, size_t leaf, size_t node)
+{
+	if (leaf == CLUSTER_NONE || node == CLUSTER_NONE || pcmk_unit(b->pacemaker, leaf) != leaf ||
+	    b->resource_hops[leaf] == 0)
+		return NULL;
+	struct hop *hop = path_hop(b->path, b->resource_hops[leaf] - 1);
+	return hop->fault == FAULT_NONE && hop->node == node ? hop : NULL;
+}
+
+static void resources_mark_unwritable(struct path_builder *b, const struct mounts *mounts)
+{
+	for (size_t i = 0; i < mounts->count; i++) {
+		const struct mount *mount = &mounts->items[i];
+		if (!mounts_is_unwritable(mount))
+			continue;
+		struct hop *hop = resources_find_running(
+			b, cluster_resource_first(b->cluster, mount->resource),
+			map_get(&b->cluster->names, mount->node));
+		if (hop == NULL)
+			continue;
+		hop->fault = FAULT_UNWRITABLE;
+		hop->suspected = true; /* a service that only reads still works */
+	}
+}
+
+static void resources_mark_dead(struct path_builder *b, const struct network_host *host)
+{
+	for (size_t i = 0; i < host->facts->dead_units.count; i++) {
+		struct hop *hop = resources_find_running(
+			b, network_find_dead_resource(b->cluster, host, i), host->node);
+		if (hop != NULL)
+			hop->fault = FAULT_FAILED;
+	}
+}
+
+void path_correct_resources(struct path_builder *b)
+{
+	const struct section *mounts = b->cluster->snapshot->mounts;
+	const struct network *network = network_of(b->cluster);
+	if (b->pacemaker == NULL)
+		return;
+	if (mounts != NULL)
+		resources_mark_unwritable(b, mounts->data.mounts);
+	for (size_t i = 0; i < network->host_count; i++)
+		resources_mark_dead(b, &network->hosts[i]);
 }
 
 static uint32_t resources_add_vip_hop(struct path_builder *b, const char *name, size_t vip,

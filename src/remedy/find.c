@@ -70,6 +70,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_SERVER_UNREACHABLE] = remedy_for_unreachable_server,
 	[PROBLEM_SERVER_FLAPPING] = remedy_for_flapping_server,
 	[PROBLEM_NODE_SERVERS_DOWN] = remedy_for_node_servers,
+	[PROBLEM_NODE_UNSTABLE] = remedy_for_node_servers,
 };
 
 /* With these problems nobody knows what runs where, so even a cleanup may start a second copy or stop the only one. */
@@ -258,9 +259,32 @@ static void find_complete(struct remedy_finder *f, size_t problem, const struct 
 	find_summarize(f);
 }
 
+/* Nothing is wrong with a node that is recovering. If waiting does not help, the steps are those of its most severe effect. */
+static void find_adopt_steps(struct remedy_finder *f, size_t root)
+{
+	struct problem *p = &f->problems[root];
+	size_t effect = PROBLEM_NO_CAUSE;
+	if (f->is_found[root] || p->id != PROBLEM_NODE_RECOVERING)
+		return;
+	/* Its rule runs after theirs. */
+	for (size_t i = 0; i < root; i++) {
+		if (f->problems[i].cause == root &&
+		    (effect == PROBLEM_NO_CAUSE ||
+		     f->problems[i].severity > f->problems[effect].severity))
+			effect = i;
+	}
+	if (effect != PROBLEM_NO_CAUSE)
+		find_complete(f, effect, p);
+	f->problem = p;
+	remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL, "wait for its resources to start"));
+	for (size_t i = 0; effect != PROBLEM_NO_CAUSE && i < f->problems[effect].steps.count; i++)
+		remedy_put(f, f->problems[effect].steps.items[i]);
+}
+
 void remedy_find_steps(struct remedy_finder *f, size_t problem)
 {
 	const size_t root = find_root(f, problem);
+	find_adopt_steps(f, root);
 	find_complete(f, root, &f->problems[root]);
 	find_complete(f, problem, &f->problems[root]);
 }

@@ -605,17 +605,26 @@ static bool lost_requests_had_queue(const struct served_side *side)
 	return i <= side->servers;
 }
 
-/* HAProxy's average is of its last requests, however old they are. Whether those between two readings were quick. */
+/* HAProxy's average is of its last requests, however old they are. This is the mean of those between two readings, or -1. */
+static int64_t lost_requests_recent_ms(const struct served_side *side)
+{
+	const struct served_readings *r = side->readings;
+	if (r == NULL || requests_span_ms(r) < 0 || r->first.of[SERVED_MEAN_MS] < 0)
+		return -1;
+	return peers_recent_mean(r->first.of[SERVED_MEAN_MS], r->first.of[SERVED_REQUESTS],
+				 r->last.of[SERVED_MEAN_MS], r->last.of[SERVED_REQUESTS]);
+}
+
+int64_t requests_slow_mean_ms(const struct served_side *side)
+{
+	const int64_t recent_ms = lost_requests_recent_ms(side);
+	return recent_ms >= DELAY_MS ? recent_ms : -1;
+}
+
 static bool lost_requests_is_quick_again(const struct served_way *way,
 					 const struct served_side *side)
 {
-	const struct served_readings *r = side->readings;
-	if (way->level != HAP_RTIME || r == NULL || requests_span_ms(r) < 0 ||
-	    r->first.of[SERVED_MEAN_MS] < 0)
-		return false;
-	int64_t recent_ms =
-		peers_recent_mean(r->first.of[SERVED_MEAN_MS], r->first.of[SERVED_REQUESTS],
-				  r->last.of[SERVED_MEAN_MS], r->last.of[SERVED_REQUESTS]);
+	const int64_t recent_ms = way->level == HAP_RTIME ? lost_requests_recent_ms(side) : -1;
 	return recent_ms >= 0 && recent_ms < way->most / 2;
 }
 

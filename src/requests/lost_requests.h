@@ -116,3 +116,6 @@ int64_t requests_account_answered(const struct requests_account *account);
 /* Requests that no rule gave to a backend, in all frontends of one HAProxy: their errors, less those of their backends and
  * of their own pages and rules. */
 int64_t requests_astray(const struct served_side *sides, size_t count);
+
+/* The mean time of a backend's responses between its first and last reading, if that is seconds; else -1. */
+int64_t requests_slow_mean_ms(const struct served_side *side);

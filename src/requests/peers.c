@@ -191,8 +191,7 @@ void peers_shift(struct peer_readings *readings, int64_t by_ms)
 		*times[i] += *times[i] > 0 ? by_ms : 0;
 }
 
-/* With a hash or a cookie each server has its own clients or pages, which may well be slower or get more 4xx. */
-static bool peers_has_own_clients(const struct peer_group *group, size_t server)
+bool peers_has_own_clients(const struct peer_group *group, size_t server)
 {
 	const char *algorithm = group->servers[group->count].row->texts[HAP_ALGO];
 	return group->servers[server].row->texts[HAP_COOKIE] != NULL ||

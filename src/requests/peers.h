@@ -60,6 +60,9 @@ void peers_add(const struct peer_group *group, int64_t ms, bool comparable);
 /* Adjusts the times after the wall clock was set. */
 void peers_shift(struct peer_readings *readings, int64_t by_ms);
 
+/* With a hash or a cookie each server has its own clients or pages, which may well be slower or get more 4xx. */
+bool peers_has_own_clients(const struct peer_group *group, size_t server);
+
 enum peer_verdict {
 	PEER_ALIKE = 0,
 	PEER_UNDECIDED, /* it stands out, but more requests are needed to be sure */

@@ -214,6 +214,14 @@ static void broken_hops_ask(struct rule_context *j, struct problem *p, enum reme
 	remedy_add(&p->steps, j->arena, step);
 }
 
+static void broken_hops_ask_unblock(struct rule_context *j, struct problem *p, const char *node)
+{
+	broken_hops_ask(
+		j, p, MANUAL_UNBLOCK,
+		rules_words(j, "check the firewalls, routes and ARP entries between clients and ",
+			    node));
+}
+
 static void broken_hops_report_unreached(struct rule_context *j, uint32_t vip, uint32_t probe)
 {
 	const struct network_probe *failed =
@@ -242,10 +250,85 @@ static void broken_hops_report_unreached(struct rule_context *j, uint32_t vip, u
 		broken_hops_ask(j, p, MANUAL_OTHER,
 				rules_words(j, "check the ip parameter of ", own->id));
 	}
-	broken_hops_ask(
-		j, p, MANUAL_UNBLOCK,
-		rules_words(j, "check the firewalls, routes and ARP entries between clients and ",
-			    node));
+	broken_hops_ask_unblock(j, p, node);
+}
+
+/* A probe that has timed out twice would have arrived within this time. */
+#define UNREACHED_S 2
+
+/* Whether a HAProxy has neither new nor open connections for a route. */
+static bool broken_hops_is_unreached(const struct rule_context *j, uint32_t route)
+{
+	const struct cluster *c = j->cluster;
+	const uint32_t frontend = path_needed(j->path, route, HOP_FRONTEND);
+	const uint32_t backend = path_needed(j->path, route, HOP_BACKEND);
+	if (path_hop(j->path, route)->state != HOP_OK || frontend == PATH_NONE ||
+	    backend == PATH_NONE)
+		return false;
+	const int64_t *front = c->proxies[path_hop(j->path, frontend)->at].row->numbers;
+	const int64_t *back =
+		c->proxies[c->services[path_hop(j->path, backend)->at].backend_row].row->numbers;
+	return front[HAP_SCUR] == 0 && front[HAP_RATE] == 0 &&
+	       (back[HAP_STOT] == 0 || back[HAP_LASTSESS] >= UNREACHED_S);
+}
+
+/* The first route of a service, if each has a VIP and none is reached; else PATH_NONE. */
+static uint32_t broken_hops_find_unreached(const struct rule_context *j, uint32_t service)
+{
+	PATH_FOREACH_LINK (link, j->path, service) {
+		if (path_hop(j->path, link->to)->kind == HOP_ROUTE &&
+		    (link->inferred || path_needed(j->path, link->to, HOP_VIP) == PATH_NONE ||
+		     path_node_name(j->path, link->to) == NULL ||
+		     !broken_hops_is_unreached(j, link->to)))
+			return PATH_NONE;
+	}
+	return path_needed(j->path, service, HOP_ROUTE);
+}
+
+static void broken_hops_report_blocked(struct rule_context *j, uint32_t service, uint32_t route,
+				       size_t probe)
+{
+	const char *name = path_hop(j->path, service)->name;
+	const uint32_t vip = path_needed(j->path, route, HOP_VIP);
+	const char *address = path_hop(j->path, vip)->name;
+	const char *node = path_node_name(j->path, vip);
+	struct problem *p = rules_add(j, THING_VIP, address);
+	if (p != NULL) {
+		p->said = (struct statement){
+			.kind = "VIP",
+			.name = address,
+			.verb = VERB_IS,
+			.state = "unreachable",
+			.place = node,
+			.why = rules_words(j, "requests for ", name,
+					   " time out before they reach HAProxy"),
+		};
+		p->evidence = rules_words(j, j->items[probe].evidence, "; haproxy on ", node, ": ",
+					  name, " scur=0 rate=0");
+		broken_hops_ask_unblock(j, p, node);
+	} else {
+		p = rules_added(j, address);
+	}
+	if (p == NULL)
+		return;
+	rules_concern(j, p, THING_BACKEND, name);
+	service_path_set_cause(j, probe, (size_t)(p - j->items));
+}
+
+static void broken_hops_check_proxied(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; i < network->probe_count; i++) {
+		const struct network_probe *probe = &network->probes[i];
+		const uint32_t service = path_service(j->path, probe->service);
+		if (!probe->has_timed_out || service == PATH_NONE)
+			continue;
+		const uint32_t route = broken_hops_find_unreached(j, service);
+		const size_t problem = service_path_find(j, PROBLEM_PROBE_FAILED, probe->service);
+		if (route != PATH_NONE && problem != PROBLEM_NO_CAUSE &&
+		    j->items[problem].cause == PROBLEM_NO_CAUSE)
+			broken_hops_report_blocked(j, service, route, problem);
+	}
 }
 
 void rule_vip_unreachable(struct rule_context *j)
@@ -258,4 +341,5 @@ void rule_vip_unreachable(struct rule_context *j)
 		    network_of(j->cluster)->probes[path_hop(j->path, root)->at].is_unreached)
 			broken_hops_report_unreached(j, vip, root);
 	}
+	broken_hops_check_proxied(j);
 }

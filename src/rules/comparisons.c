@@ -14,6 +14,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "changes/history.h"
+#include "changes/unstable.h"
 #include "model/names.h"
 #include "network/network.h"
 #include "requests/peers.h"
@@ -28,6 +29,33 @@
 
 /* One server against its peers. */
 
+/* NULL if the server has a problem already. */
+static struct problem *comparisons_add_server(struct rule_context *j, size_t row, const char *state)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const char *subject = rules_server_subject(j, server->row);
+	struct problem *p = rules_find(&j->server_problems, subject) == PROBLEM_NO_CAUSE
+				    ? rules_add_row(j, row)
+				    : NULL;
+	if (p == NULL)
+		return NULL;
+	p->said = (struct statement){
+		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
+	};
+	p->evidence =
+		rules_text(j, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
+			   rules_error_counters(j, server), server->row->numbers[HAP_HRSP_4XX],
+			   server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
+	p->command = rules_command(j, "holter", "do", "server-drain", p->subject);
+	p->command_does = "sends new requests to its peers";
+	p->otherwise = "then check the server's own log";
+	rules_set_cause(j, p, rules_node_cause(j, row));
+	if (server->node != CLUSTER_NONE)
+		rules_set_cause(j, p, j->node_servers[server->node]);
+	map_add(&j->server_problems, p->subject, rules_last(j));
+	return p;
+}
+
 static void comparisons_add_outlier(struct rule_context *j, size_t row, int64_t slow_ms,
 				    const struct peer_finding *f)
 {
@@ -37,31 +65,52 @@ static void comparisons_add_outlier(struct rule_context *j, size_t row, int64_t 
 		[PEER_REJECTED] = "returning far more 4xx than its peers",
 		[PEER_ABORTED] = "losing far more clients than its peers",
 	};
-	const struct cluster_proxy *server = &j->cluster->proxies[row];
-	const char *subject = rules_server_subject(j, server->row);
-	struct problem *p = rules_find(&j->server_problems, subject) == PROBLEM_NO_CAUSE
-				    ? rules_add_row(j, row)
-				    : NULL;
+	struct problem *p = comparisons_add_server(j, row, states[f->fault]);
 	if (p == NULL)
 		return;
-	p->said = (struct statement){
-		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = states[f->fault]
-	};
 	p->said.why = f->fault == PEER_SLOW
 			      ? rules_words(j, "its responses take ", CLOCK_DURATION(slow_ms))
 			      : rules_text(j,
 					   "%" PRId64 " of %" PRId64 " requests, against %" PRId64
 					   " of %" PRId64,
 					   f->bad, f->requests, f->peers_bad, f->peers_requests);
-	p->evidence =
-		rules_text(j, "%s hrsp_4xx=%" PRId64 " cli_abrt=%" PRId64 " rtime=%" PRId64,
-			   rules_error_counters(j, server), server->row->numbers[HAP_HRSP_4XX],
-			   server->row->numbers[HAP_CLI_ABRT], server->row->numbers[HAP_RTIME]);
-	p->command = rules_command(j, "holter", "do", "server-drain", p->subject);
-	p->command_does = "sends new requests to its peers";
-	p->otherwise = "then check the server's own log";
-	rules_set_cause(j, p, rules_node_cause(j, row));
-	map_add(&j->server_problems, p->subject, rules_last(j));
+}
+
+static const char *comparisons_lapse_evidence(struct rule_context *j, size_t row)
+{
+	const struct cluster_proxy *server = &j->cluster->proxies[row];
+	const int64_t *numbers = server->row->numbers;
+	return rules_text(j,
+			  "%s wretr=%" PRId64 " chkfail=%" PRId64 " chkdown=%" PRId64
+			  " check_duration=%" PRId64,
+			  rules_error_counters(j, server), numbers[HAP_WRETR], numbers[HAP_CHKFAIL],
+			  numbers[HAP_CHKDOWN], numbers[HAP_CHECK_DURATION]);
+}
+
+/* One that keeps going down is left to the rule on flapping. */
+static void comparisons_check_stability(struct rule_context *j, size_t row)
+{
+	const struct cluster *c = j->cluster;
+	const struct history_row *kept = history_proxy(j->acks, c, row);
+	if (kept == NULL || kept->stability.downs > 0 ||
+	    unstable_judge(j->acks, c, row) != STABILITY_UNSTABLE ||
+	    !hap_gets_clients(c->proxies[row].row))
+		return;
+	struct problem *p = comparisons_add_server(j, row, "failing intermittently");
+	if (p == NULL)
+		return;
+	p->said.why = rules_text(j, "checks or connections failed or stalled %u times in %s",
+				 kept->stability.lapses, CLOCK_DURATION(kept->stability.series_ms));
+	p->evidence = comparisons_lapse_evidence(j, row);
+	p->otherwise = "then check its network and load";
+}
+
+static void comparisons_add_lagging(struct rule_context *j, size_t row)
+{
+	const int64_t waiting = history_proxy(j->acks, j->cluster, row)->stability.waiting;
+	struct problem *p = comparisons_add_server(j, row, "far slower than its peers");
+	if (p != NULL)
+		p->said.why = rules_text(j, "%" PRId64 " requests are waiting for it", waiting);
 }
 
 /* So many requests that wait for one server, and so many times as many as for any other, are no coincidence. */
@@ -108,7 +157,74 @@ void rule_server_outlier(struct rule_context *j)
 				comparisons_add_outlier(
 					j, row, waited_ms,
 					&(struct peer_finding){ .fault = PEER_SLOW });
+			else if (unstable_lags(j->acks, c, row) &&
+				 !peers_has_own_clients(&group, k))
+				comparisons_add_lagging(j, row);
 		}
+		for (size_t k = 0; k < c->services[i].servers_total; k++)
+			comparisons_check_stability(j, c->services[i].first_server + k);
+	}
+}
+
+/* The servers of one node against their peers. */
+
+/* Whether most of the servers that one HAProxy uses on a node have lapses, and several do. */
+static bool comparisons_is_node_unstable(const struct rule_context *j,
+					 const struct cluster_node *node, const char *instance)
+{
+	size_t used = 0;
+	size_t suspects = 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *server = &j->cluster->proxies[node->servers[i]];
+		if (server->instance != instance || server->spare ||
+		    (!hap_gets_clients(server->row) && server->row->state != HAP_STATE_DOWN))
+			continue;
+		used++;
+		suspects +=
+			unstable_judge(j->acks, j->cluster, node->servers[i]) >= STABILITY_SUSPECT;
+	}
+	return suspects >= 2 && suspects * 2 > used;
+}
+
+static void comparisons_check_node(struct rule_context *j, size_t n)
+{
+	const struct cluster *c = j->cluster;
+	const struct cluster_node *node = &c->nodes[n];
+	const char *checked = NULL; /* the rows of one HAProxy follow each other */
+	for (size_t i = 0; i < node->server_count; i++) {
+		const size_t row = node->servers[i];
+		if (c->proxies[row].instance == checked ||
+		    unstable_judge(j->acks, c, row) != STABILITY_UNSTABLE)
+			continue;
+		checked = c->proxies[row].instance;
+		struct problem *p = comparisons_is_node_unstable(j, node, checked)
+					    ? rules_add(j, THING_NODE, node->name)
+					    : NULL;
+		if (p == NULL)
+			continue;
+		p->said = (struct statement){
+			.name = node->name,
+			.verb = VERB_IS,
+			.state = "responding only intermittently",
+			.why = "its servers keep failing checks or connections, unlike their peers",
+			.whys = "their servers keep failing checks or connections",
+		};
+		p->evidence = comparisons_lapse_evidence(j, row);
+		p->haproxy = checked;
+		p->command = rules_command(j, "ssh", node->name, "uptime");
+		p->command_looks = true;
+		p->otherwise = "if its load is normal, check its network link";
+		rules_set_cause(j, p, rules_node_cause(j, row));
+		j->node_servers[n] = rules_last(j);
+		return;
+	}
+}
+
+void rule_node_unstable(struct rule_context *j)
+{
+	for (size_t n; slices_next(&j->slices, j->acks == NULL ? 0 : j->cluster->node_count, &n);) {
+		if (j->node_servers[n] == PROBLEM_NO_CAUSE)
+			comparisons_check_node(j, n);
 	}
 }
 
@@ -169,6 +285,42 @@ static struct other_view *comparisons_find_views(struct rule_context *j)
 	return views;
 }
 
+/* Whether each HAProxy that responds was read after a server went down. */
+static bool comparisons_is_read_since(const struct rule_context *j,
+				      const struct cluster_proxy *down)
+{
+	const struct snapshot *snapshot = j->cluster->snapshot;
+	const struct snapshot_source *own =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, down->instance);
+	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]);
+	for (size_t i = 0; own != NULL && i < snapshot->source_count; i++) {
+		const struct snapshot_source *other = &snapshot->sources[i];
+		if (other->section_kind == SECTION_HAPROXY && other->status.state == FETCH_OK &&
+		    other->status.confirmed_ms < own->status.confirmed_ms - ago_ms)
+			return false;
+	}
+	return own != NULL;
+}
+
+/* It takes several checks to mark a server down. If a HAProxy has lost a whole backend, the others have at least failed one by then. */
+static int64_t comparisons_checks_apart_s(const struct rule_context *j, size_t row)
+{
+	const size_t service = rules_service(j, row);
+	if (service == CLUSTER_NONE || !comparisons_is_read_since(j, &j->cluster->proxies[row]))
+		return CHECKS_APART_S;
+	const struct cluster_service *own = &j->cluster->services[service];
+	if (own->servers_total < 2 || own->servers_total > PEERS_MAX || own->servers_up > 0)
+		return CHECKS_APART_S;
+	for (size_t i = own->first_server; i < own->first_server + own->servers_total; i++) {
+		const size_t down =
+			map_get(&j->down.subjects, arena_printf(j->scratch, "%s/%s", own->backend,
+								j->cluster->proxies[i].row->name));
+		if (down == MAP_NONE || j->down.items[down].count > 1)
+			return CHECKS_APART_S;
+	}
+	return 1;
+}
+
 /* Whether a row is of a server that all HAProxys share, and has been down for long enough that the others would have noticed. */
 static bool comparisons_is_shared_and_down(const struct rule_context *j, size_t row)
 {
@@ -179,7 +331,8 @@ static bool comparisons_is_shared_and_down(const struct rule_context *j, size_t 
 	return address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
 	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
 	       strstr(status, "OK") == NULL &&
-	       server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S &&
+	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||
+		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(j, row)) &&
 	       comparisons_is_current(j, server->instance) &&
 	       rules_node_cause(j, row) == PROBLEM_NO_CAUSE;
 }

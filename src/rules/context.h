@@ -122,6 +122,7 @@ struct rule_context {
 	struct map unpromoted; /* ids that target-role keeps from being promoted */
 	struct map not_promoted; /* by id: the problem that no instance is promoted */
 	struct map unattended; /* ids of unmanaged resources that are down or not promoted */
+	struct map unwritable; /* by id: the problem that its file system is full or read-only */
 	struct map tickets; /* that are not granted */
 	struct map kept_down; /* by id: the problem that keeps it, or a part, stopped */
 	struct map waiting; /* by id: the problem that keeps a needed resource stopped */
@@ -322,6 +323,9 @@ void rules_set_failure_causes(struct rule_context *j);
 
 /* listeners.c: makes a suspended process or a unit that is down the cause of what fails with it. Runs when the path is final. */
 void rules_set_listener_causes(struct rule_context *j);
+
+/* transitions.c: makes a failure in its group, or the node that it has to leave, the cause of a resource that is being moved. */
+void rules_explain_moves(struct rule_context *j);
 
 /* sources.c: if a HAProxy does not answer, makes the problem that keeps Pacemaker from running it the cause. */
 void rules_set_source_causes(struct rule_context *j);

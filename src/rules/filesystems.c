@@ -12,9 +12,6 @@
 #include "rules/context.h"
 #include "rules/list.h"
 
-/* Writes fail before the last block is gone: XFS and ext4 keep some for their metadata. */
-#define FULL_BYTES ((int64_t)4 << 20)
-
 /* A large file system is not nearly full while this much is free. */
 #define PLENTY_BYTES ((int64_t)100 << 30)
 
@@ -25,16 +22,6 @@
 
 /* du lists what takes at least this part of all that is used. */
 #define LISTED_PART 20
-
-static bool filesystems_is_out_of_space(const struct mount_facts *facts)
-{
-	return mounts_percent(facts->bytes) == 100 && facts->bytes.free < FULL_BYTES;
-}
-
-static bool filesystems_is_out_of_inodes(const struct mount_facts *facts)
-{
-	return facts->inodes.used > 0 && facts->inodes.free == 0;
-}
 
 /* In a recording, the list can be a moment older than the status. */
 static bool filesystems_is_mounted(const struct cluster *cluster, const struct mount *mount)
@@ -64,6 +51,8 @@ static struct problem *filesystems_add(struct rule_context *j, const struct moun
 				      .place = mount->node,
 				      .why = why };
 	p->command_looks = true;
+	if (mounts_is_unwritable(mount))
+		map_add(&j->unwritable, mount->resource, rules_last(j));
 	return p;
 }
 
@@ -140,9 +129,9 @@ static void filesystems_check_full(struct rule_context *j, const struct mount *m
 {
 	if (mount->facts.read_only)
 		return;
-	if (filesystems_is_out_of_space(&mount->facts))
+	if (mounts_is_out_of_space(&mount->facts))
 		filesystems_add_space(j, mount, "full");
-	else if (filesystems_is_out_of_inodes(&mount->facts))
+	else if (mounts_is_out_of_inodes(&mount->facts))
 		filesystems_add_inodes(j, mount, "full");
 }
 
@@ -154,8 +143,7 @@ void rule_filesystem_full(struct rule_context *j)
 static void filesystems_check_nearly_full(struct rule_context *j, const struct mount *mount)
 {
 	const struct mount_facts *facts = &mount->facts;
-	if (facts->read_only || filesystems_is_out_of_space(facts) ||
-	    filesystems_is_out_of_inodes(facts))
+	if (facts->read_only || mounts_is_out_of_space(facts) || mounts_is_out_of_inodes(facts))
 		return;
 	int limit = NEARLY_FULL_PERCENT;
 	if (j->history != NULL &&

@@ -213,6 +213,11 @@
 	X(rule_resource_unmanaged, PROBLEM_RESOURCE_UNMANAGED, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "UNMANAGED", "A resource is unmanaged: Pacemaker does not start, stop or recover it.", \
 	  .is_leftover = true, .option = "is-managed") \
+	X(rule_resource_dead, PROBLEM_RESOURCE_DEAD, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "RESOURCE DOWN", \
+	  "The systemd unit of a resource in maintenance has stopped, and Pacemaker still " \
+	  "reports it as started. This is a warning unless a service is down with it.", \
+	  .brief_state = "DOWN", .brief_plural = "RESOURCES DOWN") \
 	X(rule_resource_orphaned, PROBLEM_RESOURCE_ORPHANED, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "ORPHANED", "A resource was removed from the configuration, but still exists.") \
 	X(rule_failed_action, PROBLEM_FAILED_ACTION, SEVERITY_WARNING, PROBLEM_SIGN, \
@@ -345,6 +350,10 @@
 	X(rule_node_servers, PROBLEM_NODE_SERVERS_DOWN, SEVERITY_WARNING, PROBLEM_SIGN, \
 	  "SERVERS DOWN", \
 	  "Most HAProxy servers on a node are down, but the node itself is not lost.") \
+	X(rule_node_unstable, PROBLEM_NODE_UNSTABLE, SEVERITY_WARNING, PROBLEM_LESS, \
+	  "NODE UNSTABLE", \
+	  "Most HAProxy servers on a node keep failing checks or connections and recovering, " \
+	  "while their peers do not.") \
 	X(rule_backend_degraded, PROBLEM_BACKEND_DEGRADED, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "FEWER SERVERS", "Some of a backend's servers are down.") \
 	X(rule_backend_margin, PROBLEM_BACKEND_MARGIN, SEVERITY_INFO, PROBLEM_RISK, "LAST SERVER", \
@@ -369,7 +378,7 @@
 	X(rule_server_outlier, PROBLEM_SERVER_OUTLIER, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "BAD SERVER", \
 	  "One server of a backend has far more errors, 4xx responses, client aborts or delay " \
-	  "than its peers under similar traffic.") \
+	  "than its peers under similar traffic, or it alone fails intermittently.") \
 	X(rule_requests_lost, PROBLEM_NO_BACKEND, SEVERITY_CRITICAL, PROBLEM_LOSS, "NO BACKEND", \
 	  "HAProxy is rejecting requests because no frontend rule routes them to a backend.") \
 	X(rule_requests_lost, PROBLEM_BACKEND_WITHOUT_SERVERS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
@@ -450,11 +459,12 @@
 	  "polling.") \
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
-	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row.") \
+	  "A configured probe got no connection, no response within 2s or a 5xx, twice in a row. " \
+	  "This is a warning if it fails intermittently.") \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
-	  "Pacemaker runs the VIP of a service, but a probe's connections are neither accepted " \
-	  "nor refused.") \
+	  "A host has the VIP of a service, but a probe's connections are neither accepted " \
+	  "nor refused, or time out without reaching HAProxy.") \
 	X(rule_database_refuses, PROBLEM_DATABASE_REFUSES, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "LOGIN REFUSED", \
 	  "A service is failing, and has logged that its database refuses its login.") \
@@ -477,12 +487,15 @@
 	X(rule_server_drain, PROBLEM_SERVER_DRAIN, SEVERITY_INFO, PROBLEM_SIGN, "DRAINING", \
 	  "A server is draining: it gets no new clients.", .is_leftover = true) \
 	X(rule_stopped_repeatedly, PROBLEM_STOPPED_REPEATEDLY, SEVERITY_WARNING, PROBLEM_RISK, \
-	  "KEEPS STOPPING", \
+	  "STOP LOOP", \
 	  "Something keeps stopping HAProxy or keepalived, such as a timer or configuration " \
 	  "management.") \
 	X(rule_stopgap_left, PROBLEM_STOPGAP_LEFT, SEVERITY_WARNING, PROBLEM_RISK, "LEFT OUT", \
 	  "A server is still out of rotation after holter took it out because it was failing or " \
 	  "its node was down. Only the user and host that took it out know of this.") \
+	X(rule_node_recovering, PROBLEM_NODE_RECOVERING, SEVERITY_WARNING, PROBLEM_RISK, \
+	  "RECOVERING", \
+	  "A fenced node has rejoined in the last minute, and not everything is running again.") \
 	X(rule_node_pending_long, PROBLEM_NODE_PENDING_LONG, SEVERITY_WARNING, PROBLEM_RISK, \
 	  "NODE STUCK", \
 	  "A node has been joining the cluster for several minutes. Before Pacemaker 2.1.7, " \

@@ -11,6 +11,7 @@
 #include "base/find_text.h"
 #include "base/same.h"
 #include "changes/history.h"
+#include "network/network.h"
 #include "requests/lost_requests.h"
 #include "rules/context.h"
 #include "rules/list.h"
@@ -324,12 +325,27 @@ void rule_requests_lost(struct rule_context *j)
 		lost_requests_add_loss(j, way, &j->sides[i], &losses[i], ended_ms[i]);
 }
 
+/* A single reading does not know how quick responses were before. A probe that times out shows that clients do not wait for them. */
+static int64_t lost_requests_too_slow_ms(const struct rule_context *j, const struct served_way *way,
+					 const struct served_side *side)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; way->level == HAP_RTIME && i < network->probe_count; i++) {
+		if (network->probes[i].has_timed_out && side->proxy->row->type == way->type &&
+		    same_text(network->probes[i].service, side->proxy->row->proxy))
+			return requests_slow_mean_ms(side);
+	}
+	return -1;
+}
+
 void rule_clients_wait(struct rule_context *j)
 {
 	const struct served_way *way = requests_way_find(j->rule->id);
 	for (size_t i = 0; i < j->side_count; i++) {
 		const struct hap_row *row = j->sides[i].proxy->row;
 		int64_t level = requests_level(way, &j->sides[i]);
+		if (level < 0)
+			level = lost_requests_too_slow_ms(j, way, &j->sides[i]);
 		if (level < 0)
 			continue;
 		const char *value =

@@ -184,6 +184,7 @@ static void judgement_free(struct rule_context *j)
 	map_done(&j->unpromoted);
 	map_done(&j->unattended);
 	map_done(&j->not_promoted);
+	map_done(&j->unwritable);
 	map_done(&j->tickets);
 	map_done(&j->kept_down);
 	map_done(&j->waiting);
@@ -367,21 +368,14 @@ static void (*const preparations[])(struct rule_context *j) = {
 
 /* What comes behind them. */
 static void (*const conclusions[])(struct rule_context *j) = {
-	rules_set_failure_causes,
-	rules_set_dependency_causes,
-	rules_set_guest_causes,
-	service_path_conclude,
-	rules_set_listener_causes,
-	rules_set_source_causes,
-	rules_explain_sbd_slots,
-	rules_explain_tickets,
-	rules_name_missed,
-	user_impact_find_losses,
-	nodes_protect_clients,
-	problems_concern_places,
-	remember,
-	problems_add_causes,
-	problems_find_steps,
+	rules_set_failure_causes, rules_set_dependency_causes,
+	rules_set_guest_causes,   rules_explain_moves,
+	service_path_conclude,    rules_set_listener_causes,
+	rules_set_source_causes,  rules_explain_sbd_slots,
+	rules_explain_tickets,    rules_name_missed,
+	user_impact_find_losses,  nodes_protect_clients,
+	problems_concern_places,  remember,
+	problems_add_causes,      problems_find_steps,
 };
 
 #define RULES_END (ARRAY_SIZE(preparations) + ARRAY_SIZE(rules))

@@ -72,6 +72,8 @@ static size_t service_path_resource_problem(const struct rule_context *j, const 
 			       : service_path_find_around(j, &j->disabled, hop->at);
 	if (hop->fault == FAULT_READ_ONLY)
 		return PROBLEM_NO_CAUSE;
+	if (hop->fault == FAULT_UNWRITABLE)
+		return rules_find(&j->unwritable, hop->name);
 	if (hop->fault != FAULT_NOT_PROMOTED)
 		return service_path_find_around(j, &j->resource_problems, hop->at);
 	const size_t problem = rules_find(&j->not_promoted, hop->name);

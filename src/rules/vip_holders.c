@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on what the hosts and the probes report (network/network.h): who holds a VIP, who could take it over, and what clients get. */
+/* Rules on what the hosts and the probes report (network/network.h): who holds a VIP, who could take it over, which units have died, and
+ * what clients get. */
 
 #include <inttypes.h>
 #include <string.h>
@@ -404,6 +405,54 @@ void rule_haproxy_conf_invalid(struct rule_context *j)
 	}
 }
 
+static bool vip_holders_is_on_path(const struct path *path, size_t leaf)
+{
+	VEC_FOREACH (const struct hop, hop, &path->hops) {
+		if (hop->kind == HOP_RESOURCE && hop->at == leaf && hop->fault == FAULT_FAILED)
+			return true;
+	}
+	return false;
+}
+
+static void vip_holders_add_dead(struct rule_context *j, const struct network_host *host,
+				 size_t leaf, const char *unit)
+{
+	const char *id = rules_id(&j->pacemaker->resources[leaf]);
+	struct problem *p = rules_add_leaf(j, leaf);
+	if (p == NULL)
+		return;
+	p->said = (struct statement){
+		.name = id,
+		.verb = VERB_IS,
+		.state = "down",
+		.is_down = true,
+		.place = host->name,
+		.why = rules_words(j, unit, " has stopped, and Pacemaker is not monitoring it"),
+	};
+	p->evidence = rules_words(j, host->name, ": ", unit, " is not active; pacemaker: ", id,
+				  " is started and in maintenance");
+	p->command = vip_holders_command(j, host, "systemctl", "start", unit);
+	p->otherwise = "or end the maintenance, so that Pacemaker recovers it";
+	if (!vip_holders_is_on_path(j->path, leaf))
+		p->severity = SEVERITY_WARNING;
+	else
+		rules_note_resource(j, leaf);
+}
+
+void rule_resource_dead(struct rule_context *j)
+{
+	const struct network *network = network_of(j->cluster);
+	for (size_t i = 0; j->pacemaker_now && i < network->host_count; i++) {
+		const struct network_host *host = &network->hosts[i];
+		for (size_t k = 0; k < host->facts->dead_units.count; k++) {
+			const size_t leaf = network_find_dead_resource(j->cluster, host, k);
+			if (leaf != CLUSTER_NONE)
+				vip_holders_add_dead(j, host, leaf,
+						     host->facts->dead_units.items[k]);
+		}
+	}
+}
+
 static const char *vip_holders_probe_command(struct rule_context *j, const char *url)
 {
 	if (text_has_prefix(url, "postgresql:"))
@@ -419,7 +468,7 @@ void rule_probe_failed(struct rule_context *j)
 	const struct network *network = network_of(j->cluster);
 	for (size_t i = 0; i < network->probe_count; i++) {
 		const struct network_probe *probe = &network->probes[i];
-		if (probe->works == TRI_TRUE || probe->reason == NULL)
+		if ((probe->works == TRI_TRUE && !probe->is_intermittent) || probe->reason == NULL)
 			continue;
 		const struct thing about = { .kind = THING_BACKEND,
 					     .name = probe->service,
@@ -439,6 +488,10 @@ void rule_probe_failed(struct rule_context *j)
 			p->said.verb = VERB_CANNOT;
 			p->said.state = "be probed";
 			p->said.why = p->said.whys = NULL;
+		} else if (probe->works == TRI_TRUE) {
+			p->severity = SEVERITY_WARNING;
+			p->kind = PROBLEM_LESS;
+			p->said.state = "failing intermittently";
 		}
 		p->evidence = rules_words(j, "probe: ", probe->url, ": ", probe->reason);
 		p->command = vip_holders_probe_command(j, probe->url);

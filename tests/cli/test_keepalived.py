@@ -176,6 +176,17 @@ class Pair(cli_case.Case):
         self.until_check("CRITICAL: haproxy.cfg is invalid on lb1.*HAProxy cannot start")
         self.until(lambda: self.holter("snapshot", "--format=json"), f"HAProxy is not running on lb1: it holds VIP {VIP}")
 
+    def test_a_check_does_not_wait_for_a_suspended_haproxy(self):
+        self.start()
+        self.on("lb1", "kill -STOP $(cat /run/haproxy.pid)")
+        self.until(lambda: self.holter("snapshot", "--format=json"), "no response: the process is suspended")
+
+    def test_a_host_reports_the_units_that_pacemaker_started_and_that_are_dead(self):
+        self.on("lb1", "mkdir -p /run/systemd/units; cd /run/systemd; ln -s 1 units/invocation:web.service;"
+                       "mkdir system; touch system/web.service; ln -s web.service system/www.service;"
+                       "for u in web www db; do mkdir -p system/$u.service.d; touch system/$u.service.d/50-pacemaker.conf; done")
+        self.assertEqual(re.findall("dead-unit\t(.*)", self.report("lb1")), ["db.service"])
+
     def test_a_weight_that_cannot_move_the_vip(self):
         self.start(weight=-1)
         self.until(lambda: self.holter("review", "--format=json"), "keepalived-no-failover")

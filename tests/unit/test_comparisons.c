@@ -135,6 +135,27 @@ static void a_server_is_down_from_one_haproxy_only(void **state)
 	judged_done(&judged);
 }
 
+static void a_haproxy_that_has_lost_all_servers_is_blamed_sooner(void **state)
+{
+	static const char *const servers[] = { "a", "b" };
+	struct builder *b = builder_new();
+	for (int i = 0; i < 2; i++) {
+		builder_haproxy(b, i == 0 ? "lb1" : "lb2");
+		for (size_t k = 0; k < ARRAY_SIZE(servers); k++) {
+			struct hap_row *row = builder_row(b, HAP_SERVER, "web", servers[k],
+							  i == 0 ? "DOWN" : "UP");
+			row->texts[HAP_ADDR] = k == 0 ? "192.0.2.1:80" : "192.0.2.2:80";
+			row->texts[HAP_CHECK_STATUS] = i == 0 ? "L4TOUT" : "L4OK";
+			row->numbers[HAP_LASTCHG] = i == 0 ? 1 : 600;
+		}
+		builder_row(b, HAP_BACKEND, "web", "BACKEND", i == 0 ? "DOWN" : "UP");
+	}
+	struct judged judged = judged_build(b);
+	assert_ptr_equal(judged_find(&judged, "server-unreachable", "haproxy:lb1"),
+			 judged.problems->items);
+	judged_done(&judged);
+}
+
 static struct judged judge_redis(const char *second)
 {
 	struct builder *b = builder_new();
@@ -214,6 +235,7 @@ int main(void)
 		cmocka_unit_test(a_server_is_down_from_one_haproxy_only),
 		cmocka_unit_test(two_primaries_take_writes),
 		cmocka_unit_test(traffic_stops_with_a_vip_unless_it_has_followed),
+		cmocka_unit_test(a_haproxy_that_has_lost_all_servers_is_blamed_sooner),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

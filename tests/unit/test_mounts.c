@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/error.h"
 #include "mounts/probe.h"
+#include "path/build.h"
 #include "rules/problems.h"
 #include "support/builder.h"
 #include "support/recorded.h"
@@ -91,6 +92,50 @@ static void read_only_is_a_problem_unless_it_is_configured(UNUSED void **state)
 	assert_judged("ro,rw", FULL TABLE("ro", "rw"), problem);
 	assert_judged("noatime,ro", FULL TABLE("ro", "ro"), "");
 	assert_judged("", HEALTHY "sandbox\n" TABLE("ro", "rw"), "");
+}
+
+/* The state of a service with a VIP and a file system, of which its node has reported this. */
+static enum hop_state service_state(struct mount_facts facts)
+{
+	struct builder *b = builder_members("oslo1", NULL);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+	builder_run(b,
+		    builder_resource(b, group, PCMK_PRIMITIVE, "www", "ocf:heartbeat:Filesystem"),
+		    PCMK_ROLE_STARTED, "oslo1");
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "oslo1");
+	builder_cib(b, "<resources><group id='shop'><primitive id='www' class='ocf' "
+		       "provider='heartbeat' type='Filesystem'/><primitive id='vip' class='ocf' "
+		       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+		       "id='b' name='ip' value='192.0.2.5'/></instance_attributes></primitive>"
+		       "</group></resources>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	facts.reason = "";
+	struct mount mount = { "oslo1", "www", "/www", false, facts };
+	struct mounts list = { &mount, 1 };
+	snapshot->mounts = section_new(SECTION_MOUNTS, arena_new());
+	snapshot->mounts->data.mounts = &list;
+	struct cluster *cluster = recorded_cluster(snapshot);
+	struct path *path = path_build(cluster);
+	const struct hop service = *path_hop(path, path_service(path, "shop"));
+	assert_int_equal(service.probable, service.state == HOP_DOWN);
+	path_free(path);
+	cluster_free(cluster);
+	return service.state;
+}
+
+static void a_service_is_probably_down_if_it_cannot_write(UNUSED void **state)
+{
+	assert_int_equal(service_state((struct mount_facts){ .bytes = { 9000, 1000 } }), HOP_OK);
+	assert_int_equal(service_state((struct mount_facts){ .bytes = { 9000, 0 } }), HOP_DOWN);
+	assert_int_equal(service_state((struct mount_facts){ .read_only = true }), HOP_DOWN);
+}
+
+static void few_mounts_are_queried_more_often(UNUSED void **state)
+{
+	assert_int_equal(mounts_interval_ms(&(struct mounts){ .count = 1 }, 30000), 2000);
+	assert_int_equal(mounts_interval_ms(&(struct mounts){ .count = 20 }, 30000), 10000);
+	assert_int_equal(mounts_interval_ms(&(struct mounts){ .count = 500 }, 30000), 30000);
 }
 
 static void what_was_not_measured_is_unknown(UNUSED void **state)
@@ -190,6 +235,8 @@ int main(void)
 		cmocka_unit_test(damaged_output_is_refused_or_recorded_faithfully),
 		cmocka_unit_test(a_damaged_record_is_refused_or_stable),
 		cmocka_unit_test(a_damaged_record_names_its_line),
+		cmocka_unit_test(a_service_is_probably_down_if_it_cannot_write),
+		cmocka_unit_test(few_mounts_are_queried_more_often),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

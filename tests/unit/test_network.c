@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "changes/history.h"
 #include "commands/command.h"
 #include "config/dependencies.h"
 #include "join/join.h"
@@ -322,6 +323,118 @@ static void a_daemon_that_keeps_being_stopped_is_a_problem_while_it_runs(void **
 	arena_free(arena);
 }
 
+static void a_probe_that_fails_now_and_then_degrades_its_service(void **state)
+{
+	struct judged judged =
+		judge_pair(LB1 HOLDS VRRP("MASTER"), LB2 VRRP("BACKUP"),
+			   "probe\thttp://192.0.2.100\tshop\t1\ttimed out\nintermittent\n");
+	assert_int_equal(judged_find(&judged, "probe-failed", "shop")->severity, SEVERITY_WARNING);
+	assert_shop(&judged, HOP_DEGRADED, FAULT_SOME_ERRORS);
+	judged_done(&judged);
+}
+
+/* A probe of shop has timed out. Each HAProxy has so many connections open, and these last responses took so long. */
+static struct judged judge_timeout(int64_t open, struct history *history, int64_t requests,
+				   int64_t mean_ms)
+{
+	static const char *const names[] = { "lb1", "lb2" };
+	const int64_t now_ms = BUILDER_NOW_MS + requests * 10;
+	struct builder *b = builder_new();
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		builder_haproxy(b, names[i]);
+		struct hap_row *row = builder_row(b, HAP_FRONTEND, "shop", "FRONTEND", "OPEN");
+		row->numbers[HAP_SCUR] = row->numbers[HAP_RATE] = open;
+		builder_row(b, HAP_SERVER, "shop", "a", "UP")->texts[HAP_ADDR] = "192.0.2.1:5000";
+		row = builder_row(b, HAP_BACKEND, "shop", "BACKEND", "UP");
+		row->numbers[HAP_LASTSESS] = open > 0 ? 0 : 4;
+		row->numbers[HAP_STOT] = row->numbers[HAP_REQ_TOT] = requests;
+		row->numbers[HAP_HRSP_2XX] = requests;
+		row->numbers[HAP_HRSP_5XX] = 0;
+		row->numbers[HAP_RTIME] = mean_ms;
+	}
+	struct snapshot *snapshot = builder_snapshot(b);
+	for (size_t i = 0; i < snapshot->source_count; i++)
+		snapshot->sources[i].status.confirmed_ms = now_ms;
+	add_document(snapshot, "network:lb1", LB1 HOLDS VRRP("MASTER"));
+	add_document(snapshot, "network:lb2", LB2 VRRP("BACKUP"));
+	add_document(snapshot, NETWORK_PROBES,
+		     "probe\thttp://192.0.2.100\tshop\t0\ttimed out\ntimed-out\n");
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	if (history != NULL)
+		history_observe(history, judged.cluster, now_ms);
+	judged.problems = problems_judge(judged.cluster, history, now_ms, NULL);
+	assert_well_formed(judged.problems);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+static void requests_that_do_not_reach_haproxy_are_lost_at_the_vip(void **state)
+{
+	struct judged judged = judge_timeout(0, NULL, 100, 1);
+	const struct problem *probe = judged_find(&judged, "probe-failed", "shop");
+	assert_cause(&judged, probe, "vip-unreachable", "192.0.2.100");
+	assert_int_equal(judged.problems->items[0].steps.items[0].task, MANUAL_UNBLOCK);
+	assert_string_equal(judged.problems->items[0].steps.items[0].node, "lb1");
+	judged_done(&judged);
+
+	judged = judge_timeout(5, NULL, 100, 1);
+	assert_no_problem(&judged, "vip-unreachable");
+	judged_done(&judged);
+}
+
+static void two_readings_show_that_slow_responses_fail_a_probe(void **state)
+{
+	struct history *history = history_new();
+	history->single = true;
+	struct judged judged = judge_timeout(5, history, 100, 600);
+	judged_done(&judged);
+	judged = judge_timeout(5, history, 200, 1800);
+	assert_cause(&judged, judged_find(&judged, "probe-failed", "shop"), "answers-slow", "shop");
+	judged_done(&judged);
+	history_free(history);
+}
+
+/* The host of a group reports that the unit of its application is no longer active. */
+static struct judged judge_dead_unit(bool is_in_maintenance)
+{
+	struct builder *b = builder_members("n1", "n2", NULL);
+	struct pcmk_resource *group = builder_resource(b, NULL, PCMK_GROUP, "shop", NULL);
+	builder_run(b, builder_resource(b, group, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
+		    PCMK_ROLE_STARTED, "n1");
+	struct pcmk_resource *app =
+		builder_resource(b, group, PCMK_PRIMITIVE, "app", "systemd:cart");
+	builder_run(b, app, PCMK_ROLE_STARTED, "n1");
+	app->maintenance = tri_of(is_in_maintenance);
+	builder_cib(b, "<resources><group id='shop'><primitive id='vip' class='ocf' "
+		       "provider='heartbeat' type='IPaddr2'><instance_attributes id='a'><nvpair "
+		       "id='b' name='ip' value='192.0.2.100'/></instance_attributes></primitive>"
+		       "<primitive id='app' class='systemd' type='cart'/></group></resources>");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:n1",
+		     HOST("n1", "192.0.2.1") HOLDS "dead-unit\tcart.service\n"
+						   "dead-unit\tcart2.service\n");
+	struct judged judged = { .cluster = join_cluster_build(snapshot, NULL, 0) };
+	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
+	assert_well_formed(judged.problems);
+	snapshot_unref(snapshot);
+	return judged;
+}
+
+static void a_unit_that_dies_in_maintenance_takes_its_service_down(void **state)
+{
+	struct judged judged = judge_dead_unit(true);
+	assert_ptr_equal(judged_find(&judged, "resource-dead", "app"), judged.problems->items);
+	assert_int_equal(judged.problems->verdict, SEVERITY_CRITICAL);
+	assert_shop(&judged, HOP_DOWN, FAULT_FAILED);
+	judged_done(&judged);
+
+	/* Pacemaker may be restarting it. */
+	judged = judge_dead_unit(false);
+	assert_no_problem(&judged, "resource-dead");
+	assert_shop(&judged, HOP_OK, FAULT_NONE);
+	judged_done(&judged);
+}
+
 static void a_silent_host_may_hold_the_vip(void **state)
 {
 	struct judged judged = judge_pair(LB1 VRRP("FAULT"), "", "");
@@ -510,6 +623,10 @@ int main(void)
 		cmocka_unit_test(a_service_fails_with_what_it_needs),
 		cmocka_unit_test(needs_are_learned_from_connections),
 		cmocka_unit_test(a_hung_haproxy_is_restarted_once_its_configuration_is_valid),
+		cmocka_unit_test(a_probe_that_fails_now_and_then_degrades_its_service),
+		cmocka_unit_test(requests_that_do_not_reach_haproxy_are_lost_at_the_vip),
+		cmocka_unit_test(two_readings_show_that_slow_responses_fail_a_probe),
+		cmocka_unit_test(a_unit_that_dies_in_maintenance_takes_its_service_down),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

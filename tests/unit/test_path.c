@@ -559,6 +559,57 @@ static void a_service_without_haproxy_is_down_if_a_part_is_disabled(void **state
 	}
 }
 
+/* HAProxy has been disabled. Pacemaker has stopped the VIP first, and HAProxy is still running. */
+static void an_outage_is_critical_while_its_cause_is_still_being_stopped(void **state)
+{
+	struct builder *b = builder_members("n1", NULL);
+	builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2");
+	struct pcmk_resource *clone = builder_resource(b, NULL, PCMK_CLONE, "haproxy-clone", NULL);
+	struct pcmk_resource *leaf =
+		builder_resource(b, clone, PCMK_PRIMITIVE, "haproxy", "systemd:haproxy");
+	builder_run(b, leaf, PCMK_ROLE_STOPPING, "n1");
+	clone->target_role = leaf->target_role = "Stopped";
+	builder_cib(b, "<resources><primitive id='vip' class='ocf' provider='heartbeat' "
+		       "type='IPaddr2'><instance_attributes id='a'><nvpair id='b' name='ip' "
+		       "value='192.0.2.5'/></instance_attributes></primitive><clone "
+		       "id='haproxy-clone'><primitive id='haproxy' class='systemd' type='haproxy'/>"
+		       "</clone></resources><constraints><rsc_colocation id='c' rsc='vip' "
+		       "with-rsc='haproxy-clone' score='INFINITY'/></constraints>");
+	builder_haproxy(b, "n1");
+	builder_row(b, HAP_SERVER, "web", "a", "UP");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct built built = built_new(b);
+	built_judge(&built);
+	assert_int_equal(built.problems->items[0].id, PROBLEM_TARGET_ROLE_STOPPED);
+	assert_int_equal(built.problems->items[0].severity, SEVERITY_CRITICAL);
+	built_done(&built);
+}
+
+/* The state of a backend whose HAProxy has one frontend, which is closed. */
+static enum hop_state state_behind(const char *frontend)
+{
+	struct builder *b = builder_new();
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_FRONTEND, frontend, "FRONTEND", "PAUSED");
+	builder_row(b, HAP_SERVER, "web", "a", "UP");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "UP");
+	struct built built = built_new(b);
+	struct path *path = path_build(built.cluster);
+	const enum hop_state state = path_hop(path, path_service(path, "web"))->state;
+	path_free(path);
+	built_done(&built);
+	return state;
+}
+
+static void only_the_statistics_page_leads_to_no_backend(void **state)
+{
+	assert_int_equal(state_behind("stats"), HOP_OK);
+	assert_int_equal(state_behind("haproxy.stats"), HOP_OK);
+	assert_int_equal(state_behind("prometheus_exporter"), HOP_OK);
+	assert_int_equal(state_behind("statsd"), HOP_DOWN);
+	assert_int_equal(state_behind("static"), HOP_DOWN);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -574,6 +625,8 @@ int main(void)
 		cmocka_unit_test(an_outage_is_not_diluted_by_the_time_before_it),
 		cmocka_unit_test(a_service_without_haproxy_is_down_if_a_part_is_disabled),
 		cmocka_unit_test(a_loss_is_over_when_enough_requests_have_succeeded),
+		cmocka_unit_test(an_outage_is_critical_while_its_cause_is_still_being_stopped),
+		cmocka_unit_test(only_the_statistics_page_leads_to_no_backend),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""Probes of an HTTP service that fails some of its requests."""
+
+import http.server
+import itertools
+import json
+import threading
+
+import cli_case
+
+
+class Probe(cli_case.Case):
+    def problems(self, statuses):
+        """What a snapshot says of a service that responds with these statuses in turn."""
+        turns = itertools.cycle(statuses)
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response(next(turns))
+                self.send_header("Content-Length", "0")
+                self.end_headers()
+
+            def log_message(self, *_):
+                pass
+
+        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        stat = self.write("stat", "# pxname,svname,status,type\nweb,a,UP,2\nweb,BACKEND,UP,1\n")
+        conf = self.write("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"file:{stat}"}}\n'
+                                         f'probe = {{"web=http://127.0.0.1:{server.server_port}/"}}\n}}\n')
+        snapshot = json.loads(cli_case.run("snapshot", "--format=json", f"--config={conf}").stdout)
+        return [(p["code"], p["severity"]) for p in snapshot["clusters"][0]["problems"]]
+
+    def test_one_failure_is_no_problem(self):
+        self.assertEqual(self.problems([503, 200, 200, 200, 200, 200]), [])
+
+    def test_separate_failures_are_a_warning(self):
+        self.assertEqual(self.problems([503, 200]), [("probe-failed", "warning")])
+
+    def test_failures_in_a_row_are_critical(self):
+        self.assertEqual(self.problems([503]), [("probe-failed", "critical")])
+
+
+if __name__ == "__main__":
+    cli_case.main()

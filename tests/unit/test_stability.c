@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Servers and nodes that work only intermittently, or lag. */
+
+#include <stdlib.h>
+
+#include "base/attr.h"
+#include "changes/history.h"
+#include "changes/unstable.h"
+#include "join/join.h"
+#include "support/plane.h"
+#include "support/test.h"
+
+#define BACKENDS 2
+#define NODES    3
+#define POLL_MS  1800
+
+struct counters {
+	int64_t begun;
+	int64_t answered;
+	int64_t retried;
+	int64_t failed_checks;
+	int64_t downs;
+	int64_t check_ms;
+	int64_t mean_ms;
+	bool is_down;
+};
+
+struct site {
+	struct counters of[BACKENDS][NODES];
+	struct history *history;
+	int64_t now_ms;
+	struct judged judged;
+};
+
+static void site_add_server(struct builder *b, const char *backend, size_t node,
+			    const struct counters *c)
+{
+	int64_t *numbers =
+		builder_row(b, HAP_SERVER, backend, plane_names[node], c->is_down ? "DOWN" : "UP")
+			->numbers;
+	numbers[HAP_STOT] = c->begun;
+	numbers[HAP_SCUR] = c->begun - c->answered;
+	numbers[HAP_HRSP_2XX] = c->answered;
+	numbers[HAP_HRSP_5XX] = numbers[HAP_LASTSESS] = 0;
+	numbers[HAP_WRETR] = c->retried;
+	numbers[HAP_CHKFAIL] = c->failed_checks;
+	numbers[HAP_CHKDOWN] = c->downs;
+	numbers[HAP_CHECK_DURATION] = c->check_ms;
+	numbers[HAP_RTIME] = c->mean_ms;
+}
+
+/* Each server gets and answers so many requests, and the site is read and judged. */
+static void site_poll(struct site *s, int64_t requests)
+{
+	static const char *const backends[BACKENDS] = { "web", "api" };
+	struct builder *b = builder_members("node1", "node2", "node3", NULL);
+	builder_pacemaker(b)->stonith_enabled = TRI_UNKNOWN;
+	builder_haproxy(b, "lb");
+	for (size_t i = 0; i < BACKENDS; i++) {
+		for (size_t n = 0; n < NODES; n++) {
+			s->of[i][n].begun += requests;
+			s->of[i][n].answered += requests;
+			site_add_server(b, backends[i], n, &s->of[i][n]);
+		}
+		struct hap_row *row = builder_row(b, HAP_BACKEND, backends[i], "BACKEND", "UP");
+		row->numbers[HAP_HRSP_5XX] = 0;
+		row->numbers[HAP_STOT] = s->of[i][0].begun * NODES;
+	}
+	s->now_ms += POLL_MS;
+	struct snapshot *snapshot = builder_snapshot(b);
+	for (size_t i = 0; i < snapshot->source_count; i++)
+		snapshot->sources[i].status.confirmed_ms = s->now_ms;
+	if (s->judged.cluster != NULL)
+		judged_done(&s->judged);
+	s->judged.cluster = join_cluster_build(snapshot, NULL, 0);
+	snapshot_unref(snapshot);
+	history_observe(s->history, s->judged.cluster, s->now_ms);
+	s->judged.problems = problems_judge(s->judged.cluster, s->history, s->now_ms, NULL);
+	history_note(s->history, s->judged.problems, s->now_ms);
+	assert_well_formed(s->judged.problems);
+}
+
+static void site_begin(struct site *s)
+{
+	*s = (struct site){ .history = history_new(), .now_ms = BUILDER_NOW_MS };
+	site_poll(s, 100);
+	site_poll(s, 3);
+}
+
+static void site_done(struct site *s)
+{
+	judged_done(&s->judged);
+	history_free(s->history);
+}
+
+static void assert_steady(const struct site *s)
+{
+	assert_no_problem(&s->judged, "server-outlier");
+	assert_no_problem(&s->judged, "node-unstable");
+}
+
+static void a_server_that_alone_needs_retries_is_reported_until_they_end(void **state)
+{
+	struct site s;
+	site_begin(&s);
+	for (int i = 0; i < 3; i++) {
+		assert_steady(&s);
+		assert_int_equal(unstable_is_undecided(s.history, s.judged.cluster, 2), i > 0);
+		s.of[0][2].retried++;
+		site_poll(&s, 3);
+	}
+	assert_no_cause(judged_find(&s.judged, "server-outlier", "web/node3"));
+	assert_no_problem(&s.judged, "node-unstable");
+	for (int i = 0; i < 6; i++)
+		site_poll(&s, 3);
+	assert_steady(&s);
+	site_done(&s);
+}
+
+static void a_node_whose_servers_all_have_lapses_is_their_cause(void **state)
+{
+	struct site s;
+	site_begin(&s);
+	for (int i = 0; i < 3; i++) {
+		s.of[0][2].failed_checks++;
+		s.of[1][2].check_ms = 1100 + i;
+		site_poll(&s, 3);
+	}
+	assert_cause(&s.judged, judged_find(&s.judged, "server-outlier", "web/node3"),
+		     "node-unstable", "node3");
+	site_done(&s);
+}
+
+static void site_restart_node(struct site *s)
+{
+	for (size_t i = 0; i < BACKENDS; i++) {
+		s->of[i][2].retried += 3;
+		s->of[i][2].failed_checks++;
+	}
+	site_poll(s, 1);
+	for (size_t i = 0; i < BACKENDS; i++) {
+		s->of[i][2].failed_checks++;
+		s->of[i][2].downs++;
+		s->of[i][2].is_down = true;
+	}
+	site_poll(s, 0);
+	for (size_t i = 0; i < BACKENDS; i++)
+		s->of[i][2].is_down = false;
+	site_poll(s, 3);
+}
+
+static void one_restart_is_no_instability_but_two_are(void **state)
+{
+	struct site s;
+	site_begin(&s);
+	site_restart_node(&s);
+	assert_steady(&s);
+	site_restart_node(&s);
+	assert_no_cause(judged_find(&s.judged, "node-unstable", "node3"));
+	site_done(&s);
+}
+
+/* From one request per poll to thousands, with as many retries on each server. */
+static void evenly_spread_retries_are_no_alarm(void **state)
+{
+	static const int64_t loads[] = { 0, 1, 30, 5000 };
+	for (unsigned seed = 0; seed < ARRAY_SIZE(loads); seed++) {
+		struct site s;
+		unsigned random = seed;
+		site_begin(&s);
+		for (int poll = 0; poll < 200; poll++) {
+			for (size_t n = 0; n < NODES; n++) {
+				for (int64_t i = 0; i < loads[seed]; i++)
+					s.of[0][n].retried += rand_r(&random) % 200 == 0;
+			}
+			site_poll(&s, loads[seed]);
+			assert_steady(&s);
+		}
+		site_done(&s);
+	}
+}
+
+/* A server leaves three requests unanswered, and at the next poll has so many waiting. Its peers respond in this time. */
+static bool is_lag_reported(int64_t waiting, int64_t peers_ms)
+{
+	struct site s;
+	site_begin(&s);
+	s.of[0][0].mean_ms = s.of[0][2].mean_ms = peers_ms;
+	s.of[0][1].answered -= 3;
+	site_poll(&s, 3);
+	assert_steady(&s);
+	s.of[0][1].answered -= waiting - 3;
+	site_poll(&s, 3);
+	const bool is_reported =
+		judged_index(&s.judged, "server-outlier", "web/node2") != PROBLEM_NO_CAUSE;
+	site_done(&s);
+	return is_reported;
+}
+
+static void a_slow_server_shows_by_its_backlog(void **state)
+{
+	assert_true(is_lag_reported(5, 2));
+	assert_false(is_lag_reported(0, 2)); /* it was a pause */
+	assert_false(is_lag_reported(6, 2)); /* it may still be one */
+	assert_false(is_lag_reported(5, 900)); /* some requests take long on any server */
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_server_that_alone_needs_retries_is_reported_until_they_end),
+		cmocka_unit_test(a_node_whose_servers_all_have_lapses_is_their_cause),
+		cmocka_unit_test(one_restart_is_no_instability_but_two_are),
+		cmocka_unit_test(evenly_spread_retries_are_no_alarm),
+		cmocka_unit_test(a_slow_server_shows_by_its_backlog),
+	};
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
