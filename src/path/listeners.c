@@ -98,7 +98,9 @@ static void listeners_link_caller(struct path_builder *b, struct path_listener *
 		if (service == PATH_NONE)
 			continue;
 		const uint32_t hop = listeners_get_hop(path, broken);
-		if (path_link_at(path, path_hop(path, service)->last_link)->to != hop)
+		const struct path_link *last =
+			path_link_at(path, path_hop(path, service)->last_link);
+		if (last == NULL || last->to != hop)
 			path_need_probably(path, service, LINK_CAUSE, hop);
 	}
 }
