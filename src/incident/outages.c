@@ -35,6 +35,8 @@ struct place {
 	bool promoted;
 	bool role_known; /* also before its first promotion or demotion */
 	size_t next; /* the next place on the same node, or MAP_NONE */
+	bool has_companion; /* it is an address, and in the list of its companion */
+	size_t next_address; /* the next place in that list, or MAP_NONE */
 };
 
 struct thing {
@@ -46,6 +48,7 @@ struct thing {
 	size_t running; /* nodes where it runs; backend: HAProxys that have a server for it */
 	size_t failed; /* backend: HAProxys that have none */
 	size_t promoted;
+	size_t earlier_place; /* of its last event before the span, or MAP_NONE */
 	bool promotes;
 	bool doubtful; /* it is down for a failure that had no effect yet */
 	int64_t events_since_ms; /* since when events have each of its starts; INT64_MAX: they do not */
@@ -62,6 +65,9 @@ struct walk {
 	struct map nodes; /* by node: its first place */
 	size_t loss; /* the event that `sign_ms` is of, or TIMELINE_NO_CAUSE */
 	int64_t sign_ms;
+	struct map companions; /* by unit: the first place of an address that must run with it */
+	int64_t *
+		within_ms; /* by event: outages_within_ms(); a lost node begins thousands of outages */
 };
 
 static struct thing *outages_thing_at(struct walk *w, size_t at)
@@ -82,7 +88,8 @@ static size_t outages_find_thing(struct walk *w, const char *name,
 	const char *key = arena_printf(w->arena, "%d %s", backend, name);
 	size_t at = map_add_or_get(&w->thing_places, key, w->things.count);
 	if (at == w->things.count)
-		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX);
+		VEC_ADD(&w->things, struct thing, .events_since_ms = INT64_MAX,
+			.earlier_place = MAP_NONE);
 	struct thing *thing = outages_thing_at(w, at);
 	thing->name = name;
 	thing->backend = backend;
@@ -98,11 +105,18 @@ static size_t outages_find_place(struct walk *w, size_t thing, const char *node)
 {
 	const char *key = arena_printf(w->arena, "%zu %s", thing, node);
 	size_t at = map_add_or_get(&w->place_places, key, w->places.count);
-	if (at < w->places.count)
-		return at;
-	VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
-		.next = map_get(&w->nodes, node));
-	map_set(&w->nodes, node, at);
+	if (at == w->places.count) {
+		VEC_ADD(&w->places, struct place, .thing = thing, .node = node,
+			.next = map_get(&w->nodes, node));
+		map_set(&w->nodes, node, at);
+	}
+	struct place *place = outages_place_at(w, at);
+	const char *companion = outages_thing_at(w, thing)->companion;
+	if (companion != NULL && !place->has_companion) {
+		place->has_companion = true;
+		place->next_address = map_get(&w->companions, companion);
+		map_set(&w->companions, companion, at);
+	}
 	return at;
 }
 
@@ -160,8 +174,7 @@ static void outages_begin(struct walk *w, enum account_kind kind, const char *na
 	/* If a node is lost, a resource that had just started there counts as working. */
 	w->account->works_ms = why->resource == NULL ? 0 : WORKS_MS;
 	account_set_time(w->account, at_ms,
-			 kind == ACCOUNT_NODE ? why->within_ms
-					      : outages_within_ms(w->timeline, event));
+			 kind == ACCOUNT_NODE ? why->within_ms : w->within_ms[event]);
 	account_set(w->account, kind, name,
 		    why->severity < SEVERITY_WARNING ? ACCOUNT_PLANNED : ACCOUNT_DOWN, why->text,
 		    NULL);
@@ -185,10 +198,11 @@ static void outages_set_addresses(struct walk *w, const struct place *companion,
 				  int64_t at_ms)
 {
 	const char *unit = outages_thing_at(w, companion->thing)->unit;
-	for (size_t i = map_get(&w->nodes, companion->node); i != MAP_NONE;
-	     i = outages_place_at(w, i)->next) {
-		struct thing *address = outages_thing_at(w, outages_place_at(w, i)->thing);
-		if (outages_place_at(w, i)->state != STATE_RUNS ||
+	for (size_t i = map_get(&w->companions, unit); i != MAP_NONE;
+	     i = outages_place_at(w, i)->next_address) {
+		const struct place *place = outages_place_at(w, i);
+		struct thing *address = outages_thing_at(w, place->thing);
+		if (place->state != STATE_RUNS || !same_text(place->node, companion->node) ||
 		    !same_text(address->companion, unit))
 			continue;
 		address->doubtful = companion->state == STATE_FAILED;
@@ -305,13 +319,12 @@ static void outages_infer_earlier(struct walk *w)
 			continue;
 		size_t thing = outages_find_thing(w, event->resource, event);
 		size_t place = outages_find_place(w, thing, event->node);
-		VEC_FOREACH (struct place, other, &w->places) {
-			if (other->thing == thing)
-				other->state = STATE_OFF;
-		}
-		outages_thing_at(w, thing)->running = event->kind == TIMELINE_START;
-		if (event->kind == TIMELINE_START)
-			outages_place_at(w, place)->state = STATE_RUNS;
+		struct thing *address = outages_thing_at(w, thing);
+		if (address->earlier_place != MAP_NONE)
+			outages_place_at(w, address->earlier_place)->state = STATE_OFF;
+		address->earlier_place = place;
+		address->running = event->kind == TIMELINE_START;
+		outages_place_at(w, place)->state = address->running > 0 ? STATE_RUNS : STATE_OFF;
 	}
 }
 
@@ -470,8 +483,11 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 		account->events_since_ms = MAX(account->events_since_ms, cover->from_ms);
 	}
 	outages_infer_earlier(&w);
-	for (size_t i = 0; i < timeline->count; i++)
+	w.within_ms = arena_array(w.arena, timeline->count + 1, sizeof(*w.within_ms));
+	for (size_t i = 0; i < timeline->count; i++) {
+		w.within_ms[i] = outages_within_ms(timeline, i);
 		outages_infer_before(&w, &timeline->events[i]);
+	}
 	for (size_t i = 0; i < timeline->count; i++) {
 		outages_apply(&w, i);
 		outages_apply_node(&w, i, back[i]);
@@ -484,5 +500,6 @@ void outages_find(const struct timeline *timeline, const int64_t *back, int64_t 
 	map_done(&w.thing_places);
 	map_done(&w.place_places);
 	map_done(&w.nodes);
+	map_done(&w.companions);
 	arena_free(w.arena);
 }
