@@ -23,6 +23,7 @@
 #include "base/mem.h"
 #include "files/decode.h"
 #include "files/guess.h"
+#include "files/unpack.h"
 #include "files/whole_file.h"
 
 /* An unpacked sosreport has some ten thousand files. */
@@ -33,17 +34,54 @@
 #define OTHERS_DEPTH 1
 /* Documents in archives are numbered from here. */
 #define ARCHIVED (SIZE_MAX / 2)
+/* A scheduler input is read several times, and bzip2 takes longer than all the rest. So those up to this size stay unpacked … */
+#define UNPACKED_FILE_MAX ((size_t)1 << 20)
+/* … as long as they fit into this much memory. */
+#define UNPACKED_MAX ((size_t)32 << 20)
+
+struct folder_file {
+	const char *path;
+	const char *unpacked; /* its contents, or NULL */
+	size_t len;
+};
 
 struct folder_state {
 	struct arena *arena; /* the list's */
 	char *top; /* real path of the folder; NULL: a single document */
 	struct intake intake;
-	struct vec paths; /* const char *, indexed by file number */
+	struct vec files; /* struct folder_file, indexed by file number */
+	size_t unpacked_room; /* what is left of UNPACKED_MAX */
 	struct archive_state *archives; /* those in the folder itself; NULL: none */
 	struct vec others; /* const char *: files with unknown names */
 	bool more_others; /* there are more than UNNAMED_MAX */
 	size_t seen;
 };
+
+static bool folder_append(void *user, const char *data, size_t len, UNUSED struct error *err)
+{
+	bytes_append(user, data, len);
+	return true;
+}
+
+/* Keeps a packed file unpacked, if it is whole and there is room. A failed attempt uses up room, too, because it has taken time. */
+static void folder_keep_unpacked(struct folder_state *state, const struct bytes *packed,
+				 struct folder_file *file)
+{
+	const struct unpack_kind *kind = unpack_detect(packed->data, packed->len);
+	if (kind == NULL || state->unpacked_room < UNPACKED_FILE_MAX)
+		return;
+	struct bytes text = { 0 };
+	struct error ignored;
+	struct unpack *unpack = unpack_new(kind, UNPACKED_FILE_MAX, folder_append, &text);
+	if (unpack_feed(unpack, packed->data, packed->len, &ignored) &&
+	    unpack_end(unpack, &ignored) && text.len > 0) {
+		file->unpacked = arena_copy(state->arena, text.data, text.len + 1, 1);
+		file->len = text.len;
+	}
+	state->unpacked_room -= MIN(text.len, UNPACKED_FILE_MAX);
+	unpack_free(unpack);
+	bytes_done(&text);
+}
 
 /* Adds a file. Reads it if its time is in its contents, because copying changes the time of the file. */
 static void folder_add_file(struct folder_state *state, const char *path, const struct part *part,
@@ -55,14 +93,17 @@ static void folder_add_file(struct folder_state *state, const char *path, const 
 		store_note(state->intake.list, "%s", err.text);
 		return;
 	}
+	struct folder_file kept = { .path = arena_strdup(state->arena, path) };
+	if (part->form == PAST_CIB && bytes.len > 0)
+		folder_keep_unpacked(state, &bytes, &kept);
 	const struct intake_file file = {
 		.part = *part,
-		.number = state->paths.count,
+		.number = state->files.count,
 		.modified_ms = (int64_t)st->st_mtim.tv_sec * 1000 + st->st_mtim.tv_nsec / 1000000,
-		.data = bytes.data,
-		.len = bytes.len,
+		.data = kept.unpacked != NULL ? kept.unpacked : bytes.data,
+		.len = kept.unpacked != NULL ? kept.len : bytes.len,
 	};
-	VEC_PUSH(&state->paths, const char *, arena_strdup(state->arena, path));
+	VEC_PUSH(&state->files, struct folder_file, kept);
 	intake_add_file(&state->intake, &file);
 	bytes_done(&bytes);
 }
@@ -247,7 +288,7 @@ static bool folder_add_document(struct folder_state *state, const char *path, co
 static void folder_state_free(void *user)
 {
 	struct folder_state *state = user;
-	vec_done(&state->paths);
+	vec_done(&state->files);
 	vec_done(&state->others);
 	intake_done(&state->intake);
 	if (state->archives != NULL)
@@ -264,6 +305,7 @@ static void *folder_open(const char *path, struct past_list *list, struct error 
 	struct folder_state *state = xcalloc(1, sizeof(*state));
 	state->arena = list->arena;
 	state->intake.list = list;
+	state->unpacked_room = UNPACKED_MAX;
 	if (!S_ISDIR(st.st_mode)) {
 		if (folder_add_document(state, path, &st, err))
 			return state;
@@ -291,7 +333,12 @@ static bool folder_read_piece(const struct folder_state *state, size_t number, b
 		return archive_read_document(state->archives, number - ARCHIVED, out, err);
 	const struct intake_piece *piece =
 		(const struct intake_piece *)state->intake.pieces.items + number;
-	const char *path = ((const char *const *)state->paths.items)[piece->file];
+	const struct folder_file *file =
+		(const struct folder_file *)state->files.items + piece->file;
+	const char *path = file->path;
+	if (file->unpacked != NULL)
+		return intake_read_piece(piece, packed, file->unpacked, file->len, out, err) ||
+		       error_prefix(err, "%s", path);
 	struct bytes bytes = { 0 };
 	bool ok = whole_file_read(path, PAST_DOCUMENT_MAX, &bytes, err) &&
 		  ((!packed && intake_adopt_piece(piece, &bytes, out)) ||

@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "archives/past.h"
 #include "base/clock.h"
@@ -22,12 +23,17 @@ static int events_print(const struct settings *settings, struct past *past,
 			const struct timeline_span *span, int64_t now_ms)
 {
 	struct error err;
-	struct past_outages outages = past_outages_read(past, &settings->clusters[0], span, now_ms);
-	const struct timeline *timeline = outages.timeline;
+	const struct cluster_settings *cluster = &settings->clusters[0];
 	const char *format = settings_text(settings, OPT_FORMAT);
+	const bool wire = getenv(EVENTS_WIRE_ASK) != NULL;
+	/* The other formats name the incident of each event. */
+	const bool is_text = !wire && strcmp(format, "text") == 0;
+	struct past_outages outages =
+		is_text ? past_outages_read_events(past, cluster, span, now_ms)
+			: past_outages_read(past, cluster, span, now_ms);
+	const struct timeline *timeline = outages.timeline;
 	const struct focus focus = past_outages_focus(&outages, settings);
 	outages.incidents.shown = focus_events(&focus, &outages.incidents, settings->arena);
-	const bool wire = getenv(EVENTS_WIRE_ASK) != NULL;
 	bool ok = wire ? timeline_write_wire(&outages.incidents, stdout, &err)
 		       : timeline_write(&outages.incidents, format, stdout, &err);
 	if (ok && !wire && report_is_table(format))

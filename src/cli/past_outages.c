@@ -80,6 +80,29 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 	return outages;
 }
 
+/* States add only the events of services, which scheduler inputs and logs do not have. */
+static bool past_outages_may_add_events(const struct past *past)
+{
+	bool may = past->watched;
+	for (size_t i = 0; !may && i < past->document_count; i++)
+		may = past_is_state(&past->documents[i]) && past->documents[i].form != PAST_CIB;
+	return may;
+}
+
+struct past_outages past_outages_read_events(struct past *past,
+					     const struct cluster_settings *cluster,
+					     const struct timeline_span *span, int64_t now_ms)
+{
+	if (past_outages_may_add_events(past))
+		return past_outages_read(past, cluster, span, now_ms);
+	struct past_outages outages = { .from_ms = span->since_ms };
+	outages.timeline = timeline_make(past, span, clock_shown_zone(), NULL);
+	outages.to_ms = timeline_end_ms(outages.timeline, clock_wall_ms());
+	outages.incidents =
+		incidents_make(outages.timeline, outages.to_ms, &outages.account, &outages.account);
+	return outages;
+}
+
 void past_outages_done(struct past_outages *outages)
 {
 	incidents_done(&outages->incidents);

@@ -37,6 +37,11 @@ struct past_outages past_outages_read_live(struct past *past, struct past *recor
 					   const struct cluster_settings *cluster,
 					   const struct timeline_span *span, int64_t now_ms);
 
+/* past_outages_read() for a caller that uses only the events and their stories. It does not compute the status of each scheduler input. */
+struct past_outages past_outages_read_events(struct past *past,
+					     const struct cluster_settings *cluster,
+					     const struct timeline_span *span, int64_t now_ms);
+
 void past_outages_done(struct past_outages *outages);
 
 /* --resource and --node. Points out a likely typo on standard error. */

@@ -95,12 +95,14 @@ static void folded_add_line(struct decode_folded *folded, const char *line, size
 	if (folded->state == FOLDED_HEADER && folded_add_header(folded, line, len))
 		return;
 	bytes_append(&folded->out, line, len);
-	folded_count(folded, line, len);
+	const bool is_header = folded->state == FOLDED_SOUGHT && folded_is_header(line, len);
+	if (is_header || folded->state == FOLDED_ROWS)
+		folded_count(folded, line, len);
 	if (folded->state == FOLDED_ROWS && len == folded->width && folded->count < folded->cells) {
 		folded_continue_row(folded);
 		return;
 	}
-	if (folded->state == FOLDED_SOUGHT && folded_is_header(line, len)) {
+	if (is_header) {
 		folded->state = FOLDED_HEADER;
 		folded->width = len;
 		folded->cr = line[len - 1] == '\r';

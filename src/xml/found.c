@@ -45,6 +45,18 @@ static bool found_ends_with_tag(const char *s, size_t len)
 	return len == 0 || s[len - 1] == '>';
 }
 
+/* Most documents have none, and then no character has to be counted. */
+static bool found_has_open_line(const char *text, size_t len)
+{
+	const char *newline;
+	for (const char *end = text + len;
+	     (newline = memchr(text, '\n', (size_t)(end - text))) != NULL; text = newline + 1) {
+		if (!found_ends_with_tag(text, (size_t)(newline - text)))
+			return true;
+	}
+	return false;
+}
+
 /* The width at which the lines of a text were broken, or 0. */
 static size_t found_find_width(const char *text, size_t len)
 {
@@ -52,6 +64,8 @@ static size_t found_find_width(const char *text, size_t len)
 	size_t open = 0; /* number of lines that end within a tag */
 	size_t full = 0; /* those of them that are as long as the longest line */
 	const char *newline;
+	if (!found_has_open_line(text, len))
+		return 0;
 	for (const char *end = text + len;
 	     (newline = memchr(text, '\n', (size_t)(end - text))) != NULL; text = newline + 1) {
 		size_t line = (size_t)(newline - text);
