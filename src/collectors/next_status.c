@@ -71,6 +71,7 @@ struct next_status {
 	struct vec places; /* struct place, in the order of the text */
 	size_t replaced; /* rows since the last status that was parsed as a whole */
 	struct status_news news;
+	struct pacemaker_doc *doc; /* parses the changed elements; NULL: there were none yet */
 };
 
 struct next_status *next_status_new(void)
@@ -83,6 +84,7 @@ void next_status_free(struct next_status *status)
 	if (status == NULL)
 		return;
 	section_unref(status->section);
+	pacemaker_doc_free(status->doc);
 	bytes_done(&status->text);
 	vec_done(&status->places);
 	vec_done(&status->news.histories);
@@ -276,11 +278,14 @@ static const struct pacemaker *next_status_parse(struct next_status *status,
 		bytes_append_string(&text, elements[place->element].behind);
 	}
 	bytes_append_string(&text, "</pacemaker-result>");
-	struct pacemaker_doc *doc = pacemaker_doc_new(status->section->arena, source->zone);
+	if (status->doc == NULL)
+		status->doc = pacemaker_doc_new(status->section->arena, source->zone);
+	else
+		pacemaker_doc_restart(status->doc, status->section->arena, source->zone);
+	struct pacemaker_doc *doc = status->doc;
 	const struct pacemaker *model = pacemaker_doc_feed(doc, text.data, text.len, &ignored)
 						? pacemaker_doc_end(doc, &verdict, &ignored)
 						: NULL;
-	pacemaker_doc_free(doc);
 	bytes_done(&text);
 	return model;
 }

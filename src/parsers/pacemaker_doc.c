@@ -451,12 +451,12 @@ static const char *const words[W_COUNT] = {
 
 static const struct xml_handler handler = { on_start, on_end, on_text };
 
-struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *zone)
+/* `doc` has only its reader. */
+static void pacemaker_doc_begin(struct pacemaker_doc *doc, struct arena *arena,
+				const struct zone *zone)
 {
-	struct pacemaker_doc *doc = xcalloc(1, sizeof(*doc));
 	doc->arena = arena;
 	doc->intern = intern_new(arena);
-	doc->reader = xml_reader_new(words, W_COUNT, &handler, doc);
 	doc->attrs.attributes = xml_reader_attributes(doc->reader);
 	doc->attrs.arena = arena;
 	doc->attrs.intern = doc->intern;
@@ -467,14 +467,19 @@ struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *
 	doc->verdict.code = -1;
 	doc->model = arena_alloc(arena, sizeof(*doc->model));
 	doc->model->summary = pacemaker_unknown_summary();
+}
+
+struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *zone)
+{
+	struct pacemaker_doc *doc = xcalloc(1, sizeof(*doc));
+	doc->reader = xml_reader_new(words, W_COUNT, &handler, doc);
+	pacemaker_doc_begin(doc, arena, zone);
 	return doc;
 }
 
-void pacemaker_doc_free(struct pacemaker_doc *doc)
+/* Frees everything but the reader. */
+static void pacemaker_doc_done(struct pacemaker_doc *doc)
 {
-	if (doc == NULL)
-		return;
-	xml_reader_free(doc->reader);
 	intern_free(doc->intern);
 	vec_done(&doc->tree.resources);
 	vec_done(&doc->tree.open);
@@ -489,6 +494,24 @@ void pacemaker_doc_free(struct pacemaker_doc *doc)
 	vec_done(&doc->fencing);
 	vec_done(&doc->bans);
 	vec_done(&doc->tickets);
+}
+
+void pacemaker_doc_restart(struct pacemaker_doc *doc, struct arena *arena, const struct zone *zone)
+{
+	struct xml_reader *reader = doc->reader;
+	pacemaker_doc_done(doc);
+	xml_reader_restart(reader);
+	xml_reader_want_text(reader, false);
+	*doc = (struct pacemaker_doc){ .reader = reader };
+	pacemaker_doc_begin(doc, arena, zone);
+}
+
+void pacemaker_doc_free(struct pacemaker_doc *doc)
+{
+	if (doc == NULL)
+		return;
+	xml_reader_free(doc->reader);
+	pacemaker_doc_done(doc);
 	free(doc);
 }
 

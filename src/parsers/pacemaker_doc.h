@@ -31,6 +31,8 @@ struct pacemaker_verdict {
 /* A document whose model goes into `arena` (borrowed). `zone`: of its times that name
  * none; NULL: not known. */
 struct pacemaker_doc *pacemaker_doc_new(struct arena *arena, const struct zone *zone);
+/* Begins another document, for less than a new reader costs. The arena of the last one may be gone. */
+void pacemaker_doc_restart(struct pacemaker_doc *doc, struct arena *arena, const struct zone *zone);
 void pacemaker_doc_free(struct pacemaker_doc *doc); /* NULL is fine */
 
 /* Reads a piece of any size. False with `err` where this is no crm_mon document. */
