@@ -205,6 +205,8 @@ const char *advice_target(const struct names *words, const char *cluster, struct
 static const char *const *advice_match(const char *pattern, const char *const *words,
 				       const char *values[static ADVICE_WORDS_MAX], size_t *count)
 {
+	if (*words == NULL || **words != *pattern)
+		return NULL;
 	for (; *pattern != '\0'; words++) {
 		const size_t len = strcspn(pattern, " ");
 		if (*words == NULL)

@@ -48,9 +48,9 @@ static const char *services_server_name(struct remedy_finder *f, const struct ha
 static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *all,
 				const struct cluster_proxy *proxy, bool is_serving)
 {
-	const uint32_t service = path_service(f->path, proxy->row->proxy);
 	if (all->count == SERVERS_LISTED)
 		return;
+	const uint32_t service = path_service(f->path, proxy->row->proxy);
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
 		.name = services_server_name(f, proxy->row),
@@ -400,7 +400,7 @@ static uint32_t services_find_backend(const struct path *path, uint32_t service)
 /* The servers of a backend, or the one that the problem is about, by their faults. */
 struct service_survey {
 	struct faulty_servers faulty;
-	struct faulty_servers working;
+	struct faulty_servers working; /* only with `proxy`: the rest is rarely needed */
 	size_t idle; /* taken out of rotation */
 	size_t weightless;
 	size_t total;
@@ -435,9 +435,10 @@ static void services_survey_server(struct remedy_finder *f, uint32_t index,
 	const enum remedy_suspicion suspicion = services_suspicion(f, proxy->row);
 	if (suspicion == SUSPICION_FAILING || hop->fault == FAULT_ERRORS)
 		services_add_faulty(f, &s->faulty, proxy, false);
-	else
-		services_add_faulty(f, suspicion == SUSPICION_NONE ? &s->working : &s->faulty,
-				    proxy, true);
+	else if (suspicion != SUSPICION_NONE)
+		services_add_faulty(f, &s->faulty, proxy, true);
+	else if (s->working.count < SERVERS_LISTED)
+		s->working.items[s->working.count++].proxy = proxy;
 }
 
 /* Puts all servers of a backend back, if an operator has taken them all out. */
@@ -488,8 +489,11 @@ static bool services_fails_probe(const struct path *path, uint32_t service)
 
 /* Requests fail or are slow, and no server stands out. */
 static void services_put_general_repairs(struct remedy_finder *f, uint32_t service,
-					 const struct faulty_servers *working)
+					 const struct faulty_servers *surveyed)
 {
+	struct faulty_servers *working = &(struct faulty_servers){ .count = 0 };
+	for (size_t i = 0; i < surveyed->count; i++)
+		services_add_faulty(f, working, surveyed->items[i].proxy, true);
 	const struct problem *p = f->problem;
 	const char *name = p->about.proxy;
 	const char *config = remedy_text(

@@ -74,6 +74,11 @@ void remedy_add(struct remedy *remedy, struct arena *arena, struct remedy_step s
 {
 	if ((step.kind == REMEDY_ACT || step.kind == REMEDY_INSPECT) && step.command == NULL)
 		return;
+	/* Thousands of problems have one or two steps each, and arena_grow() would make room for eight. */
+	if (remedy->cap == 0) {
+		remedy->cap = 2;
+		remedy->items = arena_array(arena, remedy->cap, sizeof(step));
+	}
 	remedy->items = arena_grow(arena, remedy->items, remedy->count, &remedy->cap, sizeof(step));
 	remedy->items[remedy->count++] = step;
 }
