@@ -203,6 +203,7 @@ struct past *past_make(const struct past_store *store, void *state, struct past_
 		vec_give(&list->documents, sizeof(struct past_document), list->arena);
 	opened->past.watched = store->watched;
 	opened->past.cluster = list->cluster;
+	opened->past.stamp = list->stamp;
 	past_find_span(&opened->past, list->until_ms);
 	vec_sort(&list->silences, sizeof(struct past_silence), past_compare_beginnings);
 	opened->past.silence_count = list->silences.count;

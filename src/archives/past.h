@@ -34,6 +34,7 @@ struct past {
 	 * until the next one, but no longer than a day. */
 	bool watched;
 	const char *cluster; /* recorded name of the cluster; NULL: unknown */
+	uint64_t stamp; /* changes with the files of a recording; 0: the store has none */
 	const struct past_silence *silences; /* by start */
 	size_t silence_count;
 	const char *const *notes; /* sentences about missing or unreadable data */

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "archives/store.h"
@@ -21,6 +22,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -418,6 +420,16 @@ static void recording_add_record(struct recording *recording, struct past_list *
 		.form = source.form, .at_ms = record->wall_ms);
 }
 
+/* The time of the inode shows any change of the file, also if its size and the time of its contents are restored. */
+static uint64_t recording_stamp_file(uint64_t stamp, const struct segment *segment)
+{
+	struct stat st = { 0 };
+	(void)fstat(segment->fd, &st);
+	stamp = hash_mix(hash_text(stamp, segment->path), (uint64_t)st.st_ino);
+	stamp = hash_mix(stamp, (uint64_t)st.st_size);
+	return hash_mix(hash_mix(stamp, (uint64_t)st.st_ctim.tv_sec), (uint64_t)st.st_ctim.tv_nsec);
+}
+
 static bool recording_add_segment(struct recording *recording, struct past_list *list,
 				  const char *path, struct error *err)
 {
@@ -426,6 +438,7 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	*segment = (struct segment){ .path = arena_strdup(list->arena, path), .fd = -1 };
 	if (!recording_open_segment(recording, segment, err))
 		return false;
+	list->stamp = recording_stamp_file(list->stamp, segment);
 	const struct scanner_input input = { segments_read_file, &segment->fd };
 	struct reader *reader = segment->reader = reader_open(&input, err);
 	if (reader == NULL) {
@@ -434,8 +447,12 @@ static bool recording_add_segment(struct recording *recording, struct past_list 
 	}
 	VEC_PUSH(&recording->segments, struct segment *, segment);
 	const struct reader_record *records = reader_records(reader, &count);
-	for (size_t i = 0; i < count; i++)
-		recording_add_record(recording, list, reader, i, &records[i].record);
+	for (size_t i = 0; i < count; i++) {
+		const struct record *record = &records[i].record;
+		list->stamp = hash_mix(hash_mix(list->stamp, record->payload_sum),
+				       (uint64_t)record->wall_ms);
+		recording_add_record(recording, list, reader, i, record);
+	}
 	if (reader_lost_bytes(reader) > 0)
 		store_note(list, "%s: %" PRIu64 " bytes are damaged", path,
 			   reader_lost_bytes(reader));

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "archives/past.h"
 #include "availability/uptime_report.h"
@@ -16,25 +17,33 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/mem.h"
 #include "base/moment.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "cache/cache.h"
+#include "cache/report_key.h"
 #include "cli/chosen_past.h"
 #include "cli/past_outages.h"
 #include "config/settings.h"
 #include "recording/numbers.h"
 #include "replay/scene.h"
+#include "report/report.h"
 #include "stored/state.h"
 #include "timeline/audit_read.h"
 
 #define MONTH_MS ((int64_t)30 * 24 * 3600 * 1000)
+/* A recording with fewer documents is read in a moment. */
+#define CACHED_DOCUMENTS 1000
 
 /* --month and --target; 0 where they are not given. */
 struct request {
 	int64_t month_from_ms;
 	int64_t month_to_ms;
 	int64_t target_ppm;
+	int64_t from_ms; /* the span, from these or other options */
+	int64_t to_ms;
 };
 
 static bool report_find_month_start(const struct settings *settings, int year, int month,
@@ -162,21 +171,17 @@ static void report_add_details(const struct settings *settings, const struct pas
 			text_or(settings->clusters[0].name, text_or(own, report->cluster)), report);
 }
 
-static int report_print(const struct settings *settings, const struct request *request,
-			struct past *past)
+static bool report_make(const struct settings *settings, const struct request *request,
+			struct past *past, FILE *out, struct error *err)
 {
 	const struct cluster_settings *cluster = &settings->clusters[0];
-	struct error err;
 	struct bytes path = { 0 };
-	int64_t from_ms = 0;
-	int64_t to_ms = 0;
-	if (!report_find_span(settings, request, past, &from_ms, &to_ms, &err))
-		return error_tell(&err, EXIT_USAGE);
 	if (settings->word_count > 0)
 		bytes_append_quoted(&path, settings->words[0]);
 	const bool all = settings->word_count > 0 && settings_text(settings, OPT_UNTIL) == NULL &&
 			 request->month_to_ms == 0;
-	const struct timeline_span span = { from_ms, all ? CLOCK_UNKNOWN : to_ms };
+	const struct timeline_span span = { request->from_ms,
+					    all ? CLOCK_UNKNOWN : request->to_ms };
 	struct past_outages outages = past_outages_read(past, cluster, &span, CLOCK_UNKNOWN);
 	struct uptime_report report = {
 		.cluster = cluster_settings_name(cluster),
@@ -194,12 +199,64 @@ static int report_print(const struct settings *settings, const struct request *r
 	};
 	report_add_details(settings, past, &report);
 	bool ok = uptime_report_write(&report, settings_text(settings, OPT_FORMAT),
-				      settings_text(settings, OPT_TABLE), stdout, &err);
+				      settings_text(settings, OPT_TABLE), out, err);
 	past_outages_done(&outages);
 	vec_done(&report.sessions);
 	vec_done(&report.actions);
 	bytes_done(&path);
-	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
+	return ok;
+}
+
+/* Makes the report in memory. */
+static bool report_make_text(const struct settings *settings, const struct request *request,
+			     struct past *past, struct bytes *text, struct error *err)
+{
+	char *data = NULL;
+	size_t len = 0;
+	FILE *out = open_memstream(&data, &len);
+	if (out == NULL)
+		die("out of memory");
+	const bool ok = report_make(settings, request, past, out, err);
+	if (fclose(out) != 0)
+		die("out of memory");
+	bytes_append(text, data, len);
+	free(data);
+	return ok;
+}
+
+static bool report_print_cached(const struct settings *settings, const struct request *request,
+				struct past *past, struct error *err)
+{
+	struct bytes key = { 0 };
+	struct bytes text = { 0 };
+	report_key_write(settings, past, request->from_ms, request->to_ms, &key);
+	bool ok = cache_get(&key, &text);
+	if (!ok) {
+		ok = report_make_text(settings, request, past, &text, err);
+		if (ok)
+			cache_put(&key, &text);
+	}
+	if (ok)
+		fwrite(text.data, 1, text.len, stdout);
+	bytes_done(&key);
+	bytes_done(&text);
+	return ok && report_flush(stdout, err);
+}
+
+static bool report_print(const struct settings *settings, struct request *request,
+			 struct past *past, struct error *err)
+{
+	const int64_t now_ms = clock_wall_ms();
+	if (!report_find_span(settings, request, past, &request->from_ms, &request->to_ms, err))
+		return false;
+	/* A report that ends now is never asked for again. */
+	const bool ends_now = settings->word_count == 0 && request->to_ms >= now_ms;
+	/* The writer of workbooks refuses a terminal, so it must see it. */
+	const bool is_refused = strcmp(settings_text(settings, OPT_FORMAT), "xlsx") == 0 &&
+				isatty(STDOUT_FILENO) == 1;
+	if (past->stamp == 0 || past->document_count < CACHED_DOCUMENTS || ends_now || is_refused)
+		return report_make(settings, request, past, stdout, err);
+	return report_print_cached(settings, request, past, err);
 }
 
 int report_run(const struct settings *settings)
@@ -214,7 +271,7 @@ int report_run(const struct settings *settings)
 	struct past *past = report_open_past(settings, &request, &err);
 	if (past == NULL)
 		return error_tell(&err, EXIT_NOT_READ);
-	int status = report_print(settings, &request, past);
+	const bool ok = report_print(settings, &request, past, &err);
 	past_free(past);
-	return status;
+	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
 }

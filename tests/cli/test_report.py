@@ -386,5 +386,81 @@ class Report(Case):
                                         ("ada", "put n2 into standby (done: vip was interrupted for 3.8 s, 4.0 s expected)")], done.stdout)
 
 
+class Cached(Case):
+    """The report of a long recording is kept for the next run."""
+
+    def setUp(self):
+        super().setUp()
+        self.recording, self.cache = (os.path.join(self.folder.name, name) for name in ("recording", "cache"))
+        os.mkdir(self.recording)
+        os.mkdir(self.cache)
+        self.record(down=500)
+
+    def record(self, down):
+        """The file has the same size and time whenever the server is down."""
+        def servers(i):
+            rows = "".join(f"web,{name},1779000000,{'DOWN' if i == down else 'UP'},1,{kind},\n"
+                           for name, kind in (("a", 2), ("BACKEND", 1)))
+            return f"# pxname,svname,since,status,weight,type,\n{rows}".encode()
+        path = os.path.join(self.recording, "00000001-20260528T202640Z.rec")
+        with open(path, "wb") as file:
+            file.write(segment((1, 0, 0, b"host a\n"), (2, 0, 1, b"haproxy haproxy:lb"),
+                               *((3, 60 * i, 1, servers(i)) for i in range(1000)), (9, 60000, 0, b"terminated")))
+        os.utime(path, (1780060000, 1780060000))
+
+    def report(self, *words, **env):
+        done = run("report", self.recording, *words, env={"XDG_CACHE_HOME": self.cache, "TZ": "UTC", **env})
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        return done.stdout
+
+    def entries(self):
+        return {entry.path: entry.inode() for entry in os.scandir(os.path.join(self.cache, "holter"))}
+
+    def test_the_second_run_writes_nothing_and_prints_the_same(self):
+        first = self.report()
+        entries = self.entries()
+        self.assertEqual([os.stat(path).st_mode & 0o777 for path in entries], [0o600])
+        self.assertEqual((self.report(), self.entries()), (first, entries))
+        self.assertEqual(self.report(XDG_CACHE_HOME=""), first)
+
+    def test_any_change_makes_a_new_report(self):
+        config = self.write("holter.conf", "cluster shop { }\n")
+        for words, env in ((["--format=json"], {}), (["--target=99.9"], {}), (["--since=9h"], {}), ([], {"TZ": "JST-9"}),
+                           ([f"--config={config}"], {})):
+            with self.subTest(words=words, env=env):
+                plain = self.report()
+                changed = self.report(*words, **env)
+                self.assertNotEqual(changed, plain)
+                self.assertEqual(changed, self.report(*words, **env, XDG_CACHE_HOME=""))
+        before = self.report()
+        self.record(down=600)
+        self.assertNotEqual(self.report(), before)
+        self.assertEqual(self.report(), self.report(XDG_CACHE_HOME=""))
+
+    def test_a_damaged_entry_is_not_used(self):
+        first = self.report()
+        path, = self.entries()
+        with open(path, "rb") as file:
+            whole = file.read()
+        for damaged in b"", whole[:20], whole[:-1], whole[:-9] + b"x" + whole[-8:]:
+            with open(path, "wb") as file:
+                file.write(damaged)
+            self.assertEqual(self.report(), first)
+
+    def test_a_cache_that_cannot_be_written_is_no_error(self):
+        first = self.report(XDG_CACHE_HOME="")
+        self.assertEqual(self.report(XDG_CACHE_HOME=self.write("a-file", "")), first)
+        os.chmod(self.cache, 0o500)
+        self.addCleanup(os.chmod, self.cache, 0o700)
+        self.assertEqual(self.report(), first)
+
+    def test_the_cache_of_another_user_is_left_alone(self):
+        if os.geteuid() != 0:
+            self.skipTest("only root can give a directory away")
+        os.chown(self.cache, 65534, 65534)
+        self.report()
+        self.assertEqual(os.listdir(self.cache), [])
+
+
 if __name__ == "__main__":
     main()
