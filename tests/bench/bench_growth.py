@@ -20,9 +20,12 @@ sys.dont_write_bytecode = True
 import measure  # noqa: E402
 from measure import HOLTER, row  # noqa: E402
 
+sys.path.append(f"{measure.SOURCE}/tests/growth")
+import inputs  # noqa: E402
+
 USUAL = 2000
 TIMES = 10
-ROUNDS = 5
+ROUNDS = int(os.environ.get("HOLTER_BENCH_ROUNDS", "5"))
 # Ten times, and what larger tables cost the processor's caches.
 MOST = 20
 BEGUN = 1797955200
@@ -94,6 +97,15 @@ def losses(folder):
     compare("events of 20,000 mutual losses", folder, argv_of)
 
 
+def restarts(folder):
+    def argv_of(count):
+        os.mkdir(f"{folder}/restarts-{count}")
+        with open(f"{folder}/restarts-{count}/journal.log", "w", encoding="ascii") as file:
+            file.write(inputs.lost_node_log(count))
+        return ["events", f"{folder}/restarts-{count}"]
+    compare("events of a lost node whose 20,000 resources restart", folder, argv_of)
+
+
 def acknowledgements(folder):
     def argv_of(count):
         os.makedirs(f"{folder}/state/holter", exist_ok=True)
@@ -142,6 +154,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         events(folder)
         losses(folder)
+        restarts(folder)
         acknowledgements(folder)
         differences(folder)
         clusters(folder)

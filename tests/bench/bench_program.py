@@ -365,7 +365,7 @@ def saved_inputs(folder):
             file.write(text)
     peer = statistics.median(run_ms(["crm_mon", "-1"], dict(os.environ, CIB_file=f"{inputs}/pe-input-{i}.bz2")) for i in range(ROUNDS)) * 500
     ours = statistics.median(run_ms([HOLTER, "events", inputs], measure.environment(folder)) for _ in range(3))
-    row(what, f"crm_mon 500 times {peer / 1000:.1f} s", f"{ours / 1000:.2f} s", f"{peer / ours:.0f} times quicker (at least 10)", peer >= 10 * ours)
+    row(what, f"crm_mon 500 times {peer / 1000:.1f} s", f"{ours / 1000:.2f} s", f"{peer / ours:.0f} times quicker (at least 50)", peer >= 50 * ours)
 
 
 # What a machine of a cluster logs on an ordinary day.

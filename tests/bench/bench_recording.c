@@ -2,21 +2,28 @@
 /* Copyright The holter authors */
 
 /* Measures the flight recorder: the size of 90 days on the disk, the time to open any moment of them, the cost of a
- * report of a day, and the cost of recording besides the reading. One day is recorded with each change, reading and
- * mark, and copied for the others. Exits 1 if a limit is missed. */
+ * report of a day and of a month, and the cost of recording besides the reading. One day is recorded with each change,
+ * reading and mark, and copied for the others. Exits 1 if a limit is missed.
+ *
+ * usage: bench_recording [DIRECTORY]    only writes the large recording there, for a profiler */
 
 #include <dirent.h>
 #include <ftw.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "archives/past.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "bench/bench.h"
 #include "bench/documents.h"
@@ -290,6 +297,33 @@ static double report_ms(const char *folder, int days)
 	return bench_cpu_ms() - began;
 }
 
+/* Milliseconds of CPU time that the program needs for its report of the last 30 days. */
+static double program_ms(const char *folder)
+{
+	char holter[PATH_MAX];
+	struct rusage usage;
+	int status;
+	snprintf(holter, sizeof(holter), "%s/holter", text_or(getenv("HOLTER_BUILDDIR"), "."));
+	const pid_t child = fork();
+	if (child == 0) {
+		setenv("XDG_CACHE_HOME", folder, 1);
+		if (freopen("/dev/null", "w", stdout) != NULL)
+			execl(holter, holter, "report", folder, (char *)NULL);
+		_exit(EXIT_FAILURE);
+	}
+	if (child == -1 || wait4(child, &status, 0, &usage) != child || status != 0)
+		die("bench_recording: %s report has failed", holter);
+	return (double)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1e3 +
+	       (double)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e3;
+}
+
+static bool measure_month(const char *folder)
+{
+	const bool ok = bench_limit("`holter report` of a month of it, processor",
+				    program_ms(folder), 3000);
+	return bench_limit("the same report again", program_ms(folder), 500) && ok;
+}
+
 static bool measure_reports(const char *folder, const struct cluster_kind *kind,
 			    const struct bytes *status)
 {
@@ -301,11 +335,8 @@ static bool measure_reports(const char *folder, const struct cluster_kind *kind,
 					      status->len, NULL, &err));
 	double parsed = bench_cpu_ms() - began;
 	double took = report_ms(folder, 1);
-	bool ok = bench_ratio("events and availability of a day of this recording",
-			      "each status parsed once", parsed, took, took / parsed, 0.4);
-	return bench_limit("events and availability of 14 days of it, processor",
-			   report_ms(folder, 14), 5000) &&
-	       ok;
+	return bench_ratio("events and availability of a day of this recording",
+			   "each status parsed once", parsed, took, took / parsed, 0.4);
 }
 
 /* Milliseconds of CPU time for a reading without changes. */
@@ -318,7 +349,7 @@ static double keep_ms(struct keeper *keeper, enum recording_form form, const str
 	return (bench_cpu_ms() - began) / READINGS;
 }
 
-static bool measure(const struct cluster_kind *kind)
+static bool measure(const struct cluster_kind *kind, const char *keep_at)
 {
 	char folder[] = "/tmp/holter-bench-recording-XXXXXX";
 	char what[160];
@@ -341,6 +372,8 @@ static bool measure(const struct cluster_kind *kind)
 	document_statistics(&table, kind->servers);
 	record_days(folder, kind, &status, &thin, &table);
 	double size = repeat_days(folder);
+	if (keep_at != NULL)
+		exit(rename(folder, keep_at) == 0 ? EXIT_SUCCESS : EXIT_FAILURE);
 	snprintf(what, sizeof(what), "recording of 90 days, %s", kind->name);
 	snprintf(ours, sizeof(ours), "%.1f MB", size);
 	snprintf(limit, sizeof(limit), "limit %.0f MB", kind->most_mb);
@@ -349,6 +382,7 @@ static bool measure(const struct cluster_kind *kind)
 	ok = bench_limit(what, open_moments(folder), 200) && ok;
 	if (kind->changes >= 1000)
 		ok = measure_reports(folder, kind, &status) && ok;
+	ok = measure_month(folder) && ok;
 
 	struct keeper *keeper = begin(folder);
 	/* Pacemaker is read each 2 s, HAProxy each 1.8 s, the CIB with each change. */
@@ -368,11 +402,13 @@ static bool measure(const struct cluster_kind *kind)
 	return ok;
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
 	bool ok = true;
 	mem_keep();
+	if (argc == 2)
+		measure(&kinds[ARRAY_SIZE(kinds) - 1], argv[1]);
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++)
-		ok = measure(&kinds[i]) && ok;
+		ok = measure(&kinds[i], NULL) && ok;
 	return ok ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Copyright The holter authors
+"""The files of an invented cluster of any size, in which the share of each kind of trouble stays the same."""
+
+import os
+import time
+
+BEGUN = 1797955200
+NODES = ("node1", "node2", "node3")
+AGENTS = ("Dummy", "pgsql", "IPaddr2", "Filesystem", "Dummy")
+SERVERS = 4  # of each backend
+
+
+def node_of(i, turn):
+    """Every other resource moves with each turn."""
+    return NODES[(i + i % 2 * turn) % len(NODES)]
+
+
+def primitive(i, turn):
+    agent = AGENTS[i % len(AGENTS)]
+    name, value = ("ip", f"10.1.{i // 250}.{i % 250 + 1}") if agent == "IPaddr2" else ("state", i % 2 * turn)
+    return (f'<primitive id="r{i}" class="ocf" provider="heartbeat" type="{agent}"><instance_attributes id="r{i}-a">'
+            f'<nvpair id="r{i}-s" name="{name}" value="{value}"/></instance_attributes></primitive>')
+
+
+def resources(count, turn):
+    """Of each ten, the last three are a group."""
+    return "".join(f'<group id="g{i}">' * (i % 10 == 7) + primitive(i, turn) + "</group>" * (i % 10 == 9) for i in range(count))
+
+
+def constraints(i, turn):
+    text = f'<rsc_location id="l{i}" rsc="r{i}" node="{node_of(i, 0)}" score="{100 + i % 2 * turn}"/>'
+    if i % 10 in (1, 2, 3):
+        text += (f'<rsc_order id="o{i}" first="r{i - 1}" then="r{i}"/>'
+                 f'<rsc_colocation id="c{i}" rsc="r{i}" with-rsc="r{i - 1}" score="{1 + turn}"/>')
+    return text
+
+
+def history(i, turn):
+    """One in seven has failed to start, and one in eleven is stopped."""
+    task = "stop" if i % 11 == 0 else "start"
+    rc = int(i % 7 == 0 and task == "start")
+    key = f"4:{1 + turn}:0:0a1b2c3d-0000-4000-8000-000000000000"
+    return (f'<lrm_resource id="r{i}" type="{AGENTS[i % len(AGENTS)]}" class="ocf" provider="heartbeat">'
+            f'<lrm_rsc_op id="r{i}_last_{"failure_" * rc}0" operation_key="r{i}_{task}_0" operation="{task}" transition-key="{key}" '
+            f'transition-magic="0:{rc};{key}" call-id="{i + 1}" rc-code="{rc}" op-status="0" interval="0" exec-time="9" '
+            f'last-rc-change="{BEGUN + i % 2 * turn * 300}"/></lrm_resource>')
+
+
+def scheduler_input(count, turn):
+    """`count` is a multiple of ten."""
+    nodes = "".join(f'<node id="{id}" uname="{node}"/>' for id, node in enumerate(NODES, 1))
+    states = "".join(f'<node_state id="{id}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{id}">'
+                     f'<lrm_resources>{"".join(history(i, turn) for i in range(count) if node_of(i, turn) == node)}</lrm_resources>'
+                     "</lrm></node_state>" for id, node in enumerate(NODES, 1))
+    return (f'<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" admin_epoch="0" epoch="{10 + turn}" num_updates="0" '
+            f'execution-date="{BEGUN + turn * 600}" dc-uuid="1" have-quorum="1"><configuration><crm_config/><nodes>{nodes}</nodes>'
+            f'<resources>{resources(count, turn)}</resources><constraints>{"".join(constraints(i, turn) for i in range(count))}</constraints>'
+            f"</configuration><status>{states}</status></cib>")
+
+
+def statistics(count):
+    """HAProxy with this many servers. Some backends have lost one server, and some all."""
+    rows = ["# pxname,svname,scur,stot,status,weight,act,bck,lastchg,type,check_status,addr,mode,"]
+    for backend in range(count // SERVERS):
+        up = (SERVERS, SERVERS - 1, SERVERS, 0, SERVERS)[backend % 5]
+        rows.append(f"b{backend},FRONTEND,1,90,OPEN,,,,,0,,,http,")
+        for server in range(SERVERS):
+            status, check = ("UP", "L7OK") if server < up else ("DOWN", "L4CON")
+            rows.append(f"b{backend},s{server},1,30,{status},1,1,0,600,2,{check},10.2.{backend // 50}.{backend % 50 * SERVERS + server}:80,http,")
+        rows.append(f"b{backend},BACKEND,1,90,{'UP' if up else 'DOWN'},{up},{up},0,600,1,,,http,")
+    return "\n".join(rows) + "\n\n"
+
+
+def lost_node_log(count):
+    """node1 runs all resources, and is lost and fenced. They restart on node2, a thousand in a second, and some fail there."""
+    def operation(ms, i, node, task="start", result="ok"):
+        return ms + i, f"controld[8]: notice: Result of {task} operation for r{i} on {node}: {result}"
+
+    lines = [operation(0, i, "node1") for i in range(count)]
+    lines += [(200000, "controld[8]: notice: Node node1 state is now lost"),
+              (201000, "controld[8]: notice: Peer node1 was terminated (reboot) by node2 on behalf of pacemaker-controld.8@node2: OK")]
+    for i in range(count):
+        lines += [(201500, f"schedulerd[7]: notice: Actions: Move       r{i}        ( node1 -> node2 )"),
+                  (202000 + i, f"controld[8]: notice: Initiating start operation r{i}_start_0 locally on node2"),
+                  operation(202500, i, "node2", result="error" if i % 7 == 0 else "ok")]
+    return "".join(f"{time.strftime('%Y-%m-%dT%H:%M:%S', time.gmtime(BEGUN + ms // 1000))}.{ms % 1000:03}000+0000 node2 pacemaker-{text}\n"
+                   for ms, text in sorted(lines))
+
+
+def write(directory, count):
+    """Writes inputs/pe-input-1 and -2, haproxy.csv and logs/node2/journal.log."""
+    files = {"inputs/pe-input-1": scheduler_input(count, 0), "inputs/pe-input-2": scheduler_input(count, 1),
+             "haproxy.csv": statistics(count), "logs/node2/journal.log": lost_node_log(count)}
+    for name, text in files.items():
+        os.makedirs(os.path.dirname(f"{directory}/{name}"), exist_ok=True)
+        with open(f"{directory}/{name}", "w", encoding="ascii") as file:
+            file.write(text)
