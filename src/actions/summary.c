@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/map.h"
 #include "base/text.h"
+#include "commands/command.h"
 #include "commands/plan.h"
 #include "interruption/forecast.h"
 #include "sandbox/preview.h"
@@ -267,6 +268,9 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 			restart = arena_printf(plan->arena, "the service restarts on %s",
 					       step->trial_node);
 	}
+	/* A unit that is resumed or started was not serving. */
+	if (restart != NULL && plan->command != NULL && plan->command->mends)
+		return "nothing stops or moves";
 	return preview->changes.count + preview->fencing.count > 0 ? "no running resource stops"
 	       : restart != NULL                                   ? restart
 	       : plan->unseen ? "nothing is expected to start, stop or move"

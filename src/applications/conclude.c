@@ -374,7 +374,7 @@ static bool conclude_is_same(const struct application_node *x, const struct appl
 	       x->note == y->note && x->role == y->role && x->copy == y->copy &&
 	       x->needs_person == y->needs_person && x->successor == y->successor &&
 	       x->rejoin == y->rejoin && x->current == y->current &&
-	       x->out_of_sync == y->out_of_sync;
+	       x->out_of_sync == y->out_of_sync && x->is_synchronous == y->is_synchronous;
 }
 
 /* The nodes with their roles. Thousands of applications on the same nodes share one list, which is as long as the cluster's. */

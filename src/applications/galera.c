@@ -96,6 +96,22 @@ static bool galera_may_start_alone(const struct app *a)
 	return lost && sure && galera_is_pair(a);
 }
 
+/* A fail count may also be from the crash after which the node is rejoining, which a monitor has found. */
+static bool galera_has_failed_to_join(const struct app *a, const struct app_node *n)
+{
+	const struct pacemaker *p = a->cluster->pacemaker;
+	bool has_crashed = false;
+	for (size_t i = 0; n->has_failed && i < p->failure_count; i++) {
+		const struct pcmk_failure *f = &p->failures[i];
+		if (!same_text(f->resource, a->id) || !same_text(f->node, n->node->name))
+			continue;
+		if (!same_text(f->task, "monitor"))
+			return true;
+		has_crashed = true;
+	}
+	return n->has_failed && !has_crashed;
+}
+
 static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 {
 	const char *name = n->node->name;
@@ -106,9 +122,10 @@ static void galera_judge_waiting(struct app *a, struct app_node *n, bool begins)
 			"%s cannot join, because promoted-max is %zu", name, a->leaders_max);
 		return;
 	}
-	if (app_leader(a) != NULL)
-		app_say(a, n, APPLICATION_WAITING, n->has_failed ? COPY_BAD : COPY_BUSY,
-			n->has_failed ? "%s failed to join" : "%s is joining the cluster", name);
+	if (app_leader(a) != NULL && galera_has_failed_to_join(a, n))
+		app_say(a, n, APPLICATION_WAITING, COPY_BAD, "%s failed to join", name);
+	else if (app_leader(a) != NULL)
+		app_say(a, n, APPLICATION_WAITING, COPY_BUSY, "%s is joining the cluster", name);
 	else if (begins)
 		app_say(a, n, APPLICATION_WAITING, COPY_BUSY,
 			"%s is waiting for the first node to bootstrap", name);

@@ -64,6 +64,18 @@ static int64_t pgsql_reconnecting_since_ms(const struct app *a)
 	return -1;
 }
 
+/* The time in which the primary's monitors notice a standby that has connected. */
+static int64_t pgsql_connect_ms(const struct app *a)
+{
+	for (size_t i = 0; a->cib != NULL && i < a->cib->operation_count; i++) {
+		const struct cib_operation *op = &a->cib->operations[i];
+		if (same_text(op->name, "monitor") && value_is_promoted(op->role) &&
+		    op->interval_ms > 0 && op->interval_ms < TOLD_MS)
+			return MIN(RECONNECT_MS + op->interval_ms, TOLD_MS);
+	}
+	return TOLD_MS;
+}
+
 /* Judges a standby that is connected, but not up to date yet. */
 static void pgsql_judge_catching_up(const struct app *a, struct app_node *n, const char *data)
 {
@@ -91,7 +103,8 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 	const char *name = n->node->name;
 	struct app *a = p->a;
 	bool alone = same_text(status, "HS:alone") || same_text(data, "DISCONNECT");
-	if (alone && (!app_has_followed_for(a, n, TOLD_MS) || p->reconnecting_ms >= 0)) {
+	if (alone &&
+	    (!app_has_followed_for(a, n, pgsql_connect_ms(a)) || p->reconnecting_ms >= 0)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is connecting to the primary",
 			name);
 		n->since_ms = MAX(n->since_ms, p->reconnecting_ms);
@@ -204,6 +217,8 @@ static void pgsql_judge_node(const struct pgsql *p, struct app_node *n)
 	const char *status = app_attribute(n, "%s-status", a->id);
 	const char *data = app_attribute(n, "%s-data-status", a->id);
 	n->out.sync = status;
+	n->out.is_synchronous =
+		same_text(data, "STREAMING|SYNC") && app_leader(a) != NULL && app_leader(a) != n;
 	if (app_judge_down(a, n)) {
 		pgsql_judge_down(a, n);
 		return;

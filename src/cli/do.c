@@ -73,7 +73,10 @@ struct doing {
 
 #define READ_TIMEOUT_MS ((int64_t)30000)
 #define HOST_WAIT_MS    ((int64_t)5000)
-#define INTERVAL_MS     ((int64_t)1000)
+
+/* The same once holter is logging in to hosts, which it may do only after the CIB was read. */
+#define HOST_LOGIN_MS ((int64_t)15000)
+#define INTERVAL_MS   ((int64_t)1000)
 
 static void do_end(struct doing *d, int status)
 {
@@ -399,12 +402,13 @@ static bool do_awaits_host(const struct doing *d)
 	const struct engine *engine = fleet_engine(d->fleet, 0);
 	if (input->command == NULL || !input->command->needs_host)
 		return false;
-	/* A preview reads only once. */
-	if (settings_bool(d->settings, OPT_PREVIEW) ? fleet_is_settled(d->fleet)
-						    : clock_mono_ms() - d->began_ms > HOST_WAIT_MS)
-		return false;
 	const struct cluster *cluster = engine_cluster(engine);
 	const struct network *network = network_of(cluster);
+	const int64_t limit_ms = network->unreported.count > 0 ? HOST_LOGIN_MS : HOST_WAIT_MS;
+	/* A preview reads only once. */
+	if (settings_bool(d->settings, OPT_PREVIEW) ? fleet_is_settled(d->fleet)
+						    : clock_mono_ms() - d->began_ms > limit_ms)
+		return false;
 	return FIND_BY(network->hosts, network->host_count, name,
 		       lookup_node_name(cluster, input->values[0])) == NULL;
 }

@@ -291,13 +291,24 @@ static void pacemaker_complete(struct section *quick, struct section *whole)
 /* How long after a failure of fencing somebody may be at it, and clean up its history. */
 #define FENCING_FAILED_LATELY_MS ((int64_t)3600 * 1000)
 
+/* A PostgreSQL standby without a primary is taken for connecting at first, and time alone makes that a fault. */
+static bool pacemaker_has_lone_standby(const struct pcmk_node *node)
+{
+	for (size_t i = 0; i < node->attribute_count; i++) {
+		if (same_text(node->attributes[i].value, "HS:alone"))
+			return true;
+	}
+	return false;
+}
+
 /* A fencing that begins, one that fails, and what is cleaned up of them change nothing in the CIB, of which the helper
  * tells. */
 static bool pacemaker_goes_on_untold(const struct section *section)
 {
 	const struct pacemaker *status = section->data.pacemaker;
 	for (size_t i = 0; i < status->node_count; i++) {
-		if (status->nodes[i].unclean == TRI_TRUE)
+		if (status->nodes[i].unclean == TRI_TRUE ||
+		    pacemaker_has_lone_standby(&status->nodes[i]))
 			return true;
 	}
 	for (size_t i = 0; i < status->fencing_count; i++) {

@@ -315,7 +315,8 @@ static const struct network_listener *daemons_find_listener(const struct command
 	const char *state = is_suspended ? "suspended" : "down";
 	const struct network_listener *found = NULL;
 	if (host == NULL)
-		return error_null(err, "%s has not reported its units to holter", input->values[0]);
+		return error_null(err, "the state of the units on %s is unavailable",
+				  input->values[0]);
 	for (size_t i = 0; i < host->facts->listener_count; i++) {
 		const struct network_listener *one = &host->facts->listeners[i];
 		const bool is_down =

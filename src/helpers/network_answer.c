@@ -31,6 +31,7 @@
 #include "helpers/listener_watch.h"
 #include "helpers/output_read.h"
 #include "helpers/stop_requests.h"
+#include "helpers/token_keys.h"
 #include "model/names.h"
 #include "model/tri.h"
 #include "network/keepalived.h"
@@ -571,6 +572,7 @@ static struct network_facts network_answer_gather(struct network_watch *w, struc
 	network_answer_add_stops(w, arena, &facts);
 	facts.dead_units = host_tools_find_dead_units("/run/systemd", arena);
 	facts.lacks = w->lacks;
+	facts.keys = token_keys_find(arena);
 	network_answer_add_units(w, arena, &facts);
 	freeifaddrs(interfaces);
 	return facts;

@@ -21,10 +21,10 @@
 
 #define UNIT_ANCESTORS 32
 
-/* Programs that wrap a server or carry its log, and have no purpose without it. */
+/* Programs that wrap a server, carry its log or name its Erlang node, and have no purpose without it. */
 #define UNIT_WRAPPERS \
 	"sh|bash|dash|ksh|su|runuser|sudo|(sd-pam)|tini|dumb-init|mysqld_safe|mariadbd-safe|" \
-	"logger|" \
+	"logger|epmd|" \
 	"tee|cat|sleep|rotatelogs|cronolog|systemd-cat"
 
 struct unit_process {

@@ -83,6 +83,7 @@ struct application_node {
 	enum application_role role;
 	enum application_copy copy;
 	bool out_of_sync; /* the fault of a bad copy: it runs, but does not follow the primary */
+	bool is_synchronous; /* each commit on the primary waits for it, until the agent has noticed that it is gone */
 	bool current; /* it has the primary's data, even if something else keeps it from taking over */
 	/* its agent refuses to start it until a person has acted; a cleanup does not help */
 	bool needs_person;

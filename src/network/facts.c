@@ -122,6 +122,14 @@ static void facts_write_proxy(const struct network_proxy *proxy, struct bytes *o
 			   NUMBER(proxy->binds[i].port));
 }
 
+static void facts_write_keys(const struct network_keys *keys, struct bytes *out)
+{
+	if (keys->count > 0)
+		FIELDS_PUT(out, NULL, "keys", keys->directory, NUMBER(keys->primary));
+	for (size_t i = 0; i < keys->count; i++)
+		FIELDS_PUT(out, NULL, "key", NUMBER(keys->digests[i]));
+}
+
 static void facts_write_listener(const struct network_listener *listener, struct bytes *out)
 {
 	FIELDS_PUT(out, NULL, "listener", listener->name, listener->at.address,
@@ -165,6 +173,7 @@ void facts_write(const struct network_facts *facts, struct bytes *out)
 	facts_write_stops(facts, out);
 	facts_write_each(out, "dead-unit", &facts->dead_units);
 	facts_write_each(out, "lacks", &facts->lacks);
+	facts_write_keys(&facts->keys, out);
 	for (size_t i = 0; i < facts->listener_count; i++)
 		facts_write_listener(&facts->listeners[i], out);
 	for (size_t i = 0; i < facts->call_count; i++) {
@@ -209,6 +218,7 @@ struct facts_reader {
 	struct vec edits;
 	struct vec dead_units; /* const char * */
 	struct vec lacks; /* const char * */
+	struct vec keys; /* uint16_t */
 	struct vec listeners;
 	struct vec calls;
 	struct vec probes;
@@ -391,6 +401,18 @@ static void facts_read_lacks(struct facts_reader *r)
 	facts_push_name(r, &r->lacks);
 }
 
+static void facts_read_keys(struct facts_reader *r)
+{
+	r->out->keys.directory = facts_name(r, 1);
+	r->out->keys.primary = (uint16_t)facts_number(r, 2);
+}
+
+static void facts_read_key(struct facts_reader *r)
+{
+	if (r->out->keys.directory != NULL && r->keys.count < LIST_MAX)
+		VEC_PUSH(&r->keys, uint16_t, (uint16_t)facts_number(r, 1));
+}
+
 static void facts_read_listener(struct facts_reader *r)
 {
 	/* As a process ID, 1 is init and -1 is every process. */
@@ -474,6 +496,8 @@ static bool facts_read_line(struct facts_reader *r)
 		{ "probe", 4, facts_read_probe },
 		{ "failing", 1, facts_read_failing },
 		{ "unreached", 0, facts_read_unreached },
+		{ "keys", 2, facts_read_keys },
+		{ "key", 1, facts_read_key },
 		{ "listener", 7, facts_read_listener },
 		{ "need", 2, facts_read_need },
 		{ "loopback", 1, facts_read_loopback },
@@ -529,6 +553,8 @@ static void facts_finish(struct facts_reader *r)
 	out->edits = vec_give(&r->edits, sizeof(*out->edits), r->arena);
 	out->dead_units = facts_move_names(&r->dead_units, r->arena);
 	out->lacks = facts_move_names(&r->lacks, r->arena);
+	out->keys.count = r->keys.count;
+	out->keys.digests = vec_give(&r->keys, sizeof(*out->keys.digests), r->arena);
 	out->listener_count = r->listeners.count;
 	out->listeners = vec_give(&r->listeners, sizeof(*out->listeners), r->arena);
 	out->call_count = r->calls.count;

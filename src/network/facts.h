@@ -107,6 +107,14 @@ struct network_call {
 	int64_t day; /* when that was last seen, in days since 1970 */
 };
 
+/* Keystone's Fernet keys. A digest is enough to notice a difference, and too short to reveal anything. */
+struct network_keys {
+	const char *directory;
+	const uint16_t *digests;
+	size_t count; /* 0: the host has none, or they are unreadable */
+	uint16_t primary; /* the one that new tokens are encrypted with */
+};
+
 struct network_probe {
 	const char *service; /* a backend; NULL: not named in the configuration */
 	const char *url; /* without its query */
@@ -165,6 +173,7 @@ struct network_facts {
 	struct names dead_units; /* that Pacemaker has started, and that are no longer active */
 	struct names lacks; /* common programs and logs that the host does not have */
 
+	struct network_keys keys;
 	const struct network_listener *listeners;
 	size_t listener_count;
 	const struct network_call *calls;

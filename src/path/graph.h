@@ -72,6 +72,8 @@ struct network_listener;
 	X(FAULT_NOT_PROMOTED, "not-promoted", HOP_DOWN, false, VERB_IS_NOT, "promoted") \
 	X(FAULT_READ_ONLY, "read-only", HOP_DOWN, false, VERB_IS, "read-only or not synced") \
 	X(FAULT_UNWRITABLE, "unwritable", HOP_DOWN, false, VERB_IS, "full or read-only") \
+	X(FAULT_AWAITS_REPLICA, "awaits-replica", HOP_DOWN, false, VERB_IS, \
+	  "waiting for its synchronous standby") \
 	X(FAULT_WRONG_NODE, "wrong-node", HOP_DOWN, false, VERB_IS_NOT, "on the primary") \
 	X(FAULT_UNHELD, "unheld", HOP_DOWN, false, VERB_IS_NOT, "held by any host") \
 	X(FAULT_SHARED, "shared", HOP_DEGRADED, false, VERB_IS, "held by several hosts") \

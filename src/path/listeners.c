@@ -136,14 +136,13 @@ static size_t listeners_find_resource(const struct cluster *c, const struct path
 	return first;
 }
 
-/* Whether each commit on the primary waits for the instance on this node, until the agent has noticed that it is gone. */
 static bool listeners_is_synchronous(const struct cluster *c, size_t unit, const char *node)
 {
 	for (size_t i = 0; i < c->application_count; i++) {
 		const struct application_node *copy =
 			c->applications[i].unit == unit ? application_on(&c->applications[i], node)
 							: NULL;
-		if (copy != NULL && copy->copy == COPY_READY && same_text(copy->sync, "HS:sync"))
+		if (copy != NULL && copy->is_synchronous)
 			return true;
 	}
 	return false;

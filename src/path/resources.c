@@ -7,6 +7,7 @@
 
 #include "base/same.h"
 #include "base/text.h"
+#include "model/application.h"
 #include "mounts/mounts.h"
 #include "network/network.h"
 #include "path/builder.h"
@@ -98,6 +99,32 @@ static enum hop_fault resources_resource_fault(const struct path_builder *b, siz
 	return FAULT_STOPPED;
 }
 
+static bool resources_works_on(const struct path_builder *b, size_t resource, const char *node)
+{
+	for (size_t i = resource; i < pcmk_subtree_end(b->pacemaker, resource); i++) {
+		const struct pcmk_resource *r = &b->pacemaker->resources[i];
+		if (pcmk_is_leaf(r) && pcmk_is_on(r, node) && r->role != PCMK_ROLE_STOPPING &&
+		    r->failed != TRI_TRUE && !resources_is_on_lost_node(b, r))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a primary still has a synchronous standby that does not run. */
+static bool resources_awaits_replica(const struct path_builder *b, size_t resource)
+{
+	const struct cluster *c = b->cluster;
+	if (c->resources[resource].application == 0)
+		return false;
+	const struct application *a = &c->applications[c->resources[resource].application - 1];
+	for (size_t i = 0; i < a->part_count; i++) {
+		const struct application_node *node = &a->nodes[a->parts[i]];
+		if (node->is_synchronous && !resources_works_on(b, resource, node->node))
+			return true;
+	}
+	return false;
+}
+
 /* Adds a primitive, or a clone or bundle as a whole. */
 static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 {
@@ -113,6 +140,11 @@ static uint32_t resources_add_instances(struct path_builder *b, size_t resource)
 	/* Another partition may run it. */
 	path_hop(b->path, hop)->suspected =
 		fault != FAULT_NONE && b->pacemaker->summary.quorate == TRI_FALSE;
+	/* The agent may have released the primary since the CIB was read. */
+	if (fault == FAULT_NONE && all.promoted == 1 && resources_awaits_replica(b, resource)) {
+		path_hop(b->path, hop)->fault = FAULT_AWAITS_REPLICA;
+		path_hop(b->path, hop)->suspected = true;
+	}
 	if (fault == FAULT_STOPPED || fault == FAULT_NOT_PROMOTED) {
 		path_need(b->path, hop, LINK_CAUSE, path_add_node(b, all.node));
 		VEC_PUSH(&b->unexplained, uint32_t, hop);

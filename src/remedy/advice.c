@@ -36,6 +36,7 @@ static const struct advice_command {
 	{ "move", "move WORD", " to ", STOPS, false, 0, GOAL_NONE },
 	{ "set-parameter", "change a parameter of WORD", ": ", STOPS, true, 0, GOAL_NONE },
 	{ "delete-parameter", "delete a parameter of WORD", ": ", STOPS, true, 0, GOAL_NONE },
+	{ "set-meta", "change a meta attribute of WORD", ": ", STOPS, true, 0, GOAL_NONE },
 	{ "unstandby", "take WORD out of standby", NULL, LOW, true, 0, GOAL_NONE },
 	/* Pacemaker then recovers whatever it finds stopped, which no preview shows. */
 	{ "manage", "return WORD to Pacemaker's control", NULL, STOPS, true, 0, GOAL_NONE },

@@ -34,6 +34,7 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 	[PROBLEM_FAILED_ACTION_OLD] = remedy_for_old_failure,
 	[PROBLEM_FAIL_COUNT_NEAR] = remedy_for_old_failure,
 	[PROBLEM_RESOURCE_STOPPED] = remedy_for_stopped_resource,
+	[PROBLEM_TARGET_ROLE_UNPROMOTED] = remedy_for_unpromoted_role,
 	[PROBLEM_DATA_UNPROTECTED] = remedy_for_replica,
 	[PROBLEM_REPLICATION_DEGRADED] = remedy_for_replica,
 	[PROBLEM_FILESYSTEM_FULL] = remedy_for_file_system,

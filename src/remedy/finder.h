@@ -90,6 +90,7 @@ void remedy_put_silent_host(struct remedy_finder *f, const char *host);
 void remedy_for_failure(struct remedy_finder *f);
 void remedy_for_old_failure(struct remedy_finder *f);
 void remedy_for_stopped_resource(struct remedy_finder *f);
+void remedy_for_unpromoted_role(struct remedy_finder *f);
 void remedy_for_replica(struct remedy_finder *f);
 void remedy_for_file_system(struct remedy_finder *f);
 

@@ -89,6 +89,23 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 		   is_precise ? advised->text : remedy_text(f, "fix what makes %s fail", resource));
 }
 
+/* A cleanup aborts the transition in which Pacemaker recovers a database, and makes it forget which instance has failed. */
+static void resources_await_recovery(struct remedy_finder *f, const char *resource)
+{
+	const struct cluster *c = f->cluster;
+	const size_t first = cluster_resource_first(c, resource);
+	for (size_t i = 0; first != CLUSTER_NONE && i < c->application_count; i++) {
+		const struct application *a = &c->applications[i];
+		if (a->unit != pcmk_unit(c->pacemaker, first) ||
+		    a->class != APPLICATION_TRANSITIONAL)
+			continue;
+		remedy_put_inspections(f);
+		remedy_put(f, remedy_wait(GOAL_PROBLEM_GONE, NULL,
+					  remedy_text(f, "wait for Pacemaker to recover %s",
+						      resource)));
+	}
+}
+
 void remedy_for_failure(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
@@ -102,6 +119,7 @@ void remedy_for_failure(struct remedy_finder *f)
 	if (retry == NULL)
 		return;
 	const char *resource = retry->words.items[2];
+	resources_await_recovery(f, resource);
 	if (f->advice.items[0].kind == REMEDY_ACT) {
 		for (const struct remedy_step *step = f->advice.items; step < retry; step++)
 			remedy_put(f, *step);
@@ -121,6 +139,7 @@ void remedy_for_old_failure(struct remedy_finder *f)
 {
 	const struct problem *p = f->problem;
 	const struct remedy_step *retry = resources_find_retry(f);
+	resources_await_recovery(f, p->about.name);
 	remedy_put_inspections(f);
 	if (retry != NULL)
 		remedy_put(f, *retry);
@@ -156,6 +175,18 @@ void remedy_for_stopped_resource(struct remedy_finder *f)
 		resources_put_ban_removal(f, resource);
 		remedy_put_advice(f);
 	}
+}
+
+/* The rule's command is that of `holter do start`, which leaves any role but Stopped alone. */
+void remedy_for_unpromoted_role(struct remedy_finder *f)
+{
+	const struct remedy_step *start = f->advice.items;
+	if (f->advice.count == 0 || start->kind != REMEDY_ACT)
+		return;
+	const char *resource = start->words.items[2];
+	struct remedy_step *step = remedy_do(f, "set-meta", resource, "target-role", "Started");
+	step->text = remedy_text(f, "allow %s to be promoted", resource);
+	step->command = start->command;
 }
 
 void remedy_for_replica(struct remedy_finder *f)

@@ -12,7 +12,6 @@
 #include "base/text.h"
 #include "model/cib.h"
 #include "placement/place.h"
-#include "remedy/step.h"
 #include "rules/context.h"
 #include "rules/list.h"
 #include "rules/next_step.h"
@@ -96,10 +95,6 @@ static bool actions_explain_unpromoted(struct rule_context *j, struct problem *p
 	if (too_few == PROBLEM_NO_CAUSE)
 		return false;
 	p->said.why = "restarted, but not promoted again yet";
-	remedy_add(&p->steps, j->arena,
-		   remedy_wait(GOAL_PROBLEM_GONE, NULL,
-			       rules_words(j, "wait for Pacemaker to promote ", f->resource, " on ",
-					   f->node)));
 	rules_set_cause_to_last(j, too_few);
 	return true;
 }

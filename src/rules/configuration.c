@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/find_text.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -301,6 +302,21 @@ static void configuration_keep_stale_banned(struct rule_context *j, struct probl
 	}
 }
 
+/* A replica is missing where it is banned. */
+static void configuration_explain_replica(struct rule_context *j, const struct pcmk_ban *ban)
+{
+	const size_t missing = rules_find(&j->application_problems, ban->resource);
+	if (!rules_has_code(j, missing, PROBLEM_REPLICATION_DEGRADED) ||
+	    ban->promoted_only == TRI_TRUE)
+		return;
+	const struct application *a =
+		FIND_BY(j->cluster->applications, j->cluster->application_count, resource,
+			j->items[missing].about.name);
+	const struct application_node *replica = a == NULL ? NULL : application_on(a, ban->node);
+	if (replica != NULL && replica->copy == COPY_BAD)
+		rules_set_cause_to_last(j, missing);
+}
+
 static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban *ban,
 				  const struct cib_constraint *constraint)
 {
@@ -321,6 +337,7 @@ static void configuration_add_ban(struct rule_context *j, const struct pcmk_ban 
 	p->command = configuration_clear_command(j, ban->id, ban->resource, ban->node);
 	configuration_keep_stale_banned(j, p, ban);
 	configuration_describe_expiry(j, p, constraint);
+	configuration_explain_replica(j, ban);
 }
 
 /* A constraint that the status does not list: it prefers a node, or has ended. */

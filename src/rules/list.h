@@ -375,6 +375,9 @@
 	  "HAProxy is using servers that fail nearly every request: they have no health check, " \
 	  "or the check does not detect the failure. This is a warning if other servers in the " \
 	  "backend work.") \
+	X(rule_keys_differ, PROBLEM_KEYS_DIFFER, SEVERITY_WARNING, PROBLEM_LESS, "KEYS DIFFER", \
+	  "A Keystone server and most of its peers reject each other's tokens, because their " \
+	  "Fernet keys differ. This is checked only as root.") \
 	X(rule_server_outlier, PROBLEM_SERVER_OUTLIER, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "BAD SERVER", \
 	  "One server of a backend has far more errors, 4xx responses, client aborts or delay " \

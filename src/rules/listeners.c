@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Rules on the programs behind the services, as their hosts report them: a process is suspended, a unit that others need is down, or a
- * database refuses them. */
+/* Rules on the programs behind the services, as their hosts report them: a process is suspended, a unit that others need is down, a
+ * database refuses them, or their keys differ. */
 
 #include <string.h>
 
@@ -25,6 +25,9 @@
 
 /* A unit is down for a moment while it restarts, and its host reports each second. */
 #define RESTART_MS 3000
+
+/* The reports of two hosts can be this far apart. */
+#define REPORT_MS 1500
 
 static const char *listeners_name(struct rule_context *j, const struct path_listener *broken)
 {
@@ -333,4 +336,82 @@ void rule_database_refuses(struct rule_context *j)
 	}
 	if (j->count > count)
 		path_solve(j->path);
+}
+
+/* Keystone's servers validate each other's tokens. HAProxy's counters cannot show which one is wrong: it issues tokens that a healthy one rejects. */
+
+static bool listeners_has_key(const struct network_keys *keys, uint16_t digest)
+{
+	for (size_t i = 0; i < keys->count; i++) {
+		if (keys->digests[i] == digest)
+			return true;
+	}
+	return false;
+}
+
+/* The host of a server if it has reported keys, else NULL. */
+static const struct network_host *listeners_find_key_host(const struct cluster *c, size_t row)
+{
+	const struct network *network = network_of(c);
+	const size_t node = c->proxies[row].node;
+	for (size_t i = 0; node != CLUSTER_NONE && i < network->host_count; i++) {
+		if (network->hosts[i].node == node && network->hosts[i].facts->keys.count > 0)
+			return &network->hosts[i];
+	}
+	return NULL;
+}
+
+/* A rotation stages each key before it becomes the primary one, so a host that is one rotation behind still matches. */
+static void listeners_compare_keys(struct rule_context *j, const struct cluster_service *s,
+				   size_t row)
+{
+	const struct network_host *host = listeners_find_key_host(j->cluster, row);
+	size_t peers = 0;
+	size_t unlike = 0;
+	for (size_t i = s->first_server; host != NULL && i < s->first_server + s->servers_total;
+	     i++) {
+		const struct network_host *peer = listeners_find_key_host(j->cluster, i);
+		if (peer == NULL || peer == host || !hap_gets_clients(j->cluster->proxies[i].row))
+			continue;
+		peers++;
+		unlike += !listeners_has_key(&peer->facts->keys, host->facts->keys.primary) ||
+			  !listeners_has_key(&host->facts->keys, peer->facts->keys.primary);
+	}
+	if (2 * unlike <= peers || !map_add(&j->rule_servers, host->name, 0))
+		return;
+	const char *directory = arena_strdup(j->arena, host->facts->keys.directory);
+	struct problem *p =
+		rules_settles(j, rules_server_subject(j, j->cluster->proxies[row].row), REPORT_MS)
+			? rules_add_row(j, row)
+			: NULL;
+	if (p == NULL)
+		return;
+	p->said = (struct statement){ .kind = "server",
+				      .name = p->subject,
+				      .verb = VERB_HAS,
+				      .state = "different Fernet keys",
+				      .why = "tokens are rejected by the other servers" };
+	p->evidence = rules_text(j, "%s: %s does not match that of %zu of %zu peers", host->name,
+				 directory, unlike, peers);
+	struct remedy_step step =
+		remedy_manual(MANUAL_FIX_FILE, directory, host->name,
+			      rules_words(j, "copy ", directory, " to ", host->name,
+					  " from the host that rotates the keys"));
+	step.goal = GOAL_PROBLEM_GONE;
+	remedy_add(&p->steps, j->arena, step);
+}
+
+void rule_keys_differ(struct rule_context *j)
+{
+	const struct cluster *c = j->cluster;
+	for (size_t i = 0; network_of(c)->host_count > 1 && i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
+		if (strstr(s->backend, "keystone") == NULL)
+			continue;
+		for (size_t row = s->first_server; row < s->first_server + s->servers_total;
+		     row++) {
+			if (hap_gets_clients(c->proxies[row].row))
+				listeners_compare_keys(j, s, row);
+		}
+	}
 }

@@ -77,7 +77,11 @@ static size_t service_path_resource_problem(const struct rule_context *j, const 
 	if (hop->fault != FAULT_NOT_PROMOTED)
 		return service_path_find_around(j, &j->resource_problems, hop->at);
 	const size_t problem = rules_find(&j->not_promoted, hop->name);
-	return problem != PROBLEM_NO_CAUSE ? problem : rules_find(&j->unpromoted, hop->name);
+	if (problem != PROBLEM_NO_CAUSE)
+		return problem;
+	/* A clone that is being stopped is demoted first. */
+	const size_t disabled = rules_find(&j->disabled, hop->name);
+	return disabled != PROBLEM_NO_CAUSE ? disabled : rules_find(&j->unpromoted, hop->name);
 }
 
 static size_t service_path_vip_problem(const struct rule_context *j, const struct hop *hop)
@@ -145,7 +149,7 @@ static bool service_path_mark_errors(struct rule_context *j, const struct proble
 {
 	const bool fails_all =
 		p->id == PROBLEM_SERVER_FAILS_REQUESTS && p->about.kind != THING_SERVER;
-	const bool is_outlier = p->id == PROBLEM_SERVER_OUTLIER;
+	const bool is_outlier = p->id == PROBLEM_SERVER_OUTLIER || p->id == PROBLEM_KEYS_DIFFER;
 	if (p->severity < SEVERITY_WARNING ||
 	    !(service_path_loses_requests(p) || fails_all || is_outlier))
 		return false;

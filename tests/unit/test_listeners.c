@@ -4,13 +4,17 @@
 /* Causes behind a service that neither HAProxy nor Pacemaker reports: suspended processes, units that others need, and databases that
  * cannot be reached or refuse logins. */
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "changes/history.h"
 #include "collectors/collector.h"
 #include "commands/command.h"
+#include "helpers/token_keys.h"
 #include "join/join.h"
 #include "model/loss.h"
 #include "model/tri.h"
@@ -221,6 +225,62 @@ static void a_database_that_refuses_a_login_is_the_cause(void **state)
 	judged_done(&judged);
 }
 
+#define KEYS(primary, other) "keys\t/etc/keys\t" primary "\nkey\t" primary "\nkey\t" other "\n"
+
+static struct judged judge_keys(const char *n2)
+{
+	struct builder *b = builder_members("n1", "n2", "n3", NULL);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "keystone", "n3", "UP");
+	add_backend(b, "keystone", "192.0.2.1:5000", "192.0.2.2:5000", "UP");
+	struct snapshot *snapshot = builder_snapshot(b);
+	add_document(snapshot, "network:n3", "host\tn3\tunknown\tunknown\t\t\n" KEYS("1", "2"));
+	return judge(snapshot, N1 KEYS("1", "2"), n2, "");
+}
+
+static void the_server_with_other_keys_is_named_unless_they_are_rotated(void **state)
+{
+	struct judged judged = judge_keys(N2 KEYS("9", "2"));
+	assert_steps(assert_first(&judged, "keys-differ", "keystone/n2", SEVERITY_WARNING),
+		     "fix-file");
+	assert_int_equal(judged_count_top(&judged, SEVERITY_WARNING), 1);
+	assert_int_equal(state_of(&judged, "keystone"), HOP_DEGRADED);
+	judged_done(&judged);
+	judged = judge_keys(N2 KEYS("2", "1") "key\t3\n");
+	assert_no_problem(&judged, "keys-differ");
+	judged_done(&judged);
+}
+
+static void write_file(const char *path, const char *text)
+{
+	FILE *file = fopen(path, "w");
+	assert_non_null(file);
+	fputs(text, file);
+	fclose(file);
+}
+
+#define KEY(letter) letter "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA="
+
+static void the_key_with_the_highest_number_is_the_primary_one(void **state)
+{
+	struct arena *arena = arena_new();
+	char directory[] = "/tmp/holter-keys-XXXXXX";
+	assert_non_null(mkdtemp(directory));
+	const char *nine = arena_printf(arena, "%s/9", directory);
+	const char *ten = arena_printf(arena, "%s/10", directory);
+	write_file(ten, KEY("B"));
+	const uint16_t primary = token_keys_read(directory, arena).primary;
+	write_file(nine, KEY("C") "\n");
+	const struct network_keys keys = token_keys_read(directory, arena);
+	assert_int_equal(keys.count, 2);
+	assert_int_equal(keys.primary, primary);
+	assert_int_not_equal(keys.digests[0], keys.digests[1]);
+	write_file(nine, "no key");
+	assert_int_equal(token_keys_read(directory, arena).count, 0);
+	assert_int_equal(unlink(nine) + unlink(ten) + rmdir(directory), 0);
+	arena_free(arena);
+}
+
 /* PostgreSQL. */
 
 #define DB(state)              "listener\tdb\t*\t5432\t" state "\t1\t42\t1\n"
@@ -232,6 +292,9 @@ struct replication {
 	const char *data;
 	const char *vip_role; /* NULL: Promoted */
 	int64_t vip_age_ms; /* 0: unknown */
+	bool has_failed; /* the standby */
+	bool is_banned; /* from n3, where a third instance has stopped */
+	const char *target_role; /* of the standby */
 };
 
 /* The primary is on n1. */
@@ -247,8 +310,16 @@ static struct snapshot *replication_new(struct replication r)
 	clone->promotable = TRI_TRUE;
 	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql"),
 		    PCMK_ROLE_PROMOTED, "n1");
-	builder_run(b, builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql"),
-		    PCMK_ROLE_UNPROMOTED, "n2");
+	struct pcmk_resource *standby =
+		builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql");
+	builder_run(b, standby, PCMK_ROLE_UNPROMOTED, "n2");
+	if (r.is_banned) {
+		builder_node(b, "n3", "3", PCMK_NODE_MEMBER);
+		builder_resource(b, clone, PCMK_PRIMITIVE, "db", "ocf:heartbeat:pgsql");
+		builder_ban(b, "cli-ban-db-clone-on-n3", "db-clone", "n3");
+	}
+	standby->failed = tri_of(r.has_failed);
+	standby->target_role = r.target_role;
 	builder_run(b, builder_resource(b, NULL, PCMK_PRIMITIVE, "vip", "ocf:heartbeat:IPaddr2"),
 		    PCMK_ROLE_STARTED, r.vip_role == NULL ? "n1" : "n2");
 	if (r.vip_age_ms > 0)
@@ -313,6 +384,36 @@ static void only_a_synchronous_standby_blocks_writes(void **state)
 	judged_done(&judged);
 }
 
+static void writes_wait_for_a_failed_standby_until_the_agent_notices(void **state)
+{
+	struct judged judged = judge(replication_new((struct replication){ .has_failed = true }),
+				     N1 HOLDS, N2, "");
+	assert_int_equal(state_of(&judged, "vip"), HOP_DOWN);
+	judged_done(&judged);
+	judged = judge(
+		replication_new((struct replication){ .data = "DISCONNECT", .has_failed = true }),
+		N1 HOLDS, N2, "");
+	assert_int_equal(state_of(&judged, "vip"), HOP_OK);
+	judged_done(&judged);
+}
+
+static void a_role_that_prevents_promotion_is_replaced(void **state)
+{
+	struct judged judged =
+		judge(replication_new((struct replication){ .target_role = "Unpromoted" }),
+		      N1 HOLDS, N2, "");
+	struct error err;
+	const struct problem *p = &judged.problems->items[0];
+	assert_int_equal(p->id, PROBLEM_TARGET_ROLE_UNPROMOTED);
+	const char *const *words = p->steps.items[0].words.items;
+	const struct command_input input = { .cluster = judged.cluster,
+					     .command = command_find(words[1], &err),
+					     .values = { words[2], words[3], words[4] } };
+	if (!command_applies(&input, &err))
+		fail_msg("%s", err.text);
+	judged_done(&judged);
+}
+
 static void a_probe_without_a_connection_blames_the_vip(void **state)
 {
 	struct judged judged =
@@ -354,6 +455,28 @@ static void standbys_get_time_to_reconnect_to_a_restarted_vip(void **state)
 	judged_done(&judged);
 }
 
+static void a_lone_standby_is_polled_until_time_has_shown_what_it_is(void **state)
+{
+	static const char *const statuses[] = { "HS:sync", "HS:alone" };
+	for (size_t i = 0; i < ARRAY_SIZE(statuses); i++) {
+		struct snapshot *snapshot =
+			replication_new((struct replication){ .status = statuses[i] });
+		assert_int_equal(collector_for(SECTION_PACEMAKER)
+					 ->goes_on_untold(snapshot->sources[0].section),
+				 i == 1);
+		snapshot_unref(snapshot);
+	}
+}
+
+static void a_ban_is_the_cause_of_a_missing_replica(void **state)
+{
+	struct judged judged =
+		judge(replication_new((struct replication){ .is_banned = true }), N1 HOLDS, N2, "");
+	assert_cause(&judged, judged_find(&judged, "replication-degraded", "db"),
+		     "leftover-constraint", "cli-ban-db-clone-on-n3");
+	judged_done(&judged);
+}
+
 static void a_vip_is_not_moved_against_its_colocation(void **state)
 {
 	struct judged judged =
@@ -392,9 +515,8 @@ static void an_instance_that_rejoins_is_waited_for(void **state)
 	struct judged judged = judged_build(p.b);
 	assert_cause(&judged, judged_find(&judged, "promoted-too-few", "galera-clone"),
 		     "failed-action-old", "galera@node3");
-	assert_int_equal(
-		judged_find(&judged, "failed-action-old", "galera@node3")->steps.items[0].kind,
-		REMEDY_WAIT);
+	assert_steps(judged_find(&judged, "failed-action-old", "galera@node3"),
+		     "inspect; wait; do cleanup galera node3 (unattended)");
 	judged_done(&judged);
 }
 
@@ -428,11 +550,17 @@ int main(void)
 		cmocka_unit_test(a_suspended_cache_is_the_cause_of_its_users_outage),
 		cmocka_unit_test(a_suspended_server_is_down_whatever_its_check_says),
 		cmocka_unit_test(a_database_that_refuses_a_login_is_the_cause),
+		cmocka_unit_test(the_server_with_other_keys_is_named_unless_they_are_rotated),
+		cmocka_unit_test(the_key_with_the_highest_number_is_the_primary_one),
 		cmocka_unit_test(a_suspended_primary_is_resumed_and_not_failed_over),
 		cmocka_unit_test(only_a_synchronous_standby_blocks_writes),
+		cmocka_unit_test(writes_wait_for_a_failed_standby_until_the_agent_notices),
+		cmocka_unit_test(a_role_that_prevents_promotion_is_replaced),
 		cmocka_unit_test(a_probe_without_a_connection_blames_the_vip),
 		cmocka_unit_test(a_login_that_pg_hba_rejects_asks_for_that_file),
 		cmocka_unit_test(standbys_get_time_to_reconnect_to_a_restarted_vip),
+		cmocka_unit_test(a_lone_standby_is_polled_until_time_has_shown_what_it_is),
+		cmocka_unit_test(a_ban_is_the_cause_of_a_missing_replica),
 		cmocka_unit_test(a_vip_is_not_moved_against_its_colocation),
 		cmocka_unit_test(the_scheduler_is_asked_again_when_a_standby_becomes_synchronous),
 		cmocka_unit_test(an_instance_that_rejoins_is_waited_for),
