@@ -89,20 +89,26 @@ struct calls_connection {
 	struct network_endpoint to;
 };
 
-/* Parses "0 0 10.0.0.1:41234 10.0.0.100:3306 cgroup:/system.slice/keystone.service", or the same with the socket's process. */
-static bool calls_read_line(char *line, struct arena *arena, struct calls_connection *out)
+/* Parses "0 0 10.0.0.1:41234 10.0.0.100:3306 cgroup:/system.slice/keystone.service", or the same with the socket's process. False also if
+ * `seen` has that owner and peer: HAProxy has thousands of connections, and the group of a process takes a file. */
+static bool calls_read_line(const char *line, struct map *seen, struct arena *arena,
+			    struct calls_connection *out)
 {
-	char *rest = NULL;
-	out->group = owner_read_socket_group(line, arena);
-	if (out->group == NULL)
+	const char *owner = text_or(output_find_value(arena, line, " cgroup:/"),
+				    output_find_value(arena, line, "pid="));
+	const char *peer = line + strspn(line, " ");
+	for (int i = 0; i < 3; i++) {
+		peer += strcspn(peer, " ");
+		peer += strspn(peer, " ");
+	}
+	peer = arena_strndup(arena, peer, strcspn(peer, " "));
+	if (owner == NULL || !map_add(seen, arena_printf(arena, "%s %s", owner, peer), 0))
 		return false;
-	const char *peer = strtok_r(line, " ", &rest);
-	for (int i = 0; i < 3 && peer != NULL; i++)
-		peer = strtok_r(NULL, " ", &rest);
-	return peer != NULL && facts_read_endpoint(peer, arena, &out->to);
+	out->group = owner_read_socket_group(line, arena);
+	return out->group != NULL && facts_read_endpoint(peer, arena, &out->to);
 }
 
-/* Returns each pair of a group and a peer once. */
+/* Returns each pair of an owner and a peer once. */
 static struct vec calls_list_connections(const struct network_facts *facts, enum calls_scope scope,
 					 struct arena *arena)
 {
@@ -116,16 +122,12 @@ static struct vec calls_list_connections(const struct network_facts *facts, enum
 	const char *const by_process[] = { "ss", "-tnpH", "state", "established", filter, NULL };
 	char *rest = output_run_text(arena, quick);
 	/* See owner_list(). */
-	if (scope == CALLS_ALL && strstr(rest, " cgroup:/") == NULL)
+	if (scope == CALLS_ALL && *rest != '\0' && strstr(rest, " cgroup:/") == NULL)
 		rest = output_run_text(arena, by_process);
 	struct map seen = { 0 };
 	for (char *line; (line = output_next_line(&rest)) != NULL;) {
 		struct calls_connection one;
-		if (calls_read_line(line, arena, &one) &&
-		    map_add(&seen,
-			    arena_printf(arena, "%s %s %" PRId64, one.group, one.to.address,
-					 one.to.port),
-			    0))
+		if (calls_read_line(line, &seen, arena, &one))
 			VEC_PUSH(&connections, struct calls_connection, one);
 	}
 	map_done(&seen);

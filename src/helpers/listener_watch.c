@@ -96,9 +96,9 @@ void listener_watch_search(struct listener_watch *watch)
 		else if (listener_watch_identify(listener, scratch, &item))
 			listener_watch_add(&found, item);
 	}
-	/* A unit may also be starting, and listen again soon. */
+	/* A unit may also be starting, and listen again soon, and a search may have run out of time. */
 	VEC_FOREACH (const struct watched_listener, item, &watch->items) {
-		if (!item->report.is_resource && !item->is_retired &&
+		if ((!item->report.is_resource || item->pid != 0) && !item->is_retired &&
 		    listener_watch_find(&found, &item->report.at) == NULL)
 			listener_watch_add(&found, *item);
 	}
@@ -125,7 +125,8 @@ static void listener_watch_query(struct watched_listener *item, struct arena *ar
 		item->report.state = LISTENER_FAILED;
 	else if (same_text(active, "inactive"))
 		item->report.state = LISTENER_STOPPED;
-	item->is_retired = item->report.state == LISTENER_STOPPED &&
+	/* Some programs exit with an error when they are stopped. */
+	item->is_retired = item->report.state != LISTENER_UNKNOWN &&
 			   (strstr(text, "LoadState=loaded") == NULL ||
 			    strstr(text, "UnitFileState=disabled") != NULL);
 }

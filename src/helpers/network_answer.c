@@ -49,6 +49,14 @@
 #define SAMPLE_FIRST_MS 2000
 #define SAMPLE_LAST_MS  120000
 
+/* The pause is at least this many times as long as a sample took. */
+#define SAMPLE_COST 10
+
+/* A sample delays the heartbeat, and a container engine can hang. holter takes a host with keepalived for silent after 2.5s, and any other
+ * one after 15s. */
+#define SAMPLE_LIMIT_MS      8000
+#define SAMPLE_VRRP_LIMIT_MS 1200
+
 /* The longest wait for adverts before the first document. */
 #define LISTEN_MAX_MS 3500
 
@@ -88,6 +96,7 @@ struct network_watch {
 	struct listener_watch listeners;
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;
+	int64_t sample_took_ms;
 
 	struct arena *search_arena; /* of the next four */
 	struct daemons daemons;
@@ -538,17 +547,22 @@ static void network_answer_sample_first(struct network_watch *w, const struct ne
 static void network_answer_add_units(struct network_watch *w, struct arena *arena,
 				     struct network_facts *facts)
 {
+	const int64_t begun_ms = clock_mono_ms();
+	const int64_t pause_ms = MAX(w->sample_pause_ms, SAMPLE_COST * w->sample_took_ms);
+	output_limit_programs(w->instance_count > 0 ? SAMPLE_VRRP_LIMIT_MS : SAMPLE_LIMIT_MS);
 	if (w->sampled_ms == 0) {
 		network_answer_sample_first(w, facts);
-	} else if (clock_mono_ms() - w->sampled_ms >= w->sample_pause_ms) {
+	} else if (begun_ms - w->sampled_ms >= pause_ms) {
 		listener_watch_search(&w->listeners);
 		calls_sample(facts, CALLS_ALL, w->arena, &w->calls);
 		w->sampled_ms = clock_mono_ms();
+		w->sample_took_ms = w->sampled_ms - begun_ms;
 		w->sample_pause_ms =
 			MIN(MAX(w->sample_pause_ms * 5 / 4, SAMPLE_FIRST_MS), SAMPLE_LAST_MS);
 	}
 	if (listener_watch_report(&w->listeners, arena, facts))
 		w->sample_pause_ms = SAMPLE_FIRST_MS;
+	output_limit_programs(0);
 	facts->calls = w->calls.items;
 	facts->call_count = w->calls.count;
 }

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/mem.h"
 
 /* A log may grow while it is read. */
@@ -21,11 +23,38 @@
 
 #define OUTPUT_SMALL_FILE ((size_t)256 * 1024)
 
-static void output_copy(int fd, struct bytes *out)
+/* Monotonic; 0: none. */
+static int64_t programs_deadline_ms;
+
+void output_limit_programs(int64_t limit_ms)
+{
+	programs_deadline_ms = limit_ms == 0 ? 0 : clock_mono_ms() + limit_ms;
+}
+
+static bool output_is_late(int64_t deadline_ms)
+{
+	return deadline_ms != 0 && clock_mono_ms() >= deadline_ms;
+}
+
+/* False at the deadline. */
+static bool output_await(int fd, int64_t deadline_ms)
+{
+	struct pollfd input = { .fd = fd, .events = POLLIN };
+	while (deadline_ms != 0) {
+		const int64_t left_ms = deadline_ms - clock_mono_ms();
+		if (left_ms <= 0)
+			return false;
+		if (poll(&input, 1, (int)left_ms) > 0)
+			break;
+	}
+	return true;
+}
+
+static void output_copy(int fd, int64_t deadline_ms, struct bytes *out)
 {
 	char piece[16384];
 	ssize_t n;
-	while (out->len < OUTPUT_MOST &&
+	while (out->len < OUTPUT_MOST && output_await(fd, deadline_ms) &&
 	       ((n = read(fd, piece, sizeof(piece))) > 0 || (n == -1 && errno == EINTR))) {
 		if (n > 0)
 			bytes_append(out, piece, (size_t)n);
@@ -37,7 +66,7 @@ bool output_run(const char *const *argv, struct bytes *out)
 {
 	int ends[2];
 	bytes_append(out, "", 0);
-	if (pipe2(ends, O_CLOEXEC) == -1)
+	if (output_is_late(programs_deadline_ms) || pipe2(ends, O_CLOEXEC) == -1)
 		return false;
 	size_t count = 1;
 	while (argv[count] != NULL)
@@ -58,7 +87,9 @@ bool output_run(const char *const *argv, struct bytes *out)
 	free(words);
 	close(ends[1]);
 	if (child > 0)
-		output_copy(ends[0], out);
+		output_copy(ends[0], programs_deadline_ms, out);
+	if (child > 0 && output_is_late(programs_deadline_ms))
+		kill(child, SIGKILL);
 	close(ends[0]);
 	int status = -1;
 	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
@@ -74,7 +105,7 @@ bool output_read_tail(const char *path, size_t most, struct bytes *out)
 	/* Files in /proc have no size. */
 	if (fstat(fd, &info) == 0 && S_ISREG(info.st_mode) && (size_t)info.st_size > most)
 		lseek(fd, -(off_t)most, SEEK_END);
-	output_copy(fd, out);
+	output_copy(fd, 0, out);
 	close(fd);
 	return true;
 }

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "base/bytes.h"
 
@@ -15,6 +16,9 @@ struct arena;
 /* Runs a program and appends its standard output to `out`, NUL-terminated; drops its standard error. `argv` ends with NULL.
  * False if the program did not run or failed. */
 bool output_run(const char *const *argv, struct bytes *out);
+
+/* Gives all programs that are run from now on this much time together: later ones are killed, or not started. 0 ends the limit. */
+void output_limit_programs(int64_t limit_ms);
 
 /* Appends up to `most` bytes of a file, the last ones if it has more. False if it cannot be read. */
 bool output_read_tail(const char *path, size_t most, struct bytes *out);

@@ -31,7 +31,7 @@ static bool needs_is_http(const struct path *path, uint32_t service)
 	return row->numbers[HAP_HRSP_5XX] >= 0 || same_text(row->texts[HAP_MODE], "http");
 }
 
-bool path_is_database_port(int64_t port)
+static bool needs_is_database_port(int64_t port)
 {
 	return port == 3306 || port == 5432 || port == 6432 || port == 1433 || port == 1521 ||
 	       port == 27017;
@@ -52,7 +52,7 @@ bool path_is_database(const struct path *path, uint32_t service)
 	const char *colon = strrchr(text_or(server->texts[HAP_ADDR], ""), ':');
 	int64_t port;
 	return (colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &port) &&
-		path_is_database_port(port)) ||
+		needs_is_database_port(port)) ||
 	       text_has_prefix_of("mysql|mariadb|galera|postgres|pgsql|database", s->backend) ||
 	       same_text(s->backend, "db");
 }

@@ -16,8 +16,5 @@ bool path_is_database(const struct path *path, uint32_t service);
 /* Links each HTTP service of which no dependency is known to a database, as one that it probably needs. For questions of "what if". */
 void path_suppose_needs(struct path *path, uint32_t database);
 
-/* Whether it is the usual port of a database. */
-bool path_is_database_port(int64_t port);
-
 /* The first database that a service needs, or PATH_NONE. */
 uint32_t path_needed_database(const struct path *path, uint32_t service);

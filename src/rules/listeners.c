@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "causes/causes.h"
+#include "model/tri.h"
 #include "network/network.h"
 #include "path/needs.h"
 #include "remedy/step.h"
@@ -98,15 +99,20 @@ static void listeners_add_step(struct rule_context *j, struct problem *p,
 	const struct network_listener *listener = broken->listener;
 	const char *host = broken->host->name;
 	const bool is_suspended = listener->state == LISTENER_SUSPENDED;
-	/* A database that starts again may be a former primary. */
-	const bool is_risky = !is_suspended && path_is_database_port(listener->at.port);
+	/* Any unit but a cache may have data, and come back as a former primary or empty. */
+	const bool is_risky = !is_suspended && strstr(listener->name, "memcached") == NULL;
+	const struct pcmk_node *node = broken->host->node == CLUSTER_NONE
+					       ? NULL
+					       : j->cluster->nodes[broken->host->node].pcmk;
 	struct remedy_step step =
 		REMEDY_DO(j->arena, is_risky ? REMEDY_RISK_STOPS : REMEDY_RISK_LOW,
 			  rules_words(j, is_suspended ? "resume " : "start ",
 				      listeners_name(j, broken), " on ", host),
 			  is_suspended ? "unit-resume" : "unit-start", host, listener->name);
 	step.node = host;
-	step.overrules = listener->state != LISTENER_FAILED;
+	step.overrules =
+		listener->state != LISTENER_FAILED ||
+		(node != NULL && (node->standby == TRI_TRUE || node->maintenance == TRI_TRUE));
 	remedy_add(&p->steps, j->arena, step);
 }
 
@@ -395,8 +401,9 @@ static void listeners_compare_keys(struct rule_context *j, const struct cluster_
 				 directory, unlike, peers);
 	struct remedy_step step =
 		remedy_manual(MANUAL_FIX_FILE, directory, host->name,
-			      rules_words(j, "copy ", directory, " to ", host->name,
-					  " from the host that rotates the keys"));
+			      rules_words(j, "sync ", directory,
+					  " on all servers from the host that rotates the keys"));
+	step.risk = REMEDY_RISK_STOPS;
 	step.goal = GOAL_PROBLEM_GONE;
 	remedy_add(&p->steps, j->arena, step);
 }

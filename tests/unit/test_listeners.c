@@ -14,6 +14,7 @@
 #include "changes/history.h"
 #include "collectors/collector.h"
 #include "commands/command.h"
+#include "helpers/output_read.h"
 #include "helpers/token_keys.h"
 #include "join/join.h"
 #include "model/loss.h"
@@ -130,15 +131,18 @@ static void a_failed_cache_is_a_warning_while_its_users_work(void **state)
 	struct judged judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("failed"));
 	const struct problem *p = assert_first(&judged, "unit-down", "cache@n2", SEVERITY_WARNING);
 	assert_string_equal(p->text, "unit cache has failed on n2: it is used by api");
-	assert_steps(p, "do unit-start n2 cache.service (unattended); fix-file");
+	assert_steps(p, "do unit-start n2 cache.service (stops); fix-file");
 	assert_int_equal(state_of(&judged, "api"), HOP_OK);
 	assert_planned(&judged, "unit-start", "n2", "cache", "systemctl restart -- cache.service");
 	assert_planned(&judged, "unit-start", "n2", "sshd", "n2 has not reported sshd as down");
 	assert_planned(&judged, "unit-resume", "n2", NULL, "n2 has reported no unit as suspended");
 	judged_done(&judged);
 
-	judged = judge_api("UP", N1 CALLS_CACHE, N2 CACHE("stopped"));
-	assert_steps(&judged.problems->items[0], "do unit-start n2 cache.service (low)");
+	judged = judge_api("UP", N1 CALLS_CACHE, N2 UNIT("memcached", "11211", "failed"));
+	assert_true(judged.problems->items[0].steps.items[0].unattended);
+	judged_done(&judged);
+	judged = judge_api("UP", N1 CALLS_CACHE, N2 UNIT("memcached", "11211", "stopped"));
+	assert_steps(&judged.problems->items[0], "do unit-start n2 memcached.service (low)");
 	judged_done(&judged);
 }
 
@@ -279,6 +283,16 @@ static void the_key_with_the_highest_number_is_the_primary_one(void **state)
 	assert_int_equal(token_keys_read(directory, arena).count, 0);
 	assert_int_equal(unlink(nine) + unlink(ten) + rmdir(directory), 0);
 	arena_free(arena);
+}
+
+static void a_program_that_hangs_is_ended_at_the_limit(void **state)
+{
+	struct bytes out = { 0 };
+	output_limit_programs(20);
+	assert_false(output_run((const char *const[]){ "sleep", "600", NULL }, &out));
+	output_limit_programs(0);
+	assert_true(output_run((const char *const[]){ "true", NULL }, &out));
+	bytes_done(&out);
 }
 
 /* PostgreSQL. */
@@ -561,6 +575,7 @@ int main(void)
 		cmocka_unit_test(standbys_get_time_to_reconnect_to_a_restarted_vip),
 		cmocka_unit_test(a_lone_standby_is_polled_until_time_has_shown_what_it_is),
 		cmocka_unit_test(a_ban_is_the_cause_of_a_missing_replica),
+		cmocka_unit_test(a_program_that_hangs_is_ended_at_the_limit),
 		cmocka_unit_test(a_vip_is_not_moved_against_its_colocation),
 		cmocka_unit_test(the_scheduler_is_asked_again_when_a_standby_becomes_synchronous),
 		cmocka_unit_test(an_instance_that_rejoins_is_waited_for),
