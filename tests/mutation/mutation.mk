@@ -3,9 +3,10 @@
 # Read after the build's Makefile. The wrapped objects come before libholter.a, so the linker takes them instead of its own.
 
 wrapped = $(patsubst %.c,%.o,$(wildcard mutation/*.c))
+-include $(wrapped:.o=.d)
 
 mutation/%.o: mutation/%.c
-	$(COMPILE) -O0 -w -DMUTANT_SWITCHES='"$(abs_builddir)/mutation/switches"' -c -o $@ $<
+	$(COMPILE) -O0 -w -MMD -DMUTANT_SWITCHES='"$(abs_builddir)/mutation/switches"' -c -o $@ $<
 
 mutation/holter: $(wrapped) holter
 	$(LINK) $(holter_OBJECTS) $(wrapped) $(holter_LDADD) $(LIBS)
