@@ -70,7 +70,7 @@ static void an_outage_of_events_is_dropped_if_a_recorder_saw_the_thing_work(void
 		  { BEGIN_S, 0, ACCOUNT_DOWN },
 		  .is_kept = true },
 		{ "it began before the recording", { 50, 160, ACCOUNT_DOWN }, .is_kept = true },
-		{ "it is too short to be seen", { 200, 205, ACCOUNT_DOWN }, .is_kept = true },
+		{ "it is too short to be seen", { 200, 201, ACCOUNT_DOWN }, .is_kept = true },
 		{ "the states show it",
 		  { 200, 260, ACCOUNT_DOWN },
 		  { 202, 262, ACCOUNT_DOWN },
@@ -127,12 +127,12 @@ static void events_give_the_exact_times_unless_they_show_only_a_part(void **stat
 	} cases[] = {
 		{ ACCOUNT_SERVICE,
 		  { 200, 260, ACCOUNT_DOWN },
-		  { 203, 266, ACCOUNT_DOWN },
+		  { 201, 261, ACCOUNT_DOWN },
 		  200,
 		  260,
 		  900,
 		  840 },
-		{ ACCOUNT_SERVICE, { 200, 204, ACCOUNT_DOWN }, { 0 }, 200, 204, 900, 896 },
+		{ ACCOUNT_SERVICE, { 200, 201, ACCOUNT_DOWN }, { 0 }, 200, 201, 900, 899 },
 		{ ACCOUNT_SERVICE, { 0 }, { 200, 260, ACCOUNT_DOWN }, 200, 260, 900, 840 },
 		{ ACCOUNT_SERVICE,
 		  { 250, 300, ACCOUNT_DOWN },
@@ -174,6 +174,7 @@ static void events_give_the_exact_times_unless_they_show_only_a_part(void **stat
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct account events = account_of(cases[i].kind, cases[i].logged, "logged");
 		struct account states = account_of(cases[i].kind, cases[i].seen, "seen");
+		account_complete(&events, &states, &states);
 		account_correct(&states, &events, 60000);
 		const struct account_outage *outage = only_outage(&states, cases[i].kind);
 		const struct account_thing *web = account_find(&states, cases[i].kind, "web");
