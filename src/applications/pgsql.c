@@ -131,6 +131,10 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 		pgsql_judge_catching_up(a, n, data);
 	} else if (app_judge_barred(a, n, APPLICATION_SECONDARY)) {
 		n->out.current = n->out.current && pgsql_may_lead(p, n, data);
+	} else if (n->out.is_synchronous && same_text(status, "HS:async") &&
+		   !app_has_followed_for(a, n, TOLD_MS)) {
+		/* The agent sets the data status, then the promotion score, and then the status. */
+		app_say(a, n, APPLICATION_SECONDARY, COPY_BUSY, "%s is becoming synchronous", name);
 	} else if (!pgsql_may_lead(p, n, data) && !p->sync && !p->async) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
 			"%s is an asynchronous replica; unknown whether it can take over", name);
